@@ -5,8 +5,8 @@
 
 #include "schemas/generated/peer.h"
 #include "schemas/runtime/assert.h"
+#include "schemas/runtime/codec_item.h"
 
-#define HEAD_BYTES_MAX 9
 #define ITEM_HEAD_BYTES_MAX 5 /* of a length */
 #define SPARES_MAX 4
 #define SECTION_KEPT_BYTES_MAX (256 * 1024)
@@ -103,41 +103,13 @@ uint8_t *outbox_reserve (struct outbox *outbox, unsigned section, size_t size)
     return target->data + target->len + ITEM_HEAD_BYTES_MAX;
 }
 
-/* A CBOR head in its shortest form, the only one that a strict reader takes. */
-static size_t write_head (uint8_t *out, uint8_t major, uint64_t value)
-{
-    uint8_t type = (uint8_t) (major << 5);
-    if (value < 24) {
-        out[0] = (uint8_t) (type | value);
-        return 1;
-    }
-    if (value <= UINT8_MAX) {
-        out[0] = type | 24;
-        out[1] = (uint8_t) value;
-        return 2;
-    }
-    if (value <= UINT16_MAX) {
-        out[0] = type | 25;
-        bytes_put_u16 (out + 1, (uint16_t) value);
-        return 3;
-    }
-    if (value <= UINT32_MAX) {
-        out[0] = type | 26;
-        bytes_put_u32 (out + 1, (uint32_t) value);
-        return 5;
-    }
-    out[0] = type | 27;
-    bytes_put_u64 (out + 1, value);
-    return 9;
-}
-
 void outbox_commit (struct outbox *outbox, size_t len)
 {
     struct outbox_section *section = outbox->reserved;
     maitre_assert (section != NULL && len >= 1 && len <= outbox->reserved_max);
     uint8_t *at = section->data + section->len;
-    uint8_t head[HEAD_BYTES_MAX];
-    size_t head_len = write_head (head, 2, len);
+    uint8_t head[CODEC_HEAD_BYTES_MAX];
+    size_t head_len = codec_head_write (head, CODEC_ITEM_BYTES, len);
     maitre_assert (head_len <= ITEM_HEAD_BYTES_MAX);
     if (head_len < ITEM_HEAD_BYTES_MAX)
         memmove (at + head_len, at + ITEM_HEAD_BYTES_MAX, len);
@@ -152,16 +124,16 @@ static size_t write_recall (const struct outbox_sender *sender, uint8_t *out)
 {
     size_t len = 0;
     if (sender->recalls) {
-        len += write_head (out + len, 0, 10);
-        len += write_head (out + len, 2, ID_SIZE);
+        len += codec_head_write (out + len, CODEC_ITEM_UINT, 10);
+        len += codec_head_write (out + len, CODEC_ITEM_BYTES, ID_SIZE);
         memcpy (out + len, sender->folder.b, ID_SIZE);
         len += ID_SIZE;
-        len += write_head (out + len, 0, 11);
-        len += write_head (out + len, 0, sender->heard);
+        len += codec_head_write (out + len, CODEC_ITEM_UINT, 11);
+        len += codec_head_write (out + len, CODEC_ITEM_UINT, sender->heard);
     }
     if (sender->tells) {
-        len += write_head (out + len, 0, 12);
-        len += write_head (out + len, 0, sender->turn);
+        len += codec_head_write (out + len, CODEC_ITEM_UINT, 12);
+        len += codec_head_write (out + len, CODEC_ITEM_UINT, sender->turn);
     }
     return len;
 }
@@ -173,21 +145,22 @@ static size_t compose (const struct outbox_frame *frame, const struct outbox_sen
     uint8_t *target = items ? out : scratch;
     size_t len = 0;
     size_t skipped = 0;
-    len += write_head (target + len, 5, 3 + OUTBOX_SECTIONS + (sender->recalls ? 2 : 0) + (sender->tells ? 1 : 0));
-    len += write_head (target + len, 0, 1);
-    len += write_head (target + len, 2, ID_SIZE);
+    len += codec_head_write (
+        target + len, CODEC_ITEM_MAP, 3 + OUTBOX_SECTIONS + (sender->recalls ? 2 : 0) + (sender->tells ? 1 : 0));
+    len += codec_head_write (target + len, CODEC_ITEM_UINT, 1);
+    len += codec_head_write (target + len, CODEC_ITEM_BYTES, ID_SIZE);
     memcpy (target + len, sender->cluster.b, ID_SIZE);
     len += ID_SIZE;
-    len += write_head (target + len, 0, 2);
-    len += write_head (target + len, 0, sender->node);
-    len += write_head (target + len, 0, 3);
-    len += write_head (target + len, 2, ID_SIZE);
+    len += codec_head_write (target + len, CODEC_ITEM_UINT, 2);
+    len += codec_head_write (target + len, CODEC_ITEM_UINT, sender->node);
+    len += codec_head_write (target + len, CODEC_ITEM_UINT, 3);
+    len += codec_head_write (target + len, CODEC_ITEM_BYTES, ID_SIZE);
     memcpy (target + len, sender->uuid.b, ID_SIZE);
     len += ID_SIZE;
     for (unsigned i = 0; i < OUTBOX_SECTIONS; i++) {
         const struct outbox_section *section = &frame->sections[i];
-        len += write_head (target + len, 0, SECTION_KEY_FIRST + i);
-        len += write_head (target + len, 4, section->count);
+        len += codec_head_write (target + len, CODEC_ITEM_UINT, SECTION_KEY_FIRST + i);
+        len += codec_head_write (target + len, CODEC_ITEM_ARRAY, section->count);
         if (items && section->len > 0) {
             memcpy (target + len, section->data, section->len);
             len += section->len;

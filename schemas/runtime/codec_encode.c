@@ -1,244 +1,197 @@
-#include <cbor.h>
-
+/* Every function here takes the place where it writes and returns the place behind what it wrote, or NULL: the encoder says why. */
 #include "schemas/runtime/assert.h"
 #include "schemas/runtime/checksum.h"
 #include "schemas/runtime/codec_item.h"
 
+#define SIMPLE_FALSE 0xf4
+#define SIMPLE_TRUE 0xf5
+
 struct encoder {
-    uint8_t *at, *end;
+    uint8_t *end;
     bool redact;
-    struct codec_error *error;
-    struct codec_path path;
+    struct codec_failure failure;
 };
 
 _Static_assert(CODEC_FIELDS_MAX <= 64, "a bit for each field of a map");
 _Static_assert(sizeof (uint64_t) >= sizeof (size_t), "lengths are encoded as numbers");
 
-static enum status encode_map (struct encoder *encoder, const struct codec_type *type, const uint8_t *value);
+static uint8_t *encode_map (struct encoder *encoder, uint8_t *at, const struct codec_type *type, const uint8_t *value);
 
-__attribute__ ((cold, noinline)) static enum status refuse (const struct encoder *encoder, const char *message)
+static uint8_t *refuse (struct encoder *encoder, const char *message)
 {
-    maitre_assert (message[0] != '\0');
-    maitre_assert (encoder->path.count <= CODEC_DEPTH_MAX);
-    if (encoder->error != NULL) {
-        encoder->error->message = message;
-        codec_path_write (&encoder->path, encoder->error->path);
+    codec_fail (&encoder->failure, STATUS_INVALID_ARGUMENT, message);
+    return NULL;
+}
+
+CODEC_INLINE uint8_t *put_bytes (struct encoder *encoder, uint8_t *at, struct bytes run)
+{
+    if (run.len > (size_t) (encoder->end - at)) {
+        codec_fail (&encoder->failure, STATUS_RESOURCE_EXHAUSTED, "has no room");
+        return NULL;
     }
-    return STATUS_INVALID_ARGUMENT;
-}
-
-/* libcbor answers 0 when the buffer is too small, and never more than it was given: encode_map looks after that once for
- * all its fields. */
-static inline enum status wrote (struct encoder *encoder, size_t len)
-{
-    encoder->at += len;
-    return len == 0 ? STATUS_RESOURCE_EXHAUSTED : STATUS_OK;
-}
-
-static inline size_t room (const struct encoder *encoder)
-{
-    return (size_t) (encoder->end - encoder->at);
-}
-
-/* The head of an item: its kind and a number. A number below 24 stands in the same byte; most are, keys above all, and three
- * calls for each would be a third of what encoding costs. */
-#define SMALL 24
-enum major { MAJOR_UINT = 0x00, MAJOR_BYTES = 0x40, MAJOR_TEXT = 0x60, MAJOR_MAP = 0xa0 };
-
-static inline bool small_head (struct encoder *encoder, enum major major, uint64_t number)
-{
-    if (number >= SMALL || encoder->at == encoder->end)
-        return false;
-    *encoder->at++ = (uint8_t) (major | number);
-    return true;
-}
-
-static enum status encode_run (struct encoder *encoder, bool text, struct bytes run)
-{
-    enum status status = STATUS_OK;
-    if (!small_head (encoder, text ? MAJOR_TEXT : MAJOR_BYTES, run.len))
-        status = wrote (encoder, text ? cbor_encode_string_start (run.len, encoder->at, room (encoder))
-                                      : cbor_encode_bytestring_start (run.len, encoder->at, room (encoder)));
-    if (status != STATUS_OK)
-        return status;
-    if (run.len > room (encoder))
-        return STATUS_RESOURCE_EXHAUSTED;
     if (run.len > 0)
-        memcpy (encoder->at, run.data, run.len);
-    encoder->at += run.len;
-    return STATUS_OK;
+        memcpy (at, run.data, run.len);
+    return at + run.len;
 }
 
-static enum status encode_string (struct encoder *encoder, const struct codec_field *field, const struct bytes *run)
+__attribute__ ((cold, noinline)) static uint8_t *put_head_near_end (
+    struct encoder *encoder, uint8_t *at, enum codec_item_kind kind, uint64_t number)
 {
-    if (run->len < field->min || run->len > field->max)
+    uint8_t head[CODEC_HEAD_BYTES_MAX];
+    return put_bytes (encoder, at, bytes_of (head, codec_head_write (head, kind, number)));
+}
+
+CODEC_INLINE uint8_t *put_head (struct encoder *encoder, uint8_t *at, enum codec_item_kind kind, uint64_t number)
+{
+    return encoder->end - at >= CODEC_HEAD_BYTES_MAX ? at + codec_head_write (at, kind, number)
+                                                     : put_head_near_end (encoder, at, kind, number);
+}
+
+CODEC_INLINE uint8_t *put_string (struct encoder *encoder, uint8_t *at, enum codec_item_kind kind, struct bytes run)
+{
+    at = put_head (encoder, at, kind, run.len);
+    return at == NULL ? NULL : put_bytes (encoder, at, run);
+}
+
+static uint8_t *encode_string (struct encoder *encoder, uint8_t *at, const struct codec_field *field, struct bytes run)
+{
+    if (run.len < field->min || run.len > field->max)
         return refuse (encoder, field->expected);
-    if (field->kind == CODEC_TEXT && !codec_utf8_valid (*run))
+    if (field->kind == CODEC_TEXT && !codec_utf8_valid (run))
         return refuse (encoder, "is not valid UTF-8");
-    return encode_run (encoder, field->kind == CODEC_TEXT, *run);
+    return put_string (encoder, at, field->kind == CODEC_TEXT ? CODEC_ITEM_TEXT : CODEC_ITEM_BYTES, run);
 }
 
-static inline enum status encode_uint (struct encoder *encoder, uint64_t value)
-{
-    return small_head (encoder, MAJOR_UINT, value)
-               ? STATUS_OK
-               : wrote (encoder, cbor_encode_uint (value, encoder->at, room (encoder)));
-}
-
-static enum status encode_int (struct encoder *encoder, const struct codec_field *field, int64_t value)
+static uint8_t *encode_int (struct encoder *encoder, uint8_t *at, const struct codec_field *field, int64_t value)
 {
     maitre_assert ((int64_t) field->min <= (int64_t) field->max);
     if (value < (int64_t) field->min || value > (int64_t) field->max)
         return refuse (encoder, field->expected);
-    if (value >= 0)
-        return encode_uint (encoder, (uint64_t) value);
-    return wrote (encoder, cbor_encode_negint (~(uint64_t) value, encoder->at, room (encoder)));
+    return value >= 0 ? put_head (encoder, at, CODEC_ITEM_UINT, (uint64_t) value)
+                      : put_head (encoder, at, CODEC_ITEM_NEGINT, ~(uint64_t) value);
 }
 
 /* One value of the field's kind: the field itself, or an element of its array. */
-static enum status encode_value (struct encoder *encoder, const struct codec_field *field, const uint8_t *value)
+CODEC_INLINE uint8_t *encode_value (
+    struct encoder *encoder, uint8_t *at, const struct codec_field *field, const uint8_t *value)
 {
-    switch ((enum codec_kind) field->kind) {
-    case CODEC_UINT: {
+    if (field->kind == CODEC_UINT || field->kind == CODEC_ENUM) {
         uint64_t number = *(const uint64_t *) value;
-        if (number < field->min || number > field->max)
-            return refuse (encoder, field->expected);
-        return encode_uint (encoder, number);
+        return codec_number_fits (field, number) ? put_head (encoder, at, CODEC_ITEM_UINT, number)
+                                                 : refuse (encoder, field->expected);
     }
-    case CODEC_ENUM:
-        if (!codec_enum_has (field, *(const uint64_t *) value))
-            return refuse (encoder, field->expected);
-        return encode_uint (encoder, *(const uint64_t *) value);
-    case CODEC_INT:
-        return encode_int (encoder, field, *(const int64_t *) value);
-    case CODEC_BOOL:
-        return wrote (encoder, cbor_encode_bool (*(const bool *) value, encoder->at, room (encoder)));
-    case CODEC_BYTES:
-    case CODEC_TEXT:
-        return encode_string (encoder, field, (const struct bytes *) value);
-    case CODEC_ID:
-        return encode_run (encoder, false, bytes_of (value, ID_SIZE));
-    case CODEC_MAP:
-        return encode_map (encoder, field->type, value);
-    }
-    maitre_assert (!"a kind that codegen does not make");
-    return STATUS_INTERNAL;
+    if (field->kind == CODEC_ID)
+        return put_string (encoder, at, CODEC_ITEM_BYTES, bytes_of (value, ID_SIZE));
+    if (field->kind == CODEC_BYTES || field->kind == CODEC_TEXT)
+        return encode_string (encoder, at, field, *(const struct bytes *) value);
+    if (field->kind == CODEC_MAP)
+        return encode_map (encoder, at, field->type, value);
+    if (field->kind == CODEC_INT)
+        return encode_int (encoder, at, field, *(const int64_t *) value);
+    maitre_assert (field->kind == CODEC_BOOL);
+    uint8_t simple = *(const bool *) value ? SIMPLE_TRUE : SIMPLE_FALSE;
+    return put_bytes (encoder, at, bytes_of (&simple, 1));
 }
 
-static enum status encode_array (struct encoder *encoder, const struct codec_field *field, const uint8_t *value)
+static uint8_t *encode_array (
+    struct encoder *encoder, uint8_t *at, const struct codec_field *field, const uint8_t *value)
 {
     const uint8_t *elements = *(const uint8_t *const *) (value + field->offset);
     size_t count = *(const size_t *) (value + field->count_offset);
     if (count < field->count_min || count > field->count_max)
         return refuse (encoder, field->count_expected);
-    enum status status = wrote (encoder, cbor_encode_array_start (count, encoder->at, room (encoder)));
-    size_t step = encoder->path.count - 1;
-    maitre_assert (encoder->path.count >= 1);
     maitre_assert (field->element_size > 0);
-    encoder->path.steps[step].indexed = true;
-    for (size_t i = 0; i < count && status == STATUS_OK; i++) {
-        encoder->path.steps[step].index = i;
-        status = encode_value (encoder, field, elements + i * field->element_size);
+    at = put_head (encoder, at, CODEC_ITEM_ARRAY, count);
+    for (size_t i = 0; i < count && at != NULL; i++) {
+        at = encode_value (encoder, at, field, elements + i * field->element_size);
+        if (at == NULL)
+            encoder->failure.element = i;
     }
-    return status;
+    return at;
 }
 
 /* The value of a field that is present, without its key. */
-static enum status encode_field (struct encoder *encoder, const struct codec_field *field, const uint8_t *value)
+CODEC_INLINE uint8_t *encode_field (
+    struct encoder *encoder, uint8_t *at, const struct codec_field *field, const uint8_t *value)
 {
-    encoder->path.steps[encoder->path.count].field = field;
-    encoder->path.steps[encoder->path.count].indexed = false;
-    encoder->path.count++;
-    enum status status =
-        field->array ? encode_array (encoder, field, value) : encode_value (encoder, field, value + field->offset);
-    encoder->path.count--;
-    return status;
+    at = field->array ? encode_array (encoder, at, field, value)
+                      : encode_value (encoder, at, field, value + field->offset);
+    if (at == NULL)
+        codec_fail_in (&encoder->failure, field);
+    return at;
 }
 
-static inline bool is_written (const struct codec_field *field, const uint8_t *value, bool redact)
+CODEC_INLINE bool is_written (const struct codec_field *field, const uint8_t *value, bool redact)
 {
     if (redact && field->secret)
         return false;
     return !field->optional || *(const bool *) (value + field->has_offset);
 }
 
-static enum status encode_map (struct encoder *encoder, const struct codec_type *type, const uint8_t *value)
+static uint8_t *encode_map (struct encoder *encoder, uint8_t *at, const struct codec_type *type, const uint8_t *value)
 {
-    maitre_assert (encoder->path.count + type->depth <= CODEC_DEPTH_MAX);
     maitre_assert (type->field_count <= CODEC_FIELDS_MAX);
-    uint64_t written = 0;
-    size_t count = 0;
+    uint64_t written = 0, count = 0;
     for (size_t i = 0; i < type->field_count; i++) {
-        if (is_written (&type->fields[i], value, encoder->redact)) {
-            written |= UINT64_C (1) << i;
-            count++;
-        }
+        uint64_t there = is_written (&type->fields[i], value, encoder->redact);
+        written |= there << i;
+        count += there;
     }
-    enum status status = small_head (encoder, MAJOR_MAP, count)
-                             ? STATUS_OK
-                             : wrote (encoder, cbor_encode_map_start (count, encoder->at, room (encoder)));
-    for (; written != 0 && status == STATUS_OK; written &= written - 1) {
+    at = put_head (encoder, at, CODEC_ITEM_MAP, count);
+    for (; written != 0 && at != NULL; written &= written - 1) {
         const struct codec_field *field = &type->fields[__builtin_ctzll (written)];
-        status = encode_uint (encoder, field->key);
-        if (status == STATUS_OK)
-            status = encode_field (encoder, field, value);
+        at = put_head (encoder, at, CODEC_ITEM_UINT, field->key);
+        if (at != NULL)
+            at = encode_field (encoder, at, field, value);
     }
-    maitre_assert (encoder->at <= encoder->end);
-    return status;
+    return at;
 }
 
-static enum status encode (const struct codec_type *type, const void *value, bool redact, struct bytes *out,
-    uint8_t *buffer, size_t size, struct codec_error *error)
+static enum status encode (const struct codec_type *type, const void *value, bool redact, uint8_t *out, size_t out_size,
+    size_t *out_len, struct codec_error *error)
 {
     maitre_assert (type->depth >= 1 && type->depth <= CODEC_DEPTH_MAX);
-    maitre_assert (buffer != NULL || size == 0);
+    if (out_size == 0) /* a map without fields is a byte */
+        return STATUS_RESOURCE_EXHAUSTED;
     struct encoder encoder;
-    encoder.at = buffer;
-    encoder.end = buffer + size;
+    encoder.end = out + out_size;
     encoder.redact = redact;
-    encoder.error = error;
-    encoder.path.count = 0;
-    enum status status = encode_map (&encoder, type, value);
-    maitre_assert (encoder.path.count == 0 || status != STATUS_OK);
-    if (status == STATUS_OK) {
-        *out = bytes_of (buffer, (size_t) (encoder.at - buffer));
-        maitre_assert (out->len >= 1); /* a map without fields is a byte */
-        maitre_assert (out->len <= size);
-        maitre_assert (out->len <= type->encoded_max);
+    const uint8_t *at = encode_map (&encoder, out, type, value);
+    if (at == NULL && encoder.failure.status == STATUS_RESOURCE_EXHAUSTED)
+        return STATUS_RESOURCE_EXHAUSTED;
+    if (at == NULL) {
+        codec_failure_tell (&encoder.failure, error);
+        return STATUS_INVALID_ARGUMENT;
     }
-    return status;
+    *out_len = (size_t) (at - out);
+    maitre_assert (*out_len <= out_size);
+    maitre_assert (*out_len <= type->encoded_max);
+    return STATUS_OK;
 }
 
 enum status codec_encode_explained (const struct codec_type *type, const void *value, uint8_t *out, size_t out_size,
     size_t *out_len, struct codec_error *error)
 {
-    struct bytes encoded;
-    enum status status = encode (type, value, false, &encoded, out, out_size, error);
-    if (status == STATUS_OK)
-        *out_len = encoded.len;
-    return status;
+    return encode (type, value, false, out, out_size, out_len, error);
 }
 
 enum status codec_encode (
     const struct codec_type *type, const void *value, uint8_t *out, size_t out_size, size_t *out_len)
 {
-    return codec_encode_explained (type, value, out, out_size, out_len, NULL);
+    return encode (type, value, false, out, out_size, out_len, NULL);
 }
 
 enum status codec_encode_redacted (
     const struct codec_type *type, const void *value, uint8_t *out, size_t out_size, size_t *out_len)
 {
-    struct bytes encoded;
-    enum status status = encode (type, value, true, &encoded, out, out_size, NULL);
-    if (status == STATUS_OK)
-        *out_len = encoded.len;
-    return status;
+    return encode (type, value, true, out, out_size, out_len, NULL);
 }
 
 enum status codec_fingerprint (const struct codec_type *type, const void *value, uint8_t *scratch, size_t scratch_size,
     struct codec_print *prints, size_t prints_max, size_t *prints_count)
 {
     maitre_assert (type->field_count <= CODEC_FIELDS_MAX);
+    struct encoder encoder = {.end = scratch + scratch_size, .redact = true};
     size_t count = 0;
     for (size_t i = 0; i < type->field_count; i++) {
         const struct codec_field *field = &type->fields[i];
@@ -246,11 +199,10 @@ enum status codec_fingerprint (const struct codec_type *type, const void *value,
             continue;
         if (count == prints_max)
             return STATUS_RESOURCE_EXHAUSTED;
-        struct encoder encoder = {.at = scratch, .end = scratch + scratch_size, .redact = true};
-        enum status status = encode_field (&encoder, field, value);
-        if (status != STATUS_OK)
-            return status;
-        struct bytes encoded = bytes_of (scratch, (size_t) (encoder.at - scratch));
+        const uint8_t *at = encode_field (&encoder, scratch, field, value);
+        if (at == NULL)
+            return encoder.failure.status;
+        struct bytes encoded = bytes_of (scratch, (size_t) (at - scratch));
         /* Records keep these for ever: neither the hash nor its seed may change. */
         prints[count++] = (struct codec_print){.key = field->key, .hash = checksum64 (field->key, encoded)};
     }

@@ -165,33 +165,11 @@ static size_t shortest_head (uint64_t value)
     return value < 24 ? 1 : value <= UINT8_MAX ? 2 : value <= UINT16_MAX ? 3 : value <= UINT32_MAX ? 5 : 9;
 }
 
-/* Most items: a number below 24 stands in the first byte, with the kind before it. libcbor would find the same, in three
- * times as long. False: it shall look. */
-static bool read_small (const uint8_t **at, size_t left, struct codec_item *item)
-{
-    static const int8_t kinds[8] = {
-        CODEC_ITEM_UINT, -1, CODEC_ITEM_BYTES, CODEC_ITEM_TEXT, CODEC_ITEM_ARRAY, CODEC_ITEM_MAP, -1, -1};
-    uint8_t number = **at & 0x1f, major = **at >> 5;
-    bool string = kinds[major] == CODEC_ITEM_BYTES || kinds[major] == CODEC_ITEM_TEXT;
-    size_t read = string ? 1 + (size_t) number : 1;
-    if (number >= 24 || kinds[major] < 0 || left < read)
-        return false;
-    item->kind = (enum codec_item_kind) kinds[major];
-    item->value = number;
-    if (string)
-        item->data = *at + 1;
-    item->shortest = true;
-    *at += read;
-    return true;
-}
-
 const char *codec_item_read (const uint8_t **at, const uint8_t *end, struct codec_item *item)
 {
     size_t left = (size_t) (end - *at);
     if (left == 0)
         return "is cut short";
-    if (read_small (at, left, item))
-        return NULL;
     struct cbor_decoder_result result = cbor_stream_decode (*at, left, &callbacks, item);
     if (result.status != CBOR_DECODER_FINISHED)
         return result.status == CBOR_DECODER_NEDATA ? "is cut short" : "is not well-formed CBOR";
@@ -276,4 +254,31 @@ void codec_path_write (const struct codec_path *path, char out[CODEC_PATH_SIZE])
     }
     maitre_assert (len < CODEC_PATH_SIZE);
     out[len] = '\0';
+}
+
+void codec_fail (struct codec_failure *failure, enum status status, const char *message)
+{
+    maitre_assert (status != STATUS_OK);
+    maitre_assert (message[0] != '\0');
+    *failure = (struct codec_failure){.status = status, .message = message, .element = SIZE_MAX};
+}
+
+void codec_fail_in (struct codec_failure *failure, const struct codec_field *field)
+{
+    struct codec_path *path = &failure->path;
+    maitre_assert (path->count < CODEC_DEPTH_MAX);
+    memmove (path->steps + 1, path->steps, path->count++ * sizeof *path->steps);
+    path->steps[0].field = field;
+    path->steps[0].index = failure->element;
+    path->steps[0].indexed = failure->element != SIZE_MAX;
+    failure->element = SIZE_MAX;
+}
+
+enum status codec_failure_tell (const struct codec_failure *failure, struct codec_error *error)
+{
+    if (error != NULL) {
+        error->message = failure->message;
+        codec_path_write (&failure->path, error->path);
+    }
+    return failure->status;
 }

@@ -1,4 +1,4 @@
-/* One CBOR item at a time out of libcbor's streaming decoder, and skipping over whole values. Inside the codec only.
+/* One CBOR item at a time: its head, all else out of libcbor's streaming decoder, and skipping over whole values.
  *
  * Room: schemas/runtime, pure. Ownership: items borrow from the input. Thread safety: no shared state.
  */
@@ -8,6 +8,10 @@
 #include "schemas/runtime/codec.h"
 #include "schemas/runtime/assert.h"
 
+#define CODEC_INLINE __attribute__ ((always_inline)) static inline /* of what is done for every item */
+#define CODEC_HEAD_BYTES_MAX 9
+
+/* Up to the tag these are the major types of RFC 8949, 3.1. */
 enum codec_item_kind {
     CODEC_ITEM_UINT,
     CODEC_ITEM_NEGINT, /* -1 - value */
@@ -34,6 +38,52 @@ struct codec_item {
  * static storage. Indefinite lengths are refused here. */
 const char *codec_item_read (const uint8_t **at, const uint8_t *end, struct codec_item *item) WARN_UNUSED;
 
+/* The length of the head at `at`, and its number, if it is whole, of that kind and in its shortest form; else 0. */
+CODEC_INLINE size_t codec_head_read (const uint8_t *at, size_t left, enum codec_item_kind kind, uint64_t *number)
+{
+    unsigned info = left == 0 ? UINT8_MAX : at[0] ^ (unsigned) kind << 5;
+    *number = info;
+    if (info < 24)
+        return 1;
+    if (info == 24 && left >= 2)
+        return (*number = at[1]) >= 24 ? 2 : 0;
+    if (info == 25 && left >= 3)
+        return (*number = bytes_get_u16 (at + 1)) > UINT8_MAX ? 3 : 0;
+    if (info == 26 && left >= 5)
+        return (*number = bytes_get_u32 (at + 1)) > UINT16_MAX ? 5 : 0;
+    if (info == 27 && left >= 9)
+        return (*number = bytes_get_u64 (at + 1)) > UINT32_MAX ? 9 : 0;
+    return 0;
+}
+
+/* Writes a head in its shortest form and returns its length, at most CODEC_HEAD_BYTES_MAX. */
+CODEC_INLINE size_t codec_head_write (uint8_t *out, enum codec_item_kind kind, uint64_t number)
+{
+    uint8_t major = (uint8_t) (kind << 5);
+    if (number < 24) {
+        out[0] = (uint8_t) (major | number);
+        return 1;
+    }
+    if (number <= UINT8_MAX) {
+        out[0] = major | 24;
+        out[1] = (uint8_t) number;
+        return 2;
+    }
+    if (number <= UINT16_MAX) {
+        out[0] = major | 25;
+        bytes_put_u16 (out + 1, (uint16_t) number);
+        return 3;
+    }
+    if (number <= UINT32_MAX) {
+        out[0] = major | 26;
+        bytes_put_u32 (out + 1, (uint32_t) number);
+        return 5;
+    }
+    out[0] = major | 27;
+    bytes_put_u64 (out + 1, number);
+    return 9;
+}
+
 /* Moves *at behind one whole value, whatever it is, without recursion. Returns NULL, or why it cannot. Duplicate keys
  * inside the value are not looked for: nobody reads them. */
 const char *codec_item_skip (const uint8_t **at, const uint8_t *end) WARN_UNUSED;
@@ -51,14 +101,26 @@ struct codec_path {
 /* Writes "items[3].quantity", cut short when it does not fit. */
 void codec_path_write (const struct codec_path *path, char out[CODEC_PATH_SIZE]);
 
-/* Whether an enumeration has the value. */
-static inline bool codec_enum_has (const struct codec_field *field, uint64_t value)
+/* What went wrong. Its place is gathered on the way out, so that a good message pays nothing for it. */
+struct codec_failure {
+    enum status status;
+    const char *message;
+    size_t element; /* of the array that is named next; SIZE_MAX: none */
+    struct codec_path path;
+};
+
+__attribute__ ((cold)) void codec_fail (struct codec_failure *failure, enum status status, const char *message);
+__attribute__ ((cold)) void codec_fail_in (struct codec_failure *failure, const struct codec_field *field);
+/* Returns its status. error may be NULL. */
+enum status codec_failure_tell (const struct codec_failure *failure, struct codec_error *error);
+
+/* Whether a field of CODEC_UINT or CODEC_ENUM may have the value. */
+CODEC_INLINE bool codec_number_fits (const struct codec_field *field, uint64_t value)
 {
-    maitre_assert (field->enumeration->count >= 1);
     if (value < field->min || value > field->max)
         return false;
     /* Most enumerations have no holes; for those the range decides. */
-    return field->max - field->min + 1 == field->enumeration->count ||
+    return field->kind == CODEC_UINT || field->max - field->min + 1 == field->enumeration->count ||
            codec_enum_name (field->enumeration, value) != NULL;
 }
 
