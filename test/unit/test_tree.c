@@ -207,6 +207,69 @@ static void test_tree__entries_stay_where_they_are (void **state)
     tree_destroy (&tree);
 }
 
+#define INDEX_ROWS 30000
+
+/* As an index has them: a tag, whose it is, and a number far behind. They ascend with i. */
+static struct bytes index_key (uint32_t i, uint8_t key[33])
+{
+    memset (key, 0, 33);
+    key[0] = (uint8_t) (i / 10000);
+    bytes_put_u32 (key + 7, i / 500);
+    bytes_put_u32 (key + 19, i / 3);
+    bytes_put_u32 (key + 29, i);
+    return bytes_of (key, 33);
+}
+
+struct sweep {
+    bool there[INDEX_ROWS];
+    uint32_t next, until, percent;
+    uint64_t seed;
+};
+
+static enum tree_verdict judge (void *argument, struct tree_entry *entry)
+{
+    struct sweep *sweep = argument;
+    while (!sweep->there[sweep->next])
+        sweep->next++;
+    assert_int_equal (bytes_get_u32 (entry->key + 29), sweep->next); /* each once, in order */
+    if (sweep->next >= sweep->until)
+        return TREE_STOP;
+    bool stays = next_random (&sweep->seed) % 100 >= sweep->percent;
+    sweep->there[sweep->next++] = stays;
+    return stays ? TREE_KEEP : TREE_REMOVE;
+}
+
+static void test_tree__a_sweep_removes_the_condemned_and_no_others (void **state)
+{
+    (void) state;
+    static struct sweep sweep = {.seed = 7};
+    static const uint32_t percents[] = {100, 97, 50, 100};
+    struct tree *tree = tree_new ();
+    uint8_t key[33];
+    for (uint32_t round = 0; round < 24; round++) {
+        for (uint32_t n = 0; n < INDEX_ROWS; n++) { /* owners in turns, or one after the other */
+            uint32_t i = round % 3 == 0 ? n : n % 60 * 500 + n / 60;
+            bool made;
+            assert_non_null (tree_insert (tree, index_key (i, key), 0, &made));
+            assert_int_equal (made, !sweep.there[i]);
+            sweep.there[i] = true;
+        }
+        bool whole = round % 4 == 3;
+        sweep.percent = percents[round % 4];
+        sweep.next = whole ? 0 : (uint32_t) (next_random (&sweep.seed) % (INDEX_ROWS / 2));
+        sweep.until = whole ? INDEX_ROWS : sweep.next + INDEX_ROWS / 3;
+        struct tree_entry *at = tree_find (tree, index_key (sweep.next, key));
+        while (sweep.next < sweep.until)
+            at = tree_sweep (tree, at, judge, &sweep);
+        tree_check (tree);
+        assert_ptr_equal (at, tree_find (tree, index_key (sweep.until, key)));
+        for (uint32_t i = 0; i < INDEX_ROWS; i++)
+            assert_int_equal (tree_find (tree, index_key (i, key)) != NULL, sweep.there[i]);
+    }
+    assert_int_equal (tree_count (tree), 0);
+    tree_destroy (&tree);
+}
+
 int main (void)
 {
     const struct CMUnitTest tests[] = {
@@ -214,6 +277,7 @@ int main (void)
         cmocka_unit_test (test_tree__seek_stands_before_the_key_or_its_successor),
         cmocka_unit_test (test_tree__ascending_inserts_fill_and_descending_ones_hold),
         cmocka_unit_test (test_tree__entries_stay_where_they_are),
+        cmocka_unit_test (test_tree__a_sweep_removes_the_condemned_and_no_others),
     };
     return cmocka_run_group_tests (tests, NULL, NULL);
 }

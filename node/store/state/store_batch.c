@@ -6,6 +6,8 @@
 #include "schemas/runtime/assert.h"
 
 #define BLOCK_BYTES ((size_t) 256 * 1024)
+#define ROWS_AHEAD 4 /* rows are read in the order of their keys, and lie in that of their changes */
+#define BYTES_AHEAD 512
 
 /* Changes lie in blocks that never move: growing by copying would stall the reactor when a batch is large. */
 struct batch_block {
@@ -193,7 +195,9 @@ void store_batch_at (const struct store_batch *batch, size_t i, struct bytes *ke
 {
     maitre_assert (batch->sorted);
     maitre_assert (i < batch->count);
-    const struct batch_row *row = &batch->rows[i];
+    const struct batch_row *row = &batch->rows[i], *soon = i + ROWS_AHEAD < batch->count ? row + ROWS_AHEAD : row;
+    for (size_t at = 0; at < soon->key_len + soon->value_len && at < BYTES_AHEAD; at += 64)
+        __builtin_prefetch (soon->key + at);
     *key = row_key (row);
     *value = bytes_of (row->key + row->key_len, row->value_len);
     *removed = row->removed;

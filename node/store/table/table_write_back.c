@@ -110,15 +110,43 @@ static void set_hand (struct table *table, struct bytes key)
         memcpy (table->hand, key.data, key.len);
 }
 
-/* The entry at the hand, which moves behind it; NULL after the last one (the hand goes back to the first). */
-static struct tree_entry *under_hand (struct table *table, struct tree_cursor *cursor)
+struct eviction {
+    struct table *table;
+    size_t wanted_bytes, freed_bytes, visits_left;
+};
+
+static bool eviction_over (const struct eviction *eviction)
 {
-    struct tree_entry *entry = tree_next (cursor);
-    if (entry == NULL) {
-        table->hand_len = 0;
-        tree_seek (table->tree, (struct bytes){0}, cursor);
+    return eviction->visits_left == 0 || eviction->freed_bytes >= eviction->wanted_bytes;
+}
+
+static enum tree_verdict second_chance (void *argument, struct tree_entry *entry)
+{
+    struct eviction *eviction = argument;
+    struct table *table = eviction->table;
+    if (eviction_over (eviction))
+        return TREE_STOP;
+    eviction->visits_left--;
+    bool grave = entry->mark[0] == TABLE_COPIED && !table_entry_there (entry);
+    if (!table_entry_clean (table, entry) || grave)
+        return TREE_KEEP;
+    if ((entry->mark[1] & TABLE_WARM) != 0) {
+        entry->mark[1] = (uint8_t) (entry->mark[1] & ~TABLE_WARM);
+        return TREE_KEEP;
     }
-    return entry;
+    table_hole_add (table, tree_key (entry));
+    table->complete = table->warming = false;
+    table->rows -= table_entry_there (entry);
+    table->changes++;
+    eviction->freed_bytes += tree_entry_bytes (entry);
+    return TREE_REMOVE;
+}
+
+static struct tree_entry *first_from (const struct table *table, struct bytes key)
+{
+    struct tree_cursor cursor;
+    tree_seek (table->tree, key, &cursor);
+    return tree_next (&cursor);
 }
 
 size_t table_evict (struct table *table, size_t bytes, size_t visit_max)
@@ -127,27 +155,15 @@ size_t table_evict (struct table *table, size_t bytes, size_t visit_max)
         return 0;
     size_t before = tree_bytes (table->tree);
     table_reap (table, visit_max);
-    struct tree_cursor cursor;
-    tree_seek (table->tree, bytes_of (table->hand, table->hand_len), &cursor);
-    for (size_t visited = 0; visited < visit_max && before - tree_bytes (table->tree) < bytes; visited++) {
-        struct tree_entry *entry = under_hand (table, &cursor);
-        if (entry == NULL)
-            continue;
-        bool grave = entry->mark[0] == TABLE_COPIED && !table_entry_there (entry);
-        if (!table_entry_clean (table, entry) || grave)
-            continue;
-        if ((entry->mark[1] & TABLE_WARM) != 0) {
-            entry->mark[1] = (uint8_t) (entry->mark[1] & ~TABLE_WARM);
-            continue;
-        }
-        set_hand (table, tree_key (entry));
-        table_hole_add (table, tree_key (entry));
-        table_forget (table, entry);
-        table->complete = table->warming = false;
-        tree_seek (table->tree, bytes_of (table->hand, table->hand_len), &cursor);
-    }
-    struct tree_entry *next = tree_next (&cursor);
-    set_hand (table, next != NULL ? tree_key (next) : (struct bytes){0});
+    struct eviction eviction = {.table = table,
+        .wanted_bytes = bytes,
+        .freed_bytes = before - tree_bytes (table->tree),
+        .visits_left = visit_max};
+    struct tree_entry *hand = first_from (table, bytes_of (table->hand, table->hand_len));
+    while (!eviction_over (&eviction) && tree_count (table->tree) > 0)
+        hand = tree_sweep (
+            table->tree, hand != NULL ? hand : first_from (table, (struct bytes){0}), second_chance, &eviction);
+    set_hand (table, hand != NULL ? tree_key (hand) : (struct bytes){0});
     table_count_bytes (table);
-    return before > tree_bytes (table->tree) ? before - tree_bytes (table->tree) : 0;
+    return before - tree_bytes (table->tree);
 }

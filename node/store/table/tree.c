@@ -3,25 +3,16 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "node/store/table/tree_node.h"
+#include "node/store/table/tree_hints.h"
 #include "schemas/runtime/assert.h"
 
 /* What malloc keeps beside each block, taken as a constant so that accounts agree on every machine. */
 #define BLOCK_OVERHEAD 16
 
-/* What was sought last, by a hash of its key: a command reads a row before it writes it, and the same few rows (an offer, its
- * counters) come again with every booking. Entries never move, so a remembered one is right until it is freed. */
-#define MEMO_SLOTS 128
-
-struct memo {
-    uint32_t tags[MEMO_SLOTS]; /* more of the hash: what was not sought is told apart without a look at the entry */
-    struct tree_entry *entries[MEMO_SLOTS]; /* direct-mapped; NULL: nothing remembered */
-};
-
 struct tree {
     struct tree_node *root;
     size_t count, bytes;
-    struct memo *memo;
+    struct tree_hints *hints;
 };
 
 /* The way from the root to a leaf: inner nodes and the child taken in each. */
@@ -66,7 +57,7 @@ static bool value_inside (const struct tree_entry *entry)
     return entry->value == entry->key + entry->key_len;
 }
 
-static size_t entry_bytes (const struct tree_entry *entry)
+size_t tree_entry_bytes (const struct tree_entry *entry)
 {
     size_t bytes = sizeof *entry + entry->key_len + entry->value_room + BLOCK_OVERHEAD;
     return value_inside (entry) ? bytes : bytes + BLOCK_OVERHEAD;
@@ -94,48 +85,18 @@ static void entry_free (struct tree_entry *entry)
     free (entry);
 }
 
-/* Spreads keys that differ in any byte; never stored, so it may change. */
-static uint64_t memo_hash (struct bytes key)
-{
-    uint64_t mix = key.len * UINT64_C (0x9e3779b97f4a7c15);
-    size_t at = 0;
-    for (; at + 8 <= key.len; at += 8) {
-        uint64_t word;
-        memcpy (&word, key.data + at, 8);
-        mix = (mix ^ word) * UINT64_C (0xff51afd7ed558ccd);
-        mix ^= mix >> 32;
-    }
-    for (; at < key.len; at++)
-        mix = (mix ^ key.data[at]) * UINT64_C (0x100000001b3);
-    return mix ^ (mix >> 29);
-}
-
-static struct tree_entry *memo_find (const struct tree *tree, uint64_t hash, struct bytes key)
-{
-    struct tree_entry *entry = tree->memo->entries[hash % MEMO_SLOTS];
-    if (entry == NULL || tree->memo->tags[hash % MEMO_SLOTS] != (uint32_t) (hash >> 32))
-        return NULL;
-    return bytes_equal (tree_key (entry), key) ? entry : NULL;
-}
-
-static void memo_put (const struct tree *tree, uint64_t hash, struct tree_entry *entry)
-{
-    tree->memo->entries[hash % MEMO_SLOTS] = entry;
-    tree->memo->tags[hash % MEMO_SLOTS] = (uint32_t) (hash >> 32);
-}
-
 struct tree *tree_new (void)
 {
     struct tree *tree = malloc (sizeof *tree);
     struct tree_node *root = node_new (0);
-    struct memo *memo = calloc (1, sizeof *memo);
-    if (tree == NULL || root == NULL || memo == NULL) {
+    struct tree_hints *hints = calloc (1, sizeof *hints);
+    if (tree == NULL || root == NULL || hints == NULL) {
         free (tree);
         free (root);
-        free (memo);
+        free (hints);
         return NULL;
     }
-    *tree = (struct tree){.root = root, .bytes = node_bytes (0), .memo = memo};
+    *tree = (struct tree){.root = root, .bytes = node_bytes (0), .hints = hints};
     return tree;
 }
 
@@ -156,15 +117,17 @@ void tree_destroy (struct tree **tree)
     if (*tree == NULL)
         return;
     node_free ((*tree)->root);
-    free ((*tree)->memo);
+    free ((*tree)->hints);
     free (*tree);
     *tree = NULL;
 }
 
 /* The child of an inner node under which key belongs: separators are the first keys of what is right of them. */
-static unsigned child_of (const struct tree_node *node, struct bytes key)
+static unsigned child_of (struct tree_node *node, struct bytes key)
 {
     bool found;
+    for (unsigned i = 0; i <= node->count; i += 8) /* a cache line of children, meanwhile */
+        __builtin_prefetch (as_inner (node)->child + i);
     unsigned slot = tree_node_search (node, key, &found);
     return found ? slot + 1 : slot;
 }
@@ -183,26 +146,32 @@ static struct tree_leaf *descend (const struct tree *tree, struct bytes key, str
     return as_leaf (node);
 }
 
-static struct tree_entry *locate (const struct tree *tree, struct bytes key)
+/* The entry of a key. NULL: there is none, and *place is where it belongs. */
+static struct tree_entry *locate (const struct tree *tree, struct bytes key, struct tree_cursor *place)
 {
-    struct tree_node *node = tree->root;
-    while (node->level > 0)
-        node = as_inner (node)->child[child_of (node, key)];
+    uint64_t hash = tree_hints_hash (key);
+    struct tree_entry *entry = tree_hints_entry (tree->hints, hash, key);
+    if (entry != NULL)
+        return entry;
     bool found;
-    unsigned slot = tree_node_search (node, key, &found);
-    return found ? node->entry[slot] : NULL;
+    struct tree_leaf **finger = tree_hints_finger (tree->hints, key);
+    if (!tree_hints_within (*finger, key, &place->slot, &found)) {
+        struct tree_path path;
+        *finger = descend (tree, key, &path);
+        place->slot = tree_node_search (&(*finger)->node, key, &found);
+    }
+    place->leaf = *finger;
+    if (!found)
+        return NULL;
+    entry = (*finger)->node.entry[place->slot];
+    tree_hints_found (tree->hints, hash, entry);
+    return entry;
 }
 
 struct tree_entry *tree_find (const struct tree *tree, struct bytes key)
 {
-    uint64_t hash = memo_hash (key);
-    struct tree_entry *entry = memo_find (tree, hash, key);
-    if (entry != NULL)
-        return entry;
-    entry = locate (tree, key);
-    if (entry != NULL)
-        memo_put (tree, hash, entry);
-    return entry;
+    struct tree_cursor place;
+    return locate (tree, key, &place);
 }
 
 /* Adds (separator, right) behind child `at` of an inner node with a free slot. */
@@ -221,15 +190,15 @@ static struct tree_entry *inner_split (struct tree_inner *inner, struct tree_inn
     memcpy (right->child, inner->child + keep + 1, (TREE_SLOTS - keep) * sizeof *right->child);
     tree_node_move (&right->node, 0, &inner->node, keep + 1, TREE_SLOTS - keep - 1);
     tree_node_remove (&inner->node, keep);
-    tree_node_refit (&inner->node);
     return separator;
 }
 
-/* Splits a full leaf before an insert at `slot`. Keys that only ever grow leave three quarters behind, not a half. */
+/* Splits a full leaf before an insert at `slot`. As near to it as may be: where keys grow, the next ones come there too, and
+ * leave three quarters behind, not a half. */
 static void leaf_split (struct tree_leaf *leaf, struct tree_leaf *right, unsigned slot)
 {
-    bool grows = slot == TREE_SLOTS && leaf->next == NULL;
-    unsigned keep = grows ? TREE_SLOTS - TREE_SLOTS_MIN : TREE_SLOTS / 2;
+    unsigned most = TREE_SLOTS - TREE_SLOTS_MIN;
+    unsigned keep = slot < TREE_SLOTS_MIN ? TREE_SLOTS_MIN : slot > most ? most : slot;
     tree_node_move (&right->node, 0, &leaf->node, keep, TREE_SLOTS - keep);
     right->prev = leaf;
     right->next = leaf->next;
@@ -290,30 +259,28 @@ struct tree_entry *tree_insert (struct tree *tree, struct bytes key, size_t valu
 {
     maitre_assert (key.len <= UINT16_MAX);
     maitre_assert (value_len <= UINT32_MAX / 2);
-    uint64_t hash = memo_hash (key);
-    struct tree_entry *entry = memo_find (tree, hash, key);
-    *made = false;
+    struct tree_cursor place = {0};
+    struct tree_entry *entry = locate (tree, key, &place);
+    *made = entry == NULL;
     if (entry != NULL)
         return entry;
-    struct tree_path path;
-    struct tree_leaf *leaf = descend (tree, key, &path);
-    bool found;
-    unsigned slot = tree_node_search (&leaf->node, key, &found);
-    *made = !found;
-    if (found)
-        return leaf->node.entry[slot];
-
+    struct tree_leaf *leaf = place.leaf;
+    unsigned slot = place.slot;
     entry = entry_new (key, value_len);
     struct tree_node *spare[TREE_DEPTH_MAX + 2];
     unsigned spares = 0;
     bool full = leaf->node.count == TREE_SLOTS;
+    struct tree_path path;
+    if (full) {
+        const struct tree_leaf *same = descend (tree, key, &path);
+        maitre_assert (same == leaf);
+    }
     if (entry == NULL || (full && !spare_nodes (&path, spare, &spares))) {
         free (entry);
         return NULL;
     }
     tree->count++;
-    tree->bytes += entry_bytes (entry);
-    memo_put (tree, hash, entry);
+    tree->bytes += tree_entry_bytes (entry);
     if (!full) {
         tree_node_insert (&leaf->node, slot, entry);
         return entry;
@@ -333,17 +300,17 @@ bool tree_set_value (struct tree *tree, struct tree_entry *entry, struct bytes v
 {
     maitre_assert (value.len <= UINT32_MAX / 2);
     if (value.len > entry->value_room) {
-        size_t room = (value.len + 15) & ~(size_t) 15;
+        size_t room = (value.len + value.len / 4 + 15) & ~(size_t) 15; /* what grew will grow again */
         uint8_t *block = malloc (room);
         if (block == NULL)
             return false;
         memcpy (block, value.data, value.len);
-        tree->bytes -= entry_bytes (entry);
+        tree->bytes -= tree_entry_bytes (entry);
         if (!value_inside (entry))
             free (entry->value);
         entry->value = block;
         entry->value_room = (uint32_t) room;
-        tree->bytes += entry_bytes (entry);
+        tree->bytes += tree_entry_bytes (entry);
     } else if (value.len > 0) {
         memmove (entry->value, value.data, value.len);
     }
@@ -370,6 +337,7 @@ static void join (struct tree *tree, struct tree_inner *parent, unsigned at)
     if (left->level == 0) {
         struct tree_leaf *gone = as_leaf (right);
         tree_node_move (left, left->count, right, 0, right->count);
+        tree_hints_forget_leaf (tree->hints, gone);
         as_leaf (left)->next = gone->next;
         if (gone->next != NULL)
             gone->next->prev = as_leaf (left);
@@ -437,6 +405,23 @@ static void refill (struct tree *tree, struct tree_path *path, struct tree_node 
     }
 }
 
+/* Entries have left a leaf, which may be empty now: mends the tree, and only then frees them, for a separator may name one. */
+static void drop (struct tree *tree, struct tree_path *path, struct tree_leaf *leaf, bool first_left,
+    struct tree_entry *const *gone, unsigned n)
+{
+    if (first_left && leaf->node.count > 0)
+        rename_separator (path, leaf->node.entry[0]);
+    else if (first_left && path->depth > 0 && path->child[path->depth - 1] == 0)
+        rename_separator (path, leaf->next->node.entry[0]); /* which joins it; any other child joins the one before */
+    refill (tree, path, &leaf->node);
+    tree->count -= n;
+    for (unsigned i = 0; i < n; i++) {
+        tree_hints_forget_entry (tree->hints, gone[i]);
+        tree->bytes -= tree_entry_bytes (gone[i]);
+        entry_free (gone[i]);
+    }
+}
+
 bool tree_remove (struct tree *tree, struct bytes key)
 {
     struct tree_path path;
@@ -446,17 +431,35 @@ bool tree_remove (struct tree *tree, struct bytes key)
     if (!found)
         return false;
     struct tree_entry *entry = leaf->node.entry[slot];
-    uint64_t hash = memo_hash (key);
-    if (tree->memo->entries[hash % MEMO_SLOTS] == entry)
-        tree->memo->entries[hash % MEMO_SLOTS] = NULL;
     tree_node_remove (&leaf->node, slot);
-    if (slot == 0 && leaf->node.count > 0)
-        rename_separator (&path, leaf->node.entry[0]);
-    refill (tree, &path, &leaf->node);
-    tree->count--;
-    tree->bytes -= entry_bytes (entry);
-    entry_free (entry); /* last: key may be the entry's own */
+    drop (tree, &path, leaf, slot == 0, &entry, 1);
     return true;
+}
+
+struct tree_entry *tree_sweep (struct tree *tree, struct tree_entry *from, tree_judge *judge, void *argument)
+{
+    struct tree_path path;
+    struct tree_leaf *leaf = descend (tree, tree_key (from), &path);
+    struct tree_node *node = &leaf->node;
+    struct tree_entry *first = node->entry[0], *gone[TREE_SLOTS];
+    bool found;
+    unsigned slot = tree_node_search (node, tree_key (from), &found), n = 0;
+    maitre_assert (found);
+    tree_node_prefetch (node, slot);
+    for (; slot < node->count; slot++) {
+        enum tree_verdict verdict = judge (argument, node->entry[slot]);
+        if (verdict == TREE_STOP)
+            break;
+        if (verdict == TREE_REMOVE)
+            gone[n++] = node->entry[slot];
+        else if (n > 0)
+            tree_node_copy (node, slot - n, node, slot, 1);
+    }
+    struct tree_entry *next = tree_next (&(struct tree_cursor){.leaf = leaf, .slot = slot});
+    tree_node_copy (node, slot - n, node, slot, node->count - slot);
+    node->count = (uint16_t) (node->count - n);
+    drop (tree, &path, leaf, n > 0 && gone[0] == first, gone, n);
+    return next;
 }
 
 size_t tree_count (const struct tree *tree)
@@ -525,7 +528,7 @@ static struct tree_entry *check_node (
         *previous = leaf;
         *count += node->count;
         for (unsigned i = 0; i < node->count; i++)
-            *bytes += entry_bytes (node->entry[i]);
+            *bytes += tree_entry_bytes (node->entry[i]);
         return node->count > 0 ? node->entry[0] : NULL;
     }
     struct tree_inner *inner = as_inner (node);
@@ -547,12 +550,19 @@ void tree_check (const struct tree *tree)
     maitre_assert (last->next == NULL);
     maitre_assert (count == tree->count);
     maitre_assert (bytes == tree->bytes);
-    for (unsigned i = 0; i < MEMO_SLOTS; i++) {
-        struct tree_entry *entry = tree->memo->entries[i];
+    for (unsigned i = 0; i < TREE_MEMOS; i++) {
+        struct tree_cursor cursor;
+        struct tree_entry *entry = tree->hints->memos[i].entry;
         if (entry == NULL)
             continue;
-        uint64_t hash = memo_hash (tree_key (entry));
-        maitre_assert (hash % MEMO_SLOTS == i && tree->memo->tags[i] == (uint32_t) (hash >> 32));
-        maitre_assert (locate (tree, tree_key (entry)) == entry);
+        tree_seek (tree, tree_key (entry), &cursor);
+        const struct tree_entry *there = tree_next (&cursor);
+        maitre_assert (there == entry);
+    }
+    for (unsigned i = 0; i < TREE_FINGERS; i++) {
+        const struct tree_leaf *finger = tree->hints->fingers[i], *leaf = last;
+        while (finger != NULL && leaf != NULL && leaf != finger)
+            leaf = leaf->prev;
+        maitre_assert (leaf != NULL);
     }
 }

@@ -47,6 +47,13 @@ bool tree_set_value (struct tree *tree, struct tree_entry *entry, struct bytes v
 /* Takes the entry of `key` out and frees it. False when it was not there. Cursors die. */
 bool tree_remove (struct tree *tree, struct bytes key);
 
+enum tree_verdict { TREE_KEEP, TREE_REMOVE, TREE_STOP };
+typedef enum tree_verdict tree_judge (void *argument, struct tree_entry *entry); /* must not use the tree */
+
+/* Shows the judge `from` and some entries behind it, in order, and removes those that he condemns, for the price of one search.
+ * Returns the entry to go on from (the one that he stopped at), NULL behind the last. Cursors die. */
+struct tree_entry *tree_sweep (struct tree *tree, struct tree_entry *from, tree_judge *judge, void *argument);
+
 static inline struct bytes tree_key (const struct tree_entry *entry)
 {
     return (struct bytes){.data = entry->key, .len = entry->key_len};
@@ -73,6 +80,7 @@ struct tree_entry *tree_prev (struct tree_cursor *cursor);
 
 size_t tree_count (const struct tree *tree);
 size_t tree_bytes (const struct tree *tree); /* memory of nodes and entries, estimated the same way on every machine */
+size_t tree_entry_bytes (const struct tree_entry *entry);
 
 /* Asserts the invariants. O(n). */
 void tree_check (const struct tree *tree);
