@@ -20,6 +20,7 @@
 #define DESCRIPTORS_KEPT 16 /* no connection takes the last ones: the databases open files all the time */
 #define FILES_LEAST 20      /* that a database may keep open; RocksDB takes no less ... */
 #define FILES_MOST 1024
+#define LOG_MEMTABLE_MOST (16 * MIB) /* a start reads it twice, and writes it again */
 #define TOKEN_CACHE_MAX 4096
 #define MIB (UINT64_C (1024) * 1024)
 
@@ -113,6 +114,7 @@ static uint64_t descriptors_spare (const struct node_config *config)
 static bool open_store (struct core *core, struct node_error *error)
 {
     uint64_t files = FILES_LEAST + descriptors_spare (&core->config) / 8;
+    size_t memtable = small_share (core, 8);
     if (!close_folder (core->config.data, error))
         return false;
     struct store_options options = {
@@ -120,7 +122,8 @@ static bool open_store (struct core *core, struct node_error *error)
         .node = core->config.node,
         .state_from_others = core->config.replication > 1 && core->config.nodes.node_count > 1,
         /* Not the same on all nodes: one whose disk takes a full memtable is then the only one, and the others are a majority. */
-        .log_memtable_bytes = small_share (core, 8) / 8 * (8 - core->config.node % 3),
+        .log_memtable_bytes =
+            (memtable < LOG_MEMTABLE_MOST ? memtable : LOG_MEMTABLE_MOST) / 8 * (8 - core->config.node % 3),
         .state_cache_bytes = small_share (core, 8),
         .shards_a_file = flush_span (&core->config),
         .open_files_max = (int) (files < FILES_MOST ? files : FILES_MOST),

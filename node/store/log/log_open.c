@@ -3,7 +3,9 @@
 #define MIB ((size_t) 1024 * 1024)
 /* A full memtable goes to the disk beside the syncs of the log, which must not wait for it. More log than that no node writes for
  * minutes on end, which it would take to fill the other memtables. */
-#define BACKGROUND_BYTES_PER_S (32 * MIB)
+#define BACKGROUND_BYTES_PER_S (64 * MIB)
+#define UNMERGED_LEAST 8 /* files */
+#define UNMERGED_MOST 32
 
 enum status database_open_log_at (
     struct store *store, struct database *log, const char *dir, enum database_use use, struct store_error *error)
@@ -19,7 +21,12 @@ enum status database_open_log_at (
         log->options, store->wal_torn ? rocksdb_point_in_time_recovery : rocksdb_absolute_consistency_recovery);
     rocksdb_options_set_compression (log->options, rocksdb_no_compression);
     /* Most of it is dead by the time that it would be merged. */
-    rocksdb_options_set_level0_file_num_compaction_trigger (log->options, 8);
+    int unmerged = database_open_files (store) / 3;
+    unmerged = unmerged < UNMERGED_LEAST ? UNMERGED_LEAST : unmerged > UNMERGED_MOST ? UNMERGED_MOST : unmerged;
+    rocksdb_options_set_level0_file_num_compaction_trigger (log->options, unmerged);
+    rocksdb_options_set_level0_slowdown_writes_trigger (log->options, unmerged * 5 / 2);
+    rocksdb_options_set_level0_stop_writes_trigger (log->options, unmerged * 9 / 2);
+    rocksdb_options_set_max_bytes_for_level_base (log->options, (uint64_t) UNMERGED_MOST * memtable);
     database_limit (log, BACKGROUND_BYTES_PER_S);
     database_set_table (log, 4 * MIB, 64 * 1024, false);
     rocksdb_readoptions_set_fill_cache (log->read, 0);

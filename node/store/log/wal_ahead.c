@@ -10,16 +10,18 @@
 #include "node/store/log/wal_internal.h"
 
 #define CHUNK_BYTES (256u * 1024)
+#define PAGE_BYTES 4096u /* what is written at once becomes one folio, all of which each turn would make dirty */
 
 /* O_APPEND: whoever writes to the file at the same time, the zeros come behind it. */
 static void grow (const char *path)
 {
-    static const uint8_t zeros[CHUNK_BYTES];
+    static const uint8_t zeros[PAGE_BYTES];
     int fd = path == NULL ? -1 : open (path, O_WRONLY | O_APPEND | O_CLOEXEC);
-    ssize_t grown = fd < 0 ? 0 : write (fd, zeros, sizeof zeros);
-    (void) grown; /* without them a sync is only slower */
-    if (fd >= 0)
-        close (fd);
+    if (fd < 0)
+        return; /* without them a sync is only slower */
+    for (size_t grown = 0; grown < CHUNK_BYTES && write (fd, zeros, sizeof zeros) > 0;)
+        grown += sizeof zeros;
+    close (fd);
 }
 
 void wal_ahead (const char *dir, size_t *left, size_t bytes)

@@ -3,7 +3,7 @@
 #include "node/store/state/state_internal.h"
 
 #define MIB ((size_t) 1024 * 1024)
-#define MERGED_BYTES_PER_S (8 * MIB) /* the log is synced on the same disk meanwhile */
+#define MERGED_BYTES_PER_S (5 * MIB) /* an eighth of a core; the log is synced on the same disk meanwhile */
 #define UNMERGED_BYTES (512 * MIB)
 #define UNMERGED_MOST 128 /* files: who reads a range opens all of them */
 

@@ -12,7 +12,7 @@
 #include "node/store/table/table_internal.h"
 #include "schemas/runtime/assert.h"
 
-#define QUOTA_FIRST 256
+#define QUOTA_FIRST 32
 #define QUOTA_FACTOR 4
 #define STEP_AT_START 4096
 
