@@ -11,6 +11,10 @@ static void check_log (const struct raft *raft)
     maitre_assert (raft->commit <= last);
     maitre_assert (raft->apply_next - 1 <= raft->persisted_index); /* I2 */
     maitre_assert (raft->persisted_index <= last);
+    if (raft->log.count > 0) {
+        maitre_assert (raft->log.last_term == raft_log_get (&raft->log, last)->term);
+        maitre_assert (raft->log.last_end == raft->log.ends[raft->log.start + raft->log.count - 1]);
+    }
     uint64_t term = raft->log.snapshot_term;
     uint64_t from = last > 64 && last - 64 > raft->log.snapshot_index ? last - 64 : raft->log.snapshot_index;
     for (uint64_t i = from + 1; i <= last; i++) { /* I3; what is older was checked when it was younger */

@@ -30,6 +30,7 @@ struct raft_log {
     size_t start, count, size;
     uint64_t snapshot_index, snapshot_term;
     uint64_t snapshot_end;
+    uint64_t last_term, last_end; /* of the last entry, if count > 0: every step asks, and the arrays are cold */
     struct raft_segment *oldest, *newest;
 };
 

@@ -66,6 +66,8 @@ uint64_t raft_log_term (const struct raft_log *log, uint64_t index)
 {
     if (index == log->snapshot_index)
         return log->snapshot_term;
+    if (index == raft_log_last (log))
+        return log->last_term;
     const struct raft_entry *entry = raft_log_get (log, index);
     maitre_assert (!entry || entry->index == index);
     return entry ? entry->term : 0;
@@ -73,7 +75,7 @@ uint64_t raft_log_term (const struct raft_log *log, uint64_t index)
 
 uint64_t raft_log_last_term (const struct raft_log *log)
 {
-    return log->count == 0 ? log->snapshot_term : log->entries[log->start + log->count - 1].term;
+    return log->count == 0 ? log->snapshot_term : log->last_term;
 }
 
 static uint64_t end_at (const struct raft_log *log, uint64_t index)
@@ -82,6 +84,8 @@ static uint64_t end_at (const struct raft_log *log, uint64_t index)
         return log->snapshot_end;
     maitre_assert (index > log->snapshot_index);
     maitre_assert (index <= raft_log_last (log));
+    if (index == raft_log_last (log))
+        return log->last_end;
     return log->ends[log->start + (size_t) (index - log->snapshot_index - 1)];
 }
 
@@ -173,7 +177,8 @@ enum status raft_log_append (struct raft_log *log, const struct raft_entry *entr
     }
     uint64_t end = end_at (log, raft_log_last (log)) + entry->payload.len;
     log->entries[log->start + log->count] = copy;
-    log->ends[log->start + log->count] = end;
+    log->ends[log->start + log->count] = log->last_end = end;
+    log->last_term = entry->term;
     log->count++;
     return STATUS_OK;
 }
@@ -216,6 +221,8 @@ void raft_log_truncate (struct raft_log *log, uint64_t index)
     const uint8_t *first = NULL; /* where the dropped payloads begin */
     for (size_t i = keep; i < log->count && !first; i++)
         first = log->entries[log->start + i].payload.data;
+    log->last_term = raft_log_term (log, index);
+    log->last_end = end_at (log, index);
     log->count = keep;
     if (!first)
         return;

@@ -11,13 +11,13 @@ _Static_assert(BLOCK_BYTES % sizeof (uint64_t) == 0, "a block is made of aligned
 
 struct output_block {
     struct output_block *next;
-    size_t used, size;
+    size_t size;
     uint64_t data[]; /* uint64_t for its alignment */
 };
 
 void output_init (struct output *self)
 {
-    self->blocks = NULL;
+    *self = (struct output){0};
 }
 
 static void blocks_free (struct output_block *block)
@@ -32,17 +32,17 @@ static void blocks_free (struct output_block *block)
 void output_close (struct output *self)
 {
     blocks_free (self->blocks);
-    self->blocks = NULL;
+    *self = (struct output){0};
 }
 
 void output_reset (struct output *self)
 {
     struct output_block *block = self->blocks;
-    if (block == NULL)
+    if (self->used == 0)
         return;
     blocks_free (block->next);
     block->next = NULL;
-    block->used = 0;
+    self->used = 0;
     maitre_assert (block->size >= BLOCK_BYTES);
     if (block->size > BLOCK_BYTES) { /* a long list must not stay resident in every shard */
         free (block);
@@ -54,18 +54,19 @@ void *output_alloc (struct output *self, size_t size)
 {
     size = (size + 7) & ~(size_t) 7;
     struct output_block *block = self->blocks;
-    if (block == NULL || block->size - block->used < size) {
+    if (block == NULL || block->size - self->used < size) {
         size_t room = size > BLOCK_BYTES ? size : BLOCK_BYTES;
         struct output_block *fresh = malloc (sizeof *fresh + room);
         maitre_assert (fresh != NULL);
-        *fresh = (struct output_block){.next = block, .used = 0, .size = room};
+        *fresh = (struct output_block){.next = block, .size = room};
         self->blocks = block = fresh;
+        self->used = 0;
     }
-    maitre_assert (block->size - block->used >= size);
-    maitre_assert (block->used % sizeof (uint64_t) == 0);
-    void *memory = (uint8_t *) block->data + block->used;
-    block->used += size;
-    maitre_assert (block->used <= block->size);
+    maitre_assert (block->size - self->used >= size);
+    maitre_assert (self->used % sizeof (uint64_t) == 0);
+    void *memory = (uint8_t *) block->data + self->used;
+    self->used += size;
+    maitre_assert (self->used <= block->size);
     return memory;
 }
 
@@ -74,7 +75,7 @@ struct bytes output_copy (struct output *self, struct bytes data)
     if (data.len == 0)
         return (struct bytes){0};
     uint8_t *copy = output_alloc (self, data.len);
-    maitre_assert (self->blocks->used >= data.len);
+    maitre_assert (self->used >= data.len);
     memcpy (copy, data.data, data.len);
     return bytes_of (copy, data.len);
 }

@@ -13,6 +13,7 @@ struct output_block;
 
 struct output {
     struct output_block *blocks; /* newest first */
+    size_t used;                 /* of the newest; here, so that a turn without output touches no block */
 };
 
 void output_init (struct output *self);
