@@ -32,6 +32,7 @@
 #include "schemas/runtime/assert.h"
 
 #define CORE_PAGE_BYTES_MAX (4 * 1024 * 1024) /* a merged page of a list */
+#define CORE_SHARDS (SHARDS_MAX + 1)
 #define CORE_ARENA_BYTES (4 * 1024 * 1024)
 
 /* The services' view of a replica's state: survives a change of the table under it. */
@@ -95,6 +96,9 @@ struct core {
     struct poller poller;
     struct route_map map;
     struct replica **replicas; /* by shard, NULL where there is none; [0 .. config.shards] */
+    /* By shard, side by side: a turn touches only the replicas that it concerns. Both may say too much, never too little. */
+    uint64_t due_ms[CORE_SHARDS]; /* its turn is to be ended then; 0: at once */
+    bool in_batch[CORE_SHARDS];   /* replica_unwritten */
     uint32_t replicas_count;
     uint32_t suspects;
     bool impostors[CLUSTER_NODES_MAX + 1]; /* by node: the last word from that address had another uuid */
@@ -131,8 +135,10 @@ struct core {
     struct store_turn *collecting; /* the open batch */
     struct store_turn *at_writer;  /* NULL: the writer is free */
     uint64_t sealed_us;
-    uint64_t sync_us;   /* of late, smoothed */
-    bool after_waiting; /* something was put in the AFTER lane since the last seal */
+    uint64_t sync_us;       /* of late, smoothed */
+    uint64_t sync_least_us; /* of the last few dozen */
+    bool kept_open;         /* the open batch, for one more turn */
+    bool after_waiting;     /* something was put in the AFTER lane since the last seal */
     struct store_turn *install;
 
     struct arena arena; /* one request's decoded form */
@@ -160,7 +166,8 @@ bool replica_unwritten (const struct replica *replica);
 uint32_t replica_leader (const struct core *core, uint32_t shard);
 struct replica *replica_of (struct core *core, uint32_t shard);
 void replica_step (struct core *core, struct replica *replica, struct shard_event *event);
-uint64_t replica_deadline_ms (const struct core *core);
+void replica_wake (struct core *core, struct replica *replica);    /* its turn is ended as if it had been stepped */
+uint64_t replica_deadline_ms (const struct core *core);            /* the earliest of all */
 uint64_t replica_own_id (const struct core *core, uint32_t shard); /* 0: none */
 uint32_t replica_leads (const struct core *core);                  /* how many shards */
 /* Nobody else votes in its shard: what it lost could not be filled, nor could anybody lead in its place. */

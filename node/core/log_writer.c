@@ -1,8 +1,13 @@
 /* The writer commits one batch at a time, synced: on a quick disk the reactor itself, since the two changes of thread cost more
  * than it gains from not waiting; else a thread, while the reactor collects the next batch. */
+#include <sched.h>
+
 #include "node/core/core.h"
 
-#define SYNC_INLINE_US 1500 /* of a quick disk, by the mean of late */
+/* A disk is judged by its quickest syncs: on a busy machine most of a sync's time is the wait for a processor behind it. */
+#define QUICK_LEAST_US 1000
+#define QUICK_MEAN_US 5000
+#define COMPANY_LOAD 6 /* messages a millisecond, from which on more are about to come */
 
 static void *write_batches (void *argument)
 {
@@ -68,9 +73,11 @@ static void note_persisted (struct core *core)
     failpoint_pass (FAILPOINT_TURN_RELEASE_BEFORE);
     for (uint32_t shard = 0; shard <= core->config.shards; shard++) {
         struct replica *replica = core->replicas[shard];
-        if (replica != NULL)
-            replica->cut_sealed = false;
-        if (replica == NULL || replica->sealed == 0)
+        if (!core->in_batch[shard] || replica == NULL)
+            continue;
+        core->in_batch[shard] = replica->collecting != 0 || replica->cut_collecting;
+        replica->cut_sealed = false;
+        if (replica->sealed == 0)
             continue;
         replica->persisted = replica->sealed;
         replica->sealed = 0;
@@ -89,6 +96,8 @@ static void note_committed (struct core *core, enum status status, const struct 
     core->counters.batches++;
     core->counters.batch_us += spent_us;
     core->sync_us = (core->sync_us * 7 + spent_us) / 8;
+    uint64_t aged_us = core->sync_least_us + QUICK_LEAST_US / 32;
+    core->sync_least_us = spent_us < aged_us ? spent_us : aged_us;
     store_turn_reset (core->at_writer);
     core->at_writer = NULL;
     note_persisted (core);
@@ -117,7 +126,7 @@ static void seal (struct core *core)
 {
     for (uint32_t shard = 0; shard <= core->config.shards; shard++) {
         struct replica *replica = core->replicas[shard];
-        if (replica == NULL)
+        if (!core->in_batch[shard] || replica == NULL)
             continue;
         replica->sealed = replica->collecting;
         replica->collecting = 0;
@@ -129,11 +138,21 @@ static void seal (struct core *core)
     core->sealed_us = clock_us ();
 }
 
+/* Under load a batch stays open for one more turn, and ZeroMQ's thread gets the processor first: it sends what this turn made, and
+ * brings what came meanwhile. Nobody sleeps for that. */
+static bool stays_open (struct core *core)
+{
+    core->kept_open = !core->kept_open && core->load_per_ms >= COMPANY_LOAD;
+    if (core->kept_open)
+        sched_yield ();
+    return core->kept_open;
+}
+
 bool log_writer_submit (struct core *core)
 {
     struct writer *writer = &core->writer;
     bool empty = store_turn_empty (core->collecting);
-    if (core->at_writer != NULL || (empty && !core->after_waiting))
+    if (core->at_writer != NULL || (empty ? !core->after_waiting : stays_open (core)))
         return false;
     transport_seal (core->transport);
     core->after_waiting = false;
@@ -144,7 +163,7 @@ bool log_writer_submit (struct core *core)
     }
     seal (core);
     failpoint_pass (FAILPOINT_TURN_SUBMIT_BEFORE);
-    if (core->sync_us < SYNC_INLINE_US) {
+    if (core->sync_least_us < QUICK_LEAST_US && core->sync_us < QUICK_MEAN_US) {
         enum status status = store_turn_commit (core->at_writer, &writer->error);
         note_committed (core, status, &writer->error);
         return true;

@@ -8,13 +8,19 @@ struct replica *replica_of (struct core *core, uint32_t shard)
     return shard <= core->config.shards ? core->replicas[shard] : NULL;
 }
 
+void replica_wake (struct core *core, struct replica *replica)
+{
+    replica->stepped = !replica->dead;
+    core->due_ms[replica->shard] = 0;
+}
+
 void replica_step (struct core *core, struct replica *replica, struct shard_event *event)
 {
     if (replica->dead)
         return;
     event->now_ms = core->now_ms;
     event->wall_median_ms = core->wall_median_ms;
-    replica->stepped = true;
+    replica_wake (core, replica);
     shard_step (replica->core, event);
 }
 
@@ -22,9 +28,8 @@ uint64_t replica_deadline_ms (const struct core *core)
 {
     uint64_t deadline_ms = UINT64_MAX;
     for (uint32_t shard = 0; shard <= core->config.shards; shard++) {
-        const struct replica *replica = core->replicas[shard];
-        if (replica != NULL && replica->deadline_ms < deadline_ms)
-            deadline_ms = replica->deadline_ms;
+        if (core->due_ms[shard] < deadline_ms)
+            deadline_ms = core->due_ms[shard];
     }
     return deadline_ms;
 }

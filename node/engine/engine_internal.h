@@ -28,8 +28,6 @@ struct engine {
     struct metrics *metrics;
 
     uint64_t load_since_us;
-    uint64_t loaded_ms; /* when there was last much to do; 0: never */
-    bool policy_batch;
     uint64_t slow_tick_ms;
     uint64_t traced_ms; /* when a second began, and lines of trace.c since */
     uint32_t traced;
@@ -84,12 +82,6 @@ void metrics_close (struct engine *engine);
 /* peer_frames.c */
 void peer_links_drain (struct membership *membership);
 void peer_frames_drain (struct engine *engine);
-
-/* scheduling.c */
-/* Under load a thread that wakes up waits until the one that runs has done its turn, instead of taking its place
- * (SCHED_BATCH): what it then finds is a turn's worth of messages, sent and received together. With more threads than cores
- * that is a tenth of the node's time. With little to do a call should wait for nobody. Every 100 ms or so. */
-void scheduling_watch (struct engine *engine);
 
 /* turn_end.c */
 void turn_end_all (struct engine *engine);

@@ -1,7 +1,6 @@
 /* The reactor: one turn after another. */
 #include <errno.h>
 #include <string.h>
-#include <sys/prctl.h>
 #include <unistd.h>
 
 #include "node/calls/list_where.h"
@@ -11,29 +10,20 @@
 #define SLOW_TICK_MS 100
 #define GOODBYE_MS_MAX 200
 #define LOAD_WINDOW_US 2000
-#define BATCH_MS_MAX 1 /* a batch waits no longer for company */
 #define LEADERLESS_MS_MAX 1000
 #define REFUSED_KEYS_MS 10000
-
-static bool any_stepped (const struct core *core)
-{
-    for (uint32_t shard = 0; shard <= core->config.shards; shard++) {
-        if (core->replicas[shard] != NULL && core->replicas[shard]->stepped)
-            return true;
-    }
-    return false;
-}
 
 static long patience_ms (const struct upkeep *upkeep)
 {
     const struct core *core = upkeep->core;
     const struct calls *calls = upkeep->calls;
     const struct membership *membership = upkeep->membership;
-    if (calls->fanouts != NULL || calls->commons != NULL || calls->held_again || any_stepped (core) ||
+    if (calls->fanouts != NULL || calls->commons != NULL || calls->held_again ||
         upkeep->flush_building < upkeep->flushing_count || (upkeep->warming && upkeep->warm_us <= core->now_us))
         return 0;
-    bool waiting = core->at_writer == NULL && !store_turn_empty (core->collecting);
-    uint64_t until_ms = core->now_ms + (waiting ? BATCH_MS_MAX : POLL_MS_MAX);
+    if (core->at_writer == NULL && !store_turn_empty (core->collecting))
+        return 0;
+    uint64_t until_ms = core->now_ms + POLL_MS_MAX;
     uint64_t shards_ms = replica_deadline_ms (core);
     if (shards_ms < until_ms)
         until_ms = shards_ms;
@@ -57,8 +47,8 @@ static void fill_wait (struct engine *engine)
     poller_add (poller, WAIT_CALLS, front_socket (engine->front), -1);
     poller_add (poller, WAIT_CLIENTS, front_monitor_socket (engine->front), -1);
     poller_add (poller, WAIT_OTHER, NULL, core->writer.worker.event_fd);
-    poller_add (poller, WAIT_OTHER, NULL, engine->upkeep.flusher.worker.event_fd);
-    poller_add (poller, WAIT_OTHER, NULL, engine->calls.workers.worker.event_fd);
+    poller_add (poller, WAIT_WORKERS, NULL, engine->upkeep.flusher.worker.event_fd);
+    poller_add (poller, WAIT_WORKERS, NULL, engine->calls.workers.worker.event_fd);
     poller_add (poller, WAIT_OTHER, NULL, engine->stop_fd);
 }
 
@@ -113,7 +103,6 @@ static void slow_tick (struct engine *engine)
     disk_watch (core);
     slow_disk_watch (core);
     memory_watch (upkeep);
-    scheduling_watch (engine);
     revoked_keys_poll (&engine->calls);
     ended_tokens_poll (&engine->calls);
     places_poll (&engine->calls);
@@ -168,8 +157,10 @@ static void turn (struct engine *engine)
     core->counters.turns++;
     suspension_watch (membership);
     log_writer_completed (core);
-    password_workers_completed (calls);
-    flush_completed (upkeep);
+    if (poller_take (&core->poller, WAIT_WORKERS)) {
+        password_workers_completed (calls);
+        flush_completed (upkeep);
+    }
     peer_links_drain (membership);
     peer_frames_drain (engine);
     gossip_driver_drain (membership);
@@ -241,7 +232,6 @@ enum node_exit engine_run (struct engine *engine)
     core->now_us = clock_us ();
     core->now_ms = core->now_us / 1000;
     engine->membership.suspended_ms = clock_suspended_ms ();
-    prctl (PR_SET_TIMERSLACK, 1000ul); /* short pauses are to be short */
     failpoint_pass (FAILPOINT_START_RUN);
     gossip_driver_join (&engine->membership);
     event_log (EVENT_LOG_INFO, "node runs", event_log_text ("clients", front_endpoint (engine->front)),

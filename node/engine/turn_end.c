@@ -78,6 +78,7 @@ static void carry_out_persist (struct engine *engine, struct replica *replica, c
     }
     maitre_assert (effects->persist.sequence > replica->collecting);
     replica->collecting = effects->persist.sequence;
+    engine->core.in_batch[replica->shard] = true;
 }
 
 /* ---- duties 2 and 4: to the peers */
@@ -244,7 +245,10 @@ void turn_end_all (struct engine *engine)
 {
     struct core *core = &engine->core;
     for (uint32_t shard = 0; shard <= core->config.shards; shard++) {
+        if (core->due_ms[shard] > core->now_ms)
+            continue;
         struct replica *replica = core->replicas[shard];
+        core->due_ms[shard] = UINT64_MAX;
         if (replica == NULL)
             continue;
         /* Also a shard that something arrived for: one that is busy in every turn would send no heartbeat, and never look
@@ -255,6 +259,7 @@ void turn_end_all (struct engine *engine)
         }
         if (replica->stepped)
             end_turn (engine, replica);
+        core->due_ms[shard] = replica->stepped ? 0 : replica->deadline_ms;
     }
     asks_send (&engine->calls);
 }

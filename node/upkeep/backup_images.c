@@ -211,7 +211,7 @@ static void read_piece (struct upkeep *upkeep, struct call *call, const struct s
                 upkeep, backup->snapshot, backup->piece, SHARD_CHUNK_BYTES, &backup->piece_len, &backup->last)) {
             struct replica *replica = replica_of (core, backup->shard);
             if (replica != NULL)
-                replica->stepped = !replica->dead; /* the end of its turn looks whether its state is damaged */
+                replica_wake (upkeep->core, replica); /* the end of its turn looks whether its state is damaged */
             release (upkeep, backup);
             no_image (calls, call);
             return;

@@ -140,7 +140,7 @@ static void cut_log (struct core *core, struct replica *replica, uint64_t index)
         STATUS_OK)
         node_halt ("shard %u: its log cannot be cut for want of memory", replica->shard);
     failpoint_pass (FAILPOINT_PERSIST_CUT_AFTER);
-    replica->cut_collecting = true;
+    replica->cut_collecting = core->in_batch[replica->shard] = true;
     replica->compacted = index;
     core->counters.compactions++;
     struct shard_event event = {.type = SHARD_EVENT_COMPACT, .compact_index = index};

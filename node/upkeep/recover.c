@@ -381,6 +381,7 @@ static bool open_core (
         .balance = true,
         .founding_rules = core->founding ? RULES_NEWEST : 0,
     };
+    core->due_ms[row->shard] = 0;
     enum status status = shard_new (&config, core->now_ms, &replica->core);
     if (status == STATUS_RESOURCE_EXHAUSTED) /* nothing is wrong with the data */
         return node_fail (error, NODE_EXIT_RESOURCES, "shard %u: out of memory: give the node more", row->shard);

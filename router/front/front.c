@@ -27,6 +27,7 @@ struct front {
     struct front_outbox *outbox;
     bool flushed; /* because it was full */
     struct front_inbox *inbox;
+    uint32_t calls_before_look;
     struct front_call *call; /* the last request: lent out */
     zmq_msg_t frame;         /* received last */
     struct front_stats stats;
@@ -218,6 +219,18 @@ static bool take_message (struct front *front)
     return true;
 }
 
+/* A look into an empty socket costs two system calls: after one, a message's worth of waiting calls is served first. */
+static bool take_message_if_due (struct front *front)
+{
+    if (front->calls_before_look > 0 && !front_inbox_empty (front->inbox)) {
+        front->calls_before_look--;
+        return false;
+    }
+    bool took = take_message (front);
+    front->calls_before_look = took ? 0 : FRONT_CALLS_MAX;
+    return took;
+}
+
 static void refuse (
     struct front *front, const struct front_client *client, enum status why, const char *reason, const char *message)
 {
@@ -253,7 +266,7 @@ static enum status refuse_frames (struct front *front, const struct front_client
 
 enum status front_receive (struct front *front, struct front_request *request)
 {
-    bool took = take_message (front);
+    bool took = take_message_if_due (front);
     struct front_call *call = front->call = front_inbox_next (front->inbox);
     if (call == NULL)
         return took ? STATUS_INVALID_ARGUMENT : STATUS_NOT_FOUND; /* it was empty, or of one that is cut off */

@@ -288,6 +288,11 @@ bool front_inbox_over (struct front_inbox *inbox, struct front_client *client)
 
 /* ---- out */
 
+bool front_inbox_empty (const struct front_inbox *inbox)
+{
+    return inbox->turn == NULL;
+}
+
 struct front_call *front_inbox_next (struct front_inbox *inbox)
 {
     if (inbox->lent != NULL)

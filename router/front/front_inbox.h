@@ -54,6 +54,7 @@ bool front_inbox_over (struct front_inbox *inbox, struct front_client *client);
 
 /* The next call in turn; NULL: none. */
 struct front_call *front_inbox_next (struct front_inbox *inbox);
+bool front_inbox_empty (const struct front_inbox *inbox);
 
 /* Forgets what follows the call that was lent last in its message. */
 void front_inbox_skip (struct front_inbox *inbox);
