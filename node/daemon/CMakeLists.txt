@@ -1,6 +1,11 @@
 file(GLOB sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/*.c)
 if(sources)
   add_executable(maitred ${sources})
+  if(NOT (MAITRED_SANITIZE OR MAITRED_FUZZ OR MAITRED_VALGRIND)) # heap.h; first, so that all libraries use it
+    find_library(MIMALLOC_LIBRARY mimalloc REQUIRED)
+    target_link_libraries(maitred PRIVATE ${MIMALLOC_LIBRARY})
+    target_compile_definitions(maitred PRIVATE MAITRED_MIMALLOC)
+  endif()
   target_link_libraries(maitred PRIVATE engine)
   target_compile_definitions(maitred PRIVATE MAITRED_VERSION="${PROJECT_VERSION}")
   set_target_properties(maitred PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR})

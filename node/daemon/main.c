@@ -11,6 +11,7 @@
 #include "node/daemon/allow_faults.h"
 #include "node/daemon/create_cluster.h"
 #include "node/daemon/found.h"
+#include "node/daemon/heap.h"
 #include "node/daemon/join.h"
 #include "node/daemon/memory_keeper.h"
 #include "node/daemon/snapshot.h"
@@ -89,6 +90,8 @@ static int run (const struct node_config *config)
         text_out_error ("maitred", error.text);
         return error.exit;
     }
+    /* State, and as much again for logs and RocksDB. Only now, so that a small node stays small. */
+    heap_use_huge_pages (2 * config->limits.memory_mib * 1024 * 1024);
     struct sigaction action = {.sa_handler = on_signal};
     sigaction (SIGTERM, &action, NULL);
     sigaction (SIGINT, &action, NULL);

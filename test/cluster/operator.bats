@@ -137,6 +137,21 @@ log_has_file() { find "$CLUSTER/data-1/log" -name '*.sst' | grep -q .; }
   done
 }
 
+@test "ZeroMQ gets the node's own heap and getpid" {
+  ! sanitized || skip "a sanitizer has a heap of its own"
+  LD_BIND_NOW=1 LD_DEBUG=bindings "$BIN/maitred" --version 2>"$BATS_TEST_TMPDIR/bound"
+  grep -q "libzmq.* to .*libmimalloc.* symbol .malloc'" "$BATS_TEST_TMPDIR/bound"
+  grep -q "libzmq.* to .*/maitred .* symbol .getpid'" "$BATS_TEST_TMPDIR/bound"
+}
+
+@test "the heap may grow on huge pages" {
+  ! sanitized && [ -d /sys/kernel/mm/transparent_hugepage ] || skip "no huge pages here"
+  printf 'limits\n    memory_mib = 256\n' >>"$CLUSTER/node-1.conf"
+  node_with env
+  until_true 20 ready
+  same $((512 * 1024)) "$(awk '/^Size:/ {size = $2} /^VmFlags:.* hg/ {all += size} END {print all + 0}' "/proc/$pid/smaps")" KiB
+}
+
 @test "an address that comes late, as at boot: the node waits for it" {
   unshare -n true || skip "no network namespaces here"
   cluster_files 1 4 --host 10.9.8.7
