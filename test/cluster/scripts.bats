@@ -46,6 +46,15 @@ load helpers
   same "" "$(find "$TMPDIR" -name 'maitred-bench.*')" "folders left"
 }
 
+@test "scripts/bench: rounds take turns with the other command, and tell what was written" {
+  run --separate-stderr "$ROOT/scripts/bench" reserve:8 --rounds 2 --filled 1 --vs 'echo other {clients}' --seconds 1 --warmup 0 \
+    --no-curve --shards 8 --bin "$BIN"
+  same 0 "$status" "exit code ($stderr)"
+  same "4, other 8, other 8" "${#lines[@]}, ${lines[1]}, ${lines[3]}"
+  [ "$(stat -f -c %T "$TMPDIR")" = tmpfs ] || [ "$(printf '%s' "${lines[2]}" | json written_bytes_per_op)" -gt 100 ]
+  same "" "$(find "$TMPDIR" -name 'maitred-bench.*')" "folders left"
+}
+
 @test "a build that was named and is none is refused with 2 and the command that makes it, and nothing is made" {
   none=$BATS_TEST_TMPDIR/none
   mkdir "$BATS_TEST_TMPDIR/empty"
@@ -82,6 +91,7 @@ scripts/wedding --students 1001 1 1000
 scripts/cluster+up --port 65001 1 65000
 scripts/cluster+up --shards 0 1 4096
 scripts/bench --seconds 0 1 86400
+scripts/bench --rounds 0 1 1000
 scripts/bench --nodes soon 1 99
 scripts/failpoints --rounds 0 1 100000
 scripts/chaos+smoke --seconds 1 5 86400
