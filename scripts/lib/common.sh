@@ -128,6 +128,14 @@ is_gone() {
   [ "$(find "/proc/${1:-none}/task" -mindepth 1 -maxdepth 1 2>/dev/null | wc -l)" -le 1 ]
 }
 
+# data_bytes FILE: its size, of a write-ahead file without the zeros that are written ahead (1 where it has nothing else).
+data_bytes() {
+  case $1 in
+    *.log) perl -0777 -ne 'print /^.*[^\0]/s ? $+[0] : 1' <"$1" ;;
+    *) stat -c %s "$1" ;;
+  esac
+}
+
 port_block_taken() {
   local pid started
   read -r pid started 2>/dev/null <"$1" && [ "$(process_start "$pid")" = "$started" ]

@@ -18,6 +18,7 @@ record() {
       n = 0
       for (at = 0; at + 7 <= NR;) {
         if (32768 - at % 32768 < 7) {at += 32768 - at % 32768; continue}
+        if (byte[at + 6] == 0) break # the zeros that are written ahead
         size = 7 + byte[at + 4] + 256 * byte[at + 5]; begin[n] = at; long[n++] = size; at += size
       }
       i = which == "head" ? 0 : which == "middle" ? int(n / 2) : n - 2

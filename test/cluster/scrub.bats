@@ -17,7 +17,7 @@ is_zero() { [ "$(metric "$1" "$2")" = 0 ]; }
 # flip FILE: one bit in its middle, in place.
 flip() {
   local at byte
-  at=$(($(stat -c %s "$1") / 2))
+  at=$(($(data_bytes "$1") / 2))
   byte=$(od -An -tu1 -j "$at" -N 1 "$1" | tr -d ' ')
   printf '%b' "\\0$(printf '%03o' $((byte ^ 4)))" | dd of="$1" bs=1 seek="$at" conv=notrunc status=none
 }

@@ -29,7 +29,7 @@ setup() {
 # flip FILE [PART-IN-100]: one bit.
 flip() {
   local at byte
-  at=$(($(stat -c %s "$1") * ${2:-50} / 100))
+  at=$(($(data_bytes "$1") * ${2:-50} / 100))
   byte=$(od -An -tu1 -j "$at" -N 1 "$1" | tr -d ' ')
   printf '%b' "\\0$(printf '%03o' $((byte ^ 4)))" | dd of="$1" bs=1 seek="$at" conv=notrunc status=none
 }
@@ -117,7 +117,7 @@ finds() {
   finds 0 note 'log/*.log'
   rm -rf "$COPY" && cp -a "$FOLDER" "$COPY"
   # Half of the log gone, at a record's end or not: MARK, or the state, knows better.
-  truncate -s "$(($(stat -c %s "$wal") / 2))" "$wal"
+  truncate -s "$(($(data_bytes "$wal") / 2))" "$wal"
   run maitre node verify "$COPY" --json
   same 1 "$status" "exit code ($output)"
 }
