@@ -20,6 +20,7 @@
 #define DESCRIPTORS_KEPT 16 /* no connection takes the last ones: the databases open files all the time */
 #define FILES_LEAST 20      /* that a database may keep open; RocksDB takes no less ... */
 #define FILES_MOST 1024
+#define CACHE_LEAST (4 * MIB)
 #define LOG_MEMTABLE_MOST (16 * MIB) /* a start reads it twice, and writes it again */
 #define TOKEN_CACHE_MAX 4096
 #define MIB (UINT64_C (1024) * 1024)
@@ -114,7 +115,7 @@ static uint64_t descriptors_spare (const struct node_config *config)
 static bool open_store (struct core *core, struct node_error *error)
 {
     uint64_t files = FILES_LEAST + descriptors_spare (&core->config) / 8;
-    size_t memtable = small_share (core, 8);
+    size_t memtable = small_share (core, 8), cache = core->config.limits.memory_mib / 8 * MIB;
     if (!close_folder (core->config.data, error))
         return false;
     struct store_options options = {
@@ -124,7 +125,8 @@ static bool open_store (struct core *core, struct node_error *error)
         /* Not the same on all nodes: one whose disk takes a full memtable is then the only one, and the others are a majority. */
         .log_memtable_bytes =
             (memtable < LOG_MEMTABLE_MOST ? memtable : LOG_MEMTABLE_MOST) / 8 * (8 - core->config.node % 3),
-        .state_cache_bytes = small_share (core, 8),
+        /* It has to hold the filters of all files: one that is not there is read whole for every key that is asked for. */
+        .state_cache_bytes = cache < CACHE_LEAST ? CACHE_LEAST : cache,
         .shards_a_file = flush_span (&core->config),
         .open_files_max = (int) (files < FILES_MOST ? files : FILES_MOST),
     };
