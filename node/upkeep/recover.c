@@ -4,8 +4,8 @@
 
 #include "node/upkeep/recover.h"
 
-/* Of the memory for state, the part that is filled before the node answers: that takes a tenth of a second. The rest comes into
- * memory while it serves; what is damaged of that is met then, and filled by others, so a replica that nobody else has is always
+/* Of the memory for state, the part that is filled before the node answers, where the state is no larger: a tenth of a second. The
+ * rest comes into memory while it serves; what is damaged of that is met then, and filled by others, so a replica that nobody else has is always
  * read. */
 #define START_SHARE 256
 
@@ -215,7 +215,9 @@ static enum status load_table (struct upkeep *upkeep, struct found *found, struc
     if (found_alone (upkeep->core, found))
         return table_load_all (found->table, why);
     bool over = true;
-    enum status status = table_warm_at_start (found->table, upkeep->budget.max_bytes / START_SHARE, &over, why);
+    size_t share = upkeep->budget.max_bytes / START_SHARE;
+    enum status status =
+        table_warm_at_start (found->table, store_held_bytes (upkeep->core->store) <= share ? share : 0, &over, why);
     found->warms = !over;
     return status;
 }

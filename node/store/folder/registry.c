@@ -13,6 +13,7 @@ void registry_close (struct registry *registry)
     for (size_t i = 0; i < registry->count; i++) {
         free (registry->records[i]->runs);
         free (registry->records[i]->config);
+        free (registry->records[i]->ends);
         free (registry->records[i]);
     }
     free (registry->records);

@@ -71,6 +71,7 @@ struct registry_record {
     uint64_t broken_index, broken_last; /* it goes on at this entry, behind the last one of before */
     uint32_t generation;
     struct registry_rows rows;
+    uint8_t *ends; /* ends.c; NULL: not known */
     uint8_t *config;
     size_t config_len;
     struct registry_run *runs; /* runs[run_first, run_end) */

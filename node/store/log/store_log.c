@@ -6,6 +6,7 @@
 #include <stdlib.h>
 
 #include "node/failpoint/failpoint.h"
+#include "node/store/folder/ends.h"
 #include "node/store/folder/rows.h"
 #include "schemas/runtime/assert.h"
 #include "schemas/runtime/planted.h"
@@ -531,6 +532,7 @@ static enum status recover (struct reader *reader)
     if (status == STATUS_OK) {
         registry_check (&store->registry);
         rows_load (store);
+        ends_load (store);
         status = hand_out (reader);
     }
     rocksdb_iter_destroy (reader->iterator);

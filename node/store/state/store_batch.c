@@ -5,7 +5,8 @@
 
 #include "schemas/runtime/assert.h"
 
-#define BLOCK_BYTES ((size_t) 256 * 1024)
+#define BLOCK_BYTES_FIRST ((size_t) 4 * 1024) /* a round has a batch for each of up to a thousand shards */
+#define BLOCK_BYTES_MOST ((size_t) 256 * 1024)
 #define ROWS_AHEAD 4 /* rows are read in the order of their keys, and lie in that of their changes */
 #define BYTES_AHEAD 512
 
@@ -31,6 +32,7 @@ struct store_batch {
     struct batch_row *rows;
     size_t count, room, bytes;
     uint64_t total;
+    struct bytes ends; /* in a block */
     bool totalled, sorted;
 };
 
@@ -67,7 +69,9 @@ static uint8_t *take_room (struct store_batch *batch, size_t len)
 {
     struct batch_block *block = batch->blocks;
     if (block == NULL || block->size - block->used < len) {
-        size_t size = len > BLOCK_BYTES ? len : BLOCK_BYTES;
+        size_t size = block == NULL ? BLOCK_BYTES_FIRST : 2 * block->size;
+        size = size < BLOCK_BYTES_MOST ? size : BLOCK_BYTES_MOST;
+        size = size > len ? size : len;
         block = malloc (sizeof *block + size);
         if (block == NULL)
             return NULL;
@@ -178,6 +182,20 @@ bool store_batch_total (const struct store_batch *batch, uint64_t *rows)
 {
     *rows = batch->total;
     return batch->totalled;
+}
+
+void store_batch_set_ends (struct store_batch *batch, struct bytes ends)
+{
+    uint8_t *copy = take_room (batch, ends.len);
+    if (copy == NULL)
+        return;
+    memcpy (copy, ends.data, ends.len);
+    batch->ends = bytes_of (copy, ends.len);
+}
+
+struct bytes store_batch_ends (const struct store_batch *batch)
+{
+    return batch->ends;
 }
 
 void store_batch_sort (struct store_batch *batch)

@@ -40,6 +40,10 @@ uint64_t store_batch_applied_term (const struct store_batch *batch);
 void store_batch_set_total (struct store_batch *batch, uint64_t rows);
 bool store_batch_total (const struct store_batch *batch, uint64_t *rows);
 
+/* Where its tables end as of this cut (ends.h), copied. The latter: data is NULL where nobody said, or there was no memory. */
+void store_batch_set_ends (struct store_batch *batch, struct bytes ends);
+struct bytes store_batch_ends (const struct store_batch *batch);
+
 /* Sorts by key (asserts invariant 1); after it only store_batch_at, which gives the i-th change. Flush thread. */
 void store_batch_sort (struct store_batch *batch);
 void store_batch_at (const struct store_batch *batch, size_t i, struct bytes *key, struct bytes *value, bool *removed);

@@ -8,6 +8,7 @@
 #include <unistd.h>
 
 #include "node/failpoint/failpoint.h"
+#include "node/store/folder/ends.h"
 #include "node/store/folder/rows.h"
 #include "node/store/state/sst.h"
 #include "node/store/state/state_scan.h"
@@ -56,6 +57,19 @@ static void note_rows (struct store *store, struct store_batch *const *batches, 
     rows_save (store);
 }
 
+static void note_ends (struct store *store, struct store_batch *const *batches, size_t n)
+{
+    for (size_t i = 0; i < n; i++) {
+        struct ends_of of = {.shard = store_batch_shard (batches[i]),
+            .replica = store_batch_replica (batches[i]),
+            .generation = store_batch_generation (batches[i]),
+            .index = store_batch_applied_index (batches[i])};
+        if (store_batch_ends (batches[i]).data != NULL)
+            ends_set (store, &of, store_batch_ends (batches[i]));
+    }
+    ends_save (store);
+}
+
 enum status store_state_write (
     struct store *store, struct store_batch *const *batches, size_t n, struct store_error *error)
 {
@@ -79,8 +93,10 @@ enum status store_state_write (
     }
     if (status == STATUS_OK)
         status = sst_ingest (&sst, error);
-    if (status == STATUS_OK)
+    if (status == STATUS_OK) {
         note_rows (store, ordered, n);
+        note_ends (store, ordered, n);
+    }
     sst_close (&sst);
     free (ordered);
     return status;

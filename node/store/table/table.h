@@ -44,7 +44,7 @@ WARN_UNUSED enum status table_load_all (struct table *table, struct store_error 
  * anything else is done with a table that is not complete. step looks at up to `max` keys of the store; true when it is over:
  * the table is complete, or the budget is used up, or something was evicted, or the store could not be read (failed). */
 void table_warm_begin (struct table *table);
-/* The same at a start, with the last rows of each range brought at once, for the log that is applied next asks for them; then more
+/* The same at a start. It learns where each range ends, for the log that is applied next asks for keys behind that, and brings rows
  * while the budget's use is below `until` bytes. *over as step says it. */
 WARN_UNUSED enum status table_warm_at_start (struct table *table, size_t until, bool *over, struct store_error *error);
 bool table_warm_step (struct table *table, size_t max);

@@ -63,20 +63,23 @@ void table_holes_behind (struct table *table, struct bytes key)
     set_bound (&table->holes[key.data[0]].first, key);
 }
 
+static void widen (struct table_hole *hole, struct bytes key)
+{
+    if (!hole->there || bytes_compare (key, bound_of (&hole->first)) < 0)
+        set_bound (&hole->first, key);
+    if (!hole->there || behind_hole (hole, key))
+        set_bound_behind (&hole->behind, key);
+    hole->there = true;
+}
+
 void table_hole_add (struct table *table, struct bytes key)
 {
     if (table->complete) {
         free (table->holes);
         table->holes = calloc (TABLE_HOLES, sizeof *table->holes);
     }
-    if (table->holes == NULL || key.len == 0)
-        return; /* the empty key is always asked for */
-    struct table_hole *hole = &table->holes[key.data[0]];
-    if (!hole->there || bytes_compare (key, bound_of (&hole->first)) < 0)
-        set_bound (&hole->first, key);
-    if (!hole->there || behind_hole (hole, key))
-        set_bound_behind (&hole->behind, key);
-    hole->there = true;
+    if (table->holes != NULL && key.len > 0) /* the empty key is always asked for */
+        widen (&table->holes[key.data[0]], key);
 }
 
 bool table_may_lack (const struct table *table, struct bytes key)
@@ -113,4 +116,53 @@ void table_hole_ends (struct table_hole *hole, struct bytes key)
         set_bound (&hole->behind, key);
     else
         set_bound_behind (&hole->behind, key);
+}
+
+/* ---- the holes of a table that has nothing in memory: for each first byte that there is, falling, that byte, the length of the
+ * bound behind its keys (0: there is none), and the bound */
+
+static struct tree_entry *last_before (const struct table *table, uint8_t first)
+{
+    struct tree_cursor cursor;
+    tree_seek (table->tree, bytes_of (&first, 1), &cursor);
+    return tree_prev (&cursor);
+}
+
+bool table_ends_write (const struct table *table, uint8_t out[TABLE_ENDS_BYTES_MAX], size_t *len)
+{
+    if (!table->complete && table->holes == NULL)
+        return false;
+    struct tree_cursor cursor;
+    tree_seek_end (table->tree, &cursor);
+    struct tree_entry *last = tree_prev (&cursor);
+    *len = 0;
+    for (int first = UINT8_MAX; first >= 0; first--) {
+        struct table_hole hole = table->complete ? (struct table_hole){0} : table->holes[first];
+        if (last != NULL && last->key_len > 0 && last->key[0] == first) {
+            widen (&hole, tree_key (last));
+            last = last_before (table, (uint8_t) first);
+        }
+        if (!hole.there)
+            continue;
+        out[(*len)++] = (uint8_t) first;
+        out[(*len)++] = hole.behind.len;
+        memcpy (out + *len, hole.behind.key, hole.behind.len);
+        *len += hole.behind.len;
+    }
+    return true;
+}
+
+bool table_ends_read (struct table *table, struct bytes ends)
+{
+    memset (table->holes, 0, TABLE_HOLES * sizeof *table->holes);
+    size_t at = 0;
+    while (ends.len - at >= 2 && ends.data[at + 1] <= TABLE_BOUND_BYTES && ends.data[at + 1] <= ends.len - at - 2) {
+        struct table_hole *hole = &table->holes[ends.data[at]];
+        set_all (hole, ends.data[at]);
+        set_bound (&hole->behind, bytes_of (ends.data + at + 2, ends.data[at + 1]));
+        at += 2u + hole->behind.len;
+    }
+    if (at < ends.len)
+        table_holes_all (table);
+    return at == ends.len;
 }

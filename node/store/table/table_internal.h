@@ -19,9 +19,11 @@ struct table_list {
     struct tree_entry *first, *last;
 };
 
+#define TABLE_BOUND_BYTES 24
+
 /* The first bytes of a key. */
 struct table_bound {
-    uint8_t len, key[24];
+    uint8_t len, key[TABLE_BOUND_BYTES];
 };
 
 /* [first, behind) of the keys with one first byte; behind.len 0: up to the last of them. */
@@ -31,6 +33,7 @@ struct table_hole {
 };
 
 #define TABLE_HOLES 256 /* by the first byte of a key */
+#define TABLE_ENDS_BYTES_MAX (TABLE_HOLES * (2 + TABLE_BOUND_BYTES))
 
 struct table {
     struct store *store;
@@ -102,6 +105,11 @@ struct table_hole *table_hole_of (const struct table *table, struct bytes from, 
 void table_hole_filled (struct table_hole *hole, struct bytes from, struct bytes to);
 /* All that the hole had from this key on is in the tree now. */
 void table_hole_ends (struct table_hole *hole, struct bytes key);
+
+/* Where all rows end, those in the tree and those in holes (ends.h); false: that is not known. read: makes these the holes of an empty
+ * table that has some; false: they are no ends, and all may be lacking. */
+bool table_ends_write (const struct table *table, uint8_t out[TABLE_ENDS_BYTES_MAX], size_t *len);
+bool table_ends_read (struct table *table, struct bytes ends);
 
 /* The applied index that the store has. */
 WARN_UNUSED enum status table_read_written (struct table *table, struct store_error *error);

@@ -7,6 +7,7 @@
  * Right because of invariants 1 and 3: what the store does not have as it should be is in the tree, as a change or a mark. So a
  * key that the tree does not hold is as the store says at that moment, and each step asks anew.
  */
+#include "node/store/folder/ends.h"
 #include "node/store/folder/small_file.h"
 #include "node/store/state/store_state.h"
 #include "node/store/table/table_internal.h"
@@ -134,16 +135,34 @@ bool table_warm_step (struct table *table, size_t max)
     return !table->warming || table->failed;
 }
 
+/* As the last write-back left them. */
+static bool take_ends (struct table *table)
+{
+    uint8_t ends[TABLE_ENDS_BYTES_MAX];
+    size_t len;
+    struct ends_of of = {.shard = table->shard,
+        .replica = table->replica,
+        .generation = table->generation,
+        .index = table->written_index};
+    return table->warming && ends_get (table->store, &of, ends, sizeof ends, &len) &&
+           table_ends_read (table, bytes_of (ends, len));
+}
+
+static bool room_below (const struct table *table, size_t until)
+{
+    return table->budget != NULL && table->budget->used_bytes < until;
+}
+
 enum status table_warm_at_start (struct table *table, size_t until, bool *over, struct store_error *error)
 {
     enum status status = table_read_written (table, error);
     if (status != STATUS_OK)
         return status;
     table_warm_begin (table);
-    do
+    bool ends_known = take_ends (table); /* else the first pass finds them */
+    *over = false;
+    while (!*over && ((!ends_known && table->warm_quota == QUOTA_FIRST) || room_below (table, until)))
         *over = table_warm_step (table, STEP_AT_START);
-    while (
-        !*over && (table->warm_quota == QUOTA_FIRST || (table->budget != NULL && table->budget->used_bytes < until)));
     if (!table->failed)
         return STATUS_OK;
     return store_fail (error, table->damaged ? STATUS_DATA_LOSS : STATUS_RESOURCE_EXHAUSTED,

@@ -51,6 +51,10 @@ enum status table_write_back_begin (struct table *table, uint64_t applied_index,
         return STATUS_RESOURCE_EXHAUSTED;
     if (table->complete)
         store_batch_set_total (table->batch, table->rows);
+    uint8_t ends[TABLE_ENDS_BYTES_MAX];
+    size_t ends_len;
+    if (table_ends_write (table, ends, &ends_len))
+        store_batch_set_ends (table->batch, bytes_of (ends, ends_len));
     table->pending = table->dirty;
     table->dirty = (struct table_list){0};
     table->dirty_bytes = 0;
