@@ -113,6 +113,7 @@ struct core {
     bool upgrading; /* newer ones are in force in a moment, or already, and not heard of here yet */
     bool founding;  /* this life began with an empty folder */
     uint64_t work;  /* messages, for load_per_ms */
+    uint64_t worked_ms;   /* when there was one last */
     uint32_t load_per_ms; /* messages a millisecond, of late */
     uint32_t random_state[4];
     struct counters counters;

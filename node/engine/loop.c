@@ -131,6 +131,8 @@ static void note_load (struct engine *engine)
         return;
     core->load_per_ms = (uint32_t) ((core->load_per_ms + core->work * 1000 / elapsed_us) / 2);
     engine->load_since_us = core->now_us;
+    if (core->work > 0)
+        core->worked_ms = core->now_ms;
     core->work = 0;
 }
 

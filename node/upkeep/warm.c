@@ -3,8 +3,9 @@
 #include "node/upkeep/upkeep.h"
 
 #define KEYS_A_TURN 512
-#define PAUSE 1      /* times as long as a slice took: a log is applied, too ... */
-#define PAUSE_BUSY 8 /* ... and while there are calls, which do not need it */
+#define PAUSE 1       /* times as long as a slice took: a log is applied, too ... */
+#define PAUSE_BUSY 32 /* ... and while there are calls, which do not need it, and wait for each slice */
+#define QUIET_MS 100  /* without a call or an entry: the node is not busy */
 
 /* In turns; NULL: all state is in memory, or as much as there is room for. */
 static struct replica *next_warming (struct upkeep *upkeep)
@@ -34,5 +35,6 @@ void warm_step (struct upkeep *upkeep)
     uint64_t begun_us = clock_us ();
     replica->warming = !replica->dead && !table_warm_step (replica->table, KEYS_A_TURN);
     uint64_t ended_us = clock_us ();
-    upkeep->warm_us = ended_us + (core->load_per_ms == 0 ? PAUSE : PAUSE_BUSY) * (ended_us - begun_us);
+    upkeep->warm_us =
+        ended_us + (core->now_ms >= core->worked_ms + QUIET_MS ? PAUSE : PAUSE_BUSY) * (ended_us - begun_us);
 }
