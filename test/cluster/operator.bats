@@ -74,6 +74,7 @@ log_has_file() { find "$CLUSTER/data-1/log" -name '*.sst' | grep -q .; }
   until_true 20 log_has_file
   own=$(ps -o ni= -p "$pid")
   same "" "$(ps -L -o ni=,comm= -p "$pid" | awk -v own="$own" '$1 > own + ($2 == "rocksdb:low" ? 10 : 0)')" "threads that wait behind others"
+  same 2 "$(ps -L -o comm= -p "$pid" | grep -c rocksdb:low)" "threads that merge: the log's must not wait for the state's"
 }
 
 @test "nobody reads the log: the node serves on, and says how much is missing once somebody does" {

@@ -32,10 +32,13 @@ int database_open_files (const struct store *store)
     return store->options.open_files_max == 0 ? 256 : store->options.open_files_max;
 }
 
-/* The thread that merges files gives way to others, but not much: at nice 19 those who wait for a lock that it holds waited for
+/* The threads that merge files give way to others, but not much: at nice 19 those who wait for a lock that one holds waited for
  * seconds on a busy machine, and at 5 it took a third of the bookings. RocksDB itself knows only 19, and threads inherit it from
  * whoever starts them. */
 #define MERGE_NICE 10
+/* One for each database, which merges one thing at a time: a merge of the state takes minutes, and a log that has to be merged and waits
+ * so long holds up the turns. */
+#define MERGE_THREADS 2
 
 static void *start_merging (void *unused)
 {
@@ -43,7 +46,7 @@ static void *start_merging (void *unused)
     int rc = setpriority (PRIO_PROCESS, 0, MERGE_NICE); /* of this thread alone, on Linux */
     (void) rc;
     rocksdb_env_t *env = rocksdb_create_default_env ();
-    rocksdb_env_set_background_threads (env, 1);
+    rocksdb_env_set_background_threads (env, MERGE_THREADS);
     rocksdb_env_destroy (env);
     return NULL;
 }

@@ -50,6 +50,20 @@ struct store_gap {
     uint32_t part, parts; /* parts 0: not known yet */
 };
 
+#define STORE_TRIM_LOOKS 32
+
+/* Which sorted files of the log are needless (log_trim.c). */
+struct store_trim {
+    uint64_t restated_bytes; /* stats.turn_bytes when all marks were written last ... */
+    uint64_t restated_first; /* ... the first turn that was needed then ... */
+    uint64_t below_turn;     /* ... and the time before */
+    struct store_trim_look {
+        uint64_t file, turn; /* files up to this number have no turn behind that one */
+    } looks[STORE_TRIM_LOOKS];
+    size_t count;
+    uint64_t needless_file;
+};
+
 struct state_deleted; /* state_deleted.h */
 
 struct store {
@@ -76,6 +90,7 @@ struct store {
     uint64_t log_bytes;
     uint64_t collect_from_turn; /* next turn at which to look for turns that nobody needs */
     size_t log_ahead;           /* bytes of zeros that the log has in front of it (wal_ahead) */
+    struct store_trim trim;
     atomic_bool failed;
     atomic_uint readers;     /* open cursors, snapshots and imports */
     atomic_uint imports;     /* open imports among them */

@@ -15,6 +15,23 @@ enum database_use { DATABASE_READ, DATABASE_WRITE, DATABASE_CREATE };
 WARN_UNUSED enum status database_open_log_at (
     struct store *store, struct database *log, const char *dir, enum database_use use, struct store_error *error);
 WARN_UNUSED enum status database_open_log (struct store *store, bool create, struct store_error *error);
+size_t log_memtable_bytes (const struct store *store);
+
+/* ---- log_marks.c */
+
+#define LOG_MARK_BYTES 64 /* at most, without its configuration */
+
+/* The marks that a change leaves; scratch has room for one. first: 'm'. */
+void log_marks_put (rocksdb_writebatch_t *batch, const struct registry_change *change, uint8_t *scratch);
+void log_marks_put_first (rocksdb_writebatch_t *batch, uint64_t first);
+/* All that there are. False: no memory, nothing was put. Lock held. */
+bool log_marks_put_all (rocksdb_writebatch_t *batch, const struct registry *registry, uint64_t first);
+
+/* ---- log_trim.c; lock held */
+
+/* Where that is due, puts all marks in front of a turn's own: true. restated: that turn is synced and accounted for. */
+bool log_trim_restates (struct store *store, rocksdb_writebatch_t *batch, uint64_t first);
+void log_trim_restated (struct store *store);
 
 /* ---- store_log.c */
 

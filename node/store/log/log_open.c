@@ -7,20 +7,25 @@
 #define UNMERGED_LEAST 8 /* files */
 #define UNMERGED_MOST 32
 
+size_t log_memtable_bytes (const struct store *store)
+{
+    return store->options.log_memtable_bytes != 0 ? store->options.log_memtable_bytes : 64 * MIB;
+}
+
 enum status database_open_log_at (
     struct store *store, struct database *log, const char *dir, enum database_use use, struct store_error *error)
 {
     enum status status = database_prepare (store, log, use == DATABASE_CREATE, error);
     if (status != STATUS_OK)
         return status;
-    size_t memtable = store->options.log_memtable_bytes != 0 ? store->options.log_memtable_bytes : 64 * MIB;
+    size_t memtable = log_memtable_bytes (store);
     rocksdb_options_set_write_buffer_size (log->options, memtable);
     rocksdb_options_set_max_write_buffer_number (log->options, 4);
     /* kAbsoluteConsistency: a torn tail was cut already, so whatever it still finds is damage. */
     rocksdb_options_set_wal_recovery_mode (
         log->options, store->wal_torn ? rocksdb_point_in_time_recovery : rocksdb_absolute_consistency_recovery);
     rocksdb_options_set_compression (log->options, rocksdb_no_compression);
-    /* Most of it is dead by the time that it would be merged. */
+    /* Mostly files are deleted before there are so many (log_trim.c). */
     int unmerged = database_open_files (store) / 3;
     unmerged = unmerged < UNMERGED_LEAST ? UNMERGED_LEAST : unmerged > UNMERGED_MOST ? UNMERGED_MOST : unmerged;
     rocksdb_options_set_level0_file_num_compaction_trigger (log->options, unmerged);

@@ -131,6 +131,10 @@ WARN_UNUSED enum status store_log_scrub_files (struct store *store, struct store
  * INTERNAL. */
 WARN_UNUSED enum status store_log_renew (struct store *store, struct store_error *error);
 
+/* Deletes the sorted files that hold nothing needed any more, as far as earlier calls have seen them. One thread, after recovery; it
+ * waits for the disk. What fails is left to RocksDB's merging. */
+void store_log_trim (struct store *store);
+
 /* Term and vote of one replica as they are synced; zeros when there are none. Any thread. */
 void store_log_hard_state (struct store *store, uint32_t shard, uint64_t replica, uint64_t *term, uint64_t *vote);
 

@@ -32,6 +32,7 @@ struct store_turn {
     uint32_t groups;
     uint64_t bytes;
     rocksdb_writebatch_t *batch;
+    bool restates; /* its batch has all marks (log_trim.c) */
     uint64_t number;
 };
 
@@ -294,60 +295,6 @@ enum status store_turn_remove (struct store_turn *turn, uint32_t shard, uint64_t
     return change_new (turn, REGISTRY_REMOVE, shard, replica) != NULL ? STATUS_OK : STATUS_RESOURCE_EXHAUSTED;
 }
 
-static void put_mark (
-    rocksdb_writebatch_t *batch, char kind, uint32_t shard, uint64_t replica, uint8_t *sealed, size_t fields_len)
-{
-    uint8_t key[PACK_MARK_KEY_BYTES];
-    pack_mark_key (key, kind, shard, replica);
-    size_t len = pack_seal (bytes_of (key, sizeof key), sealed, fields_len);
-    rocksdb_writebatch_put (batch, (const char *) key, sizeof key, (const char *) sealed, len);
-}
-
-static void put_cut (rocksdb_writebatch_t *batch, const struct registry_change *change, uint8_t *scratch)
-{
-    bytes_put_u64 (scratch + 1, change->index);
-    bytes_put_u64 (scratch + 9, change->index_term);
-    if (change->config_len > 0)
-        memcpy (scratch + 17, change->config, change->config_len);
-    put_mark (batch, 'c', change->shard, change->replica, scratch, 16 + change->config_len);
-}
-
-static void delete_mark (rocksdb_writebatch_t *batch, char kind, const struct registry_change *change)
-{
-    uint8_t key[PACK_MARK_KEY_BYTES];
-    pack_mark_key (key, kind, change->shard, change->replica);
-    rocksdb_writebatch_delete (batch, (const char *) key, sizeof key);
-}
-
-static void put_change (rocksdb_writebatch_t *batch, const struct registry_change *change, uint8_t *scratch)
-{
-    switch (change->kind) {
-    case REGISTRY_HARD_STATE:
-        bytes_put_u64 (scratch + 1, change->term);
-        bytes_put_u64 (scratch + 9, change->vote);
-        put_mark (batch, 'h', change->shard, change->replica, scratch, 16);
-        break;
-    case REGISTRY_COMPACT:
-        put_cut (batch, change, scratch);
-        break;
-    case REGISTRY_INSTALL:
-        put_cut (batch, change, scratch);
-        bytes_put_u32 (scratch + 1, change->generation);
-        if (!PLANTED (STORE_GENERATION_STAYS))
-            put_mark (batch, 'g', change->shard, change->replica, scratch, 4);
-        break;
-    case REGISTRY_REMOVE:
-        delete_mark (batch, 'h', change);
-        delete_mark (batch, 'c', change);
-        delete_mark (batch, 'g', change);
-        put_mark (batch, 'x', change->shard, change->replica, scratch, 0);
-        break;
-    case REGISTRY_APPEND:
-    case REGISTRY_RESET:
-        break; /* in the parts */
-    }
-}
-
 /* Drops the turns that nobody needs any more within this turn's batch (store_log.h invariant 6). Returns the first turn
  * that stays. Lock held. */
 static uint64_t collect (struct store *store, rocksdb_writebatch_t *batch, uint64_t number)
@@ -359,13 +306,11 @@ static uint64_t collect (struct store *store, rocksdb_writebatch_t *batch, uint6
     if (oldest <= store->turn_first)
         return store->turn_first;
     failpoint_pass (FAILPOINT_LOG_COLLECT_BEFORE);
-    uint8_t from[PACK_TURN_KEY_BYTES], to[PACK_TURN_KEY_BYTES], sealed[1 + 8 + PACK_SUM_BYTES];
+    uint8_t from[PACK_TURN_KEY_BYTES], to[PACK_TURN_KEY_BYTES];
     pack_turn_key (from, store->turn_first, 0);
     pack_turn_key (to, oldest, 0);
     rocksdb_writebatch_delete_range (batch, (const char *) from, sizeof from, (const char *) to, sizeof to);
-    bytes_put_u64 (sealed + 1, oldest);
-    size_t len = pack_seal (BYTES_LITERAL ("m"), sealed, 8);
-    rocksdb_writebatch_put (batch, "m", 1, (const char *) sealed, len);
+    log_marks_put_first (batch, oldest);
     return oldest;
 }
 
@@ -387,7 +332,7 @@ static size_t fill_batch (struct store_turn *turn, uint64_t number, uint8_t *scr
         bytes += part->len + PACK_SUM_BYTES;
     }
     for (size_t i = 0; i < turn->changes_count; i++)
-        put_change (turn->batch, &turn->changes[i], scratch);
+        log_marks_put (turn->batch, &turn->changes[i], scratch);
     return bytes;
 }
 
@@ -398,7 +343,7 @@ static size_t scratch_bytes (const struct store_turn *turn)
         if (turn->changes[i].config_len > longest)
             longest = turn->changes[i].config_len;
     }
-    return longest + 64;
+    return longest + LOG_MARK_BYTES;
 }
 
 static uint64_t now_us (void)
@@ -434,6 +379,8 @@ static void settle (struct store_turn *turn, uint64_t number, uint64_t first, si
     store->stats.turns++;
     store->stats.turn_bytes += bytes;
     store->stats.sync_us_last = took_us;
+    if (turn->restates)
+        log_trim_restated (store);
     pthread_mutex_unlock (&store->lock);
     turn->number = number;
     folder_mark (&store->folder, number);
@@ -459,8 +406,11 @@ enum status store_turn_commit (struct store_turn *turn, struct store_error *erro
     if (status == STATUS_OK && store->holed && !registry_try_mends (&store->registry))
         status = store_fail (error, STATUS_INVALID_ARGUMENT, "the first turn leaves a broken log as it is");
     rocksdb_writebatch_clear (turn->batch);
-    if (status == STATUS_OK && !store->holed) /* what is to be filled must not be dropped with the same write */
+    bool whole =
+        status == STATUS_OK && !store->holed; /* what is to be filled must not be dropped with the same write */
+    if (whole)
         first = collect (store, turn->batch, number);
+    turn->restates = whole && log_trim_restates (store, turn->batch, first);
     pthread_mutex_unlock (&store->lock);
     if (status == STATUS_OK) {
         size_t bytes = fill_batch (turn, number, scratch);
