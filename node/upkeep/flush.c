@@ -13,13 +13,15 @@
 #define CHUNK_MS 600  /* a snapshot's chunk that found the disk taken has come again by then (SNAPSHOT_RESEND_MS) */
 #define SWEEP_MS 1000 /* from one sweep to the next: a node that comes back takes in snapshots of many shards */
 #define ENTRIES_A_TURN 1024
-#define ROUNDS 16                         /* until all shards were written back */
-#define BYTES_A_ROUND (32 * 1024 * 1024)  /* copied at once */
+#define ROUNDS 4                          /* until all shards were written back */
+#define BYTES_A_ROUND (64 * 1024 * 1024)  /* of changes; a row that changed twice is copied once */
 #define LOG_BYTES_HOT (8 * 1024 * 1024)   /* of one replica, not written back yet: that is done at once */
 #define LOG_BYTES_KEPT (64 * 1024 * 1024) /* of all replicas, for followers that were away; flush_bytes at most ... */
 #define LOG_KEPT_SHARE 2                  /* ... and a single one has no more than half of it */
 #define LOG_DISK_FACTOR 4                 /* times flush_bytes of log on disk: whoever holds the oldest turn is cut */
-#define EVICT_VISITS 1024                 /* a turn */
+#define EVICT_VISITS 1024                 /* a turn, and as many again for each ... */
+#define EVICT_STEP 256                    /* ... such part of the memory for state that is taken beyond it ... */
+#define EVICT_STEPS_MAX 16                /* ... up to so many: a full turn brings thousands of rows */
 #define CHANGED_SHARE 4 /* of the memory for state: so much that is not written back asks for a round */
 
 /* ---- the thread */
@@ -67,6 +69,8 @@ static void *write_state (void *argument)
             }
         }
         pthread_mutex_unlock (&flusher->disk);
+        if (job == FLUSHER_ROUND && status == STATUS_OK)
+            store_log_trim (core->store); /* behind the cuts of earlier rounds */
         pthread_mutex_lock (&flusher->worker.lock);
         flusher->left |= left || (sweep && status == STATUS_RESOURCE_EXHAUSTED);
         if (job == FLUSHER_SWEEP && (status == STATUS_OK || status == STATUS_RESOURCE_EXHAUSTED))
@@ -88,6 +92,8 @@ enum status flusher_start (struct upkeep *upkeep)
     upkeep->flush_batches = calloc (upkeep->core->config.shards + 1, sizeof *upkeep->flush_batches);
     if (upkeep->flushing == NULL || upkeep->flush_batches == NULL)
         return STATUS_RESOURCE_EXHAUSTED;
+    /* Nodes see the same log, and would write back in step: so one does at a time, and the others are a majority. */
+    upkeep->flush_due = flush_span (&upkeep->core->config) * (upkeep->core->config.node % 3) / 3.0;
     flusher->sweep = true; /* what an interrupted import or a removed replica left behind */
     return worker_start (&flusher->worker, "flusher", 1, write_state, upkeep);
 }
@@ -325,7 +331,9 @@ static void evict (struct upkeep *upkeep)
         upkeep->evict_shard = (upkeep->evict_shard + 1) % count;
         if (replica == NULL || table_bytes (replica->table) < used / core->replicas_count)
             continue;
-        core->counters.evicted_bytes += table_evict (replica->table, used - max, EVICT_VISITS);
+        size_t steps = 1 + (used - max) / (max / EVICT_STEP);
+        size_t visits = EVICT_VISITS * (steps < EVICT_STEPS_MAX ? steps : EVICT_STEPS_MAX);
+        core->counters.evicted_bytes += table_evict (replica->table, used - max, visits);
         return;
     }
 }

@@ -130,7 +130,8 @@ void recounter_stop (struct upkeep *upkeep);
 void warm_step (struct upkeep *upkeep);
 
 /* flush.c */
-/* So many shards are written back together, and into one file: all of them in a dozen rounds or so, for each costs syncs. */
+/* So many shards are written back together, and into one file: all of them in four rounds, for whoever reads a range
+ * from the disk looks into every file that is not merged yet. */
 uint32_t flush_span (const struct node_config *config);
 WARN_UNUSED enum status flusher_start (struct upkeep *upkeep);
 void flusher_stop (struct upkeep *upkeep);

@@ -30,3 +30,28 @@ read_later() { grep -q '"state is in memory"' "$CLUSTER/node-$1.log"; }
   load_ends_well
   verified 200
 }
+
+@test "a thousand clients at once: rows leave memory, and files the log, as quickly as they come" {
+  mib=$((1024 * 1024))
+  cluster_files 1 8
+  printf 'limits\n    memory_mib = 128\n    flush_mib = 2\n' >>"$CLUSTER/node-1.conf"
+  cluster up
+  cluster_use
+  load_begin 1024
+  most=0
+  has_gone_through_memory() {
+    local held
+    held=$(metric 1 state_bytes)
+    most=$((held > most ? held : most))
+    [ $((held + $(metric 1 evicted_bytes_total))) -gt $((256 * mib)) ]
+  }
+  first_file() { find "$CLUSTER/data-1/log" -name '*.sst' | sort | head -n 1 | grep .; }
+  until_true 120 first_file
+  file=$(first_file)
+  until_true 180 has_gone_through_memory
+  until_true 120 test ! -e "$file"
+  load_ends_well
+  [ "$(metric 1 store_turn_bytes_total)" -lt $((200 * mib)) ] # too little for a merge to have taken it
+  echo "at most $((most / mib)) MiB" >&2
+  [ "$most" -lt $((160 * mib)) ]
+}

@@ -5,7 +5,7 @@
 #define MIB ((size_t) 1024 * 1024)
 #define MERGED_BYTES_PER_S (5 * MIB) /* an eighth of a core; the log is synced on the same disk meanwhile */
 #define UNMERGED_BYTES (512 * MIB)
-#define UNMERGED_MOST 128 /* files: who reads a range opens all of them */
+#define UNMERGED_MOST 48 /* files: who reads a range opens all of them */
 
 bool database_unbounded (const struct database *database)
 {
@@ -30,7 +30,7 @@ enum status database_open_state (struct store *store, bool create, struct store_
     rocksdb_options_set_write_buffer_size (state->options, 4 * MIB); /* range deletions alone pass through it */
     rocksdb_options_set_compression (state->options, rocksdb_lz4_compression);
     rocksdb_options_set_target_file_size_base (state->options, 32 * MIB);
-    /* Every write-back leaves a file for a few shards (shards_a_file). Some ten of the same are merged at once: each time all older
+    /* Every write-back leaves a file for some shards (shards_a_file). A dozen of the same are merged at once: each time all older
      * rows of these shards are written again. What waits to be merged never holds a write-back up. */
     int unmerged = database_open_files (store) / 3;
     rocksdb_options_set_level0_file_num_compaction_trigger (
