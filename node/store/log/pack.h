@@ -10,7 +10,7 @@
  *
  * Keys: 't' | turn u64 | part u16. Beside them, one key a replica for what is not a sequence: 'h' term and vote, 'c'
  * compaction point and configuration, 'g' live generation, 'x' removed; 'm' alone is the first turn still needed.
- * Their values: format u8 (1) | fields | checksum64 of key and fields.
+ * Their values: format u8 (1) | fields | checksum64 of key and fields. All marks are written again now and then (log_trim.c).
  *
  * Invariant: a group's place counts through all parts of its turn, from 0.
  */

@@ -17,6 +17,7 @@
  *      very first turn, which closes the hole; until it is synced every start finds the same. The folder is suspect.
  *   5. A removed replica id never comes back.
  *   6. Turns that no replica needs leave the log within later turns' batches: nothing unsynced enters the WAL for it.
+ *   7. A sorted file is deleted only when its turns are dropped, and two later turns have all marks.
  */
 #ifndef MAITRED_NODE_STORE_LOG_STORE_LOG_H
 #define MAITRED_NODE_STORE_LOG_STORE_LOG_H
