@@ -14,7 +14,7 @@
 /* The first release. */
 #define RULES_1 1
 
-/* This release:
+/* The second release:
  *   - request ids ahead of log time: fewer, where many have come (outcomes_ahead)
  *   - revoked API keys do not count among the 10,000 (auth_keys.c)
  *   - a refusal names next_free beside earliest_free (reserve_basket.c)
@@ -49,6 +49,11 @@
  *   - what is booked and ordered is paid for: money.h */
 #define RULES_2 2
 
-#define RULES_NEWEST RULES_2
+/* This release:
+ *   - a timer entry can leave out what is due before a given time (log-entry.from)
+ */
+#define RULES_3 3
+
+#define RULES_NEWEST RULES_3
 
 #endif

@@ -53,8 +53,16 @@ struct service_call {
     bool has_room; /* something that people wait for: counter_freed */
     bool damaged;  /* see service_damage */
     bool answered;
-    bool in_doubt; /* the answer depends on what another shard has not decided: it is not recorded */
+    bool in_doubt;  /* the answer depends on what another shard has not decided: it is not recorded */
+    bool screening; /* a leader's trial run before cluster version 3: see service_checks_v3 */
 };
+
+/* True where the checks that cluster version 3 added apply: from that version on, and before it while the leader screens a
+ * command that is not in the log yet. Only for checks that refuse; they write nothing and need no new field. */
+static inline bool service_checks_v3 (const struct service_call *call)
+{
+    return call->rules >= RULES_3 || call->screening;
+}
 
 typedef void service_apply (struct service_call *call);
 
