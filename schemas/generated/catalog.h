@@ -171,8 +171,14 @@ struct policy {
     bool guests; /* customers without an account may book, too */
     bool has_prepaid;
     bool prepaid; /* a customer's booking is confirmed, and his order accepted, once it is paid */
+    bool has_guest_units;
+    uint64_t guest_units; /* units in one booking without an account (a room for a night is one); default 30 */
+    bool has_guest_daily_units;
+    uint64_t guest_daily_units; /* unpaid units that all customers without an account together take in 24 hours; default: ten times the capacity, at least 100 */
+    bool has_guest_percent;
+    uint64_t guest_percent; /* the share of each night, hour or slot that they may have unpaid together, rounded up; default 50 */
 };
-#define POLICY_ENCODED_MAX 65
+#define POLICY_ENCODED_MAX 80
 #define POLICY_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type policy_type;
 
@@ -252,7 +258,7 @@ struct offer {
 };
 #define OFFER_PRICES_COUNT_MAX 64
 #define OFFER_OPTIONS_COUNT_MAX 12
-#define OFFER_ENCODED_MAX 44727
+#define OFFER_ENCODED_MAX 44742
 #define OFFER_ARENA_MAX (UINT64_C (0) \
     + 64 * sizeof (struct offer_price) + ARENA_ALIGNMENT \
     + 12 * sizeof (struct offer_option) + ARENA_ALIGNMENT \
@@ -336,7 +342,7 @@ struct put_offer_request {
 };
 #define PUT_OFFER_REQUEST_PRICES_COUNT_MAX 64
 #define PUT_OFFER_REQUEST_OPTIONS_COUNT_MAX 12
-#define PUT_OFFER_REQUEST_ENCODED_MAX 44717
+#define PUT_OFFER_REQUEST_ENCODED_MAX 44732
 #define PUT_OFFER_REQUEST_ARENA_MAX (UINT64_C (0) \
     + 64 * sizeof (struct offer_price) + ARENA_ALIGNMENT \
     + 12 * sizeof (struct offer_option) + ARENA_ALIGNMENT \
@@ -378,7 +384,7 @@ struct catalog_get_reply {
     bool has_offer;
     struct offer offer;
 };
-#define CATALOG_GET_REPLY_ENCODED_MAX 52242
+#define CATALOG_GET_REPLY_ENCODED_MAX 52257
 #define CATALOG_GET_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1 * PROVIDER_ARENA_MAX \
     + 1 * OFFER_ARENA_MAX)
@@ -427,7 +433,7 @@ struct catalog_list_reply {
 };
 #define CATALOG_LIST_REPLY_PROVIDERS_COUNT_MAX 1000
 #define CATALOG_LIST_REPLY_OFFERS_COUNT_MAX 1000
-#define CATALOG_LIST_REPLY_ENCODED_MAX 52239681
+#define CATALOG_LIST_REPLY_ENCODED_MAX 52254681
 #define CATALOG_LIST_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1000 * sizeof (struct provider) + ARENA_ALIGNMENT \
     + 1000 * PROVIDER_ARENA_MAX \

@@ -834,6 +834,9 @@ struct maitred_policy {
     bool guests; /* customers without an account may book, too */
     bool has_prepaid;
     bool prepaid; /* a customer's booking is confirmed, and his order accepted, once it is paid */
+    uint32_t guest_units; /* optional; units in one booking without an account (a room for a night is one); default 30 */
+    uint32_t guest_daily_units; /* optional; unpaid units that all customers without an account together take in 24 hours; default: ten times the capacity, at least 100 */
+    uint32_t guest_percent; /* optional; the share of each night, hour or slot that they may have unpaid together, rounded up; default 50 */
 };
 
 /* What an offer costs on some days: a season, weekends. Of several prices that fit a day the last one counts. */
@@ -2628,8 +2631,11 @@ MAITRE_FIELDS maitred_policy_fields[] = {
     {11, sizeof (uint32_t), offsetof (struct maitred_policy, cancel_hour), MAITRE_ALONE, NULL},
     {12, sizeof (bool), offsetof (struct maitred_policy, guests), offsetof (struct maitred_policy, has_guests), NULL},
     {13, sizeof (bool), offsetof (struct maitred_policy, prepaid), offsetof (struct maitred_policy, has_prepaid), NULL},
+    {14, sizeof (uint32_t), offsetof (struct maitred_policy, guest_units), MAITRE_ALONE, NULL},
+    {15, sizeof (uint32_t), offsetof (struct maitred_policy, guest_daily_units), MAITRE_ALONE, NULL},
+    {16, sizeof (uint32_t), offsetof (struct maitred_policy, guest_percent), MAITRE_ALONE, NULL},
 };
-MAITRE_LAYOUT maitred_policy_layout = {sizeof (struct maitred_policy), 13, maitred_policy_fields};
+MAITRE_LAYOUT maitred_policy_layout = {sizeof (struct maitred_policy), 16, maitred_policy_fields};
 MAITRE_FIELDS maitred_offer_price_fields[] = {
     {1, sizeof (uint64_t), offsetof (struct maitred_offer_price, price_minor), MAITRE_ALONE, NULL},
     {2, sizeof (uint32_t), offsetof (struct maitred_offer_price, first), offsetof (struct maitred_offer_price, has_first), NULL},

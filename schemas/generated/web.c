@@ -371,6 +371,9 @@ static const struct web_field policy_fields[] = {
     {.name = "cancel_hour", .doc = "for nights: the cancellation window begins at this hour on the provider's clocks; default: at midnight after it", .form = WEB_PLAIN},
     {.name = "guests", .doc = "customers without an account may book, too", .form = WEB_PLAIN},
     {.name = "prepaid", .doc = "a customer's booking is confirmed, and his order accepted, once it is paid", .form = WEB_PLAIN},
+    {.name = "guest_units", .doc = "units in one booking without an account (a room for a night is one); default 30", .form = WEB_PLAIN},
+    {.name = "guest_daily_units", .doc = "unpaid units that all customers without an account together take in 24 hours; default: ten times the capacity, at least 100", .form = WEB_PLAIN},
+    {.name = "guest_percent", .doc = "the share of each night, hour or slot that they may have unpaid together, rounded up; default 50", .form = WEB_PLAIN},
 };
 static const struct web_type policy_web = {&policy_type, policy_fields, ""};
 
