@@ -240,7 +240,8 @@ enum counter_verdict counter_plan_stock (struct counter_plan *plan, struct count
 
 bool counter_plan_grows (struct counter_plan *plan)
 {
-    maitre_assert (plan->additions >= 1);
+    /* A plan may be empty: all items of a reservation can be in other shards. */
+    maitre_assert (plan->additions >= 1 || !PLANTED (CONFIRM_WITHOUT_ITEMS));
     for (const struct plan_counter *counter = plan->counters; counter != NULL; counter = counter->next) {
         for (const struct plan_page *page = counter->pages; page != NULL; page = page->next) {
             for (unsigned i = 0; i < COUNTER_PAGE_BUCKETS; i++) {
