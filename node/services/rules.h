@@ -51,6 +51,9 @@
 
 /* This release:
  *   - a timer entry can leave out what is due before a given time (log-entry.from)
+ *   - a reservation keeps its cancellation terms, a move does not reduce the fee, and each item's fee is at most its own price;
+ *     only the desk gives back what is past: reserve_terms.h
+ *   - confirming a part of a hold does not pass its note to another provider (reserve_resolve.c)
  */
 #define RULES_3 3
 

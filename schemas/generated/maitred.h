@@ -178,7 +178,7 @@ struct maitred_reservation_part {
     const char *currency;
     const struct maitre_id *providers;
     size_t providers_count;
-    const struct maitred_reserve_late *late;
+    const struct maitred_reserve_late *late; /* the fees add up. At most 16 before rules-3 */
     size_t late_count;
     uint64_t usual_ms; /* how long its offers hold, unless the caller says; at most */
     uint64_t most_ms;
@@ -194,6 +194,20 @@ struct maitred_reservation_part {
 struct maitred_reservation_fee {
     struct maitre_id to; /* a provider, or a part in another shard */
     uint64_t fee_minor;
+};
+
+/* The cancellation terms of one offer in a reservation, as they were when the offer was held or booked. Absent means 0, or none. */
+struct maitred_reserve_terms {
+    struct maitre_id offer;
+    bool has_window_buckets;
+    uint32_t window_buckets; /* the policy's cancel_window_buckets */
+    uint32_t hour; /* optional; its cancel_hour */
+    bool has_free_until_ms;
+    uint64_t free_until_ms; /* when its cancel_window_ms ends */
+    bool has_fee_minor;
+    uint64_t fee_minor; /* its cancel_fee_minor */
+    bool has_least_fee_minor;
+    uint64_t least_fee_minor; /* after a late move: cancelling costs at least this, at any time */
 };
 
 struct maitred_reservation {
@@ -241,6 +255,8 @@ struct maitred_reservation {
     size_t fees_count;
     const struct maitred_reserve_item *wanted; /* optional; stored only, while it waits: the items of other shards */
     size_t wanted_count;
+    const struct maitred_reserve_terms *terms; /* optional; stored only: of each offer that had any. Absent in older records: the offers' present terms apply, and the next move stores them */
+    size_t terms_count;
 };
 
 #define MAITRED_ORDER_STATE_PLACED ((enum maitre_order_state) 1)
@@ -2190,6 +2206,15 @@ MAITRE_FIELDS maitred_reservation_fee_fields[] = {
     {2, sizeof (uint64_t), offsetof (struct maitred_reservation_fee, fee_minor), MAITRE_ALONE, NULL},
 };
 MAITRE_LAYOUT maitred_reservation_fee_layout = {sizeof (struct maitred_reservation_fee), 2, maitred_reservation_fee_fields};
+MAITRE_FIELDS maitred_reserve_terms_fields[] = {
+    {1, sizeof (struct maitre_id), offsetof (struct maitred_reserve_terms, offer), MAITRE_ALONE, NULL},
+    {2, sizeof (uint32_t), offsetof (struct maitred_reserve_terms, window_buckets), offsetof (struct maitred_reserve_terms, has_window_buckets), NULL},
+    {3, sizeof (uint32_t), offsetof (struct maitred_reserve_terms, hour), MAITRE_ALONE, NULL},
+    {4, sizeof (uint64_t), offsetof (struct maitred_reserve_terms, free_until_ms), offsetof (struct maitred_reserve_terms, has_free_until_ms), NULL},
+    {5, sizeof (uint64_t), offsetof (struct maitred_reserve_terms, fee_minor), offsetof (struct maitred_reserve_terms, has_fee_minor), NULL},
+    {6, sizeof (uint64_t), offsetof (struct maitred_reserve_terms, least_fee_minor), offsetof (struct maitred_reserve_terms, has_least_fee_minor), NULL},
+};
+MAITRE_LAYOUT maitred_reserve_terms_layout = {sizeof (struct maitred_reserve_terms), 6, maitred_reserve_terms_fields};
 MAITRE_FIELDS maitred_reservation_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_reservation, reservation), MAITRE_ALONE, NULL},
     {2, sizeof (enum maitre_reserve_state), offsetof (struct maitred_reservation, state), MAITRE_ALONE, NULL},
@@ -2220,8 +2245,9 @@ MAITRE_FIELDS maitred_reservation_fields[] = {
     {52, sizeof (uint64_t), offsetof (struct maitred_reservation, followed), offsetof (struct maitred_reservation, has_followed), NULL},
     {53, sizeof (struct maitred_reservation_fee), offsetof (struct maitred_reservation, fees), offsetof (struct maitred_reservation, fees_count), &maitred_reservation_fee_layout},
     {54, sizeof (struct maitred_reserve_item), offsetof (struct maitred_reservation, wanted), offsetof (struct maitred_reservation, wanted_count), &maitred_reserve_item_layout},
+    {55, sizeof (struct maitred_reserve_terms), offsetof (struct maitred_reservation, terms), offsetof (struct maitred_reservation, terms_count), &maitred_reserve_terms_layout},
 };
-MAITRE_LAYOUT maitred_reservation_layout = {sizeof (struct maitred_reservation), 29, maitred_reservation_fields};
+MAITRE_LAYOUT maitred_reservation_layout = {sizeof (struct maitred_reservation), 30, maitred_reservation_fields};
 MAITRE_FIELDS maitred_order_line_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_order_line, offer), MAITRE_ALONE, NULL},
     {2, sizeof (uint32_t), offsetof (struct maitred_order_line, quantity), MAITRE_ALONE, NULL},

@@ -102,6 +102,24 @@ struct reserve_late {
 #define RESERVE_LATE_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type reserve_late_type;
 
+/* The cancellation terms of one offer in a reservation, as they were when the offer was held or booked. Absent means 0, or none. */
+struct reserve_terms {
+    struct id offer;
+    bool has_window_buckets;
+    uint64_t window_buckets; /* the policy's cancel_window_buckets */
+    bool has_hour;
+    uint64_t hour; /* its cancel_hour */
+    bool has_free_until_ms;
+    uint64_t free_until_ms; /* when its cancel_window_ms ends */
+    bool has_fee_minor;
+    uint64_t fee_minor; /* its cancel_fee_minor */
+    bool has_least_fee_minor;
+    uint64_t least_fee_minor; /* after a late move: cancelling costs at least this, at any time */
+};
+#define RESERVE_TERMS_ENCODED_MAX 57
+#define RESERVE_TERMS_ARENA_MAX (UINT64_C (0))
+extern const struct codec_type reserve_terms_type;
+
 /* Of a reservation's fee, what somebody gets. */
 struct reservation_fee {
     struct id to; /* a provider, or a part in another shard */
@@ -127,7 +145,7 @@ struct reservation_part {
     struct bytes currency;
     struct id *providers; /* 1..16 */
     size_t providers_count;
-    struct reserve_late *late; /* 0..16 */
+    struct reserve_late *late; /* 0..33; the fees add up. At most 16 before rules-3 */
     size_t late_count;
     uint64_t usual_ms; /* how long its offers hold, unless the caller says; at most */
     uint64_t most_ms;
@@ -143,15 +161,15 @@ struct reservation_part {
 #define RESERVATION_PART_PRICES_MINOR_COUNT_MAX 16
 #define RESERVATION_PART_RATES_COUNT_MAX 32
 #define RESERVATION_PART_PROVIDERS_COUNT_MAX 16
-#define RESERVATION_PART_LATE_COUNT_MAX 16
+#define RESERVATION_PART_LATE_COUNT_MAX 33
 #define RESERVATION_PART_STAGES_COUNT_MAX 16
-#define RESERVATION_PART_ENCODED_MAX 2961
+#define RESERVATION_PART_ENCODED_MAX 3319
 #define RESERVATION_PART_ARENA_MAX (UINT64_C (0) \
     + 16 * sizeof (struct reserve_item) + ARENA_ALIGNMENT \
     + 16 * sizeof (uint64_t) + ARENA_ALIGNMENT \
     + 32 * sizeof (struct reserve_rate) + ARENA_ALIGNMENT \
     + 16 * sizeof (struct id) + ARENA_ALIGNMENT \
-    + 16 * sizeof (struct reserve_late) + ARENA_ALIGNMENT \
+    + 33 * sizeof (struct reserve_late) + ARENA_ALIGNMENT \
     + 16 * sizeof (uint64_t) + ARENA_ALIGNMENT)
 extern const struct codec_type reservation_part_type;
 
@@ -212,6 +230,9 @@ struct reservation {
     bool has_wanted;
     struct reserve_item *wanted; /* 1..16; stored only, while it waits: the items of other shards */
     size_t wanted_count;
+    bool has_terms;
+    struct reserve_terms *terms; /* 0..16; stored only: of each offer that had any. Absent in older records: the offers' present terms apply, and the next move stores them */
+    size_t terms_count;
 };
 #define RESERVATION_ITEMS_COUNT_MAX 16
 #define RESERVATION_HISTORY_COUNT_MAX 16
@@ -222,7 +243,8 @@ struct reservation {
 #define RESERVATION_PARTS_COUNT_MAX 7
 #define RESERVATION_FEES_COUNT_MAX 32
 #define RESERVATION_WANTED_COUNT_MAX 16
-#define RESERVATION_ENCODED_MAX 34653
+#define RESERVATION_TERMS_COUNT_MAX 16
+#define RESERVATION_ENCODED_MAX 38074
 #define RESERVATION_ARENA_MAX (UINT64_C (0) \
     + 16 * sizeof (struct reserve_item) + ARENA_ALIGNMENT \
     + 16 * sizeof (struct reserve_event) + ARENA_ALIGNMENT \
@@ -233,7 +255,8 @@ struct reservation {
     + 7 * sizeof (struct reservation_part) + ARENA_ALIGNMENT \
     + 7 * RESERVATION_PART_ARENA_MAX \
     + 32 * sizeof (struct reservation_fee) + ARENA_ALIGNMENT \
-    + 16 * sizeof (struct reserve_item) + ARENA_ALIGNMENT)
+    + 16 * sizeof (struct reserve_item) + ARENA_ALIGNMENT \
+    + 16 * sizeof (struct reserve_terms) + ARENA_ALIGNMENT)
 extern const struct codec_type reservation_type;
 
 struct reserve_create_request {
@@ -372,7 +395,7 @@ extern const struct codec_type reserve_get_request_type;
 struct reserve_get_reply {
     struct reservation reservation;
 };
-#define RESERVE_GET_REPLY_ENCODED_MAX 34655
+#define RESERVE_GET_REPLY_ENCODED_MAX 38076
 #define RESERVE_GET_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1 * RESERVATION_ARENA_MAX)
 extern const struct codec_type reserve_get_reply_type;
@@ -434,7 +457,7 @@ struct reserve_list_reply {
     struct bytes cursor; /* of a list of one's own: named as `after`, the next one asks only where something is */
 };
 #define RESERVE_LIST_REPLY_RESERVATIONS_COUNT_MAX 1000
-#define RESERVE_LIST_REPLY_ENCODED_MAX 34653677
+#define RESERVE_LIST_REPLY_ENCODED_MAX 38074677
 #define RESERVE_LIST_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1000 * sizeof (struct reservation) + ARENA_ALIGNMENT \
     + 1000 * RESERVATION_ARENA_MAX)

@@ -2348,6 +2348,16 @@ const char schema_text[] =
     "  &(fee_minor: 2) => minor-units,\n"
     "}\n"
     "\n"
+    "; The cancellation terms of one offer in a reservation, as they were when the offer was held or booked. Absent means 0, or none.\n"
+    "reserve-terms = {\n"
+    "  &(offer: 1) => entity-id,\n"
+    "  ? &(window_buckets: 2) => 0..100000,         ; the policy's cancel_window_buckets\n"
+    "  ? &(hour: 3) => 1..23,                       ; its cancel_hour\n"
+    "  ? &(free_until_ms: 4) => time-ms,            ; when its cancel_window_ms ends\n"
+    "  ? &(fee_minor: 5) => minor-units,            ; its cancel_fee_minor\n"
+    "  ? &(least_fee_minor: 6) => minor-units,      ; after a late move: cancelling costs at least this, at any time\n"
+    "}\n"
+    "\n"
     "; Of a reservation's fee, what somebody gets.\n"
     "reservation-fee = {\n"
     "  &(to: 1) => entity-id,                       ; a provider, or a part in another shard\n"
@@ -2365,7 +2375,7 @@ const char schema_text[] =
     "  &(total_minor: 6) => uint,\n"
     "  &(currency: 7) => currency-text,\n"
     "  &(providers: 8) => [1*16 entity-id],\n"
-    "  &(late: 9) => [0*16 reserve-late],\n"
+    "  &(late: 9) => [0*33 reserve-late],             ; the fees add up. At most 16 before rules-3\n"
     "  &(usual_ms: 10) => uint,                     ; how long its offers hold, unless the caller says; at most\n"
     "  &(most_ms: 11) => uint,\n"
     "  ? &(fee_minor: 12) => minor-units,           ; while it is moved: for what it gives back late\n"
@@ -2404,6 +2414,7 @@ const char schema_text[] =
     "  ? &(followed: 52) => uint .feature \"rules-2\",        ; the version of the whole that it follows\n"
     "  ? &(fees: 53) => [1*32 reservation-fee] .feature \"rules-2\", ; stored only: who gets the fee. What they do not name is the first item's provider's\n"
     "  ? &(wanted: 54) => [1*16 reserve-item] .feature \"rules-2\", ; stored only, while it waits: the items of other shards\n"
+    "  ? &(terms: 55) => [0*16 reserve-terms] .feature \"rules-3\", ; stored only: of each offer that had any. Absent in older records: the offers' present terms apply, and the next move stores them\n"
     "}\n"
     "\n"
     "reserve-create-request = {\n"
@@ -3126,6 +3137,7 @@ const struct codec_type *const codec_types[] = {
     &reserve_rate_type,
     &reserve_release_request_type,
     &reserve_reply_type,
+    &reserve_terms_type,
     &reset_password_request_type,
     &revoke_api_key_reply_type,
     &revoke_api_key_request_type,
@@ -3202,7 +3214,7 @@ const struct codec_type *const codec_types[] = {
     &work_save_request_type,
     &zone_change_type,
 };
-const size_t codec_types_count = 319;
+const size_t codec_types_count = 320;
 
 const struct codec_type *codec_type_by_name (struct bytes name)
 {

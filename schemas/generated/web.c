@@ -1401,7 +1401,7 @@ static const struct web_field reservation_part_fields[] = {
     {.name = "total_minor", .doc = "", .form = WEB_PLAIN},
     {.name = "currency", .doc = "", .form = WEB_PLAIN},
     {.name = "providers", .doc = "", .form = WEB_PLAIN},
-    {.name = "late", .doc = "", .form = WEB_PLAIN, .type = &reserve_late_web},
+    {.name = "late", .doc = "the fees add up. At most 16 before rules-3", .form = WEB_PLAIN, .type = &reserve_late_web},
     {.name = "usual_ms", .doc = "how long its offers hold, unless the caller says; at most", .form = WEB_PLAIN},
     {.name = "most_ms", .doc = "", .form = WEB_PLAIN},
     {.name = "fee_minor", .doc = "while it is moved: for what it gives back late", .form = WEB_PLAIN},
@@ -1415,6 +1415,16 @@ static const struct web_field reservation_fee_fields[] = {
     {.name = "fee_minor", .doc = "", .form = WEB_PLAIN},
 };
 static const struct web_type reservation_fee_web = {&reservation_fee_type, reservation_fee_fields, "Of a reservation's fee, what somebody gets."};
+
+static const struct web_field reserve_terms_fields[] = {
+    {.name = "offer", .doc = "", .form = WEB_PLAIN},
+    {.name = "window_buckets", .doc = "the policy's cancel_window_buckets", .form = WEB_PLAIN},
+    {.name = "hour", .doc = "its cancel_hour", .form = WEB_PLAIN},
+    {.name = "free_until_at", .doc = "when its cancel_window_ms ends", .form = WEB_TIME},
+    {.name = "fee_minor", .doc = "its cancel_fee_minor", .form = WEB_PLAIN},
+    {.name = "least_fee_minor", .doc = "after a late move: cancelling costs at least this, at any time", .form = WEB_PLAIN},
+};
+static const struct web_type reserve_terms_web = {&reserve_terms_type, reserve_terms_fields, "The cancellation terms of one offer in a reservation, as they were when the offer was held or booked. Absent means 0, or none."};
 
 static const struct web_field reservation_fields[] = {
     {.name = "id", .doc = "", .form = WEB_PLAIN},
@@ -1446,6 +1456,7 @@ static const struct web_field reservation_fields[] = {
     {.name = "followed", .doc = "the version of the whole that it follows", .form = WEB_PLAIN},
     {.name = "fees", .doc = "stored only: who gets the fee. What they do not name is the first item's provider's", .form = WEB_PLAIN, .type = &reservation_fee_web},
     {.name = "wanted", .doc = "stored only, while it waits: the items of other shards", .form = WEB_PLAIN, .type = &reserve_item_web},
+    {.name = "terms", .doc = "stored only: of each offer that had any. Absent in older records: the offers' present terms apply, and the next move stores them", .form = WEB_PLAIN, .type = &reserve_terms_web},
 };
 static const struct web_type reservation_web = {&reservation_type, reservation_fields, ""};
 

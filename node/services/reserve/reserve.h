@@ -100,6 +100,9 @@ void reserve_split (struct service_call *call, const struct reservation *whole, 
 /* After a change of items: only the provider that the note was written to goes on reading it. */
 void reserve_keep_note (struct service_call *call, const struct reservation *before, struct reservation *after);
 
+/* The same when a part of a hold is confirmed. That could not be stored before RULES_3: false after refusing it (UPGRADE_PENDING). */
+bool reserve_confirm_note (struct service_call *call, const struct reservation *held, struct reservation *confirmed);
+
 /* For a read: leaves of it what the caller may see. */
 void reserve_show_part (struct service_call *call, struct reservation *reservation, const struct reserve_part *part);
 
@@ -130,6 +133,10 @@ void reserve_charge_add (struct reserve_charge *charge, const struct id *to, uin
  * NOT_YOURS when somebody else than the provider's desk waives the fee. The desk is never too late. */
 bool reserve_fee (struct service_call *call, const struct reservation *booked, const struct reserve_item *kept,
     size_t kept_count, bool waive, struct reserve_charge *charge);
+
+/* False after refusing (CURRENCY_MIXED) a move to another currency that leaves a fee behind. */
+bool reserve_fee_keeps_currency (
+    struct service_call *call, const struct reservation *old, const struct reservation *moved);
 
 /* Adds it to what the reservation was charged before. */
 void reserve_charge_put (

@@ -3,6 +3,7 @@
 
 #include "node/services/base/rights.h"
 #include "node/services/reserve/reserve_parts.h"
+#include "node/services/reserve/reserve_terms.h"
 #include "node/services/stock/calendar.h"
 #include "schemas/runtime/assert.h"
 
@@ -15,43 +16,6 @@ uint64_t reserve_units_in (const struct reserve_item *items, size_t count, const
             id_equal (&items[i].offer, offer))
             units += reserve_item_quantity (&items[i]);
     return units;
-}
-
-struct returned {
-    uint64_t first; /* the earliest bucket of which units are given back */
-    uint64_t units; /* in all buckets */
-};
-
-/* What of the item does not come again among `kept`. Two items of one offer that overlap share what is kept. */
-static struct returned look (const struct reservation *booked, size_t i, const struct reserve_item *kept, size_t count)
-{
-    const struct reserve_item *item = &booked->items[i];
-    struct returned returned = {.first = item->first};
-    if (count == 0) {
-        returned.units = (uint64_t) reserve_item_count (item) * reserve_item_quantity (item);
-        return returned;
-    }
-    for (uint64_t bucket = item->first; bucket - item->first < reserve_item_count (item); bucket++) {
-        uint64_t had = reserve_units_in (booked->items, booked->items_count, &item->offer, bucket);
-        uint64_t has = reserve_units_in (kept, count, &item->offer, bucket), own = reserve_item_quantity (item);
-        uint64_t less = had > has ? had - has : 0;
-        less = less < own ? less : own;
-        if (returned.units == 0 && less > 0)
-            returned.first = bucket;
-        returned.units += less;
-    }
-    return returned;
-}
-
-static bool inside_window (
-    struct service_call *call, const struct offer_head *head, const struct reservation *booked, uint64_t first)
-{
-    if (head->cancel_window_ms > 0 && call->time_ms > booked->created_ms &&
-        call->time_ms - booked->created_ms > head->cancel_window_ms)
-        return true;
-    if ((head->cancel_window_buckets == 0 && head->cancel_hour == 0) || calendar_bucket_s (head) == 0)
-        return false;
-    return first < calendar_cancel_first (call, head, call->time_ms);
 }
 
 static void refuse_late (
@@ -118,11 +82,28 @@ void reserve_charge_put (
     reservation->has_fees = true;
 }
 
+/* The whole has added up the steps that were due, which are the earliest ones. */
+static void share_by_steps (
+    struct service_call *call, const struct reservation *part, uint64_t left, struct reserve_charge *charge)
+{
+    struct reserve_step steps[RESERVE_STEPS_MAX];
+    size_t count = left > 0 ? reserve_terms_steps (call, part, steps) : 0;
+    for (size_t i = 0; i < count && left > 0; i++) {
+        uint64_t share = i + 1 == count || steps[i].late.fee_minor > left ? left : steps[i].late.fee_minor;
+        reserve_charge_add (charge, &steps[i].provider, share);
+        left -= share;
+    }
+}
+
 void reserve_charge_part (struct service_call *call, struct reservation *part, const struct reserve_item *had,
     size_t count, uint64_t fee_minor)
 {
     uint64_t before = part->has_fee_minor ? part->fee_minor : 0, left = fee_minor > before ? fee_minor - before : 0;
     struct reserve_charge charge = {0};
+    if (part->has_terms) {
+        share_by_steps (call, part, left, &charge);
+        left -= charge.sum;
+    }
     for (size_t i = 0; i < count && left > 0; i++) {
         struct offer_head head;
         if (!offer_head_load (call, &had[i].offer, &head)) {
@@ -144,7 +125,36 @@ uint64_t reserve_fee_of (const struct reservation *reservation, const struct id 
     return 0;
 }
 
+bool reserve_fee_keeps_currency (
+    struct service_call *call, const struct reservation *old, const struct reservation *moved)
+{
+    if (!service_checks_v3 (call) || !moved->has_fee_minor || bytes_equal (moved->currency, old->currency))
+        return true;
+    service_refuse_field (call, STATUS_INVALID_ARGUMENT, "CURRENCY_MIXED",
+        "a fee is due in the booking's present currency; choose an offer with the same one, or cancel and book again",
+        "items");
+    return false;
+}
+
 /* ---- how much it is */
+
+/* What only the desk gives back: buckets that are past, and any part of a stay that can no longer be cancelled. */
+static bool is_final (struct service_call *call, const struct reservation *booked, const struct offer_head *head,
+    uint64_t arrival, uint64_t first)
+{
+    if (head->cancel_fee_minor == 0 && reserve_terms_late (call, booked, head, arrival))
+        return true;
+    return calendar_bucket_s (head) > 0 && first < calendar_bucket (call, head, call->time_ms) &&
+           calendar_has_past (call, head);
+}
+
+static bool is_first_of_offer (const struct reservation *booked, size_t i)
+{
+    for (size_t k = 0; k < i; k++)
+        if (id_equal (&booked->items[k].offer, &booked->items[i].offer))
+            return false;
+    return true;
+}
 
 bool reserve_fee (struct service_call *call, const struct reservation *booked, const struct reserve_item *kept,
     size_t kept_count, bool waive, struct reserve_charge *charge)
@@ -153,12 +163,16 @@ bool reserve_fee (struct service_call *call, const struct reservation *booked, c
     uint64_t worth = 0; /* at most 16 fees of 10^12; what is given back was paid for */
     for (size_t i = 0; i < booked->items_count; i++) {
         struct offer_head head;
-        if (!offer_head_load (call, &booked->items[i].offer, &head)) {
-            service_damage (call);
+        if (!reserve_terms_head (call, booked, i, &head))
             return false;
-        }
-        struct returned returned = look (booked, i, kept, kept_count);
-        if (returned.units == 0 || !inside_window (call, &head, booked, returned.first))
+        struct reserve_returned returned = reserve_terms_returned (call, booked, i, kept, kept_count);
+        bool late = returned.units > 0 && reserve_terms_late (call, booked, &head, returned.first);
+        bool final = returned.units > 0 && service_checks_v3 (call) &&
+                     is_final (call, booked, &head, booked->items[i].first, returned.first);
+        uint64_t fee = late ? head.cancel_fee_minor : 0;
+        if (call->rules >= RULES_3)
+            fee = is_first_of_offer (booked, i) ? reserve_terms_fee (call, booked, &head, kept, kept_count) : 0;
+        if (!late && !final && fee == 0)
             continue;
         bool desk = call->rules >= RULES_2 && rights_may (call, &head.provider, RIGHT_BOOKINGS);
         if (waive && !desk) {
@@ -166,16 +180,17 @@ bool reserve_fee (struct service_call *call, const struct reservation *booked, c
                 "only the provider's owner and staff waive its fee; leave waive_fee out, or ask them", "waive_fee");
             return false;
         }
-        if (head.cancel_fee_minor == 0 && !desk) {
+        if ((final || head.cancel_fee_minor == 0) && !desk) {
             refuse_late (call, booked, &head, returned.first);
             return false;
         }
-        reserve_charge_add (charge, &head.provider, waive ? 0 : head.cancel_fee_minor);
+        reserve_charge_add (charge, &head.provider, waive ? 0 : fee);
         worth += returned.units * booked->prices_minor[i];
     }
     if (kept_count == 0 && !reserve_parts_fee (call, booked, waive, charge))
         return false;
-    uint64_t most = kept_count == 0 ? booked->total_minor : worth;
+    /* Before RULES_3 only the sum was limited, so that one provider's fee could take another's price. */
+    uint64_t most = kept_count == 0 || call->rules >= RULES_3 ? booked->total_minor : worth;
     cut (charge, most < MINOR_UNITS_MAX ? most : MINOR_UNITS_MAX);
     return true;
 }

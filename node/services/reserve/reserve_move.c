@@ -158,6 +158,8 @@ void reserve_move_apply (struct service_call *call)
     if (!reserve_parts_add (call, &shares, &moved) || !reserve_can_be_paid (call, &moved) ||
         (old.state == RESERVE_STATE_CONFIRMED && !reserve_is_paid (call, &moved)))
         return;
+    if (!reserve_fee_keeps_currency (call, &old, &moved))
+        return;
     reserve_keep_note (call, &old, &moved);
     keep_stages (call, &old, basket, &moved);
     reserve_enter (call, &moved, (enum reserve_state) old.state, &call->principal.id);

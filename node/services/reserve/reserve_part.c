@@ -53,6 +53,15 @@ static bool has_offer (const struct reserve_item *items, size_t count, const str
     return false;
 }
 
+static void pick_terms (struct service_call *call, const struct reservation *whole, struct reservation *picked)
+{
+    picked->terms = service_alloc (call, whole->terms_count * sizeof *picked->terms);
+    picked->terms_count = 0;
+    for (size_t i = 0; i < whole->terms_count; i++)
+        if (has_offer (picked->items, picked->items_count, &whole->terms[i].offer))
+            picked->terms[picked->terms_count++] = whole->terms[i];
+}
+
 /* Those items of the reservation that have a bit in `bits`, with their prices and total. All items of an offer are of one provider, so an
  * offer's rates stay or go together. */
 static struct reservation pick (struct service_call *call, const struct reservation *whole, uint32_t bits)
@@ -89,6 +98,7 @@ static struct reservation pick (struct service_call *call, const struct reservat
     picked.rates = rates;
     picked.prices_minor = prices;
     picked.prices_minor_count = picked.items_count;
+    pick_terms (call, whole, &picked);
     if (whole->has_stages)
         reserve_stages_put (&picked, stages);
     return picked;
@@ -141,6 +151,23 @@ void reserve_keep_note (struct service_call *call, const struct reservation *bef
     after->note_for = reader;
 }
 
+bool reserve_confirm_note (struct service_call *call, const struct reservation *held, struct reservation *confirmed)
+{
+    struct reservation kept = *confirmed;
+    reserve_keep_note (call, held, &kept);
+    if (call->rules >= RULES_3) {
+        *confirmed = kept;
+        return true;
+    }
+    if (!service_checks_v3 (call) || !kept.has_note_for || confirmed->has_note_for)
+        return true;
+    service_refuse_field (call, STATUS_UNIMPLEMENTED, "UPGRADE_PENDING",
+        "until the cluster is upgraded, this would show the note to another provider; keep the first item first, or "
+        "move the hold and then confirm it",
+        "items");
+    return false;
+}
+
 void reserve_show_part (struct service_call *call, struct reservation *reservation, const struct reserve_part *part)
 {
     struct id reader;
@@ -162,5 +189,5 @@ void reserve_show_part (struct service_call *call, struct reservation *reservati
     reservation->has_parts = reservation->has_wanted = false;
     reservation->has_note = reservation->has_note && reads;
     reservation->has_email = reservation->has_email && reads;
-    reservation->has_withdrawn = reservation->has_note_for = false;
+    reservation->has_withdrawn = reservation->has_note_for = reservation->has_terms = false;
 }

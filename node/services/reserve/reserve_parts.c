@@ -1,13 +1,12 @@
 #include "node/services/reserve/reserve_parts.h"
 
 #include "node/services/base/rights.h"
-#include "node/services/stock/calendar.h"
+#include "node/services/reserve/reserve_terms.h"
 #include "schemas/generated/txn.h"
 #include "schemas/runtime/assert.h"
 #include "schemas/runtime/placement_hash.h"
 
 #define PARTS_MAX RESERVATION_PARTS_COUNT_MAX
-#define DAY_MS 86400000
 
 _Static_assert(TXN_VOTES_PARTS_COUNT_MAX == PARTS_MAX, "each part of a reservation has a vote");
 
@@ -209,22 +208,20 @@ bool reserve_parts_add (struct service_call *call, const struct reserve_shares *
 
 /* ---- what a part says of itself */
 
-/* The first moment at which giving it back is late, found by halves: who knows calendars answers for single moments. */
-static uint64_t late_from (
-    struct service_call *call, const struct offer_head *head, uint64_t created_ms, uint64_t first)
+static void describe_late (struct service_call *call, const struct reservation *part, const struct offer_head *heads,
+    struct reservation_part *described)
 {
-    uint64_t from_ms = head->cancel_window_ms > 0 ? created_ms + head->cancel_window_ms + 1 : UINT64_MAX;
-    if ((head->cancel_window_buckets == 0 && head->cancel_hour == 0) || calendar_bucket_s (head) == 0)
-        return from_ms;
-    uint64_t low = 0, high = (first + 3) * DAY_MS; /* no calendar is two days off, and hours are shorter */
-    while (low < high) {
-        uint64_t middle = low + (high - low) / 2;
-        if (first < calendar_cancel_first (call, head, middle))
-            high = middle;
-        else
-            low = middle + 1;
+    struct reserve_step steps[RESERVE_STEPS_MAX];
+    size_t count = part->has_terms ? reserve_terms_steps (call, part, steps) : 0;
+    described->late = service_alloc (call, (count + part->items_count) * sizeof *described->late);
+    for (size_t i = 0; i < count; i++)
+        described->late[described->late_count++] = steps[i].late;
+    for (size_t i = 0; !part->has_terms && i < part->items_count; i++) {
+        uint64_t from_ms = reserve_terms_late_from (call, part, &heads[i], part->items[i].first);
+        if (from_ms != UINT64_MAX)
+            described->late[described->late_count++] =
+                (struct reserve_late){.from_ms = from_ms, .fee_minor = heads[i].cancel_fee_minor};
     }
-    return low < from_ms ? low : from_ms;
 }
 
 static bool has_provider (const struct reservation_part *part, const struct id *provider)
@@ -254,17 +251,13 @@ void reserve_parts_describe (struct service_call *call, const struct reservation
         .has_version = part->version > 0,
         .version = part->version,
         .providers = service_alloc (call, part->items_count * sizeof (struct id)),
-        .late = service_alloc (call, part->items_count * sizeof (struct reserve_late)),
     };
     for (size_t i = 0; i < part->items_count; i++) {
         hold_limit (&limits, &heads[i]);
         if (!has_provider (described, &heads[i].provider))
             described->providers[described->providers_count++] = heads[i].provider;
-        uint64_t from_ms = late_from (call, &heads[i], part->created_ms, part->items[i].first);
-        if (from_ms != UINT64_MAX)
-            described->late[described->late_count++] =
-                (struct reserve_late){.from_ms = from_ms, .fee_minor = heads[i].cancel_fee_minor};
     }
+    describe_late (call, part, heads, described);
     described->usual_ms = limits.usual_ms;
     described->most_ms = limits.most_ms;
     if (part->stage <= RESERVE_STAGE_CONFIRMED && !part->has_stages)
@@ -283,6 +276,7 @@ bool reserve_parts_fee (
     bool desk = service_is_operator (call);
     for (size_t i = 0; booked->has_parts && i < booked->parts_count; i++) {
         const struct reservation_part *part = &booked->parts[i];
+        uint64_t left = call->rules >= RULES_3 ? part->total_minor : UINT64_MAX; /* older steps may exceed the price */
         for (size_t k = 0; k < part->late_count; k++) {
             if (part->late[k].from_ms > call->time_ms)
                 continue;
@@ -298,7 +292,9 @@ bool reserve_parts_fee (
                     "it is too late to cancel this offer; ask the provider", &refusal);
                 return false;
             }
-            reserve_charge_add (charge, &part->reservation, waive ? 0 : part->late[k].fee_minor);
+            uint64_t fee = part->late[k].fee_minor < left ? part->late[k].fee_minor : left;
+            reserve_charge_add (charge, &part->reservation, waive ? 0 : fee);
+            left -= fee;
         }
     }
     return true;
@@ -433,6 +429,7 @@ static void show_wanted (struct service_call *call, struct reservation *waiting)
 
 void reserve_parts_show (struct service_call *call, struct reservation *reservation)
 {
+    reservation->has_terms = false;
     if (reservation->has_wanted)
         show_wanted (call, reservation);
     const struct reservation stored = *reservation;

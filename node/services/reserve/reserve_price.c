@@ -1,6 +1,7 @@
 #include "node/services/reserve/reserve_price.h"
 
 #include "node/services/reserve/reserve.h"
+#include "node/services/reserve/reserve_terms.h"
 #include "node/services/stock/price.h"
 #include "schemas/runtime/assert.h"
 
@@ -20,12 +21,15 @@ struct piece {
 
 struct reserve_bill {
     struct service_call *call;
-    struct owned *owned; /* the cheapest first */
+    const struct reservation *old; /* or NULL */
+    struct owned *owned;           /* the cheapest first */
     size_t owned_count;
     struct reserve_rate *rates; /* of all items, one after the other */
     size_t rates_count, items_count;
     uint64_t total_minor;
     uint64_t prices_minor[RESERVATION_ITEMS_COUNT_MAX];
+    struct reserve_terms *terms; /* of each offer that has any */
+    size_t terms_count;
 };
 
 static void own (struct reserve_bill *bill, const struct reserve_rate *rate)
@@ -43,6 +47,7 @@ struct reserve_bill *reserve_bill_new (struct service_call *call, const struct r
 {
     struct reserve_bill *bill = service_zero (call, sizeof *bill);
     bill->call = call;
+    bill->old = old;
     bill->rates = service_alloc (call, RATES_MAX * sizeof *bill->rates);
     if (old == NULL)
         return bill;
@@ -107,6 +112,19 @@ static bool goes_on (
     return true;
 }
 
+static void add_terms (struct reserve_bill *bill, const struct offer_head *head)
+{
+    struct reserve_terms terms;
+    for (size_t i = 0; i < bill->terms_count; i++)
+        if (id_equal (&bill->terms[i].offer, &head->offer))
+            return;
+    if (bill->call->rules < RULES_3 || !reserve_terms_choose (bill->call, bill->old, head, &terms))
+        return;
+    if (bill->terms == NULL)
+        bill->terms = service_alloc (bill->call, RESERVATION_TERMS_COUNT_MAX * sizeof *bill->terms);
+    bill->terms[bill->terms_count++] = terms;
+}
+
 enum reserve_bill_verdict reserve_bill_add (
     struct reserve_bill *bill, const struct offer_head *head, const struct reserve_item *item, uint64_t *added)
 {
@@ -139,6 +157,7 @@ enum reserve_bill_verdict reserve_bill_add (
                 .quantity = pieces[i].quantity,
                 .price_minor = pieces[i].price_minor};
     }
+    add_terms (bill, head);
     bill->prices_minor[bill->items_count++] = sum / (buckets * quantity);
     return __builtin_add_overflow (bill->total_minor, sum, &bill->total_minor) ? RESERVE_BILL_TOO_LARGE
                                                                                : RESERVE_BILL_FINE;
@@ -156,4 +175,9 @@ void reserve_bill_put (const struct reserve_bill *bill, struct reservation *rese
     reservation->has_rates = bill->rates_count > bill->items_count;
     reservation->rates = reservation->has_rates ? bill->rates : NULL;
     reservation->rates_count = reservation->has_rates ? bill->rates_count : 0;
+    reservation->has_terms = bill->call->rules >= RULES_3;
+    reservation->terms = bill->terms;
+    reservation->terms_count = bill->terms_count;
+    if (bill->old != NULL && bill->old->state == RESERVE_STATE_CONFIRMED)
+        reserve_terms_carry (bill->call, bill->old, reservation);
 }

@@ -10,7 +10,7 @@
 
 struct reserve_bill;
 
-/* An empty bill. `old` is the reservation whose units are exchanged, or NULL. */
+/* An empty bill. `old` is the reservation whose units are exchanged, or NULL; the bill borrows it. */
 struct reserve_bill *reserve_bill_new (struct service_call *call, const struct reservation *old);
 
 enum reserve_bill_verdict {
@@ -24,7 +24,7 @@ enum reserve_bill_verdict {
 enum reserve_bill_verdict reserve_bill_add (
     struct reserve_bill *bill, const struct offer_head *head, const struct reserve_item *item, uint64_t *added);
 
-/* Total and prices of all items added. */
+/* Total, prices and cancellation terms of all items added. The reservation has these items already. */
 void reserve_bill_put (const struct reserve_bill *bill, struct reservation *reservation);
 
 #endif

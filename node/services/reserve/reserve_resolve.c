@@ -69,6 +69,8 @@ void reserve_confirm_held (struct service_call *call, const struct reservation *
 {
     struct reservation confirmed = *wanted;
     maitre_assert (!call->answered);
+    if (!reserve_confirm_note (call, held, &confirmed))
+        return;
     if (reserve_book_held (call, held, &confirmed, &call->principal.id))
         reserve_answer (call, &confirmed);
     else if (!call->damaged)

@@ -71,6 +71,11 @@ static bool offer_sells_past (struct service_call *call, const struct offer_head
     return sells;
 }
 
+bool calendar_has_past (struct service_call *call, const struct offer_head *head)
+{
+    return calendar_bucket_s (head) > 0 && !offer_sells_past (call, head);
+}
+
 uint64_t calendar_first_open (struct service_call *call, const struct offer_head *head, uint64_t from)
 {
     uint32_t bucket_s = calendar_bucket_s (head);

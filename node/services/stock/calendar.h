@@ -25,6 +25,9 @@ uint64_t calendar_cancel_first (struct service_call *call, const struct offer_he
  * unless the offer's policy says sell_past. */
 uint64_t calendar_first_open (struct service_call *call, const struct offer_head *head, uint64_t from);
 
+/* True when the offer's buckets become past: they have a place in time, and its policy does not say sell_past. */
+bool calendar_has_past (struct service_call *call, const struct offer_head *head);
+
 /* For an offer that is about to be stored. Is all of it past, then it numbers its buckets in its own way and sells them; `present` is the
  * stored offer with the same buckets, which goes on as it is (a season that is over stays one), or NULL. */
 void calendar_keep_past (struct service_call *call, struct offer *offer, const struct offer *present);

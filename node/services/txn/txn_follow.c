@@ -43,7 +43,7 @@ static void become (struct service_call *call, const struct txn_prepared *prepar
     part.has_hold_expires_ms = state == RESERVE_STATE_HELD;
     part.hold_expires_ms = news->hold_expires_ms;
     part.has_followed = true;
-    if (news->has_fee_minor)
+    if (news->has_fee_minor && !part.has_terms) /* with terms, it was prepared with the fee of its move */
         reserve_charge_part (call, &part, present.items, present.items_count, news->fee_minor);
     reserve_enter (call, &part, state, news->has_actor ? &news->actor : &part.actor);
     reserve_store (call, &part);

@@ -161,6 +161,8 @@ void txn_prepare_apply (struct service_call *call)
         !make (call, request, basket, &present, &prepared) || !reserve_can_be_paid (call, &prepared.part) ||
         !take (call, &prepared))
         return;
+    if (call->rules >= RULES_3) /* only this shard knows which of its providers gets the fee */
+        reserve_charge_put (call, &charge, &prepared.part);
     reserve_parts_describe (call, &prepared.part, basket->heads, request->attempt, &reply.part);
     if (request->has_answer_ms)
         reserve_parts_wait (basket->heads, request->answer_ms, &reply.part);

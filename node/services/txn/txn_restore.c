@@ -94,12 +94,12 @@ void txn_remake (struct service_call *call, const struct txn_news *news, const s
 void services_restored (const struct services_config *config, struct state *state, uint64_t index, struct arena *arena)
 {
     struct services_reply reply = {0};
-    struct service_call call = {
-        .config = config, .state = state, .arena = arena, .reply = &reply, .index = index, .rules = RULES_2};
+    struct service_call call = {.config = config, .state = state, .arena = arena, .reply = &reply, .index = index};
     struct service_meta meta;
     struct found found = {.arena = arena, .count = ROWS_A_TIME};
     if (!outcomes_meta_load (state, &meta) || meta.rules < RULES_2)
         return;
+    call.rules = meta.rules;
     while (found.count == ROWS_A_TIME) {
         struct key from = key_entity (TABLE_RESERVATION, &found.last), to = key_table (TABLE_RESERVATION);
         key_bytes (&from, BYTES_LITERAL ("\0")); /* behind it */

@@ -1,0 +1,287 @@
+#include "node/services/reserve/reserve_terms.h"
+
+#include "node/services/base/rights.h"
+#include "node/services/stock/calendar.h"
+#include "schemas/runtime/assert.h"
+
+#define DAY_MS 86400000
+
+_Static_assert(RESERVATION_TERMS_COUNT_MAX == RESERVATION_ITEMS_COUNT_MAX, "each item may be of another offer");
+_Static_assert(RESERVE_STEPS_MAX == 2 * RESERVATION_ITEMS_COUNT_MAX + 1, "a fee and a least fee an item, and the past");
+
+static uint64_t smaller (uint64_t a, uint64_t b)
+{
+    return a < b ? a : b;
+}
+
+/* a - b, or 0. */
+static uint64_t excess (uint64_t a, uint64_t b)
+{
+    return a > b ? a - b : 0;
+}
+
+/* ---- which terms apply */
+
+static struct reserve_terms terms_of (const struct reservation *booked, const struct id *offer)
+{
+    for (size_t i = 0; i < booked->terms_count; i++)
+        if (id_equal (&booked->terms[i].offer, offer))
+            return booked->terms[i];
+    return (struct reserve_terms){.offer = *offer};
+}
+
+bool reserve_terms_head (struct service_call *call, const struct reservation *booked, size_t i, struct offer_head *head)
+{
+    if (!offer_head_load (call, &booked->items[i].offer, head)) {
+        service_damage (call); /* offers are never deleted */
+        return false;
+    }
+    if (!booked->has_terms)
+        return true;
+    struct reserve_terms terms = terms_of (booked, &head->offer);
+    head->cancel_window_buckets = (uint32_t) terms.window_buckets;
+    head->cancel_hour = (uint8_t) terms.hour;
+    head->cancel_window_ms = excess (terms.free_until_ms, booked->created_ms);
+    head->cancel_fee_minor = terms.fee_minor;
+    return true;
+}
+
+/* The item of `old` whose terms pass to this offer; items_count: none. A desk that moves a guest to another of its offers cannot
+ * impose new terms that way. */
+static size_t find_predecessor (struct service_call *call, const struct reservation *old, const struct offer_head *head)
+{
+    for (size_t i = 0; i < old->items_count; i++)
+        if (id_equal (&old->items[i].offer, &head->offer))
+            return i;
+    if (id_equal (&call->principal.id, &old->customer) || !rights_may (call, &head->provider, RIGHT_BOOKINGS))
+        return old->items_count;
+    for (size_t i = 0; i < old->items_count; i++) {
+        struct offer_head had;
+        if (offer_head_load (call, &old->items[i].offer, &had) && id_equal (&had.provider, &head->provider))
+            return i;
+    }
+    return old->items_count;
+}
+
+bool reserve_terms_choose (struct service_call *call, const struct reservation *old, const struct offer_head *head,
+    struct reserve_terms *terms)
+{
+    struct offer_head source = *head;
+    uint64_t since_ms = call->time_ms;
+    size_t at = old != NULL ? find_predecessor (call, old, head) : 0;
+    if (old != NULL && at < old->items_count) {
+        since_ms = old->created_ms;
+        if (!reserve_terms_head (call, old, at, &source) || calendar_bucket_s (&source) != calendar_bucket_s (head) ||
+            memcmp (source.currency, head->currency, sizeof head->currency) != 0)
+            return false; /* terms in other units cannot be carried over */
+    }
+    bool ends = source.cancel_window_ms > 0 && source.cancel_window_ms < UINT64_MAX - 1 - since_ms;
+    *terms = (struct reserve_terms){.offer = head->offer,
+        .has_window_buckets = source.cancel_window_buckets > 0,
+        .window_buckets = source.cancel_window_buckets,
+        .has_hour = source.cancel_hour > 0,
+        .hour = source.cancel_hour,
+        .has_free_until_ms = ends,
+        .free_until_ms = ends ? since_ms + source.cancel_window_ms : 0,
+        .has_fee_minor = source.cancel_fee_minor > 0,
+        .fee_minor = source.cancel_fee_minor};
+    return terms->has_window_buckets || terms->has_hour || ends;
+}
+
+/* ---- when it is late */
+
+static bool has_calendar_window (const struct offer_head *head)
+{
+    return (head->cancel_window_buckets > 0 || head->cancel_hour > 0) && calendar_bucket_s (head) > 0;
+}
+
+bool reserve_terms_late (
+    struct service_call *call, const struct reservation *booked, const struct offer_head *head, uint64_t first)
+{
+    if (head->cancel_window_ms > 0 && excess (call->time_ms, booked->created_ms) > head->cancel_window_ms)
+        return true;
+    return has_calendar_window (head) && first < calendar_cancel_first (call, head, call->time_ms);
+}
+
+/* When the bucket enters the window, by binary search: the calendar only answers for single moments. */
+static uint64_t window_begins (struct service_call *call, const struct offer_head *head, uint64_t first)
+{
+    uint64_t low = 0, high = (first + 3) * DAY_MS; /* no calendar is two days off, and hours are shorter */
+    while (low < high) {
+        uint64_t middle = low + (high - low) / 2;
+        if (first < calendar_cancel_first (call, head, middle))
+            high = middle;
+        else
+            low = middle + 1;
+    }
+    return low;
+}
+
+uint64_t reserve_terms_late_from (
+    struct service_call *call, const struct reservation *booked, const struct offer_head *head, uint64_t first)
+{
+    uint64_t from_ms = head->cancel_window_ms > 0 ? booked->created_ms + head->cancel_window_ms + 1 : UINT64_MAX;
+    return has_calendar_window (head) ? smaller (from_ms, window_begins (call, head, first)) : from_ms;
+}
+
+/* A bucket is past once it is inside a window of no length. */
+static uint64_t past_from (struct service_call *call, const struct offer_head *head, uint64_t first)
+{
+    struct offer_head plain = *head;
+    plain.cancel_window_buckets = plain.cancel_hour = 0;
+    return calendar_has_past (call, head) ? window_begins (call, &plain, first) : UINT64_MAX;
+}
+
+/* ---- what it costs */
+
+static uint64_t item_units (const struct reserve_item *item)
+{
+    return (uint64_t) reserve_item_count (item) * reserve_item_quantity (item);
+}
+
+/* Where items of one offer overlap, those that begin later are given back first. These are their units in the bucket. */
+static uint64_t units_ahead (const struct reservation *booked, size_t i, uint64_t bucket)
+{
+    const struct reserve_item *item = &booked->items[i];
+    uint64_t units = 0;
+    for (size_t k = 0; k < booked->items_count; k++)
+        if (booked->items[k].first > item->first || (booked->items[k].first == item->first && k > i))
+            units += reserve_units_in (&booked->items[k], 1, &item->offer, bucket);
+    return units;
+}
+
+struct reserve_returned reserve_terms_returned (struct service_call *call, const struct reservation *booked, size_t i,
+    const struct reserve_item *kept, size_t kept_count)
+{
+    const struct reserve_item *item = &booked->items[i];
+    struct reserve_returned returned = {.first = item->first, .units = kept_count == 0 ? item_units (item) : 0};
+    for (uint64_t bucket = item->first; kept_count > 0 && bucket - item->first < reserve_item_count (item); bucket++) {
+        uint64_t less = excess (reserve_units_in (booked->items, booked->items_count, &item->offer, bucket),
+            reserve_units_in (kept, kept_count, &item->offer, bucket));
+        if (call->rules >= RULES_3)
+            less = excess (less, units_ahead (booked, i, bucket));
+        less = smaller (less, reserve_item_quantity (item));
+        if (returned.units == 0 && less > 0)
+            returned.first = bucket;
+        returned.units += less;
+    }
+    return returned;
+}
+
+/* Exact, unlike the mean in prices_minor. The rates are in the order of the items. */
+static uint64_t item_price (const struct reservation *booked, size_t i)
+{
+    uint64_t begin = 0, units = item_units (&booked->items[i]), seen = 0, price = 0;
+    if (!booked->has_rates)
+        return units * booked->prices_minor[i];
+    for (size_t k = 0; k < i; k++)
+        begin += item_units (&booked->items[k]);
+    for (size_t k = 0; k < booked->rates_count && seen < begin + units; k++) {
+        const struct reserve_rate *rate = &booked->rates[k];
+        if (seen >= begin)
+            price += rate->price_minor * rate->count * rate->quantity;
+        seen += rate->count * rate->quantity;
+    }
+    return price;
+}
+
+/* What cancelling all items of the offer costs now. */
+static uint64_t cancel_fee (struct service_call *call, const struct reservation *booked, const struct offer_head *head)
+{
+    uint64_t fee = 0, least = terms_of (booked, &head->offer).least_fee_minor;
+    for (size_t i = 0; i < booked->items_count; i++)
+        if (id_equal (&booked->items[i].offer, &head->offer) &&
+            reserve_terms_late (call, booked, head, booked->items[i].first))
+            fee += smaller (head->cancel_fee_minor, item_price (booked, i));
+    return fee > least ? fee : least;
+}
+
+uint64_t reserve_terms_fee (struct service_call *call, const struct reservation *booked, const struct offer_head *head,
+    const struct reserve_item *kept, size_t kept_count)
+{
+    uint64_t fee = 0, kept_minor = 0;
+    for (size_t i = 0; i < booked->items_count; i++) {
+        if (!id_equal (&booked->items[i].offer, &head->offer))
+            continue;
+        struct reserve_returned returned = reserve_terms_returned (call, booked, i, kept, kept_count);
+        uint64_t price = item_price (booked, i);
+        uint64_t worth =
+            returned.units == item_units (&booked->items[i]) ? price : returned.units * booked->prices_minor[i];
+        kept_minor += excess (price, worth);
+        if (returned.units > 0 && reserve_terms_late (call, booked, head, returned.first))
+            fee += smaller (head->cancel_fee_minor, worth);
+    }
+    /* The part of the cancellation fee that the rest of the stay no longer covers is due at once, or it would be refunded. */
+    uint64_t uncovered = excess (cancel_fee (call, booked, head), kept_minor);
+    return fee > uncovered ? fee : uncovered;
+}
+
+void reserve_terms_carry (struct service_call *call, const struct reservation *old, struct reservation *moved)
+{
+    for (size_t t = 0; t < moved->terms_count; t++) {
+        struct reserve_terms *terms = &moved->terms[t];
+        struct offer_head head;
+        size_t i = 0;
+        while (i < old->items_count && !id_equal (&old->items[i].offer, &terms->offer))
+            i++;
+        if (i == old->items_count || !reserve_terms_head (call, old, i, &head) ||
+            rights_may (call, &head.provider, RIGHT_BOOKINGS))
+            continue; /* the offer is new in it, or the desk has agreed to the new stay */
+        uint64_t left = excess (
+            cancel_fee (call, old, &head), reserve_terms_fee (call, old, &head, moved->items, moved->items_count));
+        terms->has_least_fee_minor = left > cancel_fee (call, moved, &head);
+        terms->least_fee_minor = terms->has_least_fee_minor ? smaller (left, MINOR_UNITS_MAX) : 0;
+    }
+}
+
+/* ---- the same as a timetable, for a shard that does not have the offers */
+
+static size_t insert_step (
+    struct reserve_step *steps, size_t count, const struct offer_head *head, uint64_t from_ms, uint64_t fee_minor)
+{
+    maitre_assert (count < RESERVE_STEPS_MAX);
+    size_t at = count;
+    for (; at > 0 && steps[at - 1].late.from_ms > from_ms; at--)
+        steps[at] = steps[at - 1];
+    steps[at] = (struct reserve_step){
+        .late = {.from_ms = from_ms, .fee_minor = fee_minor}, .offer = head->offer, .provider = head->provider};
+    return count + 1;
+}
+
+/* A least fee is due from the start, and takes the place of the offer's earliest fees. */
+static size_t insert_least (struct reserve_step *steps, size_t count, const struct offer_head *head, uint64_t least)
+{
+    size_t kept = 0;
+    uint64_t left = least;
+    for (size_t i = 0; i < count; i++) {
+        uint64_t covered = id_equal (&steps[i].offer, &head->offer) ? smaller (left, steps[i].late.fee_minor) : 0;
+        left -= covered;
+        steps[i].late.fee_minor -= covered;
+        if (covered == 0 || steps[i].late.fee_minor > 0)
+            steps[kept++] = steps[i];
+    }
+    return insert_step (steps, kept, head, 0, least);
+}
+
+size_t reserve_terms_steps (
+    struct service_call *call, const struct reservation *booked, struct reserve_step steps[RESERVE_STEPS_MAX])
+{
+    struct offer_head head, past_head = {0};
+    uint64_t past_ms = UINT64_MAX;
+    size_t count = 0;
+    for (size_t i = 0; i < booked->items_count && reserve_terms_head (call, booked, i, &head); i++) {
+        uint64_t from_ms = reserve_terms_late_from (call, booked, &head, booked->items[i].first);
+        uint64_t fee = smaller (head.cancel_fee_minor, item_price (booked, i));
+        if (from_ms != UINT64_MAX && (fee > 0 || head.cancel_fee_minor == 0))
+            count = insert_step (steps, count, &head, from_ms, fee);
+        from_ms = past_from (call, &head, booked->items[i].first);
+        if (from_ms < past_ms) {
+            past_ms = from_ms;
+            past_head = head;
+        }
+    }
+    for (size_t t = 0; t < booked->terms_count; t++)
+        if (booked->terms[t].has_least_fee_minor && offer_head_load (call, &booked->terms[t].offer, &head))
+            count = insert_least (steps, count, &head, booked->terms[t].least_fee_minor);
+    return past_ms != UINT64_MAX ? insert_step (steps, count, &past_head, past_ms, 0) : count;
+}
