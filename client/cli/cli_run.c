@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+#include "client/cli/cluster_stalled.h"
 #include "client/cli/bookings.h"
 #include "client/cli/cli_json.h"
 #include "client/cli/cli_verbs.h"
@@ -67,6 +68,8 @@ static int show (
 {
     json_t *object = answer->object;
     bool write = method->class == METHOD_WRITE || method->class == METHOD_SYSTEM_WRITE;
+    if (method->number == METHOD_NUMBER_CLUSTER_STATUS && directory->cli->node == 0)
+        cluster_stalled_collect (directory->client, object);
     int code = verdict (method, object);
     if (write)
         set_id (object, "request_id", answer->request_id);

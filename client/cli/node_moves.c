@@ -3,6 +3,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+#include "client/cli/cluster_stalled.h"
 #include "client/cli/show.h"
 
 #define MINUTE_S 60
@@ -71,6 +72,7 @@ bool node_moves_show (const struct method *method, const json_t *reply)
         for (size_t i = 0; i < sizeof in_words / sizeof *in_words; i++)
             json_object_del (row, in_words[i]);
     }
+    json_object_del (plain, "stalled");
     cli_print_people (plain);
     json_decref (plain);
     json_array_foreach (nodes, index, row)
@@ -84,5 +86,6 @@ bool node_moves_show (const struct method *method, const json_t *reply)
         text_print_line (stdout, text);
         free (node);
     }
+    cluster_stalled_print (reply);
     return true;
 }

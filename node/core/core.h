@@ -86,7 +86,7 @@ struct counters {
     uint64_t forwarded_out, forwarded_in, replayed, maybe_applied, reads, writes;
     uint64_t turns, batches, batch_us, leader_changes, frames_impostor, wrong_shard, invalid;
     uint64_t flushes, flush_bytes, compactions, evicted_bytes, loops;
-    uint64_t scrub_passes, damages, quarantines, backup_bytes;
+    uint64_t scrub_passes, damages, quarantines, backup_bytes, service_failures;
 };
 
 struct core {

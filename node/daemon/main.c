@@ -19,6 +19,7 @@
 #include "node/daemon/wait_for_address.h"
 #include "node/engine/engine.h"
 #include "node/failpoint/failpoint.h"
+#include "node/upkeep/service_failures.h"
 #include "router/front/safe_socket.h"
 #include "schemas/runtime/planted.h"
 #include "node/daemon/text_out.h"
@@ -86,6 +87,7 @@ static int run (const struct node_config *config)
 {
     struct node_error error;
     wait_for_address (config);
+    service_failures_catch_signals ();
     if (!engine_open (config, &running, &error)) {
         text_out_error ("maitred", error.text);
         return error.exit;

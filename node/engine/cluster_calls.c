@@ -2,6 +2,7 @@
 #include <stdlib.h>
 
 #include "node/engine/engine_internal.h"
+#include "node/upkeep/service_failures.h"
 #include "schemas/runtime/placement_hash.h"
 
 #define ROLES_OPERATING (ROLE_OPERATOR | ROLE_ADMIN)
@@ -146,6 +147,23 @@ static void fill_shards (struct core *core, struct rows *rows, bool details)
     }
 }
 
+static struct stalled_shard *fill_stalled (struct core *core, size_t *count)
+{
+    struct stalled_shard *rows = take (core, service_failures_stalled (core), sizeof *rows);
+    for (uint32_t shard = 0; shard <= core->config.shards; shard++) {
+        struct shard_status status = {0};
+        if (core->replicas[shard] != NULL)
+            shard_status_get (core->replicas[shard]->core, &status);
+        if (status.stalled_index == 0)
+            continue;
+        char *check = take (core, 1, SERVICE_CHECK_BYTES);
+        service_failures_describe (&status.stalled_cause, check);
+        rows[(*count)++] = (struct stalled_shard){
+            .shard = shard, .node = core->config.node, .index = status.stalled_index, .check = bytes_text (check)};
+    }
+    return rows;
+}
+
 static void answer_status (struct membership *membership, struct call *call, const struct status_request *request)
 {
     struct core *core = membership->core;
@@ -174,6 +192,9 @@ static void answer_status (struct membership *membership, struct call *call, con
         .has_survives = true,
         .survives = bytes_text (survives),
     };
+    reply.stalled = fill_stalled (core, &reply.stalled_count);
+    reply.has_stalled = reply.stalled_count > 0;
+    reply.healthy = reply.healthy && !reply.has_stalled;
     call_answer_value (membership->calls, call, &reply);
 }
 

@@ -9,6 +9,7 @@
 #include <microhttpd.h>
 
 #include "node/engine/engine_internal.h"
+#include "node/upkeep/service_failures.h"
 
 #define PAGE_BYTES (64 * 1024)
 #define STALE_MS 5000
@@ -92,6 +93,10 @@ static void add_turns (struct page *page, const struct upkeep *upkeep)
     metric (page, "quarantined_replicas", "gauge", "Replicas taken out because their state is damaged.",
         upkeep->quarantined);
     metric (page, "quarantines_total", "counter", "Replicas emptied because their state was damaged.", c->quarantines);
+    metric (
+        page, "service_failures_total", "counter", "Failed checks in services. Each is a bug.", c->service_failures);
+    metric (
+        page, "stalled_replicas", "gauge", "Replicas that cannot apply a log entry.", service_failures_stalled (core));
     metric (page, "damages_total", "counter", "Damage met on the disk.", c->damages);
     metric (page, "scrub_passes_total", "counter", "Passes of the scrubber over all state and log.", c->scrub_passes);
     metric (page, "scrub_age_ms", "gauge", "Since the last whole pass of the scrubber, or since the start.",

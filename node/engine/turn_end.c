@@ -2,6 +2,7 @@
 #include <stdlib.h>
 
 #include "node/engine/engine_internal.h"
+#include "node/upkeep/service_failures.h"
 #include "node/raft/raft_codec.h"
 #include "schemas/generated/shard.h"
 
@@ -226,6 +227,7 @@ static void end_turn (struct engine *engine, struct replica *replica)
             table_failed (replica->table) ? "there is no memory, or no file, for its state: give the node more"
                                           : effects.fatal_reason);
     upgrade_learn (core, effects.rules);
+    service_failures_log (core, replica->shard, &effects);
     if (replica->unreadable)
         quarantine_begin (upkeep, replica, "a snapshot of its state cannot be read");
     note_suspect (core, replica, &effects); /* before anybody hears of it: who forgets it again could vote (R12) */

@@ -28,6 +28,7 @@
 #include "schemas/runtime/ids.h"
 #include "schemas/runtime/status.h"
 
+struct log_entry; /* schemas/generated/log.h */
 struct method;    /* schemas/generated/methods.h */
 struct placement; /* schemas/generated/placement.h */
 
@@ -49,6 +50,7 @@ struct services_config {
     uint64_t message_ttl_ms; /* 0: a year */
     uint64_t cluster;        /* tells its cursors from another cluster's */
     uint64_t rules_known;    /* 0: RULES_NEWEST; lower ones make an older release of this one, for the simulator */
+    bool screening;          /* a trial run whose writes are discarded: see service_checks_v3 */
 };
 
 /* A read of the feed that found nothing and may wait: what it waits for. */
@@ -68,6 +70,7 @@ struct services_reply {
     bool news;                   /* other shards are to hear of what the entry changed: txn.h */
     bool waits;                  /* it waits for what several shards have, and takes nothing that they prepared */
     bool pays;                   /* a wallet, or a till, has something to do: pay.h */
+    bool aborts_v2;              /* the release of cluster version 2 aborts at this entry: it waits for the upgrade */
     bool stamped;                /* the entry bears a log time */
     struct services_watch watch; /* the body is what it is answered if nothing comes */
     struct bytes body; /* deterministic encoding of the reply type (OK) or of `refusal` (else); in the arena */
@@ -198,6 +201,25 @@ uint64_t services_next_deadline (const struct services_config *config, struct st
  * entry). Returns false when nothing is due. */
 bool services_encode_due (const struct services_config *config, struct state *state, uint64_t time_ms, uint8_t *out,
     size_t out_size, size_t *out_len);
+
+/* Timer work that a leader leaves out for a while, because its entry failed a check. All zero: nothing. */
+struct services_deferred {
+    unsigned kinds;            /* one bit for each log-kind that is left out altogether */
+    uint64_t singly_before_ms; /* what is due before this expires one deadline at a time, to find the one that fails */
+    uint64_t expire_from_ms;   /* what is due before this does not expire */
+};
+
+/* As services_next_deadline and services_encode_due, without the deferred work. */
+uint64_t services_next_deadline_except (
+    const struct services_config *config, struct state *state, const struct services_deferred *deferred);
+bool services_due_entry (const struct services_config *config, struct state *state,
+    const struct services_deferred *deferred, uint64_t time_ms, struct log_entry *entry);
+
+/* An entry for a log that needs only the time. */
+void services_stamp_entry (const struct services_deferred *deferred, uint64_t time_ms, struct log_entry *entry);
+
+/* Defers as little as possible, so that the next timer entry differs from the one that failed. */
+void services_defer (struct state *state, const struct log_entry *failed, struct services_deferred *deferred);
 
 /* Log time of the last applied entry, 0 in an empty shard (kept in the state, so it survives restarts and snapshots). */
 uint64_t services_log_time (struct state *state);

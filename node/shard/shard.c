@@ -54,6 +54,7 @@ enum status shard_raft_step (struct shard *self, struct raft_event *event)
         shard_calls_leadership_lost (self);
         shard_readers_leadership_lost (self);
         shard_places_close (self);
+        overlay_drop (&self->pending, UINT64_MAX);
     }
     if (leads && (!led || self->status.term != term))
         leadership_gained (self);
@@ -85,6 +86,7 @@ enum status shard_new (const struct shard_config *config, uint64_t now_ms, struc
     }
     self->services = config->services;
     self->state = config->state;
+    shard_guard_init (self, config);
     self->scratch = config->scratch;
     self->replica = config->raft.replica;
     self->shard = config->raft.shard;
@@ -122,6 +124,7 @@ void shard_destroy (struct shard **self_p)
     shard_calls_close (self);
     shard_readers_close (self);
     shard_places_close (self);
+    shard_guard_close (self);
     free (self->replies);
     free (self->jobs);
     free (self->chunks);
@@ -166,6 +169,7 @@ static void turn_open (struct shard *self)
     raft_effects_reset (&self->raft_effects);
     output_reset (&self->output);
     self->replies_count = self->jobs_count = self->asks_count = self->chunks_count = self->acks_count = 0;
+    self->failures_count = 0;
     if (self->applied_told < self->applied) {
         self->applied_told = self->applied;
         raft_tell (self, (struct raft_event){.type = RAFT_APPLIED, .index = self->applied});
@@ -295,6 +299,24 @@ static void balance (struct shard *self)
     }
 }
 
+/* A leader that cannot apply an entry hands over to a voter that has applied it. */
+static void hand_over_stalled (struct shard *self)
+{
+    if (self->stalled_index == 0 || self->status.role != RAFT_LEADER || self->status.transferring)
+        return;
+    const struct raft_configuration *members = raft_configuration (self->raft);
+    for (uint32_t i = 0; i < members->count; i++) {
+        const struct raft_member *member = &members->members[i];
+        struct raft_peer_status peer;
+        if (member->replica != self->replica && (member->roles & RAFT_VOTER) != 0 &&
+            raft_peer_status (self->raft, member->replica, &peer) && !peer.link_down && !peer.suspect &&
+            peer.applied >= self->stalled_index) {
+            raft_tell (self, (struct raft_event){.type = RAFT_TRANSFER, .replica = member->replica});
+            return;
+        }
+    }
+}
+
 static void fill_persist (struct shard *self, struct shard_effects *effects)
 {
     const struct raft_effects *from = &self->raft_effects;
@@ -350,6 +372,7 @@ void shard_turn_end (struct shard *self, uint64_t now_ms, uint64_t wall_median_m
         shard_txn_step (self);
         shard_places_step (self);
         balance (self);
+        hand_over_stalled (self);
         shard_members_step (self);
         shard_snapshot_receive_expire (self);
         shard_snapshot_pump (self);
@@ -397,6 +420,8 @@ void shard_turn_end (struct shard *self, uint64_t now_ms, uint64_t wall_median_m
     effects->jobs_count = self->jobs_count;
     effects->asks = self->asks;
     effects->asks_count = self->asks_count;
+    effects->failures = self->failures;
+    effects->failures_count = self->failures_count;
     effects->chunks = self->chunks;
     effects->chunks_count = self->chunks_count;
     effects->acks = self->acks;
@@ -461,7 +486,9 @@ void shard_status_get (const struct shard *self, struct shard_status *status)
         .votes = member != NULL && (member->roles & (RAFT_VOTER | RAFT_VOTER_OLD)) != 0,
         .alone = raft_configuration_alone (raft_configuration (self->raft), self->replica),
         .placing = self->placing,
-        .calls = shard_calls_count (self)};
+        .calls = shard_calls_count (self),
+        .stalled_index = self->stalled_index,
+        .stalled_cause = self->stalled_cause};
 }
 
 void shard_check (const struct shard *self)

@@ -25,6 +25,7 @@
  *   2. At equal applied index any two replicas have equal state.
  *   3. Log time never goes back; only a leader stamps it.
  *   4. A reply with maybe_applied is the only one whose outcome is unknown (P8).
+ *   5. A failed check in a service changes nothing, and no committed entry is skipped (node/failures.md).
  */
 #ifndef MAITRED_NODE_SHARD_SHARD_H
 #define MAITRED_NODE_SHARD_SHARD_H
@@ -40,6 +41,7 @@
 #include "schemas/generated/placement.h"
 #include "schemas/runtime/arena.h"
 #include "schemas/runtime/bytes.h"
+#include "schemas/runtime/guard.h"
 #include "schemas/runtime/ids.h"
 
 struct snapshot_chunk; /* schemas/generated/shard.h */
@@ -75,6 +77,23 @@ struct shard_snapshot_ops {
     void (*abort) (void *context, uint32_t shard);
 };
 
+/* What service code is running for. */
+enum shard_stage {
+    SHARD_STAGE_READ,  /* a read, or the leader's first look at a write */
+    SHARD_STAGE_TRIAL, /* the leader's run of an entry that is not in the log yet */
+    SHARD_STAGE_APPLY, /* a committed entry */
+    SHARD_STAGE_TASK,  /* the leader's own work: timers, payments, bookings over several shards */
+};
+
+/* A failed check in a service, for the node's log and metrics. */
+struct shard_failure {
+    enum shard_stage stage;
+    uint64_t index;              /* APPLY: of the entry */
+    const struct method *method; /* NULL: no caller is waiting for it */
+    struct id request_id;
+    struct guard_failure cause;
+};
+
 struct shard_config {
     struct services_config services;
     struct raft_options raft;
@@ -89,6 +108,9 @@ struct shard_config {
     /* The number of rules of a cluster that is being founded: a shard that nobody has led yet begins with it. 0: the cluster
      * exists, and says when. */
     uint64_t founding_rules;
+    /* For fault injection; may be NULL. Called whenever service code accesses the state, and may fail an assertion. */
+    void (*probe) (void *context, enum shard_stage stage);
+    void *probe_context;
 };
 
 enum shard_event_type {
@@ -207,6 +229,8 @@ struct shard_effects {
     size_t jobs_count;
     const struct shard_ask *asks;
     size_t asks_count;
+    const struct shard_failure *failures;
+    size_t failures_count;
 
     bool leader_changed; /* leader_node and leader_term are news: tell gossip and the router */
     uint32_t leader_node;
@@ -231,8 +255,10 @@ struct shard_status {
     bool votes; /* is one of the voters; a replica that is being filled is not */
     bool alone; /* nobody else votes: nobody could fill it, or lead in its place */
     enum placement_phase
-        placing;    /* how far the leader got with SHARD_EVENT_PLACE; WAITING too where it does not lead */
-    uint32_t calls; /* in flight */
+        placing;            /* how far the leader got with SHARD_EVENT_PLACE; WAITING too where it does not lead */
+    uint32_t calls;         /* in flight */
+    uint64_t stalled_index; /* a committed entry that fails a check here; 0: none */
+    struct guard_failure stalled_cause;
 };
 
 struct shard;

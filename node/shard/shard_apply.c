@@ -3,6 +3,16 @@
 #include "schemas/generated/log.h"
 #include "schemas/runtime/assert.h"
 
+/* The entry may have been acknowledged, so it is never skipped: this replica waits, and runs it again later. */
+static void stall (struct shard *self, uint64_t index)
+{
+    if (self->stalled_index != index)
+        shard_guard_report (self, SHARD_STAGE_APPLY, NULL, index);
+    self->stalled_index = index;
+    self->stalled_cause = self->cause;
+    self->apply_due_ms = self->now_ms + STALLED_RETRY_MS;
+}
+
 /* log-entry's time is read where it is applied: the services keep it in the state. True: the entry bears one. */
 static bool apply_one (struct shard *self, const struct raft_entry *entry)
 {
@@ -14,17 +24,23 @@ static bool apply_one (struct shard *self, const struct raft_entry *entry)
         return false;
     }
     struct services_reply reply = {.status = STATUS_OK};
-    arena_reset (self->scratch);
     enum status status =
-        services_apply (&self->services, &self->state, entry->payload, entry->index, self->scratch, &reply);
+        shard_guard_execute (self, SHARD_STAGE_APPLY, &self->services, entry->payload, entry->index, &reply);
+    if (status == STATUS_INTERNAL && !state_failed (&self->state)) {
+        stall (self, entry->index);
+        return false;
+    }
+    self->stalled_index = 0;
     if (status == STATUS_UNIMPLEMENTED) {
         shard_fail (self, SHARD_NEWER_RELEASE);
         return false;
     }
-    if (status != STATUS_OK) {
+    if (status != STATUS_OK && status != STATUS_INTERNAL) {
         shard_fail (self, "a committed log entry cannot be understood: it is damaged, or a newer version wrote it");
         return false;
     }
+    if (status == STATUS_OK)
+        overlay_commit (&self->writes);
     if (state_failed (&self->state)) {
         shard_fail (self, "the state database could not be read");
         return false;
@@ -51,9 +67,12 @@ static void apply_some (struct shard *self, uint64_t most)
         maitre_assert (entry != NULL);
         maitre_assert (entry->index == index);
         bool stamped = apply_one (self, entry);
+        if (self->stalled_index != 0)
+            break;
         live = live || (stamped && index > self->live_after);
         self->applied = index;
     }
+    overlay_drop (&self->pending, self->applied);
     if (self->housekeeping_index != 0 && self->applied >= self->housekeeping_index)
         self->housekeeping_index = 0;
     if (self->raise_index != 0 && self->applied >= self->raise_index)
@@ -61,13 +80,13 @@ static void apply_some (struct shard *self, uint64_t most)
     if (!self->fatal)
         shard_rules_look (self);
     log_time_applied (&self->log_time, services_log_time (&self->state), self->now_ms, live);
-    maitre_assert (self->fatal || self->applied == last);
+    maitre_assert (self->fatal || self->stalled_index != 0 || self->applied == last);
 }
 
 void shard_apply_all (struct shard *self)
 {
     apply_some (self, UINT64_MAX);
-    maitre_assert (self->fatal || self->applied == self->committed);
+    maitre_assert (self->fatal || self->stalled_index != 0 || self->applied == self->committed);
 }
 
 void shard_apply_committed (struct shard *self)
@@ -83,6 +102,8 @@ void shard_apply_committed (struct shard *self)
     maitre_assert (self->applied < self->committed);
     if (self->apply_due_ms == UINT64_MAX)
         self->apply_due_ms = self->now_ms + APPLY_LATER_MS;
+    if (self->stalled_index != 0 && self->now_ms < self->apply_due_ms)
+        return;
     bool leads = self->status.role == RAFT_LEADER;
     if ((leads && self->applied >= self->ready_index) || self->shard == 0)
         shard_apply_all (self);
@@ -116,17 +137,61 @@ static void note_restarts (struct shard *self)
 static uint64_t stamp_due_ms (struct shard *self, bool wanted)
 {
     uint64_t last_ms = services_log_time (&self->state);
-    if (last_ms == 0)
+    if (last_ms == 0 || (self->deferred.kinds & (1U << LOG_KIND_EXPIRE)) != 0)
         return UINT64_MAX;
     return wanted ? 0 : last_ms + STAMP_AFTER_MS;
 }
 
-static bool housekeeping_encode (struct shard *self, uint64_t time_ms, uint8_t *out, size_t out_size, size_t *out_len)
+struct timer {
+    struct shard *self;
+    uint64_t time_ms;
+    struct log_entry entry;
+};
+
+static void find_deadline (void *argument)
 {
-    if (services_encode_due (&self->services, &self->state, time_ms, out, out_size, out_len))
-        return true;
-    struct log_entry entry = {.kind = LOG_KIND_EXPIRE, .time_ms = time_ms, .has_cut = true, .cut = time_ms};
-    return codec_encode (&log_entry_type, &entry, out, out_size, out_len) == STATUS_OK;
+    struct timer *timer = argument;
+    struct shard *self = timer->self;
+    timer->time_ms = services_next_deadline_except (&self->services, &self->writes.state, &self->deferred);
+}
+
+static void find_entry (void *argument)
+{
+    struct timer *timer = argument;
+    struct shard *self = timer->self;
+    if (!services_due_entry (&self->services, &self->writes.state, &self->deferred, timer->time_ms, &timer->entry))
+        services_stamp_entry (&self->deferred, timer->time_ms, &timer->entry);
+}
+
+static void defer_entry (void *argument)
+{
+    struct timer *timer = argument;
+    services_defer (&timer->self->writes.state, &timer->entry, &timer->self->deferred);
+}
+
+static void propose_timer (struct shard *self, uint64_t time_ms)
+{
+    uint8_t payload[512];
+    size_t len = 0;
+    struct timer timer = {.self = self, .time_ms = time_ms};
+    if (!shard_guard_task (self, find_entry, &timer)) {
+        self->housekeeping_next_ms = self->now_ms + HOUSEKEEPING_IDLE_MS;
+        return;
+    }
+    enum status status = codec_encode (&log_entry_type, &timer.entry, payload, sizeof payload, &len);
+    maitre_assert (status == STATUS_OK);
+    status = shard_propose (self, bytes_of (payload, len), NULL, NULL);
+    if (status == STATUS_ABORTED) {
+        (void) shard_guard_task (self, defer_entry, &timer);
+        if (self->deferred_until_ms == 0)
+            self->deferred_until_ms = self->now_ms + DEFERRED_RETRY_MS;
+    }
+    if (status != STATUS_OK)
+        return; /* not the leader any more, or the log is full: the next check */
+    self->housekeeping_index = self->raft_effects.proposed_index;
+    maitre_assert (self->housekeeping_index > self->applied);
+    maitre_assert (self->housekeeping_index > self->ready_index);
+    self->stamp_wanted = false;
 }
 
 void shard_housekeeping (struct shard *self)
@@ -141,7 +206,13 @@ void shard_housekeeping (struct shard *self)
     if (self->stamp_wanted && !wanted)
         return; /* the next check is early enough, and most logs will have gone on by then */
     uint64_t log_now_ms = log_time_now (&self->log_time, self->now_ms, self->wall_median_ms);
-    uint64_t due_ms = services_next_deadline (&self->services, &self->state);
+    if (self->now_ms >= self->deferred_until_ms) {
+        self->deferred = (struct services_deferred){0};
+        self->deferred_until_ms = 0;
+    }
+    struct timer next = {.self = self, .time_ms = UINT64_MAX};
+    (void) shard_guard_task (self, find_deadline, &next);
+    uint64_t due_ms = next.time_ms;
     uint64_t stamp_ms = stamp_due_ms (self, self->stamp_wanted);
     if (stamp_ms < due_ms)
         due_ms = stamp_ms;
@@ -152,20 +223,7 @@ void shard_housekeeping (struct shard *self)
             self->housekeeping_next_ms = self->now_ms + wait_ms;
         return;
     }
-    uint8_t payload[512];
-    size_t len = 0;
     uint64_t time_ms = log_time_stamp (&self->log_time, self->now_ms, self->wall_median_ms);
     maitre_assert (time_ms >= log_now_ms);
-    if (!housekeeping_encode (self, time_ms, payload, sizeof payload, &len))
-        return;
-    maitre_assert (len > 0);
-    maitre_assert (len <= sizeof payload);
-    struct bytes bytes = bytes_of (payload, len);
-    struct raft_event event = {.type = RAFT_PROPOSE, .payloads = &bytes, .payloads_count = 1};
-    if (shard_raft_step (self, &event) != STATUS_OK)
-        return; /* not the leader any more, or the log is full: the next check */
-    self->housekeeping_index = self->raft_effects.proposed_index;
-    maitre_assert (self->housekeeping_index > self->applied);
-    maitre_assert (self->housekeeping_index > self->ready_index);
-    self->stamp_wanted = false;
+    propose_timer (self, time_ms);
 }

@@ -165,7 +165,7 @@ static bool is_read (const struct method *method)
 bool shard_ready (const struct shard *self)
 {
     return self->status.role == RAFT_LEADER && !self->status.transferring && self->applied >= self->ready_index &&
-           log_time_ready (&self->log_time, self->wall_median_ms);
+           self->stalled_index == 0 && log_time_ready (&self->log_time, self->wall_median_ms);
 }
 
 static void proposed_push (struct shard *self, uint64_t index, uint64_t term, uint64_t token, uint32_t waiting)
@@ -214,11 +214,12 @@ bool shard_calls_propose (struct shard *self, const struct shard_call *call, str
     }
     maitre_assert (len > 0);
     maitre_assert (len <= size);
-    struct bytes bytes = bytes_of (payload, len);
-    struct raft_event event = {.type = RAFT_PROPOSE, .payloads = &bytes, .payloads_count = 1};
-    status = shard_raft_step (self, &event);
+    struct services_reply refusal;
+    status = shard_propose (self, bytes_of (payload, len), call, &refusal);
     if (status == STATUS_OK)
         proposed_push (self, self->raft_effects.proposed_index, self->raft_effects.proposed_term, call->token, waiting);
+    else if (status == STATUS_ABORTED)
+        shard_calls_reply (self, call->token, &refusal);
     else if (status == STATUS_RESOURCE_EXHAUSTED)
         refuse_full (self, call->token);
     else if (status == STATUS_INVALID_ARGUMENT)
@@ -251,9 +252,7 @@ static void write_start (struct shard *self, const struct shard_call *call)
     struct services_prepare prepare = {.kind = SERVICES_PREPARE_NONE};
     struct services_reply reply = {.status = STATUS_OK};
     struct bytes logged_body = call->body;
-    arena_reset (self->scratch);
-    services_prepare (&self->services, &self->state, call->method, &call->principal, &call->request_id, call->body,
-        self->scratch, &prepare, &logged_body, &reply);
+    shard_guard_prepare (self, call, &prepare, &logged_body, &reply);
     switch (prepare.kind) {
     case SERVICES_PREPARE_NONE:
         (void) shard_calls_propose (self, call, logged_body, 0);
@@ -283,6 +282,14 @@ void shard_calls_start (struct shard *self, const struct shard_call *call)
 {
     if (self->status.role != RAFT_LEADER) {
         shard_calls_refuse_not_leader (self, call->token);
+        return;
+    }
+    if (self->stalled_index != 0) {
+        shard_calls_refuse (self, call->token, STATUS_UNAVAILABLE, "SHARD_STALLED",
+            "the shard's leader cannot apply a log entry; send the same request id again, and if this lasts, the "
+            "operator "
+            "should run maitre cluster status",
+            STALLED_RETRY_MS);
         return;
     }
     if (shard_calls_count (self) >= self->calls_max ||
@@ -363,9 +370,7 @@ static void read_serve (struct shard *self, struct waiting_call *waiting)
     maitre_assert (waiting->kind == WAITING_ROUND || waiting->kind == WAITING_STATE);
     maitre_assert (waiting->kind != WAITING_STATE || waiting->index <= self->applied);
     struct services_reply reply = {.status = STATUS_OK};
-    arena_reset (self->scratch);
-    services_read (&self->services, &self->state, waiting->call.method, &waiting->call.principal, waiting->call.body,
-        log_time_now (&self->log_time, self->now_ms, self->wall_median_ms), self->scratch, &reply);
+    shard_guard_read (self, &waiting->call, NULL, &reply);
     /* Who leads no more hears of nothing new in time: the empty page is the answer, and the caller goes on at the next leader. */
     if (reply.watch.wait_ms == 0 || self->status.role != RAFT_LEADER)
         shard_calls_reply (self, waiting->call.token, &reply);

@@ -8,6 +8,7 @@
 #include "node/services/pay/pay.h"
 #include "node/shard/log_time.h"
 #include "node/shard/output.h"
+#include "node/shard/overlay.h"
 #include "node/shard/shard.h"
 #include "schemas/generated/methods.h"
 #include "schemas/generated/shard.h"
@@ -28,6 +29,8 @@
 #define MEMBERS_STEP_MS 10       /* how often a leader looks whether the next step to other members can be taken */
 #define MEMBERS_LAG_MAX 500      /* entries that a replica may lack and still count as caught up */
 #define MEMBERS_SILENCE_MS 1000  /* one that has not answered for so long is not up */
+#define STALLED_RETRY_MS 200     /* a committed entry that failed is run again after this time */
+#define DEFERRED_RETRY_MS 5000   /* and so is timer work that failed its trial */
 #define WAITING_MEMORY_KEPT 4096 /* a free slot keeps no more */
 
 _Static_assert(SHARD_SCRATCH_BYTES >= SERVICES_ARENA_BYTES_MIN, "a command has the arena that it may count on");
@@ -197,6 +200,18 @@ struct shard {
     uint64_t live_after;   /* entries above this index came here as soon as they were stamped */
     uint64_t aged_index, aged_ms; /* the log's end a while ago: age_log */
 
+    /* failed checks in services */
+    struct overlay writes;  /* of the service code that runs, or ran last */
+    struct overlay pending; /* on a leader: of the entries that it proposed and has not applied */
+    enum shard_stage stage;
+    struct guard_failure cause; /* of the last failure */
+    uint64_t stalled_index;     /* the next entry, which failed; 0: none */
+    struct guard_failure stalled_cause;
+    struct services_deferred deferred;
+    uint64_t deferred_until_ms;
+    void (*probe) (void *context, enum shard_stage stage);
+    void *probe_context;
+
     struct log_time log_time;
     bool balance;
 
@@ -259,12 +274,40 @@ struct shard {
     size_t chunks_count, chunks_size;
     struct snapshot_ack *acks;
     size_t acks_count, acks_size;
+    struct shard_failure *failures;
+    size_t failures_count, failures_size;
 };
 
 void shard_fail (struct shard *self, const char *reason);
 
 /* Steps Raft and refreshes self->status. What the event refused is the caller's to handle. */
 WARN_UNUSED enum status shard_raft_step (struct shard *self, struct raft_event *event);
+
+/* shard_guard.c */
+void shard_guard_init (struct shard *self, const struct shard_config *config);
+void shard_guard_close (struct shard *self);
+/* Runs service code, which must use self->writes.state. Returns false and sets self->cause when a check fails. */
+bool shard_guard_try (struct shard *self, enum shard_stage stage, void (*function) (void *argument), void *argument);
+/* The same for the leader's own work; reports a failure. */
+bool shard_guard_task (struct shard *self, void (*function) (void *argument), void *argument);
+/* Puts self->cause into this turn's effects. `call` may be NULL. */
+void shard_guard_report (struct shard *self, enum shard_stage stage, const struct shard_call *call, uint64_t index);
+/* The reply to a call that failed. */
+void shard_guard_reply (struct shard *self, const struct shard_call *call, struct services_reply *reply);
+/* services_read_on and services_prepare. A failure is reported and becomes the reply. */
+void shard_guard_read (struct shard *self, const struct shard_call *call, const struct services_watch *watch,
+    struct services_reply *reply);
+void shard_guard_prepare (struct shard *self, const struct shard_call *call, struct services_prepare *prepare,
+    struct bytes *logged_body, struct services_reply *reply);
+/* services_apply, with the writes left in self->writes. INTERNAL: a check failed. */
+WARN_UNUSED enum status shard_guard_execute (struct shard *self, enum shard_stage stage,
+    const struct services_config *config, struct bytes payload, uint64_t index, struct services_reply *reply);
+
+/* shard_propose.c */
+/* Tries the entry, then proposes it. Returns what RAFT_PROPOSE does, or ABORTED when the trial keeps it out of the log; then
+ * *refusal is the reply to `call`. Both are NULL for the leader's own entries. */
+WARN_UNUSED enum status shard_propose (
+    struct shard *self, struct bytes payload, const struct shard_call *call, struct services_reply *refusal);
 
 /* shard_calls.c */
 /* Leads and is not handing over, and everything before its term is applied. */

@@ -2,7 +2,7 @@
  * it (node/services/pay). Nothing of it is stored here: a step stays until it is reported, and doing it twice is doing it once.
  */
 #include "node/services/pay/pay.h"
-#include "node/shard/shard_internal.h"
+#include "node/shard/shard_tasks.h"
 
 #define PATIENCE_MS 3000
 #define AGAIN_MS 200       /* after something failed */
@@ -51,8 +51,7 @@ void shard_pay_step (struct shard *self)
     for (size_t i = 0; i < SHARD_PAYS_MAX; i++)
         free_slots += pays->slots[i].method == 0;
     uint64_t log_ms = log_time_now (&self->log_time, self->now_ms, self->wall_median_ms);
-    arena_reset (self->scratch);
-    size_t count = pay_asks (&self->services, &self->state, log_ms, &pays->place, self->scratch, asks, free_slots);
+    size_t count = shard_task_pay_asks (self, log_ms, asks, free_slots);
     for (size_t i = 0; i < count; i++) {
         if (is_asked (self, &asks[i].payment))
             continue;

@@ -6,7 +6,7 @@
  */
 #include <stdlib.h>
 
-#include "node/shard/shard_internal.h"
+#include "node/shard/shard_tasks.h"
 #include "schemas/generated/events.h"
 #include "schemas/runtime/placement_hash.h"
 
@@ -87,8 +87,7 @@ static void gather (struct shard *self, uint64_t first, uint64_t last)
     for (unsigned i = 0; i < EVENTS_A_TURN && !places->walking && places->next <= last; i++) {
         if (places->count + SERVICES_CONCERNED_MAX > PENDING_MAX)
             return;
-        arena_reset (self->scratch);
-        if (!services_concerned (&self->state, &places->next, self->scratch, who, &count))
+        if (!shard_task_concerned (self, who, &count))
             return; /* damage, which the next entry says */
         for (size_t p = 0; p < count; p++)
             pending_add (self, &who[p], places->next);
@@ -162,9 +161,7 @@ static void keep (struct shard *self)
     uint64_t time_ms = log_time_stamp (&self->log_time, self->now_ms, self->wall_median_ms);
     enum status status = services_encode_told (time_ms, seq, payload, sizeof payload, &len);
     maitre_assert (status == STATUS_OK);
-    struct bytes bytes = bytes_of (payload, len);
-    struct raft_event event = {.type = RAFT_PROPOSE, .payloads = &bytes, .payloads_count = 1};
-    if (shard_raft_step (self, &event) != STATUS_OK)
+    if (shard_propose (self, bytes_of (payload, len), NULL, NULL) != STATUS_OK)
         return;
     places->kept = seq;
     places->kept_ms = self->now_ms;

@@ -6,7 +6,7 @@
  */
 #include <stdlib.h>
 
-#include "node/shard/shard_internal.h"
+#include "node/shard/shard_tasks.h"
 
 #define ANSWER_MS 250 /* before the caller's own deadline, so that the empty page still reaches it */
 
@@ -116,9 +116,7 @@ bool shard_readers_park (struct shard *self, const struct shard_call *call, cons
 static void serve (struct shard *self, struct reader *reader)
 {
     struct services_reply reply = {.status = STATUS_OK};
-    arena_reset (self->scratch);
-    services_read_on (&self->services, &self->state, reader->call.method, &reader->call.principal, reader->call.body,
-        &reader->watch, log_time_now (&self->log_time, self->now_ms, self->wall_median_ms), self->scratch, &reply);
+    shard_guard_read (self, &reader->call, &reader->watch, &reply);
     if (reply.watch.wait_ms > 0) {
         reader->watch.next = reply.watch.next;
         return;
@@ -149,8 +147,7 @@ void shard_readers_wake (struct shard *self)
     readers->due_count = 0;
     for (;;) {
         struct services_event event;
-        arena_reset (self->scratch);
-        if (!services_event (&self->state, readers->seen + 1, self->scratch, &event))
+        if (!shard_task_event (self, readers->seen + 1, &event))
             break;
         readers->seen = event.seq;
         note_due (readers, &event, &anything);

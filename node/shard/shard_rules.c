@@ -30,9 +30,7 @@ void shard_rules_step (struct shard *self)
     size_t len = 0;
     enum status status = services_encode_raise (wanted, payload, sizeof payload, &len);
     maitre_assert (status == STATUS_OK);
-    struct bytes bytes = bytes_of (payload, len);
-    struct raft_event event = {.type = RAFT_PROPOSE, .payloads = &bytes, .payloads_count = 1};
-    if (shard_raft_step (self, &event) != STATUS_OK)
+    if (shard_propose (self, bytes_of (payload, len), NULL, NULL) != STATUS_OK)
         return; /* not the leader any more, or the log is full: the next turn */
     self->raise_index = self->raft_effects.proposed_index;
     if (first)

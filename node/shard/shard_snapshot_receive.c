@@ -92,6 +92,9 @@ static void receive_finish (struct shard *self, const struct snapshot_chunk *chu
         return;
     }
     self->committed = self->applied = self->applied_told = in.index;
+    if (self->stalled_index != 0)
+        self->apply_due_ms = UINT64_MAX;
+    self->stalled_index = 0;
     struct raft_event event = {
         .type = RAFT_RESTORE, .index = in.index, .term = in.index_term, .configuration = &in.members};
     status = shard_raft_step (self, &event);
@@ -116,8 +119,8 @@ void shard_snapshot_receive (struct shard *self, const struct snapshot_chunk *ch
     if (self->fatal)
         return;
     /* The log brought it here meanwhile, or the last acknowledgement was lost. */
-    if (chunk->index <= self->applied && !PLANTED (R13_INSTALL_GOES_BACK)) {
-        if (self->in.index <= self->applied)
+    if (chunk->index <= self->committed && !PLANTED (R13_INSTALL_GOES_BACK)) {
+        if (self->in.index <= self->committed)
             receive_abort (self);
         ack_emit (self, chunk, chunk->sequence + 1, true, true);
         return;
@@ -172,7 +175,8 @@ void shard_snapshot_receive (struct shard *self, const struct snapshot_chunk *ch
 void shard_snapshot_receive_expire (struct shard *self)
 {
     const struct snapshot_in *in = &self->in;
-    if (in->active && (in->term != self->status.term || in->index <= self->applied ||
-                          self->now_ms >= in->progress_ms + SNAPSHOT_IDLE_MS))
+    if (in->active &&
+        (in->term != self->status.term || in->index <= (self->stalled_index != 0 ? self->committed : self->applied) ||
+            self->now_ms >= in->progress_ms + SNAPSHOT_IDLE_MS))
         receive_abort (self);
 }

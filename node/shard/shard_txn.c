@@ -7,7 +7,7 @@
 #include <string.h>
 
 #include "node/services/txn/txn.h"
-#include "node/shard/shard_internal.h"
+#include "node/shard/shard_tasks.h"
 
 #define TRIES_MAX 12 /* of a transaction that something undecided is in the way of */
 #define AGAIN_MS 3   /* after the first try; then longer */
@@ -140,10 +140,15 @@ static void begin (struct shard *self, struct waiting_call *waiting)
     forget_votes (txn);
     txn->again_ms = 0;
     txn->attempt = self->status.term << 32 | ++self->txns.began;
-    arena_reset (self->scratch);
-    struct txn_call from = {call->method, call->principal, call->request_id, call->body};
-    txn->votes_count = txn->missing =
-        txn_asks (&self->services, &self->state, &from, txn->attempt, &txn->version, self->scratch, asks);
+    size_t count = 0;
+    if (!shard_task_txn_asks (self, call, txn->attempt, &txn->version, asks, &count)) {
+        struct services_reply reply;
+        shard_guard_reply (self, call, &reply);
+        shard_calls_reply (self, call->token, &reply);
+        end (self, waiting);
+        return;
+    }
+    txn->votes_count = txn->missing = count;
     for (size_t i = 0; i < txn->votes_count; i++) {
         struct vote *vote = &txn->votes[i];
         *vote = (struct vote){.token = token_new (self, ASK_VOTE, shard_calls_number (self, waiting)),
@@ -373,9 +378,11 @@ static void tell (struct shard *self, struct txn_target *target)
     if (target->token != 0 || self->now_ms < target->again_ms)
         return;
     target->telling = target->told;
-    arena_reset (self->scratch);
-    if (!txn_news (&self->services, &self->state, target->shard, &target->telling, &target->telling_heard,
-            &target->telling_rows, self->scratch, &what))
+    bool found = false;
+    if (!shard_task_txn_news (
+            self, target->shard, &target->telling, &target->telling_heard, &target->telling_rows, &what, &found))
+        target->again_ms = self->now_ms + TELL_MS;
+    if (!found)
         return;
     target->token = token_new (self, ASK_FOLLOW, 0);
     ask (self, &what, target->token, TELL_MS);
@@ -440,9 +447,7 @@ static void log_followed (struct shard *self, struct txn_target *target)
     uint64_t time_ms = log_time_stamp (&self->log_time, self->now_ms, self->wall_median_ms);
     enum status status = txn_encode_followed (target->shard, target->heard, time_ms, payload, sizeof payload, &len);
     maitre_assert (status == STATUS_OK);
-    struct bytes bytes = bytes_of (payload, len);
-    struct raft_event event = {.type = RAFT_PROPOSE, .payloads = &bytes, .payloads_count = 1};
-    if (shard_raft_step (self, &event) != STATUS_OK)
+    if (shard_propose (self, bytes_of (payload, len), NULL, NULL) != STATUS_OK)
         return; /* the next turn */
     target->followed = target->heard;
     target->followed_ms = self->now_ms;
@@ -459,9 +464,8 @@ static void look_for_doubts (struct shard *self)
         return;
     txns->doubts_ms = self->now_ms + DOUBTS_EVERY_MS;
     uint64_t log_ms = log_time_now (&self->log_time, self->now_ms, self->wall_median_ms);
-    arena_reset (self->scratch);
-    size_t count = txn_doubts (&self->services, &self->state, &txns->behind,
-        log_ms > TXN_DOUBT_MS ? log_ms - TXN_DOUBT_MS : 0, self->scratch, asks, TXN_QUESTIONS_MAX);
+    size_t count =
+        shard_task_txn_doubts (self, log_ms > TXN_DOUBT_MS ? log_ms - TXN_DOUBT_MS : 0, asks, TXN_QUESTIONS_MAX);
     for (size_t i = 0; i < count; i++) {
         struct txn_question *free_slot = NULL;
         bool asked = false;

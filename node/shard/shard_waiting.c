@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "node/services/txn/txn.h"
-#include "node/shard/shard_internal.h"
+#include "node/shard/shard_tasks.h"
 
 #define LOOK_EVERY_MS 500
 #define PATIENCE_MS 3000
@@ -15,8 +15,7 @@ static void look_on (struct shard *self, struct shard_look *look)
     struct txn_ask what;
     uint64_t log_ms = log_time_now (&self->log_time, self->now_ms, self->wall_median_ms);
     look->token = 0;
-    arena_reset (self->scratch);
-    if (!txn_look (&self->services, &self->state, &look->waiting, look->shard, log_ms, self->scratch, &what))
+    if (!shard_task_txn_look (self, look, log_ms, &what))
         return;
     look->shard = what.shard;
     look->token = (uint64_t) SHARD_ASK_LOOK << 56 | (self->status.term & 0xffffff) << 32 | ++self->waits.serial;

@@ -2,6 +2,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+#include "node/upkeep/service_failures.h"
 #include "node/upkeep/recover.h"
 
 /* Of the memory for state, the part that is filled before the node answers, where the state is no larger: a tenth of a second. The
@@ -382,6 +383,7 @@ static bool open_core (
         .snapshot_context = upkeep,
         .balance = true,
         .founding_rules = core->founding ? RULES_NEWEST : 0,
+        .probe = core->config.faults ? service_failures_probe : NULL,
     };
     core->due_ms[row->shard] = 0;
     enum status status = shard_new (&config, core->now_ms, &replica->core);

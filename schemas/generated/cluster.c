@@ -233,6 +233,35 @@ const struct codec_type cluster_shard_type = {
     .arena_max = CLUSTER_SHARD_ARENA_MAX,
 };
 
+static const struct codec_field stalled_shard_fields[] = {
+    {.name = "shard", .key = 1, .kind = CODEC_UINT,
+     .expected = "must be 0..65535",
+     .offset = offsetof (struct stalled_shard, shard), .element_size = sizeof (uint64_t),
+     .min = UINT64_C (0), .max = UINT64_C (65535)},
+    {.name = "node", .key = 2, .kind = CODEC_UINT,
+     .expected = "must be 1..65535",
+     .offset = offsetof (struct stalled_shard, node), .element_size = sizeof (uint64_t),
+     .min = UINT64_C (1), .max = UINT64_C (65535)},
+    {.name = "index", .key = 3, .kind = CODEC_UINT,
+     .expected = "must be an unsigned integer",
+     .offset = offsetof (struct stalled_shard, index), .element_size = sizeof (uint64_t),
+     .min = UINT64_C (0), .max = UINT64_C (18446744073709551615)},
+    {.name = "check", .key = 4, .kind = CODEC_TEXT,
+     .expected = "must be a text of 0..200 bytes",
+     .offset = offsetof (struct stalled_shard, check), .element_size = sizeof (struct bytes),
+     .min = UINT64_C (0), .max = UINT64_C (200)},
+};
+const struct codec_type stalled_shard_type = {
+    .name = "stalled_shard",
+    .fields = stalled_shard_fields,
+    .field_count = 4,
+    .size = sizeof (struct stalled_shard),
+    .depth = 1,
+    .required = UINT64_C (0xf),
+    .encoded_max = STALLED_SHARD_ENCODED_MAX,
+    .arena_max = STALLED_SHARD_ARENA_MAX,
+};
+
 static const struct codec_field status_request_fields[] = {
     {.name = "shards", .key = 1, .kind = CODEC_BOOL,
      .expected = "must be true or false",
@@ -309,11 +338,19 @@ static const struct codec_field status_reply_fields[] = {
      .offset = offsetof (struct status_reply, survives), .element_size = sizeof (struct bytes),
      .optional = true, .has_offset = offsetof (struct status_reply, has_survives),
      .min = UINT64_C (0), .max = UINT64_C (200)},
+    {.name = "stalled", .key = 13, .kind = CODEC_MAP,
+     .expected = "must be a map",
+     .offset = offsetof (struct status_reply, stalled), .element_size = sizeof (struct stalled_shard),
+     .optional = true, .has_offset = offsetof (struct status_reply, has_stalled),
+     .array = true, .count_offset = offsetof (struct status_reply, stalled_count),
+     .count_min = 0, .count_max = 4097,
+     .count_expected = "must have 0..4097 elements",
+     .type = &stalled_shard_type},
 };
 const struct codec_type status_reply_type = {
     .name = "status_reply",
     .fields = status_reply_fields,
-    .field_count = 12,
+    .field_count = 13,
     .size = sizeof (struct status_reply),
     .depth = 3,
     .rules = 2,

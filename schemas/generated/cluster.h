@@ -116,6 +116,17 @@ struct cluster_shard {
     + 9 * sizeof (struct cluster_replica) + ARENA_ALIGNMENT)
 extern const struct codec_type cluster_shard_type;
 
+/* A committed log entry that a replica cannot apply, because a check in a service fails. It is never skipped. */
+struct stalled_shard {
+    uint64_t shard;
+    uint64_t node;
+    uint64_t index; /* of the entry */
+    struct bytes check; /* file, line and condition */
+};
+#define STALLED_SHARD_ENCODED_MAX 222
+#define STALLED_SHARD_ARENA_MAX (UINT64_C (0))
+extern const struct codec_type stalled_shard_type;
+
 struct status_request {
     bool has_shards;
     bool shards; /* with a row for every shard */
@@ -142,14 +153,19 @@ struct status_reply {
     uint64_t cluster_version; /* in force: what is newer waits until every node runs a release that knows it */
     bool has_survives;
     struct bytes survives; /* which losses cost nothing now, in words */
+    bool has_stalled;
+    struct stalled_shard *stalled; /* 0..4097; among the replicas of the answering node */
+    size_t stalled_count;
 };
 #define STATUS_REPLY_NODES_COUNT_MAX 256
 #define STATUS_REPLY_SHARDS_COUNT_MAX 4097
-#define STATUS_REPLY_ENCODED_MAX 990209
+#define STATUS_REPLY_STALLED_COUNT_MAX 4097
+#define STATUS_REPLY_ENCODED_MAX 1899747
 #define STATUS_REPLY_ARENA_MAX (UINT64_C (0) \
     + 256 * sizeof (struct cluster_node) + ARENA_ALIGNMENT \
     + 4097 * sizeof (struct cluster_shard) + ARENA_ALIGNMENT \
-    + 4097 * CLUSTER_SHARD_ARENA_MAX)
+    + 4097 * CLUSTER_SHARD_ARENA_MAX \
+    + 4097 * sizeof (struct stalled_shard) + ARENA_ALIGNMENT)
 extern const struct codec_type status_reply_type;
 
 struct members_request {

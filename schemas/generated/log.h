@@ -44,8 +44,10 @@ struct log_entry {
     uint64_t cut; /* expire, drop_records, drop_events, drop_messages: what leaves, up to and including; told: the last event; followed: shard << 48 | index */
     bool has_rules;
     uint64_t rules; /* raise: the number of rules in force from the next entry on */
+    bool has_from;
+    uint64_t from; /* expire: what was due before this time stays, because expiring it fails */
 };
-#define LOG_ENTRY_ENCODED_MAX 327766
+#define LOG_ENTRY_ENCODED_MAX 327776
 #define LOG_ENTRY_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type log_entry_type;
 

@@ -844,6 +844,14 @@ const char schema_text[] =
     "  ? &(log_time_off: 11) => bool,               ; more than a minute away from the median of the members' clocks\n"
     "}\n"
     "\n"
+    "; A committed log entry that a replica cannot apply, because a check in a service fails. It is never skipped.\n"
+    "stalled-shard = {\n"
+    "  &(shard: 1) => 0..65535,\n"
+    "  &(node: 2) => 1..65535,\n"
+    "  &(index: 3) => uint,                         ; of the entry\n"
+    "  &(check: 4) => tstr .size (0..200),          ; file, line and condition\n"
+    "}\n"
+    "\n"
     "status-request = {\n"
     "  ? &(shards: 1) => bool,                      ; with a row for every shard\n"
     "}\n"
@@ -860,6 +868,7 @@ const char schema_text[] =
     "  ? &(healthy: 10) => bool,                    ; every member alive and every shard led\n"
     "  ? &(cluster_version: 11) => 1..65535,        ; in force: what is newer waits until every node runs a release that knows it\n"
     "  ? &(survives: 12) => tstr .size (0..200),    ; which losses cost nothing now, in words\n"
+    "  ? &(stalled: 13) => [0*4097 stalled-shard],  ; among the replicas of the answering node\n"
     "}\n"
     "members-request = {\n"
     "}\n"
@@ -1261,6 +1270,7 @@ const char schema_text[] =
     "  ? &(prepared: 7) => bstr .size (0..65536),   ; made before the log: a password hash, the verdict on one, or txn-votes\n"
     "  ? &(cut: 8) => uint,                         ; expire, drop_records, drop_events, drop_messages: what leaves, up to and including; told: the last event; followed: shard << 48 | index\n"
     "  ? &(rules: 9) => 1..65535,                   ; raise: the number of rules in force from the next entry on\n"
+    "  ? &(from: 10) => time-ms .feature \"rules-3\", ; expire: what was due before this time stays, because expiring it fails\n"
     "}\n"
     "\n"
     "; A stored outcome of one request id (exactly once).\n"
@@ -3165,6 +3175,7 @@ const struct codec_type *const codec_types[] = {
     &snapshot_read_request_type,
     &snapshot_recount_reply_type,
     &snapshot_recount_request_type,
+    &stalled_shard_type,
     &start_conversation_request_type,
     &status_reply_type,
     &status_request_type,

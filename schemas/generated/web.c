@@ -629,6 +629,14 @@ static const struct web_field cluster_shard_fields[] = {
 };
 static const struct web_type cluster_shard_web = {&cluster_shard_type, cluster_shard_fields, ""};
 
+static const struct web_field stalled_shard_fields[] = {
+    {.name = "shard", .doc = "", .form = WEB_PLAIN},
+    {.name = "node", .doc = "", .form = WEB_PLAIN},
+    {.name = "index", .doc = "of the entry", .form = WEB_PLAIN},
+    {.name = "check", .doc = "file, line and condition", .form = WEB_PLAIN},
+};
+static const struct web_type stalled_shard_web = {&stalled_shard_type, stalled_shard_fields, "A committed log entry that a replica cannot apply, because a check in a service fails. It is never skipped."};
+
 static const struct web_field status_reply_fields[] = {
     {.name = "cluster", .doc = "", .form = WEB_PLAIN},
     {.name = "node", .doc = "who answers", .form = WEB_PLAIN},
@@ -642,6 +650,7 @@ static const struct web_field status_reply_fields[] = {
     {.name = "healthy", .doc = "every member alive and every shard led", .form = WEB_PLAIN},
     {.name = "cluster_version", .doc = "in force: what is newer waits until every node runs a release that knows it", .form = WEB_PLAIN},
     {.name = "survives", .doc = "which losses cost nothing now, in words", .form = WEB_PLAIN},
+    {.name = "stalled", .doc = "among the replicas of the answering node", .form = WEB_PLAIN, .type = &stalled_shard_web},
 };
 static const struct web_type status_reply_web = {&status_reply_type, status_reply_fields, ""};
 

@@ -49,7 +49,15 @@ cluster_use() {
   healthy
 }
 
-cluster_end() { [ -z "${CLUSTER:-}" ] || cluster down --purge; }
+# A failed check in a service does not stop a node, so the logs are searched for one that no test injected.
+cluster_end() {
+  local failed
+  [ -n "${CLUSTER:-}" ] || return 0
+  failed=$(cat "$CLUSTER"/node-*.log 2>/dev/null |
+    awk -v allowed="${CHECKS_INJECTED:-: failpoint}" '/"check":/ && $0 !~ allowed')
+  cluster down --purge || return 1
+  same "" "$failed" "failed checks"
+}
 
 # The nodes' last words, where a test failed.
 show_logs() {

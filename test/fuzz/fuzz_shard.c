@@ -99,6 +99,8 @@ static void end_turn (struct rig *rig)
         rig->dead = true;
         return;
     }
+    maitre_assert (
+        effects.failures_count == 0); /* the shard contains a failed check, and the fuzzer must still see it */
     for (size_t i = 0; i < effects.acks_count; i++)
         fuzz_encode (&snapshot_ack_type, &effects.acks[i], wire, 1u << 20);
     for (size_t i = 0; i < effects.chunks_count; i++)

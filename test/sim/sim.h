@@ -453,8 +453,12 @@ struct sim {
     struct sim_options options;
     struct sim_random random;
     uint64_t time_us;
-    uint64_t hash; /* of the trace */
-    bool chaos;    /* faults are being injected */
+    uint64_t hash;             /* of the trace */
+    struct sim_failing_entry { /* sim_checks.c */
+        uint32_t shard;
+        uint64_t index, replica, until_us; /* replica 0: all of them */
+    } failing_entry;
+    bool chaos; /* faults are being injected */
     uint32_t families;
     uint32_t nodes_count, shards_count, voters;
     uint32_t founders;                        /* nodes that the cluster is founded with */

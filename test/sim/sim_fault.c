@@ -1,4 +1,5 @@
 /* Faults: the seed draws which families are on (swarm testing), then one after the other until the cluster heals. */
+#include "test/sim/sim_checks.h"
 #include "test/sim/sim_platter.h"
 #include "test/sim/sim_roster.h"
 #include "test/sim/sim_sleep.h"
@@ -7,7 +8,7 @@
 const char *const sim_family_names[SIM_FAMILIES] = {"loss", "delay", "duplicate", "reorder", "partition", "one-way",
     "reset", "crash", "torn", "power", "pause", "slow-disk", "drift", "rot", "transfer", "members", "compact", "small",
     "churn", "clock", "all-clocks", "disk-full", "bit-flip", "misdirected", "io-error", "wipe", "sleep", "upgrade",
-    "older-image", "roster"};
+    "older-image", "roster", "checks"};
 
 void sim_fault_count (struct sim *sim, uint32_t family)
 {
@@ -46,6 +47,7 @@ void sim_fault_draw (struct sim *sim)
     sim_upgrade_draw (sim);
     sim_image_draw (sim);
     sim_roster_draw (sim);
+    sim_checks_draw (sim);
     draw_paths (sim);
     for (uint32_t n = 1; n <= sim->nodes_count; n++) {
         sim->nodes[n].clock_offset_us = sim_below (sim, 1000 * 1000);

@@ -42,7 +42,8 @@ enum sim_family {
     SIM_UPGRADE = 1 << 27,   /* nodes of two releases */
     SIM_IMAGE = 1 << 28,     /* a disk is put back to an older state of it */
     SIM_ROSTER = 1 << 29,    /* nodes join and leave */
-    SIM_FAMILIES = 30,
+    SIM_CHECKS = 1 << 30,    /* checks in services fail */
+    SIM_FAMILIES = 31,
     SIM_FAMILIES_DRAWN = 26, /* those that the seed's one generator draws: what came later must not change old runs */
 };
 /* Words for the summary, by bit. */

@@ -1,4 +1,5 @@
 /* A shard's environment: its state, its snapshots, its birth from what the disk holds. */
+#include "test/sim/sim_checks.h"
 #include "test/sim/sim_platter.h"
 #include "test/sim/sim_shard.h"
 #include "test/sim/sim_upgrade.h"
@@ -231,6 +232,8 @@ void sim_shard_open (
         .apply_max = sim->families & SIM_SMALL ? 3 : 0,
         .balance = (sim->families & SIM_TRANSFER) != 0,
         .founding_rules = sim_upgrade_founding (sim, replica->node),
+        .probe = sim->families & SIM_CHECKS ? sim_checks_probe : NULL,
+        .probe_context = self,
     };
     config.services.rules_known = replica->node->release;
     enum status status = shard_new (&config, sim_node_now_ms (sim, replica->node), &self->core);

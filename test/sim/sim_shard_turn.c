@@ -1,4 +1,5 @@
 /* One turn of a simulated shard: step what arrived, then the caller's duties of shard.h, in their order. */
+#include "test/sim/sim_checks.h"
 #include "test/sim/sim_upgrade.h"
 
 #include <stdlib.h>
@@ -179,6 +180,7 @@ bool sim_shard_turn (struct sim *sim, struct sim_replica *replica, uint64_t now_
     shard_turn_end (self->core, now_ms, engine->wall_median_ms, &effects);
     if (effects.fatal)
         sim_fail (sim, "node %u shard %u gives up: %s", replica->node->index, replica->shard, effects.fatal_reason);
+    sim_checks_review (self, &effects);
     sim_upgrade_learnt (sim, replica, effects.rules);
     maitre_assert (effects.jobs_count == 0);
     shard_check (self->core);

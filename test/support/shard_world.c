@@ -66,6 +66,8 @@ static void end_turn (struct shard_world *w, struct shard_world_node *node)
         shard_world_crash (w, node->number);
         return;
     }
+    maitre_assert (effects.failures_count == 0 || w->on_probe != NULL);
+    node->failures += effects.failures_count;
     shard_check (node->shard);
     shard_world_messages (w, node, &effects);
     shard_world_persist (w, node, &effects);
@@ -132,6 +134,13 @@ void shard_world_crash (struct shard_world *w, uint32_t number)
     tell_link (w, number, false);
 }
 
+static void probe (void *context, enum shard_stage stage)
+{
+    struct shard_world_node *node = context;
+    if (node->world->on_probe != NULL)
+        node->world->on_probe (node->world, node->number, stage);
+}
+
 void shard_world_start (struct shard_world *w, uint32_t number)
 {
     struct shard_world_node *node = &w->nodes[number];
@@ -164,7 +173,9 @@ void shard_world_start (struct shard_world *w, uint32_t number)
         .calls_max = w->options.calls_max,
         .apply_max = w->options.apply_max,
         .balance = w->options.balance,
-        .founding_rules = node->life == 1 ? w->options.founding_rules : 0};
+        .founding_rules = node->life == 1 ? w->options.founding_rules : 0,
+        .probe = probe,
+        .probe_context = node};
     config.services.rules_known = w->known[number];
     enum status status = shard_new (&config, shard_world_clock (w, number), &node->shard);
     maitre_assert (status == STATUS_OK);

@@ -52,7 +52,7 @@ struct shard_world_node {
     struct state_image incoming;
     bool receiving;
 
-    uint64_t turns, replies, snapshots_open, snapshots_opened, installs;
+    uint64_t turns, replies, snapshots_open, snapshots_opened, installs, failures;
 };
 
 enum shard_world_call_state { CALL_WAITING, CALL_ANSWERED, CALL_JOB, CALL_LOST };
@@ -117,6 +117,8 @@ struct shard_world {
     bool (*on_ack) (struct shard_world *w, uint32_t from, uint32_t to, struct snapshot_ack *ack);
     /* A shard asks another. True: it is answered with this status, at the end of the turn; NULL: nobody answers. */
     bool (*on_ask) (struct shard_world *w, uint32_t node, const struct shard_ask *ask, enum status *status);
+    /* Service code accesses the state of this node's replica. It may fail an assertion; without it, no check may fail. */
+    void (*on_probe) (struct shard_world *w, uint32_t node, enum shard_stage stage);
     void *argument; /* theirs */
 
     struct shard_world_packet *packets;

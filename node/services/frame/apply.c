@@ -67,13 +67,15 @@ static enum status apply_command (struct service_call *call, const struct log_en
 
 static enum status apply_housekeeping (struct service_call *call, const struct log_entry *entry)
 {
-    if (!entry->has_cut || (entry->kind >= LOG_KIND_DROP_EVENTS && call->rules < RULES_2))
+    if (!entry->has_cut || (entry->kind >= LOG_KIND_DROP_EVENTS && call->rules < RULES_2) ||
+        (entry->has_from && call->rules < RULES_3))
         return STATUS_DATA_LOSS;
     uint64_t cut_ms = entry->cut < call->time_ms ? entry->cut : call->time_ms;
     maitre_assert (cut_ms <= call->time_ms);
     if (entry->kind == LOG_KIND_EXPIRE) {
-        hold_expire_shard (call, cut_ms);
-        order_expire_shard (call, cut_ms);
+        uint64_t from_ms = entry->has_from ? entry->from : 0;
+        hold_expire_shard (call, from_ms, cut_ms);
+        order_expire_shard (call, from_ms, cut_ms);
     } else if (entry->kind == LOG_KIND_FOLLOWED) {
         txn_followed (call, entry->cut);
     } else if (entry->kind == LOG_KIND_DROP_EVENTS) {
@@ -122,6 +124,7 @@ enum status services_apply (const struct services_config *config, struct state *
         .meta = &meta,
         .rules = meta.rules,
         .freed = events_freed,
+        .screening = config->screening,
     };
     enum status status = entry.kind == LOG_KIND_COMMAND ? apply_command (&call, &entry)
                          : entry.kind == LOG_KIND_RAISE ? apply_raise (&meta, known, &entry)
@@ -171,55 +174,6 @@ enum status services_encode_told (uint64_t time_ms, uint64_t seq, uint8_t *out, 
 {
     struct log_entry entry = {.kind = LOG_KIND_TOLD, .time_ms = time_ms, .has_cut = true, .cut = seq};
     return codec_encode (&log_entry_type, &entry, out, out_size, out_len);
-}
-
-/* When the earliest hold or order runs out. */
-static uint64_t expire_deadline (struct state *state, const struct service_meta *meta)
-{
-    uint64_t order_ms = order_next_deadline (state);
-    return order_ms < meta->next_deadline_ms ? order_ms : meta->next_deadline_ms;
-}
-
-uint64_t services_next_deadline (const struct services_config *config, struct state *state)
-{
-    struct service_meta meta;
-    if (!outcomes_meta_load (state, &meta))
-        return UINT64_MAX; /* the next apply reports the damage */
-    uint64_t records = outcomes_deadline (config, state, &meta);
-    uint64_t events = events_deadline (config, state, &meta);
-    uint64_t expire = expire_deadline (state, &meta);
-    maitre_assert (expire <= meta.next_deadline_ms);
-    uint64_t messages = message_deadline (config, state);
-    uint64_t drop = records < events ? records : events;
-    drop = messages < drop ? messages : drop;
-    return expire < drop ? expire : drop;
-}
-
-bool services_encode_due (const struct services_config *config, struct state *state, uint64_t time_ms, uint8_t *out,
-    size_t out_size, size_t *out_len)
-{
-    struct service_meta meta;
-    if (!outcomes_meta_load (state, &meta))
-        return false;
-    struct log_entry entry = {.time_ms = time_ms, .has_cut = true};
-    if (expire_deadline (state, &meta) <= time_ms) {
-        entry.kind = LOG_KIND_EXPIRE;
-        entry.cut = time_ms;
-    } else if (outcomes_deadline (config, state, &meta) <= time_ms) {
-        entry.kind = LOG_KIND_DROP_RECORDS;
-        entry.cut = outcomes_cut (config, state, &meta, time_ms);
-    } else if (events_deadline (config, state, &meta) <= time_ms) {
-        entry.kind = LOG_KIND_DROP_EVENTS;
-        entry.cut = events_cut (config, state, &meta, time_ms);
-    } else if (message_deadline (config, state) <= time_ms) {
-        entry.kind = LOG_KIND_DROP_MESSAGES;
-        entry.cut = message_cut (config, time_ms);
-    } else {
-        return false;
-    }
-    maitre_assert (entry.kind != LOG_KIND_EXPIRE || entry.cut == time_ms);
-    maitre_assert (!entry.has_method);
-    return codec_encode (&log_entry_type, &entry, out, out_size, out_len) == STATUS_OK;
 }
 
 uint64_t services_log_time (struct state *state)

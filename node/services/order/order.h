@@ -102,10 +102,10 @@ void order_due_remove (struct service_call *call, const struct order *order);
 /* ---- order_due.c */
 
 /* The earliest accept_by_ms of the shard, UINT64_MAX when there is none. */
-uint64_t order_next_deadline (struct state *state);
+uint64_t order_next_deadline (struct state *state, uint64_t from_ms);
 
 /* Expires the orders that are due at cut_ms, the earliest first, at most ORDER_EXPIRE_ROWS_MAX. */
-void order_expire_shard (struct service_call *call, uint64_t cut_ms);
+void order_expire_shard (struct service_call *call, uint64_t from_ms, uint64_t cut_ms);
 
 /* Expires this one, in the state and in *order. */
 void order_expire (struct service_call *call, struct order *order);

@@ -10,7 +10,7 @@ _Static_assert(
     ORDER_EXPIRE_ROWS_MAX *ID_SIZE <= SERVICES_ARENA_BYTES_MIN / 2, "the rows of one entry leave room to expire them");
 
 struct due {
-    uint64_t cut_ms;
+    uint64_t from_ms, cut_ms;
     size_t count, max;
     struct id *orders;
     uint64_t first_ms;
@@ -37,15 +37,16 @@ static bool visit_due (void *argument, struct bytes key, struct bytes value)
 static void scan_due (struct state *state, struct due *due)
 {
     struct key from = key_table (TABLE_ORDER_DUE), to = from;
+    key_u64 (&from, due->from_ms);
     key_after_prefix (&to);
     state_scan (state, key_of (&from), key_of (&to), false, visit_due, due);
     maitre_assert (due->count <= due->max);
     maitre_assert (due->count == 0 || due->first_ms <= due->cut_ms);
 }
 
-uint64_t order_next_deadline (struct state *state)
+uint64_t order_next_deadline (struct state *state, uint64_t from_ms)
 {
-    struct due due = {.cut_ms = UINT64_MAX, .max = 1, .first_ms = UINT64_MAX};
+    struct due due = {.from_ms = from_ms, .cut_ms = UINT64_MAX, .max = 1, .first_ms = UINT64_MAX};
     scan_due (state, &due);
     return due.first_ms;
 }
@@ -64,10 +65,10 @@ void order_expire (struct service_call *call, struct order *order)
     maitre_assert (call->damaged || !order->keeps_stock);
 }
 
-void order_expire_shard (struct service_call *call, uint64_t cut_ms)
+void order_expire_shard (struct service_call *call, uint64_t from_ms, uint64_t cut_ms)
 {
     maitre_assert (cut_ms <= call->time_ms);
-    struct due due = {.cut_ms = cut_ms, .max = ORDER_EXPIRE_ROWS_MAX};
+    struct due due = {.from_ms = from_ms, .cut_ms = cut_ms, .max = ORDER_EXPIRE_ROWS_MAX};
     due.orders = service_alloc (call, due.max * sizeof *due.orders);
     scan_due (call->state, &due);
     maitre_assert (due.count <= ORDER_EXPIRE_ROWS_MAX);

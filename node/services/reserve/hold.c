@@ -133,9 +133,14 @@ uint64_t hold_first_due (struct state *state)
     struct key from = key_table (TABLE_COUNTER_FREED), to = from;
     key_after_prefix (&to);
     state_scan (state, key_of (&from), key_of (&to), false, freed_visit, &first);
-    if (first == 0)
-        return first;
-    to = from = key_table (TABLE_HOLD_DUE);
+    return first == 0 ? first : hold_next_due (state, 0);
+}
+
+uint64_t hold_next_due (struct state *state, uint64_t from_ms)
+{
+    uint64_t first = UINT64_MAX;
+    struct key from = key_table (TABLE_HOLD_DUE), to = from;
+    key_u64 (&from, from_ms);
     key_after_prefix (&to);
     maitre_assert (bytes_compare (key_of (&from), key_of (&to)) < 0);
     state_scan (state, key_of (&from), key_of (&to), false, first_visit, &first);
@@ -241,10 +246,13 @@ static void expire_rows (struct service_call *call, const struct key *from, cons
     call->arena->used = mark;
 }
 
-void hold_expire_shard (struct service_call *call, uint64_t cut_ms)
+void hold_expire_shard (struct service_call *call, uint64_t from_ms, uint64_t cut_ms)
 {
     maitre_assert (cut_ms <= call->time_ms);
+    if (from_ms > cut_ms)
+        return;
     struct key from = key_table (TABLE_HOLD_DUE), to = from;
+    key_u64 (&from, from_ms);
     key_u64 (&to, cut_ms);
     key_after_prefix (&to);
     expire_rows (call, &from, &to);

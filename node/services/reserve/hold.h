@@ -30,12 +30,15 @@ void hold_limit_answer (struct hold_limits *limits, const struct offer_head *hea
 /* The first deadline of the shard, UINT64_MAX when nothing is held or waited for; 0 while TABLE_COUNTER_FREED has a row. */
 uint64_t hold_first_due (struct state *state);
 
+/* The earliest end of a hold from `from_ms` on; UINT64_MAX when there is none. */
+uint64_t hold_next_due (struct state *state, uint64_t from_ms);
+
 /* Adds (removes) the rows of a held reservation, or of a waiting one (waiting.h). */
 void hold_add (struct service_call *call, const struct reservation *reservation);
 void hold_remove (struct service_call *call, const struct reservation *reservation);
 
 /* Expires the holds of the shard that are due at cut_ms, the earliest first, within the bounds above. */
-void hold_expire_shard (struct service_call *call, uint64_t cut_ms);
+void hold_expire_shard (struct service_call *call, uint64_t from_ms, uint64_t cut_ms);
 
 /* Expires the holds on one counter that are due at the call's time. */
 void hold_expire_counter (struct service_call *call, const struct id *offer);

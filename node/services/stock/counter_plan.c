@@ -242,6 +242,8 @@ bool counter_plan_grows (struct counter_plan *plan)
 {
     /* A plan may be empty: all items of a reservation can be in other shards. */
     maitre_assert (plan->additions >= 1 || !PLANTED (CONFIRM_WITHOUT_ITEMS));
+    if (plan->additions == 0)
+        plan->call->reply->aborts_v2 = true;
     for (const struct plan_counter *counter = plan->counters; counter != NULL; counter = counter->next) {
         for (const struct plan_page *page = counter->pages; page != NULL; page = page->next) {
             for (unsigned i = 0; i < COUNTER_PAGE_BUCKETS; i++) {

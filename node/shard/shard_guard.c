@@ -1,0 +1,150 @@
+/* Runs service code so that a bug in it fails one command, and reports the failure (node/failures.md). */
+#include <stdio.h>
+#include <stdlib.h>
+
+#include "node/shard/shard_internal.h"
+
+#define MESSAGE_BYTES 320
+
+static void probe (void *context)
+{
+    struct shard *self = context;
+    self->probe (self->probe_context, self->stage);
+}
+
+void shard_guard_init (struct shard *self, const struct shard_config *config)
+{
+    overlay_init (&self->pending, &self->state);
+    overlay_init (&self->writes, &self->state);
+    self->probe = config->probe;
+    self->probe_context = config->probe_context;
+    self->writes.probe = config->probe != NULL ? probe : NULL;
+    self->writes.probe_context = self;
+}
+
+void shard_guard_close (struct shard *self)
+{
+    overlay_close (&self->writes);
+    overlay_close (&self->pending);
+    free (self->failures);
+}
+
+void shard_guard_report (struct shard *self, enum shard_stage stage, const struct shard_call *call, uint64_t index)
+{
+    output_reserve (&self->failures, &self->failures_size, self->failures_count + 1, sizeof *self->failures);
+    self->failures[self->failures_count++] = (struct shard_failure){.stage = stage,
+        .index = index,
+        .method = call != NULL ? call->method : NULL,
+        .request_id = call != NULL ? call->request_id : (struct id){{0}},
+        .cause = self->cause};
+}
+
+bool shard_guard_try (struct shard *self, enum shard_stage stage, void (*function) (void *argument), void *argument)
+{
+    overlay_drop (&self->writes, UINT64_MAX);
+    self->writes.below = stage == SHARD_STAGE_TRIAL ? &self->pending.state : &self->state;
+    self->stage = stage;
+    return guard_run (function, argument, &self->cause);
+}
+
+bool shard_guard_task (struct shard *self, void (*function) (void *argument), void *argument)
+{
+    if (shard_guard_try (self, SHARD_STAGE_TASK, function, argument))
+        return true;
+    shard_guard_report (self, SHARD_STAGE_TASK, NULL, 0);
+    return false;
+}
+
+void shard_guard_reply (struct shard *self, const struct shard_call *call, struct services_reply *reply)
+{
+    char id[2 * ID_SIZE + 1], *message = (char *) output_alloc (&self->output, MESSAGE_BYTES);
+    id_format (&call->request_id, id);
+    snprintf (message, MESSAGE_BYTES,
+        "%s failed because of a bug in maitred, and this attempt changed nothing; give the operator the request id %s",
+        call->method->name, id);
+    *reply = (struct services_reply){.status = STATUS_INTERNAL, .reason = "SERVICE_FAILED", .message = message};
+}
+
+/* ---- what the services do for a call outside the log */
+
+struct lookup {
+    struct shard *self;
+    const struct shard_call *call;
+    struct services_reply *reply;
+    const struct services_watch *watch;
+    uint64_t log_time_ms;
+    struct services_prepare *prepare;
+    struct bytes *logged_body;
+};
+
+static bool run_lookup (struct lookup *lookup, void (*function) (void *argument))
+{
+    arena_reset (lookup->self->scratch);
+    if (shard_guard_try (lookup->self, SHARD_STAGE_READ, function, lookup))
+        return true;
+    shard_guard_report (lookup->self, SHARD_STAGE_READ, lookup->call, 0);
+    shard_guard_reply (lookup->self, lookup->call, lookup->reply);
+    return false;
+}
+
+static void run_read (void *argument)
+{
+    const struct lookup *lookup = argument;
+    struct shard *self = lookup->self;
+    services_read_on (&self->services, &self->writes.state, lookup->call->method, &lookup->call->principal,
+        lookup->call->body, lookup->watch, lookup->log_time_ms, self->scratch, lookup->reply);
+}
+
+void shard_guard_read (
+    struct shard *self, const struct shard_call *call, const struct services_watch *watch, struct services_reply *reply)
+{
+    struct lookup lookup = {.self = self,
+        .call = call,
+        .reply = reply,
+        .watch = watch,
+        .log_time_ms = log_time_now (&self->log_time, self->now_ms, self->wall_median_ms)};
+    (void) run_lookup (&lookup, run_read);
+}
+
+static void run_prepare (void *argument)
+{
+    const struct lookup *lookup = argument;
+    const struct shard_call *call = lookup->call;
+    struct shard *self = lookup->self;
+    services_prepare (&self->services, &self->writes.state, call->method, &call->principal, &call->request_id,
+        call->body, self->scratch, lookup->prepare, lookup->logged_body, lookup->reply);
+}
+
+void shard_guard_prepare (struct shard *self, const struct shard_call *call, struct services_prepare *prepare,
+    struct bytes *logged_body, struct services_reply *reply)
+{
+    struct lookup lookup = {.self = self, .call = call, .reply = reply, .prepare = prepare, .logged_body = logged_body};
+    if (!run_lookup (&lookup, run_prepare))
+        prepare->kind = SERVICES_PREPARE_DONE;
+}
+
+/* ---- log entries */
+
+struct execution {
+    struct shard *self;
+    const struct services_config *config;
+    struct bytes payload;
+    uint64_t index;
+    struct services_reply *reply;
+    enum status status;
+};
+
+static void run_entry (void *argument)
+{
+    struct execution *run = argument;
+    run->status = services_apply (
+        run->config, &run->self->writes.state, run->payload, run->index, run->self->scratch, run->reply);
+}
+
+enum status shard_guard_execute (struct shard *self, enum shard_stage stage, const struct services_config *config,
+    struct bytes payload, uint64_t index, struct services_reply *reply)
+{
+    struct execution run = {.self = self, .config = config, .payload = payload, .index = index, .reply = reply};
+    arena_reset (self->scratch);
+    return shard_guard_try (self, stage, run_entry, &run) ? run.status : STATUS_INTERNAL;
+}
