@@ -278,6 +278,12 @@ static void print_policy (const struct offer *offer, const char *currency)
         puts ("customers may book what is past");
     if (policy->approval)
         puts ("bookings need approval");
+    if (policy->has_guest_units)
+        printf ("without an account, in one booking: at most %llu\n", (unsigned long long) policy->guest_units);
+    if (policy->has_guest_daily_units)
+        printf ("without an account, in 24 hours: at most %llu\n", (unsigned long long) policy->guest_daily_units);
+    if (policy->has_guest_percent)
+        printf ("without an account, of the units: at most %llu %%\n", (unsigned long long) policy->guest_percent);
 }
 
 static void print_offer (struct directory *directory, const struct offer *offer)

@@ -35,9 +35,11 @@ static int teardown (void **state)
 
 static void make_reservations (size_t count)
 {
+    struct principal machine = alice;
+    machine.kind = PRINCIPAL_KIND_API_KEY; /* a user could not hold so many */
     for (size_t i = 0; i < count; i++) {
         w->now_ms++;
-        reservations[i] = world_take (w, &alice, i % 3 == 0 ? RESERVE_MODE_HOLD : RESERVE_MODE_BOOK, &offer, 1, 1);
+        reservations[i] = world_take (w, &machine, i % 3 == 0 ? RESERVE_MODE_HOLD : RESERVE_MODE_BOOK, &offer, 1, 1);
         if (i % 7 == 0)
             world_take (w, &bob, RESERVE_MODE_BOOK, &offer, 2, 1);
     }

@@ -175,9 +175,23 @@ static void test_pay__moving_to_another_provider_pays_the_other (void **state)
     assert_int_equal (bill (&ann, &booking).bill.price_minor, PRICE + 300);
 }
 
+static void test_services_pay_several__approval_waits_for_prepayment (void **state)
+{
+    (void) state;
+    struct id request = world_take (w, &ann, RESERVE_MODE_REQUEST, &room, 5, 1);
+    struct reserve_decide_request approve = {.reservation = request, .decision = RESERVE_DECISION_APPROVE};
+    assert_refused (
+        world_call (w, METHOD_NUMBER_RESERVE_DECIDE, &boss, &approve), STATUS_FAILED_PRECONDITION, "NOT_PAID");
+    fill (&ann, PRICE);
+    assert_int_equal (pay (&ann, &request, PAY_WAY_WALLET, 0), STATUS_OK);
+    lead ();
+    assert_int_equal (world_call (w, METHOD_NUMBER_RESERVE_DECIDE, &boss, &approve), STATUS_OK);
+}
+
 int main (void)
 {
     const struct CMUnitTest tests[] = {
+        cmocka_unit_test_setup_teardown (test_services_pay_several__approval_waits_for_prepayment, set_up, tear_down),
         cmocka_unit_test_setup_teardown (test_pay__each_of_several_providers_is_paid_by_itself, set_up, tear_down),
         cmocka_unit_test_setup_teardown (test_pay__nobody_else_approves_what_is_paid_first, set_up, tear_down),
         cmocka_unit_test_setup_teardown (test_pay__who_withdraws_gives_back_what_was_his, set_up, tear_down),

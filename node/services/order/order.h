@@ -121,8 +121,8 @@ bool order_read_lines (struct service_call *call, const struct id *provider, str
 bool order_check_menu (
     struct service_call *call, const struct order_line *lines, size_t count, const struct offer_head *heads);
 
-/* The state of the offer, or of the quota that it draws on when that one is not open. */
-uint64_t order_menu_state (struct service_call *call, const struct offer_head *head);
+/* True when the offer's rules (reserve/sale.h) let the caller order the line. It does not answer the call. */
+bool order_is_for_sale (struct service_call *call, const struct order_line *line, const struct offer_head *head);
 
 struct order_line *order_copy_lines (struct service_call *call, const struct order_line *lines, size_t count);
 

@@ -178,6 +178,9 @@ void order_change_apply (struct service_call *call)
             "what is new is priced in another currency; place another order for it");
         return;
     }
+    uint64_t ready_ms;
+    if (change.added_count > 0 && service_checks_v3 (call) && !order_is_taken (call, &order.provider, &ready_ms))
+        return;
     struct order changed = order;
     set_lines (call, &changed, &change, heads);
     changed.prepaid = order.prepaid || order_is_prepaid (call, &order.provider, heads, change.added_count);

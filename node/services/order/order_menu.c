@@ -2,6 +2,7 @@
 #include "node/services/order/order.h"
 
 #include "node/services/reserve/hold.h"
+#include "node/services/reserve/sale.h"
 #include "node/services/stock/price.h"
 #include "schemas/runtime/assert.h"
 
@@ -149,7 +150,8 @@ struct order_line *order_copy_lines (struct service_call *call, const struct ord
     return copy;
 }
 
-uint64_t order_menu_state (struct service_call *call, const struct offer_head *head)
+/* The state of the offer, or of the quota that it draws on when that one is not open. */
+static uint64_t menu_state (struct service_call *call, const struct offer_head *head)
 {
     struct offer_head quota;
     if (head->state != OFFER_STATE_OPEN || id_is_zero (&head->quota))
@@ -175,16 +177,42 @@ static void refuse_closed (struct service_call *call, const struct id *offer, si
         "the offer is not open at present; order something else, or wait until it is open again", &refusal);
 }
 
+/* The line as the offer's rules see it. It is written to items[i]. */
+static struct sale sale_of (struct service_call *call, const struct order_line *lines, size_t i,
+    const struct offer_head *head, struct reserve_item *items)
+{
+    items[i] = (struct reserve_item){
+        .offer = lines[i].offer, .first = lines[i].bucket, .has_quantity = true, .quantity = lines[i].quantity};
+    return (struct sale){.kind = SALE_ORDER,
+        .customer = &call->principal.id,
+        .head = head,
+        .items = items,
+        .count = i + 1,
+        .index = i,
+        .added = lines[i].bucket};
+}
+
+bool order_is_for_sale (struct service_call *call, const struct order_line *line, const struct offer_head *head)
+{
+    struct reserve_item item;
+    struct sale sale = sale_of (call, line, 0, head, &item);
+    return sale_is_allowed (call, &sale);
+}
+
 bool order_check_menu (
     struct service_call *call, const struct order_line *lines, size_t count, const struct offer_head *heads)
 {
     maitre_assert (count >= 1);
+    struct reserve_item *items = service_zero (call, count * sizeof *items);
     for (size_t i = 0; i < count; i++) {
-        uint64_t state = order_menu_state (call, &heads[i]);
+        uint64_t state = menu_state (call, &heads[i]);
         if (state != OFFER_STATE_OPEN) {
             refuse_closed (call, &lines[i].offer, i, state);
             return false;
         }
+        struct sale sale = sale_of (call, lines, i, &heads[i], items);
+        if (service_checks_v3 (call) && !PLANTED (ROOMS_BY_ORDER) && !sale_check (call, &sale))
+            return false;
         if (lines[i].has_unit_price_minor && lines[i].unit_price_minor != heads[i].price_minor) {
             refuse_line (call, STATUS_ABORTED, "PRICE_CHANGED",
                 "the price is another one now; show the present price, then order at it", lines, i, "unit_price_minor");

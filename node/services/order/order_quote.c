@@ -48,7 +48,7 @@ static void quote_line (struct service_call *call, const struct order_line *line
         .options = lines[i].options,
         .options_count = lines[i].options_count,
         .available = available,
-        .orderable = fits && order_menu_state (call, head) == OFFER_STATE_OPEN};
+        .orderable = fits && order_is_for_sale (call, &lines[i], head)};
 }
 
 /* What the order has already costs what it did, and is there. */

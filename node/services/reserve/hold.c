@@ -24,6 +24,30 @@ void hold_limit_answer (struct hold_limits *limits, const struct offer_head *hea
     limits->usual_ms = limits->most_ms = ttl_ms < limits->most_ms ? ttl_ms : limits->most_ms;
 }
 
+uint64_t hold_request_most_ms (const struct offer_head *heads, size_t count)
+{
+    struct hold_limits limits = HOLD_LIMITS_NONE;
+    for (size_t i = 0; i < count; i++)
+        if (!heads[i].approval)
+            hold_limit (&limits, &heads[i]);
+    return limits.most_ms;
+}
+
+bool hold_shorten (struct service_call *call, struct reservation *held, uint64_t most_ms, bool *shortened)
+{
+    if (!service_checks_v3 (call) || !held->has_hold_expires_ms || held->hold_expires_ms <= call->time_ms ||
+        held->hold_expires_ms - call->time_ms <= most_ms)
+        return true;
+    if (call->rules < RULES_3) {
+        service_refuse_field (call, STATUS_UNIMPLEMENTED, "UPGRADE_PENDING",
+            "this would hold an offer for longer than it allows; make a new hold for it instead", "items");
+        return false;
+    }
+    held->hold_expires_ms = call->time_ms + most_ms;
+    *shortened = true;
+    return true;
+}
+
 /* ---- the two indexes */
 
 static struct key due_key (uint64_t expires_ms, const struct id *reservation)

@@ -257,12 +257,14 @@ struct reserve_basket {
     const struct reserve_item *items;
     size_t count;
     struct offer_head heads[RESERVATION_ITEMS_COUNT_MAX];
-    struct reserve_bill *bill; /* reserve_price.h */
-    bool asks;                 /* set before it is opened: the provider will approve it or not */
+    struct reserve_bill *bill;              /* reserve_price.h */
+    bool asks;                              /* set before it is opened: the provider will approve it or not */
+    struct id customer;                     /* set before it is opened, too */
+    bool adds[RESERVATION_ITEMS_COUNT_MAX]; /* the item has units that the old reservation lacks */
 };
 
 /* Opens the offers of the items, due holds expired, and refuses (false) what is not for sale as asked: CROSS_SHARD,
- * NO_OFFER, CLOSED, PAST, NEEDS_APPROVAL, TOO_SHORT, TOO_SMALL, SHUT, CURRENCY_MIXED, TOTAL_TOO_LARGE, TOO_MANY_PRICES. `old` is the reservation whose items these
+ * NO_OFFER, what sale.h says, CURRENCY_MIXED, TOTAL_TOO_LARGE, TOO_MANY_PRICES. `old` is the reservation whose items these
  * replace, or NULL: what it has already is not sold again. */
 bool reserve_basket_open (struct service_call *call, const struct reserve_item *items, size_t count,
     const struct reservation *old, struct reserve_basket *basket);

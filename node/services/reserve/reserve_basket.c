@@ -1,187 +1,47 @@
 #include "node/services/reserve/reserve.h"
 
-#include "node/services/base/rights.h"
 #include "node/services/reserve/hold.h"
+#include "node/services/reserve/reserve_limit.h"
 #include "node/services/reserve/reserve_price.h"
+#include "node/services/reserve/sale.h"
 #include "node/services/stock/calendar.h"
 #include "node/services/stock/hours.h"
 
 #include "schemas/runtime/assert.h"
 
-_Static_assert(RESERVATION_ITEMS_COUNT_MAX <= 100, "two digits name an item");
 _Static_assert(2 * RESERVATION_ITEMS_COUNT_MAX <= COUNTER_DEMANDS_MAX, "each item may draw on a quota");
 
-/* "items[3]" in the arena. */
-static const char *item_field (struct service_call *call, size_t i)
+static void refuse_item (
+    struct service_call *call, enum status status, const char *reason, const char *message, const struct sale *sale)
 {
-    maitre_assert (i < RESERVATION_ITEMS_COUNT_MAX);
-    char digits[3] = {(char) ('0' + i / 10), (char) ('0' + i % 10), '\0'};
-    return service_text (call, "items[", i < 10 ? digits + 1 : digits, "].offer", NULL, NULL, NULL);
-}
-
-static void refuse_item (struct service_call *call, enum status status, const char *reason, const char *message,
-    const struct reserve_item *item, size_t i, const uint8_t *state)
-{
-    const char *field = item_field (call, i);
-    struct refusal refusal = {
-        .has_field = true,
-        .field = bytes_text (field),
-        .has_offer = true,
-        .offer = item->offer,
-        .has_state = state != NULL,
-        .state = state != NULL ? *state : 0,
-    };
+    struct refusal refusal = sale_refusal (call, sale);
     service_refuse (call, status, reason, message, &refusal);
 }
 
-/* Whether the caller is the provider's side, which needs nobody's approval. */
-static bool is_seller (struct service_call *call, const struct offer_head *head)
+static bool open_item (struct service_call *call, const struct sale *sale, struct offer_head *head)
 {
-    return rights_may (call, &head->provider, RIGHT_APPROVE);
-}
-
-static bool open_item (struct service_call *call, const struct reserve_item *item, size_t i, struct offer_head *head)
-{
+    const struct reserve_item *item = &sale->items[sale->index];
     if (!service_is_local (call, &item->offer)) {
         refuse_item (call, STATUS_UNIMPLEMENTED, "CROSS_SHARD",
-            "the items are on different shards, which is not possible yet; make one reservation per provider", item, i,
-            NULL);
+            "the items are on different shards, which is not possible yet; make one reservation per provider", sale);
         return false;
     }
     if (!hold_open_offer (call, &item->offer, head)) {
-        refuse_item (call, STATUS_NOT_FOUND, "NO_OFFER", "there is no such offer; check the id", item, i, NULL);
+        refuse_item (call, STATUS_NOT_FOUND, "NO_OFFER", "there is no such offer; check the id", sale);
         return false;
     }
     maitre_assert (id_equal (&head->offer, &item->offer));
     return true;
 }
 
-static bool check_quota (
-    struct service_call *call, const struct reserve_item *item, size_t i, const struct offer_head *head)
-{
-    struct offer_head quota;
-    if (id_is_zero (&head->quota))
-        return true;
-    if (!offer_head_load (call, &head->quota, &quota)) {
-        service_damage (call);
-        return false;
-    }
-    maitre_assert (id_equal (&quota.offer, &head->quota));
-    if (quota.state == OFFER_STATE_OPEN)
-        return true;
-    refuse_item (call, STATUS_FAILED_PRECONDITION, "CLOSED",
-        "the quota that the offer draws on is not open now; choose another, or wait until it opens", item, i,
-        &quota.state);
-    return false;
-}
-
-static void refuse_past (struct service_call *call, const struct reserve_item *item, uint64_t bucket)
-{
-    struct refusal refusal = {
-        .has_offer = true,
-        .offer = item->offer,
-        .has_bucket = true,
-        .bucket = bucket <= BUCKET_NUMBER_MAX ? bucket : BUCKET_NUMBER_MAX,
-    };
-    service_refuse (call, STATUS_FAILED_PRECONDITION, "PAST", "that time is past; choose a later one", &refusal);
-}
-
-/* Whether the caller may take more of the offer, from the bucket `added` on. */
-static bool check_sale (struct service_call *call, const struct reserve_item *item, size_t i,
-    const struct offer_head *head, uint64_t added, bool asks)
-{
-    if (head->state != OFFER_STATE_OPEN) {
-        refuse_item (call, STATUS_FAILED_PRECONDITION, "CLOSED",
-            "the offer is not open for booking now; choose another, or wait until it opens", item, i, &head->state);
-        return false;
-    }
-    if (rights_is_guest (call) && !head->guests) {
-        rights_refuse_guest (call);
-        return false;
-    }
-    if (head->approval && !asks && !is_seller (call, head)) {
-        refuse_item (call, STATUS_FAILED_PRECONDITION, "NEEDS_APPROVAL",
-            call->rules >= RULES_2 ? "the provider approves each booking of this offer; send it as a request"
-                                   : "the provider books this offer itself; ask the provider",
-            item, i, NULL);
-        return false;
-    }
-    if (!check_quota (call, item, i, head))
-        return false;
-    if (calendar_first_open (call, head, added) == added)
-        return true;
-    refuse_past (call, item, added);
-    return false;
-}
-
-/* Customers book no fewer nights than the offer asks for; what was that short before may stay so. */
-static bool check_length (struct service_call *call, const struct reserve_item *item, const struct offer_head *head,
-    const struct reservation *old)
-{
-    uint32_t count = reserve_item_count (item);
-    if (count >= head->least_buckets || is_seller (call, head))
-        return true;
-    for (size_t i = 0; old != NULL && i < old->items_count; i++)
-        if (id_equal (&old->items[i].offer, &item->offer) && reserve_item_count (&old->items[i]) <= count)
-            return true;
-    struct refusal refusal = {.has_offer = true, .offer = item->offer, .has_limit = true, .limit = head->least_buckets};
-    service_refuse (call, STATUS_FAILED_PRECONDITION, "TOO_SHORT",
-        "the offer is booked for longer, at least limit in a row; ask for more, or ask the provider", &refusal);
-    return false;
-}
-
-static bool check_people (
-    struct service_call *call, const struct reserve_item *item, size_t i, const struct offer_head *head)
-{
-    if (reserve_has_room (item, head) || PLANTED (ROOM_FOR_ANY))
-        return true;
-    struct refusal refusal = {.has_field = true,
-        .field = bytes_text (item_field (call, i)),
-        .has_offer = true,
-        .offer = item->offer,
-        .has_limit = true,
-        .limit = (uint64_t) reserve_item_quantity (item) * head->people};
-    service_refuse (call, STATUS_FAILED_PRECONDITION, "TOO_SMALL",
-        "more people come than there is room for, which is limit; choose a larger one, or more of them", &refusal);
-    return false;
-}
-
-/* Customers come while it is open. What began then before may stay, whatever the hours are by now. */
-static bool check_hours (struct service_call *call, const struct reserve_item *item, size_t i,
-    const struct offer_head *head, const struct reservation *old)
-{
-    size_t mark = call->arena->used;
-    struct hours hours;
-    for (size_t k = 0; old != NULL && k < old->items_count; k++)
-        if (id_equal (&old->items[k].offer, &item->offer) && old->items[k].first == item->first)
-            return true;
-    hours_open (call, head, &hours);
-    uint64_t first = PLANTED (TABLES_AT_NIGHT) ? item->first : hours_first (&hours, item->first);
-    call->arena->used = mark;
-    if (first == item->first ||
-        (rights_of (call, &head->provider) & (RIGHT_FOR_OTHERS | RIGHT_APPROVE | RIGHT_ORDERS)) != 0)
-        return !call->damaged;
-    struct refusal refusal = {.has_field = true,
-        .field = bytes_text (item_field (call, i)),
-        .has_offer = true,
-        .offer = item->offer,
-        .has_opens_ms = first != UINT64_MAX,
-        .opens_ms = first != UINT64_MAX ? first * hours.bucket_s * 1000 : 0};
-    service_refuse (call, STATUS_FAILED_PRECONDITION, "SHUT",
-        "it is shut at that time; choose one within its opening hours, or ask the provider", &refusal);
-    return false;
-}
-
-static bool check_bill (
-    struct service_call *call, enum reserve_bill_verdict verdict, const struct reserve_item *item, size_t i)
+static bool check_bill (struct service_call *call, enum reserve_bill_verdict verdict, const struct sale *sale)
 {
     if (verdict == RESERVE_BILL_TOO_LARGE)
         refuse_item (call, STATUS_INVALID_ARGUMENT, "TOTAL_TOO_LARGE",
-            "the total is larger than can be charged; make several reservations", item, i, NULL);
+            "the total is larger than can be charged; make several reservations", sale);
     else if (verdict == RESERVE_BILL_TOO_MANY)
         refuse_item (call, STATUS_INVALID_ARGUMENT, "TOO_MANY_PRICES",
-            "the items have more different prices than one reservation keeps; make several reservations", item, i,
-            NULL);
+            "the items have more different prices than one reservation keeps; make several reservations", sale);
     return verdict == RESERVE_BILL_FINE;
 }
 
@@ -194,21 +54,25 @@ bool reserve_basket_open (struct service_call *call, const struct reserve_item *
     basket->bill = reserve_bill_new (call, old);
     for (size_t i = 0; i < count; i++) {
         struct offer_head *head = &basket->heads[i];
-        uint64_t added;
-        if (!open_item (call, &items[i], i, head))
+        struct sale sale = {.kind = basket->asks ? SALE_REQUEST : SALE_BOOKING,
+            .customer = &basket->customer,
+            .head = head,
+            .items = items,
+            .count = count,
+            .index = i,
+            .old = old};
+        if (!open_item (call, &sale, head))
             return false;
-        enum reserve_bill_verdict verdict = reserve_bill_add (basket->bill, head, &items[i], &added);
-        if (added != UINT64_MAX && !check_sale (call, &items[i], i, head, added, basket->asks))
+        enum reserve_bill_verdict verdict = reserve_bill_add (basket->bill, head, &items[i], &sale.added);
+        if (!sale_check (call, &sale))
             return false;
-        if (!check_length (call, &items[i], head, old) || !check_people (call, &items[i], i, head) ||
-            !check_hours (call, &items[i], i, head, old))
-            return false;
+        basket->adds[i] = sale.added != SALE_ADDS_NOTHING;
         if (memcmp (head->currency, basket->heads[0].currency, sizeof head->currency) != 0) {
             refuse_item (call, STATUS_INVALID_ARGUMENT, "CURRENCY_MIXED",
-                "the offers have different currencies; make one reservation for each", &items[i], i, NULL);
+                "the offers have different currencies; make one reservation for each", &sale);
             return false;
         }
-        if (!check_bill (call, verdict, &items[i], i))
+        if (!check_bill (call, verdict, &sale))
             return false;
     }
     maitre_assert (!call->answered);
@@ -335,7 +199,7 @@ bool reserve_basket_take (struct service_call *call, const struct reserve_basket
     }
     struct counter_shortage shortage;
     if (call->damaged || counter_plan_check (plan, &shortage) == COUNTER_FITS)
-        return !call->damaged;
+        return !call->damaged && reserve_guest_may_take (call, basket, own);
     maitre_assert (shortage.verdict != COUNTER_FITS);
     struct counter_places places = {0};
     if (shortage.verdict == COUNTER_SOLD_OUT)

@@ -4,6 +4,7 @@
 #include "node/services/events/events.h"
 #include "node/services/money/money.h"
 #include "node/services/reserve/hold.h"
+#include "node/services/reserve/reserve_limit.h"
 #include "node/services/reserve/reserve_parts.h"
 #include "node/services/reserve/waiting.h"
 #include "schemas/runtime/assert.h"
@@ -100,6 +101,7 @@ void reserve_store (struct service_call *call, const struct reservation *reserva
     if (call->rules >= RULES_2 && !(reservation->state == RESERVE_STATE_EXPIRED && PLANTED (FEED_TIME_UNHEARD)))
         publish (call, reservation);
     reserve_parts_tell (call, reservation);
+    reserve_limit_index (call, reservation);
     struct key key = key_entity (TABLE_RESERVATION, &reservation->reservation);
     service_store (call, &key, &reservation_type, reservation);
     if (reservation->version > 1 && bills_exist (call, &reservation->reservation))

@@ -67,6 +67,18 @@ static uint64_t hold_ttl_ms (const struct reserve_create_request *request, const
     return *cut ? limits.most_ms : ttl;
 }
 
+/* A request holds an offer that needs no approval no longer than a hold does. False after refusing. */
+static bool limit_request (
+    struct service_call *call, const struct reserve_basket *basket, struct reservation *request, bool *cut)
+{
+    uint64_t most_ms = basket->asks ? hold_request_most_ms (basket->heads, basket->count) : UINT64_MAX;
+    bool shortened = false;
+    if (!hold_shorten (call, request, most_ms, &shortened))
+        return false;
+    *cut = *cut || (shortened && ((const struct reserve_create_request *) call->request)->has_hold_ttl_ms);
+    return true;
+}
+
 void reserve_create_prepare (struct service_call *call, struct services_prepare *prepare, struct bytes *logged_body)
 {
     const struct reserve_create_request *request = call->request;
@@ -113,6 +125,7 @@ void reserve_create_apply (struct service_call *call)
         return;
     struct reserve_basket *basket = service_alloc (call, sizeof *basket);
     basket->asks = request->mode == RESERVE_MODE_REQUEST;
+    basket->customer = customer;
     if (!reserve_basket_open (call, shares.items, shares.count, NULL, basket))
         return;
     if (request->mode != RESERVE_MODE_BOOK && !reserve_may_hold (call, &customer, NULL, shares.items, shares.count))
@@ -150,6 +163,8 @@ void reserve_create_apply (struct service_call *call)
     reservation.has_hold_expires_ms = state == RESERVE_STATE_HELD;
     if (state == RESERVE_STATE_HELD)
         reservation.hold_expires_ms = call->time_ms + hold_ttl_ms (request, basket, &shares, &cut);
+    if (!limit_request (call, basket, &reservation, &cut))
+        return;
     reserve_bill_put (basket->bill, &reservation);
     if (!reserve_parts_add (call, &shares, &reservation) || !reserve_can_be_paid (call, &reservation) ||
         (state == RESERVE_STATE_CONFIRMED && !reserve_is_paid (call, &reservation)))

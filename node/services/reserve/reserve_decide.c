@@ -1,4 +1,4 @@
-/* reserve.Decide: a provider approves a request, or declines it. What was asked for is held meanwhile, so approving cannot fail. */
+/* reserve.Decide: a provider approves a request, or declines it. What was asked for is held meanwhile, so its stock is there. */
 #include "node/services/base/rights.h"
 #include "node/services/reserve/reserve.h"
 #include "schemas/runtime/assert.h"
@@ -30,6 +30,16 @@ static void refuse_answered (struct service_call *call, const struct reservation
         "it needs no answer of yours, or has it; release it if you cannot keep it", &refusal);
 }
 
+/* False after refusing (NOT_PAID). The booking is the customer's, so approving it does not waive their prepayment. */
+static bool is_paid (struct service_call *call, const struct reservation *asked)
+{
+    const struct principal desk = call->principal;
+    call->principal = (struct principal){.id = asked->customer, .kind = PRINCIPAL_KIND_USER, .roles = ROLE_CUSTOMER};
+    bool paid = !service_checks_v3 (call) || reserve_is_paid (call, asked);
+    call->principal = desk;
+    return paid;
+}
+
 void reserve_decide_apply (struct service_call *call)
 {
     const struct reserve_decide_request *request = call->request;
@@ -57,6 +67,8 @@ void reserve_decide_apply (struct service_call *call)
         reserve_give_back (call, &asked, RESERVE_STAGE_DECLINED);
         return;
     }
+    if (!is_paid (call, &asked))
+        return;
     struct reservation approved = asked;
     reserve_answers_put (&approved, stages);
     if (!approved.has_whole && !reserve_is_asked (&approved)) {

@@ -1,14 +1,17 @@
 /* How much one customer may hold or wait for at once: that costs nothing, and could keep every room of a year from everybody else. */
+#include "node/services/reserve/reserve_limit.h"
+
 #include "node/services/base/rights.h"
-#include "node/services/reserve/reserve.h"
 #include "schemas/runtime/assert.h"
 
-#define LOOKED_MAX 256 /* of his newest reservations */
+/* Holds from before cluster version 3 are in no index: they are looked for among the customer's newest reservations. */
+#define LOOKED_MAX 256
 
 struct held {
     const struct id *besides; /* what is being moved */
     uint64_t units;
-    size_t looked;
+    size_t looked, looked_max;
+    const struct id *customer;
 };
 
 static uint64_t units_of (const struct reserve_item *items, size_t count)
@@ -23,7 +26,7 @@ static enum service_row count_row (struct service_call *call, void *argument, co
 {
     struct held *held = argument;
     struct reservation row;
-    if (held->looked++ == LOOKED_MAX || held->units >= RESERVE_HELD_UNITS_MAX)
+    if (held->looked++ == held->looked_max || held->units >= RESERVE_HELD_UNITS_MAX)
         return SERVICE_ROW_FULL;
     if (!reserve_load (call, id, &row)) {
         service_damage (call);
@@ -33,6 +36,52 @@ static enum service_row count_row (struct service_call *call, void *argument, co
     if ((holds || row.stage == RESERVE_STAGE_WAITING) && (held->besides == NULL || !id_equal (id, held->besides)))
         held->units += units_of (row.items, row.items_count);
     return SERVICE_ROW_SKIPPED;
+}
+
+static enum service_row count_unindexed_row (struct service_call *call, void *argument, const struct id *id)
+{
+    struct held *held = argument;
+    struct key key = key_pair (TABLE_CUSTOMER_HOLD, held->customer, id);
+    return call->rules >= RULES_3 && service_exists (call, &key) ? SERVICE_ROW_SKIPPED : count_row (call, argument, id);
+}
+
+static void count_held (struct service_call *call, struct held *held)
+{
+    const struct service_page page = {.limit = PAGE_SIZE_MAX};
+    struct key indexed = key_entity (TABLE_CUSTOMER_HOLD, held->customer);
+    struct key all = key_entity (TABLE_CUSTOMER_RESERVATION, held->customer);
+    held->looked_max = SERVICE_PAGE_SCANNED_MAX;
+    if (call->rules >= RULES_3)
+        (void) service_list (call, &page, &indexed, true, count_row, held);
+    held->looked = 0;
+    if (call->rules >= RULES_3 || !service_checks_v3 (call)) /* a screening leader has no index, and looks further */
+        held->looked_max = LOOKED_MAX;
+    (void) service_list (call, &page, &all, true, count_unindexed_row, held);
+}
+
+static bool holds_or_waits (const struct reservation *reservation)
+{
+    return reservation->state == RESERVE_STATE_HELD || reservation->stage == RESERVE_STAGE_WAITING;
+}
+
+void reserve_limit_index (struct service_call *call, const struct reservation *reservation)
+{
+    struct key key = key_pair (TABLE_CUSTOMER_HOLD, &reservation->customer, &reservation->reservation);
+    if (call->rules < RULES_3)
+        return;
+    if (holds_or_waits (reservation))
+        service_mark (call, &key);
+    else if (reservation->version > 1)
+        service_remove (call, &key);
+    reserve_guest_index (call, reservation);
+}
+
+void reserve_limit_recount (struct service_call *call, const struct reservation *reservation, struct recount *recount)
+{
+    struct key key = key_pair (TABLE_CUSTOMER_HOLD, &reservation->customer, &reservation->reservation);
+    if (holds_or_waits (reservation) && service_exists (call, &key))
+        recount_index (recount, &key);
+    reserve_guest_recount (call, reservation, recount);
 }
 
 /* The provider's desk, operators and machines hold for many. */
@@ -50,12 +99,10 @@ bool reserve_may_hold (struct service_call *call, const struct id *customer, con
     if (call->rules < RULES_2 || is_free_to_hold (call, items, count))
         return true;
     size_t mark = call->arena->used;
-    struct held held = {.besides = besides};
+    struct held held = {.besides = besides, .customer = customer};
     uint64_t wanted = units_of (items, count);
-    const struct service_page page = {.limit = PAGE_SIZE_MAX};
-    struct key prefix = key_entity (TABLE_CUSTOMER_RESERVATION, customer);
     if (wanted <= RESERVE_HELD_UNITS_MAX)
-        (void) service_list (call, &page, &prefix, true, count_row, &held);
+        count_held (call, &held);
     maitre_assert (mark <= call->arena->used);
     call->arena->used = mark;
     if (call->damaged || held.units + wanted <= RESERVE_HELD_UNITS_MAX)

@@ -102,6 +102,22 @@ static void keep_stages (struct service_call *call, const struct reservation *ol
     reserve_stages_keep (call, old, moved, providers);
 }
 
+/* A hold does not carry its time over to offers that allow less. A part ends with its whole. False after refusing. */
+static bool limit_hold (struct service_call *call, const struct reservation *old, const struct reserve_basket *basket,
+    struct reservation *moved, bool *cut)
+{
+    struct hold_limits limits = HOLD_LIMITS_NONE;
+    if (moved->state != RESERVE_STATE_HELD || moved->has_whole)
+        return true;
+    for (size_t i = 0; i < basket->count; i++)
+        if (basket->adds[i])
+            hold_limit (&limits, &basket->heads[i]);
+    for (size_t i = 0; i < moved->parts_count; i++)
+        if (!reserve_parts_within (old, moved->parts[i].items, moved->parts[i].items_count))
+            reserve_parts_limit (&limits, &moved->parts[i], 1);
+    return hold_shorten (call, moved, limits.most_ms, cut);
+}
+
 void reserve_move_apply (struct service_call *call)
 {
     const struct reserve_move_request *request = call->request;
@@ -125,6 +141,7 @@ void reserve_move_apply (struct service_call *call)
     struct reserve_shares shares;
     struct reserve_basket *basket = service_alloc (call, sizeof *basket);
     basket->asks = false;
+    basket->customer = old.customer;
     /* The first release sold all of it anew. */
     const struct reservation *kept = call->rules >= RULES_2 ? &old : NULL;
     if (!gather (call, &old, &part, &items, &count) ||
@@ -160,6 +177,9 @@ void reserve_move_apply (struct service_call *call)
         return;
     if (!reserve_fee_keeps_currency (call, &old, &moved))
         return;
+    bool cut = false;
+    if (!limit_hold (call, &old, basket, &moved, &cut))
+        return;
     reserve_keep_note (call, &old, &moved);
     keep_stages (call, &old, basket, &moved);
     reserve_enter (call, &moved, (enum reserve_state) old.state, &call->principal.id);
@@ -174,5 +194,5 @@ void reserve_move_apply (struct service_call *call)
     reserve_index (call, &old.reservation, old.items, old.items_count, moved.items, moved.items_count);
     if (old.state == RESERVE_STATE_HELD)
         hold_add (call, &moved);
-    reserve_answer (call, &moved);
+    reserve_answer_hold (call, &moved, cut);
 }

@@ -1,6 +1,7 @@
 #include "node/services/reserve/reserve.h"
 
 #include "node/services/reserve/hold.h"
+#include "node/services/reserve/reserve_limit.h"
 #include "node/services/reserve/waiting.h"
 #include "node/services/outcomes/outcomes.h"
 #include "schemas/runtime/assert.h"
@@ -33,6 +34,7 @@ static void recount_row (struct service_call *call, struct recount *recount, con
             recount_units (recount, &item->offer, item->first, reserve_item_count (item), held ? units : 0,
                 held ? 0 : units, &row.customer);
     }
+    reserve_limit_recount (call, &row, recount);
     if (held || row.stage == RESERVE_STAGE_WAITING)
         hold_recount (call, &row, recount);
     if (row.stage == RESERVE_STAGE_WAITING && waiting_is_forgotten (call, &row))
@@ -47,6 +49,8 @@ void reserve_recount (struct service_call *call, struct recount *recount)
     recount_index_table (recount, TABLE_COUNTER_HOLD);
     recount_index_table (recount, TABLE_COUNTER_WAITING);
     recount_index_table (recount, TABLE_WAITING_APART);
+    recount_index_table (recount, TABLE_CUSTOMER_HOLD);
+    recount_index_table (recount, TABLE_GUEST_ITEM);
     recount_each (call, recount, TABLE_RESERVATION, recount_row);
     if (hold_first_due (call->state) != call->meta->next_deadline_ms)
         recount_drift (recount, "the bookkeeping row names another deadline than the earliest hold's", NULL);

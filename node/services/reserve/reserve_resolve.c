@@ -5,6 +5,7 @@
 #include "node/services/reserve/reserve.h"
 #include "node/services/reserve/reserve_parts.h"
 #include "node/services/reserve/reserve_price.h"
+#include "node/services/reserve/sale.h"
 #include "node/services/reserve/waiting.h"
 #include "node/services/stock/calendar.h"
 #include "schemas/runtime/assert.h"
@@ -38,6 +39,23 @@ static bool take_part (
     reservation->items_count = count;
     reserve_bill_put (bill, reservation);
     maitre_assert (reservation->prices_minor_count == reservation->items_count);
+    return true;
+}
+
+/* False after refusing: what is left of a hold has to obey its offers' rules by itself. */
+static bool is_for_sale (struct service_call *call, const struct reservation *held, const struct reservation *part)
+{
+    struct offer_head head;
+    struct sale sale = {.kind = SALE_BOOKING,
+        .customer = &held->customer,
+        .head = &head,
+        .items = part->items,
+        .count = part->items_count,
+        .old = held,
+        .added = SALE_ADDS_NOTHING};
+    for (; service_checks_v3 (call) && part->items != held->items && sale.index < sale.count; sale.index++)
+        if (offer_head_load (call, &part->items[sale.index].offer, &head) && !sale_check (call, &sale))
+            return false;
     return true;
 }
 
@@ -107,7 +125,8 @@ static void confirm_spread (struct service_call *call, const struct reservation 
         refuse_part (call);
         return;
     }
-    if (!reserve_parts_add (call, &shares, &confirmed) || !reserve_is_paid (call, &confirmed))
+    if (!is_for_sale (call, held, &confirmed) || !reserve_parts_add (call, &shares, &confirmed) ||
+        !reserve_is_paid (call, &confirmed))
         return;
     reserve_keep_note (call, held, &confirmed);
     reserve_confirm_held (call, held, &confirmed);
@@ -127,7 +146,7 @@ void reserve_confirm_apply (struct service_call *call)
     struct reservation confirmed = held;
     if (request->has_items && !take_part (call, &confirmed, request->items, request->items_count))
         refuse_part (call);
-    else if (reserve_is_paid (call, &confirmed))
+    else if (is_for_sale (call, &held, &confirmed) && reserve_is_paid (call, &confirmed))
         reserve_confirm_held (call, &held, &confirmed);
 }
 

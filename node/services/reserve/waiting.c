@@ -2,7 +2,9 @@
 
 #include "node/services/outcomes/outcomes.h"
 #include "node/services/reserve/hold.h"
+#include "node/services/reserve/reserve_limit.h"
 #include "node/services/reserve/reserve_price.h"
+#include "node/services/reserve/sale.h"
 #include "node/services/stock/calendar.h"
 #include "schemas/runtime/assert.h"
 
@@ -50,7 +52,7 @@ bool waiting_begin (struct service_call *call, const struct reserve_basket *bask
             reservation->waits_until_ms = end_ms;
     }
     maitre_assert (reservation->waits_until_ms > call->time_ms);
-    return true;
+    return reserve_guest_may_take (call, basket, NULL);
 }
 
 void waiting_end (struct service_call *call, struct reservation *waiting, const struct id *actor)
@@ -65,16 +67,20 @@ void waiting_end (struct service_call *call, struct reservation *waiting, const 
 
 /* ---- does it fit? */
 
-static bool is_for_sale (struct service_call *call, const struct reserve_item *item, struct offer_head *head)
+static bool is_for_sale (
+    struct service_call *call, const struct reservation *waiting, size_t i, struct offer_head *head)
 {
-    struct offer_head quota = {.state = OFFER_STATE_OPEN};
-    if (!offer_head_load (call, &item->offer, head) ||
-        (!id_is_zero (&head->quota) && !offer_head_load (call, &head->quota, &quota))) {
-        service_damage (call); /* offers are never deleted */
-        return false;
-    }
-    return head->state == OFFER_STATE_OPEN && quota.state == OFFER_STATE_OPEN && !head->approval &&
-           calendar_first_open (call, head, item->first) == item->first;
+    struct sale sale = {.kind = SALE_WAITED,
+        .customer = &waiting->customer,
+        .head = head,
+        .items = waiting->items,
+        .count = waiting->items_count,
+        .index = i,
+        .added = waiting->items[i].first};
+    if (offer_head_load (call, &waiting->items[i].offer, head))
+        return sale_is_allowed (call, &sale);
+    service_damage (call); /* offers are never deleted */
+    return false;
 }
 
 /* What it would hold, at today's price; NULL when it does not fit, or not now. */
@@ -87,7 +93,7 @@ static struct counter_plan *plan_hold (struct service_call *call, struct reserva
         const struct reserve_item *item = &held->items[i];
         struct offer_head head;
         uint64_t added;
-        if (!is_for_sale (call, item, &head) || reserve_bill_add (bill, &head, item, &added) != RESERVE_BILL_FINE)
+        if (!is_for_sale (call, held, i, &head) || reserve_bill_add (bill, &head, item, &added) != RESERVE_BILL_FINE)
             return NULL;
         hold_limit_answer (limits, &head, WAITING_ANSWER_MS);
         counter_plan_add (

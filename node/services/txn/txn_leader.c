@@ -101,8 +101,8 @@ static bool read_call (struct service_call *call, struct txn_prepare_request *co
         common->customer = request->has_customer ? request->customer : call->principal.id;
         common->hold = request->mode != RESERVE_MODE_BOOK;
         common->has_asks = common->asks = request->mode == RESERVE_MODE_REQUEST;
-        common->has_answer_ms = request->mode > RESERVE_MODE_BOOK;
-        common->answer_ms = common->asks ? OFFER_ANSWER_TTL_MS_DEFAULT : WAITING_ANSWER_MS;
+        common->has_answer_ms = common->asks; /* a waiting list for what is free gives an ordinary hold */
+        common->answer_ms = OFFER_ANSWER_TTL_MS_DEFAULT;
         *items = request->items;
         *count = request->items_count;
         return true;

@@ -88,11 +88,14 @@ static bool may_be_for (struct service_call *call, const struct txn_prepare_requ
 static bool make (struct service_call *call, const struct txn_prepare_request *request,
     const struct reserve_basket *basket, const struct reservation *present, struct txn_prepared *prepared)
 {
+    bool guest = call->rules >= RULES_3 && rights_is_guest (call);
     struct reservation part = {.reservation = request->part,
         .state = state_of (request),
         .customer = request->customer,
         .created_ms = call->time_ms,
         .actor = call->principal.id,
+        .has_guest = guest,
+        .guest = guest,
         .has_whole = true,
         .whole = request->whole};
     *prepared = (struct txn_prepared){.attempt = request->attempt,
@@ -150,6 +153,7 @@ void txn_prepare_apply (struct service_call *call)
     struct txn_prepare_reply reply;
     struct reserve_basket *basket = service_zero (call, sizeof *basket);
     basket->asks = request->has_asks && request->asks;
+    basket->customer = request->customer;
     struct counter_plan *plan = counter_plan_new (call, &request->customer);
     if (!reserve_basket_open (call, request->items, request->items_count, old, basket) ||
         (request->hold &&
@@ -166,6 +170,9 @@ void txn_prepare_apply (struct service_call *call)
     reserve_parts_describe (call, &prepared.part, basket->heads, request->attempt, &reply.part);
     if (request->has_answer_ms)
         reserve_parts_wait (basket->heads, request->answer_ms, &reply.part);
+    uint64_t most_ms = hold_request_most_ms (basket->heads, basket->count);
+    if (call->rules >= RULES_3 && basket->asks && most_ms < reply.part.most_ms)
+        reply.part.usual_ms = reply.part.most_ms = most_ms;
     reply.part.has_fee_minor = charge.sum > 0;
     reply.part.fee_minor = charge.sum;
     struct key key = key_entity (TABLE_PREPARED, &request->part);

@@ -25,6 +25,7 @@ const plain = {
   NO_SHOW: () => "The guest did not come. The house can still check the guest in",
   WAITING_FULL: () => "The waiting list is full. Choose another time",
   HOLD_LIMIT: () => "You hold or wait for too much. Confirm or leave something first",
+  GUEST_LIMIT: () => "You need an account to book this much. Log in or register, or ask for less",
   REQUESTED: () => "The house has not answered yet",
   ANSWERED: () => "This needs no answer of yours, or has it. Cancel it if you cannot keep it",
   NO_GUESTS: () => "For this you need an account. Log in first",

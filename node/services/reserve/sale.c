@@ -1,0 +1,236 @@
+#include "node/services/reserve/sale.h"
+
+#include "node/services/base/rights.h"
+#include "node/services/reserve/reserve.h"
+#include "node/services/stock/calendar.h"
+#include "node/services/stock/hours.h"
+#include "schemas/runtime/assert.h"
+
+_Static_assert(RESERVATION_ITEMS_COUNT_MAX <= 100 && ORDER_LINES_COUNT_MAX <= 100, "two digits name an item");
+
+enum rule {
+    RULE_NONE,
+    RULE_FOR_OTHERS,
+    RULE_CLOSED,
+    RULE_GUESTS,
+    RULE_BOOKING_ONLY,
+    RULE_APPROVAL,
+    RULE_QUOTA_CLOSED,
+    RULE_PAST,
+    RULE_LENGTH,
+    RULE_PEOPLE,
+    RULE_HOURS,
+};
+
+static const struct reserve_item *item_of (const struct sale *sale)
+{
+    maitre_assert (sale->index < sale->count);
+    return &sale->items[sale->index];
+}
+
+/* ---- what is added */
+
+/* Whether the caller is the provider's side, which needs nobody's approval. */
+static bool is_seller (struct service_call *call, const struct sale *sale)
+{
+    return rights_may (call, &sale->head->provider, RIGHT_APPROVE);
+}
+
+/* Only an offer's own desk takes it in a customer's name. An order has one provider, which its handler checks. */
+static bool is_for_a_stranger (struct service_call *call, const struct sale *sale)
+{
+    unsigned enough = RIGHT_FOR_OTHERS | (sale->old != NULL ? RIGHT_BOOKINGS : 0);
+    return service_checks_v3 (call) && sale->kind != SALE_ORDER && !id_equal (sale->customer, &call->principal.id) &&
+           (rights_of (call, &sale->head->provider) & enough) == 0;
+}
+
+/* An order has no dates of a stay, no cancellation terms and no hold that ends while it is unpaid. */
+static bool needs_booking (const struct offer_head *head)
+{
+    return head->kind != OFFER_KIND_DISH &&
+           (calendar_bucket_s (head) > 0 || head->prepaid || head->cancel_window_buckets > 0 ||
+               head->cancel_window_ms > 0 || head->cancel_hour > 0);
+}
+
+static uint8_t quota_state (struct service_call *call, const struct offer_head *head)
+{
+    struct offer_head quota = {.state = OFFER_STATE_OPEN};
+    if (!id_is_zero (&head->quota) && !offer_head_load (call, &head->quota, &quota))
+        service_damage (call); /* offers are never deleted */
+    return quota.state;
+}
+
+static enum rule broken_by_adding (struct service_call *call, const struct sale *sale)
+{
+    const struct offer_head *head = sale->head;
+    if (is_for_a_stranger (call, sale))
+        return RULE_FOR_OTHERS;
+    if (head->state != OFFER_STATE_OPEN)
+        return RULE_CLOSED;
+    if (rights_is_guest (call) && !head->guests)
+        return RULE_GUESTS;
+    if (sale->kind == SALE_ORDER && needs_booking (head) && !is_seller (call, sale))
+        return RULE_BOOKING_ONLY;
+    if (head->approval && sale->kind != SALE_REQUEST && (sale->kind == SALE_WAITED || !is_seller (call, sale)))
+        return RULE_APPROVAL;
+    if (quota_state (call, head) != OFFER_STATE_OPEN)
+        return RULE_QUOTA_CLOSED;
+    return calendar_first_open (call, head, sale->added) == sale->added ? RULE_NONE : RULE_PAST;
+}
+
+/* ---- the shape of an item */
+
+typedef bool item_match (const struct reserve_item *other, const struct reserve_item *item);
+
+static bool is_as_short (const struct reserve_item *other, const struct reserve_item *item)
+{
+    return reserve_item_count (other) <= reserve_item_count (item);
+}
+
+static bool begins_together (const struct reserve_item *other, const struct reserve_item *item)
+{
+    return other->first == item->first;
+}
+
+static uint64_t quantity_like (
+    const struct reserve_item *items, size_t count, const struct reserve_item *item, item_match *match)
+{
+    uint64_t quantity = 0;
+    for (size_t i = 0; i < count; i++)
+        if (id_equal (&items[i].offer, &item->offer) && match (&items[i], item))
+            quantity += reserve_item_quantity (&items[i]);
+    return quantity;
+}
+
+/* An exception that the booking already has may stay, but it may not multiply. */
+static bool was_so_before (struct service_call *call, const struct sale *sale, item_match *match)
+{
+    if (sale->old == NULL)
+        return false;
+    uint64_t before = quantity_like (sale->old->items, sale->old->items_count, item_of (sale), match);
+    return before >= (service_checks_v3 (call) ? quantity_like (sale->items, sale->count, item_of (sale), match) : 1);
+}
+
+/* The first bucket from the item's on in which a customer's booking may begin; UINT64_MAX: none. */
+static uint64_t first_in_hours (struct service_call *call, const struct sale *sale)
+{
+    size_t mark = call->arena->used;
+    struct hours hours;
+    hours_open (call, sale->head, &hours);
+    uint64_t first = hours_first (&hours, item_of (sale)->first);
+    call->arena->used = mark;
+    return first;
+}
+
+static enum rule broken_by_shape (struct service_call *call, const struct sale *sale)
+{
+    const struct reserve_item *item = item_of (sale);
+    if (reserve_item_count (item) < sale->head->least_buckets && !is_seller (call, sale) &&
+        !was_so_before (call, sale, is_as_short))
+        return RULE_LENGTH;
+    if (!reserve_has_room (item, sale->head) && !PLANTED (ROOM_FOR_ANY))
+        return RULE_PEOPLE;
+    if (!was_so_before (call, sale, begins_together) && first_in_hours (call, sale) != item->first &&
+        !PLANTED (TABLES_AT_NIGHT) &&
+        (rights_of (call, &sale->head->provider) & (RIGHT_FOR_OTHERS | RIGHT_APPROVE | RIGHT_ORDERS)) == 0)
+        return RULE_HOURS;
+    return RULE_NONE;
+}
+
+static enum rule broken_rule (struct service_call *call, const struct sale *sale)
+{
+    enum rule rule = sale->added != SALE_ADDS_NOTHING ? broken_by_adding (call, sale) : RULE_NONE;
+    return rule != RULE_NONE || sale->kind == SALE_WAITED ? rule : broken_by_shape (call, sale);
+}
+
+bool sale_is_allowed (struct service_call *call, const struct sale *sale)
+{
+    return broken_rule (call, sale) == RULE_NONE && !call->damaged;
+}
+
+/* ---- refusals */
+
+struct refusal sale_refusal (struct service_call *call, const struct sale *sale)
+{
+    size_t i = sale->index;
+    char digits[3] = {(char) ('0' + i / 10), (char) ('0' + i % 10), '\0'};
+    const char *field = service_text (call, sale->kind == SALE_ORDER ? "lines[" : "items[",
+        i < 10 ? digits + 1 : digits, "].offer", NULL, NULL, NULL);
+    return (struct refusal){
+        .has_field = true, .field = bytes_text (field), .has_offer = true, .offer = item_of (sale)->offer};
+}
+
+static void refuse (struct service_call *call, const struct sale *sale, enum rule rule)
+{
+    struct refusal refusal = sale_refusal (call, sale);
+    const enum status status = STATUS_FAILED_PRECONDITION;
+    switch (rule) {
+    case RULE_NONE:
+        break;
+    case RULE_FOR_OTHERS:
+        service_refuse (call, STATUS_PERMISSION_DENIED, "NOT_FOR_OTHERS",
+            "only the staff of this offer's provider may book it for a customer; leave the item out, or ask them",
+            &refusal);
+        break;
+    case RULE_CLOSED:
+    case RULE_QUOTA_CLOSED:
+        refusal.has_state = true;
+        refusal.state = rule == RULE_CLOSED ? sale->head->state : quota_state (call, sale->head);
+        service_refuse (call, status, "CLOSED",
+            rule == RULE_CLOSED
+                ? "the offer is not open for booking now; choose another, or wait until it opens"
+                : "the quota that the offer draws on is not open now; choose another, or wait until it opens",
+            &refusal);
+        break;
+    case RULE_GUESTS:
+        rights_refuse_guest (call);
+        break;
+    case RULE_BOOKING_ONLY:
+        service_refuse (
+            call, status, "BOOKING_ONLY", "this offer cannot be ordered; make a reservation for it", &refusal);
+        break;
+    case RULE_APPROVAL:
+        service_refuse (call, status, "NEEDS_APPROVAL",
+            call->rules >= RULES_2 ? "the provider approves each booking of this offer; send it as a request"
+                                   : "the provider books this offer itself; ask the provider",
+            &refusal);
+        break;
+    case RULE_PAST:
+        refusal.has_field = false;
+        refusal.has_bucket = true;
+        refusal.bucket = sale->added <= BUCKET_NUMBER_MAX ? sale->added : BUCKET_NUMBER_MAX;
+        service_refuse (call, status, "PAST", "that time is past; choose a later one", &refusal);
+        break;
+    case RULE_LENGTH:
+        refusal.has_field = false;
+        refusal.has_limit = true;
+        refusal.limit = sale->head->least_buckets;
+        service_refuse (call, status, "TOO_SHORT",
+            "the offer is booked for longer, at least limit in a row; ask for more, or ask the provider", &refusal);
+        break;
+    case RULE_PEOPLE:
+        refusal.has_limit = true;
+        refusal.limit = (uint64_t) reserve_item_quantity (item_of (sale)) * sale->head->people;
+        service_refuse (call, status, "TOO_SMALL",
+            "more people come than there is room for, which is limit; choose a larger one, or more of them", &refusal);
+        break;
+    case RULE_HOURS: {
+        uint64_t first = first_in_hours (call, sale);
+        refusal.has_opens_ms = first != UINT64_MAX;
+        refusal.opens_ms = refusal.has_opens_ms ? first * calendar_bucket_s (sale->head) * 1000 : 0;
+        service_refuse (call, status, "SHUT",
+            "it is shut at that time; choose one within its opening hours, or ask the provider", &refusal);
+        break;
+    }
+    }
+}
+
+bool sale_check (struct service_call *call, const struct sale *sale)
+{
+    if (sale->added != SALE_ADDS_NOTHING && service_checks_v3 (call) && !rights_may_buy (call))
+        return false;
+    enum rule rule = broken_rule (call, sale);
+    if (rule != RULE_NONE)
+        refuse (call, sale, rule);
+    return rule == RULE_NONE && !call->damaged;
+}

@@ -1,0 +1,321 @@
+/* An offer's rules and limits hold on every path that takes stock, on one shard and on two. */
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+#include <setjmp.h>
+#include <cmocka.h>
+
+#include "test/support/two_shards.h"
+
+#define DAY_MS UINT64_C (86400000)
+#define BOOK RESERVE_MODE_BOOK
+#define HOLD RESERVE_MODE_HOLD
+#define REQUEST RESERVE_MODE_REQUEST
+
+#define assert_reason(at, call, why)                                                                                   \
+    do {                                                                                                               \
+        assert_int_not_equal (call, STATUS_OK);                                                                        \
+        assert_string_equal ((at)->reply.reason, why);                                                                 \
+    } while (0)
+
+static const struct policy three_nights = {.has_least_buckets = true, .least_buckets = 3};
+static const struct policy one_minute = {.has_hold_ttl_ms = true, .hold_ttl_ms = 60000};
+static const struct policy for_guests = {.has_guests = true, .guests = true};
+static struct principal desk;
+
+/* Ten rooms of a new provider, whose staff is `desk`. */
+static struct put_offer_request rooms (struct world *at, struct policy policy)
+{
+    struct principal admin = world_admin ();
+    struct put_provider_request provider = {.provider = world_id (at),
+        .kind = PROVIDER_KIND_HOTEL,
+        .name = BYTES_LITERAL ("The Harbour"),
+        .has_group = true,
+        .group = world_group (at->config.shard)};
+    assert_int_equal (world_call (at, METHOD_NUMBER_CATALOG_PUT_PROVIDER, &admin, &provider), STATUS_OK);
+    desk = world_principal (300 + at->serial, ROLE_CUSTOMER);
+    world_member (at, &provider.provider, &desk, MEMBER_ROLE_STAFF);
+    struct put_offer_request offer = world_offer_request (at, &provider.provider);
+    offer.has_policy = true;
+    offer.policy = policy;
+    return offer;
+}
+
+static struct id put_rooms (struct world *at, struct policy policy)
+{
+    struct put_offer_request offer = rooms (at, policy);
+    return world_put_offer (at, &offer);
+}
+
+static struct id made;
+
+static enum status take (
+    struct principal who, uint64_t mode, const struct id *offer, uint64_t first, uint64_t count, uint64_t quantity)
+{
+    struct reserve_item item = world_item (offer, first, count, quantity);
+    return world_reserve (w, &who, mode, &item, 1, &made);
+}
+
+static enum status book_for_alice (const struct principal *who, struct reserve_item *items, size_t count)
+{
+    struct reserve_create_request request = {.reservation = made = world_id (w),
+        .mode = BOOK,
+        .items = items,
+        .items_count = count,
+        .has_customer = true,
+        .customer = alice.id};
+    return world_call (w, METHOD_NUMBER_RESERVE_CREATE, who, &request);
+}
+
+static struct principal fresh_guest (void)
+{
+    struct principal guest = world_principal (5000 + ++w->serial, 0);
+    guest.kind = PRINCIPAL_KIND_GUEST;
+    return guest;
+}
+
+/* ---- orders */
+
+static enum status place (const struct principal *who, const struct put_offer_request *offer, uint64_t bucket)
+{
+    struct order_line line = {.offer = offer->offer, .quantity = 1, .has_bucket = true, .bucket = bucket};
+    struct order_place_request request = {
+        .order = made = world_id (w), .provider = offer->provider, .lines = &line, .lines_count = 1};
+    return world_call (w, METHOD_NUMBER_ORDER_PLACE, who, &request);
+}
+
+static void test_services_sale__a_customer_orders_no_rooms (void **state)
+{
+    (void) state;
+    struct put_offer_request room = rooms (w, (struct policy){0}), dish = world_offer_request (w, &room.provider);
+    dish.kind = OFFER_KIND_DISH;
+    room.has_bucket_kind = true;
+    room.bucket_kind = BUCKET_KIND_NIGHT;
+    world_put_offer (w, &room);
+    world_put_offer (w, &dish);
+    assert_reason (w, place (&alice, &room, 1), "BOOKING_ONLY");
+    assert_int_equal (place (&desk, &room, 1), STATUS_OK);
+    assert_int_equal (place (&alice, &dish, 1), STATUS_OK);
+    struct order_line line = {.offer = room.offer, .quantity = 1};
+    struct order_change_request change = {
+        .order = made, .version = 1, .lines = &line, .lines_count = 1, .total_minor = 500};
+    assert_reason (w, world_call (w, METHOD_NUMBER_ORDER_CHANGE, &alice, &change), "BOOKING_ONLY");
+    struct order_quote_request quote = {.provider = room.provider, .lines = &line, .lines_count = 1};
+    struct order_quote_reply reply;
+    assert_int_equal (world_read (w, METHOD_NUMBER_ORDER_QUOTE, &alice, &quote), STATUS_OK);
+    world_reply (w, &order_quote_reply_type, &reply);
+    assert_false (reply.orderable);
+}
+
+static void test_services_sale__dishes_obey_approval_length_and_the_past (void **state)
+{
+    (void) state;
+    const struct policy policies[] = {{.has_approval = true, .approval = true}, three_nights, {0}};
+    const char *const reasons[] = {"NEEDS_APPROVAL", "TOO_SHORT", "PAST"};
+    uint64_t today = w->now_ms / DAY_MS;
+    for (size_t i = 0; i < 3; i++) {
+        struct put_offer_request dish = rooms (w, policies[i]);
+        dish.kind = OFFER_KIND_DISH;
+        dish.has_bucket_kind = true;
+        dish.bucket_kind = BUCKET_KIND_NIGHT;
+        dish.last_bucket = today + 9;
+        world_put_offer (w, &dish);
+        assert_reason (w, place (&alice, &dish, i == 2 ? today - 1 : today + 1), reasons[i]);
+    }
+}
+
+/* ---- confirming and moving */
+
+static void test_services_sale__a_confirmed_part_keeps_the_minimum_stay (void **state)
+{
+    (void) state;
+    struct id room = put_rooms (w, three_nights);
+    assert_int_equal (take (alice, HOLD, &room, 10, 4, 1), STATUS_OK);
+    struct reserve_item item = world_item (&room, 11, 1, 1);
+    struct reserve_confirm_request part = {.reservation = made, .has_items = true, .items = &item, .items_count = 1};
+    assert_reason (w, world_call (w, METHOD_NUMBER_RESERVE_CONFIRM, &alice, &part), "TOO_SHORT");
+    item.count = 3;
+    assert_int_equal (world_call (w, METHOD_NUMBER_RESERVE_CONFIRM, &alice, &part), STATUS_OK);
+}
+
+static void test_services_sale__a_confirmed_part_keeps_it_over_two_shards (void **state)
+{
+    (void) state;
+    struct id room = put_rooms (w, three_nights), far = put_rooms (o, three_nights), id = world_id (w);
+    struct reserve_item items[] = {world_item (&room, 10, 3, 1), world_item (&far, 10, 3, 1)};
+    struct reserve_create_request hold = {.reservation = world_id (w), .mode = HOLD, .items = items, .items_count = 2};
+    struct txn_ask ask = prepare (&hold, &id, 1);
+    assert_int_equal (deliver (o, &ask), STATUS_OK);
+    assert_int_equal (world_call_as (w, METHOD_NUMBER_RESERVE_CREATE, &alice, &id, &hold, vote ()), STATUS_OK);
+    tell (w, o);
+    struct reserve_confirm_request part = {
+        .reservation = hold.reservation, .has_items = true, .items = items, .items_count = 2};
+    for (size_t i = 0; i < 2; i++) {
+        uint64_t version;
+        items[1 - i].count = 1;
+        items[i].count = 3;
+        id = world_id (w);
+        ask = ask_for (METHOD_NUMBER_RESERVE_CONFIRM, &part, &id, 2 + i, &version);
+        (void) deliver (o, &ask);
+        assert_reason (
+            w, world_call_as (w, METHOD_NUMBER_RESERVE_CONFIRM, &alice, &id, &part, vote_on (version)), "TOO_SHORT");
+    }
+}
+
+static void test_services_sale__a_short_stay_from_the_desk_does_not_multiply (void **state)
+{
+    (void) state;
+    struct id room = put_rooms (w, three_nights);
+    struct reserve_item items[] = {world_item (&room, 10, 1, 1), world_item (&room, 20, 1, 1)};
+    assert_int_equal (book_for_alice (&desk, items, 1), STATUS_OK);
+    assert_reason (w, world_move (w, &alice, &made, items, 2), "TOO_SHORT");
+    assert_int_equal (world_move (w, &alice, &made, &items[1], 1), STATUS_OK);
+}
+
+static void test_services_sale__a_moved_hold_lasts_as_its_new_offer_allows (void **state)
+{
+    (void) state;
+    struct id room = put_rooms (w, one_minute);
+    struct reserve_item item = world_item (&room, 1, 1, 1);
+    assert_int_equal (take (alice, HOLD, &hall, 1, 1, 1), STATUS_OK);
+    assert_int_equal (world_move (w, &alice, &made, &item, 1), STATUS_OK);
+    assert_int_equal (world_reservation (w, &made).hold_expires_ms, w->now_ms + 60000);
+}
+
+static void test_services_sale__a_user_without_a_role_moves_to_nothing_new (void **state)
+{
+    (void) state;
+    struct reserve_item item = world_item (&hall, 1, 9, 1);
+    assert_int_equal (take (alice, BOOK, &hall, 1, 1, 1), STATUS_OK);
+    alice.roles = 0;
+    assert_reason (w, world_move (w, &alice, &made, &item, 1), "NO_ROLE");
+}
+
+static void test_services_sale__a_desk_books_only_its_own_offers_for_others (void **state)
+{
+    (void) state;
+    struct id own = put_rooms (w, (struct policy){0});
+    struct reserve_item items[] = {world_item (&own, 1, 1, 1), world_item (&hall, 1, 1, 1)};
+    assert_reason (w, book_for_alice (&desk, items, 2), "NOT_FOR_OTHERS");
+    assert_int_equal (book_for_alice (&desk, items, 1), STATUS_OK);
+    assert_reason (w, world_move (w, &desk, &made, items, 2), "NOT_FOR_OTHERS");
+    assert_int_equal (world_move (w, &alice, &made, items, 2), STATUS_OK);
+}
+
+/* ---- requests */
+
+static void test_services_sale__a_request_does_not_outlast_a_hold (void **state)
+{
+    (void) state;
+    struct id room = put_rooms (w, one_minute), part;
+    assert_int_equal (take (alice, REQUEST, &room, 1, 1, 1), STATUS_OK);
+    assert_int_equal (world_reservation (w, &made).hold_expires_ms, w->now_ms + 60000);
+    music = put_rooms (o, one_minute);
+    hall = put_rooms (w, (struct policy){0});
+    for (uint64_t mode = REQUEST; mode <= RESERVE_MODE_WAITLIST; mode++) {
+        made = make (mode, &part);
+        assert_int_equal (world_reservation (w, &made).hold_expires_ms, w->now_ms + 60000);
+    }
+}
+
+/* ---- limits */
+
+static void test_services_sale__newer_ids_do_not_hide_a_hold (void **state)
+{
+    (void) state;
+    struct id room = put_rooms (w, (struct policy){0});
+    assert_int_equal (take (alice, HOLD, &room, 0, 99, 1), STATUS_OK);
+    struct id first = made;
+    for (int i = 0; i < 260; i++) {
+        assert_int_equal (take (alice, HOLD, &room, 0, 1, 1), STATUS_OK);
+        assert_int_equal (world_resolve (w, METHOD_NUMBER_RESERVE_RELEASE, &alice, &made), STATUS_OK);
+    }
+    assert_reason (w, take (alice, HOLD, &room, 0, 2, 1), "HOLD_LIMIT");
+    assert_int_equal (world_resolve (w, METHOD_NUMBER_RESERVE_CONFIRM, &alice, &first), STATUS_OK);
+    assert_int_equal (take (alice, HOLD, &room, 0, 2, 1), STATUS_OK);
+}
+
+static void test_services_sale__guests_share_half_of_each_night (void **state)
+{
+    (void) state;
+    struct id room = put_rooms (w, for_guests);
+    struct principal guest = fresh_guest ();
+    assert_reason (w, take (guest, BOOK, &room, 0, 31, 1), "GUEST_LIMIT");
+    assert_int_equal (take (guest, BOOK, &room, 10, 2, 5), STATUS_OK);
+    struct id first = made;
+    assert_reason (w, take (fresh_guest (), HOLD, &room, 11, 2, 1), "GUEST_LIMIT");
+    assert_reason (w, take (fresh_guest (), RESERVE_MODE_WAITLIST, &room, 11, 1, 6), "GUEST_LIMIT");
+    assert_int_equal (take (alice, BOOK, &room, 11, 1, 4), STATUS_OK);
+    struct reserve_item item = world_item (&room, 10, 2, 6);
+    assert_reason (w, world_move (w, &guest, &first, &item, 1), "GUEST_LIMIT");
+    item = world_item (&room, 9, 2, 5);
+    assert_int_equal (world_move (w, &guest, &first, &item, 1), STATUS_OK);
+    assert_int_equal (take (fresh_guest (), BOOK, &room, 11, 1, 1), STATUS_OK);
+    assert_int_equal (world_resolve (w, METHOD_NUMBER_RESERVE_CANCEL, &guest, &first), STATUS_OK);
+    assert_int_equal (take (fresh_guest (), BOOK, &room, 10, 1, 5), STATUS_OK);
+}
+
+static void test_services_sale__fresh_guest_keys_share_one_daily_limit (void **state)
+{
+    (void) state;
+    struct id room = put_rooms (w, for_guests);
+    for (uint64_t i = 0; i < 4; i++)
+        assert_int_equal (take (fresh_guest (), BOOK, &room, 5 * i, 5, 5), STATUS_OK);
+    assert_reason (w, take (fresh_guest (), BOOK, &room, 50, 1, 1), "GUEST_LIMIT");
+    w->now_ms += DAY_MS;
+    assert_int_equal (take (fresh_guest (), BOOK, &room, 50, 1, 1), STATUS_OK);
+}
+
+static void test_services_sale__a_provider_changes_the_limits_for_guests (void **state)
+{
+    (void) state;
+    struct policy policy = for_guests;
+    policy.has_guest_units = policy.has_guest_daily_units = policy.has_guest_percent = true;
+    policy.guest_units = policy.guest_daily_units = 500;
+    policy.guest_percent = 100;
+    struct id room = put_rooms (w, policy);
+    assert_int_equal (take (fresh_guest (), BOOK, &room, 0, 50, 10), STATUS_OK);
+    assert_reason (w, take (fresh_guest (), BOOK, &room, 50, 1, 1), "GUEST_LIMIT");
+}
+
+static void test_services_sale__parts_count_for_the_limits_of_guests (void **state)
+{
+    (void) state;
+    struct policy policy = for_guests;
+    struct reserve_item items[2];
+    struct id part;
+    hall = put_rooms (w, policy);
+    policy.has_guest_percent = true;
+    policy.guest_percent = 10;
+    music = put_rooms (o, policy);
+    alice = fresh_guest ();
+    (void) make (BOOK, &part);
+    tell (w, o);
+    alice = fresh_guest ();
+    struct reserve_create_request request = both (items, BOOK);
+    struct id id = world_id (w);
+    struct txn_ask ask = prepare (&request, &id, 2);
+    assert_reason (o, deliver (o, &ask), "GUEST_LIMIT");
+}
+
+int main (void)
+{
+#define TEST(name) cmocka_unit_test_setup_teardown (name, setup, teardown)
+    const struct CMUnitTest tests[] = {
+        TEST (test_services_sale__a_customer_orders_no_rooms),
+        TEST (test_services_sale__dishes_obey_approval_length_and_the_past),
+        TEST (test_services_sale__a_confirmed_part_keeps_the_minimum_stay),
+        TEST (test_services_sale__a_confirmed_part_keeps_it_over_two_shards),
+        TEST (test_services_sale__a_short_stay_from_the_desk_does_not_multiply),
+        TEST (test_services_sale__a_moved_hold_lasts_as_its_new_offer_allows),
+        TEST (test_services_sale__a_user_without_a_role_moves_to_nothing_new),
+        TEST (test_services_sale__a_desk_books_only_its_own_offers_for_others),
+        TEST (test_services_sale__a_request_does_not_outlast_a_hold),
+        TEST (test_services_sale__newer_ids_do_not_hide_a_hold),
+        TEST (test_services_sale__guests_share_half_of_each_night),
+        TEST (test_services_sale__fresh_guest_keys_share_one_daily_limit),
+        TEST (test_services_sale__a_provider_changes_the_limits_for_guests),
+        TEST (test_services_sale__parts_count_for_the_limits_of_guests),
+    };
+    return cmocka_run_group_tests (tests, NULL, NULL);
+}
