@@ -57,6 +57,10 @@
  *   - orders, moves and confirmed parts of holds pass all rules of their offers (sale.h)
  *   - requests and moved holds last no longer than their offers hold (hold.h); approval waits for prepayment
  *   - all holds of a customer count, and customers without an account have limits (reserve_limit.h)
+ *   - logging out of a session that is not the user's ends no tokens (auth_sessions.c)
+ *   - guests without an account write no messages; a removed courier loses the orders that they claimed (base/rights.c)
+ *   - erasing a person removes the postcodes of their orders (person_erase.c)
+ *   - a webhook that is added again gets a new secret (hook.serial); providers set a limit on mail (provider.mails_per_day)
  */
 #define RULES_3 3
 

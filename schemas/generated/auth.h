@@ -305,7 +305,7 @@ extern const struct codec_type get_user_reply_type;
 /* Tokens that are worth less than they say. The system shard keeps such a row as long as one of them may be taken, and every node reads
  * the new ones twice a second. */
 struct ended_tokens {
-    struct id id; /* of a user, a session or an API key */
+    struct id id; /* of a user or an API key; of a session, a hash of its id and its user's */
     uint64_t said_ms; /* log time of the system shard */
     bool has_ended_ms;
     uint64_t ended_ms; /* tokens that were issued until then are refused */

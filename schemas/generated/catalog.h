@@ -136,8 +136,10 @@ struct provider {
     struct bytes tax_number; /* stands on its receipts */
     bool has_members;
     uint64_t members; /* how many there are, only where it is stored; absent: it is older than memberships */
+    bool has_mails_per_day;
+    uint64_t mails_per_day; /* to one address; absent: 10 for guests without an account, 50 for users */
 };
-#define PROVIDER_ENCODED_MAX 7512
+#define PROVIDER_ENCODED_MAX 7517
 #define PROVIDER_ARENA_MAX (UINT64_C (0) \
     + 1 * TIME_ZONE_ARENA_MAX \
     + 1 * OPENING_ARENA_MAX \
@@ -287,8 +289,10 @@ struct put_provider_request {
     struct delivery delivery; /* absent: the present one stays */
     bool has_tax_number;
     struct bytes tax_number; /* absent: the present one stays */
+    bool has_mails_per_day;
+    uint64_t mails_per_day; /* at most so many mails a day to one address; absent: the present limit stays */
 };
-#define PUT_PROVIDER_REQUEST_ENCODED_MAX 7492
+#define PUT_PROVIDER_REQUEST_ENCODED_MAX 7497
 #define PUT_PROVIDER_REQUEST_ARENA_MAX (UINT64_C (0) \
     + 1 * TIME_ZONE_ARENA_MAX \
     + 1 * OPENING_ARENA_MAX \
@@ -384,7 +388,7 @@ struct catalog_get_reply {
     bool has_offer;
     struct offer offer;
 };
-#define CATALOG_GET_REPLY_ENCODED_MAX 52257
+#define CATALOG_GET_REPLY_ENCODED_MAX 52262
 #define CATALOG_GET_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1 * PROVIDER_ARENA_MAX \
     + 1 * OFFER_ARENA_MAX)
@@ -433,7 +437,7 @@ struct catalog_list_reply {
 };
 #define CATALOG_LIST_REPLY_PROVIDERS_COUNT_MAX 1000
 #define CATALOG_LIST_REPLY_OFFERS_COUNT_MAX 1000
-#define CATALOG_LIST_REPLY_ENCODED_MAX 52254681
+#define CATALOG_LIST_REPLY_ENCODED_MAX 52259681
 #define CATALOG_LIST_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1000 * sizeof (struct provider) + ARENA_ALIGNMENT \
     + 1000 * PROVIDER_ARENA_MAX \

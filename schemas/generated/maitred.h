@@ -511,7 +511,7 @@ struct maitred_list_ended_tokens_request {
 /* Tokens that are worth less than they say. The system shard keeps such a row as long as one of them may be taken, and every node reads
  * the new ones twice a second. */
 struct maitred_ended_tokens {
-    struct maitre_id id; /* of a user, a session or an API key */
+    struct maitre_id id; /* of a user or an API key; of a session, a hash of its id and its user's */
     uint64_t said_ms; /* log time of the system shard */
     bool has_ended_ms;
     uint64_t ended_ms; /* tokens that were issued until then are refused */
@@ -797,6 +797,7 @@ struct maitred_put_provider_request {
     const struct maitred_opening *opening; /* optional; absent: the present one stays */
     const struct maitred_delivery *delivery; /* optional; absent: the present one stays */
     const char *tax_number; /* optional; absent: the present one stays */
+    uint32_t mails_per_day; /* optional; at most so many mails a day to one address; absent: the present limit stays */
 };
 
 struct maitred_put_reply {
@@ -945,6 +946,7 @@ struct maitred_provider {
     const char *tax_number; /* optional; stands on its receipts */
     bool has_members;
     uint64_t members; /* how many there are, only where it is stored; absent: it is older than memberships */
+    uint32_t mails_per_day; /* optional; to one address; absent: 10 for guests without an account, 50 for users */
 };
 
 struct maitred_offer {
@@ -1812,6 +1814,8 @@ struct maitred_hook {
     uint64_t since_ms;
     const char *secret; /* optional; signs what is told; derived, stored nowhere */
     const char *former_secret; /* optional; signs it as well, while the cluster's former secret counts */
+    bool has_serial;
+    uint64_t serial; /* the secret derives from it and the id; absent: from the id alone */
 };
 
 struct maitred_put_hook_reply {
@@ -2635,8 +2639,9 @@ MAITRE_FIELDS maitred_put_provider_request_fields[] = {
     {10, sizeof (struct maitred_opening), offsetof (struct maitred_put_provider_request, opening), MAITRE_POINTER, &maitred_opening_layout},
     {11, sizeof (struct maitred_delivery), offsetof (struct maitred_put_provider_request, delivery), MAITRE_POINTER, &maitred_delivery_layout},
     {12, sizeof (const char *), offsetof (struct maitred_put_provider_request, tax_number), MAITRE_ALONE, NULL},
+    {24, sizeof (uint32_t), offsetof (struct maitred_put_provider_request, mails_per_day), MAITRE_ALONE, NULL},
 };
-MAITRE_LAYOUT maitred_put_provider_request_layout = {sizeof (struct maitred_put_provider_request), 12, maitred_put_provider_request_fields};
+MAITRE_LAYOUT maitred_put_provider_request_layout = {sizeof (struct maitred_put_provider_request), 13, maitred_put_provider_request_fields};
 MAITRE_FIELDS maitred_put_reply_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_put_reply, id), MAITRE_ALONE, NULL},
     {2, sizeof (uint64_t), offsetof (struct maitred_put_reply, version), MAITRE_ALONE, NULL},
@@ -2737,8 +2742,9 @@ MAITRE_FIELDS maitred_provider_fields[] = {
     {12, sizeof (struct maitred_delivery), offsetof (struct maitred_provider, delivery), MAITRE_POINTER, &maitred_delivery_layout},
     {13, sizeof (const char *), offsetof (struct maitred_provider, tax_number), MAITRE_ALONE, NULL},
     {20, sizeof (uint64_t), offsetof (struct maitred_provider, members), offsetof (struct maitred_provider, has_members), NULL},
+    {24, sizeof (uint32_t), offsetof (struct maitred_provider, mails_per_day), MAITRE_ALONE, NULL},
 };
-MAITRE_LAYOUT maitred_provider_layout = {sizeof (struct maitred_provider), 14, maitred_provider_fields};
+MAITRE_LAYOUT maitred_provider_layout = {sizeof (struct maitred_provider), 15, maitred_provider_fields};
 MAITRE_FIELDS maitred_offer_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_offer, offer), MAITRE_ALONE, NULL},
     {2, sizeof (struct maitre_id), offsetof (struct maitred_offer, provider), MAITRE_ALONE, NULL},
@@ -3426,8 +3432,9 @@ MAITRE_FIELDS maitred_hook_fields[] = {
     {5, sizeof (uint64_t), offsetof (struct maitred_hook, since_ms), MAITRE_ALONE, NULL},
     {6, sizeof (const char *), offsetof (struct maitred_hook, secret), MAITRE_ALONE, NULL},
     {7, sizeof (const char *), offsetof (struct maitred_hook, former_secret), MAITRE_ALONE, NULL},
+    {8, sizeof (uint64_t), offsetof (struct maitred_hook, serial), offsetof (struct maitred_hook, has_serial), NULL},
 };
-MAITRE_LAYOUT maitred_hook_layout = {sizeof (struct maitred_hook), 7, maitred_hook_fields};
+MAITRE_LAYOUT maitred_hook_layout = {sizeof (struct maitred_hook), 8, maitred_hook_fields};
 MAITRE_FIELDS maitred_put_hook_reply_fields[] = {
     {1, sizeof (struct maitred_hook), offsetof (struct maitred_put_hook_reply, hook), MAITRE_ALONE, &maitred_hook_layout},
 };
@@ -3715,7 +3722,7 @@ MAITRED_CALL (maitred_auth_get_profile, "auth.GetProfile", maitred_get_profile_r
 MAITRED_CALL (maitred_auth_set_profile, "auth.SetProfile", maitred_set_profile_request, maitred_get_profile_reply)
 
 /* All that is kept about the caller: account, bookings, orders, memberships, messages.
- * who: oneself, administrators; touches: reads all that is kept about the person */
+ * who: oneself, administrators; touches: reads all that is kept about the person, for administrators without conversations and messages */
 MAITRED_CALL (maitred_auth_export, "auth.Export", maitred_export_request, maitred_export_reply)
 MAITRED_LIST (maitred_rows, "auth.Export", 1, maitred_export_request, maitred_export_reply, struct maitred_export_row)
 

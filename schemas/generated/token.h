@@ -14,7 +14,7 @@ struct token_claims {
     uint64_t expires_ms; /* 0: never (API keys, which are revoked instead) */
     struct id audience; /* the cluster's id: a token of another cluster is worth nothing here */
     bool has_session;
-    struct id session;
+    struct id session; /* of a guest: the one booking that the token opens; absent: all of theirs */
     bool has_name;
     struct bytes name;
 };

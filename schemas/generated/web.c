@@ -354,6 +354,7 @@ static const struct web_field provider_fields[] = {
     {.name = "delivery", .doc = "where it brings orders, and for how much", .form = WEB_PLAIN, .type = &delivery_web},
     {.name = "tax_number", .doc = "stands on its receipts", .form = WEB_PLAIN},
     {.name = "members", .doc = "how many there are, only where it is stored; absent: it is older than memberships", .form = WEB_PLAIN},
+    {.name = "mails_per_day", .doc = "to one address; absent: 10 for guests without an account, 50 for users", .form = WEB_PLAIN},
 };
 static const struct web_type provider_web = {&provider_type, provider_fields, ""};
 
@@ -457,6 +458,7 @@ static const struct web_field put_provider_request_fields[] = {
     {.name = "opening", .doc = "absent: the present one stays", .form = WEB_PLAIN, .type = &opening_web},
     {.name = "delivery", .doc = "absent: the present one stays", .form = WEB_PLAIN, .type = &delivery_web},
     {.name = "tax_number", .doc = "absent: the present one stays", .form = WEB_PLAIN},
+    {.name = "mails_per_day", .doc = "at most so many mails a day to one address; absent: the present limit stays", .form = WEB_PLAIN},
 };
 static const struct web_type put_provider_request_web = {&put_provider_request_type, put_provider_request_fields, ""};
 
@@ -1650,6 +1652,7 @@ static const struct web_field hook_fields[] = {
     {.name = "since_at", .doc = "", .form = WEB_TIME},
     {.name = "secret", .doc = "signs what is told; derived, stored nowhere", .form = WEB_PLAIN},
     {.name = "former_secret", .doc = "signs it as well, while the cluster's former secret counts", .form = WEB_PLAIN},
+    {.name = "serial", .doc = "the secret derives from it and the id; absent: from the id alone", .form = WEB_PLAIN},
 };
 static const struct web_type hook_web = {&hook_type, hook_fields, "Where a provider wants its events told to."};
 

@@ -180,9 +180,11 @@ struct hook {
     struct bytes secret; /* signs what is told; derived, stored nowhere */
     bool has_former_secret;
     struct bytes former_secret; /* signs it as well, while the cluster's former secret counts */
+    bool has_serial;
+    uint64_t serial; /* the secret derives from it and the id; absent: from the id alone */
 };
 #define HOOK_KINDS_COUNT_MAX 8
-#define HOOK_ENCODED_MAX 695
+#define HOOK_ENCODED_MAX 705
 #define HOOK_ARENA_MAX (UINT64_C (0) \
     + 8 * sizeof (uint64_t) + ARENA_ALIGNMENT)
 extern const struct codec_type hook_type;
@@ -204,7 +206,7 @@ extern const struct codec_type put_hook_request_type;
 struct put_hook_reply {
     struct hook hook;
 };
-#define PUT_HOOK_REPLY_ENCODED_MAX 697
+#define PUT_HOOK_REPLY_ENCODED_MAX 707
 #define PUT_HOOK_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1 * HOOK_ARENA_MAX)
 extern const struct codec_type put_hook_reply_type;
@@ -242,7 +244,7 @@ struct list_hooks_reply {
     struct bytes page_token;
 };
 #define LIST_HOOKS_REPLY_HOOKS_COUNT_MAX 1000
-#define LIST_HOOKS_REPLY_ENCODED_MAX 695609
+#define LIST_HOOKS_REPLY_ENCODED_MAX 705609
 #define LIST_HOOKS_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1000 * sizeof (struct hook) + ARENA_ALIGNMENT \
     + 1000 * HOOK_ARENA_MAX)

@@ -216,13 +216,16 @@ void auth_revoke_apply (struct service_call *call)
         return;
     }
     struct revoke_sessions_reply reply = {.user = user.user};
-    if (call->rules >= RULES_2) {
+    reply.revoked = auth_remove_sessions (call, &user.user, request->has_session ? &request->session : NULL);
+    /* Nodes end the tokens that the reply names. An id that is not a session of this user names none. */
+    bool foreign =
+        call->rules >= RULES_3 && request->has_session && reply.revoked == 0 && !PLANTED (LOGOUT_ENDS_OTHERS);
+    if (call->rules >= RULES_2 && !foreign) {
         reply.has_changed_ms = true;
         reply.changed_ms = call->time_ms;
         reply.has_session = request->has_session;
         reply.session = request->session;
     }
-    reply.revoked = auth_remove_sessions (call, &user.user, request->has_session ? &request->session : NULL);
     maitre_assert (reply.revoked <= AUTH_SESSIONS_MAX);
     maitre_assert (!request->has_session || reply.revoked <= 1);
     service_reply_ok (call, &revoke_sessions_reply_type, &reply);

@@ -37,6 +37,25 @@ void rights_refuse_guest (struct service_call *call)
         "this is only for customers who have an account; register, or log in", NULL);
 }
 
+/* Reads are not logged, so they need not wait for cluster version 3. */
+static bool checks_v3 (const struct service_call *call)
+{
+    return call->meta == NULL || service_checks_v3 (call);
+}
+
+bool rights_has_account (struct service_call *call)
+{
+    if (!rights_is_guest (call) || !checks_v3 (call))
+        return true;
+    rights_refuse_guest (call);
+    return false;
+}
+
+bool rights_still_delivers (const struct service_call *call, unsigned rights)
+{
+    return (rights & (RIGHT_DELIVER | RIGHT_ORDERS)) != 0 || !checks_v3 (call);
+}
+
 /* What the cluster's roles give: to a machine everywhere, to people where nobody is a member yet. A key that acts by its
  * memberships has no such role (auth_keys.c). */
 static unsigned rights_of_roles (const struct service_call *call)

@@ -60,6 +60,12 @@ bool rights_is_guest (const struct service_call *call);
 /* Refuses (NO_GUESTS) what only customers with an account get. */
 void rights_refuse_guest (struct service_call *call);
 
+/* False after refusing a customer without an account (NO_GUESTS), where cluster version 2 let one through. */
+bool rights_has_account (struct service_call *call);
+
+/* True when the caller may still work on an order that they claimed; `rights` are theirs for its provider. */
+bool rights_still_delivers (const struct service_call *call, unsigned rights);
+
 /* The row of a member; false when there is none. */
 bool rights_load_member (
     struct service_call *call, const struct id *provider, const struct id *who, struct member *member);

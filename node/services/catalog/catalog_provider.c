@@ -226,6 +226,9 @@ void catalog_put_provider_apply (struct service_call *call)
     provider.has_tax_number = request->has_tax_number || (exists && present.has_tax_number);
     if (provider.has_tax_number)
         provider.tax_number = request->has_tax_number ? request->tax_number : present.tax_number;
+    provider.has_mails_per_day = request->has_mails_per_day || (exists && present.has_mails_per_day);
+    if (provider.has_mails_per_day)
+        provider.mails_per_day = request->has_mails_per_day ? request->mails_per_day : present.mails_per_day;
     /* Without a word on it the maker owns it, and a change leaves it as it is. */
     if (request->has_owner) {
         provider.owner = request->owner;

@@ -12,7 +12,7 @@ void message_find_person_read (struct service_call *call)
     const struct find_person_request *request = call->request;
     struct bytes normalised;
     struct user_record user;
-    if (!auth_normalise (call, request->login, &normalised))
+    if (!rights_has_account (call) || !auth_normalise (call, request->login, &normalised))
         return;
     if (!auth_load_user (call, normalised, &user)) {
         service_refuse_field (
@@ -127,7 +127,7 @@ static bool may_start (struct service_call *call)
 {
     struct key from = key_entity (TABLE_PERSON_CONVERSATION, &call->principal.id), to = from;
     size_t count = 0;
-    if (!rights_may_buy (call))
+    if (!rights_has_account (call) || !rights_may_buy (call))
         return false;
     key_after_prefix (&to);
     state_scan (call->state, key_of (&from), key_of (&to), false, count_visit, &count);
@@ -227,7 +227,7 @@ void message_add_people_apply (struct service_call *call)
     const struct add_people_request *request = call->request;
     struct conversation conversation;
     struct talker caller, *talkers = service_alloc (call, MESSAGE_PEOPLE_MAX * sizeof *talkers);
-    if (!message_open (call, &request->conversation, &conversation, &caller))
+    if (!rights_has_account (call) || !message_open (call, &request->conversation, &conversation, &caller))
         return;
     if (conversation.pair) {
         refuse_pair (call);

@@ -1,6 +1,7 @@
 /* message.Send, message.Ack. */
 #include "node/services/message/message.h"
 
+#include "node/services/base/rights.h"
 #include "schemas/runtime/assert.h"
 
 static bool may_write (struct service_call *call, const struct conversation *conversation)
@@ -24,7 +25,8 @@ void message_send_apply (struct service_call *call)
     const struct send_message_request *request = call->request;
     struct conversation conversation;
     struct talker caller;
-    if (!message_open (call, &request->conversation, &conversation, &caller) || !may_write (call, &conversation))
+    if (!rights_has_account (call) || !message_open (call, &request->conversation, &conversation, &caller) ||
+        !may_write (call, &conversation))
         return;
     struct message message = {.number = ++conversation.last,
         .at_ms = call->time_ms,

@@ -96,7 +96,7 @@ unsigned order_parts (struct service_call *call, const struct order *order)
     if (id_equal (&caller->id, &order->customer) ||
         (id_equal (&caller->id, &order->actor) && (call->rules < RULES_2 || (rights & RIGHT_FOR_OTHERS) != 0)))
         parts |= ORDER_PART_CUSTOMER;
-    if (order->has_courier && id_equal (&caller->id, &order->courier))
+    if (order->has_courier && id_equal (&caller->id, &order->courier) && rights_still_delivers (call, rights))
         parts |= ORDER_PART_COURIER;
     if ((rights & RIGHT_DELIVER) != 0)
         parts |= ORDER_PART_ANY_COURIER;

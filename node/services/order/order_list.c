@@ -28,10 +28,11 @@ static bool may_list (struct service_call *call, struct listing *list)
     const struct order_list_request *request = list->request;
     const struct id *self = &call->principal.id;
     if (service_is_operator (call) || rights_is_machine (call) ||
-        (list->customer != NULL && id_equal (list->customer, self)) ||
-        (request->has_courier && id_equal (&request->courier, self)))
+        (list->customer != NULL && id_equal (list->customer, self)))
         return true;
     list->looks = call->rules >= RULES_2;
+    if (request->has_courier && id_equal (&request->courier, self))
+        return true;
     if (!request->has_provider)
         return (call->principal.roles & ROLE_STAFF) != 0;
     /* The shards that are not the provider's have nothing to say, not even no. */

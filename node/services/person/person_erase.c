@@ -40,8 +40,10 @@ static void empty_order (struct service_call *call, struct erasing *erasing, con
         service_damage (call);
         return;
     }
-    erasing->emptied += row.has_note || row.has_address;
+    bool postcode = row.has_postcode && call->rules >= RULES_3;
+    erasing->emptied += row.has_note || row.has_address || postcode;
     row.has_note = row.has_address = false;
+    row.has_postcode = row.has_postcode && !postcode;
     for (size_t i = 0; i < row.history_count; i++)
         row.history[i].has_note = false;
     service_store (call, &key, &order_type, &row);

@@ -85,8 +85,13 @@ static enum service_row order_row (struct service_call *call, void *argument, co
     struct export_row *row = next_row (export);
     uint64_t what = export->place.stage == EXPORT_WHAT_DELIVERY ? EXPORT_WHAT_DELIVERY : EXPORT_WHAT_ORDER;
     row->has_order = service_load (call, &key, &order_type, &row->order);
-    if (what == EXPORT_WHAT_DELIVERY) /* whom he brought it to is not kept about him */
-        row->order.has_address = row->order.has_note = false;
+    if (what == EXPORT_WHAT_DELIVERY) { /* the address and the notes are the customer's data, not the courier's */
+        row->order.has_address = row->order.has_postcode = row->order.has_note = false;
+        for (size_t i = 0; i < row->order.history_count; i++) {
+            struct order_history *step = &row->order.history[i];
+            step->has_note = step->has_note && id_equal (&step->actor, &export->person);
+        }
+    }
     return moved (export, id, row->has_order && take (call, export, what, before));
 }
 
@@ -216,6 +221,9 @@ static bool read_stage (struct service_call *call, struct export *export)
         return read_account (call, export);
     if (stage == EXPORT_WHAT_MONEY)
         return read_money (call, export);
+    /* Administrators do not learn what somebody wrote, or to whom. */
+    if (stages[stage].table == TABLE_PERSON_CONVERSATION && !id_equal (&export->person, &call->principal.id))
+        return true;
     struct key prefix =
         stages[stage].mine ? key_entity (stages[stage].table, &export->person) : key_table (stages[stage].table);
     struct service_page page = export->page;

@@ -3,6 +3,7 @@
 
 #include "node/services/base/rights.h"
 #include "node/services/events/events.h"
+#include "node/services/outcomes/outcomes.h"
 #include "schemas/runtime/assert.h"
 
 /* An address as it may be written: no spaces, no name or password in it. */
@@ -106,6 +107,10 @@ void hook_put_apply (struct service_call *call)
         .kinds = request->kinds,
         .kinds_count = request->kinds_count,
         .since_ms = call->time_ms};
+    /* A changed webhook keeps its secret. A new one gets a number that no earlier webhook of this id had. */
+    hook.has_serial = exists ? present.has_serial : call->rules >= RULES_3;
+    if (hook.has_serial)
+        hook.serial = exists ? present.serial : call->meta->events_last + 1;
     service_store (call, &key, &hook_type, &hook);
     tell_worker (call, &hook.provider);
     struct put_hook_reply reply = {.hook = hook};
