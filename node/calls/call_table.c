@@ -23,6 +23,7 @@ void calls_close (struct calls *calls)
 {
     asks_close (calls);
     commons_close (calls);
+    lookups_close (calls);
     if (calls->table == NULL)
         return;
     for (uint32_t i = 0; i < calls->core->config.limits.calls; i++) {

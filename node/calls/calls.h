@@ -35,6 +35,7 @@ enum call_source {
 struct call;
 struct fanout;
 struct common;
+struct lookup;
 
 /* Takes the answer to a call, which ends with it. */
 typedef void call_answered (void *asker, struct call *call, const struct route_answer *answer);
@@ -64,7 +65,7 @@ struct call {
     void *asker; /* its own, for it */
     uint64_t deadline_ms;
     uint64_t started_us;
-    uint64_t remote_call; /* the client's or the peer's call id */
+    uint64_t remote_call; /* the client's or the peer's call id; in a lookup, the token of its write */
     struct fanout *fanout;
     struct common *common;   /* CALL_OWN: find_common.c */
     struct attempt *attempt; /* NULL: costs no hash */
@@ -112,6 +113,8 @@ struct calls {
     uint32_t readers;                   /* of them: no more than CALL_READERS_SHARE allows */
     struct fanout *fanouts;             /* lists that go on at the top of the next turn */
     struct common *commons;             /* so do searches over several shards */
+    struct lookup *lookups;             /* writes that wait for what other shards say */
+    bool lookups_due;                   /* one of them can go on */
     struct ask *asks_first, *asks_last; /* of shards led here, from this turn */
     uint32_t held;                      /* calls that wait for a leader ... */
     size_t held_bytes;
@@ -170,6 +173,11 @@ void fanout_drop (struct calls *calls, struct fanout **fanout);
 bool find_common_start (struct calls *calls, struct call *call, struct bytes body);
 void commons_pump (struct calls *calls);
 void commons_close (struct calls *calls);
+
+/* lookups.c: true when it has taken the call, which it routes or refuses later */
+bool lookups_start (struct calls *calls, struct call *call, struct bytes body, uint32_t hops);
+void lookups_pump (struct calls *calls);
+void lookups_close (struct calls *calls);
 
 /* asks.c: what shards led here say to others */
 void asks_take (struct calls *calls, uint32_t shard, const struct shard_effects *effects);

@@ -130,7 +130,9 @@ static bool read_answer (const struct call *call, const struct route_answer *ans
         if (codec_decode (&revoke_sessions_reply_type, answer->body, CODEC_STRICT, NULL, &sessions, NULL) != STATUS_OK)
             return false;
         *request = (struct end_tokens_request){
-            .id = sessions.has_session ? sessions.session : sessions.user, .at_ms = sessions.changed_ms, .ends = true};
+            .id = sessions.has_session ? identity_session_name (&sessions.user, &sessions.session) : sessions.user,
+            .at_ms = sessions.changed_ms,
+            .ends = true};
         return sessions.has_changed_ms;
     default:
         return false;

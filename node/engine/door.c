@@ -179,7 +179,10 @@ static bool authenticate (struct engine *engine, const struct front_request *req
             .status = STATUS_UNIMPLEMENTED, .reason = "UPGRADE_PENDING", .message = SERVICES_UPGRADE_PENDING};
         return false;
     }
-    if (claims->kind != PRINCIPAL_KIND_GATEWAY_KEY) /* which is nobody */
+    /* A gateway's key is nobody, and so is a guest's link outside its booking. */
+    arena_reset (&engine->core.arena);
+    if (claims->kind != PRINCIPAL_KIND_GATEWAY_KEY &&
+        identity_link_allows (claims, method, request->body, &engine->core.arena))
         *principal = (struct principal){.id = claims->principal, .kind = claims->kind, .roles = claims->roles};
     return true;
 }
@@ -361,7 +364,7 @@ static void start (struct engine *engine, const struct front_request *request)
         joining_start (&engine->membership, call, request->body, hops);
     else if (method->number == METHOD_NUMBER_CLUSTER_REMOVE_NODE)
         joining_remove (&engine->membership, call, request->body, hops);
-    else if (!find_common_start (calls, call, request->body))
+    else if (!find_common_start (calls, call, request->body) && !lookups_start (calls, call, request->body, hops))
         call_route (calls, call, request->body, hops);
 }
 

@@ -18,7 +18,7 @@ static long patience_ms (const struct upkeep *upkeep)
     const struct core *core = upkeep->core;
     const struct calls *calls = upkeep->calls;
     const struct membership *membership = upkeep->membership;
-    if (calls->fanouts != NULL || calls->commons != NULL || calls->held_again ||
+    if (calls->fanouts != NULL || calls->commons != NULL || calls->lookups_due || calls->held_again ||
         upkeep->flush_building < upkeep->flushing_count || (upkeep->warming && upkeep->warm_us <= core->now_us))
         return 0;
     if (core->at_writer == NULL && !store_turn_empty (core->collecting))
@@ -171,6 +171,7 @@ static void turn (struct engine *engine)
     calls_held_pump (calls);
     fanouts_pump (calls);
     commons_pump (calls);
+    lookups_pump (calls);
     calls_expire (calls);
     flush_step (upkeep);
     backup_images_step (upkeep);

@@ -120,7 +120,7 @@ struct identity_claims {
     uint64_t roles;
     uint64_t issued_ms;
     uint64_t expires_ms; /* 0: never */
-    struct id session;   /* zero: none */
+    struct id session;   /* zero: none. Of a guest: the one booking that the token opens */
     uint32_t secret;     /* number of the one that signed it; 0: none did. identity_token_make takes no notice */
     char name[IDENTITY_NAME_BYTES_MAX + 1];
 };
@@ -172,6 +172,10 @@ WARN_UNUSED enum status identity_ended_put (
     struct identity *identity, const struct ended_tokens *rows, size_t count, uint64_t forget_ms);
 const struct ended_tokens *identity_ended (const struct identity *identity, size_t *count);
 
+/* The id under which one session of one user is ended. Callers choose session ids, so a session id alone could name somebody
+ * else's session, account or API key; this hash of both ids cannot. */
+struct id identity_session_name (const struct id *user, const struct id *session);
+
 /* Tokens in the cache now, for metrics and tests; and how many verifications it spared. */
 uint32_t identity_cached (const struct identity *identity);
 uint64_t identity_cache_hits (const struct identity *identity);
@@ -192,6 +196,13 @@ WARN_UNUSED enum status identity_api_key_make (const struct identity *identity, 
  * it can be revoked by that id although no list names it. */
 WARN_UNUSED enum status identity_admin_key_make (
     const struct identity *identity, uint64_t now_ms, struct id *key, char token[IDENTITY_TOKEN_SIZE]);
+
+/* ---- the link in a guest's mail (identity_link.c) */
+
+/* False when the token is a link to one booking and the request is about something else: the caller is then anonymous. True
+ * for all other tokens. The arena is left as it was. */
+bool identity_link_allows (
+    const struct identity_claims *claims, const struct method *method, struct bytes body, struct arena *arena);
 
 /* ---- what must happen before the log (identity_prepare.c) */
 

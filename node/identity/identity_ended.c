@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "node/identity/identity_internal.h"
+#include "schemas/runtime/assert.h"
 
 static int order (const void *a, const void *b)
 {
@@ -56,8 +57,21 @@ static bool judge (const struct identity *identity, const struct id *id, struct 
     return !row->has_ended_ms || claims->issued_ms > row->ended_ms;
 }
 
+struct id identity_session_name (const struct id *user, const struct id *session)
+{
+    struct id name;
+    int failed = crypto_generichash (name.b, ID_SIZE, session->b, ID_SIZE, user->b, ID_SIZE);
+    maitre_assert (failed == 0);
+    return name;
+}
+
 bool identity_ended_judge (const struct identity *identity, struct identity_claims *claims)
 {
-    return judge (identity, &claims->principal, claims) &&
-           (id_is_zero (&claims->session) || judge (identity, &claims->session, claims));
+    if (!judge (identity, &claims->principal, claims))
+        return false;
+    if (identity->ended_count == 0 || claims->kind != PRINCIPAL_KIND_USER || id_is_zero (&claims->session))
+        return true;
+    /* Nodes of the second release end a session under its own id. */
+    struct id name = identity_session_name (&claims->principal, &claims->session);
+    return judge (identity, &name, claims) && judge (identity, &claims->session, claims);
 }

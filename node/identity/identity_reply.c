@@ -79,7 +79,7 @@ static enum status finish_api_key (
     return encode_reply (&create_api_key_reply_type, &reply, body.len + sizeof token + 16, arena, out);
 }
 
-/* As good as the guest's own key, as long as the secret counts that signs it. */
+/* Opens this one booking (identity_link.c), as long as the secret counts that signs it. */
 static enum status finish_guest_key (
     const struct identity *identity, struct bytes body, struct arena *arena, struct bytes *out)
 {
@@ -87,8 +87,10 @@ static enum status finish_guest_key (
     char token[IDENTITY_TOKEN_SIZE];
     if (codec_decode (&reserve_guest_key_reply_type, body, CODEC_STRICT, NULL, &reply, NULL) != STATUS_OK)
         return STATUS_DATA_LOSS;
-    const struct identity_claims claims = {
-        .principal = reply.customer, .kind = PRINCIPAL_KIND_GUEST, .roles = ROLE_CUSTOMER};
+    const struct identity_claims claims = {.principal = reply.customer,
+        .kind = PRINCIPAL_KIND_GUEST,
+        .roles = ROLE_CUSTOMER,
+        .session = reply.reservation};
     if (identity_token_make (identity, &claims, token) != STATUS_OK)
         return STATUS_DATA_LOSS;
     reply.has_token = true;
@@ -98,9 +100,11 @@ static enum status finish_guest_key (
 
 static struct bytes hook_secret (const struct identity_keys *keys, const struct hook *hook, char secret[HOOK_KEY_SIZE])
 {
-    uint8_t raw[HOOK_KEY_BYTES];
-    int failed =
-        crypto_generichash (raw, sizeof raw, hook->hook.b, sizeof hook->hook.b, keys->hook_key, sizeof keys->hook_key);
+    uint8_t raw[HOOK_KEY_BYTES], name[ID_SIZE + 8];
+    memcpy (name, hook->hook.b, ID_SIZE);
+    bytes_put_u64 (name + ID_SIZE, hook->serial);
+    int failed = crypto_generichash (
+        raw, sizeof raw, name, hook->has_serial ? sizeof name : ID_SIZE, keys->hook_key, sizeof keys->hook_key);
     maitre_assert (failed == 0);
     memcpy (secret, HOOK_KEY_HEAD, sizeof HOOK_KEY_HEAD);
     sodium_bin2base64 (secret + sizeof HOOK_KEY_HEAD - 1, HOOK_KEY_SIZE - sizeof HOOK_KEY_HEAD + 1, raw, sizeof raw,

@@ -38,6 +38,36 @@ everywhere() { # STATUS COMMAND...: how it ends on every node
   [ "$status" = 7 ]
 }
 
+@test "a login that nobody has is no member, and an API key does not take a user's or a provider's id" {
+  local provider user id
+  enroll early
+  user=$(maitre auth user early --json | json user)
+  provider=$(maitre catalog put-provider hotel Lookups --json | json id)
+  run maitre catalog add-members Lookups early:staff late:staff --json
+  [[ $output == *NO_USER* ]]
+  run maitre catalog members Lookups
+  [[ $output != *early* ]]
+  enroll late
+  maitre catalog add-members Lookups early:staff late:staff >/dev/null
+  for id in "$user" "$provider"; do
+    run maitre call auth.CreateApiKey "{\"key\": \"$id\", \"name\": \"twin\", \"roles\": 1}" --json
+    [[ $output == *EXISTS* ]]
+  done
+}
+
+@test "logging out ends that session, and no session of somebody else" {
+  local own other
+  enroll una
+  enroll vic
+  own=$(printf '%s\n' "$password" | maitre auth login una --password-stdin --json)
+  other=$(printf '%s\n' "$password" | maitre auth login vic --password-stdin --json)
+  maitre auth revoke una "$(json session <<<"$other")" --token "$(json access_token <<<"$own")" >/dev/null
+  maitre auth revoke una "$(json user <<<"$other")" --token "$(json access_token <<<"$own")" >/dev/null
+  maitre auth revoke una "$(json session <<<"$own")" --token "$(json access_token <<<"$own")" >/dev/null
+  until_true 3 everywhere 7 maitre reserve list --token "$(json access_token <<<"$own")"
+  everywhere 0 maitre reserve list --token "$(json access_token <<<"$other")"
+}
+
 @test "every method, called by everybody" {
   export BIN ROOT
   maitre catalog put-provider hotel Somewhere --group walk >/dev/null

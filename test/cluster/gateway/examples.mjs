@@ -54,6 +54,7 @@ test ("every example does what it says", async () => {
   real.set (parameter_of ("get_provider", "id"), (await send ("create_provider")).json.id);
   for (const name of ["get_provider", "put_provider", "list_providers"])
     await send (name);
+  await good ("POST", "/v1/register", { body: { login: "bob", password: "correct horse" } });
   await send ("add_members");
   const { json: team } = await send ("list_members");
   real.set (parameter_of ("remove_member", "member"), team.members.find ((/** @type {any} */ one) => one.login === "bob").member);
@@ -114,7 +115,6 @@ test ("every example does what it says", async () => {
   real.set (put (parameter_of ("get_user", "id")), (await send ("who_am_i")).json.id);
   await send ("enter_money", admin);
 
-  await good ("POST", "/v1/register", { body: { login: "bob", password: "correct horse" } });
   real.set (parameter_of ("get_conversation", "id"), (await send ("find_person")).json.conversation);
   for (const name of ["start_conversation", "send_message", "mark_read", "get_conversation"])
     await send (name);

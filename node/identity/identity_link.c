@@ -1,0 +1,68 @@
+/* The link in a guest's mail opens one booking. Its token has the kind guest, and names the booking in the place of a session. */
+#include "node/identity/identity.h"
+
+#include <string.h>
+
+#include "schemas/generated/auth.h"
+#include "schemas/generated/events.h"
+#include "schemas/generated/methods.h"
+#include "schemas/generated/pay.h"
+#include "schemas/generated/reserve.h"
+
+#define PART_BYTES_SHARED 4 /* of the six random ones */
+
+/* The id of a booking's part in another shard has that shard's placement hash, and differs from the booking's only in the last
+ * bytes besides (txn_leader.c). */
+static bool is_same_booking (const struct id *a, const struct id *b)
+{
+    if (id_hash (a) == id_hash (b))
+        return id_equal (a, b);
+    return id_time_ms (a) == id_time_ms (b) && memcmp (a->b + ID_SIZE - 6, b->b + ID_SIZE - 6, PART_BYTES_SHARED) == 0;
+}
+
+/* The one booking that a request is about; NULL when a link does not allow such a request. */
+static const struct id *find_booking (const struct method *method, const void *request)
+{
+    const struct events_read_request *events = request;
+    switch (method->number) {
+    case METHOD_NUMBER_RESERVE_GET:
+        return &((const struct reserve_get_request *) request)->reservation;
+    case METHOD_NUMBER_RESERVE_CONFIRM:
+        return &((const struct reserve_confirm_request *) request)->reservation;
+    case METHOD_NUMBER_RESERVE_PROLONG:
+        return &((const struct reserve_prolong_request *) request)->reservation;
+    case METHOD_NUMBER_RESERVE_RELEASE:
+        return &((const struct reserve_release_request *) request)->reservation;
+    case METHOD_NUMBER_RESERVE_CANCEL:
+        return &((const struct reserve_cancel_request *) request)->reservation;
+    case METHOD_NUMBER_RESERVE_MOVE:
+        return &((const struct reserve_move_request *) request)->reservation;
+    case METHOD_NUMBER_PAY_CREATE:
+        return &((const struct pay_create_request *) request)->about;
+    case METHOD_NUMBER_PAY_BILL:
+        return &((const struct pay_bill_request *) request)->about;
+    case METHOD_NUMBER_PAY_RECEIPTS:
+        return &((const struct pay_receipts_request *) request)->about;
+    case METHOD_NUMBER_EVENTS_READ:
+        return events->has_customer ? NULL : &events->about;
+    default:
+        return NULL;
+    }
+}
+
+bool identity_link_allows (
+    const struct identity_claims *claims, const struct method *method, struct bytes body, struct arena *arena)
+{
+    if (claims->kind != PRINCIPAL_KIND_GUEST || id_is_zero (&claims->session))
+        return true;
+    if (method->number == METHOD_NUMBER_CALL_OUTCOME || method->number == METHOD_NUMBER_CALL_TAKE_KEY)
+        return true; /* retries need them */
+    size_t mark = arena->used;
+    void *request = arena_alloc (arena, method->request->size);
+    bool decoded =
+        request != NULL && codec_decode (method->request, body, CODEC_LENIENT, arena, request, NULL) == STATUS_OK;
+    const struct id *booking = decoded ? find_booking (method, request) : NULL;
+    bool allowed = booking != NULL && is_same_booking (booking, &claims->session);
+    arena->used = mark;
+    return allowed;
+}
