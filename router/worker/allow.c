@@ -130,6 +130,14 @@ bool allow_is_public (const struct sockaddr *address)
            is_public_v6 (((const struct sockaddr_in6 *) (const void *) address)->sin6_addr.s6_addr);
 }
 
+static unsigned port_of (const struct sockaddr *address)
+{
+    if (address->sa_family == AF_INET)
+        return ntohs (((const struct sockaddr_in *) (const void *) address)->sin_port);
+    return address->sa_family == AF_INET6 ? ntohs (((const struct sockaddr_in6 *) (const void *) address)->sin6_port)
+                                          : 0;
+}
+
 bool allow_address (const struct allow *allow, const struct sockaddr *address)
 {
     if (allow_is_public (address))
@@ -138,6 +146,8 @@ bool allow_address (const struct allow *allow, const struct sockaddr *address)
         struct in6_addr v6;
         struct in_addr v4;
         const char *host = allow->entries[i].host;
+        if (allow->entries[i].port != port_of (address))
+            continue;
         if (address->sa_family == AF_INET && inet_pton (AF_INET, host, &v4) == 1 &&
             v4.s_addr == ((const struct sockaddr_in *) (const void *) address)->sin_addr.s_addr)
             return true;

@@ -4,7 +4,7 @@
  *
  * An entry is a scheme, a host and maybe a port: https://pms.example.com, http://10.1.2.3:8080; a first "*" stands for all below a
  * domain. A name may lead to public addresses only: whoever owns it could point it at a machine inside. An address that is an entry itself
- * is meant.
+ * is meant, at the entry's port only.
  */
 #ifndef MAITRED_ROUTER_WORKER_ALLOW_H
 #define MAITRED_ROUTER_WORKER_ALLOW_H

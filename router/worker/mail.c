@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "router/worker/mail.h"
+#include "router/worker/mail_limit.h"
 #include "router/worker/worker.h"
 
 bool mail_is_on (const struct worker_options *options)
@@ -134,7 +135,7 @@ static bool find_names (struct run *run, struct mail_about *about)
 
 #define LINK_SIZE 1024
 
-/* Who has no account gets a link that proves who he is. The desk's guests on the telephone have none: others may have their name. */
+/* A guest without an account gets a link that opens this booking. The desk's guests on the telephone have none: others may have their name. */
 static bool find_link (struct run *run, const struct reader *reader, struct mail_about *about, char link[LINK_SIZE])
 {
     const char *site = run->worker->options.site;
@@ -162,6 +163,10 @@ static bool find_link (struct run *run, const struct reader *reader, struct mail
 static enum task_end write_and_send (struct run *run, const struct reader *reader, struct mail_about *about)
 {
     char link[LINK_SIZE];
+    struct mail_limit *limit = run->worker->mail_limit;
+    bool describes = about->news == MAIL_BOOKED || about->news == MAIL_CHANGED;
+    if (describes && mail_limit_is_repeat (limit, about->reservation))
+        return TASK_DONE;
     about->from = run->worker->options.mail_from;
     about->to = reader->to;
     about->key = run->key;
@@ -169,9 +174,18 @@ static enum task_end write_and_send (struct run *run, const struct reader *reade
     about->now_ms = wall_ms ();
     if (!find_link (run, reader, about, link))
         return fail (run);
+    if (!mail_limit_take (
+            limit, reader->to, reader->has_account, about->provider->provider->mails_per_day, now_ms ())) {
+        worker_say ("mail %s is dropped: its address has had as many mails today as the provider allows", run->key);
+        return TASK_DONE;
+    }
     char *text = mail_text (about);
     enum task_end end = text != NULL ? mail_send (run, reader->to, text) : TASK_AGAIN;
     free (text);
+    if (end == TASK_AGAIN)
+        mail_limit_return (limit, reader->to, reader->has_account);
+    if (end == TASK_DONE && describes)
+        mail_limit_note (limit, about->reservation);
     return end;
 }
 

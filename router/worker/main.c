@@ -13,6 +13,7 @@
 
 #include "router/program/program.h"
 #include "router/worker/mail.h"
+#include "router/worker/mail_limit.h"
 #include "router/worker/worker.h"
 
 #define TICK_MS 100
@@ -317,6 +318,7 @@ static void finish (struct worker *worker)
     free (worker->hooks);
     free (worker->hooks_new);
     postcodes_close (worker);
+    mail_limit_destroy (&worker->mail_limit);
 }
 
 static void write_pid (const char *path)
@@ -333,6 +335,9 @@ int main (int argc, char **argv)
     if (sodium_init () < 0 || curl_global_init (CURL_GLOBAL_DEFAULT) != CURLE_OK)
         program_fail ("a library", "did not start");
     int signals = open_signals ();
+    worker.mail_limit = mail_limit_new ();
+    if (worker.mail_limit == NULL)
+        program_fail ("--mail", "there is no memory for counting mails");
     if (!postcodes_open (&worker))
         program_fail ("--outcodes", "names no usable table");
     open_client (&worker);

@@ -191,6 +191,7 @@ struct worker {
     pthread_mutex_t lock;
     struct job *ended;
     struct postcodes *postcodes;
+    struct mail_limit *mail_limit;
 };
 
 uint64_t now_ms (void);  /* CLOCK_MONOTONIC */

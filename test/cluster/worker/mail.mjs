@@ -117,6 +117,29 @@ test ("a guest without an account gets a link that proves the booking", async ()
   const { text } = await until (() => mails.find (one => one.to === address), "a mail to the guest");
   const link = /https:\/\/book\.example\.com\/#\/guests\/(\w+)\/(\S+)\r\nWhoever has this link/.exec (text) ?? [];
   assert.equal (link[1], reservation);
+  const second = beside (id);
+  await ask ("reserve.Create", { reservation: second, mode: "book", items: [{ offer: hall, first: 25002 }] }, key);
+  await assert.rejects (ask ("reserve.Get", { reservation: second }, link[2]), /NO_TOKEN/, "the link opens one booking");
+  await assert.rejects (ask ("reserve.List", {}, link[2]), /NO_TOKEN/);
   assert.equal ((await ask ("reserve.Cancel", { reservation }, link[2])).state, "cancelled");
   await assert.rejects (ask ("reserve.GuestKey", { reservation: await book ("waitlist", token) }), /NO_RESERVATION/, "users have passwords");
+});
+
+test ("an address gets few mails, also from new guest keys, and none for a move that changes nothing", async () => {
+  const inn = await provider ({ name: "Inn", mails_per_day: 3 }), room = beside (inn), items = [{ offer: room, first: 25001 }];
+  await ask ("catalog.PutOffer", { offer: room, provider: inn, kind: "room", name: "Room", price_minor: 100, currency: "GBP", bucket_kind: "night", first_bucket: 25000, last_bucket: 25100, capacity: 99, policy: { guests: true } });
+  const count = (/** @type {string} */ to) => new Set (mails.filter (one => one.to === to).map (one => one.id)).size;
+  const bookFor = async (/** @type {string} */ email) => {
+    const key = `guest.${randomBytes (32).toString ("base64url")}`, reservation = beside (inn);
+    await ask ("reserve.Create", { reservation, mode: "book", items, email }, key);
+    return { key, reservation };
+  };
+  const [mover, stranger, last] = ["mover", "stranger", "last"].map (name => `${name}${random (4)}@example.com`);
+  const { key, reservation } = await bookFor (mover);
+  await ask ("reserve.Move", { reservation, items }, key);
+  for (let i = 0; i < 5; i++)
+    await bookFor (stranger);
+  await bookFor (last);
+  await until (async () => count (last) === 1 && !(await ask ("work.List", { provider: inn })).tasks?.length, "all mail to be done");
+  assert.deepEqual ([count (mover), count (stranger)], [1, 3]);
 });

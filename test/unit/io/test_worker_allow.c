@@ -88,7 +88,10 @@ static void test_worker_allow__a_name_leads_to_public_addresses_alone (void **st
     }
     assert_null (allow_add (&allow, "http://10.1.2.3:8080"));
     struct sockaddr_storage named = address ("10.1.2.3"), beside = address ("10.1.2.4");
+    ((struct sockaddr_in *) &named)->sin_port = ((struct sockaddr_in *) &beside)->sin_port = htons (8080);
     assert_true (allow_address (&allow, (struct sockaddr *) &named));
+    ((struct sockaddr_in *) &named)->sin_port = htons (443); /* where the name above could lead */
+    assert_false (allow_address (&allow, (struct sockaddr *) &named));
     assert_false (allow_address (&allow, (struct sockaddr *) &beside));
 }
 

@@ -1,0 +1,150 @@
+#include "router/worker/mail_limit.h"
+
+#include <pthread.h>
+#include <sodium.h>
+#include <stdlib.h>
+#include <string.h>
+
+#define SETS 8192
+#define WAYS 8
+#define ADDRESS_BYTES_MAX 256
+
+struct count {
+    uint64_t address; /* its hash */
+    uint64_t until_ms;
+    uint32_t mails;
+};
+
+struct mail_limit {
+    pthread_mutex_t lock;
+    uint8_t key[crypto_shorthash_KEYBYTES]; /* random, so that nobody can aim at a set */
+    struct count counts[SETS][WAYS];
+    uint64_t described[SETS * WAYS]; /* by booking; another booking may overwrite it, which costs one mail */
+};
+
+struct mail_limit *mail_limit_new (void)
+{
+    struct mail_limit *limit = calloc (1, sizeof *limit);
+    if (limit == NULL || sodium_init () < 0 || pthread_mutex_init (&limit->lock, NULL) != 0) {
+        free (limit);
+        return NULL;
+    }
+    randombytes_buf (limit->key, sizeof limit->key);
+    return limit;
+}
+
+void mail_limit_destroy (struct mail_limit **limit)
+{
+    if (*limit != NULL)
+        pthread_mutex_destroy (&(*limit)->lock);
+    free (*limit);
+    *limit = NULL;
+}
+
+static uint64_t hash (const struct mail_limit *limit, const void *data, size_t len)
+{
+    uint64_t sum;
+    crypto_shorthash ((uint8_t *) &sum, data, len, limit->key);
+    return sum;
+}
+
+/* ---- mails to an address */
+
+/* Spellings that usually reach the same mailbox count together: capitals, dots and a "+tag". */
+static uint64_t hash_address (const struct mail_limit *limit, const char *address, bool has_account)
+{
+    char plain[ADDRESS_BYTES_MAX] = {has_account ? 'u' : 'g'};
+    size_t len = 1;
+    bool in_tag = false;
+    for (const char *c = address; *c != '\0' && len < sizeof plain; c++) {
+        in_tag = *c == '+' || (in_tag && *c != '@');
+        if (!in_tag && *c != '.')
+            plain[len++] = *c >= 'A' && *c <= 'Z' ? (char) (*c - 'A' + 'a') : *c;
+    }
+    return hash (limit, plain, len);
+}
+
+static struct count *find (struct mail_limit *limit, uint64_t address)
+{
+    struct count *set = limit->counts[address % SETS];
+    for (size_t i = 0; i < WAYS; i++)
+        if (set[i].address == address)
+            return &set[i];
+    return NULL;
+}
+
+static struct count *find_lowest (struct mail_limit *limit, uint64_t address, uint64_t time_ms)
+{
+    struct count *set = limit->counts[address % SETS], *lowest = set;
+    for (size_t i = 0; i < WAYS; i++) {
+        if (set[i].until_ms <= time_ms)
+            return &set[i];
+        if (set[i].mails < lowest->mails)
+            lowest = &set[i];
+    }
+    return lowest;
+}
+
+bool mail_limit_take (
+    struct mail_limit *limit, const char *address, bool has_account, uint32_t mails_per_day, uint64_t time_ms)
+{
+    uint64_t sum = hash_address (limit, address, has_account);
+    uint32_t usual = has_account ? MAIL_LIMIT_USERS : MAIL_LIMIT_GUESTS;
+    pthread_mutex_lock (&limit->lock);
+    struct count *count = find (limit, sum);
+    if (count == NULL || count->until_ms <= time_ms) {
+        count = count != NULL ? count : find_lowest (limit, sum, time_ms);
+        *count = (struct count){.address = sum, .until_ms = time_ms + MAIL_LIMIT_WINDOW_MS};
+    }
+    bool taken = count->mails < (mails_per_day != 0 ? mails_per_day : usual);
+    count->mails += taken;
+    pthread_mutex_unlock (&limit->lock);
+    return taken;
+}
+
+void mail_limit_return (struct mail_limit *limit, const char *address, bool has_account)
+{
+    uint64_t sum = hash_address (limit, address, has_account);
+    pthread_mutex_lock (&limit->lock);
+    struct count *count = find (limit, sum);
+    if (count != NULL && count->mails > 0)
+        count->mails--;
+    pthread_mutex_unlock (&limit->lock);
+}
+
+/* ---- what was said about a booking */
+
+static uint64_t hash_booking (const struct mail_limit *limit, const struct maitred_reservation *reservation)
+{
+    const uint64_t head[] = {hash (limit, &reservation->reservation, sizeof reservation->reservation),
+        reservation->state, reservation->stage, reservation->total_minor, reservation->fee_minor};
+    uint64_t sum = hash (limit, head, sizeof head);
+    for (size_t i = 0; i < reservation->items_count; i++) { /* in any order; an absent number is 1 */
+        const struct maitred_reserve_item *item = &reservation->items[i];
+        const uint64_t line[] = {hash (limit, &item->offer, sizeof item->offer), item->first,
+            item->count != 0 ? item->count : 1, item->quantity != 0 ? item->quantity : 1, item->people};
+        sum += hash (limit, line, sizeof line);
+    }
+    return sum;
+}
+
+static uint64_t *find_described (struct mail_limit *limit, const struct maitred_reservation *reservation)
+{
+    size_t slots = sizeof limit->described / sizeof *limit->described;
+    return &limit->described[hash (limit, &reservation->reservation, sizeof reservation->reservation) % slots];
+}
+
+bool mail_limit_is_repeat (struct mail_limit *limit, const struct maitred_reservation *reservation)
+{
+    pthread_mutex_lock (&limit->lock);
+    bool same = *find_described (limit, reservation) == hash_booking (limit, reservation);
+    pthread_mutex_unlock (&limit->lock);
+    return same;
+}
+
+void mail_limit_note (struct mail_limit *limit, const struct maitred_reservation *reservation)
+{
+    pthread_mutex_lock (&limit->lock);
+    *find_described (limit, reservation) = hash_booking (limit, reservation);
+    pthread_mutex_unlock (&limit->lock);
+}

@@ -1,0 +1,37 @@
+/* Limits on mail. Nobody confirms an address, so a caller can name a stranger's: the worker counts mails by address, whoever
+ * booked. It also remembers what it last said about a booking, so that a change that changes nothing sends no mail.
+ *
+ * Room: router/worker. Thread safety: all functions lock. The memory is bounded, and is this process's alone: a worker that
+ * takes over starts counting from zero.
+ *
+ * Invariants
+ *   1. An address has one count for guests without an account and one for users, so guests cannot use up a user's mail.
+ *   2. A count lasts MAIL_LIMIT_WINDOW_MS from its first mail. When the table is full, the lowest counts are forgotten first.
+ */
+#ifndef MAITRED_ROUTER_WORKER_MAIL_LIMIT_H
+#define MAITRED_ROUTER_WORKER_MAIL_LIMIT_H
+
+#include <maitred.h>
+
+#define MAIL_LIMIT_WINDOW_MS 86400000
+#define MAIL_LIMIT_GUESTS 10 /* mails in a window, unless the provider sets mails_per_day */
+#define MAIL_LIMIT_USERS 50
+
+struct mail_limit;
+
+/* NULL: no memory. */
+struct mail_limit *mail_limit_new (void);
+void mail_limit_destroy (struct mail_limit **limit);
+
+/* Counts one mail; false when the address has had its share. mails_per_day is the provider's, 0 for the default. */
+bool mail_limit_take (
+    struct mail_limit *limit, const char *address, bool has_account, uint32_t mails_per_day, uint64_t time_ms);
+
+/* Takes back the count of a mail that will be tried again. */
+void mail_limit_return (struct mail_limit *limit, const char *address, bool has_account);
+
+/* True when the last mail that was noted about this booking described it as it is now. */
+bool mail_limit_is_repeat (struct mail_limit *limit, const struct maitred_reservation *reservation);
+void mail_limit_note (struct mail_limit *limit, const struct maitred_reservation *reservation);
+
+#endif

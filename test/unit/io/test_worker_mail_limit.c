@@ -1,0 +1,79 @@
+/* How much mail an address gets, and what counts as a repeat. */
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include <cmocka.h>
+
+#include <stdio.h>
+
+#include "router/worker/mail_limit.h"
+
+static unsigned take_all (
+    struct mail_limit *limit, const char *address, bool has_account, uint32_t mails_per_day, uint64_t time_ms)
+{
+    unsigned taken = 0;
+    while (taken < 2000 && mail_limit_take (limit, address, has_account, mails_per_day, time_ms))
+        taken++;
+    return taken;
+}
+
+static void test_worker_mail_limit__an_address_gets_its_share_each_day (void **state)
+{
+    (void) state;
+    struct mail_limit *limit = mail_limit_new ();
+    assert_int_equal (take_all (limit, "ann@example.com", false, 0, 5), MAIL_LIMIT_GUESTS);
+    assert_int_equal (take_all (limit, "A.nn+hotel@Example.com", false, 0, 6), 0);
+    assert_int_equal (take_all (limit, "ann@example.com", true, 0, 6), MAIL_LIMIT_USERS);
+    assert_int_equal (take_all (limit, "ann@example.com", false, MAIL_LIMIT_GUESTS + 2, 7), 2);
+    assert_int_equal (take_all (limit, "bob@example.com", false, 3, 7), 3);
+    mail_limit_return (limit, "bob@example.com", false);
+    assert_int_equal (take_all (limit, "bob@example.com", false, 3, 8), 1);
+    assert_int_equal (take_all (limit, "ann@example.com", false, 0, 4 + MAIL_LIMIT_WINDOW_MS), 0);
+    assert_int_equal (take_all (limit, "ann@example.com", false, 0, 5 + MAIL_LIMIT_WINDOW_MS), MAIL_LIMIT_GUESTS);
+    mail_limit_destroy (&limit);
+}
+
+static void test_worker_mail_limit__other_addresses_do_not_reset_a_count (void **state)
+{
+    (void) state;
+    struct mail_limit *limit = mail_limit_new ();
+    assert_int_equal (take_all (limit, "ann@example.com", false, 0, 5), MAIL_LIMIT_GUESTS);
+    for (unsigned i = 0; i < 200000; i++) {
+        char address[40];
+        snprintf (address, sizeof address, "%u@example.com", i);
+        assert_true (mail_limit_take (limit, address, false, 0, 6));
+    }
+    assert_int_equal (take_all (limit, "ann@example.com", false, 0, 7), 0);
+    mail_limit_destroy (&limit);
+}
+
+static void test_worker_mail_limit__an_unchanged_booking_is_a_repeat (void **state)
+{
+    (void) state;
+    struct mail_limit *limit = mail_limit_new ();
+    struct maitred_reserve_item item = {.first = 25001};
+    struct maitred_reservation booking = {.items = &item, .items_count = 1, .total_minor = 900, .version = 1};
+    assert_false (mail_limit_is_repeat (limit, &booking));
+    mail_limit_note (limit, &booking);
+    booking.version++;
+    item.count = item.quantity = 1;
+    assert_true (mail_limit_is_repeat (limit, &booking));
+    item.first++;
+    assert_false (mail_limit_is_repeat (limit, &booking));
+    item.first--;
+    booking.total_minor++;
+    assert_false (mail_limit_is_repeat (limit, &booking));
+    mail_limit_destroy (&limit);
+}
+
+int main (void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test (test_worker_mail_limit__an_address_gets_its_share_each_day),
+        cmocka_unit_test (test_worker_mail_limit__other_addresses_do_not_reset_a_count),
+        cmocka_unit_test (test_worker_mail_limit__an_unchanged_booking_is_a_repeat),
+    };
+    return cmocka_run_group_tests (tests, NULL, NULL);
+}
