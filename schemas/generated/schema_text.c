@@ -3228,7 +3228,7 @@ const struct codec_type *const codec_types[] = {
     &work_save_request_type,
     &zone_change_type,
 };
-const size_t codec_types_count = 320;
+const size_t codec_types_count = 321;
 
 const struct codec_type *codec_type_by_name (struct bytes name)
 {
