@@ -374,6 +374,40 @@ static void test_terms__a_note_stays_with_its_provider_when_a_part_is_confirmed 
     }
 }
 
+/* ---- before the cluster is upgraded */
+
+static void test_terms__a_leader_refuses_the_harmful_requests_under_version_2 (void **state)
+{
+    (void) state;
+    world_close (w);
+    world_init_under (w, RULES_2);
+    w->config.screening = true;
+    struct put_offer_request room = new_room (w, FREE), other = room_of (w, open_hotel (w, &rival), late_fee (9, 800));
+    struct put_offer_request forints = world_offer_request (w, &room.provider);
+    forints.currency = BYTES_LITERAL ("HUF");
+    (void) world_put_offer (w, &forints);
+    struct reserve_item items[] = {stay (&room, 0, 1), stay (&other, 5, 1)},
+                        abroad = world_item (&forints.offer, 1, 1, 1);
+    struct id slept = book (&items[0], 1, NULL), late = book (&items[1], 1, NULL);
+    assert_refused (move (&late, &abroad, 1), STATUS_INVALID_ARGUMENT, "CURRENCY_MIXED");
+    struct reserve_create_request create = {.reservation = world_id (w),
+        .mode = RESERVE_MODE_HOLD,
+        .items = items,
+        .items_count = 2,
+        .has_note = true,
+        .note = BYTES_LITERAL ("allergic to feathers")};
+    struct reserve_confirm_request confirm = {
+        .reservation = create.reservation, .has_items = true, .items = &items[1], .items_count = 1};
+    assert_int_equal (world_call (w, METHOD_NUMBER_RESERVE_CREATE, &alice, &create), STATUS_OK);
+    assert_refused (
+        world_call (w, METHOD_NUMBER_RESERVE_CONFIRM, &alice, &confirm), STATUS_UNIMPLEMENTED, "UPGRADE_PENDING");
+    confirm.items = &items[0];
+    assert_int_equal (world_call (w, METHOD_NUMBER_RESERVE_CONFIRM, &alice, &confirm), STATUS_OK);
+    pass_days (1);
+    assert_refused (world_resolve (w, CANCEL, &alice, &slept), STATUS_FAILED_PRECONDITION, "WINDOW");
+    assert_int_equal (cancel (&desk, &slept), 0);
+}
+
 #define TEST(name) cmocka_unit_test_setup_teardown (name, set_up, teardown)
 #define HERE(name)                                                                                                     \
     {                                                                                                                  \
@@ -402,6 +436,7 @@ int main (void)
         TEST (test_terms__a_part_gives_the_fee_to_the_provider_for_whom_it_was_late),
         TEST (test_terms__an_older_booking_follows_its_offer_until_it_is_moved),
         TEST (test_terms__a_note_stays_with_its_provider_when_a_part_is_confirmed),
+        TEST (test_terms__a_leader_refuses_the_harmful_requests_under_version_2),
     };
     return cmocka_run_group_tests (tests, NULL, NULL);
 }
