@@ -27,9 +27,9 @@ static int help (bool asked)
     fputs ("maitre cluster reconcile [options]\n\n"
            "Counts every shard again while the cluster serves: how much is held and sold, limits and indexes, against "
            "the\n"
-           "reservations and orders themselves; and whether each person's own shard knows where his things are. Takes "
-           "the\n"
-           "role admin. A node needs memory for its largest shard once more.\n\n"
+           "reservations and orders themselves; and whether each person's own shard knows where their things are.\n"
+           "Also reports ids that name several things, which earlier releases allowed.\n"
+           "Takes the role admin. A node needs memory for its largest shard once more.\n\n"
            "Exit codes: 0 all is as it should be, 1 something differs (and is named), 6 a shard was out of reach\n\n"
            "Example: maitre cluster reconcile\n",
         asked ? stdout : stderr);

@@ -61,6 +61,10 @@
  *   - guests without an account write no messages; a removed courier loses the orders that they claimed (base/rights.c)
  *   - erasing a person removes the postcodes of their orders (person_erase.c)
  *   - a webhook that is added again gets a new secret (hook.serial); providers set a limit on mail (provider.mails_per_day)
+ *   - an id names one thing of one kind (base/ids.h); money does not follow a booking whose id is shared (money/money.h)
+ *   - a goodwill refund stays given when the price falls, and counts only in its own currency (bill.c)
+ *   - what is paid at the desk has an account of its own (ledger.c); the kitchen role handles no money (pay_about.c)
+ *   - a total above what can be charged is refused (bill_check_total)
  */
 #define RULES_3 3
 

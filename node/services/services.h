@@ -251,4 +251,8 @@ bool services_check (const struct services_config *config, struct state *state, 
 bool services_check_in (
     const struct services_config *config, struct state *state, struct arena *arena, char *drift, size_t drift_size);
 
+/* False when ids name things of several kinds, which cluster versions 1 and 2 allowed; `report` then has their number and the
+ * first few. Such a state is consistent and can be restored from a backup, so this is no part of services_check. Slow. */
+bool services_check_ids (struct state *state, char *report, size_t report_size);
+
 #endif

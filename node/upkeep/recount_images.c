@@ -161,8 +161,10 @@ static void recount (struct recounter *recounter, struct recount_job *job)
     if (status == STATUS_OK) {
         arena_reset (&scratch);
         struct state *state = table_state (loading.table);
-        if (services_check_in (&job->services, state, &scratch, job->drift, sizeof job->drift))
+        if (services_check_in (&job->services, state, &scratch, job->drift, sizeof job->drift)) {
+            (void) services_check_ids (state, job->drift, sizeof job->drift);
             find_people (job, state, &scratch);
+        }
     } else if (status == STATUS_DATA_LOSS) {
         snprintf (job->drift, sizeof job->drift, "%.*s", (int) sizeof job->drift - 1, job->error.text);
         status = STATUS_OK;

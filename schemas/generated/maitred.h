@@ -429,9 +429,12 @@ struct maitred_payment {
     const char *action_url; /* optional; where the customer goes on while action is required */
     bool has_ends_ms;
     uint64_t ends_ms; /* the processor keeps the authorisation until then */
+    bool has_in_till;
+    bool in_till;
 };
 
-/* held: authorised out of a wallet; card: with the processor; shards: on its way between shards; outside: paid in and out by operators */
+/* held: authorised out of a wallet; card: with the processor; shards: on its way between shards; outside: paid in and out by operators
+ * provider: what the operator holds for a provider; desk: what a provider took at its own till, which the operator never pays out */
 enum maitred_account_kind {
     MAITRED_ACCOUNT_KIND_WALLET = 1,
     MAITRED_ACCOUNT_KIND_HELD = 2,
@@ -1932,7 +1935,7 @@ struct maitred_bill {
     uint64_t price_minor; /* what it costs, or would once it is confirmed */
     uint64_t owed_minor; /* of that, by now: nothing for what is only held, the fee for what was cancelled late */
     bool open; /* false: it is over, and what is authorised beyond that is voided */
-    uint64_t given_minor; /* what the provider gave back of its own accord */
+    uint64_t given_minor; /* what the provider gave back of its own accord: it is taken off what is owed */
     uint64_t paid_minor; /* captured and not given back; this and what follows is counted when it is asked for */
     uint64_t authorized_minor; /* ready to be captured */
     uint64_t payments;
@@ -2350,8 +2353,9 @@ MAITRE_FIELDS maitred_payment_fields[] = {
     {17, sizeof (const char *), offsetof (struct maitred_payment, reference), MAITRE_ALONE, NULL},
     {18, sizeof (const char *), offsetof (struct maitred_payment, action_url), MAITRE_ALONE, NULL},
     {19, sizeof (uint64_t), offsetof (struct maitred_payment, ends_ms), offsetof (struct maitred_payment, has_ends_ms), NULL},
+    {20, sizeof (bool), offsetof (struct maitred_payment, in_till), offsetof (struct maitred_payment, has_in_till), NULL},
 };
-MAITRE_LAYOUT maitred_payment_layout = {sizeof (struct maitred_payment), 19, maitred_payment_fields};
+MAITRE_LAYOUT maitred_payment_layout = {sizeof (struct maitred_payment), 20, maitred_payment_fields};
 MAITRE_FIELDS maitred_ledger_entry_fields[] = {
     {1, sizeof (enum maitred_account_kind), offsetof (struct maitred_ledger_entry, kind), MAITRE_ALONE, NULL},
     {2, sizeof (const char *), offsetof (struct maitred_ledger_entry, currency), MAITRE_ALONE, NULL},

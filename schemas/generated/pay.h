@@ -48,7 +48,8 @@ enum pay_result {
 };
 extern const struct codec_enum pay_result_enum;
 
-/* held: authorised out of a wallet; card: with the processor; shards: on its way between shards; outside: paid in and out by operators */
+/* held: authorised out of a wallet; card: with the processor; shards: on its way between shards; outside: paid in and out by operators
+ * provider: what the operator holds for a provider; desk: what a provider took at its own till, which the operator never pays out */
 enum account_kind {
     ACCOUNT_KIND_WALLET = 1,
     ACCOUNT_KIND_HELD = 2,
@@ -104,9 +105,11 @@ struct payment {
     struct bytes action_url; /* where the customer goes on while action is required */
     bool has_ends_ms;
     uint64_t ends_ms; /* the processor keeps the authorisation until then */
+    bool has_in_till;
+    bool in_till;
 };
 #define PAYMENT_STEPS_COUNT_MAX 64
-#define PAYMENT_ENCODED_MAX 18753
+#define PAYMENT_ENCODED_MAX 18755
 #define PAYMENT_ARENA_MAX (UINT64_C (0) \
     + 64 * sizeof (struct pay_step) + ARENA_ALIGNMENT)
 extern const struct codec_type payment_type;
@@ -122,7 +125,7 @@ struct bill {
     uint64_t price_minor; /* what it costs, or would once it is confirmed */
     uint64_t owed_minor; /* of that, by now: nothing for what is only held, the fee for what was cancelled late */
     bool open; /* false: it is over, and what is authorised beyond that is voided */
-    uint64_t given_minor; /* what the provider gave back of its own accord */
+    uint64_t given_minor; /* what the provider gave back of its own accord: it is taken off what is owed */
     uint64_t paid_minor; /* captured and not given back; this and what follows is counted when it is asked for */
     uint64_t authorized_minor; /* ready to be captured */
     uint64_t payments;
@@ -257,7 +260,7 @@ extern const struct codec_type pay_get_request_type;
 struct pay_get_reply {
     struct payment payment;
 };
-#define PAY_GET_REPLY_ENCODED_MAX 18755
+#define PAY_GET_REPLY_ENCODED_MAX 18757
 #define PAY_GET_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1 * PAYMENT_ARENA_MAX)
 extern const struct codec_type pay_get_reply_type;
@@ -283,7 +286,7 @@ struct pay_bill_reply {
 #define PAY_BILL_REPLY_PAYMENTS_COUNT_MAX 32
 #define PAY_BILL_REPLY_BILLS_COUNT_MAX 64
 #define PAY_BILL_REPLY_PARTS_COUNT_MAX 32
-#define PAY_BILL_REPLY_ENCODED_MAX 608711
+#define PAY_BILL_REPLY_ENCODED_MAX 608775
 #define PAY_BILL_REPLY_ARENA_MAX (UINT64_C (0) \
     + 32 * sizeof (struct payment) + ARENA_ALIGNMENT \
     + 32 * PAYMENT_ARENA_MAX \
@@ -316,7 +319,7 @@ struct pay_list_reply {
     struct bytes page_token;
 };
 #define PAY_LIST_REPLY_PAYMENTS_COUNT_MAX 1000
-#define PAY_LIST_REPLY_ENCODED_MAX 18753609
+#define PAY_LIST_REPLY_ENCODED_MAX 18755609
 #define PAY_LIST_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1000 * sizeof (struct payment) + ARENA_ALIGNMENT \
     + 1000 * PAYMENT_ARENA_MAX)

@@ -1193,6 +1193,7 @@ static const struct web_field payment_fields[] = {
     {.name = "reference", .doc = "its name at the processor", .form = WEB_PLAIN},
     {.name = "action_url", .doc = "where the customer goes on while action is required", .form = WEB_PLAIN},
     {.name = "ends_at", .doc = "the processor keeps the authorisation until then", .form = WEB_TIME},
+    {.name = "in_till", .doc = "", .form = WEB_PLAIN},
 };
 static const struct web_type payment_web = {&payment_type, payment_fields, ""};
 
@@ -1244,7 +1245,7 @@ static const struct web_field bill_fields[] = {
     {.name = "price_minor", .doc = "what it costs, or would once it is confirmed", .form = WEB_PLAIN},
     {.name = "owed_minor", .doc = "of that, by now: nothing for what is only held, the fee for what was cancelled late", .form = WEB_PLAIN},
     {.name = "open", .doc = "false: it is over, and what is authorised beyond that is voided", .form = WEB_PLAIN},
-    {.name = "given_minor", .doc = "what the provider gave back of its own accord", .form = WEB_PLAIN},
+    {.name = "given_minor", .doc = "what the provider gave back of its own accord: it is taken off what is owed", .form = WEB_PLAIN},
     {.name = "paid_minor", .doc = "captured and not given back; this and what follows is counted when it is asked for", .form = WEB_PLAIN},
     {.name = "authorized_minor", .doc = "ready to be captured", .form = WEB_PLAIN},
     {.name = "payments", .doc = "", .form = WEB_PLAIN},

@@ -12,10 +12,10 @@ static struct world rig, *w = &rig;
 static struct principal ann, bob, boss, node, processor;
 static struct id hotel, room;
 
-static inline int set_up (void **state)
+static inline int set_up_under (uint64_t rules)
 {
-    (void) state;
-    rig_init (w, 1);
+    world_init_under (w, rules);
+    w->config.shard = w->config.shard_count = 1;
     world_add_twin (w);
     ann = world_principal (10, ROLE_CUSTOMER);
     bob = world_principal (11, ROLE_CUSTOMER);
@@ -33,6 +33,12 @@ static inline int set_up (void **state)
         (struct policy){.has_prepaid = true, .prepaid = true, .has_hold_ttl_ms = true, .hold_ttl_ms = 600000};
     room = world_put_offer (w, &request);
     return 0;
+}
+
+static inline int set_up (void **state)
+{
+    (void) state;
+    return set_up_under (RULES_NEWEST);
 }
 
 /* Receipts are mailed by their events: none is told of twice. */

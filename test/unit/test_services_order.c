@@ -323,7 +323,7 @@ static void test_services_order__the_largest_order_fits (void **state)
 {
     (void) state;
     struct order_line lines[64];
-    struct put_offer_request gold = rig_dish (&rig, &provider, UINT64_C (1000000000000), 6400000);
+    struct put_offer_request gold = rig_dish (&rig, &provider, MINOR_UNITS_MAX / 6400000, 6400000);
     uint8_t address[300], note[500];
     memset (address, 'a', sizeof address);
     memset (note, 'n', sizeof note);
@@ -339,7 +339,7 @@ static void test_services_order__the_largest_order_fits (void **state)
         .has_note = true,
         .note = bytes_of (note, sizeof note)};
     assert_int_equal (world_call (&rig, METHOD_NUMBER_ORDER_PLACE, &ann, &request), STATUS_OK);
-    assert_true (get (&request.order).total_minor == UINT64_C (6400000000000000000));
+    assert_true (get (&request.order).total_minor == MINOR_UNITS_MAX);
     assert_int_equal (left (&gold), 0);
 }
 

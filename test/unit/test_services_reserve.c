@@ -390,8 +390,12 @@ static void test_services_reserve__one_currency_and_a_total_that_fits (void **st
     items[1] = world_item (&dear.offer, 30, 1, 1000000);
     assert_refused (
         world_reserve (w, &alice, RESERVE_MODE_BOOK, items, 2, NULL), STATUS_INVALID_ARGUMENT, "TOTAL_TOO_LARGE");
+    items[0] = world_item (&dear.offer, 3, 2, 1);
+    assert_refused (
+        world_reserve (w, &alice, RESERVE_MODE_BOOK, items, 1, NULL), STATUS_INVALID_ARGUMENT, "TOTAL_TOO_LARGE");
+    items[0] = world_item (&dear.offer, 3, 1, 1);
     assert_int_equal (world_reserve (w, &alice, RESERVE_MODE_BOOK, items, 1, NULL), STATUS_OK);
-    assert_true (reply ().total_minor == UINT64_C (18000000000000000000));
+    assert_true (reply ().total_minor == MINOR_UNITS_MAX);
 }
 
 static void test_services_reserve__what_needs_approval_is_booked_by_the_provider (void **state)

@@ -1,5 +1,6 @@
 #include "node/services/auth/auth.h"
 
+#include "node/services/base/ids.h"
 #include "node/services/outcomes/outcomes.h"
 #include "schemas/runtime/assert.h"
 #include "schemas/runtime/placement_hash.h"
@@ -26,7 +27,8 @@ static bool login_is_free (struct service_call *call, struct bytes normalised, c
     struct key id_key = key_entity (TABLE_USER_ID, user);
     struct user_record present;
     /* Two logins with one id: about as likely as two equal random ids, but it must not hand over an account. */
-    if (!auth_load_user (call, normalised, &present) && !service_exists (call, &id_key))
+    if (!auth_load_user (call, normalised, &present) && !service_exists (call, &id_key) &&
+        ids_is_free (call, user, ID_KIND_USER))
         return true;
     service_refuse_field (call, STATUS_ALREADY_EXISTS, "LOGIN_TAKEN",
         "there is a user with this login; log in, or choose another", "login");

@@ -1,6 +1,7 @@
 /* catalog.PutOffer and SetOfferState. */
 #include "node/services/catalog/catalog.h"
 
+#include "node/services/base/ids.h"
 #include "node/services/base/rights.h"
 #include "node/services/reserve/hold.h"
 #include "node/services/outcomes/outcomes.h"
@@ -217,6 +218,8 @@ void catalog_put_offer_apply (struct service_call *call)
         return;
     }
     if (!catalog_check_version (call, request->has_version ? request->version : 0, exists ? present.version : 0))
+        return;
+    if (!exists && !ids_claim (call, &request->offer, ID_KIND_OFFER))
         return;
     make_offer (call, request, exists ? &present : NULL, &offer);
     if (!check_slots (call, &offer) || !check_prices (call, request, &offer) || !check_options (call, request))

@@ -1,6 +1,7 @@
 /* catalog.PutProvider, and what the commands of the catalogue share. */
 #include "node/services/catalog/catalog.h"
 
+#include "node/services/base/ids.h"
 #include "node/services/address/address.h"
 #include "node/services/events/events.h"
 #include "node/services/members/members.h"
@@ -195,7 +196,8 @@ void catalog_put_provider_apply (struct service_call *call)
     if (call->damaged || !may_put (call, exists ? &present : NULL) ||
         !check_group (call, request, exists ? &present : NULL) || !check_zone (call, request) ||
         !check_opening (call, request) || !check_delivery (call, request) ||
-        !catalog_check_version (call, request->has_version ? request->version : 0, exists ? present.version : 0))
+        !catalog_check_version (call, request->has_version ? request->version : 0, exists ? present.version : 0) ||
+        (!exists && !ids_claim (call, &request->provider, ID_KIND_PROVIDER)))
         return;
     struct provider provider = {
         .provider = request->provider,

@@ -3,6 +3,7 @@
 
 #include <stdlib.h>
 
+#include "node/services/base/ids.h"
 #include "node/services/outcomes/outcomes.h"
 #include "schemas/generated/message.h"
 #include "schemas/generated/pay.h"
@@ -10,19 +11,26 @@
 
 struct change {
     struct id entity;
-    uint64_t version, state;
+    uint64_t kind, version, state;
 };
 
 struct feed {
-    struct change *changes; /* by entity, then version */
+    struct change *changes; /* by entity, kind and version */
     size_t count;
     uint64_t since_ms; /* what has changed later is in the feed */
 };
 
+/* Things of several kinds may share an id in old data (base/ids.h); each has versions of its own. */
+static int compare_thing (const struct change *change, const struct id *entity, uint64_t kind)
+{
+    int order = id_compare (&change->entity, entity);
+    return order != 0 ? order : (change->kind > kind) - (change->kind < kind);
+}
+
 static int compare (const void *a, const void *b)
 {
     const struct change *x = a, *y = b;
-    int order = id_compare (&x->entity, &y->entity);
+    int order = compare_thing (x, &y->entity, y->kind);
     return order != 0 ? order : (x->version > y->version) - (x->version < y->version);
 }
 
@@ -76,35 +84,39 @@ static bool gather (struct service_call *call, struct recount *recount, struct f
             feed->since_ms = event.at_ms;
         last_ms = event.at_ms;
         if (event.kind != FEED_KIND_STOCK && event.kind != FEED_KIND_MEMBERS && event.kind != FEED_KIND_WORK)
-            feed->changes[feed->count++] = (struct change){event.entity, event.version, state_of (&event)};
+            feed->changes[feed->count++] = (struct change){event.entity, event.kind, event.version, state_of (&event)};
         call->arena->used = mark;
     }
     return true;
 }
 
-static void check_order (struct recount *recount, const struct feed *feed)
+static void check_order (struct service_call *call, struct recount *recount, const struct feed *feed)
 {
     for (size_t i = 1; i < feed->count; i++) {
         const struct change *before = &feed->changes[i - 1], *change = &feed->changes[i];
-        if (id_equal (&before->entity, &change->entity) && change->version != before->version + 1)
+        if (!id_equal (&before->entity, &change->entity))
+            continue;
+        if (before->kind != change->kind && !ids_is_shared (call, &change->entity))
+            recount_drift (recount, "events of two kinds name the same id", &change->entity);
+        else if (before->kind == change->kind && change->version != before->version + 1)
             recount_drift (recount, "a change is not in the feed, or twice", &change->entity);
     }
 }
 
 /* The newest event of the entity says what is stored. */
-static void check_newest (struct recount *recount, const struct feed *feed, const struct id *id, uint64_t version,
-    uint64_t state, uint64_t changed_ms)
+static void check_newest (struct recount *recount, const struct feed *feed, const struct id *id, enum feed_kind kind,
+    uint64_t version, uint64_t state, uint64_t changed_ms)
 {
     size_t low = 0, high = feed->count;
     while (low < high) {
         size_t middle = low + (high - low) / 2;
-        if (id_compare (&feed->changes[middle].entity, id) <= 0)
+        if (compare_thing (&feed->changes[middle], id, kind) <= 0)
             low = middle + 1;
         else
             high = middle;
     }
     const struct change *newest = low > 0 ? &feed->changes[low - 1] : NULL;
-    if (newest != NULL && id_equal (&newest->entity, id)) {
+    if (newest != NULL && compare_thing (newest, id, kind) == 0) {
         if (newest->version != version || newest->state != state)
             recount_drift (recount, "the last event of a thing differs from it", id);
     } else if (feed->count > 0 && changed_ms > feed->since_ms) {
@@ -125,7 +137,7 @@ static bool provider_visit (void *argument, struct bytes key, struct bytes value
     size_t mark = scan->call->arena->used;
     (void) key;
     if (service_read_value (scan->call, value, &provider_type, &row))
-        check_newest (scan->recount, scan->feed, &row.provider, row.version, 0, row.updated_ms);
+        check_newest (scan->recount, scan->feed, &row.provider, FEED_KIND_PROVIDER, row.version, 0, row.updated_ms);
     scan->call->arena->used = mark;
     return true;
 }
@@ -137,7 +149,7 @@ static bool offer_visit (void *argument, struct bytes key, struct bytes value)
     size_t mark = scan->call->arena->used;
     (void) key;
     if (service_read_value (scan->call, value, &offer_type, &row))
-        check_newest (scan->recount, scan->feed, &row.offer, row.version, row.state, row.updated_ms);
+        check_newest (scan->recount, scan->feed, &row.offer, FEED_KIND_OFFER, row.version, row.state, row.updated_ms);
     scan->call->arena->used = mark;
     return true;
 }
@@ -149,7 +161,7 @@ static bool reservation_visit (void *argument, struct bytes key, struct bytes va
     size_t mark = scan->call->arena->used;
     (void) key;
     if (service_read_value (scan->call, value, &reservation_type, &row) && row.history_count > 0)
-        check_newest (scan->recount, scan->feed, &row.reservation, row.version, row.state,
+        check_newest (scan->recount, scan->feed, &row.reservation, FEED_KIND_RESERVATION, row.version, row.state,
             row.history[row.history_count - 1].at_ms);
     scan->call->arena->used = mark;
     return true;
@@ -162,8 +174,8 @@ static bool order_visit (void *argument, struct bytes key, struct bytes value)
     size_t mark = scan->call->arena->used;
     (void) key;
     if (service_read_value (scan->call, value, &order_type, &row) && row.history_count > 0)
-        check_newest (
-            scan->recount, scan->feed, &row.order, row.version, row.state, row.history[row.history_count - 1].at_ms);
+        check_newest (scan->recount, scan->feed, &row.order, FEED_KIND_ORDER, row.version, row.state,
+            row.history[row.history_count - 1].at_ms);
     scan->call->arena->used = mark;
     return true;
 }
@@ -175,7 +187,8 @@ static bool conversation_visit (void *argument, struct bytes key, struct bytes v
     size_t mark = scan->call->arena->used;
     (void) key;
     if (service_read_value (scan->call, value, &conversation_type, &row))
-        check_newest (scan->recount, scan->feed, &row.conversation, row.version, 0, row.changed_ms);
+        check_newest (
+            scan->recount, scan->feed, &row.conversation, FEED_KIND_CONVERSATION, row.version, 0, row.changed_ms);
     scan->call->arena->used = mark;
     return true;
 }
@@ -187,7 +200,8 @@ static bool payment_visit (void *argument, struct bytes key, struct bytes value)
     size_t mark = scan->call->arena->used;
     (void) key;
     if (service_read_value (scan->call, value, &payment_type, &row))
-        check_newest (scan->recount, scan->feed, &row.payment, row.version, row.state, row.created_ms);
+        check_newest (
+            scan->recount, scan->feed, &row.payment, FEED_KIND_PAYMENT, row.version, row.state, row.created_ms);
     scan->call->arena->used = mark;
     return true;
 }
@@ -206,7 +220,7 @@ void events_recount (struct service_call *call, struct recount *recount)
     if (gather (call, recount, &feed)) {
         if (feed.count > 0)
             qsort (feed.changes, feed.count, sizeof *feed.changes, compare);
-        check_order (recount, &feed);
+        check_order (call, recount, &feed);
         scan_table (&scan, TABLE_PROVIDER, provider_visit);
         scan_table (&scan, TABLE_OFFER, offer_visit);
         scan_table (&scan, TABLE_RESERVATION, reservation_visit);

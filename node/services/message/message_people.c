@@ -1,6 +1,7 @@
 /* Who talks with whom: message.FindPerson, Start, AddPeople, Leave. */
 #include "node/services/message/message.h"
 
+#include "node/services/base/ids.h"
 #include "node/services/auth/auth.h"
 #include "node/services/base/rights.h"
 #include "schemas/runtime/assert.h"
@@ -210,7 +211,7 @@ void message_start_apply (struct service_call *call)
         return;
     if (service_load (call, &key, &conversation_type, &present))
         start_again (call, &present);
-    else
+    else if (ids_claim (call, &request->conversation, ID_KIND_CONVERSATION))
         finish (call, &conversation, talkers, count);
 }
 

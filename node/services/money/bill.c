@@ -1,6 +1,7 @@
 /* What is owed for a booking, and the steps that follow from it. */
 #include "node/services/money/money.h"
 
+#include "node/services/base/ids.h"
 #include "schemas/runtime/assert.h"
 
 #define AUTHORISATION_ENDS_MS                                                                                          \
@@ -41,11 +42,22 @@ struct bill *bill_of (const struct bills *bills, const struct id *provider)
     return NULL;
 }
 
-void bill_follow (struct bill *bill, const struct bill *now)
+/* What was given back in one currency is no discount in another. */
+static void change_currency (struct bill *bill, struct bytes currency)
+{
+    if (!bytes_equal (bill->currency, currency))
+        bill->given_minor = 0;
+    bill->currency = currency;
+}
+
+void bill_follow (const struct service_call *call, struct bill *bill, const struct bill *now)
 {
     if (PLANTED (MONEY_STAYS_BEHIND) && !now->open)
         return;
-    bill->currency = now->currency;
+    if (call->rules >= RULES_3)
+        change_currency (bill, now->currency);
+    else
+        bill->currency = now->currency;
     bill->price_minor = now->price_minor;
     bill->owed_minor = now->owed_minor;
     bill->open = now->open;
@@ -54,7 +66,7 @@ void bill_follow (struct bill *bill, const struct bill *now)
 /* The payments to its provider. */
 static size_t payments_to (struct service_call *call, const struct bill *bill, struct payment **payments)
 {
-    size_t count = payments_of (call, &bill->about, payments), kept = 0;
+    size_t count = payments_of (call, &bill->about, (enum bill_kind) bill->kind, payments), kept = 0;
     for (size_t i = 0; i < count; i++)
         if (id_equal (&(*payments)[i].provider, &bill->provider))
             (*payments)[kept++] = (*payments)[i];
@@ -126,7 +138,9 @@ static void settle (struct service_call *call, const struct bill *bill)
     int64_t kept = 0, owed = (int64_t) bill->owed_minor, given = (int64_t) bill->given_minor;
     for (size_t i = 0; i < count; i++)
         kept += counts (bill, &payments[i]) ? kept_of (&payments[i]) : 0;
-    int64_t missing = owed - given - kept, excess = kept - owed;
+    int64_t missing = owed - given - kept;
+    /* Before RULES_3 a lower price used up what the provider had given back of its own accord. */
+    int64_t excess = call->rules >= RULES_3 ? -missing : kept - owed;
     for (size_t i = 0; i < count; i++)
         missing -= take (call, bill, &payments[i], missing);
     for (size_t i = count; i-- > 0;) {
@@ -139,7 +153,8 @@ static void settle (struct service_call *call, const struct bill *bill)
 
 void bills_settle (struct service_call *call, struct bills *bills)
 {
-    for (size_t i = 0; i < bills->bills_count; i++)
+    bool frozen = call->rules >= RULES_3 && ids_is_shared (call, &bills->bills[0].about);
+    for (size_t i = 0; i < bills->bills_count && !frozen; i++)
         settle (call, &bills->bills[i]);
     bills_store (call, bills);
 }
@@ -191,14 +206,42 @@ uint64_t bill_missing (const struct bill *bill, uint64_t price_minor)
     return price_minor > ready ? price_minor - ready : 0;
 }
 
-uint64_t bill_due (struct service_call *call, const struct id *about, const struct id *provider, uint64_t price_minor)
+uint64_t bill_due (struct service_call *call, const struct id *about, const struct id *provider, uint64_t price_minor,
+    struct bytes currency)
 {
+    if (service_checks_v3 (call) && ids_is_shared (call, about))
+        return price_minor;
     size_t mark = call->arena->used;
     struct bills bills;
     struct bill *bill = bills_load (call, about, &bills) ? bill_of (&bills, provider) : NULL;
+    if (bill != NULL && service_checks_v3 (call))
+        change_currency (bill, currency);
     if (bill != NULL)
         bill_count (call, bill);
     uint64_t due = bill != NULL ? bill_missing (bill, price_minor) : price_minor;
     call->arena->used = mark;
     return due;
+}
+
+bool bill_check_total (struct service_call *call, uint64_t total_minor, const char *field)
+{
+    if (total_minor <= MINOR_UNITS_MAX || !service_checks_v3 (call))
+        return true;
+    service_refuse_field (call, STATUS_INVALID_ARGUMENT, "TOTAL_TOO_LARGE",
+        "the total is larger than can be charged; make several smaller bookings", field);
+    return false;
+}
+
+bool bill_check_id (struct service_call *call, const struct id *id, const char *field)
+{
+    if (!service_checks_v3 (call) || !ids_is_shared (call, id))
+        return true;
+    service_refuse_field (call, STATUS_FAILED_PRECONDITION, "ID_SHARED",
+        "this id names several things, so no money is moved for it; ask an operator", field);
+    return false;
+}
+
+bool bills_allow_change (struct service_call *call, const struct id *about, const char *field)
+{
+    return !call->screening || !bills_exist (call, about) || bill_check_id (call, about, field);
 }

@@ -26,6 +26,8 @@
  *   3. The sum over all accounts of a shard is zero in each currency, after every entry. What is on its way to another shard is in the
  *      account `shards`, and the sum of these over all shards is what is done and not reported yet.
  *   4. An account's balance is the sum of its entries, which are numbered without a gap.
+ *   5. From RULES_3 on, no step begins by itself for a booking whose id is shared (base/ids.h): its bills may be another's. Nothing
+ *      counts as paid for it, and it takes no new payment. People still cancel and refund its payments one by one.
  */
 #ifndef MAITRED_NODE_SERVICES_MONEY_MONEY_H
 #define MAITRED_NODE_SERVICES_MONEY_MONEY_H
@@ -57,8 +59,18 @@ void payment_end (
 /* True when a person has to look at the step: it was refused, or is to be done by hand. */
 bool payment_is_stuck (const struct payment *payment);
 
-/* All of what an id concerns, the oldest first, at most PAYMENTS_MAX of them; in the arena. */
-size_t payments_of (struct service_call *call, const struct id *about, struct payment **payments);
+/* Whether a reference to what is paid for is followed by its kind as well as its id. False only for entries of cluster version 2. */
+static inline bool payments_match_kind (const struct service_call *call)
+{
+    bool is_read = call->meta == NULL;
+    return (service_checks_v3 (call) || is_read) && !PLANTED (ID_OF_BOOKING_TAKEN);
+}
+
+/* True when the person made the payment, or it was made for their booking. */
+bool payment_is_of_person (const struct payment *payment, const struct id *person);
+
+/* The payments for one booking or wallet, the oldest first, at most PAYMENTS_MAX of them; in the arena. */
+size_t payments_of (struct service_call *call, const struct id *about, enum bill_kind kind, struct payment **payments);
 
 /* ---- bills: bill.c. A booking has one for each provider that somebody has paid for it. */
 
@@ -70,7 +82,7 @@ bool bills_load (struct service_call *call, const struct id *about, struct bills
 
 /* For who stores a booking that has bills: what it costs at a provider and what he is owed has changed. The rest of *now is not looked at.
  * Then come bills_settle. */
-void bill_follow (struct bill *bill, const struct bill *now);
+void bill_follow (const struct service_call *call, struct bill *bill, const struct bill *now);
 
 /* Starts the steps that are missing, and stores the bills. */
 void bills_settle (struct service_call *call, struct bills *bills);
@@ -89,8 +101,19 @@ const char *bill_left_undone (struct service_call *call, const struct bill *bill
 /* What is missing to `price`, where everything that is authorised counts. */
 uint64_t bill_missing (const struct bill *bill, uint64_t price_minor);
 
-/* The same for a booking that may have no bill. */
-uint64_t bill_due (struct service_call *call, const struct id *about, const struct id *provider, uint64_t price_minor);
+/* The same for a booking that may have no bill, or is about to change its currency. */
+uint64_t bill_due (struct service_call *call, const struct id *about, const struct id *provider, uint64_t price_minor,
+    struct bytes currency);
+
+/* False after refusing (TOTAL_TOO_LARGE) a booking that costs more than a bill can hold. */
+bool bill_check_total (struct service_call *call, uint64_t total_minor, const char *field);
+
+/* False after refusing (ID_SHARED) to move money for an id that names several things. */
+bool bill_check_id (struct service_call *call, const struct id *id, const char *field);
+
+/* False after refusing (ID_SHARED) to change a paid booking with a shared id while the cluster is at version 2, where the change
+ * would move the other thing's money. */
+bool bills_allow_change (struct service_call *call, const struct id *about, const char *field);
 
 /* ---- the ledger: ledger.c */
 
@@ -99,6 +122,12 @@ struct ledger_side {
     struct id owner; /* zero: the shard's own */
 };
 #define LEDGER_SHARD(kind) ((struct ledger_side){(kind), {{0}}})
+
+/* True for the kinds of account that a person has; the others are a provider's or the shard's. */
+static inline bool ledger_is_personal (uint64_t kind)
+{
+    return kind == ACCOUNT_KIND_WALLET || kind == ACCOUNT_KIND_HELD;
+}
 
 /* Takes from one account what it gives to the other. payment may be NULL. */
 void ledger_move (struct service_call *call, struct ledger_side from, struct ledger_side to, uint64_t amount_minor,

@@ -115,7 +115,8 @@ static bool payment_visit (void *argument, struct bytes key, struct bytes value)
         recount_drift (books->recount, "more was given back than taken, or taken than allowed", &payment.payment);
     if ((payment.state == PAY_STATE_CREATED || payment.state == PAY_STATE_ACTION_REQUIRED) && !payment.has_step)
         recount_drift (books->recount, "a payment waits for nothing", &payment.payment);
-    if (payment.way != PAY_WAY_WALLET)
+    /* Both sides of what is in a provider's till are accounts of the kind desk, and cancel out. */
+    if (payment.way != PAY_WAY_WALLET && !payment.in_till)
         total_of (books, payment.way == PAY_WAY_CARD ? ACCOUNT_KIND_CARD : ACCOUNT_KIND_DESK, payment.currency)
             ->expected -= kept;
     books->call->arena->used = mark;

@@ -120,30 +120,49 @@ bool payment_is_stuck (const struct payment *payment)
                                     (payment->way == PAY_WAY_DESK && payment->step.kind >= PAY_STEP_KIND_VOID));
 }
 
+bool payment_is_of_person (const struct payment *payment, const struct id *person)
+{
+    return id_equal (&payment->customer, person) || id_equal (&payment->payer, person);
+}
+
 struct gathering {
-    struct id ids[PAYMENTS_MAX];
+    const struct id *about;
+    enum bill_kind kind;
+    struct payment *payments;
     size_t count;
 };
+
+/* The index has a payment under its customer, payer and provider, too, and does not say which of them an id is. */
+static bool is_wanted (
+    const struct service_call *call, const struct gathering *gathering, const struct payment *payment)
+{
+    if (!payments_match_kind (call) || PLANTED (ID_OF_PROVIDER_TAKEN))
+        return true;
+    return id_equal (&payment->about, gathering->about) && payment->kind == gathering->kind;
+}
 
 static enum service_row gather_row (struct service_call *call, void *argument, const struct id *id)
 {
     struct gathering *gathering = argument;
-    (void) call;
     if (gathering->count == PAYMENTS_MAX)
         return SERVICE_ROW_FULL;
-    gathering->ids[gathering->count++] = *id;
+    struct payment *payment = &gathering->payments[gathering->count];
+    if (!payment_load (call, id, payment)) {
+        service_damage (call);
+        return SERVICE_ROW_FULL;
+    }
+    if (!is_wanted (call, gathering, payment))
+        return SERVICE_ROW_SKIPPED;
+    gathering->count++;
     return SERVICE_ROW_TAKEN;
 }
 
-size_t payments_of (struct service_call *call, const struct id *about, struct payment **payments)
+size_t payments_of (struct service_call *call, const struct id *about, enum bill_kind kind, struct payment **payments)
 {
     struct key prefix = key_entity (TABLE_PAYMENT_OF, about);
     struct service_page page = {.limit = PAYMENTS_MAX};
-    struct gathering *gathering = service_zero (call, sizeof *gathering);
-    (void) service_list (call, &page, &prefix, false, gather_row, gathering);
-    *payments = service_alloc (call, (gathering->count + 1) * sizeof **payments);
-    for (size_t i = 0; i < gathering->count; i++)
-        if (!payment_load (call, &gathering->ids[i], &(*payments)[i]))
-            service_damage (call);
-    return call->damaged ? 0 : gathering->count;
+    *payments = service_alloc (call, PAYMENTS_MAX * sizeof **payments);
+    struct gathering gathering = {.about = about, .kind = kind, .payments = *payments};
+    (void) service_list (call, &page, &prefix, false, gather_row, &gathering);
+    return call->damaged ? 0 : gathering.count;
 }

@@ -123,7 +123,7 @@ static bool is_paid (struct service_call *call, const struct order *order, const
 {
     if (transition->event != ORDER_EVENT_KIND_ACCEPT || !order->prepaid || PLANTED (MONEY_FOR_NOTHING))
         return true;
-    uint64_t due = bill_due (call, &order->order, &order->provider, order->total_minor);
+    uint64_t due = bill_due (call, &order->order, &order->provider, order->total_minor, order->currency);
     if (due == 0)
         return true;
     struct refusal refusal = {.has_due_minor = true, .due_minor = due, .has_state = true, .state = order->state};

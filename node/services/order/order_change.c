@@ -1,6 +1,7 @@
 /* order.Change: other lines, while nothing is cooked yet. What stays costs what it did, what is new costs what the menu says now. */
 #include "node/services/order/order.h"
 
+#include "node/services/money/money.h"
 #include "node/services/reserve/hold.h"
 #include "schemas/runtime/assert.h"
 
@@ -185,7 +186,8 @@ void order_change_apply (struct service_call *call)
     set_lines (call, &changed, &change, heads);
     changed.prepaid = order.prepaid || order_is_prepaid (call, &order.provider, heads, change.added_count);
     changed.has_prepaid = changed.prepaid;
-    if (!is_agreed (call, &order, &changed, parts) || !exchange_stock (call, &order, &change, heads))
+    if (!bill_check_total (call, changed.total_minor, "lines") || !is_agreed (call, &order, &changed, parts) ||
+        !exchange_stock (call, &order, &change, heads))
         return;
     order_change (call, &changed, changed.state, &call->principal.id, bytes_of (NULL, 0));
     changed.history[changed.history_count - 1].has_total_minor = true;

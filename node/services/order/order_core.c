@@ -43,7 +43,7 @@ static void follow_bill (struct service_call *call, const struct order *order)
     if (!bills_load (call, &order->order, &bills))
         return;
     order_owes (order, &now);
-    bill_follow (&bills.bills[0], &now);
+    bill_follow (call, &bills.bills[0], &now);
     bills_settle (call, &bills);
     call->arena->used = mark;
 }
@@ -117,7 +117,7 @@ bool order_open (struct service_call *call, const struct id *id, struct order *o
         *parts = order_parts (call, order);
         if (order_visible (*parts, order)) {
             maitre_assert (*parts != 0);
-            return true;
+            return bills_allow_change (call, id, "order");
         }
     }
     /* To a stranger an order that is not his looks like none: ids must not be worth guessing. */

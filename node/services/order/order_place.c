@@ -1,6 +1,8 @@
 /* order.Place: all of the lines, or nothing. */
 #include "node/services/order/order.h"
 
+#include "node/services/money/money.h"
+#include "node/services/base/ids.h"
 #include "node/services/address/address.h"
 #include "node/services/base/rights.h"
 #include "schemas/runtime/assert.h"
@@ -33,7 +35,7 @@ static bool check_header (struct service_call *call, const struct order_place_re
             "there is an order with this id; read it, or make a new id for a new order", &refusal);
         return false;
     }
-    if (call->damaged)
+    if (call->damaged || !ids_claim (call, &request->order, ID_KIND_ORDER))
         return false;
     if (!service_exists (call, &provider)) {
         service_refuse_field (
@@ -135,8 +137,7 @@ void order_place_apply (struct service_call *call)
         .promised_ms = call->time_ms + ready_ms,
         .prepaid = order_is_prepaid (call, &request->provider, heads, count)};
     order.has_prepaid = order.prepaid;
-    if (!read_delivery (call, request, &order) || !take_stock (call, &order.customer, lines, count, heads) ||
-        call->damaged)
+    if (!read_delivery (call, request, &order))
         return;
     order.total_minor = order.delivery_minor;
     for (size_t i = 0; i < count; i++) {
@@ -144,6 +145,9 @@ void order_place_apply (struct service_call *call)
         lines[i].unit_price_minor = heads[i].price_minor;
         order.total_minor += heads[i].price_minor * lines[i].quantity;
     }
+    if (!bill_check_total (call, order.total_minor, "lines") ||
+        !take_stock (call, &order.customer, lines, count, heads) || call->damaged)
+        return;
     order.accept_by_ms = accept_by (call->time_ms, heads, count);
     order.has_accept_by_ms = order.accept_by_ms != 0;
     maitre_assert (id_hash (&order.order) == id_hash (&order.provider));

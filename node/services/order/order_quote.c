@@ -129,6 +129,7 @@ void order_quote_read (struct service_call *call)
         reply.total_minor += reply.lines[i].line_minor;
         reply.orderable = reply.orderable && reply.lines[i].orderable;
     }
+    reply.orderable = reply.orderable && reply.total_minor <= MINOR_UNITS_MAX;
     reply.difference_minor = (int64_t) reply.total_minor - (int64_t) order.total_minor;
     if (!request->has_order && call->rules >= RULES_2) {
         reply.opens_ms = order_opens (call, &request->provider, NULL);

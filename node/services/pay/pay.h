@@ -74,7 +74,14 @@ void pay_about_bill (
 /* Whether the caller may see what the provider gets: its desk, and who books. */
 bool pay_may_see (struct service_call *call, const struct pay_about *about, const struct id *provider);
 
-/* The same by one of its payments (NO_PAYMENT); who made the payment may see it, too. `desk`: he is of the provider that was paid. */
+/* Whether the caller takes and gives back the provider's money: its owner and staff, and operators. A kitchen only sees it. */
+bool pay_may_handle (struct service_call *call, const struct pay_about *about, const struct id *provider);
+
+/* False after refusing (NOT_YOURS) a caller who is neither the customer nor handles the provider's money. */
+bool pay_check_party (
+    struct service_call *call, const struct pay_about *about, const struct id *provider, const char *field);
+
+/* pay_about_open by one of its payments (NO_PAYMENT); who made the payment may see it, too. `desk`: he is of the provider that was paid. */
 bool pay_open (struct service_call *call, const struct id *id, struct payment *payment, struct pay_about *about);
 
 /* The same for what only the provider's desk does: NOT_YOURS. */

@@ -47,6 +47,8 @@ static void add_former (struct service_call *call, struct pay_about *about)
         return;
     for (size_t i = 0; i < bills.bills_count; i++) {
         size_t at = 0;
+        if (bills.bills[i].kind != about->kind && payments_match_kind (call))
+            continue;
         while (at < about->payees_count && !id_equal (&about->payees[at], &bills.bills[i].provider))
             at++;
         if (at == about->payees_count)
@@ -54,10 +56,14 @@ static void add_former (struct service_call *call, struct pay_about *about)
     }
 }
 
-static void find (struct service_call *call, const struct id *id, struct pay_about *about)
+/* `kind` is 0 where a caller has named the id alone. */
+static void find (struct service_call *call, const struct id *id, uint64_t kind, struct pay_about *about)
 {
+    bool any = kind == 0 || !payments_match_kind (call);
     *about = (struct pay_about){.id = *id};
-    if (!find_reservation (call, id, about) && !find_order (call, id, about))
+    bool booked = ((any || kind == BILL_KIND_RESERVATION) && find_reservation (call, id, about)) ||
+                  ((any || kind == BILL_KIND_ORDER) && find_order (call, id, about));
+    if (!booked)
         find_wallet (call, id, about);
     else
         add_former (call, about);
@@ -83,9 +89,29 @@ bool pay_may_see (struct service_call *call, const struct pay_about *about, cons
            (about->kind == BILL_KIND_RESERVATION ? rights_may (call, provider, RIGHT_BOOKINGS) : about->desk);
 }
 
+bool pay_may_handle (struct service_call *call, const struct pay_about *about, const struct id *provider)
+{
+    if (about->kind == BILL_KIND_RESERVATION)
+        return rights_may (call, provider, RIGHT_BOOKINGS);
+    if (about->kind == BILL_KIND_WALLET || !service_checks_v3 (call))
+        return about->desk;
+    /* Staff by their role in the cluster, as API keys are, have the second of these rights and not the first. */
+    return about->desk && (rights_of (call, provider) & (RIGHT_BOOKINGS | RIGHT_FOR_OTHERS)) != 0;
+}
+
+bool pay_check_party (
+    struct service_call *call, const struct pay_about *about, const struct id *provider, const char *field)
+{
+    if (about->customer || about->kind != BILL_KIND_ORDER || pay_may_handle (call, about, provider))
+        return true;
+    service_refuse_field (call, STATUS_PERMISSION_DENIED, "NOT_YOURS",
+        "only the customer, the provider's owner and staff, and operators do this; ask one of them", field);
+    return false;
+}
+
 bool pay_about_open (struct service_call *call, const struct id *id, struct pay_about *about)
 {
-    find (call, id, about);
+    find (call, id, id_equal (id, &call->principal.id) ? BILL_KIND_WALLET : 0, about);
     if (!(about->customer || about->desk) && !call->damaged)
         service_refuse_field (call, STATUS_NOT_FOUND, "NO_BOOKING",
             "there is no such reservation or order of yours; check the id", "about");
@@ -95,7 +121,7 @@ bool pay_about_open (struct service_call *call, const struct id *id, struct pay_
 bool pay_open (struct service_call *call, const struct id *id, struct payment *payment, struct pay_about *about)
 {
     if (payment_load (call, id, payment)) {
-        find (call, &payment->about, about);
+        find (call, &payment->about, payment->kind, about);
         about->customer = about->customer || id_equal (&payment->payer, &call->principal.id);
         if (about->kind == BILL_KIND_RESERVATION) /* also of one that has left the booking since */
             about->desk = rights_may (call, &payment->provider, RIGHT_BOOKINGS);
@@ -112,7 +138,7 @@ bool pay_open_desk (struct service_call *call, const struct id *id, struct payme
 {
     if (!pay_open (call, id, payment, about))
         return false;
-    if (about->desk)
+    if (pay_may_handle (call, about, &payment->provider))
         return true;
     service_refuse_field (call, STATUS_PERMISSION_DENIED, "NOT_YOURS",
         "only the provider's owner and staff, and operators do this; ask them", "payment");

@@ -30,6 +30,8 @@ void pay_enter_apply (struct service_call *call)
             "the amount is nothing, or more than can be entered at once; correct it", "amount_minor");
         return;
     }
+    if (!bill_check_id (call, &request->owner, "owner"))
+        return;
     int64_t balance = ledger_balance (call, side, request->currency);
     if (balance + amount < 0 && amount < 0) {
         struct refusal refusal = {.has_due_minor = true, .due_minor = balance > 0 ? (uint64_t) balance : 0};
@@ -53,13 +55,21 @@ struct reading {
     struct pay_statement_reply reply;
     uint8_t keys[PAGE_SIZE_MAX][LEDGER_KEY_BYTES];
     size_t count, limit;
+    bool as_person, as_provider; /* whose accounts the caller may read, where a person and a provider share an id */
 };
+
+static bool is_hidden (const struct reading *reading, struct bytes key)
+{
+    bool personal = key.len > 1 + ID_SIZE && ledger_is_personal (key.data[1 + ID_SIZE]);
+    return !(personal ? reading->as_person : reading->as_provider);
+}
 
 /* Values are small and borrow nothing but a currency: read within the scan. */
 static bool account_visit (void *argument, struct bytes key, struct bytes value)
 {
     struct reading *reading = argument;
-    (void) key;
+    if (is_hidden (reading, key))
+        return true;
     return reading->reply.accounts_count < PAY_STATEMENT_REPLY_ACCOUNTS_COUNT_MAX &&
            service_read_value (
                reading->call, value, &account_type, &reading->reply.accounts[reading->reply.accounts_count++]);
@@ -70,6 +80,8 @@ static bool entry_visit (void *argument, struct bytes key, struct bytes value)
     struct reading *reading = argument;
     if (key.len != LEDGER_KEY_BYTES || reading->count == reading->limit)
         return false;
+    if (is_hidden (reading, key))
+        return true;
     memcpy (reading->keys[reading->count], key.data, LEDGER_KEY_BYTES);
     return service_read_value (reading->call, value, &ledger_entry_type, &reading->reply.entries[reading->count++]);
 }
@@ -80,10 +92,12 @@ void pay_statement_read (struct service_call *call)
     struct reading *reading = service_zero (call, sizeof *reading);
     struct service_page page;
     struct ledger_side side = find_side (call, &request->owner);
-    bool mine = id_equal (&request->owner, &call->principal.id) || service_is_operator (call);
+    reading->as_person = id_equal (&request->owner, &call->principal.id) || service_is_operator (call);
+    reading->as_provider = service_is_operator (call) ||
+                           (side.kind == ACCOUNT_KIND_PROVIDER && rights_may (call, &request->owner, RIGHT_MANAGE));
     if (!service_page_open (call, &page))
         return;
-    if (!mine && (side.kind != ACCOUNT_KIND_PROVIDER || !rights_may (call, &request->owner, RIGHT_MANAGE))) {
+    if (!reading->as_person && !reading->as_provider) {
         service_refuse_field (call, STATUS_PERMISSION_DENIED, "NOT_YOURS",
             "only its owner and operators read an account; name your own, or a provider of yours", "owner");
         return;

@@ -1,7 +1,7 @@
 /* pay.Create: somebody pays for a booking, or fills his wallet. */
 #include "node/services/pay/pay.h"
 
-#include "node/services/base/rights.h"
+#include "node/services/base/ids.h"
 #include "node/services/reserve/reserve.h"
 #include "schemas/runtime/assert.h"
 
@@ -14,7 +14,7 @@ static bool check_id (struct service_call *call, const struct pay_create_request
     else if (service_exists (call, &key))
         service_refuse_field (call, STATUS_ALREADY_EXISTS, "EXISTS",
             "a payment with this id exists already; read it, or make a new id", "payment");
-    return !call->answered;
+    return !call->answered && ids_claim (call, &request->payment, ID_KIND_PAYMENT);
 }
 
 /* Whom: the only provider, or the one that is named. False after refusing. */
@@ -42,7 +42,7 @@ static bool check_way (struct service_call *call, const struct pay_create_reques
     const struct pay_about *about, const struct id *provider)
 {
     bool fills = about->kind == BILL_KIND_WALLET;
-    bool desk = about->kind == BILL_KIND_RESERVATION ? rights_may (call, provider, RIGHT_BOOKINGS) : about->desk;
+    bool desk = pay_may_handle (call, about, provider);
     if (request->way == PAY_WAY_WALLET && call->principal.kind != PRINCIPAL_KIND_USER)
         service_refuse_field (call, STATUS_PERMISSION_DENIED, "NO_GUESTS",
             "only people with an account have a wallet; pay by card, or log in", "way");
@@ -52,14 +52,14 @@ static bool check_way (struct service_call *call, const struct pay_create_reques
     else if (fills && (request->way != PAY_WAY_CARD || !about->customer))
         service_refuse_field (call, STATUS_INVALID_ARGUMENT, "BAD_WAY",
             "a wallet is filled by card by its owner, or by an operator with pay.Enter; choose one of these", "way");
-    return !call->answered;
+    return !call->answered && pay_check_party (call, about, provider, "about");
 }
 
 /* Among what somebody pays for in this shard; one card is asked for at a time. */
 static bool fills_already (struct service_call *call, const struct id *owner)
 {
     struct payment *payments;
-    size_t count = payments_of (call, owner, &payments);
+    size_t count = payments_of (call, owner, BILL_KIND_WALLET, &payments);
     for (size_t i = 0; i < count; i++)
         if (payments[i].kind == BILL_KIND_WALLET && payments[i].state <= PAY_STATE_ACTION_REQUIRED)
             return true;
@@ -71,7 +71,7 @@ static uint64_t under_way (struct service_call *call, const struct bill *bill, s
 {
     struct payment *payments;
     uint64_t sum = 0;
-    *count = payments_of (call, &bill->about, &payments);
+    *count = payments_of (call, &bill->about, (enum bill_kind) bill->kind, &payments);
     for (size_t i = 0; i < *count; i++)
         if (payments[i].state <= PAY_STATE_ACTION_REQUIRED && id_equal (&payments[i].provider, &bill->provider) &&
             bytes_equal (payments[i].currency, bill->currency))
@@ -140,7 +140,8 @@ void pay_create_apply (struct service_call *call)
     if (!check_id (call, request) || !pay_about_open (call, &request->about, about))
         return;
     bool fills = about->kind == BILL_KIND_WALLET;
-    if ((!fills && !choose_payee (call, request, about, &bill.provider)) ||
+    if ((!fills && (!bill_check_id (call, &request->about, "about") ||
+                       !choose_payee (call, request, about, &bill.provider))) ||
         !check_way (call, request, about, &bill.provider))
         return;
     if (!fills) {

@@ -26,7 +26,8 @@ void pay_cancel_apply (struct service_call *call)
     const struct pay_cancel_request *request = call->request;
     struct payment payment;
     struct pay_about about;
-    if (!pay_open (call, &request->payment, &payment, &about))
+    if (!pay_open (call, &request->payment, &payment, &about) ||
+        !pay_check_party (call, &about, &payment.provider, "payment"))
         return;
     const struct pay_step was = payment.step;
     bool had = payment.has_step;
@@ -79,7 +80,8 @@ void pay_refund_apply (struct service_call *call)
             service_damage (call);
             return;
         }
-        bill->given_minor += amount_minor;
+        if (call->rules < RULES_3 || bytes_equal (bill->currency, payment.currency))
+            bill->given_minor += amount_minor;
         bills_store (call, &bills);
     }
     payment_begin (call, &payment, PAY_STEP_KIND_REFUND, amount_minor);

@@ -17,13 +17,19 @@ void pay_get_read (struct service_call *call)
 
 /* ---- pay.Bill */
 
+/* Each provider's amounts fit a bill; those of several together may not. */
+static void add_amount (uint64_t *sum, uint64_t amount_minor)
+{
+    *sum = *sum + amount_minor < MINOR_UNITS_MAX ? *sum + amount_minor : MINOR_UNITS_MAX;
+}
+
 static void add_up (const struct bill *bill, struct bill *all)
 {
-    all->price_minor += bill->price_minor;
-    all->owed_minor += bill->owed_minor;
-    all->given_minor += bill->given_minor;
-    all->paid_minor += bill->paid_minor;
-    all->authorized_minor += bill->authorized_minor;
+    add_amount (&all->price_minor, bill->price_minor);
+    add_amount (&all->owed_minor, bill->owed_minor);
+    add_amount (&all->given_minor, bill->given_minor);
+    add_amount (&all->paid_minor, bill->paid_minor);
+    add_amount (&all->authorized_minor, bill->authorized_minor);
     all->payments += bill->payments;
     all->open = all->open || bill->open;
 }
@@ -48,7 +54,7 @@ static void add_bills (struct service_call *call, const struct pay_about *about,
 
 static void add_payments (struct service_call *call, const struct pay_about *about, struct pay_bill_reply *reply)
 {
-    size_t count = payments_of (call, &about->id, &reply->payments);
+    size_t count = payments_of (call, &about->id, about->kind, &reply->payments);
     for (size_t i = 0; i < count; i++)
         if (pay_may_see (call, about, &reply->payments[i].provider))
             reply->payments[reply->payments_count++] = reply->payments[i];
@@ -126,6 +132,9 @@ static bool matches (const struct service_call *call, const struct listing *list
 {
     const struct pay_list_request *request = list->request;
     bool cards = request->has_cards && request->cards;
+    bool own = !request->has_customer && !request->has_provider && !(request->has_stuck && request->stuck);
+    if (own && !payment_is_of_person (payment, &call->principal.id))
+        return false;
     return (!request->has_customer || id_equal (&request->customer, &payment->customer)) &&
            (!request->has_provider || (payment->has_provider && id_equal (&request->provider, &payment->provider))) &&
            (cards ? payment->way == PAY_WAY_CARD && !payment_is_stuck (payment)

@@ -255,9 +255,9 @@ static void list_booking (
     struct service_call *call, const struct pay_about *about, const struct service_page *page, struct listing *list)
 {
     struct payment *payments;
-    size_t count = payments_of (call, &about->id, &payments);
+    size_t count = payments_of (call, &about->id, about->kind, &payments);
     for (size_t i = 0; i < count && list->count + PAYMENT_STEPS_COUNT_MAX <= PAGE_SIZE_MAX; i++)
-        if (id_equal (&payments[i].about, &about->id) && pay_may_see (call, about, &payments[i].provider))
+        if (pay_may_see (call, about, &payments[i].provider))
             list_payment (&payments[i], page, list);
     qsort (list->rows, list->count, sizeof *list->rows, compare_written);
 }

@@ -1,6 +1,7 @@
 /* Bills against their bookings: money has followed. */
 #include "node/services/pay/pay.h"
 
+#include "node/services/base/ids.h"
 #include "node/services/order/order.h"
 #include "node/services/reserve/reserve.h"
 
@@ -13,6 +14,8 @@ static void recount_bill (struct service_call *call, struct recount *recount, co
         recount_drift (recount, "a bill does not read", id);
         return;
     }
+    if (ids_is_shared (call, id))
+        return; /* money does not follow it, and services_check_ids reports it */
     bool reserved = reserve_load (call, id, &reservation), ordered = !reserved && order_load (call, id, &order);
     for (size_t i = 0; i < bills.bills_count; i++) {
         struct bill *stored = &bills.bills[i], now = {0};

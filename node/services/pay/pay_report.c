@@ -21,6 +21,7 @@ void pay_done (struct service_call *call, struct payment *payment)
     case PAY_STEP_KIND_CAPTURE:
         payment->state = PAY_STATE_CAPTURED;
         payment->captured_minor = step.amount_minor;
+        payment->has_in_till = payment->in_till = payment->way == PAY_WAY_DESK && call->rules >= RULES_3;
         break;
     case PAY_STEP_KIND_REFUND:
         payment->refunded_minor += step.amount_minor;

@@ -155,7 +155,7 @@ static enum service_row payment_row (struct service_call *call, void *argument, 
     struct export *export = argument;
     size_t before = call->arena->used;
     struct export_row *row = next_row (export);
-    row->has_payment = payment_load (call, id, &row->payment);
+    row->has_payment = payment_load (call, id, &row->payment) && payment_is_of_person (&row->payment, &export->person);
     return moved (export, id, row->has_payment && take (call, export, EXPORT_WHAT_PAYMENT, before));
 }
 
@@ -174,6 +174,10 @@ static bool money_visit (void *argument, struct bytes key, struct bytes value)
     size_t before = entries->call->arena->used, len = key.len - 1 - ID_SIZE;
     if (len > ID_SIZE || !service_read_value (entries->call, value, &ledger_entry_type, &row->money))
         return false;
+    if (!ledger_is_personal (row->money.kind)) {
+        entries->call->arena->used = before;
+        return true;
+    }
     row->has_money = true;
     entries->full = !take (entries->call, export, EXPORT_WHAT_MONEY, before);
     if (entries->full)

@@ -87,7 +87,7 @@ static void follow_bills (struct service_call *call, const struct reservation *r
     for (size_t i = 0; i < bills.bills_count; i++) {
         struct bill now;
         reserve_owes (call, reservation, &bills.bills[i].provider, &now);
-        bill_follow (&bills.bills[i], &now);
+        bill_follow (call, &bills.bills[i], &now);
     }
     bills_settle (call, &bills);
     call->arena->used = mark;
@@ -121,6 +121,8 @@ bool reserve_open_part (
             "there is no such reservation of yours; check the id", "reservation");
         return false;
     }
+    if (!bills_allow_change (call, id, "reservation"))
+        return false;
     if (reservation->has_whole)
         return reserve_parts_allow (call, reservation); /* its whole expires, and it follows */
     if (reservation->state == RESERVE_STATE_HELD && reservation->hold_expires_ms <= call->time_ms)

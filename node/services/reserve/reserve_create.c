@@ -1,5 +1,6 @@
 /* reserve.Create: takes units of every item, or of none. */
 #include "node/services/base/rights.h"
+#include "node/services/base/ids.h"
 #include "node/services/reserve/hold.h"
 #include "node/services/reserve/reserve.h"
 #include "node/services/reserve/reserve_parts.h"
@@ -34,7 +35,8 @@ static bool check_id (struct service_call *call, const struct reserve_create_req
     }
     struct reservation present;
     if (!reserve_load (call, &request->reservation, &present))
-        return !call->damaged && reserve_parts_decided (call, &request->reservation);
+        return !call->damaged && reserve_parts_decided (call, &request->reservation) &&
+               ids_claim (call, &request->reservation, ID_KIND_RESERVATION);
     /* Whose it is not learns nothing of it. */
     bool tells = call->rules < RULES_2 || reserve_part (call, &present, RIGHT_BOOKINGS).items != 0;
     struct refusal refusal = {

@@ -54,6 +54,7 @@ static uint64_t fee_of (const struct reservation *reservation, const struct id *
     return reserve_fee_of (reservation, provider) + (first ? rest : 0);
 }
 
+/* Larger totals are refused from cluster version 3 on; bookings made before that may have them. */
 static uint64_t charged (uint64_t minor)
 {
     return minor < MINOR_UNITS_MAX ? minor : MINOR_UNITS_MAX;
@@ -100,6 +101,14 @@ static bool is_prepaid (struct service_call *call, const struct reservation *res
     return false;
 }
 
+static bool check_total (struct service_call *call, const struct reservation *reservation)
+{
+    uint64_t total_minor, fee_minor = reservation->has_fee_minor ? reservation->fee_minor : 0;
+    if (__builtin_add_overflow (reservation->total_minor, fee_minor, &total_minor))
+        total_minor = UINT64_MAX;
+    return bill_check_total (call, total_minor, "items");
+}
+
 bool reserve_can_be_paid (struct service_call *call, const struct reservation *reservation)
 {
     struct id payees[RESERVE_PAYEES_MAX];
@@ -114,13 +123,15 @@ bool reserve_can_be_paid (struct service_call *call, const struct reservation *r
             "items");
         return false;
     }
-    return true;
+    return check_total (call, reservation);
 }
 
 bool reserve_is_paid (struct service_call *call, const struct reservation *reservation)
 {
     struct id payees[RESERVE_PAYEES_MAX];
     struct refusal refusal = {.has_due_minor = true};
+    if (!check_total (call, reservation)) /* a place from the waiting list has the prices of that day */
+        return false;
     if (!has_prepaid (call, reservation) || PLANTED (MONEY_FOR_NOTHING))
         return true;
     size_t count = reserve_payees (call, reservation, payees);
@@ -131,7 +142,7 @@ bool reserve_is_paid (struct service_call *call, const struct reservation *reser
         if (!is_prepaid (call, reservation, &payees[i]))
             continue;
         reserve_owes (call, &booked, &payees[i], &bill);
-        refusal.due_minor += bill_due (call, &reservation->reservation, &payees[i], bill.price_minor);
+        refusal.due_minor += bill_due (call, &reservation->reservation, &payees[i], bill.price_minor, bill.currency);
     }
     if (refusal.due_minor == 0)
         return true;

@@ -1,6 +1,7 @@
 /* txn.Prepare: takes units for a reservation that another shard decides; and how they are given back when it does not come about. */
 #include "node/services/txn/txn_part.h"
 
+#include "node/services/base/ids.h"
 #include "node/services/base/rights.h"
 #include "node/services/reserve/reserve_parts.h"
 #include "node/services/reserve/reserve_price.h"
@@ -51,6 +52,8 @@ static bool open_present (
             "a reservation with this id exists already; read it, or make a new id", "reservation");
         return false;
     }
+    if (!request->has_present && !call->damaged && !ids_claim (call, &request->part, ID_KIND_RESERVATION))
+        return false;
     if (!request->has_present || (there && present->state == state_of (request)))
         return !call->damaged;
     if (!call->damaged)

@@ -5,6 +5,7 @@
  */
 #include "node/services/txn/txn_part.h"
 
+#include "node/services/base/ids.h"
 #include "node/services/outcomes/outcomes.h"
 #include "node/services/reserve/reserve_parts.h"
 
@@ -69,6 +70,8 @@ void txn_remake (struct service_call *call, const struct txn_news *news, const s
         .whole = news->from,
         .has_followed = true,
         .followed = news->version};
+    if (call->rules >= RULES_3 && !ids_is_free (call, &part.reservation, ID_KIND_RESERVATION))
+        return;
     struct counter_plan *plan = counter_plan_new (call, &part.customer);
     for (size_t i = 0; i < part.items_count; i++) {
         struct offer_head head;
