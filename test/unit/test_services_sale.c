@@ -298,6 +298,51 @@ static void test_services_sale__parts_count_for_the_limits_of_guests (void **sta
     assert_reason (o, deliver (o, &ask), "GUEST_LIMIT");
 }
 
+/* ---- cluster version 2 */
+
+static void begin_under_version_2 (void)
+{
+    world_close (w);
+    world_init_under (w, RULES_2);
+}
+
+static void test_services_sale__a_version_2_leader_refuses_what_is_harmful (void **state)
+{
+    (void) state;
+    begin_under_version_2 ();
+    struct id brief = put_rooms (w, one_minute), open = put_rooms (w, for_guests);
+    struct reserve_item item = world_item (&brief, 1, 1, 1);
+    assert_int_equal (take (alice, REQUEST, &brief, 1, 1, 1), STATUS_OK); /* as an old entry is applied */
+    assert_int_equal (world_reservation (w, &made).hold_expires_ms, w->now_ms + DAY_MS);
+    assert_int_equal (take (fresh_guest (), BOOK, &open, 10, 50, 10), STATUS_OK);
+    w->config.screening = true;
+    assert_reason (w, take (alice, REQUEST, &brief, 1, 1, 1), "UPGRADE_PENDING");
+    assert_reason (w, take (fresh_guest (), BOOK, &open, 60, 40, 1), "GUEST_LIMIT");
+    assert_int_equal (take (alice, HOLD, &open, 1, 1, 1), STATUS_OK);
+    assert_reason (w, world_move (w, &alice, &made, &item, 1), "UPGRADE_PENDING");
+}
+
+static void test_services_sale__holds_of_version_2_count_once_and_end_cleanly (void **state)
+{
+    (void) state;
+    begin_under_version_2 ();
+    struct id room = put_rooms (w, for_guests);
+    struct principal guest = fresh_guest ();
+    assert_int_equal (take (guest, HOLD, &room, 0, 2, 1), STATUS_OK);
+    struct id old = made;
+    assert_int_equal (take (alice, HOLD, &room, 0, 60, 1), STATUS_OK);
+    world_raise (w, RULES_3);
+    assert_int_equal (take (alice, HOLD, &room, 0, 30, 1), STATUS_OK);
+    assert_int_equal (take (alice, HOLD, &room, 0, 10, 1), STATUS_OK);
+    assert_reason (w, take (alice, HOLD, &room, 0, 1, 1), "HOLD_LIMIT");
+    assert_int_equal (world_resolve (w, METHOD_NUMBER_RESERVE_CONFIRM, &guest, &old), STATUS_OK);
+    assert_reason (w, take (fresh_guest (), BOOK, &room, 0, 1, 5), "GUEST_LIMIT");
+    w->now_ms += DAY_MS;
+    while (world_tick (w))
+        continue;
+    assert_int_equal (take (alice, HOLD, &room, 0, 100, 1), STATUS_OK);
+}
+
 int main (void)
 {
 #define TEST(name) cmocka_unit_test_setup_teardown (name, setup, teardown)
@@ -316,6 +361,8 @@ int main (void)
         TEST (test_services_sale__fresh_guest_keys_share_one_daily_limit),
         TEST (test_services_sale__a_provider_changes_the_limits_for_guests),
         TEST (test_services_sale__parts_count_for_the_limits_of_guests),
+        TEST (test_services_sale__a_version_2_leader_refuses_what_is_harmful),
+        TEST (test_services_sale__holds_of_version_2_count_once_and_end_cleanly),
     };
     return cmocka_run_group_tests (tests, NULL, NULL);
 }
