@@ -64,6 +64,7 @@
  *   - an id names one thing of one kind (base/ids.h); money does not follow a booking whose id is shared (money/money.h)
  *   - a goodwill refund stays given when the price falls, and counts only in its own currency (bill.c)
  *   - what is paid at the desk has an account of its own (ledger.c); the kitchen role handles no money (pay_about.c)
+ *   - money that is being refunded does not count as prepayment (bill_due)
  *   - a total above what can be charged is refused (bill_check_total)
  */
 #define RULES_3 3

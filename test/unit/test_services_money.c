@@ -293,6 +293,16 @@ static void test_money__goodwill_refund_outlasts_changes (void **state)
     assert_int_equal (balance (&hotel), 0);
 }
 
+static void test_money__refund_under_way_pays_for_nothing (void **state)
+{
+    (void) state;
+    struct id booking = paid_stay (3);
+    assert_int_equal (move_to (&ann, &booking, &room, 1), STATUS_OK);
+    assert_refused (move_to (&ann, &booking, &room, 3), STATUS_FAILED_PRECONDITION, "NOT_PAID");
+    assert_int_equal (w->refusal.due_minor, 2 * PRICE);
+    assert_int_equal (move_to (&ann, &booking, &room, 1), STATUS_OK);
+}
+
 static void pay_at_the_desk (void)
 {
     struct id booking = world_take (w, &boss, RESERVE_MODE_BOOK, &room, 5, 1);
@@ -344,6 +354,7 @@ int main (void)
         cmocka_unit_test_setup_teardown (test_money__cash_is_not_paid_out_by_the_operator, set_up, tear_down),
         cmocka_unit_test_setup_teardown (
             test_money__old_cash_is_refunded_from_where_it_was_entered, set_up_version_2, tear_down),
+        cmocka_unit_test_setup_teardown (test_money__refund_under_way_pays_for_nothing, set_up, tear_down),
     };
     return cmocka_run_group_tests (tests, NULL, NULL);
 }

@@ -206,6 +206,18 @@ uint64_t bill_missing (const struct bill *bill, uint64_t price_minor)
     return price_minor > ready ? price_minor - ready : 0;
 }
 
+/* Refunds that have begun and are not reported yet: that money is still counted as paid, but it is leaving. */
+static uint64_t being_refunded (struct service_call *call, const struct bill *bill)
+{
+    struct payment *payments;
+    size_t count = payments_to (call, bill, &payments);
+    uint64_t sum = 0;
+    for (size_t i = 0; i < count; i++)
+        if (counts (bill, &payments[i]) && payments[i].has_step && payments[i].step.kind == PAY_STEP_KIND_REFUND)
+            sum += payments[i].step.amount_minor;
+    return sum;
+}
+
 uint64_t bill_due (struct service_call *call, const struct id *about, const struct id *provider, uint64_t price_minor,
     struct bytes currency)
 {
@@ -214,8 +226,10 @@ uint64_t bill_due (struct service_call *call, const struct id *about, const stru
     size_t mark = call->arena->used;
     struct bills bills;
     struct bill *bill = bills_load (call, about, &bills) ? bill_of (&bills, provider) : NULL;
-    if (bill != NULL && service_checks_v3 (call))
+    if (bill != NULL && service_checks_v3 (call)) {
         change_currency (bill, currency);
+        price_minor += being_refunded (call, bill);
+    }
     if (bill != NULL)
         bill_count (call, bill);
     uint64_t due = bill != NULL ? bill_missing (bill, price_minor) : price_minor;
