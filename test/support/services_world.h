@@ -165,7 +165,7 @@ static inline enum status world_apply_payload (struct world *w, struct bytes pay
     bool due = w->unchecked || world_holds_due (w);
     if (!due)
         before = world_entities_hash (w);
-    const char *file = getenv ("MAITRED_RECORD");
+    const char *file = w->index < WORLD_RECORDED_MAX ? getenv ("MAITRED_RECORD") : NULL;
     struct entry_record record = {.len = payload.len,
         .index = w->index + 1,
         .rules = services_rules (&w->state),
@@ -176,7 +176,7 @@ static inline enum status world_apply_payload (struct world *w, struct bytes pay
         .before = file != NULL ? world_hash (w->map.tree, false) : 0};
     arena_reset (&w->arena);
     enum status status = services_apply (&w->config, &w->state, payload, ++w->index, &w->arena, &w->reply);
-    if (status == STATUS_OK && file != NULL && record.index <= WORLD_RECORDED_MAX) {
+    if (status == STATUS_OK && file != NULL) {
         record.after = world_hash (w->map.tree, false);
         record.reply = entry_record_reply (&w->reply);
         entry_record_write (file, &record, payload);
