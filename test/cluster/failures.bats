@@ -15,13 +15,15 @@ setup_file() {
 teardown_file() { cluster_end; }
 teardown() {
   load_abort
-  plant service.apply off
+  [ ! -d "$BATS_TEST_TMPDIR/aborted" ] || CLUSTER=$BATS_TEST_TMPDIR/aborted cluster_end
+  MAITRE_CLUSTER=$CLUSTER/cluster.client MAITRE_TOKEN=$(cat "$CLUSTER/admin.token") plant service.apply off
   show_logs
 }
 
 plant() { for node in 1 2 3; do maitre node fail "$node" "$1" "$2" >/dev/null; done; }
 failures() { echo $(($(metric 1 service_failures_total) + $(metric 2 service_failures_total) + $(metric 3 service_failures_total))); }
 failures_are() { [ "$(failures)" = "$1" ]; }
+logged() { [ "$(grep -c '"check":' "$CLUSTER/node-1.log")" = "$1" ]; }
 pids() { cat "$CLUSTER"/node-[123].pid; }
 leads_some() { [ "$(metric "$1" shards_led)" -gt 1 ]; }
 stalled_on() { [ "$(metric "$1" stalled_replicas)" -gt 0 ]; }
@@ -30,13 +32,19 @@ stalled_on() { [ "$(metric "$1" stalled_replicas)" -gt 0 ]; }
   load_begin 8
   goes_on
   until_true 20 leads_some 1
-  maitre node fail 1 service.read panic,after:200,once
-  until_true 20 failures_are 1
+  # The assertion may hit a call between nodes, which they repeat by themselves. Then it is planted again.
+  for planted in $(seq 20); do
+    maitre node fail 1 service.read panic,after:200,once
+    until_true 20 failures_are "$planted"
+    until_true 5 logged "$planted"
+    if grep -q '"method":"reserve.Create"' "$CLUSTER/node-1.log"; then break; fi
+  done
   goes_on 200
-  load_end || true # it reports the failed request in its exit status
-  same 1 "$(load_field failed)" "failed requests"
+  load_end || same 1 $? "exit code of the load"
+  same 1 "$(load_field errors)" "failed requests"
+  same 0 "$(load_field unknown)" "unknown outcomes"
   verified 250
-  same 1 "$(failures)" "failed checks"
+  same "$planted" "$(failures)" "failed checks"
 }
 
 @test "an assertion or a segmentation fault in a write is answered INTERNAL, and changes nothing" {
@@ -65,4 +73,21 @@ stalled_on() { [ "$(metric "$1" stalled_replicas)" -gt 0 ]; }
   cluster start 3
   healthy
   maitre cluster reconcile
+}
+
+# test/compat/aborted has three data folders that release 1543444 left on port 27000. It had booked one seat, held another,
+# moved the hold to a provider of another shard, and then aborted at the entry that confirms it.
+@test "a cluster that release 1543444 left aborting at a log entry starts again, and has lost nothing" {
+  local CLUSTER=$BATS_TEST_TMPDIR/aborted PORT booked moved
+  PORT=$(port_base 3)
+  mkdir "$CLUSTER"
+  tar -C "$CLUSTER" -xJf "$ROOT/test/compat/aborted/nodes.tar.xz"
+  rm "$CLUSTER/cluster.public" # the addresses change, so the signature of cluster.client no longer fits
+  NEW=$PORT perl -pi -e 's/:27(\d{3})\b/":" . ($ENV{NEW} + $1)/ge' "$CLUSTER"/{nodes.conf,cluster.client,node-*.conf}
+  cluster up
+  cluster_use
+  { read -r booked && read -r moved; } <"$ROOT/test/compat/aborted/ids"
+  same confirmed "$(state_of "$booked")"
+  same confirmed "$(state_of "$moved")"
+  until_true 20 maitre cluster reconcile
 }
