@@ -314,7 +314,7 @@ bool txn_news (const struct services_config *config, struct state *state, uint32
     state_scan (state, key_of (&from), key_of (&to), false, news_visit, rows);
     if (rows->count == 0)
         return false;
-    struct service_call call = {.config = config, .state = state, .arena = arena, .rules = RULES_2};
+    struct service_call call = {.config = config, .state = state, .arena = arena, .rules = services_rules (state)};
     size_t count = rows->count < rows->max ? rows->count : rows->max - 1;
     for (size_t i = 0; i < count; i++) {
         struct reservation reservation;

@@ -110,8 +110,12 @@ bool txn_look (const struct services_config *config, struct state *state, const 
     uint64_t time_ms, struct arena *arena, struct txn_ask *ask)
 {
     struct service_meta meta;
-    struct service_call call = {
-        .config = config, .state = state, .arena = arena, .time_ms = time_ms, .rules = RULES_2, .meta = &meta};
+    struct service_call call = {.config = config,
+        .state = state,
+        .arena = arena,
+        .time_ms = time_ms,
+        .rules = services_rules (state),
+        .meta = &meta};
     struct reservation waiting;
     if (!outcomes_meta_load (state, &meta) || !load (&call, id, &waiting) ||
         (behind == 0 && !waiting_fits (&call, &waiting)))
