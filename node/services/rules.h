@@ -66,6 +66,7 @@
  *   - what is paid at the desk has an account of its own (ledger.c); the kitchen role handles no money (pay_about.c)
  *   - money that is being refunded does not count as prepayment (bill_due)
  *   - a total above what can be charged is refused (bill_check_total)
+ *   - only nodes make the calls between shards (txn.*, pay.Draw), administrators no longer do: service_is_node
  */
 #define RULES_3 3
 

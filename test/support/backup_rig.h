@@ -36,7 +36,8 @@ static inline void backup_rig_prepare (struct backup_rig *rig, const struct id *
         .customer = admin.id,
         .items = &item,
         .items_count = 1};
-    enum status status = world_call (&rig->world, METHOD_NUMBER_TXN_PREPARE, &admin, &request);
+    struct principal node = {.kind = PRINCIPAL_KIND_API_KEY, .roles = ROLE_ADMIN};
+    enum status status = world_call (&rig->world, METHOD_NUMBER_TXN_PREPARE, &node, &request);
     maitre_assert (status == STATUS_OK);
 }
 

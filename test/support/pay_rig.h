@@ -20,7 +20,7 @@ static inline int set_up_under (uint64_t rules)
     ann = world_principal (10, ROLE_CUSTOMER);
     bob = world_principal (11, ROLE_CUSTOMER);
     boss = world_principal (12, ROLE_CUSTOMER);
-    node = world_admin ();
+    node = (struct principal){.kind = PRINCIPAL_KIND_API_KEY, .roles = ROLE_ADMIN};
     processor = world_principal (13, ROLE_OPERATOR);
     hotel = world_provider (w);
     world_member (w, &hotel, &boss, MEMBER_ROLE_OWNER);

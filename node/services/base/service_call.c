@@ -155,6 +155,11 @@ bool service_is_operator (const struct service_call *call)
     return (call->principal.roles & (ROLE_OPERATOR | ROLE_ADMIN)) != 0;
 }
 
+bool service_is_node (const struct service_call *call)
+{
+    return (call->principal.roles & ROLE_ADMIN) != 0 && (id_is_zero (&call->principal.id) || !service_checks_v3 (call));
+}
+
 bool service_is_local (const struct service_call *call, const struct id *id)
 {
     maitre_assert (call->config->shard <= call->config->shard_count);

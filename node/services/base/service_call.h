@@ -125,6 +125,10 @@ const char *service_text (struct service_call *call, const char *a, const char *
 /* Operator or admin. Who may do what for a provider: rights.h. */
 bool service_is_operator (const struct service_call *call);
 
+/* A node that calls for one of its shards: it has the role admin and no id. What shards tell each other is trusted, so
+ * administrators, who could say it before cluster version 3, are not nodes. */
+bool service_is_node (const struct service_call *call);
+
 /* True when the id's placement hash routes to this shard. */
 bool service_is_local (const struct service_call *call, const struct id *id);
 

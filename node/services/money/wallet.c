@@ -54,7 +54,7 @@ static bool draw (struct service_call *call, const struct pay_draw_request *requ
 void pay_draw_apply (struct service_call *call)
 {
     const struct pay_draw_request *request = call->request;
-    if ((call->principal.roles & ROLE_ADMIN) == 0) {
+    if (!service_is_node (call)) {
         service_refuse (call, STATUS_PERMISSION_DENIED, "ADMIN_ONLY",
             "only nodes make this call; pay from your wallet with pay.Create", NULL);
         return;

@@ -17,13 +17,16 @@ void reserve_find_open (
     find->day = request->has_day ? request->day : zone_day (find->zone, (int64_t) (call->time_ms / 1000));
 }
 
-/* The days on which an item begins and ends; false for what has no date. */
+/* The days on which an item begins and ends; false for what has no date, and for an item of another shard, whose
+ * offer is not known here. */
 static bool days_of (struct service_call *call, const struct reserve_find *find, const struct reserve_item *item,
     uint64_t *first, uint64_t *last)
 {
     struct offer_head head;
     *first = item->first;
     *last = item->first + reserve_item_count (item);
+    if (!service_is_local (call, &item->offer))
+        return false;
     if (!offer_head_load (call, &item->offer, &head)) {
         service_damage (call); /* offers are never deleted */
         return false;

@@ -9,7 +9,7 @@
 
 bool txn_from_node (struct service_call *call)
 {
-    if ((call->principal.roles & ROLE_ADMIN) != 0)
+    if (service_is_node (call))
         return true;
     service_refuse (
         call, STATUS_PERMISSION_DENIED, "ADMIN_ONLY", "only nodes make this call; use the calls of reservations", NULL);

@@ -1,0 +1,58 @@
+/* What only nodes may tell a shard, and reads of bookings that have items in other shards. */
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include <cmocka.h>
+
+#include "schemas/generated/pay.h"
+#include "test/support/two_shards.h"
+
+static void test_services_between_shards__an_administrator_cannot_forge_news (void **state)
+{
+    (void) state;
+    struct principal admin = world_admin ();
+    struct id part, whole = make (RESERVE_MODE_BOOK, &part);
+    tell (w, o);
+    struct txn_news news = {
+        .to = part, .from = whole, .version = 9, .has_state = true, .state = RESERVE_STATE_CANCELLED};
+    struct txn_follow_request request = {.news = &news, .news_count = 1};
+    assert_int_equal (world_call (o, METHOD_NUMBER_TXN_FOLLOW, &admin, &request), STATUS_PERMISSION_DENIED);
+    assert_int_equal (taken (o, &music), 1);
+}
+
+static void test_services_between_shards__an_administrator_cannot_draw_on_a_wallet (void **state)
+{
+    (void) state;
+    struct principal admin = world_admin ();
+    struct pay_draw_request request = {.wallet = world_id (w),
+        .payment = world_id (w),
+        .step = 1,
+        .kind = PAY_STEP_KIND_AUTHORIZE,
+        .amount_minor = 100,
+        .currency = BYTES_LITERAL ("GBP")};
+    assert_int_equal (world_call (w, METHOD_NUMBER_PAY_DRAW, &admin, &request), STATUS_PERMISSION_DENIED);
+    assert_int_equal (world_call (w, METHOD_NUMBER_PAY_DRAW, &node, &request), STATUS_OK);
+}
+
+static void test_services_between_shards__a_list_by_day_passes_over_items_of_other_shards (void **state)
+{
+    (void) state;
+    struct id part;
+    (void) make (RESERVE_MODE_BOOK, &part);
+    struct reserve_list_request request = {.has_guests = true, .guests = RESERVE_GUESTS_ARRIVING};
+    assert_int_equal (world_read (w, METHOD_NUMBER_RESERVE_LIST, &alice, &request), STATUS_OK);
+}
+
+#define TEST(name) cmocka_unit_test_setup_teardown (test_services_between_shards__##name, setup, teardown)
+
+int main (void)
+{
+    const struct CMUnitTest tests[] = {
+        TEST (an_administrator_cannot_forge_news),
+        TEST (an_administrator_cannot_draw_on_a_wallet),
+        TEST (a_list_by_day_passes_over_items_of_other_shards),
+    };
+    return cmocka_run_group_tests (tests, NULL, NULL);
+}
