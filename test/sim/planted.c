@@ -11,6 +11,7 @@
 #define SHARD_WITH(families) "maitred_sim", "--services --families " families
 #define UNIT(program) program, "" /* a unit test: one run, without seeds */
 #define GOSSIP "maitred_sim_gossip", ""
+#define CALLS "maitred_calls", ""
 
 #define ENTRY(name, trap, model, breaks) [PLANTED_##name] = {#name, trap, model, SEEDS, breaks}
 
@@ -204,6 +205,11 @@ static const struct planted_entry entries[PLANTED_COUNT] = {
     ENTRY (CODE_NEVER_ENDS, "auth", UNIT ("test_services_person"), "a link for a forgotten password works for ever"),
     ENTRY (
         ERASE_KEEPS_NOTES, "auth", UNIT ("test_services_person"), "who was erased is named in the notes of bookings"),
+    ENTRY (CONFIRM_WITHOUT_ITEMS, "calls", CALLS, "confirming a hold that has no items left in its shard asserts"),
+    ENTRY (ID_OF_PROVIDER_TAKEN, "calls", CALLS, "a booking with a provider's id reaches that provider's payments"),
+    ENTRY (ID_OF_BOOKING_TAKEN, "calls", CALLS, "an order and a reservation share an id, and so a bill"),
+    ENTRY (LOGOUT_ENDS_OTHERS, "calls", CALLS, "a logout names somebody else's id as the session that ended"),
+    ENTRY (ROOMS_BY_ORDER, "calls", CALLS, "an order takes rooms past the rules of their offer"),
     ENTRY (STOCK_OVERSOLD, "order", SHARD, "an order takes stock that is not there"),
     ENTRY (STOCK_NOT_RETURNED, "order", SHARD, "a declined order keeps its stock"),
 };

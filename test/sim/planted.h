@@ -13,7 +13,7 @@
 struct planted_entry {
     const char *name;
     const char *trap;    /* of the catalogue of faults, or the part of the product */
-    const char *program; /* maitred_sim, maitred_sim_gossip */
+    const char *program; /* maitred_sim, maitred_sim_gossip, maitred_calls */
     const char *flags;   /* for it; the fault families that matter are left to the seeds where that is quick enough */
     unsigned seeds;      /* within so many it is found */
     const char *breaks;  /* what the missing guard lets happen */

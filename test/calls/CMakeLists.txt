@@ -1,0 +1,15 @@
+# The all-calls generator: see test/simulation.md.
+add_executable(maitred_calls calls_main.c calls_world.c calls_leader.c calls_steps.c calls_draw.c calls_hints.c
+  calls_check_money.c calls_check_offers.c calls_check_rights.c calls_coverage.c calls_report.c
+  ${PROJECT_SOURCE_DIR}/test/sim/planted.c)
+target_link_libraries(maitred_calls PRIVATE services tree placement ring generated runtime)
+add_dependencies(planted_simulators maitred_calls)
+
+set(steps 1500000)
+if(MAITRED_VALGRIND)
+  set(steps 5000)
+elseif(MAITRED_SANITIZE)
+  set(steps 50000)
+endif()
+add_test(NAME calls_seeds COMMAND maitred_calls --seed 1 --steps ${steps})
+set_tests_properties(calls_seeds PROPERTIES TIMEOUT 1200)

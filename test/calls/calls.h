@@ -1,0 +1,204 @@
+/* The all-calls generator: any call of the schemas, by any kind of caller, with ids of every kind seen so far.
+ *
+ * It runs the pure services of a few shards in memory, without Raft, in many short worlds. A world follows from its seed
+ * alone. Thread safety: none. test/simulation.md says how to run it.
+ *
+ * Invariants that it checks
+ *   1. No assertion fails, and no call reports corruption or an internal error (calls_world.c).
+ *   2. services_check finds no drift: stock equals the sum of bookings (calls_world.c).
+ *   3. A provider's balance falls only for that same booking, or by its own desk (calls_check_money.c).
+ *   4. Receipts add up to the ledger (calls_check_money.c).
+ *   5. What is confirmed or ordered obeys its offer's rules (calls_check_offers.c).
+ *   6. Nobody's rights change by a stranger's call, and an id names one thing (calls_check_rights.c).
+ */
+#ifndef MAITRED_TEST_CALLS_CALLS_H
+#define MAITRED_TEST_CALLS_CALLS_H
+
+#include "node/services/base/keys.h"
+#include "node/services/services.h"
+#include "schemas/generated/auth.h"
+#include "schemas/generated/catalog.h"
+#include "schemas/generated/members.h"
+#include "schemas/generated/methods.h"
+#include "schemas/generated/order.h"
+#include "schemas/generated/pay.h"
+#include "schemas/generated/reserve.h"
+#include "test/support/codec_random.h"
+#include "test/support/state_map.h"
+
+#define CALLS_SHARDS 3 /* user shards; shard 0 is the system shard */
+#define CALLS_PEOPLE 16
+#define CALLS_KNOWN_MAX 2048
+#define CALLS_CHANGES_MAX 8192
+#define CALLS_FAVOURS_MAX 4096
+#define CALLS_DAY_MS UINT64_C (86400000)
+#define CALLS_COUNT(array) (sizeof (array) / sizeof *(array))
+
+struct calls_person {
+    const char *name; /* a user's login */
+    struct principal principal;
+};
+
+/* An id that was stored, and the table that has its record. */
+struct calls_known {
+    struct id id;
+    enum table table;
+    struct id provider; /* of an offer */
+};
+
+/* A row that the present log entry wrote. The data of `before` is NULL for a new row, that of `after` for a removed one. */
+struct calls_change {
+    struct bytes key, before, after;
+};
+
+/* A provider's own side has acted on a booking, so the rules for customers need not hold for it. */
+struct calls_favour {
+    struct id booking, provider;
+};
+
+struct calls_shard {
+    struct calls_world *world;
+    struct services_config config;
+    struct state_map map;
+    struct state rows;  /* the map itself */
+    struct state state; /* the map as the services get it: writes are noted as changes */
+    uint64_t index;
+};
+
+/* One call. The request and the reply live until the next step. */
+struct calls_call {
+    const struct method *method;
+    const struct calls_person *caller;
+    struct id request_id; /* zero: a new one is made when the call is sent */
+    void *request;
+    bool proved; /* the caller showed the password or token of the login that the request names */
+    struct services_reply reply;
+};
+
+struct calls_world {
+    struct codec_random random;
+    struct calls_shard shards[CALLS_SHARDS + 1];
+    struct calls_person people[CALLS_PEOPLE];
+    struct arena step_arena;    /* reset before each step */
+    struct arena entry_arena;   /* reset before each log entry: changes, and the records that checks decode */
+    struct arena service_arena; /* reset before each use of the services */
+    uint64_t now_ms, attempts;
+    unsigned weights[METHOD_COUNT], weights_sum;
+    struct calls_known known[CALLS_KNOWN_MAX];
+    struct calls_change changes[CALLS_CHANGES_MAX];
+    struct calls_favour favours[CALLS_FAVOURS_MAX];
+    const struct calls_known *latest[UINT8_MAX + 1]; /* of each table, the record that changed last */
+    const char *latest_login;                        /* that a request named */
+    size_t known_count, changes_count, favours_count;
+    const struct calls_call *cause; /* the client's call that is being carried out; NULL during the shards' own work */
+};
+
+/* What a request is about, as far as its ids tell. It helps to choose a caller who may make the call. */
+struct calls_subject {
+    struct id provider, customer;
+};
+
+/* ---- calls_world.c: shards and log entries */
+
+extern const struct calls_person calls_node; /* in whose name shards call each other */
+
+struct calls_world *calls_world_new (void);
+void calls_world_destroy (struct calls_world **world);
+/* Empties all shards for the world of this seed. Some worlds begin at cluster version 2. */
+void calls_world_reset (struct calls_world *world, uint64_t seed);
+/* Raises the shard to the newest cluster version. */
+void calls_upgrade (struct calls_shard *shard);
+/* Invariant 2. */
+void calls_world_recount (struct calls_world *world);
+
+uint64_t calls_below (struct calls_world *world, uint64_t limit);
+bool calls_chance (struct calls_world *world, unsigned percent);
+struct id calls_new_id (struct calls_world *world, uint32_t hash);
+void *calls_zero (struct arena *arena, size_t size);
+struct calls_shard *calls_shard_of (struct calls_world *world, const struct id *id);
+
+/* Applies one log entry and checks what it changed. `call` is NULL for housekeeping. */
+void calls_apply (struct calls_shard *shard, struct bytes payload, struct calls_call *call);
+
+/* Decodes a stored value into the entry arena. NULL when value.data is. */
+void *calls_decode (struct calls_world *world, const struct codec_type *type, struct bytes value);
+/* A row as it is now, or as it was before the present entry. Its data is NULL when there is none. */
+struct bytes calls_row (struct calls_shard *shard, struct key key);
+struct bytes calls_row_before (struct calls_shard *shard, struct key key);
+/* The present record of an id in a table, from the id's own shard; NULL when there is none. */
+void *calls_load (struct calls_world *world, enum table table, const struct id *id);
+/* The type of the records of a table that is keyed by one id; NULL for other tables. */
+const struct codec_type *calls_record_type (enum table table);
+
+/* ---- calls_leader.c: what nodes and leaders do around the services */
+
+/* Routes the call and carries it out, with all that happens before it is answered. */
+void calls_send (struct calls_world *world, struct calls_call *call);
+/* The shard's own work: timers, news for other shards, undecided parts, waiting lists, payment steps. */
+void calls_background (struct calls_shard *shard);
+
+/* ---- calls_draw.c, calls_hints.c: requests */
+
+void *calls_draw_request (struct calls_world *world, const struct method *method, struct calls_subject *subject);
+
+/* What is known while one request is drawn. */
+struct calls_draw {
+    struct calls_world *world;
+    struct calls_subject subject;
+    const struct codec_type *record_type; /* of the stored record that the request is about; NULL: none yet */
+    const uint8_t *record;
+    uint64_t bucket; /* the present bucket of the offer that was named last */
+    bool wild;       /* some values may be anything that the schema allows */
+};
+
+/* How often an optional field is present, in percent. */
+unsigned calls_hint_presence (const struct codec_field *field);
+/* Writes a likely value of a field that is neither an id nor a map. */
+void calls_hint_value (struct calls_draw *draw, const struct codec_field *field, uint8_t *value);
+/* The table whose ids a field of this name usually has; 0: any. TABLE_USER_ID stands for all callers. */
+enum table calls_hint_table (struct calls_world *world, const char *name);
+uint64_t calls_hint_bucket (const struct calls_world *world, uint64_t bucket_kind, uint64_t slot_minutes);
+unsigned calls_hint_weight (const struct method *method);
+bool calls_name_in (const char *name, const char *words);
+
+/* ---- calls_steps.c: the people of a world, and what they do */
+
+void calls_populate (struct calls_world *world);
+/* Lets time pass, lets shards do their own work, and makes a call. What is refused may be tried again. */
+void calls_step (struct calls_world *world);
+
+/* ---- calls_check_*.c: after each entry, for each row that it changed */
+
+void calls_check_money (struct calls_shard *shard, const struct calls_call *call, const struct calls_change *change);
+void calls_check_offers (struct calls_shard *shard, const struct calls_change *change);
+void calls_check_rights (struct calls_shard *shard, const struct calls_change *change);
+/* Before a client's write: notes the providers for which the caller acts on the booking that it names. */
+void calls_note_favours (struct calls_world *world, const struct calls_call *call);
+bool calls_is_operator (const struct calls_person *person);
+/* The person's member role before the present entry; 0: none. */
+uint64_t calls_role_at (struct calls_world *world, const struct id *provider, const struct calls_person *person);
+
+/* ---- calls_report.c: failures and coverage */
+
+struct calls_position {
+    const char *program, *plant;
+    uint64_t seed, step;
+    bool trace; /* prints every call, and recounts after every step */
+};
+extern struct calls_position calls_position;
+
+void calls_report_init (void);
+void calls_report_world (uint64_t seed);
+void calls_report_call (const struct calls_world *world, const struct calls_call *call, struct bytes body);
+void calls_report_reply (const struct calls_call *call);
+/* Prints the failure, the last calls and the command that replays it; exits with 1. id may be NULL. */
+__attribute__ ((noreturn)) void calls_fail (const char *what, const struct id *id);
+
+/* ---- calls_coverage.c */
+
+/* The stage of the booking or payment that the call names, as a number for calls_coverage_count; 0: it names none. */
+unsigned calls_coverage_stage (struct calls_world *world, const struct calls_call *call);
+void calls_coverage_count (const struct calls_call *call, unsigned stage);
+void calls_coverage_print (bool each_call);
+
+#endif

@@ -1,0 +1,140 @@
+/* Invariant 5 of calls.h: what is confirmed or ordered obeys its offer's rules, whichever calls led there.
+ *
+ * Rules bind customers. A booking is not judged for a provider whose own side has acted on it, nor by an offer that
+ * was changed after the booking was made.
+ */
+#include "test/calls/calls.h"
+
+/* The parts of a booking over several shards differ from its id only in the placement hash and the last bytes. */
+static struct id without_hash (struct id id)
+{
+    bytes_put_u32 (id.b + 6, 0);
+    id.b[ID_SIZE - 2] = id.b[ID_SIZE - 1] = 0;
+    return id;
+}
+
+void calls_note_favours (struct calls_world *world, const struct calls_call *call)
+{
+    const struct codec_field *first = call->method->request->fields;
+    const struct calls_person *caller = call->caller;
+    if (call->method->class != METHOD_WRITE || first->kind != CODEC_ID || first->array ||
+        !calls_name_in (first->name, "reservation order"))
+        return;
+    struct id booking = without_hash (*(const struct id *) ((uint8_t *) call->request + first->offset));
+    bool everywhere = calls_is_operator (caller) || caller->principal.kind == PRINCIPAL_KIND_API_KEY;
+    for (size_t i = 0; i < world->known_count; i++) {
+        const struct calls_known *known = &world->known[i];
+        if (known->table != TABLE_PROVIDER)
+            continue;
+        uint64_t role = calls_role_at (world, &known->id, caller);
+        if (!everywhere && (role == 0 || role == MEMBER_ROLE_COURIER))
+            continue;
+        maitre_assert (world->favours_count < CALLS_FAVOURS_MAX);
+        world->favours[world->favours_count++] = (struct calls_favour){booking, known->id};
+    }
+}
+
+/* The offer, if its rules bind the booking; otherwise NULL. */
+static const struct offer *binding_offer (
+    struct calls_world *world, const struct id *id, const struct id *booking, uint64_t created_ms)
+{
+    const struct offer *offer = calls_load (world, TABLE_OFFER, id);
+    struct id whole = without_hash (*booking);
+    if (offer == NULL)
+        calls_fail ("a booking has an offer that does not exist", booking);
+    for (size_t i = 0; i < world->favours_count; i++)
+        if (id_equal (&world->favours[i].booking, &whole) && id_equal (&world->favours[i].provider, &offer->provider))
+            return NULL;
+    return offer->updated_ms < created_ms ? offer : NULL;
+}
+
+/* The rules for taking `count` buckets from `first` on. A day is allowed for the provider's time zone. */
+static void check_taken (
+    const struct offer *offer, uint64_t first, uint64_t count, uint64_t created_ms, const struct id *booking)
+{
+    uint64_t now = offer->bucket_kind == BUCKET_KIND_NIGHT  ? created_ms / CALLS_DAY_MS - 1
+                   : offer->bucket_kind == BUCKET_KIND_HOUR ? created_ms / 3600000
+                                                            : 0;
+    if (first < offer->first_bucket || first + count - 1 > offer->last_bucket)
+        calls_fail ("a customer has what the offer does not sell", booking);
+    if (first < now && !offer->policy.sell_past)
+        calls_fail ("a customer booked what was past", booking);
+    if (count < offer->policy.least_buckets)
+        calls_fail ("a customer has less than the offer's minimum stay", booking);
+    if (offer->state != OFFER_STATE_OPEN)
+        calls_fail ("a customer booked an offer that was not open", booking);
+}
+
+/* What is authorised or captured for the reservation at a provider, in the reservation's currency. */
+static uint64_t covered_minor (struct calls_world *world, const struct reservation *booking, const struct id *provider)
+{
+    uint64_t sum = 0;
+    for (size_t i = 0; i < world->known_count; i++) {
+        const struct calls_known *known = &world->known[i];
+        const struct payment *payment =
+            known->table == TABLE_PAYMENT && id_hash (&known->id) == id_hash (&booking->reservation)
+                ? calls_load (world, TABLE_PAYMENT, &known->id)
+                : NULL;
+        if (payment != NULL && payment->kind == BILL_KIND_RESERVATION &&
+            id_equal (&payment->about, &booking->reservation) && id_equal (&payment->provider, provider) &&
+            bytes_equal (payment->currency, booking->currency))
+            sum += payment->state == PAY_STATE_AUTHORIZED ? payment->amount_minor : payment->captured_minor;
+    }
+    return sum;
+}
+
+static bool had_offer (const struct reservation *before, const struct id *offer)
+{
+    for (size_t i = 0; before != NULL && before->state == RESERVE_STATE_CONFIRMED && i < before->items_count; i++)
+        if (id_equal (&before->items[i].offer, offer))
+            return true;
+    return false;
+}
+
+static void check_reservation (struct calls_world *world, const struct calls_change *change)
+{
+    const struct reservation *before = calls_decode (world, &reservation_type, change->before),
+                             *booking = calls_decode (world, &reservation_type, change->after);
+    const struct id *id = &booking->reservation;
+    for (size_t i = 0; booking->state == RESERVE_STATE_CONFIRMED && i < booking->items_count; i++) {
+        const struct reserve_item *item = &booking->items[i];
+        const struct offer *offer = binding_offer (world, &item->offer, id, booking->created_ms);
+        if (offer == NULL)
+            continue;
+        check_taken (offer, item->first, item->has_count ? item->count : 1, booking->created_ms, id);
+        if (!bytes_equal (offer->currency, booking->currency))
+            calls_fail ("a booking is in another currency than its offer", id);
+        if (offer->policy.approval)
+            calls_fail ("a booking is confirmed without its provider's approval", id);
+        if (booking->guest && !offer->policy.guests && world->cause != NULL &&
+            world->cause->caller->principal.kind == PRINCIPAL_KIND_GUEST)
+            calls_fail ("a guest without an account has an offer that is not for guests", id);
+        if (offer->policy.prepaid && !had_offer (before, &item->offer) &&
+            covered_minor (world, booking, &offer->provider) < booking->prices_minor[i])
+            calls_fail ("a booking that is paid first is confirmed without its payment", id);
+    }
+}
+
+static void check_order (struct calls_world *world, const struct calls_change *change)
+{
+    const struct order *order = calls_decode (world, &order_type, change->after);
+    for (size_t i = 0; order->keeps_stock && i < order->lines_count; i++) {
+        const struct order_line *line = &order->lines[i];
+        const struct offer *offer = binding_offer (world, &line->offer, &order->order, order->created_ms);
+        if (offer == NULL)
+            continue;
+        check_taken (offer, line->has_bucket ? line->bucket : offer->first_bucket, 1, order->created_ms, &order->order);
+        if (!bytes_equal (offer->currency, order->currency) || !id_equal (&offer->provider, &order->provider))
+            calls_fail ("an order has an offer of another currency or provider", &order->order);
+        if (offer->policy.prepaid && !order->prepaid)
+            calls_fail ("an order of something that is paid first can be accepted without payment", &order->order);
+    }
+}
+
+void calls_check_offers (struct calls_shard *shard, const struct calls_change *change)
+{
+    if (change->key.data[0] == TABLE_RESERVATION && change->after.data != NULL)
+        check_reservation (shard->world, change);
+    if (change->key.data[0] == TABLE_ORDER && change->after.data != NULL)
+        check_order (shard->world, change);
+}

@@ -1,0 +1,124 @@
+/* Invariant 6 of calls.h: nobody's rights change by a stranger's call, and an id names one thing. */
+#include "test/calls/calls.h"
+
+bool calls_is_operator (const struct calls_person *person)
+{
+    return (person->principal.roles & (ROLE_OPERATOR | ROLE_ADMIN)) != 0;
+}
+
+uint64_t calls_role_at (struct calls_world *world, const struct id *provider, const struct calls_person *person)
+{
+    struct key key = key_pair (TABLE_MEMBER, provider, &person->principal.id);
+    const struct member *member =
+        calls_decode (world, &member_type, calls_row_before (calls_shard_of (world, provider), key));
+    return member != NULL ? member->role : 0;
+}
+
+static bool is_admin (const struct calls_call *cause)
+{
+    return (cause->caller->principal.roles & ROLE_ADMIN) != 0;
+}
+
+/* Whether the caller is that user: by a token, or by the password or refresh token in the call itself. */
+static bool is_user (struct calls_world *world, const struct id *user)
+{
+    const struct calls_call *cause = world->cause;
+    uint32_t hash = 0;
+    return id_equal (user, &cause->caller->principal.id) ||
+           (cause->proved && method_routing_hash (cause->method, cause->request, &hash) == STATUS_OK &&
+               hash == id_hash (user));
+}
+
+static void check_member (struct calls_shard *shard, const struct calls_change *change)
+{
+    struct calls_world *world = shard->world;
+    const struct calls_person *caller = world->cause->caller;
+    const struct member *before = calls_decode (world, &member_type, change->before),
+                        *after = calls_decode (world, &member_type, change->after),
+                        *member = after != NULL ? after : before;
+    bool founded = calls_row_before (shard, key_entity (TABLE_PROVIDER, &member->provider)).data == NULL;
+    bool leaves = after == NULL && is_user (world, &member->member);
+    bool same = before != NULL && after != NULL && before->role == after->role;
+    if (!founded && !leaves && !same && !calls_is_operator (caller) &&
+        calls_role_at (world, &member->provider, caller) != MEMBER_ROLE_OWNER)
+        calls_fail ("a stranger changes who works for a provider", &member->provider);
+}
+
+static void check_user (struct calls_world *world, const struct calls_change *change)
+{
+    const struct user_record *before = calls_decode (world, &user_record_type, change->before),
+                             *after = calls_decode (world, &user_record_type, change->after);
+    if (is_admin (world->cause))
+        return;
+    if (after == NULL)
+        calls_fail ("the row of a user is removed", &before->user);
+    if (before == NULL || before->deleted) {
+        if ((after->roles & ~(uint64_t) ROLE_CUSTOMER) != 0)
+            calls_fail ("a new user has more roles than a customer", &after->user);
+        return;
+    }
+    if (!is_user (world, &before->user))
+        calls_fail ("a stranger changes a user", &before->user);
+    if ((after->roles & ~before->roles) != 0 || (before->locked && !after->locked && !after->deleted))
+        calls_fail ("a user gains rights without an administrator", &before->user);
+}
+
+static void check_session (struct calls_world *world, const struct calls_change *change)
+{
+    struct id user;
+    if (key_read_id (change->key, 1, &user) && !is_user (world, &user) && !calls_is_operator (world->cause->caller))
+        calls_fail ("a stranger begins or ends a session of a user", &user);
+}
+
+/* Nodes refuse every token whose user, key or session has the id of such a row. */
+static void check_ended (struct calls_world *world, const struct calls_change *change)
+{
+    const struct ended_tokens *ended = calls_decode (world, &ended_tokens_type, change->after);
+    if (ended == NULL || calls_is_operator (world->cause->caller) || is_user (world, &ended->id))
+        return;
+    for (size_t i = 0; i < CALLS_PEOPLE; i++) {
+        const struct id *person = &world->people[i].principal.id;
+        struct key session = key_pair (TABLE_SESSION, person, &ended->id);
+        if (!is_user (world, person) && !id_is_zero (person) &&
+            (id_equal (person, &ended->id) || calls_row (calls_shard_of (world, person), session).data != NULL))
+            calls_fail ("a stranger ends somebody's tokens", person);
+    }
+}
+
+/* No two things that own money or rights have the same id. */
+static void check_new_id (struct calls_shard *shard, const struct calls_change *change)
+{
+    static const enum table tables[] = {TABLE_PROVIDER, TABLE_RESERVATION, TABLE_ORDER, TABLE_USER_ID};
+    struct id id;
+    size_t own = 0, all = 0;
+    if (change->before.data != NULL || change->key.len != 1 + ID_SIZE || !key_read_id (change->key, 1, &id))
+        return;
+    for (size_t i = 0; i < CALLS_COUNT (tables); i++)
+        own += tables[i] == change->key.data[0];
+    for (size_t i = 0; own > 0 && i < CALLS_COUNT (tables); i++)
+        all += calls_row (shard, key_entity (tables[i], &id)).data != NULL;
+    if (all > 1)
+        calls_fail ("one id names two things", &id);
+}
+
+void calls_check_rights (struct calls_shard *shard, const struct calls_change *change)
+{
+    struct calls_world *world = shard->world;
+    enum table table = change->key.data[0];
+    check_new_id (shard, change);
+    if (table != TABLE_MEMBER && table != TABLE_USER && table != TABLE_SESSION && table != TABLE_ENDED_TOKENS &&
+        table != TABLE_API_KEY)
+        return;
+    if (world->cause == NULL)
+        calls_fail ("rights change without a call", NULL);
+    if (table == TABLE_MEMBER)
+        check_member (shard, change);
+    else if (table == TABLE_USER)
+        check_user (world, change);
+    else if (table == TABLE_SESSION)
+        check_session (world, change);
+    else if (table == TABLE_ENDED_TOKENS)
+        check_ended (world, change);
+    else if (!is_admin (world->cause))
+        calls_fail ("somebody who is no administrator changes an API key", NULL);
+}

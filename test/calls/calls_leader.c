@@ -1,0 +1,306 @@
+/* What nodes and leaders do around the services, without a network: node/shard and node/calls in small. */
+#include "node/services/pay/pay.h"
+#include "node/services/txn/txn.h"
+#include "schemas/runtime/placement_hash.h"
+#include "test/calls/calls.h"
+
+#define HASH "$argon2id$v=19$m=8,t=1,p=1$c2FsdHNhbHQ$aGFzaGhhc2g"
+#define ASKS_MAX 16
+#define ROUNDS_MAX 100 /* of one kind of work in a row */
+
+static void carry_out (struct calls_shard *shard, struct calls_call *call, struct bytes body);
+
+static struct bytes keep (struct calls_world *world, struct bytes bytes)
+{
+    return bytes.len > 0 ? bytes_of (arena_copy (&world->step_arena, bytes.data, bytes.len), bytes.len) : bytes;
+}
+
+static const char *keep_text (struct calls_world *world, const char *text)
+{
+    return text != NULL ? arena_copy (&world->step_arena, text, strlen (text) + 1) : "";
+}
+
+static struct bytes encode (struct calls_world *world, const struct codec_type *type, const void *value)
+{
+    size_t len = 0;
+    uint8_t *body = arena_alloc (&world->step_arena, type->encoded_max);
+    maitre_assert (body != NULL);
+    enum status status = codec_encode (type, value, body, type->encoded_max, &len);
+    maitre_assert (status == STATUS_OK);
+    return bytes_of (body, len);
+}
+
+/* A call of one shard to another. */
+static struct services_reply ask (struct calls_world *world, uint32_t shard, uint32_t number, struct bytes body)
+{
+    struct calls_call call = {.method = method_by_number (number), .caller = &calls_node};
+    call.request = calls_zero (&world->step_arena, call.method->request->size);
+    enum status status =
+        codec_decode (call.method->request, body, CODEC_STRICT, &world->step_arena, call.request, NULL);
+    maitre_assert (status == STATUS_OK);
+    carry_out (&world->shards[shard], &call, body);
+    return call.reply;
+}
+
+static struct services_reply ask_txn (struct calls_world *world, struct txn_ask what)
+{
+    return ask (world, what.shard, what.method, what.body);
+}
+
+static bool read_reply (
+    struct calls_world *world, struct services_reply reply, const struct codec_type *type, void *value)
+{
+    return reply.status == STATUS_OK &&
+           codec_decode (type, reply.body, CODEC_STRICT, &world->step_arena, value, NULL) == STATUS_OK;
+}
+
+static void propose (struct calls_shard *shard, struct calls_call *call, struct bytes body, struct bytes prepared)
+{
+    struct calls_world *world = shard->world;
+    size_t len = 0, size = body.len + prepared.len + 256;
+    uint8_t *payload = calls_zero (&world->step_arena, size);
+    enum status status = services_encode_command (
+        call->method, &call->caller->principal, &call->request_id, world->now_ms, body, prepared, payload, size, &len);
+    maitre_assert (status == STATUS_OK);
+    calls_apply (shard, bytes_of (payload, len), call);
+}
+
+/* One attempt at a two-phase commit. Now and then the leader is lost after the votes, and the parts stay undecided. */
+static void coordinate (struct calls_shard *shard, struct calls_call *call, struct bytes body)
+{
+    struct calls_world *world = shard->world;
+    struct txn_ask asks[TXN_PARTS_MAX];
+    struct txn_answer votes[TXN_PARTS_MAX];
+    struct txn_call from = {call->method, call->caller->principal, call->request_id, body};
+    uint64_t attempt = ++world->attempts, version = 0;
+    size_t count = txn_asks (&shard->config, &shard->state, &from, attempt, &version, &world->step_arena, asks);
+    bool decides = true;
+    for (size_t i = 0; i < count; i++) {
+        struct services_reply vote = ask_txn (world, asks[i]);
+        votes[i] = (struct txn_answer){vote.status, bytes_text (vote.reason), bytes_text (vote.message), vote.body};
+        decides = decides && vote.status != STATUS_ABORTED && vote.status != STATUS_RESOURCE_EXHAUSTED &&
+                  vote.status != STATUS_UNIMPLEMENTED;
+    }
+    call->reply = (struct services_reply){.status = STATUS_UNAVAILABLE, .reason = "PART_FAILED"};
+    if (calls_chance (world, 3))
+        return;
+    if (decides)
+        propose (shard, call, body, txn_votes (votes, count, version, &world->step_arena));
+    struct services_reply reply = call->reply;
+    if (reply.status == STATUS_OK && !reply.replayed && !reply.waits)
+        return;
+    reply.reason = keep_text (world, reply.reason);
+    reply.message = keep_text (world, reply.message);
+    reply.body = keep (world, reply.body);
+    for (size_t i = 0; i < count; i++)
+        (void) ask_txn (world, txn_give_up (&shard->config, &asks[i].about, attempt, &world->step_arena));
+    call->reply = reply;
+}
+
+/* What node/identity makes of passwords and refresh tokens. Most of them are right. */
+static struct bytes verify (struct calls_world *world, struct calls_call *call, const struct services_prepare *prepare)
+{
+    uint8_t *verdict = calls_zero (&world->step_arena, 1 + ID_SIZE + 8 + sizeof HASH);
+    if (prepare->kind == SERVICES_PREPARE_HASH)
+        return BYTES_LITERAL (HASH);
+    call->proved = calls_chance (world, 80);
+    verdict[0] = call->proved;
+    if (prepare->kind == SERVICES_PREPARE_REFRESH) {
+        const struct refresh_request *request = call->request;
+        memcpy (verdict + 1, request->session.b, ID_SIZE);
+        bytes_put_u64 (verdict + 1 + ID_SIZE, request->sequence);
+        return bytes_of (verdict, 1 + ID_SIZE + 8);
+    }
+    bytes_put_u64 (verdict + 1, prepare->credentials_version);
+    memcpy (verdict + 1 + 8, HASH, sizeof HASH);
+    return bytes_of (verdict, 1 + 8 + (prepare->kind == SERVICES_PREPARE_CHANGE ? sizeof HASH - 1 : 0));
+}
+
+static void write_call (struct calls_shard *shard, struct calls_call *call, struct bytes body)
+{
+    struct calls_world *world = shard->world;
+    struct services_prepare prepare;
+    struct bytes logged;
+    services_prepare (&shard->config, &shard->state, call->method, &call->caller->principal, &call->request_id, body,
+        &world->service_arena, &prepare, &logged, &call->reply);
+    if (prepare.kind == SERVICES_PREPARE_PARTS)
+        coordinate (shard, call, body);
+    else if (prepare.kind == SERVICES_PREPARE_NONE)
+        propose (shard, call, logged, (struct bytes){0});
+    else if (prepare.kind != SERVICES_PREPARE_DONE)
+        propose (shard, call, logged, verify (world, call, &prepare));
+}
+
+static void carry_out (struct calls_shard *shard, struct calls_call *call, struct bytes body)
+{
+    struct calls_world *world = shard->world;
+    struct services_reply *reply = &call->reply;
+    uint32_t hash = 0;
+    if (id_is_zero (&call->request_id))
+        call->request_id =
+            calls_new_id (world, method_routing_hash (call->method, call->request, &hash) == STATUS_OK ? hash : 0);
+    calls_report_call (world, call, body);
+    arena_reset (&world->service_arena);
+    if (call->method->class == METHOD_WRITE || call->method->class == METHOD_SYSTEM_WRITE)
+        write_call (shard, call, body);
+    else
+        services_read (&shard->config, &shard->state, call->method, &call->caller->principal, body, world->now_ms,
+            &world->service_arena, reply);
+    reply->reason = keep_text (world, reply->reason);
+    reply->message = keep_text (world, reply->message);
+    reply->body = keep (world, reply->body);
+    calls_report_reply (call);
+    if (reply->status == STATUS_INTERNAL || reply->status == STATUS_DATA_LOSS)
+        calls_fail (reply->message, NULL);
+    if (world->changes_count > 0)
+        calls_fail ("the state changed outside a log entry", NULL);
+}
+
+/* A field of a decoded map; NULL when the type lacks it or it is absent. */
+static const void *field_of (const struct codec_type *type, const uint8_t *map, const char *name)
+{
+    const struct codec_field *field = codec_field_by_name (type, bytes_text (name));
+    return field != NULL && (!field->optional || *(const bool *) (map + field->has_offset)) ? map + field->offset
+                                                                                            : NULL;
+}
+
+/* A reply that says when a user changed makes the node end tokens: those of the session that it names, or all of the
+ * user's (node/calls/ended_tokens.c). A session that the call removed was the user's own, and gets a name that
+ * nothing else has; any other id is taken as it stands, so that the services cannot rely on the node to disarm it. */
+static void end_tokens (struct calls_world *world, const struct calls_call *call)
+{
+    const struct codec_type *type = call->method->reply;
+    if (codec_field_by_name (type, BYTES_LITERAL ("changed_ms")) == NULL)
+        return;
+    const uint8_t *reply = calls_decode (world, type, call->reply.body);
+    const struct id *user = field_of (type, reply, "user"), *session = field_of (type, reply, "session");
+    const uint64_t *changed_ms = field_of (type, reply, "changed_ms"), *roles = field_of (type, reply, "roles"),
+                   *revoked = field_of (type, reply, "revoked");
+    if (user == NULL || changed_ms == NULL)
+        return;
+    struct end_tokens_request request = {.id = *user,
+        .at_ms = *changed_ms,
+        .ends = roles == NULL || *roles == 0,
+        .has_roles = roles != NULL,
+        .roles = roles != NULL ? *roles : 0};
+    bool old = services_rules (&calls_shard_of (world, user)->rows) < RULES_3; /* its replies cannot change */
+    if (session != NULL)
+        request.id = old || (revoked != NULL && *revoked > 0) ? calls_new_id (world, 0) : *session;
+    (void) ask (world, 0, METHOD_NUMBER_AUTH_END_TOKENS, encode (world, &end_tokens_request_type, &request));
+}
+
+void calls_send (struct calls_world *world, struct calls_call *call)
+{
+    const struct method *method = call->method;
+    uint32_t hash = (uint32_t) calls_below (world, CALLS_SHARDS), shard = 0;
+    call->reply = (struct services_reply){.status = STATUS_INVALID_ARGUMENT, .reason = "NO_ROUTE"};
+    if (method->route != ROUTE_NONE && method_routing_hash (method, call->request, &hash) != STATUS_OK)
+        return;
+    if (method->class != METHOD_SYSTEM_READ && method->class != METHOD_SYSTEM_WRITE)
+        shard = placement_shard (hash, CALLS_SHARDS);
+    size_t favours = world->favours_count;
+    world->cause = call;
+    calls_note_favours (world, call);
+    carry_out (&world->shards[shard], call, encode (world, method->request, call->request));
+    if (call->reply.status != STATUS_OK)
+        world->favours_count = favours;
+    else
+        end_tokens (world, call);
+    world->cause = NULL;
+}
+
+/* ---- the shards' own work */
+
+static void run_timers (struct calls_shard *shard)
+{
+    uint8_t payload[64];
+    size_t len = 0;
+    for (unsigned round = 0;
+         services_encode_due (&shard->config, &shard->state, shard->world->now_ms, payload, sizeof payload, &len);
+         round++) {
+        if (round == ROUNDS_MAX)
+            calls_fail ("a timer stays due", NULL);
+        calls_apply (shard, bytes_of (payload, len), NULL);
+    }
+}
+
+static void send_news (struct calls_shard *shard, uint32_t to)
+{
+    struct calls_world *world = shard->world;
+    struct txn_place place = {0};
+    struct txn_ask what;
+    struct txn_follow_reply answer;
+    uint64_t heard = 0, index = 0;
+    uint32_t rows = 0;
+    while (txn_news (&shard->config, &shard->state, to, &place, &index, &rows, &world->step_arena, &what)) {
+        if (!read_reply (world, ask_txn (world, what), &txn_follow_reply_type, &answer))
+            calls_fail ("a shard refuses news of a booking", &what.about);
+        if (answer.news_count > 0) {
+            (void) ask_txn (
+                world, txn_pass_on (shard->config.shard, answer.news, answer.news_count, &world->step_arena));
+            break;
+        }
+        heard = index;
+    }
+    uint8_t payload[64];
+    size_t len = 0;
+    if (heard > 0 && txn_encode_followed (to, heard, world->now_ms, payload, sizeof payload, &len) == STATUS_OK)
+        calls_apply (shard, bytes_of (payload, len), NULL);
+}
+
+static void settle_doubts (struct calls_shard *shard)
+{
+    struct calls_world *world = shard->world;
+    struct txn_ask asks[ASKS_MAX];
+    struct txn_settle_reply answer;
+    struct id behind = {{0}};
+    size_t count = txn_doubts (
+        &shard->config, &shard->state, &behind, world->now_ms - TXN_DOUBT_MS, &world->step_arena, asks, ASKS_MAX);
+    for (size_t i = 0; i < count; i++)
+        if (read_reply (world, ask_txn (world, asks[i]), &txn_settle_reply_type, &answer) && !answer.decided)
+            (void) ask_txn (world, txn_give_up (&shard->config, &asks[i].about, asks[i].attempt, &world->step_arena));
+}
+
+static void serve_waiting (struct calls_shard *shard)
+{
+    struct calls_world *world = shard->world;
+    struct id waiting = {{0}};
+    while (txn_next_waiting (&shard->state, &waiting)) {
+        struct txn_ask what = {.shard = 0};
+        struct txn_look_reply look = {.free = true};
+        while (look.free &&
+               txn_look (&shard->config, &shard->state, &waiting, what.shard, world->now_ms, &world->step_arena, &what))
+            if (!read_reply (world, ask_txn (world, what), &txn_look_reply_type, &look) ||
+                what.method == METHOD_NUMBER_TXN_TRY)
+                break;
+    }
+}
+
+static void run_payment_steps (struct calls_shard *shard)
+{
+    struct calls_world *world = shard->world;
+    struct pay_ask asks[ASKS_MAX];
+    struct pay_place place = {0};
+    size_t count = pay_asks (&shard->config, &shard->state, world->now_ms, &place, &world->step_arena, asks, ASKS_MAX);
+    for (size_t i = 0; i < count; i++) {
+        struct services_reply reply = ask (world, asks[i].shard, asks[i].method, asks[i].body);
+        if (reply.status != STATUS_OK || asks[i].method != METHOD_NUMBER_PAY_DRAW || calls_chance (world, 5))
+            continue; /* a report that is lost makes the step happen again */
+        struct pay_ask report = pay_reported (&shard->config, &asks[i], reply.body, &world->step_arena);
+        (void) ask (world, report.shard, report.method, report.body);
+    }
+}
+
+void calls_background (struct calls_shard *shard)
+{
+    run_timers (shard);
+    if (shard->config.shard == 0)
+        return;
+    for (uint32_t to = txn_news_shard (&shard->state, 1); to != 0; to = txn_news_shard (&shard->state, to + 1))
+        send_news (shard, to);
+    run_payment_steps (shard);
+    if (calls_chance (shard->world, 20)) {
+        settle_doubts (shard);
+        serve_waiting (shard);
+    }
+}
