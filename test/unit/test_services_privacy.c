@@ -71,6 +71,20 @@ static enum status start (const struct principal *who, const char *login, const 
     return world_call (w, METHOD_NUMBER_MESSAGE_START, who, &request);
 }
 
+static void test_services_privacy__a_user_shares_no_id_with_a_conversation (void **state)
+{
+    (void) state;
+    struct principal nobody = rig_anonymous ();
+    struct id cy = auth_user_id (BYTES_LITERAL ("cyril"));
+    struct register_request request = {.login = BYTES_LITERAL ("cyril"), .password = AUTH_NO_SECRET};
+    struct id id = rig_request_id (w, METHOD_NUMBER_AUTH_REGISTER, &request);
+    world_raise (w, RULES_3);
+    assert_refused (start (&ann, "ann", &bob.id), STATUS_ALREADY_EXISTS, "EXISTS");
+    assert_int_equal (start (&ann, "ann", &cy), STATUS_OK);
+    assert_refused (world_call_as (w, METHOD_NUMBER_AUTH_REGISTER, &nobody, &id, &request, BYTES_LITERAL ("hash")),
+        STATUS_ALREADY_EXISTS, "LOGIN_TAKEN");
+}
+
 static void test_services_privacy__a_guest_finds_and_writes_to_nobody (void **state)
 {
     (void) state;
@@ -228,6 +242,7 @@ int main (void)
 {
     const struct CMUnitTest tests[] = {
         TEST (a_logout_names_no_foreign_session),
+        TEST (a_user_shares_no_id_with_a_conversation),
         TEST (a_guest_finds_and_writes_to_nobody),
         TEST (an_administrator_exports_no_messages),
         TEST (a_removed_courier_loses_the_order),
