@@ -79,7 +79,8 @@ void reserve_limit_index (struct service_call *call, const struct reservation *r
 void reserve_limit_recount (struct service_call *call, const struct reservation *reservation, struct recount *recount)
 {
     struct key key = key_pair (TABLE_CUSTOMER_HOLD, &reservation->customer, &reservation->reservation);
-    if (holds_or_waits (reservation) && service_exists (call, &key))
+    /* What has terms was stored under version 3, so it must have its row. An older hold may lack one. */
+    if (holds_or_waits (reservation) && (reservation->has_terms || service_exists (call, &key)))
         recount_index (recount, &key);
     reserve_guest_recount (call, reservation, recount);
 }
