@@ -171,6 +171,25 @@ static void test_shard_failures__a_hold_that_cannot_expire_does_not_keep_the_oth
     assert_int_equal (book (shard_world_leader (w))->status, STATUS_OK);
 }
 
+static void test_shard_failures__a_leader_screens_requests_before_the_upgrade (void **state)
+{
+    (void) state;
+    shard_world_close (w);
+    shard_world_init (w, &(struct shard_world_options){.founding_rules = RULES_2});
+    offer = shard_world_offer (w, 10);
+    leader = shard_world_leader (w);
+    struct principal who = world_principal (7, ROLE_CUSTOMER);
+    struct reserve_item item = world_item (&offer, 5, 1, 1);
+    struct reserve_create_request request = {
+        .reservation = offer, .mode = RESERVE_MODE_BOOK, .items = &item, .items_count = 1}; /* another thing's id */
+    uint64_t last_index = shard_world_status (w, leader).last_index;
+    uint64_t token = shard_world_call (w, leader, METHOD_NUMBER_RESERVE_CREATE, &who, NULL, &request);
+    assert_int_equal (shard_world_status (w, leader).last_index, last_index);
+    assert_string_equal (shard_world_wait (w, token)->reason, "EXISTS");
+    assert_int_equal (book (leader)->status, STATUS_OK);
+    assert_int_equal (shard_world_status (w, leader).rules, RULES_2);
+}
+
 int main (void)
 {
 #define TEST(name) cmocka_unit_test_setup_teardown (test_shard_failures__##name, set_up, tear_down)
@@ -181,6 +200,7 @@ int main (void)
         TEST (a_leader_that_fails_alone_hands_over),
         TEST (an_entry_that_fails_everywhere_is_never_skipped),
         TEST (a_hold_that_cannot_expire_does_not_keep_the_others),
+        TEST (a_leader_screens_requests_before_the_upgrade),
     };
     return cmocka_run_group_tests (tests, NULL, NULL);
 }
