@@ -245,6 +245,24 @@ static void test_money__kitchen_handles_no_money (void **state)
     assert_int_equal (hand_over (&clerk), STATUS_OK);
 }
 
+static void test_money__removed_clerk_loses_the_payments_that_they_entered (void **state)
+{
+    (void) state;
+    struct principal clerk = world_principal (21, ROLE_CUSTOMER), admin = world_admin ();
+    world_member (w, &hotel, &clerk, MEMBER_ROLE_STAFF);
+    struct id dish = put_offer (OFFER_KIND_DISH, 500, "GBP", false), order = world_id (w);
+    assert_int_equal (order_as (&ann, &order, &dish, 1), STATUS_OK);
+    assert_int_equal (pay (&clerk, &order, PAY_WAY_DESK, 0), STATUS_OK);
+    lead ();
+    struct remove_member_request removal = {.provider = hotel, .has_member = true, .member = clerk.id};
+    assert_int_equal (world_call (w, METHOD_NUMBER_CATALOG_REMOVE_MEMBER, &admin, &removal), STATUS_OK);
+    struct pay_get_request get = {.payment = payment};
+    struct pay_cancel_request cancel = {.payment = payment};
+    assert_refused (world_read (w, METHOD_NUMBER_PAY_GET, &clerk, &get), STATUS_NOT_FOUND, "NO_PAYMENT");
+    assert_refused (world_call (w, METHOD_NUMBER_PAY_CANCEL, &clerk, &cancel), STATUS_NOT_FOUND, "NO_PAYMENT");
+    assert_int_equal (world_read (w, METHOD_NUMBER_PAY_GET, &ann, &get), STATUS_OK);
+}
+
 /* ---- amounts */
 
 static void test_money__counts_only_in_its_currency (void **state)
@@ -348,6 +366,8 @@ int main (void)
         cmocka_unit_test_setup_teardown (
             test_money__reservation_with_a_persons_id_does_not_reach_their_payments, set_up, tear_down),
         cmocka_unit_test_setup_teardown (test_money__kitchen_handles_no_money, set_up, tear_down),
+        cmocka_unit_test_setup_teardown (
+            test_money__removed_clerk_loses_the_payments_that_they_entered, set_up, tear_down),
         cmocka_unit_test_setup_teardown (test_money__counts_only_in_its_currency, set_up, tear_down),
         cmocka_unit_test_setup_teardown (test_money__total_too_large_is_refused, set_up, tear_down),
         cmocka_unit_test_setup_teardown (test_money__goodwill_refund_outlasts_changes, set_up, tear_down),

@@ -122,7 +122,8 @@ bool payment_is_stuck (const struct payment *payment)
 
 bool payment_is_of_person (const struct payment *payment, const struct id *person)
 {
-    return id_equal (&payment->customer, person) || id_equal (&payment->payer, person);
+    return id_equal (&payment->customer, person) ||
+           (payment->way != PAY_WAY_DESK && id_equal (&payment->payer, person));
 }
 
 struct gathering {

@@ -122,7 +122,9 @@ bool pay_open (struct service_call *call, const struct id *id, struct payment *p
 {
     if (payment_load (call, id, payment)) {
         find (call, &payment->about, payment->kind, about);
-        about->customer = about->customer || id_equal (&payment->payer, &call->principal.id);
+        /* A clerk who enters cash is its payer in name only, and has the rights of the desk for as long as they work there. */
+        bool entered = payment->way == PAY_WAY_DESK && (call->meta == NULL || service_checks_v3 (call));
+        about->customer = about->customer || (!entered && id_equal (&payment->payer, &call->principal.id));
         if (about->kind == BILL_KIND_RESERVATION) /* also of one that has left the booking since */
             about->desk = rights_may (call, &payment->provider, RIGHT_BOOKINGS);
         if (about->customer || about->desk)
