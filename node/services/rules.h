@@ -67,6 +67,7 @@
  *   - money that is being refunded does not count as prepayment (bill_due)
  *   - a total above what can be charged is refused (bill_check_total)
  *   - only nodes make the calls between shards (txn.*, pay.Draw), administrators no longer do: service_is_node
+ *   - the customer that a request names is not a booking, a provider or another thing: ids_check_customer
  */
 #define RULES_3 3
 

@@ -1,4 +1,4 @@
-/* What only nodes may tell a shard, and reads of bookings that have items in other shards. */
+/* What only nodes may tell a shard, and how other calls meet a booking that has items in other shards. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
@@ -45,6 +45,24 @@ static void test_services_between_shards__a_list_by_day_passes_over_items_of_oth
     assert_int_equal (world_read (w, METHOD_NUMBER_RESERVE_LIST, &alice, &request), STATUS_OK);
 }
 
+static void test_services_between_shards__a_booking_is_nobodys_customer (void **state)
+{
+    (void) state;
+    struct principal admin = world_admin ();
+    struct id part, whole = make (RESERVE_MODE_BOOK, &part);
+    struct reserve_item item = {.offer = hall, .first = 2};
+    struct reserve_create_request request = {.reservation = world_id (w),
+        .mode = RESERVE_MODE_BOOK,
+        .items = &item,
+        .items_count = 1,
+        .has_customer = true,
+        .customer = whole};
+    assert_int_equal (world_call (w, METHOD_NUMBER_RESERVE_CREATE, &admin, &request), STATUS_INVALID_ARGUMENT);
+    assert_string_equal (w->reply.reason, "BAD_ID");
+    request.customer = bob.id;
+    assert_int_equal (world_call (w, METHOD_NUMBER_RESERVE_CREATE, &admin, &request), STATUS_OK);
+}
+
 #define TEST(name) cmocka_unit_test_setup_teardown (test_services_between_shards__##name, setup, teardown)
 
 int main (void)
@@ -52,6 +70,7 @@ int main (void)
     const struct CMUnitTest tests[] = {
         TEST (an_administrator_cannot_forge_news),
         TEST (an_administrator_cannot_draw_on_a_wallet),
+        TEST (a_booking_is_nobodys_customer),
         TEST (a_list_by_day_passes_over_items_of_other_shards),
     };
     return cmocka_run_group_tests (tests, NULL, NULL);

@@ -35,7 +35,8 @@ static bool check_header (struct service_call *call, const struct order_place_re
             "there is an order with this id; read it, or make a new id for a new order", &refusal);
         return false;
     }
-    if (call->damaged || !ids_claim (call, &request->order, ID_KIND_ORDER))
+    if (call->damaged || !ids_claim (call, &request->order, ID_KIND_ORDER) ||
+        (request->has_customer && !ids_check_customer (call, &request->customer)))
         return false;
     if (!service_exists (call, &provider)) {
         service_refuse_field (
