@@ -111,8 +111,9 @@ void *calls_load (struct calls_world *world, enum table table, const struct id *
 static void note_change (struct calls_shard *shard, struct bytes key)
 {
     struct calls_world *world = shard->world;
-    if (key.data[0] < TABLE_PROVIDER || key.data[0] == TABLE_EVENT || find_change (world, key) != NULL)
-        return; /* no invariant is about request records or the feed */
+    bool checked = key.data[0] >= TABLE_PROVIDER && key.data[0] != TABLE_EVENT; /* not request records or the feed */
+    if ((!checked && !shard->config.screening) || find_change (world, key) != NULL)
+        return;
     maitre_assert (world->changes_count < CALLS_CHANGES_MAX);
     world->changes[world->changes_count++] =
         (struct calls_change){.key = copy (&world->entry_arena, key), .before = read_row (shard, key)};
@@ -168,16 +169,39 @@ static void learn (struct calls_world *world, const struct calls_change *change)
     world->latest[found.table] = &world->known[i];
 }
 
+/* Before cluster version 3 a leader tries a command with that version's checks, and takes its writes back. */
+static bool passes_screening (struct calls_shard *shard, struct bytes payload, struct calls_call *call)
+{
+    struct calls_world *world = shard->world;
+    shard->config.screening = true;
+    if (services_apply (
+            &shard->config, &shard->state, payload, shard->index + 1, &world->service_arena, &call->reply) != STATUS_OK)
+        calls_fail ("a command halts its shard when it is screened", NULL);
+    shard->config.screening = false;
+    for (size_t i = 0; i < world->changes_count; i++) {
+        const struct calls_change *change = &world->changes[i];
+        if (change->before.data != NULL)
+            state_put (&shard->rows, change->key, change->before);
+        else
+            state_remove (&shard->rows, change->key);
+    }
+    world->changes_count = 0;
+    if (call->reply.status != STATUS_OK)
+        return false;
+    arena_reset (&world->service_arena);
+    return true;
+}
+
 void calls_apply (struct calls_shard *shard, struct bytes payload, struct calls_call *call)
 {
     struct calls_world *world = shard->world;
     struct services_reply reply;
     arena_reset (&world->entry_arena);
     arena_reset (&world->service_arena);
-    /* A leader screens commands before cluster version 3. What passes is applied in the same way, so one run does both. */
-    struct services_config config = shard->config;
-    config.screening = call != NULL && services_rules (&shard->rows) < RULES_3;
-    if (services_apply (&config, &shard->state, payload, ++shard->index, &world->service_arena, &reply) != STATUS_OK)
+    if (call != NULL && services_rules (&shard->rows) < RULES_3 && !passes_screening (shard, payload, call))
+        return;
+    if (services_apply (&shard->config, &shard->state, payload, ++shard->index, &world->service_arena, &reply) !=
+        STATUS_OK)
         calls_fail ("an entry halts its shard", NULL);
     if (call != NULL)
         call->reply = reply;
