@@ -40,6 +40,8 @@ static const char *const alloc_documented[] = {
     "waiting->memory != NULL",
     "shard_calls.c",
     "ring != NULL",
+    "overlay.c",
+    "row != NULL",
     "shard_snapshot_send.c",
     "chunk->data != NULL",
 };
