@@ -176,9 +176,9 @@ struct policy {
     bool has_guest_units;
     uint64_t guest_units; /* units in one booking without an account (a room for a night is one); default 30 */
     bool has_guest_daily_units;
-    uint64_t guest_daily_units; /* unpaid units that all customers without an account together take in 24 hours; default: ten times the capacity, at least 100 */
+    uint64_t guest_daily_units; /* unpaid units that all customers without an account together take in 24 hours; default: the capacity for 31 nights, or for 7 days of hours or slots, at least 100 */
     bool has_guest_percent;
-    uint64_t guest_percent; /* the share of each night, hour or slot that they may have unpaid together, rounded up; default 50 */
+    uint64_t guest_percent; /* the share of each night, hour or slot that they may have unpaid together, rounded up; default: no limit */
 };
 #define POLICY_ENCODED_MAX 80
 #define POLICY_ARENA_MAX (UINT64_C (0))

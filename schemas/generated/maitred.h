@@ -855,8 +855,8 @@ struct maitred_policy {
     bool has_prepaid;
     bool prepaid; /* a customer's booking is confirmed, and his order accepted, once it is paid */
     uint32_t guest_units; /* optional; units in one booking without an account (a room for a night is one); default 30 */
-    uint32_t guest_daily_units; /* optional; unpaid units that all customers without an account together take in 24 hours; default: ten times the capacity, at least 100 */
-    uint32_t guest_percent; /* optional; the share of each night, hour or slot that they may have unpaid together, rounded up; default 50 */
+    uint32_t guest_daily_units; /* optional; unpaid units that all customers without an account together take in 24 hours; default: the capacity for 31 nights, or for 7 days of hours or slots, at least 100 */
+    uint32_t guest_percent; /* optional; the share of each night, hour or slot that they may have unpaid together, rounded up; default: no limit */
 };
 
 /* What an offer costs on some days: a season, weekends. Of several prices that fit a day the last one counts. */
@@ -1541,6 +1541,8 @@ struct maitred_txn_look_request {
     struct maitre_id customer;
     const struct maitred_reserve_item *items;
     size_t items_count;
+    bool has_guest;
+    bool guest; /* the customer has no account, so the limits for guests apply */
 };
 
 struct maitred_txn_look_reply {
@@ -3197,8 +3199,9 @@ MAITRE_LAYOUT maitred_txn_settle_reply_layout = {sizeof (struct maitred_txn_sett
 MAITRE_FIELDS maitred_txn_look_request_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_txn_look_request, customer), MAITRE_ALONE, NULL},
     {2, sizeof (struct maitred_reserve_item), offsetof (struct maitred_txn_look_request, items), offsetof (struct maitred_txn_look_request, items_count), &maitred_reserve_item_layout},
+    {3, sizeof (bool), offsetof (struct maitred_txn_look_request, guest), offsetof (struct maitred_txn_look_request, has_guest), NULL},
 };
-MAITRE_LAYOUT maitred_txn_look_request_layout = {sizeof (struct maitred_txn_look_request), 2, maitred_txn_look_request_fields};
+MAITRE_LAYOUT maitred_txn_look_request_layout = {sizeof (struct maitred_txn_look_request), 3, maitred_txn_look_request_fields};
 MAITRE_FIELDS maitred_txn_look_reply_fields[] = {
     {1, sizeof (bool), offsetof (struct maitred_txn_look_reply, free), MAITRE_ALONE, NULL},
 };

@@ -152,9 +152,11 @@ struct txn_look_request {
     struct id customer;
     struct reserve_item *items; /* 1..16 */
     size_t items_count;
+    bool has_guest;
+    bool guest; /* the customer has no account, so the limits for guests apply */
 };
 #define TXN_LOOK_REQUEST_ITEMS_COUNT_MAX 16
-#define TXN_LOOK_REQUEST_ENCODED_MAX 677
+#define TXN_LOOK_REQUEST_ENCODED_MAX 679
 #define TXN_LOOK_REQUEST_ARENA_MAX (UINT64_C (0) \
     + 16 * sizeof (struct reserve_item) + ARENA_ALIGNMENT)
 extern const struct codec_type txn_look_request_type;

@@ -373,8 +373,8 @@ static const struct web_field policy_fields[] = {
     {.name = "guests", .doc = "customers without an account may book, too", .form = WEB_PLAIN},
     {.name = "prepaid", .doc = "a customer's booking is confirmed, and his order accepted, once it is paid", .form = WEB_PLAIN},
     {.name = "guest_units", .doc = "units in one booking without an account (a room for a night is one); default 30", .form = WEB_PLAIN},
-    {.name = "guest_daily_units", .doc = "unpaid units that all customers without an account together take in 24 hours; default: ten times the capacity, at least 100", .form = WEB_PLAIN},
-    {.name = "guest_percent", .doc = "the share of each night, hour or slot that they may have unpaid together, rounded up; default 50", .form = WEB_PLAIN},
+    {.name = "guest_daily_units", .doc = "unpaid units that all customers without an account together take in 24 hours; default: the capacity for 31 nights, or for 7 days of hours or slots, at least 100", .form = WEB_PLAIN},
+    {.name = "guest_percent", .doc = "the share of each night, hour or slot that they may have unpaid together, rounded up; default: no limit", .form = WEB_PLAIN},
 };
 static const struct web_type policy_web = {&policy_type, policy_fields, ""};
 

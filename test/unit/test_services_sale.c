@@ -5,6 +5,7 @@
 #include <setjmp.h>
 #include <cmocka.h>
 
+#include "node/services/pay/pay.h"
 #include "test/support/two_shards.h"
 
 #define DAY_MS UINT64_C (86400000)
@@ -21,6 +22,8 @@
 static const struct policy three_nights = {.has_least_buckets = true, .least_buckets = 3};
 static const struct policy one_minute = {.has_hold_ttl_ms = true, .hold_ttl_ms = 60000};
 static const struct policy for_guests = {.has_guests = true, .guests = true};
+static const struct policy half_for_guests = {
+    .has_guests = true, .guests = true, .has_guest_percent = true, .guest_percent = 50};
 static struct principal desk;
 
 /* Ten rooms of a new provider, whose staff is `desk`. */
@@ -238,7 +241,7 @@ static void test_services_sale__newer_ids_do_not_hide_a_hold (void **state)
 static void test_services_sale__guests_share_half_of_each_night (void **state)
 {
     (void) state;
-    struct id room = put_rooms (w, for_guests);
+    struct id room = put_rooms (w, half_for_guests);
     struct principal guest = fresh_guest ();
     assert_reason (w, take (guest, BOOK, &room, 0, 31, 1), "GUEST_LIMIT");
     assert_int_equal (take (guest, BOOK, &room, 10, 2, 5), STATUS_OK);
@@ -259,8 +262,9 @@ static void test_services_sale__fresh_guest_keys_share_one_daily_limit (void **s
 {
     (void) state;
     struct id room = put_rooms (w, for_guests);
-    for (uint64_t i = 0; i < 4; i++)
-        assert_int_equal (take (fresh_guest (), BOOK, &room, 5 * i, 5, 5), STATUS_OK);
+    assert_reason (w, take (fresh_guest (), HOLD, &room, 0, 8, 10), "GUEST_LIMIT");
+    for (uint64_t night = 0; night < 31; night++)
+        assert_int_equal (take (fresh_guest (), BOOK, &room, night, 1, 10), STATUS_OK);
     assert_reason (w, take (fresh_guest (), BOOK, &room, 50, 1, 1), "GUEST_LIMIT");
     w->now_ms += DAY_MS;
     assert_int_equal (take (fresh_guest (), BOOK, &room, 50, 1, 1), STATUS_OK);
@@ -296,6 +300,117 @@ static void test_services_sale__parts_count_for_the_limits_of_guests (void **sta
     struct id id = world_id (w);
     struct txn_ask ask = prepare (&request, &id, 2);
     assert_reason (o, deliver (o, &ask), "GUEST_LIMIT");
+}
+
+static void test_services_sale__guests_fill_a_week_of_slots_in_a_day (void **state)
+{
+    (void) state;
+    const uint64_t week = UINT64_C (7) * 96;
+    struct put_offer_request tables = rooms (w, for_guests);
+    tables.has_bucket_kind = tables.has_slot_minutes = true;
+    tables.bucket_kind = BUCKET_KIND_SLOT;
+    tables.slot_minutes = 15;
+    tables.first_bucket = w->now_ms / 900000 + 96;
+    tables.last_bucket = tables.first_bucket + week;
+    struct id table = world_put_offer (w, &tables);
+    for (uint64_t slot = 0; slot < week; slot += 3)
+        assert_int_equal (take (fresh_guest (), BOOK, &table, tables.first_bucket + slot, 3, 10), STATUS_OK);
+    assert_reason (w, take (fresh_guest (), BOOK, &table, tables.last_bucket, 1, 1), "GUEST_LIMIT");
+}
+
+/* Enters the payment, and carries out its steps as the leader does. */
+static void pay_at_desk (const struct pay_create_request *request)
+{
+    struct pay_place place = {0};
+    struct pay_ask ask;
+    assert_int_equal (world_call (w, METHOD_NUMBER_PAY_CREATE, &desk, request), STATUS_OK);
+    for (int round = 0; round < 6; round++)
+        if (pay_asks (&w->config, &w->state, w->now_ms, &place, &arena, &ask, 1) > 0)
+            assert_int_equal (deliver (w, &(struct txn_ask){.method = ask.method, .body = ask.body}), STATUS_OK);
+}
+
+static void test_services_sale__a_guest_who_paid_in_full_does_not_count (void **state)
+{
+    (void) state;
+    struct id room = put_rooms (w, half_for_guests);
+    assert_int_equal (take (fresh_guest (), BOOK, &room, 10, 1, 5), STATUS_OK);
+    struct pay_create_request pay = {
+        .payment = world_id (w), .about = made, .way = PAY_WAY_DESK, .has_amount_minor = true, .amount_minor = 1};
+    pay_at_desk (&pay);
+    assert_reason (w, take (fresh_guest (), BOOK, &room, 10, 1, 1), "GUEST_LIMIT");
+    pay.payment = world_id (w);
+    pay.has_amount_minor = false;
+    pay_at_desk (&pay);
+    assert_int_equal (take (fresh_guest (), BOOK, &room, 10, 1, 5), STATUS_OK);
+}
+
+static void test_services_sale__a_guest_waits_for_room_in_the_share (void **state)
+{
+    (void) state;
+    struct id room = put_rooms (w, half_for_guests), waiting[2];
+    struct principal guest = fresh_guest ();
+    assert_int_equal (take (guest, BOOK, &room, 10, 1, 5), STATUS_OK);
+    struct id of_guest = made;
+    assert_int_equal (take (alice, BOOK, &room, 10, 1, 5), STATUS_OK);
+    struct id of_alice = made;
+    for (size_t i = 0; i < 2; i++) {
+        assert_int_equal (take (fresh_guest (), RESERVE_MODE_WAITLIST, &room, 10, 1, 3), STATUS_OK);
+        waiting[i] = made;
+    }
+    assert_int_equal (world_resolve (w, METHOD_NUMBER_RESERVE_CANCEL, &alice, &of_alice), STATUS_OK);
+    (void) world_tick (w);
+    assert_int_equal (world_reservation (w, &waiting[0]).stage, RESERVE_STAGE_WAITING);
+    assert_int_equal (world_resolve (w, METHOD_NUMBER_RESERVE_CANCEL, &guest, &of_guest), STATUS_OK);
+    (void) world_tick (w);
+    assert_int_equal (world_reservation (w, &waiting[0]).state, RESERVE_STATE_HELD);
+    assert_int_equal (world_reservation (w, &waiting[1]).stage, RESERVE_STAGE_WAITING);
+}
+
+/* What the other shard says when the leader asks whether a waiting reservation's items are free. */
+static bool looks_free (const struct id *waiting)
+{
+    struct txn_ask ask;
+    struct txn_look_request request;
+    struct txn_look_reply reply;
+    assert_true (txn_look (&w->config, &w->state, waiting, 0, w->now_ms, &arena, &ask));
+    assert_int_equal (codec_decode (&txn_look_request_type, ask.body, CODEC_STRICT, &arena, &request, NULL), STATUS_OK);
+    assert_int_equal (world_read (o, ask.method, &node, &request), STATUS_OK);
+    world_reply (o, &txn_look_reply_type, &reply);
+    return reply.free;
+}
+
+static void test_services_sale__waiting_across_shards_keeps_the_share (void **state)
+{
+    (void) state;
+    struct policy one_room = half_for_guests;
+    struct id waiting[2], blocking;
+    one_room.guest_percent = 10;
+    hall = put_rooms (w, for_guests);
+    music = put_rooms (o, one_room);
+    struct reserve_item items[2], all = world_item (&music, 1, 1, 10);
+    assert_int_equal (world_reserve (o, &bob, BOOK, &all, 1, &blocking), STATUS_OK);
+    for (size_t i = 0; i < 2; i++) {
+        alice = fresh_guest ();
+        struct reserve_create_request join = both (items, RESERVE_MODE_WAITLIST);
+        struct id id = world_id (w);
+        struct txn_ask ask = prepare (&join, &id, 1);
+        assert_reason (o, deliver (o, &ask), "SOLD_OUT");
+        assert_int_equal (world_call_as (w, METHOD_NUMBER_RESERVE_CREATE, &alice, &id, &join, vote ()), STATUS_OK);
+        waiting[i] = join.reservation;
+    }
+    assert_int_equal (world_resolve (o, METHOD_NUMBER_RESERVE_CANCEL, &bob, &blocking), STATUS_OK);
+    for (size_t i = 0; i < 2; i++) {
+        struct txn_try_request try = {.reservation = waiting[i]};
+        struct id id = world_id (w);
+        uint64_t version;
+        assert_int_equal (looks_free (&waiting[i]), i == 0);
+        struct txn_ask ask = ask_for (METHOD_NUMBER_TXN_TRY, &try, &id, 2, &version);
+        assert_int_equal (deliver (o, &ask) == STATUS_OK, i == 0);
+        (void) world_call_as (w, METHOD_NUMBER_TXN_TRY, &node, &id, &try, vote_on (version));
+        tell (w, o);
+    }
+    assert_int_equal (world_reservation (w, &waiting[0]).state, RESERVE_STATE_HELD);
+    assert_int_equal (world_reservation (w, &waiting[1]).stage, RESERVE_STAGE_WAITING);
 }
 
 /* ---- cluster version 2 */
@@ -336,7 +451,9 @@ static void test_services_sale__holds_of_version_2_count_once_and_end_cleanly (v
     assert_int_equal (take (alice, HOLD, &room, 0, 10, 1), STATUS_OK);
     assert_reason (w, take (alice, HOLD, &room, 0, 1, 1), "HOLD_LIMIT");
     assert_int_equal (world_resolve (w, METHOD_NUMBER_RESERVE_CONFIRM, &guest, &old), STATUS_OK);
-    assert_reason (w, take (fresh_guest (), BOOK, &room, 0, 1, 5), "GUEST_LIMIT");
+    for (uint64_t night = 20; night < 81; night++)
+        assert_int_equal (take (fresh_guest (), BOOK, &room, night, 1, 5), STATUS_OK);
+    assert_reason (w, take (fresh_guest (), BOOK, &room, 90, 1, 4), "GUEST_LIMIT");
     w->now_ms += DAY_MS;
     while (world_tick (w))
         continue;
@@ -361,6 +478,10 @@ int main (void)
         TEST (test_services_sale__fresh_guest_keys_share_one_daily_limit),
         TEST (test_services_sale__a_provider_changes_the_limits_for_guests),
         TEST (test_services_sale__parts_count_for_the_limits_of_guests),
+        TEST (test_services_sale__guests_fill_a_week_of_slots_in_a_day),
+        TEST (test_services_sale__a_guest_who_paid_in_full_does_not_count),
+        TEST (test_services_sale__a_guest_waits_for_room_in_the_share),
+        TEST (test_services_sale__waiting_across_shards_keeps_the_share),
         TEST (test_services_sale__a_version_2_leader_refuses_what_is_harmful),
         TEST (test_services_sale__holds_of_version_2_count_once_and_end_cleanly),
     };

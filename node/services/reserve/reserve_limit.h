@@ -15,13 +15,23 @@
 /* The defaults of an offer's policy; schemas/catalog.cddl. */
 #define RESERVE_GUEST_UNITS_DEFAULT 30
 #define RESERVE_GUEST_DAILY_UNITS_LEAST 100
-#define RESERVE_GUEST_DAILY_CAPACITIES 10
-#define RESERVE_GUEST_PERCENT_DEFAULT 50
+#define RESERVE_GUEST_DAILY_NIGHTS 31
+#define RESERVE_GUEST_DAILY_DAYS_OF_SLOTS 7
 
 /* False after refusing (GUEST_LIMIT) a basket that is too much for a caller without an account. `old` is the reservation
  * whose items it replaces, or NULL. */
 bool reserve_guest_may_take (
     struct service_call *call, const struct reserve_basket *basket, const struct reservation *old);
+
+/* The same for joining the waiting list, which takes nothing of the guests' share yet. */
+bool reserve_guest_may_wait (struct service_call *call, const struct reserve_basket *basket);
+
+/* Whether the limits let a waiting customer have a place now; refuses nothing. Items that wait in another shard have no
+ * stage here, and count as a new booking. Precondition: the items are within their offers' ranges. */
+bool reserve_guest_fits (struct service_call *call, const struct reservation *waiting);
+
+/* True for a guest's reservation with an offer that sets guest_percent. */
+bool reserve_guest_has_share (struct service_call *call, const struct reservation *reservation);
 
 /* Updates the rows of a reservation that is about to be stored: all of them, and those in TABLE_GUEST_ITEM. */
 void reserve_limit_index (struct service_call *call, const struct reservation *reservation);

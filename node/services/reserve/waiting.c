@@ -52,7 +52,7 @@ bool waiting_begin (struct service_call *call, const struct reserve_basket *bask
             reservation->waits_until_ms = end_ms;
     }
     maitre_assert (reservation->waits_until_ms > call->time_ms);
-    return reserve_guest_may_take (call, basket, NULL);
+    return reserve_guest_may_wait (call, basket);
 }
 
 void waiting_end (struct service_call *call, struct reservation *waiting, const struct id *actor)
@@ -100,6 +100,8 @@ static struct counter_plan *plan_hold (struct service_call *call, struct reserva
             plan, &head, item->first, reserve_item_count (item), (int32_t) reserve_item_quantity (item), 0);
     }
     if (counter_plan_check (plan, &shortage) != COUNTER_FITS && !PLANTED (WAITING_GETS_WHAT_IS_TAKEN))
+        return NULL;
+    if (!reserve_guest_fits (call, held))
         return NULL;
     reserve_bill_put (bill, held);
     return plan;
@@ -256,9 +258,10 @@ uint64_t waiting_place (struct service_call *call, const struct reservation *wai
 
 bool waiting_is_forgotten (struct service_call *call, const struct reservation *waiting)
 {
-    /* Near its end a change of the provider's time zone may decide. */
+    /* Near its end a change of the provider's time zone may decide. A payment or a check-in makes room in the guests'
+     * share without freeing stock, so nobody is served then. */
     if (waiting->has_wanted || waiting->waits_until_ms <= call->time_ms + 2 * DAY_MS ||
-        hold_first_due (call->state) == 0)
+        hold_first_due (call->state) == 0 || reserve_guest_has_share (call, waiting))
         return false;
     return waiting_fits (call, waiting);
 }

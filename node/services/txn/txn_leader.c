@@ -83,6 +83,8 @@ static bool read_try (struct service_call *call, struct txn_prepare_request *com
     if (!service_load (call, &key, &reservation_type, whole) || !whole->has_wanted)
         return false;
     common->actor = (struct actor){.principal = whole->customer, .kind = PRINCIPAL_KIND_USER, .roles = ROLE_CUSTOMER};
+    if (whole->guest && services_rules (call->state) >= RULES_3)
+        common->actor.kind = PRINCIPAL_KIND_GUEST;
     common->customer = whole->customer;
     common->hold = common->has_answer_ms = true;
     common->answer_ms = WAITING_ANSWER_MS;

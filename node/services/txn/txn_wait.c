@@ -20,14 +20,17 @@ static bool load (struct service_call *call, const struct id *id, struct reserva
 void txn_look_read (struct service_call *call)
 {
     const struct txn_look_request *request = call->request;
-    struct reservation wanted = {
-        .customer = request->customer, .items = request->items, .items_count = request->items_count};
+    struct reservation wanted = {.customer = request->customer,
+        .items = request->items,
+        .items_count = request->items_count,
+        .guest = request->has_guest && request->guest};
     struct txn_look_reply reply = {.free = true};
     struct offer_head head;
     if (!txn_from_node (call))
         return;
     for (size_t i = 0; i < request->items_count; i++)
-        reply.free = reply.free && offer_head_load (call, &request->items[i].offer, &head);
+        reply.free =
+            reply.free && offer_head_load (call, &request->items[i].offer, &head) && (head.guests || !wanted.guest);
     reply.free = reply.free && waiting_fits (call, &wanted);
     service_reply_ok (call, &txn_look_reply_type, &reply);
 }
@@ -131,6 +134,7 @@ bool txn_look (const struct services_config *config, struct state *state, const 
     }
     struct txn_look_request request = {
         .customer = waiting.customer, .items = service_alloc (&call, waiting.wanted_count * sizeof *request.items)};
+    request.has_guest = request.guest = waiting.guest && call.rules >= RULES_3;
     for (size_t i = 0; i < waiting.wanted_count; i++)
         if (placement_shard (id_hash (&waiting.wanted[i].offer), config->shard_count) == shard)
             request.items[request.items_count++] = waiting.wanted[i];
