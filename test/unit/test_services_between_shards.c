@@ -63,6 +63,28 @@ static void test_services_between_shards__a_booking_is_nobodys_customer (void **
     assert_int_equal (world_call (w, METHOD_NUMBER_RESERVE_CREATE, &admin, &request), STATUS_OK);
 }
 
+static void test_services_between_shards__a_part_that_ended_drops_its_prepared_move (void **state)
+{
+    (void) state;
+    uint64_t version;
+    struct id part, whole = make (RESERVE_MODE_HOLD, &part), request_id = world_id (w);
+    tell (w, o);
+    struct reserve_item items[2] = {{.offer = hall, .first = 1}, {.offer = music, .first = 2}};
+    struct reserve_move_request move = {.reservation = whole, .items = items, .items_count = 2};
+    struct txn_ask ask = ask_for (METHOD_NUMBER_RESERVE_MOVE, &move, &request_id, 2, &version);
+    assert_int_equal (deliver (o, &ask), STATUS_OK);
+    assert_int_equal (
+        world_call_as (w, METHOD_NUMBER_RESERVE_MOVE, &alice, &request_id, &move, vote_on (version)), STATUS_OK);
+    assert_int_equal (world_resolve (w, METHOD_NUMBER_RESERVE_RELEASE, &alice, &whole), STATUS_OK);
+
+    /* The whole's answer to older news of the part overtakes the news of the move. */
+    struct txn_news over = {.to = part, .from = whole, .has_state = true, .state = RESERVE_STATE_RELEASED};
+    ask = txn_pass_on (2, &over, 1, &arena);
+    assert_int_equal (deliver (o, &ask), STATUS_OK);
+    tell (w, o);
+    assert_int_equal (taken_at (o, &music, 1) + taken_at (o, &music, 2), 0);
+}
+
 #define TEST(name) cmocka_unit_test_setup_teardown (test_services_between_shards__##name, setup, teardown)
 
 int main (void)
@@ -71,6 +93,7 @@ int main (void)
         TEST (an_administrator_cannot_forge_news),
         TEST (an_administrator_cannot_draw_on_a_wallet),
         TEST (a_booking_is_nobodys_customer),
+        TEST (a_part_that_ended_drops_its_prepared_move),
         TEST (a_list_by_day_passes_over_items_of_other_shards),
     };
     return cmocka_run_group_tests (tests, NULL, NULL);

@@ -29,8 +29,12 @@ static void become (struct service_call *call, const struct txn_prepared *prepar
     enum reserve_state state = (enum reserve_state) part.state;
     struct key key = key_entity (TABLE_PREPARED, &part.reservation);
     bool moved = prepared->has_taken && reserve_load (call, &part.reservation, &present);
+    if (moved && present.state >= RESERVE_STATE_RELEASED) { /* it heard first that the whole is over */
+        txn_drop (call, prepared);
+        return;
+    }
     service_remove (call, &key);
-    if (moved && present.state != state) { /* nobody could change it meanwhile */
+    if (moved && present.state != state) { /* nobody else could change it meanwhile */
         service_damage (call);
         return;
     }
