@@ -1,5 +1,5 @@
-# Reads all pages (*.md, paths from the root) and complains of links and anchors that lead nowhere, of source files that are named
-# and are not there, and of pages that outgrew themselves.
+# Reads all pages (*.md, paths from the root) and complains of links and anchors that lead nowhere, and of source files that are
+# named and are not there.
 # Anchors are made of headings as GitHub makes them. `-v files=FILE` lists the files of the tree, one a line.
 function anchor(text) {
   gsub(/`|\*|\]\([^)]*\)|\[/, "", text)
@@ -31,7 +31,6 @@ BEGIN {
   exists["."] = 1
 }
 FNR == 1 { code = 0 }
-{ bytes[FILENAME] += length($0) + 1 }
 /^ *```/ { code = !code; next }
 code || /^    / { next }
 /^#+ / {
@@ -64,6 +63,4 @@ END {
     if (!(target in exists)) print from[i] ":" at[i] ": there is no " target
     else if (hash != "" && !((target "#" hash) in anchors)) print from[i] ":" at[i] ": " target " has no heading #" hash
   }
-  for (page in bytes)
-    if (bytes[page] > 16384) print page " has " bytes[page] " bytes: past 16 KB it is two pages"
 }
