@@ -53,6 +53,7 @@
  *   - a timer entry can leave out what is due before a given time (log-entry.from)
  *   - a reservation keeps its cancellation terms, a move does not reduce the fee, and each item's fee is at most its own price;
  *     only the desk gives back what is past: reserve_terms.h
+ *   - adjoining items are one stay; a change by the desk makes cancelling neither late sooner nor dearer (reserve_terms.h)
  *   - confirming a part of a hold does not pass its note to another provider (reserve_resolve.c)
  *   - orders, moves and confirmed parts of holds pass all rules of their offers (sale.h)
  *   - requests and moved holds last no longer than their offers hold (hold.h); approval waits for prepayment

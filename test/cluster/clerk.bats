@@ -35,8 +35,8 @@ says() {
   says "confirmed: $(day 10), 2 nights*Ben Okri*" reserve create "Double:$(day 10):2:2" --for "Ben Okri"
 
   says "confirmed: $(day 7), 2 nights, 2 x Double, GBP 360.00, Ann Daly; fee GBP 20.00*" reserve move "Ann Daly" "Double:$(day 7):2:2"
-  # A night given back late, then the others: the fee is due each time.
-  says "cancelled: $(day 7), 2 nights*GBP 360.00, Ann Daly; fee GBP 40.00*" reserve cancel "Ann Daly"
+  # The desk has charged the whole fee for the night given back, so cancelling the others adds nothing to it.
+  says "cancelled: $(day 7), 2 nights*GBP 360.00, Ann Daly; fee GBP 20.00*" reserve cancel "Ann Daly"
   says "*$(day 7) *3 of 3*" avail check "Double:$(day 7)"
 
   says "confirmed: $(day 0), 2 nights*Cara Finn*" reserve create "Double:$(day 0):2" --for "Cara Finn"
@@ -57,7 +57,7 @@ says() {
 
   maitre reserve list --csv >list.csv
   # from,length,provider,what,units,price,total,fee,due,currency,state,guest,...
-  same "Ann Daly 40.00 cancelled" "$(awk -F, '$12 == "Ann Daly" {print $12, $9, $11}' list.csv)"
+  same "Ann Daly 20.00 cancelled" "$(awk -F, '$12 == "Ann Daly" {print $12, $9, $11}' list.csv)"
   same "Ben Okri 360.00 confirmed" "$(awk -F, '$12 == "Ben Okri" {print $12, $9, $11}' list.csv)"
 }
 

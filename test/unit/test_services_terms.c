@@ -267,7 +267,115 @@ static void test_terms__a_fee_keeps_its_currency (void **state)
     assert_refused (move (&id, &abroad, 1), STATUS_INVALID_ARGUMENT, "CURRENCY_MIXED"); /* an earlier fee, too */
 }
 
+static void test_terms__adjoining_items_are_one_stay (void **state)
+{
+    struct world *at = shard_of_room (state);
+    struct put_offer_request firm = new_room (at, late_fee (2, 0)), room = new_room (at, late_fee (2, 8000));
+    struct reserve_item items[] = {anchor (), stay (&firm, 1, 6), stay (&firm, 2, 5)};
+    struct id id = book (items, 2, NULL);
+    for (uint64_t nights = 1; nights <= 2; nights++) { /* adjoining, then overlapping */
+        items[1] = stay (&firm, 1, nights);
+        assert_int_equal (move (&id, items, 3), STATUS_OK);
+        assert_refused (move (&id, items, 2), STATUS_FAILED_PRECONDITION, "WINDOW");
+    }
+    items[1] = stay (&room, 2, 2);
+    items[2] = stay (&room, 1, 1);
+    struct id split = book (items, 3, NULL);
+    items[1] = stay (&room, 3, 2);
+    struct id apart = book (items, 3, NULL);
+    assert_int_equal (cancel (&alice, &split), 8000);
+    assert_int_equal (cancel (&alice, &apart), NIGHT_MINOR);
+}
+
 /* ---- what a provider tries */
+
+/* Alice books `before`, and the desk moves it. */
+static struct id moved_by_desk (struct world *at, struct reserve_item before, struct reserve_item *after, size_t count)
+{
+    struct reserve_item items[] = {anchor (), before};
+    struct id part = {0}, id = at == w ? book (&before, 1, NULL) : book (items, 2, &part);
+    assert_int_equal (world_move (at, &desk, at == w ? &id : &part, after, count), STATUS_OK);
+    tell (o, w);
+    return id;
+}
+
+static void test_terms__the_desk_cannot_bring_the_deadline_forward (void **state)
+{
+    struct world *at = shard_of_room (state);
+    struct put_offer_request room = new_room (at, late_fee (3, 8000)), firm = new_room (at, late_fee (3, 0));
+    struct reserve_item soon = stay (&room, 2, 3), firm_soon = stay (&firm, 2, 3);
+    struct id far = moved_by_desk (at, stay (&room, 200, 3), &soon, 1);
+    struct id firm_far = moved_by_desk (at, stay (&firm, 200, 3), &firm_soon, 1);
+    struct id early = moved_by_desk (at, stay (&room, 3, 3), &soon, 1);
+    struct id late = moved_by_desk (at, stay (&room, 3, 3), &soon, 1);
+    assert_int_equal (cancel (&alice, &early), 0);
+    pass_days (1);
+    assert_int_equal (cancel (&alice, &late), 8000); /* the deadline that she had still holds */
+    assert_int_equal (cancel (&alice, &far), 0);
+    assert_int_equal (cancel (&alice, &firm_far), 0);
+}
+
+static void test_terms__the_desk_cannot_raise_the_fee (void **state)
+{
+    (void) state;
+    struct put_offer_request room = new_room (w, late_fee (3, 9000));
+    struct reserve_item rooms = stay (&room, 1, 3), each[] = {rooms, rooms, rooms}, later = stay (&room, 2, 3);
+    rooms.quantity = 3;
+    struct id split = moved_by_desk (w, rooms, each, 3), shifted = moved_by_desk (w, each[0], &later, 1);
+    assert_int_equal (cancel (&alice, &split), 9000);
+    for (int i = 0; i < 2; i++) {
+        assert_int_equal (world_move (w, &desk, &shifted, each, 1), STATUS_OK);
+        assert_int_equal (world_move (w, &desk, &shifted, &later, 1), STATUS_OK);
+    }
+    assert_int_equal (cancel (&desk, &shifted), 9000);
+    struct id held = world_take (w, &alice, RESERVE_MODE_HOLD, &room.offer, today () + 200, 1);
+    assert_int_equal (world_move (w, &desk, &held, each, 1), STATUS_OK);
+    assert_int_equal (world_resolve (w, METHOD_NUMBER_RESERVE_CONFIRM, &desk, &held), STATUS_OK);
+    assert_int_equal (cancel (&desk, &held), 0);
+}
+
+/* The first item is in the first shard, and the second in the other. */
+static void move_as_operator (const struct id *booking, struct reserve_item *items)
+{
+    struct reserve_move_request request = {.reservation = *booking, .items = items, .items_count = 2};
+    struct principal guest = alice;
+    struct id id = world_id (w);
+    uint64_t version;
+    alice = world_admin (); /* ask_for calls as alice */
+    struct txn_ask ask = ask_for (METHOD_NUMBER_RESERVE_MOVE, &request, &id, w->serial, &version);
+    assert_int_equal (deliver (o, &ask), STATUS_OK);
+    assert_int_equal (
+        world_call_as (w, METHOD_NUMBER_RESERVE_MOVE, &alice, &id, &request, vote_on (version)), STATUS_OK);
+    alice = guest;
+    tell (w, o);
+}
+
+static void test_terms__an_operators_move_is_deducted_once_in_the_shard_that_charged_it (void **state)
+{
+    (void) state;
+    struct put_offer_request near = new_room (w, late_fee (7, 3000)), far = new_room (o, late_fee (7, 2000));
+    struct reserve_item items[] = {stay (&near, 1, 3), stay (&far, 1, 3)};
+    struct id booking = book (items, 2, NULL);
+    items[1] = stay (&far, 1, 2);
+    move_as_operator (&booking, items);
+    assert_int_equal (fee (&booking), 2000);
+    assert_int_equal (cancel (&alice, &booking), 3000 + 2000);
+}
+
+static void test_terms__the_desk_cannot_raise_the_fee_by_confirming_in_pieces (void **state)
+{
+    (void) state;
+    struct put_offer_request room = new_room (w, late_fee (3, 9000));
+    struct reserve_item rooms = stay (&room, 1, 3), each[] = {rooms, rooms, rooms};
+    rooms.quantity = 3;
+    struct reserve_create_request create = {
+        .reservation = world_id (w), .mode = RESERVE_MODE_HOLD, .items = &rooms, .items_count = 1};
+    struct reserve_confirm_request confirm = {
+        .reservation = create.reservation, .has_items = true, .items = each, .items_count = 3};
+    assert_int_equal (world_call (w, METHOD_NUMBER_RESERVE_CREATE, &alice, &create), STATUS_OK);
+    assert_int_equal (world_call (w, METHOD_NUMBER_RESERVE_CONFIRM, &desk, &confirm), STATUS_OK);
+    assert_int_equal (cancel (&desk, &create.reservation), 9000);
+}
 
 static void test_terms__the_desk_cannot_add_a_fee_to_a_hold (void **state)
 {
@@ -430,6 +538,11 @@ int main (void)
         BOTH (test_terms__a_fee_is_at_most_the_price_of_its_own_item),
         BOTH (test_terms__the_time_to_cancel_runs_from_when_the_offer_was_added),
         BOTH (test_terms__a_fee_keeps_its_currency),
+        BOTH (test_terms__adjoining_items_are_one_stay),
+        BOTH (test_terms__the_desk_cannot_bring_the_deadline_forward),
+        TEST (test_terms__the_desk_cannot_raise_the_fee),
+        TEST (test_terms__an_operators_move_is_deducted_once_in_the_shard_that_charged_it),
+        TEST (test_terms__the_desk_cannot_raise_the_fee_by_confirming_in_pieces),
         TEST (test_terms__the_desk_cannot_add_a_fee_to_a_hold),
         TEST (test_terms__the_desk_cannot_add_a_fee_by_moving_to_another_offer),
         TEST (test_terms__the_desk_of_a_part_cannot_add_a_fee),

@@ -168,7 +168,7 @@ bool reserve_fee (struct service_call *call, const struct reservation *booked, c
         struct reserve_returned returned = reserve_terms_returned (call, booked, i, kept, kept_count);
         bool late = returned.units > 0 && reserve_terms_late (call, booked, &head, returned.first);
         bool final = returned.units > 0 && service_checks_v3 (call) &&
-                     is_final (call, booked, &head, booked->items[i].first, returned.first);
+                     is_final (call, booked, &head, reserve_terms_arrival (booked, i, &head), returned.first);
         uint64_t fee = late ? head.cancel_fee_minor : 0;
         if (call->rules >= RULES_3)
             fee = is_first_of_offer (booked, i) ? reserve_terms_fee (call, booked, &head, kept, kept_count) : 0;

@@ -47,10 +47,12 @@ struct reserve_bill *reserve_bill_new (struct service_call *call, const struct r
 {
     struct reserve_bill *bill = service_zero (call, sizeof *bill);
     bill->call = call;
-    bill->old = old;
     bill->rates = service_alloc (call, RATES_MAX * sizeof *bill->rates);
     if (old == NULL)
         return bill;
+    struct reservation *copy = service_alloc (call, sizeof *copy); /* the bill may be put into `old` itself */
+    *copy = *old;
+    bill->old = copy;
     maitre_assert (old->prices_minor_count == old->items_count);
     bill->owned = service_alloc (call, (old->items_count + old->rates_count) * sizeof *bill->owned);
     for (size_t i = 0; old->has_rates && i < old->rates_count; i++)
@@ -178,6 +180,6 @@ void reserve_bill_put (const struct reserve_bill *bill, struct reservation *rese
     reservation->has_terms = bill->call->rules >= RULES_3;
     reservation->terms = bill->terms;
     reservation->terms_count = bill->terms_count;
-    if (bill->old != NULL && bill->old->state == RESERVE_STATE_CONFIRMED)
+    if (bill->old != NULL)
         reserve_terms_carry (bill->call, bill->old, reservation);
 }

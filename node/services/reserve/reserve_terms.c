@@ -185,14 +185,58 @@ static uint64_t item_price (const struct reservation *booked, size_t i)
     return price;
 }
 
+uint64_t reserve_terms_arrival (const struct reservation *booked, size_t i, const struct offer_head *head)
+{
+    uint64_t arrival = booked->items[i].first, before = UINT64_MAX;
+    while (arrival != before && calendar_bucket_s (head) > 0) {
+        before = arrival;
+        for (size_t k = 0; k < booked->items_count; k++) {
+            const struct reserve_item *item = &booked->items[k];
+            if (id_equal (&item->offer, &head->offer) && item->first < arrival &&
+                arrival - item->first <= reserve_item_count (item))
+                arrival = item->first;
+        }
+    }
+    return arrival;
+}
+
+struct stay {
+    uint32_t items; /* a bit for each */
+    uint64_t fees;  /* the number of items that begin on arrival */
+    uint64_t price_minor;
+};
+
+/* The stay that item i opens. It is empty for all other items of that stay, so that each stay is counted once. */
+static struct stay stay_of (const struct reservation *booked, size_t i, const struct offer_head *head)
+{
+    struct stay stay = {0};
+    uint64_t arrival = booked->items[i].first;
+    for (size_t k = 0; k < booked->items_count && id_equal (&booked->items[i].offer, &head->offer); k++) {
+        if (!id_equal (&booked->items[k].offer, &head->offer) || reserve_terms_arrival (booked, k, head) != arrival)
+            continue;
+        if (k < i && booked->items[k].first == arrival)
+            return (struct stay){0};
+        stay.items |= UINT32_C (1) << k;
+        stay.fees += booked->items[k].first == arrival;
+        stay.price_minor += item_price (booked, k);
+    }
+    return stay;
+}
+
+static uint64_t stay_fee (const struct stay *stay, const struct offer_head *head)
+{
+    return smaller (stay->fees * head->cancel_fee_minor, stay->price_minor);
+}
+
 /* What cancelling all items of the offer costs now. */
 static uint64_t cancel_fee (struct service_call *call, const struct reservation *booked, const struct offer_head *head)
 {
     uint64_t fee = 0, least = terms_of (booked, &head->offer).least_fee_minor;
-    for (size_t i = 0; i < booked->items_count; i++)
-        if (id_equal (&booked->items[i].offer, &head->offer) &&
-            reserve_terms_late (call, booked, head, booked->items[i].first))
-            fee += smaller (head->cancel_fee_minor, item_price (booked, i));
+    for (size_t i = 0; i < booked->items_count; i++) {
+        struct stay stay = stay_of (booked, i, head);
+        if (stay.fees > 0 && reserve_terms_late (call, booked, head, booked->items[i].first))
+            fee += stay_fee (&stay, head);
+    }
     return fee > least ? fee : least;
 }
 
@@ -201,22 +245,29 @@ uint64_t reserve_terms_fee (struct service_call *call, const struct reservation 
 {
     uint64_t fee = 0, kept_minor = 0;
     for (size_t i = 0; i < booked->items_count; i++) {
-        if (!id_equal (&booked->items[i].offer, &head->offer))
-            continue;
-        struct reserve_returned returned = reserve_terms_returned (call, booked, i, kept, kept_count);
-        uint64_t price = item_price (booked, i);
-        uint64_t worth =
-            returned.units == item_units (&booked->items[i]) ? price : returned.units * booked->prices_minor[i];
-        kept_minor += excess (price, worth);
-        if (returned.units > 0 && reserve_terms_late (call, booked, head, returned.first))
-            fee += smaller (head->cancel_fee_minor, worth);
+        struct stay stay = stay_of (booked, i, head), back = {0};
+        bool any_late = false;
+        for (size_t k = 0; k < booked->items_count; k++) {
+            if ((stay.items >> k & 1) == 0)
+                continue;
+            struct reserve_returned returned = reserve_terms_returned (call, booked, k, kept, kept_count);
+            bool all = returned.units == item_units (&booked->items[k]);
+            bool late = returned.units > 0 && reserve_terms_late (call, booked, head, returned.first);
+            back.price_minor += all ? item_price (booked, k) : returned.units * booked->prices_minor[k];
+            back.fees += late && booked->items[k].first == booked->items[i].first;
+            any_late = any_late || late;
+        }
+        if (any_late && back.fees == 0)
+            back.fees = 1;
+        kept_minor += excess (stay.price_minor, back.price_minor);
+        fee += stay_fee (&back, head);
     }
     /* The part of the cancellation fee that the rest of the stay no longer covers is due at once, or it would be refunded. */
     uint64_t uncovered = excess (cancel_fee (call, booked, head), kept_minor);
     return fee > uncovered ? fee : uncovered;
 }
 
-void reserve_terms_carry (struct service_call *call, const struct reservation *old, struct reservation *moved)
+static void keep_least_fees (struct service_call *call, const struct reservation *old, struct reservation *moved)
 {
     for (size_t t = 0; t < moved->terms_count; t++) {
         struct reserve_terms *terms = &moved->terms[t];
@@ -263,25 +314,168 @@ static size_t insert_least (struct reserve_step *steps, size_t count, const stru
     return insert_step (steps, kept, head, 0, least);
 }
 
+/* The steps that follow from the terms. */
+static size_t late_steps (struct service_call *call, const struct reservation *booked, struct reserve_step *steps)
+{
+    struct offer_head head;
+    size_t count = 0;
+    for (size_t i = 0; i < booked->items_count && reserve_terms_head (call, booked, i, &head); i++) {
+        struct stay stay = stay_of (booked, i, &head);
+        uint64_t from_ms = reserve_terms_late_from (call, booked, &head, booked->items[i].first);
+        uint64_t fee = smaller (stay_fee (&stay, &head), MINOR_UNITS_MAX);
+        if (stay.fees > 0 && from_ms != UINT64_MAX && (fee > 0 || head.cancel_fee_minor == 0))
+            count = insert_step (steps, count, &head, from_ms, fee);
+    }
+    for (size_t t = 0; t < booked->terms_count; t++)
+        if (booked->terms[t].has_least_fee_minor && offer_head_load (call, &booked->terms[t].offer, &head))
+            count = insert_least (steps, count, &head, booked->terms[t].least_fee_minor);
+    return count;
+}
+
 size_t reserve_terms_steps (
     struct service_call *call, const struct reservation *booked, struct reserve_step steps[RESERVE_STEPS_MAX])
 {
     struct offer_head head, past_head = {0};
     uint64_t past_ms = UINT64_MAX;
-    size_t count = 0;
+    size_t count = late_steps (call, booked, steps);
     for (size_t i = 0; i < booked->items_count && reserve_terms_head (call, booked, i, &head); i++) {
-        uint64_t from_ms = reserve_terms_late_from (call, booked, &head, booked->items[i].first);
-        uint64_t fee = smaller (head.cancel_fee_minor, item_price (booked, i));
-        if (from_ms != UINT64_MAX && (fee > 0 || head.cancel_fee_minor == 0))
-            count = insert_step (steps, count, &head, from_ms, fee);
-        from_ms = past_from (call, &head, booked->items[i].first);
+        uint64_t from_ms = past_from (call, &head, booked->items[i].first);
         if (from_ms < past_ms) {
             past_ms = from_ms;
             past_head = head;
         }
     }
-    for (size_t t = 0; t < booked->terms_count; t++)
-        if (booked->terms[t].has_least_fee_minor && offer_head_load (call, &booked->terms[t].offer, &head))
-            count = insert_least (steps, count, &head, booked->terms[t].least_fee_minor);
     return past_ms != UINT64_MAX ? insert_step (steps, count, &past_head, past_ms, 0) : count;
+}
+
+/* ---- a change by the desk */
+
+/* The steps of the offers for which the caller is the desk. */
+struct timetable {
+    struct reserve_step steps[RESERVE_STEPS_MAX];
+    size_t count;
+};
+
+static void timetable_read (struct service_call *call, const struct reservation *booked, struct timetable *table)
+{
+    size_t count = late_steps (call, booked, table->steps);
+    table->count = 0;
+    for (size_t i = 0; i < count; i++)
+        if (rights_may (call, &table->steps[i].provider, RIGHT_BOOKINGS))
+            table->steps[table->count++] = table->steps[i];
+}
+
+static uint64_t timetable_due (const struct timetable *table, uint64_t time_ms)
+{
+    uint64_t due = 0;
+    for (size_t i = 0; i < table->count && table->steps[i].late.from_ms <= time_ms; i++)
+        due += table->steps[i].late.fee_minor;
+    return due;
+}
+
+/* When the offer was first late; for a new offer, when the first one was that also had a fee, or also had none. */
+static uint64_t timetable_begins (const struct timetable *table, const struct offer_head *head)
+{
+    uint64_t from_ms = UINT64_MAX;
+    for (size_t i = 0; i < table->count; i++) {
+        const struct reserve_step *step = &table->steps[i];
+        if (id_equal (&step->offer, &head->offer))
+            return step->late.from_ms;
+        if ((step->late.fee_minor > 0) == (head->cancel_fee_minor > 0))
+            from_ms = smaller (from_ms, step->late.from_ms);
+    }
+    return from_ms;
+}
+
+/* Shortens the windows so that bucket `first` is not late before from_ms, which is in the future. */
+static void postpone (struct service_call *call, const struct offer_head *head, uint64_t first, uint64_t from_ms,
+    struct reserve_terms *terms)
+{
+    if (from_ms == UINT64_MAX) {
+        *terms = (struct reserve_terms){.offer = head->offer};
+        return;
+    }
+    if (terms->has_free_until_ms && terms->free_until_ms < from_ms)
+        terms->free_until_ms = from_ms - 1;
+    uint64_t early = has_calendar_window (head) ? excess (calendar_cancel_first (call, head, from_ms - 1), first) : 0;
+    if (early > terms->window_buckets) {
+        terms->has_hour = false;
+        terms->hour = 0;
+    }
+    terms->window_buckets = excess (terms->window_buckets, early);
+    terms->has_window_buckets = terms->window_buckets > 0;
+}
+
+static void keep_deadlines (struct service_call *call, const struct timetable *before, struct reservation *moved)
+{
+    struct offer_head head;
+    for (size_t t = 0; t < moved->terms_count; t++)
+        for (size_t i = 0; i < moved->items_count; i++) {
+            if (!id_equal (&moved->items[i].offer, &moved->terms[t].offer) ||
+                !reserve_terms_head (call, moved, i, &head) || !rights_may (call, &head.provider, RIGHT_BOOKINGS))
+                continue;
+            uint64_t from_ms = timetable_begins (before, &head);
+            if (from_ms > call->time_ms)
+                postpone (call, &head, moved->items[i].first, from_ms, &moved->terms[t]);
+        }
+}
+
+/* The highest fee per item with which cancelling never costs more than it did, less what the move itself has cost. */
+static uint64_t highest_fee (
+    struct service_call *call, const struct timetable *before, const struct reservation *moved, uint64_t charged)
+{
+    struct timetable *after = service_alloc (call, sizeof *after);
+    struct offer_head head;
+    uint64_t from_ms[RESERVATION_ITEMS_COUNT_MAX] = {0}, fees[RESERVATION_ITEMS_COUNT_MAX] = {0}, most = UINT64_MAX;
+    timetable_read (call, moved, after);
+    for (size_t i = 0; i < moved->items_count && reserve_terms_head (call, moved, i, &head); i++) {
+        from_ms[i] = reserve_terms_late_from (call, moved, &head, moved->items[i].first);
+        if (head.cancel_fee_minor > 0 && rights_may (call, &head.provider, RIGHT_BOOKINGS))
+            fees[i] = stay_of (moved, i, &head).fees;
+    }
+    for (size_t s = 0; s < after->count; s++) {
+        uint64_t time_ms = after->steps[s].late.from_ms > call->time_ms ? after->steps[s].late.from_ms : call->time_ms;
+        uint64_t allowed = excess (timetable_due (before, time_ms), charged), count = 0;
+        for (size_t i = 0; i < moved->items_count; i++)
+            count += from_ms[i] <= time_ms ? fees[i] : 0;
+        if (count > 0 && timetable_due (after, time_ms) > allowed)
+            most = smaller (most, allowed / count);
+    }
+    return most;
+}
+
+/* What the move has cost at this shard's providers. The shard of a part deducts the part's fee itself. */
+static uint64_t move_fee (struct service_call *call, const struct reservation *old, const struct reservation *moved)
+{
+    uint64_t sum = 0;
+    for (size_t i = 0; i < moved->fees_count; i++)
+        if (service_is_local (call, &moved->fees[i].to))
+            sum += excess (moved->fees[i].fee_minor, reserve_fee_of (old, &moved->fees[i].to));
+    return sum;
+}
+
+static void limit_desk (struct service_call *call, const struct reservation *old, struct reservation *moved)
+{
+    struct timetable *before = service_alloc (call, sizeof *before);
+    struct offer_head head;
+    timetable_read (call, old, before);
+    keep_deadlines (call, before, moved);
+    uint64_t most = highest_fee (call, before, moved, move_fee (call, old, moved));
+    for (size_t t = 0; t < moved->terms_count; t++) {
+        struct reserve_terms *terms = &moved->terms[t];
+        if (terms->fee_minor <= most || !offer_head_load (call, &terms->offer, &head) ||
+            !rights_may (call, &head.provider, RIGHT_BOOKINGS))
+            continue;
+        terms->fee_minor = most;
+        if (most == 0) /* a window without a fee would forbid cancelling */
+            *terms = (struct reserve_terms){.offer = head.offer};
+    }
+}
+
+void reserve_terms_carry (struct service_call *call, const struct reservation *old, struct reservation *moved)
+{
+    if (old->state == RESERVE_STATE_CONFIRMED)
+        keep_least_fees (call, old, moved);
+    if (moved->terms_count > 0 && !id_equal (&call->principal.id, &old->customer))
+        limit_desk (call, old, moved);
 }

@@ -4,9 +4,10 @@
  *
  * Invariants, from RULES_3 on
  *   1. An offer's terms are copied when it enters the reservation. Later changes to the offer do not touch them.
- *   2. An item's fee is at most the price of what is given back of it.
+ *   2. A stay's fee is at most the price of what is given back of it.
  *   3. A customer's move and the cancellation after it cost at least what cancelling would have cost at the time of the move.
  *   4. For a part in another shard, the steps that are due add up to what reserve_terms_fee says for cancelling it.
+ *   5. After a change by the desk, cancelling is neither late sooner nor dearer, counting the fee for the change.
  */
 #ifndef MAITRED_NODE_SERVICES_RESERVE_RESERVE_TERMS_H
 #define MAITRED_NODE_SERVICES_RESERVE_RESERVE_TERMS_H
@@ -17,7 +18,7 @@
 bool reserve_terms_choose (struct service_call *call, const struct reservation *old, const struct offer_head *head,
     struct reserve_terms *terms);
 
-/* Sets least_fee_minor in the terms of `moved`, which has its new items, prices and terms (invariant 3). */
+/* Adjusts the terms of `moved`, which has its new items, prices, terms and fee (invariants 3 and 5). */
 void reserve_terms_carry (struct service_call *call, const struct reservation *old, struct reservation *moved);
 
 /* The head of item i's offer, with the reservation's terms in place of the offer's present ones. False on damage. */
@@ -31,6 +32,9 @@ bool reserve_terms_late (
 /* The first moment at which that is late; UINT64_MAX: never. */
 uint64_t reserve_terms_late_from (
     struct service_call *call, const struct reservation *booked, const struct offer_head *head, uint64_t first);
+
+/* The first bucket of the stay that item i belongs to. Items of one offer that adjoin or overlap in time are one stay. */
+uint64_t reserve_terms_arrival (const struct reservation *booked, size_t i, const struct offer_head *head);
 
 struct reserve_returned {
     uint64_t first; /* the earliest bucket of which units are given back */

@@ -89,7 +89,8 @@ static bool may_be_for (struct service_call *call, const struct txn_prepare_requ
 
 /* As it will be once it is decided. False after refusing what a part has no room for. */
 static bool make (struct service_call *call, const struct txn_prepare_request *request,
-    const struct reserve_basket *basket, const struct reservation *present, struct txn_prepared *prepared)
+    const struct reserve_basket *basket, const struct reservation *present, const struct reserve_charge *charge,
+    struct txn_prepared *prepared)
 {
     bool guest = call->rules >= RULES_3 && rights_is_guest (call);
     struct reservation part = {.reservation = request->part,
@@ -108,7 +109,9 @@ static bool make (struct service_call *call, const struct txn_prepare_request *r
     prepared->part.items = request->items;
     prepared->part.items_count = request->items_count;
     prepared->part.currency = bytes_of (basket->heads[0].currency, sizeof basket->heads[0].currency);
-    reserve_bill_put (basket->bill, &prepared->part);
+    if (call->rules >= RULES_3) /* only this shard knows which of its providers gets the fee */
+        reserve_charge_put (call, charge, &prepared->part);
+    reserve_bill_put (basket->bill, &prepared->part); /* after the fee, which the new terms take into account */
     if (basket->asks) {
         reserve_ask (call, basket->heads, &prepared->part);
         prepared->part.has_stage = true;
@@ -165,11 +168,9 @@ void txn_prepare_apply (struct service_call *call)
         !reserve_basket_take (call, basket, plan, state_of (request), old) ||
         (old != NULL && !request->hold &&
             !reserve_fee (call, old, request->items, request->items_count, waive, &charge)) ||
-        !make (call, request, basket, &present, &prepared) || !reserve_can_be_paid (call, &prepared.part) ||
+        !make (call, request, basket, &present, &charge, &prepared) || !reserve_can_be_paid (call, &prepared.part) ||
         !take (call, &prepared))
         return;
-    if (call->rules >= RULES_3) /* only this shard knows which of its providers gets the fee */
-        reserve_charge_put (call, &charge, &prepared.part);
     reserve_parts_describe (call, &prepared.part, basket->heads, request->attempt, &reply.part);
     if (request->has_answer_ms)
         reserve_parts_wait (basket->heads, request->answer_ms, &reply.part);
