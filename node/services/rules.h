@@ -62,7 +62,7 @@
  *   - guests without an account write no messages; a removed courier loses the orders that they claimed (base/rights.c)
  *   - erasing a person removes the postcodes of their orders (person_erase.c)
  *   - a webhook that is added again gets a new secret (hook.serial); providers set a limit on mail (provider.mails_per_day)
- *   - an id names one thing of one kind (base/ids.h); money does not follow a booking whose id is shared (money/money.h)
+ *   - an id names one thing of one kind (base/ids.h); money does not follow a booking whose id is shared (billing/billing.h)
  *   - a goodwill refund stays given when the price falls, and counts only in its own currency (bill.c)
  *   - what is paid at the desk has an account of its own (ledger.c); the kitchen role handles no money (pay_about.c)
  *   - money that is being refunded does not count as prepayment (bill_due)

@@ -5,7 +5,7 @@
 #ifndef MAITRED_NODE_SHARD_INTERNAL_H
 #define MAITRED_NODE_SHARD_INTERNAL_H
 
-#include "node/services/pay/pay.h"
+#include "node/services/pay_calls/pay.h"
 #include "node/shard/log_time.h"
 #include "node/shard/output.h"
 #include "node/shard/overlay.h"

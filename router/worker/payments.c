@@ -1,4 +1,4 @@
-/* Payments by card, at a processor that speaks as Stripe's PaymentIntents do. The cluster says which step is next (node/services/money);
+/* Payments by card, at a processor that speaks as Stripe's PaymentIntents do. The cluster says which step is next (node/services/billing);
  * here it is done, and reported.
  *
  * Every call bears a key made of payment and step, so a worker that was killed, or two at once, do it once. What the processor says of the

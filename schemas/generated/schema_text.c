@@ -1683,7 +1683,7 @@ const char schema_text[] =
     "web-advance-order = [ \"POST /v1/orders/{id}/{event}\", \"order.Advance\", \"\", \"\" ]\n"
     "; ---- pay.cddl\n"
     "; Money. What is paid for a booking is decided in its shard, which calls nobody: it keeps what is to be done outside as a step of the payment.\n"
-    "; node/services/money/money.h draws how payments go on.\n"
+    "; node/services/billing/billing.h draws how payments go on.\n"
     "\n"
     "pay-way = &(wallet: 1, desk: 2, card: 3)       ; desk: at the provider's own till, whatever is taken there\n"
     "pay-state = &(created: 1, action_required: 2, authorized: 3, captured: 4, voided: 5, declined: 6)\n"

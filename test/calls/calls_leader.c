@@ -1,5 +1,5 @@
 /* What nodes and leaders do around the services, without a network: node/shard and node/calls in small. */
-#include "node/services/pay/pay.h"
+#include "node/services/pay_calls/pay.h"
 #include "node/services/txn/txn.h"
 #include "schemas/runtime/placement_hash.h"
 #include "test/calls/calls.h"

@@ -8,7 +8,7 @@
  * Invariants
  *   1. Whatever creates one of the kinds below calls ids_claim first. A second thing of the same kind is for the caller to refuse.
  *   2. Cluster versions 1 and 2 did not check, so stored data may have shared ids. services_check_ids reports them, and money
- *      does not follow a booking that has one (money/money.h).
+ *      does not follow a booking that has one (billing/billing.h).
  */
 #ifndef MAITRED_NODE_SERVICES_BASE_IDS_H
 #define MAITRED_NODE_SERVICES_BASE_IDS_H

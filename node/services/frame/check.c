@@ -11,7 +11,7 @@
 #include "node/services/message/message.h"
 #include "node/services/order/order.h"
 #include "node/services/outcomes/outcomes.h"
-#include "node/services/pay/pay.h"
+#include "node/services/pay_calls/pay.h"
 #include "node/services/places/places.h"
 #include "node/services/recount/recount.h"
 #include "node/services/reserve/reserve.h"

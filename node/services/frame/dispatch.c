@@ -10,7 +10,7 @@
 #include "node/services/members/members.h"
 #include "node/services/message/message.h"
 #include "node/services/order/order.h"
-#include "node/services/pay/pay.h"
+#include "node/services/pay_calls/pay.h"
 #include "node/services/person/person.h"
 #include "node/services/reserve/reserve.h"
 #include "node/services/outcomes/outcomes.h"

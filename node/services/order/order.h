@@ -35,7 +35,7 @@
 #define MAITRED_NODE_SERVICES_ORDER_ORDER_H
 
 #include "node/services/base/rights.h"
-#include "node/services/money/money.h"
+#include "node/services/billing/billing.h"
 #include "node/services/stock/counter.h"
 #include "node/services/recount/recount.h"
 #include "node/services/base/service_call.h"

@@ -1,7 +1,7 @@
 /* order.Change: other lines, while nothing is cooked yet. What stays costs what it did, what is new costs what the menu says now. */
 #include "node/services/order/order.h"
 
-#include "node/services/money/money.h"
+#include "node/services/billing/billing.h"
 #include "node/services/reserve/hold.h"
 #include "schemas/runtime/assert.h"
 

@@ -1,7 +1,7 @@
 /* order.Place: all of the lines, or nothing. */
 #include "node/services/order/order.h"
 
-#include "node/services/money/money.h"
+#include "node/services/billing/billing.h"
 #include "node/services/base/ids.h"
 #include "node/services/address/address.h"
 #include "node/services/base/rights.h"

@@ -4,7 +4,7 @@
 #include "node/services/auth/auth.h"
 #include "node/services/base/rights.h"
 #include "node/services/message/message.h"
-#include "node/services/money/money.h"
+#include "node/services/billing/billing.h"
 #include "schemas/generated/person.h"
 #include "schemas/runtime/assert.h"
 

@@ -2,7 +2,7 @@
 
 #include "node/services/base/rights.h"
 #include "node/services/events/events.h"
-#include "node/services/money/money.h"
+#include "node/services/billing/billing.h"
 #include "node/services/reserve/hold.h"
 #include "node/services/reserve/reserve_limit.h"
 #include "node/services/reserve/reserve_parts.h"

@@ -3,7 +3,7 @@
 #include "node/services/reserve/reserve_limit.h"
 
 #include "node/services/base/rights.h"
-#include "node/services/money/money.h"
+#include "node/services/billing/billing.h"
 #include "node/services/stock/calendar.h"
 #include "schemas/runtime/assert.h"
 

@@ -1,6 +1,6 @@
-/* What a reservation costs, for those who pay for it: money/money.h. Each of its providers is paid by itself. */
+/* What a reservation costs, for those who pay for it: billing/billing.h. Each of its providers is paid by itself. */
 #include "node/services/base/rights.h"
-#include "node/services/money/money.h"
+#include "node/services/billing/billing.h"
 #include "node/services/reserve/hold.h"
 #include "node/services/reserve/reserve.h"
 #include "schemas/runtime/assert.h"

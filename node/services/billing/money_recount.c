@@ -1,5 +1,5 @@
 /* The books, counted again: accounts from their entries, and from the payments that they stand for. */
-#include "node/services/money/money.h"
+#include "node/services/billing/billing.h"
 
 #include <stdlib.h>
 

@@ -1,5 +1,5 @@
 /* pay.Get, pay.Bill, pay.List. */
-#include "node/services/pay/pay.h"
+#include "node/services/pay_calls/pay.h"
 
 #include "node/services/base/rights.h"
 #include "schemas/runtime/assert.h"

@@ -1,5 +1,5 @@
 /* pay.Create: somebody pays for a booking, or fills his wallet. */
-#include "node/services/pay/pay.h"
+#include "node/services/pay_calls/pay.h"
 
 #include "node/services/base/ids.h"
 #include "node/services/reserve/reserve.h"

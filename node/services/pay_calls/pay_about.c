@@ -1,5 +1,5 @@
 /* What a payment is for, and what the caller is to it. */
-#include "node/services/pay/pay.h"
+#include "node/services/pay_calls/pay.h"
 
 #include "node/services/base/rights.h"
 #include "node/services/events/events.h"

@@ -1,11 +1,11 @@
-/* The calls about money: who may pay for what, what became of it outside, receipts. How payments go on stands in money/money.h.
+/* The calls about money: who may pay for what, what became of it outside, receipts. How payments go on stands in billing/billing.h.
  *
- * Room: node/services/pay, pure; internal to the services. Ownership: as service_call.h says.
+ * Room: node/services/pay_calls, pure; internal to the services. Ownership: as service_call.h says.
  */
-#ifndef MAITRED_NODE_SERVICES_PAY_PAY_H
-#define MAITRED_NODE_SERVICES_PAY_PAY_H
+#ifndef MAITRED_NODE_SERVICES_PAY_CALLS_PAY_H
+#define MAITRED_NODE_SERVICES_PAY_CALLS_PAY_H
 
-#include "node/services/money/money.h"
+#include "node/services/billing/billing.h"
 #include "node/services/reserve/reserve.h"
 #include "schemas/generated/order.h"
 #include "schemas/generated/reserve.h"

@@ -1,6 +1,6 @@
-/* Money: payments, what is due for a booking, and the ledger.
+/* Billing: what is due for a booking, the state of each payment, and the ledger. The calls pay.* are in ../pay_calls.
  *
- * Room: node/services/money, pure; internal to the services, and below those that book: they tell it what a booking costs, it never asks.
+ * Room: node/services/billing, pure; internal to the services, and below those that book: they tell it what a booking costs, it never asks.
  *
  *   pay.Create                     each arrow is a step that somebody outside has done and reported (pay.Report): maitre-worker at a card
  *     |                            processor, the shard's leader in the wallet of who pays (node/shard/shard_pay.c), people at a till
@@ -29,8 +29,8 @@
  *   5. From RULES_3 on, no step begins by itself for a booking whose id is shared (base/ids.h): its bills may be another's. Nothing
  *      counts as paid for it, and it takes no new payment. People still cancel and refund its payments one by one.
  */
-#ifndef MAITRED_NODE_SERVICES_MONEY_MONEY_H
-#define MAITRED_NODE_SERVICES_MONEY_MONEY_H
+#ifndef MAITRED_NODE_SERVICES_BILLING_BILLING_H
+#define MAITRED_NODE_SERVICES_BILLING_BILLING_H
 
 #include "node/services/base/service_call.h"
 #include "node/services/recount/recount.h"

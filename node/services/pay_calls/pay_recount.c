@@ -1,5 +1,5 @@
 /* Bills against their bookings: money has followed. */
-#include "node/services/pay/pay.h"
+#include "node/services/pay_calls/pay.h"
 
 #include "node/services/base/ids.h"
 #include "node/services/order/order.h"

@@ -1,5 +1,5 @@
 /* One payment, and its one step at a time. */
-#include "node/services/money/money.h"
+#include "node/services/billing/billing.h"
 
 #include "node/services/events/events.h"
 #include "schemas/runtime/assert.h"

@@ -1,5 +1,5 @@
 /* pay.Draw: a wallet does what a payment's shard asks of it, each step once. The leader of that shard repeats it until it has heard. */
-#include "node/services/money/money.h"
+#include "node/services/billing/billing.h"
 
 #include "schemas/runtime/assert.h"
 

@@ -1,5 +1,5 @@
 /* What a shard's leader asks for the payments of his shard: of wallets, which may be in any shard, and for tills. */
-#include "node/services/pay/pay.h"
+#include "node/services/pay_calls/pay.h"
 
 #include "schemas/runtime/assert.h"
 #include "schemas/runtime/placement_hash.h"

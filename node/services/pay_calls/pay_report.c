@@ -1,5 +1,5 @@
 /* pay.Report: what became of a step outside. Hearing it again changes nothing, whoever says it. */
-#include "node/services/pay/pay.h"
+#include "node/services/pay_calls/pay.h"
 
 #include "schemas/runtime/assert.h"
 

@@ -1,5 +1,5 @@
 /* What people do to a payment: Cancel, Refund, Resolve. */
-#include "node/services/pay/pay.h"
+#include "node/services/pay_calls/pay.h"
 
 #include "schemas/runtime/assert.h"
 

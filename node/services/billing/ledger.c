@@ -1,5 +1,5 @@
 /* Double entry: each movement is a row in two accounts, so no movement can make or lose money. */
-#include "node/services/money/money.h"
+#include "node/services/billing/billing.h"
 
 #include "schemas/runtime/assert.h"
 

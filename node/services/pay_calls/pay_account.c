@@ -1,5 +1,5 @@
 /* pay.Statement and pay.Enter: accounts as their owners see them, and money that comes in or leaves by hand. */
-#include "node/services/pay/pay.h"
+#include "node/services/pay_calls/pay.h"
 
 #include "node/services/base/rights.h"
 #include "schemas/runtime/assert.h"

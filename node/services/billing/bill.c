@@ -1,5 +1,5 @@
 /* What is owed for a booking, and the steps that follow from it. */
-#include "node/services/money/money.h"
+#include "node/services/billing/billing.h"
 
 #include "node/services/base/ids.h"
 #include "schemas/runtime/assert.h"

@@ -1,5 +1,5 @@
 /* Receipts: what was booked, how much of it was paid or given back, and the tax in that. They stay as they were written. */
-#include "node/services/pay/pay.h"
+#include "node/services/pay_calls/pay.h"
 
 #include <stdlib.h>
 
