@@ -11,7 +11,8 @@ setup() {
 teardown() {
   load_abort
   [ -z "${BATS_TEST_COMPLETED:-}" ] || return 0
-  tail -n 12 ./*.log said 2>/dev/null
+  tail -n 40 ./*.log said 2>/dev/null
+  [ -z "${reader:-}" ] || ends "$reader"
 }
 
 # Ends what a test started, by its ids.
@@ -20,6 +21,7 @@ ends() {
   for pid in "$@"; do kill -TERM "$pid" 2>/dev/null || true; done
   for pid in "$@"; do until_true 20 gone "$pid" || kill -KILL "$pid"; done
 }
+is_over() { [ -e over ] || gone "$1"; }
 # In a subshell of its own, which it takes over: what $! names is the node.
 found() { exec "$BIN/maitred" --new --data data --address "127.0.0.1:$((PORT + 1))" "$@"; }
 
@@ -33,13 +35,14 @@ found() { exec "$BIN/maitred" --new --data data --address "127.0.0.1:$((PORT + 1
     echo 'touch over; until [ -e judged ]; do sleep 0.1; done'
   } | sed "s/:740/:$((PORT / 10))/g; s/--new/--new --shards 8/" >steps
   bash -eu -o pipefail steps >said 2>nodes.log 3>&- 4>&- &
-  local reader=$!
+  reader=$!
   until_true 30 test -e ready
   export MAITRE_CLUSTER=node-1-config/cluster.client MAITRE_TOKEN
   MAITRE_TOKEN=$(cat node-1-config/admin.token)
   load_begin 8
   ln -s "$history" history 2>/dev/null || true
-  until_true 100 test -e over || { ends "$reader"; return 1; }
+  until_true 60 is_over "$reader"
+  [ -e over ]
   goes_on 100
   load_ends_well
   same 0 "$(load_field errors)" errors
@@ -48,6 +51,7 @@ found() { exec "$BIN/maitred" --new --data data --address "127.0.0.1:$((PORT + 1
   same 3 "$(ask nodes cluster members | grep -o '"node":' | wc -l)" members
   touch judged
   wait "$reader"
+  reader=""
 }
 
 @test "an empty data folder is a disk that is not there" {

@@ -150,11 +150,13 @@ three_are_left() { [ "$(members)" = 3 ]; }
   local folder=$BATS_TEST_TMPDIR/kept config pid state=0
   cluster down
   find "$CLUSTER" -maxdepth 1 -name 'node-*.conf' ! -name 'node-[123].conf' -delete # they have left, in the tests above
-  sed -i 's/^cluster$/&\n    replace_after_s = 5/' "$CLUSTER"/node-?.conf
+  sed -i 's/^cluster$/&\n    replace_after_s = 12/' "$CLUSTER"/node-?.conf
   cluster up
   cluster add
   config=$CLUSTER/node-$(newest).conf
-  maitre node fail 1 replica.make.before delay:8000,once --node 1 # so long it takes nothing over
+  # Node 1 stands still for this long, which keeps the removal from finishing. The delay must be well below replace_after_s,
+  # or node 1 is removed as well.
+  maitre node fail 1 replica.make.before delay:8000,once --node 1
   cluster kill "$(newest)"
   until_true 60 leaves
   cluster start "$(newest)"
