@@ -16,8 +16,8 @@ teardown() { show_logs; }
   call call auth.RedeemReset "$(redeem "$code")" >/dev/null
   refused 7 BAD_CODE call auth.RedeemReset "$(redeem "$code")"
   printf 'another horse\n' | maitre auth login ann --password-stdin >/dev/null
-  run maitre auth profile ann --token "$old"
-  same 7 "$status"
+  is_ended() { run maitre auth profile ann --token "$old"; [ "$status" = 7 ]; }
+  until_true 3 is_ended # the other nodes learn of it within a second
 }
 
 @test "all that is kept about somebody is told, then emptied, and the books stay" {
