@@ -11,7 +11,7 @@ CHAOS_PROGRAMS=(maitred maitre test/chaos/chaos_nemesis test/chaos/chaos_load te
 # What may be there without being a package.
 command -v npm >/dev/null || TEST_PACKAGES+=(nodejs npm)
 command -v chromium >/dev/null || TEST_PACKAGES+=(chromium)
-python3 -c 'import requests' 2>/dev/null || TEST_PACKAGES+=(python3-requests)
+TEST_PACKAGES+=(python3-requests)
 
 say() { printf '%s\n' "$*" >&2; }
 die() { printf 'error: %s\n' "$*" >&2; exit 1; }
@@ -19,6 +19,7 @@ die() { printf 'error: %s\n' "$*" >&2; exit 1; }
 packages_missing() {
   local package
   for package in "$@"; do
+    [ "$package" != python3-requests ] || ! python3 -c 'import requests' 2>/dev/null || continue
     dpkg-query -W -f='${db:Status-Abbrev}' "$package" 2>/dev/null | grep -q '^ii' || printf '%s\n' "$package"
   done
 }
