@@ -37,7 +37,7 @@ if(MAITRED_PLANTED)
   install(CODE "message(FATAL_ERROR \"a build with planted bugs is not for installing\")" ALL_COMPONENTS)
 endif()
 if(MAITRED_SANITIZE)
-  add_compile_options(-fsanitize=${MAITRED_SANITIZE} -fno-omit-frame-pointer -g)
+  add_compile_options(-fsanitize=${MAITRED_SANITIZE} -fno-omit-frame-pointer)
   add_link_options(-fsanitize=${MAITRED_SANITIZE})
 endif()
 

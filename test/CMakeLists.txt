@@ -4,6 +4,16 @@ if(NOT MAITRED_TESTS)
 endif()
 pkg_check_modules(CMOCKA REQUIRED IMPORTED_TARGET cmocka)
 
+# Labels select the tiers of scripts/test (node/contributing.md, "Test tiers"):
+#   long    runs only with --all
+#   sample  a short version of a longer test; --all runs the whole test instead
+#   heavy   left out of --fast, like the tests on real nodes (process)
+#   pure    needs only the modules without I/O; the default tier also runs it under sanitizers
+function(maitred_label label)
+  set_property(TEST ${ARGN} APPEND PROPERTY LABELS ${label})
+endfunction()
+add_custom_target(pure_tests) # the programs of the tests that are labelled pure
+
 function(maitred_test source)
   cmake_parse_arguments(T "" "" "LIBS" ${ARGN})
   get_filename_component(name ${source} NAME_WE)
@@ -25,6 +35,9 @@ foreach(source ${unit})
     maitred_test(${source} LIBS chaos_core)
   else()
     maitred_test(${source} LIBS ${pure})
+    get_filename_component(name ${source} NAME_WE)
+    maitred_label(pure ${name})
+    add_dependencies(pure_tests ${name})
   endif()
 endforeach()
 
@@ -43,8 +56,9 @@ foreach(source ${unit_io})
     maitred_test(${source} LIBS ${all})
   endif()
   get_filename_component(name ${source} NAME_WE)
-  set_tests_properties(${name} PROPERTIES LABELS io)
+  maitred_label(io ${name})
 endforeach()
+maitred_label(heavy test_client_retry test_engine_cluster test_engine_replace test_store_damage test_two_lives)
 
 # Each room of the node links by itself, all of it: what it calls lies in the rooms that it names, below it.
 foreach(room failpoint raft gossip placement keyring services shard identity tree store backup transport core calls members upkeep engine)

@@ -47,13 +47,13 @@ packages_need() {
   rm -f "$log"
 }
 
-# build_tree FOLDER [CMake option ...]: configures once and builds everything; prints the end of the log when it fails.
+# build_tree FOLDER [CMake option ...]: configures once and builds everything, or $BUILD_TARGET; prints the end of the log when it fails.
 build_tree() {
   local tree=$1 log
   shift
   log=$tree/build.log
   mkdir -p "$tree"
-  if ! { cmake -S "$MAITRED_ROOT" -B "$tree" -G Ninja "$@" && cmake --build "$tree"; } >"$log" 2>&1; then
+  if ! { cmake -S "$MAITRED_ROOT" -B "$tree" -G Ninja "$@" && cmake --build "$tree" --target "${BUILD_TARGET:-all}"; } >"$log" 2>&1; then
     tail -n 40 "$log" >&2
     die "the build in $tree failed; the whole log is $log"
   fi

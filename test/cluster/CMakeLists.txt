@@ -1,4 +1,6 @@
 # Tests on real nodes: every *.bats file is one test (label "process"); those of SLOW_TESTS are also "slow".
+# A file with the line "# bats file_tags=long" runs only with --all. So does a single test below "# bats test_tags=long": the
+# default tier then runs the rest of its file as cluster_NAME_sample. A file can also shorten that run by asking is_sample.
 pkg_check_modules(JANSSON REQUIRED IMPORTED_TARGET jansson)
 pkg_check_modules(TOOLS_ZMQ REQUIRED IMPORTED_TARGET libzmq)
 
@@ -18,20 +20,31 @@ if(NOT BATS)
   return()
 endif()
 
+# cluster_test(NAME FILE TIMEOUT LABELS [bats option ...]). The time limit only ends a test that hangs.
+function(cluster_test name file timeout labels)
+  add_test(NAME ${name} COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/run --timeout ${timeout} ${file} --timing ${ARGN})
+  math(EXPR give_up "${timeout} + 60")
+  set_tests_properties(${name} PROPERTIES LABELS "${labels}" TIMEOUT ${give_up} ENVIRONMENT "MAITRED_BIN=${CMAKE_BINARY_DIR}")
+endfunction()
+
 set(SLOW_TESTS chaos chaos_commands chaos_run damage failpoints packages quickstart upgrade)
 file(GLOB files CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/*.bats)
+set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${files})
 foreach(file ${files})
   get_filename_component(name ${file} NAME_WE)
+  file(STRINGS ${file} tags REGEX "^# bats (file|test)_tags=long$|is_sample")
   set(labels process)
-  set(cost 1)
-  set(timeout 600) # they take 10 to 60 s on a quiet machine: a limit for what hangs
-  if(name IN_LIST SLOW_TESTS)
-    list(APPEND labels slow)
-    set(timeout 1500)
-    set(cost 100) # they begin, so that nothing is left to wait for in the end
+  if(tags)
+    list(APPEND labels long)
   endif()
-  add_test(NAME cluster_${name} COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/run --timeout ${timeout} ${file})
-  math(EXPR give_up "${timeout} + 60")
-  set_tests_properties(cluster_${name} PROPERTIES LABELS "${labels}" COST ${cost} TIMEOUT ${give_up}
-    ENVIRONMENT "MAITRED_BIN=${CMAKE_BINARY_DIR}")
+  if(name IN_LIST SLOW_TESTS)
+    cluster_test(cluster_${name} ${file} 1500 "${labels};slow")
+    set_tests_properties(cluster_${name} PROPERTIES COST 100) # started first, so that the run does not end waiting for them
+  else()
+    cluster_test(cluster_${name} ${file} 900 "${labels}")
+  endif()
+  if(tags MATCHES "test_tags|is_sample")
+    cluster_test(cluster_${name}_sample ${file} 900 "process;sample" --filter-tags !long)
+    set_property(TEST cluster_${name}_sample APPEND PROPERTY ENVIRONMENT MAITRED_TEST_SAMPLE=1)
+  endif()
 endforeach()

@@ -170,6 +170,7 @@ part_is() { [ "$(ask reservations.0.state reserve list --provider "$band")" = "$
 # The two sides have the same: nobody holds the hall without the music.
 even() { [ "$(row "$hall" "$1" confirmed)" = "$(row "$music" "$1" confirmed)" ]; }
 
+# bats test_tags=long
 @test "killed before and after each word between the shards: both or neither, and the call has an answer" {
   pair
   slot=0

@@ -8,6 +8,7 @@ teardown() {
   cluster_end
 }
 
+# bats test_tags=long
 @test "20 s of kills under load: nothing acknowledged is lost, no slot given twice" {
   run --separate-stderr "$ROOT/scripts/chaos" smoke --seconds 20 --seed "${MAITRED_CHAOS_SEED:-$RANDOM}" --bin "$BIN"
   printf '%s\n' "$stderr"
@@ -18,6 +19,7 @@ teardown() {
   same "$(printf '%s' "$output" | json verify.acknowledged)" "$(printf '%s' "$output" | json verify.found)" "found"
 }
 
+# bats test_tags=long
 @test "a node comes back by snapshots under load, and again with transfers interrupted: everything acknowledged is there" {
   run --separate-stderr "$ROOT/scripts/chaos" away --seconds 8 --interrupt 1 --clients 8 --seed "${MAITRED_CHAOS_SEED:-$RANDOM}" --bin "$BIN" --json
   printf '%s\n' "$stderr" "$output"
@@ -26,6 +28,7 @@ teardown() {
   same 1 "$(printf '%s' "$output" | json rounds)" "rounds"
 }
 
+# bats test_tags=long
 @test "no client hears of an error while nodes join, leave, are replaced and started again" {
   run --separate-stderr "$ROOT/scripts/chaos" grow --bookings 100 --seconds 1 --shards 4 --clients 4 --bin "$BIN" --json
   printf '%s\n' "$stderr" "$output"
@@ -33,6 +36,7 @@ teardown() {
   same 5 "${#lines[@]}" "lines"
 }
 
+# bats test_tags=long
 @test "a client that does not reach a node after the faults fails the load" {
   cluster_new 3
   load=("$BIN/test/chaos/chaos_load" --workloads reads --clients 4 --seconds 2 --history "$BATS_TEST_TMPDIR/history")

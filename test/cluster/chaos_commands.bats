@@ -24,6 +24,7 @@ nothing_left() { ! left "$1" && [ ! -e "$1" ]; }
   until_true 10 nothing_left "$folder"
 }
 
+# bats test_tags=long
 @test "a saved history is judged the same again, and one with a booking taken back with exit code 9 and words" {
   run "$ROOT/scripts/chaos" run --network proxy --seconds 5 --clients 8 --faults kill --dir "$BATS_TEST_TMPDIR/kept" --bin "$BIN"
   same 0 "$status" "exit code"
@@ -62,6 +63,7 @@ nothing_left() { ! left "$1" && [ ! -e "$1" ]; }
   matches '*chaos_feed is missing*' "$output"
 }
 
+# bats test_tags=long
 @test "a campaign: a line a run, nothing is run twice, a violation stays with its folder" {
   dir=$BATS_TEST_TMPDIR/campaign
   campaign() {
@@ -99,6 +101,7 @@ nothing_left() { ! left "$1" && [ ! -e "$1" ]; }
   same 21 "$pairs" "pairs of seven families"
 }
 
+# bats test_tags=long
 @test "the table of fail-over: a file a row, what is there is not measured again, another system stands beside it" {
   local table=$BATS_TEST_TMPDIR/table other
   other='[ {fault} = kill ] || exit 3; echo "{\"kills\":{kills},\"gap_ms\":{\"median\":5.0,\"p99\":7.0,\"worst\":7.5}}"'
@@ -117,6 +120,7 @@ nothing_left() { ! left "$1" && [ ! -e "$1" ]; }
   [[ $output == *"transfer   all      1 "*"cannot be done"* ]]
 }
 
+# bats test_tags=long
 @test "hostile clients: they are answered, held or cut off, every node goes on, and nothing is lost" {
   run --separate-stderr "$ROOT/scripts/chaos" hostile --kinds halfopen,garbage,huge,calls,unread,logins --seconds 1 --clients 4 --bin "$BIN" --json
   same 0 "$status" "exit code ($stderr)"

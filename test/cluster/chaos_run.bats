@@ -22,6 +22,7 @@ judged() {
 
 may_make_spaces() { [ "$(id -u)" = 0 ] && [ -c /dev/net/tun ] && unshare --net true 2>/dev/null; }
 
+# bats test_tags=long
 @test "mixed faults in network namespaces: the checker finds nothing wrong" {
   may_make_spaces || skip "network namespaces and TUN devices need root"
   chaos_run netns 20 --faults "$FAULTS"
@@ -29,6 +30,7 @@ may_make_spaces() { [ "$(id -u)" = 0 ] && [ -c /dev/net/tun ] && unshare --net t
   same netns "$(printf '%s' "$output" | json network)"
 }
 
+# bats test_tags=long
 @test "a node joins and leaves, another moves, while nodes are killed: the checker finds nothing wrong" {
   may_make_spaces || skip "network namespaces and TUN devices need root"
   chaos_run netns 15 --faults join,readdress,kill
@@ -44,6 +46,7 @@ may_make_spaces() { [ "$(id -u)" = 0 ] && [ -c /dev/net/tun ] && unshare --net t
   same proxy "$(printf '%s' "$output" | json network)"
 }
 
+# bats test_tags=long
 @test "lost disks: a node is emptied and replaced while others are killed, the checker finds nothing wrong" {
   chaos_run proxy 10 --faults wipe,kill
   judged
@@ -51,18 +54,21 @@ may_make_spaces() { [ "$(id -u)" = 0 ] && [ -c /dev/net/tun ] && unshare --net t
   matches '*is replaced, after*' "$stderr"
 }
 
+# bats test_tags=long
 @test "copied folders: one beside the node stops by itself, an older one in its place loses nothing" {
   chaos_run proxy 30 --faults copy
   judged
   matches '*stopped by itself*its whole folder is an earlier one*' "$stderr"
 }
 
+# bats test_tags=long
 @test "suspended and paused machines: clients are served by the new time" {
   chaos_run proxy 20 --faults sleep,kill
   judged
   [ "$(printf '%s' "$output" | json faults.sleep)" -ge 1 ]
 }
 
+# bats test_tags=long
 @test "a pause of more than half a minute outlives its phase, and ends with the run" {
   # What a seed draws is the same every time: of this one a pause of 38 s is the first. Phases are 6 s here.
   MAITRED_CHAOS_SEED=3 chaos_run proxy 12 --faults pause

@@ -2,6 +2,7 @@
 # A sample of scripts/chaos damage: files of a node's folder damaged under load, and the judge of what follows.
 load helpers
 
+# bats test_tags=long
 @test "an older log, and a manifest with a bit turned: told, mended, nothing lost; a removed identity: refused, replaced" {
   run --separate-stderr "$ROOT/scripts/chaos" damage --only '^log/ older|^state/MANIFEST flip|^IDENTITY remove' --seed "${MAITRED_CHAOS_SEED:-$RANDOM}" \
     --shards 3 --table --bin "$BIN"
@@ -14,6 +15,7 @@ load helpers
   matches '*state/MANIFEST flip: @(mended|harmless)*' "$stderr"
 }
 
+# bats test_tags=long
 @test "damage that nobody tells of is a violation" {
   # Planted: a verify that finds something in a folder whose node told nothing.
   bin=$BATS_TEST_TMPDIR/bin

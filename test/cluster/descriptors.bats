@@ -39,6 +39,7 @@ io_ms() {
   done
 }
 
+# bats test_tags=long
 @test "more clients than descriptors, under load: the node goes on and does not turn in vain, nothing acknowledged is lost" {
   cluster_new 3
   # State is written back all the time: files are opened all the time.
@@ -95,6 +96,7 @@ io_ms() {
   wait "$few"
 }
 
+# bats test_tags=long
 @test "strangers at the ports for nodes: few are kept, a node that comes back gets in, and bookings go on" {
   cluster_new 3
   load_begin 4

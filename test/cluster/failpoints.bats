@@ -59,9 +59,17 @@ listed() { "$BIN/maitred" --failpoints | awk -F'\t' "$1" | wc -l; }
 
 # The whole sweeps, the points' own failures (--action fail) and damage (mend, rot) among them, take ten minutes and are
 # commands.
+# bats test_tags=long
 @test "every point crashes its node once, under load, and nothing acknowledged is lost" {
   sweep 'load|write' 'start|torn|index|stale|drain|stranger|create|found' 'feed|fed|swept|across|moves'
   same "$(listed '$3 !~ /^(mend|rot)$/')" "$(swept)" "points that acted"
+}
+
+@test "the points of the log's write path crash their node under load, and nothing acknowledged is lost" {
+  run "$ROOT/scripts/failpoints" --bin "$BIN" --points '^log\.(write|mark)\.' 3>&-
+  same 0 "$status" "exit code ($output)"
+  same "$(listed '$1 ~ /^log\.(write|mark)\./')" "$(grep -c '^ok ' <<<"$output")" "points that acted"
+  matches '*ok log.write.before*' "$output"
 }
 
 @test "too few descriptors: a clean refusal with what to do, and the data is not touched" {

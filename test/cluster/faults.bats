@@ -23,6 +23,7 @@ rule() { printf '%s\n' "$1" >"$RULES.new" && mv "$RULES.new" "$RULES"; }
 leads_some() { [ "$(metric 1 shards_led)" -gt 0 ]; }
 book() { same confirmed "$(state_of "$(ask reservation reserve create "$OFFER:$1" --mode book --timeout 60000)")"; }
 
+# bats test_tags=long
 @test "a slow disk hands its leaderships over, and takes them back when it is quick again" {
   until_true 20 leads_some
   rule "sync data-1/log/ delay=900"
@@ -58,6 +59,7 @@ under_rules() {
 }
 said() { grep -q "$1" "$CLUSTER/node-1.log"; }
 
+# bats test_tags=long
 @test "no room to write state back, nor for snapshots: both are tried again, and the node goes on" {
   until_true 60 leads_some
   cluster stop 1

@@ -95,6 +95,7 @@ waits_for() { maitre node list --node 1 | grep -q "waits: node $1 has not answer
 
 newest() { find "$CLUSTER" -maxdepth 1 -name 'node-*.conf' | sed -E 's/.*node-([0-9]+).conf/\1/' | sort -n | tail -n 1; }
 
+# bats test_tags=long
 @test "the newcomer dies while it makes its replicas, and goes on when it is started again" {
   local point
   load_begin 8
@@ -110,6 +111,7 @@ newest() { find "$CLUSTER" -maxdepth 1 -name 'node-*.conf' | sed -E 's/.*node-([
   verified 100
 }
 
+# bats test_tags=long
 @test "whoever gives replicas away, and the leader of the system shard, may die while a node joins and leaves" {
   local victim
   load_begin 8
@@ -129,6 +131,7 @@ newest() { find "$CLUSTER" -maxdepth 1 -name 'node-*.conf' | sed -E 's/.*node-([
   verified 100
 }
 
+# bats test_tags=long
 @test "a node that lost its folder after others joined is replaced, the newcomer too" {
   local node
   cluster add
@@ -146,6 +149,7 @@ newest() { find "$CLUSTER" -maxdepth 1 -name 'node-*.conf' | sed -E 's/.*node-([
 leaves() { maitre cluster members --json --node 2 | grep -q '"moves"'; }
 three_are_left() { [ "$(members)" = 3 ]; }
 
+# bats test_tags=long
 @test "a node that is missed for long is removed by itself, stays if it is back in time, and else is told so" {
   local folder=$BATS_TEST_TMPDIR/kept config pid state=0
   cluster down
@@ -173,6 +177,7 @@ three_are_left() { [ "$(members)" = 3 ]; }
   rm -f "$CLUSTER/node-$(newest)."*
 }
 
+# bats test_tags=long
 @test "a node that is removed before it got anything hears of it, also where others have left before" {
   local pid state=0 number
   joins "$(invitation)"

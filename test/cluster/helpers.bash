@@ -185,6 +185,9 @@ as() {
   "$@"
 }
 
+# Whether this is the default tier's short run of the file (cluster_NAME_sample).
+is_sample() { [ -n "${MAITRED_TEST_SAMPLE:-}" ]; }
+
 # Whether the nodes are built with a sanitizer: they are slower, and have an allocator of their own.
 sanitized() { nm -D --defined-only "$BIN/maitred" | grep -qE ' __(asan|tsan)_init$'; }
 

@@ -31,6 +31,7 @@ read_later() { grep -q '"state is in memory"' "$CLUSTER/node-$1.log"; }
   verified 200
 }
 
+# bats test_tags=long
 @test "a thousand clients at once: rows leave memory, and files the log, as quickly as they come" {
   mib=$((1024 * 1024))
   cluster_files 1 8

@@ -1,6 +1,7 @@
 #!/usr/bin/env bats
 # The Debian packages, in a bare Debian that has nothing else: a cluster by the commands of their units, a booking, the web site.
 # The network is a namespace of the test's own, so the ports are those of the manual.
+# bats file_tags=long
 load helpers
 
 setup_file() {

@@ -1,13 +1,14 @@
 #!/usr/bin/env bats
 # scripts/quickstart from nothing and again: a build, three nodes, a demonstration, a kill -9, nothing lost.
-# It builds a release. Under a sanitizer that would try nothing: there the sanitized build is its build.
+# It builds a release. Under a sanitizer that would try nothing: there the sanitized build is its build. The default
+# tier also uses the build that it has.
 load helpers
 
 setup_file() {
   CLUSTER=$BATS_FILE_TMPDIR/quickstart
   PORT=$(port_base 3)
   BUILT=$ROOT/build
-  if sanitized; then BUILT=$BIN; fi
+  if sanitized || is_sample; then BUILT=$BIN; fi
   export CLUSTER PORT BUILT
 }
 teardown_file() { "$ROOT/scripts/cluster" down --purge --dir "$CLUSTER" --bin "$BUILT"; }

@@ -117,6 +117,7 @@ replica_of_2() { maitre cluster where --shard "$1" --json | json replicas | tr -
   healthy
 }
 
+# bats test_tags=long
 @test "kill -9 of who leads shard 0 in the middle of a second replacement: it goes on, nothing is lost" {
   load_begin 4
   before=$(replica_of_2 5)
@@ -143,6 +144,7 @@ replica_of_2() { maitre cluster where --shard "$1" --json | json replicas | tr -
   verified 100
 }
 
+# bats test_tags=long
 @test "the replaced node is killed while it is being filled: it goes on from there" {
   cluster kill 2
   wipe 2
@@ -163,6 +165,7 @@ replica_of_2() { maitre cluster where --shard "$1" --json | json replicas | tr -
   healthy
 }
 
+# bats test_tags=long
 @test "lost again before it was filled: replaced again" {
   cluster kill 2
   wipe 2

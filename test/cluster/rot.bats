@@ -103,6 +103,7 @@ flip_manifest() { local file; for file in "$CLUSTER"/data-2/log/MANIFEST-*; do f
   healthy
 }
 
+# bats test_tags=long
 @test "a bit of a sorted file, half of one, a bit of the index, no index, no log at all: it starts, is repaired, and nothing is lost" {
   cluster_files 3 4 --no-curve
   cluster up && cluster_use
@@ -130,6 +131,7 @@ flip_manifest() { local file; for file in "$CLUSTER"/data-2/log/MANIFEST-*; do f
   healthy
 }
 
+# bats test_tags=long
 @test "two logs lost at once, then three damaged, then three lost: one that has the data leads; where none has it nobody serves" {
   cluster_files 3 4 --no-curve
   cluster up && cluster_use

@@ -67,6 +67,7 @@ read_back() { maitre bench verify "$BATS_TEST_TMPDIR/$1.jsonl" --json; }
   until_true 10 said 2 'the state database is new'
 }
 
+# bats test_tags=long
 @test "damage that a compaction meets first, under load: the node goes on, no acknowledged booking is lost" {
   cluster_with $'    flush_ms = 200\n    scrub_ms = 3600000'
   book 2 one
@@ -93,6 +94,7 @@ read_back() { maitre bench verify "$BATS_TEST_TMPDIR/$1.jsonl" --json; }
   verified 50
 }
 
+# bats test_tags=long
 @test "a rotten log on the disk of a running node is written anew from memory" {
   cluster_with $'    flush_ms = 400\n    scrub_ms = 1000\n    scrub_mib_per_s = 50'
   book 2 one

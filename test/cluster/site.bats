@@ -13,5 +13,7 @@ teardown_file() { cluster_end; }
 teardown() { show_logs; }
 
 @test "a guest, a cook and an administrator reach their ends while a node is killed" {
-  NODE_PATH=$BIN/npm/node_modules node --test --test-reporter=tap "$BATS_TEST_DIRNAME/site/people.mjs" 3>&-
+  local select=()
+  ! is_sample || select=(--test-name-pattern='books a room while a node dies')
+  NODE_PATH=$BIN/npm/node_modules node --test --test-reporter=tap "${select[@]}" "$BATS_TEST_DIRNAME/site/people.mjs" 3>&-
 }

@@ -41,5 +41,8 @@ maitred_fuzz(files RUNS 20000 SOURCES $<TARGET_OBJECTS:maitre_objects> LIBS engi
 maitred_fuzz(many RUNS 50000 LIBS front generated runtime)
 maitred_fuzz(reply RUNS 20000 SOURCES $<TARGET_OBJECTS:maitre_objects> LIBS generated runtime PkgConfig::LIBZMQ)
 
+maitred_label(pure fuzz_codec fuzz_peer fuzz_raft fuzz_gossip fuzz_services fuzz_shard)
+add_dependencies(pure_tests fuzz_codec fuzz_peer fuzz_raft fuzz_gossip fuzz_services fuzz_shard)
+
 add_executable(fuzz_seeds fuzz_seeds.c)
 target_link_libraries(fuzz_seeds PRIVATE generated runtime)

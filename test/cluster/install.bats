@@ -1,0 +1,15 @@
+#!/usr/bin/env bats
+# The files that the packages are made of. packages.bats builds the packages and runs them in a bare Debian.
+load helpers
+
+@test "each service's component installs its systemd unit and the program that the unit starts" {
+  local component unit program
+  for component in node gateway worker; do
+    DESTDIR=$BATS_TEST_TMPDIR/$component cmake --install "$BIN" --prefix /usr --component "$component"
+    unit=$(echo "$BATS_TEST_TMPDIR/$component"/usr/lib/systemd/system/*.service)
+    program=$(sed -nE 's/^ExecStart=([^ ]+).*/\1/p' "$unit")
+    LD_LIBRARY_PATH=$BIN/client/src run "$BATS_TEST_TMPDIR/$component/usr/bin/$program" --version
+    same 0 "$status" "exit code of $program ($output)"
+    same "$("$BIN/$program" --version)" "$output" "version of $program"
+  done
+}
