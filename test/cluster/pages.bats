@@ -66,8 +66,8 @@ reader() { MAITRED_DIR=$CLUSTER bash -eu -o pipefail "$@" 3>&- 4>&-; }
   "$ROOT/test/cluster/tools/protocol.py" "$MAITRE_CLUSTER" "$MAITRE_TOKEN"
 }
 
-@test "node/operate.md: on several machines" {
-  block node/operate.md "On several machines" sh |
+@test "node/install.md: on several machines" {
+  block node/install.md "On several machines" sh |
     sed "s/10\\.0\\.0\\./127.0.0./g; s/sudo -u maitred//; s#/etc/maitred#cluster#; s#/var/lib/maitred#$PWD#; s/\$/ --port $(port_base 3)/" >addresses
   reader addresses
   CLUSTER=$PWD/cluster
@@ -77,20 +77,20 @@ reader() { MAITRED_DIR=$CLUSTER bash -eu -o pipefail "$@" 3>&- 4>&-; }
   cluster_end
 }
 
-@test "node/operate.md and node/trouble.md: a cluster, a lost disk, a backup, and a new cluster from it" {
+@test "node/install.md, trouble.md and backups.md: a cluster, a lost disk, a backup, and a new cluster from it" {
   PORT=$(port_base 3)
   # shellcheck disable=SC2016 # the reader's shell expands them
   {
     echo 'trap "kill -9 \$(jobs -p); wait" EXIT'
-    block node/operate.md "A first cluster" sh
+    block node/install.md "A first cluster" sh
     echo 'maitre catalog put-provider hotel Seaview; kill -9 %3; wait %3 || true'
     # No reader is as quick as this test: the others have to see first that the node is gone.
     echo 'for n in 1 2; do until maitre cluster members --node $n --json | jq -e ".nodes[2].state != \"alive\"" >/dev/null; do sleep 0.1; done; done'
     block node/trouble.md "A disk that is lost or damaged" sh
     echo 'until maitre cluster status; do sleep 1; done'
-    block node/operate.md "Backups" sh
+    block node/backups.md "Taking a backup" sh
     echo 'kill -9 $(jobs -p); wait'
-    block node/trouble.md "The cluster is gone, or its data is wrong" sh
+    block node/backups.md "Restoring a backup" sh
     echo 'maitre catalog list --what providers --all'
   } | sed "s/7400/$PORT/; s#/backup/#$PWD/#" >night
   reader night >said 2>errors || { tail -n 20 said errors; return 1; }
