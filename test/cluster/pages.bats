@@ -18,17 +18,54 @@ teardown() { show_logs; }
 
 reader() { MAITRED_DIR=$CLUSTER bash -eu -o pipefail "$@" 3>&- 4>&-; }
 
-@test "client/desk.md: a morning" {
-  block client/desk.md "A morning" csv >rooms.csv
-  block client/desk.md "A morning" sh | sed 's/import rooms.csv/& --yes/' >morning
-  reader morning >said
-  same 2 "$(grep -c '^confirmed: .*Ann Daly' said)" "booked and moved"
-  matches '*,cancelled,Ann Daly,*' "$(tr '\n' ' ' <bookings.csv)"
+# guide PAGE: runs all examples of a page of client/guide from top to bottom, and answers their questions with yes.
+guide() {
+  awk '/^```/ { inside = $0 == "```sh"; next } inside' "$ROOT/client/guide/$1" |
+    sed -E 's/^maitre (catalog import|order change|auth erase) .*/& --yes/' >examples
+  [ -s examples ]
+  reader examples >said
 }
 
-@test "client/money.md: a guest pays, and gets ten pounds back" {
-  block client/money.md "Money" sh >till
-  reader till >said
+@test "client/guide/desk.md: a booking is made, moved and cancelled, a hold confirmed, a request approved" {
+  guide desk.md
+  same 2 "$(grep -c '^confirmed: 28 Dec.*Ann Daly' said)" "booked and looked up"
+  same 1 "$(grep -c '^confirmed: 29 Dec.*Ann Daly' said)" "moved"
+  same 2 "$(grep -cE '^confirmed: .*(Ben Okri|Cara Lee)' said)" "the hold and the request"
+  matches '*,cancelled,Ann Daly,*' "$(maitre reserve list --provider Anchor --csv | tr '\n' ' ')"
+}
+
+@test "client/guide: a business, its offers, terms and spreadsheets" {
+  guide setup.md
+  matches '*Whitby*GB123456789*' "$(maitre catalog get Belmont --json)"
+  guide offers.md
+  matches '*Double,room,night,95.00,GBP,14,*' "$(maitre catalog list --provider Cliffside --csv | tr '\n' ' ')"
+  guide cancelling.md
+  matches '*"cancel_fee_minor":2500*' "$(maitre catalog get Beacon/Double --json)"
+  block client/guide/spreadsheets.md "Importing offers" csv >rooms.csv
+  guide spreadsheets.md
+  same 2 "$(grep -c '^Mermaid,' offers.csv)" "imported offers"
+}
+
+@test "client/guide: tables, a waiting list and an order" {
+  guide tables.md
+  same 2 "$(grep -c '^confirmed: .*For four' said)" "tables"
+  guide waiting.md
+  matches '*waiting: *Ben Okri*confirmed: *Ben Okri*' "$(tr '\n' ' ' <said)"
+  guide orders.md
+  same 1 "$(grep -c '^collected: .*GBP 19.00, Ann Daly' said)" "the changed order"
+}
+
+@test "client/guide: members come and go, and a person is exported and erased" {
+  guide staff.md
+  same nadia "$(maitre catalog members Regent | grep -oE 'nadia|omar')"
+  guide privacy.md
+  grep -q paula paula.json
+  run maitre auth user paula
+  same 3 "$status" "the exit code for an erased account"
+}
+
+@test "client/guide/payments.md: a guest pays, and gets ten pounds back" {
+  guide payments.md
   same 1 "$(grep -c '^Credit note 2, ' said)" "receipts for ten pounds"
   matches '*paid at the desk*GBP 180.00*with 20.00 % tax*GBP 30.00*' "$(tr '\n' ' ' <said)"
 }
