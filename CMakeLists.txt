@@ -89,6 +89,15 @@ function(maitred_room name)
   target_link_libraries(${name} PUBLIC ${ROOM_DEPS})
 endfunction()
 
+# maitred_folder(PROGRAM FOLDER LIBRARY...) makes the static library PROGRAM_FOLDER from the sources in FOLDER.
+# test/CMakeLists.txt links each of these by itself, so a folder can call only the libraries that it names here.
+function(maitred_folder program folder)
+  file(GLOB sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/${folder}/*.c)
+  add_library(${program}_${folder} STATIC ${sources})
+  target_link_libraries(${program}_${folder} PUBLIC ${ARGN})
+  set_property(GLOBAL APPEND PROPERTY MAITRED_FOLDERS ${program}_${folder})
+endfunction()
+
 enable_testing()
 set(MAITRED_TEST_PATIENCE 1) # how many times as long as usual a test may take
 if(MAITRED_SANITIZE)

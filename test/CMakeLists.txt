@@ -45,11 +45,11 @@ set(all engine maitre ring generated runtime)
 file(GLOB unit_io CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/unit/io/test_*.c)
 foreach(source ${unit_io})
   if(source MATCHES "/test_gateway_[a-z_]+\\.c$")
-    maitred_test(${source} LIBS gateway)
+    maitred_test(${source} LIBS gateway_server)
   elseif(source MATCHES "/test_worker_[a-z_]+\\.c$")
     maitred_test(${source} LIBS worker)
   elseif(source MATCHES "/test_client_(table|words)\\.c$") # how the command line reads and writes
-    maitred_test(${source} LIBS maitre maitre_words generated runtime)
+    maitred_test(${source} LIBS cli_tables)
   elseif(source MATCHES "/test_zone\\.c$")
     maitred_test(${source} LIBS zone)
   else()
@@ -60,8 +60,10 @@ foreach(source ${unit_io})
 endforeach()
 maitred_label(heavy test_client_retry test_engine_cluster test_engine_replace test_store_damage test_two_lives)
 
+get_property(folders GLOBAL PROPERTY MAITRED_FOLDERS) # of the command line and the gateway
 # Each room of the node links by itself, all of it: what it calls lies in the rooms that it names, below it.
-foreach(room failpoint raft gossip placement keyring services shard identity tree store backup transport core calls members upkeep engine)
+foreach(room failpoint raft gossip placement keyring services shard identity tree store backup transport core calls members upkeep engine
+    ${folders})
   add_executable(room_${room} support/room_alone.c)
   target_link_libraries(room_${room} PRIVATE $<LINK_LIBRARY:WHOLE_ARCHIVE,${room}>)
   set_target_properties(room_${room} PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_CURRENT_BINARY_DIR}/rooms)

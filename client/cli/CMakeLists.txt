@@ -1,20 +1,32 @@
 pkg_check_modules(JANSSON REQUIRED IMPORTED_TARGET GLOBAL jansson)
-
-# JSON by the schema's tables: the gateway links it too.
-add_library(maitre_json STATIC json_value.c json_word.c json_opening.c date.c)
-target_link_libraries(maitre_json PUBLIC zone generated runtime PkgConfig::JANSSON)
-
-# What the command line reads and shows, without a cluster.
+pkg_check_modules(LIBSODIUM REQUIRED IMPORTED_TARGET GLOBAL libsodium) # the client file's signature, digests of backups
 find_library(CSV_LIBRARY csv REQUIRED)
-add_library(maitre_words STATIC decode.c grid.c money.c prices.c table.c text.c)
-target_link_libraries(maitre_words PUBLIC maitre_json ${CSV_LIBRARY})
 
-file(GLOB sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/*.c ${CMAKE_CURRENT_SOURCE_DIR}/demo/*.c)
-list(FILTER sources EXCLUDE REGEX "/(json_[a-z]+|date|decode|grid|money|prices|table|text)\\.c$")
+# One library for each folder, from the bottom to the top; README.md describes them.
+maitred_folder(cli formats zone generated runtime PkgConfig::JANSSON)
+maitred_folder(cli base maitre generated runtime PkgConfig::JANSSON)
+maitred_folder(cli output cli_base cli_formats)
+maitred_folder(cli arguments cli_output)
+maitred_folder(cli tables cli_arguments ${CSV_LIBRARY})
+maitred_folder(cli connection cli_output PkgConfig::LIBSODIUM PkgConfig::LIBZMQ)
+maitred_folder(cli names cli_connection)
+maitred_folder(cli requests cli_names cli_arguments)
+maitred_folder(cli catalog cli_names cli_tables)
+maitred_folder(cli bookings cli_requests)
+maitred_folder(cli payments cli_requests)
+maitred_folder(cli accounts cli_requests)
+maitred_folder(cli messages cli_names cli_arguments)
+maitred_folder(cli cluster cli_names cli_arguments)
+maitred_folder(cli backup cli_cluster)
+maitred_folder(cli demo cli_cluster Threads::Threads)
+maitred_folder(cli bench cli_connection cli_arguments Threads::Threads)
+maitred_folder(cli replay cli_connection cli_tables)
+
+file(GLOB sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/commands/*.c)
 add_executable(maitre-cli ${sources})
 set_target_properties(maitre-cli PROPERTIES OUTPUT_NAME maitre RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR})
-pkg_check_modules(LIBSODIUM REQUIRED IMPORTED_TARGET GLOBAL libsodium) # the client file's signature, digests of backups
-target_link_libraries(maitre-cli PRIVATE maitre maitre_words generated runtime PkgConfig::LIBSODIUM PkgConfig::LIBZMQ Threads::Threads)
+target_link_libraries(maitre-cli PRIVATE
+  cli_catalog cli_bookings cli_payments cli_accounts cli_messages cli_backup cli_demo cli_bench cli_replay)
 
 include(GNUInstallDirs)
 file(RELATIVE_PATH to_lib ${CMAKE_INSTALL_FULL_BINDIR} ${CMAKE_INSTALL_FULL_LIBDIR})

@@ -1,6 +1,6 @@
 /* A backup on disk: its manifest, and the images of shards in it, read and checked.
  *
- * Room: node/backup, not pure: files. Blocking. maitre snapshot save (client/cli/snapshot_save.c) writes them; this reads.
+ * Room: node/backup, not pure: files. Blocking. maitre snapshot save (client/cli/backup/snapshot_save.c) writes them; this reads.
  * Ownership: backup_open makes, backup_close frees. Thread safety: one thread at a time.
  * Source: schemas/backup.cddl, schemas/runtime/backup_format.h, node/store/state/store_state.h (chunks).
  *

@@ -1,12 +1,15 @@
 pkg_check_modules(GATEWAY REQUIRED IMPORTED_TARGET libmicrohttpd jansson libsodium zlib gnutls)
 
-file(GLOB sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/*.c)
-list(FILTER sources EXCLUDE REGEX "/main\\.c$")
-add_library(gateway STATIC ${sources}) # for its tests, too
-target_link_libraries(gateway PUBLIC maitre route zone generated runtime PkgConfig::GATEWAY)
+# One library for each folder, from the bottom to the top.
+maitred_folder(gateway json maitre zone generated runtime PkgConfig::GATEWAY)
+maitred_folder(gateway exchange gateway_json route)
+maitred_folder(gateway api gateway_exchange)
+maitred_folder(gateway docs gateway_exchange)
+maitred_folder(gateway server gateway_api gateway_docs)
+
 add_executable(maitre-gateway main.c)
 set_target_properties(maitre-gateway PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR})
-target_link_libraries(maitre-gateway PRIVATE gateway program)
+target_link_libraries(maitre-gateway PRIVATE gateway_server program)
 
 include(GNUInstallDirs)
 file(RELATIVE_PATH to_lib ${CMAKE_INSTALL_FULL_BINDIR} ${CMAKE_INSTALL_FULL_LIBDIR})

@@ -10,9 +10,10 @@
 #include <sys/resource.h>
 #include <sys/signalfd.h>
 
-#include "router/gateway/gateway.h"
+#include "router/gateway/api/api.h"
+#include "router/gateway/server/server.h"
+#include "router/gateway/server/tls.h"
 #include "router/program/program.h"
-#include "router/gateway/tls.h"
 #include "schemas/generated/methods.h"
 
 #define SWEEP_MS 1000

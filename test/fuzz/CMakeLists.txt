@@ -33,9 +33,8 @@ maitred_fuzz(backup RUNS 20000 LIBS backup store generated runtime PkgConfig::LI
 maitred_fuzz(wal RUNS 10000 LIBS store runtime)
 maitred_fuzz(token RUNS 10000 LIBS identity generated runtime)
 maitred_fuzz(shard RUNS 10000 LIBS shard services tree raft generated runtime)
-maitred_fuzz(json RUNS 20000 SOURCES ${PROJECT_SOURCE_DIR}/client/cli/cli_options.c
-  LIBS maitre_json generated runtime PkgConfig::JANSSON)
-maitred_fuzz(table RUNS 20000 SOURCES ${PROJECT_SOURCE_DIR}/client/cli/cli_options.c LIBS maitre_words generated runtime)
+maitred_fuzz(json RUNS 20000 LIBS cli_arguments)
+maitred_fuzz(table RUNS 20000 LIBS cli_tables)
 maitred_fuzz(files RUNS 20000 SOURCES $<TARGET_OBJECTS:maitre_objects> LIBS engine identity PkgConfig::LIBZMQ)
 
 maitred_fuzz(many RUNS 50000 LIBS front generated runtime)

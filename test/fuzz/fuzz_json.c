@@ -3,8 +3,9 @@
 #include <stdarg.h>
 #include <stdio.h>
 
-#include "client/cli/cli.h"
-#include "client/cli/json_value.h"
+#include "client/cli/arguments/arguments.h"
+#include "client/cli/formats/json_value.h"
+#include "client/cli/output/output.h"
 #include "schemas/generated/schema_text.h"
 #include "test/fuzz/fuzz.h"
 

@@ -5,9 +5,9 @@
 #include <sys/mman.h>
 #include <unistd.h>
 
-#include "client/cli/cli.h"
-#include "client/cli/table.h"
-#include "client/cli/text.h"
+#include "client/cli/formats/text.h"
+#include "client/cli/output/output.h"
+#include "client/cli/tables/table.h"
 #include "test/fuzz/fuzz.h"
 
 enum { NAME, DAY, PRICE, COUNT, COLUMNS };

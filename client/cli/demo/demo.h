@@ -10,8 +10,8 @@
 #include <maitred.h>
 #include <pthread.h>
 
-#include "client/cli/cli.h"
-#include "client/cli/directory.h"
+#include "client/cli/base/cli.h"
+#include "client/cli/names/directory.h"
 
 #define DEMO_GUESTS_MAX 24
 #define DEMO_DISHES_MAX 8
@@ -59,5 +59,7 @@ void *demo_guest_run (void *guest);
 /* Waits until nothing is under way any more, and compares. `entered_minor` is what each guest had in his wallet. Returns an exit code. */
 int demo_midnight (
     struct demo *demo, struct maitre *client, const struct demo_guest *guests, uint32_t count, uint64_t entered_minor);
+
+int cli_demo (struct cli *cli);
 
 #endif

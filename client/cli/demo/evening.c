@@ -3,8 +3,11 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#include "client/cli/cli_verbs.h"
+#include "client/cli/arguments/arguments.h"
+#include "client/cli/cluster/cluster.h"
+#include "client/cli/connection/connection.h"
 #include "client/cli/demo/demo.h"
+#include "client/cli/output/output.h"
 #include "schemas/generated/cluster.h"
 
 #define ENTERED_MINOR 500000 /* in each wallet */

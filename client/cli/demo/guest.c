@@ -2,8 +2,8 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#include "client/cli/date.h"
 #include "client/cli/demo/demo.h"
+#include "client/cli/formats/date.h"
 
 #define DAY_MS 86400000
 #define NIGHTS 90

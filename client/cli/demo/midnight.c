@@ -4,6 +4,7 @@
 #include <stdlib.h>
 
 #include "client/cli/demo/demo.h"
+#include "client/cli/output/output.h"
 
 #define SETTLE_MS 60000
 

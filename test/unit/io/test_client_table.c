@@ -10,8 +10,9 @@
 #include <stdlib.h>
 #include <unistd.h>
 
-#include "client/cli/cli.h"
-#include "client/cli/table.h"
+#include "client/cli/arguments/arguments.h"
+#include "client/cli/output/output.h"
+#include "client/cli/tables/table.h"
 
 static char path[] = "/tmp/test_client_table_XXXXXX", complaint[1024];
 

@@ -8,12 +8,12 @@
 #include <locale.h>
 #include <stdlib.h>
 
-#include "client/cli/date.h"
-#include "client/cli/grid.h"
-#include "client/cli/json_value.h"
-#include "client/cli/money.h"
-#include "client/cli/prices.h"
-#include "client/cli/text.h"
+#include "client/cli/formats/date.h"
+#include "client/cli/output/grid.h"
+#include "client/cli/formats/json_value.h"
+#include "client/cli/formats/money.h"
+#include "client/cli/formats/prices.h"
+#include "client/cli/formats/text.h"
 #include "schemas/generated/catalog.h"
 #include "schemas/generated/reserve.h"
 

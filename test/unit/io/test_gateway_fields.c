@@ -8,8 +8,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "router/gateway/fields.h"
-#include "router/gateway/when.h"
+#include "router/gateway/json/fields.h"
+#include "router/gateway/json/when.h"
 #include "schemas/generated/web.h"
 
 static const struct id night = {{1}}, hour = {{2}}, seats = {{3}}, table = {{7}}, court = {{[0] = 5, [15] = 1}},

@@ -1,0 +1,225 @@
+/* maitre auth reset-link, export and erase: what is more than one call.
+ */
+#include <stdlib.h>
+#include <sys/random.h>
+#include <unistd.h>
+
+#include "client/cli/accounts/accounts.h"
+#include "client/cli/arguments/arguments.h"
+#include "client/cli/connection/connection.h"
+#include "client/cli/output/output.h"
+#include "client/cli/requests/cli_json.h"
+#include "schemas/generated/auth.h"
+#include "schemas/generated/person.h"
+
+static int failed (const struct cli *cli, struct maitre *client)
+{
+    return cli_failed (cli, maitre_error (client));
+}
+
+static int usage (const struct cli *cli, const char *text)
+{
+    fputs (text, cli->help ? stdout : stderr);
+    return cli->help ? CLI_OK : CLI_USAGE;
+}
+
+/* ---- reset-link */
+
+/* The login as a part of an address. */
+static void print_escaped (const char *text)
+{
+    for (; *text != '\0'; text++) {
+        unsigned char c = (unsigned char) *text;
+        bool plain = (c >= '0' && c <= '9') || (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || strchr ("-_.~", c);
+        printf (plain ? "%c" : "%%%02X", c);
+    }
+}
+
+int cli_reset_link (struct cli *cli)
+{
+    uint8_t random[16];
+    char code[2 * sizeof random + 1];
+    const char *site = getenv ("MAITRE_URL");
+    void *memory;
+    int exit_code;
+    if (cli->help || cli->argc != 1)
+        return usage (cli, "maitre auth reset-link LOGIN\n\n"
+                           "A link for somebody who has forgotten his password: whoever opens it within a\n"
+                           "day sets a new one, once. Give it to nobody else. MAITRE_URL is the site's\n"
+                           "address. For administrators.\n\n"
+                           "Example: maitre auth reset-link alice\n");
+    if (getrandom (random, sizeof random, 0) != (ssize_t) sizeof random)
+        return cli_complain (CLI_FAILED, "the system gives no random bytes; try again");
+    for (size_t i = 0; i < sizeof random; i++)
+        sprintf (code + 2 * i, "%02x", random[i]);
+    struct maitre *client = cli_client (cli, 0, &exit_code);
+    if (client == NULL)
+        return exit_code;
+    struct allow_reset_request request = {.login = bytes_text (cli->argv[0]), .code = bytes_text (code)};
+    if (request.login.len > LOGIN_LEN_MAX)
+        exit_code = cli_complain (CLI_USAGE, "a login has at most %d bytes", LOGIN_LEN_MAX);
+    else if (cli_ask (client, METHOD_NUMBER_AUTH_ALLOW_RESET, &request, NULL, &memory) != MAITRE_OK)
+        exit_code = failed (cli, client);
+    else {
+        free (memory);
+        if (cli->json) {
+            cli_print_json (json_pack ("{s:s, s:s}", "login", cli->argv[0], "code", code));
+        } else {
+            printf ("%s/#/reset/", site != NULL ? site : "");
+            print_escaped (cli->argv[0]);
+            printf ("/%s\n", code);
+        }
+    }
+    maitre_destroy (&client);
+    return exit_code;
+}
+
+/* ---- who is meant, and all shards */
+
+/* By his login; or who has no account, by the number that his booking names as its customer. */
+static int find_user (
+    const struct cli *cli, struct maitre *client, const char *login, struct id *user, bool *has_account)
+{
+    struct find_user_request request = {.login = bytes_text (login)};
+    void *memory;
+    if (request.login.len > LOGIN_LEN_MAX)
+        return cli_complain (CLI_USAGE, "a login has at most %d bytes", LOGIN_LEN_MAX);
+    *has_account = cli_ask (client, METHOD_NUMBER_AUTH_FIND_USER, &request, NULL, &memory) == MAITRE_OK;
+    if (!*has_account)
+        return maitre_error (client)->status == MAITRE_NOT_FOUND && id_parse (request.login, user) == STATUS_OK
+                   ? CLI_OK
+                   : failed (cli, client);
+    *user = ((struct get_user_reply *) memory)->user;
+    free (memory);
+    return CLI_OK;
+}
+
+/* ---- export */
+
+int cli_person_export (struct cli *cli)
+{
+    const struct method *method = method_by_number (METHOD_NUMBER_AUTH_EXPORT);
+    struct directory directory;
+    struct cli_answer answer = {0};
+    struct id user;
+    char digits[ID_TEXT_LEN + 1];
+    bool has_account;
+    int code;
+    if (cli->help || cli->argc > 1)
+        return usage (cli, "maitre auth export [LOGIN | CUSTOMER]\n\n"
+                           "All that is kept about you, as JSON: account, bookings, orders, memberships and\n"
+                           "messages. About somebody else only for administrators; who has no account is\n"
+                           "found by the number that his booking names as its customer.\n\n"
+                           "Example: maitre auth export >me.json\n");
+    struct maitre *client = cli_client (cli, 16, &code);
+    if (client == NULL)
+        return code;
+    json_t *request = json_object ();
+    if (cli->argc == 1)
+        code = find_user (cli, client, cli->argv[0], &user, &has_account);
+    if (code == CLI_OK && cli->argc == 1) {
+        id_format (&user, digits);
+        json_object_set_new (request, "person", json_string (digits));
+    }
+    directory_open (&directory, cli, client);
+    struct seed seed = cli_seed (cli, client);
+    if (code == CLI_OK)
+        code = cli_call_json (&directory, method, request, &seed, true, &answer);
+    if (code == CLI_OK)
+        cli_print_json (answer.object);
+    json_decref (request);
+    directory_close (&directory);
+    maitre_destroy (&client);
+    return code;
+}
+
+/* ---- erase */
+
+/* Step by step through one shard; *emptied counts. */
+static int erase_shard (
+    const struct cli *cli, struct maitre *client, uint32_t shard, const struct id *person, uint64_t *emptied)
+{
+    uint8_t cursor[ERASE_CURSOR_LEN_MAX];
+    struct erase_request request = {.about = id_make (0, shard - 1, 0), .person = *person};
+    do {
+        void *memory;
+        if (cli_ask (client, METHOD_NUMBER_AUTH_ERASE, &request, NULL, &memory) != MAITRE_OK)
+            return failed (cli, client);
+        const struct erase_reply *reply = memory;
+        *emptied += reply->emptied;
+        request.has_cursor = reply->has_cursor;
+        request.cursor = bytes_of (cursor, reply->has_cursor ? reply->cursor.len : 0);
+        if (reply->has_cursor)
+            memcpy (cursor, reply->cursor.data, reply->cursor.len);
+        free (memory);
+    } while (request.has_cursor);
+    return CLI_OK;
+}
+
+static bool is_sure (const char *login, bool yes)
+{
+    char answer[16] = "";
+    if (yes)
+        return true;
+    if (!isatty (STDIN_FILENO)) {
+        fputs ("nothing was erased; add --yes to do it\n", stderr);
+        return false;
+    }
+    fprintf (stderr, "Erase %s for ever: account, messages, and the name on all bookings? [y/N] ", login);
+    return fgets (answer, sizeof answer, stdin) != NULL && (answer[0] == 'y' || answer[0] == 'Y');
+}
+
+/* The account is locked first, so that nothing new comes, and deleted last, so that whoever is interrupted can begin again. */
+static int erase (const struct cli *cli, struct maitre *client, const char *login, uint64_t *emptied)
+{
+    struct lock_request lock = {.login = bytes_text (login)};
+    struct delete_user_request delete = {.login = bytes_text (login)};
+    struct maitre_cluster cluster;
+    struct id user;
+    void *memory = NULL;
+    bool has_account;
+    int code = find_user (cli, client, login, &user, &has_account);
+    if (code != CLI_OK)
+        return code;
+    if (has_account && cli_ask (client, METHOD_NUMBER_AUTH_LOCK, &lock, NULL, &memory) != MAITRE_OK)
+        return failed (cli, client);
+    free (memory);
+    if (maitre_cluster_status (client, 0, &cluster) != MAITRE_OK)
+        return failed (cli, client);
+    for (uint32_t shard = 1; shard <= cluster.shard_count && code == CLI_OK; shard++)
+        code = erase_shard (cli, client, shard, &user, emptied);
+    if (code != CLI_OK)
+        return cli_complain (code, "not all of %s is erased: say it again", login);
+    if (!has_account)
+        return CLI_OK;
+    if (cli_ask (client, METHOD_NUMBER_AUTH_DELETE_USER, &delete, NULL, &memory) != MAITRE_OK)
+        return failed (cli, client);
+    free (memory);
+    return CLI_OK;
+}
+
+int cli_person_erase (struct cli *cli)
+{
+    bool yes = cli_take_flag (cli, "--yes");
+    uint64_t emptied = 0;
+    int code;
+    if (cli->help || cli->argc != 1)
+        return usage (cli, "maitre auth erase LOGIN | CUSTOMER [--yes]\n\n"
+                           "Deletes an account and empties what names the person in bookings, orders,\n"
+                           "messages, memberships and events. What was booked and paid stays, under a\n"
+                           "number. Backups keep it until they are deleted. Who has no account is found by\n"
+                           "the number that his booking names as its customer. For administrators.\n\n"
+                           "Example: maitre auth erase alice\n");
+    if (!is_sure (cli->argv[0], yes))
+        return CLI_FAILED;
+    struct maitre *client = cli_client (cli, 0, &code);
+    if (client == NULL)
+        return code;
+    code = erase (cli, client, cli->argv[0], &emptied);
+    if (code == CLI_OK && cli->json)
+        cli_print_json (json_pack ("{s:I}", "emptied", (json_int_t) emptied));
+    else if (code == CLI_OK)
+        printf ("%s is erased: %llu records were emptied\n", cli->argv[0], (unsigned long long) emptied);
+    maitre_destroy (&client);
+    return code;
+}

@@ -1,0 +1,15 @@
+/* Commands about reservations and orders that need more than one call. Each returns the exit code. */
+#ifndef MAITRE_CLI_BOOKINGS_BOOKINGS_H
+#define MAITRE_CLI_BOOKINGS_BOOKINGS_H
+
+#include "client/cli/names/directory.h"
+
+int cli_events_watch (struct cli *cli);
+int cli_order_change (struct cli *cli);
+int cli_reserve_table (struct cli *cli);
+int cli_wedding (struct cli *cli);
+
+/* Prints an answer for people. Returns false if it is not about reservations or orders. */
+bool show_bookings (struct directory *directory, const struct method *method, const json_t *reply);
+
+#endif

@@ -1,0 +1,142 @@
+/* maitre reserve table: a table for some people, or when there is one. */
+#include <maitre_table.h>
+#include <stdlib.h>
+
+#include "client/cli/arguments/arguments.h"
+#include "client/cli/bookings/bookings.h"
+#include "client/cli/connection/connection.h"
+#include "client/cli/formats/date.h"
+#include "client/cli/names/guest_note.h"
+#include "client/cli/names/show.h"
+#include "client/cli/output/output.h"
+#include "client/cli/requests/booking_find.h"
+#include "client/cli/requests/cli_json.h"
+
+static int help (bool asked)
+{
+    fputs ("maitre reserve table RESTAURANT --people N --at WHEN [options]\n\n"
+           "Books the smallest table that is free then and large enough. When there is none, it\n"
+           "says at which times there is one, up to three hours before and after.\n\n"
+           "  --people N    how many come\n"
+           "  --at WHEN     date and time on the restaurant's clocks, such as 2027-01-15T19:30\n"
+           "  --minutes N   how long they stay (default: 90)\n"
+           "  --for NAME    a guest without an account\n"
+           "  --note TEXT   a word to the restaurant\n\n"
+           "Example: maitre reserve table 'The Copper Pot' --people 3 --at '15 Jan 2027 19:30' --for 'Ann Daly'\n",
+        asked ? stdout : stderr);
+    return asked ? CLI_OK : CLI_USAGE;
+}
+
+static int read_time (struct directory *directory, const struct known *provider, const char *text, uint64_t *at_ms)
+{
+    struct date date;
+    uint64_t minute;
+    enum date_verdict verdict = date_read (text, DATE_ORDER_UNKNOWN, &date);
+    const char *why = verdict != DATE_FINE ? date_why (verdict)
+                      : date.hour < 0      ? "has no time: write one behind it, such as 2027-01-15T19:30"
+                                      : date_bucket (directory_zone (directory, provider), &date, 60, false, &minute);
+    if (why != NULL)
+        return cli_complain (CLI_USAGE, "--at: %s %s", text, why);
+    *at_ms = minute * 60000;
+    return CLI_OK;
+}
+
+static json_t *id_json (const struct maitre_id *id)
+{
+    char digits[MAITRE_ID_TEXT_SIZE];
+    maitre_id_format (id, digits);
+    return json_string (digits);
+}
+
+static void show_taken (struct directory *directory, const struct maitre_table_wish *wanted)
+{
+    json_t *taken = json_pack ("{s:o, s:o, s:I, s:I, s:I, s:s}", "reservation", id_json (&wanted->reservation), "offer",
+        id_json (&wanted->offer), "from_ms", (json_int_t) wanted->from_ms, "to_ms", (json_int_t) wanted->to_ms,
+        "total_minor", (json_int_t) wanted->booked.total_minor, "currency", wanted->booked.currency);
+    if (!directory->cli->json)
+        show_bookings (directory, method_by_number (METHOD_NUMBER_RESERVE_CREATE), taken);
+    else
+        cli_print_json (json_incref (taken));
+    json_decref (taken);
+}
+
+/* Why there is none, and when there would be one. */
+static int show_others (
+    struct directory *directory, const struct known *provider, const struct maitre_table_wish *wanted)
+{
+    char when[DATE_TEXT_SIZE];
+    struct maitre_error why = *maitre_error (directory->client);
+    if (directory->cli->json) {
+        json_t *error = cli_error_json (&why), *others = json_array ();
+        for (size_t i = 0; i < wanted->others_count; i++)
+            json_array_append_new (others, json_integer ((json_int_t) wanted->others_ms[i]));
+        json_object_set_new (error, "others_ms", others);
+        cli_print_json (error);
+        return cli_exit_of (why.status, why.maybe_applied);
+    }
+    bool shut = strcmp (why.reason, "SHUT") == 0;
+    if (!shut && strcmp (why.reason, "SOLD_OUT") != 0)
+        return cli_failed (directory->cli, &why);
+    struct text_pieces pieces;
+    FILE *out = text_begin (&pieces);
+    for (size_t i = 0; i < wanted->others_count; i++)
+        fprintf (out, "%s%s", i > 0 ? ", " : "", show_time (directory, &provider->id, wanted->others_ms[i], when));
+    char *others = text_end (&pieces);
+    int code = cli_complain (CLI_CONFLICT, "%s; %s%s", shut ? "it is shut then" : "no table is free then",
+        wanted->others_count > 0 ? "there is one at " : "nor in the three hours before and after", others);
+    free (others);
+    return code;
+}
+
+static int book (
+    struct directory *directory, const char *name, const char *at, const char *note, struct maitre_table_wish *wanted)
+{
+    const struct known *provider;
+    char *words = directory->cli->guest != NULL ? guest_note (directory->cli->guest, note) : NULL;
+    int code = directory_find (directory, DIRECTORY_PROVIDER, name, &provider);
+    if (code == CLI_OK)
+        code = read_time (directory, provider, at, &wanted->at_ms);
+    if (code == CLI_OK) {
+        const char *said = words != NULL ? words : note;
+        wanted->provider = cli_id_out (&provider->id);
+        if (said != NULL)
+            wanted->note = (struct maitre_bytes){(const uint8_t *) said, strlen (said)};
+        if (directory->cli->guest != NULL) {
+            struct id guest = guest_id (&provider->id, directory->cli->guest);
+            wanted->customer = cli_id_out (&guest);
+        }
+        if (directory->cli->has_request_id) { /* a repeat books it once */
+            struct seed seed = cli_seed (directory->cli, directory->client);
+            wanted->reservation = maitre_id_derive (id_time_ms (&seed.base), &wanted->provider, seed.name);
+        }
+        if (maitre_table (directory->client, wanted) == MAITRE_OK)
+            show_taken (directory, wanted);
+        else
+            code = show_others (directory, provider, wanted);
+    }
+    free (words);
+    return code;
+}
+
+int cli_reserve_table (struct cli *cli)
+{
+    bool bad = false;
+    int code;
+    struct directory directory;
+    struct maitre_table_wish wanted = {.size = sizeof wanted,
+        .people = (uint32_t) cli_take_number (cli, "--people", 0, 1, 10000, &bad),
+        .minutes = (uint32_t) cli_take_number (cli, "--minutes", 90, 1, 720, &bad)};
+    const char *at = cli_take (cli, "--at", &bad), *note = cli_take (cli, "--note", &bad);
+    if (!cli->help && !cli_take_guest (cli))
+        return CLI_USAGE;
+    if (cli->help || bad || cli->argc != 1 || at == NULL || wanted.people == 0)
+        return help (cli->help);
+    struct maitre *client = cli_client (cli, 16, &code);
+    if (client == NULL)
+        return code;
+    directory_open (&directory, cli, client);
+    code = book (&directory, cli->argv[0], at, note, &wanted);
+    directory_close (&directory);
+    maitre_destroy (&client);
+    return code;
+}

@@ -1,0 +1,325 @@
+/* Answers about bookings and orders, for people.
+ */
+#include <stdlib.h>
+
+#include "client/cli/bookings/bookings.h"
+#include "client/cli/connection/connection.h"
+#include "client/cli/formats/money.h"
+#include "client/cli/names/guest_note.h"
+#include "client/cli/names/show.h"
+#include "client/cli/requests/booking_find.h"
+
+static void add_ref (struct grid *grid, const struct id *id)
+{
+    char reference[ID_TEXT_LEN + 1];
+    grid_add (grid, booking_reference (id, reference));
+}
+
+/* The guest, or the note of a booking that names none. */
+static void add_guest (struct grid *grid, bool has_note, struct bytes note)
+{
+    char guest[GUEST_NAME_SIZE];
+    char *text = has_note ? strndup ((const char *) note.data, note.len) : NULL;
+    const char *rest = text != NULL ? guest_of_note (text, guest) : "";
+    grid_add (grid, text != NULL && guest[0] != '\0' ? guest : rest);
+    free (text);
+}
+
+/* ---- reservations */
+
+static void add_reservation (struct grid *grid, struct directory *directory, const struct reservation *row)
+{
+    const struct reserve_item *item = &row->items[0];
+    const struct known *offer = directory_get (directory, &item->offer);
+    show_when (grid_begin (grid), directory, offer, item->first, item->has_count ? item->count : 1, ", ");
+    grid_end (grid);
+    show_items (grid_begin (grid), directory, row->items, row->items_count, false);
+    grid_end (grid);
+    show_money (grid, row->total_minor, row->currency);
+    grid_add (grid, show_stage (row));
+    add_guest (grid, row->has_note, row->note);
+    add_ref (grid, &row->reservation);
+}
+
+static int by_date (const void *a, const void *b)
+{
+    const struct reservation *x = *(struct reservation *const *) a, *y = *(struct reservation *const *) b;
+    return x->items[0].first < y->items[0].first ? -1 : x->items[0].first > y->items[0].first;
+}
+
+static void show_reservations (struct directory *directory, const json_t *reply)
+{
+    static const char *const titles[] = {"When", "What", "Total", "State", "Guest", "Ref"};
+    struct grid grid = {.right = {[2] = true}, .whole = {[0] = true, [3] = true, [5] = true}};
+    json_t *json = json_object_get (reply, "reservations");
+    struct reservation **rows = calloc (json_array_size (json) + 1, sizeof (struct reservation *));
+    size_t count = 0;
+    show_titles (&grid, titles, 6);
+    for (size_t i = 0; rows != NULL && i < json_array_size (json); i++)
+        if ((rows[count] = show_struct (&reservation_type, json_array_get (json, i))) != NULL)
+            count++;
+    if (count > 0)
+        qsort (rows, count, sizeof (struct reservation *), by_date);
+    for (size_t i = 0; i < count; i++) {
+        add_reservation (&grid, directory, rows[i]);
+        free (rows[i]);
+    }
+    free (rows);
+    show_table (&grid, reply, "bookings");
+}
+
+/* Frees the line. */
+static void print_line (const char *before, char *line)
+{
+    struct text_pieces pieces;
+    fprintf (text_begin (&pieces), "%s%s", before, line != NULL ? line : "");
+    free (line);
+    line = text_end (&pieces);
+    text_print_line (stdout, line);
+    free (line);
+}
+
+/* On whose clocks its times are read, or NULL. */
+static const struct id *provider_of (struct directory *directory, const struct reservation *reservation)
+{
+    const struct known *offer = directory_get (directory, &reservation->items[0].offer);
+    return offer != NULL ? &offer->provider : NULL;
+}
+
+static void print_booking (struct directory *directory, const struct reservation *reservation)
+{
+    char before[80], when[DATE_TEXT_SIZE], money[MONEY_TEXT_SIZE], code[4], digits[ID_TEXT_LEN + 1];
+    struct text_pieces pieces;
+    FILE *out = text_begin (&pieces);
+    show_reservation (out, directory, reservation);
+    if (reservation->has_fee_minor && reservation->fee_minor > 0) {
+        snprintf (
+            code, sizeof code, "%.*s", (int) reservation->currency.len, (const char *) reservation->currency.data);
+        fprintf (out, "; fee %s", money_show (reservation->fee_minor, code, money));
+    }
+    if (reservation->state == RESERVE_STATE_HELD && reservation->has_hold_expires_ms)
+        snprintf (before, sizeof before, "%s until %s%s: ", show_stage (reservation),
+            show_time (directory, provider_of (directory, reservation), reservation->hold_expires_ms, when),
+            directory_zone (directory, directory_get (directory, &reservation->items[0].offer)) != NULL ? "" : " UTC");
+    else
+        snprintf (before, sizeof before, "%s: ", show_stage (reservation));
+    print_line (before, text_end (&pieces));
+    if (reservation->has_place)
+        printf ("  number %llu in the waiting list\n", (unsigned long long) reservation->place);
+    printf ("  ref %s\n", booking_reference (&reservation->reservation, digits));
+}
+
+/* After a write: what there is now. */
+static bool show_written (struct directory *directory, const json_t *reply)
+{
+    struct reserve_get_request request;
+    const char *digits = json_string_value (json_object_get (reply, "reservation"));
+    void *memory;
+    if (digits == NULL || id_parse (bytes_text (digits), &request.reservation) != STATUS_OK ||
+        cli_ask (directory->client, METHOD_NUMBER_RESERVE_GET, &request, NULL, &memory) != MAITRE_OK)
+        return false;
+    print_booking (directory, &((const struct reserve_get_reply *) memory)->reservation);
+    if (json_is_true (json_object_get (reply, "hold_cut")))
+        puts ("  it is held for less than you asked: the offer allows no more");
+    free (memory);
+    return true;
+}
+
+static void print_note (const char *title, bool has, struct bytes note)
+{
+    char guest[GUEST_NAME_SIZE];
+    char *text = has ? strndup ((const char *) note.data, note.len) : NULL;
+    const char *rest = text != NULL ? guest_of_note (text, guest) : "";
+    if (rest[0] != '\0')
+        print_line (title, strdup (rest));
+    free (text);
+}
+
+/* "  24 Dec 2026, 2 nights, 1 x Double: GBP 90.00 each" */
+static void print_rate (struct directory *directory, const struct reserve_rate *rate, struct bytes currency)
+{
+    char money[MONEY_TEXT_SIZE], code[4];
+    struct text_pieces pieces;
+    const struct reserve_item item = {.offer = rate->offer,
+        .first = rate->first,
+        .has_count = true,
+        .count = rate->count,
+        .has_quantity = true,
+        .quantity = rate->quantity};
+    snprintf (code, sizeof code, "%.*s", (int) currency.len, (const char *) currency.data);
+    FILE *out = text_begin (&pieces);
+    show_items (out, directory, &item, 1, true);
+    fprintf (out, ": %s each", money_show (rate->price_minor, code, money));
+    print_line ("  ", text_end (&pieces));
+}
+
+/* "  requested: 24 Dec 2026, 2 nights, 1 x Double", where its providers are not equally far. */
+static void print_stages (struct directory *directory, const struct reservation *reservation)
+{
+    char before[40];
+    for (size_t i = 0; reservation->has_stages && i < reservation->stages_count; i++) {
+        struct text_pieces pieces;
+        show_items (text_begin (&pieces), directory, &reservation->items[i], 1, true);
+        snprintf (before, sizeof before, "  %s: ", codec_enum_name (&reserve_stage_enum, reservation->stages[i]));
+        print_line (before, text_end (&pieces));
+    }
+}
+
+static bool show_one_reservation (struct directory *directory, const json_t *reply)
+{
+    struct reservation *reservation = show_struct (&reservation_type, json_object_get (reply, "reservation"));
+    char when[DATE_TEXT_SIZE], digits[ID_TEXT_LEN + 1];
+    if (reservation == NULL)
+        return false;
+    print_booking (directory, reservation);
+    print_stages (directory, reservation);
+    print_note ("  note: ", reservation->has_note, reservation->note);
+    if (reservation->has_email)
+        print_line ("  mail: ", strndup ((const char *) reservation->email.data, reservation->email.len));
+    for (size_t i = 0; reservation->has_rates && i < reservation->rates_count; i++)
+        print_rate (directory, &reservation->rates[i], reservation->currency);
+    for (size_t i = 0; i < reservation->history_count; i++)
+        printf ("  %s  %s\n",
+            show_time (directory, provider_of (directory, reservation), reservation->history[i].at_ms, when),
+            reservation->history[i].has_stage ? codec_enum_name (&reserve_stage_enum, reservation->history[i].stage)
+                                              : codec_enum_name (&reserve_state_enum, reservation->history[i].state));
+    id_format (&reservation->reservation, digits);
+    printf ("id: %s\n", digits);
+    free (reservation);
+    return true;
+}
+
+/* ---- orders */
+
+static void show_orders (struct directory *directory, const json_t *reply)
+{
+    static const char *const titles[] = {"Ordered", "What", "Total", "State", "Guest", "Address", "Ref"};
+    struct grid grid = {.right = {[2] = true}, .whole = {[0] = true, [3] = true, [6] = true}};
+    char when[DATE_TEXT_SIZE];
+    size_t index;
+    json_t *row;
+    show_titles (&grid, titles, 7);
+    json_array_foreach (json_object_get (reply, "orders"), index, row)
+    {
+        struct order *order = show_struct (&order_type, row);
+        if (order == NULL)
+            continue;
+        grid_add (&grid, show_time (directory, &order->provider, order->created_ms, when));
+        show_lines (grid_begin (&grid), directory, order->lines, order->lines_count);
+        grid_end (&grid);
+        show_money (&grid, order->total_minor, order->currency);
+        grid_add (&grid, codec_enum_name (&order_state_enum, order->state));
+        add_guest (&grid, order->has_note, order->note);
+        grid_addf (
+            &grid, "%.*s", (int) (order->has_address ? order->address.len : 0), (const char *) order->address.data);
+        add_ref (&grid, &order->order);
+        free (order);
+    }
+    show_table (&grid, reply, "orders");
+}
+
+static bool print_order (struct directory *directory, const json_t *json, bool details)
+{
+    struct order *order = show_struct (&order_type, json);
+    char when[DATE_TEXT_SIZE], before[40], digits[ID_TEXT_LEN + 1];
+    struct text_pieces pieces;
+    if (order == NULL)
+        return false;
+    show_order (text_begin (&pieces), directory, order);
+    snprintf (before, sizeof before, "%s: ", codec_enum_name (&order_state_enum, order->state));
+    print_line (before, text_end (&pieces));
+    printf ("  ref %s\n", booking_reference (&order->order, digits));
+    id_format (&order->order, digits);
+    if (order->has_promised_ms && order->state < ORDER_STATE_COLLECTED && order->state != ORDER_STATE_DECLINED &&
+        order->state != ORDER_STATE_CANCELLED && order->state != ORDER_STATE_EXPIRED)
+        printf ("  promised for %s\n", show_time (directory, &order->provider, order->promised_ms, when));
+    if (order->has_address && order->address.len > 0)
+        print_line ("  to: ", strndup ((const char *) order->address.data, order->address.len));
+    print_note ("  note: ", order->has_note, order->note);
+    for (size_t i = 0; details && i < order->history_count; i++)
+        printf ("  %s  %s\n", show_time (directory, &order->provider, order->history[i].at_ms, when),
+            codec_enum_name (&order_state_enum, order->history[i].state));
+    if (details)
+        printf ("id: %s\n", digits);
+    free (order);
+    return true;
+}
+
+static bool show_ordered (struct directory *directory, const json_t *reply)
+{
+    struct order_get_request request;
+    const char *digits = json_string_value (json_object_get (reply, "order"));
+    void *memory;
+    if (digits == NULL || id_parse (bytes_text (digits), &request.order) != STATUS_OK ||
+        cli_ask (directory->client, METHOD_NUMBER_ORDER_GET, &request, NULL, &memory) != MAITRE_OK)
+        return false;
+    json_t *json = json_value_from (&order_type, &((const struct order_get_reply *) memory)->order);
+    bool fine = print_order (directory, json, false);
+    json_decref (json);
+    free (memory);
+    return fine;
+}
+
+static void show_quote (struct directory *directory, const json_t *reply)
+{
+    static const char *const titles[] = {"What", "Each", "Total", "Left", ""};
+    struct grid grid = {.right = {[1] = true, [2] = true, [3] = true}};
+    struct order_quote_reply *quote = show_struct (&order_quote_reply_type, reply);
+    char digits[ID_TEXT_LEN + 1];
+    show_titles (&grid, titles, 5);
+    for (size_t i = 0; quote != NULL && i < quote->lines_count; i++) {
+        const struct order_quote_line *line = &quote->lines[i];
+        FILE *out = grid_begin (&grid);
+        fprintf (
+            out, "%llu x %s", (unsigned long long) line->quantity, directory_name (directory, &line->offer, digits));
+        show_options (out, line->options, line->options_count);
+        grid_end (&grid);
+        show_money (&grid, line->unit_price_minor, quote->currency);
+        show_money (&grid, line->line_minor, quote->currency);
+        grid_addf (&grid, "%llu", (unsigned long long) line->available);
+        grid_add (&grid, line->orderable ? "" : "not to be had");
+    }
+    if (quote != NULL) {
+        grid_add (&grid, quote->orderable ? "all" : "all, which cannot be ordered");
+        grid_add (&grid, "");
+        show_money (&grid, quote->total_minor, quote->currency);
+    }
+    show_table (&grid, reply, "lines");
+    free (quote);
+}
+
+bool show_bookings (struct directory *directory, const struct method *method, const json_t *reply)
+{
+    switch (method->number) {
+    case METHOD_NUMBER_RESERVE_LIST:
+        show_reservations (directory, reply);
+        return true;
+    case METHOD_NUMBER_RESERVE_GET:
+        return show_one_reservation (directory, reply);
+    case METHOD_NUMBER_RESERVE_CREATE:
+    case METHOD_NUMBER_RESERVE_PROLONG:
+    case METHOD_NUMBER_RESERVE_CONFIRM:
+    case METHOD_NUMBER_RESERVE_RELEASE:
+    case METHOD_NUMBER_RESERVE_CANCEL:
+    case METHOD_NUMBER_RESERVE_MOVE:
+    case METHOD_NUMBER_RESERVE_DECIDE:
+    case METHOD_NUMBER_RESERVE_CHECK_IN:
+    case METHOD_NUMBER_RESERVE_CHECK_OUT:
+    case METHOD_NUMBER_RESERVE_NO_SHOW:
+        return show_written (directory, reply);
+    case METHOD_NUMBER_ORDER_LIST:
+        show_orders (directory, reply);
+        return true;
+    case METHOD_NUMBER_ORDER_GET:
+        return print_order (directory, json_object_get (reply, "order"), true);
+    case METHOD_NUMBER_ORDER_PLACE:
+    case METHOD_NUMBER_ORDER_ADVANCE:
+    case METHOD_NUMBER_ORDER_CHANGE:
+        return show_ordered (directory, reply);
+    case METHOD_NUMBER_ORDER_QUOTE:
+        show_quote (directory, reply);
+        return true;
+    default:
+        return false;
+    }
+}

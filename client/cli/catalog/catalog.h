@@ -1,0 +1,14 @@
+/* Prints providers, offers and availability. The commands are in import.h and members.h. */
+#ifndef MAITRE_CLI_CATALOG_CATALOG_H
+#define MAITRE_CLI_CATALOG_CATALOG_H
+
+#include "client/cli/names/directory.h"
+
+/* The offer that the request names first, or NULL. */
+const struct known *show_asked_offer (struct directory *directory, const json_t *request);
+
+/* Prints an answer for people. Returns false if it is not about the catalog or availability. */
+bool show_catalog (
+    struct directory *directory, const struct method *method, const json_t *request, const json_t *reply);
+
+#endif

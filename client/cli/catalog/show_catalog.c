@@ -1,0 +1,405 @@
+/* Answers about providers, offers and what is free, for people.
+ */
+#include <stdlib.h>
+
+#include "client/cli/catalog/catalog.h"
+#include "client/cli/connection/connection.h"
+#include "client/cli/formats/date.h"
+#include "client/cli/formats/money.h"
+#include "client/cli/formats/prices.h"
+#include "client/cli/names/show.h"
+
+static void add_bytes (struct grid *grid, bool has, struct bytes text)
+{
+    grid_addf (grid, "%.*s", has ? (int) text.len : 0, (const char *) text.data);
+}
+
+static uint32_t offer_bucket_s (const struct offer *offer)
+{
+    return zone_bucket_s (offer->bucket_kind, offer->slot_minutes);
+}
+
+static void add_bucket (struct grid *grid, struct directory *directory, const struct offer *offer, uint64_t bucket)
+{
+    FILE *out = grid_begin (grid);
+    if (offer->bucket_kind != BUCKET_KIND_POOL)
+        show_bucket (out, directory, &offer->provider, offer_bucket_s (offer), bucket);
+    grid_end (grid);
+}
+
+static void add_known_bucket (
+    struct grid *grid, struct directory *directory, const struct known *offer, uint64_t bucket)
+{
+    FILE *out = grid_begin (grid);
+    if (offer == NULL || offer->bucket_kind != BUCKET_KIND_POOL)
+        show_bucket (
+            out, directory, offer != NULL ? &offer->provider : NULL, offer != NULL ? offer->bucket_s : 0, bucket);
+    grid_end (grid);
+}
+
+/* Whose offers they are is said only where it is not all one provider's. */
+static void show_offers (struct directory *directory, const json_t *reply)
+{
+    static const char *const titles[] = {"Offer", "Price", "Units", "From", "To", "State", "Of"};
+    struct grid grid = {.right = {[1] = true, [2] = true}, .whole = {[3] = true, [4] = true, [5] = true}};
+    char digits[ID_TEXT_LEN + 1];
+    size_t index;
+    json_t *row, *rows = json_object_get (reply, "offers");
+    const char *first = json_string_value (json_object_get (json_array_get (rows, 0), "provider"));
+    bool several = false;
+    json_array_foreach (rows, index, row)
+    {
+        const char *provider = json_string_value (json_object_get (row, "provider"));
+        several = several || first == NULL || provider == NULL || strcmp (first, provider) != 0;
+    }
+    show_titles (&grid, titles, several ? 7 : 6);
+    json_array_foreach (rows, index, row)
+    {
+        struct offer *offer = show_struct (&offer_type, row);
+        if (offer == NULL)
+            continue;
+        add_bytes (&grid, true, offer->name);
+        show_money (&grid, offer->price_minor, offer->currency);
+        grid_addf (&grid, "%llu", (unsigned long long) offer->capacity);
+        add_bucket (&grid, directory, offer, offer->first_bucket);
+        add_bucket (&grid, directory, offer, offer->last_bucket);
+        grid_add (&grid, codec_enum_name (&offer_state_enum, offer->state));
+        if (several)
+            grid_add (&grid, directory_name (directory, &offer->provider, digits));
+        free (offer);
+    }
+    show_table (&grid, reply, "offers");
+}
+
+static void show_providers (const json_t *reply)
+{
+    static const char *const titles[] = {"Provider", "Kind", "Address", "Description"};
+    struct grid grid = {.whole = {[1] = true}};
+    size_t index;
+    json_t *row;
+    show_titles (&grid, titles, 4);
+    json_array_foreach (json_object_get (reply, "providers"), index, row)
+    {
+        struct provider *provider = show_struct (&provider_type, row);
+        if (provider == NULL)
+            continue;
+        add_bytes (&grid, true, provider->name);
+        grid_add (&grid, codec_enum_name (&provider_kind_enum, provider->kind));
+        add_bytes (&grid, provider->has_address, provider->address);
+        add_bytes (&grid, provider->has_description, provider->description);
+        free (provider);
+    }
+    show_table (&grid, reply, "providers");
+}
+
+/* ---- what is free */
+
+static void add_free (struct grid *grid, const struct avail_row *row)
+{
+    uint64_t taken = row->held + row->confirmed, left = row->total > taken ? row->total - taken : 0;
+    grid_addf (grid, "%s%llu of %llu", row->shut ? "shut, " : "",
+        (unsigned long long) (row->has_free ? row->free : left), (unsigned long long) row->total);
+}
+
+/* One offer: a line a day with the breakdown. */
+static void show_one_offer (struct directory *directory, const struct avail_check_reply *reply)
+{
+    static const char *const titles[] = {"", "Free", "Held", "Booked"};
+    struct grid grid = {.right = {[1] = true, [2] = true, [3] = true}};
+    const struct known *offer = directory_get (directory, &reply->rows[0].offer);
+    show_titles (&grid, titles, 4);
+    for (size_t i = 0; i < reply->rows_count; i++) {
+        const struct avail_row *row = &reply->rows[i];
+        add_known_bucket (&grid, directory, offer, row->bucket);
+        add_free (&grid, row);
+        grid_addf (&grid, "%llu", (unsigned long long) row->held);
+        grid_addf (&grid, "%llu", (unsigned long long) row->confirmed);
+    }
+    show_table (&grid, NULL, "rows");
+}
+
+static size_t column_of (struct id offers[GRID_COLUMNS_MAX], size_t *count, const struct id *offer)
+{
+    size_t at = 0;
+    while (at < *count && !id_equal (&offers[at], offer))
+        at++;
+    if (at == *count && at < GRID_COLUMNS_MAX - 1)
+        offers[(*count)++] = *offer;
+    return at;
+}
+
+/* Several offers beside each other, a line a day. The rows come offer by offer. */
+static void show_offers_beside (struct directory *directory, const struct avail_check_reply *reply)
+{
+    struct grid grid = {0};
+    struct id offers[GRID_COLUMNS_MAX];
+    char digits[ID_TEXT_LEN + 1];
+    size_t count = 0;
+    bool more = false;
+    for (size_t i = 0; i < reply->rows_count; i++)
+        more = column_of (offers, &count, &reply->rows[i].offer) == GRID_COLUMNS_MAX - 1 || more;
+    grid.columns = count + 1;
+    grid_add (&grid, "Free");
+    for (size_t i = 0; i < count; i++) {
+        grid.right[i + 1] = true;
+        grid_add (&grid, directory_name (directory, &offers[i], digits));
+    }
+    for (uint64_t next = 0; next != UINT64_MAX;) { /* the next bucket that any row has */
+        uint64_t bucket = UINT64_MAX;
+        for (size_t i = 0; i < reply->rows_count; i++)
+            if (reply->rows[i].bucket >= next && reply->rows[i].bucket < bucket)
+                bucket = reply->rows[i].bucket;
+        next = bucket == UINT64_MAX ? UINT64_MAX : bucket + 1;
+        if (bucket == UINT64_MAX)
+            break;
+        const struct known *first = directory_get (directory, &offers[0]);
+        add_known_bucket (&grid, directory, first, bucket);
+        for (size_t column = 0; column < count; column++) {
+            const struct avail_row *found = NULL;
+            for (size_t i = 0; i < reply->rows_count && found == NULL; i++)
+                if (reply->rows[i].bucket == bucket && id_equal (&reply->rows[i].offer, &offers[column]))
+                    found = &reply->rows[i];
+            if (found != NULL)
+                add_free (&grid, found);
+            else
+                grid_add (&grid, "");
+        }
+    }
+    show_table (&grid, NULL, "rows");
+    if (more)
+        puts ("there are more offers: ask for them by name, or add --csv");
+}
+
+static bool show_check (struct directory *directory, const json_t *json)
+{
+    struct avail_check_reply *reply = show_struct (&avail_check_reply_type, json);
+    if (reply == NULL)
+        return false;
+    bool several = false;
+    for (size_t i = 1; i < reply->rows_count; i++)
+        several = several || !id_equal (&reply->rows[i].offer, &reply->rows[0].offer);
+    if (reply->rows_count == 0)
+        puts ("nothing is offered there");
+    else if (several)
+        show_offers_beside (directory, reply);
+    else
+        show_one_offer (directory, reply);
+    free (reply);
+    return true;
+}
+
+/* The free buckets in runs: "24 Dec 2026, 3 nights". */
+static bool show_free (struct directory *directory, const struct known *offer, const json_t *json)
+{
+    struct avail_list_free_reply *reply = show_struct (&avail_list_free_reply_type, json);
+    if (reply == NULL)
+        return false;
+    for (size_t i = 0, count; i < reply->buckets_count; i += count) {
+        for (count = 1; i + count < reply->buckets_count && reply->buckets[i + count] == reply->buckets[i] + count;
+             count++)
+            ;
+        fputs ("  ", stdout);
+        show_when (stdout, directory, offer, reply->buckets[i], count, ", ");
+        putchar ('\n');
+    }
+    if (reply->buckets_count == 0)
+        puts (reply->has_next ? "nothing is free so far" : "nothing is free");
+    if (reply->has_next) {
+        fputs ("the list goes on: add --first ", stdout);
+        if (offer != NULL && offer->bucket_s > 0) {
+            putchar ('"');
+            show_bucket (stdout, directory, &offer->provider, offer->bucket_s, reply->next);
+            puts ("\"");
+        } else {
+            printf ("%llu\n", (unsigned long long) reply->next);
+        }
+    }
+    free (reply);
+    return true;
+}
+
+static bool show_common (
+    struct directory *directory, const struct known *offer, const json_t *reply, const json_t *request)
+{
+    json_int_t count = json_integer_value (json_object_get (request, "count"));
+    if (!json_is_true (json_object_get (reply, "found"))) {
+        puts ("they are never free together");
+        return true;
+    }
+    fputs ("free together: ", stdout);
+    show_when (stdout, directory, offer, (uint64_t) json_integer_value (json_object_get (reply, "first")),
+        count > 0 ? (uint64_t) count : 1, ", ");
+    putchar ('\n');
+    return true;
+}
+
+/* ---- one provider, one offer */
+
+static void print_field (const char *title, bool has, struct bytes text)
+{
+    char *line = has && text.len > 0 ? strndup ((const char *) text.data, text.len) : NULL;
+    if (line == NULL)
+        return;
+    printf ("%s: ", title);
+    text_print (stdout, line);
+    putchar ('\n');
+    free (line);
+}
+
+static void print_id (const struct id *id, uint64_t version)
+{
+    char digits[ID_TEXT_LEN + 1];
+    id_format (id, digits);
+    printf ("version: %llu\nid: %s\n", (unsigned long long) version, digits);
+}
+
+/* The rules of an offer, those that it has. */
+static void print_policy (const struct offer *offer, const char *currency)
+{
+    const struct policy *policy = &offer->policy;
+    uint32_t bucket_s = offer_bucket_s (offer);
+    const char *unit = bucket_s == ZONE_DAY_S ? "nights" : bucket_s == ZONE_HOUR_S ? "hours" : "slots";
+    char fee[MONEY_TEXT_SIZE];
+    if (policy->cancel_window_buckets > 0)
+        printf ("cancelling: until %llu %s before", (unsigned long long) policy->cancel_window_buckets, unit);
+    else if (policy->cancel_window_ms > 0)
+        printf (
+            "cancelling: for %llu minutes after the booking", (unsigned long long) policy->cancel_window_ms / 60000);
+    if (policy->cancel_window_buckets > 0 || policy->cancel_window_ms > 0)
+        printf (policy->cancel_fee_minor > 0 ? ", then for %s\n" : ", then no more\n",
+            money_show (policy->cancel_fee_minor, currency, fee));
+    if (policy->least_buckets > 1)
+        printf ("customers book at least: %llu %s\n", (unsigned long long) policy->least_buckets, unit);
+    if (policy->customer_limit > 0)
+        printf ("for one customer: at most %llu\n", (unsigned long long) policy->customer_limit);
+    if (policy->has_hold_ttl_ms)
+        printf ("a hold lasts: %llu s\n", (unsigned long long) policy->hold_ttl_ms / 1000);
+    if (policy->overbooking > 0)
+        printf ("sold beyond the units: %llu\n", (unsigned long long) policy->overbooking);
+    if (policy->sell_past)
+        puts ("customers may book what is past");
+    if (policy->approval)
+        puts ("bookings need approval");
+    if (policy->has_guest_units)
+        printf ("without an account, in one booking: at most %llu\n", (unsigned long long) policy->guest_units);
+    if (policy->has_guest_daily_units)
+        printf ("without an account, in 24 hours: at most %llu\n", (unsigned long long) policy->guest_daily_units);
+    if (policy->has_guest_percent)
+        printf ("without an account, of the units: at most %llu %%\n", (unsigned long long) policy->guest_percent);
+}
+
+static void print_offer (struct directory *directory, const struct offer *offer)
+{
+    uint32_t bucket_s = offer_bucket_s (offer);
+    char each[24] = "", digits[ID_TEXT_LEN + 1], code[4], price[MONEY_TEXT_SIZE];
+    struct text_pieces pieces;
+    if (bucket_s > 0 && bucket_s < ZONE_HOUR_S)
+        snprintf (each, sizeof each, " for %u minutes", bucket_s / 60);
+    else if (bucket_s > 0)
+        snprintf (each, sizeof each, bucket_s == ZONE_DAY_S ? " a night" : " an hour");
+    snprintf (code, sizeof code, "%.*s", (int) offer->currency.len, (const char *) offer->currency.data);
+    fprintf (text_begin (&pieces), "%.*s of %s: %s, %s%s, %llu units", (int) offer->name.len,
+        (const char *) offer->name.data, directory_name (directory, &offer->provider, digits),
+        codec_enum_name (&offer_kind_enum, offer->kind), money_show (offer->price_minor, code, price), each,
+        (unsigned long long) offer->capacity);
+    if (offer->has_people)
+        fprintf (pieces.out, ", each for %llu people", (unsigned long long) offer->people);
+    char *line = text_end (&pieces);
+    text_print (stdout, line);
+    free (line);
+    printf ("\nstate: %s", codec_enum_name (&offer_state_enum, offer->state));
+    if (offer->bucket_kind != BUCKET_KIND_POOL) {
+        fputs (", ", stdout);
+        show_bucket (stdout, directory, &offer->provider, bucket_s, offer->first_bucket);
+        fputs (" to ", stdout);
+        show_bucket (stdout, directory, &offer->provider, bucket_s, offer->last_bucket);
+    }
+    putchar ('\n');
+    print_field ("description", offer->has_description, offer->description);
+    if (offer->prices_count > 0) {
+        const struct prices_terms terms = {
+            bucket_s, directory_zone (directory, directory_get (directory, &offer->provider)), code};
+        fputs ("other prices: ", stdout);
+        prices_write (stdout, &terms, offer->prices, offer->prices_count);
+        putchar ('\n');
+    }
+    if (offer->has_policy)
+        print_policy (offer, code);
+    print_id (&offer->offer, offer->version);
+}
+
+static bool show_one (struct directory *directory, const json_t *reply)
+{
+    json_t *json = json_object_get (reply, "offer");
+    struct offer *offer = json != NULL ? show_struct (&offer_type, json) : NULL;
+    struct provider *provider = json == NULL ? show_struct (&provider_type, json_object_get (reply, "provider")) : NULL;
+    if (offer != NULL)
+        print_offer (directory, offer);
+    if (provider != NULL) {
+        char *name = strndup ((const char *) provider->name.data, provider->name.len);
+        text_print (stdout, name != NULL ? name : "");
+        free (name);
+        printf (", %s\n", codec_enum_name (&provider_kind_enum, provider->kind));
+        print_field ("address", provider->has_address, provider->address);
+        print_field ("description", provider->has_description, provider->description);
+        print_field ("group", provider->has_group, provider->group);
+        print_field ("time zone", provider->has_zone, provider->zone.name);
+        print_id (&provider->provider, provider->version);
+    }
+    bool fine = offer != NULL || provider != NULL;
+    free (offer);
+    free (provider);
+    return fine;
+}
+
+/* After a write: what there is now. */
+static bool show_put (struct directory *directory, const json_t *reply)
+{
+    struct catalog_get_request request;
+    const char *digits = json_string_value (json_object_get (reply, "id"));
+    void *memory;
+    if (digits == NULL || id_parse (bytes_text (digits), &request.id) != STATUS_OK ||
+        cli_ask (directory->client, METHOD_NUMBER_CATALOG_GET, &request, NULL, &memory) != MAITRE_OK)
+        return false;
+    json_t *now = json_value_from (&catalog_get_reply_type, memory);
+    bool fine = show_one (directory, now);
+    json_decref (now);
+    free (memory);
+    return fine;
+}
+
+const struct known *show_asked_offer (struct directory *directory, const json_t *request)
+{
+    struct id id;
+    const char *digits = json_string_value (json_object_get (request, "offer"));
+    if (digits == NULL)
+        digits = json_string_value (json_array_get (json_object_get (request, "offers"), 0));
+    return digits != NULL && id_parse (bytes_text (digits), &id) == STATUS_OK ? directory_get (directory, &id) : NULL;
+}
+
+bool show_catalog (struct directory *directory, const struct method *method, const json_t *request, const json_t *reply)
+{
+    switch (method->number) {
+    case METHOD_NUMBER_CATALOG_LIST:
+        if (json_object_get (reply, "providers") != NULL)
+            show_providers (reply);
+        else
+            show_offers (directory, reply);
+        return true;
+    case METHOD_NUMBER_CATALOG_GET:
+        return show_one (directory, reply);
+    case METHOD_NUMBER_CATALOG_PUT_PROVIDER:
+    case METHOD_NUMBER_CATALOG_PUT_OFFER:
+    case METHOD_NUMBER_CATALOG_SET_OFFER_STATE:
+    case METHOD_NUMBER_CATALOG_ADJUST_CAPACITY:
+        return show_put (directory, reply);
+    case METHOD_NUMBER_AVAIL_CHECK:
+        return show_check (directory, reply);
+    case METHOD_NUMBER_AVAIL_LIST_FREE:
+        return show_free (directory, show_asked_offer (directory, request), reply);
+    case METHOD_NUMBER_AVAIL_FIND_COMMON:
+        return show_common (directory, show_asked_offer (directory, request), reply, request);
+    default:
+        return false;
+    }
+}

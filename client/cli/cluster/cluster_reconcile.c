@@ -1,0 +1,188 @@
+/* maitre cluster reconcile: has every shard's leader recount an image of it, while calls go on. */
+#include <sodium.h>
+#include <stdio.h>
+#include <stdlib.h>
+
+#include "client/cli/cluster/cluster.h"
+#include "client/cli/connection/connection.h"
+#include "client/cli/output/output.h"
+#include "schemas/generated/backup.h"
+#include "schemas/generated/cluster.h"
+#include "schemas/generated/events.h"
+#include "schemas/runtime/placement_hash.h"
+
+#define CALL_MS 10000
+#define COUNT_MS 600000
+#define TRIES 100 /* with a pause between them: a shard that changes its leader */
+
+struct reconcile {
+    struct cli *cli;
+    struct maitre *client;
+    struct id save;
+    uint32_t shard_count, node; /* node: that holds the image */
+    uint64_t rows, people, drifts;
+    json_t *found;
+};
+
+static int help (bool asked)
+{
+    fputs ("maitre cluster reconcile [options]\n\n"
+           "Counts every shard again while the cluster serves: how much is held and sold, limits and indexes, against "
+           "the\n"
+           "reservations and orders themselves; and whether each person's own shard knows where their things are.\n"
+           "Also reports ids that name several things, which earlier releases allowed.\n"
+           "Takes the role admin. A node needs memory for its largest shard once more.\n\n"
+           "Exit codes: 0 all is as it should be, 1 something differs (and is named), 6 a shard was out of reach\n\n"
+           "Example: maitre cluster reconcile\n",
+        asked ? stdout : stderr);
+    return asked ? CLI_OK : CLI_USAGE;
+}
+
+static void note (struct reconcile *all, uint32_t shard, const char *text)
+{
+    all->drifts++;
+    if (all->cli->json)
+        json_array_append_new (all->found, json_pack ("{s:i, s:s}", "shard", (int) shard, "drift", text));
+    else
+        printf ("shard %u: %s\n", shard, text);
+}
+
+static enum maitre_status ask (
+    struct reconcile *all, uint32_t method, const void *request, uint32_t node, uint32_t deadline_ms, void **reply)
+{
+    struct maitre_call_options options;
+    maitre_call_options_init (&options);
+    options.deadline_ms = deadline_ms;
+    options.node = node;
+    options.attempts_max = node != 0;
+    return cli_ask (all->client, method, request, &options, reply);
+}
+
+static enum maitre_status open_image (struct reconcile *all, uint32_t shard)
+{
+    struct where_request where = {.has_shard = true, .shard = shard};
+    struct snapshot_open_request open = {.save = all->save, .shard = shard};
+    struct where_reply *leader;
+    void *reply;
+    enum maitre_status status = ask (all, METHOD_NUMBER_CLUSTER_WHERE, &where, 0, CALL_MS, (void **) &leader);
+    if (status != MAITRE_OK)
+        return status;
+    all->node = (uint32_t) leader->leader;
+    free (leader);
+    if (all->node == 0)
+        return MAITRE_UNAVAILABLE;
+    status = ask (all, METHOD_NUMBER_CLUSTER_SNAPSHOT_OPEN, &open, all->node, CALL_MS, &reply);
+    if (status == MAITRE_OK)
+        free (reply);
+    return status;
+}
+
+/* Each person's own shard is told once more: it must have known. */
+static enum maitre_status check_people (
+    struct reconcile *all, uint32_t shard, const struct id *people, size_t count, uint64_t *news)
+{
+    struct id batch[EVENTS_TELL_REQUEST_PRINCIPALS_COUNT_MAX];
+    enum maitre_status status = MAITRE_OK;
+    for (uint32_t home = 1; home <= all->shard_count && status == MAITRE_OK; home++) {
+        struct events_tell_request tell = {.shard = shard, .principals = batch};
+        for (size_t i = 0; i <= count && status == MAITRE_OK; i++) {
+            if (i < count && home != shard && placement_shard (id_hash (&people[i]), all->shard_count) == home)
+                batch[tell.principals_count++] = people[i];
+            if (tell.principals_count == 0 || (i < count && tell.principals_count < sizeof batch / sizeof *batch))
+                continue;
+            struct events_tell_reply *reply;
+            tell.to = batch[0];
+            status = ask (all, METHOD_NUMBER_EVENTS_TELL, &tell, 0, CALL_MS, (void **) &reply);
+            if (status != MAITRE_OK)
+                break;
+            *news += reply->news;
+            free (reply);
+            tell.principals_count = 0;
+        }
+    }
+    return status;
+}
+
+static enum maitre_status recount (struct reconcile *all, uint32_t shard)
+{
+    struct snapshot_recount_request request = {.save = all->save, .shard = shard};
+    struct snapshot_recount_reply *reply = NULL;
+    uint64_t news = 0;
+    enum maitre_status status;
+    do {
+        status = ask (all, METHOD_NUMBER_CLUSTER_SNAPSHOT_RECOUNT, &request, all->node, COUNT_MS, (void **) &reply);
+        if (status != MAITRE_OK)
+            return status;
+        if (!request.has_behind) {
+            char text[401];
+            snprintf (text, sizeof text, "%.*s", (int) reply->drift.len, (const char *) reply->drift.data);
+            if (reply->has_drift)
+                note (all, shard, text);
+            all->rows += reply->rows;
+        }
+        all->people += reply->people_count;
+        status = check_people (all, shard, reply->people, reply->people_count, &news);
+        request.has_behind = reply->people_count == SNAPSHOT_RECOUNT_REPLY_PEOPLE_COUNT_MAX;
+        if (request.has_behind)
+            request.behind = reply->people[reply->people_count - 1];
+        free (reply);
+    } while (status == MAITRE_OK && request.has_behind);
+    if (news > 0) {
+        char text[160];
+        snprintf (text, sizeof text, "the own shards of %llu people did not know of what they have here: told them",
+            (unsigned long long) news);
+        note (all, shard, text);
+    }
+    return status;
+}
+
+static int reconcile_shard (struct reconcile *all, uint32_t shard)
+{
+    struct snapshot_close_request close = {.save = all->save, .shard = shard};
+    for (unsigned tries = 0;; tries++) {
+        enum maitre_status status = open_image (all, shard);
+        if (status == MAITRE_OK)
+            status = recount (all, shard);
+        struct maitre_error why = *maitre_error (all->client);
+        void *reply;
+        if (all->node != 0 &&
+            ask (all, METHOD_NUMBER_CLUSTER_SNAPSHOT_CLOSE, &close, all->node, CALL_MS, &reply) == MAITRE_OK)
+            free (reply);
+        if (status == MAITRE_OK)
+            return CLI_OK;
+        bool passes = status == MAITRE_UNAVAILABLE || status == MAITRE_RESOURCE_EXHAUSTED ||
+                      status == MAITRE_NOT_FOUND || status == MAITRE_ABORTED || status == MAITRE_DEADLINE_EXCEEDED;
+        if (!passes || tries == TRIES)
+            return cli_failed (all->cli, &why);
+        cli_pause_ms (100);
+    }
+}
+
+int cli_cluster_reconcile (struct cli *cli)
+{
+    if (cli->help)
+        return help (true);
+    if (cli->argc != 0)
+        return help (false);
+    int code;
+    struct maitre_cluster cluster;
+    struct reconcile all = {.cli = cli, .client = cli_client (cli, 0, &code), .found = json_array ()};
+    if (all.client == NULL)
+        return code;
+    randombytes_buf (all.save.b, sizeof all.save.b);
+    code = maitre_cluster_status (all.client, 0, &cluster) == MAITRE_OK ? CLI_OK
+                                                                        : cli_failed (cli, maitre_error (all.client));
+    all.shard_count = code == CLI_OK ? cluster.shard_count : 0;
+    for (uint32_t shard = 0; code == CLI_OK && shard <= all.shard_count; shard++)
+        code = reconcile_shard (&all, shard);
+    if (code == CLI_OK && cli->json)
+        cli_print_json (json_pack ("{s:i, s:I, s:I, s:O}", "shards", (int) all.shard_count + 1, "rows",
+            (json_int_t) all.rows, "people", (json_int_t) all.people, "drifts", all.found));
+    else if (code == CLI_OK)
+        printf ("%u shards, %llu rows recounted: %s\n", all.shard_count + 1, (unsigned long long) all.rows,
+            all.drifts == 0 ? "all is as it should be"
+                            : "what differs is named above; report it, and keep the nodes' logs");
+    json_decref (all.found);
+    maitre_destroy (&all.client);
+    return code == CLI_OK && all.drifts > 0 ? CLI_FAILED : code;
+}

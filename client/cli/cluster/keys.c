@@ -1,0 +1,297 @@
+/* maitre node forbid N, node rekey N, cluster rotate-secret: keys and the cluster's secret are changed while it serves. The nodes do the
+ * work; these begin it and look. */
+#include <stdio.h>
+#include <stdlib.h>
+#include <unistd.h>
+
+#include "client/cli/arguments/arguments.h"
+#include "client/cli/cluster/cluster.h"
+#include "client/cli/connection/connection.h"
+#include "client/cli/output/output.h"
+#include "schemas/generated/cluster.h"
+#include "schemas/generated/keyring.h"
+
+#define LOOK_MS 250
+#define WAIT_S 60
+#define ASK_MS 1000
+
+struct change {
+    struct cli *cli;
+    struct maitre *client;
+    struct change_keys_request request;
+    struct keyring_reply *now; /* the last look */
+    uint64_t deadline_ms;
+    bool watched;
+};
+
+static int help (const char *text, bool asked)
+{
+    fputs (text, asked ? stdout : stderr);
+    return asked ? CLI_OK : CLI_USAGE;
+}
+
+static enum maitre_status ask (const struct change *change, uint32_t method, const void *request, void **value)
+{
+    struct maitre_call_options options;
+    maitre_call_options_init (&options);
+    options.node = change->cli->node;
+    return cli_ask (change->client, method, request, &options, value);
+}
+
+/* Meanwhile the library hears which keys are new, and keeps them beside the client file. */
+static void wait_a_little (const struct change *change)
+{
+    uint64_t now_ms = cli_clock_ms (CLOCK_MONOTONIC), until_ms = now_ms + LOOK_MS;
+    for (; now_ms < until_ms; now_ms = cli_clock_ms (CLOCK_MONOTONIC)) {
+        if (maitre_process (change->client, (int) (until_ms - now_ms)) < 0)
+            return;
+    }
+}
+
+/* False: the cluster could not say. */
+static bool look (struct change *change)
+{
+    struct keyring_request request = {.has_known = false};
+    free (change->now);
+    change->now = NULL;
+    return ask (change, METHOD_NUMBER_CLUSTER_KEYRING, &request, (void **) &change->now) == MAITRE_OK;
+}
+
+static int begin (struct change *change)
+{
+    struct change_keys_reply *reply = NULL;
+    bool fine = ask (change, METHOD_NUMBER_CLUSTER_CHANGE_KEYS, &change->request, (void **) &reply) == MAITRE_OK;
+    free (reply);
+    return fine ? CLI_OK : cli_failed (change->cli, maitre_error (change->client));
+}
+
+static const struct node_keys *row_of (const struct change *change)
+{
+    const struct keyring *record = &change->now->keyring;
+    for (size_t i = 0; i < record->nodes_count; i++) {
+        if (record->nodes[i].node == change->request.node)
+            return &record->nodes[i];
+    }
+    return NULL;
+}
+
+/* One node's number as the only word. */
+static bool take_node (struct cli *cli, struct change *change)
+{
+    char *end = NULL;
+    if (cli->argc == 1)
+        change->request.node = strtoull (cli->argv[0], &end, 10);
+    change->request.has_node = true;
+    return end != NULL && *end == '\0' && change->request.node >= 1 && change->request.node <= 255;
+}
+
+static bool take_waiting (struct cli *cli, struct change *change)
+{
+    bool bad = false;
+    change->watched = !cli_take_flag (cli, "--no-wait");
+    change->deadline_ms =
+        cli_clock_ms (CLOCK_MONOTONIC) + 1000 * cli_take_number (cli, "--wait", WAIT_S, 1, 1000000, &bad);
+    return !bad;
+}
+
+static int end (struct change *change, int code)
+{
+    free (change->now);
+    maitre_destroy (&change->client);
+    return code;
+}
+
+/* ---- forbid */
+
+static const char forbid_help[] =
+    "maitre node forbid NODE [--undo] [options]\n\n"
+    "For a machine that was stolen, or has left and is not in your hands: within a second no node takes its key any\n"
+    "more, and its open connections end. To the others it is as if it were switched off. It also had the cluster's\n"
+    "secret: go on with maitre cluster rotate-secret. Takes the role admin.\n\n"
+    "  --undo  allows it again\n\n"
+    "Example: maitre node forbid 3\n";
+
+int cli_node_forbid (struct cli *cli)
+{
+    struct change change = {.cli = cli};
+    bool undo = cli_take_flag (cli, "--undo");
+    int code = CLI_OK;
+    if (cli->help || !take_node (cli, &change))
+        return help (forbid_help, cli->help);
+    change.request.word = undo ? KEY_WORD_ALLOW : KEY_WORD_FORBID;
+    change.client = cli_client (cli, 1, &code);
+    if (change.client == NULL)
+        return code;
+    code = begin (&change);
+    if (code == CLI_OK && cli->json)
+        cli_print_json (json_pack ("{s:I, s:b}", "node", (json_int_t) change.request.node, "forbidden", !undo));
+    else if (code == CLI_OK)
+        printf (undo ? "node %u may speak again\n"
+                     : "node %u is not heard any more; it knows the cluster's secret, so change that as well:\n"
+                       "maitre cluster rotate-secret\n",
+            (unsigned) change.request.node);
+    return end (&change, code);
+}
+
+/* ---- rekey */
+
+static const char rekey_help[] = "maitre node rekey NODE [--wait SECONDS] [--no-wait] [options]\n\n"
+                                 "The node makes itself a new key pair and starts again with it, as in a planned stop; "
+                                 "then its old key is refused.\n"
+                                 "Clients that run hear of it. Takes the role admin.\n\n"
+                                 "  --wait SECONDS  how long to watch (60); it goes on by itself\n"
+                                 "  --no-wait       only begin it\n\n"
+                                 "Exit codes: 0 done (with --no-wait: begun), 4 refused, 6 not over yet\n\n"
+                                 "Example: maitre node rekey 2\n";
+
+static bool has_changed (const struct change *change, const uint8_t *before)
+{
+    const struct node_keys *row = row_of (change);
+    return row != NULL && row->has_key && !row->has_next && memcmp (row->key.data, before, row->key.len) != 0;
+}
+
+/* Once every node has a new key the client file alone opens no door. */
+static bool can_keep (const struct cli *cli)
+{
+    const char *file = cli->cluster_file != NULL ? cli->cluster_file : getenv ("MAITRE_CLUSTER");
+    const char *slash = file == NULL ? NULL : strrchr (file, '/');
+    char folder[4096] = ".";
+    if (slash != NULL)
+        snprintf (folder, sizeof folder, "%.*s/", (int) (slash - file), file);
+    return file == NULL || access (folder, W_OK) == 0;
+}
+
+static int rekey (struct change *change)
+{
+    uint8_t before[32] = {0};
+    bool over = false;
+    if (!look (change))
+        return cli_failed (change->cli, maitre_error (change->client));
+    const struct node_keys *row = row_of (change);
+    if (row != NULL && row->has_key)
+        memcpy (before, row->key.data, sizeof before);
+    int code = begin (change);
+    while (code == CLI_OK && change->watched && !over && cli_clock_ms (CLOCK_MONOTONIC) < change->deadline_ms) {
+        wait_a_little (change);
+        over = look (change) && has_changed (change, before);
+    }
+    if (code == CLI_OK && change->watched && !over)
+        return cli_complain (CLI_UNAVAILABLE,
+            "node %u has not changed its key yet; it goes on by itself as soon as it runs and reaches the others",
+            (unsigned) change->request.node);
+    if (code == CLI_OK && change->cli->json)
+        cli_print_json (json_pack ("{s:I, s:b}", "node", (json_int_t) change->request.node, "over", over));
+    else if (code == CLI_OK)
+        printf (over ? "node %u has a new key, and the old one is refused\n" : "node %u changes its key\n",
+            (unsigned) change->request.node);
+    return code;
+}
+
+int cli_node_rekey (struct cli *cli)
+{
+    struct change change = {.cli = cli, .request = {.word = KEY_WORD_RENEW_KEY}};
+    bool good = take_waiting (cli, &change);
+    int code = CLI_OK;
+    if (cli->help || !good || !take_node (cli, &change))
+        return help (rekey_help, cli->help);
+    if (!can_keep (cli))
+        return cli_complain (CLI_FAILED, "the new key is kept beside the client file, and nobody may write there: copy "
+                                         "that file into a folder of yours, "
+                                         "and name it with --cluster");
+    change.client = cli_client (cli, 1, &code);
+    return change.client == NULL ? code : end (&change, rekey (&change));
+}
+
+/* ---- rotate-secret */
+
+static const char rotate_help[] =
+    "maitre cluster rotate-secret [--end-old] [--wait SECONDS] [--no-wait] [options]\n\n"
+    "A new secret for the cluster. Once every node has it, it signs all new tokens; nobody is logged out, for tokens "
+    "of\n"
+    "the former secret count until they end. A node that is down is waited for. Takes the role admin.\n\n"
+    "  --end-old       ends all tokens of the former secret, API keys and admin.token too: after a theft, once those\n"
+    "                  who need one have new keys\n"
+    "  --wait SECONDS  how long to watch (60); it goes on by itself\n"
+    "  --no-wait       only begin it\n\n"
+    "Exit codes: 0 done (with --no-wait: begun), 4 refused, 6 not over yet\n\n"
+    "Example: maitre cluster rotate-secret\n";
+
+static int say_awaited (const struct change *change)
+{
+    const struct keyring *record = &change->now->keyring;
+    char nodes[1024] = "";
+    size_t len = 0;
+    for (size_t i = 0; i < record->awaited_count && len < sizeof nodes - 16; i++)
+        len += (size_t) snprintf (
+            nodes + len, sizeof nodes - len, "%s%u", i == 0 ? "" : ", ", (unsigned) record->awaited[i]);
+    return cli_complain (CLI_UNAVAILABLE,
+        "the former secret still signs: node%s %s must get the new one first; start what is down, and if a machine is "
+        "lost: "
+        "maitre node forbid N",
+        record->awaited_count == 1 ? "" : "s", nodes);
+}
+
+/* A node hears a little later than others which secret signs, and would still give out tokens of the former one. Who does not answer
+ * gives out none either. */
+static bool signs_everywhere (const struct change *change)
+{
+    struct members_request members_request = {0};
+    struct keyring_request request = {.has_known = false};
+    struct members_reply *members = NULL;
+    struct keyring_reply *there = NULL;
+    struct maitre_call_options options;
+    bool everywhere = ask (change, METHOD_NUMBER_CLUSTER_MEMBERS, &members_request, (void **) &members) == MAITRE_OK;
+    maitre_call_options_init (&options);
+    options.deadline_ms = ASK_MS;
+    for (size_t i = 0; everywhere && i < members->nodes_count; i++) {
+        options.node = (uint32_t) members->nodes[i].node;
+        if (members->nodes[i].state == NODE_STATE_ALIVE && !members->nodes[i].has_forbidden &&
+            cli_ask (change->client, METHOD_NUMBER_CLUSTER_KEYRING, &request, &options, (void **) &there) == MAITRE_OK)
+            everywhere = there->keyring.signs >= change->request.secret;
+        free (there);
+        there = NULL;
+    }
+    free (members);
+    return everywhere;
+}
+
+static int rotate (struct change *change)
+{
+    if (!look (change))
+        return cli_failed (change->cli, maitre_error (change->client));
+    bool ends = change->request.word == KEY_WORD_END_SECRET;
+    change->request.has_secret = !ends;
+    change->request.secret = change->now->keyring.secret + 1;
+    int code = begin (change);
+    bool over = ends;
+    while (code == CLI_OK && change->watched && !over && cli_clock_ms (CLOCK_MONOTONIC) < change->deadline_ms) {
+        wait_a_little (change);
+        over = look (change) && change->now->keyring.signs >= change->request.secret && signs_everywhere (change);
+    }
+    if (code != CLI_OK)
+        return code;
+    if (change->watched && !over)
+        return change->now != NULL
+                   ? say_awaited (change)
+                   : cli_complain (CLI_UNAVAILABLE, "the cluster does not say how far it is: ask again");
+    if (change->cli->json)
+        cli_print_json (json_pack ("{s:b}", "over", over));
+    else
+        puts (ends   ? "tokens of the former secret count no more"
+              : over ? "a new secret signs; tokens of the former one count until they end.\n"
+                       "If it had leaked: give out new API keys, then maitre cluster rotate-secret --end-old"
+                     : "the nodes get a new secret");
+    return CLI_OK;
+}
+
+int cli_cluster_rotate (struct cli *cli)
+{
+    struct change change = {.cli = cli};
+    bool ends = cli_take_flag (cli, "--end-old"), good = take_waiting (cli, &change);
+    int code = CLI_OK;
+    if (cli->help || !good || cli->argc != 0)
+        return help (rotate_help, cli->help);
+    change.request.word = ends ? KEY_WORD_END_SECRET : KEY_WORD_RENEW_SECRET;
+    change.client = cli_client (cli, 1, &code);
+    return change.client == NULL ? code : end (&change, rotate (&change));
+}

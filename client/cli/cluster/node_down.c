@@ -1,0 +1,86 @@
+/* maitre node down N, and up: what people do to see that the others go on without a node. */
+#include <stdio.h>
+#include <stdlib.h>
+#include <time.h>
+
+#include "client/cli/arguments/arguments.h"
+#include "client/cli/cluster/cluster.h"
+#include "client/cli/connection/connection.h"
+#include "client/cli/output/output.h"
+#include "schemas/generated/cluster.h"
+
+#define DOWN_MS 60000
+#define DOWN_MS_MAX 3600000
+
+static int help (bool asked)
+{
+    fputs ("maitre node down NODE [--for 1m] [options]\n"
+           "maitre node up NODE [options]\n\n"
+           "Down, a node looks to clients as if its machine were off. It hands its shards to the others and goes on "
+           "copying\nwhat they write, so nothing is at risk. It comes back by itself when the time is over, by up, or "
+           "when "
+           "it is started\nagain. Both take the role operator.\n\n"
+           "  --for  how long, such as 30s or 10m; an hour at most (1m)\n\n"
+           "Example: maitre node down 2 --for 1m\n",
+        asked ? stdout : stderr);
+    return asked ? CLI_OK : CLI_USAGE;
+}
+
+static int print (const struct cli *cli, const struct set_down_reply *reply)
+{
+    if (cli->json) {
+        cli_print_json (
+            json_pack ("{s:I, s:I}", "node", (json_int_t) reply->node, "for_ms", (json_int_t) reply->for_ms));
+        return CLI_OK;
+    }
+    if (reply->for_ms == 0) {
+        printf ("node %u answers clients again\n", (unsigned) reply->node);
+        return CLI_OK;
+    }
+    time_t end = time (NULL) + (time_t) (reply->for_ms / 1000);
+    struct tm local;
+    char text[16];
+    strftime (text, sizeof text, "%H:%M:%S", localtime_r (&end, &local));
+    printf ("node %u answers no client until %s; earlier with: maitre node up %u\n", (unsigned) reply->node, text,
+        (unsigned) reply->node);
+    return CLI_OK;
+}
+
+static int set_down (struct cli *cli, uint64_t for_ms, bool bad)
+{
+    struct set_down_request request = {.for_ms = for_ms};
+    struct set_down_reply *reply = NULL;
+    char *end = NULL;
+    if (cli->help)
+        return help (true);
+    if (!bad && cli->argc == 1)
+        request.node = strtoull (cli->argv[0], &end, 10);
+    if (end == NULL || *end != '\0' || request.node < 1 || request.node > 65535)
+        return help (false);
+    int code = CLI_OK;
+    struct maitre *client = cli_client (cli, 1, &code);
+    if (client == NULL)
+        return code;
+    struct maitre_call_options options;
+    maitre_call_options_init (&options);
+    options.node = cli->node;
+    if (cli_ask (client, METHOD_NUMBER_CLUSTER_SET_DOWN, &request, &options, (void **) &reply) == MAITRE_OK)
+        code = print (cli, reply);
+    else
+        code = cli_failed (cli, maitre_error (client));
+    free (reply);
+    maitre_destroy (&client);
+    return code;
+}
+
+int cli_node_down (struct cli *cli)
+{
+    bool bad = false;
+    uint64_t for_ms = cli_take_duration_ms (cli, "--for", DOWN_MS, DOWN_MS_MAX, &bad);
+    return set_down (cli, for_ms, bad);
+}
+
+int cli_node_up (struct cli *cli)
+{
+    return set_down (cli, 0, false);
+}

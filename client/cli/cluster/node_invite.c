@@ -1,0 +1,181 @@
+/* maitre node invite: a text by which one machine may join the cluster. Its secret is made here, and the cluster gets the hash. */
+#include <stdio.h>
+#include <stdlib.h>
+#include <time.h>
+
+#include <sodium.h>
+#include <zmq.h>
+
+#include "client/cli/arguments/arguments.h"
+#include "client/cli/cluster/cluster.h"
+#include "client/cli/connection/connection.h"
+#include "client/cli/output/output.h"
+#include "schemas/generated/cluster.h"
+#include "schemas/generated/placement.h"
+#include "schemas/runtime/checksum.h"
+
+#define FOR_MS 900000
+#define FOR_MS_MAX 604800000
+#define NODES_MAX 3
+#define CHECK_BYTES 4
+#define TEXT_BYTES 2048
+#define LINE_BYTES 512
+
+struct contact {
+    char endpoint[97], key[41];
+};
+
+static int help (bool asked)
+{
+    fputs ("maitre node invite [--for 15m] [options]\n\n"
+           "Prints the command by which a new machine joins this cluster. It works once, and only so long. Whoever has "
+           "it\n"
+           "can become administrator, so give it to nobody else. Takes the role admin.\n\n"
+           "  --for  how long, such as 15m or 2h; a week at most (15m)\n\n"
+           "Example: maitre node invite --for 1h\n",
+        asked ? stdout : stderr);
+    return asked ? CLI_OK : CLI_USAGE;
+}
+
+/* ---- whom the newcomer can ask */
+
+/* Its key may have changed since the file was written. */
+static bool is_alive (const struct members_reply *members, struct contact *contact)
+{
+    for (size_t i = 0; i < members->nodes_count; i++) {
+        const struct cluster_node *node = &members->nodes[i];
+        if (node->state != NODE_STATE_ALIVE || !bytes_equal (node->client_endpoint, bytes_text (contact->endpoint)))
+            continue;
+        if (node->has_public_key)
+            zmq_z85_encode (contact->key, node->public_key.data, node->public_key.len);
+        return true;
+    }
+    return false;
+}
+
+/* The clients' file has the clients' key as well. */
+static size_t read_file (
+    const char *path, const struct members_reply *members, struct contact *contacts, char secret[41])
+{
+    char line[LINE_BYTES], public_key[41];
+    size_t count = 0;
+    FILE *file = fopen (path, "re");
+    while (file != NULL && fgets (line, sizeof line, file) != NULL) {
+        struct contact *contact = &contacts[count];
+        sscanf (line, "client-key %40s %40s", public_key, secret);
+        if (count < NODES_MAX && sscanf (line, "node %*u %96s %40s", contact->endpoint, contact->key) == 2 &&
+            is_alive (members, contact))
+            count++;
+    }
+    if (file != NULL)
+        fclose (file);
+    return count;
+}
+
+static size_t take_members (const struct members_reply *members, struct contact *contacts)
+{
+    size_t count = 0;
+    for (size_t i = 0; i < members->nodes_count && count < NODES_MAX; i++) {
+        struct bytes endpoint = members->nodes[i].client_endpoint;
+        if (members->nodes[i].state == NODE_STATE_ALIVE)
+            snprintf (contacts[count++].endpoint, sizeof contacts->endpoint, "%.*s", (int) endpoint.len,
+                (const char *) endpoint.data);
+    }
+    return count;
+}
+
+/* ---- the text */
+
+static bool write_text (const struct id *secret, const struct id *cluster, const struct contact *contacts, size_t count,
+    const char *client_secret, char text[TEXT_BYTES])
+{
+    struct invitation_node nodes[NODES_MAX] = {{.has_public_key = false}};
+    uint8_t bytes[TEXT_BYTES / 2];
+    size_t len;
+    for (size_t i = 0; i < count; i++) {
+        nodes[i].endpoint = bytes_text (contacts[i].endpoint);
+        nodes[i].has_public_key = strlen (contacts[i].key) == 40;
+        nodes[i].public_key = bytes_text (contacts[i].key);
+    }
+    struct invitation_text invitation = {.secret = *secret,
+        .cluster = *cluster,
+        .nodes = nodes,
+        .nodes_count = count,
+        .has_client_secret = client_secret[0] != '\0',
+        .client_secret = bytes_text (client_secret)};
+    if (codec_encode (&invitation_text_type, &invitation, bytes, sizeof bytes - CHECK_BYTES, &len) != STATUS_OK)
+        return false;
+    bytes_put_u32 (bytes + len, (uint32_t) checksum64 (len, bytes_of (bytes, len)));
+    memcpy (text, "mj1.", 4);
+    return sodium_bin2base64 (
+               text + 4, TEXT_BYTES - 4, bytes, len + CHECK_BYTES, sodium_base64_VARIANT_URLSAFE_NO_PADDING) != NULL;
+}
+
+static int print (const struct cli *cli, const char *text, uint64_t expires_ms)
+{
+    time_t end = (time_t) (expires_ms / 1000);
+    struct tm local;
+    char until[32];
+    if (cli->json) {
+        cli_print_json (json_pack ("{s:s, s:I}", "invitation", text, "expires_ms", (json_int_t) expires_ms));
+        return CLI_OK;
+    }
+    strftime (until, sizeof until, "%H:%M on %d %b", localtime_r (&end, &local));
+    printf ("On the new machine:\n\nmaitred join %s --data /var/lib/maitred\n\n"
+            "Works once, until %s. Whoever has it can become administrator.\n",
+        text, until);
+    return CLI_OK;
+}
+
+static int invite (struct cli *cli, struct maitre *client, uint64_t for_ms)
+{
+    struct contact contacts[NODES_MAX + 1] = {{.key = ""}};
+    char client_secret[41] = "", text[TEXT_BYTES];
+    const char *file = cli->cluster_file != NULL ? cli->cluster_file : getenv ("MAITRE_CLUSTER");
+    struct status_request look = {.has_shards = false};
+    struct status_reply *status = NULL;
+    struct invite_reply *reply = NULL;
+    struct invite_request request = {.for_ms = for_ms};
+    struct id secret;
+    int code = CLI_OK;
+    struct maitre_call_options options;
+    maitre_call_options_init (&options);
+    options.node = cli->node;
+    randombytes_buf (secret.b, sizeof secret.b);
+    crypto_generichash (request.hash.b, sizeof request.hash.b, secret.b, sizeof secret.b, NULL, 0);
+    if (cli_ask (client, METHOD_NUMBER_CLUSTER_STATUS, &look, &options, (void **) &status) != MAITRE_OK ||
+        cli_ask (client, METHOD_NUMBER_CLUSTER_INVITE, &request, &options, (void **) &reply) != MAITRE_OK) {
+        code = cli_failed (cli, maitre_error (client));
+    } else {
+        struct members_reply members = {.nodes = status->nodes, .nodes_count = status->nodes_count};
+        size_t count = cli->endpoints == NULL && file != NULL ? read_file (file, &members, contacts, client_secret)
+                                                              : take_members (&members, contacts);
+        if (count == 0 || !write_text (&secret, &status->cluster, contacts, count, client_secret, text))
+            code = cli_complain (CLI_FAILED,
+                "none of the nodes in the clients' file is alive: take the cluster.client of a node that is");
+        else
+            code = print (cli, text, reply->expires_ms);
+    }
+    free (status);
+    free (reply);
+    return code;
+}
+
+int cli_node_invite (struct cli *cli)
+{
+    bool bad = false;
+    uint64_t for_ms = cli_take_duration_ms (cli, "--for", FOR_MS, FOR_MS_MAX, &bad);
+    if (cli->help)
+        return help (true);
+    if (bad || cli->argc != 0)
+        return help (false);
+    if (sodium_init () < 0)
+        return cli_complain (CLI_FAILED, "libsodium does not start: check that the system has random numbers");
+    int code = CLI_OK;
+    struct maitre *client = cli_client (cli, 1, &code);
+    if (client == NULL)
+        return code;
+    code = invite (cli, client, for_ms);
+    maitre_destroy (&client);
+    return code;
+}

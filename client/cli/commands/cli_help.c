@@ -1,0 +1,188 @@
+/* Help that comes from the schema: every field of a request is an option, with its bounds.
+ */
+#include <stdio.h>
+#include <stdlib.h>
+
+#include "client/cli/commands/cli_verbs.h"
+#include "client/cli/output/grid.h"
+
+#define HELP_COLUMNS 80
+#define HELP_COLUMNS_MIN 40
+
+void cli_help_group (const char *group, bool to_stderr)
+{
+    FILE *out = to_stderr ? stderr : stdout;
+    fprintf (out, "maitre %s VERB ...\n\n", group);
+    const char *example = "";
+    for (size_t i = 0; i < verbs_count; i++) {
+        if (strcmp (verbs[i].group, group) != 0)
+            continue;
+        fprintf (out, "  %-15s %s\n", verbs[i].name, verbs[i].summary);
+        if (example[0] == '\0')
+            example = verbs[i].example;
+    }
+    fprintf (out, "\nmaitre %s VERB --help has the options of a verb.\nExample: %s\n", group, example);
+}
+
+static void print_spelled (const char *name)
+{
+    for (; *name != '\0'; name++)
+        putchar (*name == '_' ? '-' : *name);
+}
+
+/* What a field takes, in the words of whoever types it. */
+static void print_expected (const struct codec_field *field)
+{
+    static const char *const named[] = {
+        "provider", "offer", "offers", "quota", "id", "reservation", "order", "customer", "key"};
+    if (json_value_is_bucket (field)) {
+        fputs ("a date, an hour, or the number of a slot", stdout);
+        return;
+    }
+    if (strcmp (field->name, "day") == 0) {
+        fputs ("a date", stdout);
+        return;
+    }
+    for (size_t i = 0; field->kind == CODEC_ID && i < sizeof named / sizeof *named; i++) {
+        if (strcmp (field->name, named[i]) == 0) {
+            fputs ("a name, or 32 hexadecimal digits", stdout);
+            return;
+        }
+    }
+    fputs (strncmp (field->expected, "must be ", 8) == 0 ? field->expected + 8 : field->expected, stdout);
+}
+
+/* --price for price_minor. */
+static void print_price (const struct codec_field *field)
+{
+    size_t len = strlen (field->name);
+    if (len < 7 || strcmp (field->name + len - 6, "_minor") != 0)
+        return;
+    char name[64];
+    snprintf (name, sizeof name, "%.*s", (int) (len - 6), field->name);
+    printf ("  --");
+    print_spelled (name);
+    printf ("%*san amount, such as \"GBP 90.00\", in place of:\n", (int) (24 - strlen (name)), "");
+}
+
+static void print_fields (const struct codec_type *type)
+{
+    for (uint32_t i = 0; i < type->field_count; i++) {
+        const struct codec_field *field = &type->fields[i];
+        if (json_value_is_open (field)) {
+            print_fields (field->type);
+            continue;
+        }
+        print_price (field);
+        printf ("  --");
+        print_spelled (field->name);
+        printf ("%*s", (int) (24 - strlen (field->name) > 0 ? 24 - strlen (field->name) : 1), "");
+        if (field->kind == CODEC_ENUM) {
+            for (size_t k = 0; k < field->enumeration->count; k++)
+                printf ("%s%s", k > 0 ? ", " : "", field->enumeration->values[k].name);
+        } else if (field->type == &offer_price_type) {
+            puts ("for some days: \"110.00 fri sat; 150.00 1 Jul 2027 to 31 Aug 2027\"");
+            continue;
+        } else if (field->type == &time_zone_type) {
+            fputs ("a time zone such as Europe/London", stdout);
+        } else if (field->type == &location_type) {
+            fputs ("latitude and longitude: 51.501,-0.1416", stdout);
+        } else if (field->kind == CODEC_MAP) {
+            for (uint32_t k = 0; k < field->type->field_count; k++)
+                printf ("%s%s", k > 0 ? ":" : "", field->type->fields[k].name);
+        } else {
+            print_expected (field);
+        }
+        printf ("%s\n", field->array ? " (several)" : "");
+    }
+}
+
+void cli_help_verb (const struct verb *verb)
+{
+    const struct method *method = method_by_number (verb->method);
+    printf ("maitre %s %s", verb->group, verb->name);
+    for (const char *at = verb->words; *at != '\0';) {
+        size_t len = strcspn (at, " ");
+        printf (" %.*s", (int) len, at);
+        at += len + (at[len] != '\0');
+    }
+    printf (" [options]\n\n%s (%s)\n\nOptions: every field of the request, also those that come as plain words\n",
+        verb->summary, method->name);
+    print_fields (method->request);
+    if (verb->make != NULL)
+        printf ("\n%.*s is made here when it is not given.\n", (int) strcspn (verb->make, "<"), verb->make);
+    if (codec_field_by_name (method->request, BYTES_LITERAL ("page_token")) != NULL)
+        printf ("\n  --all                     all pages in one\n  --csv                     all of it for a "
+                "spreadsheet\n");
+    if (codec_field_by_name (method->request, BYTES_LITERAL ("customer")) != NULL &&
+        codec_field_by_name (method->request, BYTES_LITERAL ("note")) != NULL)
+        printf ("\n  --for                     the name of the guest for whom it is, who is found by it again\n");
+    if (codec_field_by_name (method->request, BYTES_LITERAL ("password")) != NULL ||
+        codec_field_by_name (method->request, BYTES_LITERAL ("old_password")) != NULL)
+        printf ("\n  --password-stdin          read the password (the old and the new one) from standard input, a line "
+                "each\n");
+    printf ("\nExample: %s\n", verb->example);
+}
+
+void cli_usage (FILE *out)
+{
+    fputs ("maitre COMMAND ...     talks to a maitred cluster\n\nCommands\n", out);
+    for (size_t i = 0; i < cli_commands_count; i++)
+        fprintf (out, "  %-11s %s\n", cli_commands[i].name, cli_commands[i].summary);
+    fputs ("\nOptions of every command\n"
+           "  --cluster FILE      the cluster's client file (MAITRE_CLUSTER)\n"
+           "  --cluster-key FILE  checks that file's signature (MAITRE_CLUSTER_KEY; else cluster.public beside it, if "
+           "there)\n"
+           "  --endpoints LIST    tcp://host:port,... instead of a file, without encryption (MAITRE_ENDPOINTS)\n"
+           "  --token TOKEN       an access token or API key (MAITRE_TOKEN)\n"
+           "  --token-file FILE   the same, from the first line of a file\n"
+           "  --timeout MS        how long to try (5000)\n"
+           "  --request-id ID     repeat a write under the id of its first try\n"
+           "  --node N            ask this node and no other\n"
+           "  --provider NAME     whose offers and bookings are meant (MAITRE_PROVIDER)\n"
+           "  --json              one JSON object on standard output\n"
+           "  --csv               a list as a file for a spreadsheet, all of it\n"
+           "  --help, -h          about a command\n"
+           "\n"
+           "Names stand where ids do: Double, or Seaview/Double; a booking is \"Ann Daly\", or \"Ann Daly, 24 Dec "
+           "2026\".\n"
+           "Dates are written 24 Dec 2026 or 2026-12-24, hours 2027-03-28T09.\n"
+           "\n"
+           "Exit codes: 0 ok, 1 failed or unhealthy, 2 usage, 3 not found, 4 conflict or precondition, "
+           "5 outcome unknown, 6 unavailable, 7 not allowed, 9 bench verify found a violation\n"
+           "\n"
+           "Example: maitre reserve create \"Double:24 Dec 2026:3:2\" --for \"Ann Daly\"\n",
+        out);
+}
+
+/* Standard output in memory while a command prints its help. */
+static int capture (struct cli *cli, char **text)
+{
+    struct text_pieces pieces;
+    FILE *terminal = stdout;
+    stdout = text_begin (&pieces);
+    int code = cli_dispatch (cli);
+    stdout = terminal;
+    *text = text_end (&pieces);
+    return code;
+}
+
+char *cli_help_text (int argc, char *const argv[])
+{
+    char *words[8] = {NULL}, *text;
+    struct cli cli = {.help = true, .argv = words};
+    for (; cli.argc < argc && cli.argc < 7; cli.argc++)
+        words[cli.argc] = argv[cli.argc];
+    capture (&cli, &text);
+    return text;
+}
+
+int cli_show_help (struct cli *cli)
+{
+    char *text;
+    size_t width = text_columns (stdout);
+    int code = capture (cli, &text);
+    text_wrap (stdout, text, width >= HELP_COLUMNS_MIN ? width : HELP_COLUMNS);
+    free (text);
+    return code;
+}

@@ -1,0 +1,414 @@
+/* From words to a request, from an answer to words.
+ */
+#include <ctype.h>
+#include <stdio.h>
+#include <stdlib.h>
+
+#include "client/cli/arguments/arguments.h"
+#include "client/cli/cluster/cluster_stalled.h"
+#include "client/cli/commands/cli_verbs.h"
+#include "client/cli/commands/show_reply.h"
+#include "client/cli/connection/connection.h"
+#include "client/cli/formats/money.h"
+#include "client/cli/names/guest_note.h"
+#include "client/cli/names/show.h"
+#include "client/cli/output/output.h"
+#include "client/cli/payments/payments.h"
+#include "client/cli/requests/booking_find.h"
+#include "client/cli/requests/cli_json.h"
+#include "client/cli/requests/resolve.h"
+
+static void set_id (json_t *request, const char *field, struct maitre_id id)
+{
+    char text[MAITRE_ID_TEXT_SIZE];
+    maitre_id_format (&id, text);
+    json_object_set_new (request, field, json_string (text));
+}
+
+/* The id at "provider" or "items.offer". */
+static bool find_id (json_t *request, const char *path, struct maitre_id *id)
+{
+    char name[64];
+    size_t len = strcspn (path, ".");
+    snprintf (name, sizeof name, "%.*s", (int) len, path);
+    json_t *value = json_object_get (request, name);
+    if (path[len] == '.')
+        value = json_object_get (json_array_get (value, 0), path + len + 1);
+    return json_is_string (value) && maitre_id_parse (json_string_value (value), id) == MAITRE_OK;
+}
+
+/* Adds the id that the verb makes, unless it is given or its parent is not. */
+static void make_id (json_t *request, const char *make, const struct seed *seed)
+{
+    char field[64];
+    size_t len = strcspn (make, "<");
+    snprintf (field, sizeof field, "%.*s", (int) len, make);
+    if (json_object_get (request, field) != NULL)
+        return;
+    uint64_t time_ms = id_time_ms (&seed->base);
+    struct maitre_id parent;
+    if (strcmp (field, "provider") == 0)
+        set_id (request, field,
+            maitre_id_derive_provider (time_ms, json_string_value (json_object_get (request, "group")), seed->name));
+    else if (make[len + 1] == '\0')
+        set_id (request, field, maitre_id_derive (time_ms, NULL, seed->name));
+    else if (find_id (request, make + len + 1, &parent))
+        set_id (request, field, maitre_id_derive (time_ms, &parent, seed->name));
+}
+
+/* What a health question answers decides the exit code too. */
+static int verdict (const struct method *method, const json_t *reply)
+{
+    if (method->number == METHOD_NUMBER_CLUSTER_STATUS)
+        return json_is_true (json_object_get (reply, "healthy")) ? CLI_OK : CLI_FAILED;
+    if (method->number == METHOD_NUMBER_HEALTH_CHECK) {
+        const char *status = json_string_value (json_object_get (reply, "status"));
+        return status != NULL && strcmp (status, "serving") == 0 ? CLI_OK : CLI_FAILED;
+    }
+    return CLI_OK;
+}
+
+static int show (
+    struct directory *directory, const struct method *method, const json_t *request, const struct cli_answer *answer)
+{
+    json_t *object = answer->object;
+    bool write = method->class == METHOD_WRITE || method->class == METHOD_SYSTEM_WRITE;
+    if (method->number == METHOD_NUMBER_CLUSTER_STATUS && directory->cli->node == 0)
+        cluster_stalled_collect (directory->client, object);
+    int code = verdict (method, object);
+    if (write)
+        set_id (object, "request_id", answer->request_id);
+    if (answer->replayed)
+        json_object_set_new (object, "replayed", json_true ());
+    if (directory->cli->json) {
+        cli_print_json (object);
+        return code;
+    }
+    if (directory->cli->csv) {
+        code = show_csv (directory, request, object);
+        json_decref (object);
+        return code;
+    }
+    if (!show_reply (directory, method, request, object))
+        cli_print_people (object);
+    const char *token = json_string_value (json_object_get (object, "access_token"));
+    if (token != NULL)
+        printf ("\nto use it: export MAITRE_TOKEN=%s\n", token);
+    json_decref (object);
+    return code;
+}
+
+/* What a person said in words of their own: the guest's name. */
+static int add_guest (struct directory *directory, json_t *request, const char *guest)
+{
+    json_t *offer = json_object_get (json_array_get (json_object_get (request, "items"), 0), "offer");
+    const char *provider = json_string_value (json_object_get (request, "provider"));
+    const char *digits = provider != NULL ? provider : json_string_value (offer);
+    const struct known *known = NULL;
+    struct id id;
+    if (digits != NULL && id_parse (bytes_text (digits), &id) == STATUS_OK)
+        known = directory_get (directory, &id);
+    if (known == NULL)
+        return cli_complain (
+            CLI_NOT_FOUND, "there is no %s whose guest %s could be", digits != NULL ? digits : "offer", guest);
+    char *note = guest_note (guest, json_string_value (json_object_get (request, "note")));
+    id = guest_id (&known->provider, guest);
+    if (json_object_get (request, "customer") == NULL)
+        set_id (request, "customer", cli_id_out (&id));
+    json_object_set_new (request, "note", json_string (note));
+    free (note);
+    return CLI_OK;
+}
+
+int cli_invoke (struct cli *cli, const struct method *method, json_t *request, const struct verb *verb)
+{
+    int code = CLI_OK;
+    if (method->number == METHOD_NUMBER_CLUSTER_INJECT_FAULT && cli->node == 0) /* only that node itself takes it */
+        cli->node = (uint32_t) json_integer_value (json_object_get (request, "node"));
+    struct maitre *client = cli_client (cli, 16, &code);
+    if (client != NULL) {
+        struct directory directory;
+        struct cli_answer answer = {0};
+        directory_open (&directory, cli, client);
+        struct seed seed = cli_seed (cli, client);
+        if (verb != NULL)
+            code = resolve_request (&directory, method->request, request, verb->make);
+        if (code == CLI_OK && cli->guest != NULL)
+            code = add_guest (&directory, request, cli->guest);
+        bool paid = code == CLI_OK && verb != NULL && method->number == METHOD_NUMBER_PAY_CREATE &&
+                    payment_each (&directory, request, &code);
+        if (code == CLI_OK && !paid && verb != NULL && verb->make != NULL)
+            make_id (request, verb->make, &seed);
+        if (code == CLI_OK && !paid)
+            code = cli_call_json (&directory, method, request, &seed, cli->all, &answer);
+        if (code == CLI_OK && !paid)
+            code = show (&directory, method, request, &answer);
+        directory_close (&directory);
+        maitre_destroy (&client);
+    }
+    json_decref (request);
+    return code;
+}
+
+/* The verb that the words begin with; *used is how many words its name took. */
+static const struct verb *find_verb (const struct cli *cli, const char *group, int *used)
+{
+    char two[64] = "";
+    if (cli->argc >= 2)
+        snprintf (two, sizeof two, "%s %s", cli->argv[0], cli->argv[1]);
+    for (size_t i = 0; i < verbs_count; i++) {
+        if (strcmp (verbs[i].group, group) != 0)
+            continue;
+        *used = strchr (verbs[i].name, ' ') != NULL ? 2 : 1;
+        if (strcmp (verbs[i].name, *used == 2 ? two : cli->argv[0]) == 0)
+            return &verbs[i];
+    }
+    return NULL;
+}
+
+/* Takes the word's field off the list; a last field with "..." stays. NULL: no field is left for a plain word. */
+static const char *next_word (const char **words, char name[64])
+{
+    size_t len = strcspn (*words, " ");
+    if (len == 0 || len >= 64)
+        return NULL;
+    snprintf (name, 64, "%.*s", (int) len, *words);
+    if (len > 3 && strcmp (name + len - 3, "...") == 0)
+        name[len - 3] = '\0';
+    else
+        *words += len + ((*words)[len] != '\0');
+    return name;
+}
+
+/* --price "GBP 90.00" is --price-minor 9000 --currency GBP. False: there is no such field, or a complaint in *error. */
+static bool set_price (
+    const struct codec_type *type, json_t *request, const char *name, const char *value, struct json_value_error *error)
+{
+    char field[80], currency[4] = "";
+    uint64_t minor;
+    const char *given = json_string_value (json_object_get (request, "currency"));
+    const struct codec_field *prices = json_value_field (type, name);
+    if (prices != NULL &&
+        (prices->type == &offer_price_type ||
+            prices->type == &offer_option_type)) /* words until the offer's currency and days are known */
+        return json_object_set_new (request, prices->name, json_string (value)) == 0;
+    if (prices != NULL && strcmp (prices->name, "tax_rate") == 0 && value[strcspn (value, "%")] == '%') {
+        snprintf (field, sizeof field, "%.*s", (int) strcspn (value, "%"), value);
+        strcpy (currency, "GBP"); /* hundredths of a percent, as pence are of a pound */
+        return money_read (field, MONEY_POINT_DOT, &minor, currency) == MONEY_FINE &&
+               json_object_set_new (request, "tax_rate", json_integer ((json_int_t) minor)) == 0;
+    }
+    snprintf (field, sizeof field, "%.60s_minor", name);
+    if (json_value_field (type, field) == NULL)
+        return json_value_set (type, request, name, value, error);
+    if (given != NULL)
+        snprintf (currency, sizeof currency, "%s", given);
+    enum money_verdict verdict = money_read (value, MONEY_POINT_DOT, &minor, currency);
+    if (verdict != MONEY_FINE) {
+        snprintf (
+            error->text, sizeof error->text, "%.60s: %.80s %s; write GBP 90.00", name, value, money_why (verdict));
+        return false;
+    }
+    if (currency[0] != '\0' && json_value_field (type, "currency") != NULL)
+        json_object_set_new (request, "currency", json_string (currency));
+    return json_object_set_new (request, json_value_field (type, field)->name, json_integer ((json_int_t) minor)) == 0;
+}
+
+static bool fill_request (struct cli *cli, const struct verb *verb, json_t *request)
+{
+    const struct codec_type *type = method_by_number (verb->method)->request;
+    const char *words = verb->words;
+    struct json_value_error error;
+    for (int i = 0; i < cli->argc; i++) {
+        char name[64];
+        const char *word = cli->argv[i], *value = word;
+        if (strncmp (word, "--", 2) == 0) {
+            size_t len = strcspn (word + 2, "=");
+            snprintf (name, sizeof name, "%.*s", (int) len, word + 2);
+            const struct codec_field *field = json_value_field (type, name);
+            if (word[2 + len] == '=')
+                value = word + 3 + len;
+            else if (field != NULL && field->kind == CODEC_BOOL)
+                value = "true";
+            else if (field != NULL && i + 1 >= cli->argc) {
+                cli_complain (CLI_USAGE, "%s needs a value; see --help", word);
+                return false;
+            } else if (field != NULL)
+                value = cli->argv[++i];
+            else if (i + 1 < cli->argc)
+                value = cli->argv[++i]; /* of an option that is no field by this name */
+        } else if (next_word (&words, name) == NULL) {
+            cli_complain (CLI_USAGE, "%s is one word too many; see maitre %s %s --help", word, verb->group, verb->name);
+            return false;
+        }
+        if (!set_price (type, request, name, value, &error)) {
+            cli_complain (CLI_USAGE, "%s", error.text);
+            return false;
+        }
+    }
+    return true;
+}
+
+/* One line of standard input into a field. */
+static bool read_secret (json_t *request, const char *field)
+{
+    char line[512];
+    if (fgets (line, sizeof line, stdin) == NULL) {
+        cli_complain (CLI_USAGE, "there is no %s on standard input; pipe it in, on a line of its own", field);
+        return false;
+    }
+    line[strcspn (line, "\r\n")] = '\0';
+    json_object_set_new (request, field, json_string (line));
+    return true;
+}
+
+static bool read_password (const struct codec_type *type, json_t *request)
+{
+    if (codec_field_by_name (type, BYTES_LITERAL ("old_password")) != NULL)
+        return read_secret (request, "old_password") && read_secret (request, "new_password");
+    if (codec_field_by_name (type, BYTES_LITERAL ("password")) != NULL)
+        return read_secret (request, "password");
+    cli_complain (CLI_USAGE, "--password-stdin is no option here; see --help");
+    return false;
+}
+
+/* Options that are no fields of the request. */
+static bool take_verb_options (struct cli *cli, const struct codec_type *type)
+{
+    bool bad = false;
+    cli->csv = cli_take_flag (cli, "--csv");
+    cli->all = cli_take_flag (cli, "--all") || cli->csv; /* a file that ends early would look whole */
+    if (codec_field_by_name (type, BYTES_LITERAL ("customer")) != NULL &&
+        codec_field_by_name (type, BYTES_LITERAL ("note")) != NULL && !cli_take_guest (cli))
+        return false;
+    if (codec_field_by_name (type, BYTES_LITERAL ("provider")) == NULL)
+        cli->provider = cli_take (cli, "--provider", &bad);
+    if (cli->provider == NULL)
+        cli->provider = getenv ("MAITRE_PROVIDER");
+    return !bad;
+}
+
+/* A list that names nobody is that of MAITRE_PROVIDER. */
+static void add_provider (const struct cli *cli, const struct codec_type *type, json_t *request)
+{
+    static const char *const others[] = {"provider", "customer", "courier", "what"};
+    const struct codec_field *field = codec_field_by_name (type, BYTES_LITERAL ("provider"));
+    for (size_t i = 0; i < sizeof others / sizeof *others; i++)
+        if (json_object_get (request, others[i]) != NULL)
+            return;
+    if (cli->provider != NULL && field != NULL && field->optional)
+        json_object_set_new (request, "provider", json_string (cli->provider));
+}
+
+/* Names what is missing, as it is typed. */
+static bool is_complete (const struct verb *verb, const json_t *request)
+{
+    const struct codec_type *type = method_by_number (verb->method)->request;
+    char missing[400] = "";
+    size_t used = 0;
+    for (uint32_t i = 0; i < type->field_count; i++) {
+        const char *name = type->fields[i].name, *word = strstr (verb->words, name);
+        bool made = verb->make != NULL && strncmp (verb->make, name, strlen (name)) == 0;
+        if (type->fields[i].optional || made || json_object_get (request, name) != NULL)
+            continue;
+        used += (size_t) snprintf (
+            missing + used, sizeof missing - used, "%s%s", used > 0 ? ", " : "", word != NULL ? "" : "--");
+        for (; *name != '\0' && used + 1 < sizeof missing; name++)
+            missing[used++] = *name == '_' ? '-' : (char) (word != NULL ? toupper ((unsigned char) *name) : *name);
+        missing[used] = '\0';
+    }
+    if (used > 0)
+        cli_complain (CLI_USAGE, "%s %s needs %s; for example: %s", verb->group, verb->name, missing, verb->example);
+    return used == 0;
+}
+
+int cli_verb (struct cli *cli, const char *group)
+{
+    int used = 1;
+    if (cli->argc == 0) {
+        cli_help_group (group, !cli->help);
+        return cli->help ? CLI_OK : CLI_USAGE;
+    }
+    const struct verb *verb = find_verb (cli, group, &used);
+    if (verb == NULL)
+        return cli_complain (CLI_USAGE, "%s has no verb %s; see maitre %s --help", group, cli->argv[0], group);
+    cli->argv += used;
+    cli->argc -= used;
+    if (verb->run != NULL)
+        return verb->run (cli);
+    if (cli->help) {
+        cli_help_verb (verb);
+        return CLI_OK;
+    }
+    if (!take_verb_options (cli, method_by_number (verb->method)->request))
+        return CLI_USAGE;
+    bool from_stdin = cli_take_flag (cli, "--password-stdin");
+    json_t *request = json_object ();
+    if (verb->method == METHOD_NUMBER_RESERVE_CREATE)
+        json_object_set_new (request, "mode", json_string ("book")); /* unless an option says otherwise */
+    if ((from_stdin && !read_password (method_by_number (verb->method)->request, request)) ||
+        !fill_request (cli, verb, request) || !is_complete (verb, request)) {
+        json_decref (request);
+        return CLI_USAGE;
+    }
+    add_provider (cli, method_by_number (verb->method)->request, request);
+    return cli_invoke (cli, method_by_number (verb->method), request, verb);
+}
+
+int cli_call (struct cli *cli)
+{
+    if (cli->argc > 0 && strcmp (cli->argv[0], "outcome") == 0)
+        return cli_verb (cli, "call");
+    if (cli->help || cli->argc < 1 || cli->argc > 2) {
+        fprintf (cli->help ? stdout : stderr,
+            "maitre call METHOD [JSON]        calls any method; - reads the JSON from standard input\n"
+            "maitre call outcome REQUEST_ID   what became of a write\n\n"
+            "Example: maitre call avail.ListFree '{\"offer\":\"018f...\",\"limit\":5}'\n"
+            "maitre methods lists the methods; their fields stand in schemas/*.cddl.\n");
+        return cli->help ? CLI_OK : CLI_USAGE;
+    }
+    const struct method *method = method_by_name (bytes_text (cli->argv[0]));
+    if (method == NULL)
+        return cli_complain (CLI_USAGE, "there is no method %s; see maitre methods", cli->argv[0]);
+    json_error_t error;
+    json_t *request;
+    if (cli->argc < 2)
+        request = json_object ();
+    else if (strcmp (cli->argv[1], "-") == 0)
+        request = json_loadf (stdin, JSON_REJECT_DUPLICATES, &error);
+    else
+        request = json_loads (cli->argv[1], JSON_REJECT_DUPLICATES, &error);
+    if (!json_is_object (request)) {
+        json_decref (request);
+        return cli_complain (CLI_USAGE, "the request is no JSON object: %s; quote it: '{\"field\":1}'",
+            request == NULL ? error.text : "it is another value");
+    }
+    return cli_invoke (cli, method, request, NULL);
+}
+
+int cli_pay_stuck (struct cli *cli)
+{
+    static const struct verb verb = {"pay", "stuck", METHOD_NUMBER_PAY_LIST, "", NULL, NULL, NULL, NULL};
+    json_t *request = NULL;
+    int code = payment_stuck_request (cli, &request);
+    return request != NULL ? cli_invoke (cli, method_by_number (verb.method), request, &verb) : code;
+}
+
+int cli_methods (struct cli *cli)
+{
+    static const char *const classes[] = {"write", "read", "local", "system-read", "system-write", "fanout"};
+    json_t *rows = json_array ();
+    for (size_t i = 0; i < METHOD_COUNT; i++)
+        json_array_append_new (
+            rows, json_pack ("{s:s, s:i, s:s, s:s, s:s, s:s}", "name", methods[i].name, "number",
+                      (int) methods[i].number, "class", classes[methods[i].class], "request", methods[i].request->name,
+                      "reply", methods[i].reply->name, "routed_by", methods[i].route_path));
+    json_t *object = json_pack ("{s:o}", "methods", rows);
+    if (cli->json) {
+        cli_print_json (object);
+    } else {
+        cli_print_people (object);
+        json_decref (object);
+    }
+    return CLI_OK;
+}

@@ -1,0 +1,62 @@
+/* The tables of commands and verbs, how one is run, and their help.
+ *
+ * Room: client/cli/commands. Thread safety: immutable data.
+ */
+#ifndef MAITRE_CLI_VERBS_H
+#define MAITRE_CLI_VERBS_H
+
+#include "client/cli/base/cli.h"
+#include "client/cli/formats/json_value.h"
+
+struct verb {
+    const char *group, *name; /* the name may have two words */
+    uint32_t method;
+    const char *words; /* see cli_verbs.c */
+    const char *make;  /* NULL: nothing is made */
+    const char *summary, *example;
+    int (*run) (struct cli *cli); /* what is more than one call; method is 0 */
+};
+
+extern const struct verb verbs[];
+extern const size_t verbs_count;
+
+/* Calls with the JSON request, whose names and dates it resolves when it came from a verb (not NULL), and prints. Takes the reference to
+ * request. Returns the exit code. */
+int cli_invoke (struct cli *cli, const struct method *method, json_t *request, const struct verb *verb);
+
+/* ---- cli_run.c */
+
+int cli_verb (struct cli *cli, const char *group); /* cli->argv[0] is the verb */
+int cli_call (struct cli *cli);
+int cli_methods (struct cli *cli);
+int cli_pay_stuck (struct cli *cli);
+
+/* ---- main.c */
+
+/* A group of commands: `maitre NAME ...`. */
+struct cli_command {
+    const char *name;
+    const char *summary;
+    int (*run) (struct cli *cli);
+};
+
+extern const struct cli_command cli_commands[];
+extern const size_t cli_commands_count;
+/* Runs the command that the words begin with. */
+int cli_dispatch (struct cli *cli);
+
+/* ---- cli_help.c, cli_manual.c, cli_complete.c */
+
+void cli_help_group (const char *group, bool to_stderr);
+void cli_help_verb (const struct verb *verb);
+void cli_usage (FILE *out);
+/* Prints the help that the words ask for, folded to the terminal. */
+int cli_show_help (struct cli *cli);
+/* What --help says about the command of these words, on the heap. */
+char *cli_help_text (int argc, char *const argv[]);
+int cli_manual (struct cli *cli);
+int cli_completion (struct cli *cli);
+/* Prints what the last of the words of a command line may become, a line each. */
+int cli_complete (int argc, char *const argv[]);
+
+#endif

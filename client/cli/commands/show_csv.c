@@ -1,0 +1,324 @@
+/* Lists for a spreadsheet: a line for each thing that was booked, ordered or is offered, with dates and amounts that it can reckon with.
+ */
+#include <csv.h>
+#include <stdlib.h>
+#include <unistd.h>
+
+#include "client/cli/catalog/catalog.h"
+#include "client/cli/commands/show_reply.h"
+#include "client/cli/formats/date.h"
+#include "client/cli/formats/money.h"
+#include "client/cli/formats/prices.h"
+#include "client/cli/names/guest_note.h"
+#include "client/cli/names/show.h"
+#include "client/cli/output/output.h"
+#include "client/cli/requests/booking_find.h"
+
+/* A text that a spreadsheet would take for a formula gets an apostrophe before it, which the reader of table.h takes off again. Lines stay
+ * lines; what else would steer a terminal is made visible, since such files are looked at there, too. */
+static void write_cell (FILE *out, const char *text)
+{
+    struct text_pieces pieces;
+    FILE *cell = text_begin (&pieces);
+    fputs (text[0] != '\0' && strchr ("=+-@\t\r", text[0]) != NULL ? "'" : "", cell);
+    char *copy = strdup (text), *rest = copy;
+    for (const char *line; (line = strsep (&rest, "\n")) != NULL;) {
+        text_print (cell, line);
+        fputs (rest != NULL ? "\n" : "", cell);
+    }
+    free (copy);
+    char *made = text_end (&pieces);
+    if (made[strcspn (made, "\",\n';")] == '\0')
+        fputs (made, out);
+    else
+        csv_fwrite (out, made, strlen (made));
+    free (made);
+}
+
+static void write_grid (const struct grid *grid)
+{
+    struct text_pieces pieces;
+    FILE *out = text_begin (&pieces);
+    for (size_t i = 0; i < grid->count; i++) {
+        write_cell (out, grid->cells[i] != NULL ? grid->cells[i] : "");
+        fputs ((i + 1) % grid->columns == 0 ? "\r\n" : ",", out);
+    }
+    char *text = text_end (&pieces);
+    if (!isatty (STDOUT_FILENO)) {
+        fputs ("\xef\xbb\xbf", stdout); /* so that a spreadsheet knows it for UTF-8 */
+        fputs (text, stdout);
+    } else {
+        for (char *rest = text, *line; (line = strsep (&rest, "\n")) != NULL && rest != NULL;) {
+            line[strlen (line) - 1] = '\0';
+            text_print (stdout, line);
+            putchar ('\n');
+        }
+    }
+    free (text);
+}
+
+static void add_text (struct grid *grid, bool has, struct bytes text)
+{
+    grid_addf (grid, "%.*s", has ? (int) text.len : 0, (const char *) text.data);
+}
+
+static void add_number (struct grid *grid, uint64_t number)
+{
+    grid_addf (grid, "%llu", (unsigned long long) number);
+}
+
+static void add_amount (struct grid *grid, uint64_t minor, struct bytes currency)
+{
+    char code[4], text[MONEY_TEXT_SIZE];
+    snprintf (code, sizeof code, "%.*s", (int) currency.len, (const char *) currency.data);
+    grid_add (grid, money_write (minor, code, text));
+}
+
+static void add_bucket (
+    struct grid *grid, const struct time_zone *zone, uint64_t kind, uint32_t bucket_s, uint64_t bucket)
+{
+    char text[DATE_TEXT_SIZE];
+    struct date date = {.day = (long) bucket, .hour = -1};
+    if (zone_on_clock (bucket_s))
+        date = date_at (zone, (int64_t) (bucket * bucket_s));
+    if (bucket_s > 0)
+        grid_add (grid, date_write (&date, text));
+    else if (kind == BUCKET_KIND_SLOT)
+        add_number (grid, bucket);
+    else
+        grid_add (grid, "");
+}
+
+static void add_known_bucket (
+    struct grid *grid, struct directory *directory, const struct known *offer, uint64_t bucket)
+{
+    if (offer != NULL)
+        add_bucket (grid, zone_on_clock (offer->bucket_s) ? directory_zone (directory, offer) : NULL,
+            offer->bucket_kind, offer->bucket_s, bucket);
+    else
+        add_number (grid, bucket);
+}
+
+static void add_time (struct grid *grid, const struct time_zone *zone, uint64_t ms)
+{
+    char text[DATE_TEXT_SIZE];
+    struct date date = date_at (zone, (int64_t) (ms / 1000));
+    grid_add (grid, date_write (&date, text));
+}
+
+static void add_ref (struct grid *grid, const struct id *id)
+{
+    char digits[ID_TEXT_LEN + 1];
+    id_format (id, digits);
+    grid_add (grid, digits);
+}
+
+static void add_guest (struct grid *grid, bool has_note, struct bytes note)
+{
+    char guest[GUEST_NAME_SIZE] = "";
+    char *text = has_note ? strndup ((const char *) note.data, note.len) : NULL;
+    const char *rest = text != NULL ? guest_of_note (text, guest) : "";
+    grid_add (grid, guest);
+    grid_add (grid, rest);
+    free (text);
+}
+
+/* Units that cost the same: an item, or what the reservation says where an item has several prices. */
+static struct reserve_rate rate_of (const struct reservation *row, size_t i)
+{
+    if (row->has_rates)
+        return row->rates[i];
+    const struct reserve_item *item = &row->items[i];
+    return (struct reserve_rate){.offer = item->offer,
+        .first = item->first,
+        .count = item->has_count ? item->count : 1,
+        .quantity = item->has_quantity ? item->quantity : 1,
+        .price_minor = i < row->prices_minor_count ? row->prices_minor[i] : 0};
+}
+
+/* A line for each price. `due` is what is to be paid: the price of what is held or confirmed, the fee of what was cancelled. */
+static void add_reservation (struct grid *grid, struct directory *directory, const struct reservation *row)
+{
+    char digits[ID_TEXT_LEN + 1];
+    bool open = row->state == RESERVE_STATE_HELD || row->state == RESERVE_STATE_CONFIRMED;
+    for (size_t i = 0; i < (row->has_rates ? row->rates_count : row->items_count); i++) {
+        const struct reserve_rate rate = rate_of (row, i);
+        const struct known *offer = directory_get (directory, &rate.offer);
+        uint64_t total = rate.price_minor * rate.count * rate.quantity,
+                 fee = i == 0 && row->has_fee_minor ? row->fee_minor : 0;
+        add_known_bucket (grid, directory, offer, rate.first);
+        add_number (grid, rate.count);
+        grid_add (grid, offer != NULL ? directory_name (directory, &offer->provider, digits) : "");
+        grid_add (grid, directory_name (directory, &rate.offer, digits));
+        add_number (grid, rate.quantity);
+        add_amount (grid, rate.price_minor, row->currency);
+        add_amount (grid, total, row->currency);
+        add_amount (grid, fee, row->currency);
+        add_amount (grid, (open ? total : 0) + fee, row->currency);
+        add_text (grid, true, row->currency);
+        grid_add (grid, show_stage (row));
+        add_guest (grid, row->has_note, row->note);
+        add_time (grid, directory_zone (directory, offer), row->created_ms);
+        add_ref (grid, &row->reservation);
+    }
+}
+
+static void add_order (struct grid *grid, struct directory *directory, const struct order *row)
+{
+    char digits[ID_TEXT_LEN + 1];
+    for (size_t i = 0; i < row->lines_count; i++) {
+        const struct order_line *line = &row->lines[i];
+        uint64_t price = line->has_unit_price_minor ? line->unit_price_minor : 0;
+        add_time (grid, directory_zone (directory, directory_get (directory, &row->provider)), row->created_ms);
+        grid_add (grid, directory_name (directory, &row->provider, digits));
+        if (line->has_name)
+            add_text (grid, true, line->name);
+        else
+            grid_add (grid, directory_name (directory, &line->offer, digits));
+        add_number (grid, line->quantity);
+        add_amount (grid, price, row->currency);
+        add_amount (grid, price * line->quantity, row->currency);
+        add_text (grid, true, row->currency);
+        grid_add (grid, codec_enum_name (&order_state_enum, row->state));
+        add_guest (grid, row->has_note, row->note);
+        add_text (grid, row->has_address, row->address);
+        add_ref (grid, &row->order);
+    }
+}
+
+/* The columns are those of maitre catalog import. */
+static void add_offer (struct grid *grid, struct directory *directory, const struct offer *row)
+{
+    char digits[ID_TEXT_LEN + 1], by[DATE_TEXT_SIZE];
+    uint32_t bucket_s = zone_bucket_s (row->bucket_kind, row->slot_minutes);
+    grid_add (grid, directory_name (directory, &row->provider, digits));
+    add_text (grid, true, row->name);
+    grid_add (grid, codec_enum_name (&offer_kind_enum, row->kind));
+    grid_add (grid, show_by (row->bucket_kind, row->slot_minutes, by));
+    add_amount (grid, row->price_minor, row->currency);
+    add_text (grid, true, row->currency);
+    const struct time_zone *zone = directory_zone (directory, directory_get (directory, &row->provider));
+    add_number (grid, row->capacity);
+    add_bucket (grid, zone, row->bucket_kind, bucket_s, row->first_bucket);
+    add_bucket (grid, zone, row->bucket_kind, bucket_s, row->last_bucket);
+    if (row->has_policy && row->policy.has_cancel_window_buckets)
+        add_number (grid, row->policy.cancel_window_buckets);
+    else
+        grid_add (grid, "");
+    if (row->has_policy && row->policy.has_cancel_fee_minor)
+        add_amount (grid, row->policy.cancel_fee_minor, row->currency);
+    else
+        grid_add (grid, "");
+    grid_add (grid, codec_enum_name (&offer_state_enum, row->state));
+    add_text (grid, row->has_description, row->description);
+    if (row->has_policy && row->policy.has_least_buckets)
+        add_number (grid, row->policy.least_buckets);
+    else
+        grid_add (grid, "");
+    char currency[4];
+    snprintf (currency, sizeof currency, "%.*s", (int) row->currency.len, (const char *) row->currency.data);
+    prices_write (grid_begin (grid), &(struct prices_terms){bucket_s, zone, currency}, row->prices, row->prices_count);
+    grid_end (grid);
+    if (row->has_people)
+        add_number (grid, row->people);
+    else
+        grid_add (grid, "");
+}
+
+static void add_avail (struct grid *grid, struct directory *directory, const struct avail_row *row)
+{
+    char digits[ID_TEXT_LEN + 1];
+    const struct known *offer = directory_get (directory, &row->offer);
+    uint64_t taken = row->held + row->confirmed;
+    grid_add (grid, directory_name (directory, &row->offer, digits));
+    add_known_bucket (grid, directory, offer, row->bucket);
+    add_number (grid, row->total > taken ? row->total - taken : 0);
+    add_number (grid, row->total);
+    add_number (grid, row->held);
+    add_number (grid, row->confirmed);
+}
+
+static const char *const reservation_titles[] = {"from", "length", "provider", "what", "units", "price", "total", "fee",
+    "due", "currency", "state", "guest", "note", "booked", "id"};
+static const char *const order_titles[] = {
+    "ordered", "provider", "what", "units", "price", "total", "currency", "state", "guest", "note", "address", "id"};
+static const char *const offer_titles[] = {"provider", "offer", "kind", "by", "price", "currency", "units", "from",
+    "to", "cancel before", "cancel fee", "state", "description", "at least", "prices", "people"};
+static const char *const avail_titles[] = {"what", "date", "free", "total", "held", "booked"};
+
+/* Lists that have a form of their own. */
+static const struct list {
+    const char *field;
+    const struct codec_type *type;
+    const char *const *titles;
+    size_t columns;
+} lists[] = {
+    {"reservations", &reservation_type, reservation_titles, sizeof reservation_titles / sizeof *reservation_titles},
+    {"orders", &order_type, order_titles, sizeof order_titles / sizeof *order_titles},
+    {"offers", &offer_type, offer_titles, sizeof offer_titles / sizeof *offer_titles},
+    {"rows", &avail_row_type, avail_titles, sizeof avail_titles / sizeof *avail_titles},
+};
+
+static void add_struct (struct grid *grid, struct directory *directory, const struct codec_type *type, const void *row)
+{
+    if (type == &reservation_type)
+        add_reservation (grid, directory, row);
+    else if (type == &order_type)
+        add_order (grid, directory, row);
+    else if (type == &offer_type)
+        add_offer (grid, directory, row);
+    else
+        add_avail (grid, directory, row);
+}
+
+/* The free days of one offer. */
+static void add_free (struct grid *grid, struct directory *directory, const struct known *offer, const json_t *buckets)
+{
+    static const char *const titles[] = {"what", "date"};
+    size_t index;
+    json_t *bucket;
+    show_titles (grid, titles, 2);
+    json_array_foreach (buckets, index, bucket)
+    {
+        grid_add (grid, offer != NULL ? offer->name : "");
+        add_known_bucket (grid, directory, offer, (uint64_t) json_integer_value (bucket));
+    }
+}
+
+int show_csv (struct directory *directory, const json_t *request, const json_t *reply)
+{
+    struct grid grid = {0};
+    const char *name, *field = NULL;
+    json_t *value, *row, *rows = NULL;
+    size_t index;
+    const struct list *list = NULL;
+    json_object_foreach ((json_t *) reply, name, value) /* the first list */
+    {
+        if (rows != NULL || !json_is_array (value))
+            continue;
+        field = name;
+        rows = value;
+        for (size_t i = 0; i < sizeof lists / sizeof *lists; i++)
+            if (strcmp (lists[i].field, name) == 0)
+                list = &lists[i];
+    }
+    if (rows == NULL)
+        return cli_complain (CLI_USAGE, "--csv is for lists; leave it away, or take --json");
+    if (strcmp (field, "buckets") == 0) {
+        add_free (&grid, directory, show_asked_offer (directory, request), rows);
+    } else if (list == NULL) {
+        cli_fill_grid (&grid, rows, false);
+    } else {
+        show_titles (&grid, list->titles, list->columns);
+        json_array_foreach (rows, index, row)
+        {
+            void *memory = show_struct (list->type, row);
+            if (memory != NULL)
+                add_struct (&grid, directory, list->type, memory);
+            free (memory);
+        }
+    }
+    write_grid (&grid);
+    grid_close (&grid);
+    return CLI_OK;
+}

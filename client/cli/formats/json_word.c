@@ -1,0 +1,278 @@
+/* Words of a command line as JSON fields.
+ */
+#include <ctype.h>
+#include <errno.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <time.h>
+
+#include "client/cli/formats/date.h"
+#include "client/cli/formats/json_value.h"
+#include "schemas/generated/auth.h"
+#include "schemas/zone/zone_file.h"
+
+#define WORD_MAX 4600
+
+static json_t *refuse (struct json_value_error *error, const char *field, const char *what, const char *word)
+{
+    snprintf (error->text, sizeof error->text, "%s %s, not %.80s", field, what, word);
+    return NULL;
+}
+
+bool json_value_is_bucket (const struct codec_field *field)
+{
+    static const char *const names[] = {"first", "last", "bucket", "first_bucket", "last_bucket"};
+    for (size_t i = 0; field->kind == CODEC_UINT && i < sizeof names / sizeof *names; i++)
+        if (strcmp (field->name, names[i]) == 0)
+            return true;
+    return false;
+}
+
+/* The number of a bucket, or a date that only the offer can number: it stays a text, spelled in one way. */
+static json_t *bucket_word (const struct codec_field *field, const char *word, struct json_value_error *error)
+{
+    struct date date;
+    char text[DATE_TEXT_SIZE];
+    enum date_verdict verdict = date_read (word, DATE_ORDER_UNKNOWN, &date);
+    if (verdict != DATE_FINE) {
+        snprintf (error->text, sizeof error->text, "%s: %.80s %s", field->name, word, date_why (verdict));
+        return NULL;
+    }
+    if (date.seconds % 60 != 0)
+        return refuse (error, field->name, "must be a time without seconds, such as 2027-03-28T09:30", word);
+    return json_string (date_write (&date, text));
+}
+
+/* A day of the provider's calendar. */
+static json_t *day_word (const struct codec_field *field, const char *word, struct json_value_error *error)
+{
+    struct date date;
+    enum date_verdict verdict = date_read (word, DATE_ORDER_UNKNOWN, &date);
+    if (verdict == DATE_FINE && date.hour < 0)
+        return json_integer (date.day);
+    snprintf (error->text, sizeof error->text, "%s: %.80s %s", field->name, word,
+        verdict == DATE_FINE ? "must be a date alone, such as 24 Dec 2026" : date_why (verdict));
+    return NULL;
+}
+
+/* "staff,operator" as a set of bits. */
+static bool parse_roles (const char *word, json_int_t *out)
+{
+    *out = 0;
+    while (*word != '\0') {
+        size_t len = strcspn (word, ",+");
+        uint64_t bit;
+        if (codec_enum_value (&role_enum, bytes_of (word, len), &bit) != STATUS_OK)
+            return false;
+        *out |= (json_int_t) bit;
+        word += len + (word[len] != '\0');
+    }
+    return true;
+}
+
+static json_t *number_word (const struct codec_field *field, const char *word, struct json_value_error *error)
+{
+    json_int_t special;
+    char *end;
+    word += strspn (word, " ");
+    if (strcmp (field->name, "roles") == 0 && parse_roles (word, &special))
+        return json_integer (special);
+    if (json_value_is_bucket (field) && word[strspn (word, "0123456789")] != '\0')
+        return bucket_word (field, word, error);
+    if (strcmp (field->name, "day") == 0 && word[strspn (word, "0123456789")] != '\0')
+        return day_word (field, word, error);
+    errno = 0;
+    unsigned long long value = strtoull (word, &end, 10);
+    if (errno != 0 || *end != '\0' || !isdigit ((unsigned char) word[0]))
+        return refuse (error, field->name, "must be a number", word);
+    return value > INT64_MAX ? json_string (word) : json_integer ((json_int_t) value);
+}
+
+/* The colon of 09:00 behind a date: two digits follow. */
+static bool is_clock (const char *part, const char *behind)
+{
+    struct date date;
+    return strspn (behind, "0123456789") == 2 && strchr (part, ':') == NULL &&
+           date_read (part, DATE_ORDER_UNKNOWN, &date) == DATE_FINE && date.hour >= 0;
+}
+
+/* Cuts the part before the next separator off, as strsep does; one that a space follows belongs to a text ("Tea, black"). */
+static char *next_part (char **rest, char separator)
+{
+    char *part = *rest;
+    for (char *at = part; (at = strchr (at, separator)) != NULL; at++) {
+        if (at[1] == ' ')
+            continue;
+        *at = '\0';
+        if (separator != ':' || !is_clock (part, at + 1)) {
+            *rest = at + 1;
+            return part;
+        }
+        *at = separator;
+    }
+    *rest = NULL;
+    return part;
+}
+
+/* "Europe/London" as the offsets that its record keeps. */
+static json_t *zone_word (const struct codec_field *field, const char *word, struct json_value_error *error)
+{
+    struct zone_room *room = malloc (sizeof *room);
+    struct time_zone zone;
+    const char *why = room != NULL ? zone_file_read (word, time (NULL), room, &zone) : "is too much for the memory";
+    json_t *object = why == NULL ? json_value_from (field->type, &zone) : NULL;
+    if (why != NULL)
+        snprintf (error->text, sizeof error->text, "%s: %.80s %s", field->name, word, why);
+    free (room);
+    return object;
+}
+
+static json_t *map_word (const struct codec_field *field, const char *word, struct json_value_error *error)
+{
+    char copy[WORD_MAX], *rest = copy;
+    json_t *object = json_object ();
+    if (strlen (word) >= sizeof copy)
+        return refuse (error, field->name, "is too long", "this");
+    memcpy (copy, word, strlen (word) + 1);
+    for (uint32_t i = 0; rest != NULL; i++) {
+        char *part = next_part (&rest, ':');
+        if (*part == '\0' && (i > 0 || field->type->fields[0].optional)) /* left out */
+            continue;
+        json_t *value = i < field->type->field_count ? json_value_word (&field->type->fields[i], part, error) : NULL;
+        if (i >= field->type->field_count)
+            refuse (error, field->name, "has too many parts between colons", word);
+        if (value == NULL) {
+            json_decref (object);
+            return NULL;
+        }
+        json_object_set_new (object, field->type->fields[i].name, value);
+    }
+    return object;
+}
+
+static json_int_t millionths (double degrees)
+{
+    return (json_int_t) (degrees * 1e6 + (degrees < 0 ? -0.5 : 0.5));
+}
+
+/* "51.501,-0.1416" */
+static json_t *location_word (const struct codec_field *field, const char *word, struct json_value_error *error)
+{
+    char *comma, *end = NULL;
+    double latitude = strtod (word, &comma), longitude = *comma == ',' ? strtod (comma + 1, &end) : 0;
+    if (comma == word || end == NULL || end == comma + 1 || *end != '\0' || !(latitude >= -90 && latitude <= 90) ||
+        !(longitude >= -180 && longitude <= 180))
+        return refuse (error, field->name, "must be a latitude and a longitude such as 51.501,-0.1416", word);
+    return json_pack (
+        "{s:I,s:I}", "latitude_millionths", millionths (latitude), "longitude_millionths", millionths (longitude));
+}
+
+json_t *json_value_word (const struct codec_field *field, const char *word, struct json_value_error *error)
+{
+    switch ((enum codec_kind) field->kind) {
+    case CODEC_UINT:
+    case CODEC_INT:
+        return number_word (field, word, error);
+    case CODEC_BOOL:
+        if (strcmp (word, "true") == 0 || strcmp (word, "false") == 0)
+            return json_boolean (word[0] == 't');
+        return refuse (error, field->name, "must be true or false", word);
+    case CODEC_MAP:
+        if (field->type == &opening_time_type)
+            return json_opening_word (word, error);
+        if (field->type == &location_type)
+            return location_word (field, word, error);
+        return (field->type == &time_zone_type ? zone_word : map_word) (field, word, error);
+    case CODEC_BYTES:
+    case CODEC_TEXT:
+    case CODEC_ID:
+    case CODEC_ENUM: {
+        json_t *text = json_string (word);
+        uint64_t value;
+        if (text == NULL)
+            return refuse (error, field->name, "must be UTF-8", "this");
+        if (field->kind != CODEC_ENUM || json_value_enum (field, text, &value, error) == STATUS_OK)
+            return text;
+        json_decref (text);
+        return NULL;
+    }
+    }
+    return NULL;
+}
+
+static void spell (const char *name, char out[64])
+{
+    snprintf (out, 64, "%s", name);
+    for (char *at = out; *at != '\0'; at++)
+        if (*at == '-')
+            *at = '_';
+}
+
+bool json_value_is_open (const struct codec_field *field)
+{
+    return field->kind == CODEC_MAP && !field->array && field->type != &time_zone_type && field->type != &location_type;
+}
+
+const struct codec_field *json_value_field (const struct codec_type *type, const char *name)
+{
+    char spelled[64];
+    spell (name, spelled);
+    const struct codec_field *field = codec_field_by_name (type, bytes_text (spelled));
+    for (uint32_t i = 0; field == NULL && i < type->field_count; i++)
+        if (json_value_is_open (&type->fields[i]))
+            field = codec_field_by_name (type->fields[i].type, bytes_text (spelled));
+    return field;
+}
+
+/* The object that holds the field: the message itself, or the map in it that has such a field. */
+static json_t *holder (const struct codec_type *type, json_t *object, const struct codec_field *field)
+{
+    if (field >= type->fields && field < type->fields + type->field_count)
+        return object;
+    for (uint32_t i = 0; i < type->field_count; i++) {
+        const struct codec_type *inner = type->fields[i].type;
+        if (!json_value_is_open (&type->fields[i]) || field < inner->fields ||
+            field >= inner->fields + inner->field_count)
+            continue;
+        json_t *map = json_object_get (object, type->fields[i].name);
+        if (map == NULL) {
+            map = json_object ();
+            json_object_set_new (object, type->fields[i].name, map);
+        }
+        return map;
+    }
+    return NULL;
+}
+
+bool json_value_set (
+    const struct codec_type *type, json_t *object, const char *name, const char *word, struct json_value_error *error)
+{
+    const struct codec_field *field = json_value_field (type, name);
+    if (field == NULL) {
+        snprintf (error->text, sizeof error->text, "--%.60s is no option here; see --help", name);
+        return false;
+    }
+    json_t *in = holder (type, object, field);
+    if (!field->array) {
+        json_t *value = json_value_word (field, word, error);
+        return value != NULL && json_object_set_new (in, field->name, value) == 0;
+    }
+    json_t *array = json_object_get (in, field->name);
+    if (array == NULL) {
+        array = json_array ();
+        json_object_set_new (in, field->name, array);
+    }
+    char copy[WORD_MAX], *rest = copy;
+    if (strlen (word) >= sizeof copy) {
+        refuse (error, field->name, "is too long", "this");
+        return false;
+    }
+    memcpy (copy, word, strlen (word) + 1);
+    bool texts = field->kind == CODEC_MAP || field->kind == CODEC_ID || field->kind == CODEC_TEXT;
+    while (rest != NULL) {
+        json_t *value = json_value_word (field, texts ? next_part (&rest, ',') : strsep (&rest, ","), error);
+        if (value == NULL || json_array_append_new (array, value) != 0)
+            return false;
+    }
+    return true;
+}

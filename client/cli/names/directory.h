@@ -1,0 +1,60 @@
+/* Providers and offers by name: what people say instead of ids, and what they read in their place.
+ *
+ * Room: client/cli/names. Asks the cluster when it must, and remembers. Ownership: what it returns lives until directory_close.
+ */
+#ifndef MAITRE_DIRECTORY_H
+#define MAITRE_DIRECTORY_H
+
+#include "client/cli/base/cli.h"
+#include "schemas/zone/zone.h"
+
+#define DIRECTORY_NAME_SIZE 121
+
+struct known {
+    struct id id, provider; /* a provider is its own */
+    bool is_offer;
+    char name[DIRECTORY_NAME_SIZE];
+    uint64_t kind, bucket_kind, first_bucket, last_bucket, price_minor, capacity; /* all but kind: of an offer */
+    uint32_t bucket_s;                                                            /* zone.h */
+    char currency[4];
+    bool complete;          /* all offers of this provider are known */
+    struct time_zone *zone; /* of a provider; NULL: UTC */
+};
+
+struct directory {
+    const struct cli *cli;
+    struct maitre *client;
+    struct known **known;
+    size_t count, room;
+    void *by_id;      /* the same for tsearch */
+    bool complete[2]; /* all providers, all offers are known */
+    bool has_home_id; /* the request names the provider by its id */
+    struct id home_id;
+    const struct known *home; /* names of offers mean those of this provider; NULL: of all */
+};
+
+void directory_open (struct directory *directory, const struct cli *cli, struct maitre *client);
+void directory_close (struct directory *directory);
+
+/* What has this id, asked for once; NULL when the cluster does not tell. */
+const struct known *directory_get (struct directory *directory, const struct id *id);
+/* Its name, or the id's digits. */
+const char *directory_name (struct directory *directory, const struct id *id, char digits[ID_TEXT_LEN + 1]);
+
+/* In which zone its provider's clocks are; NULL: in UTC, or nothing is known. */
+const struct time_zone *directory_zone (struct directory *directory, const struct known *known);
+
+enum directory_what { DIRECTORY_PROVIDER = 1, DIRECTORY_OFFER = 2, DIRECTORY_ANY = 3 };
+
+/* What has this name (or "PROVIDER/OFFER"), or these 32 digits. CLI_OK, else an exit code after a complaint, which lists whom an
+ * ambiguous name may mean. */
+int directory_find (
+    struct directory *directory, enum directory_what what, const char *name, const struct known **found);
+
+/* Makes the provider of the request, of --provider or of MAITRE_PROVIDER the home, if one is named; when `needed`, else the only one there is. */
+int directory_go_home (struct directory *directory, bool needed);
+
+/* Makes all providers known, or all offers (of the provider, unless it is NULL). */
+int directory_load (struct directory *directory, enum directory_what what, const struct known *provider);
+
+#endif

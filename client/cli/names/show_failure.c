@@ -1,0 +1,155 @@
+/* Why something was refused, in the words of whoever asked for it: names and dates, and what to do next.
+ */
+#include <stdlib.h>
+
+#include "client/cli/names/show.h"
+#include "client/cli/output/output.h"
+
+static void write_bucket (FILE *out, struct directory *directory, const struct known *offer, uint64_t bucket)
+{
+    if (offer != NULL)
+        show_bucket (out, directory, &offer->provider, offer->bucket_s, bucket);
+    else
+        show_bucket (out, directory, NULL, 0, bucket);
+}
+
+/* The item of the request that the refusal is about; false when it has none. */
+static bool find_item (const json_t *request, const struct id *offer, struct reserve_item *item)
+{
+    size_t index;
+    json_t *json;
+    json_array_foreach (json_object_get (request, "items"), index, json)
+    {
+        struct reserve_item *one = show_struct (&reserve_item_type, json);
+        bool found = one != NULL && id_equal (&one->offer, offer);
+        if (found)
+            *item = *one;
+        free (one);
+        if (found)
+            return true;
+    }
+    return false;
+}
+
+/* When there is room for what was asked for: from the day that was asked for on, else before it. */
+static void write_place (FILE *out, struct directory *directory, const struct maitre_refusal *refusal,
+    const uint32_t *next_free, const struct reserve_item *item)
+{
+    if (next_free == NULL && !refusal->has_earliest_free) {
+        fputs ("; nothing else is free", out);
+        return;
+    }
+    fputs (next_free != NULL ? "; free again: " : "; the earliest that is free: ", out);
+    show_when (out, directory, directory_get (directory, &item->offer),
+        next_free != NULL ? *next_free : refusal->earliest_free, item->has_count ? item->count : 1, ", ");
+}
+
+static void write_sold_out (FILE *out, struct directory *directory, const json_t *request,
+    const struct maitre_refusal *refusal, const uint32_t *next_free)
+{
+    struct id id = cli_id_in (&refusal->offer);
+    const struct known *offer = directory_get (directory, &id);
+    struct reserve_item item;
+    char digits[ID_TEXT_LEN + 1];
+    fprintf (out, "%s is sold out", directory_name (directory, &id, digits));
+    if (refusal->has_bucket && (offer == NULL || offer->bucket_kind != BUCKET_KIND_POOL)) {
+        fputs (" on ", out);
+        write_bucket (out, directory, offer, refusal->bucket);
+    }
+    if (refusal->has_available)
+        fprintf (out, " (%u left)", refusal->available);
+    if (find_item (request, &id, &item))
+        write_place (out, directory, refusal, next_free, &item);
+}
+
+static void write_out_of_range (FILE *out, struct directory *directory, const struct maitre_refusal *refusal)
+{
+    struct id id = cli_id_in (&refusal->offer);
+    const struct known *offer = directory_get (directory, &id);
+    char digits[ID_TEXT_LEN + 1];
+    fprintf (out, "%s is not offered", directory_name (directory, &id, digits));
+    if (refusal->has_bucket) {
+        fputs (" on ", out);
+        write_bucket (out, directory, offer, refusal->bucket);
+    }
+    if (offer == NULL)
+        return;
+    fputs (", only from ", out);
+    write_bucket (out, directory, offer, offer->first_bucket);
+    fputs (" to ", out);
+    write_bucket (out, directory, offer, offer->last_bucket);
+}
+
+/* What the refusal adds to its message, a line each. */
+static void print_details (
+    struct directory *directory, const struct method *method, const struct maitre_refusal *refusal)
+{
+    const struct codec_enum *states = strncmp (method->name, "reserve.", 8) == 0 ? &reserve_state_enum
+                                      : strncmp (method->name, "order.", 6) == 0 ? &order_state_enum
+                                                                                 : &offer_state_enum;
+    struct id id = cli_id_in (&refusal->offer);
+    const struct known *offer = refusal->has_offer ? directory_get (directory, &id) : NULL;
+    const char *state = refusal->has_state ? codec_enum_name (states, refusal->state) : NULL;
+    char digits[ID_TEXT_LEN + 1];
+    if (refusal->field[0] != '\0')
+        fprintf (stderr, "  it is about: %s\n", refusal->field);
+    if (refusal->has_offer) {
+        fputs ("  offer: ", stderr);
+        text_print (stderr, directory_name (directory, &id, digits));
+        fputc ('\n', stderr);
+    }
+    if (refusal->has_bucket) {
+        fputs ("  when: ", stderr);
+        write_bucket (stderr, directory, offer, refusal->bucket);
+        fputc ('\n', stderr);
+    }
+    if (refusal->has_available)
+        fprintf (stderr, "  left: %u\n", refusal->available);
+    if (refusal->has_limit)
+        fprintf (stderr, "  limit: %u\n", refusal->limit);
+    if (state != NULL)
+        fprintf (stderr, "  it is now: %s\n", state);
+    if (refusal->has_version)
+        fprintf (stderr, "  its version is now: %llu\n", (unsigned long long) refusal->version);
+}
+
+int show_failure (struct directory *directory, const struct method *method, const json_t *request)
+{
+    const struct maitre_error error = *maitre_error (directory->client); /* further questions write over it */
+    bool write = method->class == METHOD_WRITE || method->class == METHOD_SYSTEM_WRITE;
+    bool sold_out = strcmp (error.reason, "SOLD_OUT") == 0 && error.refusal.has_offer;
+    bool outside = strcmp (error.reason, "OUT_OF_RANGE") == 0 && error.refusal.has_offer;
+    char id[MAITRE_ID_TEXT_SIZE];
+    uint32_t next;
+    const uint32_t *next_free = maitre_next_free (directory->client, &next) ? &next : NULL;
+    struct text_pieces pieces;
+    if (directory->cli->json) {
+        json_t *object = cli_error_json (&error);
+        json_t *refusal = json_object_get (json_object_get (object, "error"), "refusal");
+        if (next_free != NULL)
+            json_object_set_new (refusal, "next_free", json_integer (next));
+        cli_print_json (object);
+        return cli_exit_of (error.status, error.maybe_applied);
+    }
+    FILE *out = text_begin (&pieces);
+    if (sold_out)
+        write_sold_out (out, directory, request, &error.refusal, next_free);
+    else if (outside)
+        write_out_of_range (out, directory, &error.refusal);
+    else
+        fputs (error.message[0] != '\0' ? error.message : "the node said no more", out);
+    char *words = text_end (&pieces);
+    int code = cli_complain (cli_exit_of (error.status, error.maybe_applied), "%s: %s",
+        error.reason[0] != '\0' ? error.reason : maitre_status_name (error.status), words);
+    free (words);
+    if (!sold_out && !outside)
+        print_details (directory, method, &error.refusal);
+    maitre_id_format (&error.request_id, id);
+    if (!write || maitre_id_is_zero (&error.request_id))
+        return code;
+    if (error.maybe_applied)
+        fprintf (stderr, "  it may have been done, or not; ask: maitre call outcome %s\n", id);
+    if (error.maybe_applied || error.retryable)
+        fprintf (stderr, "  to repeat it, add --request-id %s: so it is done once at most\n", id);
+    return code;
+}

@@ -1,0 +1,144 @@
+/* Payments to several providers of one booking, and those that somebody has to look at.
+ */
+#include <stdlib.h>
+
+#include "client/cli/arguments/arguments.h"
+#include "client/cli/connection/connection.h"
+#include "client/cli/formats/money.h"
+#include "client/cli/names/show.h"
+#include "client/cli/output/output.h"
+#include "client/cli/payments/payments.h"
+#include "client/cli/requests/cli_json.h"
+
+#define PART_TRIES 20 /* a part is there a moment after the booking */
+
+static struct pay_bill_reply *ask_bill (struct directory *directory, const struct id *about)
+{
+    struct pay_bill_request request = {.about = *about};
+    void *memory = NULL;
+    return cli_ask (directory->client, METHOD_NUMBER_PAY_BILL, &request, NULL, &memory) == MAITRE_OK ? memory : NULL;
+}
+
+bool payment_bills (
+    struct directory *directory, const struct id *about, struct pay_bill_reply *bills[PAYMENT_BILLS_MAX], size_t *count)
+{
+    struct pay_bill_reply *whole = ask_bill (directory, about);
+    *count = 0;
+    if (whole == NULL)
+        return false;
+    bills[(*count)++] = whole;
+    for (size_t i = 0; i < whole->parts_count; i++) {
+        struct pay_bill_reply *part = ask_bill (directory, &whole->parts[i]);
+        for (int tries = 1; part == NULL && tries < PART_TRIES; tries++) {
+            cli_pause_ms (100);
+            part = ask_bill (directory, &whole->parts[i]);
+        }
+        if (part != NULL)
+            bills[(*count)++] = part;
+        else
+            cli_complain (CLI_FAILED, "what another shard has of this booking is not in the bill: %s",
+                maitre_error (directory->client)->message);
+    }
+    return true;
+}
+
+size_t payment_bills_in (const struct pay_bill_reply *reply, const struct bill **bills)
+{
+    *bills = reply->has_bills ? reply->bills : &reply->bill;
+    return reply->has_bills ? reply->bills_count : reply->bill.has_provider;
+}
+
+uint64_t payment_due (const struct bill *bill)
+{
+    uint64_t ready = bill->paid_minor + bill->authorized_minor + bill->given_minor;
+    return bill->price_minor > ready ? bill->price_minor - ready : 0;
+}
+
+/* One provider. */
+static int pay_bill (struct directory *directory, const struct bill *bill, const json_t *request, json_t *payments)
+{
+    const struct method *method = method_by_number (METHOD_NUMBER_PAY_CREATE);
+    struct maitre_id about = cli_id_out (&bill->about), made = maitre_id_beside (directory->client, &about);
+    struct id payment = cli_id_in (&made);
+    struct seed seed = cli_seed (directory->cli, directory->client);
+    struct cli_answer answer = {0};
+    char digits[3][ID_TEXT_LEN + 1], name[ID_TEXT_LEN + 1];
+    id_format (&payment, digits[0]);
+    id_format (&bill->about, digits[1]);
+    id_format (&bill->provider, digits[2]);
+    json_t *one = json_pack ("{s:s, s:s, s:s, s:O}", "payment", digits[0], "about", digits[1], "provider", digits[2],
+        "way", json_object_get (request, "way"));
+    int code = cli_call_json (directory, method, one, &seed, false, &answer);
+    if (code == CLI_OK && !directory->cli->json) {
+        text_print (stdout, directory_name (directory, &bill->provider, name));
+        fputs (": ", stdout);
+        show_payments (directory, method, answer.object);
+    }
+    if (code == CLI_OK)
+        json_array_append_new (payments, answer.object);
+    json_decref (one);
+    return code;
+}
+
+/* All that are due; when none is, the cluster says so of the first. */
+static int pay_all (struct directory *directory, struct pay_bill_reply **replies, size_t count, const json_t *request)
+{
+    const struct bill *bills, *first = NULL;
+    int code = CLI_OK;
+    json_t *payments = json_array ();
+    for (size_t i = 0; i < count; i++) {
+        size_t rows = payment_bills_in (replies[i], &bills);
+        for (size_t k = 0; k < rows && code == CLI_OK; k++) {
+            first = first != NULL ? first : &bills[k];
+            if (payment_due (&bills[k]) > 0)
+                code = pay_bill (directory, &bills[k], request, payments);
+        }
+    }
+    if (first != NULL && code == CLI_OK && json_array_size (payments) == 0)
+        code = pay_bill (directory, first, request, payments);
+    if (code == CLI_OK && directory->cli->json)
+        cli_print_json (json_pack ("{s:O}", "payments", payments));
+    json_decref (payments);
+    return code;
+}
+
+bool payment_each (struct directory *directory, const json_t *request, int *exit_code)
+{
+    const char *digits = json_string_value (json_object_get (request, "about"));
+    struct pay_bill_reply *replies[PAYMENT_BILLS_MAX];
+    struct id about;
+    size_t count = 0;
+    if (digits == NULL || id_parse (bytes_text (digits), &about) != STATUS_OK ||
+        json_object_get (request, "provider") || json_object_get (request, "amount_minor") ||
+        !payment_bills (directory, &about, replies, &count))
+        return false;
+    bool several = replies[0]->has_bills || replies[0]->has_parts;
+    if (several && directory->cli->has_request_id)
+        *exit_code = cli_complain (CLI_USAGE,
+            "this booking is paid to several providers: --request-id goes with one of them, --provider NAME");
+    else if (several)
+        *exit_code = pay_all (directory, replies, count, request);
+    while (count > 0)
+        free (replies[--count]);
+    return several;
+}
+
+int payment_stuck_request (struct cli *cli, json_t **request)
+{
+    bool bad = false;
+    cli->provider = cli_take (cli, "--provider", &bad);
+    if (cli->help || cli->argc > 0 || bad) {
+        fputs ("maitre pay stuck [--provider NAME]\n\n"
+               "Payments that somebody has to look at: what a processor refused, money that is to\n"
+               "be handed over at the desk, and what takes longer than ten minutes, which goes on\n"
+               "by itself. All of them for operators, a provider's for its desk.\n"
+               "maitre pay resolve ends one.\n",
+            cli->help ? stdout : stderr);
+        return cli->help ? CLI_OK : CLI_USAGE;
+    }
+    *request = json_pack ("{s:b}", "stuck", 1);
+    if (cli->provider != NULL)
+        json_object_set_new (*request, "provider", json_string (cli->provider));
+    cli->all = true;
+    return CLI_OK;
+}

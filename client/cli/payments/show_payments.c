@@ -1,0 +1,303 @@
+/* Answers about money, for people: bills, payments, receipts as they are printed, accounts.
+ */
+#include <stdlib.h>
+
+#include "client/cli/connection/connection.h"
+#include "client/cli/formats/money.h"
+#include "client/cli/names/show.h"
+#include "client/cli/payments/payments.h"
+#include "client/cli/requests/booking_find.h"
+
+#define PATIENCE_MS 5000 /* for what a payment becomes, which is known in a moment or takes long */
+
+static const char *money_of (uint64_t minor, struct bytes currency, char out[MONEY_TEXT_SIZE])
+{
+    char code[4];
+    snprintf (code, sizeof code, "%.*s", (int) currency.len, (const char *) currency.data);
+    return money_show (minor, code, out);
+}
+
+static const char *const ways[] = {
+    [PAY_WAY_WALLET] = "from the wallet", [PAY_WAY_DESK] = "at the desk", [PAY_WAY_CARD] = "by card"};
+
+/* What somebody typed, or a processor said. */
+static void print_text (const char *before, struct bytes text, const char *after)
+{
+    char *copy = strndup ((const char *) text.data, text.len);
+    fputs (before, stdout);
+    text_print (stdout, copy != NULL ? copy : "");
+    fputs (after, stdout);
+    free (copy);
+}
+
+/* ---- payments */
+
+/* "refund of GBP 5.00, refused: the card is closed (step 4)" */
+static void print_step (const struct pay_step *step, struct bytes currency)
+{
+    char money[MONEY_TEXT_SIZE];
+    printf (
+        "%s of %s", codec_enum_name (&pay_step_kind_enum, step->kind), money_of (step->amount_minor, currency, money));
+    if (step->has_result)
+        printf (", %s", codec_enum_name (&pay_result_enum, step->result));
+    if (step->has_problem)
+        print_text (": ", step->problem, "");
+}
+
+static void print_payment (struct directory *directory, const struct payment *payment, bool details)
+{
+    char money[MONEY_TEXT_SIZE], when[DATE_TEXT_SIZE], digits[ID_TEXT_LEN + 1];
+    const struct id *provider = payment->has_provider ? &payment->provider : NULL;
+    printf ("%s: %s %s", codec_enum_name (&pay_state_enum, payment->state),
+        money_of (payment->state == PAY_STATE_CAPTURED ? payment->captured_minor : payment->amount_minor,
+            payment->currency, money),
+        ways[payment->way]);
+    if (payment->refunded_minor > 0)
+        printf (", %s of it given back", money_of (payment->refunded_minor, payment->currency, money));
+    putchar ('\n');
+    if (payment->has_action_url)
+        print_text ("  the customer goes on at ", payment->action_url, "\n");
+    for (size_t i = 0; details && i < payment->steps_count; i++) {
+        printf ("  %s  ", show_time (directory, provider, payment->steps[i].due_ms, when));
+        print_step (&payment->steps[i], payment->currency);
+        putchar ('\n');
+    }
+    if (payment->has_step && payment->state != PAY_STATE_ACTION_REQUIRED) {
+        printf ("  to do (step %llu): ", (unsigned long long) payment->step.number);
+        print_step (&payment->step, payment->currency);
+        putchar ('\n');
+    }
+    id_format (&payment->payment, digits);
+    printf ("  id: %s\n", digits);
+}
+
+/* After a write: waits a moment for what becomes of it. */
+static bool show_written (struct directory *directory, const json_t *reply)
+{
+    struct pay_get_request request;
+    const char *digits = json_string_value (json_object_get (reply, "payment"));
+    void *memory = NULL;
+    if (digits == NULL || id_parse (bytes_text (digits), &request.payment) != STATUS_OK)
+        return false;
+    for (unsigned waited_ms = 0; waited_ms <= PATIENCE_MS; waited_ms += 50) {
+        free (memory);
+        if (cli_ask (directory->client, METHOD_NUMBER_PAY_GET, &request, NULL, &memory) != MAITRE_OK)
+            return false;
+        const struct payment *payment = &((const struct pay_get_reply *) memory)->payment;
+        bool waits = payment->has_step && !payment->step.has_result && payment->step.due_ms != UINT64_MAX;
+        if (!waits || payment->state == PAY_STATE_ACTION_REQUIRED)
+            break;
+        cli_pause_ms (50);
+    }
+    print_payment (directory, &((const struct pay_get_reply *) memory)->payment, false);
+    free (memory);
+    return true;
+}
+
+static void show_list (struct directory *directory, const json_t *reply)
+{
+    static const char *const titles[] = {"When", "Amount", "How", "State", "To do", "Step", "Booking", "Id"};
+    struct grid grid = {.right = {[1] = true, [5] = true}, .whole = {[1] = true, [7] = true}};
+    char when[DATE_TEXT_SIZE], digits[ID_TEXT_LEN + 1];
+    size_t index;
+    json_t *row;
+    show_titles (&grid, titles, 8);
+    json_array_foreach (json_object_get (reply, "payments"), index, row)
+    {
+        struct payment *payment = show_struct (&payment_type, row);
+        if (payment == NULL)
+            continue;
+        const struct pay_step *step = &payment->step;
+        grid_add (
+            &grid, show_time (directory, payment->has_provider ? &payment->provider : NULL, payment->created_ms, when));
+        show_money (&grid, payment->has_step ? step->amount_minor : payment->amount_minor, payment->currency);
+        grid_add (&grid, ways[payment->way]);
+        grid_add (&grid, codec_enum_name (&pay_state_enum, payment->state));
+        if (!payment->has_step)
+            grid_add (&grid, "");
+        else
+            grid_addf (&grid, "%s%s%.*s", codec_enum_name (&pay_step_kind_enum, step->kind),
+                step->has_problem ? ": " : "", (int) (step->has_problem ? step->problem.len : 0),
+                (const char *) step->problem.data);
+        if (payment->has_step)
+            grid_addf (&grid, "%llu", (unsigned long long) step->number);
+        else
+            grid_add (&grid, "");
+        grid_add (&grid, payment->kind == BILL_KIND_WALLET ? "wallet" : booking_reference (&payment->about, digits));
+        id_format (&payment->payment, digits);
+        grid_add (&grid, digits);
+        free (payment);
+    }
+    show_table (&grid, reply, "payments");
+}
+
+static void print_bill (const struct bill *bill)
+{
+    char money[MONEY_TEXT_SIZE];
+    printf ("price %s", money_of (bill->price_minor, bill->currency, money));
+    printf (", paid %s", money_of (bill->paid_minor, bill->currency, money));
+    if (bill->authorized_minor > 0)
+        printf (", authorised %s", money_of (bill->authorized_minor, bill->currency, money));
+    printf (", due %s\n", money_of (payment_due (bill), bill->currency, money));
+}
+
+/* All together, then each provider. */
+static void print_several (struct directory *directory, struct pay_bill_reply **replies, size_t count)
+{
+    struct bill all = {.currency = replies[0]->bill.currency};
+    uint64_t due_minor = 0;
+    char digits[ID_TEXT_LEN + 1], money[MONEY_TEXT_SIZE];
+    const struct bill *bills;
+    for (size_t i = 0; i < count; i++)
+        for (size_t k = payment_bills_in (replies[i], &bills); k-- > 0;) {
+            all.price_minor += bills[k].price_minor;
+            due_minor += payment_due (&bills[k]);
+        }
+    printf ("price %s", money_of (all.price_minor, all.currency, money));
+    printf (", due %s\n", money_of (due_minor, all.currency, money));
+    for (size_t i = 0; i < count; i++) {
+        size_t rows = payment_bills_in (replies[i], &bills);
+        for (size_t k = 0; k < rows; k++) {
+            text_print (stdout, directory_name (directory, &bills[k].provider, digits));
+            fputs (": ", stdout);
+            print_bill (&bills[k]);
+            for (size_t j = 0; j < replies[i]->payments_count; j++)
+                if (id_equal (&replies[i]->payments[j].provider, &bills[k].provider))
+                    print_payment (directory, &replies[i]->payments[j], false);
+        }
+    }
+}
+
+static bool show_bill (struct directory *directory, const json_t *reply)
+{
+    struct pay_bill_reply *answer = show_struct (&pay_bill_reply_type, reply), *replies[PAYMENT_BILLS_MAX];
+    size_t count = 0;
+    if (answer == NULL)
+        return false;
+    if ((answer->has_bills || answer->has_parts) && payment_bills (directory, &answer->bill.about, replies, &count)) {
+        print_several (directory, replies, count);
+    } else {
+        print_bill (&answer->bill);
+        for (size_t i = 0; i < answer->payments_count; i++)
+            print_payment (directory, &answer->payments[i], false);
+    }
+    while (count > 0)
+        free (replies[--count]);
+    free (answer);
+    return true;
+}
+
+/* ---- receipts */
+
+static void print_receipt (struct directory *directory, const struct receipt *receipt)
+{
+    char when[DATE_TEXT_SIZE], digits[ID_TEXT_LEN + 1];
+    struct grid grid = {.columns = 2, .right = {[1] = true}, .whole = {[1] = true}};
+    print_text ("", receipt->name, "\n");
+    if (receipt->has_address)
+        print_text ("", receipt->address, "\n");
+    if (receipt->has_tax_number)
+        print_text ("Tax number ", receipt->tax_number, "\n");
+    printf ("%s %llu, %s, booking %s\n\n", receipt->refund ? "Credit note" : "Receipt",
+        (unsigned long long) receipt->number, show_time (directory, &receipt->provider, receipt->at_ms, when),
+        booking_reference (&receipt->about, digits));
+    grid_add (&grid, "What");
+    grid_add (&grid, "Amount");
+    for (size_t i = 0; i < receipt->lines_count; i++) {
+        const struct receipt_line *line = &receipt->lines[i];
+        grid_addf (&grid, "%llu x %.*s", (unsigned long long) line->quantity, (int) line->name.len,
+            (const char *) line->name.data);
+        show_money (&grid, line->amount_minor, receipt->currency);
+    }
+    grid_addf (&grid, "%s %s", receipt->refund ? "given back" : "paid", ways[receipt->way]);
+    show_money (&grid, receipt->amount_minor, receipt->currency);
+    for (size_t i = 0; i < receipt->taxes_count; i++) {
+        const struct receipt_tax *tax = &receipt->taxes[i];
+        if (tax->tax_rate == 0)
+            continue;
+        grid_addf (&grid, "  with %llu.%02llu %% tax", (unsigned long long) tax->tax_rate / 100,
+            (unsigned long long) tax->tax_rate % 100);
+        show_money (&grid, tax->tax_minor, receipt->currency);
+    }
+    grid_print (&grid, stdout, text_columns (stdout));
+    grid_close (&grid);
+}
+
+static void show_receipts (struct directory *directory, const json_t *reply)
+{
+    size_t index;
+    json_t *row;
+    json_array_foreach (json_object_get (reply, "receipts"), index, row)
+    {
+        struct receipt *receipt = show_struct (&receipt_type, row);
+        if (index > 0)
+            putchar ('\n');
+        if (receipt != NULL)
+            print_receipt (directory, receipt);
+        free (receipt);
+    }
+    if (index == 0)
+        puts ("no receipts: nothing was paid yet");
+}
+
+/* ---- accounts */
+
+static void add_signed (struct grid *grid, int64_t minor, struct bytes currency)
+{
+    char money[MONEY_TEXT_SIZE];
+    grid_addf (grid, "%s%s", minor < 0 ? "-" : "", money_of ((uint64_t) (minor < 0 ? -minor : minor), currency, money));
+}
+
+static void show_statement (struct directory *directory, const json_t *reply)
+{
+    static const char *const titles[] = {"When", "Amount", "Balance", "Account", "From or to"};
+    struct grid grid = {.right = {[1] = true, [2] = true}, .whole = {[1] = true, [2] = true}};
+    char when[DATE_TEXT_SIZE];
+    size_t index;
+    json_t *row;
+    show_titles (&grid, titles, 5);
+    json_array_foreach (json_object_get (reply, "entries"), index, row)
+    {
+        struct ledger_entry *entry = show_struct (&ledger_entry_type, row);
+        if (entry == NULL)
+            continue;
+        grid_add (&grid, show_time (directory, NULL, entry->at_ms, when));
+        add_signed (&grid, entry->amount_minor, entry->currency);
+        add_signed (&grid, entry->balance_minor, entry->currency);
+        grid_add (&grid, codec_enum_name (&account_kind_enum, entry->kind));
+        grid_add (&grid, codec_enum_name (&account_kind_enum, entry->other));
+        free (entry);
+    }
+    show_table (&grid, reply, "entries");
+}
+
+bool show_payments (struct directory *directory, const struct method *method, const json_t *reply)
+{
+    struct payment *payment;
+    switch (method->number) {
+    case METHOD_NUMBER_PAY_CREATE:
+    case METHOD_NUMBER_PAY_CANCEL:
+    case METHOD_NUMBER_PAY_REFUND:
+    case METHOD_NUMBER_PAY_RESOLVE:
+        return show_written (directory, reply);
+    case METHOD_NUMBER_PAY_GET:
+        payment = show_struct (&payment_type, json_object_get (reply, "payment"));
+        if (payment != NULL)
+            print_payment (directory, payment, true);
+        free (payment);
+        return true;
+    case METHOD_NUMBER_PAY_LIST:
+        show_list (directory, reply);
+        return true;
+    case METHOD_NUMBER_PAY_BILL:
+        return show_bill (directory, reply);
+    case METHOD_NUMBER_PAY_RECEIPTS:
+        show_receipts (directory, reply);
+        return true;
+    case METHOD_NUMBER_PAY_STATEMENT:
+        show_statement (directory, reply);
+        return true;
+    default:
+        return false;
+    }
+}

@@ -1,0 +1,257 @@
+/* Who "Ann Daly" is, and which booking of hers is meant.
+ */
+#include <stdlib.h>
+
+#include "client/cli/connection/connection.h"
+#include "client/cli/formats/date.h"
+#include "client/cli/formats/text.h"
+#include "client/cli/names/guest_note.h"
+#include "client/cli/names/show.h"
+#include "client/cli/output/output.h"
+#include "client/cli/requests/booking_find.h"
+#include "schemas/runtime/reference.h"
+
+#define NO_DATE -2
+#define CANDIDATES_SHOWN 12
+#define REF_MIN 6
+
+const char *booking_reference (const struct id *id, char out[ID_TEXT_LEN + 1])
+{
+    reference_write (id, out);
+    return out;
+}
+
+enum fit { NOT_MEANT, NEAR, MEANT };
+
+struct candidate {
+    struct id id;
+    enum fit fit;
+    bool open; /* something can still be done about it */
+    char *line;
+};
+
+struct search {
+    struct directory *directory;
+    enum booking_what what;
+    char name[GUEST_NAME_SIZE];
+    struct date date;          /* hour NO_DATE: any */
+    const struct id *customer; /* whose bookings are asked for; NULL: everybody's */
+    struct candidate *candidates;
+    size_t count;
+};
+
+/* "Ann Daly, 24 Dec 2026": the date behind the first comma that one follows. */
+static void read_word (struct search *search, const char *word)
+{
+    search->date.hour = NO_DATE;
+    snprintf (search->name, sizeof search->name, "%s", word);
+    for (const char *comma = strchr (word, ','); comma != NULL; comma = strchr (comma + 1, ',')) {
+        const char *behind = comma + 1;
+        text_skip_spaces (&behind);
+        if (date_read (behind, DATE_ORDER_UNKNOWN, &search->date) == DATE_FINE) {
+            snprintf (search->name, sizeof search->name, "%.*s", (int) (comma - word), word);
+            return;
+        }
+        search->date.hour = NO_DATE;
+    }
+}
+
+static bool is_ref (const char *word, const struct id *id)
+{
+    char digits[ID_TEXT_LEN + 1];
+    size_t len = strlen (word);
+    id_format (id, digits);
+    return len >= REF_MIN && len <= ID_TEXT_LEN && strspn (word, "0123456789abcdef") == len &&
+           strcmp (digits + ID_TEXT_LEN - len, word) == 0;
+}
+
+/* day: when it begins. */
+static enum fit judge (const struct search *search, const struct id *id, long day, bool has_note, struct bytes note)
+{
+    char guest[GUEST_NAME_SIZE];
+    if (reference_is (id, bytes_text (search->name)) || is_ref (search->name, id))
+        return MEANT;
+    if (search->date.hour != NO_DATE && search->date.day != day)
+        return NOT_MEANT;
+    if (search->customer != NULL)
+        return MEANT;
+    char *text = has_note ? strndup ((const char *) note.data, note.len) : NULL;
+    if (text == NULL)
+        return NOT_MEANT;
+    const char *rest = guest_of_note (text, guest);
+    bool same = text_same (guest, search->name) || text_same (rest, search->name);
+    enum fit fit = same ? MEANT : text_has (text, search->name) ? NEAR : NOT_MEANT;
+    free (text);
+    return fit;
+}
+
+/* A place for one that fits; NULL for one that does not. */
+static struct candidate *add (struct search *search, const struct id *id, enum fit fit, bool open)
+{
+    struct candidate *larger =
+        fit != NOT_MEANT ? realloc (search->candidates, (search->count + 1) * sizeof *larger) : NULL;
+    if (larger == NULL)
+        return NULL;
+    search->candidates = larger;
+    larger[search->count] = (struct candidate){.id = *id, .fit = fit, .open = open};
+    return &larger[search->count++];
+}
+
+static void consider_reservation (struct search *search, const struct reservation *row)
+{
+    const struct known *offer = directory_get (search->directory, &row->items[0].offer);
+    uint64_t day = row->items[0].first;
+    if (offer != NULL && zone_on_clock (offer->bucket_s))
+        day = zone_day (directory_zone (search->directory, offer), (int64_t) (day * offer->bucket_s));
+    enum fit fit = judge (search, &row->reservation, (long) day, row->has_note, row->note);
+    bool over = row->has_stage && (row->stage == RESERVE_STAGE_COMPLETED || row->stage == RESERVE_STAGE_NO_SHOW);
+    bool waits = row->has_stage && row->stage == RESERVE_STAGE_WAITING;
+    bool open = !over && (waits || row->state == RESERVE_STATE_HELD || row->state == RESERVE_STATE_CONFIRMED);
+    struct candidate *candidate = add (search, &row->reservation, fit, open);
+    struct text_pieces pieces;
+    if (candidate == NULL)
+        return;
+    FILE *out = text_begin (&pieces);
+    show_reservation (out, search->directory, row);
+    fprintf (out, " (%s)", show_stage (row));
+    candidate->line = text_end (&pieces);
+}
+
+static void consider_order (struct search *search, const struct order *row)
+{
+    enum fit fit = judge (search, &row->order,
+        (long) zone_day (
+            directory_zone (search->directory, search->directory->home), (int64_t) (row->created_ms / 1000)),
+        row->has_note, row->note);
+    bool open = row->state != ORDER_STATE_DECLINED && row->state != ORDER_STATE_CANCELLED &&
+                row->state != ORDER_STATE_EXPIRED && row->state != ORDER_STATE_RETURNED;
+    struct candidate *candidate = add (search, &row->order, fit, open);
+    struct text_pieces pieces;
+    if (candidate == NULL)
+        return;
+    FILE *out = text_begin (&pieces);
+    show_order (out, search->directory, row);
+    fprintf (out, " (%s)", codec_enum_name (&order_state_enum, row->state));
+    candidate->line = text_end (&pieces);
+}
+
+/* All pages of the provider's reservations, or of one guest's among them. */
+static int scan_reservations (struct search *search)
+{
+    struct maitre *client = search->directory->client;
+    struct reserve_list_request request = {.has_provider = true,
+        .provider = search->directory->home->id,
+        .has_customer = search->customer != NULL,
+        .has_page_size = true,
+        .page_size = CLI_PAGE_SIZE};
+    struct cli_page page;
+    if (search->customer != NULL)
+        request.customer = *search->customer;
+    do {
+        void *memory;
+        if (cli_ask (client, METHOD_NUMBER_RESERVE_LIST, &request, NULL, &memory) != MAITRE_OK)
+            return cli_failed (search->directory->cli, maitre_error (client));
+        const struct reserve_list_reply *reply = memory;
+        for (size_t i = 0; i < reply->reservations_count; i++)
+            consider_reservation (search, &reply->reservations[i]);
+        request.has_page_token = cli_next_page (&page, reply->has_page_token, reply->page_token);
+        request.page_token = page.token;
+        free (memory);
+    } while (request.has_page_token);
+    return CLI_OK;
+}
+
+static int scan_orders (struct search *search)
+{
+    struct maitre *client = search->directory->client;
+    struct order_list_request request = {.has_provider = true,
+        .provider = search->directory->home->id,
+        .has_customer = search->customer != NULL,
+        .has_page_size = true,
+        .page_size = CLI_PAGE_SIZE};
+    struct cli_page page;
+    if (search->customer != NULL)
+        request.customer = *search->customer;
+    do {
+        void *memory;
+        if (cli_ask (client, METHOD_NUMBER_ORDER_LIST, &request, NULL, &memory) != MAITRE_OK)
+            return cli_failed (search->directory->cli, maitre_error (client));
+        const struct order_list_reply *reply = memory;
+        for (size_t i = 0; i < reply->orders_count; i++)
+            consider_order (search, &reply->orders[i]);
+        request.has_page_token = cli_next_page (&page, reply->has_page_token, reply->page_token);
+        request.page_token = page.token;
+        free (memory);
+    } while (request.has_page_token);
+    return CLI_OK;
+}
+
+static int scan (struct search *search)
+{
+    int code = (search->what & BOOKING_RESERVATION) != 0 ? scan_reservations (search) : CLI_OK;
+    return code == CLI_OK && (search->what & BOOKING_ORDER) != 0 ? scan_orders (search) : code;
+}
+
+static size_t count_of (const struct search *search, bool only_open, const struct candidate **one)
+{
+    size_t count = 0;
+    for (size_t i = 0; i < search->count; i++) {
+        if (search->candidates[i].fit != MEANT || (only_open && !search->candidates[i].open))
+            continue;
+        *one = &search->candidates[i];
+        count++;
+    }
+    return count;
+}
+
+/* The one that is meant: the only one that is not over, else the only one. */
+static int decide (const struct search *search, const char *word, struct id *found)
+{
+    const struct candidate *one = NULL;
+    size_t open = count_of (search, true, &one), all = open == 0 ? count_of (search, false, &one) : open;
+    if (all == 1) {
+        *found = one->id;
+        return CLI_OK;
+    }
+    if (all == 0)
+        cli_complain (CLI_USAGE, "%s has no %s of %s%s", search->directory->home->name,
+            search->what == BOOKING_ORDER ? "order" : "booking", word,
+            search->count > 0 ? "; is one of these meant?" : "");
+    else
+        cli_complain (CLI_USAGE,
+            "%s has several; add the date (\"%s, 24 Dec 2026\"), or write the reference of one:", search->name,
+            search->name);
+    for (size_t i = 0, shown = 0; i < search->count && shown < CANDIDATES_SHOWN; i++) {
+        const struct candidate *candidate = &search->candidates[i];
+        char digits[ID_TEXT_LEN + 1];
+        if (all > 0 && (candidate->fit != MEANT || (open > 0 && !candidate->open)))
+            continue;
+        fprintf (stderr, "  %s  ", booking_reference (&candidate->id, digits));
+        text_print (stderr, candidate->line);
+        fputc ('\n', stderr);
+        shown++;
+    }
+    return CLI_USAGE;
+}
+
+int booking_find (struct directory *directory, enum booking_what what, const char *word, struct id *found)
+{
+    struct search search = {.directory = directory, .what = what};
+    const struct candidate *one;
+    int code = directory_go_home (directory, true);
+    if (code != CLI_OK)
+        return code;
+    read_word (&search, word);
+    struct id customer = guest_id (&directory->home->id, search.name);
+    search.customer = &customer;
+    code = scan (&search);
+    search.customer = NULL;
+    if (code == CLI_OK && count_of (&search, false, &one) == 0) /* no guest's own: a note, or the digits of an id */
+        code = scan (&search);
+    if (code == CLI_OK)
+        code = decide (&search, word, found);
+    for (size_t i = 0; i < search.count; i++)
+        free (search.candidates[i].line);
+    free (search.candidates);
+    return code;
+}

@@ -1,0 +1,390 @@
+/* From "Double" and "2026-12-24" to an id and 20811.
+ */
+#include <stdlib.h>
+
+#include "client/cli/connection/connection.h"
+#include "client/cli/formats/date.h"
+#include "client/cli/formats/json_value.h"
+#include "client/cli/formats/prices.h"
+#include "client/cli/formats/text.h"
+#include "client/cli/names/guest_note.h"
+#include "client/cli/output/output.h"
+#include "client/cli/requests/booking_find.h"
+#include "client/cli/requests/choices.h"
+#include "client/cli/requests/resolve.h"
+
+static bool is_id (const char *text)
+{
+    struct id id;
+    return text == NULL || id_parse (bytes_text (text), &id) == STATUS_OK;
+}
+
+static json_t *id_json (const struct id *id)
+{
+    char digits[ID_TEXT_LEN + 1];
+    id_format (id, digits);
+    return json_string (digits);
+}
+
+/* The API key of that name which is not revoked. */
+static int find_key (struct directory *directory, const char *name, struct id *found)
+{
+    struct list_api_keys_request request = {.has_page_size = true, .page_size = CLI_PAGE_SIZE};
+    struct cli_page page;
+    size_t matches = 0;
+    do {
+        void *memory;
+        if (cli_ask (directory->client, METHOD_NUMBER_AUTH_LIST_API_KEYS, &request, NULL, &memory) != MAITRE_OK)
+            return cli_failed (directory->cli, maitre_error (directory->client));
+        const struct list_api_keys_reply *reply = memory;
+        for (size_t i = 0; i < reply->keys_count; i++) {
+            char known[DIRECTORY_NAME_SIZE];
+            snprintf (
+                known, sizeof known, "%.*s", (int) reply->keys[i].name.len, (const char *) reply->keys[i].name.data);
+            if (reply->keys[i].revoked || !text_same (known, name))
+                continue;
+            *found = reply->keys[i].key;
+            matches++;
+        }
+        request.has_page_token = cli_next_page (&page, reply->has_page_token, reply->page_token);
+        request.page_token = page.token;
+        free (memory);
+    } while (request.has_page_token);
+    if (matches == 1)
+        return CLI_OK;
+    return cli_complain (CLI_USAGE,
+        matches == 0 ? "there is no API key %s; see maitre auth api-key list"
+                     : "several API keys are called %s; write the digits of one, from maitre "
+                       "auth api-key list",
+        name);
+}
+
+static int find_guest (struct directory *directory, const char *name, struct id *found)
+{
+    int code = directory_go_home (directory, true);
+    if (code == CLI_OK)
+        *found = guest_id (&directory->home->id, name);
+    return code;
+}
+
+/* Whose account: a provider's, or that of who has this login. */
+static int find_owner (struct directory *directory, const char *name, struct id *found)
+{
+    struct find_person_request request = {.login = bytes_text (name)};
+    const struct known *known;
+    void *memory;
+    if (request.login.len <= LOGIN_LEN_MAX &&
+        cli_ask (directory->client, METHOD_NUMBER_MESSAGE_FIND_PERSON, &request, NULL, &memory) == MAITRE_OK) {
+        *found = ((const struct find_person_reply *) memory)->person;
+        free (memory);
+        return CLI_OK;
+    }
+    int code = directory_find (directory, DIRECTORY_PROVIDER, name, &known);
+    if (code == CLI_OK)
+        *found = known->id;
+    return code;
+}
+
+/* Names of offers are those of the provider that the request or the user named. */
+static int find_at_home (
+    struct directory *directory, enum directory_what what, const char *name, const struct known **known)
+{
+    int code = directory_go_home (directory, false);
+    return code == CLI_OK ? directory_find (directory, what, name, known) : code;
+}
+
+/* The id that a name in this field means. */
+static int find_named (struct directory *directory, const char *field, const char *name, struct id *found)
+{
+    const struct known *known = NULL;
+    int code;
+    if (strcmp (field, "reservation") == 0 || strcmp (field, "order") == 0)
+        return booking_find (directory, field[0] == 'o' ? BOOKING_ORDER : BOOKING_RESERVATION, name, found);
+    if (strcmp (field, "about") == 0)
+        return booking_find (directory, BOOKING_ANY, name, found);
+    if (strcmp (field, "payment") == 0)
+        return payment_find (directory, name, found);
+    if (strcmp (field, "owner") == 0)
+        return find_owner (directory, name, found);
+    if (strcmp (field, "key") == 0 || strcmp (field, "member") == 0)
+        return find_key (directory, name, found);
+    if (strcmp (field, "customer") == 0)
+        return find_guest (directory, name, found);
+    if (strcmp (field, "provider") == 0)
+        code = directory_find (directory, DIRECTORY_PROVIDER, name, &known);
+    else if (strcmp (field, "offer") == 0 || strcmp (field, "offers") == 0 || strcmp (field, "quota") == 0)
+        code = find_at_home (directory, DIRECTORY_OFFER, name, &known);
+    else if (strcmp (field, "id") == 0)
+        code = find_at_home (directory, DIRECTORY_ANY, name, &known);
+    else
+        return cli_complain (CLI_USAGE, "%s must be 32 hexadecimal digits, not %s", field, name);
+    if (code == CLI_OK)
+        *found = known->id;
+    return code;
+}
+
+static int resolve_ids (struct directory *directory, const struct codec_field *field, json_t *object)
+{
+    json_t *value = json_object_get (object, field->name);
+    size_t count = json_is_array (value) ? json_array_size (value) : 1;
+    for (size_t i = 0; i < count; i++) {
+        const char *text = json_string_value (json_is_array (value) ? json_array_get (value, i) : value);
+        struct id id;
+        if (is_id (text))
+            continue;
+        int code = find_named (directory, field->name, text, &id);
+        if (code != CLI_OK)
+            return code;
+        if (json_is_array (value))
+            json_array_set_new (value, i, id_json (&id));
+        else
+            json_object_set_new (object, field->name, id_json (&id));
+    }
+    return CLI_OK;
+}
+
+/* How the buckets of an offer are numbered. */
+struct counting {
+    const char *name; /* of the offer */
+    uint64_t kind;
+    uint32_t bucket_s; /* zone.h */
+    const struct time_zone *zone;
+};
+
+/* Of the object's offer; a new offer says so itself. */
+static int find_counting (struct directory *directory, json_t *object, struct counting *counting)
+{
+    const char *given = json_string_value (json_object_get (object, "bucket_kind"));
+    const char *digits = json_string_value (json_object_get (object, "offer"));
+    struct id id;
+    *counting = (struct counting){.name = "the offer", .kind = BUCKET_KIND_SLOT};
+    if (json_object_get (object, "capacity") != NULL && json_object_get (object, "price_minor") != NULL) {
+        const char *provider = json_string_value (json_object_get (object, "provider"));
+        if (given != NULL && codec_enum_value (&bucket_kind_enum, bytes_text (given), &counting->kind) != STATUS_OK)
+            return cli_complain (CLI_USAGE, "bucket_kind must be slot, pool, night or hour, not %s", given);
+        counting->bucket_s =
+            zone_bucket_s (counting->kind, (uint64_t) json_integer_value (json_object_get (object, "slot_minutes")));
+        if (zone_on_clock (counting->bucket_s) && provider != NULL &&
+            id_parse (bytes_text (provider), &id) == STATUS_OK)
+            counting->zone = directory_zone (directory, directory_get (directory, &id));
+        return CLI_OK;
+    }
+    if (digits == NULL)
+        digits = json_string_value (json_array_get (json_object_get (object, "offers"), 0));
+    if (digits == NULL || id_parse (bytes_text (digits), &id) != STATUS_OK)
+        return cli_complain (CLI_USAGE, "a date needs an offer, which says what is booked by the night or by the hour");
+    const struct known *offer = directory_get (directory, &id);
+    if (offer == NULL)
+        return cli_complain (CLI_NOT_FOUND, "there is no offer %s to which the date could belong", digits);
+    *counting = (struct counting){.name = offer->name, .kind = offer->bucket_kind, .bucket_s = offer->bucket_s};
+    if (zone_on_clock (offer->bucket_s))
+        counting->zone = directory_zone (directory, offer);
+    return CLI_OK;
+}
+
+/* The number of the date; `last`: of a whole day the last hour. */
+static int number_date (const struct date *date, const char *text, const struct counting *counting, bool whole_day,
+    bool last, json_int_t *out)
+{
+    uint64_t bucket = 0;
+    if (!zone_on_clock (counting->bucket_s)) {
+        *out = date->day;
+        return date->hour < 0
+                   ? CLI_OK
+                   : cli_complain (CLI_USAGE, "%s is not given by the hour: write the date alone", counting->name);
+    }
+    if (date->hour < 0 && !whole_day)
+        return cli_complain (
+            CLI_USAGE, "%s is given by the hour: write one with the date, such as 2027-03-28T09", counting->name);
+    const char *why = date_bucket (counting->zone, date, counting->bucket_s, last, &bucket);
+    if (why != NULL)
+        return cli_complain (CLI_USAGE, "%s %s", text, why);
+    *out = (json_int_t) bucket;
+    return CLI_OK;
+}
+
+/* The words of --prices, by what the new offer says of itself. */
+static int resolve_prices (struct directory *directory, json_t *request)
+{
+    static const char field[] = "prices";
+    const char *text = json_string_value (json_object_get (request, field));
+    const char *currency = json_string_value (json_object_get (request, "currency"));
+    struct offer_price prices[PRICES_MAX];
+    struct counting counting;
+    char why[PRICES_WHY_SIZE];
+    size_t count;
+    if (text == NULL)
+        return CLI_OK;
+    int code = find_counting (directory, request, &counting);
+    if (code != CLI_OK)
+        return code;
+    const struct prices_terms terms = {counting.bucket_s, counting.zone, currency != NULL ? currency : ""};
+    if (!prices_read (text, &terms, prices, &count, why))
+        return cli_complain (CLI_USAGE, "prices: %s", why);
+    json_t *array = json_array ();
+    for (size_t i = 0; i < count; i++)
+        json_array_append_new (array, json_value_from (&offer_price_type, &prices[i]));
+    json_object_set_new (request, field, array);
+    return CLI_OK;
+}
+
+/* The words of --options, likewise. */
+static int resolve_options (json_t *request)
+{
+    const char *text = json_string_value (json_object_get (request, "options"));
+    const char *currency = json_string_value (json_object_get (request, "currency"));
+    char why[CHOICES_WHY_SIZE];
+    json_t *options = text != NULL ? choices_read (text, currency != NULL ? currency : "", why) : NULL;
+    if (options != NULL)
+        json_object_set_new (request, "options", options);
+    return text == NULL || options != NULL ? CLI_OK : cli_complain (CLI_USAGE, "options: %s", why);
+}
+
+/* Who names no date means the one bucket of a pool; anything else needs one. */
+static int add_first (struct directory *directory, const struct codec_type *type, json_t *object)
+{
+    struct counting counting;
+    const char *digits = json_string_value (json_object_get (object, "offer"));
+    struct id id;
+    if ((type != &reserve_item_type && type != &avail_query_type) || json_object_get (object, "first") != NULL)
+        return CLI_OK;
+    int code = find_counting (directory, object, &counting);
+    if (code == CLI_OK && counting.kind != BUCKET_KIND_POOL)
+        code = cli_complain (CLI_USAGE, "%s needs a date: %s:2026-12-24", counting.name, counting.name);
+    if (code == CLI_OK && id_parse (bytes_text (digits), &id) == STATUS_OK)
+        json_object_set_new (object, "first", json_integer ((json_int_t) directory_get (directory, &id)->first_bucket));
+    return code;
+}
+
+/* Dates among the buckets of one object. A day without an hour is whole where it bounds a range, or where a number of hours could be named and is
+ * not. */
+static int resolve_dates (struct directory *directory, const struct codec_type *type, json_t *object)
+{
+    struct counting counting = {0};
+    const struct codec_field *count = codec_field_by_name (type, BYTES_LITERAL ("count"));
+    bool taken = strcmp (type->name, "reserve_item") == 0 || strcmp (type->name, "order_line") == 0 ||
+                 strcmp (type->name, "avail_find_common_request") == 0;
+    bool whole_day = !taken && (count == NULL || json_object_get (object, "count") == NULL);
+    for (uint32_t i = 0; i < type->field_count; i++) {
+        const struct codec_field *field = &type->fields[i];
+        const char *text = json_string_value (json_object_get (object, field->name));
+        struct date date;
+        json_int_t number = 0;
+        if (text == NULL || !json_value_is_bucket (field) || date_read (text, DATE_ORDER_UNKNOWN, &date) != DATE_FINE ||
+            strspn (text, "0123456789") == strlen (text))
+            continue;
+        int code = counting.name == NULL ? find_counting (directory, object, &counting) : CLI_OK;
+        if (code == CLI_OK)
+            code = number_date (&date, text, &counting, whole_day, strncmp (field->name, "last", 4) == 0, &number);
+        if (code != CLI_OK)
+            return code;
+        json_object_set_new (object, field->name, json_integer (number));
+        if (zone_on_clock (counting.bucket_s) && date.hour < 0 && count != NULL) {
+            uint64_t next = zone_first_bucket (counting.zone, (uint64_t) date.day + 1, counting.bucket_s);
+            json_object_set_new (object, "count", json_integer ((json_int_t) next - number));
+        }
+    }
+    return CLI_OK;
+}
+
+static int by_name (const struct known *a, const struct known *b)
+{
+    int names = strcmp (a->name, b->name);
+    return names != 0 ? names : memcmp (a->id.b, b->id.b, sizeof a->id.b);
+}
+
+/* The provider's offer that comes next by its name; after NULL the first. */
+static const struct known *next_offer (
+    const struct directory *directory, const struct known *provider, const struct known *after)
+{
+    const struct known *next = NULL;
+    for (size_t i = 0; i < directory->count; i++) {
+        const struct known *offer = directory->known[i];
+        if (offer->is_offer && id_equal (&offer->provider, &provider->id) &&
+            (after == NULL || by_name (offer, after) > 0) && (next == NULL || by_name (offer, next) < 0))
+            next = offer;
+    }
+    return next;
+}
+
+/* "Seaview:2026-12-24:7" asks about all that Seaview offers: a query for each. */
+static int expand_queries (struct directory *directory, json_t *queries)
+{
+    for (size_t i = 0; i < json_array_size (queries); i++) {
+        json_t *query = json_array_get (queries, i);
+        const char *name = json_string_value (json_object_get (query, "offer"));
+        const struct known *known;
+        if (is_id (name))
+            continue;
+        int code = find_at_home (directory, DIRECTORY_ANY, name, &known);
+        if (code != CLI_OK)
+            return code;
+        if (known->is_offer) {
+            json_object_set_new (query, "offer", id_json (&known->id));
+            continue;
+        }
+        code = directory_load (directory, DIRECTORY_OFFER, known);
+        if (code != CLI_OK)
+            return code;
+        size_t at = i;
+        for (const struct known *offer = NULL; (offer = next_offer (directory, known, offer)) != NULL;) {
+            json_t *one = json_copy (query);
+            json_object_set_new (one, "offer", id_json (&offer->id));
+            json_array_insert_new (queries, ++at, one);
+        }
+        if (at == i)
+            return cli_complain (CLI_USAGE, "%s offers nothing yet", known->name);
+        json_array_remove (queries, i);
+    }
+    return CLI_OK;
+}
+
+/* An id that the request gives to something new is no name. */
+static bool is_new (const char *made, const char *field)
+{
+    static const char *const fresh[] = {"reservation", "order", "key", "payment"};
+    for (size_t i = 0; made != NULL && i < sizeof fresh / sizeof *fresh; i++)
+        if (strcmp (field, fresh[i]) == 0 && strncmp (made, field, strlen (field)) == 0)
+            return true;
+    return false;
+}
+
+int resolve_request (struct directory *directory, const struct codec_type *type, json_t *request, const char *made)
+{
+    static const char provider[] = "provider";
+    int code = CLI_OK;
+    const struct codec_field *first = codec_field_by_name (type, BYTES_LITERAL (provider));
+    if (type == &avail_check_request_type)
+        code = expand_queries (directory, json_object_get (request, "queries"));
+    if (first != NULL && json_object_get (request, provider) != NULL)
+        code = resolve_ids (directory, first, request);
+    const char *home = first != NULL ? json_string_value (json_object_get (request, provider)) : NULL;
+    if (code == CLI_OK && home != NULL && id_parse (bytes_text (home), &directory->home_id) == STATUS_OK)
+        directory->has_home_id = true;
+    if (code == CLI_OK && type == &put_offer_request_type)
+        code = resolve_prices (directory, request);
+    if (code == CLI_OK && type == &put_offer_request_type)
+        code = resolve_options (request);
+    if (code == CLI_OK && type == &order_line_type)
+        code = choices_split (directory, request);
+    for (uint32_t i = 0; i < type->field_count && code == CLI_OK; i++) {
+        const struct codec_field *field = &type->fields[i];
+        json_t *value = json_object_get (request, field->name), *element;
+        size_t index;
+        if (value == NULL || is_new (made, field->name))
+            continue;
+        if (field->kind == CODEC_ID)
+            code = resolve_ids (directory, field, request);
+        else if (field->kind == CODEC_MAP && json_is_object (value))
+            code = resolve_request (directory, field->type, value, NULL);
+        else if (field->kind == CODEC_MAP)
+            json_array_foreach (value, index, element)
+            {
+                if (code == CLI_OK)
+                    code = resolve_request (directory, field->type, element, NULL);
+            }
+    }
+    if (code == CLI_OK)
+        code = add_first (directory, type, request);
+    return code != CLI_OK ? code : resolve_dates (directory, type, request);
+}

@@ -1,0 +1,251 @@
+/* A request of the API: JSON to the contract's struct, the call, and its answer as JSON. */
+#include <stdlib.h>
+#include <string.h>
+
+#include "router/gateway/api/api.h"
+#include "router/gateway/api/once.h"
+#include "schemas/generated/cluster.h"
+#include "schemas/generated/methods.h"
+
+static void step (struct exchange *exchange);
+
+bool api_owns (const char *path)
+{
+    return strncmp (path, "/v1/", 4) == 0 || strncmp (path, "/.well-known/", 13) == 0;
+}
+
+void api_done (struct exchange *exchange)
+{
+    if (exchange->response != NULL && exchange->suspended)
+        answer_resume (exchange);
+}
+
+/* ---- calls */
+
+/* Whoever brings a password says by it who he is, and needs no token: his may have ended when he repeats the call. */
+static bool takes_password (const char *method)
+{
+    return strcmp (method, "auth.Login") == 0 || strcmp (method, "auth.Register") == 0 ||
+           strcmp (method, "auth.ChangePassword") == 0;
+}
+
+bool api_call (struct exchange *exchange, const char *method, struct bytes body, const char *token,
+    const struct id *request_id, maitre_reply_fn *answer)
+{
+    struct maitre_call_options options;
+    struct maitre *client = exchange->gateway->client;
+    char address[VISITOR_TEXT_SIZE];
+    maitre_call_options_init (&options);
+    options.token = token;
+    if (takes_password (method) && exchange->gateway->key[0] != '\0') {
+        visitor_text (exchange, address);
+        options.token = exchange->gateway->key;
+        options.address = address;
+    }
+    options.node = exchange->node;
+    options.traceparent = exchange->traceparent[0] != '\0' ? exchange->traceparent : NULL;
+    if (request_id != NULL)
+        memcpy (options.request_id.b, request_id->b, ID_SIZE);
+    exchange->gateway->counters.calls++;
+    if (maitre_start (client, method, (struct maitre_bytes){body.data, body.len}, &options, answer, exchange, NULL) ==
+        MAITRE_OK)
+        return true;
+    const struct maitre_error *error = maitre_error (client);
+    struct maitre_reply reply = {
+        .status = error->status, .reason = error->reason, .message = error->message, .retry_after_ms = 1000};
+    exchange->context.wanted_count = 0;
+    problem_from (exchange, &reply);
+    return false;
+}
+
+/* ---- offers, whose buckets have to be understood */
+
+static void remember (struct exchange *exchange, const struct kind *kind)
+{
+    if (exchange->context.known_count == exchange->known_size) {
+        size_t size = exchange->known_size * 2 + FIELDS_WANTED_MAX;
+        struct kind *grown = realloc (exchange->known, size * sizeof *grown);
+        if (grown == NULL)
+            return;
+        exchange->known = grown;
+        exchange->known_size = size;
+        exchange->context.known = grown;
+    }
+    exchange->known[exchange->context.known_count++] = *kind;
+}
+
+/* What is to be remembered of an offer or a provider. */
+static struct kind kind_of (struct kinds *kinds, const struct catalog_get_reply *found)
+{
+    struct kind kind = {.offer = found->provider.provider,
+        .zone = found->has_provider && found->provider.has_zone ? kinds_zone (kinds, &found->provider.zone) : NULL};
+    if (found->has_offer)
+        kind = (struct kind){.offer = found->offer.offer,
+            .provider = found->offer.provider,
+            .bucket_s = zone_bucket_s (found->offer.bucket_kind, found->offer.slot_minutes),
+            .pool = found->offer.bucket_kind == BUCKET_KIND_POOL,
+            .first = (uint32_t) found->offer.first_bucket};
+    kind.until_ms = gateway_now_ms () + KINDS_GOOD_MS;
+    return kind;
+}
+
+static void looked_up (struct maitre *client, uint64_t call, const struct maitre_reply *reply, void *user)
+{
+    struct exchange *exchange = user;
+    struct catalog_get_reply found;
+    struct arena arena;
+    (void) client;
+    (void) call;
+    exchange->lookups--;
+    arena_init (&arena, exchange->gateway->room, exchange->gateway->room_size);
+    if (reply->status == MAITRE_OK &&
+        codec_decode (&catalog_get_reply_type, bytes_of (reply->body.data, reply->body.len), CODEC_LENIENT, &arena,
+            &found, NULL) == STATUS_OK &&
+        (found.has_offer || found.has_provider)) {
+        struct kind kind = kind_of (exchange->gateway->kinds, &found);
+        kinds_put (exchange->gateway->kinds, &kind);
+        remember (exchange, &kind);
+    } else if (reply->status != MAITRE_OK && reply->status != MAITRE_NOT_FOUND) {
+        exchange->context.wanted_count = 0;
+        problem_from (exchange, reply);
+    }
+    if (exchange->lookups > 0)
+        return;
+    /* One that is not there counts slots: the call itself will say that it is not there. */
+    for (size_t i = 0; i < exchange->context.wanted_count; i++) {
+        struct kind none = {.offer = exchange->context.wanted[i]};
+        remember (exchange, &none);
+    }
+    if (exchange->response == NULL && exchange->kept != NULL)
+        show_reply (exchange, &exchange->kept->reply);
+    else if (exchange->response == NULL)
+        step (exchange);
+    api_done (exchange);
+}
+
+void api_look_up (struct exchange *exchange)
+{
+    uint8_t body[CATALOG_GET_REQUEST_ENCODED_MAX];
+    size_t len;
+    exchange->lookups = 1; /* a failure to start one must not end the round */
+    for (size_t i = 0; i < exchange->context.wanted_count && exchange->response == NULL; i++) {
+        struct catalog_get_request request = {.id = exchange->context.wanted[i]};
+        if (codec_encode (&catalog_get_request_type, &request, body, sizeof body, &len) == STATUS_OK &&
+            api_call (exchange, "catalog.Get", bytes_of (body, len), "", NULL, looked_up))
+            exchange->lookups++;
+    }
+    exchange->lookups--;
+}
+
+/* ---- the call itself */
+
+static void answered (struct maitre *client, uint64_t call, const struct maitre_reply *reply, void *user)
+{
+    struct exchange *exchange = user;
+    (void) client;
+    (void) call;
+    watch_hears (exchange, reply);
+    show_reply (exchange, reply);
+    api_done (exchange);
+}
+
+static void refuse_field (struct exchange *exchange, const char *field, const char *why)
+{
+    problem_answer (exchange, MHD_HTTP_BAD_REQUEST, "BAD_REQUEST", field[0] != '\0' ? field : NULL, "%s %s",
+        field[0] != '\0' ? field : "the request", why);
+}
+
+/* Encodes and sends; request is one that fields_read has made. */
+static void send_request (struct exchange *exchange, void *request, uint8_t *out, size_t out_size)
+{
+    const struct method *method = exchange->method;
+    struct codec_error why;
+    size_t len;
+    uint32_t hash = 0;
+    bool write = method->class == METHOD_WRITE || method->class == METHOD_SYSTEM_WRITE;
+    if (write && exchange->once.given && !exchange->once.taken && once_take (exchange, request, out, out_size))
+        return; /* and here again, once it is known which request this is */
+    if (exchange->makes)
+        ids_make (exchange, request);
+    if (codec_encode_explained (method->request, request, out, out_size, &len, &why) != STATUS_OK) {
+        refuse_field (exchange, why.path, why.message);
+        return;
+    }
+    if (method->route != ROUTE_NONE && method_routing_hash (method, request, &hash) != STATUS_OK) {
+        refuse_field (exchange, method->route_path, "is not valid");
+        return;
+    }
+    exchange->request_id = exchange->once.taken ? id_make (id_time_ms (&exchange->once.request), hash,
+                                                      once_random (&exchange->once, ONCE_WRITE))
+                                                : id_make (gateway_now_ms (), hash, gateway_random ());
+    if (method->number == METHOD_NUMBER_CLUSTER_INJECT_FAULT) /* it is not passed on */
+        exchange->node = (uint32_t) ((const struct inject_fault_request *) request)->node;
+    exchange->context.about = fields_offer (method->request, request);
+    watch_asks (exchange, bytes_of (out, len));
+    api_call (exchange, method->name, bytes_of (out, len), exchange->token, &exchange->request_id, answered);
+    if (!write)
+        exchange->request_id = (struct id){0}; /* it only carried the hash */
+}
+
+/* From the fields to the call, or to what has to be known first: it begins anew each time. */
+static void step (struct exchange *exchange)
+{
+    struct gateway *gateway = exchange->gateway;
+    struct fields_context *context = &exchange->context;
+    const struct codec_type *type = exchange->method->request;
+    struct arena arena;
+    arena_init (&arena, gateway->room, gateway->room_size);
+    uint8_t *request = arena_alloc (&arena, type->size), *out = arena_alloc (&arena, (size_t) type->encoded_max);
+    context->now_ms = gateway_now_ms ();
+    context->wanted_count = 0;
+    context->field[0] = '\0';
+    enum status status = fields_read (context, exchange->route->request, exchange->input, &arena, request);
+    if (status == STATUS_INVALID_ARGUMENT)
+        refuse_field (exchange, context->field, context->why);
+    else if (status != STATUS_OK)
+        problem_answer (
+            exchange, MHD_HTTP_CONTENT_TOO_LARGE, "TOO_LARGE", NULL, "the request is too large; send less at once");
+    else if (context->wanted_count > 0)
+        api_look_up (exchange);
+    else
+        send_request (exchange, request, out, (size_t) type->encoded_max);
+}
+
+void api_again (struct exchange *exchange)
+{
+    free (exchange->kept);
+    exchange->kept = NULL;
+    step (exchange);
+    api_done (exchange);
+}
+
+void api_go_on (struct exchange *exchange)
+{
+    const char *key = exchange_header (exchange, "Idempotency-Key");
+    static const char none[] = "00000000000000000000000000000000";
+    if (!limits_admit_token (exchange) || !route_input (exchange))
+        return;
+    events_input (exchange);
+    if (key != NULL && strcmp (exchange->route->verb, "GET") != 0 && !once_open (&exchange->once, key)) {
+        problem_answer (exchange, MHD_HTTP_BAD_REQUEST, "BAD_IDEMPOTENCY_KEY", NULL,
+            "an Idempotency-Key has 1 to %d characters, for example a UUID", ONCE_KEY_MAX);
+        return;
+    }
+    if (takes_password (exchange->method->name)) {
+        exchange->token[0] = '\0';
+        exchange->principal = (struct id){0};
+    }
+    exchange->makes = exchange->route->made != NULL && json_object_get (exchange->input, "id") == NULL;
+    if (exchange->makes)
+        json_object_set_new (exchange->input, "id", json_string (none)); /* until ids_make */
+    step (exchange);
+}
+
+void api_begin (struct exchange *exchange)
+{
+    exchange->context = (struct fields_context){.kinds = exchange->gateway->kinds};
+    trace_take (exchange);
+    if (limits_admit_address (exchange) && !session_route (exchange) && route_find (exchange) &&
+        session_open (exchange))
+        api_go_on (exchange);
+}

@@ -1,0 +1,75 @@
+/* A request of the API: its route, its session, the call to the cluster and the response. */
+#ifndef MAITRED_ROUTER_GATEWAY_API_API_H
+#define MAITRED_ROUTER_GATEWAY_API_API_H
+
+#include "router/gateway/exchange/gateway.h"
+
+/* ---- route.c */
+
+/* Finds the route of verb and path, and says so if there is none. The path's fields go into exchange->input. */
+bool route_find (struct exchange *exchange);
+/* Adds query, body and headers to exchange->input; answers what is wrong. */
+bool route_input (struct exchange *exchange);
+
+/* ---- api.c */
+
+/* Whether the path belongs to the API. */
+bool api_owns (const char *path);
+void api_begin (struct exchange *exchange);
+/* Who calls is known now: goes on. */
+void api_go_on (struct exchange *exchange);
+/* Looks up the offers that context->wanted names, and goes on after that. */
+void api_look_up (struct exchange *exchange);
+/* Starts a call for the exchange; answers it when that fails. request_id may be NULL. */
+bool api_call (struct exchange *exchange, const char *method, struct bytes body, const char *token,
+    const struct id *request_id, maitre_reply_fn *answer);
+/* The same call once more. */
+void api_again (struct exchange *exchange);
+/* To be called at the end of each callback: an exchange that has its answer goes back to libmicrohttpd. */
+void api_done (struct exchange *exchange);
+
+/* ---- ids.c */
+
+/* Fills in the id that the route makes. */
+void ids_make (struct exchange *exchange, void *request);
+
+/* ---- reply.c */
+
+/* Answers with what the cluster said, or has offers looked up first. */
+void show_reply (struct exchange *exchange, const struct maitre_reply *reply);
+/* Answers that the caller has the present answer: the one with exchange->watch.tag. */
+void show_unchanged (struct exchange *exchange);
+
+/* ---- csv.c */
+
+void csv_answer (struct exchange *exchange, const json_t *rows);
+
+/* ---- session.c */
+
+/* Whose request it is: exchange->token and ->principal. False: it was answered, or api_go_on follows. */
+bool session_open (struct exchange *exchange);
+/* /v1/session: the site's cookie. True: it was that, and is answered or under way. */
+bool session_route (struct exchange *exchange);
+/* Adds the cookie when it has changed. */
+void session_finish (struct exchange *exchange);
+
+/* ---- watch.c */
+
+/* What an exchange asks, and what it is answered. */
+void watch_asks (struct exchange *exchange, struct bytes request);
+void watch_hears (struct exchange *exchange, const struct maitre_reply *reply);
+/* The answer is the one that the caller has: true when it will be looked for again, and there is no answer yet. */
+bool watch_waits (struct exchange *exchange);
+/* Looks again where it is time; returns when the next time is. */
+uint64_t watch_tick (struct gateway *gateway, uint64_t now_us);
+
+/* ---- events.c */
+
+/* Where a browser that comes back goes on. */
+void events_input (struct exchange *exchange);
+/* True: the feed's first page (events_read_reply) is answered as a stream, or was refused. */
+bool events_show (struct exchange *exchange, const void *reply);
+/* Ends all streams: their browsers go elsewhere. */
+void events_drain (struct gateway *gateway);
+
+#endif

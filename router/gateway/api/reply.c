@@ -1,0 +1,177 @@
+/* The answer of the cluster as a response: JSON or CSV, with what HTTP says in headers. */
+#include <stdlib.h>
+#include <string.h>
+
+#include "router/gateway/api/api.h"
+
+/* A copy, for the time after the callback. */
+static bool keep (struct exchange *exchange, const struct maitre_reply *reply)
+{
+    size_t reason = strlen (reply->reason) + 1, message = strlen (reply->message) + 1;
+    if (exchange->kept != NULL)
+        return true;
+    struct kept_reply *kept = malloc (sizeof *kept + reason + message + reply->body.len);
+    if (kept == NULL)
+        return false;
+    kept->reply = *reply;
+    kept->reply.reason = memcpy (kept->bytes, reply->reason, reason);
+    kept->reply.message = memcpy (kept->bytes + reason, reply->message, message);
+    kept->reply.body.data = kept->bytes + reason + message;
+    if (reply->body.len > 0)
+        memcpy (kept->bytes + reason + message, reply->body.data, reply->body.len);
+    exchange->kept = kept;
+    return true;
+}
+
+static void no_memory (struct exchange *exchange)
+{
+    problem_answer (
+        exchange, MHD_HTTP_INTERNAL_SERVER_ERROR, "NO_MEMORY", NULL, "the gateway has no memory for the answer");
+}
+
+/* Where the next page is (RFC 8288): this address with another page_token. An empty token is the end. */
+static void take_next (const struct exchange *exchange, json_t *body, char *link, size_t size)
+{
+    const char *token = json_string_value (json_object_get (body, "page_token"));
+    link[0] = '\0';
+    if (token == NULL)
+        return;
+    if (token[0] == '\0') {
+        json_object_del (body, "page_token");
+        return;
+    }
+    size_t path = strcspn (exchange->uri, "?"),
+           used = (size_t) snprintf (link, size, "<%.*s?", (int) path, exchange->uri);
+    for (const char *at = exchange->uri + path; *at != '\0' && used < size;) {
+        size_t len = strcspn (++at, "&");
+        if (len > 0 && strncmp (at, "page_token=", strlen ("page_token=")) != 0)
+            used += (size_t) snprintf (link + used, size - used, "%.*s&", (int) len, at);
+        at += len;
+    }
+    if (used < size)
+        used += (size_t) snprintf (link + used, size - used, "page_token=%s>; rel=\"next\"", token);
+    if (used >= size)
+        link[0] = '\0'; /* the body has the token, too */
+}
+
+/* What an account sees is its own; what all see may be kept as long as it is asked for again each time. */
+static void tell_caches (struct exchange *exchange)
+{
+    bool own = exchange->token[0] != '\0' || strcmp (exchange->route->verb, "GET") != 0;
+    answer_header (exchange, MHD_HTTP_HEADER_CACHE_CONTROL, own ? "no-store" : "no-cache");
+}
+
+static bool is_known (const struct exchange *exchange, const char *tag)
+{
+    const char *known = exchange_header (exchange, MHD_HTTP_HEADER_IF_NONE_MATCH);
+    return tag[0] != '\0' && known != NULL && strcmp (exchange->route->verb, "GET") == 0 && strstr (known, tag) != NULL;
+}
+
+static void unchanged (struct exchange *exchange)
+{
+    answer_bytes (exchange, MHD_HTTP_NOT_MODIFIED, "application/json", "", 0);
+    answer_header (exchange, MHD_HTTP_HEADER_ETAG, "%s", exchange->watch.tag);
+}
+
+void show_unchanged (struct exchange *exchange)
+{
+    unchanged (exchange);
+    tell_caches (exchange);
+}
+
+/* Takes the body over. */
+static void show_body (struct exchange *exchange, const struct maitre_reply *reply, json_t *body)
+{
+    const struct web_route *route = exchange->route;
+    const json_t *version = json_object_get (body, "version");
+    const char *id = json_string_value (json_object_get (body, "id"));
+    char *tag = exchange->watch.tag, link[2048];
+    tag[0] = '\0';
+    if (json_is_integer (version))
+        snprintf (tag, sizeof exchange->watch.tag, "\"%lld\"", (long long) json_integer_value (version));
+    else if (strcmp (route->verb, "GET") == 0)
+        snprintf (tag, sizeof exchange->watch.tag, "W/\"%016llx\"", (unsigned long long) exchange->watch.reply);
+    if (is_known (exchange, tag)) {
+        if (!watch_waits (exchange))
+            unchanged (exchange);
+        json_decref (body);
+        return;
+    }
+    take_next (exchange, body, link, sizeof link);
+    if (exchange->csv)
+        csv_answer (exchange, json_object_get (body, route->result));
+    else
+        answer_json (
+            exchange, exchange->makes ? MHD_HTTP_CREATED : MHD_HTTP_OK, json_incref (body), "application/json");
+    if (tag[0] != '\0')
+        answer_header (exchange, MHD_HTTP_HEADER_ETAG, "%s", tag);
+    if (link[0] != '\0')
+        answer_header (exchange, MHD_HTTP_HEADER_LINK, "%s", link);
+    if (exchange->makes && id != NULL)
+        answer_header (exchange, MHD_HTTP_HEADER_LOCATION, "%s/%s", route->path, id);
+    if (reply->replayed)
+        answer_header (exchange, "Idempotency-Replayed", "true");
+    json_decref (body);
+}
+
+/* A member of the reply that is a map is the whole answer; an array stays in it, beside the token of the next page. */
+static json_t *unwrap (const struct exchange *exchange, json_t *body)
+{
+    const char *result = exchange->route->result;
+    const struct codec_field *field = fields_find (exchange->method->reply, result, NULL);
+    json_t *member = json_object_get (body, result);
+    if (field == NULL)
+        return body;
+    if (field->array && member == NULL) /* a list of nothing */
+        json_object_set_new (body, result, json_array ());
+    if (field->array)
+        return body;
+    json_incref (member);
+    json_decref (body);
+    return member;
+}
+
+static void show_ok (struct exchange *exchange, const struct maitre_reply *reply)
+{
+    const struct codec_type *type = exchange->method->reply;
+    struct arena arena;
+    arena_init (&arena, exchange->gateway->room, exchange->gateway->room_size);
+    void *value = arena_alloc (&arena, type->size);
+    if (codec_decode (type, bytes_of (reply->body.data, reply->body.len), CODEC_LENIENT, &arena, value, NULL) !=
+        STATUS_OK) {
+        problem_answer (exchange, MHD_HTTP_BAD_GATEWAY, "BAD_REPLY", NULL,
+            "a node's answer is not understood; is the node newer than this gateway?");
+        return;
+    }
+    if (events_show (exchange, value))
+        return;
+    json_t *body = fields_write (&exchange->context, exchange->route->reply, value);
+    if (exchange->context.wanted_count > 0) {
+        json_decref (body);
+        return;
+    }
+    body = unwrap (exchange, body);
+    if (body != NULL)
+        show_body (exchange, reply, body);
+    else
+        problem_answer (exchange, MHD_HTTP_NOT_FOUND, "NOT_FOUND", "id", "there is no such %s; check the id",
+            exchange->route->result);
+}
+
+void show_reply (struct exchange *exchange, const struct maitre_reply *reply)
+{
+    exchange->context.wanted_count = 0;
+    exchange->context.now_ms = gateway_now_ms ();
+    if (reply->status == MAITRE_OK)
+        show_ok (exchange, reply);
+    else
+        problem_from (exchange, reply);
+    if (exchange->response != NULL)
+        tell_caches (exchange);
+    else if (exchange->watch.wake_us != 0)
+        return; /* watch_tick goes on */
+    else if (keep (exchange, reply))
+        api_look_up (exchange);
+    else
+        no_memory (exchange);
+}

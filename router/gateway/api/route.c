@@ -1,0 +1,230 @@
+/* Which route a path means, and a request's fields out of path, query, body and headers. */
+#include <stdlib.h>
+#include <string.h>
+
+#include "router/gateway/api/api.h"
+#include "schemas/generated/methods.h"
+
+/* ---- the path */
+
+/* Whether the path fits; how many of its parts stand in the route as they are: the most of them wins. */
+static bool matches (const char *route, const char *path, size_t *literal)
+{
+    *literal = 0;
+    while (*route != '\0' && *path != '\0') {
+        size_t a = strcspn (route + 1, "/") + 1, b = strcspn (path + 1, "/") + 1;
+        if (route[1] == '{') {
+            if (b == 1)
+                return false;
+        } else if (a == b && memcmp (route, path, a) == 0) {
+            ++*literal;
+        } else {
+            return false;
+        }
+        route += a;
+        path += b;
+    }
+    return *route == *path;
+}
+
+static void take_path (struct exchange *exchange)
+{
+    const char *route = exchange->route->path, *path = exchange->path;
+    while (*route != '\0') {
+        size_t a = strcspn (route + 1, "/") + 1, b = strcspn (path + 1, "/") + 1;
+        if (route[1] == '{') {
+            char name[64];
+            snprintf (name, sizeof name, "%.*s", (int) a - 3, route + 2);
+            json_object_set_new (exchange->input, name, json_stringn (path + 1, b - 1));
+        }
+        route += a;
+        path += b;
+    }
+}
+
+/* 405 names what the path takes; OPTIONS asks for no more than that (and a browser, whether another site's script may). */
+static void refuse_verb (struct exchange *exchange, const char *allowed)
+{
+    if (strcmp (exchange->verb, "OPTIONS") == 0) {
+        answer_bytes (exchange, MHD_HTTP_NO_CONTENT, "text/plain", "", 0);
+        answer_header (exchange, "Access-Control-Allow-Methods", "%s", allowed);
+        answer_header (exchange, "Access-Control-Allow-Headers",
+            "Authorization, Content-Type, Idempotency-Key, If-Match, If-None-Match, Prefer, traceparent");
+        answer_header (exchange, "Access-Control-Max-Age", "600");
+    } else {
+        problem_answer (
+            exchange, MHD_HTTP_METHOD_NOT_ALLOWED, "METHOD_NOT_ALLOWED", NULL, "this path takes %s", allowed);
+    }
+    answer_header (exchange, MHD_HTTP_HEADER_ALLOW, "%s", allowed);
+}
+
+bool route_find (struct exchange *exchange)
+{
+    const char *verb = strcmp (exchange->verb, "HEAD") == 0 ? "GET" : exchange->verb;
+    char allowed[64] = "";
+    size_t best = 0, len = strlen (exchange->path), literal;
+    exchange->csv = len > 4 && strcmp (exchange->path + len - 4, ".csv") == 0;
+    if (exchange->csv)
+        exchange->path[len - 4] = '\0';
+    for (size_t i = 0; i < WEB_ROUTE_COUNT; i++) {
+        const struct web_route *route = &web_routes[i];
+        if (!matches (route->path, exchange->path, &literal) || (exchange->csv && route->result[0] == '\0'))
+            continue;
+        if (strstr (allowed, route->verb) == NULL)
+            snprintf (allowed + strlen (allowed), sizeof allowed - strlen (allowed), "%s%s%s",
+                allowed[0] != '\0' ? ", " : "", route->verb, strcmp (route->verb, "GET") == 0 ? ", HEAD" : "");
+        if (strcmp (route->verb, verb) == 0 && (exchange->route == NULL || literal > best)) {
+            exchange->route = route;
+            best = literal;
+        }
+    }
+    if (allowed[0] == '\0')
+        problem_answer (exchange, MHD_HTTP_NOT_FOUND, "NO_ROUTE", NULL,
+            "there is nothing at this path; /docs and /openapi.json say what there is");
+    else if (exchange->route == NULL)
+        refuse_verb (exchange, allowed);
+    if (exchange->route == NULL)
+        return false;
+    exchange->method = method_by_number (exchange->route->method);
+    exchange->input = json_object ();
+    take_path (exchange);
+    return true;
+}
+
+/* ---- query, body, headers */
+
+static bool reads (const struct exchange *exchange)
+{
+    return strcmp (exchange->route->verb, "GET") == 0 || strcmp (exchange->route->verb, "DELETE") == 0;
+}
+
+/* A name that stands more than once is an array. */
+static enum MHD_Result take_argument (void *user, enum MHD_ValueKind kind, const char *name, const char *value)
+{
+    json_t *input = user, *before = json_object_get (input, name), *text = json_string (value != NULL ? value : "");
+    (void) kind;
+    if (before == NULL) {
+        json_object_set_new (input, name, text);
+    } else if (json_is_array (before)) {
+        json_array_append_new (before, text);
+    } else {
+        json_object_set_new (input, name, json_pack ("[O, o]", before, text));
+    }
+    return MHD_YES;
+}
+
+/* A query writes the fields of one map in an array as if they were its own: ?from=...&to=... of queries[0]. */
+static void nest (const struct web_type *type, json_t *input)
+{
+    const char *name;
+    json_t *value;
+    void *next;
+    json_object_foreach_safe (input, next, name, value)
+    {
+        if (fields_named (type, name) != UINT32_MAX)
+            continue;
+        for (uint32_t i = 0; i < type->codec->field_count; i++) {
+            const struct codec_field *field = &type->codec->fields[i];
+            if (field->kind != CODEC_MAP || !field->array || fields_named (type->fields[i].type, name) == UINT32_MAX)
+                continue;
+            json_t *array = json_object_get (input, field->name);
+            if (array == NULL) {
+                array = json_pack ("[{}]");
+                json_object_set_new (input, field->name, array);
+            }
+            json_object_set (json_array_get (array, 0), name, value);
+            json_object_del (input, name);
+            break;
+        }
+    }
+}
+
+static bool take_body (struct exchange *exchange)
+{
+    json_error_t error;
+    const char *type = exchange_header (exchange, MHD_HTTP_HEADER_CONTENT_TYPE), *name;
+    json_t *value;
+    if (exchange->body_len == 0)
+        return true;
+    /* A form of another site can send anything but this type without being asked. */
+    if (type == NULL || strncasecmp (type, "application/json", strlen ("application/json")) != 0) {
+        problem_answer (exchange, MHD_HTTP_UNSUPPORTED_MEDIA_TYPE, "NOT_JSON", NULL,
+            "send the body as JSON, with Content-Type: application/json");
+        return false;
+    }
+    json_t *body = json_loadb (exchange->body, exchange->body_len, JSON_REJECT_DUPLICATES, &error);
+    if (!json_is_object (body)) {
+        if (body == NULL)
+            problem_answer (exchange, MHD_HTTP_BAD_REQUEST, "BAD_JSON", NULL, "line %d, column %d of the body: %s",
+                error.line, error.column, error.text);
+        else
+            problem_answer (exchange, MHD_HTTP_BAD_REQUEST, "BAD_JSON", NULL, "the body must be a JSON object");
+        json_decref (body);
+        return false;
+    }
+    json_object_foreach (body, name, value)
+    {
+        json_t *present = json_object_get (exchange->input, name);
+        if (present != NULL && !json_equal (present, value)) {
+            problem_answer (
+                exchange, MHD_HTTP_BAD_REQUEST, "BAD_REQUEST", name, "%s differs from the one in the path", name);
+            json_decref (body);
+            return false;
+        }
+        json_object_set (exchange->input, name, value);
+    }
+    json_decref (body);
+    return true;
+}
+
+/* If-Match names the version that is replaced, as ETag told it. */
+static bool take_version (struct exchange *exchange)
+{
+    const char *match = exchange_header (exchange, MHD_HTTP_HEADER_IF_MATCH);
+    char *end;
+    if (match == NULL || reads (exchange))
+        return true;
+    unsigned long long version = match[0] == '"' ? strtoull (match + 1, &end, 10) : 0;
+    if (fields_named (exchange->route->request, "version") == UINT32_MAX || version == 0 || strcmp (end, "\"") != 0) {
+        problem_answer (exchange, MHD_HTTP_PRECONDITION_FAILED, "BAD_IF_MATCH", NULL, "%s",
+            version == 0 ? "If-Match must be one ETag as an answer before told it" : "this path takes no If-Match");
+        return false;
+    }
+    json_object_set_new (exchange->input, "version", json_integer ((json_int_t) version));
+    return true;
+}
+
+/* What the route itself says. */
+static bool take_words (struct exchange *exchange)
+{
+    const struct web_route *route = exchange->route;
+    uint64_t number;
+    if (route->fixed_name != NULL)
+        json_object_set_new (exchange->input, route->fixed_name, json_string (route->fixed_value));
+    json_t *word = route->word_name != NULL ? json_object_get (exchange->input, route->word_name) : NULL;
+    if (word == NULL)
+        return true;
+    if (json_is_string (word) &&
+        codec_enum_value (route->words, bytes_text (json_string_value (word)), &number) == STATUS_OK) {
+        json_object_set_new (exchange->input, route->word_name, json_integer ((json_int_t) number));
+        return true;
+    }
+    char words[300] = "";
+    for (size_t i = 0, used = 0; i < route->words->count && used < sizeof words - 40; i++)
+        used += (size_t) snprintf (
+            words + used, sizeof words - used, "%s%s", i > 0 ? ", " : "", route->words->values[i].name);
+    problem_answer (exchange, MHD_HTTP_BAD_REQUEST, "BAD_REQUEST", route->word_name, "%s must be one of %s",
+        route->word_name, words);
+    return false;
+}
+
+bool route_input (struct exchange *exchange)
+{
+    if (reads (exchange)) {
+        MHD_get_connection_values (exchange->connection, MHD_GET_ARGUMENT_KIND, take_argument, exchange->input);
+        nest (exchange->route->request, exchange->input);
+    } else if (!take_body (exchange)) {
+        return false;
+    }
+    return take_version (exchange) && take_words (exchange);
+}

@@ -1,0 +1,16 @@
+/* Serves the description of the API: openapi.json and /docs. */
+#ifndef MAITRED_ROUTER_GATEWAY_DOCS_DOCS_H
+#define MAITRED_ROUTER_GATEWAY_DOCS_DOCS_H
+
+#include "router/gateway/exchange/gateway.h"
+
+/* "reservations/{id}" of "/v1/reservations/{id}": what the documents sort by. */
+static inline const char *route_part (const struct web_route *route)
+{
+    return strchr (route->path + 1, '/') + 1;
+}
+
+void openapi_answer (struct exchange *exchange);
+void docs_answer (struct exchange *exchange);
+
+#endif

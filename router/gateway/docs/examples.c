@@ -1,0 +1,171 @@
+/* A call of each route as a person would write it, for openapi.json and /docs. Together they are one visit: Ann opens a
+ * hotel and books there. test/cluster/gateway/examples.mjs makes it, with the ids that it gets in the place of these. */
+#include <string.h>
+
+#include "router/gateway/docs/openapi.h"
+#include "router/gateway/exchange/gateway.h"
+
+#define HOTEL "'0197f3c0a8005be1c0d2a4b6c8e0f213'"
+#define ROOM "'0197f3c0b7a05be1c0d20f1e2d3c4b5a'"
+#define SOUP "'0197f3c0c3585be1c0d2918273645546'"
+#define BOOKING "'0197f3c4d1105be1c0d2776655443322'"
+#define ORDER "'0197f3c5e0b05be1c0d2a1b2c3d4e5f6'"
+#define PAYMENT "'0197f3c5f1005be1c0d2b1c2d3e4f5a6'"
+#define SESSION "'0197f3c1f4481d2c3b4a13579bdf0246'"
+#define KEY "'0197f3c2086000000000deadbeefcafe'"
+#define ANN "'6f2a1c9b3d4e5f60718293a4b5c6d7e8'"
+#define BOB "'7a3b2d0c4e5f60718293a4b5c6d7e8f9'"
+#define TALK "'c2a260320513a148d914e7639c91bc2f'"
+#define GROUP "'0197f3c6f0a00a1b2c3d4e5f60718293'"
+#define HOOK "'0197f3c7a1205be1c0d2b1c2d3e4f506'"
+#define REQUEST "'0197f3c4d1115be1c0d2102030405060'"
+
+/* Every field of the call, wherever the route has it: path, query or body. ' stands for ". */
+static const struct {
+    const char *route, *fields;
+} examples[] = {
+    {"register", "{'login': 'ann', 'password': 'correct horse', 'display_name': 'Ann Daly'}"},
+    {"login", "{'login': 'ann', 'password': 'correct horse'}"},
+    {"refresh", "{'login': 'ann', 'session': " SESSION ", 'sequence': 1, 'refresh_token': 'the one of the login'}"},
+    {"logout", "{'login': 'ann', 'session': " SESSION "}"},
+    {"change_password", "{'login': 'ann', 'old_password': 'correct horse', 'new_password': 'battery staple'}"},
+    {"set_roles", "{'login': 'ann', 'roles': ['customer', 'staff']}"},
+    {"who_am_i", "{}"},
+    {"find_user", "{'login': 'ann'}"},
+    {"get_user", "{'id': " ANN "}"},
+    {"lock_user", "{'login': 'ann'}"},
+    {"reset_password", "{'login': 'ann', 'password': 'another horse'}"},
+    {"delete_user", "{'login': 'ann'}"},
+    {"set_profile", "{'login': 'ann', 'profile': {'name': 'Ann Daly', 'telephone': '01632 960001', 'addresses': ['12 "
+                    "Harbour Lane'],"
+                    " 'language': 'en-GB'}, 'version': 0}"},
+    {"get_profile", "{'login': 'ann'}"},
+    {"allow_reset", "{'login': 'ann', 'code': '5f2b8c1d9e7a40638d2f'}"},
+    {"redeem_reset", "{'login': 'ann', 'old_password': '5f2b8c1d9e7a40638d2f', 'new_password': 'a third horse'}"},
+    {"export_person", "{'page_size': 50}"},
+    {"create_api_key", "{'name': 'the till', 'roles': ['staff']}"},
+    {"list_api_keys", "{'page_size': 20}"},
+    {"revoke_api_key", "{'id': " KEY "}"},
+
+    {"list_providers", "{'kind': 'hotel'}"},
+    {"create_provider",
+        "{'kind': 'hotel', 'name': 'Seaview', 'description': 'Above the harbour.', 'zone': 'Europe/London'}"},
+    {"get_provider", "{'id': " HOTEL "}"},
+    {"put_provider", "{'id': " HOTEL ", 'kind': 'hotel', 'name': 'Seaview House', 'version': 1}"},
+    {"add_members", "{'id': " HOTEL ", 'members': [{'login': 'bob', 'role': 'kitchen'}]}"},
+    {"list_members", "{'id': " HOTEL "}"},
+    {"remove_member", "{'id': " HOTEL ", 'member': " BOB "}"},
+    {"list_missing_members", "{'id': " HOTEL "}"},
+    {"list_offers", "{'provider': " HOTEL ", 'kind': 'room', 'state': 'open'}"},
+    {"create_offer",
+        "{'provider': " HOTEL ", 'kind': 'room', 'name': 'Double room', 'price_minor': 9000, 'currency': 'GBP',"
+        " 'bucket_kind': 'night', 'from': '2030-01-01', 'to': '2031-01-01', 'capacity': 12}"},
+    {"get_offer", "{'id': " ROOM "}"},
+    {"put_offer",
+        "{'id': " ROOM ", 'provider': " HOTEL ", 'kind': 'room', 'name': 'Double room', 'price_minor': 9500,"
+        " 'currency': 'GBP', 'bucket_kind': 'night', 'from': '2030-01-01', 'to': '2031-01-01', 'capacity': 12,"
+        " 'prices': [{'price_minor': 11000, 'days': ['friday', 'saturday']},"
+        " {'price_minor': 15000, 'from': '2030-07-01', 'to': '2030-09-01'}], 'version': 1}"},
+    {"set_offer_state", "{'id': " ROOM ", 'state': 'paused'}"},
+    {"adjust_capacity", "{'id': " ROOM ", 'from': '2030-12-24', 'to': '2030-12-27', 'capacity': 10}"},
+    {"check_availability", "{'offer': " ROOM ", 'from': '2030-02-01', 'to': '2030-02-04'}"},
+    {"list_free", "{'id': " ROOM ", 'from': '2030-02-01', 'limit': 14}"},
+    {"find_common", "{'offers': [" ROOM "], 'from': '2030-02-01', 'to': '2030-02-04'}"},
+
+    {"create_reservation",
+        "{'mode': 'hold', 'items': [{'offer': " ROOM ", 'from': '2030-02-01', 'to': '2030-02-04'}]}"},
+    {"get_reservation", "{'id': " BOOKING "}"},
+    {"list_reservations", "{'state': 'confirmed', 'page_size': 20}"},
+    {"prolong_reservation", "{'id': " BOOKING ", 'hold_ttl_ms': 900000}"},
+    {"confirm_reservation", "{'id': " BOOKING "}"},
+    {"move_reservation",
+        "{'id': " BOOKING ", 'items': [{'offer': " ROOM ", 'from': '2030-03-01', 'to': '2030-03-04'}]}"},
+    {"cancel_reservation", "{'id': " BOOKING "}"},
+    {"decide_reservation", "{'id': " BOOKING ", 'decision': 'approve'}"},
+    {"check_in_reservation", "{'id': " BOOKING "}"},
+    {"check_out_reservation", "{'id': " BOOKING "}"},
+    {"no_show_reservation", "{'id': " BOOKING "}"},
+    {"release_reservation", "{'id': " BOOKING "}"},
+    {"read_events", "{'about': " HOTEL ", 'kinds': ['reservation'], 'oldest': true, 'limit': 20}"},
+    {"ask_outcome", "{'request_id': " REQUEST "}"},
+
+    {"quote_order", "{'provider': " HOTEL ", 'lines': [{'offer': " SOUP ", 'quantity': 2}]}"},
+    {"place_order", "{'provider': " HOTEL ", 'lines': [{'offer': " SOUP ", 'quantity': 2}], 'note': 'to room 7'}"},
+    {"change_order",
+        "{'id': " ORDER ", 'version': 1, 'lines': [{'offer': " SOUP ", 'quantity': 3}], 'total_minor': 1350}"},
+    {"get_order", "{'id': " ORDER "}"},
+    {"list_orders", "{'provider': " HOTEL "}"},
+    {"advance_order", "{'id': " ORDER ", 'event': 'accept'}"},
+
+    {"create_payment", "{'about': " ORDER ", 'way': 'desk'}"},
+    {"get_payment", "{'id': " PAYMENT "}"},
+    {"get_bill", "{'about': " ORDER "}"},
+    {"list_payments", "{'provider': " HOTEL "}"},
+    {"refund_payment", "{'id': " PAYMENT ", 'amount_minor': 450}"},
+    {"resolve_payment", "{'id': " PAYMENT ", 'step': 3, 'by_hand': true}"},
+    {"cancel_payment", "{'id': " PAYMENT "}"},
+    {"list_receipts", "{'about': " HOTEL "}"},
+    {"get_statement", "{'owner': " HOTEL "}"},
+    {"enter_money", "{'owner': " ANN ", 'amount_minor': 5000, 'currency': 'GBP'}"},
+
+    {"find_person", "{'login': 'bob'}"},
+    {"start_conversation", "{'id': " TALK ", 'people': [{'login': 'bob', 'person': " BOB "}], 'login': 'ann'}"},
+    {"send_message", "{'id': " TALK ", 'text': 'Is the hall open at six?'}"},
+    {"read_messages", "{'id': " TALK ", 'limit': 20}"},
+    {"mark_read", "{'id': " TALK ", 'read': 1}"},
+    {"get_conversation", "{'id': " TALK "}"},
+    {"start_group", "{'title': 'The wedding', 'people': [{'login': 'bob', 'person': " BOB "}], 'login': 'ann'}"},
+    {"add_people", "{'id': " GROUP ", 'people': [{'login': 'carol'}]}"},
+    {"leave_conversation", "{'id': " GROUP ", 'person': " ANN "}"},
+    {"list_conversations", "{'page_size': 20}"},
+
+    {"create_hook", "{'provider': " HOTEL ", 'url': 'https://pms.example.com/maitre', 'kinds': ['reservation']}"},
+    {"list_hooks", "{'provider': " HOTEL "}"},
+    {"remove_hook", "{'id': " HOOK "}"},
+    {"list_tasks", "{'provider': " HOTEL ", 'dead': true}"},
+    {"validate_address", "{'provider': " HOTEL ", 'postcode': 'sw1a1aa'}"},
+
+    {"cluster_status", "{}"},
+    {"cluster_members", "{}"},
+    {"cluster_where", "{'id': " ROOM "}"},
+    {"transfer_leader", "{'shard': 1}"},
+    {"set_down", "{'node': 2, 'for_ms': 1000}"},
+    {"list_faults", "{'node': 2}"},
+    {"inject_fault", "{'node': 2, 'point': 'send.gossip.before', 'action': 'delay:1000,once'}"},
+};
+
+static json_t *fields_of (const char *route)
+{
+    char text[600];
+    for (size_t i = 0; i < sizeof examples / sizeof examples[0]; i++) {
+        if (strcmp (examples[i].route, route) != 0)
+            continue;
+        snprintf (text, sizeof text, "%s", examples[i].fields);
+        for (char *c = text; (c = strchr (c, '\'')) != NULL;)
+            *c = '"';
+        return json_loads (text, 0, NULL);
+    }
+    return NULL;
+}
+
+void examples_add (const char *route, json_t *operation)
+{
+    json_t *fields = fields_of (route), *parameter;
+    json_t *content = json_object_get (json_object_get (operation, "requestBody"), "content");
+    json_t *body = json_object_get (content, "application/json");
+    size_t index;
+    if (fields == NULL)
+        return;
+    json_array_foreach (json_object_get (operation, "parameters"), index, parameter)
+    {
+        const char *name = json_string_value (json_object_get (parameter, "name"));
+        json_t *value = name != NULL ? json_object_get (fields, name) : NULL;
+        if (value == NULL)
+            continue;
+        json_object_set (parameter, "example", value);
+        json_object_del (fields, name);
+    }
+    if (json_object_size (fields) > 0)
+        json_object_set (body, "example", fields);
+    json_decref (fields);
+}

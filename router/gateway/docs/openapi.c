@@ -1,0 +1,362 @@
+/* The contract for machines (OpenAPI 3.1), made of the same table that serves it. */
+#include <ctype.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "router/gateway/docs/docs.h"
+#include "router/gateway/docs/openapi.h"
+
+#define NUMBER_MAX UINT64_C (9007199254740991) /* what JSON's readers keep exact: 2^53 - 1 */
+
+static void add (json_t *object, const char *name, json_t *value)
+{
+    json_object_set_new (object, name, value);
+}
+
+/* "reserve_item" -> "ReserveItem" */
+static void pascal (const char *name, char out[64])
+{
+    size_t len = 0;
+    for (bool up = true; *name != '\0' && len < 63; name++) {
+        if (*name != '_')
+            out[len++] = up ? (char) toupper ((unsigned char) *name) : *name;
+        up = *name == '_';
+    }
+    out[len] = '\0';
+}
+
+/* ---- fields */
+
+static json_t *words_schema (const struct codec_enum *words)
+{
+    json_t *names = json_array ();
+    for (size_t i = 0; i < words->count; i++)
+        json_array_append_new (names, json_string (words->values[i].name));
+    return json_pack ("{s:s, s:o}", "type", "string", "enum", names);
+}
+
+static json_t *plain_schema (const struct codec_field *field, const struct web_field *web)
+{
+    char name[64], reference[100];
+    json_t *schema;
+    switch ((enum codec_kind) field->kind) {
+    case CODEC_UINT:
+    case CODEC_INT:
+        schema = json_pack ("{s:s}", "type", "integer");
+        if (field->kind == CODEC_UINT)
+            add (schema, "minimum", json_integer ((json_int_t) field->min));
+        if (field->kind == CODEC_UINT && field->max <= NUMBER_MAX)
+            add (schema, "maximum", json_integer ((json_int_t) field->max));
+        return schema;
+    case CODEC_BOOL:
+        return json_pack ("{s:s}", "type", "boolean");
+    case CODEC_TEXT:
+    case CODEC_BYTES:
+        schema = json_pack ("{s:s}", "type", "string");
+        if (field->kind == CODEC_TEXT && field->min > 0)
+            add (schema, "minLength", json_integer (1));
+        add (schema, "maxLength", json_integer ((json_int_t) field->max));
+        return schema;
+    case CODEC_ID:
+        return json_pack ("{s:s, s:s}", "type", "string", "pattern", "^[0-9a-f]{32}$");
+    case CODEC_ENUM:
+        return words_schema (field->enumeration);
+    case CODEC_MAP:
+        pascal (web->type->codec->name, name);
+        snprintf (reference, sizeof reference, "#/components/schemas/%s", name);
+        return json_pack ("{s:s}", "$ref", reference);
+    }
+    return NULL;
+}
+
+static const char *form_words (enum web_form form)
+{
+    switch (form) {
+    case WEB_ZONE:
+        return "A time zone by its name: Europe/London. Nights count in its calendar.";
+    case WEB_BUCKET:
+        return "A night as a date (2027-01-31), an hour as a time (2027-01-31T18:00:00Z), anything else as its number.";
+    case WEB_FROM:
+        return "The first night as a date (2027-01-31), the first hour as a time (2027-01-31T18:00:00Z), anything else "
+               "as its "
+               "number. An offer that is one pool needs none.";
+    case WEB_TO_BY_LAST:
+    case WEB_TO_BY_COUNT:
+        return "The first one that no longer belongs to it: for nights the day of leaving.";
+    default:
+        return NULL;
+    }
+}
+
+json_t *openapi_field (const struct codec_field *field, const struct web_field *web)
+{
+    json_t *schema;
+    const char *doc = form_words (web->form) != NULL ? form_words (web->form) : web->doc;
+    if (web->form == WEB_SET)
+        return json_pack ("{s:s, s:o}", "type", "array", "items", words_schema (web->set));
+    if (web->form == WEB_DAY)
+        schema = json_pack ("{s:s, s:s}", "type", "string", "format", "date");
+    else if (web->form == WEB_TIME)
+        schema = json_pack ("{s:s, s:s}", "type", "string", "format", "date-time");
+    else if (web->form != WEB_PLAIN)
+        schema = json_pack ("{s:s}", "type", "string");
+    else
+        schema = plain_schema (field, web);
+    if (field->array)
+        schema = json_pack ("{s:s, s:o, s:I, s:I}", "type", "array", "items", schema, "minItems",
+            (json_int_t) field->count_min, "maxItems", (json_int_t) field->count_max);
+    if (doc[0] != '\0')
+        add (schema, "description", json_string (doc));
+    return schema;
+}
+
+/* ---- maps */
+
+/* Whether a field is always there. A span never has to be: an offer that is one pool has no other. */
+static bool is_required (const struct codec_field *field, const struct web_field *web)
+{
+    return !field->optional && web->form < WEB_FROM;
+}
+
+static json_t *map_schema (const struct web_type *type)
+{
+    json_t *properties = json_object (), *required = json_array ();
+    for (uint32_t i = 0; i < type->codec->field_count; i++) {
+        const struct codec_field *field = &type->codec->fields[i];
+        add (properties, type->fields[i].name, openapi_field (field, &type->fields[i]));
+        if (is_required (field, &type->fields[i]))
+            json_array_append_new (required, json_string (type->fields[i].name));
+    }
+    json_t *schema = json_pack ("{s:s, s:o}", "type", "object", "properties", properties);
+    if (json_array_size (required) > 0)
+        add (schema, "required", json_incref (required));
+    json_decref (required);
+    if (type->doc[0] != '\0')
+        add (schema, "description", json_string (type->doc));
+    return schema;
+}
+
+/* The map and those inside it; `whole` false: those inside alone. */
+static void add_schemas (json_t *schemas, const struct web_type *type, bool whole)
+{
+    char name[64];
+    pascal (type->codec->name, name);
+    if (json_object_get (schemas, name) != NULL)
+        return;
+    for (uint32_t i = 0; i < type->codec->field_count; i++) {
+        if (type->fields[i].type != NULL && type->fields[i].form == WEB_PLAIN)
+            add_schemas (schemas, type->fields[i].type, true);
+    }
+    if (whole)
+        add (schemas, name, map_schema (type));
+}
+
+/* ---- routes */
+
+static bool in_path (const struct web_route *route, const char *name)
+{
+    char part[80];
+    snprintf (part, sizeof part, "{%s}", name);
+    return strstr (route->path, part) != NULL;
+}
+
+static void add_parameter (
+    json_t *parameters, const struct web_route *route, const struct codec_field *field, const struct web_field *web)
+{
+    bool path = in_path (route, web->name);
+    bool word = route->word_name != NULL && strcmp (route->word_name, web->name) == 0;
+    json_t *parameter = json_pack ("{s:s, s:s, s:b, s:o}", "name", web->name, "in", path ? "path" : "query", "required",
+        path || is_required (field, web), "schema", word ? words_schema (route->words) : openapi_field (field, web));
+    json_array_append_new (parameters, parameter);
+}
+
+/* What stands in the path and in the query; a map in an array is written as if it were alone. */
+static void add_parameters (json_t *parameters, const struct web_route *route, const struct web_type *type, bool query)
+{
+    for (uint32_t i = 0; i < type->codec->field_count; i++) {
+        const struct codec_field *field = &type->codec->fields[i];
+        const struct web_field *web = &type->fields[i];
+        bool fixed = route->fixed_name != NULL && strcmp (route->fixed_name, web->name) == 0;
+        if (field->kind == CODEC_MAP && query)
+            add_parameters (parameters, route, web->type, query);
+        else if (!fixed && (query || in_path (route, web->name)))
+            add_parameter (parameters, route, field, web);
+    }
+}
+
+static json_t *body_schema (const struct web_route *route)
+{
+    json_t *schema = map_schema (route->request), *required = json_object_get (schema, "required");
+    json_t *properties = json_object_get (schema, "properties");
+    for (uint32_t i = 0; i < route->request->codec->field_count; i++) {
+        const char *name = route->request->fields[i].name;
+        bool made = route->made != NULL && strcmp (route->request->codec->fields[i].name, route->made) == 0;
+        if (!in_path (route, name) && !made)
+            continue;
+        if (!made)
+            json_object_del (properties, name);
+        else
+            add (json_object_get (properties, name), "description",
+                json_string ("Made by the gateway when it is left out."));
+        for (size_t k = json_array_size (required); k-- > 0;) {
+            if (strcmp (json_string_value (json_array_get (required, k)), name) == 0)
+                json_array_remove (required, k);
+        }
+    }
+    if (required != NULL && json_array_size (required) == 0)
+        json_object_del (schema, "required");
+    return schema;
+}
+
+static json_t *result_schema (const struct web_route *route)
+{
+    uint32_t index;
+    const struct codec_field *field = fields_find (route->reply->codec, route->result, &index);
+    if (field == NULL) {
+        char name[64], reference[100];
+        pascal (route->reply->codec->name, name);
+        snprintf (reference, sizeof reference, "#/components/schemas/%s", name);
+        return json_pack ("{s:s}", "$ref", reference);
+    }
+    json_t *schema = openapi_field (field, &route->reply->fields[index]);
+    if (!field->array)
+        return schema;
+    return json_pack ("{s:s, s:{s:o, s:{s:s, s:s}}, s:[s]}", "type", "object", "properties", route->result, schema,
+        "page_token", "type", "string", "description",
+        "Of the next page; absent at the end. Link has its whole address.", "required", route->result);
+}
+
+static json_t *operation (const struct web_route *route)
+{
+    bool reads = strcmp (route->verb, "GET") == 0 || strcmp (route->verb, "DELETE") == 0;
+    json_t *parameters = json_array (), *operation = json_object ();
+    char tag[64];
+    const char *part = route_part (route);
+    snprintf (tag, sizeof tag, "%.*s", (int) strcspn (part, "/"), part);
+    add (operation, "operationId", json_string (route->name));
+    add (operation, "summary", json_string (route->doc));
+    add (operation, "tags", json_pack ("[s]", tag));
+    add_parameters (parameters, route, route->request, reads);
+    if (strcmp (route->verb, "GET") != 0)
+        json_array_append_new (parameters, json_pack ("{s:s}", "$ref", "#/components/parameters/IdempotencyKey"));
+    if (!reads && fields_named (route->request, "version") != UINT32_MAX)
+        json_array_append_new (parameters, json_pack ("{s:s}", "$ref", "#/components/parameters/IfMatch"));
+    add (operation, "parameters", parameters);
+    json_t *schema = reads ? NULL : body_schema (route);
+    if (schema != NULL && json_object_size (json_object_get (schema, "properties")) > 0)
+        add (operation, "requestBody",
+            json_pack ("{s:b, s:{s:{s:O}}}", "required", json_object_get (schema, "required") != NULL, "content",
+                "application/json", "schema", schema));
+    json_decref (schema);
+    json_t *responses = json_pack ("{s:{s:s, s:{s:{s:o}}}}", route->made != NULL ? "201" : "200", "description",
+        route->made != NULL ? "It was made." : "The answer.", "content", "application/json", "schema",
+        result_schema (route));
+    add (responses, "4XX", json_pack ("{s:s}", "$ref", "#/components/responses/Problem"));
+    add (responses, "5XX", json_pack ("{s:s}", "$ref", "#/components/responses/Problem"));
+    add (operation, "responses", responses);
+    examples_add (route->name, operation);
+    return operation;
+}
+
+/* ---- the whole */
+
+static const char components[] =
+    "{\"securitySchemes\":{\"bearer\":{\"type\":\"http\",\"scheme\":\"bearer\",\"description\":\"The access token of a "
+    "login, "
+    "or an API key.\"}},"
+    "\"parameters\":{"
+    "\"IdempotencyKey\":{\"name\":\"Idempotency-Key\",\"in\":\"header\",\"required\":false,\"schema\":{\"type\":"
+    "\"string\","
+    "\"minLength\":1,\"maxLength\":255},\"description\":\"The same key with the same request has one effect and one "
+    "answer: "
+    "send it again when an answer did not come. Best a UUID; it is good for a day.\"},"
+    "\"IfMatch\":{\"name\":\"If-Match\",\"in\":\"header\",\"required\":false,\"schema\":{\"type\":\"string\"},"
+    "\"description\":\"The ETag of the version that is to be changed.\"}},"
+    "\"responses\":{\"Session\":{\"description\":\"Who is logged in.\",\"content\":{\"application/json\":{\"schema\":{"
+    "\"type\":\"object\",\"required\":[\"login\",\"roles\"],\"properties\":{\"login\":{\"type\":[\"string\",\"null\"]},"
+    "\"user\":{\"type\":\"string\"},\"roles\":{\"type\":\"array\",\"items\":{\"type\":\"string\"}},"
+    "\"access_expires_at\":{\"type\":\"string\",\"format\":\"date-time\"},\"cards\":{\"type\":\"boolean\","
+    "\"description\":\"whether payments by card are taken\"}}}}}},\"Problem\":{\"description\":\"What "
+    "went wrong, and what to do next (RFC 9457).\",\"content\":{"
+    "\"application/problem+json\":{\"schema\":{\"$ref\":\"#/components/schemas/Problem\"}}}}},"
+    "\"schemas\":{}}";
+
+/* What session.c serves itself. */
+static const char session[] =
+    "{\"get\":{\"operationId\":\"who_is_there\",\"summary\":\"Who is logged in by the site's cookie; login is null "
+    "when "
+    "nobody is.\",\"tags\":[\"session\"],\"responses\":{\"200\":{\"$ref\":\"#/components/responses/Session\"},"
+    "\"4XX\":{\"$ref\":\"#/components/responses/Problem\"}}},"
+    "\"post\":{\"operationId\":\"log_in\",\"summary\":\"Logs a page of this site in: the tokens stay in a cookie that "
+    "no "
+    "script can read.\",\"tags\":[\"session\"],\"requestBody\":{\"required\":true,\"content\":{\"application/json\":{"
+    "\"schema\":{\"type\":\"object\",\"required\":[\"login\",\"password\"],\"properties\":{\"login\":{\"type\":"
+    "\"string\"},"
+    "\"password\":{\"type\":\"string\"}}}}}},\"responses\":{\"200\":{\"$ref\":\"#/components/responses/Session\"},"
+    "\"4XX\":{\"$ref\":\"#/components/responses/Problem\"}}},"
+    "\"delete\":{\"operationId\":\"log_out\",\"summary\":\"Logs it out, and ends the session.\",\"tags\":[\"session\"],"
+    "\"responses\":{\"200\":{\"$ref\":\"#/components/responses/Session\"},"
+    "\"4XX\":{\"$ref\":\"#/components/responses/Problem\"}}}}";
+
+static json_t *problem_schema (void)
+{
+    json_t *schema = map_schema (web_refusal), *properties = json_object_get (schema, "properties");
+    add (schema, "description", json_string ("What went wrong, and what to do next."));
+    add (schema, "required", json_pack ("[s, s, s, s]", "type", "title", "status", "detail"));
+    add (properties, "type", json_pack ("{s:s, s:s}", "type", "string", "format", "uri-reference"));
+    add (properties, "title", json_pack ("{s:s}", "type", "string"));
+    add (properties, "status", json_pack ("{s:s}", "type", "integer"));
+    add (properties, "detail", json_pack ("{s:s}", "type", "string"));
+    add (properties, "state",
+        json_pack ("{s:s, s:s}", "type", "string", "description", "The present state of what was asked to change."));
+    add (properties, "reason",
+        json_pack ("{s:s, s:s}", "type", "string", "description", "A stable word such as SOLD_OUT."));
+    add (properties, "request_id", json_pack ("{s:s}", "type", "string"));
+    add (properties, "trace_id",
+        json_pack ("{s:s, s:s}", "type", "string", "description", "Of the request's traceparent."));
+    add (properties, "maybe_applied",
+        json_pack ("{s:s, s:s}", "type", "boolean", "description",
+            "The outcome is not known: send the same request with the same Idempotency-Key, or ask for the outcome."));
+    add (properties, "retry_after_ms", json_pack ("{s:s}", "type", "integer"));
+    return schema;
+}
+
+json_t *openapi_document (void)
+{
+    json_t *paths = json_object (), *parts = json_loads (components, 0, NULL);
+    json_t *schemas = json_object_get (parts, "schemas");
+    add (schemas, "Problem", problem_schema ());
+    for (size_t i = 0; i < WEB_ROUTE_COUNT; i++) {
+        const struct web_route *route = &web_routes[i];
+        char verb[8];
+        snprintf (verb, sizeof verb, "%s", route->verb);
+        for (char *c = verb; *c != '\0'; c++)
+            *c = (char) tolower ((unsigned char) *c);
+        if (json_object_get (paths, route->path) == NULL)
+            add (paths, route->path, json_object ());
+        add (json_object_get (paths, route->path), verb, operation (route));
+        if (strcmp (route->verb, "GET") != 0)
+            add_schemas (schemas, route->request, false);
+        add_schemas (schemas, route->reply, route->result[0] == '\0');
+    }
+    add (paths, "/v1/session", json_loads (session, 0, NULL));
+    return json_pack ("{s:s, s:{s:s, s:s, s:s}, s:[{s:s}], s:[{}, {s:[]}], s:o, s:o}", "openapi", "3.1.0", "info",
+        "title", "maitred", "version", "1", "description",
+        "Bookings and orders: nothing is sold twice, and nothing acknowledged is lost.", "servers", "url", "/",
+        "security", "bearer", "paths", paths, "components", parts);
+}
+
+void openapi_answer (struct exchange *exchange)
+{
+    struct gateway *gateway = exchange->gateway;
+    if (gateway->openapi == NULL) {
+        json_t *document = openapi_document ();
+        gateway->openapi = document != NULL ? json_dumps (document, JSON_INDENT (1)) : NULL;
+        json_decref (document);
+    }
+    if (gateway->openapi == NULL)
+        problem_answer (
+            exchange, MHD_HTTP_INTERNAL_SERVER_ERROR, "NO_MEMORY", NULL, "the gateway has no memory for it");
+    else
+        answer_bytes (exchange, MHD_HTTP_OK, "application/json", gateway->openapi, strlen (gateway->openapi));
+}

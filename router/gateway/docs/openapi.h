@@ -1,0 +1,21 @@
+/* The contract as OpenAPI 3.1, made of the table of schemas/generated/web.h.
+ *
+ * Room: router/gateway/docs (jansson). Thread safety: no shared state.
+ */
+#ifndef MAITRED_ROUTER_GATEWAY_OPENAPI_H
+#define MAITRED_ROUTER_GATEWAY_OPENAPI_H
+
+#include <jansson.h>
+
+#include "schemas/runtime/web.h"
+
+/* NULL: no memory. */
+json_t *openapi_document (void);
+
+/* JSON Schema of one field. */
+json_t *openapi_field (const struct codec_field *field, const struct web_field *web);
+
+/* examples.c: writes an example into each parameter and the body of an operation, where the route has one. */
+void examples_add (const char *route, json_t *operation);
+
+#endif

@@ -1,0 +1,209 @@
+/* maitre-gateway: the cluster's door for HTTP and JSON. One thread, one handle of libmaitre, no state that matters.
+ *
+ * Room: router/gateway/exchange (libmicrohttpd, jansson, libsodium, zlib, libmaitre). Ownership: `struct gateway` owns everything;
+ * an exchange belongs to its HTTP request. Thread safety: none, all of it runs in one thread.
+ *
+ * The life of an exchange, each transition by the function named:
+ *
+ *   headers -> body -> api_begin -> [offers looked up] -> call under way -> api_answered -> [offers looked up] -> answered
+ */
+#ifndef MAITRED_ROUTER_GATEWAY_GATEWAY_H
+#define MAITRED_ROUTER_GATEWAY_GATEWAY_H
+
+#include <jansson.h>
+#include <maitre.h>
+#include <microhttpd.h>
+
+#include "router/gateway/json/fields.h"
+#include "schemas/generated/web.h"
+#include "schemas/runtime/ids.h"
+#include "schemas/runtime/method.h"
+
+#define GATEWAY_TOKEN_MAX 1024 /* schemas/wire.cddl */
+#define TRACEPARENT_LEN 55
+#define GATEWAY_HOSTS_MAX 16
+#define GATEWAY_ORIGINS_MAX 16
+#define WATCH_RECENT 1024
+#define NOT_COUNTED (-1)
+
+struct connection;
+struct session;
+
+struct gateway_options {
+    const char *cluster_file, *endpoints; /* NULL: the environment's */
+    char host[64];                        /* the address listened on */
+    uint16_t port;
+    const char *tls_cert, *tls_key;
+    bool plain;                               /* HTTP without TLS although others than this machine can reach it */
+    const char *hosts[GATEWAY_HOSTS_MAX];     /* names of the gateway, besides the loopback's */
+    const char *origins[GATEWAY_ORIGINS_MAX]; /* sites whose scripts may call it; "*": all */
+    size_t hosts_count, origins_count;
+    const char *site;
+    uint32_t deadline_ms, body_max, connections_max;
+    uint32_t address_rate, token_rate; /* requests a second; 0: no limit */
+    bool trust_proxy;                  /* X-Forwarded-For says whose request it is */
+    bool cards;                        /* the site offers to pay by card */
+    const char *pid_file, *key_file;
+};
+
+struct gateway_counters {
+    uint64_t requests, by_class[6]; /* answered 1xx .. 5xx; [0] is not used */
+    uint64_t latency_us;
+    uint64_t calls; /* to the cluster */
+    uint64_t refused_hosts, refused_sites, refused_rate, too_large, slow;
+};
+
+/* What everybody may see, as it was read last for somebody: sums alone. */
+struct watch_recent {
+    uint64_t request, reply, at_us;
+    uint64_t asked_us; /* somebody who waits is reading it since */
+};
+
+struct gateway {
+    struct gateway_options options;
+    bool loopback; /* nobody but this machine can reach it */
+    struct maitre *client;
+    char key[GATEWAY_TOKEN_MAX + 1]; /* its own API key; "": none */
+    struct MHD_Daemon *daemon;
+    struct kinds *kinds;
+    struct route_admission *by_address, *by_token; /* NULL: no limit */
+    uint8_t *room;                                 /* for one request or reply at a time: structs and arrays */
+    size_t room_size;
+    struct gateway_counters counters;
+    uint32_t exchanges; /* under way */
+    bool draining;
+    uint64_t logged_us;  /* a complaint of libmicrohttpd */
+    uint64_t failure_us; /* when a second began, and failures in the log since */
+    uint32_t failures;
+    char *openapi; /* made when first asked for */
+    size_t openapi_len;
+    struct connection *connections;
+    struct exchange *firsts;   /* under way, with an Idempotency-Key that they were the first to bring */
+    struct exchange *watchers; /* requests that wait for a change */
+    uint32_t watching;
+    struct watch_recent recent[WATCH_RECENT];
+    struct stream *streams; /* that listen to events */
+    uint32_t streaming;
+};
+
+/* An answer of the cluster that waits for offers to be looked up. */
+struct kept_reply {
+    struct maitre_reply reply;
+    char bytes[];
+};
+
+/* The Idempotency-Key of an exchange (api/once.h). */
+struct once {
+    bool given, taken;
+    bool first;            /* nobody had taken it before: this exchange is the one to wait for */
+    struct bytes text;     /* borrowed from the header */
+    struct id request;     /* that took the key */
+    struct exchange *next; /* of the gateway's `firsts` */
+};
+
+struct exchange {
+    struct gateway *gateway;
+    struct MHD_Connection *connection;
+    char *uri;  /* as it came */
+    char *path; /* without the query, decoded */
+    const char *verb;
+    uint64_t started_us;
+    char *body;
+    size_t body_len;
+
+    const struct web_route *route;
+    const struct method *method;
+    json_t *input;
+    struct session *session; /* of the site's cookie; NULL: none */
+    struct id principal;     /* as the token says; the cluster judges it */
+    struct id request_id;
+    struct once once;
+    struct fields_context context;
+    struct kind *known;
+    size_t known_size;
+    struct kept_reply *kept;
+    struct {
+        uint64_t request, reply; /* their sums */
+        uint64_t looked_us, wake_us;
+        struct exchange *next;
+        char tag[32]; /* of the answer that the caller has */
+    } watch;
+
+    struct stream *stream; /* of events; NULL: none */
+    struct MHD_Response *response;
+    unsigned code;                    /* 0: not answered yet */
+    int64_t address_left, token_left; /* requests that are still admitted; NOT_COUNTED */
+    uint32_t lookups;                 /* under way */
+    uint32_t node;                    /* that alone can answer; 0: any */
+    bool csv, suspended;
+    bool makes;                            /* a thing whose id is made here */
+    char token[GATEWAY_TOKEN_MAX + 1];     /* "": nobody's */
+    char traceparent[TRACEPARENT_LEN + 1]; /* "": none */
+};
+
+/* ---- clock.c */
+
+uint64_t gateway_now_us (void); /* monotonic */
+uint64_t gateway_now_ms (void); /* since 1970 */
+uint64_t gateway_random (void);
+
+/* A header of the request, or NULL. Borrowed. */
+static inline const char *exchange_header (const struct exchange *exchange, const char *name)
+{
+    return MHD_lookup_connection_value (exchange->connection, MHD_HEADER_KIND, name);
+}
+
+/* ---- answer.c: each gives the exchange its answer. The first one counts. */
+
+/* Takes the JSON over. NULL is an answer of 500: there was no memory. */
+void answer_json (struct exchange *exchange, unsigned code, json_t *body, const char *type);
+/* Copies the bytes. */
+void answer_bytes (struct exchange *exchange, unsigned code, const char *type, const void *data, size_t len);
+/* One more header. */
+void answer_header (struct exchange *exchange, const char *name, const char *format, ...)
+    __attribute__ ((format (printf, 3, 4)));
+/* Copies headers that every answer has, and those that the exchange needs. */
+void answer_finish (struct exchange *exchange);
+/* The answer is there: libmicrohttpd goes on with the exchange. */
+void answer_resume (struct exchange *exchange);
+
+/* ---- problem.c */
+
+/* What went wrong, in the gateway's own words. field may be NULL. */
+void problem_answer (struct exchange *exchange, unsigned code, const char *reason, const char *field,
+    const char *format, ...) __attribute__ ((format (printf, 5, 6)));
+/* What the cluster or the library said. False: offers are wanted first, and nothing was answered. */
+bool problem_from (struct exchange *exchange, const struct maitre_reply *reply);
+
+/* ---- visitor.c */
+
+/* The address that a request comes from; of IPv6 its network. */
+struct id visitor_address (const struct exchange *exchange);
+#define VISITOR_TEXT_SIZE 46
+void visitor_text (const struct exchange *exchange, char out[VISITOR_TEXT_SIZE]);
+/* Reads the gateway's own API key, without a path from the environment. NULL, or why not, in words that follow the path. */
+const char *visitor_key_read (struct gateway *gateway, const char *path);
+/* Says in the log if the cluster does not take it for a gateway's. */
+void visitor_key_check (struct gateway *gateway);
+
+/* ---- limits.c */
+
+bool limits_open (struct gateway *gateway);
+void limits_close (struct gateway *gateway);
+/* False: there were too many, and the exchange has its answer. */
+bool limits_admit_address (struct exchange *exchange);
+bool limits_admit_token (struct exchange *exchange);
+/* How many more requests are admitted, in the answer's headers. */
+void limits_tell (struct exchange *exchange);
+
+/* ---- trace.c */
+
+/* Takes the caller's traceparent, if it is one. */
+void trace_take (struct exchange *exchange);
+/* The part of it that names the whole trace, 32 digits. Pre: there is one. */
+#define TRACE_ID(exchange) ((exchange)->traceparent + 3)
+#define TRACE_ID_LEN 32
+/* A line in the log: the gateway or the cluster could not answer. */
+void trace_failure (struct exchange *exchange, unsigned code, const char *reason);
+
+#endif

@@ -1,0 +1,130 @@
+/* Where a request comes from, and how the cluster learns of it: nodes see the gateway's address alone, and would make all its visitors wait for
+ * one who guesses passwords. They believe a gateway that has an API key of the scope `gateway`.
+ */
+#include <arpa/inet.h>
+#include <errno.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "router/gateway/exchange/gateway.h"
+#include "schemas/generated/auth.h"
+
+#define KEY_CHECK_MS 600000 /* the cluster may start later */
+
+static const uint8_t ipv4[12] = {[10] = 0xff, [11] = 0xff}; /* ::ffff:a.b.c.d */
+
+static enum MHD_Result take_last (void *user, enum MHD_ValueKind kind, const char *name, const char *value)
+{
+    const char **last = user;
+    (void) kind;
+    if (strcasecmp (name, "X-Forwarded-For") == 0 && value != NULL)
+        *last = value;
+    return MHD_YES;
+}
+
+/* What the proxy in front has seen: it adds the address at the end, in the last line. What stands before it, anybody can
+ * write. */
+static bool read_forwarded (const struct exchange *exchange, struct id *who)
+{
+    const char *line = NULL;
+    char text[INET6_ADDRSTRLEN];
+    MHD_get_connection_values (exchange->connection, MHD_HEADER_KIND, take_last, &line);
+    if (line == NULL)
+        return false;
+    const char *comma = strrchr (line, ',');
+    line = comma != NULL ? comma + 1 : line;
+    line += strspn (line, " \t");
+    snprintf (text, sizeof text, "%.*s", (int) strcspn (line, " \t"), line);
+    if (inet_pton (AF_INET6, text, who->b) == 1)
+        return true;
+    memcpy (who->b, ipv4, sizeof ipv4);
+    return inet_pton (AF_INET, text, who->b + 12) == 1;
+}
+
+static void read_peer (const struct exchange *exchange, struct id *who)
+{
+    const union MHD_ConnectionInfo *info =
+        MHD_get_connection_info (exchange->connection, MHD_CONNECTION_INFO_CLIENT_ADDRESS);
+    const struct sockaddr *address = info != NULL ? info->client_addr : NULL;
+    if (address != NULL && address->sa_family == AF_INET6) {
+        memcpy (who->b, &((const struct sockaddr_in6 *) (const void *) address)->sin6_addr, sizeof who->b);
+    } else if (address != NULL && address->sa_family == AF_INET) {
+        memcpy (who->b, ipv4, sizeof ipv4);
+        memcpy (who->b + 12, &((const struct sockaddr_in *) (const void *) address)->sin_addr, 4);
+    }
+}
+
+struct id visitor_address (const struct exchange *exchange)
+{
+    struct id who = {0};
+    if (!exchange->gateway->options.trust_proxy || !read_forwarded (exchange, &who))
+        read_peer (exchange, &who);
+    if (memcmp (who.b, ipv4, sizeof ipv4) != 0)
+        memset (who.b + 8, 0, 8); /* a household has a network of 64 bits, and may use any address of it */
+    return who;
+}
+
+void visitor_text (const struct exchange *exchange, char out[VISITOR_TEXT_SIZE])
+{
+    struct id who = visitor_address (exchange);
+    bool is_ipv4 = memcmp (who.b, ipv4, sizeof ipv4) == 0;
+    if (inet_ntop (is_ipv4 ? AF_INET : AF_INET6, is_ipv4 ? who.b + 12 : who.b, out, VISITOR_TEXT_SIZE) == NULL)
+        out[0] = '\0';
+}
+
+/* ---- the key */
+
+static const char *read_file (struct gateway *gateway, const char *path)
+{
+    FILE *file = fopen (path, "re");
+    size_t len = file != NULL ? fread (gateway->key, 1, sizeof gateway->key - 1, file) : 0;
+    const char *why = file == NULL ? strerror (errno) : NULL;
+    if (file != NULL)
+        fclose (file);
+    gateway->key[len] = '\0';
+    gateway->key[strcspn (gateway->key, " \r\n")] = '\0';
+    if (why == NULL && gateway->key[0] == '\0')
+        why = "is empty; write the token of an API key with --scope gateway into it";
+    return why;
+}
+
+const char *visitor_key_read (struct gateway *gateway, const char *path)
+{
+    const char *key = getenv ("MAITRE_GATEWAY_KEY");
+    if (path != NULL)
+        return read_file (gateway, path);
+    if (key != NULL && strlen (key) < sizeof gateway->key)
+        memcpy (gateway->key, key, strlen (key) + 1);
+    return NULL;
+}
+
+static void judged (struct maitre *client, uint64_t call, const struct maitre_reply *reply, void *user)
+{
+    struct who_reply who;
+    (void) client;
+    (void) call;
+    (void) user;
+    if (reply->status == MAITRE_UNAUTHENTICATED ||
+        (reply->status == MAITRE_OK &&
+            codec_decode (&who_reply_type, bytes_of (reply->body.data, reply->body.len), CODEC_LENIENT, NULL, &who,
+                NULL) == STATUS_OK &&
+            who.kind != PRINCIPAL_KIND_GATEWAY_KEY))
+        fprintf (stderr, "maitre-gateway: its key is no good API key of the scope gateway: wrong passwords "
+                         "of one visitor "
+                         "count against all\n");
+}
+
+void visitor_key_check (struct gateway *gateway)
+{
+    static const uint8_t nothing[] = {0xa0};
+    struct maitre_call_options options;
+    if (gateway->key[0] == '\0')
+        return;
+    maitre_call_options_init (&options);
+    options.token = gateway->key;
+    options.deadline_ms = KEY_CHECK_MS;
+    if (maitre_start (gateway->client, "auth.WhoAmI", (struct maitre_bytes){nothing, sizeof nothing}, &options, judged,
+            NULL, NULL) != MAITRE_OK)
+        fprintf (stderr, "maitre-gateway: its key: %s\n", maitre_error (gateway->client)->message);
+}

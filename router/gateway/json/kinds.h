@@ -1,0 +1,39 @@
+/* What offers count (nights, hours, slots), and the clocks of their providers, remembered: every date of a booking is read and written by it.
+ *
+ * Room: router/gateway/json. Ownership: heap object. Thread safety: none. A kind can change only while nothing of the offer is
+ * held or booked, so that what is remembered for KINDS_GOOD_MS is wrong for nobody's booking.
+ */
+#ifndef MAITRED_ROUTER_GATEWAY_KINDS_H
+#define MAITRED_ROUTER_GATEWAY_KINDS_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "schemas/zone/zone.h"
+
+#define KINDS_GOOD_MS 60000
+
+struct kind {
+    struct id offer;              /* or provider, which has nothing but a zone */
+    struct id provider;           /* of the offer */
+    const struct time_zone *zone; /* of the provider; NULL: UTC */
+    uint64_t until_ms;            /* good until then; 0: an empty place */
+    uint32_t bucket_s;            /* how long a bucket lasts: zone.h */
+    bool pool;                    /* it has no bucket but `first` */
+    uint32_t first;
+};
+
+struct kinds;
+
+struct kinds *kinds_new (void); /* NULL: no memory */
+void kinds_destroy (struct kinds **kinds);
+
+/* Borrowed until the next put; NULL: not known, or for too long. */
+const struct kind *kinds_find (const struct kinds *kinds, const struct id *offer, uint64_t now_ms);
+void kinds_put (struct kinds *kinds, const struct kind *kind);
+
+/* A copy that stays as long as the kinds do; equal zones are one. NULL: there are too many, or no memory. */
+const struct time_zone *kinds_zone (struct kinds *kinds, const struct time_zone *zone);
+void kinds_forget (struct kinds *kinds, const struct id *offer);
+
+#endif

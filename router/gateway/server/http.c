@@ -1,0 +1,347 @@
+/* The HTTP side: libmicrohttpd in this program's own loop. Sizes, slow clients, and names that are not the gateway's. */
+#include <arpa/inet.h>
+#include <errno.h>
+#include <netdb.h>
+#include <stdarg.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/socket.h>
+
+#include "router/gateway/api/api.h"
+#include "router/gateway/api/once.h"
+#include "router/gateway/server/server.h"
+#include "router/gateway/server/tls.h"
+
+#define IDLE_S 75    /* a connection that says nothing */
+#define HEADERS_S 15 /* from its first line to the end of its headers */
+#define BODY_S 60
+#define HEADERS_BYTES 24576 /* with what libmicrohttpd needs for itself */
+
+/* What a connection does, for http_sweep: a client that sends a byte a second is never idle. */
+struct connection {
+    struct connection *previous, *next;
+    int fd;
+    char *uri;         /* of the request that begins */
+    uint64_t until_us; /* 0: it waits for us, or is idle, which libmicrohttpd watches */
+};
+
+static void connection_notify (
+    void *user, struct MHD_Connection *handle, void **context, enum MHD_ConnectionNotificationCode code)
+{
+    struct gateway *gateway = user;
+    struct connection *connection = *context;
+    if (code == MHD_CONNECTION_NOTIFY_STARTED) {
+        const union MHD_ConnectionInfo *info = MHD_get_connection_info (handle, MHD_CONNECTION_INFO_CONNECTION_FD);
+        connection = calloc (1, sizeof *connection);
+        if (connection == NULL || info == NULL) {
+            free (connection);
+            return;
+        }
+        connection->fd = info->connect_fd;
+        connection->next = gateway->connections;
+        if (connection->next != NULL)
+            connection->next->previous = connection;
+        gateway->connections = connection;
+        *context = connection;
+    } else if (connection != NULL) {
+        if (connection->previous != NULL)
+            connection->previous->next = connection->next;
+        else
+            gateway->connections = connection->next;
+        if (connection->next != NULL)
+            connection->next->previous = connection->previous;
+        free (connection->uri);
+        free (connection);
+        *context = NULL;
+    }
+}
+
+static struct connection *connection_of (struct MHD_Connection *handle)
+{
+    const union MHD_ConnectionInfo *info = MHD_get_connection_info (handle, MHD_CONNECTION_INFO_SOCKET_CONTEXT);
+    return info != NULL ? info->socket_context : NULL;
+}
+
+static void give_time (struct MHD_Connection *handle, unsigned seconds)
+{
+    struct connection *connection = connection_of (handle);
+    if (connection != NULL)
+        connection->until_us = seconds > 0 ? gateway_now_us () + seconds * UINT64_C (1000000) : 0;
+}
+
+/* The first line of a request is there; whether the rest comes is open. */
+static void *request_begins (void *user, const char *uri, struct MHD_Connection *handle)
+{
+    struct connection *connection = connection_of (handle);
+    (void) user;
+    if (connection != NULL) {
+        free (connection->uri);
+        connection->uri = strdup (uri);
+    }
+    give_time (handle, HEADERS_S);
+    return NULL;
+}
+
+void http_sweep (struct gateway *gateway, uint64_t now_us)
+{
+    for (struct connection *connection = gateway->connections; connection != NULL; connection = connection->next) {
+        if (connection->until_us == 0 || connection->until_us > now_us)
+            continue;
+        connection->until_us = 0;
+        gateway->counters.slow++;
+        shutdown (connection->fd, SHUT_RDWR); /* libmicrohttpd sees its end, and closes it */
+    }
+}
+
+/* ---- exchanges */
+
+/* The headers are there. */
+static struct exchange *exchange_new (
+    struct gateway *gateway, struct MHD_Connection *handle, const char *path, const char *verb)
+{
+    struct connection *connection = connection_of (handle);
+    struct exchange *exchange = calloc (1, sizeof *exchange);
+    char *copy = strdup (path);
+    if (exchange == NULL || copy == NULL || connection == NULL || connection->uri == NULL) {
+        free (exchange);
+        free (copy);
+        return NULL;
+    }
+    exchange->gateway = gateway;
+    exchange->connection = handle;
+    exchange->uri = connection->uri;
+    connection->uri = NULL;
+    exchange->path = copy;
+    exchange->verb = verb;
+    exchange->started_us = gateway_now_us ();
+    exchange->address_left = exchange->token_left = NOT_COUNTED;
+    gateway->exchanges++;
+    return exchange;
+}
+
+static void exchange_destroy (struct exchange *exchange)
+{
+    if (exchange->response != NULL)
+        MHD_destroy_response (exchange->response);
+    once_end (exchange);
+    json_decref (exchange->input);
+    free (exchange->uri);
+    free (exchange->path);
+    free (exchange->body);
+    free (exchange->known);
+    free (exchange->kept);
+    free (exchange->session);
+    free (exchange);
+}
+
+static void completed (
+    void *user, struct MHD_Connection *connection, void **context, enum MHD_RequestTerminationCode why)
+{
+    struct gateway *gateway = user;
+    struct exchange *exchange = *context;
+    (void) connection;
+    (void) why;
+    if (exchange == NULL)
+        return;
+    gateway->exchanges--;
+    if (exchange->code != 0) {
+        gateway->counters.requests++;
+        gateway->counters.by_class[exchange->code / 100 % 6]++;
+        gateway->counters.latency_us += gateway_now_us () - exchange->started_us;
+    }
+    exchange_destroy (exchange);
+    *context = NULL;
+}
+
+/* A page from elsewhere may have had its name pointed at this machine: only names that mean it are served here. */
+static bool is_ours (const struct exchange *exchange)
+{
+    static const char *const loopback[] = {"localhost", "127.0.0.1", "[::1]"};
+    const struct gateway *gateway = exchange->gateway;
+    const char *host = exchange_header (exchange, MHD_HTTP_HEADER_HOST);
+    if (!gateway->loopback && gateway->options.hosts_count == 0)
+        return true;
+    if (host == NULL) /* no browser: it says one always */
+        return true;
+    size_t len = host[0] == '[' ? strcspn (host, "]") + 1 : strcspn (host, ":");
+    for (size_t i = 0; i < sizeof loopback / sizeof loopback[0]; i++) {
+        if (strlen (loopback[i]) == len && strncasecmp (host, loopback[i], len) == 0)
+            return true;
+    }
+    for (size_t i = 0; i < gateway->options.hosts_count; i++) {
+        if (strlen (gateway->options.hosts[i]) == len && strncasecmp (host, gateway->options.hosts[i], len) == 0)
+            return true;
+    }
+    return false;
+}
+
+/* What can be said before the body has come. */
+static void judge (struct exchange *exchange)
+{
+    const char *length = exchange_header (exchange, MHD_HTTP_HEADER_CONTENT_LENGTH);
+    struct gateway *gateway = exchange->gateway;
+    if (!is_ours (exchange)) {
+        gateway->counters.refused_hosts++;
+        problem_answer (exchange, MHD_HTTP_MISDIRECTED_REQUEST, "OTHER_HOST", NULL,
+            "this gateway does not go by that name; name it with --host");
+    } else if (length != NULL && strtoull (length, NULL, 10) > gateway->options.body_max) {
+        gateway->counters.too_large++;
+        problem_answer (exchange, MHD_HTTP_CONTENT_TOO_LARGE, "TOO_LARGE", NULL, "a body has at most %u bytes here",
+            gateway->options.body_max);
+    }
+}
+
+static bool take_chunk (struct exchange *exchange, const char *data, size_t len)
+{
+    if (exchange->response != NULL)
+        return true; /* answered already: the rest is only read */
+    if (len > exchange->gateway->options.body_max - exchange->body_len) {
+        exchange->gateway->counters.too_large++;
+        problem_answer (exchange, MHD_HTTP_CONTENT_TOO_LARGE, "TOO_LARGE", NULL, "a body has at most %u bytes here",
+            exchange->gateway->options.body_max);
+        return true;
+    }
+    char *grown = realloc (exchange->body, exchange->body_len + len);
+    if (grown == NULL)
+        return false;
+    exchange->body = grown;
+    memcpy (grown + exchange->body_len, data, len);
+    exchange->body_len += len;
+    return true;
+}
+
+static void serve (struct exchange *exchange)
+{
+    if (api_owns (exchange->path))
+        api_begin (exchange);
+    else if (!metrics_answer (exchange))
+        site_answer (exchange);
+}
+
+static enum MHD_Result give (struct exchange *exchange)
+{
+    session_finish (exchange);
+    answer_finish (exchange);
+    if (exchange->response == NULL)
+        return MHD_NO; /* no memory for one */
+    return MHD_queue_response (exchange->connection, exchange->code, exchange->response);
+}
+
+static enum MHD_Result handle (void *user, struct MHD_Connection *connection, const char *url, const char *method,
+    const char *version, const char *data, size_t *len, void **context)
+{
+    struct exchange *exchange = *context;
+    (void) version;
+    if (exchange == NULL) {
+        *context = exchange = exchange_new (user, connection, url, method);
+        if (exchange == NULL)
+            return MHD_NO;
+        give_time (connection, BODY_S);
+        judge (exchange);
+        return exchange->response != NULL ? give (exchange) : MHD_YES;
+    }
+    if (*len > 0) {
+        bool taken = take_chunk (exchange, data, *len);
+        *len = 0;
+        return taken ? MHD_YES : MHD_NO;
+    }
+    if (!exchange->suspended && exchange->response == NULL) {
+        give_time (connection, 0);
+        serve (exchange);
+    }
+    if (exchange->response != NULL)
+        return give (exchange);
+    exchange->suspended = true;
+    MHD_suspend_connection (connection);
+    return MHD_YES;
+}
+
+/* ---- the daemon */
+
+static void log_line (void *user, const char *format, va_list args)
+{
+    struct gateway *gateway = user;
+    char line[400];
+    uint64_t now_us = gateway_now_us ();
+    if (now_us < gateway->logged_us + 1000000) /* a client that makes mistakes all day must not fill the disk */
+        return;
+    gateway->logged_us = now_us;
+    vsnprintf (line, sizeof line, format, args);
+    line[strcspn (line, "\r\n")] = '\0';
+    fprintf (stderr, "maitre-gateway: http: %s\n", line);
+}
+
+static bool is_loopback (const struct sockaddr *address)
+{
+    if (address->sa_family == AF_INET)
+        return (ntohl (((const struct sockaddr_in *) (const void *) address)->sin_addr.s_addr) >> 24) == 127;
+    return address->sa_family == AF_INET6 &&
+           IN6_IS_ADDR_LOOPBACK (&((const struct sockaddr_in6 *) (const void *) address)->sin6_addr);
+}
+
+static bool listen_on (const struct addrinfo *address, int *fd)
+{
+    int one = 1;
+    *fd = socket (address->ai_family, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0);
+    if (*fd >= 0 && setsockopt (*fd, SOL_SOCKET, SO_REUSEADDR, &one, sizeof one) == 0 &&
+        bind (*fd, address->ai_addr, address->ai_addrlen) == 0 && listen (*fd, 511) == 0)
+        return true;
+    int error = errno;
+    if (*fd >= 0)
+        close (*fd);
+    errno = error;
+    return false;
+}
+
+enum status http_open (struct gateway *gateway, const char **why)
+{
+    const struct gateway_options *options = &gateway->options;
+    struct addrinfo hints = {.ai_socktype = SOCK_STREAM, .ai_flags = AI_NUMERICHOST | AI_NUMERICSERV}, *address;
+    char port[8];
+    int fd = -1;
+    bool tls = options->tls_cert != NULL;
+    unsigned flags = MHD_USE_EPOLL | MHD_ALLOW_SUSPEND_RESUME | MHD_USE_ERROR_LOG | (tls ? MHD_USE_TLS : 0);
+    snprintf (port, sizeof port, "%u", options->port);
+    if (getaddrinfo (options->host, port, &hints, &address) != 0) {
+        *why = "is no address; write for example 127.0.0.1:8080 or [::]:443";
+        return STATUS_INVALID_ARGUMENT;
+    }
+    gateway->loopback = is_loopback (address->ai_addr);
+    bool open = gateway->loopback || options->tls_cert != NULL || options->plain;
+    bool listening = open && listen_on (address, &fd);
+    freeaddrinfo (address);
+    if (!open)
+        *why = "can be reached from other machines: give --tls-cert and --tls-key, or --plain behind a proxy that does "
+               "TLS";
+    else if (!listening)
+        *why = strerror (errno);
+    if (!listening)
+        return STATUS_INVALID_ARGUMENT;
+    struct MHD_OptionItem items[] = {
+        {MHD_OPTION_EXTERNAL_LOGGER, (intptr_t) log_line, gateway},
+        {MHD_OPTION_LISTEN_SOCKET, fd, NULL},
+        {MHD_OPTION_CONNECTION_LIMIT, (intptr_t) options->connections_max, NULL},
+        {MHD_OPTION_CONNECTION_MEMORY_LIMIT, HEADERS_BYTES, NULL},
+        {MHD_OPTION_CONNECTION_TIMEOUT, IDLE_S, NULL},
+        {MHD_OPTION_STRICT_FOR_CLIENT, 1, NULL},
+        {MHD_OPTION_NOTIFY_COMPLETED, (intptr_t) completed, gateway},
+        {MHD_OPTION_NOTIFY_CONNECTION, (intptr_t) connection_notify, gateway},
+        {MHD_OPTION_URI_LOG_CALLBACK, (intptr_t) request_begins, gateway},
+        {tls ? MHD_OPTION_HTTPS_CERT_CALLBACK : MHD_OPTION_END, 0, tls ? (void *) (intptr_t) tls_choose : NULL},
+        {MHD_OPTION_END, 0, NULL},
+    };
+    gateway->daemon = MHD_start_daemon (flags, 0, NULL, NULL, handle, gateway, MHD_OPTION_ARRAY, items, MHD_OPTION_END);
+    if (gateway->daemon != NULL)
+        return STATUS_OK;
+    close (fd);
+    *why = "cannot be served: libmicrohttpd did not start";
+    return STATUS_INTERNAL;
+}
+
+void http_close (struct gateway *gateway)
+{
+    if (gateway->daemon != NULL)
+        MHD_stop_daemon (gateway->daemon);
+    gateway->daemon = NULL;
+}

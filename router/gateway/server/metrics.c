@@ -1,0 +1,56 @@
+/* /livez, /readyz, /metrics: as the nodes have them. */
+#include <inttypes.h>
+#include <string.h>
+
+#include "router/gateway/server/server.h"
+
+static void show_metrics (struct exchange *exchange)
+{
+    const struct gateway *gateway = exchange->gateway;
+    const struct gateway_counters *counters = &gateway->counters;
+    char page[4096];
+    uint32_t connected, nodes = maitre_nodes (gateway->client, &connected);
+    const union MHD_DaemonInfo *info = MHD_get_daemon_info (gateway->daemon, MHD_DAEMON_INFO_CURRENT_CONNECTIONS);
+    size_t used = (size_t) snprintf (page, sizeof page, "# TYPE maitre_gateway_requests_total counter\n");
+    for (int i = 1; i < 6; i++)
+        used += (size_t) snprintf (page + used, sizeof page - used,
+            "maitre_gateway_requests_total{code=\"%dxx\"} %" PRIu64 "\n", i, counters->by_class[i]);
+    snprintf (page + used, sizeof page - used,
+        "# TYPE maitre_gateway_request_seconds_total counter\nmaitre_gateway_request_seconds_total %.6f\n"
+        "# TYPE maitre_gateway_calls_total counter\nmaitre_gateway_calls_total %" PRIu64 "\n"
+        "# TYPE maitre_gateway_refused_total counter\n"
+        "maitre_gateway_refused_total{why=\"host\"} %" PRIu64 "\nmaitre_gateway_refused_total{why=\"site\"} %" PRIu64
+        "\n"
+        "maitre_gateway_refused_total{why=\"too_large\"} %" PRIu64
+        "\nmaitre_gateway_refused_total{why=\"slow\"} %" PRIu64 "\nmaitre_gateway_refused_total{why=\"rate\"} %" PRIu64
+        "\n"
+        "# TYPE maitre_gateway_connections gauge\nmaitre_gateway_connections %u\n"
+        "# TYPE maitre_gateway_requests_under_way gauge\nmaitre_gateway_requests_under_way %u\n"
+        "# TYPE maitre_gateway_nodes gauge\nmaitre_gateway_nodes %u\n"
+        "# TYPE maitre_gateway_nodes_connected gauge\nmaitre_gateway_nodes_connected %u\n",
+        (double) counters->latency_us / 1e6, counters->calls, counters->refused_hosts, counters->refused_sites,
+        counters->too_large, counters->slow, counters->refused_rate, info != NULL ? info->num_connections : 0,
+        gateway->exchanges, nodes, connected);
+    answer_bytes (exchange, MHD_HTTP_OK, "text/plain; version=0.0.4", page, strlen (page));
+}
+
+bool metrics_answer (struct exchange *exchange)
+{
+    const struct gateway *gateway = exchange->gateway;
+    uint32_t connected;
+    if (strcmp (exchange->path, "/metrics") == 0) {
+        show_metrics (exchange);
+    } else if (strcmp (exchange->path, "/livez") == 0) {
+        answer_bytes (exchange, MHD_HTTP_OK, "text/plain", "live\n", 5);
+    } else if (strcmp (exchange->path, "/readyz") == 0) {
+        maitre_nodes (gateway->client, &connected);
+        if (connected > 0 && !gateway->draining)
+            answer_bytes (exchange, MHD_HTTP_OK, "text/plain", "ready\n", 6);
+        else
+            answer_bytes (exchange, MHD_HTTP_SERVICE_UNAVAILABLE, "text/plain", "not ready\n", 10);
+    } else {
+        return false;
+    }
+    answer_header (exchange, MHD_HTTP_HEADER_CACHE_CONTROL, "no-store");
+    return true;
+}
