@@ -42,22 +42,50 @@ struct bill *bill_of (const struct bills *bills, const struct id *provider)
     return NULL;
 }
 
-/* What was given back in one currency is no discount in another. */
-static void change_currency (struct bill *bill, struct bytes currency)
+/* A goodwill refund in one currency is no discount in another. While the bill has another currency, the amount is kept
+ * under this key, and it counts again when the booking returns. */
+static struct key goodwill_key (const struct bill *bill)
 {
-    if (!bytes_equal (bill->currency, currency))
-        bill->given_minor = 0;
-    bill->currency = currency;
+    struct key key = key_pair (TABLE_GOODWILL, &bill->about, &bill->provider);
+    key_bytes (&key, bill->currency);
+    return key;
 }
 
-void bill_follow (const struct service_call *call, struct bill *bill, const struct bill *now)
+static void save_goodwill (struct service_call *call, const struct bill *bill)
+{
+    struct key key = goodwill_key (bill);
+    uint8_t packed[8];
+    bytes_put_u64 (packed, bill->given_minor);
+    if (bill->given_minor > 0)
+        state_put (call->state, key_of (&key), bytes_of (packed, sizeof packed));
+}
+
+/* Writes nothing. */
+static void change_currency (struct service_call *call, struct bill *bill, struct bytes currency)
+{
+    if (bytes_equal (bill->currency, currency))
+        return;
+    bill->currency = currency;
+    bill->given_minor = 0;
+    struct key key = goodwill_key (bill);
+    struct bytes stored;
+    if (!state_get (call->state, key_of (&key), &stored))
+        return;
+    if (stored.len == 8)
+        bill->given_minor = bytes_get_u64 (stored.data);
+    else
+        service_damage (call);
+}
+
+void bill_follow (struct service_call *call, struct bill *bill, const struct bill *now)
 {
     if (PLANTED (MONEY_STAYS_BEHIND) && !now->open)
         return;
-    if (call->rules >= RULES_3)
-        change_currency (bill, now->currency);
-    else
-        bill->currency = now->currency;
+    if (call->rules >= RULES_3 && !bytes_equal (bill->currency, now->currency)) {
+        save_goodwill (call, bill);
+        change_currency (call, bill, now->currency);
+    }
+    bill->currency = now->currency;
     bill->price_minor = now->price_minor;
     bill->owed_minor = now->owed_minor;
     bill->open = now->open;
@@ -227,7 +255,7 @@ uint64_t bill_due (struct service_call *call, const struct id *about, const stru
     struct bills bills;
     struct bill *bill = bills_load (call, about, &bills) ? bill_of (&bills, provider) : NULL;
     if (bill != NULL && service_checks_v3 (call)) {
-        change_currency (bill, currency);
+        change_currency (call, bill, currency);
         price_minor += being_refunded (call, bill);
     }
     if (bill != NULL)

@@ -82,7 +82,7 @@ bool bills_load (struct service_call *call, const struct id *about, struct bills
 
 /* For who stores a booking that has bills: what it costs at a provider and what he is owed has changed. The rest of *now is not looked at.
  * Then come bills_settle. */
-void bill_follow (const struct service_call *call, struct bill *bill, const struct bill *now);
+void bill_follow (struct service_call *call, struct bill *bill, const struct bill *now);
 
 /* Starts the steps that are missing, and stores the bills. */
 void bills_settle (struct service_call *call, struct bills *bills);

@@ -78,6 +78,7 @@ static const struct table_layout layouts[UINT8_MAX] = {
     [TABLE_LEDGER] = {1 + ID_SIZE + 1 + CURRENCY_LEN + 8, &ledger_entry_type},
     [TABLE_WALLET_HOLD] = {1 + ID_SIZE, &wallet_hold_type},
     [TABLE_RECEIPT] = {1 + ID_SIZE + 8, &receipt_type},
+    [TABLE_GOODWILL] = {1 + 2 * ID_SIZE + CURRENCY_LEN},
 };
 
 const struct table_layout *table_layout_of (struct bytes key)
