@@ -297,6 +297,7 @@ static void test_services_calendar__a_least_number_of_nights (void **state)
     world_put_offer (w, &rooms);
     assert_refused (book (&alice, &rooms.offer, TODAY + 5, 2), STATUS_FAILED_PRECONDITION, "TOO_SHORT");
     assert_int_equal (w->refusal.limit, 3);
+    assert_non_null (strstr (w->reply.message, "is 3 nights in a row"));
     assert_int_equal (book (&alice, &rooms.offer, TODAY + 5, 3), STATUS_OK);
     assert_int_equal (book (&staff, &rooms.offer, TODAY + 5, 1), STATUS_OK);
     /* Two nights that were booked before stay two, and do not become one. */

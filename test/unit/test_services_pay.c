@@ -336,6 +336,7 @@ static void test_pay__moving_follows_the_price (void **state)
     lead ();
     struct reserve_item longer = world_item (&room, 5, 3, 1), shorter = world_item (&room, 5, 2, 1);
     assert_refused (world_move (w, &ann, &booking, &longer, 1), STATUS_FAILED_PRECONDITION, "NOT_PAID");
+    assert_non_null (strstr (w->reply.message, "then move it again"));
     assert_int_equal (w->refusal.due_minor, 2 * PRICE);
     assert_int_equal (pay (&ann, &booking, PAY_WAY_WALLET, 2 * PRICE), STATUS_OK);
     lead ();

@@ -146,7 +146,11 @@ bool reserve_is_paid (struct service_call *call, const struct reservation *reser
     }
     if (refusal.due_minor == 0)
         return true;
+    bool moves = call->rules >= RULES_3 && call->method->number == METHOD_NUMBER_RESERVE_MOVE;
     service_refuse (call, STATUS_FAILED_PRECONDITION, "NOT_PAID",
-        "this is paid before it is booked: hold it, pay what is due, then confirm it", &refusal);
+        moves ? "this change must be paid for first; make a payment for this booking that names the amount due, then "
+                "move it again, or ask the provider to move it"
+              : "this is paid before it is booked: hold it, pay what is due, then confirm it",
+        &refusal);
     return false;
 }

@@ -1,5 +1,7 @@
 #include "node/services/reserve/sale.h"
 
+#include <stdio.h>
+
 #include "node/services/base/rights.h"
 #include "node/services/reserve/reserve.h"
 #include "node/services/stock/calendar.h"
@@ -160,6 +162,19 @@ struct refusal sale_refusal (struct service_call *call, const struct sale *sale)
         .has_field = true, .field = bytes_text (field), .has_offer = true, .offer = item_of (sale)->offer};
 }
 
+static const char *too_short_message (struct service_call *call, const struct offer_head *head)
+{
+    if (call->rules < RULES_3)
+        return "the offer is booked for longer, at least limit in a row; ask for more, or ask the provider";
+    const char *unit = head->bucket_kind == BUCKET_KIND_NIGHT  ? " nights"
+                       : head->bucket_kind == BUCKET_KIND_HOUR ? " hours"
+                                                               : " slots";
+    char least[11];
+    (void) snprintf (least, sizeof least, "%u", (unsigned) head->least_buckets);
+    return service_text (call, "the minimum for this offer is ", least, unit,
+        " in a row; book a longer time, or ask the provider", NULL, NULL);
+}
+
 static void refuse (struct service_call *call, const struct sale *sale, enum rule rule)
 {
     struct refusal refusal = sale_refusal (call, sale);
@@ -205,8 +220,7 @@ static void refuse (struct service_call *call, const struct sale *sale, enum rul
         refusal.has_field = false;
         refusal.has_limit = true;
         refusal.limit = sale->head->least_buckets;
-        service_refuse (call, status, "TOO_SHORT",
-            "the offer is booked for longer, at least limit in a row; ask for more, or ask the provider", &refusal);
+        service_refuse (call, status, "TOO_SHORT", too_short_message (call, sale->head), &refusal);
         break;
     case RULE_PEOPLE:
         refusal.has_limit = true;
