@@ -1,8 +1,10 @@
 /* Checks of a write that need another shard than its own. The node that the client asked makes them, one read after the
  * other, and routes the write when all have passed.
  *
- *   catalog.AddMembers   each login belongs to a user; otherwise whoever registers it later would be a member
- *   auth.CreateApiKey    the id is not a user's or a provider's; otherwise the key would act as them
+ *   catalog.AddMembers            each login is a user's; otherwise whoever registers it later would be a member
+ *   message.Start, AddPeople      the same; otherwise that person would read the messages
+ *   auth.CreateApiKey             the id names nothing else; otherwise the key would act as that user or provider
+ *   reserve.Create, order.Place   the customer that a desk names is not a provider or an offer
  */
 #include <stdlib.h>
 #include <string.h>
@@ -11,11 +13,21 @@
 #include "schemas/generated/auth.h"
 #include "schemas/generated/catalog.h"
 #include "schemas/generated/members.h"
+#include "schemas/generated/message.h"
+#include "schemas/generated/order.h"
+#include "schemas/generated/pay.h"
+#include "schemas/generated/reserve.h"
 #include "schemas/runtime/placement_hash.h"
 
 #define QUESTION_BYTES_MAX 128
+#define QUESTIONS_MAX ADD_MEMBERS_REQUEST_MEMBERS_COUNT_MAX
+#define CUSTOMER_WAIT_MS_MAX 500 /* then the booking goes ahead: it must not depend on the customer's shard */
 
 _Static_assert(FIND_USER_REQUEST_ENCODED_MAX <= QUESTION_BYTES_MAX, "a login fits into a question");
+_Static_assert(START_CONVERSATION_REQUEST_PEOPLE_COUNT_MAX <= QUESTIONS_MAX, "a question for each person");
+_Static_assert(ADD_PEOPLE_REQUEST_PEOPLE_COUNT_MAX <= QUESTIONS_MAX, "a question for each person");
+
+enum check { CHECK_LOGINS, CHECK_KEY, CHECK_CUSTOMER };
 
 struct question {
     uint32_t method, hash;
@@ -27,9 +39,10 @@ struct lookup {
     struct lookup *next;
     uint64_t call; /* token of the write */
     uint32_t hops;
-    bool must_exist, waiting;
+    enum check check;
+    bool waiting;
     size_t asked, count;
-    struct question questions[ADD_MEMBERS_REQUEST_MEMBERS_COUNT_MAX];
+    struct question questions[QUESTIONS_MAX];
     size_t len;
     uint8_t body[]; /* of the write */
 };
@@ -43,30 +56,74 @@ static void add_question (struct lookup *lookup, uint32_t method, uint32_t hash,
     maitre_assert (status == STATUS_OK);
 }
 
-/* A request that is malformed gets no questions: its shard refuses it. */
-static void add_questions (struct lookup *lookup, const struct method *method, struct bytes body, struct arena *arena)
+static void add_login (struct lookup *lookup, bool has_login, struct bytes login)
 {
-    struct create_api_key_request key;
-    struct add_members_request members;
+    uint8_t buffer[LOGIN_LEN_MAX];
+    struct find_user_request user;
+    lookup->check = CHECK_LOGINS;
+    if (has_login && login_normalise (login, buffer, &user.login) == STATUS_OK)
+        add_question (lookup, METHOD_NUMBER_AUTH_FIND_USER, placement_hash_user (user.login), &user);
+}
+
+static void add_key (struct lookup *lookup, struct id key)
+{
+    uint32_t hash = id_hash (&key);
+    lookup->check = CHECK_KEY;
+    add_question (lookup, METHOD_NUMBER_AUTH_GET_USER, hash, &(struct get_user_request){.user = key});
+    add_question (lookup, METHOD_NUMBER_CATALOG_GET, hash, &(struct catalog_get_request){.id = key});
+    add_question (lookup, METHOD_NUMBER_RESERVE_GET, hash, &(struct reserve_get_request){.reservation = key});
+    add_question (lookup, METHOD_NUMBER_ORDER_GET, hash, &(struct order_get_request){.order = key});
+    add_question (lookup, METHOD_NUMBER_PAY_GET, hash, &(struct pay_get_request){.payment = key});
+}
+
+static void add_customer (struct lookup *lookup, const struct call *call, struct id customer)
+{
+    lookup->check = CHECK_CUSTOMER;
+    if (!id_equal (&customer, &call->principal.id))
+        add_question (
+            lookup, METHOD_NUMBER_CATALOG_GET, id_hash (&customer), &(struct catalog_get_request){.id = customer});
+}
+
+/* A request that is malformed gets no questions: its shard refuses it. */
+static void add_questions (struct lookup *lookup, const struct call *call, struct bytes body, struct arena *arena)
+{
+    union {
+        struct create_api_key_request key;
+        struct add_members_request members;
+        struct start_conversation_request start;
+        struct add_people_request people;
+        struct reserve_create_request reservation;
+        struct order_place_request order;
+    } request;
     arena_reset (arena);
-    if (method->number == METHOD_NUMBER_AUTH_CREATE_API_KEY) {
-        if (codec_decode (method->request, body, CODEC_LENIENT, arena, &key, NULL) != STATUS_OK)
-            return;
-        struct get_user_request user = {.user = key.key};
-        struct catalog_get_request provider = {.id = key.key};
-        add_question (lookup, METHOD_NUMBER_AUTH_GET_USER, id_hash (&key.key), &user);
-        add_question (lookup, METHOD_NUMBER_CATALOG_GET, id_hash (&key.key), &provider);
+    if (codec_decode (call->method->request, body, CODEC_LENIENT, arena, &request, NULL) != STATUS_OK)
         return;
-    }
-    lookup->must_exist = true;
-    if (codec_decode (method->request, body, CODEC_LENIENT, arena, &members, NULL) != STATUS_OK)
-        return;
-    for (size_t i = 0; i < members.members_count; i++) {
-        uint8_t buffer[LOGIN_LEN_MAX];
-        struct find_user_request user;
-        if (members.members[i].has_login &&
-            login_normalise (members.members[i].login, buffer, &user.login) == STATUS_OK)
-            add_question (lookup, METHOD_NUMBER_AUTH_FIND_USER, placement_hash_user (user.login), &user);
+    switch (call->method->number) {
+    case METHOD_NUMBER_AUTH_CREATE_API_KEY:
+        add_key (lookup, request.key.key);
+        break;
+    case METHOD_NUMBER_CATALOG_ADD_MEMBERS:
+        for (size_t i = 0; i < request.members.members_count; i++)
+            add_login (lookup, request.members.members[i].has_login, request.members.members[i].login);
+        break;
+    case METHOD_NUMBER_MESSAGE_START:
+        for (size_t i = 0; i < request.start.people_count; i++)
+            add_login (lookup, request.start.people[i].has_login, request.start.people[i].login);
+        break;
+    case METHOD_NUMBER_MESSAGE_ADD_PEOPLE:
+        for (size_t i = 0; i < request.people.people_count; i++)
+            add_login (lookup, request.people.people[i].has_login, request.people.people[i].login);
+        break;
+    case METHOD_NUMBER_RESERVE_CREATE:
+        if (request.reservation.has_customer)
+            add_customer (lookup, call, request.reservation.customer);
+        break;
+    case METHOD_NUMBER_ORDER_PLACE:
+        if (request.order.has_customer)
+            add_customer (lookup, call, request.order.customer);
+        break;
+    default:
+        break;
     }
 }
 
@@ -74,10 +131,20 @@ static void add_questions (struct lookup *lookup, const struct method *method, s
 static bool needs_lookup (const struct calls *calls, const struct call *call)
 {
     const struct principal *caller = &call->principal;
-    if (call->method->number == METHOD_NUMBER_AUTH_CREATE_API_KEY)
+    switch (call->method->number) {
+    case METHOD_NUMBER_AUTH_CREATE_API_KEY:
         return (caller->roles & ROLE_ADMIN) != 0 && calls->core->rules >= RULES_2;
-    return call->method->number == METHOD_NUMBER_CATALOG_ADD_MEMBERS && caller->kind != PRINCIPAL_KIND_ANONYMOUS &&
-           caller->kind != PRINCIPAL_KIND_GUEST;
+    case METHOD_NUMBER_CATALOG_ADD_MEMBERS:
+    case METHOD_NUMBER_MESSAGE_START:
+    case METHOD_NUMBER_MESSAGE_ADD_PEOPLE:
+        return caller->kind != PRINCIPAL_KIND_ANONYMOUS && caller->kind != PRINCIPAL_KIND_GUEST;
+    case METHOD_NUMBER_RESERVE_CREATE:
+    case METHOD_NUMBER_ORDER_PLACE:
+        /* A key for all providers names a customer in every booking, and is trusted: it does not pay for a second shard. */
+        return caller->kind == PRINCIPAL_KIND_USER || caller->kind == PRINCIPAL_KIND_MEMBER_KEY;
+    default:
+        return false;
+    }
 }
 
 static void refuse_busy (struct calls *calls, struct call *call)
@@ -96,7 +163,7 @@ bool lookups_start (struct calls *calls, struct call *call, struct bytes body, u
         return true;
     }
     *lookup = (struct lookup){.next = calls->lookups, .call = call_token (calls, call), .hops = hops, .len = body.len};
-    add_questions (lookup, call->method, body, &calls->core->arena);
+    add_questions (lookup, call, body, &calls->core->arena);
     if (lookup->count == 0) {
         free (lookup);
         return false;
@@ -118,16 +185,19 @@ static void answered (void *asker, struct call *own, const struct route_answer *
     calls->lookups_due = true;
     struct call *call = call_find (calls, lookup->call);
     bool exists = answer->status == STATUS_OK;
-    if (call == NULL)
+    if (call == NULL || (lookup->check == CHECK_CUSTOMER && !exists))
         return;
     if (!exists && answer->status != STATUS_NOT_FOUND) /* without the hint at a leader, which is another shard's */
         call_refuse (calls, call, answer->status, answer->reason, answer->message, CALL_RETRY_MS);
-    else if (lookup->must_exist && !exists)
+    else if (lookup->check == CHECK_LOGINS && !exists)
         call_refuse (calls, call, STATUS_NOT_FOUND, "NO_USER",
             "no user has one of these logins; check the spelling, or have them register first", 0);
-    else if (!lookup->must_exist && exists)
+    else if (lookup->check == CHECK_KEY && exists)
         call_refuse (calls, call, STATUS_ALREADY_EXISTS, "EXISTS",
-            "a user, a provider or an offer has this id; make a new random one for the API key", 0);
+            "something else has this id already; make a new random one for the API key", 0);
+    else if (lookup->check == CHECK_CUSTOMER)
+        call_refuse (calls, call, STATUS_INVALID_ARGUMENT, "BAD_ID",
+            "the customer has the id of a provider or an offer; name a person, or leave the field out", 0);
 }
 
 /* Asks the next question, or routes the write. True when the lookup is over. */
@@ -148,6 +218,8 @@ static bool step (struct calls *calls, struct lookup *lookup)
     }
     own->remote_call = lookup->call;
     own->deadline_ms = call->deadline_ms;
+    if (lookup->check == CHECK_CUSTOMER && own->deadline_ms > calls->core->now_ms + CUSTOMER_WAIT_MS_MAX)
+        own->deadline_ms = calls->core->now_ms + CUSTOMER_WAIT_MS_MAX;
     own->shard = placement_shard (question->hash, calls->core->config.shards);
     lookup->waiting = true;
     call_route (calls, own, bytes_of (question->body, question->len), 0);

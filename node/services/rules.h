@@ -63,12 +63,14 @@
  *   - erasing a person removes the postcodes of their orders (person_erase.c)
  *   - a webhook that is added again gets a new secret (hook.serial); providers set a limit on mail (provider.mails_per_day)
  *   - an id names one thing of one kind (base/ids.h); money does not follow a booking whose id is shared (billing/billing.h)
- *   - a goodwill refund stays given when the price falls, and counts only in its own currency (bill.c)
+ *   - a goodwill refund stays given when the price falls, and counts whenever the bill has its currency (bill.c)
  *   - what is paid at the desk has an account of its own (ledger.c); the kitchen role handles no money (pay_about.c)
  *   - money that is being refunded does not count as prepayment (bill_due)
  *   - a total above what can be charged is refused (bill_check_total)
  *   - only nodes make the calls between shards (txn.*, pay.Draw), administrators no longer do: service_is_node
  *   - the customer that a request names is not a booking, a provider or another thing: ids_check_customer
+ *   - pay.Enter opens no wallet for a booking, an offer or another thing (pay_account.c)
+ *   - TOO_SHORT names the minimum (sale.c); NOT_PAID says how to pay for a move (reserve_pay.c)
  */
 #define RULES_3 3
 

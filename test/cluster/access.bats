@@ -55,6 +55,52 @@ everywhere() { # STATUS COMMAND...: how it ends on every node
   done
 }
 
+@test "an API key does not take the id of a reservation, an order or a payment" {
+  local reservation order payment id
+  maitre catalog put-provider restaurant Twins >/dev/null
+  maitre catalog put-offer Twins dish Soup --price 'GBP 4.00' --capacity 9 --first-bucket 0 --last-bucket 0 >/dev/null
+  reservation=$(maitre reserve create Twins/Soup:0 --json | json reservation)
+  order=$(maitre order place Twins Soup:1 --json | json order)
+  payment=${order:0:30}$([ "${order:30}" = 00 ] && echo 01 || echo 00)
+  maitre call pay.Create "{\"payment\": \"$payment\", \"about\": \"$order\", \"way\": \"desk\"}" >/dev/null
+  for id in "$reservation" "$order" "$payment"; do
+    run maitre call auth.CreateApiKey "{\"key\": \"$id\", \"name\": \"twin\", \"roles\": 1}" --json
+    matches '*EXISTS*' "$output"
+  done
+}
+
+@test "a desk cannot name a provider of any shard as the customer" {
+  local token group provider
+  enroll dora
+  maitre catalog put-provider restaurant Diner >/dev/null
+  maitre catalog put-offer Diner dish Stew --price 'GBP 4.00' --capacity 9 --first-bucket 0 --last-bucket 0 >/dev/null
+  maitre catalog add-members Diner dora:staff >/dev/null
+  token=$(login dora)
+  for group in north south east west; do
+    provider=$(maitre catalog put-provider hotel "Inn $group" --group "$group" --json | json id)
+    run maitre reserve create Diner/Stew:0 --customer "$provider" --token "$token"
+    matches '*BAD_ID*' "$output"
+    run maitre order place Diner Stew:1 --customer "$provider" --token "$token"
+    matches '*BAD_ID*' "$output"
+  done
+  maitre reserve create Diner/Stew:0 --for "Ann Daly" --token "$token" >/dev/null
+}
+
+@test "a login that nobody has is not added to a conversation" {
+  local token group=0190000000007000800000000000abcd
+  enroll talker
+  enroll listener
+  token=$(login talker)
+  people() { echo "{\"conversation\": \"$group\", ${2:-} \"people\": [{\"login\": \"$1\"}]}"; }
+  run maitre call message.Start "$(people absent '"login": "talker",')" --token "$token"
+  matches '*NO_USER*' "$output"
+  maitre call message.Start "$(people listener '"login": "talker",')" --token "$token" >/dev/null
+  run maitre call message.AddPeople "$(people absent)" --token "$token"
+  matches '*NO_USER*' "$output"
+  enroll absent
+  maitre call message.AddPeople "$(people absent)" --token "$token" >/dev/null
+}
+
 @test "logging out ends that session, and no session of somebody else" {
   local own other
   enroll una

@@ -59,8 +59,27 @@ static void test_services_between_shards__a_booking_is_nobodys_customer (void **
         .customer = whole};
     assert_int_equal (world_call (w, METHOD_NUMBER_RESERVE_CREATE, &admin, &request), STATUS_INVALID_ARGUMENT);
     assert_string_equal (w->reply.reason, "BAD_ID");
+    request.customer = request.reservation;
+    assert_int_equal (world_call (w, METHOD_NUMBER_RESERVE_CREATE, &admin, &request), STATUS_INVALID_ARGUMENT);
     request.customer = bob.id;
     assert_int_equal (world_call (w, METHOD_NUMBER_RESERVE_CREATE, &admin, &request), STATUS_OK);
+}
+
+static void test_services_between_shards__a_part_refuses_its_offer_as_the_customer (void **state)
+{
+    (void) state;
+    struct id id = world_id (w);
+    struct reserve_item items[] = {{.offer = hall, .first = 2}, {.offer = music, .first = 2}};
+    struct reserve_create_request request = {.reservation = world_id (w),
+        .mode = RESERVE_MODE_BOOK,
+        .items = items,
+        .items_count = 2,
+        .has_customer = true,
+        .customer = music};
+    alice = world_admin (); /* prepare calls as alice */
+    struct txn_ask ask = prepare (&request, &id, 1);
+    assert_int_equal (deliver (o, &ask), STATUS_INVALID_ARGUMENT);
+    assert_string_equal (o->reply.reason, "BAD_ID");
 }
 
 static void test_services_between_shards__a_part_that_ended_drops_its_prepared_move (void **state)
@@ -93,6 +112,7 @@ int main (void)
         TEST (an_administrator_cannot_forge_news),
         TEST (an_administrator_cannot_draw_on_a_wallet),
         TEST (a_booking_is_nobodys_customer),
+        TEST (a_part_refuses_its_offer_as_the_customer),
         TEST (a_part_that_ended_drops_its_prepared_move),
         TEST (a_list_by_day_passes_over_items_of_other_shards),
     };

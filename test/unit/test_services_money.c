@@ -280,6 +280,37 @@ static void test_money__counts_only_in_its_currency (void **state)
     assert_int_equal (balance (&ann.id), PRICE);
 }
 
+static void test_money__goodwill_refund_returns_with_its_currency (void **state)
+{
+    (void) state;
+    struct id euro_room = put_offer (OFFER_KIND_ROOM, PRICE, "EUR", false), booking = paid_stay (1);
+    assert_int_equal (refund (&boss, 1000), STATUS_OK);
+    lead ();
+    for (int trip = 0; trip < 2; trip++) {
+        assert_int_equal (move_to (&ann, &booking, &euro_room, 1), STATUS_OK);
+        lead ();
+        assert_int_equal (bill_for (&ann, &booking).bill.given_minor, 0);
+        assert_refused (move_to (&ann, &booking, &room, 1), STATUS_FAILED_PRECONDITION, "NOT_PAID");
+        assert_int_equal (w->refusal.due_minor, PRICE - 1000);
+        assert_int_equal (move_to (&boss, &booking, &room, 1), STATUS_OK);
+        assert_int_equal (pay (&ann, &booking, PAY_WAY_WALLET, 0), STATUS_OK);
+        lead ();
+        assert_int_equal (balance (&ann.id), 1000);
+        assert_int_equal (balance (&hotel), PRICE - 1000);
+    }
+}
+
+static void test_money__a_booking_has_no_wallet (void **state)
+{
+    (void) state;
+    struct pay_enter_request enter = {.owner = paid_stay (1), .amount_minor = 100, .currency = BYTES_LITERAL ("GBP")};
+    assert_refused (world_call (w, METHOD_NUMBER_PAY_ENTER, &processor, &enter), STATUS_INVALID_ARGUMENT, "BAD_ID");
+    enter.owner = room;
+    assert_refused (world_call (w, METHOD_NUMBER_PAY_ENTER, &processor, &enter), STATUS_INVALID_ARGUMENT, "BAD_ID");
+    enter.owner = hotel;
+    assert_int_equal (world_call (w, METHOD_NUMBER_PAY_ENTER, &processor, &enter), STATUS_OK);
+}
+
 static void test_money__total_too_large_is_refused (void **state)
 {
     (void) state;
@@ -369,6 +400,8 @@ int main (void)
         cmocka_unit_test_setup_teardown (
             test_money__removed_clerk_loses_the_payments_that_they_entered, set_up, tear_down),
         cmocka_unit_test_setup_teardown (test_money__counts_only_in_its_currency, set_up, tear_down),
+        cmocka_unit_test_setup_teardown (test_money__goodwill_refund_returns_with_its_currency, set_up, tear_down),
+        cmocka_unit_test_setup_teardown (test_money__a_booking_has_no_wallet, set_up, tear_down),
         cmocka_unit_test_setup_teardown (test_money__total_too_large_is_refused, set_up, tear_down),
         cmocka_unit_test_setup_teardown (test_money__goodwill_refund_outlasts_changes, set_up, tear_down),
         cmocka_unit_test_setup_teardown (test_money__cash_is_not_paid_out_by_the_operator, set_up, tear_down),

@@ -32,8 +32,9 @@ bool ids_is_free (struct service_call *call, const struct id *id, enum id_kind k
 /* The same, but refuses (EXISTS) before it returns false. It writes nothing. */
 bool ids_claim (struct service_call *call, const struct id *id, enum id_kind kind);
 
-/* False after refusing (BAD_ID): the customer that a request names has the id of something that is no person. */
-bool ids_check_customer (struct service_call *call, const struct id *customer);
+/* False after refusing (BAD_ID): the customer of a new booking has that booking's id, or the id of something in this
+ * shard that is no person. node/calls/lookups.c looks for providers in other shards. */
+bool ids_check_customer (struct service_call *call, const struct id *customer, const struct id *booking);
 
 /* The kinds of all things that have the id, as a set of 1 << kind. */
 unsigned ids_kinds (struct service_call *call, const struct id *id);

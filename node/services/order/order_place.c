@@ -36,7 +36,7 @@ static bool check_header (struct service_call *call, const struct order_place_re
         return false;
     }
     if (call->damaged || !ids_claim (call, &request->order, ID_KIND_ORDER) ||
-        (request->has_customer && !ids_check_customer (call, &request->customer)))
+        (request->has_customer && !ids_check_customer (call, &request->customer, &request->order)))
         return false;
     if (!service_exists (call, &provider)) {
         service_refuse_field (

@@ -37,7 +37,7 @@ static bool check_id (struct service_call *call, const struct reserve_create_req
     if (!reserve_load (call, &request->reservation, &present))
         return !call->damaged && reserve_parts_decided (call, &request->reservation) &&
                ids_claim (call, &request->reservation, ID_KIND_RESERVATION) &&
-               (!request->has_customer || ids_check_customer (call, &request->customer));
+               (!request->has_customer || ids_check_customer (call, &request->customer, &request->reservation));
     /* Whose it is not learns nothing of it. */
     bool tells = call->rules < RULES_2 || reserve_part (call, &present, RIGHT_BOOKINGS).items != 0;
     struct refusal refusal = {

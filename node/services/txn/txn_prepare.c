@@ -147,7 +147,8 @@ void txn_prepare_apply (struct service_call *call)
         return;
     call->principal = (struct principal){request->actor.principal, request->actor.kind, request->actor.roles};
     call->order = &request->request_id;
-    if (!rights_may_buy (call) || !may_be_for (call, request))
+    if (!rights_may_buy (call) || !may_be_for (call, request) ||
+        (!request->has_present && !ids_check_customer (call, &request->customer, &request->part)))
         return;
     if (request->has_present && !reserve_is_ahead (call, &present))
         return;

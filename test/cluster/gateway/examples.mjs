@@ -121,6 +121,7 @@ test ("every example does what it says", async () => {
   assert.equal ((await send ("read_messages")).json.messages[0].text, "Is the hall open at six?");
   real.set (parameter_of ("add_people", "id"), (await send ("start_group")).json.id);
   real.set (parameter_of ("leave_conversation", "person"), (await send ("who_am_i")).json.id);
+  await good ("POST", "/v1/register", { body: { login: "carol", password: "correct horse" } });
   for (const name of ["add_people", "leave_conversation"])
     await send (name);
   assert.equal ((await send ("list_conversations")).json.conversations.length, 1);
