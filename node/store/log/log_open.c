@@ -28,7 +28,11 @@ enum status database_open_log_at (
     /* Mostly files are deleted before there are so many (log_trim.c). */
     int unmerged = database_open_files (store) / 3;
     unmerged = unmerged < UNMERGED_LEAST ? UNMERGED_LEAST : unmerged > UNMERGED_MOST ? UNMERGED_MOST : unmerged;
+#ifdef MAITRED_LOG_TRIM_BY_COMPACTION
+    rocksdb_options_set_level0_file_num_compaction_trigger (log->options, UNMERGED_LEAST);
+#else
     rocksdb_options_set_level0_file_num_compaction_trigger (log->options, unmerged);
+#endif
     rocksdb_options_set_level0_slowdown_writes_trigger (log->options, unmerged * 5 / 2);
     rocksdb_options_set_level0_stop_writes_trigger (log->options, unmerged * 9 / 2);
     rocksdb_options_set_max_bytes_for_level_base (log->options, (uint64_t) UNMERGED_MOST * memtable);

@@ -3,6 +3,9 @@
  *
  * A file has marks as well, and may be the only one with a quiet replica's vote. So once a file's worth of turns all marks are written
  * again, and a file goes only when that was done twice behind it: one torn or rotted turn must not take all of them along.
+ *
+ * Newer releases of RocksDB have no call that deletes a file of level 0. With them (MAITRED_LOG_TRIM_BY_COMPACTION) only compaction
+ * frees the space, and log_open.c lets it start early. That costs more disk writes; the stored format is the same.
  */
 #include <stdlib.h>
 
@@ -21,6 +24,15 @@ void log_trim_restated (struct store *store)
     trim->restated_first = store->turn_first;
     trim->restated_bytes = store->stats.turn_bytes;
 }
+
+#ifdef MAITRED_LOG_TRIM_BY_COMPACTION
+
+void store_log_trim (struct store *store)
+{
+    (void) store;
+}
+
+#else
 
 static uint64_t number_of (const rocksdb_livefiles_t *files, int i)
 {
@@ -58,3 +70,5 @@ void store_log_trim (struct store *store)
         rocksdb_delete_file (store->log.db, rocksdb_livefiles_name (files, i));
     rocksdb_livefiles_destroy (files);
 }
+
+#endif

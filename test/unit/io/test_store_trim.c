@@ -10,6 +10,11 @@
 
 #define ENTRY_BYTES (32 * 1024)
 #define TURNS_A_FILE 128
+#ifdef MAITRED_LOG_TRIM_BY_COMPACTION
+#define FILES_UNTIL_ONE_GOES 16 /* compaction starts at eight, in the background */
+#else
+#define FILES_UNTIL_ONE_GOES 4
+#endif
 
 /* Shard 1 will be busy. The others say nothing more: all that is known of them stands in the first sorted file. */
 static void found_replicas (struct fixture_rig *rig)
@@ -97,7 +102,7 @@ static void test_store_trim__the_turn_that_let_a_file_go_may_be_lost (void **sta
     sorted_files (rig.dir, &first);
     uint64_t index = 0;
     do {
-        assert_true (index < 4 * TURNS_A_FILE);
+        assert_true (index < FILES_UNTIL_ONE_GOES * TURNS_A_FILE);
         write_entry (&rig, ++index, 1);
         sorted_files (rig.dir, &oldest);
         /* The memtable never fills, so that the last turn is still in a write-ahead file. */
