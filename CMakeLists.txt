@@ -1,6 +1,7 @@
 # maitred: one static library target per room, so that a forbidden arrow does not link.
 cmake_minimum_required(VERSION 3.25)
-project(maitred VERSION 0.1.0 LANGUAGES C)
+include(client/version.cmake)
+project(maitred VERSION ${maitre_version} LANGUAGES C)
 
 if(NOT PROJECT_IS_TOP_LEVEL) # another project wants the library, and nothing else
   add_subdirectory(client)
@@ -22,9 +23,15 @@ set(MAITRED_FUZZ OFF CACHE STRING "build the libFuzzer targets (clang only): ON 
 option(MAITRED_COVERAGE "count lines and branches (gcc; see scripts/coverage)" OFF)
 option(MAITRED_VALGRIND "run the tests' programs under valgrind" OFF)
 set(MAITRED_SANITIZE "" CACHE STRING "sanitizers, for example address,undefined or thread")
+# A newer compiler has new warnings, which must not stop somebody who builds a source archive.
+set(git_checkout OFF)
+if(EXISTS ${PROJECT_SOURCE_DIR}/.git)
+  set(git_checkout ON)
+endif()
+option(MAITRED_WERROR "treat compiler warnings as errors (default: only in a git checkout)" ${git_checkout})
 
 # The three warnings that are off fight the house style: designated initialisers leave fields zero on purpose.
-add_compile_options(-Wall -Wextra -Werror -Wpedantic -Wshadow -Wstrict-prototypes -Wmissing-prototypes
+add_compile_options(-Wall -Wextra $<$<BOOL:${MAITRED_WERROR}>:-Werror> -Wpedantic -Wshadow -Wstrict-prototypes -Wmissing-prototypes
   -Wvla -Wpointer-arith -Wwrite-strings -Wundef -Wno-missing-field-initializers -fno-strict-aliasing)
 add_compile_definitions(_GNU_SOURCE)
 # For testing the tests: one guard at a time can be taken away at run time (schemas/runtime/planted.h).
@@ -62,6 +69,9 @@ endif()
 
 find_package(PkgConfig REQUIRED)
 find_package(Threads REQUIRED)
+# The oldest supported version of each library is Debian 12's. node/store checks RocksDB, and client/src the two of libmaitre.
+pkg_check_modules(MINIMUM_VERSIONS REQUIRED libczmq>=4.2 libsodium>=1.0.18 libmicrohttpd>=0.9.75 jansson>=2.14 libcurl>=7.88
+  gnutls>=3.7 zlib>=1.2.13)
 
 # Many small functions in many rooms: one program at link time gives some percent of CPU back. Release builds alone, it takes time.
 if(CMAKE_BUILD_TYPE STREQUAL "Release" AND NOT MAITRED_SANITIZE)

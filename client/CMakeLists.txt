@@ -1,10 +1,8 @@
 # By itself (cmake -S client) or inside another project: libmaitre alone, from libzmq and libcbor. Else one of maitred's rooms.
 cmake_minimum_required(VERSION 3.25)
 if(NOT COMMAND maitred_room)
-  file(STRINGS include/maitre.h version REGEX "^#define MAITRE_VERSION_[A-Z]+ [0-9]+$")
-  string(REGEX REPLACE "[^0-9;]" "" version "${version}")
-  string(REPLACE ";" "." version "${version}")
-  project(maitre VERSION ${version} LANGUAGES C)
+  include(version.cmake)
+  project(maitre VERSION ${maitre_version} LANGUAGES C)
   if(PROJECT_IS_TOP_LEVEL AND NOT CMAKE_BUILD_TYPE)
     set(CMAKE_BUILD_TYPE RelWithDebInfo)
   endif()

@@ -2,7 +2,7 @@
 if(NOT MAITRED_TESTS)
   return()
 endif()
-pkg_check_modules(CMOCKA REQUIRED IMPORTED_TARGET cmocka)
+pkg_check_modules(CMOCKA REQUIRED IMPORTED_TARGET cmocka>=1.1.5)
 
 # Labels select the tiers of scripts/test (node/contributing.md, "Test tiers"):
 #   long    runs only with --all

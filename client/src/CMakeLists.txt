@@ -3,8 +3,8 @@
 include(GNUInstallDirs)
 include(CMakePackageConfigHelpers)
 find_package(PkgConfig REQUIRED)
-pkg_check_modules(LIBZMQ REQUIRED IMPORTED_TARGET GLOBAL libzmq)
-pkg_check_modules(LIBCBOR REQUIRED IMPORTED_TARGET GLOBAL libcbor)
+pkg_check_modules(LIBZMQ REQUIRED IMPORTED_TARGET GLOBAL libzmq>=4.3)
+pkg_check_modules(LIBCBOR REQUIRED IMPORTED_TARGET GLOBAL libcbor>=0.8)
 
 cmake_path(SET root NORMALIZE ${CMAKE_CURRENT_SOURCE_DIR}/../..)
 file(GLOB sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/*.c)
@@ -60,7 +60,8 @@ endif()
 set(package ${CMAKE_INSTALL_LIBDIR}/cmake/maitre)
 file(RELATIVE_PATH pc_to_prefix /${CMAKE_INSTALL_LIBDIR}/pkgconfig /) # which may be deeper than lib/
 configure_file(maitre.pc.in ${CMAKE_CURRENT_BINARY_DIR}/maitre.pc @ONLY)
-write_basic_package_version_file(${CMAKE_CURRENT_BINARY_DIR}/maitre-config-version.cmake COMPATIBILITY SameMinorVersion)
+# Releases only add to the interface, so this one satisfies a request for any earlier one with the same soname.
+write_basic_package_version_file(${CMAKE_CURRENT_BINARY_DIR}/maitre-config-version.cmake COMPATIBILITY SameMajorVersion)
 install(TARGETS ${installed} EXPORT maitre-targets
   LIBRARY DESTINATION ${CMAKE_INSTALL_LIBDIR} COMPONENT library NAMELINK_COMPONENT development
   ARCHIVE DESTINATION ${CMAKE_INSTALL_LIBDIR} COMPONENT development)

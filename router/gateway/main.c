@@ -83,7 +83,7 @@ static void take_options (struct gateway_options *options, int argc, char **argv
         {"timeout", 1, NULL, TIMEOUT}, {"body-max", 1, NULL, BODY}, {"connections", 1, NULL, CONNECTIONS},
         {"address-rate", 1, NULL, ADDRESS_RATE}, {"token-rate", 1, NULL, TOKEN_RATE},
         {"trust-proxy", 0, NULL, TRUST_PROXY}, {"pid-file", 1, NULL, PID}, {"key-file", 1, NULL, KEY_FILE},
-        {"cards", 0, NULL, CARDS}, {"help", 0, NULL, HELP}, {0}};
+        {"cards", 0, NULL, CARDS}, {"version", 0, NULL, 'V'}, {"help", 0, NULL, HELP}, {0}};
     *options = (struct gateway_options){
         .host = "127.0.0.1", .port = 8080, .deadline_ms = 5000, .body_max = 262144, .connections_max = 4000};
     for (int option; (option = getopt_long (argc, argv, "h", names, NULL)) != -1;) {
@@ -146,6 +146,8 @@ static void take_options (struct gateway_options *options, int argc, char **argv
         case CARDS:
             options->cards = true;
             break;
+        case 'V':
+            program_version ("maitre-gateway");
         case HELP:
         case 'h':
             fputs (usage, stdout);

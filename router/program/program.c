@@ -10,6 +10,12 @@ void program_fail (const char *what, const char *why)
     exit (2);
 }
 
+void program_version (const char *name)
+{
+    printf ("%s %s\n", name, MAITRED_VERSION);
+    exit (0);
+}
+
 uint32_t program_number (const char *option, const char *text, uint32_t low, uint32_t high)
 {
     char *end, why[80];

@@ -10,6 +10,9 @@
 /* "maitre-gateway: WHAT WHY", and exit code 2. */
 __attribute__ ((noreturn)) void program_fail (const char *what, const char *why);
 
+/* Answers --version: prints the name of the program and the release, and exits with 0. */
+__attribute__ ((noreturn)) void program_version (const char *name);
+
 /* A whole number within bounds, or the end. */
 uint32_t program_number (const char *option, const char *text, uint32_t low, uint32_t high);
 

@@ -9,6 +9,7 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
+#include "router/program/program.h"
 #include "router/wedding/wedding.h"
 
 #define DRAIN_S 20 /* for requests under way when the program is told to stop */
@@ -85,7 +86,7 @@ static void take_options (struct wedding *wedding, struct places *places, int ar
 {
     static const struct option names[] = {{"class", 1, NULL, 'f'}, {"cluster", 1, NULL, 'c'}, {"listen", 1, NULL, 'l'},
         {"url", 1, NULL, 'w'}, {"unavailable", 1, NULL, 'u'}, {"delay", 1, NULL, 'd'}, {"pace", 1, NULL, 'p'},
-        {"help", 0, NULL, 'h'}, {0}};
+        {"version", 0, NULL, 'V'}, {"help", 0, NULL, 'h'}, {0}};
     for (int option; (option = getopt_long (argc, argv, "h", names, NULL)) != -1;) {
         if (option == 'f')
             places->file = optarg;
@@ -103,6 +104,8 @@ static void take_options (struct wedding *wedding, struct places *places, int ar
         else if (option == 'p')
             wedding->pace_us =
                 (uint64_t) (1e6 * number (optarg, "s", 60, "--pace", "must be a time up to 60s, for example 1s"));
+        else if (option == 'V')
+            program_version ("maitre-wedding");
         else if (option == 'h')
             fputs (usage, stdout);
         if (option == 'h' || option == '?')

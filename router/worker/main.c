@@ -167,6 +167,8 @@ static void take_option (struct worker_options *options, int option)
     case 'P':
         options->pid_file = optarg;
         break;
+    case 'V':
+        program_version ("maitre-worker");
     case 'h':
         fputs (usage, stdout);
         exit (0);
@@ -182,7 +184,7 @@ static void take_options (struct worker_options *options, int argc, char **argv)
         {"outcodes", 1, NULL, 'o'}, {"hooks", 1, NULL, 'w'}, {"mail", 1, NULL, 's'}, {"mail-from", 1, NULL, 'f'},
         {"mail-login", 1, NULL, 'l'}, {"site", 1, NULL, 'S'}, {"payments", 1, NULL, 'y'},
         {"payments-key", 1, NULL, 'Y'}, {"round", 1, NULL, 'R'}, {"retry", 1, NULL, 'r'}, {"attempts", 1, NULL, 'a'},
-        {"lease", 1, NULL, 't'}, {"pid-file", 1, NULL, 'P'}, {"help", 0, NULL, 'h'}, {0}};
+        {"lease", 1, NULL, 't'}, {"pid-file", 1, NULL, 'P'}, {"version", 0, NULL, 'V'}, {"help", 0, NULL, 'h'}, {0}};
     *options = (struct worker_options){.retry_ms = 1000, .attempts_max = 16, .lease_ms = 5000, .round_ms = 3600000};
     for (int option; (option = getopt_long (argc, argv, "h", names, NULL)) != -1;)
         take_option (options, option);

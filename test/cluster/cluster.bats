@@ -23,6 +23,17 @@ status_row() { cluster status | awk -v n="$1" '$1 == n'; }
   same 3 "$(ask 'nodes.#' cluster members)"
 }
 
+@test "every program has the same version, and cluster status shows it for every node" {
+  version=$(awk '/^#define MAITRE_VERSION_/ {print $3}' "$ROOT/client/include/maitre.h" | paste -sd. -)
+  for program in maitre maitred maitre-gateway maitre-worker maitre-wedding; do
+    same "$program $version" "$("$BIN/$program" --version)"
+  done
+  all_shown() { [ "$(maitre cluster status --json | jq -r '[.nodes[].version] | join(" ")')" = "$version $version $version" ]; }
+  until_true 10 all_shown
+  all_printed() { [ "$(maitre cluster status | grep -c " alive .* $version")" = 3 ]; }
+  until_true 10 all_printed
+}
+
 @test "up again: nothing is started twice" {
   before=$(node_pid 1)/$(node_pid 2)/$(node_pid 3)
   cluster up

@@ -17,8 +17,9 @@ static json_int_t number_of (const json_t *object, const char *key)
     return json_integer_value (json_object_get (object, key));
 }
 
-static void collect_from (struct maitre *client, uint32_t node, json_t *status)
+static void collect_from (struct maitre *client, json_t *row, json_t *status)
 {
+    uint32_t node = (uint32_t) number_of (row, "node");
     struct status_request request = {.has_shards = false};
     struct status_reply *reply = NULL;
     struct maitre_call_options options;
@@ -27,6 +28,8 @@ static void collect_from (struct maitre *client, uint32_t node, json_t *status)
     options.deadline_ms = ASK_TIMEOUT_MS;
     if (cli_ask (client, METHOD_NUMBER_CLUSTER_STATUS, &request, &options, (void **) &reply) != MAITRE_OK)
         return;
+    if (reply->node == node)
+        json_object_set_new (row, "version", json_stringn ((const char *) reply->version.data, reply->version.len));
     for (size_t i = 0; reply->node == node && i < reply->stalled_count; i++) {
         if (json_object_get (status, "stalled") == NULL)
             json_object_set_new (status, "stalled", json_array ());
@@ -41,10 +44,10 @@ void cluster_stalled_collect (struct maitre *client, json_t *status)
 {
     const json_t *nodes = json_object_get (status, "nodes");
     for (size_t i = 0; i < json_array_size (nodes); i++) {
-        const json_t *row = json_array_get (nodes, i);
+        json_t *row = json_array_get (nodes, i);
         const char *state = json_string_value (json_object_get (row, "state"));
         if (number_of (row, "node") != number_of (status, "node") && state != NULL && strcmp (state, "alive") == 0)
-            collect_from (client, (uint32_t) number_of (row, "node"), status);
+            collect_from (client, row, status);
     }
 }
 

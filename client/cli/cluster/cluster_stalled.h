@@ -4,7 +4,7 @@
 
 #include "client/cli/base/cli.h"
 
-/* A node reports only its own replicas. Asks the other live nodes of `status`, and adds theirs to it. */
+/* A node reports only its own replicas and version. Asks the other live nodes of `status`, and adds theirs to it. */
 void cluster_stalled_collect (struct maitre *client, json_t *status);
 
 /* Prints each stalled replica of `status`, and how to resolve it. */
