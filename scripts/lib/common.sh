@@ -5,7 +5,7 @@ MAITRED_ROOT=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
 
 BUILD_PACKAGES=(gcc g++ libc6-dev cmake ninja-build pkg-config libzmq3-dev libczmq-dev libcbor-dev librocksdb-dev libsodium-dev libmimalloc-dev
   libmicrohttpd-dev libcurl4-gnutls-dev libgnutls28-dev libjansson-dev libcsv-dev libsnappy-dev liblz4-dev libzstd-dev libbz2-dev zlib1g-dev libgflags-dev)
-TEST_PACKAGES=(libcmocka-dev bats clang libclang-rt-14-dev clang-format clang-tidy python3-cbor2 python3-zmq libcap2-bin procps jq shellcheck xz-utils curl openssl)
+TEST_PACKAGES=(libcmocka-dev bats clang libclang-rt-14-dev clang-format clang-tidy python3-cbor2 python3-zmq libcap2-bin procps jq shellcheck pyflakes3 xz-utils curl openssl)
 # What a chaos run calls; a campaign keeps copies.
 CHAOS_PROGRAMS=(maitred maitre test/chaos/chaos_nemesis test/chaos/chaos_load test/chaos/chaos_feed test/chaos/chaos_check)
 # What may be there without being a package.
@@ -16,20 +16,50 @@ TEST_PACKAGES+=(python3-requests)
 say() { printf '%s\n' "$*" >&2; }
 die() { printf 'error: %s\n' "$*" >&2; exit 1; }
 
+has_apt() { command -v apt-get >/dev/null && command -v dpkg-query >/dev/null; }
+
+# has_header FILE: the C compiler finds it, by itself or under the environment's CMAKE_PREFIX_PATH.
+has_header() {
+  local prefixes
+  IFS=: read -ra prefixes <<<"${CMAKE_PREFIX_PATH:-}"
+  prefixes=("${prefixes[@]/%//include}")
+  printf '#if !__has_include(<%s>)\n#error\n#endif\n' "$1" | "${CC:-cc}" "${prefixes[@]/#/-I}" -E - >/dev/null 2>&1
+}
+
+# package_provided NAME: on a system without apt, what the project uses of this Debian package is there.
+package_provided() {
+  local -A headers=([libc6-dev]=stdio.h [libzmq3-dev]=zmq.h [libczmq-dev]=czmq.h [libcbor-dev]=cbor.h [librocksdb-dev]=rocksdb/c.h
+    [libsodium-dev]=sodium.h [libmimalloc-dev]=mimalloc.h [libmicrohttpd-dev]=microhttpd.h [libcurl4-gnutls-dev]=curl/curl.h
+    [libgnutls28-dev]=gnutls/gnutls.h [libjansson-dev]=jansson.h [libcsv-dev]=csv.h [zlib1g-dev]=zlib.h [libcmocka-dev]=cmocka.h)
+  local -A programs=([ninja-build]=ninja [libclang-rt-14-dev]=clang [libcap2-bin]=capsh [procps]=ps [xz-utils]=xz [nodejs]=node
+    [iproute2]=ip [dpkg-dev]=dpkg-shlibdeps [systemd]=systemctl)
+  case $1 in
+    libsnappy-dev|liblz4-dev|libzstd-dev|libbz2-dev|libgflags-dev) ;; # only for linking Debian's static RocksDB
+    python3-*) python3 -c "import ${1#python3-}" 2>/dev/null ;;
+    pyflakes3) command -v pyflakes3 || command -v pyflakes ;;
+    *) if [ -n "${headers[$1]:-}" ]; then has_header "${headers[$1]}"; else command -v "${programs[$1]:-$1}"; fi ;;
+  esac >/dev/null
+}
+
 packages_missing() {
   local package
   for package in "$@"; do
     [ "$package" != python3-requests ] || ! python3 -c 'import requests' 2>/dev/null || continue
-    dpkg-query -W -f='${db:Status-Abbrev}' "$package" 2>/dev/null | grep -q '^ii' || printf '%s\n' "$package"
+    if has_apt; then
+      dpkg-query -W -f='${db:Status-Abbrev}' "$package" 2>/dev/null | grep -q '^ii'
+    else
+      package_provided "$package"
+    fi || printf '%s\n' "$package"
   done
 }
 
 # packages_need NAME...: installs what is missing by apt and says so; needs no root where nothing is missing.
+# Without apt, it names what is missing and exits.
 packages_need() {
   local missing
-  command -v dpkg-query >/dev/null || die "this system has no dpkg; maitred builds on Debian 12: use a Debian 12 machine or container"
   mapfile -t missing < <(packages_missing "$@")
   [ ${#missing[@]} -eq 0 ] && return 0
+  has_apt || die "this system has no apt; install its equivalents of these missing Debian packages: ${missing[*]}"
   say "installing by apt: ${missing[*]}"
   local sudo=()
   if [ "$(id -u)" != 0 ]; then
@@ -46,6 +76,22 @@ packages_need() {
   fi
   rm -f "$log"
 }
+
+# npm_install SOURCE FOLDER: installs the packages of SOURCE/package-lock.json in FOLDER, unless they are there already.
+npm_install() (
+  local wanted=("$1/package.json" "$1/package-lock.json")
+  mkdir -p "$2" && exec {lock}>"$2/lock" && flock "$lock" || exit 1 # tests that run side by side share the folder
+  cat "${wanted[@]}" | cmp -s - "$2/installed" && exit 0
+  command -v npm >/dev/null || packages_need nodejs npm
+  rm -f "$2/installed" && cp "${wanted[@]}" "$2" || exit 1
+  say "installing npm packages in $2"
+  (cd "$2" && npm ci --ignore-scripts --prefer-offline --no-audit --no-fund --fetch-retries=1 --loglevel=error) >"$2/log" 2>&1 ||
+    { tail -n 10 "$2/log" >&2; die "npm could not install them; the lines above say why"; }
+  cat "${wanted[@]}" >"$2/installed"
+)
+
+# npm_tools BUILD: the linters and the tools of the tests, in BUILD/npm.
+npm_tools() { npm_install "$MAITRED_ROOT/test/npm" "$1/npm"; }
 
 # build_tree FOLDER [CMake option ...]: configures once and builds everything, or $BUILD_TARGET; prints the end of the log when it fails.
 build_tree() {

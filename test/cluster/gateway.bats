@@ -25,22 +25,20 @@ mjs() { node --test --test-reporter=tap "$BATS_TEST_DIRNAME/gateway/$1.mjs" 3>&-
   mjs http
 }
 
-# tool NAME@VERSION ...: packages of npm, kept in the build folder.
-tool() {
-  local one missing=()
+# The packages of test/npm, kept in the build folder.
+need_tools() {
   tools=$BIN/npm
-  for one in "$@"; do [ -d "$tools/node_modules/${one%@*}" ] || missing+=("$one"); done
-  [ ${#missing[@]} = 0 ] || npm install --prefix "$tools" --no-audit --no-fund --silent "${missing[@]}" 3>&-
+  npm_tools "$BIN" 3>&-
 }
 
 @test "openapi.json is valid to a public validator" {
-  tool @redocly/cli@2
+  need_tools
   curl -sf "$MAITRE_URL/openapi.json" >"$BATS_TEST_TMPDIR/openapi.json"
   REDOCLY_TELEMETRY=off "$tools/node_modules/.bin/redocly" lint --skip-rule info-license "$BATS_TEST_TMPDIR/openapi.json" 3>&-
 }
 
 @test "a client that a program made of openapi.json books a room" {
-  tool @hey-api/openapi-ts@0 typescript@5 esbuild@0 @types/node@20
+  need_tools
   new_offer "$(new_provider)" --kind room --name Double --price 9000 --bucket-kind night --first 20820 --last 21184
   rm -rf "$tools/book"
   mkdir "$tools/book"
@@ -56,7 +54,7 @@ tool() {
 }
 
 @test "other services verify access tokens by a public library" {
-  tool jose@6
+  need_tools
   cp "$BATS_TEST_DIRNAME/gateway/jwt.mjs" "$BATS_TEST_DIRNAME/gateway/door.mjs" "$tools/"
   node --test --test-reporter=tap "$tools/jwt.mjs" 3>&-
 }

@@ -3,7 +3,7 @@
 load helpers
 
 setup_file() {
-  "$ROOT/scripts/site" --bin "$BIN" --check || return 1
+  "$ROOT/scripts/site" --bin "$BIN" && npm_tools "$BIN" || return 1
   cluster_new 3 --gateway --faults || return 1
   eval "$(cluster env)"
   PATH=$BIN:$PATH "$ROOT/scripts/town" || return 1

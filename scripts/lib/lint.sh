@@ -1,0 +1,35 @@
+# The linters for everything but C. Sourced after common.sh; the functions run in the root of the repository.
+# shellcheck shell=bash
+
+# lint_files SUFFIXES [INTERPRETERS]: the files with one of these suffixes or interpreters (a|b), except the exempt ones.
+lint_files() {
+  find . \( -name .git -o -path './build*' -o -name node_modules -o -path ./test/fuzz/corpus \) -prune -o -type f -printf '%P\n' |
+    grep -vxFf scripts/lib/lint-exempt.txt | sort |
+    LC_ALL=C awk -v suffix="[.]($1)\$" -v interpreter="${2:-}" '
+      $0 ~ suffix { print; next }
+      interpreter != "" { if ((getline first <$0) > 0 && first ~ "^#!.*[ /](" interpreter ")( |$)") print; close($0) }'
+}
+
+lint_shell() {
+  lint_files 'sh|bash|bats' 'sh|bash|bats' | xargs -r -d '\n' -P "$(nproc)" -n 8 shellcheck
+}
+
+lint_python() {
+  lint_files py 'python3?' | xargs -r -d '\n' "$(command -v pyflakes3 || echo pyflakes)"
+}
+
+# lint_javascript BUILD: JavaScript and TypeScript, tests included.
+lint_javascript() {
+  lint_files '[cm]?[jt]s|[jt]sx' | NODE_PATH=$(realpath "$1/npm/node_modules") \
+    xargs -r -d '\n' "$1/npm/node_modules/.bin/eslint" --config scripts/lib/eslint.config.cjs --max-warnings 0
+}
+
+# lint_types BUILD: the site by its tsconfig.json, and any other TypeScript outside test/ as a program for Node.js.
+lint_types() {
+  local tsc=$1/npm/node_modules/.bin/tsc status=0
+  "$tsc" -p router/gateway/site || status=1
+  lint_files '[cm]?ts|tsx' | sed -E '/^(test|router\/gateway\/site)\//d' |
+    xargs -r -d '\n' "$tsc" --noEmit --strict --skipLibCheck --target es2022 --module nodenext --jsx preserve \
+      --allowImportingTsExtensions --typeRoots "$1/npm/node_modules/@types" --types node || status=1
+  return $status
+}
