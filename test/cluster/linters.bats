@@ -5,7 +5,7 @@ load helpers
 setup() {
   copy=$BATS_TEST_TMPDIR/copy
   mkdir -p "$copy/router/gateway/site"
-  (cd "$ROOT" && cp -R --parents scripts/check scripts/lib test/npm router/gateway/site/tsconfig.json "$copy")
+  (cd "$ROOT" && cp -R --parents .shellcheckrc scripts/check scripts/lib test/npm router/gateway/site/tsconfig.json "$copy")
   echo 'export const one = 1;' >"$copy/router/gateway/site/good.js"
 }
 
