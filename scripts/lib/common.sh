@@ -28,16 +28,16 @@ has_header() {
 
 # package_provided NAME: on a system without apt, what the project uses of this Debian package is there.
 package_provided() {
-  local -A headers=([libc6-dev]=stdio.h [libzmq3-dev]=zmq.h [libczmq-dev]=czmq.h [libcbor-dev]=cbor.h [librocksdb-dev]=rocksdb/c.h
+  local -A package_header=([libc6-dev]=stdio.h [libzmq3-dev]=zmq.h [libczmq-dev]=czmq.h [libcbor-dev]=cbor.h [librocksdb-dev]=rocksdb/c.h
     [libsodium-dev]=sodium.h [libmimalloc-dev]=mimalloc.h [libmicrohttpd-dev]=microhttpd.h [libcurl4-gnutls-dev]=curl/curl.h
     [libgnutls28-dev]=gnutls/gnutls.h [libjansson-dev]=jansson.h [libcsv-dev]=csv.h [zlib1g-dev]=zlib.h [libcmocka-dev]=cmocka.h)
-  local -A programs=([ninja-build]=ninja [libclang-rt-14-dev]=clang [libcap2-bin]=capsh [procps]=ps [xz-utils]=xz [nodejs]=node
+  local -A package_program=([ninja-build]=ninja [libclang-rt-14-dev]=clang [libcap2-bin]=capsh [procps]=ps [xz-utils]=xz [nodejs]=node
     [iproute2]=ip [dpkg-dev]=dpkg-shlibdeps [systemd]=systemctl)
   case $1 in
     libsnappy-dev|liblz4-dev|libzstd-dev|libbz2-dev|libgflags-dev) ;; # only for linking Debian's static RocksDB
     python3-*) python3 -c "import ${1#python3-}" 2>/dev/null ;;
     pyflakes3) command -v pyflakes3 || command -v pyflakes ;;
-    *) if [ -n "${headers[$1]:-}" ]; then has_header "${headers[$1]}"; else command -v "${programs[$1]:-$1}"; fi ;;
+    *) if [ -n "${package_header[$1]:-}" ]; then has_header "${package_header[$1]}"; else command -v "${package_program[$1]:-$1}"; fi ;;
   esac >/dev/null
 }
 
