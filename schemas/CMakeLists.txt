@@ -1,4 +1,4 @@
-foreach(room runtime codegen generated zone)
+foreach(room runtime codegen generated formats zone)
   if(EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/${room}/CMakeLists.txt)
     add_subdirectory(${room})
   endif()

@@ -8,7 +8,8 @@ pkg_check_modules(LIBCBOR REQUIRED IMPORTED_TARGET GLOBAL libcbor>=0.8)
 
 cmake_path(SET root NORMALIZE ${CMAKE_CURRENT_SOURCE_DIR}/../..)
 file(GLOB sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/*.c)
-file(GLOB schema_sources CONFIGURE_DEPENDS ${root}/schemas/runtime/*.c ${root}/schemas/generated/*.c)
+file(GLOB schema_sources CONFIGURE_DEPENDS ${root}/schemas/runtime/*.c ${root}/schemas/generated/*.c
+  ${root}/schemas/formats/*.c)
 list(FILTER schema_sources EXCLUDE REGEX "/web\\.c$") # the gateway's table
 
 add_library(maitre_objects OBJECT ${sources} ${schema_sources})

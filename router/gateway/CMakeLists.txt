@@ -1,7 +1,7 @@
 pkg_check_modules(GATEWAY REQUIRED IMPORTED_TARGET libmicrohttpd jansson libsodium zlib gnutls)
 
 # One library for each folder, from the bottom to the top.
-maitred_folder(gateway json maitre zone generated runtime PkgConfig::GATEWAY)
+maitred_folder(gateway json maitre formats zone generated runtime PkgConfig::GATEWAY)
 maitred_folder(gateway exchange gateway_json route)
 maitred_folder(gateway api gateway_exchange)
 maitred_folder(gateway docs gateway_exchange)

@@ -6,7 +6,7 @@
 #include "client/cli/arguments/arguments.h"
 #include "client/cli/bookings/bookings.h"
 #include "client/cli/connection/connection.h"
-#include "client/cli/formats/money.h"
+#include "schemas/formats/money.h"
 #include "client/cli/names/show.h"
 #include "client/cli/output/output.h"
 #include "client/cli/requests/cli_json.h"

@@ -4,7 +4,7 @@
 
 #include "client/cli/bookings/bookings.h"
 #include "client/cli/connection/connection.h"
-#include "client/cli/formats/money.h"
+#include "schemas/formats/money.h"
 #include "client/cli/names/guest_note.h"
 #include "client/cli/names/show.h"
 #include "client/cli/requests/booking_find.h"

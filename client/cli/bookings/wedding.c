@@ -6,7 +6,7 @@
 #include "client/cli/arguments/arguments.h"
 #include "client/cli/bookings/bookings.h"
 #include "client/cli/connection/connection.h"
-#include "client/cli/formats/date.h"
+#include "client/cli/formats/date_show.h"
 #include "client/cli/formats/text.h"
 #include "client/cli/names/directory.h"
 #include "client/cli/output/output.h"

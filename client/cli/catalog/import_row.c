@@ -5,7 +5,7 @@
 
 #include "client/cli/catalog/import.h"
 #include "client/cli/connection/connection.h"
-#include "client/cli/formats/money.h"
+#include "schemas/formats/money.h"
 #include "client/cli/formats/prices.h"
 #include "client/cli/formats/text.h"
 #include "client/cli/names/show.h"

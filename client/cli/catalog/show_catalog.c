@@ -4,8 +4,8 @@
 
 #include "client/cli/catalog/catalog.h"
 #include "client/cli/connection/connection.h"
-#include "client/cli/formats/date.h"
-#include "client/cli/formats/money.h"
+#include "client/cli/formats/date_show.h"
+#include "schemas/formats/money.h"
 #include "client/cli/formats/prices.h"
 #include "client/cli/names/show.h"
 

@@ -9,7 +9,7 @@
 #include "client/cli/commands/cli_verbs.h"
 #include "client/cli/commands/show_reply.h"
 #include "client/cli/connection/connection.h"
-#include "client/cli/formats/money.h"
+#include "schemas/formats/money.h"
 #include "client/cli/names/guest_note.h"
 #include "client/cli/names/show.h"
 #include "client/cli/output/output.h"

@@ -6,8 +6,8 @@
 
 #include "client/cli/catalog/catalog.h"
 #include "client/cli/commands/show_reply.h"
-#include "client/cli/formats/date.h"
-#include "client/cli/formats/money.h"
+#include "client/cli/formats/date_show.h"
+#include "schemas/formats/money.h"
 #include "client/cli/formats/prices.h"
 #include "client/cli/names/guest_note.h"
 #include "client/cli/names/show.h"

@@ -6,7 +6,7 @@
 #include <stdlib.h>
 #include <time.h>
 
-#include "client/cli/formats/date.h"
+#include "client/cli/formats/date_show.h"
 #include "client/cli/formats/json_value.h"
 #include "schemas/generated/auth.h"
 #include "schemas/zone/zone_file.h"

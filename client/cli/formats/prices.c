@@ -3,7 +3,7 @@
 #include <string.h>
 #include <strings.h>
 
-#include "client/cli/formats/money.h"
+#include "schemas/formats/money.h"
 #include "client/cli/formats/prices.h"
 
 static const char *skip (const char *text)

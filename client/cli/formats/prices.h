@@ -7,7 +7,7 @@
 
 #include <stdio.h>
 
-#include "client/cli/formats/date.h"
+#include "client/cli/formats/date_show.h"
 
 #define PRICES_MAX PUT_OFFER_REQUEST_PRICES_COUNT_MAX
 #define PRICES_WHY_SIZE 200

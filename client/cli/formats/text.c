@@ -13,26 +13,6 @@
 #define ACCENTS_MAX 4
 #define SHOWN_SIZE 16
 
-int32_t text_next (const char **at)
-{
-    const uint8_t *in = (const uint8_t *) *at;
-    int more = in[0] < 0x80 ? 0 : in[0] >= 0xc2 && in[0] < 0xe0 ? 1 : in[0] >= 0xe0 && in[0] < 0xf0 ? 2 : 3;
-    int32_t out = more == 0 ? in[0] : in[0] & (0x3f >> more);
-    *at += 1;
-    if ((in[0] >= 0x80 && in[0] < 0xc2) || in[0] > 0xf4)
-        return -1;
-    for (int i = 1; i <= more; i++) {
-        if ((in[i] & 0xc0) != 0x80)
-            return -1;
-        out = out << 6 | (in[i] & 0x3f);
-    }
-    static const int32_t least[] = {0, 0x80, 0x800, 0x10000};
-    if (out < least[more] || out > 0x10ffff || (out >= 0xd800 && out < 0xe000))
-        return -1;
-    *at += more;
-    return out;
-}
-
 bool text_is_hidden (uint32_t c)
 {
     return character_is_hidden (c);
@@ -137,25 +117,13 @@ void text_print_part (FILE *out, const char **text, size_t width, bool fill)
     *text = next;
 }
 
-static bool is_space (int32_t c)
-{
-    return c == ' ' || (c >= '\t' && c <= '\r') || c == 0xa0 || c == 0x202f || c == 0x3000 ||
-           (c >= 0x2000 && c <= 0x200b) || c == 0xfeff;
-}
-
-void text_skip_spaces (const char **at)
-{
-    for (const char *next = *at; *next != '\0' && is_space (text_next (&next));)
-        *at = next;
-}
-
 char *text_trim (char *text)
 {
     const char *from = text, *end;
     text_skip_spaces (&from);
     end = from;
     for (const char *at = from; *at != '\0';)
-        if (!is_space (text_next (&at)))
+        if (!text_is_space (text_next (&at)))
             end = at;
     size_t len = (size_t) (end - from);
     memmove (text, from, len);
@@ -171,7 +139,7 @@ char *text_fold (const char *text)
     while (*text != '\0') {
         const char *from = text;
         int32_t c = text_next (&text);
-        if (is_space (c)) { /* a run of them is one, and none at the end */
+        if (text_is_space (c)) { /* a run of them is one, and none at the end */
             text_skip_spaces (&text);
             fputs (*text != '\0' ? " " : "", out);
         } else if (c < 0) {

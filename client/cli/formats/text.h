@@ -14,6 +14,8 @@
 #include <stdint.h>
 #include <stdio.h>
 
+#include "schemas/formats/text_scan.h"
+
 /* How many columns the visible form of the text takes. */
 size_t text_width (const char *text);
 
@@ -38,12 +40,6 @@ void text_print_line (FILE *out, const char *text);
 
 /* Whether a character must not reach a terminal as it is. */
 bool text_is_hidden (uint32_t character);
-
-/* The next character of well-formed UTF-8, or -1 for a byte that is none; moves *at behind it. *at must not be at its end. */
-int32_t text_next (const char **at);
-
-/* Moves behind spaces of every kind. */
-void text_skip_spaces (const char **at);
 
 /* Takes the spaces of every kind off both ends, in place; returns the text. */
 char *text_trim (char *text);

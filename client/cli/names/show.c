@@ -2,8 +2,8 @@
  */
 #include <stdlib.h>
 
-#include "client/cli/formats/date.h"
-#include "client/cli/formats/money.h"
+#include "client/cli/formats/date_show.h"
+#include "schemas/formats/money.h"
 #include "client/cli/names/guest_note.h"
 #include "client/cli/names/show.h"
 

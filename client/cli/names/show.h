@@ -5,7 +5,7 @@
 #ifndef MAITRE_SHOW_H
 #define MAITRE_SHOW_H
 
-#include "client/cli/formats/date.h"
+#include "client/cli/formats/date_show.h"
 #include "client/cli/names/directory.h"
 #include "client/cli/output/grid.h"
 #include "client/cli/formats/json_value.h"

@@ -2,7 +2,7 @@
  */
 #include <stdlib.h>
 
-#include "client/cli/formats/date.h"
+#include "client/cli/formats/date_show.h"
 #include "client/cli/formats/text.h"
 #include "client/cli/output/grid.h"
 #include "client/cli/output/output.h"

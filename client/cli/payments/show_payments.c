@@ -3,7 +3,7 @@
 #include <stdlib.h>
 
 #include "client/cli/connection/connection.h"
-#include "client/cli/formats/money.h"
+#include "schemas/formats/money.h"
 #include "client/cli/names/show.h"
 #include "client/cli/payments/payments.h"
 #include "client/cli/requests/booking_find.h"

@@ -3,7 +3,7 @@
 #include <stdlib.h>
 
 #include "client/cli/connection/connection.h"
-#include "client/cli/formats/date.h"
+#include "client/cli/formats/date_show.h"
 #include "client/cli/formats/text.h"
 #include "client/cli/names/guest_note.h"
 #include "client/cli/names/show.h"

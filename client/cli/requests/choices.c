@@ -3,7 +3,7 @@
 #include <ctype.h>
 #include <stdlib.h>
 
-#include "client/cli/formats/money.h"
+#include "schemas/formats/money.h"
 #include "client/cli/formats/text.h"
 
 #define BETWEEN " + " /* a dish and what is chosen of it */

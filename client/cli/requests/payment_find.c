@@ -2,7 +2,7 @@
 #include <stdlib.h>
 
 #include "client/cli/connection/connection.h"
-#include "client/cli/formats/money.h"
+#include "schemas/formats/money.h"
 #include "client/cli/output/output.h"
 #include "client/cli/requests/booking_find.h"
 #include "schemas/generated/pay.h"

@@ -3,7 +3,7 @@
 #include <stdlib.h>
 
 #include "client/cli/connection/connection.h"
-#include "client/cli/formats/date.h"
+#include "client/cli/formats/date_show.h"
 #include "client/cli/formats/json_value.h"
 #include "client/cli/formats/prices.h"
 #include "client/cli/formats/text.h"

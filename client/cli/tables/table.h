@@ -13,8 +13,8 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "client/cli/formats/date.h"
-#include "client/cli/formats/money.h"
+#include "client/cli/formats/date_show.h"
+#include "schemas/formats/money.h"
 
 #define TABLE_COLUMNS_MAX 24
 

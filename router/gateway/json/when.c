@@ -4,7 +4,8 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <time.h>
+
+#include "schemas/formats/date.h"
 
 #define LAST_S INT64_C (253402300799) /* of the year 9999 */
 
@@ -15,91 +16,34 @@ static void write_number (uint64_t number, char out[WHEN_TEXT_SIZE])
 
 void when_write (uint64_t time_ms, char out[WHEN_TEXT_SIZE])
 {
-    time_t seconds = (time_t) (time_ms / 1000);
-    struct tm date;
-    if (time_ms / 1000 > LAST_S || gmtime_r (&seconds, &date) == NULL) {
+    if (time_ms / 1000 > LAST_S) {
         write_number (time_ms, out);
         return;
     }
-    size_t len = strftime (out, WHEN_TEXT_SIZE, "%Y-%m-%dT%H:%M:%S", &date);
+    size_t len = strlen (date_format ((int64_t) (time_ms / 1000), "%Y-%m-%dT%H:%M:%S", out));
     if (time_ms % 1000 != 0)
         len += (size_t) snprintf (out + len, WHEN_TEXT_SIZE - len, ".%03u", (unsigned) (time_ms % 1000));
     snprintf (out + len, WHEN_TEXT_SIZE - len, "Z");
 }
 
-/* Exactly `digits` digits. */
-static bool take_number (const char **at, int digits, int *out)
-{
-    *out = 0;
-    for (int i = 0; i < digits; i++) {
-        if (**at < '0' || **at > '9')
-            return false;
-        *out = *out * 10 + (*(*at)++ - '0');
-    }
-    return true;
-}
-
-static bool take (const char **at, char c)
-{
-    bool there = **at == c;
-    *at += there;
-    return there;
-}
-
-/* A day of the calendar from 1970 on: timegm makes the 31st of April the 1st of May. */
-static bool take_date (const char **at, int64_t *seconds)
-{
-    struct tm date = {0};
-    if (!take_number (at, 4, &date.tm_year) || !take (at, '-') || !take_number (at, 2, &date.tm_mon) ||
-        !take (at, '-') || !take_number (at, 2, &date.tm_mday))
-        return false;
-    date.tm_year -= 1900;
-    date.tm_mon -= 1;
-    struct tm same = date;
-    *seconds = timegm (&same);
-    return *seconds >= 0 && same.tm_mday == date.tm_mday && same.tm_mon == date.tm_mon;
-}
-
-static bool take_offset (const char **at, int *offset_s)
-{
-    int hours, minutes;
-    *offset_s = 0;
-    if (take (at, 'Z') || take (at, 'z'))
-        return true;
-    int sign = **at == '-' ? -1 : 1;
-    if ((!take (at, '+') && !take (at, ' ') && !take (at, '-')) /* a query may have made a space of the plus */ ||
-        !take_number (at, 2, &hours) || !take (at, ':') || !take_number (at, 2, &minutes) || hours > 23 || minutes > 59)
-        return false;
-    *offset_s = sign * (hours * 60 + minutes) * 60;
-    return true;
-}
-
 bool when_read (const char *text, uint64_t *time_ms)
 {
-    const char *at = text;
-    int64_t seconds;
-    int hour, minute, second = 0, offset, milliseconds = 0;
-    if (!take_date (&at, &seconds) || (!take (&at, 'T') && !take (&at, 't') && !take (&at, ' ')) ||
-        !take_number (&at, 2, &hour) || !take (&at, ':') || !take_number (&at, 2, &minute))
+    size_t len = strlen (text);
+    if (len < strlen ("2027-01-31T18:00Z") || text[strlen ("2027-01-31T18")] != ':')
         return false;
-    if (take (&at, ':') && !take_number (&at, 2, &second))
+    char *copy = strdup (text);
+    if (copy == NULL)
         return false;
-    if (take (&at, '.')) {
-        int digits = 0;
-        for (; *at >= '0' && *at <= '9'; at++, digits++)
-            milliseconds = digits < 3 ? milliseconds * 10 + (*at - '0') : milliseconds;
-        for (int i = digits; i < 3; i++)
-            milliseconds *= 10;
-        if (digits == 0)
-            return false;
-    }
-    if (!take_offset (&at, &offset) || *at != '\0' || hour > 23 || minute > 59 || second > 59)
-        return false;
-    seconds += hour * ZONE_HOUR_S + minute * 60 + second - offset;
-    if (seconds < 0)
-        return false;
-    *time_ms = (uint64_t) seconds * 1000 + (uint64_t) milliseconds;
-    return true;
+    char *sign = copy + len - strlen ("+01:00");
+    if (*sign == ' ') /* a query may have made a space of the plus */
+        *sign = '+';
+    struct date date;
+    bool has_whole_offset = strchr ("+-", *sign) != NULL || strchr ("Zz", copy[len - 1]) != NULL;
+    bool valid = has_whole_offset && date_read (copy, DATE_ISO_ONLY, &date) == DATE_FINE && date_utc_ms (&date) >= 0;
+    free (copy);
+    if (valid)
+        *time_ms = (uint64_t) date_utc_ms (&date);
+    return valid;
 }
 
 /* "2027-07-01T18:00:00+01:00" */
@@ -140,15 +84,14 @@ static bool read_number (const char *text, uint64_t *out)
 
 const char *when_read_bucket (uint32_t bucket_s, const char *text, uint64_t *bucket)
 {
-    const char *at = text;
-    int64_t seconds;
+    struct date date;
     uint64_t time_ms;
     if (read_number (text, bucket))
         return NULL;
     if (bucket_s == ZONE_DAY_S) {
-        if (!take_date (&at, &seconds) || *at != '\0')
+        if (date_read (text, DATE_ISO_ONLY, &date) != DATE_FINE || date.hour >= 0)
             return "must be a date such as 2027-01-31: this offer is for nights";
-        *bucket = (uint64_t) seconds / ZONE_DAY_S;
+        *bucket = (uint64_t) date.day;
         return NULL;
     }
     if (bucket_s == 0)

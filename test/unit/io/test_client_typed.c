@@ -240,6 +240,8 @@ static void test_client_typed__dates_are_dates (void **state)
         {MAITRE_BUCKET_HOUR, "2027-03-28T09", "2027-03-28T09:00Z", 20905 * 24 + 9},
         {MAITRE_BUCKET_HOUR, "2027-03-28 09:00", "2027-03-28T09:00Z", 20905 * 24 + 9},
         {MAITRE_BUCKET_HOUR, "2027-03-28T00:30+01:30", "2027-03-27T23:00Z", 20905 * 24 - 1},
+        {MAITRE_BUCKET_HOUR, "2027-03-28T09:00:00Z", "2027-03-28T09:00Z", 20905 * 24 + 9},
+        {MAITRE_BUCKET_HOUR, "2027-03-28T11+02", "2027-03-28T09:00Z", 20905 * 24 + 9},
         {MAITRE_BUCKET_SLOT, "17", "17", 17},
         {MAITRE_BUCKET_SLOT, "4294967295", "4294967295", UINT32_MAX},
     };
@@ -251,7 +253,9 @@ static void test_client_typed__dates_are_dates (void **state)
         {MAITRE_BUCKET_NIGHT, ""}, {MAITRE_BUCKET_NIGHT, "1969-12-31"}, {MAITRE_BUCKET_HOUR, "2027-03-28"},
         {MAITRE_BUCKET_HOUR, "2027-03-28T24"}, {MAITRE_BUCKET_HOUR, "2027-03-28T09:30"},
         {MAITRE_BUCKET_HOUR, "1970-01-01T00+01"}, {MAITRE_BUCKET_SLOT, "4294967296"}, {MAITRE_BUCKET_SLOT, ""},
-        {MAITRE_BUCKET_SLOT, "-1"}};
+        {MAITRE_BUCKET_SLOT, "-1"}, {MAITRE_BUCKET_NIGHT, "24 Dec 2026"},
+        {MAITRE_BUCKET_HOUR, "2027-03-28T09:00+24:00"}, {MAITRE_BUCKET_HOUR, "2027-03-28T09:00:00.5Z"},
+        {MAITRE_BUCKET_HOUR, "2027-03-28T08:59:60Z"}};
     char text[MAITRE_TEXT_SIZE];
     uint32_t bucket = 7;
     for (size_t i = 0; i < sizeof good / sizeof *good; i++) {
@@ -270,10 +274,12 @@ static void test_client_typed__money_is_exact (void **state)
         const char *text, *currency, *shown;
         uint64_t minor;
     } good[] = {{"540", "GBP", "GBP 540.00", 54000}, {"GBP 540.5", "", "GBP 540.50", 54050},
-        {"0.07 EUR", "", "EUR 0.07", 7}, {"JPY 5400", "JPY", "JPY 5400", 5400}, {"1.234", "KWD", "KWD 1.234", 1234}};
+        {"0.07 EUR", "", "EUR 0.07", 7}, {"JPY 5400", "JPY", "JPY 5400", 5400}, {"1.234", "KWD", "KWD 1.234", 1234},
+        {"000000000000000000000000000007", "GBP", "GBP 7.00", 700}};
     static const char *const bad[][2] = {{"540.005", "GBP"}, {"5400.0", "JPY"}, {"-5", "GBP"}, {"1,000", "GBP"},
         {"", "GBP"}, {".", "GBP"}, {"5.", "GBP"}, {".5", "GBP"}, {"EUR 5", "GBP"}, {"5 pounds", "GBP"},
-        {"99999999999999999999", "GBP"}};
+        {"99999999999999999999", "GBP"}, {"1 000", "GBP"}, {"1.000.000", "GBP"}, {"1E+02", "GBP"}, {"£5", "GBP"},
+        {"EUR 5 GBP", "GBP"}};
     char text[MAITRE_TEXT_SIZE], currency[4];
     uint64_t minor = 7;
     for (size_t i = 0; i < sizeof good / sizeof *good; i++) {

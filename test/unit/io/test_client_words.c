@@ -8,10 +8,10 @@
 #include <locale.h>
 #include <stdlib.h>
 
-#include "client/cli/formats/date.h"
+#include "client/cli/formats/date_show.h"
 #include "client/cli/output/grid.h"
 #include "client/cli/formats/json_value.h"
-#include "client/cli/formats/money.h"
+#include "schemas/formats/money.h"
 #include "client/cli/formats/prices.h"
 #include "client/cli/formats/text.h"
 #include "schemas/generated/catalog.h"

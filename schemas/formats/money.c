@@ -5,10 +5,9 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "schemas/formats/money.h"
+#include "schemas/formats/text_scan.h"
 #include "schemas/runtime/currency.h"
-
-#include "client/cli/formats/money.h"
-#include "client/cli/formats/text.h"
 
 #define MINOR_MAX UINT64_C (1000000000000)
 
@@ -33,11 +32,11 @@ const char *money_show (uint64_t minor, const char *currency, char out[MONEY_TEX
 }
 
 /* Takes a sign or a code of a currency off the text. False: a word that is none. */
-static bool read_currency (const char **text, char currency[4])
+static bool read_currency (const char **text, bool strict, char currency[4])
 {
     static const char signs[][5] = {"£", "€", "$", "¥"}, codes[][4] = {"GBP", "EUR", "", "JPY"};
     text_skip_spaces (text);
-    for (size_t i = 0; i < sizeof signs / sizeof *signs; i++) {
+    for (size_t i = 0; !strict && i < sizeof signs / sizeof *signs; i++) {
         size_t len = strlen (signs[i]);
         if (strncmp (*text, signs[i], len) != 0)
             continue;
@@ -48,7 +47,7 @@ static bool read_currency (const char **text, char currency[4])
         return true;
     }
     size_t letters = 0;
-    while (isalpha ((unsigned char) (*text)[letters]))
+    while (strict ? isupper ((unsigned char) (*text)[letters]) : isalpha ((unsigned char) (*text)[letters]))
         letters++;
     if (letters != 0 && letters != 3)
         return false;
@@ -130,6 +129,10 @@ static enum money_verdict judge_marks (struct digits *digits, enum money_point p
     bool may_group = are_groups (digits, count);
     bool may_point = (last == '.' || last == ',') && are_groups (digits, count - 1) &&
                      (count == 1 || digits->marks[0].sign != last) && (decimal == '\0' || last == decimal);
+    if (point == MONEY_POINT_STRICT) {
+        may_group = count == 0;
+        may_point = count == 1 && last == '.' && digits->marks[0].at > 0;
+    }
     digits->whole = digits->count;
     if (digits->count == 0 || (!may_group && !may_point))
         return MONEY_NONE;
@@ -142,13 +145,16 @@ static enum money_verdict judge_marks (struct digits *digits, enum money_point p
 
 static enum money_verdict read_number (const char **text, enum money_point point, struct digits *digits)
 {
+    bool strict = point == MONEY_POINT_STRICT;
+    while (strict && **text == '0' && isdigit ((unsigned char) (*text)[1]))
+        ++*text; /* a field of fixed width may be longer than digits->all */
     read_digits (text, digits);
     const char *behind = *text;
     struct digits probe = *digits;
     read_exponent (&behind, &probe);
     digits->exponent = probe.exponent;
     enum money_verdict verdict = judge_marks (digits, point);
-    if (verdict == MONEY_FINE)
+    if (verdict == MONEY_FINE && !strict)
         read_exponent (text, digits);
     return digits->count == 0 ? MONEY_NONE : verdict;
 }
@@ -171,14 +177,21 @@ static enum money_verdict scale (const struct digits *digits, unsigned decimals,
 enum money_verdict money_read (const char *text, enum money_point point, uint64_t *minor, char currency[4])
 {
     struct digits digits;
-    if (!read_currency (&text, currency))
+    bool strict = point == MONEY_POINT_STRICT;
+    text_skip_spaces (&text);
+    const char *start = text;
+    if (!read_currency (&text, strict, currency))
         return MONEY_NONE;
+    bool may_have_suffix = !strict || text == start;
     enum money_verdict verdict = read_number (&text, point, &digits);
     if (verdict != MONEY_FINE)
         return verdict;
-    if (!read_currency (&text, currency) || *text != '\0')
+    if ((may_have_suffix && !read_currency (&text, strict, currency)) || *text != '\0')
         return MONEY_NONE;
-    return scale (&digits, currency_decimals (currency), minor);
+    unsigned decimals = currency_decimals (currency);
+    if (strict && digits.count > digits.whole + decimals)
+        return MONEY_FRACTION;
+    return scale (&digits, decimals, minor);
 }
 
 enum money_verdict money_read_count (const char *text, enum money_point point, uint64_t *count)

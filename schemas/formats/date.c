@@ -7,7 +7,7 @@
 #include <strings.h>
 #include <time.h>
 
-#include "client/cli/formats/date.h"
+#include "schemas/formats/date.h"
 
 #define DAY_S 86400
 
@@ -29,6 +29,43 @@ long date_days (int year, unsigned month, unsigned day)
         return -1;
     time_t seconds = timegm (&want);
     return gmtime_r (&seconds, &got) != NULL && got.tm_mday == (int) day ? seconds / DAY_S : -1;
+}
+
+int64_t date_utc_ms (const struct date *date)
+{
+    int64_t seconds = (int64_t) date->day * DAY_S + (date->hour >= 0 ? date->hour * 3600 + date->seconds : 0);
+    return (seconds - (date->has_offset ? date->offset : 0)) * 1000 + date->milliseconds;
+}
+
+/* Moves past `shape` if the text begins with it. A 9 in the shape stands for any digit. */
+static bool skip_shape (const char **text, const char *shape)
+{
+    const char *at = *text;
+    for (; *shape != '\0'; shape++, at++)
+        if (*shape == '9' ? !isdigit ((unsigned char) *at) : toupper ((unsigned char) *at) != *shape)
+            return false;
+    *text = at;
+    return true;
+}
+
+/* True if the text has the syntax that DATE_ISO_ONLY allows. The values are read and checked as for any other date. */
+static bool is_iso (const char *text)
+{
+    if (!skip_shape (&text, "9999-99-99"))
+        return false;
+    if (!skip_shape (&text, "T99") && !skip_shape (&text, " 99"))
+        return *text == '\0';
+    if (skip_shape (&text, ":99")) {
+        if (strncmp (text, ":60", 3) != 0) /* no leap seconds */
+            skip_shape (&text, ":99");
+        if (skip_shape (&text, ".9"))
+            text += strspn (text, "0123456789");
+    }
+    if (skip_shape (&text, "+99") || skip_shape (&text, "-99"))
+        skip_shape (&text, ":99");
+    else
+        skip_shape (&text, "Z");
+    return *text == '\0';
 }
 
 /* The number of the name that the text begins with (at least three letters of it), and its length. */
@@ -111,12 +148,12 @@ static enum date_verdict sort_parts (
 }
 
 /* "Z", "+01", "+0100", "-05:00" behind a time; nothing changes without one. */
-static void read_offset (const char **text, struct date *date)
+static void read_offset (const char **text, bool iso, struct date *date)
 {
     const char *at = *text + strspn (*text, " ");
     unsigned hours, minutes = 0;
     int used = 0;
-    if (*at == 'Z') {
+    if (*at == 'Z' || *at == 'z') {
         date->has_offset = true;
         *text = at + 1;
         return;
@@ -130,21 +167,22 @@ static void read_offset (const char **text, struct date *date)
     }
     date->has_offset = hours < 24 && minutes < 60;
     date->offset = (long) (hours * 3600 + minutes * 60) * (*at == '-' ? -1 : 1);
-    *text = end;
+    if (date->has_offset || !iso)
+        *text = end;
 }
 
 /* "", "T09", " 09:00", "9:30:00 pm", "T09:00Z". */
-static bool read_time (const char *text, struct date *date)
+static bool read_time (const char *text, bool iso, struct date *date)
 {
     unsigned part[3] = {0};
     int count = 0;
     *date = (struct date){.hour = -1};
     if (*text == '\0')
         return true;
-    if (*text != 'T' && *text != ' ' && *text != ',')
+    size_t gap = strspn (text, "Tt ,");
+    if (gap == 0)
         return false;
-    while (*text == ' ' || *text == ',' || *text == 'T')
-        text++;
+    text += gap;
     while (count < 3 && isdigit ((unsigned char) *text)) {
         char *end;
         part[count++] = (unsigned) strtoul (text, &end, 10);
@@ -155,14 +193,17 @@ static bool read_time (const char *text, struct date *date)
             break;
         text++;
     }
-    if (count == 3 && *text == '.')
-        text += 1 + strspn (text + 1, "0123456789");
+    if ((count == 3 || iso) && *text == '.') {
+        text++;
+        for (int weight = 100; isdigit ((unsigned char) *text); weight /= 10)
+            date->milliseconds += (*text++ - '0') * weight;
+    }
     text += *text == ' ';
     if (count > 0 && part[0] >= 1 && part[0] <= 12 && (strcasecmp (text, "am") == 0 || strcasecmp (text, "pm") == 0)) {
         part[0] = part[0] % 12 + (tolower ((unsigned char) *text) == 'p' ? 12 : 0);
         text += 2;
     }
-    read_offset (&text, date);
+    read_offset (&text, iso, date);
     date->hour = (int) part[0];
     date->seconds = (int) (part[1] * 60 + part[2]);
     return count > 0 && *text == '\0' && part[0] < 24 && part[1] < 60 && part[2] < 61;
@@ -174,6 +215,9 @@ enum date_verdict date_read (const char *text, enum date_order order, struct dat
     size_t len;
     int year;
     unsigned month, day;
+    bool iso = order == DATE_ISO_ONLY;
+    if (iso && !is_iso (text))
+        return DATE_NONE;
     if (find_name (text, weekdays, 7, &len) != 0) {
         text += len;
         text += strspn (text, "., ");
@@ -192,7 +236,7 @@ enum date_verdict date_read (const char *text, enum date_order order, struct dat
         if (verdict != DATE_FINE)
             return verdict;
     }
-    if (!read_time (text, date))
+    if (!read_time (text, iso, date))
         return DATE_NONE;
     date->day = date_days (year, month, day);
     return date->day >= 0 ? DATE_FINE : DATE_IMPOSSIBLE;
@@ -205,95 +249,11 @@ const char *date_why (enum date_verdict verdict)
     return why[verdict];
 }
 
-static const char *show (int64_t local, const char *format, char out[DATE_TEXT_SIZE])
+const char *date_format (int64_t local, const char *format, char out[DATE_TEXT_SIZE])
 {
     time_t seconds = (time_t) local;
     struct tm when;
     if (gmtime_r (&seconds, &when) == NULL || strftime (out, DATE_TEXT_SIZE, format, &when) == 0)
         snprintf (out, DATE_TEXT_SIZE, "?");
     return out[0] == ' ' ? out + 1 : out;
-}
-
-/* " +0100" */
-static void add_offset (long offset, char out[DATE_TEXT_SIZE])
-{
-    size_t used = strlen (out);
-    long minutes = labs (offset) / 60;
-    snprintf (out + used, DATE_TEXT_SIZE - used, " %c%02ld%02ld", offset < 0 ? '-' : '+', minutes / 60, minutes % 60);
-}
-
-const char *date_show_day (uint64_t day, char out[DATE_TEXT_SIZE])
-{
-    return show ((int64_t) (day * DAY_S), "%e %b %Y", out);
-}
-
-struct date date_at (const struct time_zone *zone, int64_t time)
-{
-    int64_t local = zone_local (zone, time), times[2];
-    struct date date = {
-        .day = (long) (local / DAY_S), .hour = (int) (local % DAY_S / 3600), .seconds = (int) (local % 3600)};
-    if (zone_times (zone, local, times) > 1) {
-        date.has_offset = true;
-        date.offset = (long) zone_offset (zone, time);
-    }
-    return date;
-}
-
-static const char *show_time (const struct time_zone *zone, int64_t time, char out[DATE_TEXT_SIZE])
-{
-    struct date date = date_at (zone, time);
-    const char *text = show (zone_local (zone, time), "%e %b %Y %H:%M", out);
-    if (date.has_offset)
-        add_offset (date.offset, out);
-    return text;
-}
-
-const char *date_show_ms (const struct time_zone *zone, uint64_t ms, char out[DATE_TEXT_SIZE])
-{
-    return show_time (zone, (int64_t) (ms / 1000), out);
-}
-
-const char *date_show_bucket (
-    const struct time_zone *zone, uint32_t bucket_s, uint64_t bucket, char out[DATE_TEXT_SIZE])
-{
-    if (bucket_s == ZONE_DAY_S)
-        return date_show_day (bucket, out);
-    if (bucket_s > 0)
-        return show_time (zone, (int64_t) (bucket * bucket_s), out);
-    snprintf (out, DATE_TEXT_SIZE, "slot %llu", (unsigned long long) bucket);
-    return out;
-}
-
-const char *date_write (const struct date *date, char out[DATE_TEXT_SIZE])
-{
-    int64_t local = (int64_t) date->day * DAY_S + (date->hour >= 0 ? date->hour * 3600 + date->seconds : 0);
-    const char *text = show (local, date->hour < 0 ? "%Y-%m-%d" : "%Y-%m-%d %H:%M", out);
-    if (date->hour >= 0 && date->has_offset)
-        add_offset (date->offset, out);
-    return text;
-}
-
-const char *date_bucket (
-    const struct time_zone *zone, const struct date *date, uint32_t bucket_s, bool last, uint64_t *bucket)
-{
-    if (date->hour < 0) {
-        *bucket = last ? zone_first_bucket (zone, (uint64_t) date->day + 1, bucket_s) - 1
-                       : zone_first_bucket (zone, (uint64_t) date->day, bucket_s);
-        return NULL;
-    }
-    if (bucket_s == ZONE_DAY_S)
-        return "has an hour, but this is booked by the night";
-    int64_t local = (int64_t) date->day * DAY_S + date->hour * 3600 + date->seconds, times[2];
-    unsigned count = date->has_offset ? 1 : zone_times (zone, local, times);
-    if (date->has_offset)
-        times[0] = local - date->offset;
-    if (count == 0)
-        return "does not exist: the clocks go forward then";
-    if (count > 1)
-        return "comes twice, as the clocks go back: write +0100 behind it, or how far ahead of UTC is meant";
-    if (times[0] < 0 || times[0] % bucket_s != 0)
-        return bucket_s == ZONE_HOUR_S ? "is no full hour: write one such as 2027-03-28T09"
-                                       : "lies between two times that can be booked: take a quarter or half hour";
-    *bucket = (uint64_t) times[0] / bucket_s;
-    return NULL;
 }

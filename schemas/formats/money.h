@@ -1,9 +1,10 @@
 /* Amounts as people write them: "GBP 540.00" for 54000 pence.
  *
- * Room: client/cli/formats, pure. Source of the decimals: ISO 4217.
+ * The only parser and formatter of amounts: libmaitre and the command line call it. Thread safety: no state.
+ * Source of the decimals: ISO 4217.
  */
-#ifndef MAITRE_MONEY_H
-#define MAITRE_MONEY_H
+#ifndef MAITRED_SCHEMAS_FORMATS_MONEY_H
+#define MAITRED_SCHEMAS_FORMATS_MONEY_H
 
 #include <stdbool.h>
 #include <stdint.h>
@@ -15,8 +16,10 @@ const char *money_show (uint64_t minor, const char *currency, char out[MONEY_TEX
 /* "540.00": without the currency. */
 const char *money_write (uint64_t minor, const char *currency, char out[MONEY_TEXT_SIZE]);
 
-/* How the decimals of "1.234" are marked; unknown: 1.234 and 1,234 are ambiguous, 12.50 and 12,50 are not. */
-enum money_point { MONEY_POINT_UNKNOWN, MONEY_POINT_DOT, MONEY_POINT_COMMA };
+/* How the decimals of "1.234" are marked; unknown: 1.234 and 1,234 are ambiguous, 12.50 and 12,50 are not.
+ * STRICT is for programs: digits with at most one dot, no more decimals than the currency has, and at most one
+ * currency code, in capitals. */
+enum money_point { MONEY_POINT_UNKNOWN, MONEY_POINT_DOT, MONEY_POINT_COMMA, MONEY_POINT_STRICT };
 enum money_verdict { MONEY_FINE, MONEY_NONE, MONEY_AMBIGUOUS, MONEY_FRACTION };
 
 /* Reads "540", "540.5", "1,540.00", "1 540,00", "£540", "GBP 540.00", "540 EUR". A currency in the text goes to `currency` (4 bytes), which says
