@@ -3,6 +3,8 @@
  * Room: router/gateway/exchange (libmicrohttpd, jansson, libsodium, zlib, libmaitre). Ownership: `struct gateway` owns everything;
  * an exchange belongs to its HTTP request. Thread safety: none, all of it runs in one thread.
  *
+ * node/contributing.md "Gateway file map" lists the files.
+ *
  * The life of an exchange, each transition by the function named:
  *
  *   headers -> body -> api_begin -> [offers looked up] -> call under way -> api_answered -> [offers looked up] -> answered
