@@ -81,7 +81,7 @@ guide() {
   ln -s "$ROOT/client" client
   ln -s "$ROOT/schemas" schemas
   block client/README.md "A booking in ten minutes" c >night.c
-  block client/library.md "Everything the cluster offers" c >week.c
+  block client/library.md "The full API" c >week.c
   block client/README.md "A booking in ten minutes" sh >build-it
   grep -v '^cmake -[SB-]' build-it | sed 's/\bnight\b/week/g' >build-again
   reader build-it >said
@@ -97,6 +97,29 @@ guide() {
   same confirmed "$(tail -n 1 said | jq -rs '.[-1].state')"
   block router/gateway/README.md "A first booking with curl" python >book.py
   same confirmed "$(eval "$(cluster env)" && python3 book.py 3>&-)"
+}
+
+@test "router/gateway/*.md: tokens, and a reservation from its hold to its cancellation" {
+  {
+    block router/gateway/README.md "A first booking with curl" sh | sed 's/Lighthouse/Beacon/; s/Lamp room/Loft/'
+    block router/gateway/authentication.md "Logging in and refreshing tokens" sh
+    block router/gateway/authentication.md "Guests without an account" sh
+    for heading in "Checking availability" "Holding and confirming" "Paying" "Moving and cancelling"; do
+      block router/gateway/bookings.md "$heading" sh
+    done
+    block router/gateway/events.md "Reading the feed" sh
+  } | sed 's/"ann"/"dora"/' >requests
+  reader requests | grep '^{' | jq -s . >said
+  same "" "$(jq -r '.[].reason // empty' said)" "refusals"
+  same "user guest" "$(jq -r '[.[].kind // empty] | join(" ")' said)" "callers"
+  same "held confirmed confirmed cancelled" "$(jq -r '[.[-1].events[].reservation_stage] | join(" ")' said)"
+}
+
+@test "client/cli.md and node/access.md: a script takes a payment, and an API key becomes a member" {
+  block client/cli.md "Output" sh >script
+  same 16000 "$(reader script | tail -n 1)" "pence paid"
+  block node/access.md "API keys" sh | sed 's/Seaview/Pier/' >member
+  matches '*Ann Daly*' "$(reader member)"
 }
 
 @test "schemas/protocol.md: a client in another language" {
