@@ -1,4 +1,4 @@
-// The figures of router/gateway/README.md: bookings over HTTP and by libmaitre, one after the other on the same cluster, with the processor time of
+// The gateway figures of node/speed.md: bookings over HTTP and by libmaitre, one after the other on the same cluster, with the processor time of
 // each part; what idle connections cost; how soon many people learn of one change; the size of the site's first page.
 //   eval "$(scripts/cluster env)"; node test/bench/gateway.mjs [CLIENTS ...] [--seconds 5]
 import { execFile, execFileSync } from "node:child_process";
