@@ -49,7 +49,8 @@ static void refuse_verb (struct exchange *exchange, const char *allowed)
         answer_bytes (exchange, MHD_HTTP_NO_CONTENT, "text/plain", "", 0);
         answer_header (exchange, "Access-Control-Allow-Methods", "%s", allowed);
         answer_header (exchange, "Access-Control-Allow-Headers",
-            "Authorization, Content-Type, Idempotency-Key, If-Match, If-None-Match, Prefer, traceparent");
+            "Authorization, Content-Type, Idempotency-Key, If-Match, If-None-Match, Last-Event-ID, Prefer, "
+            "traceparent");
         answer_header (exchange, "Access-Control-Max-Age", "600");
     } else {
         problem_answer (

@@ -224,6 +224,7 @@ test ("scripts of a named site may call, others may not", async () => {
   assert.equal (named.status, 204);
   assert.equal (named.headers.get ("access-control-allow-origin"), "https://club.example");
   assert.match (named.headers.get ("allow") ?? "", /POST/);
+  assert.match (named.headers.get ("access-control-allow-headers") ?? "", /Last-Event-ID/);
   assert.equal (stranger.headers.get ("access-control-allow-origin"), null);
   assert.equal (named.headers.get ("access-control-allow-credentials"), null);
 });
