@@ -95,3 +95,14 @@ says() {
   same 4 "$status" "one hour ($output)"
   matches '*TOO_SHORT*limit: 2*' "$output"
 }
+
+@test "a cancellation fee is written like a price, and the desk's list of stuck payments is its provider's" {
+  local provider offer
+  provider=$(new_provider hotel Quay)
+  offer=$(new_offer "$provider" --cancel-window-buckets 2 --cancel-fee 'GBP 25.00')
+  same 2500 "$(call catalog get "$offer" | jq '.. | .cancel_fee_minor? | numbers')" "fee"
+  clerk=$(user_token quay-clerk)
+  maitre catalog add-members Quay quay-clerk:staff
+  as "$clerk" refused 7 NOT_YOURS pay stuck
+  MAITRE_PROVIDER=Quay as "$clerk" maitre pay stuck
+}

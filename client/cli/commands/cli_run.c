@@ -211,7 +211,9 @@ static bool set_price (
     }
     if (currency[0] != '\0' && json_value_field (type, "currency") != NULL)
         json_object_set_new (request, "currency", json_string (currency));
-    return json_object_set_new (request, json_value_field (type, field)->name, json_integer ((json_int_t) minor)) == 0;
+    char digits[24];
+    snprintf (digits, sizeof digits, "%llu", (unsigned long long) minor);
+    return json_value_set (type, request, field, digits, error); /* the field may be in a nested map */
 }
 
 static bool fill_request (struct cli *cli, const struct verb *verb, json_t *request)

@@ -137,6 +137,8 @@ int payment_stuck_request (struct cli *cli, json_t **request)
         return cli->help ? CLI_OK : CLI_USAGE;
     }
     *request = json_pack ("{s:b}", "stuck", 1);
+    if (cli->provider == NULL)
+        cli->provider = getenv ("MAITRE_PROVIDER");
     if (cli->provider != NULL)
         json_object_set_new (*request, "provider", json_string (cli->provider));
     cli->all = true;
