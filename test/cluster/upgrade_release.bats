@@ -18,7 +18,7 @@ build_release() {
     mv "$source.new" "$source"
   fi
   cmake -S "$source" -B "$old" -G Ninja -DCMAKE_BUILD_TYPE=None -DCMAKE_C_FLAGS=-w >/dev/null
-  cmake --build "$old" --target maitred maitre-cli chaos_load
+  cmake --build "$old" --target maitred maitre-cli chaos_load -- --quiet
 }
 
 @test "from the previous release and back while the upgrade is held, then for good: nothing is lost" {
