@@ -1,42 +1,51 @@
 /* libmaitre: the client library of maitred, a booking and order cluster. For C (C99 and later) and C++.
  *
- * What a first program needs (client/README.md has one):
+ * A first program needs these functions (client/README.md has an example):
  *
- *   maitre_new (NULL, &client, NULL)         a handle on the cluster that the environment names
- *   maitre_put_provider, maitre_put_offer    a hotel, its rooms: what there is, how many, for how much
- *   maitre_reserve_create, _get, _move, _cancel    bookings, all or nothing
- *   maitre_order_place, _advance, _get       orders
- *   maitre_bucket_parse, maitre_money_format    dates and amounts as people write them
- *   maitre_error (client)->message           why the last call failed, and what to do now
- *   maitre_destroy (&client)
+ *   maitre_new (NULL, &client, NULL)               create a handle for the cluster that the environment names
+ *   maitre_put_provider, maitre_put_offer          define a hotel and its rooms, with capacity and price
+ *   maitre_reserve_create, _get, _move, _cancel    make and change bookings, atomically
+ *   maitre_order_place, _advance, _get             place and process orders
+ *   maitre_bucket_parse, maitre_money_format       convert dates and amounts from and to text
+ *   maitre_error (client)->message                 find out why the last call failed, and what to do next
+ *   maitre_destroy (&client)                       close the handle
  *
- * They wait for the answer and return its status. <maitred.h> has every call of the cluster with its types, a deadline,
- * a request id and a form that does not wait; its lists page by themselves. maitre_call takes any method of schemas/ by
- * name, with CBOR. Event loops use maitre_fd and maitre_process. Links with libzmq and libcbor only.
+ * Functions that call the cluster block until the reply arrives, and return its status. <maitred.h> has a typed
+ * function for every method of the cluster, with an optional deadline and request id, a non-blocking form, and
+ * automatic pagination of lists. maitre_call calls any method in schemas/ by name, with a CBOR body. Event loops use
+ * maitre_fd and maitre_process. The library links only with libzmq and libcbor.
  *
- * Ownership. Everything passed in is copied before the function returns. What a callback or maitre_error () shows is
- * borrowed, and its lifetime stands there. Only maitre_new and maitre_call give something to destroy; what <maitred.h>
- * gives is one block for free ().
+ * Terms. A provider (a hotel) sells offers (its double rooms). A bucket is one unit of time or stock of an offer,
+ * such as a night, an hour or a slot, and has a capacity. A hold is a reservation that expires unless it is
+ * confirmed. A shard is one partition of the cluster's data. Amounts named *_minor are in minor units (pence,
+ * cents).
  *
- * Threads. One handle, one thread at a time; different handles share nothing. A handle has a private ZeroMQ context
- * with one IO thread, which blocks every signal. The library installs no signal handler, starts no other thread, writes
- * to no descriptor that it was not given, and calls back only from inside the caller's own calls.
+ * Ownership. The library copies all arguments before a function returns. Data passed to a callback or returned by
+ * maitre_error () is borrowed; each declaration states for how long. In this header only maitre_new and maitre_call
+ * return objects that the caller must destroy. A reply from <maitred.h> is a single allocation: release it with free
+ * ().
  *
- * Mistakes. A handle that is NULL, used by a second thread, by the child of a fork, or by a callback that waits is
- * refused (FAILED_PRECONDITION), and maitre_error () says what to do. In the child of a fork maitre_destroy frees what
- * can be freed there and leaves the parent's connections alone.
+ * Threads. Only one thread at a time may use a handle; different handles share no state. Each handle has a private
+ * ZeroMQ context with one I/O thread, which blocks all signals. The library installs no signal handler, starts no
+ * other thread, writes to none of the program's descriptors unless asked to, and runs callbacks only from inside the
+ * caller's own calls.
  *
- * Exactly once. Every write carries a request id. The library sends a write again under the same id when a node says
- * UNAVAILABLE, when a connection breaks and when an attempt gets no answer, until the deadline. So a write has at most
- * one effect, and its outcome is known unless the error says `maybe_applied`: then send it again with the same request
- * id and the same body (it is in the error), or ask maitre_call_outcome.
+ * Misuse. A call fails with FAILED_PRECONDITION if the handle is NULL, is in use by another thread or was inherited
+ * through fork, or if a callback calls a blocking function. maitre_error () explains the mistake. In a forked child,
+ * maitre_destroy frees what it safely can and does not touch the parent's connections.
  *
- * Numbered promises, each with a test in test/unit/io/test_client*.c
- *  1. Every started call is answered exactly once: by its callback, at the latest inside maitre_destroy.
- *  2. No call outlives its deadline by more than the time between two calls of maitre_process.
- *  3. At most `outstanding_max` calls are under way; one more is refused (RESOURCE_EXHAUSTED) and sends nothing.
- *  4. maitre_fd is readable as long as maitre_process has something to do (level-triggered).
- *  5. No bytes from a node crash the caller: what is no answer is dropped, and the call goes on.
+ * Idempotency. Every write carries a request id. Until the deadline, the library retries a write with the same id
+ * when a node replies UNAVAILABLE, a connection breaks or an attempt times out. A write therefore takes effect at
+ * most once, and its outcome is known unless the error has `maybe_applied` set. In that case, send the same body
+ * again with the request id from the error, or call maitre_call_outcome.
+ *
+ * Guarantees, each with a test in test/unit/io/test_client*.c:
+ *  1. The callback of every started call runs exactly once, at the latest inside maitre_destroy.
+ *  2. No call exceeds its deadline by more than the interval between two calls of maitre_process.
+ *  3. At most `outstanding_max` calls are in flight. A further call fails with RESOURCE_EXHAUSTED and sends nothing.
+ *  4. maitre_fd stays readable as long as maitre_process has work to do (it is level-triggered).
+ *  5. No data from a node can crash the caller. A message that is not a valid reply is dropped, and the call
+ *     continues.
  */
 #ifndef MAITRE_H
 #define MAITRE_H
@@ -49,7 +58,7 @@
 
 #ifdef __cplusplus
 extern "C" {
-/* maitre_error and maitre_trace are functions, too: C++ needs the word `struct` before these two types. */
+/* maitre_error and maitre_trace also name functions, so C++ code must write `struct` before these two types. */
 #pragma GCC diagnostic push
 #pragma GCC diagnostic ignored "-Wshadow"
 #endif
@@ -61,21 +70,21 @@ extern "C" {
 #define MAITRE_API __attribute__ ((visibility ("default")))
 #define MAITRE_WARN_UNUSED __attribute__ ((warn_unused_result))
 
-/* ---- plain values */
+/* ---- basic types */
 
-/* gRPC's codes, same numbers. */
+/* Status codes. The names and numbers are those of gRPC. */
 enum maitre_status {
     MAITRE_OK = 0,
     MAITRE_CANCELLED = 1,
     MAITRE_UNKNOWN = 2,
     MAITRE_INVALID_ARGUMENT = 3,
-    MAITRE_DEADLINE_EXCEEDED = 4, /* send the same request id again, or ask for the outcome */
+    MAITRE_DEADLINE_EXCEEDED = 4, /* retry with the same request id, or call maitre_call_outcome */
     MAITRE_NOT_FOUND = 5,
     MAITRE_ALREADY_EXISTS = 6,
     MAITRE_PERMISSION_DENIED = 7,
-    MAITRE_RESOURCE_EXHAUSTED = 8,  /* slow down: see retry_after_ms */
-    MAITRE_FAILED_PRECONDITION = 9, /* a refusal: do not retry as is */
-    MAITRE_ABORTED = 10,            /* re-read and try again */
+    MAITRE_RESOURCE_EXHAUSTED = 8,  /* retry after retry_after_ms */
+    MAITRE_FAILED_PRECONDITION = 9, /* refused: do not retry the request unchanged */
+    MAITRE_ABORTED = 10,            /* conflict: read the current state, then retry */
     MAITRE_OUT_OF_RANGE = 11,
     MAITRE_UNIMPLEMENTED = 12,
     MAITRE_INTERNAL = 13,
@@ -84,7 +93,8 @@ enum maitre_status {
     MAITRE_UNAUTHENTICATED = 16
 };
 
-/* "RESOURCE_EXHAUSTED", static storage; "INVALID_STATUS" outside the range. */
+/* Returns the name of a status, such as "RESOURCE_EXHAUSTED", in static storage. Returns "INVALID_STATUS" for a
+ * value outside the enum. */
 MAITRE_API const char *maitre_status_name (enum maitre_status status);
 
 struct maitre_bytes {
@@ -92,53 +102,56 @@ struct maitre_bytes {
     size_t len;
 };
 
-/* 48 bits of time in ms, 32 bits of placement hash, 48 random bits, big-endian. All zero: none. */
+/* An id consists of a 48-bit time in ms, a 32-bit placement hash and 48 random bits, in big-endian order. The
+ * placement hash selects the shard. An id of all zeros means "none". */
 struct maitre_id {
     uint8_t b[16];
 };
 
 #define MAITRE_ID_TEXT_SIZE 33 /* 32 hexadecimal digits and a NUL */
 
-/* Why a call was refused, as far as the node said. Only what its flag announces is set. */
+/* The details that the node sent with a refusal. A member with a has_ flag is valid only if that flag is true. */
 struct maitre_refusal {
     bool has_offer, has_bucket, has_earliest_free, has_available, has_limit, has_state, has_version;
-    char field[201]; /* which field of the request is to blame, or "" */
+    char field[201]; /* the request field that caused the refusal, or "" */
     struct maitre_id offer;
-    uint32_t bucket;        /* the first bucket that could not be given */
-    uint32_t earliest_free; /* the earliest one that could have been, for the same count and quantity */
+    uint32_t bucket;        /* the first bucket that was not available */
+    uint32_t earliest_free; /* the earliest bucket that is available for the same count and quantity */
     uint32_t available;
     uint32_t limit;
-    uint64_t state; /* the present state of what was asked to change */
+    uint64_t state; /* the current state of the object that the request tried to change */
     uint64_t version;
 };
 
 struct maitre_error {
     enum maitre_status status;
-    char reason[41];    /* a stable word such as "SOLD_OUT", or "" */
-    char message[501];  /* for people; ends with what to do next */
-    bool retryable;     /* the same request id may simply be sent again */
-    bool maybe_applied; /* a write whose outcome is not known */
+    char reason[41];    /* a stable reason code such as "SOLD_OUT", or "" */
+    char message[501];  /* human-readable; ends with what to do next */
+    bool retryable;     /* the request may be retried with the same request id */
+    bool maybe_applied; /* the call was a write, and its outcome is unknown */
     uint32_t retry_after_ms;
     uint32_t attempts;
-    struct maitre_id request_id; /* of the failed call; zero when it had none */
+    struct maitre_id request_id; /* the request id of the failed call; zero if it had none */
     struct maitre_refusal refusal;
 };
 
 /* ---- the handle */
 
-struct maitre; /* a handle */
+struct maitre; /* an opaque handle */
 
-/* How to reach the cluster. Zero everything, set `size`, then what differs; maitre_options_init does the first two. */
+/* Connection options. Call maitre_options_init, which zeroes the struct and sets `size`, then set the members that
+ * you need. The client file lists the cluster's nodes and their public keys. */
 struct maitre_options {
     size_t size;              /* sizeof (struct maitre_options) */
-    const char *cluster_file; /* path of the client file; NULL: the environment's MAITRE_CLUSTER */
-    const char *endpoints;    /* without a file, no CURVE: "tcp://h:p,tcp://h:p"; NULL: MAITRE_ENDPOINTS */
-    const char *token;        /* API key or access token; NULL: MAITRE_TOKEN, or none */
-    uint32_t deadline_ms;     /* of a call that names none; 0: 5000 */
-    uint32_t attempt_ms; /* an attempt without an answer is repeated elsewhere after this, then twice this; 0: 500 */
-    uint32_t backoff_ms; /* first pause between attempts, doubled up to backoff_max_ms, with jitter; 0: 2 */
-    uint32_t backoff_max_ms;  /* 0: 50 */
-    uint32_t outstanding_max; /* 0: 4096; at most 65536 */
+    const char *cluster_file; /* path of the client file; NULL: $MAITRE_CLUSTER */
+    const char *endpoints;    /* "tcp://h:p,tcp://h:p", unencrypted, if no file; NULL: $MAITRE_ENDPOINTS */
+    const char *token;        /* API key or access token; NULL: $MAITRE_TOKEN, or none */
+    uint32_t deadline_ms;     /* default deadline of a call; 0: 5000 */
+    /* An attempt without a reply is retried on another node after this time, then after twice this time; 0: 500. */
+    uint32_t attempt_ms;
+    uint32_t backoff_ms;     /* The first delay between attempts. It doubles up to backoff_max_ms, with jitter; 0: 2. */
+    uint32_t backoff_max_ms; /* longest delay between attempts; 0: 50 */
+    uint32_t outstanding_max; /* limit on calls in flight, at most 65536; 0: 4096 */
 };
 
 static inline void maitre_options_init (struct maitre_options *options)
@@ -147,49 +160,53 @@ static inline void maitre_options_init (struct maitre_options *options)
     options->size = sizeof *options;
 }
 
-/* Makes a handle and begins to connect; it does not wait. options may be NULL (all from the environment). On OK the
- * caller destroys *client. error may be NULL; it is written on failure only, and maitre_error (NULL) says the same.
- * INVALID_ARGUMENT: an option, a file or an endpoint is wrong (reason BAD_OPTIONS, BAD_CLUSTER_FILE, BAD_ENDPOINT).
- * NOT_FOUND: neither file nor endpoints are given, or the file cannot be read. RESOURCE_EXHAUSTED: no memory or
- * descriptors. */
+/* Creates a handle and starts connecting, without blocking. If options is NULL, all settings come from the
+ * environment. On OK the caller must destroy *client. error may be NULL; it is written only on failure, and
+ * maitre_error (NULL) returns the same information.
+ * INVALID_ARGUMENT: an option, a file or an endpoint is invalid (BAD_OPTIONS, BAD_CLUSTER_FILE, BAD_ENDPOINT).
+ * NOT_FOUND: neither a file nor endpoints were given, or the file cannot be read.
+ * RESOURCE_EXHAUSTED: the process is out of memory or file descriptors. */
 MAITRE_API MAITRE_WARN_UNUSED enum maitre_status maitre_new (
     const struct maitre_options *options, struct maitre **client, struct maitre_error *error);
 
-/* Answers what is still under way with CANCELLED, closes everything, sets *client to NULL. NULL is fine. Waits up to a
- * second for a node that takes nothing. Inside a callback, or while another thread is in the handle, it does nothing
- * (*client stays), and maitre_error () says so. */
+/* Completes all calls in flight with CANCELLED, closes the handle and sets *client to NULL. NULL is allowed. It
+ * waits up to one second for a node that accepts no data. If it is called inside a callback, or while another thread
+ * uses the handle, it does nothing, leaves *client unchanged and reports the mistake in maitre_error (). */
 MAITRE_API void maitre_destroy (struct maitre **client);
 
-/* Waits until a node answers and the map of the shards is known, so that the next calls go straight to their leaders.
- * Optional: calls work without. UNAVAILABLE when nobody answers in time. */
+/* Blocks until a node replies and the shard map is known, so that later calls go directly to the shard leaders.
+ * Calling it is optional. Returns UNAVAILABLE if no node replies in time. */
 MAITRE_API MAITRE_WARN_UNUSED enum maitre_status maitre_connect (struct maitre *client, uint32_t timeout_ms);
 
-/* Replaces the token of the calls to come; NULL: none. What is under way keeps its own. INVALID_ARGUMENT: longer than
- * 1024 bytes. */
+/* Sets the token for later calls; NULL removes it. Calls in flight keep their token. Returns INVALID_ARGUMENT if the
+ * token is longer than 1024 bytes. */
 MAITRE_API MAITRE_WARN_UNUSED enum maitre_status maitre_set_token (struct maitre *client, const char *token);
 
-/* The last failure of a function of this handle, as its caller's thread saw it: borrowed until the next call of the
- * handle, never NULL. Of NULL: why this thread's last maitre_new failed. */
+/* Returns the most recent failure of a function of this handle, as seen by the calling thread. The result is never
+ * NULL and is valid until the next call on the handle. If client is NULL, it describes why this thread's last
+ * maitre_new failed. */
 MAITRE_API const struct maitre_error *maitre_error (const struct maitre *client);
-/* After SOLD_OUT: the earliest place that is free, from the one that was asked for on; refusal.earliest_free may lie
- * before it. False: there is none. */
+/* After SOLD_OUT, stores the earliest free bucket at or after the requested one (refusal.earliest_free may be before
+ * the requested one). Returns false if there is none. */
 MAITRE_API bool maitre_next_free (const struct maitre *client, uint32_t *bucket);
 
-/* Nodes that the handle knows, and how many of them it is connected to now. */
+/* Returns the number of nodes that the handle knows, and stores how many of them are currently connected. */
 MAITRE_API uint32_t maitre_nodes (const struct maitre *client, uint32_t *connected);
 
-/* ---- any method, blocking or not */
+/* ---- generic calls, blocking and non-blocking */
 
 struct maitre_call_options {
     size_t size;                 /* sizeof (struct maitre_call_options) */
-    uint32_t deadline_ms;        /* 0: the handle's; at most 3600000 */
+    uint32_t deadline_ms;        /* at most 3600000; 0: the handle's default */
     uint32_t attempts_max;       /* 0: as many as the deadline allows */
-    uint32_t node;               /* only this node of the client file (1 ..); 0: the shard's leader, or any */
-    struct maitre_id request_id; /* zero: made here. Repeat a write with the id of its first try. */
-    const char *token;       /* whose call it is, where a handle serves many; NULL: the handle's token, "": nobody's */
-    const char *traceparent; /* W3C's, 55 characters: a node that fails or is late names it in its log; NULL: none */
-    const char
-        *address; /* with the token of a gateway's API key: whom it calls for, at most 64 characters; NULL: none */
+    uint32_t node;               /* send only to this node (from 1); 0: the shard's leader, or any node */
+    struct maitre_id request_id; /* zero: generated. To retry a write, pass the id of its first attempt */
+    /* The token for this call, for a handle that serves many users. NULL: the handle's token; "": anonymous. */
+    const char *token;
+    /* A W3C traceparent of 55 characters, or NULL. A node logs it if the call fails or is slow. */
+    const char *traceparent;
+    /* With a gateway's API key: the address of the end user that it calls for, at most 64 characters; or NULL. */
+    const char *address;
 };
 
 static inline void maitre_call_options_init (struct maitre_call_options *options)
@@ -198,105 +215,114 @@ static inline void maitre_call_options_init (struct maitre_call_options *options
     options->size = sizeof *options;
 }
 
-/* An answer. reason and message are never NULL. */
+/* The reply to a call. reason and message are never NULL. */
 struct maitre_reply {
     enum maitre_status status;
     const char *reason;
     const char *message;
     bool retryable;
-    bool maybe_applied; /* a write whose outcome is not known */
-    bool replayed;      /* the stored outcome of an earlier try */
+    bool maybe_applied; /* the call was a write, and its outcome is unknown */
+    bool replayed;      /* this is the stored result of an earlier attempt */
     uint32_t retry_after_ms;
     uint32_t attempts;
-    uint32_t node;       /* who answered; 0: nobody */
-    uint32_t latency_us; /* from start to answer, all attempts; capped at UINT32_MAX */
+    uint32_t node;       /* the node that replied; 0: none */
+    uint32_t latency_us; /* from start to reply, over all attempts; capped at UINT32_MAX */
     struct maitre_id request_id;
-    struct maitre_bytes body; /* CBOR: the reply when OK, else the refusal (may be empty) */
+    struct maitre_bytes body; /* CBOR: the result if the status is OK, otherwise the refusal (may be empty) */
     struct maitre_refusal refusal;
 };
 
-/* The answer to a started call. The reply is borrowed and ends with the callback. Inside, everything but
- * maitre_destroy, maitre_process and the blocking functions may be called. */
+/* The callback that receives the reply to a started call. The reply is valid only until the callback returns. The
+ * callback may call any function except maitre_destroy, maitre_process and the blocking functions. */
 typedef void maitre_reply_fn (struct maitre *client, uint64_t call, const struct maitre_reply *reply, void *user);
 
-/* Starts a call of `method` ("reserve.Create") with the request `body` in CBOR. options may be NULL. *call (may be
- * NULL) is its number, never 0. A request id that is not given is made here from the body; the body must then be a
- * valid request of a method that this library knows. INVALID_ARGUMENT: no such request, body or option (maitre_error ()
- * says which). RESOURCE_EXHAUSTED: too many calls under way, or no memory. FAILED_PRECONDITION: in a forked child.
- * After a failure there is no callback. */
+/* Starts a call of `method` (such as "reserve.Create") with the CBOR request `body`, without blocking. options may
+ * be NULL. If call is not NULL, it receives the call's number, which is never 0. If no request id is given, the
+ * library generates one from the body, which must then be a valid request for a method that the library knows. If
+ * this function fails, the callback does not run.
+ * INVALID_ARGUMENT: the method, the body or an option is invalid; maitre_error () says which.
+ * RESOURCE_EXHAUSTED: too many calls are in flight, or the process is out of memory.
+ * FAILED_PRECONDITION: it was called in a forked child. */
 MAITRE_API MAITRE_WARN_UNUSED enum maitre_status maitre_start (struct maitre *client, const char *method,
     struct maitre_bytes body, const struct maitre_call_options *options, maitre_reply_fn *answer, void *user,
     uint64_t *call);
 
-/* Ends a call: its callback comes before this returns, with CANCELLED. What was sent may still be applied
- * (maybe_applied). NOT_FOUND: no such call is under way. */
+/* Cancels a call. Its callback runs with CANCELLED before this function returns. A write that was already sent may
+ * still be applied (see maybe_applied). Returns NOT_FOUND if no such call is in flight. */
 MAITRE_API enum maitre_status maitre_cancel (struct maitre *client, uint64_t call);
 
-/* Calls under way. */
+/* Returns the number of calls in flight. */
 MAITRE_API uint32_t maitre_outstanding (const struct maitre *client);
 
-/* Sends, receives, retries, watches deadlines and calls back. Waits until a call was answered, at most timeout_ms (0:
- * does not wait; -1: as long as calls are under way). Returns the number of callbacks made, -1 in a forked child or
- * inside a callback. */
+/* Sends requests, receives replies, retries, checks deadlines and runs callbacks. It blocks until a call completes,
+ * for at most timeout_ms (0: do not block; -1: block as long as calls are in flight). Returns the number of
+ * callbacks that ran, or -1 if it is called in a forked child or inside a callback. */
 MAITRE_API int maitre_process (struct maitre *client, int timeout_ms);
 
-/* One descriptor for poll, select or epoll (POLLIN): readable as long as maitre_process (client, 0) has something to
- * do, deadlines and retries included. An epoll descriptor that holds ZeroMQ's own (edge-triggered) ones, a timerfd and
- * an eventfd that is set while anything waits. It may be readable for nothing. Never read it, never close it. */
+/* Returns a descriptor for poll, select or epoll (POLLIN). It is readable as long as maitre_process (client, 0) has
+ * work to do, including deadlines and retries; spurious wake-ups are possible. Never read from it or close it. It is
+ * an epoll descriptor that combines ZeroMQ's edge-triggered descriptors, a timerfd, and an eventfd that is set while
+ * work is pending. */
 MAITRE_API int maitre_fd (const struct maitre *client);
 
-/* maitre_start and maitre_process in one. Returns the status of the answer; other calls' callbacks may come meanwhile.
- * *reply (may be NULL) is the caller's to destroy, also after a refusal; NULL when the call could not be started. */
+/* Starts a call, blocks until it completes and returns its status. Callbacks of other calls may run in the meantime.
+ * reply may be NULL. Otherwise the caller must destroy *reply, even after a refusal; *reply is NULL if the call
+ * could not be started. */
 MAITRE_API MAITRE_WARN_UNUSED enum maitre_status maitre_call (struct maitre *client, const char *method,
     struct maitre_bytes body, const struct maitre_call_options *options, struct maitre_reply **reply);
 MAITRE_API void maitre_reply_destroy (struct maitre_reply **reply);
 
 /* ---- ids */
 
-/* A new provider's id. Providers that name the same group (not NULL, not "") share a shard, so that one reservation can
- * take from both at once; name the same group in maitre_put_provider. */
+/* Generates an id for a new provider. Providers with the same group (neither NULL nor "") are stored in the same
+ * shard, which is the fastest way to book several of them in one reservation. Pass the same group to
+ * maitre_put_provider. */
 MAITRE_API struct maitre_id maitre_id_provider (struct maitre *client, const char *group);
-/* A new id placed with `parent`: an offer of a provider, a reservation of an offer, an order of a provider. */
+/* Generates an id in the same shard as `parent`. Use it for a provider's offer or order, or an offer's reservation. */
 MAITRE_API struct maitre_id maitre_id_beside (struct maitre *client, const struct maitre_id *parent);
-/* A new id that is placed nowhere: a customer without an account, an API key. */
+/* Generates an id that is tied to no shard, such as that of a customer without an account or of an API key. */
 MAITRE_API struct maitre_id maitre_id_random (struct maitre *client);
-/* The same id for the same name and time, placed with `parent` (or, when that is NULL, nowhere): for programs that must
- * repeat themselves after a crash. time_ms should be about the time of the first run. */
+/* Derives an id deterministically from a name and a time, for programs that must repeat their requests after a
+ * crash. The id is in the same shard as `parent`, or is tied to no shard if parent is NULL. time_ms should be close
+ * to the time of the first run. */
 MAITRE_API struct maitre_id maitre_id_derive (uint64_t time_ms, const struct maitre_id *parent, const char *name);
-/* The same for a provider. */
+/* Like maitre_id_derive, for a provider's id. */
 MAITRE_API struct maitre_id maitre_id_derive_provider (uint64_t time_ms, const char *group, const char *name);
 
 MAITRE_API bool maitre_id_is_zero (const struct maitre_id *id);
 MAITRE_API bool maitre_id_equal (const struct maitre_id *a, const struct maitre_id *b);
 MAITRE_API void maitre_id_format (const struct maitre_id *id, char text[MAITRE_ID_TEXT_SIZE]);
 MAITRE_API MAITRE_WARN_UNUSED enum maitre_status maitre_id_parse (const char *text, struct maitre_id *id);
-/* The placement hash in an id; its shard is 1 + hash % (shards of the cluster). */
+/* Returns the placement hash of an id. The id's shard is 1 + hash % (number of shards). */
 MAITRE_API uint32_t maitre_id_hash (const struct maitre_id *id);
 
 /* ---- users
- * All functions from here to the end block, return the answer's status, and leave the details in maitre_error (). */
+ * Unless stated otherwise, the functions below that take a handle block, return the status of the reply, and leave
+ * the details of a failure in maitre_error (). */
 
 struct maitre_session {
     struct maitre_id user, session;
-    uint32_t roles; /* customer 1, staff 2, courier 4, operator 8, admin 16 */
+    uint32_t roles; /* bit mask: customer 1, staff 2, courier 4, operator 8, admin 16 */
     uint64_t access_expires_ms, sequence;
     char login[65];
-    char refresh_token[1025];         /* a secret, good for one maitre_refresh */
-    struct maitre_id unknown_refresh; /* the library's: of a refresh that may have been applied */
+    char refresh_token[1025];         /* secret; valid for one maitre_refresh */
+    struct maitre_id unknown_refresh; /* internal: the request id of a refresh whose outcome is unknown */
 };
 
-/* *user (may be NULL) is the new principal. ALREADY_EXISTS: LOGIN_TAKEN. */
+/* Creates a user account. If user is not NULL, it receives the new user's id. Returns ALREADY_EXISTS with the reason
+ * LOGIN_TAKEN if the login is in use. */
 MAITRE_API MAITRE_WARN_UNUSED enum maitre_status maitre_register (
     struct maitre *client, const char *login, const char *password, struct maitre_id *user);
-/* On OK the handle uses the new access token from now on. UNAUTHENTICATED: BAD_CREDENTIALS. session may be NULL. */
+/* Logs in. On OK the handle uses the new access token for later calls. session may be NULL. Returns UNAUTHENTICATED
+ * with the reason BAD_CREDENTIALS if the login or password is wrong. */
 MAITRE_API MAITRE_WARN_UNUSED enum maitre_status maitre_login (
     struct maitre *client, const char *login, const char *password, struct maitre_session *session);
 
-/* Exchanges the session's refresh token for new tokens, best before access_expires_ms: the handle uses the new access
- * token, *session holds the next refresh token. After an unknown outcome call it again with the same *session.
- * UNAUTHENTICATED: the session has ended. */
+/* Exchanges the session's refresh token for new tokens; call it before access_expires_ms. The handle then uses the
+ * new access token, and *session holds the next refresh token. If the outcome is unknown, call it again with the
+ * same *session. Returns UNAUTHENTICATED if the session has ended. */
 MAITRE_API MAITRE_WARN_UNUSED enum maitre_status maitre_refresh (struct maitre *client, struct maitre_session *session);
-/* Ends the session: it can be refreshed no more. The handle keeps its access token until that expires. */
+/* Ends the session, so that it can no longer be refreshed. The handle keeps its access token until it expires. */
 MAITRE_API MAITRE_WARN_UNUSED enum maitre_status maitre_logout (
     struct maitre *client, const struct maitre_session *session);
 
@@ -334,8 +360,8 @@ struct maitre_provider {
     enum maitre_provider_kind kind;
     const char *name;
     const char *description; /* NULL: none */
-    const char *group;       /* as in maitre_id_provider; NULL: stands alone */
-    uint64_t version;        /* that is replaced; 0: it must be new */
+    const char *group;       /* the group given to maitre_id_provider; NULL: none */
+    uint64_t version;        /* the version to replace; 0: create a new one */
 };
 struct maitre_offer {
     struct maitre_id offer; /* from maitre_id_beside (client, &provider) */
@@ -343,24 +369,26 @@ struct maitre_offer {
     enum maitre_offer_kind kind;
     const char *name;
     const char *description;             /* NULL: none */
-    uint64_t price_minor;                /* pence, cents: for one unit in one bucket */
+    uint64_t price_minor;                /* the price of one unit in one bucket */
     const char *currency;                /* ISO 4217 */
     enum maitre_bucket_kind bucket_kind; /* 0: slots */
     uint32_t first_bucket, last_bucket;  /* inclusive */
-    uint32_t capacity;                   /* of every bucket */
-    uint32_t customer_limit;             /* units one customer may hold or have; 0: no limit */
-    uint64_t hold_ttl_ms;                /* 0: ten minutes */
-    uint64_t version;                    /* that is replaced; 0: it must be new */
+    uint32_t capacity;                   /* units in each bucket */
+    uint32_t customer_limit;             /* the most units that one customer may hold or book; 0: no limit */
+    uint64_t hold_ttl_ms;                /* how long a hold lasts; 0: ten minutes */
+    uint64_t version;                    /* the version to replace; 0: create a new one */
 };
 
-/* version may be NULL. ABORTED: STALE_VERSION. */
+/* These functions create or replace a provider or an offer. If version is not NULL, it receives the new version.
+ * They return ABORTED with the reason STALE_VERSION if the version to replace is not the current one. */
 MAITRE_API MAITRE_WARN_UNUSED enum maitre_status maitre_put_provider (
     struct maitre *client, const struct maitre_provider *provider, uint64_t *version);
 MAITRE_API MAITRE_WARN_UNUSED enum maitre_status maitre_put_offer (
     struct maitre *client, const struct maitre_offer *offer, uint64_t *version);
 
-/* The earliest `count` consecutive buckets at or after `first` in which all the offers (1 to 8, of one placement group)
- * have `quantity` units free; 0 stands for 1. *found false: there are none. */
+/* Finds the earliest run of `count` consecutive buckets, at or after `first`, in which every offer has `quantity`
+ * units free. It takes 1 to 8 offers of one placement group. A count or quantity of 0 means 1. *found is false if
+ * there is no such run. */
 MAITRE_API MAITRE_WARN_UNUSED enum maitre_status maitre_find_common (struct maitre *client,
     const struct maitre_id *offers, size_t offers_count, uint32_t first, uint32_t count, uint32_t quantity, bool *found,
     uint32_t *bucket);
@@ -381,19 +409,19 @@ enum maitre_reserve_state {
 
 struct maitre_item {
     struct maitre_id offer;
-    uint32_t first;    /* bucket */
+    uint32_t first;    /* the first bucket */
     uint32_t count;    /* consecutive buckets; 0: 1 */
-    uint32_t quantity; /* units in each; 0: 1 */
+    uint32_t quantity; /* units in each bucket; 0: 1 */
 };
 struct maitre_reserve {
-    struct maitre_id reservation; /* from maitre_id_beside (client, &items[0].offer); zero: made here */
+    struct maitre_id reservation; /* from maitre_id_beside (client, &items[0].offer); zero: generated */
     enum maitre_mode mode;
     const struct maitre_item *items;
     size_t items_count;          /* 1 to MAITRE_ITEMS_MAX, all or nothing */
     struct maitre_id customer;   /* zero: the caller */
-    uint64_t hold_ttl_ms;        /* 0: the offer's */
+    uint64_t hold_ttl_ms;        /* how long a hold lasts; 0: the offer's setting */
     struct maitre_bytes note;    /* empty: none */
-    struct maitre_id request_id; /* zero: made here */
+    struct maitre_id request_id; /* zero: generated */
 };
 struct maitre_reserved {
     struct maitre_id reservation;
@@ -401,7 +429,7 @@ struct maitre_reserved {
     uint64_t version;
     uint64_t total_minor;
     char currency[4];
-    uint64_t hold_expires_ms; /* 0: no hold */
+    uint64_t hold_expires_ms; /* 0 unless the reservation is a hold */
     uint64_t fee_minor;
     bool replayed;
 };
@@ -421,11 +449,11 @@ struct maitre_reservation {
     uint8_t note[MAITRE_NOTE_MAX];
 };
 
-/* FAILED_PRECONDITION: SOLD_OUT (see maitre_next_free), CLOSED, USER_LIMIT, ... `result` may be
- * NULL everywhere below. */
+/* Holds or books all the items atomically. Returns FAILED_PRECONDITION with a reason such as SOLD_OUT (see
+ * maitre_next_free), CLOSED or USER_LIMIT. In all functions below, `result` may be NULL. */
 MAITRE_API MAITRE_WARN_UNUSED enum maitre_status maitre_reserve_create (
     struct maitre *client, const struct maitre_reserve *request, struct maitre_reserved *result);
-/* items NULL: the whole; otherwise a part, and the rest is released. */
+/* Confirms a hold. If items is NULL, it confirms all of it. Otherwise it confirms those items and releases the rest. */
 MAITRE_API MAITRE_WARN_UNUSED enum maitre_status maitre_reserve_confirm (struct maitre *client,
     const struct maitre_id *reservation, const struct maitre_item *items, size_t items_count,
     struct maitre_reserved *result);
@@ -433,18 +461,18 @@ MAITRE_API MAITRE_WARN_UNUSED enum maitre_status maitre_reserve_release (
     struct maitre *client, const struct maitre_id *reservation, struct maitre_reserved *result);
 MAITRE_API MAITRE_WARN_UNUSED enum maitre_status maitre_reserve_cancel (
     struct maitre *client, const struct maitre_id *reservation, struct maitre_reserved *result);
-/* On failure the old items are kept. */
+/* Replaces the items of a reservation atomically. On failure the reservation keeps its old items. */
 MAITRE_API MAITRE_WARN_UNUSED enum maitre_status maitre_reserve_move (struct maitre *client,
     const struct maitre_id *reservation, const struct maitre_item *items, size_t items_count,
     struct maitre_reserved *result);
 MAITRE_API MAITRE_WARN_UNUSED enum maitre_status maitre_reserve_get (
     struct maitre *client, const struct maitre_id *reservation, struct maitre_reservation *result);
 
-/* maitre_reserve_create without waiting: see maitre_start; decode the answer with maitre_reserve_result. */
+/* The non-blocking form of maitre_reserve_create; see maitre_start. Decode the reply with maitre_reserve_result. */
 MAITRE_API MAITRE_WARN_UNUSED enum maitre_status maitre_reserve_create_start (struct maitre *client,
     const struct maitre_reserve *request, const struct maitre_call_options *options, maitre_reply_fn *answer,
     void *user, uint64_t *call);
-/* Reads the body of an OK answer to one of the reserve writes. INTERNAL: it is none. */
+/* Decodes the OK reply to a reservation write. Returns INTERNAL if the body is not such a reply. */
 MAITRE_API MAITRE_WARN_UNUSED enum maitre_status maitre_reserve_result (
     const struct maitre_reply *reply, struct maitre_reserved *result);
 
@@ -483,18 +511,18 @@ enum maitre_order_event {
 struct maitre_line {
     struct maitre_id offer;
     uint32_t quantity;   /* 0: 1 */
-    bool has_unit_price; /* refuse (PRICE_CHANGED) unless this is the present price */
+    bool has_unit_price; /* refuse with PRICE_CHANGED unless unit_price_minor is the current price */
     uint64_t unit_price_minor;
 };
 struct maitre_order_request {
-    struct maitre_id order; /* from maitre_id_beside (client, &provider); zero: made here */
+    struct maitre_id order; /* from maitre_id_beside (client, &provider); zero: generated */
     struct maitre_id provider;
     const struct maitre_line *lines;
     size_t lines_count;          /* 1 to MAITRE_LINES_MAX, all or nothing */
     struct maitre_id customer;   /* zero: the caller */
     const char *address;         /* NULL: none */
     const char *note;            /* NULL: none */
-    struct maitre_id request_id; /* zero: made here */
+    struct maitre_id request_id; /* zero: generated */
 };
 struct maitre_ordered {
     struct maitre_id order;
@@ -524,32 +552,35 @@ struct maitre_order {
 
 MAITRE_API MAITRE_WARN_UNUSED enum maitre_status maitre_order_place (
     struct maitre *client, const struct maitre_order_request *request, struct maitre_ordered *result);
-/* version: refuse (ABORTED) unless this is the present one; 0: any. */
+/* Applies an event to an order. Unless version is 0, it returns ABORTED if that is not the order's current version. */
 MAITRE_API MAITRE_WARN_UNUSED enum maitre_status maitre_order_advance (struct maitre *client,
     const struct maitre_id *order, enum maitre_order_event event, uint64_t version, struct maitre_ordered *result);
 MAITRE_API MAITRE_WARN_UNUSED enum maitre_status maitre_order_get (
     struct maitre *client, const struct maitre_id *order, struct maitre_order *result);
 
-/* ---- dates, money and states, as people write them */
+/* ---- dates, amounts and states as text */
 
 #define MAITRE_TEXT_SIZE 40
 
-/* "2026-12-24" for a night, "2027-03-28T09:00Z" for an hour, in UTC; of other buckets the number. Returns text. */
+/* Formats a bucket in UTC: "2026-12-24" for a night, "2027-03-28T09:00Z" for an hour, and the bucket's number for
+ * other kinds. Returns text. */
 MAITRE_API const char *maitre_bucket_format (
     enum maitre_bucket_kind kind, uint32_t bucket, char text[MAITRE_TEXT_SIZE]);
-/* The other way round. Hours may be "2027-03-28T09", "2027-03-28 09:00" or "2027-03-28T11:00+02:00". INVALID_ARGUMENT:
- * there is no such date, or it is none. */
+/* Parses a bucket. An hour may also be written "2027-03-28T09", "2027-03-28 09:00" or "2027-03-28T11:00+02:00".
+ * Returns INVALID_ARGUMENT if the text is malformed or the date does not exist. */
 MAITRE_API MAITRE_WARN_UNUSED enum maitre_status maitre_bucket_parse (
     enum maitre_bucket_kind kind, const char *text, uint32_t *bucket);
 
-/* "GBP 540.00" for 54000 pence, "JPY 5400"; without a currency "540.00". Returns text. */
+/* Formats an amount: "GBP 540.00" for 54000 pence, "JPY 5400" for 5400 yen, "540.00" without a currency. Returns
+ * text. */
 MAITRE_API const char *maitre_money_format (uint64_t minor, const char *currency, char text[MAITRE_TEXT_SIZE]);
-/* Reads "540", "540.5", "GBP 540.00", "540.00 GBP". currency holds the one that is expected, or "" and gets the one
- * that is written. INVALID_ARGUMENT: no amount, another currency, or more decimals than it has. */
+/* Parses an amount such as "540", "540.5", "GBP 540.00" or "540.00 GBP". On input, currency holds the expected
+ * currency; if it is "", it receives the currency in the text. Returns INVALID_ARGUMENT if the text is not an
+ * amount, names a different currency, or has more decimal places than the currency allows. */
 MAITRE_API MAITRE_WARN_UNUSED enum maitre_status maitre_money_parse (
     const char *text, char currency[4], uint64_t *minor);
 
-/* "confirmed", "in_transit"; "unknown" for no state. */
+/* These functions return the name of a state, such as "confirmed" or "in_transit", or "unknown" for other values. */
 MAITRE_API const char *maitre_reserve_state_name (enum maitre_reserve_state state);
 MAITRE_API const char *maitre_order_state_name (enum maitre_order_state state);
 

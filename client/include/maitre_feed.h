@@ -1,6 +1,7 @@
-/* The feed: every change of a provider, an offer, a reservation or an order, in order and without a gap.
+/* The event feed: every change to a provider, an offer, a reservation or an order, in order and without gaps.
  *
- * Each shard has one. A feed reads on by itself, through fail-overs too; no node keeps anything about who reads.
+ * Each shard has one feed. The library resumes reading automatically, including after a failover. Nodes keep no
+ * state about readers.
  */
 #ifndef MAITRE_FEED_H
 #define MAITRE_FEED_H
@@ -16,14 +17,14 @@ enum maitre_event_kind {
     MAITRE_OFFER_CHANGED = 2,
     MAITRE_RESERVATION_CHANGED = 3,
     MAITRE_ORDER_CHANGED = 4,
-    MAITRE_CONVERSATION_CHANGED = 5, /* a message, or somebody came or went: told to who is in it */
-    MAITRE_STOCK_FREED = 6,    /* some of an offer is free again, between `first` and `last`: everybody may hear it */
-    MAITRE_MEMBERS_CHANGED = 7 /* who works for a provider */
+    MAITRE_CONVERSATION_CHANGED = 5, /* new message or change of members; delivered to the members */
+    MAITRE_STOCK_FREED = 6,          /* stock is free again in buckets `first` to `last`; visible to everyone */
+    MAITRE_MEMBERS_CHANGED = 7       /* a provider's staff has changed */
 };
 
 #define MAITRE_EVENT_PROVIDERS_MAX 32
 
-/* A place in a feed. A program that keeps it goes on from there after a restart, and misses nothing. */
+/* A position in a feed. A program that saves it can resume there after a restart without missing an event. */
 struct maitre_cursor {
     size_t len; /* 0: none */
     uint8_t data[64];
@@ -32,27 +33,28 @@ struct maitre_cursor {
 struct maitre_event {
     uint64_t seq, at_ms;
     enum maitre_event_kind kind;
-    struct maitre_id entity; /* what has changed: ask for it when the version is news */
+    struct maitre_id entity; /* the object that changed; fetch it if `version` is newer than your copy */
     uint64_t version;
-    uint32_t state;            /* maitre_reserve_state, maitre_order_state; an offer: 1 open, 2 paused, 3 closed */
+    uint32_t state;            /* maitre_reserve_state or maitre_order_state; offers: 1 open, 2 paused, 3 closed */
     struct maitre_id customer; /* zero: none */
-    struct maitre_id actor, request_id; /* zero: nobody, its time was up */
+    struct maitre_id actor, request_id; /* zero if the change was caused by an expiry */
     size_t providers_count;
     struct maitre_id providers[MAITRE_EVENT_PROVIDERS_MAX];
-    struct maitre_cursor cursor; /* goes on behind this event */
-    uint32_t first, last;        /* MAITRE_STOCK_FREED */
+    struct maitre_cursor cursor; /* the position just after this event */
+    uint32_t first, last;        /* the range of buckets, for MAITRE_STOCK_FREED */
 };
 
-/* What to hear of. Zero everything, set `size`, then `about` or `shard`, then what else differs. */
+/* Selects the events to receive. Call maitre_feed_options_init, set either `about` or `shard`, then set any other
+ * members that you need. */
 struct maitre_feed_options {
-    size_t size;                 /* sizeof (struct maitre_feed_options) */
-    struct maitre_id about;      /* a provider and all that concerns it, or one offer, reservation, order or
-                                  * conversation */
-    uint32_t shard;              /* 1 ..: instead all that happens in this one; for operators and API keys */
-    struct maitre_id customer;   /* instead what is this customer's in the shard of either; zero: not so */
-    uint32_t kinds;              /* 1 << maitre_event_kind, together; 0: all */
-    bool oldest;                 /* without a cursor: from the oldest event that is kept, not from now on */
-    struct maitre_cursor cursor; /* go on from here */
+    size_t size;            /* sizeof (struct maitre_feed_options) */
+    struct maitre_id about; /* a provider (all its events), or one offer, reservation, order or conversation */
+    uint32_t shard;         /* all events of this shard (from 1); for operators and API keys */
+    /* If not zero, the feed has this customer's events instead, from the shard that `about` or `shard` selects. */
+    struct maitre_id customer;
+    uint32_t kinds;              /* bit mask of 1 << maitre_event_kind; 0: all kinds */
+    bool oldest;                 /* without a cursor, start at the oldest retained event instead of now */
+    struct maitre_cursor cursor; /* resume from this position */
 };
 
 static inline void maitre_feed_options_init (struct maitre_feed_options *options)
@@ -63,33 +65,38 @@ static inline void maitre_feed_options_init (struct maitre_feed_options *options
 
 struct maitre_feed;
 
-/* Makes a feed of the handle, which must outlive it; nothing is asked yet. On OK the caller closes *feed. INVALID_ARGUMENT: it
- * is about nothing, or about two things. */
+/* Creates a feed on the handle, which must outlive it. No request is sent yet. On OK the caller must close *feed.
+ * Returns INVALID_ARGUMENT unless exactly one of `about` and `shard` is set. */
 MAITRE_API MAITRE_WARN_UNUSED enum maitre_status maitre_feed_open (
     struct maitre *client, const struct maitre_feed_options *options, struct maitre_feed **feed);
 
-/* Waits for the next event, at most timeout_ms (-1: for ever). *event is borrowed until the next call of the feed.
- * DEADLINE_EXCEEDED: nothing has happened, or nobody could be asked; call it again. OUT_OF_RANGE, COMPACTED: the feed has moved on
- * too far: read the present state; the next call goes on with the oldest event that is left. Others, such as
- * PERMISSION_DENIED, come again until their cause is gone. */
+/* Blocks until the next event, for at most timeout_ms (-1: no timeout). *event is valid until the next call on the
+ * feed.
+ * DEADLINE_EXCEEDED: there was no event, or no node was reachable. Call it again.
+ * OUT_OF_RANGE (reason COMPACTED): events after the cursor have been deleted. Read the current state again; the next
+ * call continues with the oldest retained event.
+ * Other errors, such as PERMISSION_DENIED, repeat until their cause is removed. */
 MAITRE_API MAITRE_WARN_UNUSED enum maitre_status maitre_feed_next (
     struct maitre_feed *feed, int timeout_ms, const struct maitre_event **event);
 
-/* For event loops: calls back with every event from maitre_process, until the feed is closed. With event NULL it says what is
- * wrong (*error): after COMPACTED it goes on, after anything else it has ended. A callback may close the feed. */
+/* For event loops: after maitre_feed_start, maitre_process runs the callback for every event until the feed is
+ * closed. If event is NULL, *error describes a failure. The feed continues after COMPACTED and ends after any other
+ * error. The callback may close the feed. */
 typedef void maitre_event_fn (
     struct maitre_feed *feed, const struct maitre_event *event, const struct maitre_error *error, void *user);
 MAITRE_API MAITRE_WARN_UNUSED enum maitre_status maitre_feed_start (
     struct maitre_feed *feed, maitre_event_fn *callback, void *user);
 
-/* Where the feed is: behind the last event that was given, and all that was not asked for. len 0: not known yet. */
+/* Stores the feed's position, which is after the last delivered event and after any events that the filter skipped.
+ * len is 0 if the position is not known yet. */
 MAITRE_API void maitre_feed_cursor (const struct maitre_feed *feed, struct maitre_cursor *cursor);
 
-/* Ends it and sets *feed to NULL. NULL is fine. */
+/* Closes the feed and sets *feed to NULL. NULL is allowed. */
 MAITRE_API void maitre_feed_close (struct maitre_feed **feed);
 
-/* Lists of what is one's own (reservations, orders, providers) ask every shard. With `near` they ask only those that have something of
- * the caller: his own changes by this handle are in it at once, what others did for him a second later. Off at first. */
+/* By default, a list of the caller's own reservations, orders or providers queries every shard. If `near` is true,
+ * it queries only the shards that hold data of the caller. Changes made through this handle then appear in the list
+ * immediately, and changes that others make for the caller appear a second later. */
 MAITRE_API MAITRE_WARN_UNUSED enum maitre_status maitre_lists_near (struct maitre *client, bool near);
 
 #ifdef __cplusplus

@@ -1,4 +1,5 @@
-/* A table for some people: the smallest that is free at their time, or else the nearest times at which there is one. */
+/* Books the smallest free table that seats a party at a given time, or suggests the nearest times with a free table.
+ */
 #ifndef MAITRE_TABLE_H
 #define MAITRE_TABLE_H
 
@@ -10,27 +11,28 @@ extern "C" {
 
 #define MAITRE_TABLE_OTHERS 4
 
-/* Zero everything, set `size`, then what is wanted. */
+/* Zero the struct, set `size`, then set the members that you need. */
 struct maitre_table_wish {
     size_t size;               /* sizeof (struct maitre_table_wish) */
     struct maitre_id provider; /* the restaurant */
-    uint32_t people;           /* who come */
-    uint32_t minutes;          /* how long they stay; 0: 90 */
-    uint64_t at_ms;            /* when, since 1970 */
+    uint32_t people;           /* the number of guests */
+    uint32_t minutes;          /* the length of the stay; 0: 90 */
+    uint64_t at_ms;            /* the time of arrival, in ms since the Unix epoch */
     struct maitre_id customer; /* zero: the caller */
     struct maitre_bytes note;  /* for the restaurant; empty: none */
 
-    struct maitre_id reservation; /* zero: made here. Kept, the same wish can be repeated, and is booked once */
-    struct maitre_id offer;       /* out: which kind of table it is */
-    uint64_t from_ms, to_ms;      /* out: for how long it is theirs */
+    struct maitre_id reservation; /* zero: generated. Repeating the call with the same id books only once */
+    struct maitre_id offer;       /* out: the offer (kind of table) that was booked */
+    uint64_t from_ms, to_ms;      /* out: the start and end of the booking */
     struct maitre_reserved booked;
 
-    uint64_t
-        others_ms[MAITRE_TABLE_OTHERS]; /* out, when there is none then: free times within three hours, ascending */
+    /* Out, if no table is free at at_ms: times within three hours that have a free table, in ascending order. */
+    uint64_t others_ms[MAITRE_TABLE_OTHERS];
     size_t others_count;
 };
 
-/* Books it. FAILED_PRECONDITION: SOLD_OUT or SHUT (see others_ms), or TOO_SMALL: there is no table for so many people. */
+/* Books the table. Returns FAILED_PRECONDITION with the reason SOLD_OUT or SHUT if no table is free or the
+ * restaurant is closed at that time (see others_ms), or with TOO_SMALL if no table seats that many guests. */
 MAITRE_API MAITRE_WARN_UNUSED enum maitre_status maitre_table (struct maitre *client, struct maitre_table_wish *wanted);
 
 #ifdef __cplusplus

@@ -1,6 +1,7 @@
-/* What the functions of <maitred.h> are made of: programs use those.
+/* Support code for the typed functions in <maitred.h>. Programs should call those functions instead of these, except
+ * for maitre_list_close.
  *
- * A program brings the layout of its structs along, so that the schemas may grow without it.
+ * A program passes the layout of its own structs to the library, so it keeps working when the schemas gain fields.
  */
 #ifndef MAITRE_TYPED_H
 #define MAITRE_TYPED_H
@@ -13,10 +14,10 @@ extern "C" {
 
 struct maitre_layout;
 struct maitre_field {
-    uint32_t key;    /* in the schema */
-    uint32_t size;   /* of the member, or of one element */
-    uint32_t offset; /* in the program's struct */
-    uint32_t beside; /* offset of its has_ or _count */
+    uint32_t key;    /* the field's key in the schema */
+    uint32_t size;   /* the size of the member, or of one array element */
+    uint32_t offset; /* the member's offset in the program's struct */
+    uint32_t beside; /* the offset of its has_ flag or _count member */
     const struct maitre_layout *map;
 };
 struct maitre_layout {
@@ -25,8 +26,8 @@ struct maitre_layout {
 };
 #define MAITRE_FIELDS __attribute__ ((unused)) static const struct maitre_field
 #define MAITRE_LAYOUT __attribute__ ((unused)) static const struct maitre_layout
-#define MAITRE_ALONE UINT32_MAX         /* beside: there is neither */
-#define MAITRE_POINTER (UINT32_MAX - 1) /* beside: the member is a pointer, NULL when it is absent */
+#define MAITRE_ALONE UINT32_MAX         /* value of `beside`: the member has no flag and no count */
+#define MAITRE_POINTER (UINT32_MAX - 1) /* value of `beside`: the member is a pointer, NULL if absent */
 
 MAITRE_API MAITRE_WARN_UNUSED enum maitre_status maitre_typed_call (struct maitre *client, const char *method,
     const struct maitre_layout *request_layout, const void *request, const struct maitre_call_options *options,
@@ -39,14 +40,14 @@ MAITRE_API MAITRE_WARN_UNUSED enum maitre_status maitre_typed_result (
 MAITRE_API MAITRE_WARN_UNUSED enum maitre_status maitre_typed_refusal (
     struct maitre *client, const struct maitre_reply *reply, const struct maitre_layout *layout, void *refusal);
 
-struct maitre_list; /* one that pages by itself; destroy the handle after it */
+struct maitre_list; /* a list that fetches its pages automatically; close it before destroying the handle */
 
 MAITRE_API MAITRE_WARN_UNUSED struct maitre_list *maitre_list_open (struct maitre *client, const char *method,
     uint32_t rows, const struct maitre_layout *request_layout, const void *request,
     const struct maitre_call_options *options, const struct maitre_layout *reply_layout);
 MAITRE_API bool maitre_list_next (struct maitre_list *list, void *row);
-/* Frees it, sets *list to NULL, and says whether it was read to its end or left early (OK), or why it ended: see
- * maitre_error (). */
+/* Frees the list and sets *list to NULL. Returns OK if the list was read to its end or the caller stopped early.
+ * Otherwise it returns the error that ended the list; see maitre_error (). */
 MAITRE_API MAITRE_WARN_UNUSED enum maitre_status maitre_list_close (struct maitre_list **list);
 
 #ifdef __cplusplus

@@ -1,4 +1,5 @@
-/* What became of a call, how the cluster is, and what a handle did last. Part of <maitre.h>.
+/* Diagnostics: the outcome of a write, the status of the cluster, and a handle's recent calls. <maitre.h> includes
+ * this header.
  */
 #ifndef MAITRE_WATCH_H
 #define MAITRE_WATCH_H
@@ -8,35 +9,36 @@
 #ifdef __cplusplus
 extern "C" {
 #pragma GCC diagnostic push
-#pragma GCC diagnostic ignored "-Wshadow" /* as there */
+#pragma GCC diagnostic ignored "-Wshadow" /* see <maitre.h> */
 #endif
 
 enum maitre_outcome_state {
     MAITRE_OUTCOME_APPLIED = 1,
     MAITRE_OUTCOME_IN_FLIGHT = 2,
-    MAITRE_OUTCOME_FENCED = 3, /* it was not applied, and can no longer be */
+    MAITRE_OUTCOME_FENCED = 3, /* the write was not applied, and never will be */
     MAITRE_OUTCOME_TOO_OLD = 4
 };
 struct maitre_outcome {
     enum maitre_outcome_state state;
-    enum maitre_status status; /* what the call was answered, when applied */
+    enum maitre_status status; /* the status of the original reply, if the write was applied */
     char reason[41];
 };
 
-/* Asks what became of the write with this request id, and fences it if it never arrived. */
+/* Looks up the outcome of the write with this request id. If the write never arrived, the cluster fences it, so that
+ * it cannot be applied later. */
 MAITRE_API MAITRE_WARN_UNUSED enum maitre_status maitre_call_outcome (
     struct maitre *client, const struct maitre_id *request_id, struct maitre_outcome *result);
 
 struct maitre_cluster {
     struct maitre_id cluster;
-    uint32_t node; /* who answered */
+    uint32_t node; /* the node that replied */
     char version[41];
     uint64_t epoch, uptime_ms;
     uint32_t shard_count, nodes, nodes_alive;
     uint32_t leaderless; /* shards without a known leader */
     bool healthy;
 };
-/* node 0: any. */
+/* Fetches the cluster's status from the given node, or from any node if node is 0. */
 MAITRE_API MAITRE_WARN_UNUSED enum maitre_status maitre_cluster_status (
     struct maitre *client, uint32_t node, struct maitre_cluster *result);
 
@@ -45,17 +47,17 @@ MAITRE_API MAITRE_WARN_UNUSED enum maitre_status maitre_cluster_status (
 struct maitre_trace {
     char method[32];
     struct maitre_id request_id;
-    uint64_t started_ms; /* since 1970 */
+    uint64_t started_ms; /* since the Unix epoch */
     uint32_t latency_us;
-    uint32_t node; /* the last one asked */
+    uint32_t node; /* the node of the last attempt */
     uint32_t attempts;
     enum maitre_status status;
     char reason[41];
 };
 
-/* Copies the newest `max` entries, oldest first; returns how many. */
+/* Copies up to `max` of the newest entries, oldest first, and returns the number copied. */
 MAITRE_API size_t maitre_trace (const struct maitre *client, struct maitre_trace *entries, size_t max);
-/* Writes them as JSON, one object a line. */
+/* Writes the entries as JSON, one object per line. */
 MAITRE_API void maitre_trace_dump (const struct maitre *client, FILE *out);
 
 #ifdef __cplusplus

@@ -24,7 +24,7 @@ extern const struct codec_type location_type;
 
 /* What a shard remembers of a postcode. */
 struct postcode_record {
-    struct bytes postcode; /* as it should be written */
+    struct bytes postcode; /* in its standard form */
     uint64_t verdict; /* enum address_verdict */
     uint64_t at_ms; /* of the verdict, or of the question */
     bool asked; /* an answer is still to come */
@@ -37,7 +37,7 @@ struct postcode_record {
 #define POSTCODE_RECORD_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type postcode_record_type;
 
-/* Within so many metres of the provider an order is brought for the fee. */
+/* A delivery radius around the provider, in metres, and its delivery fee. */
 struct delivery_area {
     uint64_t within_m;
     uint64_t fee_minor;
@@ -47,11 +47,11 @@ struct delivery_area {
 extern const struct codec_type delivery_area_type;
 
 struct delivery {
-    struct location place; /* of the provider */
-    struct delivery_area *areas; /* 0..16; from near to far; none: it brings nothing */
+    struct location place; /* the provider's location */
+    struct delivery_area *areas; /* 0..16; from nearest to farthest; empty: no delivery */
     size_t areas_count;
     bool has_unverified;
-    bool unverified; /* also to postcodes that nobody could check, where the place is known */
+    bool unverified; /* also deliver to postcodes that could not be verified, if their location is known */
 };
 #define DELIVERY_AREAS_COUNT_MAX 16
 #define DELIVERY_ENCODED_MAX 299
@@ -68,17 +68,17 @@ struct address_validate_request {
 extern const struct codec_type address_validate_request_type;
 
 struct address_reply {
-    struct bytes postcode; /* as it should be written */
+    struct bytes postcode; /* in its standard form */
     uint64_t verdict; /* enum address_verdict */
-    bool asked; /* it is being looked up: ask again in a moment */
+    bool asked; /* the lookup is still in progress: repeat the request shortly */
     bool has_place;
     struct location place;
     bool has_source;
     struct bytes source;
     bool has_distance_m;
-    uint64_t distance_m; /* from the provider, where that says where it is */
+    uint64_t distance_m; /* from the provider, if its location is set */
     bool has_fee_minor;
-    uint64_t fee_minor; /* of bringing an order there; absent: it is not brought there */
+    uint64_t fee_minor; /* the delivery fee; absent: the provider does not deliver there */
 };
 #define ADDRESS_REPLY_ENCODED_MAX 188
 #define ADDRESS_REPLY_ARENA_MAX (UINT64_C (0))

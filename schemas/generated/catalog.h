@@ -66,16 +66,16 @@ extern const struct codec_enum catalog_what_enum;
 
 struct zone_change {
     uint64_t at_s; /* seconds since 1970 */
-    int64_t offset_s; /* from then on */
+    int64_t offset_s; /* the UTC offset from then on */
 };
 #define ZONE_CHANGE_ENCODED_MAX 21
 #define ZONE_CHANGE_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type zone_change_type;
 
-/* A time zone as its provider keeps it: replicas and clients read this, never zone files of their own. */
+/* A provider's time zone, stored with its rules. Replicas and clients use this copy, never their own zone files. */
 struct time_zone {
-    struct bytes name; /* by the IANA: "Europe/London" */
-    int64_t offset_s; /* ahead of UTC, before the first change */
+    struct bytes name; /* an IANA name such as "Europe/London" */
+    int64_t offset_s; /* seconds ahead of UTC before the first change */
     bool has_changes;
     struct zone_change *changes; /* 0..200; ascending */
     size_t changes_count;
@@ -86,12 +86,12 @@ struct time_zone {
     + 200 * sizeof (struct zone_change) + ARENA_ALIGNMENT)
 extern const struct codec_type time_zone_type;
 
-/* When a kitchen takes orders and guests take their tables, on the clocks of the provider's time zone. */
+/* A period in which a kitchen takes orders and guests are seated, in the provider's time zone. */
 struct opening_time {
     bool has_days;
     uint64_t days; /* default: every day of the week */
     uint64_t from_minute; /* since midnight */
-    uint64_t to_minute; /* above 1440: after midnight, of the day before */
+    uint64_t to_minute; /* a value above 1440 means after midnight on the following day */
 };
 #define OPENING_TIME_ENCODED_MAX 12
 #define OPENING_TIME_ARENA_MAX (UINT64_C (0))
@@ -99,12 +99,12 @@ extern const struct codec_type opening_time_type;
 
 struct opening {
     bool has_times;
-    struct opening_time *times; /* 0..21; none: always */
+    struct opening_time *times; /* 0..21; empty: always open */
     size_t times_count;
     bool has_last_orders_minutes;
-    uint64_t last_orders_minutes; /* so long before it closes it takes the last order */
+    uint64_t last_orders_minutes; /* the last order is taken this long before closing */
     bool has_ready_minutes;
-    uint64_t ready_minutes; /* so long after the order it is promised, unless the kitchen says otherwise */
+    uint64_t ready_minutes; /* the promised preparation time, unless the kitchen sets another */
 };
 #define OPENING_TIMES_COUNT_MAX 21
 #define OPENING_ENCODED_MAX 263
@@ -119,25 +119,25 @@ struct provider {
     bool has_description;
     struct bytes description;
     bool has_group;
-    struct bytes group; /* placement group, fixed for ever; without one the provider stands alone */
+    struct bytes group; /* the placement group, which cannot be changed; absent: the provider is in no group */
     bool has_address;
     struct bytes address;
     bool has_owner;
-    struct id owner; /* whose staff may change it */
+    struct id owner; /* the owner, whose staff may change the provider */
     uint64_t version;
     uint64_t updated_ms;
     bool has_zone;
-    struct time_zone zone; /* nights count in its calendar; without one in UTC's */
+    struct time_zone zone; /* determines the dates of nights; default: UTC */
     bool has_opening;
-    struct opening opening; /* absent: it takes orders at any time */
+    struct opening opening; /* absent: orders are taken at any time */
     bool has_delivery;
-    struct delivery delivery; /* where it brings orders, and for how much */
+    struct delivery delivery; /* the delivery areas and their fees */
     bool has_tax_number;
-    struct bytes tax_number; /* stands on its receipts */
+    struct bytes tax_number; /* printed on receipts */
     bool has_members;
-    uint64_t members; /* how many there are, only where it is stored; absent: it is older than memberships */
+    uint64_t members; /* the number of members (stored records only); absent: the provider predates memberships */
     bool has_mails_per_day;
-    uint64_t mails_per_day; /* to one address; absent: 10 for guests without an account, 50 for users */
+    uint64_t mails_per_day; /* the daily limit per address; absent: 10 for guests without an account, 50 for users */
 };
 #define PROVIDER_ENCODED_MAX 7517
 #define PROVIDER_ARENA_MAX (UINT64_C (0) \
@@ -148,13 +148,13 @@ extern const struct codec_type provider_type;
 
 struct policy {
     bool has_customer_limit;
-    uint64_t customer_limit; /* units one customer may hold or have confirmed; 0 or absent: no limit */
+    uint64_t customer_limit; /* the most units that one customer may hold or book; 0 or absent: no limit */
     bool has_hold_ttl_ms;
     uint64_t hold_ttl_ms; /* default 600000 */
     bool has_cancel_window_buckets;
-    uint64_t cancel_window_buckets; /* no cancelling when fewer buckets than these remain before the first one */
+    uint64_t cancel_window_buckets; /* a cancellation is late when fewer than this many buckets remain before the first booked one */
     bool has_cancel_window_ms;
-    uint64_t cancel_window_ms; /* no cancelling later than this after the booking; 0 or absent: always */
+    uint64_t cancel_window_ms; /* a cancellation is late once this much time has passed since booking; 0 or absent: no limit */
     bool has_cancel_fee_minor;
     uint64_t cancel_fee_minor;
     bool has_overbooking;
@@ -162,29 +162,29 @@ struct policy {
     bool has_approval;
     bool approval;
     bool has_sell_past;
-    bool sell_past; /* customers may book nights and hours that are past; set for offers that are all past when they are put: these have numbers, not dates */
+    bool sell_past; /* customers may book past nights and hours. Set for an offer that is entirely in the past when saved: its buckets are numbers, not dates */
     bool has_least_buckets;
-    uint64_t least_buckets; /* nights or hours in a row that a customer books at least */
+    uint64_t least_buckets; /* the minimum stay, in consecutive nights or hours */
     bool has_answer_ttl_ms;
-    uint64_t answer_ttl_ms; /* how long a request waits for the provider, by default a day, and a place from the waiting list for its guest, by default an hour */
+    uint64_t answer_ttl_ms; /* the time for the provider to answer a request (default: a day), and for a guest to confirm a place from the waiting list (default: an hour) */
     bool has_cancel_hour;
-    uint64_t cancel_hour; /* for nights: the cancellation window begins at this hour on the provider's clocks; default: at midnight after it */
+    uint64_t cancel_hour; /* for nights: the hour, in the provider's time zone, at which free cancellation ends; default: the end of that day */
     bool has_guests;
-    bool guests; /* customers without an account may book, too */
+    bool guests; /* customers without an account may book */
     bool has_prepaid;
-    bool prepaid; /* a customer's booking is confirmed, and his order accepted, once it is paid */
+    bool prepaid; /* a customer's booking is confirmed, or their order accepted, only once it is paid */
     bool has_guest_units;
-    uint64_t guest_units; /* units in one booking without an account (a room for a night is one); default 30 */
+    uint64_t guest_units; /* the most units in one booking without an account (one room for one night is one unit); default 30 */
     bool has_guest_daily_units;
-    uint64_t guest_daily_units; /* unpaid units that all customers without an account together take in 24 hours; default: the capacity for 31 nights, or for 7 days of hours or slots, at least 100 */
+    uint64_t guest_daily_units; /* the most unpaid units that all customers without an account may take in 24 hours; default: the capacity for 31 nights, or for 7 days of hours or slots, and at least 100 */
     bool has_guest_percent;
-    uint64_t guest_percent; /* the share of each night, hour or slot that they may have unpaid together, rounded up; default: no limit */
+    uint64_t guest_percent; /* the percentage of each night, hour or slot that customers without an account may have unpaid, rounded up; default: no limit */
 };
 #define POLICY_ENCODED_MAX 80
 #define POLICY_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type policy_type;
 
-/* What an offer costs on some days: a season, weekends. Of several prices that fit a day the last one counts. */
+/* A price for certain days, such as a season or weekends. If several prices match a day, the last one applies. */
 struct offer_price {
     uint64_t price_minor;
     bool has_first;
@@ -198,13 +198,13 @@ struct offer_price {
 #define OFFER_PRICE_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type offer_price_type;
 
-/* What a customer chooses of a dish: one size, up to three extras. */
+/* One choice for a dish, such as a size or an extra. */
 struct offer_choice {
-    struct bytes name; /* no two of an offer are called alike */
+    struct bytes name; /* unique within the offer */
     bool has_price_minor;
-    uint64_t price_minor; /* on top of the offer's */
+    uint64_t price_minor; /* added to the offer's price */
     bool has_gone;
-    bool gone; /* not today */
+    bool gone; /* currently unavailable */
 };
 #define OFFER_CHOICE_ENCODED_MAX 136
 #define OFFER_CHOICE_ARENA_MAX (UINT64_C (0))
@@ -213,7 +213,7 @@ extern const struct codec_type offer_choice_type;
 struct offer_option {
     struct bytes name;
     bool has_least;
-    uint64_t least; /* so many of them; default: none has to be */
+    uint64_t least; /* the minimum number of choices; default 0 */
     bool has_most;
     uint64_t most; /* default 1 */
     struct offer_choice *choices; /* 1..24 */
@@ -226,7 +226,7 @@ struct offer_option {
 extern const struct codec_type offer_option_type;
 
 struct offer {
-    struct id offer; /* its placement hash is the provider's */
+    struct id offer; /* has the same placement hash as the provider's id */
     struct id provider;
     uint64_t kind; /* enum offer_kind */
     struct bytes name;
@@ -238,25 +238,25 @@ struct offer {
     uint64_t bucket_kind; /* enum bucket_kind */
     uint64_t first_bucket;
     uint64_t last_bucket; /* inclusive */
-    uint64_t capacity; /* default of every bucket; AdjustCapacity overrides single ones */
+    uint64_t capacity; /* the default for every bucket; AdjustCapacity overrides it for individual buckets */
     bool has_policy;
     struct policy policy;
     bool has_quota;
-    struct id quota; /* another offer of the same provider whose buckets are drawn on as well */
+    struct id quota; /* another offer of the same provider whose capacity each booking also uses */
     uint64_t version;
     uint64_t updated_ms;
     bool has_prices;
-    struct offer_price *prices; /* 0..64; on other days price_minor */
+    struct offer_price *prices; /* 0..64; prices for certain days; price_minor applies on all others */
     size_t prices_count;
     bool has_options;
-    struct offer_option *options; /* 0..12; of a dish */
+    struct offer_option *options; /* 0..12; the options of a dish, such as sizes and extras */
     size_t options_count;
     bool has_tax_rate;
-    uint64_t tax_rate; /* its prices have that tax in them; default: none */
+    uint64_t tax_rate; /* the VAT rate included in the prices; default: none */
     bool has_slot_minutes;
-    uint64_t slot_minutes; /* absent: its slots have no place in time */
+    uint64_t slot_minutes; /* the length of a slot; absent: slots are numbers, not times */
     bool has_people;
-    uint64_t people; /* for whom one unit is, such as a table; absent: nobody counts them */
+    uint64_t people; /* how many people one unit (such as a table) holds; absent: not checked */
 };
 #define OFFER_PRICES_COUNT_MAX 64
 #define OFFER_OPTIONS_COUNT_MAX 12
@@ -280,17 +280,17 @@ struct put_provider_request {
     bool has_owner;
     struct id owner;
     bool has_version;
-    uint64_t version; /* the version that is replaced; 0 or absent: it must be new */
+    uint64_t version; /* the version to replace; 0 or absent: create a new one */
     bool has_zone;
-    struct time_zone zone; /* absent: the present one stays. No booking moves by it */
+    struct time_zone zone; /* absent: unchanged. Changing it does not move any booking */
     bool has_opening;
-    struct opening opening; /* absent: the present one stays */
+    struct opening opening; /* absent: unchanged */
     bool has_delivery;
-    struct delivery delivery; /* absent: the present one stays */
+    struct delivery delivery; /* absent: unchanged */
     bool has_tax_number;
-    struct bytes tax_number; /* absent: the present one stays */
+    struct bytes tax_number; /* absent: unchanged */
     bool has_mails_per_day;
-    uint64_t mails_per_day; /* at most so many mails a day to one address; absent: the present limit stays */
+    uint64_t mails_per_day; /* the daily limit of mails to one address; absent: unchanged */
 };
 #define PUT_PROVIDER_REQUEST_ENCODED_MAX 7497
 #define PUT_PROVIDER_REQUEST_ARENA_MAX (UINT64_C (0) \
@@ -303,7 +303,7 @@ struct put_reply {
     struct id id;
     uint64_t version;
     bool has_cursor;
-    struct bytes cursor; /* behind this change in the feed: a list that names it as `after` knows of it */
+    struct bytes cursor; /* the feed position after this change: a list that passes it as `after` includes the change */
 };
 #define PUT_REPLY_ENCODED_MAX 97
 #define PUT_REPLY_ARENA_MAX (UINT64_C (0))
@@ -332,17 +332,17 @@ struct put_offer_request {
     bool has_version;
     uint64_t version;
     bool has_prices;
-    struct offer_price *prices; /* 0..64; on some days */
+    struct offer_price *prices; /* 0..64; prices for certain days */
     size_t prices_count;
     bool has_options;
-    struct offer_option *options; /* 0..12; of a dish */
+    struct offer_option *options; /* 0..12; the options of a dish, such as sizes and extras */
     size_t options_count;
     bool has_tax_rate;
-    uint64_t tax_rate; /* its prices have that tax in them */
+    uint64_t tax_rate; /* the VAT rate included in the prices */
     bool has_slot_minutes;
-    uint64_t slot_minutes; /* default: the present one, while the kind of bucket stays */
+    uint64_t slot_minutes; /* default: unchanged, if the bucket kind is unchanged */
     bool has_people;
-    uint64_t people; /* for whom one unit is */
+    uint64_t people; /* how many people one unit holds */
 };
 #define PUT_OFFER_REQUEST_PRICES_COUNT_MAX 64
 #define PUT_OFFER_REQUEST_OPTIONS_COUNT_MAX 12
@@ -367,7 +367,7 @@ struct adjust_capacity_request {
     struct id offer;
     uint64_t capacity;
     bool has_first;
-    uint64_t first; /* absent: the default of all buckets */
+    uint64_t first; /* absent: change the default capacity of all buckets */
     bool has_count;
     uint64_t count; /* default 1 */
 };
@@ -376,7 +376,7 @@ struct adjust_capacity_request {
 extern const struct codec_type adjust_capacity_request_type;
 
 struct catalog_get_request {
-    struct id id; /* a provider's or an offer's */
+    struct id id; /* the id of a provider or an offer */
 };
 #define CATALOG_GET_REQUEST_ENCODED_MAX 19
 #define CATALOG_GET_REQUEST_ARENA_MAX (UINT64_C (0))
@@ -412,9 +412,9 @@ struct catalog_list_request {
     bool has_page_token;
     struct bytes page_token;
     bool has_mine;
-    bool mine; /* only of providers that the caller is a member of */
+    bool mine; /* only from providers that the caller is a member of */
     bool has_after;
-    struct bytes *after; /* 1..16; cursors of one's own changes: a list of one's own then asks only the shards that have something, and these */
+    struct bytes *after; /* 1..16; cursors of the caller's recent writes: a list of the caller's own data then queries only their shards and those known to hold such data */
     size_t after_count;
 };
 #define CATALOG_LIST_REQUEST_AFTER_COUNT_MAX 16
@@ -433,7 +433,7 @@ struct catalog_list_reply {
     bool has_page_token;
     struct bytes page_token;
     bool has_cursor;
-    struct bytes cursor; /* of a list of one's own: named as `after`, the next one asks only where something is */
+    struct bytes cursor; /* for a list of the caller's own data: pass it as `after`, and the next list queries only the relevant shards */
 };
 #define CATALOG_LIST_REPLY_PROVIDERS_COUNT_MAX 1000
 #define CATALOG_LIST_REPLY_OFFERS_COUNT_MAX 1000
@@ -458,23 +458,23 @@ extern const struct codec_type avail_query_type;
 struct avail_row {
     struct id offer;
     uint64_t bucket;
-    uint64_t total; /* capacity and overbooking */
+    uint64_t total; /* capacity plus overbooking */
     uint64_t held;
     uint64_t confirmed;
     uint64_t waiting;
     bool has_price_minor;
-    uint64_t price_minor; /* of one unit, where the offer has prices for some days */
+    uint64_t price_minor; /* the price of one unit, if the offer has prices for certain days */
     bool has_free;
-    uint64_t free; /* units that can be had, where a quota leaves fewer than total, held and confirmed say */
+    uint64_t free; /* the available units, if a quota leaves fewer than total minus held and confirmed */
     bool has_shut;
-    bool shut; /* no customer's booking begins then: the provider's opening hours */
+    bool shut; /* outside the provider's opening hours: customers cannot start a booking then */
 };
 #define AVAIL_ROW_ENCODED_MAX 67
 #define AVAIL_ROW_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type avail_row_type;
 
 struct avail_check_request {
-    struct avail_query *queries; /* 1..64; of one placement group */
+    struct avail_query *queries; /* 1..64; all in one placement group */
     size_t queries_count;
 };
 #define AVAIL_CHECK_REQUEST_QUERIES_COUNT_MAX 64
@@ -496,9 +496,9 @@ extern const struct codec_type avail_check_reply_type;
 struct avail_list_free_request {
     struct id offer;
     bool has_first;
-    uint64_t first; /* default: the offer's first */
+    uint64_t first; /* default: the offer's first bucket */
     bool has_last;
-    uint64_t last; /* default: the offer's last */
+    uint64_t last; /* default: the offer's last bucket */
     bool has_quantity;
     uint64_t quantity; /* default 1 */
     bool has_limit;
@@ -512,7 +512,7 @@ struct avail_list_free_reply {
     uint64_t *buckets; /* 0..1000 */
     size_t buckets_count;
     bool has_next;
-    uint64_t next; /* go on from here; absent at the end */
+    uint64_t next; /* the start of the next page; absent on the last page */
 };
 #define AVAIL_LIST_FREE_REPLY_BUCKETS_COUNT_MAX 1000
 #define AVAIL_LIST_FREE_REPLY_ENCODED_MAX 5011
@@ -521,7 +521,7 @@ struct avail_list_free_reply {
 extern const struct codec_type avail_list_free_reply_type;
 
 struct avail_find_common_request {
-    struct id *offers; /* 1..8; of one placement group */
+    struct id *offers; /* 1..8; all in one placement group */
     size_t offers_count;
     bool has_first;
     uint64_t first;

@@ -44,38 +44,38 @@ enum outcome_state {
 extern const struct codec_enum outcome_state_enum;
 
 struct cluster_node {
-    uint64_t node; /* counts from 1 */
+    uint64_t node; /* numbered from 1 */
     struct id uuid;
-    uint64_t state; /* enum node_state; as gossip sees it from the answering node */
+    uint64_t state; /* enum node_state; as the answering node knows it from gossip */
     struct bytes client_endpoint;
     struct bytes peer_endpoint;
     uint64_t incarnation;
-    uint64_t leads; /* shards that it leads, by the newest hints */
+    uint64_t leads; /* the number of shards that it leads, according to the latest hints */
     uint64_t replicas;
     bool has_version;
     struct bytes version;
     bool has_zone;
     struct bytes zone;
     bool has_moves;
-    uint64_t moves; /* it is being replaced: shards of which it gets a new replica ... */
+    uint64_t moves; /* while it is being replaced: the number of shards for which it gets a new replica */
     bool has_moves_done;
-    uint64_t moves_done; /* ... and of these, those that it votes in */
+    uint64_t moves_done; /* the number of those shards in which it already votes */
     bool has_awaited;
-    bool awaited; /* it has to be started with an empty data folder */
+    bool awaited; /* it must be started with an empty data folder */
     bool has_public_key;
     struct bytes public_key; /* absent without CURVE */
     bool has_next_key;
-    struct bytes next_key; /* it changes to this one */
+    struct bytes next_key; /* the key that it is changing to */
     bool has_forbidden;
-    bool forbidden; /* no key of it counts: ask the others */
+    bool forbidden; /* all of its keys are refused: use the other nodes */
     bool has_bytes;
-    uint64_t bytes; /* about how much moves for it ... */
+    uint64_t bytes; /* the approximate amount of data to move */
     bool has_bytes_done;
-    uint64_t bytes_done; /* ... how much of that has ... */
+    uint64_t bytes_done; /* the amount moved so far */
     bool has_bytes_per_s;
-    uint64_t bytes_per_s; /* ... and how fast, since the answering node has watched */
+    uint64_t bytes_per_s; /* the average rate since the answering node began to observe the move */
     bool has_waits;
-    struct bytes waits; /* what its moves wait for, in words */
+    struct bytes waits; /* what its moves are waiting for, as text */
 };
 #define CLUSTER_NODE_ENCODED_MAX 634
 #define CLUSTER_NODE_ARENA_MAX (UINT64_C (0))
@@ -91,12 +91,12 @@ extern const struct codec_type cluster_replica_type;
 
 struct cluster_shard {
     uint64_t shard;
-    uint64_t leader; /* node, 0 when not known */
+    uint64_t leader; /* the leader's node number; 0 if unknown */
     uint64_t term;
     struct cluster_replica *replicas; /* 0..9 */
     size_t replicas_count;
     bool has_role;
-    uint64_t role; /* enum shard_role; of the answering node, when it has a replica */
+    uint64_t role; /* enum shard_role; the answering node's role, if it has a replica */
     bool has_last_index;
     uint64_t last_index;
     bool has_commit_index;
@@ -120,7 +120,7 @@ extern const struct codec_type cluster_shard_type;
 struct stalled_shard {
     uint64_t shard;
     uint64_t node;
-    uint64_t index; /* of the entry */
+    uint64_t index; /* the index of the log entry */
     struct bytes check; /* file, line and condition */
 };
 #define STALLED_SHARD_ENCODED_MAX 222
@@ -129,7 +129,7 @@ extern const struct codec_type stalled_shard_type;
 
 struct status_request {
     bool has_shards;
-    bool shards; /* with a row for every shard */
+    bool shards; /* include a row for every shard */
 };
 #define STATUS_REQUEST_ENCODED_MAX 3
 #define STATUS_REQUEST_ARENA_MAX (UINT64_C (0))
@@ -137,7 +137,7 @@ extern const struct codec_type status_request_type;
 
 struct status_reply {
     struct id cluster;
-    uint64_t node; /* who answers */
+    uint64_t node; /* the answering node */
     struct bytes version;
     uint64_t epoch;
     uint64_t shard_count;
@@ -148,11 +148,11 @@ struct status_reply {
     uint64_t leaderless; /* shards without a known leader */
     uint64_t uptime_ms;
     bool has_healthy;
-    bool healthy; /* every member alive and every shard led */
+    bool healthy; /* every member is alive and every shard has a leader */
     bool has_cluster_version;
-    uint64_t cluster_version; /* in force: what is newer waits until every node runs a release that knows it */
+    uint64_t cluster_version; /* the version in effect; newer features wait until every node runs a release that has them */
     bool has_survives;
-    struct bytes survives; /* which losses cost nothing now, in words */
+    struct bytes survives; /* which failures the cluster can currently survive, as text */
     bool has_stalled;
     struct stalled_shard *stalled; /* 0..4097; among the replicas of the answering node */
     size_t stalled_count;
@@ -219,7 +219,7 @@ struct where_request {
     bool has_shard;
     uint64_t shard;
     bool has_without;
-    uint64_t *without; /* 0..256; what would lose its quorum without these nodes */
+    uint64_t *without; /* 0..256; report what would lose its quorum without these nodes */
     size_t without_count;
 };
 #define WHERE_REQUEST_WITHOUT_COUNT_MAX 256
@@ -292,10 +292,10 @@ struct upgrade_reply {
     + 256 * sizeof (struct upgrade_node) + ARENA_ALIGNMENT)
 extern const struct codec_type upgrade_reply_type;
 
-/* A node that is down for clients: as if its machine were off, but it goes on voting. It ends by itself, or with a restart. */
+/* Makes a node appear switched off to clients while it keeps voting. This ends after the given time or on a restart. */
 struct set_down_request {
     uint64_t node;
-    uint64_t for_ms; /* from now on; 0: it is up again */
+    uint64_t for_ms; /* counted from now; 0 brings the node back up */
 };
 #define SET_DOWN_REQUEST_ENCODED_MAX 11
 #define SET_DOWN_REQUEST_ARENA_MAX (UINT64_C (0))
@@ -303,20 +303,20 @@ extern const struct codec_type set_down_request_type;
 
 struct set_down_reply {
     uint64_t node;
-    uint64_t for_ms; /* what is left */
+    uint64_t for_ms; /* the remaining time */
 };
 #define SET_DOWN_REPLY_ENCODED_MAX 11
 #define SET_DOWN_REPLY_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type set_down_reply_type;
 
 struct inject_fault_request {
-    uint64_t node; /* the node itself: nothing is passed on */
+    uint64_t node; /* must be the node that receives the request; it is not forwarded */
     bool has_point;
-    struct bytes point; /* a failpoint; absent: only the list */
+    struct bytes point; /* a failpoint; absent: only list them */
     bool has_action;
-    struct bytes action; /* what it does: node/failpoint/failpoint.h has the words */
+    struct bytes action; /* the action; node/failpoint/failpoint.h lists them */
     bool has_list;
-    bool list; /* all points in the reply, not that one alone */
+    bool list; /* return all failpoints, not only this one */
 };
 #define INJECT_FAULT_REQUEST_ENCODED_MAX 141
 #define INJECT_FAULT_REQUEST_ARENA_MAX (UINT64_C (0))
@@ -325,9 +325,9 @@ extern const struct codec_type inject_fault_request_type;
 struct fault_point {
     struct bytes name;
     struct bytes setting;
-    uint64_t hits; /* times passed since the node started */
-    uint64_t fired; /* of those, times it did something */
-    struct bytes may; /* what it can do besides ending and delaying: pass, error or drop */
+    uint64_t hits; /* how often it was reached since the node started */
+    uint64_t fired; /* how often it was triggered */
+    struct bytes may; /* what it can do besides exiting and delaying: pass, error or drop */
     struct bytes what;
 };
 #define FAULT_POINT_ENCODED_MAX 288
@@ -393,7 +393,7 @@ extern const struct codec_type reflect_reply_type;
 struct outcome_request {
     struct id request_id;
     bool has_principal;
-    struct id principal; /* operators may ask for another's */
+    struct id principal; /* operators may look up another caller's request */
 };
 #define OUTCOME_REQUEST_ENCODED_MAX 37
 #define OUTCOME_REQUEST_ARENA_MAX (UINT64_C (0))
@@ -402,7 +402,7 @@ extern const struct codec_type outcome_request_type;
 struct outcome_reply {
     uint64_t state; /* enum outcome_state */
     bool has_status;
-    uint64_t status; /* what the call was answered, when applied */
+    uint64_t status; /* the status of the original reply, if the request was applied */
     bool has_reason;
     struct bytes reason;
     bool has_body;

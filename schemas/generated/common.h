@@ -20,29 +20,29 @@
 /* Body of every reply whose status is not OK. */
 struct refusal {
     bool has_field;
-    struct bytes field; /* which field of the request is to blame */
+    struct bytes field; /* the request field that caused the refusal */
     bool has_offer;
     struct id offer;
     bool has_bucket;
-    uint64_t bucket; /* the first bucket that could not be given */
+    uint64_t bucket; /* the first bucket that was not available */
     bool has_earliest_free;
-    uint64_t earliest_free; /* the earliest bucket that could have been, for the same count and quantity */
+    uint64_t earliest_free; /* the earliest bucket that is available for the same count and quantity */
     bool has_available;
     uint64_t available;
     bool has_limit;
     uint64_t limit;
     bool has_state;
-    uint64_t state; /* the present state of what was asked to change */
+    uint64_t state; /* the current state of the object to be changed */
     bool has_version;
-    uint64_t version; /* the present version */
+    uint64_t version; /* the current version */
     bool has_next_free;
-    uint64_t next_free; /* the earliest from the one that was asked for on */
+    uint64_t next_free; /* the earliest free bucket at or after the requested one */
     bool has_cursor;
-    struct bytes cursor; /* COMPACTED: the oldest place that can still be read from */
+    struct bytes cursor; /* COMPACTED: the oldest position that can still be read */
     bool has_opens_ms;
-    uint64_t opens_ms; /* SHUT: when it opens */
+    uint64_t opens_ms; /* SHUT: the next opening time */
     bool has_due_minor;
-    uint64_t due_minor; /* NOT_PAID: what is missing */
+    uint64_t due_minor; /* NOT_PAID: the amount still to be paid */
 };
 #define REFUSAL_ENCODED_MAX 359
 #define REFUSAL_ARENA_MAX (UINT64_C (0))

@@ -23,37 +23,37 @@ enum feed_kind {
 extern const struct codec_enum feed_kind_enum;
 
 struct feed_event {
-    uint64_t seq; /* counts the shard's events from 1, without a gap */
+    uint64_t seq; /* the event's number in its shard, from 1 and without gaps */
     uint64_t at_ms; /* log time */
     uint64_t kind; /* enum feed_kind */
-    struct id entity; /* what has changed */
-    uint64_t version; /* its version since */
+    struct id entity; /* the object that changed */
+    uint64_t version; /* its version after the change */
     bool has_offer_state;
-    uint64_t offer_state; /* enum offer_state; its state since: by kind */
+    uint64_t offer_state; /* enum offer_state; its state after the change; the field depends on the kind of event */
     bool has_reservation_state;
     uint64_t reservation_state; /* enum reserve_state */
     bool has_order_state;
     uint64_t order_state; /* enum order_state */
-    struct id *providers; /* 0..32; whom it concerns: also those that a move took a booking from */
+    struct id *providers; /* 0..32; the providers concerned, including any that a booking was moved away from */
     size_t providers_count;
     bool has_customer;
     struct id customer;
     bool has_actor;
-    struct id actor; /* absent: nobody, its time was up */
+    struct id actor; /* absent if the change was caused by an expiry */
     bool has_request;
     struct id request; /* the actor's request id */
     bool has_cursor;
-    struct bytes cursor; /* in a reply: goes on behind this event */
+    struct bytes cursor; /* in a reply: the position after this event */
     bool has_first;
-    uint64_t first; /* stock: between these */
+    uint64_t first; /* for stock events: the range of buckets that became free */
     bool has_last;
     uint64_t last;
     bool has_reservation_stage;
-    uint64_t reservation_stage; /* enum reserve_stage; finer than its state */
+    uint64_t reservation_stage; /* enum reserve_stage; more detailed than its state */
     bool has_payment_state;
     uint64_t payment_state; /* enum pay_state */
     bool has_receipt;
-    uint64_t receipt; /* payment: the number of the receipt that was written with this */
+    uint64_t receipt; /* for payment events: the number of the receipt that was issued */
 };
 #define FEED_EVENT_PROVIDERS_COUNT_MAX 32
 #define FEED_EVENT_ENCODED_MAX 751
@@ -62,22 +62,22 @@ struct feed_event {
 extern const struct codec_type feed_event_type;
 
 struct events_read_request {
-    struct id about; /* what concerns this provider, offer, reservation, order or conversation */
+    struct id about; /* the events of this provider, offer, reservation, order or conversation */
     bool has_all;
-    bool all; /* instead all that happens in its shard; for operators and API keys */
+    bool all; /* instead, all events of its shard; for operators and API keys */
     bool has_customer;
-    struct id customer; /* instead what is this customer's in its shard */
+    struct id customer; /* instead, this customer's events in its shard */
     bool has_kinds;
     uint64_t *kinds; /* 1..8; enum feed_kind; default: all */
     size_t kinds_count;
     bool has_cursor;
-    struct bytes cursor; /* go on from here; default: from now on */
+    struct bytes cursor; /* resume from this position; default: start now */
     bool has_oldest;
-    bool oldest; /* without a cursor: from the oldest event that is kept */
+    bool oldest; /* without a cursor: start at the oldest retained event */
     bool has_limit;
-    uint64_t limit; /* events in the reply; default 100 */
+    uint64_t limit; /* the most events to return; default 100 */
     bool has_wait_ms;
-    uint64_t wait_ms; /* how long to wait for the first one; default: not at all */
+    uint64_t wait_ms; /* how long to wait for the first event (long polling); default 0 */
 };
 #define EVENTS_READ_REQUEST_KINDS_COUNT_MAX 8
 #define EVENTS_READ_REQUEST_ENCODED_MAX 126
@@ -88,7 +88,7 @@ extern const struct codec_type events_read_request_type;
 struct events_read_reply {
     struct feed_event *events; /* 0..1000 */
     size_t events_count;
-    struct bytes cursor; /* goes on behind these events, and behind all that were not asked for */
+    struct bytes cursor; /* the position after these events and after any that the filter skipped */
 };
 #define EVENTS_READ_REPLY_EVENTS_COUNT_MAX 1000
 #define EVENTS_READ_REPLY_ENCODED_MAX 751072

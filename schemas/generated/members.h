@@ -18,7 +18,7 @@ struct member {
     struct id member; /* a user or an API key */
     uint64_t role; /* enum member_role */
     bool has_login;
-    struct bytes login; /* as it was given: people read it */
+    struct bytes login; /* the login as it was given, for display */
     uint64_t since_ms;
     struct id added_by;
 };
@@ -28,19 +28,19 @@ extern const struct codec_type member_type;
 
 struct new_member {
     bool has_login;
-    struct bytes login; /* a user; else `member` says who */
+    struct bytes login; /* a user's login; otherwise set `member` */
     uint64_t role; /* enum member_role */
     bool has_member;
-    struct id member; /* of an API key: its id */
+    struct id member; /* the id of an API key */
 };
 #define NEW_MEMBER_ENCODED_MAX 88
 #define NEW_MEMBER_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type new_member_type;
 
-/* All at once: the first members of a provider that is older than memberships end what every `staff` of the cluster might do for it. */
+/* Adds members atomically. Once a provider that predates memberships has members, other users with the `staff` role can no longer act for it. */
 struct add_members_request {
     struct id provider;
-    struct new_member *members; /* 1..64; who is a member already gets the new role */
+    struct new_member *members; /* 1..64; existing members get the new role */
     size_t members_count;
 };
 #define ADD_MEMBERS_REQUEST_MEMBERS_COUNT_MAX 64
@@ -51,7 +51,7 @@ extern const struct codec_type add_members_request_type;
 
 struct add_members_reply {
     struct id provider;
-    uint64_t members; /* how many it has now */
+    uint64_t members; /* the number of members after the change */
 };
 #define ADD_MEMBERS_REPLY_ENCODED_MAX 29
 #define ADD_MEMBERS_REPLY_ARENA_MAX (UINT64_C (0))
@@ -78,7 +78,7 @@ extern const struct codec_type list_members_request_type;
 struct list_members_reply {
     struct member *members; /* 0..256 */
     size_t members_count;
-    bool any_staff; /* true: nobody was added yet, and whoever has the role staff acts for it */
+    bool any_staff; /* true: the provider has no members yet, so anyone with the staff role may act for it */
 };
 #define LIST_MEMBERS_REPLY_MEMBERS_COUNT_MAX 256
 #define LIST_MEMBERS_REPLY_ENCODED_MAX 34311
@@ -86,11 +86,11 @@ struct list_members_reply {
     + 256 * sizeof (struct member) + ARENA_ALIGNMENT)
 extern const struct codec_type list_members_reply_type;
 
-/* Who has worked for the provider lately and is no member. */
+/* Someone who has recently acted for the provider without being a member. */
 struct missing_member {
     struct id member;
-    uint64_t role; /* enum member_role; that fits this work */
-    uint64_t last_ms; /* when it was done last */
+    uint64_t role; /* enum member_role; the role that matches their activity */
+    uint64_t last_ms; /* the time of their last activity */
     uint64_t times;
 };
 #define MISSING_MEMBER_ENCODED_MAX 41

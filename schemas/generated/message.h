@@ -8,33 +8,33 @@
 
 struct conversation {
     struct id conversation;
-    bool pair; /* of two people, for ever: its id follows from theirs */
+    bool pair; /* a permanent conversation between two people; its id is derived from theirs */
     bool has_title;
-    struct bytes title; /* of a group */
-    uint64_t version; /* grows with every message, and when somebody comes or goes */
+    struct bytes title; /* the title of a group */
+    uint64_t version; /* increases with every message and every change of participants */
     struct id started_by;
     uint64_t created_ms;
-    uint64_t first; /* number of the oldest message that is kept; above `last`: there is none */
-    uint64_t last; /* number of the newest one: they count from 1, without a gap */
+    uint64_t first; /* the number of the oldest retained message; greater than `last` if there is none */
+    uint64_t last; /* the number of the newest message; numbers start at 1 and have no gaps */
     uint64_t changed_ms;
-    uint64_t people; /* in it */
-    uint64_t oldest_ms; /* of message `first` */
+    uint64_t people; /* the number of participants */
+    uint64_t oldest_ms; /* the time of message `first` */
 };
 #define CONVERSATION_ENCODED_MAX 232
 #define CONVERSATION_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type conversation_type;
 
-/* Somebody in a conversation. */
+/* A participant in a conversation. */
 struct talker {
     struct id person;
     bool has_login;
-    struct bytes login; /* of a user: people read it */
-    uint64_t first; /* the first message that is for him: what was written before he came is not */
-    uint64_t read; /* he has read up to this one */
+    struct bytes login; /* a user's login, for display */
+    uint64_t first; /* the first message that they may read; messages from before they joined are hidden */
+    uint64_t read; /* the last message that they have read */
     uint64_t since_ms;
     struct id added_by;
     bool has_left;
-    bool left; /* he is not in it any more, and reads nothing */
+    bool left; /* they have left, and can no longer read the conversation */
 };
 #define TALKER_ENCODED_MAX 136
 #define TALKER_ARENA_MAX (UINT64_C (0))
@@ -44,9 +44,9 @@ struct message {
     uint64_t number;
     uint64_t at_ms;
     struct id from;
-    struct bytes text; /* empty: who wrote it was erased */
+    struct bytes text; /* empty if the author's data was erased */
     bool has_login;
-    struct bytes login; /* of who wrote it */
+    struct bytes login; /* the author's login */
 };
 #define MESSAGE_ENCODED_MAX 4110
 #define MESSAGE_ARENA_MAX (UINT64_C (0))
@@ -64,7 +64,7 @@ struct find_person_reply {
     struct bytes login;
     bool has_name;
     struct bytes name;
-    struct id conversation; /* the one between him and the caller: there once one of the two has started it */
+    struct id conversation; /* the id of the conversation between this person and the caller; it exists once either has started it */
 };
 #define FIND_PERSON_REPLY_ENCODED_MAX 227
 #define FIND_PERSON_REPLY_ARENA_MAX (UINT64_C (0))
@@ -74,20 +74,20 @@ struct new_talker {
     bool has_login;
     struct bytes login; /* of a user */
     bool has_person;
-    struct id person; /* as message.FindPerson told it; default: who had the login first. Of an API key alone */
+    struct id person; /* the id from message.FindPerson; default: the first user who had the login. Give it alone for an API key */
 };
 #define NEW_TALKER_ENCODED_MAX 86
 #define NEW_TALKER_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type new_talker_type;
 
 struct start_conversation_request {
-    struct id conversation; /* of two people as message.FindPerson told it, of a group a new one */
-    struct new_talker *people; /* 1..63; besides the caller */
+    struct id conversation; /* for two people, the id from message.FindPerson; for a group, a new id */
+    struct new_talker *people; /* 1..63; not including the caller */
     size_t people_count;
     bool has_title;
     struct bytes title;
     bool has_login;
-    struct bytes login; /* the caller's own, for the others to read; only an API key has none */
+    struct bytes login; /* the caller's login, shown to the others; omitted only by API keys */
 };
 #define START_CONVERSATION_REQUEST_PEOPLE_COUNT_MAX 63
 #define START_CONVERSATION_REQUEST_ENCODED_MAX 5630
@@ -97,7 +97,7 @@ extern const struct codec_type start_conversation_request_type;
 
 struct add_people_request {
     struct id conversation;
-    struct new_talker *people; /* 1..63; they read what is written from now on */
+    struct new_talker *people; /* 1..63; they can read only messages sent after they join */
     size_t people_count;
 };
 #define ADD_PEOPLE_REQUEST_PEOPLE_COUNT_MAX 63
@@ -109,7 +109,7 @@ extern const struct codec_type add_people_request_type;
 struct leave_conversation_request {
     struct id conversation;
     bool has_person;
-    struct id person; /* somebody else, by who started the group */
+    struct id person; /* another participant to remove; only the group's creator may do so */
 };
 #define LEAVE_CONVERSATION_REQUEST_ENCODED_MAX 37
 #define LEAVE_CONVERSATION_REQUEST_ARENA_MAX (UINT64_C (0))
@@ -134,7 +134,7 @@ extern const struct codec_type get_conversation_request_type;
 
 struct get_conversation_reply {
     struct conversation conversation;
-    struct talker *people; /* 0..256; those who have left, too */
+    struct talker *people; /* 0..256; including those who have left */
     size_t people_count;
 };
 #define GET_CONVERSATION_REPLY_PEOPLE_COUNT_MAX 256
@@ -163,9 +163,9 @@ extern const struct codec_type send_message_reply_type;
 struct read_messages_request {
     struct id conversation;
     bool has_after;
-    uint64_t after; /* those behind this one, the oldest first; default: the newest there are */
+    uint64_t after; /* the messages after this number, oldest first; default: the newest messages */
     bool has_before;
-    uint64_t before; /* instead the last ones before this one */
+    uint64_t before; /* instead, the last messages before this number */
     bool has_limit;
     uint64_t limit; /* default 50 */
 };
@@ -174,13 +174,13 @@ struct read_messages_request {
 extern const struct codec_type read_messages_request_type;
 
 struct read_messages_reply {
-    struct message *messages; /* 0..200; in order, whatever was asked for */
+    struct message *messages; /* 0..200; always in ascending order */
     size_t messages_count;
-    uint64_t first; /* number of the oldest one that the caller may read */
-    uint64_t last; /* and of the newest */
-    uint64_t read; /* he has read up to this one */
-    uint64_t read_by_all; /* and everybody else up to this one */
-    struct bytes cursor; /* events.Read about the conversation tells from here on when there is more */
+    uint64_t first; /* the number of the oldest message that the caller may read */
+    uint64_t last; /* the number of the newest message */
+    uint64_t read; /* the last message that they have read */
+    uint64_t read_by_all; /* all other participants have read up to this message */
+    struct bytes cursor; /* pass it to events.Read for this conversation to be notified of new messages */
 };
 #define READ_MESSAGES_REPLY_MESSAGES_COUNT_MAX 200
 #define READ_MESSAGES_REPLY_ENCODED_MAX 822111
@@ -190,7 +190,7 @@ extern const struct codec_type read_messages_reply_type;
 
 struct ack_messages_request {
     struct id conversation;
-    uint64_t read; /* up to this one; an earlier one than before changes nothing */
+    uint64_t read; /* the last message read; a lower number than before has no effect */
 };
 #define ACK_MESSAGES_REQUEST_ENCODED_MAX 29
 #define ACK_MESSAGES_REQUEST_ARENA_MAX (UINT64_C (0))
@@ -204,19 +204,19 @@ struct ack_messages_reply {
 #define ACK_MESSAGES_REPLY_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type ack_messages_reply_type;
 
-/* A conversation as a list shows it. */
+/* A summary of a conversation, as shown in a list. */
 struct talk {
     struct id conversation;
     bool pair;
     bool has_title;
     struct bytes title;
-    struct bytes *logins; /* 0..4; of some who are in it, besides the caller */
+    struct bytes *logins; /* 0..4; the logins of some participants other than the caller */
     size_t logins_count;
     uint64_t people;
     uint64_t unread;
     uint64_t changed_ms;
     bool has_latest;
-    struct message latest; /* the newest one, unless it was before the caller came */
+    struct message latest; /* the newest message, unless it was sent before the caller joined */
 };
 #define TALK_LOGINS_COUNT_MAX 4
 #define TALK_ENCODED_MAX 4551
@@ -235,7 +235,7 @@ struct list_conversations_request {
 extern const struct codec_type list_conversations_request_type;
 
 struct list_conversations_reply {
-    struct talk *conversations; /* 0..1000; each shard's newest first */
+    struct talk *conversations; /* 0..1000; newest first within each shard */
     size_t conversations_count;
     bool has_page_token;
     struct bytes page_token;

@@ -61,19 +61,20 @@ enum account_kind {
 };
 extern const struct codec_enum account_kind_enum;
 
-/* Something to be done where the money is. Payment and number name it for ever: done twice it is done once. */
+/* An operation at the wallet, desk or card processor. The payment and number identify it permanently, so it is
+ * idempotent. */
 struct pay_step {
     uint64_t number;
     uint64_t kind; /* enum pay_step_kind */
     uint64_t amount_minor;
     uint64_t since_ms;
-    uint64_t due_ms; /* when it is to be tried; in what was done: when that was */
+    uint64_t due_ms; /* when the step will be attempted; for a finished step, when it was done */
     bool has_result;
     uint64_t result; /* enum pay_result; absent: not known yet */
     bool has_receipt;
     uint64_t receipt; /* the number of its receipt */
     bool has_problem;
-    struct bytes problem; /* why it was refused: with a refund a person has to look at it */
+    struct bytes problem; /* why it was refused; a refused refund needs manual attention */
 };
 #define PAY_STEP_ENCODED_MAX 252
 #define PAY_STEP_ARENA_MAX (UINT64_C (0))
@@ -81,30 +82,30 @@ extern const struct codec_type pay_step_type;
 
 struct payment {
     struct id payment;
-    struct id about; /* the reservation or order; of a wallet its owner */
+    struct id about; /* the reservation or order; for a top-up, the wallet's owner */
     uint64_t kind; /* enum bill_kind */
     bool has_provider;
-    struct id provider; /* who is paid */
+    struct id provider; /* the provider that is paid */
     struct id customer;
-    struct id payer; /* who made it, and whose wallet pays */
+    struct id payer; /* the user who made the payment, and whose wallet is charged */
     uint64_t way; /* enum pay_way */
     uint64_t state; /* enum pay_state */
-    uint64_t amount_minor; /* at most */
+    uint64_t amount_minor; /* the most that may be captured */
     struct bytes currency;
     uint64_t captured_minor;
-    uint64_t refunded_minor; /* of that */
+    uint64_t refunded_minor; /* the refunded part of the captured amount */
     uint64_t version;
     uint64_t created_ms;
     bool has_step;
-    struct pay_step step; /* what is being done */
-    struct pay_step *steps; /* 0..64; what was done, in order */
+    struct pay_step step; /* the step in progress */
+    struct pay_step *steps; /* 0..64; the finished steps, in order */
     size_t steps_count;
     bool has_reference;
-    struct bytes reference; /* its name at the processor */
+    struct bytes reference; /* the card processor's id for the payment */
     bool has_action_url;
-    struct bytes action_url; /* where the customer goes on while action is required */
+    struct bytes action_url; /* where to send the customer while action is required */
     bool has_ends_ms;
-    uint64_t ends_ms; /* the processor keeps the authorisation until then */
+    uint64_t ends_ms; /* when the authorisation expires at the processor */
     bool has_in_till;
     bool in_till;
 };
@@ -114,7 +115,7 @@ struct payment {
     + 64 * sizeof (struct pay_step) + ARENA_ALIGNMENT)
 extern const struct codec_type payment_type;
 
-/* What is due to a provider for a booking. */
+/* The amount due to a provider for a booking. */
 struct bill {
     struct id about;
     uint64_t kind; /* enum bill_kind */
@@ -122,12 +123,12 @@ struct bill {
     struct id provider;
     struct id customer;
     struct bytes currency;
-    uint64_t price_minor; /* what it costs, or would once it is confirmed */
-    uint64_t owed_minor; /* of that, by now: nothing for what is only held, the fee for what was cancelled late */
-    bool open; /* false: it is over, and what is authorised beyond that is voided */
-    uint64_t given_minor; /* what the provider gave back of its own accord: it is taken off what is owed */
-    uint64_t paid_minor; /* captured and not given back; this and what follows is counted when it is asked for */
-    uint64_t authorized_minor; /* ready to be captured */
+    uint64_t price_minor; /* the price, or for a hold the price once confirmed */
+    uint64_t owed_minor; /* the amount owed now: nothing for a hold, the fee after a late cancellation */
+    bool open; /* false: the booking has ended, and any authorisation above the amount owed is voided */
+    uint64_t given_minor; /* voluntary refunds by the provider, which are deducted from the amount owed */
+    uint64_t paid_minor; /* captured and not refunded; this and the following fields are computed on request */
+    uint64_t authorized_minor; /* authorised and not yet captured */
     uint64_t payments;
 };
 #define BILL_ENCODED_MAX 124
@@ -157,14 +158,15 @@ extern const struct codec_type receipt_line_type;
 
 struct receipt_tax {
     uint64_t tax_rate;
-    uint64_t amount_minor; /* with the tax */
+    uint64_t amount_minor; /* including VAT */
     uint64_t tax_minor;
 };
 #define RECEIPT_TAX_ENCODED_MAX 25
 #define RECEIPT_TAX_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type receipt_tax_type;
 
-/* Of one capture or refund, as things were then. Each provider counts its own from 1, without a gap. */
+/* The receipt for one capture or refund, with the details as they were then. Each provider's receipts are numbered from
+ * 1, without gaps. */
 struct receipt {
     struct id provider;
     uint64_t number;
@@ -173,17 +175,17 @@ struct receipt {
     struct id about;
     uint64_t kind; /* enum bill_kind */
     uint64_t way; /* enum pay_way */
-    bool refund; /* money given back */
+    bool refund; /* true for a credit note (a refund) */
     uint64_t amount_minor;
     struct bytes currency;
-    struct bytes name; /* of the provider */
+    struct bytes name; /* the provider's name */
     bool has_address;
     struct bytes address;
     bool has_tax_number;
     struct bytes tax_number;
-    struct receipt_line *lines; /* 0..128; all that was booked; the amount may be a part of it */
+    struct receipt_line *lines; /* 0..128; everything that was booked; the amount may cover only part of it */
     size_t lines_count;
-    struct receipt_tax *taxes; /* 0..16; of the amount */
+    struct receipt_tax *taxes; /* 0..16; the VAT included in the amount */
     size_t taxes_count;
 };
 #define RECEIPT_LINES_COUNT_MAX 128
@@ -195,15 +197,15 @@ struct receipt {
 extern const struct codec_type receipt_type;
 
 struct pay_create_request {
-    struct id payment; /* made by the client; its hash is that of `about` */
-    struct id about; /* a reservation or an order; oneself: one's wallet is filled */
+    struct id payment; /* generated by the client, with the placement hash of `about` */
+    struct id about; /* a reservation or an order, or the caller's own id to top up their wallet */
     uint64_t way; /* enum pay_way */
     bool has_amount_minor;
-    uint64_t amount_minor; /* default: what the booking costs and is not paid yet */
+    uint64_t amount_minor; /* default: the unpaid part of the booking's price */
     bool has_currency;
-    struct bytes currency; /* of the booking where there is one: another refuses */
+    struct bytes currency; /* must match the booking's currency, if there is a booking */
     bool has_provider;
-    struct id provider; /* who is paid, where a reservation is of several */
+    struct id provider; /* the provider to pay, if the reservation has several */
 };
 #define PAY_CREATE_REQUEST_ENCODED_MAX 72
 #define PAY_CREATE_REQUEST_ARENA_MAX (UINT64_C (0))
@@ -218,7 +220,7 @@ struct pay_reply {
     bool has_action_url;
     struct bytes action_url;
     bool has_cursor;
-    struct bytes cursor; /* behind this change in the feed */
+    struct bytes cursor; /* the feed position after this change */
 };
 #define PAY_REPLY_ENCODED_MAX 2118
 #define PAY_REPLY_ARENA_MAX (UINT64_C (0))
@@ -234,7 +236,7 @@ extern const struct codec_type pay_cancel_request_type;
 struct pay_refund_request {
     struct id payment;
     bool has_amount_minor;
-    uint64_t amount_minor; /* default: all that is left of it */
+    uint64_t amount_minor; /* default: everything that has not been refunded yet */
 };
 #define PAY_REFUND_REQUEST_ENCODED_MAX 29
 #define PAY_REFUND_REQUEST_ARENA_MAX (UINT64_C (0))
@@ -242,9 +244,9 @@ extern const struct codec_type pay_refund_request_type;
 
 struct pay_resolve_request {
     struct id payment;
-    uint64_t step; /* the one that is stuck */
+    uint64_t step; /* the number of the stuck step */
     bool has_by_hand;
-    bool by_hand; /* it was done otherwise; default: try it again */
+    bool by_hand; /* the step was settled manually; default: retry it */
 };
 #define PAY_RESOLVE_REQUEST_ENCODED_MAX 25
 #define PAY_RESOLVE_REQUEST_ARENA_MAX (UINT64_C (0))
@@ -273,14 +275,14 @@ struct pay_bill_request {
 extern const struct codec_type pay_bill_request_type;
 
 struct pay_bill_reply {
-    struct bill bill; /* of several providers: all together */
+    struct bill bill; /* with several providers: the combined bill */
     struct payment *payments; /* 0..32 */
     size_t payments_count;
     bool has_bills;
-    struct bill *bills; /* 1..64; of several: one for each */
+    struct bill *bills; /* 1..64; with several providers: one bill for each */
     size_t bills_count;
     bool has_parts;
-    struct id *parts; /* 1..32; what other shards have of it: reservations with bills of their own, not counted here */
+    struct id *parts; /* 1..32; the booking's parts in other shards; they have their own bills, which are not included here */
     size_t parts_count;
 };
 #define PAY_BILL_REPLY_PAYMENTS_COUNT_MAX 32
@@ -300,13 +302,13 @@ struct pay_list_request {
     bool has_provider;
     struct id provider;
     bool has_stuck;
-    bool stuck; /* those alone that a person has to look at; for operators of everybody */
+    bool stuck; /* only payments that need manual attention; operators get those of all providers */
     bool has_page_size;
     uint64_t page_size;
     bool has_page_token;
     struct bytes page_token;
     bool has_cards;
-    bool cards; /* with stuck, for operators: those alone that wait for a card processor, from the first moment on */
+    bool cards; /* with stuck, for operators: only payments that are waiting for the card processor, however briefly */
 };
 #define PAY_LIST_REQUEST_ENCODED_MAX 649
 #define PAY_LIST_REQUEST_ARENA_MAX (UINT64_C (0))
@@ -326,7 +328,7 @@ struct pay_list_reply {
 extern const struct codec_type pay_list_reply_type;
 
 struct pay_receipts_request {
-    struct id about; /* a booking, a payment, or a provider: all of its receipts. The newest first */
+    struct id about; /* a booking, a payment, or a provider (for all its receipts). The newest come first */
     bool has_page_size;
     uint64_t page_size;
     bool has_page_token;
@@ -381,11 +383,11 @@ extern const struct codec_type account_type;
 struct ledger_entry {
     uint64_t kind; /* enum account_kind */
     struct bytes currency;
-    uint64_t number; /* of the account, from 1 without a gap */
+    uint64_t number; /* the entry's number in the account, from 1 and without gaps */
     uint64_t at_ms;
-    int64_t amount_minor; /* into the account; out of it: below zero */
-    int64_t balance_minor; /* since then */
-    uint64_t other; /* enum account_kind; where it came from, or went */
+    int64_t amount_minor; /* positive into the account, negative out of it */
+    int64_t balance_minor; /* the balance after this entry */
+    uint64_t other; /* enum account_kind; the account on the other side of the transfer */
     bool has_payment;
     struct id payment;
     bool has_note;
@@ -409,7 +411,7 @@ extern const struct codec_type pay_statement_request_type;
 struct pay_statement_reply {
     struct account *accounts; /* 0..64 */
     size_t accounts_count;
-    struct ledger_entry *entries; /* 0..1000; account by account, the newest first */
+    struct ledger_entry *entries; /* 0..1000; grouped by account, newest first */
     size_t entries_count;
     bool has_page_token;
     struct bytes page_token;
@@ -424,7 +426,7 @@ extern const struct codec_type pay_statement_reply_type;
 
 struct pay_enter_request {
     struct id owner;
-    int64_t amount_minor; /* paid in; paid out: below zero */
+    int64_t amount_minor; /* positive for a deposit, negative for a payout */
     struct bytes currency;
     bool has_note;
     struct bytes note;

@@ -33,7 +33,7 @@ struct export_account {
     struct bytes display_name;
     bool has_profile;
     struct profile profile;
-    uint64_t sessions; /* that are open */
+    uint64_t sessions; /* the open sessions */
 };
 #define EXPORT_ACCOUNT_ENCODED_MAX 3103
 #define EXPORT_ACCOUNT_ARENA_MAX (UINT64_C (0) \
@@ -41,17 +41,17 @@ struct export_account {
 extern const struct codec_type export_account_type;
 
 struct export_row {
-    uint64_t what; /* enum export_what; says which of these there is */
+    uint64_t what; /* enum export_what; says which of the other fields is present */
     bool has_account;
     struct export_account account;
     bool has_reservation;
     struct reservation reservation;
     bool has_order;
-    struct order order; /* also of a delivery */
+    struct order order; /* also set for a delivery */
     bool has_membership;
     struct member membership;
     bool has_conversation;
-    struct id conversation; /* of a message, too */
+    struct id conversation; /* also set for a message */
     bool has_talker;
     struct talker talker;
     bool has_message;
@@ -59,7 +59,7 @@ struct export_row {
     bool has_payment;
     struct payment payment;
     bool has_money;
-    struct ledger_entry money; /* of his wallet */
+    struct ledger_entry money; /* an entry in the person's wallet */
 };
 #define EXPORT_ROW_ENCODED_MAX 207014
 #define EXPORT_ROW_ARENA_MAX (UINT64_C (0) \

@@ -64,7 +64,7 @@ struct reserve_item {
     bool has_quantity;
     uint64_t quantity; /* units in each bucket; default 1 */
     bool has_people;
-    uint64_t people; /* who come, all together */
+    uint64_t people; /* the total number of guests */
 };
 #define RESERVE_ITEM_ENCODED_MAX 41
 #define RESERVE_ITEM_ARENA_MAX (UINT64_C (0))
@@ -75,25 +75,25 @@ struct reserve_event {
     uint64_t state; /* enum reserve_state */
     struct id actor;
     bool has_stage;
-    uint64_t stage; /* enum reserve_stage; absent: as the state says */
+    uint64_t stage; /* enum reserve_stage; absent: the same as the state */
 };
 #define RESERVE_EVENT_ENCODED_MAX 33
 #define RESERVE_EVENT_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type reserve_event_type;
 
-/* Units of an offer that cost the same. */
+/* Units of an offer that have the same price. */
 struct reserve_rate {
     struct id offer;
     uint64_t first;
     uint64_t count;
     uint64_t quantity;
-    uint64_t price_minor; /* of one unit in one bucket */
+    uint64_t price_minor; /* the price of one unit in one bucket */
 };
 #define RESERVE_RATE_ENCODED_MAX 45
 #define RESERVE_RATE_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type reserve_rate_type;
 
-/* Something is cancelled late from this time on; that costs the fee, or without one is refused. */
+/* From this time on a cancellation is late. It costs the fee, or is refused if there is no fee. */
 struct reserve_late {
     uint64_t from_ms;
     uint64_t fee_minor;
@@ -108,11 +108,11 @@ struct reserve_terms {
     bool has_window_buckets;
     uint64_t window_buckets; /* the policy's cancel_window_buckets */
     bool has_hour;
-    uint64_t hour; /* its cancel_hour */
+    uint64_t hour; /* the policy's cancel_hour */
     bool has_free_until_ms;
-    uint64_t free_until_ms; /* when its cancel_window_ms ends */
+    uint64_t free_until_ms; /* when the policy's cancel_window_ms ends */
     bool has_fee_minor;
-    uint64_t fee_minor; /* its cancel_fee_minor */
+    uint64_t fee_minor; /* the policy's cancel_fee_minor */
     bool has_least_fee_minor;
     uint64_t least_fee_minor; /* after a late move: cancelling costs at least this, at any time */
 };
@@ -120,7 +120,7 @@ struct reserve_terms {
 #define RESERVE_TERMS_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type reserve_terms_type;
 
-/* Of a reservation's fee, what somebody gets. */
+/* The share of a reservation's fee that goes to one recipient. */
 struct reservation_fee {
     struct id to; /* a provider, or a part in another shard */
     uint64_t fee_minor;
@@ -129,11 +129,11 @@ struct reservation_fee {
 #define RESERVATION_FEE_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type reservation_fee_type;
 
-/* What a reservation has in another shard, as it was when it was taken. It is a reservation of its own there, by which that
- * shard's providers know it. */
+/* The part of a reservation that is in another shard, as it was when it was booked. In that shard it is a separate
+ * reservation, which its providers see. */
 struct reservation_part {
     struct id reservation; /* the part's own id */
-    uint64_t attempt; /* that took it: see txn.cddl */
+    uint64_t attempt; /* the transaction attempt that booked it; see txn.cddl */
     struct reserve_item *items; /* 1..16 */
     size_t items_count;
     uint64_t *prices_minor; /* 1..16 */
@@ -147,14 +147,14 @@ struct reservation_part {
     size_t providers_count;
     struct reserve_late *late; /* 0..33; the fees add up. At most 16 before rules-3 */
     size_t late_count;
-    uint64_t usual_ms; /* how long its offers hold, unless the caller says; at most */
+    uint64_t usual_ms; /* the default hold time of its offers; most_ms is the maximum */
     uint64_t most_ms;
     bool has_fee_minor;
-    uint64_t fee_minor; /* while it is moved: for what it gives back late */
+    uint64_t fee_minor; /* during a move: the fee for the items that it gives up late */
     bool has_version;
-    uint64_t version; /* of the part's own reservation, when this was heard of it; default: it was new. 0: after a */
+    uint64_t version; /* the last known version of the part's own reservation; default: new. 0: after a */
     bool has_stages;
-    uint64_t *stages; /* 1..16; enum reserve_stage; of each item, where it is not simply as far as the whole */
+    uint64_t *stages; /* 1..16; enum reserve_stage; the stage of each item, if any differs from the stage of the whole reservation */
     size_t stages_count;
 };
 #define RESERVATION_PART_ITEMS_COUNT_MAX 16
@@ -177,7 +177,7 @@ struct reservation {
     struct id reservation;
     uint64_t state; /* enum reserve_state */
     struct id customer;
-    struct reserve_item *items; /* 0..16; none in a stored one whose last items are those of its parts */
+    struct reserve_item *items; /* 0..16; empty in a stored reservation whose only remaining items are in its parts */
     size_t items_count;
     uint64_t total_minor;
     struct bytes currency;
@@ -186,46 +186,46 @@ struct reservation {
     bool has_hold_expires_ms;
     uint64_t hold_expires_ms;
     bool has_fee_minor;
-    uint64_t fee_minor; /* charged for what was cancelled or moved away too late */
+    uint64_t fee_minor; /* the fees for late cancellations and late moves */
     bool has_note;
     struct bytes note;
-    struct id actor; /* who made it */
+    struct id actor; /* the user or API key that made the reservation */
     struct reserve_event *history; /* 0..16; the first event and the last fifteen */
     size_t history_count;
-    uint64_t *prices_minor; /* 0..16; of a unit of each item, as they were when it was booked */
+    uint64_t *prices_minor; /* 0..16; the unit price of each item at the time of booking */
     size_t prices_minor_count;
     bool has_rates;
-    struct reserve_rate *rates; /* 1..128; all units by price, where an item has several: prices_minor is then the mean */
+    struct reserve_rate *rates; /* 1..128; all units grouped by price, if an item has several prices; prices_minor is then the mean */
     size_t rates_count;
     bool has_withdrawn;
-    struct reserve_item *withdrawn; /* 1..16; what providers took out of it, the last ones */
+    struct reserve_item *withdrawn; /* 1..16; the items that providers most recently withdrew from it */
     size_t withdrawn_count;
     bool has_note_for;
-    struct id note_for; /* the provider that reads the note; default: that of the first item */
+    struct id note_for; /* the provider that may read the note; default: that of the first item */
     bool has_stage;
-    uint64_t stage; /* enum reserve_stage; how far it is */
+    uint64_t stage; /* enum reserve_stage; more detailed than the state */
     bool has_stages;
-    uint64_t *stages; /* 1..16; enum reserve_stage; of each item, where its providers are not equally far; stage is then confirmed, or requested while one of them has not answered */
+    uint64_t *stages; /* 1..16; enum reserve_stage; the stage of each item, if they differ between providers; stage is then confirmed, or requested while one has not answered */
     size_t stages_count;
     bool has_waits_until_ms;
-    uint64_t waits_until_ms; /* for what is sold out */
+    uint64_t waits_until_ms; /* when it leaves the waiting list if nothing becomes free */
     bool has_place;
-    uint64_t place; /* in the waiting list, among those who want some of the same; 1 is next. In an answer of Get alone */
+    uint64_t place; /* the position among those waiting for the same stock; 1 is next. Only in the reply to Get */
     bool has_reference;
-    struct bytes reference; /* short, for the telephone. In answers alone */
+    struct bytes reference; /* a short booking reference, for use on the telephone. Only in replies */
     bool has_email;
-    struct bytes email; /* where mails about it go; default: where the customer's profile says */
+    struct bytes email; /* the address for mails about it; default: the one in the customer's profile */
     bool has_guest;
     bool guest; /* made by a customer without an account */
     bool has_parts;
-    struct reservation_part *parts; /* 1..7; stored only: an answer has their items among the others */
+    struct reservation_part *parts; /* 1..7; stored only: replies list the items of the parts together with the others */
     size_t parts_count;
     bool has_whole;
-    struct id whole; /* this is a part of that reservation, which is in another shard */
+    struct id whole; /* the reservation in another shard that this one is a part of */
     bool has_followed;
-    uint64_t followed; /* the version of the whole that it follows */
+    uint64_t followed; /* the version of the whole reservation that this part reflects */
     bool has_fees;
-    struct reservation_fee *fees; /* 1..32; stored only: who gets the fee. What they do not name is the first item's provider's */
+    struct reservation_fee *fees; /* 1..32; stored only: the recipients of the fee. The remainder goes to the first item's provider */
     size_t fees_count;
     bool has_wanted;
     struct reserve_item *wanted; /* 1..16; stored only, while it waits: the items of other shards */
@@ -260,7 +260,7 @@ struct reservation {
 extern const struct codec_type reservation_type;
 
 struct reserve_create_request {
-    struct id reservation; /* made by the client; its hash is the first offer's */
+    struct id reservation; /* generated by the client, with the first offer's placement hash */
     uint64_t mode; /* enum reserve_mode */
     struct reserve_item *items; /* 1..16 */
     size_t items_count;
@@ -271,7 +271,7 @@ struct reserve_create_request {
     bool has_note;
     struct bytes note;
     bool has_email;
-    struct bytes email; /* for mails about it; default: where the customer's profile says */
+    struct bytes email; /* the address for mails about it; default: the one in the customer's profile */
 };
 #define RESERVE_CREATE_REQUEST_ITEMS_COUNT_MAX 16
 #define RESERVE_CREATE_REQUEST_ENCODED_MAX 5060
@@ -292,15 +292,15 @@ struct reserve_reply {
     bool has_fee_minor;
     uint64_t fee_minor;
     bool has_hold_cut;
-    bool hold_cut; /* the hold is shorter than was asked for: no offer allows more */
+    bool hold_cut; /* the hold is shorter than requested, because the offers do not allow longer */
     bool has_stage;
     uint64_t stage; /* enum reserve_stage */
     bool has_place;
-    uint64_t place; /* in the waiting list; 1 is next */
+    uint64_t place; /* the position in the waiting list; 1 is next */
     bool has_reference;
     struct bytes reference;
     bool has_cursor;
-    struct bytes cursor; /* behind this change in the feed: a list that names it as `after` knows of it */
+    struct bytes cursor; /* the feed position after this change: a list that passes it as `after` includes the change */
 };
 #define RESERVE_REPLY_ENCODED_MAX 156
 #define RESERVE_REPLY_ARENA_MAX (UINT64_C (0))
@@ -309,9 +309,9 @@ extern const struct codec_type reserve_reply_type;
 struct reserve_prolong_request {
     struct id reservation;
     bool has_hold_ttl_ms;
-    uint64_t hold_ttl_ms; /* from now on; default: as long as a new hold */
+    uint64_t hold_ttl_ms; /* counted from now; default: the duration of a new hold */
     bool has_version;
-    uint64_t version; /* refuse (ABORTED) unless this is the present version */
+    uint64_t version; /* refuse (ABORTED) unless this is the current version */
 };
 #define RESERVE_PROLONG_REQUEST_ENCODED_MAX 35
 #define RESERVE_PROLONG_REQUEST_ARENA_MAX (UINT64_C (0))
@@ -320,10 +320,10 @@ extern const struct codec_type reserve_prolong_request_type;
 struct reserve_confirm_request {
     struct id reservation;
     bool has_items;
-    struct reserve_item *items; /* 1..16; a part to confirm, the rest is released; default: the whole */
+    struct reserve_item *items; /* 1..16; confirm these items and release the rest; default: confirm all */
     size_t items_count;
     bool has_version;
-    uint64_t version; /* refuse (ABORTED) unless this is the present version */
+    uint64_t version; /* refuse (ABORTED) unless this is the current version */
 };
 #define RESERVE_CONFIRM_REQUEST_ITEMS_COUNT_MAX 16
 #define RESERVE_CONFIRM_REQUEST_ENCODED_MAX 687
@@ -334,7 +334,7 @@ extern const struct codec_type reserve_confirm_request_type;
 struct reserve_release_request {
     struct id reservation;
     bool has_version;
-    uint64_t version; /* refuse (ABORTED) unless this is the present version */
+    uint64_t version; /* refuse (ABORTED) unless this is the current version */
 };
 #define RESERVE_RELEASE_REQUEST_ENCODED_MAX 29
 #define RESERVE_RELEASE_REQUEST_ARENA_MAX (UINT64_C (0))
@@ -343,9 +343,9 @@ extern const struct codec_type reserve_release_request_type;
 struct reserve_cancel_request {
     struct id reservation;
     bool has_version;
-    uint64_t version; /* refuse (ABORTED) unless this is the present version */
+    uint64_t version; /* refuse (ABORTED) unless this is the current version */
     bool has_waive_fee;
-    bool waive_fee; /* for members of the provider */
+    bool waive_fee; /* only members of the provider may waive the fee */
 };
 #define RESERVE_CANCEL_REQUEST_ENCODED_MAX 31
 #define RESERVE_CANCEL_REQUEST_ARENA_MAX (UINT64_C (0))
@@ -353,12 +353,12 @@ extern const struct codec_type reserve_cancel_request_type;
 
 struct reserve_move_request {
     struct id reservation;
-    struct reserve_item *items; /* 1..16; all new items; on failure the old ones are kept */
+    struct reserve_item *items; /* 1..16; the complete new list of items; on failure the old items are kept */
     size_t items_count;
     bool has_version;
-    uint64_t version; /* refuse (ABORTED) unless this is the present version */
+    uint64_t version; /* refuse (ABORTED) unless this is the current version */
     bool has_waive_fee;
-    bool waive_fee; /* for members of the provider */
+    bool waive_fee; /* only members of the provider may waive the fee */
 };
 #define RESERVE_MOVE_REQUEST_ITEMS_COUNT_MAX 16
 #define RESERVE_MOVE_REQUEST_ENCODED_MAX 689
@@ -370,7 +370,7 @@ struct reserve_decide_request {
     struct id reservation;
     uint64_t decision; /* enum reserve_decision */
     bool has_version;
-    uint64_t version; /* refuse (ABORTED) unless this is the present version */
+    uint64_t version; /* refuse (ABORTED) unless this is the current version */
 };
 #define RESERVE_DECIDE_REQUEST_ENCODED_MAX 31
 #define RESERVE_DECIDE_REQUEST_ARENA_MAX (UINT64_C (0))
@@ -379,7 +379,7 @@ extern const struct codec_type reserve_decide_request_type;
 struct reserve_attend_request {
     struct id reservation;
     bool has_version;
-    uint64_t version; /* refuse (ABORTED) unless this is the present version */
+    uint64_t version; /* refuse (ABORTED) unless this is the current version */
 };
 #define RESERVE_ATTEND_REQUEST_ENCODED_MAX 29
 #define RESERVE_ATTEND_REQUEST_ARENA_MAX (UINT64_C (0))
@@ -423,7 +423,7 @@ struct reserve_list_request {
     bool has_customer;
     struct id customer; /* default: the caller */
     bool has_provider;
-    struct id provider; /* the provider's instead of a customer's */
+    struct id provider; /* list this provider's reservations instead of a customer's */
     bool has_state;
     uint64_t state; /* enum reserve_state */
     bool has_page_size;
@@ -433,13 +433,13 @@ struct reserve_list_request {
     bool has_stage;
     uint64_t stage; /* enum reserve_stage */
     bool has_guests;
-    uint64_t guests; /* enum reserve_guests; of what is confirmed: who comes, stays or leaves on that day */
+    uint64_t guests; /* enum reserve_guests; only confirmed bookings that arrive, stay or leave on `day` */
     bool has_day;
-    uint64_t day; /* default: today, on the provider's clocks */
+    uint64_t day; /* default: today, in the provider's time zone */
     bool has_find;
-    struct bytes find; /* a reference, or some of the guest's name or the note */
+    struct bytes find; /* a booking reference, or part of the guest's name or of the note */
     bool has_after;
-    struct bytes *after; /* 1..16; cursors of one's own changes: a list of one's own then asks only the shards that have something, and these */
+    struct bytes *after; /* 1..16; cursors of the caller's recent writes: a list of the caller's own data then queries only their shards and those known to hold such data */
     size_t after_count;
 };
 #define RESERVE_LIST_REQUEST_AFTER_COUNT_MAX 16
@@ -454,7 +454,7 @@ struct reserve_list_reply {
     bool has_page_token;
     struct bytes page_token;
     bool has_cursor;
-    struct bytes cursor; /* of a list of one's own: named as `after`, the next one asks only where something is */
+    struct bytes cursor; /* for a list of the caller's own data: pass it as `after`, and the next list queries only the relevant shards */
 };
 #define RESERVE_LIST_REPLY_RESERVATIONS_COUNT_MAX 1000
 #define RESERVE_LIST_REPLY_ENCODED_MAX 38074677

@@ -18,20 +18,20 @@ enum task_kind {
 extern const struct codec_enum task_kind_enum;
 
 struct task {
-    struct id task; /* placed with its provider; its time is that of what it comes from, so that it is made once */
+    struct id task; /* in its provider's shard; it has the time of the event that caused it, so that it is created only once */
     uint64_t kind; /* enum task_kind */
-    struct id provider; /* whom it concerns */
-    struct id about; /* tasks of a kind about the same thing are done in order */
-    uint64_t due_ms; /* not before */
-    uint64_t attempts; /* that have failed */
+    struct id provider; /* the provider that it concerns */
+    struct id about; /* tasks of one kind about the same object run in order */
+    uint64_t due_ms; /* the earliest time of the next attempt */
+    uint64_t attempts; /* the number of failed attempts */
     bool has_hook;
-    struct id hook; /* a webhook's */
+    struct id hook; /* the webhook, for a webhook task */
     bool has_data;
-    struct bytes data; /* what its kind needs besides */
+    struct bytes data; /* additional data, depending on the kind */
     bool has_error;
     struct bytes error; /* why the last attempt failed */
     bool has_dead;
-    bool dead; /* given up: a person looks at it */
+    bool dead; /* abandoned: it needs manual attention */
 };
 #define TASK_ENCODED_MAX 2346
 #define TASK_ARENA_MAX (UINT64_C (0))
@@ -127,9 +127,9 @@ extern const struct codec_type work_save_reply_type;
 
 struct work_list_request {
     bool has_provider;
-    struct id provider; /* default: everybody's; for operators */
+    struct id provider; /* default: all providers (for operators) */
     bool has_dead;
-    bool dead; /* those that were given up; default: those that are still to be done */
+    bool dead; /* list abandoned tasks; default: pending tasks */
     bool has_page_size;
     uint64_t page_size;
     bool has_page_token;
@@ -152,9 +152,9 @@ struct work_list_reply {
 extern const struct codec_type work_list_reply_type;
 
 struct work_retry_request {
-    struct id task; /* one that was given up */
+    struct id task; /* an abandoned task */
     bool has_drop;
-    bool drop; /* forget it instead */
+    bool drop; /* delete the task instead of retrying it */
 };
 #define WORK_RETRY_REQUEST_ENCODED_MAX 21
 #define WORK_RETRY_REQUEST_ARENA_MAX (UINT64_C (0))
@@ -167,21 +167,21 @@ struct work_retry_reply {
 #define WORK_RETRY_REPLY_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type work_retry_reply_type;
 
-/* Where a provider wants its events told to. */
+/* A webhook: a URL that receives a provider's events. */
 struct hook {
     struct id hook;
     struct id provider;
     struct bytes url;
     bool has_kinds;
-    uint64_t *kinds; /* 1..8; enum feed_kind; default: all that concerns it */
+    uint64_t *kinds; /* 1..8; enum feed_kind; default: all of the provider's events */
     size_t kinds_count;
     uint64_t since_ms;
     bool has_secret;
-    struct bytes secret; /* signs what is told; derived, stored nowhere */
+    struct bytes secret; /* the secret that signs deliveries; it is derived, not stored */
     bool has_former_secret;
-    struct bytes former_secret; /* signs it as well, while the cluster's former secret counts */
+    struct bytes former_secret; /* also signs deliveries while the cluster's previous secret is still valid */
     bool has_serial;
-    uint64_t serial; /* the secret derives from it and the id; absent: from the id alone */
+    uint64_t serial; /* the secret is derived from this and the id; absent: from the id alone */
 };
 #define HOOK_KINDS_COUNT_MAX 8
 #define HOOK_ENCODED_MAX 705
@@ -190,7 +190,7 @@ struct hook {
 extern const struct codec_type hook_type;
 
 struct put_hook_request {
-    struct id hook; /* placed with the provider */
+    struct id hook; /* in the provider's shard */
     struct id provider;
     struct bytes url;
     bool has_kinds;
@@ -227,7 +227,7 @@ extern const struct codec_type remove_hook_reply_type;
 
 struct list_hooks_request {
     bool has_provider;
-    struct id provider; /* default: everybody's; for operators */
+    struct id provider; /* default: all providers (for operators) */
     bool has_page_size;
     uint64_t page_size;
     bool has_page_token;

@@ -2,22 +2,40 @@
  *
  * Room: node/services/reserve, pure; internal to the services. Ownership: what is loaded lives in the call's arena.
  *
- *                reserve_create_apply (HOLD)
- *                           |
- *                           v
- *      +----------------- HELD -----------------+
- *      | reserve_release_apply | reserve_confirm_apply   | hold_expire: its time is up; an expire entry, or any
- *      v                       v                         v   command that touches one of its counters
- *   RELEASED               CONFIRMED <-- reserve_create_apply (BOOK)        EXPIRED
- *                              | reserve_cancel_apply
- *                              v
- *                          CANCELLED
+ * A reservation is in one of twelve stages. Each verb on an arrow is the function reserve_VERB_apply.
  *
- *   A request (stage REQUESTED) is HELD until all who are asked have approved, or one has declined (reserve_ask.c). What is CONFIRMED goes on in its
- *   stage alone: CHECKED_IN, COMPLETED, NO_SHOW (reserve_attend.c); its units stay taken.
+ *   create (WAITLIST)                 create (HOLD)                     create (REQUEST)
+ *          |                                |                                  |
+ *          v       stock becomes free       v                                  v       decide (decline)
+ *       WAITING ------------------------> HELD ---+                   +--- REQUESTED -----------------> DECLINED
+ *          |                                |     |      release      |        |
+ *          | release,                       |     +----> RELEASED <---+        |
+ *          | or timeout             confirm |     |      timeout      |        | decide (the last approval)
+ *          v                                |     +----> EXPIRED <----+        |
+ *        LEFT                               v                                  |
+ *                   create (BOOK) ----> CONFIRMED <----------------------------+
+ *                                           |
+ *                       +-------------------+-------------------+
+ *                       | cancel            | check_in          | no_show
+ *                       v                   v       check_in    v
+ *                   CANCELLED          CHECKED_IN <--------- NO_SHOW
+ *                                           | check_out
+ *                                           v
+ *                                       COMPLETED
  *
- *   reserve_move_apply exchanges the items of HELD or CONFIRMED and stays there; reserve_prolong_apply stays in HELD. So do release and
- * cancel by one of several providers: they take its own items out.
+ * The state is a coarser view of the stage, for older clients (reserve_stage.c):
+ *
+ *   state HELD        HELD, REQUESTED                               the units are taken until the hold expires
+ *   state CONFIRMED   CONFIRMED, CHECKED_IN, COMPLETED, NO_SHOW     the units stay taken
+ *   state RELEASED    RELEASED, DECLINED, WAITING, LEFT             no units are taken
+ *   state EXPIRED     EXPIRED                                       no units are taken
+ *   state CANCELLED   CANCELLED                                     no units are taken
+ *
+ * Joining the waiting list for stock that is free gives HELD at once. A request is confirmed when every provider that
+ * must approve it has done so, and is declined as soon as one of them declines or withdraws (reserve_ask.c). A hold
+ * times out in hold_expire, which runs for an expire entry in the log or for any command that touches one of the hold's
+ * counters. reserve_move_apply replaces the items and keeps the state; reserve_prolong_apply extends a hold. When one
+ * of several providers releases or cancels, only its own items are removed, and the state does not change.
  *
  * Invariants
  *   1. A hold resolves once: every second resolution is refused with how it ended.
