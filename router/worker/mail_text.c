@@ -229,8 +229,8 @@ static void put_receipt (struct text *text, const struct mail_about *about)
         maitre_money_format (receipt->amount_minor, receipt->currency, money));
     for (size_t i = 0; i < receipt->taxes_count; i++)
         if (receipt->taxes[i].tax_rate > 0)
-            put (text, "  %u.%02u %% %s: %s\r\n", receipt->taxes[i].tax_rate / 100, receipt->taxes[i].tax_rate % 100,
-                word (text, MAIL_WORD_TAX),
+            put (text, "  %s %u.%02u %%: %s\r\n", word (text, MAIL_WORD_TAX), receipt->taxes[i].tax_rate / 100,
+                receipt->taxes[i].tax_rate % 100,
                 maitre_money_format (receipt->taxes[i].tax_minor, receipt->currency, money));
 }
 

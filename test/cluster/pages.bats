@@ -67,7 +67,7 @@ guide() {
 @test "client/guide/payments.md: a guest pays, and gets ten pounds back" {
   guide payments.md
   same 1 "$(grep -c '^Credit note 2, ' said)" "receipts for ten pounds"
-  matches '*paid at the desk*GBP 180.00*with 20.00 % tax*GBP 30.00*' "$(tr '\n' ' ' <said)"
+  matches '*paid at the desk*GBP 180.00*including VAT at 20.00 %*GBP 30.00*' "$(tr '\n' ' ' <said)"
 }
 
 @test "README.md: a first look" {

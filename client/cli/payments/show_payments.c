@@ -53,10 +53,10 @@ static void print_payment (struct directory *directory, const struct payment *pa
             payment->currency, money),
         ways[payment->way]);
     if (payment->refunded_minor > 0)
-        printf (", %s of it given back", money_of (payment->refunded_minor, payment->currency, money));
+        printf (", %s of it refunded", money_of (payment->refunded_minor, payment->currency, money));
     putchar ('\n');
     if (payment->has_action_url)
-        print_text ("  the customer goes on at ", payment->action_url, "\n");
+        print_text ("  the customer must continue at ", payment->action_url, "\n");
     for (size_t i = 0; details && i < payment->steps_count; i++) {
         printf ("  %s  ", show_time (directory, provider, payment->steps[i].due_ms, when));
         print_step (&payment->steps[i], payment->currency);
@@ -96,7 +96,7 @@ static bool show_written (struct directory *directory, const json_t *reply)
 
 static void show_list (struct directory *directory, const json_t *reply)
 {
-    static const char *const titles[] = {"When", "Amount", "How", "State", "To do", "Step", "Booking", "Id"};
+    static const char *const titles[] = {"When", "Amount", "Method", "State", "To do", "Step", "Booking", "Id"};
     struct grid grid = {.right = {[1] = true, [5] = true}, .whole = {[1] = true, [7] = true}};
     char when[DATE_TEXT_SIZE], digits[ID_TEXT_LEN + 1];
     size_t index;
@@ -201,7 +201,7 @@ static void print_receipt (struct directory *directory, const struct receipt *re
     printf ("%s %llu, %s, booking %s\n\n", receipt->refund ? "Credit note" : "Receipt",
         (unsigned long long) receipt->number, show_time (directory, &receipt->provider, receipt->at_ms, when),
         booking_reference (&receipt->about, digits));
-    grid_add (&grid, "What");
+    grid_add (&grid, "Item");
     grid_add (&grid, "Amount");
     for (size_t i = 0; i < receipt->lines_count; i++) {
         const struct receipt_line *line = &receipt->lines[i];
@@ -209,13 +209,13 @@ static void print_receipt (struct directory *directory, const struct receipt *re
             (const char *) line->name.data);
         show_money (&grid, line->amount_minor, receipt->currency);
     }
-    grid_addf (&grid, "%s %s", receipt->refund ? "given back" : "paid", ways[receipt->way]);
+    grid_addf (&grid, "%s %s", receipt->refund ? "refunded" : "paid", ways[receipt->way]);
     show_money (&grid, receipt->amount_minor, receipt->currency);
     for (size_t i = 0; i < receipt->taxes_count; i++) {
         const struct receipt_tax *tax = &receipt->taxes[i];
         if (tax->tax_rate == 0)
             continue;
-        grid_addf (&grid, "  with %llu.%02llu %% tax", (unsigned long long) tax->tax_rate / 100,
+        grid_addf (&grid, "  including VAT at %llu.%02llu %%", (unsigned long long) tax->tax_rate / 100,
             (unsigned long long) tax->tax_rate % 100);
         show_money (&grid, tax->tax_minor, receipt->currency);
     }
@@ -237,7 +237,7 @@ static void show_receipts (struct directory *directory, const json_t *reply)
         free (receipt);
     }
     if (index == 0)
-        puts ("no receipts: nothing was paid yet");
+        puts ("no receipts: nothing has been paid yet");
 }
 
 /* ---- accounts */

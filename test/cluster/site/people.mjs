@@ -121,7 +121,7 @@ test ("a guest pays the hotel and the band at once", async () => {
   await page.getByRole ("heading", { name: /^Seaview: / }).waitFor ();
   await page.getByRole ("button", { name: "Pay from my wallet" }).click ();
   await page.getByText ("Nothing is left to pay").waitFor ();
-  assert.equal (await page.getByText ("set aside").count (), 2);
+  assert.equal (await page.getByText ("authorised").count (), 2);
   await page.getByRole ("button", { name: "Confirm" }).click ();
   await page.getByRole ("link", { name: "Receipts" }).nth (1).waitFor ();
   await readable (page);

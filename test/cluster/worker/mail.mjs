@@ -73,8 +73,8 @@ test ("a booking, also when the server puts it off; a change by the provider; a 
 
   const others = await book ("book", admin), waiting = await book ("waitlist", token);
   await ask ("reserve.Cancel", { reservation: others });
-  const place = await mail ("a place is free");
-  assert.match (place.text, /kept for you until .*\d\d:\d\d UTC/);
+  const place = await mail ("a place is available");
+  assert.match (place.text, /holding it until .*\d\d:\d\d UTC/);
   assert.equal ((await ask ("reserve.Get", { reservation: waiting }, token)).reservation.state, "held");
   await ask ("reserve.Cancel", { reservation: booking });
   assert.equal ((await mail ("was cancelled")).to, email);
@@ -90,7 +90,7 @@ test ("a receipt for what is paid, a credit note for what is given back", async 
   await ask ("pay.Refund", { payment, amount_minor: 500 });
   await until (async () => (await ask ("pay.Get", { payment })).payment.step, "a refund to hand over");
   await ask ("pay.Resolve", { payment, step: (await ask ("pay.Get", { payment })).payment.step.number, by_hand: true });
-  assert.match ((await mail ("your credit note")).text, /Given back: GBP 5\.00/);
+  assert.match ((await mail ("your credit note")).text, /Refunded: GBP 5\.00/);
 });
 
 test ("an order, in the customer's language: taken, accepted for a time, changed, ready", async () => {
@@ -100,7 +100,7 @@ test ("an order, in the customer's language: taken, accepted for a time, changed
   await ask ("order.Place", { order, provider: id, lines: [{ offer: soup, quantity: 3 }] }, token);
   assert.match ((await mail ("Café Zürich: Ihre Bestellung")).text, /  Soup x 3\r\n\r\nGesamt: GBP 12\.00\r\n[^]*#\/orders\//);
   await ask ("order.Advance", { order, event: "accept", promised_ms: Date.UTC (2040, 6, 1, 17, 30) });
-  assert.match ((await mail ("ist angenommen")).text, /Fertig: So\. 1\. Juli 2040, 17:30 UTC/);
+  assert.match ((await mail ("wurde angenommen")).text, /Abholbereit: So\. 1\. Juli 2040, 17:30 UTC/);
   await ask ("order.Change", { order, version: 2, lines: [{ offer: soup, quantity: 2 }], total_minor: 800 });
   assert.match ((await mail ("wurde geändert")).text, /Soup x 2/);
   await ask ("order.Advance", { order, event: "prepare" });
@@ -115,7 +115,7 @@ test ("a guest without an account gets a link that proves the booking", async ()
   const reservation = beside (id);
   await ask ("reserve.Create", { reservation, mode: "book", items: [{ offer: hall, first: 25001 }], email: address }, key);
   const { text } = await until (() => mails.find (one => one.to === address), "a mail to the guest");
-  const link = /https:\/\/book\.example\.com\/#\/guests\/(\w+)\/(\S+)\r\nWhoever has this link/.exec (text) ?? [];
+  const link = /https:\/\/book\.example\.com\/#\/guests\/(\w+)\/(\S+)\r\nAnyone with this link/.exec (text) ?? [];
   assert.equal (link[1], reservation);
   const second = beside (id);
   await ask ("reserve.Create", { reservation: second, mode: "book", items: [{ offer: hall, first: 25002 }] }, key);

@@ -58,7 +58,7 @@ static void test_worker_mail__says_what_by_the_provider_s_clocks (void **state)
     assert_null (strstr (mail, "\nBcc:"));
     assert_non_null (strstr (body, "  Hall x 2, Wed 1 July 2026, 11:00\r\n"));
     assert_non_null (strstr (body, "Total: GBP 123.45\r\nReference: ABC234\r\n"));
-    assert_non_null (strstr (body, "kept for you until Wed 1 July 2026, 12:00. Confirm"));
+    assert_non_null (strstr (body, "holding it until Wed 1 July 2026, 12:00. Please confirm"));
     assert_null (strstr (body, "http"));
     free (body);
     free (mail);

@@ -4,7 +4,7 @@ import { moment, money } from "../format.js";
 import { Act, html, Loaded, Title, Trouble, useAction, useLoad } from "../ui.js";
 
 /** @type {Record<string, string>} */
-const states = { created: "under way", action_required: "waits for you", authorized: "set aside", captured: "paid", voided: "given up", declined: "declined" };
+const states = { created: "in progress", action_required: "action required", authorized: "authorised", captured: "paid", voided: "cancelled", declined: "declined" };
 /** @type {Record<string, string>} */
 const ways = { wallet: "from the wallet", desk: "at the desk", card: "by card" };
 
@@ -42,7 +42,7 @@ export function Pay ({ id, session }) {
       <p role="status">${due > 0 ? `${money (due, bills[0].currency)} to pay` : "Nothing is left to pay"}</p>
       ${bills.map ((/** @type {any} */ one) => html`${one.name && html`<h3>${one.name}: ${money (one.price_minor, one.currency)}</h3>`}
         ${payments.filter ((/** @type {any} */ other) => other.provider === one.provider).map ((/** @type {any} */ other) => html`<p><span class=${"badge " + other.state}>${states[other.state]}</span> ${money (other.amount_minor, other.currency)} ${ways[other.way]}
-          ${other.refunded_minor > 0 && ` (${money (other.refunded_minor, other.currency)} given back)`}
+          ${other.refunded_minor > 0 && ` (${money (other.refunded_minor, other.currency)} refunded)`}
           ${other.action_url && html` <a href=${other.action_url}>Go on to the payment</a>`}</p>`)}
         ${one.paid_minor > 0 && html`<p><a href=${"#/receipts/" + one.about}>Receipts</a></p>`}`)}
       <${Trouble} error=${pay.error} />
@@ -58,13 +58,13 @@ const Receipt = ({ receipt }) => html`<article class="receipt">
   <p><strong>${receipt.name}</strong>${receipt.address && html`<br/>${receipt.address}`}${receipt.tax_number && html`<br/>Tax number ${receipt.tax_number}`}</p>
   <p>${moment (receipt.at)}</p>
   <ul class="rows">${receipt.lines.map ((/** @type {any} */ line) => html`<li><span>${line.quantity} × ${line.name}</span><span class="price">${money (line.amount_minor, receipt.currency)}</span></li>`)}</ul>
-  <p class="total">${receipt.refund ? "Given back" : "Paid"} ${ways[receipt.way]}: ${money (receipt.amount_minor, receipt.currency)}</p>
-  ${receipt.taxes.filter ((/** @type {any} */ tax) => tax.tax_rate > 0).map ((/** @type {any} */ tax) => html`<p>With ${tax.tax_rate / 100} % tax: ${money (tax.tax_minor, receipt.currency)}</p>`)}</article>`;
+  <p class="total">${receipt.refund ? "Refunded" : "Paid"} ${ways[receipt.way]}: ${money (receipt.amount_minor, receipt.currency)}</p>
+  ${receipt.taxes.filter ((/** @type {any} */ tax) => tax.tax_rate > 0).map ((/** @type {any} */ tax) => html`<p>Including VAT at ${tax.tax_rate / 100} %: ${money (tax.tax_minor, receipt.currency)}</p>`)}</article>`;
 
 /** Of a booking, an order or a payment. @param {{ id: string }} props */
 export function Receipts ({ id }) {
   const receipts = useLoad (() => read ("/v1/receipts/" + id), [id]);
   return html`<${Loaded} of=${receipts} whole>${(/** @type {any} */ data) => html`<${Title} name="Receipts" />
-    ${data.receipts.length === 0 ? html`<p>Nothing was paid yet.</p>` : html`<p class="actions"><button type="button" onClick=${() => print ()}>Print</button></p>`}
+    ${data.receipts.length === 0 ? html`<p>Nothing has been paid yet.</p>` : html`<p class="actions"><button type="button" onClick=${() => print ()}>Print</button></p>`}
     ${data.receipts.map ((/** @type {any} */ receipt) => html`<${Receipt} key=${receipt.number} receipt=${receipt} />`)}`}</${Loaded}>`;
 }
