@@ -26,22 +26,27 @@ struct plan {
 
 static void usage (FILE *out)
 {
-    fprintf (out,
-        "usage: maitred create-cluster --dir DIR [--nodes 3] [--port 7400] [--host 127.0.0.1] [--shards 64]\n"
-        "                              [--replication 3] [--hosts A,B,C] [--data DIR] [--no-curve] [--faults]\n"
-        "\n"
-        "Makes DIR with the cluster's secret, a key for each node, nodes.conf, a configuration for each node\n"
-        "(node-N.conf), the clients' file (cluster.client) and an API key with every role (admin.token).\n"
-        "Node N listens for clients at port + N, for peers at port + 100 + N, for gossip at port + 200 + N, and\n"
-        "serves its metrics at 127.0.0.1, port + 300 + N. --faults allows failpoints (tests only).\n"
-        "\n"
-        "--hosts names each node's machine, by address or name, and so how many nodes there are. Data lives in\n"
-        "DIR/data-N, or in another folder (--data).\n"
-        "\n"
-        "example: maitred create-cluster --dir ./cluster --nodes 3\n"
-        "         for n in 1 2 3; do maitred --config ./cluster/node-$n.conf & done\n"
-        "         maitred create-cluster --dir /etc/maitred --data /var/lib/maitred --hosts "
-        "10.0.0.1,10.0.0.2,10.0.0.3\n");
+    fprintf (out, "usage: maitred create-cluster --dir DIR [--nodes 3] [--port 7400] [--shards 64]\n"
+                  "           [--replication 3] [--host 127.0.0.1] [--hosts A,B,C] [--data DIR]\n"
+                  "           [--no-curve] [--faults]\n\n"
+                  "Creates DIR with the cluster secret, a key and a configuration (node-N.conf) for\n"
+                  "each node, the node list (nodes.conf), the client file (cluster.client) and an\n"
+                  "API key with every role (admin.token).\n\n"
+                  "  --nodes N        the number of nodes\n"
+                  "  --port PORT      the base port. Node N uses PORT+N for clients, PORT+100+N for\n"
+                  "                   peers, PORT+200+N for gossip, and PORT+300+N on 127.0.0.1 for\n"
+                  "                   metrics\n"
+                  "  --shards N       the number of data partitions; it cannot be changed later\n"
+                  "  --replication N  the number of replicas of each shard\n"
+                  "  --host HOST      the address or name of the machine that runs all nodes\n"
+                  "  --hosts A,B,C    one address or name per node; also sets the number of nodes\n"
+                  "  --data DIR       the parent of the data folders data-N (default: as --dir)\n"
+                  "  --no-curve       turn off CURVE encryption\n"
+                  "  --faults         allow failpoints (for tests only)\n\n"
+                  "example: maitred create-cluster --dir ./cluster --nodes 3\n"
+                  "         for n in 1 2 3; do maitred --config ./cluster/node-$n.conf & done\n"
+                  "         maitred create-cluster --dir /etc/maitred --data /var/lib/maitred \\\n"
+                  "             --hosts 10.0.0.1,10.0.0.2,10.0.0.3\n");
 }
 
 static bool number (const char *text, unsigned long min, unsigned long max, const char *name, unsigned long *out)

@@ -21,29 +21,28 @@
 
 static int usage (FILE *out, int code)
 {
-    fprintf (out,
-        "usage: maitred [--new [--data DIR] [--address ADDRESS[:PORT]] [--shards 64] [--zone NAME] [--config DIR] "
-        "[--no-start]]\n"
-        "\n"
-        "Makes a cluster of this one node, and runs it. Run again it goes on with what is there. More machines come in "
-        "by\n"
-        "invitation (maitre node invite); from the third on everything is kept three times.\n"
-        "\n"
-        "  --data DIR   the data folder (/var/lib/maitred if this user may write there, else in his home)\n"
-        "  --address    how other machines reach this one: an IPv4 address, and the port for clients (7401). The "
-        "nodes\n"
-        "               talk at that port + 100 and + 200, metrics are at 127.0.0.1, that port + 300. Default: the "
-        "first\n"
-        "               address of this machine\n"
-        "  --shards N   into how many parts the data is cut, 1 to 4096. Fixed from then on\n"
-        "  --zone NAME  nodes of one zone may fail together: copies are spread over the zones\n"
-        "  --config DIR where configuration and keys go (/etc/maitred beside /var/lib/maitred; else the data folder's "
-        "name\n"
-        "               and \"-config\")\n"
-        "  --no-start   only makes the files\n"
-        "\n"
-        "exit codes: 4 the data folder is empty, and was not; 3 a port is in use; else as of maitred\n"
-        "example: maitred --new --data /srv/maitred --address 10.0.0.11\n");
+    fprintf (out, "usage: maitred [--new [--data DIR] [--address ADDRESS[:PORT]] [--shards 64]\n"
+                  "                      [--zone NAME] [--config DIR] [--no-start]]\n\n"
+                  "Creates a cluster with this machine as its only node, and runs it. If the\n"
+                  "cluster already exists, the node resumes with its data. Add machines with maitre\n"
+                  "node invite; with three or more nodes, all data has three replicas.\n\n"
+                  "  --data DIR    the data folder (default: /var/lib/maitred if it is writable,\n"
+                  "                otherwise a folder in the user's home directory)\n"
+                  "  --address ADDRESS[:PORT]\n"
+                  "                the IPv4 address at which other machines reach this one, and the\n"
+                  "                client port (default: this machine's first address, port 7401).\n"
+                  "                Nodes also use PORT+100 and PORT+200; metrics are served on\n"
+                  "                127.0.0.1 at PORT+300\n"
+                  "  --shards N    the number of data partitions, 1 to 4096; fixed once created\n"
+                  "  --zone NAME   the failure zone. Nodes in one zone may fail together, so\n"
+                  "                replicas are spread across zones\n"
+                  "  --config DIR  the folder for configuration and keys (default: /etc/maitred if\n"
+                  "                the data is in /var/lib/maitred, otherwise the data folder's\n"
+                  "                name followed by \"-config\")\n"
+                  "  --no-start    create the files, but do not run the node\n\n"
+                  "exit codes: 3 a port is in use; 4 the data folder had data and is now empty;\n"
+                  "            for the others, see maitred --help\n"
+                  "example: maitred --new --data /srv/maitred --address 10.0.0.11\n");
     return code;
 }
 

@@ -28,27 +28,29 @@ struct plan {
 
 static int usage (FILE *out, int code)
 {
-    fprintf (out,
-        "usage: maitred join INVITATION [--data DIR] [--address ADDRESS[:PORT]] [--zone NAME] [--config DIR] "
-        "[--no-start]\n"
-        "\n"
-        "Makes this machine a node of a running cluster, and runs it. maitre node invite, on a machine of the "
-        "cluster,\n"
-        "prints the invitation. The others fill the new node while they serve; maitre node list shows how far it is.\n"
-        "\n"
-        "  --data DIR   its data folder, missing or empty (/var/lib/maitred if this user may write there, else in his "
-        "home)\n"
-        "  --address    how the other machines reach this one: an address or a name, and the port for clients (7401). "
-        "The\n"
-        "               nodes talk at that port + 100 and + 200, metrics are at 127.0.0.1, that port + 300.\n"
-        "               Default: the address by which this machine reaches the cluster\n"
-        "  --zone NAME  nodes of one zone may fail together: copies are spread over the zones\n"
-        "  --config DIR where its configuration and keys go (/etc/maitred beside /var/lib/maitred; else the data\n"
-        "               folder's name and \"-config\")\n"
-        "  --no-start   only makes the files\n"
-        "\n"
-        "exit codes: 0 stopped as asked, 2 usage or refused, 4 the data folder is not empty; else as of maitred\n"
-        "example: maitred join mj1.oWFh... --data /var/lib/maitred\n");
+    fprintf (out, "usage: maitred join INVITATION [--data DIR] [--address ADDRESS[:PORT]]\n"
+                  "                    [--zone NAME] [--config DIR] [--no-start]\n\n"
+                  "Adds this machine to a running cluster as a new node, and runs it. To get an\n"
+                  "invitation, run maitre node invite on one of the cluster's machines. The other\n"
+                  "nodes copy data to the new one while they keep serving; maitre node list shows\n"
+                  "the progress.\n\n"
+                  "  --data DIR    the data folder, which must be empty or not exist (default:\n"
+                  "                /var/lib/maitred if it is writable, otherwise a folder in the\n"
+                  "                user's home directory)\n"
+                  "  --address ADDRESS[:PORT]\n"
+                  "                the address or name at which other machines reach this one, and\n"
+                  "                the client port (default: the address from which this machine\n"
+                  "                reaches the cluster, port 7401). Nodes also use PORT+100 and\n"
+                  "                PORT+200; metrics are served on 127.0.0.1 at PORT+300\n"
+                  "  --zone NAME   the failure zone. Nodes in one zone may fail together, so\n"
+                  "                replicas are spread across zones\n"
+                  "  --config DIR  the folder for configuration and keys (default: /etc/maitred if\n"
+                  "                the data is in /var/lib/maitred, otherwise the data folder's\n"
+                  "                name followed by \"-config\")\n"
+                  "  --no-start    create the files, but do not run the node\n\n"
+                  "exit codes: 0 stopped normally; 2 usage error, or the cluster refused the node;\n"
+                  "            4 the data folder is not empty; for the others, see maitred --help\n"
+                  "example: maitred join mj1.oWFh... --data /var/lib/maitred\n");
     return code;
 }
 

@@ -37,26 +37,32 @@ static void on_signal (int number)
 
 static void usage (FILE *out)
 {
-    fprintf (out,
-        "usage: maitred [--new ...]             run a cluster of one node, made if there is none: maitred --new "
-        "--help\n"
-        "       maitred --config FILE           run a node\n"
-        "       maitred --check-config FILE     read the configuration and the files it names, then stop\n"
-        "       maitred create-cluster --help   make the files of a new cluster\n"
-        "       maitred join --help             join a running cluster by an invitation\n"
-        "       maitred verify DIR              check the data folder of a stopped node\n"
-        "       maitred snapshot --help         check a backup, make a new cluster from one\n"
-        "       maitred --failpoints            list what tests can make fail\n"
-        "       maitred --version | --help\n"
-        "\n"
-        "example: maitred create-cluster --dir ./cluster --nodes 3\n"
-        "         maitred --config ./cluster/node-1.conf\n"
-        "\n"
-        "MAITRED_FAILPOINTS=\"NAME=ACTION;...\" sets failpoints at start where the configuration says faults = 1.\n"
-        "SIGTERM and SIGINT stop the node in order: it hands its leaderships over and finishes its calls;\n"
-        "a second one stops it at once.\n"
-        "exit codes: 0 stopped, 2 option or configuration, 3 port in use, 4 data folder, 5 keys,\n"
-        "            6 damaged data, 7 memory or descriptors, 70 halted after a failure\n");
+    fprintf (out, "usage: maitred [--new ...]            run a one-node cluster, creating it if\n"
+                  "                                      needed (see maitred --new --help)\n"
+                  "       maitred --config FILE          run a node\n"
+                  "       maitred --check-config FILE    check a configuration and the files that\n"
+                  "                                      it names, then exit\n"
+                  "       maitred create-cluster --help  create the files for a new cluster\n"
+                  "       maitred join --help            join a running cluster with an invitation\n"
+                  "       maitred verify DIR             check the data folder of a stopped node\n"
+                  "       maitred snapshot --help        verify a backup, or restore it\n"
+                  "       maitred --failpoints           list the fault injection points for tests\n"
+                  "       maitred --version | --help\n\n"
+                  "example: maitred create-cluster --dir ./cluster --nodes 3\n"
+                  "         maitred --config ./cluster/node-1.conf\n\n"
+                  "SIGTERM or SIGINT shuts the node down gracefully: it transfers the leadership of\n"
+                  "its shards and finishes the calls in progress. A second signal stops it at once.\n\n"
+                  "MAITRED_FAILPOINTS=\"NAME=ACTION;...\" sets failpoints at startup, if the\n"
+                  "configuration has faults = 1.\n\n"
+                  "exit codes:\n"
+                  "  0   stopped normally\n"
+                  "  2   invalid option or configuration\n"
+                  "  3   a port is in use\n"
+                  "  4   problem with the data folder\n"
+                  "  5   problem with the keys\n"
+                  "  6   corrupt data\n"
+                  "  7   out of memory or file descriptors\n"
+                  "  70  halted after a failure\n");
 }
 
 /* While the process starts over a request to stop waits, and is not lost: it is pending over the exec. */

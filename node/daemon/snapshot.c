@@ -19,24 +19,30 @@ struct order {
 
 static void usage (FILE *out)
 {
-    fprintf (out,
-        "usage: maitred snapshot verify DIR [--json]                   (the same: maitre snapshot verify DIR)\n"
-        "       maitred snapshot restore DIR --config FILE [--json]    (the same: maitre snapshot restore ...)\n"
-        "\n"
-        "verify   checks the backup in DIR: the digest of every file, every row, and the books of every shard counted\n"
-        "         again. Needs the memory of its largest shard.\n"
-        "restore  makes the data folder that the node's configuration FILE names, for a new cluster that begins with "
-        "what\n"
-        "         was saved. Do it for every node, each on its machine, before any of them is started. The cluster is "
-        "made\n"
-        "         with as many shards as the backup has (verify says how many), and any number of nodes.\n"
-        "\n"
-        "exit codes: 0 sound, restored; 2 usage, configuration, no backup; 4 the data folder is not empty, other "
-        "shards, a\n"
-        "            newer version's backup; 5 keys; 6 the backup is damaged; 7 it could not be read or written\n"
-        "example: maitred snapshot verify /backup/2026-11-20\n"
-        "         maitred create-cluster --dir ./new --nodes 3 --shards 64\n"
-        "         for n in 1 2 3; do maitred snapshot restore /backup/2026-11-20 --config ./new/node-$n.conf; done\n");
+    fprintf (out, "usage: maitred snapshot verify DIR [--json]\n"
+                  "       maitred snapshot restore DIR --config FILE [--json]\n"
+                  "       (maitre snapshot verify and maitre snapshot restore do the same)\n\n"
+                  "verify   Checks the backup in DIR: the digest of every file, every row, and the\n"
+                  "         counters and balances of every shard, which it recomputes. It needs\n"
+                  "         enough memory for the largest shard.\n"
+                  "restore  Creates the data folder named in the node configuration FILE, for a new\n"
+                  "         cluster that starts with the data of the backup. Run it for every node,\n"
+                  "         on that node's machine, before starting any of them. The new cluster\n"
+                  "         may have any number of nodes, but needs the same number of shards as\n"
+                  "         the backup (verify prints it).\n\n"
+                  "exit codes:\n"
+                  "  0  the backup is intact, or was restored\n"
+                  "  2  usage error, invalid configuration, or DIR is not a backup\n"
+                  "  4  the data folder is not empty, the number of shards differs, or a newer\n"
+                  "     version wrote the backup\n"
+                  "  5  problem with the keys\n"
+                  "  6  the backup is corrupt\n"
+                  "  7  a read or write failed\n\n"
+                  "example: maitred snapshot verify /backup/2026-11-20\n"
+                  "         maitred create-cluster --dir ./new --nodes 3 --shards 64\n"
+                  "         for n in 1 2 3; do\n"
+                  "           maitred snapshot restore /backup/2026-11-20 --config new/node-$n.conf\n"
+                  "         done\n");
 }
 
 static void put_counts (const struct backup_counts *counts)

@@ -20,17 +20,20 @@ struct report {
 
 static void usage (FILE *out)
 {
-    fprintf (out,
-        "usage: maitred verify DIR [--json] [--no-progress]     (the same: maitre node verify DIR)\n"
-        "\n"
-        "Checks the data folder DIR of a stopped node and changes nothing: identity, format and small files, every\n"
-        "record, turn and entry of the log with its checksum and chain, every row of the state. Says what is wrong, "
-        "who\n"
-        "mends it (the node at its next start, from its log or from the others), or what you have to do.\n"
-        "\n"
-        "exit codes: 0 sound, 1 damaged, 2 usage or no data folder, 4 a node runs on it or a newer version made it,\n"
-        "            7 it could not be read\n"
-        "example: maitred verify ./cluster/data-2\n");
+    fprintf (out, "usage: maitred verify DIR [--json] [--no-progress]\n"
+                  "       (maitre node verify DIR does the same)\n\n"
+                  "Checks the data folder DIR of a stopped node without changing it. The check\n"
+                  "covers the node's identity, the format and metadata files, the checksums and\n"
+                  "chaining of every record, group commit and entry in the log, and every row of\n"
+                  "the state. For each problem it says either how the node will repair it at its\n"
+                  "next start (from its log or from other nodes), or what you have to do.\n\n"
+                  "exit codes:\n"
+                  "  0  the data is intact\n"
+                  "  1  the data is corrupt\n"
+                  "  2  usage error, or DIR is not a data folder\n"
+                  "  4  a node is running on it, or a newer version wrote it\n"
+                  "  7  it could not be read\n\n"
+                  "example: maitred verify ./cluster/data-2\n");
 }
 
 static void note_finding (void *argument, const struct store_verify_finding *finding)

@@ -15,15 +15,16 @@
 #define DRAIN_S 20 /* for requests under way when the program is told to stop */
 
 static const char usage[] = "usage: maitre-wedding --class FILE [--listen 127.0.0.1:8090] [option ...]\n\n"
-                            "A hotel and a band for a class of students; scripts/wedding makes the file and\n"
-                            "starts this.\n\n"
-                            "  --class FILE           keys and names; names are added to it\n"
+                            "Serves the wedding exercise, in which a class of students books a hotel and a\n"
+                            "band over HTTP. scripts/wedding creates the class file and starts this program.\n\n"
+                            "  --class FILE           the students' keys and names; new names are saved to it\n"
                             "  --cluster FILE         the cluster's client file (default: $MAITRE_CLUSTER)\n"
-                            "  --listen ADDRESS:PORT  where it listens, without TLS\n"
-                            "  --url URL              how students reach it, where a proxy stands in front\n"
-                            "  --unavailable 10%      so many requests get 503, and change nothing\n"
-                            "  --delay 0..5s          each request waits, so that answers change order\n"
-                            "  --pace 1s              between a student's requests to a service; or 0s\n\n"
+                            "  --listen ADDRESS:PORT  the address to listen on, without TLS\n"
+                            "  --url URL              the public address, if the server is behind a proxy\n"
+                            "  --unavailable 10%      answer this share of requests with 503, without effect\n"
+                            "  --delay 0..5s          delay each request, so that replies arrive out of order\n"
+                            "  --pace 1s              minimum time between a student's requests to one\n"
+                            "                         service; 0s removes the limit\n\n"
                             "example: maitre-wedding --class class.json --unavailable 10% --delay 0..5s\n";
 
 static void fail (const char *what, const char *why)

@@ -44,9 +44,9 @@ int cli_reset_link (struct cli *cli)
     int exit_code;
     if (cli->help || cli->argc != 1)
         return usage (cli, "maitre auth reset-link LOGIN\n\n"
-                           "A link for somebody who has forgotten his password: whoever opens it within a\n"
-                           "day sets a new one, once. Give it to nobody else. MAITRE_URL is the site's\n"
-                           "address. For administrators.\n\n"
+                           "Prints a password reset link. It works once, within a day, for anyone who\n"
+                           "has it, so give it only to the account's owner. Set MAITRE_URL to the web\n"
+                           "site's address. Requires the admin role.\n\n"
                            "Example: maitre auth reset-link alice\n");
     if (getrandom (random, sizeof random, 0) != (ssize_t) sizeof random)
         return cli_complain (CLI_FAILED, "the system gives no random bytes; try again");
@@ -107,9 +107,10 @@ int cli_person_export (struct cli *cli)
     int code;
     if (cli->help || cli->argc > 1)
         return usage (cli, "maitre auth export [LOGIN | CUSTOMER]\n\n"
-                           "All that is kept about you, as JSON: account, bookings, orders, memberships and\n"
-                           "messages. About somebody else only for administrators; who has no account is\n"
-                           "found by the number that his booking names as its customer.\n\n"
+                           "Prints all data stored about you as JSON: account, bookings, orders,\n"
+                           "memberships and messages. Only administrators may export someone else's\n"
+                           "data. For a guest without an account, give the customer id from their\n"
+                           "booking.\n\n"
                            "Example: maitre auth export >me.json\n");
     struct maitre *client = cli_client (cli, 16, &code);
     if (client == NULL)
@@ -205,10 +206,11 @@ int cli_person_erase (struct cli *cli)
     int code;
     if (cli->help || cli->argc != 1)
         return usage (cli, "maitre auth erase LOGIN | CUSTOMER [--yes]\n\n"
-                           "Deletes an account and empties what names the person in bookings, orders,\n"
-                           "messages, memberships and events. What was booked and paid stays, under a\n"
-                           "number. Backups keep it until they are deleted. Who has no account is found by\n"
-                           "the number that his booking names as its customer. For administrators.\n\n"
+                           "Deletes an account and erases the person's details from bookings, orders,\n"
+                           "messages, memberships and events. Bookings and payments are kept under the\n"
+                           "customer id. Backups keep the details until they are deleted. For a guest\n"
+                           "without an account, give the customer id from their booking. Requires the\n"
+                           "admin role.\n\n"
                            "Example: maitre auth erase alice\n");
     if (!is_sure (cli->argv[0], yes))
         return CLI_FAILED;

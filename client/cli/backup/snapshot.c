@@ -9,15 +9,15 @@
 
 static void usage (FILE *out)
 {
-    fputs (
-        "maitre snapshot save DIR [options]                     back the cluster up into a new folder while it runs\n"
-        "maitre snapshot verify DIR [--json]                    is that backup sound, and what is in it\n"
-        "maitre snapshot restore DIR --config FILE [--json]     make the data folder of one node of a new cluster\n"
-        "\n"
-        "maitre snapshot save --help (or verify, restore) tells more.\n"
-        "\n"
-        "Example: maitre snapshot save /backup/2026-11-20\n"
-        "         maitre snapshot verify /backup/2026-11-20\n",
+    fputs ("maitre snapshot save DIR [options]\n"
+           "    Back up the running cluster into a new folder.\n"
+           "maitre snapshot verify DIR [--json]\n"
+           "    Check that a backup is intact, and show what it contains.\n"
+           "maitre snapshot restore DIR --config FILE [--json]\n"
+           "    Create the data folder of one node of a new cluster from a backup.\n\n"
+           "Each of these has its own --help.\n\n"
+           "Example: maitre snapshot save /backup/2026-11-20\n"
+           "         maitre snapshot verify /backup/2026-11-20\n",
         out);
 }
 

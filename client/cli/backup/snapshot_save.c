@@ -54,20 +54,19 @@ static void on_signal (int number)
 
 static int help (bool asked)
 {
-    fputs (
-        "maitre snapshot save DIR [--rate MIB] [--wait SECONDS] [options]\n\n"
-        "Backs the running cluster up into DIR, which must not exist or be empty. Of each shard it holds everything "
-        "that "
-        "was\n"
-        "acknowledged before the save began; each shard is an image of its own moment, as strict as its log. Writes go "
-        "on.\n"
-        "Takes the role admin: the files (mode 0600) hold everybody's data and password hashes.\n\n"
-        "  --rate MIB      read no more than that a second (8)\n"
-        "  --wait SECONDS  how long a shard may be out of reach (60): then it is given up, and nothing is left\n\n"
-        "Exit codes: 0 saved, 1 it could not be written, 2 usage, 4 DIR is not empty, 6 a shard was out of reach, 7 "
-        "not "
-        "allowed\n\n"
-        "Example: maitre snapshot save /backup/2026-11-20 && maitre snapshot verify /backup/2026-11-20\n",
+    fputs ("maitre snapshot save DIR [--rate MIB] [--wait SECONDS] [options]\n\n"
+           "Backs up the running cluster into DIR, which must be empty or not exist.\n"
+           "Writes continue meanwhile. The backup has every write that was acknowledged\n"
+           "before it began. Each shard is a consistent image, but different shards are\n"
+           "saved at different moments. It requires the admin role, because the files\n"
+           "(mode 0600) contain all users' data and password hashes.\n\n"
+           "  --rate MIB      read at most this many MiB per second (default: 8)\n"
+           "  --wait SECONDS  how long a shard may be unreachable before the backup is\n"
+           "                  abandoned and its files are removed (default: 60)\n\n"
+           "Exit codes: 0 saved; 1 it could not be written; 2 usage error; 4 DIR is not\n"
+           "empty; 6 a shard was unreachable; 7 permission denied\n\n"
+           "Example: maitre snapshot save /backup/2026-11-20\n"
+           "         maitre snapshot verify /backup/2026-11-20\n",
         asked ? stdout : stderr);
     return asked ? CLI_OK : CLI_USAGE;
 }

@@ -41,20 +41,21 @@ struct source {
 
 static int help (bool asked)
 {
-    fputs (
-        "maitre events watch [--provider NAME | --reservation WORD | --order WORD | --offer NAME | --all] [options]\n\n"
-        "Prints every change as it happens, a line each, until it is stopped. Nothing is missed while nodes fail.\n\n"
-        "  --provider     what concerns this provider (the default: that of MAITRE_PROVIDER)\n"
-        "  --reservation  one reservation, by the guest's name, the last digits or the id\n"
-        "  --order        one order, likewise\n"
-        "  --offer        one offer\n"
-        "  --all          everything in the cluster, for operators and API keys\n"
-        "  --kinds        only provider, offer, reservation, order, stock (some is free again), members,\n"
-        "                 conversation\n"
-        "  --from         go on behind a cursor of an earlier line of --json, or from the oldest event; several with "
-        "commas\n"
-        "  --limit        end after so many events\n\n"
-        "Example: maitre events watch --provider 'Bombay Garden' --kinds order\n",
+    fputs ("maitre events watch [--provider NAME | --reservation WORD | --order WORD |\n"
+           "    --offer NAME | --all] [options]\n\n"
+           "Prints one line for every change as it happens, until you stop it. No event\n"
+           "is missed when nodes fail.\n\n"
+           "  --provider     the events of this provider (default: $MAITRE_PROVIDER)\n"
+           "  --reservation  one reservation, by guest name, last digits or id\n"
+           "  --order        one order, named in the same way\n"
+           "  --offer        one offer\n"
+           "  --all          all events in the cluster; for operators and API keys\n"
+           "  --kinds        only these kinds: provider, offer, reservation, order,\n"
+           "                 stock (units became free), members, conversation\n"
+           "  --from         resume after a cursor from earlier --json output (separate\n"
+           "                 several with commas), or start at the oldest event\n"
+           "  --limit        exit after this many events\n\n"
+           "Example: maitre events watch --provider 'Bombay Garden' --kinds order\n",
         asked ? stdout : stderr);
     return asked ? CLI_OK : CLI_USAGE;
 }

@@ -102,10 +102,10 @@ int cli_order_change (struct cli *cli)
     int code;
     if (cli->help || cli->argc < 2 || strncmp (cli->argv[1], "--", 2) == 0) {
         fputs ("maitre order change ORDER LINES... [--yes]\n\n"
-               "Other lines in place of all that the order has. Shows first what it costs then:\n"
-               "what stays costs what it did. Customers can until the order is accepted, the\n"
-               "kitchen until it is cooked, but never to a higher price.\n\n"
-               "  --yes   change it without asking; with --json only then\n\n"
+               "Replaces all lines of an order, after showing the new total. Lines that stay\n"
+               "keep their price. A customer can change an order until it is accepted. The\n"
+               "kitchen can change it until it is cooked, but never to a higher price.\n\n"
+               "  --yes   change it without asking; with --json, nothing changes without it\n\n"
                "Example: maitre order change 'Ann Daly' 'Onion Bhaji:3' 'Tea:1'\n",
             cli->help ? stdout : stderr);
         return cli->help ? CLI_OK : CLI_USAGE;

@@ -15,14 +15,15 @@
 static int help (bool asked)
 {
     fputs ("maitre reserve table RESTAURANT --people N --at WHEN [options]\n\n"
-           "Books the smallest table that is free then and large enough. When there is none, it\n"
-           "says at which times there is one, up to three hours before and after.\n\n"
-           "  --people N    how many come\n"
-           "  --at WHEN     date and time on the restaurant's clocks, such as 2027-01-15T19:30\n"
-           "  --minutes N   how long they stay (default: 90)\n"
-           "  --for NAME    a guest without an account\n"
-           "  --note TEXT   a word to the restaurant\n\n"
-           "Example: maitre reserve table 'The Copper Pot' --people 3 --at '15 Jan 2027 19:30' --for 'Ann Daly'\n",
+           "Books the smallest free table that seats the party. If there is none, it\n"
+           "lists the times with a free table up to three hours earlier or later.\n\n"
+           "  --people N    the number of guests\n"
+           "  --at WHEN     the restaurant's local date and time: 2027-01-15T19:30\n"
+           "  --minutes N   the length of the stay (default: 90)\n"
+           "  --for NAME    the name of a guest without an account\n"
+           "  --note TEXT   a note for the restaurant\n\n"
+           "Example: maitre reserve table 'The Copper Pot' --people 3 \\\n"
+           "         --at '15 Jan 2027 19:30' --for 'Ann Daly'\n",
         asked ? stdout : stderr);
     return asked ? CLI_OK : CLI_USAGE;
 }

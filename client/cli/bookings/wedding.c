@@ -26,16 +26,14 @@ struct wedding {
 static int help (bool asked)
 {
     fputs ("maitre wedding HOTEL BAND [...] [--from WHEN] [--once] [options]\n\n"
-           "Books the earliest day, hour or slot that all of them have free, and watches: when an earlier one becomes "
-           "free in "
-           "all,\n"
-           "the booking moves there in one step. At no moment is there one without the other. It ends when nothing "
-           "earlier "
-           "can\n"
-           "come; Ctrl-C ends it, too, and what is booked stays. Started again it goes on with that.\n\n"
+           "Books the earliest day, hour or slot that is free in all the given offers,\n"
+           "then keeps watching. When an earlier one becomes free in all of them, the\n"
+           "booking moves there atomically, so you never have one without the others.\n"
+           "The command ends when nothing earlier is possible, or on Ctrl-C; the booking\n"
+           "is kept. If you start it again, it continues with that booking.\n\n"
            "  HOTEL, BAND  a provider with one offer, or PROVIDER/OFFER; up to 8\n"
-           "  --from       no earlier than this date, hour or slot\n"
-           "  --once       book, and do not watch\n\n"
+           "  --from       the earliest acceptable date, hour or slot\n"
+           "  --once       book and exit, without watching\n\n"
            "Example: maitre wedding 'The Grand' 'The Quartet' --from 2027-06-01\n",
         asked ? stdout : stderr);
     return asked ? CLI_OK : CLI_USAGE;

@@ -14,17 +14,15 @@
 #include "client/cli/output/output.h"
 
 static const char usage[] = "maitre catalog members PROVIDER [--json]\n"
-                            "maitre catalog members [PROVIDER] --missing [--yes] [--json]\n"
-                            "\n"
-                            "Lists who acts for a provider, and as what.\n"
-                            "\n"
-                            "  --missing     for providers that are older than memberships, where everybody\n"
-                            "                with the role staff may act still: who has worked for them\n"
-                            "                lately. Adds all of them after a yes, which ends that for\n"
-                            "                everybody else. Look for rivals in the list first; to leave\n"
-                            "                one out, add the others with maitre catalog add-members.\n"
-                            "  --yes         add them without asking\n"
-                            "\n"
+                            "maitre catalog members [PROVIDER] --missing [--yes] [--json]\n\n"
+                            "Lists a provider's members and their roles.\n\n"
+                            "  --missing     for providers that predate memberships, for which anyone\n"
+                            "                with the staff role may still act: list who has recently\n"
+                            "                acted for them, and after confirmation add them all as\n"
+                            "                members. Other staff then lose access. Check the list for\n"
+                            "                competitors first; to leave someone out, add the others with\n"
+                            "                maitre catalog add-members.\n"
+                            "  --yes         add them without asking\n\n"
                             "Example: maitre catalog members Seaview\n";
 
 #define WHO_SIZE 160

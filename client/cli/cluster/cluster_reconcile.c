@@ -27,12 +27,14 @@ struct reconcile {
 static int help (bool asked)
 {
     fputs ("maitre cluster reconcile [options]\n\n"
-           "Counts every shard again while the cluster serves: how much is held and sold, limits and indexes, against "
-           "the\n"
-           "reservations and orders themselves; and whether each person's own shard knows where their things are.\n"
-           "Also reports ids that name several things, which earlier releases allowed.\n"
-           "Takes the role admin. A node needs memory for its largest shard once more.\n\n"
-           "Exit codes: 0 all is as it should be, 1 something differs (and is named), 6 a shard was out of reach\n\n"
+           "Checks every shard while the cluster keeps serving. It recomputes the held\n"
+           "and sold units, limits and indexes from the reservations and orders, and\n"
+           "checks that each person's own shard records which shards hold their data. It\n"
+           "also reports ids that name several objects, which earlier releases allowed.\n"
+           "A node needs extra memory equal to the size of its largest shard. Requires\n"
+           "the admin role.\n\n"
+           "Exit codes: 0 everything matches; 1 there are differences (they are listed);\n"
+           "6 a shard was unreachable\n\n"
            "Example: maitre cluster reconcile\n",
         asked ? stdout : stderr);
     return asked ? CLI_OK : CLI_USAGE;

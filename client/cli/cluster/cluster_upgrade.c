@@ -13,17 +13,19 @@
 
 static int help (bool asked)
 {
-    fputs (
-        "maitre cluster upgrade [--check | --hold | --finish] [options]\n\n"
-        "A cluster is upgraded node by node. Once every node runs the newer release the cluster takes its version by "
-        "itself:\n"
-        "what is new can be used from then on, and the older release cannot run on these data folders any more.\n\n"
-        "  --check   what the upgrade waits for, and for whom (the default)\n"
-        "  --hold    keep the version, and with it the way back, until --finish; say it before the last node is "
-        "upgraded\n"
-        "  --finish  take the newer version as soon as every node can run it\n\n"
-        "Holding and finishing take the role operator. Exit codes: 0 nothing waits, or said so; 4 something waits\n\n"
-        "Example: maitre cluster upgrade --check\n",
+    fputs ("maitre cluster upgrade [--check | --hold | --finish] [options]\n\n"
+           "A cluster is upgraded one node at a time. Once every node runs the newer\n"
+           "release, the cluster switches to the new cluster version automatically. New\n"
+           "features are then available, and the older release can no longer run on\n"
+           "these data folders.\n\n"
+           "  --check   show what the upgrade is waiting for (the default)\n"
+           "  --hold    keep the current version until --finish, so that a downgrade\n"
+           "            stays possible; run it before upgrading the last node\n"
+           "  --finish  switch to the newer version as soon as every node supports it\n\n"
+           "--hold and --finish require the operator role.\n\n"
+           "Exit codes: 0 nothing is pending, or the request was accepted; 4 the upgrade\n"
+           "is waiting for something\n\n"
+           "Example: maitre cluster upgrade --check\n",
         asked ? stdout : stderr);
     return asked ? CLI_OK : CLI_USAGE;
 }

@@ -103,13 +103,13 @@ static int end (struct change *change, int code)
 
 /* ---- forbid */
 
-static const char forbid_help[] =
-    "maitre node forbid NODE [--undo] [options]\n\n"
-    "For a machine that was stolen, or has left and is not in your hands: within a second no node takes its key any\n"
-    "more, and its open connections end. To the others it is as if it were switched off. It also had the cluster's\n"
-    "secret: go on with maitre cluster rotate-secret. Takes the role admin.\n\n"
-    "  --undo  allows it again\n\n"
-    "Example: maitre node forbid 3\n";
+static const char forbid_help[] = "maitre node forbid NODE [--undo] [options]\n\n"
+                                  "Blocks the key of a machine that was stolen or is otherwise out of your\n"
+                                  "control. Within a second all nodes refuse its key and close its connections,\n"
+                                  "and treat it as switched off. The machine also had the cluster secret, so\n"
+                                  "run maitre cluster rotate-secret next. Requires the admin role.\n\n"
+                                  "  --undo  accept the node's key again\n\n"
+                                  "Example: maitre node forbid 3\n";
 
 int cli_node_forbid (struct cli *cli)
 {
@@ -136,12 +136,13 @@ int cli_node_forbid (struct cli *cli)
 /* ---- rekey */
 
 static const char rekey_help[] = "maitre node rekey NODE [--wait SECONDS] [--no-wait] [options]\n\n"
-                                 "The node makes itself a new key pair and starts again with it, as in a planned stop; "
-                                 "then its old key is refused.\n"
-                                 "Clients that run hear of it. Takes the role admin.\n\n"
-                                 "  --wait SECONDS  how long to watch (60); it goes on by itself\n"
-                                 "  --no-wait       only begin it\n\n"
-                                 "Exit codes: 0 done (with --no-wait: begun), 4 refused, 6 not over yet\n\n"
+                                 "The node generates a new key pair and restarts gracefully with it. Its old\n"
+                                 "key is then refused. Running clients are notified of the new key. Requires\n"
+                                 "the admin role.\n\n"
+                                 "  --wait SECONDS  how long to wait for completion (default: 60); the\n"
+                                 "                  operation continues afterwards\n"
+                                 "  --no-wait       start the operation and return at once\n\n"
+                                 "Exit codes: 0 done (with --no-wait: started); 4 refused; 6 not finished yet\n\n"
                                  "Example: maitre node rekey 2\n";
 
 static bool has_changed (const struct change *change, const uint8_t *before)
@@ -204,17 +205,20 @@ int cli_node_rekey (struct cli *cli)
 
 /* ---- rotate-secret */
 
-static const char rotate_help[] =
-    "maitre cluster rotate-secret [--end-old] [--wait SECONDS] [--no-wait] [options]\n\n"
-    "A new secret for the cluster. Once every node has it, it signs all new tokens; nobody is logged out, for tokens "
-    "of\n"
-    "the former secret count until they end. A node that is down is waited for. Takes the role admin.\n\n"
-    "  --end-old       ends all tokens of the former secret, API keys and admin.token too: after a theft, once those\n"
-    "                  who need one have new keys\n"
-    "  --wait SECONDS  how long to watch (60); it goes on by itself\n"
-    "  --no-wait       only begin it\n\n"
-    "Exit codes: 0 done (with --no-wait: begun), 4 refused, 6 not over yet\n\n"
-    "Example: maitre cluster rotate-secret\n";
+static const char rotate_help[] = "maitre cluster rotate-secret [--end-old] [--wait SECONDS] [--no-wait]\n"
+                                  "    [options]\n\n"
+                                  "Replaces the cluster secret. Once every node has the new secret, it signs\n"
+                                  "all new tokens; the rotation waits for nodes that are down. Nobody is logged\n"
+                                  "out, because tokens signed with the old secret stay valid until they expire.\n"
+                                  "Requires the admin role.\n\n"
+                                  "  --end-old       revoke all tokens signed with the old secret, including\n"
+                                  "                  API keys and admin.token. Use it after a theft, once\n"
+                                  "                  everyone who needs a key has a new one\n"
+                                  "  --wait SECONDS  how long to wait for completion (default: 60); the\n"
+                                  "                  operation continues afterwards\n"
+                                  "  --no-wait       start the operation and return at once\n\n"
+                                  "Exit codes: 0 done (with --no-wait: started); 4 refused; 6 not finished yet\n\n"
+                                  "Example: maitre cluster rotate-secret\n";
 
 static int say_awaited (const struct change *change)
 {

@@ -16,11 +16,12 @@ static int help (bool asked)
 {
     fputs ("maitre node down NODE [--for 1m] [options]\n"
            "maitre node up NODE [options]\n\n"
-           "Down, a node looks to clients as if its machine were off. It hands its shards to the others and goes on "
-           "copying\nwhat they write, so nothing is at risk. It comes back by itself when the time is over, by up, or "
-           "when "
-           "it is started\nagain. Both take the role operator.\n\n"
-           "  --for  how long, such as 30s or 10m; an hour at most (1m)\n\n"
+           "A node that is down appears switched off to clients. It transfers the\n"
+           "leadership of its shards to other nodes and keeps replicating their writes,\n"
+           "so no data is at risk. It comes back when the time has passed, when you run\n"
+           "maitre node up, or when it restarts. Both commands require the operator\n"
+           "role.\n\n"
+           "  --for  the duration, such as 30s or 10m; at most an hour (default: 1m)\n\n"
            "Example: maitre node down 2 --for 1m\n",
         asked ? stdout : stderr);
     return asked ? CLI_OK : CLI_USAGE;

@@ -28,10 +28,10 @@ struct contact {
 static int help (bool asked)
 {
     fputs ("maitre node invite [--for 15m] [options]\n\n"
-           "Prints the command by which a new machine joins this cluster. It works once, and only so long. Whoever has "
-           "it\n"
-           "can become administrator, so give it to nobody else. Takes the role admin.\n\n"
-           "  --for  how long, such as 15m or 2h; a week at most (15m)\n\n"
+           "Prints the command with which a new machine joins this cluster. The\n"
+           "invitation works once, for a limited time. Anyone who has it can become an\n"
+           "administrator, so keep it secret. Requires the admin role.\n\n"
+           "  --for  how long it is valid, such as 2h; at most a week (default: 15m)\n\n"
            "Example: maitre node invite --for 1h\n",
         asked ? stdout : stderr);
     return asked ? CLI_OK : CLI_USAGE;

@@ -29,13 +29,18 @@ struct watch {
 static int help_remove (bool asked)
 {
     fputs ("maitre node remove NODE [--dry-run] [--wait SECONDS] [--no-wait] [options]\n\n"
-           "The other nodes copy what the node has while all go on serving; then it stops by itself, and its data "
-           "folder is of no use any more. Works for a node that is lost for good as well. A node that is still joining "
-           "goes back out. Until it is over, maitre node keep takes it back. Takes the role admin.\n\n"
-           "  --dry-run       only says what would move, and whether there are nodes and disks enough\n"
-           "  --wait SECONDS  how long to watch (3600); the removal goes on without it\n"
-           "  --no-wait       only begin it\n\n"
-           "Exit codes: 0 it has left (with --no-wait: begun), 4 refused or taken back, 6 not over yet\n\n"
+           "Removes a node from the cluster. The other nodes copy its replicas while all\n"
+           "keep serving. The node then stops, and its data folder can no longer be\n"
+           "used. This also works for a node that is permanently lost or is still\n"
+           "joining. Until the removal has finished, maitre node keep cancels it.\n"
+           "Requires the admin role.\n\n"
+           "  --dry-run       only show what would move, and whether there are enough\n"
+           "                  nodes and disk space\n"
+           "  --wait SECONDS  how long to wait for completion (default: 3600); the\n"
+           "                  operation continues afterwards\n"
+           "  --no-wait       start the operation and return at once\n\n"
+           "Exit codes: 0 the node has left (with --no-wait: started); 4 refused or\n"
+           "cancelled; 6 not finished yet\n\n"
            "Example: maitre node remove 4 --dry-run\n",
         asked ? stdout : stderr);
     return asked ? CLI_OK : CLI_USAGE;
@@ -44,12 +49,13 @@ static int help_remove (bool asked)
 static int help_keep (bool asked)
 {
     fputs ("maitre node keep NODE [--wait SECONDS] [--no-wait] [options]\n\n"
-           "Takes back a removal that is not over: the node keeps what has not left it yet, and gets its share of the "
-           "rest back. Takes the role admin.\n\n"
-           "  --wait SECONDS  how long to watch (3600); it goes on without it\n"
-           "  --no-wait       only begin it\n\n"
-           "Exit codes: 0 it is a member as before (with --no-wait: it will be), 4 it has left, or is removed again, "
-           "6 not over yet\n\n"
+           "Cancels a removal that has not finished. The node keeps the replicas that it\n"
+           "still has, and gets its share of the others back. Requires the admin role.\n\n"
+           "  --wait SECONDS  how long to wait for completion (default: 3600); the\n"
+           "                  operation continues afterwards\n"
+           "  --no-wait       start the operation and return at once\n\n"
+           "Exit codes: 0 the node is a full member again (with --no-wait: it will be);\n"
+           "4 it has already left, or is being removed again; 6 not finished yet\n\n"
            "Example: maitre node keep 4\n",
         asked ? stdout : stderr);
     return asked ? CLI_OK : CLI_USAGE;

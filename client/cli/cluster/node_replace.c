@@ -27,19 +27,20 @@ struct watch {
 
 static int help (bool asked)
 {
-    fputs (
-        "maitre node replace NODE [--wait SECONDS] [--no-wait] [options]\n\n"
-        "For a node whose data folder is lost, emptied, damaged or exchanged: its old replicas are given up for ever, "
-        "and it\n"
-        "gets new ones, which the other nodes fill while writes go on. The node must not run with its old folder; "
-        "start it\n"
-        "with an empty one before or after this. The old folder is refused from then on, so keep it only to look at "
-        "it.\n"
-        "Refused when a shard would be left without a majority of two or more live replicas. Takes the role admin.\n\n"
-        "  --wait SECONDS  how long to watch (3600); the replacement goes on without it\n"
-        "  --no-wait       only begin it\n\n"
-        "Exit codes: 0 every new replica votes (with --no-wait: begun), 4 refused, 6 not over yet\n\n"
-        "Example: maitre node replace 2\n",
+    fputs ("maitre node replace NODE [--wait SECONDS] [--no-wait] [options]\n\n"
+           "Rebuilds a node whose data folder is lost, empty, corrupt or swapped. Its\n"
+           "old replicas are permanently discarded, and the other nodes fill new ones\n"
+           "while writes continue. The node must not be running with its old folder:\n"
+           "start it with an empty one, before or after this command. The old folder is\n"
+           "refused from then on, so keep it only for inspection. The command is refused\n"
+           "if a shard would be left without a majority of two or more live replicas.\n"
+           "Requires the admin role.\n\n"
+           "  --wait SECONDS  how long to wait for completion (default: 3600); the\n"
+           "                  operation continues afterwards\n"
+           "  --no-wait       start the operation and return at once\n\n"
+           "Exit codes: 0 every new replica votes (with --no-wait: started); 4 refused;\n"
+           "6 not finished yet\n\n"
+           "Example: maitre node replace 2\n",
         asked ? stdout : stderr);
     return asked ? CLI_OK : CLI_USAGE;
 }

@@ -10,18 +10,17 @@
 #include "client/cli/cluster/cluster.h"
 #include "client/cli/output/output.h"
 
-static const char help[] =
-    "maitre node verify DIR [--json]     checks the data folder of a stopped node, and changes nothing\n"
-    "\n"
-    "Identity, format and small files; every record, turn and entry of the log with its checksum and chain; every row "
-    "of\n"
-    "the state. Says what is wrong, and whether the node mends it at its next start or what you have to do. Needs no\n"
-    "cluster and no token, but the program maitred beside maitre (or MAITRED_PROGRAM=/path/to/maitred).\n"
-    "\n"
-    "Exit codes: 0 sound, 1 damaged, 2 usage or no data folder, 4 a node runs on it or a newer version made it, 7 it "
-    "could\n"
-    "not be read.\n"
-    "Example: maitre node verify /var/lib/maitred/data\n";
+static const char help[] = "maitre node verify DIR [--json]\n\n"
+                           "Checks the data folder of a stopped node without changing it. The check\n"
+                           "covers the node's identity, the format and metadata files, the checksums and\n"
+                           "chaining of every record, group commit and entry in the log, and every row\n"
+                           "of the state. For each problem it says either that the node will repair it\n"
+                           "at its next start, or what you have to do.\n\n"
+                           "It needs no cluster and no token, but maitred must be in the same folder as\n"
+                           "maitre (or set MAITRED_PROGRAM=/path/to/maitred).\n\n"
+                           "Exit codes: 0 intact; 1 corrupt; 2 usage error, or not a data folder; 4 a\n"
+                           "node is running on it, or a newer version wrote it; 7 it could not be read\n\n"
+                           "Example: maitre node verify /var/lib/maitred/data\n";
 
 /* Beside this program, or where MAITRED_PROGRAM says. */
 static int find_maitred (char path[PATH_MAX])

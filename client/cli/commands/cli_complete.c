@@ -28,7 +28,8 @@ int cli_completion (struct cli *cli)
         fputs (cli->argv[0][0] == 'b' ? bash : zsh, stdout);
         return CLI_OK;
     }
-    fputs ("maitre completion bash|zsh     prints what the shell needs to complete commands and options\n\n"
+    fputs ("maitre completion bash|zsh\n\n"
+           "Prints the shell code for completing commands and options.\n\n"
            "Example: source <(maitre completion bash)\n",
         cli->help ? stdout : stderr);
     return cli->help ? CLI_OK : CLI_USAGE;

@@ -62,7 +62,7 @@ static void print_price (const struct codec_field *field)
     snprintf (name, sizeof name, "%.*s", (int) (len - 6), field->name);
     printf ("  --");
     print_spelled (name);
-    printf ("%*san amount, such as \"GBP 90.00\", in place of:\n", (int) (24 - strlen (name)), "");
+    printf ("%*san amount, such as \"GBP 90.00\", instead of:\n", (int) (24 - strlen (name)), "");
 }
 
 static void print_fields (const struct codec_type *type)
@@ -81,7 +81,7 @@ static void print_fields (const struct codec_type *type)
             for (size_t k = 0; k < field->enumeration->count; k++)
                 printf ("%s%s", k > 0 ? ", " : "", field->enumeration->values[k].name);
         } else if (field->type == &offer_price_type) {
-            puts ("for some days: \"110.00 fri sat; 150.00 1 Jul 2027 to 31 Aug 2027\"");
+            puts ("for certain days: \"110.00 fri sat; 150.00 1 Jul 2027 to 31 Aug 2027\"");
             continue;
         } else if (field->type == &time_zone_type) {
             fputs ("a time zone such as Europe/London", stdout);
@@ -106,51 +106,52 @@ void cli_help_verb (const struct verb *verb)
         printf (" %.*s", (int) len, at);
         at += len + (at[len] != '\0');
     }
-    printf (" [options]\n\n%s (%s)\n\nOptions: every field of the request, also those that come as plain words\n",
+    printf (" [options]\n\n%s (%s)\n\nOptions (one for each request field, including the positional arguments)\n",
         verb->summary, method->name);
     print_fields (method->request);
     if (verb->make != NULL)
-        printf ("\n%.*s is made here when it is not given.\n", (int) strcspn (verb->make, "<"), verb->make);
+        printf ("\n%.*s is generated if you do not give it.\n", (int) strcspn (verb->make, "<"), verb->make);
     if (codec_field_by_name (method->request, BYTES_LITERAL ("page_token")) != NULL)
-        printf ("\n  --all                     all pages in one\n  --csv                     all of it for a "
-                "spreadsheet\n");
+        printf ("\n  --all                     fetch all pages\n"
+                "  --csv                     print the complete list as CSV\n");
     if (codec_field_by_name (method->request, BYTES_LITERAL ("customer")) != NULL &&
         codec_field_by_name (method->request, BYTES_LITERAL ("note")) != NULL)
-        printf ("\n  --for                     the name of the guest for whom it is, who is found by it again\n");
+        printf ("\n  --for                     the guest's name, by which you can find the booking later\n");
     if (codec_field_by_name (method->request, BYTES_LITERAL ("password")) != NULL ||
         codec_field_by_name (method->request, BYTES_LITERAL ("old_password")) != NULL)
-        printf ("\n  --password-stdin          read the password (the old and the new one) from standard input, a line "
-                "each\n");
+        printf ("\n  --password-stdin          read the password from standard input; for a change, the old and the "
+                "new one on two lines\n");
     printf ("\nExample: %s\n", verb->example);
 }
 
 void cli_usage (FILE *out)
 {
-    fputs ("maitre COMMAND ...     talks to a maitred cluster\n\nCommands\n", out);
+    fputs ("maitre COMMAND ...     the command-line client of a maitred cluster\n\nCommands\n", out);
     for (size_t i = 0; i < cli_commands_count; i++)
         fprintf (out, "  %-11s %s\n", cli_commands[i].name, cli_commands[i].summary);
     fputs ("\nOptions of every command\n"
-           "  --cluster FILE      the cluster's client file (MAITRE_CLUSTER)\n"
-           "  --cluster-key FILE  checks that file's signature (MAITRE_CLUSTER_KEY; else cluster.public beside it, if "
-           "there)\n"
-           "  --endpoints LIST    tcp://host:port,... instead of a file, without encryption (MAITRE_ENDPOINTS)\n"
-           "  --token TOKEN       an access token or API key (MAITRE_TOKEN)\n"
-           "  --token-file FILE   the same, from the first line of a file\n"
-           "  --timeout MS        how long to try (5000)\n"
-           "  --request-id ID     repeat a write under the id of its first try\n"
-           "  --node N            ask this node and no other\n"
-           "  --provider NAME     whose offers and bookings are meant (MAITRE_PROVIDER)\n"
-           "  --json              one JSON object on standard output\n"
-           "  --csv               a list as a file for a spreadsheet, all of it\n"
-           "  --help, -h          about a command\n"
-           "\n"
-           "Names stand where ids do: Double, or Seaview/Double; a booking is \"Ann Daly\", or \"Ann Daly, 24 Dec "
-           "2026\".\n"
-           "Dates are written 24 Dec 2026 or 2026-12-24, hours 2027-03-28T09.\n"
-           "\n"
-           "Exit codes: 0 ok, 1 failed or unhealthy, 2 usage, 3 not found, 4 conflict or precondition, "
-           "5 outcome unknown, 6 unavailable, 7 not allowed, 9 bench verify found a violation\n"
-           "\n"
+           "  --cluster FILE      the cluster's client file (default: $MAITRE_CLUSTER)\n"
+           "  --cluster-key FILE  the public key that verifies that file's signature\n"
+           "                      (default: $MAITRE_CLUSTER_KEY, or cluster.public in\n"
+           "                      the same folder, if it exists)\n"
+           "  --endpoints LIST    node addresses instead of a file, without encryption:\n"
+           "                      tcp://host:port,... (default: $MAITRE_ENDPOINTS)\n"
+           "  --token TOKEN       an access token or API key (default: $MAITRE_TOKEN)\n"
+           "  --token-file FILE   read the token from the first line of a file\n"
+           "  --timeout MS        how long to keep trying (default: 5000)\n"
+           "  --request-id ID     retry a write with the id of its first attempt\n"
+           "  --node N            send the request only to this node\n"
+           "  --provider NAME     the provider whose offers and bookings you mean\n"
+           "                      (default: $MAITRE_PROVIDER)\n"
+           "  --json              print one JSON object on standard output\n"
+           "  --csv               print a complete list as CSV, for a spreadsheet\n"
+           "  --help, -h          show a command's help\n\n"
+           "You can use names instead of ids. An offer is Double or Seaview/Double. A\n"
+           "booking is \"Ann Daly\" or \"Ann Daly, 24 Dec 2026\". Write dates as 24 Dec 2026\n"
+           "or 2026-12-24, and hours as 2027-03-28T09.\n\n"
+           "Exit codes: 0 success; 1 failed or unhealthy; 2 usage error; 3 not found;\n"
+           "4 conflict or failed precondition; 5 outcome unknown; 6 unavailable;\n"
+           "7 permission denied; 9 bench verify found a violation\n\n"
            "Example: maitre reserve create \"Double:24 Dec 2026:3:2\" --for \"Ann Daly\"\n",
         out);
 }

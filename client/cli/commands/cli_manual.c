@@ -44,11 +44,11 @@ static void print_help (const char *heading, int argc, char *const argv[])
 int cli_manual (struct cli *cli)
 {
     if (cli->help) {
-        puts ("maitre manual     all of maitre help as a manual page\n\nExample: maitre manual | man -l -");
+        puts ("maitre manual     print all help as a manual page\n\nExample: maitre manual | man -l -");
         return CLI_OK;
     }
-    printf (
-        ".TH MAITRE 1 \"\" \"maitred %d.%d.%d\"\n.SH NAME\nmaitre \\- talks to a maitred cluster\n.SH DESCRIPTION\n",
+    printf (".TH MAITRE 1 \"\" \"maitred %d.%d.%d\"\n.SH NAME\nmaitre \\- command-line client for maitred\n.SH "
+            "DESCRIPTION\n",
         MAITRE_VERSION_MAJOR, MAITRE_VERSION_MINOR, MAITRE_VERSION_PATCH);
     char *usage = cli_help_text (0, NULL);
     print_plain (usage);

@@ -363,10 +363,10 @@ int cli_call (struct cli *cli)
         return cli_verb (cli, "call");
     if (cli->help || cli->argc < 1 || cli->argc > 2) {
         fprintf (cli->help ? stdout : stderr,
-            "maitre call METHOD [JSON]        calls any method; - reads the JSON from standard input\n"
-            "maitre call outcome REQUEST_ID   what became of a write\n\n"
-            "Example: maitre call avail.ListFree '{\"offer\":\"018f...\",\"limit\":5}'\n"
-            "maitre methods lists the methods; their fields stand in schemas/*.cddl.\n");
+            "maitre call METHOD [JSON]       call any method; - reads the JSON from stdin\n"
+            "maitre call outcome REQUEST_ID  look up the outcome of a write\n\n"
+            "maitre methods lists the methods. Their fields are in schemas/*.cddl.\n\n"
+            "Example: maitre call avail.ListFree '{\"offer\":\"018f...\",\"limit\":5}'\n");
         return cli->help ? CLI_OK : CLI_USAGE;
     }
     const struct method *method = method_by_name (bytes_text (cli->argv[0]));

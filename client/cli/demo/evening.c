@@ -18,20 +18,18 @@
 
 static int help (bool asked)
 {
-    fputs (
-        "maitre demo evening [--for 1m] [--guests 8] [--seed N] [options]\n\n"
-        "The sample town (scripts/town) lives an evening by itself. Guests book rooms and the band, wait for a "
-        "table, order,\n"
-        "pay, change their minds and write to the cook, while one node after the other is switched off for 3 s. Kill "
-        "more\n"
-        "yourself: scripts/cluster kill 2. At midnight every guest's money is in his wallet, or was paid for what he "
-        "has,\n"
-        "and the cluster counts all its books again. Takes the role admin.\n\n"
-        "  --for     how long an evening lasts, 4m at most\n"
-        "  --guests  how many come, 24 at most\n"
-        "  --seed    what they have in mind\n\n"
-        "Exit codes: 0 the books balance, 9 they do not, others as everywhere\n\n"
-        "Example: maitre demo evening --for 30s\n",
+    fputs ("maitre demo evening [--for 1m] [--guests 8] [--seed N] [options]\n\n"
+           "Simulates an evening in the sample town (scripts/town). Guests book rooms\n"
+           "and the band, wait for a table, order, pay, change their minds and write to\n"
+           "the cook, while each node in turn is switched off for 3 s. You can also kill\n"
+           "nodes yourself: scripts/cluster kill 2. At midnight it checks that each\n"
+           "guest's money is either in their wallet or was paid for what they have, and\n"
+           "the cluster reconciles all its records. Requires the admin role.\n\n"
+           "  --for     the length of the evening, at most 4m\n"
+           "  --guests  the number of guests, at most 24\n"
+           "  --seed    the seed for the guests' random choices\n\n"
+           "Exit codes: 0 the books balance; 9 they do not; for others see maitre help\n\n"
+           "Example: maitre demo evening --for 30s\n",
         asked ? stdout : stderr);
     return asked ? CLI_OK : CLI_USAGE;
 }

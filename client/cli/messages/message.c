@@ -39,7 +39,7 @@ int cli_message_send (struct cli *cli)
     int code;
     if (cli->help || cli->argc < 2)
         return message_usage (cli, "maitre message send NAME TEXT...\n\n"
-                                   "Writes to a person, by his login, or to a group, by its title.\n\n"
+                                   "Sends a message. NAME is a person's login or a group's title.\n\n"
                                    "Example: maitre message send bob 'The hall is open from six.'\n");
     for (int i = 1; i < cli->argc && used < sizeof text; i++)
         used += (size_t) snprintf (text + used, sizeof text - used, "%s%s", i > 1 ? " " : "", cli->argv[i]);
@@ -128,7 +128,7 @@ int cli_message_group (struct cli *cli)
     int code;
     if (cli->help || cli->argc < 2 || cli->argc - 1 > PEOPLE_MAX)
         return message_usage (cli, "maitre message group TITLE LOGIN...\n\n"
-                                   "Starts a group. Write to it by its title.\n\n"
+                                   "Creates a group. To write to it, use its title as the name.\n\n"
                                    "Example: maitre message group 'The wedding' bob carol\n");
     struct maitre *client = cli_client (cli, 0, &code);
     if (client == NULL)
@@ -156,7 +156,7 @@ int cli_message_add (struct cli *cli)
     int code;
     if (cli->help || cli->argc < 2 || cli->argc - 1 > PEOPLE_MAX)
         return message_usage (cli, "maitre message add TITLE LOGIN...\n\n"
-                                   "Adds people to a group. They read what is written from then on.\n");
+                                   "Adds people to a group. They can read only messages sent after they join.\n");
     struct maitre *client = cli_client (cli, 0, &code);
     if (client == NULL)
         return code;
@@ -181,7 +181,8 @@ int cli_message_leave (struct cli *cli)
     int code;
     if (cli->help || cli->argc != 1)
         return message_usage (cli, "maitre message leave NAME\n\n"
-                                   "Leaves a group, or lets a person write to you no more until you write again.\n");
+                                   "Leaves a conversation. If NAME is a person, they cannot write to you until\n"
+                                   "you write to them again.\n");
     struct maitre *client = cli_client (cli, 0, &code);
     if (client == NULL)
         return code;

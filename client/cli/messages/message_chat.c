@@ -138,9 +138,9 @@ int cli_message_chat (struct cli *cli)
     struct maitre_feed *feed = NULL;
     if (cli->help || cli->argc != 1)
         return message_usage (cli, "maitre message chat NAME\n\n"
-                                   "A conversation in the terminal: what others write appears at once, and each\n"
-                                   "line that you type is sent. Ctrl-D ends it. NAME is a login, or the title of\n"
-                                   "a group.\n\n"
+                                   "Opens a conversation in the terminal. New messages appear at once, and each\n"
+                                   "line that you type is sent. Ctrl-D exits. NAME is a person's login or a\n"
+                                   "group's title.\n\n"
                                    "Example: maitre message chat bob\n");
     maitre_feed_options_init (&chat.options);
     chat.client = cli_client (cli, 0, &chat.code);

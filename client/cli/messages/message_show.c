@@ -123,7 +123,7 @@ int cli_message_list (struct cli *cli)
     int code;
     if (cli->help || cli->argc != 0)
         return message_usage (cli, "maitre message list\n\n"
-                                   "Your conversations, the newest first, and how many messages of each are unread.\n");
+                                   "Lists your conversations, newest first, with the number of unread messages.\n");
     struct maitre *client = cli_client (cli, 0, &code);
     if (client == NULL)
         return code;

@@ -129,10 +129,10 @@ int payment_stuck_request (struct cli *cli, json_t **request)
     cli->provider = cli_take (cli, "--provider", &bad);
     if (cli->help || cli->argc > 0 || bad) {
         fputs ("maitre pay stuck [--provider NAME]\n\n"
-               "Payments that somebody has to look at: what a processor refused, money that is to\n"
-               "be handed over at the desk, and what takes longer than ten minutes, which goes on\n"
-               "by itself. All of them for operators, a provider's for its desk.\n"
-               "maitre pay resolve ends one.\n",
+               "Lists payments that need attention: steps that the card processor refused,\n"
+               "refunds to be paid out at the desk, and steps that have taken more than ten\n"
+               "minutes (these are still retried automatically). Operators see all of them;\n"
+               "a provider's desk sees its own. Use maitre pay resolve to settle one.\n",
             cli->help ? stdout : stderr);
         return cli->help ? CLI_OK : CLI_USAGE;
     }

@@ -20,17 +20,23 @@
 #define RUN_SHOW_MS 200
 
 static const char usage[] =
-    "maitre replay hotels FILE --capacity FILE2 [--run-id ID] [--patience S] [--json]\n"
-    "maitre replay orders FILE --stock N        [--run-id ID] [--patience S] [--json]\n"
-    "\n"
-    "hotels  columns booked_on, arrival, nights, hotel, room_type, final_status, final_status_on\n"
-    "        with rooms from columns hotel, room_type, rooms: a booking a row, and its cancellation on its day\n"
-    "orders  columns order_id, item, quantity, unit_price: an order per order_id, N portions an item\n"
-    "\n"
-    "The files are CSV as spreadsheets save it, with any further columns.\n" TABLE_OPTIONS_HELP "\n"
-    "A replay that was stopped goes on when it is started again with the same --run-id: every row is sent under an id\n"
-    "that derives from it, and the counts come out the same. --patience is how long nothing may be decided (300).\n"
-    "Example: maitre replay hotels hotel-bookings.csv --capacity capacity-demo.csv --json\n";
+    "maitre replay hotels FILE --capacity FILE2 [--run-id ID] [--patience S]\n"
+    "    [--json]\n"
+    "maitre replay orders FILE --stock N [--run-id ID] [--patience S] [--json]\n\n"
+    "hotels  Makes one booking per row, and cancels it on its cancellation date,\n"
+    "        if any. FILE has the columns booked_on, arrival, nights, hotel,\n"
+    "        room_type, final_status and final_status_on. FILE2 has the columns\n"
+    "        hotel, room_type and rooms.\n"
+    "orders  Places one order per order_id, with a stock of N portions per item.\n"
+    "        FILE has the columns order_id, item, quantity and unit_price.\n\n"
+    "The files are CSV, as saved by a spreadsheet. Other columns are ignored.\n" TABLE_OPTIONS_HELP
+    "  --run-id ID        to resume a replay, start it again with the same ID.\n"
+    "                     Every row's request id is derived from it, so the final\n"
+    "                     counts are the same\n"
+    "  --patience S       seconds to wait without progress (default: 300)\n"
+    "  --json             print one JSON object\n\n"
+    "Example: maitre replay hotels hotel-bookings.csv \\\n"
+    "         --capacity capacity-demo.csv --json\n";
 
 struct id replay_id (const struct replay *replay, const struct id *parent, const char *format, ...)
 {

@@ -56,9 +56,9 @@ void table_close (struct table *table);
 struct cli;
 bool table_take_options (struct cli *cli, struct table_options *options);
 #define TABLE_OPTIONS_HELP                                                                                             \
-    "  --dates ORDER      what 03/04/2027 is: day-first or month-first\n"                                              \
-    "  --decimal MARK     what 1.234 is: a fraction (point) or a thousand (comma)\n"                                   \
-    "  --encoding NAME    of a file that is neither UTF-8 nor UTF-16, such as windows-1250\n"
+    "  --dates ORDER      how to read 03/04/2027: day-first or month-first\n"                                          \
+    "  --decimal MARK     the decimal separator in the file: point or comma\n"                                         \
+    "  --encoding NAME    the encoding, if not UTF-8 or UTF-16, such as windows-1250\n"
 
 /* What the cell says; "" where there is nothing. */
 const char *table_cell (const struct table_row *row, size_t column);

@@ -20,17 +20,16 @@ static const char start[] =
     "content=\"width=device-width\">"
     "<title>Bookings and orders over HTTP</title><link rel=\"stylesheet\" href=\"/docs.css\"></head><body><main>"
     "<h1>Bookings and orders over HTTP</h1>"
-    "<p>Send and receive JSON. For programs that write programs there is <a "
+    "<p>Requests and responses are JSON. For code generators there is <a "
     "href=\"/openapi.json\">openapi.json</a>.</p>"
-    "<p>Looking needs no account. For the rest log in at <code>/v1/login</code> and send the access token as "
+    "<p>Browsing providers, offers and availability needs no account. For other calls, log in at "
+    "<code>/v1/login</code> and send the access token as "
     "<code>Authorization: Bearer ...</code>, or use an API key.</p>"
-    "<p>Give every request that changes something an <code>Idempotency-Key</code>, and the same one when you send it "
-    "again because no answer came: it then has one effect.</p>"
-    "<p>A span has <code>from</code> and <code>to</code>; <code>to</code> is the first that no longer belongs to it, "
-    "for "
-    "nights the day of leaving. Money is in minor units, such as pence. What has a question mark may be left out. "
-    "Errors "
-    "say in <code>detail</code> what to do next.</p>";
+    "<p>Give every write an <code>Idempotency-Key</code>. If you get no response, retry with the same key: the write "
+    "takes effect only once.</p>"
+    "<p>A range has <code>from</code> and <code>to</code>; <code>to</code> is exclusive, so for nights it is the day "
+    "of departure. Amounts are in minor units, such as pence. Fields with a question mark are optional. The "
+    "<code>detail</code> of an error says what to do next.</p>";
 
 static void text (FILE *out, const char *in)
 {
@@ -190,7 +189,7 @@ static void show_schemas (FILE *out, const json_t *document)
 {
     const char *name;
     json_t *schema;
-    fputs ("<h2>What the words stand for</h2>", out);
+    fputs ("<h2>Data types</h2>", out);
     json_object_foreach (json_object_get (json_object_get (document, "components"), "schemas"), name, schema)
     {
         fprintf (out, "<h3 id=\"%s\">%s</h3><table>", name, name);
