@@ -49,7 +49,8 @@ static const char usage[] = "usage: maitre-gateway [--listen 127.0.0.1:8080] [--
                             "                         failed logins are counted per visitor, not per gateway\n"
                             "  --cards                offer card payments on the web site; maitre-worker must\n"
                             "                         have a card processor\n"
-                            "  --pid-file FILE        write the process id to FILE once it is listening\n\n"
+                            "  --pid-file FILE        write the process id to FILE once it is listening\n"
+                            "  --version              print the version\n\n"
                             "example: maitre-gateway --listen 127.0.0.1:8080 --site build/site\n";
 
 static void take_listen (struct gateway_options *options, const char *text)

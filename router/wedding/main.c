@@ -24,7 +24,8 @@ static const char usage[] = "usage: maitre-wedding --class FILE [--listen 127.0.
                             "  --unavailable 10%      answer this share of requests with 503, without effect\n"
                             "  --delay 0..5s          delay each request, so that replies arrive out of order\n"
                             "  --pace 1s              minimum time between a student's requests to one\n"
-                            "                         service; 0s removes the limit\n\n"
+                            "                         service; 0s removes the limit\n"
+                            "  --version              print the version\n\n"
                             "example: maitre-wedding --class class.json --unavailable 10% --delay 0..5s\n";
 
 static void fail (const char *what, const char *why)

@@ -59,7 +59,8 @@ static const char usage[] = "usage: maitre-worker [--cluster FILE] [option ...]\
                             "                         maitre work list --dead (default: 16, about four hours)\n"
                             "  --lease MS             how long after this worker stops another one takes over\n"
                             "                         (default: 5000)\n"
-                            "  --pid-file FILE        write the process id to FILE after starting\n\n"
+                            "  --pid-file FILE        write the process id to FILE after starting\n"
+                            "  --version              print the version\n\n"
                             "example: maitre-worker --key-file worker.token --hooks https://pms.example.com\n";
 
 uint64_t now_ms (void)
