@@ -101,7 +101,7 @@ guide() {
 
 @test "router/gateway/*.md: tokens, and a reservation from its hold to its cancellation" {
   {
-    block router/gateway/README.md "A first booking with curl" sh | sed 's/Lighthouse/Beacon/; s/Lamp room/Loft/'
+    block router/gateway/README.md "A first booking with curl" sh | sed 's/Lighthouse/Windmill/; s/Lamp room/Loft/'
     block router/gateway/authentication.md "Logging in and refreshing tokens" sh
     block router/gateway/authentication.md "Guests without an account" sh
     for heading in "Checking availability" "Holding and confirming" "Paying" "Moving and cancelling"; do
