@@ -106,3 +106,9 @@ says() {
   as "$clerk" refused 7 NOT_YOURS pay stuck
   MAITRE_PROVIDER=Quay as "$clerk" maitre pay stuck
 }
+
+@test "the operator records a payout as a negative amount" {
+  user_token payee >/dev/null
+  call pay enter payee --amount 'GBP 80.00'
+  same 3000 "$(ask balance_minor pay enter payee --amount-minor -5000 --currency GBP)" "balance"
+}

@@ -81,10 +81,13 @@ static json_t *number_word (const struct codec_field *field, const char *word, s
         return bucket_word (field, word, error);
     if (strcmp (field->name, "day") == 0 && word[strspn (word, "0123456789")] != '\0')
         return day_word (field, word, error);
+    bool negative = field->kind == CODEC_INT && word[0] == '-';
     errno = 0;
-    unsigned long long value = strtoull (word, &end, 10);
-    if (errno != 0 || *end != '\0' || !isdigit ((unsigned char) word[0]))
+    unsigned long long value = strtoull (word + negative, &end, 10);
+    if (errno != 0 || *end != '\0' || !isdigit ((unsigned char) word[negative]) || (negative && value > INT64_MAX))
         return refuse (error, field->name, "must be a number", word);
+    if (negative)
+        return json_integer (-(json_int_t) value);
     return value > INT64_MAX ? json_string (word) : json_integer ((json_int_t) value);
 }
 
