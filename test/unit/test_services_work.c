@@ -256,6 +256,17 @@ static void test_services_work__a_provider_says_whom_its_events_are_told_to (voi
     assert_refused (world_call (w, METHOD_NUMBER_HOOK_REMOVE, &owner, &gone), STATUS_NOT_FOUND, "NO_HOOK");
 }
 
+static void test_services_work__a_webhook_shares_its_id_with_nothing (void **state)
+{
+    (void) state;
+    struct id id = rig_id (w, id_hash (&provider));
+    assert_refused (put_hook (&owner, &provider, &provider, "https://example.com/"), STATUS_ALREADY_EXISTS, "EXISTS");
+    assert_int_equal (put_hook (&owner, &id, &provider, "https://example.com/"), STATUS_OK);
+    struct put_offer_request offer = world_offer_request (w, &provider);
+    offer.offer = id;
+    assert_refused (world_call (w, METHOD_NUMBER_CATALOG_PUT_OFFER, &owner, &offer), STATUS_ALREADY_EXISTS, "EXISTS");
+}
+
 #define TEST(name) cmocka_unit_test_setup_teardown (test_services_work__##name, set_up, tear_down)
 
 int main (void)
@@ -267,6 +278,7 @@ int main (void)
         TEST (what_was_given_up_waits_for_a_person),
         TEST (there_is_an_end_to_what_waits),
         TEST (a_provider_says_whom_its_events_are_told_to),
+        TEST (a_webhook_shares_its_id_with_nothing),
     };
     return cmocka_run_group_tests (tests, NULL, NULL);
 }

@@ -11,6 +11,7 @@ static const struct {
     [ID_KIND_ORDER] = {"order", TABLE_ORDER},
     [ID_KIND_PAYMENT] = {"payment", TABLE_PAYMENT},
     [ID_KIND_CONVERSATION] = {"conversation", TABLE_CONVERSATION},
+    [ID_KIND_HOOK] = {"hook", TABLE_HOOK},
 };
 
 const char *ids_kind_name (enum id_kind kind)

@@ -23,6 +23,7 @@ enum id_kind {
     ID_KIND_ORDER,
     ID_KIND_PAYMENT,
     ID_KIND_CONVERSATION,
+    ID_KIND_HOOK,
     ID_KINDS,
 };
 

@@ -1,6 +1,7 @@
 /* hook.Put, Remove, List: where a provider's events are told to. Whether an address may be called the worker's operator says. */
 #include "node/services/work/work.h"
 
+#include "node/services/base/ids.h"
 #include "node/services/base/rights.h"
 #include "node/services/events/events.h"
 #include "node/services/outcomes/outcomes.h"
@@ -98,7 +99,8 @@ void hook_put_apply (struct service_call *call)
             call, STATUS_ALREADY_EXISTS, "EXISTS", "another provider's webhook has this id; make a new id", "hook");
         return;
     }
-    if (call->damaged || (!exists && !has_room (call, &request->provider)))
+    if (call->damaged ||
+        (!exists && (!ids_claim (call, &request->hook, ID_KIND_HOOK) || !has_room (call, &request->provider))))
         return;
     struct hook hook = {.hook = request->hook,
         .provider = request->provider,
