@@ -8,6 +8,7 @@
 
 #include "schemas/generated/events.h"
 #include "schemas/generated/order.h"
+#include "schemas/generated/person.h"
 #include "test/support/services_world.h"
 
 #define ELSEWHERE 3 /* a shard that has something */
@@ -165,6 +166,29 @@ static void test_services_places__the_feed_and_the_tables_name_the_same_people (
     world_close (w);
 }
 
+static void test_services_places__an_order_concerns_its_customer_after_erasing (void **state)
+{
+    struct world *w = new_world ();
+    struct principal ben = world_principal (8, ROLE_CUSTOMER), admin = world_admin ();
+    (void) state;
+    struct id provider = world_provider (w);
+    struct order_line line = {.offer = world_offer (w, &provider, 10), .quantity = 1};
+    struct order_place_request order = {.order = world_id (w), .provider = provider, .lines = &line, .lines_count = 1};
+    assert_int_equal (world_call (w, METHOD_NUMBER_ORDER_PLACE, &ben, &order), STATUS_OK);
+    uint64_t placed = last_event (w);
+    struct erase_request erase = {.about = provider, .person = ben.id};
+    do {
+        struct erase_reply reply;
+        assert_int_equal (world_call (w, METHOD_NUMBER_AUTH_ERASE, &admin, &erase), STATUS_OK);
+        world_reply (w, &erase_reply_type, &reply);
+        erase.has_cursor = reply.has_cursor;
+        erase.cursor = reply.cursor;
+    } while (erase.has_cursor);
+    assert_true (walks_to (w, &ben.id));
+    assert_true (concerns (w, placed, &ben.id));
+    world_close (w);
+}
+
 static void say_told (struct world *w, uint64_t seq)
 {
     uint8_t payload[64];
@@ -199,6 +223,7 @@ int main (void)
         cmocka_unit_test (test_services_places__what_is_known_is_answered_without_the_log),
         cmocka_unit_test (test_services_places__only_nodes_tell_and_only_who_is_concerned_hears),
         cmocka_unit_test (test_services_places__the_feed_and_the_tables_name_the_same_people),
+        cmocka_unit_test (test_services_places__an_order_concerns_its_customer_after_erasing),
         cmocka_unit_test (test_services_places__a_restored_cluster_tells_everybody_again),
     };
     return cmocka_run_group_tests (tests, NULL, NULL);

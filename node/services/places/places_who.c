@@ -4,6 +4,7 @@
 #include "node/services/events/events.h"
 #include "node/services/outcomes/outcomes.h"
 #include "schemas/generated/catalog.h"
+#include "schemas/generated/order.h"
 #include "schemas/generated/reserve.h"
 #include "schemas/runtime/assert.h"
 
@@ -41,6 +42,18 @@ static void add_members (struct service_call *call, const struct id *id, struct 
         add (found, &provider.owner);
 }
 
+/* auth.Erase takes a person out of the feed, perhaps before their shard was notified. The order still names them. */
+static void add_parties (struct service_call *call, const struct id *id, struct found *found)
+{
+    struct order order;
+    struct key key = key_entity (TABLE_ORDER, id);
+    if (!service_load (call, &key, &order_type, &order))
+        return;
+    add (found, &order.customer);
+    if (order.has_courier)
+        add (found, &order.courier);
+}
+
 bool services_concerned (
     struct state *state, uint64_t *seq, struct arena *arena, struct id who[SERVICES_CONCERNED_MAX], size_t *count)
 {
@@ -62,6 +75,8 @@ bool services_concerned (
         add (&found, &part.customer);                     /* he hears of the whole, in another shard */
     if (event.kind == FEED_KIND_ORDER && event.has_actor) /* its courier, among others */
         add (&found, &event.actor);
+    if (event.kind == FEED_KIND_ORDER && (!event.has_customer || !event.has_actor))
+        add_parties (&call, &event.entity, &found);
     *count = found.count;
     return true;
 }
