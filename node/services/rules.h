@@ -64,6 +64,8 @@
  *   - a webhook that is added again gets a new secret (hook.serial); providers set a limit on mail (provider.mails_per_day)
  *   - an id names one thing of one kind (base/ids.h); money does not follow a booking whose id is shared (billing/billing.h)
  *   - a goodwill refund stays given when the price falls, and counts whenever the bill has its currency (bill.c)
+ *   - it also counts when its provider returns in a new part (pay_goodwill.c); a bill lists ended parts that have payments
+ *   - a waiting list refuses items of other shards that it could never serve (txn_prepare.c)
  *   - what is paid at the desk has an account of its own (ledger.c); the kitchen role handles no money (pay_about.c)
  *   - money that is being refunded does not count as prepayment (bill_due)
  *   - a total above what can be charged is refused (bill_check_total)

@@ -1491,6 +1491,8 @@ struct maitred_txn_news {
     struct maitre_id customer; /* optional; after a restore: the part is made anew, if it is not there */
     bool has_fee_minor;
     uint64_t fee_minor; /* for a part: what is charged for what was given back of it late */
+    bool has_paid;
+    bool paid; /* from a part that has ended: it has payments */
 };
 
 struct maitred_txn_prepare_request {
@@ -1510,6 +1512,7 @@ struct maitred_txn_prepare_request {
     bool asks; /* a request: providers approve what their offers want approved */
     bool has_answer_ms;
     uint64_t answer_ms; /* somebody's answer is waited for, so long unless an offer says otherwise */
+    const char *waitlist_currency; /* optional; the customer joins a waiting list: the currency of the first item */
 };
 
 struct maitred_txn_prepare_reply {
@@ -3158,8 +3161,9 @@ MAITRE_FIELDS maitred_txn_news_fields[] = {
     {8, sizeof (uint64_t), offsetof (struct maitred_txn_news, taken), offsetof (struct maitred_txn_news, has_taken), NULL},
     {9, sizeof (struct maitre_id), offsetof (struct maitred_txn_news, customer), MAITRE_ALONE, NULL},
     {10, sizeof (uint64_t), offsetof (struct maitred_txn_news, fee_minor), offsetof (struct maitred_txn_news, has_fee_minor), NULL},
+    {11, sizeof (bool), offsetof (struct maitred_txn_news, paid), offsetof (struct maitred_txn_news, has_paid), NULL},
 };
-MAITRE_LAYOUT maitred_txn_news_layout = {sizeof (struct maitred_txn_news), 10, maitred_txn_news_fields};
+MAITRE_LAYOUT maitred_txn_news_layout = {sizeof (struct maitred_txn_news), 11, maitred_txn_news_fields};
 MAITRE_FIELDS maitred_txn_prepare_request_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_txn_prepare_request, part), MAITRE_ALONE, NULL},
     {2, sizeof (struct maitre_id), offsetof (struct maitred_txn_prepare_request, whole), MAITRE_ALONE, NULL},
@@ -3173,8 +3177,9 @@ MAITRE_FIELDS maitred_txn_prepare_request_fields[] = {
     {10, sizeof (bool), offsetof (struct maitred_txn_prepare_request, waive_fee), offsetof (struct maitred_txn_prepare_request, has_waive_fee), NULL},
     {11, sizeof (bool), offsetof (struct maitred_txn_prepare_request, asks), offsetof (struct maitred_txn_prepare_request, has_asks), NULL},
     {12, sizeof (uint64_t), offsetof (struct maitred_txn_prepare_request, answer_ms), offsetof (struct maitred_txn_prepare_request, has_answer_ms), NULL},
+    {13, sizeof (const char *), offsetof (struct maitred_txn_prepare_request, waitlist_currency), MAITRE_ALONE, NULL},
 };
-MAITRE_LAYOUT maitred_txn_prepare_request_layout = {sizeof (struct maitred_txn_prepare_request), 12, maitred_txn_prepare_request_fields};
+MAITRE_LAYOUT maitred_txn_prepare_request_layout = {sizeof (struct maitred_txn_prepare_request), 13, maitred_txn_prepare_request_fields};
 MAITRE_FIELDS maitred_txn_prepare_reply_fields[] = {
     {1, sizeof (struct maitred_reservation_part), offsetof (struct maitred_txn_prepare_reply, part), MAITRE_ALONE, &maitred_reservation_part_layout},
 };

@@ -26,8 +26,10 @@ struct txn_news {
     struct id customer; /* after a restore: the part is made anew, if it is not there */
     bool has_fee_minor;
     uint64_t fee_minor; /* for a part: what is charged for what was given back of it late */
+    bool has_paid;
+    bool paid; /* from a part that has ended: it has payments */
 };
-#define TXN_NEWS_ENCODED_MAX 125
+#define TXN_NEWS_ENCODED_MAX 127
 #define TXN_NEWS_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type txn_news_type;
 
@@ -49,9 +51,11 @@ struct txn_prepare_request {
     bool asks; /* a request: providers approve what their offers want approved */
     bool has_answer_ms;
     uint64_t answer_ms; /* somebody's answer is waited for, so long unless an offer says otherwise */
+    bool has_waitlist_currency;
+    struct bytes waitlist_currency; /* the customer joins a waiting list: the currency of the first item */
 };
 #define TXN_PREPARE_REQUEST_ITEMS_COUNT_MAX 16
-#define TXN_PREPARE_REQUEST_ENCODED_MAX 908
+#define TXN_PREPARE_REQUEST_ENCODED_MAX 915
 #define TXN_PREPARE_REQUEST_ARENA_MAX (UINT64_C (0) \
     + 16 * sizeof (struct reserve_item) + ARENA_ALIGNMENT)
 extern const struct codec_type txn_prepare_request_type;
@@ -114,7 +118,7 @@ struct txn_follow_request {
     struct reservation_part part; /* what the only news is about, as who tells it has it */
 };
 #define TXN_FOLLOW_REQUEST_NEWS_COUNT_MAX 64
-#define TXN_FOLLOW_REQUEST_ENCODED_MAX 11324
+#define TXN_FOLLOW_REQUEST_ENCODED_MAX 11452
 #define TXN_FOLLOW_REQUEST_ARENA_MAX (UINT64_C (0) \
     + 64 * sizeof (struct txn_news) + ARENA_ALIGNMENT \
     + 1 * RESERVATION_PART_ARENA_MAX)
@@ -126,7 +130,7 @@ struct txn_follow_reply {
     size_t news_count;
 };
 #define TXN_FOLLOW_REPLY_NEWS_COUNT_MAX 64
-#define TXN_FOLLOW_REPLY_ENCODED_MAX 8004
+#define TXN_FOLLOW_REPLY_ENCODED_MAX 8132
 #define TXN_FOLLOW_REPLY_ARENA_MAX (UINT64_C (0) \
     + 64 * sizeof (struct txn_news) + ARENA_ALIGNMENT)
 extern const struct codec_type txn_follow_reply_type;

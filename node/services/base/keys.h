@@ -78,9 +78,10 @@ enum table {
     TABLE_WALLET_HOLD,         /* payment                      wallet-hold: what a wallet did for it */
     TABLE_RECEIPT,             /* provider, number u64         receipt */
     TABLE_GOODWILL,            /* reservation, provider, currency   u64: bill.c; from RULES_3 on */
+    TABLE_PAID_PART,           /* reservation, part            empty: an ended part with payments; from RULES_3 on */
 };
 
-_Static_assert(TABLE_GOODWILL < UINT8_MAX, "a tag is a byte that key_after_prefix can count up");
+_Static_assert(TABLE_PAID_PART < UINT8_MAX, "a tag is a byte that key_after_prefix can count up");
 _Static_assert(1 + ID_SIZE + 8 + ID_SIZE <= KEY_BYTES_MAX, "the longest index key");
 
 struct key {

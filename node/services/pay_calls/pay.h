@@ -49,6 +49,14 @@ size_t pay_asks (const struct services_config *config, struct state *state, uint
 struct pay_ask pay_reported (
     const struct services_config *config, const struct pay_ask *asked, struct bytes answer, struct arena *arena);
 
+/* ---- pay_goodwill.c: for a part that has no stored bill of the provider yet */
+
+/* The provider's goodwill refunds on earlier parts of the same booking that count for this bill. */
+uint64_t pay_goodwill_left (struct service_call *call, const struct reservation *part, const struct bill *bill);
+
+/* The bill is about to be stored with that amount: takes it out of the earlier parts' bills. */
+void pay_goodwill_take (struct service_call *call, const struct reservation *part, const struct bill *bill);
+
 /* ---- pay_about.c: what is paid for */
 
 #define PAY_PAYEES_MAX (RESERVE_PAYEES_MAX + BILLS_BILLS_COUNT_MAX)

@@ -77,8 +77,11 @@ void pay_about_bill (
         reserve_owes (call, &about->reservation, provider, bill);
     else
         order_owes (&about->order, bill);
-    if (!bills_load (call, &about->id, &bills) || bill_of (&bills, provider) == NULL)
+    if (!bills_load (call, &about->id, &bills) || bill_of (&bills, provider) == NULL) {
+        if (about->kind == BILL_KIND_RESERVATION)
+            bill->given_minor = pay_goodwill_left (call, &about->reservation, bill);
         return;
+    }
     bill->given_minor = bill_of (&bills, provider)->given_minor;
     bill_count (call, bill);
 }

@@ -118,7 +118,7 @@ static bool open_fill (struct service_call *call, const struct pay_create_reques
 _Static_assert(BILLS_BILLS_COUNT_MAX >= PAYMENTS_MAX, "each bill has a payment");
 
 /* The bill is there from the first payment on. */
-static void keep_bill (struct service_call *call, const struct bill *bill)
+static void keep_bill (struct service_call *call, const struct pay_about *about, const struct bill *bill)
 {
     struct bills bills;
     (void) bills_load (call, &bill->about, &bills);
@@ -126,6 +126,8 @@ static void keep_bill (struct service_call *call, const struct bill *bill)
     if (stored == NULL) {
         maitre_assert (bills.bills_count < BILLS_BILLS_COUNT_MAX);
         stored = &bills.bills[bills.bills_count++];
+        if (bill->given_minor > 0)
+            pay_goodwill_take (call, &about->reservation, bill);
     }
     *stored = *bill;
     bills_store (call, &bills);
@@ -167,6 +169,6 @@ void pay_create_apply (struct service_call *call)
         .created_ms = call->time_ms};
     payment_add (call, &payment);
     if (!fills)
-        keep_bill (call, &bill);
+        keep_bill (call, about, &bill);
     pay_answer (call, &payment);
 }

@@ -60,19 +60,30 @@ static void add_payments (struct service_call *call, const struct pay_about *abo
             reply->payments[reply->payments_count++] = reply->payments[i];
 }
 
-/* What other shards have of it, or had and are owed a fee for. */
+static enum service_row add_part (struct service_call *call, void *argument, const struct id *part)
+{
+    struct pay_bill_reply *reply = argument;
+    size_t at = 0;
+    (void) call;
+    while (at < reply->parts_count && !id_equal (&reply->parts[at], part))
+        at++;
+    if (at == reply->parts_count && at < PAY_BILL_REPLY_PARTS_COUNT_MAX)
+        reply->parts[reply->parts_count++] = *part;
+    return SERVICE_ROW_TAKEN;
+}
+
+/* What other shards have of it, or had and are owed a fee or were paid for. */
 static void add_parts (struct service_call *call, const struct reservation *whole, struct pay_bill_reply *reply)
 {
+    const struct service_page page = {.limit = PAGE_SIZE_MAX};
+    struct key paid = key_entity (TABLE_PAID_PART, &whole->reservation);
     reply->parts = service_alloc (call, PAY_BILL_REPLY_PARTS_COUNT_MAX * sizeof *reply->parts);
     for (size_t i = 0; i < whole->parts_count; i++)
         reply->parts[reply->parts_count++] = whole->parts[i].reservation;
-    for (size_t i = 0; i < whole->fees_count && reply->parts_count < PAY_BILL_REPLY_PARTS_COUNT_MAX; i++) {
-        size_t at = 0;
-        while (at < reply->parts_count && !id_equal (&reply->parts[at], &whole->fees[i].to))
-            at++;
-        if (at == reply->parts_count && !service_is_local (call, &whole->fees[i].to))
-            reply->parts[reply->parts_count++] = whole->fees[i].to;
-    }
+    for (size_t i = 0; i < whole->fees_count; i++)
+        if (!service_is_local (call, &whole->fees[i].to))
+            (void) add_part (call, reply, &whole->fees[i].to);
+    (void) service_list (call, &page, &paid, false, add_part, reply);
     reply->has_parts = reply->parts_count > 0;
 }
 
@@ -90,7 +101,7 @@ void pay_bill_read (struct service_call *call)
     }
     add_bills (call, about, &reply);
     add_payments (call, about, &reply);
-    if (about->customer)
+    if (about->customer && about->kind == BILL_KIND_RESERVATION)
         add_parts (call, &about->reservation, &reply);
     if (!call->damaged)
         service_reply_ok (call, &pay_bill_reply_type, &reply);

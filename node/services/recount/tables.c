@@ -79,6 +79,7 @@ static const struct table_layout layouts[UINT8_MAX] = {
     [TABLE_WALLET_HOLD] = {1 + ID_SIZE, &wallet_hold_type},
     [TABLE_RECEIPT] = {1 + ID_SIZE + 8, &receipt_type},
     [TABLE_GOODWILL] = {1 + 2 * ID_SIZE + CURRENCY_LEN},
+    [TABLE_PAID_PART] = {1 + 2 * ID_SIZE},
 };
 
 const struct table_layout *table_layout_of (struct bytes key)

@@ -2,6 +2,7 @@
  * attempt. */
 #include "node/services/txn/txn_part.h"
 
+#include "node/services/billing/billing.h"
 #include "node/services/reserve/reserve_parts.h"
 #include "schemas/runtime/assert.h"
 
@@ -98,6 +99,10 @@ static void follow (struct service_call *call, struct reservation *part, const s
         enter (call, part, RESERVE_STATE_CONFIRMED, actor); /* which it was in between */
     if (part->state != to) {
         enter (call, part, to, actor);
+        /* The whole has dropped it, and has to keep it on its bill. */
+        if (call->rules >= RULES_3 && to >= RESERVE_STATE_RELEASED && !news->has_taken &&
+            bills_exist (call, &part->reservation))
+            reserve_parts_report (call, part);
     } else if (to == RESERVE_STATE_HELD && news->hold_expires_ms != part->hold_expires_ms) {
         part->hold_expires_ms = news->hold_expires_ms;
         reserve_enter (call, part, to, actor);
@@ -161,6 +166,10 @@ void txn_hear (struct service_call *call, const struct txn_news *news)
     }
     if (call->damaged || news->has_attempt || !news->has_state || !reserve_load (call, &news->to, &reservation))
         return;
+    if (news->has_paid && news->paid) {
+        struct key key = key_pair (TABLE_PAID_PART, &news->to, &news->from);
+        service_mark (call, &key);
+    }
     if (reservation.has_whole && id_equal (&reservation.whole, &news->from))
         follow (call, &reservation, news);
     else if (reservation.has_parts)

@@ -1,6 +1,7 @@
 /* What a leader says to other shards, and what he logs of it. */
 #include "node/services/txn/txn_part.h"
 
+#include "node/services/billing/billing.h"
 #include "node/services/reserve/waiting.h"
 #include "schemas/generated/log.h"
 #include "schemas/runtime/assert.h"
@@ -93,6 +94,16 @@ static bool read_try (struct service_call *call, struct txn_prepare_request *com
     return true;
 }
 
+/* The other shards refuse a customer who would wait in vain, for which they need the booking's currency. */
+static void read_waitlist (struct service_call *call, const struct id *first_offer, struct txn_prepare_request *common)
+{
+    struct offer_head *head = room (call->arena, sizeof *head);
+    if (services_rules (call->state) < RULES_3 || !offer_head_load (call, first_offer, head))
+        return;
+    common->has_waitlist_currency = true;
+    common->waitlist_currency = bytes_of (head->currency, sizeof head->currency);
+}
+
 /* What is asked for: of whom, and which items. False when there is nothing to change. */
 static bool read_call (struct service_call *call, struct txn_prepare_request *common, struct reservation *whole,
     struct reserve_item **items, size_t *count)
@@ -105,6 +116,8 @@ static bool read_call (struct service_call *call, struct txn_prepare_request *co
         common->has_asks = common->asks = request->mode == RESERVE_MODE_REQUEST;
         common->has_answer_ms = common->asks; /* a waiting list for what is free gives an ordinary hold */
         common->answer_ms = OFFER_ANSWER_TTL_MS_DEFAULT;
+        if (request->mode == RESERVE_MODE_WAITLIST)
+            read_waitlist (call, &request->items[0].offer, common);
         *items = request->items;
         *count = request->items_count;
         return true;
@@ -332,6 +345,9 @@ bool txn_news (const struct services_config *config, struct state *state, uint32
             break;
         }
         request.news[request.news_count++] = news_of (&reservation, &rows->row[i].other);
+        struct txn_news *news = &request.news[request.news_count - 1];
+        news->has_paid = news->paid =
+            call.rules >= RULES_3 && !live && reservation.has_whole && bills_exist (&call, &reservation.reservation);
         if (!changed && !unsure)
             continue;
         count = i + 1;

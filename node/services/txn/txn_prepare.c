@@ -87,6 +87,27 @@ static bool may_be_for (struct service_call *call, const struct txn_prepare_requ
     return false;
 }
 
+/* False after refusing what a waiting list could never serve. This comes before SOLD_OUT, which lets the customer wait.
+ * txn.Try will ask as the customer, without the rights of whoever made the entry. */
+static bool can_be_served (
+    struct service_call *call, const struct txn_prepare_request *request, const struct reserve_basket *basket)
+{
+    if (!request->has_waitlist_currency)
+        return true;
+    if (!bytes_equal (
+            request->waitlist_currency, bytes_of (basket->heads[0].currency, sizeof basket->heads[0].currency))) {
+        service_refuse_field (call, STATUS_INVALID_ARGUMENT, "CURRENCY_MIXED",
+            "the offers have different currencies; make one reservation for each", "items");
+        return false;
+    }
+    const struct principal caller = call->principal;
+    const struct reservation part = {.items = request->items, .items_count = request->items_count, .has_whole = true};
+    call->principal = (struct principal){.id = request->customer, .kind = PRINCIPAL_KIND_USER, .roles = ROLE_CUSTOMER};
+    bool payable = reserve_can_be_paid (call, &part);
+    call->principal = caller;
+    return payable;
+}
+
 /* As it will be once it is decided. False after refusing what a part has no room for. */
 static bool make (struct service_call *call, const struct txn_prepare_request *request,
     const struct reserve_basket *basket, const struct reservation *present, const struct reserve_charge *charge,
@@ -163,6 +184,7 @@ void txn_prepare_apply (struct service_call *call)
     basket->customer = request->customer;
     struct counter_plan *plan = counter_plan_new (call, &request->customer);
     if (!reserve_basket_open (call, request->items, request->items_count, old, basket) ||
+        !can_be_served (call, request, basket) ||
         (request->hold &&
             !reserve_may_hold (call, &request->customer, besides, request->items, request->items_count)) ||
         (old != NULL && !reserve_plan_items (call, plan, old, -1)) ||
