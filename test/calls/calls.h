@@ -9,7 +9,8 @@
  *   3. A provider's balance falls only for that same booking, or by its own desk (calls_check_money.c).
  *   4. Receipts add up to the ledger (calls_check_money.c).
  *   5. What is confirmed or ordered obeys its offer's rules (calls_check_offers.c).
- *   6. Nobody's rights change by a stranger's call, and an id names one thing (calls_check_rights.c).
+ *   6. Nobody's rights change by a stranger's call, no desk gives back another provider's items, and an id names one
+ *      thing (calls_check_rights.c).
  */
 #ifndef MAITRED_TEST_CALLS_CALLS_H
 #define MAITRED_TEST_CALLS_CALLS_H

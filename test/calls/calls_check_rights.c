@@ -1,6 +1,8 @@
 /* Invariant 6 of calls.h: nobody's rights change by a stranger's call, and an id names one thing. */
 #include "test/calls/calls.h"
 
+#include "node/services/rules.h"
+
 bool calls_is_operator (const struct calls_person *person)
 {
     return (person->principal.roles & (ROLE_OPERATOR | ROLE_ADMIN)) != 0;
@@ -101,11 +103,46 @@ static void check_new_id (struct calls_shard *shard, const struct calls_change *
         calls_fail ("one id names two things", &id);
 }
 
+static uint64_t units_booked (const struct reservation *booking, const struct id *offer)
+{
+    uint64_t units = 0;
+    for (size_t i = 0; booking->state == RESERVE_STATE_CONFIRMED && i < booking->items_count; i++) {
+        const struct reserve_item *item = &booking->items[i];
+        if (id_equal (&item->offer, offer))
+            units += (item->has_count ? item->count : 1) * (item->has_quantity ? item->quantity : 1);
+    }
+    return units;
+}
+
+/* Whoever made a booking, a desk gives back no items of a provider for which it does not work. */
+static void check_booking (struct calls_shard *shard, const struct calls_change *change)
+{
+    struct calls_world *world = shard->world;
+    const struct calls_person *caller = world->cause->caller;
+    const struct reservation *before = calls_decode (world, &reservation_type, change->before),
+                             *after = calls_decode (world, &reservation_type, change->after);
+    if (before == NULL || after == NULL || before->has_whole || services_rules (&shard->rows) < RULES_3 ||
+        calls_is_operator (caller) || caller->principal.kind == PRINCIPAL_KIND_API_KEY ||
+        id_equal (&caller->principal.id, &before->customer))
+        return;
+    for (size_t i = 0; i < before->items_count; i++) {
+        const struct id *id = &before->items[i].offer;
+        if (units_booked (after, id) >= units_booked (before, id))
+            continue;
+        const struct offer *offer = calls_load (world, TABLE_OFFER, id);
+        const struct provider *provider = calls_load (world, TABLE_PROVIDER, &offer->provider);
+        if (provider->has_members && calls_role_at (world, &offer->provider, caller) == 0)
+            calls_fail ("a desk gives back another provider's items", &before->reservation);
+    }
+}
+
 void calls_check_rights (struct calls_shard *shard, const struct calls_change *change)
 {
     struct calls_world *world = shard->world;
     enum table table = change->key.data[0];
     check_new_id (shard, change);
+    if (table == TABLE_RESERVATION && world->cause != NULL)
+        check_booking (shard, change);
     if (table != TABLE_MEMBER && table != TABLE_USER && table != TABLE_SESSION && table != TABLE_ENDED_TOKENS &&
         table != TABLE_API_KEY)
         return;

@@ -188,9 +188,129 @@ static void test_services_pay_several__approval_waits_for_prepayment (void **sta
     assert_int_equal (world_call (w, METHOD_NUMBER_RESERVE_DECIDE, &boss, &approve), STATUS_OK);
 }
 
+/* ---- desks of rival providers */
+
+static struct reservation read_as (const struct principal *who, const struct id *booking)
+{
+    struct reserve_get_request request = {.reservation = *booking};
+    struct reserve_get_reply reply;
+    assert_int_equal (world_read (w, METHOD_NUMBER_RESERVE_GET, who, &request), STATUS_OK);
+    world_reply (w, &reserve_get_reply_type, &reply);
+    return reply.reservation;
+}
+
+/* The maker books the prepaid room for Ann, unpaid. */
+static struct id room_booked_by (const struct principal *maker)
+{
+    struct reserve_item item = world_item (&room, 7, 1, 1);
+    struct reserve_create_request request = {.reservation = world_id (w),
+        .mode = RESERVE_MODE_BOOK,
+        .items = &item,
+        .items_count = 1,
+        .has_customer = true,
+        .customer = ann.id};
+    (void) evening ();
+    assert_int_equal (world_call (w, METHOD_NUMBER_RESERVE_CREATE, maker, &request), STATUS_OK);
+    return request.reservation;
+}
+
+/* Ann adds the band and pays it; then its deadline passes. */
+static void add_band (const struct id *booking)
+{
+    struct reserve_item items[] = {world_item (&room, 7, 1, 1), world_item (&stage, 7, 1, 1)};
+    assert_int_equal (world_move (w, &ann, booking, items, 2), STATUS_OK);
+    fill (&ann, 500);
+    assert_int_equal (pay_to (&ann, booking, &band, PAY_WAY_WALLET), STATUS_OK);
+    lead ();
+    w->now_ms += 2000;
+}
+
+static void test_services_pay_several__the_desk_that_made_it_has_only_its_part (void **state)
+{
+    (void) state;
+    struct id booking = room_booked_by (&boss);
+    struct reserve_item items[] = {world_item (&room, 8, 1, 1), world_item (&stage, 7, 1, 1)};
+    add_band (&booking);
+    assert_int_equal (read_as (&boss, &booking).items_count, 1);
+    assert_int_equal (bill (&boss, &booking).bill.price_minor, PRICE);
+    assert_int_equal (bill (&boss, &booking).payments_count, 0);
+    assert_refused (pay_to (&boss, &booking, &band, PAY_WAY_CARD), STATUS_PERMISSION_DENIED, "NOT_YOURS");
+    assert_refused (world_move (w, &boss, &booking, items, 2), STATUS_PERMISSION_DENIED, "NOT_YOURS");
+    assert_int_equal (world_move (w, &boss, &booking, items, 1), STATUS_OK);
+    assert_int_equal (resolve (METHOD_NUMBER_RESERVE_CANCEL, &boss, &booking), STATUS_OK);
+    struct reservation left = read_as (&ann, &booking);
+    assert_int_equal (left.state, RESERVE_STATE_CONFIRMED);
+    assert_true (left.items_count == 1 && id_equal (&left.items[0].offer, &stage) && !left.has_fee_minor);
+}
+
+static void test_services_pay_several__an_agency_keeps_what_it_made (void **state)
+{
+    (void) state;
+    struct principal agency = world_principal (15, ROLE_CUSTOMER);
+    agency.kind = PRINCIPAL_KIND_API_KEY;
+    struct id booking = room_booked_by (&agency);
+    add_band (&booking);
+    assert_int_equal (bill (&agency, &booking).bills_count, 2);
+    assert_int_equal (resolve (METHOD_NUMBER_RESERVE_CANCEL, &agency, &booking), STATUS_OK);
+    assert_int_equal (read_as (&ann, &booking).state, RESERVE_STATE_CANCELLED);
+}
+
+static void test_services_pay_several__the_maker_sees_no_money_of_a_provider_that_left (void **state)
+{
+    (void) state;
+    struct id booking = room_booked_by (&boss);
+    struct reserve_item items[] = {world_item (&room, 7, 1, 1), world_item (&stage, 7, 1, 1)};
+    assert_int_equal (world_move (w, &ann, &booking, items, 2), STATUS_OK);
+    assert_int_equal (pay_to (&leader, &booking, &band, PAY_WAY_DESK), STATUS_OK);
+    assert_int_equal (world_move (w, &ann, &booking, items, 1), STATUS_OK);
+    assert_int_equal (bill (&boss, &booking).payments_count, 0);
+    assert_int_equal (bill (&leader, &booking).payments_count, 1);
+}
+
+static void test_services_pay_several__a_move_prepays_only_where_it_adds (void **state)
+{
+    (void) state;
+    struct id booking = room_booked_by (&boss);
+    struct reserve_item items[] = {world_item (&room, 7, 2, 1), world_item (&stage, 7, 1, 1)};
+    assert_refused (world_move (w, &ann, &booking, items, 2), STATUS_FAILED_PRECONDITION, "NOT_PAID");
+    items[0].count = 1;
+    assert_int_equal (world_move (w, &ann, &booking, items, 2), STATUS_OK);
+}
+
+static void test_services_pay_several__a_provider_that_was_left_collects_its_fee (void **state)
+{
+    (void) state;
+    (void) evening ();
+    struct id booking = world_take (w, &ann, RESERVE_MODE_BOOK, &stage, 7, 1), plain = world_offer (w, &hotel, 1);
+    struct reserve_item item = world_item (&plain, 7, 1, 1);
+    w->now_ms += 2000;
+    assert_int_equal (world_move (w, &ann, &booking, &item, 1), STATUS_OK);
+    assert_int_equal (read_as (&ann, &booking).fee_minor, 300);
+    assert_false (read_as (&boss, &booking).has_fee_minor);
+    assert_int_equal (bill (&leader, &booking).bill.price_minor, 300);
+    assert_refused (pay_to (&leader, &booking, &hotel, PAY_WAY_CARD), STATUS_PERMISSION_DENIED, "NOT_YOURS");
+    assert_int_equal (pay_to (&leader, &booking, &band, PAY_WAY_DESK), STATUS_OK);
+    lead ();
+    assert_int_equal (bill (&leader, &booking).bill.paid_minor, 300);
+    struct pay_receipts_request request = {.about = booking};
+    struct pay_receipts_reply reply;
+    assert_int_equal (world_read (w, METHOD_NUMBER_PAY_RECEIPTS, &leader, &request), STATUS_OK);
+    world_reply (w, &pay_receipts_reply_type, &reply);
+    assert_int_equal (reply.receipts_count, 1);
+    struct reserve_get_request peek = {.reservation = booking};
+    assert_refused (world_read (w, METHOD_NUMBER_RESERVE_GET, &leader, &peek), STATUS_NOT_FOUND, "NO_RESERVATION");
+}
+
+#define TEST(name) cmocka_unit_test_setup_teardown (test_services_pay_several__##name, set_up, tear_down)
+
 int main (void)
 {
     const struct CMUnitTest tests[] = {
+        TEST (the_desk_that_made_it_has_only_its_part),
+        TEST (an_agency_keeps_what_it_made),
+        TEST (the_maker_sees_no_money_of_a_provider_that_left),
+        TEST (a_move_prepays_only_where_it_adds),
+        TEST (a_provider_that_was_left_collects_its_fee),
         cmocka_unit_test_setup_teardown (test_services_pay_several__approval_waits_for_prepayment, set_up, tear_down),
         cmocka_unit_test_setup_teardown (test_pay__each_of_several_providers_is_paid_by_itself, set_up, tear_down),
         cmocka_unit_test_setup_teardown (test_pay__nobody_else_approves_what_is_paid_first, set_up, tear_down),

@@ -205,6 +205,50 @@ static void test_services_sale__a_desk_books_only_its_own_offers_for_others (voi
     assert_int_equal (world_move (w, &alice, &made, items, 2), STATUS_OK);
 }
 
+static void test_services_sale__the_maker_leaves_what_the_customer_added_in_another_shard (void **state)
+{
+    (void) state;
+    uint64_t version;
+    struct id own = put_rooms (w, (struct policy){0}), request_id = world_id (w);
+    struct reserve_item items[] = {world_item (&own, 1, 1, 1), world_item (&music, 1, 1, 1)};
+    assert_int_equal (book_for_alice (&desk, items, 1), STATUS_OK);
+    struct reserve_move_request move = {.reservation = made, .items = items, .items_count = 2};
+    struct txn_ask ask = ask_for (METHOD_NUMBER_RESERVE_MOVE, &move, &request_id, 1, &version);
+    assert_int_equal (deliver (o, &ask), STATUS_OK);
+    assert_int_equal (
+        world_call_as (w, METHOD_NUMBER_RESERVE_MOVE, &alice, &request_id, &move, vote_on (version)), STATUS_OK);
+    for (items[0].first = 2; items[0].first < 2 + RESERVATION_HISTORY_COUNT_MAX; items[0].first++)
+        assert_int_equal (world_move (w, &desk, &made, items, 1), STATUS_OK); /* until the history forgets Alice */
+    assert_int_equal (world_resolve (w, METHOD_NUMBER_RESERVE_CANCEL, &desk, &made), STATUS_OK);
+    tell (w, o);
+    assert_int_equal (world_reservation (w, &made).state, RESERVE_STATE_CONFIRMED);
+    assert_int_equal (taken (o, &music), 1);
+}
+
+static void test_services_sale__a_desk_of_two_shards_keeps_what_it_made (void **state)
+{
+    (void) state;
+    struct put_offer_request far = rooms (o, (struct policy){0});
+    music = world_put_offer (o, &far);
+    hall = put_rooms (w, (struct policy){0});
+    world_member (o, &far.provider, &desk, MEMBER_ROLE_STAFF);
+    struct reserve_item items[2];
+    struct reserve_create_request request = both (items, HOLD);
+    struct id id = world_id (w);
+    request.has_customer = true;
+    request.customer = bob.id;
+    alice = desk; /* prepare calls as alice */
+    struct txn_ask ask = prepare (&request, &id, 1);
+    assert_int_equal (deliver (o, &ask), STATUS_OK);
+    assert_int_equal (world_call_as (w, METHOD_NUMBER_RESERVE_CREATE, &desk, &id, &request, vote ()), STATUS_OK);
+    tell (w, o);
+    tell (o, w);
+    assert_int_equal (world_resolve (w, METHOD_NUMBER_RESERVE_CONFIRM, &desk, &request.reservation), STATUS_OK);
+    assert_int_equal (world_resolve (w, METHOD_NUMBER_RESERVE_CANCEL, &desk, &request.reservation), STATUS_OK);
+    tell (w, o);
+    assert_int_equal (taken (o, &music), 0);
+}
+
 /* ---- requests */
 
 static void test_services_sale__a_request_does_not_outlast_a_hold (void **state)
@@ -437,6 +481,22 @@ static void test_services_sale__a_version_2_leader_refuses_what_is_harmful (void
     assert_reason (w, world_move (w, &alice, &made, &item, 1), "UPGRADE_PENDING");
 }
 
+static void test_services_sale__a_version_2_leader_keeps_the_maker_from_rivals (void **state)
+{
+    (void) state;
+    begin_under_version_2 ();
+    struct id rival = put_rooms (w, (struct policy){0}), own = put_rooms (w, (struct policy){0});
+    struct reserve_item items[] = {world_item (&own, 1, 1, 1), world_item (&rival, 1, 1, 1)};
+    assert_int_equal (book_for_alice (&desk, items, 1), STATUS_OK);
+    assert_int_equal (world_move (w, &alice, &made, items, 2), STATUS_OK);
+    w->config.screening = true;
+    assert_reason (w, world_move (w, &desk, &made, items, 1), "UPGRADE_PENDING");
+    assert_reason (w, world_resolve (w, METHOD_NUMBER_RESERVE_CANCEL, &desk, &made), "UPGRADE_PENDING");
+    w->config.screening = false; /* as an old entry is applied */
+    assert_int_equal (world_resolve (w, METHOD_NUMBER_RESERVE_CANCEL, &desk, &made), STATUS_OK);
+    assert_int_equal (world_reservation (w, &made).state, RESERVE_STATE_CANCELLED);
+}
+
 static void test_services_sale__holds_of_version_2_count_once_and_end_cleanly (void **state)
 {
     (void) state;
@@ -472,6 +532,8 @@ int main (void)
         TEST (test_services_sale__a_moved_hold_lasts_as_its_new_offer_allows),
         TEST (test_services_sale__a_user_without_a_role_moves_to_nothing_new),
         TEST (test_services_sale__a_desk_books_only_its_own_offers_for_others),
+        TEST (test_services_sale__the_maker_leaves_what_the_customer_added_in_another_shard),
+        TEST (test_services_sale__a_desk_of_two_shards_keeps_what_it_made),
         TEST (test_services_sale__a_request_does_not_outlast_a_hold),
         TEST (test_services_sale__newer_ids_do_not_hide_a_hold),
         TEST (test_services_sale__guests_share_half_of_each_night),
@@ -483,6 +545,7 @@ int main (void)
         TEST (test_services_sale__a_guest_waits_for_room_in_the_share),
         TEST (test_services_sale__waiting_across_shards_keeps_the_share),
         TEST (test_services_sale__a_version_2_leader_refuses_what_is_harmful),
+        TEST (test_services_sale__a_version_2_leader_keeps_the_maker_from_rivals),
         TEST (test_services_sale__holds_of_version_2_count_once_and_end_cleanly),
     };
     return cmocka_run_group_tests (tests, NULL, NULL);

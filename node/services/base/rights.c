@@ -37,15 +37,14 @@ void rights_refuse_guest (struct service_call *call)
         "this is only for customers who have an account; register, or log in", NULL);
 }
 
-/* Reads are not logged, so they need not wait for cluster version 3. */
-static bool checks_v3 (const struct service_call *call)
+bool rights_checks_v3 (const struct service_call *call)
 {
     return call->meta == NULL || service_checks_v3 (call);
 }
 
 bool rights_has_account (struct service_call *call)
 {
-    if (!rights_is_guest (call) || !checks_v3 (call))
+    if (!rights_is_guest (call) || !rights_checks_v3 (call))
         return true;
     rights_refuse_guest (call);
     return false;
@@ -53,7 +52,7 @@ bool rights_has_account (struct service_call *call)
 
 bool rights_still_delivers (const struct service_call *call, unsigned rights)
 {
-    return (rights & (RIGHT_DELIVER | RIGHT_ORDERS)) != 0 || !checks_v3 (call);
+    return (rights & (RIGHT_DELIVER | RIGHT_ORDERS)) != 0 || !rights_checks_v3 (call);
 }
 
 /* What the cluster's roles give: to a machine everywhere, to people where nobody is a member yet. A key that acts by its

@@ -33,6 +33,9 @@ enum right {
     RIGHT_DELIVER = 64,    /* claim its orders */
 };
 
+/* service_checks_v3, or a read: reads are not logged, so they need not wait for cluster version 3. */
+bool rights_checks_v3 (const struct service_call *call);
+
 /* What the caller may do for the provider. */
 unsigned rights_of (struct service_call *call, const struct id *provider);
 

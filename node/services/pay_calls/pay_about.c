@@ -56,6 +56,20 @@ static void add_former (struct service_call *call, struct pay_about *about)
     }
 }
 
+/* Money outlasts items. A provider that is owed a fee or was paid keeps its own bill, and the desk that made the
+ * reservation does not get that bill with it. */
+static void follow_payees (struct service_call *call, struct pay_about *about)
+{
+    bool keeps_bill = call->meta == NULL || call->rules >= RULES_3;
+    bool only_made = call->rules >= RULES_2 && rights_checks_v3 (call) && !rights_is_machine (call) &&
+                     !id_equal (&about->reservation.customer, &call->principal.id);
+    for (size_t i = 0; i < about->payees_count; i++) {
+        unsigned rights = rights_of (call, &about->payees[i]);
+        about->desk = about->desk || (keeps_bill && (rights & RIGHT_BOOKINGS) != 0);
+        about->customer = about->customer && (!only_made || (rights & RIGHT_FOR_OTHERS) != 0);
+    }
+}
+
 /* `kind` is 0 where a caller has named the id alone. */
 static void find (struct service_call *call, const struct id *id, uint64_t kind, struct pay_about *about)
 {
@@ -67,6 +81,8 @@ static void find (struct service_call *call, const struct id *id, uint64_t kind,
         find_wallet (call, id, about);
     else
         add_former (call, about);
+    if (about->kind == BILL_KIND_RESERVATION)
+        follow_payees (call, about);
 }
 
 void pay_about_bill (
@@ -105,7 +121,8 @@ bool pay_may_handle (struct service_call *call, const struct pay_about *about, c
 bool pay_check_party (
     struct service_call *call, const struct pay_about *about, const struct id *provider, const char *field)
 {
-    if (about->customer || about->kind != BILL_KIND_ORDER || pay_may_handle (call, about, provider))
+    bool checked = about->kind == BILL_KIND_ORDER || (about->kind == BILL_KIND_RESERVATION && service_checks_v3 (call));
+    if (about->customer || !checked || pay_may_handle (call, about, provider))
         return true;
     service_refuse_field (call, STATUS_PERMISSION_DENIED, "NOT_YOURS",
         "only the customer, the provider's owner and staff, and operators do this; ask one of them", field);

@@ -93,7 +93,8 @@ void reserve_store (struct service_call *call, const struct reservation *reserva
 /* ---- whose part: reserve_part.c */
 
 struct reserve_part {
-    bool whole;     /* the customer, who made it for him, operators: all of it and in all ways */
+    bool whole;     /* the customer, operators, a maker who books for all of its providers: all of it and in all ways */
+    bool was_whole; /* any other maker, who had all of it under RULES_2 */
     uint32_t items; /* a bit for each that is the caller's; 0: it is none of his business */
 };
 
@@ -102,6 +103,9 @@ bool reserve_has_right (struct service_call *call, const struct reserve_item *it
 
 /* What of it is the caller's; `rights` are those that make a provider's items his. */
 struct reserve_part reserve_part (struct service_call *call, const struct reservation *reservation, unsigned rights);
+
+/* False after refusing (UPGRADE_PENDING) a change of the caller's part that cluster version 2 would apply to the whole. */
+bool reserve_part_can_change (struct service_call *call, const struct reserve_part *part);
 
 /* For a command: loads it, expires it when its time is up, and refuses (false) when there is none or nothing of it is the
  * caller's. */
@@ -209,6 +213,11 @@ bool reserve_can_be_paid (struct service_call *call, const struct reservation *r
 
 /* False after refusing (NOT_PAID) a customer's booking, as it would be, of what has to be paid first. */
 bool reserve_is_paid (struct service_call *call, const struct reservation *reservation);
+
+/* The same for a move to the basket's items. From RULES_3 on, a provider to whose items it adds nothing need not be paid. */
+struct reserve_basket;
+bool reserve_move_is_paid (
+    struct service_call *call, const struct reservation *moved, const struct reserve_basket *basket);
 
 /* Holds it for so long from now on, also beyond what its offers allow, but not again and again: reserve_prolong.c. */
 void reserve_hold_on (struct service_call *call, struct reservation *held, uint64_t more_ms);

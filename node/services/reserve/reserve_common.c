@@ -121,7 +121,7 @@ bool reserve_open_part (
             "there is no such reservation of yours; check the id", "reservation");
         return false;
     }
-    if (!bills_allow_change (call, id, "reservation"))
+    if (!bills_allow_change (call, id, "reservation") || !reserve_part_can_change (call, part))
         return false;
     if (reservation->has_whole)
         return reserve_parts_allow (call, reservation); /* its whole expires, and it follows */

@@ -173,7 +173,7 @@ void reserve_move_apply (struct service_call *call)
         return;
     }
     if (!reserve_parts_add (call, &shares, &moved) || !reserve_can_be_paid (call, &moved) ||
-        (old.state == RESERVE_STATE_CONFIRMED && !reserve_is_paid (call, &moved)))
+        (old.state == RESERVE_STATE_CONFIRMED && !reserve_move_is_paid (call, &moved, basket)))
         return;
     if (!reserve_fee_keeps_currency (call, &old, &moved))
         return;

@@ -24,6 +24,53 @@ bool reserve_has_right (struct service_call *call, const struct reserve_item *it
     return false;
 }
 
+/* ---- who made it for somebody else */
+
+/* A move is an event that leaves the stage as it was. A history that has lost events may have had one. */
+static bool others_may_have_moved (const struct reservation *reservation)
+{
+    const struct reserve_event *history = reservation->history;
+    for (size_t i = 1; i < reservation->history_count; i++)
+        if (history[i].state == history[i - 1].state && history[i].stage == history[i - 1].stage &&
+            !id_equal (&history[i].actor, &reservation->actor))
+            return true;
+    return reservation->version > reservation->history_count;
+}
+
+/* Whether the caller books for every provider that has an item or a fee in it. Memberships in other shards cannot be
+ * read here: they were checked when the maker booked those items, so they count until somebody else changes the items. */
+static bool books_for_all (struct service_call *call, const struct reservation *reservation)
+{
+    bool unknown = reservation->has_parts || reservation->has_withdrawn;
+    if (rights_is_machine (call))
+        return true;
+    for (size_t i = 0; i < reservation->items_count; i++)
+        if (!reserve_has_right (call, &reservation->items[i], 1, RIGHT_FOR_OTHERS))
+            return false;
+    for (size_t i = 0; i < reservation->fees_count; i++)
+        if (!service_is_local (call, &reservation->fees[i].to))
+            unknown = true;
+        else if (!rights_may (call, &reservation->fees[i].to, RIGHT_FOR_OTHERS))
+            return false;
+    return !unknown || !others_may_have_moved (reservation);
+}
+
+bool reserve_part_can_change (struct service_call *call, const struct reserve_part *part)
+{
+    uint32_t method = call->method->number;
+    if (call->rules >= RULES_3 || !part->was_whole ||
+        (method != METHOD_NUMBER_RESERVE_MOVE && method != METHOD_NUMBER_RESERVE_CANCEL &&
+            method != METHOD_NUMBER_RESERVE_RELEASE))
+        return true;
+    service_refuse_field (call, STATUS_UNIMPLEMENTED, "UPGRADE_PENDING",
+        "until the cluster is upgraded, this would also change the items of other providers; ask a colleague who did "
+        "not make the booking, or the customer",
+        "reservation");
+    return false;
+}
+
+/* ---- parts */
+
 struct reserve_part reserve_part (struct service_call *call, const struct reservation *reservation, unsigned rights)
 {
     const struct id *caller = &call->principal.id;
@@ -31,9 +78,14 @@ struct reserve_part reserve_part (struct service_call *call, const struct reserv
     size_t count = reservation->items_count;
     struct reserve_part part = {.items = ALL (count)};
     bool made = id_equal (caller, &reservation->actor);
-    part.whole = id_equal (caller, &reservation->customer) || service_is_operator (call) ||
-                 /* Who made it for somebody else: while he may do that there. */
-                 (made && (call->rules < RULES_2 || reserve_has_right (call, items, count, RIGHT_FOR_OTHERS)));
+    part.whole =
+        id_equal (caller, &reservation->customer) || service_is_operator (call) || (made && call->rules < RULES_2);
+    /* Who made it for somebody else: while he may do that there. */
+    if (!part.whole && made && reserve_has_right (call, items, count, RIGHT_FOR_OTHERS)) {
+        part.whole = !rights_checks_v3 (call) || books_for_all (call, reservation);
+        part.was_whole = !part.whole;
+        rights |= RIGHT_FOR_OTHERS;
+    }
     if (part.whole)
         return part;
     part.items = 0;
@@ -168,9 +220,24 @@ bool reserve_confirm_note (struct service_call *call, const struct reservation *
     return false;
 }
 
+/* Takes the fees of other providers off the sum. */
+static void show_own_fee (struct service_call *call, struct reservation *reservation)
+{
+    for (size_t i = 0; reservation->has_fee_minor && i < reservation->fees_count; i++) {
+        const struct reservation_fee *fee = &reservation->fees[i];
+        if (service_is_local (call, &fee->to) &&
+            (rights_of (call, &fee->to) & (RIGHT_BOOKINGS | RIGHT_FOR_OTHERS)) != 0)
+            continue;
+        reservation->fee_minor -= fee->fee_minor < reservation->fee_minor ? fee->fee_minor : reservation->fee_minor;
+        reservation->has_fee_minor = reservation->fee_minor > 0;
+    }
+}
+
 void reserve_show_part (struct service_call *call, struct reservation *reservation, const struct reserve_part *part)
 {
     struct id reader;
+    if (!part->whole)
+        show_own_fee (call, reservation);
     reservation->has_fees = false;
     reservation->fees_count = 0;
     if (part->whole) {

@@ -126,7 +126,17 @@ bool reserve_can_be_paid (struct service_call *call, const struct reservation *r
     return check_total (call, reservation);
 }
 
-bool reserve_is_paid (struct service_call *call, const struct reservation *reservation)
+static bool adds_to (const struct reserve_basket *basket, const struct id *provider)
+{
+    for (size_t i = 0; i < basket->count; i++)
+        if (basket->adds[i] && id_equal (&basket->heads[i].provider, provider))
+            return true;
+    return false;
+}
+
+/* With a basket, only the providers to whose items it adds something count. */
+static bool check_paid (
+    struct service_call *call, const struct reservation *reservation, const struct reserve_basket *basket)
 {
     struct id payees[RESERVE_PAYEES_MAX];
     struct refusal refusal = {.has_due_minor = true};
@@ -139,7 +149,7 @@ bool reserve_is_paid (struct service_call *call, const struct reservation *reser
         struct reservation booked = *reservation;
         struct bill bill;
         booked.state = RESERVE_STATE_CONFIRMED;
-        if (!is_prepaid (call, reservation, &payees[i]))
+        if (!is_prepaid (call, reservation, &payees[i]) || (basket != NULL && !adds_to (basket, &payees[i])))
             continue;
         reserve_owes (call, &booked, &payees[i], &bill);
         refusal.due_minor += bill_due (call, &reservation->reservation, &payees[i], bill.price_minor, bill.currency);
@@ -153,4 +163,15 @@ bool reserve_is_paid (struct service_call *call, const struct reservation *reser
               : "this is paid before it is booked: hold it, pay what is due, then confirm it",
         &refusal);
     return false;
+}
+
+bool reserve_is_paid (struct service_call *call, const struct reservation *reservation)
+{
+    return check_paid (call, reservation, NULL);
+}
+
+bool reserve_move_is_paid (
+    struct service_call *call, const struct reservation *moved, const struct reserve_basket *basket)
+{
+    return check_paid (call, moved, call->rules >= RULES_3 ? basket : NULL);
 }
