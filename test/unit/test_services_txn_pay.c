@@ -1,0 +1,222 @@
+/* Payments and prepaid offers in a reservation over two shards. */
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+#include <setjmp.h>
+#include <cmocka.h>
+
+#include "schemas/generated/pay.h"
+#include "test/support/two_shards.h"
+
+/* The music is a band's with this policy. */
+static struct put_offer_request sell_by (struct policy policy)
+{
+    struct id provider = id_make (o->now_ms, id_hash (&music), ++o->serial);
+    struct put_provider_request put = {.provider = provider,
+        .kind = PROVIDER_KIND_BAND,
+        .name = BYTES_LITERAL ("The Band"),
+        .has_group = true,
+        .group = world_group (2)};
+    assert_int_equal (world_call (o, METHOD_NUMBER_CATALOG_PUT_PROVIDER, &node, &put), STATUS_OK);
+    struct put_offer_request request = world_offer_request (o, &provider);
+    request.has_policy = true;
+    request.policy = policy;
+    music = world_put_offer (o, &request);
+    return request;
+}
+
+static struct payment paid (const struct id *id)
+{
+    struct pay_get_request get = {.payment = *id};
+    struct pay_get_reply reply;
+    assert_int_equal (world_read (o, METHOD_NUMBER_PAY_GET, &alice, &get), STATUS_OK);
+    world_reply (o, &pay_get_reply_type, &reply);
+    return reply.payment;
+}
+
+/* The processor does what is next. */
+static void does (const struct id *id, uint64_t kind, uint64_t amount_minor)
+{
+    struct payment now = paid (id);
+    struct pay_report_request report = {.payment = *id, .step = now.step.number, .result = PAY_RESULT_DONE};
+    assert_true (now.has_step);
+    assert_int_equal (now.step.kind, kind);
+    assert_int_equal (now.step.amount_minor, amount_minor);
+    assert_int_equal (world_call (o, METHOD_NUMBER_PAY_REPORT, &node, &report), STATUS_OK);
+}
+
+static void test_services_txn__a_part_is_paid_in_its_shard__and_keeps_its_late_fee (void **state)
+{
+    (void) state;
+    sell_by ((struct policy){
+        .has_cancel_window_ms = true, .cancel_window_ms = 1000, .has_cancel_fee_minor = true, .cancel_fee_minor = 300});
+    struct id part, id = make (RESERVE_MODE_HOLD, &part);
+    tell (w, o);
+    struct pay_bill_request ask = {.about = id};
+    struct pay_bill_reply bill;
+    assert_int_equal (world_read (w, METHOD_NUMBER_PAY_BILL, &alice, &ask), STATUS_OK);
+    world_reply (w, &pay_bill_reply_type, &bill);
+    assert_int_equal (bill.bill.price_minor, 500); /* the hall's */
+    assert_int_equal (bill.parts_count, 1);
+    assert_true (id_equal (&bill.parts[0], &part));
+    struct pay_create_request pay = {
+        .payment = id_make (o->now_ms, id_hash (&part), ++o->serial), .about = part, .way = PAY_WAY_CARD};
+    assert_int_equal (world_call (o, METHOD_NUMBER_PAY_CREATE, &alice, &pay), STATUS_OK);
+    does (&pay.payment, PAY_STEP_KIND_AUTHORIZE, 500);
+    assert_false (paid (&pay.payment).has_step);
+    assert_int_equal (world_resolve (w, METHOD_NUMBER_RESERVE_CONFIRM, &alice, &id), STATUS_OK);
+    tell (w, o);
+    does (&pay.payment, PAY_STEP_KIND_CAPTURE, 500);
+    w->now_ms = o->now_ms += 2000;
+    assert_int_equal (world_resolve (w, METHOD_NUMBER_RESERVE_CANCEL, &alice, &id), STATUS_OK);
+    assert_int_equal (world_reservation (w, &id).fee_minor, 300);
+    tell (w, o);
+    does (&pay.payment, PAY_STEP_KIND_REFUND, 200);
+    assert_int_equal (world_reservation (o, &part).fee_minor, 300);
+    assert_int_equal (world_read (w, METHOD_NUMBER_PAY_BILL, &alice, &ask), STATUS_OK);
+    world_reply (w, &pay_bill_reply_type, &bill);
+    assert_int_equal (bill.bill.owed_minor, 0); /* the hall charges nothing */
+}
+
+static void test_services_txn__what_is_paid_first_is_no_part (void **state)
+{
+    (void) state;
+    sell_by ((struct policy){.has_prepaid = true, .prepaid = true});
+    struct reserve_item items[2];
+    struct reserve_create_request request = both (items, RESERVE_MODE_HOLD);
+    struct id id = world_id (w);
+    struct txn_ask ask = prepare (&request, &id, 1);
+    assert_int_equal (deliver (o, &ask), STATUS_INVALID_ARGUMENT);
+    assert_string_equal (o->reply.reason, "SEVERAL_PROVIDERS");
+}
+
+static struct pay_bill_reply bill_in (struct world *world, const struct id *about)
+{
+    struct pay_bill_request ask = {.about = *about};
+    struct pay_bill_reply reply;
+    assert_int_equal (world_read (world, METHOD_NUMBER_PAY_BILL, &alice, &ask), STATUS_OK);
+    world_reply (world, &pay_bill_reply_type, &reply);
+    return reply;
+}
+
+/* Pays what is due for a confirmed part, which must be that amount. */
+static struct id pay_part (const struct id *part, uint64_t due_minor)
+{
+    struct pay_create_request pay = {
+        .payment = id_make (o->now_ms, id_hash (part), ++o->serial), .about = *part, .way = PAY_WAY_CARD};
+    assert_int_equal (world_call (o, METHOD_NUMBER_PAY_CREATE, &alice, &pay), STATUS_OK);
+    does (&pay.payment, PAY_STEP_KIND_AUTHORIZE, due_minor);
+    does (&pay.payment, PAY_STEP_KIND_CAPTURE, due_minor);
+    return pay.payment;
+}
+
+static void drop_music (const struct id *id)
+{
+    struct reserve_item item = {.offer = hall, .first = 1};
+    struct reserve_move_request move = {.reservation = *id, .items = &item, .items_count = 1};
+    struct id request_id = world_id (w);
+    struct bytes votes = txn_votes (NULL, 0, world_reservation (w, id).version, &arena);
+    assert_int_equal (world_call_as (w, METHOD_NUMBER_RESERVE_MOVE, &alice, &request_id, &move, votes), STATUS_OK);
+    tell (w, o);
+    tell (o, w);
+}
+
+/* Returns the new part. */
+static struct id add_music (const struct id *id, uint64_t attempt)
+{
+    struct reserve_item items[2] = {{.offer = hall, .first = 1}, {.offer = music, .first = 1}};
+    struct reserve_move_request move = {.reservation = *id, .items = items, .items_count = 2};
+    struct id request_id = world_id (w);
+    uint64_t version;
+    struct txn_ask ask = ask_for (METHOD_NUMBER_RESERVE_MOVE, &move, &request_id, attempt, &version);
+    assert_int_equal (deliver (o, &ask), STATUS_OK);
+    assert_int_equal (
+        world_call_as (w, METHOD_NUMBER_RESERVE_MOVE, &alice, &request_id, &move, vote_on (version)), STATUS_OK);
+    tell (w, o);
+    return ask.about;
+}
+
+static void test_services_txn__a_goodwill_refund_counts_once_when_its_provider_returns (void **state)
+{
+    (void) state;
+    struct id first, id = make (RESERVE_MODE_BOOK, &first);
+    tell (w, o);
+    struct pay_refund_request refund = {
+        .payment = pay_part (&first, 500), .has_amount_minor = true, .amount_minor = 120};
+    assert_int_equal (world_call (o, METHOD_NUMBER_PAY_REFUND, &node, &refund), STATUS_OK);
+    does (&refund.payment, PAY_STEP_KIND_REFUND, 120);
+    drop_music (&id);
+    does (&refund.payment, PAY_STEP_KIND_REFUND, 380);
+    struct id second = add_music (&id, 2);
+    assert_int_equal (bill_in (o, &second).bill.given_minor, 120);
+    drop_music (&id); /* unpaid */
+    struct id third = add_music (&id, 3), payment = pay_part (&third, 380);
+    assert_int_equal (bill_in (o, &first).bill.given_minor, 0);
+    drop_music (&id);
+    does (&payment, PAY_STEP_KIND_REFUND, 380);
+    struct id fourth = add_music (&id, 4);
+    (void) pay_part (&fourth, 380);
+}
+
+static void test_services_txn__a_part_that_has_left_stays_on_the_bill_if_it_was_paid (void **state)
+{
+    (void) state;
+    struct principal admin = world_admin ();
+    struct id unpaid, id = make (RESERVE_MODE_BOOK, &unpaid);
+    tell (w, o);
+    drop_music (&id);
+    assert_int_equal (bill_in (w, &id).parts_count, 0);
+    struct id dropped = add_music (&id, 2);
+    (void) pay_part (&dropped, 500);
+    drop_music (&id);
+    struct pay_bill_reply bill = bill_in (w, &id);
+    assert_int_equal (bill.parts_count, 1);
+    assert_true (id_equal (&bill.parts[0], &dropped));
+    struct id withdrawn = add_music (&id, 3);
+    (void) pay_part (&withdrawn, 500);
+    assert_int_equal (world_resolve (o, METHOD_NUMBER_RESERVE_CANCEL, &admin, &withdrawn), STATUS_OK);
+    tell (o, w);
+    assert_int_equal (world_reservation (w, &id).items_count, 1);
+    assert_int_equal (bill_in (w, &id).parts_count, 2);
+}
+
+/* The other shard's reason for refusing an entry of the waiting list. */
+static const char *refusal_to_wait (void)
+{
+    struct reserve_item items[2];
+    struct reserve_create_request request = both (items, RESERVE_MODE_WAITLIST);
+    struct id id = world_id (w);
+    struct txn_ask ask = prepare (&request, &id, 1);
+    assert_int_equal (deliver (o, &ask), STATUS_INVALID_ARGUMENT);
+    assert_int_equal (
+        world_call_as (w, METHOD_NUMBER_RESERVE_CREATE, &alice, &id, &request, vote ()), STATUS_INVALID_ARGUMENT);
+    return w->reply.reason;
+}
+
+static void test_services_txn__nobody_waits_for_what_cannot_be_a_part (void **state)
+{
+    (void) state;
+    struct principal admin = world_admin ();
+    struct put_offer_request offer = sell_by ((struct policy){.has_prepaid = true, .prepaid = true});
+    world_take (o, &admin, RESERVE_MODE_BOOK, &music, 1, offer.capacity);
+    assert_string_equal (refusal_to_wait (), "SEVERAL_PROVIDERS");
+    offer = world_offer_request (o, &offer.provider);
+    offer.currency = BYTES_LITERAL ("HUF");
+    music = world_put_offer (o, &offer);
+    world_take (o, &admin, RESERVE_MODE_BOOK, &music, 1, offer.capacity);
+    assert_string_equal (refusal_to_wait (), "CURRENCY_MIXED");
+}
+
+#define TEST(name) cmocka_unit_test_setup_teardown (test_services_txn__##name, setup, teardown)
+
+int main (void)
+{
+    const struct CMUnitTest tests[] = {
+        TEST (a_part_is_paid_in_its_shard__and_keeps_its_late_fee),
+        TEST (what_is_paid_first_is_no_part),
+        TEST (a_goodwill_refund_counts_once_when_its_provider_returns),
+        TEST (a_part_that_has_left_stays_on_the_bill_if_it_was_paid),
+        TEST (nobody_waits_for_what_cannot_be_a_part),
+    };
+    return cmocka_run_group_tests (tests, NULL, NULL);
+}
