@@ -18,6 +18,8 @@ function(maitred_test source)
   cmake_parse_arguments(T "" "" "LIBS" ${ARGN})
   get_filename_component(name ${source} NAME_WE)
   add_executable(${name} ${source})
+  # The tests' own code compiles several times faster unoptimised. gcc then guesses about lengths that it knows at -O2.
+  target_compile_options(${name} PRIVATE -O0 $<$<C_COMPILER_ID:GNU>:-Wno-format-truncation>)
   target_link_libraries(${name} PRIVATE ${T_LIBS} PkgConfig::CMOCKA)
   add_test(NAME ${name} COMMAND ${name} WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
   math(EXPR timeout "300 * ${MAITRED_TEST_PATIENCE}")
@@ -58,7 +60,8 @@ foreach(source ${unit_io})
   get_filename_component(name ${source} NAME_WE)
   maitred_label(io ${name})
 endforeach()
-maitred_label(heavy test_client_retry test_engine_cluster test_engine_replace test_store_damage test_two_lives)
+maitred_label(heavy test_client_retry test_engine_cluster test_two_lives)
+maitred_label(long test_engine_replace test_services_events_million test_store_damage test_table_warm)
 
 get_property(folders GLOBAL PROPERTY MAITRED_FOLDERS) # of the command line and the gateway
 # Each room of the node links by itself, all of it: what it calls lies in the rooms that it names, below it.

@@ -195,6 +195,7 @@ even() { [ "$(row "$hall" "$1" confirmed)" = "$(row "$music" "$1" confirmed)" ];
   same 12 "$slot"
 }
 
+# bats test_tags=long
 @test "eight shards at once" {
   shards=() offers=()
   for _ in {1..8}; do

@@ -92,6 +92,7 @@ has_new_key() { # NODE BEFORE: and the record knows no other
   key=$(key_of "$1") && [ -n "$key" ] && [ "$key" != "$2" ]
 }
 
+# bats test_tags=long
 @test "nodes change their keys under load, also when they are killed at each step, and old files find them" {
   local point before
   cp -p "$CLUSTER/cluster.client" "$BATS_TEST_TMPDIR/client"

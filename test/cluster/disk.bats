@@ -100,6 +100,7 @@ all_there() {
   all_there
 }
 
+# bats test_tags=long
 @test "a lost data folder: its node does not count, and acknowledges nothing under the old name" {
   book_some 801 805
   cluster kill 3

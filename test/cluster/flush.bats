@@ -1,5 +1,6 @@
 #!/usr/bin/env bats
 # Write-back: each shard's state goes from memory to its database once for so much new log.
+# bats file_tags=long
 load helpers
 
 setup_file() {

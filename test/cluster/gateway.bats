@@ -37,6 +37,7 @@ need_tools() {
   REDOCLY_TELEMETRY=off "$tools/node_modules/.bin/redocly" lint --skip-rule info-license "$BATS_TEST_TMPDIR/openapi.json" 3>&-
 }
 
+# bats test_tags=long
 @test "a client that a program made of openapi.json books a room" {
   need_tools
   new_offer "$(new_provider)" --kind room --name Double --price 9000 --bucket-kind night --first 20820 --last 21184

@@ -9,6 +9,7 @@ setup() {
   echo 'export const one = 1;' >"$copy/router/gateway/site/good.js"
 }
 
+# bats test_tags=long
 @test "good files pass the linters, and an exempt file is not read" {
   echo 'export const one: number = process.pid;' >"$copy/router/good.ts"
   echo 'print(1)' >"$copy/test/good.py"

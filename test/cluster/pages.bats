@@ -77,6 +77,7 @@ guide() {
   healthy
 }
 
+# bats test_tags=long
 @test "client/README.md: from nothing to a booking, and what is free next week" {
   ln -s "$ROOT/client" client
   ln -s "$ROOT/schemas" schemas

@@ -14,6 +14,7 @@ setup_file() {
   [[ $output =~ '"files": '[1-9] && $output =~ '"sectors": '[1-9] && $output =~ '"names": '[1-9] ]] || { echo "$output"; false; }
 }
 
+# bats test_tags=long
 @test "a disk that lies about its syncs loses bookings, and that is seen" {
   MAITRED_POWER_LIES=.log run "$ROOT/scripts/chaos" power --cycles 1 --seed 5 --flush-ms 60000 --drop --verify 1 --bin "$BIN" --json
   [ "$status" != 0 ] || { echo "$output"; false; }

@@ -185,6 +185,7 @@ TEXT
   same 1fffffff "$(printf '%s' "$output" | json families)" "families"
 }
 
+# bats test_tags=long
 @test "an interrupted simulation sums up what it did and says where to go on" {
   "$BIN/test/sim/maitred_simulate" --simulator "$BIN/test/sim/maitred_sim" --seeds 1000 --jobs 1 --json \
     >"$BATS_TEST_TMPDIR/summary" 3>&- 4>&- &

@@ -17,6 +17,7 @@ upgrade() {
   matches '*old*' "$(printf '%s' "$output" | json clients)"
 }
 
+# bats test_tags=long
 @test "a build that does not start is found at the first node" {
   bin=$BATS_TEST_TMPDIR/bin
   mkdir -p "$bin/test/chaos" "$bin/tools"

@@ -33,6 +33,7 @@ mjs() { node --test --test-reporter=tap "$BATS_TEST_DIRNAME/wedding/$1.mjs" 3>&-
   mjs contract
 }
 
+# bats test_tags=long
 @test "a race for the earliest common slot, with 503s, delays and a leader that is killed" {
   wedding --pace 0s --unavailable 20% --delay 0..0.2s
   TEACHER=$(jq -r .teacher "$class/class.json") node=$(leader_of group:wedding)
