@@ -174,7 +174,7 @@ static const struct planted_entry entries[PLANTED_COUNT] = {
     ENTRY (TXN_SETTLED_EARLY, "T3", SHARD, "who asks is told that nothing was decided, while it still may be"),
     ENTRY (TXN_OLD_ATTEMPT_COUNTS, "T3", UNIT ("test_services_txn"), "giving up an attempt gives up the one after it"),
     ENTRY (TXN_ORPHANS_STAY, "T4", SHARD, "a part that hears nothing of its booking does not ask"),
-    ENTRY (TXN_FEE_UNHEARD, "T4", UNIT ("test_services_txn"),
+    ENTRY (TXN_FEE_UNHEARD, "T4", UNIT ("test_services_txn_pay"),
         "a part does not hear what is charged for giving it back late"),
     ENTRY (TXN_HEARD_WHEN_TOLD, "T4", SHARD, "news count as heard when they were sent"),
     ENTRY (TXN_NOBODY_GIVES_WAY, "T5", UNIT ("test_services_txn"), "of two in each other's way both wait"),
