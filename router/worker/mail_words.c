@@ -129,8 +129,8 @@ static const char *const french[MAIL_WORDS] = {[MAIL_WORD_BOOKED] = "votre rése
     [MAIL_WORD_NUMBER] = "numéro",
     [MAIL_WORD_TOTAL] = "Total",
     [MAIL_WORD_REFERENCE] = "Référence",
-    [MAIL_WORD_KEPT_UNTIL] = "Cette place vous est réservée jusqu’au @. Merci de confirmer d’ici là, sinon elle sera "
-                             "proposée au client suivant.",
+    [MAIL_WORD_KEPT_UNTIL] = ("Cette place vous est réservée jusqu’au @. Merci de confirmer d’ici là, sinon elle sera "
+                              "proposée au client suivant."),
     [MAIL_WORD_READY_AT] = "Prête",
     [MAIL_WORD_WITH_YOU_AT] = "Livraison prévue",
     [MAIL_WORD_LINK] = "Voir ou modifier :",
