@@ -1,9 +1,9 @@
 /* What a desk asks its list for: who comes, stays or leaves on a day, and whom a word means. */
 #include "node/services/reserve/reserve_find.h"
 
+#include "node/services/contact/contact_find.h"
 #include "node/services/stock/calendar.h"
 #include "schemas/runtime/assert.h"
-#include "schemas/runtime/reference.h"
 
 void reserve_find_open (
     struct service_call *call, const struct reserve_list_request *request, struct reserve_find *find)
@@ -54,29 +54,10 @@ static bool is_guest (struct service_call *call, const struct reserve_find *find
     return false;
 }
 
-static uint8_t lower (uint8_t c)
-{
-    return c >= 'A' && c <= 'Z' ? (uint8_t) (c - 'A' + 'a') : c;
-}
-
-/* Capitals of the Latin alphabet do not count. */
-static bool has_text (struct bytes text, struct bytes word)
-{
-    for (size_t at = 0; at + word.len <= text.len; at++) {
-        size_t same = 0;
-        while (same < word.len && lower (text.data[at + same]) == lower (word.data[same]))
-            same++;
-        if (same == word.len)
-            return true;
-    }
-    return false;
-}
-
 bool reserve_find_fits (struct service_call *call, const struct reserve_find *find, const struct reservation *row)
 {
     const struct reserve_list_request *request = find->request;
-    if (request->has_find && !reference_is (&row->reservation, request->find) &&
-        !(row->has_note && has_text (row->note, request->find)))
+    if (request->has_find && !contact_find_matches (call, row, request->find))
         return false;
     return !request->has_guests || (row->state == RESERVE_STATE_CONFIRMED && is_guest (call, find, row));
 }
