@@ -131,13 +131,14 @@ static const struct member *find_written (const struct model *model, const struc
 
 static void check_path (const struct model *model, const struct rule *rule)
 {
-    static const char *const verbs[] = {"GET", "POST", "PUT", "DELETE"};
+    static const char *const verbs[] = {"GET", "POST", "PUT", "PATCH", "DELETE"};
     const struct web_rule *web = &rule->web;
-    size_t verb = 0;
-    while (verb < 4 && strcmp (web->verb, verbs[verb]) != 0)
+    size_t verb = 0, count = sizeof verbs / sizeof verbs[0];
+    while (verb < count && strcmp (web->verb, verbs[verb]) != 0)
         verb++;
-    if (verb == 4 || (strncmp (web->path, "/v1/", 4) != 0 && strncmp (web->path, "/.well-known/", 13) != 0))
-        gen_fail (rule->source->path, rule->line, "a route begins with GET, POST, PUT or DELETE and a path in /v1/");
+    if (verb == count || (strncmp (web->path, "/v1/", 4) != 0 && strncmp (web->path, "/.well-known/", 13) != 0))
+        gen_fail (
+            rule->source->path, rule->line, "a route begins with GET, POST, PUT, PATCH or DELETE and a path in /v1/");
     for (const char *at = strchr (web->path, '{'); at != NULL; at = strchr (at + 1, '{')) {
         size_t len = strcspn (at + 1, "}/");
         if (at[len + 1] != '}' || at[-1] != '/' || (at[len + 2] != '/' && at[len + 2] != '\0'))

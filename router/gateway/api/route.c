@@ -140,6 +140,11 @@ static void nest (const struct web_type *type, json_t *input)
     }
 }
 
+static bool is_media_type (const char *header, const char *type)
+{
+    return header != NULL && strncasecmp (header, type, strlen (type)) == 0;
+}
+
 static bool take_body (struct exchange *exchange)
 {
     json_error_t error;
@@ -148,7 +153,8 @@ static bool take_body (struct exchange *exchange)
     if (exchange->body_len == 0)
         return true;
     /* A form of another site can send anything but this type without being asked. */
-    if (type == NULL || strncasecmp (type, "application/json", strlen ("application/json")) != 0) {
+    if (!is_media_type (type, "application/json") &&
+        !(strcmp (exchange->route->verb, "PATCH") == 0 && is_media_type (type, "application/merge-patch+json"))) {
         problem_answer (exchange, MHD_HTTP_UNSUPPORTED_MEDIA_TYPE, "NOT_JSON", NULL,
             "send the body as JSON, with Content-Type: application/json");
         return false;
