@@ -126,7 +126,11 @@ has_new_key() { # NODE BEFORE: and the record knows no other
   same true "$(maitre cluster members --json --node 1 | jq '.nodes[2].forbidden')"
   maitre cluster rotate-secret
   for n in 1 2; do same 2 "$(maitre call cluster.Keyring '{}' --json --node "$n" | jq .keyring.signs)"; done
-  refused 4 FORMER_SECRET_COUNTS cluster rotate-secret
+  # Node 3 still answers clients, from its old record. Each node in turn is the first that the command asks.
+  for n in 1 2 3; do
+    { grep -v '^node ' "$CLUSTER/cluster.client"; grep "^node $n " "$CLUSTER/cluster.client"; } >"$BATS_TEST_TMPDIR/client"
+    MAITRE_CLUSTER=$BATS_TEST_TMPDIR/client refused 4 FORMER_SECRET_COUNTS cluster rotate-secret
+  done
   maitre node forbid 3 --undo
   healthy
   load_ends_well

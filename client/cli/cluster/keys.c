@@ -20,6 +20,7 @@ struct change {
     struct maitre *client;
     struct change_keys_request request;
     struct keyring_reply *now; /* the last look */
+    uint32_t informed;         /* a node that has the newest record, if some other node has not */
     uint64_t deadline_ms;
     bool watched;
 };
@@ -34,7 +35,8 @@ static enum maitre_status ask (const struct change *change, uint32_t method, con
 {
     struct maitre_call_options options;
     maitre_call_options_init (&options);
-    options.node = change->cli->node;
+    options.node =
+        change->cli->node == 0 && method == METHOD_NUMBER_CLUSTER_CHANGE_KEYS ? change->informed : change->cli->node;
     return cli_ask (change->client, method, request, &options, value);
 }
 
@@ -55,6 +57,50 @@ static bool look (struct change *change)
     free (change->now);
     change->now = NULL;
     return ask (change, METHOD_NUMBER_CLUSTER_KEYRING, &request, (void **) &change->now) == MAITRE_OK;
+}
+
+static bool is_forbidden (const struct keyring *record, uint64_t node)
+{
+    for (size_t i = 0; i < record->nodes_count; i++) {
+        if (record->nodes[i].node == node)
+            return record->nodes[i].has_forbidden;
+    }
+    return false;
+}
+
+/* Each node answers from its own copy of the key record, and a node that is cut off has an old one. A change based on
+ * that copy would be taken for a repetition and reported as done, so this asks all nodes and keeps the newest. */
+static bool look_for_newest (struct change *change)
+{
+    struct members_request members_request = {0};
+    struct keyring_request request = {.has_known = false};
+    struct members_reply *members = NULL;
+    struct maitre_call_options options;
+    uint32_t informed = 0;
+    bool differ = false;
+    if (!look (change) ||
+        ask (change, METHOD_NUMBER_CLUSTER_MEMBERS, &members_request, (void **) &members) != MAITRE_OK)
+        return false;
+    maitre_call_options_init (&options);
+    options.deadline_ms = ASK_MS;
+    for (size_t i = 0; i < members->nodes_count; i++) {
+        struct keyring_reply *there = NULL;
+        options.node = (uint32_t) members->nodes[i].node;
+        if (cli_ask (change->client, METHOD_NUMBER_CLUSTER_KEYRING, &request, &options, (void **) &there) != MAITRE_OK)
+            continue;
+        bool forbidden = is_forbidden (&there->keyring, options.node);
+        differ = differ || forbidden || there->keyring.number != change->now->keyring.number;
+        if (forbidden || there->keyring.number < change->now->keyring.number) {
+            free (there);
+            continue;
+        }
+        free (change->now);
+        change->now = there;
+        informed = options.node;
+    }
+    change->informed = differ ? informed : 0;
+    free (members);
+    return true;
 }
 
 static int begin (struct change *change)
@@ -166,7 +212,7 @@ static int rekey (struct change *change)
 {
     uint8_t before[32] = {0};
     bool over = false;
-    if (!look (change))
+    if (!look_for_newest (change))
         return cli_failed (change->cli, maitre_error (change->client));
     const struct node_keys *row = row_of (change);
     if (row != NULL && row->has_key)
@@ -261,7 +307,7 @@ static bool signs_everywhere (const struct change *change)
 
 static int rotate (struct change *change)
 {
-    if (!look (change))
+    if (!look_for_newest (change))
         return cli_failed (change->cli, maitre_error (change->client));
     bool ends = change->request.word == KEY_WORD_END_SECRET;
     change->request.has_secret = !ends;
