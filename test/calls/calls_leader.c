@@ -233,7 +233,11 @@ static void send_news (struct calls_shard *shard, uint32_t to)
     uint64_t heard = 0, index = 0;
     uint32_t rows = 0;
     while (txn_news (&shard->config, &shard->state, to, &place, &index, &rows, &world->step_arena, &what)) {
-        if (!read_reply (world, ask_txn (world, what), &txn_follow_reply_type, &answer))
+        struct services_reply reply = ask_txn (world, what);
+        if (strcmp (reply.reason, "UPGRADE_PENDING") == 0 &&
+            services_rules (&world->shards[to].rows) < services_rules (&shard->rows))
+            break; /* the leader sends it again until the other shard has been upgraded too (node/shard/shard_txn.c) */
+        if (!read_reply (world, reply, &txn_follow_reply_type, &answer))
             calls_fail ("a shard refuses news of a booking", &what.about);
         if (answer.news_count > 0) {
             (void) ask_txn (
