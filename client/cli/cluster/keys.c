@@ -86,11 +86,14 @@ static bool look_for_newest (struct change *change)
     for (size_t i = 0; i < members->nodes_count; i++) {
         struct keyring_reply *there = NULL;
         options.node = (uint32_t) members->nodes[i].node;
+        if (is_forbidden (&change->now->keyring, options.node)) {
+            differ = true; /* and it must not be shown the caller's token */
+            continue;
+        }
         if (cli_ask (change->client, METHOD_NUMBER_CLUSTER_KEYRING, &request, &options, (void **) &there) != MAITRE_OK)
             continue;
-        bool forbidden = is_forbidden (&there->keyring, options.node);
-        differ = differ || forbidden || there->keyring.number != change->now->keyring.number;
-        if (forbidden || there->keyring.number < change->now->keyring.number) {
+        differ = differ || there->keyring.number != change->now->keyring.number;
+        if (there->keyring.number < change->now->keyring.number || is_forbidden (&there->keyring, options.node)) {
             free (there);
             continue;
         }
