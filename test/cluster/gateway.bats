@@ -4,6 +4,7 @@ load helpers
 
 setup_file() {
   cluster_new 3 --gateway --faults || return 1
+  npm_tools "$BIN" 3>&- || return 1 # gateway/contract.mjs checks every response against openapi.json
   eval "$(cluster env)"
   # A second gateway, where there would be a node 99 for /metrics.
   export MAITRE_URL BIN SECOND_PORT=$((PORT + 399)) SITE_DIR="$BATS_FILE_TMPDIR/site"
@@ -23,6 +24,10 @@ mjs() { node --test --test-reporter=tap "$BATS_TEST_DIRNAME/gateway/$1.mjs" 3>&-
 
 @test "as a server: keys, cookies, other sites, sizes, slow clients, files" {
   mjs http
+}
+
+@test "a response that differs from openapi.json is noticed" {
+  mjs description
 }
 
 # The packages of test/npm, kept in the build folder.
@@ -56,7 +61,7 @@ need_tools() {
 
 @test "other services verify access tokens by a public library" {
   need_tools
-  cp "$BATS_TEST_DIRNAME/gateway/jwt.mjs" "$BATS_TEST_DIRNAME/gateway/door.mjs" "$tools/"
+  cp "$BATS_TEST_DIRNAME"/gateway/{jwt,door,contract}.mjs "$tools/"
   node --test --test-reporter=tap "$tools/jwt.mjs" 3>&-
 }
 

@@ -2,7 +2,12 @@
 # maitre-worker on a real node, against services that the test runs on loopback: switched off, slow, wrong; workers that are killed.
 load helpers
 
-setup_file() { cluster_new 1; }
+setup_file() {
+  cluster_new 1 --gateway || return 1 # for openapi.json, which describes the webhooks
+  npm_tools "$BIN" 3>&- || return 1
+  eval "$(cluster env)"
+  export MAITRE_URL
+}
 teardown_file() { cluster_end; }
 teardown() { show_logs; }
 

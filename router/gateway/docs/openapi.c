@@ -55,7 +55,9 @@ static json_t *plain_schema (const struct codec_field *field, const struct web_f
         schema = json_pack ("{s:s}", "type", "string");
         if (field->kind == CODEC_TEXT && field->min > 0)
             add (schema, "minLength", json_integer (1));
-        add (schema, "maxLength", json_integer ((json_int_t) field->max));
+        /* Bytes that are not text are written as "hex:" and two digits for each. */
+        add (schema, "maxLength",
+            json_integer ((json_int_t) (field->kind == CODEC_TEXT ? field->max : strlen ("hex:") + 2 * field->max)));
         return schema;
     case CODEC_ID:
         return json_pack ("{s:s, s:s}", "type", "string", "pattern", "^[0-9a-f]{32}$");
@@ -221,10 +223,20 @@ static json_t *result_schema (const struct web_route *route)
     json_t *schema = openapi_field (field, &route->reply->fields[index]);
     if (!field->array)
         return schema;
-    return json_pack ("{s:s, s:{s:o, s:{s:s, s:s}}, s:[s]}", "type", "object", "properties", route->result, schema,
-        "page_token", "type", "string", "description",
-        "The token of the next page; absent on the last page. The Link header has the full URL.", "required",
-        route->result);
+    /* A list stays inside its reply, beside the reply's other fields. */
+    json_decref (schema);
+    schema = map_schema (route->reply);
+    json_t *token = json_object_get (json_object_get (schema, "properties"), "page_token");
+    add (token, "description",
+        json_string ("The token of the next page; absent on the last page. The Link header has the full URL."));
+    json_t *required = json_pack ("[s]", route->result);
+    for (uint32_t i = 0; i < route->reply->codec->field_count; i++) {
+        const struct web_field *web = &route->reply->fields[i];
+        if (i != index && is_required (&route->reply->codec->fields[i], web) && strcmp (web->name, "page_token") != 0)
+            json_array_append_new (required, json_string (web->name));
+    }
+    add (schema, "required", required);
+    return schema;
 }
 
 static json_t *operation (const struct web_route *route)
@@ -249,11 +261,7 @@ static json_t *operation (const struct web_route *route)
             json_pack ("{s:b, s:{s:{s:O}}}", "required", json_object_get (schema, "required") != NULL, "content",
                 "application/json", "schema", schema));
     json_decref (schema);
-    json_t *responses = json_pack ("{s:{s:s, s:{s:{s:o}}}}", route->made != NULL ? "201" : "200", "description",
-        route->made != NULL ? "Created." : "Success.", "content", "application/json", "schema", result_schema (route));
-    add (responses, "4XX", json_pack ("{s:s}", "$ref", "#/components/responses/Problem"));
-    add (responses, "5XX", json_pack ("{s:s}", "$ref", "#/components/responses/Problem"));
-    add (operation, "responses", responses);
+    responses_add (operation, route, result_schema (route));
     examples_add (route->name, operation);
     return operation;
 }
@@ -342,10 +350,11 @@ json_t *openapi_document (void)
         add_schemas (schemas, route->reply, route->result[0] == '\0');
     }
     add (paths, "/v1/session", json_loads (session, 0, NULL));
-    return json_pack ("{s:s, s:{s:s, s:s, s:s}, s:[{s:s}], s:[{}, {s:[]}], s:o, s:o}", "openapi", "3.1.0", "info",
-        "title", "maitred", "version", "1", "description",
+    json_t *document = json_pack ("{s:s, s:{s:s, s:s, s:s}, s:[{s:s}], s:[{}, {s:[]}], s:o, s:o}", "openapi", "3.1.0",
+        "info", "title", "maitred", "version", "1", "description",
         "Bookings and orders: nothing is sold twice, and nothing acknowledged is lost.", "servers", "url", "/",
         "security", "bearer", "paths", paths, "components", parts);
+    return responses_complete (document);
 }
 
 void openapi_answer (struct exchange *exchange)

@@ -15,6 +15,11 @@ json_t *openapi_document (void);
 /* JSON Schema of one field. */
 json_t *openapi_field (const struct codec_field *field, const struct web_field *web);
 
+/* responses.c: adds the route's responses to its operation. Takes over the schema of a successful response. */
+void responses_add (json_t *operation, const struct web_route *route, json_t *schema);
+/* Adds the shared responses and headers, the CSV routes and the webhooks, and returns the document. */
+json_t *responses_complete (json_t *document);
+
 /* examples.c: writes an example into each parameter and the body of an operation, where the route has one. */
 void examples_add (const char *route, json_t *operation);
 

@@ -16,6 +16,8 @@ static void write_number (uint64_t number, char out[WHEN_TEXT_SIZE])
 
 void when_write (uint64_t time_ms, char out[WHEN_TEXT_SIZE])
 {
+    if (time_ms == UINT64_MAX) /* never */
+        time_ms = LAST_S * 1000;
     if (time_ms / 1000 > LAST_S) {
         write_number (time_ms, out);
         return;

@@ -2,6 +2,9 @@
 // @ts-check
 import assert from "node:assert/strict";
 import { randomUUID } from "node:crypto";
+import { checkEveryFetch } from "./contract.mjs";
+
+checkEveryFetch ();
 
 export const url = process.env.MAITRE_URL ?? "";
 export const admin = process.env.MAITRE_TOKEN ?? "";

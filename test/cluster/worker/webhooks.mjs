@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { createHmac } from "node:crypto";
 import { test } from "node:test";
+import { checkWebhook } from "../gateway/contract.mjs";
 import { ask, beside, provider, random, service, until, worker } from "./rig.mjs";
 
 /** @type {{headers: any, body: any}[]} */
@@ -13,6 +14,7 @@ const receiver = await service (({ headers, body }, response) => {
   const mac = createHmac ("sha256", key).update (`${headers["webhook-id"]}.${headers["webhook-timestamp"]}.${body}`).digest ("base64");
   assert.equal (headers["webhook-signature"], `v1,${mac}`);
   assert.ok (Math.abs (Date.now () / 1000 - Number (headers["webhook-timestamp"])) < 300);
+  checkWebhook (headers, body);
   told.push ({ headers, body: JSON.parse (body) });
   response.writeHead (failures-- > 0 ? 503 : 204).end ();
 });
