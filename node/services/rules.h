@@ -73,6 +73,7 @@
  *   - the customer that a request names is not a booking, a provider or another thing: ids_check_customer
  *   - pay.Enter opens no wallet for a booking, an offer or another thing (pay_account.c)
  *   - a desk that made a reservation has only its own part once other providers are in it (reserve_part.c)
+ *   - across shards it has the whole only while that is a hold; replies to a desk have its own total and fee (reserve_common.c)
  *   - a provider that has left a reservation still takes its fee; a desk pays no other provider's bill (pay_about.c)
  *   - a move needs prepayment only for providers to whose items it adds something (reserve_pay.c)
  *   - TOO_SHORT names the minimum (sale.c); NOT_PAID says how to pay for a move (reserve_pay.c)

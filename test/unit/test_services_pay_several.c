@@ -243,6 +243,22 @@ static void test_services_pay_several__the_desk_that_made_it_has_only_its_part (
     assert_true (left.items_count == 1 && id_equal (&left.items[0].offer, &stage) && !left.has_fee_minor);
 }
 
+static void test_services_pay_several__a_desk_hears_only_its_own_total_and_fee (void **state)
+{
+    (void) state;
+    struct id booking = room_booked_by (&boss);
+    struct reserve_item items[] = {world_item (&room, 7, 1, 1), world_item (&stage, 8, 1, 1)};
+    struct reserve_reply reply;
+    add_band (&booking);
+    assert_int_equal (world_move (w, &ann, &booking, items, 2), STATUS_OK);
+    world_reply (w, &reserve_reply_type, &reply);
+    assert_true (reply.total_minor > PRICE && reply.fee_minor == 300);
+    assert_int_equal (world_move (w, &boss, &booking, items, 1), STATUS_OK);
+    world_reply (w, &reserve_reply_type, &reply);
+    assert_int_equal (reply.total_minor, PRICE);
+    assert_false (reply.has_fee_minor);
+}
+
 static void test_services_pay_several__an_agency_keeps_what_it_made (void **state)
 {
     (void) state;
@@ -307,6 +323,7 @@ int main (void)
 {
     const struct CMUnitTest tests[] = {
         TEST (the_desk_that_made_it_has_only_its_part),
+        TEST (a_desk_hears_only_its_own_total_and_fee),
         TEST (an_agency_keeps_what_it_made),
         TEST (the_maker_sees_no_money_of_a_provider_that_left),
         TEST (a_move_prepays_only_where_it_adds),

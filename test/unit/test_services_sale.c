@@ -225,7 +225,7 @@ static void test_services_sale__the_maker_leaves_what_the_customer_added_in_anot
     assert_int_equal (taken (o, &music), 1);
 }
 
-static void test_services_sale__a_desk_of_two_shards_keeps_what_it_made (void **state)
+static void test_services_sale__a_desk_of_two_shards_cancels_each_part_where_it_is (void **state)
 {
     (void) state;
     struct put_offer_request far = rooms (o, (struct policy){0});
@@ -246,7 +246,12 @@ static void test_services_sale__a_desk_of_two_shards_keeps_what_it_made (void **
     assert_int_equal (world_resolve (w, METHOD_NUMBER_RESERVE_CONFIRM, &desk, &request.reservation), STATUS_OK);
     assert_int_equal (world_resolve (w, METHOD_NUMBER_RESERVE_CANCEL, &desk, &request.reservation), STATUS_OK);
     tell (w, o);
+    assert_int_equal (taken (w, &hall), 0);
+    assert_int_equal (taken (o, &music), 1); /* this shard cannot know whether the clerk still works there */
+    assert_int_equal (world_resolve (o, METHOD_NUMBER_RESERVE_CANCEL, &desk, &ask.about), STATUS_OK);
+    tell (o, w);
     assert_int_equal (taken (o, &music), 0);
+    assert_int_equal (world_reservation (w, &request.reservation).state, RESERVE_STATE_CANCELLED);
 }
 
 /* ---- requests */
@@ -533,7 +538,7 @@ int main (void)
         TEST (test_services_sale__a_user_without_a_role_moves_to_nothing_new),
         TEST (test_services_sale__a_desk_books_only_its_own_offers_for_others),
         TEST (test_services_sale__the_maker_leaves_what_the_customer_added_in_another_shard),
-        TEST (test_services_sale__a_desk_of_two_shards_keeps_what_it_made),
+        TEST (test_services_sale__a_desk_of_two_shards_cancels_each_part_where_it_is),
         TEST (test_services_sale__a_request_does_not_outlast_a_hold),
         TEST (test_services_sale__newer_ids_do_not_hide_a_hold),
         TEST (test_services_sale__guests_share_half_of_each_night),

@@ -250,6 +250,24 @@ void reserve_answer (struct service_call *call, const struct reservation *reserv
     reserve_answer_hold (call, reservation, false);
 }
 
+/* A desk learns from a write what reserve.Get would show it: its own total and fee, not those of other providers. The
+ * caller of Create or Confirm has just acted on the whole. */
+static void answer_own_share (
+    struct service_call *call, const struct reservation *reservation, struct reserve_reply *reply)
+{
+    uint32_t method = call->method->number;
+    if (call->rules < RULES_3 || method == METHOD_NUMBER_RESERVE_CREATE || method == METHOD_NUMBER_RESERVE_CONFIRM)
+        return;
+    struct reserve_part part = reserve_part (call, reservation, RIGHT_BOOKINGS);
+    if (part.whole)
+        return;
+    struct reservation shown = *reservation;
+    reserve_show_part (call, &shown, &part);
+    reply->total_minor = shown.total_minor;
+    reply->has_fee_minor = shown.has_fee_minor;
+    reply->fee_minor = shown.fee_minor;
+}
+
 void reserve_answer_hold (struct service_call *call, const struct reservation *reservation, bool cut)
 {
     struct reserve_reply reply = {
@@ -272,6 +290,7 @@ void reserve_answer_hold (struct service_call *call, const struct reservation *r
         .has_reference = call->rules >= RULES_2,
         .reference = reserve_reference (call, &reservation->reservation),
     };
+    answer_own_share (call, reservation, &reply);
     reply.has_cursor = events_behind (call, &reply.cursor);
     if (reply.has_place)
         reply.place = waiting_place (call, reservation);

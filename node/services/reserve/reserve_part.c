@@ -38,12 +38,15 @@ static bool others_may_have_moved (const struct reservation *reservation)
 }
 
 /* Whether the caller books for every provider that has an item or a fee in it. Memberships in other shards cannot be
- * read here: they were checked when the maker booked those items, so they count until somebody else changes the items. */
+ * read here, and may have ended. They were checked when the maker took those items, which is trusted only while it is
+ * a hold that nobody else has moved. Afterwards the maker reaches each part by its own id, where its shard decides. */
 static bool books_for_all (struct service_call *call, const struct reservation *reservation)
 {
     bool unknown = reservation->has_parts || reservation->has_withdrawn;
     if (rights_is_machine (call))
         return true;
+    if (reservation->has_parts && reservation->stage != RESERVE_STAGE_HELD)
+        return false;
     for (size_t i = 0; i < reservation->items_count; i++)
         if (!reserve_has_right (call, &reservation->items[i], 1, RIGHT_FOR_OTHERS))
             return false;
