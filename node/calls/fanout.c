@@ -84,6 +84,7 @@ static void finish (struct calls *calls, struct fanout *fanout)
 {
     struct core *core = calls->core;
     const struct codec_type *type = fanout->method->reply;
+    fanout_sync_finish (fanout);
     set_token (type, fanout->reply, bytes_of (fanout->next_token, fanout->next_token_len));
     for (uint32_t i = 0; i < type->field_count; i++) {
         if (type->fields[i].array && type->fields[i].optional)
@@ -335,6 +336,7 @@ void fanout_start (struct calls *calls, struct call *call, struct bytes body)
     uint64_t size = get_size (type, fanout->request);
     fanout->remaining = size == 0 ? PAGE_SIZE_DEFAULT : size > PAGE_SIZE_MAX ? PAGE_SIZE_MAX : (uint32_t) size;
     fanout->token = get_token (type, fanout->request);
+    fanout_sync_open (fanout);
     uint32_t first = 1;
     if (fanout->token.len > 0 &&
         (services_page_shard (fanout->token, &first) != STATUS_OK || first < 1 || first > calls->core->config.shards)) {

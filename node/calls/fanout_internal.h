@@ -6,6 +6,7 @@
 #include "node/calls/calls.h"
 
 #define FANOUT_WINDOW 8
+#define FANOUT_SYNC_BYTES 8
 
 struct part {
     uint64_t token; /* of the call that asks; 0: answered */
@@ -37,9 +38,11 @@ struct fanout {
     struct part parts[FANOUT_WINDOW];
     struct merged *merged;
     uint8_t *reply; /* the growing reply struct */
-    uint8_t next_token[SERVICES_PAGE_TOKEN_BYTES_MAX];
+    uint8_t next_token[SERVICES_PAGE_TOKEN_BYTES_MAX + FANOUT_SYNC_BYTES];
     size_t next_token_len;
-    bool queued; /* in calls->fanouts */
+    bool syncs;         /* the request has changed_since: fanout_sync.c */
+    uint64_t synced_ms; /* the earliest next_changed_since of the parts so far */
+    bool queued;        /* in calls->fanouts */
     struct fanout *next_queued;
     /* A part's refusal becomes the list's; kept until the pump is at the top again. */
     struct route_answer failure;
@@ -104,6 +107,11 @@ static inline size_t items_count (const struct codec_type *type, const void *val
     }
     return count;
 }
+
+/* fanout_sync.c: after the client's token is read, for each merged part, and before the next token is written */
+void fanout_sync_open (struct fanout *fanout);
+void fanout_sync_merge (struct fanout *fanout, const void *part);
+void fanout_sync_finish (struct fanout *fanout);
 
 /* fanout_merge.c */
 enum merge { MERGE_NEXT, MERGE_AGAIN, MERGE_FULL, MERGE_FAILED };

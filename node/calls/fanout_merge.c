@@ -84,6 +84,7 @@ enum merge fanout_merge (struct fanout *fanout, struct part *part)
     if (!append (fanout, value))
         return MERGE_FAILED;
     fanout->remaining -= (uint32_t) count;
+    fanout_sync_merge (fanout, value);
     struct bytes token = get_token (type, value);
     if (token.len > 0 && token.len <= sizeof fanout->next_token) {
         memcpy (fanout->next_token, token.data, token.len);

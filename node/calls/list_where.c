@@ -30,6 +30,9 @@ void list_where (
         *where = (struct list_where){.kind = LIST_AT_PROVIDER, .id = *provider};
         return;
     }
+    const bool *everybody = value_of (method, request, "all_providers", &field);
+    if (everybody != NULL && *everybody)
+        return;
     const bool *mine = value_of (method, request, "mine", &field);
     where->own = field == NULL || (mine != NULL && *mine);
     for (size_t i = 0; i < sizeof people / sizeof *people; i++) {

@@ -54,6 +54,9 @@
  *   - a reservation keeps its cancellation terms, a move does not reduce the fee, and each item's fee is at most its own price;
  *     only the desk gives back what is past: reserve_terms.h
  *   - adjoining items are one stay; a change by the desk makes cancelling neither late sooner nor dearer (reserve_terms.h)
+ *   - an early check-out frees the rest of the stay; a change of rooms does not delay a check-in (reserve_attend.c)
+ *   - the desk cancels or shortens a no-show, undoes its steps and reinstates (reserve_stage.c, reserve_reinstate.c)
+ *   - reservations are indexed by their days and their last change; a timer entry indexes older ones (reserve_lookup.h)
  *   - confirming a part of a hold does not pass its note to another provider (reserve_resolve.c)
  *   - orders, moves and confirmed parts of holds pass all rules of their offers (sale.h)
  *   - requests and moved holds last no longer than their offers hold (hold.h); approval waits for prepayment

@@ -191,12 +191,12 @@ static enum task_end write_and_send (struct run *run, const struct reader *reade
 
 /* ---- the three kinds */
 
-/* What he asked for was approved, by the last one who was asked, and nothing has happened since. */
+/* The request was approved by the last provider, or the cancellation was taken back, and nothing has happened since. */
 static bool was_approved (const struct maitred_reservation *reservation)
 {
     const struct maitred_reserve_event *last = &reservation->history[reservation->history_count - 1];
     return reservation->history_count > 1 && last->stage == MAITRED_RESERVE_STAGE_CONFIRMED &&
-           last[-1].stage == MAITRED_RESERVE_STAGE_REQUESTED;
+           (last[-1].stage == MAITRED_RESERVE_STAGE_REQUESTED || last[-1].stage == MAITRED_RESERVE_STAGE_CANCELLED);
 }
 
 static enum task_end tell_reservation (struct run *run, const struct maitred_task *task, enum mail_news news)

@@ -10,8 +10,9 @@ static const struct codec_enum_value log_kind_values[] = {
     {"drop_messages", 6},
     {"told", 7},
     {"followed", 8},
+    {"index_reservations", 10},
 };
-const struct codec_enum log_kind_enum = {"log_kind", log_kind_values, 8};
+const struct codec_enum log_kind_enum = {"log_kind", log_kind_values, 9};
 
 static const struct codec_field actor_fields[] = {
     {.name = "principal", .key = 1, .kind = CODEC_ID,
@@ -40,9 +41,9 @@ const struct codec_type actor_type = {
 
 static const struct codec_field log_entry_fields[] = {
     {.name = "kind", .key = 1, .kind = CODEC_ENUM,
-     .expected = "must be one of command, expire, drop_records, raise, drop_events, drop_messages, told, followed",
+     .expected = "must be one of command, expire, drop_records, raise, drop_events, drop_messages, told, followed, index_reservations",
      .offset = offsetof (struct log_entry, kind), .element_size = sizeof (uint64_t),
-     .min = 1, .max = 8, .enumeration = &log_kind_enum},
+     .min = 1, .max = 10, .enumeration = &log_kind_enum},
     {.name = "time_ms", .key = 2, .kind = CODEC_UINT,
      .expected = "must be an unsigned integer",
      .offset = offsetof (struct log_entry, time_ms), .element_size = sizeof (uint64_t),

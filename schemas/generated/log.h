@@ -15,6 +15,7 @@ enum log_kind {
     LOG_KIND_DROP_MESSAGES = 6,
     LOG_KIND_TOLD = 7,
     LOG_KIND_FOLLOWED = 8,
+    LOG_KIND_INDEX_RESERVATIONS = 10,
 };
 extern const struct codec_enum log_kind_enum;
 
@@ -41,7 +42,7 @@ struct log_entry {
     bool has_prepared;
     struct bytes prepared; /* made before the log: a password hash, the verdict on one, or txn-votes */
     bool has_cut;
-    uint64_t cut; /* expire, drop_records, drop_events, drop_messages: what leaves, up to and including; told: the last event; followed: shard << 48 | index */
+    uint64_t cut; /* expire, drop_records, drop_events, drop_messages: what leaves, up to and including; told: the last event; followed: shard << 48 | index; index_reservations: 0 */
     bool has_rules;
     uint64_t rules; /* raise: the number of rules in force from the next entry on */
     bool has_from;

@@ -188,6 +188,8 @@ struct maitred_reservation_part {
     uint64_t version; /* the last known version of the part's own reservation; default: new. 0: after a */
     const enum maitred_reserve_stage *stages; /* optional; the stage of each item, if any differs from the stage of the whole reservation */
     size_t stages_count;
+    const struct maitred_reserve_item *freed; /* optional; as in a reservation */
+    size_t freed_count;
 };
 
 /* The share of a reservation's fee that goes to one recipient. */
@@ -257,6 +259,12 @@ struct maitred_reservation {
     size_t wanted_count;
     const struct maitred_reserve_terms *terms; /* optional; stored only: of each offer that had any. Absent in older records: the offers' present terms apply, and the next move stores them */
     size_t terms_count;
+    const struct maitred_reserve_item *freed; /* optional; the nights, hours or slots of its items that an early check-out put on sale again. They are still part of the price */
+    size_t freed_count;
+    bool has_changed_ms;
+    uint64_t changed_ms; /* when it last changed. It is stored only if that was after the last event of its history */
+    const struct maitred_reservation_fee *move_fees; /* optional; stored only, while it is cancelled: the fees from before the cancellation */
+    size_t move_fees_count;
 };
 
 #define MAITRED_ORDER_STATE_PLACED ((enum maitre_order_state) 1)
@@ -1220,12 +1228,20 @@ struct maitred_reserve_list_request {
     uint32_t page_size;
     struct maitre_bytes page_token; /* optional */
     enum maitred_reserve_stage stage; /* optional */
-    enum maitred_reserve_guests guests; /* optional; only confirmed bookings that arrive, stay or leave on `day` */
+    enum maitred_reserve_guests guests; /* optional; only confirmed bookings that arrive, stay or leave on `day`, or from `first_day` to `last_day` */
     bool has_day;
-    uint32_t day; /* default: today, in the provider's time zone */
+    uint32_t day; /* only reservations that include this day. Default with `guests`: today, in the provider's time zone */
     const char *find; /* optional; a booking reference, or part of the guest's name or of the note */
     const struct maitre_bytes *after; /* optional; cursors of the caller's recent writes: a list of the caller's own data then queries only their shards and those known to hold such data */
     size_t after_count;
+    bool has_first_day;
+    uint32_t first_day; /* with `provider`: only reservations that end on this day or later */
+    bool has_last_day;
+    uint32_t last_day; /* with `provider`: only reservations that begin on this day or earlier */
+    bool has_changed_since;
+    uint64_t changed_since; /* only reservations that were made or changed at this time or later */
+    bool has_all_providers;
+    bool all_providers; /* list the reservations of all providers, each once. For operators and API keys for all providers */
 };
 
 struct maitred_reserve_list_reply {
@@ -1233,6 +1249,10 @@ struct maitred_reserve_list_reply {
     size_t reservations_count;
     struct maitre_bytes page_token; /* optional */
     struct maitre_bytes cursor; /* optional; for a list of the caller's own data: pass it as `after`, and the next list queries only the relevant shards */
+    bool has_next_changed_since;
+    uint64_t next_changed_since; /* on the last page of a list with `changed_since`: pass it as `changed_since` next time, and no change is missed */
+    const struct maitre_id *removed; /* optional; with `provider` and `changed_since`: reservations that no longer have an item of this provider */
+    size_t removed_count;
 };
 
 struct maitred_reserve_prolong_request {
@@ -2213,8 +2233,9 @@ MAITRE_FIELDS maitred_reservation_part_fields[] = {
     {12, sizeof (uint64_t), offsetof (struct maitred_reservation_part, fee_minor), offsetof (struct maitred_reservation_part, has_fee_minor), NULL},
     {13, sizeof (uint64_t), offsetof (struct maitred_reservation_part, version), offsetof (struct maitred_reservation_part, has_version), NULL},
     {14, sizeof (enum maitred_reserve_stage), offsetof (struct maitred_reservation_part, stages), offsetof (struct maitred_reservation_part, stages_count), NULL},
+    {75, sizeof (struct maitred_reserve_item), offsetof (struct maitred_reservation_part, freed), offsetof (struct maitred_reservation_part, freed_count), &maitred_reserve_item_layout},
 };
-MAITRE_LAYOUT maitred_reservation_part_layout = {sizeof (struct maitred_reservation_part), 14, maitred_reservation_part_fields};
+MAITRE_LAYOUT maitred_reservation_part_layout = {sizeof (struct maitred_reservation_part), 15, maitred_reservation_part_fields};
 MAITRE_FIELDS maitred_reservation_fee_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_reservation_fee, to), MAITRE_ALONE, NULL},
     {2, sizeof (uint64_t), offsetof (struct maitred_reservation_fee, fee_minor), MAITRE_ALONE, NULL},
@@ -2260,8 +2281,11 @@ MAITRE_FIELDS maitred_reservation_fields[] = {
     {53, sizeof (struct maitred_reservation_fee), offsetof (struct maitred_reservation, fees), offsetof (struct maitred_reservation, fees_count), &maitred_reservation_fee_layout},
     {54, sizeof (struct maitred_reserve_item), offsetof (struct maitred_reservation, wanted), offsetof (struct maitred_reservation, wanted_count), &maitred_reserve_item_layout},
     {55, sizeof (struct maitred_reserve_terms), offsetof (struct maitred_reservation, terms), offsetof (struct maitred_reservation, terms_count), &maitred_reserve_terms_layout},
+    {75, sizeof (struct maitred_reserve_item), offsetof (struct maitred_reservation, freed), offsetof (struct maitred_reservation, freed_count), &maitred_reserve_item_layout},
+    {76, sizeof (uint64_t), offsetof (struct maitred_reservation, changed_ms), offsetof (struct maitred_reservation, has_changed_ms), NULL},
+    {77, sizeof (struct maitred_reservation_fee), offsetof (struct maitred_reservation, move_fees), offsetof (struct maitred_reservation, move_fees_count), &maitred_reservation_fee_layout},
 };
-MAITRE_LAYOUT maitred_reservation_layout = {sizeof (struct maitred_reservation), 30, maitred_reservation_fields};
+MAITRE_LAYOUT maitred_reservation_layout = {sizeof (struct maitred_reservation), 33, maitred_reservation_fields};
 MAITRE_FIELDS maitred_order_line_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_order_line, offer), MAITRE_ALONE, NULL},
     {2, sizeof (uint32_t), offsetof (struct maitred_order_line, quantity), MAITRE_ALONE, NULL},
@@ -2966,14 +2990,20 @@ MAITRE_FIELDS maitred_reserve_list_request_fields[] = {
     {8, sizeof (uint32_t), offsetof (struct maitred_reserve_list_request, day), offsetof (struct maitred_reserve_list_request, has_day), NULL},
     {9, sizeof (const char *), offsetof (struct maitred_reserve_list_request, find), MAITRE_ALONE, NULL},
     {40, sizeof (struct maitre_bytes), offsetof (struct maitred_reserve_list_request, after), offsetof (struct maitred_reserve_list_request, after_count), NULL},
+    {75, sizeof (uint32_t), offsetof (struct maitred_reserve_list_request, first_day), offsetof (struct maitred_reserve_list_request, has_first_day), NULL},
+    {76, sizeof (uint32_t), offsetof (struct maitred_reserve_list_request, last_day), offsetof (struct maitred_reserve_list_request, has_last_day), NULL},
+    {77, sizeof (uint64_t), offsetof (struct maitred_reserve_list_request, changed_since), offsetof (struct maitred_reserve_list_request, has_changed_since), NULL},
+    {78, sizeof (bool), offsetof (struct maitred_reserve_list_request, all_providers), offsetof (struct maitred_reserve_list_request, has_all_providers), NULL},
 };
-MAITRE_LAYOUT maitred_reserve_list_request_layout = {sizeof (struct maitred_reserve_list_request), 10, maitred_reserve_list_request_fields};
+MAITRE_LAYOUT maitred_reserve_list_request_layout = {sizeof (struct maitred_reserve_list_request), 14, maitred_reserve_list_request_fields};
 MAITRE_FIELDS maitred_reserve_list_reply_fields[] = {
     {1, sizeof (struct maitred_reservation), offsetof (struct maitred_reserve_list_reply, reservations), offsetof (struct maitred_reserve_list_reply, reservations_count), &maitred_reservation_layout},
     {2, sizeof (struct maitre_bytes), offsetof (struct maitred_reserve_list_reply, page_token), MAITRE_ALONE, NULL},
     {40, sizeof (struct maitre_bytes), offsetof (struct maitred_reserve_list_reply, cursor), MAITRE_ALONE, NULL},
+    {75, sizeof (uint64_t), offsetof (struct maitred_reserve_list_reply, next_changed_since), offsetof (struct maitred_reserve_list_reply, has_next_changed_since), NULL},
+    {76, sizeof (struct maitre_id), offsetof (struct maitred_reserve_list_reply, removed), offsetof (struct maitred_reserve_list_reply, removed_count), NULL},
 };
-MAITRE_LAYOUT maitred_reserve_list_reply_layout = {sizeof (struct maitred_reserve_list_reply), 3, maitred_reserve_list_reply_fields};
+MAITRE_LAYOUT maitred_reserve_list_reply_layout = {sizeof (struct maitred_reserve_list_reply), 5, maitred_reserve_list_reply_fields};
 MAITRE_FIELDS maitred_reserve_prolong_request_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_reserve_prolong_request, reservation), MAITRE_ALONE, NULL},
     {2, sizeof (uint32_t), offsetof (struct maitred_reserve_prolong_request, hold_ttl_ms), MAITRE_ALONE, NULL},
@@ -3893,10 +3923,11 @@ MAITRED_CALL (maitred_reserve_move, "reserve.Move", maitred_reserve_move_request
  * who: the customer, who made it for him, the desk of a provider in it, operators; touches: reads the reservation; of a desk its own items */
 MAITRED_CALL (maitred_reserve_get, "reserve.Get", maitred_reserve_get_request, maitred_reserve_get_reply)
 
-/* Lists the caller's reservations, or a provider's.
+/* Lists the caller's reservations, a provider's, or those of all providers.
  * who: users their own, the provider's desk its own, operators and API keys any customer's; touches: reads reservations */
 MAITRED_CALL (maitred_reserve_list, "reserve.List", maitred_reserve_list_request, maitred_reserve_list_reply)
 MAITRED_LIST (maitred_reservations, "reserve.List", 1, maitred_reserve_list_request, maitred_reserve_list_reply, struct maitred_reservation)
+MAITRED_LIST (maitred_removed, "reserve.List", 76, maitred_reserve_list_request, maitred_reserve_list_reply, struct maitre_id)
 
 /* Extends a hold, to at most twice the offer's hold time.
  * who: the customer, who made it for him, the desk of its only provider, operators; touches: the hold */
@@ -3910,7 +3941,7 @@ MAITRED_CALL (maitred_reserve_decide, "reserve.Decide", maitred_reserve_decide_r
  * who: the desk of a provider in it, operators; touches: the stage of that provider's items */
 MAITRED_CALL (maitred_reserve_check_in, "reserve.CheckIn", maitred_reserve_attend_request, maitred_reserve_reply)
 
-/* Checks a guest out, which completes the booking.
+/* Checks a guest out, which completes the booking. Remaining nights go on sale again, and the price stays the same.
  * who: the desk of a provider in it, operators; touches: the stage of that provider's items */
 MAITRED_CALL (maitred_reserve_check_out, "reserve.CheckOut", maitred_reserve_attend_request, maitred_reserve_reply)
 
@@ -4102,6 +4133,14 @@ MAITRED_CALL (maitred_pay_enter, "pay.Enter", maitred_pay_enter_request, maitred
 
 /* who: the nodes; touches: the wallet of who pays */
 MAITRED_CALL (maitred_pay_draw, "pay.Draw", maitred_pay_draw_request, maitred_pay_draw_reply)
+
+/* Undoes the last check-in, check-out or no-show. For the provider's front desk.
+ * who: the desk of a provider in it, operators; touches: the stage of that provider's items, the stock that a check-out freed */
+MAITRED_CALL (maitred_reserve_undo, "reserve.Undo", maitred_reserve_attend_request, maitred_reserve_reply)
+
+/* Restores a cancelled booking at its old price and without the cancellation fee, if its items are still available. For the provider.
+ * who: the desk of all providers in it, operators; touches: a cancelled reservation, its fee, the stock of its offers */
+MAITRED_CALL (maitred_reserve_reinstate, "reserve.Reinstate", maitred_reserve_attend_request, maitred_reserve_reply)
 
 /* Why the last call that waited was refused, as far as its node said: more than maitre_error ()->refusal has room for.
  * In a callback give its reply, else NULL. On OK free () *refusal. NOT_FOUND: nothing was said. */

@@ -371,6 +371,12 @@ const struct method methods[METHOD_COUNT] = {
     {.name = "pay.Draw", .number = 219, .class = METHOD_WRITE,
      .request = &pay_draw_request_type, .reply = &pay_draw_reply_type,
      .route = ROUTE_ID, .route_path = "wallet", .route_steps_count = 1, .route_steps = {0}, .rules = 2},
+    {.name = "reserve.Undo", .number = 232, .class = METHOD_WRITE,
+     .request = &reserve_attend_request_type, .reply = &reserve_reply_type,
+     .route = ROUTE_ID, .route_path = "reservation", .route_steps_count = 1, .route_steps = {0}, .rules = 3},
+    {.name = "reserve.Reinstate", .number = 233, .class = METHOD_WRITE,
+     .request = &reserve_attend_request_type, .reply = &reserve_reply_type,
+     .route = ROUTE_ID, .route_path = "reservation", .route_steps_count = 1, .route_steps = {0}, .rules = 3},
 };
 
 /* Ascending names. */
@@ -487,7 +493,9 @@ static const uint16_t by_name[METHOD_COUNT] = {
     41, /* reserve.Move */
     48, /* reserve.NoShow */
     44, /* reserve.Prolong */
+    124, /* reserve.Reinstate */
     39, /* reserve.Release */
+    123, /* reserve.Undo */
     60, /* txn.Follow */
     62, /* txn.Look */
     59, /* txn.Prepare */
@@ -625,6 +633,8 @@ static const uint16_t by_number[METHOD_NUMBER_MAX + 1] = {
     [217] = 121,
     [218] = 122,
     [219] = 123,
+    [232] = 124,
+    [233] = 125,
 };
 
 const struct method *method_by_name (struct bytes name)

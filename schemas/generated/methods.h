@@ -144,12 +144,14 @@ enum method_number {
     METHOD_NUMBER_PAY_STATEMENT = 217,
     METHOD_NUMBER_PAY_ENTER = 218,
     METHOD_NUMBER_PAY_DRAW = 219,
+    METHOD_NUMBER_RESERVE_UNDO = 232,
+    METHOD_NUMBER_RESERVE_REINSTATE = 233,
 };
 
-#define METHOD_NUMBER_MAX 219
+#define METHOD_NUMBER_MAX 233
 
 /* Every method, ascending numbers. */
-#define METHOD_COUNT 123
+#define METHOD_COUNT 125
 extern const struct method methods[METHOD_COUNT];
 
 /* The method of that name ("reserve.Create", exact case), or NULL. */

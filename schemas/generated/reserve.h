@@ -156,6 +156,9 @@ struct reservation_part {
     bool has_stages;
     uint64_t *stages; /* 1..16; enum reserve_stage; the stage of each item, if any differs from the stage of the whole reservation */
     size_t stages_count;
+    bool has_freed;
+    struct reserve_item *freed; /* 1..16; as in a reservation */
+    size_t freed_count;
 };
 #define RESERVATION_PART_ITEMS_COUNT_MAX 16
 #define RESERVATION_PART_PRICES_MINOR_COUNT_MAX 16
@@ -163,14 +166,16 @@ struct reservation_part {
 #define RESERVATION_PART_PROVIDERS_COUNT_MAX 16
 #define RESERVATION_PART_LATE_COUNT_MAX 33
 #define RESERVATION_PART_STAGES_COUNT_MAX 16
-#define RESERVATION_PART_ENCODED_MAX 3319
+#define RESERVATION_PART_FREED_COUNT_MAX 16
+#define RESERVATION_PART_ENCODED_MAX 3978
 #define RESERVATION_PART_ARENA_MAX (UINT64_C (0) \
     + 16 * sizeof (struct reserve_item) + ARENA_ALIGNMENT \
     + 16 * sizeof (uint64_t) + ARENA_ALIGNMENT \
     + 32 * sizeof (struct reserve_rate) + ARENA_ALIGNMENT \
     + 16 * sizeof (struct id) + ARENA_ALIGNMENT \
     + 33 * sizeof (struct reserve_late) + ARENA_ALIGNMENT \
-    + 16 * sizeof (uint64_t) + ARENA_ALIGNMENT)
+    + 16 * sizeof (uint64_t) + ARENA_ALIGNMENT \
+    + 16 * sizeof (struct reserve_item) + ARENA_ALIGNMENT)
 extern const struct codec_type reservation_part_type;
 
 struct reservation {
@@ -233,6 +238,14 @@ struct reservation {
     bool has_terms;
     struct reserve_terms *terms; /* 0..16; stored only: of each offer that had any. Absent in older records: the offers' present terms apply, and the next move stores them */
     size_t terms_count;
+    bool has_freed;
+    struct reserve_item *freed; /* 1..16; the nights, hours or slots of its items that an early check-out put on sale again. They are still part of the price */
+    size_t freed_count;
+    bool has_changed_ms;
+    uint64_t changed_ms; /* when it last changed. It is stored only if that was after the last event of its history */
+    bool has_move_fees;
+    struct reservation_fee *move_fees; /* 1..32; stored only, while it is cancelled: the fees from before the cancellation */
+    size_t move_fees_count;
 };
 #define RESERVATION_ITEMS_COUNT_MAX 16
 #define RESERVATION_HISTORY_COUNT_MAX 16
@@ -244,7 +257,9 @@ struct reservation {
 #define RESERVATION_FEES_COUNT_MAX 32
 #define RESERVATION_WANTED_COUNT_MAX 16
 #define RESERVATION_TERMS_COUNT_MAX 16
-#define RESERVATION_ENCODED_MAX 38074
+#define RESERVATION_FREED_COUNT_MAX 16
+#define RESERVATION_MOVE_FEES_COUNT_MAX 32
+#define RESERVATION_ENCODED_MAX 44289
 #define RESERVATION_ARENA_MAX (UINT64_C (0) \
     + 16 * sizeof (struct reserve_item) + ARENA_ALIGNMENT \
     + 16 * sizeof (struct reserve_event) + ARENA_ALIGNMENT \
@@ -256,7 +271,9 @@ struct reservation {
     + 7 * RESERVATION_PART_ARENA_MAX \
     + 32 * sizeof (struct reservation_fee) + ARENA_ALIGNMENT \
     + 16 * sizeof (struct reserve_item) + ARENA_ALIGNMENT \
-    + 16 * sizeof (struct reserve_terms) + ARENA_ALIGNMENT)
+    + 16 * sizeof (struct reserve_terms) + ARENA_ALIGNMENT \
+    + 16 * sizeof (struct reserve_item) + ARENA_ALIGNMENT \
+    + 32 * sizeof (struct reservation_fee) + ARENA_ALIGNMENT)
 extern const struct codec_type reservation_type;
 
 struct reserve_create_request {
@@ -395,7 +412,7 @@ extern const struct codec_type reserve_get_request_type;
 struct reserve_get_reply {
     struct reservation reservation;
 };
-#define RESERVE_GET_REPLY_ENCODED_MAX 38076
+#define RESERVE_GET_REPLY_ENCODED_MAX 44291
 #define RESERVE_GET_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1 * RESERVATION_ARENA_MAX)
 extern const struct codec_type reserve_get_reply_type;
@@ -433,17 +450,25 @@ struct reserve_list_request {
     bool has_stage;
     uint64_t stage; /* enum reserve_stage */
     bool has_guests;
-    uint64_t guests; /* enum reserve_guests; only confirmed bookings that arrive, stay or leave on `day` */
+    uint64_t guests; /* enum reserve_guests; only confirmed bookings that arrive, stay or leave on `day`, or from `first_day` to `last_day` */
     bool has_day;
-    uint64_t day; /* default: today, in the provider's time zone */
+    uint64_t day; /* only reservations that include this day. Default with `guests`: today, in the provider's time zone */
     bool has_find;
     struct bytes find; /* a booking reference, or part of the guest's name or of the note */
     bool has_after;
     struct bytes *after; /* 1..16; cursors of the caller's recent writes: a list of the caller's own data then queries only their shards and those known to hold such data */
     size_t after_count;
+    bool has_first_day;
+    uint64_t first_day; /* with `provider`: only reservations that end on this day or later */
+    bool has_last_day;
+    uint64_t last_day; /* with `provider`: only reservations that begin on this day or earlier */
+    bool has_changed_since;
+    uint64_t changed_since; /* only reservations that were made or changed at this time or later */
+    bool has_all_providers;
+    bool all_providers; /* list the reservations of all providers, each once. For operators and API keys for all providers */
 };
 #define RESERVE_LIST_REQUEST_AFTER_COUNT_MAX 16
-#define RESERVE_LIST_REQUEST_ENCODED_MAX 1839
+#define RESERVE_LIST_REQUEST_ENCODED_MAX 1867
 #define RESERVE_LIST_REQUEST_ARENA_MAX (UINT64_C (0) \
     + 16 * sizeof (struct bytes) + ARENA_ALIGNMENT)
 extern const struct codec_type reserve_list_request_type;
@@ -455,12 +480,19 @@ struct reserve_list_reply {
     struct bytes page_token;
     bool has_cursor;
     struct bytes cursor; /* for a list of the caller's own data: pass it as `after`, and the next list queries only the relevant shards */
+    bool has_next_changed_since;
+    uint64_t next_changed_since; /* on the last page of a list with `changed_since`: pass it as `changed_since` next time, and no change is missed */
+    bool has_removed;
+    struct id *removed; /* 1..1000; with `provider` and `changed_since`: reservations that no longer have an item of this provider */
+    size_t removed_count;
 };
 #define RESERVE_LIST_REPLY_RESERVATIONS_COUNT_MAX 1000
-#define RESERVE_LIST_REPLY_ENCODED_MAX 38074677
+#define RESERVE_LIST_REPLY_REMOVED_COUNT_MAX 1000
+#define RESERVE_LIST_REPLY_ENCODED_MAX 44306693
 #define RESERVE_LIST_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1000 * sizeof (struct reservation) + ARENA_ALIGNMENT \
-    + 1000 * RESERVATION_ARENA_MAX)
+    + 1000 * RESERVATION_ARENA_MAX \
+    + 1000 * sizeof (struct id) + ARENA_ALIGNMENT)
 extern const struct codec_type reserve_list_reply_type;
 
 #endif

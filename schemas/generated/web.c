@@ -1419,6 +1419,7 @@ static const struct web_field reservation_part_fields[] = {
     {.name = "fee_minor", .doc = "during a move: the fee for the items that it gives up late", .form = WEB_PLAIN},
     {.name = "version", .doc = "the last known version of the part's own reservation; default: new. 0: after a", .form = WEB_PLAIN},
     {.name = "stages", .doc = "the stage of each item, if any differs from the stage of the whole reservation", .form = WEB_PLAIN},
+    {.name = "freed", .doc = "as in a reservation", .form = WEB_PLAIN, .type = &reserve_item_web},
 };
 static const struct web_type reservation_part_web = {&reservation_part_type, reservation_part_fields, "The part of a reservation that is in another shard, as it was when it was booked. In that shard it is a separate reservation, which its providers see."};
 
@@ -1469,6 +1470,9 @@ static const struct web_field reservation_fields[] = {
     {.name = "fees", .doc = "stored only: the recipients of the fee. The remainder goes to the first item's provider", .form = WEB_PLAIN, .type = &reservation_fee_web},
     {.name = "wanted", .doc = "stored only, while it waits: the items of other shards", .form = WEB_PLAIN, .type = &reserve_item_web},
     {.name = "terms", .doc = "stored only: of each offer that had any. Absent in older records: the offers' present terms apply, and the next move stores them", .form = WEB_PLAIN, .type = &reserve_terms_web},
+    {.name = "freed", .doc = "the nights, hours or slots of its items that an early check-out put on sale again. They are still part of the price", .form = WEB_PLAIN, .type = &reserve_item_web},
+    {.name = "changed_at", .doc = "when it last changed. It is stored only if that was after the last event of its history", .form = WEB_TIME},
+    {.name = "move_fees", .doc = "stored only, while it is cancelled: the fees from before the cancellation", .form = WEB_PLAIN, .type = &reservation_fee_web},
 };
 static const struct web_type reservation_web = {&reservation_type, reservation_fields, ""};
 
@@ -1526,10 +1530,14 @@ static const struct web_field reserve_list_request_fields[] = {
     {.name = "page_size", .doc = "", .form = WEB_PLAIN},
     {.name = "page_token", .doc = "", .form = WEB_TOKEN},
     {.name = "stage", .doc = "", .form = WEB_PLAIN},
-    {.name = "guests", .doc = "only confirmed bookings that arrive, stay or leave on `day`", .form = WEB_PLAIN},
-    {.name = "day", .doc = "default: today, in the provider's time zone", .form = WEB_DAY},
+    {.name = "guests", .doc = "only confirmed bookings that arrive, stay or leave on `day`, or from `first_day` to `last_day`", .form = WEB_PLAIN},
+    {.name = "day", .doc = "only reservations that include this day. Default with `guests`: today, in the provider's time zone", .form = WEB_DAY},
     {.name = "find", .doc = "a booking reference, or part of the guest's name or of the note", .form = WEB_PLAIN},
     {.name = "after", .doc = "cursors of the caller's recent writes: a list of the caller's own data then queries only their shards and those known to hold such data", .form = WEB_TOKEN},
+    {.name = "first_day", .doc = "with `provider`: only reservations that end on this day or later", .form = WEB_DAY},
+    {.name = "last_day", .doc = "with `provider`: only reservations that begin on this day or earlier", .form = WEB_DAY},
+    {.name = "changed_since", .doc = "only reservations that were made or changed at this time or later", .form = WEB_TIME},
+    {.name = "all_providers", .doc = "list the reservations of all providers, each once. For operators and API keys for all providers", .form = WEB_PLAIN},
 };
 static const struct web_type reserve_list_request_web = {&reserve_list_request_type, reserve_list_request_fields, ""};
 
@@ -1537,6 +1545,8 @@ static const struct web_field reserve_list_reply_fields[] = {
     {.name = "reservations", .doc = "", .form = WEB_PLAIN, .type = &reservation_web},
     {.name = "page_token", .doc = "", .form = WEB_TOKEN},
     {.name = "cursor", .doc = "for a list of the caller's own data: pass it as `after`, and the next list queries only the relevant shards", .form = WEB_TOKEN},
+    {.name = "next_changed_since", .doc = "on the last page of a list with `changed_since`: pass it as `changed_since` next time, and no change is missed", .form = WEB_TIME},
+    {.name = "removed", .doc = "with `provider` and `changed_since`: reservations that no longer have an item of this provider", .form = WEB_PLAIN},
 };
 static const struct web_type reserve_list_reply_web = {&reserve_list_reply_type, reserve_list_reply_fields, ""};
 
@@ -1998,7 +2008,7 @@ const struct web_route web_routes[WEB_ROUTE_COUNT] = {
      .made = "reservation", .beside = "items.offer",
      .result = ""},
     {.name = "list_reservations", .verb = "GET", .path = "/v1/reservations",
-     .doc = "Lists the caller's reservations, or a provider's.",
+     .doc = "Lists the caller's reservations, a provider's, or those of all providers.",
      .method = METHOD_NUMBER_RESERVE_LIST, .request = &reserve_list_request_web, .reply = &reserve_list_reply_web,
      .result = "reservations"},
     {.name = "get_reservation", .verb = "GET", .path = "/v1/reservations/{id}",
@@ -2034,8 +2044,16 @@ const struct web_route web_routes[WEB_ROUTE_COUNT] = {
      .method = METHOD_NUMBER_RESERVE_CHECK_IN, .request = &reserve_attend_request_web, .reply = &reserve_reply_web,
      .result = ""},
     {.name = "check_out_reservation", .verb = "POST", .path = "/v1/reservations/{id}/check-out",
-     .doc = "Checks a guest out, which completes the booking.",
+     .doc = "Checks a guest out, which completes the booking. Remaining nights go on sale again, and the price stays the same.",
      .method = METHOD_NUMBER_RESERVE_CHECK_OUT, .request = &reserve_attend_request_web, .reply = &reserve_reply_web,
+     .result = ""},
+    {.name = "undo_reservation", .verb = "POST", .path = "/v1/reservations/{id}/undo",
+     .doc = "Undoes the last check-in, check-out or no-show. For the provider's front desk.",
+     .method = METHOD_NUMBER_RESERVE_UNDO, .request = &reserve_attend_request_web, .reply = &reserve_reply_web,
+     .result = ""},
+    {.name = "reinstate_reservation", .verb = "POST", .path = "/v1/reservations/{id}/reinstate",
+     .doc = "Restores a cancelled booking at its old price and without the cancellation fee, if its items are still available. For the provider.",
+     .method = METHOD_NUMBER_RESERVE_REINSTATE, .request = &reserve_attend_request_web, .reply = &reserve_reply_web,
      .result = ""},
     {.name = "no_show_reservation", .verb = "POST", .path = "/v1/reservations/{id}/no-show",
      .doc = "Marks a guest as a no-show. The booking is kept, and a guest who arrives later can still be checked in.",

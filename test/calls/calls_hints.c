@@ -42,6 +42,8 @@ unsigned calls_hint_presence (const struct codec_field *field)
         return 8;
     if (calls_name_in (field->name, "customer customer_limit approval prepaid least_buckets opening currency prices"))
         return 18;
+    if (calls_name_in (field->name, "first_day last_day all_providers"))
+        return 8;
     if (calls_name_in (field->name, "policy bucket_kind login"))
         return 90;
     return calls_name_in (field->name, "guests count bucket session") ? 65 : 35;
@@ -107,7 +109,7 @@ static uint64_t likely_number (struct calls_draw *draw, const struct codec_field
         return durations_ms[calls_below (world, CALLS_COUNT (durations_ms))];
     if (ends_with (name, "_ms") && field->max == UINT64_MAX)
         return world->now_ms + durations_ms[calls_below (world, CALLS_COUNT (durations_ms))];
-    if (calls_name_in (name, "day"))
+    if (calls_name_in (name, "day first_day last_day"))
         return world->now_ms / CALLS_DAY_MS + calls_below (world, 3);
     if (calls_name_in (name, "to_minute within_m tax_rate roles days"))
         return field->min + calls_below (world, field->max - field->min + 1);

@@ -48,6 +48,10 @@ says() {
   says "*no bookings*" reserve list --guests leaving
   ref=$(maitre reserve list --find finn | awk '/Cara/ {print $NF}')
   says "completed: $(day 0)*" reserve check-out "${ref:0:3} $(tr '[:upper:]' '[:lower:]' <<<"${ref:3}")"
+  says "*$(day 1) *3 of 3*" avail check "Double:$(day 1)"
+  says "completed: *on sale again: $(day 0), 2 nights*" reserve get "Cara Finn"
+  says "checked_in: $(day 0)*" reserve undo "Cara Finn"
+  says "*checked_in*Cara Finn*" reserve list --first-day "$(day 1)" --last-day "$(day 3)" --changed-since "$(day -1)"
   says "requested until *: $(day 4), 1 night*" reserve create "Double:$(day 4)" --for "Dan Hale" --mode request
   says "*$(day 4)*requested*Dan Hale*" reserve list --stage requested
   says "waiting: $(day 4)*number 1 in the waiting list*" reserve create "Double:$(day 4):1:3" --for "Eve Lund" --mode waitlist

@@ -31,6 +31,7 @@ guide() {
   same 2 "$(grep -c '^confirmed: 28 Dec.*Ann Daly' said)" "booked and looked up"
   same 1 "$(grep -c '^confirmed: 29 Dec.*Ann Daly' said)" "moved"
   same 2 "$(grep -cE '^confirmed: .*(Ben Okri|Cara Lee)' said)" "the hold and the request"
+  same 2 "$(grep -c '^confirmed: 11 Jan.*Dev Rao' said)" "booked and reinstated"
   matches '*,cancelled,Ann Daly,*' "$(maitre reserve list --provider Anchor --csv | tr '\n' ' ')"
 }
 
@@ -114,6 +115,38 @@ guide() {
   same "" "$(jq -r '.[].reason // empty' said)" "refusals"
   same "user guest" "$(jq -r '[.[].kind // empty] | join(" ")' said)" "callers"
   same "held confirmed confirmed cancelled" "$(jq -r '[.[-1].events[].reservation_stage] | join(" ")' said)"
+}
+
+@test "router/gateway/sync.md: a nightly sync has every booking once, and then every change" {
+  block router/gateway/sync.md "A nightly sync" python >sync.py
+  [ "$(wc -l <sync.py)" -lt 40 ]
+  sed -i 's/^query\["changed_since"\].*/&; query["page_size"] = 2/' sync.py # so that it pages
+  eval "$(cluster env)"
+  local name inn both single
+  for name in Inn Annex Barn Camp; do
+    maitre catalog put-provider hotel "Sync$name" --group "sync-${name/Annex/Inn}" >/dev/null
+    maitre catalog put-offer "Sync$name" room Bed --price "GBP 10.00" --bucket-kind night --capacity 9 \
+      --first-bucket 2030-01-01 --last-bucket 2030-12-31 >/dev/null
+  done
+  book() { maitre reserve create "${@/%//Bed:2030-06-01}" --json | jq -r .reservation; }
+  inn=$(maitre catalog get SyncInn --json | jq -r .provider.provider)
+  both=$(book SyncInn SyncAnnex SyncBarn SyncCamp) single=$(book SyncInn)
+  book SyncBarn SyncInn >/dev/null
+  book SyncCamp >/dev/null
+  beds() { jq '[.bookings[].items[] | select(.from == "2030-06-01")] | length' bookings.json; }
+  python3 sync.py 3>&-
+  same 8 "$(beds)" "beds in the first copy"
+  mkdir own
+  (cd own && python3 ../sync.py "$inn" 3>&- && same true "$(jq --arg id "$both" '.bookings | has($id)' bookings.json)")
+
+  maitre reserve cancel "$single" >/dev/null
+  maitre reserve move "$both" SyncAnnex/Bed:2030-06-01 >/dev/null
+  python3 sync.py 3>&-
+  same 5 "$(beds)" "beds in the second copy"
+  same cancelled "$(jq -r --arg id "$single" '.bookings[$id].state' bookings.json)"
+  cd own
+  python3 ../sync.py "$inn" 3>&-
+  same "cancelled null" "$(jq -r --arg a "$single" --arg b "$both" '"\(.bookings[$a].state) \(.bookings[$b])"' bookings.json)"
 }
 
 @test "client/cli.md and node/access.md: a script takes a payment, and an API key becomes a member" {

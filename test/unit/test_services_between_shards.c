@@ -104,6 +104,72 @@ static void test_services_between_shards__a_part_that_ended_drops_its_prepared_m
     assert_int_equal (taken_at (o, &music, 1) + taken_at (o, &music, 2), 0);
 }
 
+static size_t count_changed (struct world *world)
+{
+    struct principal admin = world_admin ();
+    struct reserve_list_request request = {.has_all_providers = true, .all_providers = true, .has_changed_since = true};
+    struct reserve_list_reply reply;
+    assert_int_equal (world_read (world, METHOD_NUMBER_RESERVE_LIST, &admin, &request), STATUS_OK);
+    world_reply (world, &reserve_list_reply_type, &reply);
+    return reply.reservations_count;
+}
+
+static void test_services_between_shards__a_sync_has_the_booking_once (void **state)
+{
+    (void) state;
+    struct id part;
+    (void) make (RESERVE_MODE_BOOK, &part);
+    tell (w, o);
+    assert_int_equal (count_changed (w), 1);
+    assert_int_equal (count_changed (o), 0);
+}
+
+static void test_services_between_shards__the_whole_follows_a_check_out_and_its_undoing (void **state)
+{
+    (void) state;
+    struct principal admin = world_admin ();
+    struct id provider = id_make (o->now_ms, o->hash, 2001); /* the first id that `sell` made there */
+    struct put_offer_request offer = world_offer_request (o, &provider);
+    uint64_t today = o->now_ms / 86400000;
+    offer.has_bucket_kind = true;
+    offer.bucket_kind = BUCKET_KIND_NIGHT;
+    offer.last_bucket = today + 10;
+    struct reserve_item items[2] = {{.offer = hall, .first = 1}, world_item (&offer.offer, today, 3, 1)};
+    struct reserve_create_request request = {
+        .reservation = world_id (w), .mode = RESERVE_MODE_BOOK, .items = items, .items_count = 2};
+    struct id room = world_put_offer (o, &offer), request_id = world_id (w);
+    struct txn_ask ask = prepare (&request, &request_id, 1);
+    assert_int_equal (deliver (o, &ask), STATUS_OK);
+    assert_int_equal (
+        world_call_as (w, METHOD_NUMBER_RESERVE_CREATE, &alice, &request_id, &request, vote ()), STATUS_OK);
+    tell (w, o);
+    struct reserve_attend_request part = {.reservation = ask.about};
+    assert_int_equal (world_call (o, METHOD_NUMBER_RESERVE_CHECK_IN, &admin, &part), STATUS_OK);
+    assert_int_equal (world_call (o, METHOD_NUMBER_RESERVE_CHECK_OUT, &admin, &part), STATUS_OK);
+    tell (o, w);
+    assert_int_equal (taken_at (o, &room, today + 1), 0);
+    assert_int_equal (world_reservation (w, &request.reservation).freed_count, 1);
+    assert_int_equal (world_call (o, METHOD_NUMBER_RESERVE_UNDO, &admin, &part), STATUS_OK);
+    assert_int_equal (world_call (o, METHOD_NUMBER_RESERVE_UNDO, &admin, &part), STATUS_OK);
+    tell (o, w);
+    assert_int_equal (taken_at (o, &room, today + 1), 1);
+    assert_int_equal (world_reservation (w, &request.reservation).freed_count, 0);
+    assert_int_equal (world_resolve (w, METHOD_NUMBER_RESERVE_CANCEL, &alice, &request.reservation), STATUS_OK);
+}
+
+static void test_services_between_shards__a_cancellation_is_final (void **state)
+{
+    (void) state;
+    struct principal admin = world_admin ();
+    struct reserve_attend_request part = {0}, whole = {.reservation = make (RESERVE_MODE_BOOK, &part.reservation)};
+    tell (w, o);
+    assert_int_equal (world_resolve (w, METHOD_NUMBER_RESERVE_CANCEL, &alice, &whole.reservation), STATUS_OK);
+    tell (w, o);
+    assert_refused (
+        world_call (w, METHOD_NUMBER_RESERVE_REINSTATE, &admin, &whole), STATUS_FAILED_PRECONDITION, "SEVERAL_SHARDS");
+    assert_int_equal (world_call (o, METHOD_NUMBER_RESERVE_REINSTATE, &admin, &part), STATUS_FAILED_PRECONDITION);
+}
+
 #define TEST(name) cmocka_unit_test_setup_teardown (test_services_between_shards__##name, setup, teardown)
 
 int main (void)
@@ -112,6 +178,9 @@ int main (void)
         TEST (an_administrator_cannot_forge_news),
         TEST (an_administrator_cannot_draw_on_a_wallet),
         TEST (a_booking_is_nobodys_customer),
+        TEST (a_sync_has_the_booking_once),
+        TEST (the_whole_follows_a_check_out_and_its_undoing),
+        TEST (a_cancellation_is_final),
         TEST (a_part_refuses_its_offer_as_the_customer),
         TEST (a_part_that_ended_drops_its_prepared_move),
         TEST (a_list_by_day_passes_over_items_of_other_shards),

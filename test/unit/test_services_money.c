@@ -352,6 +352,20 @@ static void test_money__refund_under_way_pays_for_nothing (void **state)
     assert_int_equal (move_to (&ann, &booking, &room, 1), STATUS_OK);
 }
 
+static void test_money__what_was_refunded_is_due_again_after_reinstating (void **state)
+{
+    (void) state;
+    struct reserve_attend_request booking = {.reservation = paid_stay (2)};
+    assert_int_equal (resolve (METHOD_NUMBER_RESERVE_CANCEL, &ann, &booking.reservation), STATUS_OK);
+    assert_int_equal (world_call (w, METHOD_NUMBER_RESERVE_REINSTATE, &boss, &booking), STATUS_OK);
+    lead (); /* the refund had begun, and is completed */
+    assert_int_equal (balance (&ann.id), 2 * PRICE);
+    assert_int_equal (pay (&ann, &booking.reservation, PAY_WAY_WALLET, 0), STATUS_OK);
+    lead ();
+    assert_int_equal (balance (&ann.id), 0);
+    assert_int_equal (get (&payment).captured_minor, 2 * PRICE);
+}
+
 static void pay_at_the_desk (void)
 {
     struct id booking = world_take (w, &boss, RESERVE_MODE_BOOK, &room, 5, 1);
@@ -408,6 +422,8 @@ int main (void)
         cmocka_unit_test_setup_teardown (
             test_money__old_cash_is_refunded_from_where_it_was_entered, set_up_version_2, tear_down),
         cmocka_unit_test_setup_teardown (test_money__refund_under_way_pays_for_nothing, set_up, tear_down),
+        cmocka_unit_test_setup_teardown (
+            test_money__what_was_refunded_is_due_again_after_reinstating, set_up, tear_down),
     };
     return cmocka_run_group_tests (tests, NULL, NULL);
 }

@@ -104,6 +104,10 @@ static void print_booking (struct directory *directory, const struct reservation
     else
         snprintf (before, sizeof before, "%s: ", show_stage (reservation));
     print_line (before, text_end (&pieces));
+    for (size_t i = 0; i < reservation->freed_count; i++) {
+        show_items (text_begin (&pieces), directory, &reservation->freed[i], 1, true);
+        print_line ("  on sale again: ", text_end (&pieces));
+    }
     if (reservation->has_place)
         printf ("  number %llu in the waiting list\n", (unsigned long long) reservation->place);
     printf ("  ref %s\n", booking_reference (&reservation->reservation, digits));
@@ -306,6 +310,8 @@ bool show_bookings (struct directory *directory, const struct method *method, co
     case METHOD_NUMBER_RESERVE_CHECK_IN:
     case METHOD_NUMBER_RESERVE_CHECK_OUT:
     case METHOD_NUMBER_RESERVE_NO_SHOW:
+    case METHOD_NUMBER_RESERVE_UNDO:
+    case METHOD_NUMBER_RESERVE_REINSTATE:
         return show_written (directory, reply);
     case METHOD_NUMBER_ORDER_LIST:
         show_orders (directory, reply);

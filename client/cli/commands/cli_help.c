@@ -39,8 +39,12 @@ static void print_expected (const struct codec_field *field)
         fputs ("a date, an hour, or the number of a slot", stdout);
         return;
     }
-    if (strcmp (field->name, "day") == 0) {
+    if (json_value_is_day (field)) {
         fputs ("a date", stdout);
+        return;
+    }
+    if (strcmp (field->name, "changed_since") == 0) {
+        fputs ("a date or time in UTC, or milliseconds since 1970", stdout);
         return;
     }
     for (size_t i = 0; field->kind == CODEC_ID && i < sizeof named / sizeof *named; i++) {

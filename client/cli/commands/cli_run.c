@@ -293,7 +293,7 @@ static bool take_verb_options (struct cli *cli, const struct codec_type *type)
 /* A list that names nobody is that of MAITRE_PROVIDER. */
 static void add_provider (const struct cli *cli, const struct codec_type *type, json_t *request)
 {
-    static const char *const others[] = {"provider", "customer", "courier", "what"};
+    static const char *const others[] = {"provider", "customer", "courier", "what", "all_providers"};
     const struct codec_field *field = codec_field_by_name (type, BYTES_LITERAL ("provider"));
     for (size_t i = 0; i < sizeof others / sizeof *others; i++)
         if (json_object_get (request, others[i]) != NULL)

@@ -43,6 +43,9 @@ json_t *json_opening_word (const char *word, struct json_value_error *error);
 /* Whether the field holds the number of a bucket. */
 bool json_value_is_bucket (const struct codec_field *field);
 
+/* True for a day of a provider's calendar. */
+bool json_value_is_day (const struct codec_field *field);
+
 /* Whether the fields of this map stand beside the message's own: a time zone is one word. */
 bool json_value_is_open (const struct codec_field *field);
 

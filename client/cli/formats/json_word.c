@@ -9,6 +9,7 @@
 #include "client/cli/formats/date_show.h"
 #include "client/cli/formats/json_value.h"
 #include "schemas/generated/auth.h"
+#include "schemas/generated/common.h"
 #include "schemas/zone/zone_file.h"
 
 #define WORD_MAX 4600
@@ -55,6 +56,22 @@ static json_t *day_word (const struct codec_field *field, const char *word, stru
     return NULL;
 }
 
+bool json_value_is_day (const struct codec_field *field)
+{
+    return field->kind == CODEC_UINT && field->max == DAY_NUMBER_MAX;
+}
+
+/* A moment, in UTC unless the word has an offset. */
+static json_t *time_word (const struct codec_field *field, const char *word, struct json_value_error *error)
+{
+    struct date date;
+    enum date_verdict verdict = date_read (word, DATE_ORDER_UNKNOWN, &date);
+    if (verdict == DATE_FINE)
+        return json_integer (date_utc_ms (&date) > 0 ? date_utc_ms (&date) : 0);
+    snprintf (error->text, sizeof error->text, "%s: %.80s %s", field->name, word, date_why (verdict));
+    return NULL;
+}
+
 /* "staff,operator" as a set of bits. */
 static bool parse_roles (const char *word, json_int_t *out)
 {
@@ -79,7 +96,9 @@ static json_t *number_word (const struct codec_field *field, const char *word, s
         return json_integer (special);
     if (json_value_is_bucket (field) && word[strspn (word, "0123456789")] != '\0')
         return bucket_word (field, word, error);
-    if (strcmp (field->name, "day") == 0 && word[strspn (word, "0123456789")] != '\0')
+    if (strcmp (field->name, "changed_since") == 0 && word[strspn (word, "0123456789")] != '\0')
+        return time_word (field, word, error);
+    if (json_value_is_day (field) && word[strspn (word, "0123456789")] != '\0')
         return day_word (field, word, error);
     bool negative = field->kind == CODEC_INT && word[0] == '-';
     errno = 0;

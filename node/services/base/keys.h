@@ -79,6 +79,11 @@ enum table {
     TABLE_RECEIPT,             /* provider, number u64         receipt */
     TABLE_GOODWILL,            /* reservation, provider, currency   u64: bill.c; from RULES_3 on */
     TABLE_PAID_PART,           /* reservation, part            empty: an ended part with payments; from RULES_3 on */
+    TABLE_RESERVATION_DAYS =
+        208, /* provider, length class u8, last day u32, reservation   first day u32: reserve_lookup.h; from RULES_3 on */
+    TABLE_RESERVATION_CHANGED,  /* provider, changed u64, reservation   packed: reserve_lookup.h */
+    TABLE_RESERVATION_REMOVED,  /* provider, removed u64, reservation   empty; the provider lost its last item then */
+    TABLE_RESERVATION_BACKFILL, /* (nothing)                    the first reservation that may not be indexed yet */
 };
 
 _Static_assert(TABLE_PAID_PART < UINT8_MAX, "a tag is a byte that key_after_prefix can count up");

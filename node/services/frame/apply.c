@@ -5,6 +5,7 @@
 #include "node/services/frame/admit.h"
 #include "node/services/message/message.h"
 #include "node/services/reserve/hold.h"
+#include "node/services/reserve/reserve_lookup.h"
 #include "node/services/reserve/waiting.h"
 #include "node/services/order/order.h"
 #include "node/services/outcomes/outcomes.h"
@@ -13,12 +14,15 @@
 #include "schemas/runtime/assert.h"
 
 /* A number that this build does not know is a newer release's: nothing may be applied by guesswork. */
-static enum status apply_raise (struct service_meta *meta, uint64_t known, const struct log_entry *entry)
+static enum status apply_raise (struct service_call *call, uint64_t known, const struct log_entry *entry)
 {
+    struct service_meta *meta = call->meta;
     if (!entry->has_rules)
         return STATUS_DATA_LOSS;
     if (entry->rules > known)
         return STATUS_UNIMPLEMENTED;
+    if (meta->rules < RULES_3 && entry->rules >= RULES_3)
+        reserve_lookup_begin (call);
     if (entry->rules > meta->rules)
         meta->rules = entry->rules;
     return STATUS_OK;
@@ -68,7 +72,7 @@ static enum status apply_command (struct service_call *call, const struct log_en
 static enum status apply_housekeeping (struct service_call *call, const struct log_entry *entry)
 {
     if (!entry->has_cut || (entry->kind >= LOG_KIND_DROP_EVENTS && call->rules < RULES_2) ||
-        (entry->has_from && call->rules < RULES_3))
+        ((entry->has_from || entry->kind == LOG_KIND_INDEX_RESERVATIONS) && call->rules < RULES_3))
         return STATUS_DATA_LOSS;
     uint64_t cut_ms = entry->cut < call->time_ms ? entry->cut : call->time_ms;
     maitre_assert (cut_ms <= call->time_ms);
@@ -80,6 +84,8 @@ static enum status apply_housekeeping (struct service_call *call, const struct l
         txn_followed (call, entry->cut);
     } else if (entry->kind == LOG_KIND_DROP_EVENTS) {
         events_drop (call, entry->cut);
+    } else if (entry->kind == LOG_KIND_INDEX_RESERVATIONS) {
+        reserve_lookup_backfill (call);
     } else if (entry->kind == LOG_KIND_TOLD) {
         places_told (call, entry->cut);
     } else if (entry->kind == LOG_KIND_DROP_MESSAGES) {
@@ -127,7 +133,7 @@ enum status services_apply (const struct services_config *config, struct state *
         .screening = config->screening,
     };
     enum status status = entry.kind == LOG_KIND_COMMAND ? apply_command (&call, &entry)
-                         : entry.kind == LOG_KIND_RAISE ? apply_raise (&meta, known, &entry)
+                         : entry.kind == LOG_KIND_RAISE ? apply_raise (&call, known, &entry)
                                                         : apply_housekeeping (&call, &entry);
     if (status == STATUS_OK && (call.has_room || (entry.kind == LOG_KIND_EXPIRE && meta.rules >= RULES_2)))
         waiting_serve (&call);

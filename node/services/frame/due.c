@@ -6,9 +6,10 @@
 #include "node/services/order/order.h"
 #include "node/services/outcomes/outcomes.h"
 #include "node/services/reserve/hold.h"
+#include "node/services/reserve/reserve_lookup.h"
 
-static const uint64_t timer_kinds[] = {
-    LOG_KIND_EXPIRE, LOG_KIND_DROP_RECORDS, LOG_KIND_DROP_EVENTS, LOG_KIND_DROP_MESSAGES}; /* by priority */
+static const uint64_t timer_kinds[] = {LOG_KIND_EXPIRE, LOG_KIND_DROP_RECORDS, LOG_KIND_DROP_EVENTS,
+    LOG_KIND_DROP_MESSAGES, LOG_KIND_INDEX_RESERVATIONS}; /* by priority */
 
 #define TIMER_KINDS_COUNT (sizeof timer_kinds / sizeof *timer_kinds)
 
@@ -34,6 +35,8 @@ static uint64_t deadline_of (const struct services_config *config, struct state 
         return expire_deadline (state, meta, deferred->expire_from_ms);
     case LOG_KIND_DROP_RECORDS:
         return outcomes_deadline (config, state, meta);
+    case LOG_KIND_INDEX_RESERVATIONS:
+        return meta->rules < RULES_3 || reserve_lookup_is_complete (state) ? UINT64_MAX : 0;
     case LOG_KIND_DROP_EVENTS:
         return events_deadline (config, state, meta);
     default:
@@ -80,6 +83,8 @@ bool services_due_entry (const struct services_config *config, struct state *sta
             return true;
         }
         *entry = (struct log_entry){.kind = kind, .time_ms = time_ms, .has_cut = true};
+        if (kind == LOG_KIND_INDEX_RESERVATIONS)
+            return true;
         entry->cut = kind == LOG_KIND_DROP_RECORDS  ? outcomes_cut (config, state, &meta, time_ms)
                      : kind == LOG_KIND_DROP_EVENTS ? events_cut (config, state, &meta, time_ms)
                                                     : message_cut (config, time_ms);

@@ -23,10 +23,13 @@
  *                                           v
  *                                       COMPLETED
  *
+ * From RULES_3 on the desk can also go back. Undo leads from COMPLETED to CHECKED_IN, and from CHECKED_IN or NO_SHOW to
+ * CONFIRMED. Reinstate leads from CANCELLED to CONFIRMED. The desk may also cancel a NO_SHOW.
+ *
  * The state is a coarser view of the stage, for older clients (reserve_stage.c):
  *
  *   state HELD        HELD, REQUESTED                               the units are taken until the hold expires
- *   state CONFIRMED   CONFIRMED, CHECKED_IN, COMPLETED, NO_SHOW     the units stay taken
+ *   state CONFIRMED   CONFIRMED, CHECKED_IN, COMPLETED, NO_SHOW     the units stay taken, except `freed`
  *   state RELEASED    RELEASED, DECLINED, WAITING, LEFT             no units are taken
  *   state EXPIRED     EXPIRED                                       no units are taken
  *   state CANCELLED   CANCELLED                                     no units are taken
@@ -41,6 +44,7 @@
  *   1. A hold resolves once: every second resolution is refused with how it ended.
  *   2. Everything is checked when units are first taken, so confirming cannot fail for want of stock.
  *   3. A reservation is in the index of its customer, and of the providers of its present items, and in no other.
+ *   4. `freed` lists the ends of COMPLETED items. All items of one offer are freed from the same bucket on.
  */
 #ifndef MAITRED_NODE_SERVICES_RESERVE_RESERVE_H
 #define MAITRED_NODE_SERVICES_RESERVE_RESERVE_H
@@ -63,6 +67,8 @@ service_apply reserve_decide_apply;
 service_apply reserve_check_in_apply;
 service_apply reserve_check_out_apply;
 service_apply reserve_no_show_apply;
+service_apply reserve_undo_apply;
+service_apply reserve_reinstate_apply;
 service_apply reserve_get_read;
 service_apply reserve_guest_key_read;
 service_apply reserve_list_read;
@@ -271,12 +277,33 @@ void reserve_stages_keep (
 /* False after refusing: some of what is booked has been used, or would have been. */
 bool reserve_is_ahead (struct service_call *call, const struct reservation *booked);
 
+/* The same for a cancellation, except that the desk may cancel its no-show. */
+bool reserve_may_cancel (struct service_call *call, const struct reservation *booked);
+
 /* As reserve_refuse_state, for one of its stages. */
 void reserve_refuse_stage (struct service_call *call, const struct reservation *reservation, enum reserve_stage stage);
 
 /* False after refusing (STALE_VERSION) a caller who has read another version. */
 bool reserve_has_version (
     struct service_call *call, const struct reservation *reservation, bool has_version, uint64_t version);
+
+/* ---- what an early check-out has put on sale again: reserve_freed.c */
+
+/* The number of the item's buckets, from its first on, that the reservation still takes from the inventory. */
+uint32_t reserve_item_taken (const struct reservation *reservation, const struct reserve_item *item);
+
+/* Frees item i from that bucket on, if it lasts so long. */
+void reserve_freed_add (struct service_call *call, struct reservation *reservation, size_t i, uint64_t from);
+
+/* For a copy of `before` that has fewer or shorter items: what was freed of them stays freed. */
+void reserve_freed_keep (struct service_call *call, const struct reservation *before, struct reservation *after);
+
+/* Adds what its parts in other shards have freed, for a reply. */
+void reserve_freed_show (struct service_call *call, struct reservation *reservation);
+
+/* Adds the freed units, times sign, to the plan. False on damage. */
+bool reserve_freed_plan (
+    struct service_call *call, struct counter_plan *plan, const struct reservation *reservation, int sign);
 
 /* ---- a basket: items that someone wants to take */
 

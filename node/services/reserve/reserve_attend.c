@@ -1,5 +1,6 @@
-/* The provider's side of a stay: CheckIn, CheckOut, NoShow. Each of several providers speaks for its own items. */
+/* The provider's side of a stay: CheckIn, CheckOut, NoShow, Undo. Each of several providers speaks for its own items. */
 #include "node/services/base/rights.h"
+#include "node/services/reserve/hold.h"
 #include "node/services/reserve/reserve.h"
 #include "node/services/stock/calendar.h"
 #include "schemas/runtime/assert.h"
@@ -24,6 +25,41 @@ static bool is_early (
         return false;
     uint32_t ahead = bucket_s < ZONE_DAY_S && stage == RESERVE_STAGE_CHECKED_IN ? CHECK_IN_AHEAD_S / bucket_s : 0;
     return item->first > calendar_bucket (call, head, call->time_ms) + ahead;
+}
+
+/* The item's beginning and end in seconds. Nights count in the provider's calendar, which is near enough to tell
+ * whether an hour lies within a stay. */
+static bool span_of (struct service_call *call, const struct reserve_item *item, struct offer_head *head,
+    uint64_t *begin_s, uint64_t *end_s)
+{
+    if (!offer_head_load (call, &item->offer, head))
+        return false;
+    *begin_s = item->first * calendar_bucket_s (head);
+    *end_s = (item->first + reserve_item_count (item)) * calendar_bucket_s (head);
+    return calendar_bucket_s (head) > 0;
+}
+
+/* True when item i continues a stay at its provider that is due, as the second room does after a change of rooms. */
+static bool continues_stay (
+    struct service_call *call, const struct reservation *booked, size_t i, enum reserve_stage stage)
+{
+    struct offer_head own, head;
+    uint64_t arrival_s, begin_s, end_s;
+    if (call->rules < RULES_3 || !span_of (call, &booked->items[i], &own, &arrival_s, &end_s))
+        return false;
+    for (bool earlier = true; earlier;) {
+        earlier = false;
+        for (size_t k = 0; k < booked->items_count; k++) {
+            if (!span_of (call, &booked->items[k], &head, &begin_s, &end_s) ||
+                !id_equal (&head.provider, &own.provider) || begin_s >= arrival_s || end_s < arrival_s)
+                continue;
+            if (!is_early (call, &booked->items[k], &head, stage))
+                return true;
+            arrival_s = begin_s;
+            earlier = true;
+        }
+    }
+    return false;
 }
 
 static void refuse_early (struct service_call *call, const struct reserve_item *item)
@@ -51,7 +87,7 @@ static bool bring_on (
         last = i;
         if ((stages_before (stage) & BIT (stages[i])) == 0)
             continue;
-        if (is_early (call, &booked->items[i], &head, stage)) {
+        if (is_early (call, &booked->items[i], &head, stage) && !continues_stay (call, booked, i, stage)) {
             refuse_early (call, &booked->items[i]);
             return false;
         }
@@ -69,28 +105,61 @@ static bool bring_on (
     return brought > 0;
 }
 
-static void attend (struct service_call *call, enum reserve_stage stage)
+/* Puts what the items that are checked out now have not used on sale again: the nights from tonight on, and the hours
+ * or slots after the current one. */
+static void free_rest (struct service_call *call, struct reservation *booked, const uint64_t *stages)
+{
+    const struct reservation before = *booked;
+    for (size_t i = 0; i < booked->items_count; i++) {
+        struct offer_head head;
+        if (stages[i] == reserve_item_stage (&before, i) || !offer_head_load (call, &booked->items[i].offer, &head) ||
+            calendar_bucket_s (&head) == 0)
+            continue;
+        uint64_t now = calendar_bucket (call, &head, call->time_ms);
+        reserve_freed_add (call, booked, i, zone_on_clock (calendar_bucket_s (&head)) ? now + 1 : now);
+    }
+    struct counter_plan *plan = counter_plan_new (call, &booked->customer);
+    if (booked->freed_count > before.freed_count && reserve_freed_plan (call, plan, &before, 1) &&
+        reserve_freed_plan (call, plan, booked, -1) && !counter_plan_grows (plan))
+        counter_plan_commit (plan);
+}
+
+/* False after refusing. */
+static bool open_booked (struct service_call *call, struct reservation *booked)
 {
     const struct reserve_attend_request *request = call->request;
-    struct reservation booked;
     struct reserve_part part;
-    if (!reserve_open_part (call, &request->reservation, &booked, &part) ||
-        !reserve_has_version (call, &booked, request->has_version, request->version))
+    if (!reserve_open_part (call, &request->reservation, booked, &part) ||
+        !reserve_has_version (call, booked, request->has_version, request->version))
+        return false;
+    if (booked->state != RESERVE_STATE_CONFIRMED)
+        reserve_refuse_stage (call, booked, (enum reserve_stage) booked->stage);
+    return booked->state == RESERVE_STATE_CONFIRMED;
+}
+
+/* Stores the items' new stages, and answers with the one that the caller's items have reached. */
+static void record (struct service_call *call, struct reservation *booked, uint64_t *stages, enum reserve_stage stage)
+{
+    maitre_assert (!call->answered);
+    reserve_stages_put (booked, stages);
+    reserve_enter (call, booked, RESERVE_STATE_CONFIRMED, &call->principal.id);
+    booked->history[booked->history_count - 1].stage = stage; /* of the caller's part, whatever the others' is */
+    reserve_store (call, booked);
+    booked->stage = stage;
+    reserve_answer (call, booked);
+}
+
+static void attend (struct service_call *call, enum reserve_stage stage)
+{
+    struct reservation booked;
+    if (!open_booked (call, &booked))
         return;
-    if (booked.state != RESERVE_STATE_CONFIRMED) {
-        reserve_refuse_stage (call, &booked, (enum reserve_stage) booked.stage);
-        return;
-    }
     uint64_t *stages = service_alloc (call, booked.items_count * sizeof *stages);
     if (!bring_on (call, &booked, stage, stages))
         return;
-    maitre_assert (!call->answered);
-    reserve_stages_put (&booked, stages);
-    reserve_enter (call, &booked, RESERVE_STATE_CONFIRMED, &call->principal.id);
-    booked.history[booked.history_count - 1].stage = stage; /* of the caller's part, whatever the others' is */
-    reserve_store (call, &booked);
-    booked.stage = stage;
-    reserve_answer (call, &booked);
+    if (stage == RESERVE_STAGE_COMPLETED && call->rules >= RULES_3)
+        free_rest (call, &booked, stages);
+    record (call, &booked, stages, stage);
 }
 
 void reserve_check_in_apply (struct service_call *call)
@@ -106,4 +175,81 @@ void reserve_check_out_apply (struct service_call *call)
 void reserve_no_show_apply (struct service_call *call)
 {
     attend (call, RESERVE_STAGE_NO_SHOW);
+}
+
+/* ---- Undo */
+
+/* The stage to leave. Where the caller's items are in different ones, it is the one that was reached last. */
+static enum reserve_stage stage_to_undo (const struct reservation *booked, uint32_t own)
+{
+    enum reserve_stage found = RESERVE_STAGE_CONFIRMED;
+    size_t latest = 0;
+    for (size_t i = 0; i < booked->items_count; i++) {
+        enum reserve_stage stage = reserve_item_stage (booked, i);
+        size_t at = booked->history_count;
+        while (at > 0 && booked->history[at - 1].stage != (uint64_t) stage)
+            at--;
+        if ((own & BIT (i)) != 0 && stage != RESERVE_STAGE_CONFIRMED && at >= latest) {
+            found = stage;
+            latest = at;
+        }
+    }
+    return found;
+}
+
+/* Takes again what the check-out of these items freed. False after refusing. */
+static bool take_again (struct service_call *call, struct reservation *booked, uint32_t undone)
+{
+    const struct reservation before = *booked;
+    struct counter_shortage shortage;
+    struct offer_head head;
+    booked->has_freed = false;
+    booked->freed_count = 0;
+    for (size_t i = 0; i < booked->items_count; i++) {
+        const struct reserve_item *item = &booked->items[i];
+        if ((undone & BIT (i)) == 0)
+            reserve_freed_add (call, booked, i, item->first + reserve_item_taken (&before, item));
+        else if (!hold_open_offer (call, &item->offer, &head))
+            service_damage (call); /* offers are never deleted */
+    }
+    if (booked->freed_count == before.freed_count)
+        return !call->damaged;
+    struct counter_plan *plan = counter_plan_new (call, &booked->customer);
+    if (!reserve_freed_plan (call, plan, &before, 1) || !reserve_freed_plan (call, plan, booked, -1))
+        return false;
+    if (counter_plan_stock (plan, &shortage) != COUNTER_FITS) {
+        counter_refuse (call, &shortage, NULL);
+        return false;
+    }
+    counter_plan_commit (plan);
+    return true;
+}
+
+void reserve_undo_apply (struct service_call *call)
+{
+    struct reservation booked;
+    uint32_t own = 0, undone = 0;
+    if (!open_booked (call, &booked))
+        return;
+    for (size_t i = 0; i < booked.items_count; i++)
+        own |= reserve_has_right (call, &booked.items[i], 1, RIGHT_BOOKINGS) ? BIT (i) : 0;
+    if (own == 0) {
+        service_refuse_field (call, STATUS_PERMISSION_DENIED, "NOT_YOURS",
+            "only the provider's owner and staff, and operators can undo this; ask at the desk", "reservation");
+        return;
+    }
+    enum reserve_stage from = stage_to_undo (&booked, own);
+    if (from == RESERVE_STAGE_CONFIRMED) {
+        service_refuse_field (call, STATUS_FAILED_PRECONDITION, "NOTHING_TO_UNDO",
+            "the booking has no check-in, check-out or no-show to undo; check which booking is meant", "reservation");
+        return;
+    }
+    enum reserve_stage to = from == RESERVE_STAGE_COMPLETED ? RESERVE_STAGE_CHECKED_IN : RESERVE_STAGE_CONFIRMED;
+    uint64_t *stages = service_alloc (call, booked.items_count * sizeof *stages);
+    for (size_t i = 0; i < booked.items_count; i++) {
+        undone |= reserve_item_stage (&booked, i) == from ? own & BIT (i) : 0;
+        stages[i] = (undone & BIT (i)) != 0 ? to : reserve_item_stage (&booked, i);
+    }
+    if (take_again (call, &booked, undone))
+        record (call, &booked, stages, to);
 }

@@ -5,6 +5,7 @@
 #include "node/services/billing/billing.h"
 #include "node/services/reserve/hold.h"
 #include "node/services/reserve/reserve_limit.h"
+#include "node/services/reserve/reserve_lookup.h"
 #include "node/services/reserve/reserve_parts.h"
 #include "node/services/reserve/waiting.h"
 #include "schemas/runtime/assert.h"
@@ -102,8 +103,7 @@ void reserve_store (struct service_call *call, const struct reservation *reserva
         publish (call, reservation);
     reserve_parts_tell (call, reservation);
     reserve_limit_index (call, reservation);
-    struct key key = key_entity (TABLE_RESERVATION, &reservation->reservation);
-    service_store (call, &key, &reservation_type, reservation);
+    reserve_lookup_store (call, reservation);
     if (reservation->version > 1 && bills_exist (call, &reservation->reservation))
         follow_bills (call, reservation);
 }
@@ -204,8 +204,9 @@ static bool may_enter (const struct reservation *reservation, enum reserve_state
     case RESERVE_STATE_RELEASED: /* it waited, and gets a place or leaves */
         return reservation->stage == RESERVE_STAGE_WAITING ? state == RESERVE_STATE_HELD
                                                            : reservation->stage == RESERVE_STAGE_LEFT;
+    case RESERVE_STATE_CANCELLED: /* it is reinstated */
+        return state == RESERVE_STATE_CONFIRMED;
     case RESERVE_STATE_EXPIRED:
-    case RESERVE_STATE_CANCELLED:
         break;
     }
     return false;
@@ -311,7 +312,9 @@ bool reserve_plan_items (
             return false;
         }
         int32_t units = sign * (int32_t) reserve_item_quantity (item);
-        counter_plan_add (plan, &head, item->first, reserve_item_count (item), held ? units : 0, held ? 0 : units);
+        uint32_t count = reserve_item_taken (reservation, item);
+        if (count > 0)
+            counter_plan_add (plan, &head, item->first, count, held ? units : 0, held ? 0 : units);
     }
     return !call->damaged;
 }

@@ -1,6 +1,7 @@
 /* Whom a desk looks for in its list of reservations: by a day, or by a word.
  *
- * Room: node/services/reserve, pure; internal to the services. It looks at every row of the list, a page at a time.
+ * Room: node/services/reserve, pure; internal to the services. The indexes of reserve_lookup.h only narrow the
+ * search: this decides whether a reservation is in the list.
  */
 #ifndef MAITRED_NODE_SERVICES_RESERVE_RESERVE_FIND_H
 #define MAITRED_NODE_SERVICES_RESERVE_RESERVE_FIND_H
@@ -11,12 +12,14 @@
 
 struct reserve_find {
     const struct reserve_list_request *request;
-    uint64_t day; /* with has_guests: in the provider's calendar */
+    bool by_days;
+    uint64_t first_day, last_day; /* with by_days: in the provider's calendar, both included */
     const struct time_zone *zone;
     struct provider provider;
 };
 
-void reserve_find_open (
+/* False after refusing (BAD_FILTER, BAD_RANGE) filters that cannot be applied. */
+bool reserve_find_open (
     struct service_call *call, const struct reserve_list_request *request, struct reserve_find *find);
 
 /* Whether the row, as the caller may see it, is one of those. */

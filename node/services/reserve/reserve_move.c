@@ -63,7 +63,8 @@ void reserve_move_prepare (struct service_call *call, struct services_prepare *p
     struct reservation old;
     (void) logged_body;
     if (call->rules < RULES_2 || !reserve_load (call, &request->reservation, &old) || old.has_whole ||
-        old.state > RESERVE_STATE_CONFIRMED || old.stage != old.state ||
+        old.state > RESERVE_STATE_CONFIRMED ||
+        (old.stage != old.state && (call->rules < RULES_3 || old.state != RESERVE_STATE_CONFIRMED)) ||
         !reserve_part (call, &old, RIGHT_BOOKINGS).whole)
         return;
     if (reserve_parts_spread (call, request->items, request->items_count) ||
@@ -73,7 +74,42 @@ void reserve_move_prepare (struct service_call *call, struct services_prepare *p
     }
 }
 
-/* A request is answered first. A guest who has checked in changes his stay at the desk; what is over stays as it is. */
+static bool is_over (enum reserve_stage stage)
+{
+    return stage == RESERVE_STAGE_NO_SHOW || stage == RESERVE_STAGE_COMPLETED;
+}
+
+/* The provider's units among the items of this shard. */
+static uint64_t units_at (struct service_call *call, const struct id *provider, const struct reserve_item *items,
+    size_t count, struct reserve_item *found, size_t *found_count)
+{
+    uint64_t units = 0;
+    *found_count = 0;
+    for (size_t i = 0; i < count; i++) {
+        struct offer_head head;
+        if (!offer_head_load (call, &items[i].offer, &head) || !id_equal (&head.provider, provider))
+            continue;
+        found[(*found_count)++] = items[i];
+        units += (uint64_t) reserve_item_count (&items[i]) * reserve_item_quantity (&items[i]);
+    }
+    return units;
+}
+
+/* True when the request gives back some of what the provider of item i has in the booking, and adds nothing to it. */
+static bool shortens (struct service_call *call, const struct reservation *old, size_t i)
+{
+    const struct reserve_move_request *request = call->request;
+    struct reserve_item items[RESERVATION_ITEMS_COUNT_MAX];
+    struct offer_head head;
+    size_t count;
+    if (call->rules < RULES_3 || !offer_head_load (call, &old->items[i].offer, &head))
+        return false;
+    uint64_t had = units_at (call, &head.provider, old->items, old->items_count, items, &count);
+    uint64_t kept = units_at (call, &head.provider, request->items, request->items_count, items, &count);
+    return kept > 0 && kept < had && reserve_parts_within (old, items, count);
+}
+
+/* A request is answered first. After the check-in only the desk changes a stay, and once it is over only shortens it. */
 static bool may_move (struct service_call *call, const struct reservation *old, const struct reserve_part *part)
 {
     struct reservation mine, others;
@@ -84,8 +120,10 @@ static bool may_move (struct service_call *call, const struct reservation *old, 
     reserve_split (call, old, part, &mine, &others);
     for (size_t i = 0; i < mine.items_count; i++) {
         enum reserve_stage stage = reserve_item_stage (&mine, i);
-        if (stage == RESERVE_STAGE_HELD || stage == RESERVE_STAGE_CONFIRMED ||
-            (stage == RESERVE_STAGE_CHECKED_IN && reserve_has_right (call, &mine.items[i], 1, RIGHT_BOOKINGS)))
+        if (stage == RESERVE_STAGE_HELD || stage == RESERVE_STAGE_CONFIRMED)
+            continue;
+        if ((stage == RESERVE_STAGE_CHECKED_IN || (is_over (stage) && shortens (call, &mine, i))) &&
+            reserve_has_right (call, &mine.items[i], 1, RIGHT_BOOKINGS))
             continue;
         reserve_refuse_stage (call, &mine, stage);
         return false;
@@ -151,19 +189,20 @@ void reserve_move_apply (struct service_call *call)
     if (old.state == RESERVE_STATE_HELD &&
         !reserve_may_hold (call, &old.customer, &old.reservation, shares.items, shares.count))
         return;
+    struct reservation moved = old;
+    moved.items = (struct reserve_item *) shares.items;
+    moved.items_count = shares.count;
+    reserve_freed_keep (call, &old, &moved);
     struct counter_plan *plan = counter_plan_new (call, &old.customer);
-    if (!reserve_plan_items (call, plan, &old, -1) ||
+    if (!reserve_plan_items (call, plan, &old, -1) || !reserve_freed_plan (call, plan, &moved, -1) ||
         (old.items_count + shares.count > 0 &&
             !reserve_basket_take (call, basket, plan, (enum reserve_state) old.state, &old)))
         return;
-    struct reservation moved = old;
     if (!add_fee (call, &old, &part, &shares, &moved))
         return;
 
     maitre_assert (!call->answered);
     maitre_assert (basket->count == shares.count);
-    moved.items = (struct reserve_item *) shares.items;
-    moved.items_count = shares.count;
     reserve_bill_put (basket->bill, &moved);
     moved.currency = shares.count > 0 ? bytes_of (basket->heads[0].currency, sizeof basket->heads[0].currency)
                                       : shares.parts[0].currency;

@@ -154,6 +154,7 @@ static struct reservation pick (struct service_call *call, const struct reservat
     picked.prices_minor = prices;
     picked.prices_minor_count = picked.items_count;
     pick_terms (call, whole, &picked);
+    reserve_freed_keep (call, whole, &picked);
     if (whole->has_stages)
         reserve_stages_put (&picked, stages);
     return picked;

@@ -246,6 +246,9 @@ void reserve_parts_describe (struct service_call *call, const struct reservation
         .has_rates = part->has_rates,
         .rates = part->rates,
         .rates_count = part->rates_count,
+        .has_freed = part->has_freed,
+        .freed = part->freed,
+        .freed_count = part->freed_count,
         .total_minor = part->total_minor,
         .currency = part->currency,
         .has_version = part->version > 0,
@@ -337,6 +340,9 @@ static bool same_items (const struct reservation_part *a, const struct reservati
                reserve_item_quantity (&a->items[i]) == reserve_item_quantity (&b->items[i]);
     for (size_t i = 0; same && i < a->stages_count; i++)
         same = a->stages[i] == b->stages[i];
+    same = same && a->freed_count == b->freed_count;
+    for (size_t i = 0; same && i < a->freed_count; i++)
+        same = a->freed[i].first == b->freed[i].first;
     return same;
 }
 
@@ -435,6 +441,7 @@ void reserve_parts_show (struct service_call *call, struct reservation *reservat
     const struct reservation stored = *reservation;
     if (!reservation->has_parts)
         return;
+    reserve_freed_show (call, reservation);
     size_t count = reservation->items_count;
     struct reserve_item *items = service_alloc (call, RESERVATION_ITEMS_COUNT_MAX * sizeof *items);
     uint64_t *prices = service_alloc (call, RESERVATION_ITEMS_COUNT_MAX * sizeof *prices);

@@ -5,6 +5,7 @@
 #include "node/services/base/rights.h"
 #include "node/services/reserve/reserve_parts.h"
 #include "node/services/reserve/reserve_find.h"
+#include "node/services/reserve/reserve_lookup.h"
 #include "node/services/reserve/waiting.h"
 
 #include "schemas/runtime/assert.h"
@@ -13,6 +14,9 @@ static void show_reference (struct service_call *call, struct reservation *reser
 {
     reservation->has_reference = call->rules >= RULES_2;
     reservation->reference = reserve_reference (call, &reservation->reservation);
+    reservation->has_changed_ms = call->rules >= RULES_3;
+    reservation->changed_ms = reserve_lookup_changed_ms (reservation);
+    reservation->has_move_fees = false;
     /* What is in other shards is among the items, and not among the stages. */
     reservation->has_stages = reservation->has_stages && reservation->stages_count == reservation->items_count;
 }
@@ -70,7 +74,7 @@ static enum service_row list_row (struct service_call *call, void *argument, con
     struct reservation *row = &list->reply.reservations[list->reply.reservations_count];
     maitre_assert (list->reply.reservations_count <= list->page->limit);
     maitre_assert (list->page->limit <= RESERVE_LIST_REPLY_RESERVATIONS_COUNT_MAX);
-    if (list->reply.reservations_count == list->page->limit)
+    if (list->reply.reservations_count + list->reply.removed_count == list->page->limit)
         return SERVICE_ROW_FULL;
     size_t before = call->arena->used;
     if (!reserve_load (call, id, row)) {
@@ -103,6 +107,22 @@ static enum service_row list_row (struct service_call *call, void *argument, con
     return SERVICE_ROW_TAKEN;
 }
 
+/* A reservation that has lost the provider's last item, unless it has one again. */
+static enum service_row list_removed (struct service_call *call, void *argument, const struct id *id)
+{
+    struct listing *list = argument;
+    struct key key = key_pair (TABLE_PROVIDER_RESERVATION, &list->request->provider, id);
+    struct reservation row;
+    if (list->reply.reservations_count + list->reply.removed_count == list->page->limit)
+        return SERVICE_ROW_FULL;
+    if (service_exists (call, &key) || (list->request->has_customer && reserve_load (call, id, &row) &&
+                                           !id_equal (&row.customer, &list->request->customer)))
+        return SERVICE_ROW_SKIPPED;
+    list->reply.has_removed = true;
+    list->reply.removed[list->reply.removed_count++] = *id;
+    return SERVICE_ROW_TAKEN;
+}
+
 /* The index to walk; false after answering. */
 static bool choose_index (struct service_call *call, struct listing *list, struct key *prefix)
 {
@@ -120,6 +140,15 @@ static bool choose_index (struct service_call *call, struct listing *list, struc
             "provider");
         return false;
     }
+    if (request->all_providers && !request->has_customer) {
+        *prefix = key_table (TABLE_RESERVATION);
+        if (service_is_operator (call) || rights_is_machine (call))
+            return true;
+        service_refuse_field (call, STATUS_PERMISSION_DENIED, "NOT_YOURS",
+            "only operators and API keys for all providers list all reservations; name a provider of yours instead",
+            "all_providers");
+        return false;
+    }
     *prefix = key_entity (TABLE_CUSTOMER_RESERVATION, customer);
     if (id_equal (customer, &call->principal.id) || service_is_operator (call) || rights_is_machine (call))
         return true;
@@ -132,16 +161,52 @@ static bool choose_index (struct service_call *call, struct listing *list, struc
     return false;
 }
 
+/* Reads the page from the narrowest index that is complete, and returns the token of the next page. A list that began
+ * while older reservations were still being indexed goes on as it began: its cursor is an id. */
+static struct bytes read_page (struct service_call *call, struct listing *list, const struct key *prefix)
+{
+    const struct reserve_list_request *request = list->request;
+    const struct id *provider = request->has_provider ? &request->provider : NULL;
+    struct reserve_walk walk = {.page = list->page, .visit = list_row, .argument = list};
+    bool indexed =
+        call->rules >= RULES_3 && list->page->cursor.len != ID_SIZE && reserve_lookup_is_complete (call->state);
+    bool of_many = provider != NULL || (request->all_providers && !request->has_customer);
+    if (reserve_walk_is_at_removed (list->page))
+        walk.token = bytes_of (NULL, 0);
+    else if (indexed && provider != NULL && list->find.by_days)
+        reserve_walk_days (call, &walk, provider, list->find.first_day, list->find.last_day);
+    else if (indexed && of_many && request->has_changed_since)
+        reserve_walk_changed (call, &walk, provider, request->changed_since);
+    else
+        walk.token = service_list (call, list->page, prefix, true, list_row, list);
+    if (walk.token.len == 0 && provider != NULL && request->has_changed_since) {
+        list->reply.removed = service_alloc (call, list->page->limit * sizeof *list->reply.removed);
+        walk.visit = list_removed;
+        reserve_walk_removed (call, &walk, provider, request->changed_since);
+    }
+    return walk.token;
+}
+
+/* No later change in this shard gets an earlier time than its last entry has. A shard that was never used has none, and
+ * begins at the present time. The node that merges the shards' pages keeps the earliest of these times. */
+static uint64_t next_changed_since (struct service_call *call)
+{
+    uint64_t applied_ms = services_log_time (call->state);
+    return applied_ms > 0 ? applied_ms : call->time_ms;
+}
+
 void reserve_list_read (struct service_call *call)
 {
     struct service_page page;
     struct listing list = {.request = call->request, .page = &page};
     struct key prefix;
-    if (!service_page_open (call, &page) || !choose_index (call, &list, &prefix))
+    if (!service_page_open (call, &page) || !choose_index (call, &list, &prefix) ||
+        !reserve_find_open (call, list.request, &list.find))
         return;
-    reserve_find_open (call, list.request, &list.find);
     list.reply.reservations = service_alloc (call, page.limit * sizeof *list.reply.reservations);
-    list.reply.page_token = service_list (call, &page, &prefix, true, list_row, &list);
+    list.reply.page_token = read_page (call, &list, &prefix);
+    list.reply.has_next_changed_since = list.request->has_changed_since;
+    list.reply.next_changed_since = next_changed_since (call);
     list.reply.has_page_token = list.reply.page_token.len > 0;
     maitre_assert (list.reply.reservations_count <= page.limit);
     maitre_assert (list.reply.has_page_token == (list.reply.page_token.len > 0));

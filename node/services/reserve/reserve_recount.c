@@ -2,6 +2,7 @@
 
 #include "node/services/reserve/hold.h"
 #include "node/services/reserve/reserve_limit.h"
+#include "node/services/reserve/reserve_lookup.h"
 #include "node/services/reserve/waiting.h"
 #include "node/services/outcomes/outcomes.h"
 #include "schemas/runtime/assert.h"
@@ -30,11 +31,15 @@ static void recount_row (struct service_call *call, struct recount *recount, con
         key = key_pair (TABLE_PROVIDER_RESERVATION, &head.provider, &row.reservation);
         recount_index (recount, &key);
         uint64_t units = reserve_item_quantity (item);
-        if (held || confirmed)
-            recount_units (recount, &item->offer, item->first, reserve_item_count (item), held ? units : 0,
-                held ? 0 : units, &row.customer);
+        uint32_t taken = reserve_item_taken (&row, item);
+        if ((held || confirmed) && taken > 0)
+            recount_units (
+                recount, &item->offer, item->first, taken, held ? units : 0, held ? 0 : units, &row.customer);
+        if (taken < reserve_item_count (item) && reserve_item_stage (&row, i) != RESERVE_STAGE_COMPLETED)
+            recount_drift (recount, "a reservation has freed units without a check-out", id);
     }
     reserve_limit_recount (call, &row, recount);
+    reserve_lookup_recount (call, &row, recount);
     if (held || row.stage == RESERVE_STAGE_WAITING)
         hold_recount (call, &row, recount);
     if (row.stage == RESERVE_STAGE_WAITING && waiting_is_forgotten (call, &row))
@@ -45,6 +50,8 @@ void reserve_recount (struct service_call *call, struct recount *recount)
 {
     recount_index_table (recount, TABLE_CUSTOMER_RESERVATION);
     recount_index_table (recount, TABLE_PROVIDER_RESERVATION);
+    recount_index_table (recount, TABLE_RESERVATION_DAYS);
+    recount_index_table (recount, TABLE_RESERVATION_CHANGED);
     recount_index_table (recount, TABLE_HOLD_DUE);
     recount_index_table (recount, TABLE_COUNTER_HOLD);
     recount_index_table (recount, TABLE_COUNTER_WAITING);

@@ -259,7 +259,7 @@ void reserve_cancel_apply (struct service_call *call)
     if (!reserve_has_version (call, &reservation, request->has_version, request->version))
         return;
     reserve_split (call, &reservation, &part, &mine, &others);
-    if (!PLANTED (CANCELLED_AFTER_CHECK_IN) && !reserve_is_ahead (call, &mine))
+    if (!PLANTED (CANCELLED_AFTER_CHECK_IN) && !reserve_may_cancel (call, &mine))
         return;
     if (others.items_count > 0 || others.has_parts) {
         withdraw (call, &reservation, &mine, &others);
@@ -270,6 +270,9 @@ void reserve_cancel_apply (struct service_call *call)
     if (!leaves && !reserve_fee (call, &reservation, NULL, 0, request->has_waive_fee && request->waive_fee, &charge))
         return;
     maitre_assert (!call->answered);
+    reservation.has_move_fees = call->rules >= RULES_3 && reservation.has_fees; /* for reserve.Reinstate */
+    reservation.move_fees = reservation.fees;
+    reservation.move_fees_count = reservation.has_move_fees ? reservation.fees_count : 0;
     reserve_charge_put (call, &charge, &reservation);
     reserve_give_back (call, &reservation, RESERVE_STAGE_CANCELLED);
 }

@@ -1,6 +1,7 @@
 /* How far a reservation is, finer than its state: of the whole, and of each item where several providers are not equally far. */
 #include "node/services/reserve/reserve.h"
 #include "node/services/reserve/reserve_parts.h"
+#include "node/services/base/rights.h"
 
 #include "schemas/runtime/assert.h"
 
@@ -36,6 +37,10 @@ enum reserve_state reserve_state_of (uint64_t stage)
 void reserve_stage_follow (struct service_call *call, struct reservation *reservation)
 {
     reservation->has_stage = call->rules >= RULES_2;
+    if (reservation->state != RESERVE_STATE_CONFIRMED) {
+        reservation->has_freed = false;
+        reservation->freed_count = 0;
+    }
     if (reserve_state_of (reservation->stage) == (enum reserve_state) reservation->state)
         return;
     reservation->stage = reservation->state;
@@ -107,11 +112,15 @@ void reserve_refuse_stage (struct service_call *call, const struct reservation *
         break;
     case RESERVE_STAGE_COMPLETED:
         reason = "COMPLETED";
-        message = "the stay is over; create a new reservation";
+        message = call->rules >= RULES_3
+                      ? "the guest has checked out; the provider can shorten the stay, or undo the check-out"
+                      : "the stay is over; create a new reservation";
         break;
     case RESERVE_STAGE_NO_SHOW:
         reason = "NO_SHOW";
-        message = "the guest did not come; the provider can still check the guest in";
+        message = call->rules >= RULES_3 ? "the guest did not come; the provider can still check the guest in, shorten "
+                                           "or cancel the booking, or undo the no-show"
+                                         : "the guest did not come; the provider can still check the guest in";
         break;
     case RESERVE_STAGE_WAITING:
         reason = "WAITING";
@@ -137,6 +146,21 @@ bool reserve_is_ahead (struct service_call *call, const struct reservation *book
     for (size_t i = 0; i < booked->items_count; i++) {
         enum reserve_stage stage = reserve_item_stage (booked, i);
         if (reserve_state_of (stage) != RESERVE_STATE_CONFIRMED || stage == RESERVE_STAGE_CONFIRMED)
+            continue;
+        reserve_refuse_stage (call, booked, stage);
+        return false;
+    }
+    return reserve_parts_ahead (call, booked);
+}
+
+bool reserve_may_cancel (struct service_call *call, const struct reservation *booked)
+{
+    if (call->rules < RULES_3)
+        return reserve_is_ahead (call, booked);
+    for (size_t i = 0; i < booked->items_count; i++) {
+        enum reserve_stage stage = reserve_item_stage (booked, i);
+        if (stage == RESERVE_STAGE_CONFIRMED ||
+            (stage == RESERVE_STAGE_NO_SHOW && reserve_has_right (call, &booked->items[i], 1, RIGHT_BOOKINGS)))
             continue;
         reserve_refuse_stage (call, booked, stage);
         return false;

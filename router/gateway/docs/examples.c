@@ -85,6 +85,8 @@ static const struct {
     {"check_in_reservation", "{'id': " BOOKING "}"},
     {"check_out_reservation", "{'id': " BOOKING "}"},
     {"no_show_reservation", "{'id': " BOOKING "}"},
+    {"undo_reservation", "{'id': " BOOKING "}"},
+    {"reinstate_reservation", "{'id': " BOOKING "}"},
     {"release_reservation", "{'id': " BOOKING "}"},
     {"read_events", "{'about': " HOTEL ", 'kinds': ['reservation'], 'oldest': true, 'limit': 20}"},
     {"ask_outcome", "{'request_id': " REQUEST "}"},

@@ -158,10 +158,21 @@ const walk = [
     return { reservation };
   }],
   ["reserve.NoShow", "moa", async () => ({ reservation: await booked () })],
+  ["reserve.Undo", "moa", async () => {
+    const reservation = await booked ();
+    await good (admin, "reserve.NoShow", { reservation });
+    return { reservation };
+  }],
+  ["reserve.Reinstate", "moa", async () => {
+    const reservation = await booked ();
+    await good (admin, "reserve.Cancel", { reservation });
+    return { reservation };
+  }],
   ["reserve.Get", "cmoa", async () => ({ reservation: await booked () })],
   ["reserve.GuestKey", "oa", async () => ({ reservation: await booked () }), { fine: ["NO_RESERVATION"] }],
   ["reserve.List", users, () => ({})],
   ["reserve.List", "moa", () => ({ provider: hotel })],
+  ["reserve.List", "oa", () => ({ all_providers: true })],
   ["reserve.List", "coa", () => ({ customer: ids.c }), { sees: rows ("reservations") }],
 
   ["order.Quote", everybody, () => ({ provider: hotel, lines: [{ offer: soup, quantity: 1 }] })],

@@ -212,6 +212,18 @@ const routes = {
   },
   no_show_reservation: async () => ({ path: `/v1/reservations/${await seated ()}/no-show`, token: admin,
     wrong: { body: { version: 9 }, code: 412 }, check: (json) => assert.equal (json.stage, "no_show") }),
+  undo_reservation: async () => {
+    const id = await seated ();
+    await good ("POST", `/v1/reservations/${id}/no-show`, { token: admin });
+    return { path: `/v1/reservations/${id}/undo`, token: admin, wrong: { path: `/v1/reservations/${await seated ()}/undo`, code: 409 },
+      check: (json) => assert.equal (json.stage, "confirmed") };
+  },
+  reinstate_reservation: async () => {
+    const id = await booked ();
+    await good ("POST", `/v1/reservations/${id}/cancel`, { token: ann.token });
+    return { path: `/v1/reservations/${id}/reinstate`, token: admin, wrong: { path: `/v1/reservations/${await booked ()}/reinstate`, code: 409 },
+      check: (json) => assert.equal (json.state, "confirmed") };
+  },
   move_reservation: async () => ({ path: `/v1/reservations/${await booked ()}/move`, token: ann.token, body: { items: stay () },
     wrong: { body: { items: [{ offer: at.room, from: "2029-01-01" }] }, code: 400 } }),
 

@@ -96,6 +96,8 @@ test ("a guest asks for the suite, and the hotel says yes and lets him in", asyn
   const arriving = desk.page.getByRole ("region", { name: "Arriving" });
   await readable (desk.page);
   await arriving.getByRole ("button", { name: "Check in" }).click ();
+  await arriving.getByRole ("button", { name: "Undo" }).click ();
+  await arriving.getByRole ("button", { name: "Check in" }).click ();
   await guest.page.getByText ("checked in").first ().waitFor ();
   const reference = (await guest.page.getByText (/^Your reference: /).innerText ()).slice (-6);
   await desk.page.getByRole ("searchbox").fill (reference.toLowerCase ());

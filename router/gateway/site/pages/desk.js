@@ -1,6 +1,6 @@
 // The provider's side: arrivals and departures, orders as they come, what is offered and how much of it.
 import { newKey, readAll, write } from "../api.js";
-import { addDays, dayOf, decimal, firstTime, minorUnits, moment, span, today } from "../format.js";
+import { addDays, decimal, firstTime, minorUnits, moment, span, today } from "../format.js";
 import { ChoicesEdit } from "./choices.js";
 import { Deliveries, teamOf } from "./deliveries.js";
 import { HoursEdit } from "./hours.js";
@@ -39,27 +39,29 @@ function Kitchen ({ provider, offers }) {
 
 /** What the desk may do with a guest next. @type {Record<string, [string, string, any?][]>} */
 const attend = { requested: [["decide", "Approve", { decision: "approve" }], ["decide", "Decline", { decision: "decline" }]],
-  confirmed: [["check-in", "Check in"], ["no-show", "Did not come"]], checked_in: [["check-out", "Check out"]], no_show: [["check-in", "Came after all"]] };
+  confirmed: [["check-in", "Check in"], ["no-show", "Did not come"]], checked_in: [["check-out", "Check out"], ["undo", "Undo"]],
+  no_show: [["check-in", "Came after all"], ["undo", "Undo"]], completed: [["undo", "Undo"]] };
 
-/** @param {{ booking: any, item: any, offer: any, today: boolean, reload: () => void }} props */
-function Guest ({ booking, item, offer, today, reload }) {
+/** @param {{ booking: any, offers: Record<string, any>, today: boolean, reload: () => void }} props */
+function Guest ({ booking, offers, today, reload }) {
   const step = useAction ((options, verb, body) => write ("POST", `/v1/reservations/${booking.id}/${verb}`, body, options));
   const stage = booking.stage ?? "";
-  return html`<article class="ticket"><a href=${"#/bookings/" + booking.id}><strong>${offer.name}</strong></a><br/>${span (item, offer)}
+  return html`<article class="ticket">${booking.items.filter ((/** @type {any} */ item) => offers[item.offer]).map ((/** @type {any} */ item) => html`
+    <div><a href=${"#/bookings/" + booking.id}><strong>${offers[item.offer].name}</strong></a><br/>${span (item, offers[item.offer])}</div>`)}
     ${booking.note && html`<p class="note">${booking.note}</p>`}${stage !== "confirmed" && stage && html`<p><${Badge} state=${stage} /></p>`}
     <${Trouble} error=${step.error} />
     <div class="actions">${(today || stage === "requested" ? attend[stage] ?? [] : []).map (([verb, name, body]) => html`<${Act} action=${step}
-      class=${verb === "no-show" || body?.decision === "decline" ? "secondary outline" : ""} onClick=${async () => { await step.run (verb, body); reload (); }}>${name}</${Act}>`)}</div></article>`;
+      class=${verb === "no-show" || verb === "undo" || body?.decision === "decline" ? "secondary outline" : ""} onClick=${async () => { await step.run (verb, body); reload (); }}>${name}</${Act}>`)}</div></article>`;
 }
 
 /** @param {{ provider: any, offers: any[] }} props */
 function House ({ provider, offers }) {
   const [day, setDay] = useState (today ());
   const known = Object.fromEntries (offers.map (offer => [offer.id, { ...offer, zone: provider.zone }]));
-  const bookings = useLoad (async () => {
-    const [held, booked] = await Promise.all (["held", "confirmed"].map (state => readAll (`/v1/reservations?provider=${provider.id}&state=${state}`, "reservations")));
-    return [...held.filter (one => one.stage === "requested"), ...booked];
-  }, [provider.id], 5000, provider.id);
+  const lists = [["Asking", "stage=requested"],
+    ...["Arriving", "Staying", "Leaving"].map (name => [name, `guests=${name.toLowerCase ()}&day=${day}`])];
+  const bookings = useLoad (() => Promise.all (lists.map (([, filter]) => readAll (`/v1/reservations?provider=${provider.id}&${filter}`, "reservations"))),
+    [provider.id, day], 5000, provider.id);
   const [word, setWord] = useState ("");
   const found = useLoad (() => word ? readAll (`/v1/reservations?provider=${provider.id}&find=${encodeURIComponent (word)}`, "reservations") : Promise.resolve ([]), [provider.id, word]);
   return html`<section><h2>Guests</h2>
@@ -70,18 +72,9 @@ function House ({ provider, offers }) {
       <li key=${booking.id}><a href=${"#/bookings/" + booking.id}><span><strong>${booking.reference}</strong> ${booking.items.map ((/** @type {any} */ item) =>
         known[item.offer] ? `${known[item.offer].name}, ${span (item, known[item.offer])}` : "").join ("; ")} ${booking.note}</span><${Badge} state=${booking.stage ?? booking.state} /></a></li>`)}</ul>`}</${Loaded}>`}
     <label class="narrow">Day<input type="date" value=${day} onChange=${(/** @type {any} */ event) => event.target.value && setDay (event.target.value)} /></label>
-    <${Loaded} of=${bookings}>${(/** @type {any[]} */ all) => {
-      const rows = all.flatMap (booking => booking.items.filter ((/** @type {any} */ item) => known[item.offer]).map ((/** @type {any} */ item) => ({ booking, item })));
-      const from = (/** @type {any} */ row) => dayOf (row.item.from, provider.zone) ?? "", to = (/** @type {any} */ row) => dayOf (row.item.to, provider.zone) ?? "";
-      const asked = (/** @type {any} */ row) => row.booking.stage === "requested";
-      const starts = (/** @type {any} */ row) => from (row) === day, ends = (/** @type {any} */ row) => to (row) === day;
-      const stays = (/** @type {any} */ row) => from (row) < day && to (row) > day;
-      return html`<div class="board">${/** @type {[string, (row: any) => boolean][]} */ ([["Asking", asked], ["Arriving", starts], ["Staying", stays], ["Leaving", row => ends (row) && !starts (row)]]).map (([name, fits]) => {
-        const those = rows.filter (row => fits (row) && (name === "Asking") === asked (row));
-        return html`<section aria-label=${name}><h3>${name} <small>${those.length}</small></h3>${those.length === 0 && html`<p>Nobody</p>`}${those.map (({ booking, item }) => html`
-          <${Guest} key=${booking.id + item.from} booking=${booking} item=${item} offer=${known[item.offer]} today=${day === today ()} reload=${bookings.reload} />`)}</section>`;
-      })}</div>`;
-    }}</${Loaded}></section>`;
+    <${Loaded} of=${bookings}>${(/** @type {any[][]} */ all) => html`<div class="board">${lists.map (([name], i) => html`
+      <section aria-label=${name}><h3>${name} <small>${all[i].length}</small></h3>${all[i].length === 0 && html`<p>Nobody</p>`}${all[i].map (booking => html`
+        <${Guest} key=${booking.id} booking=${booking} offers=${known} today=${day === today ()} reload=${bookings.reload} />`)}</section>`)}</div>`}</${Loaded}></section>`;
 }
 
 /** @param {{ offer: any, owner: boolean, reload: () => void }} props */
