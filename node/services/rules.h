@@ -65,6 +65,7 @@
  *   - guests without an account write no messages; a removed courier loses the orders that they claimed (base/rights.c)
  *   - erasing a person removes the postcodes of their orders (person_erase.c)
  *   - a webhook that is added again gets a new secret (hook.serial); providers set a limit on mail (provider.mails_per_day)
+ *   - a put keeps the fields of an offer or provider that it does not name; patches change single fields (catalog_update.c)
  *   - an id names one thing of one kind (base/ids.h); money does not follow a booking whose id is shared (billing/billing.h)
  *   - a goodwill refund stays given when the price falls, and counts whenever the bill has its currency (bill.c)
  *   - it also counts when its provider returns in a new part (pay_goodwill.c); a bill lists ended parts that have payments

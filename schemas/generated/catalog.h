@@ -7,6 +7,7 @@
 
 #define SLOT_MINUTES_MAX UINT64_C (30)
 #define WEEKDAY_SET_MAX UINT64_C (127)
+#define FIELD_PATH_LEN_MAX 80
 
 enum provider_kind {
     PROVIDER_KIND_HOTEL = 1,
@@ -291,12 +292,17 @@ struct put_provider_request {
     struct bytes tax_number; /* absent: unchanged */
     bool has_mails_per_day;
     uint64_t mails_per_day; /* the daily limit of mails to one address; absent: unchanged */
+    bool has_clear;
+    struct bytes *clear; /* 1..64; the fields to remove before the others are applied */
+    size_t clear_count;
 };
-#define PUT_PROVIDER_REQUEST_ENCODED_MAX 7497
+#define PUT_PROVIDER_REQUEST_CLEAR_COUNT_MAX 64
+#define PUT_PROVIDER_REQUEST_ENCODED_MAX 12749
 #define PUT_PROVIDER_REQUEST_ARENA_MAX (UINT64_C (0) \
     + 1 * TIME_ZONE_ARENA_MAX \
     + 1 * OPENING_ARENA_MAX \
-    + 1 * DELIVERY_ARENA_MAX)
+    + 1 * DELIVERY_ARENA_MAX \
+    + 64 * sizeof (struct bytes) + ARENA_ALIGNMENT)
 extern const struct codec_type put_provider_request_type;
 
 struct put_reply {
@@ -343,15 +349,134 @@ struct put_offer_request {
     uint64_t slot_minutes; /* default: unchanged, if the bucket kind is unchanged */
     bool has_people;
     uint64_t people; /* how many people one unit holds */
+    bool has_clear;
+    struct bytes *clear; /* 1..64; the fields to remove before the others are applied */
+    size_t clear_count;
 };
 #define PUT_OFFER_REQUEST_PRICES_COUNT_MAX 64
 #define PUT_OFFER_REQUEST_OPTIONS_COUNT_MAX 12
-#define PUT_OFFER_REQUEST_ENCODED_MAX 44732
+#define PUT_OFFER_REQUEST_CLEAR_COUNT_MAX 64
+#define PUT_OFFER_REQUEST_ENCODED_MAX 49984
 #define PUT_OFFER_REQUEST_ARENA_MAX (UINT64_C (0) \
     + 64 * sizeof (struct offer_price) + ARENA_ALIGNMENT \
     + 12 * sizeof (struct offer_option) + ARENA_ALIGNMENT \
-    + 12 * OFFER_OPTION_ARENA_MAX)
+    + 12 * OFFER_OPTION_ARENA_MAX \
+    + 64 * sizeof (struct bytes) + ARENA_ALIGNMENT)
 extern const struct codec_type put_offer_request_type;
+
+/* A provider that does not deliver yet needs both place and areas. */
+struct delivery_patch {
+    bool has_place;
+    struct location place;
+    bool has_areas;
+    struct delivery_area *areas; /* 0..16 */
+    size_t areas_count;
+    bool has_unverified;
+    bool unverified;
+};
+#define DELIVERY_PATCH_AREAS_COUNT_MAX 16
+#define DELIVERY_PATCH_ENCODED_MAX 299
+#define DELIVERY_PATCH_ARENA_MAX (UINT64_C (0) \
+    + 16 * sizeof (struct delivery_area) + ARENA_ALIGNMENT)
+extern const struct codec_type delivery_patch_type;
+
+/* Absent fields stay as they are. */
+struct patch_provider_request {
+    struct id provider;
+    bool has_kind;
+    uint64_t kind; /* enum provider_kind */
+    bool has_name;
+    struct bytes name;
+    bool has_description;
+    struct bytes description;
+    bool has_group;
+    struct bytes group; /* cannot be changed */
+    bool has_address;
+    struct bytes address;
+    bool has_owner;
+    struct id owner;
+    bool has_version;
+    uint64_t version; /* refuse with STALE_VERSION unless this is the current version */
+    bool has_zone;
+    struct time_zone zone; /* changing it does not move any booking */
+    bool has_opening;
+    struct opening opening;
+    bool has_delivery;
+    struct delivery_patch delivery;
+    bool has_tax_number;
+    struct bytes tax_number;
+    bool has_mails_per_day;
+    uint64_t mails_per_day; /* the daily limit of mails to one address */
+    bool has_clear;
+    struct bytes *clear; /* 1..64; the fields to remove before the others are applied */
+    size_t clear_count;
+};
+#define PATCH_PROVIDER_REQUEST_CLEAR_COUNT_MAX 64
+#define PATCH_PROVIDER_REQUEST_ENCODED_MAX 12749
+#define PATCH_PROVIDER_REQUEST_ARENA_MAX (UINT64_C (0) \
+    + 1 * TIME_ZONE_ARENA_MAX \
+    + 1 * OPENING_ARENA_MAX \
+    + 1 * DELIVERY_PATCH_ARENA_MAX \
+    + 64 * sizeof (struct bytes) + ARENA_ALIGNMENT)
+extern const struct codec_type patch_provider_request_type;
+
+/* Absent fields stay as they are. */
+struct patch_offer_request {
+    struct id offer;
+    bool has_provider;
+    struct id provider; /* cannot be changed */
+    bool has_kind;
+    uint64_t kind; /* enum offer_kind */
+    bool has_name;
+    struct bytes name;
+    bool has_description;
+    struct bytes description;
+    bool has_price_minor;
+    uint64_t price_minor;
+    bool has_currency;
+    struct bytes currency;
+    bool has_state;
+    uint64_t state; /* enum offer_state */
+    bool has_bucket_kind;
+    uint64_t bucket_kind; /* enum bucket_kind */
+    bool has_first_bucket;
+    uint64_t first_bucket;
+    bool has_last_bucket;
+    uint64_t last_bucket;
+    bool has_capacity;
+    uint64_t capacity;
+    bool has_policy;
+    struct policy policy;
+    bool has_quota;
+    struct id quota;
+    bool has_version;
+    uint64_t version; /* refuse with STALE_VERSION unless this is the current version */
+    bool has_prices;
+    struct offer_price *prices; /* 0..64; prices for certain days */
+    size_t prices_count;
+    bool has_options;
+    struct offer_option *options; /* 0..12; the options of a dish, such as sizes and extras */
+    size_t options_count;
+    bool has_tax_rate;
+    uint64_t tax_rate; /* the VAT rate included in the prices */
+    bool has_slot_minutes;
+    uint64_t slot_minutes;
+    bool has_people;
+    uint64_t people; /* how many people one unit holds */
+    bool has_clear;
+    struct bytes *clear; /* 1..64; the fields to remove before the others are applied */
+    size_t clear_count;
+};
+#define PATCH_OFFER_REQUEST_PRICES_COUNT_MAX 64
+#define PATCH_OFFER_REQUEST_OPTIONS_COUNT_MAX 12
+#define PATCH_OFFER_REQUEST_CLEAR_COUNT_MAX 64
+#define PATCH_OFFER_REQUEST_ENCODED_MAX 49984
+#define PATCH_OFFER_REQUEST_ARENA_MAX (UINT64_C (0) \
+    + 64 * sizeof (struct offer_price) + ARENA_ALIGNMENT \
+    + 12 * sizeof (struct offer_option) + ARENA_ALIGNMENT \
+    + 12 * OFFER_OPTION_ARENA_MAX \
+    + 64 * sizeof (struct bytes) + ARENA_ALIGNMENT)
+extern const struct codec_type patch_offer_request_type;
 
 struct set_offer_state_request {
     struct id offer;

@@ -409,7 +409,7 @@ struct maitred_pay_step {
     enum maitred_pay_step_kind kind;
     uint64_t amount_minor;
     uint64_t since_ms;
-    uint64_t due_ms; /* when the step will be attempted; for a finished step, when it was done */
+    uint64_t due_ms; /* when the step will be attempted; for a finished step, when it was done. Absent over HTTP if no attempt is planned */
     enum maitred_pay_result result; /* optional; absent: not known yet */
     bool has_receipt;
     uint64_t receipt; /* the number of its receipt */
@@ -810,6 +810,8 @@ struct maitred_put_provider_request {
     const struct maitred_delivery *delivery; /* optional; absent: unchanged */
     const char *tax_number; /* optional; absent: unchanged */
     uint32_t mails_per_day; /* optional; the daily limit of mails to one address; absent: unchanged */
+    const char *const *clear; /* optional; the fields to remove before the others are applied */
+    size_t clear_count;
 };
 
 struct maitred_put_reply {
@@ -921,6 +923,8 @@ struct maitred_put_offer_request {
     uint32_t tax_rate; /* the VAT rate included in the prices */
     uint32_t slot_minutes; /* optional; default: unchanged, if the bucket kind is unchanged */
     uint32_t people; /* optional; how many people one unit holds */
+    const char *const *clear; /* optional; the fields to remove before the others are applied */
+    size_t clear_count;
 };
 
 struct maitred_set_offer_state_request {
@@ -1677,7 +1681,7 @@ struct maitred_read_messages_request {
     bool has_after;
     uint64_t after; /* the messages after this number, oldest first; default: the newest messages */
     bool has_before;
-    uint64_t before; /* instead, the last messages before this number */
+    uint64_t before; /* only messages before this number; without `after`, the last of them */
     uint32_t limit; /* optional; default 50 */
 };
 
@@ -1986,7 +1990,7 @@ struct maitred_pay_list_request {
     uint32_t page_size;
     struct maitre_bytes page_token; /* optional */
     bool has_cards;
-    bool cards; /* with stuck, for operators: only payments that are waiting for the card processor, however briefly */
+    bool cards; /* only payments that are waiting for the card processor, however briefly */
 };
 
 struct maitred_pay_list_reply {
@@ -2100,6 +2104,67 @@ struct maitred_pay_draw_request {
 
 struct maitred_pay_draw_reply {
     bool done;
+};
+
+/* A provider that does not deliver yet needs both place and areas. */
+struct maitred_delivery_patch {
+    const struct maitred_location *place; /* optional */
+    const struct maitred_delivery_area *areas; /* optional */
+    size_t areas_count;
+    bool has_unverified;
+    bool unverified;
+};
+
+/* Absent fields stay as they are. */
+struct maitred_patch_provider_request {
+    struct maitre_id provider;
+    enum maitre_provider_kind kind; /* optional */
+    const char *name; /* optional */
+    const char *description; /* optional */
+    const char *group; /* optional; cannot be changed */
+    const char *address; /* optional */
+    struct maitre_id owner; /* optional */
+    uint64_t version; /* optional; refuse with STALE_VERSION unless this is the current version */
+    const struct maitred_time_zone *zone; /* optional; changing it does not move any booking */
+    const struct maitred_opening *opening; /* optional */
+    const struct maitred_delivery_patch *delivery; /* optional */
+    const char *tax_number; /* optional */
+    uint32_t mails_per_day; /* optional; the daily limit of mails to one address */
+    const char *const *clear; /* optional; the fields to remove before the others are applied */
+    size_t clear_count;
+};
+
+/* Absent fields stay as they are. */
+struct maitred_patch_offer_request {
+    struct maitre_id offer;
+    struct maitre_id provider; /* optional; cannot be changed */
+    enum maitre_offer_kind kind; /* optional */
+    const char *name; /* optional */
+    const char *description; /* optional */
+    bool has_price_minor;
+    uint64_t price_minor;
+    const char *currency; /* optional */
+    enum maitred_offer_state state; /* optional */
+    enum maitre_bucket_kind bucket_kind; /* optional */
+    bool has_first_bucket;
+    uint32_t first_bucket;
+    bool has_last_bucket;
+    uint32_t last_bucket;
+    bool has_capacity;
+    uint32_t capacity;
+    const struct maitred_policy *policy; /* optional */
+    struct maitre_id quota; /* optional */
+    uint64_t version; /* optional; refuse with STALE_VERSION unless this is the current version */
+    const struct maitred_offer_price *prices; /* optional; prices for certain days */
+    size_t prices_count;
+    const struct maitred_offer_option *options; /* optional; the options of a dish, such as sizes and extras */
+    size_t options_count;
+    bool has_tax_rate;
+    uint32_t tax_rate; /* the VAT rate included in the prices */
+    uint32_t slot_minutes; /* optional */
+    uint32_t people; /* optional; how many people one unit holds */
+    const char *const *clear; /* optional; the fields to remove before the others are applied */
+    size_t clear_count;
 };
 
 /* Body of every reply whose status is not OK. */
@@ -2675,8 +2740,9 @@ MAITRE_FIELDS maitred_put_provider_request_fields[] = {
     {11, sizeof (struct maitred_delivery), offsetof (struct maitred_put_provider_request, delivery), MAITRE_POINTER, &maitred_delivery_layout},
     {12, sizeof (const char *), offsetof (struct maitred_put_provider_request, tax_number), MAITRE_ALONE, NULL},
     {24, sizeof (uint32_t), offsetof (struct maitred_put_provider_request, mails_per_day), MAITRE_ALONE, NULL},
+    {80, sizeof (const char *), offsetof (struct maitred_put_provider_request, clear), offsetof (struct maitred_put_provider_request, clear_count), NULL},
 };
-MAITRE_LAYOUT maitred_put_provider_request_layout = {sizeof (struct maitred_put_provider_request), 13, maitred_put_provider_request_fields};
+MAITRE_LAYOUT maitred_put_provider_request_layout = {sizeof (struct maitred_put_provider_request), 14, maitred_put_provider_request_fields};
 MAITRE_FIELDS maitred_put_reply_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_put_reply, id), MAITRE_ALONE, NULL},
     {2, sizeof (uint64_t), offsetof (struct maitred_put_reply, version), MAITRE_ALONE, NULL},
@@ -2743,8 +2809,9 @@ MAITRE_FIELDS maitred_put_offer_request_fields[] = {
     {18, sizeof (uint32_t), offsetof (struct maitred_put_offer_request, tax_rate), offsetof (struct maitred_put_offer_request, has_tax_rate), NULL},
     {20, sizeof (uint32_t), offsetof (struct maitred_put_offer_request, slot_minutes), MAITRE_ALONE, NULL},
     {21, sizeof (uint32_t), offsetof (struct maitred_put_offer_request, people), MAITRE_ALONE, NULL},
+    {80, sizeof (const char *), offsetof (struct maitred_put_offer_request, clear), offsetof (struct maitred_put_offer_request, clear_count), NULL},
 };
-MAITRE_LAYOUT maitred_put_offer_request_layout = {sizeof (struct maitred_put_offer_request), 20, maitred_put_offer_request_fields};
+MAITRE_LAYOUT maitred_put_offer_request_layout = {sizeof (struct maitred_put_offer_request), 21, maitred_put_offer_request_fields};
 MAITRE_FIELDS maitred_set_offer_state_request_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_set_offer_state_request, offer), MAITRE_ALONE, NULL},
     {2, sizeof (enum maitred_offer_state), offsetof (struct maitred_set_offer_state_request, state), MAITRE_ALONE, NULL},
@@ -3703,6 +3770,53 @@ MAITRE_FIELDS maitred_pay_draw_reply_fields[] = {
     {1, sizeof (bool), offsetof (struct maitred_pay_draw_reply, done), MAITRE_ALONE, NULL},
 };
 MAITRE_LAYOUT maitred_pay_draw_reply_layout = {sizeof (struct maitred_pay_draw_reply), 1, maitred_pay_draw_reply_fields};
+MAITRE_FIELDS maitred_delivery_patch_fields[] = {
+    {1, sizeof (struct maitred_location), offsetof (struct maitred_delivery_patch, place), MAITRE_POINTER, &maitred_location_layout},
+    {2, sizeof (struct maitred_delivery_area), offsetof (struct maitred_delivery_patch, areas), offsetof (struct maitred_delivery_patch, areas_count), &maitred_delivery_area_layout},
+    {3, sizeof (bool), offsetof (struct maitred_delivery_patch, unverified), offsetof (struct maitred_delivery_patch, has_unverified), NULL},
+};
+MAITRE_LAYOUT maitred_delivery_patch_layout = {sizeof (struct maitred_delivery_patch), 3, maitred_delivery_patch_fields};
+MAITRE_FIELDS maitred_patch_provider_request_fields[] = {
+    {1, sizeof (struct maitre_id), offsetof (struct maitred_patch_provider_request, provider), MAITRE_ALONE, NULL},
+    {2, sizeof (enum maitre_provider_kind), offsetof (struct maitred_patch_provider_request, kind), MAITRE_ALONE, NULL},
+    {3, sizeof (const char *), offsetof (struct maitred_patch_provider_request, name), MAITRE_ALONE, NULL},
+    {4, sizeof (const char *), offsetof (struct maitred_patch_provider_request, description), MAITRE_ALONE, NULL},
+    {5, sizeof (const char *), offsetof (struct maitred_patch_provider_request, group), MAITRE_ALONE, NULL},
+    {6, sizeof (const char *), offsetof (struct maitred_patch_provider_request, address), MAITRE_ALONE, NULL},
+    {7, sizeof (struct maitre_id), offsetof (struct maitred_patch_provider_request, owner), MAITRE_ALONE, NULL},
+    {8, sizeof (uint64_t), offsetof (struct maitred_patch_provider_request, version), MAITRE_ALONE, NULL},
+    {9, sizeof (struct maitred_time_zone), offsetof (struct maitred_patch_provider_request, zone), MAITRE_POINTER, &maitred_time_zone_layout},
+    {10, sizeof (struct maitred_opening), offsetof (struct maitred_patch_provider_request, opening), MAITRE_POINTER, &maitred_opening_layout},
+    {11, sizeof (struct maitred_delivery_patch), offsetof (struct maitred_patch_provider_request, delivery), MAITRE_POINTER, &maitred_delivery_patch_layout},
+    {12, sizeof (const char *), offsetof (struct maitred_patch_provider_request, tax_number), MAITRE_ALONE, NULL},
+    {24, sizeof (uint32_t), offsetof (struct maitred_patch_provider_request, mails_per_day), MAITRE_ALONE, NULL},
+    {80, sizeof (const char *), offsetof (struct maitred_patch_provider_request, clear), offsetof (struct maitred_patch_provider_request, clear_count), NULL},
+};
+MAITRE_LAYOUT maitred_patch_provider_request_layout = {sizeof (struct maitred_patch_provider_request), 14, maitred_patch_provider_request_fields};
+MAITRE_FIELDS maitred_patch_offer_request_fields[] = {
+    {1, sizeof (struct maitre_id), offsetof (struct maitred_patch_offer_request, offer), MAITRE_ALONE, NULL},
+    {2, sizeof (struct maitre_id), offsetof (struct maitred_patch_offer_request, provider), MAITRE_ALONE, NULL},
+    {3, sizeof (enum maitre_offer_kind), offsetof (struct maitred_patch_offer_request, kind), MAITRE_ALONE, NULL},
+    {4, sizeof (const char *), offsetof (struct maitred_patch_offer_request, name), MAITRE_ALONE, NULL},
+    {5, sizeof (const char *), offsetof (struct maitred_patch_offer_request, description), MAITRE_ALONE, NULL},
+    {6, sizeof (uint64_t), offsetof (struct maitred_patch_offer_request, price_minor), offsetof (struct maitred_patch_offer_request, has_price_minor), NULL},
+    {7, sizeof (const char *), offsetof (struct maitred_patch_offer_request, currency), MAITRE_ALONE, NULL},
+    {8, sizeof (enum maitred_offer_state), offsetof (struct maitred_patch_offer_request, state), MAITRE_ALONE, NULL},
+    {9, sizeof (enum maitre_bucket_kind), offsetof (struct maitred_patch_offer_request, bucket_kind), MAITRE_ALONE, NULL},
+    {10, sizeof (uint32_t), offsetof (struct maitred_patch_offer_request, first_bucket), offsetof (struct maitred_patch_offer_request, has_first_bucket), NULL},
+    {11, sizeof (uint32_t), offsetof (struct maitred_patch_offer_request, last_bucket), offsetof (struct maitred_patch_offer_request, has_last_bucket), NULL},
+    {12, sizeof (uint32_t), offsetof (struct maitred_patch_offer_request, capacity), offsetof (struct maitred_patch_offer_request, has_capacity), NULL},
+    {13, sizeof (struct maitred_policy), offsetof (struct maitred_patch_offer_request, policy), MAITRE_POINTER, &maitred_policy_layout},
+    {14, sizeof (struct maitre_id), offsetof (struct maitred_patch_offer_request, quota), MAITRE_ALONE, NULL},
+    {15, sizeof (uint64_t), offsetof (struct maitred_patch_offer_request, version), MAITRE_ALONE, NULL},
+    {16, sizeof (struct maitred_offer_price), offsetof (struct maitred_patch_offer_request, prices), offsetof (struct maitred_patch_offer_request, prices_count), &maitred_offer_price_layout},
+    {17, sizeof (struct maitred_offer_option), offsetof (struct maitred_patch_offer_request, options), offsetof (struct maitred_patch_offer_request, options_count), &maitred_offer_option_layout},
+    {18, sizeof (uint32_t), offsetof (struct maitred_patch_offer_request, tax_rate), offsetof (struct maitred_patch_offer_request, has_tax_rate), NULL},
+    {20, sizeof (uint32_t), offsetof (struct maitred_patch_offer_request, slot_minutes), MAITRE_ALONE, NULL},
+    {21, sizeof (uint32_t), offsetof (struct maitred_patch_offer_request, people), MAITRE_ALONE, NULL},
+    {80, sizeof (const char *), offsetof (struct maitred_patch_offer_request, clear), offsetof (struct maitred_patch_offer_request, clear_count), NULL},
+};
+MAITRE_LAYOUT maitred_patch_offer_request_layout = {sizeof (struct maitred_patch_offer_request), 21, maitred_patch_offer_request_fields};
 MAITRE_FIELDS maitred_refusal_fields[] = {
     {1, sizeof (const char *), offsetof (struct maitred_refusal, field), MAITRE_ALONE, NULL},
     {2, sizeof (struct maitre_id), offsetof (struct maitred_refusal, offer), MAITRE_ALONE, NULL},
@@ -4141,6 +4255,14 @@ MAITRED_CALL (maitred_reserve_undo, "reserve.Undo", maitred_reserve_attend_reque
 /* Restores a cancelled booking at its old price and without the cancellation fee, if its items are still available. For the provider.
  * who: the desk of all providers in it, operators; touches: a cancelled reservation, its fee, the stock of its offers */
 MAITRED_CALL (maitred_reserve_reinstate, "reserve.Reinstate", maitred_reserve_attend_request, maitred_reserve_reply)
+
+/* Changes the given fields of a provider. A field that is null is removed.
+ * who: the provider's owner, operators; touches: the provider, its owner's membership */
+MAITRED_CALL (maitred_catalog_patch_provider, "catalog.PatchProvider", maitred_patch_provider_request, maitred_put_reply)
+
+/* Changes the given fields of an offer. A field that is null is removed.
+ * who: the provider's owner, operators; touches: the offer */
+MAITRED_CALL (maitred_catalog_patch_offer, "catalog.PatchOffer", maitred_patch_offer_request, maitred_put_reply)
 
 /* Why the last call that waited was refused, as far as its node said: more than maitre_error ()->refusal has room for.
  * In a callback give its reply, else NULL. On OK free () *refusal. NOT_FOUND: nothing was said. */

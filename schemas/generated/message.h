@@ -165,7 +165,7 @@ struct read_messages_request {
     bool has_after;
     uint64_t after; /* the messages after this number, oldest first; default: the newest messages */
     bool has_before;
-    uint64_t before; /* instead, the last messages before this number */
+    uint64_t before; /* only messages before this number; without `after`, the last of them */
     bool has_limit;
     uint64_t limit; /* default 50 */
 };

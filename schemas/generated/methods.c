@@ -377,6 +377,12 @@ const struct method methods[METHOD_COUNT] = {
     {.name = "reserve.Reinstate", .number = 233, .class = METHOD_WRITE,
      .request = &reserve_attend_request_type, .reply = &reserve_reply_type,
      .route = ROUTE_ID, .route_path = "reservation", .route_steps_count = 1, .route_steps = {0}, .rules = 3},
+    {.name = "catalog.PatchProvider", .number = 240, .class = METHOD_WRITE,
+     .request = &patch_provider_request_type, .reply = &put_reply_type,
+     .route = ROUTE_ID, .route_path = "provider", .route_steps_count = 1, .route_steps = {0}, .rules = 3},
+    {.name = "catalog.PatchOffer", .number = 241, .class = METHOD_WRITE,
+     .request = &patch_offer_request_type, .reply = &put_reply_type,
+     .route = ROUTE_ID, .route_path = "offer", .route_steps_count = 1, .route_steps = {0}, .rules = 3},
 };
 
 /* Ascending names. */
@@ -418,6 +424,8 @@ static const uint16_t by_name[METHOD_COUNT] = {
     29, /* catalog.List */
     32, /* catalog.ListMembers */
     33, /* catalog.ListMissingMembers */
+    126, /* catalog.PatchOffer */
+    125, /* catalog.PatchProvider */
     25, /* catalog.PutOffer */
     24, /* catalog.PutProvider */
     31, /* catalog.RemoveMember */
@@ -635,6 +643,8 @@ static const uint16_t by_number[METHOD_NUMBER_MAX + 1] = {
     [219] = 123,
     [232] = 124,
     [233] = 125,
+    [240] = 126,
+    [241] = 127,
 };
 
 const struct method *method_by_name (struct bytes name)

@@ -146,12 +146,14 @@ enum method_number {
     METHOD_NUMBER_PAY_DRAW = 219,
     METHOD_NUMBER_RESERVE_UNDO = 232,
     METHOD_NUMBER_RESERVE_REINSTATE = 233,
+    METHOD_NUMBER_CATALOG_PATCH_PROVIDER = 240,
+    METHOD_NUMBER_CATALOG_PATCH_OFFER = 241,
 };
 
-#define METHOD_NUMBER_MAX 233
+#define METHOD_NUMBER_MAX 241
 
 /* Every method, ascending numbers. */
-#define METHOD_COUNT 125
+#define METHOD_COUNT 127
 extern const struct method methods[METHOD_COUNT];
 
 /* The method of that name ("reserve.Create", exact case), or NULL. */

@@ -68,7 +68,7 @@ struct pay_step {
     uint64_t kind; /* enum pay_step_kind */
     uint64_t amount_minor;
     uint64_t since_ms;
-    uint64_t due_ms; /* when the step will be attempted; for a finished step, when it was done */
+    uint64_t due_ms; /* when the step will be attempted; for a finished step, when it was done. Absent over HTTP if no attempt is planned */
     bool has_result;
     uint64_t result; /* enum pay_result; absent: not known yet */
     bool has_receipt;
@@ -308,7 +308,7 @@ struct pay_list_request {
     bool has_page_token;
     struct bytes page_token;
     bool has_cards;
-    bool cards; /* with stuck, for operators: only payments that are waiting for the card processor, however briefly */
+    bool cards; /* only payments that are waiting for the card processor, however briefly */
 };
 #define PAY_LIST_REQUEST_ENCODED_MAX 649
 #define PAY_LIST_REQUEST_ARENA_MAX (UINT64_C (0))

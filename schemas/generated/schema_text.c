@@ -627,6 +627,9 @@ const char schema_text[] =
     "  ? &(people: 21) => 1..10000 .feature \"rules-2\", ; how many people one unit (such as a table) holds; absent: not checked\n"
     "}\n"
     "\n"
+    "; The name of an optional field, such as \"tax_rate\" or \"policy.cancel_hour\".\n"
+    "field-path = tstr .size (1..80)\n"
+    "\n"
     "put-provider-request = {\n"
     "  &(provider: 1) => own-id,\n"
     "  &(kind: 2) => provider-kind,\n"
@@ -641,6 +644,7 @@ const char schema_text[] =
     "  ? &(delivery: 11) => delivery .feature \"rules-2\", ; absent: unchanged\n"
     "  ? &(tax_number: 12) => tstr .size (1..40) .feature \"rules-2\", ; absent: unchanged\n"
     "  ? &(mails_per_day: 24) => 1..1000 .feature \"rules-3\", ; the daily limit of mails to one address; absent: unchanged\n"
+    "  ? &(clear: 80) => [1*64 field-path] .feature \"rules-3\", ; the fields to remove before the others are applied\n"
     "}\n"
     "put-reply = {\n"
     "  &(id: 1) => entity-id,\n"
@@ -668,6 +672,54 @@ const char schema_text[] =
     "  ? &(tax_rate: 18) => tax-rate .feature \"rules-2\", ; the VAT rate included in the prices\n"
     "  ? &(slot_minutes: 20) => slot-minutes .feature \"rules-2\", ; default: unchanged, if the bucket kind is unchanged\n"
     "  ? &(people: 21) => 1..10000 .feature \"rules-2\", ; how many people one unit holds\n"
+    "  ? &(clear: 80) => [1*64 field-path] .feature \"rules-3\", ; the fields to remove before the others are applied\n"
+    "}\n"
+    "; Absent fields stay as they are.\n"
+    "patch-provider-request = {\n"
+    "  &(provider: 1) => own-id,\n"
+    "  ? &(kind: 2) => provider-kind,\n"
+    "  ? &(name: 3) => name-text,\n"
+    "  ? &(description: 4) => long-text,\n"
+    "  ? &(group: 5) => name-text,                  ; cannot be changed\n"
+    "  ? &(address: 6) => tstr .size (0..300),\n"
+    "  ? &(owner: 7) => principal-id,\n"
+    "  ? &(version: 8) => 1..9007199254740991,      ; refuse with STALE_VERSION unless this is the current version\n"
+    "  ? &(zone: 9) => time-zone,                   ; changing it does not move any booking\n"
+    "  ? &(opening: 10) => opening,\n"
+    "  ? &(delivery: 11) => delivery-patch,\n"
+    "  ? &(tax_number: 12) => tstr .size (1..40),\n"
+    "  ? &(mails_per_day: 24) => 1..1000,           ; the daily limit of mails to one address\n"
+    "  ? &(clear: 80) => [1*64 field-path],         ; the fields to remove before the others are applied\n"
+    "}\n"
+    "; A provider that does not deliver yet needs both place and areas.\n"
+    "delivery-patch = {\n"
+    "  ? &(place: 1) => location,\n"
+    "  ? &(areas: 2) => [0*16 delivery-area],\n"
+    "  ? &(unverified: 3) => bool,\n"
+    "}\n"
+    "; Absent fields stay as they are.\n"
+    "patch-offer-request = {\n"
+    "  &(offer: 1) => own-id,\n"
+    "  ? &(provider: 2) => entity-id,               ; cannot be changed\n"
+    "  ? &(kind: 3) => offer-kind,\n"
+    "  ? &(name: 4) => name-text,\n"
+    "  ? &(description: 5) => long-text,\n"
+    "  ? &(price_minor: 6) => minor-units,\n"
+    "  ? &(currency: 7) => currency-text,\n"
+    "  ? &(state: 8) => offer-state,\n"
+    "  ? &(bucket_kind: 9) => bucket-kind,\n"
+    "  ? &(first_bucket: 10) => bucket-number,\n"
+    "  ? &(last_bucket: 11) => bucket-number,\n"
+    "  ? &(capacity: 12) => 0..4294967295,\n"
+    "  ? &(policy: 13) => policy,\n"
+    "  ? &(quota: 14) => entity-id,\n"
+    "  ? &(version: 15) => 1..9007199254740991,     ; refuse with STALE_VERSION unless this is the current version\n"
+    "  ? &(prices: 16) => [0*64 offer-price],       ; prices for certain days\n"
+    "  ? &(options: 17) => [0*12 offer-option],     ; the options of a dish, such as sizes and extras\n"
+    "  ? &(tax_rate: 18) => tax-rate,               ; the VAT rate included in the prices\n"
+    "  ? &(slot_minutes: 20) => slot-minutes,\n"
+    "  ? &(people: 21) => 1..10000,                 ; how many people one unit holds\n"
+    "  ? &(clear: 80) => [1*64 field-path],         ; the fields to remove before the others are applied\n"
     "}\n"
     "set-offer-state-request = {\n"
     "  &(offer: 1) => own-id,\n"
@@ -711,6 +763,10 @@ const char schema_text[] =
     "method-catalog-put-provider = [ \"catalog.PutProvider\", 32, put-provider-request, put-reply, \"write\", \"id:provider\" ]\n"
     "; who: the provider's owner, operators; touches: the offer\n"
     "method-catalog-put-offer = [ \"catalog.PutOffer\", 33, put-offer-request, put-reply, \"write\", \"id:offer\" ]\n"
+    "; who: the provider's owner, operators; touches: the provider, its owner's membership\n"
+    "method-catalog-patch-provider = [ \"catalog.PatchProvider\", 240, patch-provider-request, put-reply, \"write\", \"id:provider\" ] .feature \"rules-3\"\n"
+    "; who: the provider's owner, operators; touches: the offer\n"
+    "method-catalog-patch-offer = [ \"catalog.PatchOffer\", 241, patch-offer-request, put-reply, \"write\", \"id:offer\" ] .feature \"rules-3\"\n"
     "; who: the provider's owner, staff and kitchen, operators; touches: the offer\n"
     "method-catalog-set-offer-state = [ \"catalog.SetOfferState\", 34, set-offer-state-request, put-reply, \"write\", \"id:offer\" ]\n"
     "; who: the provider's owner, staff and kitchen, operators; touches: the offer and its buckets\n"
@@ -726,16 +782,20 @@ const char schema_text[] =
     "web-get-provider = [ \"GET /v1/providers/{id}\", \"catalog.Get\", \"\", \"provider\" ]\n"
     "; Creates a provider. For staff.\n"
     "web-create-provider = [ \"POST /v1/providers\", \"catalog.PutProvider\", \"provider@group\", \"\" ]\n"
-    "; Replaces a provider. Give the version to replace in If-Match or in `version`.\n"
+    "; Updates a provider. Give its current version in If-Match or in `version`. Optional fields that are left out stay as they are.\n"
     "web-put-provider = [ \"PUT /v1/providers/{id}\", \"catalog.PutProvider\", \"\", \"\" ]\n"
+    "; Changes the given fields of a provider. A field that is null is removed.\n"
+    "web-patch-provider = [ \"PATCH /v1/providers/{id}\", \"catalog.PatchProvider\", \"\", \"\" ]\n"
     "; Lists offers, such as rooms, dishes and tables.\n"
     "web-list-offers = [ \"GET /v1/offers\", \"catalog.List\", \"what=offers kind:offer-kind\", \"offers\" ]\n"
     "; Returns an offer.\n"
     "web-get-offer = [ \"GET /v1/offers/{id}\", \"catalog.Get\", \"\", \"offer\" ]\n"
     "; Creates an offer. For the provider's owner.\n"
     "web-create-offer = [ \"POST /v1/offers\", \"catalog.PutOffer\", \"offer@provider\", \"\" ]\n"
-    "; Replaces an offer. Give the version to replace in If-Match or in `version`.\n"
+    "; Updates an offer. Give its current version in If-Match or in `version`. Optional fields that are left out stay as they are.\n"
     "web-put-offer = [ \"PUT /v1/offers/{id}\", \"catalog.PutOffer\", \"\", \"\" ]\n"
+    "; Changes the given fields of an offer. A field that is null is removed.\n"
+    "web-patch-offer = [ \"PATCH /v1/offers/{id}\", \"catalog.PatchOffer\", \"\", \"\" ]\n"
     "; Opens, pauses or closes an offer, effective at once.\n"
     "web-set-offer-state = [ \"PUT /v1/offers/{id}/state\", \"catalog.SetOfferState\", \"\", \"\" ]\n"
     "; Changes an offer's capacity for a range of days, hours or slots, or for all. It cannot go below what is held or booked.\n"
@@ -1454,7 +1514,7 @@ const char schema_text[] =
     "read-messages-request = {\n"
     "  &(conversation: 1) => own-id,\n"
     "  ? &(after: 2) => uint,                       ; the messages after this number, oldest first; default: the newest messages\n"
-    "  ? &(before: 3) => uint,                      ; instead, the last messages before this number\n"
+    "  ? &(before: 3) => uint,                      ; only messages before this number; without `after`, the last of them\n"
     "  ? &(limit: 4) => 1..200,                     ; default 50\n"
     "}\n"
     "read-messages-reply = {\n"
@@ -1702,7 +1762,7 @@ const char schema_text[] =
     "  &(kind: 2) => pay-step-kind,\n"
     "  &(amount_minor: 3) => minor-units,\n"
     "  &(since_ms: 4) => time-ms,\n"
-    "  &(due_ms: 5) => time-ms,                     ; when the step will be attempted; for a finished step, when it was done\n"
+    "  &(due_ms: 5) => time-ms,                     ; when the step will be attempted; for a finished step, when it was done. Absent over HTTP if no attempt is planned\n"
     "  ? &(result: 6) => pay-result,                ; absent: not known yet\n"
     "  ? &(receipt: 7) => uint,                     ; the number of its receipt\n"
     "  ? &(problem: 8) => pay-text,                 ; why it was refused; a refused refund needs manual attention\n"
@@ -1833,7 +1893,7 @@ const char schema_text[] =
     "  ? &(stuck: 3) => bool,                       ; only payments that need manual attention; operators get those of all providers\n"
     "  ? &(page_size: 4) => page-size,\n"
     "  ? &(page_token: 5) => page-token,\n"
-    "  ? &(cards: 6) => bool,                       ; with stuck, for operators: only payments that are waiting for the card processor, however briefly\n"
+    "  ? &(cards: 6) => bool,                       ; only payments that are waiting for the card processor, however briefly\n"
     "}\n"
     "pay-list-reply = {\n"
     "  &(payments: 1) => [0*1000 payment],\n"
@@ -2982,6 +3042,7 @@ const struct codec_type *const codec_types[] = {
     &delete_user_request_type,
     &delivery_type,
     &delivery_area_type,
+    &delivery_patch_type,
     &empty_type,
     &end_tokens_reply_type,
     &end_tokens_request_type,
@@ -3088,6 +3149,8 @@ const struct codec_type *const codec_types[] = {
     &order_reply_type,
     &outcome_reply_type,
     &outcome_request_type,
+    &patch_offer_request_type,
+    &patch_provider_request_type,
     &pause_moves_reply_type,
     &pause_moves_request_type,
     &pay_bill_reply_type,
@@ -3256,7 +3319,7 @@ const struct codec_type *const codec_types[] = {
     &work_save_request_type,
     &zone_change_type,
 };
-const size_t codec_types_count = 321;
+const size_t codec_types_count = 324;
 
 const struct codec_type *codec_type_by_name (struct bytes name)
 {

@@ -459,6 +459,7 @@ static const struct web_field put_provider_request_fields[] = {
     {.name = "delivery", .doc = "absent: unchanged", .form = WEB_PLAIN, .type = &delivery_web},
     {.name = "tax_number", .doc = "absent: unchanged", .form = WEB_PLAIN},
     {.name = "mails_per_day", .doc = "the daily limit of mails to one address; absent: unchanged", .form = WEB_PLAIN},
+    {.name = "clear", .doc = "the fields to remove before the others are applied", .form = WEB_PLAIN},
 };
 static const struct web_type put_provider_request_web = {&put_provider_request_type, put_provider_request_fields, ""};
 
@@ -468,6 +469,31 @@ static const struct web_field put_reply_fields[] = {
     {.name = "cursor", .doc = "the feed position after this change: a list that passes it as `after` includes the change", .form = WEB_TOKEN},
 };
 static const struct web_type put_reply_web = {&put_reply_type, put_reply_fields, ""};
+
+static const struct web_field delivery_patch_fields[] = {
+    {.name = "place", .doc = "", .form = WEB_PLAIN, .type = &location_web},
+    {.name = "areas", .doc = "", .form = WEB_PLAIN, .type = &delivery_area_web},
+    {.name = "unverified", .doc = "", .form = WEB_PLAIN},
+};
+static const struct web_type delivery_patch_web = {&delivery_patch_type, delivery_patch_fields, "A provider that does not deliver yet needs both place and areas."};
+
+static const struct web_field patch_provider_request_fields[] = {
+    {.name = "id", .doc = "", .form = WEB_PLAIN},
+    {.name = "kind", .doc = "", .form = WEB_PLAIN},
+    {.name = "name", .doc = "", .form = WEB_PLAIN},
+    {.name = "description", .doc = "", .form = WEB_PLAIN},
+    {.name = "group", .doc = "cannot be changed", .form = WEB_PLAIN},
+    {.name = "address", .doc = "", .form = WEB_PLAIN},
+    {.name = "owner", .doc = "", .form = WEB_PLAIN},
+    {.name = "version", .doc = "refuse with STALE_VERSION unless this is the current version", .form = WEB_PLAIN},
+    {.name = "zone", .doc = "changing it does not move any booking", .form = WEB_ZONE, .type = &time_zone_web},
+    {.name = "opening", .doc = "", .form = WEB_PLAIN, .type = &opening_web},
+    {.name = "delivery", .doc = "", .form = WEB_PLAIN, .type = &delivery_patch_web},
+    {.name = "tax_number", .doc = "", .form = WEB_PLAIN},
+    {.name = "mails_per_day", .doc = "the daily limit of mails to one address", .form = WEB_PLAIN},
+    {.name = "clear", .doc = "the fields to remove before the others are applied", .form = WEB_PLAIN},
+};
+static const struct web_type patch_provider_request_web = {&patch_provider_request_type, patch_provider_request_fields, "Absent fields stay as they are."};
 
 static const struct web_field put_offer_request_fields[] = {
     {.name = "id", .doc = "", .form = WEB_PLAIN},
@@ -490,8 +516,34 @@ static const struct web_field put_offer_request_fields[] = {
     {.name = "tax_rate", .doc = "the VAT rate included in the prices", .form = WEB_PLAIN},
     {.name = "slot_minutes", .doc = "default: unchanged, if the bucket kind is unchanged", .form = WEB_PLAIN},
     {.name = "people", .doc = "how many people one unit holds", .form = WEB_PLAIN},
+    {.name = "clear", .doc = "the fields to remove before the others are applied", .form = WEB_PLAIN},
 };
 static const struct web_type put_offer_request_web = {&put_offer_request_type, put_offer_request_fields, ""};
+
+static const struct web_field patch_offer_request_fields[] = {
+    {.name = "id", .doc = "", .form = WEB_PLAIN},
+    {.name = "provider", .doc = "cannot be changed", .form = WEB_PLAIN},
+    {.name = "kind", .doc = "", .form = WEB_PLAIN},
+    {.name = "name", .doc = "", .form = WEB_PLAIN},
+    {.name = "description", .doc = "", .form = WEB_PLAIN},
+    {.name = "price_minor", .doc = "", .form = WEB_PLAIN},
+    {.name = "currency", .doc = "", .form = WEB_PLAIN},
+    {.name = "state", .doc = "", .form = WEB_PLAIN},
+    {.name = "bucket_kind", .doc = "", .form = WEB_PLAIN},
+    {.name = "from", .doc = "", .form = WEB_FROM},
+    {.name = "to", .doc = "", .form = WEB_TO_BY_LAST},
+    {.name = "capacity", .doc = "", .form = WEB_PLAIN},
+    {.name = "policy", .doc = "", .form = WEB_PLAIN, .type = &policy_web},
+    {.name = "quota", .doc = "", .form = WEB_PLAIN},
+    {.name = "version", .doc = "refuse with STALE_VERSION unless this is the current version", .form = WEB_PLAIN},
+    {.name = "prices", .doc = "prices for certain days", .form = WEB_PLAIN, .type = &offer_price_web},
+    {.name = "options", .doc = "the options of a dish, such as sizes and extras", .form = WEB_PLAIN, .type = &offer_option_web},
+    {.name = "tax_rate", .doc = "the VAT rate included in the prices", .form = WEB_PLAIN},
+    {.name = "slot_minutes", .doc = "", .form = WEB_PLAIN},
+    {.name = "people", .doc = "how many people one unit holds", .form = WEB_PLAIN},
+    {.name = "clear", .doc = "the fields to remove before the others are applied", .form = WEB_PLAIN},
+};
+static const struct web_type patch_offer_request_web = {&patch_offer_request_type, patch_offer_request_fields, "Absent fields stay as they are."};
 
 static const struct web_field set_offer_state_request_fields[] = {
     {.name = "id", .doc = "", .form = WEB_PLAIN},
@@ -962,7 +1014,7 @@ static const struct web_type send_message_reply_web = {&send_message_reply_type,
 static const struct web_field read_messages_request_fields[] = {
     {.name = "id", .doc = "", .form = WEB_PLAIN},
     {.name = "after", .doc = "the messages after this number, oldest first; default: the newest messages", .form = WEB_PLAIN},
-    {.name = "before", .doc = "instead, the last messages before this number", .form = WEB_PLAIN},
+    {.name = "before", .doc = "only messages before this number; without `after`, the last of them", .form = WEB_PLAIN},
     {.name = "limit", .doc = "default 50", .form = WEB_PLAIN},
 };
 static const struct web_type read_messages_request_web = {&read_messages_request_type, read_messages_request_fields, ""};
@@ -1157,7 +1209,7 @@ static const struct web_field pay_list_request_fields[] = {
     {.name = "stuck", .doc = "only payments that need manual attention; operators get those of all providers", .form = WEB_PLAIN},
     {.name = "page_size", .doc = "", .form = WEB_PLAIN},
     {.name = "page_token", .doc = "", .form = WEB_TOKEN},
-    {.name = "cards", .doc = "with stuck, for operators: only payments that are waiting for the card processor, however briefly", .form = WEB_PLAIN},
+    {.name = "cards", .doc = "only payments that are waiting for the card processor, however briefly", .form = WEB_PLAIN},
 };
 static const struct web_type pay_list_request_web = {&pay_list_request_type, pay_list_request_fields, ""};
 
@@ -1166,7 +1218,7 @@ static const struct web_field pay_step_fields[] = {
     {.name = "kind", .doc = "", .form = WEB_PLAIN},
     {.name = "amount_minor", .doc = "", .form = WEB_PLAIN},
     {.name = "since_at", .doc = "", .form = WEB_TIME},
-    {.name = "due_at", .doc = "when the step will be attempted; for a finished step, when it was done", .form = WEB_TIME},
+    {.name = "due_at", .doc = "when the step will be attempted; for a finished step, when it was done. Absent over HTTP if no attempt is planned", .form = WEB_TIME},
     {.name = "result", .doc = "absent: not known yet", .form = WEB_PLAIN},
     {.name = "receipt", .doc = "the number of its receipt", .form = WEB_PLAIN},
     {.name = "problem", .doc = "why it was refused; a refused refund needs manual attention", .form = WEB_PLAIN},
@@ -1797,8 +1849,12 @@ const struct web_route web_routes[WEB_ROUTE_COUNT] = {
      .made = "provider", .beside = "group",
      .result = ""},
     {.name = "put_provider", .verb = "PUT", .path = "/v1/providers/{id}",
-     .doc = "Replaces a provider. Give the version to replace in If-Match or in `version`.",
+     .doc = "Updates a provider. Give its current version in If-Match or in `version`. Optional fields that are left out stay as they are.",
      .method = METHOD_NUMBER_CATALOG_PUT_PROVIDER, .request = &put_provider_request_web, .reply = &put_reply_web,
+     .result = ""},
+    {.name = "patch_provider", .verb = "PATCH", .path = "/v1/providers/{id}",
+     .doc = "Changes the given fields of a provider. A field that is null is removed.",
+     .method = METHOD_NUMBER_CATALOG_PATCH_PROVIDER, .request = &patch_provider_request_web, .reply = &put_reply_web,
      .result = ""},
     {.name = "list_offers", .verb = "GET", .path = "/v1/offers",
      .doc = "Lists offers, such as rooms, dishes and tables.",
@@ -1816,8 +1872,12 @@ const struct web_route web_routes[WEB_ROUTE_COUNT] = {
      .made = "offer", .beside = "provider",
      .result = ""},
     {.name = "put_offer", .verb = "PUT", .path = "/v1/offers/{id}",
-     .doc = "Replaces an offer. Give the version to replace in If-Match or in `version`.",
+     .doc = "Updates an offer. Give its current version in If-Match or in `version`. Optional fields that are left out stay as they are.",
      .method = METHOD_NUMBER_CATALOG_PUT_OFFER, .request = &put_offer_request_web, .reply = &put_reply_web,
+     .result = ""},
+    {.name = "patch_offer", .verb = "PATCH", .path = "/v1/offers/{id}",
+     .doc = "Changes the given fields of an offer. A field that is null is removed.",
+     .method = METHOD_NUMBER_CATALOG_PATCH_OFFER, .request = &patch_offer_request_web, .reply = &put_reply_web,
      .result = ""},
     {.name = "set_offer_state", .verb = "PUT", .path = "/v1/offers/{id}/state",
      .doc = "Opens, pauses or closes an offer, effective at once.",

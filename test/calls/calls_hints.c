@@ -40,6 +40,8 @@ unsigned calls_hint_presence (const struct codec_field *field)
     if (calls_name_in (field->name, "page_token cursor after quota options postcode unit_price_minor delivery_minor "
                                     "version slot_minutes people state owner zone amount_minor provider member person"))
         return 8;
+    if (strcmp (field->name, "clear") == 0)
+        return 10;
     if (calls_name_in (field->name, "customer customer_limit approval prepaid least_buckets opening currency prices"))
         return 18;
     if (calls_name_in (field->name, "first_day last_day all_providers"))
@@ -120,6 +122,7 @@ static const char *likely_text (struct calls_world *world, const char *name)
 {
     static const char *const currencies[] = {"GBP", "EUR", "HUF"}, *const groups[] = {"north", "south", "west"},
                              *const names[] = {"small", "large", "Grand"}, *const logins[] = {"new", "newer"};
+    static const char *const removable[] = {"policy", "policy.prepaid", "quota", "prices", "zone", "opening", "name"};
     if (calls_name_in (name, "currency"))
         return currencies[calls_chance (world, 80) ? 0 : calls_below (world, CALLS_COUNT (currencies))];
     if (calls_name_in (name, "login") && calls_chance (world, 50))
@@ -127,6 +130,8 @@ static const char *likely_text (struct calls_world *world, const char *name)
                                                        : logins[calls_below (world, CALLS_COUNT (logins))];
     if (calls_name_in (name, "login"))
         return world->latest_login;
+    if (calls_name_in (name, "clear"))
+        return removable[calls_below (world, CALLS_COUNT (removable))];
     if (calls_name_in (name, "group"))
         return groups[calls_below (world, CALLS_COUNT (groups))];
     if (ends_with (name, "password") || calls_name_in (name, "code"))

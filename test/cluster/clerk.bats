@@ -79,6 +79,21 @@ says() {
   says '*0 new, 0 to change, 2 as they are*' catalog import menu-out.csv
 }
 
+@test "a change keeps the settings that it does not name, and get shows them" {
+  cd "$BATS_TEST_TMPDIR"
+  says '*opening hours: fri sat 18:00-01:00*12:00-24:00*' catalog put-provider conference_hall Corn --zone Asia/Tokyo \
+    --address "1 High Street" --times "fri sat 18:00-01:00" --times 12:00-24:00
+  says '*1 High Street*18:00-01:00*ready in: 20*' catalog put-provider conference_hall Corn --provider Corn --version 1 --ready-minutes 20
+  local loft=(catalog put-offer Corn hall Loft --capacity 1 --first-bucket 2035-01-01 --last-bucket 2035-12-31)
+  says '*VAT: 5.5 %*then for EUR 50.00*pay in advance*' "${loft[@]}" --price "EUR 90.00" --bucket-kind hour --tax-rate "5.5 %" \
+    --prepaid --cancel-window-buckets 7 --cancel-fee "EUR 50.00"
+  printf 'offer,price\nLoft,EUR 95.00\n' >prices.csv
+  says '*done' catalog import prices.csv --provider Corn --yes
+  says '*EUR 99.00 an hour*1 Jan 2035*31 Dec 2035*VAT: 5.5 %*then for EUR 50.00*pay in advance*' "${loft[@]}" --price "EUR 99.00" --offer Loft --version 2
+  says '*then no more*pay in advance*' "${loft[@]}" --price "EUR 99.00" --offer Loft --version 3 --clear cancel-fee,tax-rate
+  same null "$(maitre catalog get Corn/Loft --json | jq .offer.tax_rate)" "the VAT rate"
+}
+
 @test "a hall is let on its own clocks, dearer at weekends, and customers cannot book yesterday" {
   says '*time zone: Australia/Sydney*' catalog put-provider conference_hall Harbour --zone Australia/Sydney
   says '*other prices: 80.00 sat sun*' catalog put-offer Harbour hall Aula --price 'AUD 50.00' --prices '80 sat sun' \

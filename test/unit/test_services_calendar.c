@@ -241,7 +241,6 @@ static void test_services_calendar__prices_differ_by_season_and_weekday (void **
     /* What it keeps costs what it did, also when the season has moved away. */
     rooms.has_version = true;
     rooms.version = 1;
-    rooms.has_prices = false;
     rooms.prices_count = 0;
     world_put_offer (w, &rooms);
     item.count = 4;

@@ -311,6 +311,7 @@ static void test_services_catalog__nothing_goes_below_what_is_committed (void **
     assert_int_equal (put_offer (&staff, &bad), STATUS_OK);
     request.version = 2;
     request.capacity = 6;
+    request.has_policy = request.policy.has_overbooking = true;
     assert_refused (put_offer (&staff, &request), STATUS_FAILED_PRECONDITION, "BELOW_COMMITTED"); /* overbooking too */
     request.capacity = 7;
     assert_int_equal (put_offer (&staff, &request), STATUS_OK);

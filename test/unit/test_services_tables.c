@@ -121,6 +121,9 @@ static void test_services_tables__more_people_than_seats_are_refused (void **sta
     assert_int_equal (world_reservation (w, &id).items[0].people, 2);
     /* Where the offer does not say, nobody counts. */
     request.has_people = false;
+    request.has_clear = true;
+    request.clear = (struct bytes[]){BYTES_LITERAL ("people")};
+    request.clear_count = 1;
     request.has_version = true;
     request.version = 1;
     world_put_offer (w, &request);

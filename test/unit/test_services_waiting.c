@@ -165,6 +165,9 @@ static void test_services_waiting__a_shared_quota_is_waited_for (void **state)
     struct id waiting = wait_for (&alice, &balcony.offer, 5, 1);
     assert_int_equal (stage (&waiting), RESERVE_STAGE_WAITING);
     balcony.has_quota = false;
+    balcony.has_clear = true;
+    balcony.clear = (struct bytes[]){BYTES_LITERAL ("quota")};
+    balcony.clear_count = 1;
     balcony.has_version = true;
     balcony.version = 1;
     assert_refused (

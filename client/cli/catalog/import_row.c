@@ -10,6 +10,7 @@
 #include "client/cli/formats/text.h"
 #include "client/cli/names/show.h"
 #include "client/cli/output/output.h"
+#include "schemas/runtime/merge.h"
 
 #define DESCRIPTION_MAX 2000 /* long-text of the schema */
 #define PEOPLE_MAX 10000     /* of an offer, likewise */
@@ -51,37 +52,8 @@ static int read_enum (const struct import *import, const struct change *change, 
 
 static void copy_offer (const struct offer *have, struct put_offer_request *want)
 {
-    *want = (struct put_offer_request){.offer = have->offer,
-        .provider = have->provider,
-        .kind = have->kind,
-        .name = have->name,
-        .has_description = have->has_description,
-        .description = have->description,
-        .price_minor = have->price_minor,
-        .currency = have->currency,
-        .has_state = true,
-        .state = have->state,
-        .has_bucket_kind = true,
-        .bucket_kind = have->bucket_kind,
-        .first_bucket = have->first_bucket,
-        .last_bucket = have->last_bucket,
-        .capacity = have->capacity,
-        .has_policy = have->has_policy,
-        .policy = have->policy,
-        .has_quota = have->has_quota,
-        .quota = have->quota,
-        .has_prices = have->has_prices,
-        .prices = have->prices,
-        .prices_count = have->prices_count,
-        .has_options = have->has_options,
-        .options = have->options,
-        .options_count = have->options_count,
-        .has_slot_minutes = have->has_slot_minutes,
-        .slot_minutes = have->slot_minutes,
-        .has_people = have->has_people,
-        .people = have->people,
-        .has_version = true,
-        .version = have->version};
+    *want = (struct put_offer_request){0};
+    merge_fields (&put_offer_request_type, want, &offer_type, have);
 }
 
 /* What a provider of this kind mostly offers, and how that is booked. */

@@ -280,6 +280,10 @@ static void print_policy (const struct offer *offer, const char *currency)
         puts ("customers may book what is past");
     if (policy->approval)
         puts ("bookings need approval");
+    if (policy->prepaid)
+        puts ("customers pay in advance");
+    if (policy->guests)
+        puts ("customers may book without an account");
     if (policy->has_guest_units)
         printf ("without an account, in one booking: at most %llu\n", (unsigned long long) policy->guest_units);
     if (policy->has_guest_daily_units)
@@ -323,9 +327,29 @@ static void print_offer (struct directory *directory, const struct offer *offer)
         prices_write (stdout, &terms, offer->prices, offer->prices_count);
         putchar ('\n');
     }
+    if (offer->has_tax_rate)
+        printf ("VAT: %g %%, included in the price\n", (double) offer->tax_rate / 100);
     if (offer->has_policy)
         print_policy (offer, code);
     print_id (&offer->offer, offer->version);
+}
+
+/* Each period as --times takes it. */
+static void print_opening (const struct opening *opening)
+{
+    for (size_t i = 0; i < opening->times_count; i++) {
+        const struct opening_time *time = &opening->times[i];
+        unsigned from = (unsigned) time->from_minute, to = (unsigned) time->to_minute;
+        fputs (i == 0 ? "opening hours: " : "               ", stdout);
+        for (size_t k = 0; time->has_days && k < weekday_enum.count; k++)
+            if ((time->days & weekday_enum.values[k].value) != 0)
+                printf ("%.3s ", weekday_enum.values[k].name);
+        printf ("%02u:%02u-%02u:%02u\n", from / 60, from % 60, to == 1440 ? 24 : to / 60 % 24, to % 60);
+    }
+    if (opening->last_orders_minutes > 0)
+        printf ("last orders: %llu minutes before closing\n", (unsigned long long) opening->last_orders_minutes);
+    if (opening->has_ready_minutes)
+        printf ("orders are ready in: %llu minutes\n", (unsigned long long) opening->ready_minutes);
 }
 
 static bool show_one (struct directory *directory, const json_t *reply)
@@ -344,6 +368,9 @@ static bool show_one (struct directory *directory, const json_t *reply)
         print_field ("description", provider->has_description, provider->description);
         print_field ("group", provider->has_group, provider->group);
         print_field ("time zone", provider->has_zone, provider->zone.name);
+        print_field ("tax number", provider->has_tax_number, provider->tax_number);
+        if (provider->has_opening)
+            print_opening (&provider->opening);
         print_id (&provider->provider, provider->version);
     }
     bool fine = offer != NULL || provider != NULL;

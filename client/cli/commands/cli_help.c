@@ -87,6 +87,8 @@ static void print_fields (const struct codec_type *type)
         } else if (field->type == &offer_price_type) {
             puts ("for certain days: \"110.00 fri sat; 150.00 1 Jul 2027 to 31 Aug 2027\"");
             continue;
+        } else if (strcmp (field->name, "clear") == 0) {
+            fputs ("an option to remove, without its dashes", stdout);
         } else if (field->type == &time_zone_type) {
             fputs ("a time zone such as Europe/London", stdout);
         } else if (field->type == &location_type) {

@@ -240,6 +240,54 @@ static int resolve_options (json_t *request)
     return text == NULL || options != NULL ? CLI_OK : cli_complain (CLI_USAGE, "options: %s", why);
 }
 
+/* An update of an offer need not repeat how it is sold, but its dates are read by that. */
+static int resolve_unit (struct directory *directory, json_t *request)
+{
+    struct id id;
+    if (json_object_get (request, "version") == NULL || json_object_get (request, "offer") == NULL)
+        return CLI_OK;
+    int code = resolve_ids (directory, json_value_field (&put_offer_request_type, "offer"), request);
+    const char *digits = json_string_value (json_object_get (request, "offer"));
+    if (code != CLI_OK || digits == NULL || id_parse (bytes_text (digits), &id) != STATUS_OK)
+        return code;
+    const struct known *offer = directory_get (directory, &id);
+    const char *kind = offer != NULL ? codec_enum_name (&bucket_kind_enum, offer->bucket_kind) : NULL;
+    const char *given = json_string_value (json_object_get (request, "bucket_kind"));
+    if (kind == NULL || (given != NULL && strcmp (given, kind) != 0))
+        return CLI_OK;
+    json_object_set_new (request, "bucket_kind", json_string (kind));
+    const json_t *clear = json_object_get (request, "clear");
+    for (size_t i = 0; i < json_array_size (clear); i++)
+        if (strcmp (json_string_value (json_array_get (clear, i)), "slot_minutes") == 0)
+            return CLI_OK;
+    if (offer->bucket_kind == BUCKET_KIND_SLOT && offer->bucket_s > 0 &&
+        json_object_get (request, "slot_minutes") == NULL)
+        json_object_set_new (request, "slot_minutes", json_integer (offer->bucket_s / 60));
+    return CLI_OK;
+}
+
+/* --clear takes the names of options, such as cancel-fee. The call takes paths, such as policy.cancel_fee_minor. */
+static int resolve_clear (const struct codec_type *type, json_t *names)
+{
+    for (size_t i = 0; i < json_array_size (names); i++) {
+        const char *name = json_string_value (json_array_get (names, i)), *map = NULL;
+        char amount[80];
+        snprintf (amount, sizeof amount, "%.60s_minor", name);
+        const struct codec_field *field = json_value_field (type, name);
+        if (field == NULL)
+            field = json_value_field (type, amount);
+        if (field == NULL)
+            return cli_complain (CLI_USAGE, "--clear takes the name of an option, such as tax-rate, not %s", name);
+        for (uint32_t k = 0; k < type->field_count; k++)
+            if (json_value_is_open (&type->fields[k]) &&
+                codec_field_by_name (type->fields[k].type, bytes_text (field->name)) == field)
+                map = type->fields[k].name;
+        json_array_set_new (
+            names, i, map != NULL ? json_sprintf ("%s.%s", map, field->name) : json_string (field->name));
+    }
+    return CLI_OK;
+}
+
 /* Who names no date means the one bucket of a pool; anything else needs one. */
 static int add_first (struct directory *directory, const struct codec_type *type, json_t *object)
 {
@@ -361,6 +409,10 @@ int resolve_request (struct directory *directory, const struct codec_type *type,
     const char *home = first != NULL ? json_string_value (json_object_get (request, provider)) : NULL;
     if (code == CLI_OK && home != NULL && id_parse (bytes_text (home), &directory->home_id) == STATUS_OK)
         directory->has_home_id = true;
+    if (code == CLI_OK && (type == &put_offer_request_type || type == &put_provider_request_type))
+        code = resolve_clear (type, json_object_get (request, "clear"));
+    if (code == CLI_OK && type == &put_offer_request_type)
+        code = resolve_unit (directory, request);
     if (code == CLI_OK && type == &put_offer_request_type)
         code = resolve_prices (directory, request);
     if (code == CLI_OK && type == &put_offer_request_type)

@@ -19,6 +19,8 @@
 
 service_apply catalog_put_provider_apply;
 service_apply catalog_put_offer_apply;
+service_apply catalog_patch_provider_apply;
+service_apply catalog_patch_offer_apply;
 service_apply catalog_set_offer_state_apply;
 service_apply catalog_adjust_capacity_apply;
 service_apply catalog_get_read;
@@ -27,6 +29,10 @@ service_recount catalog_recount;
 
 bool catalog_provider_load (struct service_call *call, const struct id *id, struct provider *provider);
 bool catalog_offer_load (struct service_call *call, const struct id *id, struct offer *offer);
+
+/* Check the request, store it in place of the present record, and answer. catalog_update.c completes requests first. */
+void catalog_provider_replace (struct service_call *call, const struct put_provider_request *request);
+void catalog_offer_replace (struct service_call *call, const struct put_offer_request *request);
 
 /* Puts the offer and its head. */
 void catalog_offer_store (struct service_call *call, const struct offer *offer);

@@ -51,8 +51,9 @@ static void make_offer (struct service_call *call, const struct put_offer_reques
     if (request->has_bucket_kind)
         offer->bucket_kind = request->bucket_kind;
     bool same_kind = present != NULL && present->bucket_kind == offer->bucket_kind;
-    offer->has_slot_minutes = request->has_slot_minutes || (same_kind && present->has_slot_minutes);
-    offer->slot_minutes = request->has_slot_minutes ? request->slot_minutes : same_kind ? present->slot_minutes : 0;
+    bool inherits = same_kind && call->rules < RULES_3; /* later, the request is complete: catalog_update.c */
+    offer->has_slot_minutes = request->has_slot_minutes || (inherits && present->has_slot_minutes);
+    offer->slot_minutes = request->has_slot_minutes ? request->slot_minutes : inherits ? present->slot_minutes : 0;
     bool same_range = same_kind && present->slot_minutes == offer->slot_minutes &&
                       present->first_bucket == offer->first_bucket && present->last_bucket == offer->last_bucket;
     calendar_keep_past (call, offer, same_range ? present : NULL);
@@ -201,9 +202,8 @@ static bool check_commitments (struct service_call *call, const struct offer *pr
     return false;
 }
 
-void catalog_put_offer_apply (struct service_call *call)
+void catalog_offer_replace (struct service_call *call, const struct put_offer_request *request)
 {
-    const struct put_offer_request *request = call->request;
     struct offer_head head;
     struct offer present, offer;
     if (!check_provider (call, request) || !check_shape (call, request))

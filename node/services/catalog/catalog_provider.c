@@ -188,9 +188,8 @@ static bool may_put (struct service_call *call, const struct provider *present)
     return may;
 }
 
-void catalog_put_provider_apply (struct service_call *call)
+void catalog_provider_replace (struct service_call *call, const struct put_provider_request *request)
 {
-    const struct put_provider_request *request = call->request;
     struct provider present;
     bool exists = catalog_provider_load (call, &request->provider, &present);
     if (call->damaged || !may_put (call, exists ? &present : NULL) ||
@@ -216,19 +215,20 @@ void catalog_put_provider_apply (struct service_call *call)
         .has_members = exists && present.has_members,
         .members = exists ? present.members : 0,
     };
-    provider.has_zone = request->has_zone || (exists && present.has_zone);
+    bool inherits = exists && call->rules < RULES_3; /* later, the request is complete: catalog_update.c */
+    provider.has_zone = request->has_zone || (inherits && present.has_zone);
     if (provider.has_zone)
         provider.zone = request->has_zone ? request->zone : present.zone;
-    provider.has_opening = request->has_opening || (exists && present.has_opening);
+    provider.has_opening = request->has_opening || (inherits && present.has_opening);
     if (provider.has_opening)
         provider.opening = request->has_opening ? request->opening : present.opening;
-    provider.has_delivery = request->has_delivery || (exists && present.has_delivery);
+    provider.has_delivery = request->has_delivery || (inherits && present.has_delivery);
     if (provider.has_delivery)
         provider.delivery = request->has_delivery ? request->delivery : present.delivery;
-    provider.has_tax_number = request->has_tax_number || (exists && present.has_tax_number);
+    provider.has_tax_number = request->has_tax_number || (inherits && present.has_tax_number);
     if (provider.has_tax_number)
         provider.tax_number = request->has_tax_number ? request->tax_number : present.tax_number;
-    provider.has_mails_per_day = request->has_mails_per_day || (exists && present.has_mails_per_day);
+    provider.has_mails_per_day = request->has_mails_per_day || (inherits && present.has_mails_per_day);
     if (provider.has_mails_per_day)
         provider.mails_per_day = request->has_mails_per_day ? request->mails_per_day : present.mails_per_day;
     /* Without a word on it the maker owns it, and a change leaves it as it is. */

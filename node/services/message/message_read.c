@@ -52,6 +52,8 @@ static struct span choose (const struct read_messages_request *request, uint64_t
                     : request->after < last ? request->after + 1 + PLANTED (MESSAGE_PAGE_SKIPS)
                                             : last + 1;
         span.end = span.end > span.from + limit ? span.from + limit : span.end;
+        if (request->has_before && request->before < span.end)
+            span.end = request->before;
         return span;
     }
     if (request->has_before && request->before <= last)

@@ -148,7 +148,7 @@ static bool matches (const struct service_call *call, const struct listing *list
         return false;
     return (!request->has_customer || id_equal (&request->customer, &payment->customer)) &&
            (!request->has_provider || (payment->has_provider && id_equal (&request->provider, &payment->provider))) &&
-           (cards ? payment->way == PAY_WAY_CARD && !payment_is_stuck (payment)
+           (cards ? payment->way == PAY_WAY_CARD && payment->has_step && !payment_is_stuck (payment)
                   : !request->has_stuck || !request->stuck || takes_long (call, payment));
 }
 

@@ -52,6 +52,7 @@ static const struct {
         "{'kind': 'hotel', 'name': 'Seaview', 'description': 'Above the harbour.', 'zone': 'Europe/London'}"},
     {"get_provider", "{'id': " HOTEL "}"},
     {"put_provider", "{'id': " HOTEL ", 'kind': 'hotel', 'name': 'Seaview House', 'version': 1}"},
+    {"patch_provider", "{'id': " HOTEL ", 'address': '1 Harbour Road', 'description': null}"},
     {"add_members", "{'id': " HOTEL ", 'members': [{'login': 'bob', 'role': 'kitchen'}]}"},
     {"list_members", "{'id': " HOTEL "}"},
     {"remove_member", "{'id': " HOTEL ", 'member': " BOB "}"},
@@ -66,6 +67,7 @@ static const struct {
         " 'currency': 'GBP', 'bucket_kind': 'night', 'from': '2030-01-01', 'to': '2031-01-01', 'capacity': 12,"
         " 'prices': [{'price_minor': 11000, 'days': ['friday', 'saturday']},"
         " {'price_minor': 15000, 'from': '2030-07-01', 'to': '2030-09-01'}], 'version': 1}"},
+    {"patch_offer", "{'id': " ROOM ", 'tax_rate': 2000, 'policy': {'cancel_window_buckets': 2}}"},
     {"set_offer_state", "{'id': " ROOM ", 'state': 'paused'}"},
     {"adjust_capacity", "{'id': " ROOM ", 'from': '2030-12-24', 'to': '2030-12-27', 'capacity': 10}"},
     {"check_availability", "{'offer': " ROOM ", 'from': '2030-02-01', 'to': '2030-02-04'}"},

@@ -126,6 +126,8 @@ const walk = [
     version: (await good ("", "catalog.Get", { id: hotel })).provider.version }), { fine: ["STALE_VERSION"] }], // by who came a moment earlier
   ["catalog.PutOffer", "oa", () => ({ offer: beside (hotel), provider: hotel, kind: "room", name: "More", price_minor: 1, currency: "GBP", first_bucket: 0,
     last_bucket: 1, capacity: 1 })],
+  ["catalog.PatchProvider", "oa", () => ({ provider: hotel, address: "1 Harbour Road" })],
+  ["catalog.PatchOffer", "oa", () => ({ offer: room, description: "With a view" })],
   ["catalog.SetOfferState", "moa", () => ({ offer: room, state: "open" })],
   ["catalog.AdjustCapacity", "moa", () => ({ offer: room, capacity: 100000 })],
   ["catalog.Get", everybody, () => ({ id: room })],

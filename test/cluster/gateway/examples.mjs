@@ -52,7 +52,7 @@ test ("every example does what it says", async () => {
     }
   }
   real.set (parameter_of ("get_provider", "id"), (await send ("create_provider")).json.id);
-  for (const name of ["get_provider", "put_provider", "list_providers"])
+  for (const name of ["get_provider", "put_provider", "patch_provider", "list_providers"])
     await send (name);
   await good ("POST", "/v1/register", { body: { login: "bob", password: "correct horse" } });
   await send ("add_members");
@@ -61,7 +61,7 @@ test ("every example does what it says", async () => {
   for (const name of ["remove_member", "list_missing_members"])
     await send (name);
   real.set (parameter_of ("get_offer", "id"), (await send ("create_offer")).json.id);
-  for (const name of ["get_offer", "put_offer", "adjust_capacity", "check_availability", "list_free", "find_common"])
+  for (const name of ["get_offer", "put_offer", "patch_offer", "adjust_capacity", "check_availability", "list_free", "find_common"])
     await send (name);
   assert.equal ((await send ("list_offers")).json.offers.length, 1);
 

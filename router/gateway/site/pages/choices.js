@@ -10,10 +10,7 @@ import { Act, html, Trouble, useAction, useState } from "../ui.js";
 export function ChoicesEdit ({ offer, reload }) {
   const [questions, setQuestions] = useState (() => /** @type {Question[]} */ ((offer.options ?? []).map ((/** @type {any} */ one) => ({ name: one.name, least: one.least ?? 0, most: one.most ?? 1,
     choices: one.choices.map ((/** @type {any} */ choice) => ({ name: choice.name, price: decimal (choice.price_minor ?? 0, offer.currency), gone: choice.gone })) }))));
-  const save = useAction ((options, list) => {
-    const { id, version, updated_at: _, ...rest } = offer; // the whole is replaced, as it was read
-    return write ("PUT", `/v1/offers/${id}`, { ...rest, options: list }, { ...options, version });
-  });
+  const save = useAction ((options, list) => write ("PUT", `/v1/offers/${offer.id}`, { ...offer, options: list }, options));
   const change = (/** @type {number} */ at, /** @type {Partial<Question>} */ part) => setQuestions (questions.map ((one, i) => i === at ? { ...one, ...part } : one));
   const value = (/** @type {any} */ event) => event.target.value;
   const submit = async (/** @type {SubmitEvent} */ event) => {

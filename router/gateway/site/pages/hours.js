@@ -37,8 +37,10 @@ export function HoursEdit ({ provider, reload }) {
   const [times, setTimes] = useState (/** @type {Time[]} */ (provider.opening?.times ?? []));
   const [last, setLast] = useState (provider.opening?.last_orders_minutes ?? 0), [ready, setReady] = useState (provider.opening?.ready_minutes ?? "");
   const save = useAction ((options, opening) => {
-    const { id, version, updated_at: _, ...rest } = provider; // the whole is replaced, as it was read
-    return write ("PUT", `/v1/providers/${id}`, { ...rest, opening }, { ...options, version });
+    // PUT keeps what it leaves out. Unlike PATCH and `clear`, it also works before an upgrade is finished.
+    const removed = ["last_orders_minutes", "ready_minutes"].filter (name => name in (provider.opening ?? {}) && !(name in opening));
+    const clear = removed.length > 0 ? removed.map (name => "opening." + name) : undefined;
+    return write ("PUT", `/v1/providers/${provider.id}`, { ...provider, opening, clear }, options);
   });
   const change = (/** @type {number} */ at, /** @type {Partial<Time>} */ part) => setTimes (times.map ((one, i) => i === at ? { ...one, ...part } : one));
   const submit = async (/** @type {SubmitEvent} */ event) => {
