@@ -18,6 +18,10 @@ mjs() { node --test --test-reporter=tap "$BATS_TEST_DIRNAME/gateway/$1.mjs" 3>&-
   mjs routes
 }
 
+@test "conventions: updates, whole objects, expand, paging, filters, errors" {
+  mjs conventions
+}
+
 @test "every example of openapi.json does what it says" {
   mjs examples
 }

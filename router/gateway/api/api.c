@@ -4,6 +4,8 @@
 
 #include "router/gateway/api/api.h"
 #include "router/gateway/api/once.h"
+#include "router/gateway/exchange/problem_text.h"
+#include "schemas/generated/catalog.h"
 #include "schemas/generated/cluster.h"
 #include "schemas/generated/methods.h"
 
@@ -16,7 +18,7 @@ bool api_owns (const char *path)
 
 void api_done (struct exchange *exchange)
 {
-    if (exchange->response != NULL && exchange->suspended)
+    if (exchange->response != NULL && exchange->suspended && exchange->lookups == 0)
         answer_resume (exchange);
 }
 
@@ -50,6 +52,8 @@ bool api_call (struct exchange *exchange, const char *method, struct bytes body,
     if (maitre_start (client, method, (struct maitre_bytes){body.data, body.len}, &options, answer, exchange, NULL) ==
         MAITRE_OK)
         return true;
+    if (related_give_up (exchange))
+        return false;
     const struct maitre_error *error = maitre_error (client);
     struct maitre_reply reply = {
         .status = error->status, .reason = error->reason, .message = error->message, .retry_after_ms = 1000};
@@ -105,7 +109,7 @@ static void looked_up (struct maitre *client, uint64_t call, const struct maitre
         struct kind kind = kind_of (exchange->gateway->kinds, &found);
         kinds_put (exchange->gateway->kinds, &kind);
         remember (exchange, &kind);
-    } else if (reply->status != MAITRE_OK && reply->status != MAITRE_NOT_FOUND) {
+    } else if (reply->status != MAITRE_OK && reply->status != MAITRE_NOT_FOUND && !related_give_up (exchange)) {
         exchange->context.wanted_count = 0;
         problem_from (exchange, reply);
     }
@@ -139,12 +143,24 @@ void api_look_up (struct exchange *exchange)
 
 /* ---- the call itself */
 
+/* A change to an offer or provider may change how its dates are written. */
+static void forget_changed (struct exchange *exchange)
+{
+    const char *text = json_string_value (json_object_get (exchange->input, "id"));
+    struct id id;
+    if (exchange->method->reply == &put_reply_type && text != NULL && id_parse (bytes_text (text), &id) == STATUS_OK) {
+        kinds_forget (exchange->gateway->kinds, &id);
+        exchange->context.known_count = 0;
+    }
+}
+
 static void answered (struct maitre *client, uint64_t call, const struct maitre_reply *reply, void *user)
 {
     struct exchange *exchange = user;
     (void) client;
     (void) call;
     watch_hears (exchange, reply);
+    forget_changed (exchange);
     show_reply (exchange, reply);
     api_done (exchange);
 }
@@ -153,6 +169,18 @@ static void refuse_field (struct exchange *exchange, const char *field, const ch
 {
     problem_answer (exchange, MHD_HTTP_BAD_REQUEST, "BAD_REQUEST", field[0] != '\0' ? field : NULL, "%s %s",
         field[0] != '\0' ? field : "the request", why);
+}
+
+/* The same for a field that is named as in the schema. */
+static void refuse_schema_field (struct exchange *exchange, const char *path, const char *why)
+{
+    char name[PROBLEM_FIELD_SIZE];
+    const struct web_field *field = problem_text_field (exchange->route, path, name);
+    if (field != NULL && field->form == WEB_TO_BY_COUNT)
+        problem_answer (exchange, MHD_HTTP_BAD_REQUEST, "BAD_REQUEST", name,
+            "%s is too far after from: the number of nights, hours or slots %s", name, why);
+    else
+        refuse_field (exchange, name, why);
 }
 
 /* Encodes and sends; request is one that fields_read has made. */
@@ -168,11 +196,11 @@ static void send_request (struct exchange *exchange, void *request, uint8_t *out
     if (exchange->makes)
         ids_make (exchange, request);
     if (codec_encode_explained (method->request, request, out, out_size, &len, &why) != STATUS_OK) {
-        refuse_field (exchange, why.path, why.message);
+        refuse_schema_field (exchange, why.path, why.message);
         return;
     }
     if (method->route != ROUTE_NONE && method_routing_hash (method, request, &hash) != STATUS_OK) {
-        refuse_field (exchange, method->route_path, "is not valid");
+        refuse_schema_field (exchange, method->route_path, "is not valid");
         return;
     }
     exchange->request_id = exchange->once.taken ? id_make (id_time_ms (&exchange->once.request), hash,
@@ -223,8 +251,10 @@ void api_go_on (struct exchange *exchange)
 {
     const char *key = exchange_header (exchange, "Idempotency-Key");
     static const char none[] = "00000000000000000000000000000000";
-    if (!limits_admit_token (exchange) || !route_input (exchange))
+    if (!limits_admit_token (exchange) || !route_input (exchange) || !related_input (exchange) ||
+        !paging_input (exchange))
         return;
+    update_input (exchange);
     events_input (exchange);
     if (key != NULL && strcmp (exchange->route->verb, "GET") != 0 && !once_open (&exchange->once, key)) {
         problem_answer (exchange, MHD_HTTP_BAD_REQUEST, "BAD_IDEMPOTENCY_KEY", NULL,

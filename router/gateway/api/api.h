@@ -40,6 +40,29 @@ void show_reply (struct exchange *exchange, const struct maitre_reply *reply);
 /* Answers that the caller has the present answer: the one with exchange->watch.tag. */
 void show_unchanged (struct exchange *exchange);
 
+/* ---- update.c */
+
+/* Drops the read-only fields of a PUT, and turns the nulls of a PATCH into the field `clear`. */
+void update_input (struct exchange *exchange);
+
+/* ---- paging.c */
+
+/* Translates page_size and page_token for a call that does not have them. False: the request was refused. */
+bool paging_input (struct exchange *exchange);
+/* Adds the token of the next page to the response of such a call. */
+void paging_output (const struct exchange *exchange, json_t *body);
+
+/* ---- related.c */
+
+/* Takes `expand` and the Prefer header. False: the request was refused. */
+bool related_input (struct exchange *exchange);
+bool related_expands (const struct exchange *exchange);
+/* Adds the whole object and the expansions. False: the response is an error, or has to wait for reads that were started
+ * here or for the offers in context.wanted. */
+bool related_output (struct exchange *exchange, json_t *body);
+/* Call it when a read has failed. True: the read was only for additions to a successful write, which are now left out. */
+bool related_give_up (struct exchange *exchange);
+
 /* ---- csv.c */
 
 void csv_answer (struct exchange *exchange, const json_t *rows);

@@ -64,6 +64,8 @@ static void tell_caches (struct exchange *exchange)
 static bool is_known (const struct exchange *exchange, const char *tag)
 {
     const char *known = exchange_header (exchange, MHD_HTTP_HEADER_IF_NONE_MATCH);
+    if (related_expands (exchange))
+        return false; /* the tag does not cover the expanded objects */
     return tag[0] != '\0' && known != NULL && strcmp (exchange->route->verb, "GET") == 0 && strstr (known, tag) != NULL;
 }
 
@@ -151,15 +153,23 @@ static void show_ok (struct exchange *exchange, const struct maitre_reply *reply
         return;
     }
     body = unwrap (exchange, body);
-    if (body != NULL)
-        show_body (exchange, reply, body);
-    else
+    if (body == NULL) {
         problem_answer (exchange, MHD_HTTP_NOT_FOUND, "NOT_FOUND", "id", "there is no such %s; check the id",
             exchange->route->result);
+        return;
+    }
+    paging_output (exchange, body);
+    if ((exchange->related.getter != NULL || related_expands (exchange)) && !keep (exchange, reply))
+        exchange->related.failed = true; /* the reply could not wait for further reads */
+    if (related_output (exchange, body))
+        show_body (exchange, reply, body);
+    else
+        json_decref (body);
 }
 
 void show_reply (struct exchange *exchange, const struct maitre_reply *reply)
 {
+    exchange->related.reading = false;
     exchange->context.wanted_count = 0;
     exchange->context.now_ms = gateway_now_ms ();
     if (reply->status == MAITRE_OK)
@@ -168,10 +178,12 @@ void show_reply (struct exchange *exchange, const struct maitre_reply *reply)
         problem_from (exchange, reply);
     if (exchange->response != NULL)
         tell_caches (exchange);
-    else if (exchange->watch.wake_us != 0)
-        return; /* watch_tick goes on */
+    else if (exchange->watch.wake_us != 0 || exchange->lookups > 0)
+        return; /* watch_tick goes on, or the last of the reads */
     else if (keep (exchange, reply))
         api_look_up (exchange);
     else
         no_memory (exchange);
+    if (exchange->response == NULL && exchange->lookups == 0 && exchange->related.failed)
+        show_reply (exchange, reply); /* no read could be started: answer without the additions */
 }

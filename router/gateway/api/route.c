@@ -194,7 +194,7 @@ static bool take_version (struct exchange *exchange)
     unsigned long long version = match[0] == '"' ? strtoull (match + 1, &end, 10) : 0;
     if (fields_named (exchange->route->request, "version") == UINT32_MAX || version == 0 || strcmp (end, "\"") != 0) {
         problem_answer (exchange, MHD_HTTP_PRECONDITION_FAILED, "BAD_IF_MATCH", NULL, "%s",
-            version == 0 ? "If-Match must be one ETag as an answer before told it" : "this path takes no If-Match");
+            version == 0 ? "If-Match must be one ETag from an earlier response" : "this path takes no If-Match");
         return false;
     }
     json_object_set_new (exchange->input, "version", json_integer ((json_int_t) version));
@@ -206,6 +206,12 @@ static bool take_words (struct exchange *exchange)
 {
     const struct web_route *route = exchange->route;
     uint64_t number;
+    const json_t *given = route->fixed_name != NULL ? json_object_get (exchange->input, route->fixed_name) : NULL;
+    if (given != NULL && (!json_is_string (given) || strcmp (json_string_value (given), route->fixed_value) != 0)) {
+        problem_answer (exchange, MHD_HTTP_BAD_REQUEST, "BAD_REQUEST", route->fixed_name,
+            "%s is always %s at this path; leave it out", route->fixed_name, route->fixed_value);
+        return false;
+    }
     if (route->fixed_name != NULL)
         json_object_set_new (exchange->input, route->fixed_name, json_string (route->fixed_value));
     json_t *word = route->word_name != NULL ? json_object_get (exchange->input, route->word_name) : NULL;

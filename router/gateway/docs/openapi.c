@@ -117,7 +117,7 @@ json_t *openapi_field (const struct codec_field *field, const struct web_field *
 /* Whether a field is always there. A span never has to be: an offer that is one pool has no other. */
 static bool is_required (const struct codec_field *field, const struct web_field *web)
 {
-    return !field->optional && web->form < WEB_FROM;
+    return !field->optional && web->form < WEB_FROM && strcmp (web->name, "due_at") != 0; /* absent: never */
 }
 
 static json_t *map_schema (const struct web_type *type)
@@ -354,7 +354,8 @@ json_t *openapi_document (void)
         "info", "title", "maitred", "version", "1", "description",
         "Bookings and orders: nothing is sold twice, and nothing acknowledged is lost.", "servers", "url", "/",
         "security", "bearer", "paths", paths, "components", parts);
-    return responses_complete (document);
+    openapi_add_conventions (responses_complete (document));
+    return document;
 }
 
 void openapi_answer (struct exchange *exchange)

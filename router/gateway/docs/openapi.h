@@ -23,4 +23,7 @@ json_t *responses_complete (json_t *document);
 /* examples.c: writes an example into each parameter and the body of an operation, where the route has one. */
 void examples_add (const char *route, json_t *operation);
 
+/* Adds what the gateway itself does for a route, such as `expand`, to the finished description. */
+void openapi_add_conventions (json_t *document);
+
 #endif

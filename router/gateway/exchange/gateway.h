@@ -26,6 +26,7 @@
 #define GATEWAY_HOSTS_MAX 16
 #define GATEWAY_ORIGINS_MAX 16
 #define WATCH_RECENT 1024
+#define PAGING_POSITION_SIZE 64
 #define NOT_COUNTED (-1)
 
 struct connection;
@@ -103,6 +104,15 @@ struct once {
     struct exchange *next; /* of the gateway's `firsts` */
 };
 
+/* What is added to the reply of an exchange's call (api/related.c). */
+struct related {
+    const struct web_route *getter; /* of the object that a write changed; NULL: the reply is enough */
+    json_t *replies;                /* by id: the encoded reply, or null while it is read or if there is none */
+    bool offers, providers;         /* what `expand` asks for */
+    bool reading;                   /* the reads under way are for these additions */
+    bool failed;
+};
+
 struct exchange {
     struct gateway *gateway;
     struct MHD_Connection *connection;
@@ -124,6 +134,11 @@ struct exchange {
     struct kind *known;
     size_t known_size;
     struct kept_reply *kept;
+    struct related related;
+    struct {
+        size_t size; /* 0: not given */
+        char position[PAGING_POSITION_SIZE];
+    } paging; /* api/paging.c */
     struct {
         uint64_t request, reply; /* their sums */
         uint64_t looked_us, wake_us;

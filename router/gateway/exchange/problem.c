@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "router/gateway/exchange/gateway.h"
+#include "router/gateway/exchange/problem_text.h"
 #include "schemas/generated/common.h"
 
 #define PROBLEM "application/problem+json"
@@ -107,10 +108,9 @@ static void name_state (const struct exchange *exchange, json_t *refusal)
 static void name_field (const struct exchange *exchange, json_t *refusal)
 {
     const char *field = json_string_value (json_object_get (refusal, "field"));
-    uint32_t index;
-    if (field != NULL && exchange->route != NULL &&
-        fields_find (exchange->route->request->codec, field, &index) != NULL)
-        json_object_set_new (refusal, "field", json_string (exchange->route->request->fields[index].name));
+    char name[PROBLEM_FIELD_SIZE];
+    if (field != NULL && exchange->route != NULL && problem_text_field (exchange->route, field, name) != NULL)
+        json_object_set_new (refusal, "field", json_string (name));
 }
 
 /* What the refusal adds, or NULL. */
@@ -135,7 +135,9 @@ bool problem_from (struct exchange *exchange, const struct maitre_reply *reply)
         return false;
     }
     const char *reason = reply->reason[0] != '\0' ? reply->reason : maitre_status_name (reply->status);
-    const char *detail = reply->message;
+    char translated[PROBLEM_DETAIL_SIZE];
+    const char *detail = translated;
+    problem_text_detail (reply->message, translated);
     if (code == MHD_HTTP_UNPROCESSABLE_CONTENT)
         detail = "this Idempotency-Key was used with another request; give each request a key of its own";
     if (reply->maybe_applied)

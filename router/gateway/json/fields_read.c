@@ -307,13 +307,13 @@ static enum status read_span (const struct reading *reading, uint32_t from_index
     if (to_index == UINT32_MAX || (to == NULL && reading->type->codec->fields[to_index].optional))
         return STATUS_OK;
     if (to == NULL && !kind.pool)
-        return refuse (reading->context, "to", "is missing: the first one that no longer belongs to it");
+        return refuse (reading->context, "to", "is missing; it is the exclusive end, such as the day of departure");
     end = begin + 1;
     if (to != NULL && read_bucket (reading, "to", &kind, to, &end) != STATUS_OK)
         return STATUS_INVALID_ARGUMENT;
     if (end <= begin && reading->context->wanted_count == 0)
         return refuse (
-            reading->context, "to", "must come after from: it is the first one that no longer belongs to it");
+            reading->context, "to", "must come after from; it is the exclusive end, such as the day of departure");
     end = end <= begin ? begin + 1 : end;
     set_number (reading, to_index, reading->type->fields[to_index].form == WEB_TO_BY_LAST ? end - 1 : end - begin);
     return STATUS_OK;
@@ -359,7 +359,7 @@ static enum status read_element (
         break;
     case WEB_TOKEN:
         if (text == NULL || !base64_read (bytes_text (text), reading->arena, &bytes))
-            return refuse (context, web->name, "must be as an answer before told it");
+            return refuse (context, web->name, "must be copied unchanged from an earlier response");
         memcpy (out, &bytes, sizeof bytes);
         return STATUS_OK;
     case WEB_ZONE:

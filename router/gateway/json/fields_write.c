@@ -199,6 +199,8 @@ json_t *fields_write (struct fields_context *context, const struct web_type *typ
         /* A span says where it ends, also where the contract leaves the usual length of one out. */
         if (!has && web->form != WEB_TO_BY_COUNT)
             continue;
+        if (web->form == WEB_TIME && !field->array && number_at (value, field) == UINT64_MAX)
+            continue; /* never */
         if (web->form >= WEB_BUCKET && !known) {
             kind = kind_here (context, type->codec, value);
             known = true;

@@ -126,6 +126,7 @@ static void exchange_destroy (struct exchange *exchange)
         MHD_destroy_response (exchange->response);
     once_end (exchange);
     json_decref (exchange->input);
+    json_decref (exchange->related.replies);
     free (exchange->uri);
     free (exchange->path);
     free (exchange->body);

@@ -235,7 +235,7 @@ test ("HEAD, a verb that a path does not take, gzip, JSON alone", async () => {
   assert.equal (head.text, "");
   const wrong = await call ("DELETE", `/v1/offers/${at.room}`);
   assert.equal (wrong.code, 405);
-  assert.equal (wrong.headers.get ("allow"), "GET, HEAD, PUT");
+  assert.equal (wrong.headers.get ("allow"), "GET, HEAD, PUT, PATCH");
   assert.equal ((await call ("GET", "/openapi.json", { headers: { "accept-encoding": "gzip" } })).headers.get ("content-encoding"), "gzip");
   assert.equal ((await call ("POST", "/v1/login", { body: "a=b", headers: { "content-type": "text/plain" } })).code, 415);
   assert.equal ((await call ("POST", "/v1/login", { body: "{\"login\":" })).json.reason, "BAD_JSON");

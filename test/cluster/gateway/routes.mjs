@@ -142,6 +142,8 @@ const routes = {
     check: (json) => assert.equal (json.name, "Seaview") }),
   create_provider: async () => ({ path: "/v1/providers", token: admin, body: { kind: "band", name: "The Brass", group: "wedding" },
     wrong: { body: { kind: "band", nmae: "The Brass" }, field: "nmae" } }),
+  patch_provider: async () => ({ path: `/v1/providers/${at.provider}`, token: admin, body: { address: "1 Harbour Road" },
+    wrong: { body: { name: null }, field: "name" }, check: (json) => assert.equal (json.name, "Seaview") }),
   put_provider: async () => {
     const { json } = await good ("POST", "/v1/providers", { token: admin, body: { kind: "band", name: "Old" } });
     const body = { kind: "band", name: "New", version: 1 };
@@ -164,6 +166,8 @@ const routes = {
     check: (json) => assert.equal (json.from, "2027-01-01T08:00:00Z") }),
   create_offer: async () => ({ path: "/v1/offers", token: admin, body: offer (),
     wrong: { body: { ...offer (), to: "1" }, field: "to" } }),
+  patch_offer: async () => ({ path: `/v1/offers/${at.hall}`, token: admin, body: { tax_rate: 2000 },
+    wrong: { body: { version: 99 }, code: 412 }, check: (json) => assert.equal (json.name, "Ballroom") }),
   put_offer: async () => {
     const { json } = await good ("POST", "/v1/offers", { token: admin, body: offer () });
     return { path: `/v1/offers/${json.id}`, token: admin, body: { ...offer (), name: "Balcony", version: 1 },
@@ -364,7 +368,10 @@ for (const path of Object.values (openapi.paths))
       route.check?.(first.json);
       const again = await good (verb.toUpperCase (), route.path, { token, body, headers });
       if (!reads && route.repeats !== false) {
-        assert.deepEqual (again.json, first.json);
+        // A payment goes on by itself, so only the outcome of its write is the same again, and not the rest of it.
+        const outcome = route.path.startsWith ("/v1/payments") ? Object.keys (openapi.components.schemas.PayReply.properties) : null;
+        const stable = (/** @type {any} */ json) => outcome?.map ((name) => json[name]) ?? json;
+        assert.deepEqual (stable (again.json), stable (first.json));
         assert.equal (first.headers.get ("idempotency-replayed"), null);
         assert.equal (again.headers.get ("idempotency-replayed"), "true");
       }

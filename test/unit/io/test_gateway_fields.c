@@ -157,7 +157,7 @@ static void test_gateway_fields__what_is_wrong_is_named_as_it_was_written (void 
         {"[{\"offer\":\"" TABLE "\",\"from\":\"2027-02-28T10:45Z\"}]",
             "items[0].from must be a time such as 2027-01-31T18:30Z, at which a slot of this offer begins"},
         {"[{\"offer\":\"" NIGHT "\",\"from\":\"2027-02-02\",\"to\":\"2027-02-02\"}]",
-            "items[0].to must come after from: it is the first one that no longer belongs to it"},
+            "items[0].to must come after from; it is the exclusive end, such as the day of departure"},
         {"[{\"offer\":\"" NIGHT "\"}]", "items[0].from is missing"},
         {"[{\"ofer\":\"" NIGHT "\"}]", "items[0].ofer is not known here; did you mean offer?"},
         {"[{\"offer\":12}]", "items[0].offer must be an id: 32 hexadecimal digits"},

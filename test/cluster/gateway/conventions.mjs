@@ -1,0 +1,196 @@
+// What holds for many routes: updates, whole objects, expand, paging, filters and the wording of errors.
+// @ts-check
+import assert from "node:assert/strict";
+import { before, test } from "node:test";
+import { admin, call, good, hotel, key, person } from "./door.mjs";
+
+/** @type {Awaited<ReturnType<typeof hotel>>} */
+let at;
+/** @type {Awaited<ReturnType<typeof person>>} */
+let ann;
+before (async () => {
+  [at, ann] = await Promise.all ([hotel (), person ()]);
+});
+
+/** @param {string} verb @param {string} path @param {unknown} [body] */
+const send = async (verb, path, body) => (await good (verb, path, { token: admin, body })).json;
+const get = (/** @type {string} */ path) => send ("GET", path);
+/** Without the fields that change with every write. @param {any} object */
+const content = (object) => ({ ...object, version: 0, updated_at: "", cursor: "" });
+const required = () => ({ provider: at.provider, kind: "room", name: "Suite", price_minor: 9000, currency: "GBP",
+  from: "2031-01-01", to: "2032-01-01", capacity: 9 });
+const suite = async () => "/v1/offers/" + (await send ("POST", "/v1/offers", { ...required (), bucket_kind: "night",
+  tax_rate: 2000, policy: { prepaid: true, cancel_hour: 18 }, prices: [{ price_minor: 1, from: "2031-07-01" }] })).id;
+const stay = (/** @type {string} */ from) => ({ mode: "book", items: [{ offer: at.room, from }] });
+
+test ("PATCH changes the given fields, and null removes one", async () => {
+  const path = await suite (), was = await get (path);
+  const { json } = await good ("PATCH", path, { token: admin, headers: { "content-type": "application/merge-patch+json" },
+    body: { to: "2033-01-01", tax_rate: null, policy: { cancel_hour: null, guests: true } } });
+  delete was.tax_rate;
+  assert.deepEqual (content (json), content ({ ...was, to: "2033-01-01", policy: { prepaid: true, guests: true } }));
+  for (const [field, body] of Object.entries ({ name: { name: null }, from: { from: null }, colour: { colour: null },
+    updated_at: { updated_at: was.updated_at }, to: { to: "2030-01-01" }, "policy.cancel_hour": { policy: { cancel_hour: 24 } } })) {
+    const refused = await call ("PATCH", path, { token: admin, body });
+    assert.deepEqual ([refused.code, refused.json.field], [400, field], refused.text);
+  }
+  const stale = await call ("PATCH", path, { token: admin, body: { name: "Late" }, headers: { "if-match": "\"1\"" } });
+  assert.equal (stale.code, 412);
+});
+
+test ("concurrent patches of different fields all take effect", async () => {
+  const path = await suite (), changes = { name: "Loft", price_minor: 1, capacity: 3, people: 4, description: "High", tax_rate: 0 };
+  await Promise.all (Object.entries (changes).map (([name, value]) => send ("PATCH", path, { [name]: value })));
+  const now = await get (path);
+  assert.deepEqual (now, { ...now, ...changes, version: 7 });
+});
+
+test ("what GET returns can be PUT back, and a minimal PUT drops nothing", async () => {
+  const { id } = await send ("POST", "/v1/providers", { kind: "restaurant", name: "Pier", zone: "Europe/London", group: "pier",
+    tax_number: "GB1", opening: { times: [{ days: ["friday"], from_minute: 600, to_minute: 1500 }] } });
+  const table = await send ("POST", "/v1/offers", { ...required (), provider: id, kind: "table", slot_minutes: 30,
+    bucket_kind: "slot", from: "2031-07-01T12:00+01:00", to: "2031-08-01T12:00+01:00" });
+  assert.equal (table.from, "2031-07-01T12:00:00+01:00");
+  const room = await suite ();
+  for (const path of [room, `/v1/providers/${id}`, ...[table.id, at.soup, at.hall].map ((offer) => `/v1/offers/${offer}`)]) {
+    const was = await get (path);
+    await send ("PUT", path, path === room ? await get (path + "?expand=provider") : was);
+    assert.deepEqual (content (await get (path)), content (was));
+  }
+  const was = await get (room);
+  await send ("PUT", room, { ...required (), version: was.version });
+  assert.deepEqual (content (await get (room)), content (was));
+  const typo = await call ("PUT", room, { token: admin, body: { ...await get (room), tax_rat: 1 } });
+  assert.equal (typo.json.field, "tax_rat");
+});
+
+test ("a write returns the whole object, and a retry the original outcome", async () => {
+  const request = { token: ann.token, body: stay ("2027-06-01"), headers: { "idempotency-key": key () } };
+  const { json: booked } = await good ("POST", "/v1/reservations", request), path = `/v1/reservations/${booked.id}`;
+  const { json: read } = await good ("GET", path, { token: ann.token });
+  assert.deepEqual (booked, { ...booked, ...read });
+  assert.ok (booked.cursor && booked.reference);
+  assert.equal ((await send ("POST", "/v1/payments", { about: booked.id, way: "desk" })).about, booked.id);
+  assert.equal ((await send ("POST", path + "/cancel")).items[0].from, "2027-06-01");
+  const { json: again } = await good ("POST", "/v1/reservations", request);
+  assert.deepEqual ([again.state, again.version], ["confirmed", 1]);
+
+  const order = { token: ann.token, body: { provider: at.provider, lines: [{ offer: at.soup, quantity: 1 }] } };
+  assert.equal ((await good ("POST", "/v1/orders", order)).json.lines[0].name, "Soup");
+  assert.equal ((await good ("POST", "/v1/orders", { ...order, headers: { prefer: "return=minimal" } })).json.lines, undefined);
+});
+
+test ("expand adds the offers and providers that a response refers to", async () => {
+  const offers = { [at.room]: await get (`/v1/offers/${at.room}`) };
+  const providers = { [at.provider]: await get (`/v1/providers/${at.provider}`) };
+  const booked = await send ("POST", "/v1/reservations?expand=offer,provider", stay ("2027-06-05"));
+  assert.deepEqual (booked.expanded, { offers, providers });
+  const path = `/v1/reservations/${booked.id}`;
+  assert.deepEqual ((await get (path + "?expand=provider")).expanded, { providers });
+  assert.deepEqual ((await get (`/v1/reservations?provider=${at.provider}&expand=offer&expand=provider`)).expanded, { offers, providers });
+  assert.equal ((await call ("GET", path + "?expand=offer", { token: admin, headers: { "if-none-match": "\"1\"" } })).code, 200);
+  for (const wrong of [path + "?expand=customer", path + "?expand=", "/v1/me?expand=offer", "/v1/offers.csv?expand=provider"])
+    assert.equal ((await call ("GET", wrong, { token: admin })).json.field, "expand", wrong);
+});
+
+test ("expand returns every object of a page that takes several rounds of reads", async () => {
+  const { id: provider } = await send ("POST", "/v1/providers", { kind: "restaurant", name: "Long menu" });
+  const dishes = await Promise.all (Array.from ({ length: 70 }, async () => (await send ("POST", "/v1/offers",
+    { provider, kind: "dish", name: "Dish", price_minor: 1, currency: "GBP", bucket_kind: "pool", capacity: 1 })).id));
+  for (const some of [dishes.slice (0, 35), dishes.slice (35)])
+    await send ("POST", "/v1/orders", { provider, lines: some.map ((offer) => ({ offer, quantity: 1 })) });
+  const { expanded } = await get (`/v1/orders?provider=${provider}&expand=offer`);
+  assert.deepEqual (Object.keys (expanded.offers).sort (), dishes.sort ());
+});
+
+/** The pages of a list, by its Link headers. @param {string} path @param {string} rows */
+async function pages (path, rows, token = admin) {
+  const all = [];
+  while (path) {
+    const { json, headers } = await good ("GET", path, { token });
+    all.push (json[rows]);
+    path = /^<([^>]+)>; rel="next"$/.exec (headers.get ("link") ?? "")?.[1] ?? "";
+    assert.equal (json.page_token !== undefined, path !== "");
+  }
+  return all;
+}
+
+test ("free dates, messages and members are paged like every other list", async () => {
+  const free = `/v1/offers/${at.room}/free?from=2027-09-01&to=2027-09-05`;
+  assert.deepEqual ((await pages (free + "&page_size=2", "at")).filter ((page) => page.length > 0),
+    [["2027-09-01", "2027-09-02"], ["2027-09-03", "2027-09-04"]]);
+  assert.equal ((await get (free + "&limit=1")).next, "2027-09-02");
+
+  const bob = await person (), found = (await good ("GET", `/v1/people/${bob.login}`, { token: ann.token })).json;
+  const talk = `/v1/conversations/${found.conversation}`;
+  await good ("PUT", talk, { token: ann.token, body: { login: ann.login, people: [{ login: bob.login, person: found.person }] } });
+  for (const text of "abcde")
+    await good ("POST", talk + "/messages", { token: ann.token, body: { text } });
+  const texts = async (/** @type {string} */ query) => (await pages (`${talk}/messages?${query}`, "messages", ann.token))
+    .map ((page) => page.map ((/** @type {any} */ message) => message.text).join (""));
+  assert.deepEqual (await texts ("page_size=2"), ["de", "bc", "a"]);
+  assert.deepEqual (await texts ("page_size=2&after=1"), ["bc", "de"]);
+  assert.deepEqual (await texts ("page_size=2&after=0&before=4"), ["ab", "c"]);
+  assert.deepEqual (await texts ("page_size=1000"), ["abcde"]);
+
+  const team = `/v1/providers/${at.provider}/members`;
+  await send ("POST", team, { members: [ann, bob].map (({ login }) => ({ login, role: "staff" })) });
+  const { members } = await get (team), paged = await pages (team + "?page_size=2", "members");
+  assert.deepEqual (paged.map ((page) => page.length), [2, 1]);
+  assert.deepEqual (new Set (paged.flat ()), new Set (members));
+
+  for (const [path, field] of [[free + "&page_token=YTE", "page_token"], [team + "?page_token=%21", "page_token"],
+    [team + "?page_size=many", "page_size"], [free + "&page_size=1&limit=1", "limit"]])
+    assert.equal ((await call ("GET", path, { token: admin })).json.field, field, path);
+});
+
+test ("a filter is applied or refused", async () => {
+  const { id: about } = await send ("POST", "/v1/reservations", stay ("2027-06-09"));
+  await send ("POST", "/v1/payments", { about, way: "desk" });
+  await send ("POST", "/v1/orders", { provider: at.provider, lines: [{ offer: at.soup, quantity: 1 }] });
+  const nobody = at.provider.slice (0, 20) + "0".repeat (12);
+  for (const [list, filters] of Object.entries ({ orders: [`customer=${nobody}`, `courier=${nobody}`, "state=returned"],
+    payments: [`customer=${nobody}`, "cards=true"] })) {
+    const path = `/v1/${list}?provider=${at.provider}`;
+    assert.notDeepEqual ((await get (path))[list], []);
+    for (const filter of filters)
+      assert.deepEqual ((await get (`${path}&${filter}`))[list], [], `${list}?${filter}`);
+    assert.equal ((await call ("GET", path + "&colour=red", { token: admin })).json.field, "colour");
+  }
+  assert.equal ((await call ("GET", "/v1/offers?what=providers")).json.field, "what");
+});
+
+test ("an error names the field that was sent, in the words of the HTTP API", async () => {
+  const offer = `/v1/offers/${at.room}`;
+  /** @type {[string, string, unknown, string | undefined][]} */
+  const cases = [
+    ["GET", offer + "/availability?from=2027-01-01&to=2029-01-01", undefined, "to"],
+    ["GET", `/v1/offers/${"0".repeat (31)}1/availability?from=1`, undefined, "offer"],
+    ["POST", "/v1/reservations", { mode: "book", items: [{ offer: at.room, from: "2027-01-01", to: "2029-01-01" }] }, "items[0].to"],
+    ["POST", "/v1/reservations", stay ("2029-01-01"), undefined],
+    ["PUT", offer + "/capacity", { capacity: 1, from: "2029-01-01" }, "from"],
+    ["PUT", offer + "/capacity", { capacity: 0 }, undefined],
+    ["PATCH", offer, { bucket_kind: "hour" }, "from"],
+    ["PATCH", offer, { version: 99 }, "version"],
+    ["DELETE", `/v1/providers/${at.provider}/members/${(await get (`/v1/providers/${at.provider}`)).owner}`, undefined, "member"],
+  ];
+  await send ("POST", "/v1/reservations", stay ("2027-06-12"));
+  for (const [verb, path, body, field] of cases) {
+    const { code, json, text } = await call (verb, path, { token: admin, body });
+    assert.ok (code >= 400 && code < 500, text);
+    if (field)
+      assert.equal (json.field, field, text);
+    assert.doesNotMatch (`${json.field} ${json.detail}`, /bucket|\bcount\b|its first|queries|maitre |\bput\b|\b[a-z]+\.[A-Z]/);
+  }
+});
+
+test ("a payment step that nobody will attempt again has no due_at", async () => {
+  const { id: about } = await send ("POST", "/v1/reservations", stay ("2027-06-20"));
+  const path = "/v1/payments/" + (await send ("POST", "/v1/payments", { about, way: "desk" })).id;
+  while ((await get (path)).state !== "captured")
+    await new Promise ((resolve) => setTimeout (resolve, 20));
+  await send ("POST", path + "/refund", { amount_minor: 450 }); // the desk has to hand it over
+  const { step, steps } = await get (path);
+  assert.deepEqual ([step.amount_minor, step.due_at], [450, undefined]);
+  assert.match (steps[0].due_at, /^\d{4}-.*Z$/);
+});
