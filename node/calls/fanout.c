@@ -3,6 +3,7 @@
  * Invariants
  *   1. A page holds whole parts, and of the last shard a prefix that the shard itself cut: its token says where to go on.
  *   2. Slots of the window cover shards[merge] .. shards[ask - 1]; each is asked or answered.
+ *   3. avail.Search is the exception to 1: every page asks all shards, and fanout_search.c sorts their results.
  */
 #include <stdio.h>
 #include <stdlib.h>
@@ -13,7 +14,6 @@
 #include "schemas/runtime/placement_hash.h"
 
 #define PAGE_SIZE_DEFAULT 100
-#define PAGE_SIZE_MAX 1000
 #define PLACES_MS_MAX 1000 /* so long a list waits to hear where somebody's things are: then it asks everywhere */
 
 /* ---- life */
@@ -33,6 +33,7 @@ void fanout_drop (struct calls *calls, struct fanout **fanout_p)
     if (places != NULL)
         places->fanout = NULL;
     free (fanout->shards);
+    free (fanout->search);
     for (int i = 0; i < FANOUT_WINDOW; i++) {
         struct call *part = fanout->parts[i].token == 0 ? NULL : call_find (calls, fanout->parts[i].token);
         if (part != NULL)
@@ -158,7 +159,11 @@ static void take_part (void *asker, struct call *call, const struct route_answer
         if (answer->body.len > 0)
             memcpy (part->body, answer->body.data, answer->body.len);
     } else {
+        bool first = fanout->failure.status == STATUS_OK;
         fail (fanout, answer->status, answer->reason, answer->message, answer->retry_after_ms);
+        if (first && answer->body.len > 0 && answer->body.len <= sizeof fanout->failure_body)
+            fanout->failure.body =
+                bytes_of (memcpy (fanout->failure_body, answer->body.data, answer->body.len), answer->body.len);
     }
     enqueue (calls, fanout);
 }
@@ -182,6 +187,8 @@ static void ask (struct calls *calls, struct fanout *fanout, uint32_t at)
     }
     set_token (type, fanout->request, token);
     set_size (type, fanout->request, fanout->remaining);
+    if (fanout->search != NULL)
+        fanout_search_ask (fanout, at, begin);
     const struct call *list = list_call (calls, fanout);
     call->method = fanout->method;
     call->principal = fanout->principal;
@@ -280,7 +287,7 @@ static void pump (struct calls *calls, struct fanout *fanout)
         struct part *part = part_of (fanout, fanout->merge);
         if (part->token != 0)
             return; /* the next one in order is still asked */
-        switch (fanout_merge (fanout, part)) {
+        switch (fanout->search != NULL ? fanout_search_merge (fanout, part) : fanout_merge (fanout, part)) {
         case MERGE_NEXT:
             fanout->merge++;
             break;
@@ -338,8 +345,9 @@ void fanout_start (struct calls *calls, struct call *call, struct bytes body)
     fanout->token = get_token (type, fanout->request);
     fanout_sync_open (fanout);
     uint32_t first = 1;
-    if (fanout->token.len > 0 &&
-        (services_page_shard (fanout->token, &first) != STATUS_OK || first < 1 || first > calls->core->config.shards)) {
+    bool valid = fanout->token.len == 0 || (services_page_shard (fanout->token, &first) == STATUS_OK && first >= 1 &&
+                                               first <= calls->core->config.shards);
+    if (!valid || (call->method->number == METHOD_NUMBER_AVAIL_SEARCH && !fanout_search_open (fanout))) {
         call_refuse (calls, call, STATUS_INVALID_ARGUMENT, "INVALID_PAGE_TOKEN",
             "this page token is not of this list; start again without one", 0);
         return;

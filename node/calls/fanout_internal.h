@@ -4,6 +4,7 @@
 #define MAITRED_NODE_CALLS_FANOUT_INTERNAL_H
 
 #include "node/calls/calls.h"
+#include "schemas/generated/common.h"
 
 #define FANOUT_WINDOW 8
 #define FANOUT_SYNC_BYTES 8
@@ -37,7 +38,8 @@ struct fanout {
     size_t bytes;
     struct part parts[FANOUT_WINDOW];
     struct merged *merged;
-    uint8_t *reply; /* the growing reply struct */
+    struct fanout_search *search; /* of avail.Search, whose parts are sorted together; NULL for other lists */
+    uint8_t *reply;               /* the growing reply struct */
     uint8_t next_token[SERVICES_PAGE_TOKEN_BYTES_MAX + FANOUT_SYNC_BYTES];
     size_t next_token_len;
     bool syncs;         /* the request has changed_since: fanout_sync.c */
@@ -47,6 +49,7 @@ struct fanout {
     /* A part's refusal becomes the list's; kept until the pump is at the top again. */
     struct route_answer failure;
     char failure_reason[48], failure_message[512];
+    uint8_t failure_body[REFUSAL_ENCODED_MAX]; /* names the field at fault */
 };
 
 /* ---- fields by name */
@@ -116,5 +119,13 @@ void fanout_sync_finish (struct fanout *fanout);
 /* fanout_merge.c */
 enum merge { MERGE_NEXT, MERGE_AGAIN, MERGE_FULL, MERGE_FAILED };
 enum merge fanout_merge (struct fanout *fanout, struct part *part);
+
+/* Decodes a part's body into *memory, which the caller frees; NULL when it cannot. */
+void *fanout_decode_part (const struct fanout *fanout, const struct part *part, void **memory);
+
+/* fanout_search.c. fanout_search_open is false when the client's page token is not of this search. */
+bool fanout_search_open (struct fanout *fanout);
+void fanout_search_ask (struct fanout *fanout, uint32_t at, uint8_t token[SERVICES_PAGE_TOKEN_BYTES_MAX]);
+enum merge fanout_search_merge (struct fanout *fanout, struct part *part);
 
 #endif

@@ -27,7 +27,7 @@ static bool append (struct fanout *fanout, const void *items_from)
 }
 
 /* Decodes a part's body; the memory grows until the items fit. */
-static void *decode_part (const struct fanout *fanout, const struct part *part, void **memory)
+void *fanout_decode_part (const struct fanout *fanout, const struct part *part, void **memory)
 {
     const struct codec_type *type = fanout->method->reply;
     size_t most = type->arena_max + type->size + ARENA_ALIGNMENT;
@@ -62,7 +62,7 @@ enum merge fanout_merge (struct fanout *fanout, struct part *part)
 {
     const struct codec_type *type = fanout->method->reply;
     void *memory;
-    void *value = decode_part (fanout, part, &memory);
+    void *value = fanout_decode_part (fanout, part, &memory);
     struct merged *merged = value == NULL ? NULL : malloc (sizeof *merged);
     if (merged == NULL) {
         if (value != NULL)

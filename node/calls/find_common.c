@@ -19,6 +19,8 @@ struct common {
     size_t offers_count;
     uint32_t shards[OFFERS_MAX], shards_count, next, agreed;
     uint64_t at;
+    bool has_free;
+    uint64_t free;         /* the least of the shards that have agreed */
     struct common *queued; /* the next one in calls->commons */
 };
 
@@ -31,7 +33,11 @@ static void enqueue (struct calls *calls, struct common *common)
 static void finish (struct calls *calls, struct common *common, bool found)
 {
     struct call *call = call_find (calls, common->call);
-    struct avail_find_common_reply reply = {.found = found, .has_first = found, .first = common->at};
+    struct avail_find_common_reply reply = {.found = found,
+        .has_first = found,
+        .first = common->at,
+        .has_free = found && common->has_free,
+        .free = common->free};
     if (call != NULL)
         call_answer_value (calls, call, &reply);
     free (common);
@@ -55,6 +61,8 @@ static void answered (void *asker, struct call *part, const struct route_answer 
     }
     common->agreed = reply.found && common->agreed > 0 && reply.first == common->at ? common->agreed + 1 : 1;
     common->at = reply.first;
+    common->has_free = reply.has_free && (common->agreed == 1 || common->has_free);
+    common->free = common->agreed == 1 || reply.free < common->free ? reply.free : common->free;
     if (!reply.found || common->agreed == common->shards_count)
         finish (calls, common, reply.found);
     else

@@ -8,6 +8,7 @@
 #define SLOT_MINUTES_MAX UINT64_C (30)
 #define WEEKDAY_SET_MAX UINT64_C (127)
 #define FIELD_PATH_LEN_MAX 80
+#define UNIT_COUNT_MAX UINT64_C (4294967295)
 
 enum provider_kind {
     PROVIDER_KIND_HOTEL = 1,
@@ -258,10 +259,12 @@ struct offer {
     uint64_t slot_minutes; /* the length of a slot; absent: slots are numbers, not times */
     bool has_people;
     uint64_t people; /* how many people one unit (such as a table) holds; absent: not checked */
+    bool has_decimals;
+    uint64_t decimals; /* the currency's number of decimals (in replies only) */
 };
 #define OFFER_PRICES_COUNT_MAX 64
 #define OFFER_OPTIONS_COUNT_MAX 12
-#define OFFER_ENCODED_MAX 44742
+#define OFFER_ENCODED_MAX 44745
 #define OFFER_ARENA_MAX (UINT64_C (0) \
     + 64 * sizeof (struct offer_price) + ARENA_ALIGNMENT \
     + 12 * sizeof (struct offer_option) + ARENA_ALIGNMENT \
@@ -513,7 +516,7 @@ struct catalog_get_reply {
     bool has_offer;
     struct offer offer;
 };
-#define CATALOG_GET_REPLY_ENCODED_MAX 52262
+#define CATALOG_GET_REPLY_ENCODED_MAX 52265
 #define CATALOG_GET_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1 * PROVIDER_ARENA_MAX \
     + 1 * OFFER_ARENA_MAX)
@@ -527,11 +530,11 @@ struct catalog_list_request {
     bool has_provider;
     struct id provider;
     bool has_state;
-    uint64_t state; /* enum offer_state */
+    uint64_t state; /* enum offer_state; for offers only */
     bool has_price_min_minor;
-    uint64_t price_min_minor;
+    uint64_t price_min_minor; /* for offers only */
     bool has_price_max_minor;
-    uint64_t price_max_minor;
+    uint64_t price_max_minor; /* for offers only */
     bool has_page_size;
     uint64_t page_size;
     bool has_page_token;
@@ -562,7 +565,7 @@ struct catalog_list_reply {
 };
 #define CATALOG_LIST_REPLY_PROVIDERS_COUNT_MAX 1000
 #define CATALOG_LIST_REPLY_OFFERS_COUNT_MAX 1000
-#define CATALOG_LIST_REPLY_ENCODED_MAX 52259681
+#define CATALOG_LIST_REPLY_ENCODED_MAX 52262681
 #define CATALOG_LIST_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1000 * sizeof (struct provider) + ARENA_ALIGNMENT \
     + 1000 * PROVIDER_ARENA_MAX \
@@ -590,11 +593,19 @@ struct avail_row {
     bool has_price_minor;
     uint64_t price_minor; /* the price of one unit, if the offer has prices for certain days */
     bool has_free;
-    uint64_t free; /* the available units, if a quota leaves fewer than total minus held and confirmed */
+    uint64_t free; /* the units that the caller can book; 0 if `past` or `closed` */
     bool has_shut;
-    bool shut; /* outside the provider's opening hours: customers cannot start a booking then */
+    bool shut; /* outside the provider's opening hours: a customer's booking cannot start then, but one that started earlier may use the free units */
+    bool has_past;
+    bool past; /* too late for the caller to book */
+    bool has_closed;
+    bool closed; /* the offer or its quota is paused or closed */
+    bool has_currency;
+    struct bytes currency;
+    bool has_decimals;
+    uint64_t decimals; /* the currency's number of decimals */
 };
-#define AVAIL_ROW_ENCODED_MAX 67
+#define AVAIL_ROW_ENCODED_MAX 82
 #define AVAIL_ROW_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type avail_row_type;
 
@@ -613,7 +624,7 @@ struct avail_check_reply {
     size_t rows_count;
 };
 #define AVAIL_CHECK_REPLY_ROWS_COUNT_MAX 4096
-#define AVAIL_CHECK_REPLY_ENCODED_MAX 274437
+#define AVAIL_CHECK_REPLY_ENCODED_MAX 335877
 #define AVAIL_CHECK_REPLY_ARENA_MAX (UINT64_C (0) \
     + 4096 * sizeof (struct avail_row) + ARENA_ALIGNMENT)
 extern const struct codec_type avail_check_reply_type;
@@ -638,10 +649,15 @@ struct avail_list_free_reply {
     size_t buckets_count;
     bool has_next;
     uint64_t next; /* the start of the next page; absent on the last page */
+    bool has_free;
+    uint64_t *free; /* 0..1000; the free units of each listed day, hour or slot */
+    size_t free_count;
 };
 #define AVAIL_LIST_FREE_REPLY_BUCKETS_COUNT_MAX 1000
-#define AVAIL_LIST_FREE_REPLY_ENCODED_MAX 5011
+#define AVAIL_LIST_FREE_REPLY_FREE_COUNT_MAX 1000
+#define AVAIL_LIST_FREE_REPLY_ENCODED_MAX 10016
 #define AVAIL_LIST_FREE_REPLY_ARENA_MAX (UINT64_C (0) \
+    + 1000 * sizeof (uint64_t) + ARENA_ALIGNMENT \
     + 1000 * sizeof (uint64_t) + ARENA_ALIGNMENT)
 extern const struct codec_type avail_list_free_reply_type;
 
@@ -665,8 +681,10 @@ struct avail_find_common_reply {
     bool found;
     bool has_first;
     uint64_t first;
+    bool has_free;
+    uint64_t free; /* the largest quantity that is free then in all the offers */
 };
-#define AVAIL_FIND_COMMON_REPLY_ENCODED_MAX 9
+#define AVAIL_FIND_COMMON_REPLY_ENCODED_MAX 16
 #define AVAIL_FIND_COMMON_REPLY_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type avail_find_common_reply_type;
 

@@ -990,6 +990,8 @@ struct maitred_offer {
     uint32_t tax_rate; /* the VAT rate included in the prices; default: none */
     uint32_t slot_minutes; /* optional; the length of a slot; absent: slots are numbers, not times */
     uint32_t people; /* optional; how many people one unit (such as a table) holds; absent: not checked */
+    bool has_decimals;
+    uint32_t decimals; /* the currency's number of decimals (in replies only) */
 };
 
 struct maitred_catalog_get_reply {
@@ -1007,11 +1009,11 @@ struct maitred_catalog_list_request {
     bool has_kind;
     uint64_t kind; /* provider-kind or offer-kind */
     struct maitre_id provider; /* optional */
-    enum maitred_offer_state state; /* optional */
+    enum maitred_offer_state state; /* optional; for offers only */
     bool has_price_min_minor;
-    uint64_t price_min_minor;
+    uint64_t price_min_minor; /* for offers only */
     bool has_price_max_minor;
-    uint64_t price_max_minor;
+    uint64_t price_max_minor; /* for offers only */
     bool has_page_size;
     uint32_t page_size;
     struct maitre_bytes page_token; /* optional */
@@ -1098,9 +1100,16 @@ struct maitred_avail_row {
     bool has_price_minor;
     uint64_t price_minor; /* the price of one unit, if the offer has prices for certain days */
     bool has_free;
-    uint32_t free; /* the available units, if a quota leaves fewer than total minus held and confirmed */
+    uint32_t free; /* the units that the caller can book; 0 if `past` or `closed` */
     bool has_shut;
-    bool shut; /* outside the provider's opening hours: customers cannot start a booking then */
+    bool shut; /* outside the provider's opening hours: a customer's booking cannot start then, but one that started earlier may use the free units */
+    bool has_past;
+    bool past; /* too late for the caller to book */
+    bool has_closed;
+    bool closed; /* the offer or its quota is paused or closed */
+    const char *currency; /* optional */
+    bool has_decimals;
+    uint32_t decimals; /* the currency's number of decimals */
 };
 
 struct maitred_avail_check_reply {
@@ -1123,6 +1132,8 @@ struct maitred_avail_list_free_reply {
     size_t buckets_count;
     bool has_next;
     uint32_t next; /* the start of the next page; absent on the last page */
+    const uint32_t *free; /* optional; the free units of each listed day, hour or slot */
+    size_t free_count;
 };
 
 struct maitred_avail_find_common_request {
@@ -1138,6 +1149,36 @@ struct maitred_avail_find_common_reply {
     bool found;
     bool has_first;
     uint32_t first;
+    bool has_free;
+    uint32_t free; /* the largest quantity that is free then in all the offers */
+};
+
+enum maitred_avail_sort {
+    MAITRED_AVAIL_SORT_PRICE = 1,
+    MAITRED_AVAIL_SORT_PRICE_DESCENDING = 2
+};
+
+struct maitred_avail_search_request {
+    uint32_t from; /* the day of arrival */
+    bool has_to;
+    uint32_t to; /* the day of departure; default: the next day */
+    bool has_from_minute;
+    uint32_t from_minute; /* search hours and slots instead of nights: the start, in minutes since midnight in each provider's time zone */
+    uint32_t minutes; /* optional; the length, with from_minute; default 60 */
+    uint32_t people; /* optional; the size of the party */
+    uint32_t quantity; /* optional; the units to book; default: one table, or the fewest other units that hold the party */
+    enum maitre_offer_kind kind; /* optional */
+    struct maitre_id provider; /* optional */
+    const char *text; /* optional; words that must all occur in the names, descriptions or address of the offer and its provider */
+    bool has_price_min_minor;
+    uint64_t price_min_minor; /* the lowest total */
+    bool has_price_max_minor;
+    uint64_t price_max_minor; /* the highest total */
+    const char *currency; /* optional */
+    enum maitred_avail_sort sort; /* optional; by total within each currency; default: price */
+    bool has_page_size;
+    uint32_t page_size; /* a page has at most 200 results */
+    struct maitre_bytes page_token; /* optional */
 };
 
 /* From rules-2 on: a request holds what it asks for until the provider approves or declines it; who joins the waitlist for what is sold out
@@ -1146,6 +1187,57 @@ struct maitred_avail_find_common_reply {
 #define MAITRED_RESERVE_MODE_BOOK ((enum maitre_mode) 2)
 #define MAITRED_RESERVE_MODE_REQUEST ((enum maitre_mode) 3)
 #define MAITRED_RESERVE_MODE_WAITLIST ((enum maitre_mode) 4)
+
+/* A booking that the caller can make now. */
+struct maitred_avail_option {
+    struct maitred_reserve_item item; /* send it unchanged as an item of a new reservation */
+    enum maitre_mode mode; /* how to reserve it: book, request (the provider must approve), or hold (it must be paid first) */
+    uint64_t total_minor; /* the price of the whole item, including tax */
+    const char *currency;
+    uint32_t decimals; /* the currency's number of decimals */
+    uint32_t free; /* the units that are free for the whole time */
+};
+
+struct maitred_avail_result {
+    const char *name; /* the offer's name */
+    enum maitre_offer_kind kind;
+    struct maitre_id provider;
+    const char *provider_name;
+    struct maitred_avail_option option;
+};
+
+struct maitred_avail_search_reply {
+    const struct maitred_avail_result *results;
+    size_t results_count;
+    struct maitre_bytes page_token; /* optional */
+};
+
+struct maitred_avail_find_table_request {
+    struct maitre_id provider;
+    uint32_t people; /* the size of the party */
+    bool has_at_ms;
+    uint64_t at_ms; /* the time of arrival; times up to three hours earlier or later are listed too */
+    bool has_day;
+    uint32_t day; /* instead of a time: list all times of this day */
+    uint32_t minutes; /* optional; the length of the stay; default 90 */
+};
+
+/* Why there is no table at the requested time: the refusal that a booking would get. */
+struct maitred_avail_obstacle {
+    uint32_t status; /* the gRPC status code */
+    const char *reason;
+    const char *message;
+};
+
+struct maitred_avail_find_table_reply {
+    uint32_t minutes; /* the length of the stay */
+    const struct maitred_avail_option *table; /* optional; the smallest table that can be booked at the requested time */
+    const struct maitred_avail_obstacle *obstacle; /* optional; present if a time was requested and has no table, or if no table seats the party */
+    const struct maitred_avail_option *times; /* the smallest table for each future time within opening hours, earliest first */
+    size_t times_count;
+    const uint64_t *nearest_ms; /* with an obstacle: the starts in `times` that are nearest to the requested time, earliest first */
+    size_t nearest_ms_count;
+};
 
 struct maitred_reserve_create_request {
     struct maitre_id reservation; /* generated by the client, with the first offer's placement hash */
@@ -2869,8 +2961,9 @@ MAITRE_FIELDS maitred_offer_fields[] = {
     {19, sizeof (uint32_t), offsetof (struct maitred_offer, tax_rate), offsetof (struct maitred_offer, has_tax_rate), NULL},
     {20, sizeof (uint32_t), offsetof (struct maitred_offer, slot_minutes), MAITRE_ALONE, NULL},
     {21, sizeof (uint32_t), offsetof (struct maitred_offer, people), MAITRE_ALONE, NULL},
+    {70, sizeof (uint32_t), offsetof (struct maitred_offer, decimals), offsetof (struct maitred_offer, has_decimals), NULL},
 };
-MAITRE_LAYOUT maitred_offer_layout = {sizeof (struct maitred_offer), 21, maitred_offer_fields};
+MAITRE_LAYOUT maitred_offer_layout = {sizeof (struct maitred_offer), 22, maitred_offer_fields};
 MAITRE_FIELDS maitred_catalog_get_reply_fields[] = {
     {1, sizeof (struct maitred_provider), offsetof (struct maitred_catalog_get_reply, provider), MAITRE_POINTER, &maitred_provider_layout},
     {2, sizeof (struct maitred_offer), offsetof (struct maitred_catalog_get_reply, offer), MAITRE_POINTER, &maitred_offer_layout},
@@ -2958,8 +3051,12 @@ MAITRE_FIELDS maitred_avail_row_fields[] = {
     {7, sizeof (uint64_t), offsetof (struct maitred_avail_row, price_minor), offsetof (struct maitred_avail_row, has_price_minor), NULL},
     {8, sizeof (uint32_t), offsetof (struct maitred_avail_row, free), offsetof (struct maitred_avail_row, has_free), NULL},
     {9, sizeof (bool), offsetof (struct maitred_avail_row, shut), offsetof (struct maitred_avail_row, has_shut), NULL},
+    {70, sizeof (bool), offsetof (struct maitred_avail_row, past), offsetof (struct maitred_avail_row, has_past), NULL},
+    {71, sizeof (bool), offsetof (struct maitred_avail_row, closed), offsetof (struct maitred_avail_row, has_closed), NULL},
+    {72, sizeof (const char *), offsetof (struct maitred_avail_row, currency), MAITRE_ALONE, NULL},
+    {73, sizeof (uint32_t), offsetof (struct maitred_avail_row, decimals), offsetof (struct maitred_avail_row, has_decimals), NULL},
 };
-MAITRE_LAYOUT maitred_avail_row_layout = {sizeof (struct maitred_avail_row), 9, maitred_avail_row_fields};
+MAITRE_LAYOUT maitred_avail_row_layout = {sizeof (struct maitred_avail_row), 13, maitred_avail_row_fields};
 MAITRE_FIELDS maitred_avail_check_reply_fields[] = {
     {1, sizeof (struct maitred_avail_row), offsetof (struct maitred_avail_check_reply, rows), offsetof (struct maitred_avail_check_reply, rows_count), &maitred_avail_row_layout},
 };
@@ -2975,8 +3072,9 @@ MAITRE_LAYOUT maitred_avail_list_free_request_layout = {sizeof (struct maitred_a
 MAITRE_FIELDS maitred_avail_list_free_reply_fields[] = {
     {1, sizeof (uint32_t), offsetof (struct maitred_avail_list_free_reply, buckets), offsetof (struct maitred_avail_list_free_reply, buckets_count), NULL},
     {2, sizeof (uint32_t), offsetof (struct maitred_avail_list_free_reply, next), offsetof (struct maitred_avail_list_free_reply, has_next), NULL},
+    {70, sizeof (uint32_t), offsetof (struct maitred_avail_list_free_reply, free), offsetof (struct maitred_avail_list_free_reply, free_count), NULL},
 };
-MAITRE_LAYOUT maitred_avail_list_free_reply_layout = {sizeof (struct maitred_avail_list_free_reply), 2, maitred_avail_list_free_reply_fields};
+MAITRE_LAYOUT maitred_avail_list_free_reply_layout = {sizeof (struct maitred_avail_list_free_reply), 3, maitred_avail_list_free_reply_fields};
 MAITRE_FIELDS maitred_avail_find_common_request_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_avail_find_common_request, offers), offsetof (struct maitred_avail_find_common_request, offers_count), NULL},
     {2, sizeof (uint32_t), offsetof (struct maitred_avail_find_common_request, first), offsetof (struct maitred_avail_find_common_request, has_first), NULL},
@@ -2987,8 +3085,71 @@ MAITRE_LAYOUT maitred_avail_find_common_request_layout = {sizeof (struct maitred
 MAITRE_FIELDS maitred_avail_find_common_reply_fields[] = {
     {1, sizeof (bool), offsetof (struct maitred_avail_find_common_reply, found), MAITRE_ALONE, NULL},
     {2, sizeof (uint32_t), offsetof (struct maitred_avail_find_common_reply, first), offsetof (struct maitred_avail_find_common_reply, has_first), NULL},
+    {70, sizeof (uint32_t), offsetof (struct maitred_avail_find_common_reply, free), offsetof (struct maitred_avail_find_common_reply, has_free), NULL},
 };
-MAITRE_LAYOUT maitred_avail_find_common_reply_layout = {sizeof (struct maitred_avail_find_common_reply), 2, maitred_avail_find_common_reply_fields};
+MAITRE_LAYOUT maitred_avail_find_common_reply_layout = {sizeof (struct maitred_avail_find_common_reply), 3, maitred_avail_find_common_reply_fields};
+MAITRE_FIELDS maitred_avail_search_request_fields[] = {
+    {1, sizeof (uint32_t), offsetof (struct maitred_avail_search_request, from), MAITRE_ALONE, NULL},
+    {2, sizeof (uint32_t), offsetof (struct maitred_avail_search_request, to), offsetof (struct maitred_avail_search_request, has_to), NULL},
+    {3, sizeof (uint32_t), offsetof (struct maitred_avail_search_request, from_minute), offsetof (struct maitred_avail_search_request, has_from_minute), NULL},
+    {4, sizeof (uint32_t), offsetof (struct maitred_avail_search_request, minutes), MAITRE_ALONE, NULL},
+    {5, sizeof (uint32_t), offsetof (struct maitred_avail_search_request, people), MAITRE_ALONE, NULL},
+    {6, sizeof (uint32_t), offsetof (struct maitred_avail_search_request, quantity), MAITRE_ALONE, NULL},
+    {7, sizeof (enum maitre_offer_kind), offsetof (struct maitred_avail_search_request, kind), MAITRE_ALONE, NULL},
+    {8, sizeof (struct maitre_id), offsetof (struct maitred_avail_search_request, provider), MAITRE_ALONE, NULL},
+    {9, sizeof (const char *), offsetof (struct maitred_avail_search_request, text), MAITRE_ALONE, NULL},
+    {10, sizeof (uint64_t), offsetof (struct maitred_avail_search_request, price_min_minor), offsetof (struct maitred_avail_search_request, has_price_min_minor), NULL},
+    {11, sizeof (uint64_t), offsetof (struct maitred_avail_search_request, price_max_minor), offsetof (struct maitred_avail_search_request, has_price_max_minor), NULL},
+    {12, sizeof (const char *), offsetof (struct maitred_avail_search_request, currency), MAITRE_ALONE, NULL},
+    {13, sizeof (enum maitred_avail_sort), offsetof (struct maitred_avail_search_request, sort), MAITRE_ALONE, NULL},
+    {14, sizeof (uint32_t), offsetof (struct maitred_avail_search_request, page_size), offsetof (struct maitred_avail_search_request, has_page_size), NULL},
+    {15, sizeof (struct maitre_bytes), offsetof (struct maitred_avail_search_request, page_token), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_avail_search_request_layout = {sizeof (struct maitred_avail_search_request), 15, maitred_avail_search_request_fields};
+MAITRE_FIELDS maitred_avail_option_fields[] = {
+    {1, sizeof (struct maitred_reserve_item), offsetof (struct maitred_avail_option, item), MAITRE_ALONE, &maitred_reserve_item_layout},
+    {2, sizeof (enum maitre_mode), offsetof (struct maitred_avail_option, mode), MAITRE_ALONE, NULL},
+    {3, sizeof (uint64_t), offsetof (struct maitred_avail_option, total_minor), MAITRE_ALONE, NULL},
+    {4, sizeof (const char *), offsetof (struct maitred_avail_option, currency), MAITRE_ALONE, NULL},
+    {5, sizeof (uint32_t), offsetof (struct maitred_avail_option, decimals), MAITRE_ALONE, NULL},
+    {6, sizeof (uint32_t), offsetof (struct maitred_avail_option, free), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_avail_option_layout = {sizeof (struct maitred_avail_option), 6, maitred_avail_option_fields};
+MAITRE_FIELDS maitred_avail_result_fields[] = {
+    {1, sizeof (const char *), offsetof (struct maitred_avail_result, name), MAITRE_ALONE, NULL},
+    {2, sizeof (enum maitre_offer_kind), offsetof (struct maitred_avail_result, kind), MAITRE_ALONE, NULL},
+    {3, sizeof (struct maitre_id), offsetof (struct maitred_avail_result, provider), MAITRE_ALONE, NULL},
+    {4, sizeof (const char *), offsetof (struct maitred_avail_result, provider_name), MAITRE_ALONE, NULL},
+    {5, sizeof (struct maitred_avail_option), offsetof (struct maitred_avail_result, option), MAITRE_ALONE, &maitred_avail_option_layout},
+};
+MAITRE_LAYOUT maitred_avail_result_layout = {sizeof (struct maitred_avail_result), 5, maitred_avail_result_fields};
+MAITRE_FIELDS maitred_avail_search_reply_fields[] = {
+    {1, sizeof (struct maitred_avail_result), offsetof (struct maitred_avail_search_reply, results), offsetof (struct maitred_avail_search_reply, results_count), &maitred_avail_result_layout},
+    {2, sizeof (struct maitre_bytes), offsetof (struct maitred_avail_search_reply, page_token), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_avail_search_reply_layout = {sizeof (struct maitred_avail_search_reply), 2, maitred_avail_search_reply_fields};
+MAITRE_FIELDS maitred_avail_find_table_request_fields[] = {
+    {1, sizeof (struct maitre_id), offsetof (struct maitred_avail_find_table_request, provider), MAITRE_ALONE, NULL},
+    {2, sizeof (uint32_t), offsetof (struct maitred_avail_find_table_request, people), MAITRE_ALONE, NULL},
+    {3, sizeof (uint64_t), offsetof (struct maitred_avail_find_table_request, at_ms), offsetof (struct maitred_avail_find_table_request, has_at_ms), NULL},
+    {4, sizeof (uint32_t), offsetof (struct maitred_avail_find_table_request, day), offsetof (struct maitred_avail_find_table_request, has_day), NULL},
+    {5, sizeof (uint32_t), offsetof (struct maitred_avail_find_table_request, minutes), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_avail_find_table_request_layout = {sizeof (struct maitred_avail_find_table_request), 5, maitred_avail_find_table_request_fields};
+MAITRE_FIELDS maitred_avail_obstacle_fields[] = {
+    {1, sizeof (uint32_t), offsetof (struct maitred_avail_obstacle, status), MAITRE_ALONE, NULL},
+    {2, sizeof (const char *), offsetof (struct maitred_avail_obstacle, reason), MAITRE_ALONE, NULL},
+    {3, sizeof (const char *), offsetof (struct maitred_avail_obstacle, message), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_avail_obstacle_layout = {sizeof (struct maitred_avail_obstacle), 3, maitred_avail_obstacle_fields};
+MAITRE_FIELDS maitred_avail_find_table_reply_fields[] = {
+    {1, sizeof (uint32_t), offsetof (struct maitred_avail_find_table_reply, minutes), MAITRE_ALONE, NULL},
+    {2, sizeof (struct maitred_avail_option), offsetof (struct maitred_avail_find_table_reply, table), MAITRE_POINTER, &maitred_avail_option_layout},
+    {3, sizeof (struct maitred_avail_obstacle), offsetof (struct maitred_avail_find_table_reply, obstacle), MAITRE_POINTER, &maitred_avail_obstacle_layout},
+    {4, sizeof (struct maitred_avail_option), offsetof (struct maitred_avail_find_table_reply, times), offsetof (struct maitred_avail_find_table_reply, times_count), &maitred_avail_option_layout},
+    {5, sizeof (uint64_t), offsetof (struct maitred_avail_find_table_reply, nearest_ms), offsetof (struct maitred_avail_find_table_reply, nearest_ms_count), NULL},
+};
+MAITRE_LAYOUT maitred_avail_find_table_reply_layout = {sizeof (struct maitred_avail_find_table_reply), 5, maitred_avail_find_table_reply_fields};
 MAITRE_FIELDS maitred_reserve_create_request_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_reserve_create_request, reservation), MAITRE_ALONE, NULL},
     {2, sizeof (enum maitre_mode), offsetof (struct maitred_reserve_create_request, mode), MAITRE_ALONE, NULL},
@@ -4000,7 +4161,7 @@ MAITRED_CALL (maitred_catalog_list_members, "catalog.ListMembers", maitred_list_
  * who: the provider's owner, operators; touches: reads who worked on its orders and bookings */
 MAITRED_CALL (maitred_catalog_list_missing_members, "catalog.ListMissingMembers", maitred_list_members_request, maitred_list_missing_members_reply)
 
-/* Returns an offer's capacity and the units held or booked, for each day, hour or slot.
+/* Returns an offer's capacity and the units that are free, held and booked, for each day, hour or slot.
  * who: anybody; touches: reads counts, not whose they are */
 MAITRED_CALL (maitred_avail_check, "avail.Check", maitred_avail_check_request, maitred_avail_check_reply)
 
@@ -4008,10 +4169,20 @@ MAITRED_CALL (maitred_avail_check, "avail.Check", maitred_avail_check_request, m
  * who: anybody; touches: reads counts */
 MAITRED_CALL (maitred_avail_list_free, "avail.ListFree", maitred_avail_list_free_request, maitred_avail_list_free_reply)
 MAITRED_LIST (maitred_buckets, "avail.ListFree", 1, maitred_avail_list_free_request, maitred_avail_list_free_reply, uint32_t)
+MAITRED_LIST (maitred_free, "avail.ListFree", 70, maitred_avail_list_free_request, maitred_avail_list_free_reply, uint32_t)
 
 /* Finds the earliest days, hours or slots that are available in all the given offers.
  * who: anybody; touches: reads counts */
 MAITRED_CALL (maitred_avail_find_common, "avail.FindCommon", maitred_avail_find_common_request, maitred_avail_find_common_reply)
+
+/* Searches all providers for what a party can book on given dates, with the total price, cheapest first.
+ * who: anybody; touches: reads offers, providers and counts */
+MAITRED_CALL (maitred_avail_search, "avail.Search", maitred_avail_search_request, maitred_avail_search_reply)
+MAITRED_LIST (maitred_results, "avail.Search", 1, maitred_avail_search_request, maitred_avail_search_reply, struct maitred_avail_result)
+
+/* Finds the smallest free table for a party, and the other times that have one.
+ * who: anybody; touches: reads a provider's tables and their counts */
+MAITRED_CALL (maitred_avail_find_table, "avail.FindTable", maitred_avail_find_table_request, maitred_avail_find_table_reply)
 
 /* Books or holds items. Either all items are reserved or none.
  * who: users; for a customer other than oneself a provider's owner and staff, operators, API keys; touches: a new reservation of the customer, the stock of its offers */

@@ -113,6 +113,12 @@ const struct method methods[METHOD_COUNT] = {
     {.name = "avail.FindCommon", .number = 50, .class = METHOD_READ,
      .request = &avail_find_common_request_type, .reply = &avail_find_common_reply_type,
      .route = ROUTE_ID, .route_path = "offers", .route_steps_count = 1, .route_steps = {0}},
+    {.name = "avail.Search", .number = 51, .class = METHOD_FANOUT,
+     .request = &avail_search_request_type, .reply = &avail_search_reply_type,
+     .route = ROUTE_NONE, .route_path = "", .route_steps_count = 0, .rules = 3},
+    {.name = "avail.FindTable", .number = 52, .class = METHOD_READ,
+     .request = &avail_find_table_request_type, .reply = &avail_find_table_reply_type,
+     .route = ROUTE_ID, .route_path = "provider", .route_steps_count = 1, .route_steps = {0}, .rules = 3},
     {.name = "reserve.Create", .number = 64, .class = METHOD_WRITE,
      .request = &reserve_create_request_type, .reply = &reserve_reply_type,
      .route = ROUTE_ID, .route_path = "items.offer", .route_steps_count = 2, .route_steps = {2, 0}},
@@ -387,8 +393,8 @@ const struct method methods[METHOD_COUNT] = {
 
 /* Ascending names. */
 static const uint16_t by_name[METHOD_COUNT] = {
-    110, /* address.Report */
-    109, /* address.Validate */
+    112, /* address.Report */
+    111, /* address.Validate */
     0, /* auth.AllowReset */
     17, /* auth.ChangePassword */
     12, /* auth.CreateApiKey */
@@ -415,105 +421,107 @@ static const uint16_t by_name[METHOD_COUNT] = {
     11, /* auth.WhoAmI */
     34, /* avail.Check */
     36, /* avail.FindCommon */
+    38, /* avail.FindTable */
     35, /* avail.ListFree */
-    64, /* call.Outcome */
-    65, /* call.TakeKey */
+    37, /* avail.Search */
+    66, /* call.Outcome */
+    67, /* call.TakeKey */
     30, /* catalog.AddMembers */
     27, /* catalog.AdjustCapacity */
     28, /* catalog.Get */
     29, /* catalog.List */
     32, /* catalog.ListMembers */
     33, /* catalog.ListMissingMembers */
-    126, /* catalog.PatchOffer */
-    125, /* catalog.PatchProvider */
+    128, /* catalog.PatchOffer */
+    127, /* catalog.PatchProvider */
     25, /* catalog.PutOffer */
     24, /* catalog.PutProvider */
     31, /* catalog.RemoveMember */
     26, /* catalog.SetOfferState */
-    73, /* cluster.BindFolder */
-    89, /* cluster.ChangeKeyring */
-    87, /* cluster.ChangeKeys */
-    78, /* cluster.InjectFault */
-    81, /* cluster.Invite */
-    86, /* cluster.Join */
-    90, /* cluster.KeepNode */
-    88, /* cluster.Keyring */
-    67, /* cluster.Members */
-    74, /* cluster.NoteMoves */
-    91, /* cluster.PauseMoves */
-    72, /* cluster.Placement */
-    85, /* cluster.RemoveNode */
-    71, /* cluster.ReplaceNode */
-    68, /* cluster.Ring */
-    80, /* cluster.SetDown */
-    77, /* cluster.SnapshotClose */
-    75, /* cluster.SnapshotOpen */
-    76, /* cluster.SnapshotRead */
-    84, /* cluster.SnapshotRecount */
-    66, /* cluster.Status */
-    70, /* cluster.TransferLeader */
-    79, /* cluster.Upgrade */
-    69, /* cluster.Where */
-    58, /* events.Places */
-    56, /* events.Read */
-    57, /* events.Tell */
-    82, /* health.Check */
-    108, /* hook.List */
-    106, /* hook.Put */
-    107, /* hook.Remove */
-    97, /* message.Ack */
-    94, /* message.AddPeople */
-    92, /* message.FindPerson */
-    99, /* message.Get */
-    95, /* message.Leave */
-    100, /* message.List */
-    98, /* message.Read */
-    96, /* message.Send */
-    93, /* message.Start */
-    52, /* order.Advance */
-    55, /* order.Change */
-    53, /* order.Get */
-    54, /* order.List */
-    51, /* order.Place */
-    50, /* order.Quote */
-    116, /* pay.Bill */
-    112, /* pay.Cancel */
-    111, /* pay.Create */
-    122, /* pay.Draw */
-    121, /* pay.Enter */
-    115, /* pay.Get */
-    117, /* pay.List */
-    118, /* pay.Receipts */
-    113, /* pay.Refund */
-    119, /* pay.Report */
-    114, /* pay.Resolve */
-    120, /* pay.Statement */
-    83, /* reflect.Schema */
-    40, /* reserve.Cancel */
-    46, /* reserve.CheckIn */
-    47, /* reserve.CheckOut */
-    38, /* reserve.Confirm */
-    37, /* reserve.Create */
-    45, /* reserve.Decide */
-    42, /* reserve.Get */
-    49, /* reserve.GuestKey */
-    43, /* reserve.List */
-    41, /* reserve.Move */
-    48, /* reserve.NoShow */
-    44, /* reserve.Prolong */
-    124, /* reserve.Reinstate */
-    39, /* reserve.Release */
-    123, /* reserve.Undo */
-    60, /* txn.Follow */
-    62, /* txn.Look */
-    59, /* txn.Prepare */
-    61, /* txn.Settle */
-    63, /* txn.Try */
-    101, /* work.Lead */
-    104, /* work.List */
-    102, /* work.Open */
-    105, /* work.Retry */
-    103, /* work.Save */
+    75, /* cluster.BindFolder */
+    91, /* cluster.ChangeKeyring */
+    89, /* cluster.ChangeKeys */
+    80, /* cluster.InjectFault */
+    83, /* cluster.Invite */
+    88, /* cluster.Join */
+    92, /* cluster.KeepNode */
+    90, /* cluster.Keyring */
+    69, /* cluster.Members */
+    76, /* cluster.NoteMoves */
+    93, /* cluster.PauseMoves */
+    74, /* cluster.Placement */
+    87, /* cluster.RemoveNode */
+    73, /* cluster.ReplaceNode */
+    70, /* cluster.Ring */
+    82, /* cluster.SetDown */
+    79, /* cluster.SnapshotClose */
+    77, /* cluster.SnapshotOpen */
+    78, /* cluster.SnapshotRead */
+    86, /* cluster.SnapshotRecount */
+    68, /* cluster.Status */
+    72, /* cluster.TransferLeader */
+    81, /* cluster.Upgrade */
+    71, /* cluster.Where */
+    60, /* events.Places */
+    58, /* events.Read */
+    59, /* events.Tell */
+    84, /* health.Check */
+    110, /* hook.List */
+    108, /* hook.Put */
+    109, /* hook.Remove */
+    99, /* message.Ack */
+    96, /* message.AddPeople */
+    94, /* message.FindPerson */
+    101, /* message.Get */
+    97, /* message.Leave */
+    102, /* message.List */
+    100, /* message.Read */
+    98, /* message.Send */
+    95, /* message.Start */
+    54, /* order.Advance */
+    57, /* order.Change */
+    55, /* order.Get */
+    56, /* order.List */
+    53, /* order.Place */
+    52, /* order.Quote */
+    118, /* pay.Bill */
+    114, /* pay.Cancel */
+    113, /* pay.Create */
+    124, /* pay.Draw */
+    123, /* pay.Enter */
+    117, /* pay.Get */
+    119, /* pay.List */
+    120, /* pay.Receipts */
+    115, /* pay.Refund */
+    121, /* pay.Report */
+    116, /* pay.Resolve */
+    122, /* pay.Statement */
+    85, /* reflect.Schema */
+    42, /* reserve.Cancel */
+    48, /* reserve.CheckIn */
+    49, /* reserve.CheckOut */
+    40, /* reserve.Confirm */
+    39, /* reserve.Create */
+    47, /* reserve.Decide */
+    44, /* reserve.Get */
+    51, /* reserve.GuestKey */
+    45, /* reserve.List */
+    43, /* reserve.Move */
+    50, /* reserve.NoShow */
+    46, /* reserve.Prolong */
+    126, /* reserve.Reinstate */
+    41, /* reserve.Release */
+    125, /* reserve.Undo */
+    62, /* txn.Follow */
+    64, /* txn.Look */
+    61, /* txn.Prepare */
+    63, /* txn.Settle */
+    65, /* txn.Try */
+    103, /* work.Lead */
+    106, /* work.List */
+    104, /* work.Open */
+    107, /* work.Retry */
+    105, /* work.Save */
 };
 
 /* Index plus one; 0 is no method. */
@@ -555,96 +563,98 @@ static const uint16_t by_number[METHOD_NUMBER_MAX + 1] = {
     [48] = 35,
     [49] = 36,
     [50] = 37,
-    [64] = 38,
-    [65] = 39,
-    [66] = 40,
-    [67] = 41,
-    [68] = 42,
-    [69] = 43,
-    [70] = 44,
-    [71] = 45,
-    [72] = 46,
-    [73] = 47,
-    [74] = 48,
-    [75] = 49,
-    [76] = 50,
-    [80] = 51,
-    [81] = 52,
-    [82] = 53,
-    [83] = 54,
-    [84] = 55,
-    [85] = 56,
-    [96] = 57,
-    [97] = 58,
-    [98] = 59,
-    [104] = 60,
-    [105] = 61,
-    [106] = 62,
-    [107] = 63,
-    [108] = 64,
-    [112] = 65,
-    [113] = 66,
-    [128] = 67,
-    [129] = 68,
-    [130] = 69,
-    [131] = 70,
-    [132] = 71,
-    [133] = 72,
-    [134] = 73,
-    [135] = 74,
-    [136] = 75,
-    [137] = 76,
-    [138] = 77,
-    [139] = 78,
-    [140] = 79,
-    [141] = 80,
-    [142] = 81,
-    [143] = 82,
-    [144] = 83,
-    [145] = 84,
-    [146] = 85,
-    [147] = 86,
-    [148] = 87,
-    [149] = 88,
-    [150] = 89,
-    [151] = 90,
-    [156] = 91,
-    [157] = 92,
-    [160] = 93,
-    [161] = 94,
-    [162] = 95,
-    [163] = 96,
-    [164] = 97,
-    [165] = 98,
-    [166] = 99,
-    [167] = 100,
-    [168] = 101,
-    [176] = 102,
-    [177] = 103,
-    [178] = 104,
-    [179] = 105,
-    [180] = 106,
-    [184] = 107,
-    [185] = 108,
-    [186] = 109,
-    [192] = 110,
-    [193] = 111,
-    [208] = 112,
-    [209] = 113,
-    [210] = 114,
-    [211] = 115,
-    [212] = 116,
-    [213] = 117,
-    [214] = 118,
-    [215] = 119,
-    [216] = 120,
-    [217] = 121,
-    [218] = 122,
-    [219] = 123,
-    [232] = 124,
-    [233] = 125,
-    [240] = 126,
-    [241] = 127,
+    [51] = 38,
+    [52] = 39,
+    [64] = 40,
+    [65] = 41,
+    [66] = 42,
+    [67] = 43,
+    [68] = 44,
+    [69] = 45,
+    [70] = 46,
+    [71] = 47,
+    [72] = 48,
+    [73] = 49,
+    [74] = 50,
+    [75] = 51,
+    [76] = 52,
+    [80] = 53,
+    [81] = 54,
+    [82] = 55,
+    [83] = 56,
+    [84] = 57,
+    [85] = 58,
+    [96] = 59,
+    [97] = 60,
+    [98] = 61,
+    [104] = 62,
+    [105] = 63,
+    [106] = 64,
+    [107] = 65,
+    [108] = 66,
+    [112] = 67,
+    [113] = 68,
+    [128] = 69,
+    [129] = 70,
+    [130] = 71,
+    [131] = 72,
+    [132] = 73,
+    [133] = 74,
+    [134] = 75,
+    [135] = 76,
+    [136] = 77,
+    [137] = 78,
+    [138] = 79,
+    [139] = 80,
+    [140] = 81,
+    [141] = 82,
+    [142] = 83,
+    [143] = 84,
+    [144] = 85,
+    [145] = 86,
+    [146] = 87,
+    [147] = 88,
+    [148] = 89,
+    [149] = 90,
+    [150] = 91,
+    [151] = 92,
+    [156] = 93,
+    [157] = 94,
+    [160] = 95,
+    [161] = 96,
+    [162] = 97,
+    [163] = 98,
+    [164] = 99,
+    [165] = 100,
+    [166] = 101,
+    [167] = 102,
+    [168] = 103,
+    [176] = 104,
+    [177] = 105,
+    [178] = 106,
+    [179] = 107,
+    [180] = 108,
+    [184] = 109,
+    [185] = 110,
+    [186] = 111,
+    [192] = 112,
+    [193] = 113,
+    [208] = 114,
+    [209] = 115,
+    [210] = 116,
+    [211] = 117,
+    [212] = 118,
+    [213] = 119,
+    [214] = 120,
+    [215] = 121,
+    [216] = 122,
+    [217] = 123,
+    [218] = 124,
+    [219] = 125,
+    [232] = 126,
+    [233] = 127,
+    [240] = 128,
+    [241] = 129,
 };
 
 const struct method *method_by_name (struct bytes name)

@@ -5,6 +5,7 @@
 #include "schemas/runtime/method.h"
 #include "schemas/generated/address.h"
 #include "schemas/generated/auth.h"
+#include "schemas/generated/avail.h"
 #include "schemas/generated/backup.h"
 #include "schemas/generated/catalog.h"
 #include "schemas/generated/cluster.h"
@@ -58,6 +59,8 @@ enum method_number {
     METHOD_NUMBER_AVAIL_CHECK = 48,
     METHOD_NUMBER_AVAIL_LIST_FREE = 49,
     METHOD_NUMBER_AVAIL_FIND_COMMON = 50,
+    METHOD_NUMBER_AVAIL_SEARCH = 51,
+    METHOD_NUMBER_AVAIL_FIND_TABLE = 52,
     METHOD_NUMBER_RESERVE_CREATE = 64,
     METHOD_NUMBER_RESERVE_CONFIRM = 65,
     METHOD_NUMBER_RESERVE_RELEASE = 66,
@@ -153,7 +156,7 @@ enum method_number {
 #define METHOD_NUMBER_MAX 241
 
 /* Every method, ascending numbers. */
-#define METHOD_COUNT 127
+#define METHOD_COUNT 129
 extern const struct method methods[METHOD_COUNT];
 
 /* The method of that name ("reserve.Create", exact case), or NULL. */

@@ -3,6 +3,7 @@
 
 #include "schemas/generated/address.h"
 #include "schemas/generated/auth.h"
+#include "schemas/generated/avail.h"
 #include "schemas/generated/backup.h"
 #include "schemas/generated/catalog.h"
 #include "schemas/generated/cluster.h"
@@ -436,6 +437,79 @@ const char schema_text[] =
     "web-list-api-keys = [ \"GET /v1/keys\", \"auth.ListApiKeys\", \"\", \"keys\" ]\n"
     "; Revokes an API key. For administrators.\n"
     "web-revoke-api-key = [ \"DELETE /v1/keys/{id}\", \"auth.RevokeApiKey\", \"\", \"\" ]\n"
+    "; ---- avail.cddl\n"
+    "; Searches for something to book. The counts of a single offer are in catalog.cddl.\n"
+    "\n"
+    "; A booking that the caller can make now.\n"
+    "avail-option = {\n"
+    "  &(item: 1) => reserve-item,                  ; send it unchanged as an item of a new reservation\n"
+    "  &(mode: 2) => reserve-mode,                  ; how to reserve it: book, request (the provider must approve), or hold (it must be paid first)\n"
+    "  &(total_minor: 3) => minor-units,            ; the price of the whole item, including tax\n"
+    "  &(currency: 4) => currency-text,\n"
+    "  &(decimals: 5) => 0..3,                      ; the currency's number of decimals\n"
+    "  &(free: 6) => 0..4294967295,                 ; the units that are free for the whole time\n"
+    "}\n"
+    "\n"
+    "avail-sort = &(price: 1, price_descending: 2)\n"
+    "avail-search-request = {\n"
+    "  &(from: 1) => day-number,                    ; the day of arrival\n"
+    "  ? &(to: 2) => day-number,                    ; the day of departure; default: the next day\n"
+    "  ? &(from_minute: 3) => 0..1439,              ; search hours and slots instead of nights: the start, in minutes since midnight in each provider's time zone\n"
+    "  ? &(minutes: 4) => 1..1440,                  ; the length, with from_minute; default 60\n"
+    "  ? &(people: 5) => 1..10000,                  ; the size of the party\n"
+    "  ? &(quantity: 6) => 1..1000000,              ; the units to book; default: one table, or the fewest other units that hold the party\n"
+    "  ? &(kind: 7) => offer-kind,\n"
+    "  ? &(provider: 8) => entity-id,\n"
+    "  ? &(text: 9) => name-text,                   ; words that must all occur in the names, descriptions or address of the offer and its provider\n"
+    "  ? &(price_min_minor: 10) => minor-units,     ; the lowest total\n"
+    "  ? &(price_max_minor: 11) => minor-units,     ; the highest total\n"
+    "  ? &(currency: 12) => currency-text,\n"
+    "  ? &(sort: 13) => avail-sort,                 ; by total within each currency; default: price\n"
+    "  ? &(page_size: 14) => page-size,             ; a page has at most 200 results\n"
+    "  ? &(page_token: 15) => page-token,\n"
+    "}\n"
+    "avail-result = {\n"
+    "  &(name: 1) => name-text,                     ; the offer's name\n"
+    "  &(kind: 2) => offer-kind,\n"
+    "  &(provider: 3) => entity-id,\n"
+    "  &(provider_name: 4) => name-text,\n"
+    "  &(option: 5) => avail-option,\n"
+    "}\n"
+    "avail-search-reply = {\n"
+    "  &(results: 1) => [0*1000 avail-result],\n"
+    "  ? &(page_token: 2) => page-token,\n"
+    "}\n"
+    "\n"
+    "avail-find-table-request = {\n"
+    "  &(provider: 1) => own-id,\n"
+    "  &(people: 2) => 1..1000000,                  ; the size of the party\n"
+    "  ? &(at_ms: 3) => time-ms,                    ; the time of arrival; times up to three hours earlier or later are listed too\n"
+    "  ? &(day: 4) => day-number,                   ; instead of a time: list all times of this day\n"
+    "  ? &(minutes: 5) => 1..720,                   ; the length of the stay; default 90\n"
+    "}\n"
+    "; Why there is no table at the requested time: the refusal that a booking would get.\n"
+    "avail-obstacle = {\n"
+    "  &(status: 1) => 1..16,                       ; the gRPC status code\n"
+    "  &(reason: 2) => reason-text,\n"
+    "  &(message: 3) => tstr .size (1..400),\n"
+    "}\n"
+    "avail-find-table-reply = {\n"
+    "  &(minutes: 1) => 1..720,                     ; the length of the stay\n"
+    "  ? &(table: 2) => avail-option,               ; the smallest table that can be booked at the requested time\n"
+    "  ? &(obstacle: 3) => avail-obstacle,          ; present if a time was requested and has no table, or if no table seats the party\n"
+    "  &(times: 4) => [0*1024 avail-option],        ; the smallest table for each future time within opening hours, earliest first\n"
+    "  &(nearest_ms: 5) => [0*4 time-ms],           ; with an obstacle: the starts in `times` that are nearest to the requested time, earliest first\n"
+    "}\n"
+    "\n"
+    "; who: anybody; touches: reads offers, providers and counts\n"
+    "method-avail-search = [ \"avail.Search\", 51, avail-search-request, avail-search-reply, \"fanout\", \"none\" ] .feature \"rules-3\"\n"
+    "; who: anybody; touches: reads a provider's tables and their counts\n"
+    "method-avail-find-table = [ \"avail.FindTable\", 52, avail-find-table-request, avail-find-table-reply, \"read\", \"id:provider\" ] .feature \"rules-3\"\n"
+    "\n"
+    "; Searches all providers for what a party can book on given dates, with the total price, cheapest first.\n"
+    "web-search = [ \"GET /v1/search\", \"avail.Search\", \"\", \"results\" ]\n"
+    "; Finds the smallest free table for a party, and the other times that have one.\n"
+    "web-find-table = [ \"GET /v1/providers/{id}/tables\", \"avail.FindTable\", \"\", \"\" ]\n"
     "; ---- backup.cddl\n"
     "; Backups: an image of each shard at one index, read from the node that leads it, and the manifest that names them.\n"
     "; The bytes of an image are the store's chunks (node/store/state/store_state.h), each behind its length (32 bits, big-endian).\n"
@@ -625,6 +699,7 @@ const char schema_text[] =
     "  ? &(tax_rate: 19) => tax-rate .feature \"rules-2\", ; the VAT rate included in the prices; default: none\n"
     "  ? &(slot_minutes: 20) => slot-minutes .feature \"rules-2\", ; the length of a slot; absent: slots are numbers, not times\n"
     "  ? &(people: 21) => 1..10000 .feature \"rules-2\", ; how many people one unit (such as a table) holds; absent: not checked\n"
+    "  ? &(decimals: 70) => 0..3 .feature \"rules-3\", ; the currency's number of decimals (in replies only)\n"
     "}\n"
     "\n"
     "; The name of an optional field, such as \"tax_rate\" or \"policy.cancel_hour\".\n"
@@ -743,9 +818,9 @@ const char schema_text[] =
     "  ? &(what: 1) => catalog-what,                ; default: offers\n"
     "  ? &(kind: 2) => uint,                        ; provider-kind or offer-kind\n"
     "  ? &(provider: 3) => entity-id,\n"
-    "  ? &(state: 4) => offer-state,\n"
-    "  ? &(price_min_minor: 5) => minor-units,\n"
-    "  ? &(price_max_minor: 6) => minor-units,\n"
+    "  ? &(state: 4) => offer-state,                ; for offers only\n"
+    "  ? &(price_min_minor: 5) => minor-units,      ; for offers only\n"
+    "  ? &(price_max_minor: 6) => minor-units,      ; for offers only\n"
     "  ? &(page_size: 7) => page-size,\n"
     "  ? &(page_token: 8) => page-token,\n"
     "  ? &(mine: 20) => bool .feature \"rules-2\",    ; only from providers that the caller is a member of\n"
@@ -803,6 +878,7 @@ const char schema_text[] =
     "\n"
     "; ---- availability\n"
     "\n"
+    "unit-count = 0..4294967295\n"
     "avail-query = {\n"
     "  &(offer: 1) => entity-id,\n"
     "  &(first: 2) => bucket-number,\n"
@@ -816,8 +892,12 @@ const char schema_text[] =
     "  &(confirmed: 5) => 0..4294967295,\n"
     "  &(waiting: 6) => 0..4294967295,\n"
     "  ? &(price_minor: 7) => minor-units .feature \"rules-2\", ; the price of one unit, if the offer has prices for certain days\n"
-    "  ? &(free: 8) => 0..4294967295 .feature \"rules-2\", ; the available units, if a quota leaves fewer than total minus held and confirmed\n"
-    "  ? &(shut: 9) => bool .feature \"rules-2\",     ; outside the provider's opening hours: customers cannot start a booking then\n"
+    "  ? &(free: 8) => 0..4294967295 .feature \"rules-2\", ; the units that the caller can book; 0 if `past` or `closed`\n"
+    "  ? &(shut: 9) => bool .feature \"rules-2\",     ; outside the provider's opening hours: a customer's booking cannot start then, but one that started earlier may use the free units\n"
+    "  ? &(past: 70) => bool .feature \"rules-3\",    ; too late for the caller to book\n"
+    "  ? &(closed: 71) => bool .feature \"rules-3\",  ; the offer or its quota is paused or closed\n"
+    "  ? &(currency: 72) => currency-text .feature \"rules-3\",\n"
+    "  ? &(decimals: 73) => 0..3 .feature \"rules-3\", ; the currency's number of decimals\n"
     "}\n"
     "avail-check-request = {\n"
     "  &(queries: 1) => [1*64 avail-query],         ; all in one placement group\n"
@@ -835,6 +915,7 @@ const char schema_text[] =
     "avail-list-free-reply = {\n"
     "  &(buckets: 1) => [0*1000 bucket-number],\n"
     "  ? &(next: 2) => bucket-number,               ; the start of the next page; absent on the last page\n"
+    "  ? &(free: 70) => [0*1000 unit-count] .feature \"rules-3\", ; the free units of each listed day, hour or slot\n"
     "}\n"
     "avail-find-common-request = {\n"
     "  &(offers: 1) => [1*8 entity-id],             ; all in one placement group\n"
@@ -845,6 +926,7 @@ const char schema_text[] =
     "avail-find-common-reply = {\n"
     "  &(found: 1) => bool,\n"
     "  ? &(first: 2) => bucket-number,\n"
+    "  ? &(free: 70) => unit-count .feature \"rules-3\", ; the largest quantity that is free then in all the offers\n"
     "}\n"
     "\n"
     "; who: anybody; touches: reads counts, not whose they are\n"
@@ -854,7 +936,7 @@ const char schema_text[] =
     "; who: anybody; touches: reads counts\n"
     "method-avail-find-common = [ \"avail.FindCommon\", 50, avail-find-common-request, avail-find-common-reply, \"read\", \"id:offers\" ]\n"
     "\n"
-    "; Returns an offer's capacity and the units held or booked, for each day, hour or slot.\n"
+    "; Returns an offer's capacity and the units that are free, held and booked, for each day, hour or slot.\n"
     "web-check-availability = [ \"GET /v1/offers/{offer}/availability\", \"avail.Check\", \"\", \"rows\" ]\n"
     "; Lists the days, hours or slots in which an offer is available.\n"
     "web-list-free = [ \"GET /v1/offers/{id}/free\", \"avail.ListFree\", \"\", \"\" ]\n"
@@ -3012,10 +3094,17 @@ const struct codec_type *const codec_types[] = {
     &avail_check_request_type,
     &avail_find_common_reply_type,
     &avail_find_common_request_type,
+    &avail_find_table_reply_type,
+    &avail_find_table_request_type,
     &avail_list_free_reply_type,
     &avail_list_free_request_type,
+    &avail_obstacle_type,
+    &avail_option_type,
     &avail_query_type,
+    &avail_result_type,
     &avail_row_type,
+    &avail_search_reply_type,
+    &avail_search_request_type,
     &backup_image_type,
     &backup_manifest_type,
     &bill_type,
@@ -3319,7 +3408,7 @@ const struct codec_type *const codec_types[] = {
     &work_save_request_type,
     &zone_change_type,
 };
-const size_t codec_types_count = 324;
+const size_t codec_types_count = 331;
 
 const struct codec_type *codec_type_by_name (struct bytes name)
 {

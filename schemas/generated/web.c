@@ -285,13 +285,91 @@ static const struct web_field revoke_api_key_reply_fields[] = {
 };
 static const struct web_type revoke_api_key_reply_web = {&revoke_api_key_reply_type, revoke_api_key_reply_fields, ""};
 
+static const struct web_field avail_search_request_fields[] = {
+    {.name = "from", .doc = "the day of arrival", .form = WEB_DAY},
+    {.name = "to", .doc = "the day of departure; default: the next day", .form = WEB_DAY},
+    {.name = "from_minute", .doc = "search hours and slots instead of nights: the start, in minutes since midnight in each provider's time zone", .form = WEB_PLAIN},
+    {.name = "minutes", .doc = "the length, with from_minute; default 60", .form = WEB_PLAIN},
+    {.name = "people", .doc = "the size of the party", .form = WEB_PLAIN},
+    {.name = "quantity", .doc = "the units to book; default: one table, or the fewest other units that hold the party", .form = WEB_PLAIN},
+    {.name = "kind", .doc = "", .form = WEB_PLAIN},
+    {.name = "provider", .doc = "", .form = WEB_PLAIN},
+    {.name = "text", .doc = "words that must all occur in the names, descriptions or address of the offer and its provider", .form = WEB_PLAIN},
+    {.name = "price_min_minor", .doc = "the lowest total", .form = WEB_PLAIN},
+    {.name = "price_max_minor", .doc = "the highest total", .form = WEB_PLAIN},
+    {.name = "currency", .doc = "", .form = WEB_PLAIN},
+    {.name = "sort", .doc = "by total within each currency; default: price", .form = WEB_PLAIN},
+    {.name = "page_size", .doc = "a page has at most 200 results", .form = WEB_PLAIN},
+    {.name = "page_token", .doc = "", .form = WEB_TOKEN},
+};
+static const struct web_type avail_search_request_web = {&avail_search_request_type, avail_search_request_fields, ""};
+
+static const struct web_field reserve_item_fields[] = {
+    {.name = "offer", .doc = "", .form = WEB_PLAIN},
+    {.name = "from", .doc = "", .form = WEB_FROM},
+    {.name = "to", .doc = "consecutive buckets; default 1", .form = WEB_TO_BY_COUNT},
+    {.name = "quantity", .doc = "units in each bucket; default 1", .form = WEB_PLAIN},
+    {.name = "people", .doc = "the total number of guests", .form = WEB_PLAIN},
+};
+static const struct web_type reserve_item_web = {&reserve_item_type, reserve_item_fields, ""};
+
+static const struct web_field avail_option_fields[] = {
+    {.name = "item", .doc = "send it unchanged as an item of a new reservation", .form = WEB_PLAIN, .type = &reserve_item_web},
+    {.name = "mode", .doc = "how to reserve it: book, request (the provider must approve), or hold (it must be paid first)", .form = WEB_PLAIN},
+    {.name = "total_minor", .doc = "the price of the whole item, including tax", .form = WEB_PLAIN},
+    {.name = "currency", .doc = "", .form = WEB_PLAIN},
+    {.name = "decimals", .doc = "the currency's number of decimals", .form = WEB_PLAIN},
+    {.name = "free", .doc = "the units that are free for the whole time", .form = WEB_PLAIN},
+};
+static const struct web_type avail_option_web = {&avail_option_type, avail_option_fields, "A booking that the caller can make now."};
+
+static const struct web_field avail_result_fields[] = {
+    {.name = "name", .doc = "the offer's name", .form = WEB_PLAIN},
+    {.name = "kind", .doc = "", .form = WEB_PLAIN},
+    {.name = "provider", .doc = "", .form = WEB_PLAIN},
+    {.name = "provider_name", .doc = "", .form = WEB_PLAIN},
+    {.name = "option", .doc = "", .form = WEB_PLAIN, .type = &avail_option_web},
+};
+static const struct web_type avail_result_web = {&avail_result_type, avail_result_fields, ""};
+
+static const struct web_field avail_search_reply_fields[] = {
+    {.name = "results", .doc = "", .form = WEB_PLAIN, .type = &avail_result_web},
+    {.name = "page_token", .doc = "", .form = WEB_TOKEN},
+};
+static const struct web_type avail_search_reply_web = {&avail_search_reply_type, avail_search_reply_fields, ""};
+
+static const struct web_field avail_find_table_request_fields[] = {
+    {.name = "id", .doc = "", .form = WEB_PLAIN},
+    {.name = "people", .doc = "the size of the party", .form = WEB_PLAIN},
+    {.name = "at", .doc = "the time of arrival; times up to three hours earlier or later are listed too", .form = WEB_TIME},
+    {.name = "day", .doc = "instead of a time: list all times of this day", .form = WEB_DAY},
+    {.name = "minutes", .doc = "the length of the stay; default 90", .form = WEB_PLAIN},
+};
+static const struct web_type avail_find_table_request_web = {&avail_find_table_request_type, avail_find_table_request_fields, ""};
+
+static const struct web_field avail_obstacle_fields[] = {
+    {.name = "status", .doc = "the gRPC status code", .form = WEB_PLAIN},
+    {.name = "reason", .doc = "", .form = WEB_PLAIN},
+    {.name = "message", .doc = "", .form = WEB_PLAIN},
+};
+static const struct web_type avail_obstacle_web = {&avail_obstacle_type, avail_obstacle_fields, "Why there is no table at the requested time: the refusal that a booking would get."};
+
+static const struct web_field avail_find_table_reply_fields[] = {
+    {.name = "minutes", .doc = "the length of the stay", .form = WEB_PLAIN},
+    {.name = "table", .doc = "the smallest table that can be booked at the requested time", .form = WEB_PLAIN, .type = &avail_option_web},
+    {.name = "obstacle", .doc = "present if a time was requested and has no table, or if no table seats the party", .form = WEB_PLAIN, .type = &avail_obstacle_web},
+    {.name = "times", .doc = "the smallest table for each future time within opening hours, earliest first", .form = WEB_PLAIN, .type = &avail_option_web},
+    {.name = "nearest_at", .doc = "with an obstacle: the starts in `times` that are nearest to the requested time, earliest first", .form = WEB_TIME},
+};
+static const struct web_type avail_find_table_reply_web = {&avail_find_table_reply_type, avail_find_table_reply_fields, ""};
+
 static const struct web_field catalog_list_request_fields[] = {
     {.name = "what", .doc = "default: offers", .form = WEB_PLAIN},
     {.name = "kind", .doc = "provider-kind or offer-kind", .form = WEB_PLAIN},
     {.name = "provider", .doc = "", .form = WEB_PLAIN},
-    {.name = "state", .doc = "", .form = WEB_PLAIN},
-    {.name = "price_min_minor", .doc = "", .form = WEB_PLAIN},
-    {.name = "price_max_minor", .doc = "", .form = WEB_PLAIN},
+    {.name = "state", .doc = "for offers only", .form = WEB_PLAIN},
+    {.name = "price_min_minor", .doc = "for offers only", .form = WEB_PLAIN},
+    {.name = "price_max_minor", .doc = "for offers only", .form = WEB_PLAIN},
     {.name = "page_size", .doc = "", .form = WEB_PLAIN},
     {.name = "page_token", .doc = "", .form = WEB_TOKEN},
     {.name = "mine", .doc = "only from providers that the caller is a member of", .form = WEB_PLAIN},
@@ -423,6 +501,7 @@ static const struct web_field offer_fields[] = {
     {.name = "tax_rate", .doc = "the VAT rate included in the prices; default: none", .form = WEB_PLAIN},
     {.name = "slot_minutes", .doc = "the length of a slot; absent: slots are numbers, not times", .form = WEB_PLAIN},
     {.name = "people", .doc = "how many people one unit (such as a table) holds; absent: not checked", .form = WEB_PLAIN},
+    {.name = "decimals", .doc = "the currency's number of decimals (in replies only)", .form = WEB_PLAIN},
 };
 static const struct web_type offer_web = {&offer_type, offer_fields, ""};
 
@@ -580,8 +659,12 @@ static const struct web_field avail_row_fields[] = {
     {.name = "confirmed", .doc = "", .form = WEB_PLAIN},
     {.name = "waiting", .doc = "", .form = WEB_PLAIN},
     {.name = "price_minor", .doc = "the price of one unit, if the offer has prices for certain days", .form = WEB_PLAIN},
-    {.name = "free", .doc = "the available units, if a quota leaves fewer than total minus held and confirmed", .form = WEB_PLAIN},
-    {.name = "shut", .doc = "outside the provider's opening hours: customers cannot start a booking then", .form = WEB_PLAIN},
+    {.name = "free", .doc = "the units that the caller can book; 0 if `past` or `closed`", .form = WEB_PLAIN},
+    {.name = "shut", .doc = "outside the provider's opening hours: a customer's booking cannot start then, but one that started earlier may use the free units", .form = WEB_PLAIN},
+    {.name = "past", .doc = "too late for the caller to book", .form = WEB_PLAIN},
+    {.name = "closed", .doc = "the offer or its quota is paused or closed", .form = WEB_PLAIN},
+    {.name = "currency", .doc = "", .form = WEB_PLAIN},
+    {.name = "decimals", .doc = "the currency's number of decimals", .form = WEB_PLAIN},
 };
 static const struct web_type avail_row_web = {&avail_row_type, avail_row_fields, ""};
 
@@ -602,6 +685,7 @@ static const struct web_type avail_list_free_request_web = {&avail_list_free_req
 static const struct web_field avail_list_free_reply_fields[] = {
     {.name = "at", .doc = "", .form = WEB_BUCKET},
     {.name = "next", .doc = "the start of the next page; absent on the last page", .form = WEB_BUCKET},
+    {.name = "free", .doc = "the free units of each listed day, hour or slot", .form = WEB_PLAIN},
 };
 static const struct web_type avail_list_free_reply_web = {&avail_list_free_reply_type, avail_list_free_reply_fields, ""};
 
@@ -616,6 +700,7 @@ static const struct web_type avail_find_common_request_web = {&avail_find_common
 static const struct web_field avail_find_common_reply_fields[] = {
     {.name = "found", .doc = "", .form = WEB_PLAIN},
     {.name = "from", .doc = "", .form = WEB_FROM},
+    {.name = "free", .doc = "the largest quantity that is free then in all the offers", .form = WEB_PLAIN},
 };
 static const struct web_type avail_find_common_reply_web = {&avail_find_common_reply_type, avail_find_common_reply_fields, ""};
 
@@ -1424,15 +1509,6 @@ static const struct web_field export_account_fields[] = {
 };
 static const struct web_type export_account_web = {&export_account_type, export_account_fields, ""};
 
-static const struct web_field reserve_item_fields[] = {
-    {.name = "offer", .doc = "", .form = WEB_PLAIN},
-    {.name = "from", .doc = "", .form = WEB_FROM},
-    {.name = "to", .doc = "consecutive buckets; default 1", .form = WEB_TO_BY_COUNT},
-    {.name = "quantity", .doc = "units in each bucket; default 1", .form = WEB_PLAIN},
-    {.name = "people", .doc = "the total number of guests", .form = WEB_PLAIN},
-};
-static const struct web_type reserve_item_web = {&reserve_item_type, reserve_item_fields, ""};
-
 static const struct web_field reserve_event_fields[] = {
     {.name = "at", .doc = "log time", .form = WEB_TIME},
     {.name = "state", .doc = "", .form = WEB_PLAIN},
@@ -1833,6 +1909,14 @@ const struct web_route web_routes[WEB_ROUTE_COUNT] = {
      .doc = "Revokes an API key. For administrators.",
      .method = METHOD_NUMBER_AUTH_REVOKE_API_KEY, .request = &revoke_api_key_request_web, .reply = &revoke_api_key_reply_web,
      .result = ""},
+    {.name = "search", .verb = "GET", .path = "/v1/search",
+     .doc = "Searches all providers for what a party can book on given dates, with the total price, cheapest first.",
+     .method = METHOD_NUMBER_AVAIL_SEARCH, .request = &avail_search_request_web, .reply = &avail_search_reply_web,
+     .result = "results"},
+    {.name = "find_table", .verb = "GET", .path = "/v1/providers/{id}/tables",
+     .doc = "Finds the smallest free table for a party, and the other times that have one.",
+     .method = METHOD_NUMBER_AVAIL_FIND_TABLE, .request = &avail_find_table_request_web, .reply = &avail_find_table_reply_web,
+     .result = ""},
     {.name = "list_providers", .verb = "GET", .path = "/v1/providers",
      .doc = "Lists providers, such as hotels, restaurants and bands.",
      .method = METHOD_NUMBER_CATALOG_LIST, .request = &catalog_list_request_web, .reply = &catalog_list_reply_web,
@@ -1888,7 +1972,7 @@ const struct web_route web_routes[WEB_ROUTE_COUNT] = {
      .method = METHOD_NUMBER_CATALOG_ADJUST_CAPACITY, .request = &adjust_capacity_request_web, .reply = &put_reply_web,
      .result = ""},
     {.name = "check_availability", .verb = "GET", .path = "/v1/offers/{offer}/availability",
-     .doc = "Returns an offer's capacity and the units held or booked, for each day, hour or slot.",
+     .doc = "Returns an offer's capacity and the units that are free, held and booked, for each day, hour or slot.",
      .method = METHOD_NUMBER_AVAIL_CHECK, .request = &avail_check_request_web, .reply = &avail_check_reply_web,
      .result = "rows"},
     {.name = "list_free", .verb = "GET", .path = "/v1/offers/{id}/free",

@@ -5,7 +5,17 @@
 #ifndef MAITRED_SCHEMAS_RUNTIME_CURRENCY_H
 #define MAITRED_SCHEMAS_RUNTIME_CURRENCY_H
 
+#include <stdbool.h>
 #include <string.h>
+
+/* `codes` has three letters for each currency, with a space between them. */
+static inline bool currency_is_among (const char *codes, size_t size, const char *currency)
+{
+    for (size_t at = 0; at + 3 < size; at += 4)
+        if (memcmp (codes + at, currency, 3) == 0)
+            return true;
+    return false;
+}
 
 /* 0, 2 or 3; 2 for what is no currency. */
 static inline unsigned currency_decimals (const char *currency)
@@ -14,7 +24,9 @@ static inline unsigned currency_decimals (const char *currency)
     static const char three[] = "BHD IQD JOD KWD LYD OMR TND";
     if (strlen (currency) != 3)
         return 2;
-    return strstr (none, currency) != NULL ? 0 : strstr (three, currency) != NULL ? 3 : 2;
+    return currency_is_among (none, sizeof none, currency)     ? 0
+           : currency_is_among (three, sizeof three, currency) ? 3
+                                                               : 2;
 }
 
 #endif

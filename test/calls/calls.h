@@ -8,7 +8,8 @@
  *   2. services_check finds no drift: stock equals the sum of bookings (calls_world.c).
  *   3. A provider's balance falls only for that same booking, or by its own desk (calls_check_money.c).
  *   4. Receipts add up to the ledger (calls_check_money.c).
- *   5. What is confirmed or ordered obeys its offer's rules (calls_check_offers.c).
+ *   5. What is confirmed or ordered obeys its offer's rules (calls_check_offers.c), and what a search finds can be
+ *      reserved at its total (calls_check_search.c).
  *   6. Nobody's rights change by a stranger's call, no desk gives back another provider's items, and an id names one
  *      thing (calls_check_rights.c).
  */
@@ -175,6 +176,8 @@ void calls_check_offers (struct calls_shard *shard, const struct calls_change *c
 void calls_check_rights (struct calls_shard *shard, const struct calls_change *change);
 /* Before a client's write: notes the providers for which the caller acts on the booking that it names. */
 void calls_note_favours (struct calls_world *world, const struct calls_call *call);
+/* After a search: reserves one of its options as the same caller. Does nothing after other calls. */
+void calls_book_found (struct calls_world *world, const struct calls_call *search);
 bool calls_is_operator (const struct calls_person *person);
 /* The person's member role before the present entry; 0: none. */
 uint64_t calls_role_at (struct calls_world *world, const struct id *provider, const struct calls_person *person);

@@ -1,5 +1,6 @@
 /* Likely values by the name of a field, so that calls often succeed. A field that is not named here gets a small value
  * within its bounds; a hint only makes a call more useful, and none is needed for a call to be made. */
+#include "schemas/generated/common.h"
 #include "schemas/zone/zone.h"
 #include "test/calls/calls.h"
 
@@ -26,6 +27,8 @@ unsigned calls_hint_weight (const struct method *method)
         return 0; /* the node answers these itself */
     if (calls_name_in (name, "reserve.Create pay.Create order.Advance"))
         return 80;
+    if (calls_name_in (name, "avail.Search"))
+        return 10;
     if (calls_name_in (name, "pay.Draw pay.Enter"))
         return 3;
     if (calls_name_in (name, "reserve.Move reserve.Confirm order.Place"))
@@ -46,6 +49,8 @@ unsigned calls_hint_presence (const struct codec_field *field)
         return 18;
     if (calls_name_in (field->name, "first_day last_day all_providers"))
         return 8;
+    if (calls_name_in (field->name, "from_minute minutes price_min_minor price_max_minor"))
+        return 12;
     if (calls_name_in (field->name, "policy bucket_kind login"))
         return 90;
     return calls_name_in (field->name, "guests count bucket session") ? 65 : 35;
@@ -113,6 +118,8 @@ static uint64_t likely_number (struct calls_draw *draw, const struct codec_field
         return world->now_ms + durations_ms[calls_below (world, CALLS_COUNT (durations_ms))];
     if (calls_name_in (name, "day first_day last_day"))
         return world->now_ms / CALLS_DAY_MS + calls_below (world, 3);
+    if (calls_name_in (name, "from to") && field->max == DAY_NUMBER_MAX)
+        return world->now_ms / CALLS_DAY_MS + calls_below (world, 4) + (name[0] == 't' ? 3 : 0);
     if (calls_name_in (name, "to_minute within_m tax_rate roles days"))
         return field->min + calls_below (world, field->max - field->min + 1);
     return calls_name_in (name, "slot_minutes") ? 30 : field->min + calls_below (world, 4);

@@ -22,6 +22,10 @@ mjs() { node --test --test-reporter=tap "$BATS_TEST_DIRNAME/gateway/$1.mjs" 3>&-
   mjs conventions
 }
 
+@test "a search is sorted and paged across shards, and its results can be booked" {
+  mjs search
+}
+
 @test "every example of openapi.json does what it says" {
   mjs examples
 }

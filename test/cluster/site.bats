@@ -17,3 +17,9 @@ teardown() { show_logs; }
   ! is_sample || select=(--test-name-pattern='books a room while a node dies')
   NODE_PATH=$BIN/npm/node_modules node --test --test-reporter=tap "${select[@]}" "$BATS_TEST_DIRNAME/site/people.mjs" 3>&-
 }
+
+@test "the site's search and the manual's search page show totals for a stay" {
+  block router/gateway/search.md "A search page" html >"$BATS_TEST_TMPDIR/search.html"
+  (($(wc -l <"$BATS_TEST_TMPDIR/search.html") < 40))
+  SEARCH_PAGE=$BATS_TEST_TMPDIR/search.html node --test --test-reporter=tap "$BATS_TEST_DIRNAME/site/search.mjs" 3>&-
+}

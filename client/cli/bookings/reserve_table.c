@@ -126,7 +126,7 @@ int cli_reserve_table (struct cli *cli)
     struct directory directory;
     struct maitre_table_wish wanted = {.size = sizeof wanted,
         .people = (uint32_t) cli_take_number (cli, "--people", 0, 1, 10000, &bad),
-        .minutes = (uint32_t) cli_take_number (cli, "--minutes", 90, 1, 720, &bad)};
+        .minutes = (uint32_t) cli_take_number (cli, "--minutes", 0, 1, 720, &bad)};
     const char *at = cli_take (cli, "--at", &bad), *note = cli_take (cli, "--note", &bad);
     if (!cli->help && !cli_take_guest (cli))
         return CLI_USAGE;

@@ -7,6 +7,10 @@
 /* The offer that the request names first, or NULL. */
 const struct known *show_asked_offer (struct directory *directory, const json_t *request);
 
+/* show_search.c: the answers of avail.Search and avail.FindTable. */
+void show_search (const json_t *reply);
+bool show_tables (struct directory *directory, const json_t *reply);
+
 /* Prints an answer for people. Returns false if it is not about the catalog or availability. */
 bool show_catalog (
     struct directory *directory, const struct method *method, const json_t *request, const json_t *reply);

@@ -96,9 +96,11 @@ static void show_providers (const json_t *reply)
 
 static void add_free (struct grid *grid, const struct avail_row *row)
 {
-    uint64_t taken = row->held + row->confirmed, left = row->total > taken ? row->total - taken : 0;
-    grid_addf (grid, "%s%llu of %llu", row->shut ? "shut, " : "",
-        (unsigned long long) (row->has_free ? row->free : left), (unsigned long long) row->total);
+    const char *note = row->closed ? "closed, " : row->past ? "past, " : row->shut ? "shut, " : "";
+    if (row->has_free)
+        grid_addf (grid, "%s%llu of %llu", note, (unsigned long long) row->free, (unsigned long long) row->total);
+    else /* a node of an earlier release has answered */
+        grid_addf (grid, "%s? of %llu", note, (unsigned long long) row->total);
 }
 
 /* One offer: a line a day with the breakdown. */
@@ -422,6 +424,11 @@ bool show_catalog (struct directory *directory, const struct method *method, con
         return show_put (directory, reply);
     case METHOD_NUMBER_AVAIL_CHECK:
         return show_check (directory, reply);
+    case METHOD_NUMBER_AVAIL_SEARCH:
+        show_search (reply);
+        return true;
+    case METHOD_NUMBER_AVAIL_FIND_TABLE:
+        return show_tables (directory, reply);
     case METHOD_NUMBER_AVAIL_LIST_FREE:
         return show_free (directory, show_asked_offer (directory, request), reply);
     case METHOD_NUMBER_AVAIL_FIND_COMMON:

@@ -47,6 +47,10 @@ static void print_expected (const struct codec_field *field)
         fputs ("a date or time in UTC, or milliseconds since 1970", stdout);
         return;
     }
+    if (strcmp (field->name, "from_minute") == 0) {
+        fputs ("a time of day, such as 18:30", stdout);
+        return;
+    }
     for (size_t i = 0; field->kind == CODEC_ID && i < sizeof named / sizeof *named; i++) {
         if (strcmp (field->name, named[i]) == 0) {
             fputs ("a name, or 32 hexadecimal digits", stdout);

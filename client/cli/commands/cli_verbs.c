@@ -80,6 +80,12 @@ const struct verb verbs[] = {
     {"catalog", "list", METHOD_NUMBER_CATALOG_LIST, "", NULL, "list offers or providers",
         "maitre catalog list --provider Seaview --all"},
 
+    {"avail", "search", METHOD_NUMBER_AVAIL_SEARCH, "from to", NULL,
+        "search all providers for what a party can book, with totals",
+        "maitre avail search 2027-07-01 2027-07-04 --people 2 --kind room"},
+    {"avail", "tables", METHOD_NUMBER_AVAIL_FIND_TABLE, "provider day", NULL,
+        "list the times of a day with a free table for a party",
+        "maitre avail tables 'The Copper Pot' 2027-01-15 --people 3"},
     {"avail", "check", METHOD_NUMBER_AVAIL_CHECK, "queries...", NULL,
         "show availability: OFFER:FIRST:COUNT ..., or PROVIDER:FIRST:COUNT for all of a provider's offers",
         "maitre avail check Seaview:2026-07-01:7"},

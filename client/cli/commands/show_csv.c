@@ -13,6 +13,7 @@
 #include "client/cli/names/show.h"
 #include "client/cli/output/output.h"
 #include "client/cli/requests/booking_find.h"
+#include "schemas/generated/avail.h"
 
 /* A text that a spreadsheet would take for a formula gets an apostrophe before it, which the reader of table.h takes off again. Lines stay
  * lines; what else would steer a terminal is made visible, since such files are looked at there, too. */
@@ -229,15 +230,37 @@ static void add_avail (struct grid *grid, struct directory *directory, const str
 {
     char digits[ID_TEXT_LEN + 1];
     const struct known *offer = directory_get (directory, &row->offer);
-    uint64_t taken = row->held + row->confirmed;
     grid_add (grid, directory_name (directory, &row->offer, digits));
     add_known_bucket (grid, directory, offer, row->bucket);
-    add_number (grid, row->total > taken ? row->total - taken : 0);
+    if (row->has_free)
+        add_number (grid, row->free);
+    else /* a node of an earlier release has answered */
+        grid_add (grid, "");
     add_number (grid, row->total);
     add_number (grid, row->held);
     add_number (grid, row->confirmed);
 }
 
+static void add_option (struct grid *grid, struct directory *directory, const struct avail_option *option)
+{
+    const struct known *offer = directory_get (directory, &option->item.offer);
+    char currency[4], total[MONEY_TEXT_SIZE], digits[ID_TEXT_LEN + 1];
+    snprintf (currency, sizeof currency, "%.*s", (int) option->currency.len, (const char *) option->currency.data);
+    grid_add (grid, offer != NULL ? directory_name (directory, &offer->provider, digits) : "");
+    grid_add (grid, directory_name (directory, &option->item.offer, digits));
+    add_known_bucket (grid, directory, offer, option->item.first);
+    add_number (grid, option->item.count);
+    add_number (grid, option->item.has_quantity ? option->item.quantity : 1);
+    add_number (grid, option->free);
+    grid_add (grid, money_write (option->total_minor, currency, total));
+    grid_add (grid, currency);
+    grid_add (grid, codec_enum_name (&reserve_mode_enum, option->mode));
+    id_format (&option->item.offer, digits);
+    grid_add (grid, digits);
+}
+
+static const char *const option_titles[] = {
+    "provider", "what", "from", "length", "units", "free", "total", "currency", "mode", "id"};
 static const char *const reservation_titles[] = {"from", "length", "provider", "what", "units", "price", "total", "fee",
     "due", "currency", "state", "guest", "note", "booked", "id"};
 static const char *const order_titles[] = {
@@ -256,6 +279,8 @@ static const struct list {
     {"reservations", &reservation_type, reservation_titles, sizeof reservation_titles / sizeof *reservation_titles},
     {"orders", &order_type, order_titles, sizeof order_titles / sizeof *order_titles},
     {"offers", &offer_type, offer_titles, sizeof offer_titles / sizeof *offer_titles},
+    {"results", &avail_result_type, option_titles, sizeof option_titles / sizeof *option_titles},
+    {"times", &avail_option_type, option_titles, sizeof option_titles / sizeof *option_titles},
     {"rows", &avail_row_type, avail_titles, sizeof avail_titles / sizeof *avail_titles},
 };
 
@@ -267,6 +292,10 @@ static void add_struct (struct grid *grid, struct directory *directory, const st
         add_order (grid, directory, row);
     else if (type == &offer_type)
         add_offer (grid, directory, row);
+    else if (type == &avail_result_type)
+        add_option (grid, directory, &((const struct avail_result *) row)->option);
+    else if (type == &avail_option_type)
+        add_option (grid, directory, row);
     else
         add_avail (grid, directory, row);
 }

@@ -72,6 +72,19 @@ static json_t *time_word (const struct codec_field *field, const char *word, str
     return NULL;
 }
 
+/* "18:30" as minutes since midnight. */
+static json_t *clock_word (const struct codec_field *field, const char *word, struct json_value_error *error)
+{
+    static const char digits[] = "0123456789";
+    size_t len = strspn (word, digits);
+    bool fine =
+        len >= 1 && len <= 2 && word[len] == ':' && strspn (word + len + 1, digits) == 2 && word[len + 3] == '\0';
+    long hour = fine ? strtol (word, NULL, 10) : 0, minute = fine ? strtol (word + len + 1, NULL, 10) : 0;
+    if (!fine || hour > 23 || minute > 59)
+        return refuse (error, field->name, "must be a time such as 18:30", word);
+    return json_integer (hour * 60 + minute);
+}
+
 /* "staff,operator" as a set of bits. */
 static bool parse_roles (const char *word, json_int_t *out)
 {
@@ -100,6 +113,8 @@ static json_t *number_word (const struct codec_field *field, const char *word, s
         return time_word (field, word, error);
     if (json_value_is_day (field) && word[strspn (word, "0123456789")] != '\0')
         return day_word (field, word, error);
+    if (strcmp (field->name, "from_minute") == 0 && strchr (word, ':') != NULL)
+        return clock_word (field, word, error);
     bool negative = field->kind == CODEC_INT && word[0] == '-';
     errno = 0;
     unsigned long long value = strtoull (word + negative, &end, 10);

@@ -216,7 +216,9 @@ static void show_candidate (struct directory *directory, const struct known *kno
 static int complain (struct directory *directory, enum directory_what what, const char *name, size_t matches)
 {
     size_t shown = 0, count = directory->count;
-    if (matches > 1)
+    if (matches > 1 && what == DIRECTORY_PROVIDER)
+        cli_complain (CLI_USAGE, "%s may mean several providers; write the id of one in place of the name:", name);
+    else if (matches > 1)
         cli_complain (CLI_USAGE, "%s may mean several; write PROVIDER/OFFER, or the digits of one:", name);
     else
         cli_complain (CLI_USAGE, "there is no %s %s; maitre catalog list shows them%s", what_name (what), name,
@@ -256,18 +258,26 @@ static size_t match (const struct directory *directory, enum directory_what what
     return exact > 0 ? exact : close;
 }
 
-/* PROVIDER/OFFER */
+/* PROVIDER/OFFER. A provider's name that several have is refused, even if only one of them has such an offer. */
 static int find_path (struct directory *directory, const char *path, const struct known **found, size_t *matches)
 {
     char name[DIRECTORY_NAME_SIZE];
-    const struct known *provider;
+    const struct known *provider = NULL;
+    struct id id;
     const char *slash = strchr (path, '/');
     if (slash == NULL)
         return CLI_OK;
     snprintf (name, sizeof name, "%.*s", (int) (slash - path), path);
     int code = directory_load (directory, DIRECTORY_PROVIDER, NULL);
-    if (code != CLI_OK || match (directory, DIRECTORY_PROVIDER, name, NULL, &provider) != 1)
+    if (code != CLI_OK)
         return code;
+    size_t providers = match (directory, DIRECTORY_PROVIDER, name, NULL, &provider);
+    if (id_parse (bytes_text (name), &id) == STATUS_OK)
+        provider = directory_get (directory, &id);
+    else if (providers > 1)
+        return complain (directory, DIRECTORY_PROVIDER, name, providers);
+    if (provider == NULL || provider->is_offer)
+        return CLI_OK;
     code = directory_load (directory, DIRECTORY_OFFER, provider);
     if (code == CLI_OK)
         *matches = match (directory, DIRECTORY_OFFER, slash + 1, provider, found);

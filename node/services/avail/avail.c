@@ -1,5 +1,7 @@
 #include "node/services/avail/avail.h"
 
+#include "node/services/avail/avail_option.h"
+#include "node/services/stock/calendar.h"
 #include "node/services/stock/hours.h"
 #include "node/services/stock/price.h"
 #include "schemas/generated/catalog.h"
@@ -37,31 +39,9 @@ static bool load_quota (struct service_call *call, const struct offer_head *head
 
 /* ---- Check */
 
-/* Units that the quota leaves in each bucket; out of its range none. */
-static void read_quota (
-    struct service_call *call, const struct offer_head *head, uint64_t first, uint64_t count, uint32_t *left)
-{
-    struct offer_head quota;
-    struct counter_bucket units;
-    memset (left, 0, count * sizeof *left);
-    if (!load_quota (call, head, &quota))
-        return;
-    for (uint64_t i = 0; i < count; i++) {
-        if (!offer_has_range (&quota, first + i, 1))
-            continue;
-        counter_read (call, &quota, (uint32_t) (first + i), 1, &units);
-        uint64_t taken = (uint64_t) units.held + units.confirmed;
-        left[i] = taken < units.total ? (uint32_t) (units.total - taken) : 0;
-    }
-}
-
-static uint32_t least (const struct counter_bucket *own, uint32_t quota)
-{
-    uint64_t taken = (uint64_t) own->held + own->confirmed, left = taken < own->total ? own->total - taken : 0;
-    return left < quota ? (uint32_t) left : quota;
-}
-
-static bool check_query (struct service_call *call, const struct avail_query *query, struct avail_check_reply *reply)
+/* The rows borrow `currency`, which has CURRENCY_TEXT_LEN_MAX bytes. */
+static bool check_query (
+    struct service_call *call, const struct avail_query *query, uint8_t *currency, struct avail_check_reply *reply)
 {
     struct offer_head head;
     uint64_t count = query->has_count ? query->count : 1;
@@ -70,7 +50,11 @@ static bool check_query (struct service_call *call, const struct avail_query *qu
     if (!open_offer (call, &query->offer, "queries.offer", &head))
         return false;
     if (!offer_has_range (&head, query->first, count)) {
-        struct refusal refusal = {.has_offer = true, .offer = head.offer, .has_bucket = true, .bucket = query->first};
+        bool ends_outside = offer_has_range (&head, query->first, 1) && head.last < BUCKET_NUMBER_MAX;
+        struct refusal refusal = {.has_offer = true,
+            .offer = head.offer,
+            .has_bucket = true,
+            .bucket = ends_outside ? head.last + 1 : query->first};
         service_refuse (call, STATUS_OUT_OF_RANGE, "OUT_OF_RANGE",
             "the offer has no such bucket; ask for one between its first and its last", &refusal);
         return false;
@@ -84,10 +68,11 @@ static bool check_query (struct service_call *call, const struct avail_query *qu
     uint32_t *waiting = service_alloc (call, count * sizeof *waiting);
     counter_read (call, &head, (uint32_t) query->first, (uint32_t) count, buckets);
     counter_waiting_units (call, &head.offer, query->first, count, waiting);
-    bool shares = call->rules >= RULES_2 && !id_is_zero (&head.quota);
     uint32_t *left = service_alloc (call, count * sizeof *left);
-    if (shares)
-        read_quota (call, &head, query->first, count, left);
+    avail_units_left (call, &head, query->first, count, left);
+    bool closed = !avail_is_open (call, &head), has_free = call->rules >= RULES_2, v3 = call->rules >= RULES_3;
+    uint64_t first_open = calendar_first_open (call, &head, query->first);
+    memcpy (currency, head.currency, sizeof head.currency);
     maitre_assert (reply->rows_count + count <= AVAIL_CHECK_REPLY_ROWS_COUNT_MAX);
     maitre_assert (query->first + count - 1 <= head.last);
     struct price_list prices;
@@ -95,7 +80,7 @@ static bool check_query (struct service_call *call, const struct avail_query *qu
     price_list_open (call, &head, &prices);
     hours_open (call, &head, &hours);
     for (uint64_t i = 0; i < count; i++) {
-        bool shut = hours_first (&hours, query->first + i) != query->first + i;
+        bool shut = hours_first (&hours, query->first + i) != query->first + i, past = query->first + i < first_open;
         reply->rows[reply->rows_count++] = (struct avail_row){
             .offer = head.offer,
             .bucket = query->first + i,
@@ -103,12 +88,20 @@ static bool check_query (struct service_call *call, const struct avail_query *qu
             .held = buckets[i].held,
             .confirmed = buckets[i].confirmed,
             .waiting = waiting[i],
-            .has_free = shares,
-            .free = shares ? least (&buckets[i], left[i]) : 0,
+            .has_free = has_free,
+            .free = past || closed ? 0 : left[i],
             .has_price_minor = head.has_prices,
             .price_minor = head.has_prices ? price_list_at (&prices, query->first + i) : 0,
             .has_shut = shut,
             .shut = shut,
+            .has_past = v3 && past,
+            .past = past,
+            .has_closed = v3 && closed,
+            .closed = closed,
+            .has_currency = v3,
+            .currency = bytes_of (currency, sizeof head.currency),
+            .has_decimals = v3,
+            .decimals = offer_decimals (bytes_of (currency, sizeof head.currency)),
         };
     }
     return true;
@@ -120,8 +113,9 @@ void avail_check_read (struct service_call *call)
     struct avail_check_reply reply = {0};
     reply.rows = service_alloc (call, AVAIL_CHECK_REPLY_ROWS_COUNT_MAX * sizeof *reply.rows);
     for (size_t i = 0; i < request->queries_count; i++) {
+        uint8_t *currency = service_alloc (call, CURRENCY_TEXT_LEN_MAX);
         size_t mark = call->arena->used;
-        if (!check_query (call, &request->queries[i], &reply))
+        if (!check_query (call, &request->queries[i], currency, &reply))
             return;
         call->arena->used = mark;
     }
@@ -179,9 +173,10 @@ void avail_list_free_read (struct service_call *call)
     bool has_quota = !id_is_zero (&head.quota);
     if (has_quota && !load_quota (call, &head, &quota))
         return;
+    uint64_t first = calendar_first_open (call, &head, request->has_first ? request->first : head.first);
     /* What is paused or closed is not free, whatever its counters say. */
-    if (head.state == OFFER_STATE_OPEN && (!has_quota || quota.state == OFFER_STATE_OPEN))
-        count = counter_list_free (call, &head, request->has_first ? (uint32_t) request->first : head.first,
+    if (avail_is_open (call, &head))
+        count = counter_list_free (call, &head, (uint32_t) first,
             request->has_last ? (uint32_t) request->last : head.last, quantity, found, limit, &next);
     if (has_quota)
         count = filter_by_quota (call, &quota, quantity, found, count);
@@ -191,8 +186,13 @@ void avail_list_free_read (struct service_call *call)
     maitre_assert (count == 0 || next > found[count - 1]);
     reply.buckets = service_alloc (call, limit * sizeof *reply.buckets);
     reply.buckets_count = count;
-    for (size_t i = 0; i < count; i++)
+    reply.has_free = call->rules >= RULES_3;
+    reply.free = service_alloc (call, limit * sizeof *reply.free);
+    reply.free_count = reply.has_free ? count : 0;
+    for (size_t i = 0; i < count; i++) {
         reply.buckets[i] = found[i];
+        reply.free[i] = avail_units_throughout (call, &head, found[i], 1);
+    }
     reply.has_next = next != UINT64_MAX;
     reply.next = reply.has_next ? next : 0;
     service_reply_ok (call, &avail_list_free_reply_type, &reply);
@@ -220,17 +220,34 @@ static void demand (struct demands *demands, const struct offer_head *head, uint
     demands->list[demands->count++] = (struct counter_demand){.head = *head, .quantity = quantity};
 }
 
+/* The largest quantity that a request could have asked for and still have found this run. */
+static uint64_t common_free (
+    struct service_call *call, const struct demands *demands, uint32_t quantity, uint32_t first, uint32_t count)
+{
+    uint32_t most = UINT32_MAX;
+    for (size_t i = 0; i < demands->count; i++) {
+        struct offer_head counter = demands->list[i].head;
+        counter.quota = (struct id){0}; /* a quota is a demand of its own */
+        uint32_t units = avail_units_throughout (call, &counter, first, count) / (demands->list[i].quantity / quantity);
+        most = units < most ? units : most;
+    }
+    return most;
+}
+
 void avail_find_common_read (struct service_call *call)
 {
     const struct avail_find_common_request *request = call->request;
     struct avail_find_common_reply reply = {0};
     struct demands demands = {.open = true};
     uint32_t quantity = request->has_quantity ? (uint32_t) request->quantity : 1;
+    uint32_t count = request->has_count ? (uint32_t) request->count : 1;
+    uint64_t from = request->has_first ? request->first : 0;
     for (size_t i = 0; i < request->offers_count; i++) {
         struct offer_head head, quota;
         if (!open_offer (call, &request->offers[i], "offers", &head))
             return;
         demand (&demands, &head, quantity);
+        from = calendar_first_open (call, &head, from);
         if (id_is_zero (&head.quota))
             continue;
         if (!load_quota (call, &head, &quota))
@@ -240,12 +257,13 @@ void avail_find_common_read (struct service_call *call)
     maitre_assert (demands.count >= 1);
     maitre_assert (demands.count <= COUNTER_DEMANDS_MAX);
     uint32_t first = 0;
-    reply.found = demands.open && hours_search (call, demands.list, demands.count, NULL, 0,
-                                      request->has_first ? (uint32_t) request->first : 0,
-                                      request->has_count ? (uint32_t) request->count : 1, &first);
+    reply.found =
+        demands.open && hours_search (call, demands.list, demands.count, NULL, 0, (uint32_t) from, count, &first);
     maitre_assert (!reply.found || !request->has_first || first >= request->first);
     maitre_assert (!reply.found || first >= demands.list[0].head.first);
     reply.has_first = reply.found;
     reply.first = first;
+    reply.has_free = reply.found && call->rules >= RULES_3;
+    reply.free = reply.has_free ? common_free (call, &demands, quantity, first, count) : 0;
     service_reply_ok (call, &avail_find_common_reply_type, &reply);
 }

@@ -8,5 +8,7 @@
 service_apply avail_check_read;
 service_apply avail_list_free_read;
 service_apply avail_find_common_read;
+service_apply avail_search_read;
+service_apply avail_find_table_read;
 
 #endif

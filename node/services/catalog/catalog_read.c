@@ -4,11 +4,19 @@
 #include "node/services/base/rights.h"
 #include "schemas/runtime/assert.h"
 
+void catalog_offer_show (const struct service_call *call, struct offer *offer)
+{
+    offer->has_decimals = call->rules >= RULES_3;
+    offer->decimals = offer_decimals (offer->currency);
+}
+
 void catalog_get_read (struct service_call *call)
 {
     const struct catalog_get_request *request = call->request;
     struct catalog_get_reply reply = {0};
     reply.has_offer = catalog_offer_load (call, &request->id, &reply.offer);
+    if (reply.has_offer)
+        catalog_offer_show (call, &reply.offer);
     reply.has_provider = !reply.has_offer && catalog_provider_load (call, &request->id, &reply.provider);
     reply.provider.has_members = false; /* nobody else's business */
     maitre_assert (!reply.has_offer || !reply.has_provider);
@@ -64,6 +72,7 @@ static enum service_row offer_row (struct service_call *call, void *argument, co
         return SERVICE_ROW_SKIPPED;
     if (!service_page_room (list->page, count, call->arena->used - before))
         return SERVICE_ROW_FULL;
+    catalog_offer_show (call, offer);
     list->reply.offers_count++;
     return SERVICE_ROW_TAKEN;
 }
@@ -94,6 +103,21 @@ static enum service_row provider_row (struct service_call *call, void *argument,
     return SERVICE_ROW_TAKEN;
 }
 
+/* Providers have no state and no price. False after refusing. */
+static bool check_provider_filters (struct service_call *call, const struct catalog_list_request *request)
+{
+    const char *field = request->has_state             ? "state"
+                        : request->has_price_min_minor ? "price_min_minor"
+                        : request->has_price_max_minor ? "price_max_minor"
+                                                       : NULL;
+    if (field != NULL)
+        service_refuse_field (call, STATUS_INVALID_ARGUMENT, "BAD_REQUEST",
+            service_text (
+                call, field, " filters offers, not providers; leave it out, or list offers", NULL, NULL, NULL, NULL),
+            field);
+    return field == NULL;
+}
+
 void catalog_list_read (struct service_call *call)
 {
     const struct catalog_list_request *request = call->request;
@@ -102,6 +126,8 @@ void catalog_list_read (struct service_call *call)
     if (!service_page_open (call, &page))
         return;
     bool providers = request->has_what && request->what == CATALOG_WHAT_PROVIDERS;
+    if (providers && !check_provider_filters (call, request))
+        return;
     struct key prefix = key_table (providers ? TABLE_PROVIDER : TABLE_OFFER);
     list.reply.has_providers = providers;
     list.reply.has_offers = !providers;

@@ -74,6 +74,8 @@ static const struct service_method table[METHOD_NUMBER_MAX + 1] = {
     [METHOD_NUMBER_AVAIL_CHECK] = {.read = avail_check_read, .anonymous = true},
     [METHOD_NUMBER_AVAIL_LIST_FREE] = {.read = avail_list_free_read, .anonymous = true},
     [METHOD_NUMBER_AVAIL_FIND_COMMON] = {.read = avail_find_common_read, .anonymous = true},
+    [METHOD_NUMBER_AVAIL_SEARCH] = {.read = avail_search_read, .anonymous = true},
+    [METHOD_NUMBER_AVAIL_FIND_TABLE] = {.read = avail_find_table_read, .anonymous = true},
 
     [METHOD_NUMBER_RESERVE_CREATE] = {.apply = reserve_create_apply, .prepare = reserve_create_prepare},
     [METHOD_NUMBER_RESERVE_CONFIRM] = {.apply = reserve_confirm_apply, .prepare = reserve_confirm_prepare},

@@ -217,6 +217,9 @@ size_t reserve_payees (struct service_call *call, const struct reservation *rese
 /* False after refusing (SEVERAL_PROVIDERS) what has to be paid first where others could book it before: a part, and what several are asked for. */
 bool reserve_can_be_paid (struct service_call *call, const struct reservation *reservation);
 
+/* Whether the provider must be paid before the caller's reservation is confirmed. */
+bool reserve_is_prepaid (struct service_call *call, const struct reservation *reservation, const struct id *provider);
+
 /* False after refusing (NOT_PAID) a customer's booking, as it would be, of what has to be paid first. */
 bool reserve_is_paid (struct service_call *call, const struct reservation *reservation);
 

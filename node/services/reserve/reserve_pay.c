@@ -91,7 +91,7 @@ static bool has_prepaid (struct service_call *call, const struct reservation *re
 }
 
 /* Whether he has to be paid before the caller gets it. The provider's desk knows what it does. */
-static bool is_prepaid (struct service_call *call, const struct reservation *reservation, const struct id *provider)
+bool reserve_is_prepaid (struct service_call *call, const struct reservation *reservation, const struct id *provider)
 {
     struct offer_head head;
     for (size_t i = 0; i < reservation->items_count; i++)
@@ -115,7 +115,7 @@ bool reserve_can_be_paid (struct service_call *call, const struct reservation *r
     size_t count = has_prepaid (call, reservation) ? reserve_payees (call, reservation, payees) : 0;
     bool asks = reservation->stage == RESERVE_STAGE_REQUESTED && (count > 1 || reservation->has_parts);
     for (size_t i = 0; i < count && (reservation->has_whole || asks); i++) {
-        if (!is_prepaid (call, reservation, &payees[i]))
+        if (!reserve_is_prepaid (call, reservation, &payees[i]))
             continue;
         service_refuse_field (call, STATUS_INVALID_ARGUMENT, "SEVERAL_PROVIDERS",
             "what is paid first is no part of a request, and of other groups' bookings the first item; book it by "
@@ -149,7 +149,7 @@ static bool check_paid (
         struct reservation booked = *reservation;
         struct bill bill;
         booked.state = RESERVE_STATE_CONFIRMED;
-        if (!is_prepaid (call, reservation, &payees[i]) || (basket != NULL && !adds_to (basket, &payees[i])))
+        if (!reserve_is_prepaid (call, reservation, &payees[i]) || (basket != NULL && !adds_to (basket, &payees[i])))
             continue;
         reserve_owes (call, &booked, &payees[i], &bill);
         refusal.due_minor += bill_due (call, &reservation->reservation, &payees[i], bill.price_minor, bill.currency);

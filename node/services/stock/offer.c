@@ -1,6 +1,7 @@
 #include "node/services/stock/offer.h"
 
 #include "schemas/runtime/assert.h"
+#include "schemas/runtime/currency.h"
 
 /* Layout, big-endian: u8 version, 16 provider, 16 quota, u8 state, u8 kind, u8 bucket kind, u8 approval, 3 currency,
  * 6 x u32, 4 x u64, u16 least buckets, u8 has prices, u64 answer ttl, u8 cancel hour, u8 guests,
@@ -159,4 +160,12 @@ bool offer_has_range (const struct offer_head *head, uint64_t first, uint64_t co
 {
     maitre_assert (count >= 1);
     return first >= head->first && first <= head->last && count - 1 <= head->last - first;
+}
+
+unsigned offer_decimals (struct bytes currency)
+{
+    char code[CURRENCY_TEXT_LEN_MAX + 1] = "";
+    maitre_assert (currency.len == CURRENCY_TEXT_LEN_MAX);
+    memcpy (code, currency.data, CURRENCY_TEXT_LEN_MAX);
+    return currency_decimals (code);
 }

@@ -63,4 +63,7 @@ bool offer_head_load (struct service_call *call, const struct id *offer, struct 
 /* True when units in [first, first + count) are among the offer's buckets. */
 bool offer_has_range (const struct offer_head *head, uint64_t first, uint64_t count);
 
+/* The number of decimals of an offer's currency. */
+unsigned offer_decimals (struct bytes currency);
+
 #endif

@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "router/gateway/api/api.h"
+#include "schemas/generated/methods.h"
 #include "schemas/runtime/checksum.h"
 
 #define WAIT_S_MAX 30
@@ -17,6 +18,8 @@
 
 static bool is_public (const struct method *method)
 {
+    if (method->number == METHOD_NUMBER_AVAIL_SEARCH || method->number == METHOD_NUMBER_AVAIL_FIND_TABLE)
+        return false; /* they apply the caller's own limits */
     return strncmp (method->name, "catalog.", 8) == 0 || strncmp (method->name, "avail.", 6) == 0;
 }
 

@@ -70,6 +70,8 @@ static const struct {
     {"patch_offer", "{'id': " ROOM ", 'tax_rate': 2000, 'policy': {'cancel_window_buckets': 2}}"},
     {"set_offer_state", "{'id': " ROOM ", 'state': 'paused'}"},
     {"adjust_capacity", "{'id': " ROOM ", 'from': '2030-12-24', 'to': '2030-12-27', 'capacity': 10}"},
+    {"search", "{'from': '2030-02-01', 'to': '2030-02-04', 'people': 2, 'kind': 'room'}"},
+    {"find_table", "{'id': " HOTEL ", 'people': 2, 'at': '2030-02-01T19:30:00Z'}"},
     {"check_availability", "{'offer': " ROOM ", 'from': '2030-02-01', 'to': '2030-02-04'}"},
     {"list_free", "{'id': " ROOM ", 'from': '2030-02-01', 'limit': 14}"},
     {"find_common", "{'offers': [" ROOM "], 'from': '2030-02-01', 'to': '2030-02-04'}"},

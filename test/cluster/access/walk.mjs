@@ -141,6 +141,8 @@ const walk = [
   ["catalog.ListMembers", "moa", () => ({ provider: hotel })],
   ["catalog.ListMissingMembers", "oa", () => ({ provider: hotel })],
   ["avail.Check", everybody, () => ({ queries: items () })],
+  ["avail.Search", everybody, () => ({ from: 22000 })],
+  ["avail.FindTable", everybody, () => ({ provider: hotel, people: 2, day: 22000 })],
   ["avail.ListFree", everybody, () => ({ offer: room })],
   ["avail.FindCommon", everybody, () => ({ offers: [room] })],
 

@@ -63,6 +63,8 @@ test ("every example does what it says", async () => {
   real.set (parameter_of ("get_offer", "id"), (await send ("create_offer")).json.id);
   for (const name of ["get_offer", "put_offer", "patch_offer", "adjust_capacity", "check_availability", "list_free", "find_common"])
     await send (name);
+  assert.equal ((await send ("search")).json.results.length, 1);
+  assert.equal ((await send ("find_table")).json.obstacle.reason, "TOO_SMALL");
   assert.equal ((await send ("list_offers")).json.offers.length, 1);
 
   const book = async () => {

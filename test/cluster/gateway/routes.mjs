@@ -29,6 +29,11 @@ before (async () => {
   ann = await person ();
 });
 
+/** A new offer of this kind by the hour, far enough ahead not to be past. */
+const hourly = async (/** @type {string} */ kind) => (await good ("POST", "/v1/offers", { token: admin, body: { provider: at.provider,
+  kind, name: "By the hour", price_minor: 100, currency: "GBP", bucket_kind: "hour", from: "2037-01-01T00:00Z", to: "2037-02-01T00:00Z",
+  capacity: 1 } })).json.id;
+
 let night = 0;
 const stay = () => {
   const day = (/** @type {number} */ n) => new Date (Date.UTC (2027, 0, 1 + n)).toISOString ().slice (0, 10);
@@ -183,9 +188,21 @@ const routes = {
   check_availability: async () => ({ path: `/v1/offers/${at.room}/availability?from=2027-11-01&to=2027-11-03`,
     wrong: { path: `/v1/offers/${at.room}/availability?from=2027-11-31`, field: "queries[0].from" },
     check: (json) => assert.deepEqual (json.rows.map ((/** @type {any} */ row) => row.at), ["2027-11-01", "2027-11-02"]) }),
-  list_free: async () => ({ path: `/v1/offers/${at.hall}/free?from=2027-01-05T10:00Z&limit=2`,
-    wrong: { path: `/v1/offers/${at.hall}/free?from=2027-01-05`, field: "from" },
-    check: (json) => assert.deepEqual (json.at, ["2027-01-05T10:00:00Z", "2027-01-05T11:00:00Z"]) }),
+  list_free: async () => {
+    const id = await hourly ("hall");
+    return { path: `/v1/offers/${id}/free?from=2037-01-05T10:00Z&limit=2`, wrong: { path: `/v1/offers/${id}/free?from=2037-01-05`, field: "from" },
+      check: (json) => assert.deepEqual ([json.at, json.free], [["2037-01-05T10:00:00Z", "2037-01-05T11:00:00Z"], [1, 1]]) };
+  },
+  search: async () => {
+    const id = await hourly ("sport");
+    return { path: `/v1/search?from=2037-01-05&from_minute=600&kind=sport&provider=${at.provider}`, wrong: { path: "/v1/search", field: "from" },
+      check: (json) => assert.deepEqual (json.results.map ((/** @type {any} */ one) => one.option.item.offer), [id]) };
+  },
+  find_table: async () => {
+    const id = await hourly ("table"), path = `/v1/providers/${at.provider}/tables`;
+    return { path: `${path}?people=2&at=2037-01-05T10:00Z`, wrong: { path, field: "people" },
+      check: (json) => assert.deepEqual (json.table.item, { offer: id, from: "2037-01-05T10:00:00Z", to: "2037-01-05T12:00:00Z", people: 2 }) };
+  },
   find_common: async () => ({ path: `/v1/free?offers=${at.room}&from=2027-11-01&to=2027-11-04`,
     wrong: { path: "/v1/free", field: "offers" }, check: (json) => assert.equal (json.from, "2027-11-01") }),
 

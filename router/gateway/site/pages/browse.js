@@ -1,6 +1,6 @@
 // What there is: providers with what they offer, narrowed by kind and by words.
-import { readAll } from "../api.js";
-import { byName, money } from "../format.js";
+import { read, readAll } from "../api.js";
+import { addDays, byName, money, today } from "../format.js";
 import { html, Loaded, Title, useLoad, useState } from "../ui.js";
 import { tablesOf } from "./table.js";
 
@@ -33,8 +33,28 @@ function Provider ({ provider, offers }) {
   </article>`;
 }
 
+/** One page of what can be booked for a stay, cheapest first. A button adds the next page below it.
+ * @param {{ query: string, token?: string }} props */
+function Stays ({ query, token }) {
+  const [more, setMore] = useState (false);
+  const found = useLoad (() => read (`/v1/search?${query}${token ? "&page_token=" + token : ""}`), [query, token]);
+  return html`<${Loaded} of=${found}>${(/** @type {any} */ { results, page_token: next }) => html`
+    ${results.length === 0 && !token && html`<p>Nothing is free for those nights. Try other dates, or clear them to see food, tables and hourly offers.</p>`}
+    <ul class="offers">${results.map ((/** @type {any} */ { name, provider_name: provider, option }) => {
+      const { offer, from, to, quantity } = option.item;
+      return html`<li key=${offer}><a href=${`#/offers/${offer}?from=${from}&to=${to}&quantity=${quantity}`}>
+        <span><strong>${quantity > 1 ? `${quantity} × ${name}` : name}</strong><small>${provider}</small></span>
+        <span class="price">${money (option.total_minor, option.currency)} <small>in total</small></span></a></li>`;
+    })}</ul>
+    ${next && (more ? html`<${Stays} query=${query} token=${next} />`
+      : html`<button type="button" class="secondary" onClick=${() => setMore (true)}>Show more</button>`)}`}</${Loaded}>`;
+}
+
 export function Browse () {
   const [kind, setKind] = useState (""), [text, setText] = useState ("");
+  const [from, setFrom] = useState (""), [to, setTo] = useState (""), [people, setPeople] = useState ("2");
+  const filters = Object.entries ({ from, to, people, kind, text: text.trim () }).filter (([, value]) => value !== "");
+  const query = new URLSearchParams (filters).toString ();
   const all = useLoad (async () => {
     const [providers, offers] = await Promise.all ([readAll ("/v1/providers", "providers"), readAll ("/v1/offers?state=open", "offers")]);
     return { providers: providers.sort (byName), offers };
@@ -46,13 +66,21 @@ export function Browse () {
       </fieldset>
       <input type="search" aria-label="Search by name" placeholder="Search by name" value=${text}
         onInput=${(/** @type {any} */ event) => setText (event.target.value)} />
+      <div class="grid stay">
+        <label>Check-in<input type="date" value=${from} min=${today ()}
+          onChange=${(/** @type {any} */ event) => { setFrom (event.target.value); if (to <= event.target.value) setTo (""); }} /></label>
+        <label>Check-out<input type="date" value=${to} min=${addDays (from || today (), 1)}
+          onChange=${(/** @type {any} */ event) => setTo (event.target.value)} /></label>
+        <label>Party size<input type="number" min="1" value=${people}
+          onInput=${(/** @type {any} */ event) => setPeople (event.target.value)} /></label>
+      </div>
     </form>
-    <${Loaded} of=${all}>${(/** @type {any} */ { providers, offers }) => {
+    ${from && to ? html`<${Stays} key=${query} query=${query} />` : html`<${Loaded} of=${all}>${(/** @type {any} */ { providers, offers }) => {
       const wanted = text.trim ().toLocaleLowerCase ();
       const shown = providers.map ((/** @type {any} */ provider) => ({ provider, offers: offers.filter ((/** @type {any} */ offer) =>
         offer.provider === provider.id && offer.kind !== "quota" && (kind === "" || offer.kind === kind) &&
         `${provider.name} ${offer.name}`.toLocaleLowerCase ().includes (wanted)) })).filter ((/** @type {any} */ entry) => entry.offers.length > 0);
       if (shown.length === 0) return html`<p>${offers.length === 0 ? "Nothing is on offer yet." : "Nothing fits. Try another kind, or other words."}</p>`;
       return html`<div class="cards">${shown.map ((/** @type {any} */ entry) => html`<${Provider} key=${entry.provider.id} ...${entry} />`)}</div>`;
-    }}</${Loaded}>`;
+    }}</${Loaded}>`}`;
 }

@@ -7,12 +7,6 @@ import { per } from "./browse.js";
 
 const DAY_HOURS = 24;
 
-/** @param {any} row */
-const free = row => row.free ?? row.total - row.held - row.confirmed;
-
-/** @param {any} row of hours */
-const isPast = row => Date.parse (row.at) < Date.now ();
-
 /** Monday first, as most of the world prints it.
  * @param {string} first */
 const weekday = first => (new Date (first + "T00:00:00Z").getUTCDay () + 6) % 7;
@@ -34,7 +28,7 @@ function Nights ({ offer, from, to, wanted, choose }) {
       <button type="button" class="secondary outline" disabled=${next >= offer.to} onClick=${() => setMonth (next)} aria-label="The next month">›</button>
     </div>
     <${Loaded} of=${begin < end ? nights : { data: { rows: [] } }}>${(/** @type {{ rows: any[] }} */ { rows }) => {
-      const left = new Map (rows.map (row => [row.at, free (row)]));
+      const left = new Map (rows.map (row => [row.at, row.free]));
       const days = Array.from ({ length: daysBetween (month, next) }, (_, i) => addDays (month, i));
       return html`<div class="calendar">
         ${[0, 1, 2, 3, 4, 5, 6].map (i => html`<span class="weekday" aria-hidden="true">${date (addDays ("2024-01-01", i), { weekday: "short" })}</span>`)}
@@ -68,9 +62,9 @@ function Hours ({ offer, from, to, wanted, choose }) {
       <label>${unit === 1 ? "Hours" : "Minutes"}<input type="number" min=${unit} step=${unit} max=${DAY_HOURS * unit} value=${hoursWanted * unit} onInput=${(/** @type {any} */ event) =>
         from && event.target.value >= unit && choose (from, after (from, Math.round (Number (event.target.value) / unit)))} disabled=${!from} /></label>
     </div>
-    <${Loaded} of=${hours}>${(/** @type {{ rows: any[] }} */ { rows }) => html`${rows.every (row => isPast (row) || row.shut) && html`<p>Nothing is left on this day. Choose another.</p>`}
-      <div class="hours">${rows.filter (row => !isPast (row) && !row.shut).map (row => {
-      const at = Date.parse (row.at), inside = at >= Date.parse (from) && at < Date.parse (to), full = free (row) < wanted;
+    <${Loaded} of=${hours}>${(/** @type {{ rows: any[] }} */ { rows }) => html`${rows.every (row => row.past || row.shut) && html`<p>Nothing is left on this day. Choose another.</p>`}
+      <div class="hours">${rows.filter (row => !row.past && !row.shut).map (row => {
+      const at = Date.parse (row.at), inside = at >= Date.parse (from) && at < Date.parse (to), full = row.free < wanted;
       return html`<button type="button" key=${row.at} class=${"day" + (full ? " full" : "") + (inside ? " chosen" : "")} disabled=${full}
         aria-pressed=${inside ? "true" : "false"} onClick=${() => choose (row.at, after (row.at, hoursWanted))}>
         ${date (row.at, { hour: "numeric", minute: "2-digit" }, offer.zone)}<span class="quiet">${full ? " taken" : " free"}</span></button>`;
@@ -112,7 +106,9 @@ export function Chooser (props) {
 
 /** @param {{ id: string, session: import ("../app.js").Session }} props */
 export function OfferPage ({ id, session }) {
-  const [chosen, setChosen] = useState ({ from: "", to: "" }), [quantity, setQuantity] = useState (1);
+  const searched = new URLSearchParams (location.hash.split ("?")[1]); // a search result links here with its stay
+  const [chosen, setChosen] = useState ({ from: searched.get ("from") ?? "", to: searched.get ("to") ?? "" });
+  const [quantity, setQuantity] = useState (Number (searched.get ("quantity")) || 1);
   const offer = useLoad (async () => {
     const found = await read ("/v1/offers/" + id);
     const seller = await read ("/v1/providers/" + found.provider);

@@ -5,37 +5,11 @@ import { Act, fields, html, Loaded, Title, Trouble, useAction, useLoad, useState
 import { BookButtons, useBook } from "./book.js";
 import { minuteOf } from "./hours.js";
 
-const STAY_MS = 90 * 60000, AROUND_MINUTES = 180;
+const AROUND_MINUTES = 180;
 
 /** The tables of a restaurant, the smallest first.
  * @param {any[]} offers */
 export const tablesOf = offers => offers.filter (offer => offer.kind === "table" && offer.people && minutesOf (offer) > 0).sort ((a, b) => a.people - b.people);
-
-/** When which table is free on a day: for each time the smallest that is large enough.
- * @param {any} provider @param {any[]} tables @param {string} day */
-async function freeTimes (provider, tables, day) {
-  const end = Date.parse (firstTime (addDays (day, 1), provider.zone, 5));
-  const iso = (/** @type {number} */ at) => new Date (at).toISOString ().slice (0, 19) + "Z";
-  /** @type {Map<number, any>} */
-  const times = new Map ();
-  const taken = await Promise.all (tables.map (async offer => {
-    const minutes = minutesOf (offer), step = minutes * 60000;
-    const from = Math.max (Date.parse (firstTime (day, provider.zone, minutes)), Date.parse (offer.from));
-    const to = Math.min (Math.ceil ((end + STAY_MS) / step) * step, Date.parse (offer.to));
-    return from < to ? (await read (`/v1/offers/${offer.id}/availability?from=${iso (from)}&to=${iso (to)}`)).rows : [];
-  }));
-  tables.forEach ((offer, i) => {
-    const step = minutesOf (offer) * 60000;
-    const shut = new Set (taken[i].filter ((/** @type {any} */ row) => row.shut).map ((/** @type {any} */ row) => Date.parse (row.at)));
-    const free = new Set (taken[i].filter ((/** @type {any} */ row) => (row.free ?? row.total - row.held - row.confirmed) > 0).map ((/** @type {any} */ row) => Date.parse (row.at)));
-    for (const at of free) {
-      let stays = at < end && at > Date.now () && !times.has (at);
-      for (let next = at; stays && next < at + STAY_MS; next += step) stays = free.has (next);
-      if (stays && !shut.has (at)) times.set (at, { offer, from: iso (at), to: iso (at + Math.ceil (STAY_MS / step) * step) });
-    }
-  });
-  return [...times.values ()].sort ((a, b) => a.from.localeCompare (b.from));
-}
 
 /** @param {{ id: string, session: import ("../app.js").Session }} props */
 export function Table ({ id, session }) {
@@ -44,11 +18,11 @@ export function Table ({ id, session }) {
     const [provider, offers] = await Promise.all ([read ("/v1/providers/" + id), readAll (`/v1/offers?kind=table&state=open&provider=${id}`, "offers")]);
     return { provider, tables: tablesOf (offers) };
   }, [id]);
-  const { provider, tables = [] } = house.data ?? {}, fitting = tables.filter ((/** @type {any} */ table) => table.people >= people);
-  const times = useLoad (() => fitting.length ? freeTimes (provider, fitting, day) : Promise.resolve ([]), [house.data, people, day], 5000);
+  const { provider, tables = [] } = house.data ?? {};
+  const times = useLoad (() => read (`/v1/providers/${id}/tables?people=${people}&day=${day}`), [id, people, day], 5000);
   const book = useBook (times.reload);
   return html`<${Loaded} of=${house} whole>${() => {
-    const near = times.data?.filter ((/** @type {any} */ one) => Math.abs (minuteOf (clockOf (one.from, provider.zone)) - minuteOf (about)) <= AROUND_MINUTES);
+    const near = times.data?.times.map ((/** @type {any} */ one) => one.item).filter ((/** @type {any} */ one) => Math.abs (minuteOf (clockOf (one.from, provider.zone)) - minuteOf (about)) <= AROUND_MINUTES);
     const pick = near?.find ((/** @type {any} */ one) => one.from === chosen);
     const most = tables[tables.length - 1]?.people ?? 0;
     return html`<${Title} name=${"A table at " + provider.name}>${provider.description}</${Title}>
@@ -59,15 +33,15 @@ export function Table ({ id, session }) {
           <label>About<input type="time" value=${about} onChange=${(/** @type {any} */ event) => event.target.value && setAbout (event.target.value)} /></label>
         </div>
         <${Loaded} of=${{ ...times, data: near }}>${(/** @type {any[]} */ free) => free.length === 0
-          ? html`<p>${people > most ? `The largest table is for ${count (most, "person", "people")}. Ask ${provider.name} for more.` : "Nothing is free then. Choose another time or day."}</p>`
+          ? html`<p>${times.data.obstacle?.reason === "TOO_SMALL" ? `The largest table is for ${count (most, "person", "people")}. Ask ${provider.name} for more.` : "Nothing is free then. Choose another time or day."}</p>`
           : html`<div class="hours">${free.map (one => html`<button type="button" key=${one.from} class=${"day" + (one === pick ? " chosen" : "")} aria-pressed=${one === pick ? "true" : "false"}
               onClick=${() => { setChosen (one.from); book.action.clear (); }}>${date (one.from, { hour: "numeric", minute: "2-digit" }, provider.zone)}</button>`)}</div>`}</${Loaded}>
       </section><aside>
         <label>A word to ${provider.name}<textarea rows="2" maxlength="1000" value=${note} onInput=${(/** @type {any} */ event) => setNote (event.target.value)}></textarea></label>
-        <p aria-live="polite">${pick ? html`<strong>${hour (pick.from, provider.zone)}</strong><br/>${count (people, "person", "people")}, 90 minutes` : "Choose a time first."}</p>
+        <p aria-live="polite">${pick ? html`<strong>${hour (pick.from, provider.zone)}</strong><br/>${count (people, "person", "people")}, ${times.data.minutes} minutes` : "Choose a time first."}</p>
         <${Trouble} error=${book.action.error} />
-        ${tables.length > 0 && html`<${BookButtons} book=${book} offer=${pick?.offer ?? tables[0]} session=${session} ready=${!!pick} note=${note} back=${"/tables/" + id}
-          item=${pick && { offer: pick.offer.id, from: pick.from, to: pick.to, people }} />`}
+        ${tables.length > 0 && html`<${BookButtons} book=${book} offer=${tables.find ((/** @type {any} */ table) => table.id === pick?.offer) ?? tables[0]} session=${session} ready=${!!pick} note=${note} back=${"/tables/" + id}
+          item=${pick} />`}
       </aside></div>`;
   }}</${Loaded}>`;
 }

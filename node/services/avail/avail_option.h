@@ -1,0 +1,37 @@
+/* What is left of an offer, and whether the caller can book a given item of it.
+ *
+ * Module: node/services/avail, pure; internal to the services. Nothing here writes or answers the call.
+ *
+ * Invariants
+ *   1. No rule and no price is defined here. They come from the functions that reserve.Create calls, so an option can be
+ *      booked at its total for as long as nothing changes.
+ */
+#ifndef MAITRED_NODE_SERVICES_AVAIL_AVAIL_OPTION_H
+#define MAITRED_NODE_SERVICES_AVAIL_AVAIL_OPTION_H
+
+#include "node/services/stock/offer.h"
+#include "schemas/generated/avail.h"
+
+/* False when the offer or its quota is paused or closed. */
+bool avail_is_open (struct service_call *call, const struct offer_head *head);
+
+/* The units that the offer and its quota have left in each of `count` buckets; 0 outside their ranges. */
+void avail_units_left (
+    struct service_call *call, const struct offer_head *head, uint64_t first, uint64_t count, uint32_t *left);
+
+/* The least of these. Precondition: count <= COUNTER_RUN_BUCKETS_MAX. */
+uint32_t avail_units_throughout (
+    struct service_call *call, const struct offer_head *head, uint64_t first, uint64_t count);
+
+/* Sets the item to the hours or slots that cover `minutes` from start_ms. Precondition: the offer has such buckets. */
+void avail_item_cover (const struct offer_head *head, uint64_t start_ms, uint64_t minutes, struct reserve_item *item);
+
+/* True when the caller can reserve the item, and then fills *option, which borrows its currency from *head. */
+bool avail_option_make (struct service_call *call, const struct offer_head *head, const struct reserve_item *item,
+    struct avail_option *option);
+
+/* Why avail_option_make was false for the item. The texts are static or in the arena. */
+struct avail_obstacle avail_option_obstacle (
+    struct service_call *call, const struct offer_head *head, const struct reserve_item *item);
+
+#endif

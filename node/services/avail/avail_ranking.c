@@ -1,0 +1,53 @@
+#include "node/services/avail/avail_ranking.h"
+
+#include "schemas/runtime/assert.h"
+
+void avail_ranking_init (struct avail_ranking *ranking, const struct avail_search_request *request, size_t limit)
+{
+    maitre_assert (limit >= 1);
+    ranking->descending = request->has_sort && request->sort == AVAIL_SORT_PRICE_DESCENDING;
+    ranking->limit = limit < AVAIL_RANKING_MAX ? limit : AVAIL_RANKING_MAX;
+    ranking->count = 0;
+}
+
+void avail_ranking_key (
+    const struct avail_ranking *ranking, const struct avail_option *option, uint8_t key[AVAIL_KEY_BYTES])
+{
+    memcpy (key, option->currency.data, CURRENCY_TEXT_LEN_MAX);
+    bytes_put_u64 (key + CURRENCY_TEXT_LEN_MAX, ranking->descending ? ~option->total_minor : option->total_minor);
+    memcpy (key + AVAIL_KEY_BYTES - ID_SIZE, option->item.offer.b, ID_SIZE);
+}
+
+bool avail_ranking_admits (const struct avail_ranking *ranking, const uint8_t key[AVAIL_KEY_BYTES])
+{
+    return ranking->count < ranking->limit ||
+           memcmp (key, ranking->order[ranking->count - 1]->key, AVAIL_KEY_BYTES) < 0;
+}
+
+static struct bytes keep_name (uint8_t copy[NAME_TEXT_LEN_MAX], struct bytes name)
+{
+    maitre_assert (name.len >= 1 && name.len <= NAME_TEXT_LEN_MAX);
+    return bytes_of (memcpy (copy, name.data, name.len), name.len);
+}
+
+void avail_ranking_add (struct avail_ranking *ranking, const struct avail_result *result)
+{
+    uint8_t key[AVAIL_KEY_BYTES];
+    avail_ranking_key (ranking, &result->option, key);
+    if (!avail_ranking_admits (ranking, key))
+        return;
+    if (ranking->count < ranking->limit) {
+        ranking->order[ranking->count] = &ranking->slots[ranking->count];
+        ranking->count++;
+    }
+    size_t at = ranking->count - 1;
+    struct avail_ranked *slot = ranking->order[at];
+    for (; at > 0 && memcmp (key, ranking->order[at - 1]->key, sizeof key) < 0; at--)
+        ranking->order[at] = ranking->order[at - 1];
+    ranking->order[at] = slot;
+    memcpy (slot->key, key, sizeof key);
+    slot->result = *result;
+    slot->result.option.currency = bytes_of (slot->key, CURRENCY_TEXT_LEN_MAX);
+    slot->result.name = keep_name (slot->name, result->name);
+    slot->result.provider_name = keep_name (slot->provider_name, result->provider_name);
+}

@@ -1,0 +1,192 @@
+/* avail.Search on one shard: its first results after the cursor. node/calls/fanout_search.c merges the shards. */
+#include "node/services/avail/avail.h"
+
+#include "node/services/avail/avail_option.h"
+#include "node/services/avail/avail_ranking.h"
+#include "node/services/catalog/catalog.h"
+#include "node/services/stock/calendar.h"
+#include "schemas/runtime/assert.h"
+
+#define OFFERS_PER_READ_MAX 1000 /* other calls get their turn before the shard is asked for the rest */
+#define MINUTES_DEFAULT 60
+
+struct search {
+    const struct avail_search_request *request;
+    struct avail_ranking *ranking;
+    uint8_t cursor[AVAIL_KEY_BYTES + ID_SIZE]; /* invariant 2 of avail_ranking.h */
+    size_t offers_seen;
+};
+
+/* False after refusing. */
+static bool check_request (struct service_call *call, const struct avail_search_request *request)
+{
+    const char *field = "to", *message = NULL;
+    if (request->has_to && request->has_from_minute) {
+        message = "to is for nights and from_minute is for hours and slots; leave one of them out";
+    } else if (request->has_to && request->to <= request->from) {
+        message = "the day of departure must be after the day of arrival; choose a later one";
+    } else if (request->has_to && request->to - request->from > COUNTER_RUN_BUCKETS_MAX) {
+        message = "a stay has at most 366 nights; choose an earlier day of departure";
+    } else if (request->has_minutes && !request->has_from_minute) {
+        field = "minutes";
+        message = "minutes needs a time to start at; add from_minute, or leave minutes out";
+    } else if (request->has_price_max_minor && request->price_min_minor > request->price_max_minor) {
+        field = "price_max_minor";
+        message = "the highest price is below the lowest; correct one of them";
+    }
+    if (message != NULL)
+        service_refuse_field (call, STATUS_INVALID_ARGUMENT, "BAD_REQUEST", message, field);
+    return message == NULL;
+}
+
+/* ---- filters */
+
+static bool head_matches (const struct avail_search_request *request, const struct offer_head *head)
+{
+    uint32_t bucket_s = calendar_bucket_s (head);
+    return (request->has_kind ? head->kind == request->kind : head->kind != OFFER_KIND_QUOTA) &&
+           (request->has_from_minute ? zone_on_clock (bucket_s) : bucket_s == ZONE_DAY_S) &&
+           (!request->has_currency ||
+               bytes_equal (request->currency, bytes_of (head->currency, sizeof head->currency)));
+}
+
+static bool total_matches (const struct avail_search_request *request, uint64_t total_minor)
+{
+    return (!request->has_price_min_minor || total_minor >= request->price_min_minor) &&
+           (!request->has_price_max_minor || total_minor <= request->price_max_minor);
+}
+
+static uint8_t lower (uint8_t c)
+{
+    return c >= 'A' && c <= 'Z' ? (uint8_t) (c - 'A' + 'a') : c;
+}
+
+static bool contains (struct bytes text, struct bytes word)
+{
+    for (size_t at = 0; at + word.len <= text.len; at++) {
+        size_t same = 0;
+        while (same < word.len && lower (text.data[at + same]) == lower (word.data[same]))
+            same++;
+        if (same == word.len)
+            return true;
+    }
+    return false;
+}
+
+static bool text_matches (struct bytes words, const struct offer *offer, const struct provider *provider)
+{
+    const struct bytes texts[] = {
+        offer->name, provider->name, provider->address, offer->description, provider->description};
+    for (size_t at = 0, len; at < words.len; at += len + 1) {
+        bool found = false;
+        for (len = 0; at + len < words.len && words.data[at + len] != ' ';)
+            len++;
+        for (size_t i = 0; i < sizeof texts / sizeof *texts && !found; i++)
+            found = contains (texts[i], bytes_of (words.data + at, len));
+        if (!found)
+            return false;
+    }
+    return true;
+}
+
+/* ---- one offer */
+
+static uint64_t quantity_for (const struct avail_search_request *request, const struct offer_head *head)
+{
+    if (request->has_quantity)
+        return request->quantity;
+    if (!request->has_people || head->people == 0 || head->kind == OFFER_KIND_TABLE)
+        return 1;
+    return (request->people + head->people - 1) / head->people;
+}
+
+/* What the party would book of this offer. False if the provider's clocks skip the requested time. */
+static bool make_item (const struct avail_search_request *request, const struct offer_head *head,
+    const struct provider *provider, struct reserve_item *item)
+{
+    int64_t starts_s[2];
+    *item = (struct reserve_item){.offer = head->offer,
+        .first = request->from,
+        .has_count = true,
+        .count = request->has_to ? request->to - request->from : 1,
+        .has_quantity = true,
+        .quantity = quantity_for (request, head),
+        .has_people = request->has_people,
+        .people = request->people};
+    if (!request->has_from_minute)
+        return true;
+    int64_t local_s = (int64_t) (request->from * ZONE_DAY_S + request->from_minute * 60);
+    if (zone_times (provider->has_zone ? &provider->zone : NULL, local_s, starts_s) == 0 || starts_s[0] < 0)
+        return false;
+    avail_item_cover (
+        head, (uint64_t) starts_s[0] * 1000, request->has_minutes ? request->minutes : MINUTES_DEFAULT, item);
+    return true;
+}
+
+/* False when a record is missing. */
+static bool rank_offer (struct service_call *call, struct search *search, const struct id *id)
+{
+    const struct avail_search_request *request = search->request;
+    struct offer_head head;
+    struct provider provider;
+    struct offer offer;
+    struct reserve_item item;
+    struct avail_result result;
+    uint8_t key[AVAIL_KEY_BYTES];
+    if (!offer_head_load (call, id, &head))
+        return false;
+    if (!head_matches (request, &head))
+        return true;
+    if (!catalog_provider_load (call, &head.provider, &provider))
+        return false;
+    if (!make_item (request, &head, &provider, &item) || !avail_option_make (call, &head, &item, &result.option) ||
+        !total_matches (request, result.option.total_minor))
+        return true;
+    avail_ranking_key (search->ranking, &result.option, key);
+    if (memcmp (key, search->cursor, sizeof key) <= 0 || !avail_ranking_admits (search->ranking, key))
+        return true;
+    if (!catalog_offer_load (call, id, &offer))
+        return false;
+    result.name = offer.name;
+    result.kind = offer.kind;
+    result.provider = head.provider;
+    result.provider_name = provider.name;
+    if (!request->has_text || text_matches (request->text, &offer, &provider))
+        avail_ranking_add (search->ranking, &result);
+    return true;
+}
+
+static enum service_row visit_offer (struct service_call *call, void *argument, const struct id *id)
+{
+    struct search *search = argument;
+    if (search->offers_seen++ == OFFERS_PER_READ_MAX)
+        return SERVICE_ROW_FULL;
+    memcpy (search->cursor + AVAIL_KEY_BYTES, id->b, ID_SIZE);
+    if (!rank_offer (call, search, id))
+        service_damage (call);
+    return SERVICE_ROW_SKIPPED; /* the ranking has its own copy */
+}
+
+void avail_search_read (struct service_call *call)
+{
+    const struct avail_search_request *request = call->request;
+    struct search search = {.request = request, .ranking = service_alloc (call, sizeof *search.ranking)};
+    struct avail_search_reply reply = {0};
+    struct service_page page;
+    if (!check_request (call, request) || !service_page_open (call, &page))
+        return;
+    avail_ranking_init (search.ranking, request, page.limit);
+    bool resumes = page.cursor.len == sizeof search.cursor;
+    if (resumes || page.cursor.len == AVAIL_KEY_BYTES)
+        memcpy (search.cursor, page.cursor.data, AVAIL_KEY_BYTES);
+    page.cursor = resumes ? bytes_of (page.cursor.data + AVAIL_KEY_BYTES, ID_SIZE) : bytes_of (NULL, 0);
+    struct key prefix =
+        request->has_provider ? key_entity (TABLE_PROVIDER_OFFER, &request->provider) : key_table (TABLE_OFFER_HEAD);
+    reply.has_page_token = service_list (call, &page, &prefix, false, visit_offer, &search).len > 0;
+    if (reply.has_page_token)
+        reply.page_token = service_page_token (call, &page, bytes_of (search.cursor, sizeof search.cursor));
+    reply.results = service_alloc (call, search.ranking->limit * sizeof *reply.results);
+    for (; reply.results_count < search.ranking->count; reply.results_count++)
+        reply.results[reply.results_count] = search.ranking->order[reply.results_count]->result;
+    service_reply_ok (call, &avail_search_reply_type, &reply);
+}

@@ -1,0 +1,91 @@
+// GET /v1/search and a restaurant's tables, with providers on several shards.
+// @ts-check
+import assert from "node:assert/strict";
+import { execFileSync, spawnSync } from "node:child_process";
+import { test } from "node:test";
+import { admin, call, good, person } from "./door.mjs";
+
+const town = `Searchton${process.pid}`, stay = `from=2035-02-01&to=2035-02-04&text=${town}`;
+const maitre = `${process.env.BIN}/maitre`;
+const make = async (/** @type {string} */ path, /** @type {object} */ body) =>
+  /** @type {string} */ ((await good ("POST", path, { token: admin, body })).json.id);
+const room = (/** @type {string} */ provider, /** @type {object} */ more) => make ("/v1/offers", { provider, kind: "room",
+  name: "Double", currency: "GBP", bucket_kind: "night", from: "2035-01-01", to: "2036-01-01", capacity: 2, people: 2, ...more });
+const idOf = (/** @type {any} */ result) => result.option.item.offer;
+
+/** All pages; `between` runs after each.
+ * @param {string} query @param {(page: any[]) => Promise<unknown>} [between] */
+async function search (query, between) {
+  const results = [];
+  for (let token = ""; ;) {
+    const { json } = await good ("GET", `/v1/search?${query}${token && "&page_token=" + token}`);
+    assert.ok (json.results.length > 0 || token === "", "a token led to an empty page");
+    results.push (...json.results);
+    await between?.(json.results);
+    if (!(token = json.page_token)) return results;
+  }
+}
+
+const hotels = await Promise.all (Array.from ({ length: 8 }, (_, i) =>
+  make ("/v1/providers", { kind: "hotel", name: `${town} ${i}`, group: `search${i}` })));
+// Several rooms have each price, so that pages end between equal totals.
+const rooms = await Promise.all (Array.from ({ length: 24 }, async (_, i) => {
+  const price = 5000 + i * 7 % 5 * 1000;
+  return { price, id: await room (hotels[i % 8], { price_minor: price }) };
+}));
+const sorted = (/** @type {number} */ sign) =>
+  [...rooms].sort ((a, b) => sign * (a.price - b.price) || (a.id < b.id ? -1 : 1)).map (one => one.id);
+
+test ("pages of any size give the same order", async () => {
+  const shards = await Promise.all (hotels.map (async (_, i) =>
+    (await good ("GET", `/v1/cluster/where?group=search${i}`, { token: admin })).json.shard));
+  assert.ok (new Set (shards).size > 1);
+  for (const size of [1, 5, 24, 1000])
+    assert.deepEqual ((await search (`${stay}&page_size=${size}`)).map (idOf), sorted (1), `page_size ${size}`);
+  assert.deepEqual ((await search (`${stay}&page_size=7&sort=price_descending`)).map (idOf), sorted (-1));
+  assert.equal ((await search (`${stay}&page_size=2&provider=${hotels[3]}`)).length, 3);
+});
+
+test ("bad searches name the field", async () => {
+  const { json } = await good ("GET", `/v1/search?${stay}&page_size=1`);
+  for (const query of [`${stay}&people=2&page_token=${json.page_token}`, `${stay}&page_token=AQAB`])
+    assert.equal ((await call ("GET", "/v1/search?" + query)).json.reason, "INVALID_PAGE_TOKEN");
+  for (const [path, field] of [["search?from=2035-02-04&to=2035-02-01", "to"], ["search?people=2", "from"], ["providers?state=closed", "state"]]) {
+    const { code, json: problem } = await call ("GET", "/v1/" + path);
+    assert.deepEqual ([code, problem.field], [400, field]);
+  }
+});
+
+test ("the command line searches, and says when two providers have one name", async () => {
+  const run = (/** @type {string[]} */ ...words) => execFileSync (maitre, words, { encoding: "utf8" });
+  const words = ["avail", "search", "1 Feb 2035", "4 Feb 2035", "--text", town, "--people", "3", "--page-size", "5"];
+  assert.match (run (...words), /Double +2 +2 +GBP 300\.00[^]*the list goes on/);
+  assert.deepEqual (JSON.parse (run (...words, "--all", "--json")).results.map (idOf), sorted (1));
+  assert.equal (run (...words, "--csv").trim ().split ("\n").length, 1 + rooms.length);
+  const name = `Twin${process.pid}`, twins = [];
+  for (let i = 0; i < 2; i++) twins.push (await make ("/v1/providers", { kind: "hotel", name }));
+  await room (twins[0], { price_minor: 100 });
+  const { status, stderr } = spawnSync (maitre, ["avail", "check", `${name}/Double:2035-02-01`], { encoding: "utf8" });
+  assert.equal (status, 2);
+  for (const text of ["may mean several providers", ...twins]) assert.ok (stderr.includes (text), stderr);
+  assert.match (run ("avail", "check", `${twins[0]}/Double:2035-02-01`), /2 of 2/);
+});
+
+test ("results are booked at their totals, and selling them out between pages skips nothing", async () => {
+  const { token } = await person ();
+  const found = await search (`${stay}&people=4&page_size=5`, page => Promise.all (page.map (async ({ option }) => {
+    const { json } = await good ("POST", "/v1/reservations", { token, body: { mode: option.mode, items: [option.item] } });
+    assert.equal (json.total_minor, option.total_minor);
+  })));
+  assert.deepEqual (found.map (idOf), sorted (1));
+  assert.deepEqual (await search (stay), []);
+});
+
+test ("a shard with more offers than one read examines is searched to its end", async () => {
+  const provider = await make ("/v1/providers", { kind: "hotel", name: "Large" }), count = 1050;
+  for (let first = 0; first < count; first += 50)
+    await Promise.all (Array.from ({ length: 50 }, (_, i) =>
+      room (provider, { price_minor: count - first - i, from: "2040-01-01", to: "2040-01-02" })));
+  const totals = (await search ("from=2040-01-01&page_size=1000")).map (result => result.option.total_minor);
+  assert.deepEqual (totals, Array.from ({ length: count }, (_, i) => i + 1));
+});
