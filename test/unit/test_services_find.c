@@ -170,7 +170,7 @@ static void test_services_find__a_quota_says_what_is_left (void **state)
     world_take (w, &alice, RESERVE_MODE_BOOK, &house, 5, 2);
     assert_int_equal (world_bucket (w, &stalls, 5).total, 10);
     assert_int_equal (world_bucket (w, &stalls, 5).free, 1);
-    assert_false (world_bucket (w, &house, 5).has_free);
+    assert_int_equal (world_bucket (w, &house, 5).free, 1);
 }
 
 /* ---- without an account */
