@@ -1,5 +1,8 @@
 /* Reservations: plain C structs to and from the schema's.
  */
+#include <maitre_quote.h>
+#include <stdlib.h>
+
 #include "client/src/client.h"
 
 static void items_in (const struct maitre_item *items, size_t count, struct reserve_item *out)
@@ -162,6 +165,171 @@ enum maitre_status maitre_reserve_move (struct maitre *client, const struct mait
         .reservation = client_id_in (reservation), .items = in, .items_count = items_count};
     return write_call (client, METHOD_NUMBER_RESERVE_MOVE, &request, NULL, result);
 }
+
+/* ---- quotes */
+
+union quoted_request {
+    struct reserve_create_request create;
+    struct reserve_move_request move;
+    struct reserve_cancel_request cancel;
+};
+
+/* A quote, and the call that accepts it. */
+struct quote {
+    struct maitre_quote shown; /* first, so that a pointer to it is a pointer to the whole */
+    uint32_t method;
+    union quoted_request request;
+    struct maitre_id request_id;
+    struct reserve_item items[MAITRE_ITEMS_MAX];
+    uint8_t note[MAITRE_NOTE_MAX];
+    struct maitre_quote_line lines[RESERVE_QUOTE_REPLY_LINES_COUNT_MAX];
+    struct maitre_cancel_period periods[RESERVE_QUOTE_REPLY_CANCELLATION_COUNT_MAX];
+};
+
+/* Returns NULL, with the status in *status, on failure. */
+static struct quote *quote_new (
+    struct maitre *client, uint32_t method, struct maitre_quote **out, enum maitre_status *status)
+{
+    if (out == NULL) {
+        *status =
+            client_refuse (client, MAITRE_INVALID_ARGUMENT, "quote", "the pointer for the quote is NULL; pass one");
+        return NULL;
+    }
+    *out = NULL;
+    struct quote *quote = calloc (1, sizeof *quote);
+    if (quote == NULL)
+        *status =
+            client_refuse (client, MAITRE_RESOURCE_EXHAUSTED, "quote", "there is no memory for a quote; free some");
+    else
+        quote->method = method;
+    return quote;
+}
+
+static void quote_out (const struct reserve_quote_reply *in, struct quote *out)
+{
+    out->shown = (struct maitre_quote){.total_minor = in->total_minor,
+        .tax_minor = in->tax_minor,
+        .fee_minor = in->fee_minor,
+        .has_due = in->has_due_minor,
+        .due_minor = in->has_due_minor ? in->due_minor : 0,
+        .prepay_minor = in->prepay_minor,
+        .decimals = (uint32_t) in->decimals,
+        .lines = out->lines,
+        .lines_count = in->lines_count,
+        .cancellation = out->periods,
+        .cancellation_count = in->cancellation_count};
+    client_text (out->shown.currency, sizeof out->shown.currency, in->currency);
+    for (size_t i = 0; i < in->lines_count; i++) {
+        const struct reserve_line *line = &in->lines[i];
+        out->lines[i] = (struct maitre_quote_line){.kind = (enum maitre_line_kind) line->kind,
+            .item = {.offer = client_id_out (&line->offer),
+                .first = (uint32_t) line->first,
+                .count = (uint32_t) line->count,
+                .quantity = (uint32_t) line->quantity},
+            .unit_price_minor = line->unit_price_minor,
+            .amount_minor = line->amount_minor,
+            .tax_rate = (uint32_t) line->tax_rate};
+        client_text (out->lines[i].name, sizeof out->lines[i].name, line->name);
+    }
+    for (size_t i = 0; i < in->cancellation_count; i++)
+        out->periods[i] = (struct maitre_cancel_period){.fee_minor = in->cancellation[i].fee_minor,
+            .ends_ms = in->cancellation[i].has_ends_ms ? in->cancellation[i].ends_ms : 0};
+}
+
+/* Sends the quote's request, unless `status` is a failure already. Passes the quote to *out, or frees it. */
+static enum maitre_status quote_call (
+    struct maitre *client, enum maitre_status status, uint32_t method, struct quote *quote, struct maitre_quote **out)
+{
+    struct maitre_reply *reply = NULL;
+    struct reserve_quote_reply value;
+    if (status == MAITRE_OK)
+        status = client_invoke (client, method, &quote->request, NULL, &reply, &value);
+    if (status == MAITRE_OK) {
+        quote_out (&value, quote);
+        *out = &quote->shown;
+    } else {
+        free (quote);
+    }
+    maitre_reply_destroy (&reply);
+    return status;
+}
+
+enum maitre_status maitre_quote_create (
+    struct maitre *client, const struct maitre_reserve *request, struct maitre_quote **quote)
+{
+    enum maitre_status status = MAITRE_OK;
+    struct quote *made = quote_new (client, METHOD_NUMBER_RESERVE_CREATE, quote, &status);
+    if (made == NULL)
+        return status;
+    struct reserve_create_request *create = &made->request.create;
+    status = create_in (client, request, made->items, create);
+    if (status == MAITRE_OK)
+        made->request_id = request->request_id;
+    if (create->has_note && create->note.data != NULL && create->note.len <= sizeof made->note) /* or it is refused */
+        create->note.data = memcpy (made->note, create->note.data, create->note.len);
+    return quote_call (client, status, METHOD_NUMBER_RESERVE_QUOTE, made, quote);
+}
+
+enum maitre_status maitre_quote_move (struct maitre *client, const struct maitre_id *reservation,
+    const struct maitre_item *items, size_t items_count, struct maitre_quote **quote)
+{
+    enum maitre_status status = MAITRE_OK;
+    struct quote *made = quote_new (client, METHOD_NUMBER_RESERVE_MOVE, quote, &status);
+    if (made == NULL)
+        return status;
+    if (fit (items, items_count))
+        items_in (items, items_count, made->items);
+    else
+        status = do_not_fit (client);
+    made->request.move = (struct reserve_move_request){
+        .reservation = client_id_in (reservation), .items = made->items, .items_count = items_count};
+    return quote_call (client, status, METHOD_NUMBER_RESERVE_QUOTE_MOVE, made, quote);
+}
+
+enum maitre_status maitre_quote_cancel (
+    struct maitre *client, const struct maitre_id *reservation, struct maitre_quote **quote)
+{
+    enum maitre_status status = MAITRE_OK;
+    struct quote *made = quote_new (client, METHOD_NUMBER_RESERVE_CANCEL, quote, &status);
+    if (made == NULL)
+        return status;
+    made->request.cancel = (struct reserve_cancel_request){.reservation = client_id_in (reservation)};
+    return quote_call (client, status, METHOD_NUMBER_RESERVE_QUOTE_CANCEL, made, quote);
+}
+
+enum maitre_status maitre_quote_accept (
+    struct maitre *client, const struct maitre_quote *quote, struct maitre_reserved *result)
+{
+    if (quote == NULL)
+        return client_refuse (client, MAITRE_INVALID_ARGUMENT, "quote", "the quote is NULL; get one first");
+    const struct quote *whole = (const struct quote *) quote;
+    union quoted_request request = whole->request;
+    struct maitre_call_options options;
+    maitre_call_options_init (&options);
+    options.request_id = whole->request_id;
+    if (whole->method == METHOD_NUMBER_RESERVE_CREATE) {
+        request.create.has_expected_total_minor = true;
+        request.create.expected_total_minor = quote->total_minor;
+    } else if (whole->method == METHOD_NUMBER_RESERVE_MOVE) {
+        request.move.has_expected_total_minor = request.move.has_expected_fee_minor = true;
+        request.move.expected_total_minor = quote->total_minor;
+        request.move.expected_fee_minor = quote->fee_minor;
+    } else {
+        request.cancel.has_expected_fee_minor = true;
+        request.cancel.expected_fee_minor = quote->fee_minor;
+    }
+    return write_call (client, whole->method, &request, &options, result);
+}
+
+void maitre_quote_destroy (struct maitre_quote **quote)
+{
+    if (quote == NULL)
+        return;
+    free (*quote);
+    *quote = NULL;
+}
+
+/* ---- reading a reservation */
 
 static void reservation_out (const struct reservation *in, struct maitre_reservation *out)
 {

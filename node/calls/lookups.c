@@ -115,6 +115,7 @@ static void add_questions (struct lookup *lookup, const struct call *call, struc
             add_login (lookup, request.people.people[i].has_login, request.people.people[i].login);
         break;
     case METHOD_NUMBER_RESERVE_CREATE:
+    case METHOD_NUMBER_RESERVE_QUOTE:
         if (request.reservation.has_customer)
             add_customer (lookup, call, request.reservation.customer);
         break;
@@ -139,6 +140,7 @@ static bool needs_lookup (const struct calls *calls, const struct call *call)
     case METHOD_NUMBER_MESSAGE_ADD_PEOPLE:
         return caller->kind != PRINCIPAL_KIND_ANONYMOUS && caller->kind != PRINCIPAL_KIND_GUEST;
     case METHOD_NUMBER_RESERVE_CREATE:
+    case METHOD_NUMBER_RESERVE_QUOTE:
     case METHOD_NUMBER_ORDER_PLACE:
         /* A key for all providers names a customer in every booking, and is trusted: it does not pay for a second shard. */
         return caller->kind == PRINCIPAL_KIND_USER || caller->kind == PRINCIPAL_KIND_MEMBER_KEY;

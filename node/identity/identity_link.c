@@ -34,8 +34,10 @@ static const struct id *find_booking (const struct method *method, const void *r
     case METHOD_NUMBER_RESERVE_RELEASE:
         return &((const struct reserve_release_request *) request)->reservation;
     case METHOD_NUMBER_RESERVE_CANCEL:
+    case METHOD_NUMBER_RESERVE_QUOTE_CANCEL:
         return &((const struct reserve_cancel_request *) request)->reservation;
     case METHOD_NUMBER_RESERVE_MOVE:
+    case METHOD_NUMBER_RESERVE_QUOTE_MOVE:
         return &((const struct reserve_move_request *) request)->reservation;
     case METHOD_NUMBER_PAY_CREATE:
         return &((const struct pay_create_request *) request)->about;

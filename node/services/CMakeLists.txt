@@ -1,3 +1,3 @@
 file(GLOB sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/*/*.c) # a folder a service
 add_library(services STATIC ${sources})
-target_link_libraries(services PUBLIC placement keyring zone generated runtime)
+target_link_libraries(services PUBLIC placement keyring zone formats generated runtime)

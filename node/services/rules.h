@@ -74,6 +74,8 @@
  *   - what is paid at the desk has an account of its own (ledger.c); the kitchen role handles no money (pay_about.c)
  *   - money that is being refunded does not count as prepayment (bill_due)
  *   - a total above what can be charged is refused (bill_check_total)
+ *   - quotes for reservations (quote/quote.h); Create, Move and Cancel refuse a total or fee other than the expected one
+ *   - replies about reservations, orders and bills have due_minor and decimals; order.Quote names the refusal
  *   - only nodes make the calls between shards (txn.*, pay.Draw), administrators no longer do: service_is_node
  *   - the customer that a request names is not a booking, a provider or another thing: ids_check_customer
  *   - pay.Enter opens no wallet for a booking, an offer or another thing (pay_account.c)

@@ -3,7 +3,7 @@
  * Room: node/services, pure. The shard room calls it; nothing else does. The same code runs in the engine and in test/sim.
  * A folder a service, and each may include only those before it: base (a call as a handler sees it, keys, pages), stock (offers'
  * heads and counters), recount, outcomes (exactly once), events, cluster, auth, members (who may do what for a provider), places (where
- * somebody's things are), work (tasks for maitre-worker), address, message, avail, money, reserve, order, pay, catalog, frame (apply, read, check).
+ * somebody's things are), work (tasks for maitre-worker), address, message, avail, money, trial, reserve, order, quote, pay, catalog, frame (apply, read, check).
  * Ownership: the caller owns everything passed in; replies borrow from the arena that came with the call.
  * Thread safety: none; one shard is stepped by one thread at a time.
  *
@@ -28,9 +28,10 @@
 #include "schemas/runtime/ids.h"
 #include "schemas/runtime/status.h"
 
-struct log_entry; /* schemas/generated/log.h */
-struct method;    /* schemas/generated/methods.h */
-struct placement; /* schemas/generated/placement.h */
+struct log_entry;  /* schemas/generated/log.h */
+struct method;     /* schemas/generated/methods.h */
+struct placement;  /* schemas/generated/placement.h */
+struct txn_answer; /* node/services/txn/txn.h */
 
 /* Who calls, as the entry node verified it. kind and roles as in schemas/auth.cddl. */
 struct principal {
@@ -71,6 +72,7 @@ struct services_reply {
     bool waits;                  /* it waits for what several shards have, and takes nothing that they prepared */
     bool pays;                   /* a wallet, or a till, has something to do: pay.h */
     bool aborts_v2;              /* the release of cluster version 2 aborts at this entry: it waits for the upgrade */
+    bool needs_votes;            /* a quote: ask the other shards (txn_asks), then call services_read_voted */
     bool stamped;                /* the entry bears a log time */
     struct services_watch watch; /* the body is what it is answered if nothing comes */
     struct bytes body; /* deterministic encoding of the reply type (OK) or of `refusal` (else); in the arena */
@@ -104,6 +106,22 @@ void services_read (const struct services_config *config, struct state *state, c
  * watch->next. */
 void services_read_on (const struct services_config *config, struct state *state, const struct method *method,
     const struct principal *principal, struct bytes body, const struct services_watch *watch, uint64_t log_time_ms,
+    struct arena *arena, struct services_reply *reply);
+
+/* True for a read that runs the handler of a write (trial/trial.h). Its state must be a buffer whose writes the caller
+ * discards afterwards. */
+bool services_read_writes (const struct method *method);
+
+/* The answers of the other shards to txn_asks. */
+struct services_votes {
+    const struct txn_answer *answers;
+    size_t count;
+    uint64_t version; /* from txn_asks */
+};
+
+/* Repeats a read whose reply said needs_votes. */
+void services_read_voted (const struct services_config *config, struct state *state, const struct method *method,
+    const struct principal *principal, struct bytes body, const struct services_votes *votes, uint64_t log_time_ms,
     struct arena *arena, struct services_reply *reply);
 
 /* What an event concerns: the changed thing, its customer, its providers. */

@@ -371,6 +371,12 @@ static void read_serve (struct shard *self, struct waiting_call *waiting)
     maitre_assert (waiting->kind != WAITING_STATE || waiting->index <= self->applied);
     struct services_reply reply = {.status = STATUS_OK};
     shard_guard_read (self, &waiting->call, NULL, &reply);
+    if (reply.needs_votes && self->status.role == RAFT_LEADER) {
+        self->state_waiting -= waiting->kind == WAITING_STATE;
+        waiting->kind = WAITING_PARTS;
+        shard_txn_quote (self, waiting);
+        return;
+    }
     /* Who leads no more hears of nothing new in time: the empty page is the answer, and the caller goes on at the next leader. */
     if (reply.watch.wait_ms == 0 || self->status.role != RAFT_LEADER)
         shard_calls_reply (self, waiting->call.token, &reply);

@@ -72,6 +72,7 @@ struct lookup {
     const struct shard_call *call;
     struct services_reply *reply;
     const struct services_watch *watch;
+    const struct services_votes *votes;
     uint64_t log_time_ms;
     struct services_prepare *prepare;
     struct bytes *logged_body;
@@ -104,6 +105,25 @@ void shard_guard_read (
         .watch = watch,
         .log_time_ms = log_time_now (&self->log_time, self->now_ms, self->wall_median_ms)};
     (void) run_lookup (&lookup, run_read);
+}
+
+static void run_read_voted (void *argument)
+{
+    const struct lookup *lookup = argument;
+    struct shard *self = lookup->self;
+    services_read_voted (&self->services, &self->writes.state, lookup->call->method, &lookup->call->principal,
+        lookup->call->body, lookup->votes, lookup->log_time_ms, self->scratch, lookup->reply);
+}
+
+void shard_guard_read_voted (
+    struct shard *self, const struct shard_call *call, const struct services_votes *votes, struct services_reply *reply)
+{
+    struct lookup lookup = {.self = self,
+        .call = call,
+        .reply = reply,
+        .votes = votes,
+        .log_time_ms = log_time_now (&self->log_time, self->now_ms, self->wall_median_ms)};
+    (void) run_lookup (&lookup, run_read_voted);
 }
 
 static void run_prepare (void *argument)

@@ -297,6 +297,8 @@ void shard_guard_reply (struct shard *self, const struct shard_call *call, struc
 /* services_read_on and services_prepare. A failure is reported and becomes the reply. */
 void shard_guard_read (struct shard *self, const struct shard_call *call, const struct services_watch *watch,
     struct services_reply *reply);
+void shard_guard_read_voted (struct shard *self, const struct shard_call *call, const struct services_votes *votes,
+    struct services_reply *reply);
 void shard_guard_prepare (struct shard *self, const struct shard_call *call, struct services_prepare *prepare,
     struct bytes *logged_body, struct services_reply *reply);
 /* services_apply, with the writes left in self->writes. INTERNAL: a check failed. */
@@ -335,6 +337,8 @@ void shard_calls_refuse (struct shard *self, uint64_t token, enum status status,
 
 /* shard_txn.c */
 void shard_txn_begin (struct shard *self, const struct shard_call *call, const struct id *whole);
+/* Turns a waiting read whose reply said needs_votes into a transaction that asks the other shards, and logs nothing. */
+void shard_txn_quote (struct shard *self, struct waiting_call *waiting);
 bool shard_txn_is_live (const struct shard *self, const struct id *whole);
 void shard_txn_answered (struct shard *self, const struct shard_event *event);
 void shard_txn_decided (struct shard *self, uint32_t waiting, const struct services_reply *reply);

@@ -38,6 +38,7 @@ struct txn {
     uint64_t again_ms; /* then it begins again; 0: it is under way */
     uint32_t tries;
     bool proposed;
+    bool quote; /* the other shards prepare nothing, and nothing is logged */
     size_t votes_count, missing;
     struct vote votes[TXN_PARTS_MAX];
 };
@@ -116,7 +117,7 @@ static bool is_final (const struct vote *vote)
 /* Gives back whatever may have been prepared. */
 static void give_up (struct shard *self, struct txn *txn)
 {
-    for (size_t i = 0; i < txn->votes_count; i++) {
+    for (size_t i = 0; i < txn->votes_count && !txn->quote; i++) {
         const struct vote *vote = &txn->votes[i];
         if (vote->token != 0 || vote->status == STATUS_OK || !is_final (vote))
             give_up_part (self, &vote->part, txn->attempt);
@@ -168,10 +169,19 @@ bool shard_txn_is_live (const struct shard *self, const struct id *whole)
         if (self->waiting[i].kind != WAITING_PARTS)
             continue;
         left--;
-        if (id_equal (&self->waiting[i].txn->whole, whole))
+        if (!self->waiting[i].txn->quote && id_equal (&self->waiting[i].txn->whole, whole))
             return true;
     }
     return false;
+}
+
+static void start (struct shard *self, struct waiting_call *waiting, const struct txn *txn)
+{
+    waiting->txn = malloc (sizeof *waiting->txn);
+    maitre_assert (waiting->txn != NULL);
+    *waiting->txn = *txn;
+    self->txns.count++;
+    begin (self, waiting);
 }
 
 void shard_txn_begin (struct shard *self, const struct shard_call *from, const struct id *whole)
@@ -182,12 +192,12 @@ void shard_txn_begin (struct shard *self, const struct shard_call *from, const s
             "this reservation is being made or changed just now; send the same request id again", 10);
         return;
     }
-    struct waiting_call *waiting = shard_calls_wait (self, &call, WAITING_PARTS);
-    waiting->txn = calloc (1, sizeof *waiting->txn);
-    maitre_assert (waiting->txn != NULL);
-    waiting->txn->whole = *whole;
-    self->txns.count++;
-    begin (self, waiting);
+    start (self, shard_calls_wait (self, &call, WAITING_PARTS), &(struct txn){.whole = *whole});
+}
+
+void shard_txn_quote (struct shard *self, struct waiting_call *waiting)
+{
+    start (self, waiting, &(struct txn){.quote = true});
 }
 
 static bool reason_is (struct bytes reason, const char *word)
@@ -262,6 +272,14 @@ static void decide (struct shard *self, struct waiting_call *waiting)
         }
     if (doubt) {
         try_again (self, waiting, gives_way);
+        return;
+    }
+    if (txn->quote) {
+        struct services_votes votes = {answers, txn->votes_count, txn->version};
+        struct services_reply reply;
+        shard_guard_read_voted (self, &waiting->call, &votes, &reply);
+        shard_calls_reply (self, waiting->call.token, &reply);
+        end (self, waiting);
         return;
     }
     if (!shard_ready (self)) { /* it hands over: the next leader begins anew */

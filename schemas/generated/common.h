@@ -43,8 +43,14 @@ struct refusal {
     uint64_t opens_ms; /* SHUT: the next opening time */
     bool has_due_minor;
     uint64_t due_minor; /* NOT_PAID: the amount still to be paid */
+    bool has_total_minor;
+    uint64_t total_minor; /* PRICE_CHANGED: the present total of a reservation */
+    bool has_fee_minor;
+    uint64_t fee_minor; /* PRICE_CHANGED: the present fee for the move or cancellation */
+    bool has_currency;
+    struct bytes currency; /* PRICE_CHANGED: the currency of both */
 };
-#define REFUSAL_ENCODED_MAX 359
+#define REFUSAL_ENCODED_MAX 387
 #define REFUSAL_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type refusal_type;
 

@@ -259,6 +259,10 @@ struct maitred_reservation {
     size_t wanted_count;
     const struct maitred_reserve_terms *terms; /* optional; stored only: of each offer that had any. Absent in older records: the offers' present terms apply, and the next move stores them */
     size_t terms_count;
+    bool has_due_minor;
+    uint64_t due_minor; /* what is left to pay of the total and the fees. Only in replies; absent if other shards have bills for it: see pay.Bill */
+    bool has_decimals;
+    uint32_t decimals; /* the currency's number of decimals: with 2, an amount of 1250 is 12.50. Only in replies */
     const struct maitred_reserve_item *freed; /* optional; the nights, hours or slots of its items that an early check-out put on sale again. They are still part of the price */
     size_t freed_count;
     bool has_changed_ms;
@@ -328,6 +332,10 @@ struct maitred_order {
     uint64_t delivery_minor; /* the delivery fee, included in the total */
     bool has_prepaid;
     bool prepaid; /* the order is accepted only once it is paid */
+    bool has_due_minor;
+    uint64_t due_minor; /* what is left to pay of the total. Only in replies */
+    bool has_decimals;
+    uint32_t decimals; /* the currency's number of decimals: with 2, an amount of 1250 is 12.50. Only in replies */
 };
 
 enum maitred_member_role {
@@ -1248,6 +1256,8 @@ struct maitred_reserve_create_request {
     uint32_t hold_ttl_ms; /* optional */
     struct maitre_bytes note; /* optional */
     const char *email; /* optional; the address for mails about it; default: the one in the customer's profile */
+    bool has_expected_total_minor;
+    uint64_t expected_total_minor; /* the total that was shown; refuse (PRICE_CHANGED) if it is different now */
 };
 
 struct maitred_reserve_reply {
@@ -1268,6 +1278,10 @@ struct maitred_reserve_reply {
     uint64_t place; /* the position in the waiting list; 1 is next */
     const char *reference; /* optional */
     struct maitre_bytes cursor; /* optional; the feed position after this change: a list that passes it as `after` includes the change */
+    bool has_due_minor;
+    uint64_t due_minor; /* what is left to pay of the total and the fees; absent if other shards may have payments for it */
+    bool has_decimals;
+    uint32_t decimals; /* the currency's number of decimals: with 2, an amount of 1250 is 12.50 */
 };
 
 struct maitred_reserve_confirm_request {
@@ -1290,6 +1304,8 @@ struct maitred_reserve_cancel_request {
     uint64_t version; /* refuse (ABORTED) unless this is the current version */
     bool has_waive_fee;
     bool waive_fee; /* only members of the provider may waive the fee */
+    bool has_expected_fee_minor;
+    uint64_t expected_fee_minor; /* the fee that was shown; refuse (PRICE_CHANGED) if it is different now */
 };
 
 struct maitred_reserve_move_request {
@@ -1300,6 +1316,10 @@ struct maitred_reserve_move_request {
     uint64_t version; /* refuse (ABORTED) unless this is the current version */
     bool has_waive_fee;
     bool waive_fee; /* only members of the provider may waive the fee */
+    bool has_expected_total_minor;
+    uint64_t expected_total_minor; /* the new total that was shown; refuse (PRICE_CHANGED) if it is different now */
+    bool has_expected_fee_minor;
+    uint64_t expected_fee_minor; /* the fee that was shown; refuse (PRICE_CHANGED) if it is different now */
 };
 
 struct maitred_reserve_get_request {
@@ -1421,6 +1441,10 @@ struct maitred_order_quote_reply {
     uint64_t opens_ms; /* no orders are taken before this time */
     bool has_delivery_minor;
     uint64_t delivery_minor; /* the delivery fee, included in the total */
+    bool has_decimals;
+    uint32_t decimals; /* the currency's number of decimals: with 2, an amount of 1250 is 12.50 */
+    const char *reason; /* optional; the reason code with which placing or changing the order would be refused */
+    const char *message; /* optional; the message of that refusal */
 };
 
 struct maitred_order_place_request {
@@ -1444,6 +1468,10 @@ struct maitred_order_reply {
     uint64_t total_minor;
     const char *currency; /* optional */
     struct maitre_bytes cursor; /* optional; the feed position after this change: a list that passes it as `after` includes the change */
+    bool has_due_minor;
+    uint64_t due_minor; /* what is left to pay of the total */
+    bool has_decimals;
+    uint32_t decimals; /* the currency's number of decimals: with 2, an amount of 1250 is 12.50 */
 };
 
 #define MAITRED_ORDER_EVENT_KIND_ACCEPT ((enum maitre_order_event) 1)
@@ -1631,8 +1659,28 @@ struct maitred_txn_prepare_request {
     const char *waitlist_currency; /* optional; the customer joins a waiting list: the currency of the first item */
 };
 
+/* Quotes take the request of the call that they quote, and change nothing. */
+enum maitred_reserve_line_kind {
+    MAITRED_RESERVE_LINE_KIND_ITEM = 1
+};
+
+/* One priced line. An item has several lines if its nights, hours or slots have different prices. */
+struct maitred_reserve_line {
+    enum maitred_reserve_line_kind kind;
+    const char *name;
+    struct maitre_id offer;
+    uint32_t first;
+    uint32_t count;
+    uint32_t quantity;
+    uint64_t unit_price_minor; /* the price of one unit for one night, hour or slot */
+    int64_t amount_minor; /* including VAT. The amounts of all lines add up to the total */
+    uint32_t tax_rate;
+};
+
 struct maitred_txn_prepare_reply {
     struct maitred_reservation_part part;
+    const struct maitred_reserve_line *lines; /* optional; the part's priced lines; only in the reply to txn.Quote */
+    size_t lines_count;
 };
 
 struct maitred_txn_follow_request {
@@ -2061,6 +2109,10 @@ struct maitred_bill {
     uint64_t paid_minor; /* captured and not refunded; this and the following fields are computed on request */
     uint64_t authorized_minor; /* authorised and not yet captured */
     uint64_t payments;
+    bool has_due_minor;
+    uint64_t due_minor; /* what is left to pay of the price */
+    bool has_decimals;
+    uint32_t decimals; /* the currency's number of decimals: with 2, an amount of 1250 is 12.50 */
 };
 
 struct maitred_pay_bill_reply {
@@ -2198,6 +2250,37 @@ struct maitred_pay_draw_reply {
     bool done;
 };
 
+struct maitred_reserve_tax {
+    uint32_t tax_rate;
+    uint64_t amount_minor; /* the sum of the lines with this rate, including VAT */
+    uint64_t tax_minor;
+};
+
+/* A period in which cancelling costs the customer one fee. It begins when the previous period ends; the first begins now. */
+struct maitred_reserve_cancel_period {
+    uint64_t fee_minor;
+    bool has_ends_ms;
+    uint64_t ends_ms; /* the first moment after the period; absent: it does not end */
+};
+
+struct maitred_reserve_quote_reply {
+    enum maitred_reserve_stage stage; /* the stage that the reservation would have */
+    const struct maitred_reserve_line *lines; /* empty for a cancellation */
+    size_t lines_count;
+    uint64_t total_minor; /* the price, including VAT and without fees; send it as expected_total_minor */
+    const struct maitred_reserve_tax *taxes; /* the VAT included in the total, by rate */
+    size_t taxes_count;
+    uint64_t tax_minor; /* the VAT included in the total */
+    uint64_t fee_minor; /* the fee for this move or cancellation; send it as expected_fee_minor */
+    bool has_due_minor;
+    uint64_t due_minor; /* what would be left to pay of the total and all fees; absent if other shards may have payments for it */
+    uint64_t prepay_minor; /* how much of that must be paid before a hold or request can be confirmed */
+    const char *currency;
+    uint32_t decimals; /* the currency's number of decimals: with 2, an amount of 1250 is 12.50 */
+    const struct maitred_reserve_cancel_period *cancellation; /* the terms once it is confirmed. After the last period, only the provider can cancel */
+    size_t cancellation_count;
+};
+
 /* A provider that does not deliver yet needs both place and areas. */
 struct maitred_delivery_patch {
     const struct maitred_location *place; /* optional */
@@ -2282,6 +2365,11 @@ struct maitred_refusal {
     uint64_t opens_ms; /* SHUT: the next opening time */
     bool has_due_minor;
     uint64_t due_minor; /* NOT_PAID: the amount still to be paid */
+    bool has_total_minor;
+    uint64_t total_minor; /* PRICE_CHANGED: the present total of a reservation */
+    bool has_fee_minor;
+    uint64_t fee_minor; /* PRICE_CHANGED: the present fee for the move or cancellation */
+    const char *currency; /* optional; PRICE_CHANGED: the currency of both */
 };
 
 /* ---- where the library finds the fields: nothing to read */
@@ -2438,11 +2526,13 @@ MAITRE_FIELDS maitred_reservation_fields[] = {
     {53, sizeof (struct maitred_reservation_fee), offsetof (struct maitred_reservation, fees), offsetof (struct maitred_reservation, fees_count), &maitred_reservation_fee_layout},
     {54, sizeof (struct maitred_reserve_item), offsetof (struct maitred_reservation, wanted), offsetof (struct maitred_reservation, wanted_count), &maitred_reserve_item_layout},
     {55, sizeof (struct maitred_reserve_terms), offsetof (struct maitred_reservation, terms), offsetof (struct maitred_reservation, terms_count), &maitred_reserve_terms_layout},
+    {65, sizeof (uint64_t), offsetof (struct maitred_reservation, due_minor), offsetof (struct maitred_reservation, has_due_minor), NULL},
+    {66, sizeof (uint32_t), offsetof (struct maitred_reservation, decimals), offsetof (struct maitred_reservation, has_decimals), NULL},
     {75, sizeof (struct maitred_reserve_item), offsetof (struct maitred_reservation, freed), offsetof (struct maitred_reservation, freed_count), &maitred_reserve_item_layout},
     {76, sizeof (uint64_t), offsetof (struct maitred_reservation, changed_ms), offsetof (struct maitred_reservation, has_changed_ms), NULL},
     {77, sizeof (struct maitred_reservation_fee), offsetof (struct maitred_reservation, move_fees), offsetof (struct maitred_reservation, move_fees_count), &maitred_reservation_fee_layout},
 };
-MAITRE_LAYOUT maitred_reservation_layout = {sizeof (struct maitred_reservation), 33, maitred_reservation_fields};
+MAITRE_LAYOUT maitred_reservation_layout = {sizeof (struct maitred_reservation), 35, maitred_reservation_fields};
 MAITRE_FIELDS maitred_order_line_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_order_line, offer), MAITRE_ALONE, NULL},
     {2, sizeof (uint32_t), offsetof (struct maitred_order_line, quantity), MAITRE_ALONE, NULL},
@@ -2481,8 +2571,10 @@ MAITRE_FIELDS maitred_order_fields[] = {
     {18, sizeof (const char *), offsetof (struct maitred_order, postcode), MAITRE_ALONE, NULL},
     {19, sizeof (uint64_t), offsetof (struct maitred_order, delivery_minor), offsetof (struct maitred_order, has_delivery_minor), NULL},
     {20, sizeof (bool), offsetof (struct maitred_order, prepaid), offsetof (struct maitred_order, has_prepaid), NULL},
+    {65, sizeof (uint64_t), offsetof (struct maitred_order, due_minor), offsetof (struct maitred_order, has_due_minor), NULL},
+    {66, sizeof (uint32_t), offsetof (struct maitred_order, decimals), offsetof (struct maitred_order, has_decimals), NULL},
 };
-MAITRE_LAYOUT maitred_order_layout = {sizeof (struct maitred_order), 20, maitred_order_fields};
+MAITRE_LAYOUT maitred_order_layout = {sizeof (struct maitred_order), 22, maitred_order_fields};
 MAITRE_FIELDS maitred_member_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_member, provider), MAITRE_ALONE, NULL},
     {2, sizeof (struct maitre_id), offsetof (struct maitred_member, member), MAITRE_ALONE, NULL},
@@ -3158,8 +3250,9 @@ MAITRE_FIELDS maitred_reserve_create_request_fields[] = {
     {5, sizeof (uint32_t), offsetof (struct maitred_reserve_create_request, hold_ttl_ms), MAITRE_ALONE, NULL},
     {6, sizeof (struct maitre_bytes), offsetof (struct maitred_reserve_create_request, note), MAITRE_ALONE, NULL},
     {7, sizeof (const char *), offsetof (struct maitred_reserve_create_request, email), MAITRE_ALONE, NULL},
+    {65, sizeof (uint64_t), offsetof (struct maitred_reserve_create_request, expected_total_minor), offsetof (struct maitred_reserve_create_request, has_expected_total_minor), NULL},
 };
-MAITRE_LAYOUT maitred_reserve_create_request_layout = {sizeof (struct maitred_reserve_create_request), 7, maitred_reserve_create_request_fields};
+MAITRE_LAYOUT maitred_reserve_create_request_layout = {sizeof (struct maitred_reserve_create_request), 8, maitred_reserve_create_request_fields};
 MAITRE_FIELDS maitred_reserve_reply_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_reserve_reply, reservation), MAITRE_ALONE, NULL},
     {2, sizeof (enum maitre_reserve_state), offsetof (struct maitred_reserve_reply, state), MAITRE_ALONE, NULL},
@@ -3173,8 +3266,10 @@ MAITRE_FIELDS maitred_reserve_reply_fields[] = {
     {10, sizeof (uint64_t), offsetof (struct maitred_reserve_reply, place), offsetof (struct maitred_reserve_reply, has_place), NULL},
     {11, sizeof (const char *), offsetof (struct maitred_reserve_reply, reference), MAITRE_ALONE, NULL},
     {40, sizeof (struct maitre_bytes), offsetof (struct maitred_reserve_reply, cursor), MAITRE_ALONE, NULL},
+    {65, sizeof (uint64_t), offsetof (struct maitred_reserve_reply, due_minor), offsetof (struct maitred_reserve_reply, has_due_minor), NULL},
+    {66, sizeof (uint32_t), offsetof (struct maitred_reserve_reply, decimals), offsetof (struct maitred_reserve_reply, has_decimals), NULL},
 };
-MAITRE_LAYOUT maitred_reserve_reply_layout = {sizeof (struct maitred_reserve_reply), 12, maitred_reserve_reply_fields};
+MAITRE_LAYOUT maitred_reserve_reply_layout = {sizeof (struct maitred_reserve_reply), 14, maitred_reserve_reply_fields};
 MAITRE_FIELDS maitred_reserve_confirm_request_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_reserve_confirm_request, reservation), MAITRE_ALONE, NULL},
     {2, sizeof (struct maitred_reserve_item), offsetof (struct maitred_reserve_confirm_request, items), offsetof (struct maitred_reserve_confirm_request, items_count), &maitred_reserve_item_layout},
@@ -3190,15 +3285,18 @@ MAITRE_FIELDS maitred_reserve_cancel_request_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_reserve_cancel_request, reservation), MAITRE_ALONE, NULL},
     {2, sizeof (uint64_t), offsetof (struct maitred_reserve_cancel_request, version), offsetof (struct maitred_reserve_cancel_request, has_version), NULL},
     {10, sizeof (bool), offsetof (struct maitred_reserve_cancel_request, waive_fee), offsetof (struct maitred_reserve_cancel_request, has_waive_fee), NULL},
+    {66, sizeof (uint64_t), offsetof (struct maitred_reserve_cancel_request, expected_fee_minor), offsetof (struct maitred_reserve_cancel_request, has_expected_fee_minor), NULL},
 };
-MAITRE_LAYOUT maitred_reserve_cancel_request_layout = {sizeof (struct maitred_reserve_cancel_request), 3, maitred_reserve_cancel_request_fields};
+MAITRE_LAYOUT maitred_reserve_cancel_request_layout = {sizeof (struct maitred_reserve_cancel_request), 4, maitred_reserve_cancel_request_fields};
 MAITRE_FIELDS maitred_reserve_move_request_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_reserve_move_request, reservation), MAITRE_ALONE, NULL},
     {2, sizeof (struct maitred_reserve_item), offsetof (struct maitred_reserve_move_request, items), offsetof (struct maitred_reserve_move_request, items_count), &maitred_reserve_item_layout},
     {3, sizeof (uint64_t), offsetof (struct maitred_reserve_move_request, version), offsetof (struct maitred_reserve_move_request, has_version), NULL},
     {10, sizeof (bool), offsetof (struct maitred_reserve_move_request, waive_fee), offsetof (struct maitred_reserve_move_request, has_waive_fee), NULL},
+    {65, sizeof (uint64_t), offsetof (struct maitred_reserve_move_request, expected_total_minor), offsetof (struct maitred_reserve_move_request, has_expected_total_minor), NULL},
+    {66, sizeof (uint64_t), offsetof (struct maitred_reserve_move_request, expected_fee_minor), offsetof (struct maitred_reserve_move_request, has_expected_fee_minor), NULL},
 };
-MAITRE_LAYOUT maitred_reserve_move_request_layout = {sizeof (struct maitred_reserve_move_request), 4, maitred_reserve_move_request_fields};
+MAITRE_LAYOUT maitred_reserve_move_request_layout = {sizeof (struct maitred_reserve_move_request), 6, maitred_reserve_move_request_fields};
 MAITRE_FIELDS maitred_reserve_get_request_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_reserve_get_request, reservation), MAITRE_ALONE, NULL},
 };
@@ -3285,8 +3383,11 @@ MAITRE_FIELDS maitred_order_quote_reply_fields[] = {
     {6, sizeof (uint64_t), offsetof (struct maitred_order_quote_reply, version), offsetof (struct maitred_order_quote_reply, has_version), NULL},
     {7, sizeof (uint64_t), offsetof (struct maitred_order_quote_reply, opens_ms), offsetof (struct maitred_order_quote_reply, has_opens_ms), NULL},
     {8, sizeof (uint64_t), offsetof (struct maitred_order_quote_reply, delivery_minor), offsetof (struct maitred_order_quote_reply, has_delivery_minor), NULL},
+    {66, sizeof (uint32_t), offsetof (struct maitred_order_quote_reply, decimals), offsetof (struct maitred_order_quote_reply, has_decimals), NULL},
+    {67, sizeof (const char *), offsetof (struct maitred_order_quote_reply, reason), MAITRE_ALONE, NULL},
+    {68, sizeof (const char *), offsetof (struct maitred_order_quote_reply, message), MAITRE_ALONE, NULL},
 };
-MAITRE_LAYOUT maitred_order_quote_reply_layout = {sizeof (struct maitred_order_quote_reply), 8, maitred_order_quote_reply_fields};
+MAITRE_LAYOUT maitred_order_quote_reply_layout = {sizeof (struct maitred_order_quote_reply), 11, maitred_order_quote_reply_fields};
 MAITRE_FIELDS maitred_order_place_request_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_order_place_request, order), MAITRE_ALONE, NULL},
     {2, sizeof (struct maitre_id), offsetof (struct maitred_order_place_request, provider), MAITRE_ALONE, NULL},
@@ -3305,8 +3406,10 @@ MAITRE_FIELDS maitred_order_reply_fields[] = {
     {4, sizeof (uint64_t), offsetof (struct maitred_order_reply, total_minor), offsetof (struct maitred_order_reply, has_total_minor), NULL},
     {5, sizeof (const char *), offsetof (struct maitred_order_reply, currency), MAITRE_ALONE, NULL},
     {40, sizeof (struct maitre_bytes), offsetof (struct maitred_order_reply, cursor), MAITRE_ALONE, NULL},
+    {65, sizeof (uint64_t), offsetof (struct maitred_order_reply, due_minor), offsetof (struct maitred_order_reply, has_due_minor), NULL},
+    {66, sizeof (uint32_t), offsetof (struct maitred_order_reply, decimals), offsetof (struct maitred_order_reply, has_decimals), NULL},
 };
-MAITRE_LAYOUT maitred_order_reply_layout = {sizeof (struct maitred_order_reply), 6, maitred_order_reply_fields};
+MAITRE_LAYOUT maitred_order_reply_layout = {sizeof (struct maitred_order_reply), 8, maitred_order_reply_fields};
 MAITRE_FIELDS maitred_order_advance_request_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_order_advance_request, order), MAITRE_ALONE, NULL},
     {2, sizeof (enum maitre_order_event), offsetof (struct maitred_order_advance_request, event), MAITRE_ALONE, NULL},
@@ -3438,10 +3541,23 @@ MAITRE_FIELDS maitred_txn_prepare_request_fields[] = {
     {13, sizeof (const char *), offsetof (struct maitred_txn_prepare_request, waitlist_currency), MAITRE_ALONE, NULL},
 };
 MAITRE_LAYOUT maitred_txn_prepare_request_layout = {sizeof (struct maitred_txn_prepare_request), 13, maitred_txn_prepare_request_fields};
+MAITRE_FIELDS maitred_reserve_line_fields[] = {
+    {1, sizeof (enum maitred_reserve_line_kind), offsetof (struct maitred_reserve_line, kind), MAITRE_ALONE, NULL},
+    {2, sizeof (const char *), offsetof (struct maitred_reserve_line, name), MAITRE_ALONE, NULL},
+    {3, sizeof (struct maitre_id), offsetof (struct maitred_reserve_line, offer), MAITRE_ALONE, NULL},
+    {4, sizeof (uint32_t), offsetof (struct maitred_reserve_line, first), MAITRE_ALONE, NULL},
+    {5, sizeof (uint32_t), offsetof (struct maitred_reserve_line, count), MAITRE_ALONE, NULL},
+    {6, sizeof (uint32_t), offsetof (struct maitred_reserve_line, quantity), MAITRE_ALONE, NULL},
+    {7, sizeof (uint64_t), offsetof (struct maitred_reserve_line, unit_price_minor), MAITRE_ALONE, NULL},
+    {8, sizeof (int64_t), offsetof (struct maitred_reserve_line, amount_minor), MAITRE_ALONE, NULL},
+    {9, sizeof (uint32_t), offsetof (struct maitred_reserve_line, tax_rate), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_reserve_line_layout = {sizeof (struct maitred_reserve_line), 9, maitred_reserve_line_fields};
 MAITRE_FIELDS maitred_txn_prepare_reply_fields[] = {
     {1, sizeof (struct maitred_reservation_part), offsetof (struct maitred_txn_prepare_reply, part), MAITRE_ALONE, &maitred_reservation_part_layout},
+    {65, sizeof (struct maitred_reserve_line), offsetof (struct maitred_txn_prepare_reply, lines), offsetof (struct maitred_txn_prepare_reply, lines_count), &maitred_reserve_line_layout},
 };
-MAITRE_LAYOUT maitred_txn_prepare_reply_layout = {sizeof (struct maitred_txn_prepare_reply), 1, maitred_txn_prepare_reply_fields};
+MAITRE_LAYOUT maitred_txn_prepare_reply_layout = {sizeof (struct maitred_txn_prepare_reply), 2, maitred_txn_prepare_reply_fields};
 MAITRE_FIELDS maitred_txn_follow_request_fields[] = {
     {1, sizeof (struct maitred_txn_news), offsetof (struct maitred_txn_follow_request, news), offsetof (struct maitred_txn_follow_request, news_count), &maitred_txn_news_layout},
     {2, sizeof (struct maitred_reservation_part), offsetof (struct maitred_txn_follow_request, part), MAITRE_POINTER, &maitred_reservation_part_layout},
@@ -3812,8 +3928,10 @@ MAITRE_FIELDS maitred_bill_fields[] = {
     {10, sizeof (uint64_t), offsetof (struct maitred_bill, paid_minor), MAITRE_ALONE, NULL},
     {11, sizeof (uint64_t), offsetof (struct maitred_bill, authorized_minor), MAITRE_ALONE, NULL},
     {12, sizeof (uint64_t), offsetof (struct maitred_bill, payments), MAITRE_ALONE, NULL},
+    {65, sizeof (uint64_t), offsetof (struct maitred_bill, due_minor), offsetof (struct maitred_bill, has_due_minor), NULL},
+    {66, sizeof (uint32_t), offsetof (struct maitred_bill, decimals), offsetof (struct maitred_bill, has_decimals), NULL},
 };
-MAITRE_LAYOUT maitred_bill_layout = {sizeof (struct maitred_bill), 12, maitred_bill_fields};
+MAITRE_LAYOUT maitred_bill_layout = {sizeof (struct maitred_bill), 14, maitred_bill_fields};
 MAITRE_FIELDS maitred_pay_bill_reply_fields[] = {
     {1, sizeof (struct maitred_bill), offsetof (struct maitred_pay_bill_reply, bill), MAITRE_ALONE, &maitred_bill_layout},
     {2, sizeof (struct maitred_payment), offsetof (struct maitred_pay_bill_reply, payments), offsetof (struct maitred_pay_bill_reply, payments_count), &maitred_payment_layout},
@@ -3931,6 +4049,31 @@ MAITRE_FIELDS maitred_pay_draw_reply_fields[] = {
     {1, sizeof (bool), offsetof (struct maitred_pay_draw_reply, done), MAITRE_ALONE, NULL},
 };
 MAITRE_LAYOUT maitred_pay_draw_reply_layout = {sizeof (struct maitred_pay_draw_reply), 1, maitred_pay_draw_reply_fields};
+MAITRE_FIELDS maitred_reserve_tax_fields[] = {
+    {1, sizeof (uint32_t), offsetof (struct maitred_reserve_tax, tax_rate), MAITRE_ALONE, NULL},
+    {2, sizeof (uint64_t), offsetof (struct maitred_reserve_tax, amount_minor), MAITRE_ALONE, NULL},
+    {3, sizeof (uint64_t), offsetof (struct maitred_reserve_tax, tax_minor), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_reserve_tax_layout = {sizeof (struct maitred_reserve_tax), 3, maitred_reserve_tax_fields};
+MAITRE_FIELDS maitred_reserve_cancel_period_fields[] = {
+    {1, sizeof (uint64_t), offsetof (struct maitred_reserve_cancel_period, fee_minor), MAITRE_ALONE, NULL},
+    {2, sizeof (uint64_t), offsetof (struct maitred_reserve_cancel_period, ends_ms), offsetof (struct maitred_reserve_cancel_period, has_ends_ms), NULL},
+};
+MAITRE_LAYOUT maitred_reserve_cancel_period_layout = {sizeof (struct maitred_reserve_cancel_period), 2, maitred_reserve_cancel_period_fields};
+MAITRE_FIELDS maitred_reserve_quote_reply_fields[] = {
+    {1, sizeof (enum maitred_reserve_stage), offsetof (struct maitred_reserve_quote_reply, stage), MAITRE_ALONE, NULL},
+    {2, sizeof (struct maitred_reserve_line), offsetof (struct maitred_reserve_quote_reply, lines), offsetof (struct maitred_reserve_quote_reply, lines_count), &maitred_reserve_line_layout},
+    {3, sizeof (uint64_t), offsetof (struct maitred_reserve_quote_reply, total_minor), MAITRE_ALONE, NULL},
+    {4, sizeof (struct maitred_reserve_tax), offsetof (struct maitred_reserve_quote_reply, taxes), offsetof (struct maitred_reserve_quote_reply, taxes_count), &maitred_reserve_tax_layout},
+    {5, sizeof (uint64_t), offsetof (struct maitred_reserve_quote_reply, tax_minor), MAITRE_ALONE, NULL},
+    {6, sizeof (uint64_t), offsetof (struct maitred_reserve_quote_reply, fee_minor), MAITRE_ALONE, NULL},
+    {7, sizeof (uint64_t), offsetof (struct maitred_reserve_quote_reply, due_minor), offsetof (struct maitred_reserve_quote_reply, has_due_minor), NULL},
+    {8, sizeof (uint64_t), offsetof (struct maitred_reserve_quote_reply, prepay_minor), MAITRE_ALONE, NULL},
+    {9, sizeof (const char *), offsetof (struct maitred_reserve_quote_reply, currency), MAITRE_ALONE, NULL},
+    {10, sizeof (uint32_t), offsetof (struct maitred_reserve_quote_reply, decimals), MAITRE_ALONE, NULL},
+    {11, sizeof (struct maitred_reserve_cancel_period), offsetof (struct maitred_reserve_quote_reply, cancellation), offsetof (struct maitred_reserve_quote_reply, cancellation_count), &maitred_reserve_cancel_period_layout},
+};
+MAITRE_LAYOUT maitred_reserve_quote_reply_layout = {sizeof (struct maitred_reserve_quote_reply), 11, maitred_reserve_quote_reply_fields};
 MAITRE_FIELDS maitred_delivery_patch_fields[] = {
     {1, sizeof (struct maitred_location), offsetof (struct maitred_delivery_patch, place), MAITRE_POINTER, &maitred_location_layout},
     {2, sizeof (struct maitred_delivery_area), offsetof (struct maitred_delivery_patch, areas), offsetof (struct maitred_delivery_patch, areas_count), &maitred_delivery_area_layout},
@@ -3991,8 +4134,11 @@ MAITRE_FIELDS maitred_refusal_fields[] = {
     {10, sizeof (struct maitre_bytes), offsetof (struct maitred_refusal, cursor), MAITRE_ALONE, NULL},
     {11, sizeof (uint64_t), offsetof (struct maitred_refusal, opens_ms), offsetof (struct maitred_refusal, has_opens_ms), NULL},
     {12, sizeof (uint64_t), offsetof (struct maitred_refusal, due_minor), offsetof (struct maitred_refusal, has_due_minor), NULL},
+    {65, sizeof (uint64_t), offsetof (struct maitred_refusal, total_minor), offsetof (struct maitred_refusal, has_total_minor), NULL},
+    {66, sizeof (uint64_t), offsetof (struct maitred_refusal, fee_minor), offsetof (struct maitred_refusal, has_fee_minor), NULL},
+    {67, sizeof (const char *), offsetof (struct maitred_refusal, currency), MAITRE_ALONE, NULL},
 };
-MAITRE_LAYOUT maitred_refusal_layout = {sizeof (struct maitred_refusal), 12, maitred_refusal_fields};
+MAITRE_LAYOUT maitred_refusal_layout = {sizeof (struct maitred_refusal), 15, maitred_refusal_fields};
 
 /* ---- calls */
 
@@ -4418,6 +4564,21 @@ MAITRED_CALL (maitred_pay_enter, "pay.Enter", maitred_pay_enter_request, maitred
 
 /* who: the nodes; touches: the wallet of who pays */
 MAITRED_CALL (maitred_pay_draw, "pay.Draw", maitred_pay_draw_request, maitred_pay_draw_reply)
+
+/* Returns the price, VAT and cancellation terms of a booking without making it, or the error that making it would give. It takes the same body, and needs no token.
+ * who: as reserve.Create; anonymous callers as a new customer; touches: nothing, it answers what reserve.Create would do */
+MAITRED_CALL (maitred_reserve_quote, "reserve.Quote", maitred_reserve_create_request, maitred_reserve_quote_reply)
+
+/* Returns the new price, the fee and the cancellation terms of a move without making it, or the error that moving would give.
+ * who: as reserve.Move; touches: nothing, it answers what reserve.Move would do */
+MAITRED_CALL (maitred_reserve_quote_move, "reserve.QuoteMove", maitred_reserve_move_request, maitred_reserve_quote_reply)
+
+/* Returns the fee for cancelling a booking now without cancelling it, or the error that cancelling would give.
+ * who: as reserve.Cancel; touches: nothing, it answers what reserve.Cancel would do */
+MAITRED_CALL (maitred_reserve_quote_cancel, "reserve.QuoteCancel", maitred_reserve_cancel_request, maitred_reserve_quote_reply)
+
+/* who: the nodes; touches: nothing, it answers what txn.Prepare would do */
+MAITRED_CALL (maitred_txn_quote, "txn.Quote", maitred_txn_prepare_request, maitred_txn_prepare_reply)
 
 /* Undoes the last check-in, check-out or no-show. For the provider's front desk.
  * who: the desk of a provider in it, operators; touches: the stage of that provider's items, the stock that a check-out freed */

@@ -377,6 +377,18 @@ const struct method methods[METHOD_COUNT] = {
     {.name = "pay.Draw", .number = 219, .class = METHOD_WRITE,
      .request = &pay_draw_request_type, .reply = &pay_draw_reply_type,
      .route = ROUTE_ID, .route_path = "wallet", .route_steps_count = 1, .route_steps = {0}, .rules = 2},
+    {.name = "reserve.Quote", .number = 228, .class = METHOD_READ,
+     .request = &reserve_create_request_type, .reply = &reserve_quote_reply_type,
+     .route = ROUTE_ID, .route_path = "items.offer", .route_steps_count = 2, .route_steps = {2, 0}, .rules = 3},
+    {.name = "reserve.QuoteMove", .number = 229, .class = METHOD_READ,
+     .request = &reserve_move_request_type, .reply = &reserve_quote_reply_type,
+     .route = ROUTE_ID, .route_path = "reservation", .route_steps_count = 1, .route_steps = {0}, .rules = 3},
+    {.name = "reserve.QuoteCancel", .number = 230, .class = METHOD_READ,
+     .request = &reserve_cancel_request_type, .reply = &reserve_quote_reply_type,
+     .route = ROUTE_ID, .route_path = "reservation", .route_steps_count = 1, .route_steps = {0}, .rules = 3},
+    {.name = "txn.Quote", .number = 231, .class = METHOD_READ,
+     .request = &txn_prepare_request_type, .reply = &txn_prepare_reply_type,
+     .route = ROUTE_ID, .route_path = "part", .route_steps_count = 1, .route_steps = {0}, .rules = 3},
     {.name = "reserve.Undo", .number = 232, .class = METHOD_WRITE,
      .request = &reserve_attend_request_type, .reply = &reserve_reply_type,
      .route = ROUTE_ID, .route_path = "reservation", .route_steps_count = 1, .route_steps = {0}, .rules = 3},
@@ -432,8 +444,8 @@ static const uint16_t by_name[METHOD_COUNT] = {
     29, /* catalog.List */
     32, /* catalog.ListMembers */
     33, /* catalog.ListMissingMembers */
-    128, /* catalog.PatchOffer */
-    127, /* catalog.PatchProvider */
+    132, /* catalog.PatchOffer */
+    131, /* catalog.PatchProvider */
     25, /* catalog.PutOffer */
     24, /* catalog.PutProvider */
     31, /* catalog.RemoveMember */
@@ -509,12 +521,16 @@ static const uint16_t by_name[METHOD_COUNT] = {
     43, /* reserve.Move */
     50, /* reserve.NoShow */
     46, /* reserve.Prolong */
-    126, /* reserve.Reinstate */
+    125, /* reserve.Quote */
+    127, /* reserve.QuoteCancel */
+    126, /* reserve.QuoteMove */
+    130, /* reserve.Reinstate */
     41, /* reserve.Release */
-    125, /* reserve.Undo */
+    129, /* reserve.Undo */
     62, /* txn.Follow */
     64, /* txn.Look */
     61, /* txn.Prepare */
+    128, /* txn.Quote */
     63, /* txn.Settle */
     65, /* txn.Try */
     103, /* work.Lead */
@@ -651,10 +667,14 @@ static const uint16_t by_number[METHOD_NUMBER_MAX + 1] = {
     [217] = 123,
     [218] = 124,
     [219] = 125,
-    [232] = 126,
-    [233] = 127,
-    [240] = 128,
-    [241] = 129,
+    [228] = 126,
+    [229] = 127,
+    [230] = 128,
+    [231] = 129,
+    [232] = 130,
+    [233] = 131,
+    [240] = 132,
+    [241] = 133,
 };
 
 const struct method *method_by_name (struct bytes name)

@@ -147,6 +147,10 @@ enum method_number {
     METHOD_NUMBER_PAY_STATEMENT = 217,
     METHOD_NUMBER_PAY_ENTER = 218,
     METHOD_NUMBER_PAY_DRAW = 219,
+    METHOD_NUMBER_RESERVE_QUOTE = 228,
+    METHOD_NUMBER_RESERVE_QUOTE_MOVE = 229,
+    METHOD_NUMBER_RESERVE_QUOTE_CANCEL = 230,
+    METHOD_NUMBER_TXN_QUOTE = 231,
     METHOD_NUMBER_RESERVE_UNDO = 232,
     METHOD_NUMBER_RESERVE_REINSTATE = 233,
     METHOD_NUMBER_CATALOG_PATCH_PROVIDER = 240,
@@ -156,7 +160,7 @@ enum method_number {
 #define METHOD_NUMBER_MAX 241
 
 /* Every method, ascending numbers. */
-#define METHOD_COUNT 129
+#define METHOD_COUNT 133
 extern const struct method methods[METHOD_COUNT];
 
 /* The method of that name ("reserve.Create", exact case), or NULL. */

@@ -99,10 +99,14 @@ struct order {
     uint64_t delivery_minor; /* the delivery fee, included in the total */
     bool has_prepaid;
     bool prepaid; /* the order is accepted only once it is paid */
+    bool has_due_minor;
+    uint64_t due_minor; /* what is left to pay of the total. Only in replies */
+    bool has_decimals;
+    uint64_t decimals; /* the currency's number of decimals: with 2, an amount of 1250 is 12.50. Only in replies */
 };
 #define ORDER_LINES_COUNT_MAX 64
 #define ORDER_HISTORY_COUNT_MAX 24
-#define ORDER_ENCODED_MAX 142402
+#define ORDER_ENCODED_MAX 142416
 #define ORDER_ARENA_MAX (UINT64_C (0) \
     + 64 * sizeof (struct order_line) + ARENA_ALIGNMENT \
     + 64 * ORDER_LINE_ARENA_MAX \
@@ -179,9 +183,15 @@ struct order_quote_reply {
     uint64_t opens_ms; /* no orders are taken before this time */
     bool has_delivery_minor;
     uint64_t delivery_minor; /* the delivery fee, included in the total */
+    bool has_decimals;
+    uint64_t decimals; /* the currency's number of decimals: with 2, an amount of 1250 is 12.50 */
+    bool has_reason;
+    struct bytes reason; /* the reason code with which placing or changing the order would be refused */
+    bool has_message;
+    struct bytes message; /* the message of that refusal */
 };
 #define ORDER_QUOTE_REPLY_LINES_COUNT_MAX 64
-#define ORDER_QUOTE_REPLY_ENCODED_MAX 128509
+#define ORDER_QUOTE_REPLY_ENCODED_MAX 129061
 #define ORDER_QUOTE_REPLY_ARENA_MAX (UINT64_C (0) \
     + 64 * sizeof (struct order_quote_line) + ARENA_ALIGNMENT \
     + 64 * ORDER_QUOTE_LINE_ARENA_MAX)
@@ -212,8 +222,12 @@ struct order_reply {
     struct bytes currency;
     bool has_cursor;
     struct bytes cursor; /* the feed position after this change: a list that passes it as `after` includes the change */
+    bool has_due_minor;
+    uint64_t due_minor; /* what is left to pay of the total */
+    bool has_decimals;
+    uint64_t decimals; /* the currency's number of decimals: with 2, an amount of 1250 is 12.50 */
 };
-#define ORDER_REPLY_ENCODED_MAX 114
+#define ORDER_REPLY_ENCODED_MAX 128
 #define ORDER_REPLY_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type order_reply_type;
 
@@ -241,7 +255,7 @@ extern const struct codec_type order_get_request_type;
 struct order_get_reply {
     struct order order;
 };
-#define ORDER_GET_REPLY_ENCODED_MAX 142404
+#define ORDER_GET_REPLY_ENCODED_MAX 142418
 #define ORDER_GET_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1 * ORDER_ARENA_MAX)
 extern const struct codec_type order_get_reply_type;
@@ -278,7 +292,7 @@ struct order_list_reply {
     struct bytes cursor; /* for a list of the caller's own data: pass it as `after`, and the next list queries only the relevant shards */
 };
 #define ORDER_LIST_REPLY_ORDERS_COUNT_MAX 1000
-#define ORDER_LIST_REPLY_ENCODED_MAX 142402677
+#define ORDER_LIST_REPLY_ENCODED_MAX 142416677
 #define ORDER_LIST_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1000 * sizeof (struct order) + ARENA_ALIGNMENT \
     + 1000 * ORDER_ARENA_MAX)

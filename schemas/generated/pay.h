@@ -130,8 +130,12 @@ struct bill {
     uint64_t paid_minor; /* captured and not refunded; this and the following fields are computed on request */
     uint64_t authorized_minor; /* authorised and not yet captured */
     uint64_t payments;
+    bool has_due_minor;
+    uint64_t due_minor; /* what is left to pay of the price */
+    bool has_decimals;
+    uint64_t decimals; /* the currency's number of decimals: with 2, an amount of 1250 is 12.50 */
 };
-#define BILL_ENCODED_MAX 124
+#define BILL_ENCODED_MAX 138
 #define BILL_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type bill_type;
 
@@ -141,7 +145,7 @@ struct bills {
     size_t bills_count;
 };
 #define BILLS_BILLS_COUNT_MAX 32
-#define BILLS_ENCODED_MAX 3972
+#define BILLS_ENCODED_MAX 4420
 #define BILLS_ARENA_MAX (UINT64_C (0) \
     + 32 * sizeof (struct bill) + ARENA_ALIGNMENT)
 extern const struct codec_type bills_type;
@@ -288,7 +292,7 @@ struct pay_bill_reply {
 #define PAY_BILL_REPLY_PAYMENTS_COUNT_MAX 32
 #define PAY_BILL_REPLY_BILLS_COUNT_MAX 64
 #define PAY_BILL_REPLY_PARTS_COUNT_MAX 32
-#define PAY_BILL_REPLY_ENCODED_MAX 608775
+#define PAY_BILL_REPLY_ENCODED_MAX 609685
 #define PAY_BILL_REPLY_ARENA_MAX (UINT64_C (0) \
     + 32 * sizeof (struct payment) + ARENA_ALIGNMENT \
     + 32 * PAYMENT_ARENA_MAX \

@@ -43,6 +43,12 @@ enum reserve_stage {
 };
 extern const struct codec_enum reserve_stage_enum;
 
+/* Quotes take the request of the call that they quote, and change nothing. */
+enum reserve_line_kind {
+    RESERVE_LINE_KIND_ITEM = 1,
+};
+extern const struct codec_enum reserve_line_kind_enum;
+
 enum reserve_decision {
     RESERVE_DECISION_APPROVE = 1,
     RESERVE_DECISION_DECLINE = 2,
@@ -238,6 +244,10 @@ struct reservation {
     bool has_terms;
     struct reserve_terms *terms; /* 0..16; stored only: of each offer that had any. Absent in older records: the offers' present terms apply, and the next move stores them */
     size_t terms_count;
+    bool has_due_minor;
+    uint64_t due_minor; /* what is left to pay of the total and the fees. Only in replies; absent if other shards have bills for it: see pay.Bill */
+    bool has_decimals;
+    uint64_t decimals; /* the currency's number of decimals: with 2, an amount of 1250 is 12.50. Only in replies */
     bool has_freed;
     struct reserve_item *freed; /* 1..16; the nights, hours or slots of its items that an early check-out put on sale again. They are still part of the price */
     size_t freed_count;
@@ -259,7 +269,7 @@ struct reservation {
 #define RESERVATION_TERMS_COUNT_MAX 16
 #define RESERVATION_FREED_COUNT_MAX 16
 #define RESERVATION_MOVE_FEES_COUNT_MAX 32
-#define RESERVATION_ENCODED_MAX 44289
+#define RESERVATION_ENCODED_MAX 44303
 #define RESERVATION_ARENA_MAX (UINT64_C (0) \
     + 16 * sizeof (struct reserve_item) + ARENA_ALIGNMENT \
     + 16 * sizeof (struct reserve_event) + ARENA_ALIGNMENT \
@@ -289,9 +299,11 @@ struct reserve_create_request {
     struct bytes note;
     bool has_email;
     struct bytes email; /* the address for mails about it; default: the one in the customer's profile */
+    bool has_expected_total_minor;
+    uint64_t expected_total_minor; /* the total that was shown; refuse (PRICE_CHANGED) if it is different now */
 };
 #define RESERVE_CREATE_REQUEST_ITEMS_COUNT_MAX 16
-#define RESERVE_CREATE_REQUEST_ENCODED_MAX 5060
+#define RESERVE_CREATE_REQUEST_ENCODED_MAX 5071
 #define RESERVE_CREATE_REQUEST_ARENA_MAX (UINT64_C (0) \
     + 16 * sizeof (struct reserve_item) + ARENA_ALIGNMENT)
 extern const struct codec_type reserve_create_request_type;
@@ -318,8 +330,12 @@ struct reserve_reply {
     struct bytes reference;
     bool has_cursor;
     struct bytes cursor; /* the feed position after this change: a list that passes it as `after` includes the change */
+    bool has_due_minor;
+    uint64_t due_minor; /* what is left to pay of the total and the fees; absent if other shards may have payments for it */
+    bool has_decimals;
+    uint64_t decimals; /* the currency's number of decimals: with 2, an amount of 1250 is 12.50 */
 };
-#define RESERVE_REPLY_ENCODED_MAX 156
+#define RESERVE_REPLY_ENCODED_MAX 170
 #define RESERVE_REPLY_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type reserve_reply_type;
 
@@ -363,8 +379,10 @@ struct reserve_cancel_request {
     uint64_t version; /* refuse (ABORTED) unless this is the current version */
     bool has_waive_fee;
     bool waive_fee; /* only members of the provider may waive the fee */
+    bool has_expected_fee_minor;
+    uint64_t expected_fee_minor; /* the fee that was shown; refuse (PRICE_CHANGED) if it is different now */
 };
-#define RESERVE_CANCEL_REQUEST_ENCODED_MAX 31
+#define RESERVE_CANCEL_REQUEST_ENCODED_MAX 42
 #define RESERVE_CANCEL_REQUEST_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type reserve_cancel_request_type;
 
@@ -376,12 +394,78 @@ struct reserve_move_request {
     uint64_t version; /* refuse (ABORTED) unless this is the current version */
     bool has_waive_fee;
     bool waive_fee; /* only members of the provider may waive the fee */
+    bool has_expected_total_minor;
+    uint64_t expected_total_minor; /* the new total that was shown; refuse (PRICE_CHANGED) if it is different now */
+    bool has_expected_fee_minor;
+    uint64_t expected_fee_minor; /* the fee that was shown; refuse (PRICE_CHANGED) if it is different now */
 };
 #define RESERVE_MOVE_REQUEST_ITEMS_COUNT_MAX 16
-#define RESERVE_MOVE_REQUEST_ENCODED_MAX 689
+#define RESERVE_MOVE_REQUEST_ENCODED_MAX 711
 #define RESERVE_MOVE_REQUEST_ARENA_MAX (UINT64_C (0) \
     + 16 * sizeof (struct reserve_item) + ARENA_ALIGNMENT)
 extern const struct codec_type reserve_move_request_type;
+
+/* One priced line. An item has several lines if its nights, hours or slots have different prices. */
+struct reserve_line {
+    uint64_t kind; /* enum reserve_line_kind */
+    struct bytes name;
+    struct id offer;
+    uint64_t first;
+    uint64_t count;
+    uint64_t quantity;
+    uint64_t unit_price_minor; /* the price of one unit for one night, hour or slot */
+    int64_t amount_minor; /* including VAT. The amounts of all lines add up to the total */
+    uint64_t tax_rate;
+};
+#define RESERVE_LINE_ENCODED_MAX 184
+#define RESERVE_LINE_ARENA_MAX (UINT64_C (0))
+extern const struct codec_type reserve_line_type;
+
+struct reserve_tax {
+    uint64_t tax_rate;
+    uint64_t amount_minor; /* the sum of the lines with this rate, including VAT */
+    uint64_t tax_minor;
+};
+#define RESERVE_TAX_ENCODED_MAX 25
+#define RESERVE_TAX_ARENA_MAX (UINT64_C (0))
+extern const struct codec_type reserve_tax_type;
+
+/* A period in which cancelling costs the customer one fee. It begins when the previous period ends; the first begins now. */
+struct reserve_cancel_period {
+    uint64_t fee_minor;
+    bool has_ends_ms;
+    uint64_t ends_ms; /* the first moment after the period; absent: it does not end */
+};
+#define RESERVE_CANCEL_PERIOD_ENCODED_MAX 21
+#define RESERVE_CANCEL_PERIOD_ARENA_MAX (UINT64_C (0))
+extern const struct codec_type reserve_cancel_period_type;
+
+struct reserve_quote_reply {
+    uint64_t stage; /* enum reserve_stage; the stage that the reservation would have */
+    struct reserve_line *lines; /* 0..128; empty for a cancellation */
+    size_t lines_count;
+    uint64_t total_minor; /* the price, including VAT and without fees; send it as expected_total_minor */
+    struct reserve_tax *taxes; /* 0..16; the VAT included in the total, by rate */
+    size_t taxes_count;
+    uint64_t tax_minor; /* the VAT included in the total */
+    uint64_t fee_minor; /* the fee for this move or cancellation; send it as expected_fee_minor */
+    bool has_due_minor;
+    uint64_t due_minor; /* what would be left to pay of the total and all fees; absent if other shards may have payments for it */
+    uint64_t prepay_minor; /* how much of that must be paid before a hold or request can be confirmed */
+    struct bytes currency;
+    uint64_t decimals; /* the currency's number of decimals: with 2, an amount of 1250 is 12.50 */
+    struct reserve_cancel_period *cancellation; /* 0..265; the terms once it is confirmed. After the last period, only the provider can cancel */
+    size_t cancellation_count;
+};
+#define RESERVE_QUOTE_REPLY_LINES_COUNT_MAX 128
+#define RESERVE_QUOTE_REPLY_TAXES_COUNT_MAX 16
+#define RESERVE_QUOTE_REPLY_CANCELLATION_COUNT_MAX 265
+#define RESERVE_QUOTE_REPLY_ENCODED_MAX 29586
+#define RESERVE_QUOTE_REPLY_ARENA_MAX (UINT64_C (0) \
+    + 128 * sizeof (struct reserve_line) + ARENA_ALIGNMENT \
+    + 16 * sizeof (struct reserve_tax) + ARENA_ALIGNMENT \
+    + 265 * sizeof (struct reserve_cancel_period) + ARENA_ALIGNMENT)
+extern const struct codec_type reserve_quote_reply_type;
 
 struct reserve_decide_request {
     struct id reservation;
@@ -412,7 +496,7 @@ extern const struct codec_type reserve_get_request_type;
 struct reserve_get_reply {
     struct reservation reservation;
 };
-#define RESERVE_GET_REPLY_ENCODED_MAX 44291
+#define RESERVE_GET_REPLY_ENCODED_MAX 44305
 #define RESERVE_GET_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1 * RESERVATION_ARENA_MAX)
 extern const struct codec_type reserve_get_reply_type;
@@ -488,7 +572,7 @@ struct reserve_list_reply {
 };
 #define RESERVE_LIST_REPLY_RESERVATIONS_COUNT_MAX 1000
 #define RESERVE_LIST_REPLY_REMOVED_COUNT_MAX 1000
-#define RESERVE_LIST_REPLY_ENCODED_MAX 44306693
+#define RESERVE_LIST_REPLY_ENCODED_MAX 44320693
 #define RESERVE_LIST_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1000 * sizeof (struct reservation) + ARENA_ALIGNMENT \
     + 1000 * RESERVATION_ARENA_MAX \

@@ -1216,6 +1216,9 @@ const char schema_text[] =
     "  ? &(cursor: 10) => event-cursor .feature \"rules-2\",    ; COMPACTED: the oldest position that can still be read\n"
     "  ? &(opens_ms: 11) => time-ms .feature \"rules-2\",        ; SHUT: the next opening time\n"
     "  ? &(due_minor: 12) => minor-units .feature \"rules-2\",   ; NOT_PAID: the amount still to be paid\n"
+    "  ? &(total_minor: 65) => uint .feature \"rules-3\",        ; PRICE_CHANGED: the present total of a reservation\n"
+    "  ? &(fee_minor: 66) => uint .feature \"rules-3\",          ; PRICE_CHANGED: the present fee for the move or cancellation\n"
+    "  ? &(currency: 67) => currency-text .feature \"rules-3\",  ; PRICE_CHANGED: the currency of both\n"
     "}\n"
     "\n"
     "empty = {\n"
@@ -1719,6 +1722,8 @@ const char schema_text[] =
     "  ? &(postcode: 18) => postcode-text .feature \"rules-2\", ; the delivery postcode, within the provider's delivery areas\n"
     "  ? &(delivery_minor: 19) => minor-units .feature \"rules-2\", ; the delivery fee, included in the total\n"
     "  ? &(prepaid: 20) => bool .feature \"rules-2\",  ; the order is accepted only once it is paid\n"
+    "  ? &(due_minor: 65) => uint .feature \"rules-3\",       ; what is left to pay of the total. Only in replies\n"
+    "  ? &(decimals: 66) => 0..3 .feature \"rules-3\",        ; the currency's number of decimals: with 2, an amount of 1250 is 12.50. Only in replies\n"
     "}\n"
     "\n"
     "order-place-request = {\n"
@@ -1755,6 +1760,9 @@ const char schema_text[] =
     "  ? &(version: 6) => uint .feature \"rules-2\",  ; the version of that order\n"
     "  ? &(opens_ms: 7) => time-ms .feature \"rules-2\", ; no orders are taken before this time\n"
     "  ? &(delivery_minor: 8) => minor-units .feature \"rules-2\", ; the delivery fee, included in the total\n"
+    "  ? &(decimals: 66) => 0..3 .feature \"rules-3\",        ; the currency's number of decimals: with 2, an amount of 1250 is 12.50\n"
+    "  ? &(reason: 67) => reason-text .feature \"rules-3\",   ; the reason code with which placing or changing the order would be refused\n"
+    "  ? &(message: 68) => tstr .size (1..500) .feature \"rules-3\", ; the message of that refusal\n"
     "}\n"
     "; Replaces all lines of an order.\n"
     "order-change-request = {\n"
@@ -1770,6 +1778,8 @@ const char schema_text[] =
     "  ? &(total_minor: 4) => uint,\n"
     "  ? &(currency: 5) => currency-text,\n"
     "  ? &(cursor: 40) => event-cursor .feature \"rules-2\", ; the feed position after this change: a list that passes it as `after` includes the change\n"
+    "  ? &(due_minor: 65) => uint .feature \"rules-3\",       ; what is left to pay of the total\n"
+    "  ? &(decimals: 66) => 0..3 .feature \"rules-3\",        ; the currency's number of decimals: with 2, an amount of 1250 is 12.50\n"
     "}\n"
     "order-advance-request = {\n"
     "  &(order: 1) => own-id,\n"
@@ -1888,6 +1898,8 @@ const char schema_text[] =
     "  &(paid_minor: 10) => minor-units,            ; captured and not refunded; this and the following fields are computed on request\n"
     "  &(authorized_minor: 11) => minor-units,      ; authorised and not yet captured\n"
     "  &(payments: 12) => uint,\n"
+    "  ? &(due_minor: 65) => uint .feature \"rules-3\",       ; what is left to pay of the price\n"
+    "  ? &(decimals: 66) => 0..3 .feature \"rules-3\",        ; the currency's number of decimals: with 2, an amount of 1250 is 12.50\n"
     "}\n"
     "; Stored: of a booking that somebody pays for, one for each provider that is or was paid.\n"
     "bills = {\n"
@@ -2577,6 +2589,8 @@ const char schema_text[] =
     "  ? &(fees: 53) => [1*32 reservation-fee] .feature \"rules-2\", ; stored only: the recipients of the fee. The remainder goes to the first item's provider\n"
     "  ? &(wanted: 54) => [1*16 reserve-item] .feature \"rules-2\", ; stored only, while it waits: the items of other shards\n"
     "  ? &(terms: 55) => [0*16 reserve-terms] .feature \"rules-3\", ; stored only: of each offer that had any. Absent in older records: the offers' present terms apply, and the next move stores them\n"
+    "  ? &(due_minor: 65) => uint .feature \"rules-3\",       ; what is left to pay of the total and the fees. Only in replies; absent if other shards have bills for it: see pay.Bill\n"
+    "  ? &(decimals: 66) => 0..3 .feature \"rules-3\",        ; the currency's number of decimals: with 2, an amount of 1250 is 12.50. Only in replies\n"
     "  ? &(freed: 75) => [1*16 reserve-item] .feature \"rules-3\", ; the nights, hours or slots of its items that an early check-out put on sale again. They are still part of the price\n"
     "  ? &(changed_ms: 76) => time-ms .feature \"rules-3\",   ; when it last changed. It is stored only if that was after the last event of its history\n"
     "  ? &(move_fees: 77) => [1*32 reservation-fee] .feature \"rules-3\", ; stored only, while it is cancelled: the fees from before the cancellation\n"
@@ -2590,6 +2604,7 @@ const char schema_text[] =
     "  ? &(hold_ttl_ms: 5) => 1000..2592000000,\n"
     "  ? &(note: 6) => bstr .size (0..4096),\n"
     "  ? &(email: 7) => email-text .feature \"rules-2\", ; the address for mails about it; default: the one in the customer's profile\n"
+    "  ? &(expected_total_minor: 65) => uint .feature \"rules-3\", ; the total that was shown; refuse (PRICE_CHANGED) if it is different now\n"
     "}\n"
     "email-text = tstr .size (3..254)\n"
     "reserve-reply = {\n"
@@ -2605,6 +2620,8 @@ const char schema_text[] =
     "  ? &(place: 10) => uint .feature \"rules-2\",   ; the position in the waiting list; 1 is next\n"
     "  ? &(reference: 11) => tstr .size 6 .feature \"rules-2\",\n"
     "  ? &(cursor: 40) => event-cursor .feature \"rules-2\", ; the feed position after this change: a list that passes it as `after` includes the change\n"
+    "  ? &(due_minor: 65) => uint .feature \"rules-3\",       ; what is left to pay of the total and the fees; absent if other shards may have payments for it\n"
+    "  ? &(decimals: 66) => 0..3 .feature \"rules-3\",        ; the currency's number of decimals: with 2, an amount of 1250 is 12.50\n"
     "}\n"
     "reserve-prolong-request = {\n"
     "  &(reservation: 1) => own-id,\n"
@@ -2624,13 +2641,55 @@ const char schema_text[] =
     "  &(reservation: 1) => own-id,\n"
     "  ? &(version: 2) => uint .feature \"rules-2\",   ; refuse (ABORTED) unless this is the current version\n"
     "  ? &(waive_fee: 10) => bool .feature \"rules-2\",       ; only members of the provider may waive the fee\n"
+    "  ? &(expected_fee_minor: 66) => uint .feature \"rules-3\", ; the fee that was shown; refuse (PRICE_CHANGED) if it is different now\n"
     "}\n"
     "reserve-move-request = {\n"
     "  &(reservation: 1) => own-id,\n"
     "  &(items: 2) => [1*16 reserve-item],          ; the complete new list of items; on failure the old items are kept\n"
     "  ? &(version: 3) => uint .feature \"rules-2\",   ; refuse (ABORTED) unless this is the current version\n"
     "  ? &(waive_fee: 10) => bool .feature \"rules-2\",       ; only members of the provider may waive the fee\n"
+    "  ? &(expected_total_minor: 65) => uint .feature \"rules-3\", ; the new total that was shown; refuse (PRICE_CHANGED) if it is different now\n"
+    "  ? &(expected_fee_minor: 66) => uint .feature \"rules-3\", ; the fee that was shown; refuse (PRICE_CHANGED) if it is different now\n"
     "}\n"
+    "\n"
+    "; Quotes take the request of the call that they quote, and change nothing.\n"
+    "reserve-line-kind = &(item: 1)\n"
+    "; One priced line. An item has several lines if its nights, hours or slots have different prices.\n"
+    "reserve-line = {\n"
+    "  &(kind: 1) => reserve-line-kind,\n"
+    "  &(name: 2) => name-text,\n"
+    "  &(offer: 3) => entity-id,\n"
+    "  &(first: 4) => bucket-number,\n"
+    "  &(count: 5) => 1..366,\n"
+    "  &(quantity: 6) => 1..1000000,\n"
+    "  &(unit_price_minor: 7) => minor-units,       ; the price of one unit for one night, hour or slot\n"
+    "  &(amount_minor: 8) => int,                   ; including VAT. The amounts of all lines add up to the total\n"
+    "  &(tax_rate: 9) => tax-rate,\n"
+    "}\n"
+    "reserve-tax = {\n"
+    "  &(tax_rate: 1) => tax-rate,\n"
+    "  &(amount_minor: 2) => uint,                  ; the sum of the lines with this rate, including VAT\n"
+    "  &(tax_minor: 3) => uint,\n"
+    "}\n"
+    "; A period in which cancelling costs the customer one fee. It begins when the previous period ends; the first begins now.\n"
+    "reserve-cancel-period = {\n"
+    "  &(fee_minor: 1) => uint,\n"
+    "  ? &(ends_ms: 2) => time-ms,                  ; the first moment after the period; absent: it does not end\n"
+    "}\n"
+    "reserve-quote-reply = {\n"
+    "  &(stage: 1) => reserve-stage,                ; the stage that the reservation would have\n"
+    "  &(lines: 2) => [0*128 reserve-line],         ; empty for a cancellation\n"
+    "  &(total_minor: 3) => uint,                   ; the price, including VAT and without fees; send it as expected_total_minor\n"
+    "  &(taxes: 4) => [0*16 reserve-tax],           ; the VAT included in the total, by rate\n"
+    "  &(tax_minor: 5) => uint,                     ; the VAT included in the total\n"
+    "  &(fee_minor: 6) => uint,                     ; the fee for this move or cancellation; send it as expected_fee_minor\n"
+    "  ? &(due_minor: 7) => uint,                   ; what would be left to pay of the total and all fees; absent if other shards may have payments for it\n"
+    "  &(prepay_minor: 8) => uint,                  ; how much of that must be paid before a hold or request can be confirmed\n"
+    "  &(currency: 9) => currency-text,\n"
+    "  &(decimals: 10) => 0..3,                     ; the currency's number of decimals: with 2, an amount of 1250 is 12.50\n"
+    "  &(cancellation: 11) => [0*265 reserve-cancel-period], ; the terms once it is confirmed. After the last period, only the provider can cancel\n"
+    "}\n"
+    "\n"
     "reserve-decision = &(approve: 1, decline: 2)\n"
     "reserve-decide-request = {\n"
     "  &(reservation: 1) => own-id,\n"
@@ -2692,6 +2751,12 @@ const char schema_text[] =
     "method-reserve-cancel = [ \"reserve.Cancel\", 67, reserve-cancel-request, reserve-reply, \"write\", \"id:reservation\" ]\n"
     "; who: the customer, who made it for him, the desk of a provider in it, operators; touches: the reservation; of a desk its own items\n"
     "method-reserve-move = [ \"reserve.Move\", 68, reserve-move-request, reserve-reply, \"write\", \"id:reservation\" ]\n"
+    "; who: as reserve.Create; anonymous callers as a new customer; touches: nothing, it answers what reserve.Create would do\n"
+    "method-reserve-quote = [ \"reserve.Quote\", 228, reserve-create-request, reserve-quote-reply, \"read\", \"id:items.offer\" ] .feature \"rules-3\"\n"
+    "; who: as reserve.Move; touches: nothing, it answers what reserve.Move would do\n"
+    "method-reserve-quote-move = [ \"reserve.QuoteMove\", 229, reserve-move-request, reserve-quote-reply, \"read\", \"id:reservation\" ] .feature \"rules-3\"\n"
+    "; who: as reserve.Cancel; touches: nothing, it answers what reserve.Cancel would do\n"
+    "method-reserve-quote-cancel = [ \"reserve.QuoteCancel\", 230, reserve-cancel-request, reserve-quote-reply, \"read\", \"id:reservation\" ] .feature \"rules-3\"\n"
     "; who: the customer, who made it for him, the desk of a provider in it, operators; touches: reads the reservation; of a desk its own items\n"
     "method-reserve-get = [ \"reserve.Get\", 69, reserve-get-request, reserve-get-reply, \"read\", \"id:reservation\" ]\n"
     "; who: users their own, the provider's desk its own, operators and API keys any customer's; touches: reads reservations\n"
@@ -2715,6 +2780,8 @@ const char schema_text[] =
     "\n"
     "; Books or holds items. Either all items are reserved or none.\n"
     "web-create-reservation = [ \"POST /v1/reservations\", \"reserve.Create\", \"reservation@items.offer\", \"\" ]\n"
+    "; Returns the price, VAT and cancellation terms of a booking without making it, or the error that making it would give. It takes the same body, and needs no token.\n"
+    "web-quote-reservation = [ \"POST /v1/reservations/quote\", \"reserve.Quote\", \"reservation@items.offer\", \"\" ]\n"
     "; Lists the caller's reservations, a provider's, or those of all providers.\n"
     "web-list-reservations = [ \"GET /v1/reservations\", \"reserve.List\", \"\", \"reservations\" ]\n"
     "; Returns a reservation with its history.\n"
@@ -2727,8 +2794,12 @@ const char schema_text[] =
     "web-release-reservation = [ \"POST /v1/reservations/{id}/release\", \"reserve.Release\", \"\", \"\" ]\n"
     "; Cancels a booking. The response has the cancellation fee.\n"
     "web-cancel-reservation = [ \"POST /v1/reservations/{id}/cancel\", \"reserve.Cancel\", \"\", \"\" ]\n"
+    "; Returns the fee for cancelling a booking now without cancelling it, or the error that cancelling would give.\n"
+    "web-quote-cancel-reservation = [ \"POST /v1/reservations/{id}/cancel/quote\", \"reserve.QuoteCancel\", \"\", \"\" ]\n"
     "; Moves a reservation to other days, hours, slots or offers. If they are not available, it stays unchanged.\n"
     "web-move-reservation = [ \"POST /v1/reservations/{id}/move\", \"reserve.Move\", \"\", \"\" ]\n"
+    "; Returns the new price, the fee and the cancellation terms of a move without making it, or the error that moving would give.\n"
+    "web-quote-move-reservation = [ \"POST /v1/reservations/{id}/move/quote\", \"reserve.QuoteMove\", \"\", \"\" ]\n"
     "; Approves or declines a booking request. For the provider.\n"
     "web-decide-reservation = [ \"POST /v1/reservations/{id}/decide\", \"reserve.Decide\", \"\", \"\" ]\n"
     "; Checks a guest in. For the provider's front desk.\n"
@@ -2808,6 +2879,7 @@ const char schema_text[] =
     "}\n"
     "txn-prepare-reply = {\n"
     "  &(part: 1) => reservation-part,\n"
+    "  ? &(lines: 65) => [1*32 reserve-line] .feature \"rules-3\", ; the part's priced lines; only in the reply to txn.Quote\n"
     "}\n"
     "\n"
     "; Stored: taken, and not decided. Nobody sees it.\n"
@@ -2881,6 +2953,8 @@ const char schema_text[] =
     "\n"
     "; who: the nodes; touches: takes units of this shard's offers for a reservation of another\n"
     "method-txn-prepare = [ \"txn.Prepare\", 104, txn-prepare-request, txn-prepare-reply, \"write\", \"id:part\" ] .feature \"rules-2\"\n"
+    "; who: the nodes; touches: nothing, it answers what txn.Prepare would do\n"
+    "method-txn-quote = [ \"txn.Quote\", 231, txn-prepare-request, txn-prepare-reply, \"read\", \"id:part\" ] .feature \"rules-3\"\n"
     "; who: the nodes; touches: parts of reservations, as the others of their shards decided\n"
     "method-txn-follow = [ \"txn.Follow\", 105, txn-follow-request, txn-follow-reply, \"write\", \"id:news.to\" ] .feature \"rules-2\"\n"
     "; who: the nodes; touches: nothing, but is logged: what comes later is too late\n"
@@ -3312,6 +3386,7 @@ const struct codec_type *const codec_types[] = {
     &reservation_fee_type,
     &reservation_part_type,
     &reserve_attend_request_type,
+    &reserve_cancel_period_type,
     &reserve_cancel_request_type,
     &reserve_confirm_request_type,
     &reserve_create_request_type,
@@ -3323,13 +3398,16 @@ const struct codec_type *const codec_types[] = {
     &reserve_guest_key_request_type,
     &reserve_item_type,
     &reserve_late_type,
+    &reserve_line_type,
     &reserve_list_reply_type,
     &reserve_list_request_type,
     &reserve_move_request_type,
     &reserve_prolong_request_type,
+    &reserve_quote_reply_type,
     &reserve_rate_type,
     &reserve_release_request_type,
     &reserve_reply_type,
+    &reserve_tax_type,
     &reserve_terms_type,
     &reset_password_request_type,
     &revoke_api_key_reply_type,
@@ -3408,7 +3486,7 @@ const struct codec_type *const codec_types[] = {
     &work_save_request_type,
     &zone_change_type,
 };
-const size_t codec_types_count = 331;
+const size_t codec_types_count = 335;
 
 const struct codec_type *codec_type_by_name (struct bytes name)
 {

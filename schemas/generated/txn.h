@@ -62,10 +62,15 @@ extern const struct codec_type txn_prepare_request_type;
 
 struct txn_prepare_reply {
     struct reservation_part part;
+    bool has_lines;
+    struct reserve_line *lines; /* 1..32; the part's priced lines; only in the reply to txn.Quote */
+    size_t lines_count;
 };
-#define TXN_PREPARE_REPLY_ENCODED_MAX 3980
+#define TXN_PREPARE_REPLY_LINES_COUNT_MAX 32
+#define TXN_PREPARE_REPLY_ENCODED_MAX 9872
 #define TXN_PREPARE_REPLY_ARENA_MAX (UINT64_C (0) \
-    + 1 * RESERVATION_PART_ARENA_MAX)
+    + 1 * RESERVATION_PART_ARENA_MAX \
+    + 32 * sizeof (struct reserve_line) + ARENA_ALIGNMENT)
 extern const struct codec_type txn_prepare_reply_type;
 
 /* Stored: taken, and not decided. Nobody sees it. */
@@ -79,7 +84,7 @@ struct txn_prepared {
     size_t taken_count;
 };
 #define TXN_PREPARED_TAKEN_COUNT_MAX 64
-#define TXN_PREPARED_ENCODED_MAX 46956
+#define TXN_PREPARED_ENCODED_MAX 46970
 #define TXN_PREPARED_ARENA_MAX (UINT64_C (0) \
     + 1 * RESERVATION_ARENA_MAX \
     + 64 * sizeof (struct reserve_item) + ARENA_ALIGNMENT)

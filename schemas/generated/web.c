@@ -17,6 +17,9 @@ static const struct web_field refusal_fields[] = {
     {.name = "cursor", .doc = "COMPACTED: the oldest position that can still be read", .form = WEB_TOKEN},
     {.name = "opens_at", .doc = "SHUT: the next opening time", .form = WEB_TIME},
     {.name = "due_minor", .doc = "NOT_PAID: the amount still to be paid", .form = WEB_PLAIN},
+    {.name = "total_minor", .doc = "PRICE_CHANGED: the present total of a reservation", .form = WEB_PLAIN},
+    {.name = "fee_minor", .doc = "PRICE_CHANGED: the present fee for the move or cancellation", .form = WEB_PLAIN},
+    {.name = "currency", .doc = "PRICE_CHANGED: the currency of both", .form = WEB_PLAIN},
 };
 static const struct web_type refusal_web = {&refusal_type, refusal_fields, "Body of every reply whose status is not OK."};
 const struct web_type *const web_refusal = &refusal_web;
@@ -1164,6 +1167,9 @@ static const struct web_field order_quote_reply_fields[] = {
     {.name = "version", .doc = "the version of that order", .form = WEB_PLAIN},
     {.name = "opens_at", .doc = "no orders are taken before this time", .form = WEB_TIME},
     {.name = "delivery_minor", .doc = "the delivery fee, included in the total", .form = WEB_PLAIN},
+    {.name = "decimals", .doc = "the currency's number of decimals: with 2, an amount of 1250 is 12.50", .form = WEB_PLAIN},
+    {.name = "reason", .doc = "the reason code with which placing or changing the order would be refused", .form = WEB_PLAIN},
+    {.name = "message", .doc = "the message of that refusal", .form = WEB_PLAIN},
 };
 static const struct web_type order_quote_reply_web = {&order_quote_reply_type, order_quote_reply_fields, ""};
 
@@ -1186,6 +1192,8 @@ static const struct web_field order_reply_fields[] = {
     {.name = "total_minor", .doc = "", .form = WEB_PLAIN},
     {.name = "currency", .doc = "", .form = WEB_PLAIN},
     {.name = "cursor", .doc = "the feed position after this change: a list that passes it as `after` includes the change", .form = WEB_TOKEN},
+    {.name = "due_minor", .doc = "what is left to pay of the total", .form = WEB_PLAIN},
+    {.name = "decimals", .doc = "the currency's number of decimals: with 2, an amount of 1250 is 12.50", .form = WEB_PLAIN},
 };
 static const struct web_type order_reply_web = {&order_reply_type, order_reply_fields, ""};
 
@@ -1230,6 +1238,8 @@ static const struct web_field order_fields[] = {
     {.name = "postcode", .doc = "the delivery postcode, within the provider's delivery areas", .form = WEB_PLAIN},
     {.name = "delivery_minor", .doc = "the delivery fee, included in the total", .form = WEB_PLAIN},
     {.name = "prepaid", .doc = "the order is accepted only once it is paid", .form = WEB_PLAIN},
+    {.name = "due_minor", .doc = "what is left to pay of the total. Only in replies", .form = WEB_PLAIN},
+    {.name = "decimals", .doc = "the currency's number of decimals: with 2, an amount of 1250 is 12.50. Only in replies", .form = WEB_PLAIN},
 };
 static const struct web_type order_web = {&order_type, order_fields, ""};
 
@@ -1386,6 +1396,8 @@ static const struct web_field bill_fields[] = {
     {.name = "paid_minor", .doc = "captured and not refunded; this and the following fields are computed on request", .form = WEB_PLAIN},
     {.name = "authorized_minor", .doc = "authorised and not yet captured", .form = WEB_PLAIN},
     {.name = "payments", .doc = "", .form = WEB_PLAIN},
+    {.name = "due_minor", .doc = "what is left to pay of the price", .form = WEB_PLAIN},
+    {.name = "decimals", .doc = "the currency's number of decimals: with 2, an amount of 1250 is 12.50", .form = WEB_PLAIN},
 };
 static const struct web_type bill_web = {&bill_type, bill_fields, "The amount due to a provider for a booking."};
 
@@ -1598,6 +1610,8 @@ static const struct web_field reservation_fields[] = {
     {.name = "fees", .doc = "stored only: the recipients of the fee. The remainder goes to the first item's provider", .form = WEB_PLAIN, .type = &reservation_fee_web},
     {.name = "wanted", .doc = "stored only, while it waits: the items of other shards", .form = WEB_PLAIN, .type = &reserve_item_web},
     {.name = "terms", .doc = "stored only: of each offer that had any. Absent in older records: the offers' present terms apply, and the next move stores them", .form = WEB_PLAIN, .type = &reserve_terms_web},
+    {.name = "due_minor", .doc = "what is left to pay of the total and the fees. Only in replies; absent if other shards have bills for it: see pay.Bill", .form = WEB_PLAIN},
+    {.name = "decimals", .doc = "the currency's number of decimals: with 2, an amount of 1250 is 12.50. Only in replies", .form = WEB_PLAIN},
     {.name = "freed", .doc = "the nights, hours or slots of its items that an early check-out put on sale again. They are still part of the price", .form = WEB_PLAIN, .type = &reserve_item_web},
     {.name = "changed_at", .doc = "when it last changed. It is stored only if that was after the last event of its history", .form = WEB_TIME},
     {.name = "move_fees", .doc = "stored only, while it is cancelled: the fees from before the cancellation", .form = WEB_PLAIN, .type = &reservation_fee_web},
@@ -1632,6 +1646,7 @@ static const struct web_field reserve_create_request_fields[] = {
     {.name = "hold_ttl_ms", .doc = "", .form = WEB_PLAIN},
     {.name = "note", .doc = "", .form = WEB_PLAIN},
     {.name = "email", .doc = "the address for mails about it; default: the one in the customer's profile", .form = WEB_PLAIN},
+    {.name = "expected_total_minor", .doc = "the total that was shown; refuse (PRICE_CHANGED) if it is different now", .form = WEB_PLAIN},
 };
 static const struct web_type reserve_create_request_web = {&reserve_create_request_type, reserve_create_request_fields, ""};
 
@@ -1648,8 +1663,51 @@ static const struct web_field reserve_reply_fields[] = {
     {.name = "place", .doc = "the position in the waiting list; 1 is next", .form = WEB_PLAIN},
     {.name = "reference", .doc = "", .form = WEB_PLAIN},
     {.name = "cursor", .doc = "the feed position after this change: a list that passes it as `after` includes the change", .form = WEB_TOKEN},
+    {.name = "due_minor", .doc = "what is left to pay of the total and the fees; absent if other shards may have payments for it", .form = WEB_PLAIN},
+    {.name = "decimals", .doc = "the currency's number of decimals: with 2, an amount of 1250 is 12.50", .form = WEB_PLAIN},
 };
 static const struct web_type reserve_reply_web = {&reserve_reply_type, reserve_reply_fields, ""};
+
+static const struct web_field reserve_line_fields[] = {
+    {.name = "kind", .doc = "", .form = WEB_PLAIN},
+    {.name = "name", .doc = "", .form = WEB_PLAIN},
+    {.name = "offer", .doc = "", .form = WEB_PLAIN},
+    {.name = "from", .doc = "", .form = WEB_FROM},
+    {.name = "to", .doc = "", .form = WEB_TO_BY_COUNT},
+    {.name = "quantity", .doc = "", .form = WEB_PLAIN},
+    {.name = "unit_price_minor", .doc = "the price of one unit for one night, hour or slot", .form = WEB_PLAIN},
+    {.name = "amount_minor", .doc = "including VAT. The amounts of all lines add up to the total", .form = WEB_PLAIN},
+    {.name = "tax_rate", .doc = "", .form = WEB_PLAIN},
+};
+static const struct web_type reserve_line_web = {&reserve_line_type, reserve_line_fields, "One priced line. An item has several lines if its nights, hours or slots have different prices."};
+
+static const struct web_field reserve_tax_fields[] = {
+    {.name = "tax_rate", .doc = "", .form = WEB_PLAIN},
+    {.name = "amount_minor", .doc = "the sum of the lines with this rate, including VAT", .form = WEB_PLAIN},
+    {.name = "tax_minor", .doc = "", .form = WEB_PLAIN},
+};
+static const struct web_type reserve_tax_web = {&reserve_tax_type, reserve_tax_fields, ""};
+
+static const struct web_field reserve_cancel_period_fields[] = {
+    {.name = "fee_minor", .doc = "", .form = WEB_PLAIN},
+    {.name = "ends_at", .doc = "the first moment after the period; absent: it does not end", .form = WEB_TIME},
+};
+static const struct web_type reserve_cancel_period_web = {&reserve_cancel_period_type, reserve_cancel_period_fields, "A period in which cancelling costs the customer one fee. It begins when the previous period ends; the first begins now."};
+
+static const struct web_field reserve_quote_reply_fields[] = {
+    {.name = "stage", .doc = "the stage that the reservation would have", .form = WEB_PLAIN},
+    {.name = "lines", .doc = "empty for a cancellation", .form = WEB_PLAIN, .type = &reserve_line_web},
+    {.name = "total_minor", .doc = "the price, including VAT and without fees; send it as expected_total_minor", .form = WEB_PLAIN},
+    {.name = "taxes", .doc = "the VAT included in the total, by rate", .form = WEB_PLAIN, .type = &reserve_tax_web},
+    {.name = "tax_minor", .doc = "the VAT included in the total", .form = WEB_PLAIN},
+    {.name = "fee_minor", .doc = "the fee for this move or cancellation; send it as expected_fee_minor", .form = WEB_PLAIN},
+    {.name = "due_minor", .doc = "what would be left to pay of the total and all fees; absent if other shards may have payments for it", .form = WEB_PLAIN},
+    {.name = "prepay_minor", .doc = "how much of that must be paid before a hold or request can be confirmed", .form = WEB_PLAIN},
+    {.name = "currency", .doc = "", .form = WEB_PLAIN},
+    {.name = "decimals", .doc = "the currency's number of decimals: with 2, an amount of 1250 is 12.50", .form = WEB_PLAIN},
+    {.name = "cancellation", .doc = "the terms once it is confirmed. After the last period, only the provider can cancel", .form = WEB_PLAIN, .type = &reserve_cancel_period_web},
+};
+static const struct web_type reserve_quote_reply_web = {&reserve_quote_reply_type, reserve_quote_reply_fields, ""};
 
 static const struct web_field reserve_list_request_fields[] = {
     {.name = "customer", .doc = "default: the caller", .form = WEB_PLAIN},
@@ -1712,6 +1770,7 @@ static const struct web_field reserve_cancel_request_fields[] = {
     {.name = "id", .doc = "", .form = WEB_PLAIN},
     {.name = "version", .doc = "refuse (ABORTED) unless this is the current version", .form = WEB_PLAIN},
     {.name = "waive_fee", .doc = "only members of the provider may waive the fee", .form = WEB_PLAIN},
+    {.name = "expected_fee_minor", .doc = "the fee that was shown; refuse (PRICE_CHANGED) if it is different now", .form = WEB_PLAIN},
 };
 static const struct web_type reserve_cancel_request_web = {&reserve_cancel_request_type, reserve_cancel_request_fields, ""};
 
@@ -1720,6 +1779,8 @@ static const struct web_field reserve_move_request_fields[] = {
     {.name = "items", .doc = "the complete new list of items; on failure the old items are kept", .form = WEB_PLAIN, .type = &reserve_item_web},
     {.name = "version", .doc = "refuse (ABORTED) unless this is the current version", .form = WEB_PLAIN},
     {.name = "waive_fee", .doc = "only members of the provider may waive the fee", .form = WEB_PLAIN},
+    {.name = "expected_total_minor", .doc = "the new total that was shown; refuse (PRICE_CHANGED) if it is different now", .form = WEB_PLAIN},
+    {.name = "expected_fee_minor", .doc = "the fee that was shown; refuse (PRICE_CHANGED) if it is different now", .form = WEB_PLAIN},
 };
 static const struct web_type reserve_move_request_web = {&reserve_move_request_type, reserve_move_request_fields, ""};
 
@@ -2151,6 +2212,11 @@ const struct web_route web_routes[WEB_ROUTE_COUNT] = {
      .method = METHOD_NUMBER_RESERVE_CREATE, .request = &reserve_create_request_web, .reply = &reserve_reply_web,
      .made = "reservation", .beside = "items.offer",
      .result = ""},
+    {.name = "quote_reservation", .verb = "POST", .path = "/v1/reservations/quote",
+     .doc = "Returns the price, VAT and cancellation terms of a booking without making it, or the error that making it would give. It takes the same body, and needs no token.",
+     .method = METHOD_NUMBER_RESERVE_QUOTE, .request = &reserve_create_request_web, .reply = &reserve_quote_reply_web,
+     .made = "reservation", .beside = "items.offer",
+     .result = ""},
     {.name = "list_reservations", .verb = "GET", .path = "/v1/reservations",
      .doc = "Lists the caller's reservations, a provider's, or those of all providers.",
      .method = METHOD_NUMBER_RESERVE_LIST, .request = &reserve_list_request_web, .reply = &reserve_list_reply_web,
@@ -2175,9 +2241,17 @@ const struct web_route web_routes[WEB_ROUTE_COUNT] = {
      .doc = "Cancels a booking. The response has the cancellation fee.",
      .method = METHOD_NUMBER_RESERVE_CANCEL, .request = &reserve_cancel_request_web, .reply = &reserve_reply_web,
      .result = ""},
+    {.name = "quote_cancel_reservation", .verb = "POST", .path = "/v1/reservations/{id}/cancel/quote",
+     .doc = "Returns the fee for cancelling a booking now without cancelling it, or the error that cancelling would give.",
+     .method = METHOD_NUMBER_RESERVE_QUOTE_CANCEL, .request = &reserve_cancel_request_web, .reply = &reserve_quote_reply_web,
+     .result = ""},
     {.name = "move_reservation", .verb = "POST", .path = "/v1/reservations/{id}/move",
      .doc = "Moves a reservation to other days, hours, slots or offers. If they are not available, it stays unchanged.",
      .method = METHOD_NUMBER_RESERVE_MOVE, .request = &reserve_move_request_web, .reply = &reserve_reply_web,
+     .result = ""},
+    {.name = "quote_move_reservation", .verb = "POST", .path = "/v1/reservations/{id}/move/quote",
+     .doc = "Returns the new price, the fee and the cancellation terms of a move without making it, or the error that moving would give.",
+     .method = METHOD_NUMBER_RESERVE_QUOTE_MOVE, .request = &reserve_move_request_web, .reply = &reserve_quote_reply_web,
      .result = ""},
     {.name = "decide_reservation", .verb = "POST", .path = "/v1/reservations/{id}/decide",
      .doc = "Approves or declines a booking request. For the provider.",

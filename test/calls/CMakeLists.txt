@@ -1,8 +1,9 @@
 # The all-calls generator: see test/simulation.md.
 add_executable(maitred_calls calls_main.c calls_world.c calls_leader.c calls_steps.c calls_draw.c calls_hints.c
   calls_check_money.c calls_check_offers.c calls_check_rights.c calls_check_search.c calls_coverage.c calls_report.c
+  calls_check_quotes.c
   ${PROJECT_SOURCE_DIR}/test/sim/planted.c)
-target_link_libraries(maitred_calls PRIVATE services tree placement ring generated runtime)
+target_link_libraries(maitred_calls PRIVATE shard services tree placement ring generated runtime)
 add_dependencies(planted_simulators maitred_calls)
 
 set(steps 1500000)

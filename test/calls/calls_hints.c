@@ -45,6 +45,8 @@ unsigned calls_hint_presence (const struct codec_field *field)
         return 8;
     if (strcmp (field->name, "clear") == 0)
         return 10;
+    if (calls_name_in (field->name, "expected_total_minor expected_fee_minor"))
+        return 4;
     if (calls_name_in (field->name, "customer customer_limit approval prepaid least_buckets opening currency prices"))
         return 18;
     if (calls_name_in (field->name, "first_day last_day all_providers"))

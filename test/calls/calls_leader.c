@@ -3,6 +3,7 @@
 #include "node/services/txn/txn.h"
 #include "schemas/runtime/placement_hash.h"
 #include "test/calls/calls.h"
+#include "test/support/services_read.h"
 
 #define HASH "$argon2id$v=19$m=8,t=1,p=1$c2FsdHNhbHQ$aGFzaGhhc2g"
 #define ASKS_MAX 16
@@ -65,6 +66,11 @@ static void propose (struct calls_shard *shard, struct calls_call *call, struct 
     calls_apply (shard, bytes_of (payload, len), call);
 }
 
+static bool is_verdict (enum status vote)
+{
+    return vote != STATUS_ABORTED && vote != STATUS_RESOURCE_EXHAUSTED && vote != STATUS_UNIMPLEMENTED;
+}
+
 /* One attempt at a two-phase commit. Now and then the leader is lost after the votes, and the parts stay undecided. */
 static void coordinate (struct calls_shard *shard, struct calls_call *call, struct bytes body)
 {
@@ -78,8 +84,7 @@ static void coordinate (struct calls_shard *shard, struct calls_call *call, stru
     for (size_t i = 0; i < count; i++) {
         struct services_reply vote = ask_txn (world, asks[i]);
         votes[i] = (struct txn_answer){vote.status, bytes_text (vote.reason), bytes_text (vote.message), vote.body};
-        decides = decides && vote.status != STATUS_ABORTED && vote.status != STATUS_RESOURCE_EXHAUSTED &&
-                  vote.status != STATUS_UNIMPLEMENTED;
+        decides = decides && is_verdict (vote.status);
     }
     call->reply = (struct services_reply){.status = STATUS_UNAVAILABLE, .reason = "PART_FAILED"};
     if (calls_chance (world, 3))
@@ -131,6 +136,33 @@ static void write_call (struct calls_shard *shard, struct calls_call *call, stru
         propose (shard, call, logged, verify (world, call, &prepare));
 }
 
+/* A quote may need the votes of other shards. */
+static void read_call (struct calls_shard *shard, struct calls_call *call, struct bytes body)
+{
+    struct calls_world *world = shard->world;
+    const struct principal *caller = &call->caller->principal;
+    test_services_read (&shard->config, &shard->state, call->method, caller, body, NULL, world->now_ms,
+        &world->service_arena, &call->reply);
+    if (!call->reply.needs_votes)
+        return;
+    struct txn_ask asks[TXN_PARTS_MAX];
+    struct txn_answer answers[TXN_PARTS_MAX];
+    struct txn_call from = {call->method, *caller, call->request_id, body};
+    struct services_votes votes = {.answers = answers};
+    votes.count =
+        txn_asks (&shard->config, &shard->state, &from, ++world->attempts, &votes.version, &world->step_arena, asks);
+    call->reply = (struct services_reply){.status = STATUS_UNAVAILABLE, .reason = "PART_FAILED"};
+    for (size_t i = 0; i < votes.count; i++) {
+        struct services_reply vote = ask_txn (world, asks[i]);
+        answers[i] = (struct txn_answer){vote.status, bytes_text (vote.reason), bytes_text (vote.message), vote.body};
+        if (!is_verdict (vote.status))
+            return;
+    }
+    arena_reset (&world->service_arena);
+    test_services_read (&shard->config, &shard->state, call->method, caller, body, &votes, world->now_ms,
+        &world->service_arena, &call->reply);
+}
+
 static void carry_out (struct calls_shard *shard, struct calls_call *call, struct bytes body)
 {
     struct calls_world *world = shard->world;
@@ -144,8 +176,7 @@ static void carry_out (struct calls_shard *shard, struct calls_call *call, struc
     if (call->method->class == METHOD_WRITE || call->method->class == METHOD_SYSTEM_WRITE)
         write_call (shard, call, body);
     else
-        services_read (&shard->config, &shard->state, call->method, &call->caller->principal, body, world->now_ms,
-            &world->service_arena, reply);
+        read_call (shard, call, body);
     reply->reason = keep_text (world, reply->reason);
     reply->message = keep_text (world, reply->message);
     reply->body = keep (world, reply->body);

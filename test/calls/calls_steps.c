@@ -199,7 +199,7 @@ void calls_step (struct calls_world *world)
             calls_chance (world, 2) ? world->known[calls_below (world, world->known_count)].id : (struct id){{0}};
         call.caller = draw_caller (world, &call, &subject, tries++);
         unsigned stage = calls_coverage_stage (world, &call);
-        calls_send (world, &call);
+        calls_send_quoted (world, &call);
         calls_coverage_count (&call, stage);
     } while (tries < TRIES_MAX && is_worth_another_try (call.reply.status) && calls_chance (world, 75));
     calls_book_found (world, &call);

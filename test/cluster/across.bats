@@ -54,6 +54,22 @@ part_is() { [ "$(ask reservations.0.state reserve list --provider "$band")" = "$
   same 0/0 "$(row "$hall" 3 confirmed)/$(row "$music" 3 confirmed)"
 }
 
+@test "a quote covers both shards and takes nothing; a total that has changed is refused" {
+  pair
+  same 2000 "$(as "$ALICE" ask total_minor reserve quote "$hall:3" "$music:3")"
+  matches '*total: GBP 20.00*cancelling:*free*' "$(as "$ALICE" maitre reserve quote "$hall:3" "$music:3")"
+  as "$ALICE" refused 4 SOLD_OUT reserve quote "$hall:3" "$music:3:1:1000"
+  same 0/0 "$(row "$hall" 3 confirmed)/$(row "$music" 3 confirmed)"
+  as "$ALICE" refused 4 PRICE_CHANGED reserve create "$hall:3" "$music:3" --expected-total 10.00
+  until_true 10 row_is "$music" 3 confirmed 0
+  id=$(as "$ALICE" ask reservation reserve create "$hall:3" "$music:3" --expected-total 20.00)
+  same "$music" "$(as "$ALICE" ask lines.1.offer reserve quote-move "$id" "$hall:3" "$music:3:2")"
+  same 2000 "$(as "$ALICE" ask lines.1.amount_minor reserve quote-move "$id" "$hall:3" "$music:3:2")"
+  same 1000 "$(as "$ALICE" ask total_minor reserve quote-move "$id" "$hall:3")"
+  same 'fee: GBP 0.00' "$(as "$ALICE" maitre reserve quote-cancel "$id")"
+  same 3000 "$(as "$ALICE" ask total_minor reserve move "$id" "$hall:3" "$music:3:2" --expected-total 30.00)"
+}
+
 @test "paid in one go: each provider gets what is his, and gives back what he withdraws" {
   hotel=$(new_provider hotel Bellevue --group "the square")
   choir=$(new_provider band Choir --group "the square")

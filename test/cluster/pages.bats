@@ -106,7 +106,7 @@ guide() {
     block router/gateway/README.md "A first booking with curl" sh | sed 's/Lighthouse/Windmill/; s/Lamp room/Loft/'
     block router/gateway/authentication.md "Logging in and refreshing tokens" sh
     block router/gateway/authentication.md "Guests without an account" sh
-    for heading in "Checking availability" "Holding and confirming" "Paying" "Moving and cancelling"; do
+    for heading in "Checking availability" "Quoting a price" "Holding and confirming" "Paying" "Moving and cancelling"; do
       block router/gateway/bookings.md "$heading" sh
     done
     block router/gateway/events.md "Reading the feed" sh

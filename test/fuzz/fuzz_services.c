@@ -161,7 +161,7 @@ static void call (struct fuzz *fuzz)
         return;
     }
     arena_reset (&w.arena);
-    services_read (&w.config, &w.state, method, &principal, asked, w.now_ms, &w.arena, &w.reply);
+    test_services_read (&w.config, &w.state, method, &principal, asked, NULL, w.now_ms, &w.arena, &w.reply);
     check_reply (method);
 }
 

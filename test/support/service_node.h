@@ -11,6 +11,7 @@
 #include "node/services/services.h"
 #include "test/support/fake_node.h"
 #include "test/support/raise.h"
+#include "test/support/services_read.h"
 #include "test/support/state_map.h"
 
 struct service_node {
@@ -91,8 +92,8 @@ static inline void service_node_call (
         service_node_write (service, method, &request->header.request_id, body, &principal);
     } else {
         unsigned at = method->class == METHOD_SYSTEM_READ ? 0 : 1;
-        services_read (&service->configs[at], &service->states[at], method, &principal, body, service_node_now_ms (),
-            &service->arena, &service->reply);
+        test_services_read (&service->configs[at], &service->states[at], method, &principal, body, NULL,
+            service_node_now_ms (), &service->arena, &service->reply);
     }
 }
 

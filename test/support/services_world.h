@@ -18,6 +18,7 @@
 #include "schemas/runtime/placement_hash.h"
 #include "test/support/entry_record.h"
 #include "test/support/raise.h"
+#include "test/support/services_read.h"
 #include "test/support/state_map.h"
 
 #define WORLD_START_MS UINT64_C (1750000000000)
@@ -234,8 +235,8 @@ static inline enum status world_read (
     enum status status = codec_encode (method->request, request, body, sizeof body, &body_len);
     maitre_assert (status == STATUS_OK);
     arena_reset (&w->arena);
-    services_read (
-        &w->config, &w->state, method, principal, bytes_of (body, body_len), w->now_ms, &w->arena, &w->reply);
+    test_services_read (
+        &w->config, &w->state, method, principal, bytes_of (body, body_len), NULL, w->now_ms, &w->arena, &w->reply);
     if (w->reply.status != STATUS_OK) {
         status = codec_decode (&refusal_type, w->reply.body, CODEC_STRICT, NULL, &w->refusal, NULL);
         maitre_assert (status == STATUS_OK);

@@ -12,4 +12,7 @@ int cli_wedding (struct cli *cli);
 /* Prints an answer for people. Returns false if it is not about reservations or orders. */
 bool show_bookings (struct directory *directory, const struct method *method, const json_t *reply);
 
+/* Prints the quote for a booking, a move or a cancellation. Returns false if the reply cannot be read. */
+bool show_reserve_quote (struct directory *directory, const json_t *reply);
+
 #endif

@@ -289,6 +289,8 @@ static void show_quote (struct directory *directory, const json_t *reply)
         show_money (&grid, quote->total_minor, quote->currency);
     }
     show_table (&grid, reply, "lines");
+    if (quote != NULL && quote->has_message)
+        print_line ("", strndup ((const char *) quote->message.data, quote->message.len));
     free (quote);
 }
 
@@ -313,6 +315,10 @@ bool show_bookings (struct directory *directory, const struct method *method, co
     case METHOD_NUMBER_RESERVE_UNDO:
     case METHOD_NUMBER_RESERVE_REINSTATE:
         return show_written (directory, reply);
+    case METHOD_NUMBER_RESERVE_QUOTE:
+    case METHOD_NUMBER_RESERVE_QUOTE_MOVE:
+    case METHOD_NUMBER_RESERVE_QUOTE_CANCEL:
+        return show_reserve_quote (directory, reply);
     case METHOD_NUMBER_ORDER_LIST:
         show_orders (directory, reply);
         return true;

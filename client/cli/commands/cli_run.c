@@ -346,7 +346,7 @@ int cli_verb (struct cli *cli, const char *group)
         return CLI_USAGE;
     bool from_stdin = cli_take_flag (cli, "--password-stdin");
     json_t *request = json_object ();
-    if (verb->method == METHOD_NUMBER_RESERVE_CREATE)
+    if (verb->method == METHOD_NUMBER_RESERVE_CREATE || verb->method == METHOD_NUMBER_RESERVE_QUOTE)
         json_object_set_new (request, "mode", json_string ("book")); /* unless an option says otherwise */
     if ((from_stdin && !read_password (method_by_number (verb->method)->request, request)) ||
         !fill_request (cli, verb, request) || !is_complete (verb, request)) {

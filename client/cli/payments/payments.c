@@ -48,12 +48,6 @@ size_t payment_bills_in (const struct pay_bill_reply *reply, const struct bill *
     return reply->has_bills ? reply->bills_count : reply->bill.has_provider;
 }
 
-uint64_t payment_due (const struct bill *bill)
-{
-    uint64_t ready = bill->paid_minor + bill->authorized_minor + bill->given_minor;
-    return bill->price_minor > ready ? bill->price_minor - ready : 0;
-}
-
 /* One provider. */
 static int pay_bill (struct directory *directory, const struct bill *bill, const json_t *request, json_t *payments)
 {
@@ -90,7 +84,8 @@ static int pay_all (struct directory *directory, struct pay_bill_reply **replies
         size_t rows = payment_bills_in (replies[i], &bills);
         for (size_t k = 0; k < rows && code == CLI_OK; k++) {
             first = first != NULL ? first : &bills[k];
-            if (payment_due (&bills[k]) > 0)
+            /* Before cluster version 3, bills do not say what is due. Then those without a payment are paid. */
+            if (bills[k].has_due_minor ? bills[k].due_minor > 0 : bills[k].price_minor > 0 && bills[k].payments == 0)
                 code = pay_bill (directory, &bills[k], request, payments);
         }
     }

@@ -18,8 +18,6 @@ bool payment_bills (struct directory *directory, const struct id *about,
 /* The bill of each provider in an answer. */
 size_t payment_bills_in (const struct pay_bill_reply *reply, const struct bill **bills);
 
-uint64_t payment_due (const struct bill *bill);
-
 /* Pays what is due to each provider of a booking of several, as the request of pay.Create says; false: it is of one, and nothing was done. */
 bool payment_each (struct directory *directory, const json_t *request, int *exit_code);
 

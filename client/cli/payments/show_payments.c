@@ -131,6 +131,13 @@ static void show_list (struct directory *directory, const json_t *reply)
     show_table (&grid, reply, "payments");
 }
 
+static void print_due (const struct bill *bill)
+{
+    char money[MONEY_TEXT_SIZE];
+    printf (", due %s\n", bill->has_due_minor ? money_of (bill->due_minor, bill->currency, money)
+                                              : "unknown until the upgrade is finished");
+}
+
 static void print_bill (const struct bill *bill)
 {
     char money[MONEY_TEXT_SIZE];
@@ -138,23 +145,23 @@ static void print_bill (const struct bill *bill)
     printf (", paid %s", money_of (bill->paid_minor, bill->currency, money));
     if (bill->authorized_minor > 0)
         printf (", authorised %s", money_of (bill->authorized_minor, bill->currency, money));
-    printf (", due %s\n", money_of (payment_due (bill), bill->currency, money));
+    print_due (bill);
 }
 
 /* All together, then each provider. */
 static void print_several (struct directory *directory, struct pay_bill_reply **replies, size_t count)
 {
-    struct bill all = {.currency = replies[0]->bill.currency};
-    uint64_t due_minor = 0;
+    struct bill all = {.currency = replies[0]->bill.currency, .has_due_minor = true};
     char digits[ID_TEXT_LEN + 1], money[MONEY_TEXT_SIZE];
     const struct bill *bills;
     for (size_t i = 0; i < count; i++)
         for (size_t k = payment_bills_in (replies[i], &bills); k-- > 0;) {
             all.price_minor += bills[k].price_minor;
-            due_minor += payment_due (&bills[k]);
+            all.due_minor += bills[k].due_minor;
+            all.has_due_minor = all.has_due_minor && bills[k].has_due_minor;
         }
     printf ("price %s", money_of (all.price_minor, all.currency, money));
-    printf (", due %s\n", money_of (due_minor, all.currency, money));
+    print_due (&all);
     for (size_t i = 0; i < count; i++) {
         size_t rows = payment_bills_in (replies[i], &bills);
         for (size_t k = 0; k < rows; k++) {

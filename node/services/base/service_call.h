@@ -46,6 +46,7 @@ struct service_call {
     struct bytes prepared; /* log-entry.prepared, else empty */
     uint64_t rules;        /* the number in force (rules.h): of the entry's place in the log, or of the state read */
     const struct services_watch *watch; /* of a read that has waited; NULL: it begins */
+    const struct services_votes *votes; /* of a quote for which other shards have been asked; otherwise NULL */
     struct service_meta *meta;          /* the frame's; NULL in a read */
     const struct id *order;             /* of a transaction over several shards: the lower one goes first; NULL: none */
     /* Some of an offer is free again, in buckets from first to last; NULL in a read. events_freed, which is of a folder above. */

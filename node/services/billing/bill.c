@@ -265,6 +265,13 @@ uint64_t bill_due (struct service_call *call, const struct id *about, const stru
     return due;
 }
 
+uint64_t bill_left_to_pay (struct service_call *call, const struct bill *bill)
+{
+    if (!bills_exist (call, &bill->about))
+        return bill->price_minor;
+    return bill_due (call, &bill->about, &bill->provider, bill->price_minor, bill->currency);
+}
+
 bool bill_check_total (struct service_call *call, uint64_t total_minor, const char *field)
 {
     if (total_minor <= MINOR_UNITS_MAX || !service_checks_v3 (call))

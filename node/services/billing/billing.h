@@ -105,6 +105,9 @@ uint64_t bill_missing (const struct bill *bill, uint64_t price_minor);
 uint64_t bill_due (struct service_call *call, const struct id *about, const struct id *provider, uint64_t price_minor,
     struct bytes currency);
 
+/* What replies report as due_minor. Only the bill's booking, provider, price and currency are read. */
+uint64_t bill_left_to_pay (struct service_call *call, const struct bill *bill);
+
 /* False after refusing (TOTAL_TOO_LARGE) a booking that costs more than a bill can hold. */
 bool bill_check_total (struct service_call *call, uint64_t total_minor, const char *field);
 

@@ -12,6 +12,7 @@
 #include "node/services/order/order.h"
 #include "node/services/pay_calls/pay.h"
 #include "node/services/person/person.h"
+#include "node/services/quote/quote.h"
 #include "node/services/reserve/reserve.h"
 #include "node/services/outcomes/outcomes.h"
 #include "node/services/places/places.h"
@@ -82,6 +83,9 @@ static const struct service_method table[METHOD_NUMBER_MAX + 1] = {
     [METHOD_NUMBER_RESERVE_RELEASE] = {.apply = reserve_release_apply},
     [METHOD_NUMBER_RESERVE_CANCEL] = {.apply = reserve_cancel_apply},
     [METHOD_NUMBER_RESERVE_MOVE] = {.apply = reserve_move_apply, .prepare = reserve_move_prepare},
+    [METHOD_NUMBER_RESERVE_QUOTE] = {.read = quote_create_read, .anonymous = true},
+    [METHOD_NUMBER_RESERVE_QUOTE_MOVE] = {.read = quote_move_read},
+    [METHOD_NUMBER_RESERVE_QUOTE_CANCEL] = {.read = quote_cancel_read},
     [METHOD_NUMBER_RESERVE_PROLONG] = {.apply = reserve_prolong_apply},
     [METHOD_NUMBER_RESERVE_DECIDE] = {.apply = reserve_decide_apply},
     [METHOD_NUMBER_RESERVE_CHECK_IN] = {.apply = reserve_check_in_apply},
@@ -150,6 +154,7 @@ static const struct service_method table[METHOD_NUMBER_MAX + 1] = {
     [METHOD_NUMBER_CLUSTER_CHANGE_KEYRING] = {.apply = cluster_change_keyring_apply},
 
     [METHOD_NUMBER_TXN_PREPARE] = {.apply = txn_prepare_apply, .between_shards = true},
+    [METHOD_NUMBER_TXN_QUOTE] = {.read = quote_part_read},
     [METHOD_NUMBER_TXN_FOLLOW] = {.apply = txn_follow_apply, .between_shards = true},
     [METHOD_NUMBER_TXN_SETTLE] = {.apply = txn_settle_apply, .between_shards = true},
     [METHOD_NUMBER_TXN_LOOK] = {.read = txn_look_read},

@@ -37,16 +37,9 @@ static void finish (struct service_call *call)
     maitre_assert (call->reply->status == STATUS_DATA_LOSS);
 }
 
-void services_read (const struct services_config *config, struct state *state, const struct method *method,
-    const struct principal *principal, struct bytes body, uint64_t log_time_ms, struct arena *arena,
-    struct services_reply *reply)
-{
-    services_read_on (config, state, method, principal, body, NULL, log_time_ms, arena, reply);
-}
-
-void services_read_on (const struct services_config *config, struct state *state, const struct method *method,
-    const struct principal *principal, struct bytes body, const struct services_watch *watch, uint64_t log_time_ms,
-    struct arena *arena, struct services_reply *reply)
+static void run_read (const struct services_config *config, struct state *state, const struct method *method,
+    const struct principal *principal, struct bytes body, const struct services_watch *watch,
+    const struct services_votes *votes, uint64_t log_time_ms, struct arena *arena, struct services_reply *reply)
 {
     maitre_assert (arena->size - arena->used >= SERVICES_ARENA_BYTES_MIN);
     *reply = (struct services_reply){0};
@@ -60,6 +53,7 @@ void services_read_on (const struct services_config *config, struct state *state
         .time_ms = log_time_ms,
         .body = body,
         .watch = watch,
+        .votes = votes,
         .rules = services_rules (state),
     };
     const struct service_method *handlers = dispatch_find (method->number);
@@ -76,6 +70,27 @@ void services_read_on (const struct services_config *config, struct state *state
     maitre_assert (call.answered);
     maitre_assert ((reply->status == STATUS_OK) == (reply->reason == NULL));
     maitre_assert (!reply->replayed);
+}
+
+void services_read (const struct services_config *config, struct state *state, const struct method *method,
+    const struct principal *principal, struct bytes body, uint64_t log_time_ms, struct arena *arena,
+    struct services_reply *reply)
+{
+    run_read (config, state, method, principal, body, NULL, NULL, log_time_ms, arena, reply);
+}
+
+void services_read_on (const struct services_config *config, struct state *state, const struct method *method,
+    const struct principal *principal, struct bytes body, const struct services_watch *watch, uint64_t log_time_ms,
+    struct arena *arena, struct services_reply *reply)
+{
+    run_read (config, state, method, principal, body, watch, NULL, log_time_ms, arena, reply);
+}
+
+void services_read_voted (const struct services_config *config, struct state *state, const struct method *method,
+    const struct principal *principal, struct bytes body, const struct services_votes *votes, uint64_t log_time_ms,
+    struct arena *arena, struct services_reply *reply)
+{
+    run_read (config, state, method, principal, body, NULL, votes, log_time_ms, arena, reply);
 }
 
 void services_prepare (const struct services_config *config, struct state *state, const struct method *method,

@@ -88,6 +88,9 @@ void order_change (
 /* What it costs and what is owed by now. */
 void order_owes (const struct order *order, struct bill *bill);
 
+/* For a reply, never for the stored record: sets due_minor and decimals. */
+void order_show_due (struct service_call *call, struct order *order);
+
 /* True when the caller pays for one of these before the kitchen begins; who works there need not. */
 bool order_is_prepaid (
     struct service_call *call, const struct id *provider, const struct offer_head *heads, size_t count);

@@ -47,13 +47,19 @@ static bool may (
 
 void order_reply (struct service_call *call, const struct order *order)
 {
+    struct order shown = *order;
+    order_show_due (call, &shown);
     struct order_reply reply = {.order = order->order,
         .state = order->state,
         .version = order->version,
         .has_total_minor = true,
         .total_minor = order->total_minor,
         .has_currency = true,
-        .currency = order->currency};
+        .currency = order->currency,
+        .has_due_minor = shown.has_due_minor,
+        .due_minor = shown.due_minor,
+        .has_decimals = shown.has_decimals,
+        .decimals = shown.decimals};
     reply.has_cursor = events_behind (call, &reply.cursor);
     service_reply_ok (call, &order_reply_type, &reply);
 }

@@ -76,6 +76,17 @@ void order_owes (const struct order *order, struct bill *bill)
         .open = cooks || order->state == ORDER_STATE_PLACED};
 }
 
+void order_show_due (struct service_call *call, struct order *order)
+{
+    struct bill bill;
+    if (call->rules < RULES_3)
+        return;
+    order_owes (order, &bill);
+    order->has_due_minor = order->has_decimals = true;
+    order->due_minor = bill_left_to_pay (call, &bill);
+    order->decimals = offer_decimals (order->currency);
+}
+
 bool order_is_prepaid (
     struct service_call *call, const struct id *provider, const struct offer_head *heads, size_t count)
 {

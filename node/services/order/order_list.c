@@ -10,8 +10,10 @@ void order_get_read (struct service_call *call)
     const struct order_get_request *request = call->request;
     struct order_get_reply reply;
     unsigned parts = 0;
-    if (order_open (call, &request->order, &reply.order, &parts))
-        service_reply_ok (call, &order_get_reply_type, &reply);
+    if (!order_open (call, &request->order, &reply.order, &parts))
+        return;
+    order_show_due (call, &reply.order);
+    service_reply_ok (call, &order_get_reply_type, &reply);
 }
 
 struct listing {
@@ -77,6 +79,7 @@ static enum service_row list_row (struct service_call *call, void *argument, con
     }
     if (!matches (list, row) || (list->looks && !order_visible (order_parts (call, row), row)))
         return SERVICE_ROW_SKIPPED;
+    order_show_due (call, row);
     if (!service_page_room (&list->page, count, call->arena->used - before))
         return SERVICE_ROW_FULL;
     list->reply.orders_count++;

@@ -2,6 +2,7 @@
 #include "node/services/order/order.h"
 
 #include "node/services/address/address.h"
+#include "node/services/trial/trial.h"
 #include "schemas/runtime/assert.h"
 
 static uint32_t free_units (struct service_call *call, const struct offer_head *head, uint64_t bucket)
@@ -95,6 +96,49 @@ static bool quote_delivery (struct service_call *call, const struct order *order
     return true;
 }
 
+/* Runs order.Place or order.Change as a trial. Prices that the caller sent are left out: the quote names the present ones. */
+static const struct service_call *try_order (struct service_call *call, const struct order_quote_reply *reply)
+{
+    const struct order_quote_request *request = call->request;
+    struct order_line *lines = order_copy_lines (call, request->lines, request->lines_count);
+    for (size_t i = 0; i < request->lines_count; i++)
+        lines[i].has_unit_price_minor = false;
+    if (request->has_order) {
+        struct order_change_request *change = service_alloc (call, sizeof *change);
+        *change = (struct order_change_request){.order = request->order,
+            .version = reply->version,
+            .lines = lines,
+            .lines_count = request->lines_count,
+            .total_minor = reply->total_minor};
+        struct service_call *trial = trial_begin (call, METHOD_NUMBER_ORDER_CHANGE, change);
+        order_change_apply (trial);
+        return trial;
+    }
+    struct order_place_request *place = service_alloc (call, sizeof *place);
+    *place = (struct order_place_request){.order = id_make (call->time_ms, id_hash (&request->provider), UINT64_MAX),
+        .provider = request->provider,
+        .lines = lines,
+        .lines_count = request->lines_count,
+        .has_postcode = request->has_postcode,
+        .postcode = request->postcode};
+    struct service_call *trial = trial_begin (call, METHOD_NUMBER_ORDER_PLACE, place);
+    order_place_apply (trial);
+    return trial;
+}
+
+static void add_refusal (struct service_call *call, struct order_quote_reply *reply)
+{
+    const struct service_call *trial = try_order (call, reply);
+    if (trial->damaged)
+        service_damage (call);
+    if (trial->reply->status == STATUS_OK)
+        return;
+    reply->orderable = false;
+    reply->has_reason = reply->has_message = call->rules >= RULES_3;
+    reply->reason = bytes_text (trial->reply->reason);
+    reply->message = bytes_text (trial->reply->message);
+}
+
 void order_quote_read (struct service_call *call)
 {
     const struct order_quote_request *request = call->request;
@@ -136,6 +180,9 @@ void order_quote_read (struct service_call *call)
         reply.has_opens_ms = reply.opens_ms > call->time_ms;
         reply.orderable = reply.orderable && !reply.has_opens_ms;
     }
+    reply.has_decimals = call->rules >= RULES_3;
+    reply.decimals = offer_decimals (reply.currency);
+    add_refusal (call, &reply);
     maitre_assert (!call->answered);
     service_reply_ok (call, &order_quote_reply_type, &reply);
 }

@@ -2,6 +2,7 @@
 #include "node/services/pay_calls/pay.h"
 
 #include "node/services/base/rights.h"
+#include "node/services/stock/offer.h"
 #include "schemas/runtime/assert.h"
 
 #define STEP_KEY_BYTES (1 + 1 + 8 + ID_SIZE) /* way, due, payment: TABLE_PAYMENT_STEP */
@@ -31,7 +32,15 @@ static void add_up (const struct bill *bill, struct bill *all)
     add_amount (&all->paid_minor, bill->paid_minor);
     add_amount (&all->authorized_minor, bill->authorized_minor);
     all->payments += bill->payments;
+    all->due_minor += bill->due_minor;
     all->open = all->open || bill->open;
+}
+
+static void show_due (struct service_call *call, struct bill *bill)
+{
+    bill->has_due_minor = bill->has_decimals = call->rules >= RULES_3;
+    bill->due_minor = bill->has_provider ? bill_left_to_pay (call, bill) : 0;
+    bill->decimals = offer_decimals (bill->currency);
 }
 
 /* Those of the providers that the caller may see. */
@@ -41,11 +50,15 @@ static void add_bills (struct service_call *call, const struct pay_about *about,
     for (size_t i = 0; i < about->payees_count; i++)
         if (pay_may_see (call, about, &about->payees[i]))
             pay_about_bill (call, about, &about->payees[i], &reply->bills[reply->bills_count++]);
+    for (size_t i = 0; i < reply->bills_count; i++)
+        show_due (call, &reply->bills[i]);
     reply->bill = reply->bills_count > 0 ? reply->bills[0]
                                          : (struct bill){.about = about->id,
                                                .kind = about->kind,
                                                .customer = about->reservation.customer,
                                                .currency = about->reservation.currency};
+    if (reply->bills_count == 0)
+        show_due (call, &reply->bill);
     for (size_t i = 1; i < reply->bills_count; i++)
         add_up (&reply->bills[i], &reply->bill);
     reply->has_bills = reply->bills_count > 1;

@@ -6,10 +6,9 @@
 #include "node/services/base/rights.h"
 #include "node/services/order/order.h"
 #include "node/services/reserve/reserve.h"
+#include "node/services/stock/price.h"
 #include "schemas/generated/catalog.h"
 #include "schemas/runtime/assert.h"
-
-#define WHOLE_RATE 10000 /* hundredths of a percent */
 
 __extension__ typedef unsigned __int128 wide;
 
@@ -140,8 +139,7 @@ static void add_taxes (struct service_call *call, struct receipt *receipt)
         uint64_t part = total > 0 ? (uint64_t) ((wide) tax->amount_minor * receipt->amount_minor / total) : 0;
         tax->amount_minor = i + 1 == receipt->taxes_count ? left : part;
         left -= tax->amount_minor;
-        tax->tax_minor =
-            (tax->amount_minor * tax->tax_rate + (WHOLE_RATE + tax->tax_rate) / 2) / (WHOLE_RATE + tax->tax_rate);
+        tax->tax_minor = price_tax_included (tax->amount_minor, tax->tax_rate);
     }
 }
 

@@ -174,6 +174,9 @@ void reserve_charge_put (
 void reserve_charge_part (struct service_call *call, struct reservation *part, const struct reserve_item *had,
     size_t count, uint64_t fee_minor);
 
+/* The fee that was charged between two versions of a reservation. */
+uint64_t reserve_fee_since (const struct reservation *before, const struct reservation *after);
+
 /* How much of the fee somebody gets. */
 uint64_t reserve_fee_of (const struct reservation *reservation, const struct id *to);
 
@@ -227,6 +230,21 @@ bool reserve_is_paid (struct service_call *call, const struct reservation *reser
 struct reserve_basket;
 bool reserve_move_is_paid (
     struct service_call *call, const struct reservation *moved, const struct reserve_basket *basket);
+
+/* What the caller must still pay before it can be confirmed. With a basket, only the providers to whose items it adds
+ * something count. */
+uint64_t reserve_prepayment (
+    struct service_call *call, const struct reservation *reservation, const struct reserve_basket *basket);
+
+/* All of the reservation if `whole` is true, otherwise the items of the caller's providers. */
+struct reservation reserve_visible_share (struct service_call *call, const struct reservation *reservation, bool whole);
+
+/* What is left to pay of the total and the fees: to all providers if `whole` is true, otherwise to the caller's. False
+ * when that is not known here, because other shards may have payments for it. */
+bool reserve_due (struct service_call *call, const struct reservation *reservation, bool whole, uint64_t *due_minor);
+
+/* For a read, before anything else is changed in the stored record: sets due_minor and decimals. */
+void reserve_show_due (struct service_call *call, struct reservation *reservation, bool whole);
 
 /* Holds it for so long from now on, also beyond what its offers allow, but not again and again: reserve_prolong.c. */
 void reserve_hold_on (struct service_call *call, struct reservation *held, uint64_t more_ms);

@@ -267,6 +267,8 @@ static void answer_own_share (
     reply->total_minor = shown.total_minor;
     reply->has_fee_minor = shown.has_fee_minor;
     reply->fee_minor = shown.fee_minor;
+    reply->has_due_minor = shown.has_due_minor;
+    reply->due_minor = shown.due_minor;
 }
 
 void reserve_answer_hold (struct service_call *call, const struct reservation *reservation, bool cut)
@@ -291,6 +293,11 @@ void reserve_answer_hold (struct service_call *call, const struct reservation *r
         .has_reference = call->rules >= RULES_2,
         .reference = reserve_reference (call, &reservation->reservation),
     };
+    if (call->rules >= RULES_3) {
+        reply.has_due_minor = reserve_due (call, reservation, true, &reply.due_minor);
+        reply.has_decimals = true;
+        reply.decimals = offer_decimals (reservation->currency);
+    }
     answer_own_share (call, reservation, &reply);
     reply.has_cursor = events_behind (call, &reply.cursor);
     if (reply.has_place)

@@ -172,6 +172,9 @@ void reserve_create_apply (struct service_call *call)
     if (!reserve_parts_add (call, &shares, &reservation) || !reserve_can_be_paid (call, &reservation) ||
         (state == RESERVE_STATE_CONFIRMED && !reserve_is_paid (call, &reservation)))
         return;
+    if (request->has_expected_total_minor &&
+        !reserve_price_is_expected (call, NULL, &reservation, true, &request->expected_total_minor, NULL))
+        return;
     if (basket->asks)
         reserve_ask (call, basket->heads, &reservation);
     reserve_enter (call, &reservation, state, &call->principal.id);

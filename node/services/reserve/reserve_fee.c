@@ -125,6 +125,11 @@ uint64_t reserve_fee_of (const struct reservation *reservation, const struct id 
     return 0;
 }
 
+uint64_t reserve_fee_since (const struct reservation *before, const struct reservation *after)
+{
+    return (after->has_fee_minor ? after->fee_minor : 0) - (before->has_fee_minor ? before->fee_minor : 0);
+}
+
 bool reserve_fee_keeps_currency (
     struct service_call *call, const struct reservation *old, const struct reservation *moved)
 {

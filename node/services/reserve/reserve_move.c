@@ -222,6 +222,10 @@ void reserve_move_apply (struct service_call *call)
     reserve_keep_note (call, &old, &moved);
     keep_stages (call, &old, basket, &moved);
     reserve_enter (call, &moved, (enum reserve_state) old.state, &call->principal.id);
+    if (!reserve_price_is_expected (call, &old, &moved, part.whole,
+            request->has_expected_total_minor ? &request->expected_total_minor : NULL,
+            request->has_expected_fee_minor ? &request->expected_fee_minor : NULL))
+        return;
     maitre_assert (moved.state == old.state);
     maitre_assert (moved.prices_minor_count == moved.items_count);
     maitre_assert (id_equal (&moved.reservation, &old.reservation));

@@ -240,6 +240,7 @@ static void show_own_fee (struct service_call *call, struct reservation *reserva
 void reserve_show_part (struct service_call *call, struct reservation *reservation, const struct reserve_part *part)
 {
     struct id reader;
+    reserve_show_due (call, reservation, part->whole);
     if (!part->whole)
         show_own_fee (call, reservation);
     reservation->has_fees = false;

@@ -79,6 +79,59 @@ void reserve_owes (
                                                       share.stage != RESERVE_STAGE_NO_SHOW))};
 }
 
+/* ---- what the caller sees */
+
+struct reservation reserve_visible_share (struct service_call *call, const struct reservation *reservation, bool whole)
+{
+    if (whole)
+        return *reservation;
+    struct reserve_part part = {.items = reserve_part (call, reservation, RIGHT_BOOKINGS).items};
+    struct reservation mine, others;
+    reserve_split (call, reservation, &part, &mine, &others);
+    return mine;
+}
+
+static bool has_bills_elsewhere (struct service_call *call, const struct reservation *reservation)
+{
+    for (size_t i = 0; i < reservation->fees_count; i++)
+        if (!service_is_local (call, &reservation->fees[i].to))
+            return true;
+    return reservation->has_parts;
+}
+
+bool reserve_due (struct service_call *call, const struct reservation *reservation, bool whole, uint64_t *due_minor)
+{
+    *due_minor = 0;
+    if (call->method->number == METHOD_NUMBER_RESERVE_CREATE) { /* nothing can have been paid yet, in any shard */
+        *due_minor = reservation->stage == RESERVE_STAGE_WAITING ? 0 : reservation->total_minor;
+        return true;
+    }
+    if (whole && has_bills_elsewhere (call, reservation))
+        return false;
+    struct id payees[RESERVE_PAYEES_MAX];
+    size_t mark = call->arena->used, count = reserve_payees (call, reservation, payees);
+    for (size_t i = 0; i < count; i++) {
+        struct bill bill;
+        if (!whole && (rights_of (call, &payees[i]) & (RIGHT_BOOKINGS | RIGHT_FOR_OTHERS)) == 0)
+            continue;
+        reserve_owes (call, reservation, &payees[i], &bill);
+        *due_minor += bill_left_to_pay (call, &bill);
+        call->arena->used = mark;
+    }
+    return true;
+}
+
+void reserve_show_due (struct service_call *call, struct reservation *reservation, bool whole)
+{
+    uint64_t due_minor = 0;
+    if (call->rules < RULES_3)
+        return;
+    reservation->has_due_minor = reserve_due (call, reservation, whole, &due_minor);
+    reservation->due_minor = due_minor;
+    reservation->has_decimals = true;
+    reservation->decimals = offer_decimals (reservation->currency);
+}
+
 /* ---- before it is booked */
 
 static bool has_prepaid (struct service_call *call, const struct reservation *reservation)
@@ -134,16 +187,13 @@ static bool adds_to (const struct reserve_basket *basket, const struct id *provi
     return false;
 }
 
-/* With a basket, only the providers to whose items it adds something count. */
-static bool check_paid (
+uint64_t reserve_prepayment (
     struct service_call *call, const struct reservation *reservation, const struct reserve_basket *basket)
 {
     struct id payees[RESERVE_PAYEES_MAX];
-    struct refusal refusal = {.has_due_minor = true};
-    if (!check_total (call, reservation)) /* a place from the waiting list has the prices of that day */
-        return false;
+    uint64_t due_minor = 0;
     if (!has_prepaid (call, reservation) || PLANTED (MONEY_FOR_NOTHING))
-        return true;
+        return 0;
     size_t count = reserve_payees (call, reservation, payees);
     for (size_t i = 0; i < count; i++) {
         struct reservation booked = *reservation;
@@ -152,8 +202,17 @@ static bool check_paid (
         if (!reserve_is_prepaid (call, reservation, &payees[i]) || (basket != NULL && !adds_to (basket, &payees[i])))
             continue;
         reserve_owes (call, &booked, &payees[i], &bill);
-        refusal.due_minor += bill_due (call, &reservation->reservation, &payees[i], bill.price_minor, bill.currency);
+        due_minor += bill_due (call, &reservation->reservation, &payees[i], bill.price_minor, bill.currency);
     }
+    return due_minor;
+}
+
+static bool check_paid (
+    struct service_call *call, const struct reservation *reservation, const struct reserve_basket *basket)
+{
+    if (!check_total (call, reservation)) /* a place from the waiting list has the prices of that day */
+        return false;
+    struct refusal refusal = {.has_due_minor = true, .due_minor = reserve_prepayment (call, reservation, basket)};
     if (refusal.due_minor == 0)
         return true;
     bool moves = call->rules >= RULES_3 && call->method->number == METHOD_NUMBER_RESERVE_MOVE;

@@ -3,6 +3,7 @@
 #include "node/services/reserve/reserve.h"
 #include "node/services/reserve/reserve_terms.h"
 #include "node/services/stock/price.h"
+#include "schemas/formats/money.h"
 #include "schemas/runtime/assert.h"
 
 #define RATES_MAX RESERVATION_RATES_COUNT_MAX
@@ -32,6 +33,23 @@ struct reserve_bill {
     size_t terms_count;
 };
 
+static size_t rates_count_of (const struct reservation *priced)
+{
+    return priced->has_rates ? priced->rates_count : priced->items_count;
+}
+
+static struct reserve_rate rate_at (const struct reservation *priced, size_t i)
+{
+    if (priced->has_rates)
+        return priced->rates[i];
+    const struct reserve_item *item = &priced->items[i];
+    return (struct reserve_rate){.offer = item->offer,
+        .first = item->first,
+        .count = reserve_item_count (item),
+        .quantity = reserve_item_quantity (item),
+        .price_minor = priced->prices_minor[i]};
+}
+
 static void own (struct reserve_bill *bill, const struct reserve_rate *rate)
 {
     size_t at = bill->owned_count++;
@@ -55,15 +73,9 @@ struct reserve_bill *reserve_bill_new (struct service_call *call, const struct r
     bill->old = copy;
     maitre_assert (old->prices_minor_count == old->items_count);
     bill->owned = service_alloc (call, (old->items_count + old->rates_count) * sizeof *bill->owned);
-    for (size_t i = 0; old->has_rates && i < old->rates_count; i++)
-        own (bill, &old->rates[i]);
-    for (size_t i = 0; !old->has_rates && i < old->items_count; i++) {
-        const struct reserve_item *item = &old->items[i];
-        own (bill, &(struct reserve_rate){.offer = item->offer,
-                       .first = item->first,
-                       .count = reserve_item_count (item),
-                       .quantity = reserve_item_quantity (item),
-                       .price_minor = old->prices_minor[i]});
+    for (size_t i = 0; i < rates_count_of (old); i++) {
+        struct reserve_rate rate = rate_at (old, i);
+        own (bill, &rate);
     }
     return bill;
 }
@@ -182,4 +194,77 @@ void reserve_bill_put (const struct reserve_bill *bill, struct reservation *rese
     reservation->terms_count = bill->terms_count;
     if (bill->old != NULL)
         reserve_terms_carry (bill->call, bill->old, reservation);
+}
+
+/* ---- lines */
+
+/* Sets the name and the tax rate, without keeping the rest of the offer in the arena. */
+static void describe_offer (struct service_call *call, struct reserve_line *line)
+{
+    uint8_t *name = service_alloc (call, NAME_TEXT_LEN_MAX);
+    size_t mark = call->arena->used;
+    struct key key = key_entity (TABLE_OFFER, &line->offer);
+    struct offer offer;
+    if (!service_load (call, &key, &offer_type, &offer)) {
+        service_damage (call); /* offers are never deleted */
+        return;
+    }
+    memcpy (name, offer.name.data, offer.name.len);
+    line->name = bytes_of (name, offer.name.len);
+    line->tax_rate = offer.has_tax_rate ? offer.tax_rate : 0;
+    call->arena->used = mark;
+}
+
+size_t reserve_price_lines (struct service_call *call, const struct reservation *priced, struct reserve_line *lines)
+{
+    size_t count = rates_count_of (priced);
+    for (size_t i = 0; i < count; i++) {
+        struct reserve_rate rate = rate_at (priced, i);
+        lines[i] = (struct reserve_line){.kind = RESERVE_LINE_KIND_ITEM,
+            .offer = rate.offer,
+            .first = rate.first,
+            .count = rate.count,
+            .quantity = rate.quantity,
+            .unit_price_minor = rate.price_minor,
+            .amount_minor = (int64_t) (rate.price_minor * rate.count * rate.quantity)};
+        describe_offer (call, &lines[i]);
+    }
+    return count;
+}
+
+/* ---- what the caller was shown */
+
+static const char *changed_message (
+    struct service_call *call, const char *what, uint64_t present_minor, uint64_t shown_minor, struct bytes currency)
+{
+    char code[4] = "", present[MONEY_TEXT_SIZE], shown[MONEY_TEXT_SIZE];
+    memcpy (code, currency.data, sizeof code - 1);
+    return service_text (call, what, money_show (present_minor, code, present), ", not ",
+        money_show (shown_minor, code, shown), "; show the new amount, and send that if the customer agrees", NULL);
+}
+
+bool reserve_price_is_expected (struct service_call *call, const struct reservation *before,
+    const struct reservation *after, bool whole, const uint64_t *total_minor, const uint64_t *fee_minor)
+{
+    if (total_minor == NULL && fee_minor == NULL)
+        return true;
+    struct refusal refusal = {.has_field = true,
+        .has_total_minor = call->method->number != METHOD_NUMBER_RESERVE_CANCEL,
+        .total_minor = reserve_visible_share (call, after, whole).total_minor,
+        .has_fee_minor = before != NULL,
+        .fee_minor = before != NULL ? reserve_fee_since (before, after) : 0,
+        .has_currency = true,
+        .currency = after->currency};
+    const char *message;
+    if (total_minor != NULL && *total_minor != refusal.total_minor) {
+        refusal.field = BYTES_LITERAL ("expected_total_minor");
+        message = changed_message (call, "the total is now ", refusal.total_minor, *total_minor, after->currency);
+    } else if (fee_minor != NULL && *fee_minor != refusal.fee_minor) {
+        refusal.field = BYTES_LITERAL ("expected_fee_minor");
+        message = changed_message (call, "the fee is now ", refusal.fee_minor, *fee_minor, after->currency);
+    } else {
+        return true;
+    }
+    service_refuse (call, STATUS_ABORTED, "PRICE_CHANGED", message, &refusal);
+    return false;
 }

@@ -27,4 +27,13 @@ enum reserve_bill_verdict reserve_bill_add (
 /* Total, prices and cancellation terms of all items added. The reservation has these items already. */
 void reserve_bill_put (const struct reserve_bill *bill, struct reservation *reservation);
 
+/* Writes one line for each price of the items in this shard, and returns their number: the larger of rates_count and
+ * items_count. Their amounts add up to the price of these items. */
+size_t reserve_price_lines (struct service_call *call, const struct reservation *priced, struct reserve_line *lines);
+
+/* False after refusing (PRICE_CHANGED) a call whose caller was shown another total or fee. Each may be NULL: not checked.
+ * `before` is NULL for a new reservation. `whole`: the caller has all of the reservation, not only a provider's part. */
+bool reserve_price_is_expected (struct service_call *call, const struct reservation *before,
+    const struct reservation *after, bool whole, const uint64_t *total_minor, const uint64_t *fee_minor);
+
 #endif

@@ -94,6 +94,7 @@ static enum service_row list_row (struct service_call *call, void *argument, con
             return SERVICE_ROW_SKIPPED;
         reserve_show_part (call, row, &part);
     } else {
+        reserve_show_due (call, row, true);
         reserve_parts_show (call, row);
     }
     if (request->has_stage && row->stage != request->stage)

@@ -261,8 +261,10 @@ void reserve_cancel_apply (struct service_call *call)
     reserve_split (call, &reservation, &part, &mine, &others);
     if (!PLANTED (CANCELLED_AFTER_CHECK_IN) && !reserve_may_cancel (call, &mine))
         return;
+    const uint64_t *expected_fee = request->has_expected_fee_minor ? &request->expected_fee_minor : NULL;
     if (others.items_count > 0 || others.has_parts) {
-        withdraw (call, &reservation, &mine, &others);
+        if (reserve_price_is_expected (call, &mine, &mine, true, NULL, expected_fee))
+            withdraw (call, &reservation, &mine, &others);
         return;
     }
     /* The last of several providers leaves like the others, without a fee. */
@@ -274,5 +276,6 @@ void reserve_cancel_apply (struct service_call *call)
     reservation.move_fees = reservation.fees;
     reservation.move_fees_count = reservation.has_move_fees ? reservation.fees_count : 0;
     reserve_charge_put (call, &charge, &reservation);
-    reserve_give_back (call, &reservation, RESERVE_STAGE_CANCELLED);
+    if (reserve_price_is_expected (call, &mine, &reservation, true, NULL, expected_fee))
+        reserve_give_back (call, &reservation, RESERVE_STAGE_CANCELLED);
 }

@@ -348,6 +348,50 @@ size_t reserve_terms_steps (
     return past_ms != UINT64_MAX ? insert_step (steps, count, &past_head, past_ms, 0) : count;
 }
 
+/* ---- the same as periods, for a quote */
+
+#define ALL_STEPS_MAX (RESERVE_STEPS_MAX * (1 + RESERVATION_PARTS_COUNT_MAX))
+
+_Static_assert(RESERVE_QUOTE_REPLY_CANCELLATION_COUNT_MAX == ALL_STEPS_MAX + 1, "each step ends a period");
+
+/* The fee at that time, and when it changes next. False: the customer cannot cancel then. */
+static bool period_at (
+    const struct reserve_late *steps, size_t count, uint64_t time_ms, struct reserve_cancel_period *period)
+{
+    *period = (struct reserve_cancel_period){.ends_ms = UINT64_MAX};
+    for (size_t i = 0; i < count; i++) {
+        if (steps[i].from_ms > time_ms)
+            period->ends_ms = smaller (period->ends_ms, steps[i].from_ms);
+        else if (steps[i].fee_minor == 0)
+            return false;
+        else
+            period->fee_minor += steps[i].fee_minor;
+    }
+    period->has_ends_ms = period->ends_ms != UINT64_MAX;
+    return true;
+}
+
+size_t reserve_terms_periods (
+    struct service_call *call, const struct reservation *booked, struct reserve_cancel_period **periods)
+{
+    struct reserve_step own[RESERVE_STEPS_MAX];
+    struct reserve_late *steps = service_alloc (call, ALL_STEPS_MAX * sizeof *steps);
+    size_t steps_count = reserve_terms_steps (call, booked, own), count = 0;
+    for (size_t i = 0; i < steps_count; i++)
+        steps[i] = own[i].late;
+    for (size_t i = 0; booked->has_parts && i < booked->parts_count; i++)
+        for (size_t k = 0; k < booked->parts[i].late_count; k++)
+            steps[steps_count++] = booked->parts[i].late[k];
+    *periods = service_alloc (call, (steps_count + 1) * sizeof **periods);
+    uint64_t time_ms = call->time_ms;
+    while (time_ms != UINT64_MAX && period_at (steps, steps_count, time_ms, &(*periods)[count])) {
+        struct reserve_cancel_period *period = &(*periods)[count++];
+        period->fee_minor = smaller (period->fee_minor, booked->total_minor);
+        time_ms = period->ends_ms;
+    }
+    return count;
+}
+
 /* ---- a change by the desk */
 
 /* The steps of the offers for which the caller is the desk. */

@@ -60,4 +60,8 @@ struct reserve_step {
 size_t reserve_terms_steps (
     struct service_call *call, const struct reservation *booked, struct reserve_step steps[RESERVE_STEPS_MAX]);
 
+/* What cancelling costs the customer from now on, including the parts in other shards. Returns the number of periods. */
+size_t reserve_terms_periods (
+    struct service_call *call, const struct reservation *booked, struct reserve_cancel_period **periods);
+
 #endif

@@ -3,6 +3,8 @@
 #include "node/services/stock/calendar.h"
 #include "schemas/runtime/assert.h"
 
+#define WHOLE_RATE 10000 /* hundredths of a percent */
+
 void price_list_open (struct service_call *call, const struct offer_head *head, struct price_list *list)
 {
     *list = (struct price_list){.usual_minor = head->price_minor, .bucket_s = calendar_bucket_s (head)};
@@ -42,4 +44,9 @@ uint64_t price_list_at (const struct price_list *list, uint64_t bucket)
             return price->price_minor;
     }
     return list->usual_minor;
+}
+
+uint64_t price_tax_included (uint64_t amount_minor, uint64_t tax_rate)
+{
+    return (amount_minor * tax_rate + (WHOLE_RATE + tax_rate) / 2) / (WHOLE_RATE + tax_rate);
 }

@@ -21,4 +21,8 @@ void price_list_open (struct service_call *call, const struct offer_head *head, 
 /* Of one unit in that bucket. */
 uint64_t price_list_at (const struct price_list *list, uint64_t bucket);
 
+/* The tax in an amount that includes it, rounded to the nearest minor unit. The rate is in hundredths of a percent.
+ * Precondition: the amount is at most MINOR_UNITS_MAX. */
+uint64_t price_tax_included (uint64_t amount_minor, uint64_t tax_rate);
+
 #endif

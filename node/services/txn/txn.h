@@ -67,7 +67,7 @@ struct txn_ask {
     struct bytes body;
 };
 
-/* A call of which services_prepare said that other shards have a part in it. */
+/* A call of which services_prepare said that other shards have a part in it, or a quote of such a call. */
 struct txn_call {
     const struct method *method;
     struct principal principal;

@@ -108,7 +108,7 @@ static void read_waitlist (struct service_call *call, const struct id *first_off
 static bool read_call (struct service_call *call, struct txn_prepare_request *common, struct reservation *whole,
     struct reserve_item **items, size_t *count)
 {
-    if (call->method->number == METHOD_NUMBER_RESERVE_CREATE) {
+    if (call->method->request == &reserve_create_request_type) {
         const struct reserve_create_request *request = call->request;
         *whole = (struct reservation){.reservation = request->reservation};
         common->customer = request->has_customer ? request->customer : call->principal.id;
@@ -132,7 +132,7 @@ static bool read_call (struct service_call *call, struct txn_prepare_request *co
         *count = request->items_count;
     } else {
         const struct reserve_move_request *request = call->request;
-        maitre_assert (call->method->number == METHOD_NUMBER_RESERVE_MOVE);
+        maitre_assert (call->method->request == &reserve_move_request_type);
         reservation = request->reservation;
         common->has_waive_fee = request->has_waive_fee;
         common->waive_fee = request->waive_fee;
@@ -198,7 +198,7 @@ size_t txn_asks (const struct services_config *config, struct state *state, cons
         }
         maitre_assert (count < TXN_PARTS_MAX);
         asks[count++] = (struct txn_ask){.shard = shard,
-            .method = METHOD_NUMBER_TXN_PREPARE,
+            .method = from->method->class == METHOD_READ ? METHOD_NUMBER_TXN_QUOTE : METHOD_NUMBER_TXN_PREPARE,
             .about = prepare.part,
             .body = txn_encode (arena, &txn_prepare_request_type, &prepare)};
     }

@@ -178,7 +178,7 @@ void txn_prepare_apply (struct service_call *call)
     bool waive = request->has_waive_fee && request->waive_fee;
     struct reserve_charge charge = {0};
     struct txn_prepared prepared;
-    struct txn_prepare_reply reply;
+    struct txn_prepare_reply reply = {0};
     struct reserve_basket *basket = service_zero (call, sizeof *basket);
     basket->asks = request->has_asks && request->asks;
     basket->customer = request->customer;

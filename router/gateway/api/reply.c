@@ -99,12 +99,12 @@ static void show_body (struct exchange *exchange, const struct maitre_reply *rep
         json_decref (body);
         return;
     }
+    bool created = exchange->makes && exchange->method->class != METHOD_READ; /* a quote creates nothing */
     take_next (exchange, body, link, sizeof link);
     if (exchange->csv)
         csv_answer (exchange, json_object_get (body, route->result));
     else
-        answer_json (
-            exchange, exchange->makes ? MHD_HTTP_CREATED : MHD_HTTP_OK, json_incref (body), "application/json");
+        answer_json (exchange, created ? MHD_HTTP_CREATED : MHD_HTTP_OK, json_incref (body), "application/json");
     if (tag[0] != '\0')
         answer_header (exchange, MHD_HTTP_HEADER_ETAG, "%s", tag);
     if (link[0] != '\0')

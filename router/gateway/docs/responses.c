@@ -107,12 +107,12 @@ void responses_add (json_t *operation, const struct web_route *route, json_t *sc
     bool write = strcmp (route->verb, "GET") != 0;
     unsigned on = ON_SUCCESS | (write ? ON_WRITE : ON_READ);
     json_t *responses = json_object ();
-    if (route->made != NULL)
+    bool creates = route->made != NULL && method_by_number (route->method)->class != METHOD_READ;
+    if (creates)
         json_object_set_new (
             responses, "201", response ("Created.", on | ON_CREATED, "application/json", json_incref (schema)));
     json_object_set_new (responses, "200",
-        response (
-            route->made != NULL ? "Success, if the request had an id." : "Success.", on, "application/json", schema));
+        response (creates ? "Success, if the request had an id." : "Success.", on, "application/json", schema));
     if (!write) {
         json_object_set_new (responses, "304", reference ("responses", "NotModified"));
         json_array_append_new (json_object_get (operation, "parameters"), reference ("parameters", "IfNoneMatch"));

@@ -154,6 +154,10 @@ const walk = [
   ["reserve.Release", "cmoa", async () => ({ reservation: await booked ("hold") })],
   ["reserve.Cancel", "cmoa", async () => ({ reservation: await booked () })],
   ["reserve.Move", "cmoa", async () => ({ reservation: await booked (), items: [{ offer: room, first: 2 }] })],
+  ["reserve.Quote", everybody, () => book ()],
+  ["reserve.Quote", "moa", who => book ({ customer: ids[who === "c" ? "d" : "c"] })],
+  ["reserve.QuoteMove", "cmoa", async () => ({ reservation: await booked (), items: [{ offer: room, first: 2 }] })],
+  ["reserve.QuoteCancel", "cmoa", async () => ({ reservation: await booked () })],
   ["reserve.Decide", "moa", async () => ({ reservation: await booked ("request"), decision: "approve" })],
   ["reserve.CheckIn", "moa", async () => ({ reservation: await booked () })],
   ["reserve.CheckOut", "moa", async () => {
@@ -197,6 +201,7 @@ const walk = [
   ["events.Places", "a", () => ({ principal: ids.c })],
 
   ["txn.Prepare", "", () => ({ part: beside (room), whole: random (16), attempt: 1, request_id: random (16), actor: { principal: ids.c, kind: "user", roles: 1 }, customer: ids.c, hold: true, items: [{ offer: room, first: 1 }] })],
+  ["txn.Quote", "", () => ({ part: beside (room), whole: random (16), attempt: 1, request_id: random (16), actor: { principal: ids.c, kind: "user", roles: 1 }, customer: ids.c, hold: true, items: [{ offer: room, first: 1 }] })],
   ["txn.Follow", "", () => ({ news: [{ to: beside (room), from: random (16), version: 1 }] })],
   ["txn.Settle", "", () => ({ whole: beside (room), part: random (16), attempt: 1 })],
   ["txn.Look", "", () => ({ customer: ids.c, items: [{ offer: room, first: 1 }] })],

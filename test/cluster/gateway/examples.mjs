@@ -72,11 +72,14 @@ test ("every example does what it says", async () => {
     real.set (parameter_of ("get_reservation", "id"), json.id);
     real.set (parameter_of ("ask_outcome", "request_id"), headers.get ("request-id"));
   };
+  await send ("quote_reservation");
   await book ();
   assert.equal ((await send ("ask_outcome")).json.state, "applied");
   for (const name of ["get_reservation", "prolong_reservation", "confirm_reservation", "move_reservation"])
     await send (name);
   assert.equal ((await send ("list_reservations")).json.reservations.length, 1);
+  for (const name of ["quote_move_reservation", "quote_cancel_reservation"])
+    await send (name);
   await send ("cancel_reservation");
   assert.equal ((await send ("read_events")).json.events.length, 5);
   await book ();

@@ -152,6 +152,45 @@ test ("somebody without an account books, and comes back by the link", async () 
   for (const one of [later, thief]) await one.leave ();
 });
 
+test ("a guest is charged the total that the page showed, and is told when it has changed", async () => {
+  const { page, leave } = await person ("guest"), desk = await person ("hotelier");
+  const day = (/** @type {number} */ n) => new Date (Date.now () + n * 86400000).toISOString ().slice (0, 10);
+  const choose = async (/** @type {number} */ from, /** @type {number} */ to) => {
+    await page.getByLabel ("Arrive").fill (day (from));
+    await page.getByLabel ("Leave").fill (day (to));
+  };
+  const setPrice = (/** @type {string} */ offer, /** @type {number} */ price) => desk.page.evaluate (async ([path, minor]) => {
+    const { id: _, version, updated_at: __, ...rest } = await (await fetch (path)).json ();
+    return (await fetch (path, { method: "PUT", headers: { "Content-Type": "application/json", "If-Match": `"${version}"` },
+      body: JSON.stringify ({ ...rest, price_minor: minor }) })).status;
+  }, ["/v1/offers/" + offer, price]);
+  await page.getByRole ("link", { name: /Double room/ }).click ();
+  await choose (40, 42);
+  await page.getByText ("£180.00").waitFor ();
+  await page.getByText (/^Cancelling is free until .*only the provider can cancel it\.$/).waitFor ();
+  const offer = page.url ().split ("/").pop () ?? "";
+  assert.equal (await setPrice (offer, 12000), 200);
+  await page.getByRole ("button", { name: "Book", exact: true }).click ();
+  await page.getByText (/The price has just changed/).waitFor ();
+  await page.getByText ("£240.00").waitFor ();
+  await readable (page);
+  await page.getByRole ("button", { name: "Book", exact: true }).click ();
+  await page.getByText ("£240.00 to pay").waitFor ();
+  assert.equal (await setPrice (offer, 9000), 200);
+  await page.getByRole ("button", { name: "Move it" }).click ();
+  await choose (40, 43);
+  await page.getByText ("£330.00").waitFor (); // two nights keep their price
+  await page.getByRole ("button", { name: "Move", exact: true }).click ();
+  await page.getByText ("£330.00 to pay").waitFor ();
+  const asked = page.waitForEvent ("dialog");
+  await page.getByRole ("button", { name: "Cancel the booking" }).click ({ noWaitAfter: true });
+  assert.equal ((await asked).message (), "Cancel this booking? It costs nothing.");
+  await (await asked).accept ();
+  await page.getByText ("cancelled").first ().waitFor ();
+  await desk.leave ();
+  await leave ();
+});
+
 test ("a guest books a table for three, and the restaurant sees them come", async () => {
   const guest = await person ("guest"), cook = await person ("cook");
   const day = new Date (Date.now () + 2 * 86400000).toISOString ().slice (0, 10);

@@ -9,6 +9,7 @@
 #include <unistd.h>
 
 #include <maitre_feed.h>
+#include <maitre_quote.h>
 
 #include "client/src/client.h"
 #include "test/support/client_rig.h"
@@ -54,6 +55,12 @@ static void use_nothing (struct maitre *client)
     assert_int_not_equal (maitre_reserve_release (client, NULL, NULL), MAITRE_OK);
     assert_int_not_equal (maitre_reserve_cancel (client, NULL, NULL), MAITRE_OK);
     assert_int_not_equal (maitre_reserve_move (client, NULL, NULL, 3, NULL), MAITRE_OK);
+    struct maitre_quote *quote;
+    assert_int_not_equal (maitre_quote_create (client, NULL, &quote), MAITRE_OK);
+    assert_int_not_equal (maitre_quote_move (client, NULL, NULL, 3, &quote), MAITRE_OK);
+    assert_int_not_equal (maitre_quote_cancel (client, NULL, NULL), MAITRE_OK);
+    assert_int_not_equal (maitre_quote_accept (client, quote, NULL), MAITRE_OK);
+    maitre_quote_destroy (&quote);
     assert_int_not_equal (maitre_reserve_get (client, NULL, NULL), MAITRE_OK);
     assert_int_not_equal (maitre_reserve_create_start (client, NULL, NULL, NULL, NULL, NULL), MAITRE_OK);
     assert_int_not_equal (maitre_reserve_result (NULL, NULL), MAITRE_OK);

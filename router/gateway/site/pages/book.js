@@ -1,21 +1,22 @@
 // The way from a choice to a booking, for who has logged in and for who has no account.
 import { comeAs, newGuest, write } from "../api.js";
 import { Act, go, html, useAction, useRef, useState } from "../ui.js";
+import { expected, Quoted, useQuote } from "./quote.js";
 
 /** Books one item and goes to where the booking is.
  * @param {() => void} refused */
 export function useBook (refused) {
-  const action = useAction ((options, mode, item, note, email) =>
-    write ("POST", "/v1/reservations", { mode, items: [item], ...(note && { note }), ...(email && { email }) }, options));
+  const action = useAction ((options, mode, item, note, email, shown) =>
+    write ("POST", "/v1/reservations", { mode, items: [item], ...(note && { note }), ...(email && { email }), ...shown }, options));
   const guest = useRef ("");
-  const press = async (/** @type {string} */ mode, /** @type {any} */ item, /** @type {string} */ note, email = "") => {
-    const made = await action.run (mode, item, note, email);
+  const press = async (/** @type {string} */ mode, /** @type {any} */ item, /** @type {string} */ note, email = "", shown = {}) => {
+    const made = await action.run (mode, item, note, email, shown);
     if (made) go (guest.current ? `/guests/${made.id}/${guest.current}` : "/bookings/" + made.id);
     else refused ();
   };
-  const pressAsGuest = async (/** @type {any} */ item, /** @type {string} */ note, /** @type {string} */ email) => {
+  const pressAsGuest = async (/** @type {any} */ item, /** @type {string} */ note, /** @type {string} */ email, shown = {}) => {
     comeAs (guest.current ||= newGuest ());
-    await press ("book", item, note, email);
+    await press ("book", item, note, email, shown);
     comeAs ("");
   };
   return { action, press, pressAsGuest };
@@ -24,9 +25,13 @@ export function useBook (refused) {
 /** @param {{ book: ReturnType<typeof useBook>, offer: any, session: import ("../app.js").Session, ready: boolean, item: any, note: string, back: string }} props */
 export function BookButtons ({ book, offer, session, ready, item, note, back }) {
   const [email, setEmail] = useState ("");
-  const approval = offer.policy?.approval, disabled = !ready || offer.state !== "open";
-  if (session.login) return html`<${Act} action=${book.action} disabled=${disabled} onClick=${() => book.press (approval ? "request" : "book", item, note)}>${approval ? "Ask for it" : "Book"}</${Act}>`;
-  return html`<a class="button" href="#/account" onClick=${() => sessionStorage.setItem ("back", back)}>Log in to book</a>
+  const approval = offer.policy?.approval, mode = approval ? "request" : "book";
+  // A hold has the same price, and is not refused for want of prepayment.
+  const quote = useQuote ("/v1/reservations/quote", ready ? { mode: offer.policy?.prepaid && !approval ? "hold" : mode, items: [item] } : undefined, book.action.error);
+  const disabled = !quote || offer.state !== "open", shown = expected (quote, "total");
+  const quoted = html`<${Quoted} quote=${quote} quiet=${!!book.action.error} />`;
+  if (session.login) return html`${quoted}<${Act} action=${book.action} disabled=${disabled} onClick=${() => book.press (mode, item, note, "", shown)}>${approval ? "Ask for it" : "Book"}</${Act}>`;
+  return html`${quoted}<a class="button" href="#/account" onClick=${() => sessionStorage.setItem ("back", back)}>Log in to book</a>
     ${offer.policy?.guests && !approval && html`<label>E-mail, if the link to your booking should come by mail<input type="email" maxlength="254" autocomplete="email" value=${email}
-      onInput=${(/** @type {any} */ event) => setEmail (event.target.value)} /></label><${Act} action=${book.action} class="secondary" disabled=${disabled} onClick=${() => book.pressAsGuest (item, note, email.trim ())}>Book without an account</${Act}>`}`;
+      onInput=${(/** @type {any} */ event) => setEmail (event.target.value)} /></label><${Act} action=${book.action} class="secondary" disabled=${disabled} onClick=${() => book.pressAsGuest (item, note, email.trim (), shown)}>Book without an account</${Act}>`}`;
 }

@@ -4,19 +4,31 @@ import { length, moment, money, span } from "../format.js";
 import { Act, Badge, html, Loaded, Title, Trouble, useAction, useLoad, useState } from "../ui.js";
 import { offersOf } from "./mine.js";
 import { Pay } from "./money.js";
-import { cancelling, Chooser } from "./offer.js";
+import { Chooser } from "./offer.js";
+import { expected, fetchQuote, Quoted, useQuote } from "./quote.js";
 
 /** @param {{ booking: any, offer: any, done: () => void }} props */
 function Move ({ booking, offer, done }) {
   const [item] = booking.items;
   const [chosen, setChosen] = useState ({ from: item.from, to: item.to });
-  const move = useAction ((options, items) => write ("POST", `/v1/reservations/${booking.id}/move`, { items }, options));
+  const move = useAction ((options, body) => write ("POST", `/v1/reservations/${booking.id}/move`, body, options));
   const wanted = { ...item, ...chosen }, ready = length (offer, chosen.from, chosen.to) > 0;
+  const quote = useQuote (`/v1/reservations/${booking.id}/move/quote`, ready ? { items: [wanted] } : undefined, move.error);
   return html`<section><h2>Move it</h2>
     <${Chooser} offer=${offer} from=${chosen.from} to=${chosen.to} wanted=${item.quantity ?? 1} choose=${(/** @type {string} */ from, /** @type {string} */ to) => setChosen ({ from, to })} />
     <p aria-live="polite">${ready ? span (wanted, offer) : "Choose the new time."} The old one is kept until the new one is yours.</p>
+    <${Quoted} quote=${quote} quiet=${!!move.error} />
     <${Trouble} error=${move.error} />
-    <${Act} action=${move} disabled=${!ready} onClick=${async () => { if (await move.run ([wanted])) done (); }}>Move</${Act}></section>`;
+    <${Act} action=${move} disabled=${!quote} onClick=${async () => { if (await move.run ({ items: [wanted], ...expected (quote, "total", "fee") })) done (); }}>Move</${Act}></section>`;
+}
+
+/** Cancels if the customer agrees to the quoted fee.
+ * @param {string} id @param {{ key: string }} options */
+async function cancel (id, options) {
+  const quote = await fetchQuote (`/v1/reservations/${id}/cancel/quote`);
+  if (quote.error) throw quote.error;
+  const cost = !quote.data ? "There may be a fee." : quote.data.fee_minor > 0 ? `It costs ${money (quote.data.fee_minor, quote.data.currency)}.` : "It costs nothing.";
+  return confirm ("Cancel this booking? " + cost) && write ("POST", `/v1/reservations/${id}/cancel`, expected (quote, "fee"), options);
 }
 
 /** @param {{ id: string, session?: import ("../app.js").Session }} props */
@@ -26,7 +38,7 @@ export function Booking ({ id, session }) {
     const found = await read ("/v1/reservations/" + id);
     return { ...found, offers: await offersOf (found.items.map ((/** @type {any} */ item) => item.offer)) };
   }, [id], 3000, id);
-  const act = useAction ((options, verb) => write ("POST", `/v1/reservations/${id}/${verb}`, undefined, options));
+  const act = useAction ((options, verb) => verb === "cancel" ? cancel (id, options) : write ("POST", `/v1/reservations/${id}/${verb}`, undefined, options));
   const press = async (/** @type {string} */ verb) => { if (await act.run (verb)) booking.reload (); };
   return html`<${Loaded} of=${booking} whole>${(/** @type {any} */ data) => {
     const first = data.offers[data.items[0].offer], stage = data.stage ?? data.state; // older releases know no stages
@@ -47,7 +59,8 @@ export function Booking ({ id, session }) {
           <${Act} action=${act} class="secondary outline" onClick=${() => press ("prolong")}>Keep it longer</${Act}>`}
         ${firm && data.items.length === 1 && first.bucket_kind !== "pool" && html`<button type="button" class="secondary" aria-expanded=${moving ? "true" : "false"} onClick=${() => setMoving (!moving)}>Move it</button>`}
         ${live && html`<${Act} action=${act} class="secondary outline" onClick=${() => {
-          if (confirm (`Cancel this booking? ${stage === "confirmed" ? cancelling (first) : "It costs nothing."}`)) press (stage === "confirmed" ? "cancel" : "release");
+          if (stage === "confirmed") press ("cancel");
+          else if (confirm ("Cancel this booking? It costs nothing.")) press ("release");
         }}>${stage === "waiting" ? "Leave the waiting list" : "Cancel the booking"}</${Act}>`}
       </div></article>
       ${moving && firm && html`<${Move} booking=${data} offer=${first} done=${() => { setMoving (false); booking.reload (); }} />`}

@@ -17,7 +17,7 @@ async function billsOf (id) {
   })));
   const answers = [whole, ...parts.filter (Boolean)], bills = answers.flatMap (one => one.bills ?? (one.bill.provider ? [one.bill] : []));
   const names = /** @type {any[]} */ (await Promise.all (bills.map (bill => bills.length > 1 ? read ("/v1/providers/" + bill.provider) : {})));
-  return { bills: bills.map ((bill, i) => ({ ...bill, name: names[i].name, due: Math.max (0, bill.price_minor - bill.paid_minor - bill.authorized_minor - bill.given_minor) })),
+  return { bills: bills.map ((bill, i) => ({ ...bill, name: names[i].name })),
     payments: answers.flatMap (one => one.payments) };
 }
 
@@ -30,16 +30,17 @@ export function Pay ({ id, session }) {
     return true;
   });
   return html`<${Loaded} of=${bill}>${(/** @type {any} */ { bills, payments }) => {
-    const open = bills.filter ((/** @type {any} */ one) => one.due > 0 &&
+    // Until an upgrade of the cluster is finished, bills do not say what is due: then the payment finds out.
+    const open = bills.filter ((/** @type {any} */ one) => (one.due_minor ?? one.price_minor) > 0 &&
       !payments.some ((/** @type {any} */ other) => other.provider === one.provider && (other.state === "created" || other.state === "action_required")));
-    const due = bills.reduce ((/** @type {number} */ sum, /** @type {any} */ one) => sum + one.due, 0);
+    const due = bills.reduce ((/** @type {number} */ sum, /** @type {any} */ one) => sum + (one.due_minor ?? NaN), 0);
     const press = async (/** @type {string} */ way) => {
       await pay.run (way, open.map ((/** @type {any} */ { about, provider }) => ({ about, provider })));
       bill.reload ();
     };
     if (payments.length === 0 && bills.every ((/** @type {any} */ one) => one.price_minor === 0)) return null;
     return html`<section><h2>Payment</h2>
-      <p role="status">${due > 0 ? `${money (due, bills[0].currency)} to pay` : "Nothing is left to pay"}</p>
+      <p role="status">${Number.isNaN (due) ? "The amount to pay cannot be shown while the system is being upgraded" : due > 0 ? `${money (due, bills[0].currency)} to pay` : "Nothing is left to pay"}</p>
       ${bills.map ((/** @type {any} */ one) => html`${one.name && html`<h3>${one.name}: ${money (one.price_minor, one.currency)}</h3>`}
         ${payments.filter ((/** @type {any} */ other) => other.provider === one.provider).map ((/** @type {any} */ other) => html`<p><span class=${"badge " + other.state}>${states[other.state]}</span> ${money (other.amount_minor, other.currency)} ${ways[other.way]}
           ${other.refunded_minor > 0 && ` (${money (other.refunded_minor, other.currency)} refunded)`}

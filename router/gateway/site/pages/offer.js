@@ -79,24 +79,6 @@ function Slots ({ offer, from, choose, wanted }) {
       aria-pressed=${slot === from ? "true" : "false"} onClick=${() => choose (slot, String (Number (slot) + 1))}>${slot}</button>`)}</div>`}</${Loaded}>`;
 }
 
-/** What the chosen nights or hours cost: an offer may have prices for some days.
- * @param {{ offer: any, item: any, units: number }} props */
-function Total ({ offer, item, units }) {
-  const usual = offer.price_minor * units;
-  const cost = useLoad (async () => !offer.prices || !item.from ? usual : (await read (`/v1/offers/${offer.id}/availability?from=${encodeURIComponent (item.from)}&to=${encodeURIComponent (item.to)}`)).rows
-    .reduce ((/** @type {number} */ sum, /** @type {any} */ row) => sum + (row.price_minor ?? offer.price_minor), 0), [item.from, item.to]);
-  return html`<${Loaded} of=${cost}>${(/** @type {number} */ sum) => html`<strong class="total">${money (sum * item.quantity, offer.currency)}</strong>`}</${Loaded}>`;
-}
-
-/** What may be said of cancelling before anybody books.
- * @param {any} offer */
-export function cancelling (offer) {
-  const { cancel_window_buckets: window, cancel_hour: hour, cancel_fee_minor: fee } = offer.policy ?? {};
-  const before = window ? count (window, minutesOf (offer) === 60 ? "hour" : minutesOf (offer) ? "slot" : "day") + " before" : "on the day of arrival";
-  const until = window || hour ? `Can be cancelled until ${hour ? hour + ":00, " : ""}${before}.` : "Can be cancelled.";
-  return until + (fee ? ` Cancelling costs ${money (fee, offer.currency)}.` : " Cancelling is free.");
-}
-
 /** Chooses a span of an offer; also for moving a booking.
  * @param {{ offer: any, from: string, to: string, wanted: number, choose: (from: string, to: string) => void }} props */
 export function Chooser (props) {
@@ -128,11 +110,11 @@ export function OfferPage ({ id, session }) {
         <aside>
           <label>How many<input type="number" min="1" max="99" value=${quantity} onInput=${(/** @type {any} */ event) => setQuantity (Math.max (1, Number (event.target.value) || 1))} /></label>
           <label>A word to ${data.seller.name}<textarea rows="2" maxlength="1000" value=${note} onInput=${(/** @type {any} */ event) => setNote (event.target.value)}></textarea></label>
-          <p aria-live="polite">${ready ? html`${span (item, data)}<br/><${Total} offer=${data} item=${item} units=${units} />` : "Choose a time first."}</p>
+          <p aria-live="polite">${ready ? span (item, data) : "Choose a time first."}</p>
           <${Trouble} error=${book.action.error}>${instead && html`<br/>Free from ${date (instead, undefined, data.zone)}.`}</${Trouble}>
           ${refusal?.reason === "SOLD_OUT" && html`<${Act} action=${book.action} class="secondary" onClick=${() => book.press ("waitlist", item, note)}>Wait for it</${Act}>`}
           <${BookButtons} book=${book} offer=${data} session=${session} ready=${ready} item=${item} note=${note} back=${"/offers/" + id} />
-          <p><small>${data.policy?.approval && `${data.seller.name} answers each request. `}${data.policy?.least_buckets > 1 && `At least ${count (data.policy.least_buckets, minutesOf (data) === 60 ? "hour" : minutesOf (data) ? "slot" : "night")}. `}${cancelling (data)}</small></p>
+          <p><small>${data.policy?.approval && `${data.seller.name} answers each request. `}${data.policy?.least_buckets > 1 && `At least ${count (data.policy.least_buckets, minutesOf (data) === 60 ? "hour" : minutesOf (data) ? "slot" : "night")}. `}</small></p>
         </aside>
       </div>`;
   }}</${Loaded}>`;
