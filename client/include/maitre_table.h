@@ -29,6 +29,9 @@ struct maitre_table_wish {
     /* Out, if no table is free at at_ms: times within three hours that have a free table, in ascending order. */
     uint64_t others_ms[MAITRE_TABLE_OTHERS];
     size_t others_count;
+
+    /* The contact of the booking. NULL: none, or for the caller's own booking what their profile has. */
+    const char *name, *telephone, *email;
 };
 
 /* Books the table. Returns FAILED_PRECONDITION with the reason SOLD_OUT or SHUT if no table is free or the

@@ -61,6 +61,20 @@ static enum maitre_status find (struct maitre *client, struct maitre_table_wish 
     return status;
 }
 
+/* A program that was built before the wish had a contact passes a shorter struct. */
+static void add_contact (const struct maitre_table_wish *wanted, struct reserve_create_request *request)
+{
+    if (wanted->size < offsetof (struct maitre_table_wish, email) + sizeof wanted->email)
+        return;
+    request->has_contact = wanted->name != NULL || wanted->telephone != NULL || wanted->email != NULL;
+    request->contact = (struct contact){.has_name = wanted->name != NULL,
+        .name = bytes_text (wanted->name != NULL ? wanted->name : ""),
+        .has_telephone = wanted->telephone != NULL,
+        .telephone = bytes_text (wanted->telephone != NULL ? wanted->telephone : ""),
+        .has_email = wanted->email != NULL,
+        .email = bytes_text (wanted->email != NULL ? wanted->email : "")};
+}
+
 static enum maitre_status take (struct maitre *client, struct maitre_table_wish *wanted, struct reserve_item *item)
 {
     struct maitre_reply *reply = NULL;
@@ -72,6 +86,7 @@ static enum maitre_status take (struct maitre *client, struct maitre_table_wish 
         .customer = client_id_in (&wanted->customer),
         .has_note = wanted->note.len > 0,
         .note = bytes_of (wanted->note.data, wanted->note.len)};
+    add_contact (wanted, &request);
     uint64_t slot_ms;
     enum maitre_status status = read_slot_ms (client, &item->offer, &slot_ms);
     if (status == MAITRE_OK)
@@ -124,7 +139,8 @@ static enum maitre_status book (struct maitre *client, struct maitre_table_wish 
 
 enum maitre_status maitre_table (struct maitre *client, struct maitre_table_wish *wanted)
 {
-    if (wanted == NULL || wanted->size < sizeof *wanted || wanted->people == 0 || wanted->minutes > MINUTES_MAX)
+    if (wanted == NULL || wanted->size < offsetof (struct maitre_table_wish, name) || wanted->people == 0 ||
+        wanted->minutes > MINUTES_MAX)
         return client_refuse (client, MAITRE_INVALID_ARGUMENT, "wanted",
             "what is wanted needs its size, people, and at most %d minutes", MINUTES_MAX);
     wanted->others_count = 0;

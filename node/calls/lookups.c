@@ -5,6 +5,8 @@
  *   message.Start, AddPeople      the same; otherwise that person would read the messages
  *   auth.CreateApiKey             the id names nothing else; otherwise the key would act as that user or provider
  *   reserve.Create, order.Place   the customer that a desk names is not a provider or an offer
+ *                                 a user's own booking gets their profile as contact_defaults: the log entry then has
+ *                                 it, and replicas need no other shard
  */
 #include <stdlib.h>
 #include <string.h>
@@ -16,10 +18,12 @@
 #include "schemas/generated/message.h"
 #include "schemas/generated/order.h"
 #include "schemas/generated/pay.h"
+#include "schemas/generated/person.h"
 #include "schemas/generated/reserve.h"
 #include "schemas/runtime/placement_hash.h"
 
 #define QUESTION_BYTES_MAX 128
+#define FIELD_KEY_BYTES_MAX 4
 #define QUESTIONS_MAX ADD_MEMBERS_REQUEST_MEMBERS_COUNT_MAX
 #define CUSTOMER_WAIT_MS_MAX 500 /* then the booking goes ahead: it must not depend on the customer's shard */
 
@@ -27,7 +31,7 @@ _Static_assert(FIND_USER_REQUEST_ENCODED_MAX <= QUESTION_BYTES_MAX, "a login fit
 _Static_assert(START_CONVERSATION_REQUEST_PEOPLE_COUNT_MAX <= QUESTIONS_MAX, "a question for each person");
 _Static_assert(ADD_PEOPLE_REQUEST_PEOPLE_COUNT_MAX <= QUESTIONS_MAX, "a question for each person");
 
-enum check { CHECK_LOGINS, CHECK_KEY, CHECK_CUSTOMER };
+enum check { CHECK_LOGINS, CHECK_KEY, CHECK_CUSTOMER, CHECK_PROFILE };
 
 struct question {
     uint32_t method, hash;
@@ -43,6 +47,8 @@ struct lookup {
     bool waiting;
     size_t asked, count;
     struct question questions[QUESTIONS_MAX];
+    size_t profile_len; /* of the answer to CHECK_PROFILE; 0: none came */
+    uint8_t profile[GET_CONTACT_REPLY_ENCODED_MAX];
     size_t len;
     uint8_t body[]; /* of the write */
 };
@@ -76,17 +82,23 @@ static void add_key (struct lookup *lookup, struct id key)
     add_question (lookup, METHOD_NUMBER_PAY_GET, hash, &(struct pay_get_request){.payment = key});
 }
 
-static void add_customer (struct lookup *lookup, const struct call *call, struct id customer)
+/* Only the user's own booking gets their profile: otherwise a desk could read any profile by booking for its user. */
+static void add_customer (struct lookup *lookup, const struct call *call, struct id customer, uint64_t rules)
 {
-    lookup->check = CHECK_CUSTOMER;
-    if (!id_equal (&customer, &call->principal.id))
+    bool own = id_equal (&customer, &call->principal.id);
+    lookup->check = own ? CHECK_PROFILE : CHECK_CUSTOMER;
+    if (!own)
         add_question (
             lookup, METHOD_NUMBER_CATALOG_GET, id_hash (&customer), &(struct catalog_get_request){.id = customer});
+    else if (call->principal.kind == PRINCIPAL_KIND_USER && rules >= RULES_3)
+        add_question (lookup, METHOD_NUMBER_AUTH_GET_CONTACT, id_hash (&customer),
+            &(struct get_contact_request){.user = customer});
 }
 
 /* A request that is malformed gets no questions: its shard refuses it. */
-static void add_questions (struct lookup *lookup, const struct call *call, struct bytes body, struct arena *arena)
+static void add_questions (struct lookup *lookup, const struct call *call, struct bytes body, struct core *core)
 {
+    struct arena *arena = &core->arena;
     union {
         struct create_api_key_request key;
         struct add_members_request members;
@@ -115,13 +127,16 @@ static void add_questions (struct lookup *lookup, const struct call *call, struc
             add_login (lookup, request.people.people[i].has_login, request.people.people[i].login);
         break;
     case METHOD_NUMBER_RESERVE_CREATE:
-    case METHOD_NUMBER_RESERVE_QUOTE:
-        if (request.reservation.has_customer)
-            add_customer (lookup, call, request.reservation.customer);
+        add_customer (lookup, call,
+            request.reservation.has_customer ? request.reservation.customer : call->principal.id, core->rules);
+        break;
+    case METHOD_NUMBER_RESERVE_QUOTE: /* needs no profile */
+        if (request.reservation.has_customer && !id_equal (&request.reservation.customer, &call->principal.id))
+            add_customer (lookup, call, request.reservation.customer, core->rules);
         break;
     case METHOD_NUMBER_ORDER_PLACE:
-        if (request.order.has_customer)
-            add_customer (lookup, call, request.order.customer);
+        add_customer (
+            lookup, call, request.order.has_customer ? request.order.customer : call->principal.id, core->rules);
         break;
     default:
         break;
@@ -165,7 +180,7 @@ bool lookups_start (struct calls *calls, struct call *call, struct bytes body, u
         return true;
     }
     *lookup = (struct lookup){.next = calls->lookups, .call = call_token (calls, call), .hops = hops, .len = body.len};
-    add_questions (lookup, call, body, &calls->core->arena);
+    add_questions (lookup, call, body, calls->core);
     if (lookup->count == 0) {
         free (lookup);
         return false;
@@ -187,7 +202,11 @@ static void answered (void *asker, struct call *own, const struct route_answer *
     calls->lookups_due = true;
     struct call *call = call_find (calls, lookup->call);
     bool exists = answer->status == STATUS_OK;
-    if (call == NULL || (lookup->check == CHECK_CUSTOMER && !exists))
+    if (lookup->check == CHECK_PROFILE && exists && answer->body.len <= sizeof lookup->profile) {
+        memcpy (lookup->profile, answer->body.data, answer->body.len);
+        lookup->profile_len = answer->body.len;
+    }
+    if (call == NULL || lookup->check == CHECK_PROFILE || (lookup->check == CHECK_CUSTOMER && !exists))
         return;
     if (!exists && answer->status != STATUS_NOT_FOUND) /* without the hint at a leader, which is another shard's */
         call_refuse (calls, call, answer->status, answer->reason, answer->message, CALL_RETRY_MS);
@@ -202,6 +221,46 @@ static void answered (void *asker, struct call *own, const struct route_answer *
             "the customer has the id of a provider or an offer; name a person, or leave the field out", 0);
 }
 
+/* The write with the profile as its contact_defaults, on the heap. NULL: there is nothing to add, or no memory. */
+static uint8_t *add_profile (struct arena *arena, const struct call *call, const struct lookup *lookup, size_t *len)
+{
+    union {
+        struct reserve_create_request reservation;
+        struct order_place_request order;
+    } request;
+    struct get_contact_reply reply;
+    const struct contact *contact = &reply.contact;
+    const struct codec_type *type = call->method->request;
+    arena_reset (arena);
+    if (lookup->profile_len == 0 ||
+        codec_decode (&get_contact_reply_type, bytes_of (lookup->profile, lookup->profile_len), CODEC_LENIENT, arena,
+            &reply, NULL) != STATUS_OK ||
+        !(contact->has_name || contact->has_telephone || contact->has_email || contact->has_language) ||
+        codec_decode (type, bytes_of (lookup->body, lookup->len), CODEC_LENIENT, arena, &request, NULL) != STATUS_OK)
+        return NULL;
+    if (call->method->number == METHOD_NUMBER_RESERVE_CREATE) {
+        request.reservation.has_contact_defaults = true;
+        request.reservation.contact_defaults = *contact;
+    } else {
+        request.order.has_contact_defaults = true;
+        request.order.contact_defaults = *contact;
+    }
+    size_t size = lookup->len + GET_CONTACT_REPLY_ENCODED_MAX + FIELD_KEY_BYTES_MAX;
+    uint8_t *body = malloc (size);
+    if (body != NULL && codec_encode (type, &request, body, size, len) == STATUS_OK)
+        return body;
+    free (body);
+    return NULL;
+}
+
+static void route_write (struct calls *calls, struct call *call, const struct lookup *lookup)
+{
+    size_t len = 0;
+    uint8_t *body = add_profile (&calls->core->arena, call, lookup, &len);
+    call_route (calls, call, body != NULL ? bytes_of (body, len) : bytes_of (lookup->body, lookup->len), lookup->hops);
+    free (body);
+}
+
 /* Asks the next question, or routes the write. True when the lookup is over. */
 static bool step (struct calls *calls, struct lookup *lookup)
 {
@@ -209,7 +268,7 @@ static bool step (struct calls *calls, struct lookup *lookup)
     if (call == NULL)
         return true;
     if (lookup->asked == lookup->count) {
-        call_route (calls, call, bytes_of (lookup->body, lookup->len), lookup->hops);
+        route_write (calls, call, lookup);
         return true;
     }
     const struct question *question = &lookup->questions[lookup->asked++];
@@ -222,6 +281,10 @@ static bool step (struct calls *calls, struct lookup *lookup)
     own->deadline_ms = call->deadline_ms;
     if (lookup->check == CHECK_CUSTOMER && own->deadline_ms > calls->core->now_ms + CUSTOMER_WAIT_MS_MAX)
         own->deadline_ms = calls->core->now_ms + CUSTOMER_WAIT_MS_MAX;
+    if (lookup->check == CHECK_PROFILE) { /* the write keeps at least half of its time */
+        uint64_t wait_ms = call_remaining_ms (calls->core, call) / 2;
+        own->deadline_ms = calls->core->now_ms + (wait_ms < CUSTOMER_WAIT_MS_MAX ? wait_ms : CUSTOMER_WAIT_MS_MAX);
+    }
     own->shard = placement_shard (question->hash, calls->core->config.shards);
     lookup->waiting = true;
     call_route (calls, own, bytes_of (question->body, question->len), 0);

@@ -31,6 +31,8 @@ static const struct id *find_booking (const struct method *method, const void *r
         return &((const struct reserve_confirm_request *) request)->reservation;
     case METHOD_NUMBER_RESERVE_PROLONG:
         return &((const struct reserve_prolong_request *) request)->reservation;
+    case METHOD_NUMBER_RESERVE_UPDATE:
+        return &((const struct reserve_update_request *) request)->reservation;
     case METHOD_NUMBER_RESERVE_RELEASE:
         return &((const struct reserve_release_request *) request)->reservation;
     case METHOD_NUMBER_RESERVE_CANCEL:

@@ -64,6 +64,8 @@
  *   - logging out of a session that is not the user's ends no tokens (auth_sessions.c)
  *   - guests without an account write no messages; a removed courier loses the orders that they claimed (base/rights.c)
  *   - erasing a person removes the postcodes of their orders (person_erase.c)
+ *   - reservations and orders have a contact, and e-mail addresses are trimmed and checked (contact/contact.h)
+ *   - they are made anonymous after the provider's contact_days (contact_retention.h); metadata (contact_metadata.h)
  *   - avail.Search and avail.FindTable; offers and availability rows are read with their currency's decimals (avail/avail.h)
  *   - a webhook that is added again gets a new secret (hook.serial); providers set a limit on mail (provider.mails_per_day)
  *   - a put keeps the fields of an offer or provider that it does not name; patches change single fields (catalog_update.c)

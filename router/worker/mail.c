@@ -59,7 +59,7 @@ void mail_hear (struct heard *heard)
                                                                        : MAIL_NONE;
     const uint8_t data[] = {
         (uint8_t) news, (uint8_t) (which >> 24), (uint8_t) (which >> 16), (uint8_t) (which >> 8), (uint8_t) which};
-    if (news == MAIL_NONE || maitre_id_is_zero (&event->customer))
+    if (news == MAIL_NONE || event->details_only || maitre_id_is_zero (&event->customer))
         return;
     for (size_t i = 0; i < event->providers_count; i++) {
         /* A move names those that it took the booking from, too; one that lives here keeps the task. */
@@ -90,13 +90,19 @@ struct reader {
     char to[255], language[36]; /* empty: he has none, or does not say */
 };
 
-/* The address that he gave with the booking, or else in his profile. False: the cluster did not answer. */
-static bool find_reader (struct run *run, const struct maitre_id *customer, const char *given, struct reader *reader)
+/* The address and language of the contact, or else of the profile. `given` is the address of a booking without a contact.
+ * False: the cluster did not answer. */
+static bool find_reader (struct run *run, const struct maitre_id *customer, const struct maitred_contact *contact,
+    const char *given, struct reader *reader)
 {
     struct maitred_get_user_request who = {.user = *customer};
     struct maitred_get_user_reply *user = NULL;
     struct maitred_get_profile_reply *found = NULL;
     *reader = (struct reader){.has_account = true};
+    if (contact != NULL && contact->email != NULL)
+        given = contact->email;
+    if (contact != NULL && contact->language != NULL)
+        snprintf (reader->language, sizeof reader->language, "%s", contact->language);
     if (given != NULL && mail_is_address (given))
         snprintf (reader->to, sizeof reader->to, "%s", given);
     if (maitred_auth_get_user (run->client, &who, NULL, &user) != MAITRE_OK) {
@@ -107,7 +113,7 @@ static bool find_reader (struct run *run, const struct maitre_id *customer, cons
     bool good = maitred_auth_get_profile (run->client, &request, NULL, &found) == MAITRE_OK;
     if (good && reader->to[0] == '\0' && found->profile.email != NULL && mail_is_address (found->profile.email))
         snprintf (reader->to, sizeof reader->to, "%s", found->profile.email);
-    if (good && found->profile.language != NULL)
+    if (good && reader->language[0] == '\0' && found->profile.language != NULL)
         snprintf (reader->language, sizeof reader->language, "%s", found->profile.language);
     free (found);
     free (user);
@@ -135,7 +141,7 @@ static bool find_names (struct run *run, struct mail_about *about)
 
 #define LINK_SIZE 1024
 
-/* A guest without an account gets a link that opens this booking. The desk's guests on the telephone have none: others may have their name. */
+/* A guest without an account gets a link that opens this booking. The desk's guests on the telephone have none. */
 static bool find_link (struct run *run, const struct reader *reader, struct mail_about *about, char link[LINK_SIZE])
 {
     const char *site = run->worker->options.site;
@@ -213,7 +219,7 @@ static enum task_end tell_reservation (struct run *run, const struct maitred_tas
         about.news = MAIL_BOOKED;
     /* A part of a booking over several shards: the whole is told of there. */
     if (maitre_id_is_zero (&reservation->whole) && reservation->items_count > 0) {
-        if (!find_reader (run, &reservation->customer, reservation->email, &reader) ||
+        if (!find_reader (run, &reservation->customer, reservation->contact, reservation->email, &reader) ||
             (reader.to[0] != '\0' && !find_names (run, &about)))
             end = fail (run);
         else if (reader.to[0] != '\0')
@@ -238,7 +244,7 @@ static enum task_end tell_order (struct run *run, const struct maitred_task *tas
     about.order = &found->order;
     about.news = mail_order_news (about.order, version);
     if (about.news != MAIL_NONE) {
-        if (!find_reader (run, &about.order->customer, NULL, &reader) ||
+        if (!find_reader (run, &about.order->customer, about.order->contact, NULL, &reader) ||
             (reader.to[0] != '\0' && !find_provider (run, &about.order->provider, &about)))
             end = fail (run);
         else if (reader.to[0] != '\0')
@@ -249,15 +255,25 @@ static enum task_end tell_order (struct run *run, const struct maitred_task *tas
     return end;
 }
 
-/* The address that came with the booking. False: the cluster did not answer. */
+/* By the contact of the booking or order. False: the cluster did not answer. */
 static bool find_payer (struct run *run, const struct maitred_payment *payment, struct reader *reader)
 {
-    struct maitred_reserve_get_request request = {.reservation = payment->about};
-    struct maitred_reserve_get_reply *found = NULL;
-    bool good = payment->kind != MAITRED_BILL_KIND_RESERVATION ||
-                maitred_reserve_get (run->client, &request, NULL, &found) == MAITRE_OK;
-    good = good && find_reader (run, &payment->customer, found != NULL ? found->reservation.email : NULL, reader);
-    free (found);
+    struct maitred_reserve_get_reply *booked = NULL;
+    struct maitred_order_get_reply *ordered = NULL;
+    bool good;
+    if (payment->kind == MAITRED_BILL_KIND_RESERVATION) {
+        struct maitred_reserve_get_request request = {.reservation = payment->about};
+        good = maitred_reserve_get (run->client, &request, NULL, &booked) == MAITRE_OK &&
+               find_reader (run, &payment->customer, booked->reservation.contact, booked->reservation.email, reader);
+    } else if (payment->kind == MAITRED_BILL_KIND_ORDER) {
+        struct maitred_order_get_request request = {.order = payment->about};
+        good = maitred_order_get (run->client, &request, NULL, &ordered) == MAITRE_OK &&
+               find_reader (run, &payment->customer, ordered->order.contact, NULL, reader);
+    } else {
+        good = find_reader (run, &payment->customer, NULL, NULL, reader);
+    }
+    free (booked);
+    free (ordered);
     return good;
 }
 

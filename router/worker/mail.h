@@ -84,6 +84,7 @@ enum mail_word {
     MAIL_WORD_NUMBER,
     MAIL_WORD_TOTAL,
     MAIL_WORD_REFERENCE,
+    MAIL_WORD_NAME,
     MAIL_WORD_KEPT_UNTIL, /* @ is the time */
     MAIL_WORD_READY_AT,   /* before a colon and the time */
     MAIL_WORD_WITH_YOU_AT,

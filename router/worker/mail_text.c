@@ -234,10 +234,26 @@ static void put_receipt (struct text *text, const struct mail_about *about)
                 maitre_money_format (receipt->taxes[i].tax_minor, receipt->currency, money));
 }
 
+/* Anybody can book for any address, so the name gets one line and cannot pose as the provider's text. */
+static void put_name (struct text *text, const struct mail_about *about)
+{
+    const struct maitred_contact *contact = about->order != NULL         ? about->order->contact
+                                            : about->reservation != NULL ? about->reservation->contact
+                                                                         : NULL;
+    const char *name = about->receipt != NULL ? about->receipt->customer_name : contact != NULL ? contact->name : NULL;
+    if (name == NULL || name[0] == '\0')
+        return;
+    put (text, "%s: ", word (text, MAIL_WORD_NAME));
+    for (; *name != '\0'; name++)
+        put (text, "%c", (unsigned char) *name < ' ' ? ' ' : *name);
+    put (text, "\r\n\r\n");
+}
+
 static void put_body (struct text *text, const struct mail_about *about)
 {
     const struct maitred_provider *provider = about->provider->provider;
     put (text, "%s: %s\r\n\r\n", provider->name, word (text, subject_of (about->news)));
+    put_name (text, about);
     if (about->receipt != NULL) {
         put_receipt (text, about);
         return;
@@ -286,11 +302,15 @@ static enum mail_news news_at (const struct maitred_order *order, size_t at)
 
 enum mail_news mail_order_news (const struct maitred_order *order, uint64_t version)
 {
-    if (version == 0 || version > order->history_count)
+    size_t at = 0;
+    while (
+        at < order->history_count && (order->history[at].has_version ? order->history[at].version : at + 1) != version)
+        at++;
+    if (at == order->history_count)
         return MAIL_NONE;
-    enum mail_news news = news_at (order, version - 1);
+    enum mail_news news = news_at (order, at);
     bool waits = news == MAIL_ORDER || news == MAIL_ACCEPTED || news == MAIL_READY || news == MAIL_ON_ITS_WAY;
-    for (size_t i = version; waits && i < order->history_count; i++) {
+    for (size_t i = at + 1; waits && i < order->history_count; i++) {
         enum maitre_order_state state = order->history[i].state;
         if (news_at (order, i) != MAIL_NONE || state == MAITRE_ORDER_COLLECTED || state == MAITRE_ORDER_DELIVERED ||
             state == MAITRE_ORDER_CANCELLED)

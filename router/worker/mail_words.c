@@ -27,6 +27,7 @@ static const char *const english[MAIL_WORDS] = {[MAIL_WORD_BOOKED] = "your booki
     [MAIL_WORD_NUMBER] = "number",
     [MAIL_WORD_TOTAL] = "Total",
     [MAIL_WORD_REFERENCE] = "Reference",
+    [MAIL_WORD_NAME] = "Name",
     [MAIL_WORD_KEPT_UNTIL] = "We are holding it until @. Please confirm by then, or it goes to the next guest.",
     [MAIL_WORD_READY_AT] = "Ready at",
     [MAIL_WORD_WITH_YOU_AT] = "Expected delivery",
@@ -77,6 +78,7 @@ static const char *const german[MAIL_WORDS] = {[MAIL_WORD_BOOKED] = "Ihre Buchun
     [MAIL_WORD_NUMBER] = "Nummer",
     [MAIL_WORD_TOTAL] = "Gesamt",
     [MAIL_WORD_REFERENCE] = "Buchungsnummer",
+    [MAIL_WORD_NAME] = "Name",
     [MAIL_WORD_KEPT_UNTIL] =
         "Der Platz ist bis @ für Sie reserviert. Bitte bestätigen Sie bis dahin, sonst geht er an den nächsten Gast.",
     [MAIL_WORD_READY_AT] = "Abholbereit",
@@ -129,6 +131,7 @@ static const char *const french[MAIL_WORDS] = {[MAIL_WORD_BOOKED] = "votre rése
     [MAIL_WORD_NUMBER] = "numéro",
     [MAIL_WORD_TOTAL] = "Total",
     [MAIL_WORD_REFERENCE] = "Référence",
+    [MAIL_WORD_NAME] = "Nom",
     [MAIL_WORD_KEPT_UNTIL] = ("Cette place vous est réservée jusqu’au @. Merci de confirmer d’ici là, sinon elle sera "
                               "proposée au client suivant."),
     [MAIL_WORD_READY_AT] = "Prête",
@@ -181,6 +184,7 @@ static const char *const spanish[MAIL_WORDS] = {[MAIL_WORD_BOOKED] = "su reserva
     [MAIL_WORD_NUMBER] = "número",
     [MAIL_WORD_TOTAL] = "Total",
     [MAIL_WORD_REFERENCE] = "Referencia",
+    [MAIL_WORD_NAME] = "Nombre",
     [MAIL_WORD_KEPT_UNTIL] =
         "Le reservamos la plaza hasta el @. Confírmela antes de esa hora o pasará al siguiente cliente.",
     [MAIL_WORD_READY_AT] = "Listo",

@@ -61,6 +61,8 @@ const char *web_form (const struct model *model, const struct rule *map, const s
         return "WEB_TOKEN";
     if (is_called (model, member, "time-zone"))
         return "WEB_ZONE";
+    if (is_called (model, member, "metadata-entry"))
+        return "WEB_METADATA";
     if (web_set (model, member) != NULL)
         return "WEB_SET";
     if (bucket && begins_span (map, name))

@@ -4,6 +4,7 @@
 
 #include "schemas/runtime/codec.h"
 #include "schemas/generated/address.h"
+#include "schemas/generated/common.h"
 
 #define SLOT_MINUTES_MAX UINT64_C (30)
 #define WEEKDAY_SET_MAX UINT64_C (127)
@@ -140,8 +141,10 @@ struct provider {
     uint64_t members; /* the number of members (stored records only); absent: the provider predates memberships */
     bool has_mails_per_day;
     uint64_t mails_per_day; /* the daily limit per address; absent: 10 for guests without an account, 50 for users */
+    bool has_contact_days;
+    uint64_t contact_days; /* bookings and orders are made anonymous this many days after they end; absent: never */
 };
-#define PROVIDER_ENCODED_MAX 7517
+#define PROVIDER_ENCODED_MAX 7522
 #define PROVIDER_ARENA_MAX (UINT64_C (0) \
     + 1 * TIME_ZONE_ARENA_MAX \
     + 1 * OPENING_ARENA_MAX \
@@ -259,16 +262,21 @@ struct offer {
     uint64_t slot_minutes; /* the length of a slot; absent: slots are numbers, not times */
     bool has_people;
     uint64_t people; /* how many people one unit (such as a table) holds; absent: not checked */
+    bool has_metadata;
+    struct metadata_entry *metadata; /* 0..20; the provider's own keys and values. Only in replies to its owner and staff */
+    size_t metadata_count;
     bool has_decimals;
     uint64_t decimals; /* the currency's number of decimals (in replies only) */
 };
 #define OFFER_PRICES_COUNT_MAX 64
 #define OFFER_OPTIONS_COUNT_MAX 12
-#define OFFER_ENCODED_MAX 44745
+#define OFFER_METADATA_COUNT_MAX 20
+#define OFFER_ENCODED_MAX 55708
 #define OFFER_ARENA_MAX (UINT64_C (0) \
     + 64 * sizeof (struct offer_price) + ARENA_ALIGNMENT \
     + 12 * sizeof (struct offer_option) + ARENA_ALIGNMENT \
-    + 12 * OFFER_OPTION_ARENA_MAX)
+    + 12 * OFFER_OPTION_ARENA_MAX \
+    + 20 * sizeof (struct metadata_entry) + ARENA_ALIGNMENT)
 extern const struct codec_type offer_type;
 
 struct put_provider_request {
@@ -295,12 +303,14 @@ struct put_provider_request {
     struct bytes tax_number; /* absent: unchanged */
     bool has_mails_per_day;
     uint64_t mails_per_day; /* the daily limit of mails to one address; absent: unchanged */
+    bool has_contact_days;
+    uint64_t contact_days; /* make bookings and orders anonymous this many days after they end; 0: never; absent: unchanged */
     bool has_clear;
     struct bytes *clear; /* 1..64; the fields to remove before the others are applied */
     size_t clear_count;
 };
 #define PUT_PROVIDER_REQUEST_CLEAR_COUNT_MAX 64
-#define PUT_PROVIDER_REQUEST_ENCODED_MAX 12749
+#define PUT_PROVIDER_REQUEST_ENCODED_MAX 12754
 #define PUT_PROVIDER_REQUEST_ARENA_MAX (UINT64_C (0) \
     + 1 * TIME_ZONE_ARENA_MAX \
     + 1 * OPENING_ARENA_MAX \
@@ -352,18 +362,23 @@ struct put_offer_request {
     uint64_t slot_minutes; /* default: unchanged, if the bucket kind is unchanged */
     bool has_people;
     uint64_t people; /* how many people one unit holds */
+    bool has_metadata;
+    struct metadata_entry *metadata; /* 0..20; replaces the provider's own keys and values; absent: unchanged */
+    size_t metadata_count;
     bool has_clear;
     struct bytes *clear; /* 1..64; the fields to remove before the others are applied */
     size_t clear_count;
 };
 #define PUT_OFFER_REQUEST_PRICES_COUNT_MAX 64
 #define PUT_OFFER_REQUEST_OPTIONS_COUNT_MAX 12
+#define PUT_OFFER_REQUEST_METADATA_COUNT_MAX 20
 #define PUT_OFFER_REQUEST_CLEAR_COUNT_MAX 64
-#define PUT_OFFER_REQUEST_ENCODED_MAX 49984
+#define PUT_OFFER_REQUEST_ENCODED_MAX 60947
 #define PUT_OFFER_REQUEST_ARENA_MAX (UINT64_C (0) \
     + 64 * sizeof (struct offer_price) + ARENA_ALIGNMENT \
     + 12 * sizeof (struct offer_option) + ARENA_ALIGNMENT \
     + 12 * OFFER_OPTION_ARENA_MAX \
+    + 20 * sizeof (struct metadata_entry) + ARENA_ALIGNMENT \
     + 64 * sizeof (struct bytes) + ARENA_ALIGNMENT)
 extern const struct codec_type put_offer_request_type;
 
@@ -410,12 +425,14 @@ struct patch_provider_request {
     struct bytes tax_number;
     bool has_mails_per_day;
     uint64_t mails_per_day; /* the daily limit of mails to one address */
+    bool has_contact_days;
+    uint64_t contact_days; /* make bookings and orders anonymous this many days after they end; 0: never */
     bool has_clear;
     struct bytes *clear; /* 1..64; the fields to remove before the others are applied */
     size_t clear_count;
 };
 #define PATCH_PROVIDER_REQUEST_CLEAR_COUNT_MAX 64
-#define PATCH_PROVIDER_REQUEST_ENCODED_MAX 12749
+#define PATCH_PROVIDER_REQUEST_ENCODED_MAX 12754
 #define PATCH_PROVIDER_REQUEST_ARENA_MAX (UINT64_C (0) \
     + 1 * TIME_ZONE_ARENA_MAX \
     + 1 * OPENING_ARENA_MAX \
@@ -466,18 +483,23 @@ struct patch_offer_request {
     uint64_t slot_minutes;
     bool has_people;
     uint64_t people; /* how many people one unit holds */
+    bool has_metadata;
+    struct metadata_entry *metadata; /* 0..20; the keys to change; an empty value removes one */
+    size_t metadata_count;
     bool has_clear;
     struct bytes *clear; /* 1..64; the fields to remove before the others are applied */
     size_t clear_count;
 };
 #define PATCH_OFFER_REQUEST_PRICES_COUNT_MAX 64
 #define PATCH_OFFER_REQUEST_OPTIONS_COUNT_MAX 12
+#define PATCH_OFFER_REQUEST_METADATA_COUNT_MAX 20
 #define PATCH_OFFER_REQUEST_CLEAR_COUNT_MAX 64
-#define PATCH_OFFER_REQUEST_ENCODED_MAX 49984
+#define PATCH_OFFER_REQUEST_ENCODED_MAX 60947
 #define PATCH_OFFER_REQUEST_ARENA_MAX (UINT64_C (0) \
     + 64 * sizeof (struct offer_price) + ARENA_ALIGNMENT \
     + 12 * sizeof (struct offer_option) + ARENA_ALIGNMENT \
     + 12 * OFFER_OPTION_ARENA_MAX \
+    + 20 * sizeof (struct metadata_entry) + ARENA_ALIGNMENT \
     + 64 * sizeof (struct bytes) + ARENA_ALIGNMENT)
 extern const struct codec_type patch_offer_request_type;
 
@@ -516,7 +538,7 @@ struct catalog_get_reply {
     bool has_offer;
     struct offer offer;
 };
-#define CATALOG_GET_REPLY_ENCODED_MAX 52265
+#define CATALOG_GET_REPLY_ENCODED_MAX 63233
 #define CATALOG_GET_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1 * PROVIDER_ARENA_MAX \
     + 1 * OFFER_ARENA_MAX)
@@ -565,7 +587,7 @@ struct catalog_list_reply {
 };
 #define CATALOG_LIST_REPLY_PROVIDERS_COUNT_MAX 1000
 #define CATALOG_LIST_REPLY_OFFERS_COUNT_MAX 1000
-#define CATALOG_LIST_REPLY_ENCODED_MAX 52262681
+#define CATALOG_LIST_REPLY_ENCODED_MAX 63230681
 #define CATALOG_LIST_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1000 * sizeof (struct provider) + ARENA_ALIGNMENT \
     + 1000 * PROVIDER_ARENA_MAX \

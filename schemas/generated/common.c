@@ -1,6 +1,60 @@
 /* Made by maitred_codegen from schemas/common.cddl. Do not edit: change that file, build codegen_run. */
 #include "schemas/generated/common.h"
 
+static const struct codec_field contact_fields[] = {
+    {.name = "name", .key = 1, .kind = CODEC_TEXT,
+     .expected = "must be a text of 0..120 bytes",
+     .offset = offsetof (struct contact, name), .element_size = sizeof (struct bytes),
+     .optional = true, .has_offset = offsetof (struct contact, has_name),
+     .min = UINT64_C (0), .max = UINT64_C (120)},
+    {.name = "telephone", .key = 2, .kind = CODEC_TEXT,
+     .expected = "must be a text of 0..40 bytes",
+     .offset = offsetof (struct contact, telephone), .element_size = sizeof (struct bytes),
+     .optional = true, .has_offset = offsetof (struct contact, has_telephone),
+     .min = UINT64_C (0), .max = UINT64_C (40)},
+    {.name = "email", .key = 3, .kind = CODEC_TEXT,
+     .expected = "must be a text of 0..254 bytes",
+     .offset = offsetof (struct contact, email), .element_size = sizeof (struct bytes),
+     .optional = true, .has_offset = offsetof (struct contact, has_email),
+     .min = UINT64_C (0), .max = UINT64_C (254)},
+    {.name = "language", .key = 4, .kind = CODEC_TEXT,
+     .expected = "must be a text of 0..35 bytes",
+     .offset = offsetof (struct contact, language), .element_size = sizeof (struct bytes),
+     .optional = true, .has_offset = offsetof (struct contact, has_language),
+     .min = UINT64_C (0), .max = UINT64_C (35)},
+};
+const struct codec_type contact_type = {
+    .name = "contact",
+    .fields = contact_fields,
+    .field_count = 4,
+    .size = sizeof (struct contact),
+    .depth = 1,
+    .required = UINT64_C (0x0),
+    .encoded_max = CONTACT_ENCODED_MAX,
+    .arena_max = CONTACT_ARENA_MAX,
+};
+
+static const struct codec_field metadata_entry_fields[] = {
+    {.name = "key", .key = 1, .kind = CODEC_TEXT,
+     .expected = "must be a text of 1..40 bytes",
+     .offset = offsetof (struct metadata_entry, key), .element_size = sizeof (struct bytes),
+     .min = UINT64_C (1), .max = UINT64_C (40)},
+    {.name = "value", .key = 2, .kind = CODEC_TEXT,
+     .expected = "must be a text of 0..500 bytes",
+     .offset = offsetof (struct metadata_entry, value), .element_size = sizeof (struct bytes),
+     .min = UINT64_C (0), .max = UINT64_C (500)},
+};
+const struct codec_type metadata_entry_type = {
+    .name = "metadata_entry",
+    .fields = metadata_entry_fields,
+    .field_count = 2,
+    .size = sizeof (struct metadata_entry),
+    .depth = 1,
+    .required = UINT64_C (0x3),
+    .encoded_max = METADATA_ENTRY_ENCODED_MAX,
+    .arena_max = METADATA_ENTRY_ARENA_MAX,
+};
+
 static const struct codec_field refusal_fields[] = {
     {.name = "field", .key = 1, .kind = CODEC_TEXT,
      .expected = "must be a text of 1..200 bytes",

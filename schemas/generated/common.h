@@ -16,6 +16,32 @@
 #define PAGE_TOKEN_LEN_MAX 600
 #define EVENT_CURSOR_LEN_MAX 64
 #define PAGE_SIZE_MAX UINT64_C (1000)
+#define METADATA_KEY_LEN_MAX 40
+#define METADATA_VALUE_LEN_MAX 500
+
+/* Who is coming, and how to reach them. In a request, an empty text means that there is none. */
+struct contact {
+    bool has_name;
+    struct bytes name;
+    bool has_telephone;
+    struct bytes telephone;
+    bool has_email;
+    struct bytes email; /* the address for mails about the booking or order */
+    bool has_language;
+    struct bytes language; /* the language of those mails, as a tag such as "en-GB" */
+};
+#define CONTACT_ENCODED_MAX 462
+#define CONTACT_ARENA_MAX (UINT64_C (0))
+extern const struct codec_type contact_type;
+
+/* A key and a value that a program attaches to an object. Over HTTP, a list of them is one JSON object. */
+struct metadata_entry {
+    struct bytes key;
+    struct bytes value; /* empty in a request: remove the key */
+};
+#define METADATA_ENTRY_ENCODED_MAX 548
+#define METADATA_ENTRY_ARENA_MAX (UINT64_C (0))
+extern const struct codec_type metadata_entry_type;
 
 /* Body of every reply whose status is not OK. */
 struct refusal {

@@ -54,9 +54,11 @@ struct feed_event {
     uint64_t payment_state; /* enum pay_state */
     bool has_receipt;
     uint64_t receipt; /* for payment events: the number of the receipt that was issued */
+    bool has_details_only;
+    bool details_only; /* only the contact or metadata of the reservation or order changed */
 };
 #define FEED_EVENT_PROVIDERS_COUNT_MAX 32
-#define FEED_EVENT_ENCODED_MAX 751
+#define FEED_EVENT_ENCODED_MAX 754
 #define FEED_EVENT_ARENA_MAX (UINT64_C (0) \
     + 32 * sizeof (struct id) + ARENA_ALIGNMENT)
 extern const struct codec_type feed_event_type;
@@ -91,7 +93,7 @@ struct events_read_reply {
     struct bytes cursor; /* the position after these events and after any that the filter skipped */
 };
 #define EVENTS_READ_REPLY_EVENTS_COUNT_MAX 1000
-#define EVENTS_READ_REPLY_ENCODED_MAX 751072
+#define EVENTS_READ_REPLY_ENCODED_MAX 754072
 #define EVENTS_READ_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1000 * sizeof (struct feed_event) + ARENA_ALIGNMENT \
     + 1000 * FEED_EVENT_ARENA_MAX)

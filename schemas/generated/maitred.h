@@ -188,6 +188,8 @@ struct maitred_reservation_part {
     uint64_t version; /* the last known version of the part's own reservation; default: new. 0: after a */
     const enum maitred_reserve_stage *stages; /* optional; the stage of each item, if any differs from the stage of the whole reservation */
     size_t stages_count;
+    bool has_ends_ms;
+    uint64_t ends_ms; /* when its last item ends; the largest number if that is not known yet */
     const struct maitred_reserve_item *freed; /* optional; as in a reservation */
     size_t freed_count;
 };
@@ -210,6 +212,20 @@ struct maitred_reserve_terms {
     uint64_t fee_minor; /* the policy's cancel_fee_minor */
     bool has_least_fee_minor;
     uint64_t least_fee_minor; /* after a late move: cancelling costs at least this, at any time */
+};
+
+/* Who is coming, and how to reach them. In a request, an empty text means that there is none. */
+struct maitred_contact {
+    const char *name; /* optional */
+    const char *telephone; /* optional */
+    const char *email; /* optional; the address for mails about the booking or order */
+    const char *language; /* optional; the language of those mails, as a tag such as "en-GB" */
+};
+
+/* A key and a value that a program attaches to an object. Over HTTP, a list of them is one JSON object. */
+struct maitred_metadata_entry {
+    const char *key;
+    const char *value; /* empty in a request: remove the key */
 };
 
 struct maitred_reservation {
@@ -259,6 +275,13 @@ struct maitred_reservation {
     size_t wanted_count;
     const struct maitred_reserve_terms *terms; /* optional; stored only: of each offer that had any. Absent in older records: the offers' present terms apply, and the next move stores them */
     size_t terms_count;
+    const struct maitred_contact *contact; /* optional; who is coming, and how to reach them */
+    const struct maitred_metadata_entry *metadata; /* optional; the caller's own keys and values: each provider and the customer have theirs. Only in replies */
+    size_t metadata_count;
+    bool has_updates;
+    uint64_t updates; /* stored only: how many versions changed nothing but the contact or metadata */
+    bool has_contact_ms;
+    uint64_t contact_ms; /* stored only: when the contact was last set, in the log time of the whole reservation */
     bool has_due_minor;
     uint64_t due_minor; /* what is left to pay of the total and the fees. Only in replies; absent if other shards have bills for it: see pay.Bill */
     bool has_decimals;
@@ -303,6 +326,8 @@ struct maitred_order_history {
     const char *note; /* optional */
     bool has_total_minor;
     uint64_t total_minor; /* the new total, if the lines were changed */
+    bool has_version;
+    uint64_t version; /* the order's version after this change; default: the entry's position, from 1 */
 };
 
 struct maitred_order {
@@ -332,6 +357,11 @@ struct maitred_order {
     uint64_t delivery_minor; /* the delivery fee, included in the total */
     bool has_prepaid;
     bool prepaid; /* the order is accepted only once it is paid */
+    const struct maitred_contact *contact; /* optional; who ordered, and how to reach them */
+    const struct maitred_metadata_entry *metadata; /* optional; the caller's own keys and values: the provider and the customer have theirs. Only in replies */
+    size_t metadata_count;
+    bool has_updates;
+    uint64_t updates; /* stored only: how many versions changed nothing but the contact or metadata */
     bool has_due_minor;
     uint64_t due_minor; /* what is left to pay of the total. Only in replies */
     bool has_decimals;
@@ -818,6 +848,8 @@ struct maitred_put_provider_request {
     const struct maitred_delivery *delivery; /* optional; absent: unchanged */
     const char *tax_number; /* optional; absent: unchanged */
     uint32_t mails_per_day; /* optional; the daily limit of mails to one address; absent: unchanged */
+    bool has_contact_days;
+    uint32_t contact_days; /* make bookings and orders anonymous this many days after they end; 0: never; absent: unchanged */
     const char *const *clear; /* optional; the fields to remove before the others are applied */
     size_t clear_count;
 };
@@ -931,6 +963,8 @@ struct maitred_put_offer_request {
     uint32_t tax_rate; /* the VAT rate included in the prices */
     uint32_t slot_minutes; /* optional; default: unchanged, if the bucket kind is unchanged */
     uint32_t people; /* optional; how many people one unit holds */
+    const struct maitred_metadata_entry *metadata; /* optional; replaces the provider's own keys and values; absent: unchanged */
+    size_t metadata_count;
     const char *const *clear; /* optional; the fields to remove before the others are applied */
     size_t clear_count;
 };
@@ -971,6 +1005,8 @@ struct maitred_provider {
     bool has_members;
     uint64_t members; /* the number of members (stored records only); absent: the provider predates memberships */
     uint32_t mails_per_day; /* optional; the daily limit per address; absent: 10 for guests without an account, 50 for users */
+    bool has_contact_days;
+    uint32_t contact_days; /* bookings and orders are made anonymous this many days after they end; absent: never */
 };
 
 struct maitred_offer {
@@ -998,6 +1034,8 @@ struct maitred_offer {
     uint32_t tax_rate; /* the VAT rate included in the prices; default: none */
     uint32_t slot_minutes; /* optional; the length of a slot; absent: slots are numbers, not times */
     uint32_t people; /* optional; how many people one unit (such as a table) holds; absent: not checked */
+    const struct maitred_metadata_entry *metadata; /* optional; the provider's own keys and values. Only in replies to its owner and staff */
+    size_t metadata_count;
     bool has_decimals;
     uint32_t decimals; /* the currency's number of decimals (in replies only) */
 };
@@ -1256,6 +1294,10 @@ struct maitred_reserve_create_request {
     uint32_t hold_ttl_ms; /* optional */
     struct maitre_bytes note; /* optional */
     const char *email; /* optional; the address for mails about it; default: the one in the customer's profile */
+    const struct maitred_contact *contact; /* optional; who is coming; for a user's own booking or order, the default is their profile */
+    const struct maitred_contact *contact_defaults; /* optional; leave it out: the node sets it from the caller's profile */
+    const struct maitred_metadata_entry *metadata; /* optional; keys and values for the caller's own use */
+    size_t metadata_count;
     bool has_expected_total_minor;
     uint64_t expected_total_minor; /* the total that was shown; refuse (PRICE_CHANGED) if it is different now */
 };
@@ -1347,7 +1389,7 @@ struct maitred_reserve_list_request {
     enum maitred_reserve_guests guests; /* optional; only confirmed bookings that arrive, stay or leave on `day`, or from `first_day` to `last_day` */
     bool has_day;
     uint32_t day; /* only reservations that include this day. Default with `guests`: today, in the provider's time zone */
-    const char *find; /* optional; a booking reference, or part of the guest's name or of the note */
+    const char *find; /* optional; a booking reference, or part of the contact's name, telephone number or e-mail address, or of the note */
     const struct maitre_bytes *after; /* optional; cursors of the caller's recent writes: a list of the caller's own data then queries only their shards and those known to hold such data */
     size_t after_count;
     bool has_first_day;
@@ -1458,6 +1500,10 @@ struct maitred_order_place_request {
     const char *postcode; /* optional; deliver to this postcode; the total then includes the delivery fee */
     bool has_delivery_minor;
     uint64_t delivery_minor; /* the fee shown to the customer; refused with PRICE_CHANGED if the current fee differs */
+    const struct maitred_contact *contact; /* optional; who orders; for a user's own booking or order, the default is their profile */
+    const struct maitred_contact *contact_defaults; /* optional; leave it out: the node sets it from the caller's profile */
+    const struct maitred_metadata_entry *metadata; /* optional; keys and values for the caller's own use */
+    size_t metadata_count;
 };
 
 struct maitred_order_reply {
@@ -1514,6 +1560,7 @@ struct maitred_order_list_request {
     struct maitre_bytes page_token; /* optional */
     const struct maitre_bytes *after; /* optional; cursors of the caller's recent writes: a list of the caller's own data then queries only their shards and those known to hold such data */
     size_t after_count;
+    const char *find; /* optional; a reference, or part of the contact's name, telephone number or e-mail address, or of the note */
 };
 
 struct maitred_order_list_reply {
@@ -1582,6 +1629,8 @@ struct maitred_feed_event {
     enum maitred_pay_state payment_state; /* optional */
     bool has_receipt;
     uint64_t receipt; /* for payment events: the number of the receipt that was issued */
+    bool has_details_only;
+    bool details_only; /* only the contact or metadata of the reservation or order changed */
 };
 
 struct maitred_events_read_reply {
@@ -1637,6 +1686,9 @@ struct maitred_txn_news {
     uint64_t fee_minor; /* for a part: what is charged for what was given back of it late */
     bool has_paid;
     bool paid; /* from a part that has ended: it has payments */
+    const struct maitred_contact *contact; /* optional; for a part: the contact of the whole */
+    bool has_contact_ms;
+    uint64_t contact_ms; /* when it was set; a part takes only a newer one */
 };
 
 struct maitred_txn_prepare_request {
@@ -2183,6 +2235,7 @@ struct maitred_receipt {
     size_t lines_count;
     const struct maitred_receipt_tax *taxes; /* the VAT included in the amount */
     size_t taxes_count;
+    const char *customer_name; /* optional; the name in the contact of the booking or order, as it is now. Only in replies */
 };
 
 struct maitred_pay_receipts_reply {
@@ -2250,6 +2303,32 @@ struct maitred_pay_draw_reply {
     bool done;
 };
 
+struct maitred_get_contact_request {
+    struct maitre_id user;
+};
+
+struct maitred_get_contact_reply {
+    struct maitred_contact contact; /* from the profile; the name is the display name if the profile has none */
+};
+
+struct maitred_reserve_update_request {
+    struct maitre_id reservation;
+    bool has_version;
+    uint64_t version; /* refuse (ABORTED) unless this is the current version */
+    const struct maitred_contact *contact; /* optional; the fields to change; an empty text removes one */
+    const struct maitred_metadata_entry *metadata; /* optional; the keys to change; an empty value removes one */
+    size_t metadata_count;
+};
+
+struct maitred_order_update_request {
+    struct maitre_id order;
+    bool has_version;
+    uint64_t version; /* refuse (ABORTED) unless this is the current version */
+    const struct maitred_contact *contact; /* optional; the fields to change; an empty text removes one */
+    const struct maitred_metadata_entry *metadata; /* optional; the keys to change; an empty value removes one */
+    size_t metadata_count;
+};
+
 struct maitred_reserve_tax {
     uint32_t tax_rate;
     uint64_t amount_minor; /* the sum of the lines with this rate, including VAT */
@@ -2305,6 +2384,8 @@ struct maitred_patch_provider_request {
     const struct maitred_delivery_patch *delivery; /* optional */
     const char *tax_number; /* optional */
     uint32_t mails_per_day; /* optional; the daily limit of mails to one address */
+    bool has_contact_days;
+    uint32_t contact_days; /* make bookings and orders anonymous this many days after they end; 0: never */
     const char *const *clear; /* optional; the fields to remove before the others are applied */
     size_t clear_count;
 };
@@ -2338,6 +2419,8 @@ struct maitred_patch_offer_request {
     uint32_t tax_rate; /* the VAT rate included in the prices */
     uint32_t slot_minutes; /* optional */
     uint32_t people; /* optional; how many people one unit holds */
+    const struct maitred_metadata_entry *metadata; /* optional; the keys to change; an empty value removes one */
+    size_t metadata_count;
     const char *const *clear; /* optional; the fields to remove before the others are applied */
     size_t clear_count;
 };
@@ -2478,9 +2561,10 @@ MAITRE_FIELDS maitred_reservation_part_fields[] = {
     {12, sizeof (uint64_t), offsetof (struct maitred_reservation_part, fee_minor), offsetof (struct maitred_reservation_part, has_fee_minor), NULL},
     {13, sizeof (uint64_t), offsetof (struct maitred_reservation_part, version), offsetof (struct maitred_reservation_part, has_version), NULL},
     {14, sizeof (enum maitred_reserve_stage), offsetof (struct maitred_reservation_part, stages), offsetof (struct maitred_reservation_part, stages_count), NULL},
+    {60, sizeof (uint64_t), offsetof (struct maitred_reservation_part, ends_ms), offsetof (struct maitred_reservation_part, has_ends_ms), NULL},
     {75, sizeof (struct maitred_reserve_item), offsetof (struct maitred_reservation_part, freed), offsetof (struct maitred_reservation_part, freed_count), &maitred_reserve_item_layout},
 };
-MAITRE_LAYOUT maitred_reservation_part_layout = {sizeof (struct maitred_reservation_part), 15, maitred_reservation_part_fields};
+MAITRE_LAYOUT maitred_reservation_part_layout = {sizeof (struct maitred_reservation_part), 16, maitred_reservation_part_fields};
 MAITRE_FIELDS maitred_reservation_fee_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_reservation_fee, to), MAITRE_ALONE, NULL},
     {2, sizeof (uint64_t), offsetof (struct maitred_reservation_fee, fee_minor), MAITRE_ALONE, NULL},
@@ -2495,6 +2579,18 @@ MAITRE_FIELDS maitred_reserve_terms_fields[] = {
     {6, sizeof (uint64_t), offsetof (struct maitred_reserve_terms, least_fee_minor), offsetof (struct maitred_reserve_terms, has_least_fee_minor), NULL},
 };
 MAITRE_LAYOUT maitred_reserve_terms_layout = {sizeof (struct maitred_reserve_terms), 6, maitred_reserve_terms_fields};
+MAITRE_FIELDS maitred_contact_fields[] = {
+    {1, sizeof (const char *), offsetof (struct maitred_contact, name), MAITRE_ALONE, NULL},
+    {2, sizeof (const char *), offsetof (struct maitred_contact, telephone), MAITRE_ALONE, NULL},
+    {3, sizeof (const char *), offsetof (struct maitred_contact, email), MAITRE_ALONE, NULL},
+    {4, sizeof (const char *), offsetof (struct maitred_contact, language), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_contact_layout = {sizeof (struct maitred_contact), 4, maitred_contact_fields};
+MAITRE_FIELDS maitred_metadata_entry_fields[] = {
+    {1, sizeof (const char *), offsetof (struct maitred_metadata_entry, key), MAITRE_ALONE, NULL},
+    {2, sizeof (const char *), offsetof (struct maitred_metadata_entry, value), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_metadata_entry_layout = {sizeof (struct maitred_metadata_entry), 2, maitred_metadata_entry_fields};
 MAITRE_FIELDS maitred_reservation_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_reservation, reservation), MAITRE_ALONE, NULL},
     {2, sizeof (enum maitre_reserve_state), offsetof (struct maitred_reservation, state), MAITRE_ALONE, NULL},
@@ -2526,13 +2622,17 @@ MAITRE_FIELDS maitred_reservation_fields[] = {
     {53, sizeof (struct maitred_reservation_fee), offsetof (struct maitred_reservation, fees), offsetof (struct maitred_reservation, fees_count), &maitred_reservation_fee_layout},
     {54, sizeof (struct maitred_reserve_item), offsetof (struct maitred_reservation, wanted), offsetof (struct maitred_reservation, wanted_count), &maitred_reserve_item_layout},
     {55, sizeof (struct maitred_reserve_terms), offsetof (struct maitred_reservation, terms), offsetof (struct maitred_reservation, terms_count), &maitred_reserve_terms_layout},
+    {60, sizeof (struct maitred_contact), offsetof (struct maitred_reservation, contact), MAITRE_POINTER, &maitred_contact_layout},
+    {61, sizeof (struct maitred_metadata_entry), offsetof (struct maitred_reservation, metadata), offsetof (struct maitred_reservation, metadata_count), &maitred_metadata_entry_layout},
+    {62, sizeof (uint64_t), offsetof (struct maitred_reservation, updates), offsetof (struct maitred_reservation, has_updates), NULL},
+    {63, sizeof (uint64_t), offsetof (struct maitred_reservation, contact_ms), offsetof (struct maitred_reservation, has_contact_ms), NULL},
     {65, sizeof (uint64_t), offsetof (struct maitred_reservation, due_minor), offsetof (struct maitred_reservation, has_due_minor), NULL},
     {66, sizeof (uint32_t), offsetof (struct maitred_reservation, decimals), offsetof (struct maitred_reservation, has_decimals), NULL},
     {75, sizeof (struct maitred_reserve_item), offsetof (struct maitred_reservation, freed), offsetof (struct maitred_reservation, freed_count), &maitred_reserve_item_layout},
     {76, sizeof (uint64_t), offsetof (struct maitred_reservation, changed_ms), offsetof (struct maitred_reservation, has_changed_ms), NULL},
     {77, sizeof (struct maitred_reservation_fee), offsetof (struct maitred_reservation, move_fees), offsetof (struct maitred_reservation, move_fees_count), &maitred_reservation_fee_layout},
 };
-MAITRE_LAYOUT maitred_reservation_layout = {sizeof (struct maitred_reservation), 35, maitred_reservation_fields};
+MAITRE_LAYOUT maitred_reservation_layout = {sizeof (struct maitred_reservation), 39, maitred_reservation_fields};
 MAITRE_FIELDS maitred_order_line_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_order_line, offer), MAITRE_ALONE, NULL},
     {2, sizeof (uint32_t), offsetof (struct maitred_order_line, quantity), MAITRE_ALONE, NULL},
@@ -2548,8 +2648,9 @@ MAITRE_FIELDS maitred_order_history_fields[] = {
     {3, sizeof (struct maitre_id), offsetof (struct maitred_order_history, actor), MAITRE_ALONE, NULL},
     {4, sizeof (const char *), offsetof (struct maitred_order_history, note), MAITRE_ALONE, NULL},
     {5, sizeof (uint64_t), offsetof (struct maitred_order_history, total_minor), offsetof (struct maitred_order_history, has_total_minor), NULL},
+    {60, sizeof (uint64_t), offsetof (struct maitred_order_history, version), offsetof (struct maitred_order_history, has_version), NULL},
 };
-MAITRE_LAYOUT maitred_order_history_layout = {sizeof (struct maitred_order_history), 5, maitred_order_history_fields};
+MAITRE_LAYOUT maitred_order_history_layout = {sizeof (struct maitred_order_history), 6, maitred_order_history_fields};
 MAITRE_FIELDS maitred_order_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_order, order), MAITRE_ALONE, NULL},
     {2, sizeof (struct maitre_id), offsetof (struct maitred_order, provider), MAITRE_ALONE, NULL},
@@ -2571,10 +2672,13 @@ MAITRE_FIELDS maitred_order_fields[] = {
     {18, sizeof (const char *), offsetof (struct maitred_order, postcode), MAITRE_ALONE, NULL},
     {19, sizeof (uint64_t), offsetof (struct maitred_order, delivery_minor), offsetof (struct maitred_order, has_delivery_minor), NULL},
     {20, sizeof (bool), offsetof (struct maitred_order, prepaid), offsetof (struct maitred_order, has_prepaid), NULL},
+    {60, sizeof (struct maitred_contact), offsetof (struct maitred_order, contact), MAITRE_POINTER, &maitred_contact_layout},
+    {61, sizeof (struct maitred_metadata_entry), offsetof (struct maitred_order, metadata), offsetof (struct maitred_order, metadata_count), &maitred_metadata_entry_layout},
+    {62, sizeof (uint64_t), offsetof (struct maitred_order, updates), offsetof (struct maitred_order, has_updates), NULL},
     {65, sizeof (uint64_t), offsetof (struct maitred_order, due_minor), offsetof (struct maitred_order, has_due_minor), NULL},
     {66, sizeof (uint32_t), offsetof (struct maitred_order, decimals), offsetof (struct maitred_order, has_decimals), NULL},
 };
-MAITRE_LAYOUT maitred_order_layout = {sizeof (struct maitred_order), 22, maitred_order_fields};
+MAITRE_LAYOUT maitred_order_layout = {sizeof (struct maitred_order), 25, maitred_order_fields};
 MAITRE_FIELDS maitred_member_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_member, provider), MAITRE_ALONE, NULL},
     {2, sizeof (struct maitre_id), offsetof (struct maitred_member, member), MAITRE_ALONE, NULL},
@@ -2924,9 +3028,10 @@ MAITRE_FIELDS maitred_put_provider_request_fields[] = {
     {11, sizeof (struct maitred_delivery), offsetof (struct maitred_put_provider_request, delivery), MAITRE_POINTER, &maitred_delivery_layout},
     {12, sizeof (const char *), offsetof (struct maitred_put_provider_request, tax_number), MAITRE_ALONE, NULL},
     {24, sizeof (uint32_t), offsetof (struct maitred_put_provider_request, mails_per_day), MAITRE_ALONE, NULL},
+    {60, sizeof (uint32_t), offsetof (struct maitred_put_provider_request, contact_days), offsetof (struct maitred_put_provider_request, has_contact_days), NULL},
     {80, sizeof (const char *), offsetof (struct maitred_put_provider_request, clear), offsetof (struct maitred_put_provider_request, clear_count), NULL},
 };
-MAITRE_LAYOUT maitred_put_provider_request_layout = {sizeof (struct maitred_put_provider_request), 14, maitred_put_provider_request_fields};
+MAITRE_LAYOUT maitred_put_provider_request_layout = {sizeof (struct maitred_put_provider_request), 15, maitred_put_provider_request_fields};
 MAITRE_FIELDS maitred_put_reply_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_put_reply, id), MAITRE_ALONE, NULL},
     {2, sizeof (uint64_t), offsetof (struct maitred_put_reply, version), MAITRE_ALONE, NULL},
@@ -2993,9 +3098,10 @@ MAITRE_FIELDS maitred_put_offer_request_fields[] = {
     {18, sizeof (uint32_t), offsetof (struct maitred_put_offer_request, tax_rate), offsetof (struct maitred_put_offer_request, has_tax_rate), NULL},
     {20, sizeof (uint32_t), offsetof (struct maitred_put_offer_request, slot_minutes), MAITRE_ALONE, NULL},
     {21, sizeof (uint32_t), offsetof (struct maitred_put_offer_request, people), MAITRE_ALONE, NULL},
+    {61, sizeof (struct maitred_metadata_entry), offsetof (struct maitred_put_offer_request, metadata), offsetof (struct maitred_put_offer_request, metadata_count), &maitred_metadata_entry_layout},
     {80, sizeof (const char *), offsetof (struct maitred_put_offer_request, clear), offsetof (struct maitred_put_offer_request, clear_count), NULL},
 };
-MAITRE_LAYOUT maitred_put_offer_request_layout = {sizeof (struct maitred_put_offer_request), 21, maitred_put_offer_request_fields};
+MAITRE_LAYOUT maitred_put_offer_request_layout = {sizeof (struct maitred_put_offer_request), 22, maitred_put_offer_request_fields};
 MAITRE_FIELDS maitred_set_offer_state_request_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_set_offer_state_request, offer), MAITRE_ALONE, NULL},
     {2, sizeof (enum maitred_offer_state), offsetof (struct maitred_set_offer_state_request, state), MAITRE_ALONE, NULL},
@@ -3029,8 +3135,9 @@ MAITRE_FIELDS maitred_provider_fields[] = {
     {13, sizeof (const char *), offsetof (struct maitred_provider, tax_number), MAITRE_ALONE, NULL},
     {20, sizeof (uint64_t), offsetof (struct maitred_provider, members), offsetof (struct maitred_provider, has_members), NULL},
     {24, sizeof (uint32_t), offsetof (struct maitred_provider, mails_per_day), MAITRE_ALONE, NULL},
+    {60, sizeof (uint32_t), offsetof (struct maitred_provider, contact_days), offsetof (struct maitred_provider, has_contact_days), NULL},
 };
-MAITRE_LAYOUT maitred_provider_layout = {sizeof (struct maitred_provider), 15, maitred_provider_fields};
+MAITRE_LAYOUT maitred_provider_layout = {sizeof (struct maitred_provider), 16, maitred_provider_fields};
 MAITRE_FIELDS maitred_offer_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_offer, offer), MAITRE_ALONE, NULL},
     {2, sizeof (struct maitre_id), offsetof (struct maitred_offer, provider), MAITRE_ALONE, NULL},
@@ -3053,9 +3160,10 @@ MAITRE_FIELDS maitred_offer_fields[] = {
     {19, sizeof (uint32_t), offsetof (struct maitred_offer, tax_rate), offsetof (struct maitred_offer, has_tax_rate), NULL},
     {20, sizeof (uint32_t), offsetof (struct maitred_offer, slot_minutes), MAITRE_ALONE, NULL},
     {21, sizeof (uint32_t), offsetof (struct maitred_offer, people), MAITRE_ALONE, NULL},
+    {61, sizeof (struct maitred_metadata_entry), offsetof (struct maitred_offer, metadata), offsetof (struct maitred_offer, metadata_count), &maitred_metadata_entry_layout},
     {70, sizeof (uint32_t), offsetof (struct maitred_offer, decimals), offsetof (struct maitred_offer, has_decimals), NULL},
 };
-MAITRE_LAYOUT maitred_offer_layout = {sizeof (struct maitred_offer), 22, maitred_offer_fields};
+MAITRE_LAYOUT maitred_offer_layout = {sizeof (struct maitred_offer), 23, maitred_offer_fields};
 MAITRE_FIELDS maitred_catalog_get_reply_fields[] = {
     {1, sizeof (struct maitred_provider), offsetof (struct maitred_catalog_get_reply, provider), MAITRE_POINTER, &maitred_provider_layout},
     {2, sizeof (struct maitred_offer), offsetof (struct maitred_catalog_get_reply, offer), MAITRE_POINTER, &maitred_offer_layout},
@@ -3250,9 +3358,12 @@ MAITRE_FIELDS maitred_reserve_create_request_fields[] = {
     {5, sizeof (uint32_t), offsetof (struct maitred_reserve_create_request, hold_ttl_ms), MAITRE_ALONE, NULL},
     {6, sizeof (struct maitre_bytes), offsetof (struct maitred_reserve_create_request, note), MAITRE_ALONE, NULL},
     {7, sizeof (const char *), offsetof (struct maitred_reserve_create_request, email), MAITRE_ALONE, NULL},
+    {60, sizeof (struct maitred_contact), offsetof (struct maitred_reserve_create_request, contact), MAITRE_POINTER, &maitred_contact_layout},
+    {61, sizeof (struct maitred_contact), offsetof (struct maitred_reserve_create_request, contact_defaults), MAITRE_POINTER, &maitred_contact_layout},
+    {62, sizeof (struct maitred_metadata_entry), offsetof (struct maitred_reserve_create_request, metadata), offsetof (struct maitred_reserve_create_request, metadata_count), &maitred_metadata_entry_layout},
     {65, sizeof (uint64_t), offsetof (struct maitred_reserve_create_request, expected_total_minor), offsetof (struct maitred_reserve_create_request, has_expected_total_minor), NULL},
 };
-MAITRE_LAYOUT maitred_reserve_create_request_layout = {sizeof (struct maitred_reserve_create_request), 8, maitred_reserve_create_request_fields};
+MAITRE_LAYOUT maitred_reserve_create_request_layout = {sizeof (struct maitred_reserve_create_request), 11, maitred_reserve_create_request_fields};
 MAITRE_FIELDS maitred_reserve_reply_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_reserve_reply, reservation), MAITRE_ALONE, NULL},
     {2, sizeof (enum maitre_reserve_state), offsetof (struct maitred_reserve_reply, state), MAITRE_ALONE, NULL},
@@ -3397,8 +3508,11 @@ MAITRE_FIELDS maitred_order_place_request_fields[] = {
     {6, sizeof (const char *), offsetof (struct maitred_order_place_request, note), MAITRE_ALONE, NULL},
     {7, sizeof (const char *), offsetof (struct maitred_order_place_request, postcode), MAITRE_ALONE, NULL},
     {8, sizeof (uint64_t), offsetof (struct maitred_order_place_request, delivery_minor), offsetof (struct maitred_order_place_request, has_delivery_minor), NULL},
+    {60, sizeof (struct maitred_contact), offsetof (struct maitred_order_place_request, contact), MAITRE_POINTER, &maitred_contact_layout},
+    {61, sizeof (struct maitred_contact), offsetof (struct maitred_order_place_request, contact_defaults), MAITRE_POINTER, &maitred_contact_layout},
+    {62, sizeof (struct maitred_metadata_entry), offsetof (struct maitred_order_place_request, metadata), offsetof (struct maitred_order_place_request, metadata_count), &maitred_metadata_entry_layout},
 };
-MAITRE_LAYOUT maitred_order_place_request_layout = {sizeof (struct maitred_order_place_request), 8, maitred_order_place_request_fields};
+MAITRE_LAYOUT maitred_order_place_request_layout = {sizeof (struct maitred_order_place_request), 11, maitred_order_place_request_fields};
 MAITRE_FIELDS maitred_order_reply_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_order_reply, order), MAITRE_ALONE, NULL},
     {2, sizeof (enum maitre_order_state), offsetof (struct maitred_order_reply, state), MAITRE_ALONE, NULL},
@@ -3434,8 +3548,9 @@ MAITRE_FIELDS maitred_order_list_request_fields[] = {
     {5, sizeof (uint32_t), offsetof (struct maitred_order_list_request, page_size), offsetof (struct maitred_order_list_request, has_page_size), NULL},
     {6, sizeof (struct maitre_bytes), offsetof (struct maitred_order_list_request, page_token), MAITRE_ALONE, NULL},
     {40, sizeof (struct maitre_bytes), offsetof (struct maitred_order_list_request, after), offsetof (struct maitred_order_list_request, after_count), NULL},
+    {60, sizeof (const char *), offsetof (struct maitred_order_list_request, find), MAITRE_ALONE, NULL},
 };
-MAITRE_LAYOUT maitred_order_list_request_layout = {sizeof (struct maitred_order_list_request), 7, maitred_order_list_request_fields};
+MAITRE_LAYOUT maitred_order_list_request_layout = {sizeof (struct maitred_order_list_request), 8, maitred_order_list_request_fields};
 MAITRE_FIELDS maitred_order_list_reply_fields[] = {
     {1, sizeof (struct maitred_order), offsetof (struct maitred_order_list_reply, orders), offsetof (struct maitred_order_list_reply, orders_count), &maitred_order_layout},
     {2, sizeof (struct maitre_bytes), offsetof (struct maitred_order_list_reply, page_token), MAITRE_ALONE, NULL},
@@ -3479,8 +3594,9 @@ MAITRE_FIELDS maitred_feed_event_fields[] = {
     {20, sizeof (enum maitred_reserve_stage), offsetof (struct maitred_feed_event, reservation_stage), MAITRE_ALONE, NULL},
     {21, sizeof (enum maitred_pay_state), offsetof (struct maitred_feed_event, payment_state), MAITRE_ALONE, NULL},
     {22, sizeof (uint64_t), offsetof (struct maitred_feed_event, receipt), offsetof (struct maitred_feed_event, has_receipt), NULL},
+    {60, sizeof (bool), offsetof (struct maitred_feed_event, details_only), offsetof (struct maitred_feed_event, has_details_only), NULL},
 };
-MAITRE_LAYOUT maitred_feed_event_layout = {sizeof (struct maitred_feed_event), 18, maitred_feed_event_fields};
+MAITRE_LAYOUT maitred_feed_event_layout = {sizeof (struct maitred_feed_event), 19, maitred_feed_event_fields};
 MAITRE_FIELDS maitred_events_read_reply_fields[] = {
     {1, sizeof (struct maitred_feed_event), offsetof (struct maitred_events_read_reply, events), offsetof (struct maitred_events_read_reply, events_count), &maitred_feed_event_layout},
     {2, sizeof (struct maitre_bytes), offsetof (struct maitred_events_read_reply, cursor), MAITRE_ALONE, NULL},
@@ -3523,8 +3639,10 @@ MAITRE_FIELDS maitred_txn_news_fields[] = {
     {9, sizeof (struct maitre_id), offsetof (struct maitred_txn_news, customer), MAITRE_ALONE, NULL},
     {10, sizeof (uint64_t), offsetof (struct maitred_txn_news, fee_minor), offsetof (struct maitred_txn_news, has_fee_minor), NULL},
     {11, sizeof (bool), offsetof (struct maitred_txn_news, paid), offsetof (struct maitred_txn_news, has_paid), NULL},
+    {60, sizeof (struct maitred_contact), offsetof (struct maitred_txn_news, contact), MAITRE_POINTER, &maitred_contact_layout},
+    {61, sizeof (uint64_t), offsetof (struct maitred_txn_news, contact_ms), offsetof (struct maitred_txn_news, has_contact_ms), NULL},
 };
-MAITRE_LAYOUT maitred_txn_news_layout = {sizeof (struct maitred_txn_news), 11, maitred_txn_news_fields};
+MAITRE_LAYOUT maitred_txn_news_layout = {sizeof (struct maitred_txn_news), 13, maitred_txn_news_fields};
 MAITRE_FIELDS maitred_txn_prepare_request_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_txn_prepare_request, part), MAITRE_ALONE, NULL},
     {2, sizeof (struct maitre_id), offsetof (struct maitred_txn_prepare_request, whole), MAITRE_ALONE, NULL},
@@ -3988,8 +4106,9 @@ MAITRE_FIELDS maitred_receipt_fields[] = {
     {13, sizeof (const char *), offsetof (struct maitred_receipt, tax_number), MAITRE_ALONE, NULL},
     {14, sizeof (struct maitred_receipt_line), offsetof (struct maitred_receipt, lines), offsetof (struct maitred_receipt, lines_count), &maitred_receipt_line_layout},
     {15, sizeof (struct maitred_receipt_tax), offsetof (struct maitred_receipt, taxes), offsetof (struct maitred_receipt, taxes_count), &maitred_receipt_tax_layout},
+    {60, sizeof (const char *), offsetof (struct maitred_receipt, customer_name), MAITRE_ALONE, NULL},
 };
-MAITRE_LAYOUT maitred_receipt_layout = {sizeof (struct maitred_receipt), 15, maitred_receipt_fields};
+MAITRE_LAYOUT maitred_receipt_layout = {sizeof (struct maitred_receipt), 16, maitred_receipt_fields};
 MAITRE_FIELDS maitred_pay_receipts_reply_fields[] = {
     {1, sizeof (struct maitred_receipt), offsetof (struct maitred_pay_receipts_reply, receipts), offsetof (struct maitred_pay_receipts_reply, receipts_count), &maitred_receipt_layout},
     {2, sizeof (struct maitre_bytes), offsetof (struct maitred_pay_receipts_reply, page_token), MAITRE_ALONE, NULL},
@@ -4049,6 +4168,28 @@ MAITRE_FIELDS maitred_pay_draw_reply_fields[] = {
     {1, sizeof (bool), offsetof (struct maitred_pay_draw_reply, done), MAITRE_ALONE, NULL},
 };
 MAITRE_LAYOUT maitred_pay_draw_reply_layout = {sizeof (struct maitred_pay_draw_reply), 1, maitred_pay_draw_reply_fields};
+MAITRE_FIELDS maitred_get_contact_request_fields[] = {
+    {1, sizeof (struct maitre_id), offsetof (struct maitred_get_contact_request, user), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_get_contact_request_layout = {sizeof (struct maitred_get_contact_request), 1, maitred_get_contact_request_fields};
+MAITRE_FIELDS maitred_get_contact_reply_fields[] = {
+    {1, sizeof (struct maitred_contact), offsetof (struct maitred_get_contact_reply, contact), MAITRE_ALONE, &maitred_contact_layout},
+};
+MAITRE_LAYOUT maitred_get_contact_reply_layout = {sizeof (struct maitred_get_contact_reply), 1, maitred_get_contact_reply_fields};
+MAITRE_FIELDS maitred_reserve_update_request_fields[] = {
+    {1, sizeof (struct maitre_id), offsetof (struct maitred_reserve_update_request, reservation), MAITRE_ALONE, NULL},
+    {2, sizeof (uint64_t), offsetof (struct maitred_reserve_update_request, version), offsetof (struct maitred_reserve_update_request, has_version), NULL},
+    {3, sizeof (struct maitred_contact), offsetof (struct maitred_reserve_update_request, contact), MAITRE_POINTER, &maitred_contact_layout},
+    {4, sizeof (struct maitred_metadata_entry), offsetof (struct maitred_reserve_update_request, metadata), offsetof (struct maitred_reserve_update_request, metadata_count), &maitred_metadata_entry_layout},
+};
+MAITRE_LAYOUT maitred_reserve_update_request_layout = {sizeof (struct maitred_reserve_update_request), 4, maitred_reserve_update_request_fields};
+MAITRE_FIELDS maitred_order_update_request_fields[] = {
+    {1, sizeof (struct maitre_id), offsetof (struct maitred_order_update_request, order), MAITRE_ALONE, NULL},
+    {2, sizeof (uint64_t), offsetof (struct maitred_order_update_request, version), offsetof (struct maitred_order_update_request, has_version), NULL},
+    {3, sizeof (struct maitred_contact), offsetof (struct maitred_order_update_request, contact), MAITRE_POINTER, &maitred_contact_layout},
+    {4, sizeof (struct maitred_metadata_entry), offsetof (struct maitred_order_update_request, metadata), offsetof (struct maitred_order_update_request, metadata_count), &maitred_metadata_entry_layout},
+};
+MAITRE_LAYOUT maitred_order_update_request_layout = {sizeof (struct maitred_order_update_request), 4, maitred_order_update_request_fields};
 MAITRE_FIELDS maitred_reserve_tax_fields[] = {
     {1, sizeof (uint32_t), offsetof (struct maitred_reserve_tax, tax_rate), MAITRE_ALONE, NULL},
     {2, sizeof (uint64_t), offsetof (struct maitred_reserve_tax, amount_minor), MAITRE_ALONE, NULL},
@@ -4094,9 +4235,10 @@ MAITRE_FIELDS maitred_patch_provider_request_fields[] = {
     {11, sizeof (struct maitred_delivery_patch), offsetof (struct maitred_patch_provider_request, delivery), MAITRE_POINTER, &maitred_delivery_patch_layout},
     {12, sizeof (const char *), offsetof (struct maitred_patch_provider_request, tax_number), MAITRE_ALONE, NULL},
     {24, sizeof (uint32_t), offsetof (struct maitred_patch_provider_request, mails_per_day), MAITRE_ALONE, NULL},
+    {60, sizeof (uint32_t), offsetof (struct maitred_patch_provider_request, contact_days), offsetof (struct maitred_patch_provider_request, has_contact_days), NULL},
     {80, sizeof (const char *), offsetof (struct maitred_patch_provider_request, clear), offsetof (struct maitred_patch_provider_request, clear_count), NULL},
 };
-MAITRE_LAYOUT maitred_patch_provider_request_layout = {sizeof (struct maitred_patch_provider_request), 14, maitred_patch_provider_request_fields};
+MAITRE_LAYOUT maitred_patch_provider_request_layout = {sizeof (struct maitred_patch_provider_request), 15, maitred_patch_provider_request_fields};
 MAITRE_FIELDS maitred_patch_offer_request_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_patch_offer_request, offer), MAITRE_ALONE, NULL},
     {2, sizeof (struct maitre_id), offsetof (struct maitred_patch_offer_request, provider), MAITRE_ALONE, NULL},
@@ -4118,9 +4260,10 @@ MAITRE_FIELDS maitred_patch_offer_request_fields[] = {
     {18, sizeof (uint32_t), offsetof (struct maitred_patch_offer_request, tax_rate), offsetof (struct maitred_patch_offer_request, has_tax_rate), NULL},
     {20, sizeof (uint32_t), offsetof (struct maitred_patch_offer_request, slot_minutes), MAITRE_ALONE, NULL},
     {21, sizeof (uint32_t), offsetof (struct maitred_patch_offer_request, people), MAITRE_ALONE, NULL},
+    {61, sizeof (struct maitred_metadata_entry), offsetof (struct maitred_patch_offer_request, metadata), offsetof (struct maitred_patch_offer_request, metadata_count), &maitred_metadata_entry_layout},
     {80, sizeof (const char *), offsetof (struct maitred_patch_offer_request, clear), offsetof (struct maitred_patch_offer_request, clear_count), NULL},
 };
-MAITRE_LAYOUT maitred_patch_offer_request_layout = {sizeof (struct maitred_patch_offer_request), 21, maitred_patch_offer_request_fields};
+MAITRE_LAYOUT maitred_patch_offer_request_layout = {sizeof (struct maitred_patch_offer_request), 22, maitred_patch_offer_request_fields};
 MAITRE_FIELDS maitred_refusal_fields[] = {
     {1, sizeof (const char *), offsetof (struct maitred_refusal, field), MAITRE_ALONE, NULL},
     {2, sizeof (struct maitre_id), offsetof (struct maitred_refusal, offer), MAITRE_ALONE, NULL},
@@ -4564,6 +4707,17 @@ MAITRED_CALL (maitred_pay_enter, "pay.Enter", maitred_pay_enter_request, maitred
 
 /* who: the nodes; touches: the wallet of who pays */
 MAITRED_CALL (maitred_pay_draw, "pay.Draw", maitred_pay_draw_request, maitred_pay_draw_reply)
+
+/* who: oneself, operators, the nodes; touches: reads the contact that the user's bookings and orders get by default */
+MAITRED_CALL (maitred_auth_get_contact, "auth.GetContact", maitred_get_contact_request, maitred_get_contact_reply)
+
+/* Corrects a reservation's contact or changes its metadata. Fields and keys that are left out stay as they are.
+ * who: the customer, whoever made it for them, operators; the desk of a provider in it, but the contact only if it is the only provider; touches: the contact, and the caller's metadata */
+MAITRED_CALL (maitred_reserve_update, "reserve.Update", maitred_reserve_update_request, maitred_reserve_reply)
+
+/* Corrects an order's contact or changes its metadata. Fields and keys that are left out stay as they are.
+ * who: the customer, whoever placed it for them, the provider's owner, staff and kitchen, operators; touches: the contact, and the caller's metadata */
+MAITRED_CALL (maitred_order_update, "order.Update", maitred_order_update_request, maitred_order_reply)
 
 /* Returns the price, VAT and cancellation terms of a booking without making it, or the error that making it would give. It takes the same body, and needs no token.
  * who: as reserve.Create; anonymous callers as a new customer; touches: nothing, it answers what reserve.Create would do */

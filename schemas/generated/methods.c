@@ -377,6 +377,15 @@ const struct method methods[METHOD_COUNT] = {
     {.name = "pay.Draw", .number = 219, .class = METHOD_WRITE,
      .request = &pay_draw_request_type, .reply = &pay_draw_reply_type,
      .route = ROUTE_ID, .route_path = "wallet", .route_steps_count = 1, .route_steps = {0}, .rules = 2},
+    {.name = "auth.GetContact", .number = 224, .class = METHOD_READ,
+     .request = &get_contact_request_type, .reply = &get_contact_reply_type,
+     .route = ROUTE_ID, .route_path = "user", .route_steps_count = 1, .route_steps = {0}, .rules = 3},
+    {.name = "reserve.Update", .number = 225, .class = METHOD_WRITE,
+     .request = &reserve_update_request_type, .reply = &reserve_reply_type,
+     .route = ROUTE_ID, .route_path = "reservation", .route_steps_count = 1, .route_steps = {0}, .rules = 3},
+    {.name = "order.Update", .number = 226, .class = METHOD_WRITE,
+     .request = &order_update_request_type, .reply = &order_reply_type,
+     .route = ROUTE_ID, .route_path = "order", .route_steps_count = 1, .route_steps = {0}, .rules = 3},
     {.name = "reserve.Quote", .number = 228, .class = METHOD_READ,
      .request = &reserve_create_request_type, .reply = &reserve_quote_reply_type,
      .route = ROUTE_ID, .route_path = "items.offer", .route_steps_count = 2, .route_steps = {2, 0}, .rules = 3},
@@ -415,6 +424,7 @@ static const uint16_t by_name[METHOD_COUNT] = {
     5, /* auth.Erase */
     4, /* auth.Export */
     19, /* auth.FindUser */
+    125, /* auth.GetContact */
     2, /* auth.GetProfile */
     18, /* auth.GetUser */
     14, /* auth.ListApiKeys */
@@ -444,8 +454,8 @@ static const uint16_t by_name[METHOD_COUNT] = {
     29, /* catalog.List */
     32, /* catalog.ListMembers */
     33, /* catalog.ListMissingMembers */
-    132, /* catalog.PatchOffer */
-    131, /* catalog.PatchProvider */
+    135, /* catalog.PatchOffer */
+    134, /* catalog.PatchProvider */
     25, /* catalog.PutOffer */
     24, /* catalog.PutProvider */
     31, /* catalog.RemoveMember */
@@ -496,6 +506,7 @@ static const uint16_t by_name[METHOD_COUNT] = {
     56, /* order.List */
     53, /* order.Place */
     52, /* order.Quote */
+    127, /* order.Update */
     118, /* pay.Bill */
     114, /* pay.Cancel */
     113, /* pay.Create */
@@ -521,16 +532,17 @@ static const uint16_t by_name[METHOD_COUNT] = {
     43, /* reserve.Move */
     50, /* reserve.NoShow */
     46, /* reserve.Prolong */
-    125, /* reserve.Quote */
-    127, /* reserve.QuoteCancel */
-    126, /* reserve.QuoteMove */
-    130, /* reserve.Reinstate */
+    128, /* reserve.Quote */
+    130, /* reserve.QuoteCancel */
+    129, /* reserve.QuoteMove */
+    133, /* reserve.Reinstate */
     41, /* reserve.Release */
-    129, /* reserve.Undo */
+    132, /* reserve.Undo */
+    126, /* reserve.Update */
     62, /* txn.Follow */
     64, /* txn.Look */
     61, /* txn.Prepare */
-    128, /* txn.Quote */
+    131, /* txn.Quote */
     63, /* txn.Settle */
     65, /* txn.Try */
     103, /* work.Lead */
@@ -667,14 +679,17 @@ static const uint16_t by_number[METHOD_NUMBER_MAX + 1] = {
     [217] = 123,
     [218] = 124,
     [219] = 125,
-    [228] = 126,
-    [229] = 127,
-    [230] = 128,
-    [231] = 129,
-    [232] = 130,
-    [233] = 131,
-    [240] = 132,
-    [241] = 133,
+    [224] = 126,
+    [225] = 127,
+    [226] = 128,
+    [228] = 129,
+    [229] = 130,
+    [230] = 131,
+    [231] = 132,
+    [232] = 133,
+    [233] = 134,
+    [240] = 135,
+    [241] = 136,
 };
 
 const struct method *method_by_name (struct bytes name)

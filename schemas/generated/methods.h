@@ -147,6 +147,9 @@ enum method_number {
     METHOD_NUMBER_PAY_STATEMENT = 217,
     METHOD_NUMBER_PAY_ENTER = 218,
     METHOD_NUMBER_PAY_DRAW = 219,
+    METHOD_NUMBER_AUTH_GET_CONTACT = 224,
+    METHOD_NUMBER_RESERVE_UPDATE = 225,
+    METHOD_NUMBER_ORDER_UPDATE = 226,
     METHOD_NUMBER_RESERVE_QUOTE = 228,
     METHOD_NUMBER_RESERVE_QUOTE_MOVE = 229,
     METHOD_NUMBER_RESERVE_QUOTE_CANCEL = 230,
@@ -160,7 +163,7 @@ enum method_number {
 #define METHOD_NUMBER_MAX 241
 
 /* Every method, ascending numbers. */
-#define METHOD_COUNT 133
+#define METHOD_COUNT 136
 extern const struct method methods[METHOD_COUNT];
 
 /* The method of that name ("reserve.Create", exact case), or NULL. */

@@ -3,6 +3,7 @@
 #define MAITRED_SCHEMAS_GENERATED_ORDER_H
 
 #include "schemas/runtime/codec.h"
+#include "schemas/generated/common.h"
 
 
 enum order_state {
@@ -63,8 +64,10 @@ struct order_history {
     struct bytes note;
     bool has_total_minor;
     uint64_t total_minor; /* the new total, if the lines were changed */
+    bool has_version;
+    uint64_t version; /* the order's version after this change; default: the entry's position, from 1 */
 };
-#define ORDER_HISTORY_ENCODED_MAX 244
+#define ORDER_HISTORY_ENCODED_MAX 255
 #define ORDER_HISTORY_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type order_history_type;
 
@@ -99,6 +102,13 @@ struct order {
     uint64_t delivery_minor; /* the delivery fee, included in the total */
     bool has_prepaid;
     bool prepaid; /* the order is accepted only once it is paid */
+    bool has_contact;
+    struct contact contact; /* who ordered, and how to reach them */
+    bool has_metadata;
+    struct metadata_entry *metadata; /* 0..20; the caller's own keys and values: the provider and the customer have theirs. Only in replies */
+    size_t metadata_count;
+    bool has_updates;
+    uint64_t updates; /* stored only: how many versions changed nothing but the contact or metadata */
     bool has_due_minor;
     uint64_t due_minor; /* what is left to pay of the total. Only in replies */
     bool has_decimals;
@@ -106,11 +116,13 @@ struct order {
 };
 #define ORDER_LINES_COUNT_MAX 64
 #define ORDER_HISTORY_COUNT_MAX 24
-#define ORDER_ENCODED_MAX 142416
+#define ORDER_METADATA_COUNT_MAX 20
+#define ORDER_ENCODED_MAX 154119
 #define ORDER_ARENA_MAX (UINT64_C (0) \
     + 64 * sizeof (struct order_line) + ARENA_ALIGNMENT \
     + 64 * ORDER_LINE_ARENA_MAX \
-    + 24 * sizeof (struct order_history) + ARENA_ALIGNMENT)
+    + 24 * sizeof (struct order_history) + ARENA_ALIGNMENT \
+    + 20 * sizeof (struct metadata_entry) + ARENA_ALIGNMENT)
 extern const struct codec_type order_type;
 
 struct order_place_request {
@@ -128,12 +140,21 @@ struct order_place_request {
     struct bytes postcode; /* deliver to this postcode; the total then includes the delivery fee */
     bool has_delivery_minor;
     uint64_t delivery_minor; /* the fee shown to the customer; refused with PRICE_CHANGED if the current fee differs */
+    bool has_contact;
+    struct contact contact; /* who orders; for a user's own booking or order, the default is their profile */
+    bool has_contact_defaults;
+    struct contact contact_defaults; /* leave it out: the node sets it from the caller's profile */
+    bool has_metadata;
+    struct metadata_entry *metadata; /* 0..20; keys and values for the caller's own use */
+    size_t metadata_count;
 };
 #define ORDER_PLACE_REQUEST_LINES_COUNT_MAX 64
-#define ORDER_PLACE_REQUEST_ENCODED_MAX 136446
+#define ORDER_PLACE_REQUEST_METADATA_COUNT_MAX 20
+#define ORDER_PLACE_REQUEST_ENCODED_MAX 148337
 #define ORDER_PLACE_REQUEST_ARENA_MAX (UINT64_C (0) \
     + 64 * sizeof (struct order_line) + ARENA_ALIGNMENT \
-    + 64 * ORDER_LINE_ARENA_MAX)
+    + 64 * ORDER_LINE_ARENA_MAX \
+    + 20 * sizeof (struct metadata_entry) + ARENA_ALIGNMENT)
 extern const struct codec_type order_place_request_type;
 
 struct order_quote_request {
@@ -245,6 +266,22 @@ struct order_advance_request {
 #define ORDER_ADVANCE_REQUEST_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type order_advance_request_type;
 
+struct order_update_request {
+    struct id order;
+    bool has_version;
+    uint64_t version; /* refuse (ABORTED) unless this is the current version */
+    bool has_contact;
+    struct contact contact; /* the fields to change; an empty text removes one */
+    bool has_metadata;
+    struct metadata_entry *metadata; /* 0..20; the keys to change; an empty value removes one */
+    size_t metadata_count;
+};
+#define ORDER_UPDATE_REQUEST_METADATA_COUNT_MAX 20
+#define ORDER_UPDATE_REQUEST_ENCODED_MAX 11454
+#define ORDER_UPDATE_REQUEST_ARENA_MAX (UINT64_C (0) \
+    + 20 * sizeof (struct metadata_entry) + ARENA_ALIGNMENT)
+extern const struct codec_type order_update_request_type;
+
 struct order_get_request {
     struct id order;
 };
@@ -255,7 +292,7 @@ extern const struct codec_type order_get_request_type;
 struct order_get_reply {
     struct order order;
 };
-#define ORDER_GET_REPLY_ENCODED_MAX 142418
+#define ORDER_GET_REPLY_ENCODED_MAX 154121
 #define ORDER_GET_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1 * ORDER_ARENA_MAX)
 extern const struct codec_type order_get_reply_type;
@@ -276,9 +313,11 @@ struct order_list_request {
     bool has_after;
     struct bytes *after; /* 1..16; cursors of the caller's recent writes: a list of the caller's own data then queries only their shards and those known to hold such data */
     size_t after_count;
+    bool has_find;
+    struct bytes find; /* a reference, or part of the contact's name, telephone number or e-mail address, or of the note */
 };
 #define ORDER_LIST_REQUEST_AFTER_COUNT_MAX 16
-#define ORDER_LIST_REQUEST_ENCODED_MAX 1724
+#define ORDER_LIST_REQUEST_ENCODED_MAX 1848
 #define ORDER_LIST_REQUEST_ARENA_MAX (UINT64_C (0) \
     + 16 * sizeof (struct bytes) + ARENA_ALIGNMENT)
 extern const struct codec_type order_list_request_type;
@@ -292,7 +331,7 @@ struct order_list_reply {
     struct bytes cursor; /* for a list of the caller's own data: pass it as `after`, and the next list queries only the relevant shards */
 };
 #define ORDER_LIST_REPLY_ORDERS_COUNT_MAX 1000
-#define ORDER_LIST_REPLY_ENCODED_MAX 142416677
+#define ORDER_LIST_REPLY_ENCODED_MAX 154119677
 #define ORDER_LIST_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1000 * sizeof (struct order) + ARENA_ALIGNMENT \
     + 1000 * ORDER_ARENA_MAX)

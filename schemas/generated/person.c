@@ -217,3 +217,57 @@ const struct codec_type erase_reply_type = {
     .encoded_max = ERASE_REPLY_ENCODED_MAX,
     .arena_max = ERASE_REPLY_ARENA_MAX,
 };
+
+static const struct codec_field get_contact_request_fields[] = {
+    {.name = "user", .key = 1, .kind = CODEC_ID,
+     .expected = "must be an id of 16 bytes",
+     .offset = offsetof (struct get_contact_request, user), .element_size = sizeof (struct id),
+     .min = UINT64_C (16), .max = UINT64_C (16)},
+};
+const struct codec_type get_contact_request_type = {
+    .name = "get_contact_request",
+    .fields = get_contact_request_fields,
+    .field_count = 1,
+    .size = sizeof (struct get_contact_request),
+    .depth = 1,
+    .required = UINT64_C (0x1),
+    .encoded_max = GET_CONTACT_REQUEST_ENCODED_MAX,
+    .arena_max = GET_CONTACT_REQUEST_ARENA_MAX,
+};
+
+static const struct codec_field get_contact_reply_fields[] = {
+    {.name = "contact", .key = 1, .kind = CODEC_MAP,
+     .expected = "must be a map",
+     .offset = offsetof (struct get_contact_reply, contact), .element_size = sizeof (struct contact),
+     .type = &contact_type},
+};
+const struct codec_type get_contact_reply_type = {
+    .name = "get_contact_reply",
+    .fields = get_contact_reply_fields,
+    .field_count = 1,
+    .size = sizeof (struct get_contact_reply),
+    .depth = 2,
+    .required = UINT64_C (0x1),
+    .encoded_max = GET_CONTACT_REPLY_ENCODED_MAX,
+    .arena_max = GET_CONTACT_REPLY_ARENA_MAX,
+};
+
+static const struct codec_field metadata_record_fields[] = {
+    {.name = "entries", .key = 1, .kind = CODEC_MAP,
+     .expected = "must be a map",
+     .offset = offsetof (struct metadata_record, entries), .element_size = sizeof (struct metadata_entry),
+     .array = true, .count_offset = offsetof (struct metadata_record, entries_count),
+     .count_min = 1, .count_max = 20,
+     .count_expected = "must have 1..20 elements",
+     .type = &metadata_entry_type},
+};
+const struct codec_type metadata_record_type = {
+    .name = "metadata_record",
+    .fields = metadata_record_fields,
+    .field_count = 1,
+    .size = sizeof (struct metadata_record),
+    .depth = 2,
+    .required = UINT64_C (0x1),
+    .encoded_max = METADATA_RECORD_ENCODED_MAX,
+    .arena_max = METADATA_RECORD_ARENA_MAX,
+};

@@ -4,6 +4,7 @@
 
 #include "schemas/runtime/codec.h"
 #include "schemas/generated/auth.h"
+#include "schemas/generated/common.h"
 #include "schemas/generated/members.h"
 #include "schemas/generated/message.h"
 #include "schemas/generated/order.h"
@@ -61,7 +62,7 @@ struct export_row {
     bool has_money;
     struct ledger_entry money; /* an entry in the person's wallet */
 };
-#define EXPORT_ROW_ENCODED_MAX 213257
+#define EXPORT_ROW_ENCODED_MAX 236486
 #define EXPORT_ROW_ARENA_MAX (UINT64_C (0) \
     + 1 * EXPORT_ACCOUNT_ARENA_MAX \
     + 1 * RESERVATION_ARENA_MAX \
@@ -88,7 +89,7 @@ struct export_reply {
     struct bytes page_token;
 };
 #define EXPORT_REPLY_ROWS_COUNT_MAX 200
-#define EXPORT_REPLY_ENCODED_MAX 42652008
+#define EXPORT_REPLY_ENCODED_MAX 47297808
 #define EXPORT_REPLY_ARENA_MAX (UINT64_C (0) \
     + 200 * sizeof (struct export_row) + ARENA_ALIGNMENT \
     + 200 * EXPORT_ROW_ARENA_MAX)
@@ -112,5 +113,30 @@ struct erase_reply {
 #define ERASE_REPLY_ENCODED_MAX 78
 #define ERASE_REPLY_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type erase_reply_type;
+
+struct get_contact_request {
+    struct id user;
+};
+#define GET_CONTACT_REQUEST_ENCODED_MAX 19
+#define GET_CONTACT_REQUEST_ARENA_MAX (UINT64_C (0))
+extern const struct codec_type get_contact_request_type;
+
+struct get_contact_reply {
+    struct contact contact; /* from the profile; the name is the display name if the profile has none */
+};
+#define GET_CONTACT_REPLY_ENCODED_MAX 464
+#define GET_CONTACT_REPLY_ARENA_MAX (UINT64_C (0))
+extern const struct codec_type get_contact_reply_type;
+
+/* Stored for a provider or a person, about one reservation, order or offer. */
+struct metadata_record {
+    struct metadata_entry *entries; /* 1..20 */
+    size_t entries_count;
+};
+#define METADATA_RECORD_ENTRIES_COUNT_MAX 20
+#define METADATA_RECORD_ENCODED_MAX 10963
+#define METADATA_RECORD_ARENA_MAX (UINT64_C (0) \
+    + 20 * sizeof (struct metadata_entry) + ARENA_ALIGNMENT)
+extern const struct codec_type metadata_record_type;
 
 #endif

@@ -3,6 +3,7 @@
 #define MAITRED_SCHEMAS_GENERATED_RESERVE_H
 
 #include "schemas/runtime/codec.h"
+#include "schemas/generated/common.h"
 
 #define EMAIL_TEXT_LEN_MAX 254
 
@@ -162,6 +163,8 @@ struct reservation_part {
     bool has_stages;
     uint64_t *stages; /* 1..16; enum reserve_stage; the stage of each item, if any differs from the stage of the whole reservation */
     size_t stages_count;
+    bool has_ends_ms;
+    uint64_t ends_ms; /* when its last item ends; the largest number if that is not known yet */
     bool has_freed;
     struct reserve_item *freed; /* 1..16; as in a reservation */
     size_t freed_count;
@@ -173,7 +176,7 @@ struct reservation_part {
 #define RESERVATION_PART_LATE_COUNT_MAX 33
 #define RESERVATION_PART_STAGES_COUNT_MAX 16
 #define RESERVATION_PART_FREED_COUNT_MAX 16
-#define RESERVATION_PART_ENCODED_MAX 3978
+#define RESERVATION_PART_ENCODED_MAX 3989
 #define RESERVATION_PART_ARENA_MAX (UINT64_C (0) \
     + 16 * sizeof (struct reserve_item) + ARENA_ALIGNMENT \
     + 16 * sizeof (uint64_t) + ARENA_ALIGNMENT \
@@ -244,6 +247,15 @@ struct reservation {
     bool has_terms;
     struct reserve_terms *terms; /* 0..16; stored only: of each offer that had any. Absent in older records: the offers' present terms apply, and the next move stores them */
     size_t terms_count;
+    bool has_contact;
+    struct contact contact; /* who is coming, and how to reach them */
+    bool has_metadata;
+    struct metadata_entry *metadata; /* 0..20; the caller's own keys and values: each provider and the customer have theirs. Only in replies */
+    size_t metadata_count;
+    bool has_updates;
+    uint64_t updates; /* stored only: how many versions changed nothing but the contact or metadata */
+    bool has_contact_ms;
+    uint64_t contact_ms; /* stored only: when the contact was last set, in the log time of the whole reservation */
     bool has_due_minor;
     uint64_t due_minor; /* what is left to pay of the total and the fees. Only in replies; absent if other shards have bills for it: see pay.Bill */
     bool has_decimals;
@@ -267,9 +279,10 @@ struct reservation {
 #define RESERVATION_FEES_COUNT_MAX 32
 #define RESERVATION_WANTED_COUNT_MAX 16
 #define RESERVATION_TERMS_COUNT_MAX 16
+#define RESERVATION_METADATA_COUNT_MAX 20
 #define RESERVATION_FREED_COUNT_MAX 16
 #define RESERVATION_MOVE_FEES_COUNT_MAX 32
-#define RESERVATION_ENCODED_MAX 44303
+#define RESERVATION_ENCODED_MAX 55829
 #define RESERVATION_ARENA_MAX (UINT64_C (0) \
     + 16 * sizeof (struct reserve_item) + ARENA_ALIGNMENT \
     + 16 * sizeof (struct reserve_event) + ARENA_ALIGNMENT \
@@ -282,6 +295,7 @@ struct reservation {
     + 32 * sizeof (struct reservation_fee) + ARENA_ALIGNMENT \
     + 16 * sizeof (struct reserve_item) + ARENA_ALIGNMENT \
     + 16 * sizeof (struct reserve_terms) + ARENA_ALIGNMENT \
+    + 20 * sizeof (struct metadata_entry) + ARENA_ALIGNMENT \
     + 16 * sizeof (struct reserve_item) + ARENA_ALIGNMENT \
     + 32 * sizeof (struct reservation_fee) + ARENA_ALIGNMENT)
 extern const struct codec_type reservation_type;
@@ -299,13 +313,22 @@ struct reserve_create_request {
     struct bytes note;
     bool has_email;
     struct bytes email; /* the address for mails about it; default: the one in the customer's profile */
+    bool has_contact;
+    struct contact contact; /* who is coming; for a user's own booking or order, the default is their profile */
+    bool has_contact_defaults;
+    struct contact contact_defaults; /* leave it out: the node sets it from the caller's profile */
+    bool has_metadata;
+    struct metadata_entry *metadata; /* 0..20; keys and values for the caller's own use */
+    size_t metadata_count;
     bool has_expected_total_minor;
     uint64_t expected_total_minor; /* the total that was shown; refuse (PRICE_CHANGED) if it is different now */
 };
 #define RESERVE_CREATE_REQUEST_ITEMS_COUNT_MAX 16
-#define RESERVE_CREATE_REQUEST_ENCODED_MAX 5071
+#define RESERVE_CREATE_REQUEST_METADATA_COUNT_MAX 20
+#define RESERVE_CREATE_REQUEST_ENCODED_MAX 16962
 #define RESERVE_CREATE_REQUEST_ARENA_MAX (UINT64_C (0) \
-    + 16 * sizeof (struct reserve_item) + ARENA_ALIGNMENT)
+    + 16 * sizeof (struct reserve_item) + ARENA_ALIGNMENT \
+    + 20 * sizeof (struct metadata_entry) + ARENA_ALIGNMENT)
 extern const struct codec_type reserve_create_request_type;
 
 struct reserve_reply {
@@ -405,6 +428,22 @@ struct reserve_move_request {
     + 16 * sizeof (struct reserve_item) + ARENA_ALIGNMENT)
 extern const struct codec_type reserve_move_request_type;
 
+struct reserve_update_request {
+    struct id reservation;
+    bool has_version;
+    uint64_t version; /* refuse (ABORTED) unless this is the current version */
+    bool has_contact;
+    struct contact contact; /* the fields to change; an empty text removes one */
+    bool has_metadata;
+    struct metadata_entry *metadata; /* 0..20; the keys to change; an empty value removes one */
+    size_t metadata_count;
+};
+#define RESERVE_UPDATE_REQUEST_METADATA_COUNT_MAX 20
+#define RESERVE_UPDATE_REQUEST_ENCODED_MAX 11454
+#define RESERVE_UPDATE_REQUEST_ARENA_MAX (UINT64_C (0) \
+    + 20 * sizeof (struct metadata_entry) + ARENA_ALIGNMENT)
+extern const struct codec_type reserve_update_request_type;
+
 /* One priced line. An item has several lines if its nights, hours or slots have different prices. */
 struct reserve_line {
     uint64_t kind; /* enum reserve_line_kind */
@@ -496,7 +535,7 @@ extern const struct codec_type reserve_get_request_type;
 struct reserve_get_reply {
     struct reservation reservation;
 };
-#define RESERVE_GET_REPLY_ENCODED_MAX 44305
+#define RESERVE_GET_REPLY_ENCODED_MAX 55831
 #define RESERVE_GET_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1 * RESERVATION_ARENA_MAX)
 extern const struct codec_type reserve_get_reply_type;
@@ -538,7 +577,7 @@ struct reserve_list_request {
     bool has_day;
     uint64_t day; /* only reservations that include this day. Default with `guests`: today, in the provider's time zone */
     bool has_find;
-    struct bytes find; /* a booking reference, or part of the guest's name or of the note */
+    struct bytes find; /* a booking reference, or part of the contact's name, telephone number or e-mail address, or of the note */
     bool has_after;
     struct bytes *after; /* 1..16; cursors of the caller's recent writes: a list of the caller's own data then queries only their shards and those known to hold such data */
     size_t after_count;
@@ -572,7 +611,7 @@ struct reserve_list_reply {
 };
 #define RESERVE_LIST_REPLY_RESERVATIONS_COUNT_MAX 1000
 #define RESERVE_LIST_REPLY_REMOVED_COUNT_MAX 1000
-#define RESERVE_LIST_REPLY_ENCODED_MAX 44320693
+#define RESERVE_LIST_REPLY_ENCODED_MAX 55846693
 #define RESERVE_LIST_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1000 * sizeof (struct reservation) + ARENA_ALIGNMENT \
     + 1000 * RESERVATION_ARENA_MAX \

@@ -632,6 +632,7 @@ const char schema_text[] =
     "  ? &(tax_number: 13) => tstr .size (1..40) .feature \"rules-2\", ; printed on receipts\n"
     "  ? &(members: 20) => uint .feature \"rules-2\", ; the number of members (stored records only); absent: the provider predates memberships\n"
     "  ? &(mails_per_day: 24) => 1..1000 .feature \"rules-3\", ; the daily limit per address; absent: 10 for guests without an account, 50 for users\n"
+    "  ? &(contact_days: 60) => 0..36500 .feature \"rules-3\", ; bookings and orders are made anonymous this many days after they end; absent: never\n"
     "}\n"
     "\n"
     "policy = {\n"
@@ -699,6 +700,7 @@ const char schema_text[] =
     "  ? &(tax_rate: 19) => tax-rate .feature \"rules-2\", ; the VAT rate included in the prices; default: none\n"
     "  ? &(slot_minutes: 20) => slot-minutes .feature \"rules-2\", ; the length of a slot; absent: slots are numbers, not times\n"
     "  ? &(people: 21) => 1..10000 .feature \"rules-2\", ; how many people one unit (such as a table) holds; absent: not checked\n"
+    "  ? &(metadata: 61) => [0*20 metadata-entry] .feature \"rules-3\", ; the provider's own keys and values. Only in replies to its owner and staff\n"
     "  ? &(decimals: 70) => 0..3 .feature \"rules-3\", ; the currency's number of decimals (in replies only)\n"
     "}\n"
     "\n"
@@ -719,6 +721,7 @@ const char schema_text[] =
     "  ? &(delivery: 11) => delivery .feature \"rules-2\", ; absent: unchanged\n"
     "  ? &(tax_number: 12) => tstr .size (1..40) .feature \"rules-2\", ; absent: unchanged\n"
     "  ? &(mails_per_day: 24) => 1..1000 .feature \"rules-3\", ; the daily limit of mails to one address; absent: unchanged\n"
+    "  ? &(contact_days: 60) => 0..36500 .feature \"rules-3\", ; make bookings and orders anonymous this many days after they end; 0: never; absent: unchanged\n"
     "  ? &(clear: 80) => [1*64 field-path] .feature \"rules-3\", ; the fields to remove before the others are applied\n"
     "}\n"
     "put-reply = {\n"
@@ -747,6 +750,7 @@ const char schema_text[] =
     "  ? &(tax_rate: 18) => tax-rate .feature \"rules-2\", ; the VAT rate included in the prices\n"
     "  ? &(slot_minutes: 20) => slot-minutes .feature \"rules-2\", ; default: unchanged, if the bucket kind is unchanged\n"
     "  ? &(people: 21) => 1..10000 .feature \"rules-2\", ; how many people one unit holds\n"
+    "  ? &(metadata: 61) => [0*20 metadata-entry] .feature \"rules-3\", ; replaces the provider's own keys and values; absent: unchanged\n"
     "  ? &(clear: 80) => [1*64 field-path] .feature \"rules-3\", ; the fields to remove before the others are applied\n"
     "}\n"
     "; Absent fields stay as they are.\n"
@@ -764,6 +768,7 @@ const char schema_text[] =
     "  ? &(delivery: 11) => delivery-patch,\n"
     "  ? &(tax_number: 12) => tstr .size (1..40),\n"
     "  ? &(mails_per_day: 24) => 1..1000,           ; the daily limit of mails to one address\n"
+    "  ? &(contact_days: 60) => 0..36500,           ; make bookings and orders anonymous this many days after they end; 0: never\n"
     "  ? &(clear: 80) => [1*64 field-path],         ; the fields to remove before the others are applied\n"
     "}\n"
     "; A provider that does not deliver yet needs both place and areas.\n"
@@ -794,6 +799,7 @@ const char schema_text[] =
     "  ? &(tax_rate: 18) => tax-rate,               ; the VAT rate included in the prices\n"
     "  ? &(slot_minutes: 20) => slot-minutes,\n"
     "  ? &(people: 21) => 1..10000,                 ; how many people one unit holds\n"
+    "  ? &(metadata: 61) => [0*20 metadata-entry],  ; the keys to change; an empty value removes one\n"
     "  ? &(clear: 80) => [1*64 field-path],         ; the fields to remove before the others are applied\n"
     "}\n"
     "set-offer-state-request = {\n"
@@ -1202,6 +1208,23 @@ const char schema_text[] =
     "event-cursor = bstr .size (0..64)  ; opaque: a place in the feed of one shard of one cluster\n"
     "page-size = 0..1000                ; clamped by the node, 0 is the default of 100\n"
     "\n"
+    "; Who is coming, and how to reach them. In a request, an empty text means that there is none.\n"
+    "contact = {\n"
+    "  ? &(name: 1) => tstr .size (0..120),\n"
+    "  ? &(telephone: 2) => tstr .size (0..40),\n"
+    "  ? &(email: 3) => tstr .size (0..254),       ; the address for mails about the booking or order\n"
+    "  ? &(language: 4) => tstr .size (0..35),     ; the language of those mails, as a tag such as \"en-GB\"\n"
+    "}\n"
+    "\n"
+    "metadata-key = tstr .size (1..40)\n"
+    "metadata-value = tstr .size (0..500)\n"
+    "\n"
+    "; A key and a value that a program attaches to an object. Over HTTP, a list of them is one JSON object.\n"
+    "metadata-entry = {\n"
+    "  &(key: 1) => metadata-key,\n"
+    "  &(value: 2) => metadata-value,              ; empty in a request: remove the key\n"
+    "}\n"
+    "\n"
     "; Body of every reply whose status is not OK.\n"
     "refusal = {\n"
     "  ? &(field: 1) => tstr .size (1..200),       ; the request field that caused the refusal\n"
@@ -1250,6 +1273,7 @@ const char schema_text[] =
     "  ? &(reservation_stage: 20) => reserve-stage, ; more detailed than its state\n"
     "  ? &(payment_state: 21) => pay-state,\n"
     "  ? &(receipt: 22) => uint,                    ; for payment events: the number of the receipt that was issued\n"
+    "  ? &(details_only: 60) => bool .feature \"rules-3\", ; only the contact or metadata of the reservation or order changed\n"
     "}\n"
     "\n"
     "events-read-request = {\n"
@@ -1700,6 +1724,7 @@ const char schema_text[] =
     "  &(actor: 3) => principal-id,\n"
     "  ? &(note: 4) => tstr .size (0..200),\n"
     "  ? &(total_minor: 5) => uint .feature \"rules-2\", ; the new total, if the lines were changed\n"
+    "  ? &(version: 60) => uint .feature \"rules-3\", ; the order's version after this change; default: the entry's position, from 1\n"
     "}\n"
     "order = {\n"
     "  &(order: 1) => own-id,\n"
@@ -1722,6 +1747,9 @@ const char schema_text[] =
     "  ? &(postcode: 18) => postcode-text .feature \"rules-2\", ; the delivery postcode, within the provider's delivery areas\n"
     "  ? &(delivery_minor: 19) => minor-units .feature \"rules-2\", ; the delivery fee, included in the total\n"
     "  ? &(prepaid: 20) => bool .feature \"rules-2\",  ; the order is accepted only once it is paid\n"
+    "  ? &(contact: 60) => contact .feature \"rules-3\", ; who ordered, and how to reach them\n"
+    "  ? &(metadata: 61) => [0*20 metadata-entry] .feature \"rules-3\", ; the caller's own keys and values: the provider and the customer have theirs. Only in replies\n"
+    "  ? &(updates: 62) => uint .feature \"rules-3\", ; stored only: how many versions changed nothing but the contact or metadata\n"
     "  ? &(due_minor: 65) => uint .feature \"rules-3\",       ; what is left to pay of the total. Only in replies\n"
     "  ? &(decimals: 66) => 0..3 .feature \"rules-3\",        ; the currency's number of decimals: with 2, an amount of 1250 is 12.50. Only in replies\n"
     "}\n"
@@ -1735,6 +1763,9 @@ const char schema_text[] =
     "  ? &(note: 6) => tstr .size (0..500),\n"
     "  ? &(postcode: 7) => postcode-text .feature \"rules-2\", ; deliver to this postcode; the total then includes the delivery fee\n"
     "  ? &(delivery_minor: 8) => minor-units .feature \"rules-2\", ; the fee shown to the customer; refused with PRICE_CHANGED if the current fee differs\n"
+    "  ? &(contact: 60) => contact .feature \"rules-3\", ; who orders; for a user's own booking or order, the default is their profile\n"
+    "  ? &(contact_defaults: 61) => contact .feature \"rules-3\", ; leave it out: the node sets it from the caller's profile\n"
+    "  ? &(metadata: 62) => [0*20 metadata-entry] .feature \"rules-3\", ; keys and values for the caller's own use\n"
     "}\n"
     "order-quote-request = {\n"
     "  &(provider: 1) => entity-id,\n"
@@ -1788,6 +1819,12 @@ const char schema_text[] =
     "  ? &(version: 4) => uint,                     ; refuse (ABORTED) unless this is the current version\n"
     "  ? &(promised_ms: 5) => time-ms .feature \"rules-2\", ; set by the provider: when the order will be ready\n"
     "}\n"
+    "order-update-request = {\n"
+    "  &(order: 1) => own-id,\n"
+    "  ? &(version: 2) => uint,                     ; refuse (ABORTED) unless this is the current version\n"
+    "  ? &(contact: 3) => contact,                  ; the fields to change; an empty text removes one\n"
+    "  ? &(metadata: 4) => [0*20 metadata-entry],   ; the keys to change; an empty value removes one\n"
+    "}\n"
     "order-get-request = {\n"
     "  &(order: 1) => own-id,\n"
     "}\n"
@@ -1802,6 +1839,7 @@ const char schema_text[] =
     "  ? &(page_size: 5) => page-size,\n"
     "  ? &(page_token: 6) => page-token,\n"
     "  ? &(after: 40) => [1*16 event-cursor] .feature \"rules-2\", ; cursors of the caller's recent writes: a list of the caller's own data then queries only their shards and those known to hold such data\n"
+    "  ? &(find: 60) => tstr .size (1..120) .feature \"rules-3\", ; a reference, or part of the contact's name, telephone number or e-mail address, or of the note\n"
     "}\n"
     "order-list-reply = {\n"
     "  &(orders: 1) => [0*1000 order],\n"
@@ -1817,6 +1855,8 @@ const char schema_text[] =
     "method-order-advance = [ \"order.Advance\", 82, order-advance-request, order-reply, \"write\", \"id:order\" ]\n"
     "; who: the customer until it is accepted; the provider's owner, staff and kitchen and operators until it is prepared, at no higher price; touches: the order's lines and total, the stock of its offers\n"
     "method-order-change = [ \"order.Change\", 85, order-change-request, order-reply, \"write\", \"id:order\" ] .feature \"rules-2\"\n"
+    "; who: the customer, whoever placed it for them, the provider's owner, staff and kitchen, operators; touches: the contact, and the caller's metadata\n"
+    "method-order-update = [ \"order.Update\", 226, order-update-request, order-reply, \"write\", \"id:order\" ] .feature \"rules-3\"\n"
     "; who: the customer, who placed it for him, the provider's members, operators; touches: reads the order\n"
     "method-order-get = [ \"order.Get\", 83, order-get-request, order-get-reply, \"read\", \"id:order\" ]\n"
     "; who: users their own, the provider's members its own, operators and API keys any customer's; touches: reads orders\n"
@@ -1830,6 +1870,8 @@ const char schema_text[] =
     "web-list-orders = [ \"GET /v1/orders\", \"order.List\", \"\", \"orders\" ]\n"
     "; Returns an order with its history.\n"
     "web-get-order = [ \"GET /v1/orders/{id}\", \"order.Get\", \"\", \"order\" ]\n"
+    "; Corrects an order's contact or changes its metadata. Fields and keys that are left out stay as they are.\n"
+    "web-update-order = [ \"PATCH /v1/orders/{id}\", \"order.Update\", \"\", \"\" ]\n"
     "; Replaces the lines of an order. To see the new price first, request a quote with `order`.\n"
     "web-change-order = [ \"PUT /v1/orders/{id}/lines\", \"order.Change\", \"\", \"\" ]\n"
     "; Moves an order to its next state: accept, prepare, ready, deliver and so on.\n"
@@ -1935,6 +1977,7 @@ const char schema_text[] =
     "  ? &(tax_number: 13) => tstr .size (1..40),\n"
     "  &(lines: 14) => [0*128 receipt-line],        ; everything that was booked; the amount may cover only part of it\n"
     "  &(taxes: 15) => [0*16 receipt-tax],          ; the VAT included in the amount\n"
+    "  ? &(customer_name: 60) => name-text .feature \"rules-3\", ; the name in the contact of the booking or order, as it is now. Only in replies\n"
     "}\n"
     "\n"
     "pay-create-request = {\n"
@@ -2218,6 +2261,20 @@ const char schema_text[] =
     "  ? &(cursor: 2) => erase-cursor,        ; absent: nothing is left in this shard\n"
     "}\n"
     "\n"
+    "get-contact-request = {\n"
+    "  &(user: 1) => principal-id,\n"
+    "}\n"
+    "get-contact-reply = {\n"
+    "  &(contact: 1) => contact,                    ; from the profile; the name is the display name if the profile has none\n"
+    "}\n"
+    "\n"
+    "; Stored for a provider or a person, about one reservation, order or offer.\n"
+    "metadata-record = {\n"
+    "  &(entries: 1) => [1*20 metadata-entry],\n"
+    "}\n"
+    "\n"
+    "; who: oneself, operators, the nodes; touches: reads the contact that the user's bookings and orders get by default\n"
+    "method-auth-get-contact = [ \"auth.GetContact\", 224, get-contact-request, get-contact-reply, \"read\", \"id:user\" ] .feature \"rules-3\"\n"
     "; who: oneself, administrators; touches: reads all that is kept about the person, for administrators without conversations and messages\n"
     "method-auth-export = [ \"auth.Export\", 12, export-request, export-reply, \"fanout\", \"none\" ] .feature \"rules-2\"\n"
     "; who: administrators; touches: empties names, notes, addresses and messages of the person; bookings and their prices stay\n"
@@ -2555,6 +2612,7 @@ const char schema_text[] =
     "  ? &(version: 13) => uint,                    ; the last known version of the part's own reservation; default: new. 0: after a\n"
     "                                               ; restore, the part may not exist\n"
     "  ? &(stages: 14) => [1*16 reserve-stage],     ; the stage of each item, if any differs from the stage of the whole reservation\n"
+    "  ? &(ends_ms: 60) => uint .feature \"rules-3\", ; when its last item ends; the largest number if that is not known yet\n"
     "  ? &(freed: 75) => [1*16 reserve-item] .feature \"rules-3\", ; as in a reservation\n"
     "}\n"
     "\n"
@@ -2589,6 +2647,10 @@ const char schema_text[] =
     "  ? &(fees: 53) => [1*32 reservation-fee] .feature \"rules-2\", ; stored only: the recipients of the fee. The remainder goes to the first item's provider\n"
     "  ? &(wanted: 54) => [1*16 reserve-item] .feature \"rules-2\", ; stored only, while it waits: the items of other shards\n"
     "  ? &(terms: 55) => [0*16 reserve-terms] .feature \"rules-3\", ; stored only: of each offer that had any. Absent in older records: the offers' present terms apply, and the next move stores them\n"
+    "  ? &(contact: 60) => contact .feature \"rules-3\", ; who is coming, and how to reach them\n"
+    "  ? &(metadata: 61) => [0*20 metadata-entry] .feature \"rules-3\", ; the caller's own keys and values: each provider and the customer have theirs. Only in replies\n"
+    "  ? &(updates: 62) => uint .feature \"rules-3\", ; stored only: how many versions changed nothing but the contact or metadata\n"
+    "  ? &(contact_ms: 63) => time-ms .feature \"rules-3\", ; stored only: when the contact was last set, in the log time of the whole reservation\n"
     "  ? &(due_minor: 65) => uint .feature \"rules-3\",       ; what is left to pay of the total and the fees. Only in replies; absent if other shards have bills for it: see pay.Bill\n"
     "  ? &(decimals: 66) => 0..3 .feature \"rules-3\",        ; the currency's number of decimals: with 2, an amount of 1250 is 12.50. Only in replies\n"
     "  ? &(freed: 75) => [1*16 reserve-item] .feature \"rules-3\", ; the nights, hours or slots of its items that an early check-out put on sale again. They are still part of the price\n"
@@ -2604,6 +2666,9 @@ const char schema_text[] =
     "  ? &(hold_ttl_ms: 5) => 1000..2592000000,\n"
     "  ? &(note: 6) => bstr .size (0..4096),\n"
     "  ? &(email: 7) => email-text .feature \"rules-2\", ; the address for mails about it; default: the one in the customer's profile\n"
+    "  ? &(contact: 60) => contact .feature \"rules-3\", ; who is coming; for a user's own booking or order, the default is their profile\n"
+    "  ? &(contact_defaults: 61) => contact .feature \"rules-3\", ; leave it out: the node sets it from the caller's profile\n"
+    "  ? &(metadata: 62) => [0*20 metadata-entry] .feature \"rules-3\", ; keys and values for the caller's own use\n"
     "  ? &(expected_total_minor: 65) => uint .feature \"rules-3\", ; the total that was shown; refuse (PRICE_CHANGED) if it is different now\n"
     "}\n"
     "email-text = tstr .size (3..254)\n"
@@ -2650,6 +2715,12 @@ const char schema_text[] =
     "  ? &(waive_fee: 10) => bool .feature \"rules-2\",       ; only members of the provider may waive the fee\n"
     "  ? &(expected_total_minor: 65) => uint .feature \"rules-3\", ; the new total that was shown; refuse (PRICE_CHANGED) if it is different now\n"
     "  ? &(expected_fee_minor: 66) => uint .feature \"rules-3\", ; the fee that was shown; refuse (PRICE_CHANGED) if it is different now\n"
+    "}\n"
+    "reserve-update-request = {\n"
+    "  &(reservation: 1) => own-id,\n"
+    "  ? &(version: 2) => uint,                     ; refuse (ABORTED) unless this is the current version\n"
+    "  ? &(contact: 3) => contact,                  ; the fields to change; an empty text removes one\n"
+    "  ? &(metadata: 4) => [0*20 metadata-entry],   ; the keys to change; an empty value removes one\n"
     "}\n"
     "\n"
     "; Quotes take the request of the call that they quote, and change nothing.\n"
@@ -2726,7 +2797,7 @@ const char schema_text[] =
     "  ? &(stage: 6) => reserve-stage .feature \"rules-2\",\n"
     "  ? &(guests: 7) => reserve-guests .feature \"rules-2\", ; only confirmed bookings that arrive, stay or leave on `day`, or from `first_day` to `last_day`\n"
     "  ? &(day: 8) => day-number .feature \"rules-2\", ; only reservations that include this day. Default with `guests`: today, in the provider's time zone\n"
-    "  ? &(find: 9) => tstr .size (1..120) .feature \"rules-2\", ; a booking reference, or part of the guest's name or of the note\n"
+    "  ? &(find: 9) => tstr .size (1..120) .feature \"rules-2\", ; a booking reference, or part of the contact's name, telephone number or e-mail address, or of the note\n"
     "  ? &(after: 40) => [1*16 event-cursor] .feature \"rules-2\", ; cursors of the caller's recent writes: a list of the caller's own data then queries only their shards and those known to hold such data\n"
     "  ? &(first_day: 75) => day-number .feature \"rules-3\", ; with `provider`: only reservations that end on this day or later\n"
     "  ? &(last_day: 76) => day-number .feature \"rules-3\",  ; with `provider`: only reservations that begin on this day or earlier\n"
@@ -2763,6 +2834,8 @@ const char schema_text[] =
     "method-reserve-list = [ \"reserve.List\", 70, reserve-list-request, reserve-list-reply, \"fanout\", \"none\" ]\n"
     "; who: the customer, who made it for him, the desk of its only provider, operators; touches: the hold\n"
     "method-reserve-prolong = [ \"reserve.Prolong\", 71, reserve-prolong-request, reserve-reply, \"write\", \"id:reservation\" ] .feature \"rules-2\"\n"
+    "; who: the customer, whoever made it for them, operators; the desk of a provider in it, but the contact only if it is the only provider; touches: the contact, and the caller's metadata\n"
+    "method-reserve-update = [ \"reserve.Update\", 225, reserve-update-request, reserve-reply, \"write\", \"id:reservation\" ] .feature \"rules-3\"\n"
     "; who: the desk of a provider whose answer it waits for, operators; touches: a request: it is booked once all have approved, and over when one declines\n"
     "method-reserve-decide = [ \"reserve.Decide\", 72, reserve-decide-request, reserve-reply, \"write\", \"id:reservation\" ] .feature \"rules-2\"\n"
     "; who: the desk of a provider in it, operators; touches: the stage of that provider's items\n"
@@ -2786,6 +2859,8 @@ const char schema_text[] =
     "web-list-reservations = [ \"GET /v1/reservations\", \"reserve.List\", \"\", \"reservations\" ]\n"
     "; Returns a reservation with its history.\n"
     "web-get-reservation = [ \"GET /v1/reservations/{id}\", \"reserve.Get\", \"\", \"reservation\" ]\n"
+    "; Corrects a reservation's contact or changes its metadata. Fields and keys that are left out stay as they are.\n"
+    "web-update-reservation = [ \"PATCH /v1/reservations/{id}\", \"reserve.Update\", \"\", \"\" ]\n"
     "; Confirms a hold, or part of it. The rest is released.\n"
     "web-confirm-reservation = [ \"POST /v1/reservations/{id}/confirm\", \"reserve.Confirm\", \"\", \"\" ]\n"
     "; Extends a hold, to at most twice the offer's hold time.\n"
@@ -2917,6 +2992,8 @@ const char schema_text[] =
     "  ? &(customer: 9) => principal-id,            ; after a restore: the part is made anew, if it is not there\n"
     "  ? &(fee_minor: 10) => minor-units,           ; for a part: what is charged for what was given back of it late\n"
     "  ? &(paid: 11) => bool .feature \"rules-3\",    ; from a part that has ended: it has payments\n"
+    "  ? &(contact: 60) => contact .feature \"rules-3\", ; for a part: the contact of the whole\n"
+    "  ? &(contact_ms: 61) => time-ms .feature \"rules-3\", ; when it was set; a part takes only a newer one\n"
     "}\n"
     "txn-follow-request = {\n"
     "  &(news: 1) => [1*64 txn-news],\n"
@@ -3198,6 +3275,7 @@ const struct codec_type *const codec_types[] = {
     &cluster_node_type,
     &cluster_replica_type,
     &cluster_shard_type,
+    &contact_type,
     &conversation_type,
     &conversation_reply_type,
     &create_api_key_reply_type,
@@ -3232,6 +3310,8 @@ const struct codec_type *const codec_types[] = {
     &folder_notice_type,
     &forward_call_type,
     &forward_reply_type,
+    &get_contact_reply_type,
+    &get_contact_request_type,
     &get_conversation_reply_type,
     &get_conversation_request_type,
     &get_profile_reply_type,
@@ -3284,6 +3364,8 @@ const struct codec_type *const codec_types[] = {
     &members_reply_type,
     &members_request_type,
     &message_type,
+    &metadata_entry_type,
+    &metadata_record_type,
     &missing_member_type,
     &new_member_type,
     &new_talker_type,
@@ -3310,6 +3392,7 @@ const struct codec_type *const codec_types[] = {
     &order_quote_reply_type,
     &order_quote_request_type,
     &order_reply_type,
+    &order_update_request_type,
     &outcome_reply_type,
     &outcome_request_type,
     &patch_offer_request_type,
@@ -3409,6 +3492,7 @@ const struct codec_type *const codec_types[] = {
     &reserve_reply_type,
     &reserve_tax_type,
     &reserve_terms_type,
+    &reserve_update_request_type,
     &reset_password_request_type,
     &revoke_api_key_reply_type,
     &revoke_api_key_request_type,
@@ -3486,7 +3570,7 @@ const struct codec_type *const codec_types[] = {
     &work_save_request_type,
     &zone_change_type,
 };
-const size_t codec_types_count = 335;
+const size_t codec_types_count = 342;
 
 const struct codec_type *codec_type_by_name (struct bytes name)
 {

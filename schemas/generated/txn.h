@@ -3,6 +3,7 @@
 #define MAITRED_SCHEMAS_GENERATED_TXN_H
 
 #include "schemas/runtime/codec.h"
+#include "schemas/generated/common.h"
 #include "schemas/generated/log.h"
 #include "schemas/generated/reserve.h"
 
@@ -28,8 +29,12 @@ struct txn_news {
     uint64_t fee_minor; /* for a part: what is charged for what was given back of it late */
     bool has_paid;
     bool paid; /* from a part that has ended: it has payments */
+    bool has_contact;
+    struct contact contact; /* for a part: the contact of the whole */
+    bool has_contact_ms;
+    uint64_t contact_ms; /* when it was set; a part takes only a newer one */
 };
-#define TXN_NEWS_ENCODED_MAX 127
+#define TXN_NEWS_ENCODED_MAX 602
 #define TXN_NEWS_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type txn_news_type;
 
@@ -55,7 +60,7 @@ struct txn_prepare_request {
     struct bytes waitlist_currency; /* the customer joins a waiting list: the currency of the first item */
 };
 #define TXN_PREPARE_REQUEST_ITEMS_COUNT_MAX 16
-#define TXN_PREPARE_REQUEST_ENCODED_MAX 915
+#define TXN_PREPARE_REQUEST_ENCODED_MAX 1390
 #define TXN_PREPARE_REQUEST_ARENA_MAX (UINT64_C (0) \
     + 16 * sizeof (struct reserve_item) + ARENA_ALIGNMENT)
 extern const struct codec_type txn_prepare_request_type;
@@ -67,7 +72,7 @@ struct txn_prepare_reply {
     size_t lines_count;
 };
 #define TXN_PREPARE_REPLY_LINES_COUNT_MAX 32
-#define TXN_PREPARE_REPLY_ENCODED_MAX 9872
+#define TXN_PREPARE_REPLY_ENCODED_MAX 9883
 #define TXN_PREPARE_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1 * RESERVATION_PART_ARENA_MAX \
     + 32 * sizeof (struct reserve_line) + ARENA_ALIGNMENT)
@@ -84,7 +89,7 @@ struct txn_prepared {
     size_t taken_count;
 };
 #define TXN_PREPARED_TAKEN_COUNT_MAX 64
-#define TXN_PREPARED_ENCODED_MAX 46970
+#define TXN_PREPARED_ENCODED_MAX 58496
 #define TXN_PREPARED_ARENA_MAX (UINT64_C (0) \
     + 1 * RESERVATION_ARENA_MAX \
     + 64 * sizeof (struct reserve_item) + ARENA_ALIGNMENT)
@@ -110,7 +115,7 @@ struct txn_votes {
     uint64_t version; /* of the whole that is changed, when they were asked */
 };
 #define TXN_VOTES_PARTS_COUNT_MAX 7
-#define TXN_VOTES_ENCODED_MAX 32510
+#define TXN_VOTES_ENCODED_MAX 32587
 #define TXN_VOTES_ARENA_MAX (UINT64_C (0) \
     + 7 * sizeof (struct reservation_part) + ARENA_ALIGNMENT \
     + 7 * RESERVATION_PART_ARENA_MAX)
@@ -123,7 +128,7 @@ struct txn_follow_request {
     struct reservation_part part; /* what the only news is about, as who tells it has it */
 };
 #define TXN_FOLLOW_REQUEST_NEWS_COUNT_MAX 64
-#define TXN_FOLLOW_REQUEST_ENCODED_MAX 12111
+#define TXN_FOLLOW_REQUEST_ENCODED_MAX 42522
 #define TXN_FOLLOW_REQUEST_ARENA_MAX (UINT64_C (0) \
     + 64 * sizeof (struct txn_news) + ARENA_ALIGNMENT \
     + 1 * RESERVATION_PART_ARENA_MAX)
@@ -135,7 +140,7 @@ struct txn_follow_reply {
     size_t news_count;
 };
 #define TXN_FOLLOW_REPLY_NEWS_COUNT_MAX 64
-#define TXN_FOLLOW_REPLY_ENCODED_MAX 8132
+#define TXN_FOLLOW_REPLY_ENCODED_MAX 38532
 #define TXN_FOLLOW_REPLY_ARENA_MAX (UINT64_C (0) \
     + 64 * sizeof (struct txn_news) + ARENA_ALIGNMENT)
 extern const struct codec_type txn_follow_reply_type;

@@ -436,6 +436,7 @@ static const struct web_field provider_fields[] = {
     {.name = "tax_number", .doc = "printed on receipts", .form = WEB_PLAIN},
     {.name = "members", .doc = "the number of members (stored records only); absent: the provider predates memberships", .form = WEB_PLAIN},
     {.name = "mails_per_day", .doc = "the daily limit per address; absent: 10 for guests without an account, 50 for users", .form = WEB_PLAIN},
+    {.name = "contact_days", .doc = "bookings and orders are made anonymous this many days after they end; absent: never", .form = WEB_PLAIN},
 };
 static const struct web_type provider_web = {&provider_type, provider_fields, ""};
 
@@ -482,6 +483,12 @@ static const struct web_field offer_option_fields[] = {
 };
 static const struct web_type offer_option_web = {&offer_option_type, offer_option_fields, ""};
 
+static const struct web_field metadata_entry_fields[] = {
+    {.name = "key", .doc = "", .form = WEB_PLAIN},
+    {.name = "value", .doc = "empty in a request: remove the key", .form = WEB_PLAIN},
+};
+static const struct web_type metadata_entry_web = {&metadata_entry_type, metadata_entry_fields, "A key and a value that a program attaches to an object. Over HTTP, a list of them is one JSON object."};
+
 static const struct web_field offer_fields[] = {
     {.name = "id", .doc = "has the same placement hash as the provider's id", .form = WEB_PLAIN},
     {.name = "provider", .doc = "", .form = WEB_PLAIN},
@@ -504,6 +511,7 @@ static const struct web_field offer_fields[] = {
     {.name = "tax_rate", .doc = "the VAT rate included in the prices; default: none", .form = WEB_PLAIN},
     {.name = "slot_minutes", .doc = "the length of a slot; absent: slots are numbers, not times", .form = WEB_PLAIN},
     {.name = "people", .doc = "how many people one unit (such as a table) holds; absent: not checked", .form = WEB_PLAIN},
+    {.name = "metadata", .doc = "the provider's own keys and values. Only in replies to its owner and staff", .form = WEB_METADATA, .type = &metadata_entry_web},
     {.name = "decimals", .doc = "the currency's number of decimals (in replies only)", .form = WEB_PLAIN},
 };
 static const struct web_type offer_web = {&offer_type, offer_fields, ""};
@@ -541,6 +549,7 @@ static const struct web_field put_provider_request_fields[] = {
     {.name = "delivery", .doc = "absent: unchanged", .form = WEB_PLAIN, .type = &delivery_web},
     {.name = "tax_number", .doc = "absent: unchanged", .form = WEB_PLAIN},
     {.name = "mails_per_day", .doc = "the daily limit of mails to one address; absent: unchanged", .form = WEB_PLAIN},
+    {.name = "contact_days", .doc = "make bookings and orders anonymous this many days after they end; 0: never; absent: unchanged", .form = WEB_PLAIN},
     {.name = "clear", .doc = "the fields to remove before the others are applied", .form = WEB_PLAIN},
 };
 static const struct web_type put_provider_request_web = {&put_provider_request_type, put_provider_request_fields, ""};
@@ -573,6 +582,7 @@ static const struct web_field patch_provider_request_fields[] = {
     {.name = "delivery", .doc = "", .form = WEB_PLAIN, .type = &delivery_patch_web},
     {.name = "tax_number", .doc = "", .form = WEB_PLAIN},
     {.name = "mails_per_day", .doc = "the daily limit of mails to one address", .form = WEB_PLAIN},
+    {.name = "contact_days", .doc = "make bookings and orders anonymous this many days after they end; 0: never", .form = WEB_PLAIN},
     {.name = "clear", .doc = "the fields to remove before the others are applied", .form = WEB_PLAIN},
 };
 static const struct web_type patch_provider_request_web = {&patch_provider_request_type, patch_provider_request_fields, "Absent fields stay as they are."};
@@ -598,6 +608,7 @@ static const struct web_field put_offer_request_fields[] = {
     {.name = "tax_rate", .doc = "the VAT rate included in the prices", .form = WEB_PLAIN},
     {.name = "slot_minutes", .doc = "default: unchanged, if the bucket kind is unchanged", .form = WEB_PLAIN},
     {.name = "people", .doc = "how many people one unit holds", .form = WEB_PLAIN},
+    {.name = "metadata", .doc = "replaces the provider's own keys and values; absent: unchanged", .form = WEB_METADATA, .type = &metadata_entry_web},
     {.name = "clear", .doc = "the fields to remove before the others are applied", .form = WEB_PLAIN},
 };
 static const struct web_type put_offer_request_web = {&put_offer_request_type, put_offer_request_fields, ""};
@@ -623,6 +634,7 @@ static const struct web_field patch_offer_request_fields[] = {
     {.name = "tax_rate", .doc = "the VAT rate included in the prices", .form = WEB_PLAIN},
     {.name = "slot_minutes", .doc = "", .form = WEB_PLAIN},
     {.name = "people", .doc = "how many people one unit holds", .form = WEB_PLAIN},
+    {.name = "metadata", .doc = "the keys to change; an empty value removes one", .form = WEB_METADATA, .type = &metadata_entry_web},
     {.name = "clear", .doc = "the fields to remove before the others are applied", .form = WEB_PLAIN},
 };
 static const struct web_type patch_offer_request_web = {&patch_offer_request_type, patch_offer_request_fields, "Absent fields stay as they are."};
@@ -900,6 +912,7 @@ static const struct web_field feed_event_fields[] = {
     {.name = "reservation_stage", .doc = "more detailed than its state", .form = WEB_PLAIN},
     {.name = "payment_state", .doc = "", .form = WEB_PLAIN},
     {.name = "receipt", .doc = "for payment events: the number of the receipt that was issued", .form = WEB_PLAIN},
+    {.name = "details_only", .doc = "only the contact or metadata of the reservation or order changed", .form = WEB_PLAIN},
 };
 static const struct web_type feed_event_web = {&feed_event_type, feed_event_fields, ""};
 
@@ -1173,6 +1186,14 @@ static const struct web_field order_quote_reply_fields[] = {
 };
 static const struct web_type order_quote_reply_web = {&order_quote_reply_type, order_quote_reply_fields, ""};
 
+static const struct web_field contact_fields[] = {
+    {.name = "name", .doc = "", .form = WEB_PLAIN},
+    {.name = "telephone", .doc = "", .form = WEB_PLAIN},
+    {.name = "email", .doc = "the address for mails about the booking or order", .form = WEB_PLAIN},
+    {.name = "language", .doc = "the language of those mails, as a tag such as \"en-GB\"", .form = WEB_PLAIN},
+};
+static const struct web_type contact_web = {&contact_type, contact_fields, "Who is coming, and how to reach them. In a request, an empty text means that there is none."};
+
 static const struct web_field order_place_request_fields[] = {
     {.name = "id", .doc = "generated by the client, with the provider's placement hash", .form = WEB_PLAIN},
     {.name = "provider", .doc = "", .form = WEB_PLAIN},
@@ -1182,6 +1203,9 @@ static const struct web_field order_place_request_fields[] = {
     {.name = "note", .doc = "", .form = WEB_PLAIN},
     {.name = "postcode", .doc = "deliver to this postcode; the total then includes the delivery fee", .form = WEB_PLAIN},
     {.name = "delivery_minor", .doc = "the fee shown to the customer; refused with PRICE_CHANGED if the current fee differs", .form = WEB_PLAIN},
+    {.name = "contact", .doc = "who orders; for a user's own booking or order, the default is their profile", .form = WEB_PLAIN, .type = &contact_web},
+    {.name = "contact_defaults", .doc = "leave it out: the node sets it from the caller's profile", .form = WEB_PLAIN, .type = &contact_web},
+    {.name = "metadata", .doc = "keys and values for the caller's own use", .form = WEB_METADATA, .type = &metadata_entry_web},
 };
 static const struct web_type order_place_request_web = {&order_place_request_type, order_place_request_fields, ""};
 
@@ -1205,6 +1229,7 @@ static const struct web_field order_list_request_fields[] = {
     {.name = "page_size", .doc = "", .form = WEB_PLAIN},
     {.name = "page_token", .doc = "", .form = WEB_TOKEN},
     {.name = "after", .doc = "cursors of the caller's recent writes: a list of the caller's own data then queries only their shards and those known to hold such data", .form = WEB_TOKEN},
+    {.name = "find", .doc = "a reference, or part of the contact's name, telephone number or e-mail address, or of the note", .form = WEB_PLAIN},
 };
 static const struct web_type order_list_request_web = {&order_list_request_type, order_list_request_fields, ""};
 
@@ -1214,6 +1239,7 @@ static const struct web_field order_history_fields[] = {
     {.name = "actor", .doc = "", .form = WEB_PLAIN},
     {.name = "note", .doc = "", .form = WEB_PLAIN},
     {.name = "total_minor", .doc = "the new total, if the lines were changed", .form = WEB_PLAIN},
+    {.name = "version", .doc = "the order's version after this change; default: the entry's position, from 1", .form = WEB_PLAIN},
 };
 static const struct web_type order_history_web = {&order_history_type, order_history_fields, ""};
 
@@ -1238,6 +1264,9 @@ static const struct web_field order_fields[] = {
     {.name = "postcode", .doc = "the delivery postcode, within the provider's delivery areas", .form = WEB_PLAIN},
     {.name = "delivery_minor", .doc = "the delivery fee, included in the total", .form = WEB_PLAIN},
     {.name = "prepaid", .doc = "the order is accepted only once it is paid", .form = WEB_PLAIN},
+    {.name = "contact", .doc = "who ordered, and how to reach them", .form = WEB_PLAIN, .type = &contact_web},
+    {.name = "metadata", .doc = "the caller's own keys and values: the provider and the customer have theirs. Only in replies", .form = WEB_METADATA, .type = &metadata_entry_web},
+    {.name = "updates", .doc = "stored only: how many versions changed nothing but the contact or metadata", .form = WEB_PLAIN},
     {.name = "due_minor", .doc = "what is left to pay of the total. Only in replies", .form = WEB_PLAIN},
     {.name = "decimals", .doc = "the currency's number of decimals: with 2, an amount of 1250 is 12.50. Only in replies", .form = WEB_PLAIN},
 };
@@ -1259,6 +1288,14 @@ static const struct web_field order_get_reply_fields[] = {
     {.name = "order", .doc = "", .form = WEB_PLAIN, .type = &order_web},
 };
 static const struct web_type order_get_reply_web = {&order_get_reply_type, order_get_reply_fields, ""};
+
+static const struct web_field order_update_request_fields[] = {
+    {.name = "id", .doc = "", .form = WEB_PLAIN},
+    {.name = "version", .doc = "refuse (ABORTED) unless this is the current version", .form = WEB_PLAIN},
+    {.name = "contact", .doc = "the fields to change; an empty text removes one", .form = WEB_PLAIN, .type = &contact_web},
+    {.name = "metadata", .doc = "the keys to change; an empty value removes one", .form = WEB_METADATA, .type = &metadata_entry_web},
+};
+static const struct web_type order_update_request_web = {&order_update_request_type, order_update_request_fields, ""};
 
 static const struct web_field order_change_request_fields[] = {
     {.name = "id", .doc = "", .form = WEB_PLAIN},
@@ -1447,6 +1484,7 @@ static const struct web_field receipt_fields[] = {
     {.name = "tax_number", .doc = "", .form = WEB_PLAIN},
     {.name = "lines", .doc = "everything that was booked; the amount may cover only part of it", .form = WEB_PLAIN, .type = &receipt_line_web},
     {.name = "taxes", .doc = "the VAT included in the amount", .form = WEB_PLAIN, .type = &receipt_tax_web},
+    {.name = "customer_name", .doc = "the name in the contact of the booking or order, as it is now. Only in replies", .form = WEB_PLAIN},
 };
 static const struct web_type receipt_web = {&receipt_type, receipt_fields, "The receipt for one capture or refund, with the details as they were then. Each provider's receipts are numbered from 1, without gaps."};
 
@@ -1559,6 +1597,7 @@ static const struct web_field reservation_part_fields[] = {
     {.name = "fee_minor", .doc = "during a move: the fee for the items that it gives up late", .form = WEB_PLAIN},
     {.name = "version", .doc = "the last known version of the part's own reservation; default: new. 0: after a", .form = WEB_PLAIN},
     {.name = "stages", .doc = "the stage of each item, if any differs from the stage of the whole reservation", .form = WEB_PLAIN},
+    {.name = "ends_ms", .doc = "when its last item ends; the largest number if that is not known yet", .form = WEB_PLAIN},
     {.name = "freed", .doc = "as in a reservation", .form = WEB_PLAIN, .type = &reserve_item_web},
 };
 static const struct web_type reservation_part_web = {&reservation_part_type, reservation_part_fields, "The part of a reservation that is in another shard, as it was when it was booked. In that shard it is a separate reservation, which its providers see."};
@@ -1610,6 +1649,10 @@ static const struct web_field reservation_fields[] = {
     {.name = "fees", .doc = "stored only: the recipients of the fee. The remainder goes to the first item's provider", .form = WEB_PLAIN, .type = &reservation_fee_web},
     {.name = "wanted", .doc = "stored only, while it waits: the items of other shards", .form = WEB_PLAIN, .type = &reserve_item_web},
     {.name = "terms", .doc = "stored only: of each offer that had any. Absent in older records: the offers' present terms apply, and the next move stores them", .form = WEB_PLAIN, .type = &reserve_terms_web},
+    {.name = "contact", .doc = "who is coming, and how to reach them", .form = WEB_PLAIN, .type = &contact_web},
+    {.name = "metadata", .doc = "the caller's own keys and values: each provider and the customer have theirs. Only in replies", .form = WEB_METADATA, .type = &metadata_entry_web},
+    {.name = "updates", .doc = "stored only: how many versions changed nothing but the contact or metadata", .form = WEB_PLAIN},
+    {.name = "contact_at", .doc = "stored only: when the contact was last set, in the log time of the whole reservation", .form = WEB_TIME},
     {.name = "due_minor", .doc = "what is left to pay of the total and the fees. Only in replies; absent if other shards have bills for it: see pay.Bill", .form = WEB_PLAIN},
     {.name = "decimals", .doc = "the currency's number of decimals: with 2, an amount of 1250 is 12.50. Only in replies", .form = WEB_PLAIN},
     {.name = "freed", .doc = "the nights, hours or slots of its items that an early check-out put on sale again. They are still part of the price", .form = WEB_PLAIN, .type = &reserve_item_web},
@@ -1646,6 +1689,9 @@ static const struct web_field reserve_create_request_fields[] = {
     {.name = "hold_ttl_ms", .doc = "", .form = WEB_PLAIN},
     {.name = "note", .doc = "", .form = WEB_PLAIN},
     {.name = "email", .doc = "the address for mails about it; default: the one in the customer's profile", .form = WEB_PLAIN},
+    {.name = "contact", .doc = "who is coming; for a user's own booking or order, the default is their profile", .form = WEB_PLAIN, .type = &contact_web},
+    {.name = "contact_defaults", .doc = "leave it out: the node sets it from the caller's profile", .form = WEB_PLAIN, .type = &contact_web},
+    {.name = "metadata", .doc = "keys and values for the caller's own use", .form = WEB_METADATA, .type = &metadata_entry_web},
     {.name = "expected_total_minor", .doc = "the total that was shown; refuse (PRICE_CHANGED) if it is different now", .form = WEB_PLAIN},
 };
 static const struct web_type reserve_create_request_web = {&reserve_create_request_type, reserve_create_request_fields, ""};
@@ -1718,7 +1764,7 @@ static const struct web_field reserve_list_request_fields[] = {
     {.name = "stage", .doc = "", .form = WEB_PLAIN},
     {.name = "guests", .doc = "only confirmed bookings that arrive, stay or leave on `day`, or from `first_day` to `last_day`", .form = WEB_PLAIN},
     {.name = "day", .doc = "only reservations that include this day. Default with `guests`: today, in the provider's time zone", .form = WEB_DAY},
-    {.name = "find", .doc = "a booking reference, or part of the guest's name or of the note", .form = WEB_PLAIN},
+    {.name = "find", .doc = "a booking reference, or part of the contact's name, telephone number or e-mail address, or of the note", .form = WEB_PLAIN},
     {.name = "after", .doc = "cursors of the caller's recent writes: a list of the caller's own data then queries only their shards and those known to hold such data", .form = WEB_TOKEN},
     {.name = "first_day", .doc = "with `provider`: only reservations that end on this day or later", .form = WEB_DAY},
     {.name = "last_day", .doc = "with `provider`: only reservations that begin on this day or earlier", .form = WEB_DAY},
@@ -1745,6 +1791,14 @@ static const struct web_field reserve_get_reply_fields[] = {
     {.name = "reservation", .doc = "", .form = WEB_PLAIN, .type = &reservation_web},
 };
 static const struct web_type reserve_get_reply_web = {&reserve_get_reply_type, reserve_get_reply_fields, ""};
+
+static const struct web_field reserve_update_request_fields[] = {
+    {.name = "id", .doc = "", .form = WEB_PLAIN},
+    {.name = "version", .doc = "refuse (ABORTED) unless this is the current version", .form = WEB_PLAIN},
+    {.name = "contact", .doc = "the fields to change; an empty text removes one", .form = WEB_PLAIN, .type = &contact_web},
+    {.name = "metadata", .doc = "the keys to change; an empty value removes one", .form = WEB_METADATA, .type = &metadata_entry_web},
+};
+static const struct web_type reserve_update_request_web = {&reserve_update_request_type, reserve_update_request_fields, ""};
 
 static const struct web_field reserve_confirm_request_fields[] = {
     {.name = "id", .doc = "", .form = WEB_PLAIN},
@@ -2154,6 +2208,10 @@ const struct web_route web_routes[WEB_ROUTE_COUNT] = {
      .doc = "Returns an order with its history.",
      .method = METHOD_NUMBER_ORDER_GET, .request = &order_get_request_web, .reply = &order_get_reply_web,
      .result = "order"},
+    {.name = "update_order", .verb = "PATCH", .path = "/v1/orders/{id}",
+     .doc = "Corrects an order's contact or changes its metadata. Fields and keys that are left out stay as they are.",
+     .method = METHOD_NUMBER_ORDER_UPDATE, .request = &order_update_request_web, .reply = &order_reply_web,
+     .result = ""},
     {.name = "change_order", .verb = "PUT", .path = "/v1/orders/{id}/lines",
      .doc = "Replaces the lines of an order. To see the new price first, request a quote with `order`.",
      .method = METHOD_NUMBER_ORDER_CHANGE, .request = &order_change_request_web, .reply = &order_reply_web,
@@ -2225,6 +2283,10 @@ const struct web_route web_routes[WEB_ROUTE_COUNT] = {
      .doc = "Returns a reservation with its history.",
      .method = METHOD_NUMBER_RESERVE_GET, .request = &reserve_get_request_web, .reply = &reserve_get_reply_web,
      .result = "reservation"},
+    {.name = "update_reservation", .verb = "PATCH", .path = "/v1/reservations/{id}",
+     .doc = "Corrects a reservation's contact or changes its metadata. Fields and keys that are left out stay as they are.",
+     .method = METHOD_NUMBER_RESERVE_UPDATE, .request = &reserve_update_request_web, .reply = &reserve_reply_web,
+     .result = ""},
     {.name = "confirm_reservation", .verb = "POST", .path = "/v1/reservations/{id}/confirm",
      .doc = "Confirms a hold, or part of it. The rest is released.",
      .method = METHOD_NUMBER_RESERVE_CONFIRM, .request = &reserve_confirm_request_web, .reply = &reserve_reply_web,

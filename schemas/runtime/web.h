@@ -15,6 +15,7 @@ enum web_form {
     WEB_SET,        /* bits of an enumeration: an array of their names */
     WEB_TOKEN,      /* opaque bytes: base64url */
     WEB_ZONE,       /* a time zone: its name */
+    WEB_METADATA,   /* a list of metadata entries: one object */
     WEB_DAY,        /* a day of a calendar: a date */
     WEB_BUCKET,     /* one bucket */
     WEB_FROM,       /* the first bucket of a span */

@@ -13,6 +13,7 @@
  *   6. Nobody's rights change by a stranger's call, no desk gives back another provider's items, and an id names one
  *      thing (calls_check_rights.c).
  *   7. A quote equals the call that follows it, and its lines add up to its total (calls_check_quotes.c).
+ *   8. Metadata is changed by its party alone, and stored contacts are checked (calls_check_contacts.c).
  */
 #ifndef MAITRED_TEST_CALLS_CALLS_H
 #define MAITRED_TEST_CALLS_CALLS_H
@@ -174,6 +175,7 @@ void calls_step (struct calls_world *world);
 
 void calls_check_money (struct calls_shard *shard, const struct calls_call *call, const struct calls_change *change);
 void calls_check_offers (struct calls_shard *shard, const struct calls_change *change);
+void calls_check_contacts (struct calls_shard *shard, const struct calls_change *change);
 void calls_check_rights (struct calls_shard *shard, const struct calls_change *change);
 /* calls_send, often after a quote for the same request, with which the result is then compared. */
 void calls_send_quoted (struct calls_world *world, struct calls_call *call);

@@ -47,3 +47,38 @@ teardown() { show_logs; }
   maitre auth erase "$guest" --yes
   same null "$(maitre reserve get "$booking" --json | jq .reservation.email)"
 }
+
+@test "a user's profile is the contact of their booking, also for a provider in another shard" {
+  token=$(user_token zoe)
+  refused 2 BAD_EMAIL auth set-profile zoe --email zoe.example.com --token "$token"
+  as "$token" maitre auth set-profile zoe --name 'Zoë Quill' --telephone '01632 960002' --email ' zoe@example.com' >/dev/null
+  items=()
+  for name in North South East West; do items+=("$(new_offer "$(new_provider hotel "$name")"):5"); done
+  booking=$(as "$token" ask reservation reserve create "${items[@]}")
+  all_have() {
+    for name in North South East West; do
+      [ "$(maitre reserve list --provider "$name" --find quill --json | jq -r '.reservations[].contact | .telephone + " " + .email')" = "$1" ] || return 1
+    done
+  }
+  until_true 10 all_have '01632 960002 zoe@example.com'
+  as "$token" maitre reserve update "$booking" --telephone '01632 960003' >/dev/null
+  until_true 10 all_have '01632 960003 zoe@example.com'
+
+  # Booking for a user does not reveal their profile.
+  booking=$(ask reservation reserve create "${items[0]%:5}:6" --customer zoe)
+  same "$(ask user auth user zoe) null" "$(maitre reserve get "$booking" --json | jq -r '.reservation | "\(.customer) \(.contact)"')"
+}
+
+@test "two guests with one name are two guests" {
+  export MAITRE_PROVIDER=Twins
+  offer=$(new_offer "$(new_provider hotel Twins)" --customer-limit 1)
+  first=$(ask reservation reserve create "$offer:5" --for 'Ann Daly' --telephone '01632 960001' --metadata 'crm=https://crm.example/a,b')
+  matches '*Ann Daly*telephone: 01632 960001*metadata: crm=https://crm.example/a,b*' "$(maitre reserve get 'ann daly')"
+  run maitre reserve get 01632-960001
+  matches '*is one of these meant?*Ann Daly*' "$output"
+  refused 4 USER_LIMIT reserve create "$offer:6" --customer 'Ann Daly'
+  second=$(ask reservation reserve create "$offer:6" --for 'Ann Daly')
+  maitre auth erase "$(maitre reserve get "$first" --json | jq -r .reservation.customer)" --yes
+  same null "$(maitre reserve get "$first" --json | jq .reservation.contact)"
+  same 'Ann Daly' "$(maitre reserve get "$second" --json | jq -r .reservation.contact.name)"
+}

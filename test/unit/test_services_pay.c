@@ -349,6 +349,24 @@ static void test_pay__moving_follows_the_price (void **state)
     assert_int_equal (balance (&ann.id), 3 * PRICE);
 }
 
+static void test_pay__a_receipt_has_the_contacts_present_name (void **state)
+{
+    struct pay_receipts_reply reply;
+    (void) state;
+    struct id booking = hold (&ann);
+    assert_int_equal (resolve (METHOD_NUMBER_RESERVE_CONFIRM, &boss, &booking), STATUS_OK);
+    assert_int_equal (pay (&boss, &booking, PAY_WAY_DESK, 0), STATUS_OK);
+    lead ();
+    struct reserve_update_request update = {
+        .reservation = booking, .has_contact = true, .contact = {.has_name = true, .name = BYTES_LITERAL ("Ann Daly")}};
+    assert_int_equal (world_call (w, METHOD_NUMBER_RESERVE_UPDATE, &boss, &update), STATUS_OK);
+    struct pay_receipts_request request = {.about = booking};
+    assert_int_equal (world_read (w, METHOD_NUMBER_PAY_RECEIPTS, &ann, &request), STATUS_OK);
+    world_reply (w, &pay_receipts_reply_type, &reply);
+    assert_int_equal (reply.receipts_count, 1);
+    assert_true (bytes_equal (reply.receipts[0].customer_name, update.contact.name));
+}
+
 int main (void)
 {
     const struct CMUnitTest tests[] = {
@@ -364,6 +382,7 @@ int main (void)
         cmocka_unit_test_setup_teardown (test_pay__wallet_is_filled_by_card, set_up, tear_down),
         cmocka_unit_test_setup_teardown (test_pay__kitchen_begins_when_it_is_paid, set_up, tear_down),
         cmocka_unit_test_setup_teardown (test_pay__receipts_are_numbered_and_name_the_tax, set_up, tear_down),
+        cmocka_unit_test_setup_teardown (test_pay__a_receipt_has_the_contacts_present_name, set_up, tear_down),
         cmocka_unit_test_setup_teardown (test_pay__moving_follows_the_price, set_up, tear_down),
     };
     return cmocka_run_group_tests (tests, NULL, NULL);

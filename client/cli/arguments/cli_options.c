@@ -105,8 +105,8 @@ bool cli_take_guest (struct cli *cli)
 {
     bool bad = false;
     cli->guest = cli_take (cli, "--for", &bad);
-    if (cli->guest == NULL || (cli->guest[0] != '\0' && strlen (cli->guest) <= 120 && strchr (cli->guest, ';') == NULL))
+    if (cli->guest == NULL || (cli->guest[0] != '\0' && strlen (cli->guest) <= 120))
         return !bad;
-    cli_complain (CLI_USAGE, "--for must be a name of 1 to 120 bytes without a semicolon");
+    cli_complain (CLI_USAGE, "--for must be a name of 1 to 120 bytes");
     return false;
 }

@@ -6,11 +6,11 @@
 #include "client/cli/bookings/bookings.h"
 #include "client/cli/connection/connection.h"
 #include "client/cli/formats/date_show.h"
-#include "client/cli/names/guest_note.h"
 #include "client/cli/names/show.h"
 #include "client/cli/output/output.h"
 #include "client/cli/requests/booking_find.h"
 #include "client/cli/requests/cli_json.h"
+#include "client/cli/requests/guest.h"
 
 static int help (bool asked)
 {
@@ -21,6 +21,8 @@ static int help (bool asked)
            "  --at WHEN     the restaurant's local date and time: 2027-01-15T19:30\n"
            "  --minutes N   the length of the stay (default: 90)\n"
            "  --for NAME    the name of a guest without an account\n"
+           "  --telephone NUMBER, --email ADDRESS\n"
+           "                how to reach the guest\n"
            "  --note TEXT   a note for the restaurant\n\n"
            "Example: maitre reserve table 'The Copper Pot' --people 3 \\\n"
            "         --at '15 Jan 2027 19:30' --for 'Ann Daly'\n",
@@ -93,29 +95,24 @@ static int book (
     struct directory *directory, const char *name, const char *at, const char *note, struct maitre_table_wish *wanted)
 {
     const struct known *provider;
-    char *words = directory->cli->guest != NULL ? guest_note (directory->cli->guest, note) : NULL;
     int code = directory_find (directory, DIRECTORY_PROVIDER, name, &provider);
     if (code == CLI_OK)
         code = read_time (directory, provider, at, &wanted->at_ms);
     if (code == CLI_OK) {
-        const char *said = words != NULL ? words : note;
+        struct seed seed = cli_seed (directory->cli, directory->client);
         wanted->provider = cli_id_out (&provider->id);
-        if (said != NULL)
-            wanted->note = (struct maitre_bytes){(const uint8_t *) said, strlen (said)};
-        if (directory->cli->guest != NULL) {
-            struct id guest = guest_id (&provider->id, directory->cli->guest);
-            wanted->customer = cli_id_out (&guest);
-        }
-        if (directory->cli->has_request_id) { /* a repeat books it once */
-            struct seed seed = cli_seed (directory->cli, directory->client);
+        if (note != NULL)
+            wanted->note = (struct maitre_bytes){(const uint8_t *) note, strlen (note)};
+        wanted->name = directory->cli->guest;
+        if (wanted->name != NULL)
+            wanted->customer = guest_new_id (&seed);
+        if (directory->cli->has_request_id) /* a repeat books it once */
             wanted->reservation = maitre_id_derive (id_time_ms (&seed.base), &wanted->provider, seed.name);
-        }
         if (maitre_table (directory->client, wanted) == MAITRE_OK)
             show_taken (directory, wanted);
         else
             code = show_others (directory, provider, wanted);
     }
-    free (words);
     return code;
 }
 
@@ -128,6 +125,8 @@ int cli_reserve_table (struct cli *cli)
         .people = (uint32_t) cli_take_number (cli, "--people", 0, 1, 10000, &bad),
         .minutes = (uint32_t) cli_take_number (cli, "--minutes", 0, 1, 720, &bad)};
     const char *at = cli_take (cli, "--at", &bad), *note = cli_take (cli, "--note", &bad);
+    wanted.telephone = cli_take (cli, "--telephone", &bad);
+    wanted.email = cli_take (cli, "--email", &bad);
     if (!cli->help && !cli_take_guest (cli))
         return CLI_USAGE;
     if (cli->help || bad || cli->argc != 1 || at == NULL || wanted.people == 0)

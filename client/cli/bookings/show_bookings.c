@@ -5,7 +5,6 @@
 #include "client/cli/bookings/bookings.h"
 #include "client/cli/connection/connection.h"
 #include "schemas/formats/money.h"
-#include "client/cli/names/guest_note.h"
 #include "client/cli/names/show.h"
 #include "client/cli/requests/booking_find.h"
 
@@ -16,13 +15,10 @@ static void add_ref (struct grid *grid, const struct id *id)
 }
 
 /* The guest, or the note of a booking that names none. */
-static void add_guest (struct grid *grid, bool has_note, struct bytes note)
+static void add_guest (struct grid *grid, const struct contact *contact, struct bytes note)
 {
-    char guest[GUEST_NAME_SIZE];
-    char *text = has_note ? strndup ((const char *) note.data, note.len) : NULL;
-    const char *rest = text != NULL ? guest_of_note (text, guest) : "";
-    grid_add (grid, text != NULL && guest[0] != '\0' ? guest : rest);
-    free (text);
+    struct bytes text = contact->has_name ? contact->name : note;
+    grid_addf (grid, "%.*s", (int) text.len, text.len > 0 ? (const char *) text.data : "");
 }
 
 /* ---- reservations */
@@ -37,7 +33,7 @@ static void add_reservation (struct grid *grid, struct directory *directory, con
     grid_end (grid);
     show_money (grid, row->total_minor, row->currency);
     grid_add (grid, show_stage (row));
-    add_guest (grid, row->has_note, row->note);
+    add_guest (grid, &row->contact, row->note);
     add_ref (grid, &row->reservation);
 }
 
@@ -129,14 +125,24 @@ static bool show_written (struct directory *directory, const json_t *reply)
     return true;
 }
 
-static void print_note (const char *title, bool has, struct bytes note)
+static void print_note (const char *title, bool has, struct bytes text)
 {
-    char guest[GUEST_NAME_SIZE];
-    char *text = has ? strndup ((const char *) note.data, note.len) : NULL;
-    const char *rest = text != NULL ? guest_of_note (text, guest) : "";
-    if (rest[0] != '\0')
-        print_line (title, strdup (rest));
-    free (text);
+    if (has && text.len > 0)
+        print_line (title, strndup ((const char *) text.data, text.len));
+}
+
+/* The name is in the first line already. */
+static void print_details (const struct contact *contact, const struct metadata_entry *metadata, size_t count)
+{
+    print_note ("  telephone: ", contact->has_telephone, contact->telephone);
+    print_note ("  mail: ", contact->has_email, contact->email);
+    print_note ("  language: ", contact->has_language, contact->language);
+    for (size_t i = 0; i < count; i++) {
+        char title[METADATA_KEY_LEN_MAX + sizeof "  metadata: ="];
+        snprintf (
+            title, sizeof title, "  metadata: %.*s=", (int) metadata[i].key.len, (const char *) metadata[i].key.data);
+        print_note (title, true, metadata[i].value);
+    }
 }
 
 /* "  24 Dec 2026, 2 nights, 1 x Double: GBP 90.00 each" */
@@ -178,8 +184,8 @@ static bool show_one_reservation (struct directory *directory, const json_t *rep
     print_booking (directory, reservation);
     print_stages (directory, reservation);
     print_note ("  note: ", reservation->has_note, reservation->note);
-    if (reservation->has_email)
-        print_line ("  mail: ", strndup ((const char *) reservation->email.data, reservation->email.len));
+    print_note ("  mail: ", reservation->has_email && !reservation->contact.has_email, reservation->email);
+    print_details (&reservation->contact, reservation->metadata, reservation->metadata_count);
     for (size_t i = 0; reservation->has_rates && i < reservation->rates_count; i++)
         print_rate (directory, &reservation->rates[i], reservation->currency);
     for (size_t i = 0; i < reservation->history_count; i++)
@@ -190,6 +196,21 @@ static bool show_one_reservation (struct directory *directory, const json_t *rep
     id_format (&reservation->reservation, digits);
     printf ("id: %s\n", digits);
     free (reservation);
+    return true;
+}
+
+static bool show_updated (struct directory *directory, const json_t *reply)
+{
+    struct reserve_get_request request;
+    const char *digits = json_string_value (json_object_get (reply, "reservation"));
+    void *memory;
+    if (digits == NULL || id_parse (bytes_text (digits), &request.reservation) != STATUS_OK ||
+        cli_ask (directory->client, METHOD_NUMBER_RESERVE_GET, &request, NULL, &memory) != MAITRE_OK)
+        return false;
+    const struct reservation *reservation = &((const struct reserve_get_reply *) memory)->reservation;
+    print_booking (directory, reservation);
+    print_details (&reservation->contact, reservation->metadata, reservation->metadata_count);
+    free (memory);
     return true;
 }
 
@@ -213,7 +234,7 @@ static void show_orders (struct directory *directory, const json_t *reply)
         grid_end (&grid);
         show_money (&grid, order->total_minor, order->currency);
         grid_add (&grid, codec_enum_name (&order_state_enum, order->state));
-        add_guest (&grid, order->has_note, order->note);
+        add_guest (&grid, &order->contact, order->note);
         grid_addf (
             &grid, "%.*s", (int) (order->has_address ? order->address.len : 0), (const char *) order->address.data);
         add_ref (&grid, &order->order);
@@ -240,6 +261,7 @@ static bool print_order (struct directory *directory, const json_t *json, bool d
     if (order->has_address && order->address.len > 0)
         print_line ("  to: ", strndup ((const char *) order->address.data, order->address.len));
     print_note ("  note: ", order->has_note, order->note);
+    print_details (&order->contact, order->metadata, details ? order->metadata_count : 0);
     for (size_t i = 0; details && i < order->history_count; i++)
         printf ("  %s  %s\n", show_time (directory, &order->provider, order->history[i].at_ms, when),
             codec_enum_name (&order_state_enum, order->history[i].state));
@@ -319,6 +341,8 @@ bool show_bookings (struct directory *directory, const struct method *method, co
     case METHOD_NUMBER_RESERVE_QUOTE_MOVE:
     case METHOD_NUMBER_RESERVE_QUOTE_CANCEL:
         return show_reserve_quote (directory, reply);
+    case METHOD_NUMBER_RESERVE_UPDATE:
+        return show_updated (directory, reply);
     case METHOD_NUMBER_ORDER_LIST:
         show_orders (directory, reply);
         return true;
@@ -327,6 +351,7 @@ bool show_bookings (struct directory *directory, const struct method *method, co
     case METHOD_NUMBER_ORDER_PLACE:
     case METHOD_NUMBER_ORDER_ADVANCE:
     case METHOD_NUMBER_ORDER_CHANGE:
+    case METHOD_NUMBER_ORDER_UPDATE:
         return show_ordered (directory, reply);
     case METHOD_NUMBER_ORDER_QUOTE:
         show_quote (directory, reply);

@@ -21,7 +21,7 @@
 #define TEXT_BYTES 2048
 #define LINE_BYTES 512
 
-struct contact {
+struct node_contact {
     char endpoint[97], key[41];
 };
 
@@ -40,7 +40,7 @@ static int help (bool asked)
 /* ---- whom the newcomer can ask */
 
 /* Its key may have changed since the file was written. */
-static bool is_alive (const struct members_reply *members, struct contact *contact)
+static bool is_alive (const struct members_reply *members, struct node_contact *contact)
 {
     for (size_t i = 0; i < members->nodes_count; i++) {
         const struct cluster_node *node = &members->nodes[i];
@@ -55,13 +55,13 @@ static bool is_alive (const struct members_reply *members, struct contact *conta
 
 /* The clients' file has the clients' key as well. */
 static size_t read_file (
-    const char *path, const struct members_reply *members, struct contact *contacts, char secret[41])
+    const char *path, const struct members_reply *members, struct node_contact *contacts, char secret[41])
 {
     char line[LINE_BYTES], public_key[41];
     size_t count = 0;
     FILE *file = fopen (path, "re");
     while (file != NULL && fgets (line, sizeof line, file) != NULL) {
-        struct contact *contact = &contacts[count];
+        struct node_contact *contact = &contacts[count];
         sscanf (line, "client-key %40s %40s", public_key, secret);
         if (count < NODES_MAX && sscanf (line, "node %*u %96s %40s", contact->endpoint, contact->key) == 2 &&
             is_alive (members, contact))
@@ -72,7 +72,7 @@ static size_t read_file (
     return count;
 }
 
-static size_t take_members (const struct members_reply *members, struct contact *contacts)
+static size_t take_members (const struct members_reply *members, struct node_contact *contacts)
 {
     size_t count = 0;
     for (size_t i = 0; i < members->nodes_count && count < NODES_MAX; i++) {
@@ -86,8 +86,8 @@ static size_t take_members (const struct members_reply *members, struct contact 
 
 /* ---- the text */
 
-static bool write_text (const struct id *secret, const struct id *cluster, const struct contact *contacts, size_t count,
-    const char *client_secret, char text[TEXT_BYTES])
+static bool write_text (const struct id *secret, const struct id *cluster, const struct node_contact *contacts,
+    size_t count, const char *client_secret, char text[TEXT_BYTES])
 {
     struct invitation_node nodes[NODES_MAX] = {{.has_public_key = false}};
     uint8_t bytes[TEXT_BYTES / 2];
@@ -129,7 +129,7 @@ static int print (const struct cli *cli, const char *text, uint64_t expires_ms)
 
 static int invite (struct cli *cli, struct maitre *client, uint64_t for_ms)
 {
-    struct contact contacts[NODES_MAX + 1] = {{.key = ""}};
+    struct node_contact contacts[NODES_MAX + 1] = {{.key = ""}};
     char client_secret[41] = "", text[TEXT_BYTES];
     const char *file = cli->cluster_file != NULL ? cli->cluster_file : getenv ("MAITRE_CLUSTER");
     struct status_request look = {.has_shards = false};

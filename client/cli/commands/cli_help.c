@@ -73,14 +73,18 @@ static void print_price (const struct codec_field *field)
     printf ("%*san amount, such as \"GBP 90.00\", instead of:\n", (int) (24 - strlen (name)), "");
 }
 
-static void print_fields (const struct codec_type *type)
+static void print_fields (const struct codec_type *request, const struct codec_type *type)
 {
     for (uint32_t i = 0; i < type->field_count; i++) {
         const struct codec_field *field = &type->fields[i];
+        if (strcmp (field->name, "contact_defaults") == 0)
+            continue; /* the node sets it */
         if (json_value_is_open (field)) {
-            print_fields (field->type);
+            print_fields (request, field->type);
             continue;
         }
+        if (json_value_field (request, field->name) != field)
+            continue; /* the option sets another field of that name */
         print_price (field);
         printf ("  --");
         print_spelled (field->name);
@@ -95,6 +99,8 @@ static void print_fields (const struct codec_type *type)
             fputs ("an option to remove, without its dashes", stdout);
         } else if (field->type == &time_zone_type) {
             fputs ("a time zone such as Europe/London", stdout);
+        } else if (field->type == &metadata_entry_type) {
+            fputs ("KEY=VALUE; KEY= removes the key", stdout);
         } else if (field->type == &location_type) {
             fputs ("latitude and longitude: 51.501,-0.1416", stdout);
         } else if (field->kind == CODEC_MAP) {
@@ -118,7 +124,7 @@ void cli_help_verb (const struct verb *verb)
     }
     printf (" [options]\n\n%s (%s)\n\nOptions (one for each request field, including the positional arguments)\n",
         verb->summary, method->name);
-    print_fields (method->request);
+    print_fields (method->request, method->request);
     if (verb->make != NULL)
         printf ("\n%.*s is generated if you do not give it.\n", (int) strcspn (verb->make, "<"), verb->make);
     if (codec_field_by_name (method->request, BYTES_LITERAL ("page_token")) != NULL)

@@ -9,8 +9,8 @@
 #include "client/cli/commands/cli_verbs.h"
 #include "client/cli/commands/show_reply.h"
 #include "client/cli/connection/connection.h"
+#include "client/cli/requests/guest.h"
 #include "schemas/formats/money.h"
-#include "client/cli/names/guest_note.h"
 #include "client/cli/names/show.h"
 #include "client/cli/output/output.h"
 #include "client/cli/payments/payments.h"
@@ -98,28 +98,6 @@ static int show (
     return code;
 }
 
-/* What a person said in words of their own: the guest's name. */
-static int add_guest (struct directory *directory, json_t *request, const char *guest)
-{
-    json_t *offer = json_object_get (json_array_get (json_object_get (request, "items"), 0), "offer");
-    const char *provider = json_string_value (json_object_get (request, "provider"));
-    const char *digits = provider != NULL ? provider : json_string_value (offer);
-    const struct known *known = NULL;
-    struct id id;
-    if (digits != NULL && id_parse (bytes_text (digits), &id) == STATUS_OK)
-        known = directory_get (directory, &id);
-    if (known == NULL)
-        return cli_complain (
-            CLI_NOT_FOUND, "there is no %s whose guest %s could be", digits != NULL ? digits : "offer", guest);
-    char *note = guest_note (guest, json_string_value (json_object_get (request, "note")));
-    id = guest_id (&known->provider, guest);
-    if (json_object_get (request, "customer") == NULL)
-        set_id (request, "customer", cli_id_out (&id));
-    json_object_set_new (request, "note", json_string (note));
-    free (note);
-    return CLI_OK;
-}
-
 int cli_invoke (struct cli *cli, const struct method *method, json_t *request, const struct verb *verb)
 {
     int code = CLI_OK;
@@ -134,7 +112,7 @@ int cli_invoke (struct cli *cli, const struct method *method, json_t *request, c
         if (verb != NULL)
             code = resolve_request (&directory, method->request, request, verb->make);
         if (code == CLI_OK && cli->guest != NULL)
-            code = add_guest (&directory, request, cli->guest);
+            code = guest_add (request, cli->guest, &seed);
         bool paid = code == CLI_OK && verb != NULL && method->number == METHOD_NUMBER_PAY_CREATE &&
                     payment_each (&directory, request, &code);
         if (code == CLI_OK && !paid && verb != NULL && verb->make != NULL)

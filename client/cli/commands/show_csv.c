@@ -9,7 +9,6 @@
 #include "client/cli/formats/date_show.h"
 #include "schemas/formats/money.h"
 #include "client/cli/formats/prices.h"
-#include "client/cli/names/guest_note.h"
 #include "client/cli/names/show.h"
 #include "client/cli/output/output.h"
 #include "client/cli/requests/booking_find.h"
@@ -114,14 +113,10 @@ static void add_ref (struct grid *grid, const struct id *id)
     grid_add (grid, digits);
 }
 
-static void add_guest (struct grid *grid, bool has_note, struct bytes note)
+static void add_guest (struct grid *grid, const struct contact *contact, struct bytes note)
 {
-    char guest[GUEST_NAME_SIZE] = "";
-    char *text = has_note ? strndup ((const char *) note.data, note.len) : NULL;
-    const char *rest = text != NULL ? guest_of_note (text, guest) : "";
-    grid_add (grid, guest);
-    grid_add (grid, rest);
-    free (text);
+    grid_addf (grid, "%.*s", (int) contact->name.len, contact->has_name ? (const char *) contact->name.data : "");
+    grid_addf (grid, "%.*s", (int) note.len, note.len > 0 ? (const char *) note.data : "");
 }
 
 /* Units that cost the same: an item, or what the reservation says where an item has several prices. */
@@ -158,7 +153,7 @@ static void add_reservation (struct grid *grid, struct directory *directory, con
         add_amount (grid, (open ? total : 0) + fee, row->currency);
         add_text (grid, true, row->currency);
         grid_add (grid, show_stage (row));
-        add_guest (grid, row->has_note, row->note);
+        add_guest (grid, &row->contact, row->note);
         add_time (grid, directory_zone (directory, offer), row->created_ms);
         add_ref (grid, &row->reservation);
     }
@@ -181,7 +176,7 @@ static void add_order (struct grid *grid, struct directory *directory, const str
         add_amount (grid, price * line->quantity, row->currency);
         add_text (grid, true, row->currency);
         grid_add (grid, codec_enum_name (&order_state_enum, row->state));
-        add_guest (grid, row->has_note, row->note);
+        add_guest (grid, &row->contact, row->note);
         add_text (grid, row->has_address, row->address);
         add_ref (grid, &row->order);
     }

@@ -204,6 +204,15 @@ static json_t *location_word (const struct codec_field *field, const char *word,
         "{s:I,s:I}", "latitude_millionths", millionths (latitude), "longitude_millionths", millionths (longitude));
 }
 
+/* "crm=4711". The value may contain any character. */
+static json_t *metadata_word (const struct codec_field *field, const char *word, struct json_value_error *error)
+{
+    const char *equals = strchr (word, '=');
+    json_t *entry =
+        equals != NULL ? json_pack ("{s:s%, s:s}", "key", word, (size_t) (equals - word), "value", equals + 1) : NULL;
+    return entry != NULL ? entry : refuse (error, field->name, "must be KEY=VALUE in UTF-8", word);
+}
+
 json_t *json_value_word (const struct codec_field *field, const char *word, struct json_value_error *error)
 {
     switch ((enum codec_kind) field->kind) {
@@ -298,6 +307,10 @@ bool json_value_set (
     if (array == NULL) {
         array = json_array ();
         json_object_set_new (in, field->name, array);
+    }
+    if (field->type == &metadata_entry_type) {
+        json_t *entry = metadata_word (field, word, error);
+        return entry != NULL && json_array_append_new (array, entry) == 0;
     }
     char copy[WORD_MAX], *rest = copy;
     if (strlen (word) >= sizeof copy) {

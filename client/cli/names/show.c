@@ -4,7 +4,6 @@
 
 #include "client/cli/formats/date_show.h"
 #include "schemas/formats/money.h"
-#include "client/cli/names/guest_note.h"
 #include "client/cli/names/show.h"
 
 void *show_struct (const struct codec_type *type, const json_t *object)
@@ -155,16 +154,10 @@ static void show_price (FILE *out, uint64_t minor, struct bytes currency)
     fputs (money_show (minor, code, text), out);
 }
 
-static void show_guest (FILE *out, bool has_note, struct bytes note)
+static void show_guest (FILE *out, const struct contact *contact)
 {
-    char name[GUEST_NAME_SIZE];
-    char *text = has_note ? strndup ((const char *) note.data, note.len) : NULL;
-    if (text != NULL) {
-        guest_of_note (text, name);
-        if (name[0] != '\0')
-            fprintf (out, ", %s", name);
-    }
-    free (text);
+    if (contact->has_name)
+        fprintf (out, ", %.*s", (int) contact->name.len, (const char *) contact->name.data);
 }
 
 void show_reservation (FILE *out, struct directory *directory, const struct reservation *reservation)
@@ -172,7 +165,7 @@ void show_reservation (FILE *out, struct directory *directory, const struct rese
     show_items (out, directory, reservation->items, reservation->items_count, true);
     fputs (", ", out);
     show_price (out, reservation->total_minor, reservation->currency);
-    show_guest (out, reservation->has_note, reservation->note);
+    show_guest (out, &reservation->contact);
 }
 
 const char *show_stage (const struct reservation *reservation)
@@ -186,7 +179,7 @@ void show_order (FILE *out, struct directory *directory, const struct order *ord
     show_lines (out, directory, order->lines, order->lines_count);
     fputs (", ", out);
     show_price (out, order->total_minor, order->currency);
-    show_guest (out, order->has_note, order->note);
+    show_guest (out, &order->contact);
 }
 
 void show_titles (struct grid *grid, const char *const titles[], size_t count)

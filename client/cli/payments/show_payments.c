@@ -208,6 +208,8 @@ static void print_receipt (struct directory *directory, const struct receipt *re
     printf ("%s %llu, %s, booking %s\n\n", receipt->refund ? "Credit note" : "Receipt",
         (unsigned long long) receipt->number, show_time (directory, &receipt->provider, receipt->at_ms, when),
         booking_reference (&receipt->about, digits));
+    if (receipt->has_customer_name)
+        print_text ("For ", receipt->customer_name, "\n\n");
     grid_add (&grid, "Item");
     grid_add (&grid, "Amount");
     for (size_t i = 0; i < receipt->lines_count; i++) {

@@ -5,7 +5,6 @@
 #include "client/cli/connection/connection.h"
 #include "client/cli/formats/date_show.h"
 #include "client/cli/formats/text.h"
-#include "client/cli/names/guest_note.h"
 #include "client/cli/names/show.h"
 #include "client/cli/output/output.h"
 #include "client/cli/requests/booking_find.h"
@@ -23,8 +22,15 @@ const char *booking_reference (const struct id *id, char out[ID_TEXT_LEN + 1])
 
 enum fit { NOT_MEANT, NEAR, MEANT };
 
+/* Each is made only if those before it found nothing. */
+enum pass {
+    PASS_NAME,   /* a contact's whole name, or a reference */
+    PASS_NOTE,   /* also notes, parts of texts and the digits of an id */
+    PASS_SUGGEST /* whatever reservations the node finds: without accents, or by telephone number */
+};
+
 struct candidate {
-    struct id id;
+    struct id id, customer;
     enum fit fit;
     bool open; /* something can still be done about it */
     char *line;
@@ -33,9 +39,9 @@ struct candidate {
 struct search {
     struct directory *directory;
     enum booking_what what;
-    char name[GUEST_NAME_SIZE];
-    struct date date;          /* hour NO_DATE: any */
-    const struct id *customer; /* whose bookings are asked for; NULL: everybody's */
+    char name[NAME_TEXT_LEN_MAX + 1];
+    struct date date; /* hour NO_DATE: any */
+    enum pass pass;
     struct candidate *candidates;
     size_t count;
 };
@@ -65,24 +71,30 @@ static bool is_ref (const char *word, const struct id *id)
            strcmp (digits + ID_TEXT_LEN - len, word) == 0;
 }
 
-/* day: when it begins. */
-static enum fit judge (const struct search *search, const struct id *id, long day, bool has_note, struct bytes note)
+static enum fit match_text (const struct search *search, struct bytes bytes)
 {
-    char guest[GUEST_NAME_SIZE];
+    char *text = bytes.len > 0 ? strndup ((const char *) bytes.data, bytes.len) : NULL;
+    enum fit fit = text == NULL                     ? NOT_MEANT
+                   : text_same (text, search->name) ? MEANT
+                   : text_has (text, search->name)  ? NEAR
+                                                    : NOT_MEANT;
+    free (text);
+    return fit;
+}
+
+/* day: when it begins. */
+static enum fit judge (const struct search *search, const struct id *id, long day, struct bytes name, struct bytes note)
+{
     if (reference_is (id, bytes_text (search->name)) || is_ref (search->name, id))
         return MEANT;
     if (search->date.hour != NO_DATE && search->date.day != day)
         return NOT_MEANT;
-    if (search->customer != NULL)
-        return MEANT;
-    char *text = has_note ? strndup ((const char *) note.data, note.len) : NULL;
-    if (text == NULL)
-        return NOT_MEANT;
-    const char *rest = guest_of_note (text, guest);
-    bool same = text_same (guest, search->name) || text_same (rest, search->name);
-    enum fit fit = same ? MEANT : text_has (text, search->name) ? NEAR : NOT_MEANT;
-    free (text);
-    return fit;
+    enum fit by_name = match_text (search, name), by_note = match_text (search, note);
+    if (search->pass == PASS_SUGGEST)
+        return NEAR;
+    if (search->pass == PASS_NAME)
+        return by_name == MEANT ? MEANT : NOT_MEANT;
+    return by_name > by_note ? by_name : by_note;
 }
 
 /* A place for one that fits; NULL for one that does not. */
@@ -103,7 +115,7 @@ static void consider_reservation (struct search *search, const struct reservatio
     uint64_t day = row->items[0].first;
     if (offer != NULL && zone_on_clock (offer->bucket_s))
         day = zone_day (directory_zone (search->directory, offer), (int64_t) (day * offer->bucket_s));
-    enum fit fit = judge (search, &row->reservation, (long) day, row->has_note, row->note);
+    enum fit fit = judge (search, &row->reservation, (long) day, row->contact.name, row->note);
     bool over = row->has_stage && (row->stage == RESERVE_STAGE_COMPLETED || row->stage == RESERVE_STAGE_NO_SHOW);
     bool waits = row->has_stage && row->stage == RESERVE_STAGE_WAITING;
     bool open = !over && (waits || row->state == RESERVE_STATE_HELD || row->state == RESERVE_STATE_CONFIRMED);
@@ -111,6 +123,7 @@ static void consider_reservation (struct search *search, const struct reservatio
     struct text_pieces pieces;
     if (candidate == NULL)
         return;
+    candidate->customer = row->customer;
     FILE *out = text_begin (&pieces);
     show_reservation (out, search->directory, row);
     fprintf (out, " (%s)", show_stage (row));
@@ -122,31 +135,31 @@ static void consider_order (struct search *search, const struct order *row)
     enum fit fit = judge (search, &row->order,
         (long) zone_day (
             directory_zone (search->directory, search->directory->home), (int64_t) (row->created_ms / 1000)),
-        row->has_note, row->note);
+        row->contact.name, row->note);
     bool open = row->state != ORDER_STATE_DECLINED && row->state != ORDER_STATE_CANCELLED &&
                 row->state != ORDER_STATE_EXPIRED && row->state != ORDER_STATE_RETURNED;
     struct candidate *candidate = add (search, &row->order, fit, open);
     struct text_pieces pieces;
     if (candidate == NULL)
         return;
+    candidate->customer = row->customer;
     FILE *out = text_begin (&pieces);
     show_order (out, search->directory, row);
     fprintf (out, " (%s)", codec_enum_name (&order_state_enum, row->state));
     candidate->line = text_end (&pieces);
 }
 
-/* All pages of the provider's reservations, or of one guest's among them. */
+/* All pages of the provider's reservations, or those that the node finds by the name. */
 static int scan_reservations (struct search *search)
 {
     struct maitre *client = search->directory->client;
     struct reserve_list_request request = {.has_provider = true,
         .provider = search->directory->home->id,
-        .has_customer = search->customer != NULL,
         .has_page_size = true,
         .page_size = CLI_PAGE_SIZE};
     struct cli_page page;
-    if (search->customer != NULL)
-        request.customer = *search->customer;
+    request.has_find = search->pass != PASS_NOTE && search->name[0] != '\0';
+    request.find = bytes_text (search->name);
     do {
         void *memory;
         if (cli_ask (client, METHOD_NUMBER_RESERVE_LIST, &request, NULL, &memory) != MAITRE_OK)
@@ -166,12 +179,9 @@ static int scan_orders (struct search *search)
     struct maitre *client = search->directory->client;
     struct order_list_request request = {.has_provider = true,
         .provider = search->directory->home->id,
-        .has_customer = search->customer != NULL,
         .has_page_size = true,
         .page_size = CLI_PAGE_SIZE};
     struct cli_page page;
-    if (search->customer != NULL)
-        request.customer = *search->customer;
     do {
         void *memory;
         if (cli_ask (client, METHOD_NUMBER_ORDER_LIST, &request, NULL, &memory) != MAITRE_OK)
@@ -234,24 +244,50 @@ static int decide (const struct search *search, const char *word, struct id *fou
     return CLI_USAGE;
 }
 
+/* Gathers the candidates; the caller frees them. */
+static int gather (struct search *search, const char *word)
+{
+    int code = directory_go_home (search->directory, true);
+    if (code != CLI_OK)
+        return code;
+    read_word (search, word);
+    for (search->pass = PASS_NAME; search->pass < PASS_SUGGEST && code == CLI_OK && search->count == 0; search->pass++)
+        code = scan (search);
+    if (code == CLI_OK && search->count == 0 && (search->what & BOOKING_RESERVATION) != 0)
+        code = scan_reservations (search);
+    return code;
+}
+
+static void free_candidates (struct search *search)
+{
+    for (size_t i = 0; i < search->count; i++)
+        free (search->candidates[i].line);
+    free (search->candidates);
+}
+
 int booking_find (struct directory *directory, enum booking_what what, const char *word, struct id *found)
 {
     struct search search = {.directory = directory, .what = what};
-    const struct candidate *one;
-    int code = directory_go_home (directory, true);
-    if (code != CLI_OK)
-        return code;
-    read_word (&search, word);
-    struct id customer = guest_id (&directory->home->id, search.name);
-    search.customer = &customer;
-    code = scan (&search);
-    search.customer = NULL;
-    if (code == CLI_OK && count_of (&search, false, &one) == 0) /* no guest's own: a note, or the digits of an id */
-        code = scan (&search);
+    int code = gather (&search, word);
     if (code == CLI_OK)
         code = decide (&search, word, found);
-    for (size_t i = 0; i < search.count; i++)
-        free (search.candidates[i].line);
-    free (search.candidates);
+    free_candidates (&search);
+    return code;
+}
+
+int booking_find_guest (struct directory *directory, const char *word, struct id *found)
+{
+    struct search search = {.directory = directory, .what = BOOKING_ANY};
+    const struct candidate *one = NULL;
+    int code = gather (&search, word);
+    if (code == CLI_OK && count_of (&search, false, &one) == 0)
+        code = cli_complain (CLI_USAGE, "there is no user or guest %s; name a new guest with --for", word);
+    for (size_t i = 0; code == CLI_OK && one != NULL && i < search.count; i++)
+        if (search.candidates[i].fit == MEANT && !id_equal (&search.candidates[i].customer, &one->customer))
+            code = cli_complain (CLI_USAGE,
+                "several guests are called %s; write the reference of a booking of the one you mean", search.name);
+    if (code == CLI_OK && one != NULL)
+        *found = one->customer;
+    free_candidates (&search);
     return code;
 }

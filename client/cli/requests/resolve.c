@@ -7,7 +7,6 @@
 #include "client/cli/formats/json_value.h"
 #include "client/cli/formats/prices.h"
 #include "client/cli/formats/text.h"
-#include "client/cli/names/guest_note.h"
 #include "client/cli/output/output.h"
 #include "client/cli/requests/booking_find.h"
 #include "client/cli/requests/choices.h"
@@ -59,12 +58,21 @@ static int find_key (struct directory *directory, const char *name, struct id *f
         name);
 }
 
-static int find_guest (struct directory *directory, const char *name, struct id *found)
+/* The user with this login, or else the guest with this name. */
+static int find_customer (struct directory *directory, const char *name, struct id *found)
 {
-    int code = directory_go_home (directory, true);
-    if (code == CLI_OK)
-        *found = guest_id (&directory->home->id, name);
-    return code;
+    struct find_person_request request = {.login = bytes_text (name)};
+    void *memory;
+    if (request.login.len < LOGIN_LEN_MIN || request.login.len > LOGIN_LEN_MAX)
+        return booking_find_guest (directory, name, found);
+    if (cli_ask (directory->client, METHOD_NUMBER_MESSAGE_FIND_PERSON, &request, NULL, &memory) != MAITRE_OK) {
+        const struct maitre_error *error = maitre_error (directory->client);
+        return error->status == MAITRE_NOT_FOUND ? booking_find_guest (directory, name, found)
+                                                 : cli_failed (directory->cli, error);
+    }
+    *found = ((const struct find_person_reply *) memory)->person;
+    free (memory);
+    return CLI_OK;
 }
 
 /* Whose account: a provider's, or that of who has this login. */
@@ -109,7 +117,7 @@ static int find_named (struct directory *directory, const char *field, const cha
     if (strcmp (field, "key") == 0 || strcmp (field, "member") == 0)
         return find_key (directory, name, found);
     if (strcmp (field, "customer") == 0)
-        return find_guest (directory, name, found);
+        return find_customer (directory, name, found);
     if (strcmp (field, "provider") == 0)
         code = directory_find (directory, DIRECTORY_PROVIDER, name, &known);
     else if (strcmp (field, "offer") == 0 || strcmp (field, "offers") == 0 || strcmp (field, "quota") == 0)

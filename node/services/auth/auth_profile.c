@@ -1,6 +1,7 @@
 /* What a user says of himself. */
 #include "node/services/auth/auth.h"
 
+#include "node/services/contact/contact.h"
 #include "schemas/runtime/assert.h"
 
 static void answer (struct service_call *call, const struct user_record *user)
@@ -47,8 +48,11 @@ void auth_set_profile_apply (struct service_call *call)
             "the profile has changed since you read it; read it again, then change it", &refusal);
         return;
     }
+    struct profile profile = request->profile;
+    if (!contact_check_email (call, &profile.email, "profile.email"))
+        return;
     user.has_profile = user.has_profile_version = true;
-    user.profile = request->profile;
+    user.profile = profile;
     user.profile_version++;
     auth_store_user (call, &user);
     answer (call, &user);

@@ -43,6 +43,9 @@ enum table {
     TABLE_PROVIDER_ORDER, /* provider, order              empty */
     TABLE_COURIER_ORDER,  /* courier, order               empty */
     TABLE_ORDER_DUE,      /* accept by u64, order         empty; orders that expire unless accepted */
+    TABLE_METADATA = 200, /* object, party                metadata-record; this and the next two from RULES_3 on */
+    TABLE_CONTACT_DAYS,   /* provider                     its contact_days, u32 */
+    TABLE_CONTACT_DUE,    /* due u64, id, job u8          empty, or how far a scan is: contact_retention.c */
     TABLE_USER = 64,      /* normalised login             user */
     TABLE_USER_ID,        /* user                         normalised login */
     TABLE_SESSION,        /* user, session                session */

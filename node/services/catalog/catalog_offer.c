@@ -3,6 +3,7 @@
 
 #include "node/services/base/ids.h"
 #include "node/services/base/rights.h"
+#include "node/services/contact/contact_metadata.h"
 #include "node/services/reserve/hold.h"
 #include "node/services/outcomes/outcomes.h"
 #include "node/services/stock/calendar.h"
@@ -202,6 +203,20 @@ static bool check_commitments (struct service_call *call, const struct offer *pr
     return false;
 }
 
+/* Metadata is not in the offer's record. A put replaces all keys and a patch those that it gives. False after refusing. */
+static bool plan_metadata (
+    struct service_call *call, const struct put_offer_request *request, struct contact_metadata *metadata)
+{
+    bool cleared = false;
+    for (size_t i = 0; i < request->clear_count; i++)
+        cleared = cleared || bytes_equal (request->clear[i], BYTES_LITERAL ("metadata"));
+    if (!cleared && !request->has_metadata)
+        return true;
+    bool replace = cleared || call->method->number != METHOD_NUMBER_CATALOG_PATCH_OFFER;
+    return contact_metadata_plan (
+        call, &request->offer, &request->provider, request->metadata, request->metadata_count, replace, metadata);
+}
+
 void catalog_offer_replace (struct service_call *call, const struct put_offer_request *request)
 {
     struct offer_head head;
@@ -226,6 +241,10 @@ void catalog_offer_replace (struct service_call *call, const struct put_offer_re
         return;
     if (exists && !check_commitments (call, &present, &offer))
         return;
+    struct contact_metadata metadata = {0};
+    if (!plan_metadata (call, request, &metadata))
+        return;
+    contact_metadata_commit (call, &metadata);
     maitre_assert (id_hash (&offer.offer) == id_hash (&offer.provider));
     maitre_assert (offer.updated_ms == call->time_ms);
     maitre_assert (!offer.has_quota || !id_equal (&offer.quota, &offer.offer));

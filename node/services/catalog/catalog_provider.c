@@ -3,6 +3,7 @@
 
 #include "node/services/base/ids.h"
 #include "node/services/address/address.h"
+#include "node/services/contact/contact_retention.h"
 #include "node/services/events/events.h"
 #include "node/services/members/members.h"
 #include "node/services/reserve/hold.h"
@@ -240,6 +241,7 @@ void catalog_provider_replace (struct service_call *call, const struct put_provi
     }
     maitre_assert (provider.has_owner || exists);
     maitre_assert (provider.updated_ms == call->time_ms);
+    contact_retention_put (call, request, exists ? &present : NULL, &provider);
     struct feed_event event = {.kind = FEED_KIND_PROVIDER, .entity = provider.provider, .version = provider.version};
     publish (call, &event, &provider.provider);
     struct key key = key_entity (TABLE_PROVIDER, &provider.provider);

@@ -2,6 +2,7 @@
 #include "node/services/catalog/catalog.h"
 
 #include "node/services/base/rights.h"
+#include "node/services/contact/contact_metadata.h"
 #include "schemas/runtime/assert.h"
 
 void catalog_offer_show (const struct service_call *call, struct offer *offer)
@@ -17,6 +18,8 @@ void catalog_get_read (struct service_call *call)
     reply.has_offer = catalog_offer_load (call, &request->id, &reply.offer);
     if (reply.has_offer)
         catalog_offer_show (call, &reply.offer);
+    if (reply.has_offer)
+        contact_metadata_show_offer (call, &reply.offer);
     reply.has_provider = !reply.has_offer && catalog_provider_load (call, &request->id, &reply.provider);
     reply.provider.has_members = false; /* nobody else's business */
     maitre_assert (!reply.has_offer || !reply.has_provider);
@@ -70,6 +73,7 @@ static enum service_row offer_row (struct service_call *call, void *argument, co
     }
     if (!offer_matches (list->request, offer) || !is_wanted (call, list->request, &offer->provider))
         return SERVICE_ROW_SKIPPED;
+    contact_metadata_show_offer (call, offer);
     if (!service_page_room (list->page, count, call->arena->used - before))
         return SERVICE_ROW_FULL;
     catalog_offer_show (call, offer);

@@ -26,6 +26,13 @@ static bool is_in_force (struct service_call *call)
     if (call->method->rules <= call->rules &&
         codec_within_rules (call->method->request, call->request, call->rules, &error))
         return true;
+    /* The node that added this field is past the upgrade, and this shard is about to follow it. */
+    if (call->index == 0 && strcmp (error.path, "contact_defaults") == 0) {
+        service_refuse (call, STATUS_UNAVAILABLE, "NO_LEADER",
+            "the shard is changing to the cluster's new version; send the same request id again", NULL);
+        call->reply->retry_after_ms = 50;
+        return false;
+    }
     const char *field = service_text (call, error.path, NULL, NULL, NULL, NULL, NULL);
     struct refusal refusal = {.has_field = field[0] != '\0', .field = bytes_text (field)};
     service_refuse (call, STATUS_UNIMPLEMENTED, "UPGRADE_PENDING", SERVICES_UPGRADE_PENDING, &refusal);

@@ -1,6 +1,7 @@
 /* One committed entry: the frame around every command, and the housekeeping kinds. */
 #include "node/services/services.h"
 
+#include "node/services/contact/contact_retention.h"
 #include "node/services/events/events.h"
 #include "node/services/frame/admit.h"
 #include "node/services/message/message.h"
@@ -80,6 +81,7 @@ static enum status apply_housekeeping (struct service_call *call, const struct l
         uint64_t from_ms = entry->has_from ? entry->from : 0;
         hold_expire_shard (call, from_ms, cut_ms);
         order_expire_shard (call, from_ms, cut_ms);
+        contact_retention_expire (call, from_ms, cut_ms);
     } else if (entry->kind == LOG_KIND_FOLLOWED) {
         txn_followed (call, entry->cut);
     } else if (entry->kind == LOG_KIND_DROP_EVENTS) {

@@ -6,6 +6,7 @@
 #include "node/services/address/address.h"
 #include "node/services/auth/auth.h"
 #include "node/services/catalog/catalog.h"
+#include "node/services/contact/contact_retention.h"
 #include "node/services/events/events.h"
 #include "node/services/members/members.h"
 #include "node/services/message/message.h"
@@ -20,8 +21,8 @@
 #include "schemas/runtime/assert.h"
 
 static service_recount *const parts[] = {outcomes_recount, outcomes_keys_recount, auth_recount, members_recount,
-    catalog_recount, reserve_recount, txn_recount, order_recount, money_recount, pay_recount, message_recount,
-    events_recount, places_recount, work_recount, address_recount};
+    catalog_recount, contact_retention_recount, reserve_recount, txn_recount, order_recount, money_recount, pay_recount,
+    message_recount, events_recount, places_recount, work_recount, address_recount};
 
 bool services_check_in (
     const struct services_config *config, struct state *state, struct arena *arena, char *drift, size_t drift_size)

@@ -52,6 +52,7 @@ static const struct service_method table[METHOD_NUMBER_MAX + 1] = {
     [METHOD_NUMBER_AUTH_SET_PROFILE] = {.apply = auth_set_profile_apply},
     [METHOD_NUMBER_AUTH_EXPORT] = {.read = person_export_read},
     [METHOD_NUMBER_AUTH_ERASE] = {.apply = person_erase_apply},
+    [METHOD_NUMBER_AUTH_GET_CONTACT] = {.read = person_get_contact_read},
     [METHOD_NUMBER_AUTH_END_TOKENS] = {.apply = auth_end_tokens_apply},
     [METHOD_NUMBER_AUTH_LIST_ENDED_TOKENS] = {.read = auth_list_ended_tokens_read},
     [METHOD_NUMBER_AUTH_CREATE_API_KEY] = {.apply = auth_create_api_key_apply},
@@ -87,6 +88,7 @@ static const struct service_method table[METHOD_NUMBER_MAX + 1] = {
     [METHOD_NUMBER_RESERVE_QUOTE_MOVE] = {.read = quote_move_read},
     [METHOD_NUMBER_RESERVE_QUOTE_CANCEL] = {.read = quote_cancel_read},
     [METHOD_NUMBER_RESERVE_PROLONG] = {.apply = reserve_prolong_apply},
+    [METHOD_NUMBER_RESERVE_UPDATE] = {.apply = person_update_reservation_apply},
     [METHOD_NUMBER_RESERVE_DECIDE] = {.apply = reserve_decide_apply},
     [METHOD_NUMBER_RESERVE_CHECK_IN] = {.apply = reserve_check_in_apply},
     [METHOD_NUMBER_RESERVE_CHECK_OUT] = {.apply = reserve_check_out_apply},
@@ -101,6 +103,7 @@ static const struct service_method table[METHOD_NUMBER_MAX + 1] = {
     [METHOD_NUMBER_ORDER_PLACE] = {.apply = order_place_apply},
     [METHOD_NUMBER_ORDER_ADVANCE] = {.apply = order_advance_apply},
     [METHOD_NUMBER_ORDER_CHANGE] = {.apply = order_change_apply},
+    [METHOD_NUMBER_ORDER_UPDATE] = {.apply = person_update_order_apply},
     [METHOD_NUMBER_ORDER_GET] = {.read = order_get_read},
     [METHOD_NUMBER_ORDER_LIST] = {.read = order_list_read},
 

@@ -1,6 +1,7 @@
 /* Which timer entry is due next, and what is set aside after one has failed. */
 #include "node/services/services.h"
 
+#include "node/services/contact/contact_retention.h"
 #include "node/services/events/events.h"
 #include "node/services/message/message.h"
 #include "node/services/order/order.h"
@@ -18,11 +19,11 @@ static uint64_t earlier (uint64_t a, uint64_t b)
     return a < b ? a : b;
 }
 
-/* When the earliest hold or order runs out, from `from_ms` on. */
+/* When the earliest hold or order runs out, or a contact is to be removed, from `from_ms` on. */
 static uint64_t expire_deadline (struct state *state, const struct service_meta *meta, uint64_t from_ms)
 {
-    return earlier (
-        order_next_deadline (state, from_ms), from_ms == 0 ? meta->next_deadline_ms : hold_next_due (state, from_ms));
+    uint64_t others_ms = earlier (order_next_deadline (state, from_ms), contact_retention_deadline (state, from_ms));
+    return earlier (others_ms, from_ms == 0 ? meta->next_deadline_ms : hold_next_due (state, from_ms));
 }
 
 static uint64_t deadline_of (const struct services_config *config, struct state *state, const struct service_meta *meta,

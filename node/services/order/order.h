@@ -29,7 +29,7 @@
  *   2. Every order has one row in the customer's and the provider's index, one in the courier's when it is claimed, and one
  *      in TABLE_ORDER_DUE while it is PLACED and has an accept_by_ms; no other rows exist.
  *   3. version is 1 when placed and grows by one with every change.
- *   4. history is in order of time and holds every change; there are too few transitions to pass its bound.
+ *   4. history is in order of time and holds every change but those of order.Update (`updates`); there are too few transitions to pass its bound.
  */
 #ifndef MAITRED_NODE_SERVICES_ORDER_ORDER_H
 #define MAITRED_NODE_SERVICES_ORDER_ORDER_H
@@ -77,6 +77,9 @@ unsigned order_parts (struct service_call *call, const struct order *order);
 
 /* True when these parts, or a courier who may still claim it, may see it. */
 bool order_visible (unsigned parts, const struct order *order);
+
+/* For a reply: leaves the contact and adds the metadata that these parts may see. */
+void order_show (struct service_call *call, struct order *order, unsigned parts);
 
 /* Loads the order and what the caller is to it; refuses (false) when there is none, or none that the caller may see. */
 bool order_open (struct service_call *call, const struct id *id, struct order *order, unsigned *parts);

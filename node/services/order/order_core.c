@@ -1,6 +1,9 @@
 #include "node/services/order/order.h"
 
 #include "node/services/base/rights.h"
+#include "node/services/contact/contact.h"
+#include "node/services/contact/contact_metadata.h"
+#include "node/services/contact/contact_retention.h"
 #include "node/services/events/events.h"
 #include "node/services/reserve/hold.h"
 #include "schemas/runtime/assert.h"
@@ -31,6 +34,10 @@ static void publish (struct service_call *call, const struct order *order)
         .customer = order->customer,
         .actor = order->history[order->history_count - 1].actor,
     };
+    if (call->method != NULL && call->method->number == METHOD_NUMBER_ORDER_UPDATE) {
+        event.has_details_only = event.details_only = true;
+        event.actor = call->principal.id;
+    }
     events_add (call, &event);
 }
 
@@ -54,6 +61,7 @@ void order_store (struct service_call *call, const struct order *order)
         publish (call, order);
     struct key key = key_entity (TABLE_ORDER, &order->order);
     service_store (call, &key, &order_type, order);
+    contact_retention_queue_order (call, order);
     if (order->version > 1 && bills_exist (call, &order->order))
         follow_bill (call, order);
 }
@@ -122,6 +130,20 @@ bool order_visible (unsigned parts, const struct order *order)
     return parts != 0 && !order->has_courier && order_transition_find (ORDER_EVENT_KIND_CLAIM, order->state) != NULL;
 }
 
+void order_show (struct service_call *call, struct order *order, unsigned parts)
+{
+    contact_show_order (call, order);
+    if ((parts & (ORDER_PART_CUSTOMER | ORDER_PART_PROVIDER | ORDER_PART_OPERATOR)) != 0) {
+        contact_metadata_show_order (call, order);
+        return;
+    }
+    /* A courier needs a name and a telephone number, and only for an order that they have claimed. */
+    struct contact needed = order->contact;
+    needed.has_email = false;
+    order->contact = (struct contact){0};
+    order->has_contact = (parts & ORDER_PART_COURIER) != 0 && contact_merge (&order->contact, &needed);
+}
+
 bool order_open (struct service_call *call, const struct id *id, struct order *order, unsigned *parts)
 {
     if (order_load (call, id, order)) {
@@ -154,6 +176,8 @@ void order_change (
     order->history_count++;
     order->state = state;
     order->version++;
+    history[order->history_count - 1].has_version = order->has_updates;
+    history[order->history_count - 1].version = order->version;
     maitre_assert (order->history[order->history_count - 1].state == order->state);
 }
 

@@ -3,6 +3,7 @@
 
 #include "node/services/base/rights.h"
 
+#include "node/services/contact/contact_find.h"
 #include "schemas/runtime/assert.h"
 
 void order_get_read (struct service_call *call)
@@ -12,6 +13,7 @@ void order_get_read (struct service_call *call)
     unsigned parts = 0;
     if (!order_open (call, &request->order, &reply.order, &parts))
         return;
+    order_show (call, &reply.order, parts);
     order_show_due (call, &reply.order);
     service_reply_ok (call, &order_get_reply_type, &reply);
 }
@@ -77,7 +79,13 @@ static enum service_row list_row (struct service_call *call, void *argument, con
         service_damage (call);
         return SERVICE_ROW_FULL;
     }
-    if (!matches (list, row) || (list->looks && !order_visible (order_parts (call, row), row)))
+    if (!matches (list, row))
+        return SERVICE_ROW_SKIPPED;
+    unsigned parts = list->looks ? order_parts (call, row) : ORDER_PART_CUSTOMER;
+    if (!order_visible (parts, row))
+        return SERVICE_ROW_SKIPPED;
+    order_show (call, row, parts);
+    if (list->request->has_find && !contact_find_matches_order (call, row, list->request->find))
         return SERVICE_ROW_SKIPPED;
     order_show_due (call, row);
     if (!service_page_room (&list->page, count, call->arena->used - before))

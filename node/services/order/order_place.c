@@ -5,6 +5,8 @@
 #include "node/services/base/ids.h"
 #include "node/services/address/address.h"
 #include "node/services/base/rights.h"
+#include "node/services/contact/contact.h"
+#include "node/services/contact/contact_metadata.h"
 #include "schemas/runtime/assert.h"
 
 static bool check_header (struct service_call *call, const struct order_place_request *request)
@@ -77,6 +79,19 @@ static bool read_delivery (struct service_call *call, const struct order_place_r
     return false;
 }
 
+/* Gives it its contact, and plans its metadata. False after refusing. */
+static bool add_details (struct service_call *call, const struct order_place_request *request, struct order *order,
+    struct contact_metadata *metadata)
+{
+    if (!contact_begin_order (call, request, order))
+        return false;
+    if (!request->has_metadata)
+        return true;
+    struct id party = contact_metadata_order_party (call, order);
+    return contact_metadata_plan (
+        call, &order->order, &party, request->metadata, request->metadata_count, true, metadata);
+}
+
 static uint64_t accept_by (uint64_t now_ms, const struct offer_head *heads, size_t count)
 {
     maitre_assert (count >= 1);
@@ -138,7 +153,8 @@ void order_place_apply (struct service_call *call)
         .promised_ms = call->time_ms + ready_ms,
         .prepaid = order_is_prepaid (call, &request->provider, heads, count)};
     order.has_prepaid = order.prepaid;
-    if (!read_delivery (call, request, &order))
+    struct contact_metadata metadata = {0};
+    if (!read_delivery (call, request, &order) || !add_details (call, request, &order, &metadata))
         return;
     order.total_minor = order.delivery_minor;
     for (size_t i = 0; i < count; i++) {
@@ -154,6 +170,7 @@ void order_place_apply (struct service_call *call)
     maitre_assert (id_hash (&order.order) == id_hash (&order.provider));
     maitre_assert (order.has_accept_by_ms == (order.accept_by_ms != 0));
     maitre_assert (!order.has_courier);
+    contact_metadata_commit (call, &metadata);
     put_order (call, &order);
     order_reply (call, &order);
 }

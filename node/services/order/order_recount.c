@@ -36,7 +36,7 @@ static bool should_keep_stock (const struct order *order)
 
 static bool is_consistent (const struct order *order)
 {
-    if (order->history_count == 0 || order->version != order->history_count)
+    if (order->history_count == 0 || order->version != order->history_count + order->updates)
         return false;
     for (size_t i = 1; i < order->history_count; i++)
         if (order->history[i].at_ms < order->history[i - 1].at_ms)

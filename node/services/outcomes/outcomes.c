@@ -80,8 +80,13 @@ static void request_prints (struct service_call *call, struct field_print **fiel
     maitre_assert (*count < 2 || prints[0].key < prints[*count - 1].key);
     call->arena->used = mark;
     *fields = service_alloc (call, *count * sizeof **fields);
+    /* A node adds contact_defaults from the caller's profile, so a retry of the same request may have others. */
+    const struct codec_field *added = codec_field_by_name (call->method->request, BYTES_LITERAL ("contact_defaults"));
+    size_t kept = 0;
     for (size_t i = 0; i < *count; i++)
-        (*fields)[i] = (struct field_print){.key = prints[i].key, .print = prints[i].hash};
+        if (added == NULL || prints[i].key != added->key)
+            (*fields)[kept++] = (struct field_print){.key = prints[i].key, .print = prints[i].hash};
+    *count = kept;
 }
 
 /* The first field, by key, in which two sets of prints differ: false when they are the same. */

@@ -22,7 +22,7 @@
 #define OUTCOMES_ROWS_MAX 1000          /* rows that leave by one entry */
 #define OUTCOMES_DROP_EVERY_MS 60000    /* records that have come of age leave together, about once a minute */
 #define OUTCOMES_FENCED "FENCED"
-#define OUTCOMES_REPLY_BYTES_MAX 32768
+#define OUTCOMES_REPLY_BYTES_MAX 49152
 
 struct service_meta {
     uint64_t log_time_ms; /* of the last applied entry */

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 
 #include "node/services/base/rights.h"
+#include "node/services/contact/contact.h"
 #include "node/services/order/order.h"
 #include "node/services/reserve/reserve.h"
 #include "node/services/stock/price.h"
@@ -305,6 +306,7 @@ void pay_receipts_read (struct service_call *call)
             service_damage (call);
             return;
         }
+        contact_show_receipt (call, &reply.receipts[reply.receipts_count]);
         if (!service_page_room (&page, reply.receipts_count, call->arena->used - before))
             break;
         reply.receipts_count++;

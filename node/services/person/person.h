@@ -28,7 +28,10 @@ struct person_place {
 bool person_place_read (struct bytes cursor, struct person_place *place);
 struct bytes person_place_write (struct service_call *call, const struct person_place *place);
 
-service_apply person_export_read; /* person_export.c */
-service_apply person_erase_apply; /* person_erase.c */
+service_apply person_export_read;      /* person_export.c */
+service_apply person_erase_apply;      /* person_erase.c */
+service_apply person_get_contact_read; /* person_contact.c, as the two below */
+service_apply person_update_reservation_apply;
+service_apply person_update_order_apply;
 
 #endif

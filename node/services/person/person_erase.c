@@ -3,6 +3,7 @@
 
 #include "node/services/auth/auth.h"
 #include "node/services/base/rights.h"
+#include "node/services/contact/contact.h"
 #include "node/services/events/events.h"
 #include "node/services/message/message.h"
 #include "schemas/generated/person.h"
@@ -26,9 +27,7 @@ static void empty_reservation (struct service_call *call, struct erasing *erasin
         service_damage (call);
         return;
     }
-    erasing->emptied += row.has_note || row.has_email;
-    row.has_email = false;
-    row.has_note = row.has_note && PLANTED (ERASE_KEEPS_NOTES);
+    erasing->emptied += contact_forget_reservation (call, &row);
     service_store (call, &key, &reservation_type, &row);
 }
 
@@ -40,12 +39,7 @@ static void empty_order (struct service_call *call, struct erasing *erasing, con
         service_damage (call);
         return;
     }
-    bool postcode = row.has_postcode && call->rules >= RULES_3;
-    erasing->emptied += row.has_note || row.has_address || postcode;
-    row.has_note = row.has_address = false;
-    row.has_postcode = row.has_postcode && !postcode;
-    for (size_t i = 0; i < row.history_count; i++)
-        row.history[i].has_note = false;
+    erasing->emptied += contact_forget_order (call, &row);
     service_store (call, &key, &order_type, &row);
 }
 

@@ -3,6 +3,8 @@
 
 #include "node/services/auth/auth.h"
 #include "node/services/base/rights.h"
+#include "node/services/contact/contact.h"
+#include "node/services/contact/contact_metadata.h"
 #include "node/services/message/message.h"
 #include "node/services/billing/billing.h"
 #include "schemas/generated/person.h"
@@ -74,6 +76,12 @@ static enum service_row reservation_row (struct service_call *call, void *argume
     size_t before = call->arena->used;
     struct export_row *row = next_row (export);
     row->has_reservation = service_load (call, &key, &reservation_type, &row->reservation);
+    if (row->has_reservation) {
+        struct reservation *reservation = &row->reservation;
+        contact_show_reservation (call, reservation);
+        reservation->has_metadata =
+            contact_metadata_load (call, id, &export->person, &reservation->metadata, &reservation->metadata_count);
+    }
     return moved (export, id, row->has_reservation && take (call, export, EXPORT_WHAT_RESERVATION, before));
 }
 
@@ -85,8 +93,13 @@ static enum service_row order_row (struct service_call *call, void *argument, co
     struct export_row *row = next_row (export);
     uint64_t what = export->place.stage == EXPORT_WHAT_DELIVERY ? EXPORT_WHAT_DELIVERY : EXPORT_WHAT_ORDER;
     row->has_order = service_load (call, &key, &order_type, &row->order);
+    if (row->has_order && what == EXPORT_WHAT_ORDER) {
+        contact_show_order (call, &row->order);
+        row->order.has_metadata =
+            contact_metadata_load (call, id, &export->person, &row->order.metadata, &row->order.metadata_count);
+    }
     if (what == EXPORT_WHAT_DELIVERY) { /* the address and the notes are the customer's data, not the courier's */
-        row->order.has_address = row->order.has_postcode = row->order.has_note = false;
+        row->order.has_address = row->order.has_postcode = row->order.has_note = row->order.has_contact = false;
         for (size_t i = 0; i < row->order.history_count; i++) {
             struct order_history *step = &row->order.history[i];
             step->has_note = step->has_note && id_equal (&step->actor, &export->person);

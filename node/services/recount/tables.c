@@ -11,6 +11,7 @@
 #include "schemas/generated/message.h"
 #include "schemas/generated/order.h"
 #include "schemas/generated/pay.h"
+#include "schemas/generated/person.h"
 #include "schemas/generated/placement.h"
 #include "schemas/generated/reserve.h"
 #include "schemas/generated/txn.h"
@@ -48,6 +49,9 @@ static const struct table_layout layouts[UINT8_MAX] = {
     [TABLE_PROVIDER_ORDER] = {1 + 2 * ID_SIZE},
     [TABLE_COURIER_ORDER] = {1 + 2 * ID_SIZE},
     [TABLE_ORDER_DUE] = {1 + 8 + ID_SIZE},
+    [TABLE_METADATA] = {1 + 2 * ID_SIZE, &metadata_record_type},
+    [TABLE_CONTACT_DAYS] = {1 + ID_SIZE},
+    [TABLE_CONTACT_DUE] = {1 + 8 + ID_SIZE + 1},
     [TABLE_USER] = {ANY_LEN, &user_record_type},
     [TABLE_USER_ID] = {1 + ID_SIZE},
     [TABLE_SESSION] = {1 + 2 * ID_SIZE, &session_record_type},

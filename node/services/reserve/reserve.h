@@ -96,6 +96,9 @@ static inline bool reserve_has_room (const struct reserve_item *item, const stru
 bool reserve_load (struct service_call *call, const struct id *id, struct reservation *reservation);
 void reserve_store (struct service_call *call, const struct reservation *reservation);
 
+/* Stores a new version in which only the contact or metadata changed. It gets no entry in the history. */
+void reserve_store_update (struct service_call *call, struct reservation *reservation);
+
 /* ---- whose part: reserve_part.c */
 
 struct reserve_part {

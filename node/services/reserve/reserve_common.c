@@ -1,6 +1,7 @@
 #include "node/services/reserve/reserve.h"
 
 #include "node/services/base/rights.h"
+#include "node/services/contact/contact_retention.h"
 #include "node/services/events/events.h"
 #include "node/services/billing/billing.h"
 #include "node/services/reserve/hold.h"
@@ -71,6 +72,11 @@ static void publish (struct service_call *call, const struct reservation *reserv
     struct reservation before = {0};
     if (reservation->version > 1 && !reserve_load (call, &reservation->reservation, &before))
         service_damage (call);
+    if (reservation->updates != before.updates) {
+        event.has_details_only = event.details_only = true;
+        event.reservation_stage = reservation->stage;
+        event.actor = call->principal.id;
+    }
     add_providers (call, reservation, &event);
     add_providers (call, &before, &event);
     call->arena->used = mark;
@@ -103,9 +109,18 @@ void reserve_store (struct service_call *call, const struct reservation *reserva
         publish (call, reservation);
     reserve_parts_tell (call, reservation);
     reserve_limit_index (call, reservation);
+    contact_retention_queue_reservation (call, reservation);
     reserve_lookup_store (call, reservation);
     if (reservation->version > 1 && bills_exist (call, &reservation->reservation))
         follow_bills (call, reservation);
+}
+
+void reserve_store_update (struct service_call *call, struct reservation *reservation)
+{
+    reservation->has_updates = true;
+    reservation->updates++;
+    reservation->version++;
+    reserve_store (call, reservation);
 }
 
 bool reserve_open_part (

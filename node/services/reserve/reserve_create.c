@@ -1,6 +1,8 @@
 /* reserve.Create: takes units of every item, or of none. */
 #include "node/services/base/rights.h"
 #include "node/services/base/ids.h"
+#include "node/services/contact/contact.h"
+#include "node/services/contact/contact_metadata.h"
 #include "node/services/reserve/hold.h"
 #include "node/services/reserve/reserve.h"
 #include "node/services/reserve/reserve_parts.h"
@@ -116,6 +118,19 @@ static enum reserve_stage first_stage (struct service_call *call, const struct r
     return RESERVE_STAGE_HELD;
 }
 
+/* Gives it its contact, and plans its metadata. False after refusing. */
+static bool add_details (struct service_call *call, const struct reserve_create_request *request,
+    struct reservation *reservation, struct contact_metadata *metadata)
+{
+    if (!contact_begin_reservation (call, request, reservation))
+        return false;
+    if (!request->has_metadata)
+        return true;
+    struct id party = contact_metadata_reservation_party (call, reservation);
+    return contact_metadata_plan (
+        call, &reservation->reservation, &party, request->metadata, request->metadata_count, true, metadata);
+}
+
 void reserve_create_apply (struct service_call *call)
 {
     const struct reserve_create_request *request = call->request;
@@ -149,6 +164,9 @@ void reserve_create_apply (struct service_call *call)
         .actor = call->principal.id,
         .stage = first_stage (call, request, basket, &shares, &customer),
     };
+    struct contact_metadata metadata = {0};
+    if (!add_details (call, request, &reservation, &metadata))
+        return;
     bool waits = reservation.stage == RESERVE_STAGE_WAITING, cut = false;
     if (waits && shares.wanted_count > 0) {
         reservation.has_wanted = call->reply->waits = true;
@@ -182,6 +200,7 @@ void reserve_create_apply (struct service_call *call)
     maitre_assert (reservation.history_count == 1);
     maitre_assert (id_hash (&reservation.reservation) == id_hash (&reservation.items[0].offer));
     counter_plan_commit (plan);
+    contact_metadata_commit (call, &metadata);
     reserve_store (call, &reservation);
     struct key key = key_pair (TABLE_CUSTOMER_RESERVATION, &customer, &reservation.reservation);
     service_mark (call, &key);

@@ -3,6 +3,8 @@
 #include "node/services/reserve/reserve.h"
 
 #include "node/services/base/rights.h"
+#include "node/services/contact/contact.h"
+#include "node/services/contact/contact_metadata.h"
 #include "node/services/reserve/reserve_parts.h"
 #include "schemas/runtime/assert.h"
 
@@ -34,7 +36,7 @@ static bool others_may_have_moved (const struct reservation *reservation)
         if (history[i].state == history[i - 1].state && history[i].stage == history[i - 1].stage &&
             !id_equal (&history[i].actor, &reservation->actor))
             return true;
-    return reservation->version > reservation->history_count;
+    return reservation->version - reservation->updates > reservation->history_count;
 }
 
 /* Whether the caller books for every provider that has an item or a fee in it. Memberships in other shards cannot be
@@ -249,6 +251,7 @@ void reserve_show_part (struct service_call *call, struct reservation *reservati
         reserve_parts_show (call, reservation);
         return;
     }
+    contact_metadata_show_reservation (call, reservation);
     bool reads = (reservation->has_note || reservation->has_email) && note_reader (call, reservation, &reader) &&
                  (rights_of (call, &reader) & (RIGHT_BOOKINGS | RIGHT_FOR_OTHERS)) != 0;
     if (part->items != ALL (reservation->items_count))
@@ -262,4 +265,5 @@ void reserve_show_part (struct service_call *call, struct reservation *reservati
     reservation->has_note = reservation->has_note && reads;
     reservation->has_email = reservation->has_email && reads;
     reservation->has_withdrawn = reservation->has_note_for = reservation->has_terms = false;
+    contact_show_reservation (call, reservation);
 }

@@ -1,6 +1,9 @@
 #include "node/services/reserve/reserve_parts.h"
 
 #include "node/services/base/rights.h"
+#include "node/services/contact/contact.h"
+#include "node/services/contact/contact_metadata.h"
+#include "node/services/contact/contact_retention.h"
 #include "node/services/reserve/reserve_terms.h"
 #include "schemas/generated/txn.h"
 #include "schemas/runtime/assert.h"
@@ -75,6 +78,8 @@ bool reserve_parts_open (struct service_call *call, const struct reserve_item *i
         service_damage (call);
         return false;
     }
+    for (size_t i = 0; call->rules < RULES_3 && i < votes.parts_count; i++)
+        votes.parts[i].has_ends_ms = false; /* that shard was upgraded first */
     shares->sold_out = waits && votes.has_refused && bytes_equal (votes.refused.reason, BYTES_LITERAL ("SOLD_OUT"));
     if (votes.has_refused && !shares->sold_out) {
         refuse_as_there (call, &votes.refused);
@@ -263,6 +268,8 @@ void reserve_parts_describe (struct service_call *call, const struct reservation
     describe_late (call, part, heads, described);
     described->usual_ms = limits.usual_ms;
     described->most_ms = limits.most_ms;
+    described->has_ends_ms = call->rules >= RULES_3;
+    described->ends_ms = described->has_ends_ms ? contact_retention_items_end (call, part) : 0;
     if (part->stage <= RESERVE_STAGE_CONFIRMED && !part->has_stages)
         return;
     described->has_stages = true;
@@ -436,6 +443,8 @@ static void show_wanted (struct service_call *call, struct reservation *waiting)
 void reserve_parts_show (struct service_call *call, struct reservation *reservation)
 {
     reservation->has_terms = false;
+    contact_metadata_show_reservation (call, reservation);
+    contact_show_reservation (call, reservation);
     if (reservation->has_wanted)
         show_wanted (call, reservation);
     const struct reservation stored = *reservation;

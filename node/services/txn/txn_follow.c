@@ -3,6 +3,7 @@
 #include "node/services/txn/txn_part.h"
 
 #include "node/services/billing/billing.h"
+#include "node/services/contact/contact.h"
 #include "node/services/reserve/reserve_parts.h"
 #include "schemas/runtime/assert.h"
 
@@ -48,6 +49,11 @@ static void become (struct service_call *call, const struct txn_prepared *prepar
     part.has_hold_expires_ms = state == RESERVE_STATE_HELD;
     part.hold_expires_ms = news->hold_expires_ms;
     part.has_followed = true;
+    if (moved) { /* it may have been erased since it was prepared */
+        part.has_contact = present.has_contact;
+        part.contact = present.contact;
+    }
+    (void) contact_take_news (news, &part);
     if (news->has_fee_minor && !part.has_terms) /* with terms, it was prepared with the fee of its move */
         reserve_charge_part (call, &part, present.items, present.items_count, news->fee_minor);
     reserve_enter (call, &part, state, news->has_actor ? &news->actor : &part.actor);
@@ -110,6 +116,13 @@ static void follow (struct service_call *call, struct reservation *part, const s
     }
 }
 
+/* A correction reaches a part whatever its state. */
+static void follow_contact (struct service_call *call, struct reservation *part, const struct txn_news *news)
+{
+    if (contact_take_news (news, part))
+        reserve_store_update (call, part);
+}
+
 /* ---- a whole */
 
 /* As when one of several providers of one shard takes his items out (reserve_resolve.c). The last one ends it. */
@@ -170,10 +183,12 @@ void txn_hear (struct service_call *call, const struct txn_news *news)
         struct key key = key_pair (TABLE_PAID_PART, &news->to, &news->from);
         service_mark (call, &key);
     }
-    if (reservation.has_whole && id_equal (&reservation.whole, &news->from))
+    if (reservation.has_whole && id_equal (&reservation.whole, &news->from)) {
+        follow_contact (call, &reservation, news);
         follow (call, &reservation, news);
-    else if (reservation.has_parts)
+    } else if (reservation.has_parts) {
         lose (call, &reservation, news);
+    }
 }
 
 /* What stands there stands here, too. It always does, but after a restore: the backup of each shard is of another moment. */

@@ -2,6 +2,7 @@
 #include "node/services/txn/txn_part.h"
 
 #include "node/services/billing/billing.h"
+#include "node/services/contact/contact.h"
 #include "node/services/reserve/waiting.h"
 #include "schemas/generated/log.h"
 #include "schemas/runtime/assert.h"
@@ -58,6 +59,8 @@ static struct txn_news news_of (const struct reservation *reservation, const str
         .taken = part != NULL ? part->attempt : 0,
         .fee_minor = reservation->has_whole ? 0 : reserve_fee_of (reservation, other)};
     news.has_fee_minor = news.fee_minor > 0 && !PLANTED (TXN_FEE_UNHEARD);
+    if (part != NULL)
+        contact_put_news (reservation, &news);
     if (!reservation->has_whole && part == NULL)
         news.state = reservation->state >= RESERVE_STATE_RELEASED ? reservation->state
                      : was_held                                   ? RESERVE_STATE_RELEASED

@@ -6,6 +6,7 @@
 #include "node/services/txn/txn_part.h"
 
 #include "node/services/base/ids.h"
+#include "node/services/contact/contact.h"
 #include "node/services/outcomes/outcomes.h"
 #include "node/services/reserve/reserve_parts.h"
 
@@ -85,6 +86,7 @@ void txn_remake (struct service_call *call, const struct txn_news *news, const s
         return;
     counter_plan_commit (plan);
     part.state = 0;
+    (void) contact_take_news (news, &part);
     if (news->has_fee_minor)
         reserve_charge_part (call, &part, part.items, part.items_count, news->fee_minor);
     if (taken->has_stages) /* who has not answered yet still has to */

@@ -81,6 +81,8 @@ static const struct {
     {"quote_reservation", "{'mode': 'book', 'items': [{'offer': " ROOM ", 'from': '2030-02-01', 'to': '2030-02-04'}]}"},
     {"get_reservation", "{'id': " BOOKING "}"},
     {"list_reservations", "{'state': 'confirmed', 'page_size': 20}"},
+    {"update_reservation",
+        "{'id': " BOOKING ", 'contact': {'telephone': '01632 960001'}, 'metadata': {'crm': '4711'}}"},
     {"prolong_reservation", "{'id': " BOOKING ", 'hold_ttl_ms': 900000}"},
     {"confirm_reservation", "{'id': " BOOKING "}"},
     {"move_reservation",
@@ -101,6 +103,7 @@ static const struct {
 
     {"quote_order", "{'provider': " HOTEL ", 'lines': [{'offer': " SOUP ", 'quantity': 2}]}"},
     {"place_order", "{'provider': " HOTEL ", 'lines': [{'offer': " SOUP ", 'quantity': 2}], 'note': 'to room 7'}"},
+    {"update_order", "{'id': " ORDER ", 'contact': {'telephone': '01632 960001'}, 'metadata': {'till': '7'}}"},
     {"change_order",
         "{'id': " ORDER ", 'version': 1, 'lines': [{'offer': " SOUP ", 'quantity': 3}], 'total_minor': 1350}"},
     {"get_order", "{'id': " ORDER "}"},

@@ -5,6 +5,7 @@
 
 #include "router/gateway/docs/docs.h"
 #include "router/gateway/docs/openapi.h"
+#include "schemas/generated/common.h"
 
 #define NUMBER_MAX UINT64_C (9007199254740991) /* what JSON's readers keep exact: 2^53 - 1 */
 
@@ -94,6 +95,10 @@ json_t *openapi_field (const struct codec_field *field, const struct web_field *
 {
     json_t *schema;
     const char *doc = form_words (web->form) != NULL ? form_words (web->form) : web->doc;
+    if (web->form == WEB_METADATA)
+        return json_pack ("{s:s, s:I, s:{s:[s,s], s:i}, s:s}", "type", "object", "maxProperties",
+            (json_int_t) field->count_max, "additionalProperties", "type", "string", "null", "maxLength",
+            METADATA_VALUE_LEN_MAX, "description", doc);
     if (web->form == WEB_SET)
         return json_pack ("{s:s, s:o}", "type", "array", "items", words_schema (web->set));
     if (web->form == WEB_DAY)

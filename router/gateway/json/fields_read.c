@@ -7,6 +7,9 @@
 #include "router/gateway/json/base64.h"
 #include "router/gateway/json/fields.h"
 #include "router/gateway/json/when.h"
+#include "schemas/generated/common.h"
+#include "schemas/generated/order.h"
+#include "schemas/generated/reserve.h"
 #include "schemas/zone/zone_file.h"
 
 /* One map on its way: what its buckets wait for. */
@@ -376,10 +379,43 @@ static enum status read_element (
     return status;
 }
 
+/* An object of texts, in which null stands for the empty text that removes a key. */
+static enum status read_metadata (
+    struct reading *reading, const struct codec_field *field, const char *name, json_t *json)
+{
+    char why[160];
+    snprintf (why, sizeof why,
+        "must be an object of at most %zu keys of 1 to %d bytes, each with a text of at most %d bytes",
+        (size_t) field->count_max, METADATA_KEY_LEN_MAX, METADATA_VALUE_LEN_MAX);
+    if (!json_is_object (json) || json_object_size (json) > field->count_max)
+        return refuse (reading->context, name, why);
+    struct metadata_entry *entries = arena_alloc (reading->arena, json_object_size (json) * sizeof *entries);
+    size_t count = 0;
+    const char *key;
+    json_t *value;
+    if (entries == NULL)
+        return STATUS_RESOURCE_EXHAUSTED;
+    json_object_foreach (json, key, value)
+    {
+        struct bytes text =
+            json_is_string (value) ? bytes_of (json_string_value (value), json_string_length (value)) : bytes_text ("");
+        if ((!json_is_string (value) && !json_is_null (value)) || key[0] == '\0' ||
+            strlen (key) > METADATA_KEY_LEN_MAX || text.len > METADATA_VALUE_LEN_MAX)
+            return refuse (reading->context, name, why);
+        entries[count++] = (struct metadata_entry){.key = bytes_text (key), .value = text};
+    }
+    void *elements = entries;
+    memcpy (reading->value + field->offset, &elements, sizeof elements);
+    memcpy (reading->value + field->count_offset, &count, sizeof count);
+    return STATUS_OK;
+}
+
 static enum status read_array (struct reading *reading, uint32_t index, json_t *json)
 {
     const struct codec_field *field = &reading->type->codec->fields[index];
     const struct web_field *web = &reading->type->fields[index];
+    if (web->form == WEB_METADATA)
+        return read_metadata (reading, field, web->name, json);
     bool alone = json_is_string (json); /* in a query, where it stood once */
     size_t count = alone ? 1 : json_array_size (json);
     if (!alone && !json_is_array (json))
@@ -416,6 +452,12 @@ static enum status read_field (struct reading *reading, uint32_t index, json_t *
     return status;
 }
 
+/* Elsewhere null means absent, but in these PATCH requests a caller expects it to remove something. */
+static bool is_update_of_details (const struct codec_type *type, const struct codec_field *field)
+{
+    return (type == &reserve_update_request_type || type == &order_update_request_type) && field->kind == CODEC_MAP;
+}
+
 static enum status read_map (struct reading *reading)
 {
     struct fields_context *context = reading->context;
@@ -440,6 +482,10 @@ static enum status read_map (struct reading *reading)
             to = i;
         else if (json != NULL && !json_is_null (json))
             status = read_field (reading, i, json);
+        else if (json != NULL && type->codec == &contact_type) /* null removes a field, as the empty text does */
+            *(bool *) (reading->value + type->codec->fields[i].has_offset) = true;
+        else if (json != NULL && is_update_of_details (type->codec, &type->codec->fields[i]))
+            status = refuse (context, web->name, "cannot be removed as a whole; give null for each of its keys");
         else if (!type->codec->fields[i].optional)
             status = refuse (context, web->name, "is missing");
         if (status != STATUS_OK)

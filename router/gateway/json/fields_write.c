@@ -7,6 +7,7 @@
 #include "router/gateway/json/base64.h"
 #include "router/gateway/json/fields.h"
 #include "router/gateway/json/when.h"
+#include "schemas/generated/common.h"
 
 static uint64_t number_at (const void *value, const struct codec_field *field)
 {
@@ -136,6 +137,8 @@ static json_t *write_element (struct fields_context *context, const struct codec
     switch (web->form) {
     case WEB_PLAIN:
         return write_plain (context, field, web, value);
+    case WEB_METADATA: /* write_metadata writes the whole list */
+        return NULL;
     case WEB_TOKEN:
         memcpy (&bytes, value, sizeof bytes);
         return base64_json (bytes);
@@ -166,14 +169,25 @@ static json_t *write_element (struct fields_context *context, const struct codec
     return NULL;
 }
 
+static json_t *write_metadata (const struct metadata_entry *entries, size_t count)
+{
+    json_t *object = json_object ();
+    for (size_t i = 0; i < count; i++)
+        json_object_setn_new (
+            object, (const char *) entries[i].key.data, entries[i].key.len, write_text (entries[i].value));
+    return object;
+}
+
 static json_t *write_array (struct fields_context *context, const struct codec_field *field,
     const struct web_field *web, const struct kind *kind, const void *value)
 {
-    json_t *array = json_array ();
     const void *elements;
     size_t count;
     memcpy (&elements, fields_at (value, field->offset), sizeof elements);
     memcpy (&count, fields_at (value, field->count_offset), sizeof count);
+    if (web->form == WEB_METADATA)
+        return write_metadata (elements, count);
+    json_t *array = json_array ();
     for (size_t i = 0; i < count; i++)
         json_array_append_new (
             array, write_element (context, field, web, kind, fields_at (elements, i * field->element_size)));

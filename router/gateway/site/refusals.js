@@ -16,6 +16,7 @@ const plain = {
   PRICE_CHANGED: () => "The price has just changed. Look at the new one, and press again if you agree",
   SHUT: ({ opens_at, offer }) => (offer ? "It is shut at that time" : "No orders are taken at this hour") + (opens_at ? `. The next time is ${moment (opens_at)}` : ""),
   BAD_OPTION: () => "Choose what the dish asks for",
+  BAD_EMAIL: () => "Check the e-mail address. It should look like ann@example.com",
   NOT_PAID: () => "This has to be paid first. Pay it below, then confirm",
   NOTHING_DUE: () => "Nothing is to be paid here, or it is being paid just now",
   WINDOW: () => "It is too late to change this here. Ask the house",

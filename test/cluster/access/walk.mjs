@@ -110,6 +110,7 @@ const walk = [
     return { login, old_password: code, new_password: "another horse" };
   }],
   ["auth.GetProfile", "coa", () => ({ login: logins.c })],
+  ["auth.GetContact", "coa", () => ({ user: ids.c })],
   ["auth.SetProfile", "ca", () => ({ login: logins.c, profile: { name: "Walk" } })],
   ["auth.Export", users, () => ({})],
   ["auth.Export", "ca", () => ({ person: ids.c })],
@@ -151,6 +152,7 @@ const walk = [
   ["reserve.Create", "moa", () => book ({ items: items (suite) })],
   ["reserve.Confirm", "cmoa", async () => ({ reservation: await booked ("hold") })],
   ["reserve.Prolong", "cmoa", async () => ({ reservation: await booked ("hold") })],
+  ["reserve.Update", "cmoa", async () => ({ reservation: await booked (), contact: { name: "Walk" } })],
   ["reserve.Release", "cmoa", async () => ({ reservation: await booked ("hold") })],
   ["reserve.Cancel", "cmoa", async () => ({ reservation: await booked () })],
   ["reserve.Move", "cmoa", async () => ({ reservation: await booked (), items: [{ offer: room, first: 2 }] })],
@@ -189,6 +191,7 @@ const walk = [
   ["order.Advance", "moa", async () => ({ order: await ordered (), event: "accept" })],
   ["order.Advance", "coa", async () => ({ order: await ordered (), event: "cancel" })],
   ["order.Change", "cmoa", async () => ({ order: await ordered (), version: 1, lines: [{ offer: soup, quantity: 1 }], total_minor: 100 })],
+  ["order.Update", "cmoa", async () => ({ order: await ordered (), contact: { name: "Walk" } })],
   ["order.Get", "cmoa", async () => ({ order: await ordered () })],
   ["order.List", users, () => ({})],
   ["order.List", "moa", () => ({ provider: hotel })],

@@ -82,6 +82,7 @@ test ("every example does what it says", async () => {
     await send (name);
   await send ("cancel_reservation");
   assert.equal ((await send ("read_events")).json.events.length, 5);
+  await send ("update_reservation");
   await book ();
   await send ("release_reservation");
 
@@ -105,6 +106,7 @@ test ("every example does what it says", async () => {
   real.set (parameter_of ("get_order", "id"), (await send ("place_order")).json.id);
   for (const name of ["change_order", "get_order", "list_orders", "advance_order", "set_offer_state"])
     await send (name);
+  await send ("update_order");
 
   const pay = async (/** @type {number | undefined} */ amount_minor, /** @type {string} */ state) => {
     const { json } = await good ("POST", "/v1/payments", { token, body: { ...put (body_of ("create_payment")), amount_minor } });

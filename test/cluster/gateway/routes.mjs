@@ -220,6 +220,16 @@ const routes = {
     wrong: { path: "/v1/reservations?state=lost", field: "state" } }),
   get_reservation: async () => ({ path: `/v1/reservations/${await booked ()}`, token: ann.token,
     wrong: { path: `/v1/reservations/${nowhere}`, code: 404 }, check: (json) => assert.equal (json.state, "confirmed") }),
+  update_reservation: async () => {
+    const path = `/v1/reservations/${await booked ()}`, token = ann.token;
+    await good ("PATCH", path, { token, body: { contact: { name: "Ann", telephone: "01632 960001" }, metadata: { a: "1", b: "2" } } });
+    await good ("PATCH", path, { token, body: { contact: { telephone: null }, metadata: { a: null, ç: "3" } } });
+    assert.equal ((await call ("PATCH", path, { token, body: { metadata: null } })).json.field, "metadata");
+    const { contact, metadata } = (await good ("GET", path, { token })).json;
+    assert.deepEqual ([contact.name, contact.telephone, metadata], ["Ann", undefined, { b: "2", ç: "3" }]);
+    return { path, token, body: { contact: { name: "Ann Daly" } }, wrong: { body: { metadata: { a: 1 } }, field: "metadata" },
+      check: (json) => assert.equal (json.version, 4) };
+  },
   confirm_reservation: async () => ({ path: `/v1/reservations/${await booked ("hold")}/confirm`, token: ann.token,
     wrong: { path: `/v1/reservations/${await booked ()}/confirm`, code: 409 }, check: (json) => assert.equal (json.state, "confirmed") }),
   prolong_reservation: async () => ({ path: `/v1/reservations/${await booked ("hold")}/prolong`, token: ann.token, body: { hold_ttl_ms: 9e8 },
@@ -262,6 +272,8 @@ const routes = {
   list_orders: async () => ({ path: "/v1/orders", token: ann.token, wrong: { path: "/v1/orders?state=eaten", field: "state" } }),
   get_order: async () => ({ path: `/v1/orders/${await ordered ()}`, token: ann.token,
     wrong: { path: `/v1/orders/${nowhere}`, code: 404 }, check: (json) => assert.equal (json.state, "placed") }),
+  update_order: async () => ({ path: `/v1/orders/${await ordered ()}`, token: ann.token, body: { metadata: { till: "7" } },
+    wrong: { body: { contact: { email: "ann.example.com" } }, field: "contact.email" }, check: (json) => assert.equal (json.version, 2) }),
   change_order: async () => {
     const lines = [{ offer: at.soup, quantity: 1 }], id = await ordered ();
     return { path: `/v1/orders/${id}/lines`, token: ann.token, body: { version: 1, lines, total_minor: 700 },

@@ -109,6 +109,18 @@ test ("an order, in the customer's language: taken, accepted for a time, changed
   assert.equal (sent (), 11);
 });
 
+test ("mails go to the contact, in its language; a correction sends none, and redirects the next", async () => {
+  const tea = beside (id), order = beside (id), [first, second] = [1, 2].map (() => `cara${random (4)}@example.com`);
+  const to = (/** @type {string} */ address) => mails.filter (one => one.to === address);
+  await ask ("catalog.PutOffer", { offer: tea, provider: id, kind: "dish", name: "Tea", price_minor: 200, currency: "GBP", bucket_kind: "pool", first_bucket: 0, last_bucket: 0, capacity: 9 });
+  await ask ("order.Place", { order, provider: id, lines: [{ offer: tea, quantity: 1 }], contact: { name: "Cara\nFinn", email: first, language: "fr" } }, token);
+  assert.match ((await until (() => to (first)[0], "a mail to the contact")).text, /Nom: Cara Finn\r\n/);
+  await ask ("order.Update", { order, contact: { email: second, language: "en" } });
+  await ask ("order.Advance", { order, event: "accept" });
+  await until (() => to (second)[0], "a mail to the corrected address");
+  assert.deepEqual ([...new Set (to (second).map (one => one.subject))], ["Café Zürich: your order has been accepted"]);
+});
+
 test ("a guest without an account gets a link that proves the booking", async () => {
   const hall = beside (id), key = `guest.${randomBytes (32).toString ("base64url")}`, address = `ben${random (4)}@example.com`;
   await ask ("catalog.PutOffer", { offer: hall, provider: id, kind: "hall", name: "Hall", price_minor: 100, currency: "GBP", bucket_kind: "night", first_bucket: 25000, last_bucket: 25100, capacity: 9, policy: { guests: true } });

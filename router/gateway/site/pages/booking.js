@@ -6,6 +6,7 @@ import { offersOf } from "./mine.js";
 import { Pay } from "./money.js";
 import { Chooser } from "./offer.js";
 import { expected, fetchQuote, Quoted, useQuote } from "./quote.js";
+import { Contact } from "./contact.js";
 
 /** @param {{ booking: any, offer: any, done: () => void }} props */
 function Move ({ booking, offer, done }) {
@@ -52,7 +53,7 @@ export function Booking ({ id, session }) {
       ${stage === "waiting" && html`<p>It is sold out. ${!data.place ? "You are" : data.place === 1 ? "You are next" : `${data.place - 1} before you`} on the waiting list. When it is free, we keep it for you, and you confirm it here.</p>`}
       ${data.reference && html`<p>Your reference: <strong>${data.reference}</strong></p>`}
       ${location.hash.startsWith ("#/guests/") && html`<p class="note">This page is yours alone: <a href=${location.href}>keep its address</a>. Whoever has it can change and cancel the booking.</p>`}
-      ${data.note && html`<p class="note">${data.note}</p>`}
+      <${Contact} of=${data} />${data.note && html`<p class="note">${data.note}</p>`}
       <${Trouble} error=${act.error} />
       <div class="actions">
         ${stage === "held" && html`<${Act} action=${act} onClick=${() => press ("confirm")}>Confirm</${Act}>

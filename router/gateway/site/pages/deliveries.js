@@ -2,6 +2,7 @@
 import { read, readAll, Refusal, write } from "../api.js";
 import { moment } from "../format.js";
 import { Act, Badge, html, Loaded, Trouble, useAction, useLoad } from "../ui.js";
+import { Contact } from "./contact.js";
 
 /** Who acts for a provider, and as what the reader does: owner, staff, kitchen, courier, or not at all.
  * @param {string} provider @param {import ("../app.js").Session} session */
@@ -30,7 +31,7 @@ export function bringing (order, session, role) {
 function Parcel ({ order, session, reload }) {
   const act = useAction ((options, event) => write ("POST", `/v1/orders/${order.id}/${event}`, {}, options));
   return html`<article class="ticket"><a href=${"#/orders/" + order.id}><strong>${order.address}</strong></a> <${Badge} state=${order.state} />
-    <small class="line">${moment (order.created_at)}</small>${order.note && html`<p class="note">${order.note}</p>`}
+    <small class="line">${moment (order.created_at)}</small><${Contact} of=${order} />${order.note && html`<p class="note">${order.note}</p>`}
     <${Trouble} error=${act.error} /><div class="actions">${bringing (order, session, "courier").map (([event, name]) => html`<${Act} action=${act}
       class=${event === "fail" ? "secondary outline" : ""} onClick=${async () => { await act.run (event); reload (); }}>${name}</${Act}>`)}</div></article>`;
 }

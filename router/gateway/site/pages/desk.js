@@ -6,6 +6,7 @@ import { Deliveries, teamOf } from "./deliveries.js";
 import { HoursEdit } from "./hours.js";
 import { NewTables, tablesOf } from "./table.js";
 import { Act, Badge, fields, go, html, Loaded, Title, Trouble, useAction, useLoad, useState } from "../ui.js";
+import { Contact } from "./contact.js";
 
 /** What may be done with an order next, in the words on the button. */
 const next = /** @type {Record<string, [string, string][]>} */ ({
@@ -19,7 +20,7 @@ function Ticket ({ order, dishes, reload }) {
   const advance = useAction ((options, event) => write ("POST", `/v1/orders/${order.id}/${event}`, {}, options));
   return html`<article class="ticket"><small>${moment (order.created_at)}</small>
     <ul>${order.lines.map ((/** @type {any} */ line) => html`<li>${line.quantity ?? 1} × ${line.name ?? dishes[line.offer]?.name ?? "?"}${line.options && html` <small>${line.options.join (", ")}</small>`}</li>`)}</ul>
-    ${order.note && html`<p class="note">${order.note}</p>`}${order.address && html`<p><small>To ${order.address}</small></p>`}
+    <${Contact} of=${order} />${order.note && html`<p class="note">${order.note}</p>`}${order.address && html`<p><small>To ${order.address}</small></p>`}
     <${Trouble} error=${advance.error} />
     ${order.address && html`<p><a href=${"#/orders/" + order.id}>${order.courier ? "A courier comes for it" : "It waits for a courier"}</a></p>`}
     <div class="actions">${(order.state === "ready" && order.address ? [] : next[order.state] ?? []).map (([event, name]) => html`<${Act} action=${advance} class=${event === "decline" ? "secondary outline" : ""}
@@ -48,7 +49,7 @@ function Guest ({ booking, offers, today, reload }) {
   const stage = booking.stage ?? "";
   return html`<article class="ticket">${booking.items.filter ((/** @type {any} */ item) => offers[item.offer]).map ((/** @type {any} */ item) => html`
     <div><a href=${"#/bookings/" + booking.id}><strong>${offers[item.offer].name}</strong></a><br/>${span (item, offers[item.offer])}</div>`)}
-    ${booking.note && html`<p class="note">${booking.note}</p>`}${stage !== "confirmed" && stage && html`<p><${Badge} state=${stage} /></p>`}
+    <${Contact} of=${booking} />${booking.note && html`<p class="note">${booking.note}</p>`}${stage !== "confirmed" && stage && html`<p><${Badge} state=${stage} /></p>`}
     <${Trouble} error=${step.error} />
     <div class="actions">${(today || stage === "requested" ? attend[stage] ?? [] : []).map (([verb, name, body]) => html`<${Act} action=${step}
       class=${verb === "no-show" || verb === "undo" || body?.decision === "decline" ? "secondary outline" : ""} onClick=${async () => { await step.run (verb, body); reload (); }}>${name}</${Act}>`)}</div></article>`;
@@ -70,7 +71,7 @@ function House ({ provider, offers }) {
         <button type="submit" class="secondary">Find</button></fieldset></form>
     ${word && html`<${Loaded} of=${found}>${(/** @type {any[]} */ those) => those.length === 0 ? html`<p>Nobody of that name.</p>` : html`<ul class="rows">${those.map (booking => html`
       <li key=${booking.id}><a href=${"#/bookings/" + booking.id}><span><strong>${booking.reference}</strong> ${booking.items.map ((/** @type {any} */ item) =>
-        known[item.offer] ? `${known[item.offer].name}, ${span (item, known[item.offer])}` : "").join ("; ")} ${booking.note}</span><${Badge} state=${booking.stage ?? booking.state} /></a></li>`)}</ul>`}</${Loaded}>`}
+        known[item.offer] ? `${known[item.offer].name}, ${span (item, known[item.offer])}` : "").join ("; ")} ${booking.contact?.name ?? booking.note}</span><${Badge} state=${booking.stage ?? booking.state} /></a></li>`)}</ul>`}</${Loaded}>`}
     <label class="narrow">Day<input type="date" value=${day} onChange=${(/** @type {any} */ event) => event.target.value && setDay (event.target.value)} /></label>
     <${Loaded} of=${bookings}>${(/** @type {any[][]} */ all) => html`<div class="board">${lists.map (([name], i) => html`
       <section aria-label=${name}><h3>${name} <small>${all[i].length}</small></h3>${all[i].length === 0 && html`<p>Nobody</p>`}${all[i].map (booking => html`

@@ -57,6 +57,7 @@ export function Pay ({ id, session }) {
 const Receipt = ({ receipt }) => html`<article class="receipt">
   <h2>${receipt.refund ? "Credit note" : "Receipt"} ${receipt.number}</h2>
   <p><strong>${receipt.name}</strong>${receipt.address && html`<br/>${receipt.address}`}${receipt.tax_number && html`<br/>Tax number ${receipt.tax_number}`}</p>
+  ${receipt.customer_name && html`<p>For ${receipt.customer_name}</p>`}
   <p>${moment (receipt.at)}</p>
   <ul class="rows">${receipt.lines.map ((/** @type {any} */ line) => html`<li><span>${line.quantity} × ${line.name}</span><span class="price">${money (line.amount_minor, receipt.currency)}</span></li>`)}</ul>
   <p class="total">${receipt.refund ? "Refunded" : "Paid"} ${ways[receipt.way]}: ${money (receipt.amount_minor, receipt.currency)}</p>

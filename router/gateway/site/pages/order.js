@@ -5,6 +5,7 @@ import { Act, Badge, html, Loaded, Title, Trouble, useAction, useLoad, useState 
 import { bringing, teamOf } from "./deliveries.js";
 import { offersOf } from "./mine.js";
 import { Pay } from "./money.js";
+import { Contact } from "./contact.js";
 
 const steps = ["placed", "accepted", "preparing", "ready"];
 
@@ -44,7 +45,7 @@ export function Order ({ id, session }) {
         <span class="price">${money ((line.unit_price_minor ?? 0) * (line.quantity ?? 1), data.currency)}</span></li>`)}</ul>
         <p class="total">${money (data.total_minor, data.currency)}</p>
         ${data.promised_at && at >= 0 && at < way.length - 1 && html`<p>Promised for ${moment (data.promised_at)}</p>`}
-        ${data.address && html`<p>To ${data.address}</p>`}${data.note && html`<p class="note">${data.note}</p>`}
+        ${data.address && html`<p>To ${data.address}</p>`}<${Contact} of=${data} />${data.note && html`<p class="note">${data.note}</p>`}
         <${Trouble} error=${act.error} />
         <div class="actions">
           ${bringing (data, session, data.role).map (([event, name]) => html`<${Act} action=${act} class=${event === "fail" ? "secondary outline" : ""} onClick=${() => press (event)}>${name}</${Act}>`)}
