@@ -29,6 +29,13 @@ take_all() {
 }
 cut_past() { [ "$(metric 1 peer_strangers_cut_total)" -ge "$1" ]; }
 open_files() { find "/proc/$1/fd" -mindepth 1 | wc -l; }
+# The event loop wakes several times a second, unless a failpoint has stalled it.
+is_stalled() { # PID
+  local before
+  before=$(grep -E '^(State|voluntary_ctxt_switches):' "/proc/$1/status")
+  sleep 0.5
+  [[ $before == *sleeping* ]] && [ "$before" = "$(grep -E '^(State|voluntary_ctxt_switches):' "/proc/$1/status")" ]
+}
 # io_ms PID: CPU time of the thread that accepts connections.
 io_ms() {
   local task
@@ -82,8 +89,9 @@ io_ms() {
   maitre catalog put-provider hotel Late >/dev/null 3>&- &
   late=$!
   most=0
+  until_true 5 is_stalled "$few"
+  take_all $((few_are + 40)) "$(client_port 1)"
   while alive $late; do
-    [ ${#taken[@]} -gt 0 ] || take_all $((few_are + 40)) "$(client_port 1)"
     now=$(open_files "$few")
     [ "$now" -le "$most" ] || most=$now
   done

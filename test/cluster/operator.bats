@@ -64,14 +64,16 @@ milliseconds() { date +%s%3N; }
 
 # One of a low priority that holds a lock stops on a busy machine, and with it whoever waits for the lock: only what merges files
 # gives way, and not much. RocksDB's threads take their priority with their first work.
-log_has_file() { find "$CLUSTER/data-1/log" -name '*.sst' | grep -q .; }
+log_has_file_after_more_writes() {
+  MAITRE_CLUSTER=$CLUSTER/cluster.client MAITRE_TOKEN=$(cat "$CLUSTER/admin.token") \
+    maitre bench reserve --clients 16 --value-bytes 4096 --warmup 0 --seconds 2 >/dev/null &&
+    find "$CLUSTER/data-1/log" -name '*.sst' | grep -q .
+}
 @test "no thread of a node gives way to other programs for long" {
   printf 'limits\n    memory_mib = 32\n' >>"$CLUSTER/node-1.conf"
   node_with env
   until_true 20 ready
-  MAITRE_CLUSTER=$CLUSTER/cluster.client MAITRE_TOKEN=$(cat "$CLUSTER/admin.token") \
-    maitre bench reserve --clients 16 --value-bytes 4096 --warmup 0 --seconds 3 >/dev/null
-  until_true 20 log_has_file
+  until_true 20 log_has_file_after_more_writes
   own=$(ps -o ni= -p "$pid")
   same "" "$(ps -L -o ni=,comm= -p "$pid" | awk -v own="$own" '$1 > own + ($2 == "rocksdb:low" ? 10 : 0)')" "threads that wait behind others"
   same 2 "$(ps -L -o comm= -p "$pid" | grep -c rocksdb:low)" "threads that merge: the log's must not wait for the state's"
