@@ -57,6 +57,8 @@ static bool quote_of (struct calls_world *world, const struct calls_call *call, 
 static void check_order (struct calls_world *world, const struct calls_call *quote, const struct calls_call *call)
 {
     const struct order_place_request *request = call->request;
+    /* Refusals of the id, the contact and the metadata, which the request for a quote does not have. */
+    static const char not_quoted[] = "EXISTS WRONG_PLACEMENT BAD_EMAIL BAD_LANGUAGE BAD_METADATA";
     if (quote->reply.status != STATUS_OK) {
         if (call->reply.status == STATUS_OK)
             calls_fail ("an order is placed whose quote was refused", &request->order);
@@ -67,7 +69,7 @@ static void check_order (struct calls_world *world, const struct calls_call *quo
         const struct order_reply *placed = decode_reply (world, call);
         if (quoted->has_reason || quoted->total_minor != placed->total_minor)
             calls_fail ("an order differs from its quote", &request->order);
-    } else if (quoted->orderable && !calls_name_in (call->reply.reason, "EXISTS WRONG_PLACEMENT")) { /* of its id */
+    } else if (quoted->orderable && !calls_name_in (call->reply.reason, not_quoted)) {
         calls_fail ("an order is refused although its quote said orderable", &request->order);
     }
 }

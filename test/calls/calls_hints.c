@@ -147,6 +147,8 @@ static const char *likely_text (struct calls_world *world, const char *name)
         return "correct horse battery staple";
     if (ends_with (name, "url"))
         return "https://hooks.example/maitred";
+    if (calls_name_in (name, "key")) /* of metadata: seldom the same twice in one request */
+        return &"abcdefghijklmnopqrstuvwxyz"[calls_below (world, 26)];
     if (calls_name_in (name, "email"))
         return "guest@example.org";
     return calls_name_in (name, "postcode") ? "SW1A 1AA" : names[calls_below (world, CALLS_COUNT (names))];
