@@ -1,24 +1,54 @@
 /* /docs: the routes for people, made of the same table that serves them. */
+#include <ctype.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "router/gateway/docs/docs.h"
 #include "router/gateway/docs/openapi.h"
+#include "router/gateway/docs/page.h"
 
 static const char style[] =
-    "body{font:16px/1.5 system-ui,sans-serif;max-width:60rem;margin:2rem auto;padding:0 "
-    "1rem;color:#222;background:#fff}"
-    "h2{margin:2.5rem 0 .5rem;font-size:1.2rem;border-top:1px solid #ccc;padding-top:1rem}h3{margin:1.5rem 0 "
-    "0;font-size:1rem}"
-    "code{font:14px ui-monospace,monospace}p{margin:.25rem 0}table{border-collapse:collapse;margin:.5rem 0}"
-    "pre{margin:.5rem 0;padding:.5rem;background:#8881;white-space:pre-wrap;overflow-wrap:anywhere}"
-    "td{padding:.15rem 1rem .15rem 0;vertical-align:top;overflow-wrap:anywhere}td:first-child{white-space:nowrap}"
-    "@media(prefers-color-scheme:dark){body{color:#ddd;background:#181818}a{color:#8bf}h2{border-color:#444}}";
+    "body{font:16px/1.5 system-ui,sans-serif;max-width:60rem;margin:2rem auto;padding:0 1rem;color:#222;"
+    "background:#fff;overflow-wrap:anywhere}"
+    "h1{font-size:1.7rem;line-height:1.2}h1 code,h3 code{font-size:inherit;font-weight:inherit}"
+    "h2{margin:2.5rem 0 .5rem;font-size:1.4rem;border-top:2px solid #8888;padding-top:1rem}"
+    "h3{margin:2.5rem 0 0;font-size:1.05rem}h4{margin:1rem 0 0;font-size:.9rem}"
+    "code{font:14px ui-monospace,monospace}p{margin:.5rem 0}dt{font-weight:bold}dd{margin:0 0 .5rem}"
+    "pre{margin:.5rem 0;padding:.5rem;background:#8881;white-space:pre-wrap}"
+    "table{border-collapse:collapse;margin:.25rem 0;width:100%;table-layout:fixed}tr{border-top:1px solid #8883}"
+    "td{padding:.2rem 1rem .2rem 0;vertical-align:top}td:nth-child(-n+2){width:22%}"
+    "ul{list-style:none;padding:0;margin:.5rem 0}li a{display:inline-block;padding:.15rem 0}"
+    "nav ul,.codes{columns:15rem}.routes{columns:26rem}"
+    /* A reason code in the URL's fragment shows its page instead of the reference. */
+    ".reason{display:none;scroll-margin-top:2rem}.reason:target{display:block}.reason:target~#reference{display:none}"
+    "@media(max-width:40rem){tr{display:block;padding:.25rem 0}td{display:inline;padding:0 .5rem 0 0}"
+    "td:first-child code{font-weight:bold}td:nth-child(3){display:block}table,tbody{display:block}}"
+    "@media(prefers-color-scheme:dark){body{color:#ddd;background:#181818}a{color:#8bf}}";
 
-static const char start[] =
+/* The order of the page. A route belongs to the section that lists the first part of its path, or else to the last. */
+static const struct {
+    const char *id, *title, *parts;
+} sections[] = {
+    {"bookings", "Bookings", " reservations "},
+    {"offers", "Offers and availability", " search free offers "},
+    {"providers", "Providers", " providers "},
+    {"orders", "Orders", " quotes orders "},
+    {"payments", "Payments", " payments bills receipts accounts "},
+    {"events", "Events and webhooks", " events hooks tasks "},
+    {"users", "Logins and users",
+        " register login refresh logout password reset session me users principals keys jwks.json "},
+    {"messages", "Messages", " people conversations "},
+    {"cluster", "Cluster", " cluster "},
+    {"other", "Other routes", ""},
+};
+#define SECTION_COUNT (sizeof sections / sizeof *sections)
+
+static const char head[] =
     "<!doctype html><html lang=\"en\"><head><meta charset=\"utf-8\"><meta name=\"viewport\" "
     "content=\"width=device-width\">"
-    "<title>Bookings and orders over HTTP</title><link rel=\"stylesheet\" href=\"/docs.css\"></head><body><main>"
+    "<title>Bookings and orders over HTTP</title><link rel=\"stylesheet\" href=\"/docs.css\"></head><body><main>";
+
+static const char introduction[] =
     "<h1>Bookings and orders over HTTP</h1>"
     "<p>Requests and responses are JSON. For code generators there is <a "
     "href=\"/openapi.json\">openapi.json</a>.</p>"
@@ -29,9 +59,10 @@ static const char start[] =
     "takes effect only once.</p>"
     "<p>A range has <code>from</code> and <code>to</code>; <code>to</code> is exclusive, so for nights it is the day "
     "of departure. Amounts are in minor units, such as pence. Fields with a question mark are optional. The "
-    "<code>detail</code> of an error says what to do next.</p>";
+    "<code>detail</code> of an error says what to do next.</p>"
+    "<p>A list is also available as CSV: append <code>.csv</code> to its path.</p>";
 
-static void text (FILE *out, const char *in)
+void page_text (FILE *out, const char *in)
 {
     for (; *in != '\0'; in++) {
         if (*in == '<')
@@ -54,13 +85,15 @@ static void kind (FILE *out, const json_t *schema)
         fputs ("list of ", out);
         kind (out, items);
     } else if (reference != NULL) {
-        fprintf (out, "%s", strrchr (reference, '/') + 1);
+        const char *name = strrchr (reference, '/') + 1;
+        fprintf (out, "<a href=\"#%s\">%s</a>", name, name);
     } else if (words != NULL) {
         json_array_foreach (words, index, word) fprintf (out, "%s%s", index > 0 ? ", " : "", json_string_value (word));
     } else if (json_object_get (schema, "pattern") != NULL) {
         fputs ("id", out);
     } else if (json_object_get (schema, "format") != NULL) {
-        fputs ("time", out);
+        const char *format = json_string_value (json_object_get (schema, "format"));
+        fputs (strcmp (format, "date-time") == 0 ? "time" : strcmp (format, "date") == 0 ? "date" : "URL", out);
     } else {
         fputs (type != NULL && strcmp (type, "string") == 0 ? "text" : type != NULL ? type : "", out);
     }
@@ -72,7 +105,7 @@ static void row (FILE *out, const char *name, const json_t *schema, bool require
     fprintf (out, "<tr><td><code>%s</code>%s</td><td>", name, required ? "" : "?");
     kind (out, schema);
     fputs ("</td><td>", out);
-    text (out, doc != NULL ? doc : "");
+    page_text (out, doc != NULL ? doc : "");
     fputs ("</td></tr>", out);
 }
 
@@ -94,7 +127,7 @@ static void rows (FILE *out, const json_t *schema)
 static void put_value (FILE *out, const json_t *value)
 {
     if (json_is_string (value))
-        text (out, json_string_value (value));
+        page_text (out, json_string_value (value));
     else
         fprintf (out, "%lld", (long long) json_integer_value (value));
 }
@@ -159,37 +192,141 @@ static void example (FILE *out, const char *verb, const char *path, const json_t
     char *lines = body != NULL ? json_dumps (body, 0) : NULL;
     if (lines != NULL) {
         fputc ('\n', out);
-        text (out, lines);
+        page_text (out, lines);
     }
     free (lines);
     fputs ("</code></pre>", out);
 }
 
-static void operation (FILE *out, const char *verb, const char *path, const json_t *operation)
+static const json_t *member (const json_t *object, const char *first, const char *second)
 {
-    const json_t *parameter;
+    return json_object_get (json_object_get (object, first), second);
+}
+
+/* What a "$ref" into the components names, or the node itself. */
+static const json_t *follow (const json_t *document, const char *part, const json_t *node)
+{
+    const char *reference = json_string_value (json_object_get (node, "$ref"));
+    return reference != NULL ? json_object_get (member (document, "components", part), strrchr (reference, '/') + 1)
+                             : node;
+}
+
+static void table (FILE *out, const json_t *schema)
+{
+    fputs ("<table>", out);
+    rows (out, schema);
+    fputs ("</table>", out);
+}
+
+static void show_request (FILE *out, const char *verb, const char *path, const json_t *operation)
+{
+    const json_t *content = member (operation, "requestBody", "content"), *parameter;
     size_t index;
-    fprintf (out, "<h3><code>%s %s</code></h3><p>", verb, path);
-    text (out, json_string_value (json_object_get (operation, "summary")));
-    fputs ("</p><table>", out);
+    bool any = content != NULL;
+    json_array_foreach (json_object_get (operation, "parameters"), index, parameter) any =
+        any || json_object_get (parameter, "name") != NULL;
+    if (!any)
+        return;
+    fputs ("<h4>Request</h4><table>", out);
     json_array_foreach (json_object_get (operation, "parameters"), index, parameter)
     {
         if (json_object_get (parameter, "name") != NULL)
             row (out, json_string_value (json_object_get (parameter, "name")), json_object_get (parameter, "schema"),
                 json_is_true (json_object_get (parameter, "required")));
     }
-    const json_t *content = json_object_get (json_object_get (operation, "requestBody"), "content");
-    rows (out, json_object_get (json_object_get (content, "application/json"), "schema"));
+    rows (out, member (content, "application/json", "schema"));
     fputs ("</table>", out);
     if (worth_an_example (operation, content))
         example (out, verb, path, operation, content);
+}
+
+static void show_response (FILE *out, const json_t *document, const json_t *operation)
+{
+    const char *status = member (operation, "responses", "201") != NULL ? "201" : "200";
+    const json_t *response = follow (document, "responses", member (operation, "responses", status));
+    const json_t *schema =
+        follow (document, "schemas", json_object_get (member (response, "content", "application/json"), "schema"));
+    fprintf (out, "<h4>Response %s</h4>", status);
+    if (json_object_size (json_object_get (schema, "properties")) > 0)
+        table (out, schema);
+    else
+        fputs ("<p>An empty object.</p>", out);
+}
+
+static size_t section_of (const char *tag)
+{
+    char word[80];
+    size_t section = 0;
+    snprintf (word, sizeof word, " %s ", tag);
+    while (section < SECTION_COUNT - 1 && strstr (sections[section].parts, word) == NULL)
+        section++;
+    return section;
+}
+
+/* The routes of a section, each with its verb, path, id and operation. */
+static json_t *routes_of (const json_t *document, size_t section)
+{
+    json_t *routes = json_array (), *verbs, *operation;
+    const char *path, *name;
+    json_object_foreach (json_object_get (document, "paths"), path, verbs)
+    {
+        json_object_foreach (verbs, name, operation)
+        {
+            const char *tag = json_string_value (json_array_get (json_object_get (operation, "tags"), 0));
+            char verb[8] = "";
+            for (size_t i = 0; name[i] != '\0' && i < sizeof verb - 1; i++)
+                verb[i] = (char) toupper ((unsigned char) name[i]);
+            if (strcmp (tag, "csv") != 0 && section_of (tag) == section)
+                json_array_append_new (routes, json_pack ("{s:s, s:s, s:O, s:O}", "verb", verb, "path", path, "id",
+                                                   json_object_get (operation, "operationId"), "operation", operation));
+        }
+    }
+    return routes;
+}
+
+static const char *text_of (const json_t *object, const char *name)
+{
+    const char *text = json_string_value (json_object_get (object, name));
+    return text != NULL ? text : "";
+}
+
+static void show_section (FILE *out, const json_t *document, size_t section, const json_t *routes)
+{
+    const json_t *route;
+    size_t index;
+    fprintf (out, "<h2 id=\"%s\">%s</h2><ul class=\"routes\">", sections[section].id, sections[section].title);
+    json_array_foreach (routes, index, route) fprintf (out, "<li><a href=\"#%s-route\"><code>%s %s</code></a></li>",
+        text_of (route, "id"), text_of (route, "verb"), text_of (route, "path"));
+    fputs ("</ul>", out);
+    json_array_foreach (routes, index, route)
+    {
+        const json_t *operation = json_object_get (route, "operation");
+        fprintf (out, "<h3 id=\"%s-route\"><code>%s %s</code></h3><p>", text_of (route, "id"), text_of (route, "verb"),
+            text_of (route, "path"));
+        page_text (out, text_of (operation, "summary"));
+        fputs ("</p>", out);
+        show_request (out, text_of (route, "verb"), text_of (route, "path"), operation);
+        show_response (out, document, operation);
+    }
+}
+
+static void show_webhook (FILE *out, const json_t *document)
+{
+    const json_t *operation = json_object_get (member (document, "webhooks", "event"), "post");
+    const json_t *body = member (member (operation, "requestBody", "content"), "application/json", "schema");
+    fputs ("<h2 id=\"webhook\">The body of a webhook</h2><p>", out);
+    page_text (out, text_of (operation, "summary"));
+    fputs ("</p>", out);
+    table (out, body);
+    fputs ("<p>The fields of <code>data</code>:</p>", out);
+    table (out, member (body, "properties", "data"));
 }
 
 static void show_schemas (FILE *out, const json_t *document)
 {
     const char *name;
     json_t *schema;
-    fputs ("<h2>Data types</h2>", out);
+    fputs ("<h2 id=\"types\">Data types</h2>", out);
     json_object_foreach (json_object_get (json_object_get (document, "components"), "schemas"), name, schema)
     {
         fprintf (out, "<h3 id=\"%s\">%s</h3><table>", name, name);
@@ -198,9 +335,38 @@ static void show_schemas (FILE *out, const json_t *document)
     }
 }
 
+static void show_page (FILE *out, const json_t *document, const json_t *reasons)
+{
+    json_t *routes[SECTION_COUNT];
+    fputs (head, out);
+    reasons_pages (out, reasons);
+    fprintf (out, "<div id=\"reference\">%s<nav aria-labelledby=\"contents\"><h2 id=\"contents\">Contents</h2><ul>",
+        introduction);
+    for (size_t i = 0; i < SECTION_COUNT; i++) {
+        routes[i] = routes_of (document, i);
+        if (json_array_size (routes[i]) > 0)
+            fprintf (out, "<li><a href=\"#%s\">%s</a></li>", sections[i].id, sections[i].title);
+    }
+    fputs ("<li><a href=\"#webhook\">The body of a webhook</a></li><li><a href=\"#errors\">Errors</a></li>"
+           "<li><a href=\"#types\">Data types</a></li></ul></nav>",
+        out);
+    for (size_t i = 0; i < SECTION_COUNT; i++) {
+        if (json_array_size (routes[i]) > 0)
+            show_section (out, document, i, routes[i]);
+        json_decref (routes[i]);
+    }
+    show_webhook (out, document);
+    fputs ("<h2 id=\"errors\">Errors</h2><p>The body of an error is a <a href=\"#Problem\">Problem</a>. Its "
+           "<code>reason</code> is one of these stable codes, and its <code>type</code> links to the code's page.</p>",
+        out);
+    reasons_index (out, reasons);
+    show_schemas (out, document);
+    fputs ("</div></main></body></html>", out);
+}
+
 void docs_answer (struct exchange *exchange)
 {
-    char *page = NULL, last[64] = "";
+    char *page = NULL;
     size_t len = 0;
     if (strcmp (exchange->path, "/docs.css") == 0) {
         answer_bytes (exchange, MHD_HTTP_OK, "text/css", style, sizeof style - 1);
@@ -214,23 +380,9 @@ void docs_answer (struct exchange *exchange)
             exchange, MHD_HTTP_INTERNAL_SERVER_ERROR, "NO_MEMORY", NULL, "the gateway has no memory for it");
         return;
     }
-    fputs (start, out);
-    for (size_t i = 0; i < WEB_ROUTE_COUNT; i++) {
-        const struct web_route *route = &web_routes[i];
-        const char *part = route_part (route);
-        char verb[8];
-        if (strncmp (last, part, strcspn (part, "/")) != 0 || last[strcspn (part, "/")] != '\0') {
-            snprintf (last, sizeof last, "%.*s", (int) strcspn (part, "/"), part);
-            fprintf (out, "<h2>%s</h2>", last);
-        }
-        snprintf (verb, sizeof verb, "%s", route->verb);
-        for (char *c = verb; *c != '\0'; c++)
-            *c = (char) (*c | 0x20);
-        operation (out, route->verb, route->path,
-            json_object_get (json_object_get (json_object_get (document, "paths"), route->path), verb));
-    }
-    show_schemas (out, document);
-    fputs ("</main></body></html>", out);
+    json_t *reasons = reasons_parse ();
+    show_page (out, document, reasons);
+    json_decref (reasons);
     fclose (out);
     answer_bytes (exchange, MHD_HTTP_OK, "text/html; charset=utf-8", page, len);
     free (page);

@@ -9,6 +9,7 @@ const Ajv = require ("ajv/dist/2020"), addFormats = require ("ajv-formats");
 
 const uncheckedFetch = globalThis.fetch;
 const openapi = await (await uncheckedFetch (`${process.env.MAITRE_URL}/openapi.json`)).json ();
+const docs = await (await uncheckedFetch (`${process.env.MAITRE_URL}/docs`)).text ();
 
 // Headers of HTTP itself and of CORS, which OpenAPI does not describe.
 const TRANSPORT = /^(connection|keep-alive|date|vary|allow|transfer-encoding|x-content-type-options|content-(type|length|encoding)|access-control-.*)$/;
@@ -87,7 +88,11 @@ export async function checkResponse (verb, path, response) {
     return new Response (response.body.pipeThrough (checkedStream (content["x-data-schema"], where)), response);
   const text = await response.clone ().text (), body = type.endsWith ("json") ? JSON.parse (text) : text;
   checkValue (content.schema, body, where);
-  if (type === "application/problem+json") assert.equal (body.status, response.status, where);
+  if (type === "application/problem+json") {
+    assert.equal (body.status, response.status, where);
+    assert.equal (body.type, `/docs#${body.reason}`, where);
+    assert.ok (docs.includes (`id="${body.reason}"`), `${where}: /docs has no page for ${body.reason}; add it to node/reasons.md`);
+  }
   return response;
 }
 

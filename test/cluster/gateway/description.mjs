@@ -37,3 +37,18 @@ test ("responses that other tests do not ask for are described too", async () =>
   assert.ok (openapi.paths["/v1/reservations.csv"].get.responses[200].content["text/csv"]);
   assert.match ((await good ("GET", `/v1/reservations.csv?provider=${at.provider}`, { token: admin })).text, new RegExp (id));
 });
+
+test ("/docs begins with booking, shows each response, explains each error and has no broken link", async () => {
+  const { text } = await good ("GET", "/docs"), { json: openapi } = await good ("GET", "/openapi.json");
+  const ids = [...text.matchAll (/ id="([^"]+)"/g)].map (match => match[1]);
+  assert.deepEqual (ids.filter ((id, index) => ids.indexOf (id) !== index), []);
+  assert.deepEqual ([...text.matchAll (/href="#([^"]+)"/g)].map (match => match[1]).filter (id => !ids.includes (id)), []);
+  assert.match (/<h3 .*?<\/h3>/.exec (text)[0], /\/v1\/reservations/);
+  const operations = Object.values (openapi.paths).flatMap (Object.values).filter (({ tags }) => tags[0] !== "csv");
+  assert.equal (text.match (/<h4>Response 20[01]</g).length, operations.length);
+  assert.match (text, /id="create_reservation-route".*?<h4>Response 201<\/h4><table>(?:(?!<\/table>).)*total_minor/s);
+  const page = code => new RegExp (`id="${code}">.*?</article>`).exec (text)[0];
+  assert.match (page ("COMPACTED"), /are no longer retained\..*<dd>400<\/dd>/);
+  assert.match (page ("STALE_VERSION"), /<dd>412<\/dd>.*Read the object again/);
+  assert.match (page ("NO_PAGE"), /<dd>404<\/dd>/);
+});
