@@ -1,6 +1,6 @@
 /* The event feed: every change to a provider, an offer, a reservation or an order, in order and without gaps.
  *
- * Each shard has one feed. The library resumes reading automatically, including after a failover. Nodes keep no
+ * Each shard has one feed, and the cluster feed merges them all. The library resumes reading automatically, including after a failover. Nodes keep no
  * state about readers.
  */
 #ifndef MAITRE_FEED_H
@@ -19,7 +19,10 @@ enum maitre_event_kind {
     MAITRE_ORDER_CHANGED = 4,
     MAITRE_CONVERSATION_CHANGED = 5, /* new message or change of members; delivered to the members */
     MAITRE_STOCK_FREED = 6,          /* stock is free again in buckets `first` to `last`; visible to everyone */
-    MAITRE_MEMBERS_CHANGED = 7       /* a provider's staff has changed */
+    MAITRE_MEMBERS_CHANGED = 7,      /* a provider's staff has changed */
+    MAITRE_WORK_CHANGED = 8,         /* maitre-worker has a new task, or a provider's webhooks have changed */
+    MAITRE_PAYMENT_CHANGED = 9,
+    MAITRE_STOCK_SOLD = 10 /* stock was taken in buckets `first` to `last`; visible to everyone */
 };
 
 #define MAITRE_EVENT_PROVIDERS_MAX 32
@@ -41,7 +44,7 @@ struct maitre_event {
     size_t providers_count;
     struct maitre_id providers[MAITRE_EVENT_PROVIDERS_MAX];
     struct maitre_cursor cursor; /* the position just after this event */
-    uint32_t first, last;        /* the range of buckets, for MAITRE_STOCK_FREED */
+    uint32_t first, last;        /* the range of buckets, for MAITRE_STOCK_FREED and MAITRE_STOCK_SOLD */
 };
 
 /* Selects the events to receive. Call maitre_feed_options_init, set either `about` or `shard`, then set any other
@@ -52,8 +55,8 @@ struct maitre_feed_options {
     uint32_t shard;         /* all events of this shard (from 1); for operators and API keys */
     /* If not zero, the feed has this customer's events instead, from the shard that `about` or `shard` selects. */
     struct maitre_id customer;
-    uint32_t kinds;              /* bit mask of 1 << maitre_event_kind; 0: all kinds */
-    bool oldest;                 /* without a cursor, start at the oldest retained event instead of now */
+    uint32_t kinds; /* bit mask of 1 << maitre_event_kind; 0: all, but with `about` not MAITRE_STOCK_SOLD */
+    bool oldest;    /* without a cursor, start at the oldest retained event instead of now */
     struct maitre_cursor cursor; /* resume from this position */
 };
 
@@ -93,6 +96,67 @@ MAITRE_API void maitre_feed_cursor (const struct maitre_feed *feed, struct maitr
 
 /* Closes the feed and sets *feed to NULL. NULL is allowed. */
 MAITRE_API void maitre_feed_close (struct maitre_feed **feed);
+
+/* ---- The cluster feed: every event that the caller may see, from all shards, under one cursor.
+ *
+ * The events of one object are in order. A cursor is text, and the same as in the HTTP API. The feed needs cluster
+ * version 3; before that it fails with UPGRADE_PENDING. */
+
+struct maitre_cluster_feed_options {
+    size_t size;               /* sizeof (struct maitre_cluster_feed_options) */
+    const char *cursor;        /* resume from this position; NULL: start when the first page is read */
+    bool oldest;               /* without a cursor, start at the oldest retained event instead */
+    uint32_t kinds;            /* bit mask of 1 << maitre_event_kind; 0: all kinds */
+    struct maitre_id customer; /* if not zero, only this customer's events */
+    uint32_t limit;            /* the most events in a page, at most 1000; 0: 100 */
+    const char *token;         /* NULL: the handle's token */
+};
+
+static inline void maitre_cluster_feed_options_init (struct maitre_cluster_feed_options *options)
+{
+    memset (options, 0, sizeof *options);
+    options->size = sizeof *options;
+}
+
+struct maitre_page_event {
+    struct maitre_event event;   /* its own `cursor` is empty */
+    const char *cursor;          /* the position of the cluster feed just after this event */
+    uint32_t shard;              /* in which event.seq counts */
+    struct maitre_bytes encoded; /* all fields, as the CBOR of a feed-event in schemas/events.cddl */
+};
+
+/* Belongs to the feed, and is valid until the next page is requested or the feed is closed. */
+struct maitre_page {
+    const struct maitre_page_event *events;
+    size_t events_count;
+    const char *cursor; /* the position after this page, even if it is empty */
+    bool more;          /* further events may be ready */
+};
+
+struct maitre_cluster_feed;
+
+/* Creates a feed on the handle, which must outlive it. The options are copied, and no request is sent yet. On OK the
+ * caller must close *feed. Returns INVALID_ARGUMENT (reason BAD_CURSOR) for a text that is not such a cursor. */
+MAITRE_API MAITRE_WARN_UNUSED enum maitre_status maitre_cluster_feed_open (
+    struct maitre *client, const struct maitre_cluster_feed_options *options, struct maitre_cluster_feed **feed);
+
+/* Reads the next page. If there is no event, it waits for about wait_ms and then returns an empty page.
+ * No error loses an event, so the function can be called again after any of them:
+ * UNAVAILABLE, DEADLINE_EXCEEDED, RESOURCE_EXHAUSTED: a shard cannot be read now, and the others have no event.
+ * OUT_OF_RANGE (reason COMPACTED): events after the cursor have been deleted. Read the current state again; the next
+ * page starts at (*page)->cursor. */
+MAITRE_API MAITRE_WARN_UNUSED enum maitre_status maitre_cluster_feed_read (
+    struct maitre_cluster_feed *feed, uint32_t wait_ms, const struct maitre_page **page);
+
+/* The same for event loops. The callback runs once: from maitre_process, or before this function returns if the page
+ * is ready. `error` is NULL on success. The callback may request the next page or close the feed. */
+typedef void maitre_page_fn (
+    struct maitre_cluster_feed *feed, const struct maitre_page *page, const struct maitre_error *error, void *user);
+MAITRE_API MAITRE_WARN_UNUSED enum maitre_status maitre_cluster_feed_start (
+    struct maitre_cluster_feed *feed, uint32_t wait_ms, maitre_page_fn *callback, void *user);
+
+/* Closes the feed and sets *feed to NULL. NULL is allowed. A callback that is still due does not run. */
+MAITRE_API void maitre_cluster_feed_close (struct maitre_cluster_feed **feed);
 
 /* By default, a list of the caller's own reservations, orders or providers queries every shard. If `near` is true,
  * it queries only the shards that hold data of the caller. Changes made through this handle then appear in the list

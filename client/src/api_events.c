@@ -7,6 +7,7 @@
 
 #include <maitre_feed.h>
 
+#include "client/src/api_events.h"
 #include "client/src/client.h"
 #include "schemas/generated/events.h"
 
@@ -31,6 +32,17 @@ struct maitre_feed {
     bool inside, closed; /* a callback runs; it closed the feed */
 };
 
+void client_event_kinds_in (
+    uint32_t mask, uint64_t kinds[EVENTS_READ_REQUEST_KINDS_COUNT_MAX], struct events_read_request *request)
+{
+    request->kinds = kinds;
+    request->kinds_count = 0;
+    for (uint64_t kind = 1; kind <= MAITRE_STOCK_SOLD; kind++)
+        if ((mask >> kind & 1) != 0)
+            kinds[request->kinds_count++] = kind;
+    request->has_kinds = request->kinds_count > 0;
+}
+
 enum maitre_status maitre_feed_open (
     struct maitre *client, const struct maitre_feed_options *options, struct maitre_feed **out)
 {
@@ -38,8 +50,7 @@ enum maitre_status maitre_feed_open (
         return client_refuse (client, MAITRE_INVALID_ARGUMENT, "feed", "there is no place for the feed (NULL)");
     *out = NULL;
     if (options == NULL || options->size < sizeof *options || options->cursor.len > sizeof options->cursor.data ||
-        options->kinds >> 8 != 0 || (options->kinds & 1) != 0 ||
-        maitre_id_is_zero (&options->about) != (options->shard > 0))
+        (options->kinds & ~CLIENT_EVENT_KINDS) != 0 || maitre_id_is_zero (&options->about) != (options->shard > 0))
         return client_refuse (client, MAITRE_INVALID_ARGUMENT, "options",
             "a feed is about one thing or one shard; its options need their size, and kinds and a cursor as maitre.h "
             "has them");
@@ -56,11 +67,7 @@ enum maitre_status maitre_feed_open (
     feed->request.has_oldest = feed->request.oldest = options->oldest;
     feed->request.has_limit = true;
     feed->request.limit = PAGE_EVENTS;
-    feed->request.kinds = feed->kinds;
-    for (uint64_t kind = 1; kind <= MAITRE_MEMBERS_CHANGED; kind++)
-        if ((options->kinds >> kind & 1) != 0)
-            feed->kinds[feed->request.kinds_count++] = kind;
-    feed->request.has_kinds = feed->request.kinds_count > 0;
+    client_event_kinds_in (options->kinds, feed->kinds, request);
     *out = feed;
     return MAITRE_OK;
 }
@@ -73,11 +80,12 @@ static void take_cursor (struct bytes in, struct maitre_cursor *out)
     memcpy (out->data, in.data, out->len);
 }
 
-static void take_event (const struct feed_event *in, struct maitre_event *out)
+void client_event_out (const struct feed_event *in, struct maitre_event *out)
 {
     *out = (struct maitre_event){.seq = in->seq,
         .at_ms = in->at_ms,
-        .kind = (enum maitre_event_kind) in->kind,
+        /* A reader of a whole shard receives `sold` as `work` with a range (node/events.md). */
+        .kind = in->kind == FEED_KIND_WORK && in->has_first ? MAITRE_STOCK_SOLD : (enum maitre_event_kind) in->kind,
         .entity = client_id_out (&in->entity),
         .version = in->version,
         .first = (uint32_t) in->first,
@@ -111,7 +119,7 @@ static bool take_page (struct maitre_feed *feed, const struct maitre_reply *repl
                             CODEC_LENIENT, &arena, &page, NULL) != STATUS_OK)
         return false;
     for (size_t i = 0; i < page.events_count && i < PAGE_EVENTS; i++)
-        take_event (&page.events[i], &feed->events[feed->events_count++]);
+        client_event_out (&page.events[i], &feed->events[feed->events_count++]);
     take_cursor (page.cursor, &feed->cursor);
     return true;
 }

@@ -48,7 +48,7 @@ static const struct id *find_booking (const struct method *method, const void *r
     case METHOD_NUMBER_PAY_RECEIPTS:
         return &((const struct pay_receipts_request *) request)->about;
     case METHOD_NUMBER_EVENTS_READ:
-        return events->has_customer ? NULL : &events->about;
+        return events->has_customer || events->has_visible ? NULL : &events->about;
     default:
         return NULL;
     }

@@ -36,7 +36,7 @@
  *   - keys that callers give to requests: outcomes_key.c
  *   - the last refresh token is taken again for a minute: auth_sessions.c
  *   - a reservation takes from several shards: txn/txn.h
- *   - that some of an offer is free again is an event, too (events_freed); answers to changes name their place in the feed
+ *   - that some of an offer is free again is an event, too (events_stock); answers to changes name their place in the feed
  *   - a principal's shard knows which others have something of his: places.h
  *   - people write to each other: message.h
  *   - how far a reservation is, finer than its state: reserve_stage.c; requests, which the provider answers: reserve_decide.c
@@ -85,6 +85,7 @@
  *   - across shards it has the whole only while that is a hold; replies to a desk have its own total and fee (reserve_common.c)
  *   - a provider that has left a reservation still takes its fee; a desk pays no other provider's bill (pay_about.c)
  *   - a move needs prepayment only for providers to whose items it adds something (reserve_pay.c)
+ *   - that some of an offer was taken is an event (events_stock); events.Read can return all that a caller may see
  *   - TOO_SHORT names the minimum (sale.c); NOT_PAID says how to pay for a move (reserve_pay.c)
  */
 #define RULES_3 3

@@ -209,9 +209,13 @@ static void add (struct heard *heard, const struct maitred_task *task)
 static bool hear (struct shard *shard, const struct maitred_feed_event *event)
 {
     struct worker *worker = shard->worker;
+    struct maitred_feed_event sold = *event;
     struct heard heard = {.worker = worker, .shard = shard->number, .event = event, .add = add, .to = shard};
     shard->unsaved++;
-    if (event->kind == MAITRED_FEED_KIND_WORK) {
+    if (event->kind == MAITRED_FEED_KIND_WORK && event->has_first) { /* how a whole shard's feed has `sold` */
+        sold.kind = MAITRED_FEED_KIND_SOLD;
+        heard.event = &sold;
+    } else if (event->kind == MAITRED_FEED_KIND_WORK) {
         bool hooks = event->providers_count > 0 && maitre_id_equal (&event->entity, &event->providers[0]);
         shard->stale = shard->stale || !hooks;
         if (hooks)

@@ -1,4 +1,5 @@
 /* Webhooks: a provider's events, told to an address of its own, signed as https://www.standardwebhooks.com says. */
+#include <jansson.h>
 #include <sodium.h>
 #include <stdlib.h>
 #include <string.h>
@@ -8,6 +9,7 @@
 #include "schemas/generated/order.h"
 #include "schemas/generated/reserve.h"
 #include "schemas/runtime/ids.h"
+#include "schemas/zone/when_write.h"
 
 #define TIMEOUT_MS 10000
 #define SECRET_HEAD "whsec_"
@@ -30,6 +32,8 @@ static const char *state_of (const struct maitred_feed_event *event)
         return word (&offer_state_enum, event->offer_state);
     case MAITRED_FEED_KIND_STOCK:
         return "freed";
+    case MAITRED_FEED_KIND_SOLD:
+        return "sold";
     default:
         return "changed";
     }
@@ -47,7 +51,7 @@ static size_t put_id (char *out, size_t size, const char *name, const struct mai
 static size_t write_body (const struct maitred_feed_event *event, const struct hook *hook, char *out, size_t size)
 {
     char entity[MAITRE_ID_TEXT_SIZE];
-    const char *kind = codec_enum_name (&feed_kind_enum, event->kind);
+    const char *kind = event->kind == MAITRED_FEED_KIND_SOLD ? "stock" : codec_enum_name (&feed_kind_enum, event->kind);
     maitre_id_format (&event->entity, entity);
     size_t len = (size_t) snprintf (out, size,
         "{\"type\":\"%s.%s\",\"at_ms\":%llu,\"seq\":%llu,\"data\":{\"id\":\"%s\",\"version\":%llu", kind,
@@ -56,6 +60,9 @@ static size_t write_body (const struct maitred_feed_event *event, const struct h
     len += put_id (out + len, size - len, "provider", &hook->provider);
     len += put_id (out + len, size - len, "customer", &event->customer);
     len += put_id (out + len, size - len, "actor", &event->actor);
+    if (event->has_first) /* with_dates replaces these */
+        len += (size_t) snprintf (out + len, size - len, ",\"first\":%llu,\"last\":%llu",
+            (unsigned long long) event->first, (unsigned long long) event->last);
     return len + (size_t) snprintf (out + len, size - len, "}}");
 }
 
@@ -128,6 +135,60 @@ static struct maitred_list_hooks_reply *find (
     return reply;
 }
 
+/* The offer or provider, to free; NULL after saying why not. */
+static struct maitred_catalog_get_reply *look_up (struct run *run, const struct maitre_id *id)
+{
+    struct maitred_catalog_get_reply *reply = NULL;
+    if (maitred_catalog_get (run->client, &(struct maitred_catalog_get_request){.id = *id}, NULL, &reply) != MAITRE_OK)
+        run_say (run, "%s", maitre_error (run->client)->message);
+    return reply;
+}
+
+/* `zone` may be NULL. */
+static json_t *bucket_json (uint32_t bucket_s, const struct maitred_time_zone *zone, uint64_t bucket)
+{
+    char text[WHEN_TEXT_SIZE];
+    struct time_zone clocks = {.offset_s = zone != NULL ? zone->offset_s : 0};
+    for (size_t i = 0; zone != NULL && i < zone->changes_count && zone->changes[i].at_s <= bucket * bucket_s; i++)
+        clocks.offset_s = zone->changes[i].offset_s;
+    when_write_bucket (bucket_s, zone != NULL ? &clocks : NULL, bucket, text);
+    return json_string (text);
+}
+
+/* Replaces the bucket numbers of a stock event by `from` and `to`, as the HTTP API writes them. Reading the feed must
+ * not wait for the catalog, so this happens at delivery. */
+static bool put_dates (struct run *run, const struct maitred_task *task, json_t *data)
+{
+    struct maitred_catalog_get_reply *offer = look_up (run, &task->about), *provider = NULL;
+    bool found = offer != NULL && offer->offer != NULL;
+    uint32_t bucket_s = found ? zone_bucket_s (offer->offer->bucket_kind, offer->offer->slot_minutes) : 0;
+    if (zone_on_clock (bucket_s)) {
+        provider = look_up (run, &task->provider);
+        found = provider != NULL && provider->provider != NULL;
+    }
+    const struct maitred_time_zone *zone = found && provider != NULL ? provider->provider->zone : NULL;
+    uint64_t first = (uint64_t) json_integer_value (json_object_get (data, "first"));
+    uint64_t last = (uint64_t) json_integer_value (json_object_get (data, "last"));
+    json_object_del (data, "first");
+    json_object_del (data, "last");
+    found = found && json_object_set_new (data, "from", bucket_json (bucket_s, zone, first)) == 0 &&
+            json_object_set_new (data, "to", bucket_json (bucket_s, zone, last + 1)) == 0;
+    free (offer);
+    free (provider);
+    return found;
+}
+
+/* The body to send, to free; NULL: try again later. */
+static char *with_dates (struct run *run, const struct maitred_task *task)
+{
+    json_t *body = json_loadb (task->data.data, task->data.len, 0, NULL), *data = json_object_get (body, "data");
+    char *text = json_object_get (data, "first") == NULL ? strndup (task->data.data, task->data.len)
+                 : put_dates (run, task, data)           ? json_dumps (body, JSON_COMPACT)
+                                                         : NULL;
+    json_decref (body);
+    return text;
+}
+
 static enum task_end tell (struct run *run, const struct maitred_task *task, const struct maitred_hook *hook)
 {
     struct http_answer answer;
@@ -159,7 +220,14 @@ enum task_end webhook_run (struct run *run, const struct maitred_task *task)
 {
     const struct maitred_hook *hook;
     struct maitred_list_hooks_reply *hooks = find (run, task, &hook);
-    enum task_end end = hooks == NULL ? TASK_AGAIN : hook == NULL ? TASK_DONE : tell (run, task, hook);
+    char *body = hook != NULL ? with_dates (run, task) : NULL;
+    enum task_end end = hooks != NULL && hook == NULL ? TASK_DONE : TASK_AGAIN;
+    if (body != NULL) {
+        struct maitred_task dated = *task;
+        dated.data = (struct maitre_bytes){body, strlen (body)};
+        end = tell (run, &dated, hook);
+    }
+    free (body);
     free (hooks);
     return end;
 }

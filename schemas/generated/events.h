@@ -19,6 +19,7 @@ enum feed_kind {
     FEED_KIND_MEMBERS = 7,
     FEED_KIND_WORK = 8,
     FEED_KIND_PAYMENT = 9,
+    FEED_KIND_SOLD = 10,
 };
 extern const struct codec_enum feed_kind_enum;
 
@@ -45,7 +46,7 @@ struct feed_event {
     bool has_cursor;
     struct bytes cursor; /* in a reply: the position after this event */
     bool has_first;
-    uint64_t first; /* for stock events: the range of buckets that became free */
+    uint64_t first; /* for stock and sold events: the range of buckets whose availability changed */
     bool has_last;
     uint64_t last;
     bool has_reservation_stage;
@@ -64,13 +65,13 @@ struct feed_event {
 extern const struct codec_type feed_event_type;
 
 struct events_read_request {
-    struct id about; /* the events of this provider, offer, reservation, order or conversation */
+    struct id about; /* the events of this provider, offer, reservation, order or conversation; over HTTP, omit it for all events that you may see */
     bool has_all;
     bool all; /* instead, all events of its shard; for operators and API keys */
     bool has_customer;
     struct id customer; /* instead, this customer's events in its shard */
     bool has_kinds;
-    uint64_t *kinds; /* 1..8; enum feed_kind; default: all */
+    uint64_t *kinds; /* 1..16; enum feed_kind; default: all */
     size_t kinds_count;
     bool has_cursor;
     struct bytes cursor; /* resume from this position; default: start now */
@@ -80,20 +81,24 @@ struct events_read_request {
     uint64_t limit; /* the most events to return; default 100 */
     bool has_wait_ms;
     uint64_t wait_ms; /* how long to wait for the first event (long polling); default 0 */
+    bool has_visible;
+    bool visible; /* instead of the events of `about`, all events of its shard that the caller may see */
 };
-#define EVENTS_READ_REQUEST_KINDS_COUNT_MAX 8
-#define EVENTS_READ_REQUEST_ENCODED_MAX 126
+#define EVENTS_READ_REQUEST_KINDS_COUNT_MAX 16
+#define EVENTS_READ_REQUEST_ENCODED_MAX 137
 #define EVENTS_READ_REQUEST_ARENA_MAX (UINT64_C (0) \
-    + 8 * sizeof (uint64_t) + ARENA_ALIGNMENT)
+    + 16 * sizeof (uint64_t) + ARENA_ALIGNMENT)
 extern const struct codec_type events_read_request_type;
 
 struct events_read_reply {
     struct feed_event *events; /* 0..1000 */
     size_t events_count;
     struct bytes cursor; /* the position after these events and after any that the filter skipped */
+    bool has_more;
+    bool more; /* with `visible`, or over HTTP without `about`: further events may be ready */
 };
 #define EVENTS_READ_REPLY_EVENTS_COUNT_MAX 1000
-#define EVENTS_READ_REPLY_ENCODED_MAX 754072
+#define EVENTS_READ_REPLY_ENCODED_MAX 754075
 #define EVENTS_READ_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1000 * sizeof (struct feed_event) + ARENA_ALIGNMENT \
     + 1000 * FEED_EVENT_ARENA_MAX)

@@ -1588,11 +1588,12 @@ enum maitred_feed_kind {
     MAITRED_FEED_KIND_STOCK = 6,
     MAITRED_FEED_KIND_MEMBERS = 7,
     MAITRED_FEED_KIND_WORK = 8,
-    MAITRED_FEED_KIND_PAYMENT = 9
+    MAITRED_FEED_KIND_PAYMENT = 9,
+    MAITRED_FEED_KIND_SOLD = 10
 };
 
 struct maitred_events_read_request {
-    struct maitre_id about; /* the events of this provider, offer, reservation, order or conversation */
+    struct maitre_id about; /* the events of this provider, offer, reservation, order or conversation; over HTTP, omit it for all events that you may see */
     bool has_all;
     bool all; /* instead, all events of its shard; for operators and API keys */
     struct maitre_id customer; /* optional; instead, this customer's events in its shard */
@@ -1604,6 +1605,8 @@ struct maitred_events_read_request {
     uint32_t limit; /* optional; the most events to return; default 100 */
     bool has_wait_ms;
     uint32_t wait_ms; /* how long to wait for the first event (long polling); default 0 */
+    bool has_visible;
+    bool visible; /* instead of the events of `about`, all events of its shard that the caller may see */
 };
 
 struct maitred_feed_event {
@@ -1622,7 +1625,7 @@ struct maitred_feed_event {
     struct maitre_id request; /* optional; the actor's request id */
     struct maitre_bytes cursor; /* optional; in a reply: the position after this event */
     bool has_first;
-    uint32_t first; /* for stock events: the range of buckets that became free */
+    uint32_t first; /* for stock and sold events: the range of buckets whose availability changed */
     bool has_last;
     uint32_t last;
     enum maitred_reserve_stage reservation_stage; /* optional; more detailed than its state */
@@ -1637,6 +1640,8 @@ struct maitred_events_read_reply {
     const struct maitred_feed_event *events;
     size_t events_count;
     struct maitre_bytes cursor; /* the position after these events and after any that the filter skipped */
+    bool has_more;
+    bool more; /* with `visible`, or over HTTP without `about`: further events may be ready */
 };
 
 /* Where somebody has bookings, orders, deliveries or providers: his own shard knows (node/services/places), and a list of his asks there
@@ -3573,8 +3578,9 @@ MAITRE_FIELDS maitred_events_read_request_fields[] = {
     {6, sizeof (bool), offsetof (struct maitred_events_read_request, oldest), offsetof (struct maitred_events_read_request, has_oldest), NULL},
     {7, sizeof (uint32_t), offsetof (struct maitred_events_read_request, limit), MAITRE_ALONE, NULL},
     {8, sizeof (uint32_t), offsetof (struct maitred_events_read_request, wait_ms), offsetof (struct maitred_events_read_request, has_wait_ms), NULL},
+    {85, sizeof (bool), offsetof (struct maitred_events_read_request, visible), offsetof (struct maitred_events_read_request, has_visible), NULL},
 };
-MAITRE_LAYOUT maitred_events_read_request_layout = {sizeof (struct maitred_events_read_request), 8, maitred_events_read_request_fields};
+MAITRE_LAYOUT maitred_events_read_request_layout = {sizeof (struct maitred_events_read_request), 9, maitred_events_read_request_fields};
 MAITRE_FIELDS maitred_feed_event_fields[] = {
     {1, sizeof (uint64_t), offsetof (struct maitred_feed_event, seq), MAITRE_ALONE, NULL},
     {2, sizeof (uint64_t), offsetof (struct maitred_feed_event, at_ms), MAITRE_ALONE, NULL},
@@ -3600,8 +3606,9 @@ MAITRE_LAYOUT maitred_feed_event_layout = {sizeof (struct maitred_feed_event), 1
 MAITRE_FIELDS maitred_events_read_reply_fields[] = {
     {1, sizeof (struct maitred_feed_event), offsetof (struct maitred_events_read_reply, events), offsetof (struct maitred_events_read_reply, events_count), &maitred_feed_event_layout},
     {2, sizeof (struct maitre_bytes), offsetof (struct maitred_events_read_reply, cursor), MAITRE_ALONE, NULL},
+    {85, sizeof (bool), offsetof (struct maitred_events_read_reply, more), offsetof (struct maitred_events_read_reply, has_more), NULL},
 };
-MAITRE_LAYOUT maitred_events_read_reply_layout = {sizeof (struct maitred_events_read_reply), 2, maitred_events_read_reply_fields};
+MAITRE_LAYOUT maitred_events_read_reply_layout = {sizeof (struct maitred_events_read_reply), 3, maitred_events_read_reply_fields};
 MAITRE_FIELDS maitred_events_tell_request_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_events_tell_request, to), MAITRE_ALONE, NULL},
     {2, sizeof (uint32_t), offsetof (struct maitred_events_tell_request, shard), MAITRE_ALONE, NULL},
@@ -4551,7 +4558,7 @@ MAITRED_LIST (maitred_orders, "order.List", 1, maitred_order_list_request, maitr
  * who: the customer until it is accepted; the provider's owner, staff and kitchen and operators until it is prepared, at no higher price; touches: the order's lines and total, the stock of its offers */
 MAITRED_CALL (maitred_order_change, "order.Change", maitred_order_change_request, maitred_order_reply)
 
-/* Returns changes to bookings, orders and offers, in order. With Accept: text/event-stream it streams them as they happen.
+/* Returns changes to bookings, orders, offers and availability. With Accept: text/event-stream it streams them as they happen.
  * who: users and API keys; touches: reads events of the customer, of providers whose desk or kitchen he is in, and of what is for sale */
 MAITRED_CALL (maitred_events_read, "events.Read", maitred_events_read_request, maitred_events_read_reply)
 

@@ -882,7 +882,7 @@ static const struct web_field inject_fault_reply_fields[] = {
 static const struct web_type inject_fault_reply_web = {&inject_fault_reply_type, inject_fault_reply_fields, ""};
 
 static const struct web_field events_read_request_fields[] = {
-    {.name = "about", .doc = "the events of this provider, offer, reservation, order or conversation", .form = WEB_PLAIN},
+    {.name = "about", .doc = "the events of this provider, offer, reservation, order or conversation; over HTTP, omit it for all events that you may see", .form = WEB_PLAIN},
     {.name = "all", .doc = "instead, all events of its shard; for operators and API keys", .form = WEB_PLAIN},
     {.name = "customer", .doc = "instead, this customer's events in its shard", .form = WEB_PLAIN},
     {.name = "kinds", .doc = "default: all", .form = WEB_PLAIN},
@@ -890,6 +890,7 @@ static const struct web_field events_read_request_fields[] = {
     {.name = "oldest", .doc = "without a cursor: start at the oldest retained event", .form = WEB_PLAIN},
     {.name = "limit", .doc = "the most events to return; default 100", .form = WEB_PLAIN},
     {.name = "wait_ms", .doc = "how long to wait for the first event (long polling); default 0", .form = WEB_PLAIN},
+    {.name = "visible", .doc = "instead of the events of `about`, all events of its shard that the caller may see", .form = WEB_PLAIN},
 };
 static const struct web_type events_read_request_web = {&events_read_request_type, events_read_request_fields, ""};
 
@@ -907,7 +908,7 @@ static const struct web_field feed_event_fields[] = {
     {.name = "actor", .doc = "absent if the change was caused by an expiry", .form = WEB_PLAIN},
     {.name = "request", .doc = "the actor's request id", .form = WEB_PLAIN},
     {.name = "cursor", .doc = "in a reply: the position after this event", .form = WEB_TOKEN},
-    {.name = "from", .doc = "for stock events: the range of buckets that became free", .form = WEB_FROM},
+    {.name = "from", .doc = "for stock and sold events: the range of buckets whose availability changed", .form = WEB_FROM},
     {.name = "to", .doc = "", .form = WEB_TO_BY_LAST},
     {.name = "reservation_stage", .doc = "more detailed than its state", .form = WEB_PLAIN},
     {.name = "payment_state", .doc = "", .form = WEB_PLAIN},
@@ -919,6 +920,7 @@ static const struct web_type feed_event_web = {&feed_event_type, feed_event_fiel
 static const struct web_field events_read_reply_fields[] = {
     {.name = "events", .doc = "", .form = WEB_PLAIN, .type = &feed_event_web},
     {.name = "cursor", .doc = "the position after these events and after any that the filter skipped", .form = WEB_TOKEN},
+    {.name = "more", .doc = "with `visible`, or over HTTP without `about`: further events may be ready", .form = WEB_PLAIN},
 };
 static const struct web_type events_read_reply_web = {&events_read_reply_type, events_read_reply_fields, ""};
 
@@ -2131,7 +2133,7 @@ const struct web_route web_routes[WEB_ROUTE_COUNT] = {
      .method = METHOD_NUMBER_CLUSTER_INJECT_FAULT, .request = &inject_fault_request_web, .reply = &inject_fault_reply_web,
      .result = ""},
     {.name = "read_events", .verb = "GET", .path = "/v1/events",
-     .doc = "Returns changes to bookings, orders and offers, in order. With Accept: text/event-stream it streams them as they happen.",
+     .doc = "Returns changes to bookings, orders, offers and availability. With Accept: text/event-stream it streams them as they happen.",
      .method = METHOD_NUMBER_EVENTS_READ, .request = &events_read_request_web, .reply = &events_read_reply_web,
      .result = "events"},
     {.name = "add_members", .verb = "POST", .path = "/v1/providers/{id}/members",

@@ -1,1 +1,1 @@
-maitred_room(zone DEPS generated runtime)
+maitred_room(zone DEPS formats generated runtime)

@@ -7,7 +7,7 @@ setup_file() {
   npm_tools "$BIN" 3>&- || return 1 # gateway/contract.mjs checks every response against openapi.json
   eval "$(cluster env)"
   # A second gateway, where there would be a node 99 for /metrics.
-  export MAITRE_URL BIN SECOND_PORT=$((PORT + 399)) SITE_DIR="$BATS_FILE_TMPDIR/site"
+  export MAITRE_URL BIN CLUSTER SECOND_PORT=$((PORT + 399)) SITE_DIR="$BATS_FILE_TMPDIR/site"
 }
 teardown_file() { cluster_end; }
 teardown() { show_logs; }
@@ -87,6 +87,11 @@ need_tools() {
 certificate() { # SERIAL
   openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -nodes -days 2 -subj /CN=localhost \
     -addext subjectAltName=DNS:localhost -set_serial "$1" -keyout key.pem -out cert.pem 2>/dev/null
+}
+
+@test "the feed of all shards: pages, streams, stock events, the manual's mirror, and a killed node" {
+  mjs feed
+  healthy
 }
 
 @test "TLS: no door for others without it, and a new certificate without a stop" {

@@ -9,6 +9,7 @@
 
 #include "node/services/outcomes/outcomes.h"
 #include "schemas/generated/events.h"
+#include "schemas/generated/work.h"
 #include "test/support/plant.h"
 #include "test/support/services_world.h"
 
@@ -67,7 +68,7 @@ static void test_services_events__every_change_once_and_in_order (void **state)
     assert_int_equal (reply.events_count, 5);
     for (size_t i = 0; i < 5; i++) {
         const struct feed_event *event = &reply.events[i];
-        assert_int_equal (event->seq, i + 1 + (i == 4)); /* what the cancelling gave back comes before it */
+        assert_int_equal (event->seq, i + 1 + (i >= 2) + (i == 4)); /* after what was taken, and given back */
         assert_int_equal (event->kind, kinds[i]);
         assert_int_equal (event->providers_count, 1);
         assert_true (id_equal (&event->providers[0], &provider));
@@ -169,11 +170,11 @@ static void test_services_events__any_cursor_reads_on (void **state)
             request.has_cursor = true;
             request.cursor = bytes_of (cursor, reply.cursor.len);
         } while (reply.events_count > 0);
-        uint64_t last = 22 + limit / 7;
+        uint64_t last = 2 + 2 * (20 + limit / 7); /* a booking is two events: what was sold, and itself */
         assert_int_equal (seen, last);
         world_take (w, &ann, RESERVE_MODE_BOOK, &offer, 5, 1); /* the end of the feed is a place to go on from */
         assert_int_equal (read_as (w, &admin, &request), STATUS_OK);
-        assert_int_equal (reply.events_count, 1);
+        assert_int_equal (reply.events_count, limit == 1 ? 1 : 2);
         assert_int_equal (reply.events[0].seq, last + 1);
     }
     world_close (w);
@@ -300,6 +301,89 @@ static void test_services_events__strangers_hear_what_is_free_again_and_not_whos
     (void) state;
 }
 
+static void assert_range (const struct feed_event *event, uint64_t kind, uint64_t first, uint64_t last)
+{
+    assert_int_equal (event->kind, kind);
+    assert_int_equal (event->first, first);
+    assert_int_equal (event->last, last);
+    assert_false (event->has_actor || event->has_request || event->has_customer);
+}
+
+static void test_services_events__what_was_sold_is_public_and_who_bought_it_is_not (void **state)
+{
+    struct world *w = new_world ();
+    struct principal ann = world_principal (7, ROLE_CUSTOMER), ben = world_principal (8, ROLE_CUSTOMER);
+    struct id provider = world_provider (w), offer = world_offer (w, &provider, 1), id;
+    struct reserve_item stay = world_item (&offer, 30, 5, 1), later = world_item (&offer, 32, 5, 1);
+    assert_int_equal (world_reserve (w, &ann, RESERVE_MODE_HOLD, &stay, 1, &id), STATUS_OK);
+    assert_int_equal (world_resolve (w, METHOD_NUMBER_RESERVE_CONFIRM, &ann, &id), STATUS_OK); /* takes no more */
+    assert_int_equal (world_move (w, &ann, &id, &later, 1), STATUS_OK);
+    assert_int_not_equal (world_reserve (w, &ben, RESERVE_MODE_BOOK, &stay, 1, &id), STATUS_OK);
+    struct events_read_request request = {.has_visible = true, .visible = true, .has_oldest = true, .oldest = true};
+    assert_int_equal (read_as (w, &ben, &request), STATUS_OK);
+    assert_int_equal (reply.events_count, 5); /* after the provider and the offer: */
+    assert_range (&reply.events[2], FEED_KIND_SOLD, 30, 34);
+    assert_range (&reply.events[3], FEED_KIND_STOCK, 30, 31);
+    assert_range (&reply.events[4], FEED_KIND_SOLD, 35, 36);
+    assert_true (reply.has_more && !reply.more);
+    assert_int_equal (read_as (w, &ann, &request), STATUS_OK);
+    assert_int_equal (reply.events_count, 8); /* and the three changes of her reservation */
+    request.has_limit = true;
+    request.limit = 7;
+    assert_int_equal (read_as (w, &ann, &request), STATUS_OK);
+    assert_true (reply.more);
+    world_close (w);
+    (void) state;
+}
+
+static void test_services_events__requests_of_earlier_releases_never_receive_the_kind_sold (void **state)
+{
+    struct world *w = new_world ();
+    struct principal admin = world_admin ();
+    struct id provider = world_provider (w), offer = world_offer (w, &provider, 1);
+    world_take (w, &admin, RESERVE_MODE_BOOK, &offer, 3, 1);
+    struct events_read_request request = {.about = provider, .has_oldest = true, .oldest = true};
+    assert_int_equal (read_as (w, &admin, &request), STATUS_OK);
+    assert_int_equal (reply.events_count, 3);
+    assert_int_equal (reply.events[2].kind, FEED_KIND_RESERVATION);
+    request.has_all = request.all = true;
+    assert_int_equal (read_as (w, &admin, &request), STATUS_OK);
+    assert_int_equal (reply.events_count, 4); /* the numbers have no gap */
+    assert_range (&reply.events[2], FEED_KIND_WORK, 3, 3);
+    assert_false (reply.has_more);
+    world_close (w);
+    (void) state;
+}
+
+static void test_services_events__sold_waits_for_cluster_version_3 (void **state)
+{
+    static struct world world;
+    struct world *w = &world;
+    struct principal admin = world_admin ();
+    uint64_t kind = FEED_KIND_SOLD;
+    world_init_under (w, RULES_2);
+    struct id provider = world_provider (w), offer = world_offer (w, &provider, 2);
+    struct put_hook_request hook = {.hook = id_make (w->now_ms, id_hash (&provider), 77),
+        .provider = provider,
+        .url = BYTES_LITERAL ("https://example.com/"),
+        .has_kinds = true,
+        .kinds = &kind,
+        .kinds_count = 1};
+    struct events_read_request request = {
+        .about = offer, .has_oldest = true, .oldest = true, .has_kinds = true, .kinds = &kind, .kinds_count = 1};
+    for (size_t upgraded = 0; upgraded < 2; upgraded++) {
+        if (upgraded)
+            world_raise (w, RULES_3);
+        world_take (w, &admin, RESERVE_MODE_BOOK, &offer, 3, 1);
+        assert_int_equal (read_as (w, &admin, &request), STATUS_OK);
+        assert_int_equal (reply.events_count, upgraded);
+        assert_int_equal (
+            world_call (w, METHOD_NUMBER_HOOK_PUT, &admin, &hook), upgraded ? STATUS_OK : STATUS_UNIMPLEMENTED);
+    }
+    world_close (w);
+    (void) state;
+}
+
 /* Couriers hear that there is something to bring, from when the kitchen has accepted it; not for whom. */
 static void test_services_events__couriers_hear_of_the_orders_of_their_provider (void **state)
 {
@@ -343,8 +427,8 @@ static void test_services_events__an_answer_names_its_place (void **state)
     assert_int_equal (reply.events_count, 0);
     struct id later = world_take (w, &ann, RESERVE_MODE_BOOK, &offer, 4, 1);
     assert_int_equal (read_as (w, &admin, &request), STATUS_OK);
-    assert_int_equal (reply.events_count, 1);
-    assert_true (id_equal (&reply.events[0].entity, &later));
+    assert_int_equal (reply.events_count, 2); /* what was sold comes first */
+    assert_true (id_equal (&reply.events[1].entity, &later));
     world_close (w);
     (void) state;
 }
@@ -401,15 +485,15 @@ static void test_services_events__leave_by_number_and_by_age (void **state)
     while (world_tick (w))
         continue;
     read_all (w);
-    assert_int_equal (reply.events_count, 10);
-    assert_int_equal (reply.events[0].seq, 5);
+    assert_int_equal (reply.events_count, 5); /* and five for what was sold */
+    assert_int_equal (reply.events[0].seq, 18);
     refuses (w, cursor, len, STATUS_OUT_OF_RANGE, "COMPACTED");
     assert_true (w->refusal.has_cursor);
     memcpy (cursor, w->refusal.cursor.data, w->refusal.cursor.len);
     struct events_read_request request = {
         .has_all = true, .all = true, .has_cursor = true, .cursor = bytes_of (cursor, w->refusal.cursor.len)};
     assert_int_equal (read_as (w, &admin, &request), STATUS_OK);
-    assert_int_equal (reply.events[0].seq, 5);
+    assert_int_equal (reply.events[0].seq, 17);
 
     w->config.event_ttl_ms = 3600000;
     w->now_ms += 3600000 - 1;
@@ -431,7 +515,7 @@ static void test_services_events__a_thousand_leave_together (void **state)
     struct principal ann = world_principal (7, ROLE_CUSTOMER);
     struct id provider = world_provider (w), offer = world_offer (w, &provider, 5000);
     w->unchecked = true;
-    for (int i = 0; i < 2500; i++)
+    for (int i = 0; i < 1250; i++)
         world_take (w, &ann, RESERVE_MODE_BOOK, &offer, 3, 1);
     w->unchecked = false;
     w->config.events_max = 5;
@@ -458,6 +542,9 @@ int main (void)
         cmocka_unit_test (test_services_events__filters_and_still_advances),
         cmocka_unit_test (test_services_events__a_reader_sees_what_is_his),
         cmocka_unit_test (test_services_events__strangers_hear_what_is_free_again_and_not_whose_it_was),
+        cmocka_unit_test (test_services_events__what_was_sold_is_public_and_who_bought_it_is_not),
+        cmocka_unit_test (test_services_events__requests_of_earlier_releases_never_receive_the_kind_sold),
+        cmocka_unit_test (test_services_events__sold_waits_for_cluster_version_3),
         cmocka_unit_test (test_services_events__couriers_hear_of_the_orders_of_their_provider),
         cmocka_unit_test (test_services_events__an_answer_names_its_place),
         cmocka_unit_test (test_services_events__bad_cursors),

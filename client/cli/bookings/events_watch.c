@@ -14,6 +14,8 @@
 #include "client/cli/requests/booking_find.h"
 
 #define ASKED_MAX 1000 /* when more than this waits to be printed, nothing is looked up */
+#define PAGE_WAIT_MS 30000
+#define DROPPED "some events had been dropped already; going on with the oldest that is left"
 #define CURSOR_TEXT_SIZE (4 + 2 * sizeof ((struct maitre_cursor *) 0)->data + 1)
 
 struct line {
@@ -42,16 +44,19 @@ struct source {
 static int help (bool asked)
 {
     fputs ("maitre events watch [--provider NAME | --reservation WORD | --order WORD |\n"
-           "    --offer NAME | --all] [options]\n\n"
+           "    --offer NAME | --everything | --all] [options]\n\n"
            "Prints one line for every change as it happens, until you stop it. No event\n"
            "is missed when nodes fail.\n\n"
            "  --provider     the events of this provider (default: $MAITRE_PROVIDER)\n"
            "  --reservation  one reservation, by guest name, last digits or id\n"
            "  --order        one order, named in the same way\n"
            "  --offer        one offer\n"
-           "  --all          all events in the cluster; for operators and API keys\n"
+           "  --everything   all events that you may see, under one cursor\n"
+           "  --all          all events, with a cursor for each shard; for operators\n"
+           "                 and API keys\n"
            "  --kinds        only these kinds: provider, offer, reservation, order,\n"
-           "                 stock (units became free), members, conversation\n"
+           "                 payment, stock (units became free), sold (units were\n"
+           "                 taken), members, conversation\n"
            "  --from         resume after a cursor from earlier --json output (separate\n"
            "                 several with commas), or start at the oldest event\n"
            "  --limit        exit after this many events\n\n"
@@ -113,7 +118,7 @@ static void on_event (
     (void) feed;
     if (event == NULL) {
         if (strcmp (error->reason, "COMPACTED") == 0) {
-            cli_complain (CLI_OK, "some events had been dropped already; going on with the oldest that is left");
+            cli_complain (CLI_OK, DROPPED);
             return;
         }
         if (!watch->over)
@@ -135,9 +140,13 @@ static void on_event (
     watch->lines[watch->count++] = (struct line){.shard = source->shard, .event = *event};
 }
 
-static void print_json (const struct line *line)
+static bool has_range (const struct maitre_event *event)
 {
-    const struct maitre_event *event = &line->event;
+    return event->kind == MAITRE_STOCK_FREED || event->kind == MAITRE_STOCK_SOLD;
+}
+
+static void print_json (const struct maitre_event *event, uint32_t shard, const char *cursor)
+{
     struct id providers[MAITRE_EVENT_PROVIDERS_MAX];
     struct feed_event out = {.seq = event->seq,
         .at_ms = event->at_ms,
@@ -148,9 +157,9 @@ static void print_json (const struct line *line)
         .offer_state = event->state,
         .has_reservation_state = event->kind == MAITRE_RESERVATION_CHANGED,
         .reservation_state = event->state,
-        .has_first = event->kind == MAITRE_STOCK_FREED,
+        .has_first = has_range (event),
         .first = event->first,
-        .has_last = event->kind == MAITRE_STOCK_FREED,
+        .has_last = has_range (event),
         .last = event->last,
         .has_order_state = event->kind == MAITRE_ORDER_CHANGED,
         .order_state = event->state,
@@ -165,10 +174,8 @@ static void print_json (const struct line *line)
     for (size_t i = 0; i < event->providers_count; i++)
         providers[i] = cli_id_in (&event->providers[i]);
     json_t *object = json_value_from (&feed_event_type, &out);
-    char cursor[CURSOR_TEXT_SIZE + 8];
-    write_cursor (line->shard, &event->cursor, cursor);
-    if (line->shard > 0)
-        json_object_set_new (object, "shard", json_integer (line->shard));
+    if (shard > 0)
+        json_object_set_new (object, "shard", json_integer (shard));
     json_object_set_new (object, "cursor", json_string (cursor));
     cli_print_json (object);
 }
@@ -191,6 +198,16 @@ static void describe (struct watch *watch, const struct maitre_event *event, FIL
     free (memory);
 }
 
+static void describe_range (struct watch *watch, const struct maitre_event *event, FILE *out)
+{
+    struct id id = cli_id_in (&event->entity);
+    const struct known *offer = directory_get (&watch->directory, &id);
+    if (offer == NULL || offer->bucket_kind == BUCKET_KIND_POOL)
+        return;
+    fputs (": ", out);
+    show_when (out, &watch->directory, offer, event->first, event->last - event->first + 1, ", ");
+}
+
 static void print_people (struct watch *watch, const struct maitre_event *event, bool ask)
 {
     static const struct codec_enum *const states[] = {[MAITRE_OFFER_CHANGED] = &offer_state_enum,
@@ -200,7 +217,7 @@ static void print_people (struct watch *watch, const struct maitre_event *event,
     FILE *out = text_begin (&pieces);
     char time[DATE_TEXT_SIZE], digits[ID_TEXT_LEN + 1];
     struct id entity = cli_id_in (&event->entity);
-    const char *kind = codec_enum_name (&feed_kind_enum, event->kind);
+    const char *kind = has_range (event) ? "stock" : codec_enum_name (&feed_kind_enum, event->kind);
     const char *state = event->kind >= MAITRE_OFFER_CHANGED && event->kind <= MAITRE_ORDER_CHANGED
                             ? codec_enum_name (states[event->kind], event->state)
                             : NULL;
@@ -210,7 +227,11 @@ static void print_people (struct watch *watch, const struct maitre_event *event,
         fputs (ask ? directory_name (&watch->directory, &entity, digits) : digits, out);
     else
         fputs (booking_reference (&entity, digits), out);
-    fprintf (out, " %s", state != NULL ? state : event->kind == MAITRE_STOCK_FREED ? "is free again" : "changed");
+    if (has_range (event))
+        state = event->kind == MAITRE_STOCK_FREED ? "is free again" : "was sold";
+    fprintf (out, " %s", state != NULL ? state : "changed");
+    if (ask && has_range (event))
+        describe_range (watch, event, out);
     if (ask)
         describe (watch, event, out);
     char *text = text_end (&pieces);
@@ -223,8 +244,10 @@ static void print (struct watch *watch)
 {
     for (size_t i = 0; i < watch->count && watch->left > 0 && !ferror (stdout); i++, watch->left--) {
         struct line line = watch->lines[i];
+        char cursor[CURSOR_TEXT_SIZE + 8];
+        write_cursor (line.shard, &line.event.cursor, cursor);
         if (watch->cli->json)
-            print_json (&line);
+            print_json (&line.event, line.shard, cursor);
         else
             print_people (watch, &line.event, watch->count - i < ASKED_MAX);
     }
@@ -237,7 +260,7 @@ static void print (struct watch *watch)
 
 struct words {
     const char *reservation, *order, *offer, *kinds, *from;
-    bool all;
+    bool all, everything;
 };
 
 static int read_kinds (const char *text, uint32_t *kinds)
@@ -247,7 +270,8 @@ static int read_kinds (const char *text, uint32_t *kinds)
         uint64_t kind;
         if (codec_enum_value (&feed_kind_enum, bytes_of (text, len), &kind) != STATUS_OK)
             return cli_complain (CLI_USAGE,
-                "--kinds takes provider, offer, reservation, order, stock, members and conversation, not %.*s",
+                "--kinds takes provider, offer, reservation, order, payment, stock, sold, members and conversation, "
+                "not %.*s",
                 (int) len, text);
         *kinds |= 1u << kind;
         text += len + (text[len] == ',');
@@ -261,7 +285,7 @@ static int choose (struct watch *watch, const struct words *words, struct maitre
     const struct known *known;
     struct id id;
     int code = read_kinds (words->kinds, &options->kinds);
-    if (code != CLI_OK || words->all)
+    if (code != CLI_OK || words->all || words->everything)
         return code;
     if (words->reservation != NULL || words->order != NULL) {
         const char *word = words->order != NULL ? words->order : words->reservation;
@@ -293,6 +317,46 @@ static int start (struct source *source, const struct words *words, struct maitr
     return CLI_OK;
 }
 
+static void print_page (struct watch *watch, const struct maitre_page *page)
+{
+    for (size_t i = 0; i < page->events_count && watch->left > 0; i++, watch->left--) {
+        const struct maitre_page_event *one = &page->events[i];
+        if (watch->cli->json)
+            print_json (&one->event, one->shard, one->cursor);
+        else
+            print_people (watch, &one->event, true);
+    }
+    fflush (stdout);
+}
+
+static int run_cluster_feed (struct watch *watch, const char *from, uint32_t kinds)
+{
+    struct maitre_cluster_feed_options options;
+    struct maitre_cluster_feed *feed;
+    const struct maitre_page *page;
+    int code = CLI_OK;
+    maitre_cluster_feed_options_init (&options);
+    options.kinds = kinds;
+    options.oldest = from != NULL && strcmp (from, "oldest") == 0;
+    options.cursor = options.oldest ? NULL : from;
+    if (maitre_cluster_feed_open (watch->client, &options, &feed) != MAITRE_OK)
+        return cli_failed (watch->cli, maitre_error (watch->client));
+    while (code == CLI_OK && watch->left > 0 && !ferror (stdout)) {
+        enum maitre_status status = maitre_cluster_feed_read (feed, PAGE_WAIT_MS, &page);
+        if (status == MAITRE_OK)
+            print_page (watch, page);
+        else if (status == MAITRE_OUT_OF_RANGE)
+            cli_complain (CLI_OK, DROPPED);
+        else if (status == MAITRE_UNAVAILABLE || status == MAITRE_DEADLINE_EXCEEDED ||
+                 status == MAITRE_RESOURCE_EXHAUSTED)
+            cli_complain (CLI_OK, "still waiting: %s", maitre_error (watch->client)->message);
+        else
+            code = cli_failed (watch->cli, maitre_error (watch->client));
+    }
+    maitre_cluster_feed_close (&feed);
+    return code;
+}
+
 /* Each shard has a feed: one source for each, or one for the thing that is watched. */
 static int run (struct watch *watch, const struct words *words)
 {
@@ -302,6 +366,8 @@ static int run (struct watch *watch, const struct words *words)
     int code = choose (watch, words, &options);
     if (code != CLI_OK)
         return code;
+    if (words->everything)
+        return run_cluster_feed (watch, words->from, options.kinds);
     if (words->all && maitre_cluster_status (watch->client, 0, &cluster) != MAITRE_OK)
         return cli_failed (watch->cli, maitre_error (watch->client));
     struct source *sources = calloc (cluster.shard_count, sizeof *sources);
@@ -322,7 +388,7 @@ static int run (struct watch *watch, const struct words *words)
 int cli_events_watch (struct cli *cli)
 {
     bool bad = false;
-    struct words words = {.all = cli_take_flag (cli, "--all")};
+    struct words words = {.all = cli_take_flag (cli, "--all"), .everything = cli_take_flag (cli, "--everything")};
     if (cli->help)
         return help (true);
     cli->provider = cli_take (cli, "--provider", &bad);
@@ -333,7 +399,7 @@ int cli_events_watch (struct cli *cli)
     words.from = cli_take (cli, "--from", &bad);
     struct watch watch = {.cli = cli, .left = cli_take_number (cli, "--limit", UINT64_MAX, 1, UINT64_MAX, &bad)};
     if (bad || cli->argc != 0 ||
-        words.all + (words.reservation != NULL) + (words.order != NULL) + (words.offer != NULL) > 1)
+        words.all + words.everything + (words.reservation != NULL) + (words.order != NULL) + (words.offer != NULL) > 1)
         return help (false);
     if (cli->provider == NULL)
         cli->provider = getenv ("MAITRE_PROVIDER");

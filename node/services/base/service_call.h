@@ -49,8 +49,10 @@ struct service_call {
     const struct services_votes *votes; /* of a quote for which other shards have been asked; otherwise NULL */
     struct service_meta *meta;          /* the frame's; NULL in a read */
     const struct id *order;             /* of a transaction over several shards: the lower one goes first; NULL: none */
-    /* Some of an offer is free again, in buckets from first to last; NULL in a read. events_freed, which is of a folder above. */
-    void (*freed) (struct service_call *call, const struct offer_head *head, uint32_t first, uint32_t last);
+    /* Some of an offer was taken (`sold`) or is free again, in buckets from first to last; NULL in a read. It is
+     * events_stock, which is in a folder above. */
+    void (*stock_changed) (
+        struct service_call *call, const struct offer_head *head, bool sold, uint32_t first, uint32_t last);
     bool has_room; /* something that people wait for: counter_freed */
     bool damaged;  /* see service_damage */
     bool answered;

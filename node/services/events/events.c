@@ -41,15 +41,15 @@ void events_note (struct service_call *call, struct feed_event *event, const str
     events_add (call, event);
 }
 
-void events_freed (struct service_call *call, const struct offer_head *head, uint32_t first, uint32_t last)
+void events_stock (struct service_call *call, const struct offer_head *head, bool sold, uint32_t first, uint32_t last)
 {
-    struct feed_event event = {.kind = FEED_KIND_STOCK,
+    struct feed_event event = {.kind = sold ? FEED_KIND_SOLD : FEED_KIND_STOCK,
         .entity = head->offer,
         .has_first = true,
         .first = first,
         .has_last = true,
         .last = last};
-    if (call->rules >= RULES_2 && !PLANTED (FEED_FREED_UNHEARD))
+    if (sold ? call->rules >= RULES_3 : call->rules >= RULES_2 && !PLANTED (FEED_FREED_UNHEARD))
         events_note (call, &event, &head->provider);
 }
 

@@ -8,7 +8,7 @@
  * Invariants
  *   1. TABLE_EVENT holds exactly the events meta.events_first .. meta.events_last, with log times that never go back.
  *   2. Versions of one entity follow each other without a gap. Its last event has its present version and state. A note (stock,
- *      members, work) has the number of its event instead.
+ *      sold, members, work) has the number of its event instead.
  *   3. Events leave by a drop_events entry alone, oldest first. A cursor behind what has left is refused, never moved.
  */
 #ifndef MAITRED_NODE_SERVICES_EVENTS_EVENTS_H
@@ -30,8 +30,8 @@ void events_add (struct service_call *call, struct feed_event *event);
 /* The same for what has no version of its own: a word about a provider. */
 void events_note (struct service_call *call, struct feed_event *event, const struct id *provider);
 
-/* The frame's service_call.freed: tells everybody that some of an offer is free again, and nobody whose it was. */
-void events_freed (struct service_call *call, const struct offer_head *head, uint32_t first, uint32_t last);
+/* The frame's service_call.stock_changed: publishes that some of an offer was taken or is free again, but not by whom. */
+void events_stock (struct service_call *call, const struct offer_head *head, bool sold, uint32_t first, uint32_t last);
 
 /* Loads one; false when it is not there. */
 bool events_load (struct service_call *call, uint64_t seq, struct feed_event *event);
@@ -48,7 +48,7 @@ uint64_t events_deadline (const struct services_config *config, struct state *st
 uint64_t events_cut (
     const struct services_config *config, struct state *state, const struct service_meta *meta, uint64_t time_ms);
 
-/* ---- events_cursor.c: version u8, shard u16, cluster u64, the next event u64, checksum u32 */
+/* ---- events_cursor.c; schemas/runtime/feed_cursor.h has the layout */
 
 struct bytes events_cursor (struct service_call *call, uint64_t next);
 

@@ -2,46 +2,18 @@
 
 #include "node/services/outcomes/outcomes.h"
 #include "schemas/runtime/assert.h"
-#include "schemas/runtime/checksum.h"
-
-#define CURSOR_VERSION 1
-#define CURSOR_BYTES 23
-#define CURSOR_SUMMED 19
-
-_Static_assert(CURSOR_SUMMED == 1 + sizeof (uint16_t) + 2 * sizeof (uint64_t), "version, shard, cluster, event");
-_Static_assert(CURSOR_BYTES == CURSOR_SUMMED + sizeof (uint32_t), "and the checksum");
-
-static uint32_t sum_of (const uint8_t *cursor)
-{
-    return (uint32_t) checksum64 (CURSOR_VERSION, bytes_of (cursor, CURSOR_SUMMED));
-}
-
-static bool is_cursor (struct bytes cursor)
-{
-    return cursor.len == CURSOR_BYTES && cursor.data[0] == CURSOR_VERSION &&
-           bytes_get_u32 (cursor.data + CURSOR_SUMMED) == sum_of (cursor.data);
-}
-
-static void write (uint8_t out[CURSOR_BYTES], uint32_t shard, uint64_t cluster, uint64_t next)
-{
-    out[0] = CURSOR_VERSION;
-    bytes_put_u16 (out + 1, (uint16_t) shard);
-    bytes_put_u64 (out + 3, cluster);
-    bytes_put_u64 (out + 11, next);
-    bytes_put_u32 (out + CURSOR_SUMMED, sum_of (out));
-}
+#include "schemas/runtime/feed_cursor.h"
 
 struct bytes events_cursor (struct service_call *call, uint64_t next)
 {
-    uint8_t *out = service_alloc (call, CURSOR_BYTES);
-    write (out, call->config->shard, call->config->cluster, next);
-    return bytes_of (out, CURSOR_BYTES);
+    return feed_cursor_write (
+        (struct feed_cursor){.shard = call->config->shard, .cluster = call->config->cluster, .next = next},
+        service_alloc (call, FEED_CURSOR_BYTES));
 }
 
 size_t services_cursor (uint32_t shard, uint64_t cluster, uint8_t out[SERVICES_CURSOR_BYTES_MAX])
 {
-    write (out, shard, cluster, 1);
-    return CURSOR_BYTES;
+    return feed_cursor_write ((struct feed_cursor){.shard = shard, .cluster = cluster, .next = 1}, out).len;
 }
 
 bool events_behind (struct service_call *call, struct bytes *cursor)
@@ -77,22 +49,23 @@ bool events_cursor_open (
     struct service_call *call, const struct service_meta *meta, struct bytes cursor, uint64_t *next)
 {
     maitre_assert (meta->events_first >= 1);
-    if (!is_cursor (cursor)) {
+    struct feed_cursor position;
+    if (!feed_cursor_read (cursor, &position)) {
         refuse (call, STATUS_INVALID_ARGUMENT, "BAD_CURSOR",
             "this is no cursor, or a part of one; use one as a reply gave it, or none");
         return false;
     }
-    if (bytes_get_u64 (cursor.data + 3) != call->config->cluster) {
+    if (position.cluster != call->config->cluster) {
         refuse (call, STATUS_INVALID_ARGUMENT, "OTHER_CLUSTER",
             "this cursor is of another cluster, or of this one before it was restored; begin without one");
         return false;
     }
-    if (bytes_get_u16 (cursor.data + 1) != call->config->shard) {
+    if (position.shard != call->config->shard) {
         refuse (call, STATUS_INVALID_ARGUMENT, "OTHER_SHARD",
             "this cursor is of another shard's feed; ask about the same thing as when you got it");
         return false;
     }
-    *next = bytes_get_u64 (cursor.data + 11);
+    *next = position.next;
     if (*next > meta->events_last + 1) {
         refuse (call, STATUS_INVALID_ARGUMENT, "CURSOR_AHEAD",
             "this cursor is ahead of all that has happened: no reply gave it; begin without one");
@@ -105,10 +78,11 @@ bool events_cursor_open (
 
 enum status services_cursor_shard (struct bytes cursor, uint64_t cluster, uint32_t *shard)
 {
-    if (!is_cursor (cursor))
+    struct feed_cursor position;
+    if (!feed_cursor_read (cursor, &position))
         return STATUS_INVALID_ARGUMENT;
-    if (bytes_get_u64 (cursor.data + 3) != cluster)
+    if (position.cluster != cluster)
         return STATUS_NOT_FOUND;
-    *shard = bytes_get_u16 (cursor.data + 1);
+    *shard = position.shard;
     return STATUS_OK;
 }

@@ -14,6 +14,7 @@ struct reading {
     const struct events_read_request *request;
     const struct id *id; /* that an event must concern; NULL: any */
     bool everything;     /* the caller may see it all */
+    uint64_t kinds;      /* bits of the kinds that are asked for */
     struct id asked;     /* the provider that may_see was asked about last, */
     unsigned rights;     /* and what the caller may do for it */
     struct service_page page;
@@ -43,13 +44,30 @@ static bool may_deliver (struct service_call *call, struct reading *reading, con
            (rights_for (call, reading, &event->providers[0]) & RIGHT_DELIVER) != 0;
 }
 
+static bool wants_visible (const struct events_read_request *request)
+{
+    return request->has_visible && request->visible;
+}
+
+/* Programs of earlier releases cannot decode the kind `sold`, so no request of theirs may receive it. */
+static uint64_t kinds_of (const struct events_read_request *request)
+{
+    bool whole_shard = request->has_all && request->all;
+    uint64_t kinds = 0;
+    if (!request->has_kinds)
+        return wants_visible (request) || whole_shard ? UINT64_MAX : ~(UINT64_C (1) << FEED_KIND_SOLD);
+    for (size_t i = 0; i < request->kinds_count; i++)
+        kinds |= UINT64_C (1) << request->kinds[i];
+    return kinds;
+}
+
 /* Whose events are asked for; false after refusing. Of what concerns one thing everybody is shown his part. */
 static bool choose (struct service_call *call, struct reading *reading)
 {
     const struct events_read_request *request = reading->request;
     bool all = request->has_all && request->all;
     reading->everything = service_is_operator (call) || call->principal.kind == PRINCIPAL_KIND_API_KEY;
-    reading->id = request->has_customer ? &request->customer : all ? NULL : &request->about;
+    reading->id = request->has_customer ? &request->customer : all || wants_visible (request) ? NULL : &request->about;
     if (reading->everything || (!all && !request->has_customer) ||
         (request->has_customer && id_equal (&request->customer, &call->principal.id)))
         return true;
@@ -61,10 +79,7 @@ static bool choose (struct service_call *call, struct reading *reading)
 
 static bool is_asked_for (const struct reading *reading, const struct feed_event *event)
 {
-    const struct events_read_request *request = reading->request;
-    bool kind = !request->has_kinds;
-    for (size_t i = 0; i < request->kinds_count && !kind; i++)
-        kind = request->kinds[i] == event->kind;
+    bool kind = (reading->kinds >> event->kind & 1) != 0;
     if (!kind || reading->id == NULL || id_equal (reading->id, &event->entity) ||
         (event->has_customer && id_equal (reading->id, &event->customer)))
         return kind;
@@ -101,7 +116,7 @@ static bool show (struct service_call *call, struct reading *reading, struct fee
     /* What is for sale is public, who changed it is not. */
     event->has_actor = event->has_request = event->has_customer = false;
     return event->kind == FEED_KIND_PROVIDER || event->kind == FEED_KIND_OFFER || event->kind == FEED_KIND_STOCK ||
-           may_deliver (call, reading, event);
+           event->kind == FEED_KIND_SOLD || may_deliver (call, reading, event);
 }
 
 /* Reads from `next` on; returns where the next page begins. */
@@ -121,6 +136,9 @@ static uint64_t collect (struct service_call *call, struct reading *reading, uin
             call->arena->used = before;
             continue;
         }
+        /* A reader of the whole shard relies on numbers without gaps, and ignores `work` unless it is the worker. */
+        if (event->kind == FEED_KIND_SOLD && !reading->request->has_kinds && !wants_visible (reading->request))
+            event->kind = FEED_KIND_WORK;
         event->has_cursor = true;
         event->cursor = events_cursor (call, next + 1);
         if (!service_page_room (&reading->page, reply->events_count, call->arena->used - before))
@@ -133,10 +151,7 @@ static uint64_t collect (struct service_call *call, struct reading *reading, uin
 /* What has to happen before there is anything to read. */
 static struct services_watch watch_for (const struct reading *reading, uint64_t next, uint64_t wait_ms)
 {
-    const struct events_read_request *request = reading->request;
-    struct services_watch watch = {.kinds = request->has_kinds ? 0 : UINT64_MAX, .next = next, .wait_ms = wait_ms};
-    for (size_t i = 0; i < request->kinds_count; i++)
-        watch.kinds |= UINT64_C (1) << request->kinds[i];
+    struct services_watch watch = {.kinds = reading->kinds, .next = next, .wait_ms = wait_ms};
     if (reading->id != NULL)
         watch.id = *reading->id;
     return watch;
@@ -157,6 +172,7 @@ void events_read_read (struct service_call *call)
 {
     const struct events_read_request *request = call->request;
     struct reading reading = {.request = request,
+        .kinds = kinds_of (request),
         .page = {.limit = request->has_limit ? request->limit : LIMIT_DEFAULT, .bytes_left = SERVICE_PAGE_BYTES_MAX}};
     struct service_meta meta;
     uint64_t next, wait_ms = call->watch != NULL ? call->watch->wait_ms : request->has_wait_ms ? request->wait_ms : 0;
@@ -169,6 +185,8 @@ void events_read_read (struct service_call *call)
     reading.reply.events = service_alloc (call, reading.page.limit * sizeof *reading.reply.events);
     next = collect (call, &reading, next, meta.events_last);
     reading.reply.cursor = events_cursor (call, next);
+    reading.reply.has_more = wants_visible (request);
+    reading.reply.more = next <= meta.events_last;
     if (call->damaged)
         return;
     service_reply_ok (call, &events_read_reply_type, &reading.reply);

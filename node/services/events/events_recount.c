@@ -83,7 +83,8 @@ static bool gather (struct service_call *call, struct recount *recount, struct f
         if (seq == meta->events_first)
             feed->since_ms = event.at_ms;
         last_ms = event.at_ms;
-        if (event.kind != FEED_KIND_STOCK && event.kind != FEED_KIND_MEMBERS && event.kind != FEED_KIND_WORK)
+        if (event.kind != FEED_KIND_STOCK && event.kind != FEED_KIND_SOLD && event.kind != FEED_KIND_MEMBERS &&
+            event.kind != FEED_KIND_WORK)
             feed->changes[feed->count++] = (struct change){event.entity, event.kind, event.version, state_of (&event)};
         call->arena->used = mark;
     }

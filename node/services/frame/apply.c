@@ -131,7 +131,7 @@ enum status services_apply (const struct services_config *config, struct state *
         .index = index,
         .meta = &meta,
         .rules = meta.rules,
-        .freed = events_freed,
+        .stock_changed = events_stock,
         .screening = config->screening,
     };
     enum status status = entry.kind == LOG_KIND_COMMAND ? apply_command (&call, &entry)

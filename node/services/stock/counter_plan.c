@@ -266,25 +266,29 @@ static bool move_units (uint32_t *units, int32_t delta)
     return true;
 }
 
-/* Where a counter has more to give than before. */
-struct freed {
+/* The buckets in which a counter has more to give than before, or less. */
+struct span {
     uint32_t first, last;
     bool some;
 };
 
-static void commit_page (struct counter_plan *plan, const struct id *offer, struct plan_page *page, struct freed *freed)
+static void span_add (struct span *span, uint32_t bucket)
+{
+    span->first = span->some && span->first < bucket ? span->first : bucket;
+    span->last = span->last > bucket ? span->last : bucket;
+    span->some = true;
+}
+
+static void commit_page (
+    struct counter_plan *plan, const struct id *offer, struct plan_page *page, struct span *freed, struct span *sold)
 {
     bool changed = false;
     for (unsigned i = 0; i < COUNTER_PAGE_BUCKETS; i++) {
         if (page->held[i] == 0 && page->confirmed[i] == 0)
             continue;
         changed = true;
-        if (page->held[i] + page->confirmed[i] < 0) {
-            uint32_t bucket = page->number * COUNTER_PAGE_BUCKETS + i;
-            freed->first = freed->some && freed->first < bucket ? freed->first : bucket;
-            freed->last = freed->last > bucket ? freed->last : bucket;
-            freed->some = true;
-        }
+        if (page->held[i] + page->confirmed[i] != 0)
+            span_add (page->held[i] + page->confirmed[i] < 0 ? freed : sold, page->number * COUNTER_PAGE_BUCKETS + i);
         if (!move_units (&page->stored.held[i], page->held[i]) ||
             !move_units (&page->stored.confirmed[i], page->confirmed[i])) {
             service_damage (plan->call);
@@ -318,14 +322,16 @@ void counter_plan_commit (struct counter_plan *plan)
     /* What takes has been asked about, all of it; giving back alone need not be. */
     maitre_assert (!plan->takes || plan->asked == plan->additions);
     for (struct plan_counter *counter = plan->counters; counter != NULL; counter = counter->next) {
-        struct freed freed = {0};
+        struct span freed = {0}, sold = {0};
         for (struct plan_page *page = counter->pages; page != NULL; page = page->next)
-            commit_page (plan, &counter->head.offer, page, &freed);
+            commit_page (plan, &counter->head.offer, page, &freed, &sold);
         commit_usage (plan, counter);
         if (freed.some)
             counter_freed (plan->call, &counter->head.offer);
-        if (freed.some && plan->call->freed != NULL)
-            plan->call->freed (plan->call, &counter->head, freed.first, freed.last);
+        if (freed.some && plan->call->stock_changed != NULL)
+            plan->call->stock_changed (plan->call, &counter->head, false, freed.first, freed.last);
+        if (sold.some && plan->call->stock_changed != NULL)
+            plan->call->stock_changed (plan->call, &counter->head, true, sold.first, sold.last);
     }
 }
 

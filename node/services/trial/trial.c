@@ -21,7 +21,7 @@ struct service_call *trial_begin (struct service_call *read, uint32_t method, co
     trial->reply = service_zero (read, sizeof *trial->reply);
     trial->meta = service_zero (read, sizeof *trial->meta);
     trial->index = 1; /* any index but 0 allows writes */
-    trial->freed = events_freed;
+    trial->stock_changed = events_stock;
     trial->screening = read->rules < RULES_3; /* as the leader does before it logs the write */
     if (!outcomes_meta_load (read->state, trial->meta))
         service_damage (trial);

@@ -120,7 +120,9 @@ static void looked_up (struct maitre *client, uint64_t call, const struct maitre
         struct kind none = {.offer = exchange->context.wanted[i]};
         remember (exchange, &none);
     }
-    if (exchange->response == NULL && exchange->kept != NULL)
+    if (exchange->stream != NULL)
+        events_continue (exchange);
+    else if (exchange->response == NULL && exchange->kept != NULL)
         show_reply (exchange, &exchange->kept->reply);
     else if (exchange->response == NULL)
         step (exchange);
@@ -159,6 +161,8 @@ static void answered (struct maitre *client, uint64_t call, const struct maitre_
     struct exchange *exchange = user;
     (void) client;
     (void) call;
+    if (events_show (exchange, reply))
+        return;
     watch_hears (exchange, reply);
     forget_changed (exchange);
     show_reply (exchange, reply);
@@ -255,7 +259,8 @@ void api_go_on (struct exchange *exchange)
         !paging_input (exchange))
         return;
     update_input (exchange);
-    events_input (exchange);
+    if (events_input (exchange))
+        return;
     if (key != NULL && strcmp (exchange->route->verb, "GET") != 0 && !once_open (&exchange->once, key)) {
         problem_answer (exchange, MHD_HTTP_BAD_REQUEST, "BAD_IDEMPOTENCY_KEY", NULL,
             "an Idempotency-Key has 1 to %d characters, for example a UUID", ONCE_KEY_MAX);

@@ -88,10 +88,12 @@ uint64_t watch_tick (struct gateway *gateway, uint64_t now_us);
 
 /* ---- events.c */
 
-/* Where a browser that comes back goes on. */
-void events_input (struct exchange *exchange);
-/* True: the feed's first page (events_read_reply) is answered as a stream, or was refused. */
-bool events_show (struct exchange *exchange, const void *reply);
+/* Prepares a request for events. True: it is for the cluster feed, and is answered or under way. */
+bool events_input (struct exchange *exchange);
+/* True: the reply is the first page of a stream, or the call is being repeated. */
+bool events_show (struct exchange *exchange, const struct maitre_reply *reply);
+/* Goes on with the page of exchange->stream, after its offers were looked up. */
+void events_continue (struct exchange *exchange);
 /* Ends all streams: their browsers go elsewhere. */
 void events_drain (struct gateway *gateway);
 

@@ -145,8 +145,6 @@ static void show_ok (struct exchange *exchange, const struct maitre_reply *reply
             "a node's answer is not understood; is the node newer than this gateway?");
         return;
     }
-    if (events_show (exchange, value))
-        return;
     json_t *body = fields_write (&exchange->context, exchange->route->reply, value);
     if (exchange->context.wanted_count > 0) {
         json_decref (body);

@@ -147,6 +147,7 @@ struct exchange {
     } watch;
 
     struct stream *stream; /* of events; NULL: none */
+    bool added_kinds;      /* the gateway, not the caller, has named the kinds of events */
     struct MHD_Response *response;
     unsigned code;                    /* 0: not answered yet */
     int64_t address_left, token_left; /* requests that are still admitted; NOT_COUNTED */
@@ -186,6 +187,8 @@ void answer_resume (struct exchange *exchange);
 
 /* ---- problem.c */
 
+/* The body of an error response, for a caller that adds fields to it. */
+json_t *problem_new (struct exchange *exchange, unsigned code, const char *reason, const char *detail);
 /* What went wrong, in the gateway's own words. field may be NULL. */
 void problem_answer (struct exchange *exchange, unsigned code, const char *reason, const char *field,
     const char *format, ...) __attribute__ ((format (printf, 5, 6)));

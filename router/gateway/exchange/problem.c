@@ -55,7 +55,7 @@ static json_t *title_of (const char *reason)
     return json_string (title);
 }
 
-static json_t *problem_new (struct exchange *exchange, unsigned code, const char *reason, const char *detail)
+json_t *problem_new (struct exchange *exchange, unsigned code, const char *reason, const char *detail)
 {
     char type[80], id[ID_TEXT_LEN + 1];
     snprintf (type, sizeof type, "/docs#%s", reason);

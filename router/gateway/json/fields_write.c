@@ -37,7 +37,7 @@ static struct kind kind_here (struct fields_context *context, const struct codec
         bool timed = minutes != NULL && fields_has (minutes, value);
         kind.bucket_s = zone_bucket_s (number_at (value, own), timed ? number_at (value, minutes) : 0);
         (void) take_id (type, value, "provider", &kind.provider);
-    } else if (take_id (type, value, "offer", &offer)) {
+    } else if (take_id (type, value, "offer", &offer) || take_id (type, value, "entity", &offer)) {
         found = fields_kind (context, &offer);
     } else if (context->around != NULL) {
         return *context->around;

@@ -198,6 +198,7 @@ const walk = [
   ["order.List", "coa", () => ({ customer: ids.c }), { sees: rows ("orders") }],
 
   ["events.Read", users, () => ({ about: room })],
+  ["events.Read", users, () => ({ about: room, visible: true })],
   ["events.Read", "oa", () => ({ about: room, all: true })],
   ["events.Read", "coa", () => ({ about: room, customer: ids.c })],
   ["events.Tell", "a", () => ({ to: room, shard: 1, principals: [room] })],

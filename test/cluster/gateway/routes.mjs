@@ -308,7 +308,7 @@ const routes = {
     wrong: { body: { amount_minor: 0, currency: "GBP" }, field: "amount_minor" }, check: (json) => assert.ok (json.balance_minor >= 5000) }),
 
   read_events: async () => ({ path: `/v1/events?about=${at.provider}&oldest=true&limit=1`, token: admin,
-    wrong: { path: "/v1/events?oldest=true", field: "about" }, check: (json) => assert.equal (json.events[0].kind, "provider") }),
+    wrong: { path: "/v1/events?about=here", field: "about" }, check: (json) => assert.equal (json.events[0].kind, "provider") }),
   ask_outcome: async () => {
     const { headers } = await good ("POST", "/v1/orders", { token: ann.token, body: order () });
     return { path: `/v1/requests/${headers.get ("request-id")}/outcome`, token: ann.token, nobody: 200, // one's own outcomes

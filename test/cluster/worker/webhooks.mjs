@@ -9,8 +9,10 @@ import { ask, beside, provider, random, service, until, worker } from "./rig.mjs
 /** @type {{headers: any, body: any}[]} */
 const told = [];
 let failures = 0, secret = "";
+/** Of the webhooks of further providers. @type {Map<string, string>} */
+const secrets = new Map ();
 const receiver = await service (({ headers, body }, response) => {
-  const key = Buffer.from (secret.replace ("whsec_", ""), "base64");
+  const key = Buffer.from ((secrets.get (JSON.parse (body).data.provider) ?? secret).replace ("whsec_", ""), "base64");
   const mac = createHmac ("sha256", key).update (`${headers["webhook-id"]}.${headers["webhook-timestamp"]}.${body}`).digest ("base64");
   assert.equal (headers["webhook-signature"], `v1,${mac}`);
   assert.ok (Math.abs (Date.now () / 1000 - Number (headers["webhook-timestamp"])) < 300);
@@ -82,4 +84,24 @@ test ("of two workers one works, and when it is killed the other goes on: nothin
     bookings.push (await book ());
   }
   await until (() => bookings.every (booking => types (booking).length === 1), "every booking's event");
+});
+
+test ("stock events say what was sold and freed, with dates and local times, and not to whom", async () => {
+  const zone = { name: "Europe/London", offset_s: 0, changes: [{ at_s: Date.UTC (2035, 2, 25, 1) / 1000, offset_s: 3600 }] };
+  const other = await provider ({ zone }), nights = beside (other), hours = beside (other);
+  const offer = { provider: other, price_minor: 1, currency: "GBP", first_bucket: 0, last_bucket: 999999, capacity: 1 };
+  await ask ("catalog.PutOffer", { ...offer, offer: nights, kind: "room", name: "Loft", bucket_kind: "night" });
+  await ask ("catalog.PutOffer", { ...offer, offer: hours, kind: "hall", name: "Barn", bucket_kind: "hour" });
+  const { hook } = await ask ("hook.Put", { hook: beside (other), provider: other, url: `${receiver}/stock`, kinds: ["stock", "sold"] });
+  secrets.set (other, hook.secret);
+  const reservation = beside (other), july = Date.UTC (2035, 6, 1);
+  await ask ("reserve.Create", { reservation, mode: "book", customer: random (16),
+    items: [{ offer: nights, first: july / 86400000, count: 2 }, { offer: hours, first: july / 3600000 + 17 }] });
+  await ask ("reserve.Cancel", { reservation });
+  await until (() => types (nights).length === 2 && types (hours).length === 2, "four events");
+  for (const [entity, from, to] of [[nights, "2035-07-01", "2035-07-03"], [hours, "2035-07-01T18:00:00+01:00", "2035-07-01T19:00:00+01:00"]]) {
+    assert.deepEqual (types (entity), ["stock.sold", "stock.freed"]);
+    for (const { body: { data } } of told.filter (one => one.body.data.id === entity))
+      assert.deepEqual (data, { id: entity, version: data.version, provider: other, from, to });
+  }
 });

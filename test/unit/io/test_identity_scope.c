@@ -97,6 +97,9 @@ static void test_identity_scope__a_link_opens_one_booking (void **state)
     assert_false (allows (&claims, METHOD_NUMBER_PAY_BILL, &foreign));
     assert_false (allows (&claims, METHOD_NUMBER_RESERVE_LIST, &list));
     assert_true (allows (&claims, METHOD_NUMBER_EVENTS_READ, &events));
+    events.has_visible = events.visible = true;
+    assert_false (allows (&claims, METHOD_NUMBER_EVENTS_READ, &events));
+    events.has_visible = false;
     events.has_customer = true;
     assert_false (allows (&claims, METHOD_NUMBER_EVENTS_READ, &events));
     claims.session = (struct id){{0}}; /* a link of the second release */
