@@ -1,8 +1,9 @@
 // GET /v1/search and a restaurant's tables, with providers on several shards.
 // @ts-check
 import assert from "node:assert/strict";
-import { execFileSync, spawnSync } from "node:child_process";
+import { execFile, execFileSync, spawnSync } from "node:child_process";
 import { test } from "node:test";
+import { promisify } from "node:util";
 import { admin, call, good, person } from "./door.mjs";
 
 const town = `Searchton${process.pid}`, stay = `from=2035-02-01&to=2035-02-04&text=${town}`;
@@ -69,6 +70,22 @@ test ("the command line searches, and says when two providers have one name", as
   assert.equal (status, 2);
   for (const text of ["may mean several providers", ...twins]) assert.ok (stderr.includes (text), stderr);
   assert.match (run ("avail", "check", `${twins[0]}/Double:2035-02-01`), /2 of 2/);
+});
+
+test ("parties that ask at once fill every table, and the last one is given other times", async () => {
+  const provider = await make ("/v1/providers", { kind: "restaurant", name: "Busy", zone: "Europe/Berlin" });
+  for (const people of [6, 2, 4, 8])
+    await make ("/v1/offers", { provider, kind: "table", name: `For ${people}`, people, capacity: 1, price_minor: 0, currency: "EUR",
+      bucket_kind: "slot", slot_minutes: 30, from: "2035-01-01T00:00Z", to: "2035-02-01T00:00Z" });
+  const times = (/** @type {string[]} */ ...more) =>
+    execFileSync (maitre, ["avail", "tables", provider, "2035-01-15", "--people", "3", ...more], { encoding: "utf8" });
+  assert.match (times (), /15 Jan 2035 19:30 +For 4 /);
+  assert.match (times ("--csv"), /Busy,For 4,2035-01-15 19:30,3,1,1,0\.00,EUR,book,/);
+  const parties = await Promise.all ([1, 2, 3, 4].map (() =>
+    promisify (execFile) (maitre, ["reserve", "table", provider, "--people", "3", "--at", "2035-01-15T19:30"]).catch (error => error)));
+  assert.deepEqual (parties.map (party => party.stdout.match (/For \d/)?.[0]).sort (), ["For 4", "For 6", "For 8", undefined]);
+  assert.match (parties.find (party => party.code).stderr, /no table is free then; there is one at .*17:30, .*18:00, .*21:00, .*21:30/);
+  assert.doesNotMatch (times (), /19:30/);
 });
 
 test ("results are booked at their totals, and selling them out between pages skips nothing", async () => {
