@@ -245,7 +245,7 @@ static void test_services_search__sorts_and_applies_every_filter (void **state)
     assert_int_equal (search (&nobody, &request).results_count, 0);
     request = stay;
     request.has_text = true;
-    request.text = BYTES_LITERAL (" quay  TEA copper");
+    request.text = BYTES_LITERAL (" quay  TEA copper zurich");
     assert_int_equal (search (&nobody, &request).results_count, 1);
     request.text = BYTES_LITERAL ("quay coffee");
     assert_int_equal (search (&nobody, &request).results_count, 0);

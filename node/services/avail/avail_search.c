@@ -4,6 +4,7 @@
 #include "node/services/avail/avail_option.h"
 #include "node/services/avail/avail_ranking.h"
 #include "node/services/catalog/catalog.h"
+#include "node/services/contact/contact_find.h"
 #include "node/services/stock/calendar.h"
 #include "schemas/runtime/assert.h"
 
@@ -56,37 +57,12 @@ static bool total_matches (const struct avail_search_request *request, uint64_t 
            (!request->has_price_max_minor || total_minor <= request->price_max_minor);
 }
 
-static uint8_t lower (uint8_t c)
-{
-    return c >= 'A' && c <= 'Z' ? (uint8_t) (c - 'A' + 'a') : c;
-}
-
-static bool contains (struct bytes text, struct bytes word)
-{
-    for (size_t at = 0; at + word.len <= text.len; at++) {
-        size_t same = 0;
-        while (same < word.len && lower (text.data[at + same]) == lower (word.data[same]))
-            same++;
-        if (same == word.len)
-            return true;
-    }
-    return false;
-}
-
-static bool text_matches (struct bytes words, const struct offer *offer, const struct provider *provider)
+static bool text_matches (
+    struct service_call *call, struct bytes words, const struct offer *offer, const struct provider *provider)
 {
     const struct bytes texts[] = {
         offer->name, provider->name, provider->address, offer->description, provider->description};
-    for (size_t at = 0, len; at < words.len; at += len + 1) {
-        bool found = false;
-        for (len = 0; at + len < words.len && words.data[at + len] != ' ';)
-            len++;
-        for (size_t i = 0; i < sizeof texts / sizeof *texts && !found; i++)
-            found = contains (texts[i], bytes_of (words.data + at, len));
-        if (!found)
-            return false;
-    }
-    return true;
+    return contact_find_words (call, words, texts, sizeof texts / sizeof *texts);
 }
 
 /* ---- one offer */
@@ -151,7 +127,7 @@ static bool rank_offer (struct service_call *call, struct search *search, const 
     result.kind = offer.kind;
     result.provider = head.provider;
     result.provider_name = provider.name;
-    if (!request->has_text || text_matches (request->text, &offer, &provider))
+    if (!request->has_text || text_matches (call, request->text, &offer, &provider))
         avail_ranking_add (search->ranking, &result);
     return true;
 }

@@ -84,6 +84,27 @@ static bool contains (struct folded text, struct folded word)
     return false;
 }
 
+bool contact_find_words (struct service_call *call, struct bytes query, const struct bytes *texts, size_t count)
+{
+    maitre_assert (call->index == 0); /* not in a log entry */
+    size_t mark = call->arena->used;
+    struct folded words = fold (call, query), *folded = service_alloc (call, count * sizeof *folded);
+    for (size_t i = 0; i < count; i++)
+        folded[i] = fold (call, texts[i]);
+    bool found = true;
+    for (size_t at = 0; found && at < words.count;) {
+        struct folded word = {.at = words.at + at};
+        while (at + word.count < words.count && word.at[word.count] != ' ')
+            word.count++;
+        found = false;
+        for (size_t i = 0; !found && i < count; i++)
+            found = contains (folded[i], word);
+        at += word.count + 1;
+    }
+    call->arena->used = mark;
+    return found;
+}
+
 /* ---- telephone numbers */
 
 /* The digits of any script. *letters: the text also has letters. */

@@ -20,4 +20,7 @@ bool contact_find_matches (struct service_call *call, const struct reservation *
 /* The same for an order. */
 bool contact_find_matches_order (struct service_call *call, const struct order *shown, struct bytes query);
 
+/* Whether every word of `query` is a part of one of the texts. */
+bool contact_find_words (struct service_call *call, struct bytes query, const struct bytes *texts, size_t count);
+
 #endif
