@@ -10,7 +10,6 @@
 
 #include "router/gateway/api/api.h"
 #include "router/gateway/exchange/resource.h"
-#include "schemas/generated/catalog.h"
 #include "schemas/generated/methods.h"
 
 #define ROUND_MAX 64 /* reads that one request has under way */
@@ -118,8 +117,8 @@ static bool start_read (struct exchange *exchange, const struct web_route *gette
     void *field = request + type->fields[fields_named (getter->request, "id")].offset;
     struct related_read *read = calloc (1, sizeof *read);
     maitre_call_options_init (&options);
-    /* The catalogue is public, and the token of a guest's link allows few calls. */
-    options.token = getter->reply->codec == &catalog_get_reply_type ? "" : exchange->token;
+    /* Expansions are read as anybody sees them, because the token of a guest's link allows few calls. */
+    options.token = getter == exchange->related.getter ? exchange->token : "";
     options.traceparent = exchange->traceparent[0] != '\0' ? exchange->traceparent : NULL;
     if (read != NULL) {
         read->exchange = exchange;
