@@ -225,6 +225,24 @@ static void test_lookup__a_sync_has_each_change_and_each_booking_once (void **st
     assert_int_equal (listed.removed_count, 0);
 }
 
+static void test_lookup__erasing_a_person_is_a_change (void **state)
+{
+    (void) state;
+    struct reserve_item item = world_item (&room, today, 1, 1);
+    struct reserve_create_request request = {.reservation = world_id (w),
+        .mode = RESERVE_MODE_BOOK,
+        .items = &item,
+        .items_count = 1,
+        .has_note = true,
+        .note = BYTES_LITERAL ("Arrives late")};
+    struct erase_request erase = {.about = hotel, .person = alice.id};
+    assert_int_equal (world_call (w, METHOD_NUMBER_RESERVE_CREATE, &alice, &request), STATUS_OK);
+    w->now_ms += HOUR_MS;
+    assert_int_equal (world_call (w, METHOD_NUMBER_AUTH_ERASE, &admin, &erase), STATUS_OK);
+    assert_int_equal (changed (&hotel, w->now_ms, 10), 1);
+    assert_int_equal (world_reservation (w, &request.reservation).changed_ms, w->now_ms);
+}
+
 static void assert_consistent (bool wanted)
 {
     char drift[200];
@@ -305,6 +323,7 @@ int main (void)
         TEST (hours_follow_a_new_time_zone),
         TEST (a_filter_that_cannot_be_applied_is_refused),
         TEST (a_sync_has_each_change_and_each_booking_once),
+        TEST (erasing_a_person_is_a_change),
         TEST (older_bookings_are_indexed_in_steps_and_listed_meanwhile),
         TEST (the_recount_finds_a_missing_and_a_stray_row),
         TEST (an_unused_offer_may_get_another_kind_of_bucket),

@@ -30,6 +30,7 @@
 
 struct service_meta; /* outcomes.h */
 struct offer_head;   /* stock/offer.h */
+struct reservation;  /* schemas/generated/reserve.h */
 
 struct service_call {
     const struct services_config *config;
@@ -53,6 +54,9 @@ struct service_call {
      * events_stock, which is in a folder above. */
     void (*stock_changed) (
         struct service_call *call, const struct offer_head *head, bool sold, uint32_t first, uint32_t last);
+    /* Stores a reservation that has lost personal data, so that lists of changes include it; NULL in a read. It is
+     * reserve_lookup_store, for the folders below that one. */
+    void (*redacted) (struct service_call *call, const struct reservation *reservation);
     bool has_room; /* something that people wait for: counter_freed */
     bool damaged;  /* see service_damage */
     bool answered;

@@ -185,7 +185,7 @@ static void look_at_reservation (struct service_call *call, const struct id *id)
     if (due_ms > call->time_ms)
         queue (call, due_ms, id, JOB_RESERVATION);
     else if (contact_forget_reservation (call, &reservation))
-        service_store (call, &key, &reservation_type, &reservation);
+        call->redacted (call, &reservation);
 }
 
 static void look_at_order (struct service_call *call, const struct id *id)

@@ -132,6 +132,7 @@ enum status services_apply (const struct services_config *config, struct state *
         .meta = &meta,
         .rules = meta.rules,
         .stock_changed = events_stock,
+        .redacted = reserve_lookup_store,
         .screening = config->screening,
     };
     enum status status = entry.kind == LOG_KIND_COMMAND ? apply_command (&call, &entry)

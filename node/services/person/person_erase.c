@@ -27,8 +27,10 @@ static void empty_reservation (struct service_call *call, struct erasing *erasin
         service_damage (call);
         return;
     }
-    erasing->emptied += contact_forget_reservation (call, &row);
-    service_store (call, &key, &reservation_type, &row);
+    if (!contact_forget_reservation (call, &row))
+        return;
+    erasing->emptied++;
+    call->redacted (call, &row);
 }
 
 static void empty_order (struct service_call *call, struct erasing *erasing, const struct id *id)
