@@ -94,7 +94,7 @@ static inline void assert_costs_as_behind_3000 (size_t older)
     for (size_t i = 0; i < COST_LISTS; i++) {
         print_message ("list %zu reads %zu rows behind 3000 bookings, %zu behind %zu\n", i, few[i], many[i], older);
         assert_int_equal (many[i], few[i]);
-        assert_true (few[i] < (size_t) 12 * COST_ARRIVALS);
+        assert_true (few[i] < (size_t) 16 * COST_ARRIVALS); /* each with its offer, the rights, and what is due */
     }
 }
 
