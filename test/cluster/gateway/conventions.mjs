@@ -65,13 +65,13 @@ test ("what GET returns can be PUT back, and a minimal PUT drops nothing", async
 });
 
 test ("a write returns the whole object, and a retry the original outcome", async () => {
-  const request = { token: ann.token, body: stay ("2027-06-01"), headers: { "idempotency-key": key () } };
+  const request = { token: ann.token, body: stay ("2047-06-01"), headers: { "idempotency-key": key () } };
   const { json: booked } = await good ("POST", "/v1/reservations", request), path = `/v1/reservations/${booked.id}`;
   const { json: read } = await good ("GET", path, { token: ann.token });
   assert.deepEqual (booked, { ...booked, ...read });
   assert.ok (booked.cursor && booked.reference);
   assert.equal ((await send ("POST", "/v1/payments", { about: booked.id, way: "desk" })).about, booked.id);
-  assert.equal ((await send ("POST", path + "/cancel")).items[0].from, "2027-06-01");
+  assert.equal ((await send ("POST", path + "/cancel")).items[0].from, "2047-06-01");
   const { json: again } = await good ("POST", "/v1/reservations", request);
   assert.deepEqual ([again.state, again.version], ["confirmed", 1]);
 
@@ -83,7 +83,7 @@ test ("a write returns the whole object, and a retry the original outcome", asyn
 test ("expand adds the offers and providers that a response refers to", async () => {
   const offers = { [at.room]: await get (`/v1/offers/${at.room}`) };
   const providers = { [at.provider]: await get (`/v1/providers/${at.provider}`) };
-  const booked = await send ("POST", "/v1/reservations?expand=offer,provider", stay ("2027-06-05"));
+  const booked = await send ("POST", "/v1/reservations?expand=offer,provider", stay ("2047-06-05"));
   assert.deepEqual (booked.expanded, { offers, providers });
   const path = `/v1/reservations/${booked.id}`;
   assert.deepEqual ((await get (path + "?expand=provider")).expanded, { providers });
@@ -116,10 +116,10 @@ async function pages (path, rows, token = admin) {
 }
 
 test ("free dates, messages and members are paged like every other list", async () => {
-  const free = `/v1/offers/${at.room}/free?from=2027-09-01&to=2027-09-05`;
+  const free = `/v1/offers/${at.room}/free?from=2047-09-01&to=2047-09-05`;
   assert.deepEqual ((await pages (free + "&page_size=2", "at")).filter ((page) => page.length > 0),
-    [["2027-09-01", "2027-09-02"], ["2027-09-03", "2027-09-04"]]);
-  assert.equal ((await get (free + "&limit=1")).next, "2027-09-02");
+    [["2047-09-01", "2047-09-02"], ["2047-09-03", "2047-09-04"]]);
+  assert.equal ((await get (free + "&limit=1")).next, "2047-09-02");
 
   const bob = await person (), found = (await good ("GET", `/v1/people/${bob.login}`, { token: ann.token })).json;
   const talk = `/v1/conversations/${found.conversation}`;
@@ -145,7 +145,7 @@ test ("free dates, messages and members are paged like every other list", async 
 });
 
 test ("a filter is applied or refused", async () => {
-  const { id: about } = await send ("POST", "/v1/reservations", stay ("2027-06-09"));
+  const { id: about } = await send ("POST", "/v1/reservations", stay ("2047-06-09"));
   await send ("POST", "/v1/payments", { about, way: "desk" });
   await send ("POST", "/v1/orders", { provider: at.provider, lines: [{ offer: at.soup, quantity: 1 }] });
   const nobody = at.provider.slice (0, 20) + "0".repeat (12);
@@ -164,17 +164,17 @@ test ("an error names the field that was sent, in the words of the HTTP API", as
   const offer = `/v1/offers/${at.room}`;
   /** @type {[string, string, unknown, string | undefined][]} */
   const cases = [
-    ["GET", offer + "/availability?from=2027-01-01&to=2029-01-01", undefined, "to"],
+    ["GET", offer + "/availability?from=2047-01-01&to=2049-01-01", undefined, "to"],
     ["GET", `/v1/offers/${"0".repeat (31)}1/availability?from=1`, undefined, "offer"],
-    ["POST", "/v1/reservations", { mode: "book", items: [{ offer: at.room, from: "2027-01-01", to: "2029-01-01" }] }, "items[0].to"],
-    ["POST", "/v1/reservations", stay ("2029-01-01"), undefined],
-    ["PUT", offer + "/capacity", { capacity: 1, from: "2029-01-01" }, "from"],
+    ["POST", "/v1/reservations", { mode: "book", items: [{ offer: at.room, from: "2047-01-01", to: "2049-01-01" }] }, "items[0].to"],
+    ["POST", "/v1/reservations", stay ("2049-01-01"), undefined],
+    ["PUT", offer + "/capacity", { capacity: 1, from: "2049-01-01" }, "from"],
     ["PUT", offer + "/capacity", { capacity: 0 }, undefined],
     ["PATCH", offer, { bucket_kind: "hour" }, "from"],
     ["PATCH", offer, { version: 99 }, "version"],
     ["DELETE", `/v1/providers/${at.provider}/members/${(await get (`/v1/providers/${at.provider}`)).owner}`, undefined, "member"],
   ];
-  await send ("POST", "/v1/reservations", stay ("2027-06-12"));
+  await send ("POST", "/v1/reservations", stay ("2047-06-12"));
   for (const [verb, path, body, field] of cases) {
     const { code, json, text } = await call (verb, path, { token: admin, body });
     assert.ok (code >= 400 && code < 500, text);
@@ -185,7 +185,7 @@ test ("an error names the field that was sent, in the words of the HTTP API", as
 });
 
 test ("a payment step that nobody will attempt again has no due_at", async () => {
-  const { id: about } = await send ("POST", "/v1/reservations", stay ("2027-06-20"));
+  const { id: about } = await send ("POST", "/v1/reservations", stay ("2047-06-20"));
   const path = "/v1/payments/" + (await send ("POST", "/v1/payments", { about, way: "desk" })).id;
   while ((await get (path)).state !== "captured")
     await new Promise ((resolve) => setTimeout (resolve, 20));

@@ -31,7 +31,7 @@ test ("so does a wrong event in a stream, or a wrong webhook", async () => {
 
 test ("responses that other tests do not ask for are described too", async () => {
   const id = at.room.slice (0, 20) + "0123456789ab";
-  const body = { id, mode: "book", items: [{ offer: at.room, from: "2027-03-01" }] };
+  const body = { id, mode: "book", items: [{ offer: at.room, from: "2047-03-01" }] };
   assert.equal ((await good ("POST", "/v1/reservations", { token: admin, body })).code, 200);
   const { json: openapi } = await good ("GET", "/openapi.json");
   assert.ok (openapi.paths["/v1/reservations.csv"].get.responses[200].content["text/csv"]);

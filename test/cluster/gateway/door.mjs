@@ -57,9 +57,9 @@ export async function hotel () {
   const provider = await made ("/v1/providers", { kind: "hotel", name: "Seaview" });
   const money = { provider, currency: "GBP" };
   const room = await made ("/v1/offers", { ...money, kind: "room", name: "Double", price_minor: 9000, bucket_kind: "night",
-    from: "2027-01-01", to: "2028-01-01", capacity: 2 });
+    from: "2047-01-01", to: "2048-01-01", capacity: 2 });
   const hall = await made ("/v1/offers", { ...money, kind: "hall", name: "Ballroom", price_minor: 50000, bucket_kind: "hour",
-    from: "2027-01-01T08:00Z", to: "2027-02-01T00:00Z", capacity: 1 });
+    from: "2047-01-01T08:00Z", to: "2047-02-01T00:00Z", capacity: 1 });
   const soup = await made ("/v1/offers", { ...money, kind: "dish", name: "Soup", price_minor: 700, bucket_kind: "pool",
     capacity: 1000 });
   return { provider, room, hall, soup };

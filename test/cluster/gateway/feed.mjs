@@ -53,7 +53,7 @@ test ("one cursor pages through all shards, and each caller sees only their own 
   assert.deepEqual (none, []);
   const booked = [];
   for (const day of ["01", "02", "03"])
-    for (const { room } of hotels) booked.push (await book (ann.token, room, `2027-02-${day}`));
+    for (const { room } of hotels) booked.push (await book (ann.token, room, `2047-02-${day}`));
   for (const limit of [1, 4, 1000]) {
     const { events, cursor } = await readAll (`kinds=reservation&limit=${limit}`, start, ann.token);
     assert.deepEqual (events.map (event => event.entity).sort (), [...booked].sort ());
@@ -89,7 +89,7 @@ test ("long polling waits for an event of any shard, or until its time is over",
   assert.deepEqual ((await read (`cursor=${cursor}&wait_ms=300`)).events, []);
   assert.ok (Date.now () - began >= 299);
   const waiting = read (`cursor=${cursor}&wait_ms=30000&kinds=reservation`);
-  const id = await book (ann.token, hotels[2].room, "2027-03-01");
+  const id = await book (ann.token, hotels[2].room, "2047-03-01");
   assert.deepEqual ((await waiting).events.map (event => event.entity), [id]);
 });
 
@@ -101,17 +101,17 @@ test ("stock events have dates and times, in pages and in streams", async () => 
     // Made and booked by number with the command line, so that the gateway has yet to look the offer up.
     const maitre = async (method, request) => promisify (execFile) (`${process.env.BIN}/maitre`, ["call", method, JSON.stringify (request)]);
     const beside = () => Date.now ().toString (16).padStart (12, "0") + provider.slice (12, 20) + key ().slice (-12);
-    const offer = beside (), reservation = beside (), first = Date.UTC (2027, 3, 1) / 86400000;
+    const offer = beside (), reservation = beside (), first = Date.UTC (2047, 3, 1) / 86400000;
     await maitre ("catalog.PutOffer", { offer, provider, kind: "room", name: `Loft ${whole}`, price_minor: 1, currency: "GBP",
       bucket_kind: "night", first_bucket: first, last_bucket: first + 9, capacity: 1 });
     await maitre ("reserve.Create", { reservation, mode: "book", items: [{ offer, first, count: 2 }] });
     const heard = [(await events.next ()).value];
     await good ("POST", `/v1/reservations/${reservation}/cancel`, { token: admin });
-    await book (ann.token, hotels[1].hall, `2027-01-0${whole ? 5 : 6}T18:00Z`);
+    await book (ann.token, hotels[1].hall, `2047-01-0${whole ? 5 : 6}T18:00Z`);
     heard.push ((await events.next ()).value, (await events.next ()).value);
     await events.return ();
-    const day = `2027-01-0${whole ? 5 : 6}`;
-    const expected = ["sold 2027-04-01 2027-04-03", "stock 2027-04-01 2027-04-03", `sold ${day}T18:00:00Z ${day}T19:00:00Z`];
+    const day = `2047-01-0${whole ? 5 : 6}`;
+    const expected = ["sold 2047-04-01 2047-04-03", "stock 2047-04-01 2047-04-03", `sold ${day}T18:00:00Z ${day}T19:00:00Z`];
     assert.deepEqual (heard.map (range), expected);
     assert.deepEqual ((await readAll (query, cursor, partner.token)).events.map (range), expected);
   }
@@ -124,11 +124,11 @@ test ("the manual's mirror follows sales, cancellations, capacity and expired ho
   const script = /## Example: a partner's mirror.*?```js\n(.*?)\n```/s.exec (manual)[1];
   assert.ok (script.split ("\n").length < 40);
   const mirror = spawn (process.execPath, ["--input-type=module", "-e", script],
-    { env: { ...process.env, MAITRE_TOKEN: partner.token, FROM: "2027-06-01", TO: "2027-06-04" }, stdio: ["ignore", "pipe", "inherit"] });
+    { env: { ...process.env, MAITRE_TOKEN: partner.token, FROM: "2047-06-01", TO: "2047-06-04" }, stdio: ["ignore", "pipe", "inherit"] });
   context.after (() => mirror.kill ());
   const lines = createInterface (mirror.stdout)[Symbol.asyncIterator] (), free = new Map ();
   const shows = async (offer, expected) => {
-    while (["01", "02", "03"].map (day => free.get (offer)?.[`2027-06-${day}`]).join (" ") !== expected) {
+    while (["01", "02", "03"].map (day => free.get (offer)?.[`2047-06-${day}`]).join (" ") !== expected) {
       const { value, done } = await lines.next ();
       assert.ok (!done, "the mirror has ended");
       free.set (JSON.parse (value).offer, JSON.parse (value).free);
@@ -136,20 +136,20 @@ test ("the manual's mirror follows sales, cancellations, capacity and expired ho
   };
   const [{ room, provider }, other] = hotels;
   await shows (room, "2 2 2");
-  const id = await book (ann.token, room, "2027-06-01", "2027-06-03");
+  const id = await book (ann.token, room, "2047-06-01", "2047-06-03");
   await shows (room, "1 1 2");
   await good ("POST", `/v1/reservations/${id}/cancel`, { token: ann.token });
   await shows (room, "2 2 2");
-  await good ("PUT", `/v1/offers/${other.room}/capacity`, { token: admin, body: { capacity: 5, from: "2027-06-02" } });
+  await good ("PUT", `/v1/offers/${other.room}/capacity`, { token: admin, body: { capacity: 5, from: "2047-06-02" } });
   await shows (other.room, "2 5 2");
-  await book (ann.token, room, "2027-06-03", "2027-06-04", { mode: "hold", hold_ttl_ms: 1000 });
-  await book (ann.token, room, "2027-06-01");
+  await book (ann.token, room, "2047-06-03", "2047-06-04", { mode: "hold", hold_ttl_ms: 1000 });
+  await book (ann.token, room, "2047-06-01");
   await shows (room, "1 2 2"); // "1 2 1" until the hold expires
   // A room that shares the quota of another has no event of its own when that one is sold.
   const { json: shared } = await good ("POST", "/v1/offers", { token: admin, body: { provider, kind: "room", name: "Double with breakfast",
-    price_minor: 9900, currency: "GBP", bucket_kind: "night", from: "2027-01-01", to: "2028-01-01", capacity: 2, quota: room } });
+    price_minor: 9900, currency: "GBP", bucket_kind: "night", from: "2047-01-01", to: "2048-01-01", capacity: 2, quota: room } });
   await shows (shared.id, "1 2 2");
-  await book (ann.token, room, "2027-06-02");
+  await book (ann.token, room, "2047-06-02");
   await shows (shared.id, "1 1 2");
 });
 
@@ -195,7 +195,7 @@ test ("pages, a stream and the command line lose and repeat nothing while a node
   for (let i = 0; i < total; i++) {
     if (i === 6) await cluster ("kill", victim);
     if (i === 12) await cluster ("start", victim);
-    booked.push (await book (ann.token, hotels[i % 3].room, `2027-08-${10 + i}`));
+    booked.push (await book (ann.token, hotels[i % 3].room, `2047-08-${10 + i}`));
   }
   for (const ids of await readers)
     for (const shard of [0, 1, 2]) {

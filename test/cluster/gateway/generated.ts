@@ -13,7 +13,7 @@ const room: Offer | undefined = list.offers.find ((offer) => offer.bucket_kind =
 if (!room)
   throw new Error ("there is no room");
 const { data: booked } = await createReservation ({
-  body: { mode: "book", items: [{ offer: room.id, from: "2027-09-01", to: "2027-09-03" }] },
+  body: { mode: "book", items: [{ offer: room.id, from: "2047-09-01", to: "2047-09-03" }] },
   headers: { "Idempotency-Key": crypto.randomUUID () }, throwOnError: true });
 const { data: read } = await getReservation ({ path: { id: booked.id }, throwOnError: true });
 if (read.state !== "confirmed" || read.total_minor !== 2 * room.price_minor)

@@ -60,7 +60,7 @@ const night = (/** @type {string} */ from) => ({ mode: "book", items: [{ offer: 
 test ("one key is one booking over any gateway, and the first answer", async () => {
   for (const text of [key (), `"${key ()}"`, "trip to the sea", "7"]) {
     const headers = { "idempotency-key": text };
-    const more = { token: ann.token, body: night ("2027-03-01"), headers };
+    const more = { token: ann.token, body: night ("2047-03-01"), headers };
     const first = await call ("POST", "/v1/reservations", more);
     const answers = await Promise.all ([url, other, other, url].map (async (door) => {
       const answer = await fetch (`${door}/v1/reservations`, { method: "POST", body: JSON.stringify (more.body),
@@ -71,7 +71,7 @@ test ("one key is one booking over any gateway, and the first answer", async () 
     for (const answer of answers)
       assert.deepEqual ({ ...answer, request_id: 0 }, { ...first.json, request_id: 0 });
   }
-  const { json } = await good ("GET", `/v1/offers/${at.room}/availability?from=2027-03-01`);
+  const { json } = await good ("GET", `/v1/offers/${at.room}/availability?from=2047-03-01`);
   assert.equal (json.rows[0].confirmed, 2);
 });
 
@@ -81,7 +81,7 @@ test ("a gateway is killed in the middle: the repeat over another one finds what
   for (let i = 0; i < 10; i++) {
     const door = await gateway (port - 1);
     const headers = { "idempotency-key": i % 2 ? key () : `try ${i}`, authorization: `Bearer ${bob.token}`, "content-type": "application/json" };
-    const body = night (`2027-07-${10 + i}`);
+    const body = night (`2047-07-${10 + i}`);
     const text = JSON.stringify (body), lines = Object.entries ({ host: "localhost", connection: "close",
       "content-length": text.length, ...headers }).map (([name, value]) => `${name}: ${value}\r\n`);
     const first = await new Promise ((answer) => {
@@ -123,13 +123,13 @@ test ("who comes while the first is still running hears so, and then its answer"
 
 test ("a key that was used with another body is refused, and is another person's own", async () => {
   const headers = { "idempotency-key": key () };
-  const first = await good ("POST", "/v1/reservations", { token: ann.token, body: night ("2027-03-02"), headers });
-  assert.equal ((await call ("POST", "/v1/reservations", { token: ann.token, body: night ("2027-03-03"), headers })).code, 422);
+  const first = await good ("POST", "/v1/reservations", { token: ann.token, body: night ("2047-03-02"), headers });
+  assert.equal ((await call ("POST", "/v1/reservations", { token: ann.token, body: night ("2047-03-03"), headers })).code, 422);
   const elsewhere = await hotel (); // in another shard, most likely
-  const moved = { mode: "book", items: [{ offer: elsewhere.room, from: "2027-03-02" }] };
+  const moved = { mode: "book", items: [{ offer: elsewhere.room, from: "2047-03-02" }] };
   assert.equal ((await call ("POST", "/v1/reservations", { token: ann.token, body: moved, headers })).json.reason, "KEY_REUSED");
   const bob = await person ();
-  const his = await good ("POST", "/v1/reservations", { token: bob.token, body: night ("2027-03-02"), headers });
+  const his = await good ("POST", "/v1/reservations", { token: bob.token, body: night ("2047-03-02"), headers });
   assert.notEqual (his.json.id, first.json.id);
   assert.equal ((await call ("POST", "/v1/orders", { token: ann.token, body: {}, headers: { "idempotency-key": "" } })).code, 400);
 });
@@ -145,9 +145,9 @@ test ("versions: ETag, If-None-Match, If-Match", async () => {
   await good ("PUT", `${path}/state`, { token: admin, body: { state: "open" } });
   assert.equal ((await call ("POST", "/v1/orders", { token: ann.token, body: {}, headers: { "if-match": tag } })).code, 412);
   // Nobody cancels what has changed since he read it.
-  const booked = await good ("POST", "/v1/reservations", { token: ann.token, body: night ("2027-03-05") }), trip = "/v1/reservations/" + booked.json.id;
+  const booked = await good ("POST", "/v1/reservations", { token: ann.token, body: night ("2047-03-05") }), trip = "/v1/reservations/" + booked.json.id;
   const read = (await good ("GET", trip, { token: ann.token })).headers.get ("etag") ?? "";
-  await good ("POST", trip + "/move", { token: ann.token, body: { items: night ("2027-03-06").items } });
+  await good ("POST", trip + "/move", { token: ann.token, body: { items: night ("2047-03-06").items } });
   const cancel = { token: ann.token, headers: { "if-match": read } };
   assert.equal ((await call ("POST", trip + "/cancel", cancel)).json.reason, "STALE_VERSION");
   cancel.headers["if-match"] = (await good ("GET", trip, { token: ann.token })).headers.get ("etag") ?? "";
@@ -156,7 +156,7 @@ test ("versions: ETag, If-None-Match, If-Match", async () => {
 
 test ("pages by Link, and lists for spreadsheets without formulas", async () => {
   const bob = await person (), note = "=HYPERLINK(\"x\")";
-  for (const from of ["2027-04-01", "2027-04-02", "2027-04-03"])
+  for (const from of ["2047-04-01", "2047-04-02", "2047-04-03"])
     await good ("POST", "/v1/reservations", { token: bob.token, body: { ...night (from), note } });
   const seen = [];
   for (let path = "/v1/reservations?page_size=2"; path;) {
@@ -164,7 +164,7 @@ test ("pages by Link, and lists for spreadsheets without formulas", async () => 
     seen.push (...json.reservations.map ((/** @type {any} */ one) => one.items[0].from));
     path = /^<([^>]+)>; rel="next"$/.exec (headers.get ("link") ?? "")?.[1] ?? "";
   }
-  assert.deepEqual (seen.sort (), ["2027-04-01", "2027-04-02", "2027-04-03"]);
+  assert.deepEqual (seen.sort (), ["2047-04-01", "2047-04-02", "2047-04-03"]);
   const { text, headers } = await good ("GET", "/v1/reservations.csv", { token: bob.token });
   assert.match (headers.get ("content-type") ?? "", /^text\/csv/);
   assert.equal (text.split ("\r\n").length, 5);
@@ -194,9 +194,9 @@ test ("the site's login is a cookie that no script reads and no other site uses"
   assert.equal ((await as ("GET", "/v1/me")).json.kind, "user");
   assert.equal ((await as ("GET", "/v1/session")).json.login, ann.login);
   assert.equal ((await as ("GET", "/v1/session")).json.cards, false);
-  assert.equal ((await as ("POST", "/v1/reservations", { origin: url }, night ("2027-05-01"))).code, 201);
+  assert.equal ((await as ("POST", "/v1/reservations", { origin: url }, night ("2047-05-01"))).code, 201);
   for (const headers of [{ origin: "https://evil.example" }, { origin: "null" }, { "sec-fetch-site": "cross-site" }, { "sec-fetch-site": "same-site" }])
-    assert.equal ((await as ("POST", "/v1/reservations", headers, night ("2027-05-02"))).json.reason, "OTHER_SITE");
+    assert.equal ((await as ("POST", "/v1/reservations", headers, night ("2047-05-02"))).json.reason, "OTHER_SITE");
   const out = await as ("DELETE", "/v1/session");
   assert.match (out.headers.get ("set-cookie") ?? "", /^maitre_session=; .*Max-Age=0/);
   assert.equal ((await call ("GET", "/v1/session")).json.login, null);
@@ -325,7 +325,7 @@ test ("files: types, ETag, a strict policy, nothing from outside the folder", as
 });
 
 test ("who waits for a change hears of it, and costs little", async () => {
-  const path = `/v1/offers/${at.hall}/availability?from=2027-01-10T10:00Z`, calls = async () =>
+  const path = `/v1/offers/${at.hall}/availability?from=2047-01-10T10:00Z`, calls = async () =>
     Number (/calls_total (\d+)/.exec ((await good ("GET", "/metrics")).text)?.[1]);
   const tag = (await good ("GET", path)).headers.get ("etag") ?? "";
   const wait = (/** @type {number} */ seconds) => call ("GET", path, { headers: { "if-none-match": tag, prefer: `wait=${seconds}` } });
@@ -336,7 +336,7 @@ test ("who waits for a change hears of it, and costs little", async () => {
   const made = await calls () - before;
   assert.ok (made < 50 + 50, `they did not read one by one: ${made}`);
   const waiting = Array.from ({ length: 20 }, () => wait (30));
-  await good ("POST", "/v1/reservations", { token: ann.token, body: { mode: "book", items: [{ offer: at.hall, from: "2027-01-10T10:00Z" }] } });
+  await good ("POST", "/v1/reservations", { token: ann.token, body: { mode: "book", items: [{ offer: at.hall, from: "2047-01-10T10:00Z" }] } });
   for (const answer of await Promise.all (waiting))
     assert.equal (answer.json.rows[0].confirmed, 1);
 });
@@ -367,12 +367,12 @@ test ("events come as they happen, and after a break from where it was, over any
     fetch (door + path, { headers: { accept: "text/event-stream", authorization: `Bearer ${admin}`, ...headers } });
   const answer = await open (url, {});
   assert.equal (answer.headers.get ("content-type"), "text/event-stream");
-  const first = await book ("2027-05-01");
+  const first = await book ("2047-05-01");
   const [one] = await listen (answer, 1);
   assert.equal (one.event, "reservation");
   assert.equal (one.data.entity, first.json.id);
   assert.equal (one.data.reservation_state, "confirmed");
-  const second = await book ("2027-05-02"), third = await book ("2027-05-03");
+  const second = await book ("2047-05-02"), third = await book ("2047-05-03");
   const more = await listen (await open (other, { "last-event-id": one.id ?? "" }), 2);
   assert.deepEqual (more.map ((event) => event.data.entity), [second.json.id, third.json.id]);
   // The same in pages, and what is wrong is said before anything is streamed.

@@ -36,7 +36,7 @@ const hourly = async (/** @type {string} */ kind) => (await good ("POST", "/v1/o
 
 let night = 0;
 const stay = () => {
-  const day = (/** @type {number} */ n) => new Date (Date.UTC (2027, 0, 1 + n)).toISOString ().slice (0, 10);
+  const day = (/** @type {number} */ n) => new Date (Date.UTC (2047, 0, 1 + n)).toISOString ().slice (0, 10);
   night += 2;
   return [{ offer: at.room, from: day (night - 2), to: day (night) }];
 };
@@ -166,9 +166,9 @@ const routes = {
   list_missing_members: async () => ({ path: `/v1/providers/${at.provider}/missing-members`, token: admin,
     wrong: { path: `/v1/providers/${nowhere}/missing-members`, code: 404 } }),
   list_offers: async () => ({ path: `/v1/offers?provider=${at.provider}&kind=room`,
-    wrong: { path: "/v1/offers?state=shut", field: "state" }, check: (json) => assert.equal (json.offers[0].from, "2027-01-01") }),
+    wrong: { path: "/v1/offers?state=shut", field: "state" }, check: (json) => assert.equal (json.offers[0].from, "2047-01-01") }),
   get_offer: async () => ({ path: `/v1/offers/${at.hall}`, wrong: { path: "/v1/offers/12", field: "id" },
-    check: (json) => assert.equal (json.from, "2027-01-01T08:00:00Z") }),
+    check: (json) => assert.equal (json.from, "2047-01-01T08:00:00Z") }),
   create_offer: async () => ({ path: "/v1/offers", token: admin, body: offer (),
     wrong: { body: { ...offer (), to: "1" }, field: "to" } }),
   patch_offer: async () => ({ path: `/v1/offers/${at.hall}`, token: admin, body: { tax_rate: 2000 },
@@ -184,10 +184,10 @@ const routes = {
       wrong: { body: { state: "off" }, field: "state" } };
   },
   adjust_capacity: async () => ({ path: `/v1/offers/${at.room}/capacity`, token: admin,
-    body: { capacity: 3, from: "2027-12-24", to: "2027-12-27" }, wrong: { body: { capacity: 3, from: "24.12.2027" }, field: "from" } }),
-  check_availability: async () => ({ path: `/v1/offers/${at.room}/availability?from=2027-11-01&to=2027-11-03`,
-    wrong: { path: `/v1/offers/${at.room}/availability?from=2027-11-31`, field: "queries[0].from" },
-    check: (json) => assert.deepEqual (json.rows.map ((/** @type {any} */ row) => row.at), ["2027-11-01", "2027-11-02"]) }),
+    body: { capacity: 3, from: "2047-12-24", to: "2047-12-27" }, wrong: { body: { capacity: 3, from: "24.12.2027" }, field: "from" } }),
+  check_availability: async () => ({ path: `/v1/offers/${at.room}/availability?from=2047-11-01&to=2047-11-03`,
+    wrong: { path: `/v1/offers/${at.room}/availability?from=2047-11-31`, field: "queries[0].from" },
+    check: (json) => assert.deepEqual (json.rows.map ((/** @type {any} */ row) => row.at), ["2047-11-01", "2047-11-02"]) }),
   list_free: async () => {
     const id = await hourly ("hall");
     return { path: `/v1/offers/${id}/free?from=2037-01-05T10:00Z&limit=2`, wrong: { path: `/v1/offers/${id}/free?from=2037-01-05`, field: "from" },
@@ -203,8 +203,8 @@ const routes = {
     return { path: `${path}?people=2&at=2037-01-05T10:00Z`, wrong: { path, field: "people" },
       check: (json) => assert.deepEqual (json.table.item, { offer: id, from: "2037-01-05T10:00:00Z", to: "2037-01-05T12:00:00Z", people: 2 }) };
   },
-  find_common: async () => ({ path: `/v1/free?offers=${at.room}&from=2027-11-01&to=2027-11-04`,
-    wrong: { path: "/v1/free", field: "offers" }, check: (json) => assert.equal (json.from, "2027-11-01") }),
+  find_common: async () => ({ path: `/v1/free?offers=${at.room}&from=2047-11-01&to=2047-11-04`,
+    wrong: { path: "/v1/free", field: "offers" }, check: (json) => assert.equal (json.from, "2047-11-01") }),
 
   create_reservation: async () => ({ path: "/v1/reservations", token: ann.token, body: { mode: "book", items: stay () },
     wrong: { body: { mode: "book", items: [{ ...stay ()[0], quantity: 3 }] }, code: 409 },
@@ -263,7 +263,7 @@ const routes = {
       check: (json) => assert.equal (json.state, "confirmed") };
   },
   move_reservation: async () => ({ path: `/v1/reservations/${await booked ()}/move`, token: ann.token, body: { items: stay () },
-    wrong: { body: { items: [{ offer: at.room, from: "2029-01-01" }] }, code: 400 } }),
+    wrong: { body: { items: [{ offer: at.room, from: "2049-01-01" }] }, code: 400 } }),
 
   quote_order: async () => ({ path: "/v1/quotes", body: order (), wrong: { body: { provider: at.provider }, field: "lines" },
     repeats: false, check: (json) => assert.equal (json.total_minor, 1400) }),
