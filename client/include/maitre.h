@@ -380,8 +380,7 @@ struct maitre_offer {
 };
 
 /* These functions create or update a provider or an offer. If version is not NULL, it receives the new version.
- * From cluster version 3 on, an update keeps the fields that these structs do not have, and the optional ones that are
- * NULL or 0. To remove a field, use maitred_catalog_patch_provider or maitred_catalog_patch_offer of maitred.h.
+ * From cluster version 3 on, an update keeps the fields that these structs do not have.
  * They return ABORTED with the reason STALE_VERSION if the version to replace is not the current one. */
 MAITRE_API MAITRE_WARN_UNUSED enum maitre_status maitre_put_provider (
     struct maitre *client, const struct maitre_provider *provider, uint64_t *version);

@@ -1,5 +1,7 @@
 /* The catalogue, and when several offers are free at once.
  */
+#include <string.h>
+
 #include "client/src/client.h"
 
 static enum maitre_status put (struct maitre *client, uint32_t method_number, const void *request, uint64_t *version)
@@ -13,11 +15,25 @@ static enum maitre_status put (struct maitre *client, uint32_t method_number, co
     return status;
 }
 
+/* An update keeps what it leaves out, so it names the fields of the caller's struct in `clear`: NULL and 0 mean none.
+ * Before cluster version 3 that is refused, and not needed, because an update then replaces the whole record. */
+static enum maitre_status update (
+    struct maitre *client, uint32_t method_number, const void *request, bool *has_clear, uint64_t *version)
+{
+    *has_clear = true;
+    enum maitre_status status = put (client, method_number, request, version);
+    if (status != MAITRE_UNIMPLEMENTED || strcmp (maitre_error (client)->reason, "UPGRADE_PENDING") != 0)
+        return status;
+    *has_clear = false;
+    return put (client, method_number, request, version);
+}
+
 enum maitre_status maitre_put_provider (
     struct maitre *client, const struct maitre_provider *provider, uint64_t *version)
 {
     if (provider == NULL)
         return client_refuse (client, MAITRE_INVALID_ARGUMENT, "provider", "no provider is given (NULL)");
+    struct bytes own[] = {BYTES_LITERAL ("description")};
     struct put_provider_request request = {.provider = client_id_in (&provider->provider),
         .kind = provider->kind,
         .name = client_text_in (provider->name),
@@ -26,7 +42,11 @@ enum maitre_status maitre_put_provider (
         .has_group = provider->group != NULL && provider->group[0] != '\0',
         .group = client_text_in (provider->group),
         .has_version = provider->version != 0,
-        .version = provider->version};
+        .version = provider->version,
+        .clear = own,
+        .clear_count = sizeof own / sizeof *own};
+    if (request.has_version)
+        return update (client, METHOD_NUMBER_CATALOG_PUT_PROVIDER, &request, &request.has_clear, version);
     return put (client, METHOD_NUMBER_CATALOG_PUT_PROVIDER, &request, version);
 }
 
@@ -34,6 +54,8 @@ enum maitre_status maitre_put_offer (struct maitre *client, const struct maitre_
 {
     if (offer == NULL)
         return client_refuse (client, MAITRE_INVALID_ARGUMENT, "offer", "no offer is given (NULL)");
+    struct bytes own[] = {
+        BYTES_LITERAL ("description"), BYTES_LITERAL ("policy.customer_limit"), BYTES_LITERAL ("policy.hold_ttl_ms")};
     struct put_offer_request request = {.offer = client_id_in (&offer->offer),
         .provider = client_id_in (&offer->provider),
         .kind = offer->kind,
@@ -53,7 +75,11 @@ enum maitre_status maitre_put_offer (struct maitre *client, const struct maitre_
             .has_hold_ttl_ms = offer->hold_ttl_ms != 0,
             .hold_ttl_ms = offer->hold_ttl_ms},
         .has_version = offer->version != 0,
-        .version = offer->version};
+        .version = offer->version,
+        .clear = own,
+        .clear_count = sizeof own / sizeof *own};
+    if (request.has_version)
+        return update (client, METHOD_NUMBER_CATALOG_PUT_OFFER, &request, &request.has_clear, version);
     return put (client, METHOD_NUMBER_CATALOG_PUT_OFFER, &request, version);
 }
 
