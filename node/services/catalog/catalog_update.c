@@ -83,6 +83,7 @@ static void update_offer (
     struct offer changed = *present;
     merge_fields (&offer_type, &changed, &put_offer_request_type, &whole);
     changed.slot_minutes = whole.slot_minutes;
+    changed.provider = present->provider; /* the request's is not checked yet, and may not exist */
     if (!(given->has_policy && given->policy.has_sell_past) && changed.first_bucket <= changed.last_bucket &&
         is_past (call, present) && !is_past (call, &changed))
         merge_remove (&policy_type, &whole.policy, BYTES_LITERAL ("sell_past"));
