@@ -124,8 +124,10 @@ static void receive_chunk (struct upkeep *upkeep, struct bytes item)
         return;
     /* The last chunk makes the snapshot live in a batch of its own: everything that the replica asked to write before
      * must be on disk by then. If it is not, the chunk is dropped; it comes again. */
-    if (chunk.last && (replica->stepped || replica_unwritten (replica)))
+    if (chunk.last && (replica->stepped || replica_unwritten (replica))) {
+        flush_keep_waiting (upkeep);
         return;
+    }
     struct shard_event event = {.type = SHARD_EVENT_SNAPSHOT_CHUNK, .chunk = &chunk};
     if (!flusher_disk_try (upkeep))
         return;

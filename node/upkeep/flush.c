@@ -338,6 +338,17 @@ static void evict (struct upkeep *upkeep)
     }
 }
 
+static bool waits_for_chunk (const struct upkeep *upkeep)
+{
+    return upkeep->disk_refused_ms != 0 && upkeep->core->now_ms < upkeep->disk_refused_ms + CHUNK_MS;
+}
+
+void flush_keep_waiting (struct upkeep *upkeep)
+{
+    if (waits_for_chunk (upkeep))
+        upkeep->disk_refused_ms = upkeep->core->now_ms;
+}
+
 void flush_step (struct upkeep *upkeep)
 {
     struct core *core = upkeep->core;
@@ -357,7 +368,7 @@ void flush_step (struct upkeep *upkeep)
         core->now_ms < upkeep->flush_checked_ms + CHECK_MS)
         return;
     /* On a slow disk one round after the other would keep snapshots out until their sender gives up. */
-    if (upkeep->disk_refused_ms != 0 && core->now_ms < upkeep->disk_refused_ms + CHUNK_MS)
+    if (waits_for_chunk (upkeep))
         return;
     sweep (upkeep);
     upkeep->flush_building = 0;

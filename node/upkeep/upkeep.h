@@ -136,6 +136,8 @@ uint32_t flush_span (const struct node_config *config);
 WARN_UNUSED enum status flusher_start (struct upkeep *upkeep);
 void flusher_stop (struct upkeep *upkeep);
 void flush_step (struct upkeep *upkeep);
+/* A snapshot chunk was dropped and will come again. If write-back is waiting for a chunk, it waits for that one. */
+void flush_keep_waiting (struct upkeep *upkeep);
 void flush_completed (struct upkeep *upkeep);
 void flush_forget (struct upkeep *upkeep, const struct replica *replica); /* its table goes away */
 void flush_mend (struct upkeep *upkeep);                                  /* asks the thread for store_mend_copy */
