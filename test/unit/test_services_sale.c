@@ -254,6 +254,28 @@ static void test_services_sale__a_desk_of_two_shards_cancels_each_part_where_it_
     assert_int_equal (world_reservation (w, &request.reservation).state, RESERVE_STATE_CANCELLED);
 }
 
+static void test_services_sale__a_part_with_many_prices_reaches_its_whole (void **state)
+{
+    (void) state;
+    struct offer_price fridays = {.price_minor = 7, .has_days = true, .days = WEEKDAY_FRIDAY};
+    struct put_offer_request far = rooms (o, (struct policy){0});
+    struct principal admin = world_admin ();
+    far.has_prices = far.has_bucket_kind = true;
+    far.prices = &fridays;
+    far.prices_count = 1;
+    far.bucket_kind = BUCKET_KIND_NIGHT;
+    far.last_bucket = 200;
+    struct id seasonal = world_put_offer (o, &far), part, whole = make (BOOK, &part);
+    struct reserve_item item = world_item (&seasonal, 1, 180, 1);
+    tell (w, o);
+    assert_int_equal (world_move (o, &admin, &part, &item, 1), STATUS_OK);
+    assert_true (world_reservation (o, &part).rates_count > RESERVATION_PART_RATES_COUNT_MAX);
+    tell (o, w);
+    struct reservation told = world_reservation (w, &whole);
+    assert_int_equal (told.items[1].count, 180);
+    assert_int_equal (told.total_minor, told.prices_minor[0] + world_reservation (o, &part).total_minor);
+}
+
 /* ---- requests */
 
 static void test_services_sale__a_request_does_not_outlast_a_hold (void **state)
@@ -538,6 +560,7 @@ int main (void)
         TEST (test_services_sale__a_user_without_a_role_moves_to_nothing_new),
         TEST (test_services_sale__a_desk_books_only_its_own_offers_for_others),
         TEST (test_services_sale__the_maker_leaves_what_the_customer_added_in_another_shard),
+        TEST (test_services_sale__a_part_with_many_prices_reaches_its_whole),
         TEST (test_services_sale__a_desk_of_two_shards_cancels_each_part_where_it_is),
         TEST (test_services_sale__a_request_does_not_outlast_a_hold),
         TEST (test_services_sale__newer_ids_do_not_hide_a_hold),

@@ -311,6 +311,10 @@ static bool describe (struct service_call *call, const struct reservation *part,
             return false;
     request->has_part = true;
     reserve_parts_describe (call, part, heads, 0, &request->part); /* the whole knows the attempt */
+    if (request->part.rates_count > RESERVATION_PART_RATES_COUNT_MAX) { /* the total and the mean prices remain */
+        request->part.has_rates = false;
+        request->part.rates_count = 0;
+    }
     return true;
 }
 
