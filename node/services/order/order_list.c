@@ -22,6 +22,7 @@ struct listing {
     const struct order_list_request *request;
     const struct id *customer; /* NULL: anybody's */
     bool looks;                /* at each order, whether the caller may see it */
+    bool partner;              /* an API key for all providers: it lists any order, but not every contact */
     struct service_page page;
     struct order_list_reply reply;
 };
@@ -31,8 +32,8 @@ static bool may_list (struct service_call *call, struct listing *list)
 {
     const struct order_list_request *request = list->request;
     const struct id *self = &call->principal.id;
-    if (service_is_operator (call) || rights_is_machine (call) ||
-        (list->customer != NULL && id_equal (list->customer, self)))
+    list->partner = rights_is_machine (call) && !service_is_operator (call);
+    if (service_is_operator (call) || list->partner || (list->customer != NULL && id_equal (list->customer, self)))
         return true;
     list->looks = call->rules >= RULES_2;
     if (request->has_courier && id_equal (&request->courier, self))
@@ -81,8 +82,8 @@ static enum service_row list_row (struct service_call *call, void *argument, con
     }
     if (!matches (list, row))
         return SERVICE_ROW_SKIPPED;
-    unsigned parts = list->looks ? order_parts (call, row) : ORDER_PART_CUSTOMER;
-    if (!order_visible (parts, row))
+    unsigned parts = list->looks || list->partner ? order_parts (call, row) : ORDER_PART_CUSTOMER;
+    if (!list->partner && !order_visible (parts, row))
         return SERVICE_ROW_SKIPPED;
     order_show (call, row, parts);
     if (list->request->has_find && !contact_find_matches_order (call, row, list->request->find))

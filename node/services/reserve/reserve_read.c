@@ -3,7 +3,6 @@
 #include "node/services/reserve/reserve.h"
 
 #include "node/services/base/rights.h"
-#include "node/services/reserve/reserve_parts.h"
 #include "node/services/reserve/reserve_find.h"
 #include "node/services/reserve/reserve_lookup.h"
 #include "node/services/reserve/waiting.h"
@@ -63,10 +62,23 @@ void reserve_guest_key_read (struct service_call *call)
 struct listing {
     const struct reserve_list_request *request;
     unsigned rights; /* for a provider that make its items the caller's; 0: he sees all */
+    bool partner;    /* an API key for all providers that is no operator, and names no provider */
     struct service_page *page;
     struct reserve_list_reply reply;
     struct reserve_find find;
 };
+
+/* A partner may list any customer's reservations, but gets the contact only of those that reserve.Get would show it. */
+static void show_whole (struct service_call *call, const struct listing *list, struct reservation *row)
+{
+    const struct reserve_part whole = {.whole = true};
+    struct reserve_part own = list->partner ? reserve_part (call, row, RIGHT_BOOKINGS) : whole;
+    reserve_show_part (call, row, &whole);
+    if (!own.whole && own.items == 0) {
+        row->has_contact = false;
+        row->contact = (struct contact){0};
+    }
+}
 
 static enum service_row list_row (struct service_call *call, void *argument, const struct id *id)
 {
@@ -88,14 +100,15 @@ static enum service_row list_row (struct service_call *call, void *argument, con
         return SERVICE_ROW_SKIPPED; /* the customer's list has the whole */
     if (request->has_provider && request->has_customer && !id_equal (&row->customer, &request->customer))
         return SERVICE_ROW_SKIPPED;
+    if (list->partner && request->all_providers && !id_equal (&row->actor, &call->principal.id))
+        return SERVICE_ROW_SKIPPED;
     if (list->rights != 0) {
         struct reserve_part part = reserve_part (call, row, list->rights);
         if (part.items == 0 && !part.whole)
             return SERVICE_ROW_SKIPPED;
         reserve_show_part (call, row, &part);
     } else {
-        reserve_show_due (call, row, true);
-        reserve_parts_show (call, row);
+        show_whole (call, list, row);
     }
     if (request->has_stage && row->stage != request->stage)
         return SERVICE_ROW_SKIPPED; /* of the caller's part */
@@ -141,12 +154,13 @@ static bool choose_index (struct service_call *call, struct listing *list, struc
             "provider");
         return false;
     }
+    list->partner = rights_is_machine (call) && !service_is_operator (call);
     if (request->all_providers && !request->has_customer) {
         *prefix = key_table (TABLE_RESERVATION);
         if (service_is_operator (call) || rights_is_machine (call))
             return true;
         service_refuse_field (call, STATUS_PERMISSION_DENIED, "NOT_YOURS",
-            "only operators and API keys for all providers list all reservations; name a provider of yours instead",
+            "only operators and API keys for all providers list across providers; name a provider of yours instead",
             "all_providers");
         return false;
     }
