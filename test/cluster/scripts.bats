@@ -200,10 +200,12 @@ TEXT
   same $((seeds + 1)) "$("$BIN/tools/json" next_seed <"$BATS_TEST_TMPDIR/summary")" "the seed to go on with"
 }
 
-@test "cluster: remembers the build that it runs" {
+@test "cluster: remembers the build that it runs, and takes its folder with a trailing slash" {
   cluster_new 1
   run env -u MAITRED_BIN "$ROOT/scripts/cluster" env --dir "$CLUSTER"
   same 0 "$status" "exit code ($output)"
   matches "*PATH=$BIN:*" "$output"
+  run "$ROOT/scripts/cluster" status --dir "$CLUSTER/"
+  matches '*running*' "$output"
   cluster_end
 }
