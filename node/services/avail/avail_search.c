@@ -18,6 +18,14 @@ struct search {
     size_t offers_seen;
 };
 
+static bool is_in_capitals (struct bytes text)
+{
+    for (size_t i = 0; i < text.len; i++)
+        if (text.data[i] < 'A' || text.data[i] > 'Z')
+            return false;
+    return true;
+}
+
 /* False after refusing. */
 static bool check_request (struct service_call *call, const struct avail_search_request *request)
 {
@@ -34,6 +42,9 @@ static bool check_request (struct service_call *call, const struct avail_search_
     } else if (request->has_price_max_minor && request->price_min_minor > request->price_max_minor) {
         field = "price_max_minor";
         message = "the highest price is below the lowest; correct one of them";
+    } else if (request->has_currency && !is_in_capitals (request->currency)) {
+        field = "currency";
+        message = "the currency must be three capital letters of ISO 4217, such as GBP; correct it";
     }
     if (message != NULL)
         service_refuse_field (call, STATUS_INVALID_ARGUMENT, "BAD_REQUEST", message, field);

@@ -82,6 +82,7 @@ static void remember (struct exchange *exchange, const struct kind *kind)
 static struct kind kind_of (struct kinds *kinds, const struct catalog_get_reply *found)
 {
     struct kind kind = {.offer = found->provider.provider,
+        .no_offer = true,
         .zone = found->has_provider && found->provider.has_zone ? kinds_zone (kinds, &found->provider.zone) : NULL};
     if (found->has_offer)
         kind = (struct kind){.offer = found->offer.offer,
@@ -115,9 +116,9 @@ static void looked_up (struct maitre *client, uint64_t call, const struct maitre
     }
     if (exchange->lookups > 0)
         return;
-    /* One that is not there counts slots: the call itself will say that it is not there. */
+    /* One that is not there counts slots. Unless it comes with a date, the call itself will say that it is not there. */
     for (size_t i = 0; i < exchange->context.wanted_count; i++) {
-        struct kind none = {.offer = exchange->context.wanted[i]};
+        struct kind none = {.offer = exchange->context.wanted[i], .no_offer = true};
         remember (exchange, &none);
     }
     if (exchange->stream != NULL)
@@ -175,7 +176,19 @@ static void refuse_field (struct exchange *exchange, const char *field, const ch
         field[0] != '\0' ? field : "the request", why);
 }
 
-/* The same for a field that is named as in the schema. */
+/* Refuses what fields_read did not accept. A query string has no nesting, so "queries[0].from" is its "from". */
+static void refuse_input (struct exchange *exchange)
+{
+    const struct fields_context *context = &exchange->context;
+    const char *nested = strcmp (exchange->route->verb, "GET") == 0 ? strstr (context->field, "[0].") : NULL;
+    const char *field = nested != NULL ? nested + strlen ("[0].") : context->field;
+    if (context->no_offer)
+        problem_answer (exchange, MHD_HTTP_NOT_FOUND, "NO_OFFER", field, "there is no such offer; check the id");
+    else
+        refuse_field (exchange, field, context->why);
+}
+
+/* Refuses a field that is named as in the schema. */
 static void refuse_schema_field (struct exchange *exchange, const char *path, const char *why)
 {
     char name[PROBLEM_FIELD_SIZE];
@@ -231,9 +244,10 @@ static void step (struct exchange *exchange)
     context->now_ms = gateway_now_ms ();
     context->wanted_count = 0;
     context->field[0] = '\0';
+    context->no_offer = false;
     enum status status = fields_read (context, exchange->route->request, exchange->input, &arena, request);
     if (status == STATUS_INVALID_ARGUMENT)
-        refuse_field (exchange, context->field, context->why);
+        refuse_input (exchange);
     else if (status != STATUS_OK)
         problem_answer (
             exchange, MHD_HTTP_CONTENT_TOO_LARGE, "TOO_LARGE", NULL, "the request is too large; send less at once");

@@ -439,6 +439,12 @@ bool events_input (struct exchange *exchange)
         read_cluster_feed (exchange);
         return true;
     }
+    if (json_object_get (input, "about") == NULL) {
+        const char *name = json_object_get (input, "all") != NULL ? "all" : "visible";
+        problem_answer (exchange, MHD_HTTP_BAD_REQUEST, "BAD_REQUEST", name,
+            "%s reads only the shard of the id in about; leave it out to read every event that you may see", name);
+        return true;
+    }
     /* A node sends `sold` only if the request names it. */
     exchange->added_kinds = json_object_get (input, "kinds") == NULL;
     if (exchange->added_kinds) {

@@ -163,7 +163,8 @@ static bool take_body (struct exchange *exchange)
     if (!json_is_object (body)) {
         if (body == NULL)
             problem_answer (exchange, MHD_HTTP_BAD_REQUEST, "BAD_JSON", NULL, "line %d, column %d of the body: %s",
-                error.line, error.column, error.text);
+                error.line, error.column,
+                json_error_code (&error) == json_error_null_character ? "a text must not contain \\u0000" : error.text);
         else
             problem_answer (exchange, MHD_HTTP_BAD_REQUEST, "BAD_JSON", NULL, "the body must be a JSON object");
         json_decref (body);

@@ -5,6 +5,7 @@
 
 #include "router/gateway/docs/docs.h"
 #include "router/gateway/docs/openapi.h"
+#include "router/gateway/json/fields.h"
 #include "schemas/generated/common.h"
 
 #define NUMBER_MAX UINT64_C (9007199254740991) /* what JSON's readers keep exact: 2^53 - 1 */
@@ -130,6 +131,8 @@ static json_t *map_schema (const struct web_type *type)
     json_t *properties = json_object (), *required = json_array ();
     for (uint32_t i = 0; i < type->codec->field_count; i++) {
         const struct codec_field *field = &type->codec->fields[i];
+        if (fields_is_internal (&type->fields[i]))
+            continue;
         add (properties, type->fields[i].name, openapi_field (field, &type->fields[i]));
         if (is_required (field, &type->fields[i]))
             json_array_append_new (required, json_string (type->fields[i].name));

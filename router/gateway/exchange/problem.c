@@ -6,6 +6,7 @@
 
 #include "router/gateway/exchange/gateway.h"
 #include "router/gateway/exchange/problem_text.h"
+#include "router/gateway/json/when.h"
 #include "schemas/generated/common.h"
 
 #define PROBLEM "application/problem+json"
@@ -113,6 +114,38 @@ static void name_field (const struct exchange *exchange, json_t *refusal)
         json_object_set_new (refusal, "field", json_string (name));
 }
 
+/* The cluster blames the item's offer for a party that is too large. */
+static void name_people (json_t *refusal)
+{
+    const char *field = json_string_value (json_object_get (refusal, "field"));
+    const char *last = field != NULL ? strrchr (field, '.') : NULL;
+    if (last != NULL && strcmp (last, ".offer") == 0)
+        json_object_set_new (refusal, "field", json_sprintf ("%.*s.people", (int) (last - field), field));
+}
+
+/* The cluster names only the offer and the bucket that it lacks. That bucket belongs to the item that begins last before it. */
+static void name_range (struct exchange *exchange, const struct refusal *refusal, json_t *object)
+{
+    const json_t *items = json_object_get (exchange->input, "items");
+    const json_t *ranges = items != NULL ? items : json_object_get (exchange->input, "queries");
+    const struct kind *kind = ranges != NULL ? fields_kind (&exchange->context, &refusal->offer) : NULL;
+    uint64_t latest = 0;
+    for (size_t i = 0; kind != NULL && i < json_array_size (ranges); i++) {
+        const char *offer = json_string_value (json_object_get (json_array_get (ranges, i), "offer"));
+        const char *from = json_string_value (json_object_get (json_array_get (ranges, i), "from"));
+        struct id id;
+        uint64_t first;
+        if (offer == NULL || from == NULL || id_parse (bytes_text (offer), &id) != STATUS_OK ||
+            !id_equal (&id, &refusal->offer) || when_read_bucket (kind->bucket_s, from, &first) != NULL ||
+            first > refusal->bucket || first < latest)
+            continue;
+        const char *end = first == refusal->bucket ? "from" : "to";
+        json_object_set_new (
+            object, "field", items != NULL ? json_sprintf ("items[%zu].%s", i, end) : json_string (end));
+        latest = first;
+    }
+}
+
 /* What the refusal adds, or NULL. */
 static json_t *refusal_json (struct exchange *exchange, const struct maitre_reply *reply)
 {
@@ -123,6 +156,10 @@ static json_t *refusal_json (struct exchange *exchange, const struct maitre_repl
     json_t *object = fields_write (&exchange->context, web_refusal, &refusal);
     name_state (exchange, object);
     name_field (exchange, object);
+    if (strcmp (reply->reason, "TOO_SMALL") == 0)
+        name_people (object);
+    if (reply->status == MAITRE_OUT_OF_RANGE && refusal.has_offer && refusal.has_bucket && !refusal.has_field)
+        name_range (exchange, &refusal, object);
     return object;
 }
 

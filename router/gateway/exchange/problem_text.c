@@ -61,6 +61,8 @@ static const struct {
         "the range is too long for one response; ask for shorter ranges"},
     {"ask for other buckets, or for less", "choose other dates or a smaller quantity"},
     {"next_free names the next place that is not", "next_free is the next start that is free"},
+    {"there is room for, which is limit; choose a larger one, or more of them",
+        "there is room for: `limit` says how many fit; choose a larger offer or a higher quantity"},
     {"the last bucket must not come before the first", "to must come after from"},
     {"a count needs the first bucket; name it, or leave both out for the default of all",
         "to needs from; give both, or leave both out to change the default capacity"},

@@ -15,10 +15,15 @@ const struct codec_field *fields_find (const struct codec_type *type, const char
     return NULL;
 }
 
+bool fields_is_internal (const struct web_field *field)
+{
+    return strcmp (field->name, "contact_defaults") == 0;
+}
+
 uint32_t fields_named (const struct web_type *type, const char *name)
 {
     for (uint32_t i = 0; i < type->codec->field_count; i++) {
-        if (strcmp (type->fields[i].name, name) == 0)
+        if (strcmp (type->fields[i].name, name) == 0 && !fields_is_internal (&type->fields[i]))
             return i;
     }
     return UINT32_MAX;

@@ -28,6 +28,7 @@ struct fields_context {
     size_t wanted_count;
     char field[200]; /* which field is to blame: "items[2].from" */
     char why[400];   /* and what is wrong with it, in words that follow its name */
+    bool no_offer;   /* the field names an offer that does not exist, so its dates could not be read */
 };
 
 /* Fills *value (type->codec->size bytes) from an object. A query or path has texts for everything, so that numbers and
@@ -47,6 +48,9 @@ const struct kind *fields_kind (struct fields_context *context, const struct id 
 
 /* The field with that C name, its number in *index (may be NULL), or NULL. */
 const struct codec_field *fields_find (const struct codec_type *type, const char *name, uint32_t *index);
+
+/* Whether only nodes set the field. The HTTP API neither accepts nor describes it. */
+bool fields_is_internal (const struct web_field *field);
 
 /* The index of the field of that name in JSON, UINT32_MAX: none. */
 uint32_t fields_named (const struct web_type *type, const char *name);

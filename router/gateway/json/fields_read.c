@@ -7,6 +7,7 @@
 #include "router/gateway/json/base64.h"
 #include "router/gateway/json/fields.h"
 #include "router/gateway/json/when.h"
+#include "schemas/generated/catalog.h"
 #include "schemas/generated/common.h"
 #include "schemas/generated/order.h"
 #include "schemas/generated/reserve.h"
@@ -75,6 +76,8 @@ static enum status refuse_unknown (struct fields_context *context, const struct 
     char names[300] = "";
     for (uint32_t i = 0; i < type->codec->field_count; i++) {
         const char *known = type->fields[i].name;
+        if (fields_is_internal (&type->fields[i]))
+            continue;
         size_t far = distance (name, known);
         if (far < best) {
             best = far;
@@ -255,7 +258,18 @@ static struct kind kind_here (const struct reading *reading)
         (!json_is_string (offer) || id_parse (bytes_text (json_string_value (offer)), &id) != STATUS_OK))
         return slots; /* its own field will say so */
     const struct kind *known = id_is_zero (&id) ? NULL : fields_kind (reading->context, &id);
-    return known != NULL ? *known : slots;
+    if (known == NULL || (known->no_offer && reading->type->codec == &put_offer_request_type))
+        return slots; /* a PUT creates the offer that is not there */
+    return *known;
+}
+
+static enum status refuse_offer (const struct reading *reading)
+{
+    uint32_t index;
+    const struct codec_type *type = reading->type->codec;
+    bool named = fields_find (type, "offer", &index) != NULL || fields_find (type, "offers", &index) != NULL;
+    reading->context->no_offer = true;
+    return refuse (reading->context, named ? reading->type->fields[index].name : "from", "names no offer");
 }
 
 /* True when it is absent: *bucket is then as it was. */
@@ -273,7 +287,7 @@ static enum status read_bucket (
     /* Until the offer is known the text is not judged: it will be read again. */
     const char *why = when_read_bucket (kind->bucket_s, text, bucket);
     if (why != NULL && reading->context->wanted_count == 0)
-        return refuse (reading->context, name, why);
+        return kind->no_offer ? refuse_offer (reading) : refuse (reading->context, name, why);
     if (why != NULL)
         *bucket = 0;
     return STATUS_OK;
@@ -379,6 +393,12 @@ static enum status read_element (
     return status;
 }
 
+static int compare_keys (const void *a, const void *b)
+{
+    const struct metadata_entry *left = a, *right = b;
+    return strcmp ((const char *) left->key.data, (const char *) right->key.data); /* JSON keys end with a NUL */
+}
+
 /* An object of texts, in which null stands for the empty text that removes a key. */
 static enum status read_metadata (
     struct reading *reading, const struct codec_field *field, const char *name, json_t *json)
@@ -404,6 +424,8 @@ static enum status read_metadata (
             return refuse (reading->context, name, why);
         entries[count++] = (struct metadata_entry){.key = bytes_text (key), .value = text};
     }
+    /* The keys of a JSON object have no order, and a retry must encode to the same request. */
+    qsort (entries, count, sizeof *entries, compare_keys);
     void *elements = entries;
     memcpy (reading->value + field->offset, &elements, sizeof elements);
     memcpy (reading->value + field->count_offset, &count, sizeof count);

@@ -20,6 +20,7 @@ struct kind {
     uint64_t until_ms;            /* good until then; 0: an empty place */
     uint32_t bucket_s;            /* how long a bucket lasts: zone.h */
     bool pool;                    /* it has no bucket but `first` */
+    bool no_offer;                /* no offer has this id */
     uint32_t first;
 };
 

@@ -162,12 +162,22 @@ test ("a filter is applied or refused", async () => {
 
 test ("an error names the field that was sent, in the words of the HTTP API", async () => {
   const offer = `/v1/offers/${at.room}`;
+  const { id: single } = await send ("POST", "/v1/offers", { ...required (), bucket_kind: "night", people: 1 });
   /** @type {[string, string, unknown, string | undefined][]} */
   const cases = [
     ["GET", offer + "/availability?from=2047-01-01&to=2049-01-01", undefined, "to"],
     ["GET", `/v1/offers/${"0".repeat (31)}1/availability?from=1`, undefined, "offer"],
     ["POST", "/v1/reservations", { mode: "book", items: [{ offer: at.room, from: "2047-01-01", to: "2049-01-01" }] }, "items[0].to"],
-    ["POST", "/v1/reservations", stay ("2049-01-01"), undefined],
+    ["POST", "/v1/reservations", stay ("2049-01-01"), "items[0].from"],
+    ["POST", "/v1/reservations", { mode: "book", items: [{ offer: at.room, from: "2047-03-01" },
+      { offer: at.room, from: "2047-12-30", to: "2048-01-03" }] }, "items[1].to"],
+    ["GET", offer + "/availability?from=2047-12-30&to=2048-01-03", undefined, "to"],
+    ["GET", offer + "/availability?from=2047-01-05&to=2047-01-01", undefined, "to"],
+    ["GET", offer + "/availability", undefined, "from"],
+    ["POST", "/v1/reservations", { mode: "book", items: [{ offer: single, from: "2031-03-01", people: 2 }] }, "items[0].people"],
+    ["POST", "/v1/reservations", { ...stay ("2047-03-01"), note: "a\0" }, undefined],
+    ["POST", "/v1/reservations", { ...stay ("2047-03-01"), contact_defaults: { name: "Ann" } }, "contact_defaults"],
+    ["GET", "/v1/search?from=2047-03-01&currency=gbp", undefined, "currency"],
     ["PUT", offer + "/capacity", { capacity: 1, from: "2049-01-01" }, "from"],
     ["PUT", offer + "/capacity", { capacity: 0 }, undefined],
     ["PATCH", offer, { bucket_kind: "hour" }, "from"],
@@ -181,7 +191,79 @@ test ("an error names the field that was sent, in the words of the HTTP API", as
     if (field)
       assert.equal (json.field, field, text);
     assert.doesNotMatch (`${json.field} ${json.detail}`, /bucket|\bcount\b|its first|queries|maitre |\bput\b|\b[a-z]+\.[A-Z]/);
+    assert.doesNotMatch (json.detail, /which is limit|JSON_/);
   }
+  assert.doesNotMatch ((await call ("GET", "/openapi.json")).text, /contact_defaults/);
+});
+
+test ("an unknown offer is reported as such, and not as a bad date", async () => {
+  for (const offer of ["1".repeat (32), at.provider]) {
+    const body = { mode: "book", items: [{ offer, from: "2047-03-01", to: "2047-03-02" }] };
+    /** @type {[string, string, unknown, string][]} */
+    const cases = [
+      ["POST", "/v1/reservations", body, "items[0].offer"],
+      ["POST", "/v1/reservations/quote", body, "items[0].offer"],
+      ["GET", `/v1/offers/${offer}/availability?from=2047-03-01&to=2047-03-02`, undefined, "offer"],
+    ];
+    for (const [verb, path, sent, field] of cases) {
+      const { code, json, text } = await call (verb, path, { token: ann.token, body: sent });
+      assert.deepEqual ([code, json.reason, json.field], [404, "NO_OFFER", field], text);
+    }
+  }
+  const created = await call ("PUT", `/v1/offers/${"1".repeat (32)}`, { token: admin, body: required () });
+  assert.deepEqual ([created.code, created.json.field], [400, "from"], "a new offer without bucket_kind has no dates");
+});
+
+test ("a retry may have its metadata keys in another order", async () => {
+  const headers = { "idempotency-key": key () };
+  const book = async (/** @type {object} */ metadata) =>
+    call ("POST", "/v1/reservations", { token: ann.token, headers, body: { ...stay ("2047-04-01"), metadata } });
+  const first = await book ({ a: "1", b: "2" }), again = await book ({ b: "2", a: "1" });
+  assert.deepEqual ([again.code, again.json.id], [201, first.json.id], again.text);
+  assert.equal ((await book ({ b: "1", a: "2" })).json.reason, "KEY_REUSED");
+});
+
+test ("a partner's key lists contacts only of what it made", async () => {
+  const { token } = await send ("POST", "/v1/keys", { name: "agency", roles: ["customer"], scope: "all_providers" });
+  const guest = await person (), contact = { name: "Quentin Zabriskie" };
+  const read = async (/** @type {string} */ list, /** @type {string} */ query, who = token) =>
+    (await pages (`/v1/${list}?${query}`, list, who)).flat ();
+  const contacts = async (/** @type {string} */ list, /** @type {string} */ query, who = token) =>
+    Object.fromEntries ((await read (list, query, who)).map ((row) => [row.id, row.contact?.name]));
+  const meal = { provider: at.provider, lines: [{ offer: at.soup, quantity: 1 }] };
+  for (const [list, request] of Object.entries ({ reservations: stay ("2047-04-05"), orders: meal })) {
+    const { json: own } = await good ("POST", `/v1/${list}`, { token: guest.token, body: { ...request, contact } });
+    const { json: made } = await good ("POST", `/v1/${list}`, { token, body: { ...request, contact, customer: own.customer } });
+    const query = `customer=${own.customer}`, onlyMade = { [made.id]: contact.name };
+    assert.deepEqual (await contacts (list, query), { ...onlyMade, [own.id]: undefined });
+    assert.deepEqual (await contacts (list, query + "&find=zabriskie"), onlyMade);
+    assert.deepEqual (await contacts (list, query, admin), { ...onlyMade, [own.id]: contact.name });
+    const wide = list === "orders" ? [`provider=${at.provider}&find=zabriskie`]
+      : ["all_providers=true", "all_providers=true&changed_since=1970-01-01T00:00:00Z", "all_providers=true&" + query];
+    for (const filter of wide)
+      assert.deepEqual (await contacts (list, filter), onlyMade, filter);
+  }
+});
+
+test ("a list shows a cancellation fee as GET does", async () => {
+  const day = (/** @type {number} */ days) => new Date (Date.now () + days * 86400000).toISOString ().slice (0, 10);
+  const { id: offer } = await send ("POST", "/v1/offers", { ...required (), bucket_kind: "night", from: day (0), to: day (9),
+    policy: { cancel_window_buckets: 5, cancel_fee_minor: 500 } });
+  const { token } = await person ();
+  const { json: { id } } = await good ("POST", "/v1/reservations", { token, body: { mode: "book", items: [{ offer, from: day (2) }] } });
+  await good ("POST", `/v1/reservations/${id}/cancel`, { token });
+  const [listed] = (await pages ("/v1/reservations", "reservations", token)).flat ();
+  assert.deepEqual ([listed.fee_minor, listed.fees], [500, undefined]);
+});
+
+test ("a walk-in under a new customer id is not the clerk's after they leave", async () => {
+  const clerk = await person (), team = `/v1/providers/${at.provider}/members`, customer = key ().replaceAll ("-", "");
+  await send ("POST", team, { members: [{ login: clerk.login, role: "staff" }] });
+  const { json } = await good ("POST", "/v1/reservations", { token: clerk.token,
+    body: { ...stay ("2047-04-09"), customer, contact: { name: "Ann Daly" } } });
+  assert.deepEqual ([json.customer, json.contact], [customer, { name: "Ann Daly" }]);
+  await send ("DELETE", `${team}/${json.actor}`);
+  assert.equal ((await call ("GET", `/v1/reservations/${json.id}`, { token: clerk.token })).code, 404);
 });
 
 test ("a payment step that nobody will attempt again has no due_at", async () => {

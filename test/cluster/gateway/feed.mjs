@@ -79,7 +79,7 @@ test ("what is wrong with a request is named", async () => {
     assert.deepEqual (await refusal (`cursor=${bad}`), [400, "BAD_CURSOR", "cursor"]);
   assert.deepEqual (await refusal ("limit=1001"), [400, "BAD_REQUEST", "limit"]);
   assert.deepEqual (await refusal ("colour=red"), [400, "BAD_REQUEST", "colour"]);
-  assert.deepEqual (await refusal ("all=true"), [400, "BAD_REQUEST", "about"]);
+  assert.deepEqual (await refusal ("all=true"), [400, "BAD_REQUEST", "all"]);
   assert.deepEqual ((await refusal (`customer=${ann.session.user}`, partner.token)).slice (0, 2), [403, "NOT_YOURS"]);
   assert.deepEqual ((await refusal ("", "")).slice (0, 2), [401, "NO_TOKEN"]);
 });

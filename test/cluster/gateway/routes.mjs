@@ -186,7 +186,7 @@ const routes = {
   adjust_capacity: async () => ({ path: `/v1/offers/${at.room}/capacity`, token: admin,
     body: { capacity: 3, from: "2047-12-24", to: "2047-12-27" }, wrong: { body: { capacity: 3, from: "24.12.2027" }, field: "from" } }),
   check_availability: async () => ({ path: `/v1/offers/${at.room}/availability?from=2047-11-01&to=2047-11-03`,
-    wrong: { path: `/v1/offers/${at.room}/availability?from=2047-11-31`, field: "queries[0].from" },
+    wrong: { path: `/v1/offers/${at.room}/availability?from=2047-11-31`, field: "from" },
     check: (json) => assert.deepEqual (json.rows.map ((/** @type {any} */ row) => row.at), ["2047-11-01", "2047-11-02"]) }),
   list_free: async () => {
     const id = await hourly ("hall");
