@@ -327,6 +327,33 @@ static void test_services_catalog_update__dates_are_not_reread_in_another_unit (
     assert_false (((struct offer *) stored (&subject))->has_slot_minutes);
 }
 
+static void assert_in_old_currency (const struct patch_offer_request *patch, const char *field)
+{
+    assert_refused (patch_offer (patch), STATUS_INVALID_ARGUMENT, "CURRENCY_MIXED");
+    assert_true (bytes_equal (w->refusal.field, bytes_text (field)));
+}
+
+static void test_services_catalog_update__amounts_are_not_reread_in_another_currency (void **state)
+{
+    (void) state;
+    struct subject subject = create (true);
+    struct bytes options = BYTES_LITERAL ("options");
+    struct patch_offer_request patch = {.offer = subject.id, .has_currency = true, .currency = BYTES_LITERAL ("JPY")};
+    assert_in_old_currency (&patch, "price_minor");
+    patch.has_price_minor = true;
+    assert_in_old_currency (&patch, "prices");
+    patch.has_prices = true;
+    assert_in_old_currency (&patch, "options");
+    patch.has_clear = true;
+    patch.clear = &options;
+    patch.clear_count = 1;
+    patch.has_policy = true;
+    assert_in_old_currency (&patch, "policy.cancel_fee_minor");
+    patch.policy.has_cancel_fee_minor = true;
+    patch.policy.cancel_fee_minor = 3000;
+    assert_int_equal (patch_offer (&patch), STATUS_OK);
+}
+
 static void test_services_catalog_update__a_corrected_year_does_not_sell_the_past (void **state)
 {
     (void) state;
@@ -367,6 +394,7 @@ int main (void)
         TEST (test_services_catalog_update__each_field_is_kept_removed_and_set_alone),
         TEST (test_services_catalog_update__patch_is_checked_like_a_put),
         TEST (test_services_catalog_update__dates_are_not_reread_in_another_unit),
+        TEST (test_services_catalog_update__amounts_are_not_reread_in_another_currency),
         TEST (test_services_catalog_update__a_corrected_year_does_not_sell_the_past),
         TEST (test_services_catalog_update__a_zone_is_replaced_and_delivery_is_merged),
     };

@@ -359,6 +359,24 @@ static void write_new (FILE *out, struct directory *directory, const struct chan
     write_range (out, directory, &change->want);
 }
 
+/* A row repeats all that the offer has, so the cluster cannot tell which amounts are still in the old currency. */
+static int check_new_currency (const struct import *import, const struct change *change)
+{
+    const struct offer *have = change->have;
+    if (have == NULL || bytes_equal (have->currency, change->want.currency))
+        return CLI_OK;
+    bool kept = (have->price_minor > 0 && !says (change, IMPORT_PRICE)) ||
+                (have->prices_count > 0 && !says (change, IMPORT_PRICES)) ||
+                (have->policy.cancel_fee_minor > 0 && !says (change, IMPORT_CANCEL_FEE));
+    for (size_t i = 0; i < have->options_count; i++)
+        for (size_t k = 0; k < have->options[i].choices_count; k++)
+            kept = kept || have->options[i].choices[k].price_minor > 0;
+    if (!kept)
+        return CLI_OK;
+    return table_refuse (&import->table, change->row, says (change, IMPORT_CURRENCY) ? IMPORT_CURRENCY : IMPORT_PRICE,
+        "changes the currency, but the offer has other amounts in the old one; give all of them, or use put-offer");
+}
+
 int import_row (struct import *import, struct change *change)
 {
     struct put_offer_request *want = &change->want;
@@ -402,6 +420,8 @@ int import_row (struct import *import, struct change *change)
         code = read_prices (import, change);
     if (code == CLI_OK)
         code = read_policy (import, change);
+    if (code == CLI_OK)
+        code = check_new_currency (import, change);
     if (code == CLI_OK)
         code = read_bound (import, change, IMPORT_FROM, &want->first_bucket);
     if (code == CLI_OK)

@@ -65,6 +65,35 @@ static bool check_new_unit (
     return field == NULL;
 }
 
+static bool has_option_price (const struct put_offer_request *offer)
+{
+    for (size_t i = 0; offer->has_options && i < offer->options_count; i++)
+        for (size_t k = 0; k < offer->options[i].choices_count; k++)
+            if (offer->options[i].choices[k].price_minor > 0)
+                return true;
+    return false;
+}
+
+/* A stored amount would be another sum of money in the new currency, so none but 0 can be kept. */
+static bool check_new_currency (
+    struct service_call *call, const struct patch_offer_request *given, const struct put_offer_request *whole)
+{
+    const char *field = NULL;
+    if (!given->has_price_minor && whole->price_minor > 0)
+        field = "price_minor";
+    else if (!given->has_prices && whole->has_prices && whole->prices_count > 0)
+        field = "prices";
+    else if (!given->has_options && has_option_price (whole))
+        field = "options";
+    else if (!(given->has_policy && given->policy.has_cancel_fee_minor) && whole->has_policy &&
+             whole->policy.has_cancel_fee_minor && whole->policy.cancel_fee_minor > 0)
+        field = "policy.cancel_fee_minor";
+    if (field != NULL)
+        service_refuse_field (call, STATUS_INVALID_ARGUMENT, "CURRENCY_MIXED",
+            "this field has an amount in the old currency; give it again in the new one, or clear it", field);
+    return field == NULL;
+}
+
 static void update_offer (
     struct service_call *call, const struct offer *present, const struct patch_offer_request *given)
 {
@@ -78,6 +107,8 @@ static void update_offer (
     if (zone_bucket_s (whole.bucket_kind, whole.slot_minutes) !=
             zone_bucket_s (present->bucket_kind, present->slot_minutes) &&
         !check_new_unit (call, given, &whole))
+        return;
+    if (!bytes_equal (whole.currency, present->currency) && !check_new_currency (call, given, &whole))
         return;
     /* calendar_keep_past sets sell_past on an offer that lies in the past. It must not outlive a corrected year. */
     struct offer changed = *present;
