@@ -74,7 +74,9 @@
  *   - it also counts when its provider returns in a new part (pay_goodwill.c); a bill lists ended parts that have payments
  *   - a waiting list refuses items of other shards that it could never serve (txn_prepare.c)
  *   - what is paid at the desk has an account of its own (ledger.c); the kitchen role handles no money (pay_about.c)
- *   - money that is being refunded does not count as prepayment (bill_due)
+ *   - money that is being refunded does not count as paid, for prepayment and for pay.Create (bill_unpaid)
+ *   - a stay that has begun cannot be moved wholly into the future (reserve_move.c)
+ *   - a part that is added later has the reference of its whole (txn_leader.c)
  *   - a total above what can be charged is refused (bill_check_total)
  *   - quotes for reservations (quote/quote.h); Create, Move and Cancel refuse a total or fee other than the expected one
  *   - replies about reservations, orders and bills have due_minor and decimals; order.Quote names the refusal

@@ -5,11 +5,11 @@
  */
 #include "test/calls/calls.h"
 
-/* The parts of a booking over several shards differ from its id only in the placement hash and the last bytes. */
+/* The parts of a booking over several shards differ from its id only in the placement hash and two bytes (part_id). */
 static struct id without_hash (struct id id)
 {
     bytes_put_u32 (id.b + 6, 0);
-    id.b[ID_SIZE - 2] = id.b[ID_SIZE - 1] = 0;
+    id.b[10] = id.b[11] = id.b[ID_SIZE - 2] = id.b[ID_SIZE - 1] = 0;
     return id;
 }
 

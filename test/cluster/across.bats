@@ -70,6 +70,14 @@ part_is() { [ "$(ask reservations.0.state reserve list --provider "$band")" = "$
   same 3000 "$(as "$ALICE" ask total_minor reserve move "$id" "$hall:3" "$music:3:2" --expected-total 30.00)"
 }
 
+@test "a provider that a move adds finds the booking by the guest's reference" {
+  pair
+  id=$(as "$ALICE" ask reservation reserve create "$hall:3")
+  reference=$(as "$ALICE" ask reference reserve move "$id" "$hall:3" "$music:3")
+  until_true 10 part_is confirmed
+  same "$(part)" "$(ask reservations.0.reservation reserve list --provider "$band" --find "$reference")"
+}
+
 @test "paid in one go: each provider gets what is his, and gives back what he withdraws" {
   hotel=$(new_provider hotel Bellevue --group "the square")
   choir=$(new_provider band Choir --group "the square")

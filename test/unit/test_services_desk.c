@@ -93,6 +93,21 @@ static void test_desk__shortening_after_the_check_out_lowers_the_price (void **s
     assert_int_equal (sold (&room, today + 2), 1);
 }
 
+static void test_desk__a_stay_that_has_begun_is_not_moved_into_the_future (void **state)
+{
+    (void) state;
+    struct id id = leave_early ();
+    assert_refused (move (&desk, &id, &room, today + 3, 1), STATUS_FAILED_PRECONDITION, "COMPLETED");
+    assert_int_equal (attend (UNDO, &desk, &id), STATUS_OK);
+    assert_refused (move (&desk, &id, &room, today + 3, 2), STATUS_FAILED_PRECONDITION, "CHECKED_IN");
+    assert_int_equal (move (&desk, &id, &suite, today + 2, 2), STATUS_OK);
+    assert_int_equal (attend (UNDO, &desk, &id), STATUS_OK);
+    assert_int_equal (move (&desk, &id, &room, today + 20, 2), STATUS_OK);
+    assert_int_equal (world_resolve (w, CANCEL, &desk, &id), STATUS_OK);
+    assert_refused (attend (UNDO, &desk, &id), STATUS_FAILED_PRECONDITION, "CANCELLED");
+    assert_non_null (strstr (w->reply.message, "reinstate"));
+}
+
 static void test_desk__a_stay_with_a_change_of_rooms_is_one_stay (void **state)
 {
     (void) state;
@@ -251,6 +266,7 @@ int main (void)
         TEST (the_current_hour_stays_taken),
         TEST (the_waiting_list_gets_the_freed_nights),
         TEST (shortening_after_the_check_out_lowers_the_price),
+        TEST (a_stay_that_has_begun_is_not_moved_into_the_future),
         TEST (a_stay_with_a_change_of_rooms_is_one_stay),
         TEST (other_providers_do_not_take_the_freed_nights_again),
         TEST (a_no_show_is_shortened_or_cancelled_by_the_desk_alone),

@@ -366,6 +366,28 @@ static void test_money__what_was_refunded_is_due_again_after_reinstating (void *
     assert_int_equal (get (&payment).captured_minor, 2 * PRICE);
 }
 
+static void test_money__a_payment_takes_what_the_bill_shows_while_a_refund_waits (void **state)
+{
+    (void) state;
+    struct reserve_attend_request booking = {.reservation = world_take (w, &boss, RESERVE_MODE_BOOK, &room, 5, 1)};
+    const struct id *id = &booking.reservation;
+    assert_int_equal (pay (&boss, id, PAY_WAY_DESK, 0), STATUS_OK);
+    lead ();
+    assert_int_equal (resolve (METHOD_NUMBER_RESERVE_CANCEL, &boss, id), STATUS_OK);
+    assert_int_equal (world_call (w, METHOD_NUMBER_RESERVE_REINSTATE, &boss, &booking), STATUS_OK);
+    assert_int_equal (bill_for (&boss, id).bill.due_minor, PRICE);
+    assert_int_equal (pay (&boss, id, PAY_WAY_DESK, 0), STATUS_OK);
+    lead ();
+    assert_int_equal (get (&payment).captured_minor, PRICE);
+    assert_int_equal (refund (&boss, 1000), STATUS_OK);
+    assert_int_equal (move_to (&boss, id, &room, 2), STATUS_OK);
+    assert_int_equal (bill_for (&boss, id).bill.due_minor, PRICE);
+    assert_int_equal (pay (&boss, id, PAY_WAY_DESK, 0), STATUS_OK);
+    lead ();
+    assert_int_equal (get (&payment).captured_minor, PRICE);
+    assert_int_equal (bill_for (&boss, id).bill.due_minor, 0);
+}
+
 static void pay_at_the_desk (void)
 {
     struct id booking = world_take (w, &boss, RESERVE_MODE_BOOK, &room, 5, 1);
@@ -421,6 +443,8 @@ int main (void)
         cmocka_unit_test_setup_teardown (test_money__cash_is_not_paid_out_by_the_operator, set_up, tear_down),
         cmocka_unit_test_setup_teardown (
             test_money__old_cash_is_refunded_from_where_it_was_entered, set_up_version_2, tear_down),
+        cmocka_unit_test_setup_teardown (
+            test_money__a_payment_takes_what_the_bill_shows_while_a_refund_waits, set_up, tear_down),
         cmocka_unit_test_setup_teardown (test_money__refund_under_way_pays_for_nothing, set_up, tear_down),
         cmocka_unit_test_setup_teardown (
             test_money__what_was_refunded_is_due_again_after_reinstating, set_up, tear_down),

@@ -246,6 +246,11 @@ static uint64_t being_refunded (struct service_call *call, const struct bill *bi
     return sum;
 }
 
+uint64_t bill_unpaid (struct service_call *call, const struct bill *bill)
+{
+    return bill_missing (bill, bill->price_minor + (service_checks_v3 (call) ? being_refunded (call, bill) : 0));
+}
+
 uint64_t bill_due (struct service_call *call, const struct id *about, const struct id *provider, uint64_t price_minor,
     struct bytes currency)
 {
@@ -254,13 +259,13 @@ uint64_t bill_due (struct service_call *call, const struct id *about, const stru
     size_t mark = call->arena->used;
     struct bills bills;
     struct bill *bill = bills_load (call, about, &bills) ? bill_of (&bills, provider) : NULL;
-    if (bill != NULL && service_checks_v3 (call)) {
+    if (bill != NULL && service_checks_v3 (call))
         change_currency (call, bill, currency);
-        price_minor += being_refunded (call, bill);
-    }
-    if (bill != NULL)
+    if (bill != NULL) {
+        bill->price_minor = price_minor;
         bill_count (call, bill);
-    uint64_t due = bill != NULL ? bill_missing (bill, price_minor) : price_minor;
+    }
+    uint64_t due = bill != NULL ? bill_unpaid (call, bill) : price_minor;
     call->arena->used = mark;
     return due;
 }

@@ -101,7 +101,10 @@ const char *bill_left_undone (struct service_call *call, const struct bill *bill
 /* What is missing to `price`, where everything that is authorised counts. */
 uint64_t bill_missing (const struct bill *bill, uint64_t price_minor);
 
-/* The same for a booking that may have no bill, or is about to change its currency. What is being refunded is not paid. */
+/* What is missing to the price of a counted bill. What is being refunded is not paid. */
+uint64_t bill_unpaid (struct service_call *call, const struct bill *bill);
+
+/* The same for a booking that may have no bill, or is about to change its currency. */
 uint64_t bill_due (struct service_call *call, const struct id *about, const struct id *provider, uint64_t price_minor,
     struct bytes currency);
 

@@ -84,7 +84,8 @@ static bool choose_amount (struct service_call *call, const struct pay_create_re
     uint64_t *amount_minor)
 {
     size_t count;
-    uint64_t due = bill_missing (bill, bill->price_minor), pending = under_way (call, bill, &count);
+    uint64_t due = call->rules >= RULES_3 ? bill_unpaid (call, bill) : bill_missing (bill, bill->price_minor);
+    uint64_t pending = under_way (call, bill, &count);
     due = due > pending ? due - pending : 0;
     *amount_minor = request->has_amount_minor ? request->amount_minor : due;
     struct refusal refusal = {.has_due_minor = true, .due_minor = due, .has_limit = true, .limit = PAYMENTS_MAX};

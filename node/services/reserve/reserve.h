@@ -307,6 +307,10 @@ bool reserve_may_cancel (struct service_call *call, const struct reservation *bo
 /* As reserve_refuse_state, for one of its stages. */
 void reserve_refuse_stage (struct service_call *call, const struct reservation *reservation, enum reserve_stage stage);
 
+/* True when the item begins too far ahead to reach this stage now (reserve_attend.c). */
+bool reserve_is_early (struct service_call *call, const struct reserve_item *item, const struct offer_head *head,
+    enum reserve_stage stage);
+
 /* False after refusing (STALE_VERSION) a caller who has read another version. */
 bool reserve_has_version (
     struct service_call *call, const struct reservation *reservation, bool has_version, uint64_t version);

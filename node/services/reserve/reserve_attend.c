@@ -16,8 +16,7 @@ static unsigned stages_before (enum reserve_stage stage)
     return stage == RESERVE_STAGE_COMPLETED ? BIT (RESERVE_STAGE_CHECKED_IN) : BIT (RESERVE_STAGE_CONFIRMED);
 }
 
-/* A slip of the hand: the guest is not due yet. */
-static bool is_early (
+bool reserve_is_early (
     struct service_call *call, const struct reserve_item *item, const struct offer_head *head, enum reserve_stage stage)
 {
     uint32_t bucket_s = calendar_bucket_s (head);
@@ -53,7 +52,7 @@ static bool continues_stay (
             if (!span_of (call, &booked->items[k], &head, &begin_s, &end_s) ||
                 !id_equal (&head.provider, &own.provider) || begin_s >= arrival_s || end_s < arrival_s)
                 continue;
-            if (!is_early (call, &booked->items[k], &head, stage))
+            if (!reserve_is_early (call, &booked->items[k], &head, stage))
                 return true;
             arrival_s = begin_s;
             earlier = true;
@@ -87,7 +86,7 @@ static bool bring_on (
         last = i;
         if ((stages_before (stage) & BIT (stages[i])) == 0)
             continue;
-        if (is_early (call, &booked->items[i], &head, stage) && !continues_stay (call, booked, i, stage)) {
+        if (reserve_is_early (call, &booked->items[i], &head, stage) && !continues_stay (call, booked, i, stage)) {
             refuse_early (call, &booked->items[i]);
             return false;
         }
@@ -132,7 +131,12 @@ static bool open_booked (struct service_call *call, struct reservation *booked)
     if (!reserve_open_part (call, &request->reservation, booked, &part) ||
         !reserve_has_version (call, booked, request->has_version, request->version))
         return false;
-    if (booked->state != RESERVE_STATE_CONFIRMED)
+    if (booked->stage == RESERVE_STAGE_CANCELLED && call->method->number == METHOD_NUMBER_RESERVE_UNDO)
+        service_refuse (call, STATUS_FAILED_PRECONDITION, "CANCELLED",
+            "it was cancelled; to take a cancellation back, reinstate the booking",
+            &(struct refusal){
+                .has_state = true, .state = booked->state, .has_version = true, .version = booked->version});
+    else if (booked->state != RESERVE_STATE_CONFIRMED)
         reserve_refuse_stage (call, booked, (enum reserve_stage) booked->stage);
     return booked->state == RESERVE_STATE_CONFIRMED;
 }

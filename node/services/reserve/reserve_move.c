@@ -109,6 +109,23 @@ static bool shortens (struct service_call *call, const struct reservation *old, 
     return kept > 0 && kept < had && reserve_parts_within (old, items, count);
 }
 
+/* True when the request has items of the provider of item i, and it is too early to check in for any of them. */
+static bool postpones (struct service_call *call, const struct reservation *old, size_t i)
+{
+    const struct reserve_move_request *request = call->request;
+    struct reserve_item items[RESERVATION_ITEMS_COUNT_MAX];
+    struct offer_head head;
+    size_t count;
+    if (call->rules < RULES_3 || !offer_head_load (call, &old->items[i].offer, &head))
+        return false;
+    (void) units_at (call, &head.provider, request->items, request->items_count, items, &count);
+    for (size_t k = 0; k < count; k++)
+        if (!offer_head_load (call, &items[k].offer, &head) ||
+            !reserve_is_early (call, &items[k], &head, RESERVE_STAGE_CHECKED_IN))
+            return false;
+    return count > 0;
+}
+
 /* A request is answered first. After the check-in only the desk changes a stay, and once it is over only shortens it. */
 static bool may_move (struct service_call *call, const struct reservation *old, const struct reserve_part *part)
 {
@@ -122,11 +139,19 @@ static bool may_move (struct service_call *call, const struct reservation *old, 
         enum reserve_stage stage = reserve_item_stage (&mine, i);
         if (stage == RESERVE_STAGE_HELD || stage == RESERVE_STAGE_CONFIRMED)
             continue;
-        if ((stage == RESERVE_STAGE_CHECKED_IN || (is_over (stage) && shortens (call, &mine, i))) &&
-            reserve_has_right (call, &mine.items[i], 1, RIGHT_BOOKINGS))
-            continue;
-        reserve_refuse_stage (call, &mine, stage);
-        return false;
+        if ((stage != RESERVE_STAGE_CHECKED_IN && !(is_over (stage) && shortens (call, &mine, i))) ||
+            !reserve_has_right (call, &mine.items[i], 1, RIGHT_BOOKINGS)) {
+            reserve_refuse_stage (call, &mine, stage);
+            return false;
+        }
+        if (stage != RESERVE_STAGE_NO_SHOW && postpones (call, &mine, i)) {
+            service_refuse_field (call, STATUS_FAILED_PRECONDITION,
+                stage == RESERVE_STAGE_COMPLETED ? "COMPLETED" : "CHECKED_IN",
+                "a stay that has begun cannot be moved wholly into the future; if the guest has not come, undo the "
+                "check-in first",
+                "items");
+            return false;
+        }
     }
     return reserve_parts_ahead (call, &mine);
 }

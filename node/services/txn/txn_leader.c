@@ -68,13 +68,15 @@ static struct txn_news news_of (const struct reservation *reservation, const str
     return news;
 }
 
-/* The same time, in another place. The chance differs by what the whole was before, so that a part which has left it comes back as another. */
-static struct id part_id (const struct reservation *whole, const struct id *offer)
+/* The same time, in another place. The chance differs by what the whole was before, so that a part which has left it comes back as another.
+ * From RULES_3 on, the low 16 bits of the version go before the id's last four bytes, which keeps the whole's reference. */
+static struct id part_id (uint64_t rules, const struct reservation *whole, const struct id *offer)
 {
+    const unsigned shift = rules >= RULES_3 ? 4 : 0;
     struct id part = whole->reservation;
     bytes_put_u32 (part.b + 6, id_hash (offer));
     for (unsigned i = 0; i < 6; i++)
-        part.b[ID_SIZE - 1 - i] ^= (uint8_t) (whole->version >> (8 * i));
+        part.b[ID_SIZE - 1 - (i + shift) % 6] ^= (uint8_t) (whole->version >> (8 * i));
     return part;
 }
 
@@ -188,7 +190,7 @@ size_t txn_asks (const struct services_config *config, struct state *state, cons
             continue;
         struct txn_prepare_request prepare = common;
         const struct reservation_part *part = part_in (config, &whole, shard);
-        prepare.part = part != NULL ? part->reservation : part_id (&whole, &items[i].offer);
+        prepare.part = part != NULL ? part->reservation : part_id (services_rules (state), &whole, &items[i].offer);
         prepare.has_present = part != NULL;
         if (part != NULL)
             prepare.present = news_of (&whole, &part->reservation);
