@@ -32,7 +32,12 @@ says() {
   run maitre reserve create "Double:$(day 8):2:2" --for "Ben Okri"
   same 4 "$status" "sold out ($output)"
   matches "*Double is sold out on $(day 8) (1 left); free again: $(day 10), 2 nights*" "$output"
-  says "confirmed: $(day 10), 2 nights*Ben Okri*" reserve create "Double:$(day 10):2:2" --for "Ben Okri"
+  run maitre reserve create "Double:$(day 10):2:2" --for "Ben Okri" --expected-total "JPY 36000"
+  matches '*is in JPY, but the booking is in GBP*' "$output"
+  says "confirmed: $(day 10), 2 nights*Ben Okri*" reserve create "Double:$(day 10):2:2" --for "Ben Okri" \
+    --expected-total "GBP 360.00"
+  run maitre reserve cancel "Ben Okri" --expected-fee "EUR 20.00"
+  same 2 "$status" "a fee in another currency ($output)"
 
   says "confirmed: $(day 7), 2 nights, 2 x Double, GBP 360.00, Ann Daly; fee GBP 20.00*" reserve move "Ann Daly" "Double:$(day 7):2:2"
   # The desk has charged the whole fee for the night given back, so cancelling the others adds nothing to it.
@@ -89,6 +94,10 @@ says() {
     --prepaid --cancel-window-buckets 7 --cancel-fee "EUR 50.00"
   printf 'offer,price\nLoft,EUR 95.00\n' >prices.csv
   says '*done' catalog import prices.csv --provider Corn --yes
+  printf 'offer,price\nLoft,JPY 9500\n' >yen.csv
+  run maitre catalog import yen.csv --provider Corn --yes
+  same 2 "$status" "a fee in the old currency ($output)"
+  matches '*changes the currency*' "$output"
   says '*EUR 99.00 an hour*1 Jan 2035*31 Dec 2035*VAT: 5.5 %*then for EUR 50.00*pay in advance*' "${loft[@]}" --price "EUR 99.00" --offer Loft --version 2
   says '*then no more*pay in advance*' "${loft[@]}" --price "EUR 99.00" --offer Loft --version 3 --clear cancel-fee,tax-rate
   same null "$(maitre catalog get Corn/Loft --json | jq .offer.tax_rate)" "the VAT rate"
@@ -124,6 +133,21 @@ says() {
   maitre catalog add-members Quay quay-clerk:staff
   as "$clerk" refused 7 NOT_YOURS pay stuck
   MAITRE_PROVIDER=Quay as "$clerk" maitre pay stuck
+}
+
+@test "a desk withdraws from a joint booking, and is told why it cannot reinstate another" {
+  local room music id clerk
+  room=$(new_offer "$(new_provider hotel Inn --group lane)")
+  music=$(new_offer "$(new_provider band Fiddlers --group lane)" --kind band)
+  clerk=$(user_token inn-clerk)
+  maitre catalog add-members Inn inn-clerk:staff
+  id=$(ask reservation reserve create "$room:3" "$music:3")
+  as "$clerk" says 'cancelled: your part of the booking*ref *' reserve cancel "$id"
+  id=$(ask reservation reserve create "$room:4")
+  maitre reserve cancel "$id"
+  maitre catalog set-state "$room" paused
+  run maitre reserve reinstate "$id"
+  matches '*CLOSED*it is now: paused*' "$output"
 }
 
 @test "the operator records a payout as a negative amount" {

@@ -78,6 +78,10 @@ teardown() { show_logs; }
   matches '*is one of these meant?*Ann Daly*' "$output"
   refused 4 USER_LIMIT reserve create "$offer:6" --customer 'Ann Daly'
   second=$(ask reservation reserve create "$offer:6" --for 'Ann Daly')
+  maitre reserve cancel "$second"
+  run maitre reserve cancel 'Ann Daly'
+  same 2 "$status" "a name that two guests have ($output)"
+  matches '*several guests match Ann Daly*(confirmed)*(cancelled)*' "$output"
   maitre auth erase "$(maitre reserve get "$first" --json | jq -r .reservation.customer)" --yes
   same null "$(maitre reserve get "$first" --json | jq .reservation.contact)"
   same 'Ann Daly' "$(maitre reserve get "$second" --json | jq -r .reservation.contact.name)"

@@ -3,6 +3,8 @@
 # scripts/chaos upgrade, as far as one build can show it: every node is stopped and started under load, and the judge agrees.
 load helpers
 
+teardown() { cluster_end; }
+
 upgrade() {
   run --separate-stderr "$ROOT/scripts/chaos" upgrade --shards 3 --clients 4 --bin "$BIN" --json "$@"
   printf '%s\n%s\n' "$output" "$stderr"
@@ -15,6 +17,36 @@ upgrade() {
   [ "$(printf '%s' "$output" | json operations)" -ge 20 ]
   matches '*new*' "$(printf '%s' "$output" | json clients)"
   matches '*old*' "$(printf '%s' "$output" | json clients)"
+}
+
+# The folders of release 1543444 stay at version 2 with a hold, which is copied from a new cluster.
+@test "before cluster version 3, --for names the guest in the note, and commands find the name" {
+  local offer dish id node
+  cluster_new 1
+  maitre cluster upgrade --hold
+  cp "$CLUSTER/data-1/files/upgrade" "$BATS_TEST_TMPDIR"
+  cluster_end
+  PORT=$(port_base 3)
+  CLUSTER=$BATS_TEST_TMPDIR/old
+  mkdir "$CLUSTER"
+  tar -C "$CLUSTER" -xJf "$ROOT/test/compat/1543444/cluster.tar.xz"
+  rm "$CLUSTER/cluster.public" # the addresses change, so the signature of cluster.client no longer fits
+  NEW=$PORT perl -pi -e 's/:27(\d{3})\b/":" . ($ENV{NEW} + $1)/ge' "$CLUSTER"/{nodes.conf,cluster.client,node-*.conf}
+  for node in 1 2 3; do cp "$BATS_TEST_TMPDIR/upgrade" "$CLUSTER/data-$node/files"; done
+  cluster up
+  cluster_use
+  export MAITRE_PROVIDER=Halfway
+  id=$(new_provider restaurant Halfway)
+  offer=$(new_offer "$id")
+  dish=$(new_offer "$id" --kind dish --last 0)
+  id=$(ask reservation reserve create "$offer:5" --for 'Ann Daly' --note 'arrives late')
+  same 'Guest: Ann Daly; arrives late' "$(ask reservation.note reserve get "$id")"
+  maitre reserve create "$offer:6" --for 'Ann Dalyell'
+  same "$id" "$(ask reservation.reservation reserve get 'ann daly')"
+  matches '*, Ben Okri*' "$(maitre order place Halfway "$dish:1" --for 'Ben Okri')"
+  same 'Guest: Ben Okri' "$(ask order.note order get 'Ben Okri')"
+  run maitre reserve create "$offer:7" --for 'Dan Hale' --telephone '01632 960001'
+  matches '*UPGRADE_PENDING*' "$output"
 }
 
 # bats test_tags=long

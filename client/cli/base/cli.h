@@ -31,12 +31,13 @@ struct cli {
     bool json;
     bool help;
     const char *cluster_file, *cluster_key, *endpoints, *token;
-    const char *provider; /* whose offers and bookings are meant, when a command names none; or NULL */
-    const char *guest;    /* for whom something is booked or ordered; or NULL */
-    bool all;             /* all pages of a list */
-    bool csv;             /* a list for a spreadsheet */
-    uint32_t timeout_ms;  /* 0: the library's default */
-    uint32_t node;        /* 0: any */
+    const char *provider;      /* whose offers and bookings are meant, when a command names none; or NULL */
+    const char *guest;         /* for whom something is booked or ordered; or NULL */
+    char expected_currency[4]; /* of --expected-total and --expected-fee; empty if they name none */
+    bool all;                  /* all pages of a list */
+    bool csv;                  /* a list for a spreadsheet */
+    uint32_t timeout_ms;       /* 0: the library's default */
+    uint32_t node;             /* 0: any */
     bool has_request_id;
     struct maitre_id request_id;
     int argc;    /* words after the command */

@@ -125,6 +125,22 @@ static bool show_written (struct directory *directory, const json_t *reply)
     return true;
 }
 
+/* A provider that has withdrawn from a joint booking can no longer read it. */
+static bool show_cancelled (struct directory *directory, const json_t *reply)
+{
+    const char *digits = json_string_value (json_object_get (reply, "reservation"));
+    char reference[ID_TEXT_LEN + 1];
+    struct id id;
+    if (show_written (directory, reply))
+        return true;
+    if (digits == NULL || id_parse (bytes_text (digits), &id) != STATUS_OK ||
+        maitre_error (directory->client)->status != MAITRE_NOT_FOUND)
+        return false;
+    printf ("cancelled: your part of the booking; the other providers' parts stay\n  ref %s\n",
+        booking_reference (&id, reference));
+    return true;
+}
+
 static void print_note (const char *title, bool has, struct bytes text)
 {
     if (has && text.len > 0)
@@ -328,7 +344,6 @@ bool show_bookings (struct directory *directory, const struct method *method, co
     case METHOD_NUMBER_RESERVE_PROLONG:
     case METHOD_NUMBER_RESERVE_CONFIRM:
     case METHOD_NUMBER_RESERVE_RELEASE:
-    case METHOD_NUMBER_RESERVE_CANCEL:
     case METHOD_NUMBER_RESERVE_MOVE:
     case METHOD_NUMBER_RESERVE_DECIDE:
     case METHOD_NUMBER_RESERVE_CHECK_IN:
@@ -337,6 +352,8 @@ bool show_bookings (struct directory *directory, const struct method *method, co
     case METHOD_NUMBER_RESERVE_UNDO:
     case METHOD_NUMBER_RESERVE_REINSTATE:
         return show_written (directory, reply);
+    case METHOD_NUMBER_RESERVE_CANCEL:
+        return show_cancelled (directory, reply);
     case METHOD_NUMBER_RESERVE_QUOTE:
     case METHOD_NUMBER_RESERVE_QUOTE_MOVE:
     case METHOD_NUMBER_RESERVE_QUOTE_CANCEL:

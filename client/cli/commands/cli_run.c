@@ -98,6 +98,31 @@ static int show (
     return code;
 }
 
+/* The request has expected amounts without their currency, so it is compared here: with that of the first item, or of
+ * the booking that is cancelled. */
+static int check_expected_currency (struct directory *directory, json_t *request)
+{
+    const char *expected = directory->cli->expected_currency;
+    struct maitre_id id;
+    void *memory;
+    bool has_items = find_id (request, "items.offer", &id);
+    if (!has_items && !find_id (request, "reservation", &id))
+        return CLI_OK; /* the request is incomplete, and is refused for that */
+    struct catalog_get_request offer = {.id = cli_id_in (&id)};
+    struct reserve_get_request booking = {.reservation = offer.id};
+    if ((has_items ? cli_ask (directory->client, METHOD_NUMBER_CATALOG_GET, &offer, NULL, &memory)
+                   : cli_ask (directory->client, METHOD_NUMBER_RESERVE_GET, &booking, NULL, &memory)) != MAITRE_OK)
+        return cli_failed (directory->cli, maitre_error (directory->client));
+    struct bytes currency = has_items ? ((const struct catalog_get_reply *) memory)->offer.currency
+                                      : ((const struct reserve_get_reply *) memory)->reservation.currency;
+    int code = CLI_OK;
+    if (currency.len > 0 && !bytes_equal (currency, bytes_text (expected)))
+        code = cli_complain (CLI_USAGE, "the expected amount is in %s, but the booking is in %.*s", expected,
+            (int) currency.len, (const char *) currency.data);
+    free (memory);
+    return code;
+}
+
 int cli_invoke (struct cli *cli, const struct method *method, json_t *request, const struct verb *verb)
 {
     int code = CLI_OK;
@@ -111,6 +136,8 @@ int cli_invoke (struct cli *cli, const struct method *method, json_t *request, c
         struct seed seed = cli_seed (cli, client);
         if (verb != NULL)
             code = resolve_request (&directory, method->request, request, verb->make);
+        if (code == CLI_OK && cli->expected_currency[0] != '\0')
+            code = check_expected_currency (&directory, request);
         if (code == CLI_OK && cli->guest != NULL)
             code = guest_add (request, cli->guest, &seed);
         bool paid = code == CLI_OK && verb != NULL && method->number == METHOD_NUMBER_PAY_CREATE &&
@@ -194,6 +221,21 @@ static bool set_price (
     return json_value_set (type, request, field, digits, error); /* the field may be in a nested map */
 }
 
+/* Remembers the currency of --expected-total or --expected-fee. False after a complaint. */
+static bool keep_expected_currency (struct cli *cli, const char *value)
+{
+    char currency[4] = "";
+    uint64_t minor;
+    if (money_read (value, MONEY_POINT_DOT, &minor, currency) != MONEY_FINE || currency[0] == '\0')
+        return true;
+    if (cli->expected_currency[0] != '\0' && strcmp (cli->expected_currency, currency) != 0) {
+        cli_complain (CLI_USAGE, "--expected-total and --expected-fee must be in the same currency");
+        return false;
+    }
+    memcpy (cli->expected_currency, currency, sizeof currency);
+    return true;
+}
+
 static bool fill_request (struct cli *cli, const struct verb *verb, json_t *request)
 {
     const struct codec_type *type = method_by_number (verb->method)->request;
@@ -225,6 +267,8 @@ static bool fill_request (struct cli *cli, const struct verb *verb, json_t *requ
             cli_complain (CLI_USAGE, "%s", error.text);
             return false;
         }
+        if (strncmp (name, "expected", 8) == 0 && !keep_expected_currency (cli, value))
+            return false;
     }
     return true;
 }

@@ -154,10 +154,21 @@ static void show_price (FILE *out, uint64_t minor, struct bytes currency)
     fputs (money_show (minor, code, text), out);
 }
 
-static void show_guest (FILE *out, const struct contact *contact)
+struct bytes show_guest_name (const struct contact *contact, struct bytes note)
 {
-    if (contact->has_name)
-        fprintf (out, ", %.*s", (int) contact->name.len, (const char *) contact->name.data);
+    const size_t start = sizeof GUEST_NOTE_MARK - 1, end_len = sizeof GUEST_NOTE_END - 1;
+    if (contact->has_name || note.len <= start || memcmp (note.data, GUEST_NOTE_MARK, start) != 0)
+        return contact->name;
+    size_t end = start;
+    while (end < note.len && (note.len - end < end_len || memcmp (note.data + end, GUEST_NOTE_END, end_len) != 0))
+        end++;
+    return bytes_of (note.data + start, end - start);
+}
+
+static void show_guest (FILE *out, struct bytes name)
+{
+    if (name.len > 0)
+        fprintf (out, ", %.*s", (int) name.len, (const char *) name.data);
 }
 
 void show_reservation (FILE *out, struct directory *directory, const struct reservation *reservation)
@@ -165,7 +176,7 @@ void show_reservation (FILE *out, struct directory *directory, const struct rese
     show_items (out, directory, reservation->items, reservation->items_count, true);
     fputs (", ", out);
     show_price (out, reservation->total_minor, reservation->currency);
-    show_guest (out, &reservation->contact);
+    show_guest (out, show_guest_name (&reservation->contact, reservation->note));
 }
 
 const char *show_stage (const struct reservation *reservation)
@@ -179,7 +190,7 @@ void show_order (FILE *out, struct directory *directory, const struct order *ord
     show_lines (out, directory, order->lines, order->lines_count);
     fputs (", ", out);
     show_price (out, order->total_minor, order->currency);
-    show_guest (out, &order->contact);
+    show_guest (out, show_guest_name (&order->contact, order->note));
 }
 
 void show_titles (struct grid *grid, const char *const titles[], size_t count)

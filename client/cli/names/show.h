@@ -47,4 +47,11 @@ int show_failure (struct directory *directory, const struct method *method, cons
 /* The message that a JSON object is, in memory that the caller frees; NULL when it is none. */
 void *show_struct (const struct codec_type *type, const json_t *object);
 
+/* Before cluster version 3 there are no contacts, and a guest is named in the note: "Guest: NAME; REST". */
+#define GUEST_NOTE_MARK "Guest: "
+#define GUEST_NOTE_END "; "
+
+/* The name in the contact, or else in the note. Empty if there is none. */
+struct bytes show_guest_name (const struct contact *contact, struct bytes note);
+
 #endif

@@ -82,11 +82,13 @@ static void write_out_of_range (FILE *out, struct directory *directory, const st
 
 /* What the refusal adds to its message, a line each. */
 static void print_details (
-    struct directory *directory, const struct method *method, const struct maitre_refusal *refusal)
+    struct directory *directory, const struct method *method, const char *reason, const struct maitre_refusal *refusal)
 {
-    const struct codec_enum *states = strncmp (method->name, "reserve.", 8) == 0 ? &reserve_state_enum
-                                      : strncmp (method->name, "order.", 6) == 0 ? &order_state_enum
-                                                                                 : &offer_state_enum;
+    bool of_offer = refusal->has_offer && strcmp (reason, "CLOSED") == 0;
+    const struct codec_enum *states = of_offer                                     ? &offer_state_enum
+                                      : strncmp (method->name, "reserve.", 8) == 0 ? &reserve_state_enum
+                                      : strncmp (method->name, "order.", 6) == 0   ? &order_state_enum
+                                                                                   : &offer_state_enum;
     struct id id = cli_id_in (&refusal->offer);
     const struct known *offer = refusal->has_offer ? directory_get (directory, &id) : NULL;
     const char *state = refusal->has_state ? codec_enum_name (states, refusal->state) : NULL;
@@ -143,7 +145,7 @@ int show_failure (struct directory *directory, const struct method *method, cons
         error.reason[0] != '\0' ? error.reason : maitre_status_name (error.status), words);
     free (words);
     if (!sold_out && !outside)
-        print_details (directory, method, &error.refusal);
+        print_details (directory, method, error.reason, &error.refusal);
     maitre_id_format (&error.request_id, id);
     if (!write || maitre_id_is_zero (&error.request_id))
         return code;

@@ -115,7 +115,7 @@ static void consider_reservation (struct search *search, const struct reservatio
     uint64_t day = row->items[0].first;
     if (offer != NULL && zone_on_clock (offer->bucket_s))
         day = zone_day (directory_zone (search->directory, offer), (int64_t) (day * offer->bucket_s));
-    enum fit fit = judge (search, &row->reservation, (long) day, row->contact.name, row->note);
+    enum fit fit = judge (search, &row->reservation, (long) day, show_guest_name (&row->contact, row->note), row->note);
     bool over = row->has_stage && (row->stage == RESERVE_STAGE_COMPLETED || row->stage == RESERVE_STAGE_NO_SHOW);
     bool waits = row->has_stage && row->stage == RESERVE_STAGE_WAITING;
     bool open = !over && (waits || row->state == RESERVE_STATE_HELD || row->state == RESERVE_STATE_CONFIRMED);
@@ -135,7 +135,7 @@ static void consider_order (struct search *search, const struct order *row)
     enum fit fit = judge (search, &row->order,
         (long) zone_day (
             directory_zone (search->directory, search->directory->home), (int64_t) (row->created_ms / 1000)),
-        row->contact.name, row->note);
+        show_guest_name (&row->contact, row->note), row->note);
     bool open = row->state != ORDER_STATE_DECLINED && row->state != ORDER_STATE_CANCELLED &&
                 row->state != ORDER_STATE_EXPIRED && row->state != ORDER_STATE_RETURNED;
     struct candidate *candidate = add (search, &row->order, fit, open);
@@ -214,11 +214,37 @@ static size_t count_of (const struct search *search, bool only_open, const struc
     return count;
 }
 
-/* The one that is meant: the only one that is not over, else the only one. */
+static bool means_several_guests (const struct search *search)
+{
+    const struct candidate *one = NULL;
+    (void) count_of (search, false, &one);
+    for (size_t i = 0; one != NULL && i < search->count; i++)
+        if (search->candidates[i].fit == MEANT && !id_equal (&search->candidates[i].customer, &one->customer))
+            return true;
+    return false;
+}
+
+/* Lists the candidates that are open, or those that are over. *listed counts them, also beyond CANDIDATES_SHOWN. */
+static void list_candidates (const struct search *search, bool only_meant, bool open, size_t *listed)
+{
+    for (size_t i = 0; i < search->count; i++) {
+        const struct candidate *candidate = &search->candidates[i];
+        char digits[ID_TEXT_LEN + 1];
+        if (candidate->open != open || (only_meant && candidate->fit != MEANT) || ++*listed > CANDIDATES_SHOWN)
+            continue;
+        fprintf (stderr, "  %s  ", booking_reference (&candidate->id, digits));
+        text_print (stderr, candidate->line);
+        fputc ('\n', stderr);
+    }
+}
+
+/* Among the bookings of one guest, it is the only one that is not over, or else the only one. It never chooses a guest. */
 static int decide (const struct search *search, const char *word, struct id *found)
 {
     const struct candidate *one = NULL;
-    size_t open = count_of (search, true, &one), all = open == 0 ? count_of (search, false, &one) : open;
+    bool namesakes = means_several_guests (search);
+    size_t open = namesakes ? 0 : count_of (search, true, &one);
+    size_t all = open == 0 ? count_of (search, false, &one) : open, listed = 0;
     if (all == 1) {
         *found = one->id;
         return CLI_OK;
@@ -227,20 +253,17 @@ static int decide (const struct search *search, const char *word, struct id *fou
         cli_complain (CLI_USAGE, "%s has no %s of %s%s", search->directory->home->name,
             search->what == BOOKING_ORDER ? "order" : "booking", word,
             search->count > 0 ? "; is one of these meant?" : "");
+    else if (namesakes)
+        cli_complain (CLI_USAGE, "several guests match %s; write the reference of one booking:", search->name);
     else
         cli_complain (CLI_USAGE,
             "%s has several; add the date (\"%s, 24 Dec 2026\"), or write the reference of one:", search->name,
             search->name);
-    for (size_t i = 0, shown = 0; i < search->count && shown < CANDIDATES_SHOWN; i++) {
-        const struct candidate *candidate = &search->candidates[i];
-        char digits[ID_TEXT_LEN + 1];
-        if (all > 0 && (candidate->fit != MEANT || (open > 0 && !candidate->open)))
-            continue;
-        fprintf (stderr, "  %s  ", booking_reference (&candidate->id, digits));
-        text_print (stderr, candidate->line);
-        fputc ('\n', stderr);
-        shown++;
-    }
+    list_candidates (search, all > 0, true, &listed);
+    if (open == 0)
+        list_candidates (search, all > 0, false, &listed);
+    if (listed > CANDIDATES_SHOWN)
+        fprintf (stderr, "  and %zu more\n", listed - CANDIDATES_SHOWN);
     return CLI_USAGE;
 }
 
@@ -282,10 +305,9 @@ int booking_find_guest (struct directory *directory, const char *word, struct id
     int code = gather (&search, word);
     if (code == CLI_OK && count_of (&search, false, &one) == 0)
         code = cli_complain (CLI_USAGE, "there is no user or guest %s; name a new guest with --for", word);
-    for (size_t i = 0; code == CLI_OK && one != NULL && i < search.count; i++)
-        if (search.candidates[i].fit == MEANT && !id_equal (&search.candidates[i].customer, &one->customer))
-            code = cli_complain (CLI_USAGE,
-                "several guests are called %s; write the reference of a booking of the one you mean", search.name);
+    if (code == CLI_OK && means_several_guests (&search))
+        code = cli_complain (CLI_USAGE,
+            "several guests are called %s; write the reference of a booking of the one you mean", search.name);
     if (code == CLI_OK && one != NULL)
         *found = one->customer;
     free_candidates (&search);

@@ -5,6 +5,7 @@
 #include "client/cli/names/show.h"
 #include "client/cli/output/output.h"
 #include "client/cli/requests/cli_json.h"
+#include "client/cli/requests/guest.h"
 
 #define PAGES_MAX 10000
 
@@ -84,7 +85,9 @@ static void add_page (json_t *all, json_t *page)
     }
 }
 
-/* One call. Returns the exit code. */
+#define CALL_AGAIN (-1)
+
+/* One call. Returns the exit code, or CALL_AGAIN after rewriting the request for a cluster that has no contacts yet. */
 static int call_once (struct directory *directory, const struct method *method, json_t *request,
     const struct seed *seed, struct cli_answer *answer)
 {
@@ -105,7 +108,10 @@ static int call_once (struct directory *directory, const struct method *method, 
         maitre_call (directory->client, method->name, (struct maitre_bytes){body, len}, &options, &reply);
     free (body);
     int code = CLI_OK;
-    if (status != MAITRE_OK)
+    if (status != MAITRE_OK && cli->guest != NULL && guest_contact_is_refused (directory->client) &&
+        guest_move_to_note (request))
+        code = CALL_AGAIN;
+    else if (status != MAITRE_OK)
         code = show_failure (directory, method, request);
     else if ((answer->object = decode (method, reply)) == NULL)
         code = cli_complain (CLI_FAILED, "the reply of %s is not understood; is the cluster newer?", method->name);
@@ -121,6 +127,8 @@ int cli_call_json (struct directory *directory, const struct method *method, jso
     int code = CLI_OK;
     for (int page = 0; page < PAGES_MAX; page++) {
         code = call_once (directory, method, request, seed, answer);
+        if (code == CALL_AGAIN)
+            code = call_once (directory, method, request, seed, answer);
         json_t *token = code == CLI_OK && all ? json_object_get (answer->object, "page_token") : NULL;
         if (token == NULL || json_string_length (token) == 0)
             break;
