@@ -315,7 +315,7 @@ static bool describe (struct service_call *call, const struct reservation *part,
         if (!offer_head_load (call, &part->items[i].offer, &heads[i]))
             return false;
     request->has_part = true;
-    reserve_parts_describe (call, part, heads, 0, &request->part); /* the whole knows the attempt */
+    reserve_parts_describe (call, part, heads, 0, &request->part);      /* the whole knows the attempt */
     if (request->part.rates_count > RESERVATION_PART_RATES_COUNT_MAX) { /* the total and the mean prices remain */
         request->part.has_rates = false;
         request->part.rates_count = 0;
