@@ -47,7 +47,7 @@ leads_again() { [ "$(leads)" -gt 0 ]; }
 }
 
 @test "down: the lease ends by itself, and with a start" {
-  maitre node down 2 --for 1s --node 2
+  maitre node down 2 --for 8s --node 2 # much longer than a probe, which must begin and end within it
   until_true 10 deaf
   until_true 10 answers
   maitre node down 2 --for 1h
