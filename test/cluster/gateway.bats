@@ -53,7 +53,7 @@ need_tools() {
 # bats test_tags=long
 @test "a client that a program made of openapi.json books a room" {
   need_tools
-  new_offer "$(new_provider)" --kind room --name Double --price 9000 --bucket-kind night --first 20820 --last 21184
+  new_offer "$(new_provider)" --kind room --name Double --price 9000 --bucket-kind night --first 28125 --last 28489
   rm -rf "$tools/book"
   mkdir "$tools/book"
   cp "$BATS_TEST_DIRNAME/gateway/generated.ts" "$tools/book/"
