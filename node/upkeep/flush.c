@@ -276,7 +276,12 @@ static void copy_slice (struct upkeep *upkeep)
     struct store_batch *batch = NULL;
     if (replica != NULL) {
         if (!table_write_back_step (replica->table, ENTRIES_A_TURN, &batch)) {
-            if (table_failed (replica->table))
+            /* A read between turns, such as loading the table in the background, may have met damage. */
+            if (table_damaged (replica->table) && !replica_alone (replica))
+                quarantine_begin (upkeep, replica, "its state on the disk is damaged");
+            else if (table_damaged (replica->table))
+                node_halt ("shard %u: its state on the disk is damaged, and no other node has it", replica->shard);
+            else if (table_failed (replica->table))
                 node_halt ("shard %u: its state cannot be copied for want of memory", replica->shard);
             return;
         }
