@@ -7,7 +7,7 @@
 bool calls_name_in (const char *name, const char *words)
 {
     size_t len = strlen (name);
-    for (const char *at = words; (at = strstr (at, name)) != NULL; at++)
+    for (const char *at = words; len > 0 && (at = strstr (at, name)) != NULL; at++)
         if ((at == words || at[-1] == ' ') && (at[len] == ' ' || at[len] == '\0'))
             return true;
     return false;
