@@ -67,6 +67,10 @@ enum status store_state_scrub (struct store *store, uint32_t shard, uint64_t rep
 
 void store_state_cool (struct store *store)
 {
+    /* A sound copy of a block in RocksDB's cache would hide damage on the disk. Shrinking the cache empties it. */
+    size_t capacity = rocksdb_cache_get_capacity (store->state.cache);
+    rocksdb_cache_set_capacity (store->state.cache, 0);
+    rocksdb_cache_set_capacity (store->state.cache, capacity);
     DIR *folder = opendir (store->state_dir);
     struct dirent *item;
     while (folder != NULL && (item = readdir (folder)) != NULL) {

@@ -49,13 +49,7 @@ read_back() { maitre bench verify "$BATS_TEST_TMPDIR/$1.jsonl" --json; }
   until_true 10 [ "$(state_files 2)" -gt 0 ]
   until_true 20 quiet 2
   pid=$(node_pid 2)
-  # A compaction that has already read a file replaces it, damage and all. Only then is another file damaged.
-  found() {
-    at_least 2 damages_total 1 && return
-    [ -e "${flipped:-}" ] || { flipped=$(largest "$CLUSTER/data-2/state") && flip "$flipped"; }
-    return 1
-  }
-  until_true 30 found
+  flip "$(largest "$CLUSTER/data-2/state")"
   until_true 30 at_least 2 quarantines_total 1
   until_true 30 is_zero 2 quarantined_replicas
   until_true 30 is_zero 2 suspect_replicas

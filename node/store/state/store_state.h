@@ -81,7 +81,7 @@ struct store_scrub_place {
 WARN_UNUSED enum status store_state_scrub (struct store *store, uint32_t shard, uint64_t replica, uint32_t generation,
     struct store_scrub_place *place, size_t bytes_max, uint64_t *bytes, bool *over, struct store_error *error);
 
-/* Tells the system to forget its copies of the state files, so that the next reading meets the disk. Any thread. */
+/* Drops RocksDB's and the system's cached copies of the state files, so that the next read meets the disk. Any thread. */
 void store_state_cool (struct store *store);
 
 /* Damage was met: no more compaction, for the first one that met it would stop the database for all shards; the next

@@ -163,6 +163,24 @@ static void test_store_scan__no_reader_takes_a_failed_read_for_the_end (void **s
     fixture_remove (dir);
 }
 
+static void test_store_scan__a_cached_block_hides_no_damage_from_the_scrubber (void **state)
+{
+    (void) state;
+    char dir[FIXTURE_PATH_MAX], path[FIXTURE_PATH_MAX * 2];
+    struct fixture_recovered recovered = {0};
+    size_t rows;
+    fixture_dir (dir);
+    struct store *store = fill (dir, &recovered);
+    fixture_newest (dir, "state", ".sst", path);
+    assert_int_equal (read_by_cursor (store, &rows), STATUS_OK);
+    fixture_flip_bit (path, 100, 3);
+    store_state_cool (store);
+    assert_int_equal (read_to_scrub (store, &rows), STATUS_DATA_LOSS);
+    store_close (&store);
+    fixture_recovered_close (&recovered);
+    fixture_remove (dir);
+}
+
 /* ---- the log */
 
 /* Sorted files one behind the other, as a log has them that is longer than one of them. */
@@ -389,6 +407,7 @@ int main (void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test (test_store_scan__no_reader_takes_a_failed_read_for_the_end),
+        cmocka_unit_test (test_store_scan__a_cached_block_hides_no_damage_from_the_scrubber),
         cmocka_unit_test (test_store_scan__a_failed_read_does_not_end_the_log),
         cmocka_unit_test (test_store_scan__rows_that_are_gone_without_a_word_are_missed),
         cmocka_unit_test (test_store_scan__what_an_older_version_wrote_is_not_counted),
