@@ -109,19 +109,28 @@ static void print_booking (struct directory *directory, const struct reservation
     printf ("  ref %s\n", booking_reference (&reservation->reservation, digits));
 }
 
-/* After a write: what there is now. */
-static bool show_written (struct directory *directory, const json_t *reply)
+/* The reservation that a write's reply names, or NULL if it cannot be read. The caller frees it. */
+static struct reserve_get_reply *read_written (struct directory *directory, const json_t *reply)
 {
     struct reserve_get_request request;
     const char *digits = json_string_value (json_object_get (reply, "reservation"));
     void *memory;
     if (digits == NULL || id_parse (bytes_text (digits), &request.reservation) != STATUS_OK ||
         cli_ask (directory->client, METHOD_NUMBER_RESERVE_GET, &request, NULL, &memory) != MAITRE_OK)
+        return NULL;
+    return memory;
+}
+
+/* After a write: what there is now. */
+static bool show_written (struct directory *directory, const json_t *reply)
+{
+    struct reserve_get_reply *now = read_written (directory, reply);
+    if (now == NULL)
         return false;
-    print_booking (directory, &((const struct reserve_get_reply *) memory)->reservation);
+    print_booking (directory, &now->reservation);
     if (json_is_true (json_object_get (reply, "hold_cut")))
         puts ("  it is held for less than you asked: the offer allows no more");
-    free (memory);
+    free (now);
     return true;
 }
 
@@ -217,16 +226,13 @@ static bool show_one_reservation (struct directory *directory, const json_t *rep
 
 static bool show_updated (struct directory *directory, const json_t *reply)
 {
-    struct reserve_get_request request;
-    const char *digits = json_string_value (json_object_get (reply, "reservation"));
-    void *memory;
-    if (digits == NULL || id_parse (bytes_text (digits), &request.reservation) != STATUS_OK ||
-        cli_ask (directory->client, METHOD_NUMBER_RESERVE_GET, &request, NULL, &memory) != MAITRE_OK)
+    struct reserve_get_reply *now = read_written (directory, reply);
+    if (now == NULL)
         return false;
-    const struct reservation *reservation = &((const struct reserve_get_reply *) memory)->reservation;
+    const struct reservation *reservation = &now->reservation;
     print_booking (directory, reservation);
     print_details (&reservation->contact, reservation->metadata, reservation->metadata_count);
-    free (memory);
+    free (now);
     return true;
 }
 
