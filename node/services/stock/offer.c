@@ -5,7 +5,7 @@
 
 /* Layout, big-endian: u8 version, 16 provider, 16 quota, u8 state, u8 kind, u8 bucket kind, u8 approval, 3 currency,
  * 6 x u32, 4 x u64, u16 least buckets, u8 has prices, u64 answer ttl, u8 cancel hour, u8 guests,
- * u8 slot minutes, u16 people, u8 prepaid, zeros up to OFFER_HEAD_BYTES. */
+ * u8 slot minutes, u16 people, u8 prepaid, u16 features, zeros up to OFFER_HEAD_BYTES. */
 #define HEAD_VERSION 1
 #define AT_PROVIDER 1
 #define AT_QUOTA 17
@@ -22,7 +22,7 @@ _Static_assert(AT_CURRENCY == AT_SMALL + 4, "four small fields");
 _Static_assert(AT_SMALL == AT_QUOTA + ID_SIZE, "the small fields follow the quota");
 _Static_assert(AT_QUOTA == AT_PROVIDER + ID_SIZE, "the quota follows the provider");
 _Static_assert(AT_MORE == AT_U64 + 4 * 8, "four fields of 64 bits");
-_Static_assert(AT_MORE + 17 <= OFFER_HEAD_BYTES, "the packed head fits");
+_Static_assert(AT_MORE + 19 <= OFFER_HEAD_BYTES, "the packed head fits");
 
 void offer_head_make (const struct offer *offer, struct offer_head *head)
 {
@@ -99,6 +99,8 @@ static void head_pack (const struct offer_head *head, uint8_t out[OFFER_HEAD_BYT
     out[AT_MORE + 14] = (uint8_t) (head->people >> 8);
     out[AT_MORE + 15] = (uint8_t) head->people;
     out[AT_MORE + 16] = head->prepaid;
+    out[AT_MORE + 17] = (uint8_t) (head->features >> 8);
+    out[AT_MORE + 18] = (uint8_t) head->features;
 }
 
 void offer_head_store (struct service_call *call, const struct offer_head *head)
@@ -153,6 +155,7 @@ bool offer_head_load (struct service_call *call, const struct id *offer, struct 
     head->slot_minutes = in[AT_MORE + 13];
     head->people = (uint16_t) (in[AT_MORE + 14] << 8 | in[AT_MORE + 15]);
     head->prepaid = in[AT_MORE + 16] != 0;
+    head->features = (uint16_t) (in[AT_MORE + 17] << 8 | in[AT_MORE + 18]);
     return true;
 }
 

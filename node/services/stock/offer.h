@@ -20,6 +20,21 @@
 #define OFFER_ANSWER_TTL_MS_DEFAULT 86400000
 #define OFFER_HOLD_TTL_MS_MAX 86400000 /* of a hold on an offer whose policy does not say */
 
+/* Optional parts of an offer. A booking loads a part only if its bit is set. The bits are stored, so they keep their meaning. */
+enum offer_feature {
+    OFFER_HAS_UNITS = 1 << 0, /* named rooms or tables */
+
+    OFFER_HAS_TABLE_RULES = 1 << 2, /* turn times or pacing */
+
+    OFFER_HAS_PRICING = 1 << 4, /* rate plans, prices by occupancy or extras */
+
+    OFFER_HAS_RESTRICTIONS = 1 << 7, /* restrictions by date */
+
+    OFFER_HAS_DAILY_STOCK = 1 << 10, /* a dish whose stock starts again every day */
+
+    OFFER_IS_ARCHIVED = 1 << 13, /* no longer sold or listed */
+};
+
 struct offer_head {
     struct id offer;
     struct id provider;
@@ -46,6 +61,7 @@ struct offer_head {
     uint8_t slot_minutes;   /* 0: its slots have no place in time */
     uint16_t people;        /* for whom a unit is; 0: nobody counts them */
     bool prepaid;           /* customers pay before they have it */
+    uint16_t features;      /* enum offer_feature */
 };
 
 /* The head of a stored offer. */
