@@ -22,8 +22,9 @@ struct avail_option {
     uint64_t decimals; /* the currency's number of decimals */
     uint64_t free; /* the units that are free for the whole time */
 };
-#define AVAIL_OPTION_ENCODED_MAX 68
-#define AVAIL_OPTION_ARENA_MAX (UINT64_C (0))
+#define AVAIL_OPTION_ENCODED_MAX 311
+#define AVAIL_OPTION_ARENA_MAX (UINT64_C (0) \
+    + 1 * RESERVE_ITEM_ARENA_MAX)
 extern const struct codec_type avail_option_type;
 
 struct avail_search_request {
@@ -56,9 +57,16 @@ struct avail_search_request {
     uint64_t page_size; /* a page has at most 200 results */
     bool has_page_token;
     struct bytes page_token;
+    bool has_adults;
+    uint64_t adults; /* instead of `people`, with `children` */
+    bool has_children;
+    uint64_t *children; /* 0..16; the age of each child */
+    size_t children_count;
 };
-#define AVAIL_SEARCH_REQUEST_ENCODED_MAX 809
-#define AVAIL_SEARCH_REQUEST_ARENA_MAX (UINT64_C (0))
+#define AVAIL_SEARCH_REQUEST_CHILDREN_COUNT_MAX 16
+#define AVAIL_SEARCH_REQUEST_ENCODED_MAX 833
+#define AVAIL_SEARCH_REQUEST_ARENA_MAX (UINT64_C (0) \
+    + 16 * sizeof (uint64_t) + ARENA_ALIGNMENT)
 extern const struct codec_type avail_search_request_type;
 
 struct avail_result {
@@ -67,9 +75,12 @@ struct avail_result {
     struct id provider;
     struct bytes provider_name;
     struct avail_option option;
+    bool has_rate_plan_name;
+    struct bytes rate_plan_name; /* absent for the standard rate. An offer has a result for that and for each rate plan */
 };
-#define AVAIL_RESULT_ENCODED_MAX 336
-#define AVAIL_RESULT_ARENA_MAX (UINT64_C (0))
+#define AVAIL_RESULT_ENCODED_MAX 703
+#define AVAIL_RESULT_ARENA_MAX (UINT64_C (0) \
+    + 1 * AVAIL_OPTION_ARENA_MAX)
 extern const struct codec_type avail_result_type;
 
 struct avail_search_reply {
@@ -79,9 +90,10 @@ struct avail_search_reply {
     struct bytes page_token;
 };
 #define AVAIL_SEARCH_REPLY_RESULTS_COUNT_MAX 1000
-#define AVAIL_SEARCH_REPLY_ENCODED_MAX 336609
+#define AVAIL_SEARCH_REPLY_ENCODED_MAX 703609
 #define AVAIL_SEARCH_REPLY_ARENA_MAX (UINT64_C (0) \
-    + 1000 * sizeof (struct avail_result) + ARENA_ALIGNMENT)
+    + 1000 * sizeof (struct avail_result) + ARENA_ALIGNMENT \
+    + 1000 * AVAIL_RESULT_ARENA_MAX)
 extern const struct codec_type avail_search_reply_type;
 
 struct avail_find_table_request {
@@ -121,9 +133,11 @@ struct avail_find_table_reply {
 };
 #define AVAIL_FIND_TABLE_REPLY_TIMES_COUNT_MAX 1024
 #define AVAIL_FIND_TABLE_REPLY_NEAREST_MS_COUNT_MAX 4
-#define AVAIL_FIND_TABLE_REPLY_ENCODED_MAX 70199
+#define AVAIL_FIND_TABLE_REPLY_ENCODED_MAX 319274
 #define AVAIL_FIND_TABLE_REPLY_ARENA_MAX (UINT64_C (0) \
+    + 1 * AVAIL_OPTION_ARENA_MAX \
     + 1024 * sizeof (struct avail_option) + ARENA_ALIGNMENT \
+    + 1024 * AVAIL_OPTION_ARENA_MAX \
     + 4 * sizeof (uint64_t) + ARENA_ALIGNMENT)
 extern const struct codec_type avail_find_table_reply_type;
 

@@ -5,6 +5,7 @@
 #include "schemas/runtime/codec.h"
 #include "schemas/generated/address.h"
 #include "schemas/generated/common.h"
+#include "schemas/generated/pricing.h"
 
 #define SLOT_MINUTES_MAX UINT64_C (30)
 #define WEEKDAY_SET_MAX UINT64_C (127)
@@ -267,16 +268,32 @@ struct offer {
     size_t metadata_count;
     bool has_decimals;
     uint64_t decimals; /* the currency's number of decimals (in replies only) */
+    bool has_rate_plans;
+    struct rate_plan *rate_plans; /* 0..8; other ways to buy it, besides its standard rate */
+    size_t rate_plans_count;
+    bool has_occupancy;
+    struct occupancy occupancy; /* prices by the number of adults and children */
+    bool has_extras;
+    struct extra *extras; /* 0..16; what is sold with it, such as breakfast */
+    size_t extras_count;
+    bool has_original;
+    struct offer_label original; /* stored only, once its name or VAT rate has changed: those of the reservations that store no lines */
 };
 #define OFFER_PRICES_COUNT_MAX 64
 #define OFFER_OPTIONS_COUNT_MAX 12
 #define OFFER_METADATA_COUNT_MAX 20
-#define OFFER_ENCODED_MAX 55708
+#define OFFER_RATE_PLANS_COUNT_MAX 8
+#define OFFER_EXTRAS_COUNT_MAX 16
+#define OFFER_ENCODED_MAX 64464
 #define OFFER_ARENA_MAX (UINT64_C (0) \
     + 64 * sizeof (struct offer_price) + ARENA_ALIGNMENT \
     + 12 * sizeof (struct offer_option) + ARENA_ALIGNMENT \
     + 12 * OFFER_OPTION_ARENA_MAX \
-    + 20 * sizeof (struct metadata_entry) + ARENA_ALIGNMENT)
+    + 20 * sizeof (struct metadata_entry) + ARENA_ALIGNMENT \
+    + 8 * sizeof (struct rate_plan) + ARENA_ALIGNMENT \
+    + 8 * RATE_PLAN_ARENA_MAX \
+    + 1 * OCCUPANCY_ARENA_MAX \
+    + 16 * sizeof (struct extra) + ARENA_ALIGNMENT)
 extern const struct codec_type offer_type;
 
 struct put_provider_request {
@@ -368,18 +385,32 @@ struct put_offer_request {
     bool has_clear;
     struct bytes *clear; /* 1..64; the fields to remove before the others are applied */
     size_t clear_count;
+    bool has_rate_plans;
+    struct rate_plan *rate_plans; /* 0..8; other ways to buy it, besides its standard rate */
+    size_t rate_plans_count;
+    bool has_occupancy;
+    struct occupancy occupancy; /* prices by the number of adults and children */
+    bool has_extras;
+    struct extra *extras; /* 0..16; what is sold with it, such as breakfast */
+    size_t extras_count;
 };
 #define PUT_OFFER_REQUEST_PRICES_COUNT_MAX 64
 #define PUT_OFFER_REQUEST_OPTIONS_COUNT_MAX 12
 #define PUT_OFFER_REQUEST_METADATA_COUNT_MAX 20
 #define PUT_OFFER_REQUEST_CLEAR_COUNT_MAX 64
-#define PUT_OFFER_REQUEST_ENCODED_MAX 60947
+#define PUT_OFFER_REQUEST_RATE_PLANS_COUNT_MAX 8
+#define PUT_OFFER_REQUEST_EXTRAS_COUNT_MAX 16
+#define PUT_OFFER_REQUEST_ENCODED_MAX 69573
 #define PUT_OFFER_REQUEST_ARENA_MAX (UINT64_C (0) \
     + 64 * sizeof (struct offer_price) + ARENA_ALIGNMENT \
     + 12 * sizeof (struct offer_option) + ARENA_ALIGNMENT \
     + 12 * OFFER_OPTION_ARENA_MAX \
     + 20 * sizeof (struct metadata_entry) + ARENA_ALIGNMENT \
-    + 64 * sizeof (struct bytes) + ARENA_ALIGNMENT)
+    + 64 * sizeof (struct bytes) + ARENA_ALIGNMENT \
+    + 8 * sizeof (struct rate_plan) + ARENA_ALIGNMENT \
+    + 8 * RATE_PLAN_ARENA_MAX \
+    + 1 * OCCUPANCY_ARENA_MAX \
+    + 16 * sizeof (struct extra) + ARENA_ALIGNMENT)
 extern const struct codec_type put_offer_request_type;
 
 /* A provider that does not deliver yet needs both place and areas. */
@@ -489,18 +520,32 @@ struct patch_offer_request {
     bool has_clear;
     struct bytes *clear; /* 1..64; the fields to remove before the others are applied */
     size_t clear_count;
+    bool has_rate_plans;
+    struct rate_plan *rate_plans; /* 0..8; other ways to buy it, besides its standard rate */
+    size_t rate_plans_count;
+    bool has_occupancy;
+    struct occupancy occupancy; /* prices by the number of adults and children */
+    bool has_extras;
+    struct extra *extras; /* 0..16; what is sold with it, such as breakfast */
+    size_t extras_count;
 };
 #define PATCH_OFFER_REQUEST_PRICES_COUNT_MAX 64
 #define PATCH_OFFER_REQUEST_OPTIONS_COUNT_MAX 12
 #define PATCH_OFFER_REQUEST_METADATA_COUNT_MAX 20
 #define PATCH_OFFER_REQUEST_CLEAR_COUNT_MAX 64
-#define PATCH_OFFER_REQUEST_ENCODED_MAX 60947
+#define PATCH_OFFER_REQUEST_RATE_PLANS_COUNT_MAX 8
+#define PATCH_OFFER_REQUEST_EXTRAS_COUNT_MAX 16
+#define PATCH_OFFER_REQUEST_ENCODED_MAX 69573
 #define PATCH_OFFER_REQUEST_ARENA_MAX (UINT64_C (0) \
     + 64 * sizeof (struct offer_price) + ARENA_ALIGNMENT \
     + 12 * sizeof (struct offer_option) + ARENA_ALIGNMENT \
     + 12 * OFFER_OPTION_ARENA_MAX \
     + 20 * sizeof (struct metadata_entry) + ARENA_ALIGNMENT \
-    + 64 * sizeof (struct bytes) + ARENA_ALIGNMENT)
+    + 64 * sizeof (struct bytes) + ARENA_ALIGNMENT \
+    + 8 * sizeof (struct rate_plan) + ARENA_ALIGNMENT \
+    + 8 * RATE_PLAN_ARENA_MAX \
+    + 1 * OCCUPANCY_ARENA_MAX \
+    + 16 * sizeof (struct extra) + ARENA_ALIGNMENT)
 extern const struct codec_type patch_offer_request_type;
 
 struct set_offer_state_request {
@@ -538,7 +583,7 @@ struct catalog_get_reply {
     bool has_offer;
     struct offer offer;
 };
-#define CATALOG_GET_REPLY_ENCODED_MAX 63233
+#define CATALOG_GET_REPLY_ENCODED_MAX 71989
 #define CATALOG_GET_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1 * PROVIDER_ARENA_MAX \
     + 1 * OFFER_ARENA_MAX)
@@ -587,7 +632,7 @@ struct catalog_list_reply {
 };
 #define CATALOG_LIST_REPLY_PROVIDERS_COUNT_MAX 1000
 #define CATALOG_LIST_REPLY_OFFERS_COUNT_MAX 1000
-#define CATALOG_LIST_REPLY_ENCODED_MAX 63230681
+#define CATALOG_LIST_REPLY_ENCODED_MAX 71986681
 #define CATALOG_LIST_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1000 * sizeof (struct provider) + ARENA_ALIGNMENT \
     + 1000 * PROVIDER_ARENA_MAX \

@@ -48,7 +48,7 @@ struct log_entry {
     bool has_from;
     uint64_t from; /* expire: what was due before this time stays, because expiring it fails */
 };
-#define LOG_ENTRY_ENCODED_MAX 327776
+#define LOG_ENTRY_ENCODED_MAX 393312
 #define LOG_ENTRY_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type log_entry_type;
 

@@ -116,12 +116,25 @@ struct maitred_export_account {
 #define MAITRED_RESERVE_STATE_EXPIRED ((enum maitre_reserve_state) 4)
 #define MAITRED_RESERVE_STATE_CANCELLED ((enum maitre_reserve_state) 5)
 
+struct maitred_extra_choice {
+    const char *code;
+    uint32_t quantity; /* optional; default: one for each unit, or for each person */
+};
+
 struct maitred_reserve_item {
     struct maitre_id offer;
     uint32_t first;
     uint32_t count; /* optional; consecutive buckets; default 1 */
     uint32_t quantity; /* optional; units in each bucket; default 1 */
     uint32_t people; /* optional; the total number of guests */
+    const char *rate_plan; /* optional; the code of one of the offer's rate plans; default: the standard rate, or in a move the present plan */
+    uint32_t adults; /* optional; in all units together; default: `people` less the children, or as many as the price includes */
+    const uint32_t *children; /* optional; the age of each child */
+    size_t children_count;
+    const struct maitred_extra_choice *extras; /* optional; optional extras; default: none, or in a move the present ones */
+    size_t extras_count;
+    bool has_agreed_price_minor;
+    uint64_t agreed_price_minor; /* replaces the price of one unit for one night, hour or slot. Only the provider's staff set it */
 };
 
 /* Finer than the state, which old programs know: requested reads held; checked_in, completed and no_show read confirmed;
@@ -163,6 +176,60 @@ struct maitred_reserve_late {
     uint64_t fee_minor;
 };
 
+/* Quotes take the request of the call that they quote, and change nothing. */
+enum maitred_reserve_line_kind {
+    MAITRED_RESERVE_LINE_KIND_ITEM = 1,
+    MAITRED_RESERVE_LINE_KIND_EXTRA = 2,
+    MAITRED_RESERVE_LINE_KIND_CHARGE = 3,
+    MAITRED_RESERVE_LINE_KIND_DISCOUNT = 4
+};
+
+/* What an extra is charged for. "night" also means an hour or a slot; it and "stay" count for each unit. */
+enum maitred_extra_basis {
+    MAITRED_EXTRA_BASIS_NIGHT = 1,
+    MAITRED_EXTRA_BASIS_PERSON_NIGHT = 2,
+    MAITRED_EXTRA_BASIS_STAY = 3,
+    MAITRED_EXTRA_BASIS_PERSON = 4
+};
+
+/* One priced line. An item has several lines if its nights, hours, slots or units have different prices. Except for a
+ * discount and a voided charge, the amount is count x quantity x unit_price_minor. A line that is not charged by the
+ * night has the count 1 and the date of the arrival, or of the charge. */
+struct maitred_reserve_line {
+    enum maitred_reserve_line_kind kind;
+    const char *name;
+    struct maitre_id offer;
+    uint32_t first;
+    uint32_t count;
+    uint32_t quantity;
+    uint64_t unit_price_minor; /* the price of one unit for one night, hour or slot */
+    int64_t amount_minor; /* including VAT, and negative for a discount. The amounts of all lines add up to the total */
+    uint32_t tax_rate;
+    bool has_item;
+    uint32_t item; /* the position of its item in the reservation; absent for charges and discounts */
+    const char *code; /* optional; the code of the rate plan, extra or promotion */
+    bool has_discount_minor;
+    uint64_t discount_minor; /* the share of the discount lines that falls on this line; it is not deducted from amount_minor */
+    bool has_base_price_minor;
+    uint64_t base_price_minor; /* of an item: the offer's own price when it was sold, if that differs from unit_price_minor */
+    bool has_agreed;
+    bool agreed; /* of an item and the extras that it includes: the price was agreed */
+    bool has_adults;
+    uint32_t adults; /* of an item: the adults in each unit, if the guests are known */
+    const uint32_t *children; /* optional; of an item: the children in each unit */
+    size_t children_count;
+    enum maitred_extra_basis per; /* optional; of an extra */
+    bool has_included;
+    bool included; /* of an extra: the rate plan includes it, and its value was taken out of the item line before it */
+    bool has_mandatory;
+    bool mandatory; /* of an extra */
+    uint32_t number; /* optional; of a charge: names it in reserve.VoidCharge */
+    bool has_posted_ms;
+    uint64_t posted_ms; /* of a charge */
+    bool has_voided_ms;
+    uint64_t voided_ms; /* of a charge that was voided; its amount is 0 */
+};
+
 /* The part of a reservation that is in another shard, as it was when it was booked. In that shard it is a separate
  * reservation, which its providers see. */
 struct maitred_reservation_part {
@@ -192,6 +259,8 @@ struct maitred_reservation_part {
     uint64_t ends_ms; /* when its last item ends; the largest number if that is not known yet */
     const struct maitred_reserve_item *freed; /* optional; as in a reservation */
     size_t freed_count;
+    const struct maitred_reserve_line *lines; /* optional; absent if it is older than cluster version 3, or has more lines */
+    size_t lines_count;
 };
 
 /* The share of a reservation's fee that goes to one recipient. */
@@ -226,6 +295,26 @@ struct maitred_contact {
 struct maitred_metadata_entry {
     const char *key;
     const char *value; /* empty in a request: remove the key */
+};
+
+/* What a promotion code takes off: a percentage or an amount. */
+struct maitred_discount {
+    uint32_t percent; /* optional */
+    uint64_t amount_minor; /* optional; once for the booking, and at most the price */
+    const char *currency; /* optional; required with an amount */
+    bool has_first_day;
+    uint32_t first_day; /* only nights, hours and slots from this day on are reduced */
+    bool has_last_day;
+    uint32_t last_day; /* and only up to this day, inclusive */
+};
+
+/* A promotion as it was when a reservation took it. */
+struct maitred_promotion_use {
+    struct maitre_id provider;
+    const char *code;
+    struct maitre_id serial;
+    const char *name;
+    struct maitred_discount discount;
 };
 
 struct maitred_reservation {
@@ -292,6 +381,9 @@ struct maitred_reservation {
     uint64_t changed_ms; /* when it last changed. It is stored only if that was after the last event of its history */
     const struct maitred_reservation_fee *move_fees; /* optional; stored only, while it is cancelled: the fees from before the cancellation */
     size_t move_fees_count;
+    const struct maitred_reserve_line *lines; /* optional; the priced lines as they were sold, which add up to the total. Lists leave them out */
+    size_t lines_count;
+    const struct maitred_promotion_use *promotion; /* optional; stored only: its promotion code */
 };
 
 #define MAITRED_ORDER_STATE_PLACED ((enum maitre_order_state) 1)
@@ -938,6 +1030,52 @@ struct maitred_offer_option {
     size_t choices_count;
 };
 
+/* Another way to buy an offer, such as "flexible with breakfast". It shares the offer's stock. Its price for one unit and
+ * one night, hour or slot is the offer's price, plus the percentage of that, plus the amounts. */
+struct maitred_rate_plan {
+    const char *code;
+    const char *name;
+    const char *description; /* optional */
+    bool has_percent;
+    int64_t percent; /* negative for a reduction */
+    bool has_amount_minor;
+    int64_t amount_minor; /* for each unit; negative for a reduction */
+    bool has_adult_minor;
+    uint64_t adult_minor; /* for each adult */
+    const char *const *includes; /* optional; nightly extras that the price includes; their value is shown at their own VAT rate */
+    size_t includes_count;
+};
+
+/* The price of a child up to an age. */
+struct maitred_child_band {
+    uint32_t max_age; /* inclusive */
+    uint64_t price_minor; /* for each night, hour or slot */
+};
+
+/* How the price of one unit depends on its guests. All amounts are for one night, hour or slot. */
+struct maitred_occupancy {
+    uint32_t base_adults; /* the number of adults that the offer's price includes */
+    bool has_extra_adult_minor;
+    uint64_t extra_adult_minor; /* added for each further adult */
+    bool has_single_reduction_minor;
+    uint64_t single_reduction_minor; /* deducted for a unit with one adult, if the price includes more */
+    const struct maitred_child_band *children; /* optional; by ascending age. A child that is older than the last band counts as an adult */
+    size_t children_count;
+};
+
+/* Something that is sold with an offer, such as breakfast, parking or a city tax. */
+struct maitred_extra {
+    const char *code;
+    const char *name;
+    uint64_t price_minor;
+    enum maitred_extra_basis per;
+    bool has_tax_rate;
+    uint32_t tax_rate; /* the VAT rate included in its price; default: none */
+    bool has_mandatory;
+    bool mandatory; /* every booking has it, and promotion codes do not reduce it */
+    uint32_t min_age; /* optional; younger children are not counted as persons */
+};
+
 struct maitred_put_offer_request {
     struct maitre_id offer;
     struct maitre_id provider;
@@ -967,6 +1105,11 @@ struct maitred_put_offer_request {
     size_t metadata_count;
     const char *const *clear; /* optional; the fields to remove before the others are applied */
     size_t clear_count;
+    const struct maitred_rate_plan *rate_plans; /* optional; other ways to buy it, besides its standard rate */
+    size_t rate_plans_count;
+    const struct maitred_occupancy *occupancy; /* optional; prices by the number of adults and children */
+    const struct maitred_extra *extras; /* optional; what is sold with it, such as breakfast */
+    size_t extras_count;
 };
 
 struct maitred_set_offer_state_request {
@@ -1009,6 +1152,12 @@ struct maitred_provider {
     uint32_t contact_days; /* bookings and orders are made anonymous this many days after they end; absent: never */
 };
 
+/* The name and VAT rate of an offer. */
+struct maitred_offer_label {
+    const char *name;
+    uint32_t tax_rate;
+};
+
 struct maitred_offer {
     struct maitre_id offer; /* has the same placement hash as the provider's id */
     struct maitre_id provider;
@@ -1038,6 +1187,12 @@ struct maitred_offer {
     size_t metadata_count;
     bool has_decimals;
     uint32_t decimals; /* the currency's number of decimals (in replies only) */
+    const struct maitred_rate_plan *rate_plans; /* optional; other ways to buy it, besides its standard rate */
+    size_t rate_plans_count;
+    const struct maitred_occupancy *occupancy; /* optional; prices by the number of adults and children */
+    const struct maitred_extra *extras; /* optional; what is sold with it, such as breakfast */
+    size_t extras_count;
+    const struct maitred_offer_label *original; /* optional; stored only, once its name or VAT rate has changed: those of the reservations that store no lines */
 };
 
 struct maitred_catalog_get_reply {
@@ -1225,6 +1380,9 @@ struct maitred_avail_search_request {
     bool has_page_size;
     uint32_t page_size; /* a page has at most 200 results */
     struct maitre_bytes page_token; /* optional */
+    uint32_t adults; /* optional; instead of `people`, with `children` */
+    const uint32_t *children; /* optional; the age of each child */
+    size_t children_count;
 };
 
 /* From rules-2 on: a request holds what it asks for until the provider approves or declines it; who joins the waitlist for what is sold out
@@ -1250,6 +1408,7 @@ struct maitred_avail_result {
     struct maitre_id provider;
     const char *provider_name;
     struct maitred_avail_option option;
+    const char *rate_plan_name; /* optional; absent for the standard rate. An offer has a result for that and for each rate plan */
 };
 
 struct maitred_avail_search_reply {
@@ -1300,6 +1459,7 @@ struct maitred_reserve_create_request {
     size_t metadata_count;
     bool has_expected_total_minor;
     uint64_t expected_total_minor; /* the total that was shown; refuse (PRICE_CHANGED) if it is different now */
+    const char *promotion_code; /* optional; a code of the first item's provider */
 };
 
 struct maitred_reserve_reply {
@@ -1362,6 +1522,7 @@ struct maitred_reserve_move_request {
     uint64_t expected_total_minor; /* the new total that was shown; refuse (PRICE_CHANGED) if it is different now */
     bool has_expected_fee_minor;
     uint64_t expected_fee_minor; /* the fee that was shown; refuse (PRICE_CHANGED) if it is different now */
+    const char *promotion_code; /* optional; adds a code of the first item's provider to a hold. A code that the reservation has stays */
 };
 
 struct maitred_reserve_get_request {
@@ -1714,24 +1875,6 @@ struct maitred_txn_prepare_request {
     bool has_answer_ms;
     uint64_t answer_ms; /* somebody's answer is waited for, so long unless an offer says otherwise */
     const char *waitlist_currency; /* optional; the customer joins a waiting list: the currency of the first item */
-};
-
-/* Quotes take the request of the call that they quote, and change nothing. */
-enum maitred_reserve_line_kind {
-    MAITRED_RESERVE_LINE_KIND_ITEM = 1
-};
-
-/* One priced line. An item has several lines if its nights, hours or slots have different prices. */
-struct maitred_reserve_line {
-    enum maitred_reserve_line_kind kind;
-    const char *name;
-    struct maitre_id offer;
-    uint32_t first;
-    uint32_t count;
-    uint32_t quantity;
-    uint64_t unit_price_minor; /* the price of one unit for one night, hour or slot */
-    int64_t amount_minor; /* including VAT. The amounts of all lines add up to the total */
-    uint32_t tax_rate;
 };
 
 struct maitred_txn_prepare_reply {
@@ -2428,6 +2571,11 @@ struct maitred_patch_offer_request {
     size_t metadata_count;
     const char *const *clear; /* optional; the fields to remove before the others are applied */
     size_t clear_count;
+    const struct maitred_rate_plan *rate_plans; /* optional; other ways to buy it, besides its standard rate */
+    size_t rate_plans_count;
+    const struct maitred_occupancy *occupancy; /* optional; prices by the number of adults and children */
+    const struct maitred_extra *extras; /* optional; what is sold with it, such as breakfast */
+    size_t extras_count;
 };
 
 /* Body of every reply whose status is not OK. */
@@ -2523,14 +2671,24 @@ MAITRE_FIELDS maitred_export_account_fields[] = {
     {6, sizeof (uint64_t), offsetof (struct maitred_export_account, sessions), MAITRE_ALONE, NULL},
 };
 MAITRE_LAYOUT maitred_export_account_layout = {sizeof (struct maitred_export_account), 6, maitred_export_account_fields};
+MAITRE_FIELDS maitred_extra_choice_fields[] = {
+    {1, sizeof (const char *), offsetof (struct maitred_extra_choice, code), MAITRE_ALONE, NULL},
+    {2, sizeof (uint32_t), offsetof (struct maitred_extra_choice, quantity), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_extra_choice_layout = {sizeof (struct maitred_extra_choice), 2, maitred_extra_choice_fields};
 MAITRE_FIELDS maitred_reserve_item_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_reserve_item, offer), MAITRE_ALONE, NULL},
     {2, sizeof (uint32_t), offsetof (struct maitred_reserve_item, first), MAITRE_ALONE, NULL},
     {3, sizeof (uint32_t), offsetof (struct maitred_reserve_item, count), MAITRE_ALONE, NULL},
     {4, sizeof (uint32_t), offsetof (struct maitred_reserve_item, quantity), MAITRE_ALONE, NULL},
     {5, sizeof (uint32_t), offsetof (struct maitred_reserve_item, people), MAITRE_ALONE, NULL},
+    {120, sizeof (const char *), offsetof (struct maitred_reserve_item, rate_plan), MAITRE_ALONE, NULL},
+    {121, sizeof (uint32_t), offsetof (struct maitred_reserve_item, adults), MAITRE_ALONE, NULL},
+    {122, sizeof (uint32_t), offsetof (struct maitred_reserve_item, children), offsetof (struct maitred_reserve_item, children_count), NULL},
+    {123, sizeof (struct maitred_extra_choice), offsetof (struct maitred_reserve_item, extras), offsetof (struct maitred_reserve_item, extras_count), &maitred_extra_choice_layout},
+    {124, sizeof (uint64_t), offsetof (struct maitred_reserve_item, agreed_price_minor), offsetof (struct maitred_reserve_item, has_agreed_price_minor), NULL},
 };
-MAITRE_LAYOUT maitred_reserve_item_layout = {sizeof (struct maitred_reserve_item), 5, maitred_reserve_item_fields};
+MAITRE_LAYOUT maitred_reserve_item_layout = {sizeof (struct maitred_reserve_item), 10, maitred_reserve_item_fields};
 MAITRE_FIELDS maitred_reserve_event_fields[] = {
     {1, sizeof (uint64_t), offsetof (struct maitred_reserve_event, at_ms), MAITRE_ALONE, NULL},
     {2, sizeof (enum maitre_reserve_state), offsetof (struct maitred_reserve_event, state), MAITRE_ALONE, NULL},
@@ -2551,6 +2709,31 @@ MAITRE_FIELDS maitred_reserve_late_fields[] = {
     {2, sizeof (uint64_t), offsetof (struct maitred_reserve_late, fee_minor), MAITRE_ALONE, NULL},
 };
 MAITRE_LAYOUT maitred_reserve_late_layout = {sizeof (struct maitred_reserve_late), 2, maitred_reserve_late_fields};
+MAITRE_FIELDS maitred_reserve_line_fields[] = {
+    {1, sizeof (enum maitred_reserve_line_kind), offsetof (struct maitred_reserve_line, kind), MAITRE_ALONE, NULL},
+    {2, sizeof (const char *), offsetof (struct maitred_reserve_line, name), MAITRE_ALONE, NULL},
+    {3, sizeof (struct maitre_id), offsetof (struct maitred_reserve_line, offer), MAITRE_ALONE, NULL},
+    {4, sizeof (uint32_t), offsetof (struct maitred_reserve_line, first), MAITRE_ALONE, NULL},
+    {5, sizeof (uint32_t), offsetof (struct maitred_reserve_line, count), MAITRE_ALONE, NULL},
+    {6, sizeof (uint32_t), offsetof (struct maitred_reserve_line, quantity), MAITRE_ALONE, NULL},
+    {7, sizeof (uint64_t), offsetof (struct maitred_reserve_line, unit_price_minor), MAITRE_ALONE, NULL},
+    {8, sizeof (int64_t), offsetof (struct maitred_reserve_line, amount_minor), MAITRE_ALONE, NULL},
+    {9, sizeof (uint32_t), offsetof (struct maitred_reserve_line, tax_rate), MAITRE_ALONE, NULL},
+    {10, sizeof (uint32_t), offsetof (struct maitred_reserve_line, item), offsetof (struct maitred_reserve_line, has_item), NULL},
+    {11, sizeof (const char *), offsetof (struct maitred_reserve_line, code), MAITRE_ALONE, NULL},
+    {12, sizeof (uint64_t), offsetof (struct maitred_reserve_line, discount_minor), offsetof (struct maitred_reserve_line, has_discount_minor), NULL},
+    {13, sizeof (uint64_t), offsetof (struct maitred_reserve_line, base_price_minor), offsetof (struct maitred_reserve_line, has_base_price_minor), NULL},
+    {14, sizeof (bool), offsetof (struct maitred_reserve_line, agreed), offsetof (struct maitred_reserve_line, has_agreed), NULL},
+    {15, sizeof (uint32_t), offsetof (struct maitred_reserve_line, adults), offsetof (struct maitred_reserve_line, has_adults), NULL},
+    {16, sizeof (uint32_t), offsetof (struct maitred_reserve_line, children), offsetof (struct maitred_reserve_line, children_count), NULL},
+    {17, sizeof (enum maitred_extra_basis), offsetof (struct maitred_reserve_line, per), MAITRE_ALONE, NULL},
+    {18, sizeof (bool), offsetof (struct maitred_reserve_line, included), offsetof (struct maitred_reserve_line, has_included), NULL},
+    {19, sizeof (bool), offsetof (struct maitred_reserve_line, mandatory), offsetof (struct maitred_reserve_line, has_mandatory), NULL},
+    {20, sizeof (uint32_t), offsetof (struct maitred_reserve_line, number), MAITRE_ALONE, NULL},
+    {21, sizeof (uint64_t), offsetof (struct maitred_reserve_line, posted_ms), offsetof (struct maitred_reserve_line, has_posted_ms), NULL},
+    {22, sizeof (uint64_t), offsetof (struct maitred_reserve_line, voided_ms), offsetof (struct maitred_reserve_line, has_voided_ms), NULL},
+};
+MAITRE_LAYOUT maitred_reserve_line_layout = {sizeof (struct maitred_reserve_line), 22, maitred_reserve_line_fields};
 MAITRE_FIELDS maitred_reservation_part_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_reservation_part, reservation), MAITRE_ALONE, NULL},
     {2, sizeof (uint64_t), offsetof (struct maitred_reservation_part, attempt), MAITRE_ALONE, NULL},
@@ -2568,8 +2751,9 @@ MAITRE_FIELDS maitred_reservation_part_fields[] = {
     {14, sizeof (enum maitred_reserve_stage), offsetof (struct maitred_reservation_part, stages), offsetof (struct maitred_reservation_part, stages_count), NULL},
     {60, sizeof (uint64_t), offsetof (struct maitred_reservation_part, ends_ms), offsetof (struct maitred_reservation_part, has_ends_ms), NULL},
     {75, sizeof (struct maitred_reserve_item), offsetof (struct maitred_reservation_part, freed), offsetof (struct maitred_reservation_part, freed_count), &maitred_reserve_item_layout},
+    {120, sizeof (struct maitred_reserve_line), offsetof (struct maitred_reservation_part, lines), offsetof (struct maitred_reservation_part, lines_count), &maitred_reserve_line_layout},
 };
-MAITRE_LAYOUT maitred_reservation_part_layout = {sizeof (struct maitred_reservation_part), 16, maitred_reservation_part_fields};
+MAITRE_LAYOUT maitred_reservation_part_layout = {sizeof (struct maitred_reservation_part), 17, maitred_reservation_part_fields};
 MAITRE_FIELDS maitred_reservation_fee_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_reservation_fee, to), MAITRE_ALONE, NULL},
     {2, sizeof (uint64_t), offsetof (struct maitred_reservation_fee, fee_minor), MAITRE_ALONE, NULL},
@@ -2596,6 +2780,22 @@ MAITRE_FIELDS maitred_metadata_entry_fields[] = {
     {2, sizeof (const char *), offsetof (struct maitred_metadata_entry, value), MAITRE_ALONE, NULL},
 };
 MAITRE_LAYOUT maitred_metadata_entry_layout = {sizeof (struct maitred_metadata_entry), 2, maitred_metadata_entry_fields};
+MAITRE_FIELDS maitred_discount_fields[] = {
+    {1, sizeof (uint32_t), offsetof (struct maitred_discount, percent), MAITRE_ALONE, NULL},
+    {2, sizeof (uint64_t), offsetof (struct maitred_discount, amount_minor), MAITRE_ALONE, NULL},
+    {3, sizeof (const char *), offsetof (struct maitred_discount, currency), MAITRE_ALONE, NULL},
+    {4, sizeof (uint32_t), offsetof (struct maitred_discount, first_day), offsetof (struct maitred_discount, has_first_day), NULL},
+    {5, sizeof (uint32_t), offsetof (struct maitred_discount, last_day), offsetof (struct maitred_discount, has_last_day), NULL},
+};
+MAITRE_LAYOUT maitred_discount_layout = {sizeof (struct maitred_discount), 5, maitred_discount_fields};
+MAITRE_FIELDS maitred_promotion_use_fields[] = {
+    {1, sizeof (struct maitre_id), offsetof (struct maitred_promotion_use, provider), MAITRE_ALONE, NULL},
+    {2, sizeof (const char *), offsetof (struct maitred_promotion_use, code), MAITRE_ALONE, NULL},
+    {3, sizeof (struct maitre_id), offsetof (struct maitred_promotion_use, serial), MAITRE_ALONE, NULL},
+    {4, sizeof (const char *), offsetof (struct maitred_promotion_use, name), MAITRE_ALONE, NULL},
+    {5, sizeof (struct maitred_discount), offsetof (struct maitred_promotion_use, discount), MAITRE_ALONE, &maitred_discount_layout},
+};
+MAITRE_LAYOUT maitred_promotion_use_layout = {sizeof (struct maitred_promotion_use), 5, maitred_promotion_use_fields};
 MAITRE_FIELDS maitred_reservation_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_reservation, reservation), MAITRE_ALONE, NULL},
     {2, sizeof (enum maitre_reserve_state), offsetof (struct maitred_reservation, state), MAITRE_ALONE, NULL},
@@ -2636,8 +2836,10 @@ MAITRE_FIELDS maitred_reservation_fields[] = {
     {75, sizeof (struct maitred_reserve_item), offsetof (struct maitred_reservation, freed), offsetof (struct maitred_reservation, freed_count), &maitred_reserve_item_layout},
     {76, sizeof (uint64_t), offsetof (struct maitred_reservation, changed_ms), offsetof (struct maitred_reservation, has_changed_ms), NULL},
     {77, sizeof (struct maitred_reservation_fee), offsetof (struct maitred_reservation, move_fees), offsetof (struct maitred_reservation, move_fees_count), &maitred_reservation_fee_layout},
+    {120, sizeof (struct maitred_reserve_line), offsetof (struct maitred_reservation, lines), offsetof (struct maitred_reservation, lines_count), &maitred_reserve_line_layout},
+    {121, sizeof (struct maitred_promotion_use), offsetof (struct maitred_reservation, promotion), MAITRE_POINTER, &maitred_promotion_use_layout},
 };
-MAITRE_LAYOUT maitred_reservation_layout = {sizeof (struct maitred_reservation), 39, maitred_reservation_fields};
+MAITRE_LAYOUT maitred_reservation_layout = {sizeof (struct maitred_reservation), 41, maitred_reservation_fields};
 MAITRE_FIELDS maitred_order_line_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_order_line, offer), MAITRE_ALONE, NULL},
     {2, sizeof (uint32_t), offsetof (struct maitred_order_line, quantity), MAITRE_ALONE, NULL},
@@ -3082,6 +3284,38 @@ MAITRE_FIELDS maitred_offer_option_fields[] = {
     {4, sizeof (struct maitred_offer_choice), offsetof (struct maitred_offer_option, choices), offsetof (struct maitred_offer_option, choices_count), &maitred_offer_choice_layout},
 };
 MAITRE_LAYOUT maitred_offer_option_layout = {sizeof (struct maitred_offer_option), 4, maitred_offer_option_fields};
+MAITRE_FIELDS maitred_rate_plan_fields[] = {
+    {1, sizeof (const char *), offsetof (struct maitred_rate_plan, code), MAITRE_ALONE, NULL},
+    {2, sizeof (const char *), offsetof (struct maitred_rate_plan, name), MAITRE_ALONE, NULL},
+    {3, sizeof (const char *), offsetof (struct maitred_rate_plan, description), MAITRE_ALONE, NULL},
+    {4, sizeof (int64_t), offsetof (struct maitred_rate_plan, percent), offsetof (struct maitred_rate_plan, has_percent), NULL},
+    {5, sizeof (int64_t), offsetof (struct maitred_rate_plan, amount_minor), offsetof (struct maitred_rate_plan, has_amount_minor), NULL},
+    {6, sizeof (uint64_t), offsetof (struct maitred_rate_plan, adult_minor), offsetof (struct maitred_rate_plan, has_adult_minor), NULL},
+    {7, sizeof (const char *), offsetof (struct maitred_rate_plan, includes), offsetof (struct maitred_rate_plan, includes_count), NULL},
+};
+MAITRE_LAYOUT maitred_rate_plan_layout = {sizeof (struct maitred_rate_plan), 7, maitred_rate_plan_fields};
+MAITRE_FIELDS maitred_child_band_fields[] = {
+    {1, sizeof (uint32_t), offsetof (struct maitred_child_band, max_age), MAITRE_ALONE, NULL},
+    {2, sizeof (uint64_t), offsetof (struct maitred_child_band, price_minor), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_child_band_layout = {sizeof (struct maitred_child_band), 2, maitred_child_band_fields};
+MAITRE_FIELDS maitred_occupancy_fields[] = {
+    {1, sizeof (uint32_t), offsetof (struct maitred_occupancy, base_adults), MAITRE_ALONE, NULL},
+    {2, sizeof (uint64_t), offsetof (struct maitred_occupancy, extra_adult_minor), offsetof (struct maitred_occupancy, has_extra_adult_minor), NULL},
+    {3, sizeof (uint64_t), offsetof (struct maitred_occupancy, single_reduction_minor), offsetof (struct maitred_occupancy, has_single_reduction_minor), NULL},
+    {4, sizeof (struct maitred_child_band), offsetof (struct maitred_occupancy, children), offsetof (struct maitred_occupancy, children_count), &maitred_child_band_layout},
+};
+MAITRE_LAYOUT maitred_occupancy_layout = {sizeof (struct maitred_occupancy), 4, maitred_occupancy_fields};
+MAITRE_FIELDS maitred_extra_fields[] = {
+    {1, sizeof (const char *), offsetof (struct maitred_extra, code), MAITRE_ALONE, NULL},
+    {2, sizeof (const char *), offsetof (struct maitred_extra, name), MAITRE_ALONE, NULL},
+    {3, sizeof (uint64_t), offsetof (struct maitred_extra, price_minor), MAITRE_ALONE, NULL},
+    {4, sizeof (enum maitred_extra_basis), offsetof (struct maitred_extra, per), MAITRE_ALONE, NULL},
+    {5, sizeof (uint32_t), offsetof (struct maitred_extra, tax_rate), offsetof (struct maitred_extra, has_tax_rate), NULL},
+    {6, sizeof (bool), offsetof (struct maitred_extra, mandatory), offsetof (struct maitred_extra, has_mandatory), NULL},
+    {7, sizeof (uint32_t), offsetof (struct maitred_extra, min_age), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_extra_layout = {sizeof (struct maitred_extra), 7, maitred_extra_fields};
 MAITRE_FIELDS maitred_put_offer_request_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_put_offer_request, offer), MAITRE_ALONE, NULL},
     {2, sizeof (struct maitre_id), offsetof (struct maitred_put_offer_request, provider), MAITRE_ALONE, NULL},
@@ -3105,8 +3339,11 @@ MAITRE_FIELDS maitred_put_offer_request_fields[] = {
     {21, sizeof (uint32_t), offsetof (struct maitred_put_offer_request, people), MAITRE_ALONE, NULL},
     {61, sizeof (struct maitred_metadata_entry), offsetof (struct maitred_put_offer_request, metadata), offsetof (struct maitred_put_offer_request, metadata_count), &maitred_metadata_entry_layout},
     {80, sizeof (const char *), offsetof (struct maitred_put_offer_request, clear), offsetof (struct maitred_put_offer_request, clear_count), NULL},
+    {120, sizeof (struct maitred_rate_plan), offsetof (struct maitred_put_offer_request, rate_plans), offsetof (struct maitred_put_offer_request, rate_plans_count), &maitred_rate_plan_layout},
+    {121, sizeof (struct maitred_occupancy), offsetof (struct maitred_put_offer_request, occupancy), MAITRE_POINTER, &maitred_occupancy_layout},
+    {122, sizeof (struct maitred_extra), offsetof (struct maitred_put_offer_request, extras), offsetof (struct maitred_put_offer_request, extras_count), &maitred_extra_layout},
 };
-MAITRE_LAYOUT maitred_put_offer_request_layout = {sizeof (struct maitred_put_offer_request), 22, maitred_put_offer_request_fields};
+MAITRE_LAYOUT maitred_put_offer_request_layout = {sizeof (struct maitred_put_offer_request), 25, maitred_put_offer_request_fields};
 MAITRE_FIELDS maitred_set_offer_state_request_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_set_offer_state_request, offer), MAITRE_ALONE, NULL},
     {2, sizeof (enum maitred_offer_state), offsetof (struct maitred_set_offer_state_request, state), MAITRE_ALONE, NULL},
@@ -3143,6 +3380,11 @@ MAITRE_FIELDS maitred_provider_fields[] = {
     {60, sizeof (uint32_t), offsetof (struct maitred_provider, contact_days), offsetof (struct maitred_provider, has_contact_days), NULL},
 };
 MAITRE_LAYOUT maitred_provider_layout = {sizeof (struct maitred_provider), 16, maitred_provider_fields};
+MAITRE_FIELDS maitred_offer_label_fields[] = {
+    {1, sizeof (const char *), offsetof (struct maitred_offer_label, name), MAITRE_ALONE, NULL},
+    {2, sizeof (uint32_t), offsetof (struct maitred_offer_label, tax_rate), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_offer_label_layout = {sizeof (struct maitred_offer_label), 2, maitred_offer_label_fields};
 MAITRE_FIELDS maitred_offer_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_offer, offer), MAITRE_ALONE, NULL},
     {2, sizeof (struct maitre_id), offsetof (struct maitred_offer, provider), MAITRE_ALONE, NULL},
@@ -3167,8 +3409,12 @@ MAITRE_FIELDS maitred_offer_fields[] = {
     {21, sizeof (uint32_t), offsetof (struct maitred_offer, people), MAITRE_ALONE, NULL},
     {61, sizeof (struct maitred_metadata_entry), offsetof (struct maitred_offer, metadata), offsetof (struct maitred_offer, metadata_count), &maitred_metadata_entry_layout},
     {70, sizeof (uint32_t), offsetof (struct maitred_offer, decimals), offsetof (struct maitred_offer, has_decimals), NULL},
+    {120, sizeof (struct maitred_rate_plan), offsetof (struct maitred_offer, rate_plans), offsetof (struct maitred_offer, rate_plans_count), &maitred_rate_plan_layout},
+    {121, sizeof (struct maitred_occupancy), offsetof (struct maitred_offer, occupancy), MAITRE_POINTER, &maitred_occupancy_layout},
+    {122, sizeof (struct maitred_extra), offsetof (struct maitred_offer, extras), offsetof (struct maitred_offer, extras_count), &maitred_extra_layout},
+    {123, sizeof (struct maitred_offer_label), offsetof (struct maitred_offer, original), MAITRE_POINTER, &maitred_offer_label_layout},
 };
-MAITRE_LAYOUT maitred_offer_layout = {sizeof (struct maitred_offer), 23, maitred_offer_fields};
+MAITRE_LAYOUT maitred_offer_layout = {sizeof (struct maitred_offer), 27, maitred_offer_fields};
 MAITRE_FIELDS maitred_catalog_get_reply_fields[] = {
     {1, sizeof (struct maitred_provider), offsetof (struct maitred_catalog_get_reply, provider), MAITRE_POINTER, &maitred_provider_layout},
     {2, sizeof (struct maitred_offer), offsetof (struct maitred_catalog_get_reply, offer), MAITRE_POINTER, &maitred_offer_layout},
@@ -3309,8 +3555,10 @@ MAITRE_FIELDS maitred_avail_search_request_fields[] = {
     {13, sizeof (enum maitred_avail_sort), offsetof (struct maitred_avail_search_request, sort), MAITRE_ALONE, NULL},
     {14, sizeof (uint32_t), offsetof (struct maitred_avail_search_request, page_size), offsetof (struct maitred_avail_search_request, has_page_size), NULL},
     {15, sizeof (struct maitre_bytes), offsetof (struct maitred_avail_search_request, page_token), MAITRE_ALONE, NULL},
+    {120, sizeof (uint32_t), offsetof (struct maitred_avail_search_request, adults), MAITRE_ALONE, NULL},
+    {121, sizeof (uint32_t), offsetof (struct maitred_avail_search_request, children), offsetof (struct maitred_avail_search_request, children_count), NULL},
 };
-MAITRE_LAYOUT maitred_avail_search_request_layout = {sizeof (struct maitred_avail_search_request), 15, maitred_avail_search_request_fields};
+MAITRE_LAYOUT maitred_avail_search_request_layout = {sizeof (struct maitred_avail_search_request), 17, maitred_avail_search_request_fields};
 MAITRE_FIELDS maitred_avail_option_fields[] = {
     {1, sizeof (struct maitred_reserve_item), offsetof (struct maitred_avail_option, item), MAITRE_ALONE, &maitred_reserve_item_layout},
     {2, sizeof (enum maitre_mode), offsetof (struct maitred_avail_option, mode), MAITRE_ALONE, NULL},
@@ -3326,8 +3574,9 @@ MAITRE_FIELDS maitred_avail_result_fields[] = {
     {3, sizeof (struct maitre_id), offsetof (struct maitred_avail_result, provider), MAITRE_ALONE, NULL},
     {4, sizeof (const char *), offsetof (struct maitred_avail_result, provider_name), MAITRE_ALONE, NULL},
     {5, sizeof (struct maitred_avail_option), offsetof (struct maitred_avail_result, option), MAITRE_ALONE, &maitred_avail_option_layout},
+    {120, sizeof (const char *), offsetof (struct maitred_avail_result, rate_plan_name), MAITRE_ALONE, NULL},
 };
-MAITRE_LAYOUT maitred_avail_result_layout = {sizeof (struct maitred_avail_result), 5, maitred_avail_result_fields};
+MAITRE_LAYOUT maitred_avail_result_layout = {sizeof (struct maitred_avail_result), 6, maitred_avail_result_fields};
 MAITRE_FIELDS maitred_avail_search_reply_fields[] = {
     {1, sizeof (struct maitred_avail_result), offsetof (struct maitred_avail_search_reply, results), offsetof (struct maitred_avail_search_reply, results_count), &maitred_avail_result_layout},
     {2, sizeof (struct maitre_bytes), offsetof (struct maitred_avail_search_reply, page_token), MAITRE_ALONE, NULL},
@@ -3367,8 +3616,9 @@ MAITRE_FIELDS maitred_reserve_create_request_fields[] = {
     {61, sizeof (struct maitred_contact), offsetof (struct maitred_reserve_create_request, contact_defaults), MAITRE_POINTER, &maitred_contact_layout},
     {62, sizeof (struct maitred_metadata_entry), offsetof (struct maitred_reserve_create_request, metadata), offsetof (struct maitred_reserve_create_request, metadata_count), &maitred_metadata_entry_layout},
     {65, sizeof (uint64_t), offsetof (struct maitred_reserve_create_request, expected_total_minor), offsetof (struct maitred_reserve_create_request, has_expected_total_minor), NULL},
+    {120, sizeof (const char *), offsetof (struct maitred_reserve_create_request, promotion_code), MAITRE_ALONE, NULL},
 };
-MAITRE_LAYOUT maitred_reserve_create_request_layout = {sizeof (struct maitred_reserve_create_request), 11, maitred_reserve_create_request_fields};
+MAITRE_LAYOUT maitred_reserve_create_request_layout = {sizeof (struct maitred_reserve_create_request), 12, maitred_reserve_create_request_fields};
 MAITRE_FIELDS maitred_reserve_reply_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_reserve_reply, reservation), MAITRE_ALONE, NULL},
     {2, sizeof (enum maitre_reserve_state), offsetof (struct maitred_reserve_reply, state), MAITRE_ALONE, NULL},
@@ -3411,8 +3661,9 @@ MAITRE_FIELDS maitred_reserve_move_request_fields[] = {
     {10, sizeof (bool), offsetof (struct maitred_reserve_move_request, waive_fee), offsetof (struct maitred_reserve_move_request, has_waive_fee), NULL},
     {65, sizeof (uint64_t), offsetof (struct maitred_reserve_move_request, expected_total_minor), offsetof (struct maitred_reserve_move_request, has_expected_total_minor), NULL},
     {66, sizeof (uint64_t), offsetof (struct maitred_reserve_move_request, expected_fee_minor), offsetof (struct maitred_reserve_move_request, has_expected_fee_minor), NULL},
+    {120, sizeof (const char *), offsetof (struct maitred_reserve_move_request, promotion_code), MAITRE_ALONE, NULL},
 };
-MAITRE_LAYOUT maitred_reserve_move_request_layout = {sizeof (struct maitred_reserve_move_request), 6, maitred_reserve_move_request_fields};
+MAITRE_LAYOUT maitred_reserve_move_request_layout = {sizeof (struct maitred_reserve_move_request), 7, maitred_reserve_move_request_fields};
 MAITRE_FIELDS maitred_reserve_get_request_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_reserve_get_request, reservation), MAITRE_ALONE, NULL},
 };
@@ -3666,18 +3917,6 @@ MAITRE_FIELDS maitred_txn_prepare_request_fields[] = {
     {13, sizeof (const char *), offsetof (struct maitred_txn_prepare_request, waitlist_currency), MAITRE_ALONE, NULL},
 };
 MAITRE_LAYOUT maitred_txn_prepare_request_layout = {sizeof (struct maitred_txn_prepare_request), 13, maitred_txn_prepare_request_fields};
-MAITRE_FIELDS maitred_reserve_line_fields[] = {
-    {1, sizeof (enum maitred_reserve_line_kind), offsetof (struct maitred_reserve_line, kind), MAITRE_ALONE, NULL},
-    {2, sizeof (const char *), offsetof (struct maitred_reserve_line, name), MAITRE_ALONE, NULL},
-    {3, sizeof (struct maitre_id), offsetof (struct maitred_reserve_line, offer), MAITRE_ALONE, NULL},
-    {4, sizeof (uint32_t), offsetof (struct maitred_reserve_line, first), MAITRE_ALONE, NULL},
-    {5, sizeof (uint32_t), offsetof (struct maitred_reserve_line, count), MAITRE_ALONE, NULL},
-    {6, sizeof (uint32_t), offsetof (struct maitred_reserve_line, quantity), MAITRE_ALONE, NULL},
-    {7, sizeof (uint64_t), offsetof (struct maitred_reserve_line, unit_price_minor), MAITRE_ALONE, NULL},
-    {8, sizeof (int64_t), offsetof (struct maitred_reserve_line, amount_minor), MAITRE_ALONE, NULL},
-    {9, sizeof (uint32_t), offsetof (struct maitred_reserve_line, tax_rate), MAITRE_ALONE, NULL},
-};
-MAITRE_LAYOUT maitred_reserve_line_layout = {sizeof (struct maitred_reserve_line), 9, maitred_reserve_line_fields};
 MAITRE_FIELDS maitred_txn_prepare_reply_fields[] = {
     {1, sizeof (struct maitred_reservation_part), offsetof (struct maitred_txn_prepare_reply, part), MAITRE_ALONE, &maitred_reservation_part_layout},
     {65, sizeof (struct maitred_reserve_line), offsetof (struct maitred_txn_prepare_reply, lines), offsetof (struct maitred_txn_prepare_reply, lines_count), &maitred_reserve_line_layout},
@@ -4269,8 +4508,11 @@ MAITRE_FIELDS maitred_patch_offer_request_fields[] = {
     {21, sizeof (uint32_t), offsetof (struct maitred_patch_offer_request, people), MAITRE_ALONE, NULL},
     {61, sizeof (struct maitred_metadata_entry), offsetof (struct maitred_patch_offer_request, metadata), offsetof (struct maitred_patch_offer_request, metadata_count), &maitred_metadata_entry_layout},
     {80, sizeof (const char *), offsetof (struct maitred_patch_offer_request, clear), offsetof (struct maitred_patch_offer_request, clear_count), NULL},
+    {120, sizeof (struct maitred_rate_plan), offsetof (struct maitred_patch_offer_request, rate_plans), offsetof (struct maitred_patch_offer_request, rate_plans_count), &maitred_rate_plan_layout},
+    {121, sizeof (struct maitred_occupancy), offsetof (struct maitred_patch_offer_request, occupancy), MAITRE_POINTER, &maitred_occupancy_layout},
+    {122, sizeof (struct maitred_extra), offsetof (struct maitred_patch_offer_request, extras), offsetof (struct maitred_patch_offer_request, extras_count), &maitred_extra_layout},
 };
-MAITRE_LAYOUT maitred_patch_offer_request_layout = {sizeof (struct maitred_patch_offer_request), 22, maitred_patch_offer_request_fields};
+MAITRE_LAYOUT maitred_patch_offer_request_layout = {sizeof (struct maitred_patch_offer_request), 25, maitred_patch_offer_request_fields};
 MAITRE_FIELDS maitred_refusal_fields[] = {
     {1, sizeof (const char *), offsetof (struct maitred_refusal, field), MAITRE_ALONE, NULL},
     {2, sizeof (struct maitre_id), offsetof (struct maitred_refusal, offer), MAITRE_ALONE, NULL},

@@ -187,18 +187,18 @@ struct receipt {
     struct bytes address;
     bool has_tax_number;
     struct bytes tax_number;
-    struct receipt_line *lines; /* 0..128; everything that was booked; the amount may cover only part of it */
+    struct receipt_line *lines; /* 0..192; everything that was booked; the amount may cover only part of it */
     size_t lines_count;
     struct receipt_tax *taxes; /* 0..16; the VAT included in the amount */
     size_t taxes_count;
     bool has_customer_name;
     struct bytes customer_name; /* the name in the contact of the booking or order, as it is now. Only in replies */
 };
-#define RECEIPT_LINES_COUNT_MAX 128
+#define RECEIPT_LINES_COUNT_MAX 192
 #define RECEIPT_TAXES_COUNT_MAX 16
-#define RECEIPT_ENCODED_MAX 20039
+#define RECEIPT_ENCODED_MAX 29511
 #define RECEIPT_ARENA_MAX (UINT64_C (0) \
-    + 128 * sizeof (struct receipt_line) + ARENA_ALIGNMENT \
+    + 192 * sizeof (struct receipt_line) + ARENA_ALIGNMENT \
     + 16 * sizeof (struct receipt_tax) + ARENA_ALIGNMENT)
 extern const struct codec_type receipt_type;
 
@@ -351,7 +351,7 @@ struct pay_receipts_reply {
     struct bytes page_token;
 };
 #define PAY_RECEIPTS_REPLY_RECEIPTS_COUNT_MAX 1000
-#define PAY_RECEIPTS_REPLY_ENCODED_MAX 20039609
+#define PAY_RECEIPTS_REPLY_ENCODED_MAX 29511609
 #define PAY_RECEIPTS_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1000 * sizeof (struct receipt) + ARENA_ALIGNMENT \
     + 1000 * RECEIPT_ARENA_MAX)

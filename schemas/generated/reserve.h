@@ -4,6 +4,7 @@
 
 #include "schemas/runtime/codec.h"
 #include "schemas/generated/common.h"
+#include "schemas/generated/pricing.h"
 
 #define EMAIL_TEXT_LEN_MAX 254
 
@@ -47,6 +48,9 @@ extern const struct codec_enum reserve_stage_enum;
 /* Quotes take the request of the call that they quote, and change nothing. */
 enum reserve_line_kind {
     RESERVE_LINE_KIND_ITEM = 1,
+    RESERVE_LINE_KIND_EXTRA = 2,
+    RESERVE_LINE_KIND_CHARGE = 3,
+    RESERVE_LINE_KIND_DISCOUNT = 4,
 };
 extern const struct codec_enum reserve_line_kind_enum;
 
@@ -72,9 +76,25 @@ struct reserve_item {
     uint64_t quantity; /* units in each bucket; default 1 */
     bool has_people;
     uint64_t people; /* the total number of guests */
+    bool has_rate_plan;
+    struct bytes rate_plan; /* the code of one of the offer's rate plans; default: the standard rate, or in a move the present plan */
+    bool has_adults;
+    uint64_t adults; /* in all units together; default: `people` less the children, or as many as the price includes */
+    bool has_children;
+    uint64_t *children; /* 0..16; the age of each child */
+    size_t children_count;
+    bool has_extras;
+    struct extra_choice *extras; /* 0..8; optional extras; default: none, or in a move the present ones */
+    size_t extras_count;
+    bool has_agreed_price_minor;
+    uint64_t agreed_price_minor; /* replaces the price of one unit for one night, hour or slot. Only the provider's staff set it */
 };
-#define RESERVE_ITEM_ENCODED_MAX 41
-#define RESERVE_ITEM_ARENA_MAX (UINT64_C (0))
+#define RESERVE_ITEM_CHILDREN_COUNT_MAX 16
+#define RESERVE_ITEM_EXTRAS_COUNT_MAX 8
+#define RESERVE_ITEM_ENCODED_MAX 284
+#define RESERVE_ITEM_ARENA_MAX (UINT64_C (0) \
+    + 16 * sizeof (uint64_t) + ARENA_ALIGNMENT \
+    + 8 * sizeof (struct extra_choice) + ARENA_ALIGNMENT)
 extern const struct codec_type reserve_item_type;
 
 struct reserve_event {
@@ -136,6 +156,53 @@ struct reservation_fee {
 #define RESERVATION_FEE_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type reservation_fee_type;
 
+/* One priced line. An item has several lines if its nights, hours, slots or units have different prices. Except for a
+ * discount and a voided charge, the amount is count x quantity x unit_price_minor. A line that is not charged by the
+ * night has the count 1 and the date of the arrival, or of the charge. */
+struct reserve_line {
+    uint64_t kind; /* enum reserve_line_kind */
+    struct bytes name;
+    struct id offer;
+    uint64_t first;
+    uint64_t count;
+    uint64_t quantity;
+    uint64_t unit_price_minor; /* the price of one unit for one night, hour or slot */
+    int64_t amount_minor; /* including VAT, and negative for a discount. The amounts of all lines add up to the total */
+    uint64_t tax_rate;
+    bool has_item;
+    uint64_t item; /* the position of its item in the reservation; absent for charges and discounts */
+    bool has_code;
+    struct bytes code; /* the code of the rate plan, extra or promotion */
+    bool has_discount_minor;
+    uint64_t discount_minor; /* the share of the discount lines that falls on this line; it is not deducted from amount_minor */
+    bool has_base_price_minor;
+    uint64_t base_price_minor; /* of an item: the offer's own price when it was sold, if that differs from unit_price_minor */
+    bool has_agreed;
+    bool agreed; /* of an item and the extras that it includes: the price was agreed */
+    bool has_adults;
+    uint64_t adults; /* of an item: the adults in each unit, if the guests are known */
+    bool has_children;
+    uint64_t *children; /* 1..16; of an item: the children in each unit */
+    size_t children_count;
+    bool has_per;
+    uint64_t per; /* enum extra_basis; of an extra */
+    bool has_included;
+    bool included; /* of an extra: the rate plan includes it, and its value was taken out of the item line before it */
+    bool has_mandatory;
+    bool mandatory; /* of an extra */
+    bool has_number;
+    uint64_t number; /* of a charge: names it in reserve.VoidCharge */
+    bool has_posted_ms;
+    uint64_t posted_ms; /* of a charge */
+    bool has_voided_ms;
+    uint64_t voided_ms; /* of a charge that was voided; its amount is 0 */
+};
+#define RESERVE_LINE_CHILDREN_COUNT_MAX 16
+#define RESERVE_LINE_ENCODED_MAX 289
+#define RESERVE_LINE_ARENA_MAX (UINT64_C (0) \
+    + 16 * sizeof (uint64_t) + ARENA_ALIGNMENT)
+extern const struct codec_type reserve_line_type;
+
 /* The part of a reservation that is in another shard, as it was when it was booked. In that shard it is a separate
  * reservation, which its providers see. */
 struct reservation_part {
@@ -168,6 +235,9 @@ struct reservation_part {
     bool has_freed;
     struct reserve_item *freed; /* 1..16; as in a reservation */
     size_t freed_count;
+    bool has_lines;
+    struct reserve_line *lines; /* 1..32; absent if it is older than cluster version 3, or has more lines */
+    size_t lines_count;
 };
 #define RESERVATION_PART_ITEMS_COUNT_MAX 16
 #define RESERVATION_PART_PRICES_MINOR_COUNT_MAX 16
@@ -176,15 +246,20 @@ struct reservation_part {
 #define RESERVATION_PART_LATE_COUNT_MAX 33
 #define RESERVATION_PART_STAGES_COUNT_MAX 16
 #define RESERVATION_PART_FREED_COUNT_MAX 16
-#define RESERVATION_PART_ENCODED_MAX 3989
+#define RESERVATION_PART_LINES_COUNT_MAX 32
+#define RESERVATION_PART_ENCODED_MAX 21017
 #define RESERVATION_PART_ARENA_MAX (UINT64_C (0) \
     + 16 * sizeof (struct reserve_item) + ARENA_ALIGNMENT \
+    + 16 * RESERVE_ITEM_ARENA_MAX \
     + 16 * sizeof (uint64_t) + ARENA_ALIGNMENT \
     + 32 * sizeof (struct reserve_rate) + ARENA_ALIGNMENT \
     + 16 * sizeof (struct id) + ARENA_ALIGNMENT \
     + 33 * sizeof (struct reserve_late) + ARENA_ALIGNMENT \
     + 16 * sizeof (uint64_t) + ARENA_ALIGNMENT \
-    + 16 * sizeof (struct reserve_item) + ARENA_ALIGNMENT)
+    + 16 * sizeof (struct reserve_item) + ARENA_ALIGNMENT \
+    + 16 * RESERVE_ITEM_ARENA_MAX \
+    + 32 * sizeof (struct reserve_line) + ARENA_ALIGNMENT \
+    + 32 * RESERVE_LINE_ARENA_MAX)
 extern const struct codec_type reservation_part_type;
 
 struct reservation {
@@ -268,6 +343,11 @@ struct reservation {
     bool has_move_fees;
     struct reservation_fee *move_fees; /* 1..32; stored only, while it is cancelled: the fees from before the cancellation */
     size_t move_fees_count;
+    bool has_lines;
+    struct reserve_line *lines; /* 0..192; the priced lines as they were sold, which add up to the total. Lists leave them out */
+    size_t lines_count;
+    bool has_promotion;
+    struct promotion_use promotion; /* stored only: its promotion code */
 };
 #define RESERVATION_ITEMS_COUNT_MAX 16
 #define RESERVATION_HISTORY_COUNT_MAX 16
@@ -282,22 +362,29 @@ struct reservation {
 #define RESERVATION_METADATA_COUNT_MAX 20
 #define RESERVATION_FREED_COUNT_MAX 16
 #define RESERVATION_MOVE_FEES_COUNT_MAX 32
-#define RESERVATION_ENCODED_MAX 55829
+#define RESERVATION_LINES_COUNT_MAX 192
+#define RESERVATION_ENCODED_MAX 246290
 #define RESERVATION_ARENA_MAX (UINT64_C (0) \
     + 16 * sizeof (struct reserve_item) + ARENA_ALIGNMENT \
+    + 16 * RESERVE_ITEM_ARENA_MAX \
     + 16 * sizeof (struct reserve_event) + ARENA_ALIGNMENT \
     + 16 * sizeof (uint64_t) + ARENA_ALIGNMENT \
     + 128 * sizeof (struct reserve_rate) + ARENA_ALIGNMENT \
     + 16 * sizeof (struct reserve_item) + ARENA_ALIGNMENT \
+    + 16 * RESERVE_ITEM_ARENA_MAX \
     + 16 * sizeof (uint64_t) + ARENA_ALIGNMENT \
     + 7 * sizeof (struct reservation_part) + ARENA_ALIGNMENT \
     + 7 * RESERVATION_PART_ARENA_MAX \
     + 32 * sizeof (struct reservation_fee) + ARENA_ALIGNMENT \
     + 16 * sizeof (struct reserve_item) + ARENA_ALIGNMENT \
+    + 16 * RESERVE_ITEM_ARENA_MAX \
     + 16 * sizeof (struct reserve_terms) + ARENA_ALIGNMENT \
     + 20 * sizeof (struct metadata_entry) + ARENA_ALIGNMENT \
     + 16 * sizeof (struct reserve_item) + ARENA_ALIGNMENT \
-    + 32 * sizeof (struct reservation_fee) + ARENA_ALIGNMENT)
+    + 16 * RESERVE_ITEM_ARENA_MAX \
+    + 32 * sizeof (struct reservation_fee) + ARENA_ALIGNMENT \
+    + 192 * sizeof (struct reserve_line) + ARENA_ALIGNMENT \
+    + 192 * RESERVE_LINE_ARENA_MAX)
 extern const struct codec_type reservation_type;
 
 struct reserve_create_request {
@@ -322,12 +409,15 @@ struct reserve_create_request {
     size_t metadata_count;
     bool has_expected_total_minor;
     uint64_t expected_total_minor; /* the total that was shown; refuse (PRICE_CHANGED) if it is different now */
+    bool has_promotion_code;
+    struct bytes promotion_code; /* a code of the first item's provider */
 };
 #define RESERVE_CREATE_REQUEST_ITEMS_COUNT_MAX 16
 #define RESERVE_CREATE_REQUEST_METADATA_COUNT_MAX 20
-#define RESERVE_CREATE_REQUEST_ENCODED_MAX 16962
+#define RESERVE_CREATE_REQUEST_ENCODED_MAX 20878
 #define RESERVE_CREATE_REQUEST_ARENA_MAX (UINT64_C (0) \
     + 16 * sizeof (struct reserve_item) + ARENA_ALIGNMENT \
+    + 16 * RESERVE_ITEM_ARENA_MAX \
     + 20 * sizeof (struct metadata_entry) + ARENA_ALIGNMENT)
 extern const struct codec_type reserve_create_request_type;
 
@@ -382,9 +472,10 @@ struct reserve_confirm_request {
     uint64_t version; /* refuse (ABORTED) unless this is the current version */
 };
 #define RESERVE_CONFIRM_REQUEST_ITEMS_COUNT_MAX 16
-#define RESERVE_CONFIRM_REQUEST_ENCODED_MAX 687
+#define RESERVE_CONFIRM_REQUEST_ENCODED_MAX 4575
 #define RESERVE_CONFIRM_REQUEST_ARENA_MAX (UINT64_C (0) \
-    + 16 * sizeof (struct reserve_item) + ARENA_ALIGNMENT)
+    + 16 * sizeof (struct reserve_item) + ARENA_ALIGNMENT \
+    + 16 * RESERVE_ITEM_ARENA_MAX)
 extern const struct codec_type reserve_confirm_request_type;
 
 struct reserve_release_request {
@@ -421,11 +512,14 @@ struct reserve_move_request {
     uint64_t expected_total_minor; /* the new total that was shown; refuse (PRICE_CHANGED) if it is different now */
     bool has_expected_fee_minor;
     uint64_t expected_fee_minor; /* the fee that was shown; refuse (PRICE_CHANGED) if it is different now */
+    bool has_promotion_code;
+    struct bytes promotion_code; /* adds a code of the first item's provider to a hold. A code that the reservation has stays */
 };
 #define RESERVE_MOVE_REQUEST_ITEMS_COUNT_MAX 16
-#define RESERVE_MOVE_REQUEST_ENCODED_MAX 711
+#define RESERVE_MOVE_REQUEST_ENCODED_MAX 4627
 #define RESERVE_MOVE_REQUEST_ARENA_MAX (UINT64_C (0) \
-    + 16 * sizeof (struct reserve_item) + ARENA_ALIGNMENT)
+    + 16 * sizeof (struct reserve_item) + ARENA_ALIGNMENT \
+    + 16 * RESERVE_ITEM_ARENA_MAX)
 extern const struct codec_type reserve_move_request_type;
 
 struct reserve_update_request {
@@ -443,22 +537,6 @@ struct reserve_update_request {
 #define RESERVE_UPDATE_REQUEST_ARENA_MAX (UINT64_C (0) \
     + 20 * sizeof (struct metadata_entry) + ARENA_ALIGNMENT)
 extern const struct codec_type reserve_update_request_type;
-
-/* One priced line. An item has several lines if its nights, hours or slots have different prices. */
-struct reserve_line {
-    uint64_t kind; /* enum reserve_line_kind */
-    struct bytes name;
-    struct id offer;
-    uint64_t first;
-    uint64_t count;
-    uint64_t quantity;
-    uint64_t unit_price_minor; /* the price of one unit for one night, hour or slot */
-    int64_t amount_minor; /* including VAT. The amounts of all lines add up to the total */
-    uint64_t tax_rate;
-};
-#define RESERVE_LINE_ENCODED_MAX 184
-#define RESERVE_LINE_ARENA_MAX (UINT64_C (0))
-extern const struct codec_type reserve_line_type;
 
 struct reserve_tax {
     uint64_t tax_rate;
@@ -481,10 +559,10 @@ extern const struct codec_type reserve_cancel_period_type;
 
 struct reserve_quote_reply {
     uint64_t stage; /* enum reserve_stage; the stage that the reservation would have */
-    struct reserve_line *lines; /* 0..128; empty for a cancellation */
+    struct reserve_line *lines; /* 0..192; empty for a cancellation */
     size_t lines_count;
     uint64_t total_minor; /* the price, including VAT and without fees; send it as expected_total_minor */
-    struct reserve_tax *taxes; /* 0..16; the VAT included in the total, by rate */
+    struct reserve_tax *taxes; /* 0..192; the VAT included in the total, by rate */
     size_t taxes_count;
     uint64_t tax_minor; /* the VAT included in the total */
     uint64_t fee_minor; /* the fee for this move or cancellation; send it as expected_fee_minor */
@@ -496,13 +574,14 @@ struct reserve_quote_reply {
     struct reserve_cancel_period *cancellation; /* 0..265; the terms once it is confirmed. After the last period, only the provider can cancel */
     size_t cancellation_count;
 };
-#define RESERVE_QUOTE_REPLY_LINES_COUNT_MAX 128
-#define RESERVE_QUOTE_REPLY_TAXES_COUNT_MAX 16
+#define RESERVE_QUOTE_REPLY_LINES_COUNT_MAX 192
+#define RESERVE_QUOTE_REPLY_TAXES_COUNT_MAX 192
 #define RESERVE_QUOTE_REPLY_CANCELLATION_COUNT_MAX 265
-#define RESERVE_QUOTE_REPLY_ENCODED_MAX 29586
+#define RESERVE_QUOTE_REPLY_ENCODED_MAX 65923
 #define RESERVE_QUOTE_REPLY_ARENA_MAX (UINT64_C (0) \
-    + 128 * sizeof (struct reserve_line) + ARENA_ALIGNMENT \
-    + 16 * sizeof (struct reserve_tax) + ARENA_ALIGNMENT \
+    + 192 * sizeof (struct reserve_line) + ARENA_ALIGNMENT \
+    + 192 * RESERVE_LINE_ARENA_MAX \
+    + 192 * sizeof (struct reserve_tax) + ARENA_ALIGNMENT \
     + 265 * sizeof (struct reserve_cancel_period) + ARENA_ALIGNMENT)
 extern const struct codec_type reserve_quote_reply_type;
 
@@ -535,7 +614,7 @@ extern const struct codec_type reserve_get_request_type;
 struct reserve_get_reply {
     struct reservation reservation;
 };
-#define RESERVE_GET_REPLY_ENCODED_MAX 55831
+#define RESERVE_GET_REPLY_ENCODED_MAX 246292
 #define RESERVE_GET_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1 * RESERVATION_ARENA_MAX)
 extern const struct codec_type reserve_get_reply_type;
@@ -611,7 +690,7 @@ struct reserve_list_reply {
 };
 #define RESERVE_LIST_REPLY_RESERVATIONS_COUNT_MAX 1000
 #define RESERVE_LIST_REPLY_REMOVED_COUNT_MAX 1000
-#define RESERVE_LIST_REPLY_ENCODED_MAX 55846693
+#define RESERVE_LIST_REPLY_ENCODED_MAX 246307693
 #define RESERVE_LIST_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1000 * sizeof (struct reservation) + ARENA_ALIGNMENT \
     + 1000 * RESERVATION_ARENA_MAX \

@@ -19,6 +19,7 @@
 #include "schemas/generated/peer.h"
 #include "schemas/generated/person.h"
 #include "schemas/generated/placement.h"
+#include "schemas/generated/pricing.h"
 #include "schemas/generated/raft.h"
 #include "schemas/generated/reserve.h"
 #include "schemas/generated/shard.h"
@@ -467,6 +468,8 @@ const char schema_text[] =
     "  ? &(sort: 13) => avail-sort,                 ; by total within each currency; default: price\n"
     "  ? &(page_size: 14) => page-size,             ; a page has at most 200 results\n"
     "  ? &(page_token: 15) => page-token,\n"
+    "  ? &(adults: 120) => 1..10000,                ; instead of `people`, with `children`\n"
+    "  ? &(children: 121) => [0*16 child-age],      ; the age of each child\n"
     "}\n"
     "avail-result = {\n"
     "  &(name: 1) => name-text,                     ; the offer's name\n"
@@ -474,6 +477,7 @@ const char schema_text[] =
     "  &(provider: 3) => entity-id,\n"
     "  &(provider_name: 4) => name-text,\n"
     "  &(option: 5) => avail-option,\n"
+    "  ? &(rate_plan_name: 120) => name-text,       ; absent for the standard rate. An offer has a result for that and for each rate plan\n"
     "}\n"
     "avail-search-reply = {\n"
     "  &(results: 1) => [0*1000 avail-result],\n"
@@ -702,6 +706,10 @@ const char schema_text[] =
     "  ? &(people: 21) => 1..10000 .feature \"rules-2\", ; how many people one unit (such as a table) holds; absent: not checked\n"
     "  ? &(metadata: 61) => [0*20 metadata-entry] .feature \"rules-3\", ; the provider's own keys and values. Only in replies to its owner and staff\n"
     "  ? &(decimals: 70) => 0..3 .feature \"rules-3\", ; the currency's number of decimals (in replies only)\n"
+    "  ? &(rate_plans: 120) => [0*8 rate-plan] .feature \"rules-3\", ; other ways to buy it, besides its standard rate\n"
+    "  ? &(occupancy: 121) => occupancy .feature \"rules-3\", ; prices by the number of adults and children\n"
+    "  ? &(extras: 122) => [0*16 extra] .feature \"rules-3\", ; what is sold with it, such as breakfast\n"
+    "  ? &(original: 123) => offer-label .feature \"rules-3\", ; stored only, once its name or VAT rate has changed: those of the reservations that store no lines\n"
     "}\n"
     "\n"
     "; The name of an optional field, such as \"tax_rate\" or \"policy.cancel_hour\".\n"
@@ -752,6 +760,9 @@ const char schema_text[] =
     "  ? &(people: 21) => 1..10000 .feature \"rules-2\", ; how many people one unit holds\n"
     "  ? &(metadata: 61) => [0*20 metadata-entry] .feature \"rules-3\", ; replaces the provider's own keys and values; absent: unchanged\n"
     "  ? &(clear: 80) => [1*64 field-path] .feature \"rules-3\", ; the fields to remove before the others are applied\n"
+    "  ? &(rate_plans: 120) => [0*8 rate-plan] .feature \"rules-3\", ; other ways to buy it, besides its standard rate\n"
+    "  ? &(occupancy: 121) => occupancy .feature \"rules-3\", ; prices by the number of adults and children\n"
+    "  ? &(extras: 122) => [0*16 extra] .feature \"rules-3\", ; what is sold with it, such as breakfast\n"
     "}\n"
     "; Absent fields stay as they are.\n"
     "patch-provider-request = {\n"
@@ -801,6 +812,9 @@ const char schema_text[] =
     "  ? &(people: 21) => 1..10000,                 ; how many people one unit holds\n"
     "  ? &(metadata: 61) => [0*20 metadata-entry],  ; the keys to change; an empty value removes one\n"
     "  ? &(clear: 80) => [1*64 field-path],         ; the fields to remove before the others are applied\n"
+    "  ? &(rate_plans: 120) => [0*8 rate-plan], ; other ways to buy it, besides its standard rate\n"
+    "  ? &(occupancy: 121) => occupancy, ; prices by the number of adults and children\n"
+    "  ? &(extras: 122) => [0*16 extra], ; what is sold with it, such as breakfast\n"
     "}\n"
     "set-offer-state-request = {\n"
     "  &(offer: 1) => own-id,\n"
@@ -1443,7 +1457,7 @@ const char schema_text[] =
     "  ? &(request_id: 4) => entity-id,\n"
     "  ? &(actor: 5) => actor,\n"
     "  ? &(body: 6) => bstr .size (0..262144),      ; the re-encoded request without its secret fields\n"
-    "  ? &(prepared: 7) => bstr .size (0..65536),   ; made before the log: a password hash, the verdict on one, or txn-votes\n"
+    "  ? &(prepared: 7) => bstr .size (0..131072),  ; made before the log: a password hash, the verdict on one, or txn-votes\n"
     "  ? &(cut: 8) => uint,                         ; expire, drop_records, drop_events, drop_messages: what leaves, up to and including; told: the last event; followed: shard << 48 | index; index_reservations: 0\n"
     "  ? &(rules: 9) => 1..65535,                   ; raise: the number of rules in force from the next entry on\n"
     "  ? &(from: 10) => time-ms .feature \"rules-3\", ; expire: what was due before this time stays, because expiring it fails\n"
@@ -1979,7 +1993,7 @@ const char schema_text[] =
     "  &(name: 11) => name-text,                    ; the provider's name\n"
     "  ? &(address: 12) => tstr .size (0..300),\n"
     "  ? &(tax_number: 13) => tstr .size (1..40),\n"
-    "  &(lines: 14) => [0*128 receipt-line],        ; everything that was booked; the amount may cover only part of it\n"
+    "  &(lines: 14) => [0*192 receipt-line],        ; everything that was booked; the amount may cover only part of it\n"
     "  &(taxes: 15) => [0*16 receipt-tax],          ; the VAT included in the amount\n"
     "  ? &(customer_name: 60) => name-text .feature \"rules-3\", ; the name in the contact of the booking or order, as it is now. Only in replies\n"
     "}\n"
@@ -2495,6 +2509,125 @@ const char schema_text[] =
     "method-cluster-bind-folder = [ \"cluster.BindFolder\", 135, bind-folder-request, bind-folder-reply, \"system-write\", \"none\" ]\n"
     "; who: the nodes; touches: that record\n"
     "method-cluster-note-moves = [ \"cluster.NoteMoves\", 136, note-moves-request, note-moves-reply, \"system-write\", \"none\" ]\n"
+    "; ---- pricing.cddl\n"
+    "; Rate plans, prices by occupancy, extras and promotion codes. node/pricing.md explains how they make up a price.\n"
+    "\n"
+    "; Names a rate plan or an extra within its offer: letters, digits, \"-\" and \"_\".\n"
+    "price-code = tstr .size (1..16)\n"
+    "; The code of a rate plan; empty: the standard rate.\n"
+    "rate-plan-choice = tstr .size (0..16)\n"
+    "child-age = 0..17\n"
+    "\n"
+    "; Another way to buy an offer, such as \"flexible with breakfast\". It shares the offer's stock. Its price for one unit and\n"
+    "; one night, hour or slot is the offer's price, plus the percentage of that, plus the amounts.\n"
+    "rate-plan = {\n"
+    "  &(code: 1) => price-code,\n"
+    "  &(name: 2) => name-text,\n"
+    "  ? &(description: 3) => tstr .size (0..500),\n"
+    "  ? &(percent: 4) => -100..1000,               ; negative for a reduction\n"
+    "  ? &(amount_minor: 5) => -1000000000000..1000000000000, ; for each unit; negative for a reduction\n"
+    "  ? &(adult_minor: 6) => minor-units,          ; for each adult\n"
+    "  ? &(includes: 7) => [0*4 price-code],        ; nightly extras that the price includes; their value is shown at their own VAT rate\n"
+    "}\n"
+    "\n"
+    "; The price of a child up to an age.\n"
+    "child-band = {\n"
+    "  &(max_age: 1) => child-age,                  ; inclusive\n"
+    "  &(price_minor: 2) => minor-units,            ; for each night, hour or slot\n"
+    "}\n"
+    "\n"
+    "; How the price of one unit depends on its guests. All amounts are for one night, hour or slot.\n"
+    "occupancy = {\n"
+    "  &(base_adults: 1) => 1..10000,               ; the number of adults that the offer's price includes\n"
+    "  ? &(extra_adult_minor: 2) => minor-units,    ; added for each further adult\n"
+    "  ? &(single_reduction_minor: 3) => minor-units, ; deducted for a unit with one adult, if the price includes more\n"
+    "  ? &(children: 4) => [0*6 child-band],        ; by ascending age. A child that is older than the last band counts as an adult\n"
+    "}\n"
+    "\n"
+    "; What an extra is charged for. \"night\" also means an hour or a slot; it and \"stay\" count for each unit.\n"
+    "extra-basis = &(night: 1, person_night: 2, stay: 3, person: 4)\n"
+    "; Something that is sold with an offer, such as breakfast, parking or a city tax.\n"
+    "extra = {\n"
+    "  &(code: 1) => price-code,\n"
+    "  &(name: 2) => name-text,\n"
+    "  &(price_minor: 3) => minor-units,\n"
+    "  &(per: 4) => extra-basis,\n"
+    "  ? &(tax_rate: 5) => tax-rate,                ; the VAT rate included in its price; default: none\n"
+    "  ? &(mandatory: 6) => bool,                   ; every booking has it, and promotion codes do not reduce it\n"
+    "  ? &(min_age: 7) => 1..18,                    ; younger children are not counted as persons\n"
+    "}\n"
+    "extra-choice = {\n"
+    "  &(code: 1) => price-code,\n"
+    "  ? &(quantity: 2) => 1..1000,                 ; default: one for each unit, or for each person\n"
+    "}\n"
+    "\n"
+    "; The name and VAT rate of an offer.\n"
+    "offer-label = {\n"
+    "  &(name: 1) => name-text,\n"
+    "  &(tax_rate: 2) => tax-rate,\n"
+    "}\n"
+    "\n"
+    "; ---- promotion codes\n"
+    "\n"
+    "; Letters, digits, \"-\" and \"_\". Capital and small letters are the same.\n"
+    "promotion-code = tstr .size (3..24)\n"
+    "\n"
+    "; What a promotion code takes off: a percentage or an amount.\n"
+    "discount = {\n"
+    "  ? &(percent: 1) => 1..100,\n"
+    "  ? &(amount_minor: 2) => 1..1000000000000,    ; once for the booking, and at most the price\n"
+    "  ? &(currency: 3) => currency-text,           ; required with an amount\n"
+    "  ? &(first_day: 4) => day-number,             ; only nights, hours and slots from this day on are reduced\n"
+    "  ? &(last_day: 5) => day-number,              ; and only up to this day, inclusive\n"
+    "}\n"
+    "promotion = {\n"
+    "  &(provider: 1) => entity-id,\n"
+    "  &(code: 2) => promotion-code,                ; in capitals\n"
+    "  ? &(name: 3) => name-text,                   ; the name of the discount's lines; default: the code\n"
+    "  &(discount: 4) => discount,\n"
+    "  ? &(starts_ms: 5) => time-ms,                ; the code is accepted from this time on\n"
+    "  ? &(ends_ms: 6) => time-ms,                  ; the first moment at which it is no longer accepted\n"
+    "  ? &(max_uses: 7) => 0..1000000000,           ; absent: no limit\n"
+    "  &(uses: 8) => uint,                          ; the bookings, holds, requests and waiting-list entries that have it now\n"
+    "  &(version: 9) => uint,\n"
+    "  &(serial: 10) => entity-id,                  ; distinguishes it from a deleted promotion with the same code\n"
+    "  ? &(decimals: 11) => 0..3,                   ; the currency's number of decimals (in replies only)\n"
+    "}\n"
+    "; A promotion as it was when a reservation took it.\n"
+    "promotion-use = {\n"
+    "  &(provider: 1) => entity-id,\n"
+    "  &(code: 2) => promotion-code,\n"
+    "  &(serial: 3) => entity-id,\n"
+    "  &(name: 4) => name-text,\n"
+    "  &(discount: 5) => discount,\n"
+    "}\n"
+    "\n"
+    "put-promotion-request = {\n"
+    "  &(provider: 1) => entity-id,\n"
+    "  &(code: 2) => promotion-code,\n"
+    "  ? &(name: 3) => name-text,                   ; the name of the discount's lines; default: the code\n"
+    "  &(discount: 4) => discount,\n"
+    "  ? &(starts_ms: 5) => time-ms,                ; the code is accepted from this time on\n"
+    "  ? &(ends_ms: 6) => time-ms,                  ; the first moment at which it is no longer accepted\n"
+    "  ? &(max_uses: 7) => 0..1000000000,           ; absent: no limit\n"
+    "  ? &(version: 8) => uint,                     ; refuse unless this is the current version; 0: unless the code is new\n"
+    "}\n"
+    "put-promotion-reply = {\n"
+    "  &(promotion: 1) => promotion,\n"
+    "}\n"
+    "delete-promotion-request = {\n"
+    "  &(provider: 1) => entity-id,\n"
+    "  &(code: 2) => promotion-code,\n"
+    "}\n"
+    "list-promotions-request = {\n"
+    "  &(provider: 1) => entity-id,\n"
+    "  ? &(page_size: 2) => page-size,\n"
+    "  ? &(page_token: 3) => page-token,\n"
+    "}\n"
+    "list-promotions-reply = {\n"
+    "  &(promotions: 1) => [0*1000 promotion],      ; in the order of their codes\n"
+    "  ? &(page_token: 2) => page-token,\n"
+    "}\n"
     "; ---- raft.cddl\n"
     "; Raft between the replicas of one shard. The C structs of node/raft are the ones to work with; these are their wire form.\n"
     "\n"
@@ -2558,6 +2691,11 @@ const char schema_text[] =
     "  ? &(count: 3) => 1..366,                     ; consecutive buckets; default 1\n"
     "  ? &(quantity: 4) => 1..1000000,              ; units in each bucket; default 1\n"
     "  ? &(people: 5) => 1..1000000 .feature \"rules-2\", ; the total number of guests\n"
+    "  ? &(rate_plan: 120) => rate-plan-choice .feature \"rules-3\", ; the code of one of the offer's rate plans; default: the standard rate, or in a move the present plan\n"
+    "  ? &(adults: 121) => 1..1000000 .feature \"rules-3\", ; in all units together; default: `people` less the children, or as many as the price includes\n"
+    "  ? &(children: 122) => [0*16 child-age] .feature \"rules-3\", ; the age of each child\n"
+    "  ? &(extras: 123) => [0*8 extra-choice] .feature \"rules-3\", ; optional extras; default: none, or in a move the present ones\n"
+    "  ? &(agreed_price_minor: 124) => minor-units .feature \"rules-3\", ; replaces the price of one unit for one night, hour or slot. Only the provider's staff set it\n"
     "}\n"
     "\n"
     "reserve-event = {\n"
@@ -2618,6 +2756,7 @@ const char schema_text[] =
     "  ? &(stages: 14) => [1*16 reserve-stage],     ; the stage of each item, if any differs from the stage of the whole reservation\n"
     "  ? &(ends_ms: 60) => uint .feature \"rules-3\", ; when its last item ends; the largest number if that is not known yet\n"
     "  ? &(freed: 75) => [1*16 reserve-item] .feature \"rules-3\", ; as in a reservation\n"
+    "  ? &(lines: 120) => [1*32 reserve-line] .feature \"rules-3\", ; absent if it is older than cluster version 3, or has more lines\n"
     "}\n"
     "\n"
     "reservation = {\n"
@@ -2660,6 +2799,8 @@ const char schema_text[] =
     "  ? &(freed: 75) => [1*16 reserve-item] .feature \"rules-3\", ; the nights, hours or slots of its items that an early check-out put on sale again. They are still part of the price\n"
     "  ? &(changed_ms: 76) => time-ms .feature \"rules-3\",   ; when it last changed. It is stored only if that was after the last event of its history\n"
     "  ? &(move_fees: 77) => [1*32 reservation-fee] .feature \"rules-3\", ; stored only, while it is cancelled: the fees from before the cancellation\n"
+    "  ? &(lines: 120) => [0*192 reserve-line] .feature \"rules-3\", ; the priced lines as they were sold, which add up to the total. Lists leave them out\n"
+    "  ? &(promotion: 121) => promotion-use .feature \"rules-3\", ; stored only: its promotion code\n"
     "}\n"
     "\n"
     "reserve-create-request = {\n"
@@ -2674,6 +2815,7 @@ const char schema_text[] =
     "  ? &(contact_defaults: 61) => contact .feature \"rules-3\", ; leave it out: the node sets it from the caller's profile\n"
     "  ? &(metadata: 62) => [0*20 metadata-entry] .feature \"rules-3\", ; keys and values for the caller's own use\n"
     "  ? &(expected_total_minor: 65) => uint .feature \"rules-3\", ; the total that was shown; refuse (PRICE_CHANGED) if it is different now\n"
+    "  ? &(promotion_code: 120) => promotion-code .feature \"rules-3\", ; a code of the first item's provider\n"
     "}\n"
     "email-text = tstr .size (3..254)\n"
     "reserve-reply = {\n"
@@ -2719,6 +2861,7 @@ const char schema_text[] =
     "  ? &(waive_fee: 10) => bool .feature \"rules-2\",       ; only members of the provider may waive the fee\n"
     "  ? &(expected_total_minor: 65) => uint .feature \"rules-3\", ; the new total that was shown; refuse (PRICE_CHANGED) if it is different now\n"
     "  ? &(expected_fee_minor: 66) => uint .feature \"rules-3\", ; the fee that was shown; refuse (PRICE_CHANGED) if it is different now\n"
+    "  ? &(promotion_code: 120) => promotion-code .feature \"rules-3\", ; adds a code of the first item's provider to a hold. A code that the reservation has stays\n"
     "}\n"
     "reserve-update-request = {\n"
     "  &(reservation: 1) => own-id,\n"
@@ -2728,8 +2871,10 @@ const char schema_text[] =
     "}\n"
     "\n"
     "; Quotes take the request of the call that they quote, and change nothing.\n"
-    "reserve-line-kind = &(item: 1)\n"
-    "; One priced line. An item has several lines if its nights, hours or slots have different prices.\n"
+    "reserve-line-kind = &(item: 1, extra: 2, charge: 3, discount: 4)\n"
+    "; One priced line. An item has several lines if its nights, hours, slots or units have different prices. Except for a\n"
+    "; discount and a voided charge, the amount is count x quantity x unit_price_minor. A line that is not charged by the\n"
+    "; night has the count 1 and the date of the arrival, or of the charge.\n"
     "reserve-line = {\n"
     "  &(kind: 1) => reserve-line-kind,\n"
     "  &(name: 2) => name-text,\n"
@@ -2738,8 +2883,21 @@ const char schema_text[] =
     "  &(count: 5) => 1..366,\n"
     "  &(quantity: 6) => 1..1000000,\n"
     "  &(unit_price_minor: 7) => minor-units,       ; the price of one unit for one night, hour or slot\n"
-    "  &(amount_minor: 8) => int,                   ; including VAT. The amounts of all lines add up to the total\n"
+    "  &(amount_minor: 8) => int,                   ; including VAT, and negative for a discount. The amounts of all lines add up to the total\n"
     "  &(tax_rate: 9) => tax-rate,\n"
+    "  ? &(item: 10) => 0..15,                      ; the position of its item in the reservation; absent for charges and discounts\n"
+    "  ? &(code: 11) => tstr .size (1..24),         ; the code of the rate plan, extra or promotion\n"
+    "  ? &(discount_minor: 12) => minor-units,      ; the share of the discount lines that falls on this line; it is not deducted from amount_minor\n"
+    "  ? &(base_price_minor: 13) => minor-units,    ; of an item: the offer's own price when it was sold, if that differs from unit_price_minor\n"
+    "  ? &(agreed: 14) => bool,                     ; of an item and the extras that it includes: the price was agreed\n"
+    "  ? &(adults: 15) => 0..1000000,               ; of an item: the adults in each unit, if the guests are known\n"
+    "  ? &(children: 16) => [1*16 child-age],       ; of an item: the children in each unit\n"
+    "  ? &(per: 17) => extra-basis,                 ; of an extra\n"
+    "  ? &(included: 18) => bool,                   ; of an extra: the rate plan includes it, and its value was taken out of the item line before it\n"
+    "  ? &(mandatory: 19) => bool,                  ; of an extra\n"
+    "  ? &(number: 20) => 1..65535,                 ; of a charge: names it in reserve.VoidCharge\n"
+    "  ? &(posted_ms: 21) => time-ms,               ; of a charge\n"
+    "  ? &(voided_ms: 22) => time-ms,               ; of a charge that was voided; its amount is 0\n"
     "}\n"
     "reserve-tax = {\n"
     "  &(tax_rate: 1) => tax-rate,\n"
@@ -2753,9 +2911,9 @@ const char schema_text[] =
     "}\n"
     "reserve-quote-reply = {\n"
     "  &(stage: 1) => reserve-stage,                ; the stage that the reservation would have\n"
-    "  &(lines: 2) => [0*128 reserve-line],         ; empty for a cancellation\n"
+    "  &(lines: 2) => [0*192 reserve-line],         ; empty for a cancellation\n"
     "  &(total_minor: 3) => uint,                   ; the price, including VAT and without fees; send it as expected_total_minor\n"
-    "  &(taxes: 4) => [0*16 reserve-tax],           ; the VAT included in the total, by rate\n"
+    "  &(taxes: 4) => [0*192 reserve-tax],          ; the VAT included in the total, by rate\n"
     "  &(tax_minor: 5) => uint,                     ; the VAT included in the total\n"
     "  &(fee_minor: 6) => uint,                     ; the fee for this move or cancellation; send it as expected_fee_minor\n"
     "  ? &(due_minor: 7) => uint,                   ; what would be left to pay of the total and all fees; absent if other shards may have payments for it\n"
@@ -3276,6 +3434,7 @@ const struct codec_type *const codec_types[] = {
     &change_keys_request_type,
     &change_password_reply_type,
     &change_password_request_type,
+    &child_band_type,
     &cluster_node_type,
     &cluster_replica_type,
     &cluster_shard_type,
@@ -3284,10 +3443,12 @@ const struct codec_type *const codec_types[] = {
     &conversation_reply_type,
     &create_api_key_reply_type,
     &create_api_key_request_type,
+    &delete_promotion_request_type,
     &delete_user_request_type,
     &delivery_type,
     &delivery_area_type,
     &delivery_patch_type,
+    &discount_type,
     &empty_type,
     &end_tokens_reply_type,
     &end_tokens_request_type,
@@ -3304,6 +3465,8 @@ const struct codec_type *const codec_types[] = {
     &export_reply_type,
     &export_request_type,
     &export_row_type,
+    &extra_type,
+    &extra_choice_type,
     &fault_point_type,
     &feed_event_type,
     &field_print_type,
@@ -3359,6 +3522,8 @@ const struct codec_type *const codec_types[] = {
     &list_members_reply_type,
     &list_members_request_type,
     &list_missing_members_reply_type,
+    &list_promotions_reply_type,
+    &list_promotions_request_type,
     &location_type,
     &lock_request_type,
     &log_entry_type,
@@ -3376,8 +3541,10 @@ const struct codec_type *const codec_types[] = {
     &node_keys_type,
     &note_moves_reply_type,
     &note_moves_request_type,
+    &occupancy_type,
     &offer_type,
     &offer_choice_type,
+    &offer_label_type,
     &offer_option_type,
     &offer_price_type,
     &opening_type,
@@ -3436,16 +3603,21 @@ const struct codec_type *const codec_types[] = {
     &policy_type,
     &postcode_record_type,
     &profile_type,
+    &promotion_type,
+    &promotion_use_type,
     &provider_type,
     &put_hook_reply_type,
     &put_hook_request_type,
     &put_offer_request_type,
+    &put_promotion_reply_type,
+    &put_promotion_request_type,
     &put_provider_request_type,
     &put_reply_type,
     &raft_wire_configuration_type,
     &raft_wire_entry_type,
     &raft_wire_member_type,
     &raft_wire_message_type,
+    &rate_plan_type,
     &read_messages_reply_type,
     &read_messages_request_type,
     &receipt_type,
@@ -3574,7 +3746,7 @@ const struct codec_type *const codec_types[] = {
     &work_save_request_type,
     &zone_change_type,
 };
-const size_t codec_types_count = 342;
+const size_t codec_types_count = 356;
 
 const struct codec_type *codec_type_by_name (struct bytes name)
 {

@@ -60,9 +60,10 @@ struct txn_prepare_request {
     struct bytes waitlist_currency; /* the customer joins a waiting list: the currency of the first item */
 };
 #define TXN_PREPARE_REQUEST_ITEMS_COUNT_MAX 16
-#define TXN_PREPARE_REQUEST_ENCODED_MAX 1390
+#define TXN_PREPARE_REQUEST_ENCODED_MAX 5278
 #define TXN_PREPARE_REQUEST_ARENA_MAX (UINT64_C (0) \
-    + 16 * sizeof (struct reserve_item) + ARENA_ALIGNMENT)
+    + 16 * sizeof (struct reserve_item) + ARENA_ALIGNMENT \
+    + 16 * RESERVE_ITEM_ARENA_MAX)
 extern const struct codec_type txn_prepare_request_type;
 
 struct txn_prepare_reply {
@@ -72,10 +73,11 @@ struct txn_prepare_reply {
     size_t lines_count;
 };
 #define TXN_PREPARE_REPLY_LINES_COUNT_MAX 32
-#define TXN_PREPARE_REPLY_ENCODED_MAX 9883
+#define TXN_PREPARE_REPLY_ENCODED_MAX 30271
 #define TXN_PREPARE_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1 * RESERVATION_PART_ARENA_MAX \
-    + 32 * sizeof (struct reserve_line) + ARENA_ALIGNMENT)
+    + 32 * sizeof (struct reserve_line) + ARENA_ALIGNMENT \
+    + 32 * RESERVE_LINE_ARENA_MAX)
 extern const struct codec_type txn_prepare_reply_type;
 
 /* Stored: taken, and not decided. Nobody sees it. */
@@ -89,10 +91,11 @@ struct txn_prepared {
     size_t taken_count;
 };
 #define TXN_PREPARED_TAKEN_COUNT_MAX 64
-#define TXN_PREPARED_ENCODED_MAX 58496
+#define TXN_PREPARED_ENCODED_MAX 264509
 #define TXN_PREPARED_ARENA_MAX (UINT64_C (0) \
     + 1 * RESERVATION_ARENA_MAX \
-    + 64 * sizeof (struct reserve_item) + ARENA_ALIGNMENT)
+    + 64 * sizeof (struct reserve_item) + ARENA_ALIGNMENT \
+    + 64 * RESERVE_ITEM_ARENA_MAX)
 extern const struct codec_type txn_prepared_type;
 
 struct txn_refusal {
@@ -115,7 +118,7 @@ struct txn_votes {
     uint64_t version; /* of the whole that is changed, when they were asked */
 };
 #define TXN_VOTES_PARTS_COUNT_MAX 7
-#define TXN_VOTES_ENCODED_MAX 32587
+#define TXN_VOTES_ENCODED_MAX 151783
 #define TXN_VOTES_ARENA_MAX (UINT64_C (0) \
     + 7 * sizeof (struct reservation_part) + ARENA_ALIGNMENT \
     + 7 * RESERVATION_PART_ARENA_MAX)
@@ -128,7 +131,7 @@ struct txn_follow_request {
     struct reservation_part part; /* what the only news is about, as who tells it has it */
 };
 #define TXN_FOLLOW_REQUEST_NEWS_COUNT_MAX 64
-#define TXN_FOLLOW_REQUEST_ENCODED_MAX 42522
+#define TXN_FOLLOW_REQUEST_ENCODED_MAX 59550
 #define TXN_FOLLOW_REQUEST_ARENA_MAX (UINT64_C (0) \
     + 64 * sizeof (struct txn_news) + ARENA_ALIGNMENT \
     + 1 * RESERVATION_PART_ARENA_MAX)
@@ -170,9 +173,10 @@ struct txn_look_request {
     bool guest; /* the customer has no account, so the limits for guests apply */
 };
 #define TXN_LOOK_REQUEST_ITEMS_COUNT_MAX 16
-#define TXN_LOOK_REQUEST_ENCODED_MAX 679
+#define TXN_LOOK_REQUEST_ENCODED_MAX 4567
 #define TXN_LOOK_REQUEST_ARENA_MAX (UINT64_C (0) \
-    + 16 * sizeof (struct reserve_item) + ARENA_ALIGNMENT)
+    + 16 * sizeof (struct reserve_item) + ARENA_ALIGNMENT \
+    + 16 * RESERVE_ITEM_ARENA_MAX)
 extern const struct codec_type txn_look_request_type;
 
 struct txn_look_reply {

@@ -304,8 +304,16 @@ static const struct web_field avail_search_request_fields[] = {
     {.name = "sort", .doc = "by total within each currency; default: price", .form = WEB_PLAIN},
     {.name = "page_size", .doc = "a page has at most 200 results", .form = WEB_PLAIN},
     {.name = "page_token", .doc = "", .form = WEB_TOKEN},
+    {.name = "adults", .doc = "instead of `people`, with `children`", .form = WEB_PLAIN},
+    {.name = "children", .doc = "the age of each child", .form = WEB_PLAIN},
 };
 static const struct web_type avail_search_request_web = {&avail_search_request_type, avail_search_request_fields, ""};
+
+static const struct web_field extra_choice_fields[] = {
+    {.name = "code", .doc = "", .form = WEB_PLAIN},
+    {.name = "quantity", .doc = "default: one for each unit, or for each person", .form = WEB_PLAIN},
+};
+static const struct web_type extra_choice_web = {&extra_choice_type, extra_choice_fields, ""};
 
 static const struct web_field reserve_item_fields[] = {
     {.name = "offer", .doc = "", .form = WEB_PLAIN},
@@ -313,6 +321,11 @@ static const struct web_field reserve_item_fields[] = {
     {.name = "to", .doc = "consecutive buckets; default 1", .form = WEB_TO_BY_COUNT},
     {.name = "quantity", .doc = "units in each bucket; default 1", .form = WEB_PLAIN},
     {.name = "people", .doc = "the total number of guests", .form = WEB_PLAIN},
+    {.name = "rate_plan", .doc = "the code of one of the offer's rate plans; default: the standard rate, or in a move the present plan", .form = WEB_PLAIN},
+    {.name = "adults", .doc = "in all units together; default: `people` less the children, or as many as the price includes", .form = WEB_PLAIN},
+    {.name = "children", .doc = "the age of each child", .form = WEB_PLAIN},
+    {.name = "extras", .doc = "optional extras; default: none, or in a move the present ones", .form = WEB_PLAIN, .type = &extra_choice_web},
+    {.name = "agreed_price_minor", .doc = "replaces the price of one unit for one night, hour or slot. Only the provider's staff set it", .form = WEB_PLAIN},
 };
 static const struct web_type reserve_item_web = {&reserve_item_type, reserve_item_fields, ""};
 
@@ -332,6 +345,7 @@ static const struct web_field avail_result_fields[] = {
     {.name = "provider", .doc = "", .form = WEB_PLAIN},
     {.name = "provider_name", .doc = "", .form = WEB_PLAIN},
     {.name = "option", .doc = "", .form = WEB_PLAIN, .type = &avail_option_web},
+    {.name = "rate_plan_name", .doc = "absent for the standard rate. An offer has a result for that and for each rate plan", .form = WEB_PLAIN},
 };
 static const struct web_type avail_result_web = {&avail_result_type, avail_result_fields, ""};
 
@@ -489,6 +503,48 @@ static const struct web_field metadata_entry_fields[] = {
 };
 static const struct web_type metadata_entry_web = {&metadata_entry_type, metadata_entry_fields, "A key and a value that a program attaches to an object. Over HTTP, a list of them is one JSON object."};
 
+static const struct web_field rate_plan_fields[] = {
+    {.name = "code", .doc = "", .form = WEB_PLAIN},
+    {.name = "name", .doc = "", .form = WEB_PLAIN},
+    {.name = "description", .doc = "", .form = WEB_PLAIN},
+    {.name = "percent", .doc = "negative for a reduction", .form = WEB_PLAIN},
+    {.name = "amount_minor", .doc = "for each unit; negative for a reduction", .form = WEB_PLAIN},
+    {.name = "adult_minor", .doc = "for each adult", .form = WEB_PLAIN},
+    {.name = "includes", .doc = "nightly extras that the price includes; their value is shown at their own VAT rate", .form = WEB_PLAIN},
+};
+static const struct web_type rate_plan_web = {&rate_plan_type, rate_plan_fields, "Another way to buy an offer, such as \"flexible with breakfast\". It shares the offer's stock. Its price for one unit and one night, hour or slot is the offer's price, plus the percentage of that, plus the amounts."};
+
+static const struct web_field child_band_fields[] = {
+    {.name = "max_age", .doc = "inclusive", .form = WEB_PLAIN},
+    {.name = "price_minor", .doc = "for each night, hour or slot", .form = WEB_PLAIN},
+};
+static const struct web_type child_band_web = {&child_band_type, child_band_fields, "The price of a child up to an age."};
+
+static const struct web_field occupancy_fields[] = {
+    {.name = "base_adults", .doc = "the number of adults that the offer's price includes", .form = WEB_PLAIN},
+    {.name = "extra_adult_minor", .doc = "added for each further adult", .form = WEB_PLAIN},
+    {.name = "single_reduction_minor", .doc = "deducted for a unit with one adult, if the price includes more", .form = WEB_PLAIN},
+    {.name = "children", .doc = "by ascending age. A child that is older than the last band counts as an adult", .form = WEB_PLAIN, .type = &child_band_web},
+};
+static const struct web_type occupancy_web = {&occupancy_type, occupancy_fields, "How the price of one unit depends on its guests. All amounts are for one night, hour or slot."};
+
+static const struct web_field extra_fields[] = {
+    {.name = "code", .doc = "", .form = WEB_PLAIN},
+    {.name = "name", .doc = "", .form = WEB_PLAIN},
+    {.name = "price_minor", .doc = "", .form = WEB_PLAIN},
+    {.name = "per", .doc = "", .form = WEB_PLAIN},
+    {.name = "tax_rate", .doc = "the VAT rate included in its price; default: none", .form = WEB_PLAIN},
+    {.name = "mandatory", .doc = "every booking has it, and promotion codes do not reduce it", .form = WEB_PLAIN},
+    {.name = "min_age", .doc = "younger children are not counted as persons", .form = WEB_PLAIN},
+};
+static const struct web_type extra_web = {&extra_type, extra_fields, "Something that is sold with an offer, such as breakfast, parking or a city tax."};
+
+static const struct web_field offer_label_fields[] = {
+    {.name = "name", .doc = "", .form = WEB_PLAIN},
+    {.name = "tax_rate", .doc = "", .form = WEB_PLAIN},
+};
+static const struct web_type offer_label_web = {&offer_label_type, offer_label_fields, "The name and VAT rate of an offer."};
+
 static const struct web_field offer_fields[] = {
     {.name = "id", .doc = "has the same placement hash as the provider's id", .form = WEB_PLAIN},
     {.name = "provider", .doc = "", .form = WEB_PLAIN},
@@ -513,6 +569,10 @@ static const struct web_field offer_fields[] = {
     {.name = "people", .doc = "how many people one unit (such as a table) holds; absent: not checked", .form = WEB_PLAIN},
     {.name = "metadata", .doc = "the provider's own keys and values. Only in replies to its owner and staff", .form = WEB_METADATA, .type = &metadata_entry_web},
     {.name = "decimals", .doc = "the currency's number of decimals (in replies only)", .form = WEB_PLAIN},
+    {.name = "rate_plans", .doc = "other ways to buy it, besides its standard rate", .form = WEB_PLAIN, .type = &rate_plan_web},
+    {.name = "occupancy", .doc = "prices by the number of adults and children", .form = WEB_PLAIN, .type = &occupancy_web},
+    {.name = "extras", .doc = "what is sold with it, such as breakfast", .form = WEB_PLAIN, .type = &extra_web},
+    {.name = "original", .doc = "stored only, once its name or VAT rate has changed: those of the reservations that store no lines", .form = WEB_PLAIN, .type = &offer_label_web},
 };
 static const struct web_type offer_web = {&offer_type, offer_fields, ""};
 
@@ -610,6 +670,9 @@ static const struct web_field put_offer_request_fields[] = {
     {.name = "people", .doc = "how many people one unit holds", .form = WEB_PLAIN},
     {.name = "metadata", .doc = "replaces the provider's own keys and values; absent: unchanged", .form = WEB_METADATA, .type = &metadata_entry_web},
     {.name = "clear", .doc = "the fields to remove before the others are applied", .form = WEB_PLAIN},
+    {.name = "rate_plans", .doc = "other ways to buy it, besides its standard rate", .form = WEB_PLAIN, .type = &rate_plan_web},
+    {.name = "occupancy", .doc = "prices by the number of adults and children", .form = WEB_PLAIN, .type = &occupancy_web},
+    {.name = "extras", .doc = "what is sold with it, such as breakfast", .form = WEB_PLAIN, .type = &extra_web},
 };
 static const struct web_type put_offer_request_web = {&put_offer_request_type, put_offer_request_fields, ""};
 
@@ -636,6 +699,9 @@ static const struct web_field patch_offer_request_fields[] = {
     {.name = "people", .doc = "how many people one unit holds", .form = WEB_PLAIN},
     {.name = "metadata", .doc = "the keys to change; an empty value removes one", .form = WEB_METADATA, .type = &metadata_entry_web},
     {.name = "clear", .doc = "the fields to remove before the others are applied", .form = WEB_PLAIN},
+    {.name = "rate_plans", .doc = "other ways to buy it, besides its standard rate", .form = WEB_PLAIN, .type = &rate_plan_web},
+    {.name = "occupancy", .doc = "prices by the number of adults and children", .form = WEB_PLAIN, .type = &occupancy_web},
+    {.name = "extras", .doc = "what is sold with it, such as breakfast", .form = WEB_PLAIN, .type = &extra_web},
 };
 static const struct web_type patch_offer_request_web = {&patch_offer_request_type, patch_offer_request_fields, "Absent fields stay as they are."};
 
@@ -1584,6 +1650,32 @@ static const struct web_field reserve_late_fields[] = {
 };
 static const struct web_type reserve_late_web = {&reserve_late_type, reserve_late_fields, "From this time on a cancellation is late. It costs the fee, or is refused if there is no fee."};
 
+static const struct web_field reserve_line_fields[] = {
+    {.name = "kind", .doc = "", .form = WEB_PLAIN},
+    {.name = "name", .doc = "", .form = WEB_PLAIN},
+    {.name = "offer", .doc = "", .form = WEB_PLAIN},
+    {.name = "from", .doc = "", .form = WEB_FROM},
+    {.name = "to", .doc = "", .form = WEB_TO_BY_COUNT},
+    {.name = "quantity", .doc = "", .form = WEB_PLAIN},
+    {.name = "unit_price_minor", .doc = "the price of one unit for one night, hour or slot", .form = WEB_PLAIN},
+    {.name = "amount_minor", .doc = "including VAT, and negative for a discount. The amounts of all lines add up to the total", .form = WEB_PLAIN},
+    {.name = "tax_rate", .doc = "", .form = WEB_PLAIN},
+    {.name = "item", .doc = "the position of its item in the reservation; absent for charges and discounts", .form = WEB_PLAIN},
+    {.name = "code", .doc = "the code of the rate plan, extra or promotion", .form = WEB_PLAIN},
+    {.name = "discount_minor", .doc = "the share of the discount lines that falls on this line; it is not deducted from amount_minor", .form = WEB_PLAIN},
+    {.name = "base_price_minor", .doc = "of an item: the offer's own price when it was sold, if that differs from unit_price_minor", .form = WEB_PLAIN},
+    {.name = "agreed", .doc = "of an item and the extras that it includes: the price was agreed", .form = WEB_PLAIN},
+    {.name = "adults", .doc = "of an item: the adults in each unit, if the guests are known", .form = WEB_PLAIN},
+    {.name = "children", .doc = "of an item: the children in each unit", .form = WEB_PLAIN},
+    {.name = "per", .doc = "of an extra", .form = WEB_PLAIN},
+    {.name = "included", .doc = "of an extra: the rate plan includes it, and its value was taken out of the item line before it", .form = WEB_PLAIN},
+    {.name = "mandatory", .doc = "of an extra", .form = WEB_PLAIN},
+    {.name = "number", .doc = "of a charge: names it in reserve.VoidCharge", .form = WEB_PLAIN},
+    {.name = "posted_at", .doc = "of a charge", .form = WEB_TIME},
+    {.name = "voided_at", .doc = "of a charge that was voided; its amount is 0", .form = WEB_TIME},
+};
+static const struct web_type reserve_line_web = {&reserve_line_type, reserve_line_fields, "One priced line. An item has several lines if its nights, hours, slots or units have different prices. Except for a discount and a voided charge, the amount is count x quantity x unit_price_minor. A line that is not charged by the night has the count 1 and the date of the arrival, or of the charge."};
+
 static const struct web_field reservation_part_fields[] = {
     {.name = "reservation", .doc = "the part's own id", .form = WEB_PLAIN},
     {.name = "attempt", .doc = "the transaction attempt that booked it; see txn.cddl", .form = WEB_PLAIN},
@@ -1601,6 +1693,7 @@ static const struct web_field reservation_part_fields[] = {
     {.name = "stages", .doc = "the stage of each item, if any differs from the stage of the whole reservation", .form = WEB_PLAIN},
     {.name = "ends_ms", .doc = "when its last item ends; the largest number if that is not known yet", .form = WEB_PLAIN},
     {.name = "freed", .doc = "as in a reservation", .form = WEB_PLAIN, .type = &reserve_item_web},
+    {.name = "lines", .doc = "absent if it is older than cluster version 3, or has more lines", .form = WEB_PLAIN, .type = &reserve_line_web},
 };
 static const struct web_type reservation_part_web = {&reservation_part_type, reservation_part_fields, "The part of a reservation that is in another shard, as it was when it was booked. In that shard it is a separate reservation, which its providers see."};
 
@@ -1619,6 +1712,24 @@ static const struct web_field reserve_terms_fields[] = {
     {.name = "least_fee_minor", .doc = "after a late move: cancelling costs at least this, at any time", .form = WEB_PLAIN},
 };
 static const struct web_type reserve_terms_web = {&reserve_terms_type, reserve_terms_fields, "The cancellation terms of one offer in a reservation, as they were when the offer was held or booked. Absent means 0, or none."};
+
+static const struct web_field discount_fields[] = {
+    {.name = "percent", .doc = "", .form = WEB_PLAIN},
+    {.name = "amount_minor", .doc = "once for the booking, and at most the price", .form = WEB_PLAIN},
+    {.name = "currency", .doc = "required with an amount", .form = WEB_PLAIN},
+    {.name = "first_day", .doc = "only nights, hours and slots from this day on are reduced", .form = WEB_DAY},
+    {.name = "last_day", .doc = "and only up to this day, inclusive", .form = WEB_DAY},
+};
+static const struct web_type discount_web = {&discount_type, discount_fields, "What a promotion code takes off: a percentage or an amount."};
+
+static const struct web_field promotion_use_fields[] = {
+    {.name = "provider", .doc = "", .form = WEB_PLAIN},
+    {.name = "code", .doc = "", .form = WEB_PLAIN},
+    {.name = "serial", .doc = "", .form = WEB_PLAIN},
+    {.name = "name", .doc = "", .form = WEB_PLAIN},
+    {.name = "discount", .doc = "", .form = WEB_PLAIN, .type = &discount_web},
+};
+static const struct web_type promotion_use_web = {&promotion_use_type, promotion_use_fields, "A promotion as it was when a reservation took it."};
 
 static const struct web_field reservation_fields[] = {
     {.name = "id", .doc = "", .form = WEB_PLAIN},
@@ -1660,6 +1771,8 @@ static const struct web_field reservation_fields[] = {
     {.name = "freed", .doc = "the nights, hours or slots of its items that an early check-out put on sale again. They are still part of the price", .form = WEB_PLAIN, .type = &reserve_item_web},
     {.name = "changed_at", .doc = "when it last changed. It is stored only if that was after the last event of its history", .form = WEB_TIME},
     {.name = "move_fees", .doc = "stored only, while it is cancelled: the fees from before the cancellation", .form = WEB_PLAIN, .type = &reservation_fee_web},
+    {.name = "lines", .doc = "the priced lines as they were sold, which add up to the total. Lists leave them out", .form = WEB_PLAIN, .type = &reserve_line_web},
+    {.name = "promotion", .doc = "stored only: its promotion code", .form = WEB_PLAIN, .type = &promotion_use_web},
 };
 static const struct web_type reservation_web = {&reservation_type, reservation_fields, ""};
 
@@ -1695,6 +1808,7 @@ static const struct web_field reserve_create_request_fields[] = {
     {.name = "contact_defaults", .doc = "leave it out: the node sets it from the caller's profile", .form = WEB_PLAIN, .type = &contact_web},
     {.name = "metadata", .doc = "keys and values for the caller's own use", .form = WEB_METADATA, .type = &metadata_entry_web},
     {.name = "expected_total_minor", .doc = "the total that was shown; refuse (PRICE_CHANGED) if it is different now", .form = WEB_PLAIN},
+    {.name = "promotion_code", .doc = "a code of the first item's provider", .form = WEB_PLAIN},
 };
 static const struct web_type reserve_create_request_web = {&reserve_create_request_type, reserve_create_request_fields, ""};
 
@@ -1715,19 +1829,6 @@ static const struct web_field reserve_reply_fields[] = {
     {.name = "decimals", .doc = "the currency's number of decimals: with 2, an amount of 1250 is 12.50", .form = WEB_PLAIN},
 };
 static const struct web_type reserve_reply_web = {&reserve_reply_type, reserve_reply_fields, ""};
-
-static const struct web_field reserve_line_fields[] = {
-    {.name = "kind", .doc = "", .form = WEB_PLAIN},
-    {.name = "name", .doc = "", .form = WEB_PLAIN},
-    {.name = "offer", .doc = "", .form = WEB_PLAIN},
-    {.name = "from", .doc = "", .form = WEB_FROM},
-    {.name = "to", .doc = "", .form = WEB_TO_BY_COUNT},
-    {.name = "quantity", .doc = "", .form = WEB_PLAIN},
-    {.name = "unit_price_minor", .doc = "the price of one unit for one night, hour or slot", .form = WEB_PLAIN},
-    {.name = "amount_minor", .doc = "including VAT. The amounts of all lines add up to the total", .form = WEB_PLAIN},
-    {.name = "tax_rate", .doc = "", .form = WEB_PLAIN},
-};
-static const struct web_type reserve_line_web = {&reserve_line_type, reserve_line_fields, "One priced line. An item has several lines if its nights, hours or slots have different prices."};
 
 static const struct web_field reserve_tax_fields[] = {
     {.name = "tax_rate", .doc = "", .form = WEB_PLAIN},
@@ -1837,6 +1938,7 @@ static const struct web_field reserve_move_request_fields[] = {
     {.name = "waive_fee", .doc = "only members of the provider may waive the fee", .form = WEB_PLAIN},
     {.name = "expected_total_minor", .doc = "the new total that was shown; refuse (PRICE_CHANGED) if it is different now", .form = WEB_PLAIN},
     {.name = "expected_fee_minor", .doc = "the fee that was shown; refuse (PRICE_CHANGED) if it is different now", .form = WEB_PLAIN},
+    {.name = "promotion_code", .doc = "adds a code of the first item's provider to a hold. A code that the reservation has stays", .form = WEB_PLAIN},
 };
 static const struct web_type reserve_move_request_web = {&reserve_move_request_type, reserve_move_request_fields, ""};
 

@@ -8,9 +8,9 @@
 #include "node/services/txn/txn_part.h"
 #include "schemas/runtime/assert.h"
 
-_Static_assert(RESERVE_QUOTE_REPLY_LINES_COUNT_MAX == RESERVATION_RATES_COUNT_MAX, "a line for each price");
+_Static_assert(RESERVE_QUOTE_REPLY_LINES_COUNT_MAX == RESERVE_PRICE_LINES_MAX, "a quote has every line");
 _Static_assert(TXN_PREPARE_REPLY_LINES_COUNT_MAX == RESERVATION_PART_RATES_COUNT_MAX, "a line for each price");
-_Static_assert(RESERVE_QUOTE_REPLY_TAXES_COUNT_MAX == RESERVATION_ITEMS_COUNT_MAX, "each item may have its own rate");
+_Static_assert(RESERVE_QUOTE_REPLY_TAXES_COUNT_MAX == RESERVE_PRICE_LINES_MAX, "each line may have its own rate");
 
 /* ---- running the real call */
 

@@ -27,8 +27,12 @@ enum reserve_bill_verdict reserve_bill_add (
 /* Total, prices and cancellation terms of all items added. The reservation has these items already. */
 void reserve_bill_put (const struct reserve_bill *bill, struct reservation *reservation);
 
-/* Writes one line for each price of the items in this shard, and returns their number: the larger of rates_count and
- * items_count. Their amounts add up to the price of these items. */
+#define RESERVE_PRICE_LINES_MAX RESERVATION_LINES_COUNT_MAX
+
+/* Writes the lines of the items in this shard as they were sold, and returns their number. `lines` has room for
+ * RESERVE_PRICE_LINES_MAX. Their amounts add up to the price of these items. Each line names an offer of the provider
+ * to which it is owed. What a line earns is amount_minor less discount_minor; summed over all lines but the discount
+ * lines, that is the same total. */
 size_t reserve_price_lines (struct service_call *call, const struct reservation *priced, struct reserve_line *lines);
 
 /* False after refusing (PRICE_CHANGED) a call whose caller was shown another total or fee. Each may be NULL: not checked.
