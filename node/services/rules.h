@@ -78,7 +78,7 @@
  *   - a stay that has begun cannot be moved wholly into the future (reserve_move.c)
  *   - a part that is added later has the reference of its whole (txn_leader.c)
  *   - a total above what can be charged is refused (bill_check_total)
- *   - quotes for reservations (quote/quote.h); Create, Move and Cancel refuse a total or fee other than the expected one
+ *   - quotes for reservations (quote/quote.h); Create, Move, Cancel and order.Place refuse a total or fee other than the expected one
  *   - replies about reservations, orders and bills have due_minor and decimals; order.Quote names the refusal
  *   - only nodes make the calls between shards (txn.*, pay.Draw), administrators no longer do: service_is_node
  *   - the customer that a request names is not a booking, a provider or another thing: ids_check_customer

@@ -70,7 +70,7 @@ struct refusal {
     bool has_due_minor;
     uint64_t due_minor; /* NOT_PAID: the amount still to be paid */
     bool has_total_minor;
-    uint64_t total_minor; /* PRICE_CHANGED: the present total of a reservation */
+    uint64_t total_minor; /* PRICE_CHANGED: the present total of a reservation or order */
     bool has_fee_minor;
     uint64_t fee_minor; /* PRICE_CHANGED: the present fee for the move or cancellation */
     bool has_currency;

@@ -1665,6 +1665,8 @@ struct maitred_order_place_request {
     const struct maitred_contact *contact_defaults; /* optional; leave it out: the node sets it from the caller's profile */
     const struct maitred_metadata_entry *metadata; /* optional; keys and values for the caller's own use */
     size_t metadata_count;
+    bool has_expected_total_minor;
+    uint64_t expected_total_minor; /* the total that was shown; refuse (PRICE_CHANGED) if it is different now */
 };
 
 struct maitred_order_reply {
@@ -2602,7 +2604,7 @@ struct maitred_refusal {
     bool has_due_minor;
     uint64_t due_minor; /* NOT_PAID: the amount still to be paid */
     bool has_total_minor;
-    uint64_t total_minor; /* PRICE_CHANGED: the present total of a reservation */
+    uint64_t total_minor; /* PRICE_CHANGED: the present total of a reservation or order */
     bool has_fee_minor;
     uint64_t fee_minor; /* PRICE_CHANGED: the present fee for the move or cancellation */
     const char *currency; /* optional; PRICE_CHANGED: the currency of both */
@@ -3767,8 +3769,9 @@ MAITRE_FIELDS maitred_order_place_request_fields[] = {
     {60, sizeof (struct maitred_contact), offsetof (struct maitred_order_place_request, contact), MAITRE_POINTER, &maitred_contact_layout},
     {61, sizeof (struct maitred_contact), offsetof (struct maitred_order_place_request, contact_defaults), MAITRE_POINTER, &maitred_contact_layout},
     {62, sizeof (struct maitred_metadata_entry), offsetof (struct maitred_order_place_request, metadata), offsetof (struct maitred_order_place_request, metadata_count), &maitred_metadata_entry_layout},
+    {65, sizeof (uint64_t), offsetof (struct maitred_order_place_request, expected_total_minor), offsetof (struct maitred_order_place_request, has_expected_total_minor), NULL},
 };
-MAITRE_LAYOUT maitred_order_place_request_layout = {sizeof (struct maitred_order_place_request), 11, maitred_order_place_request_fields};
+MAITRE_LAYOUT maitred_order_place_request_layout = {sizeof (struct maitred_order_place_request), 12, maitred_order_place_request_fields};
 MAITRE_FIELDS maitred_order_reply_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_order_reply, order), MAITRE_ALONE, NULL},
     {2, sizeof (enum maitre_order_state), offsetof (struct maitred_order_reply, state), MAITRE_ALONE, NULL},

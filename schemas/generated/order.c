@@ -331,11 +331,17 @@ static const struct codec_field order_place_request_fields[] = {
      .count_expected = "must have 0..20 elements",
      .rules = 3,
      .type = &metadata_entry_type},
+    {.name = "expected_total_minor", .key = 65, .kind = CODEC_UINT,
+     .expected = "must be an unsigned integer",
+     .offset = offsetof (struct order_place_request, expected_total_minor), .element_size = sizeof (uint64_t),
+     .optional = true, .has_offset = offsetof (struct order_place_request, has_expected_total_minor),
+     .rules = 3,
+     .min = UINT64_C (0), .max = UINT64_C (18446744073709551615)},
 };
 const struct codec_type order_place_request_type = {
     .name = "order_place_request",
     .fields = order_place_request_fields,
-    .field_count = 11,
+    .field_count = 12,
     .size = sizeof (struct order_place_request),
     .depth = 2,
     .rules = 3,

@@ -147,10 +147,12 @@ struct order_place_request {
     bool has_metadata;
     struct metadata_entry *metadata; /* 0..20; keys and values for the caller's own use */
     size_t metadata_count;
+    bool has_expected_total_minor;
+    uint64_t expected_total_minor; /* the total that was shown; refuse (PRICE_CHANGED) if it is different now */
 };
 #define ORDER_PLACE_REQUEST_LINES_COUNT_MAX 64
 #define ORDER_PLACE_REQUEST_METADATA_COUNT_MAX 20
-#define ORDER_PLACE_REQUEST_ENCODED_MAX 148337
+#define ORDER_PLACE_REQUEST_ENCODED_MAX 148348
 #define ORDER_PLACE_REQUEST_ARENA_MAX (UINT64_C (0) \
     + 64 * sizeof (struct order_line) + ARENA_ALIGNMENT \
     + 64 * ORDER_LINE_ARENA_MAX \

@@ -17,7 +17,7 @@ static const struct web_field refusal_fields[] = {
     {.name = "cursor", .doc = "COMPACTED: the oldest position that can still be read", .form = WEB_TOKEN},
     {.name = "opens_at", .doc = "SHUT: the next opening time", .form = WEB_TIME},
     {.name = "due_minor", .doc = "NOT_PAID: the amount still to be paid", .form = WEB_PLAIN},
-    {.name = "total_minor", .doc = "PRICE_CHANGED: the present total of a reservation", .form = WEB_PLAIN},
+    {.name = "total_minor", .doc = "PRICE_CHANGED: the present total of a reservation or order", .form = WEB_PLAIN},
     {.name = "fee_minor", .doc = "PRICE_CHANGED: the present fee for the move or cancellation", .form = WEB_PLAIN},
     {.name = "currency", .doc = "PRICE_CHANGED: the currency of both", .form = WEB_PLAIN},
 };
@@ -1274,6 +1274,7 @@ static const struct web_field order_place_request_fields[] = {
     {.name = "contact", .doc = "who orders; for a user's own booking or order, the default is their profile", .form = WEB_PLAIN, .type = &contact_web},
     {.name = "contact_defaults", .doc = "leave it out: the node sets it from the caller's profile", .form = WEB_PLAIN, .type = &contact_web},
     {.name = "metadata", .doc = "keys and values for the caller's own use", .form = WEB_METADATA, .type = &metadata_entry_web},
+    {.name = "expected_total_minor", .doc = "the total that was shown; refuse (PRICE_CHANGED) if it is different now", .form = WEB_PLAIN},
 };
 static const struct web_type order_place_request_web = {&order_place_request_type, order_place_request_fields, ""};
 

@@ -25,7 +25,7 @@ static struct order_quote_request *order_quote_of (struct calls_world *world, co
     for (size_t i = 0; i < place->lines_count; i++)
         if (place->lines[i].has_unit_price_minor)
             return NULL;
-    if (place->has_customer || place->has_delivery_minor)
+    if (place->has_customer || place->has_delivery_minor || place->has_expected_total_minor)
         return NULL;
     struct order_quote_request *quote = calls_zero (&world->step_arena, sizeof *quote);
     *quote = (struct order_quote_request){.provider = place->provider,

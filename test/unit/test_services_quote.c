@@ -468,6 +468,12 @@ static void test_order_quote__is_orderable_only_if_the_order_would_be_taken (voi
     struct order_place_request place = {
         .order = world_id (w), .provider = room.provider, .lines = &line, .lines_count = 1};
     struct order_reply placed;
+    uint64_t total_minor = quote_order (&alice, &request).total_minor;
+    place.has_expected_total_minor = true;
+    place.expected_total_minor = total_minor - 1;
+    assert_refused (world_call (w, METHOD_NUMBER_ORDER_PLACE, &alice, &place), STATUS_ABORTED, "PRICE_CHANGED");
+    assert_int_equal (w->refusal.total_minor, total_minor);
+    place.expected_total_minor = total_minor;
     assert_int_equal (world_call (w, METHOD_NUMBER_ORDER_PLACE, &alice, &place), STATUS_OK);
     world_reply (w, &order_reply_type, &placed);
     assert_int_equal (placed.due_minor, 1000);

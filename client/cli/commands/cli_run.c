@@ -98,14 +98,14 @@ static int show (
     return code;
 }
 
-/* The request has expected amounts without their currency, so it is compared here: with that of the first item, or of
- * the booking that is cancelled. */
+/* The request has expected amounts without their currency, so it is compared here: with that of the first item or line,
+ * or of the booking that is cancelled. */
 static int check_expected_currency (struct directory *directory, json_t *request)
 {
     const char *expected = directory->cli->expected_currency;
     struct maitre_id id;
     void *memory;
-    bool has_items = find_id (request, "items.offer", &id);
+    bool has_items = find_id (request, "items.offer", &id) || find_id (request, "lines.offer", &id);
     if (!has_items && !find_id (request, "reservation", &id))
         return CLI_OK; /* the request is incomplete, and is refused for that */
     struct catalog_get_request offer = {.id = cli_id_in (&id)};

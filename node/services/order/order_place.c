@@ -7,6 +7,7 @@
 #include "node/services/base/rights.h"
 #include "node/services/contact/contact.h"
 #include "node/services/contact/contact_metadata.h"
+#include "schemas/formats/money.h"
 #include "schemas/runtime/assert.h"
 
 static bool check_header (struct service_call *call, const struct order_place_request *request)
@@ -76,6 +77,28 @@ static bool read_delivery (struct service_call *call, const struct order_place_r
         return true;
     service_refuse_field (call, STATUS_ABORTED, "PRICE_CHANGED",
         "bringing it there costs something else now; show the present fee, then order at it", "delivery_minor");
+    return false;
+}
+
+/* False after refusing a total other than the one that the customer was shown. */
+static bool is_expected (
+    struct service_call *call, const struct order_place_request *request, const struct order *order)
+{
+    char code[4] = "", present[MONEY_TEXT_SIZE], shown[MONEY_TEXT_SIZE];
+    if (!request->has_expected_total_minor || request->expected_total_minor == order->total_minor)
+        return true;
+    memcpy (code, order->currency.data, sizeof code - 1);
+    struct refusal refusal = {.has_field = true,
+        .field = BYTES_LITERAL ("expected_total_minor"),
+        .has_total_minor = true,
+        .total_minor = order->total_minor,
+        .has_currency = true,
+        .currency = order->currency};
+    service_refuse (call, STATUS_ABORTED, "PRICE_CHANGED",
+        service_text (call, "the total is now ", money_show (order->total_minor, code, present), ", not ",
+            money_show (request->expected_total_minor, code, shown),
+            "; show the new amount, and send that if the customer agrees", NULL),
+        &refusal);
     return false;
 }
 
@@ -162,7 +185,7 @@ void order_place_apply (struct service_call *call)
         lines[i].unit_price_minor = heads[i].price_minor;
         order.total_minor += heads[i].price_minor * lines[i].quantity;
     }
-    if (!bill_check_total (call, order.total_minor, "lines") ||
+    if (!bill_check_total (call, order.total_minor, "lines") || !is_expected (call, request, &order) ||
         !take_stock (call, &order.customer, lines, count, heads) || call->damaged)
         return;
     order.accept_by_ms = accept_by (call->time_ms, heads, count);

@@ -1,4 +1,5 @@
 // The one place that talks to the gateway. Nothing here knows a token: the browser keeps it in a cookie that no script can read.
+import { noteDecimals } from "./format.js";
 
 /** @typedef {{ status: number, reason?: string, detail: string, field?: string, maybe_applied?: boolean, [more: string]: any }} Problem */
 
@@ -46,7 +47,7 @@ async function ask (path, init = {}) {
   const text = await response.text ();
   let body;
   try {
-    body = text === "" ? {} : JSON.parse (text);
+    body = text === "" ? {} : JSON.parse (text, (_, value) => { noteDecimals (value); return value; });
   } catch {
     body = { detail: "The answer could not be read. Try again." };
   }

@@ -1,13 +1,27 @@
 // Dates, money and states as the reader's own language writes them. Text of other people is never made into markup.
 
+/** The number of decimals of each currency, as the cluster has answered it. @type {Map<string, number>} */
+const answered = new Map ();
+
+/** Remembers the decimals that an object of an answer gives for its currency. @param {any} value */
+export function noteDecimals (value) {
+  if (typeof value?.currency === "string" && Number.isInteger (value.decimals)) answered.set (value.currency, value.decimals);
+}
+
+/** Browsers differ from ISO 4217 for currencies such as HUF, so their number is used only until the cluster has given its own.
+ * @param {string} currency */
+const decimalsOf = currency => answered.get (currency) ??
+  new Intl.NumberFormat ("en", { style: "currency", currency }).resolvedOptions ().maximumFractionDigits ?? 2;
+
 /**
  * @param {number} minor
  * @param {string} currency ISO 4217
  */
 export function money (minor, currency) {
   try {
-    const format = new Intl.NumberFormat (undefined, { style: "currency", currency });
-    return format.format (minor / 10 ** (format.resolvedOptions ().maximumFractionDigits ?? 2));
+    const digits = decimalsOf (currency);
+    return new Intl.NumberFormat (undefined, { style: "currency", currency, minimumFractionDigits: digits, maximumFractionDigits: digits })
+      .format (minor / 10 ** digits);
   } catch {
     return `${minor} ${currency}`;
   }
@@ -17,16 +31,15 @@ export function money (minor, currency) {
  * @param {string} text
  * @param {string} currency */
 export function minorUnits (text, currency) {
-  const digits = new Intl.NumberFormat ("en", { style: "currency", currency }).resolvedOptions ().maximumFractionDigits ?? 2;
   if (!/^\d+([.,]\d+)?$/.test (text.trim ())) return NaN;
-  return Math.round (Number (text.trim ().replace (",", ".")) * 10 ** digits);
+  return Math.round (Number (text.trim ().replace (",", ".")) * 10 ** decimalsOf (currency));
 }
 
 /** An amount as people type it: 950 -> "9.50".
  * @param {number} minor
  * @param {string} currency */
 export function decimal (minor, currency) {
-  const digits = new Intl.NumberFormat ("en", { style: "currency", currency }).resolvedOptions ().maximumFractionDigits ?? 2;
+  const digits = decimalsOf (currency);
   return (minor / 10 ** digits).toFixed (digits);
 }
 

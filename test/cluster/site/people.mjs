@@ -292,6 +292,24 @@ test ("a guest orders dinner, the cook cooks it while the boss switches a node o
   for (const one of [guest, cook, boss]) await one.leave ();
 });
 
+test ("a price in forints has the cluster's decimals, not the browser's, also in the basket", async () => {
+  const guest = await person ("guest"), cook = await person ("cook");
+  await cook.page.getByRole ("link", { name: "Business" }).click ();
+  await cook.page.getByText ("Offer something new").click ();
+  const form = cook.page.locator ("details", { hasText: "Offer something new" });
+  await form.getByLabel ("Name").fill ("Goulash");
+  await form.getByLabel ("Price").fill ("2900");
+  await form.getByLabel ("Currency").fill ("HUF");
+  await form.getByLabel ("How many").fill ("5");
+  await form.getByRole ("button", { name: "Put it on sale" }).click ();
+  await cook.page.getByRole ("form", { name: "Goulash", exact: true }).waitFor ();
+  await guest.page.getByRole ("link", { name: /See the menu and order/ }).click ();
+  await guest.page.getByText ("HUF 2,900.00").waitFor ();
+  await guest.page.getByLabel ("How many: Goulash").fill ("2");
+  await guest.page.getByText ("HUF 5,800.00").waitFor ();
+  for (const one of [guest, cook]) await one.leave ();
+});
+
 test ("a guest books by keyboard alone", async () => {
   const { page, leave } = await person ("guest");
   const press = async (/** @type {RegExp} */ name) => {

@@ -109,11 +109,15 @@ const shapes = { hotel: ["room", "night"], restaurant: ["dish", "pool"], band: [
 /** @param {{ provider: any, reload: () => void }} props */
 function NewOffer ({ provider, reload }) {
   const [kind, bucket] = shapes[provider.kind];
-  const add = useAction ((options, values) => {
+  const add = useAction (async (options, values) => {
     const from = today (), to = addDays (from, 366);
     const range = bucket === "night" ? { from, to } : bucket === "hour" ? { from: firstTime (from, provider.zone), to: firstTime (to, provider.zone) } : {};
-    return write ("POST", "/v1/offers", { provider: provider.id, kind, bucket_kind: bucket, ...range, name: values.name, currency: values.currency.toUpperCase (),
-      ...(values.description && { description: values.description }), price_minor: minorUnits (values.price, values.currency), capacity: Number (values.capacity) }, options);
+    const currency = values.currency.toUpperCase (), sent = minorUnits (values.price, currency);
+    const made = await write ("POST", "/v1/offers", { provider: provider.id, kind, bucket_kind: bucket, ...range, name: values.name, currency,
+      ...(values.description && { description: values.description }), price_minor: sent, capacity: Number (values.capacity) }, options);
+    // For the first offer in a currency, only this answer says how many decimals it has.
+    const meant = minorUnits (values.price, currency);
+    return meant === sent ? made : write ("PATCH", "/v1/offers/" + made.id, { price_minor: meant });
   });
   const submit = async (/** @type {SubmitEvent} */ event) => {
     const form = /** @type {HTMLFormElement} */ (event.target);

@@ -1,7 +1,8 @@
 // A restaurant's menu, and the order that is made of it.
-import { read, readAll, write } from "../api.js";
+import { read, readAll, Refusal, write } from "../api.js";
 import { money } from "../format.js";
 import { Hours } from "./hours.js";
+import { useQuote } from "./quote.js";
 import { tablesOf } from "./table.js";
 import { Act, go, html, Loaded, Title, Trouble, useAction, useLoad, useState } from "../ui.js";
 
@@ -28,6 +29,14 @@ function Choices ({ dish, chosen, choose }) {
   })}</div>`;
 }
 
+/** The total as the cluster quotes it, or why the order would be refused.
+ * @param {{ quote: import ("./quote.js").Quote | undefined, quiet: boolean }} props quiet: the page shows an error already */
+function Total ({ quote, quiet }) {
+  const data = quote?.data, refusal = data?.reason ? new Refusal ({ status: 409, detail: data.message }) : quote?.error;
+  return html`${data && html`<p><strong class="total">${money (data.total_minor, data.currency)}</strong></p>`}
+    ${!quiet && html`<${Trouble} error=${refusal} />`}`;
+}
+
 /** @param {{ id: string, session: import ("../app.js").Session }} props */
 export function Menu ({ id, session }) {
   const [basket, setBasket] = useState (/** @type {Record<string, number>} */ ({}));
@@ -38,16 +47,18 @@ export function Menu ({ id, session }) {
     return { provider, dishes: offers.filter (offer => offer.kind === "dish"), tables: tablesOf (offers) };
   }, [id], 5000);
   const place = useAction ((options, order) => write ("POST", "/v1/orders", order, options));
+  const lines = (menu.data?.dishes ?? []).filter ((/** @type {any} */ dish) => basket[dish.id] > 0 && dish.state === "open")
+    .map ((/** @type {any} */ dish) => {
+      const options = choicesOf (dish, chosen[dish.id]).map (choice => choice.name);
+      return { offer: dish.id, quantity: basket[dish.id], ...(options.length && { options }) };
+    });
+  const quote = useQuote ("/v1/quotes", lines.length > 0 ? { provider: id, lines } : undefined, menu.data);
   return html`<${Loaded} of=${menu} whole>${(/** @type {any} */ { provider, dishes, tables }) => {
-    const lines = dishes.filter ((/** @type {any} */ dish) => basket[dish.id] > 0 && dish.state === "open")
-      .map ((/** @type {any} */ dish) => {
-        const choices = choicesOf (dish, chosen[dish.id]), options = choices.map (choice => choice.name);
-        return { offer: dish.id, quantity: basket[dish.id], ...(options.length && { options }),
-          unit_price_minor: choices.reduce ((sum, choice) => sum + (choice.price_minor ?? 0), dish.price_minor) };
-      });
-    const total = lines.reduce ((/** @type {number} */ sum, /** @type {any} */ line) => sum + line.quantity * line.unit_price_minor, 0);
     const press = async () => {
-      const made = await place.run ({ provider: id, lines, ...(address && { address }), ...(note && { note }) });
+      // A cluster that is still being upgraded answers without decimals, and takes the prices of the lines but no total.
+      const shown = quote?.data, agreed = "decimals" in shown ? { lines, expected_total_minor: shown.total_minor }
+        : { lines: lines.map ((/** @type {any} */ line, /** @type {number} */ i) => ({ ...line, unit_price_minor: shown.lines[i].unit_price_minor })) };
+      const made = await place.run ({ provider: id, ...agreed, ...(address && { address }), ...(note && { note }) });
       if (made) go ("/orders/" + made.id);
       else menu.reload ();
     };
@@ -66,9 +77,9 @@ export function Menu ({ id, session }) {
         <aside>
           <label>Deliver to<input maxlength="300" autocomplete="street-address" placeholder="Leave empty to collect it" value=${address} onInput=${(/** @type {any} */ event) => setAddress (event.target.value)} /></label>
           <label>A word to the kitchen<textarea rows="2" maxlength="500" value=${note} onInput=${(/** @type {any} */ event) => setNote (event.target.value)}></textarea></label>
-          <p aria-live="polite">${lines.length ? html`<strong class="total">${money (total, dishes[0].currency)}</strong>` : "Choose something first."}</p>
+          <div aria-live="polite">${lines.length ? html`<${Total} quote=${quote} quiet=${!!place.error} />` : html`<p>Choose something first.</p>`}</div>
           <${Trouble} error=${place.error} />
-          ${session.login ? html`<${Act} action=${place} disabled=${lines.length === 0} onClick=${press}>Order</${Act}>`
+          ${session.login ? html`<${Act} action=${place} disabled=${!quote?.data} onClick=${press}>Order</${Act}>`
             : html`<a class="button" href="#/account" onClick=${() => sessionStorage.setItem ("back", "/menus/" + id)}>Log in to order</a>`}
         </aside>
       </div>`;

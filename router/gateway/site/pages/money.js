@@ -65,7 +65,8 @@ const Receipt = ({ receipt }) => html`<article class="receipt">
 
 /** Of a booking, an order or a payment. @param {{ id: string }} props */
 export function Receipts ({ id }) {
-  const receipts = useLoad (() => read ("/v1/receipts/" + id), [id]);
+  // The bill says how many decimals the currency has. A payment's id names no bill.
+  const receipts = useLoad (async () => (await Promise.all ([read ("/v1/receipts/" + id), read ("/v1/bills/" + id).catch (() => undefined)]))[0], [id]);
   return html`<${Loaded} of=${receipts} whole>${(/** @type {any} */ data) => html`<${Title} name="Receipts" />
     ${data.receipts.length === 0 ? html`<p>Nothing has been paid yet.</p>` : html`<p class="actions"><button type="button" onClick=${() => print ()}>Print</button></p>`}
     ${data.receipts.map ((/** @type {any} */ receipt) => html`<${Receipt} key=${receipt.number} receipt=${receipt} />`)}`}</${Loaded}>`;

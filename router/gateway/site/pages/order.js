@@ -42,7 +42,7 @@ export function Order ({ id, session }) {
     return html`<${Title} name=${own ? "Your order" : "An order"} /><p role="status" class="now"><${Badge} state=${data.state} /></p>
       ${at >= 0 && html`<ol class="steps">${way.map ((step, i) => html`<li class=${i <= at ? "done" : ""} aria-current=${i === at ? "step" : undefined}>${step.replaceAll ("_", " ")}</li>`)}</ol>`}
       <article><ul class="rows">${data.lines.map ((/** @type {any} */ line) => html`<li><span>${line.quantity ?? 1} × ${line.name ?? data.dishes[line.offer].name}${line.options && html` <small>${line.options.join (", ")}</small>`}</span>
-        <span class="price">${money ((line.unit_price_minor ?? 0) * (line.quantity ?? 1), data.currency)}</span></li>`)}</ul>
+        <span class="price">${money (line.unit_price_minor ?? 0, data.currency)}${line.quantity > 1 && " each"}</span></li>`)}</ul>
         <p class="total">${money (data.total_minor, data.currency)}</p>
         ${data.promised_at && at >= 0 && at < way.length - 1 && html`<p>Promised for ${moment (data.promised_at)}</p>`}
         ${data.address && html`<p>To ${data.address}</p>`}<${Contact} of=${data} />${data.note && html`<p class="note">${data.note}</p>`}
