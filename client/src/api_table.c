@@ -10,25 +10,32 @@
 
 _Static_assert(AVAIL_FIND_TABLE_REPLY_NEAREST_MS_COUNT_MAX <= MAITRE_TABLE_OTHERS, "every suggested time has a place");
 
-/* The length of the offer's slots. */
-static enum maitre_status read_slot_ms (struct maitre *client, const struct id *offer, uint64_t *slot_ms)
+/* Slot n of an offer begins at n * length_ms + phase_ms. */
+struct slots {
+    uint64_t length_ms, phase_ms;
+};
+
+static enum maitre_status read_slots (struct maitre *client, const struct id *offer, struct slots *slots)
 {
     struct catalog_get_request request = {.id = *offer};
     struct catalog_get_reply value;
     struct maitre_reply *reply = NULL;
     enum maitre_status status = client_invoke (client, METHOD_NUMBER_CATALOG_GET, &request, NULL, &reply, &value);
-    *slot_ms = 0;
-    if (status == MAITRE_OK && value.has_offer)
-        *slot_ms = zone_bucket_s (value.offer.bucket_kind, value.offer.slot_minutes) * UINT64_C (1000);
+    *slots = (struct slots){0};
+    if (status == MAITRE_OK && value.has_offer) {
+        uint32_t slot_s = zone_bucket_s (value.offer.bucket_kind, value.offer.slot_minutes);
+        slots->length_ms = slot_s * UINT64_C (1000);
+        slots->phase_ms = zone_phase_s (slot_s, value.offer.start_minute) * UINT64_C (1000);
+    }
     maitre_reply_destroy (&reply);
     return status;
 }
 
-static void set_table (struct maitre_table_wish *wanted, const struct reserve_item *item, uint64_t slot_ms)
+static void set_table (struct maitre_table_wish *wanted, const struct reserve_item *item, struct slots slots)
 {
     wanted->offer = client_id_out (&item->offer);
-    wanted->from_ms = item->first * slot_ms;
-    wanted->to_ms = (item->first + item->count) * slot_ms;
+    wanted->from_ms = item->first * slots.length_ms + slots.phase_ms;
+    wanted->to_ms = wanted->from_ms + item->count * slots.length_ms;
 }
 
 /* The item to book; if there is none, the cluster's reason is the client's error. */
@@ -87,15 +94,15 @@ static enum maitre_status take (struct maitre *client, struct maitre_table_wish 
         .has_note = wanted->note.len > 0,
         .note = bytes_of (wanted->note.data, wanted->note.len)};
     add_contact (wanted, &request);
-    uint64_t slot_ms;
-    enum maitre_status status = read_slot_ms (client, &item->offer, &slot_ms);
+    struct slots slots;
+    enum maitre_status status = read_slots (client, &item->offer, &slots);
     if (status == MAITRE_OK)
         status = client_invoke (client, METHOD_NUMBER_RESERVE_CREATE, &request, NULL, &reply, NULL);
     if (status == MAITRE_OK)
         status = maitre_reserve_result (reply, &wanted->booked);
     maitre_reply_destroy (&reply);
     if (status == MAITRE_OK)
-        set_table (wanted, item, slot_ms);
+        set_table (wanted, item, slots);
     return status;
 }
 
@@ -103,16 +110,16 @@ static enum maitre_status take (struct maitre *client, struct maitre_table_wish 
 static enum maitre_status find_own (struct maitre *client, struct maitre_table_wish *wanted)
 {
     struct maitre_reservation own;
-    uint64_t slot_ms;
+    struct slots slots;
     enum maitre_status status = maitre_reserve_get (client, &wanted->reservation, &own);
     if (status != MAITRE_OK)
         return status;
     const struct reserve_item item = {
         .offer = client_id_in (&own.items[0].offer), .first = own.items[0].first, .count = own.items[0].count};
-    status = read_slot_ms (client, &item.offer, &slot_ms);
+    status = read_slots (client, &item.offer, &slots);
     if (status != MAITRE_OK)
         return status;
-    set_table (wanted, &item, slot_ms);
+    set_table (wanted, &item, slots);
     wanted->booked = (struct maitre_reserved){.reservation = own.reservation,
         .state = own.state,
         .version = own.version,

@@ -106,7 +106,8 @@ static void put_item (struct text *text, const struct mail_about *about, size_t 
     } else if (offer->bucket_kind == MAITRE_BUCKET_HOUR || offer->slot_minutes > 0) {
         uint64_t minutes = offer->bucket_kind == MAITRE_BUCKET_HOUR ? 60 : offer->slot_minutes;
         put (text, ", ");
-        put_time (text, about->provider->provider->zone, item->first * minutes * 60000);
+        put_time (
+            text, about->provider->provider->zone, (item->first * minutes + offer->start_minute % minutes) * 60000);
     } else if (offer->bucket_kind == MAITRE_BUCKET_SLOT) {
         put (text, ", %s %u", word (text, MAIL_WORD_NUMBER), item->first);
     }

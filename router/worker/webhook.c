@@ -145,13 +145,14 @@ static struct maitred_catalog_get_reply *look_up (struct run *run, const struct 
 }
 
 /* `zone` may be NULL. */
-static json_t *bucket_json (uint32_t bucket_s, const struct maitred_time_zone *zone, uint64_t bucket)
+static json_t *bucket_json (uint32_t bucket_s, uint32_t phase_s, const struct maitred_time_zone *zone, uint64_t bucket)
 {
     char text[WHEN_TEXT_SIZE];
     struct time_zone clocks = {.offset_s = zone != NULL ? zone->offset_s : 0};
-    for (size_t i = 0; zone != NULL && i < zone->changes_count && zone->changes[i].at_s <= bucket * bucket_s; i++)
+    for (size_t i = 0; zone != NULL && i < zone->changes_count && zone->changes[i].at_s <= bucket * bucket_s + phase_s;
+         i++)
         clocks.offset_s = zone->changes[i].offset_s;
-    when_write_bucket (bucket_s, zone != NULL ? &clocks : NULL, bucket, text);
+    when_write_phased (bucket_s, phase_s, zone != NULL ? &clocks : NULL, bucket, text);
     return json_string (text);
 }
 
@@ -162,6 +163,7 @@ static bool put_dates (struct run *run, const struct maitred_task *task, json_t 
     struct maitred_catalog_get_reply *offer = look_up (run, &task->about), *provider = NULL;
     bool found = offer != NULL && offer->offer != NULL;
     uint32_t bucket_s = found ? zone_bucket_s (offer->offer->bucket_kind, offer->offer->slot_minutes) : 0;
+    uint32_t phase_s = found ? zone_phase_s (bucket_s, offer->offer->start_minute) : 0;
     if (zone_on_clock (bucket_s)) {
         provider = look_up (run, &task->provider);
         found = provider != NULL && provider->provider != NULL;
@@ -171,8 +173,8 @@ static bool put_dates (struct run *run, const struct maitred_task *task, json_t 
     uint64_t last = (uint64_t) json_integer_value (json_object_get (data, "last"));
     json_object_del (data, "first");
     json_object_del (data, "last");
-    found = found && json_object_set_new (data, "from", bucket_json (bucket_s, zone, first)) == 0 &&
-            json_object_set_new (data, "to", bucket_json (bucket_s, zone, last + 1)) == 0;
+    found = found && json_object_set_new (data, "from", bucket_json (bucket_s, phase_s, zone, first)) == 0 &&
+            json_object_set_new (data, "to", bucket_json (bucket_s, phase_s, zone, last + 1)) == 0;
     free (offer);
     free (provider);
     return found;

@@ -34,7 +34,7 @@ struct avail_search_request {
     bool has_from_minute;
     uint64_t from_minute; /* search hours and slots instead of nights: the start, in minutes since midnight in each provider's time zone */
     bool has_minutes;
-    uint64_t minutes; /* the length, with from_minute; default 60 */
+    uint64_t minutes; /* the length, with from_minute; default 60, or the turn time of a table */
     bool has_people;
     uint64_t people; /* the size of the party */
     bool has_quantity;
@@ -104,7 +104,7 @@ struct avail_find_table_request {
     bool has_day;
     uint64_t day; /* instead of a time: list all times of this day */
     bool has_minutes;
-    uint64_t minutes; /* the length of the stay; default 90 */
+    uint64_t minutes; /* the length of the stay; default: the party's turn time, or 90 */
 };
 #define AVAIL_FIND_TABLE_REQUEST_ENCODED_MAX 45
 #define AVAIL_FIND_TABLE_REQUEST_ARENA_MAX (UINT64_C (0))
@@ -126,18 +126,18 @@ struct avail_find_table_reply {
     struct avail_option table; /* the smallest table that can be booked at the requested time */
     bool has_obstacle;
     struct avail_obstacle obstacle; /* present if a time was requested and has no table, or if no table seats the party */
-    struct avail_option *times; /* 0..1024; the smallest table for each future time within opening hours, earliest first */
+    struct avail_option *times; /* 0..1400; the smallest table for each future time within opening hours, earliest first */
     size_t times_count;
     uint64_t *nearest_ms; /* 0..4; with an obstacle: the starts in `times` that are nearest to the requested time, earliest first */
     size_t nearest_ms_count;
 };
-#define AVAIL_FIND_TABLE_REPLY_TIMES_COUNT_MAX 1024
+#define AVAIL_FIND_TABLE_REPLY_TIMES_COUNT_MAX 1400
 #define AVAIL_FIND_TABLE_REPLY_NEAREST_MS_COUNT_MAX 4
-#define AVAIL_FIND_TABLE_REPLY_ENCODED_MAX 319274
+#define AVAIL_FIND_TABLE_REPLY_ENCODED_MAX 436210
 #define AVAIL_FIND_TABLE_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1 * AVAIL_OPTION_ARENA_MAX \
-    + 1024 * sizeof (struct avail_option) + ARENA_ALIGNMENT \
-    + 1024 * AVAIL_OPTION_ARENA_MAX \
+    + 1400 * sizeof (struct avail_option) + ARENA_ALIGNMENT \
+    + 1400 * AVAIL_OPTION_ARENA_MAX \
     + 4 * sizeof (uint64_t) + ARENA_ALIGNMENT)
 extern const struct codec_type avail_find_table_reply_type;
 

@@ -8,6 +8,7 @@
 #include "schemas/generated/pricing.h"
 
 #define SLOT_MINUTES_MAX UINT64_C (30)
+#define START_MINUTE_MAX UINT64_C (45)
 #define WEEKDAY_SET_MAX UINT64_C (127)
 #define FIELD_PATH_LEN_MAX 80
 #define UNIT_COUNT_MAX UINT64_C (4294967295)
@@ -101,6 +102,29 @@ struct opening_time {
 #define OPENING_TIME_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type opening_time_type;
 
+struct opening_period {
+    uint64_t from_minute; /* since midnight */
+    uint64_t to_minute; /* a value above 1440 means after midnight on the following day */
+};
+#define OPENING_PERIOD_ENCODED_MAX 9
+#define OPENING_PERIOD_ARENA_MAX (UINT64_C (0))
+extern const struct codec_type opening_period_type;
+
+/* Days on which the weekly hours do not apply. Without minutes they are closed. A day with several exceptions is open in all their
+ * periods, unless one of them closes it. */
+struct opening_exception {
+    uint64_t first_day;
+    bool has_last_day;
+    uint64_t last_day; /* inclusive; default: the first day */
+    bool has_from_minute;
+    uint64_t from_minute; /* since midnight */
+    bool has_to_minute;
+    uint64_t to_minute; /* a value above 1440 means after midnight on the following day */
+};
+#define OPENING_EXCEPTION_ENCODED_MAX 21
+#define OPENING_EXCEPTION_ARENA_MAX (UINT64_C (0))
+extern const struct codec_type opening_exception_type;
+
 struct opening {
     bool has_times;
     struct opening_time *times; /* 0..21; empty: always open */
@@ -109,12 +133,40 @@ struct opening {
     uint64_t last_orders_minutes; /* the last order is taken this long before closing */
     bool has_ready_minutes;
     uint64_t ready_minutes; /* the promised preparation time, unless the kitchen sets another */
+    bool has_exceptions;
+    struct opening_exception *exceptions; /* 0..100; closed days, and days with other hours */
+    size_t exceptions_count;
 };
 #define OPENING_TIMES_COUNT_MAX 21
-#define OPENING_ENCODED_MAX 263
+#define OPENING_EXCEPTIONS_COUNT_MAX 100
+#define OPENING_ENCODED_MAX 2367
 #define OPENING_ARENA_MAX (UINT64_C (0) \
-    + 21 * sizeof (struct opening_time) + ARENA_ALIGNMENT)
+    + 21 * sizeof (struct opening_time) + ARENA_ALIGNMENT \
+    + 100 * sizeof (struct opening_exception) + ARENA_ALIGNMENT)
 extern const struct codec_type opening_type;
+
+/* How long a party keeps its table. */
+struct turn_time {
+    uint64_t people; /* for parties of up to this size */
+    uint64_t minutes; /* rounded up to whole slots */
+};
+#define TURN_TIME_ENCODED_MAX 9
+#define TURN_TIME_ARENA_MAX (UINT64_C (0))
+extern const struct codec_type turn_time_type;
+
+/* A restaurant's rules for all its tables. They bind customers, but not its staff. */
+struct seating {
+    bool has_turn_times;
+    struct turn_time *turn_times; /* 0..16; smallest party first; the last also applies to larger parties. Without any, a customer can book up to 12 hours */
+    size_t turn_times_count;
+    bool has_pacing;
+    uint64_t pacing; /* the most guests who arrive in one quarter hour; default: no limit */
+};
+#define SEATING_TURN_TIMES_COUNT_MAX 16
+#define SEATING_ENCODED_MAX 151
+#define SEATING_ARENA_MAX (UINT64_C (0) \
+    + 16 * sizeof (struct turn_time) + ARENA_ALIGNMENT)
+extern const struct codec_type seating_type;
 
 struct provider {
     struct id provider;
@@ -144,12 +196,15 @@ struct provider {
     uint64_t mails_per_day; /* the daily limit per address; absent: 10 for guests without an account, 50 for users */
     bool has_contact_days;
     uint64_t contact_days; /* bookings and orders are made anonymous this many days after they end; absent: never */
+    bool has_seating;
+    struct seating seating; /* turn times and pacing */
 };
-#define PROVIDER_ENCODED_MAX 7522
+#define PROVIDER_ENCODED_MAX 9779
 #define PROVIDER_ARENA_MAX (UINT64_C (0) \
     + 1 * TIME_ZONE_ARENA_MAX \
     + 1 * OPENING_ARENA_MAX \
-    + 1 * DELIVERY_ARENA_MAX)
+    + 1 * DELIVERY_ARENA_MAX \
+    + 1 * SEATING_ARENA_MAX)
 extern const struct codec_type provider_type;
 
 struct policy {
@@ -268,6 +323,8 @@ struct offer {
     size_t metadata_count;
     bool has_decimals;
     uint64_t decimals; /* the currency's number of decimals (in replies only) */
+    bool has_start_minute;
+    uint64_t start_minute; /* the minute of the hour in UTC at which hours or slots begin: 30 for full hours in India; default 0 */
     bool has_rate_plans;
     struct rate_plan *rate_plans; /* 0..8; other ways to buy it, besides its standard rate */
     size_t rate_plans_count;
@@ -284,7 +341,7 @@ struct offer {
 #define OFFER_METADATA_COUNT_MAX 20
 #define OFFER_RATE_PLANS_COUNT_MAX 8
 #define OFFER_EXTRAS_COUNT_MAX 16
-#define OFFER_ENCODED_MAX 64464
+#define OFFER_ENCODED_MAX 64468
 #define OFFER_ARENA_MAX (UINT64_C (0) \
     + 64 * sizeof (struct offer_price) + ARENA_ALIGNMENT \
     + 12 * sizeof (struct offer_option) + ARENA_ALIGNMENT \
@@ -325,14 +382,17 @@ struct put_provider_request {
     bool has_clear;
     struct bytes *clear; /* 1..64; the fields to remove before the others are applied */
     size_t clear_count;
+    bool has_seating;
+    struct seating seating; /* turn times and pacing; absent: unchanged */
 };
 #define PUT_PROVIDER_REQUEST_CLEAR_COUNT_MAX 64
-#define PUT_PROVIDER_REQUEST_ENCODED_MAX 12754
+#define PUT_PROVIDER_REQUEST_ENCODED_MAX 15011
 #define PUT_PROVIDER_REQUEST_ARENA_MAX (UINT64_C (0) \
     + 1 * TIME_ZONE_ARENA_MAX \
     + 1 * OPENING_ARENA_MAX \
     + 1 * DELIVERY_ARENA_MAX \
-    + 64 * sizeof (struct bytes) + ARENA_ALIGNMENT)
+    + 64 * sizeof (struct bytes) + ARENA_ALIGNMENT \
+    + 1 * SEATING_ARENA_MAX)
 extern const struct codec_type put_provider_request_type;
 
 struct put_reply {
@@ -385,6 +445,8 @@ struct put_offer_request {
     bool has_clear;
     struct bytes *clear; /* 1..64; the fields to remove before the others are applied */
     size_t clear_count;
+    bool has_start_minute;
+    uint64_t start_minute; /* the minute of the hour in UTC at which hours or slots begin: 0, 15, 30 or 45 */
     bool has_rate_plans;
     struct rate_plan *rate_plans; /* 0..8; other ways to buy it, besides its standard rate */
     size_t rate_plans_count;
@@ -400,7 +462,7 @@ struct put_offer_request {
 #define PUT_OFFER_REQUEST_CLEAR_COUNT_MAX 64
 #define PUT_OFFER_REQUEST_RATE_PLANS_COUNT_MAX 8
 #define PUT_OFFER_REQUEST_EXTRAS_COUNT_MAX 16
-#define PUT_OFFER_REQUEST_ENCODED_MAX 69573
+#define PUT_OFFER_REQUEST_ENCODED_MAX 69577
 #define PUT_OFFER_REQUEST_ARENA_MAX (UINT64_C (0) \
     + 64 * sizeof (struct offer_price) + ARENA_ALIGNMENT \
     + 12 * sizeof (struct offer_option) + ARENA_ALIGNMENT \
@@ -461,14 +523,17 @@ struct patch_provider_request {
     bool has_clear;
     struct bytes *clear; /* 1..64; the fields to remove before the others are applied */
     size_t clear_count;
+    bool has_seating;
+    struct seating seating; /* turn times and pacing */
 };
 #define PATCH_PROVIDER_REQUEST_CLEAR_COUNT_MAX 64
-#define PATCH_PROVIDER_REQUEST_ENCODED_MAX 12754
+#define PATCH_PROVIDER_REQUEST_ENCODED_MAX 15011
 #define PATCH_PROVIDER_REQUEST_ARENA_MAX (UINT64_C (0) \
     + 1 * TIME_ZONE_ARENA_MAX \
     + 1 * OPENING_ARENA_MAX \
     + 1 * DELIVERY_PATCH_ARENA_MAX \
-    + 64 * sizeof (struct bytes) + ARENA_ALIGNMENT)
+    + 64 * sizeof (struct bytes) + ARENA_ALIGNMENT \
+    + 1 * SEATING_ARENA_MAX)
 extern const struct codec_type patch_provider_request_type;
 
 /* Absent fields stay as they are. */
@@ -520,6 +585,8 @@ struct patch_offer_request {
     bool has_clear;
     struct bytes *clear; /* 1..64; the fields to remove before the others are applied */
     size_t clear_count;
+    bool has_start_minute;
+    uint64_t start_minute; /* the minute of the hour in UTC at which hours or slots begin: 0, 15, 30 or 45 */
     bool has_rate_plans;
     struct rate_plan *rate_plans; /* 0..8; other ways to buy it, besides its standard rate */
     size_t rate_plans_count;
@@ -535,7 +602,7 @@ struct patch_offer_request {
 #define PATCH_OFFER_REQUEST_CLEAR_COUNT_MAX 64
 #define PATCH_OFFER_REQUEST_RATE_PLANS_COUNT_MAX 8
 #define PATCH_OFFER_REQUEST_EXTRAS_COUNT_MAX 16
-#define PATCH_OFFER_REQUEST_ENCODED_MAX 69573
+#define PATCH_OFFER_REQUEST_ENCODED_MAX 69577
 #define PATCH_OFFER_REQUEST_ARENA_MAX (UINT64_C (0) \
     + 64 * sizeof (struct offer_price) + ARENA_ALIGNMENT \
     + 12 * sizeof (struct offer_option) + ARENA_ALIGNMENT \
@@ -547,6 +614,26 @@ struct patch_offer_request {
     + 1 * OCCUPANCY_ARENA_MAX \
     + 16 * sizeof (struct extra) + ARENA_ALIGNMENT)
 extern const struct codec_type patch_offer_request_type;
+
+/* Replaces the hours of some days. Give exactly one of closed, times and usual. */
+struct set_hours_request {
+    struct id provider;
+    uint64_t first_day;
+    bool has_last_day;
+    uint64_t last_day; /* inclusive; default: the first day */
+    bool has_closed;
+    bool closed;
+    bool has_times;
+    struct opening_period *times; /* 1..4; the opening hours of each of these days */
+    size_t times_count;
+    bool has_usual;
+    bool usual; /* return to the weekly hours */
+};
+#define SET_HOURS_REQUEST_TIMES_COUNT_MAX 4
+#define SET_HOURS_REQUEST_ENCODED_MAX 73
+#define SET_HOURS_REQUEST_ARENA_MAX (UINT64_C (0) \
+    + 4 * sizeof (struct opening_period) + ARENA_ALIGNMENT)
+extern const struct codec_type set_hours_request_type;
 
 struct set_offer_state_request {
     struct id offer;
@@ -583,7 +670,7 @@ struct catalog_get_reply {
     bool has_offer;
     struct offer offer;
 };
-#define CATALOG_GET_REPLY_ENCODED_MAX 71989
+#define CATALOG_GET_REPLY_ENCODED_MAX 74250
 #define CATALOG_GET_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1 * PROVIDER_ARENA_MAX \
     + 1 * OFFER_ARENA_MAX)
@@ -632,7 +719,7 @@ struct catalog_list_reply {
 };
 #define CATALOG_LIST_REPLY_PROVIDERS_COUNT_MAX 1000
 #define CATALOG_LIST_REPLY_OFFERS_COUNT_MAX 1000
-#define CATALOG_LIST_REPLY_ENCODED_MAX 71986681
+#define CATALOG_LIST_REPLY_ENCODED_MAX 74247681
 #define CATALOG_LIST_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1000 * sizeof (struct provider) + ARENA_ALIGNMENT \
     + 1000 * PROVIDER_ARENA_MAX \

@@ -898,12 +898,25 @@ struct maitred_opening_time {
     uint32_t to_minute; /* a value above 1440 means after midnight on the following day */
 };
 
+/* Days on which the weekly hours do not apply. Without minutes they are closed. A day with several exceptions is open in all their
+ * periods, unless one of them closes it. */
+struct maitred_opening_exception {
+    uint32_t first_day;
+    bool has_last_day;
+    uint32_t last_day; /* inclusive; default: the first day */
+    bool has_from_minute;
+    uint32_t from_minute; /* since midnight */
+    uint32_t to_minute; /* optional; a value above 1440 means after midnight on the following day */
+};
+
 struct maitred_opening {
     const struct maitred_opening_time *times; /* optional; empty: always open */
     size_t times_count;
     bool has_last_orders_minutes;
     uint32_t last_orders_minutes; /* the last order is taken this long before closing */
     uint32_t ready_minutes; /* optional; the promised preparation time, unless the kitchen sets another */
+    const struct maitred_opening_exception *exceptions; /* optional; closed days, and days with other hours */
+    size_t exceptions_count;
 };
 
 struct maitred_location {
@@ -925,6 +938,19 @@ struct maitred_delivery {
     bool unverified; /* also deliver to postcodes that could not be verified, if their location is known */
 };
 
+/* How long a party keeps its table. */
+struct maitred_turn_time {
+    uint32_t people; /* for parties of up to this size */
+    uint32_t minutes; /* rounded up to whole slots */
+};
+
+/* A restaurant's rules for all its tables. They bind customers, but not its staff. */
+struct maitred_seating {
+    const struct maitred_turn_time *turn_times; /* optional; smallest party first; the last also applies to larger parties. Without any, a customer can book up to 12 hours */
+    size_t turn_times_count;
+    uint32_t pacing; /* optional; the most guests who arrive in one quarter hour; default: no limit */
+};
+
 struct maitred_put_provider_request {
     struct maitre_id provider;
     enum maitre_provider_kind kind;
@@ -944,6 +970,7 @@ struct maitred_put_provider_request {
     uint32_t contact_days; /* make bookings and orders anonymous this many days after they end; 0: never; absent: unchanged */
     const char *const *clear; /* optional; the fields to remove before the others are applied */
     size_t clear_count;
+    const struct maitred_seating *seating; /* optional; turn times and pacing; absent: unchanged */
 };
 
 struct maitred_put_reply {
@@ -1105,6 +1132,8 @@ struct maitred_put_offer_request {
     size_t metadata_count;
     const char *const *clear; /* optional; the fields to remove before the others are applied */
     size_t clear_count;
+    bool has_start_minute;
+    uint32_t start_minute; /* the minute of the hour in UTC at which hours or slots begin: 0, 15, 30 or 45 */
     const struct maitred_rate_plan *rate_plans; /* optional; other ways to buy it, besides its standard rate */
     size_t rate_plans_count;
     const struct maitred_occupancy *occupancy; /* optional; prices by the number of adults and children */
@@ -1150,6 +1179,7 @@ struct maitred_provider {
     uint32_t mails_per_day; /* optional; the daily limit per address; absent: 10 for guests without an account, 50 for users */
     bool has_contact_days;
     uint32_t contact_days; /* bookings and orders are made anonymous this many days after they end; absent: never */
+    const struct maitred_seating *seating; /* optional; turn times and pacing */
 };
 
 /* The name and VAT rate of an offer. */
@@ -1187,6 +1217,8 @@ struct maitred_offer {
     size_t metadata_count;
     bool has_decimals;
     uint32_t decimals; /* the currency's number of decimals (in replies only) */
+    bool has_start_minute;
+    uint32_t start_minute; /* the minute of the hour in UTC at which hours or slots begin: 30 for full hours in India; default 0 */
     const struct maitred_rate_plan *rate_plans; /* optional; other ways to buy it, besides its standard rate */
     size_t rate_plans_count;
     const struct maitred_occupancy *occupancy; /* optional; prices by the number of adults and children */
@@ -1365,7 +1397,7 @@ struct maitred_avail_search_request {
     uint32_t to; /* the day of departure; default: the next day */
     bool has_from_minute;
     uint32_t from_minute; /* search hours and slots instead of nights: the start, in minutes since midnight in each provider's time zone */
-    uint32_t minutes; /* optional; the length, with from_minute; default 60 */
+    uint32_t minutes; /* optional; the length, with from_minute; default 60, or the turn time of a table */
     uint32_t people; /* optional; the size of the party */
     uint32_t quantity; /* optional; the units to book; default: one table, or the fewest other units that hold the party */
     enum maitre_offer_kind kind; /* optional */
@@ -1424,7 +1456,7 @@ struct maitred_avail_find_table_request {
     uint64_t at_ms; /* the time of arrival; times up to three hours earlier or later are listed too */
     bool has_day;
     uint32_t day; /* instead of a time: list all times of this day */
-    uint32_t minutes; /* optional; the length of the stay; default 90 */
+    uint32_t minutes; /* optional; the length of the stay; default: the party's turn time, or 90 */
 };
 
 /* Why there is no table at the requested time: the refusal that a booking would get. */
@@ -1442,6 +1474,25 @@ struct maitred_avail_find_table_reply {
     size_t times_count;
     const uint64_t *nearest_ms; /* with an obstacle: the starts in `times` that are nearest to the requested time, earliest first */
     size_t nearest_ms_count;
+};
+
+struct maitred_opening_period {
+    uint32_t from_minute; /* since midnight */
+    uint32_t to_minute; /* a value above 1440 means after midnight on the following day */
+};
+
+/* Replaces the hours of some days. Give exactly one of closed, times and usual. */
+struct maitred_set_hours_request {
+    struct maitre_id provider;
+    uint32_t first_day;
+    bool has_last_day;
+    uint32_t last_day; /* inclusive; default: the first day */
+    bool has_closed;
+    bool closed;
+    const struct maitred_opening_period *times; /* optional; the opening hours of each of these days */
+    size_t times_count;
+    bool has_usual;
+    bool usual; /* return to the weekly hours */
 };
 
 struct maitred_reserve_create_request {
@@ -2538,6 +2589,7 @@ struct maitred_patch_provider_request {
     uint32_t contact_days; /* make bookings and orders anonymous this many days after they end; 0: never */
     const char *const *clear; /* optional; the fields to remove before the others are applied */
     size_t clear_count;
+    const struct maitred_seating *seating; /* optional; turn times and pacing */
 };
 
 /* Absent fields stay as they are. */
@@ -2573,6 +2625,8 @@ struct maitred_patch_offer_request {
     size_t metadata_count;
     const char *const *clear; /* optional; the fields to remove before the others are applied */
     size_t clear_count;
+    bool has_start_minute;
+    uint32_t start_minute; /* the minute of the hour in UTC at which hours or slots begin: 0, 15, 30 or 45 */
     const struct maitred_rate_plan *rate_plans; /* optional; other ways to buy it, besides its standard rate */
     size_t rate_plans_count;
     const struct maitred_occupancy *occupancy; /* optional; prices by the number of adults and children */
@@ -3201,12 +3255,20 @@ MAITRE_FIELDS maitred_opening_time_fields[] = {
     {3, sizeof (uint32_t), offsetof (struct maitred_opening_time, to_minute), MAITRE_ALONE, NULL},
 };
 MAITRE_LAYOUT maitred_opening_time_layout = {sizeof (struct maitred_opening_time), 3, maitred_opening_time_fields};
+MAITRE_FIELDS maitred_opening_exception_fields[] = {
+    {1, sizeof (uint32_t), offsetof (struct maitred_opening_exception, first_day), MAITRE_ALONE, NULL},
+    {2, sizeof (uint32_t), offsetof (struct maitred_opening_exception, last_day), offsetof (struct maitred_opening_exception, has_last_day), NULL},
+    {3, sizeof (uint32_t), offsetof (struct maitred_opening_exception, from_minute), offsetof (struct maitred_opening_exception, has_from_minute), NULL},
+    {4, sizeof (uint32_t), offsetof (struct maitred_opening_exception, to_minute), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_opening_exception_layout = {sizeof (struct maitred_opening_exception), 4, maitred_opening_exception_fields};
 MAITRE_FIELDS maitred_opening_fields[] = {
     {1, sizeof (struct maitred_opening_time), offsetof (struct maitred_opening, times), offsetof (struct maitred_opening, times_count), &maitred_opening_time_layout},
     {2, sizeof (uint32_t), offsetof (struct maitred_opening, last_orders_minutes), offsetof (struct maitred_opening, has_last_orders_minutes), NULL},
     {3, sizeof (uint32_t), offsetof (struct maitred_opening, ready_minutes), MAITRE_ALONE, NULL},
+    {110, sizeof (struct maitred_opening_exception), offsetof (struct maitred_opening, exceptions), offsetof (struct maitred_opening, exceptions_count), &maitred_opening_exception_layout},
 };
-MAITRE_LAYOUT maitred_opening_layout = {sizeof (struct maitred_opening), 3, maitred_opening_fields};
+MAITRE_LAYOUT maitred_opening_layout = {sizeof (struct maitred_opening), 4, maitred_opening_fields};
 MAITRE_FIELDS maitred_location_fields[] = {
     {1, sizeof (int64_t), offsetof (struct maitred_location, latitude_millionths), MAITRE_ALONE, NULL},
     {2, sizeof (int64_t), offsetof (struct maitred_location, longitude_millionths), MAITRE_ALONE, NULL},
@@ -3223,6 +3285,16 @@ MAITRE_FIELDS maitred_delivery_fields[] = {
     {3, sizeof (bool), offsetof (struct maitred_delivery, unverified), offsetof (struct maitred_delivery, has_unverified), NULL},
 };
 MAITRE_LAYOUT maitred_delivery_layout = {sizeof (struct maitred_delivery), 3, maitred_delivery_fields};
+MAITRE_FIELDS maitred_turn_time_fields[] = {
+    {1, sizeof (uint32_t), offsetof (struct maitred_turn_time, people), MAITRE_ALONE, NULL},
+    {2, sizeof (uint32_t), offsetof (struct maitred_turn_time, minutes), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_turn_time_layout = {sizeof (struct maitred_turn_time), 2, maitred_turn_time_fields};
+MAITRE_FIELDS maitred_seating_fields[] = {
+    {1, sizeof (struct maitred_turn_time), offsetof (struct maitred_seating, turn_times), offsetof (struct maitred_seating, turn_times_count), &maitred_turn_time_layout},
+    {2, sizeof (uint32_t), offsetof (struct maitred_seating, pacing), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_seating_layout = {sizeof (struct maitred_seating), 2, maitred_seating_fields};
 MAITRE_FIELDS maitred_put_provider_request_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_put_provider_request, provider), MAITRE_ALONE, NULL},
     {2, sizeof (enum maitre_provider_kind), offsetof (struct maitred_put_provider_request, kind), MAITRE_ALONE, NULL},
@@ -3239,8 +3311,9 @@ MAITRE_FIELDS maitred_put_provider_request_fields[] = {
     {24, sizeof (uint32_t), offsetof (struct maitred_put_provider_request, mails_per_day), MAITRE_ALONE, NULL},
     {60, sizeof (uint32_t), offsetof (struct maitred_put_provider_request, contact_days), offsetof (struct maitred_put_provider_request, has_contact_days), NULL},
     {80, sizeof (const char *), offsetof (struct maitred_put_provider_request, clear), offsetof (struct maitred_put_provider_request, clear_count), NULL},
+    {110, sizeof (struct maitred_seating), offsetof (struct maitred_put_provider_request, seating), MAITRE_POINTER, &maitred_seating_layout},
 };
-MAITRE_LAYOUT maitred_put_provider_request_layout = {sizeof (struct maitred_put_provider_request), 15, maitred_put_provider_request_fields};
+MAITRE_LAYOUT maitred_put_provider_request_layout = {sizeof (struct maitred_put_provider_request), 16, maitred_put_provider_request_fields};
 MAITRE_FIELDS maitred_put_reply_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_put_reply, id), MAITRE_ALONE, NULL},
     {2, sizeof (uint64_t), offsetof (struct maitred_put_reply, version), MAITRE_ALONE, NULL},
@@ -3341,11 +3414,12 @@ MAITRE_FIELDS maitred_put_offer_request_fields[] = {
     {21, sizeof (uint32_t), offsetof (struct maitred_put_offer_request, people), MAITRE_ALONE, NULL},
     {61, sizeof (struct maitred_metadata_entry), offsetof (struct maitred_put_offer_request, metadata), offsetof (struct maitred_put_offer_request, metadata_count), &maitred_metadata_entry_layout},
     {80, sizeof (const char *), offsetof (struct maitred_put_offer_request, clear), offsetof (struct maitred_put_offer_request, clear_count), NULL},
+    {110, sizeof (uint32_t), offsetof (struct maitred_put_offer_request, start_minute), offsetof (struct maitred_put_offer_request, has_start_minute), NULL},
     {120, sizeof (struct maitred_rate_plan), offsetof (struct maitred_put_offer_request, rate_plans), offsetof (struct maitred_put_offer_request, rate_plans_count), &maitred_rate_plan_layout},
     {121, sizeof (struct maitred_occupancy), offsetof (struct maitred_put_offer_request, occupancy), MAITRE_POINTER, &maitred_occupancy_layout},
     {122, sizeof (struct maitred_extra), offsetof (struct maitred_put_offer_request, extras), offsetof (struct maitred_put_offer_request, extras_count), &maitred_extra_layout},
 };
-MAITRE_LAYOUT maitred_put_offer_request_layout = {sizeof (struct maitred_put_offer_request), 25, maitred_put_offer_request_fields};
+MAITRE_LAYOUT maitred_put_offer_request_layout = {sizeof (struct maitred_put_offer_request), 26, maitred_put_offer_request_fields};
 MAITRE_FIELDS maitred_set_offer_state_request_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_set_offer_state_request, offer), MAITRE_ALONE, NULL},
     {2, sizeof (enum maitred_offer_state), offsetof (struct maitred_set_offer_state_request, state), MAITRE_ALONE, NULL},
@@ -3380,8 +3454,9 @@ MAITRE_FIELDS maitred_provider_fields[] = {
     {20, sizeof (uint64_t), offsetof (struct maitred_provider, members), offsetof (struct maitred_provider, has_members), NULL},
     {24, sizeof (uint32_t), offsetof (struct maitred_provider, mails_per_day), MAITRE_ALONE, NULL},
     {60, sizeof (uint32_t), offsetof (struct maitred_provider, contact_days), offsetof (struct maitred_provider, has_contact_days), NULL},
+    {110, sizeof (struct maitred_seating), offsetof (struct maitred_provider, seating), MAITRE_POINTER, &maitred_seating_layout},
 };
-MAITRE_LAYOUT maitred_provider_layout = {sizeof (struct maitred_provider), 16, maitred_provider_fields};
+MAITRE_LAYOUT maitred_provider_layout = {sizeof (struct maitred_provider), 17, maitred_provider_fields};
 MAITRE_FIELDS maitred_offer_label_fields[] = {
     {1, sizeof (const char *), offsetof (struct maitred_offer_label, name), MAITRE_ALONE, NULL},
     {2, sizeof (uint32_t), offsetof (struct maitred_offer_label, tax_rate), MAITRE_ALONE, NULL},
@@ -3411,12 +3486,13 @@ MAITRE_FIELDS maitred_offer_fields[] = {
     {21, sizeof (uint32_t), offsetof (struct maitred_offer, people), MAITRE_ALONE, NULL},
     {61, sizeof (struct maitred_metadata_entry), offsetof (struct maitred_offer, metadata), offsetof (struct maitred_offer, metadata_count), &maitred_metadata_entry_layout},
     {70, sizeof (uint32_t), offsetof (struct maitred_offer, decimals), offsetof (struct maitred_offer, has_decimals), NULL},
+    {110, sizeof (uint32_t), offsetof (struct maitred_offer, start_minute), offsetof (struct maitred_offer, has_start_minute), NULL},
     {120, sizeof (struct maitred_rate_plan), offsetof (struct maitred_offer, rate_plans), offsetof (struct maitred_offer, rate_plans_count), &maitred_rate_plan_layout},
     {121, sizeof (struct maitred_occupancy), offsetof (struct maitred_offer, occupancy), MAITRE_POINTER, &maitred_occupancy_layout},
     {122, sizeof (struct maitred_extra), offsetof (struct maitred_offer, extras), offsetof (struct maitred_offer, extras_count), &maitred_extra_layout},
     {123, sizeof (struct maitred_offer_label), offsetof (struct maitred_offer, original), MAITRE_POINTER, &maitred_offer_label_layout},
 };
-MAITRE_LAYOUT maitred_offer_layout = {sizeof (struct maitred_offer), 27, maitred_offer_fields};
+MAITRE_LAYOUT maitred_offer_layout = {sizeof (struct maitred_offer), 28, maitred_offer_fields};
 MAITRE_FIELDS maitred_catalog_get_reply_fields[] = {
     {1, sizeof (struct maitred_provider), offsetof (struct maitred_catalog_get_reply, provider), MAITRE_POINTER, &maitred_provider_layout},
     {2, sizeof (struct maitred_offer), offsetof (struct maitred_catalog_get_reply, offer), MAITRE_POINTER, &maitred_offer_layout},
@@ -3606,6 +3682,20 @@ MAITRE_FIELDS maitred_avail_find_table_reply_fields[] = {
     {5, sizeof (uint64_t), offsetof (struct maitred_avail_find_table_reply, nearest_ms), offsetof (struct maitred_avail_find_table_reply, nearest_ms_count), NULL},
 };
 MAITRE_LAYOUT maitred_avail_find_table_reply_layout = {sizeof (struct maitred_avail_find_table_reply), 5, maitred_avail_find_table_reply_fields};
+MAITRE_FIELDS maitred_opening_period_fields[] = {
+    {1, sizeof (uint32_t), offsetof (struct maitred_opening_period, from_minute), MAITRE_ALONE, NULL},
+    {2, sizeof (uint32_t), offsetof (struct maitred_opening_period, to_minute), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_opening_period_layout = {sizeof (struct maitred_opening_period), 2, maitred_opening_period_fields};
+MAITRE_FIELDS maitred_set_hours_request_fields[] = {
+    {1, sizeof (struct maitre_id), offsetof (struct maitred_set_hours_request, provider), MAITRE_ALONE, NULL},
+    {2, sizeof (uint32_t), offsetof (struct maitred_set_hours_request, first_day), MAITRE_ALONE, NULL},
+    {3, sizeof (uint32_t), offsetof (struct maitred_set_hours_request, last_day), offsetof (struct maitred_set_hours_request, has_last_day), NULL},
+    {4, sizeof (bool), offsetof (struct maitred_set_hours_request, closed), offsetof (struct maitred_set_hours_request, has_closed), NULL},
+    {5, sizeof (struct maitred_opening_period), offsetof (struct maitred_set_hours_request, times), offsetof (struct maitred_set_hours_request, times_count), &maitred_opening_period_layout},
+    {6, sizeof (bool), offsetof (struct maitred_set_hours_request, usual), offsetof (struct maitred_set_hours_request, has_usual), NULL},
+};
+MAITRE_LAYOUT maitred_set_hours_request_layout = {sizeof (struct maitred_set_hours_request), 6, maitred_set_hours_request_fields};
 MAITRE_FIELDS maitred_reserve_create_request_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_reserve_create_request, reservation), MAITRE_ALONE, NULL},
     {2, sizeof (enum maitre_mode), offsetof (struct maitred_reserve_create_request, mode), MAITRE_ALONE, NULL},
@@ -4486,8 +4576,9 @@ MAITRE_FIELDS maitred_patch_provider_request_fields[] = {
     {24, sizeof (uint32_t), offsetof (struct maitred_patch_provider_request, mails_per_day), MAITRE_ALONE, NULL},
     {60, sizeof (uint32_t), offsetof (struct maitred_patch_provider_request, contact_days), offsetof (struct maitred_patch_provider_request, has_contact_days), NULL},
     {80, sizeof (const char *), offsetof (struct maitred_patch_provider_request, clear), offsetof (struct maitred_patch_provider_request, clear_count), NULL},
+    {110, sizeof (struct maitred_seating), offsetof (struct maitred_patch_provider_request, seating), MAITRE_POINTER, &maitred_seating_layout},
 };
-MAITRE_LAYOUT maitred_patch_provider_request_layout = {sizeof (struct maitred_patch_provider_request), 15, maitred_patch_provider_request_fields};
+MAITRE_LAYOUT maitred_patch_provider_request_layout = {sizeof (struct maitred_patch_provider_request), 16, maitred_patch_provider_request_fields};
 MAITRE_FIELDS maitred_patch_offer_request_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_patch_offer_request, offer), MAITRE_ALONE, NULL},
     {2, sizeof (struct maitre_id), offsetof (struct maitred_patch_offer_request, provider), MAITRE_ALONE, NULL},
@@ -4511,11 +4602,12 @@ MAITRE_FIELDS maitred_patch_offer_request_fields[] = {
     {21, sizeof (uint32_t), offsetof (struct maitred_patch_offer_request, people), MAITRE_ALONE, NULL},
     {61, sizeof (struct maitred_metadata_entry), offsetof (struct maitred_patch_offer_request, metadata), offsetof (struct maitred_patch_offer_request, metadata_count), &maitred_metadata_entry_layout},
     {80, sizeof (const char *), offsetof (struct maitred_patch_offer_request, clear), offsetof (struct maitred_patch_offer_request, clear_count), NULL},
+    {110, sizeof (uint32_t), offsetof (struct maitred_patch_offer_request, start_minute), offsetof (struct maitred_patch_offer_request, has_start_minute), NULL},
     {120, sizeof (struct maitred_rate_plan), offsetof (struct maitred_patch_offer_request, rate_plans), offsetof (struct maitred_patch_offer_request, rate_plans_count), &maitred_rate_plan_layout},
     {121, sizeof (struct maitred_occupancy), offsetof (struct maitred_patch_offer_request, occupancy), MAITRE_POINTER, &maitred_occupancy_layout},
     {122, sizeof (struct maitred_extra), offsetof (struct maitred_patch_offer_request, extras), offsetof (struct maitred_patch_offer_request, extras_count), &maitred_extra_layout},
 };
-MAITRE_LAYOUT maitred_patch_offer_request_layout = {sizeof (struct maitred_patch_offer_request), 25, maitred_patch_offer_request_fields};
+MAITRE_LAYOUT maitred_patch_offer_request_layout = {sizeof (struct maitred_patch_offer_request), 26, maitred_patch_offer_request_fields};
 MAITRE_FIELDS maitred_refusal_fields[] = {
     {1, sizeof (const char *), offsetof (struct maitred_refusal, field), MAITRE_ALONE, NULL},
     {2, sizeof (struct maitre_id), offsetof (struct maitred_refusal, offer), MAITRE_ALONE, NULL},
@@ -4724,6 +4816,10 @@ MAITRED_LIST (maitred_results, "avail.Search", 1, maitred_avail_search_request, 
 /* Finds the smallest free table for a party, and the other times that have one.
  * who: anybody; touches: reads a provider's tables and their counts */
 MAITRED_CALL (maitred_avail_find_table, "avail.FindTable", maitred_avail_find_table_request, maitred_avail_find_table_reply)
+
+/* Closes a provider on some days, gives them other opening hours, or returns them to the weekly hours. Existing bookings stay.
+ * who: the provider's owner, operators; touches: the exceptions to the provider's opening hours */
+MAITRED_CALL (maitred_catalog_set_hours, "catalog.SetHours", maitred_set_hours_request, maitred_put_reply)
 
 /* Books or holds items. Either all items are reserved or none.
  * who: users; for a customer other than oneself a provider's owner and staff, operators, API keys; touches: a new reservation of the customer, the stock of its offers */

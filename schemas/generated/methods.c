@@ -119,6 +119,9 @@ const struct method methods[METHOD_COUNT] = {
     {.name = "avail.FindTable", .number = 52, .class = METHOD_READ,
      .request = &avail_find_table_request_type, .reply = &avail_find_table_reply_type,
      .route = ROUTE_ID, .route_path = "provider", .route_steps_count = 1, .route_steps = {0}, .rules = 3},
+    {.name = "catalog.SetHours", .number = 53, .class = METHOD_WRITE,
+     .request = &set_hours_request_type, .reply = &put_reply_type,
+     .route = ROUTE_ID, .route_path = "provider", .route_steps_count = 1, .route_steps = {0}, .rules = 3},
     {.name = "reserve.Create", .number = 64, .class = METHOD_WRITE,
      .request = &reserve_create_request_type, .reply = &reserve_reply_type,
      .route = ROUTE_ID, .route_path = "items.offer", .route_steps_count = 2, .route_steps = {2, 0}},
@@ -414,8 +417,8 @@ const struct method methods[METHOD_COUNT] = {
 
 /* Ascending names. */
 static const uint16_t by_name[METHOD_COUNT] = {
-    112, /* address.Report */
-    111, /* address.Validate */
+    113, /* address.Report */
+    112, /* address.Validate */
     0, /* auth.AllowReset */
     17, /* auth.ChangePassword */
     12, /* auth.CreateApiKey */
@@ -424,7 +427,7 @@ static const uint16_t by_name[METHOD_COUNT] = {
     5, /* auth.Erase */
     4, /* auth.Export */
     19, /* auth.FindUser */
-    125, /* auth.GetContact */
+    126, /* auth.GetContact */
     2, /* auth.GetProfile */
     18, /* auth.GetUser */
     14, /* auth.ListApiKeys */
@@ -446,110 +449,111 @@ static const uint16_t by_name[METHOD_COUNT] = {
     38, /* avail.FindTable */
     35, /* avail.ListFree */
     37, /* avail.Search */
-    66, /* call.Outcome */
-    67, /* call.TakeKey */
+    67, /* call.Outcome */
+    68, /* call.TakeKey */
     30, /* catalog.AddMembers */
     27, /* catalog.AdjustCapacity */
     28, /* catalog.Get */
     29, /* catalog.List */
     32, /* catalog.ListMembers */
     33, /* catalog.ListMissingMembers */
-    135, /* catalog.PatchOffer */
-    134, /* catalog.PatchProvider */
+    136, /* catalog.PatchOffer */
+    135, /* catalog.PatchProvider */
     25, /* catalog.PutOffer */
     24, /* catalog.PutProvider */
     31, /* catalog.RemoveMember */
+    39, /* catalog.SetHours */
     26, /* catalog.SetOfferState */
-    75, /* cluster.BindFolder */
-    91, /* cluster.ChangeKeyring */
-    89, /* cluster.ChangeKeys */
-    80, /* cluster.InjectFault */
-    83, /* cluster.Invite */
-    88, /* cluster.Join */
-    92, /* cluster.KeepNode */
-    90, /* cluster.Keyring */
-    69, /* cluster.Members */
-    76, /* cluster.NoteMoves */
-    93, /* cluster.PauseMoves */
-    74, /* cluster.Placement */
-    87, /* cluster.RemoveNode */
-    73, /* cluster.ReplaceNode */
-    70, /* cluster.Ring */
-    82, /* cluster.SetDown */
-    79, /* cluster.SnapshotClose */
-    77, /* cluster.SnapshotOpen */
-    78, /* cluster.SnapshotRead */
-    86, /* cluster.SnapshotRecount */
-    68, /* cluster.Status */
-    72, /* cluster.TransferLeader */
-    81, /* cluster.Upgrade */
-    71, /* cluster.Where */
-    60, /* events.Places */
-    58, /* events.Read */
-    59, /* events.Tell */
-    84, /* health.Check */
-    110, /* hook.List */
-    108, /* hook.Put */
-    109, /* hook.Remove */
-    99, /* message.Ack */
-    96, /* message.AddPeople */
-    94, /* message.FindPerson */
-    101, /* message.Get */
-    97, /* message.Leave */
-    102, /* message.List */
-    100, /* message.Read */
-    98, /* message.Send */
-    95, /* message.Start */
-    54, /* order.Advance */
-    57, /* order.Change */
-    55, /* order.Get */
-    56, /* order.List */
-    53, /* order.Place */
-    52, /* order.Quote */
-    127, /* order.Update */
-    118, /* pay.Bill */
-    114, /* pay.Cancel */
-    113, /* pay.Create */
-    124, /* pay.Draw */
-    123, /* pay.Enter */
-    117, /* pay.Get */
-    119, /* pay.List */
-    120, /* pay.Receipts */
-    115, /* pay.Refund */
-    121, /* pay.Report */
-    116, /* pay.Resolve */
-    122, /* pay.Statement */
-    85, /* reflect.Schema */
-    42, /* reserve.Cancel */
-    48, /* reserve.CheckIn */
-    49, /* reserve.CheckOut */
-    40, /* reserve.Confirm */
-    39, /* reserve.Create */
-    47, /* reserve.Decide */
-    44, /* reserve.Get */
-    51, /* reserve.GuestKey */
-    45, /* reserve.List */
-    43, /* reserve.Move */
-    50, /* reserve.NoShow */
-    46, /* reserve.Prolong */
-    128, /* reserve.Quote */
-    130, /* reserve.QuoteCancel */
-    129, /* reserve.QuoteMove */
-    133, /* reserve.Reinstate */
-    41, /* reserve.Release */
-    132, /* reserve.Undo */
-    126, /* reserve.Update */
-    62, /* txn.Follow */
-    64, /* txn.Look */
-    61, /* txn.Prepare */
-    131, /* txn.Quote */
-    63, /* txn.Settle */
-    65, /* txn.Try */
-    103, /* work.Lead */
-    106, /* work.List */
-    104, /* work.Open */
-    107, /* work.Retry */
-    105, /* work.Save */
+    76, /* cluster.BindFolder */
+    92, /* cluster.ChangeKeyring */
+    90, /* cluster.ChangeKeys */
+    81, /* cluster.InjectFault */
+    84, /* cluster.Invite */
+    89, /* cluster.Join */
+    93, /* cluster.KeepNode */
+    91, /* cluster.Keyring */
+    70, /* cluster.Members */
+    77, /* cluster.NoteMoves */
+    94, /* cluster.PauseMoves */
+    75, /* cluster.Placement */
+    88, /* cluster.RemoveNode */
+    74, /* cluster.ReplaceNode */
+    71, /* cluster.Ring */
+    83, /* cluster.SetDown */
+    80, /* cluster.SnapshotClose */
+    78, /* cluster.SnapshotOpen */
+    79, /* cluster.SnapshotRead */
+    87, /* cluster.SnapshotRecount */
+    69, /* cluster.Status */
+    73, /* cluster.TransferLeader */
+    82, /* cluster.Upgrade */
+    72, /* cluster.Where */
+    61, /* events.Places */
+    59, /* events.Read */
+    60, /* events.Tell */
+    85, /* health.Check */
+    111, /* hook.List */
+    109, /* hook.Put */
+    110, /* hook.Remove */
+    100, /* message.Ack */
+    97, /* message.AddPeople */
+    95, /* message.FindPerson */
+    102, /* message.Get */
+    98, /* message.Leave */
+    103, /* message.List */
+    101, /* message.Read */
+    99, /* message.Send */
+    96, /* message.Start */
+    55, /* order.Advance */
+    58, /* order.Change */
+    56, /* order.Get */
+    57, /* order.List */
+    54, /* order.Place */
+    53, /* order.Quote */
+    128, /* order.Update */
+    119, /* pay.Bill */
+    115, /* pay.Cancel */
+    114, /* pay.Create */
+    125, /* pay.Draw */
+    124, /* pay.Enter */
+    118, /* pay.Get */
+    120, /* pay.List */
+    121, /* pay.Receipts */
+    116, /* pay.Refund */
+    122, /* pay.Report */
+    117, /* pay.Resolve */
+    123, /* pay.Statement */
+    86, /* reflect.Schema */
+    43, /* reserve.Cancel */
+    49, /* reserve.CheckIn */
+    50, /* reserve.CheckOut */
+    41, /* reserve.Confirm */
+    40, /* reserve.Create */
+    48, /* reserve.Decide */
+    45, /* reserve.Get */
+    52, /* reserve.GuestKey */
+    46, /* reserve.List */
+    44, /* reserve.Move */
+    51, /* reserve.NoShow */
+    47, /* reserve.Prolong */
+    129, /* reserve.Quote */
+    131, /* reserve.QuoteCancel */
+    130, /* reserve.QuoteMove */
+    134, /* reserve.Reinstate */
+    42, /* reserve.Release */
+    133, /* reserve.Undo */
+    127, /* reserve.Update */
+    63, /* txn.Follow */
+    65, /* txn.Look */
+    62, /* txn.Prepare */
+    132, /* txn.Quote */
+    64, /* txn.Settle */
+    66, /* txn.Try */
+    104, /* work.Lead */
+    107, /* work.List */
+    105, /* work.Open */
+    108, /* work.Retry */
+    106, /* work.Save */
 };
 
 /* Index plus one; 0 is no method. */
@@ -593,103 +597,104 @@ static const uint16_t by_number[METHOD_NUMBER_MAX + 1] = {
     [50] = 37,
     [51] = 38,
     [52] = 39,
-    [64] = 40,
-    [65] = 41,
-    [66] = 42,
-    [67] = 43,
-    [68] = 44,
-    [69] = 45,
-    [70] = 46,
-    [71] = 47,
-    [72] = 48,
-    [73] = 49,
-    [74] = 50,
-    [75] = 51,
-    [76] = 52,
-    [80] = 53,
-    [81] = 54,
-    [82] = 55,
-    [83] = 56,
-    [84] = 57,
-    [85] = 58,
-    [96] = 59,
-    [97] = 60,
-    [98] = 61,
-    [104] = 62,
-    [105] = 63,
-    [106] = 64,
-    [107] = 65,
-    [108] = 66,
-    [112] = 67,
-    [113] = 68,
-    [128] = 69,
-    [129] = 70,
-    [130] = 71,
-    [131] = 72,
-    [132] = 73,
-    [133] = 74,
-    [134] = 75,
-    [135] = 76,
-    [136] = 77,
-    [137] = 78,
-    [138] = 79,
-    [139] = 80,
-    [140] = 81,
-    [141] = 82,
-    [142] = 83,
-    [143] = 84,
-    [144] = 85,
-    [145] = 86,
-    [146] = 87,
-    [147] = 88,
-    [148] = 89,
-    [149] = 90,
-    [150] = 91,
-    [151] = 92,
-    [156] = 93,
-    [157] = 94,
-    [160] = 95,
-    [161] = 96,
-    [162] = 97,
-    [163] = 98,
-    [164] = 99,
-    [165] = 100,
-    [166] = 101,
-    [167] = 102,
-    [168] = 103,
-    [176] = 104,
-    [177] = 105,
-    [178] = 106,
-    [179] = 107,
-    [180] = 108,
-    [184] = 109,
-    [185] = 110,
-    [186] = 111,
-    [192] = 112,
-    [193] = 113,
-    [208] = 114,
-    [209] = 115,
-    [210] = 116,
-    [211] = 117,
-    [212] = 118,
-    [213] = 119,
-    [214] = 120,
-    [215] = 121,
-    [216] = 122,
-    [217] = 123,
-    [218] = 124,
-    [219] = 125,
-    [224] = 126,
-    [225] = 127,
-    [226] = 128,
-    [228] = 129,
-    [229] = 130,
-    [230] = 131,
-    [231] = 132,
-    [232] = 133,
-    [233] = 134,
-    [240] = 135,
-    [241] = 136,
+    [53] = 40,
+    [64] = 41,
+    [65] = 42,
+    [66] = 43,
+    [67] = 44,
+    [68] = 45,
+    [69] = 46,
+    [70] = 47,
+    [71] = 48,
+    [72] = 49,
+    [73] = 50,
+    [74] = 51,
+    [75] = 52,
+    [76] = 53,
+    [80] = 54,
+    [81] = 55,
+    [82] = 56,
+    [83] = 57,
+    [84] = 58,
+    [85] = 59,
+    [96] = 60,
+    [97] = 61,
+    [98] = 62,
+    [104] = 63,
+    [105] = 64,
+    [106] = 65,
+    [107] = 66,
+    [108] = 67,
+    [112] = 68,
+    [113] = 69,
+    [128] = 70,
+    [129] = 71,
+    [130] = 72,
+    [131] = 73,
+    [132] = 74,
+    [133] = 75,
+    [134] = 76,
+    [135] = 77,
+    [136] = 78,
+    [137] = 79,
+    [138] = 80,
+    [139] = 81,
+    [140] = 82,
+    [141] = 83,
+    [142] = 84,
+    [143] = 85,
+    [144] = 86,
+    [145] = 87,
+    [146] = 88,
+    [147] = 89,
+    [148] = 90,
+    [149] = 91,
+    [150] = 92,
+    [151] = 93,
+    [156] = 94,
+    [157] = 95,
+    [160] = 96,
+    [161] = 97,
+    [162] = 98,
+    [163] = 99,
+    [164] = 100,
+    [165] = 101,
+    [166] = 102,
+    [167] = 103,
+    [168] = 104,
+    [176] = 105,
+    [177] = 106,
+    [178] = 107,
+    [179] = 108,
+    [180] = 109,
+    [184] = 110,
+    [185] = 111,
+    [186] = 112,
+    [192] = 113,
+    [193] = 114,
+    [208] = 115,
+    [209] = 116,
+    [210] = 117,
+    [211] = 118,
+    [212] = 119,
+    [213] = 120,
+    [214] = 121,
+    [215] = 122,
+    [216] = 123,
+    [217] = 124,
+    [218] = 125,
+    [219] = 126,
+    [224] = 127,
+    [225] = 128,
+    [226] = 129,
+    [228] = 130,
+    [229] = 131,
+    [230] = 132,
+    [231] = 133,
+    [232] = 134,
+    [233] = 135,
+    [240] = 136,
+    [241] = 137,
 };
 
 const struct method *method_by_name (struct bytes name)

@@ -61,6 +61,7 @@ enum method_number {
     METHOD_NUMBER_AVAIL_FIND_COMMON = 50,
     METHOD_NUMBER_AVAIL_SEARCH = 51,
     METHOD_NUMBER_AVAIL_FIND_TABLE = 52,
+    METHOD_NUMBER_CATALOG_SET_HOURS = 53,
     METHOD_NUMBER_RESERVE_CREATE = 64,
     METHOD_NUMBER_RESERVE_CONFIRM = 65,
     METHOD_NUMBER_RESERVE_RELEASE = 66,
@@ -163,7 +164,7 @@ enum method_number {
 #define METHOD_NUMBER_MAX 241
 
 /* Every method, ascending numbers. */
-#define METHOD_COUNT 136
+#define METHOD_COUNT 137
 extern const struct method methods[METHOD_COUNT];
 
 /* The method of that name ("reserve.Create", exact case), or NULL. */

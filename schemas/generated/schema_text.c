@@ -456,7 +456,7 @@ const char schema_text[] =
     "  &(from: 1) => day-number,                    ; the day of arrival\n"
     "  ? &(to: 2) => day-number,                    ; the day of departure; default: the next day\n"
     "  ? &(from_minute: 3) => 0..1439,              ; search hours and slots instead of nights: the start, in minutes since midnight in each provider's time zone\n"
-    "  ? &(minutes: 4) => 1..1440,                  ; the length, with from_minute; default 60\n"
+    "  ? &(minutes: 4) => 1..1440,                  ; the length, with from_minute; default 60, or the turn time of a table\n"
     "  ? &(people: 5) => 1..10000,                  ; the size of the party\n"
     "  ? &(quantity: 6) => 1..1000000,              ; the units to book; default: one table, or the fewest other units that hold the party\n"
     "  ? &(kind: 7) => offer-kind,\n"
@@ -489,7 +489,7 @@ const char schema_text[] =
     "  &(people: 2) => 1..1000000,                  ; the size of the party\n"
     "  ? &(at_ms: 3) => time-ms,                    ; the time of arrival; times up to three hours earlier or later are listed too\n"
     "  ? &(day: 4) => day-number,                   ; instead of a time: list all times of this day\n"
-    "  ? &(minutes: 5) => 1..720,                   ; the length of the stay; default 90\n"
+    "  ? &(minutes: 5) => 1..720,                   ; the length of the stay; default: the party's turn time, or 90\n"
     "}\n"
     "; Why there is no table at the requested time: the refusal that a booking would get.\n"
     "avail-obstacle = {\n"
@@ -501,7 +501,7 @@ const char schema_text[] =
     "  &(minutes: 1) => 1..720,                     ; the length of the stay\n"
     "  ? &(table: 2) => avail-option,               ; the smallest table that can be booked at the requested time\n"
     "  ? &(obstacle: 3) => avail-obstacle,          ; present if a time was requested and has no table, or if no table seats the party\n"
-    "  &(times: 4) => [0*1024 avail-option],        ; the smallest table for each future time within opening hours, earliest first\n"
+    "  &(times: 4) => [0*1400 avail-option],        ; the smallest table for each future time within opening hours, earliest first\n"
     "  &(nearest_ms: 5) => [0*4 time-ms],           ; with an obstacle: the starts in `times` that are nearest to the requested time, earliest first\n"
     "}\n"
     "\n"
@@ -596,6 +596,9 @@ const char schema_text[] =
     "bucket-kind = &(slot: 1, pool: 2, night: 3, hour: 4)   ; what a bucket number means to people; all count alike\n"
     "; So long each slot lasts: it divides an hour. Slots are then counted since 1970 in UTC, like hours.\n"
     "slot-minutes = 5..30\n"
+    "; The minute of each hour in UTC at which an offer's hours or slots begin: 0, 15, 30 or 45. With 30, hour number n begins n hours and\n"
+    "; 30 minutes after the start of 1970, which is a full hour in India.\n"
+    "start-minute = 0..45\n"
     "\n"
     "; A provider's time zone, stored with its rules. Replicas and clients use this copy, never their own zone files.\n"
     "time-zone = {\n"
@@ -614,10 +617,34 @@ const char schema_text[] =
     "  &(from_minute: 2) => 0..1439,                ; since midnight\n"
     "  &(to_minute: 3) => 1..2880,                  ; a value above 1440 means after midnight on the following day\n"
     "}\n"
+    "opening-period = {\n"
+    "  &(from_minute: 1) => 0..1439,                ; since midnight\n"
+    "  &(to_minute: 2) => 1..2880,                  ; a value above 1440 means after midnight on the following day\n"
+    "}\n"
+    "; Days on which the weekly hours do not apply. Without minutes they are closed. A day with several exceptions is open in all their\n"
+    "; periods, unless one of them closes it.\n"
+    "opening-exception = {\n"
+    "  &(first_day: 1) => day-number,\n"
+    "  ? &(last_day: 2) => day-number,              ; inclusive; default: the first day\n"
+    "  ? &(from_minute: 3) => 0..1439,              ; since midnight\n"
+    "  ? &(to_minute: 4) => 1..2880,                ; a value above 1440 means after midnight on the following day\n"
+    "}\n"
     "opening = {\n"
     "  ? &(times: 1) => [0*21 opening-time],        ; empty: always open\n"
     "  ? &(last_orders_minutes: 2) => 0..720,       ; the last order is taken this long before closing\n"
     "  ? &(ready_minutes: 3) => 1..1440,            ; the promised preparation time, unless the kitchen sets another\n"
+    "  ? &(exceptions: 110) => [0*100 opening-exception] .feature \"rules-3\", ; closed days, and days with other hours\n"
+    "}\n"
+    "\n"
+    "; How long a party keeps its table.\n"
+    "turn-time = {\n"
+    "  &(people: 1) => 1..10000,                    ; for parties of up to this size\n"
+    "  &(minutes: 2) => 5..720,                     ; rounded up to whole slots\n"
+    "}\n"
+    "; A restaurant's rules for all its tables. They bind customers, but not its staff.\n"
+    "seating = {\n"
+    "  ? &(turn_times: 1) => [0*16 turn-time],      ; smallest party first; the last also applies to larger parties. Without any, a customer can book up to 12 hours\n"
+    "  ? &(pacing: 2) => 1..10000,                  ; the most guests who arrive in one quarter hour; default: no limit\n"
     "}\n"
     "\n"
     "provider = {\n"
@@ -637,6 +664,7 @@ const char schema_text[] =
     "  ? &(members: 20) => uint .feature \"rules-2\", ; the number of members (stored records only); absent: the provider predates memberships\n"
     "  ? &(mails_per_day: 24) => 1..1000 .feature \"rules-3\", ; the daily limit per address; absent: 10 for guests without an account, 50 for users\n"
     "  ? &(contact_days: 60) => 0..36500 .feature \"rules-3\", ; bookings and orders are made anonymous this many days after they end; absent: never\n"
+    "  ? &(seating: 110) => seating .feature \"rules-3\", ; turn times and pacing\n"
     "}\n"
     "\n"
     "policy = {\n"
@@ -706,6 +734,7 @@ const char schema_text[] =
     "  ? &(people: 21) => 1..10000 .feature \"rules-2\", ; how many people one unit (such as a table) holds; absent: not checked\n"
     "  ? &(metadata: 61) => [0*20 metadata-entry] .feature \"rules-3\", ; the provider's own keys and values. Only in replies to its owner and staff\n"
     "  ? &(decimals: 70) => 0..3 .feature \"rules-3\", ; the currency's number of decimals (in replies only)\n"
+    "  ? &(start_minute: 110) => start-minute .feature \"rules-3\", ; the minute of the hour in UTC at which hours or slots begin: 30 for full hours in India; default 0\n"
     "  ? &(rate_plans: 120) => [0*8 rate-plan] .feature \"rules-3\", ; other ways to buy it, besides its standard rate\n"
     "  ? &(occupancy: 121) => occupancy .feature \"rules-3\", ; prices by the number of adults and children\n"
     "  ? &(extras: 122) => [0*16 extra] .feature \"rules-3\", ; what is sold with it, such as breakfast\n"
@@ -731,6 +760,7 @@ const char schema_text[] =
     "  ? &(mails_per_day: 24) => 1..1000 .feature \"rules-3\", ; the daily limit of mails to one address; absent: unchanged\n"
     "  ? &(contact_days: 60) => 0..36500 .feature \"rules-3\", ; make bookings and orders anonymous this many days after they end; 0: never; absent: unchanged\n"
     "  ? &(clear: 80) => [1*64 field-path] .feature \"rules-3\", ; the fields to remove before the others are applied\n"
+    "  ? &(seating: 110) => seating .feature \"rules-3\", ; turn times and pacing; absent: unchanged\n"
     "}\n"
     "put-reply = {\n"
     "  &(id: 1) => entity-id,\n"
@@ -760,6 +790,7 @@ const char schema_text[] =
     "  ? &(people: 21) => 1..10000 .feature \"rules-2\", ; how many people one unit holds\n"
     "  ? &(metadata: 61) => [0*20 metadata-entry] .feature \"rules-3\", ; replaces the provider's own keys and values; absent: unchanged\n"
     "  ? &(clear: 80) => [1*64 field-path] .feature \"rules-3\", ; the fields to remove before the others are applied\n"
+    "  ? &(start_minute: 110) => start-minute .feature \"rules-3\", ; the minute of the hour in UTC at which hours or slots begin: 0, 15, 30 or 45\n"
     "  ? &(rate_plans: 120) => [0*8 rate-plan] .feature \"rules-3\", ; other ways to buy it, besides its standard rate\n"
     "  ? &(occupancy: 121) => occupancy .feature \"rules-3\", ; prices by the number of adults and children\n"
     "  ? &(extras: 122) => [0*16 extra] .feature \"rules-3\", ; what is sold with it, such as breakfast\n"
@@ -781,6 +812,7 @@ const char schema_text[] =
     "  ? &(mails_per_day: 24) => 1..1000,           ; the daily limit of mails to one address\n"
     "  ? &(contact_days: 60) => 0..36500,           ; make bookings and orders anonymous this many days after they end; 0: never\n"
     "  ? &(clear: 80) => [1*64 field-path],         ; the fields to remove before the others are applied\n"
+    "  ? &(seating: 110) => seating,                ; turn times and pacing\n"
     "}\n"
     "; A provider that does not deliver yet needs both place and areas.\n"
     "delivery-patch = {\n"
@@ -812,9 +844,19 @@ const char schema_text[] =
     "  ? &(people: 21) => 1..10000,                 ; how many people one unit holds\n"
     "  ? &(metadata: 61) => [0*20 metadata-entry],  ; the keys to change; an empty value removes one\n"
     "  ? &(clear: 80) => [1*64 field-path],         ; the fields to remove before the others are applied\n"
+    "  ? &(start_minute: 110) => start-minute,      ; the minute of the hour in UTC at which hours or slots begin: 0, 15, 30 or 45\n"
     "  ? &(rate_plans: 120) => [0*8 rate-plan], ; other ways to buy it, besides its standard rate\n"
     "  ? &(occupancy: 121) => occupancy, ; prices by the number of adults and children\n"
     "  ? &(extras: 122) => [0*16 extra], ; what is sold with it, such as breakfast\n"
+    "}\n"
+    "; Replaces the hours of some days. Give exactly one of closed, times and usual.\n"
+    "set-hours-request = {\n"
+    "  &(provider: 1) => own-id,\n"
+    "  &(first_day: 2) => day-number,\n"
+    "  ? &(last_day: 3) => day-number,              ; inclusive; default: the first day\n"
+    "  ? &(closed: 4) => bool,\n"
+    "  ? &(times: 5) => [1*4 opening-period],       ; the opening hours of each of these days\n"
+    "  ? &(usual: 6) => bool,                       ; return to the weekly hours\n"
     "}\n"
     "set-offer-state-request = {\n"
     "  &(offer: 1) => own-id,\n"
@@ -860,6 +902,8 @@ const char schema_text[] =
     "method-catalog-put-offer = [ \"catalog.PutOffer\", 33, put-offer-request, put-reply, \"write\", \"id:offer\" ]\n"
     "; who: the provider's owner, operators; touches: the provider, its owner's membership\n"
     "method-catalog-patch-provider = [ \"catalog.PatchProvider\", 240, patch-provider-request, put-reply, \"write\", \"id:provider\" ] .feature \"rules-3\"\n"
+    "; who: the provider's owner, operators; touches: the exceptions to the provider's opening hours\n"
+    "method-catalog-set-hours = [ \"catalog.SetHours\", 53, set-hours-request, put-reply, \"write\", \"id:provider\" ] .feature \"rules-3\"\n"
     "; who: the provider's owner, operators; touches: the offer\n"
     "method-catalog-patch-offer = [ \"catalog.PatchOffer\", 241, patch-offer-request, put-reply, \"write\", \"id:offer\" ] .feature \"rules-3\"\n"
     "; who: the provider's owner, staff and kitchen, operators; touches: the offer\n"
@@ -881,6 +925,8 @@ const char schema_text[] =
     "web-put-provider = [ \"PUT /v1/providers/{id}\", \"catalog.PutProvider\", \"\", \"\" ]\n"
     "; Changes the given fields of a provider. A field that is null is removed.\n"
     "web-patch-provider = [ \"PATCH /v1/providers/{id}\", \"catalog.PatchProvider\", \"\", \"\" ]\n"
+    "; Closes a provider on some days, gives them other opening hours, or returns them to the weekly hours. Existing bookings stay.\n"
+    "web-set-hours = [ \"POST /v1/providers/{id}/hours\", \"catalog.SetHours\", \"\", \"\" ]\n"
     "; Lists offers, such as rooms, dishes and tables.\n"
     "web-list-offers = [ \"GET /v1/offers\", \"catalog.List\", \"what=offers kind:offer-kind\", \"offers\" ]\n"
     "; Returns an offer.\n"
@@ -3549,6 +3595,8 @@ const struct codec_type *const codec_types[] = {
     &offer_option_type,
     &offer_price_type,
     &opening_type,
+    &opening_exception_type,
+    &opening_period_type,
     &opening_time_type,
     &order_type,
     &order_advance_request_type,
@@ -3677,11 +3725,13 @@ const struct codec_type *const codec_types[] = {
     &revoke_sessions_request_type,
     &ring_reply_type,
     &ring_request_type,
+    &seating_type,
     &send_message_reply_type,
     &send_message_request_type,
     &session_record_type,
     &set_down_reply_type,
     &set_down_request_type,
+    &set_hours_request_type,
     &set_offer_state_request_type,
     &set_profile_request_type,
     &set_role_reply_type,
@@ -3710,6 +3760,7 @@ const struct codec_type *const codec_types[] = {
     &token_claims_type,
     &transfer_leader_reply_type,
     &transfer_leader_request_type,
+    &turn_time_type,
     &txn_follow_reply_type,
     &txn_follow_request_type,
     &txn_look_reply_type,
@@ -3747,7 +3798,7 @@ const struct codec_type *const codec_types[] = {
     &work_save_request_type,
     &zone_change_type,
 };
-const size_t codec_types_count = 356;
+const size_t codec_types_count = 361;
 
 const struct codec_type *codec_type_by_name (struct bytes name)
 {

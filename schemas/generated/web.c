@@ -292,7 +292,7 @@ static const struct web_field avail_search_request_fields[] = {
     {.name = "from", .doc = "the day of arrival", .form = WEB_DAY},
     {.name = "to", .doc = "the day of departure; default: the next day", .form = WEB_DAY},
     {.name = "from_minute", .doc = "search hours and slots instead of nights: the start, in minutes since midnight in each provider's time zone", .form = WEB_PLAIN},
-    {.name = "minutes", .doc = "the length, with from_minute; default 60", .form = WEB_PLAIN},
+    {.name = "minutes", .doc = "the length, with from_minute; default 60, or the turn time of a table", .form = WEB_PLAIN},
     {.name = "people", .doc = "the size of the party", .form = WEB_PLAIN},
     {.name = "quantity", .doc = "the units to book; default: one table, or the fewest other units that hold the party", .form = WEB_PLAIN},
     {.name = "kind", .doc = "", .form = WEB_PLAIN},
@@ -360,7 +360,7 @@ static const struct web_field avail_find_table_request_fields[] = {
     {.name = "people", .doc = "the size of the party", .form = WEB_PLAIN},
     {.name = "at", .doc = "the time of arrival; times up to three hours earlier or later are listed too", .form = WEB_TIME},
     {.name = "day", .doc = "instead of a time: list all times of this day", .form = WEB_DAY},
-    {.name = "minutes", .doc = "the length of the stay; default 90", .form = WEB_PLAIN},
+    {.name = "minutes", .doc = "the length of the stay; default: the party's turn time, or 90", .form = WEB_PLAIN},
 };
 static const struct web_type avail_find_table_request_web = {&avail_find_table_request_type, avail_find_table_request_fields, ""};
 
@@ -414,10 +414,19 @@ static const struct web_field opening_time_fields[] = {
 };
 static const struct web_type opening_time_web = {&opening_time_type, opening_time_fields, "A period in which a kitchen takes orders and guests are seated, in the provider's time zone."};
 
+static const struct web_field opening_exception_fields[] = {
+    {.name = "first_day", .doc = "", .form = WEB_DAY},
+    {.name = "last_day", .doc = "inclusive; default: the first day", .form = WEB_DAY},
+    {.name = "from_minute", .doc = "since midnight", .form = WEB_PLAIN},
+    {.name = "to_minute", .doc = "a value above 1440 means after midnight on the following day", .form = WEB_PLAIN},
+};
+static const struct web_type opening_exception_web = {&opening_exception_type, opening_exception_fields, "Days on which the weekly hours do not apply. Without minutes they are closed. A day with several exceptions is open in all their periods, unless one of them closes it."};
+
 static const struct web_field opening_fields[] = {
     {.name = "times", .doc = "empty: always open", .form = WEB_PLAIN, .type = &opening_time_web},
     {.name = "last_orders_minutes", .doc = "the last order is taken this long before closing", .form = WEB_PLAIN},
     {.name = "ready_minutes", .doc = "the promised preparation time, unless the kitchen sets another", .form = WEB_PLAIN},
+    {.name = "exceptions", .doc = "closed days, and days with other hours", .form = WEB_PLAIN, .type = &opening_exception_web},
 };
 static const struct web_type opening_web = {&opening_type, opening_fields, ""};
 
@@ -433,6 +442,18 @@ static const struct web_field delivery_fields[] = {
     {.name = "unverified", .doc = "also deliver to postcodes that could not be verified, if their location is known", .form = WEB_PLAIN},
 };
 static const struct web_type delivery_web = {&delivery_type, delivery_fields, ""};
+
+static const struct web_field turn_time_fields[] = {
+    {.name = "people", .doc = "for parties of up to this size", .form = WEB_PLAIN},
+    {.name = "minutes", .doc = "rounded up to whole slots", .form = WEB_PLAIN},
+};
+static const struct web_type turn_time_web = {&turn_time_type, turn_time_fields, "How long a party keeps its table."};
+
+static const struct web_field seating_fields[] = {
+    {.name = "turn_times", .doc = "smallest party first; the last also applies to larger parties. Without any, a customer can book up to 12 hours", .form = WEB_PLAIN, .type = &turn_time_web},
+    {.name = "pacing", .doc = "the most guests who arrive in one quarter hour; default: no limit", .form = WEB_PLAIN},
+};
+static const struct web_type seating_web = {&seating_type, seating_fields, "A restaurant's rules for all its tables. They bind customers, but not its staff."};
 
 static const struct web_field provider_fields[] = {
     {.name = "id", .doc = "", .form = WEB_PLAIN},
@@ -451,6 +472,7 @@ static const struct web_field provider_fields[] = {
     {.name = "members", .doc = "the number of members (stored records only); absent: the provider predates memberships", .form = WEB_PLAIN},
     {.name = "mails_per_day", .doc = "the daily limit per address; absent: 10 for guests without an account, 50 for users", .form = WEB_PLAIN},
     {.name = "contact_days", .doc = "bookings and orders are made anonymous this many days after they end; absent: never", .form = WEB_PLAIN},
+    {.name = "seating", .doc = "turn times and pacing", .form = WEB_PLAIN, .type = &seating_web},
 };
 static const struct web_type provider_web = {&provider_type, provider_fields, ""};
 
@@ -569,6 +591,7 @@ static const struct web_field offer_fields[] = {
     {.name = "people", .doc = "how many people one unit (such as a table) holds; absent: not checked", .form = WEB_PLAIN},
     {.name = "metadata", .doc = "the provider's own keys and values. Only in replies to its owner and staff", .form = WEB_METADATA, .type = &metadata_entry_web},
     {.name = "decimals", .doc = "the currency's number of decimals (in replies only)", .form = WEB_PLAIN},
+    {.name = "start_minute", .doc = "the minute of the hour in UTC at which hours or slots begin: 30 for full hours in India; default 0", .form = WEB_PLAIN},
     {.name = "rate_plans", .doc = "other ways to buy it, besides its standard rate", .form = WEB_PLAIN, .type = &rate_plan_web},
     {.name = "occupancy", .doc = "prices by the number of adults and children", .form = WEB_PLAIN, .type = &occupancy_web},
     {.name = "extras", .doc = "what is sold with it, such as breakfast", .form = WEB_PLAIN, .type = &extra_web},
@@ -611,6 +634,7 @@ static const struct web_field put_provider_request_fields[] = {
     {.name = "mails_per_day", .doc = "the daily limit of mails to one address; absent: unchanged", .form = WEB_PLAIN},
     {.name = "contact_days", .doc = "make bookings and orders anonymous this many days after they end; 0: never; absent: unchanged", .form = WEB_PLAIN},
     {.name = "clear", .doc = "the fields to remove before the others are applied", .form = WEB_PLAIN},
+    {.name = "seating", .doc = "turn times and pacing; absent: unchanged", .form = WEB_PLAIN, .type = &seating_web},
 };
 static const struct web_type put_provider_request_web = {&put_provider_request_type, put_provider_request_fields, ""};
 
@@ -644,8 +668,25 @@ static const struct web_field patch_provider_request_fields[] = {
     {.name = "mails_per_day", .doc = "the daily limit of mails to one address", .form = WEB_PLAIN},
     {.name = "contact_days", .doc = "make bookings and orders anonymous this many days after they end; 0: never", .form = WEB_PLAIN},
     {.name = "clear", .doc = "the fields to remove before the others are applied", .form = WEB_PLAIN},
+    {.name = "seating", .doc = "turn times and pacing", .form = WEB_PLAIN, .type = &seating_web},
 };
 static const struct web_type patch_provider_request_web = {&patch_provider_request_type, patch_provider_request_fields, "Absent fields stay as they are."};
+
+static const struct web_field opening_period_fields[] = {
+    {.name = "from_minute", .doc = "since midnight", .form = WEB_PLAIN},
+    {.name = "to_minute", .doc = "a value above 1440 means after midnight on the following day", .form = WEB_PLAIN},
+};
+static const struct web_type opening_period_web = {&opening_period_type, opening_period_fields, ""};
+
+static const struct web_field set_hours_request_fields[] = {
+    {.name = "id", .doc = "", .form = WEB_PLAIN},
+    {.name = "first_day", .doc = "", .form = WEB_DAY},
+    {.name = "last_day", .doc = "inclusive; default: the first day", .form = WEB_DAY},
+    {.name = "closed", .doc = "", .form = WEB_PLAIN},
+    {.name = "times", .doc = "the opening hours of each of these days", .form = WEB_PLAIN, .type = &opening_period_web},
+    {.name = "usual", .doc = "return to the weekly hours", .form = WEB_PLAIN},
+};
+static const struct web_type set_hours_request_web = {&set_hours_request_type, set_hours_request_fields, "Replaces the hours of some days. Give exactly one of closed, times and usual."};
 
 static const struct web_field put_offer_request_fields[] = {
     {.name = "id", .doc = "", .form = WEB_PLAIN},
@@ -670,6 +711,7 @@ static const struct web_field put_offer_request_fields[] = {
     {.name = "people", .doc = "how many people one unit holds", .form = WEB_PLAIN},
     {.name = "metadata", .doc = "replaces the provider's own keys and values; absent: unchanged", .form = WEB_METADATA, .type = &metadata_entry_web},
     {.name = "clear", .doc = "the fields to remove before the others are applied", .form = WEB_PLAIN},
+    {.name = "start_minute", .doc = "the minute of the hour in UTC at which hours or slots begin: 0, 15, 30 or 45", .form = WEB_PLAIN},
     {.name = "rate_plans", .doc = "other ways to buy it, besides its standard rate", .form = WEB_PLAIN, .type = &rate_plan_web},
     {.name = "occupancy", .doc = "prices by the number of adults and children", .form = WEB_PLAIN, .type = &occupancy_web},
     {.name = "extras", .doc = "what is sold with it, such as breakfast", .form = WEB_PLAIN, .type = &extra_web},
@@ -699,6 +741,7 @@ static const struct web_field patch_offer_request_fields[] = {
     {.name = "people", .doc = "how many people one unit holds", .form = WEB_PLAIN},
     {.name = "metadata", .doc = "the keys to change; an empty value removes one", .form = WEB_METADATA, .type = &metadata_entry_web},
     {.name = "clear", .doc = "the fields to remove before the others are applied", .form = WEB_PLAIN},
+    {.name = "start_minute", .doc = "the minute of the hour in UTC at which hours or slots begin: 0, 15, 30 or 45", .form = WEB_PLAIN},
     {.name = "rate_plans", .doc = "other ways to buy it, besides its standard rate", .form = WEB_PLAIN, .type = &rate_plan_web},
     {.name = "occupancy", .doc = "prices by the number of adults and children", .form = WEB_PLAIN, .type = &occupancy_web},
     {.name = "extras", .doc = "what is sold with it, such as breakfast", .form = WEB_PLAIN, .type = &extra_web},
@@ -2159,6 +2202,10 @@ const struct web_route web_routes[WEB_ROUTE_COUNT] = {
     {.name = "patch_provider", .verb = "PATCH", .path = "/v1/providers/{id}",
      .doc = "Changes the given fields of a provider. A field that is null is removed.",
      .method = METHOD_NUMBER_CATALOG_PATCH_PROVIDER, .request = &patch_provider_request_web, .reply = &put_reply_web,
+     .result = ""},
+    {.name = "set_hours", .verb = "POST", .path = "/v1/providers/{id}/hours",
+     .doc = "Closes a provider on some days, gives them other opening hours, or returns them to the weekly hours. Existing bookings stay.",
+     .method = METHOD_NUMBER_CATALOG_SET_HOURS, .request = &set_hours_request_web, .reply = &put_reply_web,
      .result = ""},
     {.name = "list_offers", .verb = "GET", .path = "/v1/offers",
      .doc = "Lists offers, such as rooms, dishes and tables.",

@@ -41,11 +41,17 @@ static void write_local (const struct time_zone *zone, uint64_t time_s, char out
 
 void when_write_bucket (uint32_t bucket_s, const struct time_zone *zone, uint64_t bucket, char out[WHEN_TEXT_SIZE])
 {
+    when_write_phased (bucket_s, 0, zone, bucket, out);
+}
+
+void when_write_phased (
+    uint32_t bucket_s, uint32_t phase_s, const struct time_zone *zone, uint64_t bucket, char out[WHEN_TEXT_SIZE])
+{
     if (bucket_s == 0 || bucket > LAST_S / bucket_s) {
         write_number (bucket, out);
         return;
     }
-    uint64_t time_s = bucket * bucket_s;
+    uint64_t time_s = bucket * bucket_s + phase_s;
     if (bucket_s < ZONE_DAY_S && zone != NULL && time_s >= ZONE_DAY_S && time_s < LAST_S - ZONE_DAY_S) {
         write_local (zone, time_s, out);
         return;

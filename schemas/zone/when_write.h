@@ -15,4 +15,8 @@ void when_write (uint64_t time_ms, char out[WHEN_TEXT_SIZE]);
 /* A bucket that lasts bucket_s seconds (zone.h): a date, a time on the clocks of the zone (NULL: UTC), a number. */
 void when_write_bucket (uint32_t bucket_s, const struct time_zone *zone, uint64_t bucket, char out[WHEN_TEXT_SIZE]);
 
+/* The same for a bucket that has a phase (zone.h). */
+void when_write_phased (
+    uint32_t bucket_s, uint32_t phase_s, const struct time_zone *zone, uint64_t bucket, char out[WHEN_TEXT_SIZE]);
+
 #endif

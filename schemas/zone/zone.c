@@ -46,6 +46,20 @@ uint64_t zone_first_bucket (const struct time_zone *zone, uint64_t day, uint32_t
     return begin < 0 ? 0 : ((uint64_t) begin + bucket_s - 1) / bucket_s;
 }
 
+uint64_t zone_first_phased (const struct time_zone *zone, uint64_t day, uint32_t bucket_s, uint32_t phase_s)
+{
+    maitre_assert (phase_s < bucket_s);
+    return bucket_s == ZONE_DAY_S ? day : (zone_first_bucket (zone, day, 1) + bucket_s - 1 - phase_s) / bucket_s;
+}
+
+uint64_t zone_start_minute (uint32_t bucket_s, uint64_t time_s)
+{
+    for (uint64_t minute = 0; minute < 60 && zone_on_clock (bucket_s); minute += 15)
+        if (time_s % bucket_s == zone_phase_s (bucket_s, minute))
+            return minute;
+    return 0;
+}
+
 static bool is_offset (int64_t offset)
 {
     return offset > -ZONE_DAY_S && offset < ZONE_DAY_S;

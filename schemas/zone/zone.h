@@ -27,6 +27,16 @@ static inline bool zone_on_clock (uint32_t bucket_s)
     return bucket_s > 0 && bucket_s < ZONE_DAY_S;
 }
 
+/* How many seconds after a multiple of their length an offer's hours or slots begin: bucket n begins at
+ * n * bucket_s + phase_s. `start_minute` is the offer's. */
+static inline uint32_t zone_phase_s (uint32_t bucket_s, uint64_t start_minute)
+{
+    return zone_on_clock (bucket_s) ? (uint32_t) (start_minute % 60 * 60 % bucket_s) : 0;
+}
+
+/* The lowest start minute with which an hour or slot begins at that time; 0 if there is none. */
+uint64_t zone_start_minute (uint32_t bucket_s, uint64_t time_s);
+
 /* Seconds ahead of UTC at that time. */
 int64_t zone_offset (const struct time_zone *zone, int64_t time);
 
@@ -43,6 +53,9 @@ unsigned zone_times (const struct time_zone *zone, int64_t local, int64_t times[
 
 /* The first bucket of so many seconds that begins on that day or later. Precondition: bucket_s is not 0. */
 uint64_t zone_first_bucket (const struct time_zone *zone, uint64_t day, uint32_t bucket_s);
+
+/* The same for buckets that have a phase. */
+uint64_t zone_first_phased (const struct time_zone *zone, uint64_t day, uint32_t bucket_s, uint32_t phase_s);
 
 /* Whether a record may hold it: changes ascend, no clock is a day off, and the name has no strange characters. */
 bool zone_is_valid (const struct time_zone *zone);

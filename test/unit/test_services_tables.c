@@ -155,7 +155,7 @@ static void set_hours (void)
 
 #define DAY_SLOTS 48
 #define EVENING ((NOW / DAY_SLOTS + 1) * DAY_SLOTS + 32) /* tomorrow at 16:00 */
-#define LAST (EVENING + 12)                              /* 22:00 */
+#define LAST (EVENING + 13)                              /* 22:30, the time of last orders */
 
 static void test_services_tables__customers_come_while_it_is_open (void **state)
 {
@@ -198,7 +198,7 @@ static void test_services_tables__nothing_is_offered_while_it_is_shut (void **st
         .offer = request.offer, .has_first = true, .first = EVENING - 20, .has_last = true, .last = EVENING + 20};
     assert_int_equal (world_read (w, METHOD_NUMBER_AVAIL_LIST_FREE, &alice, &free_ones), STATUS_OK);
     world_reply (w, &avail_list_free_reply_type, &list);
-    assert_int_equal (list.buckets_count, 13);
+    assert_int_equal (list.buckets_count, 14);
     assert_int_equal (list.buckets[0], EVENING);
     struct avail_find_common_request find = {.offers = &request.offer,
         .offers_count = 1,
@@ -209,7 +209,7 @@ static void test_services_tables__nothing_is_offered_while_it_is_shut (void **st
     assert_int_equal (world_read (w, METHOD_NUMBER_AVAIL_FIND_COMMON, &alice, &find), STATUS_OK);
     world_reply (w, &avail_find_common_reply_type, &common);
     assert_int_equal (common.first, EVENING + DAY_SLOTS);
-    /* Sold out from 21:00 on: the next place is on the next evening, although nobody sits there at night. */
+    /* Sold out from 21:30 on: the next place is on the next evening, although nobody sits there at night. */
     assert_int_equal (book (&desk, &request.offer, LAST - 2, 3, 12, NULL), STATUS_OK);
     assert_refused (book (&alice, &request.offer, LAST, 1, 2, NULL), STATUS_FAILED_PRECONDITION, "SOLD_OUT");
     assert_int_equal (w->refusal.next_free, EVENING + DAY_SLOTS);

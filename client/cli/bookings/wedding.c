@@ -69,7 +69,7 @@ static int choose_offer (struct wedding *wedding, const char *word, const struct
 static uint32_t first_of (const struct known *offer)
 {
     uint64_t now = (uint64_t) time (NULL), first = offer->first_bucket;
-    uint64_t present = offer->bucket_s > 0 ? now / offer->bucket_s : 0;
+    uint64_t present = offer->bucket_s > 0 ? (now - offer->phase_s) / offer->bucket_s : 0;
     return (uint32_t) (first > present || present > offer->last_bucket ? first : present);
 }
 
@@ -89,7 +89,8 @@ static int read_from (struct wedding *wedding, const char *text)
         return cli_complain (CLI_USAGE, "--from: %s %s", text, date_why (verdict == DATE_FINE ? DATE_NONE : verdict));
     if (offer->bucket_s == 0)
         return cli_complain (CLI_USAGE, "--from: %s has slots without dates: write a number", offer->name);
-    const char *why = date_bucket (directory_zone (&wedding->directory, offer), &date, offer->bucket_s, false, &bucket);
+    const char *why = date_phased_bucket (
+        directory_zone (&wedding->directory, offer), &date, offer->bucket_s, offer->phase_s, false, &bucket);
     if (why != NULL)
         return cli_complain (CLI_USAGE, "--from: %s %s", text, why);
     wedding->wanted.first = (uint32_t) bucket;
@@ -104,7 +105,8 @@ static int choose (struct wedding *wedding, const char *from)
         if (code != CLI_OK)
             return code;
         const struct known *offer = wedding->offers[i];
-        if (offer->bucket_kind != wedding->offers[0]->bucket_kind || offer->bucket_s != wedding->offers[0]->bucket_s)
+        if (offer->bucket_kind != wedding->offers[0]->bucket_kind || offer->bucket_s != wedding->offers[0]->bucket_s ||
+            offer->phase_s != wedding->offers[0]->phase_s)
             return cli_complain (
                 CLI_USAGE, "%s and %s are not sold by the same days, hours or slots", cli->argv[0], cli->argv[i]);
         wedding->wanted.offers[wedding->wanted.offers_count++] = cli_id_out (&offer->id);
@@ -151,7 +153,7 @@ static const char *place (const struct wedding *wedding, uint32_t bucket, char o
 {
     const struct known *offer = wedding->offers[0];
     const struct time_zone *zone = directory_zone ((struct directory *) (uintptr_t) &wedding->directory, offer);
-    return date_show_bucket (zone, offer->bucket_s, bucket, out);
+    return date_show_phased (zone, offer->bucket_s, offer->phase_s, bucket, out);
 }
 
 static void print_json (const struct maitre_earliest_news *news)

@@ -11,6 +11,10 @@ const struct known *show_asked_offer (struct directory *directory, const json_t 
 void show_search (const json_t *reply);
 bool show_tables (struct directory *directory, const json_t *reply);
 
+/* Parts of a provider: its exceptions to the opening hours, and its turn times and pacing. */
+void show_exceptions (const struct opening *opening);
+void show_seating (const struct seating *seating);
+
 /* Prints an answer for people. Returns false if it is not about the catalog or availability. */
 bool show_catalog (
     struct directory *directory, const struct method *method, const json_t *request, const json_t *reply);

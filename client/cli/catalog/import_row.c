@@ -122,11 +122,30 @@ static uint32_t bucket_s_of (const struct put_offer_request *want)
     return zone_bucket_s (want->bucket_kind, want->slot_minutes);
 }
 
+static uint32_t phase_s_of (const struct put_offer_request *want)
+{
+    return zone_phase_s (bucket_s_of (want), want->start_minute);
+}
+
+/* A new offer's hours or slots are aligned with its first day or hour. */
+static int read_start_minute (struct import *import, struct change *change, const struct known *provider)
+{
+    struct put_offer_request *want = &change->want;
+    struct date date;
+    if (change->have != NULL || !zone_on_clock (bucket_s_of (want)))
+        return CLI_OK;
+    if (!table_date (&import->table, change->row, IMPORT_FROM, &date))
+        return CLI_USAGE;
+    want->start_minute = date_start_minute (directory_zone (&import->directory, provider), &date, bucket_s_of (want));
+    want->has_start_minute = want->start_minute > 0;
+    return CLI_OK;
+}
+
 static struct prices_terms terms_of (struct import *import, const struct change *change)
 {
     const struct known *provider = directory_get (&import->directory, &change->want.provider);
-    return (struct prices_terms){
-        bucket_s_of (&change->want), directory_zone (&import->directory, provider), change->currency};
+    return (struct prices_terms){bucket_s_of (&change->want), directory_zone (&import->directory, provider),
+        change->currency, phase_s_of (&change->want)};
 }
 
 static int read_prices (struct import *import, struct change *change)
@@ -222,8 +241,8 @@ static int read_bound (struct import *import, const struct change *change, enum 
         return CLI_USAGE;
     if (bucket_s == ZONE_DAY_S)
         date.hour = -1; /* spreadsheets like to put midnight there */
-    const char *why =
-        date_bucket (directory_zone (&import->directory, provider), &date, bucket_s, column == IMPORT_TO, bucket);
+    const char *why = date_phased_bucket (directory_zone (&import->directory, provider), &date, bucket_s,
+        phase_s_of (&change->want), column == IMPORT_TO, bucket);
     return why == NULL ? CLI_OK : table_refuse (&import->table, change->row, column, why);
 }
 
@@ -259,26 +278,33 @@ static int read_kinds (const struct import *import, struct change *change, const
 
 /* ---- in words */
 
+static void write_bucket (FILE *out, struct directory *directory, const struct put_offer_request *want, uint64_t bucket)
+{
+    char text[DATE_TEXT_SIZE];
+    const struct time_zone *zone = directory_zone (directory, directory_get (directory, &want->provider));
+    fputs (date_show_phased (zone, bucket_s_of (want), phase_s_of (want), bucket, text), out);
+}
+
 static void write_range (FILE *out, struct directory *directory, const struct put_offer_request *want)
 {
     if (want->bucket_kind == BUCKET_KIND_POOL)
         return;
     fputs (", ", out);
-    show_bucket (out, directory, &want->provider, bucket_s_of (want), want->first_bucket);
+    write_bucket (out, directory, want, want->first_bucket);
     fputs (" to ", out);
-    show_bucket (out, directory, &want->provider, bucket_s_of (want), want->last_bucket);
+    write_bucket (out, directory, want, want->last_bucket);
 }
 
 static void write_bound (FILE *out, struct directory *directory, const char *title, const struct change *change,
     uint64_t old, uint64_t now, const char **between)
 {
-    const struct id *provider = &change->want.provider;
+    const struct offer *have = change->have;
     if (old == now)
         return;
     fprintf (out, "%s%s ", *between, title);
-    show_bucket (out, directory, provider, zone_bucket_s (change->have->bucket_kind, change->have->slot_minutes), old);
+    show_bucket (out, directory, &have->offer, zone_bucket_s (have->bucket_kind, have->slot_minutes), old);
     fputs (" -> ", out);
-    show_bucket (out, directory, provider, bucket_s_of (&change->want), now);
+    write_bucket (out, directory, &change->want, now);
     *between = ", ";
 }
 
@@ -416,6 +442,8 @@ int import_row (struct import *import, struct change *change)
     }
     if (code == CLI_OK)
         code = read_price (import, change);
+    if (code == CLI_OK)
+        code = read_start_minute (import, change, provider);
     if (code == CLI_OK)
         code = read_prices (import, change);
     if (code == CLI_OK)

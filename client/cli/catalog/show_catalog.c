@@ -19,11 +19,23 @@ static uint32_t offer_bucket_s (const struct offer *offer)
     return zone_bucket_s (offer->bucket_kind, offer->slot_minutes);
 }
 
+static uint32_t offer_phase_s (const struct offer *offer)
+{
+    return zone_phase_s (offer_bucket_s (offer), offer->start_minute);
+}
+
+static void write_bucket (FILE *out, struct directory *directory, const struct offer *offer, uint64_t bucket)
+{
+    char text[DATE_TEXT_SIZE];
+    const struct time_zone *zone = directory_zone (directory, directory_get (directory, &offer->provider));
+    fputs (date_show_phased (zone, offer_bucket_s (offer), offer_phase_s (offer), bucket, text), out);
+}
+
 static void add_bucket (struct grid *grid, struct directory *directory, const struct offer *offer, uint64_t bucket)
 {
     FILE *out = grid_begin (grid);
     if (offer->bucket_kind != BUCKET_KIND_POOL)
-        show_bucket (out, directory, &offer->provider, offer_bucket_s (offer), bucket);
+        write_bucket (out, directory, offer, bucket);
     grid_end (grid);
 }
 
@@ -32,8 +44,7 @@ static void add_known_bucket (
 {
     FILE *out = grid_begin (grid);
     if (offer == NULL || offer->bucket_kind != BUCKET_KIND_POOL)
-        show_bucket (
-            out, directory, offer != NULL ? &offer->provider : NULL, offer != NULL ? offer->bucket_s : 0, bucket);
+        show_bucket (out, directory, offer != NULL ? &offer->id : NULL, offer != NULL ? offer->bucket_s : 0, bucket);
     grid_end (grid);
 }
 
@@ -210,7 +221,7 @@ static bool show_free (struct directory *directory, const struct known *offer, c
         fputs ("the list goes on: add --first ", stdout);
         if (offer != NULL && offer->bucket_s > 0) {
             putchar ('"');
-            show_bucket (stdout, directory, &offer->provider, offer->bucket_s, reply->next);
+            show_bucket (stdout, directory, &offer->id, offer->bucket_s, reply->next);
             puts ("\"");
         } else {
             printf ("%llu\n", (unsigned long long) reply->next);
@@ -316,15 +327,15 @@ static void print_offer (struct directory *directory, const struct offer *offer)
     printf ("\nstate: %s", codec_enum_name (&offer_state_enum, offer->state));
     if (offer->bucket_kind != BUCKET_KIND_POOL) {
         fputs (", ", stdout);
-        show_bucket (stdout, directory, &offer->provider, bucket_s, offer->first_bucket);
+        write_bucket (stdout, directory, offer, offer->first_bucket);
         fputs (" to ", stdout);
-        show_bucket (stdout, directory, &offer->provider, bucket_s, offer->last_bucket);
+        write_bucket (stdout, directory, offer, offer->last_bucket);
     }
     putchar ('\n');
     print_field ("description", offer->has_description, offer->description);
     if (offer->prices_count > 0) {
-        const struct prices_terms terms = {
-            bucket_s, directory_zone (directory, directory_get (directory, &offer->provider)), code};
+        const struct prices_terms terms = {bucket_s,
+            directory_zone (directory, directory_get (directory, &offer->provider)), code, offer_phase_s (offer)};
         fputs ("other prices: ", stdout);
         prices_write (stdout, &terms, offer->prices, offer->prices_count);
         putchar ('\n');
@@ -348,6 +359,7 @@ static void print_opening (const struct opening *opening)
                 printf ("%.3s ", weekday_enum.values[k].name);
         printf ("%02u:%02u-%02u:%02u\n", from / 60, from % 60, to == 1440 ? 24 : to / 60 % 24, to % 60);
     }
+    show_exceptions (opening);
     if (opening->last_orders_minutes > 0)
         printf ("last orders: %llu minutes before closing\n", (unsigned long long) opening->last_orders_minutes);
     if (opening->has_ready_minutes)
@@ -373,6 +385,7 @@ static bool show_one (struct directory *directory, const json_t *reply)
         print_field ("tax number", provider->has_tax_number, provider->tax_number);
         if (provider->has_opening)
             print_opening (&provider->opening);
+        show_seating (&provider->seating);
         print_id (&provider->provider, provider->version);
     }
     bool fine = offer != NULL || provider != NULL;
@@ -418,6 +431,7 @@ bool show_catalog (struct directory *directory, const struct method *method, con
     case METHOD_NUMBER_CATALOG_GET:
         return show_one (directory, reply);
     case METHOD_NUMBER_CATALOG_PUT_PROVIDER:
+    case METHOD_NUMBER_CATALOG_SET_HOURS:
     case METHOD_NUMBER_CATALOG_PUT_OFFER:
     case METHOD_NUMBER_CATALOG_SET_OFFER_STATE:
     case METHOD_NUMBER_CATALOG_ADJUST_CAPACITY:

@@ -55,7 +55,7 @@ bool show_tables (struct directory *directory, const json_t *json)
     for (size_t i = 0; i < reply->times_count; i++) {
         const struct reserve_item *item = &reply->times[i].item;
         const struct known *table = directory_get (directory, &item->offer);
-        show_bucket (grid_begin (&grid), directory, table != NULL ? &table->provider : NULL,
+        show_bucket (grid_begin (&grid), directory, table != NULL ? &table->id : NULL,
             table != NULL ? table->bucket_s : 0, item->first);
         grid_end (&grid);
         grid_add (&grid, directory_name (directory, &item->offer, digits));

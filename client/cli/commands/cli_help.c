@@ -97,6 +97,8 @@ static void print_fields (const struct codec_type *request, const struct codec_t
             continue;
         } else if (strcmp (field->name, "clear") == 0) {
             fputs ("an option to remove, without its dashes", stdout);
+        } else if (field->type == &opening_period_type) {
+            fputs ("opening hours such as 12:00-15:00", stdout);
         } else if (field->type == &time_zone_type) {
             fputs ("a time zone such as Europe/London", stdout);
         } else if (field->type == &metadata_entry_type) {

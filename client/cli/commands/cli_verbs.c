@@ -60,6 +60,9 @@ const struct verb verbs[] = {
         "maitre catalog put-offer Seaview room Double --price 'GBP 90.00' --bucket-kind night --first-bucket "
         "2026-06-01 "
         "--last-bucket 2026-09-30 --capacity 12"},
+    {"catalog", "set-hours", METHOD_NUMBER_CATALOG_SET_HOURS, "provider first_day last_day", NULL,
+        "close on some days, or give them other opening hours",
+        "maitre catalog set-hours 'The Copper Pot' 2027-12-25 2027-12-26 --closed"},
     {"catalog", "set-state", METHOD_NUMBER_CATALOG_SET_OFFER_STATE, "offer state", NULL,
         "open, pause or close an offer", "maitre catalog set-state Double paused"},
     {"catalog", "adjust", METHOD_NUMBER_CATALOG_ADJUST_CAPACITY, "offer capacity", NULL,

@@ -74,13 +74,13 @@ static void add_amount (struct grid *grid, uint64_t minor, struct bytes currency
     grid_add (grid, money_write (minor, code, text));
 }
 
-static void add_bucket (
-    struct grid *grid, const struct time_zone *zone, uint64_t kind, uint32_t bucket_s, uint64_t bucket)
+static void add_bucket (struct grid *grid, const struct time_zone *zone, uint64_t kind, uint32_t bucket_s,
+    uint32_t phase_s, uint64_t bucket)
 {
     char text[DATE_TEXT_SIZE];
     struct date date = {.day = (long) bucket, .hour = -1};
     if (zone_on_clock (bucket_s))
-        date = date_at (zone, (int64_t) (bucket * bucket_s));
+        date = date_at (zone, (int64_t) (bucket * bucket_s + phase_s));
     if (bucket_s > 0)
         grid_add (grid, date_write (&date, text));
     else if (kind == BUCKET_KIND_SLOT)
@@ -94,7 +94,7 @@ static void add_known_bucket (
 {
     if (offer != NULL)
         add_bucket (grid, zone_on_clock (offer->bucket_s) ? directory_zone (directory, offer) : NULL,
-            offer->bucket_kind, offer->bucket_s, bucket);
+            offer->bucket_kind, offer->bucket_s, offer->phase_s, bucket);
     else
         add_number (grid, bucket);
 }
@@ -187,6 +187,7 @@ static void add_offer (struct grid *grid, struct directory *directory, const str
 {
     char digits[ID_TEXT_LEN + 1], by[DATE_TEXT_SIZE];
     uint32_t bucket_s = zone_bucket_s (row->bucket_kind, row->slot_minutes);
+    uint32_t phase_s = zone_phase_s (bucket_s, row->start_minute);
     grid_add (grid, directory_name (directory, &row->provider, digits));
     add_text (grid, true, row->name);
     grid_add (grid, codec_enum_name (&offer_kind_enum, row->kind));
@@ -195,8 +196,8 @@ static void add_offer (struct grid *grid, struct directory *directory, const str
     add_text (grid, true, row->currency);
     const struct time_zone *zone = directory_zone (directory, directory_get (directory, &row->provider));
     add_number (grid, row->capacity);
-    add_bucket (grid, zone, row->bucket_kind, bucket_s, row->first_bucket);
-    add_bucket (grid, zone, row->bucket_kind, bucket_s, row->last_bucket);
+    add_bucket (grid, zone, row->bucket_kind, bucket_s, phase_s, row->first_bucket);
+    add_bucket (grid, zone, row->bucket_kind, bucket_s, phase_s, row->last_bucket);
     if (row->has_policy && row->policy.has_cancel_window_buckets)
         add_number (grid, row->policy.cancel_window_buckets);
     else
@@ -213,7 +214,8 @@ static void add_offer (struct grid *grid, struct directory *directory, const str
         grid_add (grid, "");
     char currency[4];
     snprintf (currency, sizeof currency, "%.*s", (int) row->currency.len, (const char *) row->currency.data);
-    prices_write (grid_begin (grid), &(struct prices_terms){bucket_s, zone, currency}, row->prices, row->prices_count);
+    prices_write (
+        grid_begin (grid), &(struct prices_terms){bucket_s, zone, currency, phase_s}, row->prices, row->prices_count);
     grid_end (grid);
     if (row->has_people)
         add_number (grid, row->people);

@@ -46,10 +46,16 @@ const char *date_show_ms (const struct time_zone *zone, uint64_t ms, char out[DA
 const char *date_show_bucket (
     const struct time_zone *zone, uint32_t bucket_s, uint64_t bucket, char out[DATE_TEXT_SIZE])
 {
+    return date_show_phased (zone, bucket_s, 0, bucket, out);
+}
+
+const char *date_show_phased (
+    const struct time_zone *zone, uint32_t bucket_s, uint32_t phase_s, uint64_t bucket, char out[DATE_TEXT_SIZE])
+{
     if (bucket_s == ZONE_DAY_S)
         return date_show_day (bucket, out);
     if (bucket_s > 0)
-        return show_time (zone, (int64_t) (bucket * bucket_s), out);
+        return show_time (zone, (int64_t) (bucket * bucket_s + phase_s), out);
     snprintf (out, DATE_TEXT_SIZE, "slot %llu", (unsigned long long) bucket);
     return out;
 }
@@ -66,9 +72,21 @@ const char *date_write (const struct date *date, char out[DATE_TEXT_SIZE])
 const char *date_bucket (
     const struct time_zone *zone, const struct date *date, uint32_t bucket_s, bool last, uint64_t *bucket)
 {
+    return date_phased_bucket (zone, date, bucket_s, 0, last, bucket);
+}
+
+uint64_t date_start_minute (const struct time_zone *zone, const struct date *date, uint32_t bucket_s)
+{
+    uint64_t time_s = 0;
+    return date_bucket (zone, date, 1, false, &time_s) == NULL ? zone_start_minute (bucket_s, time_s) : 0;
+}
+
+const char *date_phased_bucket (const struct time_zone *zone, const struct date *date, uint32_t bucket_s,
+    uint32_t phase_s, bool last, uint64_t *bucket)
+{
     if (date->hour < 0) {
-        *bucket = last ? zone_first_bucket (zone, (uint64_t) date->day + 1, bucket_s) - 1
-                       : zone_first_bucket (zone, (uint64_t) date->day, bucket_s);
+        *bucket = last ? zone_first_phased (zone, (uint64_t) date->day + 1, bucket_s, phase_s) - 1
+                       : zone_first_phased (zone, (uint64_t) date->day, bucket_s, phase_s);
         return NULL;
     }
     if (bucket_s == ZONE_DAY_S)
@@ -81,7 +99,9 @@ const char *date_bucket (
         return "does not exist: the clocks go forward then";
     if (count > 1)
         return "comes twice, as the clocks go back: write +0100 behind it, or how far ahead of UTC is meant";
-    if (times[0] < 0 || times[0] % bucket_s != 0)
+    if (times[0] % bucket_s != phase_s && local % bucket_s == 0)
+        return "is not the start of one of this offer's hours or slots, which are not aligned with local time";
+    if (times[0] < 0 || times[0] % bucket_s != phase_s)
         return bucket_s == ZONE_HOUR_S ? "is no full hour: write one such as 2027-03-28T09"
                                        : "lies between two times that can be booked: take a quarter or half hour";
     *bucket = (uint64_t) times[0] / bucket_s;

@@ -224,7 +224,7 @@ json_t *json_value_word (const struct codec_field *field, const char *word, stru
             return json_boolean (word[0] == 't');
         return refuse (error, field->name, "must be true or false", word);
     case CODEC_MAP:
-        if (field->type == &opening_time_type)
+        if (field->type == &opening_time_type || field->type == &opening_period_type)
             return json_opening_word (word, error);
         if (field->type == &location_type)
             return location_word (field, word, error);

@@ -47,7 +47,8 @@ static const char *read_bucket (const char *text, const struct prices_terms *ter
         return isdigit ((unsigned char) text[0]) && *end == '\0' ? NULL : "is no number of a slot";
     }
     enum date_verdict verdict = date_read (text, DATE_ORDER_UNKNOWN, &date);
-    return verdict == DATE_FINE ? date_bucket (terms->zone, &date, terms->bucket_s, last, bucket) : date_why (verdict);
+    return verdict == DATE_FINE ? date_phased_bucket (terms->zone, &date, terms->bucket_s, terms->phase_s, last, bucket)
+                                : date_why (verdict);
 }
 
 /* "1 Jul 2027 to 31 Aug 2027", "from ...", "until ...". Cuts the text. */
@@ -131,11 +132,11 @@ static void write_bucket (FILE *out, const struct prices_terms *terms, bool last
         return;
     }
     if (zone_on_clock (terms->bucket_s)) {
-        day.day = (long) zone_day (terms->zone, (int64_t) (bucket * terms->bucket_s));
-        date_bucket (terms->zone, &day, terms->bucket_s, last, &whole);
+        day.day = (long) zone_day (terms->zone, (int64_t) (bucket * terms->bucket_s + terms->phase_s));
+        date_phased_bucket (terms->zone, &day, terms->bucket_s, terms->phase_s, last, &whole);
     }
     fputs (bucket == whole ? date_show_day ((uint64_t) day.day, text)
-                           : date_show_bucket (terms->zone, terms->bucket_s, bucket, text),
+                           : date_show_phased (terms->zone, terms->bucket_s, terms->phase_s, bucket, text),
         out);
 }
 

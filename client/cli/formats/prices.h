@@ -17,6 +17,7 @@ struct prices_terms {
     uint32_t bucket_s; /* zone.h */
     const struct time_zone *zone;
     const char *currency;
+    uint32_t phase_s; /* zone.h */
 };
 
 /* False with the reason, a sentence that begins with the part that is wrong, in `why`. */

@@ -101,6 +101,8 @@ static struct known *add_offer (struct directory *directory, const struct offer 
     known->kind = offer->kind;
     known->bucket_kind = offer->bucket_kind;
     known->bucket_s = zone_bucket_s (offer->bucket_kind, offer->slot_minutes);
+    known->start_minute = offer->start_minute;
+    known->phase_s = zone_phase_s (known->bucket_s, offer->start_minute);
     known->first_bucket = offer->first_bucket;
     known->last_bucket = offer->last_bucket;
     known->price_minor = offer->price_minor;

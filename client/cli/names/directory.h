@@ -15,7 +15,8 @@ struct known {
     bool is_offer;
     char name[DIRECTORY_NAME_SIZE];
     uint64_t kind, bucket_kind, first_bucket, last_bucket, price_minor, capacity; /* all but kind: of an offer */
-    uint32_t bucket_s;                                                            /* zone.h */
+    uint32_t bucket_s, phase_s;                                                   /* zone.h */
+    uint64_t start_minute;
     char currency[4];
     bool complete;          /* all offers of this provider are known */
     struct time_zone *zone; /* of a provider; NULL: UTC */

@@ -32,10 +32,12 @@ const char *show_time (struct directory *directory, const struct id *provider, u
     return date_show_ms (zone_of (directory, provider), ms, out);
 }
 
-void show_bucket (FILE *out, struct directory *directory, const struct id *provider, uint32_t bucket_s, uint64_t bucket)
+void show_bucket (FILE *out, struct directory *directory, const struct id *id, uint32_t bucket_s, uint64_t bucket)
 {
     char text[DATE_TEXT_SIZE];
-    fputs (date_show_bucket (zone_of (directory, provider), bucket_s, bucket, text), out);
+    const struct known *known = id != NULL ? directory_get (directory, id) : NULL;
+    uint32_t phase_s = known != NULL && known->bucket_s == bucket_s ? known->phase_s : 0;
+    fputs (date_show_phased (directory_zone (directory, known), bucket_s, phase_s, bucket, text), out);
 }
 
 const char *show_by (uint64_t bucket_kind, uint64_t slot_minutes, char out[DATE_TEXT_SIZE])
@@ -68,7 +70,7 @@ void show_when (FILE *out, struct directory *directory, const struct known *offe
         fprintf (out, "slots %llu to %llu", (unsigned long long) first, (unsigned long long) (first + count - 1));
         return;
     }
-    show_bucket (out, directory, offer != NULL ? &offer->provider : NULL, bucket_s, first);
+    show_bucket (out, directory, offer != NULL ? &offer->id : NULL, bucket_s, first);
     if (bucket_s == 0)
         return;
     fputs (between, out);

@@ -13,9 +13,9 @@
 /* When: "24 Dec 2026, 3 nights", "28 Mar 2027 09:00, 2 hours", "slot 12"; nothing for a pool. `between` is the comma. */
 void show_when (FILE *out, struct directory *directory, const struct known *offer, uint64_t first, uint64_t count,
     const char *between);
-/* The bucket alone: "24 Dec 2026", "28 Mar 2027 09:00" as the provider's clocks have it, "slot 12". bucket_s: see zone.h. */
-void show_bucket (
-    FILE *out, struct directory *directory, const struct id *provider, uint32_t bucket_s, uint64_t bucket);
+/* The bucket alone: "24 Dec 2026", "28 Mar 2027 09:00" as the provider's clocks have it, "slot 12". bucket_s: see zone.h.
+ * `id` is the offer's. For nights, the provider's will do. */
+void show_bucket (FILE *out, struct directory *directory, const struct id *id, uint32_t bucket_s, uint64_t bucket);
 /* By what an offer is booked: "night", "30 minutes". */
 const char *show_by (uint64_t bucket_kind, uint64_t slot_minutes, char out[DATE_TEXT_SIZE]);
 /* A time on the provider's clocks; NULL: on UTC's. */

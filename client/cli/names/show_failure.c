@@ -8,7 +8,7 @@
 static void write_bucket (FILE *out, struct directory *directory, const struct known *offer, uint64_t bucket)
 {
     if (offer != NULL)
-        show_bucket (out, directory, &offer->provider, offer->bucket_s, bucket);
+        show_bucket (out, directory, &offer->id, offer->bucket_s, bucket);
     else
         show_bucket (out, directory, NULL, 0, bucket);
 }

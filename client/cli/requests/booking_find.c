@@ -114,7 +114,7 @@ static void consider_reservation (struct search *search, const struct reservatio
     const struct known *offer = directory_get (search->directory, &row->items[0].offer);
     uint64_t day = row->items[0].first;
     if (offer != NULL && zone_on_clock (offer->bucket_s))
-        day = zone_day (directory_zone (search->directory, offer), (int64_t) (day * offer->bucket_s));
+        day = zone_day (directory_zone (search->directory, offer), (int64_t) (day * offer->bucket_s + offer->phase_s));
     enum fit fit = judge (search, &row->reservation, (long) day, show_guest_name (&row->contact, row->note), row->note);
     bool over = row->has_stage && (row->stage == RESERVE_STAGE_COMPLETED || row->stage == RESERVE_STAGE_NO_SHOW);
     bool waits = row->has_stage && row->stage == RESERVE_STAGE_WAITING;

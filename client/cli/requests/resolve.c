@@ -155,9 +155,31 @@ static int resolve_ids (struct directory *directory, const struct codec_field *f
 struct counting {
     const char *name; /* of the offer */
     uint64_t kind;
-    uint32_t bucket_s; /* zone.h */
+    uint32_t bucket_s, phase_s; /* zone.h */
     const struct time_zone *zone;
 };
+
+/* Unless its request has a start minute, a stored offer keeps its own, and a new one takes it from its first day or hour. */
+static uint32_t find_phase (struct directory *directory, json_t *offer, const struct counting *counting)
+{
+    const char *digits = json_string_value (json_object_get (offer, "offer"));
+    const char *first = json_string_value (json_object_get (offer, "first_bucket"));
+    const json_t *given = json_object_get (offer, "start_minute");
+    struct date date;
+    struct id id;
+    if (given != NULL || !zone_on_clock (counting->bucket_s))
+        return zone_phase_s (counting->bucket_s, (uint64_t) json_integer_value (given));
+    const struct known *stored =
+        digits != NULL && id_parse (bytes_text (digits), &id) == STATUS_OK ? directory_get (directory, &id) : NULL;
+    if (stored != NULL && zone_on_clock (stored->bucket_s))
+        return zone_phase_s (counting->bucket_s, stored->start_minute);
+    if (first == NULL || date_read (first, DATE_ORDER_UNKNOWN, &date) != DATE_FINE)
+        return 0;
+    uint64_t minute = date_start_minute (counting->zone, &date, counting->bucket_s);
+    if (minute > 0)
+        json_object_set_new (offer, "start_minute", json_integer ((json_int_t) minute));
+    return zone_phase_s (counting->bucket_s, minute);
+}
 
 /* Of the object's offer; a new offer says so itself. */
 static int find_counting (struct directory *directory, json_t *object, struct counting *counting)
@@ -175,6 +197,7 @@ static int find_counting (struct directory *directory, json_t *object, struct co
         if (zone_on_clock (counting->bucket_s) && provider != NULL &&
             id_parse (bytes_text (provider), &id) == STATUS_OK)
             counting->zone = directory_zone (directory, directory_get (directory, &id));
+        counting->phase_s = find_phase (directory, object, counting);
         return CLI_OK;
     }
     if (digits == NULL)
@@ -184,7 +207,8 @@ static int find_counting (struct directory *directory, json_t *object, struct co
     const struct known *offer = directory_get (directory, &id);
     if (offer == NULL)
         return cli_complain (CLI_NOT_FOUND, "there is no offer %s to which the date could belong", digits);
-    *counting = (struct counting){.name = offer->name, .kind = offer->bucket_kind, .bucket_s = offer->bucket_s};
+    *counting = (struct counting){
+        .name = offer->name, .kind = offer->bucket_kind, .bucket_s = offer->bucket_s, .phase_s = offer->phase_s};
     if (zone_on_clock (offer->bucket_s))
         counting->zone = directory_zone (directory, offer);
     return CLI_OK;
@@ -204,7 +228,7 @@ static int number_date (const struct date *date, const char *text, const struct 
     if (date->hour < 0 && !whole_day)
         return cli_complain (
             CLI_USAGE, "%s is given by the hour: write one with the date, such as 2027-03-28T09", counting->name);
-    const char *why = date_bucket (counting->zone, date, counting->bucket_s, last, &bucket);
+    const char *why = date_phased_bucket (counting->zone, date, counting->bucket_s, counting->phase_s, last, &bucket);
     if (why != NULL)
         return cli_complain (CLI_USAGE, "%s %s", text, why);
     *out = (json_int_t) bucket;
@@ -226,7 +250,8 @@ static int resolve_prices (struct directory *directory, json_t *request)
     int code = find_counting (directory, request, &counting);
     if (code != CLI_OK)
         return code;
-    const struct prices_terms terms = {counting.bucket_s, counting.zone, currency != NULL ? currency : ""};
+    const struct prices_terms terms = {
+        counting.bucket_s, counting.zone, currency != NULL ? currency : "", counting.phase_s};
     if (!prices_read (text, &terms, prices, &count, why))
         return cli_complain (CLI_USAGE, "prices: %s", why);
     json_t *array = json_array ();
@@ -336,7 +361,8 @@ static int resolve_dates (struct directory *directory, const struct codec_type *
             return code;
         json_object_set_new (object, field->name, json_integer (number));
         if (zone_on_clock (counting.bucket_s) && date.hour < 0 && count != NULL) {
-            uint64_t next = zone_first_bucket (counting.zone, (uint64_t) date.day + 1, counting.bucket_s);
+            uint64_t next =
+                zone_first_phased (counting.zone, (uint64_t) date.day + 1, counting.bucket_s, counting.phase_s);
             json_object_set_new (object, "count", json_integer ((json_int_t) next - number));
         }
     }

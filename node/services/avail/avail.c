@@ -80,7 +80,7 @@ static bool check_query (
     price_list_open (call, &head, &prices);
     hours_open (call, &head, &hours);
     for (uint64_t i = 0; i < count; i++) {
-        bool shut = hours_first (&hours, query->first + i) != query->first + i, past = query->first + i < first_open;
+        bool shut = !hours_is_open (&hours, query->first + i), past = query->first + i < first_open;
         reply->rows[reply->rows_count++] = (struct avail_row){
             .offer = head.offer,
             .bucket = query->first + i,
@@ -151,7 +151,7 @@ static size_t filter_by_hours (
     struct hours hours;
     hours_open (call, head, &hours);
     for (size_t i = 0; i < count; i++)
-        if (hours_first (&hours, buckets[i]) == buckets[i])
+        if (hours_is_open (&hours, buckets[i]))
             buckets[kept++] = buckets[i];
     return kept;
 }

@@ -5,6 +5,7 @@
 #include "node/services/reserve/reserve_limit.h"
 #include "node/services/reserve/reserve_price.h"
 #include "node/services/reserve/sale.h"
+#include "node/services/seating/seating.h"
 #include "node/services/stock/calendar.h"
 #include "schemas/runtime/assert.h"
 
@@ -69,11 +70,19 @@ uint32_t avail_units_throughout (
 
 void avail_item_cover (const struct offer_head *head, uint64_t start_ms, uint64_t minutes, struct reserve_item *item)
 {
-    uint64_t bucket_ms = (uint64_t) calendar_bucket_s (head) * 1000;
     maitre_assert (zone_on_clock (calendar_bucket_s (head)));
-    item->first = start_ms / bucket_ms;
+    item->first = calendar_slot_at (head, start_ms / 1000);
     item->has_count = true;
-    item->count = (start_ms + minutes * MINUTE_MS + bucket_ms - 1) / bucket_ms - item->first;
+    item->count = calendar_slot_at (head, (start_ms + minutes * MINUTE_MS - 1) / 1000) + 1 - item->first;
+}
+
+void avail_item_seat (const struct offer_head *head, const struct seating_rules *rules, uint64_t start_ms,
+    uint64_t minutes, struct reserve_item *item)
+{
+    uint64_t most = seating_slots_max (head, rules);
+    avail_item_cover (head, start_ms, minutes, item);
+    if (item->count > most && minutes * 60 <= most * calendar_bucket_s (head))
+        item->count = most;
 }
 
 /* ---- a booking on trial */
@@ -124,7 +133,8 @@ static bool try_item (struct service_call *call, const struct offer_head *head, 
     basket->count = 1;
     basket->heads[0] = *head;
     if (!sale_check (call, &sale) || !check_stock (call, head, &option->item) ||
-        !reserve_guest_may_take (call, basket, NULL) || !check_price (call, head, &reservation))
+        !seating_pacing_check (call, &option->item, 1, NULL) || !reserve_guest_may_take (call, basket, NULL) ||
+        !check_price (call, head, &reservation))
         return false;
     option->total_minor = reservation.total_minor;
     bool pays_first = option->total_minor > 0 && reserve_is_prepaid (call, &reservation, &head->provider);

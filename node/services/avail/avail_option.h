@@ -9,6 +9,7 @@
 #ifndef MAITRED_NODE_SERVICES_AVAIL_AVAIL_OPTION_H
 #define MAITRED_NODE_SERVICES_AVAIL_AVAIL_OPTION_H
 
+#include "node/services/seating/seating.h"
 #include "node/services/stock/offer.h"
 #include "schemas/generated/avail.h"
 
@@ -25,6 +26,10 @@ uint32_t avail_units_throughout (
 
 /* Sets the item to the hours or slots that cover `minutes` from start_ms. Precondition: the offer has such buckets. */
 void avail_item_cover (const struct offer_head *head, uint64_t start_ms, uint64_t minutes, struct reserve_item *item);
+
+/* The same for a table. A stay that begins between two slots does not become longer than the turn time by that. */
+void avail_item_seat (const struct offer_head *head, const struct seating_rules *rules, uint64_t start_ms,
+    uint64_t minutes, struct reserve_item *item);
 
 /* True when the caller can reserve the item, and then fills *option, which borrows its currency from *head. */
 bool avail_option_make (struct service_call *call, const struct offer_head *head, const struct reserve_item *item,

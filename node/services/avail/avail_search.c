@@ -88,8 +88,8 @@ static uint64_t quantity_for (const struct avail_search_request *request, const 
 }
 
 /* What the party would book of this offer. False if the provider's clocks skip the requested time. */
-static bool make_item (const struct avail_search_request *request, const struct offer_head *head,
-    const struct provider *provider, struct reserve_item *item)
+static bool make_item (struct service_call *call, const struct avail_search_request *request,
+    const struct offer_head *head, const struct provider *provider, struct reserve_item *item)
 {
     int64_t starts_s[2];
     *item = (struct reserve_item){.offer = head->offer,
@@ -105,8 +105,15 @@ static bool make_item (const struct avail_search_request *request, const struct 
     int64_t local_s = (int64_t) (request->from * ZONE_DAY_S + request->from_minute * 60);
     if (zone_times (provider->has_zone ? &provider->zone : NULL, local_s, starts_s) == 0 || starts_s[0] < 0)
         return false;
-    avail_item_cover (
-        head, (uint64_t) starts_s[0] * 1000, request->has_minutes ? request->minutes : MINUTES_DEFAULT, item);
+    uint64_t start_ms = (uint64_t) starts_s[0] * 1000,
+             minutes = request->has_minutes ? request->minutes : MINUTES_DEFAULT;
+    if (!seating_is_table (head)) {
+        avail_item_cover (head, start_ms, minutes, item);
+        return true;
+    }
+    struct seating_rules rules = seating_rules_for (call, &head->provider, seating_party (head, item));
+    bool by_turn_time = !request->has_minutes && rules.turn_minutes > 0;
+    avail_item_seat (head, &rules, start_ms, by_turn_time ? rules.turn_minutes : minutes, item);
     return true;
 }
 
@@ -118,7 +125,7 @@ static bool rank_offer (struct service_call *call, struct search *search, const 
     struct provider provider;
     struct offer offer;
     struct reserve_item item;
-    struct avail_result result;
+    struct avail_result result = {0};
     uint8_t key[AVAIL_KEY_BYTES];
     if (!offer_head_load (call, id, &head))
         return false;
@@ -126,8 +133,8 @@ static bool rank_offer (struct service_call *call, struct search *search, const 
         return true;
     if (!catalog_provider_load (call, &head.provider, &provider))
         return false;
-    if (!make_item (request, &head, &provider, &item) || !avail_option_make (call, &head, &item, &result.option) ||
-        !total_matches (request, result.option.total_minor))
+    if (!make_item (call, request, &head, &provider, &item) ||
+        !avail_option_make (call, &head, &item, &result.option) || !total_matches (request, result.option.total_minor))
         return true;
     avail_ranking_key (search->ranking, &result.option, key);
     if (memcmp (key, search->cursor, sizeof key) <= 0 || !avail_ranking_admits (search->ranking, key))

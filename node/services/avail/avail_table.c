@@ -9,15 +9,14 @@
 #include "schemas/runtime/assert.h"
 
 #define MINUTE_MS 60000
-#define STAY_MINUTES_DEFAULT 90
 #define AROUND_MINUTES 180
 #define WINDOW_MINUTES_MAX (50 * 60) /* a day on which a time zone crosses the date line has 48 hours */
 #define AT_MS_MAX ((uint64_t) DAY_NUMBER_MAX * ZONE_DAY_S * 1000)
 #define SIZE_UNKNOWN (UINT16_MAX + 1) /* a table that is known to fit is preferred */
 #define NEAREST_MAX AVAIL_FIND_TABLE_REPLY_NEAREST_MS_COUNT_MAX
 
-/* Slots of 5 to 30 minutes that divide an hour start at 20 different minutes of it. */
-_Static_assert(WINDOW_MINUTES_MAX / 60 * 20 <= AVAIL_FIND_TABLE_REPLY_TIMES_COUNT_MAX, "every start fits in a reply");
+/* Slots of 5 to 30 minutes that divide an hour start at 28 different minutes of it, whatever their phases. */
+_Static_assert(WINDOW_MINUTES_MAX / 60 * 28 <= AVAIL_FIND_TABLE_REPLY_TIMES_COUNT_MAX, "every start fits in a reply");
 
 /* The smallest table so far for one time. */
 struct choice {
@@ -28,6 +27,7 @@ struct choice {
 
 struct finder {
     const struct avail_find_table_request *request;
+    struct seating_rules rules;
     uint64_t minutes;
     uint64_t from_minute, to_minute; /* since 1970: the starts that are listed, without the last */
     struct choice *times;            /* one for each of these minutes */
@@ -45,7 +45,7 @@ static uint32_t size_of (const struct offer_head *head)
 static struct reserve_item item_at (const struct finder *finder, const struct offer_head *head, uint64_t start_ms)
 {
     struct reserve_item item = {.offer = head->offer, .has_people = true, .people = finder->request->people};
-    avail_item_cover (head, start_ms, finder->minutes, &item);
+    avail_item_seat (head, &finder->rules, start_ms, finder->minutes, &item);
     return item;
 }
 
@@ -76,12 +76,13 @@ static void consider_blame (
 /* Staff may book the past and outside opening hours, but such times are suggested to nobody. */
 static void consider_times (struct service_call *call, struct finder *finder, const struct offer_head *head)
 {
-    uint64_t step = calendar_bucket_s (head) / 60;
+    uint64_t step = calendar_bucket_s (head) / 60, phase = calendar_phase_s (head) / 60;
+    uint64_t first = (finder->from_minute + step - 1 - phase) / step * step + phase;
     struct hours hours;
     hours_open (call, head, &hours);
-    for (uint64_t minute = (finder->from_minute + step - 1) / step * step; minute < finder->to_minute; minute += step) {
+    for (uint64_t minute = first; minute < finder->to_minute; minute += step) {
         struct reserve_item item = item_at (finder, head, minute * MINUTE_MS);
-        if (minute * MINUTE_MS >= call->time_ms && hours_first (&hours, item.first) == item.first)
+        if (minute * MINUTE_MS >= call->time_ms && hours_is_open (&hours, item.first))
             consider (call, head, &item, &finder->times[minute - finder->from_minute]);
     }
 }
@@ -95,7 +96,7 @@ static enum service_row visit_offer (struct service_call *call, void *argument, 
         service_damage (call);
         return SERVICE_ROW_SKIPPED;
     }
-    if (head.kind != OFFER_KIND_TABLE || head.state != OFFER_STATE_OPEN || !zone_on_clock (calendar_bucket_s (&head)))
+    if (!seating_is_table (&head) || head.state != OFFER_STATE_OPEN)
         return SERVICE_ROW_SKIPPED;
     struct reserve_item item = item_at (finder, &head, finder->request->at_ms);
     if (!reserve_has_room (&item, &head))
@@ -179,11 +180,12 @@ static struct avail_obstacle find_obstacle (struct service_call *call, const str
 void avail_find_table_read (struct service_call *call)
 {
     const struct avail_find_table_request *request = call->request;
-    struct finder finder = {
-        .request = request, .minutes = request->has_minutes ? request->minutes : STAY_MINUTES_DEFAULT};
+    struct finder finder = {.request = request};
     uint64_t nearest_ms[NEAREST_MAX];
     if (!open_window (call, &finder))
         return;
+    finder.rules = seating_rules_for (call, &request->provider, request->people);
+    finder.minutes = request->has_minutes ? request->minutes : seating_stay_minutes (&finder.rules);
     size_t window = finder.to_minute - finder.from_minute;
     finder.times = service_zero (call, (window + 1) * sizeof *finder.times);
     struct key prefix = key_entity (TABLE_PROVIDER_OFFER, &request->provider);

@@ -43,13 +43,15 @@ enum table {
     TABLE_PROVIDER_ORDER, /* provider, order              empty */
     TABLE_COURIER_ORDER,  /* courier, order               empty */
     TABLE_ORDER_DUE,      /* accept by u64, order         empty; orders that expire unless accepted */
-    TABLE_METADATA = 200, /* object, party                metadata-record; this and the next two from RULES_3 on */
-    TABLE_CONTACT_DAYS,   /* provider                     its contact_days, u32 */
-    TABLE_CONTACT_DUE,    /* due u64, id, job u8          empty, or how far a scan is: contact_retention.c */
-    TABLE_USER = 64,      /* normalised login             user */
-    TABLE_USER_ID,        /* user                         normalised login */
-    TABLE_SESSION,        /* user, session                session */
-    TABLE_API_KEY,        /* key                          api-key */
+    TABLE_ARRIVAL =
+        160, /* provider, quarter hour u64, reservation, item u32   guests u64: seating.h; from RULES_3 on */
+    TABLE_METADATA = 200,    /* object, party                metadata-record; this and the next two from RULES_3 on */
+    TABLE_CONTACT_DAYS,      /* provider                     its contact_days, u32 */
+    TABLE_CONTACT_DUE,       /* due u64, id, job u8          empty, or how far a scan is: contact_retention.c */
+    TABLE_USER = 64,         /* normalised login             user */
+    TABLE_USER_ID,           /* user                         normalised login */
+    TABLE_SESSION,           /* user, session                session */
+    TABLE_API_KEY,           /* key                          api-key */
     TABLE_ENDED_TOKENS = 72, /* user, session or key         ended-tokens; the system shard's, from RULES_2 on */
     TABLE_PLACEMENT = 80,    /* (nothing)                    placement; the system shard's */
     TABLE_KEYRING = 81,      /* (nothing)                    keyring; the system shard's, from RULES_2 on */

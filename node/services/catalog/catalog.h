@@ -20,6 +20,7 @@
 service_apply catalog_put_provider_apply;
 service_apply catalog_put_offer_apply;
 service_apply catalog_patch_provider_apply;
+service_apply catalog_set_hours_apply;
 service_apply catalog_patch_offer_apply;
 service_apply catalog_set_offer_state_apply;
 service_apply catalog_adjust_capacity_apply;

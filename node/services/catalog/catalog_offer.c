@@ -3,6 +3,7 @@
 
 #include "node/services/base/ids.h"
 #include "node/services/base/rights.h"
+#include "node/services/catalog/catalog_seating.h"
 #include "node/services/contact/contact_metadata.h"
 #include "node/services/reserve/hold.h"
 #include "node/services/outcomes/outcomes.h"
@@ -37,6 +38,8 @@ static void make_offer (struct service_call *call, const struct put_offer_reques
         .prices_count = request->prices_count,
         .has_people = request->has_people,
         .people = request->people,
+        .has_start_minute = request->has_start_minute,
+        .start_minute = request->start_minute,
         .has_options = request->has_options && request->options_count > 0,
         .options = request->options,
         .options_count = request->options_count,
@@ -108,6 +111,11 @@ static bool check_prices (struct service_call *call, const struct put_offer_requ
 
 static bool check_slots (struct service_call *call, const struct offer *offer)
 {
+    if (offer->start_minute % 15 != 0) {
+        service_refuse_field (call, STATUS_INVALID_ARGUMENT, "BAD_RANGE",
+            "hours and slots begin 0, 15, 30 or 45 minutes past the hour in UTC; choose one of these", "start_minute");
+        return false;
+    }
     if (!offer->has_slot_minutes || (offer->bucket_kind == BUCKET_KIND_SLOT && 60 % offer->slot_minutes == 0))
         return true;
     service_refuse_field (call, STATUS_INVALID_ARGUMENT, "BAD_RANGE",
@@ -183,6 +191,8 @@ static bool check_commitments (struct service_call *call, const struct offer *pr
         fixed = "bucket_kind";
     else if (present->slot_minutes != offer->slot_minutes)
         fixed = "slot_minutes";
+    else if (present->start_minute != offer->start_minute)
+        fixed = "start_minute";
     else if (present->has_quota != offer->has_quota || !id_equal (&present->quota, &offer->quota))
         fixed = "quota";
     if (fixed != NULL && !counter_is_idle (call, &offer->offer)) {
@@ -241,6 +251,9 @@ void catalog_offer_replace (struct service_call *call, const struct put_offer_re
         return;
     if (exists && !check_commitments (call, &present, &offer))
         return;
+    struct catalog_seating seating = {0};
+    if (!catalog_seating_plan_offer (call, &offer, exists ? &present : NULL, &seating))
+        return;
     struct contact_metadata metadata = {0};
     if (!plan_metadata (call, request, &metadata))
         return;
@@ -249,6 +262,7 @@ void catalog_offer_replace (struct service_call *call, const struct put_offer_re
     maitre_assert (offer.updated_ms == call->time_ms);
     maitre_assert (!offer.has_quota || !id_equal (&offer.quota, &offer.offer));
     catalog_offer_store (call, &offer);
+    catalog_seating_commit (call, &seating);
     struct key key = key_pair (TABLE_PROVIDER_OFFER, &offer.provider, &offer.offer);
     if (!exists)
         service_mark (call, &key);

@@ -3,12 +3,14 @@
 
 #include "node/services/base/ids.h"
 #include "node/services/address/address.h"
+#include "node/services/catalog/catalog_seating.h"
 #include "node/services/contact/contact_retention.h"
 #include "node/services/events/events.h"
 #include "node/services/members/members.h"
 #include "node/services/reserve/hold.h"
 #include "node/services/outcomes/outcomes.h"
 #include "node/services/stock/calendar.h"
+#include "node/services/stock/hours.h"
 #include "schemas/runtime/placement_hash.h"
 #include "schemas/runtime/assert.h"
 #include "schemas/zone/zone.h"
@@ -164,7 +166,12 @@ static bool check_opening (struct service_call *call, const struct put_provider_
             "it must close after it opens, within a day: minutes above 1440 are after midnight", "opening");
         return false;
     }
-    return true;
+    if (hours_has_valid_exceptions (&request->opening))
+        return true;
+    service_refuse_field (call, STATUS_INVALID_ARGUMENT, "BAD_RANGE",
+        "an exception must not end before its first day, and must close after it opens, within a day; correct it",
+        "opening.exceptions");
+    return false;
 }
 
 static bool check_delivery (struct service_call *call, const struct put_provider_request *request)
@@ -199,6 +206,9 @@ void catalog_provider_replace (struct service_call *call, const struct put_provi
         !catalog_check_version (call, request->has_version ? request->version : 0, exists ? present.version : 0) ||
         (!exists && !ids_claim (call, &request->provider, ID_KIND_PROVIDER)))
         return;
+    struct catalog_seating seating = {0};
+    if (!catalog_seating_plan_provider (call, request, exists ? &present : NULL, &seating))
+        return;
     struct provider provider = {
         .provider = request->provider,
         .kind = request->kind,
@@ -209,6 +219,8 @@ void catalog_provider_replace (struct service_call *call, const struct put_provi
         .group = request->group,
         .has_address = request->has_address,
         .address = request->address,
+        .has_seating = request->has_seating,
+        .seating = request->seating,
         .has_owner = true,
         .owner = call->principal.id,
         .version = (exists ? present.version : 0) + 1,
@@ -247,5 +259,6 @@ void catalog_provider_replace (struct service_call *call, const struct put_provi
     struct key key = key_entity (TABLE_PROVIDER, &provider.provider);
     members_follow_owner (call, &provider, exists ? &present : NULL);
     service_store (call, &key, &provider_type, &provider);
+    catalog_seating_commit (call, &seating);
     catalog_answer (call, &provider.provider, provider.version);
 }

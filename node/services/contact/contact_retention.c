@@ -113,7 +113,7 @@ uint64_t contact_retention_items_end (struct service_call *call, const struct re
             return NEVER;
         /* A stay ends with its day of departure in UTC, which is after noon in every time zone. */
         uint64_t buckets = (item->has_count ? item->count : 1) + (bucket_ms == DAY_MS ? 1 : 0);
-        end_ms = later (end_ms, (item->first + buckets) * bucket_ms);
+        end_ms = later (end_ms, calendar_start_s (&head, item->first + buckets) * 1000);
     }
     return end_ms;
 }

@@ -62,6 +62,7 @@ static const struct service_method table[METHOD_NUMBER_MAX + 1] = {
     [METHOD_NUMBER_CATALOG_PUT_PROVIDER] = {.apply = catalog_put_provider_apply},
     [METHOD_NUMBER_CATALOG_PUT_OFFER] = {.apply = catalog_put_offer_apply},
     [METHOD_NUMBER_CATALOG_PATCH_PROVIDER] = {.apply = catalog_patch_provider_apply},
+    [METHOD_NUMBER_CATALOG_SET_HOURS] = {.apply = catalog_set_hours_apply},
     [METHOD_NUMBER_CATALOG_PATCH_OFFER] = {.apply = catalog_patch_offer_apply},
     [METHOD_NUMBER_CATALOG_SET_OFFER_STATE] = {.apply = catalog_set_offer_state_apply},
     [METHOD_NUMBER_CATALOG_ADJUST_CAPACITY] = {.apply = catalog_adjust_capacity_apply},

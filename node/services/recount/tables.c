@@ -44,6 +44,7 @@ static const struct table_layout layouts[UINT8_MAX] = {
     [TABLE_COUNTER_HOLD] = {1 + ID_SIZE + 8 + ID_SIZE},
     [TABLE_CUSTOMER_HOLD] = {1 + 2 * ID_SIZE},
     [TABLE_GUEST_ITEM] = {1 + ID_SIZE + 4 + ID_SIZE + 4},
+    [TABLE_ARRIVAL] = {1 + ID_SIZE + 8 + ID_SIZE + 4},
     [TABLE_ORDER] = {1 + ID_SIZE, &order_type},
     [TABLE_CUSTOMER_ORDER] = {1 + 2 * ID_SIZE},
     [TABLE_PROVIDER_ORDER] = {1 + 2 * ID_SIZE},

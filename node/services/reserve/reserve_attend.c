@@ -33,8 +33,8 @@ static bool span_of (struct service_call *call, const struct reserve_item *item,
 {
     if (!offer_head_load (call, &item->offer, head))
         return false;
-    *begin_s = item->first * calendar_bucket_s (head);
-    *end_s = (item->first + reserve_item_count (item)) * calendar_bucket_s (head);
+    *begin_s = calendar_start_s (head, item->first);
+    *end_s = calendar_start_s (head, item->first + reserve_item_count (item));
     return calendar_bucket_s (head) > 0;
 }
 
@@ -105,7 +105,7 @@ static bool bring_on (
 }
 
 /* Puts what the items that are checked out now have not used on sale again: the nights from tonight on, and the hours
- * or slots after the current one. */
+ * or slots after the current one. A table is free at once, so that the host can seat the next party. */
 static void free_rest (struct service_call *call, struct reservation *booked, const uint64_t *stages)
 {
     const struct reservation before = *booked;
@@ -115,7 +115,8 @@ static void free_rest (struct service_call *call, struct reservation *booked, co
             calendar_bucket_s (&head) == 0)
             continue;
         uint64_t now = calendar_bucket (call, &head, call->time_ms);
-        reserve_freed_add (call, booked, i, zone_on_clock (calendar_bucket_s (&head)) ? now + 1 : now);
+        bool keeps_current = zone_on_clock (calendar_bucket_s (&head)) && head.kind != OFFER_KIND_TABLE;
+        reserve_freed_add (call, booked, i, keeps_current ? now + 1 : now);
     }
     struct counter_plan *plan = counter_plan_new (call, &booked->customer);
     if (booked->freed_count > before.freed_count && reserve_freed_plan (call, plan, &before, 1) &&

@@ -4,6 +4,7 @@
 #include "node/services/reserve/reserve_limit.h"
 #include "node/services/reserve/reserve_price.h"
 #include "node/services/reserve/sale.h"
+#include "node/services/seating/seating.h"
 #include "node/services/stock/calendar.h"
 #include "node/services/stock/hours.h"
 
@@ -199,7 +200,8 @@ bool reserve_basket_take (struct service_call *call, const struct reserve_basket
     }
     struct counter_shortage shortage;
     if (call->damaged || counter_plan_check (plan, &shortage) == COUNTER_FITS)
-        return !call->damaged && reserve_guest_may_take (call, basket, own);
+        return !call->damaged && seating_pacing_check (call, basket->items, basket->count, own) &&
+               reserve_guest_may_take (call, basket, own);
     maitre_assert (shortage.verdict != COUNTER_FITS);
     struct counter_places places = {0};
     if (shortage.verdict == COUNTER_SOLD_OUT)

@@ -9,6 +9,7 @@
 #include "node/services/reserve/reserve_lookup.h"
 #include "node/services/reserve/reserve_parts.h"
 #include "node/services/reserve/waiting.h"
+#include "node/services/seating/seating.h"
 #include "schemas/runtime/assert.h"
 #include "schemas/runtime/reference.h"
 
@@ -112,6 +113,7 @@ void reserve_store (struct service_call *call, const struct reservation *reserva
         publish (call, reservation);
     reserve_parts_tell (call, reservation);
     reserve_limit_index (call, reservation);
+    seating_pacing_store (call, reservation);
     contact_retention_queue_reservation (call, reservation);
     reserve_lookup_store (call, reservation);
     if (reservation->version > 1 && bills_exist (call, &reservation->reservation))

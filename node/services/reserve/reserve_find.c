@@ -78,9 +78,9 @@ static bool visit_of (struct service_call *call, const struct reserve_find *find
     uint64_t end = item->first + reserve_item_taken (row, item);
     *visit = (struct visit){head.provider, calendar_bucket_s (&head), item->first, end, item->first, end};
     if (zone_on_clock (visit->bucket_s)) {
-        visit->first_day = zone_day (find->zone, (int64_t) (item->first * visit->bucket_s));
+        visit->first_day = zone_day (find->zone, (int64_t) calendar_start_s (&head, item->first));
         visit->last_day =
-            end > item->first ? zone_day (find->zone, (int64_t) (end * visit->bucket_s) - 1) : visit->first_day;
+            end > item->first ? zone_day (find->zone, (int64_t) calendar_start_s (&head, end) - 1) : visit->first_day;
     }
     return visit->bucket_s > 0 && (!find->request->has_provider || id_equal (&head.provider, &find->request->provider));
 }

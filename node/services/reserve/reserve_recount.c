@@ -5,6 +5,7 @@
 #include "node/services/reserve/reserve_lookup.h"
 #include "node/services/reserve/waiting.h"
 #include "node/services/outcomes/outcomes.h"
+#include "node/services/seating/seating.h"
 #include "schemas/runtime/assert.h"
 
 static void recount_row (struct service_call *call, struct recount *recount, const struct id *id)
@@ -39,6 +40,7 @@ static void recount_row (struct service_call *call, struct recount *recount, con
             recount_drift (recount, "a reservation has freed units without a check-out", id);
     }
     reserve_limit_recount (call, &row, recount);
+    seating_pacing_recount (call, &row, recount);
     reserve_lookup_recount (call, &row, recount);
     if (held || row.stage == RESERVE_STAGE_WAITING)
         hold_recount (call, &row, recount);
@@ -57,6 +59,7 @@ void reserve_recount (struct service_call *call, struct recount *recount)
     recount_index_table (recount, TABLE_COUNTER_WAITING);
     recount_index_table (recount, TABLE_WAITING_APART);
     recount_index_table (recount, TABLE_CUSTOMER_HOLD);
+    recount_index_table (recount, TABLE_ARRIVAL);
     recount_index_table (recount, TABLE_GUEST_ITEM);
     recount_each (call, recount, TABLE_RESERVATION, recount_row);
     if (hold_first_due (call->state) != call->meta->next_deadline_ms)

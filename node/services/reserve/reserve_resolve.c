@@ -7,6 +7,7 @@
 #include "node/services/reserve/reserve_price.h"
 #include "node/services/reserve/sale.h"
 #include "node/services/reserve/waiting.h"
+#include "node/services/seating/seating.h"
 #include "node/services/stock/calendar.h"
 #include "schemas/runtime/assert.h"
 
@@ -56,7 +57,7 @@ static bool is_for_sale (struct service_call *call, const struct reservation *he
     for (; service_checks_v3 (call) && part->items != held->items && sale.index < sale.count; sale.index++)
         if (offer_head_load (call, &part->items[sale.index].offer, &head) && !sale_check (call, &sale))
             return false;
-    return true;
+    return part->items == held->items || seating_pacing_check (call, part->items, part->items_count, held);
 }
 
 bool reserve_book_held (

@@ -4,6 +4,7 @@
 
 #include "node/services/base/rights.h"
 #include "node/services/reserve/reserve.h"
+#include "node/services/seating/seating.h"
 #include "node/services/stock/calendar.h"
 #include "node/services/stock/hours.h"
 #include "schemas/runtime/assert.h"
@@ -20,6 +21,7 @@ enum rule {
     RULE_QUOTA_CLOSED,
     RULE_PAST,
     RULE_LENGTH,
+    RULE_TURN_TIME,
     RULE_PEOPLE,
     RULE_HOURS,
 };
@@ -124,12 +126,39 @@ static uint64_t first_in_hours (struct service_call *call, const struct sale *sa
     return first;
 }
 
+/* A stay that was too long already, because the host booked it or the turn times changed, may stay but not grow. */
+static bool exceeds_turn_time (struct service_call *call, const struct sale *sale)
+{
+    const struct reserve_item *item = item_of (sale);
+    if (call->rules < RULES_3 || sale->kind == SALE_ORDER || !seating_is_table (sale->head) ||
+        seating_exceeded_minutes (call, sale->items, sale->count, sale->index) == 0 || is_seller (call, sale))
+        return false;
+    for (size_t i = 0; sale->old != NULL && sale->added == SALE_ADDS_NOTHING && i < sale->old->items_count; i++)
+        if (reserve_units_in (&sale->old->items[i], 1, &item->offer, item->first) > 0 &&
+            seating_exceeded_minutes (call, sale->old->items, sale->old->items_count, i) > 0)
+            return false;
+    return true;
+}
+
+/* The provider may have closed that day, or changed its hours, since the customer joined the waiting list. */
+static bool is_closed_by_date (struct service_call *call, const struct sale *sale)
+{
+    size_t mark = call->arena->used;
+    struct hours hours;
+    hours_open (call, sale->head, &hours);
+    bool closed = hours_is_closed_by_date (&hours, item_of (sale)->first);
+    call->arena->used = mark;
+    return closed;
+}
+
 static enum rule broken_by_shape (struct service_call *call, const struct sale *sale)
 {
     const struct reserve_item *item = item_of (sale);
     if (reserve_item_count (item) < sale->head->least_buckets && !is_seller (call, sale) &&
         !was_so_before (call, sale, is_as_short))
         return RULE_LENGTH;
+    if (exceeds_turn_time (call, sale))
+        return RULE_TURN_TIME;
     if (!reserve_has_room (item, sale->head) && !PLANTED (ROOM_FOR_ANY))
         return RULE_PEOPLE;
     if (!was_so_before (call, sale, begins_together) && first_in_hours (call, sale) != item->first &&
@@ -142,6 +171,8 @@ static enum rule broken_by_shape (struct service_call *call, const struct sale *
 static enum rule broken_rule (struct service_call *call, const struct sale *sale)
 {
     enum rule rule = sale->added != SALE_ADDS_NOTHING ? broken_by_adding (call, sale) : RULE_NONE;
+    if (rule == RULE_NONE && sale->kind == SALE_WAITED && is_closed_by_date (call, sale))
+        return RULE_HOURS;
     return rule != RULE_NONE || sale->kind == SALE_WAITED ? rule : broken_by_shape (call, sale);
 }
 
@@ -173,6 +204,18 @@ static const char *too_short_message (struct service_call *call, const struct of
     (void) snprintf (least, sizeof least, "%u", (unsigned) head->least_buckets);
     return service_text (call, "the minimum for this offer is ", least, unit,
         " in a row; book a longer time, or ask the provider", NULL, NULL);
+}
+
+static void refuse_too_long (struct service_call *call, const struct sale *sale, struct refusal *refusal)
+{
+    char minutes[21];
+    refusal->has_limit = true;
+    refusal->limit = seating_exceeded_minutes (call, sale->items, sale->count, sale->index);
+    (void) snprintf (minutes, sizeof minutes, "%llu", (unsigned long long) refusal->limit);
+    service_refuse (call, STATUS_FAILED_PRECONDITION, "TOO_LONG",
+        service_text (call, "a party of this size can keep a table for at most ", minutes,
+            " minutes; book a shorter time, or ask the restaurant", NULL, NULL, NULL),
+        refusal);
 }
 
 static void refuse (struct service_call *call, const struct sale *sale, enum rule rule)
@@ -222,6 +265,9 @@ static void refuse (struct service_call *call, const struct sale *sale, enum rul
         refusal.limit = sale->head->least_buckets;
         service_refuse (call, status, "TOO_SHORT", too_short_message (call, sale->head), &refusal);
         break;
+    case RULE_TURN_TIME:
+        refuse_too_long (call, sale, &refusal);
+        break;
     case RULE_PEOPLE:
         refusal.has_limit = true;
         refusal.limit = (uint64_t) reserve_item_quantity (item_of (sale)) * sale->head->people;
@@ -231,7 +277,7 @@ static void refuse (struct service_call *call, const struct sale *sale, enum rul
     case RULE_HOURS: {
         uint64_t first = first_in_hours (call, sale);
         refusal.has_opens_ms = first != UINT64_MAX;
-        refusal.opens_ms = refusal.has_opens_ms ? first * calendar_bucket_s (sale->head) * 1000 : 0;
+        refusal.opens_ms = refusal.has_opens_ms ? calendar_start_s (sale->head, first) * 1000 : 0;
         service_refuse (call, status, "SHUT",
             "it is shut at that time; choose one within its opening hours, or ask the provider", &refusal);
         break;

@@ -5,6 +5,7 @@
 #include "node/services/reserve/reserve_limit.h"
 #include "node/services/reserve/reserve_price.h"
 #include "node/services/reserve/sale.h"
+#include "node/services/seating/seating.h"
 #include "node/services/stock/calendar.h"
 #include "schemas/runtime/assert.h"
 
@@ -17,6 +18,11 @@ bool waiting_is_needed (struct service_call *call, const struct reserve_basket *
     for (size_t i = 0; i < basket->count; i++)
         counter_plan_add (plan, &basket->heads[i], basket->items[i].first, reserve_item_count (&basket->items[i]),
             (int32_t) reserve_item_quantity (&basket->items[i]), 0);
+    enum seating_pace pace = seating_pacing_of (call, basket->items, basket->count, NULL);
+    if (pace == SEATING_PACE_TOO_LARGE)
+        return false; /* waiting would not help, so it is refused */
+    if (pace == SEATING_PACE_FULL && counter_plan_check (plan, &shortage) == COUNTER_FITS)
+        return true;
     return counter_plan_check (plan, &shortage) == COUNTER_SOLD_OUT;
 }
 
@@ -35,7 +41,7 @@ static bool has_place (struct service_call *call, const struct id *offer)
 static uint64_t ends_ms (const struct offer_head *head, uint64_t first, uint64_t now_ms)
 {
     uint32_t bucket_s = calendar_bucket_s (head);
-    uint64_t end_ms = (first + (bucket_s == ZONE_DAY_S ? 1 : 0)) * bucket_s * 1000;
+    uint64_t end_ms = calendar_start_s (head, first + (bucket_s == ZONE_DAY_S ? 1 : 0)) * 1000;
     return end_ms > now_ms ? end_ms : now_ms + WAITING_TTL_MS;
 }
 
@@ -100,6 +106,8 @@ static struct counter_plan *plan_hold (struct service_call *call, struct reserva
             plan, &head, item->first, reserve_item_count (item), (int32_t) reserve_item_quantity (item), 0);
     }
     if (counter_plan_check (plan, &shortage) != COUNTER_FITS && !PLANTED (WAITING_GETS_WHAT_IS_TAKEN))
+        return NULL;
+    if (seating_pacing_of (call, held->items, held->items_count, NULL) != SEATING_PACE_FITS)
         return NULL;
     if (!reserve_guest_fits (call, held))
         return NULL;

@@ -32,7 +32,7 @@ uint64_t calendar_bucket (struct service_call *call, const struct offer_head *he
     uint32_t bucket_s = calendar_bucket_s (head);
     maitre_assert (bucket_s > 0);
     if (bucket_s < ZONE_DAY_S)
-        return time_ms / 1000 / bucket_s;
+        return calendar_slot_at (head, time_ms / 1000);
     return call->rules < RULES_2 ? time_ms / DAY_MS : local_day (call, head, time_ms, &hour);
 }
 

@@ -14,6 +14,26 @@ static inline uint32_t calendar_bucket_s (const struct offer_head *head)
     return zone_bucket_s (head->bucket_kind, head->slot_minutes);
 }
 
+/* How long after a multiple of their length the offer's hours or slots begin (zone_phase_s). */
+static inline uint32_t calendar_phase_s (const struct offer_head *head)
+{
+    unsigned quarters = (head->features & (OFFER_STARTS_15_LATER | OFFER_STARTS_30_LATER)) / OFFER_STARTS_15_LATER;
+    return zone_phase_s (calendar_bucket_s (head), quarters * UINT64_C (15));
+}
+
+/* When an hour or slot begins, in seconds since 1970. For a night it is the start of that day in UTC. */
+static inline uint64_t calendar_start_s (const struct offer_head *head, uint64_t bucket)
+{
+    return bucket * calendar_bucket_s (head) + calendar_phase_s (head);
+}
+
+/* The hour or slot that includes this second. Precondition: the offer is sold by the hour or in timed slots. */
+static inline uint64_t calendar_slot_at (const struct offer_head *head, uint64_t time_s)
+{
+    uint32_t phase_s = calendar_phase_s (head), bucket_s = calendar_bucket_s (head);
+    return time_s > phase_s && bucket_s > 0 ? (time_s - phase_s) / bucket_s : 0;
+}
+
 /* The offer's bucket in which that time is: nights count in the provider's time zone, shorter ones in UTC's. Precondition: its buckets
  * have a place in time. */
 uint64_t calendar_bucket (struct service_call *call, const struct offer_head *head, uint64_t time_ms);

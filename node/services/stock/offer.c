@@ -45,6 +45,7 @@ void offer_head_make (const struct offer *offer, struct offer_head *head)
         .slot_minutes = offer->has_slot_minutes ? (uint8_t) offer->slot_minutes : 0,
         .people = offer->has_people ? (uint16_t) offer->people : 0,
     };
+    head->features |= (uint16_t) (offer->start_minute / 15 * OFFER_STARTS_15_LATER);
     if (offer->has_quota)
         head->quota = offer->quota;
     memcpy (head->currency, offer->currency.data, sizeof head->currency);

@@ -24,7 +24,8 @@
 enum offer_feature {
     OFFER_HAS_UNITS = 1 << 0, /* named rooms or tables */
 
-    OFFER_HAS_TABLE_RULES = 1 << 2, /* turn times or pacing */
+    OFFER_STARTS_15_LATER = 1 << 2, /* these two add up to the offer's start_minute */
+    OFFER_STARTS_30_LATER = 1 << 3,
 
     OFFER_HAS_PRICING = 1 << 4, /* rate plans, prices by occupancy or extras */
 

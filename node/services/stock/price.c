@@ -8,6 +8,7 @@
 void price_list_open (struct service_call *call, const struct offer_head *head, struct price_list *list)
 {
     *list = (struct price_list){.usual_minor = head->price_minor, .bucket_s = calendar_bucket_s (head)};
+    list->phase_s = calendar_phase_s (head);
     if (!head->has_prices)
         return;
     struct offer *offer = service_alloc (call, sizeof *offer);
@@ -31,7 +32,8 @@ void price_list_open (struct service_call *call, const struct offer_head *head, 
 /* The bit of the weekday on which the bucket is. */
 static uint64_t weekday_of (const struct price_list *list, uint64_t bucket)
 {
-    uint64_t day = zone_on_clock (list->bucket_s) ? zone_day (list->zone, (int64_t) (bucket * list->bucket_s)) : bucket;
+    uint64_t start_s = bucket * list->bucket_s + list->phase_s;
+    uint64_t day = zone_on_clock (list->bucket_s) ? zone_day (list->zone, (int64_t) start_s) : bucket;
     return WEEKDAY_MONDAY << (day + 3) % 7; /* day 0 was a Thursday */
 }
 

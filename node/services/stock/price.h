@@ -10,7 +10,7 @@
 
 struct price_list {
     uint64_t usual_minor;
-    uint32_t bucket_s;                /* calendar.h */
+    uint32_t bucket_s, phase_s;       /* calendar.h */
     const struct offer_price *prices; /* the last that fits counts */
     size_t count;
     const struct time_zone *zone; /* whose weekdays they are; NULL: UTC's */

@@ -5,6 +5,7 @@
 #include "node/services/base/rights.h"
 #include "node/services/reserve/reserve_parts.h"
 #include "node/services/reserve/reserve_price.h"
+#include "node/services/seating/seating.h"
 #include "schemas/runtime/assert.h"
 
 bool txn_from_node (struct service_call *call)
@@ -31,6 +32,7 @@ void txn_drop (struct service_call *call, const struct txn_prepared *prepared)
         return;
     counter_plan_commit (plan);
     service_remove (call, &key);
+    seating_pacing_release (call, prepared->part.items, prepared->part.items_count);
 }
 
 static enum reserve_state state_of (const struct txn_prepare_request *request)

@@ -88,6 +88,7 @@ static struct kind kind_of (struct kinds *kinds, const struct catalog_get_reply 
         kind = (struct kind){.offer = found->offer.offer,
             .provider = found->offer.provider,
             .bucket_s = zone_bucket_s (found->offer.bucket_kind, found->offer.slot_minutes),
+            .start_minute = (uint8_t) found->offer.start_minute,
             .pool = found->offer.bucket_kind == BUCKET_KIND_POOL,
             .first = (uint32_t) found->offer.first_bucket};
     kind.until_ms = gateway_now_ms () + KINDS_GOOD_MS;

@@ -53,6 +53,7 @@ static const struct {
     {"get_provider", "{'id': " HOTEL "}"},
     {"put_provider", "{'id': " HOTEL ", 'kind': 'hotel', 'name': 'Seaview House', 'version': 1}"},
     {"patch_provider", "{'id': " HOTEL ", 'address': '1 Harbour Road', 'description': null}"},
+    {"set_hours", "{'id': " HOTEL ", 'first_day': '2030-12-25', 'last_day': '2030-12-26', 'closed': true}"},
     {"add_members", "{'id': " HOTEL ", 'members': [{'login': 'bob', 'role': 'kitchen'}]}"},
     {"list_members", "{'id': " HOTEL "}"},
     {"remove_member", "{'id': " HOTEL ", 'member': " BOB "}"},

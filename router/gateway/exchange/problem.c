@@ -136,8 +136,9 @@ static void name_range (struct exchange *exchange, const struct refusal *refusal
         struct id id;
         uint64_t first;
         if (offer == NULL || from == NULL || id_parse (bytes_text (offer), &id) != STATUS_OK ||
-            !id_equal (&id, &refusal->offer) || when_read_bucket (kind->bucket_s, from, &first) != NULL ||
-            first > refusal->bucket || first < latest)
+            !id_equal (&id, &refusal->offer) ||
+            when_read_bucket (kind->bucket_s, kind->start_minute, from, &first) != NULL || first > refusal->bucket ||
+            first < latest)
             continue;
         const char *end = first == refusal->bucket ? "from" : "to";
         json_object_set_new (

@@ -236,7 +236,7 @@ static json_t *given (const struct reading *reading, const char *name)
 }
 
 /* How this map counts: by its own word, or by the offer that it or what is around it names. */
-static struct kind kind_here (const struct reading *reading)
+static struct kind kind_named (const struct reading *reading)
 {
     struct kind slots = {0};
     json_t *own = given (reading, "bucket_kind"), *offer = given (reading, "offer"),
@@ -263,6 +263,37 @@ static struct kind kind_here (const struct reading *reading)
     return *known;
 }
 
+/* Where an offer's own hours or slots begin. If its request does not say, a stored offer keeps its start minute, and a new
+ * one takes it from `from`, so that an offer that begins at midnight in India has India's full hours. */
+static uint8_t start_minute_here (const struct reading *reading, uint32_t bucket_s)
+{
+    struct fields_context *context = reading->context;
+    const char *from = json_string_value (json_object_get (reading->object, "from"));
+    uint64_t minute = 0, time_ms = 0;
+    if (read_uint (given (reading, "start_minute"), &minute))
+        return (uint8_t) (minute % 60);
+    const char *digits = json_string_value (given (reading, "offer"));
+    struct id id;
+    bool named = digits != NULL && id_parse (bytes_text (digits), &id) == STATUS_OK;
+    const struct kind *stored = named ? fields_kind (context, &id) : NULL;
+    if (stored != NULL && !stored->no_offer)
+        return stored->start_minute;
+    if (context->wanted_count > 0 || from == NULL || !when_read (from, &time_ms))
+        return 0;
+    minute = zone_start_minute (bucket_s, time_ms / 1000);
+    if (minute > 0)
+        json_object_set_new (reading->object, "start_minute", json_integer ((json_int_t) minute));
+    return (uint8_t) minute;
+}
+
+static struct kind kind_here (const struct reading *reading)
+{
+    struct kind kind = kind_named (reading);
+    if (zone_on_clock (kind.bucket_s) && fields_find (reading->type->codec, "start_minute", NULL) != NULL)
+        kind.start_minute = start_minute_here (reading, kind.bucket_s);
+    return kind;
+}
+
 static enum status refuse_offer (const struct reading *reading)
 {
     uint32_t index;
@@ -285,7 +316,7 @@ static enum status read_bucket (
     if (text == NULL)
         return refuse (reading->context, name, "must be a text: a date, a time or a number, as the offer counts");
     /* Until the offer is known the text is not judged: it will be read again. */
-    const char *why = when_read_bucket (kind->bucket_s, text, bucket);
+    const char *why = when_read_bucket (kind->bucket_s, kind->start_minute, text, bucket);
     if (why != NULL && reading->context->wanted_count == 0)
         return kind->no_offer ? refuse_offer (reading) : refuse (reading->context, name, why);
     if (why != NULL)
@@ -368,7 +399,7 @@ static enum status read_element (
             return refuse (context, web->name, "must be a time such as 2027-01-31T18:00:00Z");
         break;
     case WEB_DAY:
-        if (text == NULL || when_read_bucket (ZONE_DAY_S, text, &number) != NULL)
+        if (text == NULL || when_read_bucket (ZONE_DAY_S, 0, text, &number) != NULL)
             return refuse (context, web->name, "must be a date such as 2027-01-31");
         break;
     case WEB_SET:

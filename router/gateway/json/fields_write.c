@@ -36,6 +36,8 @@ static struct kind kind_here (struct fields_context *context, const struct codec
         const struct codec_field *minutes = fields_find (type, "slot_minutes", NULL);
         bool timed = minutes != NULL && fields_has (minutes, value);
         kind.bucket_s = zone_bucket_s (number_at (value, own), timed ? number_at (value, minutes) : 0);
+        const struct codec_field *start = fields_find (type, "start_minute", NULL);
+        kind.start_minute = start != NULL && fields_has (start, value) ? (uint8_t) number_at (value, start) : 0;
         (void) take_id (type, value, "provider", &kind.provider);
     } else if (take_id (type, value, "offer", &offer) || take_id (type, value, "entity", &offer)) {
         found = fields_kind (context, &offer);
@@ -157,13 +159,14 @@ static json_t *write_element (struct fields_context *context, const struct codec
         return write_set (web->set, number);
     case WEB_TO_BY_LAST:
         memcpy (&number, value, sizeof number);
-        when_write_bucket (kind->bucket_s, kind->zone, number + 1, text);
+        when_write_phased (
+            kind->bucket_s, zone_phase_s (kind->bucket_s, kind->start_minute), kind->zone, number + 1, text);
         return json_string (text);
     case WEB_BUCKET:
     case WEB_FROM:
     case WEB_TO_BY_COUNT: /* its caller has added the first one */
         memcpy (&number, value, sizeof number);
-        when_write_bucket (kind->bucket_s, kind->zone, number, text);
+        when_write_phased (kind->bucket_s, zone_phase_s (kind->bucket_s, kind->start_minute), kind->zone, number, text);
         return json_string (text);
     }
     return NULL;

@@ -19,6 +19,7 @@ struct kind {
     const struct time_zone *zone; /* of the provider; NULL: UTC */
     uint64_t until_ms;            /* good until then; 0: an empty place */
     uint32_t bucket_s;            /* how long a bucket lasts: zone.h */
+    uint8_t start_minute;         /* of hours and slots: zone_phase_s */
     bool pool;                    /* it has no bucket but `first` */
     bool no_offer;                /* no offer has this id */
     uint32_t first;

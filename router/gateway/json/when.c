@@ -34,7 +34,7 @@ static bool read_number (const char *text, uint64_t *out)
     return true;
 }
 
-const char *when_read_bucket (uint32_t bucket_s, const char *text, uint64_t *bucket)
+const char *when_read_bucket (uint32_t bucket_s, uint64_t start_minute, const char *text, uint64_t *bucket)
 {
     struct date date;
     uint64_t time_ms;
@@ -48,9 +48,14 @@ const char *when_read_bucket (uint32_t bucket_s, const char *text, uint64_t *buc
     }
     if (bucket_s == 0)
         return "must be a number: this offer counts neither nights nor hours";
-    if (!when_read (text, &time_ms) || time_ms % (bucket_s * UINT64_C (1000)) != 0)
+    static const char *const hours[] = {"must be a full hour such as 2027-01-31T18:00Z: this offer is for hours",
+        "must be a time such as 2027-01-31T18:00+05:45: this offer's hours begin at 15 minutes past in UTC",
+        "must be a time such as 2027-01-31T18:00+05:30: this offer's hours begin at 30 minutes past in UTC",
+        "must be a time such as 2027-01-31T18:45Z: this offer's hours begin at 45 minutes past in UTC"};
+    uint64_t phase_ms = zone_phase_s (bucket_s, start_minute) * UINT64_C (1000);
+    if (!when_read (text, &time_ms) || time_ms % (bucket_s * UINT64_C (1000)) != phase_ms)
         return bucket_s == ZONE_HOUR_S
-                   ? "must be a full hour such as 2027-01-31T18:00Z: this offer is for hours"
+                   ? hours[start_minute % 60 / 15]
                    : "must be a time such as 2027-01-31T18:30Z, at which a slot of this offer begins";
     *bucket = time_ms / 1000 / bucket_s;
     return NULL;

@@ -67,13 +67,14 @@ export const dayOf = (iso, zone) => !iso || iso.length <= 10 ? iso : shown (iso,
 export const clockOf = (iso, zone) => shown (iso, zone).slice (11, 16);
 
 /** The first time of a day on those clocks at which a slot of so many minutes begins.
- * @param {string} day @param {string} [zone] @param {number} [minutes] */
-export function firstTime (day, zone, minutes = 60) {
+ * `startMinute` is the offer's. A new offer has none yet, and begins at midnight.
+ * @param {string} day @param {string} [zone] @param {number} [minutes] @param {number} [startMinute] */
+export function firstTime (day, zone, minutes = 60, startMinute = undefined) {
   const midnight = Date.parse (day + "T00:00:00Z");
   let at = midnight;
   for (let i = 0; i < 2; i++) at = midnight - (Date.parse (shown (at, zone).replace (" ", "T") + "Z") - at);
-  const step = minutes * 60000;
-  return new Date (Math.ceil (at / step) * step).toISOString ().slice (0, 19) + "Z";
+  const step = minutes * 60000, phase = startMinute === undefined ? at : startMinute * 60000;
+  return new Date (Math.ceil ((at - phase) / step) * step + phase).toISOString ().slice (0, 19) + "Z";
 }
 
 /** When something happened, in the reader's own time.

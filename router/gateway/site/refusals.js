@@ -8,6 +8,7 @@ const when = at => !at || !/^\d{4}-/.test (at) ? "" : ` on ${at.length === 10 ? 
 const plain = {
   SOLD_OUT: ({ at, available }) => (available > 0 ? `Only ${available} left` : "Sold out") + when (at),
   TOO_SHORT: ({ limit }) => `It is let for ${limit} in a row or more. Choose a longer time`,
+  TOO_LONG: ({ limit }) => `You can keep this table for ${limit} minutes. Choose a shorter time`,
   TOO_SMALL: ({ limit }) => `There is room for ${limit}. Choose a larger one`,
   CLOSED: () => "It is not for sale at the moment",
   PAST: () => "That time is past. Choose a later one",

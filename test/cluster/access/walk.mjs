@@ -128,6 +128,7 @@ const walk = [
   ["catalog.PutOffer", "oa", () => ({ offer: beside (hotel), provider: hotel, kind: "room", name: "More", price_minor: 1, currency: "GBP", first_bucket: 0,
     last_bucket: 1, capacity: 1 })],
   ["catalog.PatchProvider", "oa", () => ({ provider: hotel, address: "1 Harbour Road" })],
+  ["catalog.SetHours", "oa", () => ({ provider: hotel, first_day: 40000, usual: true })],
   ["catalog.PatchOffer", "oa", () => ({ offer: room, description: "With a view" })],
   ["catalog.SetOfferState", "moa", () => ({ offer: room, state: "open" })],
   ["catalog.AdjustCapacity", "moa", () => ({ offer: room, capacity: 100000 })],

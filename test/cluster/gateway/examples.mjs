@@ -52,7 +52,7 @@ test ("every example does what it says", async () => {
     }
   }
   real.set (parameter_of ("get_provider", "id"), (await send ("create_provider")).json.id);
-  for (const name of ["get_provider", "put_provider", "patch_provider", "list_providers"])
+  for (const name of ["get_provider", "put_provider", "patch_provider", "set_hours", "list_providers"])
     await send (name);
   await good ("POST", "/v1/register", { body: { login: "bob", password: "correct horse" } });
   await send ("add_members");

@@ -149,6 +149,8 @@ const routes = {
     wrong: { body: { kind: "band", nmae: "The Brass" }, field: "nmae" } }),
   patch_provider: async () => ({ path: `/v1/providers/${at.provider}`, token: admin, body: { address: "1 Harbour Road" },
     wrong: { body: { name: null }, field: "name" }, check: (json) => assert.equal (json.name, "Seaview") }),
+  set_hours: async () => ({ path: `/v1/providers/${at.provider}/hours`, token: admin, body: { first_day: "2099-12-25", closed: true },
+    wrong: { body: { first_day: "2099-12-25", last_day: "2099-12-24", closed: true }, field: "last_day" } }),
   put_provider: async () => {
     const { json } = await good ("POST", "/v1/providers", { token: admin, body: { kind: "band", name: "Old" } });
     const body = { kind: "band", name: "New", version: 1 };

@@ -211,7 +211,7 @@ static void test_client_prices__are_read_as_they_are_written (void **state)
         {"90 30 Feb 2027 to 3 Mar 2027", "90 30 Feb 2027 to 3 Mar 2027: is a date that does not exist"},
         {"90 someday", "90 someday: is no date"}, {"90 2027-07-01T09", "90 2027-07-01T09: has an hour"}};
     static struct offer_price prices[PRICES_MAX];
-    struct prices_terms terms = {ZONE_DAY_S, NULL, "GBP"};
+    struct prices_terms terms = {ZONE_DAY_S, NULL, "GBP", 0};
     char why[PRICES_WHY_SIZE];
     size_t count;
     for (size_t i = 0; i < sizeof both / sizeof *both; i++) {

@@ -53,7 +53,8 @@ function Nights ({ offer, from, to, wanted, choose }) {
  * @param {{ offer: any, from: string, to: string, wanted: number, choose: (from: string, to: string) => void }} props */
 function Hours ({ offer, from, to, wanted, choose }) {
   const [day, setDay] = useState (today ()), minutes = minutesOf (offer), unit = minutes === 60 ? 1 : minutes;
-  const hours = useLive (`/v1/offers/${offer.id}/availability?from=${firstTime (day, offer.zone, minutes)}&to=${firstTime (addDays (day, 1), offer.zone, minutes)}`);
+  const first = (/** @type {string} */ of) => firstTime (of, offer.zone, minutes, offer.start_minute ?? 0);
+  const hours = useLive (`/v1/offers/${offer.id}/availability?from=${first (day)}&to=${first (addDays (day, 1))}`);
   const after = (/** @type {string} */ at, /** @type {number} */ more) => new Date (Date.parse (at) + more * minutes * 60000).toISOString ().slice (0, 19) + "Z";
   const hoursWanted = length (offer, from, to) || 1;
   return html`<section aria-label="Hours">
