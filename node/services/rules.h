@@ -55,6 +55,7 @@
  *     only the desk gives back what is past: reserve_terms.h
  *   - adjoining items are one stay; a change by the desk makes cancelling neither late sooner nor dearer (reserve_terms.h)
  *   - an early check-out frees the rest of the stay; a change of rooms does not delay a check-in (reserve_attend.c)
+ *   - offers have named units, and each stay gets one in the entry that sells it; blocks and upgrades (units/units.h)
  *   - turn times and pacing; a customer books a table for at most 12 hours; a check-out frees a table at once (seating/seating.h)
  *   - opening hours have exceptions by date, and a table can be booked for the time of last orders (stock/hours.h)
  *   - hours and slots may begin 15, 30 or 45 minutes past the hour in UTC (calendar_phase_s)

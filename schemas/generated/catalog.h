@@ -323,6 +323,8 @@ struct offer {
     size_t metadata_count;
     bool has_decimals;
     uint64_t decimals; /* the currency's number of decimals (in replies only) */
+    bool has_units;
+    uint64_t units; /* the number of its named rooms or tables, set by units.Add and units.Remove; absent: it never had any */
     bool has_start_minute;
     uint64_t start_minute; /* the minute of the hour in UTC at which hours or slots begin: 30 for full hours in India; default 0 */
     bool has_rate_plans;
@@ -341,7 +343,7 @@ struct offer {
 #define OFFER_METADATA_COUNT_MAX 20
 #define OFFER_RATE_PLANS_COUNT_MAX 8
 #define OFFER_EXTRAS_COUNT_MAX 16
-#define OFFER_ENCODED_MAX 64468
+#define OFFER_ENCODED_MAX 64473
 #define OFFER_ARENA_MAX (UINT64_C (0) \
     + 64 * sizeof (struct offer_price) + ARENA_ALIGNMENT \
     + 12 * sizeof (struct offer_option) + ARENA_ALIGNMENT \
@@ -670,7 +672,7 @@ struct catalog_get_reply {
     bool has_offer;
     struct offer offer;
 };
-#define CATALOG_GET_REPLY_ENCODED_MAX 74250
+#define CATALOG_GET_REPLY_ENCODED_MAX 74255
 #define CATALOG_GET_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1 * PROVIDER_ARENA_MAX \
     + 1 * OFFER_ARENA_MAX)
@@ -719,7 +721,7 @@ struct catalog_list_reply {
 };
 #define CATALOG_LIST_REPLY_PROVIDERS_COUNT_MAX 1000
 #define CATALOG_LIST_REPLY_OFFERS_COUNT_MAX 1000
-#define CATALOG_LIST_REPLY_ENCODED_MAX 74247681
+#define CATALOG_LIST_REPLY_ENCODED_MAX 74252681
 #define CATALOG_LIST_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1000 * sizeof (struct provider) + ARENA_ALIGNMENT \
     + 1000 * PROVIDER_ARENA_MAX \

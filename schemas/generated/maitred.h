@@ -297,6 +297,21 @@ struct maitred_metadata_entry {
     const char *value; /* empty in a request: remove the key */
 };
 
+/* The room or table of one stay. An item for three rooms is three stays. */
+struct maitred_unit_assignment {
+    uint32_t stay; /* its number within the reservation, for units.Assign */
+    struct maitre_id offer; /* the unit's offer */
+    uint32_t first;
+    uint32_t count;
+    const char *const *units; /* several if tables are joined; none if the stay is overbooked */
+    size_t units_count;
+    bool has_locked;
+    bool locked;
+    bool has_dirty;
+    bool dirty; /* the unit needs cleaning */
+    struct maitre_id sold_offer; /* optional; after an upgrade: the offer that was sold */
+};
+
 /* What a promotion code takes off: a percentage or an amount. */
 struct maitred_discount {
     uint32_t percent; /* optional */
@@ -381,6 +396,8 @@ struct maitred_reservation {
     uint64_t changed_ms; /* when it last changed. It is stored only if that was after the last event of its history */
     const struct maitred_reservation_fee *move_fees; /* optional; stored only, while it is cancelled: the fees from before the cancellation */
     size_t move_fees_count;
+    const struct maitred_unit_assignment *assignments; /* optional; its rooms or tables. Only in replies to the provider's desk */
+    size_t assignments_count;
     const struct maitred_reserve_line *lines; /* optional; the priced lines as they were sold, which add up to the total. Lists leave them out */
     size_t lines_count;
     const struct maitred_promotion_use *promotion; /* optional; stored only: its promotion code */
@@ -1217,6 +1234,8 @@ struct maitred_offer {
     size_t metadata_count;
     bool has_decimals;
     uint32_t decimals; /* the currency's number of decimals (in replies only) */
+    bool has_units;
+    uint32_t units; /* the number of its named rooms or tables, set by units.Add and units.Remove; absent: it never had any */
     bool has_start_minute;
     uint32_t start_minute; /* the minute of the hour in UTC at which hours or slots begin: 30 for full hours in India; default 0 */
     const struct maitred_rate_plan *rate_plans; /* optional; other ways to buy it, besides its standard rate */
@@ -2004,6 +2023,213 @@ struct maitred_take_key_request {
 
 struct maitred_take_key_reply {
     struct maitre_id request; /* that took the key: the id of what is asked for derives from it */
+};
+
+struct maitred_new_unit {
+    const char *name;
+    const char *area; /* optional */
+    bool has_least_people;
+    uint32_t least_people;
+    bool has_most_people;
+    uint32_t most_people;
+    bool has_walk_in;
+    bool walk_in;
+};
+
+struct maitred_units_add_request {
+    struct maitre_id offer;
+    const struct maitred_new_unit *units; /* all are added, or none */
+    size_t units_count;
+};
+
+struct maitred_units_change_reply {
+    struct maitre_id offer;
+    uint64_t units; /* the number of units that the offer has now */
+    uint64_t unassigned; /* the number of its current and future reservations that lack a unit */
+};
+
+/* Absent fields stay as they are. */
+struct maitred_units_update_request {
+    struct maitre_id provider;
+    const char *unit;
+    const char *name; /* optional; the new name */
+    const char *area; /* optional; empty: none */
+    bool has_least_people;
+    uint32_t least_people; /* 0: no minimum */
+    bool has_most_people;
+    uint32_t most_people; /* 0: no maximum */
+    bool has_walk_in;
+    bool walk_in;
+};
+
+struct maitred_unit {
+    const char *name; /* unique within the provider */
+    struct maitre_id offer; /* its type */
+    const char *area; /* optional; such as a floor or a terrace */
+    bool has_least_people;
+    uint32_t least_people; /* smaller parties do not get it automatically */
+    bool has_most_people;
+    uint32_t most_people; /* larger parties do not get it automatically */
+    bool has_walk_in;
+    bool walk_in; /* kept for walk-ins */
+    bool has_dirty;
+    bool dirty; /* it needs cleaning */
+    bool has_removed;
+    bool removed; /* it is no longer sold, and appears only with past stays */
+};
+
+struct maitred_units_update_reply {
+    struct maitred_unit unit;
+};
+
+struct maitred_units_remove_request {
+    struct maitre_id provider;
+    const char *unit;
+};
+
+struct maitred_units_list_request {
+    struct maitre_id provider;
+    struct maitre_id offer; /* optional; only the units of this offer */
+    const char *name; /* optional; only the unit with this name */
+    bool has_dirty;
+    bool dirty; /* only dirty units, or only clean ones */
+    bool has_page_size;
+    uint32_t page_size;
+    struct maitre_bytes page_token; /* optional */
+};
+
+struct maitred_units_list_reply {
+    const struct maitred_unit *units; /* by offer, in the order in which they were added */
+    size_t units_count;
+    struct maitre_bytes page_token; /* optional */
+};
+
+struct maitred_units_assign_request {
+    struct maitre_id reservation;
+    const char *const *units; /* one unit, or several of one offer that the party takes together */
+    size_t units_count;
+    uint32_t stay; /* optional; which of the reservation's stays; needed if it has several */
+    bool has_lock;
+    bool lock; /* default: true */
+    bool has_swap;
+    bool swap; /* the guest who has that unit gets this stay's, even after check-in */
+    bool has_version;
+    uint64_t version; /* refuse (ABORTED) unless this is the reservation's current version */
+};
+
+struct maitred_units_assign_reply {
+    struct maitre_id reservation;
+    const struct maitred_unit_assignment *assignments;
+    size_t assignments_count;
+    uint64_t moved; /* the number of other stays that got another unit */
+};
+
+struct maitred_units_lock_request {
+    struct maitre_id reservation;
+    uint32_t stay; /* optional; default: all of the caller's stays in it */
+    bool has_unlock;
+    bool unlock; /* remove the lock instead */
+};
+
+struct maitred_units_block_request {
+    struct maitre_id offer; /* the unit's offer */
+    const char *unit;
+    uint32_t first;
+    uint32_t count; /* optional; default 1 */
+    const char *reason;
+};
+
+/* A period in which a unit cannot be sold. */
+struct maitred_unit_block {
+    const char *unit;
+    struct maitre_id offer;
+    uint32_t first;
+    uint32_t count;
+    const char *reason;
+};
+
+struct maitred_units_block_reply {
+    struct maitred_unit_block block; /* what was blocked, or is free again */
+    uint64_t moved; /* the number of stays that got another unit */
+};
+
+struct maitred_units_unblock_request {
+    struct maitre_id offer; /* the unit's offer */
+    const char *unit;
+    uint32_t bucket; /* any night, hour or slot of the block */
+    bool has_keep_earlier;
+    bool keep_earlier; /* end the block there, and keep what comes before it */
+};
+
+struct maitred_units_clean_request {
+    struct maitre_id provider;
+    const char *const *units;
+    size_t units_count;
+    bool has_dirty;
+    bool dirty; /* mark them dirty instead */
+};
+
+struct maitred_units_clean_reply {
+    uint64_t changed; /* how many were not in that condition before */
+};
+
+struct maitred_units_plan_request {
+    struct maitre_id provider;
+    bool has_day;
+    uint32_t day; /* the first day; default: today, in the provider's time zone */
+    uint32_t days; /* optional; default 1 */
+    struct maitre_id offer; /* optional; only this offer */
+    bool has_page_size;
+    uint32_t page_size; /* offers, units, stays and blocks together */
+    struct maitre_bytes page_token; /* optional */
+};
+
+struct maitred_plan_offer {
+    struct maitre_id offer;
+    const char *name;
+    uint32_t first;
+    uint32_t count;
+    const uint32_t *free; /* what can still be sold in each night, hour or slot */
+    size_t free_count;
+    const uint32_t *covers; /* optional; the guests who arrive in each hour or slot; only in the plan of a single day */
+    size_t covers_count;
+};
+
+/* A stay in one unit. A party at several tables has a row for each, and so has a guest who changed rooms. */
+struct maitred_plan_stay {
+    struct maitre_id reservation;
+    uint32_t stay; /* its number within the reservation, for units.Assign */
+    struct maitre_id offer; /* the unit's offer */
+    const char *unit; /* optional; absent: it is overbooked and has no unit */
+    uint32_t first;
+    uint32_t count;
+    enum maitred_reserve_stage stage;
+    const char *reference;
+    const char *guest; /* optional; the contact's name */
+    uint32_t people; /* optional */
+    bool has_locked;
+    bool locked;
+    struct maitre_id sold_offer; /* optional; after an upgrade: the offer that was sold */
+    bool has_due_minor;
+    uint64_t due_minor; /* what the whole reservation still has to pay to this provider */
+    const char *currency;
+    uint32_t decimals;
+    uint64_t version; /* of the reservation */
+};
+
+/* Each offer comes before its units, and each unit before its stays and blocks: on the same page or an earlier one. */
+struct maitred_units_plan_reply {
+    uint32_t day;
+    uint32_t days;
+    const struct maitred_plan_offer *offers;
+    size_t offers_count;
+    const struct maitred_unit *units;
+    size_t units_count;
+    const struct maitred_plan_stay *stays;
+    size_t stays_count;
+    const struct maitred_unit_block *blocks;
+    size_t blocks_count;
+    struct maitre_bytes page_token; /* optional */
 };
 
 struct maitred_find_person_request {
@@ -2836,6 +3062,17 @@ MAITRE_FIELDS maitred_metadata_entry_fields[] = {
     {2, sizeof (const char *), offsetof (struct maitred_metadata_entry, value), MAITRE_ALONE, NULL},
 };
 MAITRE_LAYOUT maitred_metadata_entry_layout = {sizeof (struct maitred_metadata_entry), 2, maitred_metadata_entry_fields};
+MAITRE_FIELDS maitred_unit_assignment_fields[] = {
+    {1, sizeof (uint32_t), offsetof (struct maitred_unit_assignment, stay), MAITRE_ALONE, NULL},
+    {2, sizeof (struct maitre_id), offsetof (struct maitred_unit_assignment, offer), MAITRE_ALONE, NULL},
+    {3, sizeof (uint32_t), offsetof (struct maitred_unit_assignment, first), MAITRE_ALONE, NULL},
+    {4, sizeof (uint32_t), offsetof (struct maitred_unit_assignment, count), MAITRE_ALONE, NULL},
+    {5, sizeof (const char *), offsetof (struct maitred_unit_assignment, units), offsetof (struct maitred_unit_assignment, units_count), NULL},
+    {6, sizeof (bool), offsetof (struct maitred_unit_assignment, locked), offsetof (struct maitred_unit_assignment, has_locked), NULL},
+    {7, sizeof (bool), offsetof (struct maitred_unit_assignment, dirty), offsetof (struct maitred_unit_assignment, has_dirty), NULL},
+    {8, sizeof (struct maitre_id), offsetof (struct maitred_unit_assignment, sold_offer), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_unit_assignment_layout = {sizeof (struct maitred_unit_assignment), 8, maitred_unit_assignment_fields};
 MAITRE_FIELDS maitred_discount_fields[] = {
     {1, sizeof (uint32_t), offsetof (struct maitred_discount, percent), MAITRE_ALONE, NULL},
     {2, sizeof (uint64_t), offsetof (struct maitred_discount, amount_minor), MAITRE_ALONE, NULL},
@@ -2892,10 +3129,11 @@ MAITRE_FIELDS maitred_reservation_fields[] = {
     {75, sizeof (struct maitred_reserve_item), offsetof (struct maitred_reservation, freed), offsetof (struct maitred_reservation, freed_count), &maitred_reserve_item_layout},
     {76, sizeof (uint64_t), offsetof (struct maitred_reservation, changed_ms), offsetof (struct maitred_reservation, has_changed_ms), NULL},
     {77, sizeof (struct maitred_reservation_fee), offsetof (struct maitred_reservation, move_fees), offsetof (struct maitred_reservation, move_fees_count), &maitred_reservation_fee_layout},
+    {100, sizeof (struct maitred_unit_assignment), offsetof (struct maitred_reservation, assignments), offsetof (struct maitred_reservation, assignments_count), &maitred_unit_assignment_layout},
     {120, sizeof (struct maitred_reserve_line), offsetof (struct maitred_reservation, lines), offsetof (struct maitred_reservation, lines_count), &maitred_reserve_line_layout},
     {121, sizeof (struct maitred_promotion_use), offsetof (struct maitred_reservation, promotion), MAITRE_POINTER, &maitred_promotion_use_layout},
 };
-MAITRE_LAYOUT maitred_reservation_layout = {sizeof (struct maitred_reservation), 41, maitred_reservation_fields};
+MAITRE_LAYOUT maitred_reservation_layout = {sizeof (struct maitred_reservation), 42, maitred_reservation_fields};
 MAITRE_FIELDS maitred_order_line_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_order_line, offer), MAITRE_ALONE, NULL},
     {2, sizeof (uint32_t), offsetof (struct maitred_order_line, quantity), MAITRE_ALONE, NULL},
@@ -3486,13 +3724,14 @@ MAITRE_FIELDS maitred_offer_fields[] = {
     {21, sizeof (uint32_t), offsetof (struct maitred_offer, people), MAITRE_ALONE, NULL},
     {61, sizeof (struct maitred_metadata_entry), offsetof (struct maitred_offer, metadata), offsetof (struct maitred_offer, metadata_count), &maitred_metadata_entry_layout},
     {70, sizeof (uint32_t), offsetof (struct maitred_offer, decimals), offsetof (struct maitred_offer, has_decimals), NULL},
+    {100, sizeof (uint32_t), offsetof (struct maitred_offer, units), offsetof (struct maitred_offer, has_units), NULL},
     {110, sizeof (uint32_t), offsetof (struct maitred_offer, start_minute), offsetof (struct maitred_offer, has_start_minute), NULL},
     {120, sizeof (struct maitred_rate_plan), offsetof (struct maitred_offer, rate_plans), offsetof (struct maitred_offer, rate_plans_count), &maitred_rate_plan_layout},
     {121, sizeof (struct maitred_occupancy), offsetof (struct maitred_offer, occupancy), MAITRE_POINTER, &maitred_occupancy_layout},
     {122, sizeof (struct maitred_extra), offsetof (struct maitred_offer, extras), offsetof (struct maitred_offer, extras_count), &maitred_extra_layout},
     {123, sizeof (struct maitred_offer_label), offsetof (struct maitred_offer, original), MAITRE_POINTER, &maitred_offer_label_layout},
 };
-MAITRE_LAYOUT maitred_offer_layout = {sizeof (struct maitred_offer), 28, maitred_offer_fields};
+MAITRE_LAYOUT maitred_offer_layout = {sizeof (struct maitred_offer), 29, maitred_offer_fields};
 MAITRE_FIELDS maitred_catalog_get_reply_fields[] = {
     {1, sizeof (struct maitred_provider), offsetof (struct maitred_catalog_get_reply, provider), MAITRE_POINTER, &maitred_provider_layout},
     {2, sizeof (struct maitred_offer), offsetof (struct maitred_catalog_get_reply, offer), MAITRE_POINTER, &maitred_offer_layout},
@@ -4073,6 +4312,175 @@ MAITRE_FIELDS maitred_take_key_reply_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_take_key_reply, request), MAITRE_ALONE, NULL},
 };
 MAITRE_LAYOUT maitred_take_key_reply_layout = {sizeof (struct maitred_take_key_reply), 1, maitred_take_key_reply_fields};
+MAITRE_FIELDS maitred_new_unit_fields[] = {
+    {1, sizeof (const char *), offsetof (struct maitred_new_unit, name), MAITRE_ALONE, NULL},
+    {2, sizeof (const char *), offsetof (struct maitred_new_unit, area), MAITRE_ALONE, NULL},
+    {3, sizeof (uint32_t), offsetof (struct maitred_new_unit, least_people), offsetof (struct maitred_new_unit, has_least_people), NULL},
+    {4, sizeof (uint32_t), offsetof (struct maitred_new_unit, most_people), offsetof (struct maitred_new_unit, has_most_people), NULL},
+    {5, sizeof (bool), offsetof (struct maitred_new_unit, walk_in), offsetof (struct maitred_new_unit, has_walk_in), NULL},
+};
+MAITRE_LAYOUT maitred_new_unit_layout = {sizeof (struct maitred_new_unit), 5, maitred_new_unit_fields};
+MAITRE_FIELDS maitred_units_add_request_fields[] = {
+    {1, sizeof (struct maitre_id), offsetof (struct maitred_units_add_request, offer), MAITRE_ALONE, NULL},
+    {2, sizeof (struct maitred_new_unit), offsetof (struct maitred_units_add_request, units), offsetof (struct maitred_units_add_request, units_count), &maitred_new_unit_layout},
+};
+MAITRE_LAYOUT maitred_units_add_request_layout = {sizeof (struct maitred_units_add_request), 2, maitred_units_add_request_fields};
+MAITRE_FIELDS maitred_units_change_reply_fields[] = {
+    {1, sizeof (struct maitre_id), offsetof (struct maitred_units_change_reply, offer), MAITRE_ALONE, NULL},
+    {2, sizeof (uint64_t), offsetof (struct maitred_units_change_reply, units), MAITRE_ALONE, NULL},
+    {3, sizeof (uint64_t), offsetof (struct maitred_units_change_reply, unassigned), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_units_change_reply_layout = {sizeof (struct maitred_units_change_reply), 3, maitred_units_change_reply_fields};
+MAITRE_FIELDS maitred_units_update_request_fields[] = {
+    {1, sizeof (struct maitre_id), offsetof (struct maitred_units_update_request, provider), MAITRE_ALONE, NULL},
+    {2, sizeof (const char *), offsetof (struct maitred_units_update_request, unit), MAITRE_ALONE, NULL},
+    {3, sizeof (const char *), offsetof (struct maitred_units_update_request, name), MAITRE_ALONE, NULL},
+    {4, sizeof (const char *), offsetof (struct maitred_units_update_request, area), MAITRE_ALONE, NULL},
+    {5, sizeof (uint32_t), offsetof (struct maitred_units_update_request, least_people), offsetof (struct maitred_units_update_request, has_least_people), NULL},
+    {6, sizeof (uint32_t), offsetof (struct maitred_units_update_request, most_people), offsetof (struct maitred_units_update_request, has_most_people), NULL},
+    {7, sizeof (bool), offsetof (struct maitred_units_update_request, walk_in), offsetof (struct maitred_units_update_request, has_walk_in), NULL},
+};
+MAITRE_LAYOUT maitred_units_update_request_layout = {sizeof (struct maitred_units_update_request), 7, maitred_units_update_request_fields};
+MAITRE_FIELDS maitred_unit_fields[] = {
+    {1, sizeof (const char *), offsetof (struct maitred_unit, name), MAITRE_ALONE, NULL},
+    {2, sizeof (struct maitre_id), offsetof (struct maitred_unit, offer), MAITRE_ALONE, NULL},
+    {3, sizeof (const char *), offsetof (struct maitred_unit, area), MAITRE_ALONE, NULL},
+    {4, sizeof (uint32_t), offsetof (struct maitred_unit, least_people), offsetof (struct maitred_unit, has_least_people), NULL},
+    {5, sizeof (uint32_t), offsetof (struct maitred_unit, most_people), offsetof (struct maitred_unit, has_most_people), NULL},
+    {6, sizeof (bool), offsetof (struct maitred_unit, walk_in), offsetof (struct maitred_unit, has_walk_in), NULL},
+    {7, sizeof (bool), offsetof (struct maitred_unit, dirty), offsetof (struct maitred_unit, has_dirty), NULL},
+    {8, sizeof (bool), offsetof (struct maitred_unit, removed), offsetof (struct maitred_unit, has_removed), NULL},
+};
+MAITRE_LAYOUT maitred_unit_layout = {sizeof (struct maitred_unit), 8, maitred_unit_fields};
+MAITRE_FIELDS maitred_units_update_reply_fields[] = {
+    {1, sizeof (struct maitred_unit), offsetof (struct maitred_units_update_reply, unit), MAITRE_ALONE, &maitred_unit_layout},
+};
+MAITRE_LAYOUT maitred_units_update_reply_layout = {sizeof (struct maitred_units_update_reply), 1, maitred_units_update_reply_fields};
+MAITRE_FIELDS maitred_units_remove_request_fields[] = {
+    {1, sizeof (struct maitre_id), offsetof (struct maitred_units_remove_request, provider), MAITRE_ALONE, NULL},
+    {2, sizeof (const char *), offsetof (struct maitred_units_remove_request, unit), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_units_remove_request_layout = {sizeof (struct maitred_units_remove_request), 2, maitred_units_remove_request_fields};
+MAITRE_FIELDS maitred_units_list_request_fields[] = {
+    {1, sizeof (struct maitre_id), offsetof (struct maitred_units_list_request, provider), MAITRE_ALONE, NULL},
+    {2, sizeof (struct maitre_id), offsetof (struct maitred_units_list_request, offer), MAITRE_ALONE, NULL},
+    {3, sizeof (const char *), offsetof (struct maitred_units_list_request, name), MAITRE_ALONE, NULL},
+    {4, sizeof (bool), offsetof (struct maitred_units_list_request, dirty), offsetof (struct maitred_units_list_request, has_dirty), NULL},
+    {5, sizeof (uint32_t), offsetof (struct maitred_units_list_request, page_size), offsetof (struct maitred_units_list_request, has_page_size), NULL},
+    {6, sizeof (struct maitre_bytes), offsetof (struct maitred_units_list_request, page_token), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_units_list_request_layout = {sizeof (struct maitred_units_list_request), 6, maitred_units_list_request_fields};
+MAITRE_FIELDS maitred_units_list_reply_fields[] = {
+    {1, sizeof (struct maitred_unit), offsetof (struct maitred_units_list_reply, units), offsetof (struct maitred_units_list_reply, units_count), &maitred_unit_layout},
+    {2, sizeof (struct maitre_bytes), offsetof (struct maitred_units_list_reply, page_token), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_units_list_reply_layout = {sizeof (struct maitred_units_list_reply), 2, maitred_units_list_reply_fields};
+MAITRE_FIELDS maitred_units_assign_request_fields[] = {
+    {1, sizeof (struct maitre_id), offsetof (struct maitred_units_assign_request, reservation), MAITRE_ALONE, NULL},
+    {2, sizeof (const char *), offsetof (struct maitred_units_assign_request, units), offsetof (struct maitred_units_assign_request, units_count), NULL},
+    {3, sizeof (uint32_t), offsetof (struct maitred_units_assign_request, stay), MAITRE_ALONE, NULL},
+    {4, sizeof (bool), offsetof (struct maitred_units_assign_request, lock), offsetof (struct maitred_units_assign_request, has_lock), NULL},
+    {5, sizeof (bool), offsetof (struct maitred_units_assign_request, swap), offsetof (struct maitred_units_assign_request, has_swap), NULL},
+    {6, sizeof (uint64_t), offsetof (struct maitred_units_assign_request, version), offsetof (struct maitred_units_assign_request, has_version), NULL},
+};
+MAITRE_LAYOUT maitred_units_assign_request_layout = {sizeof (struct maitred_units_assign_request), 6, maitred_units_assign_request_fields};
+MAITRE_FIELDS maitred_units_assign_reply_fields[] = {
+    {1, sizeof (struct maitre_id), offsetof (struct maitred_units_assign_reply, reservation), MAITRE_ALONE, NULL},
+    {2, sizeof (struct maitred_unit_assignment), offsetof (struct maitred_units_assign_reply, assignments), offsetof (struct maitred_units_assign_reply, assignments_count), &maitred_unit_assignment_layout},
+    {3, sizeof (uint64_t), offsetof (struct maitred_units_assign_reply, moved), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_units_assign_reply_layout = {sizeof (struct maitred_units_assign_reply), 3, maitred_units_assign_reply_fields};
+MAITRE_FIELDS maitred_units_lock_request_fields[] = {
+    {1, sizeof (struct maitre_id), offsetof (struct maitred_units_lock_request, reservation), MAITRE_ALONE, NULL},
+    {2, sizeof (uint32_t), offsetof (struct maitred_units_lock_request, stay), MAITRE_ALONE, NULL},
+    {3, sizeof (bool), offsetof (struct maitred_units_lock_request, unlock), offsetof (struct maitred_units_lock_request, has_unlock), NULL},
+};
+MAITRE_LAYOUT maitred_units_lock_request_layout = {sizeof (struct maitred_units_lock_request), 3, maitred_units_lock_request_fields};
+MAITRE_FIELDS maitred_units_block_request_fields[] = {
+    {1, sizeof (struct maitre_id), offsetof (struct maitred_units_block_request, offer), MAITRE_ALONE, NULL},
+    {2, sizeof (const char *), offsetof (struct maitred_units_block_request, unit), MAITRE_ALONE, NULL},
+    {3, sizeof (uint32_t), offsetof (struct maitred_units_block_request, first), MAITRE_ALONE, NULL},
+    {4, sizeof (uint32_t), offsetof (struct maitred_units_block_request, count), MAITRE_ALONE, NULL},
+    {5, sizeof (const char *), offsetof (struct maitred_units_block_request, reason), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_units_block_request_layout = {sizeof (struct maitred_units_block_request), 5, maitred_units_block_request_fields};
+MAITRE_FIELDS maitred_unit_block_fields[] = {
+    {1, sizeof (const char *), offsetof (struct maitred_unit_block, unit), MAITRE_ALONE, NULL},
+    {2, sizeof (struct maitre_id), offsetof (struct maitred_unit_block, offer), MAITRE_ALONE, NULL},
+    {3, sizeof (uint32_t), offsetof (struct maitred_unit_block, first), MAITRE_ALONE, NULL},
+    {4, sizeof (uint32_t), offsetof (struct maitred_unit_block, count), MAITRE_ALONE, NULL},
+    {5, sizeof (const char *), offsetof (struct maitred_unit_block, reason), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_unit_block_layout = {sizeof (struct maitred_unit_block), 5, maitred_unit_block_fields};
+MAITRE_FIELDS maitred_units_block_reply_fields[] = {
+    {1, sizeof (struct maitred_unit_block), offsetof (struct maitred_units_block_reply, block), MAITRE_ALONE, &maitred_unit_block_layout},
+    {2, sizeof (uint64_t), offsetof (struct maitred_units_block_reply, moved), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_units_block_reply_layout = {sizeof (struct maitred_units_block_reply), 2, maitred_units_block_reply_fields};
+MAITRE_FIELDS maitred_units_unblock_request_fields[] = {
+    {1, sizeof (struct maitre_id), offsetof (struct maitred_units_unblock_request, offer), MAITRE_ALONE, NULL},
+    {2, sizeof (const char *), offsetof (struct maitred_units_unblock_request, unit), MAITRE_ALONE, NULL},
+    {3, sizeof (uint32_t), offsetof (struct maitred_units_unblock_request, bucket), MAITRE_ALONE, NULL},
+    {4, sizeof (bool), offsetof (struct maitred_units_unblock_request, keep_earlier), offsetof (struct maitred_units_unblock_request, has_keep_earlier), NULL},
+};
+MAITRE_LAYOUT maitred_units_unblock_request_layout = {sizeof (struct maitred_units_unblock_request), 4, maitred_units_unblock_request_fields};
+MAITRE_FIELDS maitred_units_clean_request_fields[] = {
+    {1, sizeof (struct maitre_id), offsetof (struct maitred_units_clean_request, provider), MAITRE_ALONE, NULL},
+    {2, sizeof (const char *), offsetof (struct maitred_units_clean_request, units), offsetof (struct maitred_units_clean_request, units_count), NULL},
+    {3, sizeof (bool), offsetof (struct maitred_units_clean_request, dirty), offsetof (struct maitred_units_clean_request, has_dirty), NULL},
+};
+MAITRE_LAYOUT maitred_units_clean_request_layout = {sizeof (struct maitred_units_clean_request), 3, maitred_units_clean_request_fields};
+MAITRE_FIELDS maitred_units_clean_reply_fields[] = {
+    {1, sizeof (uint64_t), offsetof (struct maitred_units_clean_reply, changed), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_units_clean_reply_layout = {sizeof (struct maitred_units_clean_reply), 1, maitred_units_clean_reply_fields};
+MAITRE_FIELDS maitred_units_plan_request_fields[] = {
+    {1, sizeof (struct maitre_id), offsetof (struct maitred_units_plan_request, provider), MAITRE_ALONE, NULL},
+    {2, sizeof (uint32_t), offsetof (struct maitred_units_plan_request, day), offsetof (struct maitred_units_plan_request, has_day), NULL},
+    {3, sizeof (uint32_t), offsetof (struct maitred_units_plan_request, days), MAITRE_ALONE, NULL},
+    {4, sizeof (struct maitre_id), offsetof (struct maitred_units_plan_request, offer), MAITRE_ALONE, NULL},
+    {5, sizeof (uint32_t), offsetof (struct maitred_units_plan_request, page_size), offsetof (struct maitred_units_plan_request, has_page_size), NULL},
+    {6, sizeof (struct maitre_bytes), offsetof (struct maitred_units_plan_request, page_token), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_units_plan_request_layout = {sizeof (struct maitred_units_plan_request), 6, maitred_units_plan_request_fields};
+MAITRE_FIELDS maitred_plan_offer_fields[] = {
+    {1, sizeof (struct maitre_id), offsetof (struct maitred_plan_offer, offer), MAITRE_ALONE, NULL},
+    {2, sizeof (const char *), offsetof (struct maitred_plan_offer, name), MAITRE_ALONE, NULL},
+    {3, sizeof (uint32_t), offsetof (struct maitred_plan_offer, first), MAITRE_ALONE, NULL},
+    {4, sizeof (uint32_t), offsetof (struct maitred_plan_offer, count), MAITRE_ALONE, NULL},
+    {5, sizeof (uint32_t), offsetof (struct maitred_plan_offer, free), offsetof (struct maitred_plan_offer, free_count), NULL},
+    {6, sizeof (uint32_t), offsetof (struct maitred_plan_offer, covers), offsetof (struct maitred_plan_offer, covers_count), NULL},
+};
+MAITRE_LAYOUT maitred_plan_offer_layout = {sizeof (struct maitred_plan_offer), 6, maitred_plan_offer_fields};
+MAITRE_FIELDS maitred_plan_stay_fields[] = {
+    {1, sizeof (struct maitre_id), offsetof (struct maitred_plan_stay, reservation), MAITRE_ALONE, NULL},
+    {2, sizeof (uint32_t), offsetof (struct maitred_plan_stay, stay), MAITRE_ALONE, NULL},
+    {3, sizeof (struct maitre_id), offsetof (struct maitred_plan_stay, offer), MAITRE_ALONE, NULL},
+    {4, sizeof (const char *), offsetof (struct maitred_plan_stay, unit), MAITRE_ALONE, NULL},
+    {5, sizeof (uint32_t), offsetof (struct maitred_plan_stay, first), MAITRE_ALONE, NULL},
+    {6, sizeof (uint32_t), offsetof (struct maitred_plan_stay, count), MAITRE_ALONE, NULL},
+    {7, sizeof (enum maitred_reserve_stage), offsetof (struct maitred_plan_stay, stage), MAITRE_ALONE, NULL},
+    {8, sizeof (const char *), offsetof (struct maitred_plan_stay, reference), MAITRE_ALONE, NULL},
+    {9, sizeof (const char *), offsetof (struct maitred_plan_stay, guest), MAITRE_ALONE, NULL},
+    {10, sizeof (uint32_t), offsetof (struct maitred_plan_stay, people), MAITRE_ALONE, NULL},
+    {11, sizeof (bool), offsetof (struct maitred_plan_stay, locked), offsetof (struct maitred_plan_stay, has_locked), NULL},
+    {12, sizeof (struct maitre_id), offsetof (struct maitred_plan_stay, sold_offer), MAITRE_ALONE, NULL},
+    {13, sizeof (uint64_t), offsetof (struct maitred_plan_stay, due_minor), offsetof (struct maitred_plan_stay, has_due_minor), NULL},
+    {14, sizeof (const char *), offsetof (struct maitred_plan_stay, currency), MAITRE_ALONE, NULL},
+    {15, sizeof (uint32_t), offsetof (struct maitred_plan_stay, decimals), MAITRE_ALONE, NULL},
+    {16, sizeof (uint64_t), offsetof (struct maitred_plan_stay, version), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_plan_stay_layout = {sizeof (struct maitred_plan_stay), 16, maitred_plan_stay_fields};
+MAITRE_FIELDS maitred_units_plan_reply_fields[] = {
+    {1, sizeof (uint32_t), offsetof (struct maitred_units_plan_reply, day), MAITRE_ALONE, NULL},
+    {2, sizeof (uint32_t), offsetof (struct maitred_units_plan_reply, days), MAITRE_ALONE, NULL},
+    {3, sizeof (struct maitred_plan_offer), offsetof (struct maitred_units_plan_reply, offers), offsetof (struct maitred_units_plan_reply, offers_count), &maitred_plan_offer_layout},
+    {4, sizeof (struct maitred_unit), offsetof (struct maitred_units_plan_reply, units), offsetof (struct maitred_units_plan_reply, units_count), &maitred_unit_layout},
+    {5, sizeof (struct maitred_plan_stay), offsetof (struct maitred_units_plan_reply, stays), offsetof (struct maitred_units_plan_reply, stays_count), &maitred_plan_stay_layout},
+    {6, sizeof (struct maitred_unit_block), offsetof (struct maitred_units_plan_reply, blocks), offsetof (struct maitred_units_plan_reply, blocks_count), &maitred_unit_block_layout},
+    {7, sizeof (struct maitre_bytes), offsetof (struct maitred_units_plan_reply, page_token), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_units_plan_reply_layout = {sizeof (struct maitred_units_plan_reply), 7, maitred_units_plan_reply_fields};
 MAITRE_FIELDS maitred_find_person_request_fields[] = {
     {1, sizeof (const char *), offsetof (struct maitred_find_person_request, login), MAITRE_ALONE, NULL},
 };
@@ -4930,6 +5338,51 @@ MAITRED_CALL (maitred_call_outcome, "call.Outcome", maitred_outcome_request, mai
 
 /* who: anybody; touches: the caller's own keys */
 MAITRED_CALL (maitred_call_take_key, "call.TakeKey", maitred_take_key_request, maitred_take_key_reply)
+
+/* Adds named rooms or tables to an offer. The first ones set its capacity, and its existing bookings get one each.
+ * who: the provider's owner, operators; touches: the offer's units and capacity, the units of its bookings */
+MAITRED_CALL (maitred_units_add, "units.Add", maitred_units_add_request, maitred_units_change_reply)
+
+/* Renames a room or table, or changes its area or size.
+ * who: the provider's owner, operators; touches: the unit */
+MAITRED_CALL (maitred_units_update, "units.Update", maitred_units_update_request, maitred_units_update_reply)
+
+/* Removes a room or table. Its future stays get other ones.
+ * who: the provider's owner, operators; touches: the unit, its offer's capacity, the units of other stays */
+MAITRED_CALL (maitred_units_remove, "units.Remove", maitred_units_remove_request, maitred_units_change_reply)
+
+/* Lists a provider's rooms or tables, with their condition.
+ * who: the provider's desk, operators; touches: reads its units */
+MAITRED_CALL (maitred_units_list, "units.List", maitred_units_list_request, maitred_units_list_reply)
+MAITRED_LIST (maitred_units, "units.List", 1, maitred_units_list_request, maitred_units_list_reply, struct maitred_unit)
+
+/* Gives a stay a particular room or table. A unit of another offer is an upgrade, at the same price.
+ * who: the desk of the stay's provider, operators; touches: the units of this and other stays, the stock of both offers in an upgrade */
+MAITRED_CALL (maitred_units_assign, "units.Assign", maitred_units_assign_request, maitred_units_assign_reply)
+
+/* Locks a reservation's stays to their rooms or tables, or unlocks them.
+ * who: the desk of the stay's provider, operators; touches: the locks of its stays */
+MAITRED_CALL (maitred_units_lock, "units.Lock", maitred_units_lock_request, maitred_units_assign_reply)
+
+/* Takes a room or table out of sale for a period. Stays that are in the way get other ones.
+ * who: the provider's desk, operators; touches: the unit's blocks, its offer's stock, the units of other stays */
+MAITRED_CALL (maitred_units_block, "units.Block", maitred_units_block_request, maitred_units_block_reply)
+
+/* Removes the block of a room or table, or ends it early.
+ * who: the provider's desk, operators; touches: the unit's blocks, its offer's stock */
+MAITRED_CALL (maitred_units_unblock, "units.Unblock", maitred_units_unblock_request, maitred_units_block_reply)
+
+/* Marks rooms as clean or dirty.
+ * who: the provider's desk, operators; touches: the condition of its units */
+MAITRED_CALL (maitred_units_clean, "units.Clean", maitred_units_clean_request, maitred_units_clean_reply)
+
+/* Returns the room or table plan for a range of days: units, stays, blocks and free counts.
+ * who: the provider's desk, operators; touches: reads its units, blocks and stays */
+MAITRED_CALL (maitred_units_plan, "units.Plan", maitred_units_plan_request, maitred_units_plan_reply)
+MAITRED_LIST (maitred_units_plan_offers, "units.Plan", 3, maitred_units_plan_request, maitred_units_plan_reply, struct maitred_plan_offer)
+MAITRED_LIST (maitred_units_plan_units, "units.Plan", 4, maitred_units_plan_request, maitred_units_plan_reply, struct maitred_unit)
+MAITRED_LIST (maitred_stays, "units.Plan", 5, maitred_units_plan_request, maitred_units_plan_reply, struct maitred_plan_stay)
+MAITRED_LIST (maitred_blocks, "units.Plan", 6, maitred_units_plan_request, maitred_units_plan_reply, struct maitred_unit_block)
 
 /* Finds a person by login, and returns the id of the caller's conversation with them.
  * who: users and API keys; touches: reads whether there is such a user, and his name */

@@ -209,6 +209,36 @@ const struct method methods[METHOD_COUNT] = {
     {.name = "call.TakeKey", .number = 113, .class = METHOD_WRITE,
      .request = &take_key_request_type, .reply = &take_key_reply_type,
      .route = ROUTE_ID, .route_path = "key", .route_steps_count = 1, .route_steps = {0}, .rules = 2},
+    {.name = "units.Add", .number = 114, .class = METHOD_WRITE,
+     .request = &units_add_request_type, .reply = &units_change_reply_type,
+     .route = ROUTE_ID, .route_path = "offer", .route_steps_count = 1, .route_steps = {0}, .rules = 3},
+    {.name = "units.Update", .number = 115, .class = METHOD_WRITE,
+     .request = &units_update_request_type, .reply = &units_update_reply_type,
+     .route = ROUTE_ID, .route_path = "provider", .route_steps_count = 1, .route_steps = {0}, .rules = 3},
+    {.name = "units.Remove", .number = 116, .class = METHOD_WRITE,
+     .request = &units_remove_request_type, .reply = &units_change_reply_type,
+     .route = ROUTE_ID, .route_path = "provider", .route_steps_count = 1, .route_steps = {0}, .rules = 3},
+    {.name = "units.List", .number = 117, .class = METHOD_READ,
+     .request = &units_list_request_type, .reply = &units_list_reply_type,
+     .route = ROUTE_ID, .route_path = "provider", .route_steps_count = 1, .route_steps = {0}, .rules = 3},
+    {.name = "units.Assign", .number = 118, .class = METHOD_WRITE,
+     .request = &units_assign_request_type, .reply = &units_assign_reply_type,
+     .route = ROUTE_ID, .route_path = "reservation", .route_steps_count = 1, .route_steps = {0}, .rules = 3},
+    {.name = "units.Lock", .number = 119, .class = METHOD_WRITE,
+     .request = &units_lock_request_type, .reply = &units_assign_reply_type,
+     .route = ROUTE_ID, .route_path = "reservation", .route_steps_count = 1, .route_steps = {0}, .rules = 3},
+    {.name = "units.Block", .number = 120, .class = METHOD_WRITE,
+     .request = &units_block_request_type, .reply = &units_block_reply_type,
+     .route = ROUTE_ID, .route_path = "offer", .route_steps_count = 1, .route_steps = {0}, .rules = 3},
+    {.name = "units.Unblock", .number = 121, .class = METHOD_WRITE,
+     .request = &units_unblock_request_type, .reply = &units_block_reply_type,
+     .route = ROUTE_ID, .route_path = "offer", .route_steps_count = 1, .route_steps = {0}, .rules = 3},
+    {.name = "units.Clean", .number = 122, .class = METHOD_WRITE,
+     .request = &units_clean_request_type, .reply = &units_clean_reply_type,
+     .route = ROUTE_ID, .route_path = "provider", .route_steps_count = 1, .route_steps = {0}, .rules = 3},
+    {.name = "units.Plan", .number = 123, .class = METHOD_READ,
+     .request = &units_plan_request_type, .reply = &units_plan_reply_type,
+     .route = ROUTE_ID, .route_path = "provider", .route_steps_count = 1, .route_steps = {0}, .rules = 3},
     {.name = "cluster.Status", .number = 128, .class = METHOD_LOCAL,
      .request = &status_request_type, .reply = &status_reply_type,
      .route = ROUTE_NONE, .route_path = "", .route_steps_count = 0},
@@ -417,8 +447,8 @@ const struct method methods[METHOD_COUNT] = {
 
 /* Ascending names. */
 static const uint16_t by_name[METHOD_COUNT] = {
-    113, /* address.Report */
-    112, /* address.Validate */
+    123, /* address.Report */
+    122, /* address.Validate */
     0, /* auth.AllowReset */
     17, /* auth.ChangePassword */
     12, /* auth.CreateApiKey */
@@ -427,7 +457,7 @@ static const uint16_t by_name[METHOD_COUNT] = {
     5, /* auth.Erase */
     4, /* auth.Export */
     19, /* auth.FindUser */
-    126, /* auth.GetContact */
+    136, /* auth.GetContact */
     2, /* auth.GetProfile */
     18, /* auth.GetUser */
     14, /* auth.ListApiKeys */
@@ -457,73 +487,73 @@ static const uint16_t by_name[METHOD_COUNT] = {
     29, /* catalog.List */
     32, /* catalog.ListMembers */
     33, /* catalog.ListMissingMembers */
-    136, /* catalog.PatchOffer */
-    135, /* catalog.PatchProvider */
+    146, /* catalog.PatchOffer */
+    145, /* catalog.PatchProvider */
     25, /* catalog.PutOffer */
     24, /* catalog.PutProvider */
     31, /* catalog.RemoveMember */
     39, /* catalog.SetHours */
     26, /* catalog.SetOfferState */
-    76, /* cluster.BindFolder */
-    92, /* cluster.ChangeKeyring */
-    90, /* cluster.ChangeKeys */
-    81, /* cluster.InjectFault */
-    84, /* cluster.Invite */
-    89, /* cluster.Join */
-    93, /* cluster.KeepNode */
-    91, /* cluster.Keyring */
-    70, /* cluster.Members */
-    77, /* cluster.NoteMoves */
-    94, /* cluster.PauseMoves */
-    75, /* cluster.Placement */
-    88, /* cluster.RemoveNode */
-    74, /* cluster.ReplaceNode */
-    71, /* cluster.Ring */
-    83, /* cluster.SetDown */
-    80, /* cluster.SnapshotClose */
-    78, /* cluster.SnapshotOpen */
-    79, /* cluster.SnapshotRead */
-    87, /* cluster.SnapshotRecount */
-    69, /* cluster.Status */
-    73, /* cluster.TransferLeader */
-    82, /* cluster.Upgrade */
-    72, /* cluster.Where */
+    86, /* cluster.BindFolder */
+    102, /* cluster.ChangeKeyring */
+    100, /* cluster.ChangeKeys */
+    91, /* cluster.InjectFault */
+    94, /* cluster.Invite */
+    99, /* cluster.Join */
+    103, /* cluster.KeepNode */
+    101, /* cluster.Keyring */
+    80, /* cluster.Members */
+    87, /* cluster.NoteMoves */
+    104, /* cluster.PauseMoves */
+    85, /* cluster.Placement */
+    98, /* cluster.RemoveNode */
+    84, /* cluster.ReplaceNode */
+    81, /* cluster.Ring */
+    93, /* cluster.SetDown */
+    90, /* cluster.SnapshotClose */
+    88, /* cluster.SnapshotOpen */
+    89, /* cluster.SnapshotRead */
+    97, /* cluster.SnapshotRecount */
+    79, /* cluster.Status */
+    83, /* cluster.TransferLeader */
+    92, /* cluster.Upgrade */
+    82, /* cluster.Where */
     61, /* events.Places */
     59, /* events.Read */
     60, /* events.Tell */
-    85, /* health.Check */
-    111, /* hook.List */
-    109, /* hook.Put */
-    110, /* hook.Remove */
-    100, /* message.Ack */
-    97, /* message.AddPeople */
-    95, /* message.FindPerson */
-    102, /* message.Get */
-    98, /* message.Leave */
-    103, /* message.List */
-    101, /* message.Read */
-    99, /* message.Send */
-    96, /* message.Start */
+    95, /* health.Check */
+    121, /* hook.List */
+    119, /* hook.Put */
+    120, /* hook.Remove */
+    110, /* message.Ack */
+    107, /* message.AddPeople */
+    105, /* message.FindPerson */
+    112, /* message.Get */
+    108, /* message.Leave */
+    113, /* message.List */
+    111, /* message.Read */
+    109, /* message.Send */
+    106, /* message.Start */
     55, /* order.Advance */
     58, /* order.Change */
     56, /* order.Get */
     57, /* order.List */
     54, /* order.Place */
     53, /* order.Quote */
-    128, /* order.Update */
-    119, /* pay.Bill */
-    115, /* pay.Cancel */
-    114, /* pay.Create */
-    125, /* pay.Draw */
-    124, /* pay.Enter */
-    118, /* pay.Get */
-    120, /* pay.List */
-    121, /* pay.Receipts */
-    116, /* pay.Refund */
-    122, /* pay.Report */
-    117, /* pay.Resolve */
-    123, /* pay.Statement */
-    86, /* reflect.Schema */
+    138, /* order.Update */
+    129, /* pay.Bill */
+    125, /* pay.Cancel */
+    124, /* pay.Create */
+    135, /* pay.Draw */
+    134, /* pay.Enter */
+    128, /* pay.Get */
+    130, /* pay.List */
+    131, /* pay.Receipts */
+    126, /* pay.Refund */
+    132, /* pay.Report */
+    127, /* pay.Resolve */
+    133, /* pay.Statement */
+    96, /* reflect.Schema */
     43, /* reserve.Cancel */
     49, /* reserve.CheckIn */
     50, /* reserve.CheckOut */
@@ -536,24 +566,34 @@ static const uint16_t by_name[METHOD_COUNT] = {
     44, /* reserve.Move */
     51, /* reserve.NoShow */
     47, /* reserve.Prolong */
-    129, /* reserve.Quote */
-    131, /* reserve.QuoteCancel */
-    130, /* reserve.QuoteMove */
-    134, /* reserve.Reinstate */
+    139, /* reserve.Quote */
+    141, /* reserve.QuoteCancel */
+    140, /* reserve.QuoteMove */
+    144, /* reserve.Reinstate */
     42, /* reserve.Release */
-    133, /* reserve.Undo */
-    127, /* reserve.Update */
+    143, /* reserve.Undo */
+    137, /* reserve.Update */
     63, /* txn.Follow */
     65, /* txn.Look */
     62, /* txn.Prepare */
-    132, /* txn.Quote */
+    142, /* txn.Quote */
     64, /* txn.Settle */
     66, /* txn.Try */
-    104, /* work.Lead */
-    107, /* work.List */
-    105, /* work.Open */
-    108, /* work.Retry */
-    106, /* work.Save */
+    69, /* units.Add */
+    73, /* units.Assign */
+    75, /* units.Block */
+    77, /* units.Clean */
+    72, /* units.List */
+    74, /* units.Lock */
+    78, /* units.Plan */
+    71, /* units.Remove */
+    76, /* units.Unblock */
+    70, /* units.Update */
+    114, /* work.Lead */
+    117, /* work.List */
+    115, /* work.Open */
+    118, /* work.Retry */
+    116, /* work.Save */
 };
 
 /* Index plus one; 0 is no method. */
@@ -627,74 +667,84 @@ static const uint16_t by_number[METHOD_NUMBER_MAX + 1] = {
     [108] = 67,
     [112] = 68,
     [113] = 69,
-    [128] = 70,
-    [129] = 71,
-    [130] = 72,
-    [131] = 73,
-    [132] = 74,
-    [133] = 75,
-    [134] = 76,
-    [135] = 77,
-    [136] = 78,
-    [137] = 79,
-    [138] = 80,
-    [139] = 81,
-    [140] = 82,
-    [141] = 83,
-    [142] = 84,
-    [143] = 85,
-    [144] = 86,
-    [145] = 87,
-    [146] = 88,
-    [147] = 89,
-    [148] = 90,
-    [149] = 91,
-    [150] = 92,
-    [151] = 93,
-    [156] = 94,
-    [157] = 95,
-    [160] = 96,
-    [161] = 97,
-    [162] = 98,
-    [163] = 99,
-    [164] = 100,
-    [165] = 101,
-    [166] = 102,
-    [167] = 103,
-    [168] = 104,
-    [176] = 105,
-    [177] = 106,
-    [178] = 107,
-    [179] = 108,
-    [180] = 109,
-    [184] = 110,
-    [185] = 111,
-    [186] = 112,
-    [192] = 113,
-    [193] = 114,
-    [208] = 115,
-    [209] = 116,
-    [210] = 117,
-    [211] = 118,
-    [212] = 119,
-    [213] = 120,
-    [214] = 121,
-    [215] = 122,
-    [216] = 123,
-    [217] = 124,
-    [218] = 125,
-    [219] = 126,
-    [224] = 127,
-    [225] = 128,
-    [226] = 129,
-    [228] = 130,
-    [229] = 131,
-    [230] = 132,
-    [231] = 133,
-    [232] = 134,
-    [233] = 135,
-    [240] = 136,
-    [241] = 137,
+    [114] = 70,
+    [115] = 71,
+    [116] = 72,
+    [117] = 73,
+    [118] = 74,
+    [119] = 75,
+    [120] = 76,
+    [121] = 77,
+    [122] = 78,
+    [123] = 79,
+    [128] = 80,
+    [129] = 81,
+    [130] = 82,
+    [131] = 83,
+    [132] = 84,
+    [133] = 85,
+    [134] = 86,
+    [135] = 87,
+    [136] = 88,
+    [137] = 89,
+    [138] = 90,
+    [139] = 91,
+    [140] = 92,
+    [141] = 93,
+    [142] = 94,
+    [143] = 95,
+    [144] = 96,
+    [145] = 97,
+    [146] = 98,
+    [147] = 99,
+    [148] = 100,
+    [149] = 101,
+    [150] = 102,
+    [151] = 103,
+    [156] = 104,
+    [157] = 105,
+    [160] = 106,
+    [161] = 107,
+    [162] = 108,
+    [163] = 109,
+    [164] = 110,
+    [165] = 111,
+    [166] = 112,
+    [167] = 113,
+    [168] = 114,
+    [176] = 115,
+    [177] = 116,
+    [178] = 117,
+    [179] = 118,
+    [180] = 119,
+    [184] = 120,
+    [185] = 121,
+    [186] = 122,
+    [192] = 123,
+    [193] = 124,
+    [208] = 125,
+    [209] = 126,
+    [210] = 127,
+    [211] = 128,
+    [212] = 129,
+    [213] = 130,
+    [214] = 131,
+    [215] = 132,
+    [216] = 133,
+    [217] = 134,
+    [218] = 135,
+    [219] = 136,
+    [224] = 137,
+    [225] = 138,
+    [226] = 139,
+    [228] = 140,
+    [229] = 141,
+    [230] = 142,
+    [231] = 143,
+    [232] = 144,
+    [233] = 145,
+    [240] = 146,
+    [241] = 147,
 };
 
 const struct method *method_by_name (struct bytes name)

@@ -19,6 +19,7 @@
 #include "schemas/generated/placement.h"
 #include "schemas/generated/reserve.h"
 #include "schemas/generated/txn.h"
+#include "schemas/generated/units.h"
 #include "schemas/generated/work.h"
 
 enum method_number {
@@ -91,6 +92,16 @@ enum method_number {
     METHOD_NUMBER_TXN_TRY = 108,
     METHOD_NUMBER_CALL_OUTCOME = 112,
     METHOD_NUMBER_CALL_TAKE_KEY = 113,
+    METHOD_NUMBER_UNITS_ADD = 114,
+    METHOD_NUMBER_UNITS_UPDATE = 115,
+    METHOD_NUMBER_UNITS_REMOVE = 116,
+    METHOD_NUMBER_UNITS_LIST = 117,
+    METHOD_NUMBER_UNITS_ASSIGN = 118,
+    METHOD_NUMBER_UNITS_LOCK = 119,
+    METHOD_NUMBER_UNITS_BLOCK = 120,
+    METHOD_NUMBER_UNITS_UNBLOCK = 121,
+    METHOD_NUMBER_UNITS_CLEAN = 122,
+    METHOD_NUMBER_UNITS_PLAN = 123,
     METHOD_NUMBER_CLUSTER_STATUS = 128,
     METHOD_NUMBER_CLUSTER_MEMBERS = 129,
     METHOD_NUMBER_CLUSTER_RING = 130,
@@ -164,7 +175,7 @@ enum method_number {
 #define METHOD_NUMBER_MAX 241
 
 /* Every method, ascending numbers. */
-#define METHOD_COUNT 137
+#define METHOD_COUNT 147
 extern const struct method methods[METHOD_COUNT];
 
 /* The method of that name ("reserve.Create", exact case), or NULL. */

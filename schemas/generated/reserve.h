@@ -147,6 +147,27 @@ struct reserve_terms {
 #define RESERVE_TERMS_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type reserve_terms_type;
 
+/* The room or table of one stay. An item for three rooms is three stays. */
+struct unit_assignment {
+    uint64_t stay; /* its number within the reservation, for units.Assign */
+    struct id offer; /* the unit's offer */
+    uint64_t first;
+    uint64_t count;
+    struct bytes *units; /* 0..8; several if tables are joined; none if the stay is overbooked */
+    size_t units_count;
+    bool has_locked;
+    bool locked;
+    bool has_dirty;
+    bool dirty; /* the unit needs cleaning */
+    bool has_sold_offer;
+    struct id sold_offer; /* after an upgrade: the offer that was sold */
+};
+#define UNIT_ASSIGNMENT_UNITS_COUNT_MAX 8
+#define UNIT_ASSIGNMENT_ENCODED_MAX 392
+#define UNIT_ASSIGNMENT_ARENA_MAX (UINT64_C (0) \
+    + 8 * sizeof (struct bytes) + ARENA_ALIGNMENT)
+extern const struct codec_type unit_assignment_type;
+
 /* The share of a reservation's fee that goes to one recipient. */
 struct reservation_fee {
     struct id to; /* a provider, or a part in another shard */
@@ -343,6 +364,9 @@ struct reservation {
     bool has_move_fees;
     struct reservation_fee *move_fees; /* 1..32; stored only, while it is cancelled: the fees from before the cancellation */
     size_t move_fees_count;
+    bool has_assignments;
+    struct unit_assignment *assignments; /* 1..100; its rooms or tables. Only in replies to the provider's desk */
+    size_t assignments_count;
     bool has_lines;
     struct reserve_line *lines; /* 0..192; the priced lines as they were sold, which add up to the total. Lists leave them out */
     size_t lines_count;
@@ -362,8 +386,9 @@ struct reservation {
 #define RESERVATION_METADATA_COUNT_MAX 20
 #define RESERVATION_FREED_COUNT_MAX 16
 #define RESERVATION_MOVE_FEES_COUNT_MAX 32
+#define RESERVATION_ASSIGNMENTS_COUNT_MAX 100
 #define RESERVATION_LINES_COUNT_MAX 192
-#define RESERVATION_ENCODED_MAX 246290
+#define RESERVATION_ENCODED_MAX 285494
 #define RESERVATION_ARENA_MAX (UINT64_C (0) \
     + 16 * sizeof (struct reserve_item) + ARENA_ALIGNMENT \
     + 16 * RESERVE_ITEM_ARENA_MAX \
@@ -383,6 +408,8 @@ struct reservation {
     + 16 * sizeof (struct reserve_item) + ARENA_ALIGNMENT \
     + 16 * RESERVE_ITEM_ARENA_MAX \
     + 32 * sizeof (struct reservation_fee) + ARENA_ALIGNMENT \
+    + 100 * sizeof (struct unit_assignment) + ARENA_ALIGNMENT \
+    + 100 * UNIT_ASSIGNMENT_ARENA_MAX \
     + 192 * sizeof (struct reserve_line) + ARENA_ALIGNMENT \
     + 192 * RESERVE_LINE_ARENA_MAX)
 extern const struct codec_type reservation_type;
@@ -614,7 +641,7 @@ extern const struct codec_type reserve_get_request_type;
 struct reserve_get_reply {
     struct reservation reservation;
 };
-#define RESERVE_GET_REPLY_ENCODED_MAX 246292
+#define RESERVE_GET_REPLY_ENCODED_MAX 285496
 #define RESERVE_GET_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1 * RESERVATION_ARENA_MAX)
 extern const struct codec_type reserve_get_reply_type;
@@ -690,7 +717,7 @@ struct reserve_list_reply {
 };
 #define RESERVE_LIST_REPLY_RESERVATIONS_COUNT_MAX 1000
 #define RESERVE_LIST_REPLY_REMOVED_COUNT_MAX 1000
-#define RESERVE_LIST_REPLY_ENCODED_MAX 246307693
+#define RESERVE_LIST_REPLY_ENCODED_MAX 285511693
 #define RESERVE_LIST_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1000 * sizeof (struct reservation) + ARENA_ALIGNMENT \
     + 1000 * RESERVATION_ARENA_MAX \

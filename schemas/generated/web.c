@@ -591,6 +591,7 @@ static const struct web_field offer_fields[] = {
     {.name = "people", .doc = "how many people one unit (such as a table) holds; absent: not checked", .form = WEB_PLAIN},
     {.name = "metadata", .doc = "the provider's own keys and values. Only in replies to its owner and staff", .form = WEB_METADATA, .type = &metadata_entry_web},
     {.name = "decimals", .doc = "the currency's number of decimals (in replies only)", .form = WEB_PLAIN},
+    {.name = "units", .doc = "the number of its named rooms or tables, set by units.Add and units.Remove; absent: it never had any", .form = WEB_PLAIN},
     {.name = "start_minute", .doc = "the minute of the hour in UTC at which hours or slots begin: 30 for full hours in India; default 0", .form = WEB_PLAIN},
     {.name = "rate_plans", .doc = "other ways to buy it, besides its standard rate", .form = WEB_PLAIN, .type = &rate_plan_web},
     {.name = "occupancy", .doc = "prices by the number of adults and children", .form = WEB_PLAIN, .type = &occupancy_web},
@@ -1757,6 +1758,18 @@ static const struct web_field reserve_terms_fields[] = {
 };
 static const struct web_type reserve_terms_web = {&reserve_terms_type, reserve_terms_fields, "The cancellation terms of one offer in a reservation, as they were when the offer was held or booked. Absent means 0, or none."};
 
+static const struct web_field unit_assignment_fields[] = {
+    {.name = "stay", .doc = "its number within the reservation, for units.Assign", .form = WEB_PLAIN},
+    {.name = "offer", .doc = "the unit's offer", .form = WEB_PLAIN},
+    {.name = "from", .doc = "", .form = WEB_FROM},
+    {.name = "to", .doc = "", .form = WEB_TO_BY_COUNT},
+    {.name = "units", .doc = "several if tables are joined; none if the stay is overbooked", .form = WEB_PLAIN},
+    {.name = "locked", .doc = "", .form = WEB_PLAIN},
+    {.name = "dirty", .doc = "the unit needs cleaning", .form = WEB_PLAIN},
+    {.name = "sold_offer", .doc = "after an upgrade: the offer that was sold", .form = WEB_PLAIN},
+};
+static const struct web_type unit_assignment_web = {&unit_assignment_type, unit_assignment_fields, "The room or table of one stay. An item for three rooms is three stays."};
+
 static const struct web_field discount_fields[] = {
     {.name = "percent", .doc = "", .form = WEB_PLAIN},
     {.name = "amount_minor", .doc = "once for the booking, and at most the price", .form = WEB_PLAIN},
@@ -1815,6 +1828,7 @@ static const struct web_field reservation_fields[] = {
     {.name = "freed", .doc = "the nights, hours or slots of its items that an early check-out put on sale again. They are still part of the price", .form = WEB_PLAIN, .type = &reserve_item_web},
     {.name = "changed_at", .doc = "when it last changed. It is stored only if that was after the last event of its history", .form = WEB_TIME},
     {.name = "move_fees", .doc = "stored only, while it is cancelled: the fees from before the cancellation", .form = WEB_PLAIN, .type = &reservation_fee_web},
+    {.name = "assignments", .doc = "its rooms or tables. Only in replies to the provider's desk", .form = WEB_PLAIN, .type = &unit_assignment_web},
     {.name = "lines", .doc = "the priced lines as they were sold, which add up to the total. Lists leave them out", .form = WEB_PLAIN, .type = &reserve_line_web},
     {.name = "promotion", .doc = "stored only: its promotion code", .form = WEB_PLAIN, .type = &promotion_use_web},
 };
@@ -1998,6 +2012,197 @@ static const struct web_field reserve_attend_request_fields[] = {
     {.name = "version", .doc = "refuse (ABORTED) unless this is the current version", .form = WEB_PLAIN},
 };
 static const struct web_type reserve_attend_request_web = {&reserve_attend_request_type, reserve_attend_request_fields, ""};
+
+static const struct web_field new_unit_fields[] = {
+    {.name = "name", .doc = "", .form = WEB_PLAIN},
+    {.name = "area", .doc = "", .form = WEB_PLAIN},
+    {.name = "least_people", .doc = "", .form = WEB_PLAIN},
+    {.name = "most_people", .doc = "", .form = WEB_PLAIN},
+    {.name = "walk_in", .doc = "", .form = WEB_PLAIN},
+};
+static const struct web_type new_unit_web = {&new_unit_type, new_unit_fields, ""};
+
+static const struct web_field units_add_request_fields[] = {
+    {.name = "offer", .doc = "", .form = WEB_PLAIN},
+    {.name = "units", .doc = "all are added, or none", .form = WEB_PLAIN, .type = &new_unit_web},
+};
+static const struct web_type units_add_request_web = {&units_add_request_type, units_add_request_fields, ""};
+
+static const struct web_field units_change_reply_fields[] = {
+    {.name = "offer", .doc = "", .form = WEB_PLAIN},
+    {.name = "units", .doc = "the number of units that the offer has now", .form = WEB_PLAIN},
+    {.name = "unassigned", .doc = "the number of its current and future reservations that lack a unit", .form = WEB_PLAIN},
+};
+static const struct web_type units_change_reply_web = {&units_change_reply_type, units_change_reply_fields, ""};
+
+static const struct web_field units_list_request_fields[] = {
+    {.name = "provider", .doc = "", .form = WEB_PLAIN},
+    {.name = "offer", .doc = "only the units of this offer", .form = WEB_PLAIN},
+    {.name = "name", .doc = "only the unit with this name", .form = WEB_PLAIN},
+    {.name = "dirty", .doc = "only dirty units, or only clean ones", .form = WEB_PLAIN},
+    {.name = "page_size", .doc = "", .form = WEB_PLAIN},
+    {.name = "page_token", .doc = "", .form = WEB_TOKEN},
+};
+static const struct web_type units_list_request_web = {&units_list_request_type, units_list_request_fields, ""};
+
+static const struct web_field unit_fields[] = {
+    {.name = "name", .doc = "unique within the provider", .form = WEB_PLAIN},
+    {.name = "offer", .doc = "its type", .form = WEB_PLAIN},
+    {.name = "area", .doc = "such as a floor or a terrace", .form = WEB_PLAIN},
+    {.name = "least_people", .doc = "smaller parties do not get it automatically", .form = WEB_PLAIN},
+    {.name = "most_people", .doc = "larger parties do not get it automatically", .form = WEB_PLAIN},
+    {.name = "walk_in", .doc = "kept for walk-ins", .form = WEB_PLAIN},
+    {.name = "dirty", .doc = "it needs cleaning", .form = WEB_PLAIN},
+    {.name = "removed", .doc = "it is no longer sold, and appears only with past stays", .form = WEB_PLAIN},
+};
+static const struct web_type unit_web = {&unit_type, unit_fields, ""};
+
+static const struct web_field units_list_reply_fields[] = {
+    {.name = "units", .doc = "by offer, in the order in which they were added", .form = WEB_PLAIN, .type = &unit_web},
+    {.name = "page_token", .doc = "", .form = WEB_TOKEN},
+};
+static const struct web_type units_list_reply_web = {&units_list_reply_type, units_list_reply_fields, ""};
+
+static const struct web_field units_update_request_fields[] = {
+    {.name = "provider", .doc = "", .form = WEB_PLAIN},
+    {.name = "unit", .doc = "", .form = WEB_PLAIN},
+    {.name = "name", .doc = "the new name", .form = WEB_PLAIN},
+    {.name = "area", .doc = "empty: none", .form = WEB_PLAIN},
+    {.name = "least_people", .doc = "0: no minimum", .form = WEB_PLAIN},
+    {.name = "most_people", .doc = "0: no maximum", .form = WEB_PLAIN},
+    {.name = "walk_in", .doc = "", .form = WEB_PLAIN},
+};
+static const struct web_type units_update_request_web = {&units_update_request_type, units_update_request_fields, "Absent fields stay as they are."};
+
+static const struct web_field units_update_reply_fields[] = {
+    {.name = "unit", .doc = "", .form = WEB_PLAIN, .type = &unit_web},
+};
+static const struct web_type units_update_reply_web = {&units_update_reply_type, units_update_reply_fields, ""};
+
+static const struct web_field units_remove_request_fields[] = {
+    {.name = "provider", .doc = "", .form = WEB_PLAIN},
+    {.name = "unit", .doc = "", .form = WEB_PLAIN},
+};
+static const struct web_type units_remove_request_web = {&units_remove_request_type, units_remove_request_fields, ""};
+
+static const struct web_field units_clean_request_fields[] = {
+    {.name = "provider", .doc = "", .form = WEB_PLAIN},
+    {.name = "units", .doc = "", .form = WEB_PLAIN},
+    {.name = "dirty", .doc = "mark them dirty instead", .form = WEB_PLAIN},
+};
+static const struct web_type units_clean_request_web = {&units_clean_request_type, units_clean_request_fields, ""};
+
+static const struct web_field units_clean_reply_fields[] = {
+    {.name = "changed", .doc = "how many were not in that condition before", .form = WEB_PLAIN},
+};
+static const struct web_type units_clean_reply_web = {&units_clean_reply_type, units_clean_reply_fields, ""};
+
+static const struct web_field units_block_request_fields[] = {
+    {.name = "offer", .doc = "the unit's offer", .form = WEB_PLAIN},
+    {.name = "unit", .doc = "", .form = WEB_PLAIN},
+    {.name = "from", .doc = "", .form = WEB_FROM},
+    {.name = "to", .doc = "default 1", .form = WEB_TO_BY_COUNT},
+    {.name = "reason", .doc = "", .form = WEB_PLAIN},
+};
+static const struct web_type units_block_request_web = {&units_block_request_type, units_block_request_fields, ""};
+
+static const struct web_field unit_block_fields[] = {
+    {.name = "unit", .doc = "", .form = WEB_PLAIN},
+    {.name = "offer", .doc = "", .form = WEB_PLAIN},
+    {.name = "from", .doc = "", .form = WEB_FROM},
+    {.name = "to", .doc = "", .form = WEB_TO_BY_COUNT},
+    {.name = "reason", .doc = "", .form = WEB_PLAIN},
+};
+static const struct web_type unit_block_web = {&unit_block_type, unit_block_fields, "A period in which a unit cannot be sold."};
+
+static const struct web_field units_block_reply_fields[] = {
+    {.name = "block", .doc = "what was blocked, or is free again", .form = WEB_PLAIN, .type = &unit_block_web},
+    {.name = "moved", .doc = "the number of stays that got another unit", .form = WEB_PLAIN},
+};
+static const struct web_type units_block_reply_web = {&units_block_reply_type, units_block_reply_fields, ""};
+
+static const struct web_field units_unblock_request_fields[] = {
+    {.name = "offer", .doc = "the unit's offer", .form = WEB_PLAIN},
+    {.name = "unit", .doc = "", .form = WEB_PLAIN},
+    {.name = "at", .doc = "any night, hour or slot of the block", .form = WEB_BUCKET},
+    {.name = "keep_earlier", .doc = "end the block there, and keep what comes before it", .form = WEB_PLAIN},
+};
+static const struct web_type units_unblock_request_web = {&units_unblock_request_type, units_unblock_request_fields, ""};
+
+static const struct web_field units_assign_request_fields[] = {
+    {.name = "id", .doc = "", .form = WEB_PLAIN},
+    {.name = "units", .doc = "one unit, or several of one offer that the party takes together", .form = WEB_PLAIN},
+    {.name = "stay", .doc = "which of the reservation's stays; needed if it has several", .form = WEB_PLAIN},
+    {.name = "lock", .doc = "default: true", .form = WEB_PLAIN},
+    {.name = "swap", .doc = "the guest who has that unit gets this stay's, even after check-in", .form = WEB_PLAIN},
+    {.name = "version", .doc = "refuse (ABORTED) unless this is the reservation's current version", .form = WEB_PLAIN},
+};
+static const struct web_type units_assign_request_web = {&units_assign_request_type, units_assign_request_fields, ""};
+
+static const struct web_field units_assign_reply_fields[] = {
+    {.name = "id", .doc = "", .form = WEB_PLAIN},
+    {.name = "assignments", .doc = "", .form = WEB_PLAIN, .type = &unit_assignment_web},
+    {.name = "moved", .doc = "the number of other stays that got another unit", .form = WEB_PLAIN},
+};
+static const struct web_type units_assign_reply_web = {&units_assign_reply_type, units_assign_reply_fields, ""};
+
+static const struct web_field units_lock_request_fields[] = {
+    {.name = "id", .doc = "", .form = WEB_PLAIN},
+    {.name = "stay", .doc = "default: all of the caller's stays in it", .form = WEB_PLAIN},
+    {.name = "unlock", .doc = "remove the lock instead", .form = WEB_PLAIN},
+};
+static const struct web_type units_lock_request_web = {&units_lock_request_type, units_lock_request_fields, ""};
+
+static const struct web_field units_plan_request_fields[] = {
+    {.name = "provider", .doc = "", .form = WEB_PLAIN},
+    {.name = "day", .doc = "the first day; default: today, in the provider's time zone", .form = WEB_DAY},
+    {.name = "days", .doc = "default 1", .form = WEB_PLAIN},
+    {.name = "offer", .doc = "only this offer", .form = WEB_PLAIN},
+    {.name = "page_size", .doc = "offers, units, stays and blocks together", .form = WEB_PLAIN},
+    {.name = "page_token", .doc = "", .form = WEB_TOKEN},
+};
+static const struct web_type units_plan_request_web = {&units_plan_request_type, units_plan_request_fields, ""};
+
+static const struct web_field plan_offer_fields[] = {
+    {.name = "offer", .doc = "", .form = WEB_PLAIN},
+    {.name = "name", .doc = "", .form = WEB_PLAIN},
+    {.name = "from", .doc = "", .form = WEB_FROM},
+    {.name = "to", .doc = "", .form = WEB_TO_BY_COUNT},
+    {.name = "free", .doc = "what can still be sold in each night, hour or slot", .form = WEB_PLAIN},
+    {.name = "covers", .doc = "the guests who arrive in each hour or slot; only in the plan of a single day", .form = WEB_PLAIN},
+};
+static const struct web_type plan_offer_web = {&plan_offer_type, plan_offer_fields, ""};
+
+static const struct web_field plan_stay_fields[] = {
+    {.name = "reservation", .doc = "", .form = WEB_PLAIN},
+    {.name = "stay", .doc = "its number within the reservation, for units.Assign", .form = WEB_PLAIN},
+    {.name = "offer", .doc = "the unit's offer", .form = WEB_PLAIN},
+    {.name = "unit", .doc = "absent: it is overbooked and has no unit", .form = WEB_PLAIN},
+    {.name = "from", .doc = "", .form = WEB_FROM},
+    {.name = "to", .doc = "", .form = WEB_TO_BY_COUNT},
+    {.name = "stage", .doc = "", .form = WEB_PLAIN},
+    {.name = "reference", .doc = "", .form = WEB_PLAIN},
+    {.name = "guest", .doc = "the contact's name", .form = WEB_PLAIN},
+    {.name = "people", .doc = "", .form = WEB_PLAIN},
+    {.name = "locked", .doc = "", .form = WEB_PLAIN},
+    {.name = "sold_offer", .doc = "after an upgrade: the offer that was sold", .form = WEB_PLAIN},
+    {.name = "due_minor", .doc = "what the whole reservation still has to pay to this provider", .form = WEB_PLAIN},
+    {.name = "currency", .doc = "", .form = WEB_PLAIN},
+    {.name = "decimals", .doc = "", .form = WEB_PLAIN},
+    {.name = "version", .doc = "of the reservation", .form = WEB_PLAIN},
+};
+static const struct web_type plan_stay_web = {&plan_stay_type, plan_stay_fields, "A stay in one unit. A party at several tables has a row for each, and so has a guest who changed rooms."};
+
+static const struct web_field units_plan_reply_fields[] = {
+    {.name = "day", .doc = "", .form = WEB_DAY},
+    {.name = "days", .doc = "", .form = WEB_PLAIN},
+    {.name = "offers", .doc = "", .form = WEB_PLAIN, .type = &plan_offer_web},
+    {.name = "units", .doc = "", .form = WEB_PLAIN, .type = &unit_web},
+    {.name = "stays", .doc = "", .form = WEB_PLAIN, .type = &plan_stay_web},
+    {.name = "blocks", .doc = "", .form = WEB_PLAIN, .type = &unit_block_web},
+    {.name = "page_token", .doc = "", .form = WEB_TOKEN},
+};
+static const struct web_type units_plan_reply_web = {&units_plan_reply_type, units_plan_reply_fields, "Each offer comes before its units, and each unit before its stays and blocks: on the same page or an earlier one."};
 
 static const struct web_field work_list_request_fields[] = {
     {.name = "provider", .doc = "default: all providers (for operators)", .form = WEB_PLAIN},
@@ -2490,6 +2695,46 @@ const struct web_route web_routes[WEB_ROUTE_COUNT] = {
     {.name = "no_show_reservation", .verb = "POST", .path = "/v1/reservations/{id}/no-show",
      .doc = "Marks a guest as a no-show. The booking is kept, and a guest who arrives later can still be checked in.",
      .method = METHOD_NUMBER_RESERVE_NO_SHOW, .request = &reserve_attend_request_web, .reply = &reserve_reply_web,
+     .result = ""},
+    {.name = "add_units", .verb = "POST", .path = "/v1/offers/{offer}/units",
+     .doc = "Adds named rooms or tables to an offer. The first ones set its capacity, and its existing bookings get one each.",
+     .method = METHOD_NUMBER_UNITS_ADD, .request = &units_add_request_web, .reply = &units_change_reply_web,
+     .result = ""},
+    {.name = "list_units", .verb = "GET", .path = "/v1/providers/{provider}/units",
+     .doc = "Lists a provider's rooms or tables, with their condition.",
+     .method = METHOD_NUMBER_UNITS_LIST, .request = &units_list_request_web, .reply = &units_list_reply_web,
+     .result = "units"},
+    {.name = "update_unit", .verb = "PATCH", .path = "/v1/providers/{provider}/units/{unit}",
+     .doc = "Renames a room or table, or changes its area or size.",
+     .method = METHOD_NUMBER_UNITS_UPDATE, .request = &units_update_request_web, .reply = &units_update_reply_web,
+     .result = "unit"},
+    {.name = "remove_unit", .verb = "DELETE", .path = "/v1/providers/{provider}/units/{unit}",
+     .doc = "Removes a room or table. Its future stays get other ones.",
+     .method = METHOD_NUMBER_UNITS_REMOVE, .request = &units_remove_request_web, .reply = &units_change_reply_web,
+     .result = ""},
+    {.name = "clean_units", .verb = "POST", .path = "/v1/providers/{provider}/housekeeping",
+     .doc = "Marks rooms as clean or dirty.",
+     .method = METHOD_NUMBER_UNITS_CLEAN, .request = &units_clean_request_web, .reply = &units_clean_reply_web,
+     .result = ""},
+    {.name = "block_unit", .verb = "POST", .path = "/v1/offers/{offer}/blocks",
+     .doc = "Takes a room or table out of sale for a period. Stays that are in the way get other ones.",
+     .method = METHOD_NUMBER_UNITS_BLOCK, .request = &units_block_request_web, .reply = &units_block_reply_web,
+     .result = ""},
+    {.name = "unblock_unit", .verb = "POST", .path = "/v1/offers/{offer}/unblock",
+     .doc = "Removes the block of a room or table, or ends it early.",
+     .method = METHOD_NUMBER_UNITS_UNBLOCK, .request = &units_unblock_request_web, .reply = &units_block_reply_web,
+     .result = ""},
+    {.name = "assign_unit", .verb = "POST", .path = "/v1/reservations/{id}/assign",
+     .doc = "Gives a stay a particular room or table. A unit of another offer is an upgrade, at the same price.",
+     .method = METHOD_NUMBER_UNITS_ASSIGN, .request = &units_assign_request_web, .reply = &units_assign_reply_web,
+     .result = ""},
+    {.name = "lock_unit", .verb = "POST", .path = "/v1/reservations/{id}/lock",
+     .doc = "Locks a reservation's stays to their rooms or tables, or unlocks them.",
+     .method = METHOD_NUMBER_UNITS_LOCK, .request = &units_lock_request_web, .reply = &units_assign_reply_web,
+     .result = ""},
+    {.name = "get_plan", .verb = "GET", .path = "/v1/providers/{provider}/plan",
+     .doc = "Returns the room or table plan for a range of days: units, stays, blocks and free counts.",
+     .method = METHOD_NUMBER_UNITS_PLAN, .request = &units_plan_request_web, .reply = &units_plan_reply_web,
      .result = ""},
     {.name = "list_tasks", .verb = "GET", .path = "/v1/tasks",
      .doc = "Lists the worker's pending tasks, or with dead=true its abandoned tasks.",

@@ -10,6 +10,7 @@
  *   4. Receipts add up to the ledger (calls_check_money.c).
  *   5. What is confirmed or ordered obeys its offer's rules (calls_check_offers.c), and what a search finds can be
  *      reserved at its total (calls_check_search.c).
+ *      What is sold has a unit unless it is overbooked, no unit has two guests, and locks hold (calls_units.c).
  *   6. Nobody's rights change by a stranger's call, no desk gives back another provider's items, and an id names one
  *      thing (calls_check_rights.c).
  *   7. A quote equals the call that follows it, and its lines add up to its total (calls_check_quotes.c).
@@ -186,6 +187,14 @@ void calls_book_found (struct calls_world *world, const struct calls_call *searc
 bool calls_is_operator (const struct calls_person *person);
 /* The person's member role before the present entry; 0: none. */
 uint64_t calls_role_at (struct calls_world *world, const struct id *provider, const struct calls_person *person);
+
+/* ---- calls_units.c */
+
+/* Gives named units to about half of the offers. */
+void calls_add_units (struct calls_world *world, const struct calls_person *caller);
+/* Usually makes a drawn units.* request name a unit, stay or block that exists. */
+void calls_aim_at_units (struct calls_world *world, const struct calls_call *call, struct calls_subject *subject);
+void calls_check_units (struct calls_shard *shard, const struct calls_change *change);
 
 /* ---- calls_report.c: failures and coverage */
 

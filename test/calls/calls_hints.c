@@ -29,6 +29,8 @@ unsigned calls_hint_weight (const struct method *method)
         return 80;
     if (calls_name_in (name, "avail.Search"))
         return 10;
+    if (calls_name_in (name, "units.Assign units.Lock units.Block"))
+        return 12;
     if (calls_name_in (name, "pay.Draw pay.Enter"))
         return 3;
     if (calls_name_in (name, "reserve.Move reserve.Confirm order.Place"))

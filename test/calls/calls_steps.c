@@ -106,6 +106,7 @@ void calls_populate (struct calls_world *world)
         call.request = calls_draw_request (world, call.method, &subject);
         calls_send (world, &call);
     }
+    calls_add_units (world, &world->people[OPERATOR]);
 
     /* Each world stresses some calls and leaves others out, which reaches states that an even mix does not. */
     static const unsigned factors[] = {0, 1, 1, 1, 1, 2, 2, 5};
@@ -192,8 +193,10 @@ void calls_step (struct calls_world *world)
             calls_background (&world->shards[i]);
     struct calls_call call = {.method = draw_method (world)};
     do {
-        if (tries == 0 || call.reply.status == STATUS_FAILED_PRECONDITION)
+        if (tries == 0 || call.reply.status == STATUS_FAILED_PRECONDITION) {
             call.request = calls_draw_request (world, call.method, &subject);
+            calls_aim_at_units (world, &call, &subject);
+        }
         /* Request ids are the caller's choice too, and become the ids of sessions. */
         call.request_id =
             calls_chance (world, 2) ? world->known[calls_below (world, world->known_count)].id : (struct id){{0}};

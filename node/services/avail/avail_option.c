@@ -4,6 +4,7 @@
 #include "node/services/billing/billing.h"
 #include "node/services/reserve/reserve_limit.h"
 #include "node/services/reserve/reserve_price.h"
+#include "node/services/reserve/reserve_units.h"
 #include "node/services/reserve/sale.h"
 #include "node/services/seating/seating.h"
 #include "node/services/stock/calendar.h"
@@ -134,7 +135,7 @@ static bool try_item (struct service_call *call, const struct offer_head *head, 
     basket->heads[0] = *head;
     if (!sale_check (call, &sale) || !check_stock (call, head, &option->item) ||
         !seating_pacing_check (call, &option->item, 1, NULL) || !reserve_guest_may_take (call, basket, NULL) ||
-        !check_price (call, head, &reservation))
+        !check_price (call, head, &reservation) || !reserve_units_check (call, &reservation))
         return false;
     option->total_minor = reservation.total_minor;
     bool pays_first = option->total_minor > 0 && reserve_is_prepaid (call, &reservation, &head->provider);

@@ -84,6 +84,14 @@ enum table {
     TABLE_RECEIPT,             /* provider, number u64         receipt */
     TABLE_GOODWILL,            /* reservation, provider, currency   u64: bill.c; from RULES_3 on */
     TABLE_PAID_PART,           /* reservation, part            empty: an ended part with payments; from RULES_3 on */
+    TABLE_UNIT = 150,          /* offer, number u32            unit; this and what follows from RULES_3 on: units.h */
+    TABLE_UNIT_NAME,           /* provider, name               offer, number u32 */
+    TABLE_UNIT_LAYOUT,         /* offer                        the sizes of its units, packed */
+    TABLE_UNIT_PAGE,           /* offer, page u32              for each unit, which of 32 buckets are occupied */
+    TABLE_UNIT_OCCUPANT,       /* offer, number u32, last bucket u32   the stay or block there, packed */
+    TABLE_UNIT_BOOKING,        /* reservation                  unit-booking */
+    TABLE_UNIT_UNASSIGNED,     /* offer, last bucket u32, first bucket u32, reservation   empty */
+    TABLE_UNIT_BLOCK,          /* offer, number u32, last bucket u32   unit-block */
     TABLE_RESERVATION_DAYS =
         208, /* provider, length class u8, last day u32, reservation   first day u32: reserve_lookup.h; from RULES_3 on */
     TABLE_RESERVATION_CHANGED,  /* provider, changed u64, reservation   packed: reserve_lookup.h */

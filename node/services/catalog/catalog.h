@@ -52,6 +52,9 @@ bool catalog_check_version (struct service_call *call, uint64_t asked, uint64_t 
  * and on a stale version (0: any). */
 bool catalog_offer_open (struct service_call *call, const struct id *id, uint64_t version, struct offer *offer);
 
+/* False after refusing (ABOVE_UNITS) a capacity above the number of the offer's named units. */
+bool catalog_check_units (struct service_call *call, const struct offer *offer, uint64_t capacity);
+
 /* Refuses with BELOW_COMMITTED. */
 void catalog_refuse_committed (struct service_call *call, const struct counter_shortage *shortage);
 

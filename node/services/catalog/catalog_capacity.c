@@ -3,6 +3,17 @@
 
 #include "schemas/runtime/assert.h"
 
+bool catalog_check_units (struct service_call *call, const struct offer *offer, uint64_t capacity)
+{
+    if (offer->units == 0 || capacity <= offer->units)
+        return true;
+    struct refusal refusal = {
+        .has_field = true, .field = BYTES_LITERAL ("capacity"), .has_limit = true, .limit = offer->units};
+    service_refuse (call, STATUS_FAILED_PRECONDITION, "ABOVE_UNITS",
+        "the capacity cannot exceed the number of the offer's named units; add units, or allow overbooking", &refusal);
+    return false;
+}
+
 static bool adjust_default (struct service_call *call, struct offer *offer, uint64_t capacity)
 {
     struct offer_head head;
@@ -42,7 +53,8 @@ void catalog_adjust_capacity_apply (struct service_call *call)
 {
     const struct adjust_capacity_request *request = call->request;
     struct offer offer;
-    if (!catalog_offer_open (call, &request->offer, 0, &offer))
+    if (!catalog_offer_open (call, &request->offer, 0, &offer) ||
+        !catalog_check_units (call, &offer, request->capacity))
         return;
     if (request->has_count && !request->has_first) {
         service_refuse_field (call, STATUS_INVALID_ARGUMENT, "BAD_RANGE",

@@ -48,6 +48,8 @@ static void make_offer (struct service_call *call, const struct put_offer_reques
         .version = (present != NULL ? present->version : 0) + 1,
         .updated_ms = call->time_ms,
     };
+    offer->has_units = present != NULL && present->has_units;
+    offer->units = offer->has_units ? present->units : 0;
     if (request->has_quota)
         offer->quota = request->quota;
     if (request->has_state)
@@ -184,6 +186,8 @@ static void refuse_in_use (struct service_call *call, const char *field)
 /* What the present offer's commitments forbid. */
 static bool check_commitments (struct service_call *call, const struct offer *present, const struct offer *offer)
 {
+    if (!catalog_check_units (call, present, offer->capacity))
+        return false;
     const char *fixed = NULL;
     if (!bytes_equal (present->currency, offer->currency))
         fixed = "currency";

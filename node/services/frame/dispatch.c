@@ -17,6 +17,7 @@
 #include "node/services/outcomes/outcomes.h"
 #include "node/services/places/places.h"
 #include "node/services/txn/txn.h"
+#include "node/services/unit_calls/unit_calls.h"
 #include "node/services/work/work.h"
 #include "schemas/runtime/assert.h"
 
@@ -99,6 +100,17 @@ static const struct service_method table[METHOD_NUMBER_MAX + 1] = {
     [METHOD_NUMBER_RESERVE_GET] = {.read = reserve_get_read},
     [METHOD_NUMBER_RESERVE_GUEST_KEY] = {.read = reserve_guest_key_read},
     [METHOD_NUMBER_RESERVE_LIST] = {.read = reserve_list_read},
+
+    [METHOD_NUMBER_UNITS_ADD] = {.apply = units_add_apply},
+    [METHOD_NUMBER_UNITS_UPDATE] = {.apply = units_update_apply},
+    [METHOD_NUMBER_UNITS_REMOVE] = {.apply = units_remove_apply},
+    [METHOD_NUMBER_UNITS_LIST] = {.read = units_list_read},
+    [METHOD_NUMBER_UNITS_ASSIGN] = {.apply = units_assign_apply},
+    [METHOD_NUMBER_UNITS_LOCK] = {.apply = units_lock_apply},
+    [METHOD_NUMBER_UNITS_BLOCK] = {.apply = units_block_apply},
+    [METHOD_NUMBER_UNITS_UNBLOCK] = {.apply = units_unblock_apply},
+    [METHOD_NUMBER_UNITS_CLEAN] = {.apply = units_clean_apply},
+    [METHOD_NUMBER_UNITS_PLAN] = {.read = units_plan_read},
 
     [METHOD_NUMBER_ORDER_QUOTE] = {.read = order_quote_read, .anonymous = true},
     [METHOD_NUMBER_ORDER_PLACE] = {.apply = order_place_apply},

@@ -7,7 +7,7 @@
 #include "schemas/runtime/assert.h"
 #include "schemas/runtime/checksum.h"
 
-#define TABLES_MAX 32
+#define TABLES_MAX 64
 
 /* A counter (tag, offer, bucket), a usage or an index row, with what it counts. */
 struct row {
@@ -64,6 +64,8 @@ static void row_drift (struct recount *recount, const struct row *row)
         what = "a counter differs from what its reservations and orders keep";
     else if (row->key[0] == TABLE_USAGE)
         what = "a customer's usage differs from what his reservations and orders keep";
+    else if (row->key[0] == TABLE_UNIT_BLOCK)
+        what = "a counter's blocked units or upgrades differ from the blocks and stays";
     recount_drift (recount, what, &id);
 }
 
@@ -113,7 +115,7 @@ static void rows_sort (struct rows *rows)
 
 static bool is_count (const struct row *row)
 {
-    return row->key[0] == TABLE_COUNTER || row->key[0] == TABLE_USAGE;
+    return row->key[0] == TABLE_COUNTER || row->key[0] == TABLE_USAGE || row->key[0] == TABLE_UNIT_BLOCK;
 }
 
 /* One row per key: counts are summed, index rows named twice are one. */
@@ -126,12 +128,13 @@ static void rows_merge (struct rows *rows)
                 continue;
             rows->rows[kept - 1].held += rows->rows[i].held;
             rows->rows[kept - 1].confirmed += rows->rows[i].confirmed;
+            if (rows->rows[kept - 1].held == 0 && rows->rows[kept - 1].confirmed == 0)
+                kept--; /* upgrades in both directions */
         } else {
             rows->rows[kept++] = rows->rows[i];
         }
     }
     maitre_assert (kept <= rows->count);
-    maitre_assert ((kept > 0) == (rows->count > 0));
     rows->count = kept;
 }
 
@@ -185,6 +188,23 @@ void recount_units (struct recount *recount, const struct id *offer, uint64_t fi
     expect_units (recount, offer, first, count, held, confirmed, customer);
     if (!id_is_zero (&head.quota))
         expect_units (recount, &head.quota, first, count, held, confirmed, customer);
+}
+
+static void named_add (struct rows *rows, const uint8_t *offer, uint64_t bucket, uint64_t blocked, int64_t upgrades)
+{
+    struct key key = key_table (TABLE_UNIT_BLOCK);
+    key_bytes (&key, bytes_of (offer, ID_SIZE));
+    key_u32 (&key, (uint32_t) bucket);
+    struct row *row = row_add (rows, key_of (&key));
+    row->held = blocked;
+    row->confirmed = (uint64_t) upgrades;
+}
+
+void recount_named_units (
+    struct recount *recount, const struct id *counter, uint64_t first, uint64_t count, unsigned blocked, int upgrades)
+{
+    for (uint64_t bucket = first; bucket < first + count; bucket++)
+        named_add (&recount->expected, counter->b, bucket, blocked, upgrades);
 }
 
 static void index_add (struct rows *rows, struct bytes key, struct bytes value)
@@ -246,6 +266,8 @@ static bool page_visit (void *argument, struct bytes key, struct bytes value)
     }
     uint32_t base = counter_page_number (key) * COUNTER_PAGE_BUCKETS;
     for (unsigned i = 0; i < COUNTER_PAGE_BUCKETS; i++) {
+        if (page.blocked[i] != 0 || page.upgrades[i] != 0)
+            named_add (&recount->actual, key.data + 1, base + i, page.blocked[i], page.upgrades[i]);
         if (page.held[i] == 0 && page.confirmed[i] == 0)
             continue;
         struct key bucket = {.len = 0};

@@ -15,6 +15,10 @@ struct recount;
 void recount_units (struct recount *recount, const struct id *offer, uint64_t first, uint64_t count, uint64_t held,
     uint64_t confirmed, const struct id *customer);
 
+/* Blocked units and upgraded stays in each of count buckets of one counter. */
+void recount_named_units (
+    struct recount *recount, const struct id *counter, uint64_t first, uint64_t count, unsigned blocked, int upgrades);
+
 /* An index row (with an empty value) that must exist. Naming it twice is the same as once. */
 void recount_index (struct recount *recount, const struct key *key);
 

@@ -15,6 +15,7 @@
 #include "schemas/generated/placement.h"
 #include "schemas/generated/reserve.h"
 #include "schemas/generated/txn.h"
+#include "schemas/generated/units.h"
 #include "schemas/generated/work.h"
 
 #define ANY_LEN UINT8_MAX /* logins */
@@ -89,6 +90,14 @@ static const struct table_layout layouts[UINT8_MAX] = {
     [TABLE_RECEIPT] = {1 + ID_SIZE + 8, &receipt_type},
     [TABLE_GOODWILL] = {1 + 2 * ID_SIZE + CURRENCY_LEN},
     [TABLE_PAID_PART] = {1 + 2 * ID_SIZE},
+    [TABLE_UNIT] = {1 + ID_SIZE + 4, &unit_type},
+    [TABLE_UNIT_NAME] = {ANY_LEN},
+    [TABLE_UNIT_LAYOUT] = {1 + ID_SIZE},
+    [TABLE_UNIT_PAGE] = {1 + ID_SIZE + 4},
+    [TABLE_UNIT_OCCUPANT] = {1 + ID_SIZE + 4 + 4},
+    [TABLE_UNIT_BOOKING] = {1 + ID_SIZE, &unit_booking_type},
+    [TABLE_UNIT_UNASSIGNED] = {1 + ID_SIZE + 4 + 4 + ID_SIZE},
+    [TABLE_UNIT_BLOCK] = {1 + ID_SIZE + 4 + 4, &unit_block_type},
 };
 
 const struct table_layout *table_layout_of (struct bytes key)

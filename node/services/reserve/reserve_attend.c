@@ -2,6 +2,7 @@
 #include "node/services/base/rights.h"
 #include "node/services/reserve/hold.h"
 #include "node/services/reserve/reserve.h"
+#include "node/services/reserve/reserve_units.h"
 #include "node/services/stock/calendar.h"
 #include "schemas/runtime/assert.h"
 
@@ -203,7 +204,7 @@ static enum reserve_stage stage_to_undo (const struct reservation *booked, uint3
 }
 
 /* Takes again what the check-out of these items freed. False after refusing. */
-static bool take_again (struct service_call *call, struct reservation *booked, uint32_t undone)
+static bool take_again (struct service_call *call, struct reservation *booked, uint32_t undone, uint64_t *stages)
 {
     const struct reservation before = *booked;
     struct counter_shortage shortage;
@@ -222,10 +223,15 @@ static bool take_again (struct service_call *call, struct reservation *booked, u
     struct counter_plan *plan = counter_plan_new (call, &booked->customer);
     if (!reserve_freed_plan (call, plan, &before, 1) || !reserve_freed_plan (call, plan, booked, -1))
         return false;
+    struct reservation after = *booked;
+    reserve_stages_put (&after, stages);
+    reserve_units_plan (call, plan, &after);
     if (counter_plan_stock (plan, &shortage) != COUNTER_FITS) {
         counter_refuse (call, &shortage, NULL);
         return false;
     }
+    if (!reserve_units_check (call, &after))
+        return false;
     counter_plan_commit (plan);
     return true;
 }
@@ -255,6 +261,6 @@ void reserve_undo_apply (struct service_call *call)
         undone |= reserve_item_stage (&booked, i) == from ? own & BIT (i) : 0;
         stages[i] = (undone & BIT (i)) != 0 ? to : reserve_item_stage (&booked, i);
     }
-    if (take_again (call, &booked, undone))
+    if (take_again (call, &booked, undone, stages))
         record (call, &booked, stages, to);
 }

@@ -8,6 +8,7 @@
 #include "node/services/reserve/reserve_limit.h"
 #include "node/services/reserve/reserve_lookup.h"
 #include "node/services/reserve/reserve_parts.h"
+#include "node/services/reserve/reserve_units.h"
 #include "node/services/reserve/waiting.h"
 #include "node/services/seating/seating.h"
 #include "schemas/runtime/assert.h"
@@ -113,6 +114,7 @@ void reserve_store (struct service_call *call, const struct reservation *reserva
         publish (call, reservation);
     reserve_parts_tell (call, reservation);
     reserve_limit_index (call, reservation);
+    reserve_units_follow (call, reservation);
     seating_pacing_store (call, reservation);
     contact_retention_queue_reservation (call, reservation);
     reserve_lookup_store (call, reservation);

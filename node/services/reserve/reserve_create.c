@@ -7,6 +7,7 @@
 #include "node/services/reserve/reserve.h"
 #include "node/services/reserve/reserve_parts.h"
 #include "node/services/reserve/reserve_price.h"
+#include "node/services/reserve/reserve_units.h"
 #include "node/services/reserve/waiting.h"
 #include "schemas/runtime/assert.h"
 
@@ -199,6 +200,8 @@ void reserve_create_apply (struct service_call *call)
     maitre_assert (reservation.version == 1);
     maitre_assert (reservation.history_count == 1);
     maitre_assert (id_hash (&reservation.reservation) == id_hash (&reservation.items[0].offer));
+    if (!waits && !reserve_units_check (call, &reservation))
+        return;
     counter_plan_commit (plan);
     contact_metadata_commit (call, &metadata);
     reserve_store (call, &reservation);

@@ -4,6 +4,7 @@
 #include "node/services/reserve/reserve.h"
 #include "node/services/reserve/reserve_parts.h"
 #include "node/services/reserve/reserve_price.h"
+#include "node/services/reserve/reserve_units.h"
 #include "schemas/runtime/assert.h"
 
 /* All items that there will be: the request's, and behind those of the other providers, which nobody but the customer moves. The desk of
@@ -165,6 +166,15 @@ static void keep_stages (struct service_call *call, const struct reservation *ol
     reserve_stages_keep (call, old, moved, providers);
 }
 
+static void plan_upgrades (struct service_call *call, struct counter_plan *plan, const struct reservation *old,
+    const struct reserve_basket *basket, struct reservation moved)
+{
+    if (!reserve_units_concern (call, old))
+        return;
+    keep_stages (call, old, basket, &moved);
+    reserve_units_plan (call, plan, &moved);
+}
+
 /* A hold does not carry its time over to offers that allow less. A part ends with its whole. False after refusing. */
 static bool limit_hold (struct service_call *call, const struct reservation *old, const struct reserve_basket *basket,
     struct reservation *moved, bool *cut)
@@ -219,6 +229,7 @@ void reserve_move_apply (struct service_call *call)
     moved.items_count = shares.count;
     reserve_freed_keep (call, &old, &moved);
     struct counter_plan *plan = counter_plan_new (call, &old.customer);
+    plan_upgrades (call, plan, &old, basket, moved);
     if (!reserve_plan_items (call, plan, &old, -1) || !reserve_freed_plan (call, plan, &moved, -1) ||
         (old.items_count + shares.count > 0 &&
             !reserve_basket_take (call, basket, plan, (enum reserve_state) old.state, &old)))
@@ -250,6 +261,8 @@ void reserve_move_apply (struct service_call *call)
     if (!reserve_price_is_expected (call, &old, &moved, part.whole,
             request->has_expected_total_minor ? &request->expected_total_minor : NULL,
             request->has_expected_fee_minor ? &request->expected_fee_minor : NULL))
+        return;
+    if (!reserve_units_check (call, &moved))
         return;
     maitre_assert (moved.state == old.state);
     maitre_assert (moved.prices_minor_count == moved.items_count);

@@ -5,6 +5,7 @@
 #include "node/services/base/rights.h"
 #include "node/services/reserve/reserve_find.h"
 #include "node/services/reserve/reserve_lookup.h"
+#include "node/services/reserve/reserve_units.h"
 #include "node/services/reserve/waiting.h"
 
 #include "schemas/runtime/assert.h"
@@ -16,6 +17,7 @@ static void show_reference (struct service_call *call, struct reservation *reser
     reservation->has_changed_ms = call->rules >= RULES_3;
     reservation->changed_ms = reserve_lookup_changed_ms (reservation);
     reservation->has_move_fees = false;
+    reserve_units_show (call, reservation);
     /* What is in other shards is among the items, and not among the stages. */
     reservation->has_stages = reservation->has_stages && reservation->stages_count == reservation->items_count;
 }

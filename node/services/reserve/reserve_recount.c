@@ -3,6 +3,7 @@
 #include "node/services/reserve/hold.h"
 #include "node/services/reserve/reserve_limit.h"
 #include "node/services/reserve/reserve_lookup.h"
+#include "node/services/reserve/reserve_units.h"
 #include "node/services/reserve/waiting.h"
 #include "node/services/outcomes/outcomes.h"
 #include "node/services/seating/seating.h"
@@ -42,6 +43,7 @@ static void recount_row (struct service_call *call, struct recount *recount, con
     reserve_limit_recount (call, &row, recount);
     seating_pacing_recount (call, &row, recount);
     reserve_lookup_recount (call, &row, recount);
+    reserve_units_recount (call, &row, recount);
     if (held || row.stage == RESERVE_STAGE_WAITING)
         hold_recount (call, &row, recount);
     if (row.stage == RESERVE_STAGE_WAITING && waiting_is_forgotten (call, &row))

@@ -2,6 +2,7 @@
  * it had, and the cancellation fee is dropped. Refunds stay made, so the bill shows that amount as due again. */
 #include "node/services/base/rights.h"
 #include "node/services/reserve/reserve.h"
+#include "node/services/reserve/reserve_units.h"
 
 /* False after refusing. */
 static bool may_reinstate (struct service_call *call, const struct reservation *cancelled)
@@ -60,7 +61,8 @@ void reserve_reinstate_apply (struct service_call *call)
         return;
     }
     struct counter_plan *plan = counter_plan_new (call, &booked.customer);
-    if (!reserve_basket_take (call, basket, plan, RESERVE_STATE_CONFIRMED, NULL))
+    if (!reserve_basket_take (call, basket, plan, RESERVE_STATE_CONFIRMED, NULL) ||
+        !reserve_units_check (call, &booked))
         return;
     counter_plan_commit (plan);
     drop_cancellation_fee (call, &booked);

@@ -5,6 +5,7 @@
 #include "node/services/reserve/reserve.h"
 #include "node/services/reserve/reserve_parts.h"
 #include "node/services/reserve/reserve_price.h"
+#include "node/services/reserve/reserve_units.h"
 #include "node/services/reserve/sale.h"
 #include "node/services/reserve/waiting.h"
 #include "node/services/seating/seating.h"
@@ -88,7 +89,8 @@ void reserve_confirm_held (struct service_call *call, const struct reservation *
 {
     struct reservation confirmed = *wanted;
     maitre_assert (!call->answered);
-    if (!reserve_confirm_note (call, held, &confirmed))
+    if (!reserve_confirm_note (call, held, &confirmed) ||
+        (confirmed.items != held->items && !reserve_units_check (call, &confirmed)))
         return;
     if (reserve_book_held (call, held, &confirmed, &call->principal.id))
         reserve_answer (call, &confirmed);

@@ -73,7 +73,8 @@ static enum rule broken_by_adding (struct service_call *call, const struct sale 
         return RULE_CLOSED;
     if (rights_is_guest (call) && !head->guests)
         return RULE_GUESTS;
-    if (sale->kind == SALE_ORDER && needs_booking (head) && !is_seller (call, sale))
+    if (sale->kind == SALE_ORDER &&
+        ((needs_booking (head) && !is_seller (call, sale)) || (head->features & OFFER_HAS_UNITS) != 0))
         return RULE_BOOKING_ONLY;
     if (head->approval && sale->kind != SALE_REQUEST && (sale->kind == SALE_WAITED || !is_seller (call, sale)))
         return RULE_APPROVAL;

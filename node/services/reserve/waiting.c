@@ -4,6 +4,7 @@
 #include "node/services/reserve/hold.h"
 #include "node/services/reserve/reserve_limit.h"
 #include "node/services/reserve/reserve_price.h"
+#include "node/services/reserve/reserve_units.h"
 #include "node/services/reserve/sale.h"
 #include "node/services/seating/seating.h"
 #include "node/services/stock/calendar.h"
@@ -23,7 +24,11 @@ bool waiting_is_needed (struct service_call *call, const struct reserve_basket *
         return false; /* waiting would not help, so it is refused */
     if (pace == SEATING_PACE_FULL && counter_plan_check (plan, &shortage) == COUNTER_FITS)
         return true;
-    return counter_plan_check (plan, &shortage) == COUNTER_SOLD_OUT;
+    if (counter_plan_check (plan, &shortage) != COUNTER_FITS)
+        return shortage.verdict == COUNTER_SOLD_OUT;
+    struct reservation wanted = {.items = (struct reserve_item *) basket->items, .items_count = basket->count};
+    struct units_problem problem;
+    return !reserve_units_fit (call, &wanted, &problem) && problem.verdict == UNITS_NONE_FREE;
 }
 
 static bool has_place (struct service_call *call, const struct id *offer)
@@ -109,7 +114,8 @@ static struct counter_plan *plan_hold (struct service_call *call, struct reserva
         return NULL;
     if (seating_pacing_of (call, held->items, held->items_count, NULL) != SEATING_PACE_FITS)
         return NULL;
-    if (!reserve_guest_fits (call, held))
+    struct units_problem problem;
+    if (!reserve_guest_fits (call, held) || !reserve_units_fit (call, held, &problem))
         return NULL;
     reserve_bill_put (bill, held);
     return plan;

@@ -9,6 +9,8 @@
  * Stored form, TABLE_COUNTER: pages of 32 buckets, page = bucket / 32: u8 n, u32 mask of buckets with a capacity of
  * their own, n x (u32 held, u32 confirmed), then those capacities in bucket order, all big-endian; n is as small as can be and
  * an empty page is absent, so that equal contents are equal bytes.
+ * A page with blocked units or upgrades (units/units.h) has the top bit of n set, and ends with 32 x (u16 blocked, i16 upgrades).
+ * Blocked units lower a bucket's capacity. Upgrades are confirmed units that moved here from other offers, less those that left.
  *
  * Invariants
  *   1. held + confirmed <= capacity + overbooking in every bucket, after every commit.
@@ -28,7 +30,7 @@
 #define COUNTER_RUN_BUCKETS_MAX 366  /* buckets of one item; schemas/reserve.cddl */
 #define COUNTER_SET_BUCKETS_MAX 3660 /* that get a capacity of their own at once; schemas/catalog.cddl */
 #define COUNTER_READ_BUCKETS_MAX 4096
-#define COUNTER_PAGE_BYTES_MAX (1 + 4 + COUNTER_PAGE_BUCKETS * 12)
+#define COUNTER_PAGE_BYTES_MAX (1 + 4 + COUNTER_PAGE_BUCKETS * 16)
 
 /* ---- plan */
 
@@ -57,6 +59,11 @@ struct counter_plan *counter_plan_new (struct service_call *call, const struct i
  * its quota's. |held|, |confirmed| <= 1,000,000; count <= COUNTER_RUN_BUCKETS_MAX. At most 128 additions. */
 void counter_plan_add (struct counter_plan *plan, const struct offer_head *head, uint64_t first, uint64_t count,
     int32_t held, int32_t confirmed);
+
+/* Lets the check count `stays` more (or fewer) upgraded stays in these buckets of the offer and its quota. The plan does
+ * not write them: counter_add_upgrades does. */
+void counter_plan_upgrade (
+    struct counter_plan *plan, const struct offer_head *head, uint64_t first, uint64_t count, int stays);
 
 /* Whether everything added so far fits. Only what grows is checked: giving back never fails. Counters in the order of
  * their first addition, the lowest bucket first. Fills *shortage unless it fits. */
@@ -115,7 +122,7 @@ void counter_waiting_units (
 struct counter_bucket {
     uint32_t held;
     uint32_t confirmed;
-    uint32_t total; /* capacity and overbooking */
+    uint32_t total; /* capacity and overbooking, without blocked units */
 };
 
 /* The buckets [first, first + count) of a counter, in order. Precondition: they are in range, count <= COUNTER_READ_BUCKETS_MAX. */
@@ -148,6 +155,34 @@ bool counter_search (struct service_call *call, const struct counter_demand *dem
  * UINT64_MAX at the end. */
 size_t counter_list_free (struct service_call *call, const struct offer_head *head, uint32_t from, uint32_t to,
     uint32_t quantity, uint32_t *out, size_t out_max, uint64_t *next);
+
+/* ---- named units: counter_units.c */
+
+/* Changes the number of blocked units in these buckets, which need not be in the offer's range. It checks nothing. */
+void counter_add_blocked (struct service_call *call, const struct id *offer, uint64_t first, uint64_t count, int units);
+
+/* The same for upgraded stays, in the offer's counter and its quota's. */
+void counter_add_upgrades (
+    struct service_call *call, const struct offer_head *head, uint64_t first, uint64_t count, int stays);
+
+/* Whether one more unit can be blocked in these buckets. Fills *shortage as counter_fits_head does. */
+bool counter_can_block (struct service_call *call, const struct offer_head *head, uint64_t first, uint64_t count,
+    struct counter_shortage *shortage);
+
+/* An offer is about to have so many named units, and the capacity in `head`. */
+struct counter_resize {
+    const struct offer_head *head;
+    uint32_t units;
+    uint32_t old_capacity;
+    uint64_t past_before; /* earlier buckets keep the old capacity where they need it */
+};
+
+/* Whether what is committed still fits. Fills *shortage as counter_fits_head does. */
+bool counter_resize_fits (
+    struct service_call *call, const struct counter_resize *resize, struct counter_shortage *shortage);
+
+/* Lowers the capacities of single buckets to the number of units. Precondition: it fits. */
+void counter_resize_commit (struct service_call *call, const struct counter_resize *resize);
 
 /* ---- capacities: for the catalogue */
 

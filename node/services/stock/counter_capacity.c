@@ -20,12 +20,12 @@ static bool survey_visit (void *argument, struct bytes key, struct bytes value)
     }
     maitre_assert (view.n <= COUNTER_PAGE_BUCKETS);
     if (survey->head == NULL) {
-        survey->idle = view.n == 0;
+        survey->idle = view.n == 0 && view.named == NULL;
         return survey->idle;
     }
     const struct offer_head *head = survey->head;
     uint32_t base = counter_page_number (key) * COUNTER_PAGE_BUCKETS;
-    for (unsigned i = 0; i < view.n; i++) {
+    for (unsigned i = 0; i < (view.named != NULL ? COUNTER_PAGE_BUCKETS : view.n); i++) {
         uint64_t used = counter_view_used (&view, i);
         if (used == 0)
             continue;
@@ -86,7 +86,7 @@ bool counter_set_capacity (struct service_call *call, const struct offer_head *h
         uint32_t bucket = first + n;
         struct counter_page *page = &pages[bucket / COUNTER_PAGE_BUCKETS - first_page];
         unsigned i = bucket % COUNTER_PAGE_BUCKETS;
-        uint64_t used = (uint64_t) page->held[i] + page->confirmed[i];
+        uint64_t used = (uint64_t) page->held[i] + counter_page_confirmed (page, i);
         page->mask |= UINT32_C (1) << i;
         page->capacity[i] = capacity;
         if (used <= counter_page_total (page, head, i))

@@ -3,7 +3,7 @@
 #include "schemas/runtime/assert.h"
 
 _Static_assert(COUNTER_PAGE_BYTES_MAX <= STATE_VALUE_BYTES_MAX, "a page is a value of the state");
-_Static_assert(COUNTER_PAGE_HEAD_BYTES + COUNTER_PAGE_BUCKETS * 12 == COUNTER_PAGE_BYTES_MAX, "the fullest page");
+_Static_assert(COUNTER_PAGE_HEAD_BYTES + COUNTER_PAGE_BUCKETS * 16 == COUNTER_PAGE_BYTES_MAX, "the fullest page");
 _Static_assert(
     COUNTER_PAGE_BUCKETS == 8 * sizeof ((struct counter_page *) NULL)->mask, "a bit of the mask for each bucket");
 
@@ -25,7 +25,11 @@ bool counter_page_parse (struct bytes stored, struct counter_page *page)
         page->capacity[i] = bytes_get_u32 (capacity);
         capacity += 4;
     }
-    maitre_assert (capacity == stored.data + stored.len);
+    maitre_assert (capacity == (view.named != NULL ? view.named : stored.data + stored.len));
+    for (unsigned i = 0; view.named != NULL && i < COUNTER_PAGE_BUCKETS; i++) {
+        page->blocked[i] = bytes_get_u16 (view.named + i * 4);
+        page->upgrades[i] = (int16_t) bytes_get_u16 (view.named + i * 4 + 2);
+    }
     return true;
 }
 
@@ -50,6 +54,14 @@ static size_t page_pack (const struct counter_page *page, uint8_t out[COUNTER_PA
     maitre_assert (
         (size_t) (at - out) == COUNTER_PAGE_HEAD_BYTES + n * 8 + 4 * (size_t) __builtin_popcount (page->mask));
     maitre_assert (n == 0 || page->held[n - 1] != 0 || page->confirmed[n - 1] != 0);
+    unsigned named = 0;
+    for (unsigned i = 0; i < COUNTER_PAGE_BUCKETS; i++)
+        named |= page->blocked[i] | (uint16_t) page->upgrades[i];
+    for (unsigned i = 0; named != 0 && i < COUNTER_PAGE_BUCKETS; i++, at += 4) {
+        out[0] |= COUNTER_PAGE_UNITS_BIT;
+        bytes_put_u16 (at, page->blocked[i]);
+        bytes_put_u16 (at + 2, (uint16_t) page->upgrades[i]);
+    }
     return (size_t) (at - out);
 }
 

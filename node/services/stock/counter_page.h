@@ -5,12 +5,16 @@
 #include "node/services/stock/counter.h"
 
 #define COUNTER_PAGE_HEAD_BYTES 5
+#define COUNTER_PAGE_UNITS_BIT 0x80
+#define COUNTER_PAGE_UNITS_BYTES ((size_t) COUNTER_PAGE_BUCKETS * 4)
 
 struct counter_page {
     uint32_t mask; /* bit i: bucket i has a capacity of its own */
     uint32_t held[COUNTER_PAGE_BUCKETS];
     uint32_t confirmed[COUNTER_PAGE_BUCKETS];
     uint32_t capacity[COUNTER_PAGE_BUCKETS]; /* where mask says so */
+    uint16_t blocked[COUNTER_PAGE_BUCKETS];
+    int16_t upgrades[COUNTER_PAGE_BUCKETS];
 };
 
 /* False when the bytes are no page (damage). */
@@ -41,7 +45,15 @@ static inline uint32_t counter_total (uint32_t capacity, uint32_t overbooking)
 
 static inline uint32_t counter_page_total (const struct counter_page *page, const struct offer_head *head, unsigned i)
 {
-    return counter_total ((page->mask >> i & 1) != 0 ? page->capacity[i] : head->capacity, head->overbooking);
+    uint32_t capacity = (page->mask >> i & 1) != 0 ? page->capacity[i] : head->capacity;
+    return counter_total (capacity > page->blocked[i] ? capacity - page->blocked[i] : 0, head->overbooking);
+}
+
+/* The confirmed units, counted in the offer whose unit they occupy. */
+static inline uint32_t counter_page_confirmed (const struct counter_page *page, unsigned i)
+{
+    int64_t confirmed = (int64_t) page->confirmed[i] + page->upgrades[i];
+    return confirmed > 0 ? (uint32_t) confirmed : 0;
 }
 
 /* The page as it lies, read in place: for scans. False when the bytes are no page. */
@@ -50,25 +62,32 @@ struct counter_view {
     uint8_t n;
     const uint8_t *units;      /* n x (held, confirmed) */
     const uint8_t *capacities; /* of the buckets in mask */
+    const uint8_t *named;      /* 32 x (blocked, upgrades), or NULL */
 };
 
 static inline bool counter_view_open (struct bytes stored, struct counter_view *view)
 {
     if (stored.len < COUNTER_PAGE_HEAD_BYTES)
         return false;
-    view->n = stored.data[0];
+    size_t named_len = (stored.data[0] & COUNTER_PAGE_UNITS_BIT) != 0 ? COUNTER_PAGE_UNITS_BYTES : 0;
+    view->n = stored.data[0] & (COUNTER_PAGE_UNITS_BIT - 1);
     view->mask = bytes_get_u32 (stored.data + 1);
     view->units = stored.data + COUNTER_PAGE_HEAD_BYTES;
     view->capacities = view->units + (size_t) view->n * 8;
     size_t own = (size_t) __builtin_popcount (view->mask);
-    return view->n <= COUNTER_PAGE_BUCKETS && stored.len == COUNTER_PAGE_HEAD_BYTES + (size_t) view->n * 8 + own * 4;
+    if (view->n > COUNTER_PAGE_BUCKETS ||
+        stored.len != COUNTER_PAGE_HEAD_BYTES + (size_t) view->n * 8 + own * 4 + named_len)
+        return false;
+    view->named = named_len > 0 ? view->capacities + own * 4 : NULL;
+    return true;
 }
 
 static inline uint64_t counter_view_used (const struct counter_view *view, unsigned i)
 {
-    if (i >= view->n)
-        return 0;
-    return (uint64_t) bytes_get_u32 (view->units + i * 8) + bytes_get_u32 (view->units + i * 8 + 4);
+    int64_t used = view->named != NULL ? (int16_t) bytes_get_u16 (view->named + i * 4 + 2) : 0;
+    if (i < view->n)
+        used += (int64_t) bytes_get_u32 (view->units + i * 8) + bytes_get_u32 (view->units + i * 8 + 4);
+    return used > 0 ? (uint64_t) used : 0;
 }
 
 static inline uint32_t counter_view_total (
@@ -77,7 +96,8 @@ static inline uint32_t counter_view_total (
     if ((view->mask >> i & 1) != 0)
         capacity =
             bytes_get_u32 (view->capacities + 4 * (size_t) __builtin_popcount (view->mask & ((UINT32_C (1) << i) - 1)));
-    return counter_total (capacity, overbooking);
+    uint32_t blocked = view->named != NULL ? bytes_get_u16 (view->named + i * 4) : 0;
+    return counter_total (capacity > blocked ? capacity - blocked : 0, overbooking);
 }
 
 #endif

@@ -15,7 +15,8 @@ struct plan_page {
     uint32_t number;
     struct counter_page stored;
     int32_t held[COUNTER_PAGE_BUCKETS], confirmed[COUNTER_PAGE_BUCKETS]; /* movements */
-    int32_t given[COUNTER_PAGE_BUCKETS]; /* what of them gives back, as a positive number */
+    int32_t given[COUNTER_PAGE_BUCKETS];    /* what of them gives back, as a positive number */
+    int16_t upgrades[COUNTER_PAGE_BUCKETS]; /* checked, but not written */
 };
 
 struct plan_counter {
@@ -157,6 +158,32 @@ void counter_plan_add (struct counter_plan *plan, const struct offer_head *head,
     add_to (plan, counter, first, count, held, confirmed);
 }
 
+static void upgrade_in (
+    struct counter_plan *plan, const struct offer_head *head, uint64_t first, uint64_t count, int stays)
+{
+    struct plan_counter *counter = find_counter (plan, &head->offer);
+    if (counter == NULL)
+        counter = new_counter (plan, head);
+    if (!offer_has_range (head, first, count)) {
+        note_range (plan, head, first);
+        return;
+    }
+    for (uint64_t bucket = first; bucket < first + count; bucket++) {
+        struct plan_page *page = page_of (plan, counter, (uint32_t) (bucket / COUNTER_PAGE_BUCKETS));
+        int16_t *upgrades = &page->upgrades[bucket % COUNTER_PAGE_BUCKETS];
+        *upgrades = (int16_t) (*upgrades + stays);
+    }
+}
+
+void counter_plan_upgrade (
+    struct counter_plan *plan, const struct offer_head *head, uint64_t first, uint64_t count, int stays)
+{
+    struct offer_head quota;
+    upgrade_in (plan, head, first, count, stays);
+    if (!id_is_zero (&head->quota) && offer_head_load (plan->call, &head->quota, &quota))
+        upgrade_in (plan, &quota, first, count, stays);
+}
+
 static uint64_t usage_load (struct counter_plan *plan, const struct plan_counter *counter)
 {
     struct key key = key_pair (TABLE_USAGE, &counter->head.offer, &plan->customer);
@@ -194,10 +221,10 @@ static bool sold_out (const struct plan_counter *counter, struct counter_shortag
 {
     for (const struct plan_page *page = counter->pages; page != NULL; page = page->next) {
         for (unsigned i = 0; i < COUNTER_PAGE_BUCKETS; i++) {
-            int64_t delta = (int64_t) page->held[i] + page->confirmed[i];
+            int64_t delta = (int64_t) page->held[i] + page->confirmed[i] + page->upgrades[i];
             if (delta <= 0)
                 continue;
-            int64_t used = (int64_t) page->stored.held[i] + page->stored.confirmed[i];
+            int64_t used = (int64_t) page->stored.held[i] + counter_page_confirmed (&page->stored, i);
             int64_t total = counter_page_total (&page->stored, &counter->head, i);
             if (used + delta <= total || PLANTED (SLOT_SOLD_TWICE))
                 continue;

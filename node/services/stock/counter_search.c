@@ -230,6 +230,7 @@ void counter_read (struct service_call *call, const struct offer_head *head, uin
         unsigned i = bucket % COUNTER_PAGE_BUCKETS;
         if (n == 0 || i == 0)
             counter_page_load (call, &head->offer, bucket / COUNTER_PAGE_BUCKETS, &page);
-        out[n] = (struct counter_bucket){page.held[i], page.confirmed[i], counter_page_total (&page, head, i)};
+        out[n] = (struct counter_bucket){
+            page.held[i], counter_page_confirmed (&page, i), counter_page_total (&page, head, i)};
     }
 }

@@ -46,6 +46,7 @@ void offer_head_make (const struct offer *offer, struct offer_head *head)
         .people = offer->has_people ? (uint16_t) offer->people : 0,
     };
     head->features |= (uint16_t) (offer->start_minute / 15 * OFFER_STARTS_15_LATER);
+    head->features |= offer->has_units ? OFFER_HAS_UNITS : 0;
     if (offer->has_quota)
         head->quota = offer->quota;
     memcpy (head->currency, offer->currency.data, sizeof head->currency);

@@ -5,6 +5,7 @@
 #include "node/services/base/rights.h"
 #include "node/services/reserve/reserve_parts.h"
 #include "node/services/reserve/reserve_price.h"
+#include "node/services/reserve/reserve_units.h"
 #include "node/services/seating/seating.h"
 #include "schemas/runtime/assert.h"
 
@@ -32,6 +33,7 @@ void txn_drop (struct service_call *call, const struct txn_prepared *prepared)
         return;
     counter_plan_commit (plan);
     service_remove (call, &key);
+    reserve_units_follow_prepared (call, &prepared->part);
     seating_pacing_release (call, prepared->part.items, prepared->part.items_count);
 }
 
@@ -194,7 +196,7 @@ void txn_prepare_apply (struct service_call *call)
         (old != NULL && !request->hold &&
             !reserve_fee (call, old, request->items, request->items_count, waive, &charge)) ||
         !make (call, request, basket, &present, &charge, &prepared) || !reserve_can_be_paid (call, &prepared.part) ||
-        !take (call, &prepared))
+        !reserve_units_check_prepared (call, &present, &prepared.part) || !take (call, &prepared))
         return;
     reserve_parts_describe (call, &prepared.part, basket->heads, request->attempt, &reply.part);
     if (request->has_answer_ms)
@@ -206,5 +208,6 @@ void txn_prepare_apply (struct service_call *call)
     reply.part.fee_minor = charge.sum;
     struct key key = key_entity (TABLE_PREPARED, &request->part);
     service_store (call, &key, &txn_prepared_type, &prepared);
+    reserve_units_follow_prepared (call, &prepared.part);
     service_reply_ok (call, &txn_prepare_reply_type, &reply);
 }

@@ -65,6 +65,19 @@ async function open () {
 const items = (offer = room) => [{ offer, first: 1 }];
 const book = more => ({ reservation: beside (hotel), mode: "book", items: items (), ...more });
 const booked = async (mode = "book") => (await good (tokens.c, "reserve.Create", book ({ mode }))).reservation;
+/** A new offer with two named rooms, and a booking of c's in it. */
+const named = async () => {
+  const offer = beside (hotel), unit = `r${serial++}`, spare = `r${serial++}`;
+  await good (admin, "catalog.PutOffer", { offer, provider: hotel, kind: "room", name: "Named", price_minor: 100, currency: "GBP", first_bucket: 0,
+    last_bucket: 9, capacity: 2 });
+  await good (admin, "units.Add", { offer, units: [{ name: unit }, { name: spare }] });
+  return { offer, unit, reservation: (await good (tokens.c, "reserve.Create", book ({ items: items (offer) }))).reservation };
+};
+/** The same, made once for all callers of a method. */
+const shared = ask => {
+  let made;
+  return async who => ask (await (made ??= named ()), everybody.indexOf (who) + 2);
+};
 const meal = more => ({ order: beside (hotel), provider: hotel, lines: [{ offer: soup, quantity: 1 }], ...more });
 const ordered = async () => (await good (tokens.c, "order.Place", meal ())).order;
 /** A group that c has started. */
@@ -179,6 +192,16 @@ const walk = [
     await good (admin, "reserve.Cancel", { reservation });
     return { reservation };
   }],
+  ["units.Add", "oa", shared (({ offer }) => ({ offer, units: [{ name: `r${serial++}` }] }))],
+  ["units.Update", "oa", shared (({ unit }) => ({ provider: hotel, unit, area: "Attic" }))],
+  ["units.Remove", "oa", () => ({ provider: hotel, unit: "none" }), { fine: ["NO_UNIT"] }],
+  ["units.List", "moa", () => ({ provider: hotel })],
+  ["units.Plan", "moa", () => ({ provider: hotel })],
+  ["units.Clean", "moa", shared (({ unit }) => ({ provider: hotel, units: [unit] }))],
+  ["units.Block", "moa", shared (({ offer, unit }, first) => ({ offer, unit, first, reason: "Painting" }))],
+  ["units.Unblock", "moa", shared (({ offer, unit }) => ({ offer, unit, bucket: 5 })), { fine: ["NO_BLOCK"] }],
+  ["units.Assign", "moa", shared (({ reservation, unit }) => ({ reservation, units: [unit] }))],
+  ["units.Lock", "moa", shared (({ reservation }) => ({ reservation }))],
   ["reserve.Get", "cmoa", async () => ({ reservation: await booked () })],
   ["reserve.GuestKey", "oa", async () => ({ reservation: await booked () }), { fine: ["NO_RESERVATION"] }],
   ["reserve.List", users, () => ({})],

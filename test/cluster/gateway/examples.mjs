@@ -86,6 +86,19 @@ test ("every example does what it says", async () => {
   await book ();
   await send ("release_reservation");
 
+  // Named rooms, in an offer of their own.
+  const double = real.get (parameter_of ("get_offer", "id"));
+  real.set (parameter_of ("get_offer", "id"), (await send ("create_offer")).json.id);
+  await book ();
+  for (const name of ["add_units", "update_unit", "clean_units", "block_unit", "assign_unit", "lock_unit"])
+    await send (name);
+  const { json: plan } = await send ("get_plan");
+  assert.deepEqual ([plan.stays[0].unit, plan.stays[0].to, plan.blocks[0].from], ["12", "2030-02-04", "2030-02-02"]);
+  for (const name of ["unblock_unit", "remove_unit", "release_reservation"])
+    await send (name);
+  assert.equal ((await send ("list_units")).json.units.length, 2);
+  real.set (parameter_of ("get_offer", "id"), double);
+
   const soup = { provider: put (body_of ("create_offer").provider), kind: "dish", name: "Soup", price_minor: 450, currency: "GBP",
     bucket_kind: "pool", capacity: 40 };
   real.set (body_of ("place_order").lines[0].offer, (await good ("POST", "/v1/offers", { token, body: soup })).json.id);

@@ -58,6 +58,15 @@ const seated = async () => {
   const { json } = await good ("POST", "/v1/offers", { token: admin, body: offer () });
   return (await good ("POST", "/v1/reservations", { token: ann.token, body: { mode: "book", items: [{ offer: json.id, from: "1", to: "2" }] } })).json.id;
 };
+let doors = 0;
+/** A new offer with two named seats, and a booking of Ann's in it. */
+const named = async () => {
+  const { json: { id } } = await good ("POST", "/v1/offers", { token: admin, body: offer () });
+  const names = [`Seat ${++doors}`, `Seat ${++doors}`], items = [{ offer: id, from: "1", to: "2" }];
+  await good ("POST", `/v1/offers/${id}/units`, { token: admin, body: { units: names.map ((name) => ({ name })) } });
+  const { json } = await good ("POST", "/v1/reservations", { token: ann.token, body: { mode: "book", items } });
+  return { id, names, booking: json.id, path: `/v1/providers/${at.provider}/units/${encodeURIComponent (names[0])}` };
+};
 const order = () => ({ provider: at.provider, lines: [{ offer: at.soup, quantity: 2 }] });
 const ordered = async () => (await good ("POST", "/v1/orders", { token: ann.token, body: order () })).json.id;
 const offer = () => ({ provider: at.provider, kind: "seat", name: "Terrace", price_minor: 100, currency: "GBP", from: "1", to: "9",
@@ -258,6 +267,39 @@ const routes = {
     return { path: `/v1/reservations/${id}/undo`, token: admin, wrong: { path: `/v1/reservations/${await seated ()}/undo`, code: 409 },
       check: (json) => assert.equal (json.stage, "confirmed") };
   },
+  add_units: async () => ({ path: `/v1/offers/${(await named ()).id}/units`, token: admin, body: { units: [{ name: "Bench" }] },
+    wrong: { body: { units: [{ name: "a/b" }] }, field: "units" }, check: (json) => assert.equal (json.units, 3) }),
+  list_units: async () => {
+    const { id, names } = await named ();
+    return { path: `/v1/providers/${at.provider}/units?offer=${id}`, token: admin, wrong: { path: `/v1/providers/${nowhere}/units`, code: 404 },
+      check: (json) => assert.deepEqual (json.units.map ((/** @type {any} */ unit) => unit.name), names) };
+  },
+  update_unit: async () => ({ path: (await named ()).path, token: admin, body: { area: "Terrace" },
+    wrong: { body: { least_people: 3, most_people: 2 }, field: "least_people" }, check: (json) => assert.equal (json.area, "Terrace") }),
+  remove_unit: async () => ({ path: (await named ()).path, token: admin, wrong: { path: `/v1/providers/${at.provider}/units/none`, code: 404 },
+    check: (json) => assert.deepEqual ([json.units, json.unassigned], [1, 0]) }),
+  clean_units: async () => ({ path: `/v1/providers/${at.provider}/housekeeping`, token: admin, body: { units: (await named ()).names, dirty: true },
+    wrong: { body: { units: ["none"] }, code: 404 }, check: (json) => assert.equal (json.changed, 2) }),
+  block_unit: async () => {
+    const { id, names: [unit] } = await named ();
+    return { path: `/v1/offers/${id}/blocks`, token: admin, body: { unit, from: "1", to: "3", reason: "Wobbles" },
+      wrong: { body: { unit, from: "1", to: "3" }, field: "reason" }, check: (json) => assert.equal (json.moved, 1) };
+  },
+  unblock_unit: async () => {
+    const { id, names: [unit] } = await named ();
+    await good ("POST", `/v1/offers/${id}/blocks`, { token: admin, body: { unit, from: "4", to: "6", reason: "Wobbles" } });
+    return { path: `/v1/offers/${id}/unblock`, token: admin, body: { unit, at: "5" }, wrong: { body: { unit, at: "7" }, code: 404 },
+      check: (json) => assert.equal (json.block.reason, "Wobbles") };
+  },
+  assign_unit: async () => {
+    const { booking, names: [, unit] } = await named ();
+    return { path: `/v1/reservations/${booking}/assign`, token: admin, body: { units: [unit] }, wrong: { body: { units: ["none"] }, code: 404 },
+      check: (json) => assert.deepEqual (json.assignments[0].units, [unit]) };
+  },
+  lock_unit: async () => ({ path: `/v1/reservations/${(await named ()).booking}/lock`, token: admin, wrong: { body: { stay: 2 }, code: 404 },
+    check: (json) => assert.equal (json.assignments[0].locked, true) }),
+  get_plan: async () => ({ path: `/v1/providers/${at.provider}/plan?day=2047-01-01&days=7`, token: admin,
+    wrong: { path: `/v1/providers/${at.provider}/plan?days=63` }, check: (json) => assert.equal (json.day, "2047-01-01") }),
   reinstate_reservation: async () => {
     const id = await booked ();
     await good ("POST", `/v1/reservations/${id}/cancel`, { token: ann.token });

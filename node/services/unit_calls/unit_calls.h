@@ -1,0 +1,55 @@
+/* The handlers of the units.* calls. The rules and the stored form are in units/units.h.
+ *
+ * Module: node/services/unit_calls, pure; internal to the services.
+ */
+#ifndef MAITRED_NODE_SERVICES_UNIT_CALLS_UNIT_CALLS_H
+#define MAITRED_NODE_SERVICES_UNIT_CALLS_UNIT_CALLS_H
+
+#include "node/services/base/rights.h"
+#include "node/services/units/units_board.h"
+
+service_apply units_add_apply;
+service_apply units_update_apply;
+service_apply units_remove_apply;
+service_apply units_clean_apply;
+service_apply units_assign_apply;
+service_apply units_lock_apply;
+service_apply units_block_apply;
+service_apply units_unblock_apply;
+service_apply units_list_read;
+service_apply units_plan_read;
+
+/* ---- unit_calls.c. Each function that returns false has refused the call */
+
+/* The provider exists, and the caller has this right for it. */
+bool unit_calls_open_provider (struct service_call *call, const struct id *provider, enum right right);
+
+/* The same for an offer's provider. It expires the holds that are due on the offer. */
+bool unit_calls_open_offer (
+    struct service_call *call, const struct id *offer, enum right right, struct offer_head *head);
+
+bool unit_calls_find (struct service_call *call, const struct id *provider, struct bytes name, const char *field,
+    struct unit *unit, uint32_t *number);
+
+/* Refuses with UNIT_TAKEN. */
+void unit_calls_refuse_taken (struct service_call *call, const struct units_problem *problem, const char *message);
+
+/* Publishes a stock event, so that open plans are read again. */
+void unit_calls_publish (struct service_call *call, const struct id *offer, uint64_t begin, uint64_t end);
+
+/* ---- units_adopt.c */
+
+/* The reservations that need a unit when an offer gets its first ones, earliest arrival first. */
+struct units_adoption {
+    size_t count;
+    struct units_adopted *reservations;
+};
+
+/* False after refusing. Those that ended before `since_ms` are left out. */
+bool units_adoption_plan (
+    struct service_call *call, const struct offer_head *head, uint64_t since_ms, struct units_adoption *adoption);
+
+/* Precondition: the offer and its units are stored. */
+void units_adoption_commit (struct service_call *call, const struct units_adoption *adoption);
+
+#endif
