@@ -56,7 +56,7 @@ struct feed_event {
     bool has_receipt;
     uint64_t receipt; /* for payment events: the number of the receipt that was issued */
     bool has_details_only;
-    bool details_only; /* only the contact or metadata of the reservation or order changed */
+    bool details_only; /* only the contact, metadata or posted charges of the reservation or order changed */
 };
 #define FEED_EVENT_PROVIDERS_COUNT_MAX 32
 #define FEED_EVENT_ENCODED_MAX 754

@@ -383,7 +383,7 @@ struct maitred_reservation {
     const struct maitred_metadata_entry *metadata; /* optional; the caller's own keys and values: each provider and the customer have theirs. Only in replies */
     size_t metadata_count;
     bool has_updates;
-    uint64_t updates; /* stored only: how many versions changed nothing but the contact or metadata */
+    uint64_t updates; /* stored only: how many versions changed nothing but the contact, metadata or charges */
     bool has_contact_ms;
     uint64_t contact_ms; /* stored only: when the contact was last set, in the log time of the whole reservation */
     bool has_due_minor;
@@ -1866,7 +1866,7 @@ struct maitred_feed_event {
     bool has_receipt;
     uint64_t receipt; /* for payment events: the number of the receipt that was issued */
     bool has_details_only;
-    bool details_only; /* only the contact or metadata of the reservation or order changed */
+    bool details_only; /* only the contact, metadata or posted charges of the reservation or order changed */
 };
 
 struct maitred_events_read_reply {
@@ -1951,8 +1951,6 @@ struct maitred_txn_prepare_request {
 
 struct maitred_txn_prepare_reply {
     struct maitred_reservation_part part;
-    const struct maitred_reserve_line *lines; /* optional; the part's priced lines; only in the reply to txn.Quote */
-    size_t lines_count;
 };
 
 struct maitred_txn_follow_request {
@@ -2525,6 +2523,87 @@ struct maitred_address_report_request {
     enum maitred_address_verdict verdict;
     const struct maitred_location *place; /* optional */
     const char *source;
+};
+
+struct maitred_put_promotion_request {
+    struct maitre_id provider;
+    const char *code;
+    const char *name; /* optional; the name of the discount's lines; default: the code */
+    struct maitred_discount discount;
+    bool has_starts_ms;
+    uint64_t starts_ms; /* the code is accepted from this time on */
+    bool has_ends_ms;
+    uint64_t ends_ms; /* the first moment at which it is no longer accepted */
+    bool has_max_uses;
+    uint32_t max_uses; /* absent: no limit */
+    bool has_version;
+    uint64_t version; /* refuse unless this is the current version; 0: unless the code is new */
+};
+
+struct maitred_promotion {
+    struct maitre_id provider;
+    const char *code; /* in capitals */
+    const char *name; /* optional; the name of the discount's lines; default: the code */
+    struct maitred_discount discount;
+    bool has_starts_ms;
+    uint64_t starts_ms; /* the code is accepted from this time on */
+    bool has_ends_ms;
+    uint64_t ends_ms; /* the first moment at which it is no longer accepted */
+    bool has_max_uses;
+    uint32_t max_uses; /* absent: no limit */
+    uint64_t uses; /* the bookings, holds, requests and waiting-list entries that have it now */
+    uint64_t version;
+    struct maitre_id serial; /* distinguishes it from a deleted promotion with the same code */
+    bool has_decimals;
+    uint32_t decimals; /* the currency's number of decimals (in replies only) */
+};
+
+struct maitred_put_promotion_reply {
+    struct maitred_promotion promotion;
+};
+
+struct maitred_delete_promotion_request {
+    struct maitre_id provider;
+    const char *code;
+};
+
+struct maitred_empty {
+    char unused; /* there is nothing to say */
+};
+
+struct maitred_list_promotions_request {
+    struct maitre_id provider;
+    bool has_page_size;
+    uint32_t page_size;
+    struct maitre_bytes page_token; /* optional */
+};
+
+struct maitred_list_promotions_reply {
+    const struct maitred_promotion *promotions; /* in the order of their codes */
+    size_t promotions_count;
+    struct maitre_bytes page_token; /* optional */
+};
+
+struct maitred_reserve_post_charge_request {
+    struct maitre_id reservation;
+    const char *name; /* optional */
+    bool has_price_minor;
+    uint64_t price_minor; /* of one, including VAT */
+    uint32_t quantity; /* optional; default 1 */
+    bool has_tax_rate;
+    uint32_t tax_rate; /* default: none */
+    const char *extra; /* optional; an extra of the offer, which gives the defaults for the name, price and VAT rate */
+    struct maitre_id offer; /* optional; the offer in the booking that the charge belongs to; default: the caller's first */
+    const char *currency; /* optional; refuse (CURRENCY_MIXED) unless this is the booking's currency */
+    bool has_version;
+    uint64_t version; /* refuse (ABORTED) unless this is the current version */
+};
+
+struct maitred_reserve_void_charge_request {
+    struct maitre_id reservation;
+    uint32_t number; /* the number in the charge's line */
+    bool has_version;
+    uint64_t version; /* refuse (ABORTED) unless this is the current version */
 };
 
 struct maitred_pay_create_request {
@@ -4251,9 +4330,8 @@ MAITRE_FIELDS maitred_txn_prepare_request_fields[] = {
 MAITRE_LAYOUT maitred_txn_prepare_request_layout = {sizeof (struct maitred_txn_prepare_request), 13, maitred_txn_prepare_request_fields};
 MAITRE_FIELDS maitred_txn_prepare_reply_fields[] = {
     {1, sizeof (struct maitred_reservation_part), offsetof (struct maitred_txn_prepare_reply, part), MAITRE_ALONE, &maitred_reservation_part_layout},
-    {65, sizeof (struct maitred_reserve_line), offsetof (struct maitred_txn_prepare_reply, lines), offsetof (struct maitred_txn_prepare_reply, lines_count), &maitred_reserve_line_layout},
 };
-MAITRE_LAYOUT maitred_txn_prepare_reply_layout = {sizeof (struct maitred_txn_prepare_reply), 2, maitred_txn_prepare_reply_fields};
+MAITRE_LAYOUT maitred_txn_prepare_reply_layout = {sizeof (struct maitred_txn_prepare_reply), 1, maitred_txn_prepare_reply_fields};
 MAITRE_FIELDS maitred_txn_follow_request_fields[] = {
     {1, sizeof (struct maitred_txn_news), offsetof (struct maitred_txn_follow_request, news), offsetof (struct maitred_txn_follow_request, news_count), &maitred_txn_news_layout},
     {2, sizeof (struct maitred_reservation_part), offsetof (struct maitred_txn_follow_request, part), MAITRE_POINTER, &maitred_reservation_part_layout},
@@ -4734,6 +4812,73 @@ MAITRE_FIELDS maitred_address_report_request_fields[] = {
     {5, sizeof (const char *), offsetof (struct maitred_address_report_request, source), MAITRE_ALONE, NULL},
 };
 MAITRE_LAYOUT maitred_address_report_request_layout = {sizeof (struct maitred_address_report_request), 5, maitred_address_report_request_fields};
+MAITRE_FIELDS maitred_put_promotion_request_fields[] = {
+    {1, sizeof (struct maitre_id), offsetof (struct maitred_put_promotion_request, provider), MAITRE_ALONE, NULL},
+    {2, sizeof (const char *), offsetof (struct maitred_put_promotion_request, code), MAITRE_ALONE, NULL},
+    {3, sizeof (const char *), offsetof (struct maitred_put_promotion_request, name), MAITRE_ALONE, NULL},
+    {4, sizeof (struct maitred_discount), offsetof (struct maitred_put_promotion_request, discount), MAITRE_ALONE, &maitred_discount_layout},
+    {5, sizeof (uint64_t), offsetof (struct maitred_put_promotion_request, starts_ms), offsetof (struct maitred_put_promotion_request, has_starts_ms), NULL},
+    {6, sizeof (uint64_t), offsetof (struct maitred_put_promotion_request, ends_ms), offsetof (struct maitred_put_promotion_request, has_ends_ms), NULL},
+    {7, sizeof (uint32_t), offsetof (struct maitred_put_promotion_request, max_uses), offsetof (struct maitred_put_promotion_request, has_max_uses), NULL},
+    {8, sizeof (uint64_t), offsetof (struct maitred_put_promotion_request, version), offsetof (struct maitred_put_promotion_request, has_version), NULL},
+};
+MAITRE_LAYOUT maitred_put_promotion_request_layout = {sizeof (struct maitred_put_promotion_request), 8, maitred_put_promotion_request_fields};
+MAITRE_FIELDS maitred_promotion_fields[] = {
+    {1, sizeof (struct maitre_id), offsetof (struct maitred_promotion, provider), MAITRE_ALONE, NULL},
+    {2, sizeof (const char *), offsetof (struct maitred_promotion, code), MAITRE_ALONE, NULL},
+    {3, sizeof (const char *), offsetof (struct maitred_promotion, name), MAITRE_ALONE, NULL},
+    {4, sizeof (struct maitred_discount), offsetof (struct maitred_promotion, discount), MAITRE_ALONE, &maitred_discount_layout},
+    {5, sizeof (uint64_t), offsetof (struct maitred_promotion, starts_ms), offsetof (struct maitred_promotion, has_starts_ms), NULL},
+    {6, sizeof (uint64_t), offsetof (struct maitred_promotion, ends_ms), offsetof (struct maitred_promotion, has_ends_ms), NULL},
+    {7, sizeof (uint32_t), offsetof (struct maitred_promotion, max_uses), offsetof (struct maitred_promotion, has_max_uses), NULL},
+    {8, sizeof (uint64_t), offsetof (struct maitred_promotion, uses), MAITRE_ALONE, NULL},
+    {9, sizeof (uint64_t), offsetof (struct maitred_promotion, version), MAITRE_ALONE, NULL},
+    {10, sizeof (struct maitre_id), offsetof (struct maitred_promotion, serial), MAITRE_ALONE, NULL},
+    {11, sizeof (uint32_t), offsetof (struct maitred_promotion, decimals), offsetof (struct maitred_promotion, has_decimals), NULL},
+};
+MAITRE_LAYOUT maitred_promotion_layout = {sizeof (struct maitred_promotion), 11, maitred_promotion_fields};
+MAITRE_FIELDS maitred_put_promotion_reply_fields[] = {
+    {1, sizeof (struct maitred_promotion), offsetof (struct maitred_put_promotion_reply, promotion), MAITRE_ALONE, &maitred_promotion_layout},
+};
+MAITRE_LAYOUT maitred_put_promotion_reply_layout = {sizeof (struct maitred_put_promotion_reply), 1, maitred_put_promotion_reply_fields};
+MAITRE_FIELDS maitred_delete_promotion_request_fields[] = {
+    {1, sizeof (struct maitre_id), offsetof (struct maitred_delete_promotion_request, provider), MAITRE_ALONE, NULL},
+    {2, sizeof (const char *), offsetof (struct maitred_delete_promotion_request, code), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_delete_promotion_request_layout = {sizeof (struct maitred_delete_promotion_request), 2, maitred_delete_promotion_request_fields};
+MAITRE_FIELDS maitred_empty_fields[] = {
+    {0, 0, 0, MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_empty_layout = {sizeof (struct maitred_empty), 0, maitred_empty_fields};
+MAITRE_FIELDS maitred_list_promotions_request_fields[] = {
+    {1, sizeof (struct maitre_id), offsetof (struct maitred_list_promotions_request, provider), MAITRE_ALONE, NULL},
+    {2, sizeof (uint32_t), offsetof (struct maitred_list_promotions_request, page_size), offsetof (struct maitred_list_promotions_request, has_page_size), NULL},
+    {3, sizeof (struct maitre_bytes), offsetof (struct maitred_list_promotions_request, page_token), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_list_promotions_request_layout = {sizeof (struct maitred_list_promotions_request), 3, maitred_list_promotions_request_fields};
+MAITRE_FIELDS maitred_list_promotions_reply_fields[] = {
+    {1, sizeof (struct maitred_promotion), offsetof (struct maitred_list_promotions_reply, promotions), offsetof (struct maitred_list_promotions_reply, promotions_count), &maitred_promotion_layout},
+    {2, sizeof (struct maitre_bytes), offsetof (struct maitred_list_promotions_reply, page_token), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_list_promotions_reply_layout = {sizeof (struct maitred_list_promotions_reply), 2, maitred_list_promotions_reply_fields};
+MAITRE_FIELDS maitred_reserve_post_charge_request_fields[] = {
+    {1, sizeof (struct maitre_id), offsetof (struct maitred_reserve_post_charge_request, reservation), MAITRE_ALONE, NULL},
+    {2, sizeof (const char *), offsetof (struct maitred_reserve_post_charge_request, name), MAITRE_ALONE, NULL},
+    {3, sizeof (uint64_t), offsetof (struct maitred_reserve_post_charge_request, price_minor), offsetof (struct maitred_reserve_post_charge_request, has_price_minor), NULL},
+    {4, sizeof (uint32_t), offsetof (struct maitred_reserve_post_charge_request, quantity), MAITRE_ALONE, NULL},
+    {5, sizeof (uint32_t), offsetof (struct maitred_reserve_post_charge_request, tax_rate), offsetof (struct maitred_reserve_post_charge_request, has_tax_rate), NULL},
+    {6, sizeof (const char *), offsetof (struct maitred_reserve_post_charge_request, extra), MAITRE_ALONE, NULL},
+    {7, sizeof (struct maitre_id), offsetof (struct maitred_reserve_post_charge_request, offer), MAITRE_ALONE, NULL},
+    {8, sizeof (const char *), offsetof (struct maitred_reserve_post_charge_request, currency), MAITRE_ALONE, NULL},
+    {9, sizeof (uint64_t), offsetof (struct maitred_reserve_post_charge_request, version), offsetof (struct maitred_reserve_post_charge_request, has_version), NULL},
+};
+MAITRE_LAYOUT maitred_reserve_post_charge_request_layout = {sizeof (struct maitred_reserve_post_charge_request), 9, maitred_reserve_post_charge_request_fields};
+MAITRE_FIELDS maitred_reserve_void_charge_request_fields[] = {
+    {1, sizeof (struct maitre_id), offsetof (struct maitred_reserve_void_charge_request, reservation), MAITRE_ALONE, NULL},
+    {2, sizeof (uint32_t), offsetof (struct maitred_reserve_void_charge_request, number), MAITRE_ALONE, NULL},
+    {3, sizeof (uint64_t), offsetof (struct maitred_reserve_void_charge_request, version), offsetof (struct maitred_reserve_void_charge_request, has_version), NULL},
+};
+MAITRE_LAYOUT maitred_reserve_void_charge_request_layout = {sizeof (struct maitred_reserve_void_charge_request), 3, maitred_reserve_void_charge_request_fields};
 MAITRE_FIELDS maitred_pay_create_request_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_pay_create_request, payment), MAITRE_ALONE, NULL},
     {2, sizeof (struct maitre_id), offsetof (struct maitred_pay_create_request, about), MAITRE_ALONE, NULL},
@@ -5458,6 +5603,27 @@ MAITRED_CALL (maitred_address_validate, "address.Validate", maitred_address_vali
 
 /* who: operators, for maitre-worker; touches: what the provider's shard knows of the postcode */
 MAITRED_CALL (maitred_address_report, "address.Report", maitred_address_report_request, maitred_address_reply)
+
+/* Creates or replaces a promotion code. Reservations that have it keep their discount. For the provider's owner.
+ * who: the provider's owner, operators; touches: the promotion code, not the reservations that have it */
+MAITRED_CALL (maitred_catalog_put_promotion, "catalog.PutPromotion", maitred_put_promotion_request, maitred_put_promotion_reply)
+
+/* Deletes a promotion code. Reservations that have it keep their discount. For the provider's owner.
+ * who: the provider's owner, operators; touches: the promotion code, not the reservations that have it */
+MAITRED_CALL (maitred_catalog_delete_promotion, "catalog.DeletePromotion", maitred_delete_promotion_request, maitred_empty)
+
+/* Lists a provider's promotion codes, and how often each is used. For its owner and staff.
+ * who: the provider's owner and staff, operators; touches: reads the provider's promotion codes */
+MAITRED_CALL (maitred_catalog_list_promotions, "catalog.ListPromotions", maitred_list_promotions_request, maitred_list_promotions_reply)
+MAITRED_LIST (maitred_promotions, "catalog.ListPromotions", 1, maitred_list_promotions_request, maitred_list_promotions_reply, struct maitred_promotion)
+
+/* Posts a charge to a confirmed booking, also during or after the stay. For the provider's front desk.
+ * who: the desk of a provider in it, operators; touches: the lines, total and bill of a confirmed reservation */
+MAITRED_CALL (maitred_reserve_post_charge, "reserve.PostCharge", maitred_reserve_post_charge_request, maitred_reserve_reply)
+
+/* Voids a charge. Its line stays, with the amount 0. For the provider's front desk.
+ * who: the desk of the charge's provider, operators; touches: the lines, total and bill of a confirmed reservation */
+MAITRED_CALL (maitred_reserve_void_charge, "reserve.VoidCharge", maitred_reserve_void_charge_request, maitred_reserve_reply)
 
 /* Pays for a booking, or tops up the caller's wallet. If the response has `action_url`, send the customer there.
  * who: who may see the booking; at the desk the provider's desk; touches: a payment, the booking's bill, the time of its hold */

@@ -374,6 +374,21 @@ const struct method methods[METHOD_COUNT] = {
     {.name = "address.Report", .number = 193, .class = METHOD_WRITE,
      .request = &address_report_request_type, .reply = &address_reply_type,
      .route = ROUTE_ID, .route_path = "provider", .route_steps_count = 1, .route_steps = {0}, .rules = 2},
+    {.name = "catalog.PutPromotion", .number = 194, .class = METHOD_WRITE,
+     .request = &put_promotion_request_type, .reply = &put_promotion_reply_type,
+     .route = ROUTE_ID, .route_path = "provider", .route_steps_count = 1, .route_steps = {0}, .rules = 3},
+    {.name = "catalog.DeletePromotion", .number = 195, .class = METHOD_WRITE,
+     .request = &delete_promotion_request_type, .reply = &empty_type,
+     .route = ROUTE_ID, .route_path = "provider", .route_steps_count = 1, .route_steps = {0}, .rules = 3},
+    {.name = "catalog.ListPromotions", .number = 196, .class = METHOD_READ,
+     .request = &list_promotions_request_type, .reply = &list_promotions_reply_type,
+     .route = ROUTE_ID, .route_path = "provider", .route_steps_count = 1, .route_steps = {0}, .rules = 3},
+    {.name = "reserve.PostCharge", .number = 197, .class = METHOD_WRITE,
+     .request = &reserve_post_charge_request_type, .reply = &reserve_reply_type,
+     .route = ROUTE_ID, .route_path = "reservation", .route_steps_count = 1, .route_steps = {0}, .rules = 3},
+    {.name = "reserve.VoidCharge", .number = 198, .class = METHOD_WRITE,
+     .request = &reserve_void_charge_request_type, .reply = &reserve_reply_type,
+     .route = ROUTE_ID, .route_path = "reservation", .route_steps_count = 1, .route_steps = {0}, .rules = 3},
     {.name = "pay.Create", .number = 208, .class = METHOD_WRITE,
      .request = &pay_create_request_type, .reply = &pay_reply_type,
      .route = ROUTE_ID, .route_path = "about", .route_steps_count = 1, .route_steps = {1}, .rules = 2},
@@ -457,7 +472,7 @@ static const uint16_t by_name[METHOD_COUNT] = {
     5, /* auth.Erase */
     4, /* auth.Export */
     19, /* auth.FindUser */
-    136, /* auth.GetContact */
+    141, /* auth.GetContact */
     2, /* auth.GetProfile */
     18, /* auth.GetUser */
     14, /* auth.ListApiKeys */
@@ -483,13 +498,16 @@ static const uint16_t by_name[METHOD_COUNT] = {
     68, /* call.TakeKey */
     30, /* catalog.AddMembers */
     27, /* catalog.AdjustCapacity */
+    125, /* catalog.DeletePromotion */
     28, /* catalog.Get */
     29, /* catalog.List */
     32, /* catalog.ListMembers */
     33, /* catalog.ListMissingMembers */
-    146, /* catalog.PatchOffer */
-    145, /* catalog.PatchProvider */
+    126, /* catalog.ListPromotions */
+    151, /* catalog.PatchOffer */
+    150, /* catalog.PatchProvider */
     25, /* catalog.PutOffer */
+    124, /* catalog.PutPromotion */
     24, /* catalog.PutProvider */
     31, /* catalog.RemoveMember */
     39, /* catalog.SetHours */
@@ -540,19 +558,19 @@ static const uint16_t by_name[METHOD_COUNT] = {
     57, /* order.List */
     54, /* order.Place */
     53, /* order.Quote */
-    138, /* order.Update */
-    129, /* pay.Bill */
-    125, /* pay.Cancel */
-    124, /* pay.Create */
-    135, /* pay.Draw */
-    134, /* pay.Enter */
-    128, /* pay.Get */
-    130, /* pay.List */
-    131, /* pay.Receipts */
-    126, /* pay.Refund */
-    132, /* pay.Report */
-    127, /* pay.Resolve */
-    133, /* pay.Statement */
+    143, /* order.Update */
+    134, /* pay.Bill */
+    130, /* pay.Cancel */
+    129, /* pay.Create */
+    140, /* pay.Draw */
+    139, /* pay.Enter */
+    133, /* pay.Get */
+    135, /* pay.List */
+    136, /* pay.Receipts */
+    131, /* pay.Refund */
+    137, /* pay.Report */
+    132, /* pay.Resolve */
+    138, /* pay.Statement */
     96, /* reflect.Schema */
     43, /* reserve.Cancel */
     49, /* reserve.CheckIn */
@@ -565,18 +583,20 @@ static const uint16_t by_name[METHOD_COUNT] = {
     46, /* reserve.List */
     44, /* reserve.Move */
     51, /* reserve.NoShow */
+    127, /* reserve.PostCharge */
     47, /* reserve.Prolong */
-    139, /* reserve.Quote */
-    141, /* reserve.QuoteCancel */
-    140, /* reserve.QuoteMove */
-    144, /* reserve.Reinstate */
+    144, /* reserve.Quote */
+    146, /* reserve.QuoteCancel */
+    145, /* reserve.QuoteMove */
+    149, /* reserve.Reinstate */
     42, /* reserve.Release */
-    143, /* reserve.Undo */
-    137, /* reserve.Update */
+    148, /* reserve.Undo */
+    142, /* reserve.Update */
+    128, /* reserve.VoidCharge */
     63, /* txn.Follow */
     65, /* txn.Look */
     62, /* txn.Prepare */
-    142, /* txn.Quote */
+    147, /* txn.Quote */
     64, /* txn.Settle */
     66, /* txn.Try */
     69, /* units.Add */
@@ -722,29 +742,34 @@ static const uint16_t by_number[METHOD_NUMBER_MAX + 1] = {
     [186] = 122,
     [192] = 123,
     [193] = 124,
-    [208] = 125,
-    [209] = 126,
-    [210] = 127,
-    [211] = 128,
-    [212] = 129,
-    [213] = 130,
-    [214] = 131,
-    [215] = 132,
-    [216] = 133,
-    [217] = 134,
-    [218] = 135,
-    [219] = 136,
-    [224] = 137,
-    [225] = 138,
-    [226] = 139,
-    [228] = 140,
-    [229] = 141,
-    [230] = 142,
-    [231] = 143,
-    [232] = 144,
-    [233] = 145,
-    [240] = 146,
-    [241] = 147,
+    [194] = 125,
+    [195] = 126,
+    [196] = 127,
+    [197] = 128,
+    [198] = 129,
+    [208] = 130,
+    [209] = 131,
+    [210] = 132,
+    [211] = 133,
+    [212] = 134,
+    [213] = 135,
+    [214] = 136,
+    [215] = 137,
+    [216] = 138,
+    [217] = 139,
+    [218] = 140,
+    [219] = 141,
+    [224] = 142,
+    [225] = 143,
+    [226] = 144,
+    [228] = 145,
+    [229] = 146,
+    [230] = 147,
+    [231] = 148,
+    [232] = 149,
+    [233] = 150,
+    [240] = 151,
+    [241] = 152,
 };
 
 const struct method *method_by_name (struct bytes name)

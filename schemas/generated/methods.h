@@ -9,6 +9,7 @@
 #include "schemas/generated/backup.h"
 #include "schemas/generated/catalog.h"
 #include "schemas/generated/cluster.h"
+#include "schemas/generated/common.h"
 #include "schemas/generated/events.h"
 #include "schemas/generated/keyring.h"
 #include "schemas/generated/members.h"
@@ -17,6 +18,7 @@
 #include "schemas/generated/pay.h"
 #include "schemas/generated/person.h"
 #include "schemas/generated/placement.h"
+#include "schemas/generated/pricing.h"
 #include "schemas/generated/reserve.h"
 #include "schemas/generated/txn.h"
 #include "schemas/generated/units.h"
@@ -147,6 +149,11 @@ enum method_number {
     METHOD_NUMBER_HOOK_LIST = 186,
     METHOD_NUMBER_ADDRESS_VALIDATE = 192,
     METHOD_NUMBER_ADDRESS_REPORT = 193,
+    METHOD_NUMBER_CATALOG_PUT_PROMOTION = 194,
+    METHOD_NUMBER_CATALOG_DELETE_PROMOTION = 195,
+    METHOD_NUMBER_CATALOG_LIST_PROMOTIONS = 196,
+    METHOD_NUMBER_RESERVE_POST_CHARGE = 197,
+    METHOD_NUMBER_RESERVE_VOID_CHARGE = 198,
     METHOD_NUMBER_PAY_CREATE = 208,
     METHOD_NUMBER_PAY_CANCEL = 209,
     METHOD_NUMBER_PAY_REFUND = 210,
@@ -175,7 +182,7 @@ enum method_number {
 #define METHOD_NUMBER_MAX 241
 
 /* Every method, ascending numbers. */
-#define METHOD_COUNT 147
+#define METHOD_COUNT 152
 extern const struct method methods[METHOD_COUNT];
 
 /* The method of that name ("reserve.Create", exact case), or NULL. */

@@ -349,7 +349,7 @@ struct reservation {
     struct metadata_entry *metadata; /* 0..20; the caller's own keys and values: each provider and the customer have theirs. Only in replies */
     size_t metadata_count;
     bool has_updates;
-    uint64_t updates; /* stored only: how many versions changed nothing but the contact or metadata */
+    uint64_t updates; /* stored only: how many versions changed nothing but the contact, metadata or charges */
     bool has_contact_ms;
     uint64_t contact_ms; /* stored only: when the contact was last set, in the log time of the whole reservation */
     bool has_due_minor;
@@ -564,6 +564,39 @@ struct reserve_update_request {
 #define RESERVE_UPDATE_REQUEST_ARENA_MAX (UINT64_C (0) \
     + 20 * sizeof (struct metadata_entry) + ARENA_ALIGNMENT)
 extern const struct codec_type reserve_update_request_type;
+
+struct reserve_post_charge_request {
+    struct id reservation;
+    bool has_name;
+    struct bytes name;
+    bool has_price_minor;
+    uint64_t price_minor; /* of one, including VAT */
+    bool has_quantity;
+    uint64_t quantity; /* default 1 */
+    bool has_tax_rate;
+    uint64_t tax_rate; /* default: none */
+    bool has_extra;
+    struct bytes extra; /* an extra of the offer, which gives the defaults for the name, price and VAT rate */
+    bool has_offer;
+    struct id offer; /* the offer in the booking that the charge belongs to; default: the caller's first */
+    bool has_currency;
+    struct bytes currency; /* refuse (CURRENCY_MIXED) unless this is the booking's currency */
+    bool has_version;
+    uint64_t version; /* refuse (ABORTED) unless this is the current version */
+};
+#define RESERVE_POST_CHARGE_REQUEST_ENCODED_MAX 211
+#define RESERVE_POST_CHARGE_REQUEST_ARENA_MAX (UINT64_C (0))
+extern const struct codec_type reserve_post_charge_request_type;
+
+struct reserve_void_charge_request {
+    struct id reservation;
+    uint64_t number; /* the number in the charge's line */
+    bool has_version;
+    uint64_t version; /* refuse (ABORTED) unless this is the current version */
+};
+#define RESERVE_VOID_CHARGE_REQUEST_ENCODED_MAX 33
+#define RESERVE_VOID_CHARGE_REQUEST_ARENA_MAX (UINT64_C (0))
+extern const struct codec_type reserve_void_charge_request_type;
 
 struct reserve_tax {
     uint64_t tax_rate;

@@ -1338,7 +1338,7 @@ const char schema_text[] =
     "  ? &(reservation_stage: 20) => reserve-stage, ; more detailed than its state\n"
     "  ? &(payment_state: 21) => pay-state,\n"
     "  ? &(receipt: 22) => uint,                    ; for payment events: the number of the receipt that was issued\n"
-    "  ? &(details_only: 60) => bool .feature \"rules-3\", ; only the contact or metadata of the reservation or order changed\n"
+    "  ? &(details_only: 60) => bool .feature \"rules-3\", ; only the contact, metadata or posted charges of the reservation or order changed\n"
     "}\n"
     "\n"
     "events-read-request = {\n"
@@ -2678,6 +2678,20 @@ const char schema_text[] =
     "  &(promotions: 1) => [0*1000 promotion],      ; in the order of their codes\n"
     "  ? &(page_token: 2) => page-token,\n"
     "}\n"
+    "\n"
+    "; who: the provider's owner, operators; touches: the promotion code, not the reservations that have it\n"
+    "method-catalog-put-promotion = [ \"catalog.PutPromotion\", 194, put-promotion-request, put-promotion-reply, \"write\", \"id:provider\" ] .feature \"rules-3\"\n"
+    "; who: the provider's owner, operators; touches: the promotion code, not the reservations that have it\n"
+    "method-catalog-delete-promotion = [ \"catalog.DeletePromotion\", 195, delete-promotion-request, empty, \"write\", \"id:provider\" ] .feature \"rules-3\"\n"
+    "; who: the provider's owner and staff, operators; touches: reads the provider's promotion codes\n"
+    "method-catalog-list-promotions = [ \"catalog.ListPromotions\", 196, list-promotions-request, list-promotions-reply, \"read\", \"id:provider\" ] .feature \"rules-3\"\n"
+    "\n"
+    "; Lists a provider's promotion codes, and how often each is used. For its owner and staff.\n"
+    "web-list-promotions = [ \"GET /v1/providers/{provider}/promotions\", \"catalog.ListPromotions\", \"\", \"promotions\" ]\n"
+    "; Creates or replaces a promotion code. Reservations that have it keep their discount. For the provider's owner.\n"
+    "web-put-promotion = [ \"PUT /v1/providers/{provider}/promotions/{code}\", \"catalog.PutPromotion\", \"\", \"promotion\" ]\n"
+    "; Deletes a promotion code. Reservations that have it keep their discount. For the provider's owner.\n"
+    "web-delete-promotion = [ \"DELETE /v1/providers/{provider}/promotions/{code}\", \"catalog.DeletePromotion\", \"\", \"\" ]\n"
     "; ---- raft.cddl\n"
     "; Raft between the replicas of one shard. The C structs of node/raft are the ones to work with; these are their wire form.\n"
     "\n"
@@ -2854,7 +2868,7 @@ const char schema_text[] =
     "  ? &(terms: 55) => [0*16 reserve-terms] .feature \"rules-3\", ; stored only: of each offer that had any. Absent in older records: the offers' present terms apply, and the next move stores them\n"
     "  ? &(contact: 60) => contact .feature \"rules-3\", ; who is coming, and how to reach them\n"
     "  ? &(metadata: 61) => [0*20 metadata-entry] .feature \"rules-3\", ; the caller's own keys and values: each provider and the customer have theirs. Only in replies\n"
-    "  ? &(updates: 62) => uint .feature \"rules-3\", ; stored only: how many versions changed nothing but the contact or metadata\n"
+    "  ? &(updates: 62) => uint .feature \"rules-3\", ; stored only: how many versions changed nothing but the contact, metadata or charges\n"
     "  ? &(contact_ms: 63) => time-ms .feature \"rules-3\", ; stored only: when the contact was last set, in the log time of the whole reservation\n"
     "  ? &(due_minor: 65) => uint .feature \"rules-3\",       ; what is left to pay of the total and the fees. Only in replies; absent if other shards have bills for it: see pay.Bill\n"
     "  ? &(decimals: 66) => 0..3 .feature \"rules-3\",        ; the currency's number of decimals: with 2, an amount of 1250 is 12.50. Only in replies\n"
@@ -2931,6 +2945,22 @@ const char schema_text[] =
     "  ? &(version: 2) => uint,                     ; refuse (ABORTED) unless this is the current version\n"
     "  ? &(contact: 3) => contact,                  ; the fields to change; an empty text removes one\n"
     "  ? &(metadata: 4) => [0*20 metadata-entry],   ; the keys to change; an empty value removes one\n"
+    "}\n"
+    "reserve-post-charge-request = {\n"
+    "  &(reservation: 1) => own-id,\n"
+    "  ? &(name: 2) => name-text,\n"
+    "  ? &(price_minor: 3) => minor-units,          ; of one, including VAT\n"
+    "  ? &(quantity: 4) => 1..1000,                 ; default 1\n"
+    "  ? &(tax_rate: 5) => tax-rate,                ; default: none\n"
+    "  ? &(extra: 6) => price-code,                 ; an extra of the offer, which gives the defaults for the name, price and VAT rate\n"
+    "  ? &(offer: 7) => entity-id,                  ; the offer in the booking that the charge belongs to; default: the caller's first\n"
+    "  ? &(currency: 8) => currency-text,           ; refuse (CURRENCY_MIXED) unless this is the booking's currency\n"
+    "  ? &(version: 9) => uint,                     ; refuse (ABORTED) unless this is the current version\n"
+    "}\n"
+    "reserve-void-charge-request = {\n"
+    "  &(reservation: 1) => own-id,\n"
+    "  &(number: 2) => 1..65535,                    ; the number in the charge's line\n"
+    "  ? &(version: 3) => uint,                     ; refuse (ABORTED) unless this is the current version\n"
     "}\n"
     "\n"
     "; Quotes take the request of the call that they quote, and change nothing.\n"
@@ -3061,6 +3091,10 @@ const char schema_text[] =
     "method-reserve-prolong = [ \"reserve.Prolong\", 71, reserve-prolong-request, reserve-reply, \"write\", \"id:reservation\" ] .feature \"rules-2\"\n"
     "; who: the customer, whoever made it for them, operators; the desk of a provider in it, but the contact only if it is the only provider; touches: the contact, and the caller's metadata\n"
     "method-reserve-update = [ \"reserve.Update\", 225, reserve-update-request, reserve-reply, \"write\", \"id:reservation\" ] .feature \"rules-3\"\n"
+    "; who: the desk of a provider in it, operators; touches: the lines, total and bill of a confirmed reservation\n"
+    "method-reserve-post-charge = [ \"reserve.PostCharge\", 197, reserve-post-charge-request, reserve-reply, \"write\", \"id:reservation\" ] .feature \"rules-3\"\n"
+    "; who: the desk of the charge's provider, operators; touches: the lines, total and bill of a confirmed reservation\n"
+    "method-reserve-void-charge = [ \"reserve.VoidCharge\", 198, reserve-void-charge-request, reserve-reply, \"write\", \"id:reservation\" ] .feature \"rules-3\"\n"
     "; who: the desk of a provider whose answer it waits for, operators; touches: a request: it is booked once all have approved, and over when one declines\n"
     "method-reserve-decide = [ \"reserve.Decide\", 72, reserve-decide-request, reserve-reply, \"write\", \"id:reservation\" ] .feature \"rules-2\"\n"
     "; who: the desk of a provider in it, operators; touches: the stage of that provider's items\n"
@@ -3100,6 +3134,10 @@ const char schema_text[] =
     "web-move-reservation = [ \"POST /v1/reservations/{id}/move\", \"reserve.Move\", \"\", \"\" ]\n"
     "; Returns the new price, the fee and the cancellation terms of a move without making it, or the error that moving would give.\n"
     "web-quote-move-reservation = [ \"POST /v1/reservations/{id}/move/quote\", \"reserve.QuoteMove\", \"\", \"\" ]\n"
+    "; Posts a charge to a confirmed booking, also during or after the stay. For the provider's front desk.\n"
+    "web-post-charge = [ \"POST /v1/reservations/{id}/charges\", \"reserve.PostCharge\", \"\", \"\" ]\n"
+    "; Voids a charge. Its line stays, with the amount 0. For the provider's front desk.\n"
+    "web-void-charge = [ \"POST /v1/reservations/{id}/charges/{number}/void\", \"reserve.VoidCharge\", \"\", \"\" ]\n"
     "; Approves or declines a booking request. For the provider.\n"
     "web-decide-reservation = [ \"POST /v1/reservations/{id}/decide\", \"reserve.Decide\", \"\", \"\" ]\n"
     "; Checks a guest in. For the provider's front desk.\n"
@@ -3179,7 +3217,6 @@ const char schema_text[] =
     "}\n"
     "txn-prepare-reply = {\n"
     "  &(part: 1) => reservation-part,\n"
-    "  ? &(lines: 65) => [1*32 reserve-line] .feature \"rules-3\", ; the part's priced lines; only in the reply to txn.Quote\n"
     "}\n"
     "\n"
     "; Stored: taken, and not decided. Nobody sees it.\n"
@@ -3958,6 +3995,7 @@ const struct codec_type *const codec_types[] = {
     &reserve_list_reply_type,
     &reserve_list_request_type,
     &reserve_move_request_type,
+    &reserve_post_charge_request_type,
     &reserve_prolong_request_type,
     &reserve_quote_reply_type,
     &reserve_rate_type,
@@ -3966,6 +4004,7 @@ const struct codec_type *const codec_types[] = {
     &reserve_tax_type,
     &reserve_terms_type,
     &reserve_update_request_type,
+    &reserve_void_charge_request_type,
     &reset_password_request_type,
     &revoke_api_key_reply_type,
     &revoke_api_key_request_type,
@@ -4069,7 +4108,7 @@ const struct codec_type *const codec_types[] = {
     &work_save_request_type,
     &zone_change_type,
 };
-const size_t codec_types_count = 387;
+const size_t codec_types_count = 389;
 
 const struct codec_type *codec_type_by_name (struct bytes name)
 {

@@ -68,16 +68,10 @@ extern const struct codec_type txn_prepare_request_type;
 
 struct txn_prepare_reply {
     struct reservation_part part;
-    bool has_lines;
-    struct reserve_line *lines; /* 1..32; the part's priced lines; only in the reply to txn.Quote */
-    size_t lines_count;
 };
-#define TXN_PREPARE_REPLY_LINES_COUNT_MAX 32
-#define TXN_PREPARE_REPLY_ENCODED_MAX 30271
+#define TXN_PREPARE_REPLY_ENCODED_MAX 21019
 #define TXN_PREPARE_REPLY_ARENA_MAX (UINT64_C (0) \
-    + 1 * RESERVATION_PART_ARENA_MAX \
-    + 32 * sizeof (struct reserve_line) + ARENA_ALIGNMENT \
-    + 32 * RESERVE_LINE_ARENA_MAX)
+    + 1 * RESERVATION_PART_ARENA_MAX)
 extern const struct codec_type txn_prepare_reply_type;
 
 /* Stored: taken, and not decided. Nobody sees it. */

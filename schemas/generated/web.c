@@ -1023,7 +1023,7 @@ static const struct web_field feed_event_fields[] = {
     {.name = "reservation_stage", .doc = "more detailed than its state", .form = WEB_PLAIN},
     {.name = "payment_state", .doc = "", .form = WEB_PLAIN},
     {.name = "receipt", .doc = "for payment events: the number of the receipt that was issued", .form = WEB_PLAIN},
-    {.name = "details_only", .doc = "only the contact or metadata of the reservation or order changed", .form = WEB_PLAIN},
+    {.name = "details_only", .doc = "only the contact, metadata or posted charges of the reservation or order changed", .form = WEB_PLAIN},
 };
 static const struct web_type feed_event_web = {&feed_event_type, feed_event_fields, ""};
 
@@ -1821,7 +1821,7 @@ static const struct web_field reservation_fields[] = {
     {.name = "terms", .doc = "stored only: of each offer that had any. Absent in older records: the offers' present terms apply, and the next move stores them", .form = WEB_PLAIN, .type = &reserve_terms_web},
     {.name = "contact", .doc = "who is coming, and how to reach them", .form = WEB_PLAIN, .type = &contact_web},
     {.name = "metadata", .doc = "the caller's own keys and values: each provider and the customer have theirs. Only in replies", .form = WEB_METADATA, .type = &metadata_entry_web},
-    {.name = "updates", .doc = "stored only: how many versions changed nothing but the contact or metadata", .form = WEB_PLAIN},
+    {.name = "updates", .doc = "stored only: how many versions changed nothing but the contact, metadata or charges", .form = WEB_PLAIN},
     {.name = "contact_at", .doc = "stored only: when the contact was last set, in the log time of the whole reservation", .form = WEB_TIME},
     {.name = "due_minor", .doc = "what is left to pay of the total and the fees. Only in replies; absent if other shards have bills for it: see pay.Bill", .form = WEB_PLAIN},
     {.name = "decimals", .doc = "the currency's number of decimals: with 2, an amount of 1250 is 12.50. Only in replies", .form = WEB_PLAIN},
@@ -1853,6 +1853,59 @@ static const struct web_field export_reply_fields[] = {
     {.name = "page_token", .doc = "", .form = WEB_TOKEN},
 };
 static const struct web_type export_reply_web = {&export_reply_type, export_reply_fields, ""};
+
+static const struct web_field list_promotions_request_fields[] = {
+    {.name = "provider", .doc = "", .form = WEB_PLAIN},
+    {.name = "page_size", .doc = "", .form = WEB_PLAIN},
+    {.name = "page_token", .doc = "", .form = WEB_TOKEN},
+};
+static const struct web_type list_promotions_request_web = {&list_promotions_request_type, list_promotions_request_fields, ""};
+
+static const struct web_field promotion_fields[] = {
+    {.name = "provider", .doc = "", .form = WEB_PLAIN},
+    {.name = "code", .doc = "in capitals", .form = WEB_PLAIN},
+    {.name = "name", .doc = "the name of the discount's lines; default: the code", .form = WEB_PLAIN},
+    {.name = "discount", .doc = "", .form = WEB_PLAIN, .type = &discount_web},
+    {.name = "starts_at", .doc = "the code is accepted from this time on", .form = WEB_TIME},
+    {.name = "ends_at", .doc = "the first moment at which it is no longer accepted", .form = WEB_TIME},
+    {.name = "max_uses", .doc = "absent: no limit", .form = WEB_PLAIN},
+    {.name = "uses", .doc = "the bookings, holds, requests and waiting-list entries that have it now", .form = WEB_PLAIN},
+    {.name = "version", .doc = "", .form = WEB_PLAIN},
+    {.name = "serial", .doc = "distinguishes it from a deleted promotion with the same code", .form = WEB_PLAIN},
+    {.name = "decimals", .doc = "the currency's number of decimals (in replies only)", .form = WEB_PLAIN},
+};
+static const struct web_type promotion_web = {&promotion_type, promotion_fields, ""};
+
+static const struct web_field list_promotions_reply_fields[] = {
+    {.name = "promotions", .doc = "in the order of their codes", .form = WEB_PLAIN, .type = &promotion_web},
+    {.name = "page_token", .doc = "", .form = WEB_TOKEN},
+};
+static const struct web_type list_promotions_reply_web = {&list_promotions_reply_type, list_promotions_reply_fields, ""};
+
+static const struct web_field put_promotion_request_fields[] = {
+    {.name = "provider", .doc = "", .form = WEB_PLAIN},
+    {.name = "code", .doc = "", .form = WEB_PLAIN},
+    {.name = "name", .doc = "the name of the discount's lines; default: the code", .form = WEB_PLAIN},
+    {.name = "discount", .doc = "", .form = WEB_PLAIN, .type = &discount_web},
+    {.name = "starts_at", .doc = "the code is accepted from this time on", .form = WEB_TIME},
+    {.name = "ends_at", .doc = "the first moment at which it is no longer accepted", .form = WEB_TIME},
+    {.name = "max_uses", .doc = "absent: no limit", .form = WEB_PLAIN},
+    {.name = "version", .doc = "refuse unless this is the current version; 0: unless the code is new", .form = WEB_PLAIN},
+};
+static const struct web_type put_promotion_request_web = {&put_promotion_request_type, put_promotion_request_fields, ""};
+
+static const struct web_field put_promotion_reply_fields[] = {
+    {.name = "promotion", .doc = "", .form = WEB_PLAIN, .type = &promotion_web},
+};
+static const struct web_type put_promotion_reply_web = {&put_promotion_reply_type, put_promotion_reply_fields, ""};
+
+static const struct web_field delete_promotion_request_fields[] = {
+    {.name = "provider", .doc = "", .form = WEB_PLAIN},
+    {.name = "code", .doc = "", .form = WEB_PLAIN},
+};
+static const struct web_type delete_promotion_request_web = {&delete_promotion_request_type, delete_promotion_request_fields, ""};
+
+static const struct web_type empty_web = {&empty_type, NULL, ""};
 
 static const struct web_field reserve_create_request_fields[] = {
     {.name = "id", .doc = "generated by the client, with the first offer's placement hash", .form = WEB_PLAIN},
@@ -1999,6 +2052,26 @@ static const struct web_field reserve_move_request_fields[] = {
     {.name = "promotion_code", .doc = "adds a code of the first item's provider to a hold. A code that the reservation has stays", .form = WEB_PLAIN},
 };
 static const struct web_type reserve_move_request_web = {&reserve_move_request_type, reserve_move_request_fields, ""};
+
+static const struct web_field reserve_post_charge_request_fields[] = {
+    {.name = "id", .doc = "", .form = WEB_PLAIN},
+    {.name = "name", .doc = "", .form = WEB_PLAIN},
+    {.name = "price_minor", .doc = "of one, including VAT", .form = WEB_PLAIN},
+    {.name = "quantity", .doc = "default 1", .form = WEB_PLAIN},
+    {.name = "tax_rate", .doc = "default: none", .form = WEB_PLAIN},
+    {.name = "extra", .doc = "an extra of the offer, which gives the defaults for the name, price and VAT rate", .form = WEB_PLAIN},
+    {.name = "offer", .doc = "the offer in the booking that the charge belongs to; default: the caller's first", .form = WEB_PLAIN},
+    {.name = "currency", .doc = "refuse (CURRENCY_MIXED) unless this is the booking's currency", .form = WEB_PLAIN},
+    {.name = "version", .doc = "refuse (ABORTED) unless this is the current version", .form = WEB_PLAIN},
+};
+static const struct web_type reserve_post_charge_request_web = {&reserve_post_charge_request_type, reserve_post_charge_request_fields, ""};
+
+static const struct web_field reserve_void_charge_request_fields[] = {
+    {.name = "id", .doc = "", .form = WEB_PLAIN},
+    {.name = "number", .doc = "the number in the charge's line", .form = WEB_PLAIN},
+    {.name = "version", .doc = "refuse (ABORTED) unless this is the current version", .form = WEB_PLAIN},
+};
+static const struct web_type reserve_void_charge_request_web = {&reserve_void_charge_request_type, reserve_void_charge_request_fields, ""};
 
 static const struct web_field reserve_decide_request_fields[] = {
     {.name = "id", .doc = "", .form = WEB_PLAIN},
@@ -2622,6 +2695,18 @@ const struct web_route web_routes[WEB_ROUTE_COUNT] = {
      .doc = "Exports all data stored about the caller: account, bookings, orders, memberships and messages.",
      .method = METHOD_NUMBER_AUTH_EXPORT, .request = &export_request_web, .reply = &export_reply_web,
      .result = "rows"},
+    {.name = "list_promotions", .verb = "GET", .path = "/v1/providers/{provider}/promotions",
+     .doc = "Lists a provider's promotion codes, and how often each is used. For its owner and staff.",
+     .method = METHOD_NUMBER_CATALOG_LIST_PROMOTIONS, .request = &list_promotions_request_web, .reply = &list_promotions_reply_web,
+     .result = "promotions"},
+    {.name = "put_promotion", .verb = "PUT", .path = "/v1/providers/{provider}/promotions/{code}",
+     .doc = "Creates or replaces a promotion code. Reservations that have it keep their discount. For the provider's owner.",
+     .method = METHOD_NUMBER_CATALOG_PUT_PROMOTION, .request = &put_promotion_request_web, .reply = &put_promotion_reply_web,
+     .result = "promotion"},
+    {.name = "delete_promotion", .verb = "DELETE", .path = "/v1/providers/{provider}/promotions/{code}",
+     .doc = "Deletes a promotion code. Reservations that have it keep their discount. For the provider's owner.",
+     .method = METHOD_NUMBER_CATALOG_DELETE_PROMOTION, .request = &delete_promotion_request_web, .reply = &empty_web,
+     .result = ""},
     {.name = "create_reservation", .verb = "POST", .path = "/v1/reservations",
      .doc = "Books or holds items. Either all items are reserved or none.",
      .method = METHOD_NUMBER_RESERVE_CREATE, .request = &reserve_create_request_web, .reply = &reserve_reply_web,
@@ -2671,6 +2756,14 @@ const struct web_route web_routes[WEB_ROUTE_COUNT] = {
     {.name = "quote_move_reservation", .verb = "POST", .path = "/v1/reservations/{id}/move/quote",
      .doc = "Returns the new price, the fee and the cancellation terms of a move without making it, or the error that moving would give.",
      .method = METHOD_NUMBER_RESERVE_QUOTE_MOVE, .request = &reserve_move_request_web, .reply = &reserve_quote_reply_web,
+     .result = ""},
+    {.name = "post_charge", .verb = "POST", .path = "/v1/reservations/{id}/charges",
+     .doc = "Posts a charge to a confirmed booking, also during or after the stay. For the provider's front desk.",
+     .method = METHOD_NUMBER_RESERVE_POST_CHARGE, .request = &reserve_post_charge_request_web, .reply = &reserve_reply_web,
+     .result = ""},
+    {.name = "void_charge", .verb = "POST", .path = "/v1/reservations/{id}/charges/{number}/void",
+     .doc = "Voids a charge. Its line stays, with the amount 0. For the provider's front desk.",
+     .method = METHOD_NUMBER_RESERVE_VOID_CHARGE, .request = &reserve_void_charge_request_web, .reply = &reserve_reply_web,
      .result = ""},
     {.name = "decide_reservation", .verb = "POST", .path = "/v1/reservations/{id}/decide",
      .doc = "Approves or declines a booking request. For the provider.",

@@ -15,6 +15,8 @@
  *      thing (calls_check_rights.c).
  *   7. A quote equals the call that follows it, and its lines add up to its total (calls_check_quotes.c).
  *   8. Metadata is changed by its party alone, and stored contacts are checked (calls_check_contacts.c).
+ *   9. A reservation's lines add up to its total and cover its units; they change only with its items or charges; only
+ *      a provider's own side agrees prices, posts charges and changes promotion codes (calls_check_prices.c).
  */
 #ifndef MAITRED_TEST_CALLS_CALLS_H
 #define MAITRED_TEST_CALLS_CALLS_H
@@ -164,6 +166,8 @@ void calls_hint_value (struct calls_draw *draw, const struct codec_field *field,
 enum table calls_hint_table (struct calls_world *world, const char *name);
 uint64_t calls_hint_bucket (const struct calls_world *world, uint64_t bucket_kind, uint64_t slot_minutes);
 unsigned calls_hint_weight (const struct method *method);
+/* Gives a drawn request rate plans, guests, extras and codes that fit each other: calls_draw_prices.c. */
+void calls_draw_prices (struct calls_draw *draw, const struct method *method, void *request);
 bool calls_name_in (const char *name, const char *words);
 
 /* ---- calls_steps.c: the people of a world, and what they do */
@@ -177,6 +181,12 @@ void calls_step (struct calls_world *world);
 void calls_check_money (struct calls_shard *shard, const struct calls_call *call, const struct calls_change *change);
 void calls_check_offers (struct calls_shard *shard, const struct calls_change *change);
 void calls_check_contacts (struct calls_shard *shard, const struct calls_change *change);
+void calls_check_prices (struct calls_shard *shard, const struct calls_call *call, const struct calls_change *change);
+/* After a call that had a quote: the caller reads the lines that were quoted. */
+void calls_check_quoted_lines (struct calls_world *world, const struct calls_call *call, const struct id *id,
+    const struct reserve_quote_reply *quoted);
+/* What a promotion code takes off the reservation's own items. */
+uint64_t calls_discount_minor (const struct reservation *reservation);
 void calls_check_rights (struct calls_shard *shard, const struct calls_change *change);
 /* calls_send, often after a quote for the same request, with which the result is then compared. */
 void calls_send_quoted (struct calls_world *world, struct calls_call *call);

@@ -110,7 +110,8 @@ static void check_reservation (struct calls_world *world, const struct calls_cha
             world->cause->caller->principal.kind == PRINCIPAL_KIND_GUEST)
             calls_fail ("a guest without an account has an offer that is not for guests", id);
         if (offer->policy.prepaid && !had_offer (before, &item->offer) &&
-            covered_minor (world, booking, &offer->provider) < booking->prices_minor[i])
+            covered_minor (world, booking, &offer->provider) + calls_discount_minor (booking) <
+                booking->prices_minor[i])
             calls_fail ("a booking that is paid first is confirmed without its payment", id);
     }
 }

@@ -123,6 +123,8 @@ static void check_reservation (struct calls_world *world, const struct calls_cal
         !bytes_equal (quoted->currency, done->currency) || quoted->decimals != done->decimals ||
         quoted->has_due_minor != done->has_due_minor || quoted->due_minor != done->due_minor)
         calls_fail ("a reservation differs from its quote", id);
+    if (!cancels)
+        calls_check_quoted_lines (world, call, id, quoted);
 }
 
 void calls_send_quoted (struct calls_world *world, struct calls_call *call)

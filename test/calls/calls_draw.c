@@ -264,6 +264,7 @@ void *calls_draw_request (struct calls_world *world, const struct method *method
         draw_field (&draw, &type->fields[i], request, !makes && draw.record != NULL);
     if (makes)
         *(struct id *) (request + type->fields[0].offset) = draw_own_id (&draw, method, request);
+    calls_draw_prices (&draw, method, request);
     *subject = draw.subject;
 
     /* Borrowed values point into the entry arena, which the call resets: the request gets memory of its own. */

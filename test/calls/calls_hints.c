@@ -27,7 +27,7 @@ unsigned calls_hint_weight (const struct method *method)
         return 0; /* the node answers these itself */
     if (calls_name_in (name, "reserve.Create pay.Create order.Advance"))
         return 80;
-    if (calls_name_in (name, "avail.Search"))
+    if (calls_name_in (name, "avail.Search catalog.PutPromotion"))
         return 10;
     if (calls_name_in (name, "units.Assign units.Lock units.Block"))
         return 12;
@@ -45,6 +45,9 @@ unsigned calls_hint_presence (const struct codec_field *field)
     if (calls_name_in (field->name, "page_token cursor after quota options postcode unit_price_minor delivery_minor "
                                     "version slot_minutes people state owner zone amount_minor provider member person"))
         return 8;
+    if (calls_name_in (field->name, "rate_plans occupancy extras rate_plan adults children agreed_price_minor "
+                                    "promotion_code extra"))
+        return 1; /* calls_draw_prices adds values that fit */
     if (strcmp (field->name, "clear") == 0)
         return 10;
     if (calls_name_in (field->name, "expected_total_minor expected_fee_minor"))

@@ -26,6 +26,10 @@ mjs() { node --test --test-reporter=tap "$BATS_TEST_DIRNAME/gateway/$1.mjs" 3>&-
   mjs search
 }
 
+@test "prices: rate plans in a search, and a race for a promotion code" {
+  mjs prices
+}
+
 @test "every example of openapi.json does what it says" {
   mjs examples
 }

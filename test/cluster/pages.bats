@@ -47,6 +47,15 @@ guide() {
   same 2 "$(grep -c '^Mermaid,' offers.csv)" "imported offers"
 }
 
+@test "client/guide/rates.md: rate plans, extras, an agreed price, a promotion code and charges" {
+  guide rates.md
+  matches '*Saver (saver)*EUR 208.00*EUR 228.00*With breakfast (bb)*EUR 268.00*' "$(tr '\n' ' ' <said)"
+  same 43500 "$(ask reservation.total_minor reserve get "Ann Daly" --provider Lindenhof)" "three nights and the minibar"
+  same 15800 "$(ask reservation.total_minor reserve get "Ben Okri" --provider Lindenhof)" "the agreed price"
+  matches '*SPRING47*10 %*1 of 50*charge 2: 1 x Parking*voided*' "$(tr '\n' ' ' <said)"
+  matches '*charges and discounts",,,-12.00,*' "$(maitre reserve list --provider Lindenhof --csv | tr '\n' ' ')"
+}
+
 @test "client/guide: tables, a waiting list and an order" {
   guide tables.md
   same 2 "$(grep -c '^confirmed: .*For four' said)" "tables"

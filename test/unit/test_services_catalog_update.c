@@ -107,6 +107,8 @@ static void fill (const struct codec_type *type, uint8_t *value)
         const struct codec_field *field = &type->fields[i];
         if (is_one_of (field->name, " version clear "))
             continue;
+        if (strcmp (field->name, "includes") == 0)
+            continue; /* an extra that a rate plan includes cannot be removed alone */
         void *out = field_at (type, value, field->name);
         if (field->array) {
             out = *(void **) out = zeroed (field->element_size);
@@ -195,7 +197,7 @@ static void assert_complete (const struct codec_type *type, void *value)
 {
     for (uint32_t i = 0; i < type->field_count; i++) {
         const struct codec_field *field = &type->fields[i];
-        if (field->optional && !*presence (field, value) && strcmp (field->name, "members") != 0)
+        if (field->optional && !*presence (field, value) && !is_one_of (field->name, " members original units "))
             fail_msg ("a put does not store %s.%s", type->name, field->name);
         if (field->kind == CODEC_MAP && !field->array)
             assert_complete (field->type, (uint8_t *) value + field->offset);
@@ -351,6 +353,17 @@ static void test_services_catalog_update__amounts_are_not_reread_in_another_curr
     assert_in_old_currency (&patch, "policy.cancel_fee_minor");
     patch.policy.has_cancel_fee_minor = true;
     patch.policy.cancel_fee_minor = 3000;
+    assert_in_old_currency (&patch, "rate_plans");
+    patch.has_rate_plans = true;
+    assert_in_old_currency (&patch, "extras");
+    patch.has_extras = true;
+    assert_in_old_currency (&patch, "occupancy.children");
+    patch.has_occupancy = patch.occupancy.has_children = true;
+    patch.occupancy.base_adults = 1;
+    assert_in_old_currency (&patch, "occupancy.extra_adult_minor");
+    patch.occupancy.has_extra_adult_minor = true;
+    assert_in_old_currency (&patch, "occupancy.single_reduction_minor");
+    patch.occupancy.has_single_reduction_minor = true;
     assert_int_equal (patch_offer (&patch), STATUS_OK);
 }
 

@@ -12,6 +12,10 @@ int cli_wedding (struct cli *cli);
 /* Prints an answer for people. Returns false if it is not about reservations or orders. */
 bool show_bookings (struct directory *directory, const struct method *method, const json_t *reply);
 
+/* Prints the lines of a quote or a reservation as a table. */
+void show_priced_lines (
+    struct directory *directory, const struct reserve_line *lines, size_t count, struct bytes currency);
+
 /* Prints the quote for a booking, a move or a cancellation. Returns false if the reply cannot be read. */
 bool show_reserve_quote (struct directory *directory, const json_t *reply);
 

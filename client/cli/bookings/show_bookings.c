@@ -200,6 +200,28 @@ static void print_stages (struct directory *directory, const struct reservation 
     }
 }
 
+/* True when the lines say more than the items and their prices do. */
+static bool has_detailed_lines (const struct reservation *reservation)
+{
+    for (size_t i = 0; i < reservation->lines_count; i++) {
+        const struct reserve_line *line = &reservation->lines[i];
+        if (line->kind != RESERVE_LINE_KIND_ITEM || line->has_code || line->agreed || line->has_base_price_minor)
+            return true;
+    }
+    return false;
+}
+
+static bool show_charged (struct directory *directory, const json_t *reply)
+{
+    struct reserve_get_reply *now = read_written (directory, reply);
+    if (now == NULL)
+        return false;
+    print_booking (directory, &now->reservation);
+    show_priced_lines (directory, now->reservation.lines, now->reservation.lines_count, now->reservation.currency);
+    free (now);
+    return true;
+}
+
 static bool show_one_reservation (struct directory *directory, const json_t *reply)
 {
     struct reservation *reservation = show_struct (&reservation_type, json_object_get (reply, "reservation"));
@@ -211,7 +233,10 @@ static bool show_one_reservation (struct directory *directory, const json_t *rep
     print_note ("  note: ", reservation->has_note, reservation->note);
     print_note ("  mail: ", reservation->has_email && !reservation->contact.has_email, reservation->email);
     print_details (&reservation->contact, reservation->metadata, reservation->metadata_count);
-    for (size_t i = 0; reservation->has_rates && i < reservation->rates_count; i++)
+    bool detailed = has_detailed_lines (reservation);
+    if (detailed)
+        show_priced_lines (directory, reservation->lines, reservation->lines_count, reservation->currency);
+    for (size_t i = 0; !detailed && i < reservation->rates_count; i++)
         print_rate (directory, &reservation->rates[i], reservation->currency);
     for (size_t i = 0; i < reservation->history_count; i++)
         printf ("  %s  %s\n",
@@ -364,6 +389,9 @@ bool show_bookings (struct directory *directory, const struct method *method, co
     case METHOD_NUMBER_RESERVE_QUOTE_MOVE:
     case METHOD_NUMBER_RESERVE_QUOTE_CANCEL:
         return show_reserve_quote (directory, reply);
+    case METHOD_NUMBER_RESERVE_POST_CHARGE:
+    case METHOD_NUMBER_RESERVE_VOID_CHARGE:
+        return show_charged (directory, reply);
     case METHOD_NUMBER_RESERVE_UPDATE:
         return show_updated (directory, reply);
     case METHOD_NUMBER_ORDER_LIST:

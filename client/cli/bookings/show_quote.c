@@ -5,27 +5,60 @@
 #include "client/cli/names/show.h"
 #include "schemas/formats/money.h"
 
+static void add_when (struct grid *grid, struct directory *directory, const struct reserve_line *line)
+{
+    const struct known *offer = directory_get (directory, &line->offer);
+    FILE *out = grid_begin (grid);
+    if (line->kind == RESERVE_LINE_KIND_ITEM || line->per == EXTRA_BASIS_NIGHT || line->per == EXTRA_BASIS_PERSON_NIGHT)
+        show_when (out, directory, offer, line->first, line->count, ", ");
+    else if (line->kind == RESERVE_LINE_KIND_CHARGE && offer != NULL && offer->bucket_s > 0)
+        show_bucket (out, directory, &offer->id, offer->bucket_s, line->first);
+    grid_end (grid);
+}
+
 static void add_line (
     struct grid *grid, struct directory *directory, const struct reserve_line *line, struct bytes currency)
 {
-    show_when (grid_begin (grid), directory, directory_get (directory, &line->offer), line->first, line->count, ", ");
+    char code[4], money[MONEY_TEXT_SIZE];
+    add_when (grid, directory, line);
+    FILE *out = grid_begin (grid);
+    if (line->has_number)
+        fprintf (out, "charge %llu: ", (unsigned long long) line->number);
+    if (line->kind != RESERVE_LINE_KIND_DISCOUNT)
+        fprintf (out, "%llu x ", (unsigned long long) line->quantity);
+    fprintf (out, "%.*s%s", (int) line->name.len, (const char *) line->name.data,
+        line->included ? " (included)"
+        : line->agreed ? " (agreed)"
+                       : "");
     grid_end (grid);
-    grid_addf (
-        grid, "%llu x %.*s", (unsigned long long) line->quantity, (int) line->name.len, (const char *) line->name.data);
+    if (line->kind == RESERVE_LINE_KIND_DISCOUNT) {
+        snprintf (code, sizeof code, "%.*s", (int) currency.len, (const char *) currency.data);
+        grid_add (grid, "");
+        grid_addf (grid, "-%s", money_show (line->unit_price_minor, code, money));
+        return;
+    }
     show_money (grid, line->unit_price_minor, currency);
-    show_money (grid, (uint64_t) line->amount_minor, currency);
+    if (line->has_voided_ms)
+        grid_add (grid, "voided");
+    else
+        show_money (grid, (uint64_t) line->amount_minor, currency);
 }
 
-static void print_price (
-    struct directory *directory, const json_t *reply, const struct reserve_quote_reply *quote, const char *currency)
+void show_priced_lines (
+    struct directory *directory, const struct reserve_line *lines, size_t count, struct bytes currency)
 {
     static const char *const titles[] = {"When", "What", "Each", "Amount"};
     struct grid grid = {.right = {[2] = true, [3] = true}, .whole = {[0] = true}};
-    char money[MONEY_TEXT_SIZE];
     show_titles (&grid, titles, 4);
-    for (size_t i = 0; i < quote->lines_count; i++)
-        add_line (&grid, directory, &quote->lines[i], quote->currency);
-    show_table (&grid, reply, "lines");
+    for (size_t i = 0; i < count; i++)
+        add_line (&grid, directory, &lines[i], currency);
+    show_table (&grid, NULL, "lines");
+}
+
+static void print_price (struct directory *directory, const struct reserve_quote_reply *quote, const char *currency)
+{
+    char money[MONEY_TEXT_SIZE];
+    show_priced_lines (directory, quote->lines, quote->lines_count, quote->currency);
     printf ("total: %s\n", money_show (quote->total_minor, currency, money));
     for (size_t i = 0; i < quote->taxes_count; i++)
         if (quote->taxes[i].tax_rate > 0)
@@ -61,7 +94,7 @@ bool show_reserve_quote (struct directory *directory, const json_t *reply)
         return false;
     snprintf (currency, sizeof currency, "%.*s", (int) quote->currency.len, (const char *) quote->currency.data);
     if (quote->lines_count > 0)
-        print_price (directory, reply, quote, currency);
+        print_price (directory, quote, currency);
     if (quote->fee_minor > 0 || quote->stage == RESERVE_STAGE_CANCELLED)
         printf ("fee: %s\n", money_show (quote->fee_minor, currency, money));
     if (quote->has_due_minor)

@@ -15,6 +15,10 @@ bool show_tables (struct directory *directory, const json_t *reply);
 void show_exceptions (const struct opening *opening);
 void show_seating (const struct seating *seating);
 
+/* show_pricing.c: an offer's occupancy, rate plans and extras; the reply that has one promotion code, or a list. */
+void show_pricing (const struct offer *offer, const char *currency);
+void show_promotions (struct directory *directory, const json_t *reply);
+
 /* Prints an answer for people. Returns false if it is not about the catalog or availability. */
 bool show_catalog (
     struct directory *directory, const struct method *method, const json_t *request, const json_t *reply);

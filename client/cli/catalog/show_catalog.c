@@ -342,6 +342,7 @@ static void print_offer (struct directory *directory, const struct offer *offer)
     }
     if (offer->has_tax_rate)
         printf ("VAT: %g %%, included in the price\n", (double) offer->tax_rate / 100);
+    show_pricing (offer, code);
     if (offer->has_policy)
         print_policy (offer, code);
     print_id (&offer->offer, offer->version);
@@ -433,9 +434,17 @@ bool show_catalog (struct directory *directory, const struct method *method, con
     case METHOD_NUMBER_CATALOG_PUT_PROVIDER:
     case METHOD_NUMBER_CATALOG_SET_HOURS:
     case METHOD_NUMBER_CATALOG_PUT_OFFER:
+    case METHOD_NUMBER_CATALOG_PATCH_OFFER:
     case METHOD_NUMBER_CATALOG_SET_OFFER_STATE:
     case METHOD_NUMBER_CATALOG_ADJUST_CAPACITY:
         return show_put (directory, reply);
+    case METHOD_NUMBER_CATALOG_PUT_PROMOTION:
+    case METHOD_NUMBER_CATALOG_LIST_PROMOTIONS:
+        show_promotions (directory, reply);
+        return true;
+    case METHOD_NUMBER_CATALOG_DELETE_PROMOTION:
+        puts ("the promotion code is deleted; bookings that have it keep their discount");
+        return true;
     case METHOD_NUMBER_AVAIL_CHECK:
         return show_check (directory, reply);
     case METHOD_NUMBER_AVAIL_SEARCH:

@@ -29,7 +29,12 @@ void show_search (const json_t *reply)
         if (result == NULL)
             continue;
         grid_addf (&grid, "%.*s", (int) result->provider_name.len, (const char *) result->provider_name.data);
-        grid_addf (&grid, "%.*s", (int) result->name.len, (const char *) result->name.data);
+        fprintf (grid_begin (&grid), "%.*s", (int) result->name.len, (const char *) result->name.data);
+        if (result->has_rate_plan_name)
+            fprintf (grid.pieces.out, ", %.*s (%.*s)", (int) result->rate_plan_name.len,
+                (const char *) result->rate_plan_name.data, (int) result->option.item.rate_plan.len,
+                (const char *) result->option.item.rate_plan.data);
+        grid_end (&grid);
         grid_addf (&grid, "%llu", (unsigned long long) result->option.item.quantity);
         add_option (&grid, &result->option);
         free (result);

@@ -43,7 +43,7 @@ static void print_expected (const struct codec_field *field)
         fputs ("a date", stdout);
         return;
     }
-    if (strcmp (field->name, "changed_since") == 0) {
+    if (json_value_is_time (field)) {
         fputs ("a date or time in UTC, or milliseconds since 1970", stdout);
         return;
     }
@@ -127,6 +127,7 @@ void cli_help_verb (const struct verb *verb)
     printf (" [options]\n\n%s (%s)\n\nOptions (one for each request field, including the positional arguments)\n",
         verb->summary, method->name);
     print_fields (method->request, method->request);
+    cli_prices_help (method->request);
     if (verb->make != NULL)
         printf ("\n%.*s is generated if you do not give it.\n", (int) strcspn (verb->make, "<"), verb->make);
     if (codec_field_by_name (method->request, BYTES_LITERAL ("page_token")) != NULL)

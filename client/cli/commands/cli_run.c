@@ -214,8 +214,9 @@ static bool set_price (
             error->text, sizeof error->text, "%.60s: %.80s %s; write GBP 90.00", name, value, money_why (verdict));
         return false;
     }
-    if (currency[0] != '\0' && json_value_field (type, "currency") != NULL)
-        json_object_set_new (request, "currency", json_string (currency));
+    if (currency[0] != '\0' && json_value_field (type, "currency") != NULL &&
+        !json_value_set (type, request, "currency", currency, error))
+        return false;
     char digits[24];
     snprintf (digits, sizeof digits, "%llu", (unsigned long long) minor);
     return json_value_set (type, request, field, digits, error); /* the field may be in a nested map */
@@ -370,11 +371,15 @@ int cli_verb (struct cli *cli, const char *group)
     json_t *request = json_object ();
     if (verb->method == METHOD_NUMBER_RESERVE_CREATE || verb->method == METHOD_NUMBER_RESERVE_QUOTE)
         json_object_set_new (request, "mode", json_string ("book")); /* unless an option says otherwise */
-    if ((from_stdin && !read_password (method_by_number (verb->method)->request, request)) ||
+    json_t *choices = cli_prices_take (cli, method_by_number (verb->method)->request, request);
+    if (choices == NULL || (from_stdin && !read_password (method_by_number (verb->method)->request, request)) ||
         !fill_request (cli, verb, request) || !is_complete (verb, request)) {
+        json_decref (choices);
         json_decref (request);
         return CLI_USAGE;
     }
+    cli_prices_give (choices, request);
+    json_decref (choices);
     add_provider (cli, method_by_number (verb->method)->request, request);
     return cli_invoke (cli, method_by_number (verb->method), request, verb);
 }

@@ -31,6 +31,19 @@ int cli_call (struct cli *cli);
 int cli_methods (struct cli *cli);
 int cli_pay_stuck (struct cli *cli);
 
+/* ---- cli_prices.c */
+
+int cli_rate_plan (struct cli *cli);
+int cli_extra (struct cli *cli);
+int cli_occupancy (struct cli *cli);
+
+/* Takes the options that apply to all items of a request of this type, and returns them; a charge's price goes into the
+ * request. NULL after a complaint. */
+json_t *cli_prices_take (struct cli *cli, const struct codec_type *type, json_t *request);
+/* Gives those options to the request's items. */
+void cli_prices_give (json_t *choices, json_t *request);
+void cli_prices_help (const struct codec_type *type);
+
 /* ---- main.c */
 
 /* A group of commands: `maitre NAME ...`. */

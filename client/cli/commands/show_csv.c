@@ -20,7 +20,8 @@ static void write_cell (FILE *out, const char *text)
 {
     struct text_pieces pieces;
     FILE *cell = text_begin (&pieces);
-    fputs (text[0] != '\0' && strchr ("=+-@\t\r", text[0]) != NULL ? "'" : "", cell);
+    bool negative = text[0] == '-' && text[1] != '\0' && text[1 + strspn (text + 1, "0123456789.")] == '\0';
+    fputs (text[0] != '\0' && !negative && strchr ("=+-@\t\r", text[0]) != NULL ? "'" : "", cell);
     char *copy = strdup (text), *rest = copy;
     for (const char *line; (line = strsep (&rest, "\n")) != NULL;) {
         text_print (cell, line);
@@ -132,11 +133,41 @@ static struct reserve_rate rate_of (const struct reservation *row, size_t i)
         .price_minor = i < row->prices_minor_count ? row->prices_minor[i] : 0};
 }
 
+/* What the total has besides the units' prices, so that the rows of a booking add up to it. */
+static void add_rest (
+    struct grid *grid, struct directory *directory, const struct reservation *row, uint64_t units_minor)
+{
+    char code[4], amount[MONEY_TEXT_SIZE], digits[ID_TEXT_LEN + 1];
+    const struct known *offer = directory_get (directory, &row->items[0].offer);
+    bool open = row->state == RESERVE_STATE_HELD || row->state == RESERVE_STATE_CONFIRMED;
+    const char *sign = row->total_minor < units_minor ? "-" : "";
+    snprintf (code, sizeof code, "%.*s", (int) row->currency.len, (const char *) row->currency.data);
+    money_write (sign[0] == '-' ? units_minor - row->total_minor : row->total_minor - units_minor, code, amount);
+    add_known_bucket (grid, directory, offer, row->items[0].first);
+    grid_add (grid, "");
+    grid_add (grid, offer != NULL ? directory_name (directory, &offer->provider, digits) : "");
+    grid_add (grid, "Extras, charges and discounts");
+    grid_add (grid, "");
+    grid_add (grid, "");
+    grid_addf (grid, "%s%s", sign, amount);
+    add_amount (grid, 0, row->currency);
+    if (open)
+        grid_addf (grid, "%s%s", sign, amount);
+    else
+        add_amount (grid, 0, row->currency);
+    add_text (grid, true, row->currency);
+    grid_add (grid, show_stage (row));
+    add_guest (grid, &row->contact, row->note);
+    add_time (grid, directory_zone (directory, offer), row->created_ms);
+    add_ref (grid, &row->reservation);
+}
+
 /* A line for each price. `due` is what is to be paid: the price of what is held or confirmed, the fee of what was cancelled. */
 static void add_reservation (struct grid *grid, struct directory *directory, const struct reservation *row)
 {
     char digits[ID_TEXT_LEN + 1];
     bool open = row->state == RESERVE_STATE_HELD || row->state == RESERVE_STATE_CONFIRMED;
+    uint64_t units_minor = 0;
     for (size_t i = 0; i < (row->has_rates ? row->rates_count : row->items_count); i++) {
         const struct reserve_rate rate = rate_of (row, i);
         const struct known *offer = directory_get (directory, &rate.offer);
@@ -156,7 +187,10 @@ static void add_reservation (struct grid *grid, struct directory *directory, con
         add_guest (grid, &row->contact, row->note);
         add_time (grid, directory_zone (directory, offer), row->created_ms);
         add_ref (grid, &row->reservation);
+        units_minor += total;
     }
+    if (row->items_count > 0 && units_minor != row->total_minor)
+        add_rest (grid, directory, row, units_minor);
 }
 
 static void add_order (struct grid *grid, struct directory *directory, const struct order *row)
@@ -244,7 +278,11 @@ static void add_option (struct grid *grid, struct directory *directory, const st
     char currency[4], total[MONEY_TEXT_SIZE], digits[ID_TEXT_LEN + 1];
     snprintf (currency, sizeof currency, "%.*s", (int) option->currency.len, (const char *) option->currency.data);
     grid_add (grid, offer != NULL ? directory_name (directory, &offer->provider, digits) : "");
-    grid_add (grid, directory_name (directory, &option->item.offer, digits));
+    fputs (directory_name (directory, &option->item.offer, digits), grid_begin (grid));
+    if (option->item.has_rate_plan)
+        fprintf (
+            grid->pieces.out, " (%.*s)", (int) option->item.rate_plan.len, (const char *) option->item.rate_plan.data);
+    grid_end (grid);
     add_known_bucket (grid, directory, offer, option->item.first);
     add_number (grid, option->item.count);
     add_number (grid, option->item.has_quantity ? option->item.quantity : 1);

@@ -46,6 +46,9 @@ bool json_value_is_bucket (const struct codec_field *field);
 /* True for a day of a provider's calendar. */
 bool json_value_is_day (const struct codec_field *field);
 
+/* True for a moment that may be written as a date. */
+bool json_value_is_time (const struct codec_field *field);
+
 /* Whether the fields of this map stand beside the message's own: a time zone is one word. */
 bool json_value_is_open (const struct codec_field *field);
 

@@ -61,6 +61,12 @@ bool json_value_is_day (const struct codec_field *field)
     return field->kind == CODEC_UINT && field->max == DAY_NUMBER_MAX;
 }
 
+bool json_value_is_time (const struct codec_field *field)
+{
+    return strcmp (field->name, "changed_since") == 0 || strcmp (field->name, "starts_ms") == 0 ||
+           strcmp (field->name, "ends_ms") == 0;
+}
+
 /* A moment, in UTC unless the word has an offset. */
 static json_t *time_word (const struct codec_field *field, const char *word, struct json_value_error *error)
 {
@@ -109,7 +115,7 @@ static json_t *number_word (const struct codec_field *field, const char *word, s
         return json_integer (special);
     if (json_value_is_bucket (field) && word[strspn (word, "0123456789")] != '\0')
         return bucket_word (field, word, error);
-    if (strcmp (field->name, "changed_since") == 0 && word[strspn (word, "0123456789")] != '\0')
+    if (json_value_is_time (field) && word[strspn (word, "0123456789")] != '\0')
         return time_word (field, word, error);
     if (json_value_is_day (field) && word[strspn (word, "0123456789")] != '\0')
         return day_word (field, word, error);

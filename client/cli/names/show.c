@@ -119,6 +119,8 @@ void show_items (FILE *out, struct directory *directory, const struct reserve_it
             fputs (", ", out);
         }
         show_what (out, directory, &items[i].offer, or_one (items[i].has_quantity, items[i].quantity), !together);
+        if (items[i].has_rate_plan)
+            fprintf (out, " (%.*s)", (int) items[i].rate_plan.len, (const char *) items[i].rate_plan.data);
         if (items[i].has_people)
             fprintf (
                 out, " for %llu %s", (unsigned long long) items[i].people, items[i].people == 1 ? "person" : "people");

@@ -112,6 +112,8 @@ static bool check_price (struct service_call *call, const struct offer_head *hea
     uint64_t added;
     struct reserve_bill *bill = reserve_bill_new (call, NULL);
     enum reserve_bill_verdict verdict = reserve_bill_add (bill, head, reservation->items, &added);
+    if (verdict == RESERVE_BILL_FINE && !reserve_bill_check (bill))
+        return false;
     if (verdict == RESERVE_BILL_FINE)
         reserve_bill_put (bill, reservation);
     return bill_check_total (call, verdict == RESERVE_BILL_FINE ? reservation->total_minor : UINT64_MAX, "items");
@@ -129,7 +131,7 @@ static bool try_item (struct service_call *call, const struct offer_head *head, 
         .added = option->item.first};
     if (head->approval && !sale_is_allowed (call, &sale))
         sale.kind = SALE_REQUEST;
-    struct reserve_basket *basket = service_alloc (call, sizeof *basket);
+    struct reserve_basket *basket = service_zero (call, sizeof *basket);
     basket->items = &option->item;
     basket->count = 1;
     basket->heads[0] = *head;

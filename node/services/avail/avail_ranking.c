@@ -2,6 +2,8 @@
 
 #include "schemas/runtime/assert.h"
 
+#define KEY_AT_PLAN (AVAIL_KEY_BYTES - PRICE_CODE_LEN_MAX)
+
 void avail_ranking_init (struct avail_ranking *ranking, const struct avail_search_request *request, size_t limit)
 {
     maitre_assert (limit >= 1);
@@ -15,7 +17,10 @@ void avail_ranking_key (
 {
     memcpy (key, option->currency.data, CURRENCY_TEXT_LEN_MAX);
     bytes_put_u64 (key + CURRENCY_TEXT_LEN_MAX, ranking->descending ? ~option->total_minor : option->total_minor);
-    memcpy (key + AVAIL_KEY_BYTES - ID_SIZE, option->item.offer.b, ID_SIZE);
+    memcpy (key + KEY_AT_PLAN - ID_SIZE, option->item.offer.b, ID_SIZE);
+    memset (key + KEY_AT_PLAN, 0, PRICE_CODE_LEN_MAX);
+    if (option->item.rate_plan.len > 0)
+        memcpy (key + KEY_AT_PLAN, option->item.rate_plan.data, option->item.rate_plan.len);
 }
 
 bool avail_ranking_admits (const struct avail_ranking *ranking, const uint8_t key[AVAIL_KEY_BYTES])
@@ -48,6 +53,12 @@ void avail_ranking_add (struct avail_ranking *ranking, const struct avail_result
     memcpy (slot->key, key, sizeof key);
     slot->result = *result;
     slot->result.option.currency = bytes_of (slot->key, CURRENCY_TEXT_LEN_MAX);
+    slot->result.option.item.rate_plan.data = slot->key + KEY_AT_PLAN;
+    slot->result.option.item.children = slot->children;
+    for (size_t i = 0; i < result->option.item.children_count; i++)
+        slot->children[i] = result->option.item.children[i];
+    if (result->has_rate_plan_name)
+        slot->result.rate_plan_name = keep_name (slot->rate_plan_name, result->rate_plan_name);
     slot->result.name = keep_name (slot->name, result->name);
     slot->result.provider_name = keep_name (slot->provider_name, result->provider_name);
 }

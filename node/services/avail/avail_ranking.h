@@ -4,7 +4,7 @@
  * Module: node/services/avail, pure; node/calls uses it too. Ownership: a ranking keeps copies of what is added.
  *
  * Invariants
- *   1. The order is that of the keys' bytes: currency, total, offer id. No two results have the same key.
+ *   1. The order is that of the keys' bytes: currency, total, offer id, rate plan. No two results have the same key.
  *   2. The cursor in a client's page token is the key of the last result on the previous page. A shard that has not looked
  *      at all its offers yet returns that key (zeros on the first page) followed by the id of the last one it looked at.
  */
@@ -16,12 +16,14 @@
 
 #define AVAIL_PAGE_MAX 200
 #define AVAIL_RANKING_MAX (AVAIL_PAGE_MAX + 1) /* one more shows that there is a next page */
-#define AVAIL_KEY_BYTES (CURRENCY_TEXT_LEN_MAX + 8 + ID_SIZE)
+#define AVAIL_KEY_BYTES (CURRENCY_TEXT_LEN_MAX + 8 + ID_SIZE + PRICE_CODE_LEN_MAX)
 
 struct avail_ranked {
     uint8_t key[AVAIL_KEY_BYTES];
     struct avail_result result; /* its texts point into this struct */
     uint8_t name[NAME_TEXT_LEN_MAX], provider_name[NAME_TEXT_LEN_MAX];
+    uint8_t rate_plan_name[NAME_TEXT_LEN_MAX];
+    uint64_t children[RESERVE_ITEM_CHILDREN_COUNT_MAX];
 };
 
 struct avail_ranking {

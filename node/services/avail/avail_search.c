@@ -39,6 +39,10 @@ static bool check_request (struct service_call *call, const struct avail_search_
     } else if (request->has_minutes && !request->has_from_minute) {
         field = "minutes";
         message = "minutes needs a time to start at; add from_minute, or leave minutes out";
+    } else if (request->has_people ? request->has_adults || request->children_count > 0
+                                   : request->children_count > 0 && !request->has_adults) {
+        field = "adults";
+        message = "give either people, or adults and the children's ages; correct the party";
     } else if (request->has_price_max_minor && request->price_min_minor > request->price_max_minor) {
         field = "price_max_minor";
         message = "the highest price is below the lowest; correct one of them";
@@ -78,13 +82,19 @@ static bool text_matches (
 
 /* ---- one offer */
 
+/* 0 when the request does not say. */
+static uint64_t party_of (const struct avail_search_request *request)
+{
+    return request->has_adults ? request->adults + request->children_count : request->people;
+}
+
 static uint64_t quantity_for (const struct avail_search_request *request, const struct offer_head *head)
 {
     if (request->has_quantity)
         return request->quantity;
-    if (!request->has_people || head->people == 0 || head->kind == OFFER_KIND_TABLE)
+    if (party_of (request) == 0 || head->people == 0 || head->kind == OFFER_KIND_TABLE)
         return 1;
-    return (request->people + head->people - 1) / head->people;
+    return (party_of (request) + head->people - 1) / head->people;
 }
 
 /* What the party would book of this offer. False if the provider's clocks skip the requested time. */
@@ -98,8 +108,13 @@ static bool make_item (struct service_call *call, const struct avail_search_requ
         .count = request->has_to ? request->to - request->from : 1,
         .has_quantity = true,
         .quantity = quantity_for (request, head),
-        .has_people = request->has_people,
-        .people = request->people};
+        .has_people = party_of (request) > 0,
+        .people = party_of (request),
+        .has_adults = request->has_adults,
+        .adults = request->adults,
+        .has_children = request->children_count > 0,
+        .children = request->children,
+        .children_count = request->children_count};
     if (!request->has_from_minute)
         return true;
     int64_t local_s = (int64_t) (request->from * ZONE_DAY_S + request->from_minute * 60);
@@ -117,24 +132,21 @@ static bool make_item (struct service_call *call, const struct avail_search_requ
     return true;
 }
 
-/* False when a record is missing. */
-static bool rank_offer (struct service_call *call, struct search *search, const struct id *id)
+/* Ranks the item under one rate plan; NULL is the standard rate. False when a record is missing. */
+static bool rank_item (struct service_call *call, struct search *search, const struct offer_head *head,
+    const struct provider *provider, struct reserve_item item, const struct rate_plan *plan)
 {
     const struct avail_search_request *request = search->request;
-    struct offer_head head;
-    struct provider provider;
+    const struct id *id = &head->offer;
     struct offer offer;
-    struct reserve_item item;
     struct avail_result result = {0};
     uint8_t key[AVAIL_KEY_BYTES];
-    if (!offer_head_load (call, id, &head))
-        return false;
-    if (!head_matches (request, &head))
-        return true;
-    if (!catalog_provider_load (call, &head.provider, &provider))
-        return false;
-    if (!make_item (call, request, &head, &provider, &item) ||
-        !avail_option_make (call, &head, &item, &result.option) || !total_matches (request, result.option.total_minor))
+    if (plan != NULL) {
+        item.has_rate_plan = result.has_rate_plan_name = true;
+        item.rate_plan = plan->code;
+        result.rate_plan_name = plan->name;
+    }
+    if (!avail_option_make (call, head, &item, &result.option) || !total_matches (request, result.option.total_minor))
         return true;
     avail_ranking_key (search->ranking, &result.option, key);
     if (memcmp (key, search->cursor, sizeof key) <= 0 || !avail_ranking_admits (search->ranking, key))
@@ -143,17 +155,43 @@ static bool rank_offer (struct service_call *call, struct search *search, const 
         return false;
     result.name = offer.name;
     result.kind = offer.kind;
-    result.provider = head.provider;
-    result.provider_name = provider.name;
-    if (!request->has_text || text_matches (call, request->text, &offer, &provider))
+    result.provider = head->provider;
+    result.provider_name = provider->name;
+    if (!request->has_text || text_matches (call, request->text, &offer, provider))
         avail_ranking_add (search->ranking, &result);
+    return true;
+}
+
+/* False when a record is missing. */
+static bool rank_offer (struct service_call *call, struct search *search, const struct id *id)
+{
+    struct offer_head head;
+    struct provider provider;
+    struct offer offer = {0};
+    struct reserve_item item;
+    if (!offer_head_load (call, id, &head))
+        return false;
+    if (!head_matches (search->request, &head))
+        return true;
+    if (!catalog_provider_load (call, &head.provider, &provider) ||
+        ((head.features & OFFER_HAS_PRICING) != 0 && !catalog_offer_load (call, id, &offer)))
+        return false;
+    if (!make_item (call, search->request, &head, &provider, &item))
+        return true;
+    search->offers_seen += offer.rate_plans_count; /* each is as much work as an offer */
+    for (size_t i = 0; i <= offer.rate_plans_count; i++) {
+        size_t mark = call->arena->used;
+        if (!rank_item (call, search, &head, &provider, item, i > 0 ? &offer.rate_plans[i - 1] : NULL))
+            return false;
+        call->arena->used = mark;
+    }
     return true;
 }
 
 static enum service_row visit_offer (struct service_call *call, void *argument, const struct id *id)
 {
     struct search *search = argument;
-    if (search->offers_seen++ == OFFERS_PER_READ_MAX)
+    if (search->offers_seen++ >= OFFERS_PER_READ_MAX)
         return SERVICE_ROW_FULL;
     memcpy (search->cursor + AVAIL_KEY_BYTES, id->b, ID_SIZE);
     if (!rank_offer (call, search, id))

@@ -92,6 +92,8 @@ enum table {
     TABLE_UNIT_BOOKING,        /* reservation                  unit-booking */
     TABLE_UNIT_UNASSIGNED,     /* offer, last bucket u32, first bucket u32, reservation   empty */
     TABLE_UNIT_BLOCK,          /* offer, number u32, last bucket u32   unit-block */
+    TABLE_PROMOTION = 165,     /* provider, code padded with zeros   promotion; this and the next from RULES_3 on */
+    TABLE_PROMOTION_USE,       /* promotion's serial, reservation    empty: promotion.h */
     TABLE_RESERVATION_DAYS =
         208, /* provider, length class u8, last day u32, reservation   first day u32: reserve_lookup.h; from RULES_3 on */
     TABLE_RESERVATION_CHANGED,  /* provider, changed u64, reservation   packed: reserve_lookup.h */

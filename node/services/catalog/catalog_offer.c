@@ -5,6 +5,7 @@
 #include "node/services/base/rights.h"
 #include "node/services/catalog/catalog_seating.h"
 #include "node/services/contact/contact_metadata.h"
+#include "node/services/pricing/pricing.h"
 #include "node/services/reserve/hold.h"
 #include "node/services/outcomes/outcomes.h"
 #include "node/services/stock/calendar.h"
@@ -252,6 +253,8 @@ void catalog_offer_replace (struct service_call *call, const struct put_offer_re
         return;
     make_offer (call, request, exists ? &present : NULL, &offer);
     if (!check_slots (call, &offer) || !check_prices (call, request, &offer) || !check_options (call, request))
+        return;
+    if (!pricing_offer_put (call, request, exists ? &present : NULL, &offer))
         return;
     if (exists && !check_commitments (call, &present, &offer))
         return;

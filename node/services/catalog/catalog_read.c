@@ -7,6 +7,7 @@
 
 void catalog_offer_show (const struct service_call *call, struct offer *offer)
 {
+    offer->has_original = false;
     offer->has_decimals = call->rules >= RULES_3;
     offer->decimals = offer_decimals (offer->currency);
 }

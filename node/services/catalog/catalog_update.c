@@ -3,6 +3,7 @@
  * names in `clear` and the fields given, in this order, and passes it to the code that checks and stores it. */
 #include "node/services/catalog/catalog.h"
 
+#include "node/services/pricing/pricing.h"
 #include "node/services/stock/calendar.h"
 #include "schemas/runtime/merge.h"
 
@@ -88,6 +89,8 @@ static bool check_new_currency (
     else if (!(given->has_policy && given->policy.has_cancel_fee_minor) && whole->has_policy &&
              whole->policy.has_cancel_fee_minor && whole->policy.cancel_fee_minor > 0)
         field = "policy.cancel_fee_minor";
+    if (field == NULL)
+        field = pricing_offer_kept_amount (given, whole);
     if (field != NULL)
         service_refuse_field (call, STATUS_INVALID_ARGUMENT, "CURRENCY_MIXED",
             "this field has an amount in the old currency; give it again in the new one, or clear it", field);

@@ -1,4 +1,5 @@
 /* services_check: one line per service, and the frame around them. */
+#include "node/services/pricing/promotion.h"
 #include "node/services/services.h"
 
 #include <stdlib.h>
@@ -22,8 +23,9 @@
 #include "schemas/runtime/assert.h"
 
 static service_recount *const parts[] = {outcomes_recount, outcomes_keys_recount, auth_recount, members_recount,
-    catalog_recount, contact_retention_recount, reserve_recount, units_recount, txn_recount, order_recount,
-    money_recount, pay_recount, message_recount, events_recount, places_recount, work_recount, address_recount};
+    catalog_recount, contact_retention_recount, reserve_recount, units_recount, promotion_recount, txn_recount,
+    order_recount, money_recount, pay_recount, message_recount, events_recount, places_recount, work_recount,
+    address_recount};
 
 bool services_check_in (
     const struct services_config *config, struct state *state, struct arena *arena, char *drift, size_t drift_size)

@@ -5,6 +5,7 @@
 #include "node/services/auth/auth.h"
 #include "node/services/avail/avail.h"
 #include "node/services/catalog/catalog.h"
+#include "node/services/charge/charge.h"
 #include "node/services/cluster/cluster.h"
 #include "node/services/events/events.h"
 #include "node/services/members/members.h"
@@ -12,6 +13,7 @@
 #include "node/services/order/order.h"
 #include "node/services/pay_calls/pay.h"
 #include "node/services/person/person.h"
+#include "node/services/pricing/promotion.h"
 #include "node/services/quote/quote.h"
 #include "node/services/reserve/reserve.h"
 #include "node/services/outcomes/outcomes.h"
@@ -67,6 +69,9 @@ static const struct service_method table[METHOD_NUMBER_MAX + 1] = {
     [METHOD_NUMBER_CATALOG_PATCH_OFFER] = {.apply = catalog_patch_offer_apply},
     [METHOD_NUMBER_CATALOG_SET_OFFER_STATE] = {.apply = catalog_set_offer_state_apply},
     [METHOD_NUMBER_CATALOG_ADJUST_CAPACITY] = {.apply = catalog_adjust_capacity_apply},
+    [METHOD_NUMBER_CATALOG_PUT_PROMOTION] = {.apply = promotion_put_apply},
+    [METHOD_NUMBER_CATALOG_DELETE_PROMOTION] = {.apply = promotion_delete_apply},
+    [METHOD_NUMBER_CATALOG_LIST_PROMOTIONS] = {.read = promotion_list_read},
     [METHOD_NUMBER_CATALOG_GET] = {.read = catalog_get_read, .anonymous = true},
     [METHOD_NUMBER_CATALOG_LIST] = {.read = catalog_list_read, .anonymous = true},
 
@@ -91,6 +96,8 @@ static const struct service_method table[METHOD_NUMBER_MAX + 1] = {
     [METHOD_NUMBER_RESERVE_QUOTE_CANCEL] = {.read = quote_cancel_read},
     [METHOD_NUMBER_RESERVE_PROLONG] = {.apply = reserve_prolong_apply},
     [METHOD_NUMBER_RESERVE_UPDATE] = {.apply = person_update_reservation_apply},
+    [METHOD_NUMBER_RESERVE_POST_CHARGE] = {.apply = charge_post_apply},
+    [METHOD_NUMBER_RESERVE_VOID_CHARGE] = {.apply = charge_void_apply},
     [METHOD_NUMBER_RESERVE_DECIDE] = {.apply = reserve_decide_apply},
     [METHOD_NUMBER_RESERVE_CHECK_IN] = {.apply = reserve_check_in_apply},
     [METHOD_NUMBER_RESERVE_CHECK_OUT] = {.apply = reserve_check_out_apply},

@@ -7,6 +7,7 @@
 #include "node/services/contact/contact.h"
 #include "node/services/order/order.h"
 #include "node/services/reserve/reserve.h"
+#include "node/services/reserve/reserve_price.h"
 #include "node/services/stock/price.h"
 #include "schemas/generated/catalog.h"
 #include "schemas/runtime/assert.h"
@@ -64,7 +65,7 @@ static bool is_his (struct service_call *call, const struct receipt *receipt, co
     return offer_head_load (call, offer, &head) && id_equal (&head.provider, &receipt->provider);
 }
 
-/* What is booked of this provider. */
+/* What is booked of this provider, each line after its share of a discount. */
 static void add_reservation (struct service_call *call, struct receipt *receipt, const struct id *id)
 {
     struct reservation row;
@@ -72,15 +73,17 @@ static void add_reservation (struct service_call *call, struct receipt *receipt,
         service_damage (call);
         return;
     }
-    for (size_t i = 0; i < row.rates_count; i++)
-        if (is_his (call, receipt, &row.rates[i].offer))
-            add_line (call, receipt, &row.rates[i].offer, (struct bytes){0}, row.rates[i].quantity * row.rates[i].count,
-                row.rates[i].price_minor);
-    for (size_t i = 0; i < row.items_count && row.rates_count == 0; i++)
-        if (is_his (call, receipt, &row.items[i].offer))
-            add_line (call, receipt, &row.items[i].offer, (struct bytes){0},
-                (uint64_t) reserve_item_quantity (&row.items[i]) * reserve_item_count (&row.items[i]),
-                row.prices_minor[i]);
+    struct reserve_line *lines = service_alloc (call, RESERVE_PRICE_LINES_MAX * sizeof *lines);
+    size_t count = reserve_price_lines (call, &row, lines);
+    for (size_t i = 0; i < count; i++) {
+        const struct reserve_line *line = &lines[i];
+        uint64_t amount = (uint64_t) line->amount_minor - line->discount_minor;
+        if (line->kind != RESERVE_LINE_KIND_DISCOUNT && !line->has_voided_ms && is_his (call, receipt, &line->offer))
+            receipt->lines[receipt->lines_count++] = (struct receipt_line){.name = line->name,
+                .quantity = line->quantity * line->count,
+                .amount_minor = amount < MINOR_UNITS_MAX ? amount : MINOR_UNITS_MAX,
+                .tax_rate = line->tax_rate};
+    }
 }
 
 /* He has nothing in it any more: what he gives back is what was paid for. */

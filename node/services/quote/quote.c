@@ -9,7 +9,6 @@
 #include "schemas/runtime/assert.h"
 
 _Static_assert(RESERVE_QUOTE_REPLY_LINES_COUNT_MAX == RESERVE_PRICE_LINES_MAX, "a quote has every line");
-_Static_assert(TXN_PREPARE_REPLY_LINES_COUNT_MAX == RESERVATION_PART_RATES_COUNT_MAX, "a line for each price");
 _Static_assert(RESERVE_QUOTE_REPLY_TAXES_COUNT_MAX == RESERVE_PRICE_LINES_MAX, "each line may have its own rate");
 
 /* ---- running the real call */
@@ -42,19 +41,6 @@ static bool gather_votes (struct service_call *call, struct service_call *trial,
 
 /* ---- describing the result */
 
-static void add_lines_of_parts (struct service_call *call, struct reserve_quote_reply *reply)
-{
-    for (size_t i = 0; call->votes != NULL && i < call->votes->count; i++) {
-        struct txn_prepare_reply vote;
-        enum status status = codec_decode (
-            &txn_prepare_reply_type, call->votes->answers[i].body, CODEC_STRICT, call->arena, &vote, NULL);
-        maitre_assert (status == STATUS_OK && vote.has_lines);
-        maitre_assert (reply->lines_count + vote.lines_count <= RESERVE_QUOTE_REPLY_LINES_COUNT_MAX);
-        memcpy (reply->lines + reply->lines_count, vote.lines, vote.lines_count * sizeof *vote.lines);
-        reply->lines_count += vote.lines_count;
-    }
-}
-
 /* Tax is rounded once for each rate, as on receipts. */
 static void add_taxes (struct service_call *call, struct reserve_quote_reply *reply)
 {
@@ -80,9 +66,7 @@ static void describe_items (
     struct reservation visible = reserve_visible_share (trial, after, whole);
     reply->total_minor = visible.total_minor;
     reply->lines = service_alloc (trial, RESERVE_QUOTE_REPLY_LINES_COUNT_MAX * sizeof *reply->lines);
-    reply->lines_count = reserve_price_lines (trial, &visible, reply->lines);
-    if (visible.has_parts)
-        add_lines_of_parts (trial, reply);
+    reply->lines_count = reserve_price_all_lines (trial, &visible, reply->lines);
     add_taxes (trial, reply);
     if (after->state == RESERVE_STATE_HELD)
         reply->prepay_minor = reserve_prepayment (trial, after, NULL);
@@ -144,20 +128,11 @@ void quote_part_read (struct service_call *call)
     const struct txn_prepare_request *request = call->request;
     struct service_call *trial = trial_begin (call, METHOD_NUMBER_TXN_PREPARE, request);
     struct txn_prepare_reply reply;
-    struct txn_prepared prepared;
     txn_prepare_apply (trial);
     if (!trial_passed (call, trial))
         return;
     enum status status =
         codec_decode (&txn_prepare_reply_type, trial->reply->body, CODEC_STRICT, call->arena, &reply, NULL);
     maitre_assert (status == STATUS_OK);
-    if (!txn_load (call, &request->part, &prepared)) {
-        service_damage (call);
-        return;
-    }
-    reply.has_lines = true;
-    reply.lines = service_alloc (call, TXN_PREPARE_REPLY_LINES_COUNT_MAX * sizeof *reply.lines);
-    reply.lines_count = reserve_price_lines (call, &prepared.part, reply.lines);
-    if (!call->damaged)
-        service_reply_ok (call, &txn_prepare_reply_type, &reply);
+    service_reply_ok (call, &txn_prepare_reply_type, &reply);
 }

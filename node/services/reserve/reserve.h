@@ -96,7 +96,7 @@ static inline bool reserve_has_room (const struct reserve_item *item, const stru
 bool reserve_load (struct service_call *call, const struct id *id, struct reservation *reservation);
 void reserve_store (struct service_call *call, const struct reservation *reservation);
 
-/* Stores a new version in which only the contact or metadata changed. It gets no entry in the history. */
+/* Stores a new version in which only the contact, metadata or charges changed. It gets no entry in the history. */
 void reserve_store_update (struct service_call *call, struct reservation *reservation);
 
 /* ---- whose part: reserve_part.c */
@@ -339,15 +339,19 @@ struct reserve_basket {
     const struct reserve_item *items;
     size_t count;
     struct offer_head heads[RESERVATION_ITEMS_COUNT_MAX];
-    struct reserve_bill *bill;              /* reserve_price.h */
-    bool asks;                              /* set before it is opened: the provider will approve it or not */
-    struct id customer;                     /* set before it is opened, too */
+    struct reserve_bill *bill;   /* reserve_price.h */
+    bool asks;                   /* set before it is opened: the provider will approve it or not */
+    struct id customer;          /* set before it is opened, too */
+    struct bytes promotion_code; /* set before it is opened, or empty: a code that the caller has entered */
+    struct id promotion_offer;   /* with a code: an offer of its provider */
+    bool reinstates;             /* set before it is opened: the items are checked, but keep their old lines */
     bool adds[RESERVATION_ITEMS_COUNT_MAX]; /* the item has units that the old reservation lacks */
 };
 
 /* Opens the offers of the items, due holds expired, and refuses (false) what is not for sale as asked: CROSS_SHARD,
  * NO_OFFER, what sale.h says, CURRENCY_MIXED, TOTAL_TOO_LARGE, TOO_MANY_PRICES. `old` is the reservation whose items these
- * replace, or NULL: what it has already is not sold again. */
+ * replace, or NULL: what it has already is not sold again. basket->items are the items as they are to be stored
+ * (pricing_items_complete). The basket begins zeroed. */
 bool reserve_basket_open (struct service_call *call, const struct reserve_item *items, size_t count,
     const struct reservation *old, struct reserve_basket *basket);
 

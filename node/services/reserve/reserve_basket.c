@@ -50,6 +50,8 @@ bool reserve_basket_open (struct service_call *call, const struct reserve_item *
     const struct reservation *old, struct reserve_basket *basket)
 {
     maitre_assert (count <= RESERVATION_ITEMS_COUNT_MAX); /* none, where all that is wanted is on other shards */
+    if (!basket->reinstates && !pricing_items_complete (call, old, &items, count))
+        return false;
     basket->items = items;
     basket->count = count;
     basket->bill = reserve_bill_new (call, old);
@@ -78,7 +80,10 @@ bool reserve_basket_open (struct service_call *call, const struct reserve_item *
     }
     maitre_assert (!call->answered);
     maitre_assert (basket->count == count);
-    return true;
+    if (basket->promotion_code.len > 0 &&
+        !reserve_bill_enter_code (basket->bill, &basket->promotion_offer, basket->promotion_code))
+        return false;
+    return basket->reinstates || reserve_bill_check (basket->bill);
 }
 
 /* ---- where would it have fitted? */

@@ -1,3 +1,4 @@
+#include "node/services/pricing/promotion.h"
 #include "node/services/reserve/reserve.h"
 
 #include "node/services/base/rights.h"
@@ -115,6 +116,8 @@ void reserve_store (struct service_call *call, const struct reservation *reserva
     reserve_parts_tell (call, reservation);
     reserve_limit_index (call, reservation);
     reserve_units_follow (call, reservation);
+    if (reservation->has_promotion)
+        promotion_follow (call, reservation);
     seating_pacing_store (call, reservation);
     contact_retention_queue_reservation (call, reservation);
     reserve_lookup_store (call, reservation);

@@ -142,11 +142,14 @@ void reserve_create_apply (struct service_call *call)
             call, request->items, request->items_count, request->mode == RESERVE_MODE_WAITLIST, &shares) ||
         !choose_customer (call, request, &shares, &customer))
         return;
-    struct reserve_basket *basket = service_alloc (call, sizeof *basket);
+    struct reserve_basket *basket = service_zero (call, sizeof *basket);
     basket->asks = request->mode == RESERVE_MODE_REQUEST;
     basket->customer = customer;
+    basket->promotion_code = request->promotion_code;
+    basket->promotion_offer = request->items[0].offer;
     if (!reserve_basket_open (call, shares.items, shares.count, NULL, basket))
         return;
+    shares.items = basket->items;
     if (request->mode != RESERVE_MODE_BOOK && !reserve_may_hold (call, &customer, NULL, shares.items, shares.count))
         return;
     struct reservation reservation = {

@@ -212,15 +212,18 @@ void reserve_move_apply (struct service_call *call)
         return;
     }
     struct reserve_shares shares;
-    struct reserve_basket *basket = service_alloc (call, sizeof *basket);
+    struct reserve_basket *basket = service_zero (call, sizeof *basket);
     basket->asks = false;
     basket->customer = old.customer;
+    basket->promotion_code = request->promotion_code;
+    basket->promotion_offer = request->items[0].offer;
     /* The first release sold all of it anew. */
     const struct reservation *kept = call->rules >= RULES_2 ? &old : NULL;
     if (!gather (call, &old, &part, &items, &count) ||
         !reserve_parts_open_move (call, &old, part.whole, items, count, &shares) ||
         !reserve_basket_open (call, shares.items, shares.count, kept, basket))
         return;
+    shares.items = basket->items;
     if (old.state == RESERVE_STATE_HELD &&
         !reserve_may_hold (call, &old.customer, &old.reservation, shares.items, shares.count))
         return;

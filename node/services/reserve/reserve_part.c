@@ -6,6 +6,7 @@
 #include "node/services/contact/contact.h"
 #include "node/services/contact/contact_metadata.h"
 #include "node/services/reserve/reserve_parts.h"
+#include "node/services/reserve/reserve_price.h"
 #include "schemas/runtime/assert.h"
 
 #define ALL(count) ((UINT32_C (1) << (count)) - 1)
@@ -155,6 +156,7 @@ static struct reservation pick (struct service_call *call, const struct reservat
     picked.rates = rates;
     picked.prices_minor = prices;
     picked.prices_minor_count = picked.items_count;
+    reserve_price_pick (call, whole, bits, &picked);
     pick_terms (call, whole, &picked);
     reserve_freed_keep (call, whole, &picked);
     if (whole->has_stages)

@@ -4,6 +4,7 @@
 #include "node/services/contact/contact.h"
 #include "node/services/contact/contact_metadata.h"
 #include "node/services/contact/contact_retention.h"
+#include "node/services/reserve/reserve_price.h"
 #include "node/services/reserve/reserve_terms.h"
 #include "schemas/generated/txn.h"
 #include "schemas/runtime/assert.h"
@@ -79,7 +80,7 @@ bool reserve_parts_open (struct service_call *call, const struct reserve_item *i
         return false;
     }
     for (size_t i = 0; call->rules < RULES_3 && i < votes.parts_count; i++)
-        votes.parts[i].has_ends_ms = false; /* that shard was upgraded first */
+        votes.parts[i].has_ends_ms = votes.parts[i].has_lines = false; /* that shard was upgraded first */
     shares->sold_out = waits && votes.has_refused && bytes_equal (votes.refused.reason, BYTES_LITERAL ("SOLD_OUT"));
     if (votes.has_refused && !shares->sold_out) {
         refuse_as_there (call, &votes.refused);
@@ -186,9 +187,11 @@ static size_t count_rates (size_t rates, size_t items)
 bool reserve_parts_add (struct service_call *call, const struct reserve_shares *shares, struct reservation *reservation)
 {
     size_t rates = count_rates (reservation->rates_count, reservation->items_count);
+    size_t lines = reservation->has_lines ? reservation->lines_count : rates;
     for (size_t i = 0; i < shares->parts_count; i++) {
         const struct reservation_part *part = &shares->parts[i];
         rates += count_rates (part->rates_count, part->items_count);
+        lines += part->lines_count;
         if (!bytes_equal (part->currency, reservation->currency)) {
             service_refuse_field (call, STATUS_INVALID_ARGUMENT, "CURRENCY_MIXED",
                 "the offers have different currencies; make one reservation for each", "items");
@@ -200,7 +203,7 @@ bool reserve_parts_add (struct service_call *call, const struct reserve_shares *
             return false;
         }
     }
-    if (rates > RESERVATION_RATES_COUNT_MAX) {
+    if (rates > RESERVATION_RATES_COUNT_MAX || lines > RESERVE_PRICE_LINES_MAX) {
         service_refuse_field (call, STATUS_INVALID_ARGUMENT, "TOO_MANY_PRICES",
             "the items have more different prices than one reservation keeps; make several reservations", "items");
         return false;
@@ -266,6 +269,7 @@ void reserve_parts_describe (struct service_call *call, const struct reservation
             described->providers[described->providers_count++] = heads[i].provider;
     }
     describe_late (call, part, heads, described);
+    reserve_price_describe (call, part, described);
     described->usual_ms = limits.usual_ms;
     described->most_ms = limits.most_ms;
     described->has_ends_ms = call->rules >= RULES_3;
@@ -353,6 +357,15 @@ static bool same_items (const struct reservation_part *a, const struct reservati
     return same;
 }
 
+/* Guests, extras and lines may have changed although the total has not. */
+static void take_choices (struct reservation_part *part, const struct reservation_part *changed)
+{
+    part->items = changed->items;
+    part->has_lines = changed->has_lines;
+    part->lines = changed->lines;
+    part->lines_count = changed->lines_count;
+}
+
 void reserve_parts_change (struct service_call *call, struct reservation *whole, const struct txn_news *news,
     const struct reservation_part *changed)
 {
@@ -365,6 +378,8 @@ void reserve_parts_change (struct service_call *call, struct reservation *whole,
     struct reservation_part *part = &whole->parts[at];
     if (same_items (part, changed)) { /* and older news may still come */
         struct key key = key_entity (TABLE_RESERVATION, &whole->reservation);
+        if (call->rules >= RULES_3)
+            take_choices (part, changed);
         part->has_version = true;
         part->version = changed->version;
         service_store (call, &key, &reservation_type, whole);

@@ -3,6 +3,7 @@
 #include "node/services/billing/billing.h"
 #include "node/services/reserve/hold.h"
 #include "node/services/reserve/reserve.h"
+#include "node/services/reserve/reserve_price.h"
 #include "schemas/runtime/assert.h"
 
 /* ---- who */
@@ -182,7 +183,7 @@ bool reserve_can_be_paid (struct service_call *call, const struct reservation *r
 static bool adds_to (const struct reserve_basket *basket, const struct id *provider)
 {
     for (size_t i = 0; i < basket->count; i++)
-        if (basket->adds[i] && id_equal (&basket->heads[i].provider, provider))
+        if ((basket->adds[i] || reserve_bill_adds (basket->bill, i)) && id_equal (&basket->heads[i].provider, provider))
             return true;
     return false;
 }

@@ -1,5 +1,6 @@
 #include "node/services/reserve/reserve_price.h"
 
+#include "node/services/pricing/promotion.h"
 #include "node/services/reserve/reserve.h"
 #include "node/services/reserve/reserve_terms.h"
 #include "node/services/stock/price.h"
@@ -31,24 +32,13 @@ struct reserve_bill {
     uint64_t prices_minor[RESERVATION_ITEMS_COUNT_MAX];
     struct reserve_terms *terms; /* of each offer that has any */
     size_t terms_count;
+    struct reserve_item *items; /* those that were added */
+    struct offer_head *heads;
+    const struct promotion_use *promotion; /* or NULL */
+    bool entered;                          /* the caller has just entered its code */
+    bool has_lines;                        /* rates, prices and total follow from `priced`, once it is finished */
+    struct pricing_result priced;
 };
-
-static size_t rates_count_of (const struct reservation *priced)
-{
-    return priced->has_rates ? priced->rates_count : priced->items_count;
-}
-
-static struct reserve_rate rate_at (const struct reservation *priced, size_t i)
-{
-    if (priced->has_rates)
-        return priced->rates[i];
-    const struct reserve_item *item = &priced->items[i];
-    return (struct reserve_rate){.offer = item->offer,
-        .first = item->first,
-        .count = reserve_item_count (item),
-        .quantity = reserve_item_quantity (item),
-        .price_minor = priced->prices_minor[i]};
-}
 
 static void own (struct reserve_bill *bill, const struct reserve_rate *rate)
 {
@@ -66,15 +56,20 @@ struct reserve_bill *reserve_bill_new (struct service_call *call, const struct r
     struct reserve_bill *bill = service_zero (call, sizeof *bill);
     bill->call = call;
     bill->rates = service_alloc (call, RATES_MAX * sizeof *bill->rates);
+    bill->items = service_alloc (call, RESERVATION_ITEMS_COUNT_MAX * sizeof *bill->items);
+    bill->heads = service_alloc (call, RESERVATION_ITEMS_COUNT_MAX * sizeof *bill->heads);
     if (old == NULL)
         return bill;
     struct reservation *copy = service_alloc (call, sizeof *copy); /* the bill may be put into `old` itself */
     *copy = *old;
     bill->old = copy;
+    bill->has_lines = old->has_lines;
+    if (promotion_applies (call, copy))
+        reserve_bill_promote (bill, &copy->promotion);
     maitre_assert (old->prices_minor_count == old->items_count);
     bill->owned = service_alloc (call, (old->items_count + old->rates_count) * sizeof *bill->owned);
-    for (size_t i = 0; i < rates_count_of (old); i++) {
-        struct reserve_rate rate = rate_at (old, i);
+    for (size_t i = 0; i < reserve_price_rates_count (old); i++) {
+        struct reserve_rate rate = reserve_price_rate (old, i);
         own (bill, &rate);
     }
     return bill;
@@ -147,6 +142,10 @@ enum reserve_bill_verdict reserve_bill_add (
     struct piece *pieces = service_alloc (bill->call, (bill->owned_count + 1) * sizeof *pieces);
     struct price_list today;
     maitre_assert (bill->items_count < RESERVATION_ITEMS_COUNT_MAX);
+    bill->items[bill->items_count] = *item;
+    bill->heads[bill->items_count] = *head;
+    if ((head->features & (OFFER_HAS_PRICING | OFFER_IS_RELABELLED)) != 0 || pricing_item_has_choices (item))
+        bill->has_lines = true;
     price_list_open (bill->call, head, &today);
     *added = UINT64_MAX;
     for (uint64_t bucket = item->first; bucket < item->first + buckets; bucket++) {
@@ -177,6 +176,128 @@ enum reserve_bill_verdict reserve_bill_add (
                                                                                : RESERVE_BILL_FINE;
 }
 
+/* ---- promotions */
+
+void reserve_bill_promote (struct reserve_bill *bill, const struct promotion_use *promotion)
+{
+    bill->promotion = promotion;
+    bill->has_lines = true;
+}
+
+bool reserve_bill_enter_code (struct reserve_bill *bill, const struct id *offer, struct bytes code)
+{
+    struct id provider = {0}; /* has no codes */
+    if (bill->promotion != NULL && promotion_has_code (bill->promotion, code))
+        return true;
+    if (bill->promotion != NULL ||
+        (bill->old != NULL && (bill->old->state != RESERVE_STATE_HELD || bill->old->has_whole))) {
+        service_refuse_field (bill->call, STATUS_FAILED_PRECONDITION, "PROMOTION_FIXED",
+            "a promotion code can be added only to a hold that has none; leave it out, or make a new reservation",
+            "promotion_code");
+        return false;
+    }
+    for (size_t i = 0; i < bill->items_count; i++)
+        if (id_equal (&bill->heads[i].offer, offer))
+            provider = bill->heads[i].provider;
+    struct promotion_use *promotion = service_alloc (bill->call, sizeof *promotion);
+    if (!promotion_open (bill->call, &provider, code, promotion))
+        return false;
+    reserve_bill_promote (bill, promotion);
+    bill->entered = true;
+    return true;
+}
+
+/* ---- lines */
+
+/* Replaces the rates, prices and total by those of the lines. False when there are too many rates. */
+static bool follow_lines (struct reserve_bill *bill)
+{
+    const struct pricing_result *priced = &bill->priced;
+    uint64_t sums[RESERVATION_ITEMS_COUNT_MAX] = {0};
+    bill->rates_count = 0;
+    bill->total_minor = 0;
+    for (size_t i = 0; i < priced->count; i++) {
+        const struct reserve_line *line = &priced->lines[i];
+        bill->total_minor += (uint64_t) line->amount_minor;
+        if (line->kind != RESERVE_LINE_KIND_ITEM)
+            continue;
+        if (bill->rates_count == RATES_MAX)
+            return false;
+        uint64_t price_minor = pricing_package_minor (priced->lines, priced->count, i);
+        bill->rates[bill->rates_count++] = (struct reserve_rate){.offer = line->offer,
+            .first = line->first,
+            .count = line->count,
+            .quantity = line->quantity,
+            .price_minor = price_minor};
+        sums[line->item] += price_minor * line->count * line->quantity;
+    }
+    for (size_t i = 0; i < bill->items_count; i++)
+        bill->prices_minor[i] =
+            sums[i] / ((uint64_t) reserve_item_count (&bill->items[i]) * reserve_item_quantity (&bill->items[i]));
+    return true;
+}
+
+enum pricing_verdict reserve_bill_finish (struct reserve_bill *bill)
+{
+    struct pricing_input input = {
+        .items = bill->items, .heads = bill->heads, .count = bill->items_count, .promotion = bill->promotion};
+    if (!bill->has_lines)
+        return PRICING_FINE;
+    if (bill->old != NULL && bill->old->has_lines) {
+        input.old_lines = bill->old->lines;
+        input.old_count = bill->old->lines_count;
+        input.old_currency = bill->old->currency;
+    } else if (bill->old != NULL) {
+        struct reserve_line *lines = service_alloc (bill->call, reserve_price_rates_count (bill->old) * sizeof *lines);
+        input.old_count = reserve_price_old_lines (bill->call, bill->old, lines);
+        input.old_lines = lines;
+    }
+    enum pricing_verdict verdict = pricing_run (bill->call, &input, &bill->priced);
+    if (bill->call->damaged)
+        return PRICING_TOO_MANY; /* any refusal: the shard halts */
+    return verdict == PRICING_FINE && !follow_lines (bill) ? PRICING_TOO_MANY : verdict;
+}
+
+bool reserve_bill_check (struct reserve_bill *bill)
+{
+    enum pricing_verdict verdict = reserve_bill_finish (bill);
+    const struct pricing_result *priced = &bill->priced;
+    if (verdict != PRICING_FINE) {
+        pricing_refuse (bill->call, verdict, priced->item, &bill->items[priced->item].offer);
+        return false;
+    }
+    if (!bill->entered || priced->lines[priced->count - 1].kind == RESERVE_LINE_KIND_DISCOUNT)
+        return true;
+    service_refuse_field (bill->call, STATUS_FAILED_PRECONDITION, "PROMOTION_NOT_APPLICABLE",
+        "this promotion code is for other dates or another currency, or the price is agreed; book without it",
+        "promotion_code");
+    return false;
+}
+
+bool reserve_bill_adds (const struct reserve_bill *bill, size_t i)
+{
+    return bill->priced.adds[i];
+}
+
+static void put_lines (const struct reserve_bill *bill, struct reservation *reservation)
+{
+    reservation->has_lines = bill->has_lines;
+    reservation->lines = bill->priced.lines;
+    reservation->lines_count = bill->priced.count;
+    reservation->has_promotion = bill->promotion != NULL;
+    if (bill->promotion != NULL)
+        reservation->promotion = *bill->promotion;
+    if (!bill->has_lines)
+        return;
+    maitre_assert (bill->priced.lines != NULL && reservation->items_count == bill->items_count);
+    struct reserve_item *items = service_alloc (bill->call, bill->items_count * sizeof *items);
+    for (size_t i = 0; i < bill->items_count; i++) {
+        items[i] = reservation->items[i];
+        pricing_item_settle (bill->call, &bill->priced, i, &items[i]);
+    }
+    reservation->items = items;
+}
+
 void reserve_bill_put (const struct reserve_bill *bill, struct reservation *reservation)
 {
     maitre_assert (bill->rates_count >= bill->items_count);
@@ -189,47 +310,12 @@ void reserve_bill_put (const struct reserve_bill *bill, struct reservation *rese
     reservation->has_rates = bill->rates_count > bill->items_count;
     reservation->rates = reservation->has_rates ? bill->rates : NULL;
     reservation->rates_count = reservation->has_rates ? bill->rates_count : 0;
+    put_lines (bill, reservation);
     reservation->has_terms = bill->call->rules >= RULES_3;
     reservation->terms = bill->terms;
     reservation->terms_count = bill->terms_count;
     if (bill->old != NULL)
         reserve_terms_carry (bill->call, bill->old, reservation);
-}
-
-/* ---- lines */
-
-/* Sets the name and the tax rate, without keeping the rest of the offer in the arena. */
-static void describe_offer (struct service_call *call, struct reserve_line *line)
-{
-    uint8_t *name = service_alloc (call, NAME_TEXT_LEN_MAX);
-    size_t mark = call->arena->used;
-    struct key key = key_entity (TABLE_OFFER, &line->offer);
-    struct offer offer;
-    if (!service_load (call, &key, &offer_type, &offer)) {
-        service_damage (call); /* offers are never deleted */
-        return;
-    }
-    memcpy (name, offer.name.data, offer.name.len);
-    line->name = bytes_of (name, offer.name.len);
-    line->tax_rate = offer.has_tax_rate ? offer.tax_rate : 0;
-    call->arena->used = mark;
-}
-
-size_t reserve_price_lines (struct service_call *call, const struct reservation *priced, struct reserve_line *lines)
-{
-    size_t count = rates_count_of (priced);
-    for (size_t i = 0; i < count; i++) {
-        struct reserve_rate rate = rate_at (priced, i);
-        lines[i] = (struct reserve_line){.kind = RESERVE_LINE_KIND_ITEM,
-            .offer = rate.offer,
-            .first = rate.first,
-            .count = rate.count,
-            .quantity = rate.quantity,
-            .unit_price_minor = rate.price_minor,
-            .amount_minor = (int64_t) (rate.price_minor * rate.count * rate.quantity)};
-        describe_offer (call, &lines[i]);
-    }
-    return count;
 }
 
 /* ---- what the caller was shown */

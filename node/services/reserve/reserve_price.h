@@ -1,10 +1,16 @@
 /* What the units of a reservation cost: those that it had before keep their price, others cost today's.
  *
+ * This is the one way to a price: reserve_bill_new, reserve_bill_add for each item, reserve_bill_finish, reserve_bill_put.
+ * Where rate plans, guests, extras, agreed prices, charges or a promotion are involved, the reservation stores lines
+ * (pricing/pricing.h), and its rates and prices_minor are what a unit costs with its included extras, before any discount.
+ * Otherwise it stores none, and booking reads only the offers' heads.
+ *
  * Room: node/services/reserve, pure; internal to the services. Ownership: a bill lives in the arena of its call.
  */
 #ifndef MAITRED_NODE_SERVICES_RESERVE_RESERVE_PRICE_H
 #define MAITRED_NODE_SERVICES_RESERVE_RESERVE_PRICE_H
 
+#include "node/services/pricing/pricing.h"
 #include "node/services/stock/offer.h"
 #include "schemas/generated/reserve.h"
 
@@ -24,8 +30,26 @@ enum reserve_bill_verdict {
 enum reserve_bill_verdict reserve_bill_add (
     struct reserve_bill *bill, const struct offer_head *head, const struct reserve_item *item, uint64_t *added);
 
-/* Total, prices and cancellation terms of all items added. The reservation has these items already. */
+/* Gives the bill a promotion, which it borrows. A bill has that of `old` by itself. */
+void reserve_bill_promote (struct reserve_bill *bill, const struct promotion_use *promotion);
+
+/* The same for a code that the caller has entered, after the items were added: it must be one of this offer's provider.
+ * False after refusing: NO_PROMOTION, PROMOTION_USED_UP, PROMOTION_FIXED. */
+bool reserve_bill_enter_code (struct reserve_bill *bill, const struct id *offer, struct bytes code);
+
+/* Prices what was added. It does not answer the call. */
+enum pricing_verdict reserve_bill_finish (struct reserve_bill *bill);
+
+/* The same, but false after refusing: as pricing_refuse does, or PROMOTION_NOT_APPLICABLE for an entered code. */
+bool reserve_bill_check (struct reserve_bill *bill);
+
+/* Whether item i has something that was priced anew, such as a further guest or an extra. */
+bool reserve_bill_adds (const struct reserve_bill *bill, size_t i);
+
+/* Total, prices, lines and cancellation terms of a finished bill. The reservation has these items already. */
 void reserve_bill_put (const struct reserve_bill *bill, struct reservation *reservation);
+
+/* ---- reserve_lines.c */
 
 #define RESERVE_PRICE_LINES_MAX RESERVATION_LINES_COUNT_MAX
 
@@ -34,6 +58,31 @@ void reserve_bill_put (const struct reserve_bill *bill, struct reservation *rese
  * to which it is owed. What a line earns is amount_minor less discount_minor; summed over all lines but the discount
  * lines, that is the same total. */
 size_t reserve_price_lines (struct service_call *call, const struct reservation *priced, struct reserve_line *lines);
+
+/* The same, as the lines that a change of the reservation starts from. */
+size_t reserve_price_old_lines (
+    struct service_call *call, const struct reservation *priced, struct reserve_line *lines);
+
+/* The same as reserve_price_lines, followed by the lines of its parts in other shards. 0 when those are not all known. */
+size_t reserve_price_all_lines (
+    struct service_call *call, const struct reservation *priced, struct reserve_line *lines);
+
+/* The prices of a reservation's units: its rates, or one for each item. */
+size_t reserve_price_rates_count (const struct reservation *priced);
+struct reserve_rate reserve_price_rate (const struct reservation *priced, size_t i);
+
+/* The share of a promotion's discount that falls on the units of item i and the extras that they include. */
+uint64_t reserve_price_discount (const struct reservation *priced, size_t i);
+
+/* For a copy of `whole` with only the items that have a bit in `bits`: its lines, and the total that they make. */
+void reserve_price_pick (
+    struct service_call *call, const struct reservation *whole, uint32_t bits, struct reservation *picked);
+
+/* Gives the description of a part its lines, if it has room for them. */
+void reserve_price_describe (
+    struct service_call *call, const struct reservation *part, struct reservation_part *described);
+
+/* ---- reserve_price.c */
 
 /* False after refusing (PRICE_CHANGED) a call whose caller was shown another total or fee. Each may be NULL: not checked.
  * `before` is NULL for a new reservation. `whole`: the caller has all of the reservation, not only a provider's part. */

@@ -5,6 +5,7 @@
 #include "node/services/base/rights.h"
 #include "node/services/reserve/reserve_find.h"
 #include "node/services/reserve/reserve_lookup.h"
+#include "node/services/reserve/reserve_price.h"
 #include "node/services/reserve/reserve_units.h"
 #include "node/services/reserve/waiting.h"
 
@@ -18,8 +19,18 @@ static void show_reference (struct service_call *call, struct reservation *reser
     reservation->changed_ms = reserve_lookup_changed_ms (reservation);
     reservation->has_move_fees = false;
     reserve_units_show (call, reservation);
+    reservation->has_promotion = reservation->has_lines = false;
     /* What is in other shards is among the items, and not among the stages. */
     reservation->has_stages = reservation->has_stages && reservation->stages_count == reservation->items_count;
+}
+
+static void show_lines (struct service_call *call, const struct reservation *share, struct reservation *shown)
+{
+    if (call->rules < RULES_3)
+        return;
+    shown->lines = service_alloc (call, RESERVE_PRICE_LINES_MAX * sizeof *shown->lines);
+    shown->lines_count = reserve_price_all_lines (call, share, shown->lines);
+    shown->has_lines = shown->lines_count > 0;
 }
 
 void reserve_get_read (struct service_call *call)
@@ -34,11 +45,13 @@ void reserve_get_read (struct service_call *call)
             "there is no such reservation of yours; check the id", "reservation");
         return;
     }
+    struct reservation share = reserve_visible_share (call, &reply.reservation, part.whole);
     reply.reservation.has_place = reply.reservation.stage == RESERVE_STAGE_WAITING && !reply.reservation.has_wanted;
     reserve_show_part (call, &reply.reservation, &part);
     if (reply.reservation.has_place)
         reply.reservation.place = waiting_place (call, &reply.reservation);
     show_reference (call, &reply.reservation);
+    show_lines (call, &share, &reply.reservation);
     service_reply_ok (call, &reserve_get_reply_type, &reply);
 }
 

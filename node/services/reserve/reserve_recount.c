@@ -1,3 +1,4 @@
+#include "node/services/pricing/promotion.h"
 #include "node/services/reserve/reserve.h"
 
 #include "node/services/reserve/hold.h"
@@ -41,6 +42,7 @@ static void recount_row (struct service_call *call, struct recount *recount, con
             recount_drift (recount, "a reservation has freed units without a check-out", id);
     }
     reserve_limit_recount (call, &row, recount);
+    promotion_recount_use (call, &row, recount);
     seating_pacing_recount (call, &row, recount);
     reserve_lookup_recount (call, &row, recount);
     reserve_units_recount (call, &row, recount);

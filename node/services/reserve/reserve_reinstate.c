@@ -1,6 +1,7 @@
 /* reserve.Reinstate: the desk takes a cancellation back. The booking gets its items again at the prices and terms that
  * it had, and the cancellation fee is dropped. Refunds stay made, so the bill shows that amount as due again. */
 #include "node/services/base/rights.h"
+#include "node/services/pricing/promotion.h"
 #include "node/services/reserve/reserve.h"
 #include "node/services/reserve/reserve_units.h"
 
@@ -53,7 +54,9 @@ void reserve_reinstate_apply (struct service_call *call)
     /* The items must be for sale as for a new booking by the desk. The basket's prices are not used. */
     struct reserve_basket *basket = service_zero (call, sizeof *basket);
     basket->customer = booked.customer;
-    if (!reserve_basket_open (call, booked.items, booked.items_count, NULL, basket))
+    basket->reinstates = true;
+    if (!reserve_basket_open (call, booked.items, booked.items_count, NULL, basket) ||
+        !promotion_may_resume (call, &booked))
         return;
     if (!bytes_equal (booked.currency, bytes_of (basket->heads[0].currency, sizeof basket->heads[0].currency))) {
         service_refuse_field (call, STATUS_INVALID_ARGUMENT, "CURRENCY_MIXED",

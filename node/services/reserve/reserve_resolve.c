@@ -16,6 +16,8 @@
 
 static void refuse_part (struct service_call *call)
 {
+    if (call->answered) /* with what is wrong with an item */
+        return;
     service_refuse_field (call, STATUS_INVALID_ARGUMENT, "NOT_A_PART",
         "the items to confirm are not a part of what is held; confirm less, or leave items out to confirm the whole",
         "items");
@@ -27,6 +29,8 @@ static bool take_part (
 {
     maitre_assert (reservation->state == RESERVE_STATE_HELD);
     maitre_assert (count <= RESERVATION_ITEMS_COUNT_MAX);
+    if (!pricing_items_complete (call, reservation, &items, count))
+        return false;
     struct reserve_bill *bill = reserve_bill_new (call, reservation);
     for (size_t i = 0; i < count; i++) {
         const struct reserve_item *item = &items[i];
@@ -37,6 +41,8 @@ static bool take_part (
             !reserve_has_room (item, &head))
             return false;
     }
+    if (!reserve_bill_check (bill))
+        return false;
     reservation->items = (struct reserve_item *) items;
     reservation->items_count = count;
     reserve_bill_put (bill, reservation);
@@ -89,6 +95,10 @@ void reserve_confirm_held (struct service_call *call, const struct reservation *
 {
     struct reservation confirmed = *wanted;
     maitre_assert (!call->answered);
+    if (call->rules >= RULES_3 && confirmed.total_minor > held->total_minor) { /* by further guests or extras */
+        refuse_part (call);
+        return;
+    }
     if (!reserve_confirm_note (call, held, &confirmed) ||
         (confirmed.items != held->items && !reserve_units_check (call, &confirmed)))
         return;

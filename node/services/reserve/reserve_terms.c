@@ -1,6 +1,7 @@
 #include "node/services/reserve/reserve_terms.h"
 
 #include "node/services/base/rights.h"
+#include "node/services/reserve/reserve_price.h"
 #include "node/services/stock/calendar.h"
 #include "schemas/runtime/assert.h"
 
@@ -168,12 +169,12 @@ struct reserve_returned reserve_terms_returned (struct service_call *call, const
     return returned;
 }
 
-/* Exact, unlike the mean in prices_minor. The rates are in the order of the items. */
+/* Exact, unlike the mean in prices_minor, and after its discount. The rates are in the order of the items. */
 static uint64_t item_price (const struct reservation *booked, size_t i)
 {
     uint64_t begin = 0, units = item_units (&booked->items[i]), seen = 0, price = 0;
     if (!booked->has_rates)
-        return units * booked->prices_minor[i];
+        return units * booked->prices_minor[i] - reserve_price_discount (booked, i);
     for (size_t k = 0; k < i; k++)
         begin += item_units (&booked->items[k]);
     for (size_t k = 0; k < booked->rates_count && seen < begin + units; k++) {
@@ -182,7 +183,13 @@ static uint64_t item_price (const struct reservation *booked, size_t i)
             price += rate->price_minor * rate->count * rate->quantity;
         seen += rate->count * rate->quantity;
     }
-    return price;
+    return price - reserve_price_discount (booked, i);
+}
+
+/* Of one of its units in one bucket. */
+static uint64_t mean_price (const struct reservation *booked, size_t i)
+{
+    return booked->has_lines ? item_price (booked, i) / item_units (&booked->items[i]) : booked->prices_minor[i];
 }
 
 uint64_t reserve_terms_arrival (const struct reservation *booked, size_t i, const struct offer_head *head)
@@ -253,7 +260,7 @@ uint64_t reserve_terms_fee (struct service_call *call, const struct reservation 
             struct reserve_returned returned = reserve_terms_returned (call, booked, k, kept, kept_count);
             bool all = returned.units == item_units (&booked->items[k]);
             bool late = returned.units > 0 && reserve_terms_late (call, booked, head, returned.first);
-            back.price_minor += all ? item_price (booked, k) : returned.units * booked->prices_minor[k];
+            back.price_minor += all ? item_price (booked, k) : returned.units * mean_price (booked, k);
             back.fees += late && booked->items[k].first == booked->items[i].first;
             any_late = any_late || late;
         }

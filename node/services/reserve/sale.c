@@ -52,8 +52,8 @@ static bool is_for_a_stranger (struct service_call *call, const struct sale *sal
 static bool needs_booking (const struct offer_head *head)
 {
     return head->kind != OFFER_KIND_DISH &&
-           (calendar_bucket_s (head) > 0 || head->prepaid || head->cancel_window_buckets > 0 ||
-               head->cancel_window_ms > 0 || head->cancel_hour > 0);
+           (calendar_bucket_s (head) > 0 || head->prepaid || (head->features & OFFER_HAS_PRICING) != 0 ||
+               head->cancel_window_buckets > 0 || head->cancel_window_ms > 0 || head->cancel_hour > 0);
 }
 
 static uint8_t quota_state (struct service_call *call, const struct offer_head *head)

@@ -117,6 +117,10 @@ static struct counter_plan *plan_hold (struct service_call *call, struct reserva
     struct units_problem problem;
     if (!reserve_guest_fits (call, held) || !reserve_units_fit (call, held, &problem))
         return NULL;
+    if (held->has_promotion) /* it has had its use since it joined the list */
+        reserve_bill_promote (bill, &held->promotion);
+    if (reserve_bill_finish (bill) != PRICING_FINE)
+        return NULL;
     reserve_bill_put (bill, held);
     return plan;
 }

@@ -47,6 +47,10 @@ void offer_head_make (const struct offer *offer, struct offer_head *head)
     };
     head->features |= (uint16_t) (offer->start_minute / 15 * OFFER_STARTS_15_LATER);
     head->features |= offer->has_units ? OFFER_HAS_UNITS : 0;
+    if (offer->rate_plans_count > 0 || offer->has_occupancy || offer->extras_count > 0)
+        head->features |= OFFER_HAS_PRICING;
+    if (offer->has_original)
+        head->features |= OFFER_IS_RELABELLED;
     if (offer->has_quota)
         head->quota = offer->quota;
     memcpy (head->currency, offer->currency.data, sizeof head->currency);

@@ -27,7 +27,8 @@ enum offer_feature {
     OFFER_STARTS_15_LATER = 1 << 2, /* these two add up to the offer's start_minute */
     OFFER_STARTS_30_LATER = 1 << 3,
 
-    OFFER_HAS_PRICING = 1 << 4, /* rate plans, prices by occupancy or extras */
+    OFFER_HAS_PRICING = 1 << 4,   /* rate plans, prices by occupancy or extras */
+    OFFER_IS_RELABELLED = 1 << 5, /* its name or tax rate has changed, so its reservations store their lines */
 
     OFFER_HAS_RESTRICTIONS = 1 << 7, /* restrictions by date */
 

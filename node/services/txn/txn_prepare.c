@@ -104,6 +104,14 @@ static bool can_be_served (
             "the offers have different currencies; make one reservation for each", "items");
         return false;
     }
+    for (size_t i = 0; i < basket->count; i++)
+        if (basket->items[i].has_agreed_price_minor) {
+            service_refuse_field (call, STATUS_FAILED_PRECONDITION, "SEVERAL_SHARDS",
+                "on a waiting list, only items in the first item's shard can have an agreed price; put this item "
+                "first, or agree the price once it is held",
+                "items");
+            return false;
+        }
     const struct principal caller = call->principal;
     const struct reservation part = {.items = request->items, .items_count = request->items_count, .has_whole = true};
     call->principal = (struct principal){.id = request->customer, .kind = PRINCIPAL_KIND_USER, .roles = ROLE_CUSTOMER};
@@ -131,7 +139,7 @@ static bool make (struct service_call *call, const struct txn_prepare_request *r
         .request_id = request->request_id,
         .since_ms = call->time_ms,
         .part = request->has_present ? *present : part};
-    prepared->part.items = request->items;
+    prepared->part.items = (struct reserve_item *) basket->items;
     prepared->part.items_count = request->items_count;
     prepared->part.currency = bytes_of (basket->heads[0].currency, sizeof basket->heads[0].currency);
     if (call->rules >= RULES_3) /* only this shard knows which of its providers gets the fee */
@@ -141,7 +149,8 @@ static bool make (struct service_call *call, const struct txn_prepare_request *r
         reserve_ask (call, basket->heads, &prepared->part);
         prepared->part.has_stage = true;
     }
-    if (prepared->part.rates_count <= RESERVATION_PART_RATES_COUNT_MAX)
+    if (prepared->part.rates_count <= RESERVATION_PART_RATES_COUNT_MAX &&
+        prepared->part.lines_count <= RESERVATION_PART_LINES_COUNT_MAX)
         return !request->has_present || txn_growth (call, present, prepared);
     service_refuse_field (call, STATUS_INVALID_ARGUMENT, "TOO_MANY_PRICES",
         "the items have more different prices than one reservation keeps; make several reservations", "items");

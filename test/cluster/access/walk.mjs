@@ -202,6 +202,18 @@ const walk = [
   ["units.Unblock", "moa", shared (({ offer, unit }) => ({ offer, unit, bucket: 5 })), { fine: ["NO_BLOCK"] }],
   ["units.Assign", "moa", shared (({ reservation, unit }) => ({ reservation, units: [unit] }))],
   ["units.Lock", "moa", shared (({ reservation }) => ({ reservation }))],
+  ["reserve.PostCharge", "moa", async () => ({ reservation: await booked (), name: "Minibar", price_minor: 450 })],
+  ["reserve.VoidCharge", "moa", async () => {
+    const reservation = await booked ();
+    await good (admin, "reserve.PostCharge", { reservation, name: "Minibar", price_minor: 450 });
+    return { reservation, number: 1 };
+  }],
+  ["catalog.PutPromotion", "oa", () => ({ provider: hotel, code: "SPRING", discount: { percent: 10 } })],
+  ["catalog.DeletePromotion", "oa", async () => {
+    await good (admin, "catalog.PutPromotion", { provider: hotel, code: "OVER", discount: { percent: 10 } });
+    return { provider: hotel, code: "OVER" };
+  }],
+  ["catalog.ListPromotions", "moa", () => ({ provider: hotel })],
   ["reserve.Get", "cmoa", async () => ({ reservation: await booked () })],
   ["reserve.GuestKey", "oa", async () => ({ reservation: await booked () }), { fine: ["NO_RESERVATION"] }],
   ["reserve.List", users, () => ({})],

@@ -116,6 +116,8 @@ test ("every example does what it says", async () => {
   await send ("undo_reservation");
   await good ("POST", `/v1/reservations/${real.get (parameter_of ("get_reservation", "id"))}/cancel`, { token });
   await send ("reinstate_reservation");
+  for (const name of ["post_charge", "void_charge", "put_promotion", "list_promotions", "delete_promotion"])
+    await send (name);
   real.set (parameter_of ("get_order", "id"), (await send ("place_order")).json.id);
   for (const name of ["change_order", "get_order", "list_orders", "advance_order", "set_offer_state"])
     await send (name);

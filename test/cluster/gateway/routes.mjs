@@ -306,6 +306,22 @@ const routes = {
     return { path: `/v1/reservations/${id}/reinstate`, token: admin, wrong: { path: `/v1/reservations/${await booked ()}/reinstate`, code: 409 },
       check: (json) => assert.equal (json.state, "confirmed") };
   },
+  post_charge: async () => ({ path: `/v1/reservations/${await booked ()}/charges`, token: admin, body: { name: "Minibar", price_minor: 450 },
+    wrong: { body: { name: "Minibar" }, field: "price_minor" }, check: (json) => assert.equal (json.lines.at (-1).number, 1) }),
+  void_charge: async () => {
+    const path = `/v1/reservations/${await booked ()}/charges`;
+    await good ("POST", path, { token: admin, body: { name: "Minibar", price_minor: 450 } });
+    return { path: `${path}/1/void`, token: admin, wrong: { path: `${path}/2/void`, code: 404 },
+      check: (json) => assert.equal (json.lines.at (-1).amount_minor, 0) };
+  },
+  put_promotion: async () => ({ path: `/v1/providers/${at.provider}/promotions/spring`, token: admin, body: { discount: { percent: 10 } },
+    wrong: { body: { discount: {} }, field: "discount" }, check: (json) => assert.equal (json.code, "SPRING") }),
+  list_promotions: async () => ({ path: `/v1/providers/${at.provider}/promotions`, token: admin, wrong: { token: ann.token, code: 403 } }),
+  delete_promotion: async () => {
+    const path = `/v1/providers/${at.provider}/promotions`;
+    await good ("PUT", `${path}/OVER`, { token: admin, body: { discount: { percent: 10 } } });
+    return { path: `${path}/OVER`, token: admin, wrong: { path: `${path}/NEVER`, code: 404 } };
+  },
   move_reservation: async () => ({ path: `/v1/reservations/${await booked ()}/move`, token: ann.token, body: { items: stay () },
     wrong: { body: { items: [{ offer: at.room, from: "2049-01-01" }] }, code: 400 } }),
 

@@ -1,0 +1,312 @@
+/* Rate plans, extras and prices by occupancy: the commands that set them, and the options that choose them. */
+#include <stdlib.h>
+
+#include "client/cli/arguments/arguments.h"
+#include "client/cli/commands/cli_verbs.h"
+#include "client/cli/connection/connection.h"
+#include "client/cli/names/directory.h"
+#include "client/cli/output/output.h"
+#include "schemas/formats/money.h"
+
+/* An amount in that currency, perhaps with a minus sign. NULL after a complaint. */
+static json_t *read_amount (const char *option, const char *word, const char *currency)
+{
+    char typed[4];
+    uint64_t minor = 0;
+    bool negative = word[0] == '-';
+    snprintf (typed, sizeof typed, "%s", currency);
+    enum money_verdict verdict = money_read (word + negative, MONEY_POINT_DOT, &minor, typed);
+    if (verdict != MONEY_FINE)
+        cli_complain (CLI_USAGE, "--%s: %s %s; write %s 12.50", option, word, money_why (verdict), currency);
+    else if (strcmp (typed, currency) != 0)
+        cli_complain (CLI_USAGE, "--%s is in %s, but the offer is in %s", option, typed, currency);
+    else if (minor > MINOR_UNITS_MAX)
+        cli_complain (CLI_USAGE, "--%s: %s is too large", option, word);
+    else
+        return json_integer (negative ? -(json_int_t) minor : (json_int_t) minor);
+    return NULL;
+}
+
+/* "19%" in hundredths of a percent. NULL after a complaint. */
+static json_t *read_tax_rate (const char *word)
+{
+    char digits[16], hundredths[4] = "GBP"; /* as pence are of a pound */
+    uint64_t rate = 0;
+    size_t len = strcspn (word, "%");
+    snprintf (digits, sizeof digits, "%.*s", (int) len, word);
+    if (strcmp (word + len, "%") == 0 && len < sizeof digits &&
+        money_read (digits, MONEY_POINT_DOT, &rate, hundredths) == MONEY_FINE && rate <= TAX_RATE_MAX)
+        return json_integer ((json_int_t) rate);
+    cli_complain (CLI_USAGE, "--tax-rate must be a percentage such as 19%%, not %s", word);
+    return NULL;
+}
+
+/* "2:0,11:15.00". NULL after a complaint. */
+static json_t *read_bands (const char *word, const char *currency)
+{
+    json_t *bands = json_array ();
+    char *copy = strdup (word), *rest = copy;
+    while (bands != NULL && rest != NULL && word[0] != '\0') {
+        char *band = strsep (&rest, ","), *colon;
+        long age = strtol (band, &colon, 10);
+        json_t *price = colon != band && *colon == ':' ? read_amount ("children", colon + 1, currency) : NULL;
+        if (colon == band || *colon != ':')
+            cli_complain (CLI_USAGE, "--children takes AGE:PRICE for each band, such as 2:0,11:15.00");
+        if (price != NULL) {
+            json_array_append_new (bands, json_pack ("{s:I,s:o}", "max_age", (json_int_t) age, "price_minor", price));
+        } else {
+            json_decref (bands);
+            bands = NULL;
+        }
+    }
+    free (copy);
+    return bands;
+}
+
+/* Sets the field that the option names. False after a complaint. */
+static bool set_option (
+    const struct codec_type *type, json_t *object, const char *name, const char *word, const char *currency)
+{
+    char amount[80];
+    struct json_value_error error;
+    snprintf (amount, sizeof amount, "%.60s_minor", name);
+    const struct codec_field *field = json_value_field (type, name), *money = json_value_field (type, amount);
+    json_t *value;
+    if (money != NULL) {
+        field = money;
+        value = read_amount (name, word, currency);
+    } else if (field != NULL && strcmp (field->name, "tax_rate") == 0) {
+        value = read_tax_rate (word);
+    } else if (field != NULL && field->type == &child_band_type) {
+        value = read_bands (word, currency);
+    } else if (field != NULL && field->array && word[0] == '\0') {
+        value = json_array ();
+    } else {
+        if (field != NULL)
+            json_object_del (object, field->name);
+        return json_value_set (type, object, name, word, &error) ||
+               cli_complain (CLI_USAGE, "%s", error.text) == CLI_OK;
+    }
+    return value != NULL && json_object_set_new (object, field->name, value) == 0;
+}
+
+/* ---- the commands */
+
+struct part {
+    const char *field; /* of the offer */
+    const struct codec_type *type;
+    bool has_code; /* the field is a list, whose elements have codes */
+    const char *help;
+};
+
+/* Applies the options from argv[first] on. False after a complaint. */
+static bool set_options (
+    const struct cli *cli, int first, const struct part *part, json_t *object, const char *currency)
+{
+    for (int i = first; i < cli->argc; i++) {
+        char name[64];
+        const char *word = cli->argv[i];
+        if (strncmp (word, "--", 2) != 0)
+            return cli_complain (CLI_USAGE, "%s is one word too many; see --help", word) == CLI_OK;
+        size_t len = strcspn (word + 2, "=");
+        snprintf (name, sizeof name, "%.*s", (int) len, word + 2);
+        const struct codec_field *field = json_value_field (part->type, name);
+        bool is_flag = field != NULL && field->kind == CODEC_BOOL;
+        if (word[2 + len] != '=' && !is_flag && i + 1 == cli->argc)
+            return cli_complain (CLI_USAGE, "%s needs a value; see --help", word) == CLI_OK;
+        const char *value = word[2 + len] == '=' ? word + 3 + len : is_flag ? "true" : cli->argv[++i];
+        if (!set_option (part->type, object, name, value, currency))
+            return false;
+    }
+    return true;
+}
+
+/* Puts the changed list of rate plans or extras into the request. False after a complaint. */
+static bool change_list (
+    const struct cli *cli, const struct part *part, bool removes, json_t *offer, json_t *request, const char *currency)
+{
+    json_t *list = json_object_get (offer, part->field);
+    const char *code = cli->argv[1];
+    size_t at = 0;
+    json_object_set_new (request, part->field, list != NULL ? json_incref (list) : json_array ());
+    list = json_object_get (request, part->field);
+    while (at < json_array_size (list) &&
+           strcmp (json_string_value (json_object_get (json_array_get (list, at), "code")), code) != 0)
+        at++;
+    if (removes)
+        return json_array_remove (list, at) == 0 ||
+               cli_complain (CLI_USAGE, "%s has nothing with the code %s", cli->argv[0], code) == CLI_OK;
+    if (at == json_array_size (list) && json_array_append_new (list, json_pack ("{s:s}", "code", code)) != 0)
+        return cli_complain (CLI_USAGE, "the code must be UTF-8") == CLI_OK;
+    return set_options (cli, 2, part, json_array_get (list, at), currency);
+}
+
+static bool change_map (
+    const struct cli *cli, const struct part *part, bool removes, json_t *offer, json_t *request, const char *currency)
+{
+    json_t *map = json_object_get (offer, part->field);
+    if (removes)
+        return json_object_set_new (request, "clear", json_pack ("[s]", part->field)) == 0;
+    json_object_set_new (request, part->field, map != NULL ? json_incref (map) : json_object ());
+    return set_options (cli, 1, part, json_object_get (request, part->field), currency);
+}
+
+/* The offer that argv[0] names, as JSON; NULL after a complaint. */
+static json_t *read_offer (struct cli *cli, int *code)
+{
+    struct directory directory;
+    const struct known *known = NULL;
+    void *memory = NULL;
+    json_t *offer = NULL;
+    struct maitre *client = cli_client (cli, 16, code);
+    if (client == NULL)
+        return NULL;
+    directory_open (&directory, cli, client);
+    *code = directory_go_home (&directory, false);
+    if (*code == CLI_OK)
+        *code = directory_find (&directory, DIRECTORY_OFFER, cli->argv[0], &known);
+    if (*code == CLI_OK) {
+        const struct catalog_get_request request = {.id = known->id};
+        if (cli_ask (client, METHOD_NUMBER_CATALOG_GET, &request, NULL, &memory) == MAITRE_OK)
+            offer = json_value_from (&offer_type, &((const struct catalog_get_reply *) memory)->offer);
+        else
+            *code = cli_failed (cli, maitre_error (client));
+    }
+    free (memory);
+    directory_close (&directory);
+    maitre_destroy (&client);
+    return offer;
+}
+
+/* The patch names the version that was read, so a colleague's change in between is not overwritten. */
+static int change_offer (struct cli *cli, const struct part *part)
+{
+    bool bad = false, removes = cli_take_flag (cli, "--remove");
+    int code = CLI_OK, words = part->has_code ? 2 : 1;
+    cli->provider = cli_take (cli, "--provider", &bad);
+    if (cli->provider == NULL)
+        cli->provider = getenv ("MAITRE_PROVIDER");
+    if (cli->help || bad || cli->argc < words || (removes && cli->argc > words) ||
+        strncmp (cli->argv[words - 1], "--", 2) == 0) {
+        fputs (part->help, cli->help ? stdout : stderr);
+        return cli->help ? CLI_OK : CLI_USAGE;
+    }
+    json_t *offer = read_offer (cli, &code);
+    if (offer == NULL)
+        return code;
+    json_t *request = json_pack (
+        "{s:O,s:O}", "offer", json_object_get (offer, "offer"), "version", json_object_get (offer, "version"));
+    bool fine = (part->has_code ? change_list : change_map) (
+        cli, part, removes, offer, request, json_string_value (json_object_get (offer, "currency")));
+    json_decref (offer);
+    if (fine)
+        return cli_invoke (cli, method_by_number (METHOD_NUMBER_CATALOG_PATCH_OFFER), request, NULL);
+    json_decref (request);
+    return CLI_USAGE;
+}
+
+int cli_rate_plan (struct cli *cli)
+{
+    static const struct part part = {"rate_plans", &rate_plan_type, true,
+        "maitre catalog rate-plan OFFER CODE [options]\n\n"
+        "Adds a rate plan to an offer, or changes the given options of one.\n\n"
+        "  --name TEXT         what guests read; needed for a new plan\n"
+        "  --description TEXT\n"
+        "  --percent N         added to the offer's price; -10 is 10 % off\n"
+        "  --amount AMOUNT     added for each room and night; -5.00 is a reduction\n"
+        "  --adult AMOUNT      added for each adult and night\n"
+        "  --includes CODES    nightly extras that the price includes\n"
+        "  --remove            stop selling the plan; bookings keep it\n\n"
+        "Example: maitre catalog rate-plan Double saver --name Saver --percent -10\n"};
+    return change_offer (cli, &part);
+}
+
+int cli_extra (struct cli *cli)
+{
+    static const struct part part = {"extras", &extra_type, true,
+        "maitre catalog extra OFFER CODE [options]\n\n"
+        "Adds an extra to an offer, or changes the given options of one. A new extra\n"
+        "needs --name, --price and --per.\n\n"
+        "  --name TEXT\n"
+        "  --price AMOUNT      including VAT\n"
+        "  --per BASIS         night, person_night, stay or person\n"
+        "  --tax-rate N%       its own VAT rate (default: none)\n"
+        "  --mandatory         every booking has it; --mandatory=false undoes that\n"
+        "  --min-age N         younger children are not charged\n"
+        "  --remove            stop selling the extra; bookings keep it\n\n"
+        "Example: maitre catalog extra Double dog --name Dog --price 9.00 --per night\n"};
+    return change_offer (cli, &part);
+}
+
+int cli_occupancy (struct cli *cli)
+{
+    static const struct part part = {"occupancy", &occupancy_type, false,
+        "maitre catalog occupancy OFFER [options]\n\n"
+        "Makes an offer's price depend on the guests. Amounts are for one night.\n\n"
+        "  --base-adults N            the adults that the price includes; needed at first\n"
+        "  --extra-adult AMOUNT       added for each further adult\n"
+        "  --single-reduction AMOUNT  deducted for a room with one adult\n"
+        "  --children BANDS           AGE:PRICE up to each age, such as 2:0,11:15.00\n"
+        "  --remove                   charge the same for any guests again\n\n"
+        "Example: maitre catalog occupancy Double --base-adults 2 --extra-adult 25.00\n"};
+    return change_offer (cli, &part);
+}
+
+/* ---- the options of bookings */
+
+/* The command does not know the booking's currency yet, and the decimals depend on it. NULL after a complaint. */
+static json_t *read_with_currency (struct cli *cli, const char *option, const char *word)
+{
+    char currency[4] = "";
+    uint64_t minor;
+    if (money_read (word, MONEY_POINT_DOT, &minor, currency) == MONEY_NONE || currency[0] == '\0') {
+        cli_complain (CLI_USAGE, "--%s needs an amount with its currency, such as \"GBP 80.00\"", option);
+        return NULL;
+    }
+    memcpy (cli->expected_currency, currency, sizeof currency);
+    return read_amount (option, word, currency);
+}
+
+static bool has_items (const struct codec_type *type)
+{
+    return type == &reserve_create_request_type || type == &reserve_move_request_type;
+}
+
+json_t *cli_prices_take (struct cli *cli, const struct codec_type *type, json_t *request)
+{
+    static const char *const options[] = {"--rate-plan", "--adults", "--children", "--extras"};
+    json_t *choices = json_object ();
+    bool bad = false, charges = type == &reserve_post_charge_request_type;
+    for (size_t i = 0; has_items (type) && i < sizeof options / sizeof *options; i++) {
+        const char *word = cli_take (cli, options[i], &bad);
+        bad = bad || (word != NULL && !set_option (&reserve_item_type, choices, options[i] + 2, word, ""));
+    }
+    const char *option = charges ? "--price" : "--agreed-price";
+    const char *price = charges || has_items (type) ? cli_take (cli, option, &bad) : NULL;
+    if (price != NULL)
+        bad = bad || json_object_set_new (charges ? request : choices, charges ? "price_minor" : "agreed_price_minor",
+                         read_with_currency (cli, option + 2, price)) != 0;
+    if (!bad)
+        return choices;
+    json_decref (choices);
+    return NULL;
+}
+
+void cli_prices_give (json_t *choices, json_t *request)
+{
+    json_t *items = json_object_get (request, "items");
+    for (size_t i = 0; i < json_array_size (items); i++)
+        json_object_update_missing (json_array_get (items, i), choices);
+}
+
+void cli_prices_help (const struct codec_type *type)
+{
+    if (has_items (type))
+        fputs ("\nOptions for all the items (a move keeps what you leave out; \"\" removes it)\n"
+               "  --rate-plan               the code of a rate plan\n"
+               "  --adults                  the number of adults in all rooms of an item\n"
+               "  --children                the children's ages, such as 4,9\n"
+               "  --extras                  CODE or CODE:QUANTITY, such as breakfast,parking:2\n"
+               "  --agreed-price            for one room and night, such as \"GBP 80.00\" (staff)\n",
+            stdout);
+}

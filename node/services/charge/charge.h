@@ -1,0 +1,17 @@
+/* Charges that the staff post to a stay, such as the minibar.
+ *
+ * Module: node/services/charge, pure; internal to the services. From RULES_3 on.
+ *
+ * Invariants
+ *   1. A charge is a line of the reservation, so its total, bill, receipts and invoices all include it.
+ *   2. A charge is never changed or renumbered. Voiding sets its amount to 0, and leaves the line for all to see.
+ */
+#ifndef MAITRED_NODE_SERVICES_CHARGE_CHARGE_H
+#define MAITRED_NODE_SERVICES_CHARGE_CHARGE_H
+
+#include "node/services/base/service_call.h"
+
+service_apply charge_post_apply;
+service_apply charge_void_apply;
+
+#endif

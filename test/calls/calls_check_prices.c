@@ -1,0 +1,186 @@
+/* Invariant 9 of calls.h: the priced lines of reservations, and who changes prices. */
+#include "node/services/rules.h"
+#include "test/calls/calls.h"
+
+uint64_t calls_discount_minor (const struct reservation *reservation)
+{
+    uint64_t sum = 0;
+    for (size_t i = 0; i < reservation->lines_count; i++)
+        sum += reservation->lines[i].discount_minor;
+    return sum;
+}
+
+static struct bytes encoded (struct calls_world *world, const struct reserve_line *line)
+{
+    uint8_t out[RESERVE_LINE_ENCODED_MAX];
+    size_t len = 0;
+    enum status status = codec_encode (&reserve_line_type, line, out, sizeof out, &len);
+    maitre_assert (status == STATUS_OK);
+    return bytes_of (arena_copy (&world->entry_arena, out, len), len);
+}
+
+static bool same_lines (
+    struct calls_world *world, const struct reserve_line *a, const struct reserve_line *b, size_t count)
+{
+    for (size_t i = 0; i < count; i++)
+        if (!bytes_equal (encoded (world, &a[i]), encoded (world, &b[i])))
+            return false;
+    return true;
+}
+
+/* ---- sums */
+
+static void check_line (const struct reservation *booking, const struct reserve_line *line)
+{
+    int64_t product = (int64_t) (line->unit_price_minor * line->count * line->quantity), balance = 0;
+    bool discount = line->kind == RESERVE_LINE_KIND_DISCOUNT;
+    if (line->amount_minor != (discount                 ? -product
+                                  : line->has_voided_ms ? 0
+                                                        : product) ||
+        (int64_t) line->discount_minor > (discount ? 0 : line->amount_minor))
+        calls_fail (
+            "a line's amount does not follow from its price, or its discount exceeds it", &booking->reservation);
+    for (size_t i = 0; i < booking->lines_count; i++) {
+        const struct reserve_line *other = &booking->lines[i];
+        if (other->tax_rate == line->tax_rate && id_equal (&other->offer, &line->offer))
+            balance +=
+                other->kind == RESERVE_LINE_KIND_DISCOUNT ? other->amount_minor : (int64_t) other->discount_minor;
+    }
+    if (balance != 0 || (discount && !booking->has_promotion))
+        calls_fail ("the discount lines differ from the lines' shares of them", &booking->reservation);
+    if (line->has_item &&
+        (line->item >= booking->items_count || !id_equal (&booking->items[line->item].offer, &line->offer)))
+        calls_fail ("a line names another item than its own", &booking->reservation);
+}
+
+static void check_units (const struct reservation *booking, size_t index)
+{
+    const struct reserve_item *item = &booking->items[index];
+    uint64_t count = item->has_count ? item->count : 1, units = 0;
+    for (size_t i = 0; i < booking->lines_count; i++) {
+        const struct reserve_line *line = &booking->lines[i];
+        if (line->kind != RESERVE_LINE_KIND_ITEM || line->item != index)
+            continue;
+        if (line->first < item->first || line->first + line->count > item->first + count ||
+            !bytes_equal (line->code, item->rate_plan))
+            calls_fail ("a line has other dates or another rate plan than its item", &booking->reservation);
+        units += line->count * line->quantity;
+    }
+    if (units != count * (item->has_quantity ? item->quantity : 1))
+        calls_fail ("the lines of an item do not cover its units", &booking->reservation);
+}
+
+static void check_sums (const struct reservation *booking)
+{
+    uint64_t total = 0;
+    for (size_t i = 0; i < booking->lines_count; i++) {
+        check_line (booking, &booking->lines[i]);
+        total += (uint64_t) booking->lines[i].amount_minor;
+    }
+    for (size_t i = 0; i < booking->items_count; i++)
+        check_units (booking, i);
+    for (size_t i = 0; i < booking->parts_count; i++)
+        total += booking->parts[i].total_minor;
+    if (total != booking->total_minor)
+        calls_fail ("the lines of a reservation do not add up to its total", &booking->reservation);
+}
+
+static void check_part (const struct reservation *booking, const struct reservation_part *part)
+{
+    uint64_t total = 0;
+    for (size_t i = 0; i < part->lines_count; i++)
+        total += (uint64_t) part->lines[i].amount_minor;
+    if (part->has_lines && total != part->total_minor)
+        calls_fail ("the lines of a part do not add up to its total", &booking->reservation);
+}
+
+/* ---- changes */
+
+static bool is_desk (struct calls_world *world, const struct calls_person *caller, const struct id *offer_id)
+{
+    const struct offer *offer = calls_load (world, TABLE_OFFER, offer_id);
+    const struct provider *provider = calls_load (world, TABLE_PROVIDER, &offer->provider);
+    uint64_t role = calls_role_at (world, &offer->provider, caller);
+    return calls_is_operator (caller) || role == MEMBER_ROLE_OWNER || role == MEMBER_ROLE_STAFF ||
+           (!provider->has_members && id_equal (&provider->owner, &caller->principal.id));
+}
+
+/* The units of an offer at an agreed price. */
+static uint64_t agreed_units (const struct reservation *booking, const struct id *offer)
+{
+    uint64_t count = 0;
+    for (size_t i = 0; booking != NULL && i < booking->lines_count; i++) {
+        const struct reserve_line *line = &booking->lines[i];
+        if (line->kind == RESERVE_LINE_KIND_ITEM && line->agreed && id_equal (&line->offer, offer))
+            count += line->count * line->quantity;
+    }
+    return count;
+}
+
+static void check_change (struct calls_world *world, const struct calls_call *call, const struct reservation *before,
+    const struct reservation *after)
+{
+    const struct id *id = &after->reservation;
+    const char *name = call != NULL ? call->method->name : "";
+    bool waited = before != NULL && before->stage == RESERVE_STAGE_WAITING;
+    bool charges = calls_name_in (name, "reserve.PostCharge reserve.VoidCharge");
+    for (size_t i = 0; call != NULL && !after->has_whole && !waited && i < after->lines_count; i++) {
+        const struct reserve_line *line = &after->lines[i];
+        bool posted = charges && line->kind == RESERVE_LINE_KIND_CHARGE &&
+                      (i >= before->lines_count || line->has_voided_ms != before->lines[i].has_voided_ms);
+        if ((posted || agreed_units (after, &line->offer) > agreed_units (before, &line->offer)) &&
+            !is_desk (world, call->caller, &line->offer))
+            calls_fail ("somebody else than its provider agreed a price or changed a charge", id);
+    }
+    if (before == NULL || !before->has_lines || waited || charges || before->items_count != after->items_count ||
+        after->has_whole || calls_name_in (name, "reserve.Move reserve.Confirm"))
+        return;
+    if (before->lines_count != after->lines_count ||
+        !same_lines (world, before->lines, after->lines, after->lines_count))
+        calls_fail ("the lines of a reservation changed without a move or a charge", id);
+}
+
+static void check_promotion (
+    struct calls_world *world, const struct calls_call *call, const struct calls_change *change)
+{
+    const struct promotion *before = calls_decode (world, &promotion_type, change->before),
+                           *after = calls_decode (world, &promotion_type, change->after);
+    if (after != NULL && after->has_max_uses && after->uses > after->max_uses)
+        calls_fail ("a promotion code is used more often than it may be", &after->provider);
+    if (before != NULL && after != NULL && before->version == after->version)
+        return;
+    const struct id *provider = after != NULL ? &after->provider : before != NULL ? &before->provider : NULL;
+    if (call == NULL ||
+        (!calls_is_operator (call->caller) && calls_role_at (world, provider, call->caller) != MEMBER_ROLE_OWNER))
+        calls_fail ("somebody else than the owner changed a promotion code", provider);
+}
+
+void calls_check_prices (struct calls_shard *shard, const struct calls_call *call, const struct calls_change *change)
+{
+    struct calls_world *world = shard->world;
+    if (change->key.data[0] == TABLE_PROMOTION)
+        check_promotion (world, call, change);
+    if (change->key.data[0] != TABLE_RESERVATION || change->after.data == NULL)
+        return;
+    const struct reservation *after = calls_decode (world, &reservation_type, change->after);
+    for (size_t i = 0; i < after->parts_count; i++)
+        check_part (after, &after->parts[i]);
+    if (after->has_lines)
+        check_sums (after);
+    check_change (world, call, calls_decode (world, &reservation_type, change->before), after);
+}
+
+void calls_check_quoted_lines (struct calls_world *world, const struct calls_call *call, const struct id *id,
+    const struct reserve_quote_reply *quoted)
+{
+    struct reserve_get_request request = {.reservation = *id};
+    struct calls_call get = {
+        .method = method_by_number (METHOD_NUMBER_RESERVE_GET), .caller = call->caller, .request = &request};
+    calls_send (world, &get);
+    if (get.reply.status != STATUS_OK)
+        calls_fail ("a customer cannot read what they have just reserved", id);
+    const struct reserve_get_reply *reply = calls_decode (world, &reserve_get_reply_type, get.reply.body);
+    if (reply->reservation.lines_count != quoted->lines_count ||
+        !same_lines (world, reply->reservation.lines, quoted->lines, quoted->lines_count))
+        calls_fail ("a reservation has other lines than its quote", id);
+}
