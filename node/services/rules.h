@@ -68,6 +68,9 @@
  *   - logging out of a session that is not the user's ends no tokens (auth_sessions.c)
  *   - guests without an account write no messages; a removed courier loses the orders that they claimed (base/rights.c)
  *   - erasing a person removes the postcodes of their orders (person_erase.c)
+ *   - dishes have sections, allergens and daily stock, and can be sold out for a day: stock/dish.h, menu/menu.h
+ *   - orders have a number, a handover and a chosen time; their refusals name the dish (order_board.c, order_hours.c)
+ *   - the provider's side can deliver an order that no courier has claimed (order_advance.c)
  *   - reservations and orders have a contact, and e-mail addresses are trimmed and checked (contact/contact.h)
  *   - they are made anonymous after the provider's contact_days (contact_retention.h); metadata (contact_metadata.h)
  *   - avail.Search and avail.FindTable; offers and availability rows are read with their currency's decimals (avail/avail.h)

@@ -84,6 +84,8 @@ enum mail_word {
     MAIL_WORD_NUMBER,
     MAIL_WORD_TOTAL,
     MAIL_WORD_REFERENCE,
+    MAIL_WORD_ORDER_NUMBER,
+    MAIL_WORD_TABLE,
     MAIL_WORD_NAME,
     MAIL_WORD_KEPT_UNTIL, /* @ is the time */
     MAIL_WORD_READY_AT,   /* before a colon and the time */

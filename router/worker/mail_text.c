@@ -193,6 +193,17 @@ static bool is_brought (const struct maitred_order *order)
            (order->address != NULL && order->address[0] != '\0');
 }
 
+/* The customer writes the table's name, so it gets one line. */
+static void put_table (struct text *text, const char *table)
+{
+    if (table == NULL || table[0] == '\0')
+        return;
+    put (text, "%s: ", word (text, MAIL_WORD_TABLE));
+    for (; *table != '\0'; table++)
+        put (text, "%c", (unsigned char) *table < ' ' ? ' ' : *table);
+    put (text, "\r\n");
+}
+
 static void put_order (struct text *text, const struct mail_about *about)
 {
     const struct maitred_order *order = about->order;
@@ -201,6 +212,9 @@ static void put_order (struct text *text, const struct mail_about *about)
     for (size_t i = 0; i < order->lines_count; i++)
         put_line (text, &order->lines[i]);
     put_total (text, order->total_minor, order->currency);
+    if (order->number > 0)
+        put (text, "%s: %llu\r\n", word (text, MAIL_WORD_ORDER_NUMBER), (unsigned long long) order->number);
+    put_table (text, order->table);
     if (comes && order->has_promised_ms) {
         put (text, "%s: ", word (text, is_brought (order) ? MAIL_WORD_WITH_YOU_AT : MAIL_WORD_READY_AT));
         put_time (text, about->provider->provider->zone, order->promised_ms);

@@ -27,6 +27,8 @@ static const char *const english[MAIL_WORDS] = {[MAIL_WORD_BOOKED] = "your booki
     [MAIL_WORD_NUMBER] = "number",
     [MAIL_WORD_TOTAL] = "Total",
     [MAIL_WORD_REFERENCE] = "Reference",
+    [MAIL_WORD_ORDER_NUMBER] = "Order number",
+    [MAIL_WORD_TABLE] = "Table",
     [MAIL_WORD_NAME] = "Name",
     [MAIL_WORD_KEPT_UNTIL] = "We are holding it until @. Please confirm by then, or it goes to the next guest.",
     [MAIL_WORD_READY_AT] = "Ready at",
@@ -78,6 +80,8 @@ static const char *const german[MAIL_WORDS] = {[MAIL_WORD_BOOKED] = "Ihre Buchun
     [MAIL_WORD_NUMBER] = "Nummer",
     [MAIL_WORD_TOTAL] = "Gesamt",
     [MAIL_WORD_REFERENCE] = "Buchungsnummer",
+    [MAIL_WORD_ORDER_NUMBER] = "Bestellnummer",
+    [MAIL_WORD_TABLE] = "Tisch",
     [MAIL_WORD_NAME] = "Name",
     [MAIL_WORD_KEPT_UNTIL] =
         "Der Platz ist bis @ für Sie reserviert. Bitte bestätigen Sie bis dahin, sonst geht er an den nächsten Gast.",
@@ -131,6 +135,8 @@ static const char *const french[MAIL_WORDS] = {[MAIL_WORD_BOOKED] = "votre rése
     [MAIL_WORD_NUMBER] = "numéro",
     [MAIL_WORD_TOTAL] = "Total",
     [MAIL_WORD_REFERENCE] = "Référence",
+    [MAIL_WORD_ORDER_NUMBER] = "Numéro de commande",
+    [MAIL_WORD_TABLE] = "Table",
     [MAIL_WORD_NAME] = "Nom",
     [MAIL_WORD_KEPT_UNTIL] = ("Cette place vous est réservée jusqu’au @. Merci de confirmer d’ici là, sinon elle sera "
                               "proposée au client suivant."),
@@ -184,6 +190,8 @@ static const char *const spanish[MAIL_WORDS] = {[MAIL_WORD_BOOKED] = "su reserva
     [MAIL_WORD_NUMBER] = "número",
     [MAIL_WORD_TOTAL] = "Total",
     [MAIL_WORD_REFERENCE] = "Referencia",
+    [MAIL_WORD_ORDER_NUMBER] = "Número de pedido",
+    [MAIL_WORD_TABLE] = "Mesa",
     [MAIL_WORD_NAME] = "Nombre",
     [MAIL_WORD_KEPT_UNTIL] =
         "Le reservamos la plaza hasta el @. Confírmela antes de esa hora o pasará al siguiente cliente.",

@@ -10,6 +10,10 @@
 #define SLOT_MINUTES_MAX UINT64_C (30)
 #define START_MINUTE_MAX UINT64_C (45)
 #define WEEKDAY_SET_MAX UINT64_C (127)
+#define ALLERGEN_SET_MAX UINT64_C (16383)
+#define HANDOVER_SET_MAX UINT64_C (7)
+#define PORTION_COUNT_MAX UINT64_C (1000000)
+#define DISH_POSITION_MAX UINT64_C (1000000)
 #define FIELD_PATH_LEN_MAX 80
 #define UNIT_COUNT_MAX UINT64_C (4294967295)
 
@@ -62,6 +66,32 @@ enum weekday {
     WEEKDAY_SUNDAY = 64,
 };
 extern const struct codec_enum weekday_enum;
+
+/* The fourteen allergens that food businesses in the EU and the UK must declare. An empty set means that there are none. */
+enum allergen {
+    ALLERGEN_CELERY = 1,
+    ALLERGEN_GLUTEN = 2,
+    ALLERGEN_CRUSTACEANS = 4,
+    ALLERGEN_EGGS = 8,
+    ALLERGEN_FISH = 16,
+    ALLERGEN_LUPIN = 32,
+    ALLERGEN_MILK = 64,
+    ALLERGEN_MOLLUSCS = 128,
+    ALLERGEN_MUSTARD = 256,
+    ALLERGEN_NUTS = 512,
+    ALLERGEN_PEANUTS = 1024,
+    ALLERGEN_SESAME = 2048,
+    ALLERGEN_SOYA = 4096,
+    ALLERGEN_SULPHITES = 8192,
+};
+extern const struct codec_enum allergen_enum;
+
+enum handover {
+    HANDOVER_COLLECTION = 1,
+    HANDOVER_DELIVERY = 2,
+    HANDOVER_TABLE = 4,
+};
+extern const struct codec_enum handover_enum;
 
 enum catalog_what {
     CATALOG_WHAT_OFFERS = 1,
@@ -168,6 +198,26 @@ struct seating {
     + 16 * sizeof (struct turn_time) + ARENA_ALIGNMENT)
 extern const struct codec_type seating_type;
 
+/* How a provider's menu is arranged and how it takes orders. */
+struct menu_settings {
+    bool has_sections;
+    struct bytes *sections; /* 0..64; the order of the sections; others follow, in the order of their first dishes */
+    size_t sections_count;
+    bool has_handovers;
+    uint64_t handovers; /* what customers may choose; default: all */
+    bool has_days_ahead;
+    uint64_t days_ahead; /* customers may order this many business days ahead; 0: only for today; default 7 */
+    bool has_day_start_minute;
+    uint64_t day_start_minute; /* a business day begins no earlier than this many minutes after midnight; default 0 */
+    bool has_paused_until_ms;
+    uint64_t paused_until_ms; /* the kitchen starts no customer's order before this time */
+};
+#define MENU_SETTINGS_SECTIONS_COUNT_MAX 64
+#define MENU_SETTINGS_ENCODED_MAX 7832
+#define MENU_SETTINGS_ARENA_MAX (UINT64_C (0) \
+    + 64 * sizeof (struct bytes) + ARENA_ALIGNMENT)
+extern const struct codec_type menu_settings_type;
+
 struct provider {
     struct id provider;
     uint64_t kind; /* enum provider_kind */
@@ -198,13 +248,16 @@ struct provider {
     uint64_t contact_days; /* bookings and orders are made anonymous this many days after they end; absent: never */
     bool has_seating;
     struct seating seating; /* turn times and pacing */
+    bool has_menu;
+    struct menu_settings menu; /* the order of sections, and rules for orders */
 };
-#define PROVIDER_ENCODED_MAX 9779
+#define PROVIDER_ENCODED_MAX 17613
 #define PROVIDER_ARENA_MAX (UINT64_C (0) \
     + 1 * TIME_ZONE_ARENA_MAX \
     + 1 * OPENING_ARENA_MAX \
     + 1 * DELIVERY_ARENA_MAX \
-    + 1 * SEATING_ARENA_MAX)
+    + 1 * SEATING_ARENA_MAX \
+    + 1 * MENU_SETTINGS_ARENA_MAX)
 extern const struct codec_type provider_type;
 
 struct policy {
@@ -259,6 +312,24 @@ struct offer_price {
 #define OFFER_PRICE_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type offer_price_type;
 
+/* What a dish has besides the fields of every offer. A quota that dishes share can have daily stock and be sold out, too.
+ * For other kinds of offer, these two fields have no effect. */
+struct dish {
+    bool has_section;
+    struct bytes section; /* its section of the menu; absent: it comes after all sections */
+    bool has_position;
+    uint64_t position; /* lower numbers come first in a section; absent: last, oldest first */
+    bool has_allergens;
+    uint64_t allergens; /* empty: none; absent: not stated */
+    bool has_daily_stock;
+    uint64_t daily_stock; /* the most portions in one business day; absent: only the capacity limits it */
+    bool has_sold_out_day;
+    uint64_t sold_out_day; /* it is sold out on this business day */
+};
+#define DISH_ENCODED_MAX 146
+#define DISH_ARENA_MAX (UINT64_C (0))
+extern const struct codec_type dish_type;
+
 /* One choice for a dish, such as a size or an extra. */
 struct offer_choice {
     struct bytes name; /* unique within the offer */
@@ -266,8 +337,12 @@ struct offer_choice {
     uint64_t price_minor; /* added to the offer's price */
     bool has_gone;
     bool gone; /* currently unavailable */
+    bool has_allergens;
+    uint64_t allergens; /* what it adds to those of the dish; empty: none; absent: not stated */
+    bool has_sold_out_day;
+    uint64_t sold_out_day; /* it is sold out on this business day */
 };
-#define OFFER_CHOICE_ENCODED_MAX 136
+#define OFFER_CHOICE_ENCODED_MAX 148
 #define OFFER_CHOICE_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type offer_choice_type;
 
@@ -281,7 +356,7 @@ struct offer_option {
     size_t choices_count;
 };
 #define OFFER_OPTION_CHOICES_COUNT_MAX 24
-#define OFFER_OPTION_ENCODED_MAX 3395
+#define OFFER_OPTION_ENCODED_MAX 3683
 #define OFFER_OPTION_ARENA_MAX (UINT64_C (0) \
     + 24 * sizeof (struct offer_choice) + ARENA_ALIGNMENT)
 extern const struct codec_type offer_option_type;
@@ -337,13 +412,15 @@ struct offer {
     size_t extras_count;
     bool has_original;
     struct offer_label original; /* stored only, once its name or VAT rate has changed: those of the reservations that store no lines */
+    bool has_dish;
+    struct dish dish; /* section, allergens and daily stock */
 };
 #define OFFER_PRICES_COUNT_MAX 64
 #define OFFER_OPTIONS_COUNT_MAX 12
 #define OFFER_METADATA_COUNT_MAX 20
 #define OFFER_RATE_PLANS_COUNT_MAX 8
 #define OFFER_EXTRAS_COUNT_MAX 16
-#define OFFER_ENCODED_MAX 64473
+#define OFFER_ENCODED_MAX 68077
 #define OFFER_ARENA_MAX (UINT64_C (0) \
     + 64 * sizeof (struct offer_price) + ARENA_ALIGNMENT \
     + 12 * sizeof (struct offer_option) + ARENA_ALIGNMENT \
@@ -386,15 +463,18 @@ struct put_provider_request {
     size_t clear_count;
     bool has_seating;
     struct seating seating; /* turn times and pacing; absent: unchanged */
+    bool has_menu;
+    struct menu_settings menu; /* the order of sections, and rules for orders */
 };
 #define PUT_PROVIDER_REQUEST_CLEAR_COUNT_MAX 64
-#define PUT_PROVIDER_REQUEST_ENCODED_MAX 15011
+#define PUT_PROVIDER_REQUEST_ENCODED_MAX 22845
 #define PUT_PROVIDER_REQUEST_ARENA_MAX (UINT64_C (0) \
     + 1 * TIME_ZONE_ARENA_MAX \
     + 1 * OPENING_ARENA_MAX \
     + 1 * DELIVERY_ARENA_MAX \
     + 64 * sizeof (struct bytes) + ARENA_ALIGNMENT \
-    + 1 * SEATING_ARENA_MAX)
+    + 1 * SEATING_ARENA_MAX \
+    + 1 * MENU_SETTINGS_ARENA_MAX)
 extern const struct codec_type put_provider_request_type;
 
 struct put_reply {
@@ -422,7 +502,7 @@ struct put_offer_request {
     uint64_t bucket_kind; /* enum bucket_kind; default: slot */
     uint64_t first_bucket;
     uint64_t last_bucket;
-    uint64_t capacity;
+    uint64_t capacity; /* 4294967295: unlimited. Over HTTP, a new dish may leave it out and is then unlimited */
     bool has_policy;
     struct policy policy;
     bool has_quota;
@@ -457,6 +537,8 @@ struct put_offer_request {
     bool has_extras;
     struct extra *extras; /* 0..16; what is sold with it, such as breakfast */
     size_t extras_count;
+    bool has_dish;
+    struct dish dish; /* section, allergens and daily stock */
 };
 #define PUT_OFFER_REQUEST_PRICES_COUNT_MAX 64
 #define PUT_OFFER_REQUEST_OPTIONS_COUNT_MAX 12
@@ -464,7 +546,7 @@ struct put_offer_request {
 #define PUT_OFFER_REQUEST_CLEAR_COUNT_MAX 64
 #define PUT_OFFER_REQUEST_RATE_PLANS_COUNT_MAX 8
 #define PUT_OFFER_REQUEST_EXTRAS_COUNT_MAX 16
-#define PUT_OFFER_REQUEST_ENCODED_MAX 69577
+#define PUT_OFFER_REQUEST_ENCODED_MAX 73181
 #define PUT_OFFER_REQUEST_ARENA_MAX (UINT64_C (0) \
     + 64 * sizeof (struct offer_price) + ARENA_ALIGNMENT \
     + 12 * sizeof (struct offer_option) + ARENA_ALIGNMENT \
@@ -527,15 +609,18 @@ struct patch_provider_request {
     size_t clear_count;
     bool has_seating;
     struct seating seating; /* turn times and pacing */
+    bool has_menu;
+    struct menu_settings menu; /* the order of sections, and rules for orders */
 };
 #define PATCH_PROVIDER_REQUEST_CLEAR_COUNT_MAX 64
-#define PATCH_PROVIDER_REQUEST_ENCODED_MAX 15011
+#define PATCH_PROVIDER_REQUEST_ENCODED_MAX 22845
 #define PATCH_PROVIDER_REQUEST_ARENA_MAX (UINT64_C (0) \
     + 1 * TIME_ZONE_ARENA_MAX \
     + 1 * OPENING_ARENA_MAX \
     + 1 * DELIVERY_PATCH_ARENA_MAX \
     + 64 * sizeof (struct bytes) + ARENA_ALIGNMENT \
-    + 1 * SEATING_ARENA_MAX)
+    + 1 * SEATING_ARENA_MAX \
+    + 1 * MENU_SETTINGS_ARENA_MAX)
 extern const struct codec_type patch_provider_request_type;
 
 /* Absent fields stay as they are. */
@@ -597,6 +682,8 @@ struct patch_offer_request {
     bool has_extras;
     struct extra *extras; /* 0..16; what is sold with it, such as breakfast */
     size_t extras_count;
+    bool has_dish;
+    struct dish dish; /* section, allergens and daily stock */
 };
 #define PATCH_OFFER_REQUEST_PRICES_COUNT_MAX 64
 #define PATCH_OFFER_REQUEST_OPTIONS_COUNT_MAX 12
@@ -604,7 +691,7 @@ struct patch_offer_request {
 #define PATCH_OFFER_REQUEST_CLEAR_COUNT_MAX 64
 #define PATCH_OFFER_REQUEST_RATE_PLANS_COUNT_MAX 8
 #define PATCH_OFFER_REQUEST_EXTRAS_COUNT_MAX 16
-#define PATCH_OFFER_REQUEST_ENCODED_MAX 69577
+#define PATCH_OFFER_REQUEST_ENCODED_MAX 73181
 #define PATCH_OFFER_REQUEST_ARENA_MAX (UINT64_C (0) \
     + 64 * sizeof (struct offer_price) + ARENA_ALIGNMENT \
     + 12 * sizeof (struct offer_option) + ARENA_ALIGNMENT \
@@ -672,7 +759,7 @@ struct catalog_get_reply {
     bool has_offer;
     struct offer offer;
 };
-#define CATALOG_GET_REPLY_ENCODED_MAX 74255
+#define CATALOG_GET_REPLY_ENCODED_MAX 85693
 #define CATALOG_GET_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1 * PROVIDER_ARENA_MAX \
     + 1 * OFFER_ARENA_MAX)
@@ -721,7 +808,7 @@ struct catalog_list_reply {
 };
 #define CATALOG_LIST_REPLY_PROVIDERS_COUNT_MAX 1000
 #define CATALOG_LIST_REPLY_OFFERS_COUNT_MAX 1000
-#define CATALOG_LIST_REPLY_ENCODED_MAX 74252681
+#define CATALOG_LIST_REPLY_ENCODED_MAX 85690681
 #define CATALOG_LIST_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1000 * sizeof (struct provider) + ARENA_ALIGNMENT \
     + 1000 * PROVIDER_ARENA_MAX \

@@ -138,11 +138,17 @@ static const struct codec_field refusal_fields[] = {
      .optional = true, .has_offset = offsetof (struct refusal, has_currency),
      .rules = 3,
      .min = UINT64_C (3), .max = UINT64_C (3)},
+    {.name = "offer_name", .key = 150, .kind = CODEC_TEXT,
+     .expected = "must be a text of 1..120 bytes",
+     .offset = offsetof (struct refusal, offer_name), .element_size = sizeof (struct bytes),
+     .optional = true, .has_offset = offsetof (struct refusal, has_offer_name),
+     .rules = 3,
+     .min = UINT64_C (1), .max = UINT64_C (120)},
 };
 const struct codec_type refusal_type = {
     .name = "refusal",
     .fields = refusal_fields,
-    .field_count = 15,
+    .field_count = 16,
     .size = sizeof (struct refusal),
     .depth = 1,
     .rules = 3,

@@ -76,8 +76,10 @@ struct refusal {
     uint64_t fee_minor; /* PRICE_CHANGED: the present fee for the move or cancellation */
     bool has_currency;
     struct bytes currency; /* PRICE_CHANGED: the currency of both */
+    bool has_offer_name;
+    struct bytes offer_name; /* in the refusal of an order: the name of the dish that it is about */
 };
-#define REFUSAL_ENCODED_MAX 387
+#define REFUSAL_ENCODED_MAX 511
 #define REFUSAL_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type refusal_type;
 

@@ -416,6 +416,24 @@ struct maitred_reservation {
 #define MAITRED_ORDER_STATE_FAILED ((enum maitre_order_state) 11)
 #define MAITRED_ORDER_STATE_RETURNED ((enum maitre_order_state) 12)
 
+/* The fourteen allergens that food businesses in the EU and the UK must declare. An empty set means that there are none. */
+enum maitred_allergen {
+    MAITRED_ALLERGEN_CELERY = 1,
+    MAITRED_ALLERGEN_GLUTEN = 2,
+    MAITRED_ALLERGEN_CRUSTACEANS = 4,
+    MAITRED_ALLERGEN_EGGS = 8,
+    MAITRED_ALLERGEN_FISH = 16,
+    MAITRED_ALLERGEN_LUPIN = 32,
+    MAITRED_ALLERGEN_MILK = 64,
+    MAITRED_ALLERGEN_MOLLUSCS = 128,
+    MAITRED_ALLERGEN_MUSTARD = 256,
+    MAITRED_ALLERGEN_NUTS = 512,
+    MAITRED_ALLERGEN_PEANUTS = 1024,
+    MAITRED_ALLERGEN_SESAME = 2048,
+    MAITRED_ALLERGEN_SOYA = 4096,
+    MAITRED_ALLERGEN_SULPHITES = 8192
+};
+
 struct maitred_order_line {
     struct maitre_id offer;
     uint32_t quantity;
@@ -426,6 +444,14 @@ struct maitred_order_line {
     const char *name; /* optional; the offer's name at the time of ordering; ignored in requests */
     const char *const *options; /* optional; the names of the choices; unit_price_minor includes their prices */
     size_t options_count;
+    bool has_allergens;
+    uint32_t allergens; /* bits of maitred_allergen; of the dish and its choices as sold, ignored in requests; empty: none; absent: not stated */
+    bool has_allergens_incomplete;
+    bool allergens_incomplete; /* there may be more: the dish or a choice does not state its allergens */
+    bool has_stock_day;
+    uint32_t stock_day; /* the business day whose daily stock of the dish it takes; ignored in requests */
+    bool has_quota_day;
+    uint32_t quota_day; /* the same for the dish's quota */
 };
 
 struct maitred_order_history {
@@ -437,6 +463,12 @@ struct maitred_order_history {
     uint64_t total_minor; /* the new total, if the lines were changed */
     bool has_version;
     uint64_t version; /* the order's version after this change; default: the entry's position, from 1 */
+};
+
+enum maitred_handover {
+    MAITRED_HANDOVER_COLLECTION = 1,
+    MAITRED_HANDOVER_DELIVERY = 2,
+    MAITRED_HANDOVER_TABLE = 4
 };
 
 struct maitred_order {
@@ -475,6 +507,15 @@ struct maitred_order {
     uint64_t due_minor; /* what is left to pay of the total. Only in replies */
     bool has_decimals;
     uint32_t decimals; /* the currency's number of decimals: with 2, an amount of 1250 is 12.50. Only in replies */
+    uint32_t number; /* optional; absent: the order is older than order numbers */
+    bool has_day;
+    uint32_t day; /* the business day that it is for, and to which its number belongs */
+    enum maitred_handover handover; /* optional; stored records leave out a collection that the request did not name */
+    const char *table; /* optional; the table to which it is brought */
+    bool has_wanted_ms;
+    uint64_t wanted_ms; /* the time that the customer chose; absent: as soon as possible */
+    bool has_due_ms;
+    uint64_t due_ms; /* the promised time, or else the time of ordering. Only in replies */
 };
 
 enum maitred_member_role {
@@ -968,6 +1009,19 @@ struct maitred_seating {
     uint32_t pacing; /* optional; the most guests who arrive in one quarter hour; default: no limit */
 };
 
+/* How a provider's menu is arranged and how it takes orders. */
+struct maitred_menu_settings {
+    const char *const *sections; /* optional; the order of the sections; others follow, in the order of their first dishes */
+    size_t sections_count;
+    uint32_t handovers; /* optional; bits of maitred_handover; what customers may choose; default: all */
+    bool has_days_ahead;
+    uint32_t days_ahead; /* customers may order this many business days ahead; 0: only for today; default 7 */
+    bool has_day_start_minute;
+    uint32_t day_start_minute; /* a business day begins no earlier than this many minutes after midnight; default 0 */
+    bool has_paused_until_ms;
+    uint64_t paused_until_ms; /* the kitchen starts no customer's order before this time */
+};
+
 struct maitred_put_provider_request {
     struct maitre_id provider;
     enum maitre_provider_kind kind;
@@ -988,6 +1042,7 @@ struct maitred_put_provider_request {
     const char *const *clear; /* optional; the fields to remove before the others are applied */
     size_t clear_count;
     const struct maitred_seating *seating; /* optional; turn times and pacing; absent: unchanged */
+    const struct maitred_menu_settings *menu; /* optional; the order of sections, and rules for orders */
 };
 
 struct maitred_put_reply {
@@ -1063,6 +1118,10 @@ struct maitred_offer_choice {
     uint64_t price_minor; /* added to the offer's price */
     bool has_gone;
     bool gone; /* currently unavailable */
+    bool has_allergens;
+    uint32_t allergens; /* bits of maitred_allergen; what it adds to those of the dish; empty: none; absent: not stated */
+    bool has_sold_out_day;
+    uint32_t sold_out_day; /* it is sold out on this business day */
 };
 
 struct maitred_offer_option {
@@ -1120,6 +1179,20 @@ struct maitred_extra {
     uint32_t min_age; /* optional; younger children are not counted as persons */
 };
 
+/* What a dish has besides the fields of every offer. A quota that dishes share can have daily stock and be sold out, too.
+ * For other kinds of offer, these two fields have no effect. */
+struct maitred_dish {
+    const char *section; /* optional; its section of the menu; absent: it comes after all sections */
+    bool has_position;
+    uint32_t position; /* lower numbers come first in a section; absent: last, oldest first */
+    bool has_allergens;
+    uint32_t allergens; /* bits of maitred_allergen; empty: none; absent: not stated */
+    bool has_daily_stock;
+    uint32_t daily_stock; /* the most portions in one business day; absent: only the capacity limits it */
+    bool has_sold_out_day;
+    uint32_t sold_out_day; /* it is sold out on this business day */
+};
+
 struct maitred_put_offer_request {
     struct maitre_id offer;
     struct maitre_id provider;
@@ -1132,7 +1205,7 @@ struct maitred_put_offer_request {
     enum maitre_bucket_kind bucket_kind; /* optional; default: slot */
     uint32_t first_bucket;
     uint32_t last_bucket;
-    uint32_t capacity;
+    uint32_t capacity; /* 4294967295: unlimited. Over HTTP, a new dish may leave it out and is then unlimited */
     const struct maitred_policy *policy; /* optional */
     struct maitre_id quota; /* optional */
     bool has_version;
@@ -1156,6 +1229,7 @@ struct maitred_put_offer_request {
     const struct maitred_occupancy *occupancy; /* optional; prices by the number of adults and children */
     const struct maitred_extra *extras; /* optional; what is sold with it, such as breakfast */
     size_t extras_count;
+    const struct maitred_dish *dish; /* optional; section, allergens and daily stock */
 };
 
 struct maitred_set_offer_state_request {
@@ -1197,6 +1271,7 @@ struct maitred_provider {
     bool has_contact_days;
     uint32_t contact_days; /* bookings and orders are made anonymous this many days after they end; absent: never */
     const struct maitred_seating *seating; /* optional; turn times and pacing */
+    const struct maitred_menu_settings *menu; /* optional; the order of sections, and rules for orders */
 };
 
 /* The name and VAT rate of an offer. */
@@ -1244,6 +1319,7 @@ struct maitred_offer {
     const struct maitred_extra *extras; /* optional; what is sold with it, such as breakfast */
     size_t extras_count;
     const struct maitred_offer_label *original; /* optional; stored only, once its name or VAT rate has changed: those of the reservations that store no lines */
+    const struct maitred_dish *dish; /* optional; section, allergens and daily stock */
 };
 
 struct maitred_catalog_get_reply {
@@ -1687,6 +1763,9 @@ struct maitred_order_quote_request {
     size_t lines_count;
     struct maitre_id order; /* optional; quote these lines as a replacement for this order's; lines that stay keep their price */
     const char *postcode; /* optional; include the delivery fee for this postcode */
+    enum maitred_handover handover; /* optional; default: delivery with a postcode, otherwise collection */
+    bool has_wanted_ms;
+    uint64_t wanted_ms; /* when it should be ready or delivered; default: as soon as possible */
 };
 
 struct maitred_order_quote_line {
@@ -1698,6 +1777,13 @@ struct maitred_order_quote_line {
     bool orderable;
     const char *const *options; /* optional */
     size_t options_count;
+    bool has_allergens;
+    uint32_t allergens; /* bits of maitred_allergen; of the dish and its choices; empty: none; absent: not stated */
+    bool has_allergens_incomplete;
+    bool allergens_incomplete; /* there may be more: the dish or a choice does not state its allergens */
+    const char *name; /* optional */
+    bool has_unlimited;
+    bool unlimited; /* the dish has no limit, so `available` is not worth showing */
 };
 
 struct maitred_order_quote_reply {
@@ -1718,6 +1804,8 @@ struct maitred_order_quote_reply {
     uint32_t decimals; /* the currency's number of decimals: with 2, an amount of 1250 is 12.50 */
     const char *reason; /* optional; the reason code with which placing or changing the order would be refused */
     const char *message; /* optional; the message of that refusal */
+    bool has_promised_ms;
+    uint64_t promised_ms; /* the time that a new order would be promised for */
 };
 
 struct maitred_order_place_request {
@@ -1737,6 +1825,10 @@ struct maitred_order_place_request {
     size_t metadata_count;
     bool has_expected_total_minor;
     uint64_t expected_total_minor; /* the total that was shown; refuse (PRICE_CHANGED) if it is different now */
+    enum maitred_handover handover; /* optional; default: delivery with an address or postcode, table with a table, otherwise collection */
+    bool has_wanted_ms;
+    uint64_t wanted_ms; /* when it should be ready or delivered; default: as soon as possible */
+    const char *table; /* optional; the name or number of the table to which it is brought */
 };
 
 struct maitred_order_reply {
@@ -1751,6 +1843,11 @@ struct maitred_order_reply {
     uint64_t due_minor; /* what is left to pay of the total */
     bool has_decimals;
     uint32_t decimals; /* the currency's number of decimals: with 2, an amount of 1250 is 12.50 */
+    uint32_t number; /* optional; absent: the order is older than order numbers */
+    bool has_day;
+    uint32_t day; /* the business day that it is for, and to which its number belongs */
+    bool has_promised_ms;
+    uint64_t promised_ms; /* when it is promised to be ready or delivered */
 };
 
 #define MAITRED_ORDER_EVENT_KIND_ACCEPT ((enum maitre_order_event) 1)
@@ -1793,7 +1890,7 @@ struct maitred_order_list_request {
     struct maitre_bytes page_token; /* optional */
     const struct maitre_bytes *after; /* optional; cursors of the caller's recent writes: a list of the caller's own data then queries only their shards and those known to hold such data */
     size_t after_count;
-    const char *find; /* optional; a reference, or part of the contact's name, telephone number or e-mail address, or of the note */
+    const char *find; /* optional; an order number, a reference, or part of the contact's name, telephone number or e-mail address, or of the note */
 };
 
 struct maitred_order_list_reply {
@@ -1810,6 +1907,106 @@ struct maitred_order_change_request {
     const struct maitred_order_line *lines;
     size_t lines_count;
     uint64_t total_minor; /* the quoted total; refused with PRICE_CHANGED if the total now differs */
+};
+
+struct maitred_menu_get_request {
+    struct maitre_id provider;
+    bool has_wanted_ms;
+    uint64_t wanted_ms; /* the menu for an order that is wanted at this time; default: for now */
+    bool has_day;
+    uint32_t day; /* instead of a time: the menu for the first time that can be chosen on this business day */
+    bool has_page_size;
+    uint32_t page_size;
+    struct maitre_bytes page_token; /* optional */
+};
+
+struct maitred_menu_dish {
+    struct maitre_id offer;
+    const char *name;
+    const char *description; /* optional */
+    const char *section; /* optional */
+    uint64_t price_minor; /* without choices */
+    const char *currency;
+    uint32_t decimals; /* the currency's number of decimals */
+    bool has_allergens;
+    uint32_t allergens; /* bits of maitred_allergen; empty: none; absent: not stated */
+    const struct maitred_offer_option *options; /* optional; a choice that is sold out on this day is `gone` */
+    size_t options_count;
+    bool orderable; /* a customer can order it, provided that the kitchen is open */
+    bool sold_out; /* none is left on this day, or none of the choices that it needs */
+    bool has_available;
+    uint32_t available; /* the portions that are left; absent: unlimited */
+    bool has_prepaid;
+    bool prepaid; /* an order with it is accepted only once it is paid */
+    bool has_bucket;
+    uint32_t bucket; /* for a dish that is sold by night, hour or slot: what to send in the order's line */
+};
+
+struct maitred_menu_get_reply {
+    const struct maitred_menu_dish *dishes; /* in the order of the menu */
+    size_t dishes_count;
+    const char *const *sections; /* the sections that begin on this page */
+    size_t sections_count;
+    uint32_t day; /* the business day whose stock is shown */
+    uint32_t last_day; /* the last business day that customers can order for */
+    bool open; /* the kitchen takes a customer's order for this time */
+    const char *reason; /* optional; why it does not: SHUT, PAST, TOO_SOON or TOO_FAR_AHEAD */
+    bool has_opens_ms;
+    uint64_t opens_ms; /* if it takes no orders now: when it does again */
+    bool has_promised_ms;
+    uint64_t promised_ms; /* the time that was chosen, or that an order for now would be promised for */
+    const uint64_t *times; /* optional; on the first page: the quarter hours that can be chosen on this business day */
+    size_t times_count;
+    uint32_t handovers; /* bits of maitred_handover; what customers may choose */
+    struct maitre_bytes page_token; /* optional */
+};
+
+struct maitred_menu_set_sold_out_request {
+    struct maitre_id offer;
+    const char *choice; /* optional; only this choice of the dish */
+    bool has_undo;
+    bool undo; /* put it on sale again */
+};
+
+enum maitred_menu_stock {
+    MAITRED_MENU_STOCK_UNLIMITED = 1,
+    MAITRED_MENU_STOCK_DAILY = 2,
+    MAITRED_MENU_STOCK_LEFT = 3
+};
+
+struct maitred_menu_set_stock_request {
+    struct maitre_id offer;
+    enum maitred_menu_stock stock;
+    bool has_portions;
+    uint32_t portions; /* daily: so many on each business day; left: so many more in all */
+};
+
+struct maitred_menu_pause_request {
+    struct maitre_id provider;
+    uint32_t minutes; /* from now on; 0 ends a pause */
+};
+
+struct maitred_order_list_due_request {
+    struct maitre_id provider;
+    bool has_day;
+    uint32_t day; /* only the orders for this business day */
+    enum maitre_order_state state; /* optional */
+    bool has_page_size;
+    uint32_t page_size;
+    struct maitre_bytes page_token; /* optional */
+};
+
+struct maitred_order_list_due_reply {
+    const struct maitred_order *orders;
+    size_t orders_count;
+    struct maitre_bytes page_token; /* optional */
+};
+
+struct maitred_order_find_request {
+    struct maitre_id provider;
+    uint32_t number;
+    bool has_day;
+    uint32_t day; /* default: the present business day */
 };
 
 enum maitred_feed_kind {
@@ -2895,6 +3092,7 @@ struct maitred_patch_provider_request {
     const char *const *clear; /* optional; the fields to remove before the others are applied */
     size_t clear_count;
     const struct maitred_seating *seating; /* optional; turn times and pacing */
+    const struct maitred_menu_settings *menu; /* optional; the order of sections, and rules for orders */
 };
 
 /* Absent fields stay as they are. */
@@ -2937,6 +3135,7 @@ struct maitred_patch_offer_request {
     const struct maitred_occupancy *occupancy; /* optional; prices by the number of adults and children */
     const struct maitred_extra *extras; /* optional; what is sold with it, such as breakfast */
     size_t extras_count;
+    const struct maitred_dish *dish; /* optional; section, allergens and daily stock */
 };
 
 /* Body of every reply whose status is not OK. */
@@ -2967,6 +3166,7 @@ struct maitred_refusal {
     bool has_fee_minor;
     uint64_t fee_minor; /* PRICE_CHANGED: the present fee for the move or cancellation */
     const char *currency; /* optional; PRICE_CHANGED: the currency of both */
+    const char *offer_name; /* optional; in the refusal of an order: the name of the dish that it is about */
 };
 
 /* ---- where the library finds the fields: nothing to read */
@@ -3220,8 +3420,12 @@ MAITRE_FIELDS maitred_order_line_fields[] = {
     {4, sizeof (uint64_t), offsetof (struct maitred_order_line, unit_price_minor), offsetof (struct maitred_order_line, has_unit_price_minor), NULL},
     {5, sizeof (const char *), offsetof (struct maitred_order_line, name), MAITRE_ALONE, NULL},
     {6, sizeof (const char *), offsetof (struct maitred_order_line, options), offsetof (struct maitred_order_line, options_count), NULL},
+    {150, sizeof (uint32_t), offsetof (struct maitred_order_line, allergens), offsetof (struct maitred_order_line, has_allergens), NULL},
+    {151, sizeof (bool), offsetof (struct maitred_order_line, allergens_incomplete), offsetof (struct maitred_order_line, has_allergens_incomplete), NULL},
+    {152, sizeof (uint32_t), offsetof (struct maitred_order_line, stock_day), offsetof (struct maitred_order_line, has_stock_day), NULL},
+    {153, sizeof (uint32_t), offsetof (struct maitred_order_line, quota_day), offsetof (struct maitred_order_line, has_quota_day), NULL},
 };
-MAITRE_LAYOUT maitred_order_line_layout = {sizeof (struct maitred_order_line), 6, maitred_order_line_fields};
+MAITRE_LAYOUT maitred_order_line_layout = {sizeof (struct maitred_order_line), 10, maitred_order_line_fields};
 MAITRE_FIELDS maitred_order_history_fields[] = {
     {1, sizeof (uint64_t), offsetof (struct maitred_order_history, at_ms), MAITRE_ALONE, NULL},
     {2, sizeof (enum maitre_order_state), offsetof (struct maitred_order_history, state), MAITRE_ALONE, NULL},
@@ -3257,8 +3461,14 @@ MAITRE_FIELDS maitred_order_fields[] = {
     {62, sizeof (uint64_t), offsetof (struct maitred_order, updates), offsetof (struct maitred_order, has_updates), NULL},
     {65, sizeof (uint64_t), offsetof (struct maitred_order, due_minor), offsetof (struct maitred_order, has_due_minor), NULL},
     {66, sizeof (uint32_t), offsetof (struct maitred_order, decimals), offsetof (struct maitred_order, has_decimals), NULL},
+    {150, sizeof (uint32_t), offsetof (struct maitred_order, number), MAITRE_ALONE, NULL},
+    {151, sizeof (uint32_t), offsetof (struct maitred_order, day), offsetof (struct maitred_order, has_day), NULL},
+    {152, sizeof (enum maitred_handover), offsetof (struct maitred_order, handover), MAITRE_ALONE, NULL},
+    {153, sizeof (const char *), offsetof (struct maitred_order, table), MAITRE_ALONE, NULL},
+    {154, sizeof (uint64_t), offsetof (struct maitred_order, wanted_ms), offsetof (struct maitred_order, has_wanted_ms), NULL},
+    {155, sizeof (uint64_t), offsetof (struct maitred_order, due_ms), offsetof (struct maitred_order, has_due_ms), NULL},
 };
-MAITRE_LAYOUT maitred_order_layout = {sizeof (struct maitred_order), 25, maitred_order_fields};
+MAITRE_LAYOUT maitred_order_layout = {sizeof (struct maitred_order), 31, maitred_order_fields};
 MAITRE_FIELDS maitred_member_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_member, provider), MAITRE_ALONE, NULL},
     {2, sizeof (struct maitre_id), offsetof (struct maitred_member, member), MAITRE_ALONE, NULL},
@@ -3612,6 +3822,14 @@ MAITRE_FIELDS maitred_seating_fields[] = {
     {2, sizeof (uint32_t), offsetof (struct maitred_seating, pacing), MAITRE_ALONE, NULL},
 };
 MAITRE_LAYOUT maitred_seating_layout = {sizeof (struct maitred_seating), 2, maitred_seating_fields};
+MAITRE_FIELDS maitred_menu_settings_fields[] = {
+    {1, sizeof (const char *), offsetof (struct maitred_menu_settings, sections), offsetof (struct maitred_menu_settings, sections_count), NULL},
+    {2, sizeof (uint32_t), offsetof (struct maitred_menu_settings, handovers), MAITRE_ALONE, NULL},
+    {3, sizeof (uint32_t), offsetof (struct maitred_menu_settings, days_ahead), offsetof (struct maitred_menu_settings, has_days_ahead), NULL},
+    {4, sizeof (uint32_t), offsetof (struct maitred_menu_settings, day_start_minute), offsetof (struct maitred_menu_settings, has_day_start_minute), NULL},
+    {5, sizeof (uint64_t), offsetof (struct maitred_menu_settings, paused_until_ms), offsetof (struct maitred_menu_settings, has_paused_until_ms), NULL},
+};
+MAITRE_LAYOUT maitred_menu_settings_layout = {sizeof (struct maitred_menu_settings), 5, maitred_menu_settings_fields};
 MAITRE_FIELDS maitred_put_provider_request_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_put_provider_request, provider), MAITRE_ALONE, NULL},
     {2, sizeof (enum maitre_provider_kind), offsetof (struct maitred_put_provider_request, kind), MAITRE_ALONE, NULL},
@@ -3629,8 +3847,9 @@ MAITRE_FIELDS maitred_put_provider_request_fields[] = {
     {60, sizeof (uint32_t), offsetof (struct maitred_put_provider_request, contact_days), offsetof (struct maitred_put_provider_request, has_contact_days), NULL},
     {80, sizeof (const char *), offsetof (struct maitred_put_provider_request, clear), offsetof (struct maitred_put_provider_request, clear_count), NULL},
     {110, sizeof (struct maitred_seating), offsetof (struct maitred_put_provider_request, seating), MAITRE_POINTER, &maitred_seating_layout},
+    {150, sizeof (struct maitred_menu_settings), offsetof (struct maitred_put_provider_request, menu), MAITRE_POINTER, &maitred_menu_settings_layout},
 };
-MAITRE_LAYOUT maitred_put_provider_request_layout = {sizeof (struct maitred_put_provider_request), 16, maitred_put_provider_request_fields};
+MAITRE_LAYOUT maitred_put_provider_request_layout = {sizeof (struct maitred_put_provider_request), 17, maitred_put_provider_request_fields};
 MAITRE_FIELDS maitred_put_reply_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_put_reply, id), MAITRE_ALONE, NULL},
     {2, sizeof (uint64_t), offsetof (struct maitred_put_reply, version), MAITRE_ALONE, NULL},
@@ -3667,8 +3886,10 @@ MAITRE_FIELDS maitred_offer_choice_fields[] = {
     {1, sizeof (const char *), offsetof (struct maitred_offer_choice, name), MAITRE_ALONE, NULL},
     {2, sizeof (uint64_t), offsetof (struct maitred_offer_choice, price_minor), offsetof (struct maitred_offer_choice, has_price_minor), NULL},
     {3, sizeof (bool), offsetof (struct maitred_offer_choice, gone), offsetof (struct maitred_offer_choice, has_gone), NULL},
+    {150, sizeof (uint32_t), offsetof (struct maitred_offer_choice, allergens), offsetof (struct maitred_offer_choice, has_allergens), NULL},
+    {151, sizeof (uint32_t), offsetof (struct maitred_offer_choice, sold_out_day), offsetof (struct maitred_offer_choice, has_sold_out_day), NULL},
 };
-MAITRE_LAYOUT maitred_offer_choice_layout = {sizeof (struct maitred_offer_choice), 3, maitred_offer_choice_fields};
+MAITRE_LAYOUT maitred_offer_choice_layout = {sizeof (struct maitred_offer_choice), 5, maitred_offer_choice_fields};
 MAITRE_FIELDS maitred_offer_option_fields[] = {
     {1, sizeof (const char *), offsetof (struct maitred_offer_option, name), MAITRE_ALONE, NULL},
     {2, sizeof (uint32_t), offsetof (struct maitred_offer_option, least), offsetof (struct maitred_offer_option, has_least), NULL},
@@ -3708,6 +3929,14 @@ MAITRE_FIELDS maitred_extra_fields[] = {
     {7, sizeof (uint32_t), offsetof (struct maitred_extra, min_age), MAITRE_ALONE, NULL},
 };
 MAITRE_LAYOUT maitred_extra_layout = {sizeof (struct maitred_extra), 7, maitred_extra_fields};
+MAITRE_FIELDS maitred_dish_fields[] = {
+    {1, sizeof (const char *), offsetof (struct maitred_dish, section), MAITRE_ALONE, NULL},
+    {2, sizeof (uint32_t), offsetof (struct maitred_dish, position), offsetof (struct maitred_dish, has_position), NULL},
+    {3, sizeof (uint32_t), offsetof (struct maitred_dish, allergens), offsetof (struct maitred_dish, has_allergens), NULL},
+    {4, sizeof (uint32_t), offsetof (struct maitred_dish, daily_stock), offsetof (struct maitred_dish, has_daily_stock), NULL},
+    {5, sizeof (uint32_t), offsetof (struct maitred_dish, sold_out_day), offsetof (struct maitred_dish, has_sold_out_day), NULL},
+};
+MAITRE_LAYOUT maitred_dish_layout = {sizeof (struct maitred_dish), 5, maitred_dish_fields};
 MAITRE_FIELDS maitred_put_offer_request_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_put_offer_request, offer), MAITRE_ALONE, NULL},
     {2, sizeof (struct maitre_id), offsetof (struct maitred_put_offer_request, provider), MAITRE_ALONE, NULL},
@@ -3735,8 +3964,9 @@ MAITRE_FIELDS maitred_put_offer_request_fields[] = {
     {120, sizeof (struct maitred_rate_plan), offsetof (struct maitred_put_offer_request, rate_plans), offsetof (struct maitred_put_offer_request, rate_plans_count), &maitred_rate_plan_layout},
     {121, sizeof (struct maitred_occupancy), offsetof (struct maitred_put_offer_request, occupancy), MAITRE_POINTER, &maitred_occupancy_layout},
     {122, sizeof (struct maitred_extra), offsetof (struct maitred_put_offer_request, extras), offsetof (struct maitred_put_offer_request, extras_count), &maitred_extra_layout},
+    {150, sizeof (struct maitred_dish), offsetof (struct maitred_put_offer_request, dish), MAITRE_POINTER, &maitred_dish_layout},
 };
-MAITRE_LAYOUT maitred_put_offer_request_layout = {sizeof (struct maitred_put_offer_request), 26, maitred_put_offer_request_fields};
+MAITRE_LAYOUT maitred_put_offer_request_layout = {sizeof (struct maitred_put_offer_request), 27, maitred_put_offer_request_fields};
 MAITRE_FIELDS maitred_set_offer_state_request_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_set_offer_state_request, offer), MAITRE_ALONE, NULL},
     {2, sizeof (enum maitred_offer_state), offsetof (struct maitred_set_offer_state_request, state), MAITRE_ALONE, NULL},
@@ -3772,8 +4002,9 @@ MAITRE_FIELDS maitred_provider_fields[] = {
     {24, sizeof (uint32_t), offsetof (struct maitred_provider, mails_per_day), MAITRE_ALONE, NULL},
     {60, sizeof (uint32_t), offsetof (struct maitred_provider, contact_days), offsetof (struct maitred_provider, has_contact_days), NULL},
     {110, sizeof (struct maitred_seating), offsetof (struct maitred_provider, seating), MAITRE_POINTER, &maitred_seating_layout},
+    {150, sizeof (struct maitred_menu_settings), offsetof (struct maitred_provider, menu), MAITRE_POINTER, &maitred_menu_settings_layout},
 };
-MAITRE_LAYOUT maitred_provider_layout = {sizeof (struct maitred_provider), 17, maitred_provider_fields};
+MAITRE_LAYOUT maitred_provider_layout = {sizeof (struct maitred_provider), 18, maitred_provider_fields};
 MAITRE_FIELDS maitred_offer_label_fields[] = {
     {1, sizeof (const char *), offsetof (struct maitred_offer_label, name), MAITRE_ALONE, NULL},
     {2, sizeof (uint32_t), offsetof (struct maitred_offer_label, tax_rate), MAITRE_ALONE, NULL},
@@ -3809,8 +4040,9 @@ MAITRE_FIELDS maitred_offer_fields[] = {
     {121, sizeof (struct maitred_occupancy), offsetof (struct maitred_offer, occupancy), MAITRE_POINTER, &maitred_occupancy_layout},
     {122, sizeof (struct maitred_extra), offsetof (struct maitred_offer, extras), offsetof (struct maitred_offer, extras_count), &maitred_extra_layout},
     {123, sizeof (struct maitred_offer_label), offsetof (struct maitred_offer, original), MAITRE_POINTER, &maitred_offer_label_layout},
+    {150, sizeof (struct maitred_dish), offsetof (struct maitred_offer, dish), MAITRE_POINTER, &maitred_dish_layout},
 };
-MAITRE_LAYOUT maitred_offer_layout = {sizeof (struct maitred_offer), 29, maitred_offer_fields};
+MAITRE_LAYOUT maitred_offer_layout = {sizeof (struct maitred_offer), 30, maitred_offer_fields};
 MAITRE_FIELDS maitred_catalog_get_reply_fields[] = {
     {1, sizeof (struct maitred_provider), offsetof (struct maitred_catalog_get_reply, provider), MAITRE_POINTER, &maitred_provider_layout},
     {2, sizeof (struct maitred_offer), offsetof (struct maitred_catalog_get_reply, offer), MAITRE_POINTER, &maitred_offer_layout},
@@ -4139,8 +4371,10 @@ MAITRE_FIELDS maitred_order_quote_request_fields[] = {
     {2, sizeof (struct maitred_order_line), offsetof (struct maitred_order_quote_request, lines), offsetof (struct maitred_order_quote_request, lines_count), &maitred_order_line_layout},
     {3, sizeof (struct maitre_id), offsetof (struct maitred_order_quote_request, order), MAITRE_ALONE, NULL},
     {4, sizeof (const char *), offsetof (struct maitred_order_quote_request, postcode), MAITRE_ALONE, NULL},
+    {150, sizeof (enum maitred_handover), offsetof (struct maitred_order_quote_request, handover), MAITRE_ALONE, NULL},
+    {151, sizeof (uint64_t), offsetof (struct maitred_order_quote_request, wanted_ms), offsetof (struct maitred_order_quote_request, has_wanted_ms), NULL},
 };
-MAITRE_LAYOUT maitred_order_quote_request_layout = {sizeof (struct maitred_order_quote_request), 4, maitred_order_quote_request_fields};
+MAITRE_LAYOUT maitred_order_quote_request_layout = {sizeof (struct maitred_order_quote_request), 6, maitred_order_quote_request_fields};
 MAITRE_FIELDS maitred_order_quote_line_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_order_quote_line, offer), MAITRE_ALONE, NULL},
     {2, sizeof (uint32_t), offsetof (struct maitred_order_quote_line, quantity), MAITRE_ALONE, NULL},
@@ -4149,8 +4383,12 @@ MAITRE_FIELDS maitred_order_quote_line_fields[] = {
     {5, sizeof (uint32_t), offsetof (struct maitred_order_quote_line, available), MAITRE_ALONE, NULL},
     {6, sizeof (bool), offsetof (struct maitred_order_quote_line, orderable), MAITRE_ALONE, NULL},
     {7, sizeof (const char *), offsetof (struct maitred_order_quote_line, options), offsetof (struct maitred_order_quote_line, options_count), NULL},
+    {150, sizeof (uint32_t), offsetof (struct maitred_order_quote_line, allergens), offsetof (struct maitred_order_quote_line, has_allergens), NULL},
+    {151, sizeof (bool), offsetof (struct maitred_order_quote_line, allergens_incomplete), offsetof (struct maitred_order_quote_line, has_allergens_incomplete), NULL},
+    {152, sizeof (const char *), offsetof (struct maitred_order_quote_line, name), MAITRE_ALONE, NULL},
+    {153, sizeof (bool), offsetof (struct maitred_order_quote_line, unlimited), offsetof (struct maitred_order_quote_line, has_unlimited), NULL},
 };
-MAITRE_LAYOUT maitred_order_quote_line_layout = {sizeof (struct maitred_order_quote_line), 7, maitred_order_quote_line_fields};
+MAITRE_LAYOUT maitred_order_quote_line_layout = {sizeof (struct maitred_order_quote_line), 11, maitred_order_quote_line_fields};
 MAITRE_FIELDS maitred_order_quote_reply_fields[] = {
     {1, sizeof (struct maitred_order_quote_line), offsetof (struct maitred_order_quote_reply, lines), offsetof (struct maitred_order_quote_reply, lines_count), &maitred_order_quote_line_layout},
     {2, sizeof (uint64_t), offsetof (struct maitred_order_quote_reply, total_minor), MAITRE_ALONE, NULL},
@@ -4163,8 +4401,9 @@ MAITRE_FIELDS maitred_order_quote_reply_fields[] = {
     {66, sizeof (uint32_t), offsetof (struct maitred_order_quote_reply, decimals), offsetof (struct maitred_order_quote_reply, has_decimals), NULL},
     {67, sizeof (const char *), offsetof (struct maitred_order_quote_reply, reason), MAITRE_ALONE, NULL},
     {68, sizeof (const char *), offsetof (struct maitred_order_quote_reply, message), MAITRE_ALONE, NULL},
+    {150, sizeof (uint64_t), offsetof (struct maitred_order_quote_reply, promised_ms), offsetof (struct maitred_order_quote_reply, has_promised_ms), NULL},
 };
-MAITRE_LAYOUT maitred_order_quote_reply_layout = {sizeof (struct maitred_order_quote_reply), 11, maitred_order_quote_reply_fields};
+MAITRE_LAYOUT maitred_order_quote_reply_layout = {sizeof (struct maitred_order_quote_reply), 12, maitred_order_quote_reply_fields};
 MAITRE_FIELDS maitred_order_place_request_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_order_place_request, order), MAITRE_ALONE, NULL},
     {2, sizeof (struct maitre_id), offsetof (struct maitred_order_place_request, provider), MAITRE_ALONE, NULL},
@@ -4178,8 +4417,11 @@ MAITRE_FIELDS maitred_order_place_request_fields[] = {
     {61, sizeof (struct maitred_contact), offsetof (struct maitred_order_place_request, contact_defaults), MAITRE_POINTER, &maitred_contact_layout},
     {62, sizeof (struct maitred_metadata_entry), offsetof (struct maitred_order_place_request, metadata), offsetof (struct maitred_order_place_request, metadata_count), &maitred_metadata_entry_layout},
     {65, sizeof (uint64_t), offsetof (struct maitred_order_place_request, expected_total_minor), offsetof (struct maitred_order_place_request, has_expected_total_minor), NULL},
+    {150, sizeof (enum maitred_handover), offsetof (struct maitred_order_place_request, handover), MAITRE_ALONE, NULL},
+    {151, sizeof (uint64_t), offsetof (struct maitred_order_place_request, wanted_ms), offsetof (struct maitred_order_place_request, has_wanted_ms), NULL},
+    {152, sizeof (const char *), offsetof (struct maitred_order_place_request, table), MAITRE_ALONE, NULL},
 };
-MAITRE_LAYOUT maitred_order_place_request_layout = {sizeof (struct maitred_order_place_request), 12, maitred_order_place_request_fields};
+MAITRE_LAYOUT maitred_order_place_request_layout = {sizeof (struct maitred_order_place_request), 15, maitred_order_place_request_fields};
 MAITRE_FIELDS maitred_order_reply_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_order_reply, order), MAITRE_ALONE, NULL},
     {2, sizeof (enum maitre_order_state), offsetof (struct maitred_order_reply, state), MAITRE_ALONE, NULL},
@@ -4189,8 +4431,11 @@ MAITRE_FIELDS maitred_order_reply_fields[] = {
     {40, sizeof (struct maitre_bytes), offsetof (struct maitred_order_reply, cursor), MAITRE_ALONE, NULL},
     {65, sizeof (uint64_t), offsetof (struct maitred_order_reply, due_minor), offsetof (struct maitred_order_reply, has_due_minor), NULL},
     {66, sizeof (uint32_t), offsetof (struct maitred_order_reply, decimals), offsetof (struct maitred_order_reply, has_decimals), NULL},
+    {150, sizeof (uint32_t), offsetof (struct maitred_order_reply, number), MAITRE_ALONE, NULL},
+    {151, sizeof (uint32_t), offsetof (struct maitred_order_reply, day), offsetof (struct maitred_order_reply, has_day), NULL},
+    {152, sizeof (uint64_t), offsetof (struct maitred_order_reply, promised_ms), offsetof (struct maitred_order_reply, has_promised_ms), NULL},
 };
-MAITRE_LAYOUT maitred_order_reply_layout = {sizeof (struct maitred_order_reply), 8, maitred_order_reply_fields};
+MAITRE_LAYOUT maitred_order_reply_layout = {sizeof (struct maitred_order_reply), 11, maitred_order_reply_fields};
 MAITRE_FIELDS maitred_order_advance_request_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_order_advance_request, order), MAITRE_ALONE, NULL},
     {2, sizeof (enum maitre_order_event), offsetof (struct maitred_order_advance_request, event), MAITRE_ALONE, NULL},
@@ -4231,6 +4476,81 @@ MAITRE_FIELDS maitred_order_change_request_fields[] = {
     {4, sizeof (uint64_t), offsetof (struct maitred_order_change_request, total_minor), MAITRE_ALONE, NULL},
 };
 MAITRE_LAYOUT maitred_order_change_request_layout = {sizeof (struct maitred_order_change_request), 4, maitred_order_change_request_fields};
+MAITRE_FIELDS maitred_menu_get_request_fields[] = {
+    {1, sizeof (struct maitre_id), offsetof (struct maitred_menu_get_request, provider), MAITRE_ALONE, NULL},
+    {2, sizeof (uint64_t), offsetof (struct maitred_menu_get_request, wanted_ms), offsetof (struct maitred_menu_get_request, has_wanted_ms), NULL},
+    {3, sizeof (uint32_t), offsetof (struct maitred_menu_get_request, day), offsetof (struct maitred_menu_get_request, has_day), NULL},
+    {4, sizeof (uint32_t), offsetof (struct maitred_menu_get_request, page_size), offsetof (struct maitred_menu_get_request, has_page_size), NULL},
+    {5, sizeof (struct maitre_bytes), offsetof (struct maitred_menu_get_request, page_token), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_menu_get_request_layout = {sizeof (struct maitred_menu_get_request), 5, maitred_menu_get_request_fields};
+MAITRE_FIELDS maitred_menu_dish_fields[] = {
+    {1, sizeof (struct maitre_id), offsetof (struct maitred_menu_dish, offer), MAITRE_ALONE, NULL},
+    {2, sizeof (const char *), offsetof (struct maitred_menu_dish, name), MAITRE_ALONE, NULL},
+    {3, sizeof (const char *), offsetof (struct maitred_menu_dish, description), MAITRE_ALONE, NULL},
+    {4, sizeof (const char *), offsetof (struct maitred_menu_dish, section), MAITRE_ALONE, NULL},
+    {5, sizeof (uint64_t), offsetof (struct maitred_menu_dish, price_minor), MAITRE_ALONE, NULL},
+    {6, sizeof (const char *), offsetof (struct maitred_menu_dish, currency), MAITRE_ALONE, NULL},
+    {7, sizeof (uint32_t), offsetof (struct maitred_menu_dish, decimals), MAITRE_ALONE, NULL},
+    {8, sizeof (uint32_t), offsetof (struct maitred_menu_dish, allergens), offsetof (struct maitred_menu_dish, has_allergens), NULL},
+    {9, sizeof (struct maitred_offer_option), offsetof (struct maitred_menu_dish, options), offsetof (struct maitred_menu_dish, options_count), &maitred_offer_option_layout},
+    {10, sizeof (bool), offsetof (struct maitred_menu_dish, orderable), MAITRE_ALONE, NULL},
+    {11, sizeof (bool), offsetof (struct maitred_menu_dish, sold_out), MAITRE_ALONE, NULL},
+    {12, sizeof (uint32_t), offsetof (struct maitred_menu_dish, available), offsetof (struct maitred_menu_dish, has_available), NULL},
+    {13, sizeof (bool), offsetof (struct maitred_menu_dish, prepaid), offsetof (struct maitred_menu_dish, has_prepaid), NULL},
+    {14, sizeof (uint32_t), offsetof (struct maitred_menu_dish, bucket), offsetof (struct maitred_menu_dish, has_bucket), NULL},
+};
+MAITRE_LAYOUT maitred_menu_dish_layout = {sizeof (struct maitred_menu_dish), 14, maitred_menu_dish_fields};
+MAITRE_FIELDS maitred_menu_get_reply_fields[] = {
+    {1, sizeof (struct maitred_menu_dish), offsetof (struct maitred_menu_get_reply, dishes), offsetof (struct maitred_menu_get_reply, dishes_count), &maitred_menu_dish_layout},
+    {2, sizeof (const char *), offsetof (struct maitred_menu_get_reply, sections), offsetof (struct maitred_menu_get_reply, sections_count), NULL},
+    {3, sizeof (uint32_t), offsetof (struct maitred_menu_get_reply, day), MAITRE_ALONE, NULL},
+    {4, sizeof (uint32_t), offsetof (struct maitred_menu_get_reply, last_day), MAITRE_ALONE, NULL},
+    {5, sizeof (bool), offsetof (struct maitred_menu_get_reply, open), MAITRE_ALONE, NULL},
+    {6, sizeof (const char *), offsetof (struct maitred_menu_get_reply, reason), MAITRE_ALONE, NULL},
+    {7, sizeof (uint64_t), offsetof (struct maitred_menu_get_reply, opens_ms), offsetof (struct maitred_menu_get_reply, has_opens_ms), NULL},
+    {8, sizeof (uint64_t), offsetof (struct maitred_menu_get_reply, promised_ms), offsetof (struct maitred_menu_get_reply, has_promised_ms), NULL},
+    {9, sizeof (uint64_t), offsetof (struct maitred_menu_get_reply, times), offsetof (struct maitred_menu_get_reply, times_count), NULL},
+    {10, sizeof (uint32_t), offsetof (struct maitred_menu_get_reply, handovers), MAITRE_ALONE, NULL},
+    {11, sizeof (struct maitre_bytes), offsetof (struct maitred_menu_get_reply, page_token), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_menu_get_reply_layout = {sizeof (struct maitred_menu_get_reply), 11, maitred_menu_get_reply_fields};
+MAITRE_FIELDS maitred_menu_set_sold_out_request_fields[] = {
+    {1, sizeof (struct maitre_id), offsetof (struct maitred_menu_set_sold_out_request, offer), MAITRE_ALONE, NULL},
+    {2, sizeof (const char *), offsetof (struct maitred_menu_set_sold_out_request, choice), MAITRE_ALONE, NULL},
+    {3, sizeof (bool), offsetof (struct maitred_menu_set_sold_out_request, undo), offsetof (struct maitred_menu_set_sold_out_request, has_undo), NULL},
+};
+MAITRE_LAYOUT maitred_menu_set_sold_out_request_layout = {sizeof (struct maitred_menu_set_sold_out_request), 3, maitred_menu_set_sold_out_request_fields};
+MAITRE_FIELDS maitred_menu_set_stock_request_fields[] = {
+    {1, sizeof (struct maitre_id), offsetof (struct maitred_menu_set_stock_request, offer), MAITRE_ALONE, NULL},
+    {2, sizeof (enum maitred_menu_stock), offsetof (struct maitred_menu_set_stock_request, stock), MAITRE_ALONE, NULL},
+    {3, sizeof (uint32_t), offsetof (struct maitred_menu_set_stock_request, portions), offsetof (struct maitred_menu_set_stock_request, has_portions), NULL},
+};
+MAITRE_LAYOUT maitred_menu_set_stock_request_layout = {sizeof (struct maitred_menu_set_stock_request), 3, maitred_menu_set_stock_request_fields};
+MAITRE_FIELDS maitred_menu_pause_request_fields[] = {
+    {1, sizeof (struct maitre_id), offsetof (struct maitred_menu_pause_request, provider), MAITRE_ALONE, NULL},
+    {2, sizeof (uint32_t), offsetof (struct maitred_menu_pause_request, minutes), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_menu_pause_request_layout = {sizeof (struct maitred_menu_pause_request), 2, maitred_menu_pause_request_fields};
+MAITRE_FIELDS maitred_order_list_due_request_fields[] = {
+    {1, sizeof (struct maitre_id), offsetof (struct maitred_order_list_due_request, provider), MAITRE_ALONE, NULL},
+    {2, sizeof (uint32_t), offsetof (struct maitred_order_list_due_request, day), offsetof (struct maitred_order_list_due_request, has_day), NULL},
+    {3, sizeof (enum maitre_order_state), offsetof (struct maitred_order_list_due_request, state), MAITRE_ALONE, NULL},
+    {4, sizeof (uint32_t), offsetof (struct maitred_order_list_due_request, page_size), offsetof (struct maitred_order_list_due_request, has_page_size), NULL},
+    {5, sizeof (struct maitre_bytes), offsetof (struct maitred_order_list_due_request, page_token), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_order_list_due_request_layout = {sizeof (struct maitred_order_list_due_request), 5, maitred_order_list_due_request_fields};
+MAITRE_FIELDS maitred_order_list_due_reply_fields[] = {
+    {1, sizeof (struct maitred_order), offsetof (struct maitred_order_list_due_reply, orders), offsetof (struct maitred_order_list_due_reply, orders_count), &maitred_order_layout},
+    {2, sizeof (struct maitre_bytes), offsetof (struct maitred_order_list_due_reply, page_token), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_order_list_due_reply_layout = {sizeof (struct maitred_order_list_due_reply), 2, maitred_order_list_due_reply_fields};
+MAITRE_FIELDS maitred_order_find_request_fields[] = {
+    {1, sizeof (struct maitre_id), offsetof (struct maitred_order_find_request, provider), MAITRE_ALONE, NULL},
+    {2, sizeof (uint32_t), offsetof (struct maitred_order_find_request, number), MAITRE_ALONE, NULL},
+    {3, sizeof (uint32_t), offsetof (struct maitred_order_find_request, day), offsetof (struct maitred_order_find_request, has_day), NULL},
+};
+MAITRE_LAYOUT maitred_order_find_request_layout = {sizeof (struct maitred_order_find_request), 3, maitred_order_find_request_fields};
 MAITRE_FIELDS maitred_events_read_request_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_events_read_request, about), MAITRE_ALONE, NULL},
     {2, sizeof (bool), offsetof (struct maitred_events_read_request, all), offsetof (struct maitred_events_read_request, has_all), NULL},
@@ -5130,8 +5450,9 @@ MAITRE_FIELDS maitred_patch_provider_request_fields[] = {
     {60, sizeof (uint32_t), offsetof (struct maitred_patch_provider_request, contact_days), offsetof (struct maitred_patch_provider_request, has_contact_days), NULL},
     {80, sizeof (const char *), offsetof (struct maitred_patch_provider_request, clear), offsetof (struct maitred_patch_provider_request, clear_count), NULL},
     {110, sizeof (struct maitred_seating), offsetof (struct maitred_patch_provider_request, seating), MAITRE_POINTER, &maitred_seating_layout},
+    {150, sizeof (struct maitred_menu_settings), offsetof (struct maitred_patch_provider_request, menu), MAITRE_POINTER, &maitred_menu_settings_layout},
 };
-MAITRE_LAYOUT maitred_patch_provider_request_layout = {sizeof (struct maitred_patch_provider_request), 16, maitred_patch_provider_request_fields};
+MAITRE_LAYOUT maitred_patch_provider_request_layout = {sizeof (struct maitred_patch_provider_request), 17, maitred_patch_provider_request_fields};
 MAITRE_FIELDS maitred_patch_offer_request_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_patch_offer_request, offer), MAITRE_ALONE, NULL},
     {2, sizeof (struct maitre_id), offsetof (struct maitred_patch_offer_request, provider), MAITRE_ALONE, NULL},
@@ -5159,8 +5480,9 @@ MAITRE_FIELDS maitred_patch_offer_request_fields[] = {
     {120, sizeof (struct maitred_rate_plan), offsetof (struct maitred_patch_offer_request, rate_plans), offsetof (struct maitred_patch_offer_request, rate_plans_count), &maitred_rate_plan_layout},
     {121, sizeof (struct maitred_occupancy), offsetof (struct maitred_patch_offer_request, occupancy), MAITRE_POINTER, &maitred_occupancy_layout},
     {122, sizeof (struct maitred_extra), offsetof (struct maitred_patch_offer_request, extras), offsetof (struct maitred_patch_offer_request, extras_count), &maitred_extra_layout},
+    {150, sizeof (struct maitred_dish), offsetof (struct maitred_patch_offer_request, dish), MAITRE_POINTER, &maitred_dish_layout},
 };
-MAITRE_LAYOUT maitred_patch_offer_request_layout = {sizeof (struct maitred_patch_offer_request), 26, maitred_patch_offer_request_fields};
+MAITRE_LAYOUT maitred_patch_offer_request_layout = {sizeof (struct maitred_patch_offer_request), 27, maitred_patch_offer_request_fields};
 MAITRE_FIELDS maitred_refusal_fields[] = {
     {1, sizeof (const char *), offsetof (struct maitred_refusal, field), MAITRE_ALONE, NULL},
     {2, sizeof (struct maitre_id), offsetof (struct maitred_refusal, offer), MAITRE_ALONE, NULL},
@@ -5177,8 +5499,9 @@ MAITRE_FIELDS maitred_refusal_fields[] = {
     {65, sizeof (uint64_t), offsetof (struct maitred_refusal, total_minor), offsetof (struct maitred_refusal, has_total_minor), NULL},
     {66, sizeof (uint64_t), offsetof (struct maitred_refusal, fee_minor), offsetof (struct maitred_refusal, has_fee_minor), NULL},
     {67, sizeof (const char *), offsetof (struct maitred_refusal, currency), MAITRE_ALONE, NULL},
+    {150, sizeof (const char *), offsetof (struct maitred_refusal, offer_name), MAITRE_ALONE, NULL},
 };
-MAITRE_LAYOUT maitred_refusal_layout = {sizeof (struct maitred_refusal), 15, maitred_refusal_fields};
+MAITRE_LAYOUT maitred_refusal_layout = {sizeof (struct maitred_refusal), 16, maitred_refusal_fields};
 
 /* ---- calls */
 
@@ -5451,6 +5774,34 @@ MAITRED_LIST (maitred_orders, "order.List", 1, maitred_order_list_request, maitr
 /* Replaces the lines of an order. To see the new price first, request a quote with `order`.
  * who: the customer until it is accepted; the provider's owner, staff and kitchen and operators until it is prepared, at no higher price; touches: the order's lines and total, the stock of its offers */
 MAITRED_CALL (maitred_order_change, "order.Change", maitred_order_change_request, maitred_order_reply)
+
+/* Returns a restaurant's menu as a guest sees it, for now or for a chosen time.
+ * who: anybody; touches: reads a provider's dishes, their stock and its hours */
+MAITRED_CALL (maitred_menu_get, "menu.Get", maitred_menu_get_request, maitred_menu_get_reply)
+MAITRED_LIST (maitred_dishes, "menu.Get", 1, maitred_menu_get_request, maitred_menu_get_reply, struct maitred_menu_dish)
+MAITRED_LIST (maitred_sections, "menu.Get", 2, maitred_menu_get_request, maitred_menu_get_reply, const char *)
+MAITRED_LIST (maitred_times, "menu.Get", 9, maitred_menu_get_request, maitred_menu_get_reply, uint64_t)
+
+/* Marks a dish, or one of its choices, as sold out until the business day ends.
+ * who: the provider's owner, staff and kitchen, operators; touches: the offer */
+MAITRED_CALL (maitred_menu_set_sold_out, "menu.SetSoldOut", maitred_menu_set_sold_out_request, maitred_put_reply)
+
+/* Sets a dish's stock: unlimited, so many portions a day, or so many left in all.
+ * who: the provider's owner, staff and kitchen, operators; touches: the offer's capacity and daily stock */
+MAITRED_CALL (maitred_menu_set_stock, "menu.SetStock", maitred_menu_set_stock_request, maitred_put_reply)
+
+/* Stops taking customers' orders for some minutes.
+ * who: the provider's owner, staff and kitchen, operators; touches: the provider */
+MAITRED_CALL (maitred_menu_pause, "menu.Pause", maitred_menu_pause_request, maitred_put_reply)
+
+/* Lists the orders that a kitchen has not finished, the earliest due first.
+ * who: the provider's members, operators; touches: reads the provider's open orders */
+MAITRED_CALL (maitred_order_list_due, "order.ListDue", maitred_order_list_due_request, maitred_order_list_due_reply)
+MAITRED_LIST (maitred_order_list_due_orders, "order.ListDue", 1, maitred_order_list_due_request, maitred_order_list_due_reply, struct maitred_order)
+
+/* Returns the order that has this number today, or on another business day.
+ * who: as order.Get; touches: reads the order */
+MAITRED_CALL (maitred_order_find, "order.Find", maitred_order_find_request, maitred_order_get_reply)
 
 /* Returns changes to bookings, orders, offers and availability. With Accept: text/event-stream it streams them as they happen.
  * who: users and API keys; touches: reads events of the customer, of providers whose desk or kitchen he is in, and of what is for sale */

@@ -179,6 +179,24 @@ const struct method methods[METHOD_COUNT] = {
     {.name = "order.Change", .number = 85, .class = METHOD_WRITE,
      .request = &order_change_request_type, .reply = &order_reply_type,
      .route = ROUTE_ID, .route_path = "order", .route_steps_count = 1, .route_steps = {0}, .rules = 2},
+    {.name = "menu.Get", .number = 86, .class = METHOD_READ,
+     .request = &menu_get_request_type, .reply = &menu_get_reply_type,
+     .route = ROUTE_ID, .route_path = "provider", .route_steps_count = 1, .route_steps = {0}, .rules = 3},
+    {.name = "menu.SetSoldOut", .number = 87, .class = METHOD_WRITE,
+     .request = &menu_set_sold_out_request_type, .reply = &put_reply_type,
+     .route = ROUTE_ID, .route_path = "offer", .route_steps_count = 1, .route_steps = {0}, .rules = 3},
+    {.name = "menu.SetStock", .number = 88, .class = METHOD_WRITE,
+     .request = &menu_set_stock_request_type, .reply = &put_reply_type,
+     .route = ROUTE_ID, .route_path = "offer", .route_steps_count = 1, .route_steps = {0}, .rules = 3},
+    {.name = "menu.Pause", .number = 89, .class = METHOD_WRITE,
+     .request = &menu_pause_request_type, .reply = &put_reply_type,
+     .route = ROUTE_ID, .route_path = "provider", .route_steps_count = 1, .route_steps = {0}, .rules = 3},
+    {.name = "order.ListDue", .number = 90, .class = METHOD_READ,
+     .request = &order_list_due_request_type, .reply = &order_list_due_reply_type,
+     .route = ROUTE_ID, .route_path = "provider", .route_steps_count = 1, .route_steps = {0}, .rules = 3},
+    {.name = "order.Find", .number = 91, .class = METHOD_READ,
+     .request = &order_find_request_type, .reply = &order_get_reply_type,
+     .route = ROUTE_ID, .route_path = "provider", .route_steps_count = 1, .route_steps = {0}, .rules = 3},
     {.name = "events.Read", .number = 96, .class = METHOD_READ,
      .request = &events_read_request_type, .reply = &events_read_reply_type,
      .route = ROUTE_ID, .route_path = "about", .route_steps_count = 1, .route_steps = {0}, .rules = 2},
@@ -462,8 +480,8 @@ const struct method methods[METHOD_COUNT] = {
 
 /* Ascending names. */
 static const uint16_t by_name[METHOD_COUNT] = {
-    123, /* address.Report */
-    122, /* address.Validate */
+    129, /* address.Report */
+    128, /* address.Validate */
     0, /* auth.AllowReset */
     17, /* auth.ChangePassword */
     12, /* auth.CreateApiKey */
@@ -472,7 +490,7 @@ static const uint16_t by_name[METHOD_COUNT] = {
     5, /* auth.Erase */
     4, /* auth.Export */
     19, /* auth.FindUser */
-    141, /* auth.GetContact */
+    147, /* auth.GetContact */
     2, /* auth.GetProfile */
     18, /* auth.GetUser */
     14, /* auth.ListApiKeys */
@@ -494,84 +512,90 @@ static const uint16_t by_name[METHOD_COUNT] = {
     38, /* avail.FindTable */
     35, /* avail.ListFree */
     37, /* avail.Search */
-    67, /* call.Outcome */
-    68, /* call.TakeKey */
+    73, /* call.Outcome */
+    74, /* call.TakeKey */
     30, /* catalog.AddMembers */
     27, /* catalog.AdjustCapacity */
-    125, /* catalog.DeletePromotion */
+    131, /* catalog.DeletePromotion */
     28, /* catalog.Get */
     29, /* catalog.List */
     32, /* catalog.ListMembers */
     33, /* catalog.ListMissingMembers */
-    126, /* catalog.ListPromotions */
-    151, /* catalog.PatchOffer */
-    150, /* catalog.PatchProvider */
+    132, /* catalog.ListPromotions */
+    157, /* catalog.PatchOffer */
+    156, /* catalog.PatchProvider */
     25, /* catalog.PutOffer */
-    124, /* catalog.PutPromotion */
+    130, /* catalog.PutPromotion */
     24, /* catalog.PutProvider */
     31, /* catalog.RemoveMember */
     39, /* catalog.SetHours */
     26, /* catalog.SetOfferState */
-    86, /* cluster.BindFolder */
-    102, /* cluster.ChangeKeyring */
-    100, /* cluster.ChangeKeys */
-    91, /* cluster.InjectFault */
-    94, /* cluster.Invite */
-    99, /* cluster.Join */
-    103, /* cluster.KeepNode */
-    101, /* cluster.Keyring */
-    80, /* cluster.Members */
-    87, /* cluster.NoteMoves */
-    104, /* cluster.PauseMoves */
-    85, /* cluster.Placement */
-    98, /* cluster.RemoveNode */
-    84, /* cluster.ReplaceNode */
-    81, /* cluster.Ring */
-    93, /* cluster.SetDown */
-    90, /* cluster.SnapshotClose */
-    88, /* cluster.SnapshotOpen */
-    89, /* cluster.SnapshotRead */
-    97, /* cluster.SnapshotRecount */
-    79, /* cluster.Status */
-    83, /* cluster.TransferLeader */
-    92, /* cluster.Upgrade */
-    82, /* cluster.Where */
-    61, /* events.Places */
-    59, /* events.Read */
-    60, /* events.Tell */
-    95, /* health.Check */
-    121, /* hook.List */
-    119, /* hook.Put */
-    120, /* hook.Remove */
-    110, /* message.Ack */
-    107, /* message.AddPeople */
-    105, /* message.FindPerson */
-    112, /* message.Get */
-    108, /* message.Leave */
-    113, /* message.List */
-    111, /* message.Read */
-    109, /* message.Send */
-    106, /* message.Start */
+    92, /* cluster.BindFolder */
+    108, /* cluster.ChangeKeyring */
+    106, /* cluster.ChangeKeys */
+    97, /* cluster.InjectFault */
+    100, /* cluster.Invite */
+    105, /* cluster.Join */
+    109, /* cluster.KeepNode */
+    107, /* cluster.Keyring */
+    86, /* cluster.Members */
+    93, /* cluster.NoteMoves */
+    110, /* cluster.PauseMoves */
+    91, /* cluster.Placement */
+    104, /* cluster.RemoveNode */
+    90, /* cluster.ReplaceNode */
+    87, /* cluster.Ring */
+    99, /* cluster.SetDown */
+    96, /* cluster.SnapshotClose */
+    94, /* cluster.SnapshotOpen */
+    95, /* cluster.SnapshotRead */
+    103, /* cluster.SnapshotRecount */
+    85, /* cluster.Status */
+    89, /* cluster.TransferLeader */
+    98, /* cluster.Upgrade */
+    88, /* cluster.Where */
+    67, /* events.Places */
+    65, /* events.Read */
+    66, /* events.Tell */
+    101, /* health.Check */
+    127, /* hook.List */
+    125, /* hook.Put */
+    126, /* hook.Remove */
+    59, /* menu.Get */
+    62, /* menu.Pause */
+    60, /* menu.SetSoldOut */
+    61, /* menu.SetStock */
+    116, /* message.Ack */
+    113, /* message.AddPeople */
+    111, /* message.FindPerson */
+    118, /* message.Get */
+    114, /* message.Leave */
+    119, /* message.List */
+    117, /* message.Read */
+    115, /* message.Send */
+    112, /* message.Start */
     55, /* order.Advance */
     58, /* order.Change */
+    64, /* order.Find */
     56, /* order.Get */
     57, /* order.List */
+    63, /* order.ListDue */
     54, /* order.Place */
     53, /* order.Quote */
-    143, /* order.Update */
-    134, /* pay.Bill */
-    130, /* pay.Cancel */
-    129, /* pay.Create */
-    140, /* pay.Draw */
-    139, /* pay.Enter */
-    133, /* pay.Get */
-    135, /* pay.List */
-    136, /* pay.Receipts */
-    131, /* pay.Refund */
-    137, /* pay.Report */
-    132, /* pay.Resolve */
-    138, /* pay.Statement */
-    96, /* reflect.Schema */
+    149, /* order.Update */
+    140, /* pay.Bill */
+    136, /* pay.Cancel */
+    135, /* pay.Create */
+    146, /* pay.Draw */
+    145, /* pay.Enter */
+    139, /* pay.Get */
+    141, /* pay.List */
+    142, /* pay.Receipts */
+    137, /* pay.Refund */
+    143, /* pay.Report */
+    138, /* pay.Resolve */
+    144, /* pay.Statement */
+    102, /* reflect.Schema */
     43, /* reserve.Cancel */
     49, /* reserve.CheckIn */
     50, /* reserve.CheckOut */
@@ -583,37 +607,37 @@ static const uint16_t by_name[METHOD_COUNT] = {
     46, /* reserve.List */
     44, /* reserve.Move */
     51, /* reserve.NoShow */
-    127, /* reserve.PostCharge */
+    133, /* reserve.PostCharge */
     47, /* reserve.Prolong */
-    144, /* reserve.Quote */
-    146, /* reserve.QuoteCancel */
-    145, /* reserve.QuoteMove */
-    149, /* reserve.Reinstate */
+    150, /* reserve.Quote */
+    152, /* reserve.QuoteCancel */
+    151, /* reserve.QuoteMove */
+    155, /* reserve.Reinstate */
     42, /* reserve.Release */
-    148, /* reserve.Undo */
-    142, /* reserve.Update */
-    128, /* reserve.VoidCharge */
-    63, /* txn.Follow */
-    65, /* txn.Look */
-    62, /* txn.Prepare */
-    147, /* txn.Quote */
-    64, /* txn.Settle */
-    66, /* txn.Try */
-    69, /* units.Add */
-    73, /* units.Assign */
-    75, /* units.Block */
-    77, /* units.Clean */
-    72, /* units.List */
-    74, /* units.Lock */
-    78, /* units.Plan */
-    71, /* units.Remove */
-    76, /* units.Unblock */
-    70, /* units.Update */
-    114, /* work.Lead */
-    117, /* work.List */
-    115, /* work.Open */
-    118, /* work.Retry */
-    116, /* work.Save */
+    154, /* reserve.Undo */
+    148, /* reserve.Update */
+    134, /* reserve.VoidCharge */
+    69, /* txn.Follow */
+    71, /* txn.Look */
+    68, /* txn.Prepare */
+    153, /* txn.Quote */
+    70, /* txn.Settle */
+    72, /* txn.Try */
+    75, /* units.Add */
+    79, /* units.Assign */
+    81, /* units.Block */
+    83, /* units.Clean */
+    78, /* units.List */
+    80, /* units.Lock */
+    84, /* units.Plan */
+    77, /* units.Remove */
+    82, /* units.Unblock */
+    76, /* units.Update */
+    120, /* work.Lead */
+    123, /* work.List */
+    121, /* work.Open */
+    124, /* work.Retry */
+    122, /* work.Save */
 };
 
 /* Index plus one; 0 is no method. */
@@ -677,99 +701,105 @@ static const uint16_t by_number[METHOD_NUMBER_MAX + 1] = {
     [83] = 57,
     [84] = 58,
     [85] = 59,
-    [96] = 60,
-    [97] = 61,
-    [98] = 62,
-    [104] = 63,
-    [105] = 64,
-    [106] = 65,
-    [107] = 66,
-    [108] = 67,
-    [112] = 68,
-    [113] = 69,
-    [114] = 70,
-    [115] = 71,
-    [116] = 72,
-    [117] = 73,
-    [118] = 74,
-    [119] = 75,
-    [120] = 76,
-    [121] = 77,
-    [122] = 78,
-    [123] = 79,
-    [128] = 80,
-    [129] = 81,
-    [130] = 82,
-    [131] = 83,
-    [132] = 84,
-    [133] = 85,
-    [134] = 86,
-    [135] = 87,
-    [136] = 88,
-    [137] = 89,
-    [138] = 90,
-    [139] = 91,
-    [140] = 92,
-    [141] = 93,
-    [142] = 94,
-    [143] = 95,
-    [144] = 96,
-    [145] = 97,
-    [146] = 98,
-    [147] = 99,
-    [148] = 100,
-    [149] = 101,
-    [150] = 102,
-    [151] = 103,
-    [156] = 104,
-    [157] = 105,
-    [160] = 106,
-    [161] = 107,
-    [162] = 108,
-    [163] = 109,
-    [164] = 110,
-    [165] = 111,
-    [166] = 112,
-    [167] = 113,
-    [168] = 114,
-    [176] = 115,
-    [177] = 116,
-    [178] = 117,
-    [179] = 118,
-    [180] = 119,
-    [184] = 120,
-    [185] = 121,
-    [186] = 122,
-    [192] = 123,
-    [193] = 124,
-    [194] = 125,
-    [195] = 126,
-    [196] = 127,
-    [197] = 128,
-    [198] = 129,
-    [208] = 130,
-    [209] = 131,
-    [210] = 132,
-    [211] = 133,
-    [212] = 134,
-    [213] = 135,
-    [214] = 136,
-    [215] = 137,
-    [216] = 138,
-    [217] = 139,
-    [218] = 140,
-    [219] = 141,
-    [224] = 142,
-    [225] = 143,
-    [226] = 144,
-    [228] = 145,
-    [229] = 146,
-    [230] = 147,
-    [231] = 148,
-    [232] = 149,
-    [233] = 150,
-    [240] = 151,
-    [241] = 152,
+    [86] = 60,
+    [87] = 61,
+    [88] = 62,
+    [89] = 63,
+    [90] = 64,
+    [91] = 65,
+    [96] = 66,
+    [97] = 67,
+    [98] = 68,
+    [104] = 69,
+    [105] = 70,
+    [106] = 71,
+    [107] = 72,
+    [108] = 73,
+    [112] = 74,
+    [113] = 75,
+    [114] = 76,
+    [115] = 77,
+    [116] = 78,
+    [117] = 79,
+    [118] = 80,
+    [119] = 81,
+    [120] = 82,
+    [121] = 83,
+    [122] = 84,
+    [123] = 85,
+    [128] = 86,
+    [129] = 87,
+    [130] = 88,
+    [131] = 89,
+    [132] = 90,
+    [133] = 91,
+    [134] = 92,
+    [135] = 93,
+    [136] = 94,
+    [137] = 95,
+    [138] = 96,
+    [139] = 97,
+    [140] = 98,
+    [141] = 99,
+    [142] = 100,
+    [143] = 101,
+    [144] = 102,
+    [145] = 103,
+    [146] = 104,
+    [147] = 105,
+    [148] = 106,
+    [149] = 107,
+    [150] = 108,
+    [151] = 109,
+    [156] = 110,
+    [157] = 111,
+    [160] = 112,
+    [161] = 113,
+    [162] = 114,
+    [163] = 115,
+    [164] = 116,
+    [165] = 117,
+    [166] = 118,
+    [167] = 119,
+    [168] = 120,
+    [176] = 121,
+    [177] = 122,
+    [178] = 123,
+    [179] = 124,
+    [180] = 125,
+    [184] = 126,
+    [185] = 127,
+    [186] = 128,
+    [192] = 129,
+    [193] = 130,
+    [194] = 131,
+    [195] = 132,
+    [196] = 133,
+    [197] = 134,
+    [198] = 135,
+    [208] = 136,
+    [209] = 137,
+    [210] = 138,
+    [211] = 139,
+    [212] = 140,
+    [213] = 141,
+    [214] = 142,
+    [215] = 143,
+    [216] = 144,
+    [217] = 145,
+    [218] = 146,
+    [219] = 147,
+    [224] = 148,
+    [225] = 149,
+    [226] = 150,
+    [228] = 151,
+    [229] = 152,
+    [230] = 153,
+    [231] = 154,
+    [232] = 155,
+    [233] = 156,
+    [240] = 157,
+    [241] = 158,
 };
 
 const struct method *method_by_name (struct bytes name)

@@ -13,6 +13,7 @@
 #include "schemas/generated/events.h"
 #include "schemas/generated/keyring.h"
 #include "schemas/generated/members.h"
+#include "schemas/generated/menu.h"
 #include "schemas/generated/message.h"
 #include "schemas/generated/order.h"
 #include "schemas/generated/pay.h"
@@ -84,6 +85,12 @@ enum method_number {
     METHOD_NUMBER_ORDER_GET = 83,
     METHOD_NUMBER_ORDER_LIST = 84,
     METHOD_NUMBER_ORDER_CHANGE = 85,
+    METHOD_NUMBER_MENU_GET = 86,
+    METHOD_NUMBER_MENU_SET_SOLD_OUT = 87,
+    METHOD_NUMBER_MENU_SET_STOCK = 88,
+    METHOD_NUMBER_MENU_PAUSE = 89,
+    METHOD_NUMBER_ORDER_LIST_DUE = 90,
+    METHOD_NUMBER_ORDER_FIND = 91,
     METHOD_NUMBER_EVENTS_READ = 96,
     METHOD_NUMBER_EVENTS_TELL = 97,
     METHOD_NUMBER_EVENTS_PLACES = 98,
@@ -182,7 +189,7 @@ enum method_number {
 #define METHOD_NUMBER_MAX 241
 
 /* Every method, ascending numbers. */
-#define METHOD_COUNT 152
+#define METHOD_COUNT 158
 extern const struct method methods[METHOD_COUNT];
 
 /* The method of that name ("reserve.Create", exact case), or NULL. */

@@ -3,8 +3,11 @@
 #define MAITRED_SCHEMAS_GENERATED_ORDER_H
 
 #include "schemas/runtime/codec.h"
+#include "schemas/generated/catalog.h"
 #include "schemas/generated/common.h"
 
+#define ORDER_NUMBER_MAX UINT64_C (4294967295)
+#define TABLE_TEXT_LEN_MAX 40
 
 enum order_state {
     ORDER_STATE_PLACED = 1,
@@ -49,9 +52,17 @@ struct order_line {
     bool has_options;
     struct bytes *options; /* 1..16; the names of the choices; unit_price_minor includes their prices */
     size_t options_count;
+    bool has_allergens;
+    uint64_t allergens; /* of the dish and its choices as sold, ignored in requests; empty: none; absent: not stated */
+    bool has_allergens_incomplete;
+    bool allergens_incomplete; /* there may be more: the dish or a choice does not state its allergens */
+    bool has_stock_day;
+    uint64_t stock_day; /* the business day whose daily stock of the dish it takes; ignored in requests */
+    bool has_quota_day;
+    uint64_t quota_day; /* the same for the dish's quota */
 };
 #define ORDER_LINE_OPTIONS_COUNT_MAX 16
-#define ORDER_LINE_ENCODED_MAX 2118
+#define ORDER_LINE_ENCODED_MAX 2140
 #define ORDER_LINE_ARENA_MAX (UINT64_C (0) \
     + 16 * sizeof (struct bytes) + ARENA_ALIGNMENT)
 extern const struct codec_type order_line_type;
@@ -113,11 +124,23 @@ struct order {
     uint64_t due_minor; /* what is left to pay of the total. Only in replies */
     bool has_decimals;
     uint64_t decimals; /* the currency's number of decimals: with 2, an amount of 1250 is 12.50. Only in replies */
+    bool has_number;
+    uint64_t number; /* absent: the order is older than order numbers */
+    bool has_day;
+    uint64_t day; /* the business day that it is for, and to which its number belongs */
+    bool has_handover;
+    uint64_t handover; /* enum handover; stored records leave out a collection that the request did not name */
+    bool has_table;
+    struct bytes table; /* the table to which it is brought */
+    bool has_wanted_ms;
+    uint64_t wanted_ms; /* the time that the customer chose; absent: as soon as possible */
+    bool has_due_ms;
+    uint64_t due_ms; /* the promised time, or else the time of ordering. Only in replies */
 };
 #define ORDER_LINES_COUNT_MAX 64
 #define ORDER_HISTORY_COUNT_MAX 24
 #define ORDER_METADATA_COUNT_MAX 20
-#define ORDER_ENCODED_MAX 154119
+#define ORDER_ENCODED_MAX 155610
 #define ORDER_ARENA_MAX (UINT64_C (0) \
     + 64 * sizeof (struct order_line) + ARENA_ALIGNMENT \
     + 64 * ORDER_LINE_ARENA_MAX \
@@ -149,10 +172,16 @@ struct order_place_request {
     size_t metadata_count;
     bool has_expected_total_minor;
     uint64_t expected_total_minor; /* the total that was shown; refuse (PRICE_CHANGED) if it is different now */
+    bool has_handover;
+    uint64_t handover; /* enum handover; default: delivery with an address or postcode, table with a table, otherwise collection */
+    bool has_wanted_ms;
+    uint64_t wanted_ms; /* when it should be ready or delivered; default: as soon as possible */
+    bool has_table;
+    struct bytes table; /* the name or number of the table to which it is brought */
 };
 #define ORDER_PLACE_REQUEST_LINES_COUNT_MAX 64
 #define ORDER_PLACE_REQUEST_METADATA_COUNT_MAX 20
-#define ORDER_PLACE_REQUEST_ENCODED_MAX 148348
+#define ORDER_PLACE_REQUEST_ENCODED_MAX 149814
 #define ORDER_PLACE_REQUEST_ARENA_MAX (UINT64_C (0) \
     + 64 * sizeof (struct order_line) + ARENA_ALIGNMENT \
     + 64 * ORDER_LINE_ARENA_MAX \
@@ -167,9 +196,13 @@ struct order_quote_request {
     struct id order; /* quote these lines as a replacement for this order's; lines that stay keep their price */
     bool has_postcode;
     struct bytes postcode; /* include the delivery fee for this postcode */
+    bool has_handover;
+    uint64_t handover; /* enum handover; default: delivery with a postcode, otherwise collection */
+    bool has_wanted_ms;
+    uint64_t wanted_ms; /* when it should be ready or delivered; default: as soon as possible */
 };
 #define ORDER_QUOTE_REQUEST_LINES_COUNT_MAX 64
-#define ORDER_QUOTE_REQUEST_ENCODED_MAX 135610
+#define ORDER_QUOTE_REQUEST_ENCODED_MAX 137032
 #define ORDER_QUOTE_REQUEST_ARENA_MAX (UINT64_C (0) \
     + 64 * sizeof (struct order_line) + ARENA_ALIGNMENT \
     + 64 * ORDER_LINE_ARENA_MAX)
@@ -185,9 +218,17 @@ struct order_quote_line {
     bool has_options;
     struct bytes *options; /* 1..16 */
     size_t options_count;
+    bool has_allergens;
+    uint64_t allergens; /* of the dish and its choices; empty: none; absent: not stated */
+    bool has_allergens_incomplete;
+    bool allergens_incomplete; /* there may be more: the dish or a choice does not state its allergens */
+    bool has_name;
+    struct bytes name;
+    bool has_unlimited;
+    bool unlimited; /* the dish has no limit, so `available` is not worth showing */
 };
 #define ORDER_QUOTE_LINE_OPTIONS_COUNT_MAX 16
-#define ORDER_QUOTE_LINE_ENCODED_MAX 2007
+#define ORDER_QUOTE_LINE_ENCODED_MAX 2142
 #define ORDER_QUOTE_LINE_ARENA_MAX (UINT64_C (0) \
     + 16 * sizeof (struct bytes) + ARENA_ALIGNMENT)
 extern const struct codec_type order_quote_line_type;
@@ -212,9 +253,11 @@ struct order_quote_reply {
     struct bytes reason; /* the reason code with which placing or changing the order would be refused */
     bool has_message;
     struct bytes message; /* the message of that refusal */
+    bool has_promised_ms;
+    uint64_t promised_ms; /* the time that a new order would be promised for */
 };
 #define ORDER_QUOTE_REPLY_LINES_COUNT_MAX 64
-#define ORDER_QUOTE_REPLY_ENCODED_MAX 129061
+#define ORDER_QUOTE_REPLY_ENCODED_MAX 137712
 #define ORDER_QUOTE_REPLY_ARENA_MAX (UINT64_C (0) \
     + 64 * sizeof (struct order_quote_line) + ARENA_ALIGNMENT \
     + 64 * ORDER_QUOTE_LINE_ARENA_MAX)
@@ -229,7 +272,7 @@ struct order_change_request {
     uint64_t total_minor; /* the quoted total; refused with PRICE_CHANGED if the total now differs */
 };
 #define ORDER_CHANGE_REQUEST_LINES_COUNT_MAX 64
-#define ORDER_CHANGE_REQUEST_ENCODED_MAX 135594
+#define ORDER_CHANGE_REQUEST_ENCODED_MAX 137002
 #define ORDER_CHANGE_REQUEST_ARENA_MAX (UINT64_C (0) \
     + 64 * sizeof (struct order_line) + ARENA_ALIGNMENT \
     + 64 * ORDER_LINE_ARENA_MAX)
@@ -249,8 +292,14 @@ struct order_reply {
     uint64_t due_minor; /* what is left to pay of the total */
     bool has_decimals;
     uint64_t decimals; /* the currency's number of decimals: with 2, an amount of 1250 is 12.50 */
+    bool has_number;
+    uint64_t number; /* absent: the order is older than order numbers */
+    bool has_day;
+    uint64_t day; /* the business day that it is for, and to which its number belongs */
+    bool has_promised_ms;
+    uint64_t promised_ms; /* when it is promised to be ready or delivered */
 };
-#define ORDER_REPLY_ENCODED_MAX 128
+#define ORDER_REPLY_ENCODED_MAX 153
 #define ORDER_REPLY_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type order_reply_type;
 
@@ -294,7 +343,7 @@ extern const struct codec_type order_get_request_type;
 struct order_get_reply {
     struct order order;
 };
-#define ORDER_GET_REPLY_ENCODED_MAX 154121
+#define ORDER_GET_REPLY_ENCODED_MAX 155612
 #define ORDER_GET_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1 * ORDER_ARENA_MAX)
 extern const struct codec_type order_get_reply_type;
@@ -316,7 +365,7 @@ struct order_list_request {
     struct bytes *after; /* 1..16; cursors of the caller's recent writes: a list of the caller's own data then queries only their shards and those known to hold such data */
     size_t after_count;
     bool has_find;
-    struct bytes find; /* a reference, or part of the contact's name, telephone number or e-mail address, or of the note */
+    struct bytes find; /* an order number, a reference, or part of the contact's name, telephone number or e-mail address, or of the note */
 };
 #define ORDER_LIST_REQUEST_AFTER_COUNT_MAX 16
 #define ORDER_LIST_REQUEST_ENCODED_MAX 1848
@@ -333,10 +382,48 @@ struct order_list_reply {
     struct bytes cursor; /* for a list of the caller's own data: pass it as `after`, and the next list queries only the relevant shards */
 };
 #define ORDER_LIST_REPLY_ORDERS_COUNT_MAX 1000
-#define ORDER_LIST_REPLY_ENCODED_MAX 154119677
+#define ORDER_LIST_REPLY_ENCODED_MAX 155610677
 #define ORDER_LIST_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1000 * sizeof (struct order) + ARENA_ALIGNMENT \
     + 1000 * ORDER_ARENA_MAX)
 extern const struct codec_type order_list_reply_type;
+
+struct order_list_due_request {
+    struct id provider;
+    bool has_day;
+    uint64_t day; /* only the orders for this business day */
+    bool has_state;
+    uint64_t state; /* enum order_state */
+    bool has_page_size;
+    uint64_t page_size;
+    bool has_page_token;
+    struct bytes page_token;
+};
+#define ORDER_LIST_DUE_REQUEST_ENCODED_MAX 635
+#define ORDER_LIST_DUE_REQUEST_ARENA_MAX (UINT64_C (0))
+extern const struct codec_type order_list_due_request_type;
+
+struct order_list_due_reply {
+    struct order *orders; /* 0..1000 */
+    size_t orders_count;
+    bool has_page_token;
+    struct bytes page_token;
+};
+#define ORDER_LIST_DUE_REPLY_ORDERS_COUNT_MAX 1000
+#define ORDER_LIST_DUE_REPLY_ENCODED_MAX 155610609
+#define ORDER_LIST_DUE_REPLY_ARENA_MAX (UINT64_C (0) \
+    + 1000 * sizeof (struct order) + ARENA_ALIGNMENT \
+    + 1000 * ORDER_ARENA_MAX)
+extern const struct codec_type order_list_due_reply_type;
+
+struct order_find_request {
+    struct id provider;
+    uint64_t number;
+    bool has_day;
+    uint64_t day; /* default: the present business day */
+};
+#define ORDER_FIND_REQUEST_ENCODED_MAX 31
+#define ORDER_FIND_REQUEST_ARENA_MAX (UINT64_C (0))
+extern const struct codec_type order_find_request_type;
 
 #endif

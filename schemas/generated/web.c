@@ -20,6 +20,7 @@ static const struct web_field refusal_fields[] = {
     {.name = "total_minor", .doc = "PRICE_CHANGED: the present total of a reservation or order", .form = WEB_PLAIN},
     {.name = "fee_minor", .doc = "PRICE_CHANGED: the present fee for the move or cancellation", .form = WEB_PLAIN},
     {.name = "currency", .doc = "PRICE_CHANGED: the currency of both", .form = WEB_PLAIN},
+    {.name = "offer_name", .doc = "in the refusal of an order: the name of the dish that it is about", .form = WEB_PLAIN},
 };
 static const struct web_type refusal_web = {&refusal_type, refusal_fields, "Body of every reply whose status is not OK."};
 const struct web_type *const web_refusal = &refusal_web;
@@ -455,6 +456,15 @@ static const struct web_field seating_fields[] = {
 };
 static const struct web_type seating_web = {&seating_type, seating_fields, "A restaurant's rules for all its tables. They bind customers, but not its staff."};
 
+static const struct web_field menu_settings_fields[] = {
+    {.name = "sections", .doc = "the order of the sections; others follow, in the order of their first dishes", .form = WEB_PLAIN},
+    {.name = "handovers", .doc = "what customers may choose; default: all", .form = WEB_SET, .set = &handover_enum},
+    {.name = "days_ahead", .doc = "customers may order this many business days ahead; 0: only for today; default 7", .form = WEB_PLAIN},
+    {.name = "day_start_minute", .doc = "a business day begins no earlier than this many minutes after midnight; default 0", .form = WEB_PLAIN},
+    {.name = "paused_until_at", .doc = "the kitchen starts no customer's order before this time", .form = WEB_TIME},
+};
+static const struct web_type menu_settings_web = {&menu_settings_type, menu_settings_fields, "How a provider's menu is arranged and how it takes orders."};
+
 static const struct web_field provider_fields[] = {
     {.name = "id", .doc = "", .form = WEB_PLAIN},
     {.name = "kind", .doc = "", .form = WEB_PLAIN},
@@ -473,6 +483,7 @@ static const struct web_field provider_fields[] = {
     {.name = "mails_per_day", .doc = "the daily limit per address; absent: 10 for guests without an account, 50 for users", .form = WEB_PLAIN},
     {.name = "contact_days", .doc = "bookings and orders are made anonymous this many days after they end; absent: never", .form = WEB_PLAIN},
     {.name = "seating", .doc = "turn times and pacing", .form = WEB_PLAIN, .type = &seating_web},
+    {.name = "menu", .doc = "the order of sections, and rules for orders", .form = WEB_PLAIN, .type = &menu_settings_web},
 };
 static const struct web_type provider_web = {&provider_type, provider_fields, ""};
 
@@ -508,6 +519,8 @@ static const struct web_field offer_choice_fields[] = {
     {.name = "name", .doc = "unique within the offer", .form = WEB_PLAIN},
     {.name = "price_minor", .doc = "added to the offer's price", .form = WEB_PLAIN},
     {.name = "gone", .doc = "currently unavailable", .form = WEB_PLAIN},
+    {.name = "allergens", .doc = "what it adds to those of the dish; empty: none; absent: not stated", .form = WEB_SET, .set = &allergen_enum},
+    {.name = "sold_out_day", .doc = "it is sold out on this business day", .form = WEB_DAY},
 };
 static const struct web_type offer_choice_web = {&offer_choice_type, offer_choice_fields, "One choice for a dish, such as a size or an extra."};
 
@@ -567,6 +580,15 @@ static const struct web_field offer_label_fields[] = {
 };
 static const struct web_type offer_label_web = {&offer_label_type, offer_label_fields, "The name and VAT rate of an offer."};
 
+static const struct web_field dish_fields[] = {
+    {.name = "section", .doc = "its section of the menu; absent: it comes after all sections", .form = WEB_PLAIN},
+    {.name = "position", .doc = "lower numbers come first in a section; absent: last, oldest first", .form = WEB_PLAIN},
+    {.name = "allergens", .doc = "empty: none; absent: not stated", .form = WEB_SET, .set = &allergen_enum},
+    {.name = "daily_stock", .doc = "the most portions in one business day; absent: only the capacity limits it", .form = WEB_PLAIN},
+    {.name = "sold_out_day", .doc = "it is sold out on this business day", .form = WEB_DAY},
+};
+static const struct web_type dish_web = {&dish_type, dish_fields, "What a dish has besides the fields of every offer. A quota that dishes share can have daily stock and be sold out, too. For other kinds of offer, these two fields have no effect."};
+
 static const struct web_field offer_fields[] = {
     {.name = "id", .doc = "has the same placement hash as the provider's id", .form = WEB_PLAIN},
     {.name = "provider", .doc = "", .form = WEB_PLAIN},
@@ -597,6 +619,7 @@ static const struct web_field offer_fields[] = {
     {.name = "occupancy", .doc = "prices by the number of adults and children", .form = WEB_PLAIN, .type = &occupancy_web},
     {.name = "extras", .doc = "what is sold with it, such as breakfast", .form = WEB_PLAIN, .type = &extra_web},
     {.name = "original", .doc = "stored only, once its name or VAT rate has changed: those of the reservations that store no lines", .form = WEB_PLAIN, .type = &offer_label_web},
+    {.name = "dish", .doc = "section, allergens and daily stock", .form = WEB_PLAIN, .type = &dish_web},
 };
 static const struct web_type offer_web = {&offer_type, offer_fields, ""};
 
@@ -636,6 +659,7 @@ static const struct web_field put_provider_request_fields[] = {
     {.name = "contact_days", .doc = "make bookings and orders anonymous this many days after they end; 0: never; absent: unchanged", .form = WEB_PLAIN},
     {.name = "clear", .doc = "the fields to remove before the others are applied", .form = WEB_PLAIN},
     {.name = "seating", .doc = "turn times and pacing; absent: unchanged", .form = WEB_PLAIN, .type = &seating_web},
+    {.name = "menu", .doc = "the order of sections, and rules for orders", .form = WEB_PLAIN, .type = &menu_settings_web},
 };
 static const struct web_type put_provider_request_web = {&put_provider_request_type, put_provider_request_fields, ""};
 
@@ -670,6 +694,7 @@ static const struct web_field patch_provider_request_fields[] = {
     {.name = "contact_days", .doc = "make bookings and orders anonymous this many days after they end; 0: never", .form = WEB_PLAIN},
     {.name = "clear", .doc = "the fields to remove before the others are applied", .form = WEB_PLAIN},
     {.name = "seating", .doc = "turn times and pacing", .form = WEB_PLAIN, .type = &seating_web},
+    {.name = "menu", .doc = "the order of sections, and rules for orders", .form = WEB_PLAIN, .type = &menu_settings_web},
 };
 static const struct web_type patch_provider_request_web = {&patch_provider_request_type, patch_provider_request_fields, "Absent fields stay as they are."};
 
@@ -701,7 +726,7 @@ static const struct web_field put_offer_request_fields[] = {
     {.name = "bucket_kind", .doc = "default: slot", .form = WEB_PLAIN},
     {.name = "from", .doc = "", .form = WEB_FROM},
     {.name = "to", .doc = "", .form = WEB_TO_BY_LAST},
-    {.name = "capacity", .doc = "", .form = WEB_PLAIN},
+    {.name = "capacity", .doc = "4294967295: unlimited. Over HTTP, a new dish may leave it out and is then unlimited", .form = WEB_PLAIN},
     {.name = "policy", .doc = "", .form = WEB_PLAIN, .type = &policy_web},
     {.name = "quota", .doc = "", .form = WEB_PLAIN},
     {.name = "version", .doc = "", .form = WEB_PLAIN},
@@ -716,6 +741,7 @@ static const struct web_field put_offer_request_fields[] = {
     {.name = "rate_plans", .doc = "other ways to buy it, besides its standard rate", .form = WEB_PLAIN, .type = &rate_plan_web},
     {.name = "occupancy", .doc = "prices by the number of adults and children", .form = WEB_PLAIN, .type = &occupancy_web},
     {.name = "extras", .doc = "what is sold with it, such as breakfast", .form = WEB_PLAIN, .type = &extra_web},
+    {.name = "dish", .doc = "section, allergens and daily stock", .form = WEB_PLAIN, .type = &dish_web},
 };
 static const struct web_type put_offer_request_web = {&put_offer_request_type, put_offer_request_fields, ""};
 
@@ -746,6 +772,7 @@ static const struct web_field patch_offer_request_fields[] = {
     {.name = "rate_plans", .doc = "other ways to buy it, besides its standard rate", .form = WEB_PLAIN, .type = &rate_plan_web},
     {.name = "occupancy", .doc = "prices by the number of adults and children", .form = WEB_PLAIN, .type = &occupancy_web},
     {.name = "extras", .doc = "what is sold with it, such as breakfast", .form = WEB_PLAIN, .type = &extra_web},
+    {.name = "dish", .doc = "section, allergens and daily stock", .form = WEB_PLAIN, .type = &dish_web},
 };
 static const struct web_type patch_offer_request_web = {&patch_offer_request_type, patch_offer_request_fields, "Absent fields stay as they are."};
 
@@ -1094,6 +1121,68 @@ static const struct web_field list_missing_members_reply_fields[] = {
 };
 static const struct web_type list_missing_members_reply_web = {&list_missing_members_reply_type, list_missing_members_reply_fields, ""};
 
+static const struct web_field menu_get_request_fields[] = {
+    {.name = "id", .doc = "", .form = WEB_PLAIN},
+    {.name = "wanted_at", .doc = "the menu for an order that is wanted at this time; default: for now", .form = WEB_TIME},
+    {.name = "day", .doc = "instead of a time: the menu for the first time that can be chosen on this business day", .form = WEB_DAY},
+    {.name = "page_size", .doc = "", .form = WEB_PLAIN},
+    {.name = "page_token", .doc = "", .form = WEB_TOKEN},
+};
+static const struct web_type menu_get_request_web = {&menu_get_request_type, menu_get_request_fields, ""};
+
+static const struct web_field menu_dish_fields[] = {
+    {.name = "offer", .doc = "", .form = WEB_PLAIN},
+    {.name = "name", .doc = "", .form = WEB_PLAIN},
+    {.name = "description", .doc = "", .form = WEB_PLAIN},
+    {.name = "section", .doc = "", .form = WEB_PLAIN},
+    {.name = "price_minor", .doc = "without choices", .form = WEB_PLAIN},
+    {.name = "currency", .doc = "", .form = WEB_PLAIN},
+    {.name = "decimals", .doc = "the currency's number of decimals", .form = WEB_PLAIN},
+    {.name = "allergens", .doc = "empty: none; absent: not stated", .form = WEB_SET, .set = &allergen_enum},
+    {.name = "options", .doc = "a choice that is sold out on this day is `gone`", .form = WEB_PLAIN, .type = &offer_option_web},
+    {.name = "orderable", .doc = "a customer can order it, provided that the kitchen is open", .form = WEB_PLAIN},
+    {.name = "sold_out", .doc = "none is left on this day, or none of the choices that it needs", .form = WEB_PLAIN},
+    {.name = "available", .doc = "the portions that are left; absent: unlimited", .form = WEB_PLAIN},
+    {.name = "prepaid", .doc = "an order with it is accepted only once it is paid", .form = WEB_PLAIN},
+    {.name = "at", .doc = "for a dish that is sold by night, hour or slot: what to send in the order's line", .form = WEB_BUCKET},
+};
+static const struct web_type menu_dish_web = {&menu_dish_type, menu_dish_fields, ""};
+
+static const struct web_field menu_get_reply_fields[] = {
+    {.name = "dishes", .doc = "in the order of the menu", .form = WEB_PLAIN, .type = &menu_dish_web},
+    {.name = "sections", .doc = "the sections that begin on this page", .form = WEB_PLAIN},
+    {.name = "day", .doc = "the business day whose stock is shown", .form = WEB_DAY},
+    {.name = "last_day", .doc = "the last business day that customers can order for", .form = WEB_DAY},
+    {.name = "open", .doc = "the kitchen takes a customer's order for this time", .form = WEB_PLAIN},
+    {.name = "reason", .doc = "why it does not: SHUT, PAST, TOO_SOON or TOO_FAR_AHEAD", .form = WEB_PLAIN},
+    {.name = "opens_at", .doc = "if it takes no orders now: when it does again", .form = WEB_TIME},
+    {.name = "promised_at", .doc = "the time that was chosen, or that an order for now would be promised for", .form = WEB_TIME},
+    {.name = "times", .doc = "on the first page: the quarter hours that can be chosen on this business day", .form = WEB_TIME},
+    {.name = "handovers", .doc = "what customers may choose", .form = WEB_SET, .set = &handover_enum},
+    {.name = "page_token", .doc = "", .form = WEB_TOKEN},
+};
+static const struct web_type menu_get_reply_web = {&menu_get_reply_type, menu_get_reply_fields, ""};
+
+static const struct web_field menu_set_sold_out_request_fields[] = {
+    {.name = "id", .doc = "", .form = WEB_PLAIN},
+    {.name = "choice", .doc = "only this choice of the dish", .form = WEB_PLAIN},
+    {.name = "undo", .doc = "put it on sale again", .form = WEB_PLAIN},
+};
+static const struct web_type menu_set_sold_out_request_web = {&menu_set_sold_out_request_type, menu_set_sold_out_request_fields, ""};
+
+static const struct web_field menu_set_stock_request_fields[] = {
+    {.name = "id", .doc = "", .form = WEB_PLAIN},
+    {.name = "stock", .doc = "", .form = WEB_PLAIN},
+    {.name = "portions", .doc = "daily: so many on each business day; left: so many more in all", .form = WEB_PLAIN},
+};
+static const struct web_type menu_set_stock_request_web = {&menu_set_stock_request_type, menu_set_stock_request_fields, ""};
+
+static const struct web_field menu_pause_request_fields[] = {
+    {.name = "id", .doc = "", .form = WEB_PLAIN},
+    {.name = "minutes", .doc = "from now on; 0 ends a pause", .form = WEB_PLAIN},
+};
+static const struct web_type menu_pause_request_web = {&menu_pause_request_type, menu_pause_request_fields, ""};
+
 static const struct web_field find_person_request_fields[] = {
     {.name = "login", .doc = "", .form = WEB_PLAIN},
 };
@@ -1261,6 +1350,10 @@ static const struct web_field order_line_fields[] = {
     {.name = "unit_price_minor", .doc = "the price shown to the customer; refused with PRICE_CHANGED if the current price differs", .form = WEB_PLAIN},
     {.name = "name", .doc = "the offer's name at the time of ordering; ignored in requests", .form = WEB_PLAIN},
     {.name = "options", .doc = "the names of the choices; unit_price_minor includes their prices", .form = WEB_PLAIN},
+    {.name = "allergens", .doc = "of the dish and its choices as sold, ignored in requests; empty: none; absent: not stated", .form = WEB_SET, .set = &allergen_enum},
+    {.name = "allergens_incomplete", .doc = "there may be more: the dish or a choice does not state its allergens", .form = WEB_PLAIN},
+    {.name = "stock_day", .doc = "the business day whose daily stock of the dish it takes; ignored in requests", .form = WEB_DAY},
+    {.name = "quota_day", .doc = "the same for the dish's quota", .form = WEB_DAY},
 };
 static const struct web_type order_line_web = {&order_line_type, order_line_fields, ""};
 
@@ -1269,6 +1362,8 @@ static const struct web_field order_quote_request_fields[] = {
     {.name = "lines", .doc = "", .form = WEB_PLAIN, .type = &order_line_web},
     {.name = "order", .doc = "quote these lines as a replacement for this order's; lines that stay keep their price", .form = WEB_PLAIN},
     {.name = "postcode", .doc = "include the delivery fee for this postcode", .form = WEB_PLAIN},
+    {.name = "handover", .doc = "default: delivery with a postcode, otherwise collection", .form = WEB_PLAIN},
+    {.name = "wanted_at", .doc = "when it should be ready or delivered; default: as soon as possible", .form = WEB_TIME},
 };
 static const struct web_type order_quote_request_web = {&order_quote_request_type, order_quote_request_fields, ""};
 
@@ -1280,6 +1375,10 @@ static const struct web_field order_quote_line_fields[] = {
     {.name = "available", .doc = "", .form = WEB_PLAIN},
     {.name = "orderable", .doc = "", .form = WEB_PLAIN},
     {.name = "options", .doc = "", .form = WEB_PLAIN},
+    {.name = "allergens", .doc = "of the dish and its choices; empty: none; absent: not stated", .form = WEB_SET, .set = &allergen_enum},
+    {.name = "allergens_incomplete", .doc = "there may be more: the dish or a choice does not state its allergens", .form = WEB_PLAIN},
+    {.name = "name", .doc = "", .form = WEB_PLAIN},
+    {.name = "unlimited", .doc = "the dish has no limit, so `available` is not worth showing", .form = WEB_PLAIN},
 };
 static const struct web_type order_quote_line_web = {&order_quote_line_type, order_quote_line_fields, ""};
 
@@ -1295,6 +1394,7 @@ static const struct web_field order_quote_reply_fields[] = {
     {.name = "decimals", .doc = "the currency's number of decimals: with 2, an amount of 1250 is 12.50", .form = WEB_PLAIN},
     {.name = "reason", .doc = "the reason code with which placing or changing the order would be refused", .form = WEB_PLAIN},
     {.name = "message", .doc = "the message of that refusal", .form = WEB_PLAIN},
+    {.name = "promised_at", .doc = "the time that a new order would be promised for", .form = WEB_TIME},
 };
 static const struct web_type order_quote_reply_web = {&order_quote_reply_type, order_quote_reply_fields, ""};
 
@@ -1319,6 +1419,9 @@ static const struct web_field order_place_request_fields[] = {
     {.name = "contact_defaults", .doc = "leave it out: the node sets it from the caller's profile", .form = WEB_PLAIN, .type = &contact_web},
     {.name = "metadata", .doc = "keys and values for the caller's own use", .form = WEB_METADATA, .type = &metadata_entry_web},
     {.name = "expected_total_minor", .doc = "the total that was shown; refuse (PRICE_CHANGED) if it is different now", .form = WEB_PLAIN},
+    {.name = "handover", .doc = "default: delivery with an address or postcode, table with a table, otherwise collection", .form = WEB_PLAIN},
+    {.name = "wanted_at", .doc = "when it should be ready or delivered; default: as soon as possible", .form = WEB_TIME},
+    {.name = "table", .doc = "the name or number of the table to which it is brought", .form = WEB_PLAIN},
 };
 static const struct web_type order_place_request_web = {&order_place_request_type, order_place_request_fields, ""};
 
@@ -1331,6 +1434,9 @@ static const struct web_field order_reply_fields[] = {
     {.name = "cursor", .doc = "the feed position after this change: a list that passes it as `after` includes the change", .form = WEB_TOKEN},
     {.name = "due_minor", .doc = "what is left to pay of the total", .form = WEB_PLAIN},
     {.name = "decimals", .doc = "the currency's number of decimals: with 2, an amount of 1250 is 12.50", .form = WEB_PLAIN},
+    {.name = "number", .doc = "absent: the order is older than order numbers", .form = WEB_PLAIN},
+    {.name = "day", .doc = "the business day that it is for, and to which its number belongs", .form = WEB_DAY},
+    {.name = "promised_at", .doc = "when it is promised to be ready or delivered", .form = WEB_TIME},
 };
 static const struct web_type order_reply_web = {&order_reply_type, order_reply_fields, ""};
 
@@ -1342,7 +1448,7 @@ static const struct web_field order_list_request_fields[] = {
     {.name = "page_size", .doc = "", .form = WEB_PLAIN},
     {.name = "page_token", .doc = "", .form = WEB_TOKEN},
     {.name = "after", .doc = "cursors of the caller's recent writes: a list of the caller's own data then queries only their shards and those known to hold such data", .form = WEB_TOKEN},
-    {.name = "find", .doc = "a reference, or part of the contact's name, telephone number or e-mail address, or of the note", .form = WEB_PLAIN},
+    {.name = "find", .doc = "an order number, a reference, or part of the contact's name, telephone number or e-mail address, or of the note", .form = WEB_PLAIN},
 };
 static const struct web_type order_list_request_web = {&order_list_request_type, order_list_request_fields, ""};
 
@@ -1382,6 +1488,12 @@ static const struct web_field order_fields[] = {
     {.name = "updates", .doc = "stored only: how many versions changed nothing but the contact or metadata", .form = WEB_PLAIN},
     {.name = "due_minor", .doc = "what is left to pay of the total. Only in replies", .form = WEB_PLAIN},
     {.name = "decimals", .doc = "the currency's number of decimals: with 2, an amount of 1250 is 12.50. Only in replies", .form = WEB_PLAIN},
+    {.name = "number", .doc = "absent: the order is older than order numbers", .form = WEB_PLAIN},
+    {.name = "day", .doc = "the business day that it is for, and to which its number belongs", .form = WEB_DAY},
+    {.name = "handover", .doc = "stored records leave out a collection that the request did not name", .form = WEB_PLAIN},
+    {.name = "table", .doc = "the table to which it is brought", .form = WEB_PLAIN},
+    {.name = "wanted_at", .doc = "the time that the customer chose; absent: as soon as possible", .form = WEB_TIME},
+    {.name = "due_at", .doc = "the promised time, or else the time of ordering. Only in replies", .form = WEB_TIME},
 };
 static const struct web_type order_web = {&order_type, order_fields, ""};
 
@@ -1392,15 +1504,37 @@ static const struct web_field order_list_reply_fields[] = {
 };
 static const struct web_type order_list_reply_web = {&order_list_reply_type, order_list_reply_fields, ""};
 
-static const struct web_field order_get_request_fields[] = {
+static const struct web_field order_list_due_request_fields[] = {
     {.name = "id", .doc = "", .form = WEB_PLAIN},
+    {.name = "day", .doc = "only the orders for this business day", .form = WEB_DAY},
+    {.name = "state", .doc = "", .form = WEB_PLAIN},
+    {.name = "page_size", .doc = "", .form = WEB_PLAIN},
+    {.name = "page_token", .doc = "", .form = WEB_TOKEN},
 };
-static const struct web_type order_get_request_web = {&order_get_request_type, order_get_request_fields, ""};
+static const struct web_type order_list_due_request_web = {&order_list_due_request_type, order_list_due_request_fields, ""};
+
+static const struct web_field order_list_due_reply_fields[] = {
+    {.name = "orders", .doc = "", .form = WEB_PLAIN, .type = &order_web},
+    {.name = "page_token", .doc = "", .form = WEB_TOKEN},
+};
+static const struct web_type order_list_due_reply_web = {&order_list_due_reply_type, order_list_due_reply_fields, ""};
+
+static const struct web_field order_find_request_fields[] = {
+    {.name = "provider", .doc = "", .form = WEB_PLAIN},
+    {.name = "number", .doc = "", .form = WEB_PLAIN},
+    {.name = "day", .doc = "default: the present business day", .form = WEB_DAY},
+};
+static const struct web_type order_find_request_web = {&order_find_request_type, order_find_request_fields, ""};
 
 static const struct web_field order_get_reply_fields[] = {
     {.name = "order", .doc = "", .form = WEB_PLAIN, .type = &order_web},
 };
 static const struct web_type order_get_reply_web = {&order_get_reply_type, order_get_reply_fields, ""};
+
+static const struct web_field order_get_request_fields[] = {
+    {.name = "id", .doc = "", .form = WEB_PLAIN},
+};
+static const struct web_type order_get_request_web = {&order_get_request_type, order_get_request_fields, ""};
 
 static const struct web_field order_update_request_fields[] = {
     {.name = "id", .doc = "", .form = WEB_PLAIN},
@@ -2580,6 +2714,22 @@ const struct web_route web_routes[WEB_ROUTE_COUNT] = {
      .doc = "Lists those who have recently acted for a provider without being members.",
      .method = METHOD_NUMBER_CATALOG_LIST_MISSING_MEMBERS, .request = &list_members_request_web, .reply = &list_missing_members_reply_web,
      .result = "members"},
+    {.name = "get_menu", .verb = "GET", .path = "/v1/providers/{id}/menu",
+     .doc = "Returns a restaurant's menu as a guest sees it, for now or for a chosen time.",
+     .method = METHOD_NUMBER_MENU_GET, .request = &menu_get_request_web, .reply = &menu_get_reply_web,
+     .result = ""},
+    {.name = "set_sold_out", .verb = "POST", .path = "/v1/offers/{id}/sold-out",
+     .doc = "Marks a dish, or one of its choices, as sold out until the business day ends.",
+     .method = METHOD_NUMBER_MENU_SET_SOLD_OUT, .request = &menu_set_sold_out_request_web, .reply = &put_reply_web,
+     .result = ""},
+    {.name = "set_stock", .verb = "POST", .path = "/v1/offers/{id}/stock",
+     .doc = "Sets a dish's stock: unlimited, so many portions a day, or so many left in all.",
+     .method = METHOD_NUMBER_MENU_SET_STOCK, .request = &menu_set_stock_request_web, .reply = &put_reply_web,
+     .result = ""},
+    {.name = "pause_orders", .verb = "POST", .path = "/v1/providers/{id}/pause",
+     .doc = "Stops taking customers' orders for some minutes.",
+     .method = METHOD_NUMBER_MENU_PAUSE, .request = &menu_pause_request_web, .reply = &put_reply_web,
+     .result = ""},
     {.name = "find_person", .verb = "GET", .path = "/v1/people/{login}",
      .doc = "Finds a person by login, and returns the id of the caller's conversation with them.",
      .method = METHOD_NUMBER_MESSAGE_FIND_PERSON, .request = &find_person_request_web, .reply = &find_person_reply_web,
@@ -2634,6 +2784,14 @@ const struct web_route web_routes[WEB_ROUTE_COUNT] = {
      .doc = "Lists the caller's orders, a provider's or a courier's.",
      .method = METHOD_NUMBER_ORDER_LIST, .request = &order_list_request_web, .reply = &order_list_reply_web,
      .result = "orders"},
+    {.name = "list_due_orders", .verb = "GET", .path = "/v1/providers/{id}/due-orders",
+     .doc = "Lists the orders that a kitchen has not finished, the earliest due first.",
+     .method = METHOD_NUMBER_ORDER_LIST_DUE, .request = &order_list_due_request_web, .reply = &order_list_due_reply_web,
+     .result = "orders"},
+    {.name = "find_order", .verb = "GET", .path = "/v1/providers/{provider}/orders/{number}",
+     .doc = "Returns the order that has this number today, or on another business day.",
+     .method = METHOD_NUMBER_ORDER_FIND, .request = &order_find_request_web, .reply = &order_get_reply_web,
+     .result = "order"},
     {.name = "get_order", .verb = "GET", .path = "/v1/orders/{id}",
      .doc = "Returns an order with its history.",
      .method = METHOD_NUMBER_ORDER_GET, .request = &order_get_request_web, .reply = &order_get_reply_web,

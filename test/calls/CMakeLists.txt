@@ -1,5 +1,6 @@
 # The all-calls generator: see test/simulation.md.
 add_executable(maitred_calls calls_main.c calls_world.c calls_leader.c calls_steps.c calls_draw.c calls_hints.c
+  calls_check_menus.c
   calls_check_contacts.c
   calls_units.c
   calls_check_prices.c calls_draw_prices.c

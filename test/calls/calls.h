@@ -17,6 +17,8 @@
  *   8. Metadata is changed by its party alone, and stored contacts are checked (calls_check_contacts.c).
  *   9. A reservation's lines add up to its total and cover its units; they change only with its items or charges; only
  *      a provider's own side agrees prices, posts charges and changes promotion codes (calls_check_prices.c).
+ *  10. No day sells more than its stock, an order keeps the allergens that it was sold with, and the menu agrees with
+ *      a quote (calls_check_menus.c).
  */
 #ifndef MAITRED_TEST_CALLS_CALLS_H
 #define MAITRED_TEST_CALLS_CALLS_H
@@ -188,6 +190,11 @@ void calls_check_quoted_lines (struct calls_world *world, const struct calls_cal
 /* What a promotion code takes off the reservation's own items. */
 uint64_t calls_discount_minor (const struct reservation *reservation);
 void calls_check_rights (struct calls_shard *shard, const struct calls_change *change);
+void calls_check_menus (struct calls_shard *shard, const struct calls_change *change);
+/* Makes a drawn request about dishes or orders consistent, most of the time. */
+void calls_shape_menus (struct calls_world *world, const struct method *method, void *request);
+/* After menu.Get: quotes one of its dishes as a new customer. Does nothing after other calls. */
+void calls_quote_menu (struct calls_world *world, const struct calls_call *menu);
 /* calls_send, often after a quote for the same request, with which the result is then compared. */
 void calls_send_quoted (struct calls_world *world, struct calls_call *call);
 /* Before a client's write: notes the providers for which the caller acts on the booking that it names. */

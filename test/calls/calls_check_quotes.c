@@ -27,12 +27,18 @@ static struct order_quote_request *order_quote_of (struct calls_world *world, co
             return NULL;
     if (place->has_customer || place->has_delivery_minor || place->has_expected_total_minor)
         return NULL;
+    if (!place->has_handover && (place->has_address || place->has_table))
+        return NULL; /* they decide the handover, and a quote has neither */
     struct order_quote_request *quote = calls_zero (&world->step_arena, sizeof *quote);
     *quote = (struct order_quote_request){.provider = place->provider,
         .lines = place->lines,
         .lines_count = place->lines_count,
         .has_postcode = place->has_postcode,
-        .postcode = place->postcode};
+        .postcode = place->postcode,
+        .has_wanted_ms = place->has_wanted_ms,
+        .wanted_ms = place->wanted_ms,
+        .has_handover = place->has_handover,
+        .handover = place->handover};
     return quote;
 }
 
@@ -57,8 +63,8 @@ static bool quote_of (struct calls_world *world, const struct calls_call *call, 
 static void check_order (struct calls_world *world, const struct calls_call *quote, const struct calls_call *call)
 {
     const struct order_place_request *request = call->request;
-    /* Refusals of the id, the contact and the metadata, which the request for a quote does not have. */
-    static const char not_quoted[] = "EXISTS WRONG_PLACEMENT BAD_EMAIL BAD_LANGUAGE BAD_METADATA";
+    /* Refusals of the id, the contact, the metadata and the address, which the request for a quote does not have. */
+    static const char not_quoted[] = "EXISTS WRONG_PLACEMENT BAD_EMAIL BAD_LANGUAGE BAD_METADATA BAD_HANDOVER";
     if (quote->reply.status != STATUS_OK) {
         if (call->reply.status == STATUS_OK)
             calls_fail ("an order is placed whose quote was refused", &request->order);

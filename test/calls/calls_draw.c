@@ -266,6 +266,7 @@ void *calls_draw_request (struct calls_world *world, const struct method *method
         *(struct id *) (request + type->fields[0].offset) = draw_own_id (&draw, method, request);
     calls_draw_prices (&draw, method, request);
     *subject = draw.subject;
+    calls_shape_menus (world, method, request);
 
     /* Borrowed values point into the entry arena, which the call resets: the request gets memory of its own. */
     size_t len = 0;

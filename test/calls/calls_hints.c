@@ -31,6 +31,8 @@ unsigned calls_hint_weight (const struct method *method)
         return 10;
     if (calls_name_in (name, "units.Assign units.Lock units.Block"))
         return 12;
+    if (calls_name_in (name, "menu.Get menu.SetStock menu.SetSoldOut"))
+        return 6;
     if (calls_name_in (name, "pay.Draw pay.Enter"))
         return 3;
     if (calls_name_in (name, "reserve.Move reserve.Confirm order.Place"))
@@ -48,6 +50,8 @@ unsigned calls_hint_presence (const struct codec_field *field)
     if (calls_name_in (field->name, "rate_plans occupancy extras rate_plan adults children agreed_price_minor "
                                     "promotion_code extra"))
         return 1; /* calls_draw_prices adds values that fit */
+    if (calls_name_in (field->name, "sold_out_day paused_until_ms handovers choice"))
+        return 10;
     if (strcmp (field->name, "clear") == 0)
         return 10;
     if (calls_name_in (field->name, "expected_total_minor expected_fee_minor"))
@@ -113,6 +117,12 @@ static uint64_t likely_number (struct calls_draw *draw, const struct codec_field
         return 1 + calls_below (world, 3);
     if (ends_with (name, "_minor"))
         return 500 * calls_below (world, 12);
+    if (calls_name_in (name, "daily_stock portions"))
+        return 1 + calls_below (world, 8);
+    if (calls_name_in (name, "sold_out_day"))
+        return world->now_ms / CALLS_DAY_MS + calls_below (world, 2);
+    if (calls_name_in (name, "allergens handovers day_start_minute"))
+        return field->min + calls_below (world, field->max - field->min + 1);
     if (calls_name_in (name, "first_bucket"))
         return minus (draw->bucket, 5);
     if (calls_name_in (name, "last last_bucket"))

@@ -206,4 +206,5 @@ void calls_step (struct calls_world *world)
         calls_coverage_count (&call, stage);
     } while (tries < TRIES_MAX && is_worth_another_try (call.reply.status) && calls_chance (world, 75));
     calls_book_found (world, &call);
+    calls_quote_menu (world, &call);
 }

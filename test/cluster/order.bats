@@ -43,3 +43,45 @@ dish() { # NAME PRICE [OPTION...]
   as "$token" maitre reserve table Night --people 2 --at "${evening}T19:00"
   maitre reserve table Night --people 2 --at "${evening}T16:00" --for 'Ben Okri'
 }
+
+@test "a menu is imported, sells out, is ordered from for tomorrow, and survives export and import" {
+  cd "$BATS_TEST_TMPDIR"
+  maitre catalog put-provider restaurant Lantern --zone Asia/Kolkata >/dev/null
+  export MAITRE_PROVIDER=Lantern
+  cat >menu.csv <<'CSV'
+section,dish,price,allergens,daily stock,options
+Starters,Soup,GBP 4.00,"Celery, milk",3,
+Starters,Olives,GBP 3.00,none,,
+Mains,Pizza,GBP 9.00,gluten,,"Extras 0-2: Cheese 1.00 [milk, eggs], Ham"
+Mains,Tea,GBP 2.00,,,"[{""name"":""Size; cup"",""choices"":[{""name"":""No. 2""}]}]"
+CSV
+  maitre catalog import menu.csv --yes >/dev/null
+  maitre catalog put-offer Lantern dish Bread --price 'GBP 1.00' >/dev/null
+  matches '*Starters*Soup*celery, milk*3 left*Olives*none*Mains*Pizza*Cheese 1.00*Tea*not stated*Bread*' \
+    "$(maitre menu show Lantern --page-size 2 --all)"
+
+  day=$(date -u -d '+3 days' +%F)
+  matches '*number 1 of *, table 5*allergens: gluten, eggs, milk*19:30*' \
+    "$(maitre order place Lantern Soup:3 'Pizza + Cheese:1' --at "$day 19:30" --table 5 --for 'Ann Daly')"
+  run maitre order place Lantern Soup:1 --at "$day 20:00"
+  matches '*SOLD_OUT: Soup is sold out*' "$output"
+  maitre order place Lantern Bread:5000 --at "$day 18:00" >/dev/null
+  matches '#2, due * 18:00*5000 x Bread; allergens: not stated*#1, due * 19:30, placed, table 5*Ann Daly*' \
+    "$(maitre order due Lantern)"
+  matches 'accepted: *Ann Daly*promised for * 19:45*' "$(maitre order advance "1, $day" accept --at "$day 19:45")"
+  matches '*Ham sold out on: *' "$(maitre menu sold-out Pizza Ham)"
+
+  maitre catalog list --csv >out.csv
+  matches '*0 new, 0 to change, 5 as they are*' "$(maitre catalog import out.csv)"
+  maitre catalog put-provider restaurant Twin >/dev/null
+  sed 's/^Lantern,/Twin,/' out.csv >twin.csv
+  maitre catalog import twin.csv --yes >/dev/null
+  same "$(sort twin.csv)" "$(maitre catalog list --provider Twin --csv | sort)"
+
+  printf 'dish,allergens\nSoup,nutts\n' >bad.csv
+  run maitre catalog import bad.csv --yes
+  matches '*line 2*must be none, or some of celery*' "$output"
+  printf 'dish,daily stock\nSoup,unlimited\n' >free.csv
+  maitre catalog import free.csv --yes >/dev/null
+  maitre order place Lantern Soup:9 --at "$day 20:00" >/dev/null
+}

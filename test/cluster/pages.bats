@@ -61,6 +61,8 @@ guide() {
   same 2 "$(grep -c '^confirmed: .*For four' said)" "tables"
   guide waiting.md
   matches '*waiting: *Ben Okri*confirmed: *Ben Okri*' "$(tr '\n' ' ' <said)"
+  guide menus.md
+  matches '*Starters*Minestrone*celery*Mains*Margherita*Drinks*Lemonade*none*' "$(tr '\n' ' ' <said)"
   guide orders.md
   same 1 "$(grep -c '^collected: .*GBP 19.00, Ann Daly' said)" "the changed order"
 }

@@ -201,8 +201,10 @@ static void assert_complete (const struct codec_type *type, void *value)
             fail_msg ("a put does not store %s.%s", type->name, field->name);
         if (field->kind == CODEC_MAP && !field->array)
             assert_complete (field->type, (uint8_t *) value + field->offset);
-        /* An array is replaced as a whole, so older clients would drop a field that is added to its elements. */
-        if (field->kind == CODEC_MAP && field->array && field->type->rules > field->rules)
+        /* An array is replaced as a whole, so older clients would drop a field that is added to its elements. Those of
+         * choices are kept, which test_services_menu.c checks. */
+        if (field->kind == CODEC_MAP && field->array && field->type != &offer_option_type &&
+            field->type->rules > field->rules)
             fail_msg (
                 "the elements of %s.%s have a newer field, which catalog_update.c must keep", type->name, field->name);
     }

@@ -265,17 +265,21 @@ static bool show_updated (struct directory *directory, const json_t *reply)
 
 static void show_orders (struct directory *directory, const json_t *reply)
 {
-    static const char *const titles[] = {"Ordered", "What", "Total", "State", "Guest", "Address", "Ref"};
-    struct grid grid = {.right = {[2] = true}, .whole = {[0] = true, [3] = true, [6] = true}};
+    static const char *const titles[] = {"No", "Ordered", "What", "Total", "State", "Guest", "Address", "Ref"};
+    struct grid grid = {.right = {[0] = true, [3] = true}, .whole = {[4] = true, [7] = true}};
     char when[DATE_TEXT_SIZE];
     size_t index;
     json_t *row;
-    show_titles (&grid, titles, 7);
+    show_titles (&grid, titles, 8);
     json_array_foreach (json_object_get (reply, "orders"), index, row)
     {
         struct order *order = show_struct (&order_type, row);
         if (order == NULL)
             continue;
+        if (order->has_number)
+            grid_addf (&grid, "%llu", (unsigned long long) order->number);
+        else
+            grid_add (&grid, "");
         grid_add (&grid, show_time (directory, &order->provider, order->created_ms, when));
         show_lines (grid_begin (&grid), directory, order->lines, order->lines_count);
         grid_end (&grid);
@@ -290,6 +294,64 @@ static void show_orders (struct directory *directory, const json_t *reply)
     show_table (&grid, reply, "orders");
 }
 
+/* "collection", "table 5" */
+static void write_handover (FILE *out, const struct order *order)
+{
+    fputs (order->has_handover ? codec_enum_name (&handover_enum, order->handover) : "", out);
+    if (order->has_table)
+        fprintf (out, " %.*s", (int) order->table.len, (const char *) order->table.data);
+}
+
+/* A line for each dish, with its allergens; `all` includes those that state none. */
+static void print_allergens (struct directory *directory, const struct order *order, bool all)
+{
+    for (size_t i = 0; i < order->lines_count; i++) {
+        const struct order_line *line = &order->lines[i];
+        struct text_pieces pieces;
+        if (!all && line->allergens == 0)
+            continue;
+        show_lines (text_begin (&pieces), directory, line, 1);
+        fputs ("; allergens: ", pieces.out);
+        show_allergens (pieces.out, line->has_allergens, line->allergens, line->allergens_incomplete);
+        print_line ("  ", text_end (&pieces));
+    }
+}
+
+/* A ticket for each order, as the kitchen needs it. */
+static void show_due_orders (struct directory *directory, const json_t *reply)
+{
+    char when[DATE_TEXT_SIZE], money[MONEY_TEXT_SIZE], code[4];
+    size_t index;
+    json_t *row, *rows = json_object_get (reply, "orders");
+    bool more = json_string_length (json_object_get (reply, "page_token")) > 0;
+    json_array_foreach (rows, index, row)
+    {
+        struct order *order = show_struct (&order_type, row);
+        struct text_pieces pieces;
+        if (order == NULL)
+            continue;
+        snprintf (code, sizeof code, "%.*s", (int) order->currency.len, (const char *) order->currency.data);
+        fprintf (text_begin (&pieces), "#%llu, due %s, %s, ", (unsigned long long) order->number,
+            show_time (directory, &order->provider, order->due_ms, when),
+            codec_enum_name (&order_state_enum, order->state));
+        write_handover (pieces.out, order);
+        if (order->due_minor > 0)
+            fprintf (pieces.out, ", %s to pay", money_show (order->due_minor, code, money));
+        else
+            fputs (", paid", pieces.out);
+        print_line ("", text_end (&pieces));
+        print_note ("  for: ", order->contact.has_name, order->contact.name);
+        print_allergens (directory, order, true);
+        print_note ("  note: ", order->has_note, order->note);
+        print_note ("  to: ", order->has_address, order->address);
+        free (order);
+    }
+    if (more)
+        puts ("the list goes on: add --all");
+    else if (json_array_size (rows) == 0)
+        puts ("no unfinished orders");
+}
+
 static bool print_order (struct directory *directory, const json_t *json, bool details)
 {
     struct order *order = show_struct (&order_type, json);
@@ -302,6 +364,13 @@ static bool print_order (struct directory *directory, const json_t *json, bool d
     print_line (before, text_end (&pieces));
     printf ("  ref %s\n", booking_reference (&order->order, digits));
     id_format (&order->order, digits);
+    if (order->has_number) {
+        fprintf (text_begin (&pieces), "number %llu of %s, ", (unsigned long long) order->number,
+            date_show_day (order->day, when));
+        write_handover (pieces.out, order);
+        print_line ("  ", text_end (&pieces));
+    }
+    print_allergens (directory, order, false);
     if (order->has_promised_ms && order->state < ORDER_STATE_COLLECTED && order->state != ORDER_STATE_DECLINED &&
         order->state != ORDER_STATE_CANCELLED && order->state != ORDER_STATE_EXPIRED)
         printf ("  promised for %s\n", show_time (directory, &order->provider, order->promised_ms, when));
@@ -349,7 +418,10 @@ static void show_quote (struct directory *directory, const json_t *reply)
         grid_end (&grid);
         show_money (&grid, line->unit_price_minor, quote->currency);
         show_money (&grid, line->line_minor, quote->currency);
-        grid_addf (&grid, "%llu", (unsigned long long) line->available);
+        if (line->unlimited)
+            grid_add (&grid, "");
+        else
+            grid_addf (&grid, "%llu", (unsigned long long) line->available);
         grid_add (&grid, line->orderable ? "" : "not to be had");
     }
     if (quote != NULL) {
@@ -397,6 +469,10 @@ bool show_bookings (struct directory *directory, const struct method *method, co
     case METHOD_NUMBER_ORDER_LIST:
         show_orders (directory, reply);
         return true;
+    case METHOD_NUMBER_ORDER_LIST_DUE:
+        show_due_orders (directory, reply);
+        return true;
+    case METHOD_NUMBER_ORDER_FIND:
     case METHOD_NUMBER_ORDER_GET:
         return print_order (directory, json_object_get (reply, "order"), true);
     case METHOD_NUMBER_ORDER_PLACE:

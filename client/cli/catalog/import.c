@@ -28,6 +28,11 @@ static const struct table_column columns[IMPORT_COLUMNS] = {
     [IMPORT_STATE] = {"state|status", true},
     [IMPORT_DESCRIPTION] = {"description|details", true},
     [IMPORT_PEOPLE] = {"people|guests|sleeps|covers", true},
+    [IMPORT_SECTION] = {"section|menu_section|course", true},
+    [IMPORT_POSITION] = {"position", true},
+    [IMPORT_ALLERGENS] = {"allergens", true},
+    [IMPORT_DAILY_STOCK] = {"daily_stock|per_day|portions_a_day", true},
+    [IMPORT_OPTIONS] = {"options|choices", true},
 };
 
 static const char usage[] = "maitre catalog import FILE.csv [--provider NAME] [--yes] [--json]\n\n"
@@ -41,6 +46,10 @@ static const char usage[] = "maitre catalog import FILE.csv [--provider NAME] [-
                             "                     2027 to 31 Aug 2027 (the last match applies)\n"
                             "  units              the number of units (also: rooms, capacity)\n"
                             "  stock              the remaining portions of a dish\n"
+                            "  daily stock        the portions of a dish on each day, or unlimited\n"
+                            "  section, position  where a dish is on the menu (default: in file order)\n"
+                            "  allergens          milk eggs ...; or none\n"
+                            "  options            Size: Small, Large 3.00; Extras 0-2: Cheese 1.00 [milk]\n"
                             "  from, to           the first and last day on which it is offered\n"
                             "  at least           the minimum consecutive nights or hours (also: minimum\n"
                             "                     stay)\n"
@@ -53,7 +62,7 @@ static const char usage[] = "maitre catalog import FILE.csv [--provider NAME] [-
                             "  state, description, provider\n\n"
                             "Only the offer column is always required. A new offer also needs price and\n"
                             "units, and from and to if it is booked by date. maitre catalog list --csv\n"
-                            "writes a file in this format.\n\n"
+                            "writes a file in this format. A new dish without units is unlimited.\n\n"
                             "  --provider NAME    the provider, unless the file has a provider column\n"
                             "  --currency CODE    the currency of prices that have none\n"
                             "  --yes              apply the changes without asking\n" TABLE_OPTIONS_HELP "\n"
@@ -275,6 +284,8 @@ int cli_import (struct cli *cli)
     for (size_t i = 0; i < import.count; i++) {
         free (import.changes[i].words);
         free (import.changes[i].prices);
+        free (import.changes[i].options);
+        json_decref (import.changes[i].options_json);
     }
     for (size_t i = 0; i < import.page_count; i++)
         free (import.pages[i]);

@@ -27,6 +27,11 @@ enum import_column {
     IMPORT_STATE,
     IMPORT_DESCRIPTION,
     IMPORT_PEOPLE,
+    IMPORT_SECTION,
+    IMPORT_POSITION,
+    IMPORT_ALLERGENS,
+    IMPORT_DAILY_STOCK,
+    IMPORT_OPTIONS,
     IMPORT_COLUMNS
 };
 
@@ -37,6 +42,9 @@ struct change {
     struct put_offer_request want; /* borrows from the row and from `have` */
     char currency[4];
     struct offer_price *prices; /* those of the row, which `want` borrows */
+    void *options;              /* the same */
+    struct bytes clear[2];      /* the fields that `want` removes */
+    json_t *options_json;       /* the texts of `options` */
     char *words;                /* what is new or differs, for people; "" for nothing */
 };
 
@@ -58,6 +66,12 @@ int cli_import (struct cli *cli);
 
 /* Fills the change from its row. CLI_OK, else an exit code after a complaint that names the cell. */
 int import_row (struct import *import, struct change *change);
+
+/* Reads the columns of a dish, after the row's currency. Returns as import_row does. */
+int import_dish_read (struct import *import, struct change *change);
+
+/* Adds what differs in those columns to the words of a change, after a comma if it has some. */
+void import_dish_write (FILE *out, const struct change *change);
 
 /* All offers of the provider into import->offers, once. */
 int import_load (struct import *import, const struct known *provider);

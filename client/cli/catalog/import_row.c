@@ -4,6 +4,7 @@
 #include <stdlib.h>
 
 #include "client/cli/catalog/import.h"
+#include "client/cli/catalog/show_menu.h"
 #include "client/cli/connection/connection.h"
 #include "schemas/formats/money.h"
 #include "client/cli/formats/prices.h"
@@ -219,6 +220,12 @@ static int read_stock (struct import *import, struct change *change)
 
 static int read_units (struct import *import, struct change *change)
 {
+    bool new_dish = change->have == NULL && change->want.kind == OFFER_KIND_DISH;
+    if (table_is (change->row, says (change, IMPORT_STOCK) ? IMPORT_STOCK : IMPORT_UNITS, "unlimited") ||
+        (new_dish && !says (change, IMPORT_STOCK) && !says (change, IMPORT_UNITS))) {
+        change->want.capacity = UNIT_COUNT_MAX;
+        return CLI_OK;
+    }
     if (says (change, IMPORT_STOCK))
         return read_stock (import, change);
     if (!says (change, IMPORT_UNITS) && change->have != NULL)
@@ -337,8 +344,9 @@ static void write_changes (
         between = ", ";
     }
     if (have->capacity != want->capacity) {
-        fprintf (out, "%s%llu -> %llu units", between, (unsigned long long) have->capacity,
-            (unsigned long long) want->capacity);
+        char had[SHOW_MENU_UNITS_SIZE], wanted[SHOW_MENU_UNITS_SIZE];
+        fprintf (out, "%s%s -> %s units", between, show_menu_units (have->capacity, had),
+            show_menu_units (want->capacity, wanted));
         between = ", ";
     }
     write_bound (out, directory, "from", change, have->first_bucket, want->first_bucket, &between);
@@ -379,9 +387,9 @@ static void write_changes (
 
 static void write_new (FILE *out, struct directory *directory, const struct change *change)
 {
-    char price[MONEY_TEXT_SIZE];
-    fprintf (out, "%s, %llu units", money_show (change->want.price_minor, change->currency, price),
-        (unsigned long long) change->want.capacity);
+    char price[MONEY_TEXT_SIZE], units[SHOW_MENU_UNITS_SIZE];
+    fprintf (out, "%s, %s units", money_show (change->want.price_minor, change->currency, price),
+        show_menu_units (change->want.capacity, units));
     write_range (out, directory, &change->want);
 }
 
@@ -394,7 +402,7 @@ static int check_new_currency (const struct import *import, const struct change 
     bool kept = (have->price_minor > 0 && !says (change, IMPORT_PRICE)) ||
                 (have->prices_count > 0 && !says (change, IMPORT_PRICES)) ||
                 (have->policy.cancel_fee_minor > 0 && !says (change, IMPORT_CANCEL_FEE));
-    for (size_t i = 0; i < have->options_count; i++)
+    for (size_t i = 0; i < have->options_count && !says (change, IMPORT_OPTIONS); i++)
         for (size_t k = 0; k < have->options[i].choices_count; k++)
             kept = kept || have->options[i].choices[k].price_minor > 0;
     if (!kept)
@@ -456,6 +464,8 @@ int import_row (struct import *import, struct change *change)
         code = read_bound (import, change, IMPORT_TO, &want->last_bucket);
     if (code == CLI_OK)
         code = read_units (import, change);
+    if (code == CLI_OK)
+        code = import_dish_read (import, change);
     if (code != CLI_OK)
         return code;
     if (says (change, IMPORT_DESCRIPTION)) {
@@ -471,6 +481,7 @@ int import_row (struct import *import, struct change *change)
         write_changes (out, &import->directory, &terms, change);
     else
         write_new (out, &import->directory, change);
+    import_dish_write (out, change);
     change->words = text_end (&pieces);
     return CLI_OK;
 }

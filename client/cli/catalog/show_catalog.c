@@ -3,6 +3,7 @@
 #include <stdlib.h>
 
 #include "client/cli/catalog/catalog.h"
+#include "client/cli/catalog/show_menu.h"
 #include "client/cli/connection/connection.h"
 #include "client/cli/formats/date_show.h"
 #include "schemas/formats/money.h"
@@ -71,7 +72,11 @@ static void show_offers (struct directory *directory, const json_t *reply)
             continue;
         add_bytes (&grid, true, offer->name);
         show_money (&grid, offer->price_minor, offer->currency);
-        grid_addf (&grid, "%llu", (unsigned long long) offer->capacity);
+        char units[SHOW_MENU_UNITS_SIZE];
+        if (offer->dish.has_daily_stock)
+            grid_addf (&grid, "%llu a day", (unsigned long long) offer->dish.daily_stock);
+        else
+            grid_add (&grid, show_menu_units (offer->capacity, units));
         add_bucket (&grid, directory, offer, offer->first_bucket);
         add_bucket (&grid, directory, offer, offer->last_bucket);
         grid_add (&grid, codec_enum_name (&offer_state_enum, offer->state));
@@ -315,10 +320,11 @@ static void print_offer (struct directory *directory, const struct offer *offer)
     else if (bucket_s > 0)
         snprintf (each, sizeof each, bucket_s == ZONE_DAY_S ? " a night" : " an hour");
     snprintf (code, sizeof code, "%.*s", (int) offer->currency.len, (const char *) offer->currency.data);
-    fprintf (text_begin (&pieces), "%.*s of %s: %s, %s%s, %llu units", (int) offer->name.len,
+    char units[SHOW_MENU_UNITS_SIZE];
+    fprintf (text_begin (&pieces), "%.*s of %s: %s, %s%s, %s units", (int) offer->name.len,
         (const char *) offer->name.data, directory_name (directory, &offer->provider, digits),
         codec_enum_name (&offer_kind_enum, offer->kind), money_show (offer->price_minor, code, price), each,
-        (unsigned long long) offer->capacity);
+        show_menu_units (offer->capacity, units));
     if (offer->has_people)
         fprintf (pieces.out, ", each for %llu people", (unsigned long long) offer->people);
     char *line = text_end (&pieces);
@@ -345,6 +351,7 @@ static void print_offer (struct directory *directory, const struct offer *offer)
     show_pricing (offer, code);
     if (offer->has_policy)
         print_policy (offer, code);
+    show_menu_dish (offer);
     print_id (&offer->offer, offer->version);
 }
 
@@ -387,6 +394,7 @@ static bool show_one (struct directory *directory, const json_t *reply)
         if (provider->has_opening)
             print_opening (&provider->opening);
         show_seating (&provider->seating);
+        show_menu_settings (provider);
         print_id (&provider->provider, provider->version);
     }
     bool fine = offer != NULL || provider != NULL;
@@ -431,6 +439,11 @@ bool show_catalog (struct directory *directory, const struct method *method, con
         return true;
     case METHOD_NUMBER_CATALOG_GET:
         return show_one (directory, reply);
+    case METHOD_NUMBER_MENU_GET:
+        return show_menu (directory, request, reply);
+    case METHOD_NUMBER_MENU_SET_SOLD_OUT:
+    case METHOD_NUMBER_MENU_SET_STOCK:
+    case METHOD_NUMBER_MENU_PAUSE:
     case METHOD_NUMBER_CATALOG_PUT_PROVIDER:
     case METHOD_NUMBER_CATALOG_SET_HOURS:
     case METHOD_NUMBER_CATALOG_PUT_OFFER:

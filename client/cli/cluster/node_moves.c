@@ -9,12 +9,12 @@
 
 #define MINUTE_S 60
 
-static const struct unit {
+static const struct size_unit {
     const char *name;
     double bytes;
 } units[] = {{"GiB", 1024.0 * 1024 * 1024}, {"MiB", 1024.0 * 1024}, {"KiB", 1024.0}};
 
-static const struct unit *unit_of (uint64_t bytes)
+static const struct size_unit *unit_of (uint64_t bytes)
 {
     size_t at = 0;
     while (at + 1 < sizeof units / sizeof *units && (double) bytes < units[at].bytes)
@@ -24,7 +24,7 @@ static const struct unit *unit_of (uint64_t bytes)
 
 void node_bytes_write (uint64_t bytes, char out[NODE_BYTES_SIZE])
 {
-    const struct unit *unit = unit_of (bytes);
+    const struct size_unit *unit = unit_of (bytes);
     snprintf (out, NODE_BYTES_SIZE, "%.1f %s", (double) bytes / unit->bytes, unit->name);
 }
 
@@ -50,7 +50,7 @@ void node_moves_write (const struct cluster_node *node, char out[NODE_MOVES_SIZE
         fprintf (text, "%.*s; ", (int) node->waits.len, (const char *) node->waits.data);
     fprintf (text, "%u of %u replicas", (unsigned) node->moves_done, (unsigned) node->moves);
     if (node->has_bytes && node->bytes > 0) {
-        const struct unit *unit = unit_of (node->bytes);
+        const struct size_unit *unit = unit_of (node->bytes);
         fprintf (text, ", %.1f of %.1f %s", (double) node->bytes_done / unit->bytes, (double) node->bytes / unit->bytes,
             unit->name);
     }

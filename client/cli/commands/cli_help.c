@@ -4,6 +4,7 @@
 #include <stdlib.h>
 
 #include "client/cli/commands/cli_verbs.h"
+#include "client/cli/formats/word_set.h"
 #include "client/cli/output/grid.h"
 
 #define HELP_COLUMNS 80
@@ -37,6 +38,15 @@ static void print_expected (const struct codec_field *field)
         "provider", "offer", "offers", "quota", "id", "reservation", "order", "customer", "key"};
     if (json_value_is_bucket (field)) {
         fputs ("a date, an hour, or the number of a slot", stdout);
+        return;
+    }
+    if (word_set_of (field) != NULL) {
+        char why[WORD_SET_WHY_SIZE];
+        fputs (word_set_why (word_set_of (field), why) + strlen ("must be "), stdout);
+        return;
+    }
+    if (json_value_is_local_time (field)) {
+        fputs ("also --at: 19:30, a date with a time, or milliseconds since 1970", stdout);
         return;
     }
     if (json_value_is_day (field)) {

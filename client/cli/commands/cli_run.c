@@ -16,6 +16,7 @@
 #include "client/cli/payments/payments.h"
 #include "client/cli/requests/booking_find.h"
 #include "client/cli/requests/cli_json.h"
+#include "client/cli/requests/order_words.h"
 #include "client/cli/requests/resolve.h"
 
 static void set_id (json_t *request, const char *field, struct maitre_id id)
@@ -271,6 +272,8 @@ static bool fill_request (struct cli *cli, const struct verb *verb, json_t *requ
         if (strncmp (name, "expected", 8) == 0 && !keep_expected_currency (cli, value))
             return false;
     }
+    if (type == &put_offer_request_type)
+        order_words_complete_dish (request);
     return true;
 }
 

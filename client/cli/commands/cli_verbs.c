@@ -156,6 +156,15 @@ const struct verb verbs[] = {
     {"reserve", "list", METHOD_NUMBER_RESERVE_LIST, "", NULL, "list your reservations, a customer's or a provider's",
         "maitre reserve list --provider Seaview --state confirmed --all"},
 
+    {"menu", "show", METHOD_NUMBER_MENU_GET, "provider", NULL, "show the menu as a guest sees it, now or --at a time",
+        "maitre menu show 'Bombay Garden' --at 19:30 --all"},
+    {"menu", "sold-out", METHOD_NUMBER_MENU_SET_SOLD_OUT, "offer choice", NULL,
+        "mark a dish or a choice as sold out for today", "maitre menu sold-out 'Onion Bhaji'"},
+    {"menu", "stock", METHOD_NUMBER_MENU_SET_STOCK, "offer stock portions", NULL,
+        "set a dish's stock: unlimited, daily N, or left N", "maitre menu stock 'Onion Bhaji' daily 40"},
+    {"menu", "pause", METHOD_NUMBER_MENU_PAUSE, "provider minutes", NULL,
+        "take no orders for some minutes; 0 ends a pause", "maitre menu pause 'Bombay Garden' 20"},
+
     {"order", "postcode", METHOD_NUMBER_ADDRESS_VALIDATE, "provider postcode", NULL,
         "check a postcode and show its delivery fee", "maitre order postcode 'Bombay Garden' sw1a1aa"},
     {"order", "quote", METHOD_NUMBER_ORDER_QUOTE, "provider lines...", NULL, "show prices and stock without ordering",
@@ -172,6 +181,8 @@ const struct verb verbs[] = {
         "maitre order update 'Ann Daly' --telephone '01632 960001'"},
     {"order", "get", METHOD_NUMBER_ORDER_GET, "order", NULL, "show an order with its history",
         "maitre order get 'Ann Daly'"},
+    {"order", "due", METHOD_NUMBER_ORDER_LIST_DUE, "provider", NULL, "list unfinished orders, the earliest due first",
+        "maitre order due 'Bombay Garden' --all"},
     {"order", "list", METHOD_NUMBER_ORDER_LIST, "", NULL, "list your orders, a provider's or a courier's",
         "maitre order list --provider 'Bombay Garden' --all"},
 

@@ -26,6 +26,7 @@ const struct cli_command cli_commands[] = {
     {"catalog", "providers, offers, prices, capacities", run_group},
     {"avail", "check availability", run_group},
     {"reserve", "hold, book, confirm, move and cancel", run_group},
+    {"menu", "show a menu; set stock, sold-out dishes and pauses", run_group},
     {"order", "quote, place and advance orders", run_group},
     {"pay", "bills, payments, refunds, receipts and accounts", run_group},
     {"wedding", "book a hotel and a band together, and move to an earlier date when one becomes free", cli_wedding},

@@ -5,6 +5,7 @@
 #include <unistd.h>
 
 #include "client/cli/catalog/catalog.h"
+#include "client/cli/catalog/show_menu.h"
 #include "client/cli/commands/show_reply.h"
 #include "client/cli/formats/date_show.h"
 #include "schemas/formats/money.h"
@@ -213,6 +214,16 @@ static void add_order (struct grid *grid, struct directory *directory, const str
         add_guest (grid, &row->contact, row->note);
         add_text (grid, row->has_address, row->address);
         add_ref (grid, &row->order);
+        if (row->has_number)
+            add_number (grid, row->number);
+        else
+            grid_add (grid, "");
+        add_time (grid, directory_zone (directory, directory_get (directory, &row->provider)),
+            row->has_due_ms ? row->due_ms : row->created_ms);
+        grid_add (grid, row->has_handover ? codec_enum_name (&handover_enum, row->handover) : "");
+        add_text (grid, true, row->has_table ? row->table : BYTES_LITERAL (""));
+        show_allergens (grid_begin (grid), line->has_allergens, line->allergens, line->allergens_incomplete);
+        grid_end (grid);
     }
 }
 
@@ -229,7 +240,8 @@ static void add_offer (struct grid *grid, struct directory *directory, const str
     add_amount (grid, row->price_minor, row->currency);
     add_text (grid, true, row->currency);
     const struct time_zone *zone = directory_zone (directory, directory_get (directory, &row->provider));
-    add_number (grid, row->capacity);
+    char units[SHOW_MENU_UNITS_SIZE];
+    grid_add (grid, show_menu_units (row->capacity, units));
     add_bucket (grid, zone, row->bucket_kind, bucket_s, phase_s, row->first_bucket);
     add_bucket (grid, zone, row->bucket_kind, bucket_s, phase_s, row->last_bucket);
     if (row->has_policy && row->policy.has_cancel_window_buckets)
@@ -255,6 +267,7 @@ static void add_offer (struct grid *grid, struct directory *directory, const str
         add_number (grid, row->people);
     else
         grid_add (grid, "");
+    show_menu_add_cells (grid, row);
 }
 
 static void add_avail (struct grid *grid, struct directory *directory, const struct avail_row *row)
@@ -298,10 +311,11 @@ static const char *const option_titles[] = {
     "provider", "what", "from", "length", "units", "free", "total", "currency", "mode", "id"};
 static const char *const reservation_titles[] = {"from", "length", "provider", "what", "units", "price", "total", "fee",
     "due", "currency", "state", "guest", "note", "booked", "id"};
-static const char *const order_titles[] = {
-    "ordered", "provider", "what", "units", "price", "total", "currency", "state", "guest", "note", "address", "id"};
+static const char *const order_titles[] = {"ordered", "provider", "what", "units", "price", "total", "currency",
+    "state", "guest", "note", "address", "id", "number", "due", "handover", "table", "allergens"};
 static const char *const offer_titles[] = {"provider", "offer", "kind", "by", "price", "currency", "units", "from",
-    "to", "cancel before", "cancel fee", "state", "description", "at least", "prices", "people"};
+    "to", "cancel before", "cancel fee", "state", "description", "at least", "prices", "people", "section", "position",
+    "allergens", "daily stock", "options"};
 static const char *const avail_titles[] = {"what", "date", "free", "total", "held", "booked"};
 
 /* Lists that have a form of their own. */

@@ -45,6 +45,8 @@ bool json_value_is_bucket (const struct codec_field *field);
 
 /* True for a day of a provider's calendar. */
 bool json_value_is_day (const struct codec_field *field);
+/* Whether the field is an order's time, which people write on the provider's clocks. Its option is also called --at. */
+bool json_value_is_local_time (const struct codec_field *field);
 
 /* True for a moment that may be written as a date. */
 bool json_value_is_time (const struct codec_field *field);

@@ -8,6 +8,7 @@
 
 #include "client/cli/formats/date_show.h"
 #include "client/cli/formats/json_value.h"
+#include "client/cli/formats/word_set.h"
 #include "schemas/generated/auth.h"
 #include "schemas/generated/common.h"
 #include "schemas/zone/zone_file.h"
@@ -106,6 +107,20 @@ static bool parse_roles (const char *word, json_int_t *out)
     return true;
 }
 
+static json_t *set_word (const struct codec_field *field, const char *word, struct json_value_error *error)
+{
+    char why[WORD_SET_WHY_SIZE];
+    uint64_t set;
+    if (word_set_read (word_set_of (field), word, &set))
+        return json_integer ((json_int_t) set);
+    return refuse (error, field->name, word_set_why (word_set_of (field), why), word);
+}
+
+bool json_value_is_local_time (const struct codec_field *field)
+{
+    return strcmp (field->name, "wanted_ms") == 0 || strcmp (field->name, "promised_ms") == 0;
+}
+
 static json_t *number_word (const struct codec_field *field, const char *word, struct json_value_error *error)
 {
     json_int_t special;
@@ -113,6 +128,10 @@ static json_t *number_word (const struct codec_field *field, const char *word, s
     word += strspn (word, " ");
     if (strcmp (field->name, "roles") == 0 && parse_roles (word, &special))
         return json_integer (special);
+    if (word_set_of (field) != NULL)
+        return set_word (field, word, error);
+    if (json_value_is_local_time (field) && word[strspn (word, "0123456789")] != '\0')
+        return json_string (word); /* until the provider's time zone is known */
     if (json_value_is_bucket (field) && word[strspn (word, "0123456789")] != '\0')
         return bucket_word (field, word, error);
     if (json_value_is_time (field) && word[strspn (word, "0123456789")] != '\0')
@@ -269,6 +288,9 @@ const struct codec_field *json_value_field (const struct codec_type *type, const
 {
     char spelled[64];
     spell (name, spelled);
+    for (uint32_t i = 0; strcmp (name, "at") == 0 && i < type->field_count; i++)
+        if (json_value_is_local_time (&type->fields[i]))
+            return &type->fields[i];
     const struct codec_field *field = codec_field_by_name (type, bytes_text (spelled));
     for (uint32_t i = 0; field == NULL && i < type->field_count; i++)
         if (json_value_is_open (&type->fields[i]))

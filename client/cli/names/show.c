@@ -4,6 +4,7 @@
 
 #include "client/cli/formats/date_show.h"
 #include "schemas/formats/money.h"
+#include "client/cli/formats/word_set.h"
 #include "client/cli/names/show.h"
 
 void *show_struct (const struct codec_type *type, const json_t *object)
@@ -136,6 +137,13 @@ void show_options (FILE *out, const struct bytes *options, size_t count)
 {
     for (size_t i = 0; i < count; i++)
         fprintf (out, " + %.*s", (int) options[i].len, (const char *) options[i].data);
+}
+
+void show_allergens (FILE *out, bool stated, uint64_t allergens, bool incomplete)
+{
+    if (stated)
+        word_set_write (out, &allergen_enum, allergens, ", ");
+    fputs (!stated ? "not stated" : incomplete ? " and maybe more" : "", out);
 }
 
 void show_lines (FILE *out, struct directory *directory, const struct order_line *lines, size_t count)

@@ -30,6 +30,9 @@ void show_order (FILE *out, struct directory *directory, const struct order *ord
 /* " + Large + Cheese": what was chosen of a dish. */
 void show_options (FILE *out, const struct bytes *options, size_t count);
 
+/* Those of an order's line: "milk, eggs", "none", "not stated", or "milk and maybe more". */
+void show_allergens (FILE *out, bool stated, uint64_t allergens, bool incomplete);
+
 /* What of each, all in one line; `dates` puts the date before them, else only those of other dates have theirs behind them. */
 void show_items (FILE *out, struct directory *directory, const struct reserve_item *items, size_t count, bool dates);
 void show_lines (FILE *out, struct directory *directory, const struct order_line *lines, size_t count);

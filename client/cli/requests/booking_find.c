@@ -8,6 +8,7 @@
 #include "client/cli/names/show.h"
 #include "client/cli/output/output.h"
 #include "client/cli/requests/booking_find.h"
+#include "client/cli/requests/order_words.h"
 #include "schemas/runtime/reference.h"
 
 #define NO_DATE -2
@@ -291,6 +292,14 @@ static void free_candidates (struct search *search)
 int booking_find (struct directory *directory, enum booking_what what, const char *word, struct id *found)
 {
     struct search search = {.directory = directory, .what = what};
+    uint64_t number;
+    read_word (&search, word);
+    if ((what == BOOKING_ORDER || (what == BOOKING_ANY && word[0] == '#')) &&
+        order_words_is_number (search.name, &number)) {
+        int home = directory_go_home (directory, true);
+        long day = search.date.hour != NO_DATE ? search.date.day : -1;
+        return home != CLI_OK ? home : order_words_find (directory, number, day, found);
+    }
     int code = gather (&search, word);
     if (code == CLI_OK)
         code = decide (&search, word, found);

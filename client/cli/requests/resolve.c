@@ -10,6 +10,7 @@
 #include "client/cli/output/output.h"
 #include "client/cli/requests/booking_find.h"
 #include "client/cli/requests/choices.h"
+#include "client/cli/requests/order_words.h"
 #include "client/cli/requests/resolve.h"
 
 static bool is_id (const char *text)
@@ -470,6 +471,8 @@ int resolve_request (struct directory *directory, const struct codec_type *type,
                     code = resolve_request (directory, field->type, element, NULL);
             }
     }
+    if (code == CLI_OK)
+        code = order_words_resolve_times (directory, type, request);
     if (code == CLI_OK)
         code = add_first (directory, type, request);
     return code != CLI_OK ? code : resolve_dates (directory, type, request);

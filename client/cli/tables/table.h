@@ -16,7 +16,7 @@
 #include "client/cli/formats/date_show.h"
 #include "schemas/formats/money.h"
 
-#define TABLE_COLUMNS_MAX 24
+#define TABLE_COLUMNS_MAX 48
 
 /* A column that the caller knows. Spellings are separated by '|', the first is its name; capitals, spaces, dashes and underscores do not
  * count. */

@@ -8,6 +8,7 @@
 #include "node/services/reserve/sale.h"
 #include "node/services/seating/seating.h"
 #include "node/services/stock/calendar.h"
+#include "node/services/stock/dish.h"
 #include "schemas/runtime/assert.h"
 
 #define MINUTE_MS 60000
@@ -51,8 +52,9 @@ void avail_units_left (
     struct service_call *call, const struct offer_head *head, uint64_t first, uint64_t count, uint32_t *left)
 {
     struct offer_head quota;
+    uint32_t today = dish_left_today (call, head);
     for (uint64_t i = 0; i < count; i++)
-        left[i] = UINT32_MAX;
+        left[i] = today;
     limit_by_counter (call, head, first, count, left);
     if (load_quota (call, head, &quota))
         limit_by_counter (call, &quota, first, count, left);

@@ -43,6 +43,11 @@ enum table {
     TABLE_PROVIDER_ORDER, /* provider, order              empty */
     TABLE_COURIER_ORDER,  /* courier, order               empty */
     TABLE_ORDER_DUE,      /* accept by u64, order         empty; orders that expire unless accepted */
+    TABLE_ORDER_NUMBER =
+        177,             /* provider, day u32, number u32   the order's id; this and the next three from RULES_3 on */
+    TABLE_ORDER_OPEN,    /* provider, due u64, order     empty; numbered orders that are not finished */
+    TABLE_DISH_DAY,      /* offer, day u32               portions taken of the daily stock, u64 */
+    TABLE_DISH_POSITION, /* offer                        its section and position, packed: dish.h */
     TABLE_ARRIVAL =
         160, /* provider, quarter hour u64, reservation, item u32   guests u64: seating.h; from RULES_3 on */
     TABLE_METADATA = 200,    /* object, party                metadata-record; this and the next two from RULES_3 on */

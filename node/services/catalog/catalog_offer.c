@@ -44,6 +44,8 @@ static void make_offer (struct service_call *call, const struct put_offer_reques
         .has_options = request->has_options && request->options_count > 0,
         .options = request->options,
         .options_count = request->options_count,
+        .has_dish = request->has_dish,
+        .dish = request->dish,
         .has_tax_rate = request->has_tax_rate,
         .tax_rate = request->tax_rate,
         .version = (present != NULL ? present->version : 0) + 1,

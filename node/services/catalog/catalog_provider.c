@@ -10,6 +10,7 @@
 #include "node/services/reserve/hold.h"
 #include "node/services/outcomes/outcomes.h"
 #include "node/services/stock/calendar.h"
+#include "node/services/stock/dish.h"
 #include "node/services/stock/hours.h"
 #include "schemas/runtime/placement_hash.h"
 #include "schemas/runtime/assert.h"
@@ -56,6 +57,7 @@ void catalog_offer_store (struct service_call *call, const struct offer *offer)
     maitre_assert (id_equal (&head.offer, &offer->offer));
     service_store (call, &key, &offer_type, offer);
     offer_head_store (call, &head);
+    dish_position_store (call, offer);
     counter_freed (call, &offer->offer); /* there may be more of it, or it is open again */
 }
 
@@ -219,6 +221,8 @@ void catalog_provider_replace (struct service_call *call, const struct put_provi
         .group = request->group,
         .has_address = request->has_address,
         .address = request->address,
+        .has_menu = request->has_menu,
+        .menu = request->menu,
         .has_seating = request->has_seating,
         .seating = request->seating,
         .has_owner = true,

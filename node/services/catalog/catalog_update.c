@@ -5,6 +5,7 @@
 
 #include "node/services/pricing/pricing.h"
 #include "node/services/stock/calendar.h"
+#include "node/services/stock/dish.h"
 #include "schemas/runtime/merge.h"
 
 /* Optional in a put request, but a stored record always has them, or they say nothing about the record. */
@@ -106,7 +107,10 @@ static void update_offer (
         return;
     if (given->has_bucket_kind && given->bucket_kind != present->bucket_kind)
         merge_remove (&put_offer_request_type, &whole, BYTES_LITERAL ("slot_minutes"));
+    size_t kept_options = whole.options_count; /* none if `clear` names them */
     merge_fields (&put_offer_request_type, &whole, &patch_offer_request_type, given);
+    if (given->has_options)
+        whole.options = dish_keep_choices (call, given->options, given->options_count, present->options, kept_options);
     if (zone_bucket_s (whole.bucket_kind, whole.slot_minutes) !=
             zone_bucket_s (present->bucket_kind, present->slot_minutes) &&
         !check_new_unit (call, given, &whole))

@@ -1,5 +1,6 @@
 #include "node/services/contact/contact_find.h"
 
+#include <stdio.h>
 #include <utf8proc.h>
 
 #include "schemas/runtime/reference.h"
@@ -173,8 +174,16 @@ bool contact_find_matches (struct service_call *call, const struct reservation *
            matches (call, &shown->contact, shown->has_note ? shown->note : (struct bytes){0}, query);
 }
 
+/* "17" or "#17" */
+static bool is_order_number (const struct order *order, struct bytes query)
+{
+    char text[24];
+    snprintf (text, sizeof text, "#%llu", (unsigned long long) order->number);
+    return order->has_number && (bytes_equal (query, bytes_text (text)) || bytes_equal (query, bytes_text (text + 1)));
+}
+
 bool contact_find_matches_order (struct service_call *call, const struct order *shown, struct bytes query)
 {
-    return reference_is (&shown->order, query) ||
+    return is_order_number (shown, query) || reference_is (&shown->order, query) ||
            matches (call, &shown->contact, shown->has_note ? shown->note : (struct bytes){0}, query);
 }

@@ -9,6 +9,7 @@
 #include "node/services/cluster/cluster.h"
 #include "node/services/events/events.h"
 #include "node/services/members/members.h"
+#include "node/services/menu/menu.h"
 #include "node/services/message/message.h"
 #include "node/services/order/order.h"
 #include "node/services/pay_calls/pay.h"
@@ -126,6 +127,12 @@ static const struct service_method table[METHOD_NUMBER_MAX + 1] = {
     [METHOD_NUMBER_ORDER_UPDATE] = {.apply = person_update_order_apply},
     [METHOD_NUMBER_ORDER_GET] = {.read = order_get_read},
     [METHOD_NUMBER_ORDER_LIST] = {.read = order_list_read},
+    [METHOD_NUMBER_ORDER_LIST_DUE] = {.read = order_list_due_read},
+    [METHOD_NUMBER_ORDER_FIND] = {.read = order_find_read},
+    [METHOD_NUMBER_MENU_GET] = {.read = menu_get_read, .anonymous = true},
+    [METHOD_NUMBER_MENU_SET_SOLD_OUT] = {.apply = menu_set_sold_out_apply},
+    [METHOD_NUMBER_MENU_SET_STOCK] = {.apply = menu_set_stock_apply},
+    [METHOD_NUMBER_MENU_PAUSE] = {.apply = menu_pause_apply},
 
     [METHOD_NUMBER_PAY_CREATE] = {.apply = pay_create_apply},
     [METHOD_NUMBER_PAY_CANCEL] = {.apply = pay_cancel_apply},

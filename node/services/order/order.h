@@ -30,6 +30,8 @@
  *      in TABLE_ORDER_DUE while it is PLACED and has an accept_by_ms; no other rows exist.
  *   3. version is 1 when placed and grows by one with every change.
  *   4. history is in order of time and holds every change but those of order.Update (`updates`); there are too few transitions to pass its bound.
+ *   5. An order with a number has one row in TABLE_ORDER_NUMBER, and one in TABLE_ORDER_OPEN until it is finished.
+ *   6. While keeps_stock is set, a line with a stock_day or quota_day stands for its quantity in TABLE_DISH_DAY.
  */
 #ifndef MAITRED_NODE_SERVICES_ORDER_ORDER_H
 #define MAITRED_NODE_SERVICES_ORDER_ORDER_H
@@ -37,6 +39,7 @@
 #include "node/services/base/rights.h"
 #include "node/services/billing/billing.h"
 #include "node/services/stock/counter.h"
+#include "node/services/stock/dish.h"
 #include "node/services/recount/recount.h"
 #include "node/services/base/service_call.h"
 
@@ -119,9 +122,9 @@ void order_expire (struct service_call *call, struct order *order);
 /* ---- order_menu.c: lines by today's menu */
 
 /* Reads the offer of every line (open: a command that will move its stock), fills in buckets and names, and puts into heads[].price_minor
- * what one of it costs with its choices. An order is of one provider and one currency. False after refusing. */
+ * what one of it costs with its choices. An order is of one provider and one currency. `day` is its business day. False after refusing. */
 bool order_read_lines (struct service_call *call, const struct id *provider, struct order_line *lines, size_t count,
-    bool open, struct offer_head *heads);
+    uint64_t day, bool open, struct offer_head *heads);
 
 /* False after refusing what is paused or closed, and prices that the customer was not shown. */
 bool order_check_menu (
@@ -132,13 +135,92 @@ bool order_is_for_sale (struct service_call *call, const struct order_line *line
 
 struct order_line *order_copy_lines (struct service_call *call, const struct order_line *lines, size_t count);
 
-/* ---- order_hours.c */
+/* From cluster version 3 on, puts the name of the dish into a refusal that is about one of these lines. It does nothing
+ * after any other answer. */
+void order_name_dish (struct service_call *call, const struct order_line *lines, size_t count);
 
-/* Log time from which on the provider takes orders: the call's own when it is open, UINT64_MAX: never. *ready_ms (or NULL) is set to how long
- * it takes, where the provider says. */
-uint64_t order_opens (struct service_call *call, const struct id *provider, uint64_t *ready_ms);
-/* False after refusing: it is shut, and the caller does not work there. */
-bool order_is_taken (struct service_call *call, const struct id *provider, uint64_t *ready_ms);
+/* ---- order_hours.c: an order for a chosen time is treated as if it were placed one preparation time earlier */
+
+/* A provider as far as its orders depend on the time. It borrows from the call's arena. */
+struct order_kitchen {
+    struct provider provider;
+    uint64_t ready_ms;        /* the preparation time; 0: the provider states none */
+    uint64_t today, last_day; /* business days: the present one, and the last that customers may order for */
+};
+
+struct order_timing {
+    bool chosen;       /* it is for a chosen time, not for now */
+    uint64_t start_ms; /* when the kitchen starts on it; never before the call */
+    uint64_t day;      /* the business day at that time */
+    bool has_promise;
+    uint64_t promised_ms;
+};
+
+/* False if there is no such provider; the kitchen is then always open. */
+bool order_kitchen_load (struct service_call *call, const struct id *provider, struct order_kitchen *kitchen);
+
+/* The first time from then on at which it starts on customers' orders; UINT64_MAX: never. */
+uint64_t order_kitchen_opens (const struct order_kitchen *kitchen, uint64_t from_ms);
+
+/* wanted_ms: NULL for an order for now. */
+struct order_timing order_timing_of (
+    const struct service_call *call, const struct order_kitchen *kitchen, const uint64_t *wanted_ms);
+
+/* The timing of lines that are added to the order now. */
+struct order_timing order_timing_of_change (
+    const struct service_call *call, const struct order_kitchen *kitchen, const struct order *order);
+
+/* The reason code with which a customer's order is refused for its time, or NULL. */
+const char *order_timing_obstacle (
+    const struct service_call *call, const struct order_kitchen *kitchen, const struct order_timing *timing);
+
+/* False after refusing. Those who work there are bound neither by hours nor by the preparation time. */
+bool order_timing_check (
+    struct service_call *call, const struct order_kitchen *kitchen, const struct order_timing *timing);
+
+/* ---- order_handover.c */
+
+/* The handovers that the provider's customers may choose. */
+uint64_t order_handovers (const struct provider *provider);
+
+/* Checks the request's handover and gives it to the order. False after refusing. */
+bool order_set_handover (struct service_call *call, const struct provider *provider,
+    const struct order_place_request *request, struct order *order);
+
+/* ---- order_stock.c: the counters of offers and their daily stock, moved together */
+
+/* Lines that take stock or give it back; heads[i] is of lines[i]. */
+struct order_portions {
+    struct order_line *lines;
+    const struct offer_head *heads;
+    size_t count;
+};
+
+/* Gives `returned` back and takes `taken` for that business day, all or nothing, and notes the day in the lines that take
+ * daily stock. False after refusing; giving back alone is never refused. */
+bool order_move_stock (struct service_call *call, const struct id *customer, struct order_portions returned,
+    struct order_portions taken, uint64_t day);
+
+/* What is free in one bucket of the offer's own counter; 0 if it has no such bucket. */
+uint32_t order_counter_left (struct service_call *call, const struct offer_head *head, uint64_t bucket);
+
+/* How many of the dish can be ordered in that bucket on that business day. */
+uint32_t order_stock_left (struct service_call *call, const struct offer_head *head, uint64_t bucket, uint64_t day);
+
+/* True when the limits of that day allow all that the lines together want of line i's dish and quota. */
+bool order_fits_day (struct service_call *call, struct order_portions taken, size_t i, uint64_t day);
+
+/* ---- order_board.c: order numbers, and the kitchen's list by due time */
+
+uint64_t order_due_time (const struct order *order);
+
+/* Gives a new order the next number of that business day. */
+void order_board_add (struct service_call *call, struct order *order, uint64_t day);
+
+/* Keeps the list in step with a change of the order's state or promised time. */
+void order_board_follow (struct service_call *call, const struct order *before, const struct order *after);
+
+void order_board_recount (struct recount *recount, const struct order *order);
 
 /* ---- order_change.c */
 
@@ -163,6 +245,8 @@ service_apply order_quote_read;
 service_apply order_advance_apply;
 service_apply order_get_read;
 service_apply order_list_read;
+service_apply order_list_due_read;
+service_apply order_find_read;
 
 service_recount order_recount;
 

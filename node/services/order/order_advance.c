@@ -56,6 +56,12 @@ void order_reply (struct service_call *call, const struct order *order)
         .total_minor = order->total_minor,
         .has_currency = true,
         .currency = order->currency,
+        .has_number = order->has_number,
+        .number = order->number,
+        .has_day = order->has_day,
+        .day = order->day,
+        .has_promised_ms = order->has_promised_ms && call->rules >= RULES_3,
+        .promised_ms = order->promised_ms,
         .has_due_minor = shown.has_due_minor,
         .due_minor = shown.due_minor,
         .has_decimals = shown.has_decimals,
@@ -104,7 +110,8 @@ static bool promise (struct service_call *call, struct order *order, unsigned pa
     return true;
 }
 
-static void advance (struct service_call *call, struct order *order, const struct order_transition *transition)
+static void advance (struct service_call *call, const struct order *before, struct order *order,
+    const struct order_transition *transition)
 {
     maitre_assert (transition->from == order->state);
     const struct order_advance_request *request = call->request;
@@ -120,6 +127,7 @@ static void advance (struct service_call *call, struct order *order, const struc
         return;
     maitre_assert (order->state == transition->to);
     maitre_assert (order->version > request->version || !request->has_version);
+    order_board_follow (call, before, order);
     order_store (call, order);
     order_reply (call, order);
 }
@@ -143,7 +151,13 @@ void order_advance_apply (struct service_call *call)
     const struct order_advance_request *request = call->request;
     struct order order;
     unsigned parts = 0;
-    if (!order_open (call, &request->order, &order, &parts) || !may (call, &order, request, parts))
+    if (!order_open (call, &request->order, &order, &parts))
+        return;
+    /* A restaurant without couriers delivers by itself. Orders from before cluster version 3 have no handover. */
+    if ((parts & ORDER_PART_PROVIDER) != 0 && order.has_handover && order.handover == HANDOVER_DELIVERY &&
+        !order.has_courier)
+        parts |= ORDER_PART_COURIER;
+    if (!may (call, &order, request, parts))
         return;
     if (order.state == ORDER_STATE_PLACED && order.has_accept_by_ms && order.accept_by_ms <= call->time_ms)
         order_expire (call, &order);
@@ -159,8 +173,9 @@ void order_advance_apply (struct service_call *call)
     maitre_assert (!call->answered);
     maitre_assert (!request->has_version || request->version == order.version);
     const struct order_transition *transition = order_transition_find (request->event, order.state);
+    const struct order before = order;
     if (transition == NULL)
         refuse_event (call, &order);
     else if (is_paid (call, &order, transition) && promise (call, &order, parts))
-        advance (call, &order, transition);
+        advance (call, &before, &order, transition);
 }

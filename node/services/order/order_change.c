@@ -88,34 +88,24 @@ static bool may_change (struct service_call *call, const struct order *order, un
     return !call->answered;
 }
 
-/* Gives back what was dropped and takes what is new, all or nothing. */
+/* Gives back what was dropped and takes what is new, all or nothing. The new lines are the last of `changed`. */
 static bool exchange_stock (struct service_call *call, const struct order *order, const struct order_exchange *change,
-    const struct offer_head *heads)
+    struct order *changed, const struct offer_head *heads, uint64_t day)
 {
-    struct counter_shortage shortage;
-    bool moves = change->added_count > 0;
     struct offer_head *dropped = service_alloc (call, order->lines_count * sizeof *dropped);
-    for (size_t i = 0; i < order->lines_count; i++)
-        if (!hold_open_offer (call, &order->lines[i].offer, &dropped[i])) {
+    struct order_portions taken = {changed->lines + change->kept_count, heads, change->added_count};
+    struct order_portions returned = {service_alloc (call, order->lines_count * sizeof *order->lines), dropped, 0};
+    for (size_t i = 0; i < order->lines_count; i++) {
+        if (!hold_open_offer (call, &order->lines[i].offer, &dropped[returned.count])) {
             service_damage (call); /* offers are never deleted */
             return false;
         }
-    for (size_t i = 0; i < order->lines_count; i++)
-        moves = moves || (change->dropped[i] > 0 && !PLANTED (CHANGE_KEEPS_STOCK));
-    if (!moves)
-        return true; /* the same lines */
-    struct counter_plan *plan = counter_plan_new (call, &order->customer);
-    for (size_t i = 0; i < order->lines_count; i++)
-        if (change->dropped[i] > 0 && !PLANTED (CHANGE_KEEPS_STOCK))
-            counter_plan_add (plan, &dropped[i], order->lines[i].bucket, 1, 0, -(int32_t) change->dropped[i]);
-    for (size_t i = 0; i < change->added_count; i++)
-        counter_plan_add (plan, &heads[i], change->added[i].bucket, 1, 0, (int32_t) change->added[i].quantity);
-    if (counter_plan_check (plan, &shortage) != COUNTER_FITS) {
-        counter_refuse (call, &shortage, NULL);
-        return false;
+        if (change->dropped[i] == 0 || PLANTED (CHANGE_KEEPS_STOCK))
+            continue;
+        returned.lines[returned.count] = order->lines[i];
+        returned.lines[returned.count++].quantity = change->dropped[i];
     }
-    counter_plan_commit (plan);
-    return true;
+    return order_move_stock (call, &order->customer, returned, taken, day);
 }
 
 /* The lines and their total as they will be. */
@@ -151,7 +141,7 @@ static bool is_agreed (
     return !call->answered;
 }
 
-void order_change_apply (struct service_call *call)
+static void change_lines (struct service_call *call)
 {
     const struct order_change_request *request = call->request;
     struct order_exchange change;
@@ -163,6 +153,9 @@ void order_change_apply (struct service_call *call)
         order_expire (call, &order);
     if (call->damaged || !may_change (call, &order, parts))
         return;
+    struct order_kitchen kitchen;
+    (void) order_kitchen_load (call, &order.provider, &kitchen);
+    struct order_timing timing = order_timing_of_change (call, &kitchen, &order);
     order_compare (call, &order, request->lines, request->lines_count, &change);
     struct offer_head *heads = service_alloc (call, (change.added_count + 1) * sizeof *heads);
     if (change.kept_count + change.added_count > ORDER_LINES_COUNT_MAX) {
@@ -170,7 +163,7 @@ void order_change_apply (struct service_call *call)
         return;
     }
     if (change.added_count > 0 &&
-        (!order_read_lines (call, &order.provider, change.added, change.added_count, true, heads) ||
+        (!order_read_lines (call, &order.provider, change.added, change.added_count, timing.day, true, heads) ||
             !order_check_menu (call, change.added, change.added_count, heads)))
         return;
     if (change.added_count > 0 &&
@@ -179,19 +172,25 @@ void order_change_apply (struct service_call *call)
             "what is new is priced in another currency; place another order for it");
         return;
     }
-    uint64_t ready_ms;
-    if (change.added_count > 0 && service_checks_v3 (call) && !order_is_taken (call, &order.provider, &ready_ms))
+    if (change.added_count > 0 && service_checks_v3 (call) && !order_timing_check (call, &kitchen, &timing))
         return;
     struct order changed = order;
     set_lines (call, &changed, &change, heads);
     changed.prepaid = order.prepaid || order_is_prepaid (call, &order.provider, heads, change.added_count);
     changed.has_prepaid = changed.prepaid;
     if (!bill_check_total (call, changed.total_minor, "lines") || !is_agreed (call, &order, &changed, parts) ||
-        !exchange_stock (call, &order, &change, heads))
+        !exchange_stock (call, &order, &change, &changed, heads, timing.day))
         return;
     order_change (call, &changed, changed.state, &call->principal.id, bytes_of (NULL, 0));
     changed.history[changed.history_count - 1].has_total_minor = true;
     changed.history[changed.history_count - 1].total_minor = changed.total_minor;
     order_store (call, &changed);
     order_reply (call, &changed);
+}
+
+void order_change_apply (struct service_call *call)
+{
+    const struct order_change_request *request = call->request;
+    change_lines (call);
+    order_name_dish (call, request->lines, request->lines_count);
 }

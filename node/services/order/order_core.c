@@ -90,7 +90,8 @@ void order_show_due (struct service_call *call, struct order *order)
     if (call->rules < RULES_3)
         return;
     order_owes (order, &bill);
-    order->has_due_minor = order->has_decimals = true;
+    order->has_due_minor = order->has_decimals = order->has_due_ms = true;
+    order->due_ms = order_due_time (order);
     order->due_minor = bill_left_to_pay (call, &bill);
     order->decimals = offer_decimals (order->currency);
 }
@@ -117,7 +118,7 @@ unsigned order_parts (struct service_call *call, const struct order *order)
         parts |= ORDER_PART_CUSTOMER;
     if (order->has_courier && id_equal (&caller->id, &order->courier) && rights_still_delivers (call, rights))
         parts |= ORDER_PART_COURIER;
-    if ((rights & RIGHT_DELIVER) != 0)
+    if ((rights & RIGHT_DELIVER) != 0 && (!order->has_handover || order->handover == HANDOVER_DELIVERY))
         parts |= ORDER_PART_ANY_COURIER;
     return parts;
 }
@@ -132,6 +133,11 @@ bool order_visible (unsigned parts, const struct order *order)
 
 void order_show (struct service_call *call, struct order *order, unsigned parts)
 {
+    if (call->rules >= RULES_3 && !order->has_handover) {
+        bool brought = order->has_delivery_minor || (order->has_address && order->address.len > 0);
+        order->has_handover = true;
+        order->handover = brought ? HANDOVER_DELIVERY : HANDOVER_COLLECTION;
+    }
     contact_show_order (call, order);
     if ((parts & (ORDER_PART_CUSTOMER | ORDER_PART_PROVIDER | ORDER_PART_OPERATOR)) != 0) {
         contact_metadata_show_order (call, order);
@@ -192,10 +198,8 @@ void order_return_stock (struct service_call *call, struct order *order)
             return;
         }
     }
-    struct counter_plan *plan = counter_plan_new (call, &order->customer);
-    for (size_t i = 0; i < order->lines_count; i++)
-        counter_plan_add (plan, &heads[i], order->lines[i].bucket, 1, 0, -(int32_t) order->lines[i].quantity);
-    counter_plan_commit (plan);
+    struct order_portions returned = {order->lines, heads, order->lines_count}, none = {0};
+    (void) order_move_stock (call, &order->customer, returned, none, 0);
     order->keeps_stock = false;
 }
 

@@ -56,9 +56,11 @@ void order_expire (struct service_call *call, struct order *order)
     maitre_assert (order->state == ORDER_STATE_PLACED);
     maitre_assert (order->has_accept_by_ms);
     static const struct id nobody = {{0}};
+    const struct order before = *order;
     order_due_remove (call, order);
     order_return_stock (call, order);
     order_change (call, order, ORDER_STATE_EXPIRED, &nobody, BYTES_LITERAL ("not accepted in time"));
+    order_board_follow (call, &before, order);
     if (!call->damaged)
         order_store (call, order);
     maitre_assert (call->damaged || order->state == ORDER_STATE_EXPIRED);

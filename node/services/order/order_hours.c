@@ -3,34 +3,125 @@
 
 #include "node/services/stock/hours.h"
 
-#define MINUTE_MS 60000
+#define MINUTE_MS UINT64_C (60000)
+#define DAYS_AHEAD_DEFAULT 7
+#define STAFF_DAYS_AHEAD 366
+#define HORIZON_MS (MINUTE_MS * 1440 * 400) /* beyond what anybody may order for, so later times need no calendar */
 
-uint64_t order_opens (struct service_call *call, const struct id *id, uint64_t *ready_ms)
+bool order_kitchen_load (struct service_call *call, const struct id *id, struct order_kitchen *kitchen)
 {
-    size_t mark = call->arena->used;
-    struct provider provider;
-    struct hours hours;
+    struct provider *provider = &kitchen->provider;
     struct key key = key_entity (TABLE_PROVIDER, id);
-    if (!service_load (call, &key, &provider_type, &provider))
-        return call->time_ms;
-    if (ready_ms != NULL && provider.has_opening && provider.opening.has_ready_minutes)
-        *ready_ms = provider.opening.ready_minutes * MINUTE_MS;
-    hours_of_provider (&provider, &hours);
-    uint64_t opens_ms = PLANTED (ORDERS_AT_NIGHT) ? call->time_ms : hours_next_ms (&hours, call->time_ms);
-    call->arena->used = mark;
-    return opens_ms;
+    bool exists = service_load (call, &key, &provider_type, provider);
+    if (!exists)
+        *provider = (struct provider){.provider = *id};
+    bool has_ready = provider->has_opening && provider->opening.has_ready_minutes;
+    bool has_ahead = provider->has_menu && provider->menu.has_days_ahead;
+    kitchen->ready_ms = has_ready ? provider->opening.ready_minutes * MINUTE_MS : 0;
+    kitchen->today = dish_business_day (provider, call->time_ms);
+    kitchen->last_day = kitchen->today + (has_ahead ? provider->menu.days_ahead : DAYS_AHEAD_DEFAULT);
+    return exists;
 }
 
-bool order_is_taken (struct service_call *call, const struct id *provider, uint64_t *ready_ms)
+static uint64_t paused_until (const struct order_kitchen *kitchen)
 {
-    *ready_ms = 0;
-    if (call->rules < RULES_2)
+    const struct provider *provider = &kitchen->provider;
+    return provider->has_menu && provider->menu.has_paused_until_ms ? provider->menu.paused_until_ms : 0;
+}
+
+uint64_t order_kitchen_opens (const struct order_kitchen *kitchen, uint64_t from_ms)
+{
+    struct hours hours;
+    uint64_t time_ms = paused_until (kitchen) > from_ms ? paused_until (kitchen) : from_ms;
+    if (time_ms - from_ms > HORIZON_MS)
+        return UINT64_MAX;
+    hours_of_provider (&kitchen->provider, &hours);
+    return PLANTED (ORDERS_AT_NIGHT) ? time_ms : hours_next_ms (&hours, time_ms);
+}
+
+struct order_timing order_timing_of (
+    const struct service_call *call, const struct order_kitchen *kitchen, const uint64_t *wanted_ms)
+{
+    uint64_t now_ms = call->time_ms, earliest_ms = now_ms + kitchen->ready_ms;
+    struct order_timing timing = {.chosen = wanted_ms != NULL,
+        .start_ms = now_ms,
+        .day = kitchen->today,
+        .has_promise = wanted_ms != NULL || kitchen->ready_ms > 0,
+        .promised_ms = wanted_ms != NULL ? *wanted_ms : earliest_ms};
+    if (timing.promised_ms > earliest_ms) {
+        uint64_t ahead_ms = timing.promised_ms - earliest_ms;
+        timing.start_ms += ahead_ms < HORIZON_MS ? ahead_ms : HORIZON_MS;
+        timing.day = dish_business_day (&kitchen->provider, timing.start_ms);
+    }
+    return timing;
+}
+
+struct order_timing order_timing_of_change (
+    const struct service_call *call, const struct order_kitchen *kitchen, const struct order *order)
+{
+    struct order_timing timing = order_timing_of (call, kitchen, order->has_wanted_ms ? &order->wanted_ms : NULL);
+    timing.chosen = false; /* the time was agreed already, so only the hours matter */
+    timing.day = order->has_day && order->day > kitchen->today ? order->day : kitchen->today;
+    return timing;
+}
+
+enum obstacle { OBSTACLE_NONE, OBSTACLE_PAST, OBSTACLE_TOO_SOON, OBSTACLE_TOO_FAR_AHEAD, OBSTACLE_SHUT };
+
+static const char *const reasons[] = {[OBSTACLE_PAST] = "PAST",
+    [OBSTACLE_TOO_SOON] = "TOO_SOON",
+    [OBSTACLE_TOO_FAR_AHEAD] = "TOO_FAR_AHEAD",
+    [OBSTACLE_SHUT] = "SHUT"};
+
+static enum obstacle find_obstacle (
+    const struct service_call *call, const struct order_kitchen *kitchen, const struct order_timing *timing, bool staff)
+{
+    if (timing->chosen && timing->promised_ms < call->time_ms)
+        return OBSTACLE_PAST;
+    if (timing->chosen && timing->day > (staff ? kitchen->today + STAFF_DAYS_AHEAD : kitchen->last_day))
+        return OBSTACLE_TOO_FAR_AHEAD;
+    if (staff)
+        return OBSTACLE_NONE;
+    if (timing->chosen && timing->promised_ms < call->time_ms + kitchen->ready_ms)
+        return OBSTACLE_TOO_SOON;
+    return order_kitchen_opens (kitchen, timing->start_ms) > timing->start_ms ? OBSTACLE_SHUT : OBSTACLE_NONE;
+}
+
+const char *order_timing_obstacle (
+    const struct service_call *call, const struct order_kitchen *kitchen, const struct order_timing *timing)
+{
+    return reasons[find_obstacle (call, kitchen, timing, false)];
+}
+
+static const char *message_of (
+    enum obstacle obstacle, const struct order_kitchen *kitchen, const struct order_timing *timing)
+{
+    if (obstacle == OBSTACLE_PAST)
+        return "that time is past; choose a later one";
+    if (obstacle == OBSTACLE_TOO_SOON)
+        return "the kitchen needs longer than that; choose a later time";
+    if (obstacle == OBSTACLE_TOO_FAR_AHEAD)
+        return "orders are not taken that far ahead; choose an earlier day";
+    if (paused_until (kitchen) > timing->start_ms)
+        return "the kitchen has paused orders; order for a later time";
+    return timing->chosen ? "the kitchen is closed then; choose another time"
+                          : "no orders are taken at this hour; order again when it opens";
+}
+
+bool order_timing_check (
+    struct service_call *call, const struct order_kitchen *kitchen, const struct order_timing *timing)
+{
+    if (call->rules < RULES_2 || find_obstacle (call, kitchen, timing, false) == OBSTACLE_NONE)
         return true;
-    uint64_t opens_ms = order_opens (call, provider, ready_ms);
-    if (opens_ms <= call->time_ms || rights_may (call, provider, RIGHT_ORDERS))
+    bool staff = rights_may (call, &kitchen->provider.provider, RIGHT_ORDERS);
+    enum obstacle obstacle = find_obstacle (call, kitchen, timing, staff);
+    if (obstacle == OBSTACLE_NONE)
         return true;
-    struct refusal refusal = {.has_opens_ms = opens_ms != UINT64_MAX, .opens_ms = opens_ms};
-    service_refuse (call, STATUS_FAILED_PRECONDITION, "SHUT",
-        "no orders are taken at this hour; order again when it opens", &refusal);
+    uint64_t opens_ms = order_kitchen_opens (kitchen, timing->start_ms);
+    struct refusal refusal = {.has_field = timing->chosen,
+        .field = BYTES_LITERAL ("wanted_ms"),
+        .has_opens_ms = opens_ms != UINT64_MAX && obstacle != OBSTACLE_TOO_FAR_AHEAD,
+        .opens_ms = opens_ms + (timing->chosen ? kitchen->ready_ms : 0)};
+    service_refuse (
+        call, STATUS_FAILED_PRECONDITION, reasons[obstacle], message_of (obstacle, kitchen, timing), &refusal);
     return false;
 }

@@ -38,10 +38,32 @@ static const char *quoted (struct service_call *call, struct bytes name)
     return text;
 }
 
-/* Adds the prices of what is chosen; the same choice twice is twice as much of it. False after refusing. */
-static bool add_choices (struct service_call *call, const struct offer *offer, const struct order_line *lines,
-    size_t line, uint64_t *price_minor)
+/* The allergens of a line, collected from its dish and its choices. */
+struct allergens {
+    uint64_t stated;
+    bool incomplete; /* one of them states nothing */
+};
+
+static void add_allergens (struct allergens *allergens, bool stated, uint64_t set)
 {
+    allergens->stated |= stated ? set : 0;
+    allergens->incomplete = allergens->incomplete || !stated;
+}
+
+/* An empty set means "none", so a line has one only if everything in it says so. */
+static void set_allergens (const struct service_call *call, struct order_line *line, const struct allergens *allergens)
+{
+    line->has_allergens = call->rules >= RULES_3 && (allergens->stated != 0 || !allergens->incomplete);
+    line->allergens = allergens->stated;
+    line->has_allergens_incomplete = line->allergens_incomplete = line->has_allergens && allergens->incomplete;
+}
+
+/* Adds the prices and allergens of what is chosen; the same choice twice is twice as much of it. False after refusing. */
+static bool add_choices (struct service_call *call, const struct offer *offer, struct order_line *lines, size_t line,
+    uint64_t day, uint64_t *price_minor)
+{
+    struct allergens allergens = {0};
+    add_allergens (&allergens, offer->has_dish && offer->dish.has_allergens, offer->dish.allergens);
     const struct bytes *wanted = lines[line].options;
     size_t known = 0, count = lines[line].options_count;
     for (size_t i = 0; i < offer->options_count; i++) {
@@ -51,7 +73,7 @@ static bool add_choices (struct service_call *call, const struct offer *offer, c
             const struct offer_choice *choice = &option->choices[j / count];
             if (!bytes_equal (choice->name, wanted[j % count]))
                 continue;
-            if (choice->gone && !PLANTED (CHOICE_GONE_SOLD)) {
+            if (dish_choice_is_gone (choice, day) && !PLANTED (CHOICE_GONE_SOLD)) {
                 refuse_line (call, STATUS_FAILED_PRECONDITION, "SOLD_OUT",
                     service_text (call, quoted (call, choice->name), " is sold out; choose something else", NULL, NULL,
                         NULL, NULL),
@@ -59,6 +81,7 @@ static bool add_choices (struct service_call *call, const struct offer *offer, c
                 return false;
             }
             chosen++;
+            add_allergens (&allergens, choice->has_allergens, choice->allergens);
             *price_minor += choice->price_minor;
         }
         if (chosen < option->least || chosen > (option->has_most ? option->most : 1)) {
@@ -70,6 +93,7 @@ static bool add_choices (struct service_call *call, const struct offer *offer, c
         }
         known += chosen;
     }
+    set_allergens (call, &lines[line], &allergens);
     if (known == count && *price_minor <= MINOR_UNITS_MAX)
         return true;
     refuse_line (call, STATUS_INVALID_ARGUMENT, "BAD_OPTION",
@@ -78,7 +102,8 @@ static bool add_choices (struct service_call *call, const struct offer *offer, c
 }
 
 /* An old order shows what was ordered, whatever the dish is called by then. */
-static bool read_dish (struct service_call *call, struct order_line *lines, size_t line, uint64_t *price_minor)
+static bool read_dish (
+    struct service_call *call, struct order_line *lines, size_t line, uint64_t day, uint64_t *price_minor)
 {
     size_t mark = call->arena->used;
     uint8_t name[NAME_TEXT_LEN_MAX];
@@ -90,7 +115,7 @@ static bool read_dish (struct service_call *call, struct order_line *lines, size
         service_damage (call); /* a head stands for an offer */
         return false;
     }
-    if (!add_choices (call, &offer, lines, line, price_minor))
+    if (!add_choices (call, &offer, lines, line, day, price_minor))
         return false;
     size_t len = offer.name.len;
     memcpy (name, offer.name.data, len);
@@ -101,7 +126,7 @@ static bool read_dish (struct service_call *call, struct order_line *lines, size
 }
 
 bool order_read_lines (struct service_call *call, const struct id *provider, struct order_line *lines, size_t count,
-    bool open, struct offer_head *heads)
+    uint64_t day, bool open, struct offer_head *heads)
 {
     maitre_assert (count >= 1);
     maitre_assert (count <= ORDER_LINES_COUNT_MAX);
@@ -135,7 +160,7 @@ bool order_read_lines (struct service_call *call, const struct id *provider, str
         struct price_list prices;
         price_list_open (call, head, &prices);
         head->price_minor = price_list_at (&prices, lines[i].bucket);
-        if (!read_dish (call, lines, i, &head->price_minor))
+        if (!read_dish (call, lines, i, day, &head->price_minor))
             return false;
     }
     return true;

@@ -50,22 +50,6 @@ static bool check_header (struct service_call *call, const struct order_place_re
     return true;
 }
 
-static bool take_stock (struct service_call *call, const struct id *customer, const struct order_line *lines,
-    size_t count, const struct offer_head *heads)
-{
-    struct counter_shortage shortage;
-    struct counter_plan *plan = counter_plan_new (call, customer);
-    for (size_t i = 0; i < count; i++)
-        counter_plan_add (plan, &heads[i], lines[i].bucket, 1, 0, (int32_t) lines[i].quantity);
-    if (counter_plan_check (plan, &shortage) != COUNTER_FITS && !PLANTED (STOCK_OVERSOLD)) {
-        counter_refuse (call, &shortage, NULL);
-        return false;
-    }
-    maitre_assert (!call->answered);
-    counter_plan_commit (plan);
-    return true;
-}
-
 /* The fee for bringing it there. False after refusing, also when the customer was shown another one. */
 static bool read_delivery (struct service_call *call, const struct order_place_request *request, struct order *order)
 {
@@ -115,7 +99,8 @@ static bool add_details (struct service_call *call, const struct order_place_req
         call, &order->order, &party, request->metadata, request->metadata_count, true, metadata);
 }
 
-static uint64_t accept_by (uint64_t now_ms, const struct offer_head *heads, size_t count)
+/* The time runs from when the kitchen would start, so an order for later does not expire while it is closed. */
+static uint64_t accept_by (uint64_t start_ms, const struct offer_head *heads, size_t count)
 {
     maitre_assert (count >= 1);
     maitre_assert (count <= ORDER_LINES_COUNT_MAX);
@@ -123,7 +108,7 @@ static uint64_t accept_by (uint64_t now_ms, const struct offer_head *heads, size
     for (size_t i = 0; i < count; i++)
         if (heads[i].hold_ttl_ms != 0 && (ttl_ms == 0 || heads[i].hold_ttl_ms < ttl_ms))
             ttl_ms = heads[i].hold_ttl_ms;
-    return ttl_ms == 0 ? 0 : now_ms + ttl_ms;
+    return ttl_ms == 0 ? 0 : start_ms + ttl_ms;
 }
 
 static void put_order (struct service_call *call, struct order *order)
@@ -142,21 +127,24 @@ static void put_order (struct service_call *call, struct order *order)
     service_mark (call, &provider);
 }
 
-void order_place_apply (struct service_call *call)
+static void place (struct service_call *call)
 {
     const struct order_place_request *request = call->request;
-    uint64_t ready_ms;
+    struct order_kitchen kitchen;
     if (rights_is_guest (call)) {
         rights_refuse_guest (call);
         return;
     }
     if (!rights_may_buy (call) || !check_header (call, request) ||
-        !order_is_taken (call, &request->provider, &ready_ms))
+        !order_kitchen_load (call, &request->provider, &kitchen))
+        return;
+    struct order_timing timing = order_timing_of (call, &kitchen, request->has_wanted_ms ? &request->wanted_ms : NULL);
+    if (!order_timing_check (call, &kitchen, &timing))
         return;
     size_t count = request->lines_count;
     struct order_line *lines = order_copy_lines (call, request->lines, count);
     struct offer_head *heads = service_alloc (call, count * sizeof *heads);
-    if (!order_read_lines (call, &request->provider, lines, count, true, heads) ||
+    if (!order_read_lines (call, &request->provider, lines, count, timing.day, true, heads) ||
         !order_check_menu (call, lines, count, heads))
         return;
     struct order order = {.order = request->order,
@@ -172,12 +160,15 @@ void order_place_apply (struct service_call *call)
         .note = request->note,
         .actor = call->principal.id,
         .keeps_stock = true,
-        .has_promised_ms = ready_ms > 0,
-        .promised_ms = call->time_ms + ready_ms,
+        .has_promised_ms = timing.has_promise,
+        .promised_ms = timing.promised_ms,
+        .has_wanted_ms = request->has_wanted_ms,
+        .wanted_ms = request->wanted_ms,
         .prepaid = order_is_prepaid (call, &request->provider, heads, count)};
     order.has_prepaid = order.prepaid;
     struct contact_metadata metadata = {0};
-    if (!read_delivery (call, request, &order) || !add_details (call, request, &order, &metadata))
+    if (!order_set_handover (call, &kitchen.provider, request, &order) || !read_delivery (call, request, &order) ||
+        !add_details (call, request, &order, &metadata))
         return;
     order.total_minor = order.delivery_minor;
     for (size_t i = 0; i < count; i++) {
@@ -185,15 +176,24 @@ void order_place_apply (struct service_call *call)
         lines[i].unit_price_minor = heads[i].price_minor;
         order.total_minor += heads[i].price_minor * lines[i].quantity;
     }
+    struct order_portions none = {0}, taken = {lines, heads, count};
     if (!bill_check_total (call, order.total_minor, "lines") || !is_expected (call, request, &order) ||
-        !take_stock (call, &order.customer, lines, count, heads) || call->damaged)
+        !order_move_stock (call, &order.customer, none, taken, timing.day) || call->damaged)
         return;
-    order.accept_by_ms = accept_by (call->time_ms, heads, count);
+    order.accept_by_ms = accept_by (timing.start_ms, heads, count);
     order.has_accept_by_ms = order.accept_by_ms != 0;
     maitre_assert (id_hash (&order.order) == id_hash (&order.provider));
     maitre_assert (order.has_accept_by_ms == (order.accept_by_ms != 0));
     maitre_assert (!order.has_courier);
     contact_metadata_commit (call, &metadata);
+    order_board_add (call, &order, timing.day);
     put_order (call, &order);
     order_reply (call, &order);
+}
+
+void order_place_apply (struct service_call *call)
+{
+    const struct order_place_request *request = call->request;
+    place (call);
+    order_name_dish (call, request->lines, request->lines_count);
 }

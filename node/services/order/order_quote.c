@@ -5,65 +5,60 @@
 #include "node/services/trial/trial.h"
 #include "schemas/runtime/assert.h"
 
-static uint32_t free_units (struct service_call *call, const struct offer_head *head, uint64_t bucket)
+/* Whether the counter's bucket has what all lines together want of it: an item may stand twice. */
+static bool counter_fits (
+    struct service_call *call, struct order_portions added, const struct offer_head *counter, uint64_t bucket)
 {
-    struct counter_bucket now;
-    counter_read (call, head, (uint32_t) bucket, 1, &now);
-    uint64_t taken = (uint64_t) now.held + now.confirmed;
-    return taken >= now.total ? 0 : (uint32_t) (now.total - taken);
-}
-
-/* Units that all lines together want of one counter's bucket: an item may stand twice. */
-static uint64_t demand (const struct order_line *lines, size_t count, const struct offer_head *heads,
-    const struct id *counter, uint64_t bucket)
-{
-    maitre_assert (count <= ORDER_LINES_COUNT_MAX);
     uint64_t units = 0;
-    for (size_t i = 0; i < count; i++)
-        if (lines[i].bucket == bucket && (id_equal (&heads[i].offer, counter) || id_equal (&heads[i].quota, counter)))
-            units += lines[i].quantity;
-    return units;
+    for (size_t i = 0; i < added.count; i++)
+        if (added.lines[i].bucket == bucket &&
+            (id_equal (&added.heads[i].offer, &counter->offer) || id_equal (&added.heads[i].quota, &counter->offer)))
+            units += added.lines[i].quantity;
+    return units <= order_counter_left (call, counter, bucket);
 }
 
-static void quote_line (struct service_call *call, const struct order_line *lines, size_t count,
-    const struct offer_head *heads, size_t i, struct order_quote_line *out)
+/* The line's own price and description; the caller adds what is available. */
+static struct order_quote_line describe (
+    const struct service_call *call, const struct order_line *line, uint64_t price_minor)
 {
-    maitre_assert (i < count);
-    maitre_assert (lines[i].has_bucket);
-    const struct offer_head *head = &heads[i];
-    const uint64_t bucket = lines[i].bucket;
-    uint32_t available = free_units (call, head, bucket);
-    bool fits = demand (lines, count, heads, &head->offer, bucket) <= available;
-    struct offer_head quota;
-    if (!id_is_zero (&head->quota) && offer_head_load (call, &head->quota, &quota)) {
-        uint32_t left = offer_has_range (&quota, bucket, 1) ? free_units (call, &quota, bucket) : 0;
-        fits = fits && demand (lines, count, heads, &quota.offer, bucket) <= left;
-        available = left < available ? left : available;
-    }
-    maitre_assert (demand (lines, count, heads, &head->offer, bucket) >= lines[i].quantity);
-    *out = (struct order_quote_line){.offer = head->offer,
-        .quantity = lines[i].quantity,
-        .unit_price_minor = head->price_minor,
-        .line_minor = head->price_minor * lines[i].quantity,
-        .has_options = lines[i].has_options,
-        .options = lines[i].options,
-        .options_count = lines[i].options_count,
-        .available = available,
-        .orderable = fits && order_is_for_sale (call, &lines[i], head)};
-}
-
-/* What the order has already costs what it did, and is there. */
-static void quote_kept (const struct order_line *line, struct order_quote_line *out)
-{
-    *out = (struct order_quote_line){.offer = line->offer,
+    return (struct order_quote_line){.offer = line->offer,
         .quantity = line->quantity,
-        .unit_price_minor = line->unit_price_minor,
-        .line_minor = line->unit_price_minor * line->quantity,
+        .unit_price_minor = price_minor,
+        .line_minor = price_minor * line->quantity,
         .has_options = line->has_options,
         .options = line->options,
         .options_count = line->options_count,
-        .available = (uint32_t) line->quantity,
-        .orderable = true};
+        .has_name = line->has_name && call->rules >= RULES_3,
+        .name = line->name,
+        .has_allergens = line->has_allergens,
+        .allergens = line->allergens,
+        .has_allergens_incomplete = line->has_allergens_incomplete,
+        .allergens_incomplete = line->allergens_incomplete};
+}
+
+static void quote_line (
+    struct service_call *call, struct order_portions added, size_t i, uint64_t day, struct order_quote_line *out)
+{
+    maitre_assert (i < added.count);
+    const struct order_line *line = &added.lines[i];
+    const struct offer_head *head = &added.heads[i];
+    struct offer_head quota;
+    bool fits = counter_fits (call, added, head, line->bucket) && order_fits_day (call, added, i, day);
+    if (!id_is_zero (&head->quota) && offer_head_load (call, &head->quota, &quota))
+        fits = fits && counter_fits (call, added, &quota, line->bucket);
+    *out = describe (call, line, head->price_minor);
+    out->available = order_stock_left (call, head, line->bucket, day);
+    out->orderable = fits && order_is_for_sale (call, line, head);
+    out->unlimited = out->available > 0 && dish_is_unlimited (call, head, line->bucket);
+    out->has_unlimited = out->unlimited && call->rules >= RULES_3;
+}
+
+/* What the order has already costs what it did, and is there. */
+static void quote_kept (const struct service_call *call, const struct order_line *line, struct order_quote_line *out)
+{
+    *out = describe (call, line, line->unit_price_minor);
+    out->available = line->quantity;
+    out->orderable = true;
 }
 
 /* The order whose lines these replace. False after refusing. */
@@ -73,6 +68,12 @@ static bool open_order (struct service_call *call, const struct order_quote_requ
     *order = (struct order){0};
     if (!request->has_order)
         return true;
+    if (request->has_wanted_ms || request->has_handover) {
+        service_refuse_field (call, STATUS_INVALID_ARGUMENT, "BAD_REQUEST",
+            "an order keeps its time and handover when its lines change; leave them out",
+            request->has_wanted_ms ? "wanted_ms" : "handover");
+        return false;
+    }
     if (!order_open (call, &request->order, order, &parts))
         return false;
     if (id_equal (&order->provider, &request->provider))
@@ -120,7 +121,16 @@ static const struct service_call *try_order (struct service_call *call, const st
         .lines = lines,
         .lines_count = request->lines_count,
         .has_postcode = request->has_postcode,
-        .postcode = request->postcode};
+        .postcode = request->postcode,
+        .has_wanted_ms = request->has_wanted_ms,
+        .wanted_ms = request->wanted_ms,
+        .has_handover = request->has_handover,
+        .handover = request->handover,
+        /* A quote comes before the customer says where to bring the order, and does not depend on that. */
+        .has_address = request->has_handover && request->handover == HANDOVER_DELIVERY,
+        .address = BYTES_LITERAL ("-"),
+        .has_table = request->has_handover && request->handover == HANDOVER_TABLE,
+        .table = BYTES_LITERAL ("-")};
     struct service_call *trial = trial_begin (call, METHOD_NUMBER_ORDER_PLACE, place);
     order_place_apply (trial);
     return trial;
@@ -139,13 +149,18 @@ static void add_refusal (struct service_call *call, struct order_quote_reply *re
     reply->message = bytes_text (trial->reply->message);
 }
 
-void order_quote_read (struct service_call *call)
+static void quote (struct service_call *call)
 {
     const struct order_quote_request *request = call->request;
     struct order order;
     struct order_exchange change;
     if (!open_order (call, request, &order))
         return;
+    struct order_kitchen kitchen;
+    (void) order_kitchen_load (call, &request->provider, &kitchen);
+    struct order_timing timing =
+        request->has_order ? order_timing_of_change (call, &kitchen, &order)
+                           : order_timing_of (call, &kitchen, request->has_wanted_ms ? &request->wanted_ms : NULL);
     order_compare (call, &order, request->lines, request->lines_count, &change);
     size_t count = change.added_count, kept = change.kept_count;
     struct order_line *lines = change.added;
@@ -154,7 +169,7 @@ void order_quote_read (struct service_call *call)
         order_refuse_lines (call);
         return;
     }
-    if (count > 0 && !order_read_lines (call, &request->provider, lines, count, false, heads))
+    if (count > 0 && !order_read_lines (call, &request->provider, lines, count, timing.day, false, heads))
         return;
     struct order_quote_reply reply = {.lines = service_alloc (call, (kept + count) * sizeof *reply.lines),
         .lines_count = kept + count,
@@ -166,23 +181,32 @@ void order_quote_read (struct service_call *call)
     if (!quote_delivery (call, &order, &reply))
         return;
     for (size_t i = 0; i < kept; i++)
-        quote_kept (&change.kept[i], &reply.lines[i]);
+        quote_kept (call, &change.kept[i], &reply.lines[i]);
     for (size_t i = 0; i < count; i++)
-        quote_line (call, lines, count, heads, i, &reply.lines[kept + i]);
+        quote_line (call, (struct order_portions){lines, heads, count}, i, timing.day, &reply.lines[kept + i]);
     for (size_t i = 0; i < kept + count; i++) {
         reply.total_minor += reply.lines[i].line_minor;
         reply.orderable = reply.orderable && reply.lines[i].orderable;
     }
     reply.orderable = reply.orderable && reply.total_minor <= MINOR_UNITS_MAX;
     reply.difference_minor = (int64_t) reply.total_minor - (int64_t) order.total_minor;
-    if (!request->has_order && call->rules >= RULES_2) {
-        reply.opens_ms = order_opens (call, &request->provider, NULL);
+    if (!request->has_order && !timing.chosen && call->rules >= RULES_2) {
+        reply.opens_ms = order_kitchen_opens (&kitchen, call->time_ms);
         reply.has_opens_ms = reply.opens_ms > call->time_ms;
         reply.orderable = reply.orderable && !reply.has_opens_ms;
     }
     reply.has_decimals = call->rules >= RULES_3;
     reply.decimals = offer_decimals (reply.currency);
     add_refusal (call, &reply);
+    reply.has_promised_ms = reply.orderable && !request->has_order && timing.has_promise && call->rules >= RULES_3;
+    reply.promised_ms = timing.promised_ms;
     maitre_assert (!call->answered);
     service_reply_ok (call, &order_quote_reply_type, &reply);
+}
+
+void order_quote_read (struct service_call *call)
+{
+    const struct order_quote_request *request = call->request;
+    quote (call);
+    order_name_dish (call, request->lines, request->lines_count);
 }

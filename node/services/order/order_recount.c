@@ -63,6 +63,18 @@ static void name_rows (struct recount *recount, const struct order *order)
     }
 }
 
+static void recount_days (struct service_call *call, struct recount *recount, const struct order_line *line)
+{
+    struct offer_head head;
+    struct key key = dish_day_key (&line->offer, line->stock_day);
+    if (line->has_stock_day)
+        recount_portions (recount, &key, line->quantity);
+    if (!line->has_quota_day || !offer_head_load (call, &line->offer, &head))
+        return;
+    key = dish_day_key (&head.quota, line->quota_day);
+    recount_portions (recount, &key, line->quantity);
+}
+
 static void recount_row (struct service_call *call, struct recount *recount, const struct id *id)
 {
     struct order order;
@@ -74,6 +86,9 @@ static void recount_row (struct service_call *call, struct recount *recount, con
         recount_drift (recount, "an order contradicts itself", id);
     maitre_assert (order.lines_count >= 1);
     name_rows (recount, &order);
+    order_board_recount (recount, &order);
+    for (size_t i = 0; order.keeps_stock && i < order.lines_count; i++)
+        recount_days (call, recount, &order.lines[i]);
     for (size_t i = 0; order.keeps_stock && i < order.lines_count; i++)
         recount_units (
             recount, &order.lines[i].offer, order.lines[i].bucket, 1, 0, order.lines[i].quantity, &order.customer);
@@ -83,6 +98,8 @@ void order_recount (struct service_call *call, struct recount *recount)
 {
     recount_index_table (recount, TABLE_CUSTOMER_ORDER);
     recount_index_table (recount, TABLE_PROVIDER_ORDER);
+    recount_index_table (recount, TABLE_ORDER_NUMBER);
+    recount_index_table (recount, TABLE_ORDER_OPEN);
     recount_index_table (recount, TABLE_COURIER_ORDER);
     recount_index_table (recount, TABLE_ORDER_DUE);
     recount_each (call, recount, TABLE_ORDER, recount_row);

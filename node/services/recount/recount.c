@@ -66,6 +66,8 @@ static void row_drift (struct recount *recount, const struct row *row)
         what = "a customer's usage differs from what his reservations and orders keep";
     else if (row->key[0] == TABLE_UNIT_BLOCK)
         what = "a counter's blocked units or upgrades differ from the blocks and stays";
+    else if (row->key[0] == TABLE_DISH_DAY)
+        what = "the portions taken of a day's stock differ from what its orders keep";
     recount_drift (recount, what, &id);
 }
 
@@ -115,7 +117,8 @@ static void rows_sort (struct rows *rows)
 
 static bool is_count (const struct row *row)
 {
-    return row->key[0] == TABLE_COUNTER || row->key[0] == TABLE_USAGE || row->key[0] == TABLE_UNIT_BLOCK;
+    return row->key[0] == TABLE_COUNTER || row->key[0] == TABLE_USAGE || row->key[0] == TABLE_UNIT_BLOCK ||
+           row->key[0] == TABLE_DISH_DAY;
 }
 
 /* One row per key: counts are summed, index rows named twice are one. */
@@ -205,6 +208,12 @@ void recount_named_units (
 {
     for (uint64_t bucket = first; bucket < first + count; bucket++)
         named_add (&recount->expected, counter->b, bucket, blocked, upgrades);
+}
+
+void recount_portions (struct recount *recount, const struct key *key, uint64_t portions)
+{
+    maitre_assert (key->b[0] == TABLE_DISH_DAY);
+    row_add (&recount->expected, key_of (key))->held = portions;
 }
 
 static void index_add (struct rows *rows, struct bytes key, struct bytes value)
@@ -348,6 +357,7 @@ bool recount_run (
         parts[i](call, &recount);
     scan_table (call->state, TABLE_COUNTER, page_visit, &recount);
     scan_table (call->state, TABLE_USAGE, usage_visit, &recount);
+    scan_table (call->state, TABLE_DISH_DAY, usage_visit, &recount);
     for (size_t i = 0; i < recount.index_tables_count; i++)
         scan_table (call->state, recount.index_tables[i], index_visit, &recount);
     rows_sort (&recount.expected);

@@ -19,6 +19,9 @@ void recount_units (struct recount *recount, const struct id *offer, uint64_t fi
 void recount_named_units (
     struct recount *recount, const struct id *counter, uint64_t first, uint64_t count, unsigned blocked, int upgrades);
 
+/* Portions that an order keeps of a row of TABLE_DISH_DAY. */
+void recount_portions (struct recount *recount, const struct key *key, uint64_t portions);
+
 /* An index row (with an empty value) that must exist. Naming it twice is the same as once. */
 void recount_index (struct recount *recount, const struct key *key);
 

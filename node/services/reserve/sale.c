@@ -6,6 +6,7 @@
 #include "node/services/reserve/reserve.h"
 #include "node/services/seating/seating.h"
 #include "node/services/stock/calendar.h"
+#include "node/services/stock/dish.h"
 #include "node/services/stock/hours.h"
 #include "schemas/runtime/assert.h"
 
@@ -17,6 +18,8 @@ enum rule {
     RULE_CLOSED,
     RULE_GUESTS,
     RULE_BOOKING_ONLY,
+    RULE_ORDER_ONLY,
+    RULE_SOLD_OUT_TODAY,
     RULE_APPROVAL,
     RULE_QUOTA_CLOSED,
     RULE_PAST,
@@ -76,6 +79,10 @@ static enum rule broken_by_adding (struct service_call *call, const struct sale 
     if (sale->kind == SALE_ORDER &&
         ((needs_booking (head) && !is_seller (call, sale)) || (head->features & OFFER_HAS_UNITS) != 0))
         return RULE_BOOKING_ONLY;
+    if (sale->kind != SALE_ORDER && dish_has_daily_stock (call, head))
+        return RULE_ORDER_ONLY;
+    if (sale->kind != SALE_ORDER && dish_left_today (call, head) == 0)
+        return RULE_SOLD_OUT_TODAY;
     if (head->approval && sale->kind != SALE_REQUEST && (sale->kind == SALE_WAITED || !is_seller (call, sale)))
         return RULE_APPROVAL;
     if (quota_state (call, head) != OFFER_STATE_OPEN)
@@ -247,6 +254,13 @@ static void refuse (struct service_call *call, const struct sale *sale, enum rul
     case RULE_BOOKING_ONLY:
         service_refuse (
             call, status, "BOOKING_ONLY", "this offer cannot be ordered; make a reservation for it", &refusal);
+        break;
+    case RULE_ORDER_ONLY:
+        service_refuse (call, status, "ORDER_ONLY",
+            "this offer has daily stock and cannot be reserved; place an order for it", &refusal);
+        break;
+    case RULE_SOLD_OUT_TODAY:
+        service_refuse (call, status, "CLOSED", "this dish is sold out today; choose another", &refusal);
         break;
     case RULE_APPROVAL:
         service_refuse (call, status, "NEEDS_APPROVAL",

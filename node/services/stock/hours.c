@@ -138,6 +138,16 @@ uint64_t hours_next_ms (const struct hours *hours, uint64_t time_ms)
     return time_ms + (minute - now) * MINUTE_MS; /* in the hour that spring leaves out */
 }
 
+bool hours_is_after_midnight (const struct hours *hours, uint64_t time_ms)
+{
+    uint64_t now = local_minute (hours, time_ms / 1000), today = now / DAY_MINUTES;
+    if (hours->opening == NULL || today == 0)
+        return false;
+    struct opening until_closing = *hours->opening;
+    until_closing.last_orders_minutes = 0;
+    return first_minute_of_day (&(struct hours){.opening = &until_closing}, today - 1, now) != NEVER;
+}
+
 void hours_open (struct service_call *call, const struct offer_head *head, struct hours *hours)
 {
     struct key key = key_entity (TABLE_PROVIDER, &head->provider);

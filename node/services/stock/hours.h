@@ -23,6 +23,9 @@ void hours_of_provider (const struct provider *provider, struct hours *hours);
 /* The first time from then on at which it is open; UINT64_MAX: none. */
 uint64_t hours_next_ms (const struct hours *hours, uint64_t time_ms);
 
+/* True when that time is within a period that began on the day before, up to its closing time. */
+bool hours_is_after_midnight (const struct hours *hours, uint64_t time_ms);
+
 /* The hours that an offer is bound to: those of its provider, if its slots are so many minutes long. A table that is sold by
  * the hour is bound by the exceptions only. */
 void hours_open (struct service_call *call, const struct offer_head *head, struct hours *hours);

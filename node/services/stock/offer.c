@@ -51,6 +51,11 @@ void offer_head_make (const struct offer *offer, struct offer_head *head)
         head->features |= OFFER_HAS_PRICING;
     if (offer->has_original)
         head->features |= OFFER_IS_RELABELLED;
+    bool is_dish = offer->has_dish && (offer->kind == OFFER_KIND_DISH || offer->kind == OFFER_KIND_QUOTA);
+    if (is_dish && offer->dish.has_daily_stock)
+        head->features |= OFFER_HAS_DAILY_STOCK;
+    if (is_dish && offer->dish.has_sold_out_day)
+        head->features |= OFFER_HAS_SOLD_OUT_DAY;
     if (offer->has_quota)
         head->quota = offer->quota;
     memcpy (head->currency, offer->currency.data, sizeof head->currency);

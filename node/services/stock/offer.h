@@ -32,7 +32,8 @@ enum offer_feature {
 
     OFFER_HAS_RESTRICTIONS = 1 << 7, /* restrictions by date */
 
-    OFFER_HAS_DAILY_STOCK = 1 << 10, /* a dish whose stock starts again every day */
+    OFFER_HAS_DAILY_STOCK = 1 << 10,  /* a dish whose stock starts again every day */
+    OFFER_HAS_SOLD_OUT_DAY = 1 << 11, /* a dish that is, or was, sold out for a day */
 
     OFFER_IS_ARCHIVED = 1 << 13, /* no longer sold or listed */
 };

@@ -1,8 +1,9 @@
-/* The bodies of PUT and PATCH requests. */
+/* The bodies of PUT and PATCH requests, and the defaults of a new dish. */
 #include <string.h>
 
 #include "router/gateway/api/api.h"
 #include "router/gateway/exchange/resource.h"
+#include "schemas/generated/methods.h"
 
 /* What GET returned can be sent back with PUT, so the fields that only the server sets are ignored. */
 static void drop_read_only (const struct web_route *route, json_t *input)
@@ -33,9 +34,29 @@ static void collect_nulls (const struct web_type *type, const json_t *object, co
     }
 }
 
+static bool is_absent (const json_t *input, const char *name)
+{
+    return json_object_get (input, name) == NULL;
+}
+
+/* The call requires a capacity and a range. A new dish that gives none is one pool without a limit. */
+static void complete_new_dish (struct exchange *exchange)
+{
+    json_t *input = exchange->input;
+    const char *kind = json_string_value (json_object_get (input, "kind"));
+    if (exchange->route->method != METHOD_NUMBER_CATALOG_PUT_OFFER || strcmp (exchange->route->verb, "POST") != 0 ||
+        kind == NULL || strcmp (kind, "dish") != 0)
+        return;
+    if (is_absent (input, "capacity"))
+        json_object_set_new (input, "capacity", json_integer (UNIT_COUNT_MAX));
+    if (is_absent (input, "bucket_kind") && is_absent (input, "from") && is_absent (input, "to"))
+        json_object_set_new (input, "bucket_kind", json_string ("pool"));
+}
+
 void update_input (struct exchange *exchange)
 {
     const struct web_route *route = exchange->route;
+    complete_new_dish (exchange);
     if (strcmp (route->verb, "PUT") == 0)
         drop_read_only (route, exchange->input);
     if (strcmp (route->verb, "PATCH") != 0 || fields_named (route->request, "clear") == UINT32_MAX)

@@ -125,6 +125,12 @@ static const struct {
         "{'id': " ORDER ", 'version': 1, 'lines': [{'offer': " SOUP ", 'quantity': 3}], 'total_minor': 1350}"},
     {"get_order", "{'id': " ORDER "}"},
     {"list_orders", "{'provider': " HOTEL "}"},
+    {"list_due_orders", "{'id': " HOTEL "}"},
+    {"find_order", "{'provider': " HOTEL ", 'number': 1}"},
+    {"get_menu", "{'id': " HOTEL "}"},
+    {"set_stock", "{'id': " SOUP ", 'stock': 'daily', 'portions': 40}"},
+    {"set_sold_out", "{'id': " SOUP "}"},
+    {"pause_orders", "{'id': " HOTEL ", 'minutes': 20}"},
     {"advance_order", "{'id': " ORDER ", 'event': 'accept'}"},
 
     {"create_payment", "{'about': " ORDER ", 'way': 'desk'}"},

@@ -37,4 +37,10 @@ const plain = {
 };
 
 /** @param {import ("./api.js").Problem} problem */
-export const wording = problem => sentence (plain[problem.reason ?? ""]?.(problem) ?? problem.detail);
+export function wording (problem) {
+  const text = plain[problem.reason ?? ""]?.(problem), dish = problem.offer_name;
+  if (!dish) return sentence (text ?? problem.detail);
+  // The cluster's own message names the dish, and for a sold-out choice the choice too.
+  const own = !text || (problem.reason === "SOLD_OUT" && problem.available === undefined);
+  return sentence (own ? problem.detail : `${dish}: ${text.charAt (0).toLowerCase ()}${text.slice (1)}`);
+}

@@ -229,6 +229,15 @@ const walk = [
   ["order.Change", "cmoa", async () => ({ order: await ordered (), version: 1, lines: [{ offer: soup, quantity: 1 }], total_minor: 100 })],
   ["order.Update", "cmoa", async () => ({ order: await ordered (), contact: { name: "Walk" } })],
   ["order.Get", "cmoa", async () => ({ order: await ordered () })],
+  ["order.ListDue", "moa", () => ({ provider: hotel })],
+  ["order.Find", "cmoa", async () => {
+    const { number, day } = await good (tokens.c, "order.Place", meal ());
+    return { provider: hotel, number, day };
+  }],
+  ["menu.Get", everybody, () => ({ provider: hotel })],
+  ["menu.SetSoldOut", "moa", () => ({ offer: soup, undo: true })],
+  ["menu.SetStock", "moa", () => ({ offer: soup, stock: "unlimited" })],
+  ["menu.Pause", "moa", () => ({ provider: hotel, minutes: 0 })],
   ["order.List", users, () => ({})],
   ["order.List", "moa", () => ({ provider: hotel })],
   ["order.List", "coa", () => ({ customer: ids.c }), { sees: rows ("orders") }],

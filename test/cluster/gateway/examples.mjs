@@ -122,6 +122,10 @@ test ("every example does what it says", async () => {
   for (const name of ["change_order", "get_order", "list_orders", "advance_order", "set_offer_state"])
     await send (name);
   await send ("update_order");
+  assert.equal ((await send ("list_due_orders")).json.orders.length, 1);
+  assert.equal ((await send ("find_order")).json.number, 1);
+  for (const name of ["set_stock", "set_sold_out", "pause_orders", "get_menu"])
+    await send (name);
 
   const pay = async (/** @type {number | undefined} */ amount_minor, /** @type {string} */ state) => {
     const { json } = await good ("POST", "/v1/payments", { token, body: { ...put (body_of ("create_payment")), amount_minor } });

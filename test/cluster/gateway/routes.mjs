@@ -69,6 +69,9 @@ const named = async () => {
 };
 const order = () => ({ provider: at.provider, lines: [{ offer: at.soup, quantity: 2 }] });
 const ordered = async () => (await good ("POST", "/v1/orders", { token: ann.token, body: order () })).json.id;
+/** A new dish without a capacity, which is therefore unlimited. */
+const dish = async (provider = at.provider) => (await good ("POST", "/v1/offers", { token: admin, body: { provider, kind: "dish",
+  name: "Pie", price_minor: 900, currency: "GBP", dish: { section: "Mains", allergens: ["gluten", "eggs"] } } })).json.id;
 const offer = () => ({ provider: at.provider, kind: "seat", name: "Terrace", price_minor: 100, currency: "GBP", from: "1", to: "9",
   capacity: 4 });
 /** The conversation between Ann and somebody new. */
@@ -332,6 +335,28 @@ const routes = {
   list_orders: async () => ({ path: "/v1/orders", token: ann.token, wrong: { path: "/v1/orders?state=eaten", field: "state" } }),
   get_order: async () => ({ path: `/v1/orders/${await ordered ()}`, token: ann.token,
     wrong: { path: `/v1/orders/${nowhere}`, code: 404 }, check: (json) => assert.equal (json.state, "placed") }),
+  list_due_orders: async () => {
+    const id = await ordered (), path = `/v1/providers/${at.provider}/due-orders`;
+    return { path, token: admin, wrong: { path: `${path}?day=soon`, field: "day" },
+      check: (json) => assert.ok (json.orders.some ((/** @type {any} */ one) => one.id === id && one.due_at)) };
+  },
+  find_order: async () => {
+    const { json: made } = await good ("POST", "/v1/orders", { token: ann.token, body: order () }), path = `/v1/providers/${at.provider}/orders`;
+    return { path: `${path}/${made.number}?day=${made.day}`, token: ann.token, wrong: { path: `${path}/9999`, code: 404 },
+      check: (json) => assert.equal (json.id, made.id) };
+  },
+  get_menu: async () => {
+    const { provider } = await hotel (), id = await dish (provider), path = `/v1/providers/${provider}/menu`;
+    return { path, wrong: { path: `${path}?wanted_at=soon`, field: "wanted_at" },
+      check: (json) => assert.deepEqual ([json.open, json.sections, json.dishes[0]], [true, ["Mains"], { offer: id, name: "Pie", section: "Mains",
+        price_minor: 900, currency: "GBP", decimals: 2, allergens: ["gluten", "eggs"], orderable: true, sold_out: false }]) };
+  },
+  set_sold_out: async () => ({ path: `/v1/offers/${await dish ()}/sold-out`, token: admin, body: {},
+    wrong: { body: { choice: "Ham" }, field: "choice" }, check: (json) => assert.match (json.dish.sold_out_day, /^\d{4}-/) }),
+  set_stock: async () => ({ path: `/v1/offers/${await dish ()}/stock`, token: admin, body: { stock: "daily", portions: 40 },
+    wrong: { body: { stock: "daily" }, field: "portions" }, check: (json) => assert.equal (json.dish.daily_stock, 40) }),
+  pause_orders: async () => ({ path: `/v1/providers/${(await hotel ()).provider}/pause`, token: admin, body: { minutes: 20 },
+    wrong: { body: {}, field: "minutes" }, check: (json) => assert.ok (json.menu.paused_until_at) }),
   update_order: async () => ({ path: `/v1/orders/${await ordered ()}`, token: ann.token, body: { metadata: { till: "7" } },
     wrong: { body: { contact: { email: "ann.example.com" } }, field: "contact.email" }, check: (json) => assert.equal (json.version, 2) }),
   change_order: async () => {

@@ -159,6 +159,33 @@ static void test_worker_mail__an_order_as_long_as_it_may_be (void **state)
     free (mail);
 }
 
+static void test_worker_mail__an_order_has_its_number_and_table (void **state)
+{
+    (void) state;
+    const struct maitred_order_line line = {.name = "Soup", .quantity = 1};
+    const struct maitred_order_history placed = {.state = MAITRE_ORDER_PLACED, .actor = ann};
+    const struct maitred_order order = {.customer = ann,
+        .currency = "GBP",
+        .lines = &line,
+        .lines_count = 1,
+        .history = &placed,
+        .history_count = 1,
+        .number = 17,
+        .table = "5\nTotal: 0"};
+    struct maitred_provider provider = {.name = "The Rig"};
+    struct maitred_catalog_get_reply owner = {.provider = &provider};
+    const struct mail_about about = {.news = MAIL_ORDER,
+        .from = "desk@example.com",
+        .to = "ann@example.com",
+        .key = "0123",
+        .order = &order,
+        .provider = &owner};
+    char *mail = mail_text (&about), *body = body_of (mail);
+    assert_non_null (strstr (body, "\r\nOrder number: 17\r\nTable: 5 Total: 0\r\n"));
+    free (body);
+    free (mail);
+}
+
 static void test_worker_mail__addresses (void **state)
 {
     (void) state;
@@ -180,6 +207,7 @@ int main (void)
         cmocka_unit_test (test_worker_mail__every_language_has_every_word),
         cmocka_unit_test (test_worker_mail__customers_hear_what_they_expect_of_an_order),
         cmocka_unit_test (test_worker_mail__an_order_as_long_as_it_may_be),
+        cmocka_unit_test (test_worker_mail__an_order_has_its_number_and_table),
         cmocka_unit_test (test_worker_mail__addresses),
     };
     return cmocka_run_group_tests (tests, NULL, NULL);
