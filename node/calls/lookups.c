@@ -7,6 +7,8 @@
  *   reserve.Create, order.Place   the customer that a desk names is not a provider or an offer
  *                                 a user's own booking gets their profile as contact_defaults: the log entry then has
  *                                 it, and replicas need no other shard
+ *   catalog.SetShortName,         the steps in node/services/short_name/short_name.h. The write always gets its
+ *   catalog.ReleaseShortName      name_fence from here, whatever the client sent
  */
 #include <stdlib.h>
 #include <string.h>
@@ -20,18 +22,21 @@
 #include "schemas/generated/pay.h"
 #include "schemas/generated/person.h"
 #include "schemas/generated/reserve.h"
+#include "schemas/generated/short_name.h"
+#include "schemas/runtime/checksum.h"
 #include "schemas/runtime/placement_hash.h"
 
-#define QUESTION_BYTES_MAX 128
+#define QUESTION_BYTES_MAX 160
 #define FIELD_KEY_BYTES_MAX 4
 #define QUESTIONS_MAX ADD_MEMBERS_REQUEST_MEMBERS_COUNT_MAX
 #define CUSTOMER_WAIT_MS_MAX 500 /* then the booking goes ahead: it must not depend on the customer's shard */
 
 _Static_assert(FIND_USER_REQUEST_ENCODED_MAX <= QUESTION_BYTES_MAX, "a login fits into a question");
+_Static_assert(CLAIM_SHORT_NAME_REQUEST_ENCODED_MAX <= QUESTION_BYTES_MAX, "and so does a short name");
 _Static_assert(START_CONVERSATION_REQUEST_PEOPLE_COUNT_MAX <= QUESTIONS_MAX, "a question for each person");
 _Static_assert(ADD_PEOPLE_REQUEST_PEOPLE_COUNT_MAX <= QUESTIONS_MAX, "a question for each person");
 
-enum check { CHECK_LOGINS, CHECK_KEY, CHECK_CUSTOMER, CHECK_PROFILE };
+enum check { CHECK_LOGINS, CHECK_KEY, CHECK_CUSTOMER, CHECK_PROFILE, CHECK_SHORT_NAME };
 
 struct question {
     uint32_t method, hash;
@@ -47,7 +52,8 @@ struct lookup {
     bool waiting;
     size_t asked, count;
     struct question questions[QUESTIONS_MAX];
-    size_t profile_len; /* of the answer to CHECK_PROFILE; 0: none came */
+    uint64_t name_fence; /* from the first answer to CHECK_SHORT_NAME */
+    size_t profile_len;  /* of the answer to CHECK_PROFILE; 0: none came */
     uint8_t profile[GET_CONTACT_REPLY_ENCODED_MAX];
     size_t len;
     uint8_t body[]; /* of the write */
@@ -95,6 +101,68 @@ static void add_customer (struct lookup *lookup, const struct call *call, struct
             &(struct get_contact_request){.user = customer});
 }
 
+static void add_short_name (struct lookup *lookup, struct id provider, struct bytes name, bool release)
+{
+    lookup->check = CHECK_SHORT_NAME;
+    add_question (lookup, METHOD_NUMBER_CATALOG_PREPARE_SHORT_NAME, id_hash (&provider),
+        &(struct prepare_short_name_request){.provider = provider, .short_name = name, .release = release});
+}
+
+/* The request of the first question; its name borrows from the lookup. */
+static struct prepare_short_name_request short_name_of (const struct lookup *lookup)
+{
+    struct prepare_short_name_request request;
+    enum status status = codec_decode (&prepare_short_name_request_type,
+        bytes_of (lookup->questions[0].body, lookup->questions[0].len), CODEC_STRICT, NULL, &request, NULL);
+    maitre_assert (status == STATUS_OK);
+    return request;
+}
+
+static void short_name_answered (
+    struct calls *calls, struct lookup *lookup, struct call *call, const struct route_answer *answer)
+{
+    struct prepare_short_name_request asked = short_name_of (lookup);
+    struct claim_short_name_request claim = {.provider = asked.provider, .short_name = asked.short_name};
+    if (answer->status != STATUS_OK) {
+        struct route_answer refusal = {.status = answer->status,
+            .reason = answer->reason,
+            .message = answer->message,
+            .body = answer->body,
+            .retry_after_ms = answer->retry_after_ms}; /* without the hint at a leader, which may be another shard's */
+        call_answer (calls, call, &refusal);
+        return;
+    }
+    if (lookup->asked > 1)
+        return;
+    if (codec_decode (&short_name_state_type, answer->body, CODEC_LENIENT, NULL, &claim.state, NULL) != STATUS_OK) {
+        call_refuse (calls, call, STATUS_UNAVAILABLE, "NO_LEADER",
+            "the provider's shard gave no usable answer; send the same request id again", CALL_RETRY_MS);
+        return;
+    }
+    lookup->name_fence = claim.state.fence;
+    if (!asked.release)
+        add_question (lookup, METHOD_NUMBER_CATALOG_CLAIM_SHORT_NAME, 0, &claim);
+}
+
+static void route_short_name (struct calls *calls, struct call *call, const struct lookup *lookup)
+{
+    struct prepare_short_name_request asked = short_name_of (lookup);
+    struct set_short_name_request set = {.provider = asked.provider,
+        .short_name = asked.short_name,
+        .has_name_fence = true,
+        .name_fence = lookup->name_fence};
+    struct release_short_name_request release = {.provider = asked.provider,
+        .short_name = asked.short_name,
+        .has_name_fence = true,
+        .name_fence = lookup->name_fence};
+    uint8_t body[QUESTION_BYTES_MAX];
+    size_t len = 0;
+    enum status status = codec_encode (
+        call->method->request, asked.release ? (void *) &release : (void *) &set, body, sizeof body, &len);
+    maitre_assert (status == STATUS_OK);
+    call_route (calls, call, bytes_of (body, len), lookup->hops);
+}
+
 /* A request that is malformed gets no questions: its shard refuses it. */
 static void add_questions (struct lookup *lookup, const struct call *call, struct bytes body, struct core *core)
 {
@@ -104,6 +172,8 @@ static void add_questions (struct lookup *lookup, const struct call *call, struc
         struct add_members_request members;
         struct start_conversation_request start;
         struct add_people_request people;
+        struct set_short_name_request set_name;
+        struct release_short_name_request release_name;
         struct reserve_create_request reservation;
         struct order_place_request order;
     } request;
@@ -113,6 +183,12 @@ static void add_questions (struct lookup *lookup, const struct call *call, struc
     switch (call->method->number) {
     case METHOD_NUMBER_AUTH_CREATE_API_KEY:
         add_key (lookup, request.key.key);
+        break;
+    case METHOD_NUMBER_CATALOG_SET_SHORT_NAME:
+        add_short_name (lookup, request.set_name.provider, request.set_name.short_name, false);
+        break;
+    case METHOD_NUMBER_CATALOG_RELEASE_SHORT_NAME:
+        add_short_name (lookup, request.release_name.provider, request.release_name.short_name, true);
         break;
     case METHOD_NUMBER_CATALOG_ADD_MEMBERS:
         for (size_t i = 0; i < request.members.members_count; i++)
@@ -150,6 +226,9 @@ static bool needs_lookup (const struct calls *calls, const struct call *call)
     switch (call->method->number) {
     case METHOD_NUMBER_AUTH_CREATE_API_KEY:
         return (caller->roles & ROLE_ADMIN) != 0 && calls->core->rules >= RULES_2;
+    case METHOD_NUMBER_CATALOG_SET_SHORT_NAME:
+    case METHOD_NUMBER_CATALOG_RELEASE_SHORT_NAME:
+        return true;
     case METHOD_NUMBER_CATALOG_ADD_MEMBERS:
     case METHOD_NUMBER_MESSAGE_START:
     case METHOD_NUMBER_MESSAGE_ADD_PEOPLE:
@@ -201,6 +280,10 @@ static void answered (void *asker, struct call *own, const struct route_answer *
     lookup->waiting = false;
     calls->lookups_due = true;
     struct call *call = call_find (calls, lookup->call);
+    if (call != NULL && lookup->check == CHECK_SHORT_NAME) {
+        short_name_answered (calls, lookup, call, answer);
+        return;
+    }
     bool exists = answer->status == STATUS_OK;
     if (lookup->check == CHECK_PROFILE && exists && answer->body.len <= sizeof lookup->profile) {
         memcpy (lookup->profile, answer->body.data, answer->body.len);
@@ -268,7 +351,10 @@ static bool step (struct calls *calls, struct lookup *lookup)
     if (call == NULL)
         return true;
     if (lookup->asked == lookup->count) {
-        route_write (calls, call, lookup);
+        if (lookup->check == CHECK_SHORT_NAME)
+            route_short_name (calls, call, lookup);
+        else
+            route_write (calls, call, lookup);
         return true;
     }
     const struct question *question = &lookup->questions[lookup->asked++];
@@ -285,7 +371,13 @@ static bool step (struct calls *calls, struct lookup *lookup)
         uint64_t wait_ms = call_remaining_ms (calls->core, call) / 2;
         own->deadline_ms = calls->core->now_ms + (wait_ms < CUSTOMER_WAIT_MS_MAX ? wait_ms : CUSTOMER_WAIT_MS_MAX);
     }
-    own->shard = placement_shard (question->hash, calls->core->config.shards);
+    if (question->method == METHOD_NUMBER_CATALOG_PREPARE_SHORT_NAME) /* it checks the caller's rights */
+        own->principal = call->principal;
+    if (own->write) { /* its id has the shard's hash, and differs from those of other lookups in this loop iteration */
+        uint64_t random = checksum64 (call_token (calls, own), id_bytes (&own->request_id));
+        own->request_id = id_make (id_time_ms (&own->request_id), question->hash, random);
+    }
+    own->shard = own->method->route == ROUTE_NONE ? 0 : placement_shard (question->hash, calls->core->config.shards);
     lookup->waiting = true;
     call_route (calls, own, bytes_of (question->body, question->len), 0);
     return false;

@@ -76,6 +76,8 @@
  *   - avail.Search and avail.FindTable; offers and availability rows are read with their currency's decimals (avail/avail.h)
  *   - a webhook that is added again gets a new secret (hook.serial); providers set a limit on mail (provider.mails_per_day)
  *   - a put keeps the fields of an offer or provider that it does not name; patches change single fields (catalog_update.c)
+ *   - photos (photo/photo.h); providers have a telephone number and a short name (short_name/short_name.h)
+ *   - offers can be archived (catalog_archive.c), and be on sale for a rolling number of days (stock/sale_window.h)
  *   - an id names one thing of one kind (base/ids.h); money does not follow a booking whose id is shared (billing/billing.h)
  *   - a goodwill refund stays given when the price falls, and counts whenever the bill has its currency (bill.c)
  *   - it also counts when its provider returns in a new part (pay_goodwill.c); a bill lists ended parts that have payments

@@ -260,6 +260,10 @@ bool services_keyring (struct state *state, struct bytes *record);
  * will hear again of what they share with this one. */
 void services_restored (const struct services_config *config, struct state *state, uint64_t index, struct arena *arena);
 
+/* For the same state: removes each short name that the system shard, which was saved at another moment, does not give to
+ * that provider. */
+void services_restored_short_names (struct state *state, struct state *system, struct arena *arena);
+
 /* Recounts every counter, usage and index from the reservations and orders. Returns false and writes what differs
  * (NUL-terminated, cut at size) on drift. Slow: for tests, the simulator and cluster.Reconcile. */
 bool services_check (const struct services_config *config, struct state *state, char *drift, size_t drift_size);

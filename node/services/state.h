@@ -19,6 +19,10 @@
 #define STATE_KEY_BYTES_MAX 256
 #define STATE_VALUE_BYTES_MAX (256 * 1024)
 
+/* The first byte of the keys of bulk rows: large values that bookings never read. A bounded cache neither loads them
+ * in advance nor keeps what a get has read, and evicts them first. Such a value is valid only until the next get. */
+#define STATE_BULK_TAG 186
+
 /* Returns false to stop the scan. The visitor must not put or delete. */
 typedef bool state_visit (void *argument, struct bytes key, struct bytes value);
 

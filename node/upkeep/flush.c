@@ -331,6 +331,11 @@ static void evict (struct upkeep *upkeep)
     struct core *core = upkeep->core;
     size_t used = upkeep->budget.used_bytes, max = upkeep->budget.max_bytes;
     uint32_t count = core->config.shards + 1;
+    for (uint32_t shard = 0; shard < count && used > max; shard++) { /* photos go before anything that bookings read */
+        if (core->replicas[shard] != NULL)
+            core->counters.evicted_bytes += table_evict_bulk (core->replicas[shard]->table, used - max, EVICT_VISITS);
+        used = upkeep->budget.used_bytes;
+    }
     for (uint32_t i = 0; i < count && used > max; i++) {
         struct replica *replica = core->replicas[upkeep->evict_shard];
         upkeep->evict_shard = (upkeep->evict_shard + 1) % count;

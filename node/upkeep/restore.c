@@ -21,6 +21,7 @@ struct restore {
     struct core core; /* its configuration, map and store; nothing of it runs */
     struct membership membership;
     struct backup *backup;
+    struct table *system; /* the image of the system shard, in memory */
     struct store_turn *turn;
     struct restored_folder *restored;
     struct node_error *error;
@@ -187,7 +188,7 @@ static bool make_record (struct restore *restore)
         snprintf (why.text, sizeof why.text, "the record of replaced nodes in shard 0 does not read");
     }
     uint64_t epoch = status == STATUS_OK ? before.epoch : 0;
-    table_destroy (&table);
+    restore->system = table;
     free (memory);
     if (status != STATUS_OK)
         return backup_failed (restore, status, &why);
@@ -235,8 +236,9 @@ static enum status found (struct restore *restore, const struct backup_image *im
                                : status;
 }
 
-static bool tell_again (const struct core *core, struct state *state, const struct backup_image *image)
+static bool tell_again (const struct restore *restore, struct state *state, const struct backup_image *image)
 {
+    const struct core *core = &restore->core;
     const struct services_config services = {.shard = (uint32_t) image->shard, .shard_count = core->config.shards};
     struct arena arena;
     uint8_t *memory = malloc (SERVICES_ARENA_BYTES_MIN);
@@ -244,6 +246,8 @@ static bool tell_again (const struct core *core, struct state *state, const stru
         return false;
     arena_init (&arena, memory, SERVICES_ARENA_BYTES_MIN);
     services_restored (&services, state, image->index, &arena);
+    arena_reset (&arena);
+    services_restored_short_names (state, table_state (restore->system), &arena);
     free (memory);
     return true;
 }
@@ -270,7 +274,7 @@ static bool restore_shard (struct restore *restore, uint32_t shard)
     }
     if (shard == 0)
         services_placement_put (table_state (table), &membership->placement.record);
-    else if (!tell_again (core, table_state (table), image))
+    else if (!tell_again (restore, table_state (table), image))
         status = STATUS_RESOURCE_EXHAUSTED;
     if (status == STATUS_OK)
         status = table_failed (table) ? STATUS_RESOURCE_EXHAUSTED : write_table (restore, table, image, &why);
@@ -330,6 +334,7 @@ _Bool restore_folder (
     store_close (&restore.core.store);
     if (!fine && restore.made)
         nftw (restore.temporary, remove_one, 16, FTW_DEPTH | FTW_PHYS);
+    table_destroy (&restore.system);
     backup_close (&restore.backup);
     route_map_close (&restore.core.map);
     free (restore.core.page);

@@ -77,8 +77,14 @@ struct avail_result {
     struct avail_option option;
     bool has_rate_plan_name;
     struct bytes rate_plan_name; /* absent for the standard rate. An offer has a result for that and for each rate plan */
+    bool has_photo;
+    struct photo photo; /* the offer's cover photo */
+    bool has_provider_photo;
+    struct photo provider_photo; /* the provider's cover photo */
+    bool has_provider_short_name;
+    struct bytes provider_short_name;
 };
-#define AVAIL_RESULT_ENCODED_MAX 703
+#define AVAIL_RESULT_ENCODED_MAX 1251
 #define AVAIL_RESULT_ARENA_MAX (UINT64_C (0) \
     + 1 * AVAIL_OPTION_ARENA_MAX)
 extern const struct codec_type avail_result_type;
@@ -90,7 +96,7 @@ struct avail_search_reply {
     struct bytes page_token;
 };
 #define AVAIL_SEARCH_REPLY_RESULTS_COUNT_MAX 1000
-#define AVAIL_SEARCH_REPLY_ENCODED_MAX 703609
+#define AVAIL_SEARCH_REPLY_ENCODED_MAX 1251609
 #define AVAIL_SEARCH_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1000 * sizeof (struct avail_result) + ARENA_ALIGNMENT \
     + 1000 * AVAIL_RESULT_ARENA_MAX)

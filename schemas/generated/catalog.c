@@ -40,6 +40,13 @@ static const struct codec_enum_value bucket_kind_values[] = {
 };
 const struct codec_enum bucket_kind_enum = {"bucket_kind", bucket_kind_values, 4};
 
+static const struct codec_enum_value photo_format_values[] = {
+    {"jpeg", 1},
+    {"png", 2},
+    {"webp", 3},
+};
+const struct codec_enum photo_format_enum = {"photo_format", photo_format_values, 3};
+
 static const struct codec_enum_value weekday_values[] = {
     {"monday", 1},
     {"tuesday", 2},
@@ -81,6 +88,13 @@ static const struct codec_enum_value catalog_what_values[] = {
     {"providers", 2},
 };
 const struct codec_enum catalog_what_enum = {"catalog_what", catalog_what_values, 2};
+
+static const struct codec_enum_value catalog_archived_values[] = {
+    {"exclude", 1},
+    {"include", 2},
+    {"only", 3},
+};
+const struct codec_enum catalog_archived_enum = {"catalog_archived", catalog_archived_values, 3};
 
 static const struct codec_field time_zone_fields[] = {
     {.name = "name", .key = 1, .kind = CODEC_TEXT,
@@ -299,6 +313,44 @@ const struct codec_type seating_type = {
     .arena_max = SEATING_ARENA_MAX,
 };
 
+static const struct codec_field photo_fields[] = {
+    {.name = "photo", .key = 1, .kind = CODEC_ID,
+     .expected = "must be an id of 16 bytes",
+     .offset = offsetof (struct photo, photo), .element_size = sizeof (struct id),
+     .min = UINT64_C (16), .max = UINT64_C (16)},
+    {.name = "format", .key = 2, .kind = CODEC_ENUM,
+     .expected = "must be one of jpeg, png, webp",
+     .offset = offsetof (struct photo, format), .element_size = sizeof (uint64_t),
+     .min = 1, .max = 3, .enumeration = &photo_format_enum},
+    {.name = "width", .key = 3, .kind = CODEC_UINT,
+     .expected = "must be 1..65535",
+     .offset = offsetof (struct photo, width), .element_size = sizeof (uint64_t),
+     .min = UINT64_C (1), .max = UINT64_C (65535)},
+    {.name = "height", .key = 4, .kind = CODEC_UINT,
+     .expected = "must be 1..65535",
+     .offset = offsetof (struct photo, height), .element_size = sizeof (uint64_t),
+     .min = UINT64_C (1), .max = UINT64_C (65535)},
+    {.name = "size", .key = 5, .kind = CODEC_UINT,
+     .expected = "must be 1..8388608",
+     .offset = offsetof (struct photo, size), .element_size = sizeof (uint64_t),
+     .min = UINT64_C (1), .max = UINT64_C (8388608)},
+    {.name = "caption", .key = 6, .kind = CODEC_TEXT,
+     .expected = "must be a text of 0..200 bytes",
+     .offset = offsetof (struct photo, caption), .element_size = sizeof (struct bytes),
+     .optional = true, .has_offset = offsetof (struct photo, has_caption),
+     .min = UINT64_C (0), .max = UINT64_C (200)},
+};
+const struct codec_type photo_type = {
+    .name = "photo",
+    .fields = photo_fields,
+    .field_count = 6,
+    .size = sizeof (struct photo),
+    .depth = 1,
+    .required = UINT64_C (0x1f),
+    .encoded_max = PHOTO_ENCODED_MAX,
+    .arena_max = PHOTO_ARENA_MAX,
+};
+
 static const struct codec_field provider_fields[] = {
     {.name = "provider", .key = 1, .kind = CODEC_ID,
      .expected = "must be an id of 16 bytes",
@@ -394,11 +446,32 @@ static const struct codec_field provider_fields[] = {
      .optional = true, .has_offset = offsetof (struct provider, has_menu),
      .rules = 3,
      .type = &menu_settings_type},
+    {.name = "telephone", .key = 165, .kind = CODEC_TEXT,
+     .expected = "must be a text of 1..40 bytes",
+     .offset = offsetof (struct provider, telephone), .element_size = sizeof (struct bytes),
+     .optional = true, .has_offset = offsetof (struct provider, has_telephone),
+     .rules = 3,
+     .min = UINT64_C (1), .max = UINT64_C (40)},
+    {.name = "short_name", .key = 166, .kind = CODEC_TEXT,
+     .expected = "must be a text of 1..64 bytes",
+     .offset = offsetof (struct provider, short_name), .element_size = sizeof (struct bytes),
+     .optional = true, .has_offset = offsetof (struct provider, has_short_name),
+     .rules = 3,
+     .min = UINT64_C (1), .max = UINT64_C (64)},
+    {.name = "photos", .key = 167, .kind = CODEC_MAP,
+     .expected = "must be a map",
+     .offset = offsetof (struct provider, photos), .element_size = sizeof (struct photo),
+     .optional = true, .has_offset = offsetof (struct provider, has_photos),
+     .array = true, .count_offset = offsetof (struct provider, photos_count),
+     .count_min = 0, .count_max = 20,
+     .count_expected = "must have 0..20 elements",
+     .rules = 3,
+     .type = &photo_type},
 };
 const struct codec_type provider_type = {
     .name = "provider",
     .fields = provider_fields,
-    .field_count = 18,
+    .field_count = 21,
     .size = sizeof (struct provider),
     .depth = 3,
     .rules = 3,
@@ -696,6 +769,27 @@ const struct codec_type offer_option_type = {
     .arena_max = OFFER_OPTION_ARENA_MAX,
 };
 
+static const struct codec_field offer_archive_fields[] = {
+    {.name = "at_ms", .key = 1, .kind = CODEC_UINT,
+     .expected = "must be an unsigned integer",
+     .offset = offsetof (struct offer_archive, at_ms), .element_size = sizeof (uint64_t),
+     .min = UINT64_C (0), .max = UINT64_C (18446744073709551615)},
+    {.name = "state", .key = 2, .kind = CODEC_ENUM,
+     .expected = "must be one of open, paused, closed",
+     .offset = offsetof (struct offer_archive, state), .element_size = sizeof (uint64_t),
+     .min = 1, .max = 3, .enumeration = &offer_state_enum},
+};
+const struct codec_type offer_archive_type = {
+    .name = "offer_archive",
+    .fields = offer_archive_fields,
+    .field_count = 2,
+    .size = sizeof (struct offer_archive),
+    .depth = 1,
+    .required = UINT64_C (0x3),
+    .encoded_max = OFFER_ARCHIVE_ENCODED_MAX,
+    .arena_max = OFFER_ARCHIVE_ARENA_MAX,
+};
+
 static const struct codec_field offer_fields[] = {
     {.name = "offer", .key = 1, .kind = CODEC_ID,
      .expected = "must be an id of 16 bytes",
@@ -863,11 +957,32 @@ static const struct codec_field offer_fields[] = {
      .optional = true, .has_offset = offsetof (struct offer, has_dish),
      .rules = 3,
      .type = &dish_type},
+    {.name = "sale_days", .key = 165, .kind = CODEC_UINT,
+     .expected = "must be 1..3660",
+     .offset = offsetof (struct offer, sale_days), .element_size = sizeof (uint64_t),
+     .optional = true, .has_offset = offsetof (struct offer, has_sale_days),
+     .rules = 3,
+     .min = UINT64_C (1), .max = UINT64_C (3660)},
+    {.name = "archived", .key = 166, .kind = CODEC_MAP,
+     .expected = "must be a map",
+     .offset = offsetof (struct offer, archived), .element_size = sizeof (struct offer_archive),
+     .optional = true, .has_offset = offsetof (struct offer, has_archived),
+     .rules = 3,
+     .type = &offer_archive_type},
+    {.name = "photos", .key = 167, .kind = CODEC_MAP,
+     .expected = "must be a map",
+     .offset = offsetof (struct offer, photos), .element_size = sizeof (struct photo),
+     .optional = true, .has_offset = offsetof (struct offer, has_photos),
+     .array = true, .count_offset = offsetof (struct offer, photos_count),
+     .count_min = 0, .count_max = 20,
+     .count_expected = "must have 0..20 elements",
+     .rules = 3,
+     .type = &photo_type},
 };
 const struct codec_type offer_type = {
     .name = "offer",
     .fields = offer_fields,
-    .field_count = 30,
+    .field_count = 33,
     .size = sizeof (struct offer),
     .depth = 3,
     .rules = 3,
@@ -971,11 +1086,17 @@ static const struct codec_field put_provider_request_fields[] = {
      .optional = true, .has_offset = offsetof (struct put_provider_request, has_menu),
      .rules = 3,
      .type = &menu_settings_type},
+    {.name = "telephone", .key = 165, .kind = CODEC_TEXT,
+     .expected = "must be a text of 1..40 bytes",
+     .offset = offsetof (struct put_provider_request, telephone), .element_size = sizeof (struct bytes),
+     .optional = true, .has_offset = offsetof (struct put_provider_request, has_telephone),
+     .rules = 3,
+     .min = UINT64_C (1), .max = UINT64_C (40)},
 };
 const struct codec_type put_provider_request_type = {
     .name = "put_provider_request",
     .fields = put_provider_request_fields,
-    .field_count = 17,
+    .field_count = 18,
     .size = sizeof (struct put_provider_request),
     .depth = 3,
     .rules = 3,
@@ -1169,11 +1290,17 @@ static const struct codec_field put_offer_request_fields[] = {
      .optional = true, .has_offset = offsetof (struct put_offer_request, has_dish),
      .rules = 3,
      .type = &dish_type},
+    {.name = "sale_days", .key = 165, .kind = CODEC_UINT,
+     .expected = "must be 1..3660",
+     .offset = offsetof (struct put_offer_request, sale_days), .element_size = sizeof (uint64_t),
+     .optional = true, .has_offset = offsetof (struct put_offer_request, has_sale_days),
+     .rules = 3,
+     .min = UINT64_C (1), .max = UINT64_C (3660)},
 };
 const struct codec_type put_offer_request_type = {
     .name = "put_offer_request",
     .fields = put_offer_request_fields,
-    .field_count = 27,
+    .field_count = 28,
     .size = sizeof (struct put_offer_request),
     .depth = 3,
     .rules = 3,
@@ -1270,11 +1397,16 @@ static const struct codec_field patch_provider_request_fields[] = {
      .offset = offsetof (struct patch_provider_request, menu), .element_size = sizeof (struct menu_settings),
      .optional = true, .has_offset = offsetof (struct patch_provider_request, has_menu),
      .type = &menu_settings_type},
+    {.name = "telephone", .key = 165, .kind = CODEC_TEXT,
+     .expected = "must be a text of 1..40 bytes",
+     .offset = offsetof (struct patch_provider_request, telephone), .element_size = sizeof (struct bytes),
+     .optional = true, .has_offset = offsetof (struct patch_provider_request, has_telephone),
+     .min = UINT64_C (1), .max = UINT64_C (40)},
 };
 const struct codec_type patch_provider_request_type = {
     .name = "patch_provider_request",
     .fields = patch_provider_request_fields,
-    .field_count = 17,
+    .field_count = 18,
     .size = sizeof (struct patch_provider_request),
     .depth = 3,
     .rules = 3,
@@ -1467,11 +1599,16 @@ static const struct codec_field patch_offer_request_fields[] = {
      .offset = offsetof (struct patch_offer_request, dish), .element_size = sizeof (struct dish),
      .optional = true, .has_offset = offsetof (struct patch_offer_request, has_dish),
      .type = &dish_type},
+    {.name = "sale_days", .key = 165, .kind = CODEC_UINT,
+     .expected = "must be 1..3660",
+     .offset = offsetof (struct patch_offer_request, sale_days), .element_size = sizeof (uint64_t),
+     .optional = true, .has_offset = offsetof (struct patch_offer_request, has_sale_days),
+     .min = UINT64_C (1), .max = UINT64_C (3660)},
 };
 const struct codec_type patch_offer_request_type = {
     .name = "patch_offer_request",
     .fields = patch_offer_request_fields,
-    .field_count = 27,
+    .field_count = 28,
     .size = sizeof (struct patch_offer_request),
     .depth = 3,
     .rules = 3,
@@ -1548,6 +1685,28 @@ const struct codec_type set_offer_state_request_type = {
     .required = UINT64_C (0x3),
     .encoded_max = SET_OFFER_STATE_REQUEST_ENCODED_MAX,
     .arena_max = SET_OFFER_STATE_REQUEST_ARENA_MAX,
+};
+
+static const struct codec_field archive_offer_request_fields[] = {
+    {.name = "offer", .key = 1, .kind = CODEC_ID,
+     .expected = "must be an id of 16 bytes",
+     .offset = offsetof (struct archive_offer_request, offer), .element_size = sizeof (struct id),
+     .min = UINT64_C (16), .max = UINT64_C (16)},
+    {.name = "version", .key = 2, .kind = CODEC_UINT,
+     .expected = "must be an unsigned integer",
+     .offset = offsetof (struct archive_offer_request, version), .element_size = sizeof (uint64_t),
+     .optional = true, .has_offset = offsetof (struct archive_offer_request, has_version),
+     .min = UINT64_C (0), .max = UINT64_C (18446744073709551615)},
+};
+const struct codec_type archive_offer_request_type = {
+    .name = "archive_offer_request",
+    .fields = archive_offer_request_fields,
+    .field_count = 2,
+    .size = sizeof (struct archive_offer_request),
+    .depth = 1,
+    .required = UINT64_C (0x1),
+    .encoded_max = ARCHIVE_OFFER_REQUEST_ENCODED_MAX,
+    .arena_max = ARCHIVE_OFFER_REQUEST_ARENA_MAX,
 };
 
 static const struct codec_field adjust_capacity_request_fields[] = {
@@ -1678,14 +1837,20 @@ static const struct codec_field catalog_list_request_fields[] = {
      .count_expected = "must have 1..16 elements",
      .rules = 2,
      .min = UINT64_C (0), .max = UINT64_C (64)},
+    {.name = "archived", .key = 165, .kind = CODEC_ENUM,
+     .expected = "must be one of exclude, include, only",
+     .offset = offsetof (struct catalog_list_request, archived), .element_size = sizeof (uint64_t),
+     .optional = true, .has_offset = offsetof (struct catalog_list_request, has_archived),
+     .rules = 3,
+     .min = 1, .max = 3, .enumeration = &catalog_archived_enum},
 };
 const struct codec_type catalog_list_request_type = {
     .name = "catalog_list_request",
     .fields = catalog_list_request_fields,
-    .field_count = 10,
+    .field_count = 11,
     .size = sizeof (struct catalog_list_request),
     .depth = 1,
-    .rules = 2,
+    .rules = 3,
     .required = UINT64_C (0x0),
     .encoded_max = CATALOG_LIST_REQUEST_ENCODED_MAX,
     .arena_max = CATALOG_LIST_REQUEST_ARENA_MAX,
@@ -1825,11 +1990,17 @@ static const struct codec_field avail_row_fields[] = {
      .optional = true, .has_offset = offsetof (struct avail_row, has_decimals),
      .rules = 3,
      .min = UINT64_C (0), .max = UINT64_C (3)},
+    {.name = "not_yet_on_sale", .key = 165, .kind = CODEC_BOOL,
+     .expected = "must be true or false",
+     .offset = offsetof (struct avail_row, not_yet_on_sale), .element_size = sizeof (bool),
+     .optional = true, .has_offset = offsetof (struct avail_row, has_not_yet_on_sale),
+     .rules = 3,
+     .min = UINT64_C (0), .max = UINT64_C (1)},
 };
 const struct codec_type avail_row_type = {
     .name = "avail_row",
     .fields = avail_row_fields,
-    .field_count = 13,
+    .field_count = 14,
     .size = sizeof (struct avail_row),
     .depth = 1,
     .rules = 3,

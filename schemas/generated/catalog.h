@@ -9,6 +9,10 @@
 
 #define SLOT_MINUTES_MAX UINT64_C (30)
 #define START_MINUTE_MAX UINT64_C (45)
+#define PHOTO_SIZE_MAX UINT64_C (8388608)
+#define PHOTO_CAPTION_LEN_MAX 200
+#define SHORT_NAME_TEXT_LEN_MAX 64
+#define TELEPHONE_TEXT_LEN_MAX 40
 #define WEEKDAY_SET_MAX UINT64_C (127)
 #define ALLERGEN_SET_MAX UINT64_C (16383)
 #define HANDOVER_SET_MAX UINT64_C (7)
@@ -56,6 +60,13 @@ enum bucket_kind {
 };
 extern const struct codec_enum bucket_kind_enum;
 
+enum photo_format {
+    PHOTO_FORMAT_JPEG = 1,
+    PHOTO_FORMAT_PNG = 2,
+    PHOTO_FORMAT_WEBP = 3,
+};
+extern const struct codec_enum photo_format_enum;
+
 enum weekday {
     WEEKDAY_MONDAY = 1,
     WEEKDAY_TUESDAY = 2,
@@ -98,6 +109,13 @@ enum catalog_what {
     CATALOG_WHAT_PROVIDERS = 2,
 };
 extern const struct codec_enum catalog_what_enum;
+
+enum catalog_archived {
+    CATALOG_ARCHIVED_EXCLUDE = 1,
+    CATALOG_ARCHIVED_INCLUDE = 2,
+    CATALOG_ARCHIVED_ONLY = 3,
+};
+extern const struct codec_enum catalog_archived_enum;
 
 struct zone_change {
     uint64_t at_s; /* seconds since 1970 */
@@ -198,6 +216,20 @@ struct seating {
     + 16 * sizeof (struct turn_time) + ARENA_ALIGNMENT)
 extern const struct codec_type seating_type;
 
+/* A picture of a provider or an offer. Over HTTP, its file is at /v1/photos/{id}. */
+struct photo {
+    struct id photo; /* made by the cluster, and never used for another file */
+    uint64_t format; /* enum photo_format */
+    uint64_t width; /* in pixels, as displayed */
+    uint64_t height;
+    uint64_t size; /* of the file, in bytes */
+    bool has_caption;
+    struct bytes caption; /* also the alternative text */
+};
+#define PHOTO_ENCODED_MAX 238
+#define PHOTO_ARENA_MAX (UINT64_C (0))
+extern const struct codec_type photo_type;
+
 /* How a provider's menu is arranged and how it takes orders. */
 struct menu_settings {
     bool has_sections;
@@ -250,14 +282,23 @@ struct provider {
     struct seating seating; /* turn times and pacing */
     bool has_menu;
     struct menu_settings menu; /* the order of sections, and rules for orders */
+    bool has_telephone;
+    struct bytes telephone;
+    bool has_short_name;
+    struct bytes short_name; /* for its web address; unique in the cluster */
+    bool has_photos;
+    struct photo *photos; /* 0..20; the cover photo first (in replies only) */
+    size_t photos_count;
 };
-#define PROVIDER_ENCODED_MAX 17613
+#define PROVIDER_PHOTOS_COUNT_MAX 20
+#define PROVIDER_ENCODED_MAX 22488
 #define PROVIDER_ARENA_MAX (UINT64_C (0) \
     + 1 * TIME_ZONE_ARENA_MAX \
     + 1 * OPENING_ARENA_MAX \
     + 1 * DELIVERY_ARENA_MAX \
     + 1 * SEATING_ARENA_MAX \
-    + 1 * MENU_SETTINGS_ARENA_MAX)
+    + 1 * MENU_SETTINGS_ARENA_MAX \
+    + 20 * sizeof (struct photo) + ARENA_ALIGNMENT)
 extern const struct codec_type provider_type;
 
 struct policy {
@@ -361,6 +402,15 @@ struct offer_option {
     + 24 * sizeof (struct offer_choice) + ARENA_ALIGNMENT)
 extern const struct codec_type offer_option_type;
 
+/* An archived offer is closed, and is left out of lists. */
+struct offer_archive {
+    uint64_t at_ms;
+    uint64_t state; /* enum offer_state; the state that it gets again when it is restored */
+};
+#define OFFER_ARCHIVE_ENCODED_MAX 13
+#define OFFER_ARCHIVE_ARENA_MAX (UINT64_C (0))
+extern const struct codec_type offer_archive_type;
+
 struct offer {
     struct id offer; /* has the same placement hash as the provider's id */
     struct id provider;
@@ -414,13 +464,21 @@ struct offer {
     struct offer_label original; /* stored only, once its name or VAT rate has changed: those of the reservations that store no lines */
     bool has_dish;
     struct dish dish; /* section, allergens and daily stock */
+    bool has_sale_days;
+    uint64_t sale_days; /* customers can book only this many days, counted from today in the provider's time zone */
+    bool has_archived;
+    struct offer_archive archived;
+    bool has_photos;
+    struct photo *photos; /* 0..20; the cover photo first (in replies only) */
+    size_t photos_count;
 };
 #define OFFER_PRICES_COUNT_MAX 64
 #define OFFER_OPTIONS_COUNT_MAX 12
 #define OFFER_METADATA_COUNT_MAX 20
 #define OFFER_RATE_PLANS_COUNT_MAX 8
 #define OFFER_EXTRAS_COUNT_MAX 16
-#define OFFER_ENCODED_MAX 68077
+#define OFFER_PHOTOS_COUNT_MAX 20
+#define OFFER_ENCODED_MAX 72860
 #define OFFER_ARENA_MAX (UINT64_C (0) \
     + 64 * sizeof (struct offer_price) + ARENA_ALIGNMENT \
     + 12 * sizeof (struct offer_option) + ARENA_ALIGNMENT \
@@ -429,7 +487,8 @@ struct offer {
     + 8 * sizeof (struct rate_plan) + ARENA_ALIGNMENT \
     + 8 * RATE_PLAN_ARENA_MAX \
     + 1 * OCCUPANCY_ARENA_MAX \
-    + 16 * sizeof (struct extra) + ARENA_ALIGNMENT)
+    + 16 * sizeof (struct extra) + ARENA_ALIGNMENT \
+    + 20 * sizeof (struct photo) + ARENA_ALIGNMENT)
 extern const struct codec_type offer_type;
 
 struct put_provider_request {
@@ -465,9 +524,11 @@ struct put_provider_request {
     struct seating seating; /* turn times and pacing; absent: unchanged */
     bool has_menu;
     struct menu_settings menu; /* the order of sections, and rules for orders */
+    bool has_telephone;
+    struct bytes telephone; /* absent: unchanged */
 };
 #define PUT_PROVIDER_REQUEST_CLEAR_COUNT_MAX 64
-#define PUT_PROVIDER_REQUEST_ENCODED_MAX 22845
+#define PUT_PROVIDER_REQUEST_ENCODED_MAX 22889
 #define PUT_PROVIDER_REQUEST_ARENA_MAX (UINT64_C (0) \
     + 1 * TIME_ZONE_ARENA_MAX \
     + 1 * OPENING_ARENA_MAX \
@@ -539,6 +600,8 @@ struct put_offer_request {
     size_t extras_count;
     bool has_dish;
     struct dish dish; /* section, allergens and daily stock */
+    bool has_sale_days;
+    uint64_t sale_days; /* customers can book only this many days, counted from today */
 };
 #define PUT_OFFER_REQUEST_PRICES_COUNT_MAX 64
 #define PUT_OFFER_REQUEST_OPTIONS_COUNT_MAX 12
@@ -546,7 +609,7 @@ struct put_offer_request {
 #define PUT_OFFER_REQUEST_CLEAR_COUNT_MAX 64
 #define PUT_OFFER_REQUEST_RATE_PLANS_COUNT_MAX 8
 #define PUT_OFFER_REQUEST_EXTRAS_COUNT_MAX 16
-#define PUT_OFFER_REQUEST_ENCODED_MAX 73181
+#define PUT_OFFER_REQUEST_ENCODED_MAX 73186
 #define PUT_OFFER_REQUEST_ARENA_MAX (UINT64_C (0) \
     + 64 * sizeof (struct offer_price) + ARENA_ALIGNMENT \
     + 12 * sizeof (struct offer_option) + ARENA_ALIGNMENT \
@@ -611,9 +674,11 @@ struct patch_provider_request {
     struct seating seating; /* turn times and pacing */
     bool has_menu;
     struct menu_settings menu; /* the order of sections, and rules for orders */
+    bool has_telephone;
+    struct bytes telephone;
 };
 #define PATCH_PROVIDER_REQUEST_CLEAR_COUNT_MAX 64
-#define PATCH_PROVIDER_REQUEST_ENCODED_MAX 22845
+#define PATCH_PROVIDER_REQUEST_ENCODED_MAX 22889
 #define PATCH_PROVIDER_REQUEST_ARENA_MAX (UINT64_C (0) \
     + 1 * TIME_ZONE_ARENA_MAX \
     + 1 * OPENING_ARENA_MAX \
@@ -684,6 +749,8 @@ struct patch_offer_request {
     size_t extras_count;
     bool has_dish;
     struct dish dish; /* section, allergens and daily stock */
+    bool has_sale_days;
+    uint64_t sale_days; /* customers can book only this many days, counted from today */
 };
 #define PATCH_OFFER_REQUEST_PRICES_COUNT_MAX 64
 #define PATCH_OFFER_REQUEST_OPTIONS_COUNT_MAX 12
@@ -691,7 +758,7 @@ struct patch_offer_request {
 #define PATCH_OFFER_REQUEST_CLEAR_COUNT_MAX 64
 #define PATCH_OFFER_REQUEST_RATE_PLANS_COUNT_MAX 8
 #define PATCH_OFFER_REQUEST_EXTRAS_COUNT_MAX 16
-#define PATCH_OFFER_REQUEST_ENCODED_MAX 73181
+#define PATCH_OFFER_REQUEST_ENCODED_MAX 73186
 #define PATCH_OFFER_REQUEST_ARENA_MAX (UINT64_C (0) \
     + 64 * sizeof (struct offer_price) + ARENA_ALIGNMENT \
     + 12 * sizeof (struct offer_option) + ARENA_ALIGNMENT \
@@ -734,6 +801,15 @@ struct set_offer_state_request {
 #define SET_OFFER_STATE_REQUEST_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type set_offer_state_request_type;
 
+struct archive_offer_request {
+    struct id offer;
+    bool has_version;
+    uint64_t version; /* refuse with STALE_VERSION unless this is the current version */
+};
+#define ARCHIVE_OFFER_REQUEST_ENCODED_MAX 29
+#define ARCHIVE_OFFER_REQUEST_ARENA_MAX (UINT64_C (0))
+extern const struct codec_type archive_offer_request_type;
+
 struct adjust_capacity_request {
     struct id offer;
     uint64_t capacity;
@@ -759,7 +835,7 @@ struct catalog_get_reply {
     bool has_offer;
     struct offer offer;
 };
-#define CATALOG_GET_REPLY_ENCODED_MAX 85693
+#define CATALOG_GET_REPLY_ENCODED_MAX 95351
 #define CATALOG_GET_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1 * PROVIDER_ARENA_MAX \
     + 1 * OFFER_ARENA_MAX)
@@ -787,9 +863,11 @@ struct catalog_list_request {
     bool has_after;
     struct bytes *after; /* 1..16; cursors of the caller's recent writes: a list of the caller's own data then queries only their shards and those known to hold such data */
     size_t after_count;
+    bool has_archived;
+    uint64_t archived; /* enum catalog_archived; whether to list archived offers; default: exclude */
 };
 #define CATALOG_LIST_REQUEST_AFTER_COUNT_MAX 16
-#define CATALOG_LIST_REQUEST_ENCODED_MAX 1722
+#define CATALOG_LIST_REQUEST_ENCODED_MAX 1725
 #define CATALOG_LIST_REQUEST_ARENA_MAX (UINT64_C (0) \
     + 16 * sizeof (struct bytes) + ARENA_ALIGNMENT)
 extern const struct codec_type catalog_list_request_type;
@@ -808,7 +886,7 @@ struct catalog_list_reply {
 };
 #define CATALOG_LIST_REPLY_PROVIDERS_COUNT_MAX 1000
 #define CATALOG_LIST_REPLY_OFFERS_COUNT_MAX 1000
-#define CATALOG_LIST_REPLY_ENCODED_MAX 85690681
+#define CATALOG_LIST_REPLY_ENCODED_MAX 95348681
 #define CATALOG_LIST_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1000 * sizeof (struct provider) + ARENA_ALIGNMENT \
     + 1000 * PROVIDER_ARENA_MAX \
@@ -847,8 +925,10 @@ struct avail_row {
     struct bytes currency;
     bool has_decimals;
     uint64_t decimals; /* the currency's number of decimals */
+    bool has_not_yet_on_sale;
+    bool not_yet_on_sale; /* beyond the offer's sale_days, so `free` is 0 for the caller */
 };
-#define AVAIL_ROW_ENCODED_MAX 82
+#define AVAIL_ROW_ENCODED_MAX 85
 #define AVAIL_ROW_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type avail_row_type;
 
@@ -867,7 +947,7 @@ struct avail_check_reply {
     size_t rows_count;
 };
 #define AVAIL_CHECK_REPLY_ROWS_COUNT_MAX 4096
-#define AVAIL_CHECK_REPLY_ENCODED_MAX 335877
+#define AVAIL_CHECK_REPLY_ENCODED_MAX 348165
 #define AVAIL_CHECK_REPLY_ARENA_MAX (UINT64_C (0) \
     + 4096 * sizeof (struct avail_row) + ARENA_ALIGNMENT)
 extern const struct codec_type avail_check_reply_type;

@@ -1043,6 +1043,7 @@ struct maitred_put_provider_request {
     size_t clear_count;
     const struct maitred_seating *seating; /* optional; turn times and pacing; absent: unchanged */
     const struct maitred_menu_settings *menu; /* optional; the order of sections, and rules for orders */
+    const char *telephone; /* optional; absent: unchanged */
 };
 
 struct maitred_put_reply {
@@ -1230,6 +1231,7 @@ struct maitred_put_offer_request {
     const struct maitred_extra *extras; /* optional; what is sold with it, such as breakfast */
     size_t extras_count;
     const struct maitred_dish *dish; /* optional; section, allergens and daily stock */
+    uint32_t sale_days; /* optional; customers can book only this many days, counted from today */
 };
 
 struct maitred_set_offer_state_request {
@@ -1249,6 +1251,22 @@ struct maitred_adjust_capacity_request {
 
 struct maitred_catalog_get_request {
     struct maitre_id id; /* the id of a provider or an offer */
+};
+
+enum maitred_photo_format {
+    MAITRED_PHOTO_FORMAT_JPEG = 1,
+    MAITRED_PHOTO_FORMAT_PNG = 2,
+    MAITRED_PHOTO_FORMAT_WEBP = 3
+};
+
+/* A picture of a provider or an offer. Over HTTP, its file is at /v1/photos/{id}. */
+struct maitred_photo {
+    struct maitre_id photo; /* made by the cluster, and never used for another file */
+    enum maitred_photo_format format;
+    uint32_t width; /* in pixels, as displayed */
+    uint32_t height;
+    uint32_t size; /* of the file, in bytes */
+    const char *caption; /* optional; also the alternative text */
 };
 
 struct maitred_provider {
@@ -1272,12 +1290,22 @@ struct maitred_provider {
     uint32_t contact_days; /* bookings and orders are made anonymous this many days after they end; absent: never */
     const struct maitred_seating *seating; /* optional; turn times and pacing */
     const struct maitred_menu_settings *menu; /* optional; the order of sections, and rules for orders */
+    const char *telephone; /* optional */
+    const char *short_name; /* optional; for its web address; unique in the cluster */
+    const struct maitred_photo *photos; /* optional; the cover photo first (in replies only) */
+    size_t photos_count;
 };
 
 /* The name and VAT rate of an offer. */
 struct maitred_offer_label {
     const char *name;
     uint32_t tax_rate;
+};
+
+/* An archived offer is closed, and is left out of lists. */
+struct maitred_offer_archive {
+    uint64_t at_ms;
+    enum maitred_offer_state state; /* the state that it gets again when it is restored */
 };
 
 struct maitred_offer {
@@ -1320,6 +1348,10 @@ struct maitred_offer {
     size_t extras_count;
     const struct maitred_offer_label *original; /* optional; stored only, once its name or VAT rate has changed: those of the reservations that store no lines */
     const struct maitred_dish *dish; /* optional; section, allergens and daily stock */
+    uint32_t sale_days; /* optional; customers can book only this many days, counted from today in the provider's time zone */
+    const struct maitred_offer_archive *archived; /* optional */
+    const struct maitred_photo *photos; /* optional; the cover photo first (in replies only) */
+    size_t photos_count;
 };
 
 struct maitred_catalog_get_reply {
@@ -1330,6 +1362,12 @@ struct maitred_catalog_get_reply {
 enum maitred_catalog_what {
     MAITRED_CATALOG_WHAT_OFFERS = 1,
     MAITRED_CATALOG_WHAT_PROVIDERS = 2
+};
+
+enum maitred_catalog_archived {
+    MAITRED_CATALOG_ARCHIVED_EXCLUDE = 1,
+    MAITRED_CATALOG_ARCHIVED_INCLUDE = 2,
+    MAITRED_CATALOG_ARCHIVED_ONLY = 3
 };
 
 struct maitred_catalog_list_request {
@@ -1349,6 +1387,7 @@ struct maitred_catalog_list_request {
     bool mine; /* only from providers that the caller is a member of */
     const struct maitre_bytes *after; /* optional; cursors of the caller's recent writes: a list of the caller's own data then queries only their shards and those known to hold such data */
     size_t after_count;
+    enum maitred_catalog_archived archived; /* optional; whether to list archived offers; default: exclude */
 };
 
 struct maitred_catalog_list_reply {
@@ -1438,6 +1477,8 @@ struct maitred_avail_row {
     const char *currency; /* optional */
     bool has_decimals;
     uint32_t decimals; /* the currency's number of decimals */
+    bool has_not_yet_on_sale;
+    bool not_yet_on_sale; /* beyond the offer's sale_days, so `free` is 0 for the caller */
 };
 
 struct maitred_avail_check_reply {
@@ -1536,6 +1577,9 @@ struct maitred_avail_result {
     const char *provider_name;
     struct maitred_avail_option option;
     const char *rate_plan_name; /* optional; absent for the standard rate. An offer has a result for that and for each rate plan */
+    const struct maitred_photo *photo; /* optional; the offer's cover photo */
+    const struct maitred_photo *provider_photo; /* optional; the provider's cover photo */
+    const char *provider_short_name; /* optional */
 };
 
 struct maitred_avail_search_reply {
@@ -3093,6 +3137,7 @@ struct maitred_patch_provider_request {
     size_t clear_count;
     const struct maitred_seating *seating; /* optional; turn times and pacing */
     const struct maitred_menu_settings *menu; /* optional; the order of sections, and rules for orders */
+    const char *telephone; /* optional */
 };
 
 /* Absent fields stay as they are. */
@@ -3136,6 +3181,109 @@ struct maitred_patch_offer_request {
     const struct maitred_extra *extras; /* optional; what is sold with it, such as breakfast */
     size_t extras_count;
     const struct maitred_dish *dish; /* optional; section, allergens and daily stock */
+    uint32_t sale_days; /* optional; customers can book only this many days, counted from today */
+};
+
+struct maitred_photo_create_request {
+    struct maitre_id subject; /* the provider or offer */
+    uint32_t size; /* of the file, in bytes */
+    const char *caption; /* optional; describes the picture, also for people who cannot see it */
+};
+
+struct maitred_photo_upload_reply {
+    struct maitre_id upload; /* the id that the photo will have */
+    uint32_t received; /* the offset of the next chunk */
+    const struct maitred_photo *photo; /* optional; present once the last chunk is stored */
+};
+
+struct maitred_photo_write_request {
+    struct maitre_id photo;
+    uint32_t offset; /* a multiple of 65536 */
+    struct maitre_bytes data; /* 65536 bytes, or the rest of the file */
+};
+
+struct maitred_photo_update_request {
+    struct maitre_id photo;
+    const char *caption; /* optional; an empty text removes the caption */
+    uint32_t position; /* optional; 1 makes it the cover photo; a number past the end makes it the last */
+};
+
+struct maitred_photo_gallery_reply {
+    struct maitre_id subject; /* the provider or offer */
+    uint64_t subject_version; /* its version after the change */
+    const struct maitred_photo *photos; /* all its photos, in order */
+    size_t photos_count;
+};
+
+struct maitred_photo_delete_request {
+    struct maitre_id photo;
+};
+
+struct maitred_photo_read_request {
+    struct maitre_id photo;
+    bool has_offset;
+    uint32_t offset; /* a multiple of 65536; absent: return no data */
+};
+
+struct maitred_photo_read_reply {
+    enum maitred_photo_format format;
+    uint32_t size;
+    struct maitre_bytes data; /* optional */
+};
+
+struct maitred_set_short_name_request {
+    struct maitre_id provider;
+    const char *short_name; /* 3 to 40 letters, digits and hyphens, such as "seaview-house" */
+    bool has_name_fence;
+    uint64_t name_fence; /* leave it out: the node sets it */
+};
+
+struct maitred_release_short_name_request {
+    struct maitre_id provider;
+    const char *short_name;
+    bool has_name_fence;
+    uint64_t name_fence; /* leave it out: the node sets it */
+};
+
+struct maitred_short_names_reply {
+    const char *const *short_names; /* all names that lead to the provider, in alphabetical order */
+    size_t short_names_count;
+};
+
+struct maitred_find_short_name_request {
+    const char *short_name;
+};
+
+struct maitred_find_short_name_reply {
+    struct maitre_id provider;
+};
+
+struct maitred_list_short_names_request {
+    struct maitre_id provider;
+};
+
+struct maitred_prepare_short_name_request {
+    struct maitre_id provider;
+    const char *short_name;
+    bool release;
+};
+
+/* Stored in a provider's shard. */
+struct maitred_short_name_state {
+    uint64_t fence; /* rises with every release of a name */
+    struct maitre_id creator; /* optional; who created the provider, unless an operator did */
+};
+
+struct maitred_claim_short_name_request {
+    struct maitre_id provider;
+    const char *short_name;
+    struct maitred_short_name_state state; /* the reply of catalog.PrepareShortName */
+};
+
+struct maitred_archive_offer_request {
+    struct maitre_id offer;
+    bool has_version;
+    uint64_t version; /* refuse with STALE_VERSION unless this is the current version */
 };
 
 /* Body of every reply whose status is not OK. */
@@ -3848,8 +3996,9 @@ MAITRE_FIELDS maitred_put_provider_request_fields[] = {
     {80, sizeof (const char *), offsetof (struct maitred_put_provider_request, clear), offsetof (struct maitred_put_provider_request, clear_count), NULL},
     {110, sizeof (struct maitred_seating), offsetof (struct maitred_put_provider_request, seating), MAITRE_POINTER, &maitred_seating_layout},
     {150, sizeof (struct maitred_menu_settings), offsetof (struct maitred_put_provider_request, menu), MAITRE_POINTER, &maitred_menu_settings_layout},
+    {165, sizeof (const char *), offsetof (struct maitred_put_provider_request, telephone), MAITRE_ALONE, NULL},
 };
-MAITRE_LAYOUT maitred_put_provider_request_layout = {sizeof (struct maitred_put_provider_request), 17, maitred_put_provider_request_fields};
+MAITRE_LAYOUT maitred_put_provider_request_layout = {sizeof (struct maitred_put_provider_request), 18, maitred_put_provider_request_fields};
 MAITRE_FIELDS maitred_put_reply_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_put_reply, id), MAITRE_ALONE, NULL},
     {2, sizeof (uint64_t), offsetof (struct maitred_put_reply, version), MAITRE_ALONE, NULL},
@@ -3965,8 +4114,9 @@ MAITRE_FIELDS maitred_put_offer_request_fields[] = {
     {121, sizeof (struct maitred_occupancy), offsetof (struct maitred_put_offer_request, occupancy), MAITRE_POINTER, &maitred_occupancy_layout},
     {122, sizeof (struct maitred_extra), offsetof (struct maitred_put_offer_request, extras), offsetof (struct maitred_put_offer_request, extras_count), &maitred_extra_layout},
     {150, sizeof (struct maitred_dish), offsetof (struct maitred_put_offer_request, dish), MAITRE_POINTER, &maitred_dish_layout},
+    {165, sizeof (uint32_t), offsetof (struct maitred_put_offer_request, sale_days), MAITRE_ALONE, NULL},
 };
-MAITRE_LAYOUT maitred_put_offer_request_layout = {sizeof (struct maitred_put_offer_request), 27, maitred_put_offer_request_fields};
+MAITRE_LAYOUT maitred_put_offer_request_layout = {sizeof (struct maitred_put_offer_request), 28, maitred_put_offer_request_fields};
 MAITRE_FIELDS maitred_set_offer_state_request_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_set_offer_state_request, offer), MAITRE_ALONE, NULL},
     {2, sizeof (enum maitred_offer_state), offsetof (struct maitred_set_offer_state_request, state), MAITRE_ALONE, NULL},
@@ -3984,6 +4134,15 @@ MAITRE_FIELDS maitred_catalog_get_request_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_catalog_get_request, id), MAITRE_ALONE, NULL},
 };
 MAITRE_LAYOUT maitred_catalog_get_request_layout = {sizeof (struct maitred_catalog_get_request), 1, maitred_catalog_get_request_fields};
+MAITRE_FIELDS maitred_photo_fields[] = {
+    {1, sizeof (struct maitre_id), offsetof (struct maitred_photo, photo), MAITRE_ALONE, NULL},
+    {2, sizeof (enum maitred_photo_format), offsetof (struct maitred_photo, format), MAITRE_ALONE, NULL},
+    {3, sizeof (uint32_t), offsetof (struct maitred_photo, width), MAITRE_ALONE, NULL},
+    {4, sizeof (uint32_t), offsetof (struct maitred_photo, height), MAITRE_ALONE, NULL},
+    {5, sizeof (uint32_t), offsetof (struct maitred_photo, size), MAITRE_ALONE, NULL},
+    {6, sizeof (const char *), offsetof (struct maitred_photo, caption), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_photo_layout = {sizeof (struct maitred_photo), 6, maitred_photo_fields};
 MAITRE_FIELDS maitred_provider_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_provider, provider), MAITRE_ALONE, NULL},
     {2, sizeof (enum maitre_provider_kind), offsetof (struct maitred_provider, kind), MAITRE_ALONE, NULL},
@@ -4003,13 +4162,21 @@ MAITRE_FIELDS maitred_provider_fields[] = {
     {60, sizeof (uint32_t), offsetof (struct maitred_provider, contact_days), offsetof (struct maitred_provider, has_contact_days), NULL},
     {110, sizeof (struct maitred_seating), offsetof (struct maitred_provider, seating), MAITRE_POINTER, &maitred_seating_layout},
     {150, sizeof (struct maitred_menu_settings), offsetof (struct maitred_provider, menu), MAITRE_POINTER, &maitred_menu_settings_layout},
+    {165, sizeof (const char *), offsetof (struct maitred_provider, telephone), MAITRE_ALONE, NULL},
+    {166, sizeof (const char *), offsetof (struct maitred_provider, short_name), MAITRE_ALONE, NULL},
+    {167, sizeof (struct maitred_photo), offsetof (struct maitred_provider, photos), offsetof (struct maitred_provider, photos_count), &maitred_photo_layout},
 };
-MAITRE_LAYOUT maitred_provider_layout = {sizeof (struct maitred_provider), 18, maitred_provider_fields};
+MAITRE_LAYOUT maitred_provider_layout = {sizeof (struct maitred_provider), 21, maitred_provider_fields};
 MAITRE_FIELDS maitred_offer_label_fields[] = {
     {1, sizeof (const char *), offsetof (struct maitred_offer_label, name), MAITRE_ALONE, NULL},
     {2, sizeof (uint32_t), offsetof (struct maitred_offer_label, tax_rate), MAITRE_ALONE, NULL},
 };
 MAITRE_LAYOUT maitred_offer_label_layout = {sizeof (struct maitred_offer_label), 2, maitred_offer_label_fields};
+MAITRE_FIELDS maitred_offer_archive_fields[] = {
+    {1, sizeof (uint64_t), offsetof (struct maitred_offer_archive, at_ms), MAITRE_ALONE, NULL},
+    {2, sizeof (enum maitred_offer_state), offsetof (struct maitred_offer_archive, state), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_offer_archive_layout = {sizeof (struct maitred_offer_archive), 2, maitred_offer_archive_fields};
 MAITRE_FIELDS maitred_offer_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_offer, offer), MAITRE_ALONE, NULL},
     {2, sizeof (struct maitre_id), offsetof (struct maitred_offer, provider), MAITRE_ALONE, NULL},
@@ -4041,8 +4208,11 @@ MAITRE_FIELDS maitred_offer_fields[] = {
     {122, sizeof (struct maitred_extra), offsetof (struct maitred_offer, extras), offsetof (struct maitred_offer, extras_count), &maitred_extra_layout},
     {123, sizeof (struct maitred_offer_label), offsetof (struct maitred_offer, original), MAITRE_POINTER, &maitred_offer_label_layout},
     {150, sizeof (struct maitred_dish), offsetof (struct maitred_offer, dish), MAITRE_POINTER, &maitred_dish_layout},
+    {165, sizeof (uint32_t), offsetof (struct maitred_offer, sale_days), MAITRE_ALONE, NULL},
+    {166, sizeof (struct maitred_offer_archive), offsetof (struct maitred_offer, archived), MAITRE_POINTER, &maitred_offer_archive_layout},
+    {167, sizeof (struct maitred_photo), offsetof (struct maitred_offer, photos), offsetof (struct maitred_offer, photos_count), &maitred_photo_layout},
 };
-MAITRE_LAYOUT maitred_offer_layout = {sizeof (struct maitred_offer), 30, maitred_offer_fields};
+MAITRE_LAYOUT maitred_offer_layout = {sizeof (struct maitred_offer), 33, maitred_offer_fields};
 MAITRE_FIELDS maitred_catalog_get_reply_fields[] = {
     {1, sizeof (struct maitred_provider), offsetof (struct maitred_catalog_get_reply, provider), MAITRE_POINTER, &maitred_provider_layout},
     {2, sizeof (struct maitred_offer), offsetof (struct maitred_catalog_get_reply, offer), MAITRE_POINTER, &maitred_offer_layout},
@@ -4059,8 +4229,9 @@ MAITRE_FIELDS maitred_catalog_list_request_fields[] = {
     {8, sizeof (struct maitre_bytes), offsetof (struct maitred_catalog_list_request, page_token), MAITRE_ALONE, NULL},
     {20, sizeof (bool), offsetof (struct maitred_catalog_list_request, mine), offsetof (struct maitred_catalog_list_request, has_mine), NULL},
     {40, sizeof (struct maitre_bytes), offsetof (struct maitred_catalog_list_request, after), offsetof (struct maitred_catalog_list_request, after_count), NULL},
+    {165, sizeof (enum maitred_catalog_archived), offsetof (struct maitred_catalog_list_request, archived), MAITRE_ALONE, NULL},
 };
-MAITRE_LAYOUT maitred_catalog_list_request_layout = {sizeof (struct maitred_catalog_list_request), 10, maitred_catalog_list_request_fields};
+MAITRE_LAYOUT maitred_catalog_list_request_layout = {sizeof (struct maitred_catalog_list_request), 11, maitred_catalog_list_request_fields};
 MAITRE_FIELDS maitred_catalog_list_reply_fields[] = {
     {1, sizeof (struct maitred_provider), offsetof (struct maitred_catalog_list_reply, providers), offsetof (struct maitred_catalog_list_reply, providers_count), &maitred_provider_layout},
     {2, sizeof (struct maitred_offer), offsetof (struct maitred_catalog_list_reply, offers), offsetof (struct maitred_catalog_list_reply, offers_count), &maitred_offer_layout},
@@ -4134,8 +4305,9 @@ MAITRE_FIELDS maitred_avail_row_fields[] = {
     {71, sizeof (bool), offsetof (struct maitred_avail_row, closed), offsetof (struct maitred_avail_row, has_closed), NULL},
     {72, sizeof (const char *), offsetof (struct maitred_avail_row, currency), MAITRE_ALONE, NULL},
     {73, sizeof (uint32_t), offsetof (struct maitred_avail_row, decimals), offsetof (struct maitred_avail_row, has_decimals), NULL},
+    {165, sizeof (bool), offsetof (struct maitred_avail_row, not_yet_on_sale), offsetof (struct maitred_avail_row, has_not_yet_on_sale), NULL},
 };
-MAITRE_LAYOUT maitred_avail_row_layout = {sizeof (struct maitred_avail_row), 13, maitred_avail_row_fields};
+MAITRE_LAYOUT maitred_avail_row_layout = {sizeof (struct maitred_avail_row), 14, maitred_avail_row_fields};
 MAITRE_FIELDS maitred_avail_check_reply_fields[] = {
     {1, sizeof (struct maitred_avail_row), offsetof (struct maitred_avail_check_reply, rows), offsetof (struct maitred_avail_check_reply, rows_count), &maitred_avail_row_layout},
 };
@@ -4203,8 +4375,11 @@ MAITRE_FIELDS maitred_avail_result_fields[] = {
     {4, sizeof (const char *), offsetof (struct maitred_avail_result, provider_name), MAITRE_ALONE, NULL},
     {5, sizeof (struct maitred_avail_option), offsetof (struct maitred_avail_result, option), MAITRE_ALONE, &maitred_avail_option_layout},
     {120, sizeof (const char *), offsetof (struct maitred_avail_result, rate_plan_name), MAITRE_ALONE, NULL},
+    {165, sizeof (struct maitred_photo), offsetof (struct maitred_avail_result, photo), MAITRE_POINTER, &maitred_photo_layout},
+    {166, sizeof (struct maitred_photo), offsetof (struct maitred_avail_result, provider_photo), MAITRE_POINTER, &maitred_photo_layout},
+    {167, sizeof (const char *), offsetof (struct maitred_avail_result, provider_short_name), MAITRE_ALONE, NULL},
 };
-MAITRE_LAYOUT maitred_avail_result_layout = {sizeof (struct maitred_avail_result), 6, maitred_avail_result_fields};
+MAITRE_LAYOUT maitred_avail_result_layout = {sizeof (struct maitred_avail_result), 9, maitred_avail_result_fields};
 MAITRE_FIELDS maitred_avail_search_reply_fields[] = {
     {1, sizeof (struct maitred_avail_result), offsetof (struct maitred_avail_search_reply, results), offsetof (struct maitred_avail_search_reply, results_count), &maitred_avail_result_layout},
     {2, sizeof (struct maitre_bytes), offsetof (struct maitred_avail_search_reply, page_token), MAITRE_ALONE, NULL},
@@ -5451,8 +5626,9 @@ MAITRE_FIELDS maitred_patch_provider_request_fields[] = {
     {80, sizeof (const char *), offsetof (struct maitred_patch_provider_request, clear), offsetof (struct maitred_patch_provider_request, clear_count), NULL},
     {110, sizeof (struct maitred_seating), offsetof (struct maitred_patch_provider_request, seating), MAITRE_POINTER, &maitred_seating_layout},
     {150, sizeof (struct maitred_menu_settings), offsetof (struct maitred_patch_provider_request, menu), MAITRE_POINTER, &maitred_menu_settings_layout},
+    {165, sizeof (const char *), offsetof (struct maitred_patch_provider_request, telephone), MAITRE_ALONE, NULL},
 };
-MAITRE_LAYOUT maitred_patch_provider_request_layout = {sizeof (struct maitred_patch_provider_request), 17, maitred_patch_provider_request_fields};
+MAITRE_LAYOUT maitred_patch_provider_request_layout = {sizeof (struct maitred_patch_provider_request), 18, maitred_patch_provider_request_fields};
 MAITRE_FIELDS maitred_patch_offer_request_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_patch_offer_request, offer), MAITRE_ALONE, NULL},
     {2, sizeof (struct maitre_id), offsetof (struct maitred_patch_offer_request, provider), MAITRE_ALONE, NULL},
@@ -5481,8 +5657,104 @@ MAITRE_FIELDS maitred_patch_offer_request_fields[] = {
     {121, sizeof (struct maitred_occupancy), offsetof (struct maitred_patch_offer_request, occupancy), MAITRE_POINTER, &maitred_occupancy_layout},
     {122, sizeof (struct maitred_extra), offsetof (struct maitred_patch_offer_request, extras), offsetof (struct maitred_patch_offer_request, extras_count), &maitred_extra_layout},
     {150, sizeof (struct maitred_dish), offsetof (struct maitred_patch_offer_request, dish), MAITRE_POINTER, &maitred_dish_layout},
+    {165, sizeof (uint32_t), offsetof (struct maitred_patch_offer_request, sale_days), MAITRE_ALONE, NULL},
 };
-MAITRE_LAYOUT maitred_patch_offer_request_layout = {sizeof (struct maitred_patch_offer_request), 27, maitred_patch_offer_request_fields};
+MAITRE_LAYOUT maitred_patch_offer_request_layout = {sizeof (struct maitred_patch_offer_request), 28, maitred_patch_offer_request_fields};
+MAITRE_FIELDS maitred_photo_create_request_fields[] = {
+    {1, sizeof (struct maitre_id), offsetof (struct maitred_photo_create_request, subject), MAITRE_ALONE, NULL},
+    {2, sizeof (uint32_t), offsetof (struct maitred_photo_create_request, size), MAITRE_ALONE, NULL},
+    {3, sizeof (const char *), offsetof (struct maitred_photo_create_request, caption), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_photo_create_request_layout = {sizeof (struct maitred_photo_create_request), 3, maitred_photo_create_request_fields};
+MAITRE_FIELDS maitred_photo_upload_reply_fields[] = {
+    {1, sizeof (struct maitre_id), offsetof (struct maitred_photo_upload_reply, upload), MAITRE_ALONE, NULL},
+    {2, sizeof (uint32_t), offsetof (struct maitred_photo_upload_reply, received), MAITRE_ALONE, NULL},
+    {3, sizeof (struct maitred_photo), offsetof (struct maitred_photo_upload_reply, photo), MAITRE_POINTER, &maitred_photo_layout},
+};
+MAITRE_LAYOUT maitred_photo_upload_reply_layout = {sizeof (struct maitred_photo_upload_reply), 3, maitred_photo_upload_reply_fields};
+MAITRE_FIELDS maitred_photo_write_request_fields[] = {
+    {1, sizeof (struct maitre_id), offsetof (struct maitred_photo_write_request, photo), MAITRE_ALONE, NULL},
+    {2, sizeof (uint32_t), offsetof (struct maitred_photo_write_request, offset), MAITRE_ALONE, NULL},
+    {3, sizeof (struct maitre_bytes), offsetof (struct maitred_photo_write_request, data), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_photo_write_request_layout = {sizeof (struct maitred_photo_write_request), 3, maitred_photo_write_request_fields};
+MAITRE_FIELDS maitred_photo_update_request_fields[] = {
+    {1, sizeof (struct maitre_id), offsetof (struct maitred_photo_update_request, photo), MAITRE_ALONE, NULL},
+    {2, sizeof (const char *), offsetof (struct maitred_photo_update_request, caption), MAITRE_ALONE, NULL},
+    {3, sizeof (uint32_t), offsetof (struct maitred_photo_update_request, position), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_photo_update_request_layout = {sizeof (struct maitred_photo_update_request), 3, maitred_photo_update_request_fields};
+MAITRE_FIELDS maitred_photo_gallery_reply_fields[] = {
+    {1, sizeof (struct maitre_id), offsetof (struct maitred_photo_gallery_reply, subject), MAITRE_ALONE, NULL},
+    {2, sizeof (uint64_t), offsetof (struct maitred_photo_gallery_reply, subject_version), MAITRE_ALONE, NULL},
+    {3, sizeof (struct maitred_photo), offsetof (struct maitred_photo_gallery_reply, photos), offsetof (struct maitred_photo_gallery_reply, photos_count), &maitred_photo_layout},
+};
+MAITRE_LAYOUT maitred_photo_gallery_reply_layout = {sizeof (struct maitred_photo_gallery_reply), 3, maitred_photo_gallery_reply_fields};
+MAITRE_FIELDS maitred_photo_delete_request_fields[] = {
+    {1, sizeof (struct maitre_id), offsetof (struct maitred_photo_delete_request, photo), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_photo_delete_request_layout = {sizeof (struct maitred_photo_delete_request), 1, maitred_photo_delete_request_fields};
+MAITRE_FIELDS maitred_photo_read_request_fields[] = {
+    {1, sizeof (struct maitre_id), offsetof (struct maitred_photo_read_request, photo), MAITRE_ALONE, NULL},
+    {2, sizeof (uint32_t), offsetof (struct maitred_photo_read_request, offset), offsetof (struct maitred_photo_read_request, has_offset), NULL},
+};
+MAITRE_LAYOUT maitred_photo_read_request_layout = {sizeof (struct maitred_photo_read_request), 2, maitred_photo_read_request_fields};
+MAITRE_FIELDS maitred_photo_read_reply_fields[] = {
+    {1, sizeof (enum maitred_photo_format), offsetof (struct maitred_photo_read_reply, format), MAITRE_ALONE, NULL},
+    {2, sizeof (uint32_t), offsetof (struct maitred_photo_read_reply, size), MAITRE_ALONE, NULL},
+    {3, sizeof (struct maitre_bytes), offsetof (struct maitred_photo_read_reply, data), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_photo_read_reply_layout = {sizeof (struct maitred_photo_read_reply), 3, maitred_photo_read_reply_fields};
+MAITRE_FIELDS maitred_set_short_name_request_fields[] = {
+    {1, sizeof (struct maitre_id), offsetof (struct maitred_set_short_name_request, provider), MAITRE_ALONE, NULL},
+    {2, sizeof (const char *), offsetof (struct maitred_set_short_name_request, short_name), MAITRE_ALONE, NULL},
+    {3, sizeof (uint64_t), offsetof (struct maitred_set_short_name_request, name_fence), offsetof (struct maitred_set_short_name_request, has_name_fence), NULL},
+};
+MAITRE_LAYOUT maitred_set_short_name_request_layout = {sizeof (struct maitred_set_short_name_request), 3, maitred_set_short_name_request_fields};
+MAITRE_FIELDS maitred_release_short_name_request_fields[] = {
+    {1, sizeof (struct maitre_id), offsetof (struct maitred_release_short_name_request, provider), MAITRE_ALONE, NULL},
+    {2, sizeof (const char *), offsetof (struct maitred_release_short_name_request, short_name), MAITRE_ALONE, NULL},
+    {3, sizeof (uint64_t), offsetof (struct maitred_release_short_name_request, name_fence), offsetof (struct maitred_release_short_name_request, has_name_fence), NULL},
+};
+MAITRE_LAYOUT maitred_release_short_name_request_layout = {sizeof (struct maitred_release_short_name_request), 3, maitred_release_short_name_request_fields};
+MAITRE_FIELDS maitred_short_names_reply_fields[] = {
+    {1, sizeof (const char *), offsetof (struct maitred_short_names_reply, short_names), offsetof (struct maitred_short_names_reply, short_names_count), NULL},
+};
+MAITRE_LAYOUT maitred_short_names_reply_layout = {sizeof (struct maitred_short_names_reply), 1, maitred_short_names_reply_fields};
+MAITRE_FIELDS maitred_find_short_name_request_fields[] = {
+    {1, sizeof (const char *), offsetof (struct maitred_find_short_name_request, short_name), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_find_short_name_request_layout = {sizeof (struct maitred_find_short_name_request), 1, maitred_find_short_name_request_fields};
+MAITRE_FIELDS maitred_find_short_name_reply_fields[] = {
+    {1, sizeof (struct maitre_id), offsetof (struct maitred_find_short_name_reply, provider), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_find_short_name_reply_layout = {sizeof (struct maitred_find_short_name_reply), 1, maitred_find_short_name_reply_fields};
+MAITRE_FIELDS maitred_list_short_names_request_fields[] = {
+    {1, sizeof (struct maitre_id), offsetof (struct maitred_list_short_names_request, provider), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_list_short_names_request_layout = {sizeof (struct maitred_list_short_names_request), 1, maitred_list_short_names_request_fields};
+MAITRE_FIELDS maitred_prepare_short_name_request_fields[] = {
+    {1, sizeof (struct maitre_id), offsetof (struct maitred_prepare_short_name_request, provider), MAITRE_ALONE, NULL},
+    {2, sizeof (const char *), offsetof (struct maitred_prepare_short_name_request, short_name), MAITRE_ALONE, NULL},
+    {3, sizeof (bool), offsetof (struct maitred_prepare_short_name_request, release), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_prepare_short_name_request_layout = {sizeof (struct maitred_prepare_short_name_request), 3, maitred_prepare_short_name_request_fields};
+MAITRE_FIELDS maitred_short_name_state_fields[] = {
+    {1, sizeof (uint64_t), offsetof (struct maitred_short_name_state, fence), MAITRE_ALONE, NULL},
+    {2, sizeof (struct maitre_id), offsetof (struct maitred_short_name_state, creator), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_short_name_state_layout = {sizeof (struct maitred_short_name_state), 2, maitred_short_name_state_fields};
+MAITRE_FIELDS maitred_claim_short_name_request_fields[] = {
+    {1, sizeof (struct maitre_id), offsetof (struct maitred_claim_short_name_request, provider), MAITRE_ALONE, NULL},
+    {2, sizeof (const char *), offsetof (struct maitred_claim_short_name_request, short_name), MAITRE_ALONE, NULL},
+    {3, sizeof (struct maitred_short_name_state), offsetof (struct maitred_claim_short_name_request, state), MAITRE_ALONE, &maitred_short_name_state_layout},
+};
+MAITRE_LAYOUT maitred_claim_short_name_request_layout = {sizeof (struct maitred_claim_short_name_request), 3, maitred_claim_short_name_request_fields};
+MAITRE_FIELDS maitred_archive_offer_request_fields[] = {
+    {1, sizeof (struct maitre_id), offsetof (struct maitred_archive_offer_request, offer), MAITRE_ALONE, NULL},
+    {2, sizeof (uint64_t), offsetof (struct maitred_archive_offer_request, version), offsetof (struct maitred_archive_offer_request, has_version), NULL},
+};
+MAITRE_LAYOUT maitred_archive_offer_request_layout = {sizeof (struct maitred_archive_offer_request), 2, maitred_archive_offer_request_fields};
 MAITRE_FIELDS maitred_refusal_fields[] = {
     {1, sizeof (const char *), offsetof (struct maitred_refusal, field), MAITRE_ALONE, NULL},
     {2, sizeof (struct maitre_id), offsetof (struct maitred_refusal, offer), MAITRE_ALONE, NULL},
@@ -6067,6 +6339,55 @@ MAITRED_CALL (maitred_catalog_patch_provider, "catalog.PatchProvider", maitred_p
 /* Changes the given fields of an offer. A field that is null is removed.
  * who: the provider's owner, operators; touches: the offer */
 MAITRED_CALL (maitred_catalog_patch_offer, "catalog.PatchOffer", maitred_patch_offer_request, maitred_put_reply)
+
+/* Adds a photo to a provider. The body is a JPEG, PNG or WebP file. Location data and other metadata are removed.
+ * who: the provider's owner, operators; touches: a new upload, the provider's photo quota */
+MAITRED_CALL (maitred_photo_create, "photo.Create", maitred_photo_create_request, maitred_photo_upload_reply)
+
+/* who: the provider's owner, operators; touches: the upload; with the last chunk, the provider or offer */
+MAITRED_CALL (maitred_photo_write, "photo.Write", maitred_photo_write_request, maitred_photo_upload_reply)
+
+/* Changes the caption of a photo, or its position among the photos of its provider or offer.
+ * who: the provider's owner, operators; touches: the photos and version of the provider or offer */
+MAITRED_CALL (maitred_photo_update, "photo.Update", maitred_photo_update_request, maitred_photo_gallery_reply)
+
+/* Deletes a photo and frees its space.
+ * who: the provider's owner, operators; touches: the photo or upload, the provider or offer */
+MAITRED_CALL (maitred_photo_delete, "photo.Delete", maitred_photo_delete_request, maitred_photo_gallery_reply)
+
+/* Returns the file of a photo. The content at this address never changes, so it can be cached for good.
+ * who: anybody; touches: reads one chunk of a photo */
+MAITRED_CALL (maitred_photo_read, "photo.Read", maitred_photo_read_request, maitred_photo_read_reply)
+
+/* Sets a provider's short name. Its earlier names keep leading to it until they are released.
+ * who: the provider's owner, operators; touches: the provider, the registry of short names */
+MAITRED_CALL (maitred_catalog_set_short_name, "catalog.SetShortName", maitred_set_short_name_request, maitred_put_reply)
+
+/* Releases a short name, so that any provider can take it.
+ * who: the provider's owner, operators; touches: the provider, the registry of short names */
+MAITRED_CALL (maitred_catalog_release_short_name, "catalog.ReleaseShortName", maitred_release_short_name_request, maitred_short_names_reply)
+
+/* Finds the provider that has a short name. Add expand=provider to get the provider too.
+ * who: anybody; touches: reads the registry of short names */
+MAITRED_CALL (maitred_catalog_find_short_name, "catalog.FindShortName", maitred_find_short_name_request, maitred_find_short_name_reply)
+
+/* Lists the current and earlier short names of a provider.
+ * who: anybody; touches: reads the registry of short names */
+MAITRED_CALL (maitred_catalog_list_short_names, "catalog.ListShortNames", maitred_list_short_names_request, maitred_short_names_reply)
+
+/* who: the provider's owner, operators (a node calls it in their name); touches: for a release, the provider */
+MAITRED_CALL (maitred_catalog_prepare_short_name, "catalog.PrepareShortName", maitred_prepare_short_name_request, maitred_short_name_state)
+
+/* who: nodes; touches: the registry of short names */
+MAITRED_CALL (maitred_catalog_claim_short_name, "catalog.ClaimShortName", maitred_claim_short_name_request, maitred_empty)
+
+/* Archives an offer: it is closed and left out of lists. Its bookings keep working.
+ * who: the provider's owner, operators; touches: the offer */
+MAITRED_CALL (maitred_catalog_archive_offer, "catalog.ArchiveOffer", maitred_archive_offer_request, maitred_put_reply)
+
+/* Restores an archived offer to the state that it had before.
+ * who: the provider's owner, operators; touches: the offer */
+MAITRED_CALL (maitred_catalog_restore_offer, "catalog.RestoreOffer", maitred_archive_offer_request, maitred_put_reply)
 
 /* Why the last call that waited was refused, as far as its node said: more than maitre_error ()->refusal has room for.
  * In a callback give its reply, else NULL. On OK free () *refusal. NOT_FOUND: nothing was said. */

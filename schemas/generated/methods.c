@@ -476,6 +476,45 @@ const struct method methods[METHOD_COUNT] = {
     {.name = "catalog.PatchOffer", .number = 241, .class = METHOD_WRITE,
      .request = &patch_offer_request_type, .reply = &put_reply_type,
      .route = ROUTE_ID, .route_path = "offer", .route_steps_count = 1, .route_steps = {0}, .rules = 3},
+    {.name = "photo.Create", .number = 242, .class = METHOD_WRITE,
+     .request = &photo_create_request_type, .reply = &photo_upload_reply_type,
+     .route = ROUTE_ID, .route_path = "subject", .route_steps_count = 1, .route_steps = {0}, .rules = 3},
+    {.name = "photo.Write", .number = 243, .class = METHOD_WRITE,
+     .request = &photo_write_request_type, .reply = &photo_upload_reply_type,
+     .route = ROUTE_ID, .route_path = "photo", .route_steps_count = 1, .route_steps = {0}, .rules = 3},
+    {.name = "photo.Update", .number = 244, .class = METHOD_WRITE,
+     .request = &photo_update_request_type, .reply = &photo_gallery_reply_type,
+     .route = ROUTE_ID, .route_path = "photo", .route_steps_count = 1, .route_steps = {0}, .rules = 3},
+    {.name = "photo.Delete", .number = 245, .class = METHOD_WRITE,
+     .request = &photo_delete_request_type, .reply = &photo_gallery_reply_type,
+     .route = ROUTE_ID, .route_path = "photo", .route_steps_count = 1, .route_steps = {0}, .rules = 3},
+    {.name = "photo.Read", .number = 246, .class = METHOD_READ,
+     .request = &photo_read_request_type, .reply = &photo_read_reply_type,
+     .route = ROUTE_ID, .route_path = "photo", .route_steps_count = 1, .route_steps = {0}, .rules = 3},
+    {.name = "catalog.SetShortName", .number = 247, .class = METHOD_WRITE,
+     .request = &set_short_name_request_type, .reply = &put_reply_type,
+     .route = ROUTE_ID, .route_path = "provider", .route_steps_count = 1, .route_steps = {0}, .rules = 3},
+    {.name = "catalog.ReleaseShortName", .number = 248, .class = METHOD_SYSTEM_WRITE,
+     .request = &release_short_name_request_type, .reply = &short_names_reply_type,
+     .route = ROUTE_NONE, .route_path = "", .route_steps_count = 0, .rules = 3},
+    {.name = "catalog.FindShortName", .number = 249, .class = METHOD_SYSTEM_READ,
+     .request = &find_short_name_request_type, .reply = &find_short_name_reply_type,
+     .route = ROUTE_NONE, .route_path = "", .route_steps_count = 0, .rules = 3},
+    {.name = "catalog.ListShortNames", .number = 250, .class = METHOD_SYSTEM_READ,
+     .request = &list_short_names_request_type, .reply = &short_names_reply_type,
+     .route = ROUTE_NONE, .route_path = "", .route_steps_count = 0, .rules = 3},
+    {.name = "catalog.PrepareShortName", .number = 251, .class = METHOD_WRITE,
+     .request = &prepare_short_name_request_type, .reply = &short_name_state_type,
+     .route = ROUTE_ID, .route_path = "provider", .route_steps_count = 1, .route_steps = {0}, .rules = 3},
+    {.name = "catalog.ClaimShortName", .number = 252, .class = METHOD_SYSTEM_WRITE,
+     .request = &claim_short_name_request_type, .reply = &empty_type,
+     .route = ROUTE_NONE, .route_path = "", .route_steps_count = 0, .rules = 3},
+    {.name = "catalog.ArchiveOffer", .number = 253, .class = METHOD_WRITE,
+     .request = &archive_offer_request_type, .reply = &put_reply_type,
+     .route = ROUTE_ID, .route_path = "offer", .route_steps_count = 1, .route_steps = {0}, .rules = 3},
+    {.name = "catalog.RestoreOffer", .number = 254, .class = METHOD_WRITE,
+     .request = &archive_offer_request_type, .reply = &put_reply_type,
+     .route = ROUTE_ID, .route_path = "offer", .route_steps_count = 1, .route_steps = {0}, .rules = 3},
 };
 
 /* Ascending names. */
@@ -516,20 +555,28 @@ static const uint16_t by_name[METHOD_COUNT] = {
     74, /* call.TakeKey */
     30, /* catalog.AddMembers */
     27, /* catalog.AdjustCapacity */
+    169, /* catalog.ArchiveOffer */
+    168, /* catalog.ClaimShortName */
     131, /* catalog.DeletePromotion */
+    165, /* catalog.FindShortName */
     28, /* catalog.Get */
     29, /* catalog.List */
     32, /* catalog.ListMembers */
     33, /* catalog.ListMissingMembers */
     132, /* catalog.ListPromotions */
+    166, /* catalog.ListShortNames */
     157, /* catalog.PatchOffer */
     156, /* catalog.PatchProvider */
+    167, /* catalog.PrepareShortName */
     25, /* catalog.PutOffer */
     130, /* catalog.PutPromotion */
     24, /* catalog.PutProvider */
+    164, /* catalog.ReleaseShortName */
     31, /* catalog.RemoveMember */
+    170, /* catalog.RestoreOffer */
     39, /* catalog.SetHours */
     26, /* catalog.SetOfferState */
+    163, /* catalog.SetShortName */
     92, /* cluster.BindFolder */
     108, /* cluster.ChangeKeyring */
     106, /* cluster.ChangeKeys */
@@ -595,6 +642,11 @@ static const uint16_t by_name[METHOD_COUNT] = {
     143, /* pay.Report */
     138, /* pay.Resolve */
     144, /* pay.Statement */
+    158, /* photo.Create */
+    161, /* photo.Delete */
+    162, /* photo.Read */
+    160, /* photo.Update */
+    159, /* photo.Write */
     102, /* reflect.Schema */
     43, /* reserve.Cancel */
     49, /* reserve.CheckIn */
@@ -800,6 +852,19 @@ static const uint16_t by_number[METHOD_NUMBER_MAX + 1] = {
     [233] = 156,
     [240] = 157,
     [241] = 158,
+    [242] = 159,
+    [243] = 160,
+    [244] = 161,
+    [245] = 162,
+    [246] = 163,
+    [247] = 164,
+    [248] = 165,
+    [249] = 166,
+    [250] = 167,
+    [251] = 168,
+    [252] = 169,
+    [253] = 170,
+    [254] = 171,
 };
 
 const struct method *method_by_name (struct bytes name)

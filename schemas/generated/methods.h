@@ -18,9 +18,11 @@
 #include "schemas/generated/order.h"
 #include "schemas/generated/pay.h"
 #include "schemas/generated/person.h"
+#include "schemas/generated/photo.h"
 #include "schemas/generated/placement.h"
 #include "schemas/generated/pricing.h"
 #include "schemas/generated/reserve.h"
+#include "schemas/generated/short_name.h"
 #include "schemas/generated/txn.h"
 #include "schemas/generated/units.h"
 #include "schemas/generated/work.h"
@@ -184,12 +186,25 @@ enum method_number {
     METHOD_NUMBER_RESERVE_REINSTATE = 233,
     METHOD_NUMBER_CATALOG_PATCH_PROVIDER = 240,
     METHOD_NUMBER_CATALOG_PATCH_OFFER = 241,
+    METHOD_NUMBER_PHOTO_CREATE = 242,
+    METHOD_NUMBER_PHOTO_WRITE = 243,
+    METHOD_NUMBER_PHOTO_UPDATE = 244,
+    METHOD_NUMBER_PHOTO_DELETE = 245,
+    METHOD_NUMBER_PHOTO_READ = 246,
+    METHOD_NUMBER_CATALOG_SET_SHORT_NAME = 247,
+    METHOD_NUMBER_CATALOG_RELEASE_SHORT_NAME = 248,
+    METHOD_NUMBER_CATALOG_FIND_SHORT_NAME = 249,
+    METHOD_NUMBER_CATALOG_LIST_SHORT_NAMES = 250,
+    METHOD_NUMBER_CATALOG_PREPARE_SHORT_NAME = 251,
+    METHOD_NUMBER_CATALOG_CLAIM_SHORT_NAME = 252,
+    METHOD_NUMBER_CATALOG_ARCHIVE_OFFER = 253,
+    METHOD_NUMBER_CATALOG_RESTORE_OFFER = 254,
 };
 
-#define METHOD_NUMBER_MAX 241
+#define METHOD_NUMBER_MAX 254
 
 /* Every method, ascending numbers. */
-#define METHOD_COUNT 158
+#define METHOD_COUNT 171
 extern const struct method methods[METHOD_COUNT];
 
 /* The method of that name ("reserve.Create", exact case), or NULL. */

@@ -19,11 +19,13 @@
 #include "schemas/generated/pay.h"
 #include "schemas/generated/peer.h"
 #include "schemas/generated/person.h"
+#include "schemas/generated/photo.h"
 #include "schemas/generated/placement.h"
 #include "schemas/generated/pricing.h"
 #include "schemas/generated/raft.h"
 #include "schemas/generated/reserve.h"
 #include "schemas/generated/shard.h"
+#include "schemas/generated/short_name.h"
 #include "schemas/generated/token.h"
 #include "schemas/generated/txn.h"
 #include "schemas/generated/units.h"
@@ -480,6 +482,9 @@ const char schema_text[] =
     "  &(provider_name: 4) => name-text,\n"
     "  &(option: 5) => avail-option,\n"
     "  ? &(rate_plan_name: 120) => name-text,       ; absent for the standard rate. An offer has a result for that and for each rate plan\n"
+    "  ? &(photo: 165) => photo,                    ; the offer's cover photo\n"
+    "  ? &(provider_photo: 166) => photo,           ; the provider's cover photo\n"
+    "  ? &(provider_short_name: 167) => short-name-text,\n"
     "}\n"
     "avail-search-reply = {\n"
     "  &(results: 1) => [0*1000 avail-result],\n"
@@ -649,6 +654,22 @@ const char schema_text[] =
     "  ? &(pacing: 2) => 1..10000,                  ; the most guests who arrive in one quarter hour; default: no limit\n"
     "}\n"
     "\n"
+    "photo-format = &(jpeg: 1, png: 2, webp: 3)\n"
+    "photo-size = 1..8388608\n"
+    "photo-caption = tstr .size (0..200)\n"
+    "; A picture of a provider or an offer. Over HTTP, its file is at /v1/photos/{id}.\n"
+    "photo = {\n"
+    "  &(photo: 1) => own-id,                       ; made by the cluster, and never used for another file\n"
+    "  &(format: 2) => photo-format,\n"
+    "  &(width: 3) => 1..65535,                     ; in pixels, as displayed\n"
+    "  &(height: 4) => 1..65535,\n"
+    "  &(size: 5) => photo-size,                    ; of the file, in bytes\n"
+    "  ? &(caption: 6) => photo-caption,            ; also the alternative text\n"
+    "}\n"
+    "\n"
+    "short-name-text = tstr .size (1..64)\n"
+    "telephone-text = tstr .size (1..40)\n"
+    "\n"
     "provider = {\n"
     "  &(provider: 1) => own-id,\n"
     "  &(kind: 2) => provider-kind,\n"
@@ -668,6 +689,9 @@ const char schema_text[] =
     "  ? &(contact_days: 60) => 0..36500 .feature \"rules-3\", ; bookings and orders are made anonymous this many days after they end; absent: never\n"
     "  ? &(seating: 110) => seating .feature \"rules-3\", ; turn times and pacing\n"
     "  ? &(menu: 150) => menu-settings .feature \"rules-3\", ; the order of sections, and rules for orders\n"
+    "  ? &(telephone: 165) => telephone-text .feature \"rules-3\",\n"
+    "  ? &(short_name: 166) => short-name-text .feature \"rules-3\", ; for its web address; unique in the cluster\n"
+    "  ? &(photos: 167) => [0*20 photo] .feature \"rules-3\", ; the cover photo first (in replies only)\n"
     "}\n"
     "\n"
     "policy = {\n"
@@ -744,6 +768,12 @@ const char schema_text[] =
     "  &(choices: 4) => [1*24 offer-choice],\n"
     "}\n"
     "\n"
+    "; An archived offer is closed, and is left out of lists.\n"
+    "offer-archive = {\n"
+    "  &(at_ms: 1) => time-ms,\n"
+    "  &(state: 2) => offer-state,                  ; the state that it gets again when it is restored\n"
+    "}\n"
+    "\n"
     "offer = {\n"
     "  &(offer: 1) => own-id,                    ; has the same placement hash as the provider's id\n"
     "  &(provider: 2) => entity-id,\n"
@@ -775,6 +805,9 @@ const char schema_text[] =
     "  ? &(extras: 122) => [0*16 extra] .feature \"rules-3\", ; what is sold with it, such as breakfast\n"
     "  ? &(original: 123) => offer-label .feature \"rules-3\", ; stored only, once its name or VAT rate has changed: those of the reservations that store no lines\n"
     "  ? &(dish: 150) => dish .feature \"rules-3\", ; section, allergens and daily stock\n"
+    "  ? &(sale_days: 165) => 1..3660 .feature \"rules-3\", ; customers can book only this many days, counted from today in the provider's time zone\n"
+    "  ? &(archived: 166) => offer-archive .feature \"rules-3\",\n"
+    "  ? &(photos: 167) => [0*20 photo] .feature \"rules-3\", ; the cover photo first (in replies only)\n"
     "}\n"
     "\n"
     "; The name of an optional field, such as \"tax_rate\" or \"policy.cancel_hour\".\n"
@@ -798,6 +831,7 @@ const char schema_text[] =
     "  ? &(clear: 80) => [1*64 field-path] .feature \"rules-3\", ; the fields to remove before the others are applied\n"
     "  ? &(seating: 110) => seating .feature \"rules-3\", ; turn times and pacing; absent: unchanged\n"
     "  ? &(menu: 150) => menu-settings .feature \"rules-3\", ; the order of sections, and rules for orders\n"
+    "  ? &(telephone: 165) => telephone-text .feature \"rules-3\", ; absent: unchanged\n"
     "}\n"
     "put-reply = {\n"
     "  &(id: 1) => entity-id,\n"
@@ -832,6 +866,7 @@ const char schema_text[] =
     "  ? &(occupancy: 121) => occupancy .feature \"rules-3\", ; prices by the number of adults and children\n"
     "  ? &(extras: 122) => [0*16 extra] .feature \"rules-3\", ; what is sold with it, such as breakfast\n"
     "  ? &(dish: 150) => dish .feature \"rules-3\", ; section, allergens and daily stock\n"
+    "  ? &(sale_days: 165) => 1..3660 .feature \"rules-3\", ; customers can book only this many days, counted from today\n"
     "}\n"
     "; Absent fields stay as they are.\n"
     "patch-provider-request = {\n"
@@ -852,6 +887,7 @@ const char schema_text[] =
     "  ? &(clear: 80) => [1*64 field-path],         ; the fields to remove before the others are applied\n"
     "  ? &(seating: 110) => seating,                ; turn times and pacing\n"
     "  ? &(menu: 150) => menu-settings, ; the order of sections, and rules for orders\n"
+    "  ? &(telephone: 165) => telephone-text,\n"
     "}\n"
     "; A provider that does not deliver yet needs both place and areas.\n"
     "delivery-patch = {\n"
@@ -888,6 +924,7 @@ const char schema_text[] =
     "  ? &(occupancy: 121) => occupancy, ; prices by the number of adults and children\n"
     "  ? &(extras: 122) => [0*16 extra], ; what is sold with it, such as breakfast\n"
     "  ? &(dish: 150) => dish, ; section, allergens and daily stock\n"
+    "  ? &(sale_days: 165) => 1..3660,              ; customers can book only this many days, counted from today\n"
     "}\n"
     "; Replaces the hours of some days. Give exactly one of closed, times and usual.\n"
     "set-hours-request = {\n"
@@ -902,6 +939,10 @@ const char schema_text[] =
     "  &(offer: 1) => own-id,\n"
     "  &(state: 2) => offer-state,\n"
     "  ? &(version: 3) => uint,\n"
+    "}\n"
+    "archive-offer-request = {\n"
+    "  &(offer: 1) => own-id,\n"
+    "  ? &(version: 2) => uint,                     ; refuse with STALE_VERSION unless this is the current version\n"
     "}\n"
     "adjust-capacity-request = {\n"
     "  &(offer: 1) => own-id,\n"
@@ -927,8 +968,10 @@ const char schema_text[] =
     "  ? &(page_token: 8) => page-token,\n"
     "  ? &(mine: 20) => bool .feature \"rules-2\",    ; only from providers that the caller is a member of\n"
     "  ? &(after: 40) => [1*16 event-cursor] .feature \"rules-2\", ; cursors of the caller's recent writes: a list of the caller's own data then queries only their shards and those known to hold such data\n"
+    "  ? &(archived: 165) => catalog-archived .feature \"rules-3\", ; whether to list archived offers; default: exclude\n"
     "}\n"
     "catalog-what = &(offers: 1, providers: 2)\n"
+    "catalog-archived = &(exclude: 1, include: 2, only: 3)\n"
     "catalog-list-reply = {\n"
     "  ? &(providers: 1) => [0*1000 provider],\n"
     "  ? &(offers: 2) => [0*1000 offer],\n"
@@ -948,6 +991,10 @@ const char schema_text[] =
     "method-catalog-patch-offer = [ \"catalog.PatchOffer\", 241, patch-offer-request, put-reply, \"write\", \"id:offer\" ] .feature \"rules-3\"\n"
     "; who: the provider's owner, staff and kitchen, operators; touches: the offer\n"
     "method-catalog-set-offer-state = [ \"catalog.SetOfferState\", 34, set-offer-state-request, put-reply, \"write\", \"id:offer\" ]\n"
+    "; who: the provider's owner, operators; touches: the offer\n"
+    "method-catalog-archive-offer = [ \"catalog.ArchiveOffer\", 253, archive-offer-request, put-reply, \"write\", \"id:offer\" ] .feature \"rules-3\"\n"
+    "; who: the provider's owner, operators; touches: the offer\n"
+    "method-catalog-restore-offer = [ \"catalog.RestoreOffer\", 254, archive-offer-request, put-reply, \"write\", \"id:offer\" ] .feature \"rules-3\"\n"
     "; who: the provider's owner, staff and kitchen, operators; touches: the offer and its buckets\n"
     "method-catalog-adjust-capacity = [ \"catalog.AdjustCapacity\", 35, adjust-capacity-request, put-reply, \"write\", \"id:offer\" ]\n"
     "; who: anybody; touches: reads a provider or an offer\n"
@@ -979,6 +1026,10 @@ const char schema_text[] =
     "web-patch-offer = [ \"PATCH /v1/offers/{id}\", \"catalog.PatchOffer\", \"\", \"\" ]\n"
     "; Opens, pauses or closes an offer, effective at once.\n"
     "web-set-offer-state = [ \"PUT /v1/offers/{id}/state\", \"catalog.SetOfferState\", \"\", \"\" ]\n"
+    "; Archives an offer: it is closed and left out of lists. Its bookings keep working.\n"
+    "web-archive-offer = [ \"POST /v1/offers/{id}/archive\", \"catalog.ArchiveOffer\", \"\", \"\" ]\n"
+    "; Restores an archived offer to the state that it had before.\n"
+    "web-restore-offer = [ \"POST /v1/offers/{id}/restore\", \"catalog.RestoreOffer\", \"\", \"\" ]\n"
     "; Changes an offer's capacity for a range of days, hours or slots, or for all. It cannot go below what is held or booked.\n"
     "web-adjust-capacity = [ \"PUT /v1/offers/{id}/capacity\", \"catalog.AdjustCapacity\", \"\", \"\" ]\n"
     "\n"
@@ -1004,6 +1055,7 @@ const char schema_text[] =
     "  ? &(closed: 71) => bool .feature \"rules-3\",  ; the offer or its quota is paused or closed\n"
     "  ? &(currency: 72) => currency-text .feature \"rules-3\",\n"
     "  ? &(decimals: 73) => 0..3 .feature \"rules-3\", ; the currency's number of decimals\n"
+    "  ? &(not_yet_on_sale: 165) => bool .feature \"rules-3\", ; beyond the offer's sale_days, so `free` is 0 for the caller\n"
     "}\n"
     "avail-check-request = {\n"
     "  &(queries: 1) => [1*64 avail-query],         ; all in one placement group\n"
@@ -2513,6 +2565,89 @@ const char schema_text[] =
     "\n"
     "; Exports all data stored about the caller: account, bookings, orders, memberships and messages.\n"
     "web-export-person = [ \"GET /v1/me/data\", \"auth.Export\", \"\", \"rows\" ]\n"
+    "; ---- photo.cddl\n"
+    "; Photos of providers and offers. The record `photo`, with which they name their photos, is in catalog.cddl.\n"
+    "\n"
+    "photo-chunk = bstr .size (1..65536)\n"
+    "\n"
+    "; Stored for each photo, from the start of its upload.\n"
+    "photo-record = {\n"
+    "  &(subject: 1) => entity-id,                  ; the provider or offer that it shows\n"
+    "  &(provider: 2) => entity-id,\n"
+    "  &(size: 3) => photo-size,\n"
+    "  ? &(format: 4) => photo-format,              ; present once the upload is complete\n"
+    "  ? &(upload: 5) => photo-upload,              ; present until then\n"
+    "}\n"
+    "photo-upload = {\n"
+    "  &(received: 1) => uint,\n"
+    "  &(expires_ms: 2) => time-ms,\n"
+    "  &(scan: 3) => bstr .size (1..128),           ; the packed state of the file check: formats/picture.h\n"
+    "  ? &(caption: 4) => photo-caption,\n"
+    "}\n"
+    "; Stored for each provider and offer that has photos.\n"
+    "photo-gallery = {\n"
+    "  &(photos: 1) => [1*20 photo],\n"
+    "}\n"
+    "\n"
+    "photo-create-request = {\n"
+    "  &(subject: 1) => own-id,                     ; the provider or offer\n"
+    "  &(size: 2) => 1..4294967295,                 ; of the file, in bytes\n"
+    "  ? &(caption: 3) => photo-caption,            ; describes the picture, also for people who cannot see it\n"
+    "}\n"
+    "photo-write-request = {\n"
+    "  &(photo: 1) => own-id,\n"
+    "  &(offset: 2) => 0..4294967295,               ; a multiple of 65536\n"
+    "  &(data: 3) => photo-chunk,                   ; 65536 bytes, or the rest of the file\n"
+    "}\n"
+    "photo-upload-reply = {\n"
+    "  &(upload: 1) => entity-id,                   ; the id that the photo will have\n"
+    "  &(received: 2) => 0..4294967295,             ; the offset of the next chunk\n"
+    "  ? &(photo: 3) => photo,                      ; present once the last chunk is stored\n"
+    "}\n"
+    "photo-update-request = {\n"
+    "  &(photo: 1) => own-id,\n"
+    "  ? &(caption: 2) => photo-caption,            ; an empty text removes the caption\n"
+    "  ? &(position: 3) => 1..20,                   ; 1 makes it the cover photo; a number past the end makes it the last\n"
+    "}\n"
+    "photo-delete-request = {\n"
+    "  &(photo: 1) => own-id,\n"
+    "}\n"
+    "photo-gallery-reply = {\n"
+    "  &(subject: 1) => entity-id,                  ; the provider or offer\n"
+    "  &(subject_version: 2) => uint,               ; its version after the change\n"
+    "  &(photos: 3) => [0*20 photo],                ; all its photos, in order\n"
+    "}\n"
+    "photo-read-request = {\n"
+    "  &(photo: 1) => own-id,\n"
+    "  ? &(offset: 2) => 0..4294967295,             ; a multiple of 65536; absent: return no data\n"
+    "}\n"
+    "photo-read-reply = {\n"
+    "  &(format: 1) => photo-format,\n"
+    "  &(size: 2) => photo-size,\n"
+    "  ? &(data: 3) => photo-chunk,\n"
+    "}\n"
+    "\n"
+    "; who: the provider's owner, operators; touches: a new upload, the provider's photo quota\n"
+    "method-photo-create = [ \"photo.Create\", 242, photo-create-request, photo-upload-reply, \"write\", \"id:subject\" ] .feature \"rules-3\"\n"
+    "; who: the provider's owner, operators; touches: the upload; with the last chunk, the provider or offer\n"
+    "method-photo-write = [ \"photo.Write\", 243, photo-write-request, photo-upload-reply, \"write\", \"id:photo\" ] .feature \"rules-3\"\n"
+    "; who: the provider's owner, operators; touches: the photos and version of the provider or offer\n"
+    "method-photo-update = [ \"photo.Update\", 244, photo-update-request, photo-gallery-reply, \"write\", \"id:photo\" ] .feature \"rules-3\"\n"
+    "; who: the provider's owner, operators; touches: the photo or upload, the provider or offer\n"
+    "method-photo-delete = [ \"photo.Delete\", 245, photo-delete-request, photo-gallery-reply, \"write\", \"id:photo\" ] .feature \"rules-3\"\n"
+    "; who: anybody; touches: reads one chunk of a photo\n"
+    "method-photo-read = [ \"photo.Read\", 246, photo-read-request, photo-read-reply, \"read\", \"id:photo\" ] .feature \"rules-3\"\n"
+    "\n"
+    "; Adds a photo to a provider. The body is a JPEG, PNG or WebP file. Location data and other metadata are removed.\n"
+    "web-add-provider-photo = [ \"POST /v1/providers/{id}/photos\", \"photo.Create\", \"\", \"photo\" ]\n"
+    "; Adds a photo to an offer. The body is a JPEG, PNG or WebP file. Location data and other metadata are removed.\n"
+    "web-add-offer-photo = [ \"POST /v1/offers/{id}/photos\", \"photo.Create\", \"\", \"photo\" ]\n"
+    "; Returns the file of a photo. The content at this address never changes, so it can be cached for good.\n"
+    "web-get-photo = [ \"GET /v1/photos/{id}\", \"photo.Read\", \"\", \"\" ]\n"
+    "; Changes the caption of a photo, or its position among the photos of its provider or offer.\n"
+    "web-update-photo = [ \"PATCH /v1/photos/{id}\", \"photo.Update\", \"\", \"\" ]\n"
+    "; Deletes a photo and frees its space.\n"
+    "web-delete-photo = [ \"DELETE /v1/photos/{id}\", \"photo.Delete\", \"\", \"\" ]\n"
     "; ---- placement.cddl\n"
     "; Which node holds which replica where that is no longer what the written configuration says: one record in the system\n"
     "; shard. A replacement of node N gives it a first replica id never used before; its replica of shard S is that plus S.\n"
@@ -3346,6 +3481,75 @@ const char schema_text[] =
     "  &(ok: 7) => bool,                            ; false: give this transfer up\n"
     "  &(installed: 8) => bool,\n"
     "}\n"
+    "; ---- short_name.cddl\n"
+    "; Short names of providers, for web addresses. node/services/short_name/short_name.h explains how they stay unique.\n"
+    "\n"
+    "; Stored in the system shard for each name that is taken.\n"
+    "short-name-record = {\n"
+    "  &(provider: 1) => entity-id,\n"
+    "  &(fence: 2) => uint,                         ; the highest fence with which the provider claimed it\n"
+    "  ? &(creator: 3) => principal-id,             ; the account whose limit it counts against\n"
+    "}\n"
+    "; Stored in a provider's shard.\n"
+    "short-name-state = {\n"
+    "  &(fence: 1) => uint,                         ; rises with every release of a name\n"
+    "  ? &(creator: 2) => principal-id,             ; who created the provider, unless an operator did\n"
+    "}\n"
+    "\n"
+    "set-short-name-request = {\n"
+    "  &(provider: 1) => own-id,\n"
+    "  &(short_name: 2) => short-name-text,         ; 3 to 40 letters, digits and hyphens, such as \"seaview-house\"\n"
+    "  ? &(name_fence: 3) => uint,                  ; leave it out: the node sets it\n"
+    "}\n"
+    "release-short-name-request = {\n"
+    "  &(provider: 1) => own-id,\n"
+    "  &(short_name: 2) => short-name-text,\n"
+    "  ? &(name_fence: 3) => uint,                  ; leave it out: the node sets it\n"
+    "}\n"
+    "find-short-name-request = {\n"
+    "  &(short_name: 1) => short-name-text,\n"
+    "}\n"
+    "find-short-name-reply = {\n"
+    "  &(provider: 1) => entity-id,\n"
+    "}\n"
+    "list-short-names-request = {\n"
+    "  &(provider: 1) => own-id,\n"
+    "}\n"
+    "short-names-reply = {\n"
+    "  &(short_names: 1) => [0*5 short-name-text],  ; all names that lead to the provider, in alphabetical order\n"
+    "}\n"
+    "prepare-short-name-request = {\n"
+    "  &(provider: 1) => own-id,\n"
+    "  &(short_name: 2) => short-name-text,\n"
+    "  &(release: 3) => bool,\n"
+    "}\n"
+    "claim-short-name-request = {\n"
+    "  &(provider: 1) => own-id,\n"
+    "  &(short_name: 2) => short-name-text,\n"
+    "  &(state: 3) => short-name-state,             ; the reply of catalog.PrepareShortName\n"
+    "}\n"
+    "\n"
+    "; who: the provider's owner, operators; touches: the provider, the registry of short names\n"
+    "method-catalog-set-short-name = [ \"catalog.SetShortName\", 247, set-short-name-request, put-reply, \"write\", \"id:provider\" ] .feature \"rules-3\"\n"
+    "; who: the provider's owner, operators; touches: the provider, the registry of short names\n"
+    "method-catalog-release-short-name = [ \"catalog.ReleaseShortName\", 248, release-short-name-request, short-names-reply, \"system-write\", \"none\" ] .feature \"rules-3\"\n"
+    "; who: anybody; touches: reads the registry of short names\n"
+    "method-catalog-find-short-name = [ \"catalog.FindShortName\", 249, find-short-name-request, find-short-name-reply, \"system-read\", \"none\" ] .feature \"rules-3\"\n"
+    "; who: anybody; touches: reads the registry of short names\n"
+    "method-catalog-list-short-names = [ \"catalog.ListShortNames\", 250, list-short-names-request, short-names-reply, \"system-read\", \"none\" ] .feature \"rules-3\"\n"
+    "; who: the provider's owner, operators (a node calls it in their name); touches: for a release, the provider\n"
+    "method-catalog-prepare-short-name = [ \"catalog.PrepareShortName\", 251, prepare-short-name-request, short-name-state, \"write\", \"id:provider\" ] .feature \"rules-3\"\n"
+    "; who: nodes; touches: the registry of short names\n"
+    "method-catalog-claim-short-name = [ \"catalog.ClaimShortName\", 252, claim-short-name-request, empty, \"system-write\", \"none\" ] .feature \"rules-3\"\n"
+    "\n"
+    "; Sets a provider's short name. Its earlier names keep leading to it until they are released.\n"
+    "web-set-short-name = [ \"PUT /v1/providers/{id}/short-name\", \"catalog.SetShortName\", \"\", \"\" ]\n"
+    "; Lists the current and earlier short names of a provider.\n"
+    "web-list-short-names = [ \"GET /v1/providers/{id}/short-names\", \"catalog.ListShortNames\", \"\", \"\" ]\n"
+    "; Releases a short name, so that any provider can take it.\n"
+    "web-release-short-name = [ \"DELETE /v1/providers/{id}/short-names/{short_name}\", \"catalog.ReleaseShortName\", \"\", \"\" ]\n"
+    "; Finds the provider that has a short name. Add expand=provider to get the provider too.\n"
+    "web-find-short-name = [ \"GET /v1/short-names/{short_name}\", \"catalog.FindShortName\", \"\", \"\" ]\n"
     "; ---- token.cddl\n"
     "; What an access token or an API key says. It travels as \"v4.public.\" + base64url (this map, Ed25519 signature).\n"
     "\n"
@@ -3895,6 +4099,7 @@ const struct codec_type *const codec_types[] = {
     &allow_reset_reply_type,
     &allow_reset_request_type,
     &api_key_type,
+    &archive_offer_request_type,
     &avail_check_reply_type,
     &avail_check_request_type,
     &avail_find_common_reply_type,
@@ -3927,6 +4132,7 @@ const struct codec_type *const codec_types[] = {
     &change_password_reply_type,
     &change_password_request_type,
     &child_band_type,
+    &claim_short_name_request_type,
     &cluster_node_type,
     &cluster_replica_type,
     &cluster_shard_type,
@@ -3965,6 +4171,8 @@ const struct codec_type *const codec_types[] = {
     &field_print_type,
     &find_person_reply_type,
     &find_person_request_type,
+    &find_short_name_reply_type,
+    &find_short_name_request_type,
     &find_user_request_type,
     &first_placement_type,
     &folder_notice_type,
@@ -4017,6 +4225,7 @@ const struct codec_type *const codec_types[] = {
     &list_missing_members_reply_type,
     &list_promotions_reply_type,
     &list_promotions_request_type,
+    &list_short_names_request_type,
     &location_type,
     &lock_request_type,
     &log_entry_type,
@@ -4044,6 +4253,7 @@ const struct codec_type *const codec_types[] = {
     &note_moves_request_type,
     &occupancy_type,
     &offer_type,
+    &offer_archive_type,
     &offer_choice_type,
     &offer_label_type,
     &offer_option_type,
@@ -4099,6 +4309,18 @@ const struct codec_type *const codec_types[] = {
     &pay_step_type,
     &payment_type,
     &peer_frame_type,
+    &photo_type,
+    &photo_create_request_type,
+    &photo_delete_request_type,
+    &photo_gallery_type,
+    &photo_gallery_reply_type,
+    &photo_read_reply_type,
+    &photo_read_request_type,
+    &photo_record_type,
+    &photo_update_request_type,
+    &photo_upload_type,
+    &photo_upload_reply_type,
+    &photo_write_request_type,
     &placed_member_type,
     &placed_node_type,
     &placement_type,
@@ -4110,6 +4332,7 @@ const struct codec_type *const codec_types[] = {
     &plan_stay_type,
     &policy_type,
     &postcode_record_type,
+    &prepare_short_name_request_type,
     &profile_type,
     &promotion_type,
     &promotion_use_type,
@@ -4138,6 +4361,7 @@ const struct codec_type *const codec_types[] = {
     &refusal_type,
     &register_reply_type,
     &register_request_type,
+    &release_short_name_request_type,
     &remove_hook_reply_type,
     &remove_hook_request_type,
     &remove_member_request_type,
@@ -4197,6 +4421,10 @@ const struct codec_type *const codec_types[] = {
     &set_profile_request_type,
     &set_role_reply_type,
     &set_role_request_type,
+    &set_short_name_request_type,
+    &short_name_record_type,
+    &short_name_state_type,
+    &short_names_reply_type,
     &snapshot_ack_type,
     &snapshot_chunk_type,
     &snapshot_close_reply_type,
@@ -4282,7 +4510,7 @@ const struct codec_type *const codec_types[] = {
     &work_save_request_type,
     &zone_change_type,
 };
-const size_t codec_types_count = 400;
+const size_t codec_types_count = 424;
 
 const struct codec_type *codec_type_by_name (struct bytes name)
 {

@@ -340,6 +340,16 @@ static const struct web_field avail_option_fields[] = {
 };
 static const struct web_type avail_option_web = {&avail_option_type, avail_option_fields, "A booking that the caller can make now."};
 
+static const struct web_field photo_fields[] = {
+    {.name = "id", .doc = "made by the cluster, and never used for another file", .form = WEB_PLAIN},
+    {.name = "format", .doc = "", .form = WEB_PLAIN},
+    {.name = "width", .doc = "in pixels, as displayed", .form = WEB_PLAIN},
+    {.name = "height", .doc = "", .form = WEB_PLAIN},
+    {.name = "size", .doc = "of the file, in bytes", .form = WEB_PLAIN},
+    {.name = "caption", .doc = "also the alternative text", .form = WEB_PLAIN},
+};
+static const struct web_type photo_web = {&photo_type, photo_fields, "A picture of a provider or an offer. Over HTTP, its file is at /v1/photos/{id}."};
+
 static const struct web_field avail_result_fields[] = {
     {.name = "name", .doc = "the offer's name", .form = WEB_PLAIN},
     {.name = "kind", .doc = "", .form = WEB_PLAIN},
@@ -347,6 +357,9 @@ static const struct web_field avail_result_fields[] = {
     {.name = "provider_name", .doc = "", .form = WEB_PLAIN},
     {.name = "option", .doc = "", .form = WEB_PLAIN, .type = &avail_option_web},
     {.name = "rate_plan_name", .doc = "absent for the standard rate. An offer has a result for that and for each rate plan", .form = WEB_PLAIN},
+    {.name = "photo", .doc = "the offer's cover photo", .form = WEB_PLAIN, .type = &photo_web},
+    {.name = "provider_photo", .doc = "the provider's cover photo", .form = WEB_PLAIN, .type = &photo_web},
+    {.name = "provider_short_name", .doc = "", .form = WEB_PLAIN},
 };
 static const struct web_type avail_result_web = {&avail_result_type, avail_result_fields, ""};
 
@@ -392,6 +405,7 @@ static const struct web_field catalog_list_request_fields[] = {
     {.name = "page_token", .doc = "", .form = WEB_TOKEN},
     {.name = "mine", .doc = "only from providers that the caller is a member of", .form = WEB_PLAIN},
     {.name = "after", .doc = "cursors of the caller's recent writes: a list of the caller's own data then queries only their shards and those known to hold such data", .form = WEB_TOKEN},
+    {.name = "archived", .doc = "whether to list archived offers; default: exclude", .form = WEB_PLAIN},
 };
 static const struct web_type catalog_list_request_web = {&catalog_list_request_type, catalog_list_request_fields, ""};
 
@@ -484,6 +498,9 @@ static const struct web_field provider_fields[] = {
     {.name = "contact_days", .doc = "bookings and orders are made anonymous this many days after they end; absent: never", .form = WEB_PLAIN},
     {.name = "seating", .doc = "turn times and pacing", .form = WEB_PLAIN, .type = &seating_web},
     {.name = "menu", .doc = "the order of sections, and rules for orders", .form = WEB_PLAIN, .type = &menu_settings_web},
+    {.name = "telephone", .doc = "", .form = WEB_PLAIN},
+    {.name = "short_name", .doc = "for its web address; unique in the cluster", .form = WEB_PLAIN},
+    {.name = "photos", .doc = "the cover photo first (in replies only)", .form = WEB_PLAIN, .type = &photo_web},
 };
 static const struct web_type provider_web = {&provider_type, provider_fields, ""};
 
@@ -589,6 +606,12 @@ static const struct web_field dish_fields[] = {
 };
 static const struct web_type dish_web = {&dish_type, dish_fields, "What a dish has besides the fields of every offer. A quota that dishes share can have daily stock and be sold out, too. For other kinds of offer, these two fields have no effect."};
 
+static const struct web_field offer_archive_fields[] = {
+    {.name = "at", .doc = "", .form = WEB_TIME},
+    {.name = "state", .doc = "the state that it gets again when it is restored", .form = WEB_PLAIN},
+};
+static const struct web_type offer_archive_web = {&offer_archive_type, offer_archive_fields, "An archived offer is closed, and is left out of lists."};
+
 static const struct web_field offer_fields[] = {
     {.name = "id", .doc = "has the same placement hash as the provider's id", .form = WEB_PLAIN},
     {.name = "provider", .doc = "", .form = WEB_PLAIN},
@@ -620,6 +643,9 @@ static const struct web_field offer_fields[] = {
     {.name = "extras", .doc = "what is sold with it, such as breakfast", .form = WEB_PLAIN, .type = &extra_web},
     {.name = "original", .doc = "stored only, once its name or VAT rate has changed: those of the reservations that store no lines", .form = WEB_PLAIN, .type = &offer_label_web},
     {.name = "dish", .doc = "section, allergens and daily stock", .form = WEB_PLAIN, .type = &dish_web},
+    {.name = "sale_days", .doc = "customers can book only this many days, counted from today in the provider's time zone", .form = WEB_PLAIN},
+    {.name = "archived", .doc = "", .form = WEB_PLAIN, .type = &offer_archive_web},
+    {.name = "photos", .doc = "the cover photo first (in replies only)", .form = WEB_PLAIN, .type = &photo_web},
 };
 static const struct web_type offer_web = {&offer_type, offer_fields, ""};
 
@@ -660,6 +686,7 @@ static const struct web_field put_provider_request_fields[] = {
     {.name = "clear", .doc = "the fields to remove before the others are applied", .form = WEB_PLAIN},
     {.name = "seating", .doc = "turn times and pacing; absent: unchanged", .form = WEB_PLAIN, .type = &seating_web},
     {.name = "menu", .doc = "the order of sections, and rules for orders", .form = WEB_PLAIN, .type = &menu_settings_web},
+    {.name = "telephone", .doc = "absent: unchanged", .form = WEB_PLAIN},
 };
 static const struct web_type put_provider_request_web = {&put_provider_request_type, put_provider_request_fields, ""};
 
@@ -695,6 +722,7 @@ static const struct web_field patch_provider_request_fields[] = {
     {.name = "clear", .doc = "the fields to remove before the others are applied", .form = WEB_PLAIN},
     {.name = "seating", .doc = "turn times and pacing", .form = WEB_PLAIN, .type = &seating_web},
     {.name = "menu", .doc = "the order of sections, and rules for orders", .form = WEB_PLAIN, .type = &menu_settings_web},
+    {.name = "telephone", .doc = "", .form = WEB_PLAIN},
 };
 static const struct web_type patch_provider_request_web = {&patch_provider_request_type, patch_provider_request_fields, "Absent fields stay as they are."};
 
@@ -742,6 +770,7 @@ static const struct web_field put_offer_request_fields[] = {
     {.name = "occupancy", .doc = "prices by the number of adults and children", .form = WEB_PLAIN, .type = &occupancy_web},
     {.name = "extras", .doc = "what is sold with it, such as breakfast", .form = WEB_PLAIN, .type = &extra_web},
     {.name = "dish", .doc = "section, allergens and daily stock", .form = WEB_PLAIN, .type = &dish_web},
+    {.name = "sale_days", .doc = "customers can book only this many days, counted from today", .form = WEB_PLAIN},
 };
 static const struct web_type put_offer_request_web = {&put_offer_request_type, put_offer_request_fields, ""};
 
@@ -773,6 +802,7 @@ static const struct web_field patch_offer_request_fields[] = {
     {.name = "occupancy", .doc = "prices by the number of adults and children", .form = WEB_PLAIN, .type = &occupancy_web},
     {.name = "extras", .doc = "what is sold with it, such as breakfast", .form = WEB_PLAIN, .type = &extra_web},
     {.name = "dish", .doc = "section, allergens and daily stock", .form = WEB_PLAIN, .type = &dish_web},
+    {.name = "sale_days", .doc = "customers can book only this many days, counted from today", .form = WEB_PLAIN},
 };
 static const struct web_type patch_offer_request_web = {&patch_offer_request_type, patch_offer_request_fields, "Absent fields stay as they are."};
 
@@ -782,6 +812,12 @@ static const struct web_field set_offer_state_request_fields[] = {
     {.name = "version", .doc = "", .form = WEB_PLAIN},
 };
 static const struct web_type set_offer_state_request_web = {&set_offer_state_request_type, set_offer_state_request_fields, ""};
+
+static const struct web_field archive_offer_request_fields[] = {
+    {.name = "id", .doc = "", .form = WEB_PLAIN},
+    {.name = "version", .doc = "refuse with STALE_VERSION unless this is the current version", .form = WEB_PLAIN},
+};
+static const struct web_type archive_offer_request_web = {&archive_offer_request_type, archive_offer_request_fields, ""};
 
 static const struct web_field adjust_capacity_request_fields[] = {
     {.name = "id", .doc = "", .form = WEB_PLAIN},
@@ -817,6 +853,7 @@ static const struct web_field avail_row_fields[] = {
     {.name = "closed", .doc = "the offer or its quota is paused or closed", .form = WEB_PLAIN},
     {.name = "currency", .doc = "", .form = WEB_PLAIN},
     {.name = "decimals", .doc = "the currency's number of decimals", .form = WEB_PLAIN},
+    {.name = "not_yet_on_sale", .doc = "beyond the offer's sale_days, so `free` is 0 for the caller", .form = WEB_PLAIN},
 };
 static const struct web_type avail_row_web = {&avail_row_type, avail_row_fields, ""};
 
@@ -1988,6 +2025,52 @@ static const struct web_field export_reply_fields[] = {
 };
 static const struct web_type export_reply_web = {&export_reply_type, export_reply_fields, ""};
 
+static const struct web_field photo_create_request_fields[] = {
+    {.name = "id", .doc = "the provider or offer", .form = WEB_PLAIN},
+    {.name = "size", .doc = "of the file, in bytes", .form = WEB_PLAIN},
+    {.name = "caption", .doc = "describes the picture, also for people who cannot see it", .form = WEB_PLAIN},
+};
+static const struct web_type photo_create_request_web = {&photo_create_request_type, photo_create_request_fields, ""};
+
+static const struct web_field photo_upload_reply_fields[] = {
+    {.name = "upload", .doc = "the id that the photo will have", .form = WEB_PLAIN},
+    {.name = "received", .doc = "the offset of the next chunk", .form = WEB_PLAIN},
+    {.name = "photo", .doc = "present once the last chunk is stored", .form = WEB_PLAIN, .type = &photo_web},
+};
+static const struct web_type photo_upload_reply_web = {&photo_upload_reply_type, photo_upload_reply_fields, ""};
+
+static const struct web_field photo_read_request_fields[] = {
+    {.name = "id", .doc = "", .form = WEB_PLAIN},
+    {.name = "offset", .doc = "a multiple of 65536; absent: return no data", .form = WEB_PLAIN},
+};
+static const struct web_type photo_read_request_web = {&photo_read_request_type, photo_read_request_fields, ""};
+
+static const struct web_field photo_read_reply_fields[] = {
+    {.name = "format", .doc = "", .form = WEB_PLAIN},
+    {.name = "size", .doc = "", .form = WEB_PLAIN},
+    {.name = "data", .doc = "", .form = WEB_PLAIN},
+};
+static const struct web_type photo_read_reply_web = {&photo_read_reply_type, photo_read_reply_fields, ""};
+
+static const struct web_field photo_update_request_fields[] = {
+    {.name = "id", .doc = "", .form = WEB_PLAIN},
+    {.name = "caption", .doc = "an empty text removes the caption", .form = WEB_PLAIN},
+    {.name = "position", .doc = "1 makes it the cover photo; a number past the end makes it the last", .form = WEB_PLAIN},
+};
+static const struct web_type photo_update_request_web = {&photo_update_request_type, photo_update_request_fields, ""};
+
+static const struct web_field photo_gallery_reply_fields[] = {
+    {.name = "subject", .doc = "the provider or offer", .form = WEB_PLAIN},
+    {.name = "subject_version", .doc = "its version after the change", .form = WEB_PLAIN},
+    {.name = "photos", .doc = "all its photos, in order", .form = WEB_PLAIN, .type = &photo_web},
+};
+static const struct web_type photo_gallery_reply_web = {&photo_gallery_reply_type, photo_gallery_reply_fields, ""};
+
+static const struct web_field photo_delete_request_fields[] = {
+    {.name = "id", .doc = "", .form = WEB_PLAIN},
+};
+static const struct web_type photo_delete_request_web = {&photo_delete_request_type, photo_delete_request_fields, ""};
+
 static const struct web_field list_promotions_request_fields[] = {
     {.name = "provider", .doc = "", .form = WEB_PLAIN},
     {.name = "page_size", .doc = "", .form = WEB_PLAIN},
@@ -2219,6 +2302,40 @@ static const struct web_field reserve_attend_request_fields[] = {
     {.name = "version", .doc = "refuse (ABORTED) unless this is the current version", .form = WEB_PLAIN},
 };
 static const struct web_type reserve_attend_request_web = {&reserve_attend_request_type, reserve_attend_request_fields, ""};
+
+static const struct web_field set_short_name_request_fields[] = {
+    {.name = "id", .doc = "", .form = WEB_PLAIN},
+    {.name = "short_name", .doc = "3 to 40 letters, digits and hyphens, such as \"seaview-house\"", .form = WEB_PLAIN},
+    {.name = "name_fence", .doc = "leave it out: the node sets it", .form = WEB_PLAIN},
+};
+static const struct web_type set_short_name_request_web = {&set_short_name_request_type, set_short_name_request_fields, ""};
+
+static const struct web_field list_short_names_request_fields[] = {
+    {.name = "id", .doc = "", .form = WEB_PLAIN},
+};
+static const struct web_type list_short_names_request_web = {&list_short_names_request_type, list_short_names_request_fields, ""};
+
+static const struct web_field short_names_reply_fields[] = {
+    {.name = "short_names", .doc = "all names that lead to the provider, in alphabetical order", .form = WEB_PLAIN},
+};
+static const struct web_type short_names_reply_web = {&short_names_reply_type, short_names_reply_fields, ""};
+
+static const struct web_field release_short_name_request_fields[] = {
+    {.name = "id", .doc = "", .form = WEB_PLAIN},
+    {.name = "short_name", .doc = "", .form = WEB_PLAIN},
+    {.name = "name_fence", .doc = "leave it out: the node sets it", .form = WEB_PLAIN},
+};
+static const struct web_type release_short_name_request_web = {&release_short_name_request_type, release_short_name_request_fields, ""};
+
+static const struct web_field find_short_name_request_fields[] = {
+    {.name = "short_name", .doc = "", .form = WEB_PLAIN},
+};
+static const struct web_type find_short_name_request_web = {&find_short_name_request_type, find_short_name_request_fields, ""};
+
+static const struct web_field find_short_name_reply_fields[] = {
+    {.name = "provider", .doc = "", .form = WEB_PLAIN},
+};
+static const struct web_type find_short_name_reply_web = {&find_short_name_reply_type, find_short_name_reply_fields, ""};
 
 static const struct web_field new_unit_fields[] = {
     {.name = "name", .doc = "", .form = WEB_PLAIN},
@@ -2646,6 +2763,14 @@ const struct web_route web_routes[WEB_ROUTE_COUNT] = {
      .doc = "Opens, pauses or closes an offer, effective at once.",
      .method = METHOD_NUMBER_CATALOG_SET_OFFER_STATE, .request = &set_offer_state_request_web, .reply = &put_reply_web,
      .result = ""},
+    {.name = "archive_offer", .verb = "POST", .path = "/v1/offers/{id}/archive",
+     .doc = "Archives an offer: it is closed and left out of lists. Its bookings keep working.",
+     .method = METHOD_NUMBER_CATALOG_ARCHIVE_OFFER, .request = &archive_offer_request_web, .reply = &put_reply_web,
+     .result = ""},
+    {.name = "restore_offer", .verb = "POST", .path = "/v1/offers/{id}/restore",
+     .doc = "Restores an archived offer to the state that it had before.",
+     .method = METHOD_NUMBER_CATALOG_RESTORE_OFFER, .request = &archive_offer_request_web, .reply = &put_reply_web,
+     .result = ""},
     {.name = "adjust_capacity", .verb = "PUT", .path = "/v1/offers/{id}/capacity",
      .doc = "Changes an offer's capacity for a range of days, hours or slots, or for all. It cannot go below what is held or booked.",
      .method = METHOD_NUMBER_CATALOG_ADJUST_CAPACITY, .request = &adjust_capacity_request_web, .reply = &put_reply_web,
@@ -2853,6 +2978,26 @@ const struct web_route web_routes[WEB_ROUTE_COUNT] = {
      .doc = "Exports all data stored about the caller: account, bookings, orders, memberships and messages.",
      .method = METHOD_NUMBER_AUTH_EXPORT, .request = &export_request_web, .reply = &export_reply_web,
      .result = "rows"},
+    {.name = "add_provider_photo", .verb = "POST", .path = "/v1/providers/{id}/photos",
+     .doc = "Adds a photo to a provider. The body is a JPEG, PNG or WebP file. Location data and other metadata are removed.",
+     .method = METHOD_NUMBER_PHOTO_CREATE, .request = &photo_create_request_web, .reply = &photo_upload_reply_web,
+     .result = "photo"},
+    {.name = "add_offer_photo", .verb = "POST", .path = "/v1/offers/{id}/photos",
+     .doc = "Adds a photo to an offer. The body is a JPEG, PNG or WebP file. Location data and other metadata are removed.",
+     .method = METHOD_NUMBER_PHOTO_CREATE, .request = &photo_create_request_web, .reply = &photo_upload_reply_web,
+     .result = "photo"},
+    {.name = "get_photo", .verb = "GET", .path = "/v1/photos/{id}",
+     .doc = "Returns the file of a photo. The content at this address never changes, so it can be cached for good.",
+     .method = METHOD_NUMBER_PHOTO_READ, .request = &photo_read_request_web, .reply = &photo_read_reply_web,
+     .result = ""},
+    {.name = "update_photo", .verb = "PATCH", .path = "/v1/photos/{id}",
+     .doc = "Changes the caption of a photo, or its position among the photos of its provider or offer.",
+     .method = METHOD_NUMBER_PHOTO_UPDATE, .request = &photo_update_request_web, .reply = &photo_gallery_reply_web,
+     .result = ""},
+    {.name = "delete_photo", .verb = "DELETE", .path = "/v1/photos/{id}",
+     .doc = "Deletes a photo and frees its space.",
+     .method = METHOD_NUMBER_PHOTO_DELETE, .request = &photo_delete_request_web, .reply = &photo_gallery_reply_web,
+     .result = ""},
     {.name = "list_promotions", .verb = "GET", .path = "/v1/providers/{provider}/promotions",
      .doc = "Lists a provider's promotion codes, and how often each is used. For its owner and staff.",
      .method = METHOD_NUMBER_CATALOG_LIST_PROMOTIONS, .request = &list_promotions_request_web, .reply = &list_promotions_reply_web,
@@ -2946,6 +3091,22 @@ const struct web_route web_routes[WEB_ROUTE_COUNT] = {
     {.name = "no_show_reservation", .verb = "POST", .path = "/v1/reservations/{id}/no-show",
      .doc = "Marks a guest as a no-show. The booking is kept, and a guest who arrives later can still be checked in.",
      .method = METHOD_NUMBER_RESERVE_NO_SHOW, .request = &reserve_attend_request_web, .reply = &reserve_reply_web,
+     .result = ""},
+    {.name = "set_short_name", .verb = "PUT", .path = "/v1/providers/{id}/short-name",
+     .doc = "Sets a provider's short name. Its earlier names keep leading to it until they are released.",
+     .method = METHOD_NUMBER_CATALOG_SET_SHORT_NAME, .request = &set_short_name_request_web, .reply = &put_reply_web,
+     .result = ""},
+    {.name = "list_short_names", .verb = "GET", .path = "/v1/providers/{id}/short-names",
+     .doc = "Lists the current and earlier short names of a provider.",
+     .method = METHOD_NUMBER_CATALOG_LIST_SHORT_NAMES, .request = &list_short_names_request_web, .reply = &short_names_reply_web,
+     .result = ""},
+    {.name = "release_short_name", .verb = "DELETE", .path = "/v1/providers/{id}/short-names/{short_name}",
+     .doc = "Releases a short name, so that any provider can take it.",
+     .method = METHOD_NUMBER_CATALOG_RELEASE_SHORT_NAME, .request = &release_short_name_request_web, .reply = &short_names_reply_web,
+     .result = ""},
+    {.name = "find_short_name", .verb = "GET", .path = "/v1/short-names/{short_name}",
+     .doc = "Finds the provider that has a short name. Add expand=provider to get the provider too.",
+     .method = METHOD_NUMBER_CATALOG_FIND_SHORT_NAME, .request = &find_short_name_request_web, .reply = &find_short_name_reply_web,
      .result = ""},
     {.name = "add_units", .verb = "POST", .path = "/v1/offers/{offer}/units",
      .doc = "Adds named rooms or tables to an offer. The first ones set its capacity, and its existing bookings get one each.",

@@ -19,6 +19,8 @@
  *      a provider's own side agrees prices, posts charges and changes promotion codes (calls_check_prices.c).
  *  10. No day sells more than its stock, an order keeps the allergens that it was sold with, and the menu agrees with
  *      a quote (calls_check_menus.c).
+ *  11. A provider's short name is registered to it, only owners change photos, a photo's file never changes, and
+ *      customers book within the sale window (calls_check_presentation.c).
  */
 #ifndef MAITRED_TEST_CALLS_CALLS_H
 #define MAITRED_TEST_CALLS_CALLS_H
@@ -189,6 +191,11 @@ void calls_check_quoted_lines (struct calls_world *world, const struct calls_cal
     const struct reserve_quote_reply *quoted);
 /* What a promotion code takes off the reservation's own items. */
 uint64_t calls_discount_minor (const struct reservation *reservation);
+void calls_check_presentation (struct calls_shard *shard, const struct calls_change *change);
+/* Writes a likely value of a field of photos, short names or the sale window. False for other fields. */
+bool calls_hint_presentation (struct calls_draw *draw, const struct codec_field *field, uint8_t *value);
+/* What a node does before it routes a change of a short name. False when the call has its reply already. */
+bool calls_short_name_steps (struct calls_world *world, struct calls_call *call);
 void calls_check_rights (struct calls_shard *shard, const struct calls_change *change);
 void calls_check_menus (struct calls_shard *shard, const struct calls_change *change);
 /* Makes a drawn request about dishes or orders consistent, most of the time. */

@@ -33,6 +33,8 @@ unsigned calls_hint_weight (const struct method *method)
         return 12;
     if (calls_name_in (name, "menu.Get menu.SetStock menu.SetSoldOut"))
         return 6;
+    if (calls_name_in (name, "photo.Create photo.Write catalog.SetShortName"))
+        return 5;
     if (calls_name_in (name, "pay.Draw pay.Enter"))
         return 3;
     if (calls_name_in (name, "reserve.Move reserve.Confirm order.Place"))
@@ -52,6 +54,8 @@ unsigned calls_hint_presence (const struct codec_field *field)
         return 1; /* calls_draw_prices adds values that fit */
     if (calls_name_in (field->name, "sold_out_day paused_until_ms handovers choice"))
         return 10;
+    if (strcmp (field->name, "sale_days") == 0)
+        return 12;
     if (strcmp (field->name, "clear") == 0)
         return 10;
     if (calls_name_in (field->name, "expected_total_minor expected_fee_minor"))
@@ -76,6 +80,7 @@ enum table calls_hint_table (struct calls_world *world, const char *name)
         {"offer offers quota id", TABLE_OFFER},
         {"reservation whole part", TABLE_RESERVATION},
         {"provider", TABLE_PROVIDER},
+        {"photo", TABLE_PHOTO},
         {"order", TABLE_ORDER},
         {"payment", TABLE_PAYMENT},
         {"customer person member user courier wallet principal principals", TABLE_USER_ID},
@@ -87,6 +92,8 @@ enum table calls_hint_table (struct calls_world *world, const char *name)
     };
     if (strcmp (name, "about") == 0)
         return calls_chance (world, 60) ? TABLE_RESERVATION : calls_chance (world, 70) ? TABLE_ORDER : 0;
+    if (strcmp (name, "subject") == 0)
+        return calls_chance (world, 70) ? TABLE_OFFER : TABLE_PROVIDER;
     if (strcmp (name, "owner") == 0)
         return calls_chance (world, 50) ? TABLE_PROVIDER : TABLE_USER_ID;
     for (size_t i = 0; i < CALLS_COUNT (tables); i++)
@@ -186,6 +193,8 @@ static uint64_t likely_member (struct calls_draw *draw, const struct codec_field
 void calls_hint_value (struct calls_draw *draw, const struct codec_field *field, uint8_t *value)
 {
     struct calls_world *world = draw->world;
+    if (calls_hint_presentation (draw, field, value))
+        return;
     if (field->kind == CODEC_UINT) {
         uint64_t number = likely_number (draw, field);
         *(uint64_t *) value = number < field->min ? field->min : number > field->max ? field->max : number;

@@ -89,6 +89,7 @@ const struct codec_type *calls_record_type (enum table table)
 {
     static const struct codec_type *const types[UINT8_MAX + 1] = {[TABLE_PROVIDER] = &provider_type,
         [TABLE_OFFER] = &offer_type,
+        [TABLE_PHOTO] = &photo_record_type,
         [TABLE_RESERVATION] = &reservation_type,
         [TABLE_ORDER] = &order_type,
         [TABLE_PAYMENT] = &payment_type,
@@ -221,6 +222,7 @@ void calls_apply (struct calls_shard *shard, struct bytes payload, struct calls_
         calls_check_menus (shard, change);
         calls_check_contacts (shard, change);
         calls_check_prices (shard, call, change);
+        calls_check_presentation (shard, change);
         calls_check_rights (shard, change);
     }
     world->changes_count = 0;

@@ -30,6 +30,10 @@ mjs() { node --test --test-reporter=tap "$BATS_TEST_DIRNAME/gateway/$1.mjs" 3>&-
   mjs prices
 }
 
+@test "photos are uploaded and served, and a short name is one provider's" {
+  mjs presentation
+}
+
 @test "every example of openapi.json does what it says" {
   mjs examples
 }

@@ -97,6 +97,8 @@ static void fill_element (const struct codec_field *field, void *out)
                                                                   : provider_id;
     else if (field->kind == CODEC_MAP)
         fill (field->type, out);
+    else if (strcmp (field->name, "telephone") == 0)
+        *(struct bytes *) out = BYTES_LITERAL ("01632 960001");
     else
         *(struct bytes *) out = strcmp (field->name, "group") == 0 ? world_group (WORLD_SHARD) : BYTES_LITERAL ("ABC");
 }
@@ -197,6 +199,8 @@ static void assert_complete (const struct codec_type *type, void *value)
 {
     for (uint32_t i = 0; i < type->field_count; i++) {
         const struct codec_field *field = &type->fields[i];
+        if (is_one_of (field->name, " short_name archived photos "))
+            continue; /* calls of their own set these, and their tests check that an update keeps them */
         if (field->optional && !*presence (field, value) && !is_one_of (field->name, " members original units "))
             fail_msg ("a put does not store %s.%s", type->name, field->name);
         if (field->kind == CODEC_MAP && !field->array)

@@ -32,6 +32,11 @@ static void write_bucket (FILE *out, struct directory *directory, const struct o
     fputs (date_show_phased (zone, offer_bucket_s (offer), offer_phase_s (offer), bucket, text), out);
 }
 
+static const char *state_name (const struct offer *offer)
+{
+    return offer->has_archived ? "archived" : codec_enum_name (&offer_state_enum, offer->state);
+}
+
 static void add_bucket (struct grid *grid, struct directory *directory, const struct offer *offer, uint64_t bucket)
 {
     FILE *out = grid_begin (grid);
@@ -79,7 +84,7 @@ static void show_offers (struct directory *directory, const json_t *reply)
             grid_add (&grid, show_menu_units (offer->capacity, units));
         add_bucket (&grid, directory, offer, offer->first_bucket);
         add_bucket (&grid, directory, offer, offer->last_bucket);
-        grid_add (&grid, codec_enum_name (&offer_state_enum, offer->state));
+        grid_add (&grid, state_name (offer));
         if (several)
             grid_add (&grid, directory_name (directory, &offer->provider, digits));
         free (offer);
@@ -112,7 +117,11 @@ static void show_providers (const json_t *reply)
 
 static void add_free (struct grid *grid, const struct avail_row *row)
 {
-    const char *note = row->closed ? "closed, " : row->past ? "past, " : row->shut ? "shut, " : "";
+    const char *note = row->closed            ? "closed, "
+                       : row->past            ? "past, "
+                       : row->not_yet_on_sale ? "not on sale yet, "
+                       : row->shut            ? "shut, "
+                                              : "";
     if (row->has_free)
         grid_addf (grid, "%s%llu of %llu", note, (unsigned long long) row->free, (unsigned long long) row->total);
     else /* a node of an earlier release has answered */
@@ -330,7 +339,7 @@ static void print_offer (struct directory *directory, const struct offer *offer)
     char *line = text_end (&pieces);
     text_print (stdout, line);
     free (line);
-    printf ("\nstate: %s", codec_enum_name (&offer_state_enum, offer->state));
+    printf ("\nstate: %s", state_name (offer));
     if (offer->bucket_kind != BUCKET_KIND_POOL) {
         fputs (", ", stdout);
         write_bucket (stdout, directory, offer, offer->first_bucket);
@@ -339,6 +348,10 @@ static void print_offer (struct directory *directory, const struct offer *offer)
     }
     putchar ('\n');
     print_field ("description", offer->has_description, offer->description);
+    if (offer->has_sale_days)
+        printf ("on sale to customers: the next %llu days\n", (unsigned long long) offer->sale_days);
+    if (offer->photos_count > 0)
+        printf ("photos: %zu\n", offer->photos_count);
     if (offer->prices_count > 0) {
         const struct prices_terms terms = {bucket_s,
             directory_zone (directory, directory_get (directory, &offer->provider)), code, offer_phase_s (offer)};
@@ -387,6 +400,10 @@ static bool show_one (struct directory *directory, const json_t *reply)
         free (name);
         printf (", %s\n", codec_enum_name (&provider_kind_enum, provider->kind));
         print_field ("address", provider->has_address, provider->address);
+        print_field ("telephone", provider->has_telephone, provider->telephone);
+        print_field ("short name", provider->has_short_name, provider->short_name);
+        if (provider->photos_count > 0)
+            printf ("photos: %zu\n", provider->photos_count);
         print_field ("description", provider->has_description, provider->description);
         print_field ("group", provider->has_group, provider->group);
         print_field ("time zone", provider->has_zone, provider->zone.name);
@@ -404,10 +421,10 @@ static bool show_one (struct directory *directory, const json_t *reply)
 }
 
 /* After a write: what there is now. */
-static bool show_put (struct directory *directory, const json_t *reply)
+static bool show_put (struct directory *directory, const json_t *reply, const char *id_field)
 {
     struct catalog_get_request request;
-    const char *digits = json_string_value (json_object_get (reply, "id"));
+    const char *digits = json_string_value (json_object_get (reply, id_field));
     void *memory;
     if (digits == NULL || id_parse (bytes_text (digits), &request.id) != STATUS_OK ||
         cli_ask (directory->client, METHOD_NUMBER_CATALOG_GET, &request, NULL, &memory) != MAITRE_OK)
@@ -449,8 +466,13 @@ bool show_catalog (struct directory *directory, const struct method *method, con
     case METHOD_NUMBER_CATALOG_PUT_OFFER:
     case METHOD_NUMBER_CATALOG_PATCH_OFFER:
     case METHOD_NUMBER_CATALOG_SET_OFFER_STATE:
+    case METHOD_NUMBER_CATALOG_ARCHIVE_OFFER:
+    case METHOD_NUMBER_CATALOG_RESTORE_OFFER:
+    case METHOD_NUMBER_CATALOG_SET_SHORT_NAME:
     case METHOD_NUMBER_CATALOG_ADJUST_CAPACITY:
-        return show_put (directory, reply);
+        return show_put (directory, reply, "id");
+    case METHOD_NUMBER_CATALOG_FIND_SHORT_NAME:
+        return show_put (directory, reply, "provider");
     case METHOD_NUMBER_CATALOG_PUT_PROMOTION:
     case METHOD_NUMBER_CATALOG_LIST_PROMOTIONS:
         show_promotions (directory, reply);

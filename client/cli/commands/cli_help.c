@@ -87,7 +87,7 @@ static void print_fields (const struct codec_type *request, const struct codec_t
 {
     for (uint32_t i = 0; i < type->field_count; i++) {
         const struct codec_field *field = &type->fields[i];
-        if (strcmp (field->name, "contact_defaults") == 0)
+        if (strcmp (field->name, "contact_defaults") == 0 || strcmp (field->name, "name_fence") == 0)
             continue; /* the node sets it */
         if (json_value_is_open (field)) {
             print_fields (request, field->type);

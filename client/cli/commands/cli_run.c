@@ -134,6 +134,7 @@ int cli_invoke (struct cli *cli, const struct method *method, json_t *request, c
         struct directory directory;
         struct cli_answer answer = {0};
         directory_open (&directory, cli, client);
+        directory.archived_first = method->number == METHOD_NUMBER_CATALOG_RESTORE_OFFER;
         struct seed seed = cli_seed (cli, client);
         if (verb != NULL)
             code = resolve_request (&directory, method->request, request, verb->make);

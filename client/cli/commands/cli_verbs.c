@@ -4,6 +4,7 @@
 #include "client/cli/bookings/bookings.h"
 #include "client/cli/catalog/import.h"
 #include "client/cli/catalog/members.h"
+#include "client/cli/catalog/photos.h"
 #include "client/cli/cluster/cluster.h"
 #include "client/cli/commands/cli_verbs.h"
 #include "client/cli/messages/message.h"
@@ -65,6 +66,18 @@ const struct verb verbs[] = {
         "maitre catalog set-hours 'The Copper Pot' 2027-12-25 2027-12-26 --closed"},
     {"catalog", "set-state", METHOD_NUMBER_CATALOG_SET_OFFER_STATE, "offer state", NULL,
         "open, pause or close an offer", "maitre catalog set-state Double paused"},
+    {"catalog", "archive", METHOD_NUMBER_CATALOG_ARCHIVE_OFFER, "offer", NULL,
+        "close an offer and hide it from lists; its bookings stay", "maitre catalog archive Double"},
+    {"catalog", "restore", METHOD_NUMBER_CATALOG_RESTORE_OFFER, "offer", NULL, "bring an archived offer back",
+        "maitre catalog restore Double"},
+    {"catalog", "set-short-name", METHOD_NUMBER_CATALOG_SET_SHORT_NAME, "provider short_name", NULL,
+        "set the name in a provider's web address", "maitre catalog set-short-name Seaview seaview-house"},
+    {"catalog", "short-names", METHOD_NUMBER_CATALOG_LIST_SHORT_NAMES, "provider", NULL,
+        "list a provider's current and earlier short names", "maitre catalog short-names Seaview"},
+    {"catalog", "release-name", METHOD_NUMBER_CATALOG_RELEASE_SHORT_NAME, "provider short_name", NULL,
+        "give up a short name, so that anybody can take it", "maitre catalog release-name Seaview seaview-inn"},
+    {"catalog", "find", METHOD_NUMBER_CATALOG_FIND_SHORT_NAME, "short_name", NULL,
+        "show the provider that has a short name", "maitre catalog find seaview-house"},
     {"catalog", "adjust", METHOD_NUMBER_CATALOG_ADJUST_CAPACITY, "offer capacity", NULL,
         "change an offer's capacity, for all or some dates",
         "maitre catalog adjust Double 10 --first 2026-07-01 --count 7"},
@@ -94,6 +107,15 @@ const struct verb verbs[] = {
         "maitre catalog get Double"},
     {"catalog", "list", METHOD_NUMBER_CATALOG_LIST, "", NULL, "list offers or providers",
         "maitre catalog list --provider Seaview --all"},
+
+    {"photo", "add", 0, "", NULL, "upload a photo of a provider or an offer",
+        "maitre photo add Double room.jpg --caption 'The view of the bay'", cli_photo_add},
+    {"photo", "list", 0, "", NULL, "list the photos of a provider or an offer", "maitre photo list Seaview",
+        cli_photo_list},
+    {"photo", "edit", 0, "", NULL, "change a photo's caption or position", "maitre photo edit Double 3 --position 1",
+        cli_photo_edit},
+    {"photo", "delete", 0, "", NULL, "delete a photo", "maitre photo delete Double 2", cli_photo_delete},
+    {"photo", "save", 0, "", NULL, "write a photo to a file", "maitre photo save Double 1 cover.jpg", cli_photo_save},
 
     {"avail", "search", METHOD_NUMBER_AVAIL_SEARCH, "from to", NULL,
         "search all providers for what a party can book, with totals",

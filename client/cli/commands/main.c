@@ -24,6 +24,7 @@ const struct cli_command cli_commands[] = {
     {"status", "show the cluster's health (the same as cluster status)", run_status},
     {"auth", "users, roles and API keys", run_group},
     {"catalog", "providers, offers, prices, capacities", run_group},
+    {"photo", "photos of providers and offers", run_group},
     {"avail", "check availability", run_group},
     {"reserve", "hold, book, confirm, move and cancel", run_group},
     {"menu", "show a menu; set stock, sold-out dishes and pauses", run_group},

@@ -97,6 +97,7 @@ static struct known *add_offer (struct directory *directory, const struct offer 
     if (known == NULL)
         return NULL;
     known->is_offer = true;
+    known->archived = offer->has_archived;
     known->provider = offer->provider;
     known->kind = offer->kind;
     known->bucket_kind = offer->bucket_kind;
@@ -154,7 +155,9 @@ static int load_pages (struct directory *directory, struct catalog_list_request 
     do {
         void *memory;
         if (cli_ask (directory->client, METHOD_NUMBER_CATALOG_LIST, request, NULL, &memory) != MAITRE_OK)
-            return cli_failed (directory->cli, maitre_error (directory->client));
+            return request->has_archived && maitre_error (directory->client)->status == MAITRE_UNIMPLEMENTED
+                       ? CLI_OK /* the cluster is too old to have archived offers */
+                       : cli_failed (directory->cli, maitre_error (directory->client));
         const struct catalog_list_reply *reply = memory;
         for (size_t i = 0; i < reply->offers_count; i++)
             add_offer (directory, &reply->offers[i]);
@@ -186,6 +189,15 @@ int directory_load (struct directory *directory, enum directory_what what, const
         find_id (directory, &provider->id)->complete = code == CLI_OK;
     }
     return code;
+}
+
+static int load_archived (struct directory *directory)
+{
+    struct catalog_list_request request = {.has_archived = true, .archived = CATALOG_ARCHIVED_ONLY};
+    request.has_provider = directory->home != NULL;
+    if (directory->home != NULL)
+        request.provider = directory->home->id;
+    return load_pages (directory, &request);
 }
 
 /* home NULL: offers of all. */
@@ -239,14 +251,14 @@ static int complain (struct directory *directory, enum directory_what what, cons
 }
 
 /* Those that have the name: exactly so if there are any, else with other capitals and spaces. */
-static size_t match (const struct directory *directory, enum directory_what what, const char *name,
-    const struct known *home, const struct known **found)
+static size_t match_among (const struct directory *directory, enum directory_what what, const char *name,
+    const struct known *home, bool archived, const struct known **found)
 {
     size_t exact = 0, close = 0;
     const struct known *near = NULL;
     for (size_t i = 0; i < directory->count; i++) {
         const struct known *known = directory->known[i];
-        if (!is_meant (known, what, home) || !text_same (known->name, name))
+        if (!is_meant (known, what, home) || known->archived != archived || !text_same (known->name, name))
             continue;
         close++;
         near = known;
@@ -258,6 +270,14 @@ static size_t match (const struct directory *directory, enum directory_what what
     if (exact == 0)
         *found = near;
     return exact > 0 ? exact : close;
+}
+
+/* A new offer may have the name of an archived one. */
+static size_t match (const struct directory *directory, enum directory_what what, const char *name,
+    const struct known *home, const struct known **found)
+{
+    size_t matches = match_among (directory, what, name, home, directory->archived_first, found);
+    return matches > 0 ? matches : match_among (directory, what, name, home, !directory->archived_first, found);
 }
 
 /* PROVIDER/OFFER. A provider's name that several have is refused, even if only one of them has such an offer. */
@@ -286,6 +306,13 @@ static int find_path (struct directory *directory, const char *path, const struc
     return code;
 }
 
+static int find_known (struct directory *directory, enum directory_what what, const char *name,
+    const struct known **found, size_t *matches)
+{
+    *matches = match (directory, what, name, directory->home, found);
+    return *matches == 0 && (what & DIRECTORY_OFFER) != 0 ? find_path (directory, name, found, matches) : CLI_OK;
+}
+
 int directory_find (struct directory *directory, enum directory_what what, const char *name, const struct known **found)
 {
     struct id id;
@@ -297,9 +324,13 @@ int directory_find (struct directory *directory, enum directory_what what, const
     int code = directory_load (directory, what, directory->home);
     if (code != CLI_OK)
         return code;
-    size_t matches = match (directory, what, name, directory->home, found);
-    if (matches == 0 && (what & DIRECTORY_OFFER) != 0)
-        code = find_path (directory, name, found, &matches);
+    size_t matches = 0;
+    code = find_known (directory, what, name, found, &matches);
+    if (code == CLI_OK && (what & DIRECTORY_OFFER) != 0 && (matches == 0 || directory->archived_first)) {
+        code = load_archived (directory);
+        if (code == CLI_OK)
+            code = find_known (directory, what, name, found, &matches);
+    }
     return code != CLI_OK || matches == 1 ? code : complain (directory, what, name, matches);
 }
 

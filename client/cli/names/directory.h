@@ -12,7 +12,7 @@
 
 struct known {
     struct id id, provider; /* a provider is its own */
-    bool is_offer;
+    bool is_offer, archived;
     char name[DIRECTORY_NAME_SIZE];
     uint64_t kind, bucket_kind, first_bucket, last_bucket, price_minor, capacity; /* all but kind: of an offer */
     uint32_t bucket_s, phase_s;                                                   /* zone.h */
@@ -27,9 +27,10 @@ struct directory {
     struct maitre *client;
     struct known **known;
     size_t count, room;
-    void *by_id;      /* the same for tsearch */
-    bool complete[2]; /* all providers, all offers are known */
-    bool has_home_id; /* the request names the provider by its id */
+    void *by_id;         /* the same for tsearch */
+    bool complete[2];    /* all providers, all offers are known */
+    bool has_home_id;    /* the request names the provider by its id */
+    bool archived_first; /* a name means an archived offer, if one has it */
     struct id home_id;
     const struct known *home; /* names of offers mean those of this provider; NULL: of all */
 };

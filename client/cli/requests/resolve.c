@@ -383,7 +383,7 @@ static const struct known *next_offer (
     const struct known *next = NULL;
     for (size_t i = 0; i < directory->count; i++) {
         const struct known *offer = directory->known[i];
-        if (offer->is_offer && id_equal (&offer->provider, &provider->id) &&
+        if (offer->is_offer && !offer->archived && id_equal (&offer->provider, &provider->id) &&
             (after == NULL || by_name (offer, after) > 0) && (next == NULL || by_name (offer, next) < 0))
             next = offer;
     }

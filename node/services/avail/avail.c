@@ -4,6 +4,7 @@
 #include "node/services/stock/calendar.h"
 #include "node/services/stock/hours.h"
 #include "node/services/stock/price.h"
+#include "node/services/stock/sale_window.h"
 #include "schemas/generated/catalog.h"
 #include "schemas/runtime/assert.h"
 
@@ -72,6 +73,7 @@ static bool check_query (
     avail_units_left (call, &head, query->first, count, left);
     bool closed = !avail_is_open (call, &head), has_free = call->rules >= RULES_2, v3 = call->rules >= RULES_3;
     uint64_t first_open = calendar_first_open (call, &head, query->first);
+    uint64_t sale_end = sale_window_end (call, &head);
     memcpy (currency, head.currency, sizeof head.currency);
     maitre_assert (reply->rows_count + count <= AVAIL_CHECK_REPLY_ROWS_COUNT_MAX);
     maitre_assert (query->first + count - 1 <= head.last);
@@ -81,6 +83,7 @@ static bool check_query (
     hours_open (call, &head, &hours);
     for (uint64_t i = 0; i < count; i++) {
         bool shut = !hours_is_open (&hours, query->first + i), past = query->first + i < first_open;
+        bool early = query->first + i >= sale_end;
         reply->rows[reply->rows_count++] = (struct avail_row){
             .offer = head.offer,
             .bucket = query->first + i,
@@ -89,13 +92,15 @@ static bool check_query (
             .confirmed = buckets[i].confirmed,
             .waiting = waiting[i],
             .has_free = has_free,
-            .free = past || closed ? 0 : left[i],
+            .free = past || closed || early ? 0 : left[i],
             .has_price_minor = head.has_prices,
             .price_minor = head.has_prices ? price_list_at (&prices, query->first + i) : 0,
             .has_shut = shut,
             .shut = shut,
             .has_past = v3 && past,
             .past = past,
+            .has_not_yet_on_sale = early,
+            .not_yet_on_sale = early,
             .has_closed = v3 && closed,
             .closed = closed,
             .has_currency = v3,
@@ -174,6 +179,9 @@ void avail_list_free_read (struct service_call *call)
     if (has_quota && !load_quota (call, &head, &quota))
         return;
     uint64_t first = calendar_first_open (call, &head, request->has_first ? request->first : head.first);
+    uint64_t sale_end = sale_window_end (call, &head);
+    if (sale_end <= head.last)
+        head.last = (uint32_t) (sale_end - 1);
     /* What is paused or closed is not free, whatever its counters say. */
     if (avail_is_open (call, &head))
         count = counter_list_free (call, &head, (uint32_t) first,
@@ -241,13 +249,14 @@ void avail_find_common_read (struct service_call *call)
     struct demands demands = {.open = true};
     uint32_t quantity = request->has_quantity ? (uint32_t) request->quantity : 1;
     uint32_t count = request->has_count ? (uint32_t) request->count : 1;
-    uint64_t from = request->has_first ? request->first : 0;
+    uint64_t from = request->has_first ? request->first : 0, end = SALE_WINDOW_ENDLESS;
     for (size_t i = 0; i < request->offers_count; i++) {
         struct offer_head head, quota;
         if (!open_offer (call, &request->offers[i], "offers", &head))
             return;
         demand (&demands, &head, quantity);
         from = calendar_first_open (call, &head, from);
+        end = sale_window_narrow (call, &head, end);
         if (id_is_zero (&head.quota))
             continue;
         if (!load_quota (call, &head, &quota))
@@ -259,6 +268,7 @@ void avail_find_common_read (struct service_call *call)
     uint32_t first = 0;
     reply.found =
         demands.open && hours_search (call, demands.list, demands.count, NULL, 0, (uint32_t) from, count, &first);
+    reply.found = reply.found && (uint64_t) first + count <= end;
     maitre_assert (!reply.found || !request->has_first || first >= request->first);
     maitre_assert (!reply.found || first >= demands.list[0].head.first);
     reply.has_first = reply.found;

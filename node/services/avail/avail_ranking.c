@@ -35,6 +35,12 @@ static struct bytes keep_name (uint8_t copy[NAME_TEXT_LEN_MAX], struct bytes nam
     return bytes_of (memcpy (copy, name.data, name.len), name.len);
 }
 
+/* An optional text. `copy` has room for the longest that the schema allows. */
+static struct bytes keep_text (uint8_t *copy, bool has, struct bytes text)
+{
+    return has && text.len > 0 ? bytes_of (memcpy (copy, text.data, text.len), text.len) : bytes_of (NULL, 0);
+}
+
 void avail_ranking_add (struct avail_ranking *ranking, const struct avail_result *result)
 {
     uint8_t key[AVAIL_KEY_BYTES];
@@ -60,5 +66,10 @@ void avail_ranking_add (struct avail_ranking *ranking, const struct avail_result
     if (result->has_rate_plan_name)
         slot->result.rate_plan_name = keep_name (slot->rate_plan_name, result->rate_plan_name);
     slot->result.name = keep_name (slot->name, result->name);
+    slot->result.provider_short_name =
+        keep_text (slot->short_name, result->has_provider_short_name, result->provider_short_name);
+    slot->result.photo.caption = keep_text (slot->caption, result->has_photo, result->photo.caption);
+    slot->result.provider_photo.caption =
+        keep_text (slot->provider_caption, result->has_provider_photo, result->provider_photo.caption);
     slot->result.provider_name = keep_name (slot->provider_name, result->provider_name);
 }

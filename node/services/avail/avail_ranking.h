@@ -24,6 +24,8 @@ struct avail_ranked {
     uint8_t name[NAME_TEXT_LEN_MAX], provider_name[NAME_TEXT_LEN_MAX];
     uint8_t rate_plan_name[NAME_TEXT_LEN_MAX];
     uint64_t children[RESERVE_ITEM_CHILDREN_COUNT_MAX];
+    uint8_t short_name[SHORT_NAME_TEXT_LEN_MAX], caption[PHOTO_CAPTION_LEN_MAX],
+        provider_caption[PHOTO_CAPTION_LEN_MAX];
 };
 
 struct avail_ranking {

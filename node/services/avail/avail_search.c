@@ -5,6 +5,7 @@
 #include "node/services/avail/avail_ranking.h"
 #include "node/services/catalog/catalog.h"
 #include "node/services/contact/contact_find.h"
+#include "node/services/gallery/gallery.h"
 #include "node/services/stock/calendar.h"
 #include "schemas/runtime/assert.h"
 
@@ -157,6 +158,10 @@ static bool rank_item (struct service_call *call, struct search *search, const s
     result.kind = offer.kind;
     result.provider = head->provider;
     result.provider_name = provider->name;
+    result.has_provider_short_name = provider->has_short_name;
+    result.provider_short_name = provider->short_name;
+    result.has_photo = gallery_cover (call, &head->offer, &result.photo);
+    result.has_provider_photo = gallery_cover (call, &head->provider, &result.provider_photo);
     if (!request->has_text || text_matches (call, request->text, &offer, provider))
         avail_ranking_add (search->ranking, &result);
     return true;

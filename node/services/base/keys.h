@@ -15,16 +15,24 @@
 #define KEY_BYTES_MAX 96
 
 enum table {
-    TABLE_META = 1,             /* (nothing)                    one row: outcomes.h */
-    TABLE_RECORD = 2,           /* request id, principal        request-record; in order of the ids' own time */
-    TABLE_KEY = 3,              /* principal, key               key-record; from RULES_2 on, as the two below it */
-    TABLE_KEY_AGE,              /* request id, principal, key   empty; in order of their end */
-    TABLE_KEY_COUNT,            /* principal                    how many keys it has, u64 */
-    TABLE_PROVIDER = 16,        /* provider                     provider */
-    TABLE_OFFER = 17,           /* offer                        offer */
-    TABLE_OFFER_HEAD = 18,      /* offer                        what bookings need of an offer, packed: offer.h */
-    TABLE_PROVIDER_OFFER = 19,  /* provider, offer              empty */
-    TABLE_MEMBER = 20,          /* provider, member             member; from RULES_2 on */
+    TABLE_META = 1,            /* (nothing)                    one row: outcomes.h */
+    TABLE_RECORD = 2,          /* request id, principal        request-record; in order of the ids' own time */
+    TABLE_KEY = 3,             /* principal, key               key-record; from RULES_2 on, as the two below it */
+    TABLE_KEY_AGE,             /* request id, principal, key   empty; in order of their end */
+    TABLE_KEY_COUNT,           /* principal                    how many keys it has, u64 */
+    TABLE_PROVIDER = 16,       /* provider                     provider */
+    TABLE_OFFER = 17,          /* offer                        offer */
+    TABLE_OFFER_HEAD = 18,     /* offer                        what bookings need of an offer, packed: offer.h */
+    TABLE_PROVIDER_OFFER = 19, /* provider, offer              empty */
+    TABLE_MEMBER = 20,         /* provider, member             member; from RULES_2 on */
+    TABLE_PHOTO = 184,         /* photo                        photo-record; this and the next seven from RULES_3 on */
+    TABLE_PHOTO_GALLERY = 185, /* provider or offer            photo-gallery */
+    TABLE_PHOTO_CHUNK = 186,   /* photo, number u32            bytes of the file; STATE_BULK_TAG */
+    TABLE_PHOTO_DUE = 187,     /* expires u64, photo           empty; uploads that are not complete */
+    TABLE_PHOTO_USAGE = 188,   /* provider (zero: the shard)   photos u64, bytes u64 */
+    TABLE_SHORT_NAME = 189,    /* name                         short-name-record; the system shard's */
+    TABLE_SHORT_NAME_OF = 190, /* role u8, provider or creator, name   empty; the system shard's */
+    TABLE_SHORT_NAME_STATE = 191, /* provider                   short-name-state */
     TABLE_COUNTER = 24,         /* offer, page u32              held, confirmed and capacity of 32 buckets: counter.h */
     TABLE_USAGE = 25,           /* offer, customer              units held and confirmed, u64 */
     TABLE_RESERVATION = 32,     /* reservation                  reservation */

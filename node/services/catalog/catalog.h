@@ -23,6 +23,8 @@ service_apply catalog_patch_provider_apply;
 service_apply catalog_set_hours_apply;
 service_apply catalog_patch_offer_apply;
 service_apply catalog_set_offer_state_apply;
+service_apply catalog_archive_offer_apply;
+service_apply catalog_restore_offer_apply;
 service_apply catalog_adjust_capacity_apply;
 service_apply catalog_get_read;
 service_apply catalog_list_read;
@@ -40,6 +42,12 @@ void catalog_offer_show (const struct service_call *call, struct offer *offer);
 
 /* Puts the offer and its head. */
 void catalog_offer_store (struct service_call *call, const struct offer *offer);
+
+/* Stores a changed provider as its next version, and publishes that. */
+void catalog_provider_store_next (struct service_call *call, struct provider *provider);
+
+/* False after refusing (ARCHIVED) to give an archived offer another state than closed. */
+bool catalog_archive_allows (struct service_call *call, const struct offer *offer, uint64_t state);
 
 /* A new version of the offer by any command but a Put, which stores it next. */
 void catalog_offer_touch (struct service_call *call, struct offer *offer);

@@ -41,6 +41,8 @@ static void make_offer (struct service_call *call, const struct put_offer_reques
         .people = request->people,
         .has_start_minute = request->has_start_minute,
         .start_minute = request->start_minute,
+        .has_sale_days = request->has_sale_days,
+        .sale_days = request->sale_days,
         .has_options = request->has_options && request->options_count > 0,
         .options = request->options,
         .options_count = request->options_count,
@@ -55,6 +57,10 @@ static void make_offer (struct service_call *call, const struct put_offer_reques
     offer->units = offer->has_units ? present->units : 0;
     if (request->has_quota)
         offer->quota = request->quota;
+    if (present != NULL) {
+        offer->has_archived = present->has_archived;
+        offer->archived = present->archived;
+    }
     if (request->has_state)
         offer->state = request->state;
     if (request->has_bucket_kind)
@@ -125,6 +131,16 @@ static bool check_slots (struct service_call *call, const struct offer *offer)
         return true;
     service_refuse_field (call, STATUS_INVALID_ARGUMENT, "BAD_RANGE",
         "only slots have minutes, which must divide an hour, such as 15 or 30; correct it", "slot_minutes");
+    return false;
+}
+
+static bool check_sale_days (struct service_call *call, const struct offer *offer)
+{
+    if (!offer->has_sale_days || zone_bucket_s (offer->bucket_kind, offer->slot_minutes) > 0)
+        return true;
+    service_refuse_field (call, STATUS_INVALID_ARGUMENT, "BAD_RANGE",
+        "only offers that are sold by night, hour or timed slot have days on sale; leave the field out, or clear it",
+        "sale_days");
     return false;
 }
 
@@ -256,6 +272,8 @@ void catalog_offer_replace (struct service_call *call, const struct put_offer_re
     make_offer (call, request, exists ? &present : NULL, &offer);
     if (!check_slots (call, &offer) || !check_prices (call, request, &offer) || !check_options (call, request))
         return;
+    if (!check_sale_days (call, &offer) || !catalog_archive_allows (call, &offer, offer.state))
+        return;
     if (!pricing_offer_put (call, request, exists ? &present : NULL, &offer))
         return;
     if (exists && !check_commitments (call, &present, &offer))
@@ -283,6 +301,8 @@ void catalog_set_offer_state_apply (struct service_call *call)
     const struct set_offer_state_request *request = call->request;
     struct offer offer;
     if (!catalog_offer_open (call, &request->offer, request->has_version ? request->version : 0, &offer))
+        return;
+    if (!catalog_archive_allows (call, &offer, request->state))
         return;
     maitre_assert (!call->answered);
     maitre_assert (request->state <= OFFER_STATE_CLOSED);

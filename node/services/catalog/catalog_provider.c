@@ -12,6 +12,7 @@
 #include "node/services/stock/calendar.h"
 #include "node/services/stock/dish.h"
 #include "node/services/stock/hours.h"
+#include "schemas/generated/short_name.h"
 #include "schemas/runtime/placement_hash.h"
 #include "schemas/runtime/assert.h"
 #include "schemas/zone/zone.h"
@@ -59,6 +60,16 @@ void catalog_offer_store (struct service_call *call, const struct offer *offer)
     offer_head_store (call, &head);
     dish_position_store (call, offer);
     counter_freed (call, &offer->offer); /* there may be more of it, or it is open again */
+}
+
+void catalog_provider_store_next (struct service_call *call, struct provider *provider)
+{
+    provider->version++;
+    provider->updated_ms = call->time_ms;
+    struct feed_event event = {.kind = FEED_KIND_PROVIDER, .entity = provider->provider, .version = provider->version};
+    struct key key = key_entity (TABLE_PROVIDER, &provider->provider);
+    publish (call, &event, &provider->provider);
+    service_store (call, &key, &provider_type, provider);
 }
 
 void catalog_offer_touch (struct service_call *call, struct offer *offer)
@@ -185,6 +196,35 @@ static bool check_delivery (struct service_call *call, const struct put_provider
     return false;
 }
 
+static bool check_telephone (struct service_call *call, const struct put_provider_request *request)
+{
+    static const char signs[] = " +-()./";
+    size_t digits = 0, others = 0;
+    if (!request->has_telephone)
+        return true;
+    for (size_t i = 0; i < request->telephone.len; i++) {
+        uint8_t c = request->telephone.data[i];
+        if (c >= '0' && c <= '9')
+            digits++;
+        else if (memchr (signs, c, sizeof signs - 1) == NULL)
+            others++;
+    }
+    if (digits >= 3 && others == 0)
+        return true;
+    service_refuse_field (call, STATUS_INVALID_ARGUMENT, "BAD_TELEPHONE",
+        "this is not a telephone number; write it like +44 1632 960001", "telephone");
+    return false;
+}
+
+/* Short names count against the account that created their provider (short_name/short_name.h). */
+static void remember_creator (struct service_call *call, const struct id *provider)
+{
+    struct short_name_state state = {.has_creator = true, .creator = call->principal.id};
+    struct key key = key_entity (TABLE_SHORT_NAME_STATE, provider);
+    if (call->rules >= RULES_3 && !service_is_operator (call))
+        service_store (call, &key, &short_name_state_type, &state);
+}
+
 static bool may_put (struct service_call *call, const struct provider *present)
 {
     bool may =
@@ -204,7 +244,7 @@ void catalog_provider_replace (struct service_call *call, const struct put_provi
     bool exists = catalog_provider_load (call, &request->provider, &present);
     if (call->damaged || !may_put (call, exists ? &present : NULL) ||
         !check_group (call, request, exists ? &present : NULL) || !check_zone (call, request) ||
-        !check_opening (call, request) || !check_delivery (call, request) ||
+        !check_opening (call, request) || !check_delivery (call, request) || !check_telephone (call, request) ||
         !catalog_check_version (call, request->has_version ? request->version : 0, exists ? present.version : 0) ||
         (!exists && !ids_claim (call, &request->provider, ID_KIND_PROVIDER)))
         return;
@@ -225,6 +265,10 @@ void catalog_provider_replace (struct service_call *call, const struct put_provi
         .menu = request->menu,
         .has_seating = request->has_seating,
         .seating = request->seating,
+        .has_telephone = request->has_telephone,
+        .telephone = request->telephone,
+        .has_short_name = exists && present.has_short_name,
+        .short_name = exists ? present.short_name : bytes_of (NULL, 0),
         .has_owner = true,
         .owner = call->principal.id,
         .version = (exists ? present.version : 0) + 1,
@@ -258,6 +302,8 @@ void catalog_provider_replace (struct service_call *call, const struct put_provi
     maitre_assert (provider.has_owner || exists);
     maitre_assert (provider.updated_ms == call->time_ms);
     contact_retention_put (call, request, exists ? &present : NULL, &provider);
+    if (!exists)
+        remember_creator (call, &provider.provider);
     struct feed_event event = {.kind = FEED_KIND_PROVIDER, .entity = provider.provider, .version = provider.version};
     publish (call, &event, &provider.provider);
     struct key key = key_entity (TABLE_PROVIDER, &provider.provider);

@@ -3,6 +3,7 @@
 
 #include "node/services/base/rights.h"
 #include "node/services/contact/contact_metadata.h"
+#include "node/services/gallery/gallery.h"
 #include "schemas/runtime/assert.h"
 
 void catalog_offer_show (const struct service_call *call, struct offer *offer)
@@ -23,6 +24,10 @@ void catalog_get_read (struct service_call *call)
         contact_metadata_show_offer (call, &reply.offer);
     reply.has_provider = !reply.has_offer && catalog_provider_load (call, &request->id, &reply.provider);
     reply.provider.has_members = false; /* nobody else's business */
+    if (reply.has_offer)
+        gallery_show_offer (call, &reply.offer);
+    if (reply.has_provider)
+        gallery_show_provider (call, &reply.provider);
     maitre_assert (!reply.has_offer || !reply.has_provider);
     if (reply.has_offer || reply.has_provider)
         service_reply_ok (call, &catalog_get_reply_type, &reply);
@@ -51,6 +56,9 @@ static bool is_wanted (struct service_call *call, const struct catalog_list_requ
 
 static bool offer_matches (const struct catalog_list_request *request, const struct offer *offer)
 {
+    uint64_t archived = request->has_archived ? request->archived : CATALOG_ARCHIVED_EXCLUDE;
+    if (archived == (offer->has_archived ? CATALOG_ARCHIVED_EXCLUDE : CATALOG_ARCHIVED_ONLY))
+        return false;
     return (!request->has_kind || offer->kind == request->kind) &&
            (!request->has_provider || id_equal (&offer->provider, &request->provider)) &&
            (!request->has_state || offer->state == request->state) &&
@@ -75,6 +83,7 @@ static enum service_row offer_row (struct service_call *call, void *argument, co
     if (!offer_matches (list->request, offer) || !is_wanted (call, list->request, &offer->provider))
         return SERVICE_ROW_SKIPPED;
     contact_metadata_show_offer (call, offer);
+    gallery_show_offer (call, offer);
     if (!service_page_room (list->page, count, call->arena->used - before))
         return SERVICE_ROW_FULL;
     catalog_offer_show (call, offer);
@@ -101,6 +110,7 @@ static enum service_row provider_row (struct service_call *call, void *argument,
         (request->has_provider && !id_equal (&provider->provider, &request->provider)) ||
         !is_wanted (call, request, id))
         return SERVICE_ROW_SKIPPED;
+    gallery_show_provider (call, provider);
     if (!service_page_room (list->page, count, call->arena->used - before))
         return SERVICE_ROW_FULL;
     provider->has_members = false; /* nobody else's business */
@@ -114,6 +124,7 @@ static bool check_provider_filters (struct service_call *call, const struct cata
     const char *field = request->has_state             ? "state"
                         : request->has_price_min_minor ? "price_min_minor"
                         : request->has_price_max_minor ? "price_max_minor"
+                        : request->has_archived        ? "archived"
                                                        : NULL;
     if (field != NULL)
         service_refuse_field (call, STATUS_INVALID_ARGUMENT, "BAD_REQUEST",
@@ -169,6 +180,8 @@ static void recount_offer (struct service_call *call, struct recount *recount, c
     maitre_assert (id_equal (&head.offer, &offer.offer));
     if (!state_get (call->state, key_of (&key), &stored) || !offer_head_matches (&head, stored))
         recount_drift (recount, "the head of an offer differs from the offer", id);
+    if (offer.has_archived && offer.state != OFFER_STATE_CLOSED)
+        recount_drift (recount, "an archived offer is not closed", id);
     key = key_entity (TABLE_PROVIDER, &offer.provider);
     if (!service_exists (call, &key))
         recount_drift (recount, "an offer's provider is not there", id);

@@ -5,6 +5,7 @@
 #include "node/services/events/events.h"
 #include "node/services/frame/admit.h"
 #include "node/services/message/message.h"
+#include "node/services/photo/photo.h"
 #include "node/services/reserve/hold.h"
 #include "node/services/reserve/reserve_lookup.h"
 #include "node/services/reserve/waiting.h"
@@ -82,6 +83,7 @@ static enum status apply_housekeeping (struct service_call *call, const struct l
         hold_expire_shard (call, from_ms, cut_ms);
         order_expire_shard (call, from_ms, cut_ms);
         contact_retention_expire (call, from_ms, cut_ms);
+        photo_expire (call, from_ms, cut_ms);
     } else if (entry->kind == LOG_KIND_FOLLOWED) {
         txn_followed (call, entry->cut);
     } else if (entry->kind == LOG_KIND_DROP_EVENTS) {

@@ -14,11 +14,13 @@
 #include "node/services/order/order.h"
 #include "node/services/pay_calls/pay.h"
 #include "node/services/person/person.h"
+#include "node/services/photo/photo.h"
 #include "node/services/pricing/promotion.h"
 #include "node/services/quote/quote.h"
 #include "node/services/reserve/reserve.h"
 #include "node/services/outcomes/outcomes.h"
 #include "node/services/places/places.h"
+#include "node/services/short_name/short_name.h"
 #include "node/services/txn/txn.h"
 #include "node/services/unit_calls/unit_calls.h"
 #include "node/services/work/work.h"
@@ -69,6 +71,8 @@ static const struct service_method table[METHOD_NUMBER_MAX + 1] = {
     [METHOD_NUMBER_CATALOG_SET_HOURS] = {.apply = catalog_set_hours_apply},
     [METHOD_NUMBER_CATALOG_PATCH_OFFER] = {.apply = catalog_patch_offer_apply},
     [METHOD_NUMBER_CATALOG_SET_OFFER_STATE] = {.apply = catalog_set_offer_state_apply},
+    [METHOD_NUMBER_CATALOG_ARCHIVE_OFFER] = {.apply = catalog_archive_offer_apply},
+    [METHOD_NUMBER_CATALOG_RESTORE_OFFER] = {.apply = catalog_restore_offer_apply},
     [METHOD_NUMBER_CATALOG_ADJUST_CAPACITY] = {.apply = catalog_adjust_capacity_apply},
     [METHOD_NUMBER_CATALOG_PUT_PROMOTION] = {.apply = promotion_put_apply},
     [METHOD_NUMBER_CATALOG_DELETE_PROMOTION] = {.apply = promotion_delete_apply},
@@ -80,6 +84,19 @@ static const struct service_method table[METHOD_NUMBER_MAX + 1] = {
     [METHOD_NUMBER_CATALOG_REMOVE_MEMBER] = {.apply = members_remove_apply},
     [METHOD_NUMBER_CATALOG_LIST_MEMBERS] = {.read = members_list_read},
     [METHOD_NUMBER_CATALOG_LIST_MISSING_MEMBERS] = {.read = members_missing_read},
+
+    [METHOD_NUMBER_CATALOG_SET_SHORT_NAME] = {.apply = short_name_set_apply},
+    [METHOD_NUMBER_CATALOG_PREPARE_SHORT_NAME] = {.apply = short_name_prepare_apply},
+    [METHOD_NUMBER_CATALOG_CLAIM_SHORT_NAME] = {.apply = short_name_claim_apply},
+    [METHOD_NUMBER_CATALOG_RELEASE_SHORT_NAME] = {.apply = short_name_release_apply},
+    [METHOD_NUMBER_CATALOG_FIND_SHORT_NAME] = {.read = short_name_find_read, .anonymous = true},
+    [METHOD_NUMBER_CATALOG_LIST_SHORT_NAMES] = {.read = short_name_list_read, .anonymous = true},
+
+    [METHOD_NUMBER_PHOTO_CREATE] = {.apply = photo_create_apply},
+    [METHOD_NUMBER_PHOTO_WRITE] = {.apply = photo_write_apply},
+    [METHOD_NUMBER_PHOTO_UPDATE] = {.apply = photo_update_apply},
+    [METHOD_NUMBER_PHOTO_DELETE] = {.apply = photo_delete_apply},
+    [METHOD_NUMBER_PHOTO_READ] = {.read = photo_read_read, .anonymous = true},
 
     [METHOD_NUMBER_AVAIL_CHECK] = {.read = avail_check_read, .anonymous = true},
     [METHOD_NUMBER_AVAIL_LIST_FREE] = {.read = avail_list_free_read, .anonymous = true},

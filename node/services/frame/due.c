@@ -6,6 +6,7 @@
 #include "node/services/message/message.h"
 #include "node/services/order/order.h"
 #include "node/services/outcomes/outcomes.h"
+#include "node/services/photo/photo.h"
 #include "node/services/reserve/hold.h"
 #include "node/services/reserve/reserve_lookup.h"
 
@@ -23,6 +24,7 @@ static uint64_t earlier (uint64_t a, uint64_t b)
 static uint64_t expire_deadline (struct state *state, const struct service_meta *meta, uint64_t from_ms)
 {
     uint64_t others_ms = earlier (order_next_deadline (state, from_ms), contact_retention_deadline (state, from_ms));
+    others_ms = earlier (others_ms, photo_next_deadline (state, from_ms));
     return earlier (others_ms, from_ms == 0 ? meta->next_deadline_ms : hold_next_due (state, from_ms));
 }
 

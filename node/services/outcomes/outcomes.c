@@ -82,6 +82,8 @@ static void request_prints (struct service_call *call, struct field_print **fiel
     *fields = service_alloc (call, *count * sizeof **fields);
     /* A node adds contact_defaults from the caller's profile, so a retry of the same request may have others. */
     const struct codec_field *added = codec_field_by_name (call->method->request, BYTES_LITERAL ("contact_defaults"));
+    if (added == NULL) /* likewise */
+        added = codec_field_by_name (call->method->request, BYTES_LITERAL ("name_fence"));
     size_t kept = 0;
     for (size_t i = 0; i < *count; i++)
         if (added == NULL || prints[i].key != added->key)

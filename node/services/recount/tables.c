@@ -12,8 +12,10 @@
 #include "schemas/generated/order.h"
 #include "schemas/generated/pay.h"
 #include "schemas/generated/person.h"
+#include "schemas/generated/photo.h"
 #include "schemas/generated/placement.h"
 #include "schemas/generated/reserve.h"
+#include "schemas/generated/short_name.h"
 #include "schemas/generated/txn.h"
 #include "schemas/generated/units.h"
 #include "schemas/generated/work.h"
@@ -34,6 +36,14 @@ static const struct table_layout layouts[UINT8_MAX] = {
     [TABLE_MEMBER] = {1 + 2 * ID_SIZE, &member_type},
     [TABLE_PROMOTION] = {1 + ID_SIZE + PROMOTION_CODE_LEN_MAX, &promotion_type},
     [TABLE_PROMOTION_USE] = {1 + 2 * ID_SIZE},
+    [TABLE_PHOTO] = {1 + ID_SIZE, &photo_record_type},
+    [TABLE_PHOTO_GALLERY] = {1 + ID_SIZE, &photo_gallery_type},
+    [TABLE_PHOTO_CHUNK] = {1 + ID_SIZE + 4},
+    [TABLE_PHOTO_DUE] = {1 + 8 + ID_SIZE},
+    [TABLE_PHOTO_USAGE] = {1 + ID_SIZE},
+    [TABLE_SHORT_NAME] = {ANY_LEN, &short_name_record_type},
+    [TABLE_SHORT_NAME_OF] = {ANY_LEN},
+    [TABLE_SHORT_NAME_STATE] = {1 + ID_SIZE, &short_name_state_type},
     [TABLE_COUNTER] = {1 + ID_SIZE + 4},
     [TABLE_USAGE] = {1 + 2 * ID_SIZE},
     [TABLE_RESERVATION] = {1 + ID_SIZE, &reservation_type},

@@ -8,6 +8,7 @@
 #include "node/services/stock/calendar.h"
 #include "node/services/stock/hours.h"
 
+#include "node/services/stock/sale_window.h"
 #include "schemas/runtime/assert.h"
 
 _Static_assert(2 * RESERVATION_ITEMS_COUNT_MAX <= COUNTER_DEMANDS_MAX, "each item may draw on a quota");
@@ -162,7 +163,7 @@ static void find_places (struct service_call *call, const struct reserve_basket 
     maitre_assert (basket->count >= 1);
     maitre_assert (shortage->verdict == COUNTER_SOLD_OUT);
     struct search *search = service_zero (call, sizeof *search);
-    uint64_t from = 0;
+    uint64_t from = 0, end = SALE_WINDOW_ENDLESS;
     bool together = true;
     for (size_t i = 1; i < basket->count; i++)
         together = together && same_range (&basket->items[0], &basket->items[i]);
@@ -176,6 +177,7 @@ static void find_places (struct service_call *call, const struct reserve_basket 
         if (!demand_item (call, search, &basket->heads[i], reserve_item_quantity (item)))
             return;
         from = calendar_first_open (call, &basket->heads[i], from);
+        end = sale_window_narrow (call, &basket->heads[i], end);
     }
     if (first == NULL || !add_own (call, search, own))
         return;
@@ -188,6 +190,8 @@ static void find_places (struct service_call *call, const struct reserve_basket 
     if (call->rules >= RULES_2 && !places->has_next)
         places->has_next = hours_search (call, search->demands, search->demands_count, search->own, search->own_count,
             (uint32_t) first->first, reserve_item_count (first), &places->next);
+    places->has_earliest = places->has_earliest && (uint64_t) places->earliest + reserve_item_count (first) <= end;
+    places->has_next = places->has_next && (uint64_t) places->next + reserve_item_count (first) <= end;
 }
 
 bool reserve_basket_take (struct service_call *call, const struct reserve_basket *basket, struct counter_plan *plan,

@@ -8,6 +8,7 @@
 #include "node/services/stock/calendar.h"
 #include "node/services/stock/dish.h"
 #include "node/services/stock/hours.h"
+#include "node/services/stock/sale_window.h"
 #include "schemas/runtime/assert.h"
 
 _Static_assert(RESERVATION_ITEMS_COUNT_MAX <= 100 && ORDER_LINES_COUNT_MAX <= 100, "two digits name an item");
@@ -23,6 +24,7 @@ enum rule {
     RULE_APPROVAL,
     RULE_QUOTA_CLOSED,
     RULE_PAST,
+    RULE_NOT_YET_ON_SALE,
     RULE_LENGTH,
     RULE_TURN_TIME,
     RULE_PEOPLE,
@@ -67,6 +69,30 @@ static uint8_t quota_state (struct service_call *call, const struct offer_head *
     return quota.state;
 }
 
+static uint64_t units_in (const struct reserve_item *items, size_t count, const struct id *offer, uint64_t bucket)
+{
+    uint64_t units = 0;
+    for (size_t i = 0; i < count; i++)
+        if (id_equal (&items[i].offer, offer) && bucket >= items[i].first &&
+            bucket - items[i].first < reserve_item_count (&items[i]))
+            units += reserve_item_quantity (&items[i]);
+    return units;
+}
+
+/* The first bucket beyond the sale window to which the sale adds units; SALE_ADDS_NOTHING if there is none. A place
+ * from the waiting list was checked when the customer joined it. */
+static uint64_t added_beyond_window (struct service_call *call, const struct sale *sale)
+{
+    const struct reserve_item *item = item_of (sale);
+    uint64_t end = sale->kind == SALE_WAITED ? SALE_WINDOW_ENDLESS : sale_window_end (call, sale->head);
+    for (uint64_t bucket = end > item->first ? end : item->first;
+         bucket < item->first + reserve_item_count (item) && bucket <= sale->head->last; bucket++)
+        if (sale->old == NULL || units_in (sale->items, sale->count, &item->offer, bucket) >
+                                     units_in (sale->old->items, sale->old->items_count, &item->offer, bucket))
+            return bucket;
+    return SALE_ADDS_NOTHING;
+}
+
 static enum rule broken_by_adding (struct service_call *call, const struct sale *sale)
 {
     const struct offer_head *head = sale->head;
@@ -87,6 +113,8 @@ static enum rule broken_by_adding (struct service_call *call, const struct sale 
         return RULE_APPROVAL;
     if (quota_state (call, head) != OFFER_STATE_OPEN)
         return RULE_QUOTA_CLOSED;
+    if (head->sale_days > 0 && added_beyond_window (call, sale) != SALE_ADDS_NOTHING)
+        return RULE_NOT_YET_ON_SALE;
     return calendar_first_open (call, head, sale->added) == sale->added ? RULE_NONE : RULE_PAST;
 }
 
@@ -273,6 +301,13 @@ static void refuse (struct service_call *call, const struct sale *sale, enum rul
         refusal.has_bucket = true;
         refusal.bucket = sale->added <= BUCKET_NUMBER_MAX ? sale->added : BUCKET_NUMBER_MAX;
         service_refuse (call, status, "PAST", "that time is past; choose a later one", &refusal);
+        break;
+    case RULE_NOT_YET_ON_SALE:
+        refusal.has_bucket = refusal.has_limit = true;
+        refusal.bucket = added_beyond_window (call, sale);
+        refusal.limit = sale->head->sale_days;
+        service_refuse (call, status, "NOT_YET_ON_SALE",
+            "that date is not on sale yet; choose an earlier one, come back later, or ask the provider", &refusal);
         break;
     case RULE_LENGTH:
         refusal.has_field = false;

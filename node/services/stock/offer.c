@@ -5,7 +5,7 @@
 
 /* Layout, big-endian: u8 version, 16 provider, 16 quota, u8 state, u8 kind, u8 bucket kind, u8 approval, 3 currency,
  * 6 x u32, 4 x u64, u16 least buckets, u8 has prices, u64 answer ttl, u8 cancel hour, u8 guests,
- * u8 slot minutes, u16 people, u8 prepaid, u16 features, zeros up to OFFER_HEAD_BYTES. */
+ * u8 slot minutes, u16 people, u8 prepaid, u16 features, u16 sale days, zeros up to OFFER_HEAD_BYTES. */
 #define HEAD_VERSION 1
 #define AT_PROVIDER 1
 #define AT_QUOTA 17
@@ -22,7 +22,7 @@ _Static_assert(AT_CURRENCY == AT_SMALL + 4, "four small fields");
 _Static_assert(AT_SMALL == AT_QUOTA + ID_SIZE, "the small fields follow the quota");
 _Static_assert(AT_QUOTA == AT_PROVIDER + ID_SIZE, "the quota follows the provider");
 _Static_assert(AT_MORE == AT_U64 + 4 * 8, "four fields of 64 bits");
-_Static_assert(AT_MORE + 19 <= OFFER_HEAD_BYTES, "the packed head fits");
+_Static_assert(AT_MORE + 21 <= OFFER_HEAD_BYTES, "the packed head fits");
 
 void offer_head_make (const struct offer *offer, struct offer_head *head)
 {
@@ -44,6 +44,7 @@ void offer_head_make (const struct offer *offer, struct offer_head *head)
         .has_prices = offer->has_prices && offer->prices_count > 0,
         .slot_minutes = offer->has_slot_minutes ? (uint8_t) offer->slot_minutes : 0,
         .people = offer->has_people ? (uint16_t) offer->people : 0,
+        .sale_days = offer->has_sale_days ? (uint16_t) offer->sale_days : 0,
     };
     head->features |= (uint16_t) (offer->start_minute / 15 * OFFER_STARTS_15_LATER);
     head->features |= offer->has_units ? OFFER_HAS_UNITS : 0;
@@ -58,6 +59,8 @@ void offer_head_make (const struct offer *offer, struct offer_head *head)
         head->features |= OFFER_HAS_SOLD_OUT_DAY;
     if (offer->has_quota)
         head->quota = offer->quota;
+    if (offer->has_archived)
+        head->features |= OFFER_IS_ARCHIVED;
     memcpy (head->currency, offer->currency.data, sizeof head->currency);
     if (!offer->has_policy)
         return;
@@ -112,6 +115,8 @@ static void head_pack (const struct offer_head *head, uint8_t out[OFFER_HEAD_BYT
     out[AT_MORE + 16] = head->prepaid;
     out[AT_MORE + 17] = (uint8_t) (head->features >> 8);
     out[AT_MORE + 18] = (uint8_t) head->features;
+    out[AT_MORE + 19] = (uint8_t) (head->sale_days >> 8);
+    out[AT_MORE + 20] = (uint8_t) head->sale_days;
 }
 
 void offer_head_store (struct service_call *call, const struct offer_head *head)
@@ -167,6 +172,7 @@ bool offer_head_load (struct service_call *call, const struct id *offer, struct 
     head->people = (uint16_t) (in[AT_MORE + 14] << 8 | in[AT_MORE + 15]);
     head->prepaid = in[AT_MORE + 16] != 0;
     head->features = (uint16_t) (in[AT_MORE + 17] << 8 | in[AT_MORE + 18]);
+    head->sale_days = (uint16_t) (in[AT_MORE + 19] << 8 | in[AT_MORE + 20]);
     return true;
 }
 

@@ -63,6 +63,7 @@ struct offer_head {
     uint8_t cancel_hour;    /* 0: the window begins at midnight */
     uint8_t slot_minutes;   /* 0: its slots have no place in time */
     uint16_t people;        /* for whom a unit is; 0: nobody counts them */
+    uint16_t sale_days;     /* 0: no rolling sale window (sale_window.h) */
     bool prepaid;           /* customers pay before they have it */
     uint16_t features;      /* enum offer_feature */
 };

@@ -106,6 +106,7 @@ struct tree_entry *table_remember (struct table *table, struct bytes key, struct
         return NULL;
     }
     maitre_assert (made);
+    table->bulk_in_tree = table->bulk_in_tree || table_is_bulk (key);
     entry->mark[0] = TABLE_CLEAN;
     entry->mark[1] = there ? TABLE_WARM : TABLE_WARM | TABLE_TOMBSTONE;
     table->rows += there;
@@ -131,12 +132,32 @@ struct tree_entry *table_ask (struct table *table, struct bytes key)
     return entry;
 }
 
+/* Reads a bulk row from the store without adding it to the tree. */
+static bool get_bulk (struct table *table, struct bytes key, struct bytes *value)
+{
+    uint8_t *read = NULL;
+    size_t len = 0;
+    enum status status =
+        store_state_get (table->store, table->shard, table->replica, table->generation, key, &read, &len);
+    if (status != STATUS_OK && status != STATUS_NOT_FOUND)
+        table_fail (table, status);
+    if (status != STATUS_OK)
+        return false;
+    free (table->bulk_value);
+    table->bulk_value = read;
+    *value = bytes_of (read, len);
+    return true;
+}
+
 static bool get (void *context, struct bytes key, struct bytes *value)
 {
     struct table *table = context;
     struct tree_entry *entry = tree_find (table->tree, key);
-    if (entry == NULL && !table->failed && table_may_lack (table, key))
+    if (entry == NULL && !table->failed && table_may_lack (table, key)) {
+        if (table_is_bulk (key))
+            return get_bulk (table, key, value);
         entry = table_ask (table, key);
+    }
     if (entry == NULL)
         return false;
     entry->mark[1] |= TABLE_WARM;
@@ -158,6 +179,7 @@ static void put (void *context, struct bytes key, struct bytes value)
         return;
     }
     table->changes += made;
+    table->bulk_in_tree = table->bulk_in_tree || table_is_bulk (key);
     table->rows += made || !table_entry_there (entry);
     table_touch (table, entry); /* saves the old version, if a write-back wants it, before it goes */
     if (!tree_set_value (table->tree, entry, value))
@@ -236,6 +258,7 @@ void table_destroy (struct table **table_at)
     store_batch_destroy (&table->batch);
     tree_destroy (&table->tree);
     free (table->holes);
+    free (table->bulk_value);
     free (table);
     *table_at = NULL;
 }

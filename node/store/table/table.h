@@ -77,6 +77,9 @@ bool table_write_back_running (const struct table *table);
  * The table is then no longer complete. Does nothing without a store. Not during a step: borrowed values die. */
 size_t table_evict (struct table *table, size_t bytes, size_t visit_max);
 
+/* The same for clean bulk rows alone (state.h), however recently they were used. O(1) in a table that has none. */
+size_t table_evict_bulk (struct table *table, size_t bytes, size_t visit_max);
+
 /* One hash over all (key, value) in key order: equal content, equal hash. Reads everything; for tests and audits.
  * *hash is valid unless the table failed. */
 uint64_t table_hash (struct table *table);

@@ -57,6 +57,9 @@ struct table {
     size_t counted_bytes;              /* what the budget counts for this table */
     uint8_t hand[STATE_KEY_BYTES_MAX]; /* the eviction looks from this key on */
     size_t hand_len;
+    uint8_t *bulk_value; /* what the last get of a bulk row read from the store */
+    bool bulk_in_tree;   /* the tree may hold bulk rows */
+    bool bulk_in_store;  /* warming has met one, and leaves them all in the store */
     bool warming;
     uint8_t
         warm[STATE_KEY_BYTES_MAX]; /* of the keys that begin with warm_first, those from this one on are in the tree */
@@ -75,6 +78,11 @@ bool table_entry_clean (const struct table *table, const struct tree_entry *entr
 static inline bool table_entry_there (const struct tree_entry *entry)
 {
     return (entry->mark[1] & TABLE_TOMBSTONE) == 0;
+}
+
+static inline bool table_is_bulk (struct bytes key)
+{
+    return key.len > 0 && key.data[0] == STATE_BULK_TAG;
 }
 
 /* Remembers in the tree what the store says of a key that the tree does not hold. NULL latches `failed`. */

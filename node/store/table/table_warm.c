@@ -33,6 +33,11 @@ void table_warm_begin (struct table *table)
     go_to (table, UINT8_MAX);
 }
 
+static bool is_wanted (const struct table *table, unsigned first)
+{
+    return table->holes[first].there && !(first == STATE_BULK_TAG && table->bulk_in_store);
+}
+
 /* The next first byte of which keys are lacking, in this pass or the one behind it. False: there is none. */
 static bool find_hole (struct table *table)
 {
@@ -40,7 +45,7 @@ static bool find_hole (struct table *table)
         go_to (table, table->warm_first - 1);
     for (int passes = 0; passes < 2; passes++) {
         unsigned first = table->warm_left == 0 ? 0 : table->warm_first + 1u;
-        while (first > 0 && !table->holes[first - 1].there)
+        while (first > 0 && !is_wanted (table, first - 1))
             first--;
         if (first > 0) {
             if (first - 1 != table->warm_first)
@@ -94,6 +99,10 @@ static enum status bring (struct table *table, struct store_cursor *cursor, size
         int first = key.len > 0 ? key.data[0] : -1;
         if (first < table->warm_first && !pass_over (table, first))
             break;
+        if (table_is_bulk (key)) {
+            table->bulk_in_store = true;
+            break;
+        }
         table->warming = budget_left (table);
         if (!table->warming ||
             (tree_find (table->tree, key) == NULL && table_remember (table, key, value, true) == NULL))
@@ -118,7 +127,7 @@ bool table_warm_step (struct table *table, size_t max)
         /* No hole has the empty key. */
         if (tree_find (table->tree, (struct bytes){0}) == NULL)
             table_ask (table, (struct bytes){0});
-        table->complete = !table->failed;
+        table->complete = !table->failed && !table->bulk_in_store;
         table->warming = false;
         return true;
     }

@@ -124,6 +124,17 @@ static bool eviction_over (const struct eviction *eviction)
     return eviction->visits_left == 0 || eviction->freed_bytes >= eviction->wanted_bytes;
 }
 
+static enum tree_verdict evict_entry (struct eviction *eviction, const struct tree_entry *entry)
+{
+    struct table *table = eviction->table;
+    table_hole_add (table, tree_key (entry));
+    table->complete = table->warming = false;
+    table->rows -= table_entry_there (entry);
+    table->changes++;
+    eviction->freed_bytes += tree_entry_bytes (entry);
+    return TREE_REMOVE;
+}
+
 static enum tree_verdict second_chance (void *argument, struct tree_entry *entry)
 {
     struct eviction *eviction = argument;
@@ -138,12 +149,17 @@ static enum tree_verdict second_chance (void *argument, struct tree_entry *entry
         entry->mark[1] = (uint8_t) (entry->mark[1] & ~TABLE_WARM);
         return TREE_KEEP;
     }
-    table_hole_add (table, tree_key (entry));
-    table->complete = table->warming = false;
-    table->rows -= table_entry_there (entry);
-    table->changes++;
-    eviction->freed_bytes += tree_entry_bytes (entry);
-    return TREE_REMOVE;
+    return evict_entry (eviction, entry);
+}
+
+static enum tree_verdict bulk_only (void *argument, struct tree_entry *entry)
+{
+    struct eviction *eviction = argument;
+    struct table *table = eviction->table;
+    if (!table_is_bulk (tree_key (entry)) || eviction_over (eviction))
+        return TREE_STOP;
+    eviction->visits_left--;
+    return table_entry_there (entry) && table_entry_clean (table, entry) ? evict_entry (eviction, entry) : TREE_KEEP;
 }
 
 static struct tree_entry *first_from (const struct table *table, struct bytes key)
@@ -151,6 +167,21 @@ static struct tree_entry *first_from (const struct table *table, struct bytes ke
     struct tree_cursor cursor;
     tree_seek (table->tree, key, &cursor);
     return tree_next (&cursor);
+}
+
+size_t table_evict_bulk (struct table *table, size_t bytes, size_t visit_max)
+{
+    static const uint8_t tag = STATE_BULK_TAG;
+    if (table->store == NULL || !table->bulk_in_tree)
+        return 0;
+    size_t before = tree_bytes (table->tree);
+    struct eviction eviction = {.table = table, .wanted_bytes = bytes, .visits_left = visit_max};
+    struct tree_entry *hand = first_from (table, bytes_of (&tag, 1));
+    table->bulk_in_tree = hand != NULL && table_is_bulk (tree_key (hand));
+    while (hand != NULL && table_is_bulk (tree_key (hand)) && !eviction_over (&eviction))
+        hand = tree_sweep (table->tree, hand, bulk_only, &eviction);
+    table_count_bytes (table);
+    return before - tree_bytes (table->tree);
 }
 
 size_t table_evict (struct table *table, size_t bytes, size_t visit_max)

@@ -163,7 +163,7 @@ static void answered (struct maitre *client, uint64_t call, const struct maitre_
     struct exchange *exchange = user;
     (void) client;
     (void) call;
-    if (events_show (exchange, reply))
+    if (events_show (exchange, reply) || photos_answered (exchange, reply))
         return;
     watch_hears (exchange, reply);
     forget_changed (exchange);
@@ -295,7 +295,9 @@ void api_begin (struct exchange *exchange)
 {
     exchange->context = (struct fields_context){.kinds = exchange->gateway->kinds};
     trace_take (exchange);
-    if (limits_admit_address (exchange) && !session_route (exchange) && route_find (exchange) &&
-        session_open (exchange))
+    if (!limits_admit_address (exchange) || session_route (exchange) || !route_find (exchange))
+        return;
+    /* Shared caches keep photos, so their responses must neither depend on a login nor renew its cookie. */
+    if (exchange->method->number == METHOD_NUMBER_PHOTO_READ || session_open (exchange))
         api_go_on (exchange);
 }

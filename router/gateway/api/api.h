@@ -3,6 +3,7 @@
 #define MAITRED_ROUTER_GATEWAY_API_API_H
 
 #include "router/gateway/exchange/gateway.h"
+#include "schemas/formats/picture.h"
 
 /* ---- route.c */
 
@@ -62,6 +63,17 @@ bool related_expands (const struct exchange *exchange);
 bool related_output (struct exchange *exchange, json_t *body);
 /* Call it when a read has failed. True: the read was only for additions to a successful write, which are now left out. */
 bool related_give_up (struct exchange *exchange);
+
+/* ---- photos.c */
+
+/* Whether the body is a picture, which has its own size limit. This is known before the route is. */
+bool photos_is_upload (const struct exchange *exchange);
+void photos_refuse (struct exchange *exchange, enum picture_verdict verdict);
+void photos_refuse_busy (struct exchange *exchange);
+/* Checks the body of an upload, removes its metadata and adds its size to exchange->input. False: it was refused. */
+bool photos_take_file (struct exchange *exchange);
+/* True: the reply begins an upload or a download, which is answered or under way. */
+bool photos_answered (struct exchange *exchange, const struct maitre_reply *reply);
 
 /* ---- csv.c */
 

@@ -112,6 +112,8 @@ bool once_take (struct exchange *exchange, const void *request, uint8_t *scratch
         bytes_put_u64 (packed, prints[i].hash);
         take.print = checksum64 (take.print + prints[i].key, bytes_of (packed, sizeof packed));
     }
+    if (method->number == METHOD_NUMBER_PHOTO_CREATE) /* the file is not a field of the call */
+        take.print = checksum64 (take.print, bytes_of (exchange->body, exchange->body_len));
     exchange->once.request = id_make (gateway_now_ms (), id_hash (&take.key), gateway_random ());
     if (codec_encode (&take_key_request_type, &take, body, sizeof body, &len) == STATUS_OK)
         api_call (exchange, "call.TakeKey", bytes_of (body, len), exchange->token, &exchange->once.request, taken);

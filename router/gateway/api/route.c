@@ -234,7 +234,13 @@ static bool take_words (struct exchange *exchange)
 
 bool route_input (struct exchange *exchange)
 {
-    if (reads (exchange)) {
+    if (exchange->method->number == METHOD_NUMBER_PHOTO_READ)
+        return true; /* a query, such as a proxy may add, changes nothing */
+    if (exchange->method->number == METHOD_NUMBER_PHOTO_CREATE) {
+        MHD_get_connection_values (exchange->connection, MHD_GET_ARGUMENT_KIND, take_argument, exchange->input);
+        if (!photos_take_file (exchange))
+            return false;
+    } else if (reads (exchange)) {
         MHD_get_connection_values (exchange->connection, MHD_GET_ARGUMENT_KIND, take_argument, exchange->input);
         nest (exchange->route->request, exchange->input);
     } else if (!take_body (exchange)) {

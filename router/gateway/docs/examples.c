@@ -8,6 +8,7 @@
 #define HOTEL "'0197f3c0a8005be1c0d2a4b6c8e0f213'"
 #define ROOM "'0197f3c0b7a05be1c0d20f1e2d3c4b5a'"
 #define SOUP "'0197f3c0c3585be1c0d2918273645546'"
+#define PHOTO "'0197f3c0d2005be1c0d2000000000042'"
 #define BOOKING "'0197f3c4d1105be1c0d2776655443322'"
 #define ORDER "'0197f3c5e0b05be1c0d2a1b2c3d4e5f6'"
 #define PAYMENT "'0197f3c5f1005be1c0d2b1c2d3e4f5a6'"
@@ -61,6 +62,17 @@ static const struct {
     {"list_members", "{'id': " HOTEL "}"},
     {"remove_member", "{'id': " HOTEL ", 'member': " BOB "}"},
     {"list_missing_members", "{'id': " HOTEL "}"},
+    {"set_short_name", "{'id': " HOTEL ", 'short_name': 'seaview'}"},
+    {"list_short_names", "{'id': " HOTEL "}"},
+    {"find_short_name", "{'short_name': 'seaview'}"},
+    {"release_short_name", "{'id': " HOTEL ", 'short_name': 'seaview'}"},
+    {"add_provider_photo", "{'id': " HOTEL "}"},
+    {"add_offer_photo", "{'id': " ROOM "}"},
+    {"get_photo", "{'id': " PHOTO "}"},
+    {"update_photo", "{'id': " PHOTO ", 'caption': 'The view of the bay', 'position': 1}"},
+    {"delete_photo", "{'id': " PHOTO "}"},
+    {"archive_offer", "{'id': " ROOM "}"},
+    {"restore_offer", "{'id': " ROOM "}"},
     {"list_offers", "{'provider': " HOTEL ", 'kind': 'room', 'state': 'open'}"},
     {"create_offer",
         "{'provider': " HOTEL ", 'kind': 'room', 'name': 'Double room', 'price_minor': 9000, 'currency': 'GBP',"

@@ -274,6 +274,7 @@ static json_t *operation (const struct web_route *route)
                 "application/json", "schema", schema));
     json_decref (schema);
     responses_add (operation, route, result_schema (route));
+    openapi_describe_photos (operation, route);
     examples_add (route->name, operation);
     return operation;
 }

@@ -26,4 +26,7 @@ void examples_add (const char *route, json_t *operation);
 /* Adds what the gateway itself does for a route, such as `expand`, to the finished description. */
 void openapi_add_conventions (json_t *document);
 
+/* Replaces the JSON bodies in the operation of a route that takes or returns a picture file. */
+void openapi_describe_photos (json_t *operation, const struct web_route *route);
+
 #endif

@@ -30,6 +30,7 @@
 #define NOT_COUNTED (-1)
 
 struct connection;
+struct photo_file;
 struct session;
 
 struct gateway_options {
@@ -87,6 +88,9 @@ struct gateway {
     struct watch_recent recent[WATCH_RECENT];
     struct stream *streams; /* that listen to events */
     uint32_t streaming;
+    struct photo_file *photos; /* api/photo_cache.h; the one used last is first */
+    size_t photo_bytes;        /* of all photo files in memory */
+    size_t upload_bytes;       /* of all bodies of photo uploads */
 };
 
 /* An answer of the cluster that waits for offers to be looked up. */
@@ -122,6 +126,7 @@ struct exchange {
     uint64_t started_us;
     char *body;
     size_t body_len;
+    size_t upload_bytes; /* its share of the gateway's */
 
     const struct web_route *route;
     const struct method *method;
@@ -139,6 +144,12 @@ struct exchange {
         size_t size; /* 0: not given */
         char position[PAGING_POSITION_SIZE];
     } paging; /* api/paging.c */
+    struct {
+        struct id id;
+        struct photo_file *file; /* that is being read */
+        size_t filled;
+        bool replayed;
+    } photo; /* api/photos.c */
     struct {
         uint64_t request, reply; /* their sums */
         uint64_t looked_us, wake_us;

@@ -10,13 +10,16 @@
 
 #include "router/gateway/api/api.h"
 #include "router/gateway/api/once.h"
+#include "router/gateway/api/photo_cache.h"
 #include "router/gateway/server/server.h"
 #include "router/gateway/server/tls.h"
 
 #define IDLE_S 75    /* a connection that says nothing */
 #define HEADERS_S 15 /* from its first line to the end of its headers */
 #define BODY_S 60
-#define HEADERS_BYTES 24576 /* with what libmicrohttpd needs for itself */
+#define UPLOAD_S 180
+#define UPLOAD_BYTES_MAX ((size_t) 128 << 20) /* of all photos that are being uploaded */
+#define HEADERS_BYTES 24576                   /* with what libmicrohttpd needs for itself */
 
 /* What a connection does, for http_sweep: a client that sends a byte a second is never idle. */
 struct connection {
@@ -125,6 +128,8 @@ static void exchange_destroy (struct exchange *exchange)
     if (exchange->response != NULL)
         MHD_destroy_response (exchange->response);
     once_end (exchange);
+    photo_cache_release (exchange->photo.file);
+    exchange->gateway->upload_bytes -= exchange->upload_bytes;
     json_decref (exchange->input);
     json_decref (exchange->related.replies);
     free (exchange->uri);
@@ -177,6 +182,21 @@ static bool is_ours (const struct exchange *exchange)
     return false;
 }
 
+static size_t body_max (const struct exchange *exchange)
+{
+    return photos_is_upload (exchange) ? PICTURE_BYTES_MAX : exchange->gateway->options.body_max;
+}
+
+static void refuse_large (struct exchange *exchange)
+{
+    exchange->gateway->counters.too_large++;
+    if (photos_is_upload (exchange))
+        photos_refuse (exchange, PICTURE_TOO_MANY_BYTES);
+    else
+        problem_answer (exchange, MHD_HTTP_CONTENT_TOO_LARGE, "TOO_LARGE", NULL, "a body has at most %u bytes here",
+            exchange->gateway->options.body_max);
+}
+
 /* What can be said before the body has come. */
 static void judge (struct exchange *exchange)
 {
@@ -186,10 +206,8 @@ static void judge (struct exchange *exchange)
         gateway->counters.refused_hosts++;
         problem_answer (exchange, MHD_HTTP_MISDIRECTED_REQUEST, "OTHER_HOST", NULL,
             "this gateway does not go by that name; name it with --host");
-    } else if (length != NULL && strtoull (length, NULL, 10) > gateway->options.body_max) {
-        gateway->counters.too_large++;
-        problem_answer (exchange, MHD_HTTP_CONTENT_TOO_LARGE, "TOO_LARGE", NULL, "a body has at most %u bytes here",
-            gateway->options.body_max);
+    } else if (length != NULL && strtoull (length, NULL, 10) > body_max (exchange)) {
+        refuse_large (exchange);
     }
 }
 
@@ -197,11 +215,17 @@ static bool take_chunk (struct exchange *exchange, const char *data, size_t len)
 {
     if (exchange->response != NULL)
         return true; /* answered already: the rest is only read */
-    if (len > exchange->gateway->options.body_max - exchange->body_len) {
-        exchange->gateway->counters.too_large++;
-        problem_answer (exchange, MHD_HTTP_CONTENT_TOO_LARGE, "TOO_LARGE", NULL, "a body has at most %u bytes here",
-            exchange->gateway->options.body_max);
+    if (len > body_max (exchange) - exchange->body_len) {
+        refuse_large (exchange);
         return true;
+    }
+    if (photos_is_upload (exchange)) {
+        if (exchange->gateway->upload_bytes + len > UPLOAD_BYTES_MAX) {
+            photos_refuse_busy (exchange);
+            return true;
+        }
+        exchange->upload_bytes += len;
+        exchange->gateway->upload_bytes += len;
     }
     char *grown = realloc (exchange->body, exchange->body_len + len);
     if (grown == NULL)
@@ -238,7 +262,7 @@ static enum MHD_Result handle (void *user, struct MHD_Connection *connection, co
         *context = exchange = exchange_new (user, connection, url, method);
         if (exchange == NULL)
             return MHD_NO;
-        give_time (connection, BODY_S);
+        give_time (connection, photos_is_upload (exchange) ? UPLOAD_S : BODY_S);
         judge (exchange);
         return exchange->response != NULL ? give (exchange) : MHD_YES;
     }
@@ -345,4 +369,5 @@ void http_close (struct gateway *gateway)
     if (gateway->daemon != NULL)
         MHD_stop_daemon (gateway->daemon);
     gateway->daemon = NULL;
+    photo_cache_close (gateway);
 }

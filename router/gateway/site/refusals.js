@@ -12,6 +12,7 @@ const plain = {
   TOO_SMALL: ({ limit }) => `There is room for ${limit}. Choose a larger one`,
   CLOSED: () => "It is not for sale at the moment",
   PAST: () => "That time is past. Choose a later one",
+  NOT_YET_ON_SALE: ({ limit }) => `Only the next ${limit} days can be booked. Choose an earlier date`,
   OUT_OF_RANGE: ({ at }) => `It is not on sale${when (at)}`,
   USER_LIMIT: ({ limit }) => limit ? `Nobody may have more than ${limit}. Cancel one first, or ask for less` : "You cannot have more of it",
   PRICE_CHANGED: () => "The price has just changed. Look at the new one, and press again if you agree",

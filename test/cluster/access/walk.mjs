@@ -5,6 +5,7 @@ import { execFile } from "node:child_process";
 import { randomBytes } from "node:crypto";
 import { readdirSync, readFileSync } from "node:fs";
 import { test } from "node:test";
+import { png } from "../gateway/pictures.mjs";
 
 const { BIN: bin, ROOT: root, MAITRE_TOKEN: admin } = process.env;
 const everybody = "ncdrmoa", users = "cdrmoa", password = "open sesame";
@@ -95,6 +96,9 @@ const given_up = () => {
 /** A payment by card, which nobody outside sees to. */
 const paid = async () => (await good (tokens.c, "pay.Create", bill (await booked ()))).payment;
 const bill = (about, more) => ({ payment: beside (hotel), about, way: "card", ...more });
+const picture = png (4, 3), chunk = photo => ({ photo, offset: 0, data: `hex:${picture.toString ("hex")}` });
+const begun = async subject => (await good (admin, "photo.Create", { subject, size: picture.length })).upload;
+const uploaded = async subject => (await good (admin, "photo.Write", chunk (await begun (subject)))).upload;
 const fresh = more => async () => ({ login: (await newcomer ()).login, ...more });
 const rows = name => answer => answer[name].length > 0;
 
@@ -155,6 +159,19 @@ const walk = [
   }],
   ["catalog.ListMembers", "moa", () => ({ provider: hotel })],
   ["catalog.ListMissingMembers", "oa", () => ({ provider: hotel })],
+  ["catalog.ArchiveOffer", "oa", () => ({ offer: suite })],
+  ["catalog.RestoreOffer", "oa", () => ({ offer: suite })],
+  ["catalog.SetShortName", "oa", () => ({ provider: hotel, short_name: "walk", name_fence: 0 })],
+  ["catalog.FindShortName", everybody, () => ({ short_name: "walk" })],
+  ["catalog.ListShortNames", everybody, () => ({ provider: hotel })],
+  ["catalog.PrepareShortName", "oa", () => ({ provider: hotel, short_name: "walk", release: false })],
+  ["catalog.ClaimShortName", "", () => ({ provider: hotel, short_name: "walk", state: { fence: 0 } })],
+  ["catalog.ReleaseShortName", "oa", () => ({ provider: hotel, short_name: "walk", name_fence: 2 ** 52 }), { fine: ["NO_SHORT_NAME"] }],
+  ["photo.Create", "oa", () => ({ subject: hotel, size: picture.length })],
+  ["photo.Write", "oa", async () => chunk (await begun (hotel))],
+  ["photo.Update", "oa", async () => ({ photo: await uploaded (hotel), caption: "Walk" })],
+  ["photo.Read", everybody, async () => ({ photo: await uploaded (room), offset: 0 })],
+  ["photo.Delete", "oa", async () => ({ photo: await begun (hotel) })],
   ["avail.Check", everybody, () => ({ queries: items () })],
   ["avail.Search", everybody, () => ({ from: 22000 })],
   ["avail.FindTable", everybody, () => ({ provider: hotel, people: 2, day: 22000 })],

@@ -26,7 +26,7 @@ export async function call (verb, path, { token, body, headers = {} } = {}) {
       ...(body === undefined ? {} : { "content-type": "application/json" }),
       ...headers,
     },
-    body: body === undefined ? undefined : typeof body === "string" ? body : JSON.stringify (body),
+    body: body === undefined ? undefined : typeof body === "string" || body instanceof Buffer ? body : JSON.stringify (body),
   });
   const text = await answer.text ();
   const type = answer.headers.get ("content-type") ?? "";

@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { admin, good } from "./door.mjs";
+import { png } from "./pictures.mjs";
 
 const { json: openapi } = await good ("GET", "/openapi.json");
 /** @type {Record<string, {verb: string, path: string, operation: any}>} */
@@ -10,7 +11,7 @@ const operations = {};
 for (const [path, verbs] of Object.entries (openapi.paths))
   for (const [verb, operation] of Object.entries (verbs))
     operations[operation.operationId] = { verb: verb.toUpperCase (), path, operation };
-const body_of = (/** @type {string} */ name) => operations[name].operation.requestBody?.content["application/json"].example;
+const body_of = (/** @type {string} */ name) => operations[name].operation.requestBody?.content["application/json"]?.example;
 const parameter_of = (/** @type {string} */ name, /** @type {string} */ field) =>
   operations[name].operation.parameters.find ((/** @type {any} */ one) => one.name === field).example;
 
@@ -39,7 +40,7 @@ async function send (name, as = token) {
         query.append (field, put (one));
   }
   done.add (name);
-  return good (verb, query.size ? `${where}?${query}` : where, { token: as, body: put (body_of (name)) });
+  return good (verb, query.size ? `${where}?${query}` : where, { token: as, body: operation.requestBody?.content["image/png"] ? png (4, 3) : put (body_of (name)) });
 }
 
 test ("every example does what it says", async () => {
@@ -62,6 +63,10 @@ test ("every example does what it says", async () => {
     await send (name);
   real.set (parameter_of ("get_offer", "id"), (await send ("create_offer")).json.id);
   for (const name of ["get_offer", "put_offer", "patch_offer", "adjust_capacity", "check_availability", "list_free", "find_common"])
+    await send (name);
+  real.set (parameter_of ("get_photo", "id"), (await send ("add_offer_photo")).json.id);
+  for (const name of ["add_provider_photo", "get_photo", "update_photo", "delete_photo", "archive_offer", "restore_offer",
+    "set_short_name", "list_short_names", "find_short_name", "release_short_name"])
     await send (name);
   assert.equal ((await send ("search")).json.results.length, 1);
   assert.equal ((await send ("find_table")).json.obstacle.reason, "TOO_SMALL");

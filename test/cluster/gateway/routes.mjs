@@ -5,6 +5,7 @@ import { execFileSync } from "node:child_process";
 import { after, before, test } from "node:test";
 import { setTimeout as sleep } from "node:timers/promises";
 import { admin, call, good, hotel, key, password, person } from "./door.mjs";
+import { png } from "./pictures.mjs";
 
 /**
  * @typedef {object} Route
@@ -85,6 +86,11 @@ const talk = async (start = true) => {
 /** What has no route: calls of maitre-worker. */
 const maitre = (/** @type {string} */ method, /** @type {object} */ request) =>
   JSON.parse (execFileSync (`${process.env.BIN}/maitre`, ["call", method, JSON.stringify (request), "--json"], { encoding: "utf8" }));
+const uploaded = async () => (await good ("POST", `/v1/offers/${at.room}/photos`, { token: admin, body: png (4, 3) })).json.id;
+const shortNamed = async (/** @type {string} */ short_name) => {
+  await good ("PUT", `/v1/providers/${at.provider}/short-name`, { token: admin, body: { short_name } });
+  return short_name;
+};
 let names = 0;
 const login = () => `guest${process.pid}x${names++}`;
 
@@ -185,6 +191,30 @@ const routes = {
     check: (json) => assert.equal (json.from, "2047-01-01T08:00:00Z") }),
   create_offer: async () => ({ path: "/v1/offers", token: admin, body: offer (),
     wrong: { body: { ...offer (), to: "1" }, field: "to" } }),
+  add_provider_photo: async () => ({ path: `/v1/providers/${at.provider}/photos?caption=Front`, token: admin, body: png (4, 3),
+    wrong: { body: "<svg/>" }, check: (json) => assert.equal (json.caption, "Front") }),
+  add_offer_photo: async () => ({ path: `/v1/offers/${at.room}/photos`, token: admin, body: png (4, 3),
+    wrong: { path: `/v1/offers/${nowhere}/photos`, code: 404, field: "id" }, check: (json) => assert.equal (json.width, 4) }),
+  get_photo: async () => ({ path: `/v1/photos/${await uploaded ()}`, wrong: { path: "/v1/photos/front", field: "id" } }),
+  update_photo: async () => ({ path: `/v1/photos/${await uploaded ()}`, token: admin, body: { caption: "Bath", position: 1 },
+    wrong: { body: { position: 0 }, field: "position" }, check: (json) => assert.equal (json.photos[0].caption, "Bath") }),
+  delete_photo: async () => ({ path: `/v1/photos/${await uploaded ()}`, token: admin, wrong: { path: `/v1/photos/${nowhere}`, code: 404 } }),
+  set_short_name: async () => ({ path: `/v1/providers/${at.provider}/short-name`, token: admin, body: { short_name: "Routes" },
+    wrong: { body: { short_name: "docs" }, field: "short_name" }, check: (json) => assert.equal (json.short_name, "routes") }),
+  list_short_names: async () => ({ path: `/v1/providers/${at.provider}/short-names`, wrong: { path: "/v1/providers/x/short-names", field: "id" } }),
+  find_short_name: async () => ({ path: `/v1/short-names/${await shortNamed ("found")}`, wrong: { path: "/v1/short-names/lost", code: 404 },
+    check: (json) => assert.equal (json.provider, at.provider) }),
+  release_short_name: async () => ({ path: `/v1/providers/${at.provider}/short-names/${await shortNamed ("released")}`, token: admin,
+    wrong: { path: `/v1/providers/${at.provider}/short-names/lost`, code: 404 },
+    check: (json) => assert.ok (!json.short_names.includes ("released")) }),
+  archive_offer: async () => ({ path: `/v1/offers/${await hourly ("hall")}/archive`, token: admin, body: {},
+    wrong: { body: { version: 99 }, code: 412 }, check: (json) => assert.deepEqual ([json.state, json.archived.state], ["closed", "open"]) }),
+  restore_offer: async () => {
+    const id = await hourly ("hall");
+    await good ("POST", `/v1/offers/${id}/archive`, { token: admin });
+    return { path: `/v1/offers/${id}/restore`, token: admin, body: {}, wrong: { body: { version: 99 }, code: 412 },
+      check: (json) => assert.equal (json.state, "open") };
+  },
   patch_offer: async () => ({ path: `/v1/offers/${at.hall}`, token: admin, body: { tax_rate: 2000 },
     wrong: { body: { version: 99 }, code: 412 }, check: (json) => assert.equal (json.name, "Ballroom") }),
   put_offer: async () => {

@@ -1,0 +1,231 @@
+/* The rows of photos: records, chunks, usage, expiry, and their part of services_check. */
+#include "node/services/photo/photo.h"
+
+#include "schemas/runtime/assert.h"
+
+#define USAGE_BYTES 16
+#define DUE_KEY_BYTES (1 + 8 + ID_SIZE)
+
+_Static_assert(TABLE_PHOTO_CHUNK == STATE_BULK_TAG, "chunks are bulk rows");
+
+static const struct id whole_shard;
+
+bool photo_load (struct service_call *call, const struct id *id, struct photo_record *record)
+{
+    struct key key = key_entity (TABLE_PHOTO, id);
+    return service_load (call, &key, &photo_record_type, record);
+}
+
+struct key photo_chunk_key (const struct id *id, uint64_t offset)
+{
+    struct key key = key_entity (TABLE_PHOTO_CHUNK, id);
+    key_u32 (&key, (uint32_t) (offset / PHOTO_CHUNK_BYTES));
+    return key;
+}
+
+struct key photo_due_key (const struct id *id, const struct photo_record *record)
+{
+    struct key key = key_table (TABLE_PHOTO_DUE);
+    key_u64 (&key, record->upload.expires_ms);
+    key_id (&key, id);
+    return key;
+}
+
+size_t photo_chunk_len (const struct photo_record *record, uint64_t offset)
+{
+    maitre_assert (offset < record->size);
+    return record->size - offset < PHOTO_CHUNK_BYTES ? record->size - offset : PHOTO_CHUNK_BYTES;
+}
+
+bool photo_chunk_load (struct service_call *call, const struct id *id, const struct photo_record *record,
+    uint64_t offset, struct bytes *data)
+{
+    struct key key = photo_chunk_key (id, offset);
+    if (state_get (call->state, key_of (&key), data) && data->len == photo_chunk_len (record, offset))
+        return true;
+    service_damage (call);
+    return false;
+}
+
+static uint64_t stored_bytes (const struct photo_record *record)
+{
+    return record->has_upload ? record->upload.received : record->size;
+}
+
+/* ---- usage */
+
+struct photo_usage photo_usage_of (struct service_call *call, const struct id *provider)
+{
+    struct key key = key_entity (TABLE_PHOTO_USAGE, provider);
+    struct bytes value;
+    if (!state_get (call->state, key_of (&key), &value))
+        return (struct photo_usage){0};
+    if (value.len == USAGE_BYTES)
+        return (struct photo_usage){bytes_get_u64 (value.data), bytes_get_u64 (value.data + 8)};
+    service_damage (call);
+    return (struct photo_usage){0};
+}
+
+static void change_usage (struct service_call *call, const struct id *provider, uint64_t size, bool adds)
+{
+    struct photo_usage usage = photo_usage_of (call, provider);
+    struct key key = key_entity (TABLE_PHOTO_USAGE, provider);
+    uint8_t value[USAGE_BYTES];
+    bytes_put_u64 (value, adds ? usage.count + 1 : usage.count - 1);
+    bytes_put_u64 (value + 8, adds ? usage.bytes + size : usage.bytes - size);
+    if (!adds && (usage.count == 0 || usage.bytes < size))
+        service_damage (call);
+    else if (!adds && usage.count == 1)
+        service_remove (call, &key);
+    else
+        state_put (call->state, key_of (&key), bytes_of (value, sizeof value));
+}
+
+void photo_add (struct service_call *call, const struct id *id, const struct photo_record *record)
+{
+    struct key key = key_entity (TABLE_PHOTO, id), due = photo_due_key (id, record);
+    service_store (call, &key, &photo_record_type, record);
+    service_mark (call, &due);
+    change_usage (call, &record->provider, record->size, true);
+    change_usage (call, &whole_shard, record->size, true);
+}
+
+void photo_remove (struct service_call *call, const struct id *id, const struct photo_record *record)
+{
+    struct key key = key_entity (TABLE_PHOTO, id);
+    service_remove (call, &key);
+    for (uint64_t offset = 0; offset < stored_bytes (record); offset += PHOTO_CHUNK_BYTES) {
+        key = photo_chunk_key (id, offset);
+        service_remove (call, &key);
+    }
+    if (record->has_upload) {
+        key = photo_due_key (id, record);
+        service_remove (call, &key);
+    }
+    change_usage (call, &record->provider, record->size, false);
+    change_usage (call, &whole_shard, record->size, false);
+}
+
+/* ---- expiry */
+
+struct due {
+    uint64_t at_ms;
+    struct id photo;
+};
+
+static bool due_visit (void *argument, struct bytes key, struct bytes value)
+{
+    struct due *due = argument;
+    (void) value;
+    due->at_ms = key.len == DUE_KEY_BYTES && key_read_id (key, 1 + 8, &due->photo) ? bytes_get_u64 (key.data + 1) : 0;
+    return false;
+}
+
+static struct due first_due (struct state *state, uint64_t from_ms)
+{
+    struct due due = {.at_ms = UINT64_MAX};
+    struct key from = key_table (TABLE_PHOTO_DUE), to = from;
+    key_u64 (&from, from_ms);
+    key_after_prefix (&to);
+    state_scan (state, key_of (&from), key_of (&to), false, due_visit, &due);
+    return due;
+}
+
+uint64_t photo_next_deadline (struct state *state, uint64_t from_ms)
+{
+    return first_due (state, from_ms).at_ms;
+}
+
+void photo_expire (struct service_call *call, uint64_t from_ms, uint64_t cut_ms)
+{
+    for (unsigned i = 0; i < PHOTO_EXPIRED_MAX && !call->damaged; i++) {
+        struct due due = first_due (call->state, from_ms);
+        struct photo_record record;
+        if (due.at_ms > cut_ms)
+            return;
+        if (photo_load (call, &due.photo, &record) && record.has_upload)
+            photo_remove (call, &due.photo, &record);
+        else
+            service_damage (call);
+    }
+}
+
+/* ---- services_check */
+
+/* Only the last chunk is read: reading every photo would stall the node. */
+static void recount_photo (struct service_call *call, struct recount *recount, const struct id *id)
+{
+    struct photo_record record;
+    struct bytes data;
+    if (!photo_load (call, id, &record) || record.has_upload == record.has_format ||
+        (record.has_upload && record.upload.received >= record.size)) {
+        recount_drift (recount, "a photo does not read", id);
+        return;
+    }
+    struct photo_gallery gallery = gallery_load (call, &record.subject);
+    uint64_t stored = stored_bytes (&record);
+    if (record.has_upload == (gallery_find (&gallery, id) < gallery.photos_count))
+        recount_drift (recount, "a photo and its gallery disagree", id);
+    if (stored > 0 &&
+        !photo_chunk_load (call, id, &record, (stored - 1) / PHOTO_CHUNK_BYTES * PHOTO_CHUNK_BYTES, &data))
+        recount_drift (recount, "a photo lacks its last chunk", id);
+    if (photo_usage_of (call, &record.provider).count == 0 || photo_usage_of (call, &whole_shard).count == 0)
+        recount_drift (recount, "a photo is not counted", id);
+    if (record.has_upload) {
+        struct key due = photo_due_key (id, &record);
+        recount_index (recount, &due);
+    }
+}
+
+static void recount_gallery (struct service_call *call, struct recount *recount, const struct id *subject)
+{
+    struct photo_gallery gallery = gallery_load (call, subject);
+    for (size_t i = 0; i < gallery.photos_count; i++) {
+        const struct photo *photo = &gallery.photos[i];
+        struct photo_record record;
+        if (!photo_load (call, &photo->photo, &record) || !id_equal (&record.subject, subject) ||
+            record.size != photo->size || record.format != photo->format || gallery_find (&gallery, &photo->photo) != i)
+            recount_drift (recount, "a gallery names a photo that is not its own", subject);
+    }
+}
+
+struct tally {
+    struct service_call *call;
+    const struct id *provider;
+    struct photo_usage usage;
+};
+
+static bool tally_visit (void *argument, struct bytes key, struct bytes value)
+{
+    struct tally *tally = argument;
+    struct photo_record record;
+    struct id id;
+    size_t mark = tally->call->arena->used;
+    if (key_read_id (key, 1, &id) && (id_is_zero (tally->provider) || id_hash (&id) == id_hash (tally->provider)) &&
+        service_read_value (tally->call, value, &photo_record_type, &record) &&
+        (id_is_zero (tally->provider) || id_equal (&record.provider, tally->provider))) {
+        tally->usage.count++;
+        tally->usage.bytes += record.size;
+    }
+    tally->call->arena->used = mark;
+    return true;
+}
+
+static void recount_usage (struct service_call *call, struct recount *recount, const struct id *provider)
+{
+    struct tally tally = {.call = call, .provider = provider};
+    struct photo_usage stored = photo_usage_of (call, provider);
+    struct key from = key_table (TABLE_PHOTO), to = from;
+    key_after_prefix (&to);
+    state_scan (call->state, key_of (&from), key_of (&to), false, tally_visit, &tally);
+    if (stored.count == 0 || stored.count != tally.usage.count || stored.bytes != tally.usage.bytes)
+        recount_drift (recount, "the usage of photos differs from the photos", provider);
+}
+
+void photo_recount (struct service_call *call, struct recount *recount)
+{
+    recount_index_table (recount, TABLE_PHOTO_DUE);
+    recount_each (call, recount, TABLE_PHOTO, recount_photo);
+    recount_each (call, recount, TABLE_PHOTO_GALLERY, recount_gallery);
+    recount_each (call, recount, TABLE_PHOTO_USAGE, recount_usage);
+}

@@ -1,0 +1,33 @@
+/* The files of the photos that this gateway served last, so that a popular photo is not read from a node again and again.
+ *
+ * An id names one file for ever, so an entry is never out of date. Whether the photo still exists is not known here: each
+ * request asks the cluster that. Ownership: a file is counted by reference, and all responses share its bytes.
+ */
+#ifndef MAITRED_ROUTER_GATEWAY_API_PHOTO_CACHE_H
+#define MAITRED_ROUTER_GATEWAY_API_PHOTO_CACHE_H
+
+#include "router/gateway/exchange/gateway.h"
+
+struct photo_file {
+    struct gateway *gateway;
+    struct photo_file *next; /* in the cache, used longer ago */
+    struct id id;
+    size_t references, size;
+    uint8_t data[];
+};
+
+/* A file to be filled, with one reference. NULL when too many bytes of photos are being read and sent. */
+struct photo_file *photo_cache_new_file (struct gateway *gateway, const struct id *id, size_t size);
+
+/* Keeps a file that is filled, and drops those that were used longest ago. */
+void photo_cache_add (struct photo_file *file);
+
+/* A new reference to a cached file; NULL if it is not cached. */
+struct photo_file *photo_cache_find (struct gateway *gateway, const struct id *id);
+
+/* Drops a reference. The argument is a struct photo_file or NULL; libmicrohttpd calls this when a response is sent. */
+void photo_cache_release (void *file);
+
+void photo_cache_close (struct gateway *gateway);
+
+#endif

@@ -1,0 +1,343 @@
+/* Photos: uploading, ordering, reading, deleting, their limits and who may change them. */
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+#include <setjmp.h>
+#include <cmocka.h>
+
+#include "node/services/photo/photo.h"
+#include "schemas/formats/picture.h"
+#include "test/support/picture_samples.h"
+#include "test/support/services_world.h"
+
+#define TODAY (WORLD_START_MS / 86400000)
+
+static struct world world, *const w = &world;
+static struct principal owner, anyone;
+static struct id hotel, room;
+static uint8_t large[2 * PHOTO_CHUNK_BYTES + 1000];
+
+static int setup (void **state)
+{
+    (void) state;
+    world_init (w);
+    world_add_twin (w);
+    owner = world_principal (2, ROLE_CUSTOMER);
+    hotel = world_provider (w);
+    world_member (w, &hotel, &owner, MEMBER_ROLE_OWNER);
+    struct put_offer_request offer = world_offer_request (w, &hotel);
+    offer.has_bucket_kind = true;
+    offer.bucket_kind = BUCKET_KIND_NIGHT;
+    offer.first_bucket = TODAY;
+    offer.last_bucket = TODAY + 9;
+    room = world_put_offer (w, &offer);
+    struct bytes jpeg = sample_jpeg (); /* with more compressed data before its end */
+    for (size_t i = 0; i < sizeof large; i++)
+        large[i] = (uint8_t) (i % 251);
+    memcpy (large, jpeg.data, jpeg.len - 2);
+    memcpy (large + sizeof large - 2, jpeg.data + jpeg.len - 2, 2);
+    return 0;
+}
+
+static int teardown (void **state)
+{
+    (void) state;
+    world_close (w);
+    return 0;
+}
+
+static enum status create (const struct principal *who, const struct id *subject, uint64_t size, const char *caption)
+{
+    struct photo_create_request request = {
+        .subject = *subject, .size = size, .has_caption = true, .caption = bytes_text (caption)};
+    return world_call (w, METHOD_NUMBER_PHOTO_CREATE, who, &request);
+}
+
+static struct photo_upload_reply upload_reply (void)
+{
+    struct photo_upload_reply reply;
+    world_reply (w, &photo_upload_reply_type, &reply);
+    return reply;
+}
+
+static struct id begin (const struct id *subject, uint64_t size, const char *caption)
+{
+    assert_int_equal (create (&owner, subject, size, caption), STATUS_OK);
+    return upload_reply ().upload;
+}
+
+/* world_call has no room for a whole chunk. */
+static enum status write_as (const struct principal *who, const struct id *id, uint64_t offset, struct bytes data)
+{
+    static uint8_t body[PHOTO_WRITE_REQUEST_ENCODED_MAX], payload[sizeof body + 256];
+    struct photo_write_request request = {.photo = *id, .offset = offset, .data = data};
+    struct id request_id = world_id (w);
+    size_t len = 0;
+    assert_int_equal (codec_encode (&photo_write_request_type, &request, body, sizeof body, &len), STATUS_OK);
+    assert_int_equal (services_encode_command (method_by_number (METHOD_NUMBER_PHOTO_WRITE), who, &request_id,
+                          w->now_ms, bytes_of (body, len), bytes_of (NULL, 0), payload, sizeof payload, &len),
+        STATUS_OK);
+    assert_int_equal (world_apply_payload (w, bytes_of (payload, len)), STATUS_OK);
+    return w->reply.status;
+}
+
+static struct bytes large_chunk (size_t number)
+{
+    return bytes_of (large + number * PHOTO_CHUNK_BYTES, number < 2 ? PHOTO_CHUNK_BYTES : 1000);
+}
+
+static enum status write_large (const struct id *id, size_t number)
+{
+    return write_as (&owner, id, number * PHOTO_CHUNK_BYTES, large_chunk (number));
+}
+
+static struct id upload (const struct id *subject, struct bytes file, const char *caption)
+{
+    struct id id = begin (subject, file.len, caption);
+    assert_int_equal (write_as (&owner, &id, 0, file), STATUS_OK);
+    return id;
+}
+
+static struct catalog_get_reply get (const struct id *id)
+{
+    struct catalog_get_reply reply;
+    assert_int_equal (
+        world_read (w, METHOD_NUMBER_CATALOG_GET, &anyone, &(struct catalog_get_request){.id = *id}), STATUS_OK);
+    world_reply (w, &catalog_get_reply_type, &reply);
+    return reply;
+}
+
+static enum status read_chunk (const struct id *id, uint64_t offset)
+{
+    struct photo_read_request request = {.photo = *id, .has_offset = true, .offset = offset};
+    return world_read (w, METHOD_NUMBER_PHOTO_READ, &anyone, &request);
+}
+
+static enum status delete_as (const struct principal *who, const struct id *id)
+{
+    return world_call (w, METHOD_NUMBER_PHOTO_DELETE, who, &(struct photo_delete_request){.photo = *id});
+}
+
+/* The bytes of all rows in the tables from `first` to `last`. */
+static size_t stored_bytes (enum table first, enum table last)
+{
+    struct tree_cursor cursor;
+    size_t bytes = 0;
+    tree_seek (w->map.tree, bytes_of (NULL, 0), &cursor);
+    for (const struct tree_entry *entry; (entry = tree_next (&cursor)) != NULL;)
+        if (entry->key[0] >= first && entry->key[0] <= last)
+            bytes += tree_key (entry).len + tree_value (entry).len;
+    return bytes;
+}
+
+static void test_services_photo__is_published_by_its_last_chunk_and_read_back (void **state)
+{
+    (void) state;
+    struct id id = begin (&room, sizeof large, "The bay");
+    for (size_t i = 0; i < 3; i++) {
+        assert_refused (read_chunk (&id, 0), STATUS_NOT_FOUND, "NO_PHOTO");
+        assert_false (get (&room).offer.has_photos);
+        assert_int_equal (write_large (&id, i), STATUS_OK);
+        assert_int_equal (upload_reply ().has_photo, i == 2);
+    }
+    struct offer offer = get (&room).offer;
+    assert_int_equal (offer.version, 2);
+    assert_int_equal (offer.photos_count, 1);
+    assert_true (
+        id_equal (&offer.photos[0].photo, &id) && bytes_equal (offer.photos[0].caption, BYTES_LITERAL ("The bay")));
+    assert_true (offer.photos[0].width == SAMPLE_WIDTH && offer.photos[0].height == SAMPLE_HEIGHT);
+    for (size_t i = 0; i < 3; i++) {
+        struct photo_read_reply reply;
+        assert_int_equal (read_chunk (&id, i * PHOTO_CHUNK_BYTES), STATUS_OK);
+        world_reply (w, &photo_read_reply_type, &reply);
+        assert_true (reply.format == PHOTO_FORMAT_JPEG && reply.size == sizeof large);
+        assert_true (bytes_equal (reply.data, large_chunk (i)));
+    }
+    assert_refused (read_chunk (&id, 1), STATUS_INVALID_ARGUMENT, "BAD_CHUNK");
+    assert_refused (read_chunk (&id, UINT64_C (3) * PHOTO_CHUNK_BYTES), STATUS_INVALID_ARGUMENT, "BAD_CHUNK");
+    /* Outcomes, events and the records that bookings read have none of it. */
+    assert_true (stored_bytes (0, UINT8_MAX) - stored_bytes (TABLE_PHOTO_CHUNK, TABLE_PHOTO_CHUNK) < 4096);
+
+    assert_int_equal (delete_as (&owner, &id), STATUS_OK);
+    assert_int_equal (stored_bytes (TABLE_PHOTO, TABLE_PHOTO_USAGE), 0);
+    assert_refused (read_chunk (&id, 0), STATUS_NOT_FOUND, "NO_PHOTO");
+    assert_int_equal (get (&room).offer.version, 3);
+    struct id next = begin (&room, sizeof large, ""); /* in the same millisecond */
+    assert_false (id_equal (&next, &id));
+}
+
+static void test_services_photo__chunks_come_in_order_and_never_change (void **state)
+{
+    (void) state;
+    struct id id = begin (&hotel, sizeof large, "");
+    assert_refused (write_large (&id, 1), STATUS_INVALID_ARGUMENT, "BAD_CHUNK");
+    assert_refused (write_as (&owner, &id, 0, large_chunk (2)), STATUS_INVALID_ARGUMENT, "BAD_CHUNK");
+    for (size_t i = 0; i < 3; i++) {
+        assert_int_equal (write_large (&id, i), STATUS_OK);
+        assert_int_equal (write_large (&id, 0), STATUS_OK);
+        assert_int_equal (upload_reply ().received, i < 2 ? (i + 1) * PHOTO_CHUNK_BYTES : sizeof large);
+        assert_refused (write_as (&owner, &id, 0, large_chunk (1)), STATUS_INVALID_ARGUMENT, "BAD_CHUNK");
+    }
+    assert_int_equal (get (&hotel).provider.photos_count, 1);
+}
+
+static void test_services_photo__refuses_what_is_no_clean_picture (void **state)
+{
+    (void) state;
+    struct bytes svg = BYTES_LITERAL ("<svg xmlns='http://www.w3.org/2000/svg'/>"), cut = sample_png ();
+    struct bytes located = BYTES_LITERAL ("\xff\xd8\xff\xe1\0\x0b"
+                                          "Exif\0\0GPS");
+    cut.len--;
+    struct id id = begin (&room, svg.len, "");
+    assert_refused (write_as (&owner, &id, 0, svg), STATUS_INVALID_ARGUMENT, "BAD_PICTURE");
+    id = begin (&room, cut.len, "");
+    assert_refused (write_as (&owner, &id, 0, cut), STATUS_INVALID_ARGUMENT, "BAD_PICTURE");
+    id = begin (&room, located.len, "");
+    assert_refused (write_as (&owner, &id, 0, located), STATUS_INVALID_ARGUMENT, "PHOTO_HAS_METADATA");
+    assert_refused (create (&owner, &room, PICTURE_BYTES_MAX + 1, ""), STATUS_INVALID_ARGUMENT, "PHOTO_TOO_LARGE");
+    assert_int_equal (stored_bytes (TABLE_PHOTO_GALLERY, TABLE_PHOTO_CHUNK), 0);
+    assert_int_equal (get (&room).offer.version, 1);
+}
+
+static void test_services_photo__interrupted_uploads_expire (void **state)
+{
+    (void) state;
+    struct id kept = upload (&room, sample_png (), ""), id = {{0}};
+    size_t before = stored_bytes (TABLE_PHOTO, TABLE_PHOTO_USAGE);
+    for (size_t i = 0; i <= PHOTO_EXPIRED_MAX; i++) {
+        id = begin (&room, sizeof large, "");
+        assert_int_equal (write_large (&id, 0), STATUS_OK);
+    }
+    w->now_ms += PHOTO_UPLOAD_TTL_MS - 1;
+    assert_false (world_tick (w));
+    w->now_ms++;
+    assert_true (world_tick (w) && world_tick (w));
+    assert_int_equal (stored_bytes (TABLE_PHOTO, TABLE_PHOTO_USAGE), before);
+    assert_refused (write_large (&id, 1), STATUS_NOT_FOUND, "NO_PHOTO");
+    assert_int_equal (read_chunk (&kept, 0), STATUS_OK);
+}
+
+static void assert_captions (const char *expected)
+{
+    struct offer offer = get (&room).offer;
+    char captions[GALLERY_PHOTOS_MAX + 1] = "";
+    for (size_t i = 0; i < offer.photos_count; i++)
+        captions[i] = (char) (offer.photos[i].has_caption ? offer.photos[i].caption.data[0] : '-');
+    assert_string_equal (captions, expected);
+}
+
+static void test_services_photo__keeps_its_order_through_other_changes (void **state)
+{
+    (void) state;
+    struct id a = upload (&room, sample_png (), "a"), b = upload (&room, sample_webp (), "b");
+    struct id c = upload (&room, sample_jpeg (), "c");
+    struct photo_update_request update = {.photo = c, .has_position = true, .position = 1};
+    assert_int_equal (world_call (w, METHOD_NUMBER_PHOTO_UPDATE, &owner, &update), STATUS_OK);
+    assert_captions ("cab");
+    update = (struct photo_update_request){.photo = a, .has_position = true, .position = 20, .has_caption = true};
+    assert_int_equal (world_call (w, METHOD_NUMBER_PHOTO_UPDATE, &owner, &update), STATUS_OK);
+    assert_captions ("cb-");
+    struct patch_offer_request patch = {.offer = room, .has_price_minor = true, .price_minor = 1};
+    assert_int_equal (world_call (w, METHOD_NUMBER_CATALOG_PATCH_OFFER, &owner, &patch), STATUS_OK);
+    assert_int_equal (delete_as (&owner, &b), STATUS_OK);
+    assert_captions ("c-");
+}
+
+static void test_services_photo__is_named_by_lists_and_searches (void **state)
+{
+    (void) state;
+    struct id cover = upload (&room, sample_png (), "Room"), house = upload (&hotel, sample_webp (), "House");
+    struct catalog_list_request list = {.has_what = true, .what = CATALOG_WHAT_OFFERS};
+    struct catalog_list_reply listed;
+    struct avail_search_reply found;
+    upload (&room, sample_jpeg (), "Bath");
+    assert_int_equal (world_read (w, METHOD_NUMBER_CATALOG_LIST, &anyone, &list), STATUS_OK);
+    world_reply (w, &catalog_list_reply_type, &listed);
+    assert_int_equal (listed.offers[0].photos_count, 2);
+    list.what = CATALOG_WHAT_PROVIDERS;
+    assert_int_equal (world_read (w, METHOD_NUMBER_CATALOG_LIST, &anyone, &list), STATUS_OK);
+    world_reply (w, &catalog_list_reply_type, &listed);
+    assert_true (id_equal (&listed.providers[0].photos[0].photo, &house));
+    assert_int_equal (
+        world_read (w, METHOD_NUMBER_AVAIL_SEARCH, &anyone, &(struct avail_search_request){.from = TODAY + 1}),
+        STATUS_OK);
+    world_reply (w, &avail_search_reply_type, &found);
+    assert_int_equal (found.results_count, 1);
+    assert_true (id_equal (&found.results[0].photo.photo, &cover));
+    assert_true (bytes_equal (found.results[0].photo.caption, BYTES_LITERAL ("Room")));
+    assert_true (bytes_equal (found.results[0].provider_photo.caption, BYTES_LITERAL ("House")));
+}
+
+static void test_services_photo__only_owners_change_them (void **state)
+{
+    (void) state;
+    struct principal others[] = {world_principal (3, ROLE_CUSTOMER), world_principal (4, ROLE_STAFF)};
+    struct principal operator= world_principal (5, ROLE_OPERATOR);
+    struct id id = upload (&room, sample_png (), ""), begun = begin (&room, sample_png ().len, ""),
+              nothing = world_id (w);
+    world_member (w, &hotel, &others[0], MEMBER_ROLE_STAFF);
+    for (size_t i = 0; i < 2; i++) {
+        assert_refused (create (&others[i], &hotel, 10, ""), STATUS_PERMISSION_DENIED, "NOT_YOURS");
+        assert_refused (write_as (&others[i], &begun, 0, sample_png ()), STATUS_PERMISSION_DENIED, "NOT_YOURS");
+        assert_refused (delete_as (&others[i], &id), STATUS_PERMISSION_DENIED, "NOT_YOURS");
+        assert_refused (
+            world_call (w, METHOD_NUMBER_PHOTO_UPDATE, &others[i], &(struct photo_update_request){.photo = id}),
+            STATUS_PERMISSION_DENIED, "NOT_YOURS");
+    }
+    assert_refused (create (&operator, & nothing, 10, ""), STATUS_NOT_FOUND, "NOT_FOUND");
+    assert_int_equal (delete_as (&operator, & id), STATUS_OK);
+}
+
+static void test_services_photo__a_gallery_has_a_limit (void **state)
+{
+    (void) state;
+    struct id late = begin (&room, sample_png ().len, ""), last = {{0}};
+    for (size_t i = 0; i < GALLERY_PHOTOS_MAX; i++)
+        last = upload (&room, sample_png (), "");
+    assert_refused (create (&owner, &room, 10, ""), STATUS_FAILED_PRECONDITION, "TOO_MANY_PHOTOS");
+    assert_refused (write_as (&owner, &late, 0, sample_png ()), STATUS_FAILED_PRECONDITION, "TOO_MANY_PHOTOS");
+    assert_int_equal (delete_as (&owner, &last), STATUS_OK);
+    assert_int_equal (write_as (&owner, &late, 0, sample_png ()), STATUS_OK);
+}
+
+static void test_services_photo__providers_and_shards_have_limits (void **state)
+{
+    (void) state;
+    struct id last = {{0}};
+    w->unchecked = true;
+    for (size_t i = 0; i < PHOTO_PROVIDER_COUNT_MAX; i++)
+        last = begin (&room, 1, "");
+    assert_refused (create (&owner, &hotel, 1, ""), STATUS_FAILED_PRECONDITION, "TOO_MANY_PHOTOS");
+    assert_int_equal (delete_as (&owner, &last), STATUS_OK);
+    begin (&hotel, 1, "");
+    w->now_ms += PHOTO_UPLOAD_TTL_MS;
+    while (world_tick (w))
+        continue;
+    for (size_t i = 0; i <= PHOTO_SHARD_BYTES_MAX / PHOTO_PROVIDER_BYTES_MAX; i++) {
+        bool full = i == PHOTO_SHARD_BYTES_MAX / PHOTO_PROVIDER_BYTES_MAX;
+        struct id other = world_provider (w);
+        world_member (w, &other, &owner, MEMBER_ROLE_OWNER);
+        for (size_t k = 0; !full && k < PHOTO_PROVIDER_BYTES_MAX / PICTURE_BYTES_MAX; k++)
+            begin (&other, PICTURE_BYTES_MAX, "");
+        w->unchecked = !full;
+        assert_refused (create (&owner, &other, 1, ""), STATUS_FAILED_PRECONDITION, "PHOTO_STORAGE_FULL");
+        assert_int_equal (w->refusal.limit, full ? PHOTO_SHARD_BYTES_MAX : PHOTO_PROVIDER_BYTES_MAX);
+    }
+}
+
+int main (void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test_setup_teardown (
+            test_services_photo__is_published_by_its_last_chunk_and_read_back, setup, teardown),
+        cmocka_unit_test_setup_teardown (test_services_photo__chunks_come_in_order_and_never_change, setup, teardown),
+        cmocka_unit_test_setup_teardown (test_services_photo__refuses_what_is_no_clean_picture, setup, teardown),
+        cmocka_unit_test_setup_teardown (test_services_photo__interrupted_uploads_expire, setup, teardown),
+        cmocka_unit_test_setup_teardown (test_services_photo__keeps_its_order_through_other_changes, setup, teardown),
+        cmocka_unit_test_setup_teardown (test_services_photo__is_named_by_lists_and_searches, setup, teardown),
+        cmocka_unit_test_setup_teardown (test_services_photo__only_owners_change_them, setup, teardown),
+        cmocka_unit_test_setup_teardown (test_services_photo__a_gallery_has_a_limit, setup, teardown),
+        cmocka_unit_test_setup_teardown (test_services_photo__providers_and_shards_have_limits, setup, teardown),
+    };
+    return cmocka_run_group_tests (tests, NULL, NULL);
+}
