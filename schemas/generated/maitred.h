@@ -1984,6 +1984,7 @@ struct maitred_menu_dish {
     bool prepaid; /* an order with it is accepted only once it is paid */
     bool has_bucket;
     uint32_t bucket; /* for a dish that is sold by night, hour or slot: what to send in the order's line */
+    const struct maitred_photo *photo; /* optional; its cover photo */
 };
 
 struct maitred_menu_get_reply {
@@ -4674,8 +4675,9 @@ MAITRE_FIELDS maitred_menu_dish_fields[] = {
     {12, sizeof (uint32_t), offsetof (struct maitred_menu_dish, available), offsetof (struct maitred_menu_dish, has_available), NULL},
     {13, sizeof (bool), offsetof (struct maitred_menu_dish, prepaid), offsetof (struct maitred_menu_dish, has_prepaid), NULL},
     {14, sizeof (uint32_t), offsetof (struct maitred_menu_dish, bucket), offsetof (struct maitred_menu_dish, has_bucket), NULL},
+    {165, sizeof (struct maitred_photo), offsetof (struct maitred_menu_dish, photo), MAITRE_POINTER, &maitred_photo_layout},
 };
-MAITRE_LAYOUT maitred_menu_dish_layout = {sizeof (struct maitred_menu_dish), 14, maitred_menu_dish_fields};
+MAITRE_LAYOUT maitred_menu_dish_layout = {sizeof (struct maitred_menu_dish), 15, maitred_menu_dish_fields};
 MAITRE_FIELDS maitred_menu_get_reply_fields[] = {
     {1, sizeof (struct maitred_menu_dish), offsetof (struct maitred_menu_get_reply, dishes), offsetof (struct maitred_menu_get_reply, dishes_count), &maitred_menu_dish_layout},
     {2, sizeof (const char *), offsetof (struct maitred_menu_get_reply, sections), offsetof (struct maitred_menu_get_reply, sections_count), NULL},

@@ -112,11 +112,16 @@ static const struct codec_field menu_dish_fields[] = {
      .offset = offsetof (struct menu_dish, bucket), .element_size = sizeof (uint64_t),
      .optional = true, .has_offset = offsetof (struct menu_dish, has_bucket),
      .min = UINT64_C (0), .max = UINT64_C (4294967295)},
+    {.name = "photo", .key = 165, .kind = CODEC_MAP,
+     .expected = "must be a map",
+     .offset = offsetof (struct menu_dish, photo), .element_size = sizeof (struct photo),
+     .optional = true, .has_offset = offsetof (struct menu_dish, has_photo),
+     .type = &photo_type},
 };
 const struct codec_type menu_dish_type = {
     .name = "menu_dish",
     .fields = menu_dish_fields,
-    .field_count = 14,
+    .field_count = 15,
     .size = sizeof (struct menu_dish),
     .depth = 3,
     .rules = 3,

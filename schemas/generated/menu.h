@@ -51,9 +51,11 @@ struct menu_dish {
     bool prepaid; /* an order with it is accepted only once it is paid */
     bool has_bucket;
     uint64_t bucket; /* for a dish that is sold by night, hour or slot: what to send in the order's line */
+    bool has_photo;
+    struct photo photo; /* its cover photo */
 };
 #define MENU_DISH_OPTIONS_COUNT_MAX 12
-#define MENU_DISH_ENCODED_MAX 46506
+#define MENU_DISH_ENCODED_MAX 46746
 #define MENU_DISH_ARENA_MAX (UINT64_C (0) \
     + 12 * sizeof (struct offer_option) + ARENA_ALIGNMENT \
     + 12 * OFFER_OPTION_ARENA_MAX)
@@ -83,7 +85,7 @@ struct menu_get_reply {
 #define MENU_GET_REPLY_DISHES_COUNT_MAX 1000
 #define MENU_GET_REPLY_SECTIONS_COUNT_MAX 1000
 #define MENU_GET_REPLY_TIMES_COUNT_MAX 200
-#define MENU_GET_REPLY_ENCODED_MAX 46630495
+#define MENU_GET_REPLY_ENCODED_MAX 46870495
 #define MENU_GET_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1000 * sizeof (struct menu_dish) + ARENA_ALIGNMENT \
     + 1000 * MENU_DISH_ARENA_MAX \

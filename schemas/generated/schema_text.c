@@ -1716,6 +1716,7 @@ const char schema_text[] =
     "  ? &(available: 12) => unit-count,            ; the portions that are left; absent: unlimited\n"
     "  ? &(prepaid: 13) => bool,                    ; an order with it is accepted only once it is paid\n"
     "  ? &(bucket: 14) => bucket-number,            ; for a dish that is sold by night, hour or slot: what to send in the order's line\n"
+    "  ? &(photo: 165) => photo,                    ; its cover photo\n"
     "}\n"
     "menu-get-reply = {\n"
     "  &(dishes: 1) => [0*1000 menu-dish],          ; in the order of the menu\n"

@@ -1182,6 +1182,7 @@ static const struct web_field menu_dish_fields[] = {
     {.name = "available", .doc = "the portions that are left; absent: unlimited", .form = WEB_PLAIN},
     {.name = "prepaid", .doc = "an order with it is accepted only once it is paid", .form = WEB_PLAIN},
     {.name = "at", .doc = "for a dish that is sold by night, hour or slot: what to send in the order's line", .form = WEB_BUCKET},
+    {.name = "photo", .doc = "its cover photo", .form = WEB_PLAIN, .type = &photo_web},
 };
 static const struct web_type menu_dish_web = {&menu_dish_type, menu_dish_fields, ""};
 

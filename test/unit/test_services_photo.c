@@ -268,6 +268,27 @@ static void test_services_photo__is_named_by_lists_and_searches (void **state)
     assert_true (bytes_equal (found.results[0].provider_photo.caption, BYTES_LITERAL ("House")));
 }
 
+static void test_services_photo__is_named_by_the_menu (void **state)
+{
+    (void) state;
+    struct put_offer_request soup = world_offer_request (w, &hotel);
+    struct menu_get_request request = {.provider = hotel};
+    struct menu_get_reply menu;
+    soup.kind = OFFER_KIND_DISH;
+    world_put_offer (w, &soup);
+    upload (&soup.offer, sample_png (), "A bowl");
+    assert_int_equal (world_read (w, METHOD_NUMBER_MENU_GET, &anyone, &request), STATUS_OK);
+    world_reply (w, &menu_get_reply_type, &menu);
+    assert_int_equal (menu.dishes_count, 1);
+    assert_true (bytes_equal (menu.dishes[0].photo.caption, BYTES_LITERAL ("A bowl")));
+
+    struct archive_offer_request archive = {.offer = soup.offer};
+    assert_int_equal (world_call (w, METHOD_NUMBER_CATALOG_ARCHIVE_OFFER, &owner, &archive), STATUS_OK);
+    assert_int_equal (world_read (w, METHOD_NUMBER_MENU_GET, &anyone, &request), STATUS_OK);
+    world_reply (w, &menu_get_reply_type, &menu);
+    assert_int_equal (menu.dishes_count, 0);
+}
+
 static void test_services_photo__only_owners_change_them (void **state)
 {
     (void) state;
@@ -335,6 +356,7 @@ int main (void)
         cmocka_unit_test_setup_teardown (test_services_photo__interrupted_uploads_expire, setup, teardown),
         cmocka_unit_test_setup_teardown (test_services_photo__keeps_its_order_through_other_changes, setup, teardown),
         cmocka_unit_test_setup_teardown (test_services_photo__is_named_by_lists_and_searches, setup, teardown),
+        cmocka_unit_test_setup_teardown (test_services_photo__is_named_by_the_menu, setup, teardown),
         cmocka_unit_test_setup_teardown (test_services_photo__only_owners_change_them, setup, teardown),
         cmocka_unit_test_setup_teardown (test_services_photo__a_gallery_has_a_limit, setup, teardown),
         cmocka_unit_test_setup_teardown (test_services_photo__providers_and_shards_have_limits, setup, teardown),

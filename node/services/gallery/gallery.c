@@ -26,8 +26,15 @@ size_t gallery_find (const struct photo_gallery *gallery, const struct id *photo
 
 bool gallery_cover (struct service_call *call, const struct id *subject, struct photo *cover)
 {
+    uint8_t caption[PHOTO_CAPTION_LEN_MAX];
+    size_t mark = call->arena->used;
     struct photo_gallery gallery = gallery_load (call, subject);
     *cover = gallery.photos_count > 0 ? gallery.photos[0] : (struct photo){0};
+    size_t len = cover->has_caption ? cover->caption.len : 0;
+    if (len > 0)
+        memcpy (caption, cover->caption.data, len);
+    call->arena->used = mark; /* the size of a page is measured in the arena, so the other photos must not stay */
+    cover->caption = len > 0 ? service_copy (call, bytes_of (caption, len)) : bytes_of (NULL, 0);
     return gallery.photos_count > 0;
 }
 

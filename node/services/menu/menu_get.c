@@ -1,6 +1,7 @@
 /* menu.Get: the dishes, their stock and the kitchen's hours, for now or for a chosen time. */
 #include "node/services/menu/menu.h"
 
+#include "node/services/gallery/gallery.h"
 #include "node/services/order/order.h"
 #include "node/services/stock/calendar.h"
 #include "node/services/stock/price.h"
@@ -136,6 +137,7 @@ static void show_dish (
         .has_bucket = calendar_bucket_s (&head) > 0,
         .bucket = bucket};
     call->arena->used = mark;
+    dish->has_photo = gallery_cover (call, id, &dish->photo);
 }
 
 /* ---- pages: the cursor is the first dish of the next one */

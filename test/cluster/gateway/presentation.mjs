@@ -1,6 +1,7 @@
 // Photos and short names over HTTP.
 // @ts-check
 import assert from "node:assert/strict";
+import { request } from "node:http";
 import { test } from "node:test";
 import { admin, call, good, hotel, key, url } from "./door.mjs";
 import { located, png } from "./pictures.mjs";
@@ -39,6 +40,9 @@ test ("what is no picture, is cut off or is too large changes nothing", async ()
   for (const body of [Buffer.from ("<svg xmlns='http://www.w3.org/2000/svg'/>"), Buffer.alloc (0), png (400, 400).subarray (0, 100000)])
     assert.equal ((await upload (room, body, { "content-type": "image/png" })).json.reason, "BAD_PICTURE");
   assert.equal ((await upload (room, png (12001, 1))).json.reason, "PHOTO_TOO_LARGE");
+  const tooLarge = await new Promise (resolve => request (`${url}/v1/offers/${room}/photos`,
+    { method: "POST", headers: { "content-length": 8 * 2 ** 20 + 1 } }, resolve).on ("error", resolve).flushHeaders ());
+  assert.equal (tooLarge.resume ().statusCode, 413); // before the body is sent
   assert.equal ((await good ("GET", `/v1/offers/${room}`)).json.version, 1);
 });
 
