@@ -35,6 +35,12 @@ guide() {
   matches '*,cancelled,Ann Daly,*' "$(maitre reserve list --provider Anchor --csv | tr '\n' ' ')"
 }
 
+@test "client/guide/rooms.md: rooms are named, assigned, blocked and cleaned" {
+  guide rooms.md
+  matches "*$(block client/guide/rooms.md "The plan" text | sed 's/[][]/?/g' | tr -s ' \n' ' ')*" "$(tr -s ' \n' ' ' <said)"
+  same 1 "$(grep -c '^unit 21, upgraded to Suite, locked' said)" "the upgrade"
+}
+
 @test "client/guide: a business, its offers, terms and spreadsheets" {
   guide setup.md
   matches '*Whitby*GB123456789*' "$(maitre catalog get Belmont --json)"

@@ -29,7 +29,13 @@ static void add_reservation (struct grid *grid, struct directory *directory, con
     const struct known *offer = directory_get (directory, &item->offer);
     show_when (grid_begin (grid), directory, offer, item->first, item->has_count ? item->count : 1, ", ");
     grid_end (grid);
-    show_items (grid_begin (grid), directory, row->items, row->items_count, false);
+    FILE *what = grid_begin (grid);
+    show_items (what, directory, row->items, row->items_count, false);
+    for (size_t i = 0; i < row->assignments_count; i++) {
+        fputs (i == 0 ? " (" : ", ", what);
+        show_unit_names (what, &row->assignments[i]);
+    }
+    fputs (row->assignments_count > 0 ? ")" : "", what);
     grid_end (grid);
     show_money (grid, row->total_minor, row->currency);
     grid_add (grid, show_stage (row));
@@ -100,6 +106,8 @@ static void print_booking (struct directory *directory, const struct reservation
     else
         snprintf (before, sizeof before, "%s: ", show_stage (reservation));
     print_line (before, text_end (&pieces));
+    for (size_t i = 0; i < reservation->assignments_count; i++)
+        show_assignment (directory, "  ", &reservation->assignments[i], reservation->assignments_count > 1);
     for (size_t i = 0; i < reservation->freed_count; i++) {
         show_items (text_begin (&pieces), directory, &reservation->freed[i], 1, true);
         print_line ("  on sale again: ", text_end (&pieces));

@@ -18,6 +18,7 @@
 #include "client/cli/requests/cli_json.h"
 #include "client/cli/requests/order_words.h"
 #include "client/cli/requests/resolve.h"
+#include "client/cli/units/units.h"
 
 static void set_id (json_t *request, const char *field, struct maitre_id id)
 {
@@ -137,6 +138,8 @@ int cli_invoke (struct cli *cli, const struct method *method, json_t *request, c
         directory.archived_first = method->number == METHOD_NUMBER_CATALOG_RESTORE_OFFER;
         struct seed seed = cli_seed (cli, client);
         if (verb != NULL)
+            code = units_fill_request (&directory, method, request);
+        if (code == CLI_OK && verb != NULL)
             code = resolve_request (&directory, method->request, request, verb->make);
         if (code == CLI_OK && cli->expected_currency[0] != '\0')
             code = check_expected_currency (&directory, request);
@@ -338,7 +341,8 @@ static bool is_complete (const struct verb *verb, const json_t *request)
     for (uint32_t i = 0; i < type->field_count; i++) {
         const char *name = type->fields[i].name, *word = strstr (verb->words, name);
         bool made = verb->make != NULL && strncmp (verb->make, name, strlen (name)) == 0;
-        if (type->fields[i].optional || made || json_object_get (request, name) != NULL)
+        if (type->fields[i].optional || made || json_object_get (request, name) != NULL ||
+            units_finds_field (method_by_number (verb->method), name))
             continue;
         used += (size_t) snprintf (
             missing + used, sizeof missing - used, "%s%s", used > 0 ? ", " : "", word != NULL ? "" : "--");
@@ -371,10 +375,13 @@ int cli_verb (struct cli *cli, const char *group)
     }
     if (!take_verb_options (cli, method_by_number (verb->method)->request))
         return CLI_USAGE;
+    cli->all = cli->all || verb->method == METHOD_NUMBER_UNITS_PLAN; /* a part of a plan would look like free rooms */
     bool from_stdin = cli_take_flag (cli, "--password-stdin");
     json_t *request = json_object ();
     if (verb->method == METHOD_NUMBER_RESERVE_CREATE || verb->method == METHOD_NUMBER_RESERVE_QUOTE)
         json_object_set_new (request, "mode", json_string ("book")); /* unless an option says otherwise */
+    if (verb->method == METHOD_NUMBER_UNITS_LOCK && strcmp (verb->name, "unlock") == 0)
+        json_object_set_new (request, "unlock", json_true ());
     json_t *choices = cli_prices_take (cli, method_by_number (verb->method)->request, request);
     if (choices == NULL || (from_stdin && !read_password (method_by_number (verb->method)->request, request)) ||
         !fill_request (cli, verb, request) || !is_complete (verb, request)) {
@@ -424,6 +431,14 @@ int cli_pay_stuck (struct cli *cli)
     static const struct verb verb = {"pay", "stuck", METHOD_NUMBER_PAY_LIST, "", NULL, NULL, NULL, NULL};
     json_t *request = NULL;
     int code = payment_stuck_request (cli, &request);
+    return request != NULL ? cli_invoke (cli, method_by_number (verb.method), request, &verb) : code;
+}
+
+int cli_units_add (struct cli *cli)
+{
+    static const struct verb verb = {"units", "add", METHOD_NUMBER_UNITS_ADD, "", NULL, NULL, NULL, NULL};
+    json_t *request = NULL;
+    int code = units_add_request (cli, &request);
     return request != NULL ? cli_invoke (cli, method_by_number (verb.method), request, &verb) : code;
 }
 

@@ -30,6 +30,7 @@ int cli_verb (struct cli *cli, const char *group); /* cli->argv[0] is the verb *
 int cli_call (struct cli *cli);
 int cli_methods (struct cli *cli);
 int cli_pay_stuck (struct cli *cli);
+int cli_units_add (struct cli *cli);
 
 /* ---- cli_prices.c */
 

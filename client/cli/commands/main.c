@@ -17,6 +17,7 @@
 
 static int run_group (struct cli *cli);
 static int run_status (struct cli *cli);
+static int run_plan (struct cli *cli);
 static int run_cluster (struct cli *cli);
 static int run_node (struct cli *cli);
 
@@ -27,6 +28,8 @@ const struct cli_command cli_commands[] = {
     {"photo", "photos of providers and offers", run_group},
     {"avail", "check availability", run_group},
     {"reserve", "hold, book, confirm, move and cancel", run_group},
+    {"units", "named rooms and tables: assign, lock, block and clean them", run_group},
+    {"plan", "show the room or table plan (the same as units plan)", run_plan},
     {"menu", "show a menu; set stock, sold-out dishes and pauses", run_group},
     {"order", "quote, place and advance orders", run_group},
     {"pay", "bills, payments, refunds, receipts and accounts", run_group},
@@ -54,6 +57,13 @@ static const char *group; /* the first word, for run_group */
 static int run_group (struct cli *cli)
 {
     return cli_verb (cli, group);
+}
+
+static int run_plan (struct cli *cli)
+{
+    cli->argv--; /* the word itself is the verb */
+    cli->argc++;
+    return cli_verb (cli, "units");
 }
 
 static int run_status (struct cli *cli)

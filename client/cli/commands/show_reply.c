@@ -8,6 +8,7 @@
 #include "client/cli/commands/show_reply.h"
 #include "client/cli/names/show.h"
 #include "client/cli/payments/payments.h"
+#include "client/cli/units/units.h"
 
 /* What became of a write, in words. */
 static bool show_outcome (const json_t *reply)
@@ -35,6 +36,8 @@ bool show_reply (struct directory *directory, const struct method *method, const
 {
     if (method->number == METHOD_NUMBER_CALL_OUTCOME)
         return show_outcome (reply);
+    if (show_units (directory, method, reply))
+        return true;
     return node_moves_show (method, reply) || show_payments (directory, method, reply) ||
            show_bookings (directory, method, reply) || show_catalog (directory, method, request, reply);
 }

@@ -37,6 +37,12 @@ void show_allergens (FILE *out, bool stated, uint64_t allergens, bool incomplete
 void show_items (FILE *out, struct directory *directory, const struct reserve_item *items, size_t count, bool dates);
 void show_lines (FILE *out, struct directory *directory, const struct order_line *lines, size_t count);
 
+/* "12", "5+6" for joined tables, or "no unit". */
+void show_unit_names (FILE *out, const struct unit_assignment *assignment);
+/* Prints a line such as "stay 2: unit 21, upgraded to Suite, locked". */
+void show_assignment (
+    struct directory *directory, const char *indent, const struct unit_assignment *assignment, bool numbered);
+
 /* ---- tables of show_*.c */
 
 void show_titles (struct grid *grid, const char *const titles[], size_t count);

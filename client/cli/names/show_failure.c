@@ -119,7 +119,7 @@ int show_failure (struct directory *directory, const struct method *method, cons
 {
     const struct maitre_error error = *maitre_error (directory->client); /* further questions write over it */
     bool write = method->class == METHOD_WRITE || method->class == METHOD_SYSTEM_WRITE;
-    bool sold_out = strcmp (error.reason, "SOLD_OUT") == 0 && error.refusal.has_offer &&
+    bool sold_out = strcmp (error.reason, "SOLD_OUT") == 0 && error.refusal.has_offer && error.refusal.has_available &&
                     strncmp (method->name, "order.", 6) != 0; /* there the message names the dish or the choice */
     bool outside = strcmp (error.reason, "OUT_OF_RANGE") == 0 && error.refusal.has_offer;
     char id[MAITRE_ID_TEXT_SIZE];

@@ -10,6 +10,7 @@
 #include "client/cli/formats/text.h"
 #include "client/cli/output/output.h"
 #include "client/cli/replay/replay.h"
+#include "client/cli/replay/replay_units.h"
 
 #define HOTELS_OFFERS_MAX 256
 #define HOTELS_HOTELS_MAX 64
@@ -71,6 +72,8 @@ struct hotels {
     struct row *rows;
     size_t row_count, row_room;
     long first_night, last_night;
+    bool units; /* the rooms have names */
+    size_t stays_verified;
     uint64_t skipped_zero_nights, created, refused_sold_out, cancelled, cancel_skipped, nights_held;
 };
 
@@ -268,7 +271,8 @@ static void put_all (struct hotels *hotels)
             .last_bucket = (uint64_t) hotels->last_night,
             .capacity = stream->rooms};
         snprintf (name, sizeof name, "offer %s/%s", stream->hotel, stream->type);
-        if (!replay_must (replay, METHOD_NUMBER_CATALOG_PUT_OFFER, &request, provider, name, NULL))
+        if (!replay_must (replay, METHOD_NUMBER_CATALOG_PUT_OFFER, &request, provider, name, NULL) ||
+            (hotels->units && !replay_units_add (replay, &stream->offer, i + 1, stream->rooms)))
             return;
     }
 }
@@ -398,6 +402,30 @@ static void run_all (struct hotels *hotels)
         maitre_process (replay->client, -1);
 }
 
+static void verify_plan (struct hotels *hotels)
+{
+    struct replay *replay = &hotels->replay;
+    struct replay_stay *stays = calloc (hotels->row_count, sizeof *stays);
+    size_t count = 0;
+    if (stays == NULL) {
+        replay->code = cli_complain (CLI_FAILED, "no memory for the plan");
+        return;
+    }
+    for (uint32_t i = 0; i < hotels->row_count; i++) {
+        const struct row *row = &hotels->rows[i];
+        const struct id *offer = &hotels->streams[row->offer].offer;
+        if (row->booked && !row->cancelled)
+            stays[count++] = (struct replay_stay){.reservation = replay_id (replay, offer, "row/%u", i),
+                .offer = *offer,
+                .first = (uint64_t) row->arrival,
+                .count = row->nights};
+    }
+    if (replay_units_verify (replay, hotels->providers, hotels->hotel_count, (uint64_t) hotels->first_night,
+            (uint64_t) hotels->last_night, stays, count))
+        hotels->stays_verified = count;
+    free (stays);
+}
+
 /* Rooms that were booked and that no line of the capacity file is about: a name that is spelled in two ways is sold out from the first booking
  * on. */
 static json_t *without_rooms (const struct hotels *hotels)
@@ -427,6 +455,8 @@ static void report (struct hotels *hotels)
             "refused_sold_out", (json_int_t) hotels->refused_sold_out, "cancelled", (json_int_t) hotels->cancelled,
             "cancel_skipped", (json_int_t) hotels->cancel_skipped, "room_nights_held", (json_int_t) hotels->nights_held,
             "peak", peak, "run_id", hotels->replay.run_id, "replayed", (json_int_t) hotels->replay.replayed);
+    if (hotels->units)
+        json_object_set_new (object, "stays_verified", json_integer ((json_int_t) hotels->stays_verified));
     if (json_array_size (unknown) > 0)
         json_object_set (object, "without_rooms", unknown);
     json_decref (unknown);
@@ -445,6 +475,7 @@ int replay_hotels (struct cli *cli)
     const char *capacity = cli_take (cli, "--capacity", &bad);
     if (hotels == NULL)
         return cli_complain (CLI_FAILED, "no memory");
+    hotels->units = cli_take_flag (cli, "--units");
     const char *path = bad ? NULL : replay_options (&hotels->replay, cli);
     int code = path == NULL ? CLI_USAGE : CLI_OK;
     if (code == CLI_OK && capacity == NULL)
@@ -458,6 +489,8 @@ int replay_hotels (struct cli *cli)
     if (code == CLI_OK) {
         put_all (hotels);
         run_all (hotels);
+        if (hotels->units && hotels->replay.code == CLI_OK)
+            verify_plan (hotels);
         code = hotels->replay.code;
     }
     if (code == CLI_OK)

@@ -382,7 +382,7 @@ void units_refuse (struct service_call *call, const struct units_problem *proble
     case UNITS_FIXED_IS_USED:
         if (counter_in_doubt (call, &shortage))
             break;
-        refusal.has_bucket = refusal.has_available = true;
+        refusal.has_bucket = true;
         refusal.bucket = problem->bucket;
         service_refuse (call, STATUS_FAILED_PRECONDITION, "SOLD_OUT",
             problem->verdict == UNITS_NONE_FREE
