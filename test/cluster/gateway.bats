@@ -34,6 +34,10 @@ mjs() { node --test --test-reporter=tap "$BATS_TEST_DIRNAME/gateway/$1.mjs" 3>&-
   mjs presentation
 }
 
+@test "restaurants: local hours, turn times, pacing, closed days and walk-ins" {
+  mjs tables
+}
+
 @test "every example of openapi.json does what it says" {
   mjs examples
 }
