@@ -59,6 +59,7 @@
  *   - turn times and pacing; a customer books a table for at most 12 hours; a check-out frees a table at once (seating/seating.h)
  *   - opening hours have exceptions by date, and a table can be booked for the time of last orders (stock/hours.h)
  *   - hours and slots may begin 15, 30 or 45 minutes past the hour in UTC (calendar_phase_s)
+ *   - tables are joined in combinations (units/units_join.h), and walk-ins are seated in one call (table_calls/)
  *   - the desk cancels or shortens a no-show, undoes its steps and reinstates (reserve_stage.c, reserve_reinstate.c)
  *   - reservations are indexed by their days and their last change; a timer entry indexes older ones (reserve_lookup.h)
  *   - confirming a part of a hold does not pass its note to another provider (reserve_resolve.c)

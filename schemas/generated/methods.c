@@ -122,6 +122,21 @@ const struct method methods[METHOD_COUNT] = {
     {.name = "catalog.SetHours", .number = 53, .class = METHOD_WRITE,
      .request = &set_hours_request_type, .reply = &put_reply_type,
      .route = ROUTE_ID, .route_path = "provider", .route_steps_count = 1, .route_steps = {0}, .rules = 3},
+    {.name = "tables.Combine", .number = 54, .class = METHOD_WRITE,
+     .request = &tables_combine_request_type, .reply = &tables_combinations_reply_type,
+     .route = ROUTE_ID, .route_path = "provider", .route_steps_count = 1, .route_steps = {0}, .rules = 3},
+    {.name = "tables.Separate", .number = 55, .class = METHOD_WRITE,
+     .request = &tables_separate_request_type, .reply = &tables_combinations_reply_type,
+     .route = ROUTE_ID, .route_path = "provider", .route_steps_count = 1, .route_steps = {0}, .rules = 3},
+    {.name = "tables.Combinations", .number = 56, .class = METHOD_READ,
+     .request = &tables_combinations_request_type, .reply = &tables_combinations_reply_type,
+     .route = ROUTE_ID, .route_path = "provider", .route_steps_count = 1, .route_steps = {0}, .rules = 3},
+    {.name = "tables.Seat", .number = 57, .class = METHOD_WRITE,
+     .request = &tables_seat_request_type, .reply = &reserve_reply_type,
+     .route = ROUTE_ID, .route_path = "provider", .route_steps_count = 1, .route_steps = {1}, .rules = 3},
+    {.name = "tables.Covers", .number = 58, .class = METHOD_READ,
+     .request = &tables_covers_request_type, .reply = &tables_covers_reply_type,
+     .route = ROUTE_ID, .route_path = "provider", .route_steps_count = 1, .route_steps = {0}, .rules = 3},
     {.name = "reserve.Create", .number = 64, .class = METHOD_WRITE,
      .request = &reserve_create_request_type, .reply = &reserve_reply_type,
      .route = ROUTE_ID, .route_path = "items.offer", .route_steps_count = 2, .route_steps = {2, 0}},
@@ -519,8 +534,8 @@ const struct method methods[METHOD_COUNT] = {
 
 /* Ascending names. */
 static const uint16_t by_name[METHOD_COUNT] = {
-    129, /* address.Report */
-    128, /* address.Validate */
+    134, /* address.Report */
+    133, /* address.Validate */
     0, /* auth.AllowReset */
     17, /* auth.ChangePassword */
     12, /* auth.CreateApiKey */
@@ -529,7 +544,7 @@ static const uint16_t by_name[METHOD_COUNT] = {
     5, /* auth.Erase */
     4, /* auth.Export */
     19, /* auth.FindUser */
-    147, /* auth.GetContact */
+    152, /* auth.GetContact */
     2, /* auth.GetProfile */
     18, /* auth.GetUser */
     14, /* auth.ListApiKeys */
@@ -551,145 +566,150 @@ static const uint16_t by_name[METHOD_COUNT] = {
     38, /* avail.FindTable */
     35, /* avail.ListFree */
     37, /* avail.Search */
-    73, /* call.Outcome */
-    74, /* call.TakeKey */
+    78, /* call.Outcome */
+    79, /* call.TakeKey */
     30, /* catalog.AddMembers */
     27, /* catalog.AdjustCapacity */
-    169, /* catalog.ArchiveOffer */
-    168, /* catalog.ClaimShortName */
-    131, /* catalog.DeletePromotion */
-    165, /* catalog.FindShortName */
+    174, /* catalog.ArchiveOffer */
+    173, /* catalog.ClaimShortName */
+    136, /* catalog.DeletePromotion */
+    170, /* catalog.FindShortName */
     28, /* catalog.Get */
     29, /* catalog.List */
     32, /* catalog.ListMembers */
     33, /* catalog.ListMissingMembers */
-    132, /* catalog.ListPromotions */
-    166, /* catalog.ListShortNames */
-    157, /* catalog.PatchOffer */
-    156, /* catalog.PatchProvider */
-    167, /* catalog.PrepareShortName */
+    137, /* catalog.ListPromotions */
+    171, /* catalog.ListShortNames */
+    162, /* catalog.PatchOffer */
+    161, /* catalog.PatchProvider */
+    172, /* catalog.PrepareShortName */
     25, /* catalog.PutOffer */
-    130, /* catalog.PutPromotion */
+    135, /* catalog.PutPromotion */
     24, /* catalog.PutProvider */
-    164, /* catalog.ReleaseShortName */
+    169, /* catalog.ReleaseShortName */
     31, /* catalog.RemoveMember */
-    170, /* catalog.RestoreOffer */
+    175, /* catalog.RestoreOffer */
     39, /* catalog.SetHours */
     26, /* catalog.SetOfferState */
-    163, /* catalog.SetShortName */
-    92, /* cluster.BindFolder */
-    108, /* cluster.ChangeKeyring */
-    106, /* cluster.ChangeKeys */
-    97, /* cluster.InjectFault */
-    100, /* cluster.Invite */
-    105, /* cluster.Join */
-    109, /* cluster.KeepNode */
-    107, /* cluster.Keyring */
-    86, /* cluster.Members */
-    93, /* cluster.NoteMoves */
-    110, /* cluster.PauseMoves */
-    91, /* cluster.Placement */
-    104, /* cluster.RemoveNode */
-    90, /* cluster.ReplaceNode */
-    87, /* cluster.Ring */
-    99, /* cluster.SetDown */
-    96, /* cluster.SnapshotClose */
-    94, /* cluster.SnapshotOpen */
-    95, /* cluster.SnapshotRead */
-    103, /* cluster.SnapshotRecount */
-    85, /* cluster.Status */
-    89, /* cluster.TransferLeader */
-    98, /* cluster.Upgrade */
-    88, /* cluster.Where */
-    67, /* events.Places */
-    65, /* events.Read */
-    66, /* events.Tell */
-    101, /* health.Check */
-    127, /* hook.List */
-    125, /* hook.Put */
-    126, /* hook.Remove */
-    59, /* menu.Get */
-    62, /* menu.Pause */
-    60, /* menu.SetSoldOut */
-    61, /* menu.SetStock */
-    116, /* message.Ack */
-    113, /* message.AddPeople */
-    111, /* message.FindPerson */
-    118, /* message.Get */
-    114, /* message.Leave */
-    119, /* message.List */
-    117, /* message.Read */
-    115, /* message.Send */
-    112, /* message.Start */
-    55, /* order.Advance */
-    58, /* order.Change */
-    64, /* order.Find */
-    56, /* order.Get */
-    57, /* order.List */
-    63, /* order.ListDue */
-    54, /* order.Place */
-    53, /* order.Quote */
-    149, /* order.Update */
-    140, /* pay.Bill */
-    136, /* pay.Cancel */
-    135, /* pay.Create */
-    146, /* pay.Draw */
-    145, /* pay.Enter */
-    139, /* pay.Get */
-    141, /* pay.List */
-    142, /* pay.Receipts */
-    137, /* pay.Refund */
-    143, /* pay.Report */
-    138, /* pay.Resolve */
-    144, /* pay.Statement */
-    158, /* photo.Create */
-    161, /* photo.Delete */
-    162, /* photo.Read */
-    160, /* photo.Update */
-    159, /* photo.Write */
-    102, /* reflect.Schema */
-    43, /* reserve.Cancel */
-    49, /* reserve.CheckIn */
-    50, /* reserve.CheckOut */
-    41, /* reserve.Confirm */
-    40, /* reserve.Create */
-    48, /* reserve.Decide */
-    45, /* reserve.Get */
-    52, /* reserve.GuestKey */
-    46, /* reserve.List */
-    44, /* reserve.Move */
-    51, /* reserve.NoShow */
-    133, /* reserve.PostCharge */
-    47, /* reserve.Prolong */
-    150, /* reserve.Quote */
-    152, /* reserve.QuoteCancel */
-    151, /* reserve.QuoteMove */
-    155, /* reserve.Reinstate */
-    42, /* reserve.Release */
-    154, /* reserve.Undo */
-    148, /* reserve.Update */
-    134, /* reserve.VoidCharge */
-    69, /* txn.Follow */
-    71, /* txn.Look */
-    68, /* txn.Prepare */
-    153, /* txn.Quote */
-    70, /* txn.Settle */
-    72, /* txn.Try */
-    75, /* units.Add */
-    79, /* units.Assign */
-    81, /* units.Block */
-    83, /* units.Clean */
-    78, /* units.List */
-    80, /* units.Lock */
-    84, /* units.Plan */
-    77, /* units.Remove */
-    82, /* units.Unblock */
-    76, /* units.Update */
-    120, /* work.Lead */
-    123, /* work.List */
-    121, /* work.Open */
-    124, /* work.Retry */
-    122, /* work.Save */
+    168, /* catalog.SetShortName */
+    97, /* cluster.BindFolder */
+    113, /* cluster.ChangeKeyring */
+    111, /* cluster.ChangeKeys */
+    102, /* cluster.InjectFault */
+    105, /* cluster.Invite */
+    110, /* cluster.Join */
+    114, /* cluster.KeepNode */
+    112, /* cluster.Keyring */
+    91, /* cluster.Members */
+    98, /* cluster.NoteMoves */
+    115, /* cluster.PauseMoves */
+    96, /* cluster.Placement */
+    109, /* cluster.RemoveNode */
+    95, /* cluster.ReplaceNode */
+    92, /* cluster.Ring */
+    104, /* cluster.SetDown */
+    101, /* cluster.SnapshotClose */
+    99, /* cluster.SnapshotOpen */
+    100, /* cluster.SnapshotRead */
+    108, /* cluster.SnapshotRecount */
+    90, /* cluster.Status */
+    94, /* cluster.TransferLeader */
+    103, /* cluster.Upgrade */
+    93, /* cluster.Where */
+    72, /* events.Places */
+    70, /* events.Read */
+    71, /* events.Tell */
+    106, /* health.Check */
+    132, /* hook.List */
+    130, /* hook.Put */
+    131, /* hook.Remove */
+    64, /* menu.Get */
+    67, /* menu.Pause */
+    65, /* menu.SetSoldOut */
+    66, /* menu.SetStock */
+    121, /* message.Ack */
+    118, /* message.AddPeople */
+    116, /* message.FindPerson */
+    123, /* message.Get */
+    119, /* message.Leave */
+    124, /* message.List */
+    122, /* message.Read */
+    120, /* message.Send */
+    117, /* message.Start */
+    60, /* order.Advance */
+    63, /* order.Change */
+    69, /* order.Find */
+    61, /* order.Get */
+    62, /* order.List */
+    68, /* order.ListDue */
+    59, /* order.Place */
+    58, /* order.Quote */
+    154, /* order.Update */
+    145, /* pay.Bill */
+    141, /* pay.Cancel */
+    140, /* pay.Create */
+    151, /* pay.Draw */
+    150, /* pay.Enter */
+    144, /* pay.Get */
+    146, /* pay.List */
+    147, /* pay.Receipts */
+    142, /* pay.Refund */
+    148, /* pay.Report */
+    143, /* pay.Resolve */
+    149, /* pay.Statement */
+    163, /* photo.Create */
+    166, /* photo.Delete */
+    167, /* photo.Read */
+    165, /* photo.Update */
+    164, /* photo.Write */
+    107, /* reflect.Schema */
+    48, /* reserve.Cancel */
+    54, /* reserve.CheckIn */
+    55, /* reserve.CheckOut */
+    46, /* reserve.Confirm */
+    45, /* reserve.Create */
+    53, /* reserve.Decide */
+    50, /* reserve.Get */
+    57, /* reserve.GuestKey */
+    51, /* reserve.List */
+    49, /* reserve.Move */
+    56, /* reserve.NoShow */
+    138, /* reserve.PostCharge */
+    52, /* reserve.Prolong */
+    155, /* reserve.Quote */
+    157, /* reserve.QuoteCancel */
+    156, /* reserve.QuoteMove */
+    160, /* reserve.Reinstate */
+    47, /* reserve.Release */
+    159, /* reserve.Undo */
+    153, /* reserve.Update */
+    139, /* reserve.VoidCharge */
+    42, /* tables.Combinations */
+    40, /* tables.Combine */
+    44, /* tables.Covers */
+    43, /* tables.Seat */
+    41, /* tables.Separate */
+    74, /* txn.Follow */
+    76, /* txn.Look */
+    73, /* txn.Prepare */
+    158, /* txn.Quote */
+    75, /* txn.Settle */
+    77, /* txn.Try */
+    80, /* units.Add */
+    84, /* units.Assign */
+    86, /* units.Block */
+    88, /* units.Clean */
+    83, /* units.List */
+    85, /* units.Lock */
+    89, /* units.Plan */
+    82, /* units.Remove */
+    87, /* units.Unblock */
+    81, /* units.Update */
+    125, /* work.Lead */
+    128, /* work.List */
+    126, /* work.Open */
+    129, /* work.Retry */
+    127, /* work.Save */
 };
 
 /* Index plus one; 0 is no method. */
@@ -734,137 +754,142 @@ static const uint16_t by_number[METHOD_NUMBER_MAX + 1] = {
     [51] = 38,
     [52] = 39,
     [53] = 40,
-    [64] = 41,
-    [65] = 42,
-    [66] = 43,
-    [67] = 44,
-    [68] = 45,
-    [69] = 46,
-    [70] = 47,
-    [71] = 48,
-    [72] = 49,
-    [73] = 50,
-    [74] = 51,
-    [75] = 52,
-    [76] = 53,
-    [80] = 54,
-    [81] = 55,
-    [82] = 56,
-    [83] = 57,
-    [84] = 58,
-    [85] = 59,
-    [86] = 60,
-    [87] = 61,
-    [88] = 62,
-    [89] = 63,
-    [90] = 64,
-    [91] = 65,
-    [96] = 66,
-    [97] = 67,
-    [98] = 68,
-    [104] = 69,
-    [105] = 70,
-    [106] = 71,
-    [107] = 72,
-    [108] = 73,
-    [112] = 74,
-    [113] = 75,
-    [114] = 76,
-    [115] = 77,
-    [116] = 78,
-    [117] = 79,
-    [118] = 80,
-    [119] = 81,
-    [120] = 82,
-    [121] = 83,
-    [122] = 84,
-    [123] = 85,
-    [128] = 86,
-    [129] = 87,
-    [130] = 88,
-    [131] = 89,
-    [132] = 90,
-    [133] = 91,
-    [134] = 92,
-    [135] = 93,
-    [136] = 94,
-    [137] = 95,
-    [138] = 96,
-    [139] = 97,
-    [140] = 98,
-    [141] = 99,
-    [142] = 100,
-    [143] = 101,
-    [144] = 102,
-    [145] = 103,
-    [146] = 104,
-    [147] = 105,
-    [148] = 106,
-    [149] = 107,
-    [150] = 108,
-    [151] = 109,
-    [156] = 110,
-    [157] = 111,
-    [160] = 112,
-    [161] = 113,
-    [162] = 114,
-    [163] = 115,
-    [164] = 116,
-    [165] = 117,
-    [166] = 118,
-    [167] = 119,
-    [168] = 120,
-    [176] = 121,
-    [177] = 122,
-    [178] = 123,
-    [179] = 124,
-    [180] = 125,
-    [184] = 126,
-    [185] = 127,
-    [186] = 128,
-    [192] = 129,
-    [193] = 130,
-    [194] = 131,
-    [195] = 132,
-    [196] = 133,
-    [197] = 134,
-    [198] = 135,
-    [208] = 136,
-    [209] = 137,
-    [210] = 138,
-    [211] = 139,
-    [212] = 140,
-    [213] = 141,
-    [214] = 142,
-    [215] = 143,
-    [216] = 144,
-    [217] = 145,
-    [218] = 146,
-    [219] = 147,
-    [224] = 148,
-    [225] = 149,
-    [226] = 150,
-    [228] = 151,
-    [229] = 152,
-    [230] = 153,
-    [231] = 154,
-    [232] = 155,
-    [233] = 156,
-    [240] = 157,
-    [241] = 158,
-    [242] = 159,
-    [243] = 160,
-    [244] = 161,
-    [245] = 162,
-    [246] = 163,
-    [247] = 164,
-    [248] = 165,
-    [249] = 166,
-    [250] = 167,
-    [251] = 168,
-    [252] = 169,
-    [253] = 170,
-    [254] = 171,
+    [54] = 41,
+    [55] = 42,
+    [56] = 43,
+    [57] = 44,
+    [58] = 45,
+    [64] = 46,
+    [65] = 47,
+    [66] = 48,
+    [67] = 49,
+    [68] = 50,
+    [69] = 51,
+    [70] = 52,
+    [71] = 53,
+    [72] = 54,
+    [73] = 55,
+    [74] = 56,
+    [75] = 57,
+    [76] = 58,
+    [80] = 59,
+    [81] = 60,
+    [82] = 61,
+    [83] = 62,
+    [84] = 63,
+    [85] = 64,
+    [86] = 65,
+    [87] = 66,
+    [88] = 67,
+    [89] = 68,
+    [90] = 69,
+    [91] = 70,
+    [96] = 71,
+    [97] = 72,
+    [98] = 73,
+    [104] = 74,
+    [105] = 75,
+    [106] = 76,
+    [107] = 77,
+    [108] = 78,
+    [112] = 79,
+    [113] = 80,
+    [114] = 81,
+    [115] = 82,
+    [116] = 83,
+    [117] = 84,
+    [118] = 85,
+    [119] = 86,
+    [120] = 87,
+    [121] = 88,
+    [122] = 89,
+    [123] = 90,
+    [128] = 91,
+    [129] = 92,
+    [130] = 93,
+    [131] = 94,
+    [132] = 95,
+    [133] = 96,
+    [134] = 97,
+    [135] = 98,
+    [136] = 99,
+    [137] = 100,
+    [138] = 101,
+    [139] = 102,
+    [140] = 103,
+    [141] = 104,
+    [142] = 105,
+    [143] = 106,
+    [144] = 107,
+    [145] = 108,
+    [146] = 109,
+    [147] = 110,
+    [148] = 111,
+    [149] = 112,
+    [150] = 113,
+    [151] = 114,
+    [156] = 115,
+    [157] = 116,
+    [160] = 117,
+    [161] = 118,
+    [162] = 119,
+    [163] = 120,
+    [164] = 121,
+    [165] = 122,
+    [166] = 123,
+    [167] = 124,
+    [168] = 125,
+    [176] = 126,
+    [177] = 127,
+    [178] = 128,
+    [179] = 129,
+    [180] = 130,
+    [184] = 131,
+    [185] = 132,
+    [186] = 133,
+    [192] = 134,
+    [193] = 135,
+    [194] = 136,
+    [195] = 137,
+    [196] = 138,
+    [197] = 139,
+    [198] = 140,
+    [208] = 141,
+    [209] = 142,
+    [210] = 143,
+    [211] = 144,
+    [212] = 145,
+    [213] = 146,
+    [214] = 147,
+    [215] = 148,
+    [216] = 149,
+    [217] = 150,
+    [218] = 151,
+    [219] = 152,
+    [224] = 153,
+    [225] = 154,
+    [226] = 155,
+    [228] = 156,
+    [229] = 157,
+    [230] = 158,
+    [231] = 159,
+    [232] = 160,
+    [233] = 161,
+    [240] = 162,
+    [241] = 163,
+    [242] = 164,
+    [243] = 165,
+    [244] = 166,
+    [245] = 167,
+    [246] = 168,
+    [247] = 169,
+    [248] = 170,
+    [249] = 171,
+    [250] = 172,
+    [251] = 173,
+    [252] = 174,
+    [253] = 175,
+    [254] = 176,
 };
 
 const struct method *method_by_name (struct bytes name)

@@ -23,6 +23,7 @@
 #include "schemas/generated/pricing.h"
 #include "schemas/generated/reserve.h"
 #include "schemas/generated/short_name.h"
+#include "schemas/generated/tables.h"
 #include "schemas/generated/txn.h"
 #include "schemas/generated/units.h"
 #include "schemas/generated/work.h"
@@ -68,6 +69,11 @@ enum method_number {
     METHOD_NUMBER_AVAIL_SEARCH = 51,
     METHOD_NUMBER_AVAIL_FIND_TABLE = 52,
     METHOD_NUMBER_CATALOG_SET_HOURS = 53,
+    METHOD_NUMBER_TABLES_COMBINE = 54,
+    METHOD_NUMBER_TABLES_SEPARATE = 55,
+    METHOD_NUMBER_TABLES_COMBINATIONS = 56,
+    METHOD_NUMBER_TABLES_SEAT = 57,
+    METHOD_NUMBER_TABLES_COVERS = 58,
     METHOD_NUMBER_RESERVE_CREATE = 64,
     METHOD_NUMBER_RESERVE_CONFIRM = 65,
     METHOD_NUMBER_RESERVE_RELEASE = 66,
@@ -204,7 +210,7 @@ enum method_number {
 #define METHOD_NUMBER_MAX 254
 
 /* Every method, ascending numbers. */
-#define METHOD_COUNT 171
+#define METHOD_COUNT 176
 extern const struct method methods[METHOD_COUNT];
 
 /* The method of that name ("reserve.Create", exact case), or NULL. */

@@ -67,9 +67,13 @@ struct unit_stay {
     bool walk_in; /* it may get a unit that is kept for walk-ins */
     struct unit_place *places; /* 1..6; more than one if staff moved the guest after check-in */
     size_t places_count;
+    bool has_group;
+    uint64_t group; /* shared by the stays of a party whose joined tables are of several offers */
+    bool has_companion;
+    bool companion; /* it was not sold, and only keeps tables for the first stay of its group */
 };
 #define UNIT_STAY_PLACES_COUNT_MAX 6
-#define UNIT_STAY_ENCODED_MAX 369
+#define UNIT_STAY_ENCODED_MAX 374
 #define UNIT_STAY_ARENA_MAX (UINT64_C (0) \
     + 6 * sizeof (struct unit_place) + ARENA_ALIGNMENT \
     + 6 * UNIT_PLACE_ARENA_MAX)
@@ -81,7 +85,7 @@ struct unit_booking {
     size_t stays_count;
 };
 #define UNIT_BOOKING_STAYS_COUNT_MAX 200
-#define UNIT_BOOKING_ENCODED_MAX 73804
+#define UNIT_BOOKING_ENCODED_MAX 74804
 #define UNIT_BOOKING_ARENA_MAX (UINT64_C (0) \
     + 200 * sizeof (struct unit_stay) + ARENA_ALIGNMENT \
     + 200 * UNIT_STAY_ARENA_MAX)
@@ -238,7 +242,7 @@ extern const struct codec_type units_block_reply_type;
 
 struct units_assign_request {
     struct id reservation;
-    struct bytes *units; /* 1..8; one unit, or several of one offer that the party takes together */
+    struct bytes *units; /* 1..8; one unit, or several tables that the party takes together */
     size_t units_count;
     bool has_stay;
     uint64_t stay; /* which of the reservation's stays; needed if it has several */

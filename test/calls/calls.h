@@ -11,6 +11,7 @@
  *   5. What is confirmed or ordered obeys its offer's rules (calls_check_offers.c), and what a search finds can be
  *      reserved at its total (calls_check_search.c).
  *      What is sold has a unit unless it is overbooked, no unit has two guests, and locks hold (calls_units.c).
+ *      Customers obey turn times, pacing and closed days, and get no table that is kept for walk-ins (calls_tables.c).
  *   6. Nobody's rights change by a stranger's call, no desk gives back another provider's items, and an id names one
  *      thing (calls_check_rights.c).
  *   7. A quote equals the call that follows it, and its lines add up to its total (calls_check_quotes.c).
@@ -219,6 +220,14 @@ void calls_add_units (struct calls_world *world, const struct calls_person *call
 /* Usually makes a drawn units.* request name a unit, stay or block that exists. */
 void calls_aim_at_units (struct calls_world *world, const struct calls_call *call, struct calls_subject *subject);
 void calls_check_units (struct calls_shard *shard, const struct calls_change *change);
+
+/* ---- calls_tables.c */
+
+/* Makes the first provider a restaurant with named tables, combinations, turn times and pacing. */
+void calls_add_restaurant (struct calls_world *world, const struct calls_person *caller);
+/* Usually gives a drawn request about tables real names and likely parties. */
+void calls_aim_at_tables (struct calls_world *world, const struct calls_call *call, struct calls_subject *subject);
+void calls_check_tables (struct calls_shard *shard, const struct calls_change *change);
 
 /* ---- calls_report.c: failures and coverage */
 

@@ -27,7 +27,7 @@ unsigned calls_hint_weight (const struct method *method)
         return 0; /* the node answers these itself */
     if (calls_name_in (name, "reserve.Create pay.Create order.Advance"))
         return 80;
-    if (calls_name_in (name, "avail.Search catalog.PutPromotion"))
+    if (calls_name_in (name, "avail.Search avail.FindTable tables.Seat catalog.PutPromotion"))
         return 10;
     if (calls_name_in (name, "units.Assign units.Lock units.Block"))
         return 12;

@@ -107,6 +107,7 @@ void calls_populate (struct calls_world *world)
         calls_send (world, &call);
     }
     calls_add_units (world, &world->people[OPERATOR]);
+    calls_add_restaurant (world, &world->people[OPERATOR]);
 
     /* Each world stresses some calls and leaves others out, which reaches states that an even mix does not. */
     static const unsigned factors[] = {0, 1, 1, 1, 1, 2, 2, 5};
@@ -196,6 +197,7 @@ void calls_step (struct calls_world *world)
         if (tries == 0 || call.reply.status == STATUS_FAILED_PRECONDITION) {
             call.request = calls_draw_request (world, call.method, &subject);
             calls_aim_at_units (world, &call, &subject);
+            calls_aim_at_tables (world, &call, &subject);
         }
         /* Request ids are the caller's choice too, and become the ids of sessions. */
         call.request_id =

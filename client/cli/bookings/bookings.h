@@ -11,6 +11,9 @@ int cli_wedding (struct cli *cli);
 
 /* Prints an answer for people. Returns false if it is not about reservations or orders. */
 bool show_bookings (struct directory *directory, const struct method *method, const json_t *reply);
+/* The same for combinations of tables, and covers. */
+bool show_restaurant (
+    struct directory *directory, const struct method *method, const json_t *request, const json_t *reply);
 
 /* Prints the lines of a quote or a reservation as a table. */
 void show_priced_lines (

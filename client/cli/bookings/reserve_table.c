@@ -19,7 +19,7 @@ static int help (bool asked)
            "lists the times with a free table up to three hours earlier or later.\n\n"
            "  --people N    the number of guests\n"
            "  --at WHEN     the restaurant's local date and time: 2027-01-15T19:30\n"
-           "  --minutes N   the length of the stay (default: 90)\n"
+           "  --minutes N   the length of the stay (default: the turn time, or 90)\n"
            "  --for NAME    the name of a guest without an account\n"
            "  --telephone NUMBER, --email ADDRESS\n"
            "                how to reach the guest\n"

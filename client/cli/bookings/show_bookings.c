@@ -458,6 +458,7 @@ bool show_bookings (struct directory *directory, const struct method *method, co
     case METHOD_NUMBER_RESERVE_MOVE:
     case METHOD_NUMBER_RESERVE_DECIDE:
     case METHOD_NUMBER_RESERVE_CHECK_IN:
+    case METHOD_NUMBER_TABLES_SEAT:
     case METHOD_NUMBER_RESERVE_CHECK_OUT:
     case METHOD_NUMBER_RESERVE_NO_SHOW:
     case METHOD_NUMBER_RESERVE_UNDO:

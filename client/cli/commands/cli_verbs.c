@@ -156,6 +156,17 @@ const struct verb verbs[] = {
     {"units", "clean", METHOD_NUMBER_UNITS_CLEAN, "units...", NULL, "mark rooms as clean, or with --dirty as dirty",
         "maitre units clean 101 102"},
 
+    {"tables", "seat", METHOD_NUMBER_TABLES_SEAT, "provider people tables...", "reservation<provider",
+        "book a table for a walk-in and check the party in", "maitre tables seat 'The Copper Pot' 3"},
+    {"tables", "covers", METHOD_NUMBER_TABLES_COVERS, "provider day", NULL,
+        "show the guests of each quarter hour of a day", "maitre tables covers 'The Copper Pot' 2027-01-15"},
+    {"tables", "combine", METHOD_NUMBER_TABLES_COMBINE, "provider tables...", NULL,
+        "list tables that can be pushed together", "maitre tables combine 'The Copper Pot' 5 6 --most-people 6"},
+    {"tables", "separate", METHOD_NUMBER_TABLES_SEPARATE, "provider tables...", NULL, "remove a combination of tables",
+        "maitre tables separate 'The Copper Pot' 5 6"},
+    {"tables", "combinations", METHOD_NUMBER_TABLES_COMBINATIONS, "provider", NULL, "show the combinations of tables",
+        "maitre tables combinations 'The Copper Pot'"},
+
     {"reserve", "create", METHOD_NUMBER_RESERVE_CREATE, "items...", "reservation<items.offer",
         "hold or book items: OFFER:FIRST:COUNT:QUANTITY ...",
         "maitre reserve create 'Double:24 Dec 2026:3:2' --for 'Ann Daly'"},

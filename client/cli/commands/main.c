@@ -27,6 +27,7 @@ const struct cli_command cli_commands[] = {
     {"catalog", "providers, offers, prices, capacities", run_group},
     {"photo", "photos of providers and offers", run_group},
     {"avail", "check availability", run_group},
+    {"tables", "a restaurant's combinations of tables, walk-ins and covers", run_group},
     {"reserve", "hold, book, confirm, move and cancel", run_group},
     {"units", "named rooms and tables: assign, lock, block and clean them", run_group},
     {"plan", "show the room or table plan (the same as units plan)", run_plan},

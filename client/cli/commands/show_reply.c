@@ -36,7 +36,7 @@ bool show_reply (struct directory *directory, const struct method *method, const
 {
     if (method->number == METHOD_NUMBER_CALL_OUTCOME)
         return show_outcome (reply);
-    if (show_units (directory, method, reply))
+    if (show_units (directory, method, reply) || show_restaurant (directory, method, request, reply))
         return true;
     return node_moves_show (method, reply) || show_payments (directory, method, reply) ||
            show_bookings (directory, method, reply) || show_catalog (directory, method, request, reply);

@@ -9,6 +9,7 @@
 #include "schemas/runtime/assert.h"
 
 #define LIST_FREE_DEFAULT 100
+#define COMMON_TRIES_MAX 1000
 
 _Static_assert(LIST_FREE_DEFAULT <= AVAIL_LIST_FREE_REPLY_BUCKETS_COUNT_MAX, "the default is a list that may be given");
 _Static_assert(2 * AVAIL_FIND_COMMON_REQUEST_OFFERS_COUNT_MAX <= COUNTER_DEMANDS_MAX, "each offer may draw on a quota");
@@ -193,14 +194,15 @@ void avail_list_free_read (struct service_call *call)
     maitre_assert (count < 2 || found[0] < found[count - 1]);
     maitre_assert (count == 0 || next > found[count - 1]);
     reply.buckets = service_alloc (call, limit * sizeof *reply.buckets);
-    reply.buckets_count = count;
     reply.has_free = call->rules >= RULES_3;
     reply.free = service_alloc (call, limit * sizeof *reply.free);
-    reply.free_count = reply.has_free ? count : 0;
     for (size_t i = 0; i < count; i++) {
-        reply.buckets[i] = found[i];
-        reply.free[i] = avail_units_throughout (call, &head, found[i], 1);
+        reply.buckets[reply.buckets_count] = found[i];
+        reply.free[reply.buckets_count] = avail_units_throughout (call, &head, found[i], 1);
+        reply.buckets_count +=
+            reply.free[reply.buckets_count] >= quantity; /* tables may be joined, or kept for walk-ins */
     }
+    reply.free_count = reply.has_free ? reply.buckets_count : 0;
     reply.has_next = next != UINT64_MAX;
     reply.next = reply.has_next ? next : 0;
     service_reply_ok (call, &avail_list_free_reply_type, &reply);
@@ -242,6 +244,23 @@ static uint64_t common_free (
     return most;
 }
 
+/* The counters do not know which tables are joined or kept for walk-ins, so what they find may not be free. */
+static bool search_common (struct service_call *call, const struct demands *demands, uint32_t quantity, uint32_t from,
+    uint32_t count, uint32_t *first)
+{
+    for (unsigned tries = 0; tries < COMMON_TRIES_MAX; tries++, from = *first + 1) {
+        size_t mark = call->arena->used;
+        if (!hours_search (call, demands->list, demands->count, NULL, 0, from, count, first))
+            return false;
+        call->arena->used = mark;
+        if (common_free (call, demands, quantity, *first, count) >= quantity)
+            return true;
+        if (*first == UINT32_MAX)
+            break;
+    }
+    return false;
+}
+
 void avail_find_common_read (struct service_call *call)
 {
     const struct avail_find_common_request *request = call->request;
@@ -266,13 +285,12 @@ void avail_find_common_read (struct service_call *call)
     maitre_assert (demands.count >= 1);
     maitre_assert (demands.count <= COUNTER_DEMANDS_MAX);
     uint32_t first = 0;
-    reply.found =
-        demands.open && hours_search (call, demands.list, demands.count, NULL, 0, (uint32_t) from, count, &first);
+    reply.found = demands.open && search_common (call, &demands, quantity, (uint32_t) from, count, &first);
     reply.found = reply.found && (uint64_t) first + count <= end;
     maitre_assert (!reply.found || !request->has_first || first >= request->first);
     maitre_assert (!reply.found || first >= demands.list[0].head.first);
     reply.has_first = reply.found;
-    reply.first = first;
+    reply.first = reply.found ? first : 0;
     reply.has_free = reply.found && call->rules >= RULES_3;
     reply.free = reply.has_free ? common_free (call, &demands, quantity, first, count) : 0;
     service_reply_ok (call, &avail_find_common_reply_type, &reply);

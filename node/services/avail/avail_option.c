@@ -9,6 +9,7 @@
 #include "node/services/seating/seating.h"
 #include "node/services/stock/calendar.h"
 #include "node/services/stock/dish.h"
+#include "node/services/units/units_join.h"
 #include "schemas/runtime/assert.h"
 
 #define MINUTE_MS 60000
@@ -58,6 +59,8 @@ void avail_units_left (
     limit_by_counter (call, head, first, count, left);
     if (load_quota (call, head, &quota))
         limit_by_counter (call, &quota, first, count, left);
+    if (units_are_tables (head))
+        units_tables_left (call, head, first, count, left);
 }
 
 uint32_t avail_units_throughout (
@@ -124,7 +127,7 @@ static bool check_price (struct service_call *call, const struct offer_head *hea
 /* False after refusing the call, which is a trial's. */
 static bool try_item (struct service_call *call, const struct offer_head *head, struct avail_option *option)
 {
-    struct reservation reservation = {.items = &option->item, .items_count = 1};
+    struct reservation reservation = {.state = RESERVE_STATE_CONFIRMED, .items = &option->item, .items_count = 1};
     struct sale sale = {.kind = SALE_BOOKING,
         .customer = &call->principal.id,
         .head = head,
@@ -168,7 +171,10 @@ bool avail_option_make (struct service_call *call, const struct offer_head *head
     *option = (struct avail_option){.item = *item, .currency = bytes_of (head->currency, sizeof head->currency)};
     option->decimals = offer_decimals (option->currency);
     option->free = avail_units_throughout (call, head, item->first, reserve_item_count (item));
-    bool bookable = option->free >= reserve_item_quantity (item) && run_trial (call, head, option, &trial);
+    /* Where every table is taken, a party at joined tables may still make room by taking fewer. */
+    uint64_t quantity = reserve_item_quantity (item);
+    bool bookable = (option->free >= quantity || units_are_tables (head)) && run_trial (call, head, option, &trial);
+    option->free = bookable && option->free < quantity ? quantity : option->free;
     call->arena->used = mark;
     return bookable;
 }

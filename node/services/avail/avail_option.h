@@ -39,4 +39,12 @@ bool avail_option_make (struct service_call *call, const struct offer_head *head
 struct avail_obstacle avail_option_obstacle (
     struct service_call *call, const struct offer_head *head, const struct reserve_item *item);
 
+/* ---- avail_table.c */
+
+/* Whether the offer has a table or a combination for a party of this size, free or not. */
+bool avail_table_seats (struct service_call *call, const struct offer_head *head, uint64_t people);
+
+/* How well the table that a bookable item would get suits its party. Lower is better (units_table_rank). */
+uint32_t avail_table_rank (struct service_call *call, const struct offer_head *head, const struct reserve_item *item);
+
 #endif

@@ -6,6 +6,7 @@
 #include "node/services/reserve/reserve.h"
 #include "node/services/stock/calendar.h"
 #include "node/services/stock/hours.h"
+#include "node/services/units/units_join.h"
 #include "schemas/runtime/assert.h"
 
 #define MINUTE_MS 60000
@@ -20,7 +21,7 @@ _Static_assert(WINDOW_MINUTES_MAX / 60 * 28 <= AVAIL_FIND_TABLE_REPLY_TIMES_COUN
 
 /* The smallest table so far for one time. */
 struct choice {
-    uint32_t size; /* 0: none */
+    uint32_t size; /* avail_table_rank; 0: none */
     uint8_t currency[CURRENCY_TEXT_LEN_MAX];
     struct avail_option option;
 };
@@ -42,6 +43,28 @@ static uint32_t size_of (const struct offer_head *head)
     return head->people > 0 ? head->people : SIZE_UNKNOWN;
 }
 
+bool avail_table_seats (struct service_call *call, const struct offer_head *head, uint64_t people)
+{
+    return units_are_tables (head) ? units_tables_seat (call, head, people)
+                                   : head->people == 0 || people <= head->people;
+}
+
+uint32_t avail_table_rank (struct service_call *call, const struct offer_head *head, const struct reserve_item *item)
+{
+    if (!units_are_tables (head) || units_first_bucket (call, head) > item->first + item->count)
+        return units_table_rank (head->people, 1, false);
+    const struct units_demand demand = {.is_new = true,
+        .is_direct = true,
+        .count = 1,
+        .items = {{.offer = head->offer,
+            .begin = item->first,
+            .end = item->first + item->count,
+            .taken = item->count,
+            .quantity = 1,
+            .people = (uint32_t) item->people}}};
+    return units_join_rank (call, &demand);
+}
+
 static struct reserve_item item_at (const struct finder *finder, const struct offer_head *head, uint64_t start_ms)
 {
     struct reserve_item item = {.offer = head->offer, .has_people = true, .people = finder->request->people};
@@ -53,9 +76,16 @@ static void consider (
     struct service_call *call, const struct offer_head *head, const struct reserve_item *item, struct choice *choice)
 {
     struct avail_option option;
-    if ((choice->size != 0 && choice->size <= size_of (head)) || !avail_option_make (call, head, item, &option))
+    uint32_t best = choice->size != 0 ? choice->size : UINT32_MAX;
+    /* No table is smaller than the party, and without names all tables of an offer are alike. */
+    uint32_t least =
+        units_table_rank (units_are_tables (head) ? item->people : head->people, 1, units_are_tables (head));
+    if (best <= least || !avail_option_make (call, head, item, &option))
         return;
-    choice->size = size_of (head);
+    uint32_t rank = avail_table_rank (call, head, item);
+    if (rank >= best)
+        return;
+    choice->size = rank;
     choice->option = option;
     choice->option.currency =
         bytes_of (memcpy (choice->currency, head->currency, sizeof choice->currency), sizeof choice->currency);
@@ -99,7 +129,7 @@ static enum service_row visit_offer (struct service_call *call, void *argument, 
     if (!seating_is_table (&head) || head.state != OFFER_STATE_OPEN)
         return SERVICE_ROW_SKIPPED;
     struct reserve_item item = item_at (finder, &head, finder->request->at_ms);
-    if (!reserve_has_room (&item, &head))
+    if (!avail_table_seats (call, &head, item.people))
         return SERVICE_ROW_SKIPPED;
     consider_blame (call, finder, &head, &item);
     if (finder->request->has_at_ms)

@@ -57,7 +57,8 @@ enum table {
     TABLE_DISH_DAY,      /* offer, day u32               portions taken of the daily stock, u64 */
     TABLE_DISH_POSITION, /* offer                        its section and position, packed: dish.h */
     TABLE_ARRIVAL =
-        160, /* provider, quarter hour u64, reservation, item u32   guests u64: seating.h; from RULES_3 on */
+        160,            /* provider, quarter hour u64, reservation, item u32   guests u64: seating.h; from RULES_3 on */
+    TABLE_COMBINATIONS, /* provider                     joined-list: units_join.h; from RULES_3 on */
     TABLE_METADATA = 200,    /* object, party                metadata-record; this and the next two from RULES_3 on */
     TABLE_CONTACT_DAYS,      /* provider                     its contact_days, u32 */
     TABLE_CONTACT_DUE,       /* due u64, id, job u8          empty, or how far a scan is: contact_retention.c */

@@ -31,6 +31,7 @@
 struct service_meta; /* outcomes.h */
 struct offer_head;   /* stock/offer.h */
 struct reservation;  /* schemas/generated/reserve.h */
+struct units_wish;   /* units/units_join.h */
 
 struct service_call {
     const struct services_config *config;
@@ -50,6 +51,7 @@ struct service_call {
     const struct services_votes *votes; /* of a quote for which other shards have been asked; otherwise NULL */
     struct service_meta *meta;          /* the frame's; NULL in a read */
     const struct id *order;             /* of a transaction over several shards: the lower one goes first; NULL: none */
+    const struct units_wish *wish;      /* the tables that the host has named for a walk-in; otherwise NULL */
     /* Some of an offer was taken (`sold`) or is free again, in buckets from first to last; NULL in a read. It is
      * events_stock, which is in a folder above. */
     void (*stock_changed) (

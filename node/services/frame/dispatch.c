@@ -21,6 +21,7 @@
 #include "node/services/outcomes/outcomes.h"
 #include "node/services/places/places.h"
 #include "node/services/short_name/short_name.h"
+#include "node/services/table_calls/table_calls.h"
 #include "node/services/txn/txn.h"
 #include "node/services/unit_calls/unit_calls.h"
 #include "node/services/work/work.h"
@@ -136,6 +137,12 @@ static const struct service_method table[METHOD_NUMBER_MAX + 1] = {
     [METHOD_NUMBER_UNITS_UNBLOCK] = {.apply = units_unblock_apply},
     [METHOD_NUMBER_UNITS_CLEAN] = {.apply = units_clean_apply},
     [METHOD_NUMBER_UNITS_PLAN] = {.read = units_plan_read},
+
+    [METHOD_NUMBER_TABLES_COMBINE] = {.apply = tables_combine_apply},
+    [METHOD_NUMBER_TABLES_SEPARATE] = {.apply = tables_separate_apply},
+    [METHOD_NUMBER_TABLES_COMBINATIONS] = {.read = tables_combinations_read},
+    [METHOD_NUMBER_TABLES_SEAT] = {.apply = tables_seat_apply},
+    [METHOD_NUMBER_TABLES_COVERS] = {.read = tables_covers_read},
 
     [METHOD_NUMBER_ORDER_QUOTE] = {.read = order_quote_read, .anonymous = true},
     [METHOD_NUMBER_ORDER_PLACE] = {.apply = order_place_apply},

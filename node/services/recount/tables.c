@@ -16,6 +16,7 @@
 #include "schemas/generated/placement.h"
 #include "schemas/generated/reserve.h"
 #include "schemas/generated/short_name.h"
+#include "schemas/generated/tables.h"
 #include "schemas/generated/txn.h"
 #include "schemas/generated/units.h"
 #include "schemas/generated/work.h"
@@ -58,6 +59,7 @@ static const struct table_layout layouts[UINT8_MAX] = {
     [TABLE_CUSTOMER_HOLD] = {1 + 2 * ID_SIZE},
     [TABLE_GUEST_ITEM] = {1 + ID_SIZE + 4 + ID_SIZE + 4},
     [TABLE_ARRIVAL] = {1 + ID_SIZE + 8 + ID_SIZE + 4},
+    [TABLE_COMBINATIONS] = {1 + ID_SIZE, &joined_list_type},
     [TABLE_ORDER] = {1 + ID_SIZE, &order_type},
     [TABLE_CUSTOMER_ORDER] = {1 + 2 * ID_SIZE},
     [TABLE_PROVIDER_ORDER] = {1 + 2 * ID_SIZE},

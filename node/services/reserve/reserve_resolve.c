@@ -38,7 +38,7 @@ static bool take_part (
         uint64_t added;
         if (!offer_head_load (call, &item->offer, &head) ||
             reserve_bill_add (bill, &head, item, &added) != RESERVE_BILL_FINE || added != UINT64_MAX ||
-            !reserve_has_room (item, &head))
+            !sale_has_room (call, item, &head))
             return false;
     }
     if (!reserve_bill_check (bill))

@@ -1,6 +1,7 @@
 #include "node/services/reserve/reserve_units.h"
 
 #include "node/services/base/rights.h"
+#include "node/services/units/units_join.h"
 #include "schemas/generated/txn.h"
 
 static bool has_units (struct service_call *call, const struct reserve_item *item)
@@ -159,7 +160,19 @@ void reserve_units_recount (struct service_call *call, const struct reservation 
 
 /* ---- showing */
 
-static void describe (struct service_call *call, const struct unit_stay *stay, struct unit_assignment *assignment)
+static void add_names (struct service_call *call, const struct unit_place *place, struct unit_assignment *assignment)
+{
+    for (size_t i = 0; i < place->numbers_count && assignment->units_count < UNITS_SET_MAX; i++) {
+        struct unit unit;
+        if (!units_load (call, &place->offer, (uint32_t) place->numbers[i], &unit))
+            return;
+        assignment->units[assignment->units_count++] = unit.name;
+        assignment->has_dirty = assignment->dirty = assignment->dirty || unit.dirty;
+    }
+}
+
+static void describe (struct service_call *call, const struct unit_booking *booking, const struct unit_stay *stay,
+    struct unit_assignment *assignment)
 {
     const struct unit_place *place = units_place_of (stay);
     assignment->offer = place->offer;
@@ -168,14 +181,12 @@ static void describe (struct service_call *call, const struct unit_stay *stay, s
     assignment->has_locked = assignment->locked = stay->locked;
     assignment->has_sold_offer = !id_equal (&place->offer, &stay->offer);
     assignment->sold_offer = stay->offer;
-    assignment->units = service_alloc (call, place->numbers_count * sizeof *assignment->units);
-    for (size_t i = 0; i < place->numbers_count; i++) {
-        struct unit unit;
-        if (!units_load (call, &place->offer, (uint32_t) place->numbers[i], &unit))
-            return;
-        assignment->units[assignment->units_count++] = unit.name;
-        assignment->has_dirty = assignment->dirty = assignment->dirty || unit.dirty;
-    }
+    assignment->units =
+        service_alloc (call, (stay->has_group ? UNITS_SET_MAX : place->numbers_count) * sizeof *assignment->units);
+    add_names (call, place, assignment);
+    for (size_t i = 0; stay->has_group && i < booking->stays_count; i++)
+        if (booking->stays[i].companion && booking->stays[i].group == stay->group)
+            add_names (call, booking->stays[i].places, assignment);
 }
 
 size_t reserve_units_assignments (
@@ -188,11 +199,11 @@ size_t reserve_units_assignments (
     /* Only a prepared move has more stays than a reply holds, and its additional ones come last. */
     for (size_t i = 0; i < booking.stays_count && count < UNITS_STAYS_MAX; i++) {
         struct offer_head head;
-        if (!offer_head_load (call, &booking.stays[i].offer, &head) ||
+        if (booking.stays[i].companion || !offer_head_load (call, &booking.stays[i].offer, &head) ||
             !rights_may (call, &head.provider, RIGHT_BOOKINGS))
             continue;
         (*assignments)[count].stay = i + 1;
-        describe (call, &booking.stays[i], &(*assignments)[count++]);
+        describe (call, &booking, &booking.stays[i], &(*assignments)[count++]);
     }
     return count;
 }

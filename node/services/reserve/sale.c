@@ -9,6 +9,7 @@
 #include "node/services/stock/dish.h"
 #include "node/services/stock/hours.h"
 #include "node/services/stock/sale_window.h"
+#include "node/services/units/units_join.h"
 #include "schemas/runtime/assert.h"
 
 _Static_assert(RESERVATION_ITEMS_COUNT_MAX <= 100 && ORDER_LINES_COUNT_MAX <= 100, "two digits name an item");
@@ -187,6 +188,14 @@ static bool is_closed_by_date (struct service_call *call, const struct sale *sal
     return closed;
 }
 
+bool sale_has_room (struct service_call *call, const struct reserve_item *item, const struct offer_head *head)
+{
+    uint64_t tables = reserve_item_quantity (item);
+    return reserve_has_room (item, head) ||
+           (units_are_tables (head) && (rights_may (call, &head->provider, RIGHT_BOOKINGS) ||
+                                           units_tables_seat (call, head, (item->people + tables - 1) / tables)));
+}
+
 static enum rule broken_by_shape (struct service_call *call, const struct sale *sale)
 {
     const struct reserve_item *item = item_of (sale);
@@ -195,7 +204,7 @@ static enum rule broken_by_shape (struct service_call *call, const struct sale *
         return RULE_LENGTH;
     if (exceeds_turn_time (call, sale))
         return RULE_TURN_TIME;
-    if (!reserve_has_room (item, sale->head) && !PLANTED (ROOM_FOR_ANY))
+    if (!sale_has_room (call, item, sale->head) && !PLANTED (ROOM_FOR_ANY))
         return RULE_PEOPLE;
     if (!was_so_before (call, sale, begins_together) && first_in_hours (call, sale) != item->first &&
         !PLANTED (TABLES_AT_NIGHT) &&

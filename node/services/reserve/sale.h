@@ -41,6 +41,10 @@ bool sale_is_allowed (struct service_call *call, const struct sale *sale);
  * NOT_YET_ON_SALE, TOO_SHORT, TOO_LONG, TOO_SMALL, SHUT. */
 bool sale_check (struct service_call *call, const struct sale *sale);
 
+/* Whether the party fits the item. At named tables it may be larger than the offer says: if a table or combination seats
+ * it, or if the host adds chairs. */
+bool sale_has_room (struct service_call *call, const struct reserve_item *item, const struct offer_head *head);
+
 /* A refusal that names the item and its offer. */
 struct refusal sale_refusal (struct service_call *call, const struct sale *sale);
 

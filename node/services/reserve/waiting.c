@@ -8,6 +8,7 @@
 #include "node/services/reserve/sale.h"
 #include "node/services/seating/seating.h"
 #include "node/services/stock/calendar.h"
+#include "node/services/units/units_join.h"
 #include "schemas/runtime/assert.h"
 
 #define DAY_MS UINT64_C (86400000)
@@ -281,5 +282,11 @@ bool waiting_is_forgotten (struct service_call *call, const struct reservation *
     if (waiting->has_wanted || waiting->waits_until_ms <= call->time_ms + 2 * DAY_MS ||
         hold_first_due (call->state) == 0 || reserve_guest_has_share (call, waiting))
         return false;
+    /* Nor when the offer that would lend a table to a combination is opened again, or gets more capacity. */
+    for (size_t i = 0; i < waiting->items_count; i++) {
+        struct offer_head head;
+        if (offer_head_load (call, &waiting->items[i].offer, &head) && units_tables_span_offers (call, &head))
+            return false;
+    }
     return waiting_fits (call, waiting);
 }

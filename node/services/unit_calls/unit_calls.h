@@ -6,7 +6,7 @@
 #define MAITRED_NODE_SERVICES_UNIT_CALLS_UNIT_CALLS_H
 
 #include "node/services/base/rights.h"
-#include "node/services/units/units_board.h"
+#include "node/services/units/units_join.h"
 
 service_apply units_add_apply;
 service_apply units_update_apply;
@@ -36,6 +36,15 @@ void unit_calls_refuse_taken (struct service_call *call, const struct units_prob
 
 /* Publishes a stock event, so that open plans are read again. */
 void unit_calls_publish (struct service_call *call, const struct id *offer, uint64_t begin, uint64_t end);
+
+/* ---- unit_calls_set.c. Each function that returns false has refused the call */
+
+/* The units with these names, which are all different. The set has no party sizes. */
+bool unit_calls_find_set (struct service_call *call, const struct id *provider, const struct bytes *names, size_t count,
+    const char *field, struct joined_tables *set);
+
+/* The set is a single unit, or tables that are sold in the same slots. */
+bool unit_calls_can_join (struct service_call *call, const struct joined_tables *set, const char *field);
 
 /* ---- units_adopt.c */
 

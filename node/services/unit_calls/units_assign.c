@@ -53,6 +53,7 @@ struct assignment {
     struct offer_head sold; /* the stay's offer */
     struct offer_head head; /* the units' offer */
     struct units_set units;
+    struct joined_tables named; /* these units, and tables of other offers */
 };
 
 static bool choose_stay (struct service_call *call, const struct unit_booking *booking, struct assignment *assignment)
@@ -61,7 +62,8 @@ static bool choose_stay (struct service_call *call, const struct unit_booking *b
     struct offer_head head;
     size_t found = 0;
     for (size_t i = 0; i < booking->stays_count; i++) {
-        if ((request->has_stay && request->stay != i + 1) || !is_own (call, &booking->stays[i], &head))
+        if ((request->has_stay && request->stay != i + 1) || booking->stays[i].companion ||
+            !is_own (call, &booking->stays[i], &head))
             continue;
         assignment->index = i;
         assignment->sold = head;
@@ -83,27 +85,23 @@ static bool refuse_units (struct service_call *call, const char *message)
     return false;
 }
 
+/* With tables of several offers, the stay is in the offer that was sold if it can be, and has companions in the others. */
 static bool choose_units (struct service_call *call, struct assignment *assignment)
 {
     const struct units_assign_request *request = call->request;
-    struct units_set *units = &assignment->units;
-    for (size_t i = 0; i < request->units_count; i++) {
-        struct unit unit;
-        uint32_t number;
-        if (!unit_calls_find (call, &assignment->sold.provider, request->units[i], "units", &unit, &number) ||
-            (i == 0 && !hold_open_offer (call, &unit.offer, &assignment->head)))
+    const struct joined_tables *named = &assignment->named;
+    if (!unit_calls_find_set (
+            call, &assignment->sold.provider, request->units, request->units_count, "units", &assignment->named) ||
+        !unit_calls_can_join (call, named, "units"))
+        return false;
+    for (size_t i = 0; i < named->tables_count; i++) {
+        struct offer_head head;
+        if (!hold_open_offer (call, &named->tables[i].offer, &head))
             return false;
-        size_t at = units->count++;
-        for (; at > 0 && units->numbers[at - 1] > number; at--)
-            units->numbers[at] = units->numbers[at - 1];
-        units->numbers[at] = (uint16_t) number;
-        if (!id_equal (&unit.offer, &assignment->head.offer) || (at > 0 && units->numbers[at - 1] == number))
-            return refuse_units (
-                call, "units that a party takes together must be different units of one offer; correct them");
+        if (i == 0 || id_equal (&head.offer, &assignment->sold.offer))
+            assignment->head = head;
     }
-    if (units->count > 1 && assignment->head.kind != OFFER_KIND_TABLE)
-        return refuse_units (
-            call, "only tables can be joined; name one unit, and book another for the rest of the party");
+    assignment->units = units_part_of (named, &assignment->head.offer);
     if (assignment->head.bucket_kind != assignment->sold.bucket_kind ||
         calendar_bucket_s (&assignment->head) != calendar_bucket_s (&assignment->sold) ||
         calendar_phase_s (&assignment->head) != calendar_phase_s (&assignment->sold))
@@ -169,7 +167,7 @@ static bool add_swap (struct units_change *change, const struct assignment *assi
     struct unit_booking booking;
     if (!units_occupant_next (
             call, &assignment->head.offer, assignment->units.numbers[0], moves_from (change, stay), &other) ||
-        other.begin >= own.end || (other.flags & UNITS_FLAG_BLOCK) != 0 || own.units.count == 0)
+        other.begin >= own.end || (other.flags & UNITS_FLAG_BLOCK) != 0 || own.units.count == 0 || stay->has_group)
         return true; /* there is nothing to exchange */
     if (!reserve_parts_decided (call, &other.reservation))
         return false;
@@ -184,7 +182,7 @@ static bool add_swap (struct units_change *change, const struct assignment *assi
     for (size_t i = 0; i < edit->before.stays_count; i++) {
         const struct unit_stay *theirs = &edit->before.stays[i];
         struct units_occupant latest = units_occupant_of (&other.reservation, theirs, theirs->places_count - 1);
-        if (theirs != stay && !theirs->left && latest.end == other.end &&
+        if (theirs != stay && !theirs->left && !theirs->has_group && latest.end == other.end &&
             units_set_equal (&latest.units, &other.units) &&
             id_equal (&units_place_of (theirs)->offer, &assignment->head.offer))
             return check_upgrade (call, &reservation, theirs, &units_place_of (stay)->offer) &&
@@ -216,7 +214,7 @@ static bool check_change (struct units_change *change)
 /* A room that a guest has moved out of needs cleaning. */
 static void make_vacated_dirty (struct service_call *call, const struct units_edit *edit)
 {
-    for (size_t i = 0; i < edit->before.stays_count; i++)
+    for (size_t i = 0; i < edit->before.stays_count && i < edit->after.stays_count; i++)
         if (edit->after.stays[i].places_count > edit->before.stays[i].places_count)
             units_make_dirty (call, units_place_of (&edit->before.stays[i]));
 }
@@ -234,18 +232,21 @@ void units_assign_apply (struct service_call *call)
         return;
     units_booking_load (
         call, &request->reservation, &booking); /* expired holds may have let the waiting list move it */
-    if (assignment.index >= booking.stays_count) {
+    if (assignment.index >= booking.stays_count || booking.stays[assignment.index].companion) {
         (void) refuse_no_stay (call);
         return;
     }
     struct units_change *change = units_change_new (call);
     struct units_edit *edit = units_change_edit (change, &request->reservation, &booking);
     struct unit_stay *stay = &edit->after.stays[assignment.index];
-    uint64_t begin = stay->begin, end = stay->end;
+    uint64_t begin = stay->begin, end = stay->end, from = moves_from (change, stay);
     stay->locked = !request->has_lock || request->lock;
     if (!check_upgrade (call, &assignment.reservation, stay, &assignment.head.offer) ||
         !move_stay (change, edit, stay, &assignment.head.offer, &assignment.units) ||
-        (request->swap && !add_swap (change, &assignment)) || !check_change (change))
+        (request->swap && !add_swap (change, &assignment)))
+        return;
+    units_join_set (change, edit, assignment.index, &assignment.named, from);
+    if (!check_change (change))
         return;
     for (size_t i = 0; i < change->edits_count; i++)
         make_vacated_dirty (call, &change->edits[i]);

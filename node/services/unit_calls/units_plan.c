@@ -290,13 +290,13 @@ static bool add_stay (struct service_call *call, const struct offer_head *head, 
     struct unit_booking booking;
     units_booking_load (call, &occupant->reservation, &booking);
     bool found = find_stay (&booking, &head->offer, occupant, *index, index);
-    if (found && describe_guest (call, head, &booking.stays[*index], texts, &row)) {
-        const struct unit_stay *stay = &booking.stays[*index];
-        row.stay = *index + 1;
+    const struct unit_stay *stay = found ? units_join_lead (&booking, &booking.stays[*index]) : NULL;
+    if (found && describe_guest (call, head, stay, texts, &row)) {
+        row.stay = (size_t) (stay - booking.stays) + 1;
         row.has_people = stay->people > 0;
         row.people = stay->people;
         row.has_locked = row.locked = stay->locked;
-        row.has_sold_offer = !id_equal (&stay->offer, &head->offer);
+        row.has_sold_offer = !id_equal (&booking.stays[*index].offer, &head->offer);
         row.sold_offer = stay->offer;
         plan->reply.stays[plan->reply.stays_count++] = row;
     }

@@ -68,6 +68,7 @@ struct units_board {
     struct units_stay *stays;
     struct units_link **links; /* for each unit: the stays in memory that have been in it */
     struct units_candidates *candidates;
+    struct joined_list *combinations; /* units_join.h */
     bool knows_time;
     uint64_t now, past_before;       /* buckets; see units_board_time */
     uint64_t freed_begin, freed_end; /* where the change may have made room */
@@ -156,6 +157,11 @@ bool units_search (struct units_stay *stay, const struct units_set *required, ui
 /* The same, but an offer that is overbooked may leave this stay, or those in the way of `required`, without a unit. A
  * failure is noted in the change's problem. */
 bool units_place (struct units_stay *stay, const struct units_set *required);
+
+/* ---- units_follow.c */
+
+/* A change with one edit, which gives the reservation the stays of the demand. */
+struct units_change *units_edit_for (struct service_call *call, const struct units_demand *demand);
 
 /* ---- units_change.c */
 

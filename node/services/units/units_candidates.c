@@ -5,6 +5,7 @@
 #include <stdlib.h>
 
 #include "node/services/base/rights.h"
+#include "node/services/units/units_join.h"
 
 #define RANK_SIZE_UNKNOWN (UNIT_PEOPLE_MAX + 1)
 
@@ -52,9 +53,14 @@ struct units_candidates *units_candidates_of (struct units_board *board, uint32_
     size_t count = board->layout.count;
     candidates = units_change_alloc (board->change, sizeof *candidates);
     *candidates = (struct units_candidates){.next = board->candidates, .people = people, .walk_in = walk_in};
-    candidates->list = units_change_alloc (board->change, count * sizeof *candidates->list);
     candidates->alone = units_change_alloc (board->change, count * sizeof *candidates->alone);
     board->candidates = candidates;
+    if (units_are_tables (&board->head)) {
+        units_table_candidates (board, candidates);
+        sort (candidates);
+        return candidates;
+    }
+    candidates->list = units_change_alloc (board->change, count * sizeof *candidates->list);
     for (uint32_t unit = 0; unit < count; unit++) {
         const struct units_spec *spec = &board->layout.specs[unit];
         candidates->alone[unit] = suits (spec, people, walk_in);

@@ -1,6 +1,7 @@
 /* Edits of reservations' stays: putting them on the boards, and writing the result. */
 #include "node/services/units/units_board.h"
 
+#include "node/services/units/units_join.h"
 #include "schemas/runtime/assert.h"
 
 #define OVERBOOKED_SEEN_MAX 4096 /* rows that one change looks at in an offer */
@@ -30,7 +31,7 @@ static bool stay_equal (const struct unit_stay *a, const struct unit_stay *b)
 {
     bool same = id_equal (&a->offer, &b->offer) && a->begin == b->begin && a->end == b->end && a->people == b->people &&
                 a->arrived == b->arrived && a->left == b->left && a->locked == b->locked && a->walk_in == b->walk_in &&
-                a->places_count == b->places_count;
+                a->group == b->group && a->companion == b->companion && a->places_count == b->places_count;
     for (size_t i = 0; same && i < a->places_count; i++)
         same = place_equal (&a->places[i], &b->places[i]);
     return same;
@@ -260,6 +261,8 @@ static size_t write_board (struct units_board *board)
     /* With overbooking, even a plain sale can let a waiting customer in: it may take the last free unit. */
     if (moved > 0 || board->freed_end > 0 || board->head.overbooking > 0)
         counter_freed (call, &board->head.offer);
+    if (moved > 0 || board->freed_end > 0)
+        units_tables_wake (board);
     return moved;
 }
 

@@ -2,6 +2,7 @@
 #include "node/services/units/units_board.h"
 
 #include "node/services/base/rights.h"
+#include "node/services/units/units_join.h"
 #include "schemas/runtime/assert.h"
 
 #define UNMATCHED SIZE_MAX
@@ -74,7 +75,7 @@ enum likeness { SAME_DATES, SAME_BEGINNING, WITHIN, OVERLAPPING, BOTH_ARRIVED, L
 
 static bool is_like (const struct unit_stay *stay, const struct unit_stay *old, enum likeness likeness)
 {
-    if (!id_equal (&stay->offer, &old->offer))
+    if (old->companion || !id_equal (&stay->offer, &old->offer))
         return false;
     switch (likeness) {
     case SAME_DATES:
@@ -254,7 +255,7 @@ static void check_prepared_upgrades (
 }
 
 /* Returns a change with one edit. Stays that continue keep their order, and so their numbers. */
-static struct units_change *edit_for (struct service_call *call, const struct units_demand *demand)
+struct units_change *units_edit_for (struct service_call *call, const struct units_demand *demand)
 {
     struct units_change *change = units_change_new (call);
     struct unit_booking stored = {0}, needed, prepared = {0};
@@ -277,12 +278,14 @@ static struct units_change *edit_for (struct service_call *call, const struct un
     for (size_t k = 0; k < stored.stays_count; k++) {
         if (successors[k] == UNMATCHED)
             continue;
+        units_join_continue (change, &copies[k], &needed.stays[successors[k]]);
         continue_stay (change, &copies[k], &needed.stays[successors[k]]);
         edit->after.stays[edit->after.stays_count++] = copies[k];
     }
     for (size_t i = 0; i < needed.stays_count; i++)
         if (!continues[i])
             begin_stay (change, edit, demand, needed.stays[i]);
+    units_join_carry (change, edit);
     return change;
 }
 
@@ -294,7 +297,7 @@ static bool is_idle (const struct units_change *change)
 bool units_check (struct service_call *call, const struct units_demand *demand, struct units_problem *problem)
 {
     size_t mark = call->arena->used;
-    struct units_change *change = edit_for (call, demand);
+    struct units_change *change = units_join_edit_for (call, demand);
     if (change->problem.verdict == UNITS_FITS && !is_idle (change))
         (void) units_change_solve (change);
     *problem = change->problem;
@@ -312,13 +315,13 @@ void units_plan_upgrades (struct service_call *call, struct counter_plan *plan, 
         upgraded = upgraded || units_is_upgraded (&stored.stays[i]);
     call->arena->used = mark;
     if (upgraded)
-        units_change_plan_upgrades (edit_for (call, demand), plan);
+        units_change_plan_upgrades (units_edit_for (call, demand), plan);
 }
 
 bool units_are_current (struct service_call *call, const struct units_demand *demand)
 {
     size_t mark = call->arena->used;
-    bool current = is_idle (edit_for (call, demand));
+    bool current = is_idle (units_edit_for (call, demand));
     call->arena->used = mark;
     return current;
 }
@@ -351,7 +354,7 @@ void units_make_dirty (struct service_call *call, const struct unit_place *place
 void units_follow (struct service_call *call, const struct units_demand *demand)
 {
     size_t mark = call->arena->used;
-    struct units_change *change = edit_for (call, demand);
+    struct units_change *change = units_join_edit_for (call, demand);
     const struct units_edit *edit = &change->edits[0];
     if (!is_idle (change)) {
         for (size_t i = 0; i < edit->before.stays_count; i++) {

@@ -10,6 +10,7 @@
  */
 #include "node/services/units/units_board.h"
 
+#include "node/services/units/units_join.h"
 #include "schemas/runtime/assert.h"
 
 #define CHAIN_STARTS_MAX 8    /* units that step 3 tries to clear */
@@ -468,7 +469,9 @@ bool units_place (struct units_stay *stay, const struct units_set *required)
         return true;
     if (required == NULL) {
         bool walk_in = (stay->now.flags & UNITS_FLAG_WALK_IN) != 0;
-        bool has_size = units_candidates_of (board, stay->now.people, true)->count > 0;
+        bool has_size = units_are_tables (&board->head)
+                            ? units_tables_seat (board->change->call, &board->head, stay->now.people)
+                            : units_candidates_of (board, stay->now.people, true)->count > 0;
         if (units_candidates_of (board, stay->now.people, walk_in)->count > 0 && is_overbooked (stay))
             return true;
         problem.verdict = has_size ? UNITS_NONE_FREE : UNITS_NONE_FITS;

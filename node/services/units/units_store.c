@@ -265,7 +265,7 @@ struct units_occupant units_occupant_of (const struct id *reservation, const str
         .begin = clamp (at->since, stay),
         .end = latest ? stay->end : clamp (at[1].since, stay),
         .people = (uint32_t) stay->people,
-        .flags = (uint8_t) ((stay->locked || stay->left || !latest ? UNITS_FLAG_FIXED : 0) |
+        .flags = (uint8_t) ((stay->locked || stay->left || stay->has_group || !latest ? UNITS_FLAG_FIXED : 0) |
                             (stay->arrived ? UNITS_FLAG_ARRIVED : 0) | (stay->walk_in ? UNITS_FLAG_WALK_IN : 0)),
         .units.count = (uint16_t) at->numbers_count};
     for (size_t i = 0; i < at->numbers_count; i++)

@@ -231,6 +231,11 @@ const walk = [
     return { provider: hotel, code: "OVER" };
   }],
   ["catalog.ListPromotions", "moa", () => ({ provider: hotel })],
+  ["tables.Combine", "oa", () => ({ provider: hotel, tables: ["none", "other"] }), { fine: ["NO_UNIT"] }],
+  ["tables.Separate", "oa", () => ({ provider: hotel, tables: ["none", "other"] }), { fine: ["NO_UNIT"] }],
+  ["tables.Combinations", "moa", () => ({ provider: hotel })],
+  ["tables.Seat", "moa", () => ({ reservation: beside (hotel), provider: hotel, people: 2 }), { fine: ["TOO_SMALL"] }],
+  ["tables.Covers", "moa", () => ({ provider: hotel })],
   ["reserve.Get", "cmoa", async () => ({ reservation: await booked () })],
   ["reserve.GuestKey", "oa", async () => ({ reservation: await booked () }), { fine: ["NO_RESERVATION"] }],
   ["reserve.List", users, () => ({})],

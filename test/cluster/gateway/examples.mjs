@@ -91,6 +91,20 @@ test ("every example does what it says", async () => {
   await book ();
   await send ("release_reservation");
 
+  // Two tables that are on sale now.
+  const { json: tables } = await good ("POST", "/v1/offers", { token, body: { provider: put (body_of ("create_offer").provider), kind: "table",
+    name: "For two", people: 2, capacity: 2, price_minor: 0, currency: "GBP", bucket_kind: "hour", from: "2020-01-01T00:00Z", to: "2200-01-01T00:00Z" } });
+  await good ("POST", `/v1/offers/${tables.id}/units`, { token, body: { units: [{ name: "T1" }, { name: "T2" }] } });
+  await good ("POST", `/v1/providers/${tables.provider}/hours`, { token, body: { first_day: "2030-12-25", last_day: "2030-12-26", usual: true } });
+  for (const name of ["combine_tables", "get_combinations", "get_covers"])
+    await send (name);
+  const { json: seated } = await send ("seat_walk_in");
+  assert.deepEqual ([seated.stage, seated.assignments[0].units], ["checked_in", ["T1", "T2"]]);
+  await send ("separate_tables");
+  await good ("POST", `/v1/reservations/${seated.id}/check-out`, { token });
+  for (const name of ["T1", "T2"])
+    await good ("DELETE", `/v1/providers/${tables.provider}/units/${name}`, { token });
+
   // Named rooms, in an offer of their own.
   const double = real.get (parameter_of ("get_offer", "id"));
   real.set (parameter_of ("get_offer", "id"), (await send ("create_offer")).json.id);

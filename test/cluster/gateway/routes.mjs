@@ -59,6 +59,15 @@ const seated = async () => {
   const { json } = await good ("POST", "/v1/offers", { token: admin, body: offer () });
   return (await good ("POST", "/v1/reservations", { token: ann.token, body: { mode: "book", items: [{ offer: json.id, from: "1", to: "2" }] } })).json.id;
 };
+/** A new restaurant with the tables 1 and 2, which can be joined. */
+const restaurant = async () => {
+  const { json: { id: provider } } = await good ("POST", "/v1/providers", { token: admin, body: { kind: "restaurant", name: "Joined" } });
+  const { json: { id } } = await good ("POST", "/v1/offers", { token: admin, body: { provider, kind: "table", name: "For two", people: 2,
+    capacity: 2, price_minor: 0, currency: "GBP", bucket_kind: "hour", from: "2020-01-01T00:00Z", to: "2200-01-01T00:00Z" } });
+  await good ("POST", `/v1/offers/${id}/units`, { token: admin, body: { units: [{ name: "1" }, { name: "2" }] } });
+  await good ("POST", `/v1/providers/${provider}/combinations`, { token: admin, body: { tables: ["1", "2"] } });
+  return provider;
+};
 let doors = 0;
 /** A new offer with two named seats, and a booking of Ann's in it. */
 const named = async () => {
@@ -333,6 +342,20 @@ const routes = {
     check: (json) => assert.equal (json.assignments[0].locked, true) }),
   get_plan: async () => ({ path: `/v1/providers/${at.provider}/plan?day=2047-01-01&days=7`, token: admin,
     wrong: { path: `/v1/providers/${at.provider}/plan?days=63` }, check: (json) => assert.equal (json.day, "2047-01-01") }),
+  combine_tables: async () => ({ path: `/v1/providers/${await restaurant ()}/combinations`, token: admin, body: { tables: ["2", "1"], most_people: 5 },
+    wrong: { body: { tables: ["1", "1"] }, field: "tables" },
+    check: (json) => assert.deepEqual (json.combinations, [{ tables: ["1", "2"], least_people: 3, most_people: 5 }]) }),
+  separate_tables: async () => ({ path: `/v1/providers/${await restaurant ()}/combinations/remove`, token: admin, body: { tables: ["1", "2"] },
+    wrong: { body: { tables: ["1", "3"] }, code: 404 }, check: (json) => assert.deepEqual (json.combinations, []) }),
+  get_combinations: async () => ({ path: `/v1/providers/${await restaurant ()}/combinations`, token: admin,
+    wrong: { path: `/v1/providers/${nowhere}/combinations`, code: 404 }, check: (json) => assert.equal (json.combinations.length, 1) }),
+  seat_walk_in: async () => {
+    const body = { provider: await restaurant (), people: 2, tables: ["2"] };
+    return { path: "/v1/reservations/walk-in", token: admin, body, wrong: { body: { ...body, people: 0 }, field: "people" },
+      check: (json) => assert.deepEqual ([json.stage, json.assignments[0].units], ["checked_in", ["2"]]) };
+  },
+  get_covers: async () => ({ path: `/v1/providers/${at.provider}/covers?day=2047-01-01`, token: admin,
+    wrong: { path: `/v1/providers/${at.provider}/covers?day=soon`, field: "day" }, check: (json) => assert.equal (json.quarters.length, 96) }),
   reinstate_reservation: async () => {
     const id = await booked ();
     await good ("POST", `/v1/reservations/${id}/cancel`, { token: ann.token });
