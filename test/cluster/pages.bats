@@ -65,6 +65,8 @@ guide() {
 @test "client/guide: tables, a waiting list and an order" {
   guide tables.md
   same 2 "$(grep -c '^confirmed: .*For four' said)" "tables"
+  same 2 "$(grep -cE '^checked_in: .*(Cara Lee|Dev Rao)' said)" "walk-ins"
+  matches '*15 Jan 2047: 11 covers*' "$(tr '\n' ' ' <said)"
   guide waiting.md
   matches '*waiting: *Ben Okri*confirmed: *Ben Okri*' "$(tr '\n' ' ' <said)"
   guide menus.md
