@@ -5,6 +5,7 @@
 #include <setjmp.h>
 #include <cmocka.h>
 
+#include "schemas/generated/pay.h"
 #include "test/support/pricing_world.h"
 
 /* ---- a new booking */
@@ -344,6 +345,67 @@ static void test_services_pricing__a_part_in_another_shard_has_its_own_lines (vo
     assert_int_equal (get (&staff, &request.reservation).lines_count, 2);
 }
 
+/* ---- the largest reservations fit the arena */
+
+static void test_services_pricing__the_largest_booking_can_be_paid_quoted_and_moved (void **state)
+{
+    (void) state;
+    struct reserve_item items[RESERVATION_ITEMS_COUNT_MAX];
+    const size_t count = RESERVATION_ITEMS_COUNT_MAX;
+    w->unchecked = true;
+    for (size_t i = 0; i < count; i++) {
+        items[i] = with_plan (stay (10, 366), "bb");
+        items[i].offer = new_room (w, &owner).offer;
+    }
+    assert_int_equal (create (&alice, RESERVE_MODE_BOOK, items, count, NULL), STATUS_OK);
+    struct reserve_post_charge_request charge = minibar (&created, 450);
+    for (size_t lines = 3 * count; lines < RESERVATION_LINES_COUNT_MAX; lines++)
+        assert_int_equal (world_call (w, METHOD_NUMBER_RESERVE_POST_CHARGE, &owner, &charge), STATUS_OK);
+    for (size_t i = 0; i < count; i++) {
+        struct catalog_get_request ask = {.id = items[i].offer};
+        struct catalog_get_reply offer;
+        assert_int_equal (world_read (w, METHOD_NUMBER_CATALOG_GET, &owner, &ask), STATUS_OK);
+        world_reply (w, &catalog_get_reply_type, &offer);
+        struct pay_create_request pay = {.payment = world_id (w),
+            .about = created,
+            .way = PAY_WAY_DESK,
+            .has_provider = true,
+            .provider = offer.offer.provider};
+        assert_int_equal (world_call (w, METHOD_NUMBER_PAY_CREATE, &owner, &pay), STATUS_OK);
+        items[i].first++;
+    }
+    w->unchecked = false;
+    struct reserve_move_request request = {.reservation = created, .items = items, .items_count = count};
+    assert_int_equal (world_read (w, METHOD_NUMBER_RESERVE_QUOTE_MOVE, &owner, &request), STATUS_OK);
+    assert_int_equal (world_call (w, METHOD_NUMBER_RESERVE_MOVE, &alice, &request), STATUS_OK);
+    assert_int_equal (get (&owner, &created).lines_count, RESERVATION_LINES_COUNT_MAX);
+    assert_int_equal (world_resolve (w, METHOD_NUMBER_RESERVE_CANCEL, &alice, &created), STATUS_OK);
+}
+
+static void test_services_pricing__news_of_many_large_bookings_go_in_batches (void **state)
+{
+    (void) state;
+    struct id part;
+    const struct id whole = make (RESERVE_MODE_BOOK, &part);
+    struct reserve_post_charge_request charge = minibar (&whole, 450);
+    const struct principal admin = world_admin ();
+    w->unchecked = true;
+    for (int i = 0; i < 150; i++) /* each leaves news, for which the whole booking is loaded */
+        assert_int_equal (world_call (w, METHOD_NUMBER_RESERVE_POST_CHARGE, &admin, &charge), STATUS_OK);
+    struct txn_place place = {0};
+    struct txn_ask ask;
+    struct arena small;
+    uint64_t heard;
+    uint32_t told, sum = 0;
+    for (;; sum += told) {
+        arena_init (&small, memory, SERVICES_ARENA_BYTES_MIN);
+        if (!txn_news (&w->config, &w->state, o->config.shard, &place, &heard, &told, &small, &ask))
+            break;
+    }
+    assert_int_equal (sum, 151);
+    assert_int_equal (heard, w->index);
+}
+
 int main (void)
 {
     const struct CMUnitTest tests[] = {
@@ -363,6 +425,8 @@ int main (void)
         PRICING_TEST (test_services_pricing__only_the_providers_desk_agrees_a_price),
         PRICING_TEST (test_services_pricing__a_customer_cannot_spread_an_agreed_price),
         PRICING_TEST (test_services_pricing__a_part_in_another_shard_has_its_own_lines),
+        PRICING_TEST (test_services_pricing__the_largest_booking_can_be_paid_quoted_and_moved),
+        PRICING_TEST (test_services_pricing__news_of_many_large_bookings_go_in_batches),
     };
     return cmocka_run_group_tests (tests, NULL, NULL);
 }

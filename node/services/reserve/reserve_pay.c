@@ -66,6 +66,7 @@ void reserve_owes (
 {
     bool first, held = reservation->state == RESERVE_STATE_HELD,
                 confirmed = reservation->state == RESERVE_STATE_CONFIRMED;
+    size_t mark = call->arena->used; /* a share has copies of the lines, and callers ask for every provider */
     struct reservation share = share_of (call, reservation, provider, &first);
     uint64_t fee = charged (fee_of (reservation, provider, first)), price = charged (share.total_minor + fee);
     *bill = (struct bill){.about = reservation->reservation,
@@ -78,6 +79,7 @@ void reserve_owes (
         .owed_minor = confirmed ? price : fee,
         .open = share.items_count > 0 && (held || (confirmed && share.stage != RESERVE_STAGE_COMPLETED &&
                                                       share.stage != RESERVE_STAGE_NO_SHOW))};
+    call->arena->used = mark;
 }
 
 /* ---- what the caller sees */

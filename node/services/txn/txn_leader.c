@@ -262,6 +262,7 @@ struct txn_ask txn_give_up (
 /* ---- news */
 
 #define NEWS_KEY_BYTES (1 + 4 + 8 + ID_SIZE)
+#define NEWS_ARENA_BYTES_LEFT (4 * STATE_VALUE_BYTES_MAX) /* for one more reservation, and the request */
 
 static struct key news_key (uint32_t shard, uint64_t index, const struct id *reservation)
 {
@@ -343,6 +344,10 @@ bool txn_news (const struct services_config *config, struct state *state, uint32
     for (size_t i = 0; i < count; i++) {
         struct reservation reservation;
         struct key key = key_entity (TABLE_RESERVATION, &rows->row[i].reservation);
+        if (request.news_count > 0 && arena->size - arena->used < NEWS_ARENA_BYTES_LEFT) {
+            count = i; /* news borrow from their reservations, which may be large: the rest goes in the next batch */
+            break;
+        }
         if (!service_load (&call, &key, &reservation_type, &reservation) || reservation.history_count == 0)
             continue;
         /* What a provider has changed is told by itself, and what may not be there: it is longer. */
@@ -451,7 +456,10 @@ size_t txn_doubts (const struct services_config *config, struct state *state, st
     *behind = doubts.count == DOUBTS_MAX ? doubts.ids[DOUBTS_MAX - 1] : (struct id){{0}};
     for (size_t i = 0; i < doubts.count && count < max; i++) {
         struct txn_prepared prepared;
-        if (!txn_load (&call, &doubts.ids[i], &prepared) || prepared.since_ms > until_ms)
+        size_t mark = arena->used;
+        bool due = txn_load (&call, &doubts.ids[i], &prepared) && prepared.since_ms <= until_ms;
+        arena->used = mark; /* only its ids and numbers are needed */
+        if (!due)
             continue;
         struct txn_settle_request request = {
             .whole = prepared.part.whole, .part = prepared.part.reservation, .attempt = prepared.attempt};
