@@ -89,12 +89,44 @@ static void put_time (struct text *text, const struct maitred_time_zone *zone, u
 
 /* ---- what it is about */
 
+/* With its rate plan, as it was sold. */
+static const char *item_name (const struct mail_about *about, size_t i)
+{
+    const struct maitred_reservation *reservation = about->reservation;
+    for (size_t k = 0; k < reservation->lines_count; k++)
+        if (reservation->lines[k].kind == MAITRED_RESERVE_LINE_KIND_ITEM && reservation->lines[k].item == i)
+            return reservation->lines[k].name;
+    return about->offers[i]->offer->name;
+}
+
+static bool is_extra_of (const struct maitred_reserve_line *line, size_t i)
+{
+    return line->kind == MAITRED_RESERVE_LINE_KIND_EXTRA && line->item == i;
+}
+
+/* Each extra once. Half of the mail stays free for the total and the link. */
+static void put_extras (struct text *text, const struct maitred_reservation *reservation, size_t i)
+{
+    const struct maitred_reserve_line *lines = reservation->lines;
+    for (size_t k = 0; k < reservation->lines_count; k++) {
+        bool wanted = is_extra_of (&lines[k], i);
+        for (size_t before = 0; wanted && before < k; before++)
+            wanted = !is_extra_of (&lines[before], i) || strcmp (lines[before].name, lines[k].name) != 0;
+        if (!wanted)
+            continue;
+        bool full = text->len > text->size / 2;
+        put (text, "    + %s\r\n", full ? "..." : lines[k].name);
+        if (full)
+            return;
+    }
+}
+
 static void put_item (struct text *text, const struct mail_about *about, size_t i)
 {
     const struct maitred_reserve_item *item = &about->reservation->items[i];
     const struct maitred_offer *offer = about->offers[i]->offer;
     unsigned count = item->count > 0 ? item->count : 1, quantity = item->quantity > 0 ? item->quantity : 1;
-    put (text, "  %s", offer->name);
+    put (text, "  %s", item_name (about, i));
     if (quantity > 1)
         put (text, " x %u", quantity);
     if (offer->bucket_kind == MAITRE_BUCKET_NIGHT) {
@@ -112,6 +144,7 @@ static void put_item (struct text *text, const struct mail_about *about, size_t 
         put (text, ", %s %u", word (text, MAIL_WORD_NUMBER), item->first);
     }
     put (text, "\r\n");
+    put_extras (text, about->reservation, i);
 }
 
 static void put_line (struct text *text, const struct maitred_order_line *line)

@@ -109,6 +109,10 @@ static void print_fields (const struct codec_type *request, const struct codec_t
             fputs ("an option to remove, without its dashes", stdout);
         } else if (field->type == &opening_period_type) {
             fputs ("opening hours such as 12:00-15:00", stdout);
+        } else if (field->type == &reserve_item_type) {
+            fputs ("offer:first:count:quantity:people", stdout);
+        } else if (field->type == &rate_plan_type || field->type == &extra_type) {
+            printf ("see maitre catalog %s", field->type == &extra_type ? "extra" : "rate-plan");
         } else if (field->type == &time_zone_type) {
             fputs ("a time zone such as Europe/London", stdout);
         } else if (field->type == &metadata_entry_type) {

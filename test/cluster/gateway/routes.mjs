@@ -372,7 +372,8 @@ const routes = {
   },
   put_promotion: async () => ({ path: `/v1/providers/${at.provider}/promotions/spring`, token: admin, body: { discount: { percent: 10 } },
     wrong: { body: { discount: {} }, field: "discount" }, check: (json) => assert.equal (json.code, "SPRING") }),
-  list_promotions: async () => ({ path: `/v1/providers/${at.provider}/promotions`, token: admin, wrong: { token: ann.token, code: 403 } }),
+  list_promotions: async () => ({ path: `/v1/providers/${at.provider}/promotions`, token: admin,
+    wrong: { path: `/v1/providers/${at.room}/promotions`, code: 404 } }),
   delete_promotion: async () => {
     const path = `/v1/providers/${at.provider}/promotions`;
     await good ("PUT", `${path}/OVER`, { token: admin, body: { discount: { percent: 10 } } });

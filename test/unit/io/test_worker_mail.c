@@ -74,6 +74,33 @@ static void test_worker_mail__says_what_by_the_provider_s_clocks (void **state)
     free (mail);
 }
 
+static void test_worker_mail__names_the_rate_plan_and_each_extra_once (void **state)
+{
+    (void) state;
+    struct maitred_provider provider = {.name = "Seaview"};
+    struct maitred_offer room = {.name = "Renamed", .bucket_kind = MAITRE_BUCKET_POOL};
+    struct maitred_catalog_get_reply offer = {.offer = &room}, owner = {.provider = &provider};
+    const struct maitred_reserve_item item = {0};
+    const struct maitred_reserve_line lines[] = {{.kind = MAITRED_RESERVE_LINE_KIND_ITEM, .name = "Double, Flexible"},
+        {.kind = MAITRED_RESERVE_LINE_KIND_EXTRA, .name = "Breakfast"},
+        {.kind = MAITRED_RESERVE_LINE_KIND_EXTRA, .name = "Breakfast"},
+        {.kind = MAITRED_RESERVE_LINE_KIND_EXTRA, .name = "City tax"}};
+    const struct maitred_reservation reservation = {
+        .items = &item, .items_count = 1, .currency = "GBP", .lines = lines, .lines_count = 4};
+    const struct mail_about about = {.news = MAIL_PLACE,
+        .from = "desk@example.com",
+        .to = "ann@example.com",
+        .key = "0123",
+        .reservation = &reservation,
+        .offers = {&offer},
+        .items_count = 1,
+        .provider = &owner};
+    char *mail = mail_text (&about), *body = body_of (mail);
+    assert_non_null (strstr (body, "  Double, Flexible\r\n    + Breakfast\r\n    + City tax\r\n\r\nTotal"));
+    free (body);
+    free (mail);
+}
+
 static void test_worker_mail__every_language_has_every_word (void **state)
 {
     (void) state;
@@ -204,6 +231,7 @@ int main (void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test (test_worker_mail__says_what_by_the_provider_s_clocks),
+        cmocka_unit_test (test_worker_mail__names_the_rate_plan_and_each_extra_once),
         cmocka_unit_test (test_worker_mail__every_language_has_every_word),
         cmocka_unit_test (test_worker_mail__customers_hear_what_they_expect_of_an_order),
         cmocka_unit_test (test_worker_mail__an_order_as_long_as_it_may_be),

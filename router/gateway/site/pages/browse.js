@@ -33,6 +33,9 @@ function Provider ({ provider, offers }) {
   </article>`;
 }
 
+/** An offer's page books its standard rate, so the results for its rate plans are left out. @param {any} result */
+const isStandardRate = (result) => !result.rate_plan_name;
+
 /** One page of what can be booked for a stay, cheapest first. A button adds the next page below it.
  * @param {{ query: string, token?: string }} props */
 function Stays ({ query, token }) {
@@ -40,7 +43,7 @@ function Stays ({ query, token }) {
   const found = useLoad (() => read (`/v1/search?${query}${token ? "&page_token=" + token : ""}`), [query, token]);
   return html`<${Loaded} of=${found}>${(/** @type {any} */ { results, page_token: next }) => html`
     ${results.length === 0 && !token && html`<p>Nothing is free for those nights. Try other dates, or clear them to see food, tables and hourly offers.</p>`}
-    <ul class="offers">${results.map ((/** @type {any} */ { name, provider_name: provider, option }) => {
+    <ul class="offers">${results.filter (isStandardRate).map ((/** @type {any} */ { name, provider_name: provider, option }) => {
       const { offer, from, to, quantity } = option.item;
       return html`<li key=${offer}><a href=${`#/offers/${offer}?from=${from}&to=${to}&quantity=${quantity}`}>
         <span><strong>${quantity > 1 ? `${quantity} × ${name}` : name}</strong><small>${provider}</small></span>
