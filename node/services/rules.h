@@ -54,6 +54,8 @@
  *   - a reservation keeps its cancellation terms, a move does not reduce the fee, and each item's fee is at most its own price;
  *     only the desk gives back what is past: reserve_terms.h
  *   - adjoining items are one stay; a change by the desk makes cancelling neither late sooner nor dearer (reserve_terms.h)
+ *   - offers have prices and restrictions by date (stock/days.h, restriction.h)
+ *   - deposits, cancellation steps and no-show fees of offers and rate plans (sold_terms.h, reserve_deposit.h)
  *   - an early check-out frees the rest of the stay; a change of rooms does not delay a check-in (reserve_attend.c)
  *   - offers have named units, and each stay gets one in the entry that sells it; blocks and upgrades (units/units.h)
  *   - turn times and pacing; a customer books a table for at most 12 hours; a check-out frees a table at once (seating/seating.h)

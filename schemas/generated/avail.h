@@ -77,6 +77,13 @@ struct avail_result {
     struct avail_option option;
     bool has_rate_plan_name;
     struct bytes rate_plan_name; /* absent for the standard rate. An offer has a result for that and for each rate plan */
+    bool has_deposit_minor;
+    uint64_t deposit_minor; /* the part of the total that a customer pays before it is confirmed */
+    bool has_no_show_minor;
+    uint64_t no_show_minor; /* what would be owed in place of the total after a no-show */
+    bool has_cancellation;
+    struct reserve_cancel_period *cancellation; /* 0..8; what cancelling would cost. After the last period, only the provider can cancel */
+    size_t cancellation_count;
     bool has_photo;
     struct photo photo; /* the offer's cover photo */
     bool has_provider_photo;
@@ -84,9 +91,11 @@ struct avail_result {
     bool has_provider_short_name;
     struct bytes provider_short_name;
 };
-#define AVAIL_RESULT_ENCODED_MAX 1251
+#define AVAIL_RESULT_CANCELLATION_COUNT_MAX 8
+#define AVAIL_RESULT_ENCODED_MAX 1444
 #define AVAIL_RESULT_ARENA_MAX (UINT64_C (0) \
-    + 1 * AVAIL_OPTION_ARENA_MAX)
+    + 1 * AVAIL_OPTION_ARENA_MAX \
+    + 8 * sizeof (struct reserve_cancel_period) + ARENA_ALIGNMENT)
 extern const struct codec_type avail_result_type;
 
 struct avail_search_reply {
@@ -96,7 +105,7 @@ struct avail_search_reply {
     struct bytes page_token;
 };
 #define AVAIL_SEARCH_REPLY_RESULTS_COUNT_MAX 1000
-#define AVAIL_SEARCH_REPLY_ENCODED_MAX 1251609
+#define AVAIL_SEARCH_REPLY_ENCODED_MAX 1444609
 #define AVAIL_SEARCH_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1000 * sizeof (struct avail_result) + ARENA_ALIGNMENT \
     + 1000 * AVAIL_RESULT_ARENA_MAX)

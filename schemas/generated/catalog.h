@@ -6,6 +6,7 @@
 #include "schemas/generated/address.h"
 #include "schemas/generated/common.h"
 #include "schemas/generated/pricing.h"
+#include "schemas/generated/terms.h"
 
 #define SLOT_MINUTES_MAX UINT64_C (30)
 #define START_MINUTE_MAX UINT64_C (45)
@@ -334,8 +335,14 @@ struct policy {
     uint64_t guest_daily_units; /* the most unpaid units that all customers without an account may take in 24 hours; default: the capacity for 31 nights, or for 7 days of hours or slots, and at least 100 */
     bool has_guest_percent;
     uint64_t guest_percent; /* the percentage of each night, hour or slot that customers without an account may have unpaid, rounded up; default: no limit */
+    bool has_max_stay;
+    uint64_t max_stay; /* the maximum stay, in consecutive nights, hours or slots */
+    bool has_min_notice_minutes;
+    uint64_t min_notice_minutes; /* customers book at least this long before a stay begins; for nights, before the end of the day of arrival */
+    bool has_max_notice_days;
+    uint64_t max_notice_days; /* customers book at most this many days before the day of arrival */
 };
-#define POLICY_ENCODED_MAX 80
+#define POLICY_ENCODED_MAX 97
 #define POLICY_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type policy_type;
 
@@ -370,6 +377,14 @@ struct dish {
 #define DISH_ENCODED_MAX 146
 #define DISH_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type dish_type;
+
+struct day_span {
+    uint64_t first_day;
+    uint64_t last_day; /* inclusive */
+};
+#define DAY_SPAN_ENCODED_MAX 13
+#define DAY_SPAN_ARENA_MAX (UINT64_C (0))
+extern const struct codec_type day_span_type;
 
 /* One choice for a dish, such as a size or an extra. */
 struct offer_choice {
@@ -462,6 +477,10 @@ struct offer {
     size_t extras_count;
     bool has_original;
     struct offer_label original; /* stored only, once its name or VAT rate has changed: those of the reservations that store no lines */
+    bool has_terms;
+    struct sale_terms terms; /* its deposit, cancellation steps and no-show fee */
+    bool has_set_days;
+    struct day_span set_days; /* the first and last day that have a price or restriction of their own; catalog.SetDays changes it */
     bool has_dish;
     struct dish dish; /* section, allergens and daily stock */
     bool has_sale_days;
@@ -478,7 +497,7 @@ struct offer {
 #define OFFER_RATE_PLANS_COUNT_MAX 8
 #define OFFER_EXTRAS_COUNT_MAX 16
 #define OFFER_PHOTOS_COUNT_MAX 20
-#define OFFER_ENCODED_MAX 72860
+#define OFFER_ENCODED_MAX 73828
 #define OFFER_ARENA_MAX (UINT64_C (0) \
     + 64 * sizeof (struct offer_price) + ARENA_ALIGNMENT \
     + 12 * sizeof (struct offer_option) + ARENA_ALIGNMENT \
@@ -488,6 +507,7 @@ struct offer {
     + 8 * RATE_PLAN_ARENA_MAX \
     + 1 * OCCUPANCY_ARENA_MAX \
     + 16 * sizeof (struct extra) + ARENA_ALIGNMENT \
+    + 1 * SALE_TERMS_ARENA_MAX \
     + 20 * sizeof (struct photo) + ARENA_ALIGNMENT)
 extern const struct codec_type offer_type;
 
@@ -598,6 +618,8 @@ struct put_offer_request {
     bool has_extras;
     struct extra *extras; /* 0..16; what is sold with it, such as breakfast */
     size_t extras_count;
+    bool has_terms;
+    struct sale_terms terms; /* its deposit, cancellation steps and no-show fee */
     bool has_dish;
     struct dish dish; /* section, allergens and daily stock */
     bool has_sale_days;
@@ -609,7 +631,7 @@ struct put_offer_request {
 #define PUT_OFFER_REQUEST_CLEAR_COUNT_MAX 64
 #define PUT_OFFER_REQUEST_RATE_PLANS_COUNT_MAX 8
 #define PUT_OFFER_REQUEST_EXTRAS_COUNT_MAX 16
-#define PUT_OFFER_REQUEST_ENCODED_MAX 73186
+#define PUT_OFFER_REQUEST_ENCODED_MAX 74139
 #define PUT_OFFER_REQUEST_ARENA_MAX (UINT64_C (0) \
     + 64 * sizeof (struct offer_price) + ARENA_ALIGNMENT \
     + 12 * sizeof (struct offer_option) + ARENA_ALIGNMENT \
@@ -619,7 +641,8 @@ struct put_offer_request {
     + 8 * sizeof (struct rate_plan) + ARENA_ALIGNMENT \
     + 8 * RATE_PLAN_ARENA_MAX \
     + 1 * OCCUPANCY_ARENA_MAX \
-    + 16 * sizeof (struct extra) + ARENA_ALIGNMENT)
+    + 16 * sizeof (struct extra) + ARENA_ALIGNMENT \
+    + 1 * SALE_TERMS_ARENA_MAX)
 extern const struct codec_type put_offer_request_type;
 
 /* A provider that does not deliver yet needs both place and areas. */
@@ -747,6 +770,8 @@ struct patch_offer_request {
     bool has_extras;
     struct extra *extras; /* 0..16; what is sold with it, such as breakfast */
     size_t extras_count;
+    bool has_terms;
+    struct sale_terms terms; /* its deposit, cancellation steps and no-show fee */
     bool has_dish;
     struct dish dish; /* section, allergens and daily stock */
     bool has_sale_days;
@@ -758,7 +783,7 @@ struct patch_offer_request {
 #define PATCH_OFFER_REQUEST_CLEAR_COUNT_MAX 64
 #define PATCH_OFFER_REQUEST_RATE_PLANS_COUNT_MAX 8
 #define PATCH_OFFER_REQUEST_EXTRAS_COUNT_MAX 16
-#define PATCH_OFFER_REQUEST_ENCODED_MAX 73186
+#define PATCH_OFFER_REQUEST_ENCODED_MAX 74139
 #define PATCH_OFFER_REQUEST_ARENA_MAX (UINT64_C (0) \
     + 64 * sizeof (struct offer_price) + ARENA_ALIGNMENT \
     + 12 * sizeof (struct offer_option) + ARENA_ALIGNMENT \
@@ -768,7 +793,8 @@ struct patch_offer_request {
     + 8 * sizeof (struct rate_plan) + ARENA_ALIGNMENT \
     + 8 * RATE_PLAN_ARENA_MAX \
     + 1 * OCCUPANCY_ARENA_MAX \
-    + 16 * sizeof (struct extra) + ARENA_ALIGNMENT)
+    + 16 * sizeof (struct extra) + ARENA_ALIGNMENT \
+    + 1 * SALE_TERMS_ARENA_MAX)
 extern const struct codec_type patch_offer_request_type;
 
 /* Replaces the hours of some days. Give exactly one of closed, times and usual. */
@@ -835,7 +861,7 @@ struct catalog_get_reply {
     bool has_offer;
     struct offer offer;
 };
-#define CATALOG_GET_REPLY_ENCODED_MAX 95351
+#define CATALOG_GET_REPLY_ENCODED_MAX 96319
 #define CATALOG_GET_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1 * PROVIDER_ARENA_MAX \
     + 1 * OFFER_ARENA_MAX)
@@ -886,7 +912,7 @@ struct catalog_list_reply {
 };
 #define CATALOG_LIST_REPLY_PROVIDERS_COUNT_MAX 1000
 #define CATALOG_LIST_REPLY_OFFERS_COUNT_MAX 1000
-#define CATALOG_LIST_REPLY_ENCODED_MAX 95348681
+#define CATALOG_LIST_REPLY_ENCODED_MAX 96316681
 #define CATALOG_LIST_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1000 * sizeof (struct provider) + ARENA_ALIGNMENT \
     + 1000 * PROVIDER_ARENA_MAX \
@@ -920,15 +946,21 @@ struct avail_row {
     bool has_past;
     bool past; /* too late for the caller to book */
     bool has_closed;
-    bool closed; /* the offer or its quota is paused or closed */
+    bool closed; /* the offer or its quota is paused or closed, or the day is closed to the caller */
     bool has_currency;
     struct bytes currency;
     bool has_decimals;
     uint64_t decimals; /* the currency's number of decimals */
+    bool has_no_arrival;
+    bool no_arrival; /* the caller's stay cannot begin then: the day is closed to arrival, too near or too far ahead */
+    bool has_min_stay;
+    uint64_t min_stay; /* the fewest nights, hours or slots of a stay of the caller's that begins then, if the offer has restrictions */
+    bool has_max_stay;
+    uint64_t max_stay; /* the most */
     bool has_not_yet_on_sale;
     bool not_yet_on_sale; /* beyond the offer's sale_days, so `free` is 0 for the caller */
 };
-#define AVAIL_ROW_ENCODED_MAX 85
+#define AVAIL_ROW_ENCODED_MAX 98
 #define AVAIL_ROW_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type avail_row_type;
 
@@ -947,7 +979,7 @@ struct avail_check_reply {
     size_t rows_count;
 };
 #define AVAIL_CHECK_REPLY_ROWS_COUNT_MAX 4096
-#define AVAIL_CHECK_REPLY_ENCODED_MAX 348165
+#define AVAIL_CHECK_REPLY_ENCODED_MAX 401413
 #define AVAIL_CHECK_REPLY_ARENA_MAX (UINT64_C (0) \
     + 4096 * sizeof (struct avail_row) + ARENA_ALIGNMENT)
 extern const struct codec_type avail_check_reply_type;

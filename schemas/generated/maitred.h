@@ -261,6 +261,10 @@ struct maitred_reservation_part {
     size_t freed_count;
     const struct maitred_reserve_line *lines; /* optional; absent if it is older than cluster version 3, or has more lines */
     size_t lines_count;
+    bool has_deposit_minor;
+    uint64_t deposit_minor; /* as in a reservation; absent: 0 */
+    bool has_no_show_minor;
+    uint64_t no_show_minor; /* as in a reservation; absent: the total */
 };
 
 /* The share of a reservation's fee that goes to one recipient. */
@@ -332,6 +336,64 @@ struct maitred_promotion_use {
     struct maitred_discount discount;
 };
 
+/* amount: so many minor units for each unit, such as a room. percent: of the price. nights: the price of the first nights,
+ * hours or slots. */
+enum maitred_terms_charge_kind {
+    MAITRED_TERMS_CHARGE_KIND_AMOUNT = 1,
+    MAITRED_TERMS_CHARGE_KIND_PERCENT = 2,
+    MAITRED_TERMS_CHARGE_KIND_NIGHTS = 3
+};
+
+/* A sum that depends on a stay. It is never more than the stay's price. */
+struct maitred_terms_charge {
+    enum maitred_terms_charge_kind kind;
+    uint64_t value; /* the amount in minor units, the percentage, or the number of nights */
+};
+
+/* From a time before arrival on, cancelling costs this much. */
+struct maitred_cancel_step {
+    bool has_hours_before;
+    uint32_t hours_before; /* absent: from the moment of booking on */
+    enum maitred_terms_charge_kind kind;
+    uint64_t value; /* the amount in minor units, the percentage, or the number of nights */
+};
+
+/* The terms of an offer or a rate plan. A rate plan has the offer's value of each field that it leaves out. */
+struct maitred_sale_terms {
+    const struct maitred_terms_charge *deposit; /* optional; what a customer must pay before the booking is confirmed */
+    const struct maitred_cancel_step *cancellation; /* optional; the earliest first. They replace the policy's cancellation terms; an empty list makes cancelling free */
+    size_t cancellation_count;
+    const struct maitred_terms_charge *no_show; /* optional; what a guest who does not come owes; absent: the whole price */
+    bool has_deadline_hour;
+    uint32_t deadline_hour; /* for nights: the hour on the day of arrival from which the steps count back; default 24 */
+};
+
+/* From this time on, cancelling costs this much in all. */
+struct maitred_fee_level {
+    uint64_t from_ms;
+    uint64_t fee_minor;
+};
+
+/* The terms with which the items of one offer and rate plan were sold. */
+struct maitred_sold_terms {
+    struct maitre_id offer;
+    const char *rate_plan;
+    struct maitred_sale_terms terms;
+    const struct maitred_fee_level *levels; /* what follows from the cancellation steps and earlier moves; times and fees ascend */
+    size_t levels_count;
+    bool has_eased;
+    bool eased; /* a change by the desk has kept the levels below what the steps say */
+    bool has_no_show_fee_minor;
+    uint64_t no_show_fee_minor; /* owed in place of the price, while the items are at the stage no_show */
+};
+
+/* A period in which cancelling costs the customer one fee. It begins when the previous period ends; the first begins now. */
+struct maitred_reserve_cancel_period {
+    uint64_t fee_minor;
+    bool has_ends_ms;
+    uint64_t ends_ms; /* the first moment after the period; absent: it does not end */
+};
+
 struct maitred_reservation {
     struct maitre_id reservation;
     enum maitre_reserve_state state;
@@ -401,6 +463,14 @@ struct maitred_reservation {
     const struct maitred_reserve_line *lines; /* optional; the priced lines as they were sold, which add up to the total. Lists leave them out */
     size_t lines_count;
     const struct maitred_promotion_use *promotion; /* optional; stored only: its promotion code */
+    const struct maitred_sold_terms *sold_terms; /* optional; stored only: of each offer and rate plan that had a deposit, cancellation steps or a no-show fee */
+    size_t sold_terms_count;
+    bool has_deposit_minor;
+    uint64_t deposit_minor; /* the part of the total that a customer pays before it is confirmed. Only in the reply to Get */
+    bool has_no_show_minor;
+    uint64_t no_show_minor; /* what is owed in place of the total after a no-show. Only in the reply to Get */
+    const struct maitred_reserve_cancel_period *cancellation; /* optional; what cancelling costs the customer from now on. After the last period, only the provider can cancel. Only in the reply to Get */
+    size_t cancellation_count;
 };
 
 #define MAITRED_ORDER_STATE_PLACED ((enum maitre_order_state) 1)
@@ -1100,6 +1170,11 @@ struct maitred_policy {
     uint32_t guest_units; /* optional; the most units in one booking without an account (one room for one night is one unit); default 30 */
     uint32_t guest_daily_units; /* optional; the most unpaid units that all customers without an account may take in 24 hours; default: the capacity for 31 nights, or for 7 days of hours or slots, and at least 100 */
     uint32_t guest_percent; /* optional; the percentage of each night, hour or slot that customers without an account may have unpaid, rounded up; default: no limit */
+    uint32_t max_stay; /* optional; the maximum stay, in consecutive nights, hours or slots */
+    bool has_min_notice_minutes;
+    uint32_t min_notice_minutes; /* customers book at least this long before a stay begins; for nights, before the end of the day of arrival */
+    bool has_max_notice_days;
+    uint32_t max_notice_days; /* customers book at most this many days before the day of arrival */
 };
 
 /* A price for certain days, such as a season or weekends. If several prices match a day, the last one applies. */
@@ -1148,6 +1223,7 @@ struct maitred_rate_plan {
     uint64_t adult_minor; /* for each adult */
     const char *const *includes; /* optional; nightly extras that the price includes; their value is shown at their own VAT rate */
     size_t includes_count;
+    const struct maitred_sale_terms *terms; /* optional; its deposit, cancellation steps and no-show fee, where they differ from the offer's */
 };
 
 /* The price of a child up to an age. */
@@ -1230,6 +1306,7 @@ struct maitred_put_offer_request {
     const struct maitred_occupancy *occupancy; /* optional; prices by the number of adults and children */
     const struct maitred_extra *extras; /* optional; what is sold with it, such as breakfast */
     size_t extras_count;
+    const struct maitred_sale_terms *terms; /* optional; its deposit, cancellation steps and no-show fee */
     const struct maitred_dish *dish; /* optional; section, allergens and daily stock */
     uint32_t sale_days; /* optional; customers can book only this many days, counted from today */
 };
@@ -1302,6 +1379,11 @@ struct maitred_offer_label {
     uint32_t tax_rate;
 };
 
+struct maitred_day_span {
+    uint32_t first_day;
+    uint32_t last_day; /* inclusive */
+};
+
 /* An archived offer is closed, and is left out of lists. */
 struct maitred_offer_archive {
     uint64_t at_ms;
@@ -1347,6 +1429,8 @@ struct maitred_offer {
     const struct maitred_extra *extras; /* optional; what is sold with it, such as breakfast */
     size_t extras_count;
     const struct maitred_offer_label *original; /* optional; stored only, once its name or VAT rate has changed: those of the reservations that store no lines */
+    const struct maitred_sale_terms *terms; /* optional; its deposit, cancellation steps and no-show fee */
+    const struct maitred_day_span *set_days; /* optional; the first and last day that have a price or restriction of their own; catalog.SetDays changes it */
     const struct maitred_dish *dish; /* optional; section, allergens and daily stock */
     uint32_t sale_days; /* optional; customers can book only this many days, counted from today in the provider's time zone */
     const struct maitred_offer_archive *archived; /* optional */
@@ -1473,10 +1557,14 @@ struct maitred_avail_row {
     bool has_past;
     bool past; /* too late for the caller to book */
     bool has_closed;
-    bool closed; /* the offer or its quota is paused or closed */
+    bool closed; /* the offer or its quota is paused or closed, or the day is closed to the caller */
     const char *currency; /* optional */
     bool has_decimals;
     uint32_t decimals; /* the currency's number of decimals */
+    bool has_no_arrival;
+    bool no_arrival; /* the caller's stay cannot begin then: the day is closed to arrival, too near or too far ahead */
+    uint32_t min_stay; /* optional; the fewest nights, hours or slots of a stay of the caller's that begins then, if the offer has restrictions */
+    uint32_t max_stay; /* optional; the most */
     bool has_not_yet_on_sale;
     bool not_yet_on_sale; /* beyond the offer's sale_days, so `free` is 0 for the caller */
 };
@@ -1577,6 +1665,12 @@ struct maitred_avail_result {
     const char *provider_name;
     struct maitred_avail_option option;
     const char *rate_plan_name; /* optional; absent for the standard rate. An offer has a result for that and for each rate plan */
+    bool has_deposit_minor;
+    uint64_t deposit_minor; /* the part of the total that a customer pays before it is confirmed */
+    bool has_no_show_minor;
+    uint64_t no_show_minor; /* what would be owed in place of the total after a no-show */
+    const struct maitred_reserve_cancel_period *cancellation; /* optional; what cancelling would cost. After the last period, only the provider can cancel */
+    size_t cancellation_count;
     const struct maitred_photo *photo; /* optional; the offer's cover photo */
     const struct maitred_photo *provider_photo; /* optional; the provider's cover photo */
     const char *provider_short_name; /* optional */
@@ -1851,6 +1945,8 @@ struct maitred_reserve_attend_request {
     struct maitre_id reservation;
     bool has_version;
     uint64_t version; /* refuse (ABORTED) unless this is the current version */
+    bool has_waive_fee;
+    bool waive_fee; /* for a no-show only: the guest owes nothing for the stay */
 };
 
 /* What a link has to have so that whoever opens it is the customer, where he has no account. He has a key of his own, which the cluster does
@@ -2253,6 +2349,8 @@ struct maitred_txn_prepare_request {
     bool has_answer_ms;
     uint64_t answer_ms; /* somebody's answer is waited for, so long unless an offer says otherwise */
     const char *waitlist_currency; /* optional; the customer joins a waiting list: the currency of the first item */
+    bool has_confirms;
+    bool confirms; /* the hold is being confirmed, so its deposit must have been paid */
 };
 
 struct maitred_txn_prepare_reply {
@@ -2916,7 +3014,7 @@ struct maitred_pay_create_request {
     struct maitre_id payment; /* generated by the client, with the placement hash of `about` */
     struct maitre_id about; /* a reservation or an order, or the caller's own id to top up their wallet */
     enum maitred_pay_way way;
-    uint64_t amount_minor; /* optional; default: the unpaid part of the booking's price */
+    uint64_t amount_minor; /* optional; default: the unpaid part of a hold's deposit, or else of the booking's price */
     const char *currency; /* optional; must match the booking's currency, if there is a booking */
     struct maitre_id provider; /* optional; the provider to pay, if the reservation has several */
 };
@@ -2977,6 +3075,8 @@ struct maitred_bill {
     uint64_t due_minor; /* what is left to pay of the price */
     bool has_decimals;
     uint32_t decimals; /* the currency's number of decimals: with 2, an amount of 1250 is 12.50 */
+    bool has_deposit_due_minor;
+    uint64_t deposit_due_minor; /* what is left to pay of the deposit of a hold or request; absent: nothing */
 };
 
 struct maitred_pay_bill_reply {
@@ -3147,13 +3247,6 @@ struct maitred_reserve_tax {
     uint64_t tax_minor;
 };
 
-/* A period in which cancelling costs the customer one fee. It begins when the previous period ends; the first begins now. */
-struct maitred_reserve_cancel_period {
-    uint64_t fee_minor;
-    bool has_ends_ms;
-    uint64_t ends_ms; /* the first moment after the period; absent: it does not end */
-};
-
 struct maitred_reserve_quote_reply {
     enum maitred_reserve_stage stage; /* the stage that the reservation would have */
     const struct maitred_reserve_line *lines; /* empty for a cancellation */
@@ -3170,6 +3263,73 @@ struct maitred_reserve_quote_reply {
     uint32_t decimals; /* the currency's number of decimals: with 2, an amount of 1250 is 12.50 */
     const struct maitred_reserve_cancel_period *cancellation; /* the terms once it is confirmed. After the last period, only the provider can cancel */
     size_t cancellation_count;
+    bool has_deposit_minor;
+    uint64_t deposit_minor; /* the part of the total that a customer pays before it is confirmed */
+    bool has_no_show_minor;
+    uint64_t no_show_minor; /* what would be owed in place of the total after a no-show */
+};
+
+/* Absent values stay as they are. */
+struct maitred_set_days_request {
+    struct maitre_id offer;
+    uint32_t first_day;
+    bool has_last_day;
+    uint32_t last_day; /* inclusive; default: the first day */
+    uint32_t weekdays; /* optional; bits of maitred_weekday; default: every day of the week */
+    bool has_price_minor;
+    uint64_t price_minor; /* the price of one unit for the night, or for each hour or slot of the day */
+    const char *currency; /* optional; must be the offer's currency */
+    bool has_closed;
+    bool closed; /* no stay may include these days */
+    bool has_closed_to_arrival;
+    bool closed_to_arrival; /* no stay may begin on these days */
+    uint32_t min_stay; /* optional; the fewest nights, hours or slots of a stay that begins on one of these days */
+    uint32_t max_stay; /* optional; the most */
+    bool has_min_notice_minutes;
+    uint32_t min_notice_minutes; /* such a stay is booked at least this long before it begins; for nights, before the end of the day of arrival */
+    bool has_max_notice_days;
+    uint32_t max_notice_days; /* and at most this many days before the day of arrival */
+    const char *const *clear; /* optional; the values to remove before the others are applied */
+    size_t clear_count;
+    bool has_reset;
+    bool reset; /* remove all values before the others are applied */
+    uint64_t version; /* optional; refuse with STALE_VERSION unless this is the offer's current version */
+};
+
+struct maitred_get_days_request {
+    struct maitre_id offer;
+    uint32_t first_day;
+    bool has_last_day;
+    uint32_t last_day; /* inclusive, and at most 731 days after the first; default: 30 days after it */
+};
+
+/* The values of one day in the provider's time zone. Restrictions bind customers, not the provider's staff. */
+struct maitred_offer_day {
+    uint32_t day;
+    bool has_price_minor;
+    uint64_t price_minor; /* the price of one unit for that night, or for each hour or slot of that day */
+    bool has_closed;
+    bool closed; /* no stay may include this day */
+    bool has_closed_to_arrival;
+    bool closed_to_arrival; /* no stay may begin on this day */
+    uint32_t min_stay; /* optional; the fewest nights, hours or slots of a stay that begins on this day */
+    uint32_t max_stay; /* optional; the most */
+    bool has_min_notice_minutes;
+    uint32_t min_notice_minutes; /* such a stay is booked at least this long before it begins; for nights, before the end of this day */
+    bool has_max_notice_days;
+    uint32_t max_notice_days; /* and at most this many days before this day */
+};
+
+struct maitred_offer_day_row {
+    struct maitred_offer_day effective; /* what applies: the day's own values, or else the offer's. For hours and slots, only the day's own price is shown */
+    const struct maitred_offer_day *own; /* optional; the values that were set for this day */
+};
+
+struct maitred_get_days_reply {
+    const struct maitred_offer_day_row *days;
+    size_t days_count;
+    const char *currency;
+    uint32_t decimals; /* the currency's number of decimals */
 };
 
 /* A provider that does not deliver yet needs both place and areas. */
@@ -3245,6 +3405,7 @@ struct maitred_patch_offer_request {
     const struct maitred_occupancy *occupancy; /* optional; prices by the number of adults and children */
     const struct maitred_extra *extras; /* optional; what is sold with it, such as breakfast */
     size_t extras_count;
+    const struct maitred_sale_terms *terms; /* optional; its deposit, cancellation steps and no-show fee */
     const struct maitred_dish *dish; /* optional; section, allergens and daily stock */
     uint32_t sale_days; /* optional; customers can book only this many days, counted from today */
 };
@@ -3526,8 +3687,10 @@ MAITRE_FIELDS maitred_reservation_part_fields[] = {
     {60, sizeof (uint64_t), offsetof (struct maitred_reservation_part, ends_ms), offsetof (struct maitred_reservation_part, has_ends_ms), NULL},
     {75, sizeof (struct maitred_reserve_item), offsetof (struct maitred_reservation_part, freed), offsetof (struct maitred_reservation_part, freed_count), &maitred_reserve_item_layout},
     {120, sizeof (struct maitred_reserve_line), offsetof (struct maitred_reservation_part, lines), offsetof (struct maitred_reservation_part, lines_count), &maitred_reserve_line_layout},
+    {140, sizeof (uint64_t), offsetof (struct maitred_reservation_part, deposit_minor), offsetof (struct maitred_reservation_part, has_deposit_minor), NULL},
+    {141, sizeof (uint64_t), offsetof (struct maitred_reservation_part, no_show_minor), offsetof (struct maitred_reservation_part, has_no_show_minor), NULL},
 };
-MAITRE_LAYOUT maitred_reservation_part_layout = {sizeof (struct maitred_reservation_part), 17, maitred_reservation_part_fields};
+MAITRE_LAYOUT maitred_reservation_part_layout = {sizeof (struct maitred_reservation_part), 19, maitred_reservation_part_fields};
 MAITRE_FIELDS maitred_reservation_fee_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_reservation_fee, to), MAITRE_ALONE, NULL},
     {2, sizeof (uint64_t), offsetof (struct maitred_reservation_fee, fee_minor), MAITRE_ALONE, NULL},
@@ -3581,6 +3744,43 @@ MAITRE_FIELDS maitred_promotion_use_fields[] = {
     {5, sizeof (struct maitred_discount), offsetof (struct maitred_promotion_use, discount), MAITRE_ALONE, &maitred_discount_layout},
 };
 MAITRE_LAYOUT maitred_promotion_use_layout = {sizeof (struct maitred_promotion_use), 5, maitred_promotion_use_fields};
+MAITRE_FIELDS maitred_terms_charge_fields[] = {
+    {1, sizeof (enum maitred_terms_charge_kind), offsetof (struct maitred_terms_charge, kind), MAITRE_ALONE, NULL},
+    {2, sizeof (uint64_t), offsetof (struct maitred_terms_charge, value), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_terms_charge_layout = {sizeof (struct maitred_terms_charge), 2, maitred_terms_charge_fields};
+MAITRE_FIELDS maitred_cancel_step_fields[] = {
+    {1, sizeof (uint32_t), offsetof (struct maitred_cancel_step, hours_before), offsetof (struct maitred_cancel_step, has_hours_before), NULL},
+    {2, sizeof (enum maitred_terms_charge_kind), offsetof (struct maitred_cancel_step, kind), MAITRE_ALONE, NULL},
+    {3, sizeof (uint64_t), offsetof (struct maitred_cancel_step, value), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_cancel_step_layout = {sizeof (struct maitred_cancel_step), 3, maitred_cancel_step_fields};
+MAITRE_FIELDS maitred_sale_terms_fields[] = {
+    {1, sizeof (struct maitred_terms_charge), offsetof (struct maitred_sale_terms, deposit), MAITRE_POINTER, &maitred_terms_charge_layout},
+    {2, sizeof (struct maitred_cancel_step), offsetof (struct maitred_sale_terms, cancellation), offsetof (struct maitred_sale_terms, cancellation_count), &maitred_cancel_step_layout},
+    {3, sizeof (struct maitred_terms_charge), offsetof (struct maitred_sale_terms, no_show), MAITRE_POINTER, &maitred_terms_charge_layout},
+    {4, sizeof (uint32_t), offsetof (struct maitred_sale_terms, deadline_hour), offsetof (struct maitred_sale_terms, has_deadline_hour), NULL},
+};
+MAITRE_LAYOUT maitred_sale_terms_layout = {sizeof (struct maitred_sale_terms), 4, maitred_sale_terms_fields};
+MAITRE_FIELDS maitred_fee_level_fields[] = {
+    {1, sizeof (uint64_t), offsetof (struct maitred_fee_level, from_ms), MAITRE_ALONE, NULL},
+    {2, sizeof (uint64_t), offsetof (struct maitred_fee_level, fee_minor), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_fee_level_layout = {sizeof (struct maitred_fee_level), 2, maitred_fee_level_fields};
+MAITRE_FIELDS maitred_sold_terms_fields[] = {
+    {1, sizeof (struct maitre_id), offsetof (struct maitred_sold_terms, offer), MAITRE_ALONE, NULL},
+    {2, sizeof (const char *), offsetof (struct maitred_sold_terms, rate_plan), MAITRE_ALONE, NULL},
+    {3, sizeof (struct maitred_sale_terms), offsetof (struct maitred_sold_terms, terms), MAITRE_ALONE, &maitred_sale_terms_layout},
+    {4, sizeof (struct maitred_fee_level), offsetof (struct maitred_sold_terms, levels), offsetof (struct maitred_sold_terms, levels_count), &maitred_fee_level_layout},
+    {5, sizeof (bool), offsetof (struct maitred_sold_terms, eased), offsetof (struct maitred_sold_terms, has_eased), NULL},
+    {6, sizeof (uint64_t), offsetof (struct maitred_sold_terms, no_show_fee_minor), offsetof (struct maitred_sold_terms, has_no_show_fee_minor), NULL},
+};
+MAITRE_LAYOUT maitred_sold_terms_layout = {sizeof (struct maitred_sold_terms), 6, maitred_sold_terms_fields};
+MAITRE_FIELDS maitred_reserve_cancel_period_fields[] = {
+    {1, sizeof (uint64_t), offsetof (struct maitred_reserve_cancel_period, fee_minor), MAITRE_ALONE, NULL},
+    {2, sizeof (uint64_t), offsetof (struct maitred_reserve_cancel_period, ends_ms), offsetof (struct maitred_reserve_cancel_period, has_ends_ms), NULL},
+};
+MAITRE_LAYOUT maitred_reserve_cancel_period_layout = {sizeof (struct maitred_reserve_cancel_period), 2, maitred_reserve_cancel_period_fields};
 MAITRE_FIELDS maitred_reservation_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_reservation, reservation), MAITRE_ALONE, NULL},
     {2, sizeof (enum maitre_reserve_state), offsetof (struct maitred_reservation, state), MAITRE_ALONE, NULL},
@@ -3624,8 +3824,12 @@ MAITRE_FIELDS maitred_reservation_fields[] = {
     {100, sizeof (struct maitred_unit_assignment), offsetof (struct maitred_reservation, assignments), offsetof (struct maitred_reservation, assignments_count), &maitred_unit_assignment_layout},
     {120, sizeof (struct maitred_reserve_line), offsetof (struct maitred_reservation, lines), offsetof (struct maitred_reservation, lines_count), &maitred_reserve_line_layout},
     {121, sizeof (struct maitred_promotion_use), offsetof (struct maitred_reservation, promotion), MAITRE_POINTER, &maitred_promotion_use_layout},
+    {140, sizeof (struct maitred_sold_terms), offsetof (struct maitred_reservation, sold_terms), offsetof (struct maitred_reservation, sold_terms_count), &maitred_sold_terms_layout},
+    {141, sizeof (uint64_t), offsetof (struct maitred_reservation, deposit_minor), offsetof (struct maitred_reservation, has_deposit_minor), NULL},
+    {142, sizeof (uint64_t), offsetof (struct maitred_reservation, no_show_minor), offsetof (struct maitred_reservation, has_no_show_minor), NULL},
+    {143, sizeof (struct maitred_reserve_cancel_period), offsetof (struct maitred_reservation, cancellation), offsetof (struct maitred_reservation, cancellation_count), &maitred_reserve_cancel_period_layout},
 };
-MAITRE_LAYOUT maitred_reservation_layout = {sizeof (struct maitred_reservation), 42, maitred_reservation_fields};
+MAITRE_LAYOUT maitred_reservation_layout = {sizeof (struct maitred_reservation), 46, maitred_reservation_fields};
 MAITRE_FIELDS maitred_order_line_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_order_line, offer), MAITRE_ALONE, NULL},
     {2, sizeof (uint32_t), offsetof (struct maitred_order_line, quantity), MAITRE_ALONE, NULL},
@@ -4087,8 +4291,11 @@ MAITRE_FIELDS maitred_policy_fields[] = {
     {14, sizeof (uint32_t), offsetof (struct maitred_policy, guest_units), MAITRE_ALONE, NULL},
     {15, sizeof (uint32_t), offsetof (struct maitred_policy, guest_daily_units), MAITRE_ALONE, NULL},
     {16, sizeof (uint32_t), offsetof (struct maitred_policy, guest_percent), MAITRE_ALONE, NULL},
+    {140, sizeof (uint32_t), offsetof (struct maitred_policy, max_stay), MAITRE_ALONE, NULL},
+    {141, sizeof (uint32_t), offsetof (struct maitred_policy, min_notice_minutes), offsetof (struct maitred_policy, has_min_notice_minutes), NULL},
+    {142, sizeof (uint32_t), offsetof (struct maitred_policy, max_notice_days), offsetof (struct maitred_policy, has_max_notice_days), NULL},
 };
-MAITRE_LAYOUT maitred_policy_layout = {sizeof (struct maitred_policy), 16, maitred_policy_fields};
+MAITRE_LAYOUT maitred_policy_layout = {sizeof (struct maitred_policy), 19, maitred_policy_fields};
 MAITRE_FIELDS maitred_offer_price_fields[] = {
     {1, sizeof (uint64_t), offsetof (struct maitred_offer_price, price_minor), MAITRE_ALONE, NULL},
     {2, sizeof (uint32_t), offsetof (struct maitred_offer_price, first), offsetof (struct maitred_offer_price, has_first), NULL},
@@ -4119,8 +4326,9 @@ MAITRE_FIELDS maitred_rate_plan_fields[] = {
     {5, sizeof (int64_t), offsetof (struct maitred_rate_plan, amount_minor), offsetof (struct maitred_rate_plan, has_amount_minor), NULL},
     {6, sizeof (uint64_t), offsetof (struct maitred_rate_plan, adult_minor), offsetof (struct maitred_rate_plan, has_adult_minor), NULL},
     {7, sizeof (const char *), offsetof (struct maitred_rate_plan, includes), offsetof (struct maitred_rate_plan, includes_count), NULL},
+    {140, sizeof (struct maitred_sale_terms), offsetof (struct maitred_rate_plan, terms), MAITRE_POINTER, &maitred_sale_terms_layout},
 };
-MAITRE_LAYOUT maitred_rate_plan_layout = {sizeof (struct maitred_rate_plan), 7, maitred_rate_plan_fields};
+MAITRE_LAYOUT maitred_rate_plan_layout = {sizeof (struct maitred_rate_plan), 8, maitred_rate_plan_fields};
 MAITRE_FIELDS maitred_child_band_fields[] = {
     {1, sizeof (uint32_t), offsetof (struct maitred_child_band, max_age), MAITRE_ALONE, NULL},
     {2, sizeof (uint64_t), offsetof (struct maitred_child_band, price_minor), MAITRE_ALONE, NULL},
@@ -4178,10 +4386,11 @@ MAITRE_FIELDS maitred_put_offer_request_fields[] = {
     {120, sizeof (struct maitred_rate_plan), offsetof (struct maitred_put_offer_request, rate_plans), offsetof (struct maitred_put_offer_request, rate_plans_count), &maitred_rate_plan_layout},
     {121, sizeof (struct maitred_occupancy), offsetof (struct maitred_put_offer_request, occupancy), MAITRE_POINTER, &maitred_occupancy_layout},
     {122, sizeof (struct maitred_extra), offsetof (struct maitred_put_offer_request, extras), offsetof (struct maitred_put_offer_request, extras_count), &maitred_extra_layout},
+    {140, sizeof (struct maitred_sale_terms), offsetof (struct maitred_put_offer_request, terms), MAITRE_POINTER, &maitred_sale_terms_layout},
     {150, sizeof (struct maitred_dish), offsetof (struct maitred_put_offer_request, dish), MAITRE_POINTER, &maitred_dish_layout},
     {165, sizeof (uint32_t), offsetof (struct maitred_put_offer_request, sale_days), MAITRE_ALONE, NULL},
 };
-MAITRE_LAYOUT maitred_put_offer_request_layout = {sizeof (struct maitred_put_offer_request), 28, maitred_put_offer_request_fields};
+MAITRE_LAYOUT maitred_put_offer_request_layout = {sizeof (struct maitred_put_offer_request), 29, maitred_put_offer_request_fields};
 MAITRE_FIELDS maitred_set_offer_state_request_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_set_offer_state_request, offer), MAITRE_ALONE, NULL},
     {2, sizeof (enum maitred_offer_state), offsetof (struct maitred_set_offer_state_request, state), MAITRE_ALONE, NULL},
@@ -4237,6 +4446,11 @@ MAITRE_FIELDS maitred_offer_label_fields[] = {
     {2, sizeof (uint32_t), offsetof (struct maitred_offer_label, tax_rate), MAITRE_ALONE, NULL},
 };
 MAITRE_LAYOUT maitred_offer_label_layout = {sizeof (struct maitred_offer_label), 2, maitred_offer_label_fields};
+MAITRE_FIELDS maitred_day_span_fields[] = {
+    {1, sizeof (uint32_t), offsetof (struct maitred_day_span, first_day), MAITRE_ALONE, NULL},
+    {2, sizeof (uint32_t), offsetof (struct maitred_day_span, last_day), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_day_span_layout = {sizeof (struct maitred_day_span), 2, maitred_day_span_fields};
 MAITRE_FIELDS maitred_offer_archive_fields[] = {
     {1, sizeof (uint64_t), offsetof (struct maitred_offer_archive, at_ms), MAITRE_ALONE, NULL},
     {2, sizeof (enum maitred_offer_state), offsetof (struct maitred_offer_archive, state), MAITRE_ALONE, NULL},
@@ -4272,12 +4486,14 @@ MAITRE_FIELDS maitred_offer_fields[] = {
     {121, sizeof (struct maitred_occupancy), offsetof (struct maitred_offer, occupancy), MAITRE_POINTER, &maitred_occupancy_layout},
     {122, sizeof (struct maitred_extra), offsetof (struct maitred_offer, extras), offsetof (struct maitred_offer, extras_count), &maitred_extra_layout},
     {123, sizeof (struct maitred_offer_label), offsetof (struct maitred_offer, original), MAITRE_POINTER, &maitred_offer_label_layout},
+    {140, sizeof (struct maitred_sale_terms), offsetof (struct maitred_offer, terms), MAITRE_POINTER, &maitred_sale_terms_layout},
+    {141, sizeof (struct maitred_day_span), offsetof (struct maitred_offer, set_days), MAITRE_POINTER, &maitred_day_span_layout},
     {150, sizeof (struct maitred_dish), offsetof (struct maitred_offer, dish), MAITRE_POINTER, &maitred_dish_layout},
     {165, sizeof (uint32_t), offsetof (struct maitred_offer, sale_days), MAITRE_ALONE, NULL},
     {166, sizeof (struct maitred_offer_archive), offsetof (struct maitred_offer, archived), MAITRE_POINTER, &maitred_offer_archive_layout},
     {167, sizeof (struct maitred_photo), offsetof (struct maitred_offer, photos), offsetof (struct maitred_offer, photos_count), &maitred_photo_layout},
 };
-MAITRE_LAYOUT maitred_offer_layout = {sizeof (struct maitred_offer), 33, maitred_offer_fields};
+MAITRE_LAYOUT maitred_offer_layout = {sizeof (struct maitred_offer), 35, maitred_offer_fields};
 MAITRE_FIELDS maitred_catalog_get_reply_fields[] = {
     {1, sizeof (struct maitred_provider), offsetof (struct maitred_catalog_get_reply, provider), MAITRE_POINTER, &maitred_provider_layout},
     {2, sizeof (struct maitred_offer), offsetof (struct maitred_catalog_get_reply, offer), MAITRE_POINTER, &maitred_offer_layout},
@@ -4370,9 +4586,12 @@ MAITRE_FIELDS maitred_avail_row_fields[] = {
     {71, sizeof (bool), offsetof (struct maitred_avail_row, closed), offsetof (struct maitred_avail_row, has_closed), NULL},
     {72, sizeof (const char *), offsetof (struct maitred_avail_row, currency), MAITRE_ALONE, NULL},
     {73, sizeof (uint32_t), offsetof (struct maitred_avail_row, decimals), offsetof (struct maitred_avail_row, has_decimals), NULL},
+    {140, sizeof (bool), offsetof (struct maitred_avail_row, no_arrival), offsetof (struct maitred_avail_row, has_no_arrival), NULL},
+    {141, sizeof (uint32_t), offsetof (struct maitred_avail_row, min_stay), MAITRE_ALONE, NULL},
+    {142, sizeof (uint32_t), offsetof (struct maitred_avail_row, max_stay), MAITRE_ALONE, NULL},
     {165, sizeof (bool), offsetof (struct maitred_avail_row, not_yet_on_sale), offsetof (struct maitred_avail_row, has_not_yet_on_sale), NULL},
 };
-MAITRE_LAYOUT maitred_avail_row_layout = {sizeof (struct maitred_avail_row), 14, maitred_avail_row_fields};
+MAITRE_LAYOUT maitred_avail_row_layout = {sizeof (struct maitred_avail_row), 17, maitred_avail_row_fields};
 MAITRE_FIELDS maitred_avail_check_reply_fields[] = {
     {1, sizeof (struct maitred_avail_row), offsetof (struct maitred_avail_check_reply, rows), offsetof (struct maitred_avail_check_reply, rows_count), &maitred_avail_row_layout},
 };
@@ -4440,11 +4659,14 @@ MAITRE_FIELDS maitred_avail_result_fields[] = {
     {4, sizeof (const char *), offsetof (struct maitred_avail_result, provider_name), MAITRE_ALONE, NULL},
     {5, sizeof (struct maitred_avail_option), offsetof (struct maitred_avail_result, option), MAITRE_ALONE, &maitred_avail_option_layout},
     {120, sizeof (const char *), offsetof (struct maitred_avail_result, rate_plan_name), MAITRE_ALONE, NULL},
+    {140, sizeof (uint64_t), offsetof (struct maitred_avail_result, deposit_minor), offsetof (struct maitred_avail_result, has_deposit_minor), NULL},
+    {141, sizeof (uint64_t), offsetof (struct maitred_avail_result, no_show_minor), offsetof (struct maitred_avail_result, has_no_show_minor), NULL},
+    {142, sizeof (struct maitred_reserve_cancel_period), offsetof (struct maitred_avail_result, cancellation), offsetof (struct maitred_avail_result, cancellation_count), &maitred_reserve_cancel_period_layout},
     {165, sizeof (struct maitred_photo), offsetof (struct maitred_avail_result, photo), MAITRE_POINTER, &maitred_photo_layout},
     {166, sizeof (struct maitred_photo), offsetof (struct maitred_avail_result, provider_photo), MAITRE_POINTER, &maitred_photo_layout},
     {167, sizeof (const char *), offsetof (struct maitred_avail_result, provider_short_name), MAITRE_ALONE, NULL},
 };
-MAITRE_LAYOUT maitred_avail_result_layout = {sizeof (struct maitred_avail_result), 9, maitred_avail_result_fields};
+MAITRE_LAYOUT maitred_avail_result_layout = {sizeof (struct maitred_avail_result), 12, maitred_avail_result_fields};
 MAITRE_FIELDS maitred_avail_search_reply_fields[] = {
     {1, sizeof (struct maitred_avail_result), offsetof (struct maitred_avail_search_reply, results), offsetof (struct maitred_avail_search_reply, results_count), &maitred_avail_result_layout},
     {2, sizeof (struct maitre_bytes), offsetof (struct maitred_avail_search_reply, page_token), MAITRE_ALONE, NULL},
@@ -4649,8 +4871,9 @@ MAITRE_LAYOUT maitred_reserve_decide_request_layout = {sizeof (struct maitred_re
 MAITRE_FIELDS maitred_reserve_attend_request_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_reserve_attend_request, reservation), MAITRE_ALONE, NULL},
     {2, sizeof (uint64_t), offsetof (struct maitred_reserve_attend_request, version), offsetof (struct maitred_reserve_attend_request, has_version), NULL},
+    {140, sizeof (bool), offsetof (struct maitred_reserve_attend_request, waive_fee), offsetof (struct maitred_reserve_attend_request, has_waive_fee), NULL},
 };
-MAITRE_LAYOUT maitred_reserve_attend_request_layout = {sizeof (struct maitred_reserve_attend_request), 2, maitred_reserve_attend_request_fields};
+MAITRE_LAYOUT maitred_reserve_attend_request_layout = {sizeof (struct maitred_reserve_attend_request), 3, maitred_reserve_attend_request_fields};
 MAITRE_FIELDS maitred_reserve_guest_key_request_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_reserve_guest_key_request, reservation), MAITRE_ALONE, NULL},
 };
@@ -4942,8 +5165,9 @@ MAITRE_FIELDS maitred_txn_prepare_request_fields[] = {
     {11, sizeof (bool), offsetof (struct maitred_txn_prepare_request, asks), offsetof (struct maitred_txn_prepare_request, has_asks), NULL},
     {12, sizeof (uint64_t), offsetof (struct maitred_txn_prepare_request, answer_ms), offsetof (struct maitred_txn_prepare_request, has_answer_ms), NULL},
     {13, sizeof (const char *), offsetof (struct maitred_txn_prepare_request, waitlist_currency), MAITRE_ALONE, NULL},
+    {140, sizeof (bool), offsetof (struct maitred_txn_prepare_request, confirms), offsetof (struct maitred_txn_prepare_request, has_confirms), NULL},
 };
-MAITRE_LAYOUT maitred_txn_prepare_request_layout = {sizeof (struct maitred_txn_prepare_request), 13, maitred_txn_prepare_request_fields};
+MAITRE_LAYOUT maitred_txn_prepare_request_layout = {sizeof (struct maitred_txn_prepare_request), 14, maitred_txn_prepare_request_fields};
 MAITRE_FIELDS maitred_txn_prepare_reply_fields[] = {
     {1, sizeof (struct maitred_reservation_part), offsetof (struct maitred_txn_prepare_reply, part), MAITRE_ALONE, &maitred_reservation_part_layout},
 };
@@ -5556,8 +5780,9 @@ MAITRE_FIELDS maitred_bill_fields[] = {
     {12, sizeof (uint64_t), offsetof (struct maitred_bill, payments), MAITRE_ALONE, NULL},
     {65, sizeof (uint64_t), offsetof (struct maitred_bill, due_minor), offsetof (struct maitred_bill, has_due_minor), NULL},
     {66, sizeof (uint32_t), offsetof (struct maitred_bill, decimals), offsetof (struct maitred_bill, has_decimals), NULL},
+    {140, sizeof (uint64_t), offsetof (struct maitred_bill, deposit_due_minor), offsetof (struct maitred_bill, has_deposit_due_minor), NULL},
 };
-MAITRE_LAYOUT maitred_bill_layout = {sizeof (struct maitred_bill), 14, maitred_bill_fields};
+MAITRE_LAYOUT maitred_bill_layout = {sizeof (struct maitred_bill), 15, maitred_bill_fields};
 MAITRE_FIELDS maitred_pay_bill_reply_fields[] = {
     {1, sizeof (struct maitred_bill), offsetof (struct maitred_pay_bill_reply, bill), MAITRE_ALONE, &maitred_bill_layout},
     {2, sizeof (struct maitred_payment), offsetof (struct maitred_pay_bill_reply, payments), offsetof (struct maitred_pay_bill_reply, payments_count), &maitred_payment_layout},
@@ -5704,11 +5929,6 @@ MAITRE_FIELDS maitred_reserve_tax_fields[] = {
     {3, sizeof (uint64_t), offsetof (struct maitred_reserve_tax, tax_minor), MAITRE_ALONE, NULL},
 };
 MAITRE_LAYOUT maitred_reserve_tax_layout = {sizeof (struct maitred_reserve_tax), 3, maitred_reserve_tax_fields};
-MAITRE_FIELDS maitred_reserve_cancel_period_fields[] = {
-    {1, sizeof (uint64_t), offsetof (struct maitred_reserve_cancel_period, fee_minor), MAITRE_ALONE, NULL},
-    {2, sizeof (uint64_t), offsetof (struct maitred_reserve_cancel_period, ends_ms), offsetof (struct maitred_reserve_cancel_period, has_ends_ms), NULL},
-};
-MAITRE_LAYOUT maitred_reserve_cancel_period_layout = {sizeof (struct maitred_reserve_cancel_period), 2, maitred_reserve_cancel_period_fields};
 MAITRE_FIELDS maitred_reserve_quote_reply_fields[] = {
     {1, sizeof (enum maitred_reserve_stage), offsetof (struct maitred_reserve_quote_reply, stage), MAITRE_ALONE, NULL},
     {2, sizeof (struct maitred_reserve_line), offsetof (struct maitred_reserve_quote_reply, lines), offsetof (struct maitred_reserve_quote_reply, lines_count), &maitred_reserve_line_layout},
@@ -5721,8 +5941,56 @@ MAITRE_FIELDS maitred_reserve_quote_reply_fields[] = {
     {9, sizeof (const char *), offsetof (struct maitred_reserve_quote_reply, currency), MAITRE_ALONE, NULL},
     {10, sizeof (uint32_t), offsetof (struct maitred_reserve_quote_reply, decimals), MAITRE_ALONE, NULL},
     {11, sizeof (struct maitred_reserve_cancel_period), offsetof (struct maitred_reserve_quote_reply, cancellation), offsetof (struct maitred_reserve_quote_reply, cancellation_count), &maitred_reserve_cancel_period_layout},
+    {140, sizeof (uint64_t), offsetof (struct maitred_reserve_quote_reply, deposit_minor), offsetof (struct maitred_reserve_quote_reply, has_deposit_minor), NULL},
+    {141, sizeof (uint64_t), offsetof (struct maitred_reserve_quote_reply, no_show_minor), offsetof (struct maitred_reserve_quote_reply, has_no_show_minor), NULL},
 };
-MAITRE_LAYOUT maitred_reserve_quote_reply_layout = {sizeof (struct maitred_reserve_quote_reply), 11, maitred_reserve_quote_reply_fields};
+MAITRE_LAYOUT maitred_reserve_quote_reply_layout = {sizeof (struct maitred_reserve_quote_reply), 13, maitred_reserve_quote_reply_fields};
+MAITRE_FIELDS maitred_set_days_request_fields[] = {
+    {1, sizeof (struct maitre_id), offsetof (struct maitred_set_days_request, offer), MAITRE_ALONE, NULL},
+    {2, sizeof (uint32_t), offsetof (struct maitred_set_days_request, first_day), MAITRE_ALONE, NULL},
+    {3, sizeof (uint32_t), offsetof (struct maitred_set_days_request, last_day), offsetof (struct maitred_set_days_request, has_last_day), NULL},
+    {4, sizeof (uint32_t), offsetof (struct maitred_set_days_request, weekdays), MAITRE_ALONE, NULL},
+    {5, sizeof (uint64_t), offsetof (struct maitred_set_days_request, price_minor), offsetof (struct maitred_set_days_request, has_price_minor), NULL},
+    {6, sizeof (const char *), offsetof (struct maitred_set_days_request, currency), MAITRE_ALONE, NULL},
+    {7, sizeof (bool), offsetof (struct maitred_set_days_request, closed), offsetof (struct maitred_set_days_request, has_closed), NULL},
+    {8, sizeof (bool), offsetof (struct maitred_set_days_request, closed_to_arrival), offsetof (struct maitred_set_days_request, has_closed_to_arrival), NULL},
+    {9, sizeof (uint32_t), offsetof (struct maitred_set_days_request, min_stay), MAITRE_ALONE, NULL},
+    {10, sizeof (uint32_t), offsetof (struct maitred_set_days_request, max_stay), MAITRE_ALONE, NULL},
+    {11, sizeof (uint32_t), offsetof (struct maitred_set_days_request, min_notice_minutes), offsetof (struct maitred_set_days_request, has_min_notice_minutes), NULL},
+    {12, sizeof (uint32_t), offsetof (struct maitred_set_days_request, max_notice_days), offsetof (struct maitred_set_days_request, has_max_notice_days), NULL},
+    {13, sizeof (const char *), offsetof (struct maitred_set_days_request, clear), offsetof (struct maitred_set_days_request, clear_count), NULL},
+    {14, sizeof (bool), offsetof (struct maitred_set_days_request, reset), offsetof (struct maitred_set_days_request, has_reset), NULL},
+    {15, sizeof (uint64_t), offsetof (struct maitred_set_days_request, version), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_set_days_request_layout = {sizeof (struct maitred_set_days_request), 15, maitred_set_days_request_fields};
+MAITRE_FIELDS maitred_get_days_request_fields[] = {
+    {1, sizeof (struct maitre_id), offsetof (struct maitred_get_days_request, offer), MAITRE_ALONE, NULL},
+    {2, sizeof (uint32_t), offsetof (struct maitred_get_days_request, first_day), MAITRE_ALONE, NULL},
+    {3, sizeof (uint32_t), offsetof (struct maitred_get_days_request, last_day), offsetof (struct maitred_get_days_request, has_last_day), NULL},
+};
+MAITRE_LAYOUT maitred_get_days_request_layout = {sizeof (struct maitred_get_days_request), 3, maitred_get_days_request_fields};
+MAITRE_FIELDS maitred_offer_day_fields[] = {
+    {1, sizeof (uint32_t), offsetof (struct maitred_offer_day, day), MAITRE_ALONE, NULL},
+    {2, sizeof (uint64_t), offsetof (struct maitred_offer_day, price_minor), offsetof (struct maitred_offer_day, has_price_minor), NULL},
+    {3, sizeof (bool), offsetof (struct maitred_offer_day, closed), offsetof (struct maitred_offer_day, has_closed), NULL},
+    {4, sizeof (bool), offsetof (struct maitred_offer_day, closed_to_arrival), offsetof (struct maitred_offer_day, has_closed_to_arrival), NULL},
+    {5, sizeof (uint32_t), offsetof (struct maitred_offer_day, min_stay), MAITRE_ALONE, NULL},
+    {6, sizeof (uint32_t), offsetof (struct maitred_offer_day, max_stay), MAITRE_ALONE, NULL},
+    {7, sizeof (uint32_t), offsetof (struct maitred_offer_day, min_notice_minutes), offsetof (struct maitred_offer_day, has_min_notice_minutes), NULL},
+    {8, sizeof (uint32_t), offsetof (struct maitred_offer_day, max_notice_days), offsetof (struct maitred_offer_day, has_max_notice_days), NULL},
+};
+MAITRE_LAYOUT maitred_offer_day_layout = {sizeof (struct maitred_offer_day), 8, maitred_offer_day_fields};
+MAITRE_FIELDS maitred_offer_day_row_fields[] = {
+    {1, sizeof (struct maitred_offer_day), offsetof (struct maitred_offer_day_row, effective), MAITRE_ALONE, &maitred_offer_day_layout},
+    {2, sizeof (struct maitred_offer_day), offsetof (struct maitred_offer_day_row, own), MAITRE_POINTER, &maitred_offer_day_layout},
+};
+MAITRE_LAYOUT maitred_offer_day_row_layout = {sizeof (struct maitred_offer_day_row), 2, maitred_offer_day_row_fields};
+MAITRE_FIELDS maitred_get_days_reply_fields[] = {
+    {1, sizeof (struct maitred_offer_day_row), offsetof (struct maitred_get_days_reply, days), offsetof (struct maitred_get_days_reply, days_count), &maitred_offer_day_row_layout},
+    {2, sizeof (const char *), offsetof (struct maitred_get_days_reply, currency), MAITRE_ALONE, NULL},
+    {3, sizeof (uint32_t), offsetof (struct maitred_get_days_reply, decimals), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_get_days_reply_layout = {sizeof (struct maitred_get_days_reply), 3, maitred_get_days_reply_fields};
 MAITRE_FIELDS maitred_delivery_patch_fields[] = {
     {1, sizeof (struct maitred_location), offsetof (struct maitred_delivery_patch, place), MAITRE_POINTER, &maitred_location_layout},
     {2, sizeof (struct maitred_delivery_area), offsetof (struct maitred_delivery_patch, areas), offsetof (struct maitred_delivery_patch, areas_count), &maitred_delivery_area_layout},
@@ -5777,10 +6045,11 @@ MAITRE_FIELDS maitred_patch_offer_request_fields[] = {
     {120, sizeof (struct maitred_rate_plan), offsetof (struct maitred_patch_offer_request, rate_plans), offsetof (struct maitred_patch_offer_request, rate_plans_count), &maitred_rate_plan_layout},
     {121, sizeof (struct maitred_occupancy), offsetof (struct maitred_patch_offer_request, occupancy), MAITRE_POINTER, &maitred_occupancy_layout},
     {122, sizeof (struct maitred_extra), offsetof (struct maitred_patch_offer_request, extras), offsetof (struct maitred_patch_offer_request, extras_count), &maitred_extra_layout},
+    {140, sizeof (struct maitred_sale_terms), offsetof (struct maitred_patch_offer_request, terms), MAITRE_POINTER, &maitred_sale_terms_layout},
     {150, sizeof (struct maitred_dish), offsetof (struct maitred_patch_offer_request, dish), MAITRE_POINTER, &maitred_dish_layout},
     {165, sizeof (uint32_t), offsetof (struct maitred_patch_offer_request, sale_days), MAITRE_ALONE, NULL},
 };
-MAITRE_LAYOUT maitred_patch_offer_request_layout = {sizeof (struct maitred_patch_offer_request), 28, maitred_patch_offer_request_fields};
+MAITRE_LAYOUT maitred_patch_offer_request_layout = {sizeof (struct maitred_patch_offer_request), 29, maitred_patch_offer_request_fields};
 MAITRE_FIELDS maitred_photo_create_request_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_photo_create_request, subject), MAITRE_ALONE, NULL},
     {2, sizeof (uint32_t), offsetof (struct maitred_photo_create_request, size), MAITRE_ALONE, NULL},
@@ -6156,7 +6425,7 @@ MAITRED_CALL (maitred_reserve_check_in, "reserve.CheckIn", maitred_reserve_atten
  * who: the desk of a provider in it, operators; touches: the stage of that provider's items */
 MAITRED_CALL (maitred_reserve_check_out, "reserve.CheckOut", maitred_reserve_attend_request, maitred_reserve_reply)
 
-/* Marks a guest as a no-show. The booking is kept, and a guest who arrives later can still be checked in.
+/* Marks a guest as a no-show, which charges the no-show fee if there is one. The booking is kept, and a guest who arrives later can still be checked in.
  * who: the desk of a provider in it, operators; touches: the stage of that provider's items */
 MAITRED_CALL (maitred_reserve_no_show, "reserve.NoShow", maitred_reserve_attend_request, maitred_reserve_reply)
 
@@ -6472,6 +6741,14 @@ MAITRED_CALL (maitred_reserve_undo, "reserve.Undo", maitred_reserve_attend_reque
 /* Restores a cancelled booking at its old price and without the cancellation fee, if its items are still available. For the provider.
  * who: the desk of all providers in it, operators; touches: a cancelled reservation, its fee, the stock of its offers */
 MAITRED_CALL (maitred_reserve_reinstate, "reserve.Reinstate", maitred_reserve_attend_request, maitred_reserve_reply)
+
+/* Sets an offer's price and restrictions for a range of dates and weekdays. A value that is null is removed.
+ * who: the provider's owner, operators; for closed and closed_to_arrival alone also its staff and kitchen; touches: the offer and its days */
+MAITRED_CALL (maitred_catalog_set_days, "catalog.SetDays", maitred_set_days_request, maitred_put_reply)
+
+/* Returns an offer's price and restrictions for each day of a range.
+ * who: anybody; touches: reads an offer and its days */
+MAITRED_CALL (maitred_catalog_get_days, "catalog.GetDays", maitred_get_days_request, maitred_get_days_reply)
 
 /* Changes the given fields of a provider. A field that is null is removed.
  * who: the provider's owner, operators; touches: the provider, its owner's membership */

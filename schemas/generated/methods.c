@@ -485,6 +485,12 @@ const struct method methods[METHOD_COUNT] = {
     {.name = "reserve.Reinstate", .number = 233, .class = METHOD_WRITE,
      .request = &reserve_attend_request_type, .reply = &reserve_reply_type,
      .route = ROUTE_ID, .route_path = "reservation", .route_steps_count = 1, .route_steps = {0}, .rules = 3},
+    {.name = "catalog.SetDays", .number = 234, .class = METHOD_WRITE,
+     .request = &set_days_request_type, .reply = &put_reply_type,
+     .route = ROUTE_ID, .route_path = "offer", .route_steps_count = 1, .route_steps = {0}, .rules = 3},
+    {.name = "catalog.GetDays", .number = 235, .class = METHOD_READ,
+     .request = &get_days_request_type, .reply = &get_days_reply_type,
+     .route = ROUTE_ID, .route_path = "offer", .route_steps_count = 1, .route_steps = {0}, .rules = 3},
     {.name = "catalog.PatchProvider", .number = 240, .class = METHOD_WRITE,
      .request = &patch_provider_request_type, .reply = &put_reply_type,
      .route = ROUTE_ID, .route_path = "provider", .route_steps_count = 1, .route_steps = {0}, .rules = 3},
@@ -570,28 +576,30 @@ static const uint16_t by_name[METHOD_COUNT] = {
     79, /* call.TakeKey */
     30, /* catalog.AddMembers */
     27, /* catalog.AdjustCapacity */
-    174, /* catalog.ArchiveOffer */
-    173, /* catalog.ClaimShortName */
+    176, /* catalog.ArchiveOffer */
+    175, /* catalog.ClaimShortName */
     136, /* catalog.DeletePromotion */
-    170, /* catalog.FindShortName */
+    172, /* catalog.FindShortName */
     28, /* catalog.Get */
+    162, /* catalog.GetDays */
     29, /* catalog.List */
     32, /* catalog.ListMembers */
     33, /* catalog.ListMissingMembers */
     137, /* catalog.ListPromotions */
-    171, /* catalog.ListShortNames */
-    162, /* catalog.PatchOffer */
-    161, /* catalog.PatchProvider */
-    172, /* catalog.PrepareShortName */
+    173, /* catalog.ListShortNames */
+    164, /* catalog.PatchOffer */
+    163, /* catalog.PatchProvider */
+    174, /* catalog.PrepareShortName */
     25, /* catalog.PutOffer */
     135, /* catalog.PutPromotion */
     24, /* catalog.PutProvider */
-    169, /* catalog.ReleaseShortName */
+    171, /* catalog.ReleaseShortName */
     31, /* catalog.RemoveMember */
-    175, /* catalog.RestoreOffer */
+    177, /* catalog.RestoreOffer */
+    161, /* catalog.SetDays */
     39, /* catalog.SetHours */
     26, /* catalog.SetOfferState */
-    168, /* catalog.SetShortName */
+    170, /* catalog.SetShortName */
     97, /* cluster.BindFolder */
     113, /* cluster.ChangeKeyring */
     111, /* cluster.ChangeKeys */
@@ -657,11 +665,11 @@ static const uint16_t by_name[METHOD_COUNT] = {
     148, /* pay.Report */
     143, /* pay.Resolve */
     149, /* pay.Statement */
-    163, /* photo.Create */
-    166, /* photo.Delete */
-    167, /* photo.Read */
-    165, /* photo.Update */
-    164, /* photo.Write */
+    165, /* photo.Create */
+    168, /* photo.Delete */
+    169, /* photo.Read */
+    167, /* photo.Update */
+    166, /* photo.Write */
     107, /* reflect.Schema */
     48, /* reserve.Cancel */
     54, /* reserve.CheckIn */
@@ -875,21 +883,23 @@ static const uint16_t by_number[METHOD_NUMBER_MAX + 1] = {
     [231] = 159,
     [232] = 160,
     [233] = 161,
-    [240] = 162,
-    [241] = 163,
-    [242] = 164,
-    [243] = 165,
-    [244] = 166,
-    [245] = 167,
-    [246] = 168,
-    [247] = 169,
-    [248] = 170,
-    [249] = 171,
-    [250] = 172,
-    [251] = 173,
-    [252] = 174,
-    [253] = 175,
-    [254] = 176,
+    [234] = 162,
+    [235] = 163,
+    [240] = 164,
+    [241] = 165,
+    [242] = 166,
+    [243] = 167,
+    [244] = 168,
+    [245] = 169,
+    [246] = 170,
+    [247] = 171,
+    [248] = 172,
+    [249] = 173,
+    [250] = 174,
+    [251] = 175,
+    [252] = 176,
+    [253] = 177,
+    [254] = 178,
 };
 
 const struct method *method_by_name (struct bytes name)

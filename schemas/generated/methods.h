@@ -10,6 +10,7 @@
 #include "schemas/generated/catalog.h"
 #include "schemas/generated/cluster.h"
 #include "schemas/generated/common.h"
+#include "schemas/generated/days.h"
 #include "schemas/generated/events.h"
 #include "schemas/generated/keyring.h"
 #include "schemas/generated/members.h"
@@ -190,6 +191,8 @@ enum method_number {
     METHOD_NUMBER_TXN_QUOTE = 231,
     METHOD_NUMBER_RESERVE_UNDO = 232,
     METHOD_NUMBER_RESERVE_REINSTATE = 233,
+    METHOD_NUMBER_CATALOG_SET_DAYS = 234,
+    METHOD_NUMBER_CATALOG_GET_DAYS = 235,
     METHOD_NUMBER_CATALOG_PATCH_PROVIDER = 240,
     METHOD_NUMBER_CATALOG_PATCH_OFFER = 241,
     METHOD_NUMBER_PHOTO_CREATE = 242,
@@ -210,7 +213,7 @@ enum method_number {
 #define METHOD_NUMBER_MAX 254
 
 /* Every method, ascending numbers. */
-#define METHOD_COUNT 176
+#define METHOD_COUNT 178
 extern const struct method methods[METHOD_COUNT];
 
 /* The method of that name ("reserve.Create", exact case), or NULL. */

@@ -266,11 +266,17 @@ static const struct codec_field bill_fields[] = {
      .optional = true, .has_offset = offsetof (struct bill, has_decimals),
      .rules = 3,
      .min = UINT64_C (0), .max = UINT64_C (3)},
+    {.name = "deposit_due_minor", .key = 140, .kind = CODEC_UINT,
+     .expected = "must be an unsigned integer",
+     .offset = offsetof (struct bill, deposit_due_minor), .element_size = sizeof (uint64_t),
+     .optional = true, .has_offset = offsetof (struct bill, has_deposit_due_minor),
+     .rules = 3,
+     .min = UINT64_C (0), .max = UINT64_C (18446744073709551615)},
 };
 const struct codec_type bill_type = {
     .name = "bill",
     .fields = bill_fields,
-    .field_count = 14,
+    .field_count = 15,
     .size = sizeof (struct bill),
     .depth = 1,
     .rules = 3,

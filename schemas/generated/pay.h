@@ -134,8 +134,10 @@ struct bill {
     uint64_t due_minor; /* what is left to pay of the price */
     bool has_decimals;
     uint64_t decimals; /* the currency's number of decimals: with 2, an amount of 1250 is 12.50 */
+    bool has_deposit_due_minor;
+    uint64_t deposit_due_minor; /* what is left to pay of the deposit of a hold or request; absent: nothing */
 };
-#define BILL_ENCODED_MAX 138
+#define BILL_ENCODED_MAX 149
 #define BILL_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type bill_type;
 
@@ -145,7 +147,7 @@ struct bills {
     size_t bills_count;
 };
 #define BILLS_BILLS_COUNT_MAX 32
-#define BILLS_ENCODED_MAX 4420
+#define BILLS_ENCODED_MAX 4772
 #define BILLS_ARENA_MAX (UINT64_C (0) \
     + 32 * sizeof (struct bill) + ARENA_ALIGNMENT)
 extern const struct codec_type bills_type;
@@ -207,7 +209,7 @@ struct pay_create_request {
     struct id about; /* a reservation or an order, or the caller's own id to top up their wallet */
     uint64_t way; /* enum pay_way */
     bool has_amount_minor;
-    uint64_t amount_minor; /* default: the unpaid part of the booking's price */
+    uint64_t amount_minor; /* default: the unpaid part of a hold's deposit, or else of the booking's price */
     bool has_currency;
     struct bytes currency; /* must match the booking's currency, if there is a booking */
     bool has_provider;
@@ -294,7 +296,7 @@ struct pay_bill_reply {
 #define PAY_BILL_REPLY_PAYMENTS_COUNT_MAX 32
 #define PAY_BILL_REPLY_BILLS_COUNT_MAX 64
 #define PAY_BILL_REPLY_PARTS_COUNT_MAX 32
-#define PAY_BILL_REPLY_ENCODED_MAX 609685
+#define PAY_BILL_REPLY_ENCODED_MAX 610400
 #define PAY_BILL_REPLY_ARENA_MAX (UINT64_C (0) \
     + 32 * sizeof (struct payment) + ARENA_ALIGNMENT \
     + 32 * PAYMENT_ARENA_MAX \

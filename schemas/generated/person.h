@@ -62,7 +62,7 @@ struct export_row {
     bool has_money;
     struct ledger_entry money; /* an entry in the person's wallet */
 };
-#define EXPORT_ROW_ENCODED_MAX 467642
+#define EXPORT_ROW_ENCODED_MAX 504767
 #define EXPORT_ROW_ARENA_MAX (UINT64_C (0) \
     + 1 * EXPORT_ACCOUNT_ARENA_MAX \
     + 1 * RESERVATION_ARENA_MAX \
@@ -89,7 +89,7 @@ struct export_reply {
     struct bytes page_token;
 };
 #define EXPORT_REPLY_ROWS_COUNT_MAX 200
-#define EXPORT_REPLY_ENCODED_MAX 93529008
+#define EXPORT_REPLY_ENCODED_MAX 100954008
 #define EXPORT_REPLY_ARENA_MAX (UINT64_C (0) \
     + 200 * sizeof (struct export_row) + ARENA_ALIGNMENT \
     + 200 * EXPORT_ROW_ARENA_MAX)

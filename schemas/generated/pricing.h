@@ -3,6 +3,7 @@
 #define MAITRED_SCHEMAS_GENERATED_PRICING_H
 
 #include "schemas/runtime/codec.h"
+#include "schemas/generated/terms.h"
 
 #define PRICE_CODE_LEN_MAX 16
 #define RATE_PLAN_CHOICE_LEN_MAX 16
@@ -34,11 +35,14 @@ struct rate_plan {
     bool has_includes;
     struct bytes *includes; /* 0..4; nightly extras that the price includes; their value is shown at their own VAT rate */
     size_t includes_count;
+    bool has_terms;
+    struct sale_terms terms; /* its deposit, cancellation steps and no-show fee, where they differ from the offer's */
 };
 #define RATE_PLAN_INCLUDES_COUNT_MAX 4
-#define RATE_PLAN_ENCODED_MAX 740
+#define RATE_PLAN_ENCODED_MAX 844
 #define RATE_PLAN_ARENA_MAX (UINT64_C (0) \
-    + 4 * sizeof (struct bytes) + ARENA_ALIGNMENT)
+    + 4 * sizeof (struct bytes) + ARENA_ALIGNMENT \
+    + 1 * SALE_TERMS_ARENA_MAX)
 extern const struct codec_type rate_plan_type;
 
 /* The price of a child up to an age. */

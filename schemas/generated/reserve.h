@@ -5,6 +5,7 @@
 #include "schemas/runtime/codec.h"
 #include "schemas/generated/common.h"
 #include "schemas/generated/pricing.h"
+#include "schemas/generated/terms.h"
 
 #define EMAIL_TEXT_LEN_MAX 254
 
@@ -168,6 +169,34 @@ struct unit_assignment {
     + 8 * sizeof (struct bytes) + ARENA_ALIGNMENT)
 extern const struct codec_type unit_assignment_type;
 
+/* From this time on, cancelling costs this much in all. */
+struct fee_level {
+    uint64_t from_ms;
+    uint64_t fee_minor;
+};
+#define FEE_LEVEL_ENCODED_MAX 21
+#define FEE_LEVEL_ARENA_MAX (UINT64_C (0))
+extern const struct codec_type fee_level_type;
+
+/* The terms with which the items of one offer and rate plan were sold. */
+struct sold_terms {
+    struct id offer;
+    struct bytes rate_plan;
+    struct sale_terms terms;
+    struct fee_level *levels; /* 0..65; what follows from the cancellation steps and earlier moves; times and fees ascend */
+    size_t levels_count;
+    bool has_eased;
+    bool eased; /* a change by the desk has kept the levels below what the steps say */
+    bool has_no_show_fee_minor;
+    uint64_t no_show_fee_minor; /* owed in place of the price, while the items are at the stage no_show */
+};
+#define SOLD_TERMS_LEVELS_COUNT_MAX 65
+#define SOLD_TERMS_ENCODED_MAX 1520
+#define SOLD_TERMS_ARENA_MAX (UINT64_C (0) \
+    + 1 * SALE_TERMS_ARENA_MAX \
+    + 65 * sizeof (struct fee_level) + ARENA_ALIGNMENT)
+extern const struct codec_type sold_terms_type;
+
 /* The share of a reservation's fee that goes to one recipient. */
 struct reservation_fee {
     struct id to; /* a provider, or a part in another shard */
@@ -240,7 +269,7 @@ struct reservation_part {
     struct bytes currency;
     struct id *providers; /* 1..16 */
     size_t providers_count;
-    struct reserve_late *late; /* 0..33; the fees add up. At most 16 before rules-3 */
+    struct reserve_late *late; /* 0..81; the fees add up. At most 16 before rules-3 */
     size_t late_count;
     uint64_t usual_ms; /* the default hold time of its offers; most_ms is the maximum */
     uint64_t most_ms;
@@ -259,29 +288,43 @@ struct reservation_part {
     bool has_lines;
     struct reserve_line *lines; /* 1..32; absent if it is older than cluster version 3, or has more lines */
     size_t lines_count;
+    bool has_deposit_minor;
+    uint64_t deposit_minor; /* as in a reservation; absent: 0 */
+    bool has_no_show_minor;
+    uint64_t no_show_minor; /* as in a reservation; absent: the total */
 };
 #define RESERVATION_PART_ITEMS_COUNT_MAX 16
 #define RESERVATION_PART_PRICES_MINOR_COUNT_MAX 16
 #define RESERVATION_PART_RATES_COUNT_MAX 32
 #define RESERVATION_PART_PROVIDERS_COUNT_MAX 16
-#define RESERVATION_PART_LATE_COUNT_MAX 33
+#define RESERVATION_PART_LATE_COUNT_MAX 81
 #define RESERVATION_PART_STAGES_COUNT_MAX 16
 #define RESERVATION_PART_FREED_COUNT_MAX 16
 #define RESERVATION_PART_LINES_COUNT_MAX 32
-#define RESERVATION_PART_ENCODED_MAX 21017
+#define RESERVATION_PART_ENCODED_MAX 22047
 #define RESERVATION_PART_ARENA_MAX (UINT64_C (0) \
     + 16 * sizeof (struct reserve_item) + ARENA_ALIGNMENT \
     + 16 * RESERVE_ITEM_ARENA_MAX \
     + 16 * sizeof (uint64_t) + ARENA_ALIGNMENT \
     + 32 * sizeof (struct reserve_rate) + ARENA_ALIGNMENT \
     + 16 * sizeof (struct id) + ARENA_ALIGNMENT \
-    + 33 * sizeof (struct reserve_late) + ARENA_ALIGNMENT \
+    + 81 * sizeof (struct reserve_late) + ARENA_ALIGNMENT \
     + 16 * sizeof (uint64_t) + ARENA_ALIGNMENT \
     + 16 * sizeof (struct reserve_item) + ARENA_ALIGNMENT \
     + 16 * RESERVE_ITEM_ARENA_MAX \
     + 32 * sizeof (struct reserve_line) + ARENA_ALIGNMENT \
     + 32 * RESERVE_LINE_ARENA_MAX)
 extern const struct codec_type reservation_part_type;
+
+/* A period in which cancelling costs the customer one fee. It begins when the previous period ends; the first begins now. */
+struct reserve_cancel_period {
+    uint64_t fee_minor;
+    bool has_ends_ms;
+    uint64_t ends_ms; /* the first moment after the period; absent: it does not end */
+};
+#define RESERVE_CANCEL_PERIOD_ENCODED_MAX 21
+#define RESERVE_CANCEL_PERIOD_ARENA_MAX (UINT64_C (0))
+extern const struct codec_type reserve_cancel_period_type;
 
 struct reservation {
     struct id reservation;
@@ -372,6 +415,16 @@ struct reservation {
     size_t lines_count;
     bool has_promotion;
     struct promotion_use promotion; /* stored only: its promotion code */
+    bool has_sold_terms;
+    struct sold_terms *sold_terms; /* 1..16; stored only: of each offer and rate plan that had a deposit, cancellation steps or a no-show fee */
+    size_t sold_terms_count;
+    bool has_deposit_minor;
+    uint64_t deposit_minor; /* the part of the total that a customer pays before it is confirmed. Only in the reply to Get */
+    bool has_no_show_minor;
+    uint64_t no_show_minor; /* what is owed in place of the total after a no-show. Only in the reply to Get */
+    bool has_cancellation;
+    struct reserve_cancel_period *cancellation; /* 0..265; what cancelling costs the customer from now on. After the last period, only the provider can cancel. Only in the reply to Get */
+    size_t cancellation_count;
 };
 #define RESERVATION_ITEMS_COUNT_MAX 16
 #define RESERVATION_HISTORY_COUNT_MAX 16
@@ -388,7 +441,9 @@ struct reservation {
 #define RESERVATION_MOVE_FEES_COUNT_MAX 32
 #define RESERVATION_ASSIGNMENTS_COUNT_MAX 100
 #define RESERVATION_LINES_COUNT_MAX 192
-#define RESERVATION_ENCODED_MAX 285494
+#define RESERVATION_SOLD_TERMS_COUNT_MAX 16
+#define RESERVATION_CANCELLATION_COUNT_MAX 265
+#define RESERVATION_ENCODED_MAX 322619
 #define RESERVATION_ARENA_MAX (UINT64_C (0) \
     + 16 * sizeof (struct reserve_item) + ARENA_ALIGNMENT \
     + 16 * RESERVE_ITEM_ARENA_MAX \
@@ -411,7 +466,10 @@ struct reservation {
     + 100 * sizeof (struct unit_assignment) + ARENA_ALIGNMENT \
     + 100 * UNIT_ASSIGNMENT_ARENA_MAX \
     + 192 * sizeof (struct reserve_line) + ARENA_ALIGNMENT \
-    + 192 * RESERVE_LINE_ARENA_MAX)
+    + 192 * RESERVE_LINE_ARENA_MAX \
+    + 16 * sizeof (struct sold_terms) + ARENA_ALIGNMENT \
+    + 16 * SOLD_TERMS_ARENA_MAX \
+    + 265 * sizeof (struct reserve_cancel_period) + ARENA_ALIGNMENT)
 extern const struct codec_type reservation_type;
 
 struct reserve_create_request {
@@ -607,16 +665,6 @@ struct reserve_tax {
 #define RESERVE_TAX_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type reserve_tax_type;
 
-/* A period in which cancelling costs the customer one fee. It begins when the previous period ends; the first begins now. */
-struct reserve_cancel_period {
-    uint64_t fee_minor;
-    bool has_ends_ms;
-    uint64_t ends_ms; /* the first moment after the period; absent: it does not end */
-};
-#define RESERVE_CANCEL_PERIOD_ENCODED_MAX 21
-#define RESERVE_CANCEL_PERIOD_ARENA_MAX (UINT64_C (0))
-extern const struct codec_type reserve_cancel_period_type;
-
 struct reserve_quote_reply {
     uint64_t stage; /* enum reserve_stage; the stage that the reservation would have */
     struct reserve_line *lines; /* 0..192; empty for a cancellation */
@@ -633,11 +681,15 @@ struct reserve_quote_reply {
     uint64_t decimals; /* the currency's number of decimals: with 2, an amount of 1250 is 12.50 */
     struct reserve_cancel_period *cancellation; /* 0..265; the terms once it is confirmed. After the last period, only the provider can cancel */
     size_t cancellation_count;
+    bool has_deposit_minor;
+    uint64_t deposit_minor; /* the part of the total that a customer pays before it is confirmed */
+    bool has_no_show_minor;
+    uint64_t no_show_minor; /* what would be owed in place of the total after a no-show */
 };
 #define RESERVE_QUOTE_REPLY_LINES_COUNT_MAX 192
 #define RESERVE_QUOTE_REPLY_TAXES_COUNT_MAX 192
 #define RESERVE_QUOTE_REPLY_CANCELLATION_COUNT_MAX 265
-#define RESERVE_QUOTE_REPLY_ENCODED_MAX 65923
+#define RESERVE_QUOTE_REPLY_ENCODED_MAX 65945
 #define RESERVE_QUOTE_REPLY_ARENA_MAX (UINT64_C (0) \
     + 192 * sizeof (struct reserve_line) + ARENA_ALIGNMENT \
     + 192 * RESERVE_LINE_ARENA_MAX \
@@ -659,8 +711,10 @@ struct reserve_attend_request {
     struct id reservation;
     bool has_version;
     uint64_t version; /* refuse (ABORTED) unless this is the current version */
+    bool has_waive_fee;
+    bool waive_fee; /* for a no-show only: the guest owes nothing for the stay */
 };
-#define RESERVE_ATTEND_REQUEST_ENCODED_MAX 29
+#define RESERVE_ATTEND_REQUEST_ENCODED_MAX 32
 #define RESERVE_ATTEND_REQUEST_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type reserve_attend_request_type;
 
@@ -674,7 +728,7 @@ extern const struct codec_type reserve_get_request_type;
 struct reserve_get_reply {
     struct reservation reservation;
 };
-#define RESERVE_GET_REPLY_ENCODED_MAX 285496
+#define RESERVE_GET_REPLY_ENCODED_MAX 322621
 #define RESERVE_GET_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1 * RESERVATION_ARENA_MAX)
 extern const struct codec_type reserve_get_reply_type;
@@ -750,7 +804,7 @@ struct reserve_list_reply {
 };
 #define RESERVE_LIST_REPLY_RESERVATIONS_COUNT_MAX 1000
 #define RESERVE_LIST_REPLY_REMOVED_COUNT_MAX 1000
-#define RESERVE_LIST_REPLY_ENCODED_MAX 285511693
+#define RESERVE_LIST_REPLY_ENCODED_MAX 322636693
 #define RESERVE_LIST_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1000 * sizeof (struct reservation) + ARENA_ALIGNMENT \
     + 1000 * RESERVATION_ARENA_MAX \

@@ -8,6 +8,7 @@
 #include "schemas/generated/catalog.h"
 #include "schemas/generated/cluster.h"
 #include "schemas/generated/common.h"
+#include "schemas/generated/days.h"
 #include "schemas/generated/events.h"
 #include "schemas/generated/gossip.h"
 #include "schemas/generated/keyring.h"
@@ -27,6 +28,7 @@
 #include "schemas/generated/shard.h"
 #include "schemas/generated/short_name.h"
 #include "schemas/generated/tables.h"
+#include "schemas/generated/terms.h"
 #include "schemas/generated/token.h"
 #include "schemas/generated/txn.h"
 #include "schemas/generated/units.h"
@@ -483,6 +485,9 @@ const char schema_text[] =
     "  &(provider_name: 4) => name-text,\n"
     "  &(option: 5) => avail-option,\n"
     "  ? &(rate_plan_name: 120) => name-text,       ; absent for the standard rate. An offer has a result for that and for each rate plan\n"
+    "  ? &(deposit_minor: 140) => minor-units,      ; the part of the total that a customer pays before it is confirmed\n"
+    "  ? &(no_show_minor: 141) => minor-units,      ; what would be owed in place of the total after a no-show\n"
+    "  ? &(cancellation: 142) => [0*8 reserve-cancel-period], ; what cancelling would cost. After the last period, only the provider can cancel\n"
     "  ? &(photo: 165) => photo,                    ; the offer's cover photo\n"
     "  ? &(provider_photo: 166) => photo,           ; the provider's cover photo\n"
     "  ? &(provider_short_name: 167) => short-name-text,\n"
@@ -712,6 +717,9 @@ const char schema_text[] =
     "  ? &(guest_units: 14) => 1..1000000 .feature \"rules-3\", ; the most units in one booking without an account (one room for one night is one unit); default 30\n"
     "  ? &(guest_daily_units: 15) => 1..1000000 .feature \"rules-3\", ; the most unpaid units that all customers without an account may take in 24 hours; default: the capacity for 31 nights, or for 7 days of hours or slots, and at least 100\n"
     "  ? &(guest_percent: 16) => 1..100 .feature \"rules-3\", ; the percentage of each night, hour or slot that customers without an account may have unpaid, rounded up; default: no limit\n"
+    "  ? &(max_stay: 140) => 1..366 .feature \"rules-3\", ; the maximum stay, in consecutive nights, hours or slots\n"
+    "  ? &(min_notice_minutes: 141) => 0..527040 .feature \"rules-3\", ; customers book at least this long before a stay begins; for nights, before the end of the day of arrival\n"
+    "  ? &(max_notice_days: 142) => 0..3660 .feature \"rules-3\", ; customers book at most this many days before the day of arrival\n"
     "}\n"
     "\n"
     "weekday = &(monday: 1, tuesday: 2, wednesday: 4, thursday: 8, friday: 16, saturday: 32, sunday: 64)   ; bits\n"
@@ -752,6 +760,11 @@ const char schema_text[] =
     "  ? &(days_ahead: 3) => 0..365,                ; customers may order this many business days ahead; 0: only for today; default 7\n"
     "  ? &(day_start_minute: 4) => 0..720,          ; a business day begins no earlier than this many minutes after midnight; default 0\n"
     "  ? &(paused_until_ms: 5) => time-ms,          ; the kitchen starts no customer's order before this time\n"
+    "}\n"
+    "\n"
+    "day-span = {\n"
+    "  &(first_day: 1) => day-number,\n"
+    "  &(last_day: 2) => day-number,                ; inclusive\n"
     "}\n"
     "\n"
     "; One choice for a dish, such as a size or an extra.\n"
@@ -805,6 +818,8 @@ const char schema_text[] =
     "  ? &(occupancy: 121) => occupancy .feature \"rules-3\", ; prices by the number of adults and children\n"
     "  ? &(extras: 122) => [0*16 extra] .feature \"rules-3\", ; what is sold with it, such as breakfast\n"
     "  ? &(original: 123) => offer-label .feature \"rules-3\", ; stored only, once its name or VAT rate has changed: those of the reservations that store no lines\n"
+    "  ? &(terms: 140) => sale-terms .feature \"rules-3\", ; its deposit, cancellation steps and no-show fee\n"
+    "  ? &(set_days: 141) => day-span .feature \"rules-3\", ; the first and last day that have a price or restriction of their own; catalog.SetDays changes it\n"
     "  ? &(dish: 150) => dish .feature \"rules-3\", ; section, allergens and daily stock\n"
     "  ? &(sale_days: 165) => 1..3660 .feature \"rules-3\", ; customers can book only this many days, counted from today in the provider's time zone\n"
     "  ? &(archived: 166) => offer-archive .feature \"rules-3\",\n"
@@ -866,6 +881,7 @@ const char schema_text[] =
     "  ? &(rate_plans: 120) => [0*8 rate-plan] .feature \"rules-3\", ; other ways to buy it, besides its standard rate\n"
     "  ? &(occupancy: 121) => occupancy .feature \"rules-3\", ; prices by the number of adults and children\n"
     "  ? &(extras: 122) => [0*16 extra] .feature \"rules-3\", ; what is sold with it, such as breakfast\n"
+    "  ? &(terms: 140) => sale-terms .feature \"rules-3\", ; its deposit, cancellation steps and no-show fee\n"
     "  ? &(dish: 150) => dish .feature \"rules-3\", ; section, allergens and daily stock\n"
     "  ? &(sale_days: 165) => 1..3660 .feature \"rules-3\", ; customers can book only this many days, counted from today\n"
     "}\n"
@@ -924,6 +940,7 @@ const char schema_text[] =
     "  ? &(rate_plans: 120) => [0*8 rate-plan], ; other ways to buy it, besides its standard rate\n"
     "  ? &(occupancy: 121) => occupancy, ; prices by the number of adults and children\n"
     "  ? &(extras: 122) => [0*16 extra], ; what is sold with it, such as breakfast\n"
+    "  ? &(terms: 140) => sale-terms,               ; its deposit, cancellation steps and no-show fee\n"
     "  ? &(dish: 150) => dish, ; section, allergens and daily stock\n"
     "  ? &(sale_days: 165) => 1..3660,              ; customers can book only this many days, counted from today\n"
     "}\n"
@@ -1053,9 +1070,12 @@ const char schema_text[] =
     "  ? &(free: 8) => 0..4294967295 .feature \"rules-2\", ; the units that the caller can book; 0 if `past` or `closed`\n"
     "  ? &(shut: 9) => bool .feature \"rules-2\",     ; outside the provider's opening hours: a customer's booking cannot start then, but one that started earlier may use the free units\n"
     "  ? &(past: 70) => bool .feature \"rules-3\",    ; too late for the caller to book\n"
-    "  ? &(closed: 71) => bool .feature \"rules-3\",  ; the offer or its quota is paused or closed\n"
+    "  ? &(closed: 71) => bool .feature \"rules-3\",  ; the offer or its quota is paused or closed, or the day is closed to the caller\n"
     "  ? &(currency: 72) => currency-text .feature \"rules-3\",\n"
     "  ? &(decimals: 73) => 0..3 .feature \"rules-3\", ; the currency's number of decimals\n"
+    "  ? &(no_arrival: 140) => bool .feature \"rules-3\", ; the caller's stay cannot begin then: the day is closed to arrival, too near or too far ahead\n"
+    "  ? &(min_stay: 141) => 1..366 .feature \"rules-3\", ; the fewest nights, hours or slots of a stay of the caller's that begins then, if the offer has restrictions\n"
+    "  ? &(max_stay: 142) => 1..366 .feature \"rules-3\", ; the most\n"
     "  ? &(not_yet_on_sale: 165) => bool .feature \"rules-3\", ; beyond the offer's sale_days, so `free` is 0 for the caller\n"
     "}\n"
     "avail-check-request = {\n"
@@ -1401,6 +1421,67 @@ const char schema_text[] =
     "\n"
     "empty = {\n"
     "}\n"
+    "; ---- days.cddl\n"
+    "; An offer's prices and restrictions by date. node/terms.md explains them.\n"
+    "\n"
+    "; The values of one day in the provider's time zone. Restrictions bind customers, not the provider's staff.\n"
+    "offer-day = {\n"
+    "  &(day: 1) => day-number,\n"
+    "  ? &(price_minor: 2) => minor-units,          ; the price of one unit for that night, or for each hour or slot of that day\n"
+    "  ? &(closed: 3) => bool,                      ; no stay may include this day\n"
+    "  ? &(closed_to_arrival: 4) => bool,           ; no stay may begin on this day\n"
+    "  ? &(min_stay: 5) => 1..366,                  ; the fewest nights, hours or slots of a stay that begins on this day\n"
+    "  ? &(max_stay: 6) => 1..366,                  ; the most\n"
+    "  ? &(min_notice_minutes: 7) => 0..527040,     ; such a stay is booked at least this long before it begins; for nights, before the end of this day\n"
+    "  ? &(max_notice_days: 8) => 0..3660,          ; and at most this many days before this day\n"
+    "}\n"
+    "; Stored: the days that have values, out of 32 consecutive days, in ascending order.\n"
+    "offer-days-page = {\n"
+    "  &(days: 1) => [1*32 offer-day],\n"
+    "}\n"
+    "\n"
+    "; Absent values stay as they are.\n"
+    "set-days-request = {\n"
+    "  &(offer: 1) => own-id,\n"
+    "  &(first_day: 2) => day-number,\n"
+    "  ? &(last_day: 3) => day-number,              ; inclusive; default: the first day\n"
+    "  ? &(weekdays: 4) => weekday-set,             ; default: every day of the week\n"
+    "  ? &(price_minor: 5) => minor-units,          ; the price of one unit for the night, or for each hour or slot of the day\n"
+    "  ? &(currency: 6) => currency-text,           ; must be the offer's currency\n"
+    "  ? &(closed: 7) => bool,                      ; no stay may include these days\n"
+    "  ? &(closed_to_arrival: 8) => bool,           ; no stay may begin on these days\n"
+    "  ? &(min_stay: 9) => 1..366,                  ; the fewest nights, hours or slots of a stay that begins on one of these days\n"
+    "  ? &(max_stay: 10) => 1..366,                 ; the most\n"
+    "  ? &(min_notice_minutes: 11) => 0..527040,    ; such a stay is booked at least this long before it begins; for nights, before the end of the day of arrival\n"
+    "  ? &(max_notice_days: 12) => 0..3660,         ; and at most this many days before the day of arrival\n"
+    "  ? &(clear: 13) => [1*8 field-path],          ; the values to remove before the others are applied\n"
+    "  ? &(reset: 14) => bool,                      ; remove all values before the others are applied\n"
+    "  ? &(version: 15) => 1..9007199254740991,     ; refuse with STALE_VERSION unless this is the offer's current version\n"
+    "}\n"
+    "get-days-request = {\n"
+    "  &(offer: 1) => own-id,\n"
+    "  &(first_day: 2) => day-number,\n"
+    "  ? &(last_day: 3) => day-number,              ; inclusive, and at most 731 days after the first; default: 30 days after it\n"
+    "}\n"
+    "offer-day-row = {\n"
+    "  &(effective: 1) => offer-day,                ; what applies: the day's own values, or else the offer's. For hours and slots, only the day's own price is shown\n"
+    "  ? &(own: 2) => offer-day,                    ; the values that were set for this day\n"
+    "}\n"
+    "get-days-reply = {\n"
+    "  &(days: 1) => [1*732 offer-day-row],\n"
+    "  &(currency: 2) => currency-text,\n"
+    "  &(decimals: 3) => 0..3,                      ; the currency's number of decimals\n"
+    "}\n"
+    "\n"
+    "; who: the provider's owner, operators; for closed and closed_to_arrival alone also its staff and kitchen; touches: the offer and its days\n"
+    "method-catalog-set-days = [ \"catalog.SetDays\", 234, set-days-request, put-reply, \"write\", \"id:offer\" ] .feature \"rules-3\"\n"
+    "; who: anybody; touches: reads an offer and its days\n"
+    "method-catalog-get-days = [ \"catalog.GetDays\", 235, get-days-request, get-days-reply, \"read\", \"id:offer\" ] .feature \"rules-3\"\n"
+    "\n"
+    "; Sets an offer's price and restrictions for a range of dates and weekdays. A value that is null is removed.\n"
+    "web-set-days = [ \"PATCH /v1/offers/{id}/days\", \"catalog.SetDays\", \"\", \"\" ]\n"
+    "; Returns an offer's price and restrictions for each day of a range.\n"
+    "web-get-days = [ \"GET /v1/offers/{id}/days\", \"catalog.GetDays\", \"\", \"\" ]\n"
     "; ---- events.cddl\n"
     "; The feed of a shard: all that changes in it, in order. Rows are put in the same step as the change (node/services/events),\n"
     "; and are thin: who needs more asks for the entity, whose version tells whether it has changed since.\n"
@@ -2227,6 +2308,7 @@ const char schema_text[] =
     "  &(payments: 12) => uint,\n"
     "  ? &(due_minor: 65) => uint .feature \"rules-3\",       ; what is left to pay of the price\n"
     "  ? &(decimals: 66) => 0..3 .feature \"rules-3\",        ; the currency's number of decimals: with 2, an amount of 1250 is 12.50\n"
+    "  ? &(deposit_due_minor: 140) => uint .feature \"rules-3\", ; what is left to pay of the deposit of a hold or request; absent: nothing\n"
     "}\n"
     "; Stored: of a booking that somebody pays for, one for each provider that is or was paid.\n"
     "bills = {\n"
@@ -2269,7 +2351,7 @@ const char schema_text[] =
     "  &(payment: 1) => own-id,                     ; generated by the client, with the placement hash of `about`\n"
     "  &(about: 2) => entity-id,                    ; a reservation or an order, or the caller's own id to top up their wallet\n"
     "  &(way: 3) => pay-way,\n"
-    "  ? &(amount_minor: 4) => 1..1000000000000,    ; default: the unpaid part of the booking's price\n"
+    "  ? &(amount_minor: 4) => 1..1000000000000,    ; default: the unpaid part of a hold's deposit, or else of the booking's price\n"
     "  ? &(currency: 5) => currency-text,           ; must match the booking's currency, if there is a booking\n"
     "  ? &(provider: 6) => entity-id,               ; the provider to pay, if the reservation has several\n"
     "}\n"
@@ -2878,6 +2960,7 @@ const char schema_text[] =
     "  ? &(amount_minor: 5) => -1000000000000..1000000000000, ; for each unit; negative for a reduction\n"
     "  ? &(adult_minor: 6) => minor-units,          ; for each adult\n"
     "  ? &(includes: 7) => [0*4 price-code],        ; nightly extras that the price includes; their value is shown at their own VAT rate\n"
+    "  ? &(terms: 140) => sale-terms,               ; its deposit, cancellation steps and no-show fee, where they differ from the offer's\n"
     "}\n"
     "\n"
     "; The price of a child up to an age.\n"
@@ -3106,6 +3189,22 @@ const char schema_text[] =
     "  ? &(sold_offer: 8) => entity-id,             ; after an upgrade: the offer that was sold\n"
     "}\n"
     "\n"
+    "; From this time on, cancelling costs this much in all.\n"
+    "fee-level = {\n"
+    "  &(from_ms: 1) => time-ms,\n"
+    "  &(fee_minor: 2) => minor-units,\n"
+    "}\n"
+    "\n"
+    "; The terms with which the items of one offer and rate plan were sold.\n"
+    "sold-terms = {\n"
+    "  &(offer: 1) => entity-id,\n"
+    "  &(rate_plan: 2) => rate-plan-choice,\n"
+    "  &(terms: 3) => sale-terms,\n"
+    "  &(levels: 4) => [0*65 fee-level],            ; what follows from the cancellation steps and earlier moves; times and fees ascend\n"
+    "  ? &(eased: 5) => bool,                       ; a change by the desk has kept the levels below what the steps say\n"
+    "  ? &(no_show_fee_minor: 6) => minor-units,    ; owed in place of the price, while the items are at the stage no_show\n"
+    "}\n"
+    "\n"
     "; The share of a reservation's fee that goes to one recipient.\n"
     "reservation-fee = {\n"
     "  &(to: 1) => entity-id,                       ; a provider, or a part in another shard\n"
@@ -3123,7 +3222,7 @@ const char schema_text[] =
     "  &(total_minor: 6) => uint,\n"
     "  &(currency: 7) => currency-text,\n"
     "  &(providers: 8) => [1*16 entity-id],\n"
-    "  &(late: 9) => [0*33 reserve-late],             ; the fees add up. At most 16 before rules-3\n"
+    "  &(late: 9) => [0*81 reserve-late],             ; the fees add up. At most 16 before rules-3\n"
     "  &(usual_ms: 10) => uint,                     ; the default hold time of its offers; most_ms is the maximum\n"
     "  &(most_ms: 11) => uint,\n"
     "  ? &(fee_minor: 12) => minor-units,           ; during a move: the fee for the items that it gives up late\n"
@@ -3133,6 +3232,8 @@ const char schema_text[] =
     "  ? &(ends_ms: 60) => uint .feature \"rules-3\", ; when its last item ends; the largest number if that is not known yet\n"
     "  ? &(freed: 75) => [1*16 reserve-item] .feature \"rules-3\", ; as in a reservation\n"
     "  ? &(lines: 120) => [1*32 reserve-line] .feature \"rules-3\", ; absent if it is older than cluster version 3, or has more lines\n"
+    "  ? &(deposit_minor: 140) => minor-units .feature \"rules-3\", ; as in a reservation; absent: 0\n"
+    "  ? &(no_show_minor: 141) => minor-units .feature \"rules-3\", ; as in a reservation; absent: the total\n"
     "}\n"
     "\n"
     "reservation = {\n"
@@ -3178,6 +3279,10 @@ const char schema_text[] =
     "  ? &(assignments: 100) => [1*100 unit-assignment] .feature \"rules-3\", ; its rooms or tables. Only in replies to the provider's desk\n"
     "  ? &(lines: 120) => [0*192 reserve-line] .feature \"rules-3\", ; the priced lines as they were sold, which add up to the total. Lists leave them out\n"
     "  ? &(promotion: 121) => promotion-use .feature \"rules-3\", ; stored only: its promotion code\n"
+    "  ? &(sold_terms: 140) => [1*16 sold-terms] .feature \"rules-3\", ; stored only: of each offer and rate plan that had a deposit, cancellation steps or a no-show fee\n"
+    "  ? &(deposit_minor: 141) => uint .feature \"rules-3\", ; the part of the total that a customer pays before it is confirmed. Only in the reply to Get\n"
+    "  ? &(no_show_minor: 142) => uint .feature \"rules-3\", ; what is owed in place of the total after a no-show. Only in the reply to Get\n"
+    "  ? &(cancellation: 143) => [0*265 reserve-cancel-period] .feature \"rules-3\", ; what cancelling costs the customer from now on. After the last period, only the provider can cancel. Only in the reply to Get\n"
     "}\n"
     "\n"
     "reserve-create-request = {\n"
@@ -3314,6 +3419,8 @@ const char schema_text[] =
     "  &(currency: 9) => currency-text,\n"
     "  &(decimals: 10) => 0..3,                     ; the currency's number of decimals: with 2, an amount of 1250 is 12.50\n"
     "  &(cancellation: 11) => [0*265 reserve-cancel-period], ; the terms once it is confirmed. After the last period, only the provider can cancel\n"
+    "  ? &(deposit_minor: 140) => uint,             ; the part of the total that a customer pays before it is confirmed\n"
+    "  ? &(no_show_minor: 141) => uint,             ; what would be owed in place of the total after a no-show\n"
     "}\n"
     "\n"
     "reserve-decision = &(approve: 1, decline: 2)\n"
@@ -3325,6 +3432,7 @@ const char schema_text[] =
     "reserve-attend-request = {\n"
     "  &(reservation: 1) => own-id,\n"
     "  ? &(version: 2) => uint,                     ; refuse (ABORTED) unless this is the current version\n"
+    "  ? &(waive_fee: 140) => bool .feature \"rules-3\", ; for a no-show only: the guest owes nothing for the stay\n"
     "}\n"
     "reserve-get-request = {\n"
     "  &(reservation: 1) => own-id,\n"
@@ -3448,7 +3556,7 @@ const char schema_text[] =
     "web-undo-reservation = [ \"POST /v1/reservations/{id}/undo\", \"reserve.Undo\", \"\", \"\" ]\n"
     "; Restores a cancelled booking at its old price and without the cancellation fee, if its items are still available. For the provider.\n"
     "web-reinstate-reservation = [ \"POST /v1/reservations/{id}/reinstate\", \"reserve.Reinstate\", \"\", \"\" ]\n"
-    "; Marks a guest as a no-show. The booking is kept, and a guest who arrives later can still be checked in.\n"
+    "; Marks a guest as a no-show, which charges the no-show fee if there is one. The booking is kept, and a guest who arrives later can still be checked in.\n"
     "web-no-show-reservation = [ \"POST /v1/reservations/{id}/no-show\", \"reserve.NoShow\", \"\", \"\" ]\n"
     "; ---- shard.cddl\n"
     "; Snapshots between replicas of one shard. Raft's own messages are in raft.cddl.\n"
@@ -3643,6 +3751,32 @@ const char schema_text[] =
     "web-seat-walk-in = [ \"POST /v1/reservations/walk-in\", \"tables.Seat\", \"reservation@provider\", \"\" ]\n"
     "; Returns the guests who arrive and are seated in each quarter hour of a day.\n"
     "web-get-covers = [ \"GET /v1/providers/{provider}/covers\", \"tables.Covers\", \"\", \"\" ]\n"
+    "; ---- terms.cddl\n"
+    "; Deposits, cancellation steps and no-show fees. node/terms.md explains them.\n"
+    "\n"
+    "; amount: so many minor units for each unit, such as a room. percent: of the price. nights: the price of the first nights,\n"
+    "; hours or slots.\n"
+    "terms-charge-kind = &(amount: 1, percent: 2, nights: 3)\n"
+    "; A sum that depends on a stay. It is never more than the stay's price.\n"
+    "terms-charge = {\n"
+    "  &(kind: 1) => terms-charge-kind,\n"
+    "  &(value: 2) => minor-units,                  ; the amount in minor units, the percentage, or the number of nights\n"
+    "}\n"
+    "\n"
+    "; From a time before arrival on, cancelling costs this much.\n"
+    "cancel-step = {\n"
+    "  ? &(hours_before: 1) => 0..17568,            ; absent: from the moment of booking on\n"
+    "  &(kind: 2) => terms-charge-kind,\n"
+    "  &(value: 3) => minor-units,                  ; the amount in minor units, the percentage, or the number of nights\n"
+    "}\n"
+    "\n"
+    "; The terms of an offer or a rate plan. A rate plan has the offer's value of each field that it leaves out.\n"
+    "sale-terms = {\n"
+    "  ? &(deposit: 1) => terms-charge,             ; what a customer must pay before the booking is confirmed\n"
+    "  ? &(cancellation: 2) => [0*4 cancel-step],   ; the earliest first. They replace the policy's cancellation terms; an empty list makes cancelling free\n"
+    "  ? &(no_show: 3) => terms-charge,             ; what a guest who does not come owes; absent: the whole price\n"
+    "  ? &(deadline_hour: 4) => 0..24,              ; for nights: the hour on the day of arrival from which the steps count back; default 24\n"
+    "}\n"
     "; ---- token.cddl\n"
     "; What an access token or an API key says. It travels as \"v4.public.\" + base64url (this map, Ed25519 signature).\n"
     "\n"
@@ -3674,6 +3808,7 @@ const char schema_text[] =
     "  ? &(asks: 11) => bool,                       ; a request: providers approve what their offers want approved\n"
     "  ? &(answer_ms: 12) => uint,                  ; somebody's answer is waited for, so long unless an offer says otherwise\n"
     "  ? &(waitlist_currency: 13) => currency-text .feature \"rules-3\", ; the customer joins a waiting list: the currency of the first item\n"
+    "  ? &(confirms: 140) => bool .feature \"rules-3\", ; the hold is being confirmed, so its deposit must have been paid\n"
     "}\n"
     "txn-prepare-reply = {\n"
     "  &(part: 1) => reservation-part,\n"
@@ -4216,6 +4351,7 @@ const struct codec_type *const codec_types[] = {
     &bills_type,
     &bind_folder_reply_type,
     &bind_folder_request_type,
+    &cancel_step_type,
     &catalog_get_reply_type,
     &catalog_get_request_type,
     &catalog_list_reply_type,
@@ -4237,6 +4373,7 @@ const struct codec_type *const codec_types[] = {
     &covers_quarter_type,
     &create_api_key_reply_type,
     &create_api_key_request_type,
+    &day_span_type,
     &delete_promotion_request_type,
     &delete_user_request_type,
     &delivery_type,
@@ -4263,6 +4400,7 @@ const struct codec_type *const codec_types[] = {
     &extra_type,
     &extra_choice_type,
     &fault_point_type,
+    &fee_level_type,
     &feed_event_type,
     &field_print_type,
     &find_person_reply_type,
@@ -4278,6 +4416,8 @@ const struct codec_type *const codec_types[] = {
     &get_contact_request_type,
     &get_conversation_reply_type,
     &get_conversation_request_type,
+    &get_days_reply_type,
+    &get_days_request_type,
     &get_profile_reply_type,
     &get_profile_request_type,
     &get_user_reply_type,
@@ -4354,6 +4494,9 @@ const struct codec_type *const codec_types[] = {
     &offer_type,
     &offer_archive_type,
     &offer_choice_type,
+    &offer_day_type,
+    &offer_day_row_type,
+    &offer_days_page_type,
     &offer_label_type,
     &offer_option_type,
     &offer_price_type,
@@ -4509,10 +4652,12 @@ const struct codec_type *const codec_types[] = {
     &revoke_sessions_request_type,
     &ring_reply_type,
     &ring_request_type,
+    &sale_terms_type,
     &seating_type,
     &send_message_reply_type,
     &send_message_request_type,
     &session_record_type,
+    &set_days_request_type,
     &set_down_reply_type,
     &set_down_request_type,
     &set_hours_request_type,
@@ -4535,6 +4680,7 @@ const struct codec_type *const codec_types[] = {
     &snapshot_read_request_type,
     &snapshot_recount_reply_type,
     &snapshot_recount_request_type,
+    &sold_terms_type,
     &stalled_shard_type,
     &start_conversation_request_type,
     &status_reply_type,
@@ -4552,6 +4698,7 @@ const struct codec_type *const codec_types[] = {
     &talk_type,
     &talker_type,
     &task_type,
+    &terms_charge_type,
     &time_zone_type,
     &token_claims_type,
     &transfer_leader_reply_type,
@@ -4617,7 +4764,7 @@ const struct codec_type *const codec_types[] = {
     &work_save_request_type,
     &zone_change_type,
 };
-const size_t codec_types_count = 436;
+const size_t codec_types_count = 448;
 
 const struct codec_type *codec_type_by_name (struct bytes name)
 {

@@ -63,11 +63,17 @@ static const struct codec_field txn_prepare_request_fields[] = {
      .optional = true, .has_offset = offsetof (struct txn_prepare_request, has_waitlist_currency),
      .rules = 3,
      .min = UINT64_C (3), .max = UINT64_C (3)},
+    {.name = "confirms", .key = 140, .kind = CODEC_BOOL,
+     .expected = "must be true or false",
+     .offset = offsetof (struct txn_prepare_request, confirms), .element_size = sizeof (bool),
+     .optional = true, .has_offset = offsetof (struct txn_prepare_request, has_confirms),
+     .rules = 3,
+     .min = UINT64_C (0), .max = UINT64_C (1)},
 };
 const struct codec_type txn_prepare_request_type = {
     .name = "txn_prepare_request",
     .fields = txn_prepare_request_fields,
-    .field_count = 13,
+    .field_count = 14,
     .size = sizeof (struct txn_prepare_request),
     .depth = 3,
     .rules = 3,

@@ -58,9 +58,11 @@ struct txn_prepare_request {
     uint64_t answer_ms; /* somebody's answer is waited for, so long unless an offer says otherwise */
     bool has_waitlist_currency;
     struct bytes waitlist_currency; /* the customer joins a waiting list: the currency of the first item */
+    bool has_confirms;
+    bool confirms; /* the hold is being confirmed, so its deposit must have been paid */
 };
 #define TXN_PREPARE_REQUEST_ITEMS_COUNT_MAX 16
-#define TXN_PREPARE_REQUEST_ENCODED_MAX 5278
+#define TXN_PREPARE_REQUEST_ENCODED_MAX 5281
 #define TXN_PREPARE_REQUEST_ARENA_MAX (UINT64_C (0) \
     + 16 * sizeof (struct reserve_item) + ARENA_ALIGNMENT \
     + 16 * RESERVE_ITEM_ARENA_MAX)
@@ -69,7 +71,7 @@ extern const struct codec_type txn_prepare_request_type;
 struct txn_prepare_reply {
     struct reservation_part part;
 };
-#define TXN_PREPARE_REPLY_ENCODED_MAX 21019
+#define TXN_PREPARE_REPLY_ENCODED_MAX 22049
 #define TXN_PREPARE_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1 * RESERVATION_PART_ARENA_MAX)
 extern const struct codec_type txn_prepare_reply_type;
@@ -85,7 +87,7 @@ struct txn_prepared {
     size_t taken_count;
 };
 #define TXN_PREPARED_TAKEN_COUNT_MAX 64
-#define TXN_PREPARED_ENCODED_MAX 303713
+#define TXN_PREPARED_ENCODED_MAX 340838
 #define TXN_PREPARED_ARENA_MAX (UINT64_C (0) \
     + 1 * RESERVATION_ARENA_MAX \
     + 64 * sizeof (struct reserve_item) + ARENA_ALIGNMENT \
@@ -112,7 +114,7 @@ struct txn_votes {
     uint64_t version; /* of the whole that is changed, when they were asked */
 };
 #define TXN_VOTES_PARTS_COUNT_MAX 7
-#define TXN_VOTES_ENCODED_MAX 151783
+#define TXN_VOTES_ENCODED_MAX 158993
 #define TXN_VOTES_ARENA_MAX (UINT64_C (0) \
     + 7 * sizeof (struct reservation_part) + ARENA_ALIGNMENT \
     + 7 * RESERVATION_PART_ARENA_MAX)
@@ -125,7 +127,7 @@ struct txn_follow_request {
     struct reservation_part part; /* what the only news is about, as who tells it has it */
 };
 #define TXN_FOLLOW_REQUEST_NEWS_COUNT_MAX 64
-#define TXN_FOLLOW_REQUEST_ENCODED_MAX 59550
+#define TXN_FOLLOW_REQUEST_ENCODED_MAX 60580
 #define TXN_FOLLOW_REQUEST_ARENA_MAX (UINT64_C (0) \
     + 64 * sizeof (struct txn_news) + ARENA_ALIGNMENT \
     + 1 * RESERVATION_PART_ARENA_MAX)

@@ -340,6 +340,12 @@ static const struct web_field avail_option_fields[] = {
 };
 static const struct web_type avail_option_web = {&avail_option_type, avail_option_fields, "A booking that the caller can make now."};
 
+static const struct web_field reserve_cancel_period_fields[] = {
+    {.name = "fee_minor", .doc = "", .form = WEB_PLAIN},
+    {.name = "ends_at", .doc = "the first moment after the period; absent: it does not end", .form = WEB_TIME},
+};
+static const struct web_type reserve_cancel_period_web = {&reserve_cancel_period_type, reserve_cancel_period_fields, "A period in which cancelling costs the customer one fee. It begins when the previous period ends; the first begins now."};
+
 static const struct web_field photo_fields[] = {
     {.name = "id", .doc = "made by the cluster, and never used for another file", .form = WEB_PLAIN},
     {.name = "format", .doc = "", .form = WEB_PLAIN},
@@ -357,6 +363,9 @@ static const struct web_field avail_result_fields[] = {
     {.name = "provider_name", .doc = "", .form = WEB_PLAIN},
     {.name = "option", .doc = "", .form = WEB_PLAIN, .type = &avail_option_web},
     {.name = "rate_plan_name", .doc = "absent for the standard rate. An offer has a result for that and for each rate plan", .form = WEB_PLAIN},
+    {.name = "deposit_minor", .doc = "the part of the total that a customer pays before it is confirmed", .form = WEB_PLAIN},
+    {.name = "no_show_minor", .doc = "what would be owed in place of the total after a no-show", .form = WEB_PLAIN},
+    {.name = "cancellation", .doc = "what cancelling would cost. After the last period, only the provider can cancel", .form = WEB_PLAIN, .type = &reserve_cancel_period_web},
     {.name = "photo", .doc = "the offer's cover photo", .form = WEB_PLAIN, .type = &photo_web},
     {.name = "provider_photo", .doc = "the provider's cover photo", .form = WEB_PLAIN, .type = &photo_web},
     {.name = "provider_short_name", .doc = "", .form = WEB_PLAIN},
@@ -521,6 +530,9 @@ static const struct web_field policy_fields[] = {
     {.name = "guest_units", .doc = "the most units in one booking without an account (one room for one night is one unit); default 30", .form = WEB_PLAIN},
     {.name = "guest_daily_units", .doc = "the most unpaid units that all customers without an account may take in 24 hours; default: the capacity for 31 nights, or for 7 days of hours or slots, and at least 100", .form = WEB_PLAIN},
     {.name = "guest_percent", .doc = "the percentage of each night, hour or slot that customers without an account may have unpaid, rounded up; default: no limit", .form = WEB_PLAIN},
+    {.name = "max_stay", .doc = "the maximum stay, in consecutive nights, hours or slots", .form = WEB_PLAIN},
+    {.name = "min_notice_minutes", .doc = "customers book at least this long before a stay begins; for nights, before the end of the day of arrival", .form = WEB_PLAIN},
+    {.name = "max_notice_days", .doc = "customers book at most this many days before the day of arrival", .form = WEB_PLAIN},
 };
 static const struct web_type policy_web = {&policy_type, policy_fields, ""};
 
@@ -555,6 +567,27 @@ static const struct web_field metadata_entry_fields[] = {
 };
 static const struct web_type metadata_entry_web = {&metadata_entry_type, metadata_entry_fields, "A key and a value that a program attaches to an object. Over HTTP, a list of them is one JSON object."};
 
+static const struct web_field terms_charge_fields[] = {
+    {.name = "kind", .doc = "", .form = WEB_PLAIN},
+    {.name = "value", .doc = "the amount in minor units, the percentage, or the number of nights", .form = WEB_PLAIN},
+};
+static const struct web_type terms_charge_web = {&terms_charge_type, terms_charge_fields, "A sum that depends on a stay. It is never more than the stay's price."};
+
+static const struct web_field cancel_step_fields[] = {
+    {.name = "hours_before", .doc = "absent: from the moment of booking on", .form = WEB_PLAIN},
+    {.name = "kind", .doc = "", .form = WEB_PLAIN},
+    {.name = "value", .doc = "the amount in minor units, the percentage, or the number of nights", .form = WEB_PLAIN},
+};
+static const struct web_type cancel_step_web = {&cancel_step_type, cancel_step_fields, "From a time before arrival on, cancelling costs this much."};
+
+static const struct web_field sale_terms_fields[] = {
+    {.name = "deposit", .doc = "what a customer must pay before the booking is confirmed", .form = WEB_PLAIN, .type = &terms_charge_web},
+    {.name = "cancellation", .doc = "the earliest first. They replace the policy's cancellation terms; an empty list makes cancelling free", .form = WEB_PLAIN, .type = &cancel_step_web},
+    {.name = "no_show", .doc = "what a guest who does not come owes; absent: the whole price", .form = WEB_PLAIN, .type = &terms_charge_web},
+    {.name = "deadline_hour", .doc = "for nights: the hour on the day of arrival from which the steps count back; default 24", .form = WEB_PLAIN},
+};
+static const struct web_type sale_terms_web = {&sale_terms_type, sale_terms_fields, "The terms of an offer or a rate plan. A rate plan has the offer's value of each field that it leaves out."};
+
 static const struct web_field rate_plan_fields[] = {
     {.name = "code", .doc = "", .form = WEB_PLAIN},
     {.name = "name", .doc = "", .form = WEB_PLAIN},
@@ -563,6 +596,7 @@ static const struct web_field rate_plan_fields[] = {
     {.name = "amount_minor", .doc = "for each unit; negative for a reduction", .form = WEB_PLAIN},
     {.name = "adult_minor", .doc = "for each adult", .form = WEB_PLAIN},
     {.name = "includes", .doc = "nightly extras that the price includes; their value is shown at their own VAT rate", .form = WEB_PLAIN},
+    {.name = "terms", .doc = "its deposit, cancellation steps and no-show fee, where they differ from the offer's", .form = WEB_PLAIN, .type = &sale_terms_web},
 };
 static const struct web_type rate_plan_web = {&rate_plan_type, rate_plan_fields, "Another way to buy an offer, such as \"flexible with breakfast\". It shares the offer's stock. Its price for one unit and one night, hour or slot is the offer's price, plus the percentage of that, plus the amounts."};
 
@@ -596,6 +630,12 @@ static const struct web_field offer_label_fields[] = {
     {.name = "tax_rate", .doc = "", .form = WEB_PLAIN},
 };
 static const struct web_type offer_label_web = {&offer_label_type, offer_label_fields, "The name and VAT rate of an offer."};
+
+static const struct web_field day_span_fields[] = {
+    {.name = "first_day", .doc = "", .form = WEB_DAY},
+    {.name = "last_day", .doc = "inclusive", .form = WEB_DAY},
+};
+static const struct web_type day_span_web = {&day_span_type, day_span_fields, ""};
 
 static const struct web_field dish_fields[] = {
     {.name = "section", .doc = "its section of the menu; absent: it comes after all sections", .form = WEB_PLAIN},
@@ -642,6 +682,8 @@ static const struct web_field offer_fields[] = {
     {.name = "occupancy", .doc = "prices by the number of adults and children", .form = WEB_PLAIN, .type = &occupancy_web},
     {.name = "extras", .doc = "what is sold with it, such as breakfast", .form = WEB_PLAIN, .type = &extra_web},
     {.name = "original", .doc = "stored only, once its name or VAT rate has changed: those of the reservations that store no lines", .form = WEB_PLAIN, .type = &offer_label_web},
+    {.name = "terms", .doc = "its deposit, cancellation steps and no-show fee", .form = WEB_PLAIN, .type = &sale_terms_web},
+    {.name = "set_days", .doc = "the first and last day that have a price or restriction of their own; catalog.SetDays changes it", .form = WEB_PLAIN, .type = &day_span_web},
     {.name = "dish", .doc = "section, allergens and daily stock", .form = WEB_PLAIN, .type = &dish_web},
     {.name = "sale_days", .doc = "customers can book only this many days, counted from today in the provider's time zone", .form = WEB_PLAIN},
     {.name = "archived", .doc = "", .form = WEB_PLAIN, .type = &offer_archive_web},
@@ -769,6 +811,7 @@ static const struct web_field put_offer_request_fields[] = {
     {.name = "rate_plans", .doc = "other ways to buy it, besides its standard rate", .form = WEB_PLAIN, .type = &rate_plan_web},
     {.name = "occupancy", .doc = "prices by the number of adults and children", .form = WEB_PLAIN, .type = &occupancy_web},
     {.name = "extras", .doc = "what is sold with it, such as breakfast", .form = WEB_PLAIN, .type = &extra_web},
+    {.name = "terms", .doc = "its deposit, cancellation steps and no-show fee", .form = WEB_PLAIN, .type = &sale_terms_web},
     {.name = "dish", .doc = "section, allergens and daily stock", .form = WEB_PLAIN, .type = &dish_web},
     {.name = "sale_days", .doc = "customers can book only this many days, counted from today", .form = WEB_PLAIN},
 };
@@ -801,6 +844,7 @@ static const struct web_field patch_offer_request_fields[] = {
     {.name = "rate_plans", .doc = "other ways to buy it, besides its standard rate", .form = WEB_PLAIN, .type = &rate_plan_web},
     {.name = "occupancy", .doc = "prices by the number of adults and children", .form = WEB_PLAIN, .type = &occupancy_web},
     {.name = "extras", .doc = "what is sold with it, such as breakfast", .form = WEB_PLAIN, .type = &extra_web},
+    {.name = "terms", .doc = "its deposit, cancellation steps and no-show fee", .form = WEB_PLAIN, .type = &sale_terms_web},
     {.name = "dish", .doc = "section, allergens and daily stock", .form = WEB_PLAIN, .type = &dish_web},
     {.name = "sale_days", .doc = "customers can book only this many days, counted from today", .form = WEB_PLAIN},
 };
@@ -850,9 +894,12 @@ static const struct web_field avail_row_fields[] = {
     {.name = "free", .doc = "the units that the caller can book; 0 if `past` or `closed`", .form = WEB_PLAIN},
     {.name = "shut", .doc = "outside the provider's opening hours: a customer's booking cannot start then, but one that started earlier may use the free units", .form = WEB_PLAIN},
     {.name = "past", .doc = "too late for the caller to book", .form = WEB_PLAIN},
-    {.name = "closed", .doc = "the offer or its quota is paused or closed", .form = WEB_PLAIN},
+    {.name = "closed", .doc = "the offer or its quota is paused or closed, or the day is closed to the caller", .form = WEB_PLAIN},
     {.name = "currency", .doc = "", .form = WEB_PLAIN},
     {.name = "decimals", .doc = "the currency's number of decimals", .form = WEB_PLAIN},
+    {.name = "no_arrival", .doc = "the caller's stay cannot begin then: the day is closed to arrival, too near or too far ahead", .form = WEB_PLAIN},
+    {.name = "min_stay", .doc = "the fewest nights, hours or slots of a stay of the caller's that begins then, if the offer has restrictions", .form = WEB_PLAIN},
+    {.name = "max_stay", .doc = "the most", .form = WEB_PLAIN},
     {.name = "not_yet_on_sale", .doc = "beyond the offer's sale_days, so `free` is 0 for the caller", .form = WEB_PLAIN},
 };
 static const struct web_type avail_row_web = {&avail_row_type, avail_row_fields, ""};
@@ -1054,6 +1101,57 @@ static const struct web_field inject_fault_reply_fields[] = {
     {.name = "points", .doc = "", .form = WEB_PLAIN, .type = &fault_point_web},
 };
 static const struct web_type inject_fault_reply_web = {&inject_fault_reply_type, inject_fault_reply_fields, ""};
+
+static const struct web_field set_days_request_fields[] = {
+    {.name = "id", .doc = "", .form = WEB_PLAIN},
+    {.name = "first_day", .doc = "", .form = WEB_DAY},
+    {.name = "last_day", .doc = "inclusive; default: the first day", .form = WEB_DAY},
+    {.name = "weekdays", .doc = "default: every day of the week", .form = WEB_SET, .set = &weekday_enum},
+    {.name = "price_minor", .doc = "the price of one unit for the night, or for each hour or slot of the day", .form = WEB_PLAIN},
+    {.name = "currency", .doc = "must be the offer's currency", .form = WEB_PLAIN},
+    {.name = "closed", .doc = "no stay may include these days", .form = WEB_PLAIN},
+    {.name = "closed_to_arrival", .doc = "no stay may begin on these days", .form = WEB_PLAIN},
+    {.name = "min_stay", .doc = "the fewest nights, hours or slots of a stay that begins on one of these days", .form = WEB_PLAIN},
+    {.name = "max_stay", .doc = "the most", .form = WEB_PLAIN},
+    {.name = "min_notice_minutes", .doc = "such a stay is booked at least this long before it begins; for nights, before the end of the day of arrival", .form = WEB_PLAIN},
+    {.name = "max_notice_days", .doc = "and at most this many days before the day of arrival", .form = WEB_PLAIN},
+    {.name = "clear", .doc = "the values to remove before the others are applied", .form = WEB_PLAIN},
+    {.name = "reset", .doc = "remove all values before the others are applied", .form = WEB_PLAIN},
+    {.name = "version", .doc = "refuse with STALE_VERSION unless this is the offer's current version", .form = WEB_PLAIN},
+};
+static const struct web_type set_days_request_web = {&set_days_request_type, set_days_request_fields, "Absent values stay as they are."};
+
+static const struct web_field get_days_request_fields[] = {
+    {.name = "id", .doc = "", .form = WEB_PLAIN},
+    {.name = "first_day", .doc = "", .form = WEB_DAY},
+    {.name = "last_day", .doc = "inclusive, and at most 731 days after the first; default: 30 days after it", .form = WEB_DAY},
+};
+static const struct web_type get_days_request_web = {&get_days_request_type, get_days_request_fields, ""};
+
+static const struct web_field offer_day_fields[] = {
+    {.name = "day", .doc = "", .form = WEB_DAY},
+    {.name = "price_minor", .doc = "the price of one unit for that night, or for each hour or slot of that day", .form = WEB_PLAIN},
+    {.name = "closed", .doc = "no stay may include this day", .form = WEB_PLAIN},
+    {.name = "closed_to_arrival", .doc = "no stay may begin on this day", .form = WEB_PLAIN},
+    {.name = "min_stay", .doc = "the fewest nights, hours or slots of a stay that begins on this day", .form = WEB_PLAIN},
+    {.name = "max_stay", .doc = "the most", .form = WEB_PLAIN},
+    {.name = "min_notice_minutes", .doc = "such a stay is booked at least this long before it begins; for nights, before the end of this day", .form = WEB_PLAIN},
+    {.name = "max_notice_days", .doc = "and at most this many days before this day", .form = WEB_PLAIN},
+};
+static const struct web_type offer_day_web = {&offer_day_type, offer_day_fields, "The values of one day in the provider's time zone. Restrictions bind customers, not the provider's staff."};
+
+static const struct web_field offer_day_row_fields[] = {
+    {.name = "effective", .doc = "what applies: the day's own values, or else the offer's. For hours and slots, only the day's own price is shown", .form = WEB_PLAIN, .type = &offer_day_web},
+    {.name = "own", .doc = "the values that were set for this day", .form = WEB_PLAIN, .type = &offer_day_web},
+};
+static const struct web_type offer_day_row_web = {&offer_day_row_type, offer_day_row_fields, ""};
+
+static const struct web_field get_days_reply_fields[] = {
+    {.name = "days", .doc = "", .form = WEB_PLAIN, .type = &offer_day_row_web},
+    {.name = "currency", .doc = "", .form = WEB_PLAIN},
+    {.name = "decimals", .doc = "the currency's number of decimals", .form = WEB_PLAIN},
+};
+static const struct web_type get_days_reply_web = {&get_days_reply_type, get_days_reply_fields, ""};
 
 static const struct web_field events_read_request_fields[] = {
     {.name = "about", .doc = "the events of this provider, offer, reservation, order or conversation; over HTTP, omit it for all events that you may see", .form = WEB_PLAIN},
@@ -1603,7 +1701,7 @@ static const struct web_field pay_create_request_fields[] = {
     {.name = "id", .doc = "generated by the client, with the placement hash of `about`", .form = WEB_PLAIN},
     {.name = "about", .doc = "a reservation or an order, or the caller's own id to top up their wallet", .form = WEB_PLAIN},
     {.name = "way", .doc = "", .form = WEB_PLAIN},
-    {.name = "amount_minor", .doc = "default: the unpaid part of the booking's price", .form = WEB_PLAIN},
+    {.name = "amount_minor", .doc = "default: the unpaid part of a hold's deposit, or else of the booking's price", .form = WEB_PLAIN},
     {.name = "currency", .doc = "must match the booking's currency, if there is a booking", .form = WEB_PLAIN},
     {.name = "provider", .doc = "the provider to pay, if the reservation has several", .form = WEB_PLAIN},
 };
@@ -1720,6 +1818,7 @@ static const struct web_field bill_fields[] = {
     {.name = "payments", .doc = "", .form = WEB_PLAIN},
     {.name = "due_minor", .doc = "what is left to pay of the price", .form = WEB_PLAIN},
     {.name = "decimals", .doc = "the currency's number of decimals: with 2, an amount of 1250 is 12.50", .form = WEB_PLAIN},
+    {.name = "deposit_due_minor", .doc = "what is left to pay of the deposit of a hold or request; absent: nothing", .form = WEB_PLAIN},
 };
 static const struct web_type bill_web = {&bill_type, bill_fields, "The amount due to a provider for a booking."};
 
@@ -1911,6 +2010,8 @@ static const struct web_field reservation_part_fields[] = {
     {.name = "ends_ms", .doc = "when its last item ends; the largest number if that is not known yet", .form = WEB_PLAIN},
     {.name = "freed", .doc = "as in a reservation", .form = WEB_PLAIN, .type = &reserve_item_web},
     {.name = "lines", .doc = "absent if it is older than cluster version 3, or has more lines", .form = WEB_PLAIN, .type = &reserve_line_web},
+    {.name = "deposit_minor", .doc = "as in a reservation; absent: 0", .form = WEB_PLAIN},
+    {.name = "no_show_minor", .doc = "as in a reservation; absent: the total", .form = WEB_PLAIN},
 };
 static const struct web_type reservation_part_web = {&reservation_part_type, reservation_part_fields, "The part of a reservation that is in another shard, as it was when it was booked. In that shard it is a separate reservation, which its providers see."};
 
@@ -1960,6 +2061,22 @@ static const struct web_field promotion_use_fields[] = {
 };
 static const struct web_type promotion_use_web = {&promotion_use_type, promotion_use_fields, "A promotion as it was when a reservation took it."};
 
+static const struct web_field fee_level_fields[] = {
+    {.name = "from_at", .doc = "", .form = WEB_TIME},
+    {.name = "fee_minor", .doc = "", .form = WEB_PLAIN},
+};
+static const struct web_type fee_level_web = {&fee_level_type, fee_level_fields, "From this time on, cancelling costs this much in all."};
+
+static const struct web_field sold_terms_fields[] = {
+    {.name = "offer", .doc = "", .form = WEB_PLAIN},
+    {.name = "rate_plan", .doc = "", .form = WEB_PLAIN},
+    {.name = "terms", .doc = "", .form = WEB_PLAIN, .type = &sale_terms_web},
+    {.name = "levels", .doc = "what follows from the cancellation steps and earlier moves; times and fees ascend", .form = WEB_PLAIN, .type = &fee_level_web},
+    {.name = "eased", .doc = "a change by the desk has kept the levels below what the steps say", .form = WEB_PLAIN},
+    {.name = "no_show_fee_minor", .doc = "owed in place of the price, while the items are at the stage no_show", .form = WEB_PLAIN},
+};
+static const struct web_type sold_terms_web = {&sold_terms_type, sold_terms_fields, "The terms with which the items of one offer and rate plan were sold."};
+
 static const struct web_field reservation_fields[] = {
     {.name = "id", .doc = "", .form = WEB_PLAIN},
     {.name = "state", .doc = "", .form = WEB_PLAIN},
@@ -2003,6 +2120,10 @@ static const struct web_field reservation_fields[] = {
     {.name = "assignments", .doc = "its rooms or tables. Only in replies to the provider's desk", .form = WEB_PLAIN, .type = &unit_assignment_web},
     {.name = "lines", .doc = "the priced lines as they were sold, which add up to the total. Lists leave them out", .form = WEB_PLAIN, .type = &reserve_line_web},
     {.name = "promotion", .doc = "stored only: its promotion code", .form = WEB_PLAIN, .type = &promotion_use_web},
+    {.name = "sold_terms", .doc = "stored only: of each offer and rate plan that had a deposit, cancellation steps or a no-show fee", .form = WEB_PLAIN, .type = &sold_terms_web},
+    {.name = "deposit_minor", .doc = "the part of the total that a customer pays before it is confirmed. Only in the reply to Get", .form = WEB_PLAIN},
+    {.name = "no_show_minor", .doc = "what is owed in place of the total after a no-show. Only in the reply to Get", .form = WEB_PLAIN},
+    {.name = "cancellation", .doc = "what cancelling costs the customer from now on. After the last period, only the provider can cancel. Only in the reply to Get", .form = WEB_PLAIN, .type = &reserve_cancel_period_web},
 };
 static const struct web_type reservation_web = {&reservation_type, reservation_fields, ""};
 
@@ -2166,12 +2287,6 @@ static const struct web_field reserve_tax_fields[] = {
 };
 static const struct web_type reserve_tax_web = {&reserve_tax_type, reserve_tax_fields, ""};
 
-static const struct web_field reserve_cancel_period_fields[] = {
-    {.name = "fee_minor", .doc = "", .form = WEB_PLAIN},
-    {.name = "ends_at", .doc = "the first moment after the period; absent: it does not end", .form = WEB_TIME},
-};
-static const struct web_type reserve_cancel_period_web = {&reserve_cancel_period_type, reserve_cancel_period_fields, "A period in which cancelling costs the customer one fee. It begins when the previous period ends; the first begins now."};
-
 static const struct web_field reserve_quote_reply_fields[] = {
     {.name = "stage", .doc = "the stage that the reservation would have", .form = WEB_PLAIN},
     {.name = "lines", .doc = "empty for a cancellation", .form = WEB_PLAIN, .type = &reserve_line_web},
@@ -2184,6 +2299,8 @@ static const struct web_field reserve_quote_reply_fields[] = {
     {.name = "currency", .doc = "", .form = WEB_PLAIN},
     {.name = "decimals", .doc = "the currency's number of decimals: with 2, an amount of 1250 is 12.50", .form = WEB_PLAIN},
     {.name = "cancellation", .doc = "the terms once it is confirmed. After the last period, only the provider can cancel", .form = WEB_PLAIN, .type = &reserve_cancel_period_web},
+    {.name = "deposit_minor", .doc = "the part of the total that a customer pays before it is confirmed", .form = WEB_PLAIN},
+    {.name = "no_show_minor", .doc = "what would be owed in place of the total after a no-show", .form = WEB_PLAIN},
 };
 static const struct web_type reserve_quote_reply_web = {&reserve_quote_reply_type, reserve_quote_reply_fields, ""};
 
@@ -2301,6 +2418,7 @@ static const struct web_type reserve_decide_request_web = {&reserve_decide_reque
 static const struct web_field reserve_attend_request_fields[] = {
     {.name = "id", .doc = "", .form = WEB_PLAIN},
     {.name = "version", .doc = "refuse (ABORTED) unless this is the current version", .form = WEB_PLAIN},
+    {.name = "waive_fee", .doc = "for a no-show only: the guest owes nothing for the stay", .form = WEB_PLAIN},
 };
 static const struct web_type reserve_attend_request_web = {&reserve_attend_request_type, reserve_attend_request_fields, ""};
 
@@ -2884,6 +3002,14 @@ const struct web_route web_routes[WEB_ROUTE_COUNT] = {
      .doc = "Injects a fault into a node. For example, \"delay:20000,once\" at \"send.gossip.before\" stalls it for 20 s.",
      .method = METHOD_NUMBER_CLUSTER_INJECT_FAULT, .request = &inject_fault_request_web, .reply = &inject_fault_reply_web,
      .result = ""},
+    {.name = "set_days", .verb = "PATCH", .path = "/v1/offers/{id}/days",
+     .doc = "Sets an offer's price and restrictions for a range of dates and weekdays. A value that is null is removed.",
+     .method = METHOD_NUMBER_CATALOG_SET_DAYS, .request = &set_days_request_web, .reply = &put_reply_web,
+     .result = ""},
+    {.name = "get_days", .verb = "GET", .path = "/v1/offers/{id}/days",
+     .doc = "Returns an offer's price and restrictions for each day of a range.",
+     .method = METHOD_NUMBER_CATALOG_GET_DAYS, .request = &get_days_request_web, .reply = &get_days_reply_web,
+     .result = ""},
     {.name = "read_events", .verb = "GET", .path = "/v1/events",
      .doc = "Returns changes to bookings, orders, offers and availability. With Accept: text/event-stream it streams them as they happen.",
      .method = METHOD_NUMBER_EVENTS_READ, .request = &events_read_request_web, .reply = &events_read_reply_web,
@@ -3154,7 +3280,7 @@ const struct web_route web_routes[WEB_ROUTE_COUNT] = {
      .method = METHOD_NUMBER_RESERVE_REINSTATE, .request = &reserve_attend_request_web, .reply = &reserve_reply_web,
      .result = ""},
     {.name = "no_show_reservation", .verb = "POST", .path = "/v1/reservations/{id}/no-show",
-     .doc = "Marks a guest as a no-show. The booking is kept, and a guest who arrives later can still be checked in.",
+     .doc = "Marks a guest as a no-show, which charges the no-show fee if there is one. The booking is kept, and a guest who arrives later can still be checked in.",
      .method = METHOD_NUMBER_RESERVE_NO_SHOW, .request = &reserve_attend_request_web, .reply = &reserve_reply_web,
      .result = ""},
     {.name = "set_short_name", .verb = "PUT", .path = "/v1/providers/{id}/short-name",

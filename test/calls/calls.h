@@ -15,6 +15,7 @@
  *   6. Nobody's rights change by a stranger's call, no desk gives back another provider's items, and an id names one
  *      thing (calls_check_rights.c).
  *   7. A quote equals the call that follows it, and its lines add up to its total (calls_check_quotes.c).
+ *      Cancelling costs what the quote said for that time, and no fee exceeds the price (calls_check_terms.c).
  *   8. Metadata is changed by its party alone, and stored contacts are checked (calls_check_contacts.c).
  *   9. A reservation's lines add up to its total and cover its units; they change only with its items or charges; only
  *      a provider's own side agrees prices, posts charges and changes promotion codes (calls_check_prices.c).
@@ -186,6 +187,10 @@ void calls_step (struct calls_world *world);
 void calls_check_money (struct calls_shard *shard, const struct calls_call *call, const struct calls_change *change);
 void calls_check_offers (struct calls_shard *shard, const struct calls_change *change);
 void calls_check_contacts (struct calls_shard *shard, const struct calls_change *change);
+void calls_check_terms (struct calls_shard *shard, const struct calls_change *change);
+/* After a booking or a move that was quoted: compares each of the quote's periods with the fee for cancelling then. */
+void calls_check_periods (struct calls_world *world, const struct calls_call *done, const struct id *id,
+    const struct reserve_quote_reply *quoted);
 void calls_check_prices (struct calls_shard *shard, const struct calls_call *call, const struct calls_change *change);
 /* After a call that had a quote: the caller reads the lines that were quoted. */
 void calls_check_quoted_lines (struct calls_world *world, const struct calls_call *call, const struct id *id,

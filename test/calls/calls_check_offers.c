@@ -3,6 +3,7 @@
  * Rules bind customers. A booking is not judged for a provider whose own side has acted on it, nor by an offer that
  * was changed after the booking was made.
  */
+#include "schemas/generated/days.h"
 #include "test/calls/calls.h"
 
 /* The parts of a booking over several shards differ from its id only in the placement hash and two bytes (part_id). */
@@ -59,7 +60,7 @@ static void check_taken (
         calls_fail ("a customer has what the offer does not sell", booking);
     if (first < now && !offer->policy.sell_past)
         calls_fail ("a customer booked what was past", booking);
-    if (count < offer->policy.least_buckets)
+    if (count < offer->policy.least_buckets && !offer->has_set_days) /* a day may have its own minimum */
         calls_fail ("a customer has less than the offer's minimum stay", booking);
     if (offer->state != OFFER_STATE_OPEN)
         calls_fail ("a customer booked an offer that was not open", booking);
@@ -91,6 +92,43 @@ static bool had_offer (const struct reservation *before, const struct id *offer)
     return false;
 }
 
+/* The restrictions of an item's nights. With several items, one may continue the stay of another. */
+static void check_days (struct calls_world *world, const struct offer *offer, const struct reservation *booking,
+    const struct reserve_item *item)
+{
+    uint64_t count = item->has_count ? item->count : 1;
+    for (uint64_t night = item->first; offer->bucket_kind == BUCKET_KIND_NIGHT && night < item->first + count;
+         night++) {
+        struct key key = key_entity (TABLE_OFFER_DAYS, &offer->offer);
+        key_u32 (&key, (uint32_t) (night / OFFER_DAYS_PAGE_DAYS_COUNT_MAX));
+        const struct offer_days_page *page =
+            calls_decode (world, &offer_days_page_type, calls_row (calls_shard_of (world, &offer->offer), key));
+        for (size_t i = 0; page != NULL && i < page->days_count; i++) {
+            const struct offer_day *day = &page->days[i];
+            bool arrives = night == item->first && booking->items_count == 1;
+            if (day->day == night && (day->closed || (arrives && (day->closed_to_arrival || count < day->min_stay ||
+                                                                     (day->has_max_stay && count > day->max_stay)))))
+                calls_fail ("a customer has a stay that its days do not allow", &booking->reservation);
+        }
+    }
+}
+
+/* No more than the deposit for item i. A discount could lower that, so then it is 0. */
+static uint64_t least_deposit (const struct offer *offer, const struct reservation *booking, size_t i)
+{
+    const struct reserve_item *item = &booking->items[i];
+    struct sale_terms terms = offer->terms;
+    for (size_t k = 0; k < offer->rate_plans_count; k++)
+        if (bytes_equal (offer->rate_plans[k].code, item->rate_plan) && offer->rate_plans[k].terms.has_deposit)
+            terms = offer->rate_plans[k].terms;
+    uint64_t price = booking->prices_minor[i], value = terms.deposit.value;
+    if (!terms.has_deposit || booking->has_promotion)
+        return 0;
+    if (terms.deposit.kind == TERMS_CHARGE_KIND_NIGHTS)
+        return value > 0 && !booking->has_rates && booking->items_count == 1 ? price : 0;
+    return terms.deposit.kind == TERMS_CHARGE_KIND_PERCENT ? price * value / 100 : value < price ? value : price;
+}
+
 static void check_reservation (struct calls_world *world, const struct calls_change *change)
 {
     const struct reservation *before = calls_decode (world, &reservation_type, change->before),
@@ -113,6 +151,10 @@ static void check_reservation (struct calls_world *world, const struct calls_cha
             covered_minor (world, booking, &offer->provider) + calls_discount_minor (booking) <
                 booking->prices_minor[i])
             calls_fail ("a booking that is paid first is confirmed without its payment", id);
+        if (!had_offer (before, &item->offer) &&
+            covered_minor (world, booking, &offer->provider) < least_deposit (offer, booking, i))
+            calls_fail ("a customer's booking is confirmed without its deposit", id);
+        check_days (world, offer, booking, item);
     }
 }
 

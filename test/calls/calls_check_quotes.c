@@ -130,6 +130,8 @@ static void check_reservation (struct calls_world *world, const struct calls_cal
         quoted->has_due_minor != done->has_due_minor || quoted->due_minor != done->due_minor)
         calls_fail ("a reservation differs from its quote", id);
     if (!cancels)
+        calls_check_periods (world, call, id, quoted);
+    if (!cancels)
         calls_check_quoted_lines (world, call, id, quoted);
 }
 

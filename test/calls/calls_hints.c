@@ -35,6 +35,8 @@ unsigned calls_hint_weight (const struct method *method)
         return 6;
     if (calls_name_in (name, "photo.Create photo.Write catalog.SetShortName"))
         return 5;
+    if (calls_name_in (name, "catalog.SetDays"))
+        return 10;
     if (calls_name_in (name, "pay.Draw pay.Enter"))
         return 3;
     if (calls_name_in (name, "reserve.Move reserve.Confirm order.Place"))
@@ -58,6 +60,12 @@ unsigned calls_hint_presence (const struct codec_field *field)
         return 12;
     if (strcmp (field->name, "clear") == 0)
         return 10;
+    if (calls_name_in (field->name, "max_stay min_notice_minutes max_notice_days reset weekdays waive_fee"))
+        return 12;
+    if (calls_name_in (field->name, "deposit closed closed_to_arrival"))
+        return 25;
+    if (calls_name_in (field->name, "cancellation hours_before no_show"))
+        return 70;
     if (calls_name_in (field->name, "expected_total_minor expected_fee_minor"))
         return 4;
     if (calls_name_in (field->name, "customer customer_limit approval prepaid least_buckets opening currency prices"))
@@ -130,6 +138,14 @@ static uint64_t likely_number (struct calls_draw *draw, const struct codec_field
         return world->now_ms / CALLS_DAY_MS + calls_below (world, 2);
     if (calls_name_in (name, "allergens handovers day_start_minute"))
         return field->min + calls_below (world, field->max - field->min + 1);
+    if (calls_name_in (name, "value"))
+        return (const uint64_t[]){1, 2, 30, 50, 100}[calls_below (world, 5)];
+    if (calls_name_in (name, "hours_before weekdays"))
+        return calls_below (world, 128);
+    if (calls_name_in (name, "max_stay max_notice_days"))
+        return 2 + calls_below (world, 5);
+    if (calls_name_in (name, "min_notice_minutes"))
+        return calls_below (world, 2000);
     if (calls_name_in (name, "first_bucket"))
         return minus (draw->bucket, 5);
     if (calls_name_in (name, "last last_bucket"))

@@ -4,6 +4,7 @@
 
 #define TRIES_MAX 4
 #define OFFERS_DRAWN 24
+#define DAYS_DRAWN 16
 #define UPGRADE_STEP 250
 
 enum person { ADMIN, OPERATOR, OWNER, RIVAL, STAFF, KITCHEN, COURIER, ANN, BOB, EVE, GUEST, GUEST_2, KEY, MEMBER_KEY };
@@ -99,10 +100,11 @@ void calls_populate (struct calls_world *world)
     add_provider (world, RIVAL, "north");
     add_provider (world, OWNER, "");
     add_provider (world, RIVAL, "");
-    for (size_t i = 0; i < OFFERS_DRAWN; i++) {
+    for (size_t i = 0; i < OFFERS_DRAWN + DAYS_DRAWN; i++) {
         struct calls_subject subject;
-        struct calls_call call = {
-            .method = method_by_number (METHOD_NUMBER_CATALOG_PUT_OFFER), .caller = &world->people[OPERATOR]};
+        struct calls_call call = {.method = method_by_number (i < OFFERS_DRAWN ? METHOD_NUMBER_CATALOG_PUT_OFFER
+                                                                               : METHOD_NUMBER_CATALOG_SET_DAYS),
+            .caller = &world->people[OPERATOR]};
         call.request = calls_draw_request (world, call.method, &subject);
         calls_send (world, &call);
     }

@@ -221,6 +221,7 @@ void calls_apply (struct calls_shard *shard, struct bytes payload, struct calls_
         calls_check_units (shard, change);
         calls_check_menus (shard, change);
         calls_check_tables (shard, change);
+        calls_check_terms (shard, change);
         calls_check_contacts (shard, change);
         calls_check_prices (shard, call, change);
         calls_check_presentation (shard, change);

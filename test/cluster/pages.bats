@@ -62,6 +62,14 @@ guide() {
   matches '*charges and discounts",,,-12.00,*' "$(maitre reserve list --provider Lindenhof --csv | tr '\n' ' ')"
 }
 
+@test "client/guide: prices by date, restrictions, deposits and fees" {
+  guide days.md
+  matches '*Sat 3 Jul 2027 *GBP 130.00 *2*Sun 4 Jul 2027 *GBP 110.00 *no arrival*' "$(tr '\n' ' ' <said)"
+  same 9000 "$(maitre catalog days Garden 2027-08-06 --json | jq '.days[0].effective.price_minor')" "a cleared price"
+  guide deposits.md
+  matches '*deposit: GBP 90.00*no-show: GBP 240.00*GBP 100.00 until 18 Aug 2027 18:00*then GBP 150.00*deposit: GBP 270.00*' "$(tr '\n' ' ' <said)"
+}
+
 @test "client/guide: tables, a waiting list and an order" {
   guide tables.md
   same 2 "$(grep -c '^confirmed: .*For four' said)" "tables"

@@ -22,4 +22,7 @@ void show_priced_lines (
 /* Prints the quote for a booking, a move or a cancellation. Returns false if the reply cannot be read. */
 bool show_reserve_quote (struct directory *directory, const json_t *reply);
 
+/* Prints the deposit, the no-show amount and the cancellation periods in the reply to reserve.Get. */
+void show_reservation_terms (struct directory *directory, const struct reservation *reservation);
+
 #endif

@@ -99,6 +99,12 @@ static void print_booking (struct directory *directory, const struct reservation
             code, sizeof code, "%.*s", (int) reservation->currency.len, (const char *) reservation->currency.data);
         fprintf (out, "; fee %s", money_show (reservation->fee_minor, code, money));
     }
+    if (reservation->stage == RESERVE_STAGE_NO_SHOW && reservation->has_no_show_minor &&
+        reservation->no_show_minor != reservation->total_minor) {
+        snprintf (
+            code, sizeof code, "%.*s", (int) reservation->currency.len, (const char *) reservation->currency.data);
+        fprintf (out, "; owed instead %s", money_show (reservation->no_show_minor, code, money));
+    }
     if (reservation->state == RESERVE_STATE_HELD && reservation->has_hold_expires_ms)
         snprintf (before, sizeof before, "%s until %s%s: ", show_stage (reservation),
             show_time (directory, provider_of (directory, reservation), reservation->hold_expires_ms, when),
@@ -251,6 +257,7 @@ static bool show_one_reservation (struct directory *directory, const json_t *rep
             show_time (directory, provider_of (directory, reservation), reservation->history[i].at_ms, when),
             reservation->history[i].has_stage ? codec_enum_name (&reserve_stage_enum, reservation->history[i].stage)
                                               : codec_enum_name (&reserve_state_enum, reservation->history[i].state));
+    show_reservation_terms (directory, reservation);
     id_format (&reservation->reservation, digits);
     printf ("id: %s\n", digits);
     free (reservation);

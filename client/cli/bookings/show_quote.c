@@ -66,11 +66,16 @@ static void print_price (struct directory *directory, const struct reserve_quote
                 money_show (quote->taxes[i].tax_minor, currency, money));
 }
 
-static void print_terms (struct directory *directory, const struct reserve_quote_reply *quote, const char *currency)
+static void print_terms (struct directory *directory, const struct id *first_offer,
+    const struct reserve_quote_reply *quote, const char *currency)
 {
-    const struct known *offer = directory_get (directory, &quote->lines[0].offer);
+    const struct known *offer = directory_get (directory, first_offer);
     char money[MONEY_TEXT_SIZE], when[DATE_TEXT_SIZE];
     size_t count = quote->cancellation_count;
+    if (quote->deposit_minor > 0)
+        printf ("deposit: %s\n", money_show (quote->deposit_minor, currency, money));
+    if (quote->has_no_show_minor && quote->no_show_minor != quote->total_minor)
+        printf ("owed after a no-show: %s\n", money_show (quote->no_show_minor, currency, money));
     puts ("cancelling:");
     for (size_t i = 0; i < count; i++) {
         const struct reserve_cancel_period *period = &quote->cancellation[i];
@@ -84,6 +89,21 @@ static void print_terms (struct directory *directory, const struct reserve_quote
     }
     if (count == 0 || quote->cancellation[count - 1].has_ends_ms)
         printf ("  %sonly by the provider\n", count > 0 ? "then " : "");
+}
+
+void show_reservation_terms (struct directory *directory, const struct reservation *reservation)
+{
+    char currency[4];
+    const struct reserve_quote_reply terms = {.total_minor = reservation->total_minor,
+        .deposit_minor = reservation->deposit_minor,
+        .has_no_show_minor = reservation->has_no_show_minor,
+        .no_show_minor = reservation->no_show_minor,
+        .cancellation = reservation->cancellation,
+        .cancellation_count = reservation->cancellation_count};
+    snprintf (
+        currency, sizeof currency, "%.*s", (int) reservation->currency.len, (const char *) reservation->currency.data);
+    if (reservation->has_cancellation && reservation->items_count > 0)
+        print_terms (directory, &reservation->items[0].offer, &terms, currency);
 }
 
 bool show_reserve_quote (struct directory *directory, const json_t *reply)
@@ -104,7 +124,7 @@ bool show_reserve_quote (struct directory *directory, const json_t *reply)
     if (quote->stage == RESERVE_STAGE_WAITING)
         puts ("it is sold out, and would join the waiting list");
     else if (quote->lines_count > 0)
-        print_terms (directory, quote, currency);
+        print_terms (directory, &quote->lines[0].offer, quote, currency);
     free (quote);
     return true;
 }

@@ -4,6 +4,7 @@
 
 #include "client/cli/catalog/catalog.h"
 #include "client/cli/catalog/show_menu.h"
+#include "client/cli/catalog/show_terms.h"
 #include "client/cli/connection/connection.h"
 #include "client/cli/formats/date_show.h"
 #include "schemas/formats/money.h"
@@ -121,6 +122,7 @@ static void add_free (struct grid *grid, const struct avail_row *row)
                        : row->past            ? "past, "
                        : row->not_yet_on_sale ? "not on sale yet, "
                        : row->shut            ? "shut, "
+                       : row->no_arrival      ? "no arrival, "
                                               : "";
     if (row->has_free)
         grid_addf (grid, "%s%llu of %llu", note, (unsigned long long) row->free, (unsigned long long) row->total);
@@ -365,6 +367,7 @@ static void print_offer (struct directory *directory, const struct offer *offer)
     if (offer->has_policy)
         print_policy (offer, code);
     show_menu_dish (offer);
+    show_terms_of_offer (offer);
     print_id (&offer->offer, offer->version);
 }
 
@@ -469,6 +472,7 @@ bool show_catalog (struct directory *directory, const struct method *method, con
     case METHOD_NUMBER_CATALOG_ARCHIVE_OFFER:
     case METHOD_NUMBER_CATALOG_RESTORE_OFFER:
     case METHOD_NUMBER_CATALOG_SET_SHORT_NAME:
+    case METHOD_NUMBER_CATALOG_SET_DAYS:
     case METHOD_NUMBER_CATALOG_ADJUST_CAPACITY:
         return show_put (directory, reply, "id");
     case METHOD_NUMBER_CATALOG_FIND_SHORT_NAME:
@@ -480,6 +484,8 @@ bool show_catalog (struct directory *directory, const struct method *method, con
     case METHOD_NUMBER_CATALOG_DELETE_PROMOTION:
         puts ("the promotion code is deleted; bookings that have it keep their discount");
         return true;
+    case METHOD_NUMBER_CATALOG_GET_DAYS:
+        return show_terms_days (reply);
     case METHOD_NUMBER_AVAIL_CHECK:
         return show_check (directory, reply);
     case METHOD_NUMBER_AVAIL_SEARCH:

@@ -105,6 +105,11 @@ static void print_fields (const struct codec_type *request, const struct codec_t
         } else if (field->type == &offer_price_type) {
             puts ("for certain days: \"110.00 fri sat; 150.00 1 Jul 2027 to 31 Aug 2027\"");
             continue;
+        } else if (field->type == &terms_charge_type) {
+            fputs ("30%, \"1 night\" or \"GBP 20.00\"", stdout);
+        } else if (field->type == &cancel_step_type) {
+            puts ("\"14 days: 30%; 48 hours: 100%\", non-refundable or free");
+            continue;
         } else if (strcmp (field->name, "clear") == 0) {
             fputs ("an option to remove, without its dashes", stdout);
         } else if (field->type == &opening_period_type) {

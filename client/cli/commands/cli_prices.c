@@ -4,6 +4,7 @@
 #include "client/cli/arguments/arguments.h"
 #include "client/cli/commands/cli_verbs.h"
 #include "client/cli/connection/connection.h"
+#include "client/cli/formats/terms_text.h"
 #include "client/cli/names/directory.h"
 #include "client/cli/output/output.h"
 #include "schemas/formats/money.h"
@@ -63,6 +64,19 @@ static json_t *read_bands (const char *word, const char *currency)
     return bands;
 }
 
+/* A deposit, cancellation steps or a no-show fee, of the terms or of a rate plan. False after a complaint. */
+static bool set_terms (
+    const struct codec_type *type, json_t *object, const char *name, const char *word, const char *currency)
+{
+    struct json_value_error error;
+    const char *field = "";
+    if (!json_value_set (type, object, name, word, &error))
+        return cli_complain (CLI_USAGE, "%s", error.text) == CLI_OK;
+    json_t *terms = type == &sale_terms_type ? object : json_object_get (object, "terms");
+    const char *why = terms_text_resolve (terms, currency, &field);
+    return why == NULL || cli_complain (CLI_USAGE, "--%s %s", name, why) == CLI_OK;
+}
+
 /* Sets the field that the option names. False after a complaint. */
 static bool set_option (
     const struct codec_type *type, json_t *object, const char *name, const char *word, const char *currency)
@@ -79,6 +93,11 @@ static bool set_option (
         value = read_tax_rate (word);
     } else if (field != NULL && field->type == &child_band_type) {
         value = read_bands (word, currency);
+    } else if (field != NULL && (field->type == &terms_charge_type || field->type == &cancel_step_type)) {
+        return set_terms (type, object, name, word, currency);
+    } else if (field != NULL && field->type == &sale_terms_type) {
+        json_object_del (object, field->name);
+        return word[0] == '\0' || cli_complain (CLI_USAGE, "--terms takes only \"\", which removes them") == CLI_OK;
     } else if (field != NULL && field->array && word[0] == '\0') {
         value = json_array ();
     } else {
@@ -216,6 +235,9 @@ int cli_rate_plan (struct cli *cli)
         "  --amount AMOUNT     added for each room and night; -5.00 is a reduction\n"
         "  --adult AMOUNT      added for each adult and night\n"
         "  --includes CODES    nightly extras that the price includes\n"
+        "  --deposit, --cancellation, --deadline-hour, --no-show\n"
+        "                      the plan's own terms; see maitre catalog terms --help\n"
+        "  --terms \"\"          give the plan the offer's terms again\n"
         "  --remove            stop selling the plan; bookings keep it\n\n"
         "Example: maitre catalog rate-plan Double saver --name Saver --percent -10\n"};
     return change_offer (cli, &part);
@@ -249,6 +271,23 @@ int cli_occupancy (struct cli *cli)
         "  --children BANDS           AGE:PRICE up to each age, such as 2:0,11:15.00\n"
         "  --remove                   charge the same for any guests again\n\n"
         "Example: maitre catalog occupancy Double --base-adults 2 --extra-adult 25.00\n"};
+    return change_offer (cli, &part);
+}
+
+int cli_terms (struct cli *cli)
+{
+    static const struct part part = {"terms", &sale_terms_type, false,
+        "maitre catalog terms OFFER [options]\n\n"
+        "Changes the given terms of an offer. A SUM is a percentage (30%), a number of\n"
+        "nights (\"1 night\"), an amount for each room (\"GBP 20.00\"), or none.\n\n"
+        "  --deposit SUM         what customers pay before a booking is confirmed\n"
+        "  --cancellation STEPS  up to four, such as \"14 days: 30%; 48 hours: 100%\",\n"
+        "                        or non-refundable, or free\n"
+        "  --deadline-hour H     the hour on the day of arrival from which the steps\n"
+        "                        count back (default: 24)\n"
+        "  --no-show SUM         what a guest who does not come owes\n"
+        "  --remove              remove all terms; bookings keep theirs\n\n"
+        "Example: maitre catalog terms Double --deposit 30% --no-show \"1 night\"\n"};
     return change_offer (cli, &part);
 }
 

@@ -37,6 +37,7 @@ int cli_units_add (struct cli *cli);
 int cli_rate_plan (struct cli *cli);
 int cli_extra (struct cli *cli);
 int cli_occupancy (struct cli *cli);
+int cli_terms (struct cli *cli);
 
 /* Takes the options that apply to all items of a request of this type, and returns them; a charge's price goes into the
  * request. NULL after a complaint. */

@@ -281,7 +281,8 @@ static void spell (const char *name, char out[64])
 
 bool json_value_is_open (const struct codec_field *field)
 {
-    return field->kind == CODEC_MAP && !field->array && field->type != &time_zone_type && field->type != &location_type;
+    return field->kind == CODEC_MAP && !field->array && field->type != &time_zone_type &&
+           field->type != &terms_charge_type && field->type != &location_type;
 }
 
 const struct codec_field *json_value_field (const struct codec_type *type, const char *name)
@@ -327,6 +328,11 @@ bool json_value_set (
         return false;
     }
     json_t *in = holder (type, object, field);
+    if (field->type == &terms_charge_type || field->type == &cancel_step_type) { /* words until the currency is known */
+        json_t *words = json_string (word);
+        return words != NULL ? json_object_set_new (in, field->name, words) == 0
+                             : refuse (error, field->name, "must be UTF-8", "this") != NULL;
+    }
     if (!field->array) {
         json_t *value = json_value_word (field, word, error);
         return value != NULL && json_object_set_new (in, field->name, value) == 0;

@@ -13,7 +13,15 @@ const struct codec_enum *word_set_of (const struct codec_field *field)
         return NULL;
     if (strcmp (field->name, "allergens") == 0)
         return &allergen_enum;
+    if (strcmp (field->name, "weekdays") == 0)
+        return &weekday_enum;
     return strcmp (field->name, "handovers") == 0 ? &handover_enum : NULL;
+}
+
+/* Three letters are enough for a weekday. */
+static bool is_word (const struct codec_enum *words, const char *name, const char *text, size_t len)
+{
+    return (strlen (name) == len || (words == &weekday_enum && len >= 3)) && strncasecmp (name, text, len) == 0;
 }
 
 bool word_set_read (const struct codec_enum *words, const char *text, uint64_t *set)
@@ -23,8 +31,7 @@ bool word_set_read (const struct codec_enum *words, const char *text, uint64_t *
         return true;
     for (text += strspn (text, SEPARATORS); *text != '\0'; text += strspn (text, SEPARATORS)) {
         size_t len = strcspn (text, SEPARATORS), i = 0;
-        while (i < words->count &&
-               (strlen (words->values[i].name) != len || strncasecmp (words->values[i].name, text, len) != 0))
+        while (i < words->count && !is_word (words, words->values[i].name, text, len))
             i++;
         if (i == words->count)
             return false;

@@ -136,6 +136,9 @@ static void print_due (const struct bill *bill)
     char money[MONEY_TEXT_SIZE];
     printf (", due %s\n", bill->has_due_minor ? money_of (bill->due_minor, bill->currency, money)
                                               : "unknown until the upgrade is finished");
+    if (bill->has_deposit_due_minor)
+        printf ("  of which a deposit of %s before it is confirmed\n",
+            money_of (bill->deposit_due_minor, bill->currency, money));
 }
 
 static void print_bill (const struct bill *bill)

@@ -6,12 +6,14 @@
 #include "client/cli/formats/date_show.h"
 #include "client/cli/formats/json_value.h"
 #include "client/cli/formats/prices.h"
+#include "client/cli/formats/terms_text.h"
 #include "client/cli/formats/text.h"
 #include "client/cli/output/output.h"
 #include "client/cli/requests/booking_find.h"
 #include "client/cli/requests/choices.h"
 #include "client/cli/requests/order_words.h"
 #include "client/cli/requests/resolve.h"
+#include "schemas/generated/days.h"
 
 static bool is_id (const char *text)
 {
@@ -274,6 +276,14 @@ static int resolve_options (json_t *request)
     return text == NULL || options != NULL ? CLI_OK : cli_complain (CLI_USAGE, "options: %s", why);
 }
 
+/* The words of --deposit, --cancellation and --no-show, likewise. */
+static int resolve_terms (json_t *request)
+{
+    const char *currency = json_string_value (json_object_get (request, "currency")), *field = "";
+    const char *why = terms_text_resolve (json_object_get (request, "terms"), currency != NULL ? currency : "", &field);
+    return why == NULL ? CLI_OK : cli_complain (CLI_USAGE, "%s %s", field, why);
+}
+
 /* An update of an offer need not repeat how it is sold, but its dates are read by that. */
 static int resolve_unit (struct directory *directory, json_t *request)
 {
@@ -320,6 +330,14 @@ static int resolve_clear (const struct codec_type *type, json_t *names)
             names, i, map != NULL ? json_sprintf ("%s.%s", map, field->name) : json_string (field->name));
     }
     return CLI_OK;
+}
+
+/* Without its currency, a price may have been read with the wrong number of decimals. */
+static int resolve_days (json_t *request)
+{
+    if (json_object_get (request, "price_minor") != NULL && json_object_get (request, "currency") == NULL)
+        return cli_complain (CLI_USAGE, "the price needs its currency; write --price \"GBP 90.00\"");
+    return resolve_clear (&set_days_request_type, json_object_get (request, "clear"));
 }
 
 /* Who names no date means the one bucket of a pool; anything else needs one. */
@@ -452,6 +470,10 @@ int resolve_request (struct directory *directory, const struct codec_type *type,
         code = resolve_prices (directory, request);
     if (code == CLI_OK && type == &put_offer_request_type)
         code = resolve_options (request);
+    if (code == CLI_OK && type == &put_offer_request_type)
+        code = resolve_terms (request);
+    if (code == CLI_OK && type == &set_days_request_type)
+        code = resolve_days (request);
     if (code == CLI_OK && type == &order_line_type)
         code = choices_split (directory, request);
     for (uint32_t i = 0; i < type->field_count && code == CLI_OK; i++) {

@@ -1,6 +1,7 @@
 #include "node/services/avail/avail.h"
 
 #include "node/services/avail/avail_option.h"
+#include "node/services/reserve/restriction.h"
 #include "node/services/stock/calendar.h"
 #include "node/services/stock/hours.h"
 #include "node/services/stock/price.h"
@@ -82,6 +83,7 @@ static bool check_query (
     struct hours hours;
     price_list_open (call, &head, &prices);
     hours_open (call, &head, &hours);
+    struct restrictions *restrictions = restriction_open (call, &head);
     for (uint64_t i = 0; i < count; i++) {
         bool shut = !hours_is_open (&hours, query->first + i), past = query->first + i < first_open;
         bool early = query->first + i >= sale_end;
@@ -109,6 +111,7 @@ static bool check_query (
             .has_decimals = v3,
             .decimals = offer_decimals (bytes_of (currency, sizeof head.currency)),
         };
+        restriction_describe (restrictions, &reply->rows[reply->rows_count - 1]);
     }
     return true;
 }
@@ -156,8 +159,9 @@ static size_t filter_by_hours (
     size_t kept = 0;
     struct hours hours;
     hours_open (call, head, &hours);
+    struct restrictions *restrictions = restriction_open (call, head);
     for (size_t i = 0; i < count; i++)
-        if (hours_is_open (&hours, buckets[i]))
+        if (hours_is_open (&hours, buckets[i]) && restriction_allows_arrival (restrictions, buckets[i]))
             buckets[kept++] = buckets[i];
     return kept;
 }
@@ -214,6 +218,8 @@ struct demands {
     struct counter_demand list[2 * AVAIL_FIND_COMMON_REQUEST_OFFERS_COUNT_MAX];
     size_t count;
     bool open;
+    struct offer_head heads[AVAIL_FIND_COMMON_REQUEST_OFFERS_COUNT_MAX]; /* of the offers, without their quotas */
+    size_t heads_count;
 };
 
 static void demand (struct demands *demands, const struct offer_head *head, uint32_t quantity)
@@ -248,9 +254,14 @@ static uint64_t common_free (
 static bool search_common (struct service_call *call, const struct demands *demands, uint32_t quantity, uint32_t from,
     uint32_t count, uint32_t *first)
 {
+    struct restriction_query query = {.demands = demands->list,
+        .demands_count = demands->count,
+        .heads = demands->heads,
+        .heads_count = demands->heads_count,
+        .count = count};
     for (unsigned tries = 0; tries < COMMON_TRIES_MAX; tries++, from = *first + 1) {
         size_t mark = call->arena->used;
-        if (!hours_search (call, demands->list, demands->count, NULL, 0, from, count, first))
+        if (!restriction_search (call, &query, from, first))
             return false;
         call->arena->used = mark;
         if (common_free (call, demands, quantity, *first, count) >= quantity)
@@ -274,6 +285,7 @@ void avail_find_common_read (struct service_call *call)
         if (!open_offer (call, &request->offers[i], "offers", &head))
             return;
         demand (&demands, &head, quantity);
+        demands.heads[demands.heads_count++] = head;
         from = calendar_first_open (call, &head, from);
         end = sale_window_narrow (call, &head, end);
         if (id_is_zero (&head.quota))

@@ -5,6 +5,7 @@
 #include "node/services/reserve/reserve_limit.h"
 #include "node/services/reserve/reserve_price.h"
 #include "node/services/reserve/reserve_units.h"
+#include "node/services/reserve/reserve_terms.h"
 #include "node/services/reserve/sale.h"
 #include "node/services/seating/seating.h"
 #include "node/services/stock/calendar.h"
@@ -145,7 +146,7 @@ static bool try_item (struct service_call *call, const struct offer_head *head, 
         !check_price (call, head, &reservation) || !reserve_units_check (call, &reservation))
         return false;
     option->total_minor = reservation.total_minor;
-    bool pays_first = option->total_minor > 0 && reserve_is_prepaid (call, &reservation, &head->provider);
+    bool pays_first = option->total_minor > 0 && reserve_pays_first (call, &reservation, &head->provider);
     option->mode = sale.kind == SALE_REQUEST ? RESERVE_MODE_REQUEST
                    : pays_first              ? RESERVE_MODE_HOLD
                                              : RESERVE_MODE_BOOK;
@@ -177,6 +178,31 @@ bool avail_option_make (struct service_call *call, const struct offer_head *head
     option->free = bookable && option->free < quantity ? quantity : option->free;
     call->arena->used = mark;
     return bookable;
+}
+
+void avail_option_add_terms (struct service_call *call, struct avail_result *result)
+{
+    struct reserve_cancel_period *periods = service_alloc (call, AVAIL_RESULT_CANCELLATION_COUNT_MAX * sizeof *periods);
+    size_t mark = call->arena->used;
+    struct reservation booked = {.state = RESERVE_STATE_CONFIRMED,
+        .stage = RESERVE_STAGE_CONFIRMED,
+        .items = &result->option.item,
+        .items_count = 1,
+        .currency = result->option.currency,
+        .created_ms = call->time_ms};
+    struct offer_head head;
+    if (!offer_head_load (call, &result->option.item.offer, &head) || !check_price (call, &head, &booked))
+        return; /* it has just been priced, so the data is corrupt, and that has been reported */
+    struct reserve_conditions conditions = reserve_terms_conditions (call, &booked);
+    maitre_assert (conditions.periods_count <= AVAIL_RESULT_CANCELLATION_COUNT_MAX);
+    result->has_deposit_minor = result->has_no_show_minor = result->has_cancellation = true;
+    result->deposit_minor = conditions.deposit_minor;
+    result->no_show_minor = conditions.no_show_minor;
+    result->cancellation = periods;
+    for (result->cancellation_count = 0; result->cancellation_count < conditions.periods_count;
+         result->cancellation_count++)
+        periods[result->cancellation_count] = conditions.periods[result->cancellation_count];
+    call->arena->used = mark;
 }
 
 struct avail_obstacle avail_option_obstacle (

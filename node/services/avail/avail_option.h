@@ -35,6 +35,9 @@ void avail_item_seat (const struct offer_head *head, const struct seating_rules 
 bool avail_option_make (struct service_call *call, const struct offer_head *head, const struct reserve_item *item,
     struct avail_option *option);
 
+/* Adds the deposit, the no-show amount and the cancellation periods of the result's option, in the arena. */
+void avail_option_add_terms (struct service_call *call, struct avail_result *result);
+
 /* Why avail_option_make was false for the item. The texts are static or in the arena. */
 struct avail_obstacle avail_option_obstacle (
     struct service_call *call, const struct offer_head *head, const struct reserve_item *item);

@@ -72,4 +72,7 @@ void avail_ranking_add (struct avail_ranking *ranking, const struct avail_result
     slot->result.provider_photo.caption =
         keep_text (slot->provider_caption, result->has_provider_photo, result->provider_photo.caption);
     slot->result.provider_name = keep_name (slot->provider_name, result->provider_name);
+    slot->result.cancellation = slot->cancellation;
+    for (size_t i = 0; i < result->cancellation_count; i++)
+        slot->cancellation[i] = result->cancellation[i];
 }

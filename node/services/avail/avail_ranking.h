@@ -22,6 +22,7 @@ struct avail_ranked {
     uint8_t key[AVAIL_KEY_BYTES];
     struct avail_result result; /* its texts point into this struct */
     uint8_t name[NAME_TEXT_LEN_MAX], provider_name[NAME_TEXT_LEN_MAX];
+    struct reserve_cancel_period cancellation[AVAIL_RESULT_CANCELLATION_COUNT_MAX];
     uint8_t rate_plan_name[NAME_TEXT_LEN_MAX];
     uint64_t children[RESERVE_ITEM_CHILDREN_COUNT_MAX];
     uint8_t short_name[SHORT_NAME_TEXT_LEN_MAX], caption[PHOTO_CAPTION_LEN_MAX],

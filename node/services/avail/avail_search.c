@@ -225,5 +225,7 @@ void avail_search_read (struct service_call *call)
     reply.results = service_alloc (call, search.ranking->limit * sizeof *reply.results);
     for (; reply.results_count < search.ranking->count; reply.results_count++)
         reply.results[reply.results_count] = search.ranking->order[reply.results_count]->result;
+    for (size_t i = 0; i < reply.results_count && !call->damaged; i++)
+        avail_option_add_terms (call, &reply.results[i]);
     service_reply_ok (call, &avail_search_reply_type, &reply);
 }

@@ -35,6 +35,7 @@ enum table {
     TABLE_SHORT_NAME_STATE = 191, /* provider                   short-name-state */
     TABLE_COUNTER = 24,         /* offer, page u32              held, confirmed and capacity of 32 buckets: counter.h */
     TABLE_USAGE = 25,           /* offer, customer              units held and confirmed, u64 */
+    TABLE_OFFER_DAYS = 173,     /* offer, page u32              offer-days-page: days.h; from RULES_3 on */
     TABLE_RESERVATION = 32,     /* reservation                  reservation */
     TABLE_CUSTOMER_RESERVATION, /* customer, reservation        empty */
     TABLE_PROVIDER_RESERVATION, /* provider, reservation        empty */

@@ -26,6 +26,8 @@ service_apply catalog_set_offer_state_apply;
 service_apply catalog_archive_offer_apply;
 service_apply catalog_restore_offer_apply;
 service_apply catalog_adjust_capacity_apply;
+service_apply catalog_set_days_apply;
+service_apply catalog_get_days_read;
 service_apply catalog_get_read;
 service_apply catalog_list_read;
 service_recount catalog_recount;
@@ -62,6 +64,16 @@ bool catalog_offer_open (struct service_call *call, const struct id *id, uint64_
 
 /* False after refusing (ABOVE_UNITS) a capacity above the number of the offer's named units. */
 bool catalog_check_units (struct service_call *call, const struct offer *offer, uint64_t capacity);
+
+/* For a Put: the new version keeps the present one's days. False after refusing a change that their values forbid. */
+bool catalog_days_keep (struct service_call *call, const struct offer *present, struct offer *offer);
+void catalog_days_recount (struct service_call *call, struct recount *recount, const struct offer *offer);
+
+/* False after refusing (BAD_TERMS, BAD_RANGE) the offer's terms, those of a rate plan, or its restrictions. */
+bool catalog_terms_check (struct service_call *call, const struct offer *offer);
+
+/* For a change of currency: the field whose terms keep an amount that was not given again; NULL: none. */
+const char *catalog_terms_kept_amount (const struct patch_offer_request *given, const struct put_offer_request *whole);
 
 /* Refuses with BELOW_COMMITTED. */
 void catalog_refuse_committed (struct service_call *call, const struct counter_shortage *shortage);

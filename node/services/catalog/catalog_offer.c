@@ -50,6 +50,8 @@ static void make_offer (struct service_call *call, const struct put_offer_reques
         .dish = request->dish,
         .has_tax_rate = request->has_tax_rate,
         .tax_rate = request->tax_rate,
+        .has_terms = request->has_terms,
+        .terms = request->terms,
         .version = (present != NULL ? present->version : 0) + 1,
         .updated_ms = call->time_ms,
     };
@@ -277,6 +279,8 @@ void catalog_offer_replace (struct service_call *call, const struct put_offer_re
     if (!pricing_offer_put (call, request, exists ? &present : NULL, &offer))
         return;
     if (exists && !check_commitments (call, &present, &offer))
+        return;
+    if (!catalog_terms_check (call, &offer) || (exists && !catalog_days_keep (call, &present, &offer)))
         return;
     struct catalog_seating seating = {0};
     if (!catalog_seating_plan_offer (call, &offer, exists ? &present : NULL, &seating))

@@ -182,6 +182,7 @@ static void recount_offer (struct service_call *call, struct recount *recount, c
         recount_drift (recount, "the head of an offer differs from the offer", id);
     if (offer.has_archived && offer.state != OFFER_STATE_CLOSED)
         recount_drift (recount, "an archived offer is not closed", id);
+    catalog_days_recount (call, recount, &offer);
     key = key_entity (TABLE_PROVIDER, &offer.provider);
     if (!service_exists (call, &key))
         recount_drift (recount, "an offer's provider is not there", id);

@@ -90,6 +90,8 @@ static bool check_new_currency (
     else if (!(given->has_policy && given->policy.has_cancel_fee_minor) && whole->has_policy &&
              whole->policy.has_cancel_fee_minor && whole->policy.cancel_fee_minor > 0)
         field = "policy.cancel_fee_minor";
+    else
+        field = catalog_terms_kept_amount (given, whole);
     if (field == NULL)
         field = pricing_offer_kept_amount (given, whole);
     if (field != NULL)

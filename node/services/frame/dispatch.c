@@ -75,6 +75,8 @@ static const struct service_method table[METHOD_NUMBER_MAX + 1] = {
     [METHOD_NUMBER_CATALOG_ARCHIVE_OFFER] = {.apply = catalog_archive_offer_apply},
     [METHOD_NUMBER_CATALOG_RESTORE_OFFER] = {.apply = catalog_restore_offer_apply},
     [METHOD_NUMBER_CATALOG_ADJUST_CAPACITY] = {.apply = catalog_adjust_capacity_apply},
+    [METHOD_NUMBER_CATALOG_SET_DAYS] = {.apply = catalog_set_days_apply},
+    [METHOD_NUMBER_CATALOG_GET_DAYS] = {.read = catalog_get_days_read, .anonymous = true},
     [METHOD_NUMBER_CATALOG_PUT_PROMOTION] = {.apply = promotion_put_apply},
     [METHOD_NUMBER_CATALOG_DELETE_PROMOTION] = {.apply = promotion_delete_apply},
     [METHOD_NUMBER_CATALOG_LIST_PROMOTIONS] = {.read = promotion_list_read},

@@ -79,6 +79,9 @@ bool pay_about_open (struct service_call *call, const struct id *id, struct pay_
 void pay_about_bill (
     struct service_call *call, const struct pay_about *about, const struct id *provider, struct bill *bill);
 
+/* What is left to pay of the provider's deposit for a hold or request; 0 for anything else. */
+uint64_t pay_deposit_due (struct service_call *call, const struct pay_about *about, const struct id *provider);
+
 /* Whether the caller may see what the provider gets: its desk, and who books. */
 bool pay_may_see (struct service_call *call, const struct pay_about *about, const struct id *provider);
 

@@ -5,6 +5,7 @@
 #include "node/services/events/events.h"
 #include "node/services/order/order.h"
 #include "node/services/reserve/reserve.h"
+#include "node/services/reserve/reserve_deposit.h"
 #include "schemas/runtime/assert.h"
 
 static bool find_reservation (struct service_call *call, const struct id *id, struct pay_about *about)
@@ -100,6 +101,15 @@ void pay_about_bill (
     }
     bill->given_minor = bill_of (&bills, provider)->given_minor;
     bill_count (call, bill);
+}
+
+uint64_t pay_deposit_due (struct service_call *call, const struct pay_about *about, const struct id *provider)
+{
+    const struct reservation *held = &about->reservation;
+    if (about->kind != BILL_KIND_RESERVATION || held->state != RESERVE_STATE_HELD || !held->has_sold_terms ||
+        reserve_has_prepaid_offer (call, held, provider))
+        return 0;
+    return reserve_deposit_unpaid (call, held, provider);
 }
 
 bool pay_may_see (struct service_call *call, const struct pay_about *about, const struct id *provider)

@@ -80,14 +80,15 @@ static uint64_t under_way (struct service_call *call, const struct bill *bill, s
 }
 
 /* How much; false after refusing. */
-static bool choose_amount (struct service_call *call, const struct pay_create_request *request, const struct bill *bill,
-    uint64_t *amount_minor)
+static bool choose_amount (struct service_call *call, const struct pay_create_request *request,
+    const struct pay_about *about, const struct bill *bill, uint64_t *amount_minor)
 {
     size_t count;
     uint64_t due = call->rules >= RULES_3 ? bill_unpaid (call, bill) : bill_missing (bill, bill->price_minor);
     uint64_t pending = under_way (call, bill, &count);
+    uint64_t deposit = pay_deposit_due (call, about, &bill->provider), next = deposit > 0 ? deposit : due;
     due = due > pending ? due - pending : 0;
-    *amount_minor = request->has_amount_minor ? request->amount_minor : due;
+    *amount_minor = request->has_amount_minor ? request->amount_minor : next > pending ? next - pending : 0;
     struct refusal refusal = {.has_due_minor = true, .due_minor = due, .has_limit = true, .limit = PAYMENTS_MAX};
     if (request->has_currency && !bytes_equal (request->currency, bill->currency))
         service_refuse_field (call, STATUS_INVALID_ARGUMENT, "CURRENCY_MIXED",
@@ -151,7 +152,7 @@ void pay_create_apply (struct service_call *call)
         struct id provider = bill.provider;
         pay_about_bill (call, about, &provider, &bill);
     }
-    if (fills ? !open_fill (call, request, &bill) : !choose_amount (call, request, &bill, &amount_minor))
+    if (fills ? !open_fill (call, request, &bill) : !choose_amount (call, request, about, &bill, &amount_minor))
         return;
     /* The customer may have to do something at the processor: what he pays for is there until then. A part follows its whole. */
     if (about->kind == BILL_KIND_RESERVATION && about->reservation.state == RESERVE_STATE_HELD &&

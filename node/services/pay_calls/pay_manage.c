@@ -1,6 +1,7 @@
 /* What people do to a payment: Cancel, Refund, Resolve. */
 #include "node/services/pay_calls/pay.h"
 
+#include "node/services/reserve/reserve_parts.h"
 #include "schemas/runtime/assert.h"
 
 static void refuse_state (struct service_call *call, const struct payment *payment, enum status status,
@@ -29,6 +30,9 @@ void pay_cancel_apply (struct service_call *call)
     if (!pay_open (call, &request->payment, &payment, &about) ||
         !pay_check_party (call, &about, &payment.provider, "payment"))
         return;
+    if (about.kind == BILL_KIND_RESERVATION && about.reservation.has_whole && about.reservation.has_sold_terms &&
+        !reserve_parts_decided (call, &payment.about))
+        return; /* it may be the deposit on which the confirmation relies */
     const struct pay_step was = payment.step;
     bool had = payment.has_step;
     bool waits = payment.state == PAY_STATE_ACTION_REQUIRED || payment_is_stuck (&payment);

@@ -33,6 +33,8 @@ static void add_up (const struct bill *bill, struct bill *all)
     add_amount (&all->authorized_minor, bill->authorized_minor);
     all->payments += bill->payments;
     all->due_minor += bill->due_minor;
+    all->deposit_due_minor += bill->deposit_due_minor;
+    all->has_deposit_due_minor = all->deposit_due_minor > 0;
     all->open = all->open || bill->open;
 }
 
@@ -50,8 +52,12 @@ static void add_bills (struct service_call *call, const struct pay_about *about,
     for (size_t i = 0; i < about->payees_count; i++)
         if (pay_may_see (call, about, &about->payees[i]))
             pay_about_bill (call, about, &about->payees[i], &reply->bills[reply->bills_count++]);
-    for (size_t i = 0; i < reply->bills_count; i++)
-        show_due (call, &reply->bills[i]);
+    for (size_t i = 0; i < reply->bills_count; i++) {
+        struct bill *bill = &reply->bills[i];
+        show_due (call, bill);
+        bill->deposit_due_minor = pay_deposit_due (call, about, &bill->provider);
+        bill->has_deposit_due_minor = bill->deposit_due_minor > 0;
+    }
     reply->bill = reply->bills_count > 0 ? reply->bills[0]
                                          : (struct bill){.about = about->id,
                                                .kind = about->kind,

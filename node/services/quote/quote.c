@@ -1,6 +1,7 @@
 #include "node/services/quote/quote.h"
 
 #include "node/services/base/rights.h"
+#include "node/services/reserve/reserve_deposit.h"
 #include "node/services/reserve/reserve_price.h"
 #include "node/services/reserve/reserve_terms.h"
 #include "node/services/stock/price.h"
@@ -69,9 +70,15 @@ static void describe_items (
     reply->lines_count = reserve_price_all_lines (trial, &visible, reply->lines);
     add_taxes (trial, reply);
     if (after->state == RESERVE_STATE_HELD)
-        reply->prepay_minor = reserve_prepayment (trial, after, NULL);
-    if (after->stage != RESERVE_STAGE_WAITING) /* the terms are set when the place becomes free */
-        reply->cancellation_count = reserve_terms_periods (trial, &visible, &reply->cancellation);
+        reply->prepay_minor = reserve_prepayment (trial, after, NULL) + reserve_deposit_of_parts (&visible);
+    if (after->stage == RESERVE_STAGE_WAITING)
+        return; /* the terms are set when the place becomes free */
+    struct reserve_conditions conditions = reserve_terms_conditions (trial, &visible);
+    reply->has_deposit_minor = reply->has_no_show_minor = true;
+    reply->deposit_minor = conditions.deposit_minor;
+    reply->no_show_minor = conditions.no_show_minor;
+    reply->cancellation = conditions.periods;
+    reply->cancellation_count = conditions.periods_count;
 }
 
 static void quote (struct service_call *call, const struct operation *operation, const struct id *id)

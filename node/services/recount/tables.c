@@ -4,6 +4,7 @@
 #include "schemas/generated/address.h"
 #include "schemas/generated/auth.h"
 #include "schemas/generated/catalog.h"
+#include "schemas/generated/days.h"
 #include "schemas/generated/events.h"
 #include "schemas/generated/keyring.h"
 #include "schemas/generated/log.h"
@@ -34,6 +35,7 @@ static const struct table_layout layouts[UINT8_MAX] = {
     [TABLE_OFFER] = {1 + ID_SIZE, &offer_type},
     [TABLE_OFFER_HEAD] = {1 + ID_SIZE},
     [TABLE_PROVIDER_OFFER] = {1 + 2 * ID_SIZE},
+    [TABLE_OFFER_DAYS] = {1 + ID_SIZE + 4, &offer_days_page_type},
     [TABLE_MEMBER] = {1 + 2 * ID_SIZE, &member_type},
     [TABLE_PROMOTION] = {1 + ID_SIZE + PROMOTION_CODE_LEN_MAX, &promotion_type},
     [TABLE_PROMOTION_USE] = {1 + 2 * ID_SIZE},

@@ -161,7 +161,8 @@ struct reserve_charge {
 void reserve_charge_add (struct reserve_charge *charge, const struct id *to, uint64_t fee_minor);
 
 /* What it costs now to give back what of the booking is not among `kept`, never more than its price. False after refusing: WINDOW, or
- * NOT_YOURS when somebody else than the provider's desk waives the fee. The desk is never too late. */
+ * NOT_YOURS when somebody else than the provider's desk waives the fee. The desk is never too late.
+ * The fees of cancellation steps are not included: sold_terms.h. */
 bool reserve_fee (struct service_call *call, const struct reservation *booked, const struct reserve_item *kept,
     size_t kept_count, bool waive, struct reserve_charge *charge);
 
@@ -223,7 +224,17 @@ size_t reserve_payees (struct service_call *call, const struct reservation *rese
 /* False after refusing (SEVERAL_PROVIDERS) what has to be paid first where others could book it before: a part, and what several are asked for. */
 bool reserve_can_be_paid (struct service_call *call, const struct reservation *reservation);
 
-/* Whether the provider must be paid before the caller's reservation is confirmed. */
+/* Refuses (SEVERAL_PROVIDERS) a deposit in a request to several providers. */
+void reserve_refuse_joint_request (struct service_call *call);
+
+/* Whether one of the provider's items is of a prepaid offer. */
+bool reserve_has_prepaid_offer (
+    struct service_call *call, const struct reservation *reservation, const struct id *provider);
+
+/* Whether the caller must pay the provider a deposit or the whole price before the reservation is confirmed. */
+bool reserve_pays_first (struct service_call *call, const struct reservation *reservation, const struct id *provider);
+
+/* Whether the provider must be paid in full before the caller's reservation is confirmed. */
 bool reserve_is_prepaid (struct service_call *call, const struct reservation *reservation, const struct id *provider);
 
 /* False after refusing (NOT_PAID) a customer's booking, as it would be, of what has to be paid first. */
@@ -310,6 +321,9 @@ void reserve_refuse_stage (struct service_call *call, const struct reservation *
 /* True when the item begins too far ahead to reach this stage now (reserve_attend.c). */
 bool reserve_is_early (struct service_call *call, const struct reserve_item *item, const struct offer_head *head,
     enum reserve_stage stage);
+
+/* False after refusing (BAD_REQUEST) waive_fee in a reserve-attend-request that is not for a no-show (reserve_attend.c). */
+bool reserve_check_waiver (struct service_call *call);
 
 /* False after refusing (STALE_VERSION) a caller who has read another version. */
 bool reserve_has_version (

@@ -3,6 +3,7 @@
 #include "node/services/reserve/hold.h"
 #include "node/services/reserve/reserve.h"
 #include "node/services/reserve/reserve_units.h"
+#include "node/services/reserve/sold_terms.h"
 #include "node/services/stock/calendar.h"
 #include "schemas/runtime/assert.h"
 
@@ -125,12 +126,22 @@ static void free_rest (struct service_call *call, struct reservation *booked, co
         counter_plan_commit (plan);
 }
 
+bool reserve_check_waiver (struct service_call *call)
+{
+    const struct reserve_attend_request *request = call->request;
+    if (!request->waive_fee || call->method->number == METHOD_NUMBER_RESERVE_NO_SHOW)
+        return true;
+    service_refuse_field (
+        call, STATUS_INVALID_ARGUMENT, "BAD_REQUEST", "this call charges no fee; leave waive_fee out", "waive_fee");
+    return false;
+}
+
 /* False after refusing. */
 static bool open_booked (struct service_call *call, struct reservation *booked)
 {
     const struct reserve_attend_request *request = call->request;
     struct reserve_part part;
-    if (!reserve_open_part (call, &request->reservation, booked, &part) ||
+    if (!reserve_check_waiver (call) || !reserve_open_part (call, &request->reservation, booked, &part) ||
         !reserve_has_version (call, booked, request->has_version, request->version))
         return false;
     if (booked->stage == RESERVE_STAGE_CANCELLED && call->method->number == METHOD_NUMBER_RESERVE_UNDO)
@@ -147,6 +158,7 @@ static bool open_booked (struct service_call *call, struct reservation *booked)
 static void record (struct service_call *call, struct reservation *booked, uint64_t *stages, enum reserve_stage stage)
 {
     maitre_assert (!call->answered);
+    sold_terms_attend (call, booked, stages, ((const struct reserve_attend_request *) call->request)->waive_fee);
     reserve_stages_put (booked, stages);
     reserve_enter (call, booked, RESERVE_STATE_CONFIRMED, &call->principal.id);
     booked->history[booked->history_count - 1].stage = stage; /* of the caller's part, whatever the others' is */

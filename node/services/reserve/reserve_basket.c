@@ -3,10 +3,10 @@
 #include "node/services/reserve/hold.h"
 #include "node/services/reserve/reserve_limit.h"
 #include "node/services/reserve/reserve_price.h"
+#include "node/services/reserve/restriction.h"
 #include "node/services/reserve/sale.h"
 #include "node/services/seating/seating.h"
 #include "node/services/stock/calendar.h"
-#include "node/services/stock/hours.h"
 
 #include "node/services/stock/sale_window.h"
 #include "schemas/runtime/assert.h"
@@ -94,6 +94,8 @@ struct search {
     size_t demands_count;
     struct counter_own own[COUNTER_DEMANDS_MAX];
     size_t own_count;
+    struct offer_head heads[RESERVATION_ITEMS_COUNT_MAX];
+    size_t heads_count;
 };
 
 static void demand (struct search *search, const struct offer_head *head, uint32_t quantity)
@@ -176,6 +178,7 @@ static void find_places (struct service_call *call, const struct reserve_basket 
             first = item;
         if (!demand_item (call, search, &basket->heads[i], reserve_item_quantity (item)))
             return;
+        search->heads[search->heads_count++] = basket->heads[i];
         from = calendar_first_open (call, &basket->heads[i], from);
         end = sale_window_narrow (call, &basket->heads[i], end);
     }
@@ -183,13 +186,18 @@ static void find_places (struct service_call *call, const struct reserve_basket 
         return;
     maitre_assert (search->demands_count >= 1);
     maitre_assert (search->own_count <= COUNTER_DEMANDS_MAX);
-    places->has_earliest = hours_search (call, search->demands, search->demands_count, search->own, search->own_count,
-        (uint32_t) from, reserve_item_count (first), &places->earliest);
+    struct restriction_query query = {.demands = search->demands,
+        .demands_count = search->demands_count,
+        .own = search->own,
+        .own_count = search->own_count,
+        .heads = search->heads,
+        .heads_count = search->heads_count,
+        .count = reserve_item_count (first)};
+    places->has_earliest = restriction_search (call, &query, (uint32_t) from, &places->earliest);
     places->next = places->earliest;
     places->has_next = places->has_earliest && places->earliest >= first->first;
     if (call->rules >= RULES_2 && !places->has_next)
-        places->has_next = hours_search (call, search->demands, search->demands_count, search->own, search->own_count,
-            (uint32_t) first->first, reserve_item_count (first), &places->next);
+        places->has_next = restriction_search (call, &query, (uint32_t) first->first, &places->next);
     places->has_earliest = places->has_earliest && (uint64_t) places->earliest + reserve_item_count (first) <= end;
     places->has_next = places->has_next && (uint64_t) places->next + reserve_item_count (first) <= end;
 }

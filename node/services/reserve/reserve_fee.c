@@ -4,6 +4,7 @@
 #include "node/services/base/rights.h"
 #include "node/services/reserve/reserve_parts.h"
 #include "node/services/reserve/reserve_terms.h"
+#include "node/services/reserve/sold_terms.h"
 #include "node/services/stock/calendar.h"
 #include "schemas/runtime/assert.h"
 
@@ -143,14 +144,19 @@ bool reserve_fee_keeps_currency (
 
 /* ---- how much it is */
 
+static bool is_past (struct service_call *call, const struct offer_head *head, uint64_t bucket)
+{
+    return calendar_bucket_s (head) > 0 && bucket < calendar_bucket (call, head, call->time_ms) &&
+           calendar_has_past (call, head);
+}
+
 /* What only the desk gives back: buckets that are past, and any part of a stay that can no longer be cancelled. */
 static bool is_final (struct service_call *call, const struct reservation *booked, const struct offer_head *head,
     uint64_t arrival, uint64_t first)
 {
     if (head->cancel_fee_minor == 0 && reserve_terms_late (call, booked, head, arrival))
         return true;
-    return calendar_bucket_s (head) > 0 && first < calendar_bucket (call, head, call->time_ms) &&
-           calendar_has_past (call, head);
+    return is_past (call, head, first);
 }
 
 static bool is_first_of_offer (const struct reservation *booked, size_t i)
@@ -161,10 +167,28 @@ static bool is_first_of_offer (const struct reservation *booked, size_t i)
     return true;
 }
 
-bool reserve_fee (struct service_call *call, const struct reservation *booked, const struct reserve_item *kept,
+/* False after refusing: only the desk gives back what is past, whatever the cancellation steps say. */
+static bool check_past (
+    struct service_call *call, const struct reservation *booked, const struct reserve_item *kept, size_t kept_count)
+{
+    for (size_t i = 0; booked->has_sold_terms && i < booked->items_count; i++) {
+        struct offer_head head;
+        if (!reserve_terms_head (call, booked, i, &head))
+            return false;
+        struct reserve_returned returned = reserve_terms_returned (call, booked, i, kept, kept_count);
+        if (returned.units > 0 && is_past (call, &head, returned.first) &&
+            !rights_may (call, &head.provider, RIGHT_BOOKINGS)) {
+            refuse_late (call, booked, &head, returned.first);
+            return false;
+        }
+    }
+    return true;
+}
+
+/* reserve_fee for the items that are not hidden (reserve_terms_view). */
+static bool policy_fee (struct service_call *call, const struct reservation *booked, const struct reserve_item *kept,
     size_t kept_count, bool waive, struct reserve_charge *charge)
 {
-    maitre_assert (booked->state == RESERVE_STATE_CONFIRMED);
     uint64_t worth = 0; /* at most 16 fees of 10^12; what is given back was paid for */
     for (size_t i = 0; i < booked->items_count; i++) {
         struct offer_head head;
@@ -198,4 +222,14 @@ bool reserve_fee (struct service_call *call, const struct reservation *booked, c
     uint64_t most = kept_count == 0 || call->rules >= RULES_3 ? booked->total_minor : worth;
     cut (charge, most < MINOR_UNITS_MAX ? most : MINOR_UNITS_MAX);
     return true;
+}
+
+bool reserve_fee (struct service_call *call, const struct reservation *booked, const struct reserve_item *kept,
+    size_t kept_count, bool waive, struct reserve_charge *charge)
+{
+    maitre_assert (booked->state == RESERVE_STATE_CONFIRMED);
+    struct reservation view = reserve_terms_view (call, booked);
+    uint32_t covered = sold_terms_will_cover (call, booked, kept, kept_count);
+    return check_past (call, booked, kept, kept_count) &&
+           policy_fee (call, &view, reserve_terms_hide (call, kept, kept_count, covered), kept_count, waive, charge);
 }

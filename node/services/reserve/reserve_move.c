@@ -5,6 +5,7 @@
 #include "node/services/reserve/reserve_parts.h"
 #include "node/services/reserve/reserve_price.h"
 #include "node/services/reserve/reserve_units.h"
+#include "node/services/reserve/sold_terms.h"
 #include "schemas/runtime/assert.h"
 
 /* All items that there will be: the request's, and behind those of the other providers, which nobody but the customer moves. The desk of
@@ -39,17 +40,24 @@ static bool gather (struct service_call *call, const struct reservation *old, co
     return true;
 }
 
+/* False when one of several providers moves its own items. */
+static bool moves_all (const struct service_call *call, const struct reservation *old, const struct reserve_part *part,
+    const struct reserve_shares *shares)
+{
+    const struct reserve_move_request *request = call->request;
+    return (part->whole || (request->items_count == shares->count && !old->has_parts)) && !old->has_whole;
+}
+
 /* What leaves late costs what cancelling it would; what one of several providers moves costs the customer nothing. */
 static bool add_fee (struct service_call *call, const struct reservation *old, const struct reserve_part *part,
     const struct reserve_shares *shares, struct reservation *moved)
 {
     const struct reserve_move_request *request = call->request;
-    bool all = part->whole || (request->items_count == shares->count && !old->has_parts);
     bool waive = request->has_waive_fee && request->waive_fee;
     struct reserve_charge charge = {0};
     struct reservation own = *old;
     own.has_parts = false;
-    if (call->rules < RULES_2 || old->state != RESERVE_STATE_CONFIRMED || !all || old->has_whole)
+    if (call->rules < RULES_2 || old->state != RESERVE_STATE_CONFIRMED || !moves_all (call, old, part, shares))
         return true;
     if (!reserve_fee (call, &own, shares->items, shares->count, waive, &charge) ||
         (old->has_parts && !reserve_parts_move_fee (call, old, shares, waive, &charge)))
@@ -243,6 +251,10 @@ void reserve_move_apply (struct service_call *call)
     maitre_assert (!call->answered);
     maitre_assert (basket->count == shares.count);
     reserve_bill_put (basket->bill, &moved);
+    enum sold_terms_scope scope =
+        moves_all (call, &old, &part, &shares) ? SOLD_TERMS_ALL_FEES : SOLD_TERMS_NO_SHOW_FEES;
+    if (old.state == RESERVE_STATE_CONFIRMED && !sold_terms_move (call, &old, &moved, scope, request->waive_fee))
+        return;
     moved.currency = shares.count > 0 ? bytes_of (basket->heads[0].currency, sizeof basket->heads[0].currency)
                                       : shares.parts[0].currency;
     if (old.has_whole && !bytes_equal (moved.currency, old.currency)) {

@@ -7,6 +7,7 @@
 #include "node/services/contact/contact_metadata.h"
 #include "node/services/reserve/reserve_parts.h"
 #include "node/services/reserve/reserve_price.h"
+#include "node/services/reserve/sold_terms.h"
 #include "schemas/runtime/assert.h"
 
 #define ALL(count) ((UINT32_C (1) << (count)) - 1)
@@ -158,6 +159,7 @@ static struct reservation pick (struct service_call *call, const struct reservat
     picked.prices_minor_count = picked.items_count;
     reserve_price_pick (call, whole, bits, &picked);
     pick_terms (call, whole, &picked);
+    sold_terms_pick (call, &picked);
     reserve_freed_keep (call, whole, &picked);
     if (whole->has_stages)
         reserve_stages_put (&picked, stages);

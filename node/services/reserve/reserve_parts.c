@@ -4,6 +4,7 @@
 #include "node/services/contact/contact.h"
 #include "node/services/contact/contact_metadata.h"
 #include "node/services/contact/contact_retention.h"
+#include "node/services/reserve/reserve_deposit.h"
 #include "node/services/reserve/reserve_price.h"
 #include "node/services/reserve/reserve_terms.h"
 #include "schemas/generated/txn.h"
@@ -81,6 +82,11 @@ bool reserve_parts_open (struct service_call *call, const struct reserve_item *i
     }
     for (size_t i = 0; call->rules < RULES_3 && i < votes.parts_count; i++)
         votes.parts[i].has_ends_ms = votes.parts[i].has_lines = false; /* that shard was upgraded first */
+    for (size_t i = 0; call->rules < RULES_3 && i < votes.parts_count; i++)
+        if (votes.parts[i].has_deposit_minor || votes.parts[i].has_no_show_minor) {
+            service_refuse_field (call, STATUS_UNIMPLEMENTED, "UPGRADE_PENDING", SERVICES_UPGRADE_PENDING, "items");
+            return false;
+        }
     shares->sold_out = waits && votes.has_refused && bytes_equal (votes.refused.reason, BYTES_LITERAL ("SOLD_OUT"));
     if (votes.has_refused && !shares->sold_out) {
         refuse_as_there (call, &votes.refused);
@@ -220,11 +226,12 @@ static void describe_late (struct service_call *call, const struct reservation *
     struct reservation_part *described)
 {
     struct reserve_step steps[RESERVE_STEPS_MAX];
-    size_t count = part->has_terms ? reserve_terms_steps (call, part, steps) : 0;
+    bool has_steps = part->has_terms || part->has_sold_terms;
+    size_t count = has_steps ? reserve_terms_steps (call, part, steps) : 0;
     described->late = service_alloc (call, (count + part->items_count) * sizeof *described->late);
     for (size_t i = 0; i < count; i++)
         described->late[described->late_count++] = steps[i].late;
-    for (size_t i = 0; !part->has_terms && i < part->items_count; i++) {
+    for (size_t i = 0; !has_steps && i < part->items_count; i++) {
         uint64_t from_ms = reserve_terms_late_from (call, part, &heads[i], part->items[i].first);
         if (from_ms != UINT64_MAX)
             described->late[described->late_count++] =
@@ -269,6 +276,7 @@ void reserve_parts_describe (struct service_call *call, const struct reservation
             described->providers[described->providers_count++] = heads[i].provider;
     }
     describe_late (call, part, heads, described);
+    reserve_deposit_describe (call, part, described);
     reserve_price_describe (call, part, described);
     described->usual_ms = limits.usual_ms;
     described->most_ms = limits.most_ms;

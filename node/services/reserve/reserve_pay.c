@@ -3,7 +3,9 @@
 #include "node/services/billing/billing.h"
 #include "node/services/reserve/hold.h"
 #include "node/services/reserve/reserve.h"
+#include "node/services/reserve/reserve_deposit.h"
 #include "node/services/reserve/reserve_price.h"
+#include "node/services/reserve/sold_terms.h"
 #include "schemas/runtime/assert.h"
 
 /* ---- who */
@@ -68,7 +70,8 @@ void reserve_owes (
                 confirmed = reservation->state == RESERVE_STATE_CONFIRMED;
     size_t mark = call->arena->used; /* a share has copies of the lines, and callers ask for every provider */
     struct reservation share = share_of (call, reservation, provider, &first);
-    uint64_t fee = charged (fee_of (reservation, provider, first)), price = charged (share.total_minor + fee);
+    uint64_t fee = charged (fee_of (reservation, provider, first)),
+             price = charged (share.total_minor - sold_terms_not_owed (call, &share) + fee);
     *bill = (struct bill){.about = reservation->reservation,
         .kind = BILL_KIND_RESERVATION,
         .has_provider = true,
@@ -146,15 +149,32 @@ static bool has_prepaid (struct service_call *call, const struct reservation *re
     return false;
 }
 
-/* Whether he has to be paid before the caller gets it. The provider's desk knows what it does. */
-bool reserve_is_prepaid (struct service_call *call, const struct reservation *reservation, const struct id *provider)
+bool reserve_has_prepaid_offer (
+    struct service_call *call, const struct reservation *reservation, const struct id *provider)
 {
     struct offer_head head;
     for (size_t i = 0; i < reservation->items_count; i++)
         if (offer_head_load (call, &reservation->items[i].offer, &head) && head.prepaid &&
             id_equal (&head.provider, provider))
-            return !rights_may (call, provider, RIGHT_APPROVE);
+            return true;
     return false;
+}
+
+/* Whether he has to be paid before the caller gets it. The provider's desk knows what it does. */
+bool reserve_is_prepaid (struct service_call *call, const struct reservation *reservation, const struct id *provider)
+{
+    return reserve_has_prepaid_offer (call, reservation, provider) && !rights_may (call, provider, RIGHT_APPROVE);
+}
+
+bool reserve_pays_first (struct service_call *call, const struct reservation *reservation, const struct id *provider)
+{
+    return reserve_is_prepaid (call, reservation, provider) || reserve_deposit_applies (call, reservation, provider);
+}
+
+void reserve_refuse_joint_request (struct service_call *call)
+{
+    service_refuse_field (call, STATUS_INVALID_ARGUMENT, "SEVERAL_PROVIDERS",
+        "an offer with a deposit cannot be part of a request to several providers; book it by itself", "items");
 }
 
 static bool check_total (struct service_call *call, const struct reservation *reservation)
@@ -168,9 +188,14 @@ static bool check_total (struct service_call *call, const struct reservation *re
 bool reserve_can_be_paid (struct service_call *call, const struct reservation *reservation)
 {
     struct id payees[RESERVE_PAYEES_MAX];
-    size_t count = has_prepaid (call, reservation) ? reserve_payees (call, reservation, payees) : 0;
+    size_t count =
+        reservation->has_sold_terms || has_prepaid (call, reservation) ? reserve_payees (call, reservation, payees) : 0;
     bool asks = reservation->stage == RESERVE_STAGE_REQUESTED && (count > 1 || reservation->has_parts);
     for (size_t i = 0; i < count && (reservation->has_whole || asks); i++) {
+        if (asks && reserve_deposit_applies (call, reservation, &payees[i])) {
+            reserve_refuse_joint_request (call);
+            return false;
+        }
         if (!reserve_is_prepaid (call, reservation, &payees[i]))
             continue;
         service_refuse_field (call, STATUS_INVALID_ARGUMENT, "SEVERAL_PROVIDERS",
@@ -195,13 +220,17 @@ uint64_t reserve_prepayment (
 {
     struct id payees[RESERVE_PAYEES_MAX];
     uint64_t due_minor = 0;
-    if (!has_prepaid (call, reservation) || PLANTED (MONEY_FOR_NOTHING))
+    if ((!reservation->has_sold_terms && !has_prepaid (call, reservation)) || PLANTED (MONEY_FOR_NOTHING))
         return 0;
     size_t count = reserve_payees (call, reservation, payees);
     for (size_t i = 0; i < count; i++) {
         struct reservation booked = *reservation;
         struct bill bill;
         booked.state = RESERVE_STATE_CONFIRMED;
+        if (!reserve_is_prepaid (call, reservation, &payees[i]) &&
+            reserve_deposit_applies (call, reservation, &payees[i]) &&
+            (basket == NULL || adds_to (basket, &payees[i]) || reserve_deposit_grows (call, reservation, &payees[i])))
+            due_minor += reserve_deposit_unpaid (call, reservation, &payees[i]);
         if (!reserve_is_prepaid (call, reservation, &payees[i]) || (basket != NULL && !adds_to (basket, &payees[i])))
             continue;
         reserve_owes (call, &booked, &payees[i], &bill);
@@ -218,7 +247,7 @@ static bool check_paid (
     struct refusal refusal = {.has_due_minor = true, .due_minor = reserve_prepayment (call, reservation, basket)};
     if (refusal.due_minor == 0)
         return true;
-    bool moves = call->rules >= RULES_3 && call->method->number == METHOD_NUMBER_RESERVE_MOVE;
+    bool moves = call->rules >= RULES_3 && basket != NULL;
     service_refuse (call, STATUS_FAILED_PRECONDITION, "NOT_PAID",
         moves ? "this change must be paid for first; make a payment for this booking that names the amount due, then "
                 "move it again, or ask the provider to move it"

@@ -3,6 +3,7 @@
 #include "node/services/pricing/promotion.h"
 #include "node/services/reserve/reserve.h"
 #include "node/services/reserve/reserve_terms.h"
+#include "node/services/reserve/sold_terms.h"
 #include "node/services/stock/price.h"
 #include "schemas/formats/money.h"
 #include "schemas/runtime/assert.h"
@@ -32,6 +33,7 @@ struct reserve_bill {
     uint64_t prices_minor[RESERVATION_ITEMS_COUNT_MAX];
     struct reserve_terms *terms; /* of each offer that has any */
     size_t terms_count;
+    bool has_sold_terms;        /* one of its offers has terms (sold_terms.h) */
     struct reserve_item *items; /* those that were added */
     struct offer_head *heads;
     const struct promotion_use *promotion; /* or NULL */
@@ -170,6 +172,7 @@ enum reserve_bill_verdict reserve_bill_add (
                 .quantity = pieces[i].quantity,
                 .price_minor = pieces[i].price_minor};
     }
+    bill->has_sold_terms = bill->has_sold_terms || (head->features & OFFER_HAS_TERMS) != 0;
     add_terms (bill, head);
     bill->prices_minor[bill->items_count++] = sum / (buckets * quantity);
     return __builtin_add_overflow (bill->total_minor, sum, &bill->total_minor) ? RESERVE_BILL_TOO_LARGE
@@ -314,6 +317,8 @@ void reserve_bill_put (const struct reserve_bill *bill, struct reservation *rese
     reservation->has_terms = bill->call->rules >= RULES_3;
     reservation->terms = bill->terms;
     reservation->terms_count = bill->terms_count;
+    if (bill->has_sold_terms || reservation->has_sold_terms)
+        sold_terms_put (bill->call, bill->old, reservation);
     if (bill->old != NULL)
         reserve_terms_carry (bill->call, bill->old, reservation);
 }

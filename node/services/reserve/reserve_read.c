@@ -7,6 +7,7 @@
 #include "node/services/reserve/reserve_lookup.h"
 #include "node/services/reserve/reserve_price.h"
 #include "node/services/reserve/reserve_units.h"
+#include "node/services/reserve/reserve_terms.h"
 #include "node/services/reserve/waiting.h"
 
 #include "schemas/runtime/assert.h"
@@ -17,8 +18,8 @@ static void show_reference (struct service_call *call, struct reservation *reser
     reservation->reference = reserve_reference (call, &reservation->reservation);
     reservation->has_changed_ms = call->rules >= RULES_3;
     reservation->changed_ms = reserve_lookup_changed_ms (reservation);
-    reservation->has_move_fees = false;
     reserve_units_show (call, reservation);
+    reservation->has_move_fees = reservation->has_sold_terms = false;
     reservation->has_promotion = reservation->has_lines = false;
     /* What is in other shards is among the items, and not among the stages. */
     reservation->has_stages = reservation->has_stages && reservation->stages_count == reservation->items_count;
@@ -31,6 +32,19 @@ static void show_lines (struct service_call *call, const struct reservation *sha
     shown->lines = service_alloc (call, RESERVE_PRICE_LINES_MAX * sizeof *shown->lines);
     shown->lines_count = reserve_price_all_lines (call, share, shown->lines);
     shown->has_lines = shown->lines_count > 0;
+}
+
+/* Only a hold, a request or a booking has terms. */
+static void show_terms (struct service_call *call, const struct reservation *share, struct reservation *shown)
+{
+    if (call->rules < RULES_3 || (share->state != RESERVE_STATE_HELD && share->state != RESERVE_STATE_CONFIRMED))
+        return;
+    struct reserve_conditions conditions = reserve_terms_conditions (call, share);
+    shown->has_deposit_minor = shown->has_no_show_minor = shown->has_cancellation = true;
+    shown->deposit_minor = conditions.deposit_minor;
+    shown->no_show_minor = conditions.no_show_minor;
+    shown->cancellation = conditions.periods;
+    shown->cancellation_count = conditions.periods_count;
 }
 
 void reserve_get_read (struct service_call *call)
@@ -52,6 +66,7 @@ void reserve_get_read (struct service_call *call)
         reply.reservation.place = waiting_place (call, &reply.reservation);
     show_reference (call, &reply.reservation);
     show_lines (call, &share, &reply.reservation);
+    show_terms (call, &share, &reply.reservation);
     service_reply_ok (call, &reserve_get_reply_type, &reply);
 }
 

@@ -4,6 +4,7 @@
 #include "node/services/pricing/promotion.h"
 #include "node/services/reserve/reserve.h"
 #include "node/services/reserve/reserve_units.h"
+#include "node/services/reserve/sold_terms.h"
 
 /* False after refusing. */
 static bool may_reinstate (struct service_call *call, const struct reservation *cancelled)
@@ -48,7 +49,7 @@ void reserve_reinstate_apply (struct service_call *call)
     const struct reserve_attend_request *request = call->request;
     struct reservation booked;
     struct reserve_part part;
-    if (!reserve_open_part (call, &request->reservation, &booked, &part) ||
+    if (!reserve_check_waiver (call) || !reserve_open_part (call, &request->reservation, &booked, &part) ||
         !reserve_has_version (call, &booked, request->has_version, request->version) || !may_reinstate (call, &booked))
         return;
     /* The items must be for sale as for a new booking by the desk. The basket's prices are not used. */
@@ -69,6 +70,7 @@ void reserve_reinstate_apply (struct service_call *call)
         return;
     counter_plan_commit (plan);
     drop_cancellation_fee (call, &booked);
+    sold_terms_forget_no_shows (&booked);
     reserve_enter (call, &booked, RESERVE_STATE_CONFIRMED, &call->principal.id);
     reserve_store (call, &booked);
     reserve_answer (call, &booked);

@@ -3,10 +3,12 @@
 #include "node/services/reserve/hold.h"
 #include "node/services/events/events.h"
 #include "node/services/reserve/reserve.h"
+#include "node/services/reserve/reserve_deposit.h"
 #include "node/services/reserve/reserve_parts.h"
 #include "node/services/reserve/reserve_price.h"
 #include "node/services/reserve/reserve_units.h"
 #include "node/services/reserve/sale.h"
+#include "node/services/reserve/sold_terms.h"
 #include "node/services/reserve/waiting.h"
 #include "node/services/seating/seating.h"
 #include "node/services/stock/calendar.h"
@@ -114,9 +116,10 @@ void reserve_confirm_prepare (struct service_call *call, struct services_prepare
     const struct reserve_confirm_request *request = call->request;
     struct reservation held;
     (void) logged_body;
-    if (call->rules < RULES_2 || !request->has_items || !reserve_load (call, &request->reservation, &held) ||
-        !held.has_parts || held.state != RESERVE_STATE_HELD || !reserve_part (call, &held, RIGHT_BOOKINGS).whole ||
-        !reserve_parts_within (&held, request->items, request->items_count))
+    if (call->rules < RULES_2 || !reserve_load (call, &request->reservation, &held) || !held.has_parts ||
+        held.state != RESERVE_STATE_HELD || !reserve_part (call, &held, RIGHT_BOOKINGS).whole ||
+        !(request->has_items ? reserve_parts_within (&held, request->items, request->items_count)
+                             : reserve_deposit_is_elsewhere (&held)))
         return;
     prepare->kind = SERVICES_PREPARE_PARTS;
     prepare->whole = request->reservation;
@@ -145,6 +148,19 @@ static void confirm_spread (struct service_call *call, const struct reservation 
     reserve_confirm_held (call, held, &confirmed);
 }
 
+/* All of a hold whose parts have deposits. Their shards have prepared them again, which they do only if these are paid. */
+static void confirm_deposits (struct service_call *call, const struct reservation *held)
+{
+    struct reservation confirmed = *held;
+    struct reserve_shares shares;
+    struct reserve_item *items;
+    size_t count = reserve_deposit_all_items (call, held, &items);
+    confirmed.total_minor -= reserve_parts_total (held);
+    if (reserve_parts_open_move (call, held, true, items, count, &shares) &&
+        reserve_parts_add (call, &shares, &confirmed) && reserve_is_paid (call, &confirmed))
+        reserve_confirm_held (call, held, &confirmed);
+}
+
 void reserve_confirm_apply (struct service_call *call)
 {
     const struct reserve_confirm_request *request = call->request;
@@ -154,6 +170,10 @@ void reserve_confirm_apply (struct service_call *call)
         return;
     if (request->has_items && held.has_parts) {
         confirm_spread (call, &held);
+        return;
+    }
+    if (reserve_deposit_is_elsewhere (&held)) {
+        confirm_deposits (call, &held);
         return;
     }
     struct reservation confirmed = held;
@@ -275,13 +295,18 @@ void reserve_cancel_apply (struct service_call *call)
     if (!PLANTED (CANCELLED_AFTER_CHECK_IN) && !reserve_may_cancel (call, &mine))
         return;
     const uint64_t *expected_fee = request->has_expected_fee_minor ? &request->expected_fee_minor : NULL;
-    if (others.items_count > 0 || others.has_parts) {
-        if (reserve_price_is_expected (call, &mine, &mine, true, NULL, expected_fee))
+    bool withdraws = others.items_count > 0 || others.has_parts;
+    /* The last of several providers leaves like the others, with no fee but that of a no-show. */
+    bool leaves = withdraws || reservation.has_whole || (!part.whole && reservation.has_withdrawn);
+    if (!sold_terms_cancel (
+            call, &mine, leaves ? SOLD_TERMS_NO_SHOW_FEES : SOLD_TERMS_ALL_FEES, request->waive_fee, &charge))
+        return;
+    if (withdraws) {
+        reserve_charge_put (call, &charge, &others);
+        if (reserve_price_is_expected (call, &mine, &others, true, NULL, expected_fee))
             withdraw (call, &reservation, &mine, &others);
         return;
     }
-    /* The last of several providers leaves like the others, without a fee. */
-    bool leaves = reservation.has_whole || (!part.whole && reservation.has_withdrawn);
     if (!leaves && !reserve_fee (call, &reservation, NULL, 0, request->has_waive_fee && request->waive_fee, &charge))
         return;
     maitre_assert (!call->answered);

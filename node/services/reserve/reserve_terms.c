@@ -1,14 +1,17 @@
 #include "node/services/reserve/reserve_terms.h"
 
 #include "node/services/base/rights.h"
+#include "node/services/reserve/reserve_deposit.h"
 #include "node/services/reserve/reserve_price.h"
+#include "node/services/reserve/sold_terms.h"
 #include "node/services/stock/calendar.h"
+#include "node/services/stock/days.h"
 #include "schemas/runtime/assert.h"
 
 #define DAY_MS 86400000
 
 _Static_assert(RESERVATION_TERMS_COUNT_MAX == RESERVATION_ITEMS_COUNT_MAX, "each item may be of another offer");
-_Static_assert(RESERVE_STEPS_MAX == 2 * RESERVATION_ITEMS_COUNT_MAX + 1, "a fee and a least fee an item, and the past");
+_Static_assert(RESERVE_STEPS_MAX >= 2 * RESERVATION_ITEMS_COUNT_MAX + 1, "a fee and a least fee an item, and the past");
 
 static uint64_t smaller (uint64_t a, uint64_t b)
 {
@@ -31,8 +34,33 @@ static struct reserve_terms terms_of (const struct reservation *booked, const st
     return (struct reserve_terms){.offer = *offer};
 }
 
+struct reserve_item *reserve_terms_hide (
+    struct service_call *call, const struct reserve_item *items, size_t count, uint32_t hidden)
+{
+    if (hidden == 0)
+        return (struct reserve_item *) items;
+    struct reserve_item *copy = service_alloc (call, count * sizeof *copy);
+    for (size_t i = 0; i < count; i++) {
+        copy[i] = items[i];
+        if ((hidden >> i & 1) != 0)
+            copy[i].offer = (struct id){0};
+    }
+    return copy;
+}
+
+struct reservation reserve_terms_view (struct service_call *call, const struct reservation *booked)
+{
+    struct reservation view = *booked;
+    view.items = reserve_terms_hide (call, booked->items, booked->items_count, sold_terms_cover (booked));
+    return view;
+}
+
 bool reserve_terms_head (struct service_call *call, const struct reservation *booked, size_t i, struct offer_head *head)
 {
+    if (booked->has_sold_terms && id_is_zero (&booked->items[i].offer)) {
+        *head = (struct offer_head){0};
+        return true;
+    }
     if (!offer_head_load (call, &booked->items[i].offer, head)) {
         service_damage (call); /* offers are never deleted */
         return false;
@@ -107,14 +135,18 @@ bool reserve_terms_late (
 /* When the bucket enters the window, by binary search: the calendar only answers for single moments. */
 static uint64_t window_begins (struct service_call *call, const struct offer_head *head, uint64_t first)
 {
+    size_t mark = call->arena->used;
+    bool local = head->bucket_kind == BUCKET_KIND_NIGHT && call->rules >= RULES_2;
+    const struct time_zone *zone = local ? days_zone (call, &head->provider) : NULL;
     uint64_t low = 0, high = (first + 3) * DAY_MS; /* no calendar is two days off, and hours are shorter */
     while (low < high) {
         uint64_t middle = low + (high - low) / 2;
-        if (first < calendar_cancel_first (call, head, middle))
+        if (first < (local ? calendar_cancel_night (zone, head, middle) : calendar_cancel_first (call, head, middle)))
             high = middle;
         else
             low = middle + 1;
     }
+    call->arena->used = mark;
     return low;
 }
 
@@ -344,7 +376,13 @@ size_t reserve_terms_steps (
 {
     struct offer_head head, past_head = {0};
     uint64_t past_ms = UINT64_MAX;
-    size_t count = late_steps (call, booked, steps);
+    struct reservation view = reserve_terms_view (call, booked);
+    size_t count = late_steps (call, &view, steps), all = sold_terms_steps (call, booked, steps, count);
+    while (count < all) {
+        struct reserve_step step = steps[count];
+        head = (struct offer_head){.offer = step.offer, .provider = step.provider};
+        count = insert_step (steps, count, &head, step.late.from_ms, step.late.fee_minor);
+    }
     for (size_t i = 0; i < booked->items_count && reserve_terms_head (call, booked, i, &head); i++) {
         uint64_t from_ms = past_from (call, &head, booked->items[i].first);
         if (from_ms < past_ms) {
@@ -359,7 +397,9 @@ size_t reserve_terms_steps (
 
 #define ALL_STEPS_MAX (RESERVE_STEPS_MAX * (1 + RESERVATION_PARTS_COUNT_MAX))
 
-_Static_assert(RESERVE_QUOTE_REPLY_CANCELLATION_COUNT_MAX == ALL_STEPS_MAX + 1, "each step ends a period");
+_Static_assert(RESERVE_QUOTE_REPLY_CANCELLATION_COUNT_MAX > RESERVE_STEPS_MAX + RESERVATION_PARTS_COUNT_MAX,
+    "each step ends a period; all shards together have no more items than one may have, and each has a step for the "
+    "past");
 
 /* The fee at that time, and when it changes next. False: the customer cannot cancel then. */
 static bool period_at (
@@ -397,6 +437,32 @@ size_t reserve_terms_periods (
         time_ms = period->ends_ms;
     }
     return count;
+}
+
+static bool can_be_cancelled (const struct reservation *booked)
+{
+    bool ahead = booked->state == RESERVE_STATE_HELD || booked->state == RESERVE_STATE_CONFIRMED;
+    for (size_t i = 0; booked->state == RESERVE_STATE_CONFIRMED && i < booked->items_count; i++)
+        ahead = ahead && reserve_item_stage (booked, i) == RESERVE_STAGE_CONFIRMED;
+    for (size_t i = 0; booked->state == RESERVE_STATE_CONFIRMED && booked->has_parts && i < booked->parts_count; i++)
+        for (size_t k = 0; k < booked->parts[i].stages_count; k++)
+            ahead = ahead && booked->parts[i].stages[k] == RESERVE_STAGE_CONFIRMED;
+    return ahead;
+}
+
+struct reserve_conditions reserve_terms_conditions (struct service_call *call, const struct reservation *booked)
+{
+    struct reserve_conditions conditions = {.deposit_minor = reserve_deposit_total (call, booked),
+        .no_show_minor = booked->total_minor - sold_terms_not_owed_if_absent (call, booked)};
+    for (size_t i = 0; booked->has_parts && i < booked->parts_count; i++) {
+        const struct reservation_part *part = &booked->parts[i];
+        if (part->has_no_show_minor)
+            conditions.no_show_minor =
+                excess (conditions.no_show_minor, excess (part->total_minor, part->no_show_minor));
+    }
+    if (can_be_cancelled (booked))
+        conditions.periods_count = reserve_terms_periods (call, booked, &conditions.periods);
+    return conditions;
 }
 
 /* ---- a change by the desk */
@@ -525,8 +591,9 @@ static void limit_desk (struct service_call *call, const struct reservation *old
 
 void reserve_terms_carry (struct service_call *call, const struct reservation *old, struct reservation *moved)
 {
+    struct reservation before = reserve_terms_view (call, old), after = reserve_terms_view (call, moved);
     if (old->state == RESERVE_STATE_CONFIRMED)
-        keep_least_fees (call, old, moved);
+        keep_least_fees (call, &before, &after); /* a view shares its terms with the reservation */
     if (moved->terms_count > 0 && !id_equal (&call->principal.id, &old->customer))
-        limit_desk (call, old, moved);
+        limit_desk (call, &before, &after);
 }

@@ -1,4 +1,5 @@
-/* The cancellation terms that a reservation keeps, and the fees that follow from them.
+/* The cancellation terms of a policy that a reservation keeps, and the fees that follow from them. Items with
+ * cancellation steps (sold_terms.h) are hidden from these; the steps and periods below cover both.
  *
  * Room: node/services/reserve, pure; internal to the services. Ownership: results live in the call's arena.
  *
@@ -20,6 +21,13 @@ bool reserve_terms_choose (struct service_call *call, const struct reservation *
 
 /* Adjusts the terms of `moved`, which has its new items, prices, terms and fee (invariants 3 and 5). */
 void reserve_terms_carry (struct service_call *call, const struct reservation *old, struct reservation *moved);
+
+/* The items, in which those with a bit in `hidden` have no offer, and so no terms. */
+struct reserve_item *reserve_terms_hide (
+    struct service_call *call, const struct reserve_item *items, size_t count, uint32_t hidden);
+
+/* The reservation with the items hidden to which the policy's terms do not apply. */
+struct reservation reserve_terms_view (struct service_call *call, const struct reservation *booked);
 
 /* The head of item i's offer, with the reservation's terms in place of the offer's present ones. False on damage. */
 bool reserve_terms_head (
@@ -63,5 +71,13 @@ size_t reserve_terms_steps (
 /* What cancelling costs the customer from now on, including the parts in other shards. Returns the number of periods. */
 size_t reserve_terms_periods (
     struct service_call *call, const struct reservation *booked, struct reserve_cancel_period **periods);
+
+/* What a quote, a search result and a reservation say about its terms, including the parts in other shards. */
+struct reserve_conditions {
+    uint64_t deposit_minor, no_show_minor;
+    struct reserve_cancel_period *periods; /* none if the customer cannot cancel */
+    size_t periods_count;
+};
+struct reserve_conditions reserve_terms_conditions (struct service_call *call, const struct reservation *booked);
 
 #endif

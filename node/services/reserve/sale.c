@@ -4,6 +4,7 @@
 
 #include "node/services/base/rights.h"
 #include "node/services/reserve/reserve.h"
+#include "node/services/reserve/restriction.h"
 #include "node/services/seating/seating.h"
 #include "node/services/stock/calendar.h"
 #include "node/services/stock/dish.h"
@@ -26,6 +27,7 @@ enum rule {
     RULE_QUOTA_CLOSED,
     RULE_PAST,
     RULE_NOT_YET_ON_SALE,
+    RULE_RESTRICTION,
     RULE_LENGTH,
     RULE_TURN_TIME,
     RULE_PEOPLE,
@@ -58,8 +60,9 @@ static bool is_for_a_stranger (struct service_call *call, const struct sale *sal
 static bool needs_booking (const struct offer_head *head)
 {
     return head->kind != OFFER_KIND_DISH &&
-           (calendar_bucket_s (head) > 0 || head->prepaid || (head->features & OFFER_HAS_PRICING) != 0 ||
-               head->cancel_window_buckets > 0 || head->cancel_window_ms > 0 || head->cancel_hour > 0);
+           (calendar_bucket_s (head) > 0 || head->prepaid ||
+               (head->features & (OFFER_HAS_PRICING | OFFER_HAS_TERMS)) != 0 || head->cancel_window_buckets > 0 ||
+               head->cancel_window_ms > 0 || head->cancel_hour > 0);
 }
 
 static uint8_t quota_state (struct service_call *call, const struct offer_head *head)
@@ -200,7 +203,7 @@ static enum rule broken_by_shape (struct service_call *call, const struct sale *
 {
     const struct reserve_item *item = item_of (sale);
     if (reserve_item_count (item) < sale->head->least_buckets && !is_seller (call, sale) &&
-        !was_so_before (call, sale, is_as_short))
+        !was_so_before (call, sale, is_as_short) && !restriction_sets_min_stay (call, sale))
         return RULE_LENGTH;
     if (exceeds_turn_time (call, sale))
         return RULE_TURN_TIME;
@@ -216,6 +219,8 @@ static enum rule broken_by_shape (struct service_call *call, const struct sale *
 static enum rule broken_rule (struct service_call *call, const struct sale *sale)
 {
     enum rule rule = sale->added != SALE_ADDS_NOTHING ? broken_by_adding (call, sale) : RULE_NONE;
+    if (rule == RULE_NONE && restriction_judge (call, sale).kind != RESTRICTION_NONE)
+        return RULE_RESTRICTION;
     if (rule == RULE_NONE && sale->kind == SALE_WAITED && is_closed_by_date (call, sale))
         return RULE_HOURS;
     return rule != RULE_NONE || sale->kind == SALE_WAITED ? rule : broken_by_shape (call, sale);
@@ -317,6 +322,9 @@ static void refuse (struct service_call *call, const struct sale *sale, enum rul
         refusal.limit = sale->head->sale_days;
         service_refuse (call, status, "NOT_YET_ON_SALE",
             "that date is not on sale yet; choose an earlier one, come back later, or ask the provider", &refusal);
+        break;
+    case RULE_RESTRICTION:
+        restriction_refuse (call, sale);
         break;
     case RULE_LENGTH:
         refusal.has_field = false;

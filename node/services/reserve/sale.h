@@ -38,7 +38,7 @@ struct sale {
 bool sale_is_allowed (struct service_call *call, const struct sale *sale);
 
 /* The same, but false after refusing: NO_ROLE, NOT_FOR_OTHERS, CLOSED, NO_GUESTS, BOOKING_ONLY, NEEDS_APPROVAL, PAST,
- * NOT_YET_ON_SALE, TOO_SHORT, TOO_LONG, TOO_SMALL, SHUT. */
+ * NOT_YET_ON_SALE, TOO_SHORT, TOO_LONG, TOO_SMALL, SHUT, or as restriction_refuse does. */
 bool sale_check (struct service_call *call, const struct sale *sale);
 
 /* Whether the party fits the item. At named tables it may be larger than the offer says: if a table or combination seats

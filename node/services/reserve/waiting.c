@@ -275,12 +275,23 @@ uint64_t waiting_place (struct service_call *call, const struct reservation *wai
     return place;
 }
 
+/* A change of the provider's time zone can lift a restriction, and serves nobody. */
+static bool has_restrictions (struct service_call *call, const struct reservation *waiting)
+{
+    struct offer_head head;
+    for (size_t i = 0; i < waiting->items_count; i++)
+        if (offer_head_load (call, &waiting->items[i].offer, &head) && (head.features & OFFER_HAS_RESTRICTIONS) != 0)
+            return true;
+    return false;
+}
+
 bool waiting_is_forgotten (struct service_call *call, const struct reservation *waiting)
 {
     /* Near its end a change of the provider's time zone may decide. A payment or a check-in makes room in the guests'
      * share without freeing stock, so nobody is served then. */
     if (waiting->has_wanted || waiting->waits_until_ms <= call->time_ms + 2 * DAY_MS ||
-        hold_first_due (call->state) == 0 || reserve_guest_has_share (call, waiting))
+        hold_first_due (call->state) == 0 || reserve_guest_has_share (call, waiting) ||
+        has_restrictions (call, waiting))
         return false;
     /* Nor when the offer that would lend a table to a combination is opened again, or gets more capacity. */
     for (size_t i = 0; i < waiting->items_count; i++) {

@@ -45,6 +45,14 @@ uint64_t calendar_cancel_first (struct service_call *call, const struct offer_he
     return day + head->cancel_window_buckets + (hour >= head->cancel_hour ? 1 : 0);
 }
 
+uint64_t calendar_cancel_night (const struct time_zone *zone, const struct offer_head *head, uint64_t time_ms)
+{
+    int64_t time_s = (int64_t) (time_ms / 1000);
+    uint64_t day = zone_day (zone, time_s);
+    uint64_t hour = (uint64_t) (zone_local (zone, time_s) - (int64_t) day * ZONE_DAY_S) / ZONE_HOUR_S;
+    return day + head->cancel_window_buckets + (head->cancel_hour > 0 && hour >= head->cancel_hour ? 1 : 0);
+}
+
 /* Offers of the first release do not say: they have numbers of their own when all of them was past at the last change. */
 static bool sells_past (struct service_call *call, const struct offer *offer)
 {

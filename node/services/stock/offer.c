@@ -24,6 +24,18 @@ _Static_assert(AT_QUOTA == AT_PROVIDER + ID_SIZE, "the quota follows the provide
 _Static_assert(AT_MORE == AT_U64 + 4 * 8, "four fields of 64 bits");
 _Static_assert(AT_MORE + 21 <= OFFER_HEAD_BYTES, "the packed head fits");
 
+static uint16_t terms_features (const struct offer *offer)
+{
+    const struct policy *policy = &offer->policy;
+    bool has_terms = offer->has_terms;
+    for (size_t i = 0; i < offer->rate_plans_count; i++)
+        has_terms = has_terms || offer->rate_plans[i].has_terms;
+    bool restricts =
+        offer->has_policy && (policy->has_max_stay || policy->has_min_notice_minutes || policy->has_max_notice_days);
+    return (
+        uint16_t) ((has_terms ? OFFER_HAS_TERMS : 0) | (restricts || offer->has_set_days ? OFFER_HAS_RESTRICTIONS : 0));
+}
+
 void offer_head_make (const struct offer *offer, struct offer_head *head)
 {
     maitre_assert (offer->currency.len == sizeof head->currency);
@@ -41,7 +53,7 @@ void offer_head_make (const struct offer *offer, struct offer_head *head)
         .last = (uint32_t) offer->last_bucket,
         .capacity = (uint32_t) offer->capacity,
         .price_minor = offer->price_minor,
-        .has_prices = offer->has_prices && offer->prices_count > 0,
+        .has_prices = (offer->has_prices && offer->prices_count > 0) || offer->has_set_days,
         .slot_minutes = offer->has_slot_minutes ? (uint8_t) offer->slot_minutes : 0,
         .people = offer->has_people ? (uint16_t) offer->people : 0,
         .sale_days = offer->has_sale_days ? (uint16_t) offer->sale_days : 0,
@@ -61,6 +73,7 @@ void offer_head_make (const struct offer *offer, struct offer_head *head)
         head->quota = offer->quota;
     if (offer->has_archived)
         head->features |= OFFER_IS_ARCHIVED;
+    head->features |= terms_features (offer);
     memcpy (head->currency, offer->currency.data, sizeof head->currency);
     if (!offer->has_policy)
         return;

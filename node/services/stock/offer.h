@@ -30,7 +30,8 @@ enum offer_feature {
     OFFER_HAS_PRICING = 1 << 4,   /* rate plans, prices by occupancy or extras */
     OFFER_IS_RELABELLED = 1 << 5, /* its name or tax rate has changed, so its reservations store their lines */
 
-    OFFER_HAS_RESTRICTIONS = 1 << 7, /* restrictions by date */
+    OFFER_HAS_RESTRICTIONS = 1 << 7, /* restrictions, or prices by date */
+    OFFER_HAS_TERMS = 1 << 8,        /* it or a rate plan has a deposit, cancellation steps or a no-show fee */
 
     OFFER_HAS_DAILY_STOCK = 1 << 10,  /* a dish whose stock starts again every day */
     OFFER_HAS_SOLD_OUT_DAY = 1 << 11, /* a dish that is, or was, sold out for a day */

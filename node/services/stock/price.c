@@ -19,6 +19,7 @@ void price_list_open (struct service_call *call, const struct offer_head *head, 
     }
     list->prices = offer->prices;
     list->count = offer->prices_count;
+    list->days = days_reader_new (call, offer);
     if (!zone_on_clock (list->bucket_s))
         return;
     struct provider *provider = service_alloc (call, sizeof *provider);
@@ -29,20 +30,24 @@ void price_list_open (struct service_call *call, const struct offer_head *head, 
         list->zone = &provider->zone;
 }
 
-/* The bit of the weekday on which the bucket is. */
-static uint64_t weekday_of (const struct price_list *list, uint64_t bucket)
+/* The day on which the bucket begins. */
+static uint64_t day_of (const struct price_list *list, uint64_t bucket)
 {
     uint64_t start_s = bucket * list->bucket_s + list->phase_s;
-    uint64_t day = zone_on_clock (list->bucket_s) ? zone_day (list->zone, (int64_t) start_s) : bucket;
-    return WEEKDAY_MONDAY << (day + 3) % 7; /* day 0 was a Thursday */
+    return zone_on_clock (list->bucket_s) ? zone_day (list->zone, (int64_t) start_s) : bucket;
 }
 
 uint64_t price_list_at (const struct price_list *list, uint64_t bucket)
 {
+    if (list->days != NULL) {
+        struct offer_day day = days_get (list->days, day_of (list, bucket));
+        if (day.has_price_minor)
+            return day.price_minor;
+    }
     for (size_t i = list->count; i-- > 0;) {
         const struct offer_price *price = &list->prices[i];
         if ((!price->has_first || bucket >= price->first) && (!price->has_last || bucket <= price->last) &&
-            (!price->has_days || (price->days & weekday_of (list, bucket)) != 0))
+            (!price->has_days || (price->days & days_weekday (day_of (list, bucket))) != 0))
             return price->price_minor;
     }
     return list->usual_minor;

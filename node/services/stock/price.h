@@ -5,7 +5,7 @@
 #ifndef MAITRED_NODE_SERVICES_STOCK_PRICE_H
 #define MAITRED_NODE_SERVICES_STOCK_PRICE_H
 
-#include "node/services/stock/offer.h"
+#include "node/services/stock/days.h"
 #include "schemas/generated/catalog.h"
 
 struct price_list {
@@ -13,6 +13,7 @@ struct price_list {
     uint32_t bucket_s, phase_s;       /* calendar.h */
     const struct offer_price *prices; /* the last that fits counts */
     size_t count;
+    struct days_reader *days;     /* a day's own price comes first; NULL: there are none */
     const struct time_zone *zone; /* whose weekdays they are; NULL: UTC's */
 };
 

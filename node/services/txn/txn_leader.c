@@ -3,6 +3,7 @@
 
 #include "node/services/billing/billing.h"
 #include "node/services/contact/contact.h"
+#include "node/services/reserve/reserve_deposit.h"
 #include "node/services/reserve/waiting.h"
 #include "schemas/generated/log.h"
 #include "schemas/runtime/assert.h"
@@ -149,6 +150,11 @@ static bool read_call (struct service_call *call, struct txn_prepare_request *co
         return false;
     common->customer = whole->customer;
     common->hold = whole->state == RESERVE_STATE_HELD;
+    if (call->method->number != METHOD_NUMBER_RESERVE_CONFIRM)
+        return true;
+    common->has_confirms = common->confirms = services_rules (call->state) >= RULES_3;
+    if (*count == 0)
+        *count = reserve_deposit_all_items (call, whole, items);
     return true;
 }
 

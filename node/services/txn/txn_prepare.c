@@ -3,9 +3,11 @@
 
 #include "node/services/base/ids.h"
 #include "node/services/base/rights.h"
+#include "node/services/reserve/reserve_deposit.h"
 #include "node/services/reserve/reserve_parts.h"
 #include "node/services/reserve/reserve_price.h"
 #include "node/services/reserve/reserve_units.h"
+#include "node/services/reserve/sold_terms.h"
 #include "node/services/seating/seating.h"
 #include "schemas/runtime/assert.h"
 
@@ -122,7 +124,7 @@ static bool can_be_served (
 
 /* As it will be once it is decided. False after refusing what a part has no room for. */
 static bool make (struct service_call *call, const struct txn_prepare_request *request,
-    const struct reserve_basket *basket, const struct reservation *present, const struct reserve_charge *charge,
+    const struct reserve_basket *basket, const struct reservation *present, struct reserve_charge *charge,
     struct txn_prepared *prepared)
 {
     bool guest = call->rules >= RULES_3 && rights_is_guest (call);
@@ -145,6 +147,11 @@ static bool make (struct service_call *call, const struct txn_prepare_request *r
     if (call->rules >= RULES_3) /* only this shard knows which of its providers gets the fee */
         reserve_charge_put (call, charge, &prepared->part);
     reserve_bill_put (basket->bill, &prepared->part); /* after the fee, which the new terms take into account */
+    if (present->has_sold_terms && !request->hold) {
+        if (!sold_terms_move (call, present, &prepared->part, SOLD_TERMS_ALL_FEES, request->waive_fee))
+            return false;
+        charge->sum = reserve_fee_since (present, &prepared->part);
+    }
     if (basket->asks) {
         reserve_ask (call, basket->heads, &prepared->part);
         prepared->part.has_stage = true;
@@ -205,7 +212,8 @@ void txn_prepare_apply (struct service_call *call)
         (old != NULL && !request->hold &&
             !reserve_fee (call, old, request->items, request->items_count, waive, &charge)) ||
         !make (call, request, basket, &present, &charge, &prepared) || !reserve_can_be_paid (call, &prepared.part) ||
-        !reserve_units_check_prepared (call, &present, &prepared.part) || !take (call, &prepared))
+        !reserve_units_check_prepared (call, &present, &prepared.part) ||
+        !reserve_deposit_check_part (call, request, &prepared.part, basket) || !take (call, &prepared))
         return;
     reserve_parts_describe (call, &prepared.part, basket->heads, request->attempt, &reply.part);
     if (request->has_answer_ms)

@@ -9,6 +9,7 @@
 #include "node/services/contact/contact.h"
 #include "node/services/outcomes/outcomes.h"
 #include "node/services/reserve/reserve_parts.h"
+#include "node/services/reserve/sold_terms.h"
 
 #define ROWS_A_TIME 256
 
@@ -90,6 +91,8 @@ void txn_remake (struct service_call *call, const struct txn_news *news, const s
     counter_plan_commit (plan);
     part.state = 0;
     (void) contact_take_news (news, &part);
+    if (call->rules >= RULES_3) /* the terms that it was sold with are lost, so it gets today's */
+        sold_terms_put (call, NULL, &part);
     if (news->has_fee_minor)
         reserve_charge_part (call, &part, part.items, part.items_count, news->fee_minor);
     if (taken->has_stages) /* who has not answered yet still has to */

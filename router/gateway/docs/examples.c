@@ -97,6 +97,10 @@ static const struct {
     {"assign_unit", "{'id': " BOOKING ", 'units': ['12']}"},
     {"lock_unit", "{'id': " BOOKING ", 'unlock': true}"},
     {"get_plan", "{'provider': " HOTEL ", 'day': '2030-02-01', 'days': 7}"},
+    {"set_days",
+        "{'id': " ROOM ", 'first_day': '2030-07-01', 'last_day': '2030-08-31', 'weekdays': ['friday', 'saturday'],"
+        " 'price_minor': 12000, 'min_stay': 2}"},
+    {"get_days", "{'id': " ROOM ", 'first_day': '2030-07-01', 'last_day': '2030-07-07'}"},
     {"search", "{'from': '2030-02-01', 'to': '2030-02-04', 'people': 2, 'kind': 'room'}"},
     {"find_table", "{'id': " HOTEL ", 'people': 2, 'at': '2030-02-01T19:30:00Z'}"},
     {"combine_tables", "{'provider': " HOTEL ", 'tables': ['T1', 'T2'], 'least_people': 3, 'most_people': 4}"},

@@ -8,6 +8,11 @@ const when = at => !at || !/^\d{4}-/.test (at) ? "" : ` on ${at.length === 10 ? 
 const plain = {
   SOLD_OUT: ({ at, available }) => (available > 0 ? `Only ${available} left` : "Sold out") + when (at),
   TOO_SHORT: ({ limit }) => `It is let for ${limit} in a row or more. Choose a longer time`,
+  STAY_TOO_LONG: ({ limit }) => `It is let for at most ${limit} in a row. Choose a shorter time`,
+  DAY_CLOSED: ({ at }) => `It is closed${when (at)}. Choose other dates`,
+  NO_ARRIVAL: ({ at }) => `A stay cannot begin${when (at)}. Choose another day of arrival`,
+  SHORT_NOTICE: () => "It is too late to book that time here. Choose a later one, or ask the house",
+  TOO_FAR_AHEAD: ({ limit }) => `It can be booked at most ${limit} ${limit === 1 ? "day" : "days"} ahead. Choose an earlier time`,
   TOO_LONG: ({ limit }) => `You can keep this table for ${limit} minutes. Choose a shorter time`,
   TOO_SMALL: ({ limit }) => limit ? `There is room for ${limit}. Choose a larger one` : "There is nothing for a party of that size",
   UPGRADED: () => "The house has upgraded this stay. Ask the house to change its dates",

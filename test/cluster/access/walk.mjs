@@ -40,6 +40,7 @@ const session = login => good ("", "auth.Login", { login, password });
 
 const tokens = { n: "" }, logins = {}, ids = {};
 let hotel, room, suite, soup, hook;
+let nightly;
 
 async function open () {
   const roles = { c: 1, d: 1, r: 3, m: 1, o: 8, a: 16 };
@@ -58,6 +59,7 @@ async function open () {
     return offer.offer;
   };
   [room, suite, soup] = [await sell (), await sell ({ policy: { approval: true } }), await sell ({ kind: "dish", bucket_kind: "pool" })];
+  nightly = await sell ({ bucket_kind: "night", first_bucket: 40000, last_bucket: 40100 });
   await good (admin, "catalog.AddMembers", { provider: hotel, members: [{ login: logins.m, role: "staff" }] });
   hook = beside (hotel);
   await good (admin, "hook.Put", { hook, provider: hotel, url: "https://example.com/" });
@@ -149,6 +151,9 @@ const walk = [
   ["catalog.PatchOffer", "oa", () => ({ offer: room, description: "With a view" })],
   ["catalog.SetOfferState", "moa", () => ({ offer: room, state: "open" })],
   ["catalog.AdjustCapacity", "moa", () => ({ offer: room, capacity: 100000 })],
+  ["catalog.SetDays", "moa", () => ({ offer: nightly, first_day: 40000, closed: true })],
+  ["catalog.SetDays", "oa", () => ({ offer: nightly, first_day: 40001, price_minor: 200 })],
+  ["catalog.GetDays", everybody, () => ({ offer: nightly, first_day: 40000 })],
   ["catalog.Get", everybody, () => ({ id: room })],
   ["catalog.List", everybody, () => ({})],
   ["catalog.AddMembers", "oa", async () => ({ provider: hotel, members: [{ member: random (16), role: "courier" }] })],

@@ -62,7 +62,7 @@ test ("every example does what it says", async () => {
   for (const name of ["remove_member", "list_missing_members"])
     await send (name);
   real.set (parameter_of ("get_offer", "id"), (await send ("create_offer")).json.id);
-  for (const name of ["get_offer", "put_offer", "patch_offer", "adjust_capacity", "check_availability", "list_free", "find_common"])
+  for (const name of ["get_offer", "put_offer", "patch_offer", "adjust_capacity", "set_days", "get_days", "check_availability", "list_free", "find_common"])
     await send (name);
   real.set (parameter_of ("get_photo", "id"), (await send ("add_offer_photo")).json.id);
   for (const name of ["add_provider_photo", "get_photo", "update_photo", "delete_photo", "archive_offer", "restore_offer",

@@ -14,9 +14,9 @@ export function useBook (refused) {
     if (made) go (guest.current ? `/guests/${made.id}/${guest.current}` : "/bookings/" + made.id);
     else refused ();
   };
-  const pressAsGuest = async (/** @type {any} */ item, /** @type {string} */ note, /** @type {string} */ email, shown = {}) => {
+  const pressAsGuest = async (/** @type {string} */ mode, /** @type {any} */ item, /** @type {string} */ note, /** @type {string} */ email, shown = {}) => {
     comeAs (guest.current ||= newGuest ());
-    await press ("book", item, note, email, shown);
+    await press (mode, item, note, email, shown);
     comeAs ("");
   };
   return { action, press, pressAsGuest };
@@ -27,11 +27,14 @@ export function BookButtons ({ book, offer, session, ready, item, note, back }) 
   const [email, setEmail] = useState ("");
   const approval = offer.policy?.approval, mode = approval ? "request" : "book";
   // A hold has the same price, and is not refused for want of prepayment.
-  const quote = useQuote ("/v1/reservations/quote", ready ? { mode: offer.policy?.prepaid && !approval ? "hold" : mode, items: [item] } : undefined, book.action.error);
+  const paysFirst = offer.policy?.prepaid || offer.terms?.deposit;
+  const quote = useQuote ("/v1/reservations/quote", ready ? { mode: paysFirst && !approval ? "hold" : mode, items: [item] } : undefined, book.action.error);
   const disabled = !quote || offer.state !== "open", shown = expected (quote, "total");
+  // The deposit is paid on the page of the hold.
+  const chosen = !approval && offer.terms?.deposit && quote?.data?.prepay_minor > 0 ? "hold" : mode;
   const quoted = html`<${Quoted} quote=${quote} quiet=${!!book.action.error} />`;
-  if (session.login) return html`${quoted}<${Act} action=${book.action} disabled=${disabled} onClick=${() => book.press (mode, item, note, "", shown)}>${approval ? "Ask for it" : "Book"}</${Act}>`;
+  if (session.login) return html`${quoted}<${Act} action=${book.action} disabled=${disabled} onClick=${() => book.press (chosen, item, note, "", shown)}>${approval ? "Ask for it" : "Book"}</${Act}>`;
   return html`${quoted}<a class="button" href="#/account" onClick=${() => sessionStorage.setItem ("back", back)}>Log in to book</a>
     ${offer.policy?.guests && !approval && html`<label>E-mail, if the link to your booking should come by mail<input type="email" maxlength="254" autocomplete="email" value=${email}
-      onInput=${(/** @type {any} */ event) => setEmail (event.target.value)} /></label><${Act} action=${book.action} class="secondary" disabled=${disabled} onClick=${() => book.pressAsGuest (item, note, email.trim (), shown)}>Book without an account</${Act}>`}`;
+      onInput=${(/** @type {any} */ event) => setEmail (event.target.value)} /></label><${Act} action=${book.action} class="secondary" disabled=${disabled} onClick=${() => book.pressAsGuest (chosen, item, note, email.trim (), shown)}>Book without an account</${Act}>`}`;
 }

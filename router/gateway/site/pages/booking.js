@@ -49,6 +49,7 @@ export function Booking ({ id, session }) {
       ${data.items.map ((/** @type {any} */ item, /** @type {number} */ i) => html`<p><strong>${data.offers[item.offer].name}</strong>${data.stages && html` <${Badge} state=${data.stages[i]} />`}<br/>${span (item, data.offers[item.offer])}</p>`)}
       ${data.total_minor > 0 && html`<p class="total">${money (data.total_minor, data.currency)}</p>`}
       ${data.fee_minor > 0 && html`<p>Cancelling cost ${money (data.fee_minor, data.currency)}.</p>`}
+      ${stage === "no_show" && data.no_show_minor < data.total_minor && html`<p>The no-show fee of ${money (data.no_show_minor, data.currency)} is owed in place of the price.</p>`}
       ${data.hold_expires_at && data.state === "held" && html`<p>Kept for you until ${moment (data.hold_expires_at)}${stage === "requested" ? ", when you will have an answer" : ""}.</p>`}
       ${stage === "waiting" && html`<p>It is sold out. ${!data.place ? "You are" : data.place === 1 ? "You are next" : `${data.place - 1} before you`} on the waiting list. When it is free, we keep it for you, and you confirm it here.</p>`}
       ${data.reference && html`<p>Your reference: <strong>${data.reference}</strong></p>`}

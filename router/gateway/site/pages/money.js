@@ -34,6 +34,8 @@ export function Pay ({ id, session }) {
     const open = bills.filter ((/** @type {any} */ one) => (one.due_minor ?? one.price_minor) > 0 &&
       !payments.some ((/** @type {any} */ other) => other.provider === one.provider && (other.state === "created" || other.state === "action_required")));
     const due = bills.reduce ((/** @type {number} */ sum, /** @type {any} */ one) => sum + (one.due_minor ?? NaN), 0);
+    // A payment covers a provider's deposit while that is due, and otherwise the rest of its bill.
+    const now = bills.reduce ((/** @type {number} */ sum, /** @type {any} */ one) => sum + (one.deposit_due_minor ?? one.due_minor ?? NaN), 0);
     const press = async (/** @type {string} */ way) => {
       await pay.run (way, open.map ((/** @type {any} */ { about, provider }) => ({ about, provider })));
       bill.reload ();
@@ -41,6 +43,7 @@ export function Pay ({ id, session }) {
     if (payments.length === 0 && bills.every ((/** @type {any} */ one) => one.price_minor === 0)) return null;
     return html`<section><h2>Payment</h2>
       <p role="status">${Number.isNaN (due) ? "The amount to pay cannot be shown while the system is being upgraded" : due > 0 ? `${money (due, bills[0].currency)} to pay` : "Nothing is left to pay"}</p>
+      ${now < due && html`<p>You pay a deposit of ${money (now, bills[0].currency)} now, and the rest later.</p>`}
       ${bills.map ((/** @type {any} */ one) => html`${one.name && html`<h3>${one.name}: ${money (one.price_minor, one.currency)}</h3>`}
         ${payments.filter ((/** @type {any} */ other) => other.provider === one.provider).map ((/** @type {any} */ other) => html`<p><span class=${"badge " + other.state}>${states[other.state]}</span> ${money (other.amount_minor, other.currency)} ${ways[other.way]}
           ${other.refunded_minor > 0 && ` (${money (other.refunded_minor, other.currency)} refunded)`}

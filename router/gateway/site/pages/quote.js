@@ -43,6 +43,8 @@ export function Quoted ({ quote, quiet }) {
       ${data.total_minor > 0 && html`<strong class="total">${money (data.total_minor, data.currency)}</strong><br/>`}
       ${data.tax_minor > 0 && html`Including VAT of ${money (data.tax_minor, data.currency)}.<br/>`}
       ${data.fee_minor > 0 && html`This change costs a fee of ${money (data.fee_minor, data.currency)}.<br/>`}
+      ${data.prepay_minor > 0 && html`${money (data.prepay_minor, data.currency)} must be paid before it is confirmed.<br/>`}
+      ${data.no_show_minor < data.total_minor && html`If you do not come, you owe ${money (data.no_show_minor, data.currency)}.<br/>`}
       <small>${terms (data)}</small></p>`
     : quote?.error ? !quiet && html`<${Trouble} error=${quote.error} />`
       : quote && html`<p>The price cannot be shown while the system is being upgraded.</p>`}</div>`;

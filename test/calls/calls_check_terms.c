@@ -1,0 +1,86 @@
+/* Invariant 7 of calls.h: cancelling costs what the quote said for that time, and no fee exceeds the price. */
+#include "test/calls/calls.h"
+
+/* Asks what cancelling would cost at that time. That is a read, so the world's clock can be put back. */
+static void probe (struct calls_world *world, const struct calls_call *done, const struct id *id, uint64_t time_ms,
+    const uint64_t *fee_minor)
+{
+    struct reserve_cancel_request request = {.reservation = *id};
+    struct calls_call quote = {
+        .method = method_by_number (METHOD_NUMBER_RESERVE_QUOTE_CANCEL), .caller = done->caller, .request = &request};
+    struct reserve_quote_reply reply;
+    uint64_t now_ms = world->now_ms;
+    world->now_ms = time_ms;
+    calls_send (world, &quote);
+    world->now_ms = now_ms;
+    if (fee_minor == NULL) {
+        if (quote.reply.status == STATUS_OK)
+            calls_fail ("a customer can cancel after the last period of their quote", id);
+        return;
+    }
+    if (quote.reply.status != STATUS_OK)
+        calls_fail ("a customer cannot cancel in a period of their quote", id);
+    enum status status =
+        codec_decode (&reserve_quote_reply_type, quote.reply.body, CODEC_STRICT, &world->step_arena, &reply, NULL);
+    maitre_assert (status == STATUS_OK);
+    if (reply.fee_minor != *fee_minor)
+        calls_fail ("cancelling costs another fee than the quote named for that time", id);
+}
+
+static bool is_only_customer (struct calls_world *world, const struct calls_person *person)
+{
+    for (size_t i = 0; i < world->known_count; i++)
+        if (world->known[i].table == TABLE_PROVIDER && calls_role_at (world, &world->known[i].id, person) != 0)
+            return false;
+    return person->principal.roles == ROLE_CUSTOMER && person->principal.kind != PRINCIPAL_KIND_API_KEY;
+}
+
+void calls_check_periods (struct calls_world *world, const struct calls_call *done, const struct id *id,
+    const struct reserve_quote_reply *quoted)
+{
+    uint64_t from_ms = world->now_ms;
+    if (quoted->deposit_minor > quoted->total_minor || quoted->no_show_minor > quoted->total_minor)
+        calls_fail ("a deposit or a no-show costs more than the total", id);
+    if (quoted->stage != RESERVE_STAGE_CONFIRMED || !is_only_customer (world, done->caller))
+        return;
+    for (size_t i = 0; i < quoted->cancellation_count; i++) {
+        const struct reserve_cancel_period *period = &quoted->cancellation[i];
+        if (period->fee_minor > quoted->total_minor)
+            calls_fail ("a quote names a cancellation fee above its total", id);
+        probe (world, done, id, from_ms, &period->fee_minor);
+        if (!period->has_ends_ms)
+            return;
+        probe (world, done, id, period->ends_ms - 1, &period->fee_minor);
+        from_ms = period->ends_ms;
+    }
+    probe (world, done, id, from_ms, NULL);
+}
+
+static uint64_t no_show_fees (const struct reservation *booking)
+{
+    uint64_t sum = 0;
+    for (size_t i = 0; i < booking->sold_terms_count; i++)
+        sum += booking->sold_terms[i].no_show_fee_minor;
+    return sum;
+}
+
+void calls_check_terms (struct calls_shard *shard, const struct calls_change *change)
+{
+    if (change->key.data[0] != TABLE_RESERVATION || change->before.data == NULL || change->after.data == NULL)
+        return;
+    const struct reservation *before = calls_decode (shard->world, &reservation_type, change->before),
+                             *after = calls_decode (shard->world, &reservation_type, change->after);
+    if (!before->has_sold_terms && !after->has_sold_terms)
+        return;
+    /* A part may hear of a move and of the cancellation after it in one entry. */
+    if (!after->has_whole && after->fee_minor > before->fee_minor + before->total_minor)
+        calls_fail ("a fee is higher than the price", &after->reservation);
+    if (no_show_fees (after) > after->total_minor && no_show_fees (after) != no_show_fees (before))
+        calls_fail ("a no-show fee is higher than the price", &after->reservation);
+    for (size_t i = 0; after->state == RESERVE_STATE_CONFIRMED && i < after->items_count; i++)
+        for (size_t k = 0; k < after->sold_terms_count; k++)
+            if (after->sold_terms[k].has_no_show_fee_minor &&
+                id_equal (&after->sold_terms[k].offer, &after->items[i].offer) &&
+                (after->has_stages ? after->stages[i] : after->stage) != RESERVE_STAGE_NO_SHOW)
+                calls_fail ("a guest who is no no-show owes a no-show fee", &after->reservation);
+}

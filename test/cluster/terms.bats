@@ -1,0 +1,58 @@
+#!/usr/bin/env bats
+# Restrictions, deposits and no-show fees on real nodes, as an owner, a customer and the desk type them.
+load helpers
+
+setup_file() { cluster_new 1; }
+teardown_file() { cluster_end; }
+teardown() { show_logs; }
+
+day() { LC_ALL=C date -u -d "+$1 days" '+%-d %b %Y'; }
+
+# refused CODE PATTERN COMMAND...
+refused() {
+  run maitre "${@:3}"
+  same "$1" "$status" "$output"
+  matches "$2" "$output"
+}
+
+# open_room HOTEL OPTION...: the hotel sells a Double for GBP 100.00.
+open_room() {
+  maitre catalog put-provider hotel "$1" --group "$1" >/dev/null
+  maitre catalog put-offer "$1" room Double --price "GBP 100.00" --bucket-kind night --capacity 5 \
+    --first-bucket "$(day 0)" --last-bucket "$(day 400)" "${@:2}" >/dev/null
+}
+
+@test "terms and days that cannot be read change nothing" {
+  open_room Heron --deposit "GBP 20.00" --cancellation "7 days: 50%" --max-stay 9
+  refused 2 '*--deposit needs a value such as*' catalog terms Heron/Double --deposit 30
+  refused 2 '*currency of the price*' catalog terms Heron/Double --no-show "EUR 5.00"
+  refused 2 '*BAD_TERMS*' catalog terms Heron/Double --cancellation "1 day: 10%; 2 days: 20%"
+  refused 2 '*needs its currency*' catalog set-days Heron/Double "$(day 1)" --price 90
+  refused 2 '*some of monday, tuesday*' catalog set-days Heron/Double "$(day 1)" --weekdays fr --closed
+  matches '*at most: 9 nights*deposit: GBP 20.00*7 days before arrival: 50 %*version: 1*' \
+    "$(maitre catalog get Heron/Double | tr '\n' ' ')"
+}
+
+@test "a customer pays the deposits of hotels on several shards, and a no-show owes its fee" {
+  local name id part items=() desk=$MAITRE_TOKEN guest
+  for name in Avocet Bittern Curlew Dunlin; do
+    open_room "$name" --deposit 30% --no-show "1 night"
+    items+=("$name/Double:$(day 0):3")
+  done
+  maitre auth register ann --password-stdin <<<'correct horse battery' >/dev/null
+  guest=$(maitre auth login ann --password-stdin --json <<<'correct horse battery' | jq -r .access_token)
+  maitre pay enter ann --amount "GBP 1000.00" >/dev/null
+
+  export MAITRE_TOKEN=$guest
+  refused 4 '*NOT_PAID*' reserve create "${items[@]}" --mode book
+  id=$(maitre reserve create "${items[@]}" --mode hold --json | jq -r .reservation)
+  part=$(maitre pay bill "$id" --json | jq -er '.parts[0]')
+  refused 4 '*NOT_PAID*' reserve confirm "$id"
+  maitre pay create "$id" wallet >/dev/null
+  until_true 20 maitre reserve confirm "$id"
+  same 36000 "$(maitre reserve get "$id" --json | jq .reservation.deposit_minor)" "the deposits"
+
+  export MAITRE_TOKEN=$desk
+  until_true 20 maitre reserve no-show "$part"
+  same true "$(maitre pay bill "$part" --json | jq '(.bills // [.bill]) | all(.owed_minor == 10000)')" "one night is owed"
+}
