@@ -1,4 +1,4 @@
-// Restaurants through the gateway and the command line: local hours, turn times, pacing and closed days.
+// Restaurants through the gateway and the command line: local hours, turn times, pacing, closed days and walk-ins.
 // @ts-check
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
@@ -37,6 +37,23 @@ test ("the command line sells hours and tables by the clocks of Kathmandu", asyn
   assert.match (run ("avail", "check", `${provider}/Hall:2050-01-15`), /18:00 +0 of 1/);
   assert.match (run ("reserve", "table", provider, "--people", "2", "--at", "2050-01-15T18:00"), /15 Jan 2050 18:00, 90 minutes/);
   assert.match (run ("catalog", "list", "--provider", provider, "--csv"), /2050-01-01 00:00,2050-12-31 23:30/);
+});
+
+test ("racing hosts seat one party at joined tables, which a check-out frees", async () => {
+  const { id: provider } = await make ("/v1/providers", { kind: "restaurant", name: "Joined" });
+  for (const people of [2, 4]) {
+    const { id } = await make ("/v1/offers", { provider, kind: "table", name: `For ${people}`, people, capacity: 1, price_minor: 0,
+      currency: "GBP", bucket_kind: "slot", slot_minutes: 15, from: "2020-01-01T00:00Z", to: "2200-01-01T00:00Z" });
+    await make (`/v1/offers/${id}/units`, { units: [{ name: `T${people}` }] });
+  }
+  assert.match (run ("tables", "combine", provider, "T2", "T4"), /T[24] \+ T[24] +5 to 6/);
+  const seat = (/** @type {number} */ people) => call ("POST", "/v1/reservations/walk-in", { token: admin, body: { provider, people } });
+  const answers = (await Promise.all ([5, 6, 5, 6].map (seat))).map (({ json }) => json), seated = answers.filter (json => json.id);
+  assert.deepEqual (answers.map (json => json.reason ?? json.stage).sort (), ["SOLD_OUT", "SOLD_OUT", "SOLD_OUT", "checked_in"]);
+  assert.deepEqual (seated[0].assignments[0].units.sort (), ["T2", "T4"]);
+  assert.equal ((await seat (1)).json.reason, "SOLD_OUT");
+  run ("reserve", "check-out", seated[0].id);
+  assert.deepEqual ((await seat (1)).json.assignments[0].units, ["T2"]);
 });
 
 test ("racing guests never exceed the pacing, and a closed day sells nothing", async () => {
