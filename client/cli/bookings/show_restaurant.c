@@ -8,7 +8,10 @@
 static bool show_combinations (const json_t *json)
 {
     static const char *const titles[] = {"Tables", "Guests"};
-    struct tables_combinations_reply *reply = show_struct (&tables_combinations_reply_type, json);
+    /* The reply to a write also has its request id. */
+    json_t *list = json_pack ("{s:O}", "combinations", json_object_get (json, "combinations"));
+    struct tables_combinations_reply *reply = list != NULL ? show_struct (&tables_combinations_reply_type, list) : NULL;
+    json_decref (list);
     struct grid grid = {.whole = {[1] = true}};
     if (reply == NULL)
         return false;

@@ -85,7 +85,8 @@ static bool refuse_units (struct service_call *call, const char *message)
     return false;
 }
 
-/* With tables of several offers, the stay is in the offer that was sold if it can be, and has companions in the others. */
+/* With tables of several offers, the stay is in the offer that was sold, or else in the one with the largest tables. It has
+ * companions in the others. */
 static bool choose_units (struct service_call *call, struct assignment *assignment)
 {
     const struct units_assign_request *request = call->request;
@@ -98,7 +99,8 @@ static bool choose_units (struct service_call *call, struct assignment *assignme
         struct offer_head head;
         if (!hold_open_offer (call, &named->tables[i].offer, &head))
             return false;
-        if (i == 0 || id_equal (&head.offer, &assignment->sold.offer))
+        if (i == 0 || id_equal (&head.offer, &assignment->sold.offer) ||
+            (!id_equal (&assignment->head.offer, &assignment->sold.offer) && head.people > assignment->head.people))
             assignment->head = head;
     }
     assignment->units = units_part_of (named, &assignment->head.offer);
