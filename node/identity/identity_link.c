@@ -5,6 +5,7 @@
 
 #include "schemas/generated/auth.h"
 #include "schemas/generated/events.h"
+#include "schemas/generated/invoice.h"
 #include "schemas/generated/methods.h"
 #include "schemas/generated/pay.h"
 #include "schemas/generated/reserve.h"
@@ -24,6 +25,7 @@ static bool is_same_booking (const struct id *a, const struct id *b)
 static const struct id *find_booking (const struct method *method, const void *request)
 {
     const struct events_read_request *events = request;
+    const struct invoice_list_request *invoices = request;
     switch (method->number) {
     case METHOD_NUMBER_RESERVE_GET:
         return &((const struct reserve_get_request *) request)->reservation;
@@ -47,6 +49,8 @@ static const struct id *find_booking (const struct method *method, const void *r
         return &((const struct pay_bill_request *) request)->about;
     case METHOD_NUMBER_PAY_RECEIPTS:
         return &((const struct pay_receipts_request *) request)->about;
+    case METHOD_NUMBER_INVOICE_LIST:
+        return invoices->has_about ? &invoices->about : NULL;
     case METHOD_NUMBER_EVENTS_READ:
         return events->has_customer || events->has_visible ? NULL : &events->about;
     default:

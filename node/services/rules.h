@@ -94,6 +94,8 @@
  *   - promotion codes (pricing/promotion.h); charges that the desk posts to a stay (charge/charge.h)
  *   - quotes for reservations (quote/quote.h); Create, Move, Cancel and order.Place refuse a total or fee other than the expected one
  *   - replies about reservations, orders and bills have due_minor and decimals; order.Quote names the refusal
+ *   - invoices and credit notes; a change of a booking reverses the invoices that it outdates (invoice/invoice.h)
+ *   - reports (report/report.h); older orders are indexed by time; new lines keep their VAT rate (order_lookup.h)
  *   - only nodes make the calls between shards (txn.*, pay.Draw), administrators no longer do: service_is_node
  *   - the customer that a request names is not a booking, a provider or another thing: ids_check_customer
  *   - pay.Enter opens no wallet for a booking, an offer or another thing (pay_account.c)

@@ -522,6 +522,8 @@ struct maitred_order_line {
     uint32_t stock_day; /* the business day whose daily stock of the dish it takes; ignored in requests */
     bool has_quota_day;
     uint32_t quota_day; /* the same for the dish's quota */
+    bool has_tax_rate;
+    uint32_t tax_rate; /* the VAT rate at the time of ordering; ignored in requests */
 };
 
 struct maitred_order_history {
@@ -737,10 +739,80 @@ struct maitred_export_row {
     const struct maitred_ledger_entry *money; /* optional; an entry in the person's wallet */
 };
 
+enum maitred_invoice_kind {
+    MAITRED_INVOICE_KIND_INVOICE = 1,
+    MAITRED_INVOICE_KIND_CREDIT_NOTE = 2
+};
+
+/* The subtotal of the lines with one tax rate. */
+struct maitred_invoice_tax {
+    uint32_t tax_rate;
+    int64_t net_minor; /* without VAT */
+    int64_t tax_minor;
+    int64_t amount_minor; /* including VAT */
+};
+
+enum maitred_invoice_line_kind {
+    MAITRED_INVOICE_LINE_KIND_ITEM = 1,
+    MAITRED_INVOICE_LINE_KIND_EXTRA = 2,
+    MAITRED_INVOICE_LINE_KIND_CHARGE = 3,
+    MAITRED_INVOICE_LINE_KIND_DISCOUNT = 4,
+    MAITRED_INVOICE_LINE_KIND_DELIVERY = 5,
+    MAITRED_INVOICE_LINE_KIND_FEE = 6
+};
+
+struct maitred_invoice_line {
+    enum maitred_invoice_line_kind kind;
+    const char *name;
+    uint32_t first_day; /* the first night, or the day of the service */
+    uint32_t last_day; /* the last night, or the last day of the service */
+    uint64_t quantity; /* two rooms for three nights are 6 */
+    int64_t amount_minor; /* including VAT; negative for a discount */
+    uint32_t tax_rate;
+};
+
+/* An invoice, or a credit note that reverses one with the opposite amounts. Neither is ever changed. Each provider's
+ * invoices and credit notes are numbered together from 1, without gaps. */
+struct maitred_invoice {
+    struct maitre_id provider;
+    uint64_t number; /* optional; absent in a preview */
+    enum maitred_invoice_kind kind;
+    uint32_t day; /* the date of issue, in the provider's time zone */
+    uint64_t issued_ms;
+    struct maitre_id about; /* the reservation or order */
+    struct maitre_id whole; /* optional; the reservation in another shard that `about` is a part of */
+    const char *reference; /* the booking reference */
+    struct maitre_id customer;
+    const char *seller_name;
+    const char *seller_address;
+    const char *seller_tax_number; /* optional */
+    const char *buyer_name;
+    const char *buyer_address; /* optional */
+    const char *buyer_tax_number; /* optional */
+    int64_t net_minor; /* the total without VAT */
+    int64_t tax_minor;
+    int64_t total_minor; /* the sum of the lines, including VAT */
+    bool has_paid_minor;
+    uint64_t paid_minor; /* how much of the total was paid when the invoice was issued; absent in a credit note */
+    bool has_due_minor;
+    uint64_t due_minor; /* the rest of the total; absent in a credit note */
+    const char *currency;
+    uint32_t decimals; /* the currency's number of decimals: with 2, an amount of 1250 is 12.50 */
+    uint64_t credits; /* optional; in a credit note: the invoice that it reverses */
+    uint64_t credited_by; /* optional; the credit note that has reversed this invoice. Only in replies */
+    const char *note; /* optional */
+    const struct maitred_invoice_tax *taxes; /* by ascending tax rate */
+    size_t taxes_count;
+    const struct maitred_invoice_line *lines;
+    size_t lines_count;
+};
+
 struct maitred_export_reply {
     const struct maitred_export_row *rows;
     size_t rows_count;
     struct maitre_bytes page_token; /* optional */
+    const struct maitred_invoice *invoices; /* optional; the person's invoices and credit notes */
+    size_t invoices_count;
 };
 
 struct maitred_erase_request {
@@ -2765,6 +2837,60 @@ struct maitred_list_conversations_reply {
     struct maitre_bytes page_token; /* optional */
 };
 
+struct maitred_invoice_create_request {
+    struct maitre_id about; /* a reservation or an order */
+    struct maitre_id provider; /* optional; the seller, if the caller works for several providers of the reservation */
+    const char *buyer_name; /* optional; a person or a company; default: the name in the booking's contact */
+    const char *buyer_address; /* optional */
+    const char *buyer_tax_number; /* optional */
+    const char *note; /* optional; printed on the invoice: payment terms, or the buyer's order number */
+    bool has_fee_tax_rate;
+    uint32_t fee_tax_rate; /* the VAT rate included in cancellation and no-show fees; default: that of the first item */
+};
+
+struct maitred_invoice_reply {
+    struct maitre_id provider;
+    uint64_t number; /* the number of the new invoice or credit note */
+    int64_t total_minor;
+    const char *currency;
+    uint32_t decimals; /* the currency's number of decimals */
+};
+
+struct maitred_invoice_get_reply {
+    struct maitred_invoice invoice;
+};
+
+struct maitred_invoice_credit_request {
+    struct maitre_id provider;
+    uint64_t number; /* the invoice to reverse */
+    const char *note; /* optional; the reason, printed on the credit note */
+};
+
+struct maitred_invoice_get_request {
+    struct maitre_id provider;
+    uint64_t number;
+};
+
+struct maitred_invoice_list_request {
+    struct maitre_id customer; /* optional; default: the caller, unless `provider` or `about` is given */
+    struct maitre_id provider; /* optional */
+    struct maitre_id about; /* optional; only those of this reservation or order, with all its parts */
+    bool has_first_day;
+    uint32_t first_day; /* only those issued on this day or later */
+    bool has_last_day;
+    uint32_t last_day; /* only those issued on this day or earlier */
+    uint64_t first_number; /* optional; only those with this number or a higher one */
+    bool has_page_size;
+    uint32_t page_size;
+    struct maitre_bytes page_token; /* optional */
+};
+
+struct maitred_invoice_list_reply {
+    const struct maitred_invoice *invoices; /* each provider's by ascending number */
+    size_t invoices_count;
+    struct maitre_bytes page_token; /* optional */
+};
+
 struct maitred_work_lead_request {
     struct maitre_id worker; /* random, made by a worker when it starts */
     uint32_t for_ms; /* from now on; 0: it gives the work up */
@@ -2895,6 +3021,136 @@ struct maitred_list_hooks_reply {
     const struct maitred_hook *hooks;
     size_t hooks_count;
     struct maitre_bytes page_token; /* optional */
+};
+
+struct maitred_report_bookings_request {
+    struct maitre_id provider;
+    uint32_t first_day;
+    uint32_t last_day; /* inclusive; a report covers at most 1100 days */
+    bool has_totals_only;
+    bool totals_only; /* leave out the rows for single days */
+    bool has_by_offer;
+    bool by_offer; /* a row for each offer, such as a room type */
+    enum maitre_offer_kind kind; /* optional; the offers to report on; default: room for occupancy, table for covers */
+    struct maitre_bytes page_token; /* optional; not used over HTTP, where the response has the whole report */
+};
+
+struct maitred_report_occupancy_row {
+    bool has_day;
+    uint32_t day; /* the night; absent in a total */
+    struct maitre_id offer; /* optional */
+    const char *name; /* optional; the offer's present name */
+    uint64_t available; /* room nights, without blocked rooms and overbooking */
+    uint64_t sold; /* confirmed room nights, without no-shows and the nights after a check-out */
+    uint64_t no_shows; /* room nights of guests who did not come */
+    bool has_occupancy;
+    uint64_t occupancy; /* sold / available, in hundredths of a percent; absent if nothing is available */
+    int64_t revenue_minor; /* the price of the nights sold, after discounts, without VAT and extras */
+    bool has_adr_minor;
+    int64_t adr_minor; /* average daily rate: revenue / sold; absent if nothing is sold */
+    bool has_revpar_minor;
+    int64_t revpar_minor; /* revenue / available; absent if nothing is available */
+    const char *currency;
+    uint32_t decimals; /* the currency's number of decimals: with 2, an amount of 1250 is 12.50 */
+};
+
+struct maitred_report_occupancy_reply {
+    const struct maitred_report_occupancy_row *days;
+    size_t days_count;
+    const struct maitred_report_occupancy_row *totals;
+    size_t totals_count;
+    struct maitre_bytes page_token; /* optional; absent on the last page, and always over HTTP */
+};
+
+struct maitred_report_covers_row {
+    bool has_day;
+    uint32_t day; /* the day on which the bookings begin; absent in a total */
+    struct maitre_id offer; /* optional */
+    const char *name; /* optional; the offer's present name */
+    uint64_t parties; /* confirmed bookings, without no-shows */
+    uint64_t covers; /* their guests */
+    uint64_t parties_without_size; /* those of the parties that gave no number of guests, and add no covers */
+    uint64_t no_shows; /* parties that did not come */
+    uint64_t no_show_covers; /* their guests */
+};
+
+struct maitred_report_covers_reply {
+    const struct maitred_report_covers_row *days;
+    size_t days_count;
+    const struct maitred_report_covers_row *totals;
+    size_t totals_count;
+    struct maitre_bytes page_token; /* optional; absent on the last page, and always over HTTP */
+};
+
+struct maitred_report_sales_request {
+    struct maitre_id provider;
+    uint32_t first_day;
+    uint32_t last_day; /* inclusive; a report covers at most 1100 days */
+    bool has_totals_only;
+    bool totals_only; /* leave out the rows for single days */
+    bool has_by_offer;
+    bool by_offer; /* a row for each dish */
+    struct maitre_bytes page_token; /* optional; not used over HTTP, where the response has the whole report */
+};
+
+struct maitred_report_sales_row {
+    bool has_day;
+    uint32_t day; /* the day that the orders were for; absent in a total */
+    struct maitre_id offer; /* optional */
+    const char *name; /* optional; the dish's present name */
+    uint64_t orders; /* accepted orders that were not cancelled; for a dish, those that include it */
+    uint64_t quantity; /* portions */
+    int64_t net_minor; /* their price without VAT */
+    int64_t tax_minor;
+    int64_t amount_minor; /* their price including VAT */
+    bool has_delivery_minor;
+    int64_t delivery_minor; /* delivery fees including VAT, which are not in the other amounts; absent for a dish */
+    const char *currency;
+    uint32_t decimals; /* the currency's number of decimals: with 2, an amount of 1250 is 12.50 */
+};
+
+struct maitred_report_sales_reply {
+    const struct maitred_report_sales_row *days;
+    size_t days_count;
+    const struct maitred_report_sales_row *totals;
+    size_t totals_count;
+    struct maitre_bytes page_token; /* optional; absent on the last page, and always over HTTP */
+};
+
+struct maitred_report_takings_request {
+    struct maitre_id provider;
+    uint32_t first_day;
+    uint32_t last_day; /* inclusive; a report covers at most 1100 days */
+    bool has_totals_only;
+    bool totals_only; /* leave out the rows for single days */
+    bool has_by_way;
+    bool by_way; /* a row for each payment method */
+    bool has_by_tax_rate;
+    bool by_tax_rate; /* a row for each VAT rate */
+    struct maitre_bytes page_token; /* optional; not used over HTTP, where the response has the whole report */
+};
+
+struct maitred_report_takings_row {
+    bool has_day;
+    uint32_t day; /* the day of the receipts; absent in a total */
+    enum maitred_pay_way way; /* optional; the payment method */
+    bool has_tax_rate;
+    uint32_t tax_rate;
+    int64_t captured_minor; /* payments received */
+    int64_t refunded_minor;
+    int64_t amount_minor; /* captured less refunded, including VAT */
+    int64_t tax_minor;
+    int64_t net_minor; /* the same without VAT */
+    const char *currency;
+    uint32_t decimals; /* the currency's number of decimals: with 2, an amount of 1250 is 12.50 */
+};
+
+struct maitred_report_takings_reply {
+    const struct maitred_report_takings_row *days;
+    size_t days_count;
+    const struct maitred_report_takings_row *totals;
+    size_t totals_count;
+    struct maitre_bytes page_token; /* optional; absent on the last page, and always over HTTP */
 };
 
 struct maitred_address_validate_request {
@@ -3841,8 +4097,9 @@ MAITRE_FIELDS maitred_order_line_fields[] = {
     {151, sizeof (bool), offsetof (struct maitred_order_line, allergens_incomplete), offsetof (struct maitred_order_line, has_allergens_incomplete), NULL},
     {152, sizeof (uint32_t), offsetof (struct maitred_order_line, stock_day), offsetof (struct maitred_order_line, has_stock_day), NULL},
     {153, sizeof (uint32_t), offsetof (struct maitred_order_line, quota_day), offsetof (struct maitred_order_line, has_quota_day), NULL},
+    {180, sizeof (uint32_t), offsetof (struct maitred_order_line, tax_rate), offsetof (struct maitred_order_line, has_tax_rate), NULL},
 };
-MAITRE_LAYOUT maitred_order_line_layout = {sizeof (struct maitred_order_line), 10, maitred_order_line_fields};
+MAITRE_LAYOUT maitred_order_line_layout = {sizeof (struct maitred_order_line), 11, maitred_order_line_fields};
 MAITRE_FIELDS maitred_order_history_fields[] = {
     {1, sizeof (uint64_t), offsetof (struct maitred_order_history, at_ms), MAITRE_ALONE, NULL},
     {2, sizeof (enum maitre_order_state), offsetof (struct maitred_order_history, state), MAITRE_ALONE, NULL},
@@ -3972,11 +4229,59 @@ MAITRE_FIELDS maitred_export_row_fields[] = {
     {10, sizeof (struct maitred_ledger_entry), offsetof (struct maitred_export_row, money), MAITRE_POINTER, &maitred_ledger_entry_layout},
 };
 MAITRE_LAYOUT maitred_export_row_layout = {sizeof (struct maitred_export_row), 10, maitred_export_row_fields};
+MAITRE_FIELDS maitred_invoice_tax_fields[] = {
+    {1, sizeof (uint32_t), offsetof (struct maitred_invoice_tax, tax_rate), MAITRE_ALONE, NULL},
+    {2, sizeof (int64_t), offsetof (struct maitred_invoice_tax, net_minor), MAITRE_ALONE, NULL},
+    {3, sizeof (int64_t), offsetof (struct maitred_invoice_tax, tax_minor), MAITRE_ALONE, NULL},
+    {4, sizeof (int64_t), offsetof (struct maitred_invoice_tax, amount_minor), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_invoice_tax_layout = {sizeof (struct maitred_invoice_tax), 4, maitred_invoice_tax_fields};
+MAITRE_FIELDS maitred_invoice_line_fields[] = {
+    {1, sizeof (enum maitred_invoice_line_kind), offsetof (struct maitred_invoice_line, kind), MAITRE_ALONE, NULL},
+    {2, sizeof (const char *), offsetof (struct maitred_invoice_line, name), MAITRE_ALONE, NULL},
+    {3, sizeof (uint32_t), offsetof (struct maitred_invoice_line, first_day), MAITRE_ALONE, NULL},
+    {4, sizeof (uint32_t), offsetof (struct maitred_invoice_line, last_day), MAITRE_ALONE, NULL},
+    {5, sizeof (uint64_t), offsetof (struct maitred_invoice_line, quantity), MAITRE_ALONE, NULL},
+    {6, sizeof (int64_t), offsetof (struct maitred_invoice_line, amount_minor), MAITRE_ALONE, NULL},
+    {7, sizeof (uint32_t), offsetof (struct maitred_invoice_line, tax_rate), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_invoice_line_layout = {sizeof (struct maitred_invoice_line), 7, maitred_invoice_line_fields};
+MAITRE_FIELDS maitred_invoice_fields[] = {
+    {1, sizeof (struct maitre_id), offsetof (struct maitred_invoice, provider), MAITRE_ALONE, NULL},
+    {2, sizeof (uint64_t), offsetof (struct maitred_invoice, number), MAITRE_ALONE, NULL},
+    {3, sizeof (enum maitred_invoice_kind), offsetof (struct maitred_invoice, kind), MAITRE_ALONE, NULL},
+    {4, sizeof (uint32_t), offsetof (struct maitred_invoice, day), MAITRE_ALONE, NULL},
+    {5, sizeof (uint64_t), offsetof (struct maitred_invoice, issued_ms), MAITRE_ALONE, NULL},
+    {6, sizeof (struct maitre_id), offsetof (struct maitred_invoice, about), MAITRE_ALONE, NULL},
+    {7, sizeof (struct maitre_id), offsetof (struct maitred_invoice, whole), MAITRE_ALONE, NULL},
+    {8, sizeof (const char *), offsetof (struct maitred_invoice, reference), MAITRE_ALONE, NULL},
+    {9, sizeof (struct maitre_id), offsetof (struct maitred_invoice, customer), MAITRE_ALONE, NULL},
+    {10, sizeof (const char *), offsetof (struct maitred_invoice, seller_name), MAITRE_ALONE, NULL},
+    {11, sizeof (const char *), offsetof (struct maitred_invoice, seller_address), MAITRE_ALONE, NULL},
+    {12, sizeof (const char *), offsetof (struct maitred_invoice, seller_tax_number), MAITRE_ALONE, NULL},
+    {13, sizeof (const char *), offsetof (struct maitred_invoice, buyer_name), MAITRE_ALONE, NULL},
+    {14, sizeof (const char *), offsetof (struct maitred_invoice, buyer_address), MAITRE_ALONE, NULL},
+    {15, sizeof (const char *), offsetof (struct maitred_invoice, buyer_tax_number), MAITRE_ALONE, NULL},
+    {16, sizeof (int64_t), offsetof (struct maitred_invoice, net_minor), MAITRE_ALONE, NULL},
+    {17, sizeof (int64_t), offsetof (struct maitred_invoice, tax_minor), MAITRE_ALONE, NULL},
+    {18, sizeof (int64_t), offsetof (struct maitred_invoice, total_minor), MAITRE_ALONE, NULL},
+    {19, sizeof (uint64_t), offsetof (struct maitred_invoice, paid_minor), offsetof (struct maitred_invoice, has_paid_minor), NULL},
+    {20, sizeof (uint64_t), offsetof (struct maitred_invoice, due_minor), offsetof (struct maitred_invoice, has_due_minor), NULL},
+    {21, sizeof (const char *), offsetof (struct maitred_invoice, currency), MAITRE_ALONE, NULL},
+    {22, sizeof (uint32_t), offsetof (struct maitred_invoice, decimals), MAITRE_ALONE, NULL},
+    {23, sizeof (uint64_t), offsetof (struct maitred_invoice, credits), MAITRE_ALONE, NULL},
+    {24, sizeof (uint64_t), offsetof (struct maitred_invoice, credited_by), MAITRE_ALONE, NULL},
+    {25, sizeof (const char *), offsetof (struct maitred_invoice, note), MAITRE_ALONE, NULL},
+    {26, sizeof (struct maitred_invoice_tax), offsetof (struct maitred_invoice, taxes), offsetof (struct maitred_invoice, taxes_count), &maitred_invoice_tax_layout},
+    {27, sizeof (struct maitred_invoice_line), offsetof (struct maitred_invoice, lines), offsetof (struct maitred_invoice, lines_count), &maitred_invoice_line_layout},
+};
+MAITRE_LAYOUT maitred_invoice_layout = {sizeof (struct maitred_invoice), 27, maitred_invoice_fields};
 MAITRE_FIELDS maitred_export_reply_fields[] = {
     {1, sizeof (struct maitred_export_row), offsetof (struct maitred_export_reply, rows), offsetof (struct maitred_export_reply, rows_count), &maitred_export_row_layout},
     {2, sizeof (struct maitre_bytes), offsetof (struct maitred_export_reply, page_token), MAITRE_ALONE, NULL},
+    {180, sizeof (struct maitred_invoice), offsetof (struct maitred_export_reply, invoices), offsetof (struct maitred_export_reply, invoices_count), &maitred_invoice_layout},
 };
-MAITRE_LAYOUT maitred_export_reply_layout = {sizeof (struct maitred_export_reply), 2, maitred_export_reply_fields};
+MAITRE_LAYOUT maitred_export_reply_layout = {sizeof (struct maitred_export_reply), 3, maitred_export_reply_fields};
 MAITRE_FIELDS maitred_erase_request_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_erase_request, about), MAITRE_ALONE, NULL},
     {2, sizeof (struct maitre_id), offsetof (struct maitred_erase_request, person), MAITRE_ALONE, NULL},
@@ -5520,6 +5825,55 @@ MAITRE_FIELDS maitred_list_conversations_reply_fields[] = {
     {2, sizeof (struct maitre_bytes), offsetof (struct maitred_list_conversations_reply, page_token), MAITRE_ALONE, NULL},
 };
 MAITRE_LAYOUT maitred_list_conversations_reply_layout = {sizeof (struct maitred_list_conversations_reply), 2, maitred_list_conversations_reply_fields};
+MAITRE_FIELDS maitred_invoice_create_request_fields[] = {
+    {1, sizeof (struct maitre_id), offsetof (struct maitred_invoice_create_request, about), MAITRE_ALONE, NULL},
+    {2, sizeof (struct maitre_id), offsetof (struct maitred_invoice_create_request, provider), MAITRE_ALONE, NULL},
+    {3, sizeof (const char *), offsetof (struct maitred_invoice_create_request, buyer_name), MAITRE_ALONE, NULL},
+    {4, sizeof (const char *), offsetof (struct maitred_invoice_create_request, buyer_address), MAITRE_ALONE, NULL},
+    {5, sizeof (const char *), offsetof (struct maitred_invoice_create_request, buyer_tax_number), MAITRE_ALONE, NULL},
+    {6, sizeof (const char *), offsetof (struct maitred_invoice_create_request, note), MAITRE_ALONE, NULL},
+    {7, sizeof (uint32_t), offsetof (struct maitred_invoice_create_request, fee_tax_rate), offsetof (struct maitred_invoice_create_request, has_fee_tax_rate), NULL},
+};
+MAITRE_LAYOUT maitred_invoice_create_request_layout = {sizeof (struct maitred_invoice_create_request), 7, maitred_invoice_create_request_fields};
+MAITRE_FIELDS maitred_invoice_reply_fields[] = {
+    {1, sizeof (struct maitre_id), offsetof (struct maitred_invoice_reply, provider), MAITRE_ALONE, NULL},
+    {2, sizeof (uint64_t), offsetof (struct maitred_invoice_reply, number), MAITRE_ALONE, NULL},
+    {3, sizeof (int64_t), offsetof (struct maitred_invoice_reply, total_minor), MAITRE_ALONE, NULL},
+    {4, sizeof (const char *), offsetof (struct maitred_invoice_reply, currency), MAITRE_ALONE, NULL},
+    {5, sizeof (uint32_t), offsetof (struct maitred_invoice_reply, decimals), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_invoice_reply_layout = {sizeof (struct maitred_invoice_reply), 5, maitred_invoice_reply_fields};
+MAITRE_FIELDS maitred_invoice_get_reply_fields[] = {
+    {1, sizeof (struct maitred_invoice), offsetof (struct maitred_invoice_get_reply, invoice), MAITRE_ALONE, &maitred_invoice_layout},
+};
+MAITRE_LAYOUT maitred_invoice_get_reply_layout = {sizeof (struct maitred_invoice_get_reply), 1, maitred_invoice_get_reply_fields};
+MAITRE_FIELDS maitred_invoice_credit_request_fields[] = {
+    {1, sizeof (struct maitre_id), offsetof (struct maitred_invoice_credit_request, provider), MAITRE_ALONE, NULL},
+    {2, sizeof (uint64_t), offsetof (struct maitred_invoice_credit_request, number), MAITRE_ALONE, NULL},
+    {3, sizeof (const char *), offsetof (struct maitred_invoice_credit_request, note), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_invoice_credit_request_layout = {sizeof (struct maitred_invoice_credit_request), 3, maitred_invoice_credit_request_fields};
+MAITRE_FIELDS maitred_invoice_get_request_fields[] = {
+    {1, sizeof (struct maitre_id), offsetof (struct maitred_invoice_get_request, provider), MAITRE_ALONE, NULL},
+    {2, sizeof (uint64_t), offsetof (struct maitred_invoice_get_request, number), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_invoice_get_request_layout = {sizeof (struct maitred_invoice_get_request), 2, maitred_invoice_get_request_fields};
+MAITRE_FIELDS maitred_invoice_list_request_fields[] = {
+    {1, sizeof (struct maitre_id), offsetof (struct maitred_invoice_list_request, customer), MAITRE_ALONE, NULL},
+    {2, sizeof (struct maitre_id), offsetof (struct maitred_invoice_list_request, provider), MAITRE_ALONE, NULL},
+    {3, sizeof (struct maitre_id), offsetof (struct maitred_invoice_list_request, about), MAITRE_ALONE, NULL},
+    {4, sizeof (uint32_t), offsetof (struct maitred_invoice_list_request, first_day), offsetof (struct maitred_invoice_list_request, has_first_day), NULL},
+    {5, sizeof (uint32_t), offsetof (struct maitred_invoice_list_request, last_day), offsetof (struct maitred_invoice_list_request, has_last_day), NULL},
+    {6, sizeof (uint64_t), offsetof (struct maitred_invoice_list_request, first_number), MAITRE_ALONE, NULL},
+    {7, sizeof (uint32_t), offsetof (struct maitred_invoice_list_request, page_size), offsetof (struct maitred_invoice_list_request, has_page_size), NULL},
+    {8, sizeof (struct maitre_bytes), offsetof (struct maitred_invoice_list_request, page_token), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_invoice_list_request_layout = {sizeof (struct maitred_invoice_list_request), 8, maitred_invoice_list_request_fields};
+MAITRE_FIELDS maitred_invoice_list_reply_fields[] = {
+    {1, sizeof (struct maitred_invoice), offsetof (struct maitred_invoice_list_reply, invoices), offsetof (struct maitred_invoice_list_reply, invoices_count), &maitred_invoice_layout},
+    {2, sizeof (struct maitre_bytes), offsetof (struct maitred_invoice_list_reply, page_token), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_invoice_list_reply_layout = {sizeof (struct maitred_invoice_list_reply), 2, maitred_invoice_list_reply_fields};
 MAITRE_FIELDS maitred_work_lead_request_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_work_lead_request, worker), MAITRE_ALONE, NULL},
     {2, sizeof (uint32_t), offsetof (struct maitred_work_lead_request, for_ms), MAITRE_ALONE, NULL},
@@ -5629,6 +5983,112 @@ MAITRE_FIELDS maitred_list_hooks_reply_fields[] = {
     {2, sizeof (struct maitre_bytes), offsetof (struct maitred_list_hooks_reply, page_token), MAITRE_ALONE, NULL},
 };
 MAITRE_LAYOUT maitred_list_hooks_reply_layout = {sizeof (struct maitred_list_hooks_reply), 2, maitred_list_hooks_reply_fields};
+MAITRE_FIELDS maitred_report_bookings_request_fields[] = {
+    {1, sizeof (struct maitre_id), offsetof (struct maitred_report_bookings_request, provider), MAITRE_ALONE, NULL},
+    {2, sizeof (uint32_t), offsetof (struct maitred_report_bookings_request, first_day), MAITRE_ALONE, NULL},
+    {3, sizeof (uint32_t), offsetof (struct maitred_report_bookings_request, last_day), MAITRE_ALONE, NULL},
+    {4, sizeof (bool), offsetof (struct maitred_report_bookings_request, totals_only), offsetof (struct maitred_report_bookings_request, has_totals_only), NULL},
+    {5, sizeof (bool), offsetof (struct maitred_report_bookings_request, by_offer), offsetof (struct maitred_report_bookings_request, has_by_offer), NULL},
+    {6, sizeof (enum maitre_offer_kind), offsetof (struct maitred_report_bookings_request, kind), MAITRE_ALONE, NULL},
+    {7, sizeof (struct maitre_bytes), offsetof (struct maitred_report_bookings_request, page_token), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_report_bookings_request_layout = {sizeof (struct maitred_report_bookings_request), 7, maitred_report_bookings_request_fields};
+MAITRE_FIELDS maitred_report_occupancy_row_fields[] = {
+    {1, sizeof (uint32_t), offsetof (struct maitred_report_occupancy_row, day), offsetof (struct maitred_report_occupancy_row, has_day), NULL},
+    {2, sizeof (struct maitre_id), offsetof (struct maitred_report_occupancy_row, offer), MAITRE_ALONE, NULL},
+    {3, sizeof (const char *), offsetof (struct maitred_report_occupancy_row, name), MAITRE_ALONE, NULL},
+    {4, sizeof (uint64_t), offsetof (struct maitred_report_occupancy_row, available), MAITRE_ALONE, NULL},
+    {5, sizeof (uint64_t), offsetof (struct maitred_report_occupancy_row, sold), MAITRE_ALONE, NULL},
+    {6, sizeof (uint64_t), offsetof (struct maitred_report_occupancy_row, no_shows), MAITRE_ALONE, NULL},
+    {7, sizeof (uint64_t), offsetof (struct maitred_report_occupancy_row, occupancy), offsetof (struct maitred_report_occupancy_row, has_occupancy), NULL},
+    {8, sizeof (int64_t), offsetof (struct maitred_report_occupancy_row, revenue_minor), MAITRE_ALONE, NULL},
+    {9, sizeof (int64_t), offsetof (struct maitred_report_occupancy_row, adr_minor), offsetof (struct maitred_report_occupancy_row, has_adr_minor), NULL},
+    {10, sizeof (int64_t), offsetof (struct maitred_report_occupancy_row, revpar_minor), offsetof (struct maitred_report_occupancy_row, has_revpar_minor), NULL},
+    {11, sizeof (const char *), offsetof (struct maitred_report_occupancy_row, currency), MAITRE_ALONE, NULL},
+    {12, sizeof (uint32_t), offsetof (struct maitred_report_occupancy_row, decimals), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_report_occupancy_row_layout = {sizeof (struct maitred_report_occupancy_row), 12, maitred_report_occupancy_row_fields};
+MAITRE_FIELDS maitred_report_occupancy_reply_fields[] = {
+    {1, sizeof (struct maitred_report_occupancy_row), offsetof (struct maitred_report_occupancy_reply, days), offsetof (struct maitred_report_occupancy_reply, days_count), &maitred_report_occupancy_row_layout},
+    {2, sizeof (struct maitred_report_occupancy_row), offsetof (struct maitred_report_occupancy_reply, totals), offsetof (struct maitred_report_occupancy_reply, totals_count), &maitred_report_occupancy_row_layout},
+    {3, sizeof (struct maitre_bytes), offsetof (struct maitred_report_occupancy_reply, page_token), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_report_occupancy_reply_layout = {sizeof (struct maitred_report_occupancy_reply), 3, maitred_report_occupancy_reply_fields};
+MAITRE_FIELDS maitred_report_covers_row_fields[] = {
+    {1, sizeof (uint32_t), offsetof (struct maitred_report_covers_row, day), offsetof (struct maitred_report_covers_row, has_day), NULL},
+    {2, sizeof (struct maitre_id), offsetof (struct maitred_report_covers_row, offer), MAITRE_ALONE, NULL},
+    {3, sizeof (const char *), offsetof (struct maitred_report_covers_row, name), MAITRE_ALONE, NULL},
+    {4, sizeof (uint64_t), offsetof (struct maitred_report_covers_row, parties), MAITRE_ALONE, NULL},
+    {5, sizeof (uint64_t), offsetof (struct maitred_report_covers_row, covers), MAITRE_ALONE, NULL},
+    {6, sizeof (uint64_t), offsetof (struct maitred_report_covers_row, parties_without_size), MAITRE_ALONE, NULL},
+    {7, sizeof (uint64_t), offsetof (struct maitred_report_covers_row, no_shows), MAITRE_ALONE, NULL},
+    {8, sizeof (uint64_t), offsetof (struct maitred_report_covers_row, no_show_covers), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_report_covers_row_layout = {sizeof (struct maitred_report_covers_row), 8, maitred_report_covers_row_fields};
+MAITRE_FIELDS maitred_report_covers_reply_fields[] = {
+    {1, sizeof (struct maitred_report_covers_row), offsetof (struct maitred_report_covers_reply, days), offsetof (struct maitred_report_covers_reply, days_count), &maitred_report_covers_row_layout},
+    {2, sizeof (struct maitred_report_covers_row), offsetof (struct maitred_report_covers_reply, totals), offsetof (struct maitred_report_covers_reply, totals_count), &maitred_report_covers_row_layout},
+    {3, sizeof (struct maitre_bytes), offsetof (struct maitred_report_covers_reply, page_token), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_report_covers_reply_layout = {sizeof (struct maitred_report_covers_reply), 3, maitred_report_covers_reply_fields};
+MAITRE_FIELDS maitred_report_sales_request_fields[] = {
+    {1, sizeof (struct maitre_id), offsetof (struct maitred_report_sales_request, provider), MAITRE_ALONE, NULL},
+    {2, sizeof (uint32_t), offsetof (struct maitred_report_sales_request, first_day), MAITRE_ALONE, NULL},
+    {3, sizeof (uint32_t), offsetof (struct maitred_report_sales_request, last_day), MAITRE_ALONE, NULL},
+    {4, sizeof (bool), offsetof (struct maitred_report_sales_request, totals_only), offsetof (struct maitred_report_sales_request, has_totals_only), NULL},
+    {5, sizeof (bool), offsetof (struct maitred_report_sales_request, by_offer), offsetof (struct maitred_report_sales_request, has_by_offer), NULL},
+    {7, sizeof (struct maitre_bytes), offsetof (struct maitred_report_sales_request, page_token), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_report_sales_request_layout = {sizeof (struct maitred_report_sales_request), 6, maitred_report_sales_request_fields};
+MAITRE_FIELDS maitred_report_sales_row_fields[] = {
+    {1, sizeof (uint32_t), offsetof (struct maitred_report_sales_row, day), offsetof (struct maitred_report_sales_row, has_day), NULL},
+    {2, sizeof (struct maitre_id), offsetof (struct maitred_report_sales_row, offer), MAITRE_ALONE, NULL},
+    {3, sizeof (const char *), offsetof (struct maitred_report_sales_row, name), MAITRE_ALONE, NULL},
+    {4, sizeof (uint64_t), offsetof (struct maitred_report_sales_row, orders), MAITRE_ALONE, NULL},
+    {5, sizeof (uint64_t), offsetof (struct maitred_report_sales_row, quantity), MAITRE_ALONE, NULL},
+    {6, sizeof (int64_t), offsetof (struct maitred_report_sales_row, net_minor), MAITRE_ALONE, NULL},
+    {7, sizeof (int64_t), offsetof (struct maitred_report_sales_row, tax_minor), MAITRE_ALONE, NULL},
+    {8, sizeof (int64_t), offsetof (struct maitred_report_sales_row, amount_minor), MAITRE_ALONE, NULL},
+    {9, sizeof (int64_t), offsetof (struct maitred_report_sales_row, delivery_minor), offsetof (struct maitred_report_sales_row, has_delivery_minor), NULL},
+    {10, sizeof (const char *), offsetof (struct maitred_report_sales_row, currency), MAITRE_ALONE, NULL},
+    {11, sizeof (uint32_t), offsetof (struct maitred_report_sales_row, decimals), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_report_sales_row_layout = {sizeof (struct maitred_report_sales_row), 11, maitred_report_sales_row_fields};
+MAITRE_FIELDS maitred_report_sales_reply_fields[] = {
+    {1, sizeof (struct maitred_report_sales_row), offsetof (struct maitred_report_sales_reply, days), offsetof (struct maitred_report_sales_reply, days_count), &maitred_report_sales_row_layout},
+    {2, sizeof (struct maitred_report_sales_row), offsetof (struct maitred_report_sales_reply, totals), offsetof (struct maitred_report_sales_reply, totals_count), &maitred_report_sales_row_layout},
+    {3, sizeof (struct maitre_bytes), offsetof (struct maitred_report_sales_reply, page_token), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_report_sales_reply_layout = {sizeof (struct maitred_report_sales_reply), 3, maitred_report_sales_reply_fields};
+MAITRE_FIELDS maitred_report_takings_request_fields[] = {
+    {1, sizeof (struct maitre_id), offsetof (struct maitred_report_takings_request, provider), MAITRE_ALONE, NULL},
+    {2, sizeof (uint32_t), offsetof (struct maitred_report_takings_request, first_day), MAITRE_ALONE, NULL},
+    {3, sizeof (uint32_t), offsetof (struct maitred_report_takings_request, last_day), MAITRE_ALONE, NULL},
+    {4, sizeof (bool), offsetof (struct maitred_report_takings_request, totals_only), offsetof (struct maitred_report_takings_request, has_totals_only), NULL},
+    {5, sizeof (bool), offsetof (struct maitred_report_takings_request, by_way), offsetof (struct maitred_report_takings_request, has_by_way), NULL},
+    {6, sizeof (bool), offsetof (struct maitred_report_takings_request, by_tax_rate), offsetof (struct maitred_report_takings_request, has_by_tax_rate), NULL},
+    {7, sizeof (struct maitre_bytes), offsetof (struct maitred_report_takings_request, page_token), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_report_takings_request_layout = {sizeof (struct maitred_report_takings_request), 7, maitred_report_takings_request_fields};
+MAITRE_FIELDS maitred_report_takings_row_fields[] = {
+    {1, sizeof (uint32_t), offsetof (struct maitred_report_takings_row, day), offsetof (struct maitred_report_takings_row, has_day), NULL},
+    {2, sizeof (enum maitred_pay_way), offsetof (struct maitred_report_takings_row, way), MAITRE_ALONE, NULL},
+    {3, sizeof (uint32_t), offsetof (struct maitred_report_takings_row, tax_rate), offsetof (struct maitred_report_takings_row, has_tax_rate), NULL},
+    {4, sizeof (int64_t), offsetof (struct maitred_report_takings_row, captured_minor), MAITRE_ALONE, NULL},
+    {5, sizeof (int64_t), offsetof (struct maitred_report_takings_row, refunded_minor), MAITRE_ALONE, NULL},
+    {6, sizeof (int64_t), offsetof (struct maitred_report_takings_row, amount_minor), MAITRE_ALONE, NULL},
+    {7, sizeof (int64_t), offsetof (struct maitred_report_takings_row, tax_minor), MAITRE_ALONE, NULL},
+    {8, sizeof (int64_t), offsetof (struct maitred_report_takings_row, net_minor), MAITRE_ALONE, NULL},
+    {9, sizeof (const char *), offsetof (struct maitred_report_takings_row, currency), MAITRE_ALONE, NULL},
+    {10, sizeof (uint32_t), offsetof (struct maitred_report_takings_row, decimals), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_report_takings_row_layout = {sizeof (struct maitred_report_takings_row), 10, maitred_report_takings_row_fields};
+MAITRE_FIELDS maitred_report_takings_reply_fields[] = {
+    {1, sizeof (struct maitred_report_takings_row), offsetof (struct maitred_report_takings_reply, days), offsetof (struct maitred_report_takings_reply, days_count), &maitred_report_takings_row_layout},
+    {2, sizeof (struct maitred_report_takings_row), offsetof (struct maitred_report_takings_reply, totals), offsetof (struct maitred_report_takings_reply, totals_count), &maitred_report_takings_row_layout},
+    {3, sizeof (struct maitre_bytes), offsetof (struct maitred_report_takings_reply, page_token), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_report_takings_reply_layout = {sizeof (struct maitred_report_takings_reply), 3, maitred_report_takings_reply_fields};
 MAITRE_FIELDS maitred_address_validate_request_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_address_validate_request, provider), MAITRE_ALONE, NULL},
     {2, sizeof (const char *), offsetof (struct maitred_address_validate_request, postcode), MAITRE_ALONE, NULL},
@@ -6215,6 +6675,7 @@ MAITRED_CALL (maitred_auth_set_profile, "auth.SetProfile", maitred_set_profile_r
  * who: oneself, administrators; touches: reads all that is kept about the person, for administrators without conversations and messages */
 MAITRED_CALL (maitred_auth_export, "auth.Export", maitred_export_request, maitred_export_reply)
 MAITRED_LIST (maitred_rows, "auth.Export", 1, maitred_export_request, maitred_export_reply, struct maitred_export_row)
+MAITRED_LIST (maitred_invoices, "auth.Export", 180, maitred_export_request, maitred_export_reply, struct maitred_invoice)
 
 /* who: administrators; touches: empties names, notes, addresses and messages of the person; bookings and their prices stay */
 MAITRED_CALL (maitred_auth_erase, "auth.Erase", maitred_erase_request, maitred_erase_reply)
@@ -6599,6 +7060,27 @@ MAITRED_CALL (maitred_message_get, "message.Get", maitred_get_conversation_reque
 MAITRED_CALL (maitred_message_list, "message.List", maitred_list_conversations_request, maitred_list_conversations_reply)
 MAITRED_LIST (maitred_conversations, "message.List", 1, maitred_list_conversations_request, maitred_list_conversations_reply, struct maitred_talk)
 
+/* Issues an invoice for everything in a booking or order that is not invoiced yet. For the provider's front desk.
+ * who: the provider's owner and staff, operators; touches: a new invoice for all of the booking that is not invoiced yet */
+MAITRED_CALL (maitred_invoice_create, "invoice.Create", maitred_invoice_create_request, maitred_invoice_reply)
+
+/* Returns the invoice that would be issued, without issuing it. It takes the same body.
+ * who: as invoice.Create; touches: nothing, it answers what invoice.Create would issue */
+MAITRED_CALL (maitred_invoice_preview, "invoice.Preview", maitred_invoice_create_request, maitred_invoice_get_reply)
+
+/* Reverses an invoice with a credit note, so that a new one can be issued. It moves no money. For the provider's front desk.
+ * who: the provider's owner and staff, operators; touches: a new credit note */
+MAITRED_CALL (maitred_invoice_credit, "invoice.Credit", maitred_invoice_credit_request, maitred_invoice_reply)
+
+/* Returns an invoice or a credit note.
+ * who: the customer, the provider's owner and staff, operators; touches: reads an invoice or credit note */
+MAITRED_CALL (maitred_invoice_get, "invoice.Get", maitred_invoice_get_request, maitred_invoice_get_reply)
+
+/* Lists the invoices and credit notes of the caller, a booking or a provider.
+ * who: customers their own, the provider's owner and staff its own, operators any; touches: reads invoices and credit notes */
+MAITRED_CALL (maitred_invoice_list, "invoice.List", maitred_invoice_list_request, maitred_invoice_list_reply)
+MAITRED_LIST (maitred_invoice_list_invoices, "invoice.List", 1, maitred_invoice_list_request, maitred_invoice_list_reply, struct maitred_invoice)
+
 /* who: operators, for maitre-worker; touches: which worker works */
 MAITRED_CALL (maitred_work_lead, "work.Lead", maitred_work_lead_request, maitred_work_lead_reply)
 
@@ -6629,6 +7111,30 @@ MAITRED_CALL (maitred_hook_remove, "hook.Remove", maitred_remove_hook_request, m
  * who: the provider's owner its own, operators; touches: reads them, and their secrets */
 MAITRED_CALL (maitred_hook_list, "hook.List", maitred_list_hooks_request, maitred_list_hooks_reply)
 MAITRED_LIST (maitred_hooks, "hook.List", 1, maitred_list_hooks_request, maitred_list_hooks_reply, struct maitred_hook)
+
+/* Reports occupancy, room revenue, ADR and RevPAR for each night and in total.
+ * who: the provider's owner and staff, operators; touches: reads its reservations and capacities */
+MAITRED_CALL (maitred_report_occupancy, "report.Occupancy", maitred_report_bookings_request, maitred_report_occupancy_reply)
+MAITRED_LIST (maitred_days, "report.Occupancy", 1, maitred_report_bookings_request, maitred_report_occupancy_reply, struct maitred_report_occupancy_row)
+MAITRED_LIST (maitred_totals, "report.Occupancy", 2, maitred_report_bookings_request, maitred_report_occupancy_reply, struct maitred_report_occupancy_row)
+
+/* Reports parties, covers and no-shows for each day and in total.
+ * who: the provider's owner and staff, operators; touches: reads its reservations */
+MAITRED_CALL (maitred_report_covers, "report.Covers", maitred_report_bookings_request, maitred_report_covers_reply)
+MAITRED_LIST (maitred_report_covers_days, "report.Covers", 1, maitred_report_bookings_request, maitred_report_covers_reply, struct maitred_report_covers_row)
+MAITRED_LIST (maitred_report_covers_totals, "report.Covers", 2, maitred_report_bookings_request, maitred_report_covers_reply, struct maitred_report_covers_row)
+
+/* Reports the sales of orders for each day and in total, optionally by dish.
+ * who: the provider's owner and staff, operators; touches: reads its orders */
+MAITRED_CALL (maitred_report_sales, "report.Sales", maitred_report_sales_request, maitred_report_sales_reply)
+MAITRED_LIST (maitred_report_sales_days, "report.Sales", 1, maitred_report_sales_request, maitred_report_sales_reply, struct maitred_report_sales_row)
+MAITRED_LIST (maitred_report_sales_totals, "report.Sales", 2, maitred_report_sales_request, maitred_report_sales_reply, struct maitred_report_sales_row)
+
+/* Reports payments and refunds for each day and in total, optionally by payment method and VAT rate.
+ * who: the provider's owner and staff, operators; touches: reads its receipts */
+MAITRED_CALL (maitred_report_takings, "report.Takings", maitred_report_takings_request, maitred_report_takings_reply)
+MAITRED_LIST (maitred_report_takings_days, "report.Takings", 1, maitred_report_takings_request, maitred_report_takings_reply, struct maitred_report_takings_row)
+MAITRED_LIST (maitred_report_takings_totals, "report.Takings", 2, maitred_report_takings_request, maitred_report_takings_reply, struct maitred_report_takings_row)
 
 /* Checks a postcode and returns the provider's delivery fee for it. The first lookup may take a moment: repeat the request while `asked` is true.
  * who: users and API keys; touches: what the provider's shard knows of the postcode */

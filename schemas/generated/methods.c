@@ -377,6 +377,21 @@ const struct method methods[METHOD_COUNT] = {
     {.name = "message.List", .number = 168, .class = METHOD_FANOUT,
      .request = &list_conversations_request_type, .reply = &list_conversations_reply_type,
      .route = ROUTE_NONE, .route_path = "", .route_steps_count = 0, .rules = 2},
+    {.name = "invoice.Create", .number = 169, .class = METHOD_WRITE,
+     .request = &invoice_create_request_type, .reply = &invoice_reply_type,
+     .route = ROUTE_ID, .route_path = "about", .route_steps_count = 1, .route_steps = {0}, .rules = 3},
+    {.name = "invoice.Preview", .number = 170, .class = METHOD_READ,
+     .request = &invoice_create_request_type, .reply = &invoice_get_reply_type,
+     .route = ROUTE_ID, .route_path = "about", .route_steps_count = 1, .route_steps = {0}, .rules = 3},
+    {.name = "invoice.Credit", .number = 171, .class = METHOD_WRITE,
+     .request = &invoice_credit_request_type, .reply = &invoice_reply_type,
+     .route = ROUTE_ID, .route_path = "provider", .route_steps_count = 1, .route_steps = {0}, .rules = 3},
+    {.name = "invoice.Get", .number = 172, .class = METHOD_READ,
+     .request = &invoice_get_request_type, .reply = &invoice_get_reply_type,
+     .route = ROUTE_ID, .route_path = "provider", .route_steps_count = 1, .route_steps = {0}, .rules = 3},
+    {.name = "invoice.List", .number = 173, .class = METHOD_FANOUT,
+     .request = &invoice_list_request_type, .reply = &invoice_list_reply_type,
+     .route = ROUTE_NONE, .route_path = "", .route_steps_count = 0, .rules = 3},
     {.name = "work.Lead", .number = 176, .class = METHOD_SYSTEM_WRITE,
      .request = &work_lead_request_type, .reply = &work_lead_reply_type,
      .route = ROUTE_NONE, .route_path = "", .route_steps_count = 0, .rules = 2},
@@ -401,6 +416,18 @@ const struct method methods[METHOD_COUNT] = {
     {.name = "hook.List", .number = 186, .class = METHOD_FANOUT,
      .request = &list_hooks_request_type, .reply = &list_hooks_reply_type,
      .route = ROUTE_NONE, .route_path = "", .route_steps_count = 0, .rules = 2},
+    {.name = "report.Occupancy", .number = 187, .class = METHOD_READ,
+     .request = &report_bookings_request_type, .reply = &report_occupancy_reply_type,
+     .route = ROUTE_ID, .route_path = "provider", .route_steps_count = 1, .route_steps = {0}, .rules = 3},
+    {.name = "report.Covers", .number = 188, .class = METHOD_READ,
+     .request = &report_bookings_request_type, .reply = &report_covers_reply_type,
+     .route = ROUTE_ID, .route_path = "provider", .route_steps_count = 1, .route_steps = {0}, .rules = 3},
+    {.name = "report.Sales", .number = 189, .class = METHOD_READ,
+     .request = &report_sales_request_type, .reply = &report_sales_reply_type,
+     .route = ROUTE_ID, .route_path = "provider", .route_steps_count = 1, .route_steps = {0}, .rules = 3},
+    {.name = "report.Takings", .number = 190, .class = METHOD_READ,
+     .request = &report_takings_request_type, .reply = &report_takings_reply_type,
+     .route = ROUTE_ID, .route_path = "provider", .route_steps_count = 1, .route_steps = {0}, .rules = 3},
     {.name = "address.Validate", .number = 192, .class = METHOD_WRITE,
      .request = &address_validate_request_type, .reply = &address_reply_type,
      .route = ROUTE_ID, .route_path = "provider", .route_steps_count = 1, .route_steps = {0}, .rules = 2},
@@ -540,8 +567,8 @@ const struct method methods[METHOD_COUNT] = {
 
 /* Ascending names. */
 static const uint16_t by_name[METHOD_COUNT] = {
-    134, /* address.Report */
-    133, /* address.Validate */
+    143, /* address.Report */
+    142, /* address.Validate */
     0, /* auth.AllowReset */
     17, /* auth.ChangePassword */
     12, /* auth.CreateApiKey */
@@ -550,7 +577,7 @@ static const uint16_t by_name[METHOD_COUNT] = {
     5, /* auth.Erase */
     4, /* auth.Export */
     19, /* auth.FindUser */
-    152, /* auth.GetContact */
+    161, /* auth.GetContact */
     2, /* auth.GetProfile */
     18, /* auth.GetUser */
     14, /* auth.ListApiKeys */
@@ -576,30 +603,30 @@ static const uint16_t by_name[METHOD_COUNT] = {
     79, /* call.TakeKey */
     30, /* catalog.AddMembers */
     27, /* catalog.AdjustCapacity */
-    176, /* catalog.ArchiveOffer */
-    175, /* catalog.ClaimShortName */
-    136, /* catalog.DeletePromotion */
-    172, /* catalog.FindShortName */
+    185, /* catalog.ArchiveOffer */
+    184, /* catalog.ClaimShortName */
+    145, /* catalog.DeletePromotion */
+    181, /* catalog.FindShortName */
     28, /* catalog.Get */
-    162, /* catalog.GetDays */
+    171, /* catalog.GetDays */
     29, /* catalog.List */
     32, /* catalog.ListMembers */
     33, /* catalog.ListMissingMembers */
-    137, /* catalog.ListPromotions */
-    173, /* catalog.ListShortNames */
-    164, /* catalog.PatchOffer */
-    163, /* catalog.PatchProvider */
-    174, /* catalog.PrepareShortName */
+    146, /* catalog.ListPromotions */
+    182, /* catalog.ListShortNames */
+    173, /* catalog.PatchOffer */
+    172, /* catalog.PatchProvider */
+    183, /* catalog.PrepareShortName */
     25, /* catalog.PutOffer */
-    135, /* catalog.PutPromotion */
+    144, /* catalog.PutPromotion */
     24, /* catalog.PutProvider */
-    171, /* catalog.ReleaseShortName */
+    180, /* catalog.ReleaseShortName */
     31, /* catalog.RemoveMember */
-    177, /* catalog.RestoreOffer */
-    161, /* catalog.SetDays */
+    186, /* catalog.RestoreOffer */
+    170, /* catalog.SetDays */
     39, /* catalog.SetHours */
     26, /* catalog.SetOfferState */
-    170, /* catalog.SetShortName */
+    179, /* catalog.SetShortName */
     97, /* cluster.BindFolder */
     113, /* cluster.ChangeKeyring */
     111, /* cluster.ChangeKeys */
@@ -628,9 +655,14 @@ static const uint16_t by_name[METHOD_COUNT] = {
     70, /* events.Read */
     71, /* events.Tell */
     106, /* health.Check */
-    132, /* hook.List */
-    130, /* hook.Put */
-    131, /* hook.Remove */
+    137, /* hook.List */
+    135, /* hook.Put */
+    136, /* hook.Remove */
+    125, /* invoice.Create */
+    127, /* invoice.Credit */
+    128, /* invoice.Get */
+    129, /* invoice.List */
+    126, /* invoice.Preview */
     64, /* menu.Get */
     67, /* menu.Pause */
     65, /* menu.SetSoldOut */
@@ -652,25 +684,29 @@ static const uint16_t by_name[METHOD_COUNT] = {
     68, /* order.ListDue */
     59, /* order.Place */
     58, /* order.Quote */
-    154, /* order.Update */
-    145, /* pay.Bill */
-    141, /* pay.Cancel */
-    140, /* pay.Create */
-    151, /* pay.Draw */
-    150, /* pay.Enter */
-    144, /* pay.Get */
-    146, /* pay.List */
-    147, /* pay.Receipts */
-    142, /* pay.Refund */
-    148, /* pay.Report */
-    143, /* pay.Resolve */
-    149, /* pay.Statement */
-    165, /* photo.Create */
-    168, /* photo.Delete */
-    169, /* photo.Read */
-    167, /* photo.Update */
-    166, /* photo.Write */
+    163, /* order.Update */
+    154, /* pay.Bill */
+    150, /* pay.Cancel */
+    149, /* pay.Create */
+    160, /* pay.Draw */
+    159, /* pay.Enter */
+    153, /* pay.Get */
+    155, /* pay.List */
+    156, /* pay.Receipts */
+    151, /* pay.Refund */
+    157, /* pay.Report */
+    152, /* pay.Resolve */
+    158, /* pay.Statement */
+    174, /* photo.Create */
+    177, /* photo.Delete */
+    178, /* photo.Read */
+    176, /* photo.Update */
+    175, /* photo.Write */
     107, /* reflect.Schema */
+    139, /* report.Covers */
+    138, /* report.Occupancy */
+    140, /* report.Sales */
+    141, /* report.Takings */
     48, /* reserve.Cancel */
     54, /* reserve.CheckIn */
     55, /* reserve.CheckOut */
@@ -682,16 +718,16 @@ static const uint16_t by_name[METHOD_COUNT] = {
     51, /* reserve.List */
     49, /* reserve.Move */
     56, /* reserve.NoShow */
-    138, /* reserve.PostCharge */
+    147, /* reserve.PostCharge */
     52, /* reserve.Prolong */
-    155, /* reserve.Quote */
-    157, /* reserve.QuoteCancel */
-    156, /* reserve.QuoteMove */
-    160, /* reserve.Reinstate */
+    164, /* reserve.Quote */
+    166, /* reserve.QuoteCancel */
+    165, /* reserve.QuoteMove */
+    169, /* reserve.Reinstate */
     47, /* reserve.Release */
-    159, /* reserve.Undo */
-    153, /* reserve.Update */
-    139, /* reserve.VoidCharge */
+    168, /* reserve.Undo */
+    162, /* reserve.Update */
+    148, /* reserve.VoidCharge */
     42, /* tables.Combinations */
     40, /* tables.Combine */
     44, /* tables.Covers */
@@ -700,7 +736,7 @@ static const uint16_t by_name[METHOD_COUNT] = {
     74, /* txn.Follow */
     76, /* txn.Look */
     73, /* txn.Prepare */
-    158, /* txn.Quote */
+    167, /* txn.Quote */
     75, /* txn.Settle */
     77, /* txn.Try */
     80, /* units.Add */
@@ -713,11 +749,11 @@ static const uint16_t by_name[METHOD_COUNT] = {
     82, /* units.Remove */
     87, /* units.Unblock */
     81, /* units.Update */
-    125, /* work.Lead */
-    128, /* work.List */
-    126, /* work.Open */
-    129, /* work.Retry */
-    127, /* work.Save */
+    130, /* work.Lead */
+    133, /* work.List */
+    131, /* work.Open */
+    134, /* work.Retry */
+    132, /* work.Save */
 };
 
 /* Index plus one; 0 is no method. */
@@ -847,59 +883,68 @@ static const uint16_t by_number[METHOD_NUMBER_MAX + 1] = {
     [166] = 123,
     [167] = 124,
     [168] = 125,
-    [176] = 126,
-    [177] = 127,
-    [178] = 128,
-    [179] = 129,
-    [180] = 130,
-    [184] = 131,
-    [185] = 132,
-    [186] = 133,
-    [192] = 134,
-    [193] = 135,
-    [194] = 136,
-    [195] = 137,
-    [196] = 138,
-    [197] = 139,
-    [198] = 140,
-    [208] = 141,
-    [209] = 142,
-    [210] = 143,
-    [211] = 144,
-    [212] = 145,
-    [213] = 146,
-    [214] = 147,
-    [215] = 148,
-    [216] = 149,
-    [217] = 150,
-    [218] = 151,
-    [219] = 152,
-    [224] = 153,
-    [225] = 154,
-    [226] = 155,
-    [228] = 156,
-    [229] = 157,
-    [230] = 158,
-    [231] = 159,
-    [232] = 160,
-    [233] = 161,
-    [234] = 162,
-    [235] = 163,
-    [240] = 164,
-    [241] = 165,
-    [242] = 166,
-    [243] = 167,
-    [244] = 168,
-    [245] = 169,
-    [246] = 170,
-    [247] = 171,
-    [248] = 172,
-    [249] = 173,
-    [250] = 174,
-    [251] = 175,
-    [252] = 176,
-    [253] = 177,
-    [254] = 178,
+    [169] = 126,
+    [170] = 127,
+    [171] = 128,
+    [172] = 129,
+    [173] = 130,
+    [176] = 131,
+    [177] = 132,
+    [178] = 133,
+    [179] = 134,
+    [180] = 135,
+    [184] = 136,
+    [185] = 137,
+    [186] = 138,
+    [187] = 139,
+    [188] = 140,
+    [189] = 141,
+    [190] = 142,
+    [192] = 143,
+    [193] = 144,
+    [194] = 145,
+    [195] = 146,
+    [196] = 147,
+    [197] = 148,
+    [198] = 149,
+    [208] = 150,
+    [209] = 151,
+    [210] = 152,
+    [211] = 153,
+    [212] = 154,
+    [213] = 155,
+    [214] = 156,
+    [215] = 157,
+    [216] = 158,
+    [217] = 159,
+    [218] = 160,
+    [219] = 161,
+    [224] = 162,
+    [225] = 163,
+    [226] = 164,
+    [228] = 165,
+    [229] = 166,
+    [230] = 167,
+    [231] = 168,
+    [232] = 169,
+    [233] = 170,
+    [234] = 171,
+    [235] = 172,
+    [240] = 173,
+    [241] = 174,
+    [242] = 175,
+    [243] = 176,
+    [244] = 177,
+    [245] = 178,
+    [246] = 179,
+    [247] = 180,
+    [248] = 181,
+    [249] = 182,
+    [250] = 183,
+    [251] = 184,
+    [252] = 185,
+    [253] = 186,
+    [254] = 187,
 };
 
 const struct method *method_by_name (struct bytes name)

@@ -12,6 +12,7 @@
 #include "schemas/generated/common.h"
 #include "schemas/generated/days.h"
 #include "schemas/generated/events.h"
+#include "schemas/generated/invoice.h"
 #include "schemas/generated/keyring.h"
 #include "schemas/generated/members.h"
 #include "schemas/generated/menu.h"
@@ -22,6 +23,7 @@
 #include "schemas/generated/photo.h"
 #include "schemas/generated/placement.h"
 #include "schemas/generated/pricing.h"
+#include "schemas/generated/report.h"
 #include "schemas/generated/reserve.h"
 #include "schemas/generated/short_name.h"
 #include "schemas/generated/tables.h"
@@ -155,6 +157,11 @@ enum method_number {
     METHOD_NUMBER_MESSAGE_READ = 166,
     METHOD_NUMBER_MESSAGE_GET = 167,
     METHOD_NUMBER_MESSAGE_LIST = 168,
+    METHOD_NUMBER_INVOICE_CREATE = 169,
+    METHOD_NUMBER_INVOICE_PREVIEW = 170,
+    METHOD_NUMBER_INVOICE_CREDIT = 171,
+    METHOD_NUMBER_INVOICE_GET = 172,
+    METHOD_NUMBER_INVOICE_LIST = 173,
     METHOD_NUMBER_WORK_LEAD = 176,
     METHOD_NUMBER_WORK_OPEN = 177,
     METHOD_NUMBER_WORK_SAVE = 178,
@@ -163,6 +170,10 @@ enum method_number {
     METHOD_NUMBER_HOOK_PUT = 184,
     METHOD_NUMBER_HOOK_REMOVE = 185,
     METHOD_NUMBER_HOOK_LIST = 186,
+    METHOD_NUMBER_REPORT_OCCUPANCY = 187,
+    METHOD_NUMBER_REPORT_COVERS = 188,
+    METHOD_NUMBER_REPORT_SALES = 189,
+    METHOD_NUMBER_REPORT_TAKINGS = 190,
     METHOD_NUMBER_ADDRESS_VALIDATE = 192,
     METHOD_NUMBER_ADDRESS_REPORT = 193,
     METHOD_NUMBER_CATALOG_PUT_PROMOTION = 194,
@@ -213,7 +224,7 @@ enum method_number {
 #define METHOD_NUMBER_MAX 254
 
 /* Every method, ascending numbers. */
-#define METHOD_COUNT 178
+#define METHOD_COUNT 187
 extern const struct method methods[METHOD_COUNT];
 
 /* The method of that name ("reserve.Create", exact case), or NULL. */

@@ -90,11 +90,17 @@ static const struct codec_field order_line_fields[] = {
      .optional = true, .has_offset = offsetof (struct order_line, has_quota_day),
      .rules = 3,
      .min = UINT64_C (0), .max = UINT64_C (3652058)},
+    {.name = "tax_rate", .key = 180, .kind = CODEC_UINT,
+     .expected = "must be 0..10000",
+     .offset = offsetof (struct order_line, tax_rate), .element_size = sizeof (uint64_t),
+     .optional = true, .has_offset = offsetof (struct order_line, has_tax_rate),
+     .rules = 3,
+     .min = UINT64_C (0), .max = UINT64_C (10000)},
 };
 const struct codec_type order_line_type = {
     .name = "order_line",
     .fields = order_line_fields,
-    .field_count = 10,
+    .field_count = 11,
     .size = sizeof (struct order_line),
     .depth = 1,
     .rules = 3,

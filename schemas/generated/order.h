@@ -60,9 +60,11 @@ struct order_line {
     uint64_t stock_day; /* the business day whose daily stock of the dish it takes; ignored in requests */
     bool has_quota_day;
     uint64_t quota_day; /* the same for the dish's quota */
+    bool has_tax_rate;
+    uint64_t tax_rate; /* the VAT rate at the time of ordering; ignored in requests */
 };
 #define ORDER_LINE_OPTIONS_COUNT_MAX 16
-#define ORDER_LINE_ENCODED_MAX 2140
+#define ORDER_LINE_ENCODED_MAX 2145
 #define ORDER_LINE_ARENA_MAX (UINT64_C (0) \
     + 16 * sizeof (struct bytes) + ARENA_ALIGNMENT)
 extern const struct codec_type order_line_type;
@@ -140,7 +142,7 @@ struct order {
 #define ORDER_LINES_COUNT_MAX 64
 #define ORDER_HISTORY_COUNT_MAX 24
 #define ORDER_METADATA_COUNT_MAX 20
-#define ORDER_ENCODED_MAX 155610
+#define ORDER_ENCODED_MAX 155930
 #define ORDER_ARENA_MAX (UINT64_C (0) \
     + 64 * sizeof (struct order_line) + ARENA_ALIGNMENT \
     + 64 * ORDER_LINE_ARENA_MAX \
@@ -181,7 +183,7 @@ struct order_place_request {
 };
 #define ORDER_PLACE_REQUEST_LINES_COUNT_MAX 64
 #define ORDER_PLACE_REQUEST_METADATA_COUNT_MAX 20
-#define ORDER_PLACE_REQUEST_ENCODED_MAX 149814
+#define ORDER_PLACE_REQUEST_ENCODED_MAX 150134
 #define ORDER_PLACE_REQUEST_ARENA_MAX (UINT64_C (0) \
     + 64 * sizeof (struct order_line) + ARENA_ALIGNMENT \
     + 64 * ORDER_LINE_ARENA_MAX \
@@ -202,7 +204,7 @@ struct order_quote_request {
     uint64_t wanted_ms; /* when it should be ready or delivered; default: as soon as possible */
 };
 #define ORDER_QUOTE_REQUEST_LINES_COUNT_MAX 64
-#define ORDER_QUOTE_REQUEST_ENCODED_MAX 137032
+#define ORDER_QUOTE_REQUEST_ENCODED_MAX 137352
 #define ORDER_QUOTE_REQUEST_ARENA_MAX (UINT64_C (0) \
     + 64 * sizeof (struct order_line) + ARENA_ALIGNMENT \
     + 64 * ORDER_LINE_ARENA_MAX)
@@ -272,7 +274,7 @@ struct order_change_request {
     uint64_t total_minor; /* the quoted total; refused with PRICE_CHANGED if the total now differs */
 };
 #define ORDER_CHANGE_REQUEST_LINES_COUNT_MAX 64
-#define ORDER_CHANGE_REQUEST_ENCODED_MAX 137002
+#define ORDER_CHANGE_REQUEST_ENCODED_MAX 137322
 #define ORDER_CHANGE_REQUEST_ARENA_MAX (UINT64_C (0) \
     + 64 * sizeof (struct order_line) + ARENA_ALIGNMENT \
     + 64 * ORDER_LINE_ARENA_MAX)
@@ -343,7 +345,7 @@ extern const struct codec_type order_get_request_type;
 struct order_get_reply {
     struct order order;
 };
-#define ORDER_GET_REPLY_ENCODED_MAX 155612
+#define ORDER_GET_REPLY_ENCODED_MAX 155932
 #define ORDER_GET_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1 * ORDER_ARENA_MAX)
 extern const struct codec_type order_get_reply_type;
@@ -382,7 +384,7 @@ struct order_list_reply {
     struct bytes cursor; /* for a list of the caller's own data: pass it as `after`, and the next list queries only the relevant shards */
 };
 #define ORDER_LIST_REPLY_ORDERS_COUNT_MAX 1000
-#define ORDER_LIST_REPLY_ENCODED_MAX 155610677
+#define ORDER_LIST_REPLY_ENCODED_MAX 155930677
 #define ORDER_LIST_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1000 * sizeof (struct order) + ARENA_ALIGNMENT \
     + 1000 * ORDER_ARENA_MAX)
@@ -410,7 +412,7 @@ struct order_list_due_reply {
     struct bytes page_token;
 };
 #define ORDER_LIST_DUE_REPLY_ORDERS_COUNT_MAX 1000
-#define ORDER_LIST_DUE_REPLY_ENCODED_MAX 155610609
+#define ORDER_LIST_DUE_REPLY_ENCODED_MAX 155930609
 #define ORDER_LIST_DUE_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1000 * sizeof (struct order) + ARENA_ALIGNMENT \
     + 1000 * ORDER_ARENA_MAX)

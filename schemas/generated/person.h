@@ -5,6 +5,7 @@
 #include "schemas/runtime/codec.h"
 #include "schemas/generated/auth.h"
 #include "schemas/generated/common.h"
+#include "schemas/generated/invoice.h"
 #include "schemas/generated/members.h"
 #include "schemas/generated/message.h"
 #include "schemas/generated/order.h"
@@ -62,7 +63,7 @@ struct export_row {
     bool has_money;
     struct ledger_entry money; /* an entry in the person's wallet */
 };
-#define EXPORT_ROW_ENCODED_MAX 504767
+#define EXPORT_ROW_ENCODED_MAX 505087
 #define EXPORT_ROW_ARENA_MAX (UINT64_C (0) \
     + 1 * EXPORT_ACCOUNT_ARENA_MAX \
     + 1 * RESERVATION_ARENA_MAX \
@@ -87,12 +88,18 @@ struct export_reply {
     size_t rows_count;
     bool has_page_token;
     struct bytes page_token;
+    bool has_invoices;
+    struct invoice *invoices; /* 1..200; the person's invoices and credit notes */
+    size_t invoices_count;
 };
 #define EXPORT_REPLY_ROWS_COUNT_MAX 200
-#define EXPORT_REPLY_ENCODED_MAX 100954008
+#define EXPORT_REPLY_INVOICES_COUNT_MAX 200
+#define EXPORT_REPLY_ENCODED_MAX 114026212
 #define EXPORT_REPLY_ARENA_MAX (UINT64_C (0) \
     + 200 * sizeof (struct export_row) + ARENA_ALIGNMENT \
-    + 200 * EXPORT_ROW_ARENA_MAX)
+    + 200 * EXPORT_ROW_ARENA_MAX \
+    + 200 * sizeof (struct invoice) + ARENA_ALIGNMENT \
+    + 200 * INVOICE_ARENA_MAX)
 extern const struct codec_type export_reply_type;
 
 struct erase_request {

@@ -1196,6 +1196,112 @@ static const struct web_field events_read_reply_fields[] = {
 };
 static const struct web_type events_read_reply_web = {&events_read_reply_type, events_read_reply_fields, ""};
 
+static const struct web_field invoice_create_request_fields[] = {
+    {.name = "about", .doc = "a reservation or an order", .form = WEB_PLAIN},
+    {.name = "provider", .doc = "the seller, if the caller works for several providers of the reservation", .form = WEB_PLAIN},
+    {.name = "buyer_name", .doc = "a person or a company; default: the name in the booking's contact", .form = WEB_PLAIN},
+    {.name = "buyer_address", .doc = "", .form = WEB_PLAIN},
+    {.name = "buyer_tax_number", .doc = "", .form = WEB_PLAIN},
+    {.name = "note", .doc = "printed on the invoice: payment terms, or the buyer's order number", .form = WEB_PLAIN},
+    {.name = "fee_tax_rate", .doc = "the VAT rate included in cancellation and no-show fees; default: that of the first item", .form = WEB_PLAIN},
+};
+static const struct web_type invoice_create_request_web = {&invoice_create_request_type, invoice_create_request_fields, ""};
+
+static const struct web_field invoice_reply_fields[] = {
+    {.name = "provider", .doc = "", .form = WEB_PLAIN},
+    {.name = "number", .doc = "the number of the new invoice or credit note", .form = WEB_PLAIN},
+    {.name = "total_minor", .doc = "", .form = WEB_PLAIN},
+    {.name = "currency", .doc = "", .form = WEB_PLAIN},
+    {.name = "decimals", .doc = "the currency's number of decimals", .form = WEB_PLAIN},
+};
+static const struct web_type invoice_reply_web = {&invoice_reply_type, invoice_reply_fields, ""};
+
+static const struct web_field invoice_tax_fields[] = {
+    {.name = "tax_rate", .doc = "", .form = WEB_PLAIN},
+    {.name = "net_minor", .doc = "without VAT", .form = WEB_PLAIN},
+    {.name = "tax_minor", .doc = "", .form = WEB_PLAIN},
+    {.name = "amount_minor", .doc = "including VAT", .form = WEB_PLAIN},
+};
+static const struct web_type invoice_tax_web = {&invoice_tax_type, invoice_tax_fields, "The subtotal of the lines with one tax rate."};
+
+static const struct web_field invoice_line_fields[] = {
+    {.name = "kind", .doc = "", .form = WEB_PLAIN},
+    {.name = "name", .doc = "", .form = WEB_PLAIN},
+    {.name = "first_day", .doc = "the first night, or the day of the service", .form = WEB_DAY},
+    {.name = "last_day", .doc = "the last night, or the last day of the service", .form = WEB_DAY},
+    {.name = "quantity", .doc = "two rooms for three nights are 6", .form = WEB_PLAIN},
+    {.name = "amount_minor", .doc = "including VAT; negative for a discount", .form = WEB_PLAIN},
+    {.name = "tax_rate", .doc = "", .form = WEB_PLAIN},
+};
+static const struct web_type invoice_line_web = {&invoice_line_type, invoice_line_fields, ""};
+
+static const struct web_field invoice_fields[] = {
+    {.name = "provider", .doc = "", .form = WEB_PLAIN},
+    {.name = "number", .doc = "absent in a preview", .form = WEB_PLAIN},
+    {.name = "kind", .doc = "", .form = WEB_PLAIN},
+    {.name = "day", .doc = "the date of issue, in the provider's time zone", .form = WEB_DAY},
+    {.name = "issued_at", .doc = "", .form = WEB_TIME},
+    {.name = "about", .doc = "the reservation or order", .form = WEB_PLAIN},
+    {.name = "whole", .doc = "the reservation in another shard that `about` is a part of", .form = WEB_PLAIN},
+    {.name = "reference", .doc = "the booking reference", .form = WEB_PLAIN},
+    {.name = "customer", .doc = "", .form = WEB_PLAIN},
+    {.name = "seller_name", .doc = "", .form = WEB_PLAIN},
+    {.name = "seller_address", .doc = "", .form = WEB_PLAIN},
+    {.name = "seller_tax_number", .doc = "", .form = WEB_PLAIN},
+    {.name = "buyer_name", .doc = "", .form = WEB_PLAIN},
+    {.name = "buyer_address", .doc = "", .form = WEB_PLAIN},
+    {.name = "buyer_tax_number", .doc = "", .form = WEB_PLAIN},
+    {.name = "net_minor", .doc = "the total without VAT", .form = WEB_PLAIN},
+    {.name = "tax_minor", .doc = "", .form = WEB_PLAIN},
+    {.name = "total_minor", .doc = "the sum of the lines, including VAT", .form = WEB_PLAIN},
+    {.name = "paid_minor", .doc = "how much of the total was paid when the invoice was issued; absent in a credit note", .form = WEB_PLAIN},
+    {.name = "due_minor", .doc = "the rest of the total; absent in a credit note", .form = WEB_PLAIN},
+    {.name = "currency", .doc = "", .form = WEB_PLAIN},
+    {.name = "decimals", .doc = "the currency's number of decimals: with 2, an amount of 1250 is 12.50", .form = WEB_PLAIN},
+    {.name = "credits", .doc = "in a credit note: the invoice that it reverses", .form = WEB_PLAIN},
+    {.name = "credited_by", .doc = "the credit note that has reversed this invoice. Only in replies", .form = WEB_PLAIN},
+    {.name = "note", .doc = "", .form = WEB_PLAIN},
+    {.name = "taxes", .doc = "by ascending tax rate", .form = WEB_PLAIN, .type = &invoice_tax_web},
+    {.name = "lines", .doc = "", .form = WEB_PLAIN, .type = &invoice_line_web},
+};
+static const struct web_type invoice_web = {&invoice_type, invoice_fields, "An invoice, or a credit note that reverses one with the opposite amounts. Neither is ever changed. Each provider's invoices and credit notes are numbered together from 1, without gaps."};
+
+static const struct web_field invoice_get_reply_fields[] = {
+    {.name = "invoice", .doc = "", .form = WEB_PLAIN, .type = &invoice_web},
+};
+static const struct web_type invoice_get_reply_web = {&invoice_get_reply_type, invoice_get_reply_fields, ""};
+
+static const struct web_field invoice_list_request_fields[] = {
+    {.name = "customer", .doc = "default: the caller, unless `provider` or `about` is given", .form = WEB_PLAIN},
+    {.name = "provider", .doc = "", .form = WEB_PLAIN},
+    {.name = "about", .doc = "only those of this reservation or order, with all its parts", .form = WEB_PLAIN},
+    {.name = "first_day", .doc = "only those issued on this day or later", .form = WEB_DAY},
+    {.name = "last_day", .doc = "only those issued on this day or earlier", .form = WEB_DAY},
+    {.name = "first_number", .doc = "only those with this number or a higher one", .form = WEB_PLAIN},
+    {.name = "page_size", .doc = "", .form = WEB_PLAIN},
+    {.name = "page_token", .doc = "", .form = WEB_TOKEN},
+};
+static const struct web_type invoice_list_request_web = {&invoice_list_request_type, invoice_list_request_fields, ""};
+
+static const struct web_field invoice_list_reply_fields[] = {
+    {.name = "invoices", .doc = "each provider's by ascending number", .form = WEB_PLAIN, .type = &invoice_web},
+    {.name = "page_token", .doc = "", .form = WEB_TOKEN},
+};
+static const struct web_type invoice_list_reply_web = {&invoice_list_reply_type, invoice_list_reply_fields, ""};
+
+static const struct web_field invoice_get_request_fields[] = {
+    {.name = "provider", .doc = "", .form = WEB_PLAIN},
+    {.name = "number", .doc = "", .form = WEB_PLAIN},
+};
+static const struct web_type invoice_get_request_web = {&invoice_get_request_type, invoice_get_request_fields, ""};
+
+static const struct web_field invoice_credit_request_fields[] = {
+    {.name = "provider", .doc = "", .form = WEB_PLAIN},
+    {.name = "number", .doc = "the invoice to reverse", .form = WEB_PLAIN},
+    {.name = "note", .doc = "the reason, printed on the credit note", .form = WEB_PLAIN},
+};
+static const struct web_type invoice_credit_request_web = {&invoice_credit_request_type, invoice_credit_request_fields, ""};
+
 static const struct web_field new_member_fields[] = {
     {.name = "login", .doc = "a user's login; otherwise set `member`", .form = WEB_PLAIN},
     {.name = "role", .doc = "", .form = WEB_PLAIN},
@@ -1490,6 +1596,7 @@ static const struct web_field order_line_fields[] = {
     {.name = "allergens_incomplete", .doc = "there may be more: the dish or a choice does not state its allergens", .form = WEB_PLAIN},
     {.name = "stock_day", .doc = "the business day whose daily stock of the dish it takes; ignored in requests", .form = WEB_DAY},
     {.name = "quota_day", .doc = "the same for the dish's quota", .form = WEB_DAY},
+    {.name = "tax_rate", .doc = "the VAT rate at the time of ordering; ignored in requests", .form = WEB_PLAIN},
 };
 static const struct web_type order_line_web = {&order_line_type, order_line_fields, ""};
 
@@ -2144,6 +2251,7 @@ static const struct web_type export_row_web = {&export_row_type, export_row_fiel
 static const struct web_field export_reply_fields[] = {
     {.name = "rows", .doc = "", .form = WEB_PLAIN, .type = &export_row_web},
     {.name = "page_token", .doc = "", .form = WEB_TOKEN},
+    {.name = "invoices", .doc = "the person's invoices and credit notes", .form = WEB_PLAIN, .type = &invoice_web},
 };
 static const struct web_type export_reply_web = {&export_reply_type, export_reply_fields, ""};
 
@@ -2245,6 +2353,123 @@ static const struct web_field delete_promotion_request_fields[] = {
 static const struct web_type delete_promotion_request_web = {&delete_promotion_request_type, delete_promotion_request_fields, ""};
 
 static const struct web_type empty_web = {&empty_type, NULL, ""};
+
+static const struct web_field report_bookings_request_fields[] = {
+    {.name = "provider", .doc = "", .form = WEB_PLAIN},
+    {.name = "first_day", .doc = "", .form = WEB_DAY},
+    {.name = "last_day", .doc = "inclusive; a report covers at most 1100 days", .form = WEB_DAY},
+    {.name = "totals_only", .doc = "leave out the rows for single days", .form = WEB_PLAIN},
+    {.name = "by_offer", .doc = "a row for each offer, such as a room type", .form = WEB_PLAIN},
+    {.name = "kind", .doc = "the offers to report on; default: room for occupancy, table for covers", .form = WEB_PLAIN},
+    {.name = "page_token", .doc = "not used over HTTP, where the response has the whole report", .form = WEB_PLAIN},
+};
+static const struct web_type report_bookings_request_web = {&report_bookings_request_type, report_bookings_request_fields, ""};
+
+static const struct web_field report_occupancy_row_fields[] = {
+    {.name = "day", .doc = "the night; absent in a total", .form = WEB_DAY},
+    {.name = "offer", .doc = "", .form = WEB_PLAIN},
+    {.name = "name", .doc = "the offer's present name", .form = WEB_PLAIN},
+    {.name = "available", .doc = "room nights, without blocked rooms and overbooking", .form = WEB_PLAIN},
+    {.name = "sold", .doc = "confirmed room nights, without no-shows and the nights after a check-out", .form = WEB_PLAIN},
+    {.name = "no_shows", .doc = "room nights of guests who did not come", .form = WEB_PLAIN},
+    {.name = "occupancy", .doc = "sold / available, in hundredths of a percent; absent if nothing is available", .form = WEB_PLAIN},
+    {.name = "revenue_minor", .doc = "the price of the nights sold, after discounts, without VAT and extras", .form = WEB_PLAIN},
+    {.name = "adr_minor", .doc = "average daily rate: revenue / sold; absent if nothing is sold", .form = WEB_PLAIN},
+    {.name = "revpar_minor", .doc = "revenue / available; absent if nothing is available", .form = WEB_PLAIN},
+    {.name = "currency", .doc = "", .form = WEB_PLAIN},
+    {.name = "decimals", .doc = "the currency's number of decimals: with 2, an amount of 1250 is 12.50", .form = WEB_PLAIN},
+};
+static const struct web_type report_occupancy_row_web = {&report_occupancy_row_type, report_occupancy_row_fields, ""};
+
+static const struct web_field report_occupancy_reply_fields[] = {
+    {.name = "days", .doc = "", .form = WEB_PLAIN, .type = &report_occupancy_row_web},
+    {.name = "totals", .doc = "", .form = WEB_PLAIN, .type = &report_occupancy_row_web},
+    {.name = "page_token", .doc = "absent on the last page, and always over HTTP", .form = WEB_PLAIN},
+};
+static const struct web_type report_occupancy_reply_web = {&report_occupancy_reply_type, report_occupancy_reply_fields, ""};
+
+static const struct web_field report_covers_row_fields[] = {
+    {.name = "day", .doc = "the day on which the bookings begin; absent in a total", .form = WEB_DAY},
+    {.name = "offer", .doc = "", .form = WEB_PLAIN},
+    {.name = "name", .doc = "the offer's present name", .form = WEB_PLAIN},
+    {.name = "parties", .doc = "confirmed bookings, without no-shows", .form = WEB_PLAIN},
+    {.name = "covers", .doc = "their guests", .form = WEB_PLAIN},
+    {.name = "parties_without_size", .doc = "those of the parties that gave no number of guests, and add no covers", .form = WEB_PLAIN},
+    {.name = "no_shows", .doc = "parties that did not come", .form = WEB_PLAIN},
+    {.name = "no_show_covers", .doc = "their guests", .form = WEB_PLAIN},
+};
+static const struct web_type report_covers_row_web = {&report_covers_row_type, report_covers_row_fields, ""};
+
+static const struct web_field report_covers_reply_fields[] = {
+    {.name = "days", .doc = "", .form = WEB_PLAIN, .type = &report_covers_row_web},
+    {.name = "totals", .doc = "", .form = WEB_PLAIN, .type = &report_covers_row_web},
+    {.name = "page_token", .doc = "absent on the last page, and always over HTTP", .form = WEB_PLAIN},
+};
+static const struct web_type report_covers_reply_web = {&report_covers_reply_type, report_covers_reply_fields, ""};
+
+static const struct web_field report_sales_request_fields[] = {
+    {.name = "provider", .doc = "", .form = WEB_PLAIN},
+    {.name = "first_day", .doc = "", .form = WEB_DAY},
+    {.name = "last_day", .doc = "inclusive; a report covers at most 1100 days", .form = WEB_DAY},
+    {.name = "totals_only", .doc = "leave out the rows for single days", .form = WEB_PLAIN},
+    {.name = "by_offer", .doc = "a row for each dish", .form = WEB_PLAIN},
+    {.name = "page_token", .doc = "not used over HTTP, where the response has the whole report", .form = WEB_PLAIN},
+};
+static const struct web_type report_sales_request_web = {&report_sales_request_type, report_sales_request_fields, ""};
+
+static const struct web_field report_sales_row_fields[] = {
+    {.name = "day", .doc = "the day that the orders were for; absent in a total", .form = WEB_DAY},
+    {.name = "offer", .doc = "", .form = WEB_PLAIN},
+    {.name = "name", .doc = "the dish's present name", .form = WEB_PLAIN},
+    {.name = "orders", .doc = "accepted orders that were not cancelled; for a dish, those that include it", .form = WEB_PLAIN},
+    {.name = "quantity", .doc = "portions", .form = WEB_PLAIN},
+    {.name = "net_minor", .doc = "their price without VAT", .form = WEB_PLAIN},
+    {.name = "tax_minor", .doc = "", .form = WEB_PLAIN},
+    {.name = "amount_minor", .doc = "their price including VAT", .form = WEB_PLAIN},
+    {.name = "delivery_minor", .doc = "delivery fees including VAT, which are not in the other amounts; absent for a dish", .form = WEB_PLAIN},
+    {.name = "currency", .doc = "", .form = WEB_PLAIN},
+    {.name = "decimals", .doc = "the currency's number of decimals: with 2, an amount of 1250 is 12.50", .form = WEB_PLAIN},
+};
+static const struct web_type report_sales_row_web = {&report_sales_row_type, report_sales_row_fields, ""};
+
+static const struct web_field report_sales_reply_fields[] = {
+    {.name = "days", .doc = "", .form = WEB_PLAIN, .type = &report_sales_row_web},
+    {.name = "totals", .doc = "", .form = WEB_PLAIN, .type = &report_sales_row_web},
+    {.name = "page_token", .doc = "absent on the last page, and always over HTTP", .form = WEB_PLAIN},
+};
+static const struct web_type report_sales_reply_web = {&report_sales_reply_type, report_sales_reply_fields, ""};
+
+static const struct web_field report_takings_request_fields[] = {
+    {.name = "provider", .doc = "", .form = WEB_PLAIN},
+    {.name = "first_day", .doc = "", .form = WEB_DAY},
+    {.name = "last_day", .doc = "inclusive; a report covers at most 1100 days", .form = WEB_DAY},
+    {.name = "totals_only", .doc = "leave out the rows for single days", .form = WEB_PLAIN},
+    {.name = "by_way", .doc = "a row for each payment method", .form = WEB_PLAIN},
+    {.name = "by_tax_rate", .doc = "a row for each VAT rate", .form = WEB_PLAIN},
+    {.name = "page_token", .doc = "not used over HTTP, where the response has the whole report", .form = WEB_PLAIN},
+};
+static const struct web_type report_takings_request_web = {&report_takings_request_type, report_takings_request_fields, ""};
+
+static const struct web_field report_takings_row_fields[] = {
+    {.name = "day", .doc = "the day of the receipts; absent in a total", .form = WEB_DAY},
+    {.name = "way", .doc = "the payment method", .form = WEB_PLAIN},
+    {.name = "tax_rate", .doc = "", .form = WEB_PLAIN},
+    {.name = "captured_minor", .doc = "payments received", .form = WEB_PLAIN},
+    {.name = "refunded_minor", .doc = "", .form = WEB_PLAIN},
+    {.name = "amount_minor", .doc = "captured less refunded, including VAT", .form = WEB_PLAIN},
+    {.name = "tax_minor", .doc = "", .form = WEB_PLAIN},
+    {.name = "net_minor", .doc = "the same without VAT", .form = WEB_PLAIN},
+    {.name = "currency", .doc = "", .form = WEB_PLAIN},
+    {.name = "decimals", .doc = "the currency's number of decimals: with 2, an amount of 1250 is 12.50", .form = WEB_PLAIN},
+};
+static const struct web_type report_takings_row_web = {&report_takings_row_type, report_takings_row_fields, ""};
+
+static const struct web_field report_takings_reply_fields[] = {
+    {.name = "days", .doc = "", .form = WEB_PLAIN, .type = &report_takings_row_web},
+    {.name = "totals", .doc = "", .form = WEB_PLAIN, .type = &report_takings_row_web},
+    {.name = "page_token", .doc = "absent on the last page, and always over HTTP", .form = WEB_PLAIN},
+};
+static const struct web_type report_takings_reply_web = {&report_takings_reply_type, report_takings_reply_fields, ""};
 
 static const struct web_field reserve_create_request_fields[] = {
     {.name = "id", .doc = "generated by the client, with the first offer's placement hash", .form = WEB_PLAIN},
@@ -3014,6 +3239,26 @@ const struct web_route web_routes[WEB_ROUTE_COUNT] = {
      .doc = "Returns changes to bookings, orders, offers and availability. With Accept: text/event-stream it streams them as they happen.",
      .method = METHOD_NUMBER_EVENTS_READ, .request = &events_read_request_web, .reply = &events_read_reply_web,
      .result = "events"},
+    {.name = "create_invoice", .verb = "POST", .path = "/v1/invoices",
+     .doc = "Issues an invoice for everything in a booking or order that is not invoiced yet. For the provider's front desk.",
+     .method = METHOD_NUMBER_INVOICE_CREATE, .request = &invoice_create_request_web, .reply = &invoice_reply_web,
+     .result = ""},
+    {.name = "preview_invoice", .verb = "POST", .path = "/v1/invoices/preview",
+     .doc = "Returns the invoice that would be issued, without issuing it. It takes the same body.",
+     .method = METHOD_NUMBER_INVOICE_PREVIEW, .request = &invoice_create_request_web, .reply = &invoice_get_reply_web,
+     .result = "invoice"},
+    {.name = "list_invoices", .verb = "GET", .path = "/v1/invoices",
+     .doc = "Lists the invoices and credit notes of the caller, a booking or a provider.",
+     .method = METHOD_NUMBER_INVOICE_LIST, .request = &invoice_list_request_web, .reply = &invoice_list_reply_web,
+     .result = "invoices"},
+    {.name = "get_invoice", .verb = "GET", .path = "/v1/invoices/{provider}/{number}",
+     .doc = "Returns an invoice or a credit note.",
+     .method = METHOD_NUMBER_INVOICE_GET, .request = &invoice_get_request_web, .reply = &invoice_get_reply_web,
+     .result = "invoice"},
+    {.name = "credit_invoice", .verb = "POST", .path = "/v1/invoices/{provider}/{number}/credit",
+     .doc = "Reverses an invoice with a credit note, so that a new one can be issued. It moves no money. For the provider's front desk.",
+     .method = METHOD_NUMBER_INVOICE_CREDIT, .request = &invoice_credit_request_web, .reply = &invoice_reply_web,
+     .result = ""},
     {.name = "add_members", .verb = "POST", .path = "/v1/providers/{id}/members",
      .doc = "Makes users and API keys members of a provider, or gives them another role.",
      .method = METHOD_NUMBER_CATALOG_ADD_MEMBERS, .request = &add_members_request_web, .reply = &add_members_reply_web,
@@ -3201,6 +3446,22 @@ const struct web_route web_routes[WEB_ROUTE_COUNT] = {
      .doc = "Deletes a promotion code. Reservations that have it keep their discount. For the provider's owner.",
      .method = METHOD_NUMBER_CATALOG_DELETE_PROMOTION, .request = &delete_promotion_request_web, .reply = &empty_web,
      .result = ""},
+    {.name = "report_occupancy", .verb = "GET", .path = "/v1/reports/{provider}/occupancy",
+     .doc = "Reports occupancy, room revenue, ADR and RevPAR for each night and in total.",
+     .method = METHOD_NUMBER_REPORT_OCCUPANCY, .request = &report_bookings_request_web, .reply = &report_occupancy_reply_web,
+     .result = "days"},
+    {.name = "report_covers", .verb = "GET", .path = "/v1/reports/{provider}/covers",
+     .doc = "Reports parties, covers and no-shows for each day and in total.",
+     .method = METHOD_NUMBER_REPORT_COVERS, .request = &report_bookings_request_web, .reply = &report_covers_reply_web,
+     .result = "days"},
+    {.name = "report_sales", .verb = "GET", .path = "/v1/reports/{provider}/sales",
+     .doc = "Reports the sales of orders for each day and in total, optionally by dish.",
+     .method = METHOD_NUMBER_REPORT_SALES, .request = &report_sales_request_web, .reply = &report_sales_reply_web,
+     .result = "days"},
+    {.name = "report_takings", .verb = "GET", .path = "/v1/reports/{provider}/takings",
+     .doc = "Reports payments and refunds for each day and in total, optionally by payment method and VAT rate.",
+     .method = METHOD_NUMBER_REPORT_TAKINGS, .request = &report_takings_request_web, .reply = &report_takings_reply_web,
+     .result = "days"},
     {.name = "create_reservation", .verb = "POST", .path = "/v1/reservations",
      .doc = "Books or holds items. Either all items are reserved or none.",
      .method = METHOD_NUMBER_RESERVE_CREATE, .request = &reserve_create_request_web, .reply = &reserve_reply_web,

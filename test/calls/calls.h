@@ -8,6 +8,8 @@
  *   2. services_check finds no drift: stock equals the sum of bookings (calls_world.c).
  *   3. A provider's balance falls only for that same booking, or by its own desk (calls_check_money.c).
  *   4. Receipts add up to the ledger (calls_check_money.c).
+ *      Invoices add up, have no gaps and never exceed what was sold (calls_check_invoices.c), and reports equal a
+ *      plain recomputation (calls_check_reports.c).
  *   5. What is confirmed or ordered obeys its offer's rules (calls_check_offers.c), and what a search finds can be
  *      reserved at its total (calls_check_search.c).
  *      What is sold has a unit unless it is overbooked, no unit has two guests, and locks hold (calls_units.c).
@@ -140,6 +142,8 @@ struct bytes calls_row (struct calls_shard *shard, struct key key);
 struct bytes calls_row_before (struct calls_shard *shard, struct key key);
 /* The present record of an id in a table, from the id's own shard; NULL when there is none. */
 void *calls_load (struct calls_world *world, enum table table, const struct id *id);
+/* The reply, in the entry arena, to a read by a node. The read must succeed. */
+void *calls_read (struct calls_shard *shard, uint32_t number, const void *request);
 /* The type of the records of a table that is keyed by one id; NULL for other tables. */
 const struct codec_type *calls_record_type (enum table table);
 
@@ -185,6 +189,9 @@ void calls_step (struct calls_world *world);
 /* ---- calls_check_*.c: after each entry, for each row that it changed */
 
 void calls_check_money (struct calls_shard *shard, const struct calls_call *call, const struct calls_change *change);
+void calls_check_invoices (struct calls_shard *shard, const struct calls_change *change);
+/* After a report: reads the same one for more days, and recomputes it. Does nothing after other calls. */
+void calls_check_report (struct calls_world *world, const struct calls_call *call);
 void calls_check_offers (struct calls_shard *shard, const struct calls_change *change);
 void calls_check_contacts (struct calls_shard *shard, const struct calls_change *change);
 void calls_check_terms (struct calls_shard *shard, const struct calls_change *change);

@@ -227,7 +227,9 @@ static bool makes_something (struct calls_world *world, const struct method *met
     if (method->request->field_count == 0 || first->kind != CODEC_ID || first->array || first->optional)
         return false;
     if (method->number == METHOD_NUMBER_PHOTO_CREATE)
-        return false; /* the cluster makes the id */
+        return false;                                   /* the cluster makes the id */
+    if (method->number == METHOD_NUMBER_INVOICE_CREATE) /* an invoice has no id */
+        return false;
     if (method->number == METHOD_NUMBER_RESERVE_QUOTE)
         return true;
     if (strncmp (verb, "Put", 3) == 0)

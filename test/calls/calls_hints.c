@@ -37,6 +37,8 @@ unsigned calls_hint_weight (const struct method *method)
         return 5;
     if (calls_name_in (name, "catalog.SetDays"))
         return 10;
+    if (strncmp (name, "invoice.", 8) == 0 || strncmp (name, "report.", 7) == 0)
+        return calls_name_in (name, "invoice.Create") ? 30 : 4;
     if (calls_name_in (name, "pay.Draw pay.Enter"))
         return 3;
     if (calls_name_in (name, "reserve.Move reserve.Confirm order.Place"))
@@ -70,6 +72,8 @@ unsigned calls_hint_presence (const struct codec_field *field)
         return 4;
     if (calls_name_in (field->name, "customer customer_limit approval prepaid least_buckets opening currency prices"))
         return 18;
+    if (calls_name_in (field->name, "buyer_name"))
+        return 90;
     if (calls_name_in (field->name, "first_day last_day all_providers"))
         return 8;
     if (calls_name_in (field->name, "from_minute minutes price_min_minor price_max_minor"))

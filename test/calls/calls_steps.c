@@ -78,6 +78,8 @@ static void add_provider (struct calls_world *world, enum person owner, const ch
     struct put_provider_request put = {.provider = calls_new_id (world, 0),
         .kind = PROVIDER_KIND_HOTEL,
         .name = BYTES_LITERAL ("The Grand"),
+        .has_address = true,
+        .address = BYTES_LITERAL ("1 Quay"),
         .has_group = group[0] != '\0',
         .group = bytes_text (group)};
     bytes_put_u32 (
@@ -209,6 +211,7 @@ void calls_step (struct calls_world *world)
         calls_send_quoted (world, &call);
         calls_coverage_count (&call, stage);
     } while (tries < TRIES_MAX && is_worth_another_try (call.reply.status) && calls_chance (world, 75));
+    calls_check_report (world, &call);
     calls_book_found (world, &call);
     calls_quote_menu (world, &call);
 }

@@ -107,6 +107,25 @@ void *calls_load (struct calls_world *world, enum table table, const struct id *
     return type != NULL ? calls_decode (world, type, calls_row (shard, key_entity (table, id))) : NULL;
 }
 
+void *calls_read (struct calls_shard *shard, uint32_t number, const void *request)
+{
+    static _Alignas(max_align_t) uint8_t memory[SERVICES_ARENA_BYTES_MIN];
+    struct calls_world *world = shard->world;
+    const struct method *method = method_by_number (number);
+    uint8_t *body = arena_alloc (&world->entry_arena, method->request->encoded_max);
+    struct services_reply reply;
+    struct arena arena;
+    size_t len = 0;
+    enum status status = codec_encode (method->request, request, body, method->request->encoded_max, &len);
+    maitre_assert (status == STATUS_OK);
+    arena_init (&arena, memory, sizeof memory);
+    services_read (&shard->config, &shard->rows, method, &calls_node.principal, bytes_of (body, len), world->now_ms,
+        &arena, &reply);
+    if (reply.status != STATUS_OK)
+        calls_fail (reply.message, NULL);
+    return calls_decode (world, method->reply, copy (&world->entry_arena, reply.body));
+}
+
 /* ---- the state that the services get */
 
 static void note_change (struct calls_shard *shard, struct bytes key)
@@ -217,6 +236,7 @@ void calls_apply (struct calls_shard *shard, struct bytes payload, struct calls_
             continue;
         learn (world, change);
         calls_check_money (shard, call, change);
+        calls_check_invoices (shard, change);
         calls_check_offers (shard, change);
         calls_check_units (shard, change);
         calls_check_menus (shard, change);

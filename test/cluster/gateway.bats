@@ -38,6 +38,10 @@ mjs() { node --test --test-reporter=tap "$BATS_TEST_DIRNAME/gateway/$1.mjs" 3>&-
   mjs tables
 }
 
+@test "invoices are printed safely, and reports and files of invoices are whole" {
+  mjs books
+}
+
 @test "every example of openapi.json does what it says" {
   mjs examples
 }

@@ -98,6 +98,13 @@ guide() {
   matches '*paid at the desk*GBP 180.00*including VAT at 20.00 %*GBP 30.00*' "$(tr '\n' ' ' <said)"
 }
 
+@test "client/guide: an invoice is issued and corrected, and a week is reported" {
+  guide invoices.md
+  matches 'Invoice 3*14 Mill Road*Due *240.00' "$(cat invoice.txt)"
+  guide reports.md
+  matches '*total *70 *2 *0 *2.86 *200.00 *100.00 *2.86*' "$(cat said)"
+}
+
 @test "README.md: a first look" {
   block README.md "A first look" sh >look
   reader look >said

@@ -230,7 +230,7 @@ static inline enum status world_read (
     struct world *w, uint32_t number, const struct principal *principal, const void *request)
 {
     const struct method *method = method_by_number (number);
-    static uint8_t body[8192];
+    static uint8_t body[256 * 1024]; /* the page token of a report is long */
     size_t body_len = 0;
     enum status status = codec_encode (method->request, request, body, sizeof body, &body_len);
     maitre_assert (status == STATUS_OK);

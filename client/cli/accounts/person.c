@@ -108,8 +108,8 @@ int cli_person_export (struct cli *cli)
     if (cli->help || cli->argc > 1)
         return usage (cli, "maitre auth export [LOGIN | CUSTOMER]\n\n"
                            "Prints all data stored about you as JSON: account, bookings, orders,\n"
-                           "memberships and messages. Only administrators may export someone else's\n"
-                           "data. For a guest without an account, give the customer id from their\n"
+                           "invoices, memberships and messages. Only administrators may export someone\n"
+                           "else's data. For a guest without an account, give the customer id from their\n"
                            "booking.\n\n"
                            "Example: maitre auth export >me.json\n");
     struct maitre *client = cli_client (cli, 16, &code);

@@ -35,7 +35,7 @@ static void print_spelled (const char *name)
 static void print_expected (const struct codec_field *field)
 {
     static const char *const named[] = {
-        "provider", "offer", "offers", "quota", "id", "reservation", "order", "customer", "key"};
+        "provider", "offer", "offers", "quota", "id", "reservation", "order", "customer", "key", "about"};
     if (json_value_is_bucket (field)) {
         fputs ("a date, an hour, or the number of a slot", stdout);
         return;
@@ -89,6 +89,8 @@ static void print_fields (const struct codec_type *request, const struct codec_t
         const struct codec_field *field = &type->fields[i];
         if (strcmp (field->name, "contact_defaults") == 0 || strcmp (field->name, "name_fence") == 0)
             continue; /* the node sets it */
+        if (strcmp (field->name, "page_token") == 0 && field->max == REPORT_TOKEN_LEN_MAX)
+            continue; /* a report is always fetched whole */
         if (json_value_is_open (field)) {
             print_fields (request, field->type);
             continue;

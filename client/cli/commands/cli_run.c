@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+#include "client/cli/accounting/accounting.h"
 #include "client/cli/arguments/arguments.h"
 #include "client/cli/cluster/cluster_stalled.h"
 #include "client/cli/commands/cli_verbs.h"
@@ -87,7 +88,7 @@ static int show (
         return code;
     }
     if (directory->cli->csv) {
-        code = show_csv (directory, request, object);
+        code = show_csv (directory, method, request, object);
         json_decref (object);
         return code;
     }
@@ -377,6 +378,7 @@ int cli_verb (struct cli *cli, const char *group)
         return CLI_USAGE;
     cli->all = cli->all || verb->method == METHOD_NUMBER_UNITS_PLAN; /* a part of a plan would look like free rooms */
     bool from_stdin = cli_take_flag (cli, "--password-stdin");
+    cli->all = cli->all || reports_has_method (method_by_number (verb->method));
     json_t *request = json_object ();
     if (verb->method == METHOD_NUMBER_RESERVE_CREATE || verb->method == METHOD_NUMBER_RESERVE_QUOTE)
         json_object_set_new (request, "mode", json_string ("book")); /* unless an option says otherwise */

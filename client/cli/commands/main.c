@@ -34,6 +34,8 @@ const struct cli_command cli_commands[] = {
     {"menu", "show a menu; set stock, sold-out dishes and pauses", run_group},
     {"order", "quote, place and advance orders", run_group},
     {"pay", "bills, payments, refunds, receipts and accounts", run_group},
+    {"invoice", "issue, print and list invoices and credit notes", run_group},
+    {"report", "occupancy, covers, sales and takings for a range of days", run_group},
     {"wedding", "book a hotel and a band together, and move to an earlier date when one becomes free", cli_wedding},
     {"demo", "simulate an evening in the sample town, then check the accounts", cli_demo},
     {"message", "send and read messages", run_group},

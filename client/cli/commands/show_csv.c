@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <unistd.h>
 
+#include "client/cli/accounting/accounting.h"
 #include "client/cli/catalog/catalog.h"
 #include "client/cli/catalog/show_menu.h"
 #include "client/cli/commands/show_reply.h"
@@ -42,7 +43,11 @@ static void write_grid (const struct grid *grid)
     struct text_pieces pieces;
     FILE *out = text_begin (&pieces);
     for (size_t i = 0; i < grid->count; i++) {
-        write_cell (out, grid->cells[i] != NULL ? grid->cells[i] : "");
+        const char *cell = grid->cells[i] != NULL ? grid->cells[i] : "";
+        if (grid->right[i % grid->columns] && cell[strspn (cell, "-.0123456789")] == '\0')
+            fputs (cell, out); /* a negative number is no formula */
+        else
+            write_cell (out, cell);
         fputs ((i + 1) % grid->columns == 0 ? "\r\n" : ",", out);
     }
     char *text = text_end (&pieces);
@@ -363,7 +368,7 @@ static void add_free (struct grid *grid, struct directory *directory, const stru
     }
 }
 
-int show_csv (struct directory *directory, const json_t *request, const json_t *reply)
+int show_csv (struct directory *directory, const struct method *method, const json_t *request, const json_t *reply)
 {
     struct grid grid = {0};
     const char *name, *field = NULL;
@@ -382,7 +387,9 @@ int show_csv (struct directory *directory, const json_t *request, const json_t *
     }
     if (rows == NULL)
         return cli_complain (CLI_USAGE, "--csv is for lists; leave it away, or take --json");
-    if (strcmp (field, "buckets") == 0) {
+    if (invoices_fill_csv (&grid, method, reply) || reports_fill_csv (&grid, method, reply)) {
+        /* They have columns of their own. */
+    } else if (strcmp (field, "buckets") == 0) {
         add_free (&grid, directory, show_asked_offer (directory, request), rows);
     } else if (list == NULL) {
         cli_fill_grid (&grid, rows, false);

@@ -2,6 +2,7 @@
  */
 #include <stdlib.h>
 
+#include "client/cli/accounting/accounting.h"
 #include "client/cli/bookings/bookings.h"
 #include "client/cli/catalog/catalog.h"
 #include "client/cli/cluster/node_moves.h"
@@ -37,6 +38,8 @@ bool show_reply (struct directory *directory, const struct method *method, const
     if (method->number == METHOD_NUMBER_CALL_OUTCOME)
         return show_outcome (reply);
     if (show_units (directory, method, reply) || show_restaurant (directory, method, request, reply))
+        return true;
+    if (show_invoices (directory, method, reply) || show_report (method, reply))
         return true;
     return node_moves_show (method, reply) || show_payments (directory, method, reply) ||
            show_bookings (directory, method, reply) || show_catalog (directory, method, request, reply);

@@ -8,6 +8,6 @@
 bool show_reply (struct directory *directory, const struct method *method, const json_t *request, const json_t *reply);
 
 /* Prints the list that an answer has as CSV for a spreadsheet. Returns the exit code: CLI_USAGE when it has none. */
-int show_csv (struct directory *directory, const json_t *request, const json_t *reply);
+int show_csv (struct directory *directory, const struct method *method, const json_t *request, const json_t *reply);
 
 #endif

@@ -21,7 +21,7 @@
 
 static const char usage[] =
     "maitre replay hotels FILE --capacity FILE2 [--run-id ID] [--patience S]\n"
-    "    [--units] [--json]\n"
+    "    [--units] [--rates] [--json]\n"
     "maitre replay orders FILE --stock N [--run-id ID] [--patience S] [--json]\n\n"
     "hotels  Makes one booking per row, and cancels it on its cancellation date,\n"
     "        if any. FILE has the columns booked_on, arrival, nights, hotel,\n"
@@ -32,6 +32,8 @@ static const char usage[] =
     "The files are CSV, as saved by a spreadsheet. Other columns are ignored.\n" TABLE_OPTIONS_HELP
     "  --units            hotels: give the rooms names, and verify at the end that\n"
     "                     every stay has one room to itself (exit 9 if not)\n"
+    "  --rates            book each stay at the price in the column daily_rate, in\n"
+    "                     euros, as an agreed price\n"
     "  --run-id ID        to resume a replay, start it again with the same ID.\n"
     "                     Every row's request id is derived from it, so the final\n"
     "                     counts are the same\n"

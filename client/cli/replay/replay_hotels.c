@@ -17,7 +17,17 @@
 #define HOTELS_NAME_MAX 64
 #define HOTELS_PAUSE_MS 20
 
-enum booking_column { BOOKED_ON, ARRIVAL, NIGHTS, HOTEL, ROOM_TYPE, FINAL_STATUS, FINAL_STATUS_ON, BOOKING_COLUMNS };
+enum booking_column {
+    BOOKED_ON,
+    ARRIVAL,
+    NIGHTS,
+    HOTEL,
+    ROOM_TYPE,
+    FINAL_STATUS,
+    FINAL_STATUS_ON,
+    DAILY_RATE,
+    BOOKING_COLUMNS
+};
 static const struct table_column booking_columns[BOOKING_COLUMNS] = {
     [BOOKED_ON] = {.spellings = "booked_on"},
     [ARRIVAL] = {.spellings = "arrival"},
@@ -26,6 +36,7 @@ static const struct table_column booking_columns[BOOKING_COLUMNS] = {
     [ROOM_TYPE] = {.spellings = "room_type"},
     [FINAL_STATUS] = {.spellings = "final_status"},
     [FINAL_STATUS_ON] = {.spellings = "final_status_on"},
+    [DAILY_RATE] = {.spellings = "daily_rate"}, /* the last: it is read only with --rates */
 };
 enum room_column { ROOMS_HOTEL, ROOMS_TYPE, ROOMS_COUNT, ROOM_COLUMNS };
 static const struct table_column room_columns[ROOM_COLUMNS] = {
@@ -45,6 +56,7 @@ struct event {
 
 struct row {
     long arrival;
+    uint64_t rate_minor;
     uint32_t nights;
     uint32_t offer;
     bool booked;
@@ -74,6 +86,7 @@ struct hotels {
     long first_night, last_night;
     bool units; /* the rooms have names */
     size_t stays_verified;
+    bool at_rates;
     uint64_t skipped_zero_nights, created, refused_sold_out, cancelled, cancel_skipped, nights_held;
 };
 
@@ -142,7 +155,8 @@ static bool read_status (const struct table *table, const struct table_row *row,
 static int add_row (struct hotels *hotels, const struct table *table, const struct table_row *cells)
 {
     struct date booked, first, final = {0};
-    uint64_t nights;
+    uint64_t nights, rate_minor = 0;
+    char currency[4] = "EUR";
     bool cancels;
     if (!table_date (table, cells, BOOKED_ON, &booked) || !table_date (table, cells, ARRIVAL, &first) ||
         !table_count (table, cells, NIGHTS, 0, 366, &nights) || !read_status (table, cells, &cancels) ||
@@ -150,6 +164,10 @@ static int add_row (struct hotels *hotels, const struct table *table, const stru
         !table_text (table, cells, HOTEL, HOTELS_NAME_MAX - 1) ||
         !table_text (table, cells, ROOM_TYPE, HOTELS_NAME_MAX - 1))
         return CLI_USAGE;
+    if (hotels->at_rates && !table_money (table, cells, DAILY_RATE, &rate_minor, currency))
+        return CLI_USAGE;
+    if (strcmp (currency, "EUR") != 0)
+        return table_refuse (table, cells, DAILY_RATE, "must be in euros");
     long booked_on = booked.day, arrival = first.day, final_on = final.day;
     uint32_t offer = find_stream (hotels, cells->cells[HOTEL], cells->cells[ROOM_TYPE]);
     if (offer == UINT32_MAX)
@@ -163,7 +181,8 @@ static int add_row (struct hotels *hotels, const struct table *table, const stru
         hotels->row_room = room;
     }
     uint32_t row = (uint32_t) hotels->row_count;
-    hotels->rows[hotels->row_count++] = (struct row){.arrival = arrival, .nights = (uint32_t) nights, .offer = offer};
+    hotels->rows[hotels->row_count++] =
+        (struct row){.arrival = arrival, .rate_minor = rate_minor, .nights = (uint32_t) nights, .offer = offer};
     if (nights == 0) {
         hotels->skipped_zero_nights++;
         return CLI_OK;
@@ -217,8 +236,8 @@ static int load_rooms (struct hotels *hotels, const char *path)
 static int load (struct hotels *hotels, const char *path, const char *capacity_path)
 {
     struct table table;
-    int code =
-        table_open (&table, path, booking_columns, BOOKING_COLUMNS, &hotels->replay.table_options) ? CLI_OK : CLI_USAGE;
+    size_t columns = hotels->at_rates ? BOOKING_COLUMNS : DAILY_RATE;
+    int code = table_open (&table, path, booking_columns, columns, &hotels->replay.table_options) ? CLI_OK : CLI_USAGE;
     if (code == CLI_OK && table.count == 0)
         code = cli_complain (CLI_USAGE, "%s has no rows", path);
     for (size_t i = 0; i < table.count && code == CLI_OK; i++)
@@ -334,8 +353,12 @@ static void send_create (struct offer_stream *stream, uint32_t row_index)
     struct replay *replay = &hotels->replay;
     const struct row *row = &hotels->rows[row_index];
     char name[REPLAY_NAME_MAX];
-    struct reserve_item item = {
-        .offer = stream->offer, .first = (uint64_t) row->arrival, .has_count = row->nights > 1, .count = row->nights};
+    struct reserve_item item = {.offer = stream->offer,
+        .first = (uint64_t) row->arrival,
+        .has_count = row->nights > 1,
+        .count = row->nights,
+        .has_agreed_price_minor = hotels->at_rates,
+        .agreed_price_minor = row->rate_minor};
     struct reserve_create_request request = {.reservation = replay_id (replay, &stream->offer, "row/%u", row_index),
         .mode = RESERVE_MODE_BOOK,
         .items = &item,
@@ -476,6 +499,7 @@ int replay_hotels (struct cli *cli)
     if (hotels == NULL)
         return cli_complain (CLI_FAILED, "no memory");
     hotels->units = cli_take_flag (cli, "--units");
+    hotels->at_rates = cli_take_flag (cli, "--rates");
     const char *path = bad ? NULL : replay_options (&hotels->replay, cli);
     int code = path == NULL ? CLI_USAGE : CLI_OK;
     if (code == CLI_OK && capacity == NULL)

@@ -23,7 +23,7 @@ static uint8_t *encode (const struct cli *cli, const struct method *method, json
     size_t *len, struct maitre_id *request_id)
 {
     const struct codec_type *type = method->request;
-    size_t room_size = (size_t) type->arena_max * 2 + type->size + 65536;
+    size_t room_size = (size_t) (type->arena_max * 2 + type->encoded_max) + type->size + 65536;
     uint8_t *room = malloc (room_size), *out = malloc ((size_t) type->encoded_max);
     struct json_value_error error = {""};
     struct codec_error why = {"", ""};
@@ -125,13 +125,19 @@ int cli_call_json (struct directory *directory, const struct method *method, jso
 {
     json_t *pages = NULL;
     int code = CLI_OK;
-    for (int page = 0; page < PAGES_MAX; page++) {
+    for (int page = 1;; page++) {
         code = call_once (directory, method, request, seed, answer);
         if (code == CALL_AGAIN)
             code = call_once (directory, method, request, seed, answer);
         json_t *token = code == CLI_OK && all ? json_object_get (answer->object, "page_token") : NULL;
         if (token == NULL || json_string_length (token) == 0)
             break;
+        if (page == PAGES_MAX) {
+            json_decref (answer->object);
+            answer->object = NULL;
+            code = cli_complain (CLI_FAILED, "the list has more than %d pages; ask for less at once", PAGES_MAX);
+            break;
+        }
         json_object_set (request, "page_token", token);
         json_object_del (answer->object, "page_token");
         if (pages == NULL)

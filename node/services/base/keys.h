@@ -114,6 +114,12 @@ enum table {
     TABLE_RESERVATION_CHANGED,  /* provider, changed u64, reservation   packed: reserve_lookup.h */
     TABLE_RESERVATION_REMOVED,  /* provider, removed u64, reservation   empty; the provider lost its last item then */
     TABLE_RESERVATION_BACKFILL, /* (nothing)                    the first reservation that may not be indexed yet */
+    TABLE_INVOICE = 220,        /* provider, number u64         invoice; this and the next five from RULES_3 on */
+    TABLE_INVOICE_OF,           /* customer or booking, provider, number u64   empty */
+    TABLE_INVOICE_CREDITED,     /* provider, number u64         the number of its credit note, u64 */
+    TABLE_INVOICE_COVERAGE,     /* reservation or order         invoice-coverage: its open invoices */
+    TABLE_ORDER_TIME,           /* provider, time u64, order    empty: order_lookup.h */
+    TABLE_ORDER_BACKFILL,       /* (nothing)                    the first order that may not be indexed yet */
 };
 
 _Static_assert(TABLE_PAID_PART < UINT8_MAX, "a tag is a byte that key_after_prefix can count up");

@@ -59,6 +59,9 @@ struct service_call {
     /* Stores a reservation that has lost personal data, so that lists of changes include it; NULL in a read. It is
      * reserve_lookup_store, for the folders below that one. */
     void (*redacted) (struct service_call *call, const struct reservation *reservation);
+    /* A reservation or order has been stored again, so its invoices may be outdated; NULL in a read or a quote. It is
+     * invoice_follow, which is in a folder above. */
+    void (*sale_changed) (struct service_call *call, const struct id *about);
     bool has_room; /* something that people wait for: counter_freed */
     bool damaged;  /* see service_damage */
     bool answered;

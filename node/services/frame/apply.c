@@ -4,12 +4,14 @@
 #include "node/services/contact/contact_retention.h"
 #include "node/services/events/events.h"
 #include "node/services/frame/admit.h"
+#include "node/services/invoice/invoice.h"
 #include "node/services/message/message.h"
 #include "node/services/photo/photo.h"
 #include "node/services/reserve/hold.h"
 #include "node/services/reserve/reserve_lookup.h"
 #include "node/services/reserve/waiting.h"
 #include "node/services/order/order.h"
+#include "node/services/order/order_lookup.h"
 #include "node/services/outcomes/outcomes.h"
 #include "node/services/places/places.h"
 #include "node/services/txn/txn.h"
@@ -23,8 +25,10 @@ static enum status apply_raise (struct service_call *call, uint64_t known, const
         return STATUS_DATA_LOSS;
     if (entry->rules > known)
         return STATUS_UNIMPLEMENTED;
-    if (meta->rules < RULES_3 && entry->rules >= RULES_3)
+    if (meta->rules < RULES_3 && entry->rules >= RULES_3) {
         reserve_lookup_begin (call);
+        order_lookup_begin (call);
+    }
     if (entry->rules > meta->rules)
         meta->rules = entry->rules;
     return STATUS_OK;
@@ -90,6 +94,7 @@ static enum status apply_housekeeping (struct service_call *call, const struct l
         events_drop (call, entry->cut);
     } else if (entry->kind == LOG_KIND_INDEX_RESERVATIONS) {
         reserve_lookup_backfill (call);
+        order_lookup_backfill (call);
     } else if (entry->kind == LOG_KIND_TOLD) {
         places_told (call, entry->cut);
     } else if (entry->kind == LOG_KIND_DROP_MESSAGES) {
@@ -135,6 +140,7 @@ enum status services_apply (const struct services_config *config, struct state *
         .rules = meta.rules,
         .stock_changed = events_stock,
         .redacted = reserve_lookup_store,
+        .sale_changed = meta.rules >= RULES_3 ? invoice_follow : NULL,
         .screening = config->screening,
     };
     enum status status = entry.kind == LOG_KIND_COMMAND ? apply_command (&call, &entry)

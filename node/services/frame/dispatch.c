@@ -8,6 +8,7 @@
 #include "node/services/charge/charge.h"
 #include "node/services/cluster/cluster.h"
 #include "node/services/events/events.h"
+#include "node/services/invoice/invoice.h"
 #include "node/services/members/members.h"
 #include "node/services/menu/menu.h"
 #include "node/services/message/message.h"
@@ -17,6 +18,7 @@
 #include "node/services/photo/photo.h"
 #include "node/services/pricing/promotion.h"
 #include "node/services/quote/quote.h"
+#include "node/services/report/report.h"
 #include "node/services/reserve/reserve.h"
 #include "node/services/outcomes/outcomes.h"
 #include "node/services/places/places.h"
@@ -172,6 +174,17 @@ static const struct service_method table[METHOD_NUMBER_MAX + 1] = {
     [METHOD_NUMBER_PAY_LIST] = {.read = pay_list_read},
     [METHOD_NUMBER_PAY_RECEIPTS] = {.read = pay_receipts_read},
     [METHOD_NUMBER_PAY_STATEMENT] = {.read = pay_statement_read},
+
+    [METHOD_NUMBER_INVOICE_CREATE] = {.apply = invoice_create_apply},
+    [METHOD_NUMBER_INVOICE_PREVIEW] = {.read = invoice_preview_read},
+    [METHOD_NUMBER_INVOICE_CREDIT] = {.apply = invoice_credit_apply},
+    [METHOD_NUMBER_INVOICE_GET] = {.read = invoice_get_read},
+    [METHOD_NUMBER_INVOICE_LIST] = {.read = invoice_list_read},
+
+    [METHOD_NUMBER_REPORT_OCCUPANCY] = {.read = report_occupancy_read},
+    [METHOD_NUMBER_REPORT_COVERS] = {.read = report_covers_read},
+    [METHOD_NUMBER_REPORT_SALES] = {.read = report_sales_read},
+    [METHOD_NUMBER_REPORT_TAKINGS] = {.read = report_takings_read},
 
     [METHOD_NUMBER_EVENTS_READ] = {.read = events_read_read},
     [METHOD_NUMBER_EVENTS_TELL] = {.apply = places_tell_apply, .prepare = places_tell_prepare, .between_shards = true},

@@ -5,6 +5,7 @@
 #include "node/services/events/events.h"
 #include "node/services/message/message.h"
 #include "node/services/order/order.h"
+#include "node/services/order/order_lookup.h"
 #include "node/services/outcomes/outcomes.h"
 #include "node/services/photo/photo.h"
 #include "node/services/reserve/hold.h"
@@ -39,7 +40,9 @@ static uint64_t deadline_of (const struct services_config *config, struct state 
     case LOG_KIND_DROP_RECORDS:
         return outcomes_deadline (config, state, meta);
     case LOG_KIND_INDEX_RESERVATIONS:
-        return meta->rules < RULES_3 || reserve_lookup_is_complete (state) ? UINT64_MAX : 0;
+        return meta->rules < RULES_3 || (reserve_lookup_is_complete (state) && order_lookup_is_complete (state))
+                   ? UINT64_MAX
+                   : 0;
     case LOG_KIND_DROP_EVENTS:
         return events_deadline (config, state, meta);
     default:

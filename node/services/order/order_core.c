@@ -64,6 +64,8 @@ void order_store (struct service_call *call, const struct order *order)
     contact_retention_queue_order (call, order);
     if (order->version > 1 && bills_exist (call, &order->order))
         follow_bill (call, order);
+    if (order->version > 1 && call->sale_changed != NULL)
+        call->sale_changed (call, &order->order);
 }
 
 void order_owes (const struct order *order, struct bill *bill)

@@ -121,6 +121,8 @@ static bool read_dish (
     memcpy (name, offer.name.data, len);
     call->arena->used = mark; /* its description is not worth the memory */
     lines[line].has_name = true;
+    lines[line].has_tax_rate = call->rules >= RULES_3;
+    lines[line].tax_rate = offer.has_tax_rate ? offer.tax_rate : 0;
     lines[line].name = service_copy (call, bytes_of (name, len));
     return true;
 }

@@ -1,5 +1,6 @@
 #include "node/services/order/order.h"
 
+#include "node/services/order/order_lookup.h"
 #include "schemas/runtime/assert.h"
 
 static bool sums_up (const struct order *order)
@@ -89,6 +90,7 @@ static void recount_row (struct service_call *call, struct recount *recount, con
     order_board_recount (recount, &order);
     for (size_t i = 0; order.keeps_stock && i < order.lines_count; i++)
         recount_days (call, recount, &order.lines[i]);
+    order_lookup_recount (call, &order, recount);
     for (size_t i = 0; order.keeps_stock && i < order.lines_count; i++)
         recount_units (
             recount, &order.lines[i].offer, order.lines[i].bucket, 1, 0, order.lines[i].quantity, &order.customer);
@@ -100,6 +102,7 @@ void order_recount (struct service_call *call, struct recount *recount)
     recount_index_table (recount, TABLE_PROVIDER_ORDER);
     recount_index_table (recount, TABLE_ORDER_NUMBER);
     recount_index_table (recount, TABLE_ORDER_OPEN);
+    recount_index_table (recount, TABLE_ORDER_TIME);
     recount_index_table (recount, TABLE_COURIER_ORDER);
     recount_index_table (recount, TABLE_ORDER_DUE);
     recount_each (call, recount, TABLE_ORDER, recount_row);

@@ -5,10 +5,13 @@
 #include "node/services/base/rights.h"
 #include "node/services/contact/contact.h"
 #include "node/services/contact/contact_metadata.h"
+#include "node/services/invoice/invoice.h"
 #include "node/services/message/message.h"
 #include "node/services/billing/billing.h"
 #include "schemas/generated/person.h"
 #include "schemas/runtime/assert.h"
+
+#define STAGE_INVOICES (EXPORT_WHAT_MONEY + 1) /* they have a list of their own, which older clients ignore */
 
 struct export
 {
@@ -214,6 +217,31 @@ static bool read_money (struct service_call *call, struct export *export)
     return !entries.full;
 }
 
+static bool read_invoices (struct service_call *call, struct export *export)
+{
+    struct export_reply *reply = &export->reply;
+    struct invoice_ref ref = {export->place.after, export->place.number};
+    reply->invoices = service_alloc (call, (EXPORT_REPLY_INVOICES_COUNT_MAX + 1) * sizeof *reply->invoices);
+    while (invoice_next_of (call, &export->person, &ref)) {
+        size_t before = call->arena->used, count = reply->rows_count + reply->invoices_count;
+        struct invoice *invoice = &reply->invoices[reply->invoices_count];
+        if (!invoice_load (call, &ref, invoice)) {
+            service_damage (call);
+            return false;
+        }
+        if (!id_equal (&invoice->customer, &export->person))
+            return true; /* the id is that of a booking */
+        if (count == EXPORT_REPLY_INVOICES_COUNT_MAX ||
+            !service_page_room (&export->page, count, call->arena->used - before))
+            return false;
+        reply->has_invoices = true;
+        reply->invoices_count++;
+        export->place.after = ref.provider;
+        export->place.number = ref.number;
+    }
+    return true;
+}
+
 /* ---- the whole */
 
 static const struct {
@@ -238,6 +266,8 @@ static bool read_stage (struct service_call *call, struct export *export)
         return read_account (call, export);
     if (stage == EXPORT_WHAT_MONEY)
         return read_money (call, export);
+    if (stage == STAGE_INVOICES)
+        return read_invoices (call, export);
     /* Administrators do not learn what somebody wrote, or to whom. */
     if (stages[stage].table == TABLE_PERSON_CONVERSATION && !id_equal (&export->person, &call->principal.id))
         return true;
@@ -265,7 +295,7 @@ void person_export_read (struct service_call *call)
     struct export export = {.person = request->has_person ? request->person : call->principal.id};
     if (!may_export (call, &export.person) || !service_page_open (call, &export.page))
         return;
-    if (!person_place_read (export.page.cursor, &export.place) || export.place.stage > EXPORT_WHAT_MONEY) {
+    if (!person_place_read (export.page.cursor, &export.place) || export.place.stage > STAGE_INVOICES) {
         service_refuse_field (call, STATUS_INVALID_ARGUMENT, "INVALID_PAGE_TOKEN",
             "the page token is not one that this list gave; start again without it", "page_token");
         return;
@@ -273,14 +303,14 @@ void person_export_read (struct service_call *call)
     if (export.place.stage == 0)
         export.place.stage = EXPORT_WHAT_ACCOUNT;
     export.reply.rows = service_alloc (call, (EXPORT_REPLY_ROWS_COUNT_MAX + 1) * sizeof *export.reply.rows);
-    while (read_stage (call, &export) && export.place.stage <= EXPORT_WHAT_MONEY) {
+    while (read_stage (call, &export) && export.place.stage <= STAGE_INVOICES) {
         export.place = (struct person_place){.stage = (uint8_t) (export.place.stage + 1)};
-        if (export.place.stage > EXPORT_WHAT_MONEY)
+        if (export.place.stage > STAGE_INVOICES)
             break;
     }
     if (call->damaged)
         return;
-    if (export.place.stage <= EXPORT_WHAT_MONEY) {
+    if (export.place.stage <= STAGE_INVOICES) {
         export.reply.has_page_token = true;
         export.reply.page_token = service_page_token (call, &export.page, person_place_write (call, &export.place));
     }

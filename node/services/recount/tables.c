@@ -6,6 +6,7 @@
 #include "schemas/generated/catalog.h"
 #include "schemas/generated/days.h"
 #include "schemas/generated/events.h"
+#include "schemas/generated/invoice.h"
 #include "schemas/generated/keyring.h"
 #include "schemas/generated/log.h"
 #include "schemas/generated/members.h"
@@ -108,6 +109,12 @@ static const struct table_layout layouts[UINT8_MAX] = {
     [TABLE_LEDGER] = {1 + ID_SIZE + 1 + CURRENCY_LEN + 8, &ledger_entry_type},
     [TABLE_WALLET_HOLD] = {1 + ID_SIZE, &wallet_hold_type},
     [TABLE_RECEIPT] = {1 + ID_SIZE + 8, &receipt_type},
+    [TABLE_INVOICE] = {1 + ID_SIZE + 8, &invoice_type},
+    [TABLE_INVOICE_OF] = {1 + 2 * ID_SIZE + 8},
+    [TABLE_INVOICE_CREDITED] = {1 + ID_SIZE + 8},
+    [TABLE_INVOICE_COVERAGE] = {1 + ID_SIZE, &invoice_coverage_type},
+    [TABLE_ORDER_TIME] = {1 + ID_SIZE + 8 + ID_SIZE},
+    [TABLE_ORDER_BACKFILL] = {1},
     [TABLE_GOODWILL] = {1 + 2 * ID_SIZE + CURRENCY_LEN},
     [TABLE_PAID_PART] = {1 + 2 * ID_SIZE},
     [TABLE_UNIT] = {1 + ID_SIZE + 4, &unit_type},

@@ -125,6 +125,9 @@ void reserve_store (struct service_call *call, const struct reservation *reserva
     reserve_lookup_store (call, reservation);
     if (reservation->version > 1 && bills_exist (call, &reservation->reservation))
         follow_bills (call, reservation);
+    bool was_held = call->method != NULL && call->method->number == METHOD_NUMBER_RESERVE_CONFIRM;
+    if (reservation->version > 1 && !was_held && call->sale_changed != NULL) /* a hold has no invoice */
+        call->sale_changed (call, &reservation->reservation);
 }
 
 void reserve_store_update (struct service_call *call, struct reservation *reservation)

@@ -57,3 +57,11 @@ uint64_t price_tax_included (uint64_t amount_minor, uint64_t tax_rate)
 {
     return (amount_minor * tax_rate + (WHOLE_RATE + tax_rate) / 2) / (WHOLE_RATE + tax_rate);
 }
+
+int64_t price_tax_signed (int64_t amount_minor, uint64_t tax_rate)
+{
+    uint64_t size = amount_minor < 0 ? 0 - (uint64_t) amount_minor : (uint64_t) amount_minor;
+    uint64_t whole = WHOLE_RATE + tax_rate;
+    int64_t tax_minor = (int64_t) (size / whole * tax_rate + price_tax_included (size % whole, tax_rate));
+    return amount_minor < 0 ? -tax_minor : tax_minor;
+}

@@ -26,4 +26,7 @@ uint64_t price_list_at (const struct price_list *list, uint64_t bucket);
  * Precondition: the amount is at most MINOR_UNITS_MAX. */
 uint64_t price_tax_included (uint64_t amount_minor, uint64_t tax_rate);
 
+/* The same for any amount. That of a negative amount is the opposite of that of the positive one. */
+int64_t price_tax_signed (int64_t amount_minor, uint64_t tax_rate);
+
 #endif

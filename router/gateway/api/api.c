@@ -271,7 +271,7 @@ void api_go_on (struct exchange *exchange)
     const char *key = exchange_header (exchange, "Idempotency-Key");
     static const char none[] = "00000000000000000000000000000000";
     if (!limits_admit_token (exchange) || !route_input (exchange) || !related_input (exchange) ||
-        !paging_input (exchange))
+        !paging_input (exchange) || !collect_input (exchange))
         return;
     update_input (exchange);
     if (events_input (exchange))

@@ -75,6 +75,19 @@ bool photos_take_file (struct exchange *exchange);
 /* True: the reply begins an upload or a download, which is answered or under way. */
 bool photos_answered (struct exchange *exchange, const struct maitre_reply *reply);
 
+/* ---- collect.c */
+
+/* False: the request was refused. */
+bool collect_input (struct exchange *exchange);
+/* Puts the rows of the earlier pages into the body of the last one. False: the response is an error, or this is not the
+ * last page and exchange->collected.goes_on is set. */
+bool collect_output (struct exchange *exchange, json_t *body, size_t reply_bytes);
+
+/* ---- print.c */
+
+/* Answers with an invoice, or a list of them, as a page for printing. */
+void print_answer (struct exchange *exchange, const json_t *body);
+
 /* ---- csv.c */
 
 void csv_answer (struct exchange *exchange, const json_t *rows);

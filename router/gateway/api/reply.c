@@ -103,6 +103,8 @@ static void show_body (struct exchange *exchange, const struct maitre_reply *rep
     take_next (exchange, body, link, sizeof link);
     if (exchange->csv)
         csv_answer (exchange, json_object_get (body, route->result));
+    else if (exchange->html)
+        print_answer (exchange, body);
     else
         answer_json (exchange, created ? MHD_HTTP_CREATED : MHD_HTTP_OK, json_incref (body), "application/json");
     if (tag[0] != '\0')
@@ -157,6 +159,10 @@ static void show_ok (struct exchange *exchange, const struct maitre_reply *reply
         return;
     }
     paging_output (exchange, body);
+    if (!collect_output (exchange, body, reply->body.len)) {
+        json_decref (body);
+        return;
+    }
     if ((exchange->related.getter != NULL || related_expands (exchange)) && !keep (exchange, reply))
         exchange->related.failed = true; /* the reply could not wait for further reads */
     if (related_output (exchange, body))
@@ -174,6 +180,11 @@ void show_reply (struct exchange *exchange, const struct maitre_reply *reply)
         show_ok (exchange, reply);
     else
         problem_from (exchange, reply);
+    if (exchange->collected.goes_on) {
+        exchange->collected.goes_on = false;
+        api_again (exchange);
+        return;
+    }
     if (exchange->response != NULL)
         tell_caches (exchange);
     else if (exchange->watch.wake_us != 0 || exchange->lookups > 0)

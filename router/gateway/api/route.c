@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "router/gateway/api/api.h"
+#include "router/gateway/exchange/resource.h"
 #include "schemas/generated/methods.h"
 
 /* ---- the path */
@@ -67,9 +68,15 @@ bool route_find (struct exchange *exchange)
     exchange->csv = len > 4 && strcmp (exchange->path + len - 4, ".csv") == 0;
     if (exchange->csv)
         exchange->path[len - 4] = '\0';
+    /* Elsewhere, a path may end with a login such as "ann.html". */
+    exchange->html = strncmp (exchange->path, "/v1/invoices", strlen ("/v1/invoices")) == 0 && !exchange->csv &&
+                     strcmp (exchange->path + len - 5, ".html") == 0;
+    if (exchange->html)
+        exchange->path[len - 5] = '\0';
     for (size_t i = 0; i < WEB_ROUTE_COUNT; i++) {
         const struct web_route *route = &web_routes[i];
-        if (!matches (route->path, exchange->path, &literal) || (exchange->csv && route->result[0] == '\0'))
+        if (!matches (route->path, exchange->path, &literal) || (exchange->csv && route->result[0] == '\0') ||
+            (exchange->html && !resource_prints (route)))
             continue;
         if (strstr (allowed, route->verb) == NULL)
             snprintf (allowed + strlen (allowed), sizeof allowed - strlen (allowed), "%s%s%s",

@@ -34,6 +34,7 @@ static const struct {
     {"providers", "Providers", " providers "},
     {"orders", "Orders", " quotes orders "},
     {"payments", "Payments", " payments bills receipts accounts "},
+    {"invoices", "Invoices and reports", " invoices reports "},
     {"events", "Events and webhooks", " events hooks tasks "},
     {"users", "Logins and users",
         " register login refresh logout password reset session me users principals keys jwks.json "},
@@ -276,7 +277,7 @@ static json_t *routes_of (const json_t *document, size_t section)
             char verb[8] = "";
             for (size_t i = 0; name[i] != '\0' && i < sizeof verb - 1; i++)
                 verb[i] = (char) toupper ((unsigned char) name[i]);
-            if (strcmp (tag, "csv") != 0 && section_of (tag) == section)
+            if (strcmp (tag, "csv") != 0 && strcmp (tag, "html") != 0 && section_of (tag) == section)
                 json_array_append_new (routes, json_pack ("{s:s, s:s, s:O, s:O}", "verb", verb, "path", path, "id",
                                                    json_object_get (operation, "operationId"), "operation", operation));
         }

@@ -162,6 +162,17 @@ static const struct {
     {"resolve_payment", "{'id': " PAYMENT ", 'step': 3, 'by_hand': true}"},
     {"cancel_payment", "{'id': " PAYMENT "}"},
     {"list_receipts", "{'about': " HOTEL "}"},
+    {"preview_invoice", "{'about': " ORDER ", 'buyer_name': 'Daly Tools Ltd'}"},
+    {"create_invoice", "{'about': " ORDER ", 'buyer_name': 'Daly Tools Ltd', 'buyer_address': '4 Mill Road, Leeds',"
+                       " 'buyer_tax_number': 'GB123456789'}"},
+    {"list_invoices", "{'provider': " HOTEL "}"},
+    {"get_invoice", "{'provider': " HOTEL ", 'number': 1}"},
+    {"credit_invoice", "{'provider': " HOTEL ", 'number': 1, 'note': 'Wrong address'}"},
+    {"report_occupancy",
+        "{'provider': " HOTEL ", 'first_day': '2030-02-01', 'last_day': '2030-02-28', 'by_offer': true}"},
+    {"report_covers", "{'provider': " HOTEL ", 'first_day': '2030-02-01', 'last_day': '2030-02-28'}"},
+    {"report_sales", "{'provider': " HOTEL ", 'first_day': '2030-02-01', 'last_day': '2030-02-28', 'by_offer': true}"},
+    {"report_takings", "{'provider': " HOTEL ", 'first_day': '2030-02-01', 'last_day': '2030-02-28', 'by_way': true}"},
     {"get_statement", "{'owner': " HOTEL "}"},
     {"enter_money", "{'owner': " ANN ", 'amount_minor': 5000, 'currency': 'GBP'}"},
 

@@ -6,6 +6,7 @@
 
 #include "router/gateway/docs/docs.h"
 #include "router/gateway/docs/openapi.h"
+#include "router/gateway/exchange/resource.h"
 #include "schemas/generated/methods.h"
 
 /* Which responses can have a header. */
@@ -145,6 +146,26 @@ static void add_csv (json_t *paths, const struct web_route *route)
     json_object_set_new (paths, path, json_pack ("{s:o}", "get", operation));
 }
 
+/* Invoices are also served as a page for printing, at their path with ".html" appended. */
+static void add_html (json_t *paths, const struct web_route *route)
+{
+    if (!resource_prints (route))
+        return;
+    char path[200];
+    json_t *operation = json_deep_copy (json_object_get (json_object_get (paths, route->path), "get")), *parameter;
+    json_t *success = response ("Success.", ON_SUCCESS, "text/html", described ("string", "A page for printing."));
+    size_t index;
+    json_array_foreach (json_object_get (operation, "parameters"), index, parameter)
+        json_object_del (parameter, "example");
+    json_object_set_new (operation, "operationId", json_sprintf ("%s_html", route->name));
+    json_object_set_new (operation, "tags", json_pack ("[s]", "html"));
+    json_object_set_new (json_object_get (success, "headers"), "Content-Security-Policy",
+        json_pack ("{s:s, s:{s:s}}", "description", "The page runs no scripts.", "schema", "type", "string"));
+    json_object_set_new (json_object_get (operation, "responses"), "200", success);
+    snprintf (path, sizeof path, "%s.html", route->path);
+    json_object_set_new (paths, path, json_pack ("{s:o}", "get", operation));
+}
+
 static json_t *id_schema (const char *description)
 {
     return json_pack ("{s:s, s:s, s:s}", "type", "string", "pattern", "^[0-9a-f]{32}$", "description", description);
@@ -212,8 +233,10 @@ json_t *responses_complete (json_t *document)
         json_object_del (json_object_get (operation, "responses"), "4XX");
         add_problems (json_object_get (operation, "responses"), strcmp (verb, "get") != 0);
     }
-    for (size_t i = 0; i < WEB_ROUTE_COUNT; i++)
+    for (size_t i = 0; i < WEB_ROUTE_COUNT; i++) {
         add_csv (paths, &web_routes[i]);
+        add_html (paths, &web_routes[i]);
+    }
     json_object_set_new (document, "webhooks", json_pack ("{s:o}", "event", webhook ()));
     return document;
 }

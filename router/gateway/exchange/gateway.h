@@ -117,6 +117,14 @@ struct related {
     bool failed;
 };
 
+/* The earlier pages of a response that the gateway makes whole (api/collect.c). */
+struct collected {
+    json_t *rows;
+    size_t bytes;
+    uint64_t sum; /* of their replies */
+    bool goes_on; /* the next page is to be asked for */
+};
+
 struct exchange {
     struct gateway *gateway;
     struct MHD_Connection *connection;
@@ -140,6 +148,7 @@ struct exchange {
     size_t known_size;
     struct kept_reply *kept;
     struct related related;
+    struct collected collected;
     struct {
         size_t size; /* 0: not given */
         char position[PAGING_POSITION_SIZE];
@@ -164,7 +173,7 @@ struct exchange {
     int64_t address_left, token_left; /* requests that are still admitted; NOT_COUNTED */
     uint32_t lookups;                 /* under way */
     uint32_t node;                    /* that alone can answer; 0: any */
-    bool csv, suspended;
+    bool csv, html, suspended;
     bool makes;                            /* a thing whose id is made here */
     char token[GATEWAY_TOKEN_MAX + 1];     /* "": nobody's */
     char traceparent[TRACEPARENT_LEN + 1]; /* "": none */

@@ -21,6 +21,16 @@ enum resource_paging resource_paging (const struct web_route *route)
     }
 }
 
+bool resource_is_report (const struct web_route *route)
+{
+    return strncmp (method_by_number (route->method)->name, "report.", strlen ("report.")) == 0;
+}
+
+bool resource_prints (const struct web_route *route)
+{
+    return route->method == METHOD_NUMBER_INVOICE_GET || route->method == METHOD_NUMBER_INVOICE_LIST;
+}
+
 const struct web_route *resource_getter (const char *path)
 {
     for (size_t i = 0; i < WEB_ROUTE_COUNT; i++)
@@ -79,5 +89,5 @@ bool resource_expands (const struct web_route *route)
     const struct web_route *getter = resource_written (route), *shown = getter != NULL ? getter : route;
     if (strncmp (method_by_number (route->method)->name, "events.", strlen ("events.")) == 0)
         return false; /* the response may be a stream */
-    return refers (shown->reply, shown->result);
+    return !resource_is_report (route) && refers (shown->reply, shown->result);
 }

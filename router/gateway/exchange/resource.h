@@ -18,6 +18,12 @@ enum resource_paging {
 
 enum resource_paging resource_paging (const struct web_route *route);
 
+/* True for a report, whose pages the gateway joins into one response. */
+bool resource_is_report (const struct web_route *route);
+
+/* True if the route is also served as a page for printing, at its path with ".html" appended. */
+bool resource_prints (const struct web_route *route);
+
 /* The route that gets the object at this path, or NULL. */
 const struct web_route *resource_getter (const char *path);
 

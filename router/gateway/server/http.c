@@ -132,6 +132,7 @@ static void exchange_destroy (struct exchange *exchange)
     exchange->gateway->upload_bytes -= exchange->upload_bytes;
     json_decref (exchange->input);
     json_decref (exchange->related.replies);
+    json_decref (exchange->collected.rows);
     free (exchange->uri);
     free (exchange->path);
     free (exchange->body);

@@ -100,7 +100,7 @@ export async function readAll (path, name, most = 1000) {
   const after = isMine (whole) ? seen.map (one => "&after=" + encodeURIComponent (one)).join ("") : "";
   do {
     const page = await read (whole + after + (token && "&page_token=" + encodeURIComponent (token)));
-    rows.push (...page[name]);
+    rows.push (...page[name] ?? []);
     token = page.page_token ?? "";
   } while (token !== "" && rows.length < most);
   return rows;

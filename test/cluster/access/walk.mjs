@@ -12,7 +12,8 @@ const everybody = "ncdrmoa", users = "cdrmoa", password = "open sesame";
 
 /** What a refusal for want of a right says; a thing that one may not see is not there. */
 const denials = ["NO_TOKEN", "ADMIN_ONLY", "OPERATORS_ONLY", "NOT_ALLOWED", "NOT_STAFF", "NOT_YOURS", "NOT_FOR_OTHERS", "NEEDS_APPROVAL",
-  "WRONG_ROLE", "NO_RESERVATION", "NO_ORDER", "NO_CONVERSATION", "NO_TASK", "NO_HOOK", "NO_BOOKING", "NO_PAYMENT"];
+  "WRONG_ROLE", "NO_RESERVATION", "NO_ORDER", "NO_CONVERSATION", "NO_TASK", "NO_HOOK", "NO_BOOKING", "NO_PAYMENT",
+  "NO_INVOICE"];
 
 /** Calls as `maitre call` does: the answer, or the reason of the refusal. */
 const call = (token, method, request = {}) => new Promise (resolve => {
@@ -101,6 +102,10 @@ const bill = (about, more) => ({ payment: beside (hotel), about, way: "card", ..
 const picture = png (4, 3), chunk = photo => ({ photo, offset: 0, data: `hex:${picture.toString ("hex")}` });
 const begun = async subject => (await good (admin, "photo.Create", { subject, size: picture.length })).upload;
 const uploaded = async subject => (await good (admin, "photo.Write", chunk (await begun (subject)))).upload;
+/** An invoice for a booking of c's. */
+const invoiced = async () =>
+  ({ provider: hotel, number: (await good (admin, "invoice.Create", { about: await booked (), buyer_name: "Walk" })).number });
+const month = () => ({ provider: hotel, first_day: 22000, last_day: 22030 });
 const fresh = more => async () => ({ login: (await newcomer ()).login, ...more });
 const rows = name => answer => answer[name].length > 0;
 
@@ -326,6 +331,19 @@ const walk = [
   ["pay.Statement", "oa", () => ({ owner: hotel })],
   ["pay.Enter", "oa", () => ({ owner: ids.c, amount_minor: 100, currency: "GBP" })],
   ["pay.Draw", "", () => ({ wallet: ids.c, payment: random (16), step: 1, kind: "authorize", amount_minor: 1, currency: "GBP" })],
+  ["invoice.Create", "moa", async () => ({ about: await booked (), buyer_name: "Walk" })],
+  ["invoice.Preview", "moa", async () => ({ about: await booked (), buyer_name: "Walk" })],
+  ["invoice.Credit", "moa", invoiced],
+  ["invoice.Get", "cmoa", invoiced],
+  ["invoice.List", users, () => ({})],
+  ["invoice.List", "moa", () => ({ provider: hotel })],
+  ["invoice.List", "coa", () => ({ customer: ids.c })],
+  ["invoice.List", "cmoa", async () => ({ about: (await good (admin, "invoice.Get", await invoiced ())).invoice.about }),
+    { sees: rows ("invoices") }],
+  ["report.Occupancy", "moa", month],
+  ["report.Covers", "moa", month],
+  ["report.Sales", "moa", month],
+  ["report.Takings", "moa", month],
 
   ["call.Outcome", everybody, () => ({ request_id: beside (hotel) })],
   ["call.Outcome", "oa", () => ({ request_id: beside (hotel), principal: random (16) })],

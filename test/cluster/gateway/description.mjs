@@ -44,7 +44,7 @@ test ("/docs begins with booking, shows each response, explains each error and h
   assert.deepEqual (ids.filter ((id, index) => ids.indexOf (id) !== index), []);
   assert.deepEqual ([...text.matchAll (/href="#([^"]+)"/g)].map (match => match[1]).filter (id => !ids.includes (id)), []);
   assert.match (/<h3 .*?<\/h3>/.exec (text)[0], /\/v1\/reservations/);
-  const operations = Object.values (openapi.paths).flatMap (Object.values).filter (({ tags }) => tags[0] !== "csv");
+  const operations = Object.values (openapi.paths).flatMap (Object.values).filter (({ tags }) => !["csv", "html"].includes (tags[0]));
   assert.equal (text.match (/<h4>Response 20[01]</g).length, operations.length);
   assert.match (text, /id="create_reservation-route".*?<h4>Response 201<\/h4><table>(?:(?!<\/table>).)*total_minor/s);
   const page = code => new RegExp (`id="${code}">.*?</article>`).exec (text)[0];

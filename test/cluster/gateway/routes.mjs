@@ -54,6 +54,16 @@ const paid = async (/** @type {number | undefined} */ amount_minor = undefined, 
 };
 const booked = async (mode = "book") =>
   (await good ("POST", "/v1/reservations", { token: ann.token, body: { mode, items: stay () } })).json.id;
+/** A booking of Ann's that can be invoiced, and the path of an invoice for another one. */
+const to_invoice = async () => {
+  await good ("PATCH", `/v1/providers/${at.provider}`, { token: admin, body: { address: "1 Quay" } });
+  return { about: await booked (), buyer_name: "Ann Daly" };
+};
+const invoiced = async () =>
+  `/v1/invoices/${at.provider}/${(await good ("POST", "/v1/invoices", { token: admin, body: await to_invoice () })).json.number}`;
+const report = (/** @type {string} */ name) => async () => ({ token: admin,
+  path: `/v1/reports/${at.provider}/${name}?first_day=2047-01-01&last_day=2047-01-31`,
+  wrong: { path: `/v1/reports/${at.provider}/${name}?first_day=2047-01-31&last_day=2047-01-01`, field: "last_day" } });
 /** At a table of today: the nights are all to come. */
 const seated = async () => {
   const { json } = await good ("POST", "/v1/offers", { token: admin, body: offer () });
@@ -447,6 +457,20 @@ const routes = {
     check: (json) => assert.equal (json.bill.paid_minor, 0) }),
   list_receipts: async () => ({ path: `/v1/receipts/${await paid ()}`, token: ann.token, wrong: { path: `/v1/receipts/${nowhere}`, code: 404 },
     check: (json) => assert.equal (json.receipts[0].name, "Seaview") }),
+  create_invoice: async () => ({ path: "/v1/invoices", token: admin, body: await to_invoice (),
+    wrong: { body: { about: nowhere }, code: 404 }, check: (json) => assert.equal (json.currency, "GBP") }),
+  preview_invoice: async () => ({ path: "/v1/invoices/preview", token: admin, body: await to_invoice (), repeats: false,
+    wrong: { body: { about: nowhere }, code: 404 }, check: (json) => assert.equal (json.number, undefined) }),
+  list_invoices: async () => ({ path: `/v1/invoices?provider=${at.provider}`, token: admin,
+    wrong: { path: "/v1/invoices?first_day=soon", field: "first_day" } }),
+  get_invoice: async () => ({ path: await invoiced (), token: ann.token, wrong: { path: `/v1/invoices/${at.provider}/999`, code: 404 },
+    check: (json) => assert.equal (json.buyer_name, "Ann Daly") }),
+  credit_invoice: async () => ({ path: `${await invoiced ()}/credit`, token: admin, body: {},
+    wrong: { path: `/v1/invoices/${at.provider}/first/credit`, field: "number" }, check: (json) => assert.ok (json.total_minor < 0) }),
+  report_occupancy: report ("occupancy"),
+  report_covers: report ("covers"),
+  report_sales: report ("sales"),
+  report_takings: report ("takings"),
   get_statement: async () => ({ path: `/v1/accounts/${ann.session.user}`, token: ann.token, wrong: { path: "/v1/accounts/mine", field: "owner" } }),
   enter_money: async () => ({ path: `/v1/accounts/${ann.session.user}/entries`, token: admin, body: { amount_minor: 5000, currency: "GBP" },
     wrong: { body: { amount_minor: 0, currency: "GBP" }, field: "amount_minor" }, check: (json) => assert.ok (json.balance_minor >= 5000) }),
@@ -523,7 +547,7 @@ const routes = {
 /** A document for everybody says which routes there are; what is public answers anybody. */
 const { json: openapi } = await good ("GET", "/openapi.json");
 for (const path of Object.values (openapi.paths))
-  for (const [verb, operation] of Object.entries (path).filter (([, { tags }]) => !["session", "csv"].includes (tags[0]))) // http.mjs has those
+  for (const [verb, operation] of Object.entries (path).filter (([, { tags }]) => !["session", "csv", "html"].includes (tags[0]))) // http.mjs has those
     test (`${verb} ${operation.operationId}`, async () => {
       seen.add (operation.operationId);
       assert.ok (routes[operation.operationId], `no test for ${operation.operationId}`);

@@ -10,6 +10,8 @@ export function Profile ({ session }) {
   const save = useAction ((options, profile, version) => write ("PUT", path, { profile, version }, options));
   const download = useAction (async () => {
     const rows = await readAll ("/v1/me/data", "rows", Infinity);
+    for (const invoice of await readAll ("/v1/me/data", "invoices", Infinity))
+      rows.push ({ what: "invoice", invoice });
     const link = document.createElement ("a");
     link.href = URL.createObjectURL (new Blob ([JSON.stringify (rows, null, 2)], { type: "application/json" }));
     link.download = `${session.login}.json`;

@@ -1,0 +1,53 @@
+#!/usr/bin/env bats
+# Invoices and reports from the command line.
+load helpers
+
+setup_file() { cluster_new 3; }
+teardown_file() { cluster_end; }
+teardown() { show_logs; }
+
+@test "reports over a replay at the file's rates equal what a script computes from the file" {
+  cd "$BATS_TEST_TMPDIR"
+  printf '%s\n' hotel,room_type,rooms Harbour,A,3 Harbour,B,2 Harbour,C,1 >rooms.csv
+  python3 - >bookings.csv <<'PYTHON'
+import random
+from datetime import date, timedelta
+random.seed(1)
+print("booked_on,arrival,nights,hotel,room_type,daily_rate,final_status,final_status_on")
+print("2015-01-01,2015-01-01,200,Harbour,A,0,Check-Out,2015-07-20")
+for _ in range(200):
+    booked = date(2015, 1, 1) + timedelta(random.randrange(140))
+    print(booked, booked + timedelta(random.randrange(40)), random.randrange(12), "Harbour", random.choice("AABCD"),
+          random.randrange(20000) / 100, random.choice(["Check-Out", "Check-Out", "Canceled"]),
+          booked + timedelta(random.randrange(3)), sep=",")
+PYTHON
+  [ "$(ask refused_sold_out replay hotels bookings.csv --capacity rooms.csv --rates)" -gt 0 ]
+  for option in "" --by-offer; do
+    maitre report occupancy Harbour 2015-01-01 2015-07-19 ${option:+"$option"} --csv | tail -n +2 | tr -d '\r' |
+      LC_ALL=C sort >reported
+    python3 "$BATS_TEST_DIRNAME/tools/hotel_report.py" bookings.csv rooms.csv Harbour ${option:+"$option"} | diff - reported
+  done
+}
+
+@test "the desk prints an invoice to a company, corrects it, and reports the takings" {
+  maitre catalog put-provider hotel Seaview --address '1 Quay' --tax-number GB1
+  maitre catalog put-offer Seaview room Double --price 'GBP 120.00' --tax-rate 20% --bucket-kind night \
+    --first-bucket 2047-01-01 --last-bucket 2047-12-31 --capacity 2
+  export MAITRE_PROVIDER=Seaview
+  maitre reserve create Double:2047-03-01:2 --for 'Ann Daly'
+  maitre pay create 'Ann Daly' desk --amount 'GBP 40.00'
+  matches 'Preview*To*Ann Daly*' "$(maitre invoice preview 'Ann Daly')"
+  printed=$(maitre invoice create 'Ann Daly' --buyer-name $'=Daly\e[2J Ltd' --buyer-address $'4 Mill Road\nLeeds')
+  matches 'Invoice 1*1 Quay*GB1*Daly\\x1b*  Leeds*1 Mar 2047*Double*20.00 *200.00 *40.00 *240.00*Paid *40.00*Due *200.00' "$printed"
+  [ "$(wc -L <<<"$printed")" -le 80 ]
+  refused 4 ALREADY_INVOICED invoice create 'Ann Daly'
+  matches 'Credit note 2*Reverses invoice 1*-240.00*Wrong name' "$(maitre invoice credit Seaview 1 --note 'Wrong name')"
+  matches '*Reversed by credit note 2*' "$(maitre invoice get Seaview 1)"
+  matches '*240.00*reversed by 2*-240.00*reverses 1' "$(maitre invoice list)"
+  matches "*2,credit_note,*\"'=Daly*,20.00,-200.00,-40.00,-240.00,GBP,1,*" "$(maitre invoice list --csv)"
+
+  matches 'Amounts in GBP*total *4 *2 *0 *50.00 *200.00 *100.00 *50.00' "$(maitre report occupancy Seaview 2047-03-01 2047-03-02)"
+  matches '*total *desk *20.00 *40.00 *0.00 *40.00 *6.67 *33.33' \
+    "$(maitre report takings Seaview "$(date -u -d yesterday +%F)" "$(date -u +%F)" --by-way --by-tax-rate)"
+  same 'nothing to report for these days' "$(maitre report sales Seaview 2047-03-01 2047-03-02)"
+}

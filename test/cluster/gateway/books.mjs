@@ -1,0 +1,56 @@
+// Invoices as pages and files, and reports whose pages the gateway joins.
+// @ts-check
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { admin, call, good, hotel, person } from "./door.mjs";
+
+const at = await hotel (), ann = await person (), bob = await person ();
+await good ("PATCH", `/v1/providers/${at.provider}`, { token: admin, body: { address: "1 Quay\n<b>Dover</b>" } });
+
+const book = async (/** @type {string} */ from, /** @type {string} */ to) =>
+  (await good ("POST", "/v1/reservations", { token: ann.token, body: { mode: "book", items: [{ offer: at.room, from, to }] } })).json.id;
+const stay = await book ("2047-01-01", "2047-01-03");
+
+test ("a printed invoice shows people's text as text, and only to those who may read it", async () => {
+  const body = { about: stay, buyer_name: "=<script>alert(1)</script>", note: "\"><img src=x>" };
+  await good ("POST", "/v1/invoices", { token: admin, body });
+  const path = `/v1/invoices/${at.provider}/1.html`, { text, headers } = await good ("GET", path, { token: ann.token });
+  assert.match (headers.get ("content-security-policy") ?? "", /default-src 'none'/);
+  assert.match (text, /<h1>Invoice 1<\/h1>.*&#60;script&#62;.*2047-01-01.*2047-01-02.*Double.*<th>Due<\/th>.*180\.00/s);
+  assert.doesNotMatch (text, /<script|<img|<b>/);
+  assert.equal ((await call ("GET", path, { token: bob.token })).code, 404);
+  assert.equal ((await call ("GET", `/v1/invoices/${at.provider}/1/credit.html`, { token: admin })).code, 404);
+});
+
+test ("a file or a page of invoices has all of them, whatever the page size", async () => {
+  await good ("POST", `/v1/invoices/${at.provider}/1/credit`, { token: admin, body: {} });
+  await good ("POST", "/v1/invoices", { token: admin, body: { about: stay, buyer_name: "Ann Daly" } });
+  const query = `?about=${stay}&page_size=1`, token = ann.token;
+  assert.equal ((await good ("GET", "/v1/invoices" + query, { token })).json.invoices.length, 1);
+  const page = (await good ("GET", "/v1/invoices.html" + query, { token })).text;
+  assert.deepEqual (page.match (/(?<=<h1>)[^<]+/g), ["Invoice 1", "Credit note 2", "Invoice 3"]);
+  const file = await good ("GET", "/v1/invoices.csv" + query, { token });
+  assert.equal (file.text.trimEnd ().split ("\r\n").length, 4);
+  assert.match (file.text, /"'=<script>.*,-18000,/s);
+  assert.equal (file.headers.get ("link"), null);
+  assert.match ((await good ("GET", "/v1/invoices.html" + query, { token: bob.token })).text, /There are no invoices/);
+});
+
+test ("a report of several pages is one response, with a tag that covers every page", async () => {
+  for (const name of ["Single", "Suite"])
+    await good ("POST", "/v1/offers", { token: admin, body: { provider: at.provider, currency: "GBP", kind: "room", name, price_minor: 1,
+      bucket_kind: "night", from: "2047-01-01", to: "2048-01-01", capacity: 1 } });
+  const base = `/v1/reports/${at.provider}/occupancy`, query = "?first_day=2047-01-01&last_day=2047-12-31&by_offer=true";
+  const { json, headers } = await good ("GET", base + query, { token: admin });
+  assert.equal (json.days.length, 3 * 365);
+  assert.equal (json.page_token, undefined);
+  const double = json.totals.find ((/** @type {any} */ row) => row.name === "Double");
+  assert.deepEqual ([double.available, double.sold, double.adr_minor, double.revpar_minor], [730, 2, 9000, 25]);
+  assert.equal ((await good ("GET", `${base}.csv${query}`, { token: admin })).text.trimEnd ().split ("\r\n").length, 1 + 3 * 365 + 3);
+
+  const known = { token: admin, headers: { "if-none-match": headers.get ("etag") ?? "" } };
+  assert.equal ((await call ("GET", base + query, known)).code, 304);
+  await good ("POST", `/v1/reservations/${stay}/move`, { token: admin, body: { items: [{ offer: at.room, from: "2047-01-02", to: "2047-01-04" }] } });
+  assert.equal ((await call ("GET", base + query, known)).code, 200, "the totals are the same, but the first days are not");
+  assert.equal ((await call ("GET", `${base}${query}&page_token=x`, { token: admin })).json.field, "page_token");
+});
