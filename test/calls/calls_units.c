@@ -97,6 +97,7 @@ static void aim_at_stay (struct calls_shard *shard, const struct calls_call *cal
     if (call->method->number != METHOD_NUMBER_UNITS_ASSIGN)
         return;
     struct units_assign_request *request = call->request;
+    request->has_version = false;
     request->has_stay = true;
     request->stay = stay + 1;
     request->units_count = calls_chance (world, 85) ? 1 : request->units_count;
@@ -136,6 +137,8 @@ void calls_aim_at_units (struct calls_world *world, const struct calls_call *cal
         return;
     }
     if (method == METHOD_NUMBER_UNITS_ASSIGN || method == METHOD_NUMBER_UNITS_LOCK) {
+        for (int i = 0; i < CALLS_SHARDS && read_rows (shard, key_table (TABLE_UNIT_BOOKING))->count == 0; i++)
+            shard = &world->shards[1 + shard->config.shard % CALLS_SHARDS];
         aim_at_stay (shard, call, subject);
         return;
     }

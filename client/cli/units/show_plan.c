@@ -47,7 +47,7 @@ static bool same (const char *a, const char *b)
     return a == NULL || b == NULL ? a == b : strcmp (a, b) == 0;
 }
 
-/* "*Ann Daly (2), in, GBP 180.00 due": the most important comes first, because a short bar cuts it off. */
+/* "*Ann Daly (2), in, due GBP 180.00": the most important comes first, because a short bar cuts it off. */
 static char *describe_stay (const json_t *stay)
 {
     const char *guest = text_at (stay, "guest"), *stage = text_at (stay, "stage");
@@ -67,7 +67,7 @@ static char *describe_stay (const json_t *stay)
     if (json_object_get (stay, "sold_offer") != NULL)
         fputs (", upgraded", out);
     if (number_at (stay, "due_minor") > 0)
-        fprintf (out, ", %s due", money_show (number_at (stay, "due_minor"), text_at (stay, "currency"), money));
+        fprintf (out, ", due %s", money_show (number_at (stay, "due_minor"), text_at (stay, "currency"), money));
     return text_end (&pieces);
 }
 
