@@ -10,9 +10,9 @@ teardown() {
   [ "$CLUSTER" = "$FIRST" ] || cluster_end
 }
 
-picture() { # FILE
+picture() { # FILE [HEIGHT]
   node --input-type=module -e "import { png } from '$BATS_TEST_DIRNAME/gateway/pictures.mjs';
-    process.stdout.write (png (600, 400));" >"$1" 3>&-
+    process.stdout.write (png (1000, ${2:-200}));" >"$1" 3>&-
 }
 
 @test "client/guide/presentation.md: photos, a short name, a sale window and an archived offer" {
@@ -49,5 +49,13 @@ picture() { # FILE
   same kept "$(ask provider.short_name catalog get Kept)"
   refused 4 SHORT_NAME_TAKEN catalog set-short-name "$(new_provider)" kept
   call photo delete Kept 1
+  maitre cluster reconcile
+}
+
+# bats test_tags=long
+@test "a shard whose recount takes longer than one attempt of a call is reconciled" {
+  picture large.png 8000
+  new_provider hotel Large
+  for _ in $(seq 12); do call photo add Large large.png >/dev/null; done
   maitre cluster reconcile
 }

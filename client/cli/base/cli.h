@@ -37,6 +37,7 @@ struct cli {
     bool all;                  /* all pages of a list */
     bool csv;                  /* a list for a spreadsheet */
     uint32_t timeout_ms;       /* 0: the library's default */
+    uint32_t attempt_ms;       /* how long one attempt waits for its answer; 0: the library's default */
     uint32_t node;             /* 0: any */
     bool has_request_id;
     struct maitre_id request_id;

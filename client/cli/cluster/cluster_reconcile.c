@@ -18,6 +18,8 @@
 struct reconcile {
     struct cli *cli;
     struct maitre *client;
+    struct maitre *patient; /* for the recount itself, whose one attempt takes as long as the shard is large */
+    struct maitre *last;    /* the one of the two that made the last call */
     struct id save;
     uint32_t shard_count, node; /* node: that holds the image */
     uint64_t rows, people, drifts;
@@ -57,7 +59,8 @@ static enum maitre_status ask (
     options.deadline_ms = deadline_ms;
     options.node = node;
     options.attempts_max = node != 0;
-    return cli_ask (all->client, method, request, &options, reply);
+    all->last = method == METHOD_NUMBER_CLUSTER_SNAPSHOT_RECOUNT ? all->patient : all->client;
+    return cli_ask (all->last, method, request, &options, reply);
 }
 
 static enum maitre_status open_image (struct reconcile *all, uint32_t shard)
@@ -145,7 +148,7 @@ static int reconcile_shard (struct reconcile *all, uint32_t shard)
         enum maitre_status status = open_image (all, shard);
         if (status == MAITRE_OK)
             status = recount (all, shard);
-        struct maitre_error why = *maitre_error (all->client);
+        struct maitre_error why = *maitre_error (all->last);
         void *reply;
         if (all->node != 0 &&
             ask (all, METHOD_NUMBER_CLUSTER_SNAPSHOT_CLOSE, &close, all->node, CALL_MS, &reply) == MAITRE_OK)
@@ -174,6 +177,10 @@ int cli_cluster_reconcile (struct cli *cli)
     randombytes_buf (all.save.b, sizeof all.save.b);
     code = maitre_cluster_status (all.client, 0, &cluster) == MAITRE_OK ? CLI_OK
                                                                         : cli_failed (cli, maitre_error (all.client));
+    struct cli patient = *cli;
+    patient.attempt_ms = COUNT_MS;
+    if (code == CLI_OK)
+        all.patient = cli_client (&patient, 0, &code);
     all.shard_count = code == CLI_OK ? cluster.shard_count : 0;
     for (uint32_t shard = 0; code == CLI_OK && shard <= all.shard_count; shard++)
         code = reconcile_shard (&all, shard);
@@ -186,5 +193,6 @@ int cli_cluster_reconcile (struct cli *cli)
                             : "what differs is named above; report it, and keep the nodes' logs");
     json_decref (all.found);
     maitre_destroy (&all.client);
+    maitre_destroy (&all.patient);
     return code == CLI_OK && all.drifts > 0 ? CLI_FAILED : code;
 }

@@ -34,6 +34,7 @@ struct maitre *cli_client (const struct cli *cli, uint32_t outstanding_max, int 
     options.endpoints = cli->endpoints;
     options.token = cli->token;
     options.deadline_ms = cli->timeout_ms;
+    options.attempt_ms = cli->attempt_ms;
     options.outstanding_max = outstanding_max;
     if (maitre_new (&options, &client, &error) == MAITRE_OK)
         return client;
