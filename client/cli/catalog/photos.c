@@ -11,7 +11,7 @@
 #include "schemas/formats/picture.h"
 
 #define CHUNK_BYTES PHOTO_CHUNK_LEN_MAX
-#define NAMES "\n\nNAME is a provider or an offer. With --provider NAME, offers are that provider's.\n"
+#define NAMES "\n\nNAME is a provider or an offer. --provider says whose offer is meant.\n"
 
 /* One run of a verb. */
 struct job {

@@ -4,7 +4,7 @@
  *
  * A file is stored in its provider's shard, one chunk per log entry, so bookings wait for one chunk at most. Each chunk is
  * checked as it arrives (schemas/formats/picture.h), and the last one publishes the photo. Chunks are bulk rows (state.h),
- * and are never scanned. No reply to a write and no event contains a chunk.
+ * and no call scans them. No reply to a write and no event contains a chunk.
  *
  * Invariants
  *   1. A photo's id is made from the time and index of the log entry that began its upload, and a stored chunk never

@@ -152,7 +152,6 @@ void photo_expire (struct service_call *call, uint64_t from_ms, uint64_t cut_ms)
 
 /* ---- services_check */
 
-/* Only the last chunk is read: reading every photo would stall the node. */
 static void recount_photo (struct service_call *call, struct recount *recount, const struct id *id)
 {
     struct photo_record record;
@@ -163,12 +162,11 @@ static void recount_photo (struct service_call *call, struct recount *recount, c
         return;
     }
     struct photo_gallery gallery = gallery_load (call, &record.subject);
-    uint64_t stored = stored_bytes (&record);
     if (record.has_upload == (gallery_find (&gallery, id) < gallery.photos_count))
         recount_drift (recount, "a photo and its gallery disagree", id);
-    if (stored > 0 &&
-        !photo_chunk_load (call, id, &record, (stored - 1) / PHOTO_CHUNK_BYTES * PHOTO_CHUNK_BYTES, &data))
-        recount_drift (recount, "a photo lacks its last chunk", id);
+    for (uint64_t offset = 0; offset < stored_bytes (&record); offset += PHOTO_CHUNK_BYTES)
+        if (!photo_chunk_load (call, id, &record, offset, &data))
+            recount_drift (recount, "a photo lacks a chunk", id);
     if (photo_usage_of (call, &record.provider).count == 0 || photo_usage_of (call, &whole_shard).count == 0)
         recount_drift (recount, "a photo is not counted", id);
     if (record.has_upload) {
@@ -193,6 +191,7 @@ struct tally {
     struct service_call *call;
     const struct id *provider;
     struct photo_usage usage;
+    uint64_t stored_bytes;
 };
 
 static bool tally_visit (void *argument, struct bytes key, struct bytes value)
@@ -206,24 +205,50 @@ static bool tally_visit (void *argument, struct bytes key, struct bytes value)
         (id_is_zero (tally->provider) || id_equal (&record.provider, tally->provider))) {
         tally->usage.count++;
         tally->usage.bytes += record.size;
+        tally->stored_bytes += stored_bytes (&record);
     }
     tally->call->arena->used = mark;
     return true;
 }
 
-static void recount_usage (struct service_call *call, struct recount *recount, const struct id *provider)
+static struct tally tally_of (struct service_call *call, const struct id *provider)
 {
     struct tally tally = {.call = call, .provider = provider};
-    struct photo_usage stored = photo_usage_of (call, provider);
     struct key from = key_table (TABLE_PHOTO), to = from;
     key_after_prefix (&to);
     state_scan (call->state, key_of (&from), key_of (&to), false, tally_visit, &tally);
+    return tally;
+}
+
+static void recount_usage (struct service_call *call, struct recount *recount, const struct id *provider)
+{
+    struct tally tally = tally_of (call, provider);
+    struct photo_usage stored = photo_usage_of (call, provider);
     if (stored.count == 0 || stored.count != tally.usage.count || stored.bytes != tally.usage.bytes)
         recount_drift (recount, "the usage of photos differs from the photos", provider);
 }
 
+static bool chunk_visit (void *argument, struct bytes key, struct bytes value)
+{
+    (void) key;
+    *(uint64_t *) argument += value.len;
+    return true;
+}
+
+/* Each photo has its chunks (recount_photo), so any further bytes belong to none. */
+static void recount_chunks (struct service_call *call, struct recount *recount)
+{
+    struct key from = key_table (TABLE_PHOTO_CHUNK), to = from;
+    uint64_t bytes = 0;
+    key_after_prefix (&to);
+    state_scan (call->state, key_of (&from), key_of (&to), false, chunk_visit, &bytes);
+    if (bytes != tally_of (call, &whole_shard).stored_bytes)
+        recount_drift (recount, "a chunk belongs to no photo", NULL);
+}
+
 void photo_recount (struct service_call *call, struct recount *recount)
 {
+    recount_chunks (call, recount);
     recount_index_table (recount, TABLE_PHOTO_DUE);
     recount_each (call, recount, TABLE_PHOTO, recount_photo);
     recount_each (call, recount, TABLE_PHOTO_GALLERY, recount_gallery);

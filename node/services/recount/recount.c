@@ -366,10 +366,7 @@ bool recount_run (
     compare_rows (&recount);
     check_stock (&recount);
     struct key first = key_table (TABLE_META), last = key_table ((enum table) UINT8_MAX);
-    struct key bulk = key_table (TABLE_PHOTO_CHUNK), after_bulk = bulk; /* a scan would bring all photos into memory */
-    key_after_prefix (&after_bulk);
-    state_scan (call->state, key_of (&first), key_of (&bulk), false, layout_visit, &recount);
-    state_scan (call->state, key_of (&after_bulk), key_of (&last), false, layout_visit, &recount);
+    state_scan (call->state, key_of (&first), key_of (&last), false, layout_visit, &recount);
     if (call->damaged)
         recount_drift (&recount, "stored data does not read", NULL);
     free (recount.expected.rows);
