@@ -237,8 +237,9 @@ const walk = [
   }],
   ["catalog.PutPromotion", "oa", () => ({ provider: hotel, code: "SPRING", discount: { percent: 10 } })],
   ["catalog.DeletePromotion", "oa", async () => {
-    await good (admin, "catalog.PutPromotion", { provider: hotel, code: "OVER", discount: { percent: 10 } });
-    return { provider: hotel, code: "OVER" };
+    const code = `OVER${serial++}`;
+    await good (admin, "catalog.PutPromotion", { provider: hotel, code, discount: { percent: 10 } });
+    return { provider: hotel, code };
   }],
   ["catalog.ListPromotions", "moa", () => ({ provider: hotel })],
   ["tables.Combine", "oa", () => ({ provider: hotel, tables: ["none", "other"] }), { fine: ["NO_UNIT"] }],
