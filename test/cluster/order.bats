@@ -59,6 +59,7 @@ CSV
   maitre catalog put-offer Lantern dish Bread --price 'GBP 1.00' >/dev/null
   matches '*Starters*Soup*celery, milk*3 left*Olives*none*Mains*Pizza*Cheese 1.00*Tea*not stated*Bread*' \
     "$(maitre menu show Lantern --page-size 2 --all)"
+  matches '*Starters,Soup,4.00,GBP,"celery, milk",,on sale,3*' "$(maitre menu show Lantern --csv)"
 
   day=$(date -u -d '+3 days' +%F)
   matches '*number 1 of *, table 5*allergens: gluten, eggs, milk*19:30*' \

@@ -87,6 +87,15 @@ static void test_menu__is_sorted_by_section_and_position_on_any_page_size (void 
     assert_string_equal (read_menu (2), "Drinks: tea Mains: fish stew Starters: soup bread pie ");
 }
 
+static void test_menu__leaves_out_an_archived_dish (void **state)
+{
+    (void) state;
+    add_dish ("soup", in ("Starters", 1));
+    struct archive_offer_request old = {.offer = add_dish ("stew", in ("Winter", 2))};
+    assert_int_equal (world_call (w, METHOD_NUMBER_CATALOG_ARCHIVE_OFFER, &owner, &old), STATUS_OK);
+    assert_string_equal (read_menu (5), "Starters: soup ");
+}
+
 static void test_menu__that_is_too_large_is_refused_not_cut (void **state)
 {
     (void) state;
@@ -357,6 +366,7 @@ int main (void)
 {
     const struct CMUnitTest tests[] = {
         MENU_TEST (test_menu__is_sorted_by_section_and_position_on_any_page_size),
+        MENU_TEST (test_menu__leaves_out_an_archived_dish),
         MENU_TEST (test_menu__that_is_too_large_is_refused_not_cut),
         MENU_TEST (test_allergens__none_differs_from_not_stated),
         MENU_TEST (test_allergens__stay_as_they_were_sold),

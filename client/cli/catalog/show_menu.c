@@ -11,7 +11,7 @@ static void write_text (FILE *out, struct bytes text)
     fprintf (out, "%.*s", (int) text.len, (const char *) text.data);
 }
 
-static void write_options (FILE *out, const struct offer_option *options, size_t count, struct bytes currency)
+void show_menu_options (FILE *out, const struct offer_option *options, size_t count, struct bytes currency)
 {
     char code[4];
     snprintf (code, sizeof code, "%.*s", (int) currency.len, (const char *) currency.data);
@@ -54,7 +54,7 @@ static void add_dish (struct grid *grid, const struct menu_dish *dish, bool begi
     write_text (out, dish->name);
     if (dish->options_count > 0) {
         fputs (" (", out);
-        write_options (out, dish->options, dish->options_count, dish->currency);
+        show_menu_options (out, dish->options, dish->options_count, dish->currency);
         fputc (')', out);
     }
     grid_end (grid);
@@ -135,7 +135,7 @@ void show_menu_dish (const struct offer *offer)
     }
     if (offer->options_count > 0) {
         fputs ("options: ", text_begin (&pieces));
-        write_options (pieces.out, offer->options, offer->options_count, offer->currency);
+        show_menu_options (pieces.out, offer->options, offer->options_count, offer->currency);
         print_pieces (&pieces);
     }
     if (dish->has_daily_stock)
@@ -203,6 +203,6 @@ void show_menu_add_cells (struct grid *grid, const struct offer *offer)
         word_set_write (out, &allergen_enum, dish->allergens, " ");
     grid_end (grid);
     add_count (grid, dish->has_daily_stock, dish->daily_stock);
-    write_options (grid_begin (grid), offer->options, offer->options_count, offer->currency);
+    show_menu_options (grid_begin (grid), offer->options, offer->options_count, offer->currency);
     grid_end (grid);
 }

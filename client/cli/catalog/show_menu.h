@@ -15,6 +15,9 @@ bool show_menu (struct directory *directory, const json_t *request, const json_t
 /* A capacity as a number, or "unlimited". */
 const char *show_menu_units (uint64_t capacity, char out[SHOW_MENU_UNITS_SIZE]);
 
+/* Options as --options takes them. */
+void show_menu_options (FILE *out, const struct offer_option *options, size_t count, struct bytes currency);
+
 /* Prints a line for each of these fields that is set. */
 void show_menu_dish (const struct offer *offer);
 void show_menu_settings (const struct provider *provider);

@@ -312,6 +312,25 @@ static void add_option (struct grid *grid, struct directory *directory, const st
     grid_add (grid, digits);
 }
 
+static void add_dish (struct grid *grid, const struct menu_dish *dish)
+{
+    add_text (grid, true, dish->has_section ? dish->section : BYTES_LITERAL (""));
+    add_text (grid, true, dish->name);
+    add_amount (grid, dish->price_minor, dish->currency);
+    add_text (grid, true, dish->currency);
+    show_allergens (grid_begin (grid), dish->has_allergens, dish->allergens, false);
+    grid_end (grid);
+    show_menu_options (grid_begin (grid), dish->options, dish->options_count, dish->currency);
+    grid_end (grid);
+    grid_add (grid, dish->orderable ? "on sale" : dish->sold_out ? "sold out" : "not on sale");
+    if (dish->has_available)
+        add_number (grid, dish->available);
+    else
+        grid_add (grid, "unlimited");
+}
+
+static const char *const dish_titles[] = {
+    "section", "dish", "price", "currency", "allergens", "options", "state", "left"};
 static const char *const option_titles[] = {
     "provider", "what", "from", "length", "units", "free", "total", "currency", "mode", "id"};
 static const char *const reservation_titles[] = {"from", "length", "provider", "what", "units", "price", "total", "fee",
@@ -333,6 +352,7 @@ static const struct list {
     {"reservations", &reservation_type, reservation_titles, sizeof reservation_titles / sizeof *reservation_titles},
     {"orders", &order_type, order_titles, sizeof order_titles / sizeof *order_titles},
     {"offers", &offer_type, offer_titles, sizeof offer_titles / sizeof *offer_titles},
+    {"dishes", &menu_dish_type, dish_titles, sizeof dish_titles / sizeof *dish_titles},
     {"results", &avail_result_type, option_titles, sizeof option_titles / sizeof *option_titles},
     {"times", &avail_option_type, option_titles, sizeof option_titles / sizeof *option_titles},
     {"rows", &avail_row_type, avail_titles, sizeof avail_titles / sizeof *avail_titles},
@@ -346,6 +366,8 @@ static void add_struct (struct grid *grid, struct directory *directory, const st
         add_order (grid, directory, row);
     else if (type == &offer_type)
         add_offer (grid, directory, row);
+    else if (type == &menu_dish_type)
+        add_dish (grid, row);
     else if (type == &avail_result_type)
         add_option (grid, directory, &((const struct avail_result *) row)->option);
     else if (type == &avail_option_type)

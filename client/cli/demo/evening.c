@@ -160,6 +160,8 @@ static void go_shopping (const struct demo *demo, struct maitre *client)
 {
     for (size_t i = 0; i < demo->town.dishes_count; i++) {
         const struct known *dish = demo->town.dishes[i];
+        if (dish->capacity > UINT32_MAX - BOUGHT)
+            continue; /* unlimited */
         struct maitred_adjust_capacity_request request = {
             .offer = cli_id_out (&dish->id), .capacity = (uint32_t) dish->capacity + BOUGHT};
         if (maitred_catalog_adjust_capacity (client, &request, NULL, NULL) != MAITRE_OK)

@@ -59,7 +59,7 @@ async function open () {
     await good (admin, "catalog.PutOffer", offer);
     return offer.offer;
   };
-  [room, suite, soup] = [await sell (), await sell ({ policy: { approval: true } }), await sell ({ kind: "dish", bucket_kind: "pool" })];
+  [room, suite, soup] = [await sell (), await sell ({ policy: { approval: true } }), await sell ({ kind: "dish", bucket_kind: "pool", last_bucket: 0 })];
   nightly = await sell ({ bucket_kind: "night", first_bucket: 40000, last_bucket: 40100 });
   await good (admin, "catalog.AddMembers", { provider: hotel, members: [{ login: logins.m, role: "staff" }] });
   hook = beside (hotel);
