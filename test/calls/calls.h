@@ -194,6 +194,8 @@ void calls_check_invoices (struct calls_shard *shard, const struct calls_change 
 void calls_check_report (struct calls_world *world, const struct calls_call *call);
 void calls_check_offers (struct calls_shard *shard, const struct calls_change *change);
 void calls_check_contacts (struct calls_shard *shard, const struct calls_change *change);
+/* Gives each provider a room with random terms, a non-refundable rate plan and restricted days. */
+void calls_add_terms (struct calls_world *world, const struct calls_person *caller);
 void calls_check_terms (struct calls_shard *shard, const struct calls_change *change);
 /* After a booking or a move that was quoted: compares each of the quote's periods with the fee for cancelling then. */
 void calls_check_periods (struct calls_world *world, const struct calls_call *done, const struct id *id,

@@ -1,5 +1,75 @@
 /* Invariant 7 of calls.h: cancelling costs what the quote said for that time, and no fee exceeds the price. */
+#include "schemas/generated/days.h"
 #include "test/calls/calls.h"
+
+/* ---- offers that have all of it, which random requests seldom make */
+
+static struct terms_charge random_charge (struct calls_world *world)
+{
+    static const struct terms_charge charges[] = {{TERMS_CHARGE_KIND_AMOUNT, 700}, {TERMS_CHARGE_KIND_PERCENT, 33},
+        {TERMS_CHARGE_KIND_PERCENT, 100}, {TERMS_CHARGE_KIND_NIGHTS, 1}};
+    return charges[calls_below (world, CALLS_COUNT (charges))];
+}
+
+/* Under cluster version 2 these calls are refused. */
+static void add_room (struct calls_world *world, const struct calls_person *caller, const struct id *provider)
+{
+    uint64_t today = world->now_ms / CALLS_DAY_MS;
+    struct cancel_step always = {.kind = TERMS_CHARGE_KIND_PERCENT, .value = 100};
+    struct cancel_step steps[] = {{true, 120, TERMS_CHARGE_KIND_AMOUNT, 500}, {true, 72, TERMS_CHARGE_KIND_NIGHTS, 1},
+        {true, calls_below (world, 72), TERMS_CHARGE_KIND_PERCENT, 75}};
+    struct rate_plan saver = {.code = BYTES_LITERAL ("small"),
+        .name = BYTES_LITERAL ("Saver"),
+        .has_terms = true,
+        .terms = {.has_cancellation = true, .cancellation = &always, .cancellation_count = 1}};
+    struct put_offer_request room = {.offer = calls_new_id (world, id_hash (provider)),
+        .provider = *provider,
+        .kind = OFFER_KIND_ROOM,
+        .name = BYTES_LITERAL ("Room"),
+        .price_minor = 3333,
+        .currency = BYTES_LITERAL ("GBP"),
+        .has_bucket_kind = true,
+        .bucket_kind = BUCKET_KIND_NIGHT,
+        .first_bucket = today,
+        .last_bucket = today + 400,
+        .capacity = 12,
+        .has_rate_plans = true,
+        .rate_plans = &saver,
+        .rate_plans_count = 1,
+        .has_terms = true,
+        .terms = {.has_cancellation = true, .cancellation = steps, .cancellation_count = CALLS_COUNT (steps)}};
+    room.terms.has_deposit = calls_chance (world, 40);
+    room.terms.deposit = random_charge (world);
+    room.terms.has_no_show = calls_chance (world, 70);
+    room.terms.no_show = random_charge (world);
+    struct calls_call put = {
+        .method = method_by_number (METHOD_NUMBER_CATALOG_PUT_OFFER), .caller = caller, .request = &room};
+    calls_send (world, &put);
+    for (unsigned i = 0; i < 3; i++) {
+        struct set_days_request days = {.offer = room.offer,
+            .first_day = today + calls_below (world, 9),
+            .has_price_minor = true,
+            .price_minor = 4999,
+            .has_closed = i == 0,
+            .closed = i == 0,
+            .has_closed_to_arrival = i == 1,
+            .closed_to_arrival = i == 1,
+            .has_min_stay = i == 2,
+            .min_stay = 2};
+        struct calls_call set = {
+            .method = method_by_number (METHOD_NUMBER_CATALOG_SET_DAYS), .caller = caller, .request = &days};
+        calls_send (world, &set);
+    }
+}
+
+void calls_add_terms (struct calls_world *world, const struct calls_person *caller)
+{
+    for (size_t i = 0, known = world->known_count; i < known; i++)
+        if (world->known[i].table == TABLE_PROVIDER && calls_chance (world, 70))
+            add_room (world, caller, &world->known[i].id);
+}
+
+/* ---- checks */
 
 /* Asks what cancelling would cost at that time. That is a read, so the world's clock can be put back. */
 static void probe (struct calls_world *world, const struct calls_call *done, const struct id *id, uint64_t time_ms,

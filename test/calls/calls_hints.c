@@ -64,6 +64,8 @@ unsigned calls_hint_presence (const struct codec_field *field)
         return 10;
     if (calls_name_in (field->name, "max_stay min_notice_minutes max_notice_days reset weekdays waive_fee"))
         return 12;
+    if (calls_name_in (field->name, "terms"))
+        return 15;
     if (calls_name_in (field->name, "deposit closed closed_to_arrival"))
         return 25;
     if (calls_name_in (field->name, "cancellation hours_before no_show"))

@@ -4,7 +4,6 @@
 
 #define TRIES_MAX 4
 #define OFFERS_DRAWN 24
-#define DAYS_DRAWN 16
 #define UPGRADE_STEP 250
 
 enum person { ADMIN, OPERATOR, OWNER, RIVAL, STAFF, KITCHEN, COURIER, ANN, BOB, EVE, GUEST, GUEST_2, KEY, MEMBER_KEY };
@@ -102,7 +101,7 @@ void calls_populate (struct calls_world *world)
     add_provider (world, RIVAL, "north");
     add_provider (world, OWNER, "");
     add_provider (world, RIVAL, "");
-    for (size_t i = 0; i < OFFERS_DRAWN + DAYS_DRAWN; i++) {
+    for (size_t i = 0; i < OFFERS_DRAWN; i++) {
         struct calls_subject subject;
         struct calls_call call = {.method = method_by_number (i < OFFERS_DRAWN ? METHOD_NUMBER_CATALOG_PUT_OFFER
                                                                                : METHOD_NUMBER_CATALOG_SET_DAYS),
@@ -111,6 +110,7 @@ void calls_populate (struct calls_world *world)
         calls_send (world, &call);
     }
     calls_add_units (world, &world->people[OPERATOR]);
+    calls_add_terms (world, &world->people[OPERATOR]);
     calls_add_restaurant (world, &world->people[OPERATOR]);
 
     /* Each world stresses some calls and leaves others out, which reaches states that an even mix does not. */
