@@ -199,7 +199,7 @@ static void assert_complete (const struct codec_type *type, void *value)
 {
     for (uint32_t i = 0; i < type->field_count; i++) {
         const struct codec_field *field = &type->fields[i];
-        if (is_one_of (field->name, " short_name archived photos "))
+        if (is_one_of (field->name, " short_name archived photos set_days "))
             continue; /* calls of their own set these, and their tests check that an update keeps them */
         if (field->optional && !*presence (field, value) && !is_one_of (field->name, " members original units "))
             fail_msg ("a put does not store %s.%s", type->name, field->name);
@@ -370,6 +370,9 @@ static void test_services_catalog_update__amounts_are_not_reread_in_another_curr
     patch.occupancy.has_extra_adult_minor = true;
     assert_in_old_currency (&patch, "occupancy.single_reduction_minor");
     patch.occupancy.has_single_reduction_minor = true;
+    assert_in_old_currency (&patch, "terms");
+    patch.has_terms = patch.terms.has_cancellation = patch.terms.has_deposit = patch.terms.has_no_show = true;
+    patch.terms.deposit = patch.terms.no_show = (struct terms_charge){.kind = TERMS_CHARGE_KIND_AMOUNT, .value = 300};
     assert_int_equal (patch_offer (&patch), STATUS_OK);
 }
 

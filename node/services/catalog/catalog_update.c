@@ -90,10 +90,10 @@ static bool check_new_currency (
     else if (!(given->has_policy && given->policy.has_cancel_fee_minor) && whole->has_policy &&
              whole->policy.has_cancel_fee_minor && whole->policy.cancel_fee_minor > 0)
         field = "policy.cancel_fee_minor";
-    else
-        field = catalog_terms_kept_amount (given, whole);
     if (field == NULL)
         field = pricing_offer_kept_amount (given, whole);
+    if (field == NULL)
+        field = catalog_terms_kept_amount (given, whole);
     if (field != NULL)
         service_refuse_field (call, STATUS_INVALID_ARGUMENT, "CURRENCY_MIXED",
             "this field has an amount in the old currency; give it again in the new one, or clear it", field);
