@@ -56,16 +56,17 @@ static enum invoice_line_kind kind_of (const struct reserve_line *line)
 }
 
 /* What has no date, such as a ticket, is dated by its sale. */
-static void set_days (const struct time_zone *zone, uint32_t bucket_s, const struct reserve_line *sold,
+static void set_days (const struct time_zone *zone, const struct offer_head *head, const struct reserve_line *sold,
     uint64_t sold_ms, struct invoice_line *line)
 {
+    uint32_t bucket_s = calendar_bucket_s (head);
     if (bucket_s == 0) {
         line->first_day = line->last_day = day_at (zone, (sold->has_posted_ms ? sold->posted_ms : sold_ms) / 1000);
         return;
     }
     const struct time_zone *clock = zone_on_clock (bucket_s) ? zone : NULL;
-    line->first_day = day_at (clock, sold->first * bucket_s);
-    line->last_day = day_at (clock, (sold->first + sold->count) * bucket_s - 1);
+    line->first_day = day_at (clock, calendar_start_s (head, sold->first));
+    line->last_day = day_at (clock, calendar_start_s (head, sold->first + sold->count) - 1);
 }
 
 static void add_reserve_line (const struct time_zone *zone, const struct reservation *reservation,
@@ -76,7 +77,7 @@ static void add_reserve_line (const struct time_zone *zone, const struct reserva
         .quantity = sold->kind == RESERVE_LINE_KIND_DISCOUNT ? 1 : sold->count * sold->quantity,
         .amount_minor = sold->amount_minor,
         .tax_rate = sold->tax_rate};
-    set_days (zone, calendar_bucket_s (head), sold, reservation->created_ms, &line);
+    set_days (zone, head, sold, reservation->created_ms, &line);
     uint64_t print = sold->number; /* a charge stays the same one when the stay moves */
     if (sold->kind != RESERVE_LINE_KIND_CHARGE) {
         print = checksum64 (checksum64 (0, id_bytes (&sold->offer)), sold->code);

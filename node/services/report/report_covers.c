@@ -25,7 +25,7 @@ static size_t find_sittings (struct report *report, const struct reservation *bo
             head.kind != (request->has_kind ? request->kind : OFFER_KIND_TABLE))
             continue;
         uint32_t bucket_s = calendar_bucket_s (&head);
-        uint64_t begin_s = item->first * bucket_s;
+        uint64_t begin_s = calendar_start_s (&head, item->first);
         sittings[count++] = (struct sitting){.item = item,
             .begin_s = begin_s,
             .end_s = begin_s + (uint64_t) reserve_item_count (item) * bucket_s,
