@@ -8,7 +8,7 @@ import { png } from "../cluster/gateway/pictures.mjs";
 
 const option = (name, fallback) => process.argv.includes (name) ? Number (process.argv[process.argv.indexOf (name) + 1]) : fallback;
 const seconds = option ("--seconds", 5), rounds = option ("--rounds", 3), clients = option ("--clients", 64);
-const UPLOADS_A_SECOND = 1, DOWNLOADS_A_SECOND = 50, KEPT = 10;
+const UPLOADS_A_SECOND = 1, DOWNLOADS_A_SECOND = 50, VISITORS = 10, KEPT = 10;
 const { MAITRE_URL: url, MAITRE_TOKEN: token } = process.env;
 if (!url) throw new Error ("run eval \"$(scripts/cluster env)\" first");
 const file = png (1000, 1000);
@@ -53,8 +53,9 @@ for (let i = 0; i < KEPT; i++) await upload ();
 const results = [];
 for (let round = 0; round < rounds; round++) {
   const before = await bookings (), load = { over: false };
-  const [beside, uploads, downloads] = await Promise.all ([bookings ().finally (() => { load.over = true; }),
-    pace (upload, UPLOADS_A_SECOND, load), pace (download, DOWNLOADS_A_SECOND, load)]);
+  const [beside, uploads, ...visitors] = await Promise.all ([bookings ().finally (() => { load.over = true; }),
+    pace (upload, UPLOADS_A_SECOND, load), ...Array.from ({ length: VISITORS }, () => pace (download, DOWNLOADS_A_SECOND / VISITORS, load))]);
+  const downloads = visitors.reduce ((sum, rate) => sum + rate);
   const alone = (before + await bookings ()) / 2; // before and after, because a cluster slows down as it fills
   results.push ({ ratio: beside / alone, alone_per_s: alone, with_photos_per_s: beside, uploads_per_s: uploads, downloads_per_s: downloads });
 }
