@@ -62,7 +62,7 @@ static const char calls[] =
     "        return maitre_list_open (client, method, rows, &request_type##_layout, request, options, "
     "&reply_type##_layout); \\\n"
     "    } \\\n"
-    "    static inline bool name##_next (struct maitre_list *list, const row_type **row) \\\n"
+    "    static inline bool name##_next (struct maitre_list *list, row_type const **row) \\\n"
     "    { \\\n"
     "        return maitre_list_next (list, row); \\\n"
     "    }\n";

@@ -6650,7 +6650,7 @@ MAITRE_LAYOUT maitred_refusal_layout = {sizeof (struct maitred_refusal), 16, mai
     { \
         return maitre_list_open (client, method, rows, &request_type##_layout, request, options, &reply_type##_layout); \
     } \
-    static inline bool name##_next (struct maitre_list *list, const row_type **row) \
+    static inline bool name##_next (struct maitre_list *list, row_type const **row) \
     { \
         return maitre_list_next (list, row); \
     }
