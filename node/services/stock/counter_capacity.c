@@ -27,10 +27,11 @@ static bool survey_visit (void *argument, struct bytes key, struct bytes value)
     uint32_t base = counter_page_number (key) * COUNTER_PAGE_BUCKETS;
     for (unsigned i = 0; i < (view.named != NULL ? COUNTER_PAGE_BUCKETS : view.n); i++) {
         uint64_t used = counter_view_used (&view, i);
-        if (used == 0)
-            continue;
         bool inside = offer_has_range (head, base + i, 1);
-        if (inside && used <= counter_view_total (&view, head->capacity, head->overbooking, i))
+        /* A stay that was upgraded to another offer takes no capacity here, but its item still needs the bucket. */
+        if (!inside && used < counter_view_sold (&view, i))
+            used = counter_view_sold (&view, i);
+        if (used == 0 || (inside && used <= counter_view_total (&view, head->capacity, head->overbooking, i)))
             continue;
         *survey->shortage = (struct counter_shortage){
             .verdict = inside ? COUNTER_SOLD_OUT : COUNTER_OUT_OF_RANGE,

@@ -82,11 +82,16 @@ static inline bool counter_view_open (struct bytes stored, struct counter_view *
     return true;
 }
 
+/* What the items of reservations and orders hold or have confirmed, wherever upgrades have put them. */
+static inline uint64_t counter_view_sold (const struct counter_view *view, unsigned i)
+{
+    return i < view->n ? (uint64_t) bytes_get_u32 (view->units + i * 8) + bytes_get_u32 (view->units + i * 8 + 4) : 0;
+}
+
 static inline uint64_t counter_view_used (const struct counter_view *view, unsigned i)
 {
     int64_t used = view->named != NULL ? (int16_t) bytes_get_u16 (view->named + i * 4 + 2) : 0;
-    if (i < view->n)
-        used += (int64_t) bytes_get_u32 (view->units + i * 8) + bytes_get_u32 (view->units + i * 8 + 4);
+    used += (int64_t) counter_view_sold (view, i);
     return used > 0 ? (uint64_t) used : 0;
 }
 
