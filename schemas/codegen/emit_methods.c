@@ -114,7 +114,7 @@ void emit_schema_header (const struct model *model, struct text *out)
     text_add (out, "%s", banner ());
     text_add (out, "#ifndef MAITRED_SCHEMAS_GENERATED_SCHEMA_TEXT_H\n"
                    "#define MAITRED_SCHEMAS_GENERATED_SCHEMA_TEXT_H\n\n#include \"schemas/runtime/codec.h\"\n\n"
-                   "/* Every CDDL file, one after another. */\nextern const char schema_text[];\n"
+                   "/* Every CDDL file, one after another, without comments. */\nextern const char schema_text[];\n"
                    "extern const size_t schema_text_len;\n\n"
                    "/* Every map, by ascending name. */\nextern const struct codec_type *const codec_types[];\n"
                    "extern const size_t codec_types_count;\n\n"
@@ -122,14 +122,29 @@ void emit_schema_header (const struct model *model, struct text *out)
                    "const struct codec_type *codec_type_by_name (struct bytes name);\n\n#endif\n");
 }
 
+/* The length of the line without its comment and the spaces before that. */
+static size_t code_len (const char *line, size_t len)
+{
+    size_t end = 0;
+    for (bool quoted = false; end < len && (quoted || line[end] != ';'); end++)
+        quoted = quoted != (line[end] == '"');
+    while (end > 0 && line[end - 1] == ' ')
+        end--;
+    return end;
+}
+
+/* Comments are left out, because released clients accept only 256 KiB of text from reflect.Schema. */
 static void add_literal (struct text *out, const char *data, size_t len)
 {
-    size_t start = 0;
-    while (start < len) {
-        size_t end = start;
+    for (size_t start = 0, end; start < len; start = end + 1) {
+        const char *newline = memchr (data + start, '\n', len - start);
+        end = newline != NULL ? (size_t) (newline - data) : len;
+        size_t kept = code_len (data + start, end - start);
+        if (kept == 0)
+            continue;
         text_add (out, "    \"");
-        for (; end < len && data[end] != '\n'; end++) {
-            char c = data[end];
+        for (size_t i = start; i < start + kept; i++) {
+            char c = data[i];
             if (c == '"' || c == '\\')
                 text_add (out, "\\%c", c);
             else if (c < 0x20 || c > 0x7e)
@@ -138,7 +153,6 @@ static void add_literal (struct text *out, const char *data, size_t len)
                 text_add_bytes (out, &c, 1);
         }
         text_add (out, "\\n\"\n");
-        start = end + 1;
     }
 }
 

@@ -4,7 +4,7 @@
 
 #include "schemas/runtime/codec.h"
 
-/* Every CDDL file, one after another. */
+/* Every CDDL file, one after another, without comments. */
 extern const char schema_text[];
 extern const size_t schema_text_len;
 

@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <cmocka.h>
 
+#include "schemas/generated/cluster.h"
 #include "schemas/generated/methods.h"
 #include "schemas/generated/schema_text.h"
 #include "schemas/runtime/placement_hash.h"
@@ -150,6 +151,7 @@ static void test_codec_generated__types_and_text_are_listed (void **state)
     assert_null (codec_type_by_name (BYTES_LITERAL ("no_such_type")));
     assert_int_equal (strlen (schema_text), schema_text_len);
     assert_non_null (strstr (schema_text, "reserve-create-request"));
+    assert_true (schema_text_len <= codec_field_by_name (&reflect_reply_type, BYTES_LITERAL ("cddl"))->max);
 }
 
 static void test_methods__are_found_by_name_and_number (void **state)
