@@ -101,7 +101,8 @@ static void test_client_desk__tables_are_offered_while_it_is_open (void **state)
         0);
     assert_int_equal (run ("reserve table Grill --people 2 --at 2099-07-15T20:30"), 0);
     assert_int_equal (run ("reserve table Grill --people 2 --at 2099-07-15T20:30"), 4);
-    assert_non_null (strstr (output, "there is one at 15 Jul 2099 18:00, 15 Jul 2099 18:30, 15 Jul 2099 19:00\n"));
+    assert_non_null (strstr (
+        output, "there is one at 15 Jul 2099 18:00, 15 Jul 2099 18:30, 15 Jul 2099 19:00, 15 Jul 2099 22:00\n"));
     assert_int_equal (run ("avail free Grill/Round --first '15 Jul 2099' --limit 100"), 0);
     assert_non_null (strstr (output, "  15 Jul 2099 18:00, 150 minutes\n  "));
     assert_int_equal (run ("avail check 'Grill/Round:2099-07-15T17:30:2'"), 0);
