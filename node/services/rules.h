@@ -98,6 +98,7 @@
  *   - reports (report/report.h); older orders are indexed by time; new lines keep their VAT rate (order_lookup.h)
  *   - only nodes make the calls between shards (txn.*, pay.Draw), administrators no longer do: service_is_node
  *   - the customer that a request names is not a booking, a provider or another thing: ids_check_customer
+ *   - a provider's owner cannot be the zero id (catalog_provider.c)
  *   - pay.Enter opens no wallet for a booking, an offer or another thing (pay_account.c)
  *   - a desk that made a reservation has only its own part once other providers are in it (reserve_part.c)
  *   - across shards it has the whole only while that is a hold; replies to a desk have its own total and fee (reserve_common.c)

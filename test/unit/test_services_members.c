@@ -207,6 +207,14 @@ static void test_services_members__who_leaves_can_do_nothing_from_then_on (void 
     assert_refused (world_call (w, METHOD_NUMBER_CATALOG_REMOVE_MEMBER, &owner, &leave), STATUS_NOT_FOUND, "NO_MEMBER");
 }
 
+static void test_services_members__the_zero_id_cannot_own_a_provider (void **state)
+{
+    (void) state;
+    struct patch_provider_request request = {.provider = provider, .has_owner = true};
+    assert_refused (
+        world_call (w, METHOD_NUMBER_CATALOG_PATCH_PROVIDER, &owner, &request), STATUS_INVALID_ARGUMENT, "BAD_ID");
+}
+
 static void test_services_members__the_owner_decides_who (void **state)
 {
     (void) state;
@@ -364,6 +372,7 @@ int main (void)
         TEST (test_services_members__each_role_does_its_work),
         TEST (test_services_members__a_rival_gets_nothing),
         TEST (test_services_members__who_leaves_can_do_nothing_from_then_on),
+        TEST (test_services_members__the_zero_id_cannot_own_a_provider),
         TEST (test_services_members__the_owner_decides_who),
         TEST (test_services_members__there_is_room_for_so_many),
         TEST (test_services_members__keys_of_memberships_do_what_members_do),

@@ -134,7 +134,7 @@ static enum maitre_status recount (struct reconcile *all, uint32_t shard)
     } while (status == MAITRE_OK && request.has_behind);
     if (news > 0) {
         char text[160];
-        snprintf (text, sizeof text, "the own shards of %llu people did not know of what they have here: told them",
+        snprintf (text, sizeof text, "this shard was missing from the lists of %llu users; it has been added",
             (unsigned long long) news);
         note (all, shard, text);
     }

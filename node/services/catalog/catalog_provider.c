@@ -238,11 +238,24 @@ static bool may_put (struct service_call *call, const struct provider *present)
     return may;
 }
 
+/* Callers without a token have the zero id. False after refusing. */
+static bool check_owner (
+    struct service_call *call, const struct put_provider_request *request, const struct provider *present)
+{
+    bool kept = present != NULL && present->has_owner && id_equal (&present->owner, &request->owner);
+    if (!service_checks_v3 (call) || !request->has_owner || !id_is_zero (&request->owner) || kept)
+        return true;
+    service_refuse_field (
+        call, STATUS_INVALID_ARGUMENT, "BAD_ID", "the owner's id is all zeros; give the id of a user", "owner");
+    return false;
+}
+
 void catalog_provider_replace (struct service_call *call, const struct put_provider_request *request)
 {
     struct provider present;
     bool exists = catalog_provider_load (call, &request->provider, &present);
     if (call->damaged || !may_put (call, exists ? &present : NULL) ||
+        !check_owner (call, request, exists ? &present : NULL) ||
         !check_group (call, request, exists ? &present : NULL) || !check_zone (call, request) ||
         !check_opening (call, request) || !check_delivery (call, request) || !check_telephone (call, request) ||
         !catalog_check_version (call, request->has_version ? request->version : 0, exists ? present.version : 0) ||
