@@ -58,6 +58,7 @@ guide() {
   matches '*Saver (saver)*EUR 208.00*EUR 228.00*With breakfast (bb)*EUR 268.00*' "$(tr '\n' ' ' <said)"
   same 43500 "$(ask reservation.total_minor reserve get "Ann Daly" --provider Lindenhof)" "three nights and the minibar"
   same 15800 "$(ask reservation.total_minor reserve get "Ben Okri" --provider Lindenhof)" "the agreed price"
+  matches '*discount SPRING47 on Double (VAT 7 %)*' "$(maitre reserve get "Cara Lee" --provider Lindenhof | tr '\n' ' ')"
   matches '*SPRING47*10 %*1 of 50*charge 2: 1 x Parking*voided*' "$(tr '\n' ' ' <said)"
   matches '*charges and discounts",,,-12.00,*' "$(maitre reserve list --provider Lindenhof --csv | tr '\n' ' ')"
 }

@@ -16,27 +16,41 @@ static void add_when (struct grid *grid, struct directory *directory, const stru
     grid_end (grid);
 }
 
-static void add_line (
+/* A promotion has one line for each offer and VAT rate. */
+static void add_discount (
     struct grid *grid, struct directory *directory, const struct reserve_line *line, struct bytes currency)
 {
     char code[4], money[MONEY_TEXT_SIZE];
+    const struct known *offer = directory_get (directory, &line->offer);
+    FILE *out = grid_begin (grid);
+    fprintf (out, "discount %.*s", (int) line->name.len, (const char *) line->name.data);
+    if (offer != NULL)
+        fprintf (out, " on %s", offer->name);
+    if (line->tax_rate > 0)
+        fprintf (out, " (VAT %g %%)", (double) line->tax_rate / 100);
+    grid_end (grid);
+    snprintf (code, sizeof code, "%.*s", (int) currency.len, (const char *) currency.data);
+    grid_add (grid, "");
+    grid_addf (grid, "-%s", money_show (line->unit_price_minor, code, money));
+}
+
+static void add_line (
+    struct grid *grid, struct directory *directory, const struct reserve_line *line, struct bytes currency)
+{
     add_when (grid, directory, line);
+    if (line->kind == RESERVE_LINE_KIND_DISCOUNT) {
+        add_discount (grid, directory, line, currency);
+        return;
+    }
     FILE *out = grid_begin (grid);
     if (line->has_number)
         fprintf (out, "charge %llu: ", (unsigned long long) line->number);
-    if (line->kind != RESERVE_LINE_KIND_DISCOUNT)
-        fprintf (out, "%llu x ", (unsigned long long) line->quantity);
+    fprintf (out, "%llu x ", (unsigned long long) line->quantity);
     fprintf (out, "%.*s%s", (int) line->name.len, (const char *) line->name.data,
         line->included ? " (included)"
         : line->agreed ? " (agreed)"
                        : "");
     grid_end (grid);
-    if (line->kind == RESERVE_LINE_KIND_DISCOUNT) {
-        snprintf (code, sizeof code, "%.*s", (int) currency.len, (const char *) currency.data);
-        grid_add (grid, "");
-        grid_addf (grid, "-%s", money_show (line->unit_price_minor, code, money));
-        return;
-    }
     show_money (grid, line->unit_price_minor, currency);
     if (line->has_voided_ms)
         grid_add (grid, "voided");
