@@ -55,6 +55,7 @@
  *     only the desk gives back what is past: reserve_terms.h
  *   - adjoining items are one stay; a change by the desk makes cancelling neither late sooner nor dearer (reserve_terms.h)
  *   - offers have prices and restrictions by date (stock/days.h, restriction.h)
+ *   - the minimum stay applies to adjoining items together (sale.c)
  *   - deposits, cancellation steps and no-show fees of offers and rate plans (sold_terms.h, reserve_deposit.h)
  *   - an early check-out frees the rest of the stay; a change of rooms does not delay a check-in (reserve_attend.c)
  *   - offers have named units, and each stay gets one in the entry that sells it; blocks and upgrades (units/units.h)

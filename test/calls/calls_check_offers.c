@@ -60,10 +60,30 @@ static void check_taken (
         calls_fail ("a customer has what the offer does not sell", booking);
     if (first < now && !offer->policy.sell_past)
         calls_fail ("a customer booked what was past", booking);
-    if (count < offer->policy.least_buckets && !offer->has_set_days) /* a day may have its own minimum */
-        calls_fail ("a customer has less than the offer's minimum stay", booking);
     if (offer->state != OFFER_STATE_OPEN)
         calls_fail ("a customer booked an offer that was not open", booking);
+}
+
+static void check_length (const struct offer *offer, uint64_t count, const struct id *booking)
+{
+    if (count < offer->policy.least_buckets && !offer->has_set_days) /* a day may have its own minimum */
+        calls_fail ("a customer has less than the offer's minimum stay", booking);
+}
+
+/* The buckets around the item in which the booking has its offer without a gap. */
+static uint64_t run_length (const struct reservation *booking, const struct reserve_item *item)
+{
+    uint64_t first = item->first, end = item->first + (item->has_count ? item->count : 1);
+    for (size_t round = 0; round < booking->items_count; round++)
+        for (size_t i = 0; i < booking->items_count; i++) {
+            const struct reserve_item *other = &booking->items[i];
+            uint64_t other_end = other->first + (other->has_count ? other->count : 1);
+            if (!id_equal (&other->offer, &item->offer) || other->first > end || other_end < first)
+                continue;
+            first = other->first < first ? other->first : first;
+            end = other_end > end ? other_end : end;
+        }
+    return end - first;
 }
 
 /* What is authorised or captured for the reservation at a provider, in the reservation's currency. */
@@ -140,6 +160,7 @@ static void check_reservation (struct calls_world *world, const struct calls_cha
         if (offer == NULL)
             continue;
         check_taken (offer, item->first, item->has_count ? item->count : 1, booking->created_ms, id);
+        check_length (offer, run_length (booking, item), id);
         if (!bytes_equal (offer->currency, booking->currency))
             calls_fail ("a booking is in another currency than its offer", id);
         if (offer->policy.approval)
@@ -167,6 +188,7 @@ static void check_order (struct calls_world *world, const struct calls_change *c
         if (offer == NULL)
             continue;
         check_taken (offer, line->has_bucket ? line->bucket : offer->first_bucket, 1, order->created_ms, &order->order);
+        check_length (offer, 1, &order->order);
         if (!bytes_equal (offer->currency, order->currency) || !id_equal (&offer->provider, &order->provider))
             calls_fail ("an order has an offer of another currency or provider", &order->order);
         if (offer->policy.prepaid && !order->prepaid)

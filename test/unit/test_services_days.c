@@ -206,6 +206,42 @@ static void test_restrictions__leave_what_a_booking_has (void **state)
     OK (move (&alice, stay (room, 3, 3))); /* arriving later needs no new notice */
 }
 
+static void test_restrictions__the_policys_minimum_applies_to_the_whole_stay (void **state)
+{
+    (void) state;
+    for (int dated = 0; dated < 2; dated++) {
+        open_room ((struct policy){SET (least_buckets, 2)});
+        if (dated)
+            OK (set_days (50, 50, SET (closed, true)));
+        struct reserve_item items[] = {stay (room, 11, 1), stay (room, 10, 1)};
+        items[0].quantity = 2;
+        NOT_NOW (create (&alice, RESERVE_MODE_BOOK, items, 2), "TOO_SHORT");
+        items[0].quantity = 1;
+        OK (create (&alice, RESERVE_MODE_BOOK, items, 2));
+        NOT_NOW (move (&alice, items[1]), "TOO_SHORT");
+    }
+}
+
+static void test_restrictions__a_stay_of_the_wrong_length_may_improve_at_its_start (void **state)
+{
+    (void) state;
+    open_room ((struct policy){0});
+    OK (book (&alice, stay (room, 10, 10)));
+    OK (set_days (11, 11, SET (max_stay, 7)));
+    NOT_NOW (move (&alice, stay (room, 11, 9)), "STAY_TOO_LONG"); /* it was not too long before */
+    OK (set_days (0, 20, SET (max_stay, 7)));
+    OK (set_days (12, 12, SET (max_stay, 2)));
+    NOT_NOW (move (&alice, stay (room, 12, 8)), "STAY_TOO_LONG");
+    NOT_NOW (move (&alice, stay (room, 11, 10)), "STAY_TOO_LONG");
+    NOT_NOW (move (&alice, world_item (&room, TODAY + 11, 9, 2)), "STAY_TOO_LONG");
+    OK (move (&alice, stay (room, 11, 9)));
+
+    OK (book (&alice, stay (room, 40, 1)));
+    OK (set_days (30, 50, SET (min_stay, 3)));
+    NOT_NOW (move (&alice, stay (room, 38, 2)), "TOO_SHORT");
+    OK (move (&alice, stay (room, 39, 2)));
+}
+
 static void test_restrictions__hold_in_another_shard (void **state)
 {
     (void) state;
@@ -319,6 +355,8 @@ int main (void)
         TEST (test_restrictions__are_not_dodged_by_items),
         TEST (test_restrictions__are_not_dodged_by_confirming_or_moving),
         TEST (test_restrictions__leave_what_a_booking_has),
+        TEST (test_restrictions__the_policys_minimum_applies_to_the_whole_stay),
+        TEST (test_restrictions__a_stay_of_the_wrong_length_may_improve_at_its_start),
         TEST (test_restrictions__hold_in_another_shard),
         TEST (test_restrictions__a_closed_day_serves_no_waiting_list),
         TEST (test_restrictions__every_way_of_asking_agrees),

@@ -148,6 +148,41 @@ static bool had_notice (const struct comparison *comparison, uint64_t first)
     return false;
 }
 
+/* By how many buckets the stay is longer than its day of arrival allows, or else shorter. */
+static uint64_t excess_of (struct restrictions *restrictions, const struct stays_entry *stay, bool too_long)
+{
+    struct offer_day day = values_at (restrictions, stay->first);
+    if (too_long)
+        return day.has_max_stay && stay->count > day.max_stay ? stay->count - day.max_stay : 0;
+    return stay->count < day.min_stay ? day.min_stay - stay->count : 0;
+}
+
+static bool contains (const struct stays_entry *outer, const struct stays_entry *inner)
+{
+    return stays_covers (outer, inner->first) && stays_covers (outer, inner->first + inner->count - 1);
+}
+
+/* Whether the stay comes from shortening one that was too long by at least as much, or from lengthening one that was
+ * too short by at least as much. Its day of arrival may have changed. */
+static bool is_no_worse (const struct comparison *comparison, const struct stays_entry *stay, bool too_long)
+{
+    struct restrictions *restrictions = comparison->restrictions;
+    uint64_t excess = excess_of (restrictions, stay, too_long), before = 0, after = 0;
+    for (size_t i = 0; i < comparison->before.count; i++) {
+        const struct stays_entry *old = &comparison->before.list[i];
+        if ((too_long ? contains (old, stay) : contains (stay, old)) &&
+            excess_of (restrictions, old, too_long) >= excess)
+            before += old->quantity;
+    }
+    for (size_t i = 0; i < comparison->after.count; i++) {
+        const struct stays_entry *other = &comparison->after.list[i];
+        if ((stays_covers (other, stay->first) || stays_covers (stay, other->first)) &&
+            excess_of (restrictions, other, too_long) > 0)
+            after += other->quantity;
+    }
+    return after <= before;
+}
+
 /* `waited`: the stay's length and the maximum notice were checked when the customer joined the waiting list. */
 static struct restriction_verdict judge_stay (
     const struct comparison *comparison, const struct stays_entry *stay, bool waited)
@@ -164,9 +199,11 @@ static struct restriction_verdict judge_stay (
         return (struct restriction_verdict){0};
     if (arrives && is_too_far (restrictions, &day))
         return (struct restriction_verdict){RESTRICTION_MAX_NOTICE, first, day.max_notice_days};
-    if (stay->count < day.min_stay && more_arrive (comparison, first, 0, stay->count))
+    if (stay->count < day.min_stay && more_arrive (comparison, first, 0, stay->count) &&
+        !is_no_worse (comparison, stay, false))
         return (struct restriction_verdict){RESTRICTION_MIN_STAY, first, day.min_stay};
-    if (day.has_max_stay && stay->count > day.max_stay && more_arrive (comparison, first, stay->count, UINT64_MAX))
+    if (day.has_max_stay && stay->count > day.max_stay && more_arrive (comparison, first, stay->count, UINT64_MAX) &&
+        !is_no_worse (comparison, stay, true))
         return (struct restriction_verdict){RESTRICTION_MAX_STAY, first, day.max_stay};
     return (struct restriction_verdict){0};
 }
@@ -206,22 +243,6 @@ struct restriction_verdict restriction_judge (struct service_call *call, const s
         verdict = judge (restrictions, sale);
     call->arena->used = mark;
     return verdict;
-}
-
-bool restriction_sets_min_stay (struct service_call *call, const struct sale *sale)
-{
-    size_t mark = call->arena->used;
-    struct restrictions *restrictions = sale->kind != SALE_ORDER ? restriction_open (call, sale->head) : NULL;
-    struct stays stays;
-    bool sets = true;
-    if (restrictions == NULL)
-        return false;
-    find_stays (sale->items, sale->count, &sale->head->offer, &stays);
-    for (size_t i = 0; i < stays.count; i++)
-        if ((stays.list[i].items >> sale->index & 1) != 0)
-            sets = sets && days_get (restrictions->days, day_of (restrictions, stays.list[i].first)).has_min_stay;
-    call->arena->used = mark;
-    return sets;
 }
 
 /* ---- refusals */

@@ -41,9 +41,6 @@ struct restriction_verdict restriction_judge (struct service_call *call, const s
 /* Refuses a sale that restriction_judge has found fault with. */
 void restriction_refuse (struct service_call *call, const struct sale *sale);
 
-/* True when the day on which the item's stay begins has its own minimum stay, which replaces the policy's. */
-bool restriction_sets_min_stay (struct service_call *call, const struct sale *sale);
-
 /* Whether a new stay may begin in the bucket, if it has the right length. */
 bool restriction_allows_arrival (struct restrictions *restrictions, uint64_t bucket);
 

@@ -5,6 +5,7 @@
 #include "node/services/base/rights.h"
 #include "node/services/reserve/reserve.h"
 #include "node/services/reserve/restriction.h"
+#include "node/services/reserve/stays.h"
 #include "node/services/seating/seating.h"
 #include "node/services/stock/calendar.h"
 #include "node/services/stock/dish.h"
@@ -155,6 +156,42 @@ static bool was_so_before (struct service_call *call, const struct sale *sale, i
     return before >= (service_checks_v3 (call) ? quantity_like (sale->items, sale->count, item_of (sale), match) : 1);
 }
 
+static uint64_t units_as_short (const struct stays *stays, uint64_t count)
+{
+    uint64_t units = 0;
+    for (size_t i = 0; i < stays->count; i++)
+        units += stays->list[i].count <= count ? stays->list[i].quantity : 0;
+    return units;
+}
+
+/* Whether the item is in a stay below the minimum, and the booking has more such stays than before. */
+static bool adds_short_stay (const struct sale *sale)
+{
+    const struct id *offer = &item_of (sale)->offer;
+    const struct reservation *old = sale->old;
+    struct stays before = {0}, after;
+    stays_find (sale->items, sale->count, stays_items_of (sale->items, sale->count, offer), &after);
+    if (old != NULL)
+        stays_find (old->items, old->items_count, stays_items_of (old->items, old->items_count, offer), &before);
+    for (size_t i = 0; i < after.count; i++) {
+        const struct stays_entry *stay = &after.list[i];
+        if ((stay->items >> sale->index & 1) != 0 && stay->count < sale->head->least_buckets &&
+            units_as_short (&after, stay->count) > units_as_short (&before, stay->count))
+            return true;
+    }
+    return false;
+}
+
+/* From RULES_3 on the minimum applies to stays. Where an offer has restrictions, it is one of them. */
+static bool is_too_short (struct service_call *call, const struct sale *sale)
+{
+    if (reserve_item_count (item_of (sale)) >= sale->head->least_buckets || is_seller (call, sale))
+        return false;
+    if (call->rules < RULES_3 || sale->kind == SALE_ORDER)
+        return !was_so_before (call, sale, is_as_short);
+    return (sale->head->features & OFFER_HAS_RESTRICTIONS) == 0 && adds_short_stay (sale);
+}
+
 /* The first bucket from the item's on in which a customer's booking may begin; UINT64_MAX: none. */
 static uint64_t first_in_hours (struct service_call *call, const struct sale *sale)
 {
@@ -202,8 +239,7 @@ bool sale_has_room (struct service_call *call, const struct reserve_item *item, 
 static enum rule broken_by_shape (struct service_call *call, const struct sale *sale)
 {
     const struct reserve_item *item = item_of (sale);
-    if (reserve_item_count (item) < sale->head->least_buckets && !is_seller (call, sale) &&
-        !was_so_before (call, sale, is_as_short) && !restriction_sets_min_stay (call, sale))
+    if (is_too_short (call, sale))
         return RULE_LENGTH;
     if (exceeds_turn_time (call, sale))
         return RULE_TURN_TIME;
