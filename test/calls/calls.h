@@ -21,6 +21,8 @@
  *   8. Metadata is changed by its party alone, and stored contacts are checked (calls_check_contacts.c).
  *   9. A reservation's lines add up to its total and cover its units; they change only with its items or charges; only
  *      a provider's own side agrees prices, posts charges and changes promotion codes (calls_check_prices.c).
+ *      Mandatory extras are charged once for each unit and night or stay, only the desk makes the past cheaper, and no
+ *      coming day has a negative price (the same file).
  *  10. No day sells more than its stock, an order keeps the allergens that it was sold with, and the menu agrees with
  *      a quote (calls_check_menus.c).
  *  11. A provider's short name is registered to it, only owners change photos, a photo's file never changes, and

@@ -1,5 +1,6 @@
 /* Invariant 9 of calls.h: the priced lines of reservations, and who changes prices. */
 #include "node/services/rules.h"
+#include "schemas/generated/days.h"
 #include "test/calls/calls.h"
 
 uint64_t calls_discount_minor (const struct reservation *reservation)
@@ -94,6 +95,79 @@ static void check_part (const struct reservation *booking, const struct reservat
         calls_fail ("the lines of a part do not add up to its total", &booking->reservation);
 }
 
+/* ---- mandatory extras, where the offer is still as it was when the booking was made */
+
+/* The units of the offer in a bucket; of all offers if it is NULL. */
+static uint64_t units_in (const struct reservation *booking, const struct id *offer, uint64_t bucket)
+{
+    uint64_t units = 0;
+    for (size_t i = 0; i < booking->items_count; i++) {
+        const struct reserve_item *item = &booking->items[i];
+        if ((offer == NULL || id_equal (&item->offer, offer)) && bucket >= item->first &&
+            bucket - item->first < (item->has_count ? item->count : 1))
+            units += item->has_quantity ? item->quantity : 1;
+    }
+    return units;
+}
+
+static uint64_t extras_in (
+    const struct reservation *booking, const struct id *offer, struct bytes code, uint64_t bucket)
+{
+    uint64_t quantity = 0;
+    for (size_t i = 0; i < booking->lines_count; i++) {
+        const struct reserve_line *line = &booking->lines[i];
+        if (line->kind == RESERVE_LINE_KIND_EXTRA && id_equal (&line->offer, offer) && bytes_equal (line->code, code) &&
+            bucket >= line->first && bucket - line->first < line->count)
+            quantity += line->quantity;
+    }
+    return quantity;
+}
+
+static void check_mandatory (
+    const struct reservation *booking, const struct reserve_item *item, const struct extra *extra)
+{
+    const struct id *offer = &item->offer;
+    uint64_t first = item->first, charged = extras_in (booking, offer, extra->code, first);
+    uint64_t units = units_in (booking, offer, first), earlier = units_in (booking, offer, first - 1);
+    if (extra->per == EXTRA_BASIS_NIGHT && charged != units)
+        calls_fail ("a mandatory extra is not charged once for each unit and night", &booking->reservation);
+    if (extra->per != EXTRA_BASIS_STAY)
+        return;
+    if (charged > (units > earlier ? units - earlier : 0))
+        calls_fail ("a stay pays twice for a mandatory extra", &booking->reservation);
+    if (charged + units_in (booking, NULL, first - 1) < units)
+        calls_fail ("a stay does not pay for a mandatory extra", &booking->reservation);
+}
+
+static void check_extras (struct calls_world *world, const struct reservation *booking)
+{
+    for (size_t i = 0; i < booking->items_count; i++) {
+        const struct offer *offer = calls_load (world, TABLE_OFFER, &booking->items[i].offer);
+        for (size_t k = 0; offer->updated_ms < booking->created_ms && k < offer->extras_count; k++)
+            if (offer->extras[k].mandatory)
+                check_mandatory (booking, &booking->items[i], &offer->extras[k]);
+    }
+}
+
+/* ---- prices by date */
+
+static void check_day_prices (struct calls_world *world, const struct offer *offer)
+{
+    int64_t single = offer->occupancy.base_adults > 1 ? (int64_t) offer->occupancy.single_reduction_minor : 0;
+    for (uint64_t number = offer->set_days.first_day / OFFER_DAYS_PAGE_DAYS_COUNT_MAX;
+         offer->has_set_days && single > 0 && number <= offer->set_days.last_day / OFFER_DAYS_PAGE_DAYS_COUNT_MAX;
+         number++) {
+        struct key key = key_entity (TABLE_OFFER_DAYS, &offer->offer);
+        key_u32 (&key, (uint32_t) number);
+        const struct offer_days_page *page =
+            calls_decode (world, &offer_days_page_type, calls_row (calls_shard_of (world, &offer->offer), key));
+        for (size_t i = 0; page != NULL && i < page->days_count; i++)
+            if (page->days[i].has_price_minor && (int64_t) page->days[i].price_minor < single &&
+                page->days[i].day >= offer->updated_ms / CALLS_DAY_MS)
+                calls_fail ("a coming day has a negative price for one adult", &offer->offer);
+    }
+}
+
 /* ---- changes */
 
 static bool is_desk (struct calls_world *world, const struct calls_person *caller, const struct id *offer_id)
@@ -117,6 +191,35 @@ static uint64_t agreed_units (const struct reservation *booking, const struct id
     return count;
 }
 
+/* What the offer's items and extras cost before that bucket. */
+static uint64_t amount_before (const struct reservation *booking, const struct id *offer, uint64_t end)
+{
+    uint64_t sum = 0;
+    for (size_t i = 0; i < booking->lines_count; i++) {
+        const struct reserve_line *line = &booking->lines[i];
+        if (line->has_item && id_equal (&line->offer, offer) && line->first < end)
+            sum += line->unit_price_minor * line->quantity *
+                   (end - line->first < line->count ? end - line->first : line->count);
+    }
+    return sum;
+}
+
+/* A day is allowed for the provider's time zone. */
+static void check_past (struct calls_world *world, const struct calls_call *call, const struct reservation *before,
+    const struct reservation *after)
+{
+    for (size_t i = 0; i < before->items_count; i++) {
+        const struct offer *offer = calls_load (world, TABLE_OFFER, &before->items[i].offer);
+        uint64_t now = offer->bucket_kind == BUCKET_KIND_NIGHT  ? world->now_ms / CALLS_DAY_MS - 1
+                       : offer->bucket_kind == BUCKET_KIND_HOUR ? world->now_ms / 3600000 - 1
+                                                                : 0;
+        if (!offer->policy.sell_past && offer->updated_ms < before->created_ms &&
+            amount_before (after, &offer->offer, now) < amount_before (before, &offer->offer, now) &&
+            !is_desk (world, call->caller, &offer->offer))
+            calls_fail ("somebody else than its provider made the past cheaper", &after->reservation);
+    }
+}
+
 static void check_change (struct calls_world *world, const struct calls_call *call, const struct reservation *before,
     const struct reservation *after)
 {
@@ -132,6 +235,8 @@ static void check_change (struct calls_world *world, const struct calls_call *ca
             !is_desk (world, call->caller, &line->offer))
             calls_fail ("somebody else than its provider agreed a price or changed a charge", id);
     }
+    if (before != NULL && before->state == RESERVE_STATE_CONFIRMED && calls_name_in (name, "reserve.Move"))
+        check_past (world, call, before, after);
     if (before == NULL || !before->has_lines || waited || charges || before->items_count != after->items_count ||
         after->has_whole || calls_name_in (name, "reserve.Move reserve.Confirm"))
         return;
@@ -160,13 +265,17 @@ void calls_check_prices (struct calls_shard *shard, const struct calls_call *cal
     struct calls_world *world = shard->world;
     if (change->key.data[0] == TABLE_PROMOTION)
         check_promotion (world, call, change);
+    if (change->key.data[0] == TABLE_OFFER && change->after.data != NULL)
+        check_day_prices (world, calls_decode (world, &offer_type, change->after));
     if (change->key.data[0] != TABLE_RESERVATION || change->after.data == NULL)
         return;
     const struct reservation *after = calls_decode (world, &reservation_type, change->after);
     for (size_t i = 0; i < after->parts_count; i++)
         check_part (after, &after->parts[i]);
-    if (after->has_lines)
+    if (after->has_lines) {
         check_sums (after);
+        check_extras (world, after);
+    }
     check_change (world, call, calls_decode (world, &reservation_type, change->before), after);
 }
 

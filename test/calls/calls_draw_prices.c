@@ -142,6 +142,31 @@ static void shape_items (struct calls_world *world, struct reserve_item *items, 
         calls_row (calls_shard_of (world, &first->provider), promotion_key (&first->provider, *code)).data != NULL;
 }
 
+/* Keeps the booking's first item, and puts one before it in the list: more nights, another stay or a second unit.
+ * Or it gives that item one adult and no extras. */
+static void shape_kept_item (struct calls_world *world, struct reserve_move_request *move)
+{
+    const struct reservation *booked = calls_load (world, TABLE_RESERVATION, &move->reservation);
+    if (booked == NULL || !booked->has_lines || booked->items_count == 0 || !calls_chance (world, 40))
+        return;
+    const struct reserve_item *old = booked->items;
+    struct reserve_item *items = elements (world, 2, sizeof *items);
+    items[0] = items[1] = (struct reserve_item){.offer = old->offer,
+        .first = old->first,
+        .has_count = true,
+        .count = old->has_count ? old->count : 1,
+        .has_quantity = true,
+        .quantity = old->has_quantity ? old->quantity : 1};
+    move->items = items;
+    move->items_count = calls_chance (world, 30) ? 1 : 2;
+    if (move->items_count == 1) {
+        items->has_adults = items->has_extras = true;
+        items->adults = 1;
+    } else if (calls_chance (world, 70) && items->first + items->count < BUCKET_NUMBER_MAX) {
+        items->first += items->count + calls_below (world, 2);
+    }
+}
+
 static void shape_promotion (struct calls_draw *draw, struct put_promotion_request *put)
 {
     struct calls_world *world = draw->world;
@@ -185,6 +210,7 @@ void calls_draw_prices (struct calls_draw *draw, const struct method *method, vo
             world, create->items, create->items_count, true, &create->has_promotion_code, &create->promotion_code);
     } else if (type == &reserve_move_request_type) {
         struct reserve_move_request *move = request;
+        shape_kept_item (world, move);
         shape_items (world, move->items, move->items_count, false, &move->has_promotion_code, &move->promotion_code);
     } else if (type == &avail_search_request_type && calls_chance (world, 30)) {
         struct avail_search_request *search = request;

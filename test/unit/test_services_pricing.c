@@ -20,6 +20,7 @@ static void test_services_pricing__guests_change_the_price_of_each_room (void **
         {1, 2, {11, 12}, 2, 13500},        /* older than the last band: a further adult */
         {1, 1, {15}, 1, 10000},            /* and so not single use */
         {2, 3, {0}, 0, 10000 + 8500},      /* two and one */
+        {2, 1, {0}, 0, 8500 + 10000},      /* an empty room is not single use */
         {2, 5, {7}, 1, 12500 + 11000},     /* the child is with the two adults */
         {3, 6, {9, 4, 1}, 3, 30000 + 2000} /* one child in each room */
     };

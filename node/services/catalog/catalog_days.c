@@ -2,6 +2,7 @@
 #include "node/services/catalog/catalog.h"
 
 #include "node/services/base/rights.h"
+#include "node/services/pricing/pricing.h"
 #include "node/services/stock/calendar.h"
 #include "node/services/stock/days.h"
 #include "node/services/stock/price.h"
@@ -90,7 +91,8 @@ static bool check_change (struct service_call *call, const struct offer *offer, 
     else if (!days_has_values (&change->given) && request->clear_count == 0 && !request->reset)
         service_refuse (call, STATUS_INVALID_ARGUMENT, "BAD_REQUEST",
             "the request changes nothing; give a price or a restriction, or name one to clear", NULL);
-    return !call->answered && check_range (call, offer, change->range);
+    return !call->answered && check_range (call, offer, change->range) &&
+           (!request->has_price_minor || pricing_offer_check_day (call, offer, request->price_minor));
 }
 
 static bool refuse_span (struct service_call *call)

@@ -11,6 +11,8 @@
  *      directly by the extras that it includes, with the same dates.
  *   4. A unit that is kept with the same rate plan and guests keeps its lines. A unit that is kept with another plan or
  *      other guests keeps its base price and tax rate. An extra that is kept keeps its price, name and tax rate.
+ *   5. An extra per stay or person is charged once for items that adjoin. The order of the items does not decide how
+ *      many of an extra are charged.
  */
 #ifndef MAITRED_NODE_SERVICES_PRICING_PRICING_H
 #define MAITRED_NODE_SERVICES_PRICING_PRICING_H
@@ -38,6 +40,8 @@ struct pricing_input {
     size_t count;
     const struct reserve_line *old_lines; /* of the reservation whose items these replace */
     size_t old_count;
+    const struct reserve_item *old_items;
+    size_t old_items_count;
     struct bytes old_currency;
     const struct promotion_use *promotion; /* or NULL */
 };
@@ -45,8 +49,9 @@ struct pricing_input {
 struct pricing_result {
     struct reserve_line *lines;
     size_t count;
-    bool adds[RESERVATION_ITEMS_COUNT_MAX]; /* something of the item was priced anew */
-    size_t item;                            /* at which a verdict other than PRICING_FINE was reached */
+    bool adds[RESERVATION_ITEMS_COUNT_MAX];        /* something of the item was priced anew */
+    uint32_t covered[RESERVATION_ITEMS_COUNT_MAX]; /* a bit for each chosen extra that the item has without a line */
+    size_t item;                                   /* at which a verdict other than PRICING_FINE was reached */
 };
 
 /* ---- pricing_lines.c */
@@ -62,6 +67,12 @@ enum pricing_verdict pricing_check_limits (const struct reserve_line *lines, siz
 
 /* What one unit of item line i costs for one night, with the extras that it includes. */
 uint64_t pricing_package_minor (const struct reserve_line *lines, size_t count, size_t i);
+
+/* ---- pricing_past.c */
+
+/* False after refusing (WINDOW) a caller other than the provider's desk for whom `result` makes past nights cheaper. */
+bool pricing_past_check (
+    struct service_call *call, const struct pricing_input *input, const struct pricing_result *result);
 
 /* ---- pricing_items.c */
 
@@ -92,6 +103,9 @@ bool pricing_is_code (struct bytes text);
  * NEGATIVE_PRICE. */
 bool pricing_offer_put (struct service_call *call, const struct put_offer_request *request, const struct offer *present,
     struct offer *offer);
+
+/* False after refusing (NEGATIVE_PRICE) a price for a day from which the offer's reductions would take too much. */
+bool pricing_offer_check_day (struct service_call *call, const struct offer *offer, uint64_t price_minor);
 
 /* A field with an amount that `whole` has kept although the request does not give it; NULL when there is none. */
 const char *pricing_offer_kept_amount (const struct patch_offer_request *given, const struct put_offer_request *whole);

@@ -104,11 +104,13 @@ uint64_t pricing_guests_price (
         else
             adults++;
     }
+    if (adults == 0) /* no unit is cheaper for being empty, or for having only children */
+        adults = group->children_count == 0 && offer->has_occupancy ? occupancy->base_adults : 1;
     if (plan != NULL)
         price += (int64_t) (plan->adult_minor * adults);
     if (offer->has_occupancy && adults > occupancy->base_adults)
         price += (int64_t) (occupancy->extra_adult_minor * (adults - occupancy->base_adults));
-    else if (offer->has_occupancy && adults <= 1 && occupancy->base_adults > 1)
+    else if (offer->has_occupancy && adults == 1 && occupancy->base_adults > 1)
         price -= (int64_t) occupancy->single_reduction_minor;
     return price > 0 ? (uint64_t) price : 0; /* a kept base price may be lower than any that the offer has now */
 }

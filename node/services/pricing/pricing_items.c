@@ -235,13 +235,21 @@ static bool complete (struct service_call *call, const struct reservation *old, 
     return true;
 }
 
+/* The offer may have got its prices by guests after a booking without lines was made. */
+static bool has_pricing (struct service_call *call, const struct id *offer)
+{
+    struct offer_head head;
+    return call->rules >= RULES_3 && offer_head_load (call, offer, &head) && (head.features & OFFER_HAS_PRICING) != 0;
+}
+
 bool pricing_items_complete (
     struct service_call *call, const struct reservation *old, const struct reserve_item **items, size_t count)
 {
     const struct reserve_item *before[ITEMS_MAX] = {NULL};
     bool needed = old != NULL && old->has_lines;
     for (size_t i = 0; i < count; i++)
-        needed = needed || pricing_item_has_choices (&(*items)[i]);
+        needed = needed || pricing_item_has_choices (&(*items)[i]) ||
+                 (old != NULL && has_pricing (call, &(*items)[i].offer));
     if (!needed || count == 0)
         return true;
     if (old != NULL)
@@ -275,7 +283,7 @@ void pricing_item_settle (
     struct extra_choice *extras = service_alloc (call, item->extras_count * sizeof *extras);
     size_t count = 0, seen = 0;
     for (size_t i = 0; i < item->extras_count; i++)
-        if (is_charged (result, index, item->extras[i].code))
+        if ((result->covered[index] >> i & 1) != 0 || is_charged (result, index, item->extras[i].code))
             extras[count++] = item->extras[i];
     item->has_extras = count > 0;
     item->extras = extras;

@@ -29,7 +29,10 @@ void pricing_draft (
     struct reserve_line *last = work->drafts_count > 0 ? &work->drafts[work->drafts_count - 1] : NULL;
     if (quantity == 0 || work->verdict != PRICING_FINE)
         return;
-    if (last != NULL && model->kind == RESERVE_LINE_KIND_EXTRA && !model->included && same_price (last, model)) {
+    /* An old line without guests stays one line although its units belong to two groups. */
+    bool joins =
+        model->kind == RESERVE_LINE_KIND_EXTRA ? !model->included : stay->groups_count > 1 && !model->has_adults;
+    if (last != NULL && joins && same_price (last, model)) {
         quantity += last->quantity;
         work->drafts_count--;
     }
@@ -128,21 +131,29 @@ static void copy_texts (struct reserve_line *line, struct line_memory *memory)
         line->children = memcpy (memory->children, line->children, line->children_count * sizeof *line->children);
 }
 
+struct pricing_stay *pricing_stay_open (struct service_call *call, const struct reserve_item *items, size_t index)
+{
+    struct pricing_stay *stay = service_alloc (call, sizeof *stay);
+    stay->index = index;
+    stay->item = &items[index];
+    stay->nights = pricing_nights (stay->item);
+    stay->groups_count = pricing_guests_split (stay->item, stay->groups);
+    struct key key = key_entity (TABLE_OFFER, &stay->item->offer);
+    if (service_load (call, &key, &offer_type, &stay->offer))
+        return stay;
+    service_damage (call); /* offers are never deleted */
+    return NULL;
+}
+
 static void add_item (struct pricing_work *work, size_t index, struct line_memory *memory)
 {
     struct service_call *call = work->call;
     size_t mark = call->arena->used;
-    struct pricing_stay *stay = service_alloc (call, sizeof *stay);
-    stay->index = work->result->item = index;
-    stay->item = &work->input->items[index];
-    stay->nights = stay->item->has_count ? stay->item->count : 1;
-    stay->groups_count = pricing_guests_split (stay->item, stay->groups);
-    stay->first_line = work->result->count;
-    struct key key = key_entity (TABLE_OFFER, &stay->item->offer);
-    if (!service_load (call, &key, &offer_type, &stay->offer)) {
-        service_damage (call); /* a head stands for an offer */
+    struct pricing_stay *stay = pricing_stay_open (call, work->input->items, index);
+    work->result->item = index;
+    if (stay == NULL)
         return;
-    }
+    stay->first_line = work->result->count;
     pricing_units_add (work, stay);
     if (work->verdict == PRICING_FINE)
         pricing_extras_add (work, stay);
@@ -240,6 +251,7 @@ enum pricing_verdict pricing_run (
             keep_line (&work, i);
     }
     pricing_units_match (&work);
+    pricing_extras_plan (&work);
     for (size_t i = 0; i < input->count && goes_on (&work); i++)
         add_item (&work, i, memory);
     for (size_t i = 0; i < input->old_count && goes_on (&work); i++)

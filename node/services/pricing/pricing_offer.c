@@ -1,6 +1,10 @@
 /* The rate plans, occupancy and extras of an offer: finding them, and checking them when the offer is stored. */
 #include "node/services/pricing/pricing_work.h"
 
+#include "node/services/stock/days.h"
+#include "schemas/formats/money.h"
+#include "schemas/zone/zone.h"
+
 const struct rate_plan *pricing_find_plan (const struct offer *offer, struct bytes code)
 {
     for (size_t i = 0; i < offer->rate_plans_count; i++)
@@ -82,24 +86,62 @@ static bool check_occupancy (struct service_call *call, const struct occupancy *
     return true;
 }
 
-/* The lowest price of all is that of one adult on the cheapest day. */
-static bool check_lowest (struct service_call *call, const struct offer *offer)
+/* The field whose reduction takes more than this price for one adult, who pays least; NULL when there is none. */
+static const char *find_excess (const struct offer *offer, uint64_t price_minor)
 {
-    uint64_t lowest = offer->price_minor;
     int64_t single = offer->occupancy.base_adults > 1 ? (int64_t) offer->occupancy.single_reduction_minor : 0;
-    for (size_t i = 0; i < offer->prices_count; i++)
-        lowest = offer->prices[i].price_minor < lowest ? offer->prices[i].price_minor : lowest;
-    if ((int64_t) lowest < single)
-        return refuse (call, "NEGATIVE_PRICE",
-            "the reduction for single use is larger than the offer's lowest price; lower the reduction",
-            "occupancy.single_reduction_minor");
+    if ((int64_t) price_minor < single)
+        return "occupancy.single_reduction_minor";
     for (size_t i = 0; i < offer->rate_plans_count; i++) {
         const struct rate_plan *plan = &offer->rate_plans[i];
-        if (pricing_plan_minor (plan, lowest) + (int64_t) plan->adult_minor < single)
-            return refuse (call, "NEGATIVE_PRICE",
-                "a rate plan makes the offer's lowest price negative for one adult; lower its reduction", "rate_plans");
+        if (pricing_plan_minor (plan, price_minor) + (int64_t) plan->adult_minor < single)
+            return "rate_plans";
     }
-    return true;
+    return NULL;
+}
+
+/* Days that are over in every time zone do not count, so that last year's sale does not forbid a new rate plan. */
+static uint64_t lowest_by_date (struct service_call *call, const struct offer *present, uint64_t lowest)
+{
+    size_t mark = call->arena->used;
+    struct days_reader *reader = days_reader_new (call, present);
+    uint64_t today = call->time_ms / 1000 / ZONE_DAY_S;
+    for (uint64_t day = present->set_days.first_day; reader != NULL && day <= present->set_days.last_day; day++) {
+        struct offer_day values = days_get (day + 1 >= today ? reader : NULL, day);
+        if (values.has_price_minor && values.price_minor < lowest)
+            lowest = values.price_minor;
+    }
+    call->arena->used = mark;
+    return lowest;
+}
+
+static bool check_lowest (struct service_call *call, const struct offer *present, const struct offer *offer)
+{
+    char currency[4] = "", money[MONEY_TEXT_SIZE];
+    uint64_t usual = offer->price_minor;
+    if (find_excess (offer, 0) == NULL)
+        return true;
+    for (size_t i = 0; i < offer->prices_count; i++)
+        usual = offer->prices[i].price_minor < usual ? offer->prices[i].price_minor : usual;
+    uint64_t lowest = present != NULL ? lowest_by_date (call, present, usual) : usual;
+    const char *field = find_excess (offer, lowest);
+    if (field == NULL)
+        return true;
+    memcpy (currency, offer->currency.data, sizeof currency - 1);
+    return refuse (call, "NEGATIVE_PRICE",
+        service_text (call, "a rate plan or the reduction for single use would make the offer's lowest price",
+            lowest < usual ? " by date, " : ", ", money_show (lowest, currency, money),
+            ", negative; lower the reduction, or raise that price", NULL, NULL),
+        field);
+}
+
+bool pricing_offer_check_day (struct service_call *call, const struct offer *offer, uint64_t price_minor)
+{
+    return find_excess (offer, price_minor) == NULL ||
+           refuse (call, "NEGATIVE_PRICE",
+               "a rate plan or the reduction for single use would make this price negative; give a higher price, or "
+               "lower the reduction first",
+               "price_minor");
 }
 
 /* Reservations of an offer without pricing store no lines, so that booking reads only its head. They get their name and
@@ -134,7 +176,7 @@ bool pricing_offer_put (struct service_call *call, const struct put_offer_reques
             "a dish has no rate plans, occupancy or extras, because orders do not use them; give it options instead",
             "kind");
     return check_extras (call, offer) && check_plans (call, offer) && check_occupancy (call, &offer->occupancy) &&
-           check_lowest (call, offer);
+           check_lowest (call, present, offer);
 }
 
 const char *pricing_offer_kept_amount (const struct patch_offer_request *given, const struct put_offer_request *whole)

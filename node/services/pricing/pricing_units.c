@@ -24,6 +24,16 @@ static void draft_kept (struct pricing_work *work, const struct pricing_stay *st
         pricing_draft (work, stay, &lines[k], lines[k].quantity / lines[at].quantity * units);
 }
 
+/* A line that was sold without prices by guests names none if they did not divide evenly over its units. Its item does. */
+static bool has_same_guests (const struct pricing_work *work, const struct reserve_item *item,
+    const struct pricing_group *group, const struct reserve_line *line)
+{
+    const struct reserve_item *old = &work->input->old_items[line->item];
+    if (line->has_adults || !old->has_people)
+        return pricing_guests_match (group, line);
+    return group->known && item->people == old->people && item->quantity == old->quantity && item->children_count == 0;
+}
+
 /* Returns how many of the group's units remain. Without a stay, the units are only counted off. */
 static uint64_t take_unchanged (struct pricing_work *work, const struct pricing_stay *stay,
     const struct reserve_item *item, const struct pricing_group *group, uint64_t bucket)
@@ -32,7 +42,7 @@ static uint64_t take_unchanged (struct pricing_work *work, const struct pricing_
     for (size_t i = 0; i < work->kept_count && wanted > 0; i++) {
         const struct pricing_kept *kept = &work->kept[i];
         const struct reserve_line *line = old_units (work, kept, item, bucket);
-        if (line == NULL || !bytes_equal (line->code, item->rate_plan) || !pricing_guests_match (group, line) ||
+        if (line == NULL || !bytes_equal (line->code, item->rate_plan) || !has_same_guests (work, item, group, line) ||
             (item->has_agreed_price_minor && !(line->agreed && kept->price_minor == item->agreed_price_minor)))
             continue;
         uint64_t units = pricing_take (&kept->left[bucket - line->first], wanted);

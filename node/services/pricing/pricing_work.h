@@ -19,6 +19,12 @@ struct pricing_kept {
     uint32_t *spare;      /* of an item: the units that no new item takes unchanged. They are not in `left` */
 };
 
+/* The extras per stay or person that some items have (pricing_once.c). */
+struct pricing_once {
+    struct pricing_once_entry *entries;
+    size_t count, capacity;
+};
+
 struct pricing_work {
     struct service_call *call;
     const struct pricing_input *input;
@@ -26,6 +32,8 @@ struct pricing_work {
     enum pricing_verdict verdict;
     struct pricing_kept *kept; /* the cheapest first */
     size_t kept_count;
+    struct pricing_once once;   /* of the items */
+    struct pricing_once waived; /* those that the old items would get today, but were sold without */
     struct reserve_line *drafts;
     size_t drafts_count;
     size_t run; /* the first of the lines that the previous night's drafts became */
@@ -45,6 +53,9 @@ struct pricing_stay {
 
 /* ---- pricing_lines.c */
 
+/* Loads the item's offer into the arena. NULL on damage. */
+struct pricing_stay *pricing_stay_open (struct service_call *call, const struct reserve_item *items, size_t index);
+
 /* Adds a draft of the stay with the price and labels of `model`. Does nothing for the quantity 0. */
 void pricing_draft (
     struct pricing_work *work, const struct pricing_stay *stay, const struct reserve_line *model, uint64_t quantity);
@@ -58,6 +69,11 @@ static inline uint64_t pricing_take (uint32_t *pool, uint64_t wanted)
     uint64_t taken = *pool < wanted ? *pool : wanted;
     *pool -= (uint32_t) taken;
     return taken;
+}
+
+static inline uint64_t pricing_nights (const struct reserve_item *item)
+{
+    return item->has_count ? item->count : 1;
 }
 
 static inline bool pricing_covers (const struct reserve_line *line, uint64_t bucket)
@@ -83,8 +99,32 @@ void pricing_units_add (struct pricing_work *work, struct pricing_stay *stay);
 /* A line for the extra at its present price, without dates or quantity. */
 struct reserve_line pricing_extra_line (const struct extra *extra);
 
+/* Fills work->once and work->waived. */
+void pricing_extras_plan (struct pricing_work *work);
+
 /* Adds the stay's mandatory and chosen extras. */
 void pricing_extras_add (struct pricing_work *work, const struct pricing_stay *stay);
+
+/* ---- pricing_once.c */
+
+void pricing_once_init (struct service_call *call, struct pricing_once *once, size_t items_count);
+void pricing_once_add (
+    struct pricing_once *once, const struct pricing_stay *stay, const struct extra *extra, uint64_t quantity);
+
+/* After all are added: an item that continues a stay owes only what the item before it does not have. */
+void pricing_once_carry (struct pricing_once *once);
+
+/* How many of the extra the item owes; `quantity` if it was not added. */
+uint64_t pricing_once_due (
+    const struct pricing_once *once, const struct reserve_item *item, struct bytes code, uint64_t quantity);
+
+/* How many of an old line's extra are owed by those items after `item` that still arrive on the line's date. */
+uint64_t pricing_once_claimed (
+    const struct pricing_once *once, const struct reserve_item *item, const struct reserve_line *line);
+
+/* Takes up to `wanted` from what the offer's items owe of the extra, and returns how many it got. */
+uint64_t pricing_once_take (
+    struct pricing_once *once, const struct id *offer, struct bytes code, uint64_t per, uint64_t wanted);
 
 /* ---- pricing_discount.c */
 

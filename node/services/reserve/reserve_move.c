@@ -245,7 +245,7 @@ void reserve_move_apply (struct service_call *call)
         (old.items_count + shares.count > 0 &&
             !reserve_basket_take (call, basket, plan, (enum reserve_state) old.state, &old)))
         return;
-    if (!add_fee (call, &old, &part, &shares, &moved))
+    if (!add_fee (call, &old, &part, &shares, &moved) || !reserve_bill_keeps_past (basket->bill))
         return;
 
     maitre_assert (!call->answered);

@@ -39,6 +39,7 @@ struct reserve_bill {
     const struct promotion_use *promotion; /* or NULL */
     bool entered;                          /* the caller has just entered its code */
     bool has_lines;                        /* rates, prices and total follow from `priced`, once it is finished */
+    struct pricing_input input;
     struct pricing_result priced;
 };
 
@@ -240,22 +241,33 @@ static bool follow_lines (struct reserve_bill *bill)
     return true;
 }
 
-enum pricing_verdict reserve_bill_finish (struct reserve_bill *bill)
+static struct pricing_input input_of (const struct reserve_bill *bill)
 {
+    const struct reservation *old = bill->old;
     struct pricing_input input = {
         .items = bill->items, .heads = bill->heads, .count = bill->items_count, .promotion = bill->promotion};
-    if (!bill->has_lines)
-        return PRICING_FINE;
-    if (bill->old != NULL && bill->old->has_lines) {
-        input.old_lines = bill->old->lines;
-        input.old_count = bill->old->lines_count;
-        input.old_currency = bill->old->currency;
-    } else if (bill->old != NULL) {
-        struct reserve_line *lines = service_alloc (bill->call, reserve_price_rates_count (bill->old) * sizeof *lines);
-        input.old_count = reserve_price_old_lines (bill->call, bill->old, lines);
+    if (old == NULL)
+        return input;
+    input.old_items = old->items;
+    input.old_items_count = old->items_count;
+    if (old->has_lines) {
+        input.old_lines = old->lines;
+        input.old_count = old->lines_count;
+        input.old_currency = old->currency;
+    } else {
+        struct reserve_line *lines = service_alloc (bill->call, reserve_price_rates_count (old) * sizeof *lines);
+        input.old_count = reserve_price_old_lines (bill->call, old, lines);
         input.old_lines = lines;
     }
-    enum pricing_verdict verdict = pricing_run (bill->call, &input, &bill->priced);
+    return input;
+}
+
+enum pricing_verdict reserve_bill_finish (struct reserve_bill *bill)
+{
+    if (!bill->has_lines)
+        return PRICING_FINE;
+    bill->input = input_of (bill);
+    enum pricing_verdict verdict = pricing_run (bill->call, &bill->input, &bill->priced);
     if (bill->call->damaged)
         return PRICING_TOO_MANY; /* any refusal: the shard halts */
     return verdict == PRICING_FINE && !follow_lines (bill) ? PRICING_TOO_MANY : verdict;
@@ -275,6 +287,12 @@ bool reserve_bill_check (struct reserve_bill *bill)
         "this promotion code is for other dates or another currency, or the price is agreed; book without it",
         "promotion_code");
     return false;
+}
+
+bool reserve_bill_keeps_past (const struct reserve_bill *bill)
+{
+    return !bill->has_lines || bill->old == NULL || bill->old->state != RESERVE_STATE_CONFIRMED ||
+           pricing_past_check (bill->call, &bill->input, &bill->priced);
 }
 
 bool reserve_bill_adds (const struct reserve_bill *bill, size_t i)

@@ -127,6 +127,8 @@ static bool make (struct service_call *call, const struct txn_prepare_request *r
     const struct reserve_basket *basket, const struct reservation *present, struct reserve_charge *charge,
     struct txn_prepared *prepared)
 {
+    if (!reserve_bill_keeps_past (basket->bill))
+        return false;
     bool guest = call->rules >= RULES_3 && rights_is_guest (call);
     struct reservation part = {.reservation = request->part,
         .state = state_of (request),
