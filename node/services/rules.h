@@ -96,6 +96,8 @@
  *   - quotes for reservations (quote/quote.h); Create, Move, Cancel and order.Place refuse a total or fee other than the expected one
  *   - replies about reservations, orders and bills have due_minor and decimals; order.Quote names the refusal
  *   - invoices and credit notes; a change of a booking reverses the invoices that it outdates (invoice/invoice.h)
+ *   - receipts list what was paid for or refunded, and a change of the booking corrects them (receipt/receipt.h)
+ *   - fees keep their VAT rate (reserve_fee_tax.h); a payment at the desk replaces a failed one if there are too many (pay_create.c)
  *   - reports (report/report.h); older orders are indexed by time; new lines keep their VAT rate (order_lookup.h)
  *   - only nodes make the calls between shards (txn.*, pay.Draw), administrators no longer do: service_is_node
  *   - the customer that a request names is not a booking, a provider or another thing: ids_check_customer

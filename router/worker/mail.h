@@ -78,8 +78,9 @@ enum mail_word {
     MAIL_WORD_TAX_NUMBER,
     MAIL_WORD_PAID,
     MAIL_WORD_GIVEN_BACK,
-    MAIL_WORD_TAX,   /* behind a rate in percent */
-    MAIL_WORD_NIGHT, /* before a date */
+    MAIL_WORD_IN_PART, /* of a line of a receipt */
+    MAIL_WORD_TAX,     /* behind a rate in percent */
+    MAIL_WORD_NIGHT,   /* before a date */
     MAIL_WORD_NIGHTS,
     MAIL_WORD_NUMBER,
     MAIL_WORD_TOTAL,

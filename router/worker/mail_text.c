@@ -257,6 +257,27 @@ static void put_order (struct text *text, const struct mail_about *about)
         put (text, "\r\n%s: %s\r\n", about->provider->provider->name, last->note);
 }
 
+static void put_day_number (struct text *text, const char *before, uint32_t day)
+{
+    time_t start = (time_t) day * 86400;
+    struct tm parts;
+    gmtime_r (&start, &parts);
+    put (text, "%s", before);
+    put_day (text, &parts);
+}
+
+static void put_receipt_booking (struct text *text, const struct maitred_receipt *receipt)
+{
+    if (receipt->reference == NULL)
+        return;
+    put (text, "%s: %s", word (text, MAIL_WORD_REFERENCE), receipt->reference);
+    if (receipt->has_first_day)
+        put_day_number (text, ", ", receipt->first_day);
+    if (receipt->last_day > receipt->first_day)
+        put_day_number (text, " - ", receipt->last_day);
+    put (text, "\r\n");
+}
+
 /* As it was written: the provider may be called otherwise by now. */
 static void put_receipt (struct text *text, const struct mail_about *about)
 {
@@ -267,12 +288,16 @@ static void put_receipt (struct text *text, const struct mail_about *about)
         put (text, "%s\r\n", receipt->address);
     if (receipt->tax_number != NULL && receipt->tax_number[0] != '\0')
         put (text, "%s: %s\r\n", word (text, MAIL_WORD_TAX_NUMBER), receipt->tax_number);
+    put_receipt_booking (text, receipt);
     put (text, "%s %llu, ", word (text, MAIL_WORD_NUMBER), (unsigned long long) receipt->number);
     put_time (text, about->provider->provider->zone, receipt->at_ms);
     put (text, "\r\n\r\n");
-    for (size_t i = 0; i < receipt->lines_count; i++)
-        put (text, "  %s x %llu: %s\r\n", receipt->lines[i].name, (unsigned long long) receipt->lines[i].quantity,
-            maitre_money_format (receipt->lines[i].amount_minor, receipt->currency, money));
+    for (size_t i = 0; i < receipt->lines_count; i++) {
+        put (text, "  %s x %llu", receipt->lines[i].name, (unsigned long long) receipt->lines[i].quantity);
+        if (receipt->lines[i].partial)
+            put (text, " (%s)", word (text, MAIL_WORD_IN_PART));
+        put (text, ": %s\r\n", maitre_money_format (receipt->lines[i].amount_minor, receipt->currency, money));
+    }
     put (text, "\r\n%s: %s\r\n", word (text, receipt->refund ? MAIL_WORD_GIVEN_BACK : MAIL_WORD_PAID),
         maitre_money_format (receipt->amount_minor, receipt->currency, money));
     for (size_t i = 0; i < receipt->taxes_count; i++)

@@ -138,7 +138,7 @@ struct invoice_create_request {
     bool has_note;
     struct bytes note; /* printed on the invoice: payment terms, or the buyer's order number */
     bool has_fee_tax_rate;
-    uint64_t fee_tax_rate; /* the VAT rate included in cancellation and no-show fees; default: that of the first item */
+    uint64_t fee_tax_rate; /* the VAT rate included in cancellation and no-show fees, also on the booking's receipts and later invoices; default: that of the first item */
 };
 #define INVOICE_CREATE_REQUEST_ENCODED_MAX 1015
 #define INVOICE_CREATE_REQUEST_ARENA_MAX (UINT64_C (0))

@@ -2845,7 +2845,7 @@ struct maitred_invoice_create_request {
     const char *buyer_tax_number; /* optional */
     const char *note; /* optional; printed on the invoice: payment terms, or the buyer's order number */
     bool has_fee_tax_rate;
-    uint32_t fee_tax_rate; /* the VAT rate included in cancellation and no-show fees; default: that of the first item */
+    uint32_t fee_tax_rate; /* the VAT rate included in cancellation and no-show fees, also on the booking's receipts and later invoices; default: that of the first item */
 };
 
 struct maitred_invoice_reply {
@@ -3136,7 +3136,7 @@ struct maitred_report_takings_row {
     enum maitred_pay_way way; /* optional; the payment method */
     bool has_tax_rate;
     uint32_t tax_rate;
-    int64_t captured_minor; /* payments received */
+    int64_t captured_minor; /* payments received. A correction moves an amount between tax rates, so it can be negative for a rate */
     int64_t refunded_minor;
     int64_t amount_minor; /* captured less refunded, including VAT */
     int64_t tax_minor;
@@ -3375,6 +3375,8 @@ struct maitred_receipt_line {
     uint64_t quantity;
     uint64_t amount_minor;
     uint32_t tax_rate;
+    bool has_partial;
+    bool partial; /* the amount is only a part of the price of that quantity */
 };
 
 struct maitred_receipt_tax {
@@ -3383,8 +3385,8 @@ struct maitred_receipt_tax {
     uint64_t tax_minor;
 };
 
-/* The receipt for one capture or refund, with the details as they were then. Each provider's receipts are numbered from
- * 1, without gaps. */
+/* The receipt for one capture, refund or correction, with the details as they were then. Each provider's receipts are
+ * numbered from 1, without gaps. */
 struct maitred_receipt {
     struct maitre_id provider;
     uint64_t number;
@@ -3399,11 +3401,18 @@ struct maitred_receipt {
     const char *name; /* the provider's name */
     const char *address; /* optional */
     const char *tax_number; /* optional */
-    const struct maitred_receipt_line *lines; /* everything that was booked; the amount may cover only part of it */
+    const struct maitred_receipt_line *lines; /* what was paid for or refunded; they add up to the amount. Before cluster version 3: everything that was booked */
     size_t lines_count;
     const struct maitred_receipt_tax *taxes; /* the VAT included in the amount */
     size_t taxes_count;
     const char *customer_name; /* optional; the name in the contact of the booking or order, as it is now. Only in replies */
+    bool has_correction;
+    bool correction;
+    const char *reference; /* optional; the booking reference */
+    bool has_first_day;
+    uint32_t first_day; /* the booking's first night, or the day of the service */
+    bool has_last_day;
+    uint32_t last_day; /* its last night, or the last day of the service */
 };
 
 struct maitred_pay_receipts_reply {
@@ -6275,8 +6284,9 @@ MAITRE_FIELDS maitred_receipt_line_fields[] = {
     {2, sizeof (uint64_t), offsetof (struct maitred_receipt_line, quantity), MAITRE_ALONE, NULL},
     {3, sizeof (uint64_t), offsetof (struct maitred_receipt_line, amount_minor), MAITRE_ALONE, NULL},
     {4, sizeof (uint32_t), offsetof (struct maitred_receipt_line, tax_rate), MAITRE_ALONE, NULL},
+    {190, sizeof (bool), offsetof (struct maitred_receipt_line, partial), offsetof (struct maitred_receipt_line, has_partial), NULL},
 };
-MAITRE_LAYOUT maitred_receipt_line_layout = {sizeof (struct maitred_receipt_line), 4, maitred_receipt_line_fields};
+MAITRE_LAYOUT maitred_receipt_line_layout = {sizeof (struct maitred_receipt_line), 5, maitred_receipt_line_fields};
 MAITRE_FIELDS maitred_receipt_tax_fields[] = {
     {1, sizeof (uint32_t), offsetof (struct maitred_receipt_tax, tax_rate), MAITRE_ALONE, NULL},
     {2, sizeof (uint64_t), offsetof (struct maitred_receipt_tax, amount_minor), MAITRE_ALONE, NULL},
@@ -6300,8 +6310,12 @@ MAITRE_FIELDS maitred_receipt_fields[] = {
     {14, sizeof (struct maitred_receipt_line), offsetof (struct maitred_receipt, lines), offsetof (struct maitred_receipt, lines_count), &maitred_receipt_line_layout},
     {15, sizeof (struct maitred_receipt_tax), offsetof (struct maitred_receipt, taxes), offsetof (struct maitred_receipt, taxes_count), &maitred_receipt_tax_layout},
     {60, sizeof (const char *), offsetof (struct maitred_receipt, customer_name), MAITRE_ALONE, NULL},
+    {190, sizeof (bool), offsetof (struct maitred_receipt, correction), offsetof (struct maitred_receipt, has_correction), NULL},
+    {191, sizeof (const char *), offsetof (struct maitred_receipt, reference), MAITRE_ALONE, NULL},
+    {192, sizeof (uint32_t), offsetof (struct maitred_receipt, first_day), offsetof (struct maitred_receipt, has_first_day), NULL},
+    {193, sizeof (uint32_t), offsetof (struct maitred_receipt, last_day), offsetof (struct maitred_receipt, has_last_day), NULL},
 };
-MAITRE_LAYOUT maitred_receipt_layout = {sizeof (struct maitred_receipt), 16, maitred_receipt_fields};
+MAITRE_LAYOUT maitred_receipt_layout = {sizeof (struct maitred_receipt), 20, maitred_receipt_fields};
 MAITRE_FIELDS maitred_pay_receipts_reply_fields[] = {
     {1, sizeof (struct maitred_receipt), offsetof (struct maitred_pay_receipts_reply, receipts), offsetof (struct maitred_pay_receipts_reply, receipts_count), &maitred_receipt_layout},
     {2, sizeof (struct maitre_bytes), offsetof (struct maitred_pay_receipts_reply, page_token), MAITRE_ALONE, NULL},

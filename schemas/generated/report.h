@@ -126,7 +126,7 @@ struct report_takings_row {
     uint64_t way; /* enum pay_way; the payment method */
     bool has_tax_rate;
     uint64_t tax_rate;
-    int64_t captured_minor; /* payments received */
+    int64_t captured_minor; /* payments received. A correction moves an amount between tax rates, so it can be negative for a rate */
     int64_t refunded_minor;
     int64_t amount_minor; /* captured less refunded, including VAT */
     int64_t tax_minor;

@@ -2036,6 +2036,7 @@ const char schema_text[] =
     "  &(quantity: 2) => uint,\n"
     "  &(amount_minor: 3) => minor-units,\n"
     "  &(tax_rate: 4) => tax-rate,\n"
+    "  ? &(partial: 190) => bool .feature \"rules-3\",\n"
     "}\n"
     "receipt-tax = {\n"
     "  &(tax_rate: 1) => tax-rate,\n"
@@ -2059,6 +2060,26 @@ const char schema_text[] =
     "  &(lines: 14) => [0*192 receipt-line],\n"
     "  &(taxes: 15) => [0*16 receipt-tax],\n"
     "  ? &(customer_name: 60) => name-text .feature \"rules-3\",\n"
+    "  ? &(correction: 190) => bool .feature \"rules-3\",\n"
+    "  ? &(reference: 191) => tstr .size 6 .feature \"rules-3\",\n"
+    "  ? &(first_day: 192) => day-number .feature \"rules-3\",\n"
+    "  ? &(last_day: 193) => day-number .feature \"rules-3\",\n"
+    "}\n"
+    "receipt-balance-line = {\n"
+    "  &(name: 1) => name-text,\n"
+    "  &(tax_rate: 2) => tax-rate,\n"
+    "  &(paid_minor: 3) => int,\n"
+    "  &(waived_minor: 4) => minor-units,\n"
+    "  &(quantity: 5) => uint,\n"
+    "  &(price_minor: 6) => minor-units,\n"
+    "  &(rounding_minor: 7) => int,\n"
+    "}\n"
+    "receipt-balance = {\n"
+    "  &(lines: 1) => [0*400 receipt-balance-line],\n"
+    "  &(payment: 2) => entity-id,\n"
+    "  &(way: 3) => pay-way,\n"
+    "  ? &(first_day: 4) => day-number,\n"
+    "  ? &(last_day: 5) => day-number,\n"
     "}\n"
     "pay-create-request = {\n"
     "  &(payment: 1) => own-id,\n"
@@ -4043,6 +4064,8 @@ const struct codec_type *const codec_types[] = {
     &read_messages_reply_type,
     &read_messages_request_type,
     &receipt_type,
+    &receipt_balance_type,
+    &receipt_balance_line_type,
     &receipt_line_type,
     &receipt_tax_type,
     &reflect_method_type,
@@ -4224,7 +4247,7 @@ const struct codec_type *const codec_types[] = {
     &work_save_request_type,
     &zone_change_type,
 };
-const size_t codec_types_count = 471;
+const size_t codec_types_count = 473;
 
 const struct codec_type *codec_type_by_name (struct bytes name)
 {

@@ -1203,7 +1203,7 @@ static const struct web_field invoice_create_request_fields[] = {
     {.name = "buyer_address", .doc = "", .form = WEB_PLAIN},
     {.name = "buyer_tax_number", .doc = "", .form = WEB_PLAIN},
     {.name = "note", .doc = "printed on the invoice: payment terms, or the buyer's order number", .form = WEB_PLAIN},
-    {.name = "fee_tax_rate", .doc = "the VAT rate included in cancellation and no-show fees; default: that of the first item", .form = WEB_PLAIN},
+    {.name = "fee_tax_rate", .doc = "the VAT rate included in cancellation and no-show fees, also on the booking's receipts and later invoices; default: that of the first item", .form = WEB_PLAIN},
 };
 static const struct web_type invoice_create_request_web = {&invoice_create_request_type, invoice_create_request_fields, ""};
 
@@ -1949,6 +1949,7 @@ static const struct web_field receipt_line_fields[] = {
     {.name = "quantity", .doc = "", .form = WEB_PLAIN},
     {.name = "amount_minor", .doc = "", .form = WEB_PLAIN},
     {.name = "tax_rate", .doc = "", .form = WEB_PLAIN},
+    {.name = "partial", .doc = "the amount is only a part of the price of that quantity", .form = WEB_PLAIN},
 };
 static const struct web_type receipt_line_web = {&receipt_line_type, receipt_line_fields, ""};
 
@@ -1973,11 +1974,15 @@ static const struct web_field receipt_fields[] = {
     {.name = "name", .doc = "the provider's name", .form = WEB_PLAIN},
     {.name = "address", .doc = "", .form = WEB_PLAIN},
     {.name = "tax_number", .doc = "", .form = WEB_PLAIN},
-    {.name = "lines", .doc = "everything that was booked; the amount may cover only part of it", .form = WEB_PLAIN, .type = &receipt_line_web},
+    {.name = "lines", .doc = "what was paid for or refunded; they add up to the amount. Before cluster version 3: everything that was booked", .form = WEB_PLAIN, .type = &receipt_line_web},
     {.name = "taxes", .doc = "the VAT included in the amount", .form = WEB_PLAIN, .type = &receipt_tax_web},
     {.name = "customer_name", .doc = "the name in the contact of the booking or order, as it is now. Only in replies", .form = WEB_PLAIN},
+    {.name = "correction", .doc = "", .form = WEB_PLAIN},
+    {.name = "reference", .doc = "the booking reference", .form = WEB_PLAIN},
+    {.name = "first_day", .doc = "the booking's first night, or the day of the service", .form = WEB_DAY},
+    {.name = "last_day", .doc = "its last night, or the last day of the service", .form = WEB_DAY},
 };
-static const struct web_type receipt_web = {&receipt_type, receipt_fields, "The receipt for one capture or refund, with the details as they were then. Each provider's receipts are numbered from 1, without gaps."};
+static const struct web_type receipt_web = {&receipt_type, receipt_fields, "The receipt for one capture, refund or correction, with the details as they were then. Each provider's receipts are numbered from 1, without gaps."};
 
 static const struct web_field pay_receipts_reply_fields[] = {
     {.name = "receipts", .doc = "", .form = WEB_PLAIN, .type = &receipt_web},
@@ -2454,7 +2459,7 @@ static const struct web_field report_takings_row_fields[] = {
     {.name = "day", .doc = "the day of the receipts; absent in a total", .form = WEB_DAY},
     {.name = "way", .doc = "the payment method", .form = WEB_PLAIN},
     {.name = "tax_rate", .doc = "", .form = WEB_PLAIN},
-    {.name = "captured_minor", .doc = "payments received", .form = WEB_PLAIN},
+    {.name = "captured_minor", .doc = "payments received. A correction moves an amount between tax rates, so it can be negative for a rate", .form = WEB_PLAIN},
     {.name = "refunded_minor", .doc = "", .form = WEB_PLAIN},
     {.name = "amount_minor", .doc = "captured less refunded, including VAT", .form = WEB_PLAIN},
     {.name = "tax_minor", .doc = "", .form = WEB_PLAIN},

@@ -7,7 +7,8 @@
  *   1. No assertion fails, and no call reports corruption or an internal error (calls_world.c).
  *   2. services_check finds no drift: stock equals the sum of bookings (calls_world.c).
  *   3. A provider's balance falls only for that same booking, or by its own desk (calls_check_money.c).
- *   4. Receipts add up to the ledger (calls_check_money.c).
+ *   4. Receipts add up to the ledger (calls_check_money.c). Less their credit notes, they have the VAT of what is
+ *      sold, and nothing is credited that was on no receipt (calls_check_receipts.c).
  *      Invoices add up, have no gaps and never exceed what was sold (calls_check_invoices.c), and reports equal a
  *      plain recomputation (calls_check_reports.c).
  *   5. What is confirmed or ordered obeys its offer's rules (calls_check_offers.c), and what a search finds can be
@@ -191,6 +192,7 @@ void calls_step (struct calls_world *world);
 /* ---- calls_check_*.c: after each entry, for each row that it changed */
 
 void calls_check_money (struct calls_shard *shard, const struct calls_call *call, const struct calls_change *change);
+void calls_check_receipts (struct calls_shard *shard, const struct calls_change *change);
 void calls_check_invoices (struct calls_shard *shard, const struct calls_change *change);
 /* After a report: reads the same one for more days, and recomputes it. Does nothing after other calls. */
 void calls_check_report (struct calls_world *world, const struct calls_call *call);

@@ -168,13 +168,15 @@ static void note_receipt (struct checking *checking, const void *record)
         return;
     struct fact rest = {
         .day = local_day (checking, receipt->at_ms / 1000), .way = receipt->way, .currency = receipt->currency};
-    rest.amounts[receipt->refund] = (int64_t) receipt->amount_minor;
+    size_t measure = receipt->refund && !receipt->correction;
+    int64_t sign = receipt->refund && receipt->correction ? -1 : 1;
+    rest.amounts[measure] = sign * (int64_t) receipt->amount_minor;
     for (size_t i = 0; i < receipt->taxes_count; i++) {
         struct fact fact = rest;
         fact.tax_rate = receipt->taxes[i].tax_rate;
-        fact.amounts[receipt->refund] = (int64_t) receipt->taxes[i].amount_minor;
+        fact.amounts[measure] = sign * (int64_t) receipt->taxes[i].amount_minor;
         fact.amounts[2] = (receipt->refund ? -1 : 1) * (int64_t) receipt->taxes[i].tax_minor;
-        rest.amounts[receipt->refund] -= fact.amounts[receipt->refund];
+        rest.amounts[measure] -= fact.amounts[measure];
         note (checking, fact);
     }
     note (checking, rest);

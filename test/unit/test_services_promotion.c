@@ -302,10 +302,15 @@ static void test_services_promotion__charges_have_limits (void **state)
     for (charge.tax_rate = 1; charge.tax_rate <= 14; charge.tax_rate++)
         assert_int_equal (world_call (w, POST, &staff, &charge), STATUS_OK);
     assert_refused (world_call (w, POST, &staff, &charge), STATUS_FAILED_PRECONDITION, "TOO_MANY_PRICES");
+    char name[3] = "";
     charge.tax_rate = 1;
     w->unchecked = true;
-    for (size_t lines = 16; lines < RESERVATION_LINES_COUNT_MAX; lines++)
+    for (size_t lines = 16; lines < RESERVATION_LINES_COUNT_MAX; lines++) {
+        name[0] = (char) ('a' + lines / 26); /* a receipt merges lines with the same name */
+        name[1] = (char) ('a' + lines % 26);
+        charge.name = bytes_text (name);
         assert_int_equal (world_call (w, POST, &staff, &charge), STATUS_OK);
+    }
     w->unchecked = false;
     assert_refused (world_call (w, POST, &staff, &charge), STATUS_FAILED_PRECONDITION, "TOO_MANY_PRICES");
     assert_int_equal (pay_at_desk (&id).lines_count, RESERVATION_LINES_COUNT_MAX);

@@ -211,17 +211,26 @@ static void print_receipt (struct directory *directory, const struct receipt *re
     printf ("%s %llu, %s, booking %s\n\n", receipt->refund ? "Credit note" : "Receipt",
         (unsigned long long) receipt->number, show_time (directory, &receipt->provider, receipt->at_ms, when),
         booking_reference (&receipt->about, digits));
+    if (receipt->has_first_day) {
+        printf ("Booked for %s", date_show_day (receipt->first_day, when));
+        if (receipt->last_day > receipt->first_day)
+            printf (" to %s", date_show_day (receipt->last_day, when));
+        fputs (receipt->has_customer_name ? "\n" : "\n\n", stdout);
+    }
     if (receipt->has_customer_name)
         print_text ("For ", receipt->customer_name, "\n\n");
     grid_add (&grid, "Item");
     grid_add (&grid, "Amount");
     for (size_t i = 0; i < receipt->lines_count; i++) {
         const struct receipt_line *line = &receipt->lines[i];
-        grid_addf (&grid, "%llu x %.*s", (unsigned long long) line->quantity, (int) line->name.len,
-            (const char *) line->name.data);
+        grid_addf (&grid, "%llu x %.*s%s", (unsigned long long) line->quantity, (int) line->name.len,
+            (const char *) line->name.data, line->partial ? " (in part)" : "");
         show_money (&grid, line->amount_minor, receipt->currency);
     }
-    grid_addf (&grid, "%s %s", receipt->refund ? "refunded" : "paid", ways[receipt->way]);
+    if (receipt->correction)
+        grid_add (&grid, receipt->refund ? "correction: moved to the next receipt" : "correction: paid earlier");
+    else
+        grid_addf (&grid, "%s %s", receipt->refund ? "refunded" : "paid", ways[receipt->way]);
     show_money (&grid, receipt->amount_minor, receipt->currency);
     for (size_t i = 0; i < receipt->taxes_count; i++) {
         const struct receipt_tax *tax = &receipt->taxes[i];

@@ -111,15 +111,18 @@ enum table {
     TABLE_PROMOTION_USE,       /* promotion's serial, reservation    empty: promotion.h */
     TABLE_RESERVATION_DAYS =
         208, /* provider, length class u8, last day u32, reservation   first day u32: reserve_lookup.h; from RULES_3 on */
-    TABLE_RESERVATION_CHANGED,  /* provider, changed u64, reservation   packed: reserve_lookup.h */
-    TABLE_RESERVATION_REMOVED,  /* provider, removed u64, reservation   empty; the provider lost its last item then */
-    TABLE_RESERVATION_BACKFILL, /* (nothing)                    the first reservation that may not be indexed yet */
-    TABLE_INVOICE = 220,        /* provider, number u64         invoice; this and the next five from RULES_3 on */
-    TABLE_INVOICE_OF,           /* customer or booking, provider, number u64   empty */
-    TABLE_INVOICE_CREDITED,     /* provider, number u64         the number of its credit note, u64 */
-    TABLE_INVOICE_COVERAGE,     /* reservation or order         invoice-coverage: its open invoices */
-    TABLE_ORDER_TIME,           /* provider, time u64, order    empty: order_lookup.h */
-    TABLE_ORDER_BACKFILL,       /* (nothing)                    the first order that may not be indexed yet */
+    TABLE_RESERVATION_CHANGED,   /* provider, changed u64, reservation   packed: reserve_lookup.h */
+    TABLE_RESERVATION_REMOVED,   /* provider, removed u64, reservation   empty; the provider lost its last item then */
+    TABLE_RESERVATION_BACKFILL,  /* (nothing)                    the first reservation that may not be indexed yet */
+    TABLE_INVOICE = 220,         /* provider, number u64         invoice; this and the next five from RULES_3 on */
+    TABLE_INVOICE_OF,            /* customer or booking, provider, number u64   empty */
+    TABLE_INVOICE_CREDITED,      /* provider, number u64         the number of its credit note, u64 */
+    TABLE_INVOICE_COVERAGE,      /* reservation or order         invoice-coverage: its open invoices */
+    TABLE_ORDER_TIME,            /* provider, time u64, order    empty: order_lookup.h */
+    TABLE_ORDER_BACKFILL,        /* (nothing)                    the first order that may not be indexed yet */
+    TABLE_RECEIPT_BALANCE = 230, /* booking, kind u8, provider, currency   receipt-balance; all three from RULES_3 on */
+    TABLE_RECEIPT_OF,            /* booking or payment, kind u8, provider, number u64   empty: pay.h */
+    TABLE_FEE_TAX_RATE,          /* reservation, provider        u64: reserve_fee_tax.h */
 };
 
 _Static_assert(TABLE_PAID_PART < UINT8_MAX, "a tag is a byte that key_after_prefix can count up");

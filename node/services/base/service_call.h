@@ -30,8 +30,10 @@
 
 struct service_meta; /* outcomes.h */
 struct offer_head;   /* stock/offer.h */
-struct reservation;  /* schemas/generated/reserve.h */
-struct units_wish;   /* units/units_join.h */
+struct payment;      /* schemas/generated/pay.h */
+struct pay_step;
+struct reservation; /* schemas/generated/reserve.h */
+struct units_wish;  /* units/units_join.h */
 
 struct service_call {
     const struct services_config *config;
@@ -59,9 +61,11 @@ struct service_call {
     /* Stores a reservation that has lost personal data, so that lists of changes include it; NULL in a read. It is
      * reserve_lookup_store, for the folders below that one. */
     void (*redacted) (struct service_call *call, const struct reservation *reservation);
-    /* A reservation or order has been stored again, so its invoices may be outdated; NULL in a read or a quote. It is
-     * invoice_follow, which is in a folder above. */
+    /* A reservation or order has been stored again, so its invoices and receipts may be outdated; NULL in a read or a
+     * quote. It is receipt_follow, which is in a folder above. */
     void (*sale_changed) (struct service_call *call, const struct id *about);
+    /* Issues the receipt for a step of a payment; NULL in a read. It is receipt_for_step, which is in a folder above. */
+    uint64_t (*money_moved) (struct service_call *call, const struct payment *payment, const struct pay_step *step);
     bool has_room; /* something that people wait for: counter_freed */
     bool damaged;  /* see service_damage */
     bool answered;

@@ -155,7 +155,9 @@ static void recount_payment (struct service_call *call, struct recount *recount,
         if (concerned[i] == NULL)
             continue;
         struct key key = key_pair (TABLE_PAYMENT_OF, concerned[i], id);
-        recount_index (recount, &key);
+        bool failed = payment.state == PAY_STATE_DECLINED || payment.state == PAY_STATE_VOIDED;
+        if (i > 0 || !failed || service_exists (call, &key)) /* a payment at the desk may have replaced it */
+            recount_index (recount, &key);
     }
     uint8_t way = (uint8_t) payment.way;
     struct key key = key_table (TABLE_PAYMENT_STEP);

@@ -4,9 +4,9 @@
 #include "node/services/contact/contact_retention.h"
 #include "node/services/events/events.h"
 #include "node/services/frame/admit.h"
-#include "node/services/invoice/invoice.h"
 #include "node/services/message/message.h"
 #include "node/services/photo/photo.h"
+#include "node/services/receipt/receipt.h"
 #include "node/services/reserve/hold.h"
 #include "node/services/reserve/reserve_lookup.h"
 #include "node/services/reserve/waiting.h"
@@ -140,7 +140,8 @@ enum status services_apply (const struct services_config *config, struct state *
         .rules = meta.rules,
         .stock_changed = events_stock,
         .redacted = reserve_lookup_store,
-        .sale_changed = meta.rules >= RULES_3 ? invoice_follow : NULL,
+        .sale_changed = meta.rules >= RULES_3 ? receipt_follow : NULL,
+        .money_moved = receipt_for_step,
         .screening = config->screening,
     };
     enum status status = entry.kind == LOG_KIND_COMMAND ? apply_command (&call, &entry)

@@ -10,6 +10,7 @@
 #include "node/services/contact/contact_retention.h"
 #include "node/services/events/events.h"
 #include "node/services/invoice/invoice.h"
+#include "node/services/receipt/receipt.h"
 #include "node/services/members/members.h"
 #include "node/services/menu/menu.h"
 #include "node/services/message/message.h"
@@ -30,7 +31,7 @@
 static service_recount *const parts[] = {outcomes_recount, outcomes_keys_recount, auth_recount, members_recount,
     catalog_recount, photo_recount, short_name_recount, contact_retention_recount, reserve_recount, units_recount,
     tables_recount, promotion_recount, txn_recount, order_recount, money_recount, pay_recount, invoice_recount,
-    message_recount, events_recount, places_recount, work_recount, menu_recount, address_recount};
+    receipt_recount, message_recount, events_recount, places_recount, work_recount, menu_recount, address_recount};
 
 bool services_check_in (
     const struct services_config *config, struct state *state, struct arena *arena, char *drift, size_t drift_size)

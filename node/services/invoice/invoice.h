@@ -67,6 +67,7 @@ void invoice_add_up (struct service_call *call, struct invoice *invoice);
 struct invoice_sale {
     struct invoice_line *lines; /* everything but fees; there is room for one more */
     uint64_t *prints;           /* of each line: the same as long as the same thing is sold at the same price */
+    uint64_t *discounts_minor;  /* of each line: its share of the discount lines */
     bool *covered;              /* of each line */
     size_t count;
     struct invoice_line fee; /* its amount is the part of the fees that is not covered */
@@ -92,7 +93,7 @@ bool invoice_coverage_match (struct invoice_sale *sale, const struct invoice_cov
 uint32_t invoice_coverage_outdated (
     struct service_call *call, const struct id *about, const struct invoice_coverage *coverage);
 
-/* For service_call.sale_changed: reverses the invoices that the stored reservation or order has outdated. */
+/* Reverses the invoices that the stored reservation or order has outdated. */
 void invoice_follow (struct service_call *call, const struct id *about);
 
 #endif

@@ -3,6 +3,7 @@
 
 #include "node/services/base/rights.h"
 #include "node/services/contact/contact.h"
+#include "node/services/reserve/reserve_fee_tax.h"
 #include "schemas/runtime/assert.h"
 
 /* An invoice before it is issued, and its booking's coverage once it is. */
@@ -206,6 +207,16 @@ static void answer (struct service_call *call, const struct invoice *issued)
     service_reply_ok (call, &invoice_reply_type, &reply);
 }
 
+/* The booking's fees keep the rate that their invoice gives them, and their receipts are corrected to it. */
+static void keep_fee_tax_rate (struct service_call *call, const struct invoice *invoice)
+{
+    const struct invoice_line *last = &invoice->lines[invoice->lines_count - 1];
+    if (last->kind != INVOICE_LINE_KIND_FEE)
+        return;
+    reserve_fee_tax_set (call, &invoice->about, &invoice->provider, last->tax_rate);
+    call->sale_changed (call, &invoice->about);
+}
+
 void invoice_create_apply (struct service_call *call)
 {
     struct draft *draft = compose (call);
@@ -214,6 +225,7 @@ void invoice_create_apply (struct service_call *call)
     invoice_issue (call, &draft->invoice);
     draft->coverage.invoices[draft->coverage.invoices_count - 1].number = draft->invoice.number;
     invoice_coverage_store (call, &draft->about.id, &draft->coverage);
+    keep_fee_tax_rate (call, &draft->invoice);
     answer (call, &draft->invoice);
 }
 

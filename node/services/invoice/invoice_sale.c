@@ -2,6 +2,7 @@
 #include "node/services/invoice/invoice.h"
 
 #include "node/services/order/order_lookup.h"
+#include "node/services/reserve/reserve_fee_tax.h"
 #include "node/services/reserve/reserve_price.h"
 #include "node/services/stock/calendar.h"
 #include "schemas/runtime/assert.h"
@@ -33,7 +34,7 @@ static uint64_t print_number (uint64_t print, uint64_t number)
 static void add_line (struct invoice_sale *sale, const struct invoice_line *line, uint64_t print)
 {
     maitre_assert (sale->count + 1 < INVOICE_LINES_COUNT_MAX);
-    print = print_number (print_number (print, line->kind), line->quantity);
+    print = print_number (print_number (print_number (print, line->kind), line->quantity), line->tax_rate);
     sale->prints[sale->count] = print_number (print, (uint64_t) line->amount_minor);
     sale->lines[sale->count++] = *line;
 }
@@ -84,6 +85,7 @@ static void add_reserve_line (const struct time_zone *zone, const struct reserva
         print = print_number (print_number (print, sold->first), sold->count);
     }
     add_line (sale, &line, print);
+    sale->discounts_minor[sale->count - 1] = sold->discount_minor;
 }
 
 /* Keeps the provider's lines, without voided charges, and returns their number. */
@@ -114,6 +116,7 @@ static size_t drop_no_shows (const struct reservation *reservation, struct reser
     for (size_t i = 0; i < count; i++) {
         struct reserve_line line = lines[i];
         line.amount_minor -= (int64_t) line.discount_minor;
+        line.discount_minor = 0;
         bool absent = line.has_item && line.item < reservation->items_count &&
                       reserve_item_stage (reservation, line.item) == RESERVE_STAGE_NO_SHOW;
         if (line.kind != RESERVE_LINE_KIND_DISCOUNT && !absent)
@@ -140,7 +143,8 @@ static void open_reservation (struct service_call *call, const struct time_zone 
     const int64_t owed_minor = (int64_t) sale->bill.owed_minor;
     struct reserve_line *sold = service_alloc (call, RESERVE_PRICE_LINES_MAX * sizeof *sold);
     size_t count = keep_own (call, provider, sold, reserve_price_lines (call, reservation, sold));
-    sale->fee.tax_rate = count > 0 ? sold[0].tax_rate : 0;
+    sale->fee.tax_rate =
+        reserve_fee_tax_rate (call, &reservation->reservation, provider, count > 0 ? sold[0].tax_rate : 0);
     sale->fee.name = BYTES_LITERAL ("Fee for a late change");
     if (reservation->state != RESERVE_STATE_CONFIRMED || count == 0) {
         sale->fee.name = BYTES_LITERAL ("Cancellation fee");
@@ -248,6 +252,7 @@ void invoice_sale_open (
     struct provider seller = {0};
     *sale = (struct invoice_sale){.lines = service_alloc (call, INVOICE_LINES_COUNT_MAX * sizeof *sale->lines),
         .prints = service_alloc (call, INVOICE_LINES_COUNT_MAX * sizeof *sale->prints),
+        .discounts_minor = service_zero (call, INVOICE_LINES_COUNT_MAX * sizeof *sale->discounts_minor),
         .covered = service_zero (call, INVOICE_LINES_COUNT_MAX * sizeof *sale->covered),
         .fee = {.kind = INVOICE_LINE_KIND_FEE, .quantity = 1}};
     if (!service_load (call, &key, &provider_type, &seller))

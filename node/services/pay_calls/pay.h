@@ -110,8 +110,18 @@ void pay_done (struct service_call *call, struct payment *payment);
 
 /* ---- pay_receipt.c */
 
-/* Writes the next receipt of the provider, and returns its number; 0 for what has no provider. */
-uint64_t pay_receipt_write (
-    struct service_call *call, const struct payment *payment, uint64_t amount_minor, bool refund);
+/* Writes the next receipt of the provider, and returns its number; 0 for what has no provider. `step` is a capture or
+ * refund that is done, or a refund that has come back: that one has its credit note already. The stored payment does not
+ * show the change yet. */
+uint64_t pay_receipt_write (struct service_call *call, const struct payment *payment, const struct pay_step *step);
+
+struct key pay_receipt_key (const struct id *provider, uint64_t number);
+
+/* The provider's highest number; 0 if it has issued nothing. */
+uint64_t pay_receipt_last_number (struct service_call *call, const struct id *provider);
+
+/* Writes the keys of the receipt's rows in TABLE_RECEIPT_OF, and returns their number. A receipt from before RULES_3 has
+ * none: the steps of its payment name it. A correction is listed for its booking alone. */
+size_t pay_receipt_index_keys (const struct receipt *receipt, struct key keys[2]);
 
 #endif

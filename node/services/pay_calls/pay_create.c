@@ -79,9 +79,32 @@ static uint64_t under_way (struct service_call *call, const struct bill *bill, s
     return sum;
 }
 
-/* How much; false after refusing. */
+/* Failed attempts must not keep the desk from taking the money. Finds the oldest one that the booking can do without:
+ * each of its bills keeps a payment. */
+static bool find_failed (struct service_call *call, const struct bill *bill, struct id *failed)
+{
+    const struct pay_create_request *request = call->request;
+    if (call->rules < RULES_3 || request->way != PAY_WAY_DESK)
+        return false;
+    size_t mark = call->arena->used;
+    struct payment *payments;
+    size_t count = payments_of (call, &bill->about, (enum bill_kind) bill->kind, &payments);
+    bool found = false;
+    for (size_t i = 0; i < count && count == PAYMENTS_MAX && !found; i++) {
+        if (payments[i].state != PAY_STATE_DECLINED && payments[i].state != PAY_STATE_VOIDED)
+            continue;
+        found = id_equal (&payments[i].provider, &bill->provider);
+        for (size_t k = 0; k < count && !found; k++)
+            found = k != i && id_equal (&payments[k].provider, &payments[i].provider);
+        *failed = payments[i].payment;
+    }
+    call->arena->used = mark;
+    return found;
+}
+
+/* How much; false after refusing. `replaces`: the payment takes the place of a failed one. */
 static bool choose_amount (struct service_call *call, const struct pay_create_request *request,
-    const struct pay_about *about, const struct bill *bill, uint64_t *amount_minor)
+    const struct pay_about *about, const struct bill *bill, bool replaces, uint64_t *amount_minor)
 {
     size_t count;
     uint64_t due = call->rules >= RULES_3 ? bill_unpaid (call, bill) : bill_missing (bill, bill->price_minor);
@@ -93,7 +116,7 @@ static bool choose_amount (struct service_call *call, const struct pay_create_re
     if (request->has_currency && !bytes_equal (request->currency, bill->currency))
         service_refuse_field (call, STATUS_INVALID_ARGUMENT, "CURRENCY_MIXED",
             "the booking is in another currency; pay in that one", "currency");
-    else if (count == PAYMENTS_MAX)
+    else if (count == PAYMENTS_MAX && !replaces)
         service_refuse (call, STATUS_RESOURCE_EXHAUSTED, "TOO_MANY_PAYMENTS",
             "there are too many payments for this booking; pay the rest at the desk", &refusal);
     else if (*amount_minor == 0 || (due == 0 && !bill->open))
@@ -152,8 +175,15 @@ void pay_create_apply (struct service_call *call)
         struct id provider = bill.provider;
         pay_about_bill (call, about, &provider, &bill);
     }
-    if (fills ? !open_fill (call, request, &bill) : !choose_amount (call, request, about, &bill, &amount_minor))
+    struct id failed;
+    bool replaces = find_failed (call, &bill, &failed);
+    if (fills ? !open_fill (call, request, &bill)
+              : !choose_amount (call, request, about, &bill, replaces, &amount_minor))
         return;
+    if (replaces) { /* it stays in the lists of its customer and provider */
+        struct key key = key_pair (TABLE_PAYMENT_OF, &request->about, &failed);
+        service_remove (call, &key);
+    }
     /* The customer may have to do something at the processor: what he pays for is there until then. A part follows its whole. */
     if (about->kind == BILL_KIND_RESERVATION && about->reservation.state == RESERVE_STATE_HELD &&
         !about->reservation.has_whole)

@@ -1,7 +1,5 @@
-/* Receipts: what was booked, how much of it was paid or given back, and the tax in that. They stay as they were written. */
+/* pay.Receipts, and the receipts of cluster version 2, which list everything that is booked. Later ones: receipt/receipt.h. */
 #include "node/services/pay_calls/pay.h"
-
-#include <stdlib.h>
 
 #include "node/services/base/rights.h"
 #include "node/services/contact/contact.h"
@@ -14,7 +12,7 @@
 
 __extension__ typedef unsigned __int128 wide;
 
-static struct key receipt_key (const struct id *provider, uint64_t number)
+struct key pay_receipt_key (const struct id *provider, uint64_t number)
 {
     struct key key = key_entity (TABLE_RECEIPT, provider);
     key_u64 (&key, number);
@@ -29,7 +27,7 @@ static bool last_visit (void *argument, struct bytes key, struct bytes value)
     return false;
 }
 
-static uint64_t last_number (struct service_call *call, const struct id *provider)
+uint64_t pay_receipt_last_number (struct service_call *call, const struct id *provider)
 {
     uint64_t last = 0;
     struct key from = key_entity (TABLE_RECEIPT, provider), to = from;
@@ -95,7 +93,7 @@ static void add_former (struct service_call *call, struct receipt *receipt, cons
         at--;
     if (at == 0)
         return;
-    struct key key = receipt_key (&payment->provider, payment->steps[at - 1].receipt);
+    struct key key = pay_receipt_key (&payment->provider, payment->steps[at - 1].receipt);
     if (!service_load (call, &key, &receipt_type, &last)) {
         service_damage (call);
         return;
@@ -147,27 +145,28 @@ static void add_taxes (struct service_call *call, struct receipt *receipt)
     }
 }
 
-uint64_t pay_receipt_write (
-    struct service_call *call, const struct payment *payment, uint64_t amount_minor, bool refund)
+uint64_t pay_receipt_write (struct service_call *call, const struct payment *payment, const struct pay_step *step)
 {
     struct key key = key_entity (TABLE_PROVIDER, &payment->provider);
     struct provider provider;
     if (!payment->has_provider)
         return 0;
+    if (call->rules >= RULES_3)
+        return call->money_moved (call, payment, step);
     size_t mark = call->arena->used;
     if (!service_load (call, &key, &provider_type, &provider)) {
         service_damage (call);
         return 0;
     }
     struct receipt receipt = {.provider = payment->provider,
-        .number = last_number (call, &payment->provider) + 1,
+        .number = pay_receipt_last_number (call, &payment->provider) + 1,
         .at_ms = call->time_ms,
         .payment = payment->payment,
         .about = payment->about,
         .kind = payment->kind,
         .way = payment->way,
-        .refund = refund,
-        .amount_minor = amount_minor,
+        .refund = step->kind == PAY_STEP_KIND_REFUND && !step->has_receipt,
+        .amount_minor = step->amount_minor,
         .currency = payment->currency,
         .name = provider.name,
         .has_address = provider.has_address,
@@ -182,11 +181,32 @@ uint64_t pay_receipt_write (
     if (receipt.lines_count == 0)
         add_former (call, &receipt, payment);
     add_taxes (call, &receipt);
-    key = receipt_key (&receipt.provider, receipt.number);
+    key = pay_receipt_key (&receipt.provider, receipt.number);
     if (!call->damaged)
         service_store (call, &key, &receipt_type, &receipt);
     call->arena->used = mark;
     return receipt.number;
+}
+
+/* ---- the index */
+
+#define KIND_OF_PAYMENT 0 /* in place of a booking's kind */
+
+static struct key index_prefix (const struct id *subject, uint64_t kind, const struct id *provider)
+{
+    struct key key = key_entity (TABLE_RECEIPT_OF, subject);
+    key_bytes (&key, bytes_of (&(uint8_t){(uint8_t) kind}, 1));
+    key_id (&key, provider);
+    return key;
+}
+
+size_t pay_receipt_index_keys (const struct receipt *receipt, struct key keys[2])
+{
+    keys[0] = index_prefix (&receipt->about, receipt->kind, &receipt->provider);
+    keys[1] = index_prefix (&receipt->payment, KIND_OF_PAYMENT, &receipt->provider);
+    key_u64 (&keys[0], receipt->number);
+    key_u64 (&keys[1], receipt->number);
+    return !receipt->has_reference ? 0 : receipt->correction ? 1 : 2;
 }
 
 /* ---- pay.Receipts */
@@ -223,7 +243,7 @@ static void list_provider (
     struct key from = key_entity (TABLE_RECEIPT, provider), to = from;
     key_after_prefix (&to);
     if (page->cursor.len == CURSOR_BYTES)
-        to = receipt_key (provider, bytes_get_u64 (page->cursor.data + ID_SIZE));
+        to = pay_receipt_key (provider, bytes_get_u64 (page->cursor.data + ID_SIZE));
     list->limit = page->limit;
     state_scan (call->state, key_of (&from), key_of (&to), true, number_visit, list);
 }
@@ -236,21 +256,67 @@ static int compare_written (const void *a, const void *b)
     return order != 0 ? order : (x->number < y->number) - (x->number > y->number);
 }
 
-/* Those behind the page's cursor. */
-static void list_payment (const struct payment *payment, const struct service_page *page, struct listing *list)
+static bool is_after_cursor (const struct service_page *page, const struct written *row)
 {
-    struct written last = {.number = 0};
-    bool goes_on = page->cursor.len == CURSOR_BYTES;
-    if (goes_on) {
-        memcpy (last.provider.b, page->cursor.data, ID_SIZE);
-        last.number = bytes_get_u64 (page->cursor.data + ID_SIZE);
-    }
-    list->limit = PAGE_SIZE_MAX;
+    if (page->cursor.len != CURSOR_BYTES)
+        return true;
+    struct written last = {.number = bytes_get_u64 (page->cursor.data + ID_SIZE)};
+    memcpy (last.provider.b, page->cursor.data, ID_SIZE);
+    return compare_written (&last, row) < 0;
+}
+
+/* Keeps the first rows in their order, each once. False when the list is full and the row comes after all of them. */
+static bool insert (struct listing *list, struct written row)
+{
+    size_t at = list->count;
+    while (at > 0 && compare_written (&row, &list->rows[at - 1]) < 0)
+        at--;
+    if (at == list->limit)
+        return false;
+    if (at > 0 && compare_written (&row, &list->rows[at - 1]) == 0)
+        return true;
+    list->count += list->count < list->limit;
+    memmove (&list->rows[at + 1], &list->rows[at], (list->count - 1 - at) * sizeof row);
+    list->rows[at] = row;
+    return true;
+}
+
+static bool index_visit (void *argument, struct bytes key, struct bytes value)
+{
+    struct written row;
+    (void) value;
+    if (key.len != 1 + ID_SIZE + 1 + CURSOR_BYTES || !key_read_id (key, 1 + ID_SIZE + 1, &row.provider))
+        return false;
+    row.number = bytes_get_u64 (key.data + key.len - 8);
+    return insert (argument, row);
+}
+
+static void list_indexed (struct listing *list, const struct service_page *page, const struct id *subject,
+    uint64_t kind, const struct id *provider)
+{
+    struct key from = index_prefix (subject, kind, provider), to = from;
+    if (!is_after_cursor (page, &(struct written){*provider, 0}))
+        return;
+    if (is_after_cursor (page, &(struct written){*provider, UINT64_MAX}))
+        key_after_prefix (&to);
+    else
+        key_u64 (&to, bytes_get_u64 (page->cursor.data + ID_SIZE));
+    state_scan (list->call->state, key_of (&from), key_of (&to), true, index_visit, list);
+}
+
+static void list_steps (const struct payment *payment, const struct service_page *page, struct listing *list)
+{
     for (size_t i = payment->steps_count; i-- > 0;) {
         struct written row = {payment->provider, payment->steps[i].receipt};
-        if (payment->steps[i].has_receipt && (!goes_on || compare_written (&last, &row) < 0))
-            list->rows[list->count++] = row;
+        if (payment->steps[i].has_receipt && is_after_cursor (page, &row))
+            (void) insert (list, row);
     }
+}
+
+static void list_payment (const struct payment *payment, const struct service_page *page, struct listing *list)
+{
+    list_indexed (list, page, &payment->payment, KIND_OF_PAYMENT, &payment->provider);
+    list_steps (payment, page, list);
 }
 
 static void list_booking (
@@ -258,10 +324,12 @@ static void list_booking (
 {
     struct payment *payments;
     size_t count = payments_of (call, &about->id, about->kind, &payments);
-    for (size_t i = 0; i < count && list->count + PAYMENT_STEPS_COUNT_MAX <= PAGE_SIZE_MAX; i++)
+    for (size_t i = 0; i < about->payees_count; i++)
+        if (pay_may_see (call, about, &about->payees[i]))
+            list_indexed (list, page, &about->id, about->kind, &about->payees[i]);
+    for (size_t i = 0; i < count; i++)
         if (pay_may_see (call, about, &payments[i].provider))
-            list_payment (&payments[i], page, list);
-    qsort (list->rows, list->count, sizeof *list->rows, compare_written);
+            list_steps (&payments[i], page, list);
 }
 
 /* False after refusing. */
@@ -299,11 +367,13 @@ void pay_receipts_read (struct service_call *call)
     struct service_page page;
     struct listing *list = service_zero (call, sizeof *list);
     struct pay_receipts_reply reply = {0};
+    list->call = call;
+    list->limit = PAGE_SIZE_MAX;
     if (!service_page_open (call, &page) || !choose (call, &page, list))
         return;
     reply.receipts = service_alloc (call, (list->count + 1) * sizeof *reply.receipts);
     for (size_t i = 0; i < list->count && reply.receipts_count < page.limit; i++) {
-        struct key key = receipt_key (&list->rows[i].provider, list->rows[i].number);
+        struct key key = pay_receipt_key (&list->rows[i].provider, list->rows[i].number);
         size_t before = call->arena->used;
         if (!service_load (call, &key, &receipt_type, &reply.receipts[reply.receipts_count])) {
             service_damage (call);

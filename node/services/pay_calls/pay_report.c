@@ -29,7 +29,7 @@ void pay_done (struct service_call *call, struct payment *payment)
     }
     if (refund || step.kind == PAY_STEP_KIND_CAPTURE) {
         ledger_enter_step (call, payment, &step);
-        receipt = pay_receipt_write (call, payment, step.amount_minor, refund);
+        receipt = pay_receipt_write (call, payment, &step);
     }
     payment_end (call, payment, PAY_RESULT_DONE, receipt, (struct bytes){0});
 }
@@ -100,7 +100,7 @@ static bool take_failed_refund (
     back.kind = PAY_STEP_KIND_CAPTURE;
     payment->refunded_minor -= failed->amount_minor;
     ledger_enter_step (call, payment, &back);
-    (void) pay_receipt_write (call, payment, failed->amount_minor, false);
+    (void) pay_receipt_write (call, payment, failed);
     payment_begin (call, payment, PAY_STEP_KIND_REFUND, failed->amount_minor);
     refused (call, payment, report);
     return true;

@@ -61,7 +61,10 @@ static void add_part (struct report *report, const struct receipt *receipt, cons
     const struct report_takings_request *request = report->call->request;
     struct report_group group = report_group_of (NULL, receipt->currency);
     int64_t sums[REPORT_SUMS] = {[TAX] = receipt->refund ? -(int64_t) part->tax_minor : (int64_t) part->tax_minor};
-    sums[receipt->refund ? REFUNDED : CAPTURED] = (int64_t) part->amount_minor;
+    if (receipt->refund && receipt->correction) /* nothing was paid back: the amount goes to another line */
+        sums[CAPTURED] = -(int64_t) part->amount_minor;
+    else
+        sums[receipt->refund ? REFUNDED : CAPTURED] = (int64_t) part->amount_minor;
     group.way = request->by_way ? (uint8_t) receipt->way : 0;
     group.tax_rate = request->by_tax_rate ? (uint16_t) part->tax_rate : 0;
     if (part->amount_minor > 0)

@@ -6,6 +6,7 @@
 #include "node/services/events/events.h"
 #include "node/services/billing/billing.h"
 #include "node/services/reserve/hold.h"
+#include "node/services/reserve/reserve_fee_tax.h"
 #include "node/services/reserve/reserve_limit.h"
 #include "node/services/reserve/reserve_lookup.h"
 #include "node/services/reserve/reserve_parts.h"
@@ -122,6 +123,7 @@ void reserve_store (struct service_call *call, const struct reservation *reserva
         promotion_follow (call, reservation);
     seating_pacing_store (call, reservation);
     contact_retention_queue_reservation (call, reservation);
+    reserve_fee_tax_follow (call, reservation);
     reserve_lookup_store (call, reservation);
     if (reservation->version > 1 && bills_exist (call, &reservation->reservation))
         follow_bills (call, reservation);

@@ -62,8 +62,8 @@ const Receipt = ({ receipt }) => html`<article class="receipt">
   <p><strong>${receipt.name}</strong>${receipt.address && html`<br/>${receipt.address}`}${receipt.tax_number && html`<br/>Tax number ${receipt.tax_number}`}</p>
   ${receipt.customer_name && html`<p>For ${receipt.customer_name}</p>`}
   <p>${moment (receipt.at)}</p>
-  <ul class="rows">${receipt.lines.map ((/** @type {any} */ line) => html`<li><span>${line.quantity} × ${line.name}</span><span class="price">${money (line.amount_minor, receipt.currency)}</span></li>`)}</ul>
-  <p class="total">${receipt.refund ? "Refunded" : "Paid"} ${ways[receipt.way]}: ${money (receipt.amount_minor, receipt.currency)}</p>
+  <ul class="rows">${receipt.lines.map ((/** @type {any} */ line) => html`<li><span>${line.quantity} × ${line.name}${line.partial && " (in part)"}</span><span class="price">${money (line.amount_minor, receipt.currency)}</span></li>`)}</ul>
+  <p class="total">${receipt.correction ? `Correction, ${receipt.refund ? "moved to the next receipt" : "paid earlier"}` : `${receipt.refund ? "Refunded" : "Paid"} ${ways[receipt.way]}`}: ${money (receipt.amount_minor, receipt.currency)}</p>
   ${receipt.taxes.filter ((/** @type {any} */ tax) => tax.tax_rate > 0).map ((/** @type {any} */ tax) => html`<p>Including VAT at ${tax.tax_rate / 100} %: ${money (tax.tax_minor, receipt.currency)}</p>`)}</article>`;
 
 /** Of a booking, an order or a payment. @param {{ id: string }} props */
