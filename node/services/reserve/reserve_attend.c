@@ -167,13 +167,21 @@ static void record (struct service_call *call, struct reservation *booked, uint6
     reserve_answer (call, booked);
 }
 
+/* False after refusing. */
+static bool has_vacant_rooms (struct service_call *call, struct reservation booked, uint64_t *stages)
+{
+    reserve_stages_put (&booked, stages);
+    return reserve_units_check_in (call, &booked);
+}
+
 static void attend (struct service_call *call, enum reserve_stage stage)
 {
     struct reservation booked;
     if (!open_booked (call, &booked))
         return;
     uint64_t *stages = service_alloc (call, booked.items_count * sizeof *stages);
-    if (!bring_on (call, &booked, stage, stages))
+    if (!bring_on (call, &booked, stage, stages) ||
+        (stage == RESERVE_STAGE_CHECKED_IN && !has_vacant_rooms (call, booked, stages)))
         return;
     if (stage == RESERVE_STAGE_COMPLETED && call->rules >= RULES_3)
         free_rest (call, &booked, stages);

@@ -46,6 +46,7 @@ static void make_demand (struct service_call *call, const struct reservation *re
     demand->is_new = reservation->version == 0;
     demand->is_direct =
         reservation->version <= 1 && reservation->state == RESERVE_STATE_CONFIRMED && !reservation->has_whole;
+    demand->is_part = reservation->has_whole;
     demand->is_prepared = false;
     demand->prepared_count = 0;
     demand->count = list_items (call, reservation, demand->items);
@@ -74,6 +75,14 @@ bool reserve_units_check (struct service_call *call, const struct reservation *r
         return true;
     units_refuse (call, &problem);
     return false;
+}
+
+bool reserve_units_check_in (struct service_call *call, const struct reservation *reservation)
+{
+    struct units_problem problem;
+    if (!reserve_units_fit (call, reservation, &problem) && problem.verdict == UNITS_OCCUPIED)
+        units_refuse (call, &problem);
+    return !call->answered && !call->damaged;
 }
 
 bool reserve_units_check_prepared (

@@ -123,6 +123,23 @@ static uint64_t moves_from (struct units_change *change, const struct unit_stay 
     return board->now > begin && board->now < stay->end ? board->now : begin;
 }
 
+/* Whether the stay may go to another unit of this offer. False after refusing. */
+static bool check_move (struct units_change *change, const struct unit_stay *stay, const struct id *offer)
+{
+    struct units_board *board = units_board_of (change, offer);
+    const struct offer_head *head = &board->head;
+    units_board_time (board);
+    if (!id_equal (offer, &stay->offer) && !units_are_tables (head) && head->people > 0 && stay->people > head->people)
+        service_refuse (change->call, STATUS_FAILED_PRECONDITION, "TOO_SMALL",
+            "the unit's offer is for fewer people than the stay has; choose a unit of a larger type",
+            &(struct refusal){.has_offer = true, .offer = *offer, .has_limit = true, .limit = head->people});
+    else if (stay->arrived && head->bucket_kind == BUCKET_KIND_NIGHT && stay->end <= board->now &&
+             units_place_of (stay)->numbers_count > 0)
+        service_refuse_field (change->call, STATUS_FAILED_PRECONDITION, "PAST",
+            "the guest has no night left to spend in another room; extend the stay first", "reservation");
+    return !change->call->answered;
+}
+
 /* False after refusing. */
 static bool move_stay (struct units_change *change, struct units_edit *edit, struct unit_stay *stay,
     const struct id *offer, const struct units_set *units)
@@ -132,6 +149,8 @@ static bool move_stay (struct units_change *change, struct units_edit *edit, str
     uint64_t from = moves_from (change, stay);
     bool same_offer = id_equal (offer, &units_place_of (stay)->offer);
     bool unchanged = same_offer && units_set_equal (units, &present.units);
+    if (!unchanged && !check_move (change, stay, offer))
+        return false;
     if (from > present.begin && !unchanged) {
         if (stay->places_count == UNIT_STAY_PLACES_COUNT_MAX) {
             struct refusal refusal = {.has_limit = true, .limit = UNIT_STAY_PLACES_COUNT_MAX};
@@ -209,16 +228,10 @@ static bool check_change (struct units_change *change)
         unit_calls_refuse_taken (call, &change->problem,
             "the unit is blocked then, or has a stay that is locked, has begun, or fits in no other unit; choose "
             "another unit, or swap the two stays");
+    } else if (!call->damaged && !units_settle (change, false)) {
+        units_refuse (call, &change->problem);
     }
     return !call->answered && !call->damaged;
-}
-
-/* A room that a guest has moved out of needs cleaning. */
-static void make_vacated_dirty (struct service_call *call, const struct units_edit *edit)
-{
-    for (size_t i = 0; i < edit->before.stays_count && i < edit->after.stays_count; i++)
-        if (edit->after.stays[i].places_count > edit->before.stays[i].places_count)
-            units_make_dirty (call, units_place_of (&edit->before.stays[i]));
 }
 
 void units_assign_apply (struct service_call *call)
@@ -250,8 +263,7 @@ void units_assign_apply (struct service_call *call)
     units_join_set (change, edit, assignment.index, &assignment.named, from);
     if (!check_change (change))
         return;
-    for (size_t i = 0; i < change->edits_count; i++)
-        make_vacated_dirty (call, &change->edits[i]);
+    units_make_left_dirty (change);
     size_t swapped = change->edits_count - 1, moved = units_change_commit (change);
     unit_calls_publish (call, &assignment.head.offer, begin, end);
     answer (call, &request->reservation, swapped + moved);

@@ -248,6 +248,18 @@ void units_update_apply (struct service_call *call)
 
 /* ---- Remove */
 
+/* Why a stay or block cannot leave the unit. */
+static const char *explain_fixed (const struct units_occupant *occupant)
+{
+    if ((occupant->flags & UNITS_FLAG_BLOCK) != 0)
+        return "the unit has a block; remove that first";
+    if ((occupant->flags & UNITS_FLAG_ARRIVED) != 0)
+        return "the unit has a guest who has checked in; move or check out that guest first";
+    return "a booking or hold is locked to the unit, or has it in a combination with tables of another offer; assign "
+           "it "
+           "other units, or cancel it first";
+}
+
 /* Gives other units to the stays that the unit has from this bucket on. False after refusing. */
 static bool vacate (struct service_call *call, struct units_board *board, uint32_t number, uint64_t from)
 {
@@ -259,8 +271,7 @@ static bool vacate (struct service_call *call, struct units_board *board, uint32
         if (stay == NULL)
             continue; /* an earlier search has moved it */
         if (units_is_fixed (stay)) {
-            unit_calls_refuse_taken (call, &problem,
-                "the unit has a block, a locked stay or a guest who has checked in; remove or move that first");
+            unit_calls_refuse_taken (call, &problem, explain_fixed (&stay->now));
             return false;
         }
         units_board_lift (stay);

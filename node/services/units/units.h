@@ -140,6 +140,7 @@ struct units_demand {
     struct id reservation;
     bool is_new;    /* it has no stays yet */
     bool is_direct; /* it is being booked in one step, as a walk-in is */
+    bool is_part;   /* of a booking over several shards */
     bool is_prepared;
     size_t count, prepared_count;
     struct units_item items[RESERVATION_ITEMS_COUNT_MAX];
@@ -153,18 +154,21 @@ enum units_verdict {
     UNITS_FIXED_IS_USED, /* the stay must keep its unit, which is not free */
     UNITS_UPGRADED,      /* only the provider may extend an upgraded stay */
     UNITS_TOO_MANY,
+    UNITS_OUTGROWN, /* the stay must keep its room, which is too small for the larger party */
+    UNITS_OCCUPIED, /* a guest would move into a room whose last guest has not checked out */
 };
 
 struct units_problem {
     enum units_verdict verdict;
     struct id offer;
     uint64_t bucket;
+    uint32_t unit; /* of UNITS_OCCUPIED */
 };
 
 /* Whether the demand can be met. It writes nothing and does not answer the call. */
 bool units_check (struct service_call *call, const struct units_demand *demand, struct units_problem *problem);
 
-/* Refuses a sale with SOLD_OUT, TOO_SMALL, UPGRADED or TOO_MANY_UNITS. */
+/* Refuses a sale with SOLD_OUT, TOO_SMALL, UPGRADED, UNIT_OCCUPIED or TOO_MANY_UNITS. */
 void units_refuse (struct service_call *call, const struct units_problem *problem);
 
 /* Makes the reservation's stays those of the demand, and offers what becomes free to overbooked stays. It cannot fail: a
@@ -173,9 +177,6 @@ void units_follow (struct service_call *call, const struct units_demand *demand)
 
 /* Lets the plan count how the demand changes the reservation's upgrades. */
 void units_plan_upgrades (struct service_call *call, struct counter_plan *plan, const struct units_demand *demand);
-
-/* Marks the rooms of a place as dirty. Tables and courts have no condition. */
-void units_make_dirty (struct service_call *call, const struct unit_place *place);
 
 /* For the recount: whether the stored stays are those of the demand. */
 bool units_are_current (struct service_call *call, const struct units_demand *demand);

@@ -163,6 +163,16 @@ bool units_place (struct units_stay *stay, const struct units_set *required);
 /* A change with one edit, which gives the reservation the stays of the demand. */
 struct units_change *units_edit_for (struct service_call *call, const struct units_demand *demand);
 
+/* ---- units_settle.c */
+
+/* After units_change_solve: checks that no guest moves into an occupied room. With `may_move`, unlocked guests who move in
+ * get rooms that are vacant and if possible clean, and parties that have shrunk get units of their size. False if the
+ * change has a problem. */
+bool units_settle (struct units_change *change, bool may_move);
+
+/* Before units_change_commit: marks the rooms that guests leave as dirty. Tables and courts have no condition. */
+void units_make_left_dirty (struct units_change *change);
+
 /* ---- units_change.c */
 
 /* Adds an edit. The caller changes `after`, a copy of `before`: a place without units gets some, and a place with units

@@ -23,6 +23,8 @@ static bool has_offer (const struct unit_booking *booking, const struct id *offe
 static bool add_stay (struct unit_booking *needed, uint64_t *booked_ends, const struct units_item *item, uint32_t n)
 {
     uint64_t people = item->people / item->quantity + (n < item->people % item->quantity);
+    if (people == 0 && item->people > 0) /* 0 would mean that the size is unknown */
+        people = 1;
     size_t at = 0;
     while (at < needed->stays_count &&
            (booked_ends[at] != item->begin || !id_equal (&needed->stays[at].offer, &item->offer)))
@@ -172,10 +174,42 @@ static bool has_removed_unit (const struct units_board *board, const struct unit
     return false;
 }
 
+/* Only the desk can put another bed into a room that the stay must keep, and nobody can exceed the `people` of the offer
+ * that it was upgraded to. Tables have their own rule in units_join_continue. */
+static bool has_outgrown (struct units_board *board, const struct unit_stay *stay)
+{
+    const struct unit_place *place = units_place_of (stay);
+    if (units_are_tables (&board->head))
+        return false;
+    if (!id_equal (&place->offer, &stay->offer) && board->head.people > 0 && stay->people > board->head.people)
+        return true;
+    if ((!stay->locked && !stay->arrived) || place->numbers_count != 1 || place->numbers[0] >= board->layout.count)
+        return false;
+    uint64_t most = board->layout.specs[place->numbers[0]].most_people;
+    return most > 0 && stay->people > most && !rights_may (board->change->call, &board->head.provider, RIGHT_BOOKINGS);
+}
+
+/* A customer's smaller party chooses again instead of keeping tables of several offers. A part cannot: it shrinks only
+ * after the other shards have decided, when nothing can be refused any more. */
+static void release_joined_tables (
+    struct units_change *change, const struct units_demand *demand, struct unit_stay *stay)
+{
+    struct unit_place *place = units_place_of (stay);
+    if (!stay->has_group || stay->locked || stay->arrived || demand->is_part ||
+        rights_may (change->call, &units_board_of (change, &place->offer)->head.provider, RIGHT_BOOKINGS))
+        return;
+    place->numbers_count = 0;
+    stay->has_group = false;
+    stay->group = 0;
+}
+
 /* Gives `stay`, a copy of the stored one, the dates, party and stage that are needed now. */
-static void continue_stay (struct units_change *change, struct unit_stay *stay, const struct unit_stay *needed)
+static void continue_stay (struct units_change *change, const struct units_demand *demand, struct unit_stay *stay,
+    const struct unit_stay *needed)
 {
     bool longer = needed->begin < stay->begin || needed->end > stay->end, larger = needed->people > stay->people;
+    if (needed->people < stay->people)
+        release_joined_tables (change, demand, stay);
     stay->begin = needed->begin;
     stay->end = needed->end;
     stay->people = needed->people;
@@ -189,6 +223,8 @@ static void continue_stay (struct units_change *change, struct unit_stay *stay, 
     struct units_set units = units_occupant_of (&(struct id){{0}}, stay, stay->places_count - 1).units;
     bool fixed = stay->locked || stay->arrived;
     place->overbooked = false;
+    if (larger && has_outgrown (board, stay))
+        note_problem (change, UNITS_OUTGROWN, stay);
     if (longer && has_removed_unit (board, place) && fixed)
         note_problem (change, UNITS_FIXED_IS_USED, stay);
     if ((longer && has_removed_unit (board, place)) ||
@@ -279,7 +315,7 @@ struct units_change *units_edit_for (struct service_call *call, const struct uni
         if (successors[k] == UNMATCHED)
             continue;
         units_join_continue (change, &copies[k], &needed.stays[successors[k]]);
-        continue_stay (change, &copies[k], &needed.stays[successors[k]]);
+        continue_stay (change, demand, &copies[k], &needed.stays[successors[k]]);
         edit->after.stays[edit->after.stays_count++] = copies[k];
     }
     for (size_t i = 0; i < needed.stays_count; i++)
@@ -298,8 +334,8 @@ bool units_check (struct service_call *call, const struct units_demand *demand, 
 {
     size_t mark = call->arena->used;
     struct units_change *change = units_join_edit_for (call, demand);
-    if (change->problem.verdict == UNITS_FITS && !is_idle (change))
-        (void) units_change_solve (change);
+    if (change->problem.verdict == UNITS_FITS && !is_idle (change) && units_change_solve (change))
+        (void) units_settle (change, true);
     *problem = change->problem;
     call->arena->used = mark;
     return problem->verdict == UNITS_FITS && !call->damaged;
@@ -328,49 +364,30 @@ bool units_are_current (struct service_call *call, const struct units_demand *de
 
 /* ---- following */
 
-static bool has_left (const struct unit_booking *booking, const struct id *offer)
-{
-    for (size_t i = 0; i < booking->stays_count; i++)
-        if (booking->stays[i].left && id_equal (&booking->stays[i].offer, offer))
-            return true;
-    return false;
-}
-
-void units_make_dirty (struct service_call *call, const struct unit_place *place)
-{
-    struct offer_head head;
-    if (!offer_head_load (call, &place->offer, &head) ||
-        (head.kind != OFFER_KIND_ROOM && head.bucket_kind != BUCKET_KIND_NIGHT))
-        return;
-    for (size_t i = 0; i < place->numbers_count; i++) {
-        struct unit unit;
-        if (!units_load (call, &place->offer, (uint32_t) place->numbers[i], &unit))
-            return;
-        unit.has_dirty = unit.dirty = true;
-        units_store (call, (uint32_t) place->numbers[i], &unit);
-    }
-}
-
 void units_follow (struct service_call *call, const struct units_demand *demand)
 {
     size_t mark = call->arena->used;
     struct units_change *change = units_join_edit_for (call, demand);
-    const struct units_edit *edit = &change->edits[0];
     if (!is_idle (change)) {
-        for (size_t i = 0; i < edit->before.stays_count; i++) {
-            const struct unit_stay *stay = &edit->before.stays[i];
-            if (stay->left || !has_left (&edit->after, &stay->offer))
-                continue;
-            /* A guest who leaves early has never been in the rooms that were to follow. */
-            struct units_board *board = units_board_of (change, &stay->offer);
-            units_board_time (board);
-            if (!board->knows_time || stay->begin <= board->now)
-                units_make_dirty (call, units_place_of (stay));
-        }
         (void) units_change_solve (change);
+        (void) units_settle (change, true);
+        units_make_left_dirty (change);
         (void) units_change_commit (change);
     }
     call->arena->used = mark;
+}
+
+static void refuse_occupied (struct service_call *call, const struct units_problem *problem)
+{
+    char name[UNIT_NAME_LEN_MAX + 1] = "";
+    struct unit unit;
+    if (!units_load (call, &problem->offer, problem->unit, &unit))
+        return;
+    memcpy (name, unit.name.data, unit.name.len);
+    service_refuse (call, STATUS_FAILED_PRECONDITION, "UNIT_OCCUPIED",
+        service_text (call, "the last guest of room ", name,
+            " has not checked out; check that guest out first, or assign another room", NULL, NULL, NULL),
+        &(struct refusal){.has_offer = true, .offer = problem->offer});
 }
 
 void units_refuse (struct service_call *call, const struct units_problem *problem)
@@ -398,6 +415,14 @@ void units_refuse (struct service_call *call, const struct units_problem *proble
         service_refuse (call, STATUS_FAILED_PRECONDITION, "TOO_SMALL",
             "no room or table of this offer is for a party of that size; choose another offer, or ask the provider",
             &refusal);
+        break;
+    case UNITS_OUTGROWN:
+        service_refuse (call, STATUS_FAILED_PRECONDITION, "TOO_SMALL",
+            "the stay must keep its room, which is too small for that party; the provider can assign another one",
+            &refusal);
+        break;
+    case UNITS_OCCUPIED:
+        refuse_occupied (call, problem);
         break;
     case UNITS_UPGRADED:
         service_refuse (call, STATUS_FAILED_PRECONDITION, "UPGRADED",

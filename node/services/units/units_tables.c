@@ -76,13 +76,30 @@ bool units_table_suits (const struct units_board *board, uint32_t unit, uint32_t
     return people == 0 || (people >= board->layout.specs[unit].least_people && (seats == 0 || people <= seats));
 }
 
+/* A party of unknown size counts as full, as it does for pacing. If no table is for that size, the nearest one counts. */
+static uint32_t assumed_party (const struct units_board *board, bool walk_in)
+{
+    uint32_t full = board->head.people > 0 ? board->head.people : 1, party = full, least_distance = UINT32_MAX;
+    for (uint32_t unit = 0; unit < board->layout.count; unit++) {
+        uint32_t least = board->layout.specs[unit].least_people, seats = seats_of (board, unit);
+        uint32_t nearest = full < least ? least : seats > 0 && full > seats ? seats : full;
+        uint32_t distance = nearest > full ? nearest - full : full - nearest;
+        if (distance < least_distance && units_table_suits (board, unit, nearest, walk_in)) {
+            least_distance = distance;
+            party = nearest;
+        }
+    }
+    return party;
+}
+
 void units_table_candidates (struct units_board *board, struct units_candidates *candidates)
 {
     const struct joined_list *list = units_combinations_of (board);
+    uint32_t party = candidates->people > 0 ? candidates->people : assumed_party (board, candidates->walk_in);
     candidates->list =
         units_change_alloc (board->change, (board->layout.count + list->combinations_count) * sizeof *candidates->list);
     for (uint32_t unit = 0; unit < board->layout.count; unit++) {
-        candidates->alone[unit] = units_table_suits (board, unit, candidates->people, candidates->walk_in);
+        candidates->alone[unit] = units_table_suits (board, unit, party, candidates->walk_in);
         if (candidates->alone[unit])
             candidates->list[candidates->count++] = (struct units_candidate){
                 units_table_rank (seats_of (board, unit), 1, board->layout.specs[unit].walk_in), units_set_of (unit)};
