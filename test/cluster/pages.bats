@@ -38,7 +38,7 @@ guide() {
 @test "client/guide/rooms.md: rooms are named, assigned, blocked and cleaned" {
   guide rooms.md
   matches "*$(block client/guide/rooms.md "The plan" text | sed 's/[][]/?/g' | tr -s ' \n' ' ')*" "$(tr -s ' \n' ' ' <said)"
-  same 1 "$(grep -c '^unit 21, upgraded to Suite, locked' said)" "the upgrade"
+  same 1 "$(grep -c '^unit 21 (Suite), booked as Double, locked' said)" "the upgrade"
 }
 
 @test "client/guide: a business, its offers, terms and spreadsheets" {

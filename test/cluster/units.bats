@@ -61,3 +61,19 @@ double_has() {
   same 0 "$(grep -c $'\033' "$BATS_TEST_TMPDIR/plan")" "escape characters"
   matches '*T08       <Eve*T10                 #Painting*>*The room under the roof*' "$(tr '\n' ' ' <"$BATS_TEST_TMPDIR/plan")"
 }
+
+@test "a check-in warns of a dirty room, and the plan leaves out an amount that does not fit" {
+  MAITRE_PROVIDER=$(new_provider hotel Lodge)
+  export MAITRE_PROVIDER
+  maitre catalog put-offer "$MAITRE_PROVIDER" room Cabin --price "GBP 90.00" --bucket-kind night --capacity 1 \
+    --first-bucket 2020-01-01 --last-bucket 2099-12-31
+  maitre units add Cabin C1
+  maitre units clean C1 --dirty
+  maitre reserve create "Cabin:$(date -u +%F):2" --for Ann
+  matches '*warning: unit C1 has not been cleaned*' "$(maitre reserve check-in Ann)"
+  run maitre reserve check-in Ann
+  matches '*CHECKED_IN*' "$output"
+  same 0 "$(grep -c 'it is now' <<<"$output")" "lines with a state"
+  maitre reserve create "Cabin:1 May 2047:2" --for Benny
+  matches '*C1 !      ?Benny             ?*' "$(maitre plan "1 May 2047")"
+}

@@ -148,6 +148,25 @@ static bool show_written (struct directory *directory, const json_t *reply)
     return true;
 }
 
+static bool show_checked_in (struct directory *directory, const json_t *reply)
+{
+    struct reserve_get_reply *now = read_written (directory, reply);
+    if (now == NULL)
+        return false;
+    print_booking (directory, &now->reservation);
+    for (size_t i = 0; i < now->reservation.assignments_count; i++) {
+        struct text_pieces pieces;
+        if (!now->reservation.assignments[i].dirty)
+            continue;
+        fputs ("unit ", text_begin (&pieces));
+        show_unit_names (pieces.out, &now->reservation.assignments[i]);
+        fputs (" has not been cleaned", pieces.out);
+        print_line ("  warning: ", text_end (&pieces));
+    }
+    free (now);
+    return true;
+}
+
 /* A provider that has withdrawn from a joint booking can no longer read it. */
 static bool show_cancelled (struct directory *directory, const json_t *reply)
 {
@@ -464,13 +483,14 @@ bool show_bookings (struct directory *directory, const struct method *method, co
     case METHOD_NUMBER_RESERVE_RELEASE:
     case METHOD_NUMBER_RESERVE_MOVE:
     case METHOD_NUMBER_RESERVE_DECIDE:
-    case METHOD_NUMBER_RESERVE_CHECK_IN:
     case METHOD_NUMBER_TABLES_SEAT:
     case METHOD_NUMBER_RESERVE_CHECK_OUT:
     case METHOD_NUMBER_RESERVE_NO_SHOW:
     case METHOD_NUMBER_RESERVE_UNDO:
     case METHOD_NUMBER_RESERVE_REINSTATE:
         return show_written (directory, reply);
+    case METHOD_NUMBER_RESERVE_CHECK_IN:
+        return show_checked_in (directory, reply);
     case METHOD_NUMBER_RESERVE_CANCEL:
         return show_cancelled (directory, reply);
     case METHOD_NUMBER_RESERVE_QUOTE:

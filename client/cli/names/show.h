@@ -39,7 +39,7 @@ void show_lines (FILE *out, struct directory *directory, const struct order_line
 
 /* "12", "5+6" for joined tables, or "no unit". */
 void show_unit_names (FILE *out, const struct unit_assignment *assignment);
-/* Prints a line such as "stay 2: unit 21, upgraded to Suite, locked". */
+/* Prints a line such as "stay 2: unit 21 (Suite), booked as Double, locked". */
 void show_assignment (
     struct directory *directory, const char *indent, const struct unit_assignment *assignment, bool numbered);
 

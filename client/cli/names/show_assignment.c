@@ -23,8 +23,10 @@ void show_assignment (
         fprintf (out, "stay %u: ", (unsigned) assignment->stay);
     fputs (assignment->units_count > 0 ? "unit " : "overbooked, ", out);
     show_unit_names (out, assignment);
-    if (assignment->has_sold_offer)
-        fprintf (out, ", upgraded to %s", directory_name (directory, &assignment->offer, digits));
+    if (assignment->has_sold_offer) {
+        fprintf (out, " (%s)", directory_name (directory, &assignment->offer, digits));
+        fprintf (out, ", booked as %s", directory_name (directory, &assignment->sold_offer, digits));
+    }
     fprintf (out, "%s%s", assignment->locked ? ", locked" : "", assignment->dirty ? ", dirty" : "");
     char *line = text_end (&pieces);
     text_print_line (stdout, line);

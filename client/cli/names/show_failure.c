@@ -80,15 +80,28 @@ static void write_out_of_range (FILE *out, struct directory *directory, const st
     write_bucket (out, directory, offer, offer->last_bucket);
 }
 
+/* These reasons are a reservation's stage, which is more exact than the state that comes with them. */
+static bool is_stage (const char *reason)
+{
+    static const char *const stages[] = {
+        "REQUESTED", "DECLINED", "CHECKED_IN", "COMPLETED", "NO_SHOW", "WAITING", "LEFT"};
+    for (size_t i = 0; i < sizeof stages / sizeof *stages; i++)
+        if (strcmp (reason, stages[i]) == 0)
+            return true;
+    return false;
+}
+
 /* What the refusal adds to its message, a line each. */
 static void print_details (
     struct directory *directory, const struct method *method, const char *reason, const struct maitre_refusal *refusal)
 {
     bool of_offer = refusal->has_offer && strcmp (reason, "CLOSED") == 0;
-    const struct codec_enum *states = of_offer                                     ? &offer_state_enum
-                                      : strncmp (method->name, "reserve.", 8) == 0 ? &reserve_state_enum
-                                      : strncmp (method->name, "order.", 6) == 0   ? &order_state_enum
-                                                                                   : &offer_state_enum;
+    bool of_reservation = strncmp (method->name, "reserve.", 8) == 0 || method->number == METHOD_NUMBER_UNITS_ASSIGN ||
+                          method->number == METHOD_NUMBER_UNITS_LOCK;
+    const struct codec_enum *states = of_offer                                   ? &offer_state_enum
+                                      : of_reservation                           ? &reserve_state_enum
+                                      : strncmp (method->name, "order.", 6) == 0 ? &order_state_enum
+                                                                                 : &offer_state_enum;
     struct id id = cli_id_in (&refusal->offer);
     const struct known *offer = refusal->has_offer ? directory_get (directory, &id) : NULL;
     const char *state = refusal->has_state ? codec_enum_name (states, refusal->state) : NULL;
@@ -109,7 +122,7 @@ static void print_details (
         fprintf (stderr, "  left: %u\n", refusal->available);
     if (refusal->has_limit)
         fprintf (stderr, "  limit: %u\n", refusal->limit);
-    if (state != NULL)
+    if (state != NULL && !(of_reservation && is_stage (reason)))
         fprintf (stderr, "  it is now: %s\n", state);
     if (refusal->has_version)
         fprintf (stderr, "  its version is now: %llu\n", (unsigned long long) refusal->version);

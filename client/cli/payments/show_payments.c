@@ -94,6 +94,26 @@ static bool show_written (struct directory *directory, const json_t *reply)
     return true;
 }
 
+#define FIRST_TITLED_COLUMN 4 /* the earlier ones explain themselves */
+
+/* For a narrow terminal: the ids leave too little room for a table, so each payment is a paragraph. */
+static void print_paragraphs (const struct grid *grid)
+{
+    for (size_t row = grid->columns; row + grid->columns <= grid->count; row += grid->columns) {
+        struct text_pieces pieces;
+        FILE *out = text_begin (&pieces);
+        fputs (grid->cells[row], out);
+        for (size_t i = 1; i + 1 < grid->columns; i++)
+            if (grid->cells[row + i][0] != '\0')
+                fprintf (out, ", %s%s%s", i >= FIRST_TITLED_COLUMN ? grid->cells[i] : "",
+                    i >= FIRST_TITLED_COLUMN ? ": " : "", grid->cells[row + i]);
+        char *line = text_end (&pieces);
+        text_print_line (stdout, line);
+        free (line);
+        printf ("  id: %s\n", grid->cells[row + grid->columns - 1]);
+    }
+}
+
 static void show_list (struct directory *directory, const json_t *reply)
 {
     static const char *const titles[] = {"When", "Amount", "Method", "State", "To do", "Step", "Booking", "Id"};
@@ -128,7 +148,15 @@ static void show_list (struct directory *directory, const json_t *reply)
         grid_add (&grid, digits);
         free (payment);
     }
-    show_table (&grid, reply, "payments");
+    size_t columns = text_columns (stdout);
+    if (grid.count <= grid.columns || columns == 0 || grid_width (&grid) <= columns) {
+        show_table (&grid, reply, "payments");
+        return;
+    }
+    print_paragraphs (&grid);
+    if (json_string_length (json_object_get (reply, "page_token")) > 0)
+        puts ("the list goes on: add --all");
+    grid_close (&grid);
 }
 
 static void print_due (const struct bill *bill)

@@ -233,9 +233,11 @@ static void list_candidates (const struct search *search, bool only_meant, bool 
         char digits[ID_TEXT_LEN + 1];
         if (candidate->open != open || (only_meant && candidate->fit != MEANT) || ++*listed > CANDIDATES_SHOWN)
             continue;
-        fprintf (stderr, "  %s  ", booking_reference (&candidate->id, digits));
-        text_print (stderr, candidate->line);
-        fputc ('\n', stderr);
+        struct text_pieces pieces;
+        fprintf (text_begin (&pieces), "  %s  %s", booking_reference (&candidate->id, digits), candidate->line);
+        char *line = text_end (&pieces);
+        text_print_line (stderr, line);
+        free (line);
     }
 }
 

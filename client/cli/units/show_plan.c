@@ -10,6 +10,7 @@
 #define LABEL_WIDTH 10
 #define WEEK 7
 #define CHART_DAYS_MAX 14
+#define DETAILS_MAX 3
 
 /* A stay or a block. */
 struct bar {
@@ -17,6 +18,7 @@ struct bar {
     uint64_t begin, end;
     bool blocked;
     char *text;
+    size_t details[DETAILS_MAX], details_count; /* where each detail begins in the text */
 };
 
 struct plan {
@@ -47,11 +49,18 @@ static bool same (const char *a, const char *b)
     return a == NULL || b == NULL ? a == b : strcmp (a, b) == 0;
 }
 
-/* "*Ann Daly (2), in, due GBP 180.00": the most important comes first, because a short bar cuts it off. */
-static char *describe_stay (const json_t *stay)
+static void add_detail (struct bar *bar, FILE *out, const char *label, const char *value)
 {
-    const char *guest = text_at (stay, "guest"), *stage = text_at (stay, "stage");
-    char money[MONEY_TEXT_SIZE];
+    bar->details[bar->details_count++] = (size_t) ftell (out);
+    fprintf (out, ", %s%s", label, value);
+}
+
+/* "*Ann Daly (2), in, due GBP 180.00": the most important comes first, because a short bar leaves the rest out. */
+static char *describe_stay (struct directory *directory, const json_t *stay, struct bar *bar)
+{
+    const char *guest = text_at (stay, "guest"), *stage = text_at (stay, "stage"), *sold = text_at (stay, "sold_offer");
+    char money[MONEY_TEXT_SIZE], digits[ID_TEXT_LEN + 1];
+    struct id id;
     struct text_pieces pieces;
     FILE *out = text_begin (&pieces);
     fprintf (out, "%s%s", json_is_true (json_object_get (stay, "locked")) ? "*" : "",
@@ -59,15 +68,15 @@ static char *describe_stay (const json_t *stay)
     if (number_at (stay, "people") > 0)
         fprintf (out, " (%llu)", (unsigned long long) number_at (stay, "people"));
     if (stage != NULL && !same (stage, "confirmed"))
-        fprintf (out, ", %s",
+        add_detail (bar, out, "",
             same (stage, "checked_in")  ? "in"
             : same (stage, "completed") ? "out"
             : same (stage, "no_show")   ? "no-show"
                                         : stage);
-    if (json_object_get (stay, "sold_offer") != NULL)
-        fputs (", upgraded", out);
+    if (sold != NULL && id_parse (bytes_text (sold), &id) == STATUS_OK)
+        add_detail (bar, out, "booked as ", directory_name (directory, &id, digits));
     if (number_at (stay, "due_minor") > 0)
-        fprintf (out, ", due %s", money_show (number_at (stay, "due_minor"), text_at (stay, "currency"), money));
+        add_detail (bar, out, "due ", money_show (number_at (stay, "due_minor"), text_at (stay, "currency"), money));
     return text_end (&pieces);
 }
 
@@ -84,7 +93,7 @@ static void add_bars (struct plan *plan, const json_t *rows, bool blocked)
             .blocked = blocked};
         if (blocked)
             fputs (text_at (row, "reason"), text_begin (&pieces));
-        bar->text = blocked ? text_end (&pieces) : describe_stay (row);
+        bar->text = blocked ? text_end (&pieces) : describe_stay (plan->directory, row, bar);
     }
 }
 
@@ -110,15 +119,25 @@ static void print_unit_label (const json_t *unit)
 
 /* ---- nights */
 
+/* Fills `width` columns. A detail that does not fit is left out as a whole. */
+static void print_bar_text (const struct bar *bar, size_t width)
+{
+    char *text = strdup (bar->text);
+    const char *rest = text != NULL ? text : bar->text;
+    for (size_t i = bar->details_count; text != NULL && i > 0 && text_width (text) > width; i--)
+        text[bar->details[i - 1]] = '\0';
+    text_print_part (stdout, &rest, width, true);
+    free (text);
+}
+
 /* `column` is where the row has got to, counted from the first night. */
 static size_t print_bar (const struct chart *chart, const struct bar *bar, size_t column)
 {
     uint64_t begin = bar->begin > chart->begin ? bar->begin : chart->begin,
              end = bar->end < chart->end ? bar->end : chart->end;
     size_t from = (begin - chart->begin) * chart->cell, to = (end - chart->begin) * chart->cell;
-    const char *text = bar->text;
     printf ("%*s%c", (int) (from - column), "", bar->begin < begin ? '<' : bar->blocked ? '#' : '[');
-    text_print_part (stdout, &text, to - from - 2, true);
+    print_bar_text (bar, to - from - 2);
     putchar (bar->end > end ? '>' : bar->blocked ? '#' : ']');
     return to;
 }
