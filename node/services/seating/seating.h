@@ -70,7 +70,8 @@ bool seating_pacing_check (
 /* Updates the rows of a reservation that is about to be stored. */
 void seating_pacing_store (struct service_call *call, const struct reservation *reservation);
 
-/* Updates the rows of a stored reservation after its provider or one of its offers has changed. */
+/* Updates the rows of a stored reservation after its provider or one of its offers has changed. The caller wakes the
+ * waiting lists, once for all reservations. */
 void seating_pacing_refresh (struct service_call *call, const struct id *reservation);
 
 /* Says that the items will not arrive, although they never had rows: they were prepared for another shard. */

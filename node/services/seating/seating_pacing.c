@@ -148,21 +148,48 @@ bool seating_pacing_check (
 
 /* ---- the waiting list */
 
-static enum service_row wake_offer (struct service_call *call, void *argument, const struct id *id)
+/* A table whose keys have an offer's id after `prefix`. */
+struct offer_seek {
+    struct key prefix;
+    struct id *offer;
+    bool found;
+};
+
+static bool seek_visit (void *argument, struct bytes key, struct bytes value)
 {
-    struct offer_head head;
-    (void) argument;
-    if (offer_head_load (call, id, &head) && zone_on_clock (calendar_bucket_s (&head)))
-        counter_freed (call, id);
-    return SERVICE_ROW_SKIPPED;
+    struct offer_seek *seek = argument;
+    (void) value;
+    seek->found = key_read_id (key, seek->prefix.len, seek->offer);
+    return false;
 }
 
+/* Advances *offer to the first one in the table that is not before it, or that is after it. False if there is none. */
+static bool seek_offer (struct service_call *call, struct key prefix, bool after, struct id *offer)
+{
+    struct offer_seek seek = {.prefix = prefix, .offer = offer};
+    struct key from = prefix, to = prefix;
+    key_id (&from, offer);
+    if (after)
+        key_after_prefix (&from);
+    key_after_prefix (&to);
+    state_scan (call->state, key_of (&from), key_of (&to), false, seek_visit, &seek);
+    return seek.found;
+}
+
+/* The offers that are waited for and the provider's offers are both sorted, so each list skips ahead to the other. A long
+ * menu then costs nothing, and neither do the waiting lists of other providers. */
 void seating_wake_waiting (struct service_call *call, const struct id *provider)
 {
-    size_t mark = call->arena->used;
-    struct key prefix = key_entity (TABLE_PROVIDER_OFFER, provider);
-    (void) service_list (call, &(struct service_page){.limit = 1}, &prefix, false, wake_offer, NULL);
-    call->arena->used = mark;
+    struct id offer = {{0}};
+    for (bool after = false; seek_offer (call, key_table (TABLE_COUNTER_WAITING), after, &offer);) {
+        struct id waited_for = offer;
+        struct offer_head head;
+        if (!seek_offer (call, key_entity (TABLE_PROVIDER_OFFER, provider), false, &offer))
+            return;
+        after = id_equal (&offer, &waited_for);
+        if (after && offer_head_load (call, &offer, &head) && zone_on_clock (calendar_bucket_s (&head)))
+            counter_freed (call, &offer);
+    }
 }
 
 static bool is_paced (struct service_call *call, const struct offer_head *head)
@@ -202,7 +229,8 @@ static bool make_row (struct service_call *call, const struct reservation *reser
     return true;
 }
 
-static void replace_rows (struct service_call *call, const struct reservation *before, const struct reservation *after)
+static void replace_rows (
+    struct service_call *call, const struct reservation *before, const struct reservation *after, bool wakes)
 {
     struct row *removed = service_alloc (call, before->items_count * sizeof *removed), row;
     size_t count = 0;
@@ -212,11 +240,15 @@ static void replace_rows (struct service_call *call, const struct reservation *b
     for (size_t i = 0; i < after->items_count; i++)
         if (make_row (call, after, i, &row) && is_paced (call, &row.head))
             state_put (call->state, key_of (&row.key), bytes_of (row.value, sizeof row.value));
-    for (size_t i = 0; i < count; i++) {
+    const struct id *woken = NULL;
+    for (size_t i = 0; i < count && wakes; i++) {
         struct bytes now;
-        if (!state_get (call->state, key_of (&removed[i].key), &now) ||
-            !bytes_equal (now, bytes_of (removed[i].value, sizeof removed[i].value)))
-            seating_wake_waiting (call, &removed[i].head.provider);
+        if ((woken != NULL && id_equal (woken, &removed[i].head.provider)) ||
+            (state_get (call->state, key_of (&removed[i].key), &now) &&
+                bytes_equal (now, bytes_of (removed[i].value, sizeof removed[i].value))))
+            continue;
+        woken = &removed[i].head.provider;
+        seating_wake_waiting (call, woken);
     }
 }
 
@@ -227,7 +259,7 @@ void seating_pacing_store (struct service_call *call, const struct reservation *
     if (call->rules < RULES_3)
         return;
     if (reservation->version == 1 || load_reservation (call, &reservation->reservation, &before))
-        replace_rows (call, &before, reservation);
+        replace_rows (call, &before, reservation, true);
     call->arena->used = mark;
 }
 
@@ -236,7 +268,7 @@ void seating_pacing_refresh (struct service_call *call, const struct id *reserva
     size_t mark = call->arena->used;
     struct reservation stored;
     if (load_reservation (call, reservation, &stored))
-        replace_rows (call, &stored, &stored);
+        replace_rows (call, &stored, &stored, false);
     else
         service_damage (call);
     call->arena->used = mark;
