@@ -2665,8 +2665,6 @@ struct maitred_plan_offer {
     uint32_t count;
     const uint32_t *free; /* what can still be sold in each night, hour or slot */
     size_t free_count;
-    const uint32_t *covers; /* optional; the guests who arrive in each hour or slot; only in the plan of a single day */
-    size_t covers_count;
 };
 
 /* A stay in one unit. A party at several tables has a row for each, and so has a guest who changed rooms. */
@@ -5681,9 +5679,8 @@ MAITRE_FIELDS maitred_plan_offer_fields[] = {
     {3, sizeof (uint32_t), offsetof (struct maitred_plan_offer, first), MAITRE_ALONE, NULL},
     {4, sizeof (uint32_t), offsetof (struct maitred_plan_offer, count), MAITRE_ALONE, NULL},
     {5, sizeof (uint32_t), offsetof (struct maitred_plan_offer, free), offsetof (struct maitred_plan_offer, free_count), NULL},
-    {6, sizeof (uint32_t), offsetof (struct maitred_plan_offer, covers), offsetof (struct maitred_plan_offer, covers_count), NULL},
 };
-MAITRE_LAYOUT maitred_plan_offer_layout = {sizeof (struct maitred_plan_offer), 6, maitred_plan_offer_fields};
+MAITRE_LAYOUT maitred_plan_offer_layout = {sizeof (struct maitred_plan_offer), 5, maitred_plan_offer_fields};
 MAITRE_FIELDS maitred_plan_stay_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_plan_stay, reservation), MAITRE_ALONE, NULL},
     {2, sizeof (uint32_t), offsetof (struct maitred_plan_stay, stay), MAITRE_ALONE, NULL},

@@ -3574,7 +3574,6 @@ const char schema_text[] =
     "  &(first: 3) => bucket-number,\n"
     "  &(count: 4) => 1..4096,\n"
     "  &(free: 5) => [1*4096 unit-count],\n"
-    "  ? &(covers: 6) => [1*4096 unit-count],\n"
     "}\n"
     "plan-stay = {\n"
     "  &(reservation: 1) => entity-id,\n"

@@ -307,15 +307,10 @@ struct plan_offer {
     uint64_t count;
     uint64_t *free; /* 1..4096; what can still be sold in each night, hour or slot */
     size_t free_count;
-    bool has_covers;
-    uint64_t *covers; /* 1..4096; the guests who arrive in each hour or slot; only in the plan of a single day */
-    size_t covers_count;
 };
 #define PLAN_OFFER_FREE_COUNT_MAX 4096
-#define PLAN_OFFER_COVERS_COUNT_MAX 4096
-#define PLAN_OFFER_ENCODED_MAX 41120
+#define PLAN_OFFER_ENCODED_MAX 20636
 #define PLAN_OFFER_ARENA_MAX (UINT64_C (0) \
-    + 4096 * sizeof (uint64_t) + ARENA_ALIGNMENT \
     + 4096 * sizeof (uint64_t) + ARENA_ALIGNMENT)
 extern const struct codec_type plan_offer_type;
 
@@ -367,7 +362,7 @@ struct units_plan_reply {
 #define UNITS_PLAN_REPLY_UNITS_COUNT_MAX 1000
 #define UNITS_PLAN_REPLY_STAYS_COUNT_MAX 1000
 #define UNITS_PLAN_REPLY_BLOCKS_COUNT_MAX 1000
-#define UNITS_PLAN_REPLY_ENCODED_MAX 1331548
+#define UNITS_PLAN_REPLY_ENCODED_MAX 1003804
 #define UNITS_PLAN_REPLY_ARENA_MAX (UINT64_C (0) \
     + 16 * sizeof (struct plan_offer) + ARENA_ALIGNMENT \
     + 16 * PLAN_OFFER_ARENA_MAX \

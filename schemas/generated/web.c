@@ -2906,7 +2906,6 @@ static const struct web_field plan_offer_fields[] = {
     {.name = "from", .doc = "", .form = WEB_FROM},
     {.name = "to", .doc = "", .form = WEB_TO_BY_COUNT},
     {.name = "free", .doc = "what can still be sold in each night, hour or slot", .form = WEB_PLAIN},
-    {.name = "covers", .doc = "the guests who arrive in each hour or slot; only in the plan of a single day", .form = WEB_PLAIN},
 };
 static const struct web_type plan_offer_web = {&plan_offer_type, plan_offer_fields, ""};
 

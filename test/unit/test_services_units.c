@@ -183,9 +183,6 @@ static void test_units__a_party_gets_the_smallest_unit_that_suits_it (void **sta
     assert_refused (world_reserve (w, &alice, RESERVE_MODE_BOOK, &item, 1, NULL), REFUSED, "SOLD_OUT");
     item.people = 7;
     assert_refused (world_reserve (w, &alice, RESERVE_MODE_BOOK, &item, 1, NULL), REFUSED, "TOO_SMALL");
-    struct units_plan_reply plan = read_plan (today + 1, 1);
-    assert_int_equal (plan.offers[2].covers[19], 4);
-    assert_int_equal (plan.offers[2].covers[20], 0);
 }
 
 /* ---- the desk */

@@ -170,38 +170,10 @@ struct plan {
     uint64_t begin, end; /* the buckets of the present offer */
 };
 
-/* A party at several tables counts at the first of them. */
-static void count_covers (struct service_call *call, const struct plan *plan, struct plan_offer *row)
-{
-    size_t mark;
-    struct units_layout layout;
-    struct units_occupant stay;
-    row->has_covers = true;
-    row->covers_count = row->count;
-    row->covers = service_zero (call, row->count * sizeof *row->covers);
-    mark = call->arena->used;
-    units_layout_load (call, &row->offer, 0, &layout);
-    call->arena->used = mark;
-    for (uint32_t number = 0; number < layout.count; number++)
-        for (uint64_t from = plan->begin;
-             units_occupant_next (call, &row->offer, number, from, &stay) && stay.begin < plan->end; from = stay.end) {
-            struct unit_booking booking;
-            bool arrives = false;
-            if (stay.begin < plan->begin || stay.units.numbers[0] != number || stay.people == 0)
-                continue;
-            units_booking_load (call, &stay.reservation, &booking);
-            for (size_t i = 0; i < booking.stays_count; i++)
-                arrives = arrives || booking.stays[i].begin == stay.begin; /* not a change of tables */
-            call->arena->used = mark;
-            row->covers[stay.begin - plan->begin] += arrives ? stay.people : 0;
-        }
-}
-
 static bool add_offer (
     struct service_call *call, struct listing *list, const struct offer_head *head, struct plan *plan)
 {
     uint64_t count = plan->end - plan->begin;
-    bool has_covers = plan->reply.days == 1 && zone_on_clock (calendar_bucket_s (head));
     struct offer offer;
     if (plan->reply.offers_count == UNITS_PLAN_REPLY_OFFERS_COUNT_MAX || !listing_take (list, 200 + 10 * count))
         return false;
@@ -219,8 +191,6 @@ static bool add_offer (
     else
         service_damage (call);
     call->arena->used = mark;
-    if (has_covers)
-        count_covers (call, plan, row);
     return true;
 }
 
