@@ -368,6 +368,99 @@ static void test_services_joins__the_search_finds_a_table_exactly_when_one_can_b
     assert_true (refused > 50 && joined > 20);
 }
 
+/* ---- overbooking, and changes to the offers */
+
+static enum status change_offer (const struct id *offer, struct patch_offer_request patch)
+{
+    patch.offer = *offer;
+    return world_call (w, METHOD_NUMBER_CATALOG_PATCH_OFFER, &owner, &patch);
+}
+
+static void allow_overbooking (const struct id *offer, uint64_t parties)
+{
+    assert_ok (change_offer (offer,
+        (struct patch_offer_request){.has_policy = true, .policy = {.has_overbooking = true, .overbooking = parties}}));
+}
+
+static void test_services_joins__kept_tables_do_not_add_to_the_overbooking (void **state)
+{
+    (void) state;
+    struct id id;
+    add_table (&twos, "V", (struct new_unit){.has_walk_in = true, .walk_in = true});
+    add_table (&twos, "W", (struct new_unit){.has_walk_in = true, .walk_in = true});
+    allow_overbooking (&twos, 1);
+    for (uint64_t left = 3; left > 0; left--) {
+        assert_int_equal (world_bucket (w, &twos, NOW + 1).free, left);
+        assert_ok (book (&alice, party_item (&twos, NOW + 1, 4, 2), &id));
+    }
+    assert_string_equal (tables_of (&id), "");
+    assert_cannot (book (&alice, party_item (&twos, NOW + 1, 4, 2), NULL), "SOLD_OUT");
+    assert_ok (seat (2, "", &id));
+    assert_ok (seat (2, "", &id));
+}
+
+static void test_services_joins__joined_tables_do_not_add_to_the_overbooking (void **state)
+{
+    (void) state;
+    struct id id;
+    struct reserve_item couples = party_item (&twos, SEVEN, 6, 4);
+    assert_ok (combine ("1A"));
+    assert_ok (combine ("2B"));
+    allow_overbooking (&twos, 2);
+    for (int i = 0; i < 2; i++)
+        assert_ok (book (&alice, party_item (&fours, SEVEN, 6, 6), NULL));
+    couples.has_quantity = true;
+    couples.quantity = couples.people = 3;
+    assert_cannot (book (&alice, couples, NULL), "SOLD_OUT");
+    couples.quantity = 2;
+    assert_ok (book (&alice, couples, &id));
+    assert_int_equal (world_bucket (w, &twos, SEVEN).free, 0);
+    assert_cannot (book (&bob, party_item (&twos, SEVEN + 5, 2, 2), NULL), "SOLD_OUT");
+    couples.quantity = 1;
+    couples.people = 2;
+    assert_ok (world_move (w, &alice, &id, &couples, 1));
+    assert_int_equal (world_bucket (w, &twos, SEVEN).free, 1);
+    assert_ok (book (&bob, party_item (&twos, SEVEN + 5, 2, 2), NULL));
+    couples.count = 7;
+    assert_ok (world_move (w, &host, &id, &couples, 1)); /* it does not count against itself */
+}
+
+static void test_services_joins__an_offer_that_lends_a_table_keeps_its_slots (void **state)
+{
+    (void) state;
+    struct id id;
+    struct patch_offer_request half_hours = {.has_slot_minutes = true,
+        .slot_minutes = 30,
+        .has_first_bucket = true,
+        .first_bucket = NOW / 2,
+        .has_last_bucket = true,
+        .last_bucket = NOW / 2 + 1000};
+    assert_ok (combine ("1A"));
+    assert_ok (book (&alice, party_item (&fours, SEVEN, 6, 6), &id));
+    assert_cannot (change_offer (&twos, half_hours), "IN_USE");
+    assert_ok (world_resolve (w, METHOD_NUMBER_RESERVE_CANCEL, &alice, &id));
+    assert_ok (change_offer (&twos, half_hours));
+}
+
+static void test_services_joins__a_party_that_has_begun_extends_at_the_same_tables (void **state)
+{
+    (void) state;
+    struct id id;
+    struct reserve_item item = party_item (&fours, SEVEN, 4, 6);
+    assert_ok (combine ("2B"));
+    assert_ok (book (&alice, item, &id));
+    assert_ok (combine ("1A"));
+    struct id next;
+    assert_ok (book (&bob, party_item (&twos, SEVEN + 4, 4, 2), &next));
+    assert_ok (assign (&next, "2"));
+    w->now_ms = (SEVEN + 1) * SLOT_MS;
+    item.count = 6;
+    assert_cannot (world_move (w, &host, &id, &item, 1), "SOLD_OUT");
+    assert_ok (assign (&next, "1"));
+    assert_ok (world_move (w, &host, &id, &item, 1));
+    assert_string_equal (tables_of (&id), "2B");
+}
+
 int main (void)
 {
 #define TEST(name) cmocka_unit_test_setup_teardown (name, setup, restaurant_teardown)
@@ -383,6 +476,10 @@ int main (void)
         TEST (test_services_joins__the_host_joins_tables_during_a_meal),
         TEST (test_services_joins__covers_count_each_quarter_hour),
         TEST (test_services_joins__the_search_finds_a_table_exactly_when_one_can_be_booked),
+        TEST (test_services_joins__kept_tables_do_not_add_to_the_overbooking),
+        TEST (test_services_joins__joined_tables_do_not_add_to_the_overbooking),
+        TEST (test_services_joins__an_offer_that_lends_a_table_keeps_its_slots),
+        TEST (test_services_joins__a_party_that_has_begun_extends_at_the_same_tables),
     };
     return cmocka_run_group_tests (tests, NULL, NULL);
 }

@@ -9,6 +9,7 @@
 #include "node/services/reserve/hold.h"
 #include "node/services/outcomes/outcomes.h"
 #include "node/services/stock/calendar.h"
+#include "node/services/units/units.h"
 #include "schemas/runtime/assert.h"
 
 /* What the request makes of the offer: a put replaces the whole, but a state or kind of bucket left out stays. */
@@ -204,10 +205,29 @@ static void refuse_in_use (struct service_call *call, const char *field)
         "this cannot change while units of the offer are held or confirmed; make a new offer instead", field);
 }
 
+/* What named units forbid, beyond what the counters know. */
+static bool check_named_units (struct service_call *call, const struct offer *present, const struct offer *offer)
+{
+    if (offer->units > 0 && offer->kind != present->kind &&
+        (offer->kind == OFFER_KIND_DISH || offer->kind == OFFER_KIND_QUOTA)) {
+        service_refuse_field (call, STATUS_FAILED_PRECONDITION, "IN_USE",
+            "dishes and quotas have no named units; remove the offer's units first, or make a new offer", "kind");
+        return false;
+    }
+    const char *period = present->bucket_kind != offer->bucket_kind     ? "bucket_kind"
+                         : present->slot_minutes != offer->slot_minutes ? "slot_minutes"
+                         : present->start_minute != offer->start_minute ? "start_minute"
+                                                                        : NULL;
+    if (period == NULL || !offer->has_units || !units_are_in_use (call, &offer->offer))
+        return true;
+    refuse_in_use (call, period);
+    return false;
+}
+
 /* What the present offer's commitments forbid. */
 static bool check_commitments (struct service_call *call, const struct offer *present, const struct offer *offer)
 {
-    if (!catalog_check_units (call, present, offer->capacity))
+    if (!catalog_check_units (call, present, offer->capacity) || !check_named_units (call, present, offer))
         return false;
     const char *fixed = NULL;
     if (!bytes_equal (present->currency, offer->currency))

@@ -47,7 +47,7 @@ static void make_demand (struct service_call *call, const struct reservation *re
     demand->is_direct =
         reservation->version <= 1 && reservation->state == RESERVE_STATE_CONFIRMED && !reservation->has_whole;
     demand->is_part = reservation->has_whole;
-    demand->is_prepared = false;
+    demand->is_prepared = demand->is_adopted = false;
     demand->prepared_count = 0;
     demand->count = list_items (call, reservation, demand->items);
 }
@@ -146,6 +146,15 @@ void reserve_units_follow (struct service_call *call, const struct reservation *
     struct units_demand demand;
     if (stored_demand (call, reservation, &demand))
         units_follow (call, &demand);
+}
+
+void reserve_units_adopt (struct service_call *call, const struct reservation *reservation)
+{
+    struct units_demand demand;
+    if (!stored_demand (call, reservation, &demand))
+        return;
+    demand.is_adopted = true;
+    units_follow (call, &demand);
 }
 
 void reserve_units_follow_prepared (struct service_call *call, const struct reservation *part)

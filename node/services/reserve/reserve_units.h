@@ -37,6 +37,9 @@ void reserve_units_plan (struct service_call *call, struct counter_plan *plan, c
 /* Before the reservation is stored. */
 void reserve_units_follow (struct service_call *call, const struct reservation *reservation);
 
+/* The same for a reservation that is older than the units of its offer. */
+void reserve_units_adopt (struct service_call *call, const struct reservation *reservation);
+
 /* After a prepared part was stored or dropped. */
 void reserve_units_follow_prepared (struct service_call *call, const struct reservation *part);
 

@@ -12,6 +12,7 @@
 #include "node/services/stock/hours.h"
 #include "node/services/stock/sale_window.h"
 #include "node/services/units/units_join.h"
+#include "node/services/units/units.h"
 #include "schemas/runtime/assert.h"
 
 _Static_assert(RESERVATION_ITEMS_COUNT_MAX <= 100 && ORDER_LINES_COUNT_MAX <= 100, "two digits name an item");
@@ -108,7 +109,7 @@ static enum rule broken_by_adding (struct service_call *call, const struct sale 
     if (rights_is_guest (call) && !head->guests)
         return RULE_GUESTS;
     if (sale->kind == SALE_ORDER &&
-        ((needs_booking (head) && !is_seller (call, sale)) || (head->features & OFFER_HAS_UNITS) != 0))
+        ((needs_booking (head) && !is_seller (call, sale)) || units_offer_has_some (call, head)))
         return RULE_BOOKING_ONLY;
     if (sale->kind != SALE_ORDER && dish_has_daily_stock (call, head))
         return RULE_ORDER_ONLY;

@@ -163,7 +163,7 @@ void units_adoption_commit (struct service_call *call, const struct units_adopti
         size_t mark = call->arena->used;
         struct reservation reservation;
         if (reserve_load (call, &adoption->reservations[i].reservation, &reservation))
-            reserve_units_follow (call, &reservation);
+            reserve_units_adopt (call, &reservation);
         call->arena->used = mark;
     }
 }

@@ -14,6 +14,7 @@
  *   1. A unit has at most one stay or block in each bucket.
  *   2. The stays of a reservation are those that its items need, and also those that a prepared move would need.
  *   3. A sale is accepted without a unit only if its offer allows overbooking and one of its buckets has no free unit.
+ *      In none of its buckets do the stays without a unit then exceed the overbooking and the free units together.
  *   4. A stay that is locked or whose guest has arrived changes its units only by units.Assign.
  *   5. units_follow makes the same choices as the units_check before it, provided that no stay has changed in between.
  */
@@ -90,6 +91,15 @@ void units_layout_store (struct service_call *call, const struct id *offer, cons
 /* Stays that end before this bucket get no unit. */
 uint64_t units_first_bucket (struct service_call *call, const struct offer_head *head);
 
+/* OFFER_HAS_UNITS remains after the last unit was removed, for the sake of past stays. */
+static inline bool units_offer_has_some (struct service_call *call, const struct offer_head *head)
+{
+    return (head->features & OFFER_HAS_UNITS) != 0 && units_first_bucket (call, head) != UINT64_MAX;
+}
+
+/* Whether any of the offer's units has a stay or block at any time. The counters do not know of lent tables. */
+bool units_are_in_use (struct service_call *call, const struct id *offer);
+
 /* The first bucket that is not past; 0 if the offer has no past. */
 uint64_t units_past_before (struct service_call *call, const struct offer_head *head);
 
@@ -142,6 +152,7 @@ struct units_demand {
     bool is_direct; /* it is being booked in one step, as a walk-in is */
     bool is_part;   /* of a booking over several shards */
     bool is_prepared;
+    bool is_adopted; /* it was sold before this call gave its offer the first units */
     size_t count, prepared_count;
     struct units_item items[RESERVATION_ITEMS_COUNT_MAX];
     struct units_item prepared[RESERVATION_ITEMS_COUNT_MAX]; /* what it will have if another shard decides so */

@@ -105,8 +105,10 @@ static void page_load (struct units_board *board, uint32_t number, struct units_
     memset (page->masks + count, 0, (board->layout.count - count) * sizeof *page->masks);
     for (const struct units_stay *stay = board->stays; stay != NULL; stay = stay->next)
         page_mark (page, stay, &stay->stored, false);
-    for (const struct units_stay *stay = board->stays; stay != NULL; stay = stay->next)
+    size_t stays = 0;
+    for (const struct units_stay *stay = board->stays; stay != NULL; stay = stay->next, stays++)
         page_mark (page, stay, &stay->now.units, true);
+    board->change->steps += 1 + stays / 64 + board->layout.count / 256;
 }
 
 /* Valid until the next page is asked for. */
@@ -138,6 +140,41 @@ uint64_t units_board_free_until (struct units_board *board, uint32_t unit, uint6
         uint32_t taken = page_of (board, number)->masks[unit] & bits_of (number, begin, end);
         if (taken != 0)
             return number * PAGE_BUCKETS + (unsigned) __builtin_ctz (taken);
+    }
+    return end;
+}
+
+const uint64_t *units_board_all_free_until (struct units_board *board, uint64_t begin, uint64_t end)
+{
+    struct units_change *change = board->change;
+    size_t count = board->layout.count, still_free = count;
+    if (change->untils == NULL)
+        change->untils = service_alloc (change->call, UNITS_MAX * sizeof *change->untils);
+    uint64_t *untils = change->untils;
+    for (size_t unit = 0; unit < count; unit++)
+        untils[unit] = end;
+    for (uint64_t number = begin / PAGE_BUCKETS; number * PAGE_BUCKETS < end && still_free > 0; number++) {
+        const uint32_t *masks = page_of (board, number)->masks, bits = bits_of (number, begin, end);
+        for (size_t unit = 0; unit < count; unit++)
+            if ((masks[unit] & bits) != 0 && untils[unit] == end) {
+                untils[unit] = number * PAGE_BUCKETS + (unsigned) __builtin_ctz (masks[unit] & bits);
+                still_free--;
+            }
+        change->steps += count / 256;
+    }
+    return untils;
+}
+
+uint64_t units_board_next_full (struct units_board *board, const bool *marked, uint64_t begin, uint64_t end)
+{
+    for (uint64_t number = begin / PAGE_BUCKETS; begin < end && number * PAGE_BUCKETS < end; number++) {
+        const uint32_t *masks = page_of (board, number)->masks;
+        uint32_t full = bits_of (number, begin, end);
+        for (size_t unit = 0; unit < board->layout.count && full != 0; unit++)
+            full &= marked[unit] ? masks[unit] : UINT32_MAX;
+        board->change->steps += board->layout.count / 256;
+        if (full != 0)
+            return number * PAGE_BUCKETS + (unsigned) __builtin_ctz (full);
     }
     return end;
 }

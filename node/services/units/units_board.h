@@ -15,6 +15,8 @@
 #include "node/services/units/units.h"
 
 #define UNITS_CHANGE_STEPS_MAX 400000
+#define UNITS_CHANGE_STEPS_LAST                                                                                        \
+    ((size_t) 2 * UNITS_CHANGE_STEPS_MAX)            /* up to here, a stay may still take a free unit */
 #define UNITS_CHANGE_BYTES_MAX ((size_t) 768 * 1024) /* room for about 4,000 moved stays */
 #define UNITS_CACHED_PAGES 32
 #define UNITS_EDITS_MAX 2 /* a swap changes two reservations */
@@ -29,6 +31,7 @@ struct units_stay {
     struct unit_place *place;      /* of an edited reservation, which gets the result; otherwise NULL */
     uint32_t mark;                 /* for the search */
     bool pinned;                   /* staff have just chosen its units */
+    bool overbooked;               /* the change has accepted that it has no unit */
 };
 
 /* ---- units_candidates.c */
@@ -95,6 +98,8 @@ struct units_change {
     struct units_edit edits[UNITS_EDITS_MAX];
     size_t edits_count;
     struct units_move *spare_moves; /* for the search */
+    uint64_t *untils;               /* for units_board_all_free_until */
+    bool is_adoption;               /* the stays were sold before their offer had units */
     uint32_t mark;
     size_t steps, bytes;
     struct units_problem problem; /* the first one */
@@ -116,6 +121,13 @@ bool units_board_are_free (struct units_board *board, const struct units_set *un
 
 /* The first occupied bucket of the unit in [begin, end), or `end`. */
 uint64_t units_board_free_until (struct units_board *board, uint32_t unit, uint64_t begin, uint64_t end);
+
+/* The same for each of the board's units, valid until the next such call. Asking unit by unit would load the bitmaps of
+ * a long stay again for each unit, because they do not all fit in the cache. */
+const uint64_t *units_board_all_free_until (struct units_board *board, uint64_t begin, uint64_t end);
+
+/* The first bucket in [begin, end) in which all the marked units are occupied, or `end`. */
+uint64_t units_board_next_full (struct units_board *board, const bool *marked, uint64_t begin, uint64_t end);
 
 /* The first occupant of the unit in [begin, end), or NULL. */
 struct units_stay *units_board_first (struct units_board *board, uint32_t unit, uint64_t begin, uint64_t end);
@@ -157,6 +169,17 @@ bool units_search (struct units_stay *stay, const struct units_set *required, ui
 /* The same, but an offer that is overbooked may leave this stay, or those in the way of `required`, without a unit. A
  * failure is noted in the change's problem. */
 bool units_place (struct units_stay *stay, const struct units_set *required);
+
+/* ---- units_overbooking.c */
+
+#define UNITS_COUNTED_BUCKETS_MAX 1024
+
+/* Counts the stays without a unit in each of `count` buckets, at most UNITS_COUNTED_BUCKETS_MAX. False if there are too
+ * many to count. */
+bool units_count_unassigned (struct units_board *board, uint64_t first, size_t count, uint32_t *stays);
+
+/* Whether the offer's overbooking covers this lifted stay. If so, the stay counts against it from now on. */
+bool units_overbook (struct units_stay *stay);
 
 /* ---- units_follow.c */
 

@@ -89,6 +89,18 @@ static void lift_before (struct units_change *change, const struct units_edit *e
     }
 }
 
+/* Whether the guest may be in these units already, although nobody has recorded a check-in. */
+static bool has_begun_in (const struct units_edit *edit, struct units_board *board, const struct units_occupant *stay)
+{
+    units_board_time (board);
+    for (struct walk walk = {.reservation = &edit->reservation, .booking = &edit->before};
+         stay->begin < board->past_before && walk_next (&walk);)
+        if (walk.occupant.begin < board->past_before && id_equal (&walk.place->offer, &board->head.offer) &&
+            units_set_equal (&walk.occupant.units, &stay->units))
+            return true;
+    return false;
+}
+
 /* Puts the stays whose units are free, and appends the others to a list. Returns its new end. */
 static struct waiting **put_after (struct units_change *change, const struct units_edit *edit, struct waiting **end)
 {
@@ -104,7 +116,7 @@ static struct waiting **put_after (struct units_change *change, const struct uni
         }
         *end = units_change_alloc (change, sizeof **end);
         (*end)->stay = stay;
-        if (units_is_fixed (stay))
+        if (occupant->units.count > 0 && (units_is_fixed (stay) || has_begun_in (edit, stay->board, occupant)))
             (*end)->required = occupant->units;
         end = &(*end)->next;
     }

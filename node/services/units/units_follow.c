@@ -297,6 +297,7 @@ struct units_change *units_edit_for (struct service_call *call, const struct uni
     struct unit_booking stored = {0}, needed, prepared = {0};
     size_t successors[UNIT_BOOKING_STAYS_COUNT_MAX];
     bool continues[UNIT_BOOKING_STAYS_COUNT_MAX];
+    change->is_adoption = demand->is_adopted;
     if (!demand->is_new)
         units_booking_load (call, &demand->reservation, &stored);
     bool complete = list_needed (change, demand->items, demand->count, &stored, &needed);

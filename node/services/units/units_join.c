@@ -52,12 +52,14 @@ void units_join_continue (struct units_change *change, struct unit_stay *stay, c
     struct units_board *board = units_board_of (change, &place->offer);
     if (!units_are_tables (&board->head))
         return;
+    units_board_time (board);
+    bool has_begun = stay->begin < board->past_before && needed->begin < board->past_before;
     if (stay->locked || stay->arrived) {
         /* Only the host can add chairs. */
         if (larger && place->numbers_count > 0 && !rights_may (change->call, &board->head.provider, RIGHT_BOOKINGS) &&
             !units_table_suits (board, (uint32_t) place->numbers[0], (uint32_t) needed->people, true))
             note_problem (change, UNITS_FIXED_IS_USED, stay);
-    } else if (stay->has_group && (longer || larger)) {
+    } else if (stay->has_group && ((longer && !has_begun) || larger)) {
         place->numbers_count = 0;
         leave_group (stay);
     } else if (needed->people < stay->people) {

@@ -61,7 +61,7 @@ void units_table_candidates (struct units_board *board, struct units_candidates 
 /* Whether some table of the offer, or some combination with one, is for a party of this size. */
 bool units_tables_seat (struct service_call *call, const struct offer_head *head, uint64_t people);
 
-/* Lowers each of left[] to the tables that no party has joined and that the caller could get. */
+/* Lowers each of left[] to the free tables that the caller could get, plus the overbooking that is not used yet. */
 void units_tables_left (
     struct service_call *call, const struct offer_head *head, uint64_t first, uint64_t count, uint32_t *left);
 

@@ -48,12 +48,12 @@ bool units_is_fixed (struct units_stay *stay)
     return stay->board->head.bucket_kind != BUCKET_KIND_NIGHT || stay->now.begin <= stay->board->now;
 }
 
-/* A stay that has begun may be in its unit although nobody has recorded a check-in. */
+/* A stay that has begun may be in its unit although nobody has recorded a check-in, unless the units are new. */
 static bool can_move (const struct search *search, struct units_stay *other)
 {
     if (units_is_fixed (other))
         return false;
-    if (other->now.begin >= search->stay->now.begin)
+    if (search->change->is_adoption && other->now.begin >= search->stay->now.begin)
         return true;
     units_board_time (search->board);
     return other->now.begin >= search->board->past_before;
@@ -74,20 +74,44 @@ static struct units_candidates *candidates_of (const struct search *search, cons
 
 /* ---- step 1 */
 
+static bool are_free_until (const uint64_t *untils, const struct units_set *units, uint64_t end)
+{
+    for (size_t i = 0; i < units->count; i++)
+        if (untils[units->numbers[i]] < end)
+            return false;
+    return true;
+}
+
+/* Adds `side` to the units that are occupied in this bucket. */
+static void mark_neighbours (struct units_board *board, uint64_t bucket, uint8_t side, uint8_t *sides)
+{
+    const uint64_t *untils = units_board_all_free_until (board, bucket, bucket + 1);
+    for (size_t unit = 0; unit < board->layout.count; unit++)
+        sides[unit] |= untils[unit] == bucket ? side : 0;
+}
+
 /* Among the best free candidates, one whose neighbours adjoin the stay: that leaves the longest gaps for later sales. */
 static const struct units_set *find_free (const struct search *search)
 {
     const struct units_candidate *best = NULL;
     uint64_t begin = search->stay->now.begin, end = search->stay->now.end;
+    uint8_t sides[UNITS_MAX] = {0};
     int best_score = -1;
+    if (begin > 0)
+        mark_neighbours (search->board, begin - 1, 1, sides);
+    if (end <= UINT32_MAX)
+        mark_neighbours (search->board, end, 2, sides);
+    const uint64_t *untils = units_board_all_free_until (search->board, begin, end);
     for (size_t i = 0; i < search->candidates->count && best_score < 2; i++) {
         const struct units_candidate *candidate = &search->candidates->list[i];
+        unsigned adjoins = 0;
         if (best != NULL && candidate->rank > best->rank)
             break;
-        if (!units_board_are_free (search->board, &candidate->units, begin, end))
+        if (!are_free_until (untils, &candidate->units, end))
             continue;
-        int score = (begin > 0 && !units_board_are_free (search->board, &candidate->units, begin - 1, begin)) +
-                    (end <= UINT32_MAX && !units_board_are_free (search->board, &candidate->units, end, end + 1));
+        for (size_t k = 0; k < candidate->units.count; k++)
+            adjoins |= sides[candidate->units.numbers[k]];
+        int score = __builtin_popcount (adjoins);
         if (score > best_score) {
             best = candidate;
             best_score = score;
@@ -98,13 +122,12 @@ static const struct units_set *find_free (const struct search *search)
 
 /* ---- step 2 */
 
-static bool has_free_unit (struct units_board *board, uint64_t bucket, bool with_walk_in)
+static bool has_free_unit (struct units_board *board, uint64_t bucket)
 {
-    for (uint32_t unit = 0; unit < board->layout.count; unit++) {
-        const struct units_spec *spec = &board->layout.specs[unit];
-        if (!spec->removed && (with_walk_in || !spec->walk_in) && units_board_is_free (board, unit, bucket, bucket + 1))
+    board->change->steps += board->layout.count / 128;
+    for (uint32_t unit = 0; unit < board->layout.count; unit++)
+        if (!board->layout.specs[unit].removed && units_board_is_free (board, unit, bucket, bucket + 1))
             return true;
-    }
     return false;
 }
 
@@ -123,6 +146,7 @@ static bool may_make_room (
     const struct search *search, struct units_candidates *candidates, uint64_t bucket, uint32_t mark)
 {
     candidates->mark = mark;
+    search->change->steps += candidates->count / 128;
     if (reaches_free_unit (search, candidates, bucket))
         return true;
     for (size_t i = 0; i < candidates->count && !is_exhausted (search); i++)
@@ -141,8 +165,11 @@ static bool may_make_room (
 static bool find_full_bucket (const struct search *search, uint64_t *bucket)
 {
     bool joins = search->board->head.kind == OFFER_KIND_TABLE; /* for others, loading every guest would be in vain */
-    for (uint64_t at = search->stay->now.begin; at < search->stay->now.end; at++)
-        if ((!joins && !has_free_unit (search->board, at, true)) ||
+    const bool *alone = search->candidates->alone;
+    uint64_t end = search->stay->now.end;
+    for (uint64_t at = units_board_next_full (search->board, alone, search->stay->now.begin, end);
+         at < end && !is_exhausted (search); at = units_board_next_full (search->board, alone, at + 1, end))
+        if ((!joins && !has_free_unit (search->board, at)) ||
             !may_make_room (search, search->candidates, at, ++search->change->mark)) {
             *bucket = at;
             return true;
@@ -226,11 +253,12 @@ struct ranking {
 static bool ranking_next (struct units_board *board, struct ranking *ranking)
 {
     struct ranking best = *ranking;
+    const uint64_t *untils = units_board_all_free_until (board, ranking->begin, ranking->end);
     bool found = false;
     for (uint32_t unit = 0; unit < board->layout.count; unit++) {
         if (!ranking->allowed[unit])
             continue;
-        uint64_t until = units_board_free_until (board, unit, ranking->begin, ranking->end);
+        uint64_t until = untils[unit];
         bool is_later = until < ranking->until || (until == ranking->until && unit > ranking->unit);
         if (is_later && (!found || until > best.until)) {
             best.until = until;
@@ -348,9 +376,10 @@ static bool try_units (struct search *search, size_t pending, size_t moves_left,
 static size_t count_free (struct search *search, const struct units_stay *stay, size_t enough)
 {
     const struct units_candidates *candidates = candidates_of (search, stay);
+    const uint64_t *untils = units_board_all_free_until (search->board, stay->now.begin, stay->now.end);
     size_t count = 0;
     for (size_t i = 0; i < candidates->count && count < enough; i++)
-        count += units_board_are_free (search->board, &candidates->list[i].units, stay->now.begin, stay->now.end);
+        count += are_free_until (untils, &candidates->list[i].units, stay->now.end);
     search->change->steps += 1 + candidates->count / 16;
     return count;
 }
@@ -424,20 +453,14 @@ bool units_search (struct units_stay *stay, const struct units_set *required, ui
     maitre_assert (stay->now.units.count == 0);
     search.candidates = required != NULL ? only_candidate (stay->board, required) : candidates_of (&search, stay);
     *bucket = stay->now.begin;
+    if (search.change->steps >= UNITS_CHANGE_STEPS_LAST)
+        return false;
     const struct units_set *units = find_free (&search);
     if (units != NULL) {
         units_board_put (stay, units);
         return true;
     }
     return !find_full_bucket (&search, bucket) && (place_by_swaps (&search) || place_by_search (&search));
-}
-
-static bool is_overbooked (struct units_stay *stay)
-{
-    for (uint64_t at = stay->now.begin; stay->board->head.overbooking > 0 && at < stay->now.end; at++)
-        if (!has_free_unit (stay->board, at, false))
-            return true;
-    return false;
 }
 
 /* Takes the units from the stays that have them. Those that find no others must be overbooked. */
@@ -457,7 +480,7 @@ static bool take_from_others (struct units_stay *stay, const struct units_set *r
     units_board_put (stay, required);
     bool allowed = true;
     for (size_t i = 0; i < count; i++)
-        allowed = (units_search (displaced[i], NULL, &bucket) || is_overbooked (displaced[i])) && allowed;
+        allowed = (units_search (displaced[i], NULL, &bucket) || units_overbook (displaced[i])) && allowed;
     return allowed;
 }
 
@@ -472,7 +495,7 @@ bool units_place (struct units_stay *stay, const struct units_set *required)
         bool has_size = units_are_tables (&board->head)
                             ? units_tables_seat (board->change->call, &board->head, stay->now.people)
                             : units_candidates_of (board, stay->now.people, true)->count > 0;
-        if (units_candidates_of (board, stay->now.people, walk_in)->count > 0 && is_overbooked (stay))
+        if (units_candidates_of (board, stay->now.people, walk_in)->count > 0 && units_overbook (stay))
             return true;
         problem.verdict = has_size ? UNITS_NONE_FREE : UNITS_NONE_FITS;
     } else if (board->head.overbooking > 0 && take_from_others (stay, required)) {

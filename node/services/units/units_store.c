@@ -153,6 +153,23 @@ uint64_t units_first_bucket (struct service_call *call, const struct offer_head 
     return bucket > 0 ? bucket - 1 : 0;
 }
 
+static bool any_visit (void *argument, struct bytes key, struct bytes value)
+{
+    (void) key;
+    (void) value;
+    *(bool *) argument = true;
+    return false;
+}
+
+bool units_are_in_use (struct service_call *call, const struct id *offer)
+{
+    struct key from = key_entity (TABLE_UNIT_PAGE, offer), to = from;
+    bool found = false;
+    key_after_prefix (&to);
+    state_scan (call->state, key_of (&from), key_of (&to), false, any_visit, &found);
+    return found;
+}
+
 uint64_t units_past_before (struct service_call *call, const struct offer_head *head)
 {
     return calendar_has_past (call, head) ? calendar_bucket (call, head, call->time_ms) : 0;

@@ -135,8 +135,14 @@ void units_tables_left (
     size_t mark = call->arena->used;
     struct units_board *board = units_board_of (units_change_new (call), &head->offer);
     bool is_desk = rights_may (call, &head->provider, RIGHT_BOOKINGS);
+    uint32_t unassigned[UNITS_COUNTED_BUCKETS_MAX];
+    bool may_overbook = false;
     for (uint64_t i = 0; i < count && board->layout.since_ms != UINT64_MAX; i++) {
-        uint32_t tables = head->overbooking;
+        size_t at = i % UNITS_COUNTED_BUCKETS_MAX;
+        if (at == 0 && head->overbooking > 0)
+            may_overbook = units_count_unassigned (board, first + i,
+                count - i < UNITS_COUNTED_BUCKETS_MAX ? count - i : UNITS_COUNTED_BUCKETS_MAX, unassigned);
+        uint32_t tables = may_overbook && unassigned[at] < head->overbooking ? head->overbooking - unassigned[at] : 0;
         for (uint32_t unit = 0; unit < board->layout.count && tables < left[i]; unit++)
             tables += is_for_sale (board, unit, is_desk) && units_board_is_free (board, unit, first + i, first + i + 1);
         left[i] = tables < left[i] ? tables : left[i];
