@@ -442,6 +442,17 @@ static void test_services_joins__an_offer_that_lends_a_table_keeps_its_slots (vo
     assert_ok (change_offer (&twos, half_hours));
 }
 
+static void test_services_joins__a_lent_table_has_no_lock_of_its_own (void **state)
+{
+    (void) state;
+    struct units_lock_request lock = {.has_stay = true, .stay = 2};
+    assert_ok (combine ("1A"));
+    assert_ok (book (&alice, party_item (&fours, SEVEN, 6, 6), &lock.reservation));
+    assert_refused (world_call (w, METHOD_NUMBER_UNITS_LOCK, &host, &lock), STATUS_NOT_FOUND, "NO_STAY");
+    lock.stay = 1;
+    assert_ok (world_call (w, METHOD_NUMBER_UNITS_LOCK, &host, &lock));
+}
+
 static void test_services_joins__a_party_that_has_begun_extends_at_the_same_tables (void **state)
 {
     (void) state;
@@ -479,6 +490,7 @@ int main (void)
         TEST (test_services_joins__kept_tables_do_not_add_to_the_overbooking),
         TEST (test_services_joins__joined_tables_do_not_add_to_the_overbooking),
         TEST (test_services_joins__an_offer_that_lends_a_table_keeps_its_slots),
+        TEST (test_services_joins__a_lent_table_has_no_lock_of_its_own),
         TEST (test_services_joins__a_party_that_has_begun_extends_at_the_same_tables),
     };
     return cmocka_run_group_tests (tests, NULL, NULL);

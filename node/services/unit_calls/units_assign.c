@@ -286,7 +286,7 @@ void units_lock_apply (struct service_call *call)
     struct units_edit *edit = units_change_edit (change, &request->reservation, &booking);
     for (size_t i = 0; i < booking.stays_count; i++) {
         struct unit_stay *stay = &edit->after.stays[i];
-        if ((request->has_stay && request->stay != i + 1) || !is_own (call, stay, &head) ||
+        if ((request->has_stay && request->stay != i + 1) || stay->companion || !is_own (call, stay, &head) ||
             (!request->unlock && units_place_of (stay)->numbers_count == 0))
             continue;
         stay->locked = !request->unlock;
