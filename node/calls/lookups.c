@@ -344,6 +344,14 @@ static void route_write (struct calls *calls, struct call *call, const struct lo
     free (body);
 }
 
+/* A retry of the call gives each step the same request id, so a step that was applied is replayed and changes nothing.
+ * The caller is part of the id because outcomes are stored by principal, and the node claims names as itself. */
+static struct id step_request_id (const struct call *call, const struct question *question)
+{
+    uint64_t caller = checksum64 (question->method, id_bytes (&call->principal.id));
+    return id_make (id_time_ms (&call->request_id), question->hash, checksum64 (caller, id_bytes (&call->request_id)));
+}
+
 /* Asks the next question, or routes the write. True when the lookup is over. */
 static bool step (struct calls *calls, struct lookup *lookup)
 {
@@ -373,10 +381,8 @@ static bool step (struct calls *calls, struct lookup *lookup)
     }
     if (question->method == METHOD_NUMBER_CATALOG_PREPARE_SHORT_NAME) /* it checks the caller's rights */
         own->principal = call->principal;
-    if (own->write) { /* its id has the shard's hash, and differs from those of other lookups in this loop iteration */
-        uint64_t random = checksum64 (call_token (calls, own), id_bytes (&own->request_id));
-        own->request_id = id_make (id_time_ms (&own->request_id), question->hash, random);
-    }
+    if (own->write)
+        own->request_id = step_request_id (call, question);
     own->shard = own->method->route == ROUTE_NONE ? 0 : placement_shard (question->hash, calls->core->config.shards);
     lookup->waiting = true;
     call_route (calls, own, bytes_of (question->body, question->len), 0);

@@ -13,7 +13,8 @@
  *            ReleaseShortName  system shard      removes the name, if it was last claimed with a lower fence
  *
  * A crash between two steps leaves a name that is registered but not shown, like an earlier one. The fence orders a set
- * and a release that overlap: one of the two is refused.
+ * and a release that overlap: one of the two is refused. A retry with the same request id replays the steps that were
+ * applied, and makes the others.
  *
  * Invariants
  *   1. The name that a provider shows is registered to it. A restore removes any other (services_restored_short_names).
