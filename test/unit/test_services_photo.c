@@ -321,7 +321,7 @@ static void test_services_photo__a_gallery_has_a_limit (void **state)
     assert_int_equal (write_as (&owner, &late, 0, sample_png ()), STATUS_OK);
 }
 
-static void test_services_photo__providers_and_shards_have_limits (void **state)
+static void test_services_photo__a_provider_has_limits (void **state)
 {
     (void) state;
     struct id last = {{0}};
@@ -334,16 +334,81 @@ static void test_services_photo__providers_and_shards_have_limits (void **state)
     w->now_ms += PHOTO_UPLOAD_TTL_MS;
     while (world_tick (w))
         continue;
+    /* Uploads that have sent nothing fill their own provider's quota, and nobody else's. */
     for (size_t i = 0; i <= PHOTO_SHARD_BYTES_MAX / PHOTO_PROVIDER_BYTES_MAX; i++) {
-        bool full = i == PHOTO_SHARD_BYTES_MAX / PHOTO_PROVIDER_BYTES_MAX;
         struct id other = world_provider (w);
         world_member (w, &other, &owner, MEMBER_ROLE_OWNER);
-        for (size_t k = 0; !full && k < PHOTO_PROVIDER_BYTES_MAX / PICTURE_BYTES_MAX; k++)
+        for (size_t k = 0; k < PHOTO_PROVIDER_BYTES_MAX / PICTURE_BYTES_MAX; k++)
             begin (&other, PICTURE_BYTES_MAX, "");
-        w->unchecked = !full;
         assert_refused (create (&owner, &other, 1, ""), STATUS_FAILED_PRECONDITION, "PHOTO_STORAGE_FULL");
-        assert_int_equal (w->refusal.limit, full ? PHOTO_SHARD_BYTES_MAX : PHOTO_PROVIDER_BYTES_MAX);
+        assert_int_equal (w->refusal.limit, PHOTO_PROVIDER_BYTES_MAX);
     }
+    w->unchecked = false;
+    upload (&room, sample_png (), "");
+}
+
+static void put_usage (const struct id *provider, uint64_t count, uint64_t bytes)
+{
+    struct key key = key_entity (TABLE_PHOTO_USAGE, provider);
+    uint8_t value[16];
+    bytes_put_u64 (value, count);
+    bytes_put_u64 (value + 8, bytes);
+    state_put (&w->state, key_of (&key), bytes_of (value, sizeof value));
+}
+
+static void test_services_photo__a_full_shard_refuses_uploads_and_chunks (void **state)
+{
+    (void) state;
+    struct id first = begin (&room, sizeof large, ""), second = begin (&room, sizeof large, "");
+    w->has_twin = false;
+    w->unchecked = true; /* the usage stands in for 2 GiB of other photos */
+    put_usage (&(struct id){{0}}, 2, PHOTO_SHARD_BYTES_MAX - sizeof large);
+    assert_refused (create (&owner, &room, sizeof large + 1, ""), STATUS_FAILED_PRECONDITION, "PHOTO_STORAGE_FULL");
+    assert_int_equal (w->refusal.limit, PHOTO_SHARD_BYTES_MAX);
+    assert_int_equal (write_large (&first, 0), STATUS_OK);
+    assert_int_equal (write_large (&second, 0), STATUS_OK);
+    assert_refused (write_large (&first, 1), STATUS_FAILED_PRECONDITION, "PHOTO_STORAGE_FULL");
+    assert_int_equal (delete_as (&owner, &second), STATUS_OK);
+    assert_int_equal (write_large (&first, 1), STATUS_OK);
+    assert_int_equal (write_large (&first, 2), STATUS_OK);
+    assert_refused (create (&owner, &room, 1, ""), STATUS_FAILED_PRECONDITION, "PHOTO_STORAGE_FULL");
+    w->has_twin = true;
+}
+
+static size_t photo_scans;
+
+static void counting_scan (
+    void *context, struct bytes from, struct bytes to, bool reverse, state_visit *visit, void *argument)
+{
+    photo_scans += from.len > 0 && from.data[0] == TABLE_PHOTO;
+    w->state.ops->scan (context, from, to, reverse, visit, argument);
+}
+
+static void test_services_photo__usage_is_recounted_in_one_pass (void **state)
+{
+    (void) state;
+    struct id nobody = world_id (w);
+    struct state_ops ops = *w->state.ops;
+    struct state counted = {&ops, w->state.context};
+    char drift[200];
+    ops.scan = counting_scan;
+    for (size_t i = 0; i < 5; i++) {
+        struct id other = world_provider (w);
+        world_member (w, &other, &owner, MEMBER_ROLE_OWNER);
+        upload (&other, sample_png (), "");
+    }
+    begin (&room, 7, "");
+    assert_true (services_check (&w->config, &counted, drift, sizeof drift));
+    assert_int_equal (photo_scans, 1);
+
+    const struct photo_usage usages[] = {{2, 7}, {1, 8}, {1, 7}};
+    for (size_t i = 0; i < 3; i++) {
+        put_usage (&hotel, usages[i].count, usages[i].bytes);
+        assert_int_equal (services_check (&w->config, &w->state, drift, sizeof drift), i == 2);
+    }
+    put_usage (&nobody, 1, 7);
+    assert_false (services_check (&w->config, &w->state, drift, sizeof drift));
+    assert_non_null (strstr (drift, "usage of photos"));
 }
 
 int main (void)
@@ -359,7 +424,9 @@ int main (void)
         cmocka_unit_test_setup_teardown (test_services_photo__is_named_by_the_menu, setup, teardown),
         cmocka_unit_test_setup_teardown (test_services_photo__only_owners_change_them, setup, teardown),
         cmocka_unit_test_setup_teardown (test_services_photo__a_gallery_has_a_limit, setup, teardown),
-        cmocka_unit_test_setup_teardown (test_services_photo__providers_and_shards_have_limits, setup, teardown),
+        cmocka_unit_test_setup_teardown (test_services_photo__a_provider_has_limits, setup, teardown),
+        cmocka_unit_test_setup_teardown (test_services_photo__a_full_shard_refuses_uploads_and_chunks, setup, teardown),
+        cmocka_unit_test_setup_teardown (test_services_photo__usage_is_recounted_in_one_pass, setup, teardown),
     };
     return cmocka_run_group_tests (tests, NULL, NULL);
 }

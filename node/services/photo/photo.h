@@ -11,7 +11,8 @@
  *      changes. So an id names one file for ever.
  *   2. A complete photo is in the gallery of its subject exactly once, and a gallery has only such photos.
  *   3. An incomplete upload has a row in TABLE_PHOTO_DUE, and is removed with its chunks at that time.
- *   4. TABLE_PHOTO_USAGE counts all records, with the full size of uploads, for each provider and for the shard.
+ *   4. TABLE_PHOTO_USAGE counts all records, for each provider and for the shard. An upload counts with its full size for
+ *      its provider, but only with the chunks received for the shard: announcing a file takes no space from others.
  *   5. Every change of a gallery is a new version of its provider or offer.
  */
 #ifndef MAITRED_NODE_SERVICES_PHOTO_PHOTO_H
@@ -57,6 +58,9 @@ bool photo_chunk_load (struct service_call *call, const struct id *id, const str
 /* Add and remove a record with everything but its place in a gallery. */
 void photo_add (struct service_call *call, const struct id *id, const struct photo_record *record);
 void photo_remove (struct service_call *call, const struct id *id, const struct photo_record *record);
+
+/* Stores the next chunk of an upload. The caller stores the record. */
+void photo_chunk_add (struct service_call *call, const struct id *id, uint64_t offset, struct bytes data);
 
 /* When the first upload expires, from `from_ms` on; UINT64_MAX if there is none. */
 uint64_t photo_next_deadline (struct state *state, uint64_t from_ms);

@@ -73,6 +73,18 @@ static bool gallery_has_room (struct service_call *call, const struct photo_gall
                GALLERY_PHOTOS_MAX);
 }
 
+static bool refuse_shard_full (struct service_call *call)
+{
+    return refuse_limit (call, "PHOTO_STORAGE_FULL",
+        "the photo storage of this provider's shard is full; delete some photos, or ask an operator",
+        PHOTO_SHARD_BYTES_MAX);
+}
+
+static bool shard_has_room (struct service_call *call, uint64_t size)
+{
+    return photo_usage_of (call, &(struct id){{0}}).bytes + size <= PHOTO_SHARD_BYTES_MAX || refuse_shard_full (call);
+}
+
 static bool storage_has_room (struct service_call *call, const struct id *provider, uint64_t size)
 {
     struct photo_usage own = photo_usage_of (call, provider), all = photo_usage_of (call, &(struct id){{0}});
@@ -84,11 +96,7 @@ static bool storage_has_room (struct service_call *call, const struct id *provid
         return refuse_limit (call, "PHOTO_STORAGE_FULL",
             "a provider's photos take at most 256 MiB in all; delete some, or upload smaller ones",
             PHOTO_PROVIDER_BYTES_MAX);
-    if (all.bytes + size > PHOTO_SHARD_BYTES_MAX || all.count >= PHOTO_SHARD_COUNT_MAX)
-        return refuse_limit (call, "PHOTO_STORAGE_FULL",
-            "the photo storage of this provider's shard is full; delete some photos, or ask an operator",
-            PHOTO_SHARD_BYTES_MAX);
-    return true;
+    return all.count < PHOTO_SHARD_COUNT_MAX ? shard_has_room (call, size) : refuse_shard_full (call);
 }
 
 static bool check_offset (struct service_call *call, uint64_t offset, uint64_t end)
@@ -248,14 +256,13 @@ static void append_chunk (struct service_call *call, struct photo_record *record
         refuse_picture (call, verdict);
         return;
     }
-    if (last && !publish (call, &request->photo, record, &picture))
+    if (!shard_has_room (call, request->data.len) || (last && !publish (call, &request->photo, record, &picture)))
         return;
     picture_scan_pack (&scan, packed);
     record->upload.scan = bytes_of (packed, PICTURE_SCAN_PACKED_BYTES);
-    struct key key = key_entity (TABLE_PHOTO, &request->photo),
-               chunk = photo_chunk_key (&request->photo, request->offset);
+    struct key key = key_entity (TABLE_PHOTO, &request->photo);
     service_store (call, &key, &photo_record_type, record);
-    state_put (call->state, key_of (&chunk), request->data);
+    photo_chunk_add (call, &request->photo, request->offset, request->data);
     answer_upload (call, &request->photo, record);
 }
 

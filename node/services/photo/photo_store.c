@@ -66,19 +66,32 @@ struct photo_usage photo_usage_of (struct service_call *call, const struct id *p
     return (struct photo_usage){0};
 }
 
-static void change_usage (struct service_call *call, const struct id *provider, uint64_t size, bool adds)
+static void change_usage (struct service_call *call, const struct id *provider, struct photo_usage change, bool adds)
 {
     struct photo_usage usage = photo_usage_of (call, provider);
     struct key key = key_entity (TABLE_PHOTO_USAGE, provider);
     uint8_t value[USAGE_BYTES];
-    bytes_put_u64 (value, adds ? usage.count + 1 : usage.count - 1);
-    bytes_put_u64 (value + 8, adds ? usage.bytes + size : usage.bytes - size);
-    if (!adds && (usage.count == 0 || usage.bytes < size))
+    bytes_put_u64 (value, adds ? usage.count + change.count : usage.count - change.count);
+    bytes_put_u64 (value + 8, adds ? usage.bytes + change.bytes : usage.bytes - change.bytes);
+    if (!adds && (usage.count < change.count || usage.bytes < change.bytes))
         service_damage (call);
-    else if (!adds && usage.count == 1)
+    else if (!adds && usage.count == change.count)
         service_remove (call, &key);
     else
         state_put (call->state, key_of (&key), bytes_of (value, sizeof value));
+}
+
+static void count_record (struct service_call *call, const struct photo_record *record, bool adds)
+{
+    change_usage (call, &record->provider, (struct photo_usage){1, record->size}, adds);
+    change_usage (call, &whole_shard, (struct photo_usage){1, stored_bytes (record)}, adds);
+}
+
+void photo_chunk_add (struct service_call *call, const struct id *id, uint64_t offset, struct bytes data)
+{
+    struct key key = photo_chunk_key (id, offset);
+    state_put (call->state, key_of (&key), data);
+    change_usage (call, &whole_shard, (struct photo_usage){.bytes = data.len}, true);
 }
 
 void photo_add (struct service_call *call, const struct id *id, const struct photo_record *record)
@@ -86,8 +99,7 @@ void photo_add (struct service_call *call, const struct id *id, const struct pho
     struct key key = key_entity (TABLE_PHOTO, id), due = photo_due_key (id, record);
     service_store (call, &key, &photo_record_type, record);
     service_mark (call, &due);
-    change_usage (call, &record->provider, record->size, true);
-    change_usage (call, &whole_shard, record->size, true);
+    count_record (call, record, true);
 }
 
 void photo_remove (struct service_call *call, const struct id *id, const struct photo_record *record)
@@ -102,8 +114,7 @@ void photo_remove (struct service_call *call, const struct id *id, const struct 
         key = photo_due_key (id, record);
         service_remove (call, &key);
     }
-    change_usage (call, &record->provider, record->size, false);
-    change_usage (call, &whole_shard, record->size, false);
+    count_record (call, record, false);
 }
 
 /* ---- expiry */
@@ -167,8 +178,8 @@ static void recount_photo (struct service_call *call, struct recount *recount, c
     for (uint64_t offset = 0; offset < stored_bytes (&record); offset += PHOTO_CHUNK_BYTES)
         if (!photo_chunk_load (call, id, &record, offset, &data))
             recount_drift (recount, "a photo lacks a chunk", id);
-    if (photo_usage_of (call, &record.provider).count == 0 || photo_usage_of (call, &whole_shard).count == 0)
-        recount_drift (recount, "a photo is not counted", id);
+    recount_photo_usage (recount, &record.provider, record.size);
+    recount_photo_usage (recount, &whole_shard, stored_bytes (&record));
     if (record.has_upload) {
         struct key due = photo_due_key (id, &record);
         recount_index (recount, &due);
@@ -187,47 +198,6 @@ static void recount_gallery (struct service_call *call, struct recount *recount,
     }
 }
 
-struct tally {
-    struct service_call *call;
-    const struct id *provider;
-    struct photo_usage usage;
-    uint64_t stored_bytes;
-};
-
-static bool tally_visit (void *argument, struct bytes key, struct bytes value)
-{
-    struct tally *tally = argument;
-    struct photo_record record;
-    struct id id;
-    size_t mark = tally->call->arena->used;
-    if (key_read_id (key, 1, &id) && (id_is_zero (tally->provider) || id_hash (&id) == id_hash (tally->provider)) &&
-        service_read_value (tally->call, value, &photo_record_type, &record) &&
-        (id_is_zero (tally->provider) || id_equal (&record.provider, tally->provider))) {
-        tally->usage.count++;
-        tally->usage.bytes += record.size;
-        tally->stored_bytes += stored_bytes (&record);
-    }
-    tally->call->arena->used = mark;
-    return true;
-}
-
-static struct tally tally_of (struct service_call *call, const struct id *provider)
-{
-    struct tally tally = {.call = call, .provider = provider};
-    struct key from = key_table (TABLE_PHOTO), to = from;
-    key_after_prefix (&to);
-    state_scan (call->state, key_of (&from), key_of (&to), false, tally_visit, &tally);
-    return tally;
-}
-
-static void recount_usage (struct service_call *call, struct recount *recount, const struct id *provider)
-{
-    struct tally tally = tally_of (call, provider);
-    struct photo_usage stored = photo_usage_of (call, provider);
-    if (stored.count == 0 || stored.count != tally.usage.count || stored.bytes != tally.usage.bytes)
-        recount_drift (recount, "the usage of photos differs from the photos", provider);
-}
-
 static bool chunk_visit (void *argument, struct bytes key, struct bytes value)
 {
     (void) key;
@@ -235,22 +205,21 @@ static bool chunk_visit (void *argument, struct bytes key, struct bytes value)
     return true;
 }
 
-/* Each photo has its chunks (recount_photo), so any further bytes belong to none. */
+/* Each photo has its chunks and is counted with them (recount_photo), so any further bytes belong to none. */
 static void recount_chunks (struct service_call *call, struct recount *recount)
 {
     struct key from = key_table (TABLE_PHOTO_CHUNK), to = from;
     uint64_t bytes = 0;
     key_after_prefix (&to);
     state_scan (call->state, key_of (&from), key_of (&to), false, chunk_visit, &bytes);
-    if (bytes != tally_of (call, &whole_shard).stored_bytes)
-        recount_drift (recount, "a chunk belongs to no photo", NULL);
+    if (bytes != photo_usage_of (call, &whole_shard).bytes)
+        recount_drift (recount, "the chunks of photos differ from the shard's usage", NULL);
 }
 
 void photo_recount (struct service_call *call, struct recount *recount)
 {
-    recount_chunks (call, recount);
     recount_index_table (recount, TABLE_PHOTO_DUE);
     recount_each (call, recount, TABLE_PHOTO, recount_photo);
     recount_each (call, recount, TABLE_PHOTO_GALLERY, recount_gallery);
-    recount_each (call, recount, TABLE_PHOTO_USAGE, recount_usage);
+    recount_chunks (call, recount);
 }

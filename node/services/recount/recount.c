@@ -68,6 +68,8 @@ static void row_drift (struct recount *recount, const struct row *row)
         what = "a counter's blocked units or upgrades differ from the blocks and stays";
     else if (row->key[0] == TABLE_DISH_DAY)
         what = "the portions taken of a day's stock differ from what its orders keep";
+    else if (row->key[0] == TABLE_PHOTO_USAGE)
+        what = "the usage of photos differs from the photos";
     recount_drift (recount, what, &id);
 }
 
@@ -118,7 +120,7 @@ static void rows_sort (struct rows *rows)
 static bool is_count (const struct row *row)
 {
     return row->key[0] == TABLE_COUNTER || row->key[0] == TABLE_USAGE || row->key[0] == TABLE_UNIT_BLOCK ||
-           row->key[0] == TABLE_DISH_DAY;
+           row->key[0] == TABLE_DISH_DAY || row->key[0] == TABLE_PHOTO_USAGE;
 }
 
 /* One row per key: counts are summed, index rows named twice are one. */
@@ -216,6 +218,19 @@ void recount_portions (struct recount *recount, const struct key *key, uint64_t 
     row_add (&recount->expected, key_of (key))->held = portions;
 }
 
+static void photo_usage_add (struct rows *rows, struct bytes key, uint64_t count, uint64_t bytes)
+{
+    struct row *row = row_add (rows, key);
+    row->held = count;
+    row->confirmed = bytes;
+}
+
+void recount_photo_usage (struct recount *recount, const struct id *provider, uint64_t bytes)
+{
+    struct key key = key_entity (TABLE_PHOTO_USAGE, provider);
+    photo_usage_add (&recount->expected, key_of (&key), 1, bytes);
+}
+
 static void index_add (struct rows *rows, struct bytes key, struct bytes value)
 {
     row_add (rows, key)->held = value.len > 0 ? checksum64 (1, value) : 0;
@@ -262,6 +277,16 @@ static bool usage_visit (void *argument, struct bytes key, struct bytes value)
         recount_drift (recount, "a usage does not read", NULL);
     else
         row_add (&recount->actual, key)->held = bytes_get_u64 (value.data);
+    return true;
+}
+
+static bool photo_usage_visit (void *argument, struct bytes key, struct bytes value)
+{
+    struct recount *recount = argument;
+    if (key.len != 1 + ID_SIZE || value.len != 16)
+        recount_drift (recount, "a usage of photos does not read", NULL);
+    else
+        photo_usage_add (&recount->actual, key, bytes_get_u64 (value.data), bytes_get_u64 (value.data + 8));
     return true;
 }
 
@@ -358,6 +383,7 @@ bool recount_run (
     scan_table (call->state, TABLE_COUNTER, page_visit, &recount);
     scan_table (call->state, TABLE_USAGE, usage_visit, &recount);
     scan_table (call->state, TABLE_DISH_DAY, usage_visit, &recount);
+    scan_table (call->state, TABLE_PHOTO_USAGE, photo_usage_visit, &recount);
     for (size_t i = 0; i < recount.index_tables_count; i++)
         scan_table (call->state, recount.index_tables[i], index_visit, &recount);
     rows_sort (&recount.expected);
