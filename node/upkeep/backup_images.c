@@ -31,7 +31,7 @@ static struct backup *find (struct upkeep *upkeep, const struct id *save, uint64
 static void release (struct upkeep *upkeep, struct backup *backup)
 {
     /* Otherwise the recounter would wait for the rest of this image, and take no other, for ever. */
-    if (backup->state == BACKUP_COUNTING && backup->recount == upkeep->recounter.job)
+    if (backup->state == BACKUP_COUNTING && backup->recount != NULL)
         (void) recount_step (upkeep, backup, NULL);
     if (backup->snapshot != NULL)
         snapshot_ops.close (upkeep, backup->snapshot);

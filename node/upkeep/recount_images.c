@@ -197,10 +197,18 @@ static void *run (void *argument)
 
 /* ---- the reactor */
 
-static void drop_job (struct recounter *recounter)
+/* pre: the job is over, or the thread has stopped. */
+static void drop_job (struct upkeep *upkeep)
 {
+    struct recounter *recounter = &upkeep->recounter;
     struct recount_job *job = recounter->job;
+    if (recounter->worker.started) /* the idle thread looks at the job */
+        pthread_mutex_lock (&recounter->worker.lock);
     recounter->job = NULL;
+    if (recounter->worker.started)
+        pthread_mutex_unlock (&recounter->worker.lock);
+    for (size_t i = 0; i < BACKUPS_MAX; i++) /* the next job may get the same address */
+        upkeep->backups[i].recount = NULL;
     if (job == NULL)
         return;
     free (job->data);
@@ -211,7 +219,7 @@ static void drop_job (struct recounter *recounter)
 void recounter_stop (struct upkeep *upkeep)
 {
     worker_stop (&upkeep->recounter.worker);
-    drop_job (&upkeep->recounter);
+    drop_job (upkeep);
 }
 
 static struct recount_job *job_new (const struct upkeep *upkeep, struct backup *backup)
@@ -249,17 +257,31 @@ static void answer (struct upkeep *upkeep, struct call *call, const struct recou
     call_answer_value (upkeep->calls, call, &reply);
 }
 
+/* A job that is over is still needed until recount_step has answered with its result. */
+static bool is_busy (struct upkeep *upkeep)
+{
+    struct recounter *recounter = &upkeep->recounter;
+    if (recounter->job == NULL)
+        return false;
+    pthread_mutex_lock (&recounter->worker.lock);
+    bool busy = !recounter->job->over;
+    pthread_mutex_unlock (&recounter->worker.lock);
+    for (size_t i = 0; i < BACKUPS_MAX; i++)
+        busy = busy || upkeep->backups[i].state == BACKUP_COUNTING;
+    return busy;
+}
+
 void recount_answer (struct upkeep *upkeep, struct call *call, struct backup *backup, const struct id *behind)
 {
     struct recounter *recounter = &upkeep->recounter;
     struct recount_job *job = recounter->job;
-    if (job != NULL && backup->recount == job && job->over) { /* asked again, or for more */
+    if (job != NULL && backup->recount == job) { /* asked again, or for more */
         answer (upkeep, call, job, behind);
         return;
     }
-    bool busy = job != NULL && !job->over;
+    bool busy = is_busy (upkeep);
     if (!busy) {
-        drop_job (recounter);
+        drop_job (upkeep);
         job = job_new (upkeep, backup);
     }
     if (!busy && job != NULL && !recounter->worker.started &&

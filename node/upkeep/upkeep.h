@@ -61,7 +61,7 @@ struct backup {
     uint64_t pieces; /* read so far */
     bool last;       /* of them, the last */
     uint64_t used_ms;
-    struct recount_job *recount; /* COUNTING, and afterwards: may be another's by then */
+    struct recount_job *recount; /* COUNTING, and afterwards until the next recount begins */
 };
 
 /* Recounts one image at a time (recount_images.c). Its thread begins with the first. */
