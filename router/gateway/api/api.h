@@ -96,6 +96,8 @@ void csv_answer (struct exchange *exchange, const json_t *rows);
 
 /* Whose request it is: exchange->token and ->principal. False: it was answered, or api_go_on follows. */
 bool session_open (struct exchange *exchange);
+/* Whether the request has a token or the site's cookie, valid or not. */
+bool session_has_credentials (const struct exchange *exchange);
 /* /v1/session: the site's cookie. True: it was that, and is answered or under way. */
 bool session_route (struct exchange *exchange);
 /* Adds the cookie when it has changed. */

@@ -11,7 +11,8 @@ struct photo_file *photo_cache_new_file (struct gateway *gateway, const struct i
     struct photo_file *file = gateway->photo_bytes + size <= ALL_BYTES_MAX ? malloc (sizeof *file + size) : NULL;
     if (file == NULL)
         return NULL;
-    *file = (struct photo_file){.gateway = gateway, .id = *id, .references = 1, .size = size};
+    *file = (struct photo_file){.gateway = gateway, .next = gateway->photos_loading, .id = *id, .references = 1, .size = size};
+    gateway->photos_loading = file;
     gateway->photo_bytes += size;
     return file;
 }
@@ -25,10 +26,9 @@ void photo_cache_release (void *argument)
     free (file);
 }
 
-/* Takes the file out of the cache. The cache's reference passes to the caller. */
-static struct photo_file *take_out (struct gateway *gateway, const struct id *id)
+/* Takes the file out of a list. Of a cached file, the cache's reference passes to the caller. */
+static struct photo_file *take_out (struct photo_file **at, const struct id *id)
 {
-    struct photo_file **at = &gateway->photos;
     while (*at != NULL && !id_equal (&(*at)->id, id))
         at = &(*at)->next;
     struct photo_file *file = *at;
@@ -53,10 +53,20 @@ static void drop_from (struct photo_file **at)
     }
 }
 
-void photo_cache_add (struct photo_file *file)
+struct photo_file *photo_cache_loading (struct gateway *gateway, const struct id *id)
+{
+    struct photo_file *file = gateway->photos_loading;
+    while (file != NULL && !id_equal (&file->id, id))
+        file = file->next;
+    return file;
+}
+
+void photo_cache_loaded (struct photo_file *file, bool filled)
 {
     struct photo_file **at = &file->gateway->photos;
-    photo_cache_release (take_out (file->gateway, &file->id)); /* another request read it at the same time */
+    (void) take_out (&file->gateway->photos_loading, &file->id);
+    if (!filled)
+        return;
     put_first (file);
     for (size_t count = 0, bytes = 0; *at != NULL && count < CACHED_FILES_MAX; count++, at = &(*at)->next) {
         bytes += (*at)->size;
@@ -68,7 +78,7 @@ void photo_cache_add (struct photo_file *file)
 
 struct photo_file *photo_cache_find (struct gateway *gateway, const struct id *id)
 {
-    struct photo_file *file = take_out (gateway, id);
+    struct photo_file *file = take_out (&gateway->photos, id);
     if (file != NULL)
         put_first (file);
     return file;

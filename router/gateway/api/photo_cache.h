@@ -10,7 +10,8 @@
 
 struct photo_file {
     struct gateway *gateway;
-    struct photo_file *next; /* in the cache, used longer ago */
+    struct photo_file *next; /* in the cache, used longer ago; or among the files that are being loaded */
+    struct exchange *waiting; /* for it to be loaded by another exchange */
     struct id id;
     size_t references, size;
     uint8_t data[];
@@ -19,8 +20,11 @@ struct photo_file {
 /* A file to be filled, with one reference. NULL when too many bytes of photos are being read and sent. */
 struct photo_file *photo_cache_new_file (struct gateway *gateway, const struct id *id, size_t size);
 
-/* Keeps a file that is filled, and drops those that were used longest ago. */
-void photo_cache_add (struct photo_file *file);
+/* The file, if it is being filled; otherwise NULL. Borrowed. */
+struct photo_file *photo_cache_loading (struct gateway *gateway, const struct id *id);
+
+/* Must follow each photo_cache_new_file. Keeps a file that is `filled`, and drops those that were used longest ago. */
+void photo_cache_loaded (struct photo_file *file, bool filled);
 
 /* A new reference to a cached file; NULL if it is not cached. */
 struct photo_file *photo_cache_find (struct gateway *gateway, const struct id *id);

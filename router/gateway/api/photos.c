@@ -22,11 +22,15 @@ void photos_refuse (struct exchange *exchange, enum picture_verdict verdict)
     problem_answer (exchange, code, picture_reason (verdict), NULL, "%s", picture_message (verdict));
 }
 
+static void refuse_unavailable (struct exchange *exchange, const char *message)
+{
+    problem_answer (exchange, MHD_HTTP_SERVICE_UNAVAILABLE, "NODE_BUSY", NULL, "%s", message);
+    answer_header (exchange, MHD_HTTP_HEADER_RETRY_AFTER, "1");
+}
+
 void photos_refuse_busy (struct exchange *exchange)
 {
-    problem_answer (exchange, MHD_HTTP_SERVICE_UNAVAILABLE, "NODE_BUSY", NULL,
-        "this gateway is transferring too many photos at once; try again");
-    answer_header (exchange, MHD_HTTP_HEADER_RETRY_AFTER, "1");
+    refuse_unavailable (exchange, "this gateway is transferring too many photos at once; try again");
 }
 
 static bool decode (
@@ -42,7 +46,7 @@ static bool decode (
     return false;
 }
 
-static void call_about_photo (struct exchange *exchange, uint32_t number, const void *request, maitre_reply_fn *answer)
+static bool call_about_photo (struct exchange *exchange, uint32_t number, const void *request, maitre_reply_fn *answer)
 {
     const struct method *method = method_by_number (number);
     struct id request_id = id_make (gateway_now_ms (), id_hash (&exchange->photo.id), gateway_random ());
@@ -50,7 +54,7 @@ static void call_about_photo (struct exchange *exchange, uint32_t number, const 
     size_t len = 0;
     enum status status = codec_encode (method->request, request, body, sizeof body, &len);
     maitre_assert (status == STATUS_OK);
-    api_call (exchange, method->name, bytes_of (body, len), exchange->token, &request_id, answer);
+    return api_call (exchange, method->name, bytes_of (body, len), exchange->token, &request_id, answer);
 }
 
 /* ---- uploads */
@@ -133,40 +137,63 @@ static void show_file (struct exchange *exchange, const char *type)
     add_lasting_headers (exchange, id);
 }
 
+/* Ends the loading of the exchange's file, and answers those that waited for it. `type` is NULL after a failure. */
+static void download_end (struct exchange *exchange, const char *type)
+{
+    struct photo_file *file = exchange->photo.file;
+    photo_cache_loaded (file, type != NULL);
+    while (file->waiting != NULL) {
+        struct exchange *other = file->waiting;
+        file->waiting = other->photo.next;
+        if (type != NULL) {
+            file->references++;
+            other->photo.file = file;
+            show_file (other, type);
+        } else {
+            refuse_unavailable (other, "the photo could not be read from the cluster; try again");
+        }
+        api_done (other);
+    }
+    if (type != NULL)
+        show_file (exchange, type);
+}
+
 static void downloaded (struct maitre *client, uint64_t call, const struct maitre_reply *reply, void *user);
 
 static void download_next (struct exchange *exchange)
 {
     struct photo_read_request read = {
         .photo = exchange->photo.id, .has_offset = true, .offset = exchange->photo.filled};
-    call_about_photo (exchange, METHOD_NUMBER_PHOTO_READ, &read, downloaded);
+    if (!call_about_photo (exchange, METHOD_NUMBER_PHOTO_READ, &read, downloaded))
+        download_end (exchange, NULL);
 }
 
-static void take_downloaded (struct exchange *exchange, const struct photo_read_reply *chunk)
+/* False after answering with an error. */
+static bool take_downloaded (struct exchange *exchange, const struct photo_read_reply *chunk)
 {
     struct photo_file *file = exchange->photo.file;
     if (!chunk->has_data || chunk->data.len > file->size - exchange->photo.filled) {
         problem_answer (exchange, MHD_HTTP_BAD_GATEWAY, "BAD_REPLY", NULL, "a node's answer is not understood");
-        return;
+        return false;
     }
     memcpy (file->data + exchange->photo.filled, chunk->data.data, chunk->data.len);
     exchange->photo.filled += chunk->data.len;
-    if (exchange->photo.filled < file->size) {
-        download_next (exchange);
-        return;
-    }
-    photo_cache_add (file);
-    show_file (exchange, picture_media_type ((enum picture_format) chunk->format));
+    return true;
 }
 
 static void downloaded (struct maitre *client, uint64_t call, const struct maitre_reply *reply, void *user)
 {
+    struct exchange *exchange = user;
     struct photo_read_reply chunk;
     (void) client;
     (void) call;
-    if (decode (user, reply, &photo_read_reply_type, &chunk))
-        take_downloaded (user, &chunk);
-    api_done (user);
+    if (!decode (exchange, reply, &photo_read_reply_type, &chunk) || !take_downloaded (exchange, &chunk))
+        download_end (exchange, NULL);
+    else if (exchange->photo.filled < exchange->photo.file->size)
+        download_next (exchange);
+    else
+        download_end (exchange, picture_media_type ((enum picture_format) chunk.format));
+    api_done (exchange);
 }
 
 /* After the read without an offset, which says that the photo exists. */
@@ -190,6 +217,12 @@ static void download_begin (struct exchange *exchange, const struct maitre_reply
     exchange->photo.file = photo_cache_find (exchange->gateway, &exchange->photo.id);
     if (exchange->photo.file != NULL) {
         show_file (exchange, type);
+        return;
+    }
+    struct photo_file *loading = photo_cache_loading (exchange->gateway, &exchange->photo.id);
+    if (loading != NULL) { /* a suspended exchange stays until it is answered, so neither of the two can vanish */
+        exchange->photo.next = loading->waiting;
+        loading->waiting = exchange;
         return;
     }
     exchange->photo.file = photo_cache_new_file (exchange->gateway, &exchange->photo.id, about.size);

@@ -269,6 +269,12 @@ static void refresh (struct exchange *exchange)
     api_call (exchange, "auth.Refresh", bytes_of (body, len), "", NULL, refreshed);
 }
 
+bool session_has_credentials (const struct exchange *exchange)
+{
+    return exchange_header (exchange, MHD_HTTP_HEADER_AUTHORIZATION) != NULL ||
+           MHD_lookup_connection_value (exchange->connection, MHD_COOKIE_KIND, COOKIE) != NULL;
+}
+
 bool session_open (struct exchange *exchange)
 {
     const char *authorization = exchange_header (exchange, MHD_HTTP_HEADER_AUTHORIZATION);

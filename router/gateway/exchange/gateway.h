@@ -32,6 +32,7 @@
 struct connection;
 struct photo_file;
 struct session;
+struct upload_sender;
 
 struct gateway_options {
     const char *cluster_file, *endpoints; /* NULL: the environment's */
@@ -89,6 +90,8 @@ struct gateway {
     struct stream *streams; /* that listen to events */
     uint32_t streaming;
     struct photo_file *photos; /* api/photo_cache.h; the one used last is first */
+    struct photo_file *photos_loading;
+    struct upload_sender *upload_senders; /* server/uploads.c */
     size_t photo_bytes;        /* of all photo files in memory */
     size_t upload_bytes;       /* of all bodies of photo uploads */
 };
@@ -134,7 +137,11 @@ struct exchange {
     uint64_t started_us;
     char *body;
     size_t body_len;
-    size_t upload_bytes; /* its share of the gateway's */
+    struct {
+        size_t bytes;                 /* its share of the gateway's */
+        struct upload_sender *sender; /* NULL: no more of the body is expected */
+        struct exchange *next;        /* of the same sender, begun earlier */
+    } upload;                         /* server/uploads.c */
 
     const struct web_route *route;
     const struct method *method;
@@ -156,6 +163,7 @@ struct exchange {
     struct {
         struct id id;
         struct photo_file *file; /* that is being read */
+        struct exchange *next;   /* that waits for the same file */
         size_t filled;
         bool replayed;
     } photo; /* api/photos.c */

@@ -13,12 +13,12 @@
 #include "router/gateway/api/photo_cache.h"
 #include "router/gateway/server/server.h"
 #include "router/gateway/server/tls.h"
+#include "router/gateway/server/uploads.h"
 
 #define IDLE_S 75    /* a connection that says nothing */
 #define HEADERS_S 15 /* from its first line to the end of its headers */
 #define BODY_S 60
 #define UPLOAD_S 180
-#define UPLOAD_BYTES_MAX ((size_t) 128 << 20) /* of all photos that are being uploaded */
 #define HEADERS_BYTES 24576                   /* with what libmicrohttpd needs for itself */
 
 /* What a connection does, for http_sweep: a client that sends a byte a second is never idle. */
@@ -129,7 +129,7 @@ static void exchange_destroy (struct exchange *exchange)
         MHD_destroy_response (exchange->response);
     once_end (exchange);
     photo_cache_release (exchange->photo.file);
-    exchange->gateway->upload_bytes -= exchange->upload_bytes;
+    uploads_release (exchange);
     json_decref (exchange->input);
     json_decref (exchange->related.replies);
     json_decref (exchange->collected.rows);
@@ -218,16 +218,11 @@ static bool take_chunk (struct exchange *exchange, const char *data, size_t len)
         return true; /* answered already: the rest is only read */
     if (len > body_max (exchange) - exchange->body_len) {
         refuse_large (exchange);
+        uploads_release (exchange);
         return true;
     }
-    if (photos_is_upload (exchange)) {
-        if (exchange->gateway->upload_bytes + len > UPLOAD_BYTES_MAX) {
-            photos_refuse_busy (exchange);
-            return true;
-        }
-        exchange->upload_bytes += len;
-        exchange->gateway->upload_bytes += len;
-    }
+    if (photos_is_upload (exchange) && !uploads_reserve (exchange, len))
+        return true;
     char *grown = realloc (exchange->body, exchange->body_len + len);
     if (grown == NULL)
         return false;
@@ -247,6 +242,7 @@ static void serve (struct exchange *exchange)
 
 static enum MHD_Result give (struct exchange *exchange)
 {
+    uploads_release (exchange); /* the client may never read the response */
     session_finish (exchange);
     answer_finish (exchange);
     if (exchange->response == NULL)
@@ -274,6 +270,7 @@ static enum MHD_Result handle (void *user, struct MHD_Connection *connection, co
     }
     if (!exchange->suspended && exchange->response == NULL) {
         give_time (connection, 0);
+        uploads_received (exchange);
         serve (exchange);
     }
     if (exchange->response != NULL)

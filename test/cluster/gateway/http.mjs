@@ -3,9 +3,11 @@
 import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { request } from "node:http";
 import { connect } from "node:net";
 import { after, before, test } from "node:test";
 import { admin, call, good, hotel, key, password, person, url } from "./door.mjs";
+import { png } from "./pictures.mjs";
 
 /** @type {Awaited<ReturnType<typeof hotel>>} */
 let at;
@@ -308,6 +310,30 @@ test ("too many requests of an address or a token get 429, and when to come back
     assert.match (await (await fetch (`http://127.0.0.1:${to}/metrics`)).text (), /refused_total\{why="rate"\} 3\n/);
   } finally {
     strict.kill ();
+  }
+});
+
+test ("stalled uploads from one address do not keep out the uploads of another", async () => {
+  const to = port - 2, door = await gateway (to, "--trust-proxy"), path = `/v1/offers/${at.room}/photos`;
+  const body = Buffer.alloc (8 * 2 ** 20), crowd = { "x-forwarded-for": "192.0.2.7", authorization: "Bearer forged" };
+  const send = async (/** @type {Record<string, string>} */ headers, /** @type {Buffer} */ file) =>
+    (await fetch (`http://127.0.0.1:${to}${path}`, { method: "POST", headers, body: file })).status;
+  /** Sends all but the last byte. Gives a function that sends the rest and returns the status. @param {object} headers */
+  const stall = (headers) => new Promise ((stalled, failed) => {
+    const upload = request ({ host: "127.0.0.1", port: to, path, method: "POST", headers: { ...headers, "content-length": body.length } });
+    const status = new Promise ((answer) => upload.on ("response", (response) => answer (response.resume ().statusCode)));
+    upload.on ("error", failed).write (body.subarray (1), () => stalled (() => (upload.end (body.subarray (0, 1)), status)));
+  });
+  try {
+    const anonymous = await stall ({}), stalled = await Promise.all (Array.from ({ length: 16 }, () => stall (crowd)));
+    for (const until = Date.now () + 50000; await send (crowd, body.subarray (0, 32)) !== 503;) // until the gateway has read it all
+      assert.ok (Date.now () < until, "the gateway never became full");
+    assert.equal (await send ({ "x-forwarded-for": "192.0.2.8", authorization: `Bearer ${admin}` }, png (100, 100)), 201);
+    assert.equal (await send (crowd, body.subarray (0, 32)), 400, "the refused upload has freed its memory");
+    assert.deepEqual ((await Promise.all (stalled.map ((finish) => finish ()))).sort (), [...Array (15).fill (400), 503]);
+    assert.equal (await anonymous (), 401);
+  } finally {
+    door.kill ();
   }
 });
 

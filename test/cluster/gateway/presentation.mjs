@@ -35,6 +35,16 @@ test ("a photo is served without its location, for good, until it is deleted", a
   assert.deepEqual ([gone.code, gone.json.reason, gone.headers.get ("cache-control")], [404, "NO_PHOTO", "no-cache"]);
 });
 
+test ("simultaneous requests for an uncached photo share one read from the cluster", async () => {
+  const { room } = await hotel (), file = png (2000, 1000), visitors = 20;
+  const path = (await upload (room, file)).headers.get ("location");
+  const calls = async () => Number (/calls_total (\d+)/.exec ((await good ("GET", "/metrics")).text)?.[1]);
+  const before = await calls ();
+  await Promise.all (Array.from ({ length: visitors }, async () =>
+    assert.ok (file.equals (Buffer.from (await (await fetch (url + path)).arrayBuffer ())))));
+  assert.equal (await calls () - before, visitors + Math.ceil (file.length / 65536));
+});
+
 test ("what is no picture, is cut off or is too large changes nothing", async () => {
   const { room } = await hotel ();
   for (const body of [Buffer.from ("<svg xmlns='http://www.w3.org/2000/svg'/>"), Buffer.alloc (0), png (400, 400).subarray (0, 100000)])
