@@ -11,7 +11,8 @@ struct photo_file *photo_cache_new_file (struct gateway *gateway, const struct i
     struct photo_file *file = gateway->photo_bytes + size <= ALL_BYTES_MAX ? malloc (sizeof *file + size) : NULL;
     if (file == NULL)
         return NULL;
-    *file = (struct photo_file){.gateway = gateway, .next = gateway->photos_loading, .id = *id, .references = 1, .size = size};
+    *file = (struct photo_file){
+        .gateway = gateway, .next = gateway->photos_loading, .id = *id, .references = 1, .size = size};
     gateway->photos_loading = file;
     gateway->photo_bytes += size;
     return file;

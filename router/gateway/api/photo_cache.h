@@ -10,7 +10,7 @@
 
 struct photo_file {
     struct gateway *gateway;
-    struct photo_file *next; /* in the cache, used longer ago; or among the files that are being loaded */
+    struct photo_file *next;  /* in the cache, used longer ago; or among the files that are being loaded */
     struct exchange *waiting; /* for it to be loaded by another exchange */
     struct id id;
     size_t references, size;

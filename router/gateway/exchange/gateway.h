@@ -92,8 +92,8 @@ struct gateway {
     struct photo_file *photos; /* api/photo_cache.h; the one used last is first */
     struct photo_file *photos_loading;
     struct upload_sender *upload_senders; /* server/uploads.c */
-    size_t photo_bytes;        /* of all photo files in memory */
-    size_t upload_bytes;       /* of all bodies of photo uploads */
+    size_t photo_bytes;                   /* of all photo files in memory */
+    size_t upload_bytes;                  /* of all bodies of photo uploads */
 };
 
 /* An answer of the cluster that waits for offers to be looked up. */

@@ -19,7 +19,7 @@
 #define HEADERS_S 15 /* from its first line to the end of its headers */
 #define BODY_S 60
 #define UPLOAD_S 180
-#define HEADERS_BYTES 24576                   /* with what libmicrohttpd needs for itself */
+#define HEADERS_BYTES 24576 /* with what libmicrohttpd needs for itself */
 
 /* What a connection does, for http_sweep: a client that sends a byte a second is never idle. */
 struct connection {
