@@ -57,6 +57,8 @@
  *   - offers have prices and restrictions by date (stock/days.h, restriction.h)
  *   - the minimum stay applies to adjoining items together (sale.c)
  *   - deposits, cancellation steps and no-show fees of offers and rate plans (sold_terms.h, reserve_deposit.h)
+ *   - the desk waives fees afterwards; an upgrade, or nights that are used after all, cost none; charges and what a no-show
+ *     owes outlast a cancellation (change_fee.h)
  *   - an early check-out frees the rest of the stay; a change of rooms does not delay a check-in (reserve_attend.c)
  *   - offers have named units, and each stay gets one in the entry that sells it; blocks and upgrades (units/units.h)
  *   - turn times and pacing; a customer books a table for at most 12 hours; a check-out frees a table at once (seating/seating.h)

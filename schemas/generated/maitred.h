@@ -271,6 +271,8 @@ struct maitred_reservation_part {
 struct maitred_reservation_fee {
     struct maitre_id to; /* a provider, or a part in another shard */
     uint64_t fee_minor;
+    bool has_waived_minor;
+    uint64_t waived_minor; /* what was charged beyond that, and waived later */
 };
 
 /* The cancellation terms of one offer in a reservation, as they were when the offer was held or booked. Absent means 0, or none. */
@@ -394,6 +396,16 @@ struct maitred_reserve_cancel_period {
     uint64_t ends_ms; /* the first moment after the period; absent: it does not end */
 };
 
+/* What the fee for one move was charged for. It is dropped if the guest checks in for these nights after all. */
+struct maitred_change_fee {
+    struct maitre_id offer; /* an offer of the provider, which gives the kind of bucket */
+    uint32_t first;
+    uint64_t end; /* the bucket after the last one that was given back */
+    uint64_t quantity; /* the most units that the provider had in one of these buckets */
+    uint64_t price_minor; /* what it had there cost this much */
+    uint64_t fee_minor; /* what is left of the fee */
+};
+
 struct maitred_reservation {
     struct maitre_id reservation;
     enum maitre_reserve_state state;
@@ -471,6 +483,8 @@ struct maitred_reservation {
     uint64_t no_show_minor; /* what is owed in place of the total after a no-show. Only in the reply to Get */
     const struct maitred_reserve_cancel_period *cancellation; /* optional; what cancelling costs the customer from now on. After the last period, only the provider can cancel. Only in the reply to Get */
     size_t cancellation_count;
+    const struct maitred_change_fee *change_fees; /* optional; stored only: the last moves that cost a fee */
+    size_t change_fees_count;
 };
 
 #define MAITRED_ORDER_STATE_PLACED ((enum maitre_order_state) 1)
@@ -2401,6 +2415,8 @@ struct maitred_txn_news {
     const struct maitred_contact *contact; /* optional; for a part: the contact of the whole */
     bool has_contact_ms;
     uint64_t contact_ms; /* when it was set; a part takes only a newer one */
+    bool has_waived_minor;
+    uint64_t waived_minor; /* from a part: how much of its fees has been waived in all */
 };
 
 struct maitred_txn_prepare_request {
@@ -3595,6 +3611,15 @@ struct maitred_get_days_reply {
     uint32_t decimals; /* the currency's number of decimals */
 };
 
+struct maitred_reserve_waive_fee_request {
+    struct maitre_id reservation;
+    uint64_t amount_minor; /* optional; how much to take off the fees; default: all */
+    const char *currency; /* optional; refuse (CURRENCY_MIXED) unless this is the booking's currency */
+    struct maitre_id provider; /* optional; whose fees; default: those of all providers that the caller works for */
+    bool has_version;
+    uint64_t version; /* refuse (ABORTED) unless this is the current version */
+};
+
 /* A provider that does not deliver yet needs both place and areas. */
 struct maitred_delivery_patch {
     const struct maitred_location *place; /* optional */
@@ -3957,8 +3982,9 @@ MAITRE_LAYOUT maitred_reservation_part_layout = {sizeof (struct maitred_reservat
 MAITRE_FIELDS maitred_reservation_fee_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_reservation_fee, to), MAITRE_ALONE, NULL},
     {2, sizeof (uint64_t), offsetof (struct maitred_reservation_fee, fee_minor), MAITRE_ALONE, NULL},
+    {220, sizeof (uint64_t), offsetof (struct maitred_reservation_fee, waived_minor), offsetof (struct maitred_reservation_fee, has_waived_minor), NULL},
 };
-MAITRE_LAYOUT maitred_reservation_fee_layout = {sizeof (struct maitred_reservation_fee), 2, maitred_reservation_fee_fields};
+MAITRE_LAYOUT maitred_reservation_fee_layout = {sizeof (struct maitred_reservation_fee), 3, maitred_reservation_fee_fields};
 MAITRE_FIELDS maitred_reserve_terms_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_reserve_terms, offer), MAITRE_ALONE, NULL},
     {2, sizeof (uint32_t), offsetof (struct maitred_reserve_terms, window_buckets), offsetof (struct maitred_reserve_terms, has_window_buckets), NULL},
@@ -4044,6 +4070,15 @@ MAITRE_FIELDS maitred_reserve_cancel_period_fields[] = {
     {2, sizeof (uint64_t), offsetof (struct maitred_reserve_cancel_period, ends_ms), offsetof (struct maitred_reserve_cancel_period, has_ends_ms), NULL},
 };
 MAITRE_LAYOUT maitred_reserve_cancel_period_layout = {sizeof (struct maitred_reserve_cancel_period), 2, maitred_reserve_cancel_period_fields};
+MAITRE_FIELDS maitred_change_fee_fields[] = {
+    {1, sizeof (struct maitre_id), offsetof (struct maitred_change_fee, offer), MAITRE_ALONE, NULL},
+    {2, sizeof (uint32_t), offsetof (struct maitred_change_fee, first), MAITRE_ALONE, NULL},
+    {3, sizeof (uint64_t), offsetof (struct maitred_change_fee, end), MAITRE_ALONE, NULL},
+    {4, sizeof (uint64_t), offsetof (struct maitred_change_fee, quantity), MAITRE_ALONE, NULL},
+    {5, sizeof (uint64_t), offsetof (struct maitred_change_fee, price_minor), MAITRE_ALONE, NULL},
+    {6, sizeof (uint64_t), offsetof (struct maitred_change_fee, fee_minor), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_change_fee_layout = {sizeof (struct maitred_change_fee), 6, maitred_change_fee_fields};
 MAITRE_FIELDS maitred_reservation_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_reservation, reservation), MAITRE_ALONE, NULL},
     {2, sizeof (enum maitre_reserve_state), offsetof (struct maitred_reservation, state), MAITRE_ALONE, NULL},
@@ -4091,8 +4126,9 @@ MAITRE_FIELDS maitred_reservation_fields[] = {
     {141, sizeof (uint64_t), offsetof (struct maitred_reservation, deposit_minor), offsetof (struct maitred_reservation, has_deposit_minor), NULL},
     {142, sizeof (uint64_t), offsetof (struct maitred_reservation, no_show_minor), offsetof (struct maitred_reservation, has_no_show_minor), NULL},
     {143, sizeof (struct maitred_reserve_cancel_period), offsetof (struct maitred_reservation, cancellation), offsetof (struct maitred_reservation, cancellation_count), &maitred_reserve_cancel_period_layout},
+    {220, sizeof (struct maitred_change_fee), offsetof (struct maitred_reservation, change_fees), offsetof (struct maitred_reservation, change_fees_count), &maitred_change_fee_layout},
 };
-MAITRE_LAYOUT maitred_reservation_layout = {sizeof (struct maitred_reservation), 46, maitred_reservation_fields};
+MAITRE_LAYOUT maitred_reservation_layout = {sizeof (struct maitred_reservation), 47, maitred_reservation_fields};
 MAITRE_FIELDS maitred_order_line_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_order_line, offer), MAITRE_ALONE, NULL},
     {2, sizeof (uint32_t), offsetof (struct maitred_order_line, quantity), MAITRE_ALONE, NULL},
@@ -5461,8 +5497,9 @@ MAITRE_FIELDS maitred_txn_news_fields[] = {
     {11, sizeof (bool), offsetof (struct maitred_txn_news, paid), offsetof (struct maitred_txn_news, has_paid), NULL},
     {60, sizeof (struct maitred_contact), offsetof (struct maitred_txn_news, contact), MAITRE_POINTER, &maitred_contact_layout},
     {61, sizeof (uint64_t), offsetof (struct maitred_txn_news, contact_ms), offsetof (struct maitred_txn_news, has_contact_ms), NULL},
+    {220, sizeof (uint64_t), offsetof (struct maitred_txn_news, waived_minor), offsetof (struct maitred_txn_news, has_waived_minor), NULL},
 };
-MAITRE_LAYOUT maitred_txn_news_layout = {sizeof (struct maitred_txn_news), 13, maitred_txn_news_fields};
+MAITRE_LAYOUT maitred_txn_news_layout = {sizeof (struct maitred_txn_news), 14, maitred_txn_news_fields};
 MAITRE_FIELDS maitred_txn_prepare_request_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_txn_prepare_request, part), MAITRE_ALONE, NULL},
     {2, sizeof (struct maitre_id), offsetof (struct maitred_txn_prepare_request, whole), MAITRE_ALONE, NULL},
@@ -6462,6 +6499,14 @@ MAITRE_FIELDS maitred_get_days_reply_fields[] = {
     {3, sizeof (uint32_t), offsetof (struct maitred_get_days_reply, decimals), MAITRE_ALONE, NULL},
 };
 MAITRE_LAYOUT maitred_get_days_reply_layout = {sizeof (struct maitred_get_days_reply), 3, maitred_get_days_reply_fields};
+MAITRE_FIELDS maitred_reserve_waive_fee_request_fields[] = {
+    {1, sizeof (struct maitre_id), offsetof (struct maitred_reserve_waive_fee_request, reservation), MAITRE_ALONE, NULL},
+    {2, sizeof (uint64_t), offsetof (struct maitred_reserve_waive_fee_request, amount_minor), MAITRE_ALONE, NULL},
+    {3, sizeof (const char *), offsetof (struct maitred_reserve_waive_fee_request, currency), MAITRE_ALONE, NULL},
+    {4, sizeof (struct maitre_id), offsetof (struct maitred_reserve_waive_fee_request, provider), MAITRE_ALONE, NULL},
+    {5, sizeof (uint64_t), offsetof (struct maitred_reserve_waive_fee_request, version), offsetof (struct maitred_reserve_waive_fee_request, has_version), NULL},
+};
+MAITRE_LAYOUT maitred_reserve_waive_fee_request_layout = {sizeof (struct maitred_reserve_waive_fee_request), 5, maitred_reserve_waive_fee_request_fields};
 MAITRE_FIELDS maitred_delivery_patch_fields[] = {
     {1, sizeof (struct maitred_location), offsetof (struct maitred_delivery_patch, place), MAITRE_POINTER, &maitred_location_layout},
     {2, sizeof (struct maitred_delivery_area), offsetof (struct maitred_delivery_patch, areas), offsetof (struct maitred_delivery_patch, areas_count), &maitred_delivery_area_layout},
@@ -7172,7 +7217,7 @@ MAITRED_LIST (maitred_promotions, "catalog.ListPromotions", 1, maitred_list_prom
 MAITRED_CALL (maitred_reserve_post_charge, "reserve.PostCharge", maitred_reserve_post_charge_request, maitred_reserve_reply)
 
 /* Voids a charge. Its line stays, with the amount 0. For the provider's front desk.
- * who: the desk of the charge's provider, operators; touches: the lines, total and bill of a confirmed reservation */
+ * who: the desk of the charge's provider, operators; touches: the lines, total and bill of a confirmed or cancelled reservation */
 MAITRED_CALL (maitred_reserve_void_charge, "reserve.VoidCharge", maitred_reserve_void_charge_request, maitred_reserve_reply)
 
 /* Pays for a booking, or tops up the caller's wallet. If the response has `action_url`, send the customer there.
@@ -7266,6 +7311,10 @@ MAITRED_CALL (maitred_catalog_set_days, "catalog.SetDays", maitred_set_days_requ
 /* Returns an offer's price and restrictions for each day of a range.
  * who: anybody; touches: reads an offer and its days */
 MAITRED_CALL (maitred_catalog_get_days, "catalog.GetDays", maitred_get_days_request, maitred_get_days_reply)
+
+/* Waives the change, cancellation and no-show fees that were charged, or a part of them. For the provider's front desk.
+ * who: the desk of a provider that is owed a fee, operators; touches: that provider's fees and bill */
+MAITRED_CALL (maitred_reserve_waive_fee, "reserve.WaiveFee", maitred_reserve_waive_fee_request, maitred_reserve_reply)
 
 /* Changes the given fields of a provider. A field that is null is removed.
  * who: the provider's owner, operators; touches: the provider, its owner's membership */

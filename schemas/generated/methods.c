@@ -518,6 +518,9 @@ const struct method methods[METHOD_COUNT] = {
     {.name = "catalog.GetDays", .number = 235, .class = METHOD_READ,
      .request = &get_days_request_type, .reply = &get_days_reply_type,
      .route = ROUTE_ID, .route_path = "offer", .route_steps_count = 1, .route_steps = {0}, .rules = 3},
+    {.name = "reserve.WaiveFee", .number = 236, .class = METHOD_WRITE,
+     .request = &reserve_waive_fee_request_type, .reply = &reserve_reply_type,
+     .route = ROUTE_ID, .route_path = "reservation", .route_steps_count = 1, .route_steps = {0}, .rules = 3},
     {.name = "catalog.PatchProvider", .number = 240, .class = METHOD_WRITE,
      .request = &patch_provider_request_type, .reply = &put_reply_type,
      .route = ROUTE_ID, .route_path = "provider", .route_steps_count = 1, .route_steps = {0}, .rules = 3},
@@ -603,30 +606,30 @@ static const uint16_t by_name[METHOD_COUNT] = {
     79, /* call.TakeKey */
     30, /* catalog.AddMembers */
     27, /* catalog.AdjustCapacity */
-    185, /* catalog.ArchiveOffer */
-    184, /* catalog.ClaimShortName */
+    186, /* catalog.ArchiveOffer */
+    185, /* catalog.ClaimShortName */
     145, /* catalog.DeletePromotion */
-    181, /* catalog.FindShortName */
+    182, /* catalog.FindShortName */
     28, /* catalog.Get */
     171, /* catalog.GetDays */
     29, /* catalog.List */
     32, /* catalog.ListMembers */
     33, /* catalog.ListMissingMembers */
     146, /* catalog.ListPromotions */
-    182, /* catalog.ListShortNames */
-    173, /* catalog.PatchOffer */
-    172, /* catalog.PatchProvider */
-    183, /* catalog.PrepareShortName */
+    183, /* catalog.ListShortNames */
+    174, /* catalog.PatchOffer */
+    173, /* catalog.PatchProvider */
+    184, /* catalog.PrepareShortName */
     25, /* catalog.PutOffer */
     144, /* catalog.PutPromotion */
     24, /* catalog.PutProvider */
-    180, /* catalog.ReleaseShortName */
+    181, /* catalog.ReleaseShortName */
     31, /* catalog.RemoveMember */
-    186, /* catalog.RestoreOffer */
+    187, /* catalog.RestoreOffer */
     170, /* catalog.SetDays */
     39, /* catalog.SetHours */
     26, /* catalog.SetOfferState */
-    179, /* catalog.SetShortName */
+    180, /* catalog.SetShortName */
     97, /* cluster.BindFolder */
     113, /* cluster.ChangeKeyring */
     111, /* cluster.ChangeKeys */
@@ -697,11 +700,11 @@ static const uint16_t by_name[METHOD_COUNT] = {
     157, /* pay.Report */
     152, /* pay.Resolve */
     158, /* pay.Statement */
-    174, /* photo.Create */
-    177, /* photo.Delete */
-    178, /* photo.Read */
-    176, /* photo.Update */
-    175, /* photo.Write */
+    175, /* photo.Create */
+    178, /* photo.Delete */
+    179, /* photo.Read */
+    177, /* photo.Update */
+    176, /* photo.Write */
     107, /* reflect.Schema */
     139, /* report.Covers */
     138, /* report.Occupancy */
@@ -728,6 +731,7 @@ static const uint16_t by_name[METHOD_COUNT] = {
     168, /* reserve.Undo */
     162, /* reserve.Update */
     148, /* reserve.VoidCharge */
+    172, /* reserve.WaiveFee */
     42, /* tables.Combinations */
     40, /* tables.Combine */
     44, /* tables.Covers */
@@ -930,21 +934,22 @@ static const uint16_t by_number[METHOD_NUMBER_MAX + 1] = {
     [233] = 170,
     [234] = 171,
     [235] = 172,
-    [240] = 173,
-    [241] = 174,
-    [242] = 175,
-    [243] = 176,
-    [244] = 177,
-    [245] = 178,
-    [246] = 179,
-    [247] = 180,
-    [248] = 181,
-    [249] = 182,
-    [250] = 183,
-    [251] = 184,
-    [252] = 185,
-    [253] = 186,
-    [254] = 187,
+    [236] = 173,
+    [240] = 174,
+    [241] = 175,
+    [242] = 176,
+    [243] = 177,
+    [244] = 178,
+    [245] = 179,
+    [246] = 180,
+    [247] = 181,
+    [248] = 182,
+    [249] = 183,
+    [250] = 184,
+    [251] = 185,
+    [252] = 186,
+    [253] = 187,
+    [254] = 188,
 };
 
 const struct method *method_by_name (struct bytes name)

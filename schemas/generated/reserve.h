@@ -201,10 +201,25 @@ extern const struct codec_type sold_terms_type;
 struct reservation_fee {
     struct id to; /* a provider, or a part in another shard */
     uint64_t fee_minor;
+    bool has_waived_minor;
+    uint64_t waived_minor; /* what was charged beyond that, and waived later */
 };
-#define RESERVATION_FEE_ENCODED_MAX 29
+#define RESERVATION_FEE_ENCODED_MAX 40
 #define RESERVATION_FEE_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type reservation_fee_type;
+
+/* What the fee for one move was charged for. It is dropped if the guest checks in for these nights after all. */
+struct change_fee {
+    struct id offer; /* an offer of the provider, which gives the kind of bucket */
+    uint64_t first;
+    uint64_t end; /* the bucket after the last one that was given back */
+    uint64_t quantity; /* the most units that the provider had in one of these buckets */
+    uint64_t price_minor; /* what it had there cost this much */
+    uint64_t fee_minor; /* what is left of the fee */
+};
+#define CHANGE_FEE_ENCODED_MAX 65
+#define CHANGE_FEE_ARENA_MAX (UINT64_C (0))
+extern const struct codec_type change_fee_type;
 
 /* One priced line. An item has several lines if its nights, hours, slots or units have different prices. Except for a
  * discount and a voided charge, the amount is count x quantity x unit_price_minor. A line that is not charged by the
@@ -425,6 +440,9 @@ struct reservation {
     bool has_cancellation;
     struct reserve_cancel_period *cancellation; /* 0..265; what cancelling costs the customer from now on. After the last period, only the provider can cancel. Only in the reply to Get */
     size_t cancellation_count;
+    bool has_change_fees;
+    struct change_fee *change_fees; /* 1..16; stored only: the last moves that cost a fee */
+    size_t change_fees_count;
 };
 #define RESERVATION_ITEMS_COUNT_MAX 16
 #define RESERVATION_HISTORY_COUNT_MAX 16
@@ -443,7 +461,8 @@ struct reservation {
 #define RESERVATION_LINES_COUNT_MAX 192
 #define RESERVATION_SOLD_TERMS_COUNT_MAX 16
 #define RESERVATION_CANCELLATION_COUNT_MAX 265
-#define RESERVATION_ENCODED_MAX 322619
+#define RESERVATION_CHANGE_FEES_COUNT_MAX 16
+#define RESERVATION_ENCODED_MAX 324366
 #define RESERVATION_ARENA_MAX (UINT64_C (0) \
     + 16 * sizeof (struct reserve_item) + ARENA_ALIGNMENT \
     + 16 * RESERVE_ITEM_ARENA_MAX \
@@ -469,7 +488,8 @@ struct reservation {
     + 192 * RESERVE_LINE_ARENA_MAX \
     + 16 * sizeof (struct sold_terms) + ARENA_ALIGNMENT \
     + 16 * SOLD_TERMS_ARENA_MAX \
-    + 265 * sizeof (struct reserve_cancel_period) + ARENA_ALIGNMENT)
+    + 265 * sizeof (struct reserve_cancel_period) + ARENA_ALIGNMENT \
+    + 16 * sizeof (struct change_fee) + ARENA_ALIGNMENT)
 extern const struct codec_type reservation_type;
 
 struct reserve_create_request {
@@ -656,6 +676,21 @@ struct reserve_void_charge_request {
 #define RESERVE_VOID_CHARGE_REQUEST_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type reserve_void_charge_request_type;
 
+struct reserve_waive_fee_request {
+    struct id reservation;
+    bool has_amount_minor;
+    uint64_t amount_minor; /* how much to take off the fees; default: all */
+    bool has_currency;
+    struct bytes currency; /* refuse (CURRENCY_MIXED) unless this is the booking's currency */
+    bool has_provider;
+    struct id provider; /* whose fees; default: those of all providers that the caller works for */
+    bool has_version;
+    uint64_t version; /* refuse (ABORTED) unless this is the current version */
+};
+#define RESERVE_WAIVE_FEE_REQUEST_ENCODED_MAX 62
+#define RESERVE_WAIVE_FEE_REQUEST_ARENA_MAX (UINT64_C (0))
+extern const struct codec_type reserve_waive_fee_request_type;
+
 struct reserve_tax {
     uint64_t tax_rate;
     uint64_t amount_minor; /* the sum of the lines with this rate, including VAT */
@@ -728,7 +763,7 @@ extern const struct codec_type reserve_get_request_type;
 struct reserve_get_reply {
     struct reservation reservation;
 };
-#define RESERVE_GET_REPLY_ENCODED_MAX 322621
+#define RESERVE_GET_REPLY_ENCODED_MAX 324368
 #define RESERVE_GET_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1 * RESERVATION_ARENA_MAX)
 extern const struct codec_type reserve_get_reply_type;
@@ -804,7 +839,7 @@ struct reserve_list_reply {
 };
 #define RESERVE_LIST_REPLY_RESERVATIONS_COUNT_MAX 1000
 #define RESERVE_LIST_REPLY_REMOVED_COUNT_MAX 1000
-#define RESERVE_LIST_REPLY_ENCODED_MAX 322636693
+#define RESERVE_LIST_REPLY_ENCODED_MAX 324383693
 #define RESERVE_LIST_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1000 * sizeof (struct reservation) + ARENA_ALIGNMENT \
     + 1000 * RESERVATION_ARENA_MAX \

@@ -2870,6 +2870,15 @@ const char schema_text[] =
     "reservation-fee = {\n"
     "  &(to: 1) => entity-id,\n"
     "  &(fee_minor: 2) => minor-units,\n"
+    "  ? &(waived_minor: 220) => minor-units .feature \"rules-3\",\n"
+    "}\n"
+    "change-fee = {\n"
+    "  &(offer: 1) => entity-id,\n"
+    "  &(first: 2) => bucket-number,\n"
+    "  &(end: 3) => uint,\n"
+    "  &(quantity: 4) => uint,\n"
+    "  &(price_minor: 5) => minor-units,\n"
+    "  &(fee_minor: 6) => minor-units,\n"
     "}\n"
     "reservation-part = {\n"
     "  &(reservation: 1) => entity-id,\n"
@@ -2939,6 +2948,7 @@ const char schema_text[] =
     "  ? &(deposit_minor: 141) => uint .feature \"rules-3\",\n"
     "  ? &(no_show_minor: 142) => uint .feature \"rules-3\",\n"
     "  ? &(cancellation: 143) => [0*265 reserve-cancel-period] .feature \"rules-3\",\n"
+    "  ? &(change_fees: 220) => [1*16 change-fee] .feature \"rules-3\",\n"
     "}\n"
     "reserve-create-request = {\n"
     "  &(reservation: 1) => own-id,\n"
@@ -3021,6 +3031,13 @@ const char schema_text[] =
     "  &(reservation: 1) => own-id,\n"
     "  &(number: 2) => 1..65535,\n"
     "  ? &(version: 3) => uint,\n"
+    "}\n"
+    "reserve-waive-fee-request = {\n"
+    "  &(reservation: 1) => own-id,\n"
+    "  ? &(amount_minor: 2) => 1..1000000000000,\n"
+    "  ? &(currency: 3) => currency-text,\n"
+    "  ? &(provider: 4) => entity-id,\n"
+    "  ? &(version: 5) => uint,\n"
     "}\n"
     "reserve-line-kind = &(item: 1, extra: 2, charge: 3, discount: 4)\n"
     "reserve-line = {\n"
@@ -3134,6 +3151,7 @@ const char schema_text[] =
     "method-reserve-update = [ \"reserve.Update\", 225, reserve-update-request, reserve-reply, \"write\", \"id:reservation\" ] .feature \"rules-3\"\n"
     "method-reserve-post-charge = [ \"reserve.PostCharge\", 197, reserve-post-charge-request, reserve-reply, \"write\", \"id:reservation\" ] .feature \"rules-3\"\n"
     "method-reserve-void-charge = [ \"reserve.VoidCharge\", 198, reserve-void-charge-request, reserve-reply, \"write\", \"id:reservation\" ] .feature \"rules-3\"\n"
+    "method-reserve-waive-fee = [ \"reserve.WaiveFee\", 236, reserve-waive-fee-request, reserve-reply, \"write\", \"id:reservation\" ] .feature \"rules-3\"\n"
     "method-reserve-decide = [ \"reserve.Decide\", 72, reserve-decide-request, reserve-reply, \"write\", \"id:reservation\" ] .feature \"rules-2\"\n"
     "method-reserve-check-in = [ \"reserve.CheckIn\", 73, reserve-attend-request, reserve-reply, \"write\", \"id:reservation\" ] .feature \"rules-2\"\n"
     "method-reserve-check-out = [ \"reserve.CheckOut\", 74, reserve-attend-request, reserve-reply, \"write\", \"id:reservation\" ] .feature \"rules-2\"\n"
@@ -3155,6 +3173,7 @@ const char schema_text[] =
     "web-quote-move-reservation = [ \"POST /v1/reservations/{id}/move/quote\", \"reserve.QuoteMove\", \"\", \"\" ]\n"
     "web-post-charge = [ \"POST /v1/reservations/{id}/charges\", \"reserve.PostCharge\", \"\", \"\" ]\n"
     "web-void-charge = [ \"POST /v1/reservations/{id}/charges/{number}/void\", \"reserve.VoidCharge\", \"\", \"\" ]\n"
+    "web-waive-fee = [ \"POST /v1/reservations/{id}/waive-fee\", \"reserve.WaiveFee\", \"\", \"\" ]\n"
     "web-decide-reservation = [ \"POST /v1/reservations/{id}/decide\", \"reserve.Decide\", \"\", \"\" ]\n"
     "web-check-in-reservation = [ \"POST /v1/reservations/{id}/check-in\", \"reserve.CheckIn\", \"\", \"\" ]\n"
     "web-check-out-reservation = [ \"POST /v1/reservations/{id}/check-out\", \"reserve.CheckOut\", \"\", \"\" ]\n"
@@ -3394,6 +3413,7 @@ const char schema_text[] =
     "  ? &(paid: 11) => bool .feature \"rules-3\",\n"
     "  ? &(contact: 60) => contact .feature \"rules-3\",\n"
     "  ? &(contact_ms: 61) => time-ms .feature \"rules-3\",\n"
+    "  ? &(waived_minor: 220) => minor-units .feature \"rules-3\",\n"
     "}\n"
     "txn-follow-request = {\n"
     "  &(news: 1) => [1*64 txn-news],\n"
@@ -3813,6 +3833,7 @@ const struct codec_type *const codec_types[] = {
     &catalog_get_request_type,
     &catalog_list_reply_type,
     &catalog_list_request_type,
+    &change_fee_type,
     &change_keyring_reply_type,
     &change_keyring_request_type,
     &change_keys_reply_type,
@@ -4127,6 +4148,7 @@ const struct codec_type *const codec_types[] = {
     &reserve_terms_type,
     &reserve_update_request_type,
     &reserve_void_charge_request_type,
+    &reserve_waive_fee_request_type,
     &reset_password_request_type,
     &revoke_api_key_reply_type,
     &revoke_api_key_request_type,

@@ -264,11 +264,17 @@ static const struct codec_field txn_news_fields[] = {
      .optional = true, .has_offset = offsetof (struct txn_news, has_contact_ms),
      .rules = 3,
      .min = UINT64_C (0), .max = UINT64_C (18446744073709551615)},
+    {.name = "waived_minor", .key = 220, .kind = CODEC_UINT,
+     .expected = "must be 0..1000000000000",
+     .offset = offsetof (struct txn_news, waived_minor), .element_size = sizeof (uint64_t),
+     .optional = true, .has_offset = offsetof (struct txn_news, has_waived_minor),
+     .rules = 3,
+     .min = UINT64_C (0), .max = UINT64_C (1000000000000)},
 };
 const struct codec_type txn_news_type = {
     .name = "txn_news",
     .fields = txn_news_fields,
-    .field_count = 13,
+    .field_count = 14,
     .size = sizeof (struct txn_news),
     .depth = 2,
     .rules = 3,

@@ -33,8 +33,10 @@ struct txn_news {
     struct contact contact; /* for a part: the contact of the whole */
     bool has_contact_ms;
     uint64_t contact_ms; /* when it was set; a part takes only a newer one */
+    bool has_waived_minor;
+    uint64_t waived_minor; /* from a part: how much of its fees has been waived in all */
 };
-#define TXN_NEWS_ENCODED_MAX 602
+#define TXN_NEWS_ENCODED_MAX 613
 #define TXN_NEWS_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type txn_news_type;
 
@@ -62,7 +64,7 @@ struct txn_prepare_request {
     bool confirms; /* the hold is being confirmed, so its deposit must have been paid */
 };
 #define TXN_PREPARE_REQUEST_ITEMS_COUNT_MAX 16
-#define TXN_PREPARE_REQUEST_ENCODED_MAX 5281
+#define TXN_PREPARE_REQUEST_ENCODED_MAX 5292
 #define TXN_PREPARE_REQUEST_ARENA_MAX (UINT64_C (0) \
     + 16 * sizeof (struct reserve_item) + ARENA_ALIGNMENT \
     + 16 * RESERVE_ITEM_ARENA_MAX)
@@ -87,7 +89,7 @@ struct txn_prepared {
     size_t taken_count;
 };
 #define TXN_PREPARED_TAKEN_COUNT_MAX 64
-#define TXN_PREPARED_ENCODED_MAX 340838
+#define TXN_PREPARED_ENCODED_MAX 342585
 #define TXN_PREPARED_ARENA_MAX (UINT64_C (0) \
     + 1 * RESERVATION_ARENA_MAX \
     + 64 * sizeof (struct reserve_item) + ARENA_ALIGNMENT \
@@ -127,7 +129,7 @@ struct txn_follow_request {
     struct reservation_part part; /* what the only news is about, as who tells it has it */
 };
 #define TXN_FOLLOW_REQUEST_NEWS_COUNT_MAX 64
-#define TXN_FOLLOW_REQUEST_ENCODED_MAX 60580
+#define TXN_FOLLOW_REQUEST_ENCODED_MAX 61284
 #define TXN_FOLLOW_REQUEST_ARENA_MAX (UINT64_C (0) \
     + 64 * sizeof (struct txn_news) + ARENA_ALIGNMENT \
     + 1 * RESERVATION_PART_ARENA_MAX)
@@ -139,7 +141,7 @@ struct txn_follow_reply {
     size_t news_count;
 };
 #define TXN_FOLLOW_REPLY_NEWS_COUNT_MAX 64
-#define TXN_FOLLOW_REPLY_ENCODED_MAX 38532
+#define TXN_FOLLOW_REPLY_ENCODED_MAX 39236
 #define TXN_FOLLOW_REPLY_ARENA_MAX (UINT64_C (0) \
     + 64 * sizeof (struct txn_news) + ARENA_ALIGNMENT)
 extern const struct codec_type txn_follow_reply_type;

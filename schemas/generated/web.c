@@ -2130,6 +2130,7 @@ static const struct web_type reservation_part_web = {&reservation_part_type, res
 static const struct web_field reservation_fee_fields[] = {
     {.name = "to", .doc = "a provider, or a part in another shard", .form = WEB_PLAIN},
     {.name = "fee_minor", .doc = "", .form = WEB_PLAIN},
+    {.name = "waived_minor", .doc = "what was charged beyond that, and waived later", .form = WEB_PLAIN},
 };
 static const struct web_type reservation_fee_web = {&reservation_fee_type, reservation_fee_fields, "The share of a reservation's fee that goes to one recipient."};
 
@@ -2189,6 +2190,16 @@ static const struct web_field sold_terms_fields[] = {
 };
 static const struct web_type sold_terms_web = {&sold_terms_type, sold_terms_fields, "The terms with which the items of one offer and rate plan were sold."};
 
+static const struct web_field change_fee_fields[] = {
+    {.name = "offer", .doc = "an offer of the provider, which gives the kind of bucket", .form = WEB_PLAIN},
+    {.name = "from", .doc = "", .form = WEB_FROM},
+    {.name = "end", .doc = "the bucket after the last one that was given back", .form = WEB_PLAIN},
+    {.name = "quantity", .doc = "the most units that the provider had in one of these buckets", .form = WEB_PLAIN},
+    {.name = "price_minor", .doc = "what it had there cost this much", .form = WEB_PLAIN},
+    {.name = "fee_minor", .doc = "what is left of the fee", .form = WEB_PLAIN},
+};
+static const struct web_type change_fee_web = {&change_fee_type, change_fee_fields, "What the fee for one move was charged for. It is dropped if the guest checks in for these nights after all."};
+
 static const struct web_field reservation_fields[] = {
     {.name = "id", .doc = "", .form = WEB_PLAIN},
     {.name = "state", .doc = "", .form = WEB_PLAIN},
@@ -2236,6 +2247,7 @@ static const struct web_field reservation_fields[] = {
     {.name = "deposit_minor", .doc = "the part of the total that a customer pays before it is confirmed. Only in the reply to Get", .form = WEB_PLAIN},
     {.name = "no_show_minor", .doc = "what is owed in place of the total after a no-show. Only in the reply to Get", .form = WEB_PLAIN},
     {.name = "cancellation", .doc = "what cancelling costs the customer from now on. After the last period, only the provider can cancel. Only in the reply to Get", .form = WEB_PLAIN, .type = &reserve_cancel_period_web},
+    {.name = "change_fees", .doc = "stored only: the last moves that cost a fee", .form = WEB_PLAIN, .type = &change_fee_web},
 };
 static const struct web_type reservation_web = {&reservation_type, reservation_fields, ""};
 
@@ -2637,6 +2649,15 @@ static const struct web_field reserve_void_charge_request_fields[] = {
     {.name = "version", .doc = "refuse (ABORTED) unless this is the current version", .form = WEB_PLAIN},
 };
 static const struct web_type reserve_void_charge_request_web = {&reserve_void_charge_request_type, reserve_void_charge_request_fields, ""};
+
+static const struct web_field reserve_waive_fee_request_fields[] = {
+    {.name = "id", .doc = "", .form = WEB_PLAIN},
+    {.name = "amount_minor", .doc = "how much to take off the fees; default: all", .form = WEB_PLAIN},
+    {.name = "currency", .doc = "refuse (CURRENCY_MIXED) unless this is the booking's currency", .form = WEB_PLAIN},
+    {.name = "provider", .doc = "whose fees; default: those of all providers that the caller works for", .form = WEB_PLAIN},
+    {.name = "version", .doc = "refuse (ABORTED) unless this is the current version", .form = WEB_PLAIN},
+};
+static const struct web_type reserve_waive_fee_request_web = {&reserve_waive_fee_request_type, reserve_waive_fee_request_fields, ""};
 
 static const struct web_field reserve_decide_request_fields[] = {
     {.name = "id", .doc = "", .form = WEB_PLAIN},
@@ -3523,6 +3544,10 @@ const struct web_route web_routes[WEB_ROUTE_COUNT] = {
     {.name = "void_charge", .verb = "POST", .path = "/v1/reservations/{id}/charges/{number}/void",
      .doc = "Voids a charge. Its line stays, with the amount 0. For the provider's front desk.",
      .method = METHOD_NUMBER_RESERVE_VOID_CHARGE, .request = &reserve_void_charge_request_web, .reply = &reserve_reply_web,
+     .result = ""},
+    {.name = "waive_fee", .verb = "POST", .path = "/v1/reservations/{id}/waive-fee",
+     .doc = "Waives the change, cancellation and no-show fees that were charged, or a part of them. For the provider's front desk.",
+     .method = METHOD_NUMBER_RESERVE_WAIVE_FEE, .request = &reserve_waive_fee_request_web, .reply = &reserve_reply_web,
      .result = ""},
     {.name = "decide_reservation", .verb = "POST", .path = "/v1/reservations/{id}/decide",
      .doc = "Approves or declines a booking request. For the provider.",

@@ -19,6 +19,7 @@
  *      thing (calls_check_rights.c).
  *   7. A quote equals the call that follows it, and its lines add up to its total (calls_check_quotes.c).
  *      Cancelling costs what the quote said for that time, and no fee exceeds the price (calls_check_terms.c).
+ *      Only its provider's desk lowers a fee (calls_check_terms.c).
  *   8. Metadata is changed by its party alone, and stored contacts are checked (calls_check_contacts.c).
  *   9. A reservation's lines add up to its total and cover its units; they change only with its items or charges; only
  *      a provider's own side agrees prices, posts charges and changes promotion codes (calls_check_prices.c).

@@ -119,7 +119,8 @@ static void check_reservation (struct calls_world *world, const struct calls_cal
     const struct reserve_reply *done = decode_reply (world, call);
     const struct reservation *stored = calls_load (world, TABLE_RESERVATION, id);
     check_sums (quoted, id);
-    if (quoted->fee_minor != stored_fee (world, id) - fee_before)
+    uint64_t fee_after = stored_fee (world, id); /* a move drops the fee for nights that are used after all */
+    if (quoted->fee_minor != (fee_after > fee_before ? fee_after - fee_before : 0))
         calls_fail ("a call charges another fee than its quote said", id);
     /* A provider's desk is quoted only its own items. */
     if (!id_equal (&stored->customer, &call->caller->principal.id) && !calls_is_operator (call->caller))

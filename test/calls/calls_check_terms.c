@@ -134,12 +134,31 @@ static uint64_t no_show_fees (const struct reservation *booking)
     return sum;
 }
 
+/* A share of the fee falls only by the hand of its provider's desk. Parts in other shards report theirs. */
+static void check_waivers (struct calls_world *world, const struct reservation *before, const struct reservation *after)
+{
+    for (size_t i = 0; i < before->fees_count; i++) {
+        const struct reservation_fee *was = &before->fees[i];
+        const struct provider *provider = calls_load (world, TABLE_PROVIDER, &was->to);
+        uint64_t now_minor = 0;
+        for (size_t k = 0; k < after->fees_count; k++)
+            now_minor += id_equal (&after->fees[k].to, &was->to) ? after->fees[k].fee_minor : 0;
+        if (now_minor >= was->fee_minor || provider == NULL || !provider->has_members)
+            continue;
+        uint64_t role = world->cause != NULL ? calls_role_at (world, &was->to, world->cause->caller) : 0;
+        if (world->cause == NULL ||
+            (role != MEMBER_ROLE_OWNER && role != MEMBER_ROLE_STAFF && !calls_is_operator (world->cause->caller)))
+            calls_fail ("somebody who is not its provider's desk lowers a fee", &after->reservation);
+    }
+}
+
 void calls_check_terms (struct calls_shard *shard, const struct calls_change *change)
 {
     if (change->key.data[0] != TABLE_RESERVATION || change->before.data == NULL || change->after.data == NULL)
         return;
     const struct reservation *before = calls_decode (shard->world, &reservation_type, change->before),
                              *after = calls_decode (shard->world, &reservation_type, change->after);
+    check_waivers (shard->world, before, after);
     if (!before->has_sold_terms && !after->has_sold_terms)
         return;
     /* A part may hear of a move and of the cancellation after it in one entry. */

@@ -225,5 +225,10 @@ void calls_draw_prices (struct calls_draw *draw, const struct method *method, vo
         shape_charge (world, request);
     } else if (type == &reserve_void_charge_request_type) {
         ((struct reserve_void_charge_request *) request)->number = calls_chance (world, 80) ? 1 : 2;
+    } else if (type == &reserve_waive_fee_request_type) {
+        struct reserve_waive_fee_request *waive = request;
+        waive->amount_minor = 1 + calls_below (world, 500);
+        waive->has_currency = waive->has_currency && calls_chance (world, 20);
+        waive->has_provider = waive->has_provider && calls_chance (world, 20);
     }
 }

@@ -56,3 +56,16 @@ open_room() {
   until_true 20 maitre reserve no-show "$part"
   same true "$(maitre pay bill "$part" --json | jq '(.bills // [.bill]) | all(.owed_minor == 10000)')" "one night is owed"
 }
+
+@test "the desk lowers a fee, and is told what change to give" {
+  open_room Egret --cancellation "always: 50%"
+  export MAITRE_PROVIDER=Egret
+  maitre reserve create "Double:$(day 5):3" --for "Ann Daly" >/dev/null
+  maitre reserve move "Ann Daly" "Double:$(day 5):1" >/dev/null
+  matches '*fee GBP 4.00*' "$(maitre reserve waive-fee "Ann Daly" --amount "GBP 96.00" | tr -s '\n ' ' ')"
+  maitre pay create "Ann Daly" desk --amount "GBP 150.00" >/dev/null
+  bill_says() { maitre pay bill "Ann Daly" | grep -F "$1"; }
+  until_true 20 bill_says "change: GBP 46.00 of the GBP 150.00 given"
+  maitre pay create "Ann Daly" desk --amount "GBP 50.00" >/dev/null
+  until_true 20 bill_says "held as an advance"
+}

@@ -99,6 +99,15 @@ static void print_booking (struct directory *directory, const struct reservation
             code, sizeof code, "%.*s", (int) reservation->currency.len, (const char *) reservation->currency.data);
         fprintf (out, "; fee %s", money_show (reservation->fee_minor, code, money));
     }
+    uint64_t charges_minor = 0;
+    for (size_t i = 0; reservation->state == RESERVE_STATE_CANCELLED && i < reservation->lines_count; i++)
+        if (reservation->lines[i].kind == RESERVE_LINE_KIND_CHARGE)
+            charges_minor += (uint64_t) reservation->lines[i].amount_minor;
+    if (charges_minor > 0) {
+        snprintf (
+            code, sizeof code, "%.*s", (int) reservation->currency.len, (const char *) reservation->currency.data);
+        fprintf (out, "; charges of %s stay on the bill", money_show (charges_minor, code, money));
+    }
     if (reservation->stage == RESERVE_STAGE_NO_SHOW && reservation->has_no_show_minor &&
         reservation->no_show_minor != reservation->total_minor) {
         snprintf (
@@ -180,6 +189,20 @@ static bool show_cancelled (struct directory *directory, const json_t *reply)
         return false;
     printf ("cancelled: your part of the booking; the other providers' parts stay\n  ref %s\n",
         booking_reference (&id, reference));
+    return true;
+}
+
+/* A provider that has only a fee left in a booking cannot read it. */
+static bool show_waived (struct directory *directory, const json_t *reply)
+{
+    const char *currency = json_string_value (json_object_get (reply, "currency"));
+    uint64_t left_minor = (uint64_t) json_integer_value (json_object_get (reply, "fee_minor"));
+    char money[MONEY_TEXT_SIZE];
+    if (show_written (directory, reply))
+        return true;
+    if (currency == NULL || maitre_error (directory->client)->status != MAITRE_NOT_FOUND)
+        return false;
+    printf ("waived: your fee is now %s\n", money_show (left_minor, currency, money));
     return true;
 }
 
@@ -491,6 +514,8 @@ bool show_bookings (struct directory *directory, const struct method *method, co
         return show_written (directory, reply);
     case METHOD_NUMBER_RESERVE_CHECK_IN:
         return show_checked_in (directory, reply);
+    case METHOD_NUMBER_RESERVE_WAIVE_FEE:
+        return show_waived (directory, reply);
     case METHOD_NUMBER_RESERVE_CANCEL:
         return show_cancelled (directory, reply);
     case METHOD_NUMBER_RESERVE_QUOTE:

@@ -44,6 +44,24 @@ static void print_step (const struct pay_step *step, struct bytes currency)
         print_text (": ", step->problem, "");
 }
 
+/* An excess authorisation of a card lapses by itself. Cash is in the till until somebody hands it back. */
+static void print_change (const struct payment *payment)
+{
+    char given[MONEY_TEXT_SIZE], change[MONEY_TEXT_SIZE];
+    if (payment->way != PAY_WAY_DESK)
+        return;
+    if (payment->state == PAY_STATE_CAPTURED && payment->captured_minor < payment->amount_minor)
+        printf ("  change: %s of the %s given was not due and is not recorded\n",
+            money_of (payment->amount_minor - payment->captured_minor, payment->currency, change),
+            money_of (payment->amount_minor, payment->currency, given));
+    else if (payment->state == PAY_STATE_AUTHORIZED && !payment->has_step)
+        puts ("  nothing is owed now, so this is held as an advance and has no receipt yet;\n"
+              "  to hand it back, run maitre pay cancel with the id below");
+    else if (payment->has_step && payment->step.kind == PAY_STEP_KIND_VOID)
+        printf ("  hand %s back, then run maitre pay resolve ID %llu --by-hand\n",
+            money_of (payment->amount_minor, payment->currency, given), (unsigned long long) payment->step.number);
+}
+
 static void print_payment (struct directory *directory, const struct payment *payment, bool details)
 {
     char money[MONEY_TEXT_SIZE], when[DATE_TEXT_SIZE], digits[ID_TEXT_LEN + 1];
@@ -67,6 +85,7 @@ static void print_payment (struct directory *directory, const struct payment *pa
         print_step (&payment->step, payment->currency);
         putchar ('\n');
     }
+    print_change (payment);
     id_format (&payment->payment, digits);
     printf ("  id: %s\n", digits);
 }

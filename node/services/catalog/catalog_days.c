@@ -85,6 +85,9 @@ static bool check_change (struct service_call *call, const struct offer *offer, 
     if (!only_opens_or_closes (change) && !rights_may (call, &offer->provider, RIGHT_MANAGE))
         service_refuse_field (call, STATUS_PERMISSION_DENIED, "NOT_YOURS",
             "staff may only open and close days; ask the provider's owner to change prices, stays and notice", "offer");
+    else if (offer->kind != OFFER_KIND_DISH && !rights_may (call, &offer->provider, RIGHT_BOOKINGS))
+        service_refuse_field (call, STATUS_PERMISSION_DENIED, "NOT_YOURS",
+            "the kitchen opens and closes days of dishes only; ask the provider's owner or staff", "offer");
     else if (request->has_currency && !bytes_equal (request->currency, offer->currency))
         service_refuse_field (call, STATUS_INVALID_ARGUMENT, "CURRENCY_MIXED",
             "the offer is sold in another currency; give the price in that one", "currency");

@@ -13,7 +13,7 @@ static bool is_desk (struct service_call *call, const struct id *offer)
     return reserve_has_right (call, &item, 1, RIGHT_BOOKINGS);
 }
 
-/* Loads a confirmed booking for the desk, with lines that may be changed and have room for all that it can have.
+/* Loads a booking for the desk, with lines that may be changed and have room for all that it can have.
  * False after refusing. */
 static bool open_booking (
     struct service_call *call, const struct id *id, bool has_version, uint64_t version, struct reservation *booked)
@@ -26,7 +26,8 @@ static bool open_booking (
             "only the provider's owner and staff post and void charges; ask them", "reservation");
         return false;
     }
-    if (booked->state != RESERVE_STATE_CONFIRMED) {
+    bool voids = call->method->number == METHOD_NUMBER_RESERVE_VOID_CHARGE;
+    if (booked->state != RESERVE_STATE_CONFIRMED && !(voids && booked->state == RESERVE_STATE_CANCELLED)) {
         reserve_refuse_state (call, booked);
         return false;
     }

@@ -121,6 +121,7 @@ static const struct service_method table[METHOD_NUMBER_MAX + 1] = {
     [METHOD_NUMBER_RESERVE_UPDATE] = {.apply = person_update_reservation_apply},
     [METHOD_NUMBER_RESERVE_POST_CHARGE] = {.apply = charge_post_apply},
     [METHOD_NUMBER_RESERVE_VOID_CHARGE] = {.apply = charge_void_apply},
+    [METHOD_NUMBER_RESERVE_WAIVE_FEE] = {.apply = charge_waive_fee_apply},
     [METHOD_NUMBER_RESERVE_DECIDE] = {.apply = reserve_decide_apply},
     [METHOD_NUMBER_RESERVE_CHECK_IN] = {.apply = reserve_check_in_apply},
     [METHOD_NUMBER_RESERVE_CHECK_OUT] = {.apply = reserve_check_out_apply},

@@ -2,6 +2,7 @@
 #include "node/services/invoice/invoice.h"
 
 #include "node/services/order/order_lookup.h"
+#include "node/services/reserve/change_fee.h"
 #include "node/services/reserve/reserve_fee_tax.h"
 #include "node/services/reserve/reserve_price.h"
 #include "node/services/stock/calendar.h"
@@ -125,6 +126,15 @@ static size_t drop_no_shows (const struct reservation *reservation, struct reser
     return kept;
 }
 
+static size_t keep_charges (struct reserve_line *lines, size_t count)
+{
+    size_t kept = 0;
+    for (size_t i = 0; i < count; i++)
+        if (lines[i].kind == RESERVE_LINE_KIND_CHARGE)
+            lines[kept++] = lines[i];
+    return kept;
+}
+
 /* The fees for late moves, which are all that the booking would owe without its items. */
 static int64_t change_fees (struct service_call *call, const struct reservation *reservation, const struct id *provider)
 {
@@ -132,7 +142,7 @@ static int64_t change_fees (struct service_call *call, const struct reservation 
     struct bill bill;
     ended.state = RESERVE_STATE_CANCELLED;
     reserve_owes (call, &ended, provider, &bill);
-    return (int64_t) bill.owed_minor;
+    return (int64_t) bill.owed_minor - (int64_t) change_fee_charges (call, reservation, provider);
 }
 
 /* The bill says what is owed. Whatever of that the lines do not explain is a fee. */
@@ -148,7 +158,7 @@ static void open_reservation (struct service_call *call, const struct time_zone 
     sale->fee.name = BYTES_LITERAL ("Fee for a late change");
     if (reservation->state != RESERVE_STATE_CONFIRMED || count == 0) {
         sale->fee.name = BYTES_LITERAL ("Cancellation fee");
-        count = 0;
+        count = keep_charges (sold, count);
     } else if (owed_minor < sum_of (sold, count) + change_fees (call, reservation, provider)) {
         sale->fee.name = BYTES_LITERAL ("No-show fee");
         count = drop_no_shows (reservation, sold, count);

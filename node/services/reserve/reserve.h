@@ -178,7 +178,7 @@ void reserve_charge_put (
 void reserve_charge_part (struct service_call *call, struct reservation *part, const struct reserve_item *had,
     size_t count, uint64_t fee_minor);
 
-/* The fee that was charged between two versions of a reservation. */
+/* The fee that was charged between two versions of a reservation; 0 if more was dropped than charged. */
 uint64_t reserve_fee_since (const struct reservation *before, const struct reservation *after);
 
 /* How much of the fee somebody gets. */

@@ -1,5 +1,6 @@
 /* The provider's side of a stay: CheckIn, CheckOut, NoShow, Undo. Each of several providers speaks for its own items. */
 #include "node/services/base/rights.h"
+#include "node/services/reserve/change_fee.h"
 #include "node/services/reserve/hold.h"
 #include "node/services/reserve/reserve.h"
 #include "node/services/reserve/reserve_units.h"
@@ -160,6 +161,7 @@ static void record (struct service_call *call, struct reservation *booked, uint6
     maitre_assert (!call->answered);
     sold_terms_attend (call, booked, stages, ((const struct reserve_attend_request *) call->request)->waive_fee);
     reserve_stages_put (booked, stages);
+    change_fee_drop_used (call, booked);
     reserve_enter (call, booked, RESERVE_STATE_CONFIRMED, &call->principal.id);
     booked->history[booked->history_count - 1].stage = stage; /* of the caller's part, whatever the others' is */
     reserve_store (call, booked);

@@ -2,6 +2,7 @@
 #include "node/services/reserve/reserve.h"
 
 #include "node/services/base/rights.h"
+#include "node/services/reserve/change_fee.h"
 #include "node/services/reserve/reserve_parts.h"
 #include "node/services/reserve/reserve_terms.h"
 #include "node/services/reserve/sold_terms.h"
@@ -99,7 +100,8 @@ static void share_by_steps (
 void reserve_charge_part (struct service_call *call, struct reservation *part, const struct reserve_item *had,
     size_t count, uint64_t fee_minor)
 {
-    uint64_t before = part->has_fee_minor ? part->fee_minor : 0, left = fee_minor > before ? fee_minor - before : 0;
+    uint64_t before = (part->has_fee_minor ? part->fee_minor : 0) + change_fee_waived (part, NULL);
+    uint64_t left = fee_minor > before ? fee_minor - before : 0;
     struct reserve_charge charge = {0};
     if (part->has_terms) {
         share_by_steps (call, part, left, &charge);
@@ -128,7 +130,8 @@ uint64_t reserve_fee_of (const struct reservation *reservation, const struct id 
 
 uint64_t reserve_fee_since (const struct reservation *before, const struct reservation *after)
 {
-    return (after->has_fee_minor ? after->fee_minor : 0) - (before->has_fee_minor ? before->fee_minor : 0);
+    uint64_t was = before->has_fee_minor ? before->fee_minor : 0, now = after->has_fee_minor ? after->fee_minor : 0;
+    return now > was ? now - was : 0;
 }
 
 bool reserve_fee_keeps_currency (

@@ -1,5 +1,6 @@
 /* reserve.Move: other items in one step. The old ones count as free for the new ones, and stay when those do not fit. */
 #include "node/services/base/rights.h"
+#include "node/services/reserve/change_fee.h"
 #include "node/services/reserve/hold.h"
 #include "node/services/reserve/reserve.h"
 #include "node/services/reserve/reserve_parts.h"
@@ -50,7 +51,7 @@ static bool moves_all (const struct service_call *call, const struct reservation
 
 /* What leaves late costs what cancelling it would; what one of several providers moves costs the customer nothing. */
 static bool add_fee (struct service_call *call, const struct reservation *old, const struct reserve_part *part,
-    const struct reserve_shares *shares, struct reservation *moved)
+    const struct reserve_shares *shares, const struct reserve_bill *bill, struct reservation *moved)
 {
     const struct reserve_move_request *request = call->request;
     bool waive = request->has_waive_fee && request->waive_fee;
@@ -59,8 +60,10 @@ static bool add_fee (struct service_call *call, const struct reservation *old, c
     own.has_parts = false;
     if (call->rules < RULES_2 || old->state != RESERVE_STATE_CONFIRMED || !moves_all (call, old, part, shares))
         return true;
-    if (!reserve_fee (call, &own, shares->items, shares->count, waive, &charge) ||
-        (old->has_parts && !reserve_parts_move_fee (call, old, shares, waive, &charge)))
+    if (!reserve_fee (call, &own, shares->items, shares->count, waive, &charge))
+        return false;
+    change_fee_spare (call, &own, moved, bill, &charge);
+    if (old->has_parts && !reserve_parts_move_fee (call, old, shares, waive, &charge))
         return false;
     reserve_charge_put (call, &charge, moved);
     return true;
@@ -245,7 +248,7 @@ void reserve_move_apply (struct service_call *call)
         (old.items_count + shares.count > 0 &&
             !reserve_basket_take (call, basket, plan, (enum reserve_state) old.state, &old)))
         return;
-    if (!add_fee (call, &old, &part, &shares, &moved) || !reserve_bill_keeps_past (basket->bill))
+    if (!add_fee (call, &old, &part, &shares, basket->bill, &moved) || !reserve_bill_keeps_past (basket->bill))
         return;
 
     maitre_assert (!call->answered);
@@ -262,7 +265,11 @@ void reserve_move_apply (struct service_call *call)
             "the rest of this booking is in another currency; choose an offer with the same one", "items");
         return;
     }
-    if (!reserve_parts_add (call, &shares, &moved) || !reserve_can_be_paid (call, &moved) ||
+    if (!reserve_parts_add (call, &shares, &moved))
+        return;
+    keep_stages (call, &old, basket, &moved);
+    change_fee_move (call, &old, &moved, request->waive_fee);
+    if (!reserve_can_be_paid (call, &moved) ||
         (old.state == RESERVE_STATE_CONFIRMED && !reserve_move_is_paid (call, &moved, basket)))
         return;
     if (!reserve_fee_keeps_currency (call, &old, &moved))
@@ -271,7 +278,6 @@ void reserve_move_apply (struct service_call *call)
     if (!limit_hold (call, &old, basket, &moved, &cut))
         return;
     reserve_keep_note (call, &old, &moved);
-    keep_stages (call, &old, basket, &moved);
     reserve_enter (call, &moved, (enum reserve_state) old.state, &call->principal.id);
     if (!reserve_price_is_expected (call, &old, &moved, part.whole,
             request->has_expected_total_minor ? &request->expected_total_minor : NULL,

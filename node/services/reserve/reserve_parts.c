@@ -365,40 +365,11 @@ static bool same_items (const struct reservation_part *a, const struct reservati
     return same;
 }
 
-/* Guests, extras and lines may have changed although the total has not. */
-static void take_choices (struct reservation_part *part, const struct reservation_part *changed)
+static void replace_part (
+    struct reservation *whole, struct reservation_part *part, const struct reservation_part *changed)
 {
-    part->items = changed->items;
-    part->has_lines = changed->has_lines;
-    part->lines = changed->lines;
-    part->lines_count = changed->lines_count;
-}
-
-void reserve_parts_change (struct service_call *call, struct reservation *whole, const struct txn_news *news,
-    const struct reservation_part *changed)
-{
-    size_t at = 0, rates = count_rates (whole->rates_count, whole->items_count);
-    while (at < whole->parts_count && !id_equal (&whole->parts[at].reservation, &news->from))
-        at++;
-    if (at == whole->parts_count || whole->state >= RESERVE_STATE_RELEASED ||
-        (changed->version <= whole->parts[at].version && !PLANTED (TXN_OLD_PART_COUNTS)))
-        return;
-    struct reservation_part *part = &whole->parts[at];
-    if (same_items (part, changed)) { /* and older news may still come */
-        struct key key = key_entity (TABLE_RESERVATION, &whole->reservation);
-        if (call->rules >= RULES_3)
-            take_choices (part, changed);
-        part->has_version = true;
-        part->version = changed->version;
-        service_store (call, &key, &reservation_type, whole);
-        return;
-    }
-    uint64_t others_minor = whole->total_minor - part->total_minor, attempt = part->attempt;
-    bool asks = whole->stage == RESERVE_STAGE_REQUESTED, less = changed->items_count < part->items_count;
-    if (asks && less && !PLANTED (REQUEST_LOSES_A_PART)) {
-        reserve_heard_no (call, whole, &news->actor);
-        return;
-    }
+    uint64_t attempt = part->attempt;
+    size_t rates = count_rates (whole->rates_count, whole->items_count);
     *part = *changed;
     part->attempt = attempt;
     for (size_t i = 0; i < whole->parts_count; i++)
@@ -407,6 +378,34 @@ void reserve_parts_change (struct service_call *call, struct reservation *whole,
         part->has_rates = false;
         part->rates_count = 0;
     }
+}
+
+void reserve_parts_change (struct service_call *call, struct reservation *whole, const struct txn_news *news,
+    const struct reservation_part *changed)
+{
+    size_t at = 0;
+    while (at < whole->parts_count && !id_equal (&whole->parts[at].reservation, &news->from))
+        at++;
+    if (at == whole->parts_count || whole->state >= RESERVE_STATE_RELEASED ||
+        (changed->version <= whole->parts[at].version && !PLANTED (TXN_OLD_PART_COUNTS)))
+        return;
+    struct reservation_part *part = &whole->parts[at];
+    if (same_items (part, changed)) { /* and older news may still come */
+        struct key key = key_entity (TABLE_RESERVATION, &whole->reservation);
+        if (call->rules >= RULES_3) /* guests, extras, lines and terms may have changed although the total has not */
+            replace_part (whole, part, changed);
+        part->has_version = true;
+        part->version = changed->version;
+        service_store (call, &key, &reservation_type, whole);
+        return;
+    }
+    uint64_t others_minor = whole->total_minor - part->total_minor;
+    bool asks = whole->stage == RESERVE_STAGE_REQUESTED, less = changed->items_count < part->items_count;
+    if (asks && less && !PLANTED (REQUEST_LOSES_A_PART)) {
+        reserve_heard_no (call, whole, &news->actor);
+        return;
+    }
+    replace_part (whole, part, changed);
     if (__builtin_add_overflow (others_minor, part->total_minor, &whole->total_minor))
         whole->total_minor = UINT64_MAX;
     if (asks) {

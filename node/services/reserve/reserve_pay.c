@@ -1,6 +1,7 @@
 /* What a reservation costs, for those who pay for it: billing/billing.h. Each of its providers is paid by itself. */
 #include "node/services/base/rights.h"
 #include "node/services/billing/billing.h"
+#include "node/services/reserve/change_fee.h"
 #include "node/services/reserve/hold.h"
 #include "node/services/reserve/reserve.h"
 #include "node/services/reserve/reserve_deposit.h"
@@ -72,6 +73,8 @@ void reserve_owes (
     struct reservation share = share_of (call, reservation, provider, &first);
     uint64_t fee = charged (fee_of (reservation, provider, first)),
              price = charged (share.total_minor - sold_terms_not_owed (call, &share) + fee);
+    if (reservation->state == RESERVE_STATE_CANCELLED)
+        fee = charged (fee + change_fee_charges (call, reservation, provider));
     *bill = (struct bill){.about = reservation->reservation,
         .kind = BILL_KIND_RESERVATION,
         .has_provider = true,

@@ -341,6 +341,16 @@ void reserve_bill_put (const struct reserve_bill *bill, struct reservation *rese
         reserve_terms_carry (bill->call, bill->old, reservation);
 }
 
+void reserve_bill_try (const struct reserve_bill *bill, struct reservation *reservation)
+{
+    struct reserve_bill trial = *bill;
+    trial.terms =
+        service_alloc (bill->call, bill->terms_count * sizeof *trial.terms); /* a move adjusts them in place */
+    for (size_t i = 0; i < bill->terms_count; i++)
+        trial.terms[i] = bill->terms[i];
+    reserve_bill_put (&trial, reservation);
+}
+
 /* ---- what the caller was shown */
 
 static const char *changed_message (

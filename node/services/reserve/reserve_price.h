@@ -52,6 +52,9 @@ bool reserve_bill_adds (const struct reserve_bill *bill, size_t i);
 /* Total, prices, lines and cancellation terms of a finished bill. The reservation has these items already. */
 void reserve_bill_put (const struct reserve_bill *bill, struct reservation *reservation);
 
+/* The same for a copy that is thrown away. The bill can still be put afterwards. */
+void reserve_bill_try (const struct reserve_bill *bill, struct reservation *reservation);
+
 /* ---- reserve_lines.c */
 
 #define RESERVE_PRICE_LINES_MAX RESERVATION_LINES_COUNT_MAX

@@ -19,7 +19,7 @@ static void show_reference (struct service_call *call, struct reservation *reser
     reservation->has_changed_ms = call->rules >= RULES_3;
     reservation->changed_ms = reserve_lookup_changed_ms (reservation);
     reserve_units_show (call, reservation);
-    reservation->has_move_fees = reservation->has_sold_terms = false;
+    reservation->has_move_fees = reservation->has_sold_terms = reservation->has_change_fees = false;
     reservation->has_promotion = reservation->has_lines = false;
     /* What is in other shards is among the items, and not among the stages. */
     reservation->has_stages = reservation->has_stages && reservation->stages_count == reservation->items_count;

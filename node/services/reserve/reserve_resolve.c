@@ -1,5 +1,6 @@
 /* How a hold or a booking ends: Confirm, Release, Cancel. */
 #include "node/services/base/rights.h"
+#include "node/services/reserve/change_fee.h"
 #include "node/services/reserve/hold.h"
 #include "node/services/events/events.h"
 #include "node/services/reserve/reserve.h"
@@ -303,6 +304,7 @@ void reserve_cancel_apply (struct service_call *call)
         return;
     if (withdraws) {
         reserve_charge_put (call, &charge, &others);
+        change_fee_cancel (call, &mine, &others, request->waive_fee);
         if (reserve_price_is_expected (call, &mine, &others, true, NULL, expected_fee))
             withdraw (call, &reservation, &mine, &others);
         return;
@@ -314,6 +316,9 @@ void reserve_cancel_apply (struct service_call *call)
     reservation.move_fees = reservation.fees;
     reservation.move_fees_count = reservation.has_move_fees ? reservation.fees_count : 0;
     reserve_charge_put (call, &charge, &reservation);
+    reservation.state = RESERVE_STATE_CANCELLED; /* to see what it will owe */
+    change_fee_cancel (call, &mine, &reservation, request->waive_fee);
+    reservation.state = RESERVE_STATE_CONFIRMED;
     if (reserve_price_is_expected (call, &mine, &reservation, true, NULL, expected_fee))
         reserve_give_back (call, &reservation, RESERVE_STAGE_CANCELLED);
 }

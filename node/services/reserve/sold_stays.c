@@ -2,6 +2,7 @@
 
 #include "node/services/base/rights.h"
 #include "node/services/reserve/reserve_price.h"
+#include "node/services/stock/calendar.h"
 
 void sold_lines_read (struct service_call *call, const struct reservation *reservation, struct sold_lines *priced)
 {
@@ -30,6 +31,13 @@ struct sold_terms *sold_stays_terms (
     return NULL;
 }
 
+bool sold_stays_are_alike (const struct offer_head *a, const struct offer_head *b)
+{
+    return id_equal (&a->provider, &b->provider) && calendar_bucket_s (a) > 0 &&
+           calendar_bucket_s (a) == calendar_bucket_s (b) && calendar_phase_s (a) == calendar_phase_s (b) &&
+           memcmp (a->currency, b->currency, sizeof a->currency) == 0;
+}
+
 /* ---- prices. They are limited to MINOR_UNITS_MAX, so that no product overflows; a larger total is refused anyway. */
 
 static bool is_of_items (const struct reserve_line *line, uint32_t items)
@@ -53,12 +61,12 @@ static uint64_t amount_before (const struct reserve_line *line, uint64_t end)
     return net_amount (line) * sold_min (sold_less (end, line->first), line->count) / line->count;
 }
 
-static uint64_t item_price (const struct sold_lines *priced, size_t item, uint64_t first, uint64_t end)
+uint64_t sold_lines_price (const struct sold_lines *priced, uint32_t items, uint64_t first, uint64_t end)
 {
     uint64_t price = 0;
     for (size_t i = 0; i < priced->count; i++) {
         const struct reserve_line *line = &priced->lines[i];
-        if (is_of_items (line, UINT32_C (1) << item) && is_stay_price (line))
+        if (is_of_items (line, items) && is_stay_price (line))
             price += amount_before (line, end) - amount_before (line, first);
     }
     return sold_min (price, MINOR_UNITS_MAX);
@@ -92,7 +100,8 @@ uint64_t sold_stays_price (const struct sold_stays *found, size_t at, uint64_t s
         uint64_t all = reserve_item_quantity (&reservation->items[i]), taken = 0;
         for (size_t k = 0; k < at; k++)
             taken += (found->stays.list[k].items >> i & 1) != 0 ? found->stays.list[k].quantity : 0;
-        uint64_t whole = item_price (found->priced, i, stay->first + skipped, stay->first + skipped + count);
+        uint64_t whole =
+            sold_lines_price (found->priced, UINT32_C (1) << i, stay->first + skipped, stay->first + skipped + count);
         price += whole * (taken + stay->quantity) / all - whole * taken / all;
     }
     return sold_min (price, MINOR_UNITS_MAX);

@@ -1,4 +1,4 @@
-/* The stays of one offer and rate plan in a reservation, and what they are worth. For sold_terms*.c only.
+/* The stays of one offer and rate plan in a reservation, and what they are worth. For sold_terms*.c and change_fee*.c.
  *
  * Module: node/services/reserve, pure. Ownership: everything borrows the reservation and lives in the call's arena.
  */
@@ -24,6 +24,12 @@ struct sold_stays {
 };
 
 void sold_lines_read (struct service_call *call, const struct reservation *reservation, struct sold_lines *priced);
+
+/* The price of the buckets from `first` to before `end` in the items that have a bit in `items`. */
+uint64_t sold_lines_price (const struct sold_lines *priced, uint32_t items, uint64_t first, uint64_t end);
+
+/* Whether both offers are one provider's, and are sold for the same nights, hours or slots in the same currency. */
+bool sold_stays_are_alike (const struct offer_head *a, const struct offer_head *b);
 
 /* A bit for each item of this offer and rate plan. */
 uint32_t sold_stays_items (const struct reservation *reservation, const struct id *offer, struct bytes rate_plan);

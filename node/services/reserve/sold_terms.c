@@ -202,6 +202,23 @@ void sold_terms_attend (struct service_call *call, struct reservation *booked, c
     booked->has_sold_terms = booked->sold_terms_count > 0;
 }
 
+uint64_t sold_terms_waive_no_show (
+    struct service_call *call, struct reservation *booked, const struct id *provider, uint64_t most_minor)
+{
+    uint64_t fees[RESERVATION_SOLD_TERMS_COUNT_MAX] = {0}, waived = 0;
+    (void) amounts_of (call, booked, no_show_fee_of, fees);
+    for (size_t i = 0; booked->state == RESERVE_STATE_CONFIRMED && i < booked->sold_terms_count; i++) {
+        struct sold_terms *terms = &booked->sold_terms[i];
+        struct offer_head head = sold_stays_head (call, &terms->offer);
+        if (!terms->has_no_show_fee_minor || !id_equal (&head.provider, provider))
+            continue;
+        uint64_t amount = sold_min (fees[i], most_minor - waived);
+        terms->no_show_fee_minor = fees[i] - amount;
+        waived += amount;
+    }
+    return waived;
+}
+
 void sold_terms_forget_no_shows (struct reservation *booked)
 {
     for (size_t i = 0; i < booked->sold_terms_count; i++)

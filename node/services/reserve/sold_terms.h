@@ -9,7 +9,9 @@
  *   3. No fee is more than the price of its stays, which is net of discounts and has only the extras that the plan includes.
  *   4. A customer's move and the cancellation after it cost at least what cancelling would have cost at the time of the move.
  *   5. After a change by the desk, cancelling costs at no time more than it would have, counting the fee for the change.
+ *      A rate plan that is new in the reservation is exempt: the desk has sold it with its terms.
  *   6. A no-show fee is owed in place of the price. Shortening or cancelling the no-show leaves the sum owed as it is.
+ *   7. An upgrade costs no fee. What it would have cost is due on cancelling the new items instead.
  */
 #ifndef MAITRED_NODE_SERVICES_RESERVE_SOLD_TERMS_H
 #define MAITRED_NODE_SERVICES_RESERVE_SOLD_TERMS_H
@@ -55,6 +57,10 @@ uint64_t sold_terms_deposit (struct service_call *call, const struct reservation
 
 /* Before the items enter these stages: charges the no-show fee of new no-shows, and drops that of former ones. */
 void sold_terms_attend (struct service_call *call, struct reservation *booked, const uint64_t *stages, bool waive);
+
+/* Lowers the provider's no-show fees by at most that much, in place. Returns by how much. */
+uint64_t sold_terms_waive_no_show (
+    struct service_call *call, struct reservation *booked, const struct id *provider, uint64_t most_minor);
 
 /* Drops all no-show fees. */
 void sold_terms_forget_no_shows (struct reservation *booked);

@@ -303,8 +303,9 @@ static uint64_t returned_fee (struct service_call *call, const struct offer_head
 /* What a move does to one offer and rate plan of the old reservation. */
 struct outcome {
     struct id provider;
-    uint64_t price_minor; /* before the move */
-    uint64_t fee_minor;   /* that was charged */
+    uint64_t price_minor;    /* before the move */
+    uint64_t fee_minor;      /* that was charged */
+    uint64_t deferred_minor; /* not charged for an upgrade, but due on cancelling the items that replace these */
     bool unchanged, grown;
 };
 
@@ -312,7 +313,8 @@ struct move {
     const struct reservation *old;
     struct reservation *moved;
     struct sold_lines before, after;
-    struct outcome outcomes[TERMS_MAX]; /* of old->sold_terms */
+    struct outcome outcomes[TERMS_MAX];  /* of old->sold_terms */
+    uint64_t inherited_minor[TERMS_MAX]; /* of moved->sold_terms: the fee that an upgrade has deferred to them */
 };
 
 static bool has_more (const struct stays *a, const struct stays *b)
@@ -322,6 +324,55 @@ static bool has_more (const struct stays *a, const struct stays *b)
         uint64_t bucket = i < a->count ? a->list[i].first : b->list[i - a->count].first + b->list[i - a->count].count;
         if (stays_units_in (a, bucket) > stays_units_in (b, bucket))
             return true;
+    }
+    return false;
+}
+
+static bool same_steps (const struct sale_terms *a, const struct sale_terms *b)
+{
+    bool same =
+        a->cancellation_count == b->cancellation_count && (a->has_deadline_hour ? a->deadline_hour : HOURS_A_DAY) ==
+                                                              (b->has_deadline_hour ? b->deadline_hour : HOURS_A_DAY);
+    for (size_t i = 0; same && i < a->cancellation_count; i++) {
+        const struct cancel_step *x = &a->cancellation[i], *y = &b->cancellation[i];
+        same = x->has_hours_before == y->has_hours_before && x->hours_before == y->hours_before && x->kind == y->kind &&
+               x->value == y->value;
+    }
+    return same;
+}
+
+/* Whether the items of `next` gain every unit that those of `had` lose, and at least their price and the fee. */
+static bool makes_up_for (
+    const struct move *move, const struct sold_terms *had, const struct sold_terms *next, uint64_t fee_minor)
+{
+    struct sold_stays lost, kept, before, after;
+    struct stays all_before, all_after;
+    sold_stays_find (&move->before, had, &lost);
+    sold_stays_find (&move->after, had, &kept);
+    sold_stays_find (&move->before, next, &before);
+    sold_stays_find (&move->after, next, &after);
+    stays_find (move->old->items, move->old->items_count, lost.items | before.items, &all_before);
+    stays_find (move->moved->items, move->moved->items_count, kept.items | after.items, &all_after);
+    return !has_more (&all_before, &all_after) &&
+           after.price_minor >=
+               before.price_minor + sold_max (sold_less (lost.price_minor, kept.price_minor), fee_minor);
+}
+
+/* Defers the fee if the move is an upgrade (invariant 7). Other steps than the old ones would let a customer escape these
+ * with a second move, so only the desk upgrades to them. */
+static bool defer_fee (struct service_call *call, struct move *move, const struct sold_terms *had, uint64_t fee_minor)
+{
+    struct offer_head head = sold_stays_head (call, &had->offer);
+    bool desk = rights_may (call, &head.provider, RIGHT_BOOKINGS);
+    for (size_t i = 0; i < move->moved->sold_terms_count; i++) {
+        const struct sold_terms *next = &move->moved->sold_terms[i];
+        struct offer_head next_head = sold_stays_head (call, &next->offer);
+        if (move->inherited_minor[i] > 0 || sold_stays_terms (move->old, &next->offer, next->rate_plan) == had ||
+            !next->terms.has_cancellation || !sold_stays_are_alike (&head, &next_head) ||
+            !(desk || same_steps (&had->terms, &next->terms)) || !makes_up_for (move, had, next, fee_minor))
+            continue;
+        move->inherited_minor[i] = fee_minor;
+        return true;
     }
     return false;
 }
@@ -351,6 +402,10 @@ static bool charge_terms (struct service_call *call, struct move *move, size_t i
     struct sold_terms *kept = sold_stays_terms (move->moved, &had->offer, had->rate_plan);
     if (kept != NULL && had->has_no_show_fee_minor)
         kept->no_show_fee_minor = due - fee;
+    if (fee > 0 && !waive && !had->has_no_show_fee_minor && defer_fee (call, move, had, fee)) {
+        outcome->deferred_minor = fee;
+        return true;
+    }
     outcome->fee_minor = waive ? 0 : fee;
     return sold_stays_add_fee (call, &had->offer, fee, waive, charge);
 }
@@ -359,6 +414,18 @@ static const struct outcome *outcome_of (const struct move *move, const struct s
 {
     const struct sold_terms *had = sold_stays_terms (move->old, &terms->offer, terms->rate_plan);
     return had != NULL ? &move->outcomes[had - move->old->sold_terms] : NULL;
+}
+
+/* Whether the terms are of a rate plan that the provider's old items did not have, which a move gets only by naming it. */
+static bool is_new_plan (
+    struct service_call *call, const struct move *move, const struct sold_terms *terms, const struct id *provider)
+{
+    for (size_t i = 0; i < move->old->items_count; i++) {
+        struct offer_head head = sold_stays_head (call, &move->old->items[i].offer);
+        if (id_equal (&head.provider, provider) && bytes_equal (move->old->items[i].rate_plan, terms->rate_plan))
+            return false;
+    }
+    return terms->rate_plan.len > 0;
 }
 
 /* What cancelling new terms number `at` may cost after a change by the desk: what the provider's items would have cost,
@@ -382,13 +449,14 @@ static bool desk_limit (
         const struct sold_terms *settled = &move->moved->sold_terms[i];
         const struct outcome *outcome = outcome_of (move, settled);
         struct offer_head head = sold_stays_head (call, &settled->offer);
-        if (id_equal (&head.provider, provider) && (outcome == NULL || !outcome->unchanged))
+        if (id_equal (&head.provider, provider) && (outcome == NULL || !outcome->unchanged) &&
+            !is_new_plan (call, move, settled, provider))
             curve_add_levels (most, settled, UINT64_MAX, -1);
     }
     return known;
 }
 
-/* Sets the levels of new terms number `at` (invariants 4 and 5). */
+/* Sets the levels of new terms number `at` (invariants 4, 5 and 7). */
 static void carry_levels (struct service_call *call, const struct move *move, size_t at)
 {
     struct sold_terms *terms = &move->moved->sold_terms[at];
@@ -405,14 +473,16 @@ static void carry_levels (struct service_call *call, const struct move *move, si
     struct offer_head head = sold_stays_head (call, &terms->offer);
     struct curve *most = service_zero (call, sizeof *most);
     struct sold_stays found;
-    uint64_t least_minor = 0;
+    uint64_t least_minor = move->inherited_minor[at];
     bool limited = false;
     if (acts_for_guest (call, move->old, &head.provider)) {
-        limited = desk_limit (call, move, at, &head.provider, most);
+        limited = !is_new_plan (call, move, terms, &head.provider) && desk_limit (call, move, at, &head.provider, most);
     } else if (kept) {
         if (move->old->state == RESERVE_STATE_CONFIRMED && !rights_may (call, &head.provider, RIGHT_BOOKINGS))
-            least_minor = sold_less (sold_stays_level (had, call->time_ms, outcome->price_minor), outcome->fee_minor);
-        limited = had->eased && !outcome->grown; /* what the desk has granted holds until the customer adds something */
+            least_minor += sold_less (sold_stays_level (had, call->time_ms, outcome->price_minor),
+                outcome->fee_minor + outcome->deferred_minor);
+        /* What the desk has granted holds until the customer adds something. */
+        limited = had->eased && !outcome->grown && move->inherited_minor[at] == 0;
         curve_add_levels (most, had, outcome->price_minor, 1);
         curve_add (most, 0, -(int64_t) outcome->fee_minor);
     }

@@ -4,6 +4,7 @@
 
 #include "node/services/billing/billing.h"
 #include "node/services/contact/contact.h"
+#include "node/services/reserve/change_fee.h"
 #include "node/services/reserve/reserve_parts.h"
 #include "schemas/runtime/assert.h"
 
@@ -227,6 +228,8 @@ void txn_follow_apply (struct service_call *call)
         const struct txn_news *news = &request->news[i];
         size_t mark = call->arena->used;
         struct reservation here;
+        if (news->has_waived_minor)
+            change_fee_follow_part (call, &news->to, &news->from, news->waived_minor);
         if (!request->has_part || news->has_customer)
             txn_hear (call, news);
         bool there = !call->damaged && reserve_load (call, &news->to, &here);

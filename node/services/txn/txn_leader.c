@@ -3,6 +3,7 @@
 
 #include "node/services/billing/billing.h"
 #include "node/services/contact/contact.h"
+#include "node/services/reserve/change_fee.h"
 #include "node/services/reserve/reserve_deposit.h"
 #include "node/services/reserve/waiting.h"
 #include "schemas/generated/log.h"
@@ -58,7 +59,11 @@ static struct txn_news news_of (const struct reservation *reservation, const str
         .actor = last->actor,
         .has_taken = part != NULL,
         .taken = part != NULL ? part->attempt : 0,
-        .fee_minor = reservation->has_whole ? 0 : reserve_fee_of (reservation, other)};
+        .fee_minor =
+            reservation->has_whole ? 0 : reserve_fee_of (reservation, other) + change_fee_waived (reservation, other),
+        .waived_minor = reservation->has_whole ? change_fee_waived (reservation, NULL) : 0};
+    news.fee_minor = news.fee_minor < MINOR_UNITS_MAX ? news.fee_minor : MINOR_UNITS_MAX;
+    news.has_waived_minor = news.waived_minor > 0;
     news.has_fee_minor = news.fee_minor > 0 && !PLANTED (TXN_FEE_UNHEARD);
     if (part != NULL)
         contact_put_news (reservation, &news);

@@ -3,6 +3,7 @@
 
 #include "node/services/base/ids.h"
 #include "node/services/base/rights.h"
+#include "node/services/reserve/change_fee.h"
 #include "node/services/reserve/reserve_deposit.h"
 #include "node/services/reserve/reserve_parts.h"
 #include "node/services/reserve/reserve_price.h"
@@ -146,12 +147,15 @@ static bool make (struct service_call *call, const struct txn_prepare_request *r
     prepared->part.items = (struct reserve_item *) basket->items;
     prepared->part.items_count = request->items_count;
     prepared->part.currency = bytes_of (basket->heads[0].currency, sizeof basket->heads[0].currency);
+    change_fee_spare (call, present, &prepared->part, basket->bill, charge);
     if (call->rules >= RULES_3) /* only this shard knows which of its providers gets the fee */
         reserve_charge_put (call, charge, &prepared->part);
     reserve_bill_put (basket->bill, &prepared->part); /* after the fee, which the new terms take into account */
-    if (present->has_sold_terms && !request->hold) {
-        if (!sold_terms_move (call, present, &prepared->part, SOLD_TERMS_ALL_FEES, request->waive_fee))
+    if (call->rules >= RULES_3 && request->has_present && !request->hold) {
+        if (present->has_sold_terms &&
+            !sold_terms_move (call, present, &prepared->part, SOLD_TERMS_ALL_FEES, request->waive_fee))
             return false;
+        change_fee_move (call, present, &prepared->part, request->waive_fee);
         charge->sum = reserve_fee_since (present, &prepared->part);
     }
     if (basket->asks) {

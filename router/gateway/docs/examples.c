@@ -134,6 +134,7 @@ static const struct {
     {"undo_reservation", "{'id': " BOOKING "}"},
     {"reinstate_reservation", "{'id': " BOOKING "}"},
     {"post_charge", "{'id': " BOOKING ", 'name': 'Minibar', 'price_minor': 450, 'quantity': 2, 'tax_rate': 2000}"},
+    {"waive_fee", "{'id': " BOOKING ", 'amount_minor': 500}"},
     {"void_charge", "{'id': " BOOKING ", 'number': 1}"},
     {"release_reservation", "{'id': " BOOKING "}"},
     {"read_events", "{'about': " HOTEL ", 'kinds': ['reservation'], 'oldest': true, 'limit': 20}"},

@@ -235,6 +235,7 @@ const walk = [
     await good (admin, "reserve.PostCharge", { reservation, name: "Minibar", price_minor: 450 });
     return { reservation, number: 1 };
   }],
+  ["reserve.WaiveFee", "moa", async () => ({ reservation: await booked () }), { fine: ["NO_FEE"] }],
   ["catalog.PutPromotion", "oa", () => ({ provider: hotel, code: "SPRING", discount: { percent: 10 } })],
   ["catalog.DeletePromotion", "oa", async () => {
     const code = `OVER${serial++}`;

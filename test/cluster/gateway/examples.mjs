@@ -137,6 +137,15 @@ test ("every example does what it says", async () => {
   await send ("reinstate_reservation");
   for (const name of ["post_charge", "void_charge", "put_promotion", "list_promotions", "delete_promotion"])
     await send (name);
+  const saver = { provider: soup.provider, kind: "hall", name: "Barn", price_minor: 900, currency: "GBP", bucket_kind: "night", capacity: 1,
+    from: "2047-01-01", to: "2047-01-02", terms: { cancellation: [{ kind: "percent", value: 100 }] } };
+  const items = [{ offer: (await good ("POST", "/v1/offers", { token, body: saver })).json.id, from: saver.from, to: saver.to }];
+  const charged = real.get (parameter_of ("get_reservation", "id"));
+  const { json: late } = await good ("POST", "/v1/reservations", { token, body: { mode: "book", items } });
+  await good ("POST", `/v1/reservations/${late.id}/cancel`, { token });
+  real.set (parameter_of ("get_reservation", "id"), late.id);
+  assert.equal ((await send ("waive_fee")).json.fee_minor, 400);
+  real.set (parameter_of ("get_reservation", "id"), charged);
   real.set (parameter_of ("get_order", "id"), (await send ("place_order")).json.id);
   for (const name of ["change_order", "get_order", "list_orders", "advance_order", "set_offer_state"])
     await send (name);

@@ -385,6 +385,16 @@ const routes = {
     return { path: `${path}/1/void`, token: admin, wrong: { path: `${path}/2/void`, code: 404 },
       check: (json) => assert.equal (json.lines.at (-1).amount_minor, 0) };
   },
+  waive_fee: async () => {
+    const { json: offer } = await good ("POST", "/v1/offers", { token: admin, body: { provider: at.provider, kind: "hall", name: "Barn",
+      price_minor: 900, currency: "GBP", bucket_kind: "night", capacity: 9, from: "2047-01-01", to: "2047-02-01",
+      terms: { cancellation: [{ kind: "percent", value: 100 }] } } });
+    const { json: { id } } = await good ("POST", "/v1/reservations", { token: ann.token,
+      body: { mode: "book", items: [{ offer: offer.id, from: "2047-01-01", to: "2047-01-02" }] } });
+    await good ("POST", `/v1/reservations/${id}/cancel`, { token: ann.token });
+    return { path: `/v1/reservations/${id}/waive-fee`, token: admin, body: { amount_minor: 200 },
+      wrong: { body: { amount_minor: 0 }, field: "amount_minor" }, check: (json) => assert.equal (json.fee_minor, 700) };
+  },
   put_promotion: async () => ({ path: `/v1/providers/${at.provider}/promotions/spring`, token: admin, body: { discount: { percent: 10 } },
     wrong: { body: { discount: {} }, field: "discount" }, check: (json) => assert.equal (json.code, "SPRING") }),
   list_promotions: async () => ({ path: `/v1/providers/${at.provider}/promotions`, token: admin,
