@@ -105,11 +105,17 @@ static void note_parties (struct checking *checking, const void *record)
 {
     const struct reservation *booking = record;
     uint64_t begins[RESERVATION_ITEMS_COUNT_MAX], ends[RESERVATION_ITEMS_COUNT_MAX], days[RESERVATION_ITEMS_COUNT_MAX];
-    size_t count = booking->state == RESERVE_STATE_CONFIRMED ? booking->items_count : 0;
+    bool absent = false; /* a no-show that was cancelled afterwards */
+    for (size_t i = 0; booking->state == RESERVE_STATE_CANCELLED && i < booking->history_count; i++)
+        if (booking->history[i].state != RESERVE_STATE_CANCELLED)
+            absent = booking->history[i].stage == RESERVE_STAGE_NO_SHOW;
+    size_t count = booking->state == RESERVE_STATE_CONFIRMED || absent ? booking->items_count : 0;
     for (size_t i = 0; i < count; i++) {
         const struct reserve_item *item = &booking->items[i];
         const struct offer *offer = reported (checking, &item->offer);
         uint64_t seconds = offer != NULL ? zone_bucket_s (offer->bucket_kind, offer->slot_minutes) : 0;
+        if (absent && seconds == 0)
+            return;
         begins[i] = seconds > 0 ? item->first * seconds : UINT64_MAX;
         ends[i] = seconds > 0 ? begins[i] + (item->has_count ? item->count : 1) * seconds : UINT64_MAX;
         days[i] = seconds == ZONE_DAY_S || seconds == 0 ? item->first : local_day (checking, begins[i]);
@@ -124,9 +130,10 @@ static void note_parties (struct checking *checking, const void *record)
             if (begins[k] == begins[i])
                 guests += (int64_t) (item->has_people ? item->people : item->adults + item->children_count);
         }
-        fact.amounts[is_no_show (booking, i) ? 3 : 0] = 1;
-        fact.amounts[is_no_show (booking, i) ? 4 : 1] = guests;
-        fact.amounts[2] = guests == 0 && !is_no_show (booking, i);
+        bool no_show = absent || is_no_show (booking, i);
+        fact.amounts[no_show ? 3 : 0] = 1;
+        fact.amounts[no_show ? 4 : 1] = guests;
+        fact.amounts[2] = guests == 0 && !no_show;
         if (arrives)
             note (checking, fact);
     }

@@ -472,6 +472,46 @@ static void test_services_joins__a_party_that_has_begun_extends_at_the_same_tabl
     assert_string_equal (tables_of (&id), "2B");
 }
 
+static void test_services_joins__a_no_show_frees_its_table_and_gets_another_if_it_comes (void **state)
+{
+    (void) state;
+    for (uint64_t late = 0; late <= 2; late++) {
+        struct id absent, first, second;
+        uint64_t now = w->now_ms / SLOT_MS;
+        assert_ok (book (&alice, party_item (&twos, now, 6, 2), &absent));
+        assert_string_equal (tables_of (&absent), "1");
+        w->now_ms += late * SLOT_MS;
+        assert_ok (attend (METHOD_NUMBER_RESERVE_NO_SHOW, &absent));
+        assert_ok (seat (2, "1", &first));
+        assert_ok (seat (2, "", &second));
+        assert_cannot (attend (METHOD_NUMBER_RESERVE_CHECK_IN, &absent), "SOLD_OUT");
+        assert_cannot (attend (METHOD_NUMBER_RESERVE_UNDO, &absent), "SOLD_OUT");
+        assert_int_equal (world_reservation (w, &absent).stage, RESERVE_STAGE_NO_SHOW);
+        assert_ok (attend (METHOD_NUMBER_RESERVE_CHECK_OUT, &second));
+        assert_ok (attend (METHOD_NUMBER_RESERVE_CHECK_IN, &absent));
+        assert_string_equal (tables_of (&absent), "2");
+        w->now_ms += 12 * SLOT_MS;
+    }
+}
+
+static void test_services_joins__a_no_show_frees_joined_tables_and_can_be_cancelled (void **state)
+{
+    (void) state;
+    struct id absent, other;
+    assert_ok (combine ("1A"));
+    assert_ok (book (&alice, party_item (&fours, NOW, 6, 6), &absent));
+    w->now_ms += SLOT_MS;
+    assert_ok (attend (METHOD_NUMBER_RESERVE_NO_SHOW, &absent));
+    assert_ok (attend (METHOD_NUMBER_RESERVE_CHECK_IN, &absent));
+    assert_string_equal (tables_of (&absent), "1A");
+    assert_ok (attend (METHOD_NUMBER_RESERVE_UNDO, &absent));
+    assert_ok (attend (METHOD_NUMBER_RESERVE_NO_SHOW, &absent));
+    assert_ok (seat (6, "", &other));
+    assert_ok (world_resolve (w, METHOD_NUMBER_RESERVE_CANCEL, &host, &absent));
+    assert_int_equal (world_bucket (w, &fours, NOW).confirmed, 0);
+    assert_string_equal (tables_of (&other), "1A");
+}
+
 int main (void)
 {
 #define TEST(name) cmocka_unit_test_setup_teardown (name, setup, restaurant_teardown)
@@ -485,6 +525,8 @@ int main (void)
         TEST (test_services_joins__a_kept_table_is_only_for_walk_ins),
         TEST (test_services_joins__a_walk_in_is_booked_and_checked_in_at_once),
         TEST (test_services_joins__the_host_joins_tables_during_a_meal),
+        TEST (test_services_joins__a_no_show_frees_its_table_and_gets_another_if_it_comes),
+        TEST (test_services_joins__a_no_show_frees_joined_tables_and_can_be_cancelled),
         TEST (test_services_joins__covers_count_each_quarter_hour),
         TEST (test_services_joins__the_search_finds_a_table_exactly_when_one_can_be_booked),
         TEST (test_services_joins__kept_tables_do_not_add_to_the_overbooking),

@@ -227,6 +227,13 @@ static void test_report__counts_a_party_once_on_its_local_day (void **state)
     assert_int_equal (report.totals[0].parties, 3);
     assert_int_equal (report.totals[0].covers, 6);
     assert_int_equal (report.totals[0].no_shows, 1);
+
+    struct id called_off = seat (&table, today * 24 + 16, 3);
+    assert_int_equal (world_resolve (w, METHOD_NUMBER_RESERVE_CANCEL, &desk, &called_off), STATUS_OK);
+    assert_int_equal (world_resolve (w, METHOD_NUMBER_RESERVE_CANCEL, &desk, &absent), STATUS_OK);
+    read_report (METHOD_NUMBER_REPORT_COVERS, &(struct report_bookings_request){hotel, today - 3, today + 3}, &report);
+    assert_int_equal (report.totals[0].parties, 3);
+    assert_int_equal (report.totals[0].no_show_covers, 6);
 }
 
 static void test_report__has_sales_by_dish_at_the_rates_they_were_sold_with (void **state)

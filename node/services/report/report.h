@@ -127,7 +127,7 @@ typedef void report_booking_visit (struct report *report, void *argument, const 
 /* False after refusing (UPGRADE_PENDING) while the reservations from before an upgrade are being indexed. */
 bool report_check_index (struct service_call *call, bool complete);
 
-/* A source's work for the confirmed reservations that may include a day of the window. */
+/* A source's work for the confirmed and cancelled reservations that may include a day of the window. */
 bool report_bookings_walk (struct report *report, report_booking_visit *visit, void *argument);
 
 /* The query of a request for occupancy or covers. */

@@ -34,7 +34,7 @@ static enum service_row visit_row (struct service_call *call, void *argument, co
         return SERVICE_ROW_FULL;
     }
     walking->report->steps += 1 + booking.rates_count / 4;
-    if (booking.state == RESERVE_STATE_CONFIRMED)
+    if (booking.state == RESERVE_STATE_CONFIRMED || booking.state == RESERVE_STATE_CANCELLED)
         walking->visit (walking->report, walking->argument, &booking);
     return SERVICE_ROW_SKIPPED; /* the walk takes its memory back */
 }

@@ -212,6 +212,8 @@ static void add_booking (struct report *report, void *argument, const struct res
 {
     const struct hotel *hotel = argument;
     bool has_rooms = false;
+    if (booking->state != RESERVE_STATE_CONFIRMED)
+        return;
     for (size_t i = 0; i < booking->items_count; i++) {
         if (find_type (hotel, &booking->items[i].offer) == NULL)
             continue;

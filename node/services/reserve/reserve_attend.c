@@ -5,6 +5,7 @@
 #include "node/services/reserve/reserve.h"
 #include "node/services/reserve/reserve_units.h"
 #include "node/services/reserve/sold_terms.h"
+#include "node/services/seating/seating.h"
 #include "node/services/stock/calendar.h"
 #include "schemas/runtime/assert.h"
 
@@ -108,14 +109,15 @@ static bool bring_on (
 }
 
 /* Puts what the items that are checked out now have not used on sale again: the nights from tonight on, and the hours
- * or slots after the current one. A table is free at once, so that the host can seat the next party. */
+ * or slots after the current one. A table is free at once, so that the host can seat the next party. Of a no-show,
+ * only tables are freed. */
 static void free_rest (struct service_call *call, struct reservation *booked, const uint64_t *stages)
 {
     const struct reservation before = *booked;
     for (size_t i = 0; i < booked->items_count; i++) {
         struct offer_head head;
         if (stages[i] == reserve_item_stage (&before, i) || !offer_head_load (call, &booked->items[i].offer, &head) ||
-            calendar_bucket_s (&head) == 0)
+            calendar_bucket_s (&head) == 0 || (stages[i] == RESERVE_STAGE_NO_SHOW && !seating_is_table (&head)))
             continue;
         uint64_t now = calendar_bucket (call, &head, call->time_ms);
         bool keeps_current = zone_on_clock (calendar_bucket_s (&head)) && head.kind != OFFER_KIND_TABLE;
@@ -125,6 +127,62 @@ static void free_rest (struct service_call *call, struct reservation *booked, co
     if (booked->freed_count > before.freed_count && reserve_freed_plan (call, plan, &before, 1) &&
         reserve_freed_plan (call, plan, booked, -1) && !counter_plan_grows (plan))
         counter_plan_commit (plan);
+}
+
+/* Takes again what the check-out or no-show of these items freed. False after refusing. */
+static bool take_again (struct service_call *call, struct reservation *booked, uint32_t undone, uint64_t *stages)
+{
+    const struct reservation before = *booked;
+    struct counter_shortage shortage;
+    struct offer_head head;
+    booked->has_freed = false;
+    booked->freed_count = 0;
+    for (size_t i = 0; i < booked->items_count; i++) {
+        const struct reserve_item *item = &booked->items[i];
+        if ((undone & BIT (i)) == 0)
+            reserve_freed_add (call, booked, i, item->first + reserve_item_taken (&before, item));
+        else if (!hold_open_offer (call, &item->offer, &head))
+            service_damage (call); /* offers are never deleted */
+    }
+    if (booked->freed_count == before.freed_count)
+        return !call->damaged;
+    struct counter_plan *plan = counter_plan_new (call, &booked->customer);
+    if (!reserve_freed_plan (call, plan, &before, 1) || !reserve_freed_plan (call, plan, booked, -1))
+        return false;
+    struct reservation after = *booked;
+    reserve_stages_put (&after, stages);
+    reserve_units_plan (call, plan, &after);
+    if (counter_plan_stock (plan, &shortage) != COUNTER_FITS) {
+        counter_refuse (call, &shortage, NULL);
+        return false;
+    }
+    if (!reserve_units_check (call, &after))
+        return false;
+    counter_plan_commit (plan);
+    return true;
+}
+
+/* A no-show who comes after all needs their tables back. They get them as a party that has not arrived yet, which may be
+ * given other tables than before. False after refusing. */
+static bool take_tables_again (struct service_call *call, struct reservation *booked, const uint64_t *stages)
+{
+    uint64_t *expected = service_alloc (call, booked->items_count * sizeof *expected);
+    uint32_t late = 0;
+    for (size_t i = 0; i < booked->items_count; i++) {
+        const struct reserve_item *item = &booked->items[i];
+        bool comes = stages[i] != reserve_item_stage (booked, i) &&
+                     reserve_item_taken (booked, item) < reserve_item_count (item);
+        expected[i] = comes ? RESERVE_STAGE_CONFIRMED : reserve_item_stage (booked, i);
+        late |= comes ? BIT (i) : 0;
+    }
+    if (late == 0)
+        return true;
+    if (!take_again (call, booked, late, expected))
+        return false;
+    struct reservation waiting = *booked;
+    reserve_stages_put (&waiting, expected);
+    reserve_units_follow (call, &waiting);
+    return true;
 }
 
 bool reserve_check_waiver (struct service_call *call)
@@ -185,7 +243,9 @@ static void attend (struct service_call *call, enum reserve_stage stage)
     if (!bring_on (call, &booked, stage, stages) ||
         (stage == RESERVE_STAGE_CHECKED_IN && !has_vacant_rooms (call, booked, stages)))
         return;
-    if (stage == RESERVE_STAGE_COMPLETED && call->rules >= RULES_3)
+    if (stage == RESERVE_STAGE_CHECKED_IN && !take_tables_again (call, &booked, stages))
+        return;
+    if (stage != RESERVE_STAGE_CHECKED_IN && call->rules >= RULES_3)
         free_rest (call, &booked, stages);
     record (call, &booked, stages, stage);
 }
@@ -223,39 +283,6 @@ static enum reserve_stage stage_to_undo (const struct reservation *booked, uint3
         }
     }
     return found;
-}
-
-/* Takes again what the check-out of these items freed. False after refusing. */
-static bool take_again (struct service_call *call, struct reservation *booked, uint32_t undone, uint64_t *stages)
-{
-    const struct reservation before = *booked;
-    struct counter_shortage shortage;
-    struct offer_head head;
-    booked->has_freed = false;
-    booked->freed_count = 0;
-    for (size_t i = 0; i < booked->items_count; i++) {
-        const struct reserve_item *item = &booked->items[i];
-        if ((undone & BIT (i)) == 0)
-            reserve_freed_add (call, booked, i, item->first + reserve_item_taken (&before, item));
-        else if (!hold_open_offer (call, &item->offer, &head))
-            service_damage (call); /* offers are never deleted */
-    }
-    if (booked->freed_count == before.freed_count)
-        return !call->damaged;
-    struct counter_plan *plan = counter_plan_new (call, &booked->customer);
-    if (!reserve_freed_plan (call, plan, &before, 1) || !reserve_freed_plan (call, plan, booked, -1))
-        return false;
-    struct reservation after = *booked;
-    reserve_stages_put (&after, stages);
-    reserve_units_plan (call, plan, &after);
-    if (counter_plan_stock (plan, &shortage) != COUNTER_FITS) {
-        counter_refuse (call, &shortage, NULL);
-        return false;
-    }
-    if (!reserve_units_check (call, &after))
-        return false;
-    counter_plan_commit (plan);
-    return true;
 }
 
 void reserve_undo_apply (struct service_call *call)

@@ -1,5 +1,5 @@
-/* The nights, hours or slots that an early check-out has put on sale again. The items and their price stay as they were
- * booked, so a check-out moves no money and can be undone. */
+/* The nights, hours or slots that an early check-out, or a no-show at a table, has put on sale again. The items and
+ * their price stay as they were booked, so a check-out moves no money and can be undone. */
 #include "node/services/reserve/reserve.h"
 
 #include "schemas/runtime/assert.h"

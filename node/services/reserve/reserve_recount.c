@@ -38,8 +38,9 @@ static void recount_row (struct service_call *call, struct recount *recount, con
         if ((held || confirmed) && taken > 0)
             recount_units (
                 recount, &item->offer, item->first, taken, held ? units : 0, held ? 0 : units, &row.customer);
-        if (taken < reserve_item_count (item) && reserve_item_stage (&row, i) != RESERVE_STAGE_COMPLETED)
-            recount_drift (recount, "a reservation has freed units without a check-out", id);
+        if (taken < reserve_item_count (item) && reserve_item_stage (&row, i) != RESERVE_STAGE_COMPLETED &&
+            reserve_item_stage (&row, i) != RESERVE_STAGE_NO_SHOW)
+            recount_drift (recount, "a reservation has freed units without a check-out or no-show", id);
     }
     reserve_limit_recount (call, &row, recount);
     promotion_recount_use (call, &row, recount);

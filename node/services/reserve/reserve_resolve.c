@@ -233,6 +233,7 @@ static void withdraw (struct service_call *call, const struct reservation *whole
     rest.withdrawn = withdrawn + dropped;
     rest.withdrawn_count = count - dropped;
     reserve_keep_note (call, whole, &rest);
+    reserve_freed_keep (call, whole, &rest);
     counter_plan_commit (plan);
     if (whole->state == RESERVE_STATE_HELD)
         hold_remove (call, whole);
