@@ -166,7 +166,7 @@ static void test_allergens__none_differs_from_not_stated (void **state)
     assert_true (line.allergens == (ALLERGEN_GLUTEN | ALLERGEN_MILK) && !line.allergens_incomplete);
 }
 
-static void test_allergens__stay_as_they_were_sold (void **state)
+static void test_allergens__are_added_to_open_orders_and_never_taken_away (void **state)
 {
     (void) state;
     struct id soup = add_dish ("Soup", with (ALLERGEN_CELERY)), order = order_for (soup, 1, 0);
@@ -174,8 +174,32 @@ static void test_allergens__stay_as_they_were_sold (void **state)
     assert_int_equal (world_call (w, METHOD_NUMBER_CATALOG_PATCH_OFFER, &owner, &patch), STATUS_OK);
     assert_int_equal (change_to (order, (struct order_line[]){portions (soup, 2)}, 1), STATUS_OK);
     struct order changed = get_order (order);
-    assert_int_equal (changed.lines[0].allergens, ALLERGEN_CELERY);
+    assert_int_equal (changed.lines[0].allergens, ALLERGEN_CELERY | ALLERGEN_FISH);
     assert_int_equal (changed.lines[1].allergens, ALLERGEN_FISH);
+    struct order_list_due_reply due;
+    struct order_list_due_request kitchen = {.provider = provider};
+    assert_int_equal (world_read (w, METHOD_NUMBER_ORDER_LIST_DUE, &cook, &kitchen), STATUS_OK);
+    world_reply (w, &order_list_due_reply_type, &due);
+    assert_int_equal (due.orders[0].lines[0].allergens, ALLERGEN_CELERY | ALLERGEN_FISH);
+
+    assert_int_equal (advance (&ann, order, ORDER_EVENT_KIND_CANCEL), STATUS_OK);
+    patch.dish = with (ALLERGEN_NUTS);
+    assert_int_equal (world_call (w, METHOD_NUMBER_CATALOG_PATCH_OFFER, &owner, &patch), STATUS_OK);
+    assert_int_equal (get_order (order).lines[0].allergens, ALLERGEN_CELERY | ALLERGEN_FISH);
+}
+
+static void test_allergens__that_a_choice_states_later_complete_an_open_order (void **state)
+{
+    (void) state;
+    struct id pizza = add_pizza (with (0));
+    assert_false (sold_pizza (pizza, 2).has_allergens);
+    toppings[2].has_allergens = true;
+    toppings[2].allergens = ALLERGEN_NUTS;
+    struct offer_option option = {.name = BYTES_LITERAL ("Topping"), .choices = toppings, .choices_count = 3};
+    struct patch_offer_request patch = {.offer = pizza, .has_options = true, .options = &option, .options_count = 1};
+    assert_int_equal (world_call (w, METHOD_NUMBER_CATALOG_PATCH_OFFER, &owner, &patch), STATUS_OK);
+    struct order_line line = get_order (placed.order).lines[0];
+    assert_true (line.has_allergens && line.allergens == ALLERGEN_NUTS && !line.allergens_incomplete);
 }
 
 static void test_daily_stock__starts_again_when_the_kitchen_has_closed (void **state)
@@ -230,10 +254,150 @@ static void test_daily_stock__of_a_quota_is_shared (void **state)
     assert_int_equal (shown_on (calzone.offer, 0).available, 1);
     assert_refused (place (&bob, calzone.offer, 2, 0), STATUS_FAILED_PRECONDITION, "SOLD_OUT");
     assert_text (w->refusal.offer_name, "Calzone");
+    assert_refused (change_to (order, (struct order_line[]){portions (calzone.offer, 1), portions (pizza.offer, 4)}, 2),
+        STATUS_FAILED_PRECONDITION, "SOLD_OUT");
+    assert_non_null (
+        strstr (w->reply.message, "Calzone shares its stock with other dishes in this order: only 1 left"));
     assert_int_equal (change_to (order, (struct order_line[]){portions (calzone.offer, 4)}, 1), STATUS_OK);
     assert_true (shown_on (pizza.offer, 0).sold_out);
     assert_int_equal (shown_on (pizza.offer, 1).available, 4);
     assert_refused (reserve_one (pizza.offer), STATUS_FAILED_PRECONDITION, "ORDER_ONLY");
+}
+
+static void test_quota__is_not_sold_by_itself (void **state)
+{
+    (void) state;
+    struct put_offer_request dough = draft ("Dough", (struct dish){0});
+    dough.kind = OFFER_KIND_QUOTA;
+    world_put_offer (w, &dough);
+    assert_refused (place (&ann, dough.offer, 3, 0), STATUS_FAILED_PRECONDITION, "NOT_FOR_SALE");
+    assert_refused (reserve_one (dough.offer), STATUS_FAILED_PRECONDITION, "NOT_FOR_SALE");
+    struct id order = order_for (add_dish ("Soup", (struct dish){0}), 1, 0);
+    assert_refused (change_to (order, (struct order_line[]){portions (dough.offer, 1)}, 1), STATUS_FAILED_PRECONDITION,
+        "NOT_FOR_SALE");
+    assert_int_equal (place (&cook, dough.offer, 3, 0), STATUS_OK);
+}
+
+/* It costs 20.00 on Tuesday, and 5.00 on other days. */
+static struct put_offer_request draft_roast (void)
+{
+    static struct offer_price tuesday = {.price_minor = 2000, .has_days = true, .days = WEEKDAY_TUESDAY};
+    struct put_offer_request roast = draft ("Roast", (struct dish){0});
+    roast.has_bucket_kind = roast.has_prices = true;
+    roast.bucket_kind = BUCKET_KIND_NIGHT;
+    roast.first_bucket = MONDAY - 5;
+    roast.last_bucket = MONDAY + 50;
+    roast.prices = &tuesday;
+    roast.prices_count = 1;
+    return roast;
+}
+
+static void test_dated_dish__has_the_price_and_stock_of_the_orders_day (void **state)
+{
+    (void) state;
+    struct put_offer_request roast = draft_roast ();
+    struct order_line line = portions (world_put_offer (w, &roast), 1);
+    const struct order_place_request tuesday = {.has_wanted_ms = true, .wanted_ms = at (1, 13, 0)};
+    assert_int_equal (get_order (order_for (roast.offer, 1, 0)).lines[0].bucket, MONDAY);
+    struct id order = order_for (roast.offer, 1, tuesday.wanted_ms);
+    assert_int_equal (placed.total_minor, 2000);
+    line.has_bucket = true;
+    line.bucket = MONDAY + 2;
+    assert_refused (place_with (&ann, line, tuesday), STATUS_INVALID_ARGUMENT, "WRONG_DAY");
+    assert_refused (change_to (order, &line, 1), STATUS_INVALID_ARGUMENT, "WRONG_DAY");
+    assert_int_equal (place_with (&cook, line, tuesday), STATUS_OK);
+    assert_int_equal (place_with (&ann, line, (struct order_place_request){0}), STATUS_OK);
+    line.bucket = MONDAY + 1;
+    assert_int_equal (place_with (&ann, line, tuesday), STATUS_OK);
+}
+
+static void test_dated_dish__is_not_reserved_for_the_day_on_which_it_is_sold_out (void **state)
+{
+    (void) state;
+    struct put_offer_request roast = draft_roast ();
+    assert_int_equal (set_sold_out (&cook, world_put_offer (w, &roast), NULL, false), STATUS_OK);
+    struct reserve_item item = world_item (&roast.offer, MONDAY, 2, 1);
+    struct reserve_create_request request = {
+        .reservation = rig_id (w, id_hash (&provider)), .mode = RESERVE_MODE_BOOK, .items = &item, .items_count = 1};
+    assert_refused (world_call (w, METHOD_NUMBER_RESERVE_CREATE, &bob, &request), STATUS_FAILED_PRECONDITION, "CLOSED");
+    assert_int_equal (world_bucket (w, &roast.offer, MONDAY).free, 0);
+    item.first++;
+    assert_int_equal (world_call (w, METHOD_NUMBER_RESERVE_CREATE, &bob, &request), STATUS_OK);
+}
+
+/* For a request that is larger than world_call takes. */
+static void put_large_offer (const struct put_offer_request *request)
+{
+    static uint8_t body[PUT_OFFER_REQUEST_ENCODED_MAX], payload[sizeof body + 1024];
+    const struct method *method = method_by_number (METHOD_NUMBER_CATALOG_PUT_OFFER);
+    struct id request_id = world_id (w);
+    size_t body_len = 0, len = 0;
+    assert_int_equal (codec_encode (method->request, request, body, sizeof body, &body_len), STATUS_OK);
+    assert_int_equal (services_encode_command (method, &owner, &request_id, w->now_ms, bytes_of (body, body_len),
+                          bytes_of (NULL, 0), payload, sizeof payload, &len),
+        STATUS_OK);
+    assert_int_equal (world_apply_payload (w, bytes_of (payload, len)), STATUS_OK);
+    assert_int_equal (w->reply.status, STATUS_OK);
+}
+
+static void test_quote__of_the_largest_dish_on_every_line_fits_its_memory (void **state)
+{
+    (void) state;
+    static char names[12][24][120];
+    static struct offer_choice choices[12][24];
+    struct offer_option options[12];
+    struct order_line lines[ORDER_LINES_COUNT_MAX];
+    for (size_t i = 0; i < 12; i++) {
+        for (size_t k = 0; k < 24; k++) {
+            snprintf (names[i][k], sizeof names[i][k], "%0119zu", i * 24 + k);
+            choices[i][k] = (struct offer_choice){.name = bytes_text (names[i][k])};
+        }
+        options[i] = (struct offer_option){.name = choices[i][0].name, .choices = choices[i], .choices_count = 24};
+    }
+    struct put_offer_request roast = draft_roast ();
+    roast.has_options = true;
+    roast.options = options;
+    roast.options_count = 12;
+    put_large_offer (&roast);
+    for (size_t i = 0; i < ORDER_LINES_COUNT_MAX; i++)
+        lines[i] = portions (roast.offer, 1);
+    struct order_quote_request quote = {.provider = provider, .lines = lines, .lines_count = ORDER_LINES_COUNT_MAX};
+    struct order_quote_reply quoted;
+    assert_int_equal (world_read (w, METHOD_NUMBER_ORDER_QUOTE, &ann, &quote), STATUS_OK);
+    world_reply (w, &order_quote_reply_type, &quoted);
+    assert_true (quoted.orderable);
+}
+
+static void test_quote__of_a_change_shows_the_stock_of_lines_that_stay (void **state)
+{
+    (void) state;
+    struct id dishes[] = {add_dish ("Soup", daily (10)), add_dish ("Tea", (struct dish){0})};
+    for (size_t i = 0; i < 2; i++) {
+        struct order_line line = portions (dishes[i], 1);
+        struct order_quote_request quote = {.provider = provider,
+            .lines = &line,
+            .lines_count = 1,
+            .has_order = true,
+            .order = order_for (dishes[i], 2, 0)};
+        struct order_quote_reply quoted;
+        assert_int_equal (world_read (w, METHOD_NUMBER_ORDER_QUOTE, &ann, &quote), STATUS_OK);
+        world_reply (w, &order_quote_reply_type, &quoted);
+        assert_true (i == 0 ? quoted.lines[0].available == 9 && !quoted.lines[0].unlimited : quoted.lines[0].unlimited);
+    }
+}
+
+static void test_stock__that_is_left_is_not_below_the_overbooking (void **state)
+{
+    (void) state;
+    struct put_offer_request soup = draft ("Soup", (struct dish){0});
+    soup.capacity = 10;
+    soup.has_policy = soup.policy.has_overbooking = true;
+    soup.policy.overbooking = 5;
+    world_put_offer (w, &soup);
+    assert_refused (set_stock (&cook, soup.offer, MENU_STOCK_LEFT, 2), STATUS_INVALID_ARGUMENT, "BAD_DISH");
+    order_for (soup.offer, 3, 0);
+    assert_int_equal (set_stock (&cook, soup.offer, MENU_STOCK_LEFT, 2), STATUS_OK);
+    assert_int_equal (shown_on (soup.offer, 0).available, 2);
 }
 
 static void test_stock__can_change_its_kind_while_orders_are_open (void **state)
@@ -369,7 +533,14 @@ int main (void)
         MENU_TEST (test_menu__leaves_out_an_archived_dish),
         MENU_TEST (test_menu__that_is_too_large_is_refused_not_cut),
         MENU_TEST (test_allergens__none_differs_from_not_stated),
-        MENU_TEST (test_allergens__stay_as_they_were_sold),
+        MENU_TEST (test_allergens__are_added_to_open_orders_and_never_taken_away),
+        MENU_TEST (test_allergens__that_a_choice_states_later_complete_an_open_order),
+        MENU_TEST (test_quota__is_not_sold_by_itself),
+        MENU_TEST (test_dated_dish__has_the_price_and_stock_of_the_orders_day),
+        MENU_TEST (test_dated_dish__is_not_reserved_for_the_day_on_which_it_is_sold_out),
+        MENU_TEST (test_quote__of_the_largest_dish_on_every_line_fits_its_memory),
+        MENU_TEST (test_quote__of_a_change_shows_the_stock_of_lines_that_stay),
+        MENU_TEST (test_stock__that_is_left_is_not_below_the_overbooking),
         MENU_TEST (test_daily_stock__starts_again_when_the_kitchen_has_closed),
         MENU_TEST (test_business_day__follows_exceptions_and_the_providers_setting),
         MENU_TEST (test_daily_stock__of_a_quota_is_shared),

@@ -9,11 +9,14 @@ static void test_later__is_checked_against_hours_and_preparation_at_that_time (v
     assert_refused (place (&ann, soup, 1, 0), STATUS_FAILED_PRECONDITION, "SHUT");
     assert_refused (place (&ann, soup, 1, at (0, 18, 29)), STATUS_FAILED_PRECONDITION, "SHUT");
     assert_int_equal (w->refusal.opens_ms, at (0, 18, 30));
+    assert_string_equal (
+        w->reply.message, "the kitchen is closed then; the next time that can be chosen is 2025-06-16 18:30");
     order_for (soup, 1, at (0, 18, 30));
     assert_int_equal (placed.promised_ms, at (0, 18, 30));
-    order_for (soup, 1, at (1, 1, 59));
+    struct id last = order_for (soup, 1, at (1, 2, 0)); /* it is started at the time of last orders */
     assert_int_equal (placed.day, MONDAY);
-    assert_refused (place (&ann, soup, 1, at (1, 2, 0)), STATUS_FAILED_PRECONDITION, "SHUT");
+    assert_int_equal (change_to (last, (struct order_line[]){portions (soup, 2)}, 1), STATUS_OK);
+    assert_refused (place (&ann, soup, 1, at (1, 2, 1)), STATUS_FAILED_PRECONDITION, "SHUT");
     order_for (soup, 1, at (8, 1, 0));
     assert_refused (place (&ann, soup, 1, at (8, 19, 0)), STATUS_FAILED_PRECONDITION, "TOO_FAR_AHEAD");
     assert_int_equal (place (&cook, soup, 1, at (30, 9, 0)), STATUS_OK);
@@ -41,12 +44,12 @@ static void test_menu__offers_exactly_the_times_that_are_taken (void **state)
     struct menu_get_reply menu = get_menu ((struct menu_get_request){0});
     assert_false (menu.open);
     assert_int_equal (menu.opens_ms, at (0, 18, 0));
-    assert_int_equal (menu.times_count, 30);
+    assert_int_equal (menu.times_count, 31);
     for (size_t i = 0; i < menu.times_count; i++)
         assert_int_equal (menu.times[i], at (0, 18, 30 + 15 * i));
     for (uint64_t quarter = 0; quarter < 96; quarter++) {
         uint64_t wanted_ms = at (0, 12, 15 * quarter);
-        bool listed = wanted_ms >= at (0, 18, 30) && wanted_ms <= at (1, 1, 45);
+        bool listed = wanted_ms >= at (0, 18, 30) && wanted_ms <= at (1, 2, 0);
         assert_int_equal (
             get_menu ((struct menu_get_request){.has_wanted_ms = true, .wanted_ms = wanted_ms}).open, listed);
         assert_int_equal (place (&ann, soup, 1, wanted_ms) == STATUS_OK, listed);

@@ -96,6 +96,31 @@ static void test_services_seating__a_party_that_leaves_frees_its_table_at_once (
 
 /* ---- pacing */
 
+static void test_services_seating__a_customer_books_no_more_tables_than_guests (void **state)
+{
+    (void) state;
+    struct id table = table_offer (2, 20), id;
+    struct reserve_item item = party_item (&table, SEVEN, 6, 1);
+    item.quantity = 6;
+    assert_invalid (book (&alice, item, NULL), "BAD_GUESTS");
+    assert_ok (book (&host, item, NULL));
+    item.people = 6;
+    assert_ok (book (&alice, item, &id));
+    item.people = 5;
+    assert_invalid (world_move (w, &alice, &id, &item, 1), "BAD_GUESTS");
+    assert_ok (world_move (w, &host, &id, &item, 1));
+    item.count = 5; /* what the host allowed may stay */
+    assert_ok (world_move (w, &alice, &id, &item, 1));
+    item.people = 13;
+    assert_cannot (book (&bob, item, NULL), "TOO_SMALL");
+    assert_non_null (strstr (w->reply.message, "room for at most 12 people"));
+
+    set_pacing (11);
+    item.first = SEVEN + 1;
+    item.has_people = false; /* six full tables */
+    assert_cannot (book (&bob, item, NULL), "TOO_SMALL");
+}
+
 static void test_services_seating__pacing_counts_all_tables_and_binds_only_customers (void **state)
 {
     (void) state;
@@ -180,6 +205,7 @@ int main (void)
         TEST (test_services_seating__several_items_or_a_move_give_no_longer_stay),
         TEST (test_services_seating__a_party_that_leaves_frees_its_table_at_once),
         TEST (test_services_seating__pacing_counts_all_tables_and_binds_only_customers),
+        TEST (test_services_seating__a_customer_books_no_more_tables_than_guests),
         TEST (test_services_seating__a_hold_counts_until_it_expires),
         TEST (test_services_seating__the_waiting_list_is_served_when_pacing_allows),
         TEST (test_services_seating__pacing_follows_a_change_of_the_offer),

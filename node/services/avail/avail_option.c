@@ -54,9 +54,7 @@ void avail_units_left (
     struct service_call *call, const struct offer_head *head, uint64_t first, uint64_t count, uint32_t *left)
 {
     struct offer_head quota;
-    uint32_t today = dish_left_today (call, head);
-    for (uint64_t i = 0; i < count; i++)
-        left[i] = today;
+    dish_left_in (call, head, first, count, left);
     limit_by_counter (call, head, first, count, left);
     if (load_quota (call, head, &quota))
         limit_by_counter (call, &quota, first, count, left);

@@ -2,6 +2,7 @@
 #include "node/services/avail/avail.h"
 
 #include "node/services/avail/avail_option.h"
+#include "node/services/base/rights.h"
 #include "node/services/catalog/catalog.h"
 #include "node/services/reserve/reserve.h"
 #include "node/services/stock/calendar.h"
@@ -198,7 +199,10 @@ static struct avail_obstacle find_obstacle (struct service_call *call, const str
     if (!finder->has_blamed)
         return (struct avail_obstacle){.status = STATUS_FAILED_PRECONDITION,
             .reason = BYTES_LITERAL ("TOO_SMALL"),
-            .message = BYTES_LITERAL ("there is no table for so many people; ask for fewer, or ask the restaurant")};
+            .message = bytes_text (rights_may (call, &finder->request->provider, RIGHT_BOOKINGS)
+                                       ? "there is no table for so many people; list a larger combination, or book one "
+                                         "table and assign more"
+                                       : "there is no table for so many people; ask for fewer, or ask the restaurant")};
     if (!finder->blamed_is_free)
         return (struct avail_obstacle){.status = STATUS_FAILED_PRECONDITION,
             .reason = BYTES_LITERAL ("SOLD_OUT"),

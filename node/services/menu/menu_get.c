@@ -24,7 +24,7 @@ static void list_times (
     for (unsigned step = 0; step < STEPS_MAX && reply->times_count < MENU_GET_REPLY_TIMES_COUNT_MAX; step++) {
         uint64_t wanted_ms = (from_ms + kitchen->ready_ms + STEP_MS - 1) / STEP_MS * STEP_MS;
         struct order_timing timing = order_timing_of (call, kitchen, &wanted_ms);
-        uint64_t opens_ms = order_kitchen_opens (kitchen, timing.start_ms);
+        uint64_t opens_ms = order_timing_opens (kitchen, &timing);
         if (timing.day > day || opens_ms == UINT64_MAX)
             return;
         if (timing.day == day && opens_ms == timing.start_ms)
@@ -79,14 +79,6 @@ static bool show_options (struct offer *offer, uint64_t day)
     return complete;
 }
 
-static uint64_t bucket_at (struct service_call *call, const struct offer_head *head, const struct order_timing *timing)
-{
-    uint32_t bucket_s = calendar_bucket_s (head);
-    if (bucket_s == 0)
-        return head->first;
-    return zone_on_clock (bucket_s) ? calendar_bucket (call, head, timing->start_ms) : timing->day;
-}
-
 static bool is_for_sale (struct service_call *call, const struct offer_head *head, uint64_t bucket)
 {
     const struct order_line line = {.offer = head->offer, .quantity = 1, .has_bucket = true, .bucket = bucket};
@@ -110,7 +102,7 @@ static void show_dish (
         return;
     }
     size_t mark = call->arena->used;
-    uint64_t bucket = bucket_at (call, &head, timing);
+    uint64_t bucket = order_timing_bucket (call, &head, timing);
     uint32_t left = order_stock_left (call, &head, bucket, timing->day);
     bool offered = offer_has_range (&head, bucket, 1), has_choices = show_options (&offer, timing->day);
     price_list_open (call, &head, &prices);

@@ -3,7 +3,6 @@
 
 #include "node/services/base/rights.h"
 #include "node/services/catalog/catalog.h"
-#include "node/services/events/events.h"
 #include "node/services/stock/calendar.h"
 #include "node/services/stock/dish.h"
 
@@ -58,8 +57,7 @@ void menu_set_sold_out_apply (struct service_call *call)
 /* The capacity counts all portions ever sold, so it is what is taken plus what should be left. */
 static uint64_t capacity_leaving (const struct offer_head *head, const struct counter_bucket *units, uint64_t portions)
 {
-    uint64_t total = (uint64_t) units->held + units->confirmed + portions;
-    uint64_t capacity = total > head->overbooking ? total - head->overbooking : 0;
+    uint64_t capacity = (uint64_t) units->held + units->confirmed + portions - head->overbooking;
     return capacity < UNIT_COUNT_MAX ? capacity : UNIT_COUNT_MAX;
 }
 
@@ -85,6 +83,12 @@ void menu_set_stock_apply (struct service_call *call)
         return;
     }
     counter_read (call, &head, head.first, 1, &units);
+    if (request->stock == MENU_STOCK_LEFT &&
+        (uint64_t) units.held + units.confirmed + request->portions < head.overbooking) {
+        service_refuse_field (call, STATUS_INVALID_ARGUMENT, "BAD_DISH",
+            "the dish's overbooking alone allows more portions than that; lower its overbooking first", "portions");
+        return;
+    }
     offer.capacity =
         request->stock == MENU_STOCK_LEFT ? capacity_leaving (&head, &units, request->portions) : UNIT_COUNT_MAX;
     offer.dish.has_daily_stock = request->stock == MENU_STOCK_DAILY;
@@ -118,16 +122,6 @@ void menu_pause_apply (struct service_call *call)
     provider.has_menu = true;
     provider.menu.has_paused_until_ms = request->minutes > 0;
     provider.menu.paused_until_ms = call->time_ms + request->minutes * MINUTE_MS;
-    provider.version++;
-    provider.updated_ms = call->time_ms;
-    struct feed_event event = {.kind = FEED_KIND_PROVIDER,
-        .entity = provider.provider,
-        .version = provider.version,
-        .providers = &provider.provider,
-        .providers_count = 1,
-        .actor = call->principal.id};
-    struct key key = key_entity (TABLE_PROVIDER, &provider.provider);
-    events_add (call, &event);
-    service_store (call, &key, &provider_type, &provider);
+    catalog_provider_store_next (call, &provider);
     catalog_answer (call, &provider.provider, provider.version);
 }

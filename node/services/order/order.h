@@ -121,10 +121,15 @@ void order_expire (struct service_call *call, struct order *order);
 
 /* ---- order_menu.c: lines by today's menu */
 
+struct order_timing;
+
 /* Reads the offer of every line (open: a command that will move its stock), fills in buckets and names, and puts into heads[].price_minor
- * what one of it costs with its choices. An order is of one provider and one currency. `day` is its business day. False after refusing. */
+ * what one of it costs with its choices. An order is of one provider and one currency. False after refusing. */
 bool order_read_lines (struct service_call *call, const struct id *provider, struct order_line *lines, size_t count,
-    uint64_t day, bool open, struct offer_head *heads);
+    const struct order_timing *timing, bool open, struct offer_head *heads);
+
+/* Adds to an unfinished order's lines the allergens that their dishes and choices state by now. None is taken away. */
+void order_add_allergens (struct service_call *call, struct order *order);
 
 /* False after refusing what is paused or closed, and prices that the customer was not shown. */
 bool order_check_menu (
@@ -149,7 +154,8 @@ struct order_kitchen {
 };
 
 struct order_timing {
-    bool chosen;       /* it is for a chosen time, not for now */
+    bool for_later;    /* the order is for a chosen time, not for now */
+    bool chosen;       /* that time is being chosen in this call */
     uint64_t start_ms; /* when the kitchen starts on it; never before the call */
     uint64_t day;      /* the business day at that time */
     bool has_promise;
@@ -169,6 +175,14 @@ struct order_timing order_timing_of (
 /* The timing of lines that are added to the order now. */
 struct order_timing order_timing_of_change (
     const struct service_call *call, const struct order_kitchen *kitchen, const struct order *order);
+
+/* The first time from start_ms on at which the kitchen starts on such an order; UINT64_MAX: never. Like a table, an order
+ * for a chosen time is still taken in the minute of last orders. */
+uint64_t order_timing_opens (const struct order_kitchen *kitchen, const struct order_timing *timing);
+
+/* The offer's bucket for an order with this timing. It may be outside the offer's range. */
+uint64_t order_timing_bucket (
+    struct service_call *call, const struct offer_head *head, const struct order_timing *timing);
 
 /* The reason code with which a customer's order is refused for its time, or NULL. */
 const char *order_timing_obstacle (
@@ -213,6 +227,9 @@ bool order_fits_day (struct service_call *call, struct order_portions taken, siz
 /* ---- order_board.c: order numbers, and the kitchen's list by due time */
 
 uint64_t order_due_time (const struct order *order);
+
+/* True from `placed` to `in_transit`. */
+bool order_is_unfinished (const struct order *order);
 
 /* Gives a new order the next number of that business day. */
 void order_board_add (struct service_call *call, struct order *order, uint64_t day);

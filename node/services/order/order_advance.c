@@ -118,6 +118,7 @@ static void advance (struct service_call *call, const struct order *before, stru
     maitre_assert (transition->event == request->event);
     if (transition->event == ORDER_EVENT_KIND_CLAIM && !claim (call, order))
         return;
+    order_add_allergens (call, order); /* so that a finished order keeps what it showed */
     order_due_remove (call, order);
     if (transition->returns_stock && !PLANTED (STOCK_NOT_RETURNED))
         order_return_stock (call, order);

@@ -11,12 +11,16 @@ uint64_t order_due_time (const struct order *order)
     return order->has_promised_ms ? order->promised_ms : order->created_ms;
 }
 
-static bool is_listed (const struct order *order)
+bool order_is_unfinished (const struct order *order)
 {
     uint64_t state = order->state;
-    return order->has_number &&
-           (state == ORDER_STATE_PLACED || state == ORDER_STATE_ACCEPTED || state == ORDER_STATE_PREPARING ||
-               state == ORDER_STATE_READY || state == ORDER_STATE_IN_TRANSIT);
+    return state == ORDER_STATE_PLACED || state == ORDER_STATE_ACCEPTED || state == ORDER_STATE_PREPARING ||
+           state == ORDER_STATE_READY || state == ORDER_STATE_IN_TRANSIT;
+}
+
+static bool is_listed (const struct order *order)
+{
+    return order->has_number && order_is_unfinished (order);
 }
 
 static struct key open_key (const struct order *order)
@@ -106,6 +110,7 @@ void order_find_read (struct service_call *call)
         return;
     }
     order_show (call, &reply.order, parts);
+    order_add_allergens (call, &reply.order);
     order_show_due (call, &reply.order);
     service_reply_ok (call, &order_get_reply_type, &reply);
 }
@@ -159,6 +164,7 @@ static bool list_order (
         return true;
     }
     order_show (call, order, parts);
+    order_add_allergens (call, order);
     order_show_due (call, order);
     if (!service_page_room (page, reply->orders_count, call->arena->used - mark))
         return false;

@@ -163,7 +163,7 @@ static void change_lines (struct service_call *call)
         return;
     }
     if (change.added_count > 0 &&
-        (!order_read_lines (call, &order.provider, change.added, change.added_count, timing.day, true, heads) ||
+        (!order_read_lines (call, &order.provider, change.added, change.added_count, &timing, true, heads) ||
             !order_check_menu (call, change.added, change.added_count, heads)))
         return;
     if (change.added_count > 0 &&

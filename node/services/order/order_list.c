@@ -14,6 +14,7 @@ void order_get_read (struct service_call *call)
     if (!order_open (call, &request->order, &reply.order, &parts))
         return;
     order_show (call, &reply.order, parts);
+    order_add_allergens (call, &reply.order);
     order_show_due (call, &reply.order);
     service_reply_ok (call, &order_get_reply_type, &reply);
 }
@@ -88,6 +89,7 @@ static enum service_row list_row (struct service_call *call, void *argument, con
     order_show (call, row, parts);
     if (list->request->has_find && !contact_find_matches_order (call, row, list->request->find))
         return SERVICE_ROW_SKIPPED;
+    order_add_allergens (call, row);
     order_show_due (call, row);
     if (!service_page_room (&list->page, count, call->arena->used - before))
         return SERVICE_ROW_FULL;

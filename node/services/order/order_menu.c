@@ -3,6 +3,7 @@
 
 #include "node/services/reserve/hold.h"
 #include "node/services/reserve/sale.h"
+#include "node/services/stock/calendar.h"
 #include "node/services/stock/price.h"
 #include "schemas/runtime/assert.h"
 
@@ -101,6 +102,33 @@ static bool add_choices (struct service_call *call, const struct offer *offer, s
     return false;
 }
 
+static void add_present_allergens (struct service_call *call, const struct offer *offer, struct order_line *line)
+{
+    struct allergens allergens = {0};
+    add_allergens (&allergens, offer->has_dish && offer->dish.has_allergens, offer->dish.allergens);
+    for (size_t i = 0; i < line->options_count; i++) {
+        const struct offer_choice *choice = dish_find_choice (offer->options, offer->options_count, line->options[i]);
+        add_allergens (&allergens, choice != NULL && choice->has_allergens, choice != NULL ? choice->allergens : 0);
+    }
+    allergens.stated |= line->has_allergens ? line->allergens : 0;
+    allergens.incomplete = allergens.incomplete && (!line->has_allergens || line->allergens_incomplete);
+    set_allergens (call, line, &allergens);
+}
+
+void order_add_allergens (struct service_call *call, struct order *order)
+{
+    for (size_t i = 0; call->rules >= RULES_3 && order_is_unfinished (order) && i < order->lines_count; i++) {
+        size_t mark = call->arena->used;
+        struct key key = key_entity (TABLE_OFFER, &order->lines[i].offer);
+        struct offer offer;
+        if (service_load (call, &key, &offer_type, &offer))
+            add_present_allergens (call, &offer, &order->lines[i]);
+        else
+            service_damage (call); /* offers are never deleted */
+        call->arena->used = mark;
+    }
+}
+
 /* An old order shows what was ordered, whatever the dish is called by then. */
 static bool read_dish (
     struct service_call *call, struct order_line *lines, size_t line, uint64_t day, uint64_t *price_minor)
@@ -127,8 +155,37 @@ static bool read_dish (
     return true;
 }
 
+/* A dish that is sold by date has the price and the stock of the order's own time. An order without a chosen time may
+ * name another bucket, which is how programs ordered ahead before there was `wanted_ms`. False after refusing. */
+static bool choose_bucket (struct service_call *call, struct order_line *lines, size_t i, const struct offer_head *head,
+    const struct order_timing *timing)
+{
+    bool dated = call->rules >= RULES_3 && head->kind == OFFER_KIND_DISH && calendar_bucket_s (head) > 0;
+    uint64_t own = dated ? order_timing_bucket (call, head, timing) : head->first;
+    if (!lines[i].has_bucket) {
+        lines[i].has_bucket = true;
+        lines[i].bucket = timing->for_later || offer_has_range (head, own, 1) ? own : head->first;
+    }
+    if (!dated || !timing->for_later || lines[i].bucket == own || rights_may (call, &head->provider, RIGHT_ORDERS))
+        return true;
+    refuse_line (call, STATUS_INVALID_ARGUMENT, "WRONG_DAY",
+        "this line is for another day or time than the order; leave its date out, or place a separate order", lines, i,
+        "bucket");
+    return false;
+}
+
+static uint64_t price_in (struct service_call *call, const struct offer_head *head, uint64_t bucket)
+{
+    size_t mark = call->arena->used;
+    struct price_list prices;
+    price_list_open (call, head, &prices);
+    uint64_t price_minor = price_list_at (&prices, bucket);
+    call->arena->used = mark; /* the list holds the whole offer */
+    return price_minor;
+}
+
 bool order_read_lines (struct service_call *call, const struct id *provider, struct order_line *lines, size_t count,
-    uint64_t day, bool open, struct offer_head *heads)
+    const struct order_timing *timing, bool open, struct offer_head *heads)
 {
     maitre_assert (count >= 1);
     maitre_assert (count <= ORDER_LINES_COUNT_MAX);
@@ -149,20 +206,16 @@ bool order_read_lines (struct service_call *call, const struct id *provider, str
                 "the offers are priced in different currencies; place one order in each", lines, i, "offer");
             return false;
         }
-        if (!lines[i].has_bucket) {
-            lines[i].has_bucket = true;
-            lines[i].bucket = head->first;
-        }
+        if (!choose_bucket (call, lines, i, head, timing))
+            return false;
         if (!offer_has_range (head, lines[i].bucket, 1)) {
             struct counter_shortage shortage = {
                 .verdict = COUNTER_OUT_OF_RANGE, .offer = head->offer, .bucket = (uint32_t) lines[i].bucket};
             counter_refuse (call, &shortage, NULL);
             return false;
         }
-        struct price_list prices;
-        price_list_open (call, head, &prices);
-        head->price_minor = price_list_at (&prices, lines[i].bucket);
-        if (!read_dish (call, lines, i, day, &head->price_minor))
+        head->price_minor = price_in (call, head, lines[i].bucket);
+        if (!read_dish (call, lines, i, timing->day, &head->price_minor))
             return false;
     }
     return true;

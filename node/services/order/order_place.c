@@ -144,7 +144,7 @@ static void place (struct service_call *call)
     size_t count = request->lines_count;
     struct order_line *lines = order_copy_lines (call, request->lines, count);
     struct offer_head *heads = service_alloc (call, count * sizeof *heads);
-    if (!order_read_lines (call, &request->provider, lines, count, timing.day, true, heads) ||
+    if (!order_read_lines (call, &request->provider, lines, count, &timing, true, heads) ||
         !order_check_menu (call, lines, count, heads))
         return;
     struct order order = {.order = request->order,

@@ -53,12 +53,19 @@ static void quote_line (
     out->has_unlimited = out->unlimited && call->rules >= RULES_3;
 }
 
-/* What the order has already costs what it did, and is there. */
-static void quote_kept (const struct service_call *call, const struct order_line *line, struct order_quote_line *out)
+/* What the order has already costs what it did, and is there in addition to what is left. */
+static void quote_kept (
+    struct service_call *call, const struct order_line *line, uint64_t day, struct order_quote_line *out)
 {
+    struct offer_head head;
     *out = describe (call, line, line->unit_price_minor);
     out->available = line->quantity;
     out->orderable = true;
+    if (call->rules < RULES_3 || !offer_head_load (call, &line->offer, &head))
+        return;
+    uint64_t left = order_stock_left (call, &head, line->bucket, day);
+    out->available = left + line->quantity < UNIT_COUNT_MAX ? left + line->quantity : UNIT_COUNT_MAX;
+    out->has_unlimited = out->unlimited = left > 0 && dish_is_unlimited (call, &head, line->bucket);
 }
 
 /* The order whose lines these replace. False after refusing. */
@@ -161,6 +168,8 @@ static void quote (struct service_call *call)
     struct order_timing timing =
         request->has_order ? order_timing_of_change (call, &kitchen, &order)
                            : order_timing_of (call, &kitchen, request->has_wanted_ms ? &request->wanted_ms : NULL);
+    if (request->has_order)
+        order_add_allergens (call, &order);
     order_compare (call, &order, request->lines, request->lines_count, &change);
     size_t count = change.added_count, kept = change.kept_count;
     struct order_line *lines = change.added;
@@ -169,7 +178,7 @@ static void quote (struct service_call *call)
         order_refuse_lines (call);
         return;
     }
-    if (count > 0 && !order_read_lines (call, &request->provider, lines, count, timing.day, false, heads))
+    if (count > 0 && !order_read_lines (call, &request->provider, lines, count, &timing, false, heads))
         return;
     struct order_quote_reply reply = {.lines = service_alloc (call, (kept + count) * sizeof *reply.lines),
         .lines_count = kept + count,
@@ -181,7 +190,7 @@ static void quote (struct service_call *call)
     if (!quote_delivery (call, &order, &reply))
         return;
     for (size_t i = 0; i < kept; i++)
-        quote_kept (call, &change.kept[i], &reply.lines[i]);
+        quote_kept (call, &change.kept[i], timing.day, &reply.lines[i]);
     for (size_t i = 0; i < count; i++)
         quote_line (call, (struct order_portions){lines, heads, count}, i, timing.day, &reply.lines[kept + i]);
     for (size_t i = 0; i < kept + count; i++) {

@@ -17,7 +17,16 @@ static const struct id *find_dish (
     return NULL;
 }
 
-static const char *message_of (struct service_call *call, const char *name, const struct refusal *refusal)
+static uint64_t quantity_of (const struct order_line *lines, size_t count, const struct id *dish)
+{
+    uint64_t quantity = 0;
+    for (size_t i = 0; i < count; i++)
+        quantity += id_equal (&lines[i].offer, dish) ? lines[i].quantity : 0;
+    return quantity;
+}
+
+static const char *message_of (
+    struct service_call *call, const char *name, uint64_t wanted, const struct refusal *refusal)
 {
     char left[24];
     if (strcmp (call->reply->reason, "SOLD_OUT") != 0 || !refusal->has_available)
@@ -25,6 +34,9 @@ static const char *message_of (struct service_call *call, const char *name, cons
     if (refusal->available == 0)
         return service_text (call, name, " is sold out; order something else", NULL, NULL, NULL, NULL);
     (void) snprintf (left, sizeof left, "%llu", (unsigned long long) refusal->available);
+    if (wanted <= refusal->available) /* then it is short only together with other dishes of its quota */
+        return service_text (call, name, " shares its stock with other dishes in this order: only ", left,
+            " left for all of them; order fewer, or something else", NULL, NULL);
     return service_text (call, name, ": only ", left, " left; order fewer, or something else", NULL, NULL);
 }
 
@@ -46,6 +58,6 @@ void order_name_dish (struct service_call *call, const struct order_line *lines,
     memcpy (name, offer.name.data, offer.name.len);
     refusal.has_offer_name = true;
     refusal.offer_name = offer.name;
-    reply->message = message_of (call, name, &refusal);
+    reply->message = message_of (call, name, quantity_of (lines, count, dish), &refusal);
     reply->body = service_encode (call, &refusal_type, &refusal);
 }

@@ -18,16 +18,11 @@ static uint32_t least (uint32_t a, uint32_t b)
     return a < b ? a : b;
 }
 
-static bool load_quota (struct service_call *call, const struct offer_head *head, struct offer_head *quota)
-{
-    return !id_is_zero (&head->quota) && offer_head_load (call, &head->quota, quota);
-}
-
 uint32_t order_stock_left (struct service_call *call, const struct offer_head *head, uint64_t bucket, uint64_t day)
 {
     struct offer_head quota;
     uint32_t left = least (order_counter_left (call, head, bucket), dish_day_left (call, head, day));
-    return load_quota (call, head, &quota) ? least (left, order_counter_left (call, &quota, bucket)) : left;
+    return dish_load_quota (call, head, &quota) ? least (left, order_counter_left (call, &quota, bucket)) : left;
 }
 
 /* ---- the limits of a day */
@@ -70,7 +65,7 @@ static bool line_fits_day (struct service_call *call, struct order_portions retu
 {
     struct offer_head quota;
     return offer_fits_day (call, &taken.heads[i], returned, taken, day, available) &&
-           (!load_quota (call, &taken.heads[i], &quota) ||
+           (!dish_load_quota (call, &taken.heads[i], &quota) ||
                offer_fits_day (call, &quota, returned, taken, day, available));
 }
 
@@ -102,7 +97,7 @@ static void note_days (struct service_call *call, struct order_portions taken, u
         struct offer_head quota;
         line->has_stock_day = (taken.heads[i].features & OFFER_HAS_DAILY_STOCK) != 0;
         line->has_quota_day =
-            load_quota (call, &taken.heads[i], &quota) && (quota.features & OFFER_HAS_DAILY_STOCK) != 0;
+            dish_load_quota (call, &taken.heads[i], &quota) && (quota.features & OFFER_HAS_DAILY_STOCK) != 0;
         line->stock_day = line->quota_day = day;
     }
 }

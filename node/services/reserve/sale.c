@@ -22,6 +22,7 @@ enum rule {
     RULE_FOR_OTHERS,
     RULE_CLOSED,
     RULE_GUESTS,
+    RULE_QUOTA_ITSELF,
     RULE_BOOKING_ONLY,
     RULE_ORDER_ONLY,
     RULE_SOLD_OUT_TODAY,
@@ -33,6 +34,7 @@ enum rule {
     RULE_LENGTH,
     RULE_TURN_TIME,
     RULE_PEOPLE,
+    RULE_EMPTY_TABLES,
     RULE_HOURS,
 };
 
@@ -85,6 +87,13 @@ static uint64_t units_in (const struct reserve_item *items, size_t count, const 
     return units;
 }
 
+static bool adds_units_in (const struct sale *sale, uint64_t bucket)
+{
+    const struct id *offer = &item_of (sale)->offer;
+    return sale->old == NULL || units_in (sale->items, sale->count, offer, bucket) >
+                                    units_in (sale->old->items, sale->old->items_count, offer, bucket);
+}
+
 /* The first bucket beyond the sale window to which the sale adds units; SALE_ADDS_NOTHING if there is none. A place
  * from the waiting list was checked when the customer joined it. */
 static uint64_t added_beyond_window (struct service_call *call, const struct sale *sale)
@@ -93,10 +102,31 @@ static uint64_t added_beyond_window (struct service_call *call, const struct sal
     uint64_t end = sale->kind == SALE_WAITED ? SALE_WINDOW_ENDLESS : sale_window_end (call, sale->head);
     for (uint64_t bucket = end > item->first ? end : item->first;
          bucket < item->first + reserve_item_count (item) && bucket <= sale->head->last; bucket++)
-        if (sale->old == NULL || units_in (sale->items, sale->count, &item->offer, bucket) >
-                                     units_in (sale->old->items, sale->old->items_count, &item->offer, bucket))
+        if (adds_units_in (sale, bucket))
             return bucket;
     return SALE_ADDS_NOTHING;
+}
+
+/* A quota is the stock behind other offers. Its provider's side may take some, say to write off spoiled dough. */
+static bool takes_quota_itself (struct service_call *call, const struct sale *sale)
+{
+    return sale->head->kind == OFFER_KIND_QUOTA && service_checks_v3 (call) && sale->kind != SALE_WAITED &&
+           !rights_may (call, &sale->head->provider, sale->kind == SALE_ORDER ? RIGHT_ORDERS : RIGHT_APPROVE);
+}
+
+/* Whether a reservation adds units on a day for which the dish is sold out. Orders are checked with their stock. */
+static bool adds_sold_out (struct service_call *call, const struct sale *sale)
+{
+    const struct reserve_item *item = item_of (sale);
+    uint32_t left[COUNTER_RUN_BUCKETS_MAX], count = reserve_item_count (item);
+    if (sale->kind == SALE_ORDER || !dish_has_day_limits (call, sale->head))
+        return false;
+    maitre_assert (count <= COUNTER_RUN_BUCKETS_MAX);
+    dish_left_in (call, sale->head, item->first, count, left);
+    for (uint32_t i = 0; i < count; i++)
+        if (left[i] == 0 && adds_units_in (sale, item->first + i))
+            return true;
+    return false;
 }
 
 static enum rule broken_by_adding (struct service_call *call, const struct sale *sale)
@@ -108,12 +138,14 @@ static enum rule broken_by_adding (struct service_call *call, const struct sale 
         return RULE_CLOSED;
     if (rights_is_guest (call) && !head->guests)
         return RULE_GUESTS;
+    if (takes_quota_itself (call, sale))
+        return RULE_QUOTA_ITSELF;
     if (sale->kind == SALE_ORDER &&
         ((needs_booking (head) && !is_seller (call, sale)) || units_offer_has_some (call, head)))
         return RULE_BOOKING_ONLY;
     if (sale->kind != SALE_ORDER && dish_has_daily_stock (call, head))
         return RULE_ORDER_ONLY;
-    if (sale->kind != SALE_ORDER && dish_left_today (call, head) == 0)
+    if (adds_sold_out (call, sale))
         return RULE_SOLD_OUT_TODAY;
     if (head->approval && sale->kind != SALE_REQUEST && (sale->kind == SALE_WAITED || !is_seller (call, sale)))
         return RULE_APPROVAL;
@@ -218,6 +250,29 @@ static bool exceeds_turn_time (struct service_call *call, const struct sale *sal
     return true;
 }
 
+/* The tables of an offer at which nobody would sit. */
+static uint64_t empty_tables (const struct reserve_item *items, size_t count, const struct id *offer)
+{
+    uint64_t empty = 0;
+    for (size_t i = 0; i < count; i++)
+        if (id_equal (&items[i].offer, offer) && items[i].has_people &&
+            items[i].people < reserve_item_quantity (&items[i]))
+            empty += reserve_item_quantity (&items[i]) - items[i].people;
+    return empty;
+}
+
+/* Such tables would be taken without counting for pacing. Those that the host has booked may stay. */
+static bool has_empty_tables (struct service_call *call, const struct sale *sale)
+{
+    const struct reserve_item *item = item_of (sale);
+    if (call->rules < RULES_3 || !seating_is_table (sale->head) || empty_tables (item, 1, &item->offer) == 0 ||
+        is_seller (call, sale))
+        return false;
+    return sale->old == NULL || sale->added != SALE_ADDS_NOTHING ||
+           empty_tables (sale->items, sale->count, &item->offer) >
+               empty_tables (sale->old->items, sale->old->items_count, &item->offer);
+}
+
 /* The provider may have closed that day, or changed its hours, since the customer joined the waiting list. */
 static bool is_closed_by_date (struct service_call *call, const struct sale *sale)
 {
@@ -246,6 +301,8 @@ static enum rule broken_by_shape (struct service_call *call, const struct sale *
         return RULE_TURN_TIME;
     if (!sale_has_room (call, item, sale->head) && !PLANTED (ROOM_FOR_ANY))
         return RULE_PEOPLE;
+    if (has_empty_tables (call, sale))
+        return RULE_EMPTY_TABLES;
     if (!was_so_before (call, sale, begins_together) && first_in_hours (call, sale) != item->first &&
         !PLANTED (TABLES_AT_NIGHT) &&
         (rights_of (call, &sale->head->provider) & (RIGHT_FOR_OTHERS | RIGHT_APPROVE | RIGHT_ORDERS)) == 0)
@@ -293,6 +350,16 @@ static const char *too_short_message (struct service_call *call, const struct of
         " in a row; book a longer time, or ask the provider", NULL, NULL);
 }
 
+static const char *too_small_message (struct service_call *call, uint64_t limit)
+{
+    if (call->rules < RULES_3)
+        return "more people come than there is room for, which is limit; choose a larger one, or more of them";
+    char most[21];
+    (void) snprintf (most, sizeof most, "%llu", (unsigned long long) limit);
+    return service_text (call, "there is room for at most ", most, limit == 1 ? " person" : " people",
+        "; choose a larger offer or a higher quantity", NULL, NULL);
+}
+
 static void refuse_too_long (struct service_call *call, const struct sale *sale, struct refusal *refusal)
 {
     char minutes[21];
@@ -330,6 +397,10 @@ static void refuse (struct service_call *call, const struct sale *sale, enum rul
     case RULE_GUESTS:
         rights_refuse_guest (call);
         break;
+    case RULE_QUOTA_ITSELF:
+        service_refuse (call, status, "NOT_FOR_SALE",
+            "this is stock that other offers share, and is not sold by itself; choose one of those offers", &refusal);
+        break;
     case RULE_BOOKING_ONLY:
         service_refuse (
             call, status, "BOOKING_ONLY", "this offer cannot be ordered; make a reservation for it", &refusal);
@@ -339,7 +410,7 @@ static void refuse (struct service_call *call, const struct sale *sale, enum rul
             "this offer has daily stock and cannot be reserved; place an order for it", &refusal);
         break;
     case RULE_SOLD_OUT_TODAY:
-        service_refuse (call, status, "CLOSED", "this dish is sold out today; choose another", &refusal);
+        service_refuse (call, status, "CLOSED", "this dish is sold out for the day; choose another", &refusal);
         break;
     case RULE_APPROVAL:
         service_refuse (call, status, "NEEDS_APPROVAL",
@@ -375,8 +446,11 @@ static void refuse (struct service_call *call, const struct sale *sale, enum rul
     case RULE_PEOPLE:
         refusal.has_limit = true;
         refusal.limit = (uint64_t) reserve_item_quantity (item_of (sale)) * sale->head->people;
-        service_refuse (call, status, "TOO_SMALL",
-            "more people come than there is room for, which is limit; choose a larger one, or more of them", &refusal);
+        service_refuse (call, status, "TOO_SMALL", too_small_message (call, refusal.limit), &refusal);
+        break;
+    case RULE_EMPTY_TABLES:
+        service_refuse (call, STATUS_INVALID_ARGUMENT, "BAD_GUESTS",
+            "there are fewer guests than tables; book fewer tables, or give the size of the whole party", &refusal);
         break;
     case RULE_HOURS: {
         uint64_t first = first_in_hours (call, sale);

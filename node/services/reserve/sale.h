@@ -37,8 +37,9 @@ struct sale {
 /* True when the offer's rules allow the sale. It does not answer the call. */
 bool sale_is_allowed (struct service_call *call, const struct sale *sale);
 
-/* The same, but false after refusing: NO_ROLE, NOT_FOR_OTHERS, CLOSED, NO_GUESTS, BOOKING_ONLY, NEEDS_APPROVAL, PAST,
- * NOT_YET_ON_SALE, TOO_SHORT, TOO_LONG, TOO_SMALL, SHUT, or as restriction_refuse does. */
+/* The same, but false after refusing: NO_ROLE, NOT_FOR_OTHERS, CLOSED, NO_GUESTS, NOT_FOR_SALE, BOOKING_ONLY,
+ * NEEDS_APPROVAL, PAST, NOT_YET_ON_SALE, TOO_SHORT, TOO_LONG, TOO_SMALL, BAD_GUESTS, SHUT,
+ * or as restriction_refuse does. */
 bool sale_check (struct service_call *call, const struct sale *sale);
 
 /* Whether the party fits the item. At named tables it may be larger than the offer says: if a table or combination seats

@@ -19,13 +19,18 @@ uint64_t dish_business_day (const struct provider *provider, uint64_t time_ms)
     return early || hours_is_after_midnight (&hours, time_ms) ? day - 1 : day;
 }
 
+static void load_provider (struct service_call *call, const struct id *id, struct provider *provider)
+{
+    struct key key = key_entity (TABLE_PROVIDER, id);
+    if (!service_load (call, &key, &provider_type, provider))
+        *provider = (struct provider){0};
+}
+
 uint64_t dish_today (struct service_call *call, const struct id *id)
 {
     size_t mark = call->arena->used;
-    struct key key = key_entity (TABLE_PROVIDER, id);
     struct provider provider;
-    if (!service_load (call, &key, &provider_type, &provider))
-        provider = (struct provider){0};
+    load_provider (call, id, &provider);
     uint64_t day = dish_business_day (&provider, call->time_ms);
     call->arena->used = mark;
     return day;
@@ -72,7 +77,7 @@ struct dish_day dish_day_read (struct service_call *call, const struct offer_hea
     return limits;
 }
 
-static bool load_quota (struct service_call *call, const struct offer_head *head, struct offer_head *quota)
+bool dish_load_quota (struct service_call *call, const struct offer_head *head, struct offer_head *quota)
 {
     return !id_is_zero (&head->quota) && offer_head_load (call, &head->quota, quota);
 }
@@ -89,21 +94,54 @@ uint32_t dish_day_left (struct service_call *call, const struct offer_head *head
 {
     struct offer_head quota;
     uint32_t own = own_left (call, head, day);
-    uint32_t shared = load_quota (call, head, &quota) ? own_left (call, &quota, day) : UINT32_MAX;
+    uint32_t shared = dish_load_quota (call, head, &quota) ? own_left (call, &quota, day) : UINT32_MAX;
     return own < shared ? own : shared;
 }
 
 static bool has_feature (struct service_call *call, const struct offer_head *head, unsigned features)
 {
     struct offer_head quota;
-    return (head->features & features) != 0 || (load_quota (call, head, &quota) && (quota.features & features) != 0);
+    return (head->features & features) != 0 ||
+           (dish_load_quota (call, head, &quota) && (quota.features & features) != 0);
 }
 
-uint32_t dish_left_today (struct service_call *call, const struct offer_head *head)
+bool dish_has_day_limits (struct service_call *call, const struct offer_head *head)
 {
-    if (calendar_bucket_s (head) > 0 || !has_feature (call, head, DAY_LIMITS))
-        return UINT32_MAX;
-    return dish_day_left (call, head, dish_today (call, &head->provider));
+    return has_feature (call, head, DAY_LIMITS);
+}
+
+/* UINT64_MAX: none. */
+static uint64_t sold_out_day (struct service_call *call, const struct offer_head *head)
+{
+    struct key key = key_entity (TABLE_OFFER, &head->offer);
+    struct offer offer;
+    if ((head->features & OFFER_HAS_SOLD_OUT_DAY) == 0 || !service_load (call, &key, &offer_type, &offer))
+        return UINT64_MAX;
+    return offer.dish.sold_out_day;
+}
+
+void dish_left_in (
+    struct service_call *call, const struct offer_head *head, uint64_t first, uint64_t count, uint32_t *left)
+{
+    for (uint64_t i = 0; i < count; i++)
+        left[i] = UINT32_MAX;
+    if (!dish_has_day_limits (call, head))
+        return;
+    size_t mark = call->arena->used;
+    struct provider provider;
+    load_provider (call, &head->provider, &provider);
+    uint32_t bucket_s = calendar_bucket_s (head);
+    struct offer_head quota;
+    uint32_t undated = bucket_s == 0 ? dish_day_left (call, head, dish_business_day (&provider, call->time_ms)) : 0;
+    uint64_t own_day = sold_out_day (call, head);
+    uint64_t quota_day = dish_load_quota (call, head, &quota) ? sold_out_day (call, &quota) : UINT64_MAX;
+    for (uint64_t i = 0; i < count; i++) {
+        uint64_t day = first + i;
+        if (zone_on_clock (bucket_s))
+            day = dish_business_day (&provider, calendar_start_s (head, first + i) * 1000);
+        left[i] = bucket_s == 0 ? undated : day == own_day || day == quota_day ? 0 : UINT32_MAX;
+    }
+    call->arena->used = mark;
 }
 
 bool dish_has_daily_stock (struct service_call *call, const struct offer_head *head)
@@ -124,7 +162,7 @@ bool dish_is_unlimited (struct service_call *call, const struct offer_head *head
 {
     struct offer_head quota;
     return has_no_limit (call, head, bucket) &&
-           (!load_quota (call, head, &quota) || has_no_limit (call, &quota, bucket));
+           (!dish_load_quota (call, head, &quota) || has_no_limit (call, &quota, bucket));
 }
 
 void dish_day_add (struct service_call *call, const struct id *offer, uint64_t day, int64_t portions)

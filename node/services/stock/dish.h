@@ -39,8 +39,16 @@ struct dish_day dish_day_read (struct service_call *call, const struct offer_hea
 /* The most portions that the limits of the offer and its quota allow on that day; UINT32_MAX if they have none. */
 uint32_t dish_day_left (struct service_call *call, const struct offer_head *head, uint64_t day);
 
-/* The same for today, if the offer has no dates; otherwise UINT32_MAX. */
-uint32_t dish_left_today (struct service_call *call, const struct offer_head *head);
+/* What the limits of a day leave for reservations in each of `count` buckets; UINT32_MAX where they set none. An offer
+ * without dates has today's limits. One with dates has nothing in the buckets of the day on which it is sold out. */
+void dish_left_in (
+    struct service_call *call, const struct offer_head *head, uint64_t first, uint64_t count, uint32_t *left);
+
+/* False if the offer has no quota. */
+bool dish_load_quota (struct service_call *call, const struct offer_head *head, struct offer_head *quota);
+
+/* True when the offer or its quota has daily stock, or a day on which it is sold out. */
+bool dish_has_day_limits (struct service_call *call, const struct offer_head *head);
 
 /* True when the offer or its quota has daily stock. */
 bool dish_has_daily_stock (struct service_call *call, const struct offer_head *head);
