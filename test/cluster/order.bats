@@ -33,6 +33,8 @@ dish() { # NAME PRICE [OPTION...]
   maitre catalog put-offer Night dish Soup --price 'GBP 4.00' --bucket-kind pool --first-bucket 0 --last-bucket 0 --capacity 9 >/dev/null
   token=$(user_token dora)
   as "$token" refused 4 SHUT order place Night Soup:1
+  run as "$token" maitre order place Night Soup:1
+  matches '*order again at 2*-*-* 18:00 UTC*' "$output"
   maitre order place Night Soup:1 --for 'Ben Okri' # by who answers the telephone
   evening=$(date -u -d tomorrow +%F)
   maitre catalog put-offer Night table Round --price 'GBP 0' --slot-minutes 30 --people 4 --capacity 1 \
@@ -42,6 +44,27 @@ dish() { # NAME PRICE [OPTION...]
   matches '*it is shut then; there is one at * 18:00, * 18:30, * 19:00, * 19:30*' "$output"
   as "$token" maitre reserve table Night --people 2 --at "${evening}T19:00"
   maitre reserve table Night --people 2 --at "${evening}T16:00" --for 'Ben Okri'
+}
+
+@test "a guest uses their own reference, and cannot order an ingredient" {
+  maitre catalog put-provider restaurant Quay --pacing 3 >/dev/null
+  maitre catalog put-provider restaurant Pier >/dev/null
+  maitre catalog put-offer Quay quota Dough --price 'GBP 0' --daily-stock 3 >/dev/null
+  maitre catalog put-offer Quay dish Bread --price 'GBP 3.00' --quota Quay/Dough >/dev/null
+  maitre catalog put-offer Quay table Round --price 'GBP 0' --slot-minutes 30 --people 4 --capacity 2 \
+    --first-bucket 2047-01-01 --last-bucket 2047-01-31 >/dev/null
+  token=$(user_token gus)
+  as "$token" refused 4 NOT_FOR_SALE order place Quay Dough:3
+  placed=$(as "$token" maitre order place Quay Bread:1)
+  matches '*1 x Bread; allergens: not stated*' "$placed"
+  order=$(awk '$1 == "ref" { print $2 }' <<<"$placed")
+  table=$(as "$token" maitre reserve table Quay --people 2 --at 2047-01-08T19:00 | awk '$1 == "ref" { print $2 }')
+  run as "$token" maitre reserve table Quay --people 2 --at 2047-01-08T19:00
+  matches '*too many guests arrive in that quarter hour; there is one at *' "$output"
+  matches 'placed: *1 x Bread*' "$(as "$token" maitre order get "$order")"
+  matches '*placed: *Bread, GBP 6.00*' "$(as "$token" maitre order change "$order" Bread:2 --yes)"
+  as "$(user_token gia)" refused 7 NOT_YOURS order get "$order" --provider Quay
+  matches 'cancelled: *' "$(as "$token" maitre reserve cancel "$table" --provider Quay)"
 }
 
 @test "a menu is imported, sells out, is ordered from for tomorrow, and survives export and import" {

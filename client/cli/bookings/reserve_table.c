@@ -85,8 +85,10 @@ static int show_others (
     for (size_t i = 0; i < wanted->others_count; i++)
         fprintf (out, "%s%s", i > 0 ? ", " : "", show_time (directory, &provider->id, wanted->others_ms[i], when));
     char *others = text_end (&pieces);
-    int code = cli_complain (CLI_CONFLICT, "%s; %s%s", shut ? "it is shut then" : "no table is free then",
-        wanted->others_count > 0 ? "there is one at " : "nor in the three hours before and after", others);
+    const char *cause = shut ? "it is shut then" : why.message; /* its advice gives way to the times */
+    int code = cli_complain (CLI_CONFLICT, "%.*s; %s%s", (int) strcspn (cause, ";"), cause,
+        wanted->others_count > 0 ? "there is one at " : "there is no table in the three hours before and after",
+        others);
     free (others);
     return code;
 }

@@ -359,15 +359,18 @@ static void write_handover (FILE *out, const struct order *order)
         fprintf (out, " %.*s", (int) order->table.len, (const char *) order->table.data);
 }
 
-/* A line for each dish, with its allergens; `all` includes those that state none. */
-static void print_allergens (struct directory *directory, const struct order *order, bool all)
+/* A line for each dish, with its allergens, and with its date if it is sold by date. */
+static void print_allergens (struct directory *directory, const struct order *order)
 {
     for (size_t i = 0; i < order->lines_count; i++) {
         const struct order_line *line = &order->lines[i];
         struct text_pieces pieces;
-        if (!all && line->allergens == 0)
-            continue;
+        const struct known *dish = directory_get (directory, &line->offer);
         show_lines (text_begin (&pieces), directory, line, 1);
+        if (dish != NULL && dish->bucket_s > 0) {
+            fputs (" for ", pieces.out);
+            show_bucket (pieces.out, directory, &dish->id, dish->bucket_s, line->bucket);
+        }
         fputs ("; allergens: ", pieces.out);
         show_allergens (pieces.out, line->has_allergens, line->allergens, line->allergens_incomplete);
         print_line ("  ", text_end (&pieces));
@@ -398,7 +401,7 @@ static void show_due_orders (struct directory *directory, const json_t *reply)
             fputs (", paid", pieces.out);
         print_line ("", text_end (&pieces));
         print_note ("  for: ", order->contact.has_name, order->contact.name);
-        print_allergens (directory, order, true);
+        print_allergens (directory, order);
         print_note ("  note: ", order->has_note, order->note);
         print_note ("  to: ", order->has_address, order->address);
         free (order);
@@ -427,7 +430,7 @@ static bool print_order (struct directory *directory, const json_t *json, bool d
         write_handover (pieces.out, order);
         print_line ("  ", text_end (&pieces));
     }
-    print_allergens (directory, order, false);
+    print_allergens (directory, order);
     if (order->has_promised_ms && order->state < ORDER_STATE_COLLECTED && order->state != ORDER_STATE_DECLINED &&
         order->state != ORDER_STATE_CANCELLED && order->state != ORDER_STATE_EXPIRED)
         printf ("  promised for %s\n", show_time (directory, &order->provider, order->promised_ms, when));

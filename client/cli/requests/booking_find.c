@@ -43,6 +43,7 @@ struct search {
     char name[NAME_TEXT_LEN_MAX + 1];
     struct date date; /* hour NO_DATE: any */
     enum pass pass;
+    bool own; /* among the caller's own bookings, by reference only */
     struct candidate *candidates;
     size_t count;
 };
@@ -88,7 +89,7 @@ static enum fit judge (const struct search *search, const struct id *id, long da
 {
     if (reference_is (id, bytes_text (search->name)) || is_ref (search->name, id))
         return MEANT;
-    if (search->date.hour != NO_DATE && search->date.day != day)
+    if (search->own || (search->date.hour != NO_DATE && search->date.day != day))
         return NOT_MEANT;
     enum fit by_name = match_text (search, name), by_note = match_text (search, note);
     if (search->pass == PASS_SUGGEST)
@@ -150,12 +151,12 @@ static void consider_order (struct search *search, const struct order *row)
     candidate->line = text_end (&pieces);
 }
 
-/* All pages of the provider's reservations, or those that the node finds by the name. */
-static int scan_reservations (struct search *search)
+/* All pages of the provider's reservations, or those that the node finds by the name. False after a failed call. */
+static bool scan_reservations (struct search *search)
 {
     struct maitre *client = search->directory->client;
-    struct reserve_list_request request = {.has_provider = true,
-        .provider = search->directory->home->id,
+    struct reserve_list_request request = {.has_provider = !search->own,
+        .provider = search->own ? (struct id){{0}} : search->directory->home->id,
         .has_page_size = true,
         .page_size = CLI_PAGE_SIZE};
     struct cli_page page;
@@ -164,7 +165,7 @@ static int scan_reservations (struct search *search)
     do {
         void *memory;
         if (cli_ask (client, METHOD_NUMBER_RESERVE_LIST, &request, NULL, &memory) != MAITRE_OK)
-            return cli_failed (search->directory->cli, maitre_error (client));
+            return false;
         const struct reserve_list_reply *reply = memory;
         for (size_t i = 0; i < reply->reservations_count; i++)
             consider_reservation (search, &reply->reservations[i]);
@@ -172,21 +173,21 @@ static int scan_reservations (struct search *search)
         request.page_token = page.token;
         free (memory);
     } while (request.has_page_token);
-    return CLI_OK;
+    return true;
 }
 
-static int scan_orders (struct search *search)
+static bool scan_orders (struct search *search)
 {
     struct maitre *client = search->directory->client;
-    struct order_list_request request = {.has_provider = true,
-        .provider = search->directory->home->id,
+    struct order_list_request request = {.has_provider = !search->own,
+        .provider = search->own ? (struct id){{0}} : search->directory->home->id,
         .has_page_size = true,
         .page_size = CLI_PAGE_SIZE};
     struct cli_page page;
     do {
         void *memory;
         if (cli_ask (client, METHOD_NUMBER_ORDER_LIST, &request, NULL, &memory) != MAITRE_OK)
-            return cli_failed (search->directory->cli, maitre_error (client));
+            return false;
         const struct order_list_reply *reply = memory;
         for (size_t i = 0; i < reply->orders_count; i++)
             consider_order (search, &reply->orders[i]);
@@ -194,13 +195,33 @@ static int scan_orders (struct search *search)
         request.page_token = page.token;
         free (memory);
     } while (request.has_page_token);
-    return CLI_OK;
+    return true;
 }
 
-static int scan (struct search *search)
+static bool scan (struct search *search)
 {
-    int code = (search->what & BOOKING_RESERVATION) != 0 ? scan_reservations (search) : CLI_OK;
-    return code == CLI_OK && (search->what & BOOKING_ORDER) != 0 ? scan_orders (search) : code;
+    return ((search->what & BOOKING_RESERVATION) == 0 || scan_reservations (search)) &&
+           ((search->what & BOOKING_ORDER) == 0 || scan_orders (search));
+}
+
+static bool may_be_reference (const char *word)
+{
+    size_t len = 0;
+    for (; *word != '\0'; word++)
+        len += *word != ' ' && *word != '-';
+    return len == REFERENCE_LEN;
+}
+
+/* True when the word is the reference of one of the caller's own bookings, at whichever provider. */
+static bool find_own (struct search *search)
+{
+    if (!may_be_reference (search->name))
+        return false;
+    search->own = true;
+    search->pass = PASS_NAME;
+    (void) scan (search); /* after a failure, the search at the provider decides */
+    search->own = false;
+    return search->count > 0;
 }
 
 static size_t count_of (const struct search *search, bool only_open, const struct candidate **one)
@@ -273,15 +294,25 @@ static int decide (const struct search *search, const char *word, struct id *fou
 /* Gathers the candidates; the caller frees them. */
 static int gather (struct search *search, const char *word)
 {
-    int code = directory_go_home (search->directory, true);
+    struct directory *directory = search->directory;
+    bool has_provider = directory->cli->provider != NULL || directory->home != NULL || directory->has_home_id;
+    read_word (search, word);
+    if (!has_provider && find_own (search))
+        return CLI_OK;
+    int code = directory_go_home (directory, true);
     if (code != CLI_OK)
         return code;
-    read_word (search, word);
-    for (search->pass = PASS_NAME; search->pass < PASS_SUGGEST && code == CLI_OK && search->count == 0; search->pass++)
-        code = scan (search);
-    if (code == CLI_OK && search->count == 0 && (search->what & BOOKING_RESERVATION) != 0)
-        code = scan_reservations (search);
-    return code;
+    bool fine = true;
+    for (search->pass = PASS_NAME; search->pass < PASS_SUGGEST && fine && search->count == 0; search->pass++)
+        fine = scan (search);
+    if (fine && search->count == 0 && (search->what & BOOKING_RESERVATION) != 0)
+        fine = scan_reservations (search);
+    if (fine)
+        return CLI_OK;
+    const struct maitre_error error = *maitre_error (directory->client); /* further calls write over it */
+    if (strcmp (error.reason, "NOT_YOURS") == 0 && has_provider && search->count == 0 && find_own (search))
+        return CLI_OK;
+    return cli_failed (directory->cli, &error);
 }
 
 static void free_candidates (struct search *search)

@@ -88,7 +88,9 @@ void order_words_complete_dish (json_t *request)
 {
     const char *kind = json_string_value (json_object_get (request, "kind"));
     const char *by = json_string_value (json_object_get (request, "bucket_kind"));
-    if (kind == NULL || strcmp (kind, "dish") != 0 || json_object_get (request, "version") != NULL)
+    bool is_ingredient = kind != NULL && strcmp (kind, "quota") == 0 &&
+                         json_object_get (json_object_get (request, "dish"), "daily_stock") != NULL;
+    if (kind == NULL || (strcmp (kind, "dish") != 0 && !is_ingredient) || json_object_get (request, "version") != NULL)
         return;
     if (json_object_get (request, "capacity") == NULL)
         json_object_set_new (request, "capacity", json_integer (UNIT_COUNT_MAX));
