@@ -175,7 +175,7 @@ void pay_create_apply (struct service_call *call)
         struct id provider = bill.provider;
         pay_about_bill (call, about, &provider, &bill);
     }
-    struct id failed;
+    struct id failed = {{0}};
     bool replaces = find_failed (call, &bill, &failed);
     if (fills ? !open_fill (call, request, &bill)
               : !choose_amount (call, request, about, &bill, replaces, &amount_minor))
