@@ -119,7 +119,8 @@ static void free_rest (struct service_call *call, struct reservation *booked, co
         if (stages[i] == reserve_item_stage (&before, i) || !offer_head_load (call, &booked->items[i].offer, &head) ||
             calendar_bucket_s (&head) == 0 || (stages[i] == RESERVE_STAGE_NO_SHOW && !seating_is_table (&head)))
             continue;
-        uint64_t now = calendar_bucket (call, &head, call->time_ms);
+        /* A no-show never sat at the table, so nothing ties them to it if they come after all. */
+        uint64_t now = stages[i] == RESERVE_STAGE_NO_SHOW ? 0 : calendar_bucket (call, &head, call->time_ms);
         bool keeps_current = zone_on_clock (calendar_bucket_s (&head)) && head.kind != OFFER_KIND_TABLE;
         reserve_freed_add (call, booked, i, keeps_current ? now + 1 : now);
     }
