@@ -46,6 +46,17 @@ static bool add_stay (struct unit_booking *needed, uint64_t *booked_ends, const 
     return true;
 }
 
+/* An item that had ended when the offer got its units still counts if a later one may continue its stay. */
+static bool all_ended_before_units (
+    struct units_change *change, const struct units_item *items, size_t count, const struct id *offer)
+{
+    uint64_t first = units_first_bucket (change->call, &units_board_of (change, offer)->head);
+    for (size_t i = 0; i < count; i++)
+        if (id_equal (&items[i].offer, offer) && items[i].end >= first)
+            return false;
+    return true;
+}
+
 /* False when there are too many; *needed then has the first ones. It has room for a prepared move. */
 static bool list_needed (struct units_change *change, const struct units_item *items, size_t count,
     const struct unit_booking *stored, struct unit_booking *needed)
@@ -61,8 +72,7 @@ static bool list_needed (struct units_change *change, const struct units_item *i
                 earliest = i;
         done |= UINT32_C (1) << earliest;
         const struct units_item *item = &items[earliest];
-        if (item->end < units_first_bucket (change->call, &units_board_of (change, &item->offer)->head) &&
-            !has_offer (stored, &item->offer))
+        if (all_ended_before_units (change, items, count, &item->offer) && !has_offer (stored, &item->offer))
             continue;
         for (uint32_t n = 0; n < item->quantity; n++)
             if (!add_stay (needed, booked_ends, item, n))
