@@ -269,7 +269,8 @@ static void check_fixed_stays (
         is_cause (world, METHOD_NUMBER_UNITS_ASSIGN) ? world->cause->request : NULL;
     bool same_dates = before->stays_count == after->stays_count;
     for (size_t i = 0; same_dates && i < before->stays_count; i++)
-        same_dates = before->stays[i].begin == after->stays[i].begin && before->stays[i].end == after->stays[i].end;
+        same_dates = before->stays[i].begin == after->stays[i].begin && before->stays[i].end == after->stays[i].end &&
+                     before->stays[i].companion == after->stays[i].companion;
     if ((assign != NULL && (assign->swap || id_equal (&assign->reservation, id))) ||
         (!same_dates && before->stays_count + after->stays_count > 2))
         return;
