@@ -4268,7 +4268,7 @@ const struct codec_type *const codec_types[] = {
     &work_save_request_type,
     &zone_change_type,
 };
-const size_t codec_types_count = 473;
+const size_t codec_types_count = 475;
 
 const struct codec_type *codec_type_by_name (struct bytes name)
 {
