@@ -240,6 +240,9 @@ static void test_units_desk__a_party_of_unknown_size_counts_as_full (void **stat
     item = party (&tables, dinner + 48, 1);
     item.has_quantity = true;
     item.quantity = 2;
+    assert_refused (
+        world_reserve (w, &alice, RESERVE_MODE_BOOK, &item, 1, NULL), STATUS_INVALID_ARGUMENT, "BAD_GUESTS");
+    item.people = 2;
     assert_refused (world_reserve (w, &alice, RESERVE_MODE_BOOK, &item, 1, NULL), REFUSED, "SOLD_OUT");
 }
 
