@@ -50,7 +50,7 @@ static const char *dirty_units (void)
     size_t count = 0;
     for (const char *name = "ABCST"; *name != '\0'; name++)
         for (size_t i = 0; i < plan.units_count; i++)
-            if (plan.units[i].dirty && plan.units[i].name.data[0] == *name)
+            if (plan.units[i].dirty && plan.units[i].name.data[0] == (uint8_t) *name)
                 names[count++] = *name;
     names[count] = '\0';
     return names;
