@@ -1,4 +1,4 @@
-pkg_check_modules(GATEWAY REQUIRED IMPORTED_TARGET libmicrohttpd jansson libsodium zlib gnutls)
+pkg_check_modules(GATEWAY REQUIRED IMPORTED_TARGET libmicrohttpd jansson libical libsodium zlib gnutls)
 
 # One library for each folder, from the bottom to the top.
 maitred_folder(gateway json maitre formats zone generated runtime PkgConfig::GATEWAY)

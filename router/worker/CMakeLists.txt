@@ -1,4 +1,4 @@
-pkg_check_modules(WORKER REQUIRED IMPORTED_TARGET libcurl jansson libsodium)
+pkg_check_modules(WORKER REQUIRED IMPORTED_TARGET libcurl libical jansson libsodium)
 
 file(GLOB sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/*.c)
 list(FILTER sources EXCLUDE REGEX "/main\\.c$")
