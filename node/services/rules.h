@@ -97,6 +97,7 @@
  *   - a part that is added later has the reference of its whole (txn_leader.c)
  *   - a total above what can be charged is refused (bill_check_total)
  *   - rate plans, prices by guests, extras and agreed prices; a reservation keeps its lines as sold (pricing/pricing.h)
+ *   - the desk can mark a new booking as imported, and agree its total (reserve_create.c)
  *   - promotion codes (pricing/promotion.h); charges that the desk posts to a stay (charge/charge.h)
  *   - quotes for reservations (quote/quote.h); Create, Move, Cancel and order.Place refuse a total or fee other than the expected one
  *   - replies about reservations, orders and bills have due_minor and decimals; order.Quote names the refusal

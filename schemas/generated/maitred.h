@@ -485,6 +485,8 @@ struct maitred_reservation {
     size_t cancellation_count;
     const struct maitred_change_fee *change_fees; /* optional; stored only: the last moves that cost a fee */
     size_t change_fees_count;
+    bool has_imported;
+    bool imported; /* it was brought in from another system. No mail is sent about it */
 };
 
 #define MAITRED_ORDER_STATE_PLACED ((enum maitre_order_state) 1)
@@ -1918,6 +1920,10 @@ struct maitred_reserve_create_request {
     bool has_expected_total_minor;
     uint64_t expected_total_minor; /* the total that was shown; refuse (PRICE_CHANGED) if it is different now */
     const char *promotion_code; /* optional; a code of the first item's provider */
+    bool has_imported;
+    bool imported; /* it comes from another system, and no mail is to be sent about it. Only the provider's staff set it, with the mode book */
+    bool has_agreed_total_minor;
+    uint64_t agreed_total_minor; /* the agreed price of all units and nights of the only item, without extras. Only the provider's staff set it, with the mode book */
 };
 
 struct maitred_reserve_confirm_request {
@@ -4127,8 +4133,9 @@ MAITRE_FIELDS maitred_reservation_fields[] = {
     {142, sizeof (uint64_t), offsetof (struct maitred_reservation, no_show_minor), offsetof (struct maitred_reservation, has_no_show_minor), NULL},
     {143, sizeof (struct maitred_reserve_cancel_period), offsetof (struct maitred_reservation, cancellation), offsetof (struct maitred_reservation, cancellation_count), &maitred_reserve_cancel_period_layout},
     {220, sizeof (struct maitred_change_fee), offsetof (struct maitred_reservation, change_fees), offsetof (struct maitred_reservation, change_fees_count), &maitred_change_fee_layout},
+    {275, sizeof (bool), offsetof (struct maitred_reservation, imported), offsetof (struct maitred_reservation, has_imported), NULL},
 };
-MAITRE_LAYOUT maitred_reservation_layout = {sizeof (struct maitred_reservation), 47, maitred_reservation_fields};
+MAITRE_LAYOUT maitred_reservation_layout = {sizeof (struct maitred_reservation), 48, maitred_reservation_fields};
 MAITRE_FIELDS maitred_order_line_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_order_line, offer), MAITRE_ALONE, NULL},
     {2, sizeof (uint32_t), offsetof (struct maitred_order_line, quantity), MAITRE_ALONE, NULL},
@@ -5141,8 +5148,10 @@ MAITRE_FIELDS maitred_reserve_create_request_fields[] = {
     {62, sizeof (struct maitred_metadata_entry), offsetof (struct maitred_reserve_create_request, metadata), offsetof (struct maitred_reserve_create_request, metadata_count), &maitred_metadata_entry_layout},
     {65, sizeof (uint64_t), offsetof (struct maitred_reserve_create_request, expected_total_minor), offsetof (struct maitred_reserve_create_request, has_expected_total_minor), NULL},
     {120, sizeof (const char *), offsetof (struct maitred_reserve_create_request, promotion_code), MAITRE_ALONE, NULL},
+    {275, sizeof (bool), offsetof (struct maitred_reserve_create_request, imported), offsetof (struct maitred_reserve_create_request, has_imported), NULL},
+    {276, sizeof (uint64_t), offsetof (struct maitred_reserve_create_request, agreed_total_minor), offsetof (struct maitred_reserve_create_request, has_agreed_total_minor), NULL},
 };
-MAITRE_LAYOUT maitred_reserve_create_request_layout = {sizeof (struct maitred_reserve_create_request), 12, maitred_reserve_create_request_fields};
+MAITRE_LAYOUT maitred_reserve_create_request_layout = {sizeof (struct maitred_reserve_create_request), 14, maitred_reserve_create_request_fields};
 MAITRE_FIELDS maitred_reserve_confirm_request_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_reserve_confirm_request, reservation), MAITRE_ALONE, NULL},
     {2, sizeof (struct maitred_reserve_item), offsetof (struct maitred_reserve_confirm_request, items), offsetof (struct maitred_reserve_confirm_request, items_count), &maitred_reserve_item_layout},

@@ -443,6 +443,8 @@ struct reservation {
     bool has_change_fees;
     struct change_fee *change_fees; /* 1..16; stored only: the last moves that cost a fee */
     size_t change_fees_count;
+    bool has_imported;
+    bool imported; /* it was brought in from another system. No mail is sent about it */
 };
 #define RESERVATION_ITEMS_COUNT_MAX 16
 #define RESERVATION_HISTORY_COUNT_MAX 16
@@ -462,7 +464,7 @@ struct reservation {
 #define RESERVATION_SOLD_TERMS_COUNT_MAX 16
 #define RESERVATION_CANCELLATION_COUNT_MAX 265
 #define RESERVATION_CHANGE_FEES_COUNT_MAX 16
-#define RESERVATION_ENCODED_MAX 324366
+#define RESERVATION_ENCODED_MAX 324370
 #define RESERVATION_ARENA_MAX (UINT64_C (0) \
     + 16 * sizeof (struct reserve_item) + ARENA_ALIGNMENT \
     + 16 * RESERVE_ITEM_ARENA_MAX \
@@ -516,10 +518,14 @@ struct reserve_create_request {
     uint64_t expected_total_minor; /* the total that was shown; refuse (PRICE_CHANGED) if it is different now */
     bool has_promotion_code;
     struct bytes promotion_code; /* a code of the first item's provider */
+    bool has_imported;
+    bool imported; /* it comes from another system, and no mail is to be sent about it. Only the provider's staff set it, with the mode book */
+    bool has_agreed_total_minor;
+    uint64_t agreed_total_minor; /* the agreed price of all units and nights of the only item, without extras. Only the provider's staff set it, with the mode book */
 };
 #define RESERVE_CREATE_REQUEST_ITEMS_COUNT_MAX 16
 #define RESERVE_CREATE_REQUEST_METADATA_COUNT_MAX 20
-#define RESERVE_CREATE_REQUEST_ENCODED_MAX 20878
+#define RESERVE_CREATE_REQUEST_ENCODED_MAX 20894
 #define RESERVE_CREATE_REQUEST_ARENA_MAX (UINT64_C (0) \
     + 16 * sizeof (struct reserve_item) + ARENA_ALIGNMENT \
     + 16 * RESERVE_ITEM_ARENA_MAX \
@@ -763,7 +769,7 @@ extern const struct codec_type reserve_get_request_type;
 struct reserve_get_reply {
     struct reservation reservation;
 };
-#define RESERVE_GET_REPLY_ENCODED_MAX 324368
+#define RESERVE_GET_REPLY_ENCODED_MAX 324372
 #define RESERVE_GET_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1 * RESERVATION_ARENA_MAX)
 extern const struct codec_type reserve_get_reply_type;
@@ -839,7 +845,7 @@ struct reserve_list_reply {
 };
 #define RESERVE_LIST_REPLY_RESERVATIONS_COUNT_MAX 1000
 #define RESERVE_LIST_REPLY_REMOVED_COUNT_MAX 1000
-#define RESERVE_LIST_REPLY_ENCODED_MAX 324383693
+#define RESERVE_LIST_REPLY_ENCODED_MAX 324387693
 #define RESERVE_LIST_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1000 * sizeof (struct reservation) + ARENA_ALIGNMENT \
     + 1000 * RESERVATION_ARENA_MAX \

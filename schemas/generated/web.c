@@ -2248,6 +2248,7 @@ static const struct web_field reservation_fields[] = {
     {.name = "no_show_minor", .doc = "what is owed in place of the total after a no-show. Only in the reply to Get", .form = WEB_PLAIN},
     {.name = "cancellation", .doc = "what cancelling costs the customer from now on. After the last period, only the provider can cancel. Only in the reply to Get", .form = WEB_PLAIN, .type = &reserve_cancel_period_web},
     {.name = "change_fees", .doc = "stored only: the last moves that cost a fee", .form = WEB_PLAIN, .type = &change_fee_web},
+    {.name = "imported", .doc = "it was brought in from another system. No mail is sent about it", .form = WEB_PLAIN},
 };
 static const struct web_type reservation_web = {&reservation_type, reservation_fields, ""};
 
@@ -2501,6 +2502,8 @@ static const struct web_field reserve_create_request_fields[] = {
     {.name = "metadata", .doc = "keys and values for the caller's own use", .form = WEB_METADATA, .type = &metadata_entry_web},
     {.name = "expected_total_minor", .doc = "the total that was shown; refuse (PRICE_CHANGED) if it is different now", .form = WEB_PLAIN},
     {.name = "promotion_code", .doc = "a code of the first item's provider", .form = WEB_PLAIN},
+    {.name = "imported", .doc = "it comes from another system, and no mail is to be sent about it. Only the provider's staff set it, with the mode book", .form = WEB_PLAIN},
+    {.name = "agreed_total_minor", .doc = "the agreed price of all units and nights of the only item, without extras. Only the provider's staff set it, with the mode book", .form = WEB_PLAIN},
 };
 static const struct web_type reserve_create_request_web = {&reserve_create_request_type, reserve_create_request_fields, ""};
 

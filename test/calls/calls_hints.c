@@ -58,6 +58,8 @@ unsigned calls_hint_presence (const struct codec_field *field)
         return 1; /* calls_draw_prices adds values that fit */
     if (calls_name_in (field->name, "sold_out_day paused_until_ms handovers choice"))
         return 10;
+    if (calls_name_in (field->name, "imported agreed_total_minor"))
+        return 4;
     if (strcmp (field->name, "sale_days") == 0)
         return 12;
     if (strcmp (field->name, "clear") == 0)

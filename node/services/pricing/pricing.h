@@ -44,6 +44,7 @@ struct pricing_input {
     size_t old_items_count;
     struct bytes old_currency;
     const struct promotion_use *promotion; /* or NULL */
+    uint64_t remainder_minor;              /* added to the agreed price of the first unit on its first night */
 };
 
 struct pricing_result {

@@ -171,6 +171,15 @@ static void add_group (struct pricing_work *work, struct pricing_stay *stay, con
         draft_priced (work, stay, tariff, group, old, bucket, units);
         wanted -= units;
     }
+    if (work->input->remainder_minor > 0 && wanted > 0 && bucket == stay->item->first && group == stay->groups) {
+        const struct reserve_item *item = stay->item;
+        struct reserve_item dearer = *item;
+        dearer.agreed_price_minor += work->input->remainder_minor;
+        stay->item = &dearer;
+        draft_priced (work, stay, tariff, group, NULL, bucket, 1);
+        stay->item = item;
+        wanted--;
+    }
     draft_priced (work, stay, tariff, group, NULL, bucket, wanted);
 }
 

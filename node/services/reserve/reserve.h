@@ -356,6 +356,7 @@ struct reserve_basket {
     struct reserve_bill *bill;   /* reserve_price.h */
     bool asks;                   /* set before it is opened: the provider will approve it or not */
     struct id customer;          /* set before it is opened, too */
+    uint64_t remainder_minor;    /* of an agreed total: see reserve_bill_add_remainder */
     struct bytes promotion_code; /* set before it is opened, or empty: a code that the caller has entered */
     struct id promotion_offer;   /* with a code: an offer of its provider */
     bool reinstates;             /* set before it is opened: the items are checked, but keep their old lines */

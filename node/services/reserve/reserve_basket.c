@@ -56,6 +56,7 @@ bool reserve_basket_open (struct service_call *call, const struct reserve_item *
     basket->items = items;
     basket->count = count;
     basket->bill = reserve_bill_new (call, old);
+    reserve_bill_add_remainder (basket->bill, basket->remainder_minor);
     for (size_t i = 0; i < count; i++) {
         struct offer_head *head = &basket->heads[i];
         struct sale sale = {.kind = basket->asks ? SALE_REQUEST : SALE_BOOKING,

@@ -132,6 +132,51 @@ static bool add_details (struct service_call *call, const struct reserve_create_
         call, &reservation->reservation, &party, request->metadata, request->metadata_count, true, metadata);
 }
 
+/* False after refusing. Customers cannot mark a booking as imported: the provider would not be notified of it. */
+static bool check_imported (
+    struct service_call *call, const struct reserve_create_request *request, const struct reserve_shares *shares)
+{
+    if (!request->imported)
+        return true;
+    if (request->mode != RESERVE_MODE_BOOK || shares->parts_count > 0) {
+        service_refuse_field (call, STATUS_INVALID_ARGUMENT, "BAD_REQUEST",
+            "an imported reservation is a booking at one provider; use the mode book, or leave imported out",
+            "imported");
+        return false;
+    }
+    for (size_t i = 0; i < shares->count; i++) {
+        if (reserve_has_right (call, &shares->items[i], 1, RIGHT_BOOKINGS))
+            continue;
+        service_refuse_field (call, STATUS_PERMISSION_DENIED, "NOT_YOURS",
+            "only the provider's owner and staff import bookings; leave imported out, or ask them", "imported");
+        return false;
+    }
+    return true;
+}
+
+/* Turns an agreed total into the item's agreed price and what the division leaves over. False after refusing. */
+static bool divide_agreed_total (struct service_call *call, const struct reserve_create_request *request,
+    struct reserve_shares *shares, struct reserve_basket *basket)
+{
+    if (!request->has_agreed_total_minor)
+        return true;
+    if (request->mode != RESERVE_MODE_BOOK || request->items_count != 1 || shares->count != 1 ||
+        request->items[0].has_agreed_price_minor) {
+        service_refuse_field (call, STATUS_INVALID_ARGUMENT, "BAD_REQUEST",
+            "an agreed total needs the mode book and one item without an agreed price; give each item an agreed price",
+            "agreed_total_minor");
+        return false;
+    }
+    struct reserve_item *item = service_alloc (call, sizeof *item);
+    *item = shares->items[0];
+    uint64_t units = (uint64_t) reserve_item_count (item) * reserve_item_quantity (item);
+    item->has_agreed_price_minor = true;
+    item->agreed_price_minor = request->agreed_total_minor / units;
+    basket->remainder_minor = request->agreed_total_minor % units;
+    shares->items = item;
+    return true;
+}
+
 void reserve_create_apply (struct service_call *call)
 {
     const struct reserve_create_request *request = call->request;
@@ -140,14 +185,15 @@ void reserve_create_apply (struct service_call *call)
     if (!rights_may_buy (call) || !check_id (call, request) ||
         !reserve_parts_open (
             call, request->items, request->items_count, request->mode == RESERVE_MODE_WAITLIST, &shares) ||
-        !choose_customer (call, request, &shares, &customer))
+        !choose_customer (call, request, &shares, &customer) || !check_imported (call, request, &shares))
         return;
     struct reserve_basket *basket = service_zero (call, sizeof *basket);
     basket->asks = request->mode == RESERVE_MODE_REQUEST;
     basket->customer = customer;
     basket->promotion_code = request->promotion_code;
     basket->promotion_offer = request->items[0].offer;
-    if (!reserve_basket_open (call, shares.items, shares.count, NULL, basket))
+    if (!divide_agreed_total (call, request, &shares, basket) ||
+        !reserve_basket_open (call, shares.items, shares.count, NULL, basket))
         return;
     shares.items = basket->items;
     if (request->mode != RESERVE_MODE_BOOK && !reserve_may_hold (call, &customer, NULL, shares.items, shares.count))
@@ -165,6 +211,8 @@ void reserve_create_apply (struct service_call *call)
         .email = request->email,
         .has_guest = rights_is_guest (call),
         .guest = rights_is_guest (call),
+        .has_imported = request->imported,
+        .imported = request->imported,
         .actor = call->principal.id,
         .stage = first_stage (call, request, basket, &shares, &customer),
     };

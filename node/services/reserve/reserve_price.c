@@ -29,7 +29,7 @@ struct reserve_bill {
     size_t owned_count;
     struct reserve_rate *rates; /* of all items, one after the other */
     size_t rates_count, items_count;
-    uint64_t total_minor;
+    uint64_t total_minor, remainder_minor;
     uint64_t prices_minor[RESERVATION_ITEMS_COUNT_MAX];
     struct reserve_terms *terms; /* of each offer that has any */
     size_t terms_count;
@@ -180,6 +180,11 @@ enum reserve_bill_verdict reserve_bill_add (
                                                                                : RESERVE_BILL_FINE;
 }
 
+void reserve_bill_add_remainder (struct reserve_bill *bill, uint64_t remainder_minor)
+{
+    bill->remainder_minor = remainder_minor;
+}
+
 /* ---- promotions */
 
 void reserve_bill_promote (struct reserve_bill *bill, const struct promotion_use *promotion)
@@ -244,8 +249,11 @@ static bool follow_lines (struct reserve_bill *bill)
 static struct pricing_input input_of (const struct reserve_bill *bill)
 {
     const struct reservation *old = bill->old;
-    struct pricing_input input = {
-        .items = bill->items, .heads = bill->heads, .count = bill->items_count, .promotion = bill->promotion};
+    struct pricing_input input = {.items = bill->items,
+        .heads = bill->heads,
+        .count = bill->items_count,
+        .promotion = bill->promotion,
+        .remainder_minor = bill->remainder_minor};
     if (old == NULL)
         return input;
     input.old_items = old->items;

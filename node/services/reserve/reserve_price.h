@@ -30,6 +30,9 @@ enum reserve_bill_verdict {
 enum reserve_bill_verdict reserve_bill_add (
     struct reserve_bill *bill, const struct offer_head *head, const struct reserve_item *item, uint64_t *added);
 
+/* What is left when an agreed total is divided by the units and nights. One unit costs this much more on the first night. */
+void reserve_bill_add_remainder (struct reserve_bill *bill, uint64_t remainder_minor);
+
 /* Gives the bill a promotion, which it borrows. A bill has that of `old` by itself. */
 void reserve_bill_promote (struct reserve_bill *bill, const struct promotion_use *promotion);
 
