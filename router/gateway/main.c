@@ -11,6 +11,7 @@
 #include <sys/signalfd.h>
 
 #include "router/gateway/api/api.h"
+#include "router/gateway/docs/openapi.h"
 #include "router/gateway/server/server.h"
 #include "router/gateway/server/tls.h"
 #include "router/program/program.h"
@@ -50,6 +51,7 @@ static const char usage[] = "usage: maitre-gateway [--listen 127.0.0.1:8080] [--
                             "  --cards                offer card payments on the web site; maitre-worker must\n"
                             "                         have a card processor\n"
                             "  --pid-file FILE        write the process id to FILE once it is listening\n"
+                            "  --openapi              print the OpenAPI description of the API\n"
                             "  --version              print the version\n\n"
                             "example: maitre-gateway --listen 127.0.0.1:8080 --site build/site\n";
 
@@ -62,6 +64,15 @@ static void take_listen (struct gateway_options *options, const char *text)
         program_fail ("--listen", "must be an address and a port, for example 127.0.0.1:8080 or [::1]:8080");
     snprintf (options->host, sizeof options->host, "%.*s", (int) len - 2 * brackets, text + brackets);
     options->port = (uint16_t) program_number ("the port of --listen", colon + 1, 1, 65535);
+}
+
+static _Noreturn void print_openapi (void)
+{
+    json_t *document = openapi_document ();
+    if (document == NULL || json_dumpf (document, stdout, JSON_INDENT (1)) != 0 || fflush (stdout) != 0)
+        program_fail ("--openapi", "could not write the description");
+    json_decref (document);
+    exit (0);
 }
 
 static void take_options (struct gateway_options *options, int argc, char **argv)
@@ -85,6 +96,7 @@ static void take_options (struct gateway_options *options, int argc, char **argv
         PID,
         KEY_FILE,
         CARDS,
+        OPENAPI,
         HELP
     };
     static const struct option names[] = {{"listen", 1, NULL, LISTEN}, {"cluster", 1, NULL, CLUSTER},
@@ -93,7 +105,8 @@ static void take_options (struct gateway_options *options, int argc, char **argv
         {"timeout", 1, NULL, TIMEOUT}, {"body-max", 1, NULL, BODY}, {"connections", 1, NULL, CONNECTIONS},
         {"address-rate", 1, NULL, ADDRESS_RATE}, {"token-rate", 1, NULL, TOKEN_RATE},
         {"trust-proxy", 0, NULL, TRUST_PROXY}, {"pid-file", 1, NULL, PID}, {"key-file", 1, NULL, KEY_FILE},
-        {"cards", 0, NULL, CARDS}, {"version", 0, NULL, 'V'}, {"help", 0, NULL, HELP}, {0}};
+        {"cards", 0, NULL, CARDS}, {"openapi", 0, NULL, OPENAPI}, {"version", 0, NULL, 'V'}, {"help", 0, NULL, HELP},
+        {0}};
     *options = (struct gateway_options){
         .host = "127.0.0.1", .port = 8080, .deadline_ms = 5000, .body_max = 262144, .connections_max = 4000};
     for (int option; (option = getopt_long (argc, argv, "h", names, NULL)) != -1;) {
@@ -156,6 +169,8 @@ static void take_options (struct gateway_options *options, int argc, char **argv
         case CARDS:
             options->cards = true;
             break;
+        case OPENAPI:
+            print_openapi ();
         case 'V':
             program_version ("maitre-gateway");
         case HELP:

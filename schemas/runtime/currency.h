@@ -8,6 +8,10 @@
 #include <stdbool.h>
 #include <string.h>
 
+/* The currencies that do not have two decimals. */
+#define CURRENCIES_0_DECIMALS "BIF CLP DJF GNF ISK JPY KMF KRW PYG RWF UGX UYI VND VUV XAF XOF XPF"
+#define CURRENCIES_3_DECIMALS "BHD IQD JOD KWD LYD OMR TND"
+
 /* `codes` has three letters for each currency, with a space between them. */
 static inline bool currency_is_among (const char *codes, size_t size, const char *currency)
 {
@@ -20,8 +24,8 @@ static inline bool currency_is_among (const char *codes, size_t size, const char
 /* 0, 2 or 3; 2 for what is no currency. */
 static inline unsigned currency_decimals (const char *currency)
 {
-    static const char none[] = "BIF CLP DJF GNF ISK JPY KMF KRW PYG RWF UGX UYI VND VUV XAF XOF XPF";
-    static const char three[] = "BHD IQD JOD KWD LYD OMR TND";
+    static const char none[] = CURRENCIES_0_DECIMALS;
+    static const char three[] = CURRENCIES_3_DECIMALS;
     if (strlen (currency) != 3)
         return 2;
     return currency_is_among (none, sizeof none, currency)     ? 0

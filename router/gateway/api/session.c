@@ -125,9 +125,7 @@ void session_finish (struct exchange *exchange)
 {
     const struct session *session = exchange->session;
     /* The proxy in front says so where it does TLS: over plain HTTP a browser would drop the cookie. */
-    const char *outside = exchange_header (exchange, "X-Forwarded-Proto");
-    bool tls = exchange->gateway->options.tls_cert != NULL || (outside != NULL && strcasecmp (outside, "https") == 0);
-    const char *secure = tls ? "; Secure" : "";
+    const char *secure = visitor_uses_tls (exchange) ? "; Secure" : "";
     char id[ID_TEXT_LEN + 1];
     if (session == NULL || !session->changed)
         return;

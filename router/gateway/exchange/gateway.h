@@ -174,6 +174,8 @@ struct exchange {
         char tag[32]; /* of the answer that the caller has */
     } watch;
 
+    char *site_index; /* server/site_page.c: the page that waits for its provider */
+
     struct stream *stream; /* of events; NULL: none */
     bool added_kinds;      /* the gateway, not the caller, has named the kinds of events */
     struct MHD_Response *response;
@@ -227,6 +229,8 @@ bool problem_from (struct exchange *exchange, const struct maitre_reply *reply);
 
 /* The address that a request comes from; of IPv6 its network. */
 struct id visitor_address (const struct exchange *exchange);
+/* Whether the visitor reaches the gateway, or the proxy in front of it, over TLS. */
+bool visitor_uses_tls (const struct exchange *exchange);
 #define VISITOR_TEXT_SIZE 46
 void visitor_text (const struct exchange *exchange, char out[VISITOR_TEXT_SIZE]);
 /* Reads the gateway's own API key, without a path from the environment. NULL, or why not, in words that follow the path. */

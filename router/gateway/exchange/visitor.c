@@ -128,3 +128,9 @@ void visitor_key_check (struct gateway *gateway)
             NULL, NULL) != MAITRE_OK)
         fprintf (stderr, "maitre-gateway: its key: %s\n", maitre_error (gateway->client)->message);
 }
+
+bool visitor_uses_tls (const struct exchange *exchange)
+{
+    const char *outside = exchange_header (exchange, "X-Forwarded-Proto");
+    return exchange->gateway->options.tls_cert != NULL || (outside != NULL && strcasecmp (outside, "https") == 0);
+}

@@ -139,6 +139,7 @@ static void exchange_destroy (struct exchange *exchange)
     free (exchange->known);
     free (exchange->kept);
     free (exchange->session);
+    free (exchange->site_index);
     free (exchange);
 }
 

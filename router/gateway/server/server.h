@@ -13,9 +13,20 @@ void http_sweep (struct gateway *gateway, uint64_t now_us);
 
 /* ---- site.c */
 
+/* Scripts, styles and data from here alone, and nothing inline. The sites that may frame the page follow it. */
+#define SITE_POLICY                                                                                                    \
+    "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data:; font-src 'self'; connect-src "     \
+    "'self'; manifest-src 'self'; form-action 'self'; base-uri 'none'; frame-ancestors "
+
 /* The folder that was installed with this program; NULL: none. */
 const char *site_installed (void);
 void site_answer (struct exchange *exchange);
+
+/* ---- site_page.c */
+
+/* Answers with the site's index.html, at once or after reading the business that the path names. Copies `index`.
+ * False: it has no page marker, and nothing was answered. */
+bool site_page_answer (struct exchange *exchange, const char *index);
 
 /* ---- metrics.c: /livez, /readyz, /metrics. False: none of them. */
 

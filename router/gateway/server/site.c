@@ -12,11 +12,8 @@
 
 #define FILE_BYTES_MAX 16777216
 
-/* Scripts, styles and data from here alone; nothing inline, and no frames around. */
-#define POLICY                                                                                                         \
-    "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data:; font-src 'self'; connect-src "     \
-    "'self'; "                                                                                                         \
-    "manifest-src 'self'; form-action 'self'; base-uri 'none'; frame-ancestors 'none'"
+/* The names of the files in this folder change with their content. */
+#define IMMUTABLE_FOLDER "/assets/immutable/"
 
 const char *site_installed (void)
 {
@@ -50,7 +47,7 @@ static bool is_plain (const char *path)
     return path[0] == '/' && strstr (path, "/.") == NULL && strchr (path, '\\') == NULL;
 }
 
-/* The whole file; NULL: there is none to serve. */
+/* The whole file and a zero byte; NULL: there is none to serve. */
 static char *read_file (const struct exchange *exchange, const char *path, size_t *len)
 {
     char name[4096];
@@ -64,6 +61,8 @@ static char *read_file (const struct exchange *exchange, const char *path, size_
     *len = 0;
     for (ssize_t got = 1; data != NULL && got > 0 && *len<(size_t) status.st_size; *len += got> 0 ? (size_t) got : 0)
         got = read (fd, data + *len, (size_t) status.st_size - *len);
+    if (data != NULL)
+        data[*len] = '\0';
     if (fd >= 0)
         close (fd);
     return data;
@@ -79,10 +78,22 @@ static void show_file (struct exchange *exchange, const char *path, const char *
     else
         answer_bytes (exchange, MHD_HTTP_OK, type_of (path), data, len);
     answer_header (exchange, MHD_HTTP_HEADER_ETAG, "%s", tag);
-    answer_header (
-        exchange, MHD_HTTP_HEADER_CACHE_CONTROL, "no-cache"); /* kept, and asked for each time: 304 costs little */
-    answer_header (exchange, "Content-Security-Policy", POLICY);
+    bool immutable = strncmp (path, IMMUTABLE_FOLDER, strlen (IMMUTABLE_FOLDER)) == 0;
+    answer_header (exchange, MHD_HTTP_HEADER_CACHE_CONTROL, "%s",
+        immutable ? "public, max-age=31536000, immutable"
+                  : "no-cache"); /* kept, and asked for each time: 304 costs little */
+    answer_header (exchange, "Content-Security-Policy", SITE_POLICY "'none'");
     answer_header (exchange, "Referrer-Policy", "same-origin");
+}
+
+/* False: the site is a plain folder of files. */
+static bool answer_page (struct exchange *exchange)
+{
+    size_t len;
+    char *index = exchange->gateway->options.site != NULL ? read_file (exchange, "/index.html", &len) : NULL;
+    bool answers = index != NULL && site_page_answer (exchange, index);
+    free (index);
+    return answers;
 }
 
 void site_answer (struct exchange *exchange)
@@ -101,11 +112,16 @@ void site_answer (struct exchange *exchange)
     }
     if (strcmp (exchange->path, "/docs") == 0 || strcmp (exchange->path, "/docs.css") == 0) {
         docs_answer (exchange);
-        answer_header (exchange, "Content-Security-Policy", POLICY);
+        answer_header (exchange, "Content-Security-Policy", SITE_POLICY "'none'");
         return;
     }
     snprintf (path, sizeof path, "%s%s", exchange->path, exchange->path[len - 1] == '/' ? "index.html" : "");
     char *data = exchange->gateway->options.site != NULL ? read_file (exchange, path, &len) : NULL;
+    bool is_page = data == NULL ? strchr (exchange->path, '.') == NULL : strcmp (path, "/index.html") == 0;
+    if (is_page && answer_page (exchange)) {
+        free (data);
+        return;
+    }
     if (data != NULL)
         show_file (exchange, path, data, len);
     else
