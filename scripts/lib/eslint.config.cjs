@@ -3,7 +3,7 @@ const js = require ("@eslint/js");
 const globals = require ("globals");
 const typescript = require ("typescript-eslint");
 
-const site = "router/gateway/site/**";
+const site = "router/gateway/site/src/**";
 const unused = ["error", { argsIgnorePattern: "^_", varsIgnorePattern: "^_" }];
 
 module.exports = [

@@ -1,5 +1,7 @@
 # The linters for everything but C. Sourced after common.sh; the functions run in the root of the repository.
 # shellcheck shell=bash
+# shellcheck source=scripts/lib/site.sh
+. "$MAITRED_ROOT/scripts/lib/site.sh"
 
 # lint_files SUFFIXES [INTERPRETERS]: the files with one of these suffixes or interpreters (a|b), except the exempt ones.
 lint_files() {
@@ -27,7 +29,7 @@ lint_javascript() {
 # lint_types BUILD: the site by its tsconfig.json, and any other TypeScript outside test/ as a program for Node.js.
 lint_types() {
   local tsc=$1/npm/node_modules/.bin/tsc status=0
-  "$tsc" -p router/gateway/site || status=1
+  site_types "$1" || status=1
   lint_files '[cm]?ts|tsx' | sed -E '/^(test|router\/gateway\/site)\//d' |
     xargs -r -d '\n' "$tsc" --noEmit --strict --skipLibCheck --target es2022 --module nodenext --jsx preserve \
       --allowImportingTsExtensions --typeRoots "$1/npm/node_modules/@types" --types node || status=1

@@ -4,9 +4,9 @@ load helpers
 
 setup() {
   copy=$BATS_TEST_TMPDIR/copy
-  mkdir -p "$copy/router/gateway/site"
-  (cd "$ROOT" && cp -R --parents .shellcheckrc scripts/check scripts/lib test/npm router/gateway/site/tsconfig.json "$copy")
-  echo 'export const one = 1;' >"$copy/router/gateway/site/good.js"
+  mkdir -p "$copy/router/gateway/site/src"
+  (cd "$ROOT" && cp -R --parents .shellcheckrc scripts/check scripts/lib test/npm router/gateway/site/{*.json,tools} "$copy")
+  echo 'export const one = 1;' >"$copy/router/gateway/site/src/good.ts"
 }
 
 # bats test_tags=long
@@ -22,13 +22,13 @@ setup() {
   echo 'missing ();' >"$copy/test/bad.mjs"
   echo 'const unused = 1;' >"$copy/test/bad.ts"
   echo 'export const one: number = "1";' >"$copy/router/mistyped.ts"
-  echo 'export const same = untyped => untyped;' >"$copy/router/gateway/site/loose.js"
+  echo 'export const same = untyped => untyped;' >"$copy/router/gateway/site/src/loose.ts"
   echo 'import os' >"$copy/test/bad.py"
   printf '#!/usr/bin/env python3\nprint(missing)\n' >"$copy/test/bad_python"
   printf '#!/bin/sh\ncd /tmp\n' >"$copy/test/bad_shell"
   run "$copy/scripts/check" --linters --tree "$BIN" 3>&-
   same 1 "$status" "exit code ($output)"
-  for name in bad.mjs bad.ts mistyped.ts loose.js bad.py bad_python bad_shell; do matches "*/$name*" "$output"; done
+  for name in bad.mjs bad.ts mistyped.ts loose.ts bad.py bad_python bad_shell; do matches "*/$name*" "$output"; done
   for linter in shellcheck pyflakes eslint tsc; do matches "*check: $linter complains*" "$output"; done
 }
 

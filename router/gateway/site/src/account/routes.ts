@@ -1,0 +1,3 @@
+import { route, type Route } from "@/app/routing";
+
+export const accountRoutes: Route[] = [route("/login", () => import("./login"))];

@@ -1,0 +1,21 @@
+// A guest without an account proves who they are with a key. It is in the fragment of their booking's address
+// (/bookings/ID#key=KEY), which browsers send to no server.
+import { storage } from "@/lib/storage";
+
+/** Make one for each checkout, so that a shared link opens only that booking. */
+export function newGuestKey(): string {
+  const base64 = btoa(String.fromCharCode(...crypto.getRandomValues(new Uint8Array(32))));
+  return `guest.${base64.replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "")}`;
+}
+
+/**
+ * The key for the booking or order in the page's address. The tab remembers it, so that it also applies to the pages
+ * below that address, and after the return from a payment page.
+ */
+export function pageGuestKey(): string | undefined {
+  const id = /^\/(?:bookings|orders|receipts)\/([0-9a-f]{32})/.exec(location.pathname)?.[1];
+  if (!id) return undefined;
+  const given = /^#key=([\w.-]+)$/.exec(location.hash)?.[1];
+  if (given) storage.set(`key:${id}`, given);
+  return given ?? storage.get(`key:${id}`);
+}

@@ -1,0 +1,31 @@
+// The provider that a page's address names.
+import { createContext } from "preact";
+import { useContext } from "preact/hooks";
+import { isEmbedded } from "@/app/embedded";
+import { read } from "./client";
+import type { Provider } from "./types";
+
+/** By its short name or its id. */
+export async function readProvider(name: string): Promise<Provider> {
+  const isId = /^[0-9a-f]{32}$/.test(name);
+  const id = isId ? name : (await read("/v1/short-names/{short_name}", { short_name: name })).provider;
+  return read("/v1/providers/{id}", { id });
+}
+
+type Named = Pick<Provider, "id" | "short_name">;
+
+/** A public page of the business: businessUrl(provider, "/menu"). Inside the booking form, it stays below /embed. */
+export const businessUrl = (provider: Named, rest = "") =>
+  `${isEmbedded ? "/embed" : ""}/${provider.short_name ?? provider.id}${rest}`;
+
+/** A staff page of the business: staffUrl(provider, "/plan"). It has the id, which never changes. */
+export const staffUrl = (provider: Named, rest = "") => `/staff/${provider.id}${rest}`;
+
+export const ProviderContext = createContext<Provider | undefined>(undefined);
+
+/** For the pages below /staff/PROVIDER, /embed/PROVIDER and /PROVIDER. */
+export function useProvider(): Provider {
+  const provider = useContext(ProviderContext);
+  if (!provider) throw new Error("this page is not inside a provider's frame");
+  return provider;
+}

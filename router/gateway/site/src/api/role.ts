@@ -1,0 +1,24 @@
+// What the user is at a provider. It only selects what to show: the server decides what is allowed.
+import { createContext } from "preact";
+import { useContext } from "preact/hooks";
+import { isRefusal, read } from "./client";
+import { hasRole } from "./session";
+import type { Schemas, Session } from "./types";
+
+export type Role = Schemas["Member"]["role"];
+
+export async function readRole(provider: string, session: Session): Promise<Role | undefined> {
+  if (hasRole(session, "admin", "operator")) return "owner";
+  try {
+    const { members, any_staff } = await read("/v1/providers/{id}/members", { id: provider });
+    const role = members.find(({ member }) => member === session.user)?.role;
+    return role ?? (any_staff && hasRole(session, "staff") ? "owner" : undefined);
+  } catch (error) {
+    if (isRefusal(error) && [403, 404].includes(error.problem.status)) return undefined;
+    throw error;
+  }
+}
+
+export const RoleContext = createContext<Role>("staff");
+
+export const useRole = () => useContext(RoleContext);

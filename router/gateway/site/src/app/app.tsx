@@ -1,0 +1,88 @@
+// The frame of every page: the session, the language, the header and the footer.
+import { useEffect, useErrorBoundary, useRef, useState } from "preact/hooks";
+import { useLocation } from "preact-iso/router";
+import { apiEvents, read } from "@/api/client";
+import { SessionContext } from "@/api/session";
+import type { Session } from "@/api/types";
+import { isStaffPage, language, languages, loadLanguage, t, type Language } from "@/lib/i18n";
+import { preferences } from "@/lib/storage";
+import { ConfirmHost } from "@/ui/dialog";
+import { SelectField } from "@/ui/fields";
+import { ToastHost } from "@/ui/toast";
+import { isEmbedded } from "./embedded";
+import { Header } from "./header";
+import { routes } from "./routes";
+import { Broken, Routes } from "./routing";
+
+/** A new page starts at its top, and a screen reader starts at its content. */
+function useNewPageFocus(path: string) {
+  const main = useRef<HTMLElement>(null);
+  const state = useRef({ path, wentBack: false });
+  useEffect(() => {
+    const onBack = () => (state.current.wentBack = location.pathname !== state.current.path);
+    addEventListener("popstate", onBack);
+    return () => removeEventListener("popstate", onBack);
+  }, []);
+  useEffect(() => {
+    if (state.current.path === path) return;
+    if (!state.current.wentBack) scrollTo(0, 0);
+    if (!main.current?.contains(document.activeElement)) main.current?.focus({ preventScroll: true });
+    state.current = { path, wentBack: false };
+  }, [path]);
+  return main;
+}
+
+function Content() {
+  const { path } = useLocation();
+  const [error, reset] = useErrorBoundary(reportError) as [unknown, () => void];
+  useEffect(() => {
+    if (error) reset();
+  }, [path]);
+  return error ? <Broken /> : <Routes routes={routes} />;
+}
+
+export function App({ firstSession }: { firstSession: Session }) {
+  const { path } = useLocation();
+  const [session, setSession] = useState(firstSession);
+  const [chosen, setChosen] = useState(0);
+  const main = useNewPageFocus(path);
+  const reload = async () => setSession(await read("/v1/session", {}));
+  useEffect(() => {
+    const check = () => void (session.login && reload().catch(() => {})); // the refused request shows its own error
+    apiEvents.addEventListener("unauthenticated", check);
+    return () => apiEvents.removeEventListener("unauthenticated", check);
+  }, [session.login]);
+  useEffect(() => void (document.documentElement.lang = language()));
+  const chooseLanguage = async (next: Language) => {
+    await loadLanguage(next);
+    preferences.set("language", next);
+    setChosen(chosen + 1);
+  };
+  const forStaff = isStaffPage();
+  return (
+    <SessionContext.Provider value={{ ...session, reload }}>
+      <div key={chosen} class={forStaff ? "site dense" : "site"}>
+        {!isEmbedded && <Header />}
+        <main id="main" ref={main} tabIndex={-1}>
+          <Content />
+          <ToastHost />
+          <ConfirmHost />
+        </main>
+        <footer class="site-footer no-print">
+          {forStaff ? (
+            <a href="/help">Help</a>
+          ) : (
+            <SelectField
+              label={t("Language")}
+              hideLabel
+              value={language()}
+              options={Object.entries(languages) as [Language, string][]}
+              onChange={next => void chooseLanguage(next)}
+            />
+          )}
+          {!forStaff && !isEmbedded && <a href="/setup">{t("List your business")}</a>}
+        </footer>
+      </div>
+    </SessionContext.Provider>
+  );
+}

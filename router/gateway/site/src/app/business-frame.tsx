@@ -1,0 +1,21 @@
+// The public pages of one business.
+import { isRefusal } from "@/api/client";
+import { ProviderContext, readProvider } from "@/api/provider";
+import { useQuery } from "@/api/query";
+import { Loaded, NotFound } from "@/ui/page";
+import { businessRoutes } from "./routes";
+import { Routes, type PageProps } from "./routing";
+
+export default function BusinessFrame({ name }: PageProps<"name">) {
+  const query = useQuery(() => readProvider(name), [name]);
+  if (isRefusal(query.error) && [400, 404].includes(query.error.problem.status)) return <NotFound />;
+  return (
+    <Loaded query={query}>
+      {provider => (
+        <ProviderContext.Provider value={provider}>
+          <Routes routes={businessRoutes} depth={location.pathname.startsWith("/embed/") ? 2 : 1} />
+        </ProviderContext.Provider>
+      )}
+    </Loaded>
+  );
+}

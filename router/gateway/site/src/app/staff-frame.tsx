@@ -1,0 +1,75 @@
+// The staff pages of one business: its tabs, and the event feed that keeps them current.
+import { useLocation } from "preact-iso/router";
+import { Live } from "@/api/live";
+import { businessUrl, ProviderContext, readProvider, staffUrl } from "@/api/provider";
+import { useQuery } from "@/api/query";
+import { readRole, RoleContext, type Role } from "@/api/role";
+import { useSession } from "@/api/session";
+import type { Provider } from "@/api/types";
+import { Loaded, Page, Tabs } from "@/ui/page";
+import { staffRoutes } from "./routes";
+import { Redirect, Routes, type PageProps } from "./routing";
+
+function tabsOf({ kind }: Provider, role: Role): [path: string, text: string][] {
+  const desk = role === "owner" || role === "staff";
+  const restaurant = kind === "restaurant";
+  const tabs: [shown: boolean, path: string, text: string][] = [
+    [desk && !restaurant, "/today", "Today"],
+    [desk && !restaurant, "/plan", kind === "hotel" ? "Room plan" : "Plan"],
+    [desk && restaurant, "/tables", "Tables"],
+    [role === "kitchen" || (desk && restaurant), "/kitchen", "Kitchen"],
+    [role === "kitchen" || (desk && restaurant), "/dishes", "Dishes"],
+    [desk && restaurant, "/orders", "Orders"],
+    [role === "courier" || (desk && restaurant), "/deliveries", "Deliveries"],
+    [desk, "/bookings", "Bookings"],
+    [desk && kind === "hotel", "/housekeeping", "Housekeeping"],
+    [desk && !restaurant, "/rates", "Rates"],
+    [desk, "/messages", "Messages"],
+    [desk, "/reports", "Reports"],
+    [role === "owner", "/settings", "Settings"],
+  ];
+  return tabs.filter(([shown]) => shown).map(([, path, text]) => [path, text]);
+}
+
+function Workplace({ provider, role }: { provider: Provider; role: Role }) {
+  const { path } = useLocation();
+  const tabs = tabsOf(provider, role).map(([to, text]): [string, string] => [staffUrl(provider, to), text]);
+  const section = path.split("/")[3];
+  if (!section && tabs[0]) return <Redirect to={tabs[0][0]} />;
+  return (
+    <ProviderContext.Provider value={provider}>
+      <RoleContext.Provider value={role}>
+        <div class="staff-bar no-print">
+          <a class="staff-name" href={businessUrl(provider)}>
+            {provider.name}
+          </a>
+          <Tabs label="Staff pages" tabs={tabs} current={staffUrl(provider, `/${section}`)} />
+        </div>
+        <Live about={provider.id} background={section === "kitchen"}>
+          <Routes routes={staffRoutes} depth={2} />
+        </Live>
+      </RoleContext.Provider>
+    </ProviderContext.Provider>
+  );
+}
+
+export default function StaffFrame({ name }: PageProps<"name">) {
+  const session = useSession();
+  const query = useQuery(async () => {
+    const provider = await readProvider(name);
+    return { provider, role: await readRole(provider.id, session) };
+  }, [name, session.user]);
+  return (
+    <Loaded query={query}>
+      {({ provider, role }) =>
+        role ? (
+          <Workplace provider={provider} role={role} />
+        ) : (
+          <Page title={`You do not work for ${provider.name}`} class="narrow">
+            <p>Ask its owner to add your login, {session.login}, to the staff.</p>
+          </Page>
+        )
+      }
+    </Loaded>
+  );
+}

@@ -1,0 +1,3 @@
+import type { Route } from "@/app/routing";
+
+export const helpRoutes: Route[] = [];

@@ -1,0 +1,60 @@
+// A day is "2027-01-31" and belongs to no time zone. A time is an ISO 8601 instant, shown on the provider's clocks.
+import { locale } from "./i18n";
+
+const DAY_MS = 86_400_000;
+const formats = new Map<string, Intl.DateTimeFormat>();
+
+function formatter(tag: string, options: Intl.DateTimeFormatOptions): Intl.DateTimeFormat {
+  const name = tag + JSON.stringify(options);
+  const format = formats.get(name) ?? new Intl.DateTimeFormat(tag, options);
+  formats.set(name, format);
+  return format;
+}
+
+/** False for anything else that an address or a field may hold. */
+export const isDay = (text: string | undefined): text is string =>
+  /^\d{4}-\d\d-\d\d$/.test(text ?? "") && new Date(text ?? "").toJSON()?.slice(0, 10) === text;
+
+/** Formats a day or a time. A provider without a zone is in UTC. What is neither, such as a slot's number, is kept. */
+export function formatAs(value: string, options: Intl.DateTimeFormatOptions, zone = "UTC"): string {
+  if (!/^\d{4}-/.test(value) || Number.isNaN(Date.parse(value))) return value;
+  return formatter(locale(), { ...options, timeZone: isDay(value) ? "UTC" : zone }).format(new Date(value));
+}
+
+const dayParts = { weekday: "short", day: "numeric", month: "short" } as const;
+const clockParts = { hour: "numeric", minute: "2-digit" } as const;
+
+/** "Fri, 8 Jan 2027" */
+export const formatDay = (value: string, zone?: string) => formatAs(value, { ...dayParts, year: "numeric" }, zone);
+/** "Fri 8 Jan" */
+export const formatShortDay = (value: string, zone?: string) => formatAs(value, dayParts, zone);
+/** "19:30" */
+export const formatClock = (time: string, zone?: string) => formatAs(time, clockParts, zone);
+/** "Fri, 8 Jan 2027, 19:30", or only the day if `value` is one. */
+export const formatTime = (value: string, zone?: string) =>
+  isDay(value) ? formatDay(value) : formatAs(value, { ...dayParts, year: "numeric", ...clockParts }, zone);
+
+/** The visitor's own time zone, for times that belong to no provider. */
+export const localZone = Intl.DateTimeFormat().resolvedOptions().timeZone;
+
+/** What the zone's clocks show, as "2027-03-28 09:00:00". */
+const wallClock = (time: string | number, zone = "UTC") =>
+  formatter("sv", { timeZone: zone, dateStyle: "short", timeStyle: "medium" }).format(new Date(time));
+
+export const dayOf = (value: string, zone?: string) => (isDay(value) ? value : wallClock(value, zone).slice(0, 10));
+/** "19:30", as a time field holds it. */
+export const clockOf = (time: string, zone?: string) => wallClock(time, zone).slice(11, 16);
+export const today = (zone?: string) => wallClock(Date.now(), zone).slice(0, 10);
+
+/** The time at which the zone's clocks show `clock` on `day`. */
+export function timeAt(day: string, clock: string, zone?: string): string {
+  const wanted = Date.parse(`${day}T${clock}Z`);
+  const offsetAt = (at: number) => Date.parse(`${wallClock(at, zone).replace(" ", "T")}Z`) - at;
+  return new Date(wanted - offsetAt(wanted - offsetAt(wanted))).toISOString().replace(".000", "");
+}
+
+export const addDays = (day: string, days: number) =>
+  new Date(Date.parse(day) + days * DAY_MS).toISOString().slice(0, 10);
+export const daysBetween = (from: string, to: string) => Math.round((Date.parse(to) - Date.parse(from)) / DAY_MS);
+export const addMinutes = (time: string, minutes: number) =>
+  new Date(Date.parse(time) + minutes * 60_000).toISOString().replace(".000", "");

@@ -1,0 +1,57 @@
+// Errors in words for people. The server's own messages are in English, and some are meant for programmers.
+import { Refusal } from "@/api/client";
+import type { Problem } from "@/api/types";
+import { formatDay } from "@/lib/dates";
+import { t } from "@/lib/i18n";
+
+/** Input that the page itself refuses. Its message is shown as it is. */
+export class InputError extends Error {}
+
+// A time is left out, because the provider's zone is not known here.
+const day = ({ at }: Problem) => (at?.length === 10 && at.includes("-") ? formatDay(at) : undefined);
+const limit = (problem: Problem) => ({ limit: problem.limit ?? 0 });
+
+function soldOut(problem: Problem): string {
+  const date = day(problem);
+  if (problem.available) return t("Only {count} left.", { count: problem.available });
+  return date ? t("Sold out on {date}.", { date }) : t("Sold out.");
+}
+
+const wordings: Partial<Record<string, (problem: Problem) => string>> = {
+  OFFLINE: () => t("The server cannot be reached. Check your connection and try again."),
+  OUTCOME_UNKNOWN: () =>
+    t("There was no answer, so this may or may not have been done. Press again: it will not be done twice."),
+  NO_TOKEN: () => t("Please log in."),
+  TOKEN_EXPIRED: () => t("Please log in."),
+  TOKEN_REVOKED: () => t("Please log in."),
+  STALE_VERSION: () => t("Somebody else has just changed this. Check it and try again."),
+  SOLD_OUT: soldOut,
+  TOO_SHORT: problem => t("The minimum length of a booking is {limit}. Choose a longer one.", limit(problem)),
+  STAY_TOO_LONG: problem => t("The maximum length of a booking is {limit}. Choose a shorter one.", limit(problem)),
+  DAY_CLOSED: () => t("It is closed on one of these days. Choose other dates."),
+  NO_ARRIVAL: () => t("A stay cannot begin on that day. Choose another day of arrival."),
+  SHORT_NOTICE: () => t("It is too late to book that online. Choose a later time, or contact the business."),
+  TOO_FAR_AHEAD: problem => t("You can book at most {limit} days ahead.", limit(problem)),
+  NOT_YET_ON_SALE: problem => t("You can book at most {limit} days ahead.", limit(problem)),
+  OUT_OF_RANGE: () => t("It is not on sale for these dates."),
+  CLOSED: () => t("It is not on sale at the moment."),
+  PAST: () => t("That time has passed. Choose a later one."),
+  TOO_SMALL: () => t("It is too small for your party."),
+  SHUT: () => t("It is closed at that time."),
+  PRICE_CHANGED: () => t("The price has just changed. Check the new one, and press again if you agree."),
+  BAD_EMAIL: () => t("Check the e-mail address. It should look like ann@example.com."),
+  NO_GUESTS: () => t("You need an account for this. Please log in or register."),
+  GUEST_LIMIT: () => t("You need an account for this. Please log in or register."),
+};
+
+export function explain(error: unknown): string {
+  if (error instanceof InputError) return error.message;
+  if (!(error instanceof Refusal)) {
+    reportError(error);
+    return t("Something went wrong. Reload the page and try again.");
+  }
+  const { problem } = error;
+  const text = wordings[problem.reason ?? ""]?.(problem);
+  if (text) return problem.offer_name ? `${problem.offer_name}: ${text}` : text;
+  return problem.detail.charAt(0).toUpperCase() + problem.detail.slice(1) + (/[.?!]$/.test(problem.detail) ? "" : ".");
+}

@@ -1,0 +1,41 @@
+# Building and checking the web site. Sourced after common.sh; the functions run in the root of the repository.
+# shellcheck shell=bash
+
+# site_build BUILD [--check]: bundles the site into BUILD/site. Gateways that serve that folder may be running.
+site_build() (
+  local source=$PWD/router/gateway/site bin packages
+  bin=$(realpath "$1") && packages=$bin/npm-site
+  npm_install "$source" "$packages" && exec {lock}>"$packages/lock" && flock "$lock" || exit 1
+  rm -rf "$bin/site.new"
+  "$packages/node_modules/.bin/esbuild" "$source/tools/build.ts" --bundle --platform=node --format=esm \
+    --packages=external --log-level=warning --outfile="$packages/build.mjs" &&
+    node "$packages/build.mjs" "$source" "$packages/node_modules" "$bin/site.new" "${@:2}"
+  local status=$?
+  [ -f "$bin/site.new/index.html" ] || exit 1
+  diff -rq "$bin/site.new" "$bin/site" >/dev/null 2>&1 || { rm -rf "$bin/site" && mv "$bin/site.new" "$bin/site"; } || exit 1
+  rm -rf "$bin/site.new"
+  exit $status
+)
+
+# site_format BUILD --check|--write
+site_format() {
+  "$1/npm/node_modules/.bin/prettier" "$2" --log-level warn --cache --cache-location "$1/npm/prettier-cache" \
+    'router/gateway/site/{src,tools}/**/*.{ts,tsx,css,json}'
+}
+
+# site_types BUILD: runs tsc in a folder that links the sources, the npm packages and the API's types together.
+site_types() (
+  local source=$PWD/router/gateway/site bin folder tools
+  bin=$(realpath "$1") && tools=$bin/npm/node_modules && folder=$bin/site-types/$(cksum <<<"$source" | cut -d' ' -f1)
+  [ -x "$bin/maitre-gateway" ] || die "the site's types come from $bin/maitre-gateway: build it first"
+  npm_install "$source" "$bin/npm-site" && mkdir -p "$folder" && cd "$folder" || exit 1
+  ln -sfn "$source/src" "$source/tools" "$bin/npm-site/node_modules" . && cp "$source"/{tsconfig,package}.json . &&
+    "$bin/maitre-gateway" --openapi >openapi.new || exit 1
+  if ! cmp -s openapi.new openapi.json; then
+    "$tools/.bin/openapi-typescript" openapi.new --default-non-nullable false -o openapi.d.ts >/dev/null &&
+      mv openapi.new openapi.json || exit 1
+  fi
+  "$tools/.bin/tsc" -p . &&
+    "$tools/.bin/tsc" --noEmit --strict --skipLibCheck --preserveSymlinks --target es2022 --module nodenext \
+      --allowImportingTsExtensions --typeRoots "$tools/@types" --types node tools/*.ts
+)
