@@ -1,6 +1,7 @@
 /* What a reservation or an order owes one provider, as the lines of an invoice. */
 #include "node/services/invoice/invoice.h"
 
+#include "node/services/base/wide.h"
 #include "node/services/order/order_lookup.h"
 #include "node/services/reserve/change_fee.h"
 #include "node/services/reserve/reserve_fee_tax.h"
@@ -15,8 +16,6 @@
 _Static_assert(RESERVE_PRICE_LINES_MAX < INVOICE_LINES_COUNT_MAX, "an invoice holds a reservation's lines and its fee");
 _Static_assert(2 * ORDER_LINES_COUNT_MAX < INVOICE_LINES_COUNT_MAX, "and an order's, with a delivery fee at each rate");
 _Static_assert(NAME_TEXT_LEN_MAX + sizeof MORE_OPTIONS <= INVOICE_LINE_NAME_LEN_MAX, "a name is never cut");
-
-__extension__ typedef unsigned __int128 wide;
 
 static uint64_t day_at (const struct time_zone *zone, uint64_t time_s)
 {

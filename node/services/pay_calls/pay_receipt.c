@@ -2,6 +2,7 @@
 #include "node/services/pay_calls/pay.h"
 
 #include "node/services/base/rights.h"
+#include "node/services/base/wide.h"
 #include "node/services/contact/contact.h"
 #include "node/services/order/order.h"
 #include "node/services/reserve/reserve.h"
@@ -9,8 +10,6 @@
 #include "node/services/stock/price.h"
 #include "schemas/generated/catalog.h"
 #include "schemas/runtime/assert.h"
-
-__extension__ typedef unsigned __int128 wide;
 
 struct key pay_receipt_key (const struct id *provider, uint64_t number)
 {

@@ -1,9 +1,8 @@
 /* A promotion's discount, shared out over the lines that it reduces in proportion to their amounts. */
 #include "node/services/pricing/pricing_work.h"
 
+#include "node/services/base/wide.h"
 #include "node/services/stock/calendar.h"
-
-__extension__ typedef unsigned __int128 wide;
 
 static uint64_t day_of (struct service_call *call, const struct offer_head *head, uint64_t bucket)
 {

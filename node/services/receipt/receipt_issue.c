@@ -1,9 +1,8 @@
 /* Writes what a book has moved as a receipt or a credit note. */
 #include "node/services/receipt/receipt.h"
 
+#include "node/services/base/wide.h"
 #include "node/services/stock/price.h"
-
-__extension__ typedef unsigned __int128 wide;
 
 static uint64_t distance (uint64_t a, uint64_t b)
 {
