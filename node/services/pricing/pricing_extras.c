@@ -8,6 +8,8 @@ struct demand {
     uint64_t quantity;
     /* Of a mandatory nightly extra: what each old item and each earlier new item of this offer gets of it today. */
     uint64_t old_quantities[RESERVATION_ITEMS_COUNT_MAX], quantities[RESERVATION_ITEMS_COUNT_MAX];
+    /* For each night: the children that the old booking counted and the offer no longer does. */
+    uint8_t children[COUNTER_RUN_BUCKETS_MAX];
 };
 
 struct reserve_line pricing_extra_line (const struct extra *extra)
@@ -166,6 +168,50 @@ static uint64_t waivable_in (
     return lacked > used ? lacked - used : 0;
 }
 
+/* ---- children who were counted before the extra's min_age was raised */
+
+/* The highest min_age, up to today's, with which the line's item gets as many of the extra as it was sold. */
+static uint64_t sold_min_age (const struct pricing_work *work, const struct pricing_stay *stay, struct extra extra,
+    const struct reserve_line *line)
+{
+    const struct reserve_item *item = &work->input->old_items[line->item];
+    const struct extra_choice *choice = find_choice (item, extra.code);
+    if (choice != NULL && choice->has_quantity && !line->mandatory)
+        return extra.min_age;
+    struct pricing_group groups[PRICING_GROUPS_MAX];
+    size_t count = pricing_guests_split (item, groups);
+    uint64_t sold = 0;
+    for (size_t i = 0; i < work->kept_count; i++) {
+        const struct reserve_line *other = old_extra (work, stay, i);
+        if (other != NULL && other->item == line->item && pricing_covers (other, line->first) &&
+            bytes_equal (other->code, extra.code))
+            sold += other->quantity;
+    }
+    while (extra.min_age > 0 && quantity_for (&stay->offer, &extra, groups, count) < sold)
+        extra.min_age--;
+    return extra.min_age;
+}
+
+static void count_children (const struct pricing_work *work, const struct pricing_stay *stay, struct demand *demand)
+{
+    const struct extra_choice *choice = find_choice (stay->item, demand->extra.code);
+    if (stay->item->children_count == 0 || demand->extra.min_age == 0 ||
+        (choice != NULL && choice->has_quantity && !demand->extra.mandatory))
+        return;
+    for (size_t i = 0; i < work->kept_count; i++) {
+        const struct reserve_line *line = old_extra (work, stay, i);
+        if (line == NULL || line->per != demand->extra.per || !bytes_equal (line->code, demand->extra.code))
+            continue;
+        struct extra sold = demand->extra;
+        sold.min_age = sold_min_age (work, stay, sold, line);
+        uint64_t children = quantity_for (&stay->offer, &sold, stay->groups, stay->groups_count) - demand->quantity;
+        for (uint64_t night = 0; night < stay->nights; night++)
+            if (children > demand->children[night] &&
+                (!pricing_is_nightly (line->per) || pricing_covers (line, stay->item->first + night)))
+                demand->children[night] = (uint8_t) children;
+    }
+}
+
 /* ---- lines */
 
 static bool is_included (
@@ -226,9 +272,11 @@ static void add_once (struct pricing_work *work, const struct pricing_stay *stay
     bool only_owed = choice == NULL && !extra->mandatory;
     if (only_owed && !unchanged)
         return;
-    wanted -= draft_old (work, stay, extra, bucket, wanted, false);
+    uint64_t children = unchanged && wanted == demand->quantity ? demand->children[bucket - stay->item->first] : 0;
+    uint64_t drafted = draft_old (work, stay, extra, bucket, wanted + children, false);
     if (!nightly)
-        wanted -= draft_old (work, stay, extra, bucket, wanted, true);
+        drafted += draft_old (work, stay, extra, bucket, wanted + children - drafted, true);
+    wanted -= drafted < wanted ? drafted : wanted;
     if (wanted > 0 && unchanged && !only_owed)
         wanted -= waive (work, stay, demand, bucket, wanted);
     if (!nightly && choice != NULL && !extra->mandatory && wanted < demand->quantity)
@@ -257,6 +305,7 @@ static void add_extra (struct pricing_work *work, const struct pricing_stay *sta
         count_quantities (stay, &demand.extra, input->old_items, input->old_items_count, demand.old_quantities);
         count_quantities (stay, &demand.extra, input->items, stay->index, demand.quantities);
     }
+    count_children (work, stay, &demand);
     for (uint64_t night = 0; night < stay->nights && work->verdict == PRICING_FINE; night++) {
         uint64_t bucket = stay->item->first + night;
         any_unchanged = any_unchanged || stay->unchanged[night];

@@ -67,7 +67,7 @@ bool pricing_past_check (
     if (!find_present (call, input, heads, now))
         return false;
     const struct reserve_line *lowered = find_lowered (input, result, NULL, now);
-    if (lowered != NULL) { /* the offer itself may have lowered it, for example by counting fewer children */
+    if (lowered != NULL) { /* the offer itself may have lowered it, for example by including fewer adults */
         struct pricing_input same = *input;
         struct pricing_result unmoved;
         same.items = input->old_items;
