@@ -218,6 +218,71 @@ static void test_pricing_stays__a_change_of_the_offer_does_not_block_a_longer_st
     assert_int_equal (move (&alice, &id, longer), STATUS_OK);
 }
 
+static void test_pricing_stays__kept_nights_count_children_as_they_were_sold (void **state)
+{
+    (void) state;
+    uint64_t ages[] = {1, 5};
+    struct extra_choice chosen[] = {{.code = BYTES_LITERAL ("breakfast")}, {.code = BYTES_LITERAL ("spa")}};
+    struct reserve_item item = stay (10, 3);
+    with_guests (&item, 2, ages, 2);
+    with_extras (&item, chosen, 2);
+    struct id id = book (&alice, item);
+    const int64_t sold_minor = 3 * (3 * 1200 + 2 * TAX_MINOR) + 4 * SPA_MINOR, night_minor = 2 * (1200 + TAX_MINOR);
+    assert_int_equal (sum_of (&id, RESERVE_LINE_KIND_EXTRA), sold_minor);
+    extras[4].has_min_age = true;
+    extras[0].min_age = extras[4].min_age = 6;
+    save (w, &room);
+    for (int64_t added = 0; added <= 2; added++) {
+        assert_int_equal (move (&alice, &id, stay (10, 3 + (uint64_t) added)), STATUS_OK);
+        assert_int_equal (sum_of (&id, RESERVE_LINE_KIND_EXTRA), sold_minor + added * night_minor);
+    }
+    move_both (&id, stay (12, 3), stay (10, 2));
+    assert_int_equal (sum_of (&id, RESERVE_LINE_KIND_EXTRA), sold_minor + 2 * night_minor);
+}
+
+static void test_pricing_stays__fewer_guests_cost_their_share_of_a_step (void **state)
+{
+    (void) state;
+    struct cancel_step step = {true, 7 * 24, TERMS_CHARGE_KIND_PERCENT, 80};
+    room.has_terms = true;
+    room.terms = (struct sale_terms){.has_cancellation = true, .cancellation = &step, .cancellation_count = 1};
+    save (w, &room);
+    struct id early = book (&alice, party (20, 3, 4)), late = book (&alice, party (2, 3, 4));
+    assert_int_equal (move (&alice, &early, party (20, 3, 2)), STATUS_OK);
+    assert_int_equal (get (&alice, &early).fee_minor, 0);
+    assert_int_equal (move (&alice, &late, party (2, 2, 3)), STATUS_OK); /* a night, and a guest on two nights */
+    assert_int_equal (get (&alice, &late).fee_minor, (15000 + 2 * 2500) * 80 / 100);
+    assert_int_equal (move (&staff, &late, party (2, 2, 2)), STATUS_OK);
+    assert_int_equal (get (&alice, &late).fee_minor, (15000 + 2 * 2500) * 80 / 100);
+}
+
+static void test_pricing_stays__only_the_desk_makes_a_late_stay_cheaper (void **state)
+{
+    (void) state;
+    struct extra_choice chosen[] = {{.code = BYTES_LITERAL ("breakfast")}, {.code = BYTES_LITERAL ("flowers")}};
+    for (uint64_t fee_minor = 0; fee_minor <= 5000; fee_minor += 5000) {
+        room.has_policy = true;
+        room.policy = (struct policy){.has_cancel_window_buckets = true,
+            .cancel_window_buckets = 7,
+            .has_cancel_fee_minor = fee_minor > 0,
+            .cancel_fee_minor = fee_minor};
+        save (w, &room);
+        struct reserve_item item = party (3, 3, 3), without = item;
+        with_extras (&item, chosen, 2);
+        struct id late = book (&alice, item), early = book (&alice, party (20, 3, 3));
+        assert_int_equal (move (&alice, &early, party (20, 3, 1)), STATUS_OK);
+        assert_refused (move (&alice, &late, party (3, 3, 2)), STATUS_FAILED_PRECONDITION, "WINDOW");
+        assert_refused (move (&alice, &late, party (3, 9, 2)), STATUS_FAILED_PRECONDITION, "WINDOW");
+        for (size_t i = 0; i < 2; i++) {
+            with_extras (&without, &chosen[i], 1);
+            assert_refused (move (&alice, &late, without), STATUS_FAILED_PRECONDITION, "WINDOW");
+        }
+        assert_int_equal (move (&alice, &late, party (2, 4, 3)), STATUS_OK); /* the flowers come a day earlier */
+        assert_int_equal (move (&alice, &late, party (2, 4, 4)), STATUS_OK);
+        assert_int_equal (move (&staff, &late, party (2, 4, 1)), STATUS_OK);
+    }
+}
+
 static void test_pricing_stays__the_past_is_kept_in_another_shard (void **state)
 {
     (void) state;
@@ -272,6 +337,9 @@ int main (void)
         PRICING_TEST (test_pricing_stays__an_empty_room_is_not_free_at_a_price_per_adult),
         PRICING_TEST (test_pricing_stays__only_the_desk_makes_past_nights_cheaper),
         PRICING_TEST (test_pricing_stays__a_change_of_the_offer_does_not_block_a_longer_stay),
+        PRICING_TEST (test_pricing_stays__kept_nights_count_children_as_they_were_sold),
+        PRICING_TEST (test_pricing_stays__fewer_guests_cost_their_share_of_a_step),
+        PRICING_TEST (test_pricing_stays__only_the_desk_makes_a_late_stay_cheaper),
         PRICING_TEST (test_pricing_stays__the_past_is_kept_in_another_shard),
         PRICING_TEST (test_pricing_stays__no_coming_day_has_a_negative_price),
     };

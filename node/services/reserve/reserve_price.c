@@ -1,6 +1,7 @@
 #include "node/services/reserve/reserve_price.h"
 
 #include "node/services/pricing/promotion.h"
+#include "node/services/reserve/late_price.h"
 #include "node/services/reserve/reserve.h"
 #include "node/services/reserve/reserve_terms.h"
 #include "node/services/reserve/sold_terms.h"
@@ -300,7 +301,8 @@ bool reserve_bill_check (struct reserve_bill *bill)
 bool reserve_bill_keeps_past (const struct reserve_bill *bill)
 {
     return !bill->has_lines || bill->old == NULL || bill->old->state != RESERVE_STATE_CONFIRMED ||
-           pricing_past_check (bill->call, &bill->input, &bill->priced);
+           (pricing_past_check (bill->call, &bill->input, &bill->priced) &&
+               late_price_check (bill->call, bill->old, &bill->input, &bill->priced));
 }
 
 bool reserve_bill_adds (const struct reserve_bill *bill, size_t i)

@@ -46,7 +46,8 @@ enum pricing_verdict reserve_bill_finish (struct reserve_bill *bill);
 /* The same, but false after refusing: as pricing_refuse does, or PROMOTION_NOT_APPLICABLE for an entered code. */
 bool reserve_bill_check (struct reserve_bill *bill);
 
-/* False after refusing a finished bill as pricing_past_check does. Units that are given back are reserve_fee's concern. */
+/* False after refusing a finished bill as pricing_past_check or late_price_check does. Released units are reserve_fee's
+ * concern. */
 bool reserve_bill_keeps_past (const struct reserve_bill *bill);
 
 /* Whether item i has something that was priced anew, such as a further guest or an extra. */

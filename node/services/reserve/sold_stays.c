@@ -1,6 +1,7 @@
 #include "node/services/reserve/sold_stays.h"
 
 #include "node/services/base/rights.h"
+#include "node/services/base/wide.h"
 #include "node/services/reserve/reserve_price.h"
 #include "node/services/stock/calendar.h"
 
@@ -105,6 +106,36 @@ uint64_t sold_stays_price (const struct sold_stays *found, size_t at, uint64_t s
         price += whole * (taken + stay->quantity) / all - whole * taken / all;
     }
     return sold_min (price, MINOR_UNITS_MAX);
+}
+
+/* The price of all units in one bucket, before discounts. */
+static uint64_t undiscounted_in (const struct sold_stays *found, uint64_t bucket)
+{
+    uint64_t price = 0;
+    for (size_t i = 0; i < found->priced->count; i++) {
+        const struct reserve_line *line = &found->priced->lines[i];
+        if (is_of_items (line, found->items) && is_stay_price (line) && bucket >= line->first &&
+            bucket - line->first < line->count)
+            price += sold_min ((uint64_t) line->amount_minor / line->count, MINOR_UNITS_MAX);
+    }
+    return price;
+}
+
+uint64_t sold_stays_lowered (const struct sold_stays *before, const struct sold_stays *after, size_t at, uint64_t count)
+{
+    const struct stays_entry *stay = &before->stays.list[at];
+    uint64_t sum = 0;
+    for (uint64_t bucket = stay->first; bucket - stay->first < sold_min (count, stay->count); bucket++) {
+        uint64_t had = stays_units_in (&before->stays, bucket);
+        uint64_t kept = sold_min (had, stays_units_in (&after->stays, bucket));
+        uint64_t was = had > 0 && kept > 0 ? undiscounted_in (before, bucket) : 0;
+        if (was == 0)
+            continue;
+        uint64_t lost = sold_less ((uint64_t) ((wide) was * kept / had), undiscounted_in (after, bucket));
+        uint64_t paid = lost > 0 ? sold_lines_price (before->priced, before->items, bucket, bucket + 1) : 0;
+        sum += (uint64_t) ((wide) lost * paid / was * stay->quantity / had);
+    }
+    return sold_min (sum, MINOR_UNITS_MAX);
 }
 
 uint64_t sold_stays_charge (const struct sold_stays *found, size_t at, uint64_t kind, uint64_t value)

@@ -43,6 +43,11 @@ void sold_stays_find (const struct sold_lines *priced, const struct sold_terms *
 /* The price of `count` buckets of stay number `at`, from its bucket `skipped` on. */
 uint64_t sold_stays_price (const struct sold_stays *found, size_t at, uint64_t skipped, uint64_t count);
 
+/* By how much the units that stay number `at` keeps in its first `count` buckets are cheaper in `after`, as they are with
+ * fewer guests. A discount that is merely shared out differently makes nothing cheaper. */
+uint64_t sold_stays_lowered (
+    const struct sold_stays *before, const struct sold_stays *after, size_t at, uint64_t count);
+
 /* What the charge comes to for stay number `at`, at most its price. */
 uint64_t sold_stays_charge (const struct sold_stays *found, size_t at, uint64_t kind, uint64_t value);
 

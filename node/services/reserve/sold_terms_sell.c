@@ -268,30 +268,39 @@ static uint64_t returned_price (const struct sold_stays *before, const struct st
     return sold_min (price, MINOR_UNITS_MAX);
 }
 
-/* The share of a step's fee that falls on what is given back of stay `at`. An amount falls on the units that do not arrive. */
-static uint64_t step_share (
-    const struct sold_stays *before, const struct stays *after, size_t at, const struct cancel_step *step)
+/* What the provider loses of the first `count` buckets of stay `at`. A price that the desk lowers is no loss. */
+static uint64_t lost_price (
+    const struct sold_stays *before, const struct sold_stays *after, size_t at, uint64_t count, bool desk)
 {
-    if (step->kind == TERMS_CHARGE_KIND_NIGHTS)
-        return returned_price (before, after, at, step->value);
-    uint64_t price = returned_price (before, after, at, UINT64_MAX);
-    if (step->kind == TERMS_CHARGE_KIND_PERCENT)
-        return price * sold_min (step->value, 100) / 100;
-    return sold_min (step->value * returned_units (&before->stays, after, at, before->stays.list[at].first), price);
+    return returned_price (before, &after->stays, at, count) +
+           (desk ? 0 : sold_stays_lowered (before, after, at, count));
 }
 
-/* The fee for what is given back, by the steps that have begun. */
+/* The share of a step's fee that falls on what is lost of stay `at`. An amount falls on the units that do not arrive. */
+static uint64_t step_share (const struct sold_stays *before, const struct sold_stays *after, size_t at,
+    const struct cancel_step *step, bool desk)
+{
+    if (step->kind == TERMS_CHARGE_KIND_NIGHTS)
+        return lost_price (before, after, at, step->value, desk);
+    if (step->kind == TERMS_CHARGE_KIND_PERCENT)
+        return lost_price (before, after, at, UINT64_MAX, desk) * sold_min (step->value, 100) / 100;
+    return sold_min (step->value * returned_units (&before->stays, &after->stays, at, before->stays.list[at].first),
+        returned_price (before, &after->stays, at, UINT64_MAX));
+}
+
+/* The fee for what is released or made cheaper, by the steps that have begun. */
 static uint64_t returned_fee (struct service_call *call, const struct offer_head *head, const struct sale_terms *terms,
-    const struct sold_stays *before, const struct stays *after)
+    const struct sold_stays *before, const struct sold_stays *after)
 {
     size_t mark = call->arena->used;
     struct clock clock = clock_of (call, head);
+    bool desk = rights_may (call, &head->provider, RIGHT_BOOKINGS);
     uint64_t sum = 0;
     for (size_t at = 0; at < before->stays.count; at++) {
         uint64_t fee = 0;
         for (size_t i = 0; i < terms->cancellation_count; i++)
             if (step_begins (&clock, terms, i, before->stays.list[at].first) == 0)
-                fee = sold_max (fee, step_share (before, after, at, &terms->cancellation[i]));
+                fee = sold_max (fee, step_share (before, after, at, &terms->cancellation[i], desk));
         sum += fee;
     }
     call->arena->used = mark;
@@ -395,7 +404,7 @@ static bool charge_terms (struct service_call *call, struct move *move, size_t i
         return true;
     uint64_t due = had->has_no_show_fee_minor ? sold_min (had->no_show_fee_minor, before.price_minor)
                                               : sold_stays_level (had, call->time_ms, before.price_minor);
-    uint64_t fee = due > 0 ? sold_min (returned_fee (call, &head, &had->terms, &before, &after.stays), due) : 0;
+    uint64_t fee = due > 0 ? sold_min (returned_fee (call, &head, &had->terms, &before, &after), due) : 0;
     /* What the rest of the stay no longer covers is due at once, unless the desk has agreed to the lower price. */
     if (had->has_no_show_fee_minor || !rights_may (call, &head.provider, RIGHT_BOOKINGS))
         fee = sold_max (fee, sold_less (due, after.price_minor));
