@@ -425,6 +425,19 @@ static void test_services_joins__joined_tables_do_not_add_to_the_overbooking (vo
     assert_ok (world_move (w, &host, &id, &couples, 1)); /* it does not count against itself */
 }
 
+static void test_services_joins__tables_that_are_free_for_a_while_do_not_add_to_the_overbooking (void **state)
+{
+    (void) state;
+    assert_ok (combine ("12"));
+    allow_overbooking (&twos, 1);
+    assert_ok (book (&alice, party_item (&twos, SEVEN, 2, 4), NULL));
+    assert_ok (book (&alice, party_item (&twos, SEVEN + 4, 2, 4), NULL));
+    assert_ok (book (&alice, party_item (&twos, SEVEN, 4, 2), NULL));
+    /* Both tables are free between the two parties of four, but a third one can still take them. */
+    assert_cannot (book (&alice, party_item (&twos, SEVEN + 2, 4, 2), NULL), "SOLD_OUT");
+    assert_ok (book (&alice, party_item (&twos, SEVEN + 2, 2, 4), NULL));
+}
+
 static void test_services_joins__an_offer_that_lends_a_table_keeps_its_slots (void **state)
 {
     (void) state;
@@ -531,6 +544,7 @@ int main (void)
         TEST (test_services_joins__the_search_finds_a_table_exactly_when_one_can_be_booked),
         TEST (test_services_joins__kept_tables_do_not_add_to_the_overbooking),
         TEST (test_services_joins__joined_tables_do_not_add_to_the_overbooking),
+        TEST (test_services_joins__tables_that_are_free_for_a_while_do_not_add_to_the_overbooking),
         TEST (test_services_joins__an_offer_that_lends_a_table_keeps_its_slots),
         TEST (test_services_joins__a_lent_table_has_no_lock_of_its_own),
         TEST (test_services_joins__a_party_that_has_begun_extends_at_the_same_tables),

@@ -15,6 +15,7 @@
  *   2. The stays of a reservation are those that its items need, and also those that a prepared move would need.
  *   3. A sale is accepted without a unit only if its offer allows overbooking and one of its buckets has no free unit.
  *      In none of its buckets do the stays without a unit then exceed the overbooking and the free units together.
+ *      For tables, and where units are kept for walk-ins, they do not exceed the overbooking alone.
  *   4. A stay that is locked or whose guest has arrived changes its units only by units.Assign.
  *   5. units_follow makes the same choices as the units_check before it, provided that no stay has changed in between.
  */

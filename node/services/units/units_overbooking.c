@@ -73,18 +73,9 @@ bool units_count_unassigned (struct units_board *board, uint64_t first, size_t c
     return true;
 }
 
-static bool has_free_units (struct units_board *board, const bool *for_sale, uint64_t bucket, uint64_t wanted)
-{
-    const uint64_t *untils = units_board_all_free_until (board, bucket, bucket + 1);
-    uint64_t found = 0;
-    for (size_t unit = 0; unit < board->layout.count && found < wanted; unit++)
-        found += for_sale[unit] && untils[unit] > bucket;
-    board->change->steps++;
-    return found == wanted && board->change->steps < UNITS_CHANGE_STEPS_LAST;
-}
-
-/* With this stay, no bucket may have more stays without a unit than its free units and the overbooking together. */
-static bool is_within_allowance (const struct units_stay *stay, const bool *for_sale)
+/* With this stay, no bucket may have more stays without a unit than the overbooking. Units that are free in a bucket do
+ * not add to that, because nothing would stop a later sale from taking them. */
+static bool is_within_allowance (const struct units_stay *stay)
 {
     struct units_board *board = stay->board;
     uint32_t others[UNITS_COUNTED_BUCKETS_MAX], allowed = board->head.overbooking;
@@ -94,7 +85,7 @@ static bool is_within_allowance (const struct units_stay *stay, const bool *for_
         if (!units_count_unassigned (board, first, count, others))
             return false;
         for (size_t i = 0; i < count; i++)
-            if (others[i] >= allowed && !has_free_units (board, for_sale, first + i, others[i] - allowed + 1))
+            if (others[i] >= allowed)
                 return false;
     }
     return true;
@@ -112,6 +103,6 @@ bool units_overbook (struct units_stay *stay)
         counters_suffice = counters_suffice && (spec->removed || !spec->walk_in);
     }
     stay->overbooked = units_board_next_full (board, for_sale, stay->now.begin, stay->now.end) < stay->now.end &&
-                       (counters_suffice || board->change->is_adoption || is_within_allowance (stay, for_sale));
+                       (counters_suffice || board->change->is_adoption || is_within_allowance (stay));
     return stay->overbooked;
 }
