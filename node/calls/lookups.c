@@ -52,7 +52,7 @@ struct lookup {
     bool waiting;
     size_t asked, count;
     struct question questions[QUESTIONS_MAX];
-    uint64_t name_fence; /* from the first answer to CHECK_SHORT_NAME */
+    uint64_t name_fence; /* from the answer to SHORT_NAME_PREPARE */
     size_t profile_len;  /* of the answer to CHECK_PROFILE; 0: none came */
     uint8_t profile[GET_CONTACT_REPLY_ENCODED_MAX];
     size_t len;
@@ -101,19 +101,29 @@ static void add_customer (struct lookup *lookup, const struct call *call, struct
             &(struct get_contact_request){.user = customer});
 }
 
+/* The questions of CHECK_SHORT_NAME. The first is the write itself, without a fence. */
+enum { SHORT_NAME_PROBE, SHORT_NAME_PREPARE, SHORT_NAME_CLAIM };
+
 static void add_short_name (struct lookup *lookup, struct id provider, struct bytes name, bool release)
 {
     lookup->check = CHECK_SHORT_NAME;
+    if (release)
+        add_question (lookup, METHOD_NUMBER_CATALOG_RELEASE_SHORT_NAME, 0,
+            &(struct release_short_name_request){.provider = provider, .short_name = name});
+    else
+        add_question (lookup, METHOD_NUMBER_CATALOG_SET_SHORT_NAME, id_hash (&provider),
+            &(struct set_short_name_request){.provider = provider, .short_name = name});
     add_question (lookup, METHOD_NUMBER_CATALOG_PREPARE_SHORT_NAME, id_hash (&provider),
         &(struct prepare_short_name_request){.provider = provider, .short_name = name, .release = release});
 }
 
-/* The request of the first question; its name borrows from the lookup. */
+/* The request of SHORT_NAME_PREPARE; its name borrows from the lookup. */
 static struct prepare_short_name_request short_name_of (const struct lookup *lookup)
 {
+    const struct question *question = &lookup->questions[SHORT_NAME_PREPARE];
     struct prepare_short_name_request request;
-    enum status status = codec_decode (&prepare_short_name_request_type,
-        bytes_of (lookup->questions[0].body, lookup->questions[0].len), CODEC_STRICT, NULL, &request, NULL);
+    enum status status = codec_decode (
+        &prepare_short_name_request_type, bytes_of (question->body, question->len), CODEC_STRICT, NULL, &request, NULL);
     maitre_assert (status == STATUS_OK);
     return request;
 }
@@ -123,16 +133,21 @@ static void short_name_answered (
 {
     struct prepare_short_name_request asked = short_name_of (lookup);
     struct claim_short_name_request claim = {.provider = asked.provider, .short_name = asked.short_name};
-    if (answer->status != STATUS_OK) {
-        struct route_answer refusal = {.status = answer->status,
+    size_t question = lookup->asked - 1;
+    if (question == SHORT_NAME_PROBE && !answer->replayed && answer->reason != NULL &&
+        strcmp (answer->reason, "SHORT_NAME_CHANGED") == 0)
+        return; /* the request id is new */
+    if (question == SHORT_NAME_PROBE || answer->status != STATUS_OK) {
+        struct route_answer passed = {.status = answer->status,
             .reason = answer->reason,
             .message = answer->message,
             .body = answer->body,
+            .replayed = question == SHORT_NAME_PROBE && answer->replayed,
             .retry_after_ms = answer->retry_after_ms}; /* without the hint at a leader, which may be another shard's */
-        call_answer (calls, call, &refusal);
+        call_answer (calls, call, &passed);
         return;
     }
-    if (lookup->asked > 1)
+    if (question == SHORT_NAME_CLAIM)
         return;
     if (codec_decode (&short_name_state_type, answer->body, CODEC_LENIENT, NULL, &claim.state, NULL) != STATUS_OK) {
         call_refuse (calls, call, STATUS_UNAVAILABLE, "NO_LEADER",
@@ -379,10 +394,11 @@ static bool step (struct calls *calls, struct lookup *lookup)
         uint64_t wait_ms = call_remaining_ms (calls->core, call) / 2;
         own->deadline_ms = calls->core->now_ms + (wait_ms < CUSTOMER_WAIT_MS_MAX ? wait_ms : CUSTOMER_WAIT_MS_MAX);
     }
-    if (question->method == METHOD_NUMBER_CATALOG_PREPARE_SHORT_NAME) /* it checks the caller's rights */
+    bool is_probe = question->method == call->method->number;
+    if (is_probe || question->method == METHOD_NUMBER_CATALOG_PREPARE_SHORT_NAME) /* it checks the caller's rights */
         own->principal = call->principal;
     if (own->write)
-        own->request_id = step_request_id (call, question);
+        own->request_id = is_probe ? call->request_id : step_request_id (call, question);
     own->shard = own->method->route == ROUTE_NONE ? 0 : placement_shard (question->hash, calls->core->config.shards);
     lookup->waiting = true;
     call_route (calls, own, bytes_of (question->body, question->len), 0);

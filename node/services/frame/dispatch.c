@@ -90,10 +90,11 @@ static const struct service_method table[METHOD_NUMBER_MAX + 1] = {
     [METHOD_NUMBER_CATALOG_LIST_MEMBERS] = {.read = members_list_read},
     [METHOD_NUMBER_CATALOG_LIST_MISSING_MEMBERS] = {.read = members_missing_read},
 
-    [METHOD_NUMBER_CATALOG_SET_SHORT_NAME] = {.apply = short_name_set_apply},
+    [METHOD_NUMBER_CATALOG_SET_SHORT_NAME] = {.apply = short_name_set_apply, .prepare = short_name_change_prepare},
     [METHOD_NUMBER_CATALOG_PREPARE_SHORT_NAME] = {.apply = short_name_prepare_apply},
     [METHOD_NUMBER_CATALOG_CLAIM_SHORT_NAME] = {.apply = short_name_claim_apply},
-    [METHOD_NUMBER_CATALOG_RELEASE_SHORT_NAME] = {.apply = short_name_release_apply},
+    [METHOD_NUMBER_CATALOG_RELEASE_SHORT_NAME] = {.apply = short_name_release_apply,
+        .prepare = short_name_change_prepare},
     [METHOD_NUMBER_CATALOG_FIND_SHORT_NAME] = {.read = short_name_find_read, .anonymous = true},
     [METHOD_NUMBER_CATALOG_LIST_SHORT_NAMES] = {.read = short_name_list_read, .anonymous = true},
 

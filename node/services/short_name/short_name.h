@@ -12,6 +12,9 @@
  *   release  PrepareShortName  provider's shard  checks the rights, stops showing the name, and raises the fence
  *            ReleaseShortName  system shard      removes the name, if it was last claimed with a lower fence
  *
+ * Before these steps, the node sends the last call without a fence. If its request id has a stored outcome, that answers the
+ * client, so an id that another call has used changes nothing. Otherwise the leader refuses it without logging it.
+ *
  * A crash between two steps leaves a name that is registered but not shown, like an earlier one. The fence orders a set
  * and a release that overlap: one of the two is refused. A retry with the same request id replays the steps that were
  * applied, and makes the others.
@@ -41,6 +44,12 @@ struct bytes short_name_fold (struct service_call *call, struct bytes name);
 bool short_name_check (struct service_call *call, struct bytes name);
 
 /* ---- short_name_provider.c */
+
+/* The account that created the provider. False if an operator did, or if the provider is older than RULES_3. */
+bool short_name_creator_of (struct service_call *call, const struct id *provider, struct id *creator);
+
+/* Refuses a set or a release that has no fence yet, without recording its request id. */
+void short_name_change_prepare (struct service_call *call, struct services_prepare *prepare, struct bytes *logged_body);
 
 service_apply short_name_prepare_apply;
 service_apply short_name_set_apply;

@@ -11,6 +11,23 @@ static struct short_name_state state_of (struct service_call *call, const struct
     return service_load (call, &key, &short_name_state_type, &state) ? state : (struct short_name_state){0};
 }
 
+bool short_name_creator_of (struct service_call *call, const struct id *provider, struct id *creator)
+{
+    struct short_name_state state = state_of (call, provider);
+    *creator = state.creator;
+    return state.has_creator;
+}
+
+void short_name_change_prepare (struct service_call *call, struct services_prepare *prepare, struct bytes *logged_body)
+{
+    const struct set_short_name_request *set = call->request;
+    const struct release_short_name_request *release = call->request;
+    (void) prepare;
+    (void) logged_body;
+    if (!(call->method->number == METHOD_NUMBER_CATALOG_SET_SHORT_NAME ? set->has_name_fence : release->has_name_fence))
+        short_name_refuse_overtaken (call);
+}
+
 /* False after refusing. */
 static bool open_provider (struct service_call *call, const struct id *id, struct provider *provider)
 {

@@ -93,6 +93,26 @@ static void test_engine_presentation__a_retried_short_name_call_changes_nothing 
     assert_true (shows_a_name () && !is_registered ("lodge"));
 }
 
+static void test_engine_presentation__a_request_id_of_another_call_changes_no_short_name (void **state)
+{
+    (void) state;
+    struct fixture_offer lodge = fixture_offer_new (&fixture, 1, "lodge", 1);
+    struct set_short_name_request set = {.provider = lodge.provider, .short_name = BYTES_LITERAL ("lodge")};
+    struct release_short_name_request release = {.provider = lodge.provider, .short_name = set.short_name};
+    struct photo_create_request photo = {.subject = inn.provider, .size = 1};
+    struct id released = new_id (), uploaded = new_id (), named = fixture_id (&fixture, lodge.hash);
+    assert_int_equal (fixture_call (&fixture, 1, SET, &named, &set, &reply), STATUS_OK);
+    assert_int_equal (fixture_call (&fixture, 1, RELEASE, &released, &release, &reply), STATUS_OK);
+    assert_int_equal (change_name (SET, new_id (), "inn"), STATUS_OK);
+    assert_int_equal (change_name (RELEASE, released, "inn"), STATUS_ALREADY_EXISTS);
+    assert_true (fixture_reason (&reply, "KEY_REUSED"));
+    assert_true (shows_a_name () && is_registered ("inn"));
+
+    assert_int_equal (fixture_call (&fixture, 1, METHOD_NUMBER_PHOTO_CREATE, &uploaded, &photo, &reply), STATUS_OK);
+    assert_int_equal (change_name (SET, uploaded, "tavern"), STATUS_ALREADY_EXISTS);
+    assert_false (is_registered ("tavern"));
+}
+
 /* ---- recounts */
 
 /* One attempt. With a `wait_ms` of 0, the reply is left behind. */
@@ -162,6 +182,8 @@ int main (void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test_setup_teardown (
             test_engine_presentation__a_retried_short_name_call_changes_nothing, setup, teardown),
+        cmocka_unit_test_setup_teardown (
+            test_engine_presentation__a_request_id_of_another_call_changes_no_short_name, setup, teardown),
         cmocka_unit_test_setup_teardown (
             test_engine_presentation__an_image_closed_during_its_recount_frees_the_recounter, setup, teardown),
     };
