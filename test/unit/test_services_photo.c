@@ -356,6 +356,28 @@ static void put_usage (const struct id *provider, uint64_t count, uint64_t bytes
     state_put (&w->state, key_of (&key), bytes_of (value, sizeof value));
 }
 
+static void test_services_photo__the_providers_of_one_account_share_a_limit (void **state)
+{
+    (void) state;
+    struct principal founder = world_principal (7, ROLE_CUSTOMER | ROLE_STAFF);
+    struct id providers[3], last = {{0}};
+    for (size_t i = 0; i < 3; i++) {
+        struct put_provider_request request = {.provider = providers[i] = world_id (w),
+            .kind = PROVIDER_KIND_HOTEL,
+            .name = BYTES_LITERAL ("Inn"),
+            .has_group = true,
+            .group = world_group (w->config.shard)};
+        assert_int_equal (world_call (w, METHOD_NUMBER_CATALOG_PUT_PROVIDER, &founder, &request), STATUS_OK);
+        world_member (w, &providers[i], &owner, MEMBER_ROLE_OWNER); /* it does not matter who uploads */
+    }
+    for (size_t i = 0; i < 2 * (PHOTO_PROVIDER_BYTES_MAX / PICTURE_BYTES_MAX); i++)
+        last = begin (&providers[i % 2], PICTURE_BYTES_MAX, "");
+    assert_refused (create (&owner, &providers[2], 1, ""), STATUS_FAILED_PRECONDITION, "PHOTO_STORAGE_FULL");
+    upload (&room, sample_png (), "");
+    assert_int_equal (delete_as (&owner, &last), STATUS_OK);
+    upload (&providers[2], sample_png (), "");
+}
+
 static void test_services_photo__a_full_shard_refuses_uploads_and_chunks (void **state)
 {
     (void) state;
@@ -425,6 +447,8 @@ int main (void)
         cmocka_unit_test_setup_teardown (test_services_photo__only_owners_change_them, setup, teardown),
         cmocka_unit_test_setup_teardown (test_services_photo__a_gallery_has_a_limit, setup, teardown),
         cmocka_unit_test_setup_teardown (test_services_photo__a_provider_has_limits, setup, teardown),
+        cmocka_unit_test_setup_teardown (
+            test_services_photo__the_providers_of_one_account_share_a_limit, setup, teardown),
         cmocka_unit_test_setup_teardown (test_services_photo__a_full_shard_refuses_uploads_and_chunks, setup, teardown),
         cmocka_unit_test_setup_teardown (test_services_photo__usage_is_recounted_in_one_pass, setup, teardown),
     };

@@ -29,7 +29,7 @@ enum table {
     TABLE_PHOTO_GALLERY = 185, /* provider or offer            photo-gallery */
     TABLE_PHOTO_CHUNK = 186,   /* photo, number u32            bytes of the file; STATE_BULK_TAG */
     TABLE_PHOTO_DUE = 187,     /* expires u64, photo           empty; uploads that are not complete */
-    TABLE_PHOTO_USAGE = 188,   /* provider (zero: the shard)   photos u64, bytes u64 */
+    TABLE_PHOTO_USAGE = 188,   /* provider, creator or zero    photos u64, bytes u64 */
     TABLE_SHORT_NAME = 189,    /* name                         short-name-record; the system shard's */
     TABLE_SHORT_NAME_OF = 190, /* role u8, provider or creator, name   empty; the system shard's */
     TABLE_SHORT_NAME_STATE = 191, /* provider                   short-name-state */

@@ -216,7 +216,7 @@ static bool check_telephone (struct service_call *call, const struct put_provide
     return false;
 }
 
-/* Short names count against the account that created their provider (short_name/short_name.h). */
+/* Short names and photos count against the account that created their provider (short_name/short_name.h). */
 static void remember_creator (struct service_call *call, const struct id *provider)
 {
     struct short_name_state state = {.has_creator = true, .creator = call->principal.id};

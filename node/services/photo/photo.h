@@ -11,8 +11,9 @@
  *      changes. So an id names one file for ever.
  *   2. A complete photo is in the gallery of its subject exactly once, and a gallery has only such photos.
  *   3. An incomplete upload has a row in TABLE_PHOTO_DUE, and is removed with its chunks at that time.
- *   4. TABLE_PHOTO_USAGE counts all records, for each provider and for the shard. An upload counts with its full size for
- *      its provider, but only with the chunks received for the shard: announcing a file takes no space from others.
+ *   4. TABLE_PHOTO_USAGE counts all records, for each provider, for the account that created it, and for the shard. An
+ *      upload counts with its full size for the first two, but only with the chunks received for the shard: announcing
+ *      a file takes no space from others.
  *   5. Every change of a gallery is a new version of its provider or offer.
  */
 #ifndef MAITRED_NODE_SERVICES_PHOTO_PHOTO_H
@@ -26,6 +27,8 @@
 #define PHOTO_EXPIRED_MAX 8 /* uploads that one entry removes */
 #define PHOTO_PROVIDER_COUNT_MAX 500
 #define PHOTO_PROVIDER_BYTES_MAX (UINT64_C (256) << 20)
+#define PHOTO_CREATOR_COUNT_MAX 5000 /* in one shard, for the providers that one account created */
+#define PHOTO_CREATOR_BYTES_MAX (UINT64_C (512) << 20)
 #define PHOTO_SHARD_BYTES_MAX (UINT64_C (2) << 30) /* a restore holds one shard in memory */
 
 service_apply photo_create_apply;
@@ -41,7 +44,7 @@ struct photo_usage {
     uint64_t count, bytes;
 };
 
-/* Of a provider, or with a zero id of the shard. */
+/* Of a provider or of an account that created providers, or with a zero id of the shard. */
 struct photo_usage photo_usage_of (struct service_call *call, const struct id *provider);
 
 bool photo_load (struct service_call *call, const struct id *id, struct photo_record *record);

@@ -4,6 +4,7 @@
 #include "node/services/base/ids.h"
 #include "node/services/base/rights.h"
 #include "node/services/catalog/catalog.h"
+#include "node/services/short_name/short_name.h"
 #include "schemas/formats/picture.h"
 #include "schemas/runtime/assert.h"
 
@@ -85,6 +86,23 @@ static bool shard_has_room (struct service_call *call, uint64_t size)
     return photo_usage_of (call, &(struct id){{0}}).bytes + size <= PHOTO_SHARD_BYTES_MAX || refuse_shard_full (call);
 }
 
+/* Providers cost nothing to create, so their own limits would not stop one account from filling the shard. */
+static bool creator_has_room (struct service_call *call, const struct id *provider, uint64_t size)
+{
+    struct id creator;
+    if (!short_name_creator_of (call, provider, &creator))
+        return true;
+    struct photo_usage usage = photo_usage_of (call, &creator);
+    if (usage.count >= PHOTO_CREATOR_COUNT_MAX)
+        return refuse_limit (call, "TOO_MANY_PHOTOS",
+            "the providers that one account created have at most 5000 photos in a shard; delete some first",
+            PHOTO_CREATOR_COUNT_MAX);
+    return usage.bytes + size <= PHOTO_CREATOR_BYTES_MAX ||
+           refuse_limit (call, "PHOTO_STORAGE_FULL",
+               "the providers that one account created have at most 512 MiB of photos in a shard; delete some first",
+               PHOTO_CREATOR_BYTES_MAX);
+}
+
 static bool storage_has_room (struct service_call *call, const struct id *provider, uint64_t size)
 {
     struct photo_usage own = photo_usage_of (call, provider), all = photo_usage_of (call, &(struct id){{0}});
@@ -96,6 +114,8 @@ static bool storage_has_room (struct service_call *call, const struct id *provid
         return refuse_limit (call, "PHOTO_STORAGE_FULL",
             "a provider's photos take at most 256 MiB in all; delete some, or upload smaller ones",
             PHOTO_PROVIDER_BYTES_MAX);
+    if (!creator_has_room (call, provider, size))
+        return false;
     return all.count < PHOTO_SHARD_COUNT_MAX ? shard_has_room (call, size) : refuse_shard_full (call);
 }
 

@@ -1,6 +1,7 @@
 /* The rows of photos: records, chunks, usage, expiry, and their part of services_check. */
 #include "node/services/photo/photo.h"
 
+#include "node/services/short_name/short_name.h"
 #include "schemas/runtime/assert.h"
 
 #define USAGE_BYTES 16
@@ -83,7 +84,10 @@ static void change_usage (struct service_call *call, const struct id *provider, 
 
 static void count_record (struct service_call *call, const struct photo_record *record, bool adds)
 {
+    struct id creator;
     change_usage (call, &record->provider, (struct photo_usage){1, record->size}, adds);
+    if (short_name_creator_of (call, &record->provider, &creator))
+        change_usage (call, &creator, (struct photo_usage){1, record->size}, adds);
     change_usage (call, &whole_shard, (struct photo_usage){1, stored_bytes (record)}, adds);
 }
 
@@ -167,6 +171,7 @@ static void recount_photo (struct service_call *call, struct recount *recount, c
 {
     struct photo_record record;
     struct bytes data;
+    struct id creator;
     if (!photo_load (call, id, &record) || record.has_upload == record.has_format ||
         (record.has_upload && record.upload.received >= record.size)) {
         recount_drift (recount, "a photo does not read", id);
@@ -179,6 +184,8 @@ static void recount_photo (struct service_call *call, struct recount *recount, c
         if (!photo_chunk_load (call, id, &record, offset, &data))
             recount_drift (recount, "a photo lacks a chunk", id);
     recount_photo_usage (recount, &record.provider, record.size);
+    if (short_name_creator_of (call, &record.provider, &creator))
+        recount_photo_usage (recount, &creator, record.size);
     recount_photo_usage (recount, &whole_shard, stored_bytes (&record));
     if (record.has_upload) {
         struct key due = photo_due_key (id, &record);
