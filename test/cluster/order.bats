@@ -62,7 +62,7 @@ dish() { # NAME PRICE [OPTION...]
   run as "$token" maitre reserve table Quay --people 2 --at 2047-01-08T19:00
   matches '*too many guests arrive in that quarter hour; there is one at *' "$output"
   matches 'placed: *1 x Bread*' "$(as "$token" maitre order get "$order")"
-  matches '*placed: *Bread, GBP 6.00*' "$(as "$token" maitre order change "$order" Bread:2 --yes)"
+  matches '*placed: *2 x Bread, GBP 6.00*' "$(as "$token" maitre order change "$order" Bread:2 --yes)"
   as "$(user_token gia)" refused 7 NOT_YOURS order get "$order" --provider Quay
   matches 'cancelled: *' "$(as "$token" maitre reserve cancel "$table" --provider Quay)"
 }

@@ -119,6 +119,18 @@ static uint64_t sold (const struct put_offer_request *offer)
 
 /* ---- tests */
 
+static void test_services_order_change__more_of_the_same_is_one_line (void **state)
+{
+    (void) state;
+    struct id id = place (&bread, 1);
+    struct order_line lines[] = {of (&soup, 1), of (&bread, 2)};
+    assert_int_equal (change_as (&ann, &id, 1, lines, 2, 450 + 2 * 120), STATUS_OK);
+    struct order order = get (&id);
+    assert_int_equal (order.lines_count, 2);
+    assert_int_equal (order.lines[0].quantity, 2);
+    assert_int_equal (sold (&bread), 2);
+}
+
 static void test_services_order_change__what_stays_costs_what_it_did (void **state)
 {
     (void) state;
@@ -329,6 +341,7 @@ static void test_services_order_change__the_kitchen_promises_a_time (void **stat
 int main (void)
 {
     const struct CMUnitTest tests[] = {
+        TEST (more_of_the_same_is_one_line),
         TEST (what_stays_costs_what_it_did),
         TEST (nobody_pays_an_unseen_price),
         TEST (what_is_gone_is_not_added),

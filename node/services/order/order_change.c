@@ -5,7 +5,8 @@
 #include "node/services/reserve/hold.h"
 #include "schemas/runtime/assert.h"
 
-#define CHANGES_MAX 12 /* entries of a history that leave room for the rest of an order's way */
+#define CHANGES_MAX 12      /* entries of a history that leave room for the rest of an order's way */
+#define QUANTITY_MAX 100000 /* of one line, as in the schema */
 
 _Static_assert(CHANGES_MAX + 10 <= ORDER_HISTORY_COUNT_MAX, "no way of order_table.c is longer");
 
@@ -127,6 +128,34 @@ static void set_lines (
     order->lines_count = count;
 }
 
+/* Whether two lines of an order differ in nothing but their quantity. */
+static bool is_sold_alike (const struct order_line *a, const struct order_line *b)
+{
+    return is_same (a, b) && a->unit_price_minor == b->unit_price_minor && bytes_equal (a->name, b->name) &&
+           a->has_tax_rate == b->has_tax_rate && a->tax_rate == b->tax_rate && a->has_allergens == b->has_allergens &&
+           a->allergens == b->allergens && a->allergens_incomplete == b->allergens_incomplete &&
+           a->has_stock_day == b->has_stock_day && (!a->has_stock_day || a->stock_day == b->stock_day) &&
+           a->has_quota_day == b->has_quota_day && (!a->has_quota_day || a->quota_day == b->quota_day);
+}
+
+/* Adds each new line to a kept one that was sold alike, if there is one. */
+static void merge_lines (struct order *order, size_t kept_count)
+{
+    size_t count = kept_count;
+    for (size_t i = kept_count; i < order->lines_count; i++) {
+        const struct order_line *line = &order->lines[i];
+        size_t at = 0;
+        while (at < kept_count &&
+               !(is_sold_alike (line, &order->lines[at]) && line->quantity + order->lines[at].quantity <= QUANTITY_MAX))
+            at++;
+        if (at < kept_count)
+            order->lines[at].quantity += line->quantity;
+        else
+            order->lines[count++] = *line;
+    }
+    order->lines_count = count;
+}
+
 /* Nobody pays what he has not seen. */
 static bool is_agreed (
     struct service_call *call, const struct order *order, const struct order *changed, unsigned parts)
@@ -181,6 +210,8 @@ static void change_lines (struct service_call *call)
     if (!bill_check_total (call, changed.total_minor, "lines") || !is_agreed (call, &order, &changed, parts) ||
         !exchange_stock (call, &order, &change, &changed, heads, timing.day))
         return;
+    if (call->rules >= RULES_3)
+        merge_lines (&changed, change.kept_count);
     order_change (call, &changed, changed.state, &call->principal.id, bytes_of (NULL, 0));
     changed.history[changed.history_count - 1].has_total_minor = true;
     changed.history[changed.history_count - 1].total_minor = changed.total_minor;
