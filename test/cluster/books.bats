@@ -36,6 +36,7 @@ PYTHON
   export MAITRE_PROVIDER=Seaview
   maitre reserve create Double:2047-03-01:2 --for 'Ann Daly'
   maitre pay create 'Ann Daly' desk --amount 'GBP 40.00'
+  matches '*,number,time,*,first_day,last_day*,2047-03-01,2047-03-02*' "$(maitre pay receipt 'Ann Daly' --csv)"
   matches 'Preview*To*Ann Daly*' "$(maitre invoice preview 'Ann Daly')"
   printed=$(maitre invoice create 'Ann Daly' --buyer-name $'=Daly\e[2J Ltd' --buyer-address $'4 Mill Road\nLeeds')
   matches 'Invoice 1*1 Quay*GB1*Daly\\x1b*  Leeds*1 Mar 2047*Double*20.00 *200.00 *40.00 *240.00*Paid *40.00*Due *200.00' "$printed"

@@ -9,7 +9,14 @@
 
 #define TIME_MS_MIN 100000000000 /* 1973: what is less is a duration */
 
-/* What a number that is a time, an amount or a set of roles means. False: it is none. */
+/* Whether a field is a day number. A rate such as mails_per_day is none. */
+static bool is_day (const char *name)
+{
+    const char *last = strrchr (name, '_');
+    return strcmp (last != NULL ? last + 1 : name, "day") == 0 && strstr (name, "per_day") == NULL;
+}
+
+/* What a number that is a time, a day, an amount or a set of roles means. False: it is none. */
 static bool write_meaning (FILE *out, const char *name, const json_t *value)
 {
     char text[DATE_TEXT_SIZE];
@@ -19,6 +26,10 @@ static bool write_meaning (FILE *out, const char *name, const json_t *value)
         return false;
     if (len > 3 && strcmp (name + len - 3, "_ms") == 0 && number > TIME_MS_MIN) {
         fputs (date_show_ms (NULL, (uint64_t) number, text), out);
+        return true;
+    }
+    if (is_day (name)) {
+        fputs (date_write (&(struct date){.day = (long) number, .hour = -1}, text), out);
         return true;
     }
     if (strcmp (name, "uptime_ms") == 0) {
@@ -42,7 +53,9 @@ static const char *spell_name (const char *name, const json_t *value, char out[6
 {
     size_t len = strlen (name);
     bool time = len > 3 && strcmp (name + len - 3, "_ms") == 0 && json_integer_value (value) > TIME_MS_MIN;
-    if (time)
+    if (time && strcmp (name, "at_ms") == 0)
+        snprintf (out, 64, "time");
+    else if (time)
         snprintf (out, 64, "%.*s at", (int) len - 3, name);
     else
         snprintf (out, 64, "%s", strcmp (name, "uptime_ms") == 0 ? "uptime" : name);
