@@ -17,7 +17,7 @@
 
 #define DESCRIPTORS_LEAST 96 /* to start; each client, and each file of a database, is one more */
 #define DESCRIPTORS_A_NODE 10
-#define DESCRIPTORS_KEPT 16 /* no connection takes the last ones: the databases open files all the time */
+#define DESCRIPTORS_KEPT 16 /* no connection takes the last ones: see descriptors_kept */
 #define FILES_LEAST 20      /* that a database may keep open; RocksDB takes no less ... */
 #define FILES_MOST 1024
 #define CACHE_LEAST (4 * MIB)
@@ -112,9 +112,23 @@ static uint64_t descriptors_spare (const struct node_config *config)
     return getrlimit (RLIMIT_NOFILE, &limit) != 0 ? UINT64_MAX : limit.rlim_cur < least ? 0 : limit.rlim_cur - least;
 }
 
+/* How many files each of the two databases may keep open. */
+static uint64_t files_open_max (const struct node_config *config)
+{
+    uint64_t files = FILES_LEAST + descriptors_spare (config) / 8;
+    return files < FILES_MOST ? files : FILES_MOST;
+}
+
+/* Connections may take every free descriptor at a moment when the databases have few files open. So all that these may
+ * open later is kept too, as far as the clients' half of the spare descriptors allows. */
+static uint64_t descriptors_kept (const struct node_config *config)
+{
+    uint64_t files = 2 * files_open_max (config), half = descriptors_spare (config) / 2;
+    return DESCRIPTORS_KEPT + (files < half ? files : half);
+}
+
 static bool open_store (struct core *core, struct node_error *error)
 {
-    uint64_t files = FILES_LEAST + descriptors_spare (&core->config) / 8;
     size_t memtable = small_share (core, 8), cache = core->config.limits.memory_mib / 8 * MIB;
     if (!close_folder (core->config.data, error))
         return false;
@@ -128,7 +142,7 @@ static bool open_store (struct core *core, struct node_error *error)
         /* It has to hold the filters of all files: one that is not there is read whole for every key that is asked for. */
         .state_cache_bytes = cache < CACHE_LEAST ? CACHE_LEAST : cache,
         .shards_a_file = flush_span (&core->config),
-        .open_files_max = (int) (files < FILES_MOST ? files : FILES_MOST),
+        .open_files_max = (int) files_open_max (&core->config),
     };
     struct store_error why;
     bool created;
@@ -240,7 +254,7 @@ static bool raise_descriptors (const struct node_config *config, struct node_err
         setrlimit (RLIMIT_NOFILE, &limit);
     }
     uint64_t least = descriptors_least (config);
-    accept_bound_set (limit.rlim_cur < INT_MAX ? (int) limit.rlim_cur - DESCRIPTORS_KEPT : INT_MAX);
+    accept_bound_set (limit.rlim_cur < INT_MAX ? (int) limit.rlim_cur - (int) descriptors_kept (config) : INT_MAX);
     return limit.rlim_cur >= least ||
            node_fail (error, NODE_EXIT_RESOURCES,
                "ulimit -n is %llu, and a node of this cluster needs %llu descriptors at least: raise it (LimitNOFILE)",

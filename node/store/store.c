@@ -287,5 +287,6 @@ void store_stats (struct store *store, struct store_stats *stats)
     stats->turn_last = store->turn_last;
     pthread_mutex_unlock (&store->lock);
     stats->state_level0_files = (uint64_t) level0;
+    stats->merging_lags = level0 >= database_open_files (store) * 2 / 3;
     stats->failed = atomic_load (&store->failed);
 }

@@ -9,9 +9,10 @@
 #include "node/upkeep/upkeep.h"
 
 #define CHECK_MS 50
-#define RETRY_MS 1000 /* after the disk had no room */
-#define CHUNK_MS 600  /* a snapshot's chunk that found the disk taken has come again by then (SNAPSHOT_RESEND_MS) */
-#define SWEEP_MS 1000 /* from one sweep to the next: a node that comes back takes in snapshots of many shards */
+#define RETRY_MS 1000   /* after the disk had no room */
+#define CHUNK_MS 600    /* a snapshot's chunk that found the disk taken has come again by then (SNAPSHOT_RESEND_MS) */
+#define SWEEP_MS 1000   /* from one sweep to the next: a node that comes back takes in snapshots of many shards */
+#define LAGGING_MS 3000 /* from one round to the next while merging lags */
 #define ENTRIES_A_TURN 1024
 #define ROUNDS 4                          /* until all shards were written back */
 #define BYTES_A_ROUND (64 * 1024 * 1024)  /* of changes; a row that changed twice is copied once */
@@ -353,6 +354,18 @@ static bool waits_for_chunk (const struct upkeep *upkeep)
     return upkeep->disk_refused_ms != 0 && upkeep->core->now_ms < upkeep->disk_refused_ms + CHUNK_MS;
 }
 
+/* A merge opens all unmerged files at once, whatever the limit on open files, and it runs at a low priority. On a busy
+ * machine, rounds in quick succession would add files faster than it takes them, until no descriptor is left. They only
+ * slow down, because merging may have stopped altogether, which a round is the first to notice. */
+static bool waits_for_merging (const struct upkeep *upkeep)
+{
+    struct store_stats stats;
+    if (upkeep->core->now_ms >= upkeep->flush_checked_ms + LAGGING_MS)
+        return false;
+    store_stats (upkeep->core->store, &stats);
+    return stats.merging_lags && !memory_presses (upkeep);
+}
+
 void flush_keep_waiting (struct upkeep *upkeep)
 {
     if (waits_for_chunk (upkeep))
@@ -378,7 +391,7 @@ void flush_step (struct upkeep *upkeep)
         core->now_ms < upkeep->flush_checked_ms + CHECK_MS)
         return;
     /* On a slow disk one round after the other would keep snapshots out until their sender gives up. */
-    if (waits_for_chunk (upkeep))
+    if (waits_for_chunk (upkeep) || waits_for_merging (upkeep))
         return;
     sweep (upkeep);
     upkeep->flush_building = 0;

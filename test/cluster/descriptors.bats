@@ -97,8 +97,8 @@ io_ms() {
   done
   wait $late
   let_go
-  [ "$most" -gt $((few_are - 30)) ] # it did look elsewhere: else they are fewer
-  [ "$most" -lt $((few_are - 10)) ]
+  [ "$most" -gt $((few_are - 70)) ] # it did look elsewhere: else they are fewer
+  [ "$most" -lt $((few_are - 45)) ] # the rest is for the files that the databases may open
   healthy
   kill -TERM "$few"
   wait "$few"

@@ -76,6 +76,8 @@ static bool set_common (struct store *store, struct database *database, bool cre
     rocksdb_options_set_stats_persist_period_sec (options, 0);
     rocksdb_options_set_max_manifest_file_size (options, 8 * MIB);
     rocksdb_options_set_max_open_files (options, database_open_files (store));
+    /* Each part of the cache of open files rounds its share up: the default of 64 parts keeps 64 files, whatever the limit. */
+    rocksdb_options_set_table_cache_numshardbits (options, database_open_files (store) < 256 ? 0 : 2);
     rocksdb_options_set_max_background_jobs (options, 2);
     /* One writer: nothing to gain from writers that spin or insert side by side. */
     rocksdb_options_set_allow_concurrent_memtable_write (options, 0);

@@ -153,7 +153,8 @@ struct store_stats {
     uint64_t state_writes; /* write-backs since open */
     uint64_t state_bytes;  /* bytes of SST that those made */
     uint64_t state_level0_files;
-    bool failed; /* invariant 4: latched */
+    bool merging_lags; /* the next merge of the state needs most of the files that its database may open */
+    bool failed;       /* invariant 4: latched */
 };
 
 /* Any thread. */

@@ -31,7 +31,7 @@ enum status database_open_state (struct store *store, bool create, struct store_
     rocksdb_options_set_compression (state->options, rocksdb_lz4_compression);
     rocksdb_options_set_target_file_size_base (state->options, 32 * MIB);
     /* Every write-back leaves a file for some shards (shards_a_file). A dozen of the same are merged at once: each time all older
-     * rows of these shards are written again. What waits to be merged never holds a write-back up. */
+     * rows of these shards are written again. RocksDB never holds a write-back up for it; flush.c paces them. */
     int unmerged = database_open_files (store) / 3;
     rocksdb_options_set_level0_file_num_compaction_trigger (
         state->options, unmerged < UNMERGED_MOST ? unmerged : UNMERGED_MOST);
