@@ -1,0 +1,32 @@
+// What a reservation or an order costs, and its payments. Each provider of a joint booking has a bill of its own.
+import { useState } from "preact/hooks";
+import { read } from "@/api/client";
+import { useQuery, type Query } from "@/api/query";
+import type { Schemas } from "@/api/types";
+
+export type Payment = Schemas["Payment"];
+export type Bill = Omit<Schemas["Bill"], "payments"> & { payments: Payment[] };
+
+export const isUnderWay = ({ state }: Payment) => state === "created" || state === "action_required";
+
+export const sumOf = (bills: Bill[], amount: (bill: Bill) => number | undefined) =>
+  bills.reduce((sum, bill) => sum + (amount(bill) ?? 0), 0);
+
+export async function readBills(about: string): Promise<Bill[]> {
+  const whole = await read("/v1/bills/{about}", { about });
+  const parts = await Promise.all((whole.parts ?? []).map(part => read("/v1/bills/{about}", { about: part })));
+  return [whole, ...parts].flatMap(({ bill, bills = [bill], payments }) =>
+    bills.map(one => ({ ...one, payments: payments.filter(({ provider }) => provider === one.provider) })),
+  );
+}
+
+/** It also polls while money is moving, because the parts of a joint booking have feeds of their own. */
+export function useBills(about: string): Query<Bill[]> {
+  const [moving, setMoving] = useState(false);
+  const load = async () => {
+    const bills = await readBills(about);
+    setMoving(bills.some(bill => bill.payments.some(payment => payment.step && payment.way !== "desk")));
+    return bills;
+  };
+  return useQuery(load, [about], { refreshMs: moving ? 1500 : undefined });
+}
