@@ -1,0 +1,124 @@
+// One payment in the folio, with its refunds.
+import { useState } from "preact/hooks";
+import { write } from "@/api/client";
+import { useProvider } from "@/api/provider";
+import { formatClock, formatShortDay } from "@/lib/dates";
+import { money } from "@/lib/money";
+import { ActionButton, Form } from "@/ui/action";
+import { confirm, Dialog } from "@/ui/dialog";
+import { MoneyField } from "@/ui/fields";
+import { Badge } from "@/ui/page";
+import { InputError } from "@/ui/refusals";
+import { toast } from "@/ui/toast";
+import { methodName, needsAttention, type Payment } from "./methods";
+
+const stateNames: Partial<Record<Payment["state"], string>> = {
+  created: "In progress",
+  action_required: "Waiting for the guest",
+  authorized: "Authorised",
+  voided: "Voided",
+  declined: "Declined",
+};
+
+const resolve = (id: string, step: number, by_hand: boolean) =>
+  write("post", "/v1/payments/{id}/resolve", { id }, { step, by_hand });
+
+function Refund({ payment, onClose }: { payment: Payment; onClose: () => void }) {
+  const { id, currency } = payment;
+  const left = payment.captured_minor - payment.refunded_minor;
+  const [amount, setAmount] = useState<number | undefined>(undefined);
+  const refund = async () => {
+    if (!amount || amount > left) throw new InputError(`Enter an amount of at most ${money(left, currency)}.`);
+    const { step } = await write("post", "/v1/payments/{id}/refund", { id }, { amount_minor: amount });
+    onClose(); // if the next write fails, the folio still asks for the money to be handed back
+    if (payment.way === "desk" && step) await resolve(id, step.number, true);
+    toast(`The refund of ${money(amount, currency)} is ${payment.way === "desk" ? "recorded" : "on its way"}.`);
+  };
+  const byHand = payment.terminal ? "Refund the amount at your card terminal." : "Hand the amount back in cash.";
+  return (
+    <Dialog title="Refund" onClose={onClose}>
+      <Form onSubmit={refund} submit={amount ? `Refund ${money(amount, currency)}` : "Refund"} danger>
+        <MoneyField
+          label="Amount to refund"
+          hint={`At most ${money(left, currency)}.`}
+          currency={currency}
+          required
+          value={amount}
+          onChange={setAmount}
+        />
+        <p>
+          {payment.way === "desk" ? byHand : "The amount goes back the way it was paid."} The guest will not owe it
+          again. If you cancel something or void a charge instead, its refund starts by itself.
+        </p>
+      </Form>
+    </Dialog>
+  );
+}
+
+function Attention({ payment: { id, way, step, currency } }: { payment: Payment }) {
+  if (!step) return null;
+  const amount = money(step.amount_minor, currency);
+  const isReturn = step.kind === "refund" || step.kind === "void";
+  const settle = async () => {
+    const question = { title: `Has the guest received ${amount}?`, button: `Yes, ${amount} is handed back` };
+    if (await confirm(question)) await resolve(id, step.number, true);
+  };
+  return (
+    <div class="notice warning row between">
+      <span>
+        {way === "desk"
+          ? `Hand ${amount} back to the guest.`
+          : `The ${isReturn ? "refund" : "payment"} of ${amount} failed: ${step.problem ?? "it was refused"}.`}
+      </span>
+      {way !== "desk" && (
+        <ActionButton class="small" onClick={() => resolve(id, step.number, false)}>
+          Try again
+        </ActionButton>
+      )}
+      {isReturn && (
+        <ActionButton class="small" onClick={settle}>
+          Mark as handed back
+        </ActionButton>
+      )}
+    </div>
+  );
+}
+
+export function PaymentRow({ payment }: { payment: Payment }) {
+  const { zone } = useProvider();
+  const [refunding, setRefunding] = useState(false);
+  const { id, currency, state, step, captured_minor: captured, refunded_minor: refunded } = payment;
+  const amount = money(captured || payment.amount_minor, currency);
+  const cancel = async () => {
+    const question = { title: `Void the payment of ${amount}?`, button: "Void the payment", danger: true };
+    if (await confirm(question)) await write("post", "/v1/payments/{id}/cancel", { id });
+  };
+  const canVoid = state === "action_required" || (state === "authorized" && !step);
+  return (
+    <li class="stack tight">
+      <div class="row">
+        <span class="grow">
+          <strong>{amount}</strong> {methodName(payment)} {stateNames[state] && <Badge>{stateNames[state]}</Badge>}
+          <br />
+          <small>
+            {formatShortDay(payment.created_at, zone)}, {formatClock(payment.created_at, zone)}
+            {refunded > 0 && ` · ${money(refunded, currency)} refunded`}
+            {step?.kind === "refund" && !needsAttention(payment) && " · a refund is on its way"}
+          </small>
+        </span>
+        {state === "captured" && !step && captured > refunded && (
+          <button class="small no-print" onClick={() => setRefunding(true)}>
+            Refund
+          </button>
+        )}
+        {canVoid && (
+          <ActionButton class="small no-print" onClick={cancel}>
+            Void
+          </ActionButton>
+        )}
+      </div>
+      {needsAttention(payment) && <Attention payment={payment} />}
+      {refunding && <Refund payment={payment} onClose={() => setRefunding(false)} />}
+    </li>
+  );
+}
