@@ -239,10 +239,12 @@ static bool throttle (struct engine *engine, const struct method *method, const 
     struct core *core = &engine->core;
     struct login_request login;
     uint8_t buffer[LOGIN_LEN_MAX];
-    struct bytes account;
+    struct bytes account = BYTES_LITERAL ("");
     arena_reset (&core->arena);
-    if (codec_decode (&login_request_type, request->body, CODEC_LENIENT, &core->arena, &login, NULL) != STATUS_OK ||
-        login_normalise (login.login, buffer, &account) != STATUS_OK)
+    /* A request for a reset link counts like a registration: against the address, and never against the account. */
+    if (method->number != METHOD_NUMBER_AUTH_FORGOT_PASSWORD &&
+        (codec_decode (&login_request_type, request->body, CODEC_LENIENT, &core->arena, &login, NULL) != STATUS_OK ||
+            login_normalise (login.login, buffer, &account) != STATUS_OK))
         return true; /* the shard's leader says what is wrong with it */
     take_address (engine, request, attempt->address);
     if (method->number == METHOD_NUMBER_AUTH_REGISTER)
@@ -257,7 +259,7 @@ static bool throttle (struct engine *engine, const struct method *method, const 
     }
     *refusal = (struct route_answer){.status = STATUS_RESOURCE_EXHAUSTED,
         .reason = "TOO_MANY_ATTEMPTS",
-        .message = "too many wrong passwords or registrations from this address; wait and try again",
+        .message = "too many wrong passwords, registrations or reset requests from this address; wait and try again",
         .retry_after_ms = retry_after_ms};
     return false;
 }
@@ -298,7 +300,8 @@ static bool check_request (struct engine *engine, const struct front_request *re
     }
     if (!new_credentials_fine (&engine->core, method, request->body, refusal))
         return false;
-    return !costs_a_hash (method) || throttle (engine, method, request, attempt, refusal);
+    bool throttled = costs_a_hash (method) || method->number == METHOD_NUMBER_AUTH_FORGOT_PASSWORD;
+    return !throttled || throttle (engine, method, request, attempt, refusal);
 }
 
 /* Remembers the try with its call; without memory it does not count. */

@@ -50,7 +50,8 @@ bool new_credentials_fine (
             return true; /* the shard's leader says what is wrong with it */
         login = request.login;
         password = request.password;
-    } else if (method->number == METHOD_NUMBER_AUTH_CHANGE_PASSWORD) {
+    } else if (method->number == METHOD_NUMBER_AUTH_CHANGE_PASSWORD ||
+               method->number == METHOD_NUMBER_AUTH_REDEEM_RESET) {
         struct change_password_request request;
         if (codec_decode (&change_password_request_type, body, CODEC_LENIENT, &core->arena, &request, NULL) !=
             STATUS_OK)

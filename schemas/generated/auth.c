@@ -434,6 +434,136 @@ const struct codec_type allow_reset_reply_type = {
     .arena_max = ALLOW_RESET_REPLY_ARENA_MAX,
 };
 
+static const struct codec_field forgot_password_request_fields[] = {
+    {.name = "login", .key = 1, .kind = CODEC_TEXT,
+     .expected = "must be a text of 3..64 bytes",
+     .offset = offsetof (struct forgot_password_request, login), .element_size = sizeof (struct bytes),
+     .min = UINT64_C (3), .max = UINT64_C (64)},
+};
+const struct codec_type forgot_password_request_type = {
+    .name = "forgot_password_request",
+    .fields = forgot_password_request_fields,
+    .field_count = 1,
+    .size = sizeof (struct forgot_password_request),
+    .depth = 1,
+    .required = UINT64_C (0x1),
+    .encoded_max = FORGOT_PASSWORD_REQUEST_ENCODED_MAX,
+    .arena_max = FORGOT_PASSWORD_REQUEST_ARENA_MAX,
+};
+
+static const struct codec_field forgot_password_reply_fields[] = {
+    {.name = "link_ttl_ms", .key = 1, .kind = CODEC_UINT,
+     .expected = "must be an unsigned integer",
+     .offset = offsetof (struct forgot_password_reply, link_ttl_ms), .element_size = sizeof (uint64_t),
+     .min = UINT64_C (0), .max = UINT64_C (18446744073709551615)},
+};
+const struct codec_type forgot_password_reply_type = {
+    .name = "forgot_password_reply",
+    .fields = forgot_password_reply_fields,
+    .field_count = 1,
+    .size = sizeof (struct forgot_password_reply),
+    .depth = 1,
+    .required = UINT64_C (0x1),
+    .encoded_max = FORGOT_PASSWORD_REPLY_ENCODED_MAX,
+    .arena_max = FORGOT_PASSWORD_REPLY_ARENA_MAX,
+};
+
+static const struct codec_field issue_reset_request_fields[] = {
+    {.name = "user", .key = 1, .kind = CODEC_ID,
+     .expected = "must be an id of 16 bytes",
+     .offset = offsetof (struct issue_reset_request, user), .element_size = sizeof (struct id),
+     .min = UINT64_C (16), .max = UINT64_C (16)},
+    {.name = "code", .key = 2, .kind = CODEC_TEXT,
+     .expected = "must be a text of 1..256 bytes",
+     .offset = offsetof (struct issue_reset_request, code), .element_size = sizeof (struct bytes),
+     .secret = true,
+     .min = UINT64_C (1), .max = UINT64_C (256)},
+};
+const struct codec_type issue_reset_request_type = {
+    .name = "issue_reset_request",
+    .fields = issue_reset_request_fields,
+    .field_count = 2,
+    .size = sizeof (struct issue_reset_request),
+    .depth = 1,
+    .has_secret = true,
+    .required = UINT64_C (0x3),
+    .encoded_max = ISSUE_RESET_REQUEST_ENCODED_MAX,
+    .arena_max = ISSUE_RESET_REQUEST_ARENA_MAX,
+};
+
+static const struct codec_field issue_reset_reply_fields[] = {
+    {.name = "login", .key = 1, .kind = CODEC_TEXT,
+     .expected = "must be a text of 3..64 bytes",
+     .offset = offsetof (struct issue_reset_reply, login), .element_size = sizeof (struct bytes),
+     .min = UINT64_C (3), .max = UINT64_C (64)},
+    {.name = "email", .key = 2, .kind = CODEC_TEXT,
+     .expected = "must be a text of 3..254 bytes",
+     .offset = offsetof (struct issue_reset_reply, email), .element_size = sizeof (struct bytes),
+     .min = UINT64_C (3), .max = UINT64_C (254)},
+    {.name = "language", .key = 3, .kind = CODEC_TEXT,
+     .expected = "must be a text of 2..35 bytes",
+     .offset = offsetof (struct issue_reset_reply, language), .element_size = sizeof (struct bytes),
+     .optional = true, .has_offset = offsetof (struct issue_reset_reply, has_language),
+     .min = UINT64_C (2), .max = UINT64_C (35)},
+    {.name = "link_ttl_ms", .key = 4, .kind = CODEC_UINT,
+     .expected = "must be an unsigned integer",
+     .offset = offsetof (struct issue_reset_reply, link_ttl_ms), .element_size = sizeof (uint64_t),
+     .min = UINT64_C (0), .max = UINT64_C (18446744073709551615)},
+};
+const struct codec_type issue_reset_reply_type = {
+    .name = "issue_reset_reply",
+    .fields = issue_reset_reply_fields,
+    .field_count = 4,
+    .size = sizeof (struct issue_reset_reply),
+    .depth = 1,
+    .required = UINT64_C (0xb),
+    .encoded_max = ISSUE_RESET_REPLY_ENCODED_MAX,
+    .arena_max = ISSUE_RESET_REPLY_ARENA_MAX,
+};
+
+static const struct codec_field mail_reset_fields[] = {
+    {.name = "first_ms", .key = 1, .kind = CODEC_UINT,
+     .expected = "must be an unsigned integer",
+     .offset = offsetof (struct mail_reset, first_ms), .element_size = sizeof (uint64_t),
+     .optional = true, .has_offset = offsetof (struct mail_reset, has_first_ms),
+     .min = UINT64_C (0), .max = UINT64_C (18446744073709551615)},
+    {.name = "requests", .key = 2, .kind = CODEC_UINT,
+     .expected = "must be an unsigned integer",
+     .offset = offsetof (struct mail_reset, requests), .element_size = sizeof (uint64_t),
+     .optional = true, .has_offset = offsetof (struct mail_reset, has_requests),
+     .min = UINT64_C (0), .max = UINT64_C (18446744073709551615)},
+    {.name = "last_ms", .key = 3, .kind = CODEC_UINT,
+     .expected = "must be an unsigned integer",
+     .offset = offsetof (struct mail_reset, last_ms), .element_size = sizeof (uint64_t),
+     .optional = true, .has_offset = offsetof (struct mail_reset, has_last_ms),
+     .min = UINT64_C (0), .max = UINT64_C (18446744073709551615)},
+    {.name = "open", .key = 4, .kind = CODEC_BOOL,
+     .expected = "must be true or false",
+     .offset = offsetof (struct mail_reset, open), .element_size = sizeof (bool),
+     .optional = true, .has_offset = offsetof (struct mail_reset, has_open),
+     .min = UINT64_C (0), .max = UINT64_C (1)},
+    {.name = "mailed", .key = 5, .kind = CODEC_BOOL,
+     .expected = "must be true or false",
+     .offset = offsetof (struct mail_reset, mailed), .element_size = sizeof (bool),
+     .optional = true, .has_offset = offsetof (struct mail_reset, has_mailed),
+     .min = UINT64_C (0), .max = UINT64_C (1)},
+    {.name = "address_from_ms", .key = 6, .kind = CODEC_UINT,
+     .expected = "must be an unsigned integer",
+     .offset = offsetof (struct mail_reset, address_from_ms), .element_size = sizeof (uint64_t),
+     .optional = true, .has_offset = offsetof (struct mail_reset, has_address_from_ms),
+     .min = UINT64_C (0), .max = UINT64_C (18446744073709551615)},
+};
+const struct codec_type mail_reset_type = {
+    .name = "mail_reset",
+    .fields = mail_reset_fields,
+    .field_count = 6,
+    .size = sizeof (struct mail_reset),
+    .depth = 1,
+    .required = UINT64_C (0x0),
+    .encoded_max = MAIL_RESET_ENCODED_MAX,
+    .arena_max = MAIL_RESET_ARENA_MAX,
+};
+
 static const struct codec_field profile_fields[] = {
     {.name = "name", .key = 1, .kind = CODEC_TEXT,
      .expected = "must be a text of 1..120 bytes",
@@ -1172,14 +1302,20 @@ static const struct codec_field user_record_fields[] = {
      .optional = true, .has_offset = offsetof (struct user_record, has_code_until_ms),
      .rules = 2,
      .min = UINT64_C (0), .max = UINT64_C (18446744073709551615)},
+    {.name = "mail_reset", .key = 260, .kind = CODEC_MAP,
+     .expected = "must be a map",
+     .offset = offsetof (struct user_record, mail_reset), .element_size = sizeof (struct mail_reset),
+     .optional = true, .has_offset = offsetof (struct user_record, has_mail_reset),
+     .rules = 3,
+     .type = &mail_reset_type},
 };
 const struct codec_type user_record_type = {
     .name = "user_record",
     .fields = user_record_fields,
-    .field_count = 14,
+    .field_count = 15,
     .size = sizeof (struct user_record),
     .depth = 2,
-    .rules = 2,
+    .rules = 3,
     .required = UINT64_C (0x3f),
     .encoded_max = USER_RECORD_ENCODED_MAX,
     .arena_max = USER_RECORD_ARENA_MAX,

@@ -68,6 +68,14 @@ enum photo_format {
 };
 extern const struct codec_enum photo_format_enum;
 
+/* all: requests, and what guests book, change or cancel themselves */
+enum provider_notify {
+    PROVIDER_NOTIFY_ALL = 1,
+    PROVIDER_NOTIFY_REQUESTS = 2,
+    PROVIDER_NOTIFY_NONE = 3,
+};
+extern const struct codec_enum provider_notify_enum;
+
 enum weekday {
     WEEKDAY_MONDAY = 1,
     WEEKDAY_TUESDAY = 2,
@@ -290,9 +298,17 @@ struct provider {
     bool has_photos;
     struct photo *photos; /* 0..20; the cover photo first (in replies only) */
     size_t photos_count;
+    bool has_email;
+    struct bytes email; /* public. Guests' replies go here, and so do notifications of bookings */
+    bool has_notify;
+    uint64_t notify; /* enum provider_notify; which notifications go to `email`; default: all */
+    bool has_language;
+    struct bytes language; /* of notifications, and of mails to guests who name none; default: "en" */
+    bool has_reminder_hours;
+    uint64_t reminder_hours; /* guests are reminded this long before a visit; 0: never; default: 24 */
 };
 #define PROVIDER_PHOTOS_COUNT_MAX 20
-#define PROVIDER_ENCODED_MAX 22488
+#define PROVIDER_ENCODED_MAX 22798
 #define PROVIDER_ARENA_MAX (UINT64_C (0) \
     + 1 * TIME_ZONE_ARENA_MAX \
     + 1 * OPENING_ARENA_MAX \
@@ -546,9 +562,17 @@ struct put_provider_request {
     struct menu_settings menu; /* the order of sections, and rules for orders */
     bool has_telephone;
     struct bytes telephone; /* absent: unchanged */
+    bool has_email;
+    struct bytes email; /* public. Guests' replies go here, and so do notifications of bookings */
+    bool has_notify;
+    uint64_t notify; /* enum provider_notify; which notifications go to `email`; default: all */
+    bool has_language;
+    struct bytes language; /* of notifications, and of mails to guests who name none; default: "en" */
+    bool has_reminder_hours;
+    uint64_t reminder_hours; /* guests are reminded this long before a visit; 0: never; default: 24 */
 };
 #define PUT_PROVIDER_REQUEST_CLEAR_COUNT_MAX 64
-#define PUT_PROVIDER_REQUEST_ENCODED_MAX 22889
+#define PUT_PROVIDER_REQUEST_ENCODED_MAX 23198
 #define PUT_PROVIDER_REQUEST_ARENA_MAX (UINT64_C (0) \
     + 1 * TIME_ZONE_ARENA_MAX \
     + 1 * OPENING_ARENA_MAX \
@@ -699,9 +723,17 @@ struct patch_provider_request {
     struct menu_settings menu; /* the order of sections, and rules for orders */
     bool has_telephone;
     struct bytes telephone;
+    bool has_email;
+    struct bytes email; /* public. Guests' replies go here, and so do notifications of bookings */
+    bool has_notify;
+    uint64_t notify; /* enum provider_notify; which notifications go to `email`; default: all */
+    bool has_language;
+    struct bytes language; /* of notifications, and of mails to guests who name none; default: "en" */
+    bool has_reminder_hours;
+    uint64_t reminder_hours; /* guests are reminded this long before a visit; 0: never; default: 24 */
 };
 #define PATCH_PROVIDER_REQUEST_CLEAR_COUNT_MAX 64
-#define PATCH_PROVIDER_REQUEST_ENCODED_MAX 22889
+#define PATCH_PROVIDER_REQUEST_ENCODED_MAX 23198
 #define PATCH_PROVIDER_REQUEST_ARENA_MAX (UINT64_C (0) \
     + 1 * TIME_ZONE_ARENA_MAX \
     + 1 * OPENING_ARENA_MAX \
@@ -861,7 +893,7 @@ struct catalog_get_reply {
     bool has_offer;
     struct offer offer;
 };
-#define CATALOG_GET_REPLY_ENCODED_MAX 96319
+#define CATALOG_GET_REPLY_ENCODED_MAX 96629
 #define CATALOG_GET_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1 * PROVIDER_ARENA_MAX \
     + 1 * OFFER_ARENA_MAX)
@@ -912,7 +944,7 @@ struct catalog_list_reply {
 };
 #define CATALOG_LIST_REPLY_PROVIDERS_COUNT_MAX 1000
 #define CATALOG_LIST_REPLY_OFFERS_COUNT_MAX 1000
-#define CATALOG_LIST_REPLY_ENCODED_MAX 96316681
+#define CATALOG_LIST_REPLY_ENCODED_MAX 96626681
 #define CATALOG_LIST_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1000 * sizeof (struct provider) + ARENA_ALIGNMENT \
     + 1000 * PROVIDER_ARENA_MAX \

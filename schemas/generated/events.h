@@ -57,9 +57,13 @@ struct feed_event {
     uint64_t receipt; /* for payment events: the number of the receipt that was issued */
     bool has_details_only;
     bool details_only; /* only the contact, metadata or posted charges of the reservation or order changed */
+    bool has_previous_stage;
+    uint64_t previous_stage; /* enum reserve_stage; the reservation's stage before the change; absent if it is new */
+    bool has_same_items;
+    bool same_items; /* the reservation kept its stage, and its items, extras and price are as before */
 };
 #define FEED_EVENT_PROVIDERS_COUNT_MAX 32
-#define FEED_EVENT_ENCODED_MAX 754
+#define FEED_EVENT_ENCODED_MAX 762
 #define FEED_EVENT_ARENA_MAX (UINT64_C (0) \
     + 32 * sizeof (struct id) + ARENA_ALIGNMENT)
 extern const struct codec_type feed_event_type;
@@ -98,7 +102,7 @@ struct events_read_reply {
     bool more; /* with `visible`, or over HTTP without `about`: further events may be ready */
 };
 #define EVENTS_READ_REPLY_EVENTS_COUNT_MAX 1000
-#define EVENTS_READ_REPLY_ENCODED_MAX 754075
+#define EVENTS_READ_REPLY_ENCODED_MAX 762075
 #define EVENTS_READ_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1000 * sizeof (struct feed_event) + ARENA_ALIGNMENT \
     + 1000 * FEED_EVENT_ARENA_MAX)

@@ -104,6 +104,12 @@ const struct method methods[METHOD_COUNT] = {
     {.name = "catalog.ListMissingMembers", .number = 43, .class = METHOD_READ,
      .request = &list_members_request_type, .reply = &list_missing_members_reply_type,
      .route = ROUTE_ID, .route_path = "provider", .route_steps_count = 1, .route_steps = {0}, .rules = 2},
+    {.name = "auth.ForgotPassword", .number = 44, .class = METHOD_WRITE,
+     .request = &forgot_password_request_type, .reply = &forgot_password_reply_type,
+     .route = ROUTE_LOGIN, .route_path = "login", .route_steps_count = 1, .route_steps = {0}, .rules = 3},
+    {.name = "auth.IssueReset", .number = 45, .class = METHOD_WRITE,
+     .request = &issue_reset_request_type, .reply = &issue_reset_reply_type,
+     .route = ROUTE_ID, .route_path = "user", .route_steps_count = 1, .route_steps = {0}, .rules = 3},
     {.name = "avail.Check", .number = 48, .class = METHOD_READ,
      .request = &avail_check_request_type, .reply = &avail_check_reply_type,
      .route = ROUTE_ID, .route_path = "queries.offer", .route_steps_count = 2, .route_steps = {0, 0}},
@@ -407,6 +413,15 @@ const struct method methods[METHOD_COUNT] = {
     {.name = "work.Retry", .number = 180, .class = METHOD_WRITE,
      .request = &work_retry_request_type, .reply = &work_retry_reply_type,
      .route = ROUTE_ID, .route_path = "task", .route_steps_count = 1, .route_steps = {0}, .rules = 2},
+    {.name = "hook.Disable", .number = 181, .class = METHOD_WRITE,
+     .request = &disable_hook_request_type, .reply = &remove_hook_reply_type,
+     .route = ROUTE_ID, .route_path = "hook", .route_steps_count = 1, .route_steps = {0}, .rules = 3},
+    {.name = "work.Reminders", .number = 182, .class = METHOD_READ,
+     .request = &work_sweep_request_type, .reply = &work_sweep_reply_type,
+     .route = ROUTE_ID, .route_path = "about", .route_steps_count = 1, .route_steps = {0}, .rules = 3},
+    {.name = "work.Missed", .number = 183, .class = METHOD_READ,
+     .request = &work_sweep_request_type, .reply = &work_sweep_reply_type,
+     .route = ROUTE_ID, .route_path = "about", .route_steps_count = 1, .route_steps = {0}, .rules = 3},
     {.name = "hook.Put", .number = 184, .class = METHOD_WRITE,
      .request = &put_hook_request_type, .reply = &put_hook_reply_type,
      .route = ROUTE_ID, .route_path = "hook", .route_steps_count = 1, .route_steps = {0}, .rules = 2},
@@ -570,8 +585,8 @@ const struct method methods[METHOD_COUNT] = {
 
 /* Ascending names. */
 static const uint16_t by_name[METHOD_COUNT] = {
-    143, /* address.Report */
-    142, /* address.Validate */
+    148, /* address.Report */
+    147, /* address.Validate */
     0, /* auth.AllowReset */
     17, /* auth.ChangePassword */
     12, /* auth.CreateApiKey */
@@ -580,9 +595,11 @@ static const uint16_t by_name[METHOD_COUNT] = {
     5, /* auth.Erase */
     4, /* auth.Export */
     19, /* auth.FindUser */
-    161, /* auth.GetContact */
+    34, /* auth.ForgotPassword */
+    166, /* auth.GetContact */
     2, /* auth.GetProfile */
     18, /* auth.GetUser */
+    35, /* auth.IssueReset */
     14, /* auth.ListApiKeys */
     7, /* auth.ListEndedTokens */
     20, /* auth.Lock */
@@ -597,167 +614,170 @@ static const uint16_t by_name[METHOD_COUNT] = {
     10, /* auth.SetRole */
     6, /* auth.WebKeys */
     11, /* auth.WhoAmI */
-    34, /* avail.Check */
-    36, /* avail.FindCommon */
-    38, /* avail.FindTable */
-    35, /* avail.ListFree */
-    37, /* avail.Search */
-    78, /* call.Outcome */
-    79, /* call.TakeKey */
+    36, /* avail.Check */
+    38, /* avail.FindCommon */
+    40, /* avail.FindTable */
+    37, /* avail.ListFree */
+    39, /* avail.Search */
+    80, /* call.Outcome */
+    81, /* call.TakeKey */
     30, /* catalog.AddMembers */
     27, /* catalog.AdjustCapacity */
-    186, /* catalog.ArchiveOffer */
-    185, /* catalog.ClaimShortName */
-    145, /* catalog.DeletePromotion */
-    182, /* catalog.FindShortName */
+    191, /* catalog.ArchiveOffer */
+    190, /* catalog.ClaimShortName */
+    150, /* catalog.DeletePromotion */
+    187, /* catalog.FindShortName */
     28, /* catalog.Get */
-    171, /* catalog.GetDays */
+    176, /* catalog.GetDays */
     29, /* catalog.List */
     32, /* catalog.ListMembers */
     33, /* catalog.ListMissingMembers */
-    146, /* catalog.ListPromotions */
-    183, /* catalog.ListShortNames */
-    174, /* catalog.PatchOffer */
-    173, /* catalog.PatchProvider */
-    184, /* catalog.PrepareShortName */
+    151, /* catalog.ListPromotions */
+    188, /* catalog.ListShortNames */
+    179, /* catalog.PatchOffer */
+    178, /* catalog.PatchProvider */
+    189, /* catalog.PrepareShortName */
     25, /* catalog.PutOffer */
-    144, /* catalog.PutPromotion */
+    149, /* catalog.PutPromotion */
     24, /* catalog.PutProvider */
-    181, /* catalog.ReleaseShortName */
+    186, /* catalog.ReleaseShortName */
     31, /* catalog.RemoveMember */
-    187, /* catalog.RestoreOffer */
-    170, /* catalog.SetDays */
-    39, /* catalog.SetHours */
+    192, /* catalog.RestoreOffer */
+    175, /* catalog.SetDays */
+    41, /* catalog.SetHours */
     26, /* catalog.SetOfferState */
-    180, /* catalog.SetShortName */
-    97, /* cluster.BindFolder */
-    113, /* cluster.ChangeKeyring */
-    111, /* cluster.ChangeKeys */
-    102, /* cluster.InjectFault */
-    105, /* cluster.Invite */
-    110, /* cluster.Join */
-    114, /* cluster.KeepNode */
-    112, /* cluster.Keyring */
-    91, /* cluster.Members */
-    98, /* cluster.NoteMoves */
-    115, /* cluster.PauseMoves */
-    96, /* cluster.Placement */
-    109, /* cluster.RemoveNode */
-    95, /* cluster.ReplaceNode */
-    92, /* cluster.Ring */
-    104, /* cluster.SetDown */
-    101, /* cluster.SnapshotClose */
-    99, /* cluster.SnapshotOpen */
-    100, /* cluster.SnapshotRead */
-    108, /* cluster.SnapshotRecount */
-    90, /* cluster.Status */
-    94, /* cluster.TransferLeader */
-    103, /* cluster.Upgrade */
-    93, /* cluster.Where */
-    72, /* events.Places */
-    70, /* events.Read */
-    71, /* events.Tell */
-    106, /* health.Check */
-    137, /* hook.List */
-    135, /* hook.Put */
-    136, /* hook.Remove */
-    125, /* invoice.Create */
-    127, /* invoice.Credit */
-    128, /* invoice.Get */
-    129, /* invoice.List */
-    126, /* invoice.Preview */
-    64, /* menu.Get */
-    67, /* menu.Pause */
-    65, /* menu.SetSoldOut */
-    66, /* menu.SetStock */
-    121, /* message.Ack */
-    118, /* message.AddPeople */
-    116, /* message.FindPerson */
-    123, /* message.Get */
-    119, /* message.Leave */
-    124, /* message.List */
-    122, /* message.Read */
-    120, /* message.Send */
-    117, /* message.Start */
-    60, /* order.Advance */
-    63, /* order.Change */
-    69, /* order.Find */
-    61, /* order.Get */
-    62, /* order.List */
-    68, /* order.ListDue */
-    59, /* order.Place */
-    58, /* order.Quote */
-    163, /* order.Update */
-    154, /* pay.Bill */
-    150, /* pay.Cancel */
-    149, /* pay.Create */
-    160, /* pay.Draw */
-    159, /* pay.Enter */
-    153, /* pay.Get */
-    155, /* pay.List */
-    156, /* pay.Receipts */
-    151, /* pay.Refund */
-    157, /* pay.Report */
-    152, /* pay.Resolve */
-    158, /* pay.Statement */
-    175, /* photo.Create */
-    178, /* photo.Delete */
-    179, /* photo.Read */
-    177, /* photo.Update */
-    176, /* photo.Write */
-    107, /* reflect.Schema */
-    139, /* report.Covers */
-    138, /* report.Occupancy */
-    140, /* report.Sales */
-    141, /* report.Takings */
-    48, /* reserve.Cancel */
-    54, /* reserve.CheckIn */
-    55, /* reserve.CheckOut */
-    46, /* reserve.Confirm */
-    45, /* reserve.Create */
-    53, /* reserve.Decide */
-    50, /* reserve.Get */
-    57, /* reserve.GuestKey */
-    51, /* reserve.List */
-    49, /* reserve.Move */
-    56, /* reserve.NoShow */
-    147, /* reserve.PostCharge */
-    52, /* reserve.Prolong */
-    164, /* reserve.Quote */
-    166, /* reserve.QuoteCancel */
-    165, /* reserve.QuoteMove */
-    169, /* reserve.Reinstate */
-    47, /* reserve.Release */
-    168, /* reserve.Undo */
-    162, /* reserve.Update */
-    148, /* reserve.VoidCharge */
-    172, /* reserve.WaiveFee */
-    42, /* tables.Combinations */
-    40, /* tables.Combine */
-    44, /* tables.Covers */
-    43, /* tables.Seat */
-    41, /* tables.Separate */
-    74, /* txn.Follow */
-    76, /* txn.Look */
-    73, /* txn.Prepare */
-    167, /* txn.Quote */
-    75, /* txn.Settle */
-    77, /* txn.Try */
-    80, /* units.Add */
-    84, /* units.Assign */
-    86, /* units.Block */
-    88, /* units.Clean */
-    83, /* units.List */
-    85, /* units.Lock */
-    89, /* units.Plan */
-    82, /* units.Remove */
-    87, /* units.Unblock */
-    81, /* units.Update */
-    130, /* work.Lead */
-    133, /* work.List */
-    131, /* work.Open */
-    134, /* work.Retry */
-    132, /* work.Save */
+    185, /* catalog.SetShortName */
+    99, /* cluster.BindFolder */
+    115, /* cluster.ChangeKeyring */
+    113, /* cluster.ChangeKeys */
+    104, /* cluster.InjectFault */
+    107, /* cluster.Invite */
+    112, /* cluster.Join */
+    116, /* cluster.KeepNode */
+    114, /* cluster.Keyring */
+    93, /* cluster.Members */
+    100, /* cluster.NoteMoves */
+    117, /* cluster.PauseMoves */
+    98, /* cluster.Placement */
+    111, /* cluster.RemoveNode */
+    97, /* cluster.ReplaceNode */
+    94, /* cluster.Ring */
+    106, /* cluster.SetDown */
+    103, /* cluster.SnapshotClose */
+    101, /* cluster.SnapshotOpen */
+    102, /* cluster.SnapshotRead */
+    110, /* cluster.SnapshotRecount */
+    92, /* cluster.Status */
+    96, /* cluster.TransferLeader */
+    105, /* cluster.Upgrade */
+    95, /* cluster.Where */
+    74, /* events.Places */
+    72, /* events.Read */
+    73, /* events.Tell */
+    108, /* health.Check */
+    137, /* hook.Disable */
+    142, /* hook.List */
+    140, /* hook.Put */
+    141, /* hook.Remove */
+    127, /* invoice.Create */
+    129, /* invoice.Credit */
+    130, /* invoice.Get */
+    131, /* invoice.List */
+    128, /* invoice.Preview */
+    66, /* menu.Get */
+    69, /* menu.Pause */
+    67, /* menu.SetSoldOut */
+    68, /* menu.SetStock */
+    123, /* message.Ack */
+    120, /* message.AddPeople */
+    118, /* message.FindPerson */
+    125, /* message.Get */
+    121, /* message.Leave */
+    126, /* message.List */
+    124, /* message.Read */
+    122, /* message.Send */
+    119, /* message.Start */
+    62, /* order.Advance */
+    65, /* order.Change */
+    71, /* order.Find */
+    63, /* order.Get */
+    64, /* order.List */
+    70, /* order.ListDue */
+    61, /* order.Place */
+    60, /* order.Quote */
+    168, /* order.Update */
+    159, /* pay.Bill */
+    155, /* pay.Cancel */
+    154, /* pay.Create */
+    165, /* pay.Draw */
+    164, /* pay.Enter */
+    158, /* pay.Get */
+    160, /* pay.List */
+    161, /* pay.Receipts */
+    156, /* pay.Refund */
+    162, /* pay.Report */
+    157, /* pay.Resolve */
+    163, /* pay.Statement */
+    180, /* photo.Create */
+    183, /* photo.Delete */
+    184, /* photo.Read */
+    182, /* photo.Update */
+    181, /* photo.Write */
+    109, /* reflect.Schema */
+    144, /* report.Covers */
+    143, /* report.Occupancy */
+    145, /* report.Sales */
+    146, /* report.Takings */
+    50, /* reserve.Cancel */
+    56, /* reserve.CheckIn */
+    57, /* reserve.CheckOut */
+    48, /* reserve.Confirm */
+    47, /* reserve.Create */
+    55, /* reserve.Decide */
+    52, /* reserve.Get */
+    59, /* reserve.GuestKey */
+    53, /* reserve.List */
+    51, /* reserve.Move */
+    58, /* reserve.NoShow */
+    152, /* reserve.PostCharge */
+    54, /* reserve.Prolong */
+    169, /* reserve.Quote */
+    171, /* reserve.QuoteCancel */
+    170, /* reserve.QuoteMove */
+    174, /* reserve.Reinstate */
+    49, /* reserve.Release */
+    173, /* reserve.Undo */
+    167, /* reserve.Update */
+    153, /* reserve.VoidCharge */
+    177, /* reserve.WaiveFee */
+    44, /* tables.Combinations */
+    42, /* tables.Combine */
+    46, /* tables.Covers */
+    45, /* tables.Seat */
+    43, /* tables.Separate */
+    76, /* txn.Follow */
+    78, /* txn.Look */
+    75, /* txn.Prepare */
+    172, /* txn.Quote */
+    77, /* txn.Settle */
+    79, /* txn.Try */
+    82, /* units.Add */
+    86, /* units.Assign */
+    88, /* units.Block */
+    90, /* units.Clean */
+    85, /* units.List */
+    87, /* units.Lock */
+    91, /* units.Plan */
+    84, /* units.Remove */
+    89, /* units.Unblock */
+    83, /* units.Update */
+    132, /* work.Lead */
+    135, /* work.List */
+    139, /* work.Missed */
+    133, /* work.Open */
+    138, /* work.Reminders */
+    136, /* work.Retry */
+    134, /* work.Save */
 };
 
 /* Index plus one; 0 is no method. */
@@ -796,160 +816,165 @@ static const uint16_t by_number[METHOD_NUMBER_MAX + 1] = {
     [41] = 32,
     [42] = 33,
     [43] = 34,
-    [48] = 35,
-    [49] = 36,
-    [50] = 37,
-    [51] = 38,
-    [52] = 39,
-    [53] = 40,
-    [54] = 41,
-    [55] = 42,
-    [56] = 43,
-    [57] = 44,
-    [58] = 45,
-    [64] = 46,
-    [65] = 47,
-    [66] = 48,
-    [67] = 49,
-    [68] = 50,
-    [69] = 51,
-    [70] = 52,
-    [71] = 53,
-    [72] = 54,
-    [73] = 55,
-    [74] = 56,
-    [75] = 57,
-    [76] = 58,
-    [80] = 59,
-    [81] = 60,
-    [82] = 61,
-    [83] = 62,
-    [84] = 63,
-    [85] = 64,
-    [86] = 65,
-    [87] = 66,
-    [88] = 67,
-    [89] = 68,
-    [90] = 69,
-    [91] = 70,
-    [96] = 71,
-    [97] = 72,
-    [98] = 73,
-    [104] = 74,
-    [105] = 75,
-    [106] = 76,
-    [107] = 77,
-    [108] = 78,
-    [112] = 79,
-    [113] = 80,
-    [114] = 81,
-    [115] = 82,
-    [116] = 83,
-    [117] = 84,
-    [118] = 85,
-    [119] = 86,
-    [120] = 87,
-    [121] = 88,
-    [122] = 89,
-    [123] = 90,
-    [128] = 91,
-    [129] = 92,
-    [130] = 93,
-    [131] = 94,
-    [132] = 95,
-    [133] = 96,
-    [134] = 97,
-    [135] = 98,
-    [136] = 99,
-    [137] = 100,
-    [138] = 101,
-    [139] = 102,
-    [140] = 103,
-    [141] = 104,
-    [142] = 105,
-    [143] = 106,
-    [144] = 107,
-    [145] = 108,
-    [146] = 109,
-    [147] = 110,
-    [148] = 111,
-    [149] = 112,
-    [150] = 113,
-    [151] = 114,
-    [156] = 115,
-    [157] = 116,
-    [160] = 117,
-    [161] = 118,
-    [162] = 119,
-    [163] = 120,
-    [164] = 121,
-    [165] = 122,
-    [166] = 123,
-    [167] = 124,
-    [168] = 125,
-    [169] = 126,
-    [170] = 127,
-    [171] = 128,
-    [172] = 129,
-    [173] = 130,
-    [176] = 131,
-    [177] = 132,
-    [178] = 133,
-    [179] = 134,
-    [180] = 135,
-    [184] = 136,
-    [185] = 137,
-    [186] = 138,
-    [187] = 139,
-    [188] = 140,
-    [189] = 141,
-    [190] = 142,
-    [192] = 143,
-    [193] = 144,
-    [194] = 145,
-    [195] = 146,
-    [196] = 147,
-    [197] = 148,
-    [198] = 149,
-    [208] = 150,
-    [209] = 151,
-    [210] = 152,
-    [211] = 153,
-    [212] = 154,
-    [213] = 155,
-    [214] = 156,
-    [215] = 157,
-    [216] = 158,
-    [217] = 159,
-    [218] = 160,
-    [219] = 161,
-    [224] = 162,
-    [225] = 163,
-    [226] = 164,
-    [228] = 165,
-    [229] = 166,
-    [230] = 167,
-    [231] = 168,
-    [232] = 169,
-    [233] = 170,
-    [234] = 171,
-    [235] = 172,
-    [236] = 173,
-    [240] = 174,
-    [241] = 175,
-    [242] = 176,
-    [243] = 177,
-    [244] = 178,
-    [245] = 179,
-    [246] = 180,
-    [247] = 181,
-    [248] = 182,
-    [249] = 183,
-    [250] = 184,
-    [251] = 185,
-    [252] = 186,
-    [253] = 187,
-    [254] = 188,
+    [44] = 35,
+    [45] = 36,
+    [48] = 37,
+    [49] = 38,
+    [50] = 39,
+    [51] = 40,
+    [52] = 41,
+    [53] = 42,
+    [54] = 43,
+    [55] = 44,
+    [56] = 45,
+    [57] = 46,
+    [58] = 47,
+    [64] = 48,
+    [65] = 49,
+    [66] = 50,
+    [67] = 51,
+    [68] = 52,
+    [69] = 53,
+    [70] = 54,
+    [71] = 55,
+    [72] = 56,
+    [73] = 57,
+    [74] = 58,
+    [75] = 59,
+    [76] = 60,
+    [80] = 61,
+    [81] = 62,
+    [82] = 63,
+    [83] = 64,
+    [84] = 65,
+    [85] = 66,
+    [86] = 67,
+    [87] = 68,
+    [88] = 69,
+    [89] = 70,
+    [90] = 71,
+    [91] = 72,
+    [96] = 73,
+    [97] = 74,
+    [98] = 75,
+    [104] = 76,
+    [105] = 77,
+    [106] = 78,
+    [107] = 79,
+    [108] = 80,
+    [112] = 81,
+    [113] = 82,
+    [114] = 83,
+    [115] = 84,
+    [116] = 85,
+    [117] = 86,
+    [118] = 87,
+    [119] = 88,
+    [120] = 89,
+    [121] = 90,
+    [122] = 91,
+    [123] = 92,
+    [128] = 93,
+    [129] = 94,
+    [130] = 95,
+    [131] = 96,
+    [132] = 97,
+    [133] = 98,
+    [134] = 99,
+    [135] = 100,
+    [136] = 101,
+    [137] = 102,
+    [138] = 103,
+    [139] = 104,
+    [140] = 105,
+    [141] = 106,
+    [142] = 107,
+    [143] = 108,
+    [144] = 109,
+    [145] = 110,
+    [146] = 111,
+    [147] = 112,
+    [148] = 113,
+    [149] = 114,
+    [150] = 115,
+    [151] = 116,
+    [156] = 117,
+    [157] = 118,
+    [160] = 119,
+    [161] = 120,
+    [162] = 121,
+    [163] = 122,
+    [164] = 123,
+    [165] = 124,
+    [166] = 125,
+    [167] = 126,
+    [168] = 127,
+    [169] = 128,
+    [170] = 129,
+    [171] = 130,
+    [172] = 131,
+    [173] = 132,
+    [176] = 133,
+    [177] = 134,
+    [178] = 135,
+    [179] = 136,
+    [180] = 137,
+    [181] = 138,
+    [182] = 139,
+    [183] = 140,
+    [184] = 141,
+    [185] = 142,
+    [186] = 143,
+    [187] = 144,
+    [188] = 145,
+    [189] = 146,
+    [190] = 147,
+    [192] = 148,
+    [193] = 149,
+    [194] = 150,
+    [195] = 151,
+    [196] = 152,
+    [197] = 153,
+    [198] = 154,
+    [208] = 155,
+    [209] = 156,
+    [210] = 157,
+    [211] = 158,
+    [212] = 159,
+    [213] = 160,
+    [214] = 161,
+    [215] = 162,
+    [216] = 163,
+    [217] = 164,
+    [218] = 165,
+    [219] = 166,
+    [224] = 167,
+    [225] = 168,
+    [226] = 169,
+    [228] = 170,
+    [229] = 171,
+    [230] = 172,
+    [231] = 173,
+    [232] = 174,
+    [233] = 175,
+    [234] = 176,
+    [235] = 177,
+    [236] = 178,
+    [240] = 179,
+    [241] = 180,
+    [242] = 181,
+    [243] = 182,
+    [244] = 183,
+    [245] = 184,
+    [246] = 185,
+    [247] = 186,
+    [248] = 187,
+    [249] = 188,
+    [250] = 189,
+    [251] = 190,
+    [252] = 191,
+    [253] = 192,
+    [254] = 193,
 };
 
 const struct method *method_by_name (struct bytes name)

@@ -170,6 +170,30 @@ const char schema_text[] =
     "  &(user: 1) => principal-id,\n"
     "  &(until_ms: 2) => time-ms,\n"
     "}\n"
+    "forgot-password-request = {\n"
+    "  &(login: 1) => login-text,\n"
+    "}\n"
+    "forgot-password-reply = {\n"
+    "  &(link_ttl_ms: 1) => uint,\n"
+    "}\n"
+    "issue-reset-request = {\n"
+    "  &(user: 1) => principal-id,\n"
+    "  &(code: 2) => secret-password,\n"
+    "}\n"
+    "issue-reset-reply = {\n"
+    "  &(login: 1) => login-text,\n"
+    "  &(email: 2) => tstr .size (3..254),\n"
+    "  ? &(language: 3) => tstr .size (2..35),\n"
+    "  &(link_ttl_ms: 4) => uint,\n"
+    "}\n"
+    "mail-reset = {\n"
+    "  ? &(first_ms: 1) => time-ms,\n"
+    "  ? &(requests: 2) => uint,\n"
+    "  ? &(last_ms: 3) => time-ms,\n"
+    "  ? &(open: 4) => bool,\n"
+    "  ? &(mailed: 5) => bool,\n"
+    "  ? &(address_from_ms: 6) => time-ms,\n"
+    "}\n"
     "profile = {\n"
     "  ? &(name: 1) => name-text,\n"
     "  ? &(telephone: 2) => tstr .size (0..40),\n"
@@ -311,6 +335,7 @@ const char schema_text[] =
     "  ? &(profile_version: 12) => uint .feature \"rules-2\",\n"
     "  ? &(code_hash: 13) => password-hash .feature \"rules-2\",\n"
     "  ? &(code_until_ms: 14) => time-ms .feature \"rules-2\",\n"
+    "  ? &(mail_reset: 260) => mail-reset .feature \"rules-3\",\n"
     "}\n"
     "session-record = {\n"
     "  &(sequence: 1) => uint,\n"
@@ -333,6 +358,8 @@ const char schema_text[] =
     "method-auth-reset-password = [ \"auth.ResetPassword\", 29, reset-password-request, change-password-reply, \"write\", \"login:login\" ] .feature \"rules-2\"\n"
     "method-auth-allow-reset = [ \"auth.AllowReset\", 8, allow-reset-request, allow-reset-reply, \"write\", \"login:login\" ] .feature \"rules-2\"\n"
     "method-auth-redeem-reset = [ \"auth.RedeemReset\", 9, change-password-request, change-password-reply, \"write\", \"login:login\" ] .feature \"rules-2\"\n"
+    "method-auth-forgot-password = [ \"auth.ForgotPassword\", 44, forgot-password-request, forgot-password-reply, \"write\", \"login:login\" ] .feature \"rules-3\"\n"
+    "method-auth-issue-reset = [ \"auth.IssueReset\", 45, issue-reset-request, issue-reset-reply, \"write\", \"id:user\" ] .feature \"rules-3\"\n"
     "method-auth-get-profile = [ \"auth.GetProfile\", 10, get-profile-request, get-profile-reply, \"read\", \"login:login\" ] .feature \"rules-2\"\n"
     "method-auth-set-profile = [ \"auth.SetProfile\", 11, set-profile-request, get-profile-reply, \"write\", \"login:login\" ] .feature \"rules-2\"\n"
     "method-auth-delete-user = [ \"auth.DeleteUser\", 30, delete-user-request, set-role-reply, \"write\", \"login:login\" ] .feature \"rules-2\"\n"
@@ -347,6 +374,7 @@ const char schema_text[] =
     "web-lock-user = [ \"PUT /v1/users/{login}/lock\", \"auth.Lock\", \"\", \"\" ]\n"
     "web-reset-password = [ \"PUT /v1/users/{login}/password\", \"auth.ResetPassword\", \"\", \"\" ]\n"
     "web-allow-reset = [ \"PUT /v1/users/{login}/reset\", \"auth.AllowReset\", \"\", \"\" ]\n"
+    "web-forgot-password = [ \"POST /v1/forgot-password\", \"auth.ForgotPassword\", \"\", \"\" ]\n"
     "web-redeem-reset = [ \"POST /v1/reset\", \"auth.RedeemReset\", \"\", \"\" ]\n"
     "web-get-profile = [ \"GET /v1/users/{login}/profile\", \"auth.GetProfile\", \"\", \"\" ]\n"
     "web-set-profile = [ \"PUT /v1/users/{login}/profile\", \"auth.SetProfile\", \"\", \"\" ]\n"
@@ -569,7 +597,12 @@ const char schema_text[] =
     "  ? &(telephone: 165) => telephone-text .feature \"rules-3\",\n"
     "  ? &(short_name: 166) => short-name-text .feature \"rules-3\",\n"
     "  ? &(photos: 167) => [0*20 photo] .feature \"rules-3\",\n"
+    "  ? &(email: 260) => tstr .size (3..254) .feature \"rules-3\",\n"
+    "  ? &(notify: 261) => provider-notify .feature \"rules-3\",\n"
+    "  ? &(language: 262) => tstr .size (2..35) .feature \"rules-3\",\n"
+    "  ? &(reminder_hours: 263) => 0..336 .feature \"rules-3\",\n"
     "}\n"
+    "provider-notify = &(all: 1, requests: 2, none: 3)\n"
     "policy = {\n"
     "  ? &(customer_limit: 1) => 0..1000000,\n"
     "  ? &(hold_ttl_ms: 2) => 1000..2592000000,\n"
@@ -698,6 +731,10 @@ const char schema_text[] =
     "  ? &(seating: 110) => seating .feature \"rules-3\",\n"
     "  ? &(menu: 150) => menu-settings .feature \"rules-3\",\n"
     "  ? &(telephone: 165) => telephone-text .feature \"rules-3\",\n"
+    "  ? &(email: 260) => tstr .size (3..254) .feature \"rules-3\",\n"
+    "  ? &(notify: 261) => provider-notify .feature \"rules-3\",\n"
+    "  ? &(language: 262) => tstr .size (2..35) .feature \"rules-3\",\n"
+    "  ? &(reminder_hours: 263) => 0..336 .feature \"rules-3\",\n"
     "}\n"
     "put-reply = {\n"
     "  &(id: 1) => entity-id,\n"
@@ -754,6 +791,10 @@ const char schema_text[] =
     "  ? &(seating: 110) => seating,\n"
     "  ? &(menu: 150) => menu-settings,\n"
     "  ? &(telephone: 165) => telephone-text,\n"
+    "  ? &(email: 260) => tstr .size (3..254),\n"
+    "  ? &(notify: 261) => provider-notify,\n"
+    "  ? &(language: 262) => tstr .size (2..35),\n"
+    "  ? &(reminder_hours: 263) => 0..336,\n"
     "}\n"
     "delivery-patch = {\n"
     "  ? &(place: 1) => location,\n"
@@ -1252,6 +1293,8 @@ const char schema_text[] =
     "  ? &(payment_state: 21) => pay-state,\n"
     "  ? &(receipt: 22) => uint,\n"
     "  ? &(details_only: 60) => bool .feature \"rules-3\",\n"
+    "  ? &(previous_stage: 260) => reserve-stage .feature \"rules-3\",\n"
+    "  ? &(same_items: 261) => bool .feature \"rules-3\",\n"
     "}\n"
     "events-read-request = {\n"
     "  &(about: 1) => entity-id,\n"
@@ -3692,6 +3735,8 @@ const char schema_text[] =
     "  &(tasks: 2) => uint,\n"
     "  &(dead: 3) => uint,\n"
     "  ? &(cursor: 4) => event-cursor,\n"
+    "  ? &(unread_ms: 260) => time-ms .feature \"rules-3\",\n"
+    "  ? &(reminded_ms: 261) => time-ms .feature \"rules-3\",\n"
     "}\n"
     "work-lease = {\n"
     "  &(worker: 1) => principal-id,\n"
@@ -3721,9 +3766,22 @@ const char schema_text[] =
     "  ? &(cursor: 3) => event-cursor,\n"
     "  ? &(tasks: 4) => [1*100 task],\n"
     "  ? &(done: 5) => [1*100 entity-id],\n"
+    "  ? &(reminded_ms: 261) => time-ms .feature \"rules-3\",\n"
     "}\n"
     "work-save-reply = {\n"
     "  &(version: 1) => uint,\n"
+    "}\n"
+    "work-sweep-request = {\n"
+    "  &(about: 1) => entity-id,\n"
+    "  ? &(position: 2) => bstr .size (1..64),\n"
+    "  ? &(until_ms: 3) => time-ms,\n"
+    "}\n"
+    "work-sweep-reply = {\n"
+    "  &(events: 1) => [0*100 feed-event],\n"
+    "  ? &(position: 2) => bstr .size (1..64),\n"
+    "  &(until_ms: 3) => time-ms,\n"
+    "  ? &(since_ms: 4) => time-ms,\n"
+    "  ? &(missed: 5) => uint,\n"
     "}\n"
     "work-list-request = {\n"
     "  ? &(provider: 1) => entity-id,\n"
@@ -3747,6 +3805,8 @@ const char schema_text[] =
     "method-work-save = [ \"work.Save\", 178, work-save-request, work-save-reply, \"write\", \"id:about\" ] .feature \"rules-2\"\n"
     "method-work-list = [ \"work.List\", 179, work-list-request, work-list-reply, \"fanout\", \"none\" ] .feature \"rules-2\"\n"
     "method-work-retry = [ \"work.Retry\", 180, work-retry-request, work-retry-reply, \"write\", \"id:task\" ] .feature \"rules-2\"\n"
+    "method-work-reminders = [ \"work.Reminders\", 182, work-sweep-request, work-sweep-reply, \"read\", \"id:about\" ] .feature \"rules-3\"\n"
+    "method-work-missed = [ \"work.Missed\", 183, work-sweep-request, work-sweep-reply, \"read\", \"id:about\" ] .feature \"rules-3\"\n"
     "web-list-tasks = [ \"GET /v1/tasks\", \"work.List\", \"\", \"tasks\" ]\n"
     "web-retry-task = [ \"POST /v1/tasks/{id}/retry\", \"work.Retry\", \"\", \"\" ]\n"
     "hook = {\n"
@@ -3758,6 +3818,7 @@ const char schema_text[] =
     "  ? &(secret: 6) => secret-hook-key,\n"
     "  ? &(former_secret: 7) => secret-hook-key,\n"
     "  ? &(serial: 8) => uint .feature \"rules-3\",\n"
+    "  ? &(disabled_ms: 260) => time-ms .feature \"rules-3\",\n"
     "}\n"
     "hook-url = tstr .size (1..500)\n"
     "secret-hook-key = tstr .size (1..64)\n"
@@ -3776,6 +3837,10 @@ const char schema_text[] =
     "remove-hook-reply = {\n"
     "  &(hook: 1) => own-id,\n"
     "}\n"
+    "disable-hook-request = {\n"
+    "  &(hook: 1) => own-id,\n"
+    "  &(url: 2) => hook-url,\n"
+    "}\n"
     "list-hooks-request = {\n"
     "  ? &(provider: 1) => entity-id,\n"
     "  ? &(page_size: 2) => page-size,\n"
@@ -3787,6 +3852,7 @@ const char schema_text[] =
     "}\n"
     "method-hook-put = [ \"hook.Put\", 184, put-hook-request, put-hook-reply, \"write\", \"id:hook\" ] .feature \"rules-2\"\n"
     "method-hook-remove = [ \"hook.Remove\", 185, remove-hook-request, remove-hook-reply, \"write\", \"id:hook\" ] .feature \"rules-2\"\n"
+    "method-hook-disable = [ \"hook.Disable\", 181, disable-hook-request, remove-hook-reply, \"write\", \"id:hook\" ] .feature \"rules-3\"\n"
     "method-hook-list = [ \"hook.List\", 186, list-hooks-request, list-hooks-reply, \"fanout\", \"none\" ] .feature \"rules-2\"\n"
     "web-create-hook = [ \"POST /v1/hooks\", \"hook.Put\", \"hook@provider\", \"hook\" ]\n"
     "web-list-hooks = [ \"GET /v1/hooks\", \"hook.List\", \"\", \"hooks\" ]\n"
@@ -3860,6 +3926,7 @@ const struct codec_type *const codec_types[] = {
     &delivery_type,
     &delivery_area_type,
     &delivery_patch_type,
+    &disable_hook_request_type,
     &discount_type,
     &dish_type,
     &empty_type,
@@ -3891,6 +3958,8 @@ const struct codec_type *const codec_types[] = {
     &find_user_request_type,
     &first_placement_type,
     &folder_notice_type,
+    &forgot_password_reply_type,
+    &forgot_password_request_type,
     &forward_call_type,
     &forward_reply_type,
     &get_contact_reply_type,
@@ -3927,6 +3996,8 @@ const struct codec_type *const codec_types[] = {
     &invoice_list_request_type,
     &invoice_reply_type,
     &invoice_tax_type,
+    &issue_reset_reply_type,
+    &issue_reset_request_type,
     &join_reply_type,
     &join_request_type,
     &joined_list_type,
@@ -3963,6 +4034,7 @@ const struct codec_type *const codec_types[] = {
     &log_entry_type,
     &login_reply_type,
     &login_request_type,
+    &mail_reset_type,
     &member_type,
     &members_reply_type,
     &members_request_type,
@@ -4269,9 +4341,11 @@ const struct codec_type *const codec_types[] = {
     &work_retry_request_type,
     &work_save_reply_type,
     &work_save_request_type,
+    &work_sweep_reply_type,
+    &work_sweep_request_type,
     &zone_change_type,
 };
-const size_t codec_types_count = 475;
+const size_t codec_types_count = 483;
 
 const struct codec_type *codec_type_by_name (struct bytes name)
 {

@@ -153,6 +153,16 @@ static const struct web_field allow_reset_reply_fields[] = {
 };
 static const struct web_type allow_reset_reply_web = {&allow_reset_reply_type, allow_reset_reply_fields, ""};
 
+static const struct web_field forgot_password_request_fields[] = {
+    {.name = "login", .doc = "", .form = WEB_PLAIN},
+};
+static const struct web_type forgot_password_request_web = {&forgot_password_request_type, forgot_password_request_fields, ""};
+
+static const struct web_field forgot_password_reply_fields[] = {
+    {.name = "link_ttl_ms", .doc = "how long the link in the mail works", .form = WEB_PLAIN},
+};
+static const struct web_type forgot_password_reply_web = {&forgot_password_reply_type, forgot_password_reply_fields, "It is the same for every login, whether or not a mail is sent."};
+
 static const struct web_field get_profile_request_fields[] = {
     {.name = "login", .doc = "", .form = WEB_PLAIN},
 };
@@ -510,6 +520,10 @@ static const struct web_field provider_fields[] = {
     {.name = "telephone", .doc = "", .form = WEB_PLAIN},
     {.name = "short_name", .doc = "for its web address; unique in the cluster", .form = WEB_PLAIN},
     {.name = "photos", .doc = "the cover photo first (in replies only)", .form = WEB_PLAIN, .type = &photo_web},
+    {.name = "email", .doc = "public. Guests' replies go here, and so do notifications of bookings", .form = WEB_PLAIN},
+    {.name = "notify", .doc = "which notifications go to `email`; default: all", .form = WEB_PLAIN},
+    {.name = "language", .doc = "of notifications, and of mails to guests who name none; default: \"en\"", .form = WEB_PLAIN},
+    {.name = "reminder_hours", .doc = "guests are reminded this long before a visit; 0: never; default: 24", .form = WEB_PLAIN},
 };
 static const struct web_type provider_web = {&provider_type, provider_fields, ""};
 
@@ -729,6 +743,10 @@ static const struct web_field put_provider_request_fields[] = {
     {.name = "seating", .doc = "turn times and pacing; absent: unchanged", .form = WEB_PLAIN, .type = &seating_web},
     {.name = "menu", .doc = "the order of sections, and rules for orders", .form = WEB_PLAIN, .type = &menu_settings_web},
     {.name = "telephone", .doc = "absent: unchanged", .form = WEB_PLAIN},
+    {.name = "email", .doc = "public. Guests' replies go here, and so do notifications of bookings", .form = WEB_PLAIN},
+    {.name = "notify", .doc = "which notifications go to `email`; default: all", .form = WEB_PLAIN},
+    {.name = "language", .doc = "of notifications, and of mails to guests who name none; default: \"en\"", .form = WEB_PLAIN},
+    {.name = "reminder_hours", .doc = "guests are reminded this long before a visit; 0: never; default: 24", .form = WEB_PLAIN},
 };
 static const struct web_type put_provider_request_web = {&put_provider_request_type, put_provider_request_fields, ""};
 
@@ -765,6 +783,10 @@ static const struct web_field patch_provider_request_fields[] = {
     {.name = "seating", .doc = "turn times and pacing", .form = WEB_PLAIN, .type = &seating_web},
     {.name = "menu", .doc = "the order of sections, and rules for orders", .form = WEB_PLAIN, .type = &menu_settings_web},
     {.name = "telephone", .doc = "", .form = WEB_PLAIN},
+    {.name = "email", .doc = "public. Guests' replies go here, and so do notifications of bookings", .form = WEB_PLAIN},
+    {.name = "notify", .doc = "which notifications go to `email`; default: all", .form = WEB_PLAIN},
+    {.name = "language", .doc = "of notifications, and of mails to guests who name none; default: \"en\"", .form = WEB_PLAIN},
+    {.name = "reminder_hours", .doc = "guests are reminded this long before a visit; 0: never; default: 24", .form = WEB_PLAIN},
 };
 static const struct web_type patch_provider_request_web = {&patch_provider_request_type, patch_provider_request_fields, "Absent fields stay as they are."};
 
@@ -1186,6 +1208,8 @@ static const struct web_field feed_event_fields[] = {
     {.name = "payment_state", .doc = "", .form = WEB_PLAIN},
     {.name = "receipt", .doc = "for payment events: the number of the receipt that was issued", .form = WEB_PLAIN},
     {.name = "details_only", .doc = "only the contact, metadata or posted charges of the reservation or order changed", .form = WEB_PLAIN},
+    {.name = "previous_stage", .doc = "the reservation's stage before the change; absent if it is new", .form = WEB_PLAIN},
+    {.name = "same_items", .doc = "the reservation kept its stage, and its items, extras and price are as before", .form = WEB_PLAIN},
 };
 static const struct web_type feed_event_web = {&feed_event_type, feed_event_fields, ""};
 
@@ -3020,6 +3044,7 @@ static const struct web_field hook_fields[] = {
     {.name = "secret", .doc = "the secret that signs deliveries; it is derived, not stored", .form = WEB_PLAIN},
     {.name = "former_secret", .doc = "also signs deliveries while the cluster's previous secret is still valid", .form = WEB_PLAIN},
     {.name = "serial", .doc = "the secret is derived from this and the id; absent: from the id alone", .form = WEB_PLAIN},
+    {.name = "disabled_at", .doc = "when its URL answered 410 Gone. It gets no events until it is saved again", .form = WEB_TIME},
 };
 static const struct web_type hook_web = {&hook_type, hook_fields, "A webhook: a URL that receives a provider's events."};
 
@@ -3091,6 +3116,10 @@ const struct web_route web_routes[WEB_ROUTE_COUNT] = {
     {.name = "allow_reset", .verb = "PUT", .path = "/v1/users/{login}/reset",
      .doc = "Registers a single-use code for resetting a forgotten password, to be sent in a link. For administrators.",
      .method = METHOD_NUMBER_AUTH_ALLOW_RESET, .request = &allow_reset_request_web, .reply = &allow_reset_reply_web,
+     .result = ""},
+    {.name = "forgot_password", .verb = "POST", .path = "/v1/forgot-password",
+     .doc = "Mails a single-use link for a new password to the address in the account's profile. The response does not say whether a mail is sent. Administrators and operators get none.",
+     .method = METHOD_NUMBER_AUTH_FORGOT_PASSWORD, .request = &forgot_password_request_web, .reply = &forgot_password_reply_web,
      .result = ""},
     {.name = "redeem_reset", .verb = "POST", .path = "/v1/reset",
      .doc = "Sets a new password with a reset code. Send the code as the old password.",

@@ -44,8 +44,12 @@ struct work_mark {
     uint64_t dead;
     bool has_cursor;
     struct bytes cursor;
+    bool has_unread_ms;
+    uint64_t unread_ms; /* no event behind the cursor is older than this */
+    bool has_reminded_ms;
+    uint64_t reminded_ms; /* the reminders that were due until then have become tasks */
 };
-#define WORK_MARK_ENCODED_MAX 98
+#define WORK_MARK_ENCODED_MAX 122
 #define WORK_MARK_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type work_mark_type;
 
@@ -109,10 +113,12 @@ struct work_save_request {
     bool has_done;
     struct id *done; /* 1..100 */
     size_t done_count;
+    bool has_reminded_ms;
+    uint64_t reminded_ms; /* `until_ms` of work.Reminders, once all its events have become tasks */
 };
 #define WORK_SAVE_REQUEST_TASKS_COUNT_MAX 100
 #define WORK_SAVE_REQUEST_DONE_COUNT_MAX 100
-#define WORK_SAVE_REQUEST_ENCODED_MAX 236402
+#define WORK_SAVE_REQUEST_ENCODED_MAX 236414
 #define WORK_SAVE_REQUEST_ARENA_MAX (UINT64_C (0) \
     + 100 * sizeof (struct task) + ARENA_ALIGNMENT \
     + 100 * sizeof (struct id) + ARENA_ALIGNMENT)
@@ -124,6 +130,36 @@ struct work_save_reply {
 #define WORK_SAVE_REPLY_ENCODED_MAX 11
 #define WORK_SAVE_REPLY_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type work_save_reply_type;
+
+/* Work that the feed does not announce, a page at a time: node/services/sweep/sweep.h. */
+struct work_sweep_request {
+    struct id about; /* any id of the shard */
+    bool has_position;
+    struct bytes position; /* from the previous page, as is the next field */
+    bool has_until_ms;
+    uint64_t until_ms;
+};
+#define WORK_SWEEP_REQUEST_ENCODED_MAX 96
+#define WORK_SWEEP_REQUEST_ARENA_MAX (UINT64_C (0))
+extern const struct codec_type work_sweep_request_type;
+
+struct work_sweep_reply {
+    struct feed_event *events; /* 0..100; each has one provider, and the seq 0 */
+    size_t events_count;
+    bool has_position;
+    struct bytes position; /* absent on the last page */
+    uint64_t until_ms; /* the end of the period that is searched */
+    bool has_since_ms;
+    uint64_t since_ms; /* its beginning, if that is known */
+    bool has_missed;
+    uint64_t missed; /* of work.Missed: how many events were dropped unread */
+};
+#define WORK_SWEEP_REPLY_EVENTS_COUNT_MAX 100
+#define WORK_SWEEP_REPLY_ENCODED_MAX 76301
+#define WORK_SWEEP_REPLY_ARENA_MAX (UINT64_C (0) \
+    + 100 * sizeof (struct feed_event) + ARENA_ALIGNMENT \
+    + 100 * FEED_EVENT_ARENA_MAX)
+extern const struct codec_type work_sweep_reply_type;
 
 struct work_list_request {
     bool has_provider;
@@ -182,9 +218,11 @@ struct hook {
     struct bytes former_secret; /* also signs deliveries while the cluster's previous secret is still valid */
     bool has_serial;
     uint64_t serial; /* the secret is derived from this and the id; absent: from the id alone */
+    bool has_disabled_ms;
+    uint64_t disabled_ms; /* when its URL answered 410 Gone. It gets no events until it is saved again */
 };
 #define HOOK_KINDS_COUNT_MAX 8
-#define HOOK_ENCODED_MAX 705
+#define HOOK_ENCODED_MAX 717
 #define HOOK_ARENA_MAX (UINT64_C (0) \
     + 8 * sizeof (uint64_t) + ARENA_ALIGNMENT)
 extern const struct codec_type hook_type;
@@ -206,7 +244,7 @@ extern const struct codec_type put_hook_request_type;
 struct put_hook_reply {
     struct hook hook;
 };
-#define PUT_HOOK_REPLY_ENCODED_MAX 707
+#define PUT_HOOK_REPLY_ENCODED_MAX 719
 #define PUT_HOOK_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1 * HOOK_ARENA_MAX)
 extern const struct codec_type put_hook_reply_type;
@@ -224,6 +262,14 @@ struct remove_hook_reply {
 #define REMOVE_HOOK_REPLY_ENCODED_MAX 19
 #define REMOVE_HOOK_REPLY_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type remove_hook_reply_type;
+
+struct disable_hook_request {
+    struct id hook;
+    struct bytes url; /* that answered; a webhook that has another URL by now stays enabled */
+};
+#define DISABLE_HOOK_REQUEST_ENCODED_MAX 523
+#define DISABLE_HOOK_REQUEST_ARENA_MAX (UINT64_C (0))
+extern const struct codec_type disable_hook_request_type;
 
 struct list_hooks_request {
     bool has_provider;
@@ -244,7 +290,7 @@ struct list_hooks_reply {
     struct bytes page_token;
 };
 #define LIST_HOOKS_REPLY_HOOKS_COUNT_MAX 1000
-#define LIST_HOOKS_REPLY_ENCODED_MAX 705609
+#define LIST_HOOKS_REPLY_ENCODED_MAX 717609
 #define LIST_HOOKS_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1000 * sizeof (struct hook) + ARENA_ALIGNMENT \
     + 1000 * HOOK_ARENA_MAX)

@@ -46,6 +46,19 @@ static void check_member (struct calls_shard *shard, const struct calls_change *
         calls_fail ("a stranger changes who works for a provider", &member->provider);
 }
 
+/* Anybody may ask for a reset link, and an operator may then set its code, except for those who run the cluster. */
+static bool is_reset_by_mail (
+    const struct calls_call *cause, const struct user_record *before, const struct user_record *after)
+{
+    bool asks = cause->method->number == METHOD_NUMBER_AUTH_FORGOT_PASSWORD && before->version == after->version &&
+                bytes_equal (before->code_hash, after->code_hash) && before->code_until_ms == after->code_until_ms;
+    bool issues = cause->method->number == METHOD_NUMBER_AUTH_ISSUE_RESET && calls_is_operator (cause->caller) &&
+                  before->mail_reset.open;
+    return (asks || issues) && (before->roles & (ROLE_OPERATOR | ROLE_ADMIN)) == 0 && before->roles == after->roles &&
+           !before->locked && !after->locked && !after->deleted && bytes_equal (before->hash, after->hash) &&
+           before->profile_version == after->profile_version;
+}
+
 static void check_user (struct calls_world *world, const struct calls_change *change)
 {
     const struct user_record *before = calls_decode (world, &user_record_type, change->before),
@@ -59,7 +72,7 @@ static void check_user (struct calls_world *world, const struct calls_change *ch
             calls_fail ("a new user has more roles than a customer", &after->user);
         return;
     }
-    if (!is_user (world, &before->user))
+    if (!is_user (world, &before->user) && !is_reset_by_mail (world->cause, before, after))
         calls_fail ("a stranger changes a user", &before->user);
     if ((after->roles & ~before->roles) != 0 || (before->locked && !after->locked && !after->deleted))
         calls_fail ("a user gains rights without an administrator", &before->user);

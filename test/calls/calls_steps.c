@@ -55,6 +55,9 @@ static void add_person (struct calls_world *world, struct calls_person *person)
         struct pay_enter_request money = {
             .owner = principal->id, .amount_minor = 90000, .currency = BYTES_LITERAL ("GBP")};
         (void) must (world, &calls_node, METHOD_NUMBER_PAY_ENTER, &money);
+        struct set_profile_request profile = {
+            .login = name, .profile = {.has_email = true, .email = BYTES_LITERAL ("guest@example.org")}};
+        (void) must (world, &calls_node, METHOD_NUMBER_AUTH_SET_PROFILE, &profile);
     } else if (principal->kind != PRINCIPAL_KIND_GUEST) {
         struct create_api_key_request request = {.key = principal->id,
             .name = name,

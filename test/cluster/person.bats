@@ -9,7 +9,7 @@ teardown() { show_logs; }
 @test "a link sets a forgotten password, once, and ends what was open" {
   old=$(user_token ann)
   code=$(ask code auth reset-link ann)
-  matches "https://seaview.example/#/reset/ann/*" "$(MAITRE_URL=https://seaview.example maitre auth reset-link ann)"
+  matches "https://seaview.example/reset#ann/*" "$(MAITRE_URL=https://seaview.example maitre auth reset-link ann)"
   redeem() { jq -n --arg code "$1" '{login: "ann", old_password: $code, new_password: "another horse"}'; }
   refused 7 BAD_CODE call auth.RedeemReset "$(redeem "$code")" # the later link counts
   code=$(ask code auth reset-link ann)

@@ -97,6 +97,8 @@ static void fill_element (const struct codec_field *field, void *out)
                                                                   : provider_id;
     else if (field->kind == CODEC_MAP)
         fill (field->type, out);
+    else if (strcmp (field->name, "email") == 0)
+        *(struct bytes *) out = BYTES_LITERAL ("desk@example.com");
     else if (strcmp (field->name, "telephone") == 0)
         *(struct bytes *) out = BYTES_LITERAL ("01632 960001");
     else

@@ -65,7 +65,7 @@ int cli_reset_link (struct cli *cli)
         if (cli->json) {
             cli_print_json (json_pack ("{s:s, s:s}", "login", cli->argv[0], "code", code));
         } else {
-            printf ("%s/#/reset/", site != NULL ? site : "");
+            printf ("%s/reset#", site != NULL ? site : "");
             print_escaped (cli->argv[0]);
             printf ("/%s\n", code);
         }

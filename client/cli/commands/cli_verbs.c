@@ -34,6 +34,8 @@ const struct verb verbs[] = {
         "maitre auth reset-password alice --password-stdin"},
     {"auth", "delete", METHOD_NUMBER_AUTH_DELETE_USER, "login", NULL,
         "delete an account and free its login; bookings are kept (admins)", "maitre auth delete alice"},
+    {"auth", "forgot-password", METHOD_NUMBER_AUTH_FORGOT_PASSWORD, "login", NULL,
+        "mail a password reset link to an account", "maitre auth forgot-password ann"},
     {"auth", "reset-link", 0, "", NULL, "create a single-use password reset link (admins)",
         "maitre auth reset-link alice", cli_reset_link},
     {"auth", "profile", METHOD_NUMBER_AUTH_GET_PROFILE, "login", NULL, "show a user's profile",

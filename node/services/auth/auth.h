@@ -100,6 +100,19 @@ service_prepare auth_redeem_reset_prepare;
 service_guard auth_redeem_reset_guard;
 service_apply auth_redeem_reset_apply;
 
+/* False after refusing: the code is too short. */
+bool auth_check_code_length (struct service_call *call, struct bytes code);
+
+/* ---- auth_forgot.c: `prepared` of IssueReset is a PHC string */
+service_apply auth_forgot_password_apply;
+service_prepare auth_issue_reset_prepare;
+service_apply auth_issue_reset_apply;
+
+/* Whether a link that is mailed may set this user's password. */
+bool auth_may_reset_by_mail (const struct service_call *call, const struct user_record *user);
+/* To be called before the user's profile gets another e-mail address. */
+void auth_address_changes (const struct service_call *call, struct user_record *user);
+
 /* ---- auth_profile.c */
 service_apply auth_get_profile_read;
 service_apply auth_set_profile_apply;
@@ -108,6 +121,8 @@ service_apply auth_set_profile_apply;
 static inline void auth_forget_code (struct user_record *user)
 {
     user->has_code_hash = user->has_code_until_ms = false;
+    user->mail_reset.has_open = user->mail_reset.open = false;
+    user->mail_reset.has_mailed = user->mail_reset.mailed = false;
 }
 
 /* ---- auth_ended.c: tokens that end early. Nodes call EndTokens after a change of a user, before they answer */

@@ -23,17 +23,23 @@ static bool open_user (struct service_call *call, struct bytes login, struct use
     return false;
 }
 
+bool auth_check_code_length (struct service_call *call, struct bytes code)
+{
+    if (code.len >= CODE_BYTES_MIN)
+        return true;
+    service_refuse_field (call, STATUS_INVALID_ARGUMENT, "BAD_CODE",
+        "this code could be guessed; make one of at least 20 random characters", "code");
+    return false;
+}
+
 void auth_allow_reset_prepare (struct service_call *call, struct services_prepare *prepare, struct bytes *logged_body)
 {
     const struct allow_reset_request *request = call->request;
     struct user_record user;
     if (!open_user (call, request->login, &user))
         return; /* before any hashing */
-    if (request->code.len < CODE_BYTES_MIN) {
-        service_refuse_field (call, STATUS_INVALID_ARGUMENT, "BAD_CODE",
-            "this code could be guessed; make one of at least 20 random characters", "code");
+    if (!auth_check_code_length (call, request->code))
         return;
-    }
     struct allow_reset_request logged = *request;
     logged.code = AUTH_NO_SECRET;
     prepare->kind = SERVICES_PREPARE_HASH;
@@ -47,6 +53,7 @@ void auth_allow_reset_apply (struct service_call *call)
     struct user_record user;
     if (!open_user (call, request->login, &user) || !auth_read_hash (call, call->prepared))
         return;
+    auth_forget_code (&user);
     user.has_code_hash = user.has_code_until_ms = true;
     user.code_hash = call->prepared;
     user.code_until_ms = call->time_ms + (request->has_valid_ms ? request->valid_ms : VALID_MS_DEFAULT);
@@ -86,11 +93,14 @@ static bool check_code (struct service_call *call, struct user_record *user)
         return false;
     bool known = call->prepared.len > VERDICT_BYTES && auth_load_user (call, normalised, user);
     if (known && !user->locked && user->has_code_hash &&
+        (!user->mail_reset.mailed || auth_may_reset_by_mail (call, user)) &&
         (user->code_until_ms >= call->time_ms || PLANTED (CODE_NEVER_ENDS)) && call->prepared.data[0] == 1 &&
         bytes_get_u64 (call->prepared.data + 1) == user->version)
         return true;
     service_refuse (call, STATUS_UNAUTHENTICATED, "BAD_CODE",
-        "this link was used already, or is too old; ask an administrator for another one", NULL);
+        call->rules >= RULES_3 ? "this link was used already, is too old or was replaced; ask for another one"
+                               : "this link was used already, or is too old; ask an administrator for another one",
+        NULL);
     return false;
 }
 

@@ -4,6 +4,7 @@
 #include "node/services/base/ids.h"
 #include "node/services/address/address.h"
 #include "node/services/catalog/catalog_seating.h"
+#include "node/services/contact/contact.h"
 #include "node/services/contact/contact_retention.h"
 #include "node/services/events/events.h"
 #include "node/services/members/members.h"
@@ -216,6 +217,23 @@ static bool check_telephone (struct service_call *call, const struct put_provide
     return false;
 }
 
+/* Sets the provider's e-mail address and its settings for mail. False after refusing. */
+static bool put_mail (struct service_call *call, const struct put_provider_request *request, struct provider *provider)
+{
+    provider->email = request->has_email ? request->email : bytes_of (NULL, 0);
+    if (!contact_check_email (call, &provider->email, "email") ||
+        (request->has_language && !contact_check_language (call, request->language, "language")))
+        return false;
+    provider->has_email = provider->email.len > 0;
+    provider->has_notify = request->has_notify;
+    provider->notify = request->notify;
+    provider->has_language = request->has_language;
+    provider->language = request->language;
+    provider->has_reminder_hours = request->has_reminder_hours;
+    provider->reminder_hours = request->reminder_hours;
+    return true;
+}
+
 /* Short names and photos count against the account that created their provider (short_name/short_name.h). */
 static void remember_creator (struct service_call *call, const struct id *provider)
 {
@@ -289,6 +307,8 @@ void catalog_provider_replace (struct service_call *call, const struct put_provi
         .has_members = exists && present.has_members,
         .members = exists ? present.members : 0,
     };
+    if (!put_mail (call, request, &provider))
+        return;
     bool inherits = exists && call->rules < RULES_3; /* later, the request is complete: catalog_update.c */
     provider.has_zone = request->has_zone || (inherits && present.has_zone);
     if (provider.has_zone)

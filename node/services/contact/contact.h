@@ -22,6 +22,9 @@
 /* Trims an e-mail address; an empty one passes. False after refusing (BAD_EMAIL) it as `field`. */
 bool contact_check_email (struct service_call *call, struct bytes *email, const char *field);
 
+/* False after refusing (BAD_LANGUAGE) it as `field`. */
+bool contact_check_language (struct service_call *call, struct bytes language, const char *field);
+
 /* Trims all fields. False after refusing (BAD_EMAIL, BAD_LANGUAGE). */
 bool contact_check (struct service_call *call, struct contact *contact);
 

@@ -104,17 +104,22 @@ bool contact_check_email (struct service_call *call, struct bytes *email, const 
     return false;
 }
 
+bool contact_check_language (struct service_call *call, struct bytes language, const char *field)
+{
+    if (is_language (language))
+        return true;
+    service_refuse_field (
+        call, STATUS_INVALID_ARGUMENT, "BAD_LANGUAGE", "this is not a language tag; write it like en or de-AT", field);
+    return false;
+}
+
 bool contact_check (struct service_call *call, struct contact *contact)
 {
     contact->name = trim (contact->name);
     contact->telephone = trim (contact->telephone);
     contact->language = trim (contact->language);
-    if (contact->language.len > 0 && !is_language (contact->language)) {
-        service_refuse_field (call, STATUS_INVALID_ARGUMENT, "BAD_LANGUAGE",
-            "this is not a language tag; write it like en or de-AT", "contact.language");
-        return false;
-    }
-    return contact_check_email (call, &contact->email, "contact.email");
+    return (contact->language.len == 0 || contact_check_language (call, contact->language, "contact.language")) &&
+           contact_check_email (call, &contact->email, "contact.email");
 }
 
 struct contact contact_usable (const struct contact *contact)

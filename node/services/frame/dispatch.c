@@ -23,6 +23,7 @@
 #include "node/services/outcomes/outcomes.h"
 #include "node/services/places/places.h"
 #include "node/services/short_name/short_name.h"
+#include "node/services/sweep/sweep.h"
 #include "node/services/table_calls/table_calls.h"
 #include "node/services/txn/txn.h"
 #include "node/services/unit_calls/unit_calls.h"
@@ -57,6 +58,8 @@ static const struct service_method table[METHOD_NUMBER_MAX + 1] = {
         .prepare = auth_redeem_reset_prepare,
         .guard = auth_redeem_reset_guard,
         .anonymous = true},
+    [METHOD_NUMBER_AUTH_FORGOT_PASSWORD] = {.apply = auth_forgot_password_apply, .anonymous = true},
+    [METHOD_NUMBER_AUTH_ISSUE_RESET] = {.apply = auth_issue_reset_apply, .prepare = auth_issue_reset_prepare},
     [METHOD_NUMBER_AUTH_GET_PROFILE] = {.read = auth_get_profile_read},
     [METHOD_NUMBER_AUTH_SET_PROFILE] = {.apply = auth_set_profile_apply},
     [METHOD_NUMBER_AUTH_EXPORT] = {.read = person_export_read},
@@ -207,8 +210,11 @@ static const struct service_method table[METHOD_NUMBER_MAX + 1] = {
     [METHOD_NUMBER_WORK_SAVE] = {.apply = work_save_apply},
     [METHOD_NUMBER_WORK_LIST] = {.read = work_list_read},
     [METHOD_NUMBER_WORK_RETRY] = {.apply = work_retry_apply},
+    [METHOD_NUMBER_WORK_REMINDERS] = {.read = sweep_reminders_read},
+    [METHOD_NUMBER_WORK_MISSED] = {.read = sweep_missed_read},
     [METHOD_NUMBER_HOOK_PUT] = {.apply = hook_put_apply},
     [METHOD_NUMBER_HOOK_REMOVE] = {.apply = hook_remove_apply},
+    [METHOD_NUMBER_HOOK_DISABLE] = {.apply = hook_disable_apply},
     [METHOD_NUMBER_HOOK_LIST] = {.read = hook_list_read},
     [METHOD_NUMBER_ADDRESS_VALIDATE] = {.apply = address_validate_apply},
     [METHOD_NUMBER_ADDRESS_REPORT] = {.apply = address_report_apply},

@@ -6,6 +6,7 @@
 #include "node/services/events/events.h"
 #include "node/services/billing/billing.h"
 #include "node/services/reserve/hold.h"
+#include "node/services/reserve/reserve_event.h"
 #include "node/services/reserve/reserve_fee_tax.h"
 #include "node/services/reserve/reserve_limit.h"
 #include "node/services/reserve/reserve_lookup.h"
@@ -86,6 +87,8 @@ static void publish (struct service_call *call, const struct reservation *reserv
         event.reservation_stage = reservation->stage;
         event.actor = call->principal.id;
     }
+    if (call->rules >= RULES_3 && reservation->version > 1 && !call->damaged)
+        reserve_event_compare (&before, reservation, &event);
     add_providers (call, reservation, &event);
     add_providers (call, &before, &event);
     call->arena->used = mark;

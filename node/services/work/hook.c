@@ -147,6 +147,27 @@ void hook_remove_apply (struct service_call *call)
     service_reply_ok (call, &remove_hook_reply_type, &reply);
 }
 
+void hook_disable_apply (struct service_call *call)
+{
+    const struct disable_hook_request *request = call->request;
+    struct key key = key_entity (TABLE_HOOK, &request->hook);
+    struct hook hook;
+    if (!work_is_worker (call))
+        return;
+    if (!service_load (call, &key, &hook_type, &hook)) {
+        service_refuse_field (call, STATUS_NOT_FOUND, "NO_HOOK", "there is no such webhook; check the id", "hook");
+        return;
+    }
+    if (!hook.has_disabled_ms && bytes_equal (hook.url, request->url)) {
+        hook.has_disabled_ms = true;
+        hook.disabled_ms = call->time_ms;
+        service_store (call, &key, &hook_type, &hook);
+        tell_worker (call, &hook.provider);
+    }
+    struct remove_hook_reply reply = {.hook = request->hook};
+    service_reply_ok (call, &remove_hook_reply_type, &reply);
+}
+
 struct listing {
     const struct id *provider;
     struct service_page page;

@@ -10,7 +10,7 @@
 _Static_assert(
     WORK_OPEN_REPLY_TASKS_COUNT_MAX *TASK_ENCODED_MAX <= STATE_VALUE_BYTES_MAX, "a page of tasks fits an answer");
 
-static struct work_mark load_mark (struct service_call *call)
+struct work_mark work_load_mark (struct service_call *call)
 {
     struct key key = key_table (TABLE_WORK_MARK);
     struct work_mark mark = {0};
@@ -90,14 +90,18 @@ static void tell_worker (struct service_call *call, const struct task *task)
     events_note (call, &event, &task->provider);
 }
 
+static struct id next_id (const struct service_call *call, const struct id *provider)
+{
+    return id_make (call->time_ms, id_hash (provider), call->meta->events_last + 1); /* no event has had this number */
+}
+
 bool work_add (struct service_call *call, const struct id *provider, struct task *task)
 {
-    struct work_mark mark = load_mark (call);
+    struct work_mark mark = work_load_mark (call);
     maitre_assert (call->rules >= RULES_2);
     if (call->damaged || !has_room (call, &mark, 1))
         return false;
-    /* No event has had this number before. */
-    task->task = id_make (call->time_ms, id_hash (provider), call->meta->events_last + 1);
+    task->task = next_id (call, provider);
     task->provider = *provider;
     if (id_is_zero (&task->about))
         task->about = task->task;
@@ -106,6 +110,11 @@ bool work_add (struct service_call *call, const struct id *provider, struct task
     store_mark (call, &mark);
     tell_worker (call, task);
     return true;
+}
+
+void work_add_nothing (struct service_call *call, const struct id *provider)
+{
+    tell_worker (call, &(struct task){.task = next_id (call, provider), .provider = *provider});
 }
 
 /* ---- work.Save */
@@ -132,11 +141,18 @@ static bool are_local (struct service_call *call, const struct work_save_request
     return true;
 }
 
+/* The time of the first event that is not read yet, or of now if there is none. */
+static uint64_t unread_ms (struct service_call *call, uint64_t next)
+{
+    struct feed_event event;
+    return next <= call->meta->events_last && events_load (call, next, &event) ? event.at_ms : call->time_ms;
+}
+
 void work_save_apply (struct service_call *call)
 {
     const struct work_save_request *request = call->request;
-    struct work_mark mark = load_mark (call);
-    uint64_t next;
+    struct work_mark mark = work_load_mark (call);
+    uint64_t next = 0;
     if (call->damaged || !work_is_worker (call))
         return;
     if (request->version != mark.version && !PLANTED (WORK_OLD_SAVE_COUNTS)) {
@@ -157,6 +173,12 @@ void work_save_apply (struct service_call *call)
     if (request->has_cursor) {
         mark.has_cursor = true;
         mark.cursor = request->cursor;
+        mark.has_unread_ms = call->rules >= RULES_3;
+        mark.unread_ms = unread_ms (call, next);
+    }
+    if (request->has_reminded_ms) {
+        mark.has_reminded_ms = true;
+        mark.reminded_ms = request->reminded_ms;
     }
     store_mark (call, &mark);
     struct work_save_reply reply = {.version = mark.version};
@@ -199,7 +221,7 @@ void work_open_read (struct service_call *call)
     const struct work_open_request *request = call->request;
     if (!work_is_worker (call))
         return;
-    struct work_mark mark = load_mark (call);
+    struct work_mark mark = work_load_mark (call);
     struct listing list = {.table = key_table (TABLE_TASK),
         .page = {.limit = WORK_OPEN_REPLY_TASKS_COUNT_MAX, .bytes_left = SERVICE_PAGE_BYTES_MAX}};
     if (request->has_after)
@@ -247,7 +269,7 @@ bool work_may_list (struct service_call *call, const struct id *provider)
 void work_retry_apply (struct service_call *call)
 {
     const struct work_retry_request *request = call->request;
-    struct work_mark mark = load_mark (call);
+    struct work_mark mark = work_load_mark (call);
     struct key key = key_entity (TABLE_TASK_DEAD, &request->task);
     struct task task;
     bool drop = request->has_drop && request->drop;
@@ -313,7 +335,7 @@ static uint64_t rows (struct service_call *call, enum table table)
 
 void work_recount (struct service_call *call, struct recount *recount)
 {
-    struct work_mark mark = load_mark (call);
+    struct work_mark mark = work_load_mark (call);
     recount_each (call, recount, TABLE_TASK, recount_live);
     recount_each (call, recount, TABLE_TASK_DEAD, recount_dead);
     if (rows (call, TABLE_TASK) != mark.tasks || rows (call, TABLE_TASK_DEAD) != mark.dead)

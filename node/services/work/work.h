@@ -27,13 +27,19 @@
  * know. About zero: itself. False after refusing with TOO_MANY_TASKS, then nothing was put. */
 bool work_add (struct service_call *call, const struct id *provider, struct task *task);
 
+/* Publishes the event of work_add without adding a task, for a caller that must not reveal whether there is one. */
+void work_add_nothing (struct service_call *call, const struct id *provider);
+
+/* All zeros if the shard has none yet. */
+struct work_mark work_load_mark (struct service_call *call);
+
 /* False after refusing: work_lead, open and save are the worker's. */
 bool work_is_worker (struct service_call *call);
 
 /* False after refusing: the owner sees what concerns the provider, operators see all (NULL). */
 bool work_may_list (struct service_call *call, const struct id *provider);
 
-service_apply work_lead_apply, work_save_apply, work_retry_apply, hook_put_apply, hook_remove_apply;
+service_apply work_lead_apply, work_save_apply, work_retry_apply, hook_put_apply, hook_remove_apply, hook_disable_apply;
 service_apply work_open_read, work_list_read, hook_list_read;
 
 service_recount work_recount;

@@ -28,7 +28,7 @@ void api_done (struct exchange *exchange)
 static bool takes_password (const char *method)
 {
     return strcmp (method, "auth.Login") == 0 || strcmp (method, "auth.Register") == 0 ||
-           strcmp (method, "auth.ChangePassword") == 0;
+           strcmp (method, "auth.ChangePassword") == 0 || strcmp (method, "auth.ForgotPassword") == 0;
 }
 
 bool api_call (struct exchange *exchange, const char *method, struct bytes body, const char *token,

@@ -42,6 +42,7 @@ static const struct {
                     " 'language': 'en-GB'}, 'version': 0}"},
     {"get_profile", "{'login': 'ann'}"},
     {"allow_reset", "{'login': 'ann', 'code': '5f2b8c1d9e7a40638d2f'}"},
+    {"forgot_password", "{'login': 'ann'}"},
     {"redeem_reset", "{'login': 'ann', 'old_password': '5f2b8c1d9e7a40638d2f', 'new_password': 'a third horse'}"},
     {"export_person", "{'page_size': 50}"},
     {"create_api_key", "{'name': 'the till', 'roles': ['staff']}"},

@@ -133,6 +133,8 @@ const walk = [
     await good (admin, "auth.AllowReset", { login, code });
     return { login, old_password: code, new_password: "another horse" };
   }],
+  ["auth.ForgotPassword", everybody, fresh ()],
+  ["auth.IssueReset", "oa", () => ({ user: ids.c, code: random (16) }), { fine: ["NO_RESET_REQUEST"] }],
   ["auth.GetProfile", "coa", () => ({ login: logins.c })],
   ["auth.GetContact", "coa", () => ({ user: ids.c })],
   ["auth.SetProfile", "ca", () => ({ login: logins.c, profile: { name: "Walk" } })],
@@ -305,6 +307,9 @@ const walk = [
   ["work.Save", "oa", () => ({ about: hotel, version: 1000 }), { fine: ["STALE_VERSION"] }],
   ["work.List", "oa", () => ({ provider: hotel })],
   ["work.Retry", "oa", async () => ({ task: await given_up () })],
+  ["work.Reminders", "oa", () => ({ about: hotel })],
+  ["work.Missed", "oa", () => ({ about: hotel })],
+  ["hook.Disable", "oa", () => ({ hook, url: "https://example.com/another" })],
   ["hook.Put", "oa", () => ({ hook: beside (hotel), provider: hotel, url: "https://example.com/" })],
   ["hook.Remove", "oa", async who => {
     if (!"oa".includes (who))

@@ -201,6 +201,7 @@ test ("every example does what it says", async () => {
   for (const name of ["refresh", "change_password", "logout"])
     await send (name);
   real.set (parameter_of ("get_user", "id"), (await send ("find_user", admin)).json.id);
+  await send ("forgot_password", "");
   await send ("allow_reset", admin);
   await send ("redeem_reset", "");
   for (const name of ["get_user", "lock_user", "reset_password", "delete_user"])

@@ -153,6 +153,8 @@ const routes = {
     check: (json) => assert.equal (json.keys[0].crv, "Ed25519") }),
   allow_reset: async () => ({ path: `/v1/users/${(await person ()).login}/reset`, token: admin, body: { code: "5f2b8c1d9e7a40638d2f" },
     wrong: { body: { code: "1234" }, field: "code" }, check: (json) => assert.ok (json.until_at) }),
+  forgot_password: async () => ({ path: "/v1/forgot-password", body: { login: "nobody-there" }, wrong: { body: { login: "  x  " }, field: "login" },
+    check: (json) => assert.equal (json.link_ttl_ms, 7200000) }),
   redeem_reset: async () => {
     const { login: name } = await person (), code = "5f2b8c1d9e7a40638d2f";
     await good ("PUT", `/v1/users/${name}/reset`, { token: admin, body: { code } });
