@@ -96,6 +96,10 @@
  *   - a waiting list refuses items of other shards that it could never serve (txn_prepare.c)
  *   - what is paid at the desk has an account of its own (ledger.c); the kitchen role handles no money (pay_about.c)
  *   - money that is being refunded does not count as paid, for prepayment and for pay.Create (bill_unpaid)
+ *   - card payments have a return address and may go to the provider's own account (pay_card_account.c); refunds at the
+ *     processor and disputes are booked (pay_reconcile.c); the worker's position in the processor's events (pay_mark.c)
+ *   - resolving a refused card step starts a new step (pay_manage.c); a payment keeps its first payment page, and a refund
+ *     that fails later is added to one that is stuck (pay_report.c)
  *   - a stay that has begun cannot be moved wholly into the future (reserve_move.c)
  *   - a part that is added later has the reference of its whole (txn_leader.c)
  *   - a total above what can be charged is refused (bill_check_total)

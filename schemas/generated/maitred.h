@@ -692,6 +692,24 @@ struct maitred_pay_step {
     const char *problem; /* optional; why it was refused; a refused refund needs manual attention */
 };
 
+/* Money that was taken from a card payment at the processor, and not by a step: a refund in its dashboard, or a dispute. */
+enum maitred_reversal_kind {
+    MAITRED_REVERSAL_KIND_REFUND = 1,
+    MAITRED_REVERSAL_KIND_DISPUTE = 2
+};
+
+struct maitred_pay_reversal {
+    enum maitred_reversal_kind kind;
+    const char *reference; /* the processor's id for the refund or dispute */
+    uint64_t amount_minor; /* what the processor took */
+    uint64_t booked_minor; /* the part that was entered as refunded: at most what was left of the payment */
+    uint64_t at_ms;
+    bool has_receipt;
+    uint64_t receipt; /* the number of its credit note */
+    bool has_returned_ms;
+    uint64_t returned_ms; /* when the money came back, because the refund failed or the dispute was won */
+};
+
 struct maitred_payment {
     struct maitre_id payment;
     struct maitre_id about; /* the reservation or order; for a top-up, the wallet's owner */
@@ -716,10 +734,15 @@ struct maitred_payment {
     uint64_t ends_ms; /* when the authorisation expires at the processor */
     bool has_in_till;
     bool in_till;
+    const char *return_url; /* optional; where the customer goes after the processor's page; kept until then */
+    const char *card_account; /* optional; the provider's own Stripe account; absent: the operator's */
+    const struct maitred_pay_reversal *reversals; /* optional; refunds that were made at the processor, and disputes */
+    size_t reversals_count;
 };
 
 /* held: authorised out of a wallet; card: with the processor; shards: on its way between shards; outside: paid in and out by operators
- * provider: what the operator holds for a provider; desk: what a provider took at its own till, which the operator never pays out */
+ * provider: what the operator holds for a provider; desk: what a provider took at its own till, which the operator never pays out
+ * direct: what was paid by card into a provider's own account, which the operator never holds; from cluster version 3 on */
 enum maitred_account_kind {
     MAITRED_ACCOUNT_KIND_WALLET = 1,
     MAITRED_ACCOUNT_KIND_HELD = 2,
@@ -727,7 +750,8 @@ enum maitred_account_kind {
     MAITRED_ACCOUNT_KIND_CARD = 4,
     MAITRED_ACCOUNT_KIND_DESK = 5,
     MAITRED_ACCOUNT_KIND_SHARDS = 6,
-    MAITRED_ACCOUNT_KIND_OUTSIDE = 7
+    MAITRED_ACCOUNT_KIND_OUTSIDE = 7,
+    MAITRED_ACCOUNT_KIND_DIRECT = 8
 };
 
 struct maitred_ledger_entry {
@@ -2767,6 +2791,70 @@ struct maitred_units_plan_reply {
     struct maitre_bytes page_token; /* optional */
 };
 
+struct maitred_pay_reconcile_request {
+    struct maitre_id payment;
+    uint64_t version; /* of the payment, read before the processor was asked */
+    enum maitred_reversal_kind kind;
+    const char *reference;
+    uint64_t amount_minor;
+    bool has_returned;
+    bool returned; /* the refund has failed, or the dispute was won */
+};
+
+struct maitred_pay_reply {
+    struct maitre_id payment;
+    enum maitred_pay_state state;
+    uint64_t version;
+    uint64_t amount_minor;
+    const char *currency;
+    const char *action_url; /* optional */
+    struct maitre_bytes cursor; /* optional; the feed position after this change */
+};
+
+struct maitred_pay_set_card_account_request {
+    struct maitre_id provider;
+    const char *account; /* optional; such as acct_1Nv0FGQ9RKHgCVdK */
+    bool has_remove;
+    bool remove; /* instead of an account: new payments go to the operator again */
+};
+
+struct maitred_card_account {
+    struct maitre_id provider;
+    const char *account; /* optional; a Stripe account that is connected to the operator's; absent: the operator is paid */
+};
+
+struct maitred_pay_get_card_account_request {
+    struct maitre_id provider;
+};
+
+enum maitred_mark_action {
+    MAITRED_MARK_ACTION_ADD = 1,
+    MAITRED_MARK_ACTION_ADVANCE = 2,
+    MAITRED_MARK_ACTION_REMOVE = 3
+};
+
+struct maitred_pay_save_mark_request {
+    const char *account;
+    uint64_t read_ms;
+    enum maitred_mark_action action;
+};
+
+/* How far the worker has read the events of one account at the processor. The system shard keeps it. */
+struct maitred_card_mark {
+    const char *account; /* "own" for the account of the worker's key */
+    uint64_t read_ms; /* by the processor's clock */
+};
+
+struct maitred_pay_list_marks_request {
+    const char *after; /* optional */
+};
+
+struct maitred_pay_list_marks_reply {
+    const struct maitred_card_mark *marks;
+    size_t marks_count;
+    bool more;
+};
+
 struct maitred_find_person_request {
     const char *login;
 };
@@ -3362,16 +3450,7 @@ struct maitred_pay_create_request {
     uint64_t amount_minor; /* optional; default: the unpaid part of a hold's deposit, or else of the booking's price */
     const char *currency; /* optional; must match the booking's currency, if there is a booking */
     struct maitre_id provider; /* optional; the provider to pay, if the reservation has several */
-};
-
-struct maitred_pay_reply {
-    struct maitre_id payment;
-    enum maitred_pay_state state;
-    uint64_t version;
-    uint64_t amount_minor;
-    const char *currency;
-    const char *action_url; /* optional */
-    struct maitre_bytes cursor; /* optional; the feed position after this change */
+    const char *return_url; /* optional */
 };
 
 struct maitred_pay_cancel_request {
@@ -4305,6 +4384,16 @@ MAITRE_FIELDS maitred_pay_step_fields[] = {
     {8, sizeof (const char *), offsetof (struct maitred_pay_step, problem), MAITRE_ALONE, NULL},
 };
 MAITRE_LAYOUT maitred_pay_step_layout = {sizeof (struct maitred_pay_step), 8, maitred_pay_step_fields};
+MAITRE_FIELDS maitred_pay_reversal_fields[] = {
+    {1, sizeof (enum maitred_reversal_kind), offsetof (struct maitred_pay_reversal, kind), MAITRE_ALONE, NULL},
+    {2, sizeof (const char *), offsetof (struct maitred_pay_reversal, reference), MAITRE_ALONE, NULL},
+    {3, sizeof (uint64_t), offsetof (struct maitred_pay_reversal, amount_minor), MAITRE_ALONE, NULL},
+    {4, sizeof (uint64_t), offsetof (struct maitred_pay_reversal, booked_minor), MAITRE_ALONE, NULL},
+    {5, sizeof (uint64_t), offsetof (struct maitred_pay_reversal, at_ms), MAITRE_ALONE, NULL},
+    {6, sizeof (uint64_t), offsetof (struct maitred_pay_reversal, receipt), offsetof (struct maitred_pay_reversal, has_receipt), NULL},
+    {7, sizeof (uint64_t), offsetof (struct maitred_pay_reversal, returned_ms), offsetof (struct maitred_pay_reversal, has_returned_ms), NULL},
+};
+MAITRE_LAYOUT maitred_pay_reversal_layout = {sizeof (struct maitred_pay_reversal), 7, maitred_pay_reversal_fields};
 MAITRE_FIELDS maitred_payment_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_payment, payment), MAITRE_ALONE, NULL},
     {2, sizeof (struct maitre_id), offsetof (struct maitred_payment, about), MAITRE_ALONE, NULL},
@@ -4326,8 +4415,11 @@ MAITRE_FIELDS maitred_payment_fields[] = {
     {18, sizeof (const char *), offsetof (struct maitred_payment, action_url), MAITRE_ALONE, NULL},
     {19, sizeof (uint64_t), offsetof (struct maitred_payment, ends_ms), offsetof (struct maitred_payment, has_ends_ms), NULL},
     {20, sizeof (bool), offsetof (struct maitred_payment, in_till), offsetof (struct maitred_payment, has_in_till), NULL},
+    {245, sizeof (const char *), offsetof (struct maitred_payment, return_url), MAITRE_ALONE, NULL},
+    {246, sizeof (const char *), offsetof (struct maitred_payment, card_account), MAITRE_ALONE, NULL},
+    {247, sizeof (struct maitred_pay_reversal), offsetof (struct maitred_payment, reversals), offsetof (struct maitred_payment, reversals_count), &maitred_pay_reversal_layout},
 };
-MAITRE_LAYOUT maitred_payment_layout = {sizeof (struct maitred_payment), 20, maitred_payment_fields};
+MAITRE_LAYOUT maitred_payment_layout = {sizeof (struct maitred_payment), 23, maitred_payment_fields};
 MAITRE_FIELDS maitred_ledger_entry_fields[] = {
     {1, sizeof (enum maitred_account_kind), offsetof (struct maitred_ledger_entry, kind), MAITRE_ALONE, NULL},
     {2, sizeof (const char *), offsetof (struct maitred_ledger_entry, currency), MAITRE_ALONE, NULL},
@@ -5860,6 +5952,60 @@ MAITRE_FIELDS maitred_units_plan_reply_fields[] = {
     {7, sizeof (struct maitre_bytes), offsetof (struct maitred_units_plan_reply, page_token), MAITRE_ALONE, NULL},
 };
 MAITRE_LAYOUT maitred_units_plan_reply_layout = {sizeof (struct maitred_units_plan_reply), 7, maitred_units_plan_reply_fields};
+MAITRE_FIELDS maitred_pay_reconcile_request_fields[] = {
+    {1, sizeof (struct maitre_id), offsetof (struct maitred_pay_reconcile_request, payment), MAITRE_ALONE, NULL},
+    {2, sizeof (uint64_t), offsetof (struct maitred_pay_reconcile_request, version), MAITRE_ALONE, NULL},
+    {3, sizeof (enum maitred_reversal_kind), offsetof (struct maitred_pay_reconcile_request, kind), MAITRE_ALONE, NULL},
+    {4, sizeof (const char *), offsetof (struct maitred_pay_reconcile_request, reference), MAITRE_ALONE, NULL},
+    {5, sizeof (uint64_t), offsetof (struct maitred_pay_reconcile_request, amount_minor), MAITRE_ALONE, NULL},
+    {6, sizeof (bool), offsetof (struct maitred_pay_reconcile_request, returned), offsetof (struct maitred_pay_reconcile_request, has_returned), NULL},
+};
+MAITRE_LAYOUT maitred_pay_reconcile_request_layout = {sizeof (struct maitred_pay_reconcile_request), 6, maitred_pay_reconcile_request_fields};
+MAITRE_FIELDS maitred_pay_reply_fields[] = {
+    {1, sizeof (struct maitre_id), offsetof (struct maitred_pay_reply, payment), MAITRE_ALONE, NULL},
+    {2, sizeof (enum maitred_pay_state), offsetof (struct maitred_pay_reply, state), MAITRE_ALONE, NULL},
+    {3, sizeof (uint64_t), offsetof (struct maitred_pay_reply, version), MAITRE_ALONE, NULL},
+    {4, sizeof (uint64_t), offsetof (struct maitred_pay_reply, amount_minor), MAITRE_ALONE, NULL},
+    {5, sizeof (const char *), offsetof (struct maitred_pay_reply, currency), MAITRE_ALONE, NULL},
+    {6, sizeof (const char *), offsetof (struct maitred_pay_reply, action_url), MAITRE_ALONE, NULL},
+    {40, sizeof (struct maitre_bytes), offsetof (struct maitred_pay_reply, cursor), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_pay_reply_layout = {sizeof (struct maitred_pay_reply), 7, maitred_pay_reply_fields};
+MAITRE_FIELDS maitred_pay_set_card_account_request_fields[] = {
+    {1, sizeof (struct maitre_id), offsetof (struct maitred_pay_set_card_account_request, provider), MAITRE_ALONE, NULL},
+    {2, sizeof (const char *), offsetof (struct maitred_pay_set_card_account_request, account), MAITRE_ALONE, NULL},
+    {3, sizeof (bool), offsetof (struct maitred_pay_set_card_account_request, remove), offsetof (struct maitred_pay_set_card_account_request, has_remove), NULL},
+};
+MAITRE_LAYOUT maitred_pay_set_card_account_request_layout = {sizeof (struct maitred_pay_set_card_account_request), 3, maitred_pay_set_card_account_request_fields};
+MAITRE_FIELDS maitred_card_account_fields[] = {
+    {1, sizeof (struct maitre_id), offsetof (struct maitred_card_account, provider), MAITRE_ALONE, NULL},
+    {2, sizeof (const char *), offsetof (struct maitred_card_account, account), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_card_account_layout = {sizeof (struct maitred_card_account), 2, maitred_card_account_fields};
+MAITRE_FIELDS maitred_pay_get_card_account_request_fields[] = {
+    {1, sizeof (struct maitre_id), offsetof (struct maitred_pay_get_card_account_request, provider), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_pay_get_card_account_request_layout = {sizeof (struct maitred_pay_get_card_account_request), 1, maitred_pay_get_card_account_request_fields};
+MAITRE_FIELDS maitred_pay_save_mark_request_fields[] = {
+    {1, sizeof (const char *), offsetof (struct maitred_pay_save_mark_request, account), MAITRE_ALONE, NULL},
+    {2, sizeof (uint64_t), offsetof (struct maitred_pay_save_mark_request, read_ms), MAITRE_ALONE, NULL},
+    {3, sizeof (enum maitred_mark_action), offsetof (struct maitred_pay_save_mark_request, action), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_pay_save_mark_request_layout = {sizeof (struct maitred_pay_save_mark_request), 3, maitred_pay_save_mark_request_fields};
+MAITRE_FIELDS maitred_card_mark_fields[] = {
+    {1, sizeof (const char *), offsetof (struct maitred_card_mark, account), MAITRE_ALONE, NULL},
+    {2, sizeof (uint64_t), offsetof (struct maitred_card_mark, read_ms), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_card_mark_layout = {sizeof (struct maitred_card_mark), 2, maitred_card_mark_fields};
+MAITRE_FIELDS maitred_pay_list_marks_request_fields[] = {
+    {1, sizeof (const char *), offsetof (struct maitred_pay_list_marks_request, after), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_pay_list_marks_request_layout = {sizeof (struct maitred_pay_list_marks_request), 1, maitred_pay_list_marks_request_fields};
+MAITRE_FIELDS maitred_pay_list_marks_reply_fields[] = {
+    {1, sizeof (struct maitred_card_mark), offsetof (struct maitred_pay_list_marks_reply, marks), offsetof (struct maitred_pay_list_marks_reply, marks_count), &maitred_card_mark_layout},
+    {2, sizeof (bool), offsetof (struct maitred_pay_list_marks_reply, more), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_pay_list_marks_reply_layout = {sizeof (struct maitred_pay_list_marks_reply), 2, maitred_pay_list_marks_reply_fields};
 MAITRE_FIELDS maitred_find_person_request_fields[] = {
     {1, sizeof (const char *), offsetof (struct maitred_find_person_request, login), MAITRE_ALONE, NULL},
 };
@@ -6363,18 +6509,9 @@ MAITRE_FIELDS maitred_pay_create_request_fields[] = {
     {4, sizeof (uint64_t), offsetof (struct maitred_pay_create_request, amount_minor), MAITRE_ALONE, NULL},
     {5, sizeof (const char *), offsetof (struct maitred_pay_create_request, currency), MAITRE_ALONE, NULL},
     {6, sizeof (struct maitre_id), offsetof (struct maitred_pay_create_request, provider), MAITRE_ALONE, NULL},
+    {245, sizeof (const char *), offsetof (struct maitred_pay_create_request, return_url), MAITRE_ALONE, NULL},
 };
-MAITRE_LAYOUT maitred_pay_create_request_layout = {sizeof (struct maitred_pay_create_request), 6, maitred_pay_create_request_fields};
-MAITRE_FIELDS maitred_pay_reply_fields[] = {
-    {1, sizeof (struct maitre_id), offsetof (struct maitred_pay_reply, payment), MAITRE_ALONE, NULL},
-    {2, sizeof (enum maitred_pay_state), offsetof (struct maitred_pay_reply, state), MAITRE_ALONE, NULL},
-    {3, sizeof (uint64_t), offsetof (struct maitred_pay_reply, version), MAITRE_ALONE, NULL},
-    {4, sizeof (uint64_t), offsetof (struct maitred_pay_reply, amount_minor), MAITRE_ALONE, NULL},
-    {5, sizeof (const char *), offsetof (struct maitred_pay_reply, currency), MAITRE_ALONE, NULL},
-    {6, sizeof (const char *), offsetof (struct maitred_pay_reply, action_url), MAITRE_ALONE, NULL},
-    {40, sizeof (struct maitre_bytes), offsetof (struct maitred_pay_reply, cursor), MAITRE_ALONE, NULL},
-};
-MAITRE_LAYOUT maitred_pay_reply_layout = {sizeof (struct maitred_pay_reply), 7, maitred_pay_reply_fields};
+MAITRE_LAYOUT maitred_pay_create_request_layout = {sizeof (struct maitred_pay_create_request), 7, maitred_pay_create_request_fields};
 MAITRE_FIELDS maitred_pay_cancel_request_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_pay_cancel_request, payment), MAITRE_ALONE, NULL},
 };
@@ -7223,6 +7360,23 @@ MAITRED_LIST (maitred_units_plan_offers, "units.Plan", 3, maitred_units_plan_req
 MAITRED_LIST (maitred_units_plan_units, "units.Plan", 4, maitred_units_plan_request, maitred_units_plan_reply, struct maitred_unit)
 MAITRED_LIST (maitred_stays, "units.Plan", 5, maitred_units_plan_request, maitred_units_plan_reply, struct maitred_plan_stay)
 MAITRED_LIST (maitred_blocks, "units.Plan", 6, maitred_units_plan_request, maitred_units_plan_reply, struct maitred_unit_block)
+
+/* who: operators, for maitre-worker; touches: the payment, its bill, the ledger, a receipt */
+MAITRED_CALL (maitred_pay_reconcile, "pay.Reconcile", maitred_pay_reconcile_request, maitred_pay_reply)
+
+/* Sends a provider's new card payments to its own Stripe account, or with `remove` to the operator's again. For operators.
+ * who: operators; touches: where the provider's new card payments go */
+MAITRED_CALL (maitred_pay_set_card_account, "pay.SetCardAccount", maitred_pay_set_card_account_request, maitred_card_account)
+
+/* Returns the Stripe account that receives a provider's card payments. For the provider's owner.
+ * who: the provider's owner, operators; touches: reads where the provider's card payments go */
+MAITRED_CALL (maitred_pay_get_card_account, "pay.GetCardAccount", maitred_pay_get_card_account_request, maitred_card_account)
+
+/* who: operators, for maitre-worker; touches: how far the processor's events were read */
+MAITRED_CALL (maitred_pay_save_mark, "pay.SaveMark", maitred_pay_save_mark_request, maitred_card_mark)
+
+/* who: operators, for maitre-worker; touches: reads how far the processor's events were read */
+MAITRED_CALL (maitred_pay_list_marks, "pay.ListMarks", maitred_pay_list_marks_request, maitred_pay_list_marks_reply)
 
 /* Finds a person by login, and returns the id of the caller's conversation with them.
  * who: users and API keys; touches: reads whether there is such a user, and his name */

@@ -350,12 +350,27 @@ const struct method methods[METHOD_COUNT] = {
     {.name = "cluster.ChangeKeyring", .number = 151, .class = METHOD_SYSTEM_WRITE,
      .request = &change_keyring_request_type, .reply = &change_keyring_reply_type,
      .route = ROUTE_NONE, .route_path = "", .route_steps_count = 0, .rules = 2},
+    {.name = "pay.Reconcile", .number = 152, .class = METHOD_WRITE,
+     .request = &pay_reconcile_request_type, .reply = &pay_reply_type,
+     .route = ROUTE_ID, .route_path = "payment", .route_steps_count = 1, .route_steps = {0}, .rules = 3},
+    {.name = "pay.SetCardAccount", .number = 153, .class = METHOD_WRITE,
+     .request = &pay_set_card_account_request_type, .reply = &card_account_type,
+     .route = ROUTE_ID, .route_path = "provider", .route_steps_count = 1, .route_steps = {0}, .rules = 3},
+    {.name = "pay.GetCardAccount", .number = 154, .class = METHOD_READ,
+     .request = &pay_get_card_account_request_type, .reply = &card_account_type,
+     .route = ROUTE_ID, .route_path = "provider", .route_steps_count = 1, .route_steps = {0}, .rules = 3},
+    {.name = "pay.SaveMark", .number = 155, .class = METHOD_SYSTEM_WRITE,
+     .request = &pay_save_mark_request_type, .reply = &card_mark_type,
+     .route = ROUTE_NONE, .route_path = "", .route_steps_count = 0, .rules = 3},
     {.name = "cluster.KeepNode", .number = 156, .class = METHOD_SYSTEM_WRITE,
      .request = &keep_node_request_type, .reply = &keep_node_reply_type,
      .route = ROUTE_NONE, .route_path = "", .route_steps_count = 0, .rules = 2},
     {.name = "cluster.PauseMoves", .number = 157, .class = METHOD_SYSTEM_WRITE,
      .request = &pause_moves_request_type, .reply = &pause_moves_reply_type,
      .route = ROUTE_NONE, .route_path = "", .route_steps_count = 0, .rules = 2},
+    {.name = "pay.ListMarks", .number = 158, .class = METHOD_SYSTEM_READ,
+     .request = &pay_list_marks_request_type, .reply = &pay_list_marks_reply_type,
+     .route = ROUTE_NONE, .route_path = "", .route_steps_count = 0, .rules = 3},
     {.name = "message.FindPerson", .number = 160, .class = METHOD_READ,
      .request = &find_person_request_type, .reply = &find_person_reply_type,
      .route = ROUTE_LOGIN, .route_path = "login", .route_steps_count = 1, .route_steps = {0}, .rules = 2},
@@ -585,8 +600,8 @@ const struct method methods[METHOD_COUNT] = {
 
 /* Ascending names. */
 static const uint16_t by_name[METHOD_COUNT] = {
-    148, /* address.Report */
-    147, /* address.Validate */
+    153, /* address.Report */
+    152, /* address.Validate */
     0, /* auth.AllowReset */
     17, /* auth.ChangePassword */
     12, /* auth.CreateApiKey */
@@ -596,7 +611,7 @@ static const uint16_t by_name[METHOD_COUNT] = {
     4, /* auth.Export */
     19, /* auth.FindUser */
     34, /* auth.ForgotPassword */
-    166, /* auth.GetContact */
+    171, /* auth.GetContact */
     2, /* auth.GetProfile */
     18, /* auth.GetUser */
     35, /* auth.IssueReset */
@@ -623,41 +638,41 @@ static const uint16_t by_name[METHOD_COUNT] = {
     81, /* call.TakeKey */
     30, /* catalog.AddMembers */
     27, /* catalog.AdjustCapacity */
-    191, /* catalog.ArchiveOffer */
-    190, /* catalog.ClaimShortName */
-    150, /* catalog.DeletePromotion */
-    187, /* catalog.FindShortName */
+    196, /* catalog.ArchiveOffer */
+    195, /* catalog.ClaimShortName */
+    155, /* catalog.DeletePromotion */
+    192, /* catalog.FindShortName */
     28, /* catalog.Get */
-    176, /* catalog.GetDays */
+    181, /* catalog.GetDays */
     29, /* catalog.List */
     32, /* catalog.ListMembers */
     33, /* catalog.ListMissingMembers */
-    151, /* catalog.ListPromotions */
-    188, /* catalog.ListShortNames */
-    179, /* catalog.PatchOffer */
-    178, /* catalog.PatchProvider */
-    189, /* catalog.PrepareShortName */
+    156, /* catalog.ListPromotions */
+    193, /* catalog.ListShortNames */
+    184, /* catalog.PatchOffer */
+    183, /* catalog.PatchProvider */
+    194, /* catalog.PrepareShortName */
     25, /* catalog.PutOffer */
-    149, /* catalog.PutPromotion */
+    154, /* catalog.PutPromotion */
     24, /* catalog.PutProvider */
-    186, /* catalog.ReleaseShortName */
+    191, /* catalog.ReleaseShortName */
     31, /* catalog.RemoveMember */
-    192, /* catalog.RestoreOffer */
-    175, /* catalog.SetDays */
+    197, /* catalog.RestoreOffer */
+    180, /* catalog.SetDays */
     41, /* catalog.SetHours */
     26, /* catalog.SetOfferState */
-    185, /* catalog.SetShortName */
+    190, /* catalog.SetShortName */
     99, /* cluster.BindFolder */
     115, /* cluster.ChangeKeyring */
     113, /* cluster.ChangeKeys */
     104, /* cluster.InjectFault */
     107, /* cluster.Invite */
     112, /* cluster.Join */
-    116, /* cluster.KeepNode */
+    120, /* cluster.KeepNode */
     114, /* cluster.Keyring */
     93, /* cluster.Members */
     100, /* cluster.NoteMoves */
-    117, /* cluster.PauseMoves */
+    121, /* cluster.PauseMoves */
     98, /* cluster.Placement */
     111, /* cluster.RemoveNode */
     97, /* cluster.ReplaceNode */
@@ -675,28 +690,28 @@ static const uint16_t by_name[METHOD_COUNT] = {
     72, /* events.Read */
     73, /* events.Tell */
     108, /* health.Check */
-    137, /* hook.Disable */
-    142, /* hook.List */
-    140, /* hook.Put */
-    141, /* hook.Remove */
-    127, /* invoice.Create */
-    129, /* invoice.Credit */
-    130, /* invoice.Get */
-    131, /* invoice.List */
-    128, /* invoice.Preview */
+    142, /* hook.Disable */
+    147, /* hook.List */
+    145, /* hook.Put */
+    146, /* hook.Remove */
+    132, /* invoice.Create */
+    134, /* invoice.Credit */
+    135, /* invoice.Get */
+    136, /* invoice.List */
+    133, /* invoice.Preview */
     66, /* menu.Get */
     69, /* menu.Pause */
     67, /* menu.SetSoldOut */
     68, /* menu.SetStock */
-    123, /* message.Ack */
-    120, /* message.AddPeople */
-    118, /* message.FindPerson */
-    125, /* message.Get */
-    121, /* message.Leave */
-    126, /* message.List */
-    124, /* message.Read */
-    122, /* message.Send */
-    119, /* message.Start */
+    128, /* message.Ack */
+    125, /* message.AddPeople */
+    123, /* message.FindPerson */
+    130, /* message.Get */
+    126, /* message.Leave */
+    131, /* message.List */
+    129, /* message.Read */
+    127, /* message.Send */
+    124, /* message.Start */
     62, /* order.Advance */
     65, /* order.Change */
     71, /* order.Find */
@@ -705,29 +720,34 @@ static const uint16_t by_name[METHOD_COUNT] = {
     70, /* order.ListDue */
     61, /* order.Place */
     60, /* order.Quote */
-    168, /* order.Update */
-    159, /* pay.Bill */
-    155, /* pay.Cancel */
-    154, /* pay.Create */
-    165, /* pay.Draw */
-    164, /* pay.Enter */
-    158, /* pay.Get */
-    160, /* pay.List */
-    161, /* pay.Receipts */
-    156, /* pay.Refund */
-    162, /* pay.Report */
-    157, /* pay.Resolve */
-    163, /* pay.Statement */
-    180, /* photo.Create */
-    183, /* photo.Delete */
-    184, /* photo.Read */
-    182, /* photo.Update */
-    181, /* photo.Write */
+    173, /* order.Update */
+    164, /* pay.Bill */
+    160, /* pay.Cancel */
+    159, /* pay.Create */
+    170, /* pay.Draw */
+    169, /* pay.Enter */
+    163, /* pay.Get */
+    118, /* pay.GetCardAccount */
+    165, /* pay.List */
+    122, /* pay.ListMarks */
+    166, /* pay.Receipts */
+    116, /* pay.Reconcile */
+    161, /* pay.Refund */
+    167, /* pay.Report */
+    162, /* pay.Resolve */
+    119, /* pay.SaveMark */
+    117, /* pay.SetCardAccount */
+    168, /* pay.Statement */
+    185, /* photo.Create */
+    188, /* photo.Delete */
+    189, /* photo.Read */
+    187, /* photo.Update */
+    186, /* photo.Write */
     109, /* reflect.Schema */
-    144, /* report.Covers */
-    143, /* report.Occupancy */
-    145, /* report.Sales */
-    146, /* report.Takings */
+    149, /* report.Covers */
+    148, /* report.Occupancy */
+    150, /* report.Sales */
+    151, /* report.Takings */
     50, /* reserve.Cancel */
     56, /* reserve.CheckIn */
     57, /* reserve.CheckOut */
@@ -739,17 +759,17 @@ static const uint16_t by_name[METHOD_COUNT] = {
     53, /* reserve.List */
     51, /* reserve.Move */
     58, /* reserve.NoShow */
-    152, /* reserve.PostCharge */
+    157, /* reserve.PostCharge */
     54, /* reserve.Prolong */
-    169, /* reserve.Quote */
-    171, /* reserve.QuoteCancel */
-    170, /* reserve.QuoteMove */
-    174, /* reserve.Reinstate */
+    174, /* reserve.Quote */
+    176, /* reserve.QuoteCancel */
+    175, /* reserve.QuoteMove */
+    179, /* reserve.Reinstate */
     49, /* reserve.Release */
-    173, /* reserve.Undo */
-    167, /* reserve.Update */
-    153, /* reserve.VoidCharge */
-    177, /* reserve.WaiveFee */
+    178, /* reserve.Undo */
+    172, /* reserve.Update */
+    158, /* reserve.VoidCharge */
+    182, /* reserve.WaiveFee */
     44, /* tables.Combinations */
     42, /* tables.Combine */
     46, /* tables.Covers */
@@ -758,7 +778,7 @@ static const uint16_t by_name[METHOD_COUNT] = {
     76, /* txn.Follow */
     78, /* txn.Look */
     75, /* txn.Prepare */
-    172, /* txn.Quote */
+    177, /* txn.Quote */
     77, /* txn.Settle */
     79, /* txn.Try */
     82, /* units.Add */
@@ -771,13 +791,13 @@ static const uint16_t by_name[METHOD_COUNT] = {
     84, /* units.Remove */
     89, /* units.Unblock */
     83, /* units.Update */
-    132, /* work.Lead */
-    135, /* work.List */
-    139, /* work.Missed */
-    133, /* work.Open */
-    138, /* work.Reminders */
-    136, /* work.Retry */
-    134, /* work.Save */
+    137, /* work.Lead */
+    140, /* work.List */
+    144, /* work.Missed */
+    138, /* work.Open */
+    143, /* work.Reminders */
+    141, /* work.Retry */
+    139, /* work.Save */
 };
 
 /* Index plus one; 0 is no method. */
@@ -898,83 +918,88 @@ static const uint16_t by_number[METHOD_NUMBER_MAX + 1] = {
     [149] = 114,
     [150] = 115,
     [151] = 116,
-    [156] = 117,
-    [157] = 118,
-    [160] = 119,
-    [161] = 120,
-    [162] = 121,
-    [163] = 122,
-    [164] = 123,
-    [165] = 124,
-    [166] = 125,
-    [167] = 126,
-    [168] = 127,
-    [169] = 128,
-    [170] = 129,
-    [171] = 130,
-    [172] = 131,
-    [173] = 132,
-    [176] = 133,
-    [177] = 134,
-    [178] = 135,
-    [179] = 136,
-    [180] = 137,
-    [181] = 138,
-    [182] = 139,
-    [183] = 140,
-    [184] = 141,
-    [185] = 142,
-    [186] = 143,
-    [187] = 144,
-    [188] = 145,
-    [189] = 146,
-    [190] = 147,
-    [192] = 148,
-    [193] = 149,
-    [194] = 150,
-    [195] = 151,
-    [196] = 152,
-    [197] = 153,
-    [198] = 154,
-    [208] = 155,
-    [209] = 156,
-    [210] = 157,
-    [211] = 158,
-    [212] = 159,
-    [213] = 160,
-    [214] = 161,
-    [215] = 162,
-    [216] = 163,
-    [217] = 164,
-    [218] = 165,
-    [219] = 166,
-    [224] = 167,
-    [225] = 168,
-    [226] = 169,
-    [228] = 170,
-    [229] = 171,
-    [230] = 172,
-    [231] = 173,
-    [232] = 174,
-    [233] = 175,
-    [234] = 176,
-    [235] = 177,
-    [236] = 178,
-    [240] = 179,
-    [241] = 180,
-    [242] = 181,
-    [243] = 182,
-    [244] = 183,
-    [245] = 184,
-    [246] = 185,
-    [247] = 186,
-    [248] = 187,
-    [249] = 188,
-    [250] = 189,
-    [251] = 190,
-    [252] = 191,
-    [253] = 192,
-    [254] = 193,
+    [152] = 117,
+    [153] = 118,
+    [154] = 119,
+    [155] = 120,
+    [156] = 121,
+    [157] = 122,
+    [158] = 123,
+    [160] = 124,
+    [161] = 125,
+    [162] = 126,
+    [163] = 127,
+    [164] = 128,
+    [165] = 129,
+    [166] = 130,
+    [167] = 131,
+    [168] = 132,
+    [169] = 133,
+    [170] = 134,
+    [171] = 135,
+    [172] = 136,
+    [173] = 137,
+    [176] = 138,
+    [177] = 139,
+    [178] = 140,
+    [179] = 141,
+    [180] = 142,
+    [181] = 143,
+    [182] = 144,
+    [183] = 145,
+    [184] = 146,
+    [185] = 147,
+    [186] = 148,
+    [187] = 149,
+    [188] = 150,
+    [189] = 151,
+    [190] = 152,
+    [192] = 153,
+    [193] = 154,
+    [194] = 155,
+    [195] = 156,
+    [196] = 157,
+    [197] = 158,
+    [198] = 159,
+    [208] = 160,
+    [209] = 161,
+    [210] = 162,
+    [211] = 163,
+    [212] = 164,
+    [213] = 165,
+    [214] = 166,
+    [215] = 167,
+    [216] = 168,
+    [217] = 169,
+    [218] = 170,
+    [219] = 171,
+    [224] = 172,
+    [225] = 173,
+    [226] = 174,
+    [228] = 175,
+    [229] = 176,
+    [230] = 177,
+    [231] = 178,
+    [232] = 179,
+    [233] = 180,
+    [234] = 181,
+    [235] = 182,
+    [236] = 183,
+    [240] = 184,
+    [241] = 185,
+    [242] = 186,
+    [243] = 187,
+    [244] = 188,
+    [245] = 189,
+    [246] = 190,
+    [247] = 191,
+    [248] = 192,
+    [249] = 193,
+    [250] = 194,
+    [251] = 195,
+    [252] = 196,
+    [253] = 197,
+    [254] = 198,
 };
 
 const struct method *method_by_name (struct bytes name)

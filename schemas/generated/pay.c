@@ -41,6 +41,19 @@ static const struct codec_enum_value pay_result_values[] = {
 };
 const struct codec_enum pay_result_enum = {"pay_result", pay_result_values, 4};
 
+static const struct codec_enum_value reversal_kind_values[] = {
+    {"refund", 1},
+    {"dispute", 2},
+};
+const struct codec_enum reversal_kind_enum = {"reversal_kind", reversal_kind_values, 2};
+
+static const struct codec_enum_value mark_action_values[] = {
+    {"add", 1},
+    {"advance", 2},
+    {"remove", 3},
+};
+const struct codec_enum mark_action_enum = {"mark_action", mark_action_values, 3};
+
 static const struct codec_enum_value account_kind_values[] = {
     {"wallet", 1},
     {"held", 2},
@@ -49,8 +62,9 @@ static const struct codec_enum_value account_kind_values[] = {
     {"desk", 5},
     {"shards", 6},
     {"outside", 7},
+    {"direct", 8},
 };
-const struct codec_enum account_kind_enum = {"account_kind", account_kind_values, 7};
+const struct codec_enum account_kind_enum = {"account_kind", account_kind_values, 8};
 
 static const struct codec_field pay_step_fields[] = {
     {.name = "number", .key = 1, .kind = CODEC_UINT,
@@ -98,6 +112,49 @@ const struct codec_type pay_step_type = {
     .required = UINT64_C (0x1f),
     .encoded_max = PAY_STEP_ENCODED_MAX,
     .arena_max = PAY_STEP_ARENA_MAX,
+};
+
+static const struct codec_field pay_reversal_fields[] = {
+    {.name = "kind", .key = 1, .kind = CODEC_ENUM,
+     .expected = "must be one of refund, dispute",
+     .offset = offsetof (struct pay_reversal, kind), .element_size = sizeof (uint64_t),
+     .min = 1, .max = 2, .enumeration = &reversal_kind_enum},
+    {.name = "reference", .key = 2, .kind = CODEC_TEXT,
+     .expected = "must be a text of 1..100 bytes",
+     .offset = offsetof (struct pay_reversal, reference), .element_size = sizeof (struct bytes),
+     .min = UINT64_C (1), .max = UINT64_C (100)},
+    {.name = "amount_minor", .key = 3, .kind = CODEC_UINT,
+     .expected = "must be 0..1000000000000",
+     .offset = offsetof (struct pay_reversal, amount_minor), .element_size = sizeof (uint64_t),
+     .min = UINT64_C (0), .max = UINT64_C (1000000000000)},
+    {.name = "booked_minor", .key = 4, .kind = CODEC_UINT,
+     .expected = "must be 0..1000000000000",
+     .offset = offsetof (struct pay_reversal, booked_minor), .element_size = sizeof (uint64_t),
+     .min = UINT64_C (0), .max = UINT64_C (1000000000000)},
+    {.name = "at_ms", .key = 5, .kind = CODEC_UINT,
+     .expected = "must be an unsigned integer",
+     .offset = offsetof (struct pay_reversal, at_ms), .element_size = sizeof (uint64_t),
+     .min = UINT64_C (0), .max = UINT64_C (18446744073709551615)},
+    {.name = "receipt", .key = 6, .kind = CODEC_UINT,
+     .expected = "must be an unsigned integer",
+     .offset = offsetof (struct pay_reversal, receipt), .element_size = sizeof (uint64_t),
+     .optional = true, .has_offset = offsetof (struct pay_reversal, has_receipt),
+     .min = UINT64_C (0), .max = UINT64_C (18446744073709551615)},
+    {.name = "returned_ms", .key = 7, .kind = CODEC_UINT,
+     .expected = "must be an unsigned integer",
+     .offset = offsetof (struct pay_reversal, returned_ms), .element_size = sizeof (uint64_t),
+     .optional = true, .has_offset = offsetof (struct pay_reversal, has_returned_ms),
+     .min = UINT64_C (0), .max = UINT64_C (18446744073709551615)},
+};
+const struct codec_type pay_reversal_type = {
+    .name = "pay_reversal",
+    .fields = pay_reversal_fields,
+    .field_count = 7,
+    .size = sizeof (struct pay_reversal),
+    .depth = 1,
+    .required = UINT64_C (0x1f),
+    .encoded_max = PAY_REVERSAL_ENCODED_MAX,
+    .arena_max = PAY_REVERSAL_ARENA_MAX,
 };
 
 static const struct codec_field payment_fields[] = {
@@ -191,11 +248,32 @@ static const struct codec_field payment_fields[] = {
      .optional = true, .has_offset = offsetof (struct payment, has_in_till),
      .rules = 3,
      .min = UINT64_C (0), .max = UINT64_C (1)},
+    {.name = "return_url", .key = 245, .kind = CODEC_TEXT,
+     .expected = "must be a text of 1..1000 bytes",
+     .offset = offsetof (struct payment, return_url), .element_size = sizeof (struct bytes),
+     .optional = true, .has_offset = offsetof (struct payment, has_return_url),
+     .rules = 3,
+     .min = UINT64_C (1), .max = UINT64_C (1000)},
+    {.name = "card_account", .key = 246, .kind = CODEC_TEXT,
+     .expected = "must be a text of 1..80 bytes",
+     .offset = offsetof (struct payment, card_account), .element_size = sizeof (struct bytes),
+     .optional = true, .has_offset = offsetof (struct payment, has_card_account),
+     .rules = 3,
+     .min = UINT64_C (1), .max = UINT64_C (80)},
+    {.name = "reversals", .key = 247, .kind = CODEC_MAP,
+     .expected = "must be a map",
+     .offset = offsetof (struct payment, reversals), .element_size = sizeof (struct pay_reversal),
+     .optional = true, .has_offset = offsetof (struct payment, has_reversals),
+     .array = true, .count_offset = offsetof (struct payment, reversals_count),
+     .count_min = 1, .count_max = 32,
+     .count_expected = "must have 1..32 elements",
+     .rules = 3,
+     .type = &pay_reversal_type},
 };
 const struct codec_type payment_type = {
     .name = "payment",
     .fields = payment_fields,
-    .field_count = 20,
+    .field_count = 23,
     .size = sizeof (struct payment),
     .depth = 2,
     .rules = 3,
@@ -586,13 +664,20 @@ static const struct codec_field pay_create_request_fields[] = {
      .offset = offsetof (struct pay_create_request, provider), .element_size = sizeof (struct id),
      .optional = true, .has_offset = offsetof (struct pay_create_request, has_provider),
      .min = UINT64_C (16), .max = UINT64_C (16)},
+    {.name = "return_url", .key = 245, .kind = CODEC_TEXT,
+     .expected = "must be a text of 1..1000 bytes",
+     .offset = offsetof (struct pay_create_request, return_url), .element_size = sizeof (struct bytes),
+     .optional = true, .has_offset = offsetof (struct pay_create_request, has_return_url),
+     .rules = 3,
+     .min = UINT64_C (1), .max = UINT64_C (1000)},
 };
 const struct codec_type pay_create_request_type = {
     .name = "pay_create_request",
     .fields = pay_create_request_fields,
-    .field_count = 6,
+    .field_count = 7,
     .size = sizeof (struct pay_create_request),
     .depth = 1,
+    .rules = 3,
     .required = UINT64_C (0x7),
     .encoded_max = PAY_CREATE_REQUEST_ENCODED_MAX,
     .arena_max = PAY_CREATE_REQUEST_ARENA_MAX,
@@ -971,11 +1056,203 @@ const struct codec_type pay_report_request_type = {
     .arena_max = PAY_REPORT_REQUEST_ARENA_MAX,
 };
 
+static const struct codec_field pay_reconcile_request_fields[] = {
+    {.name = "payment", .key = 1, .kind = CODEC_ID,
+     .expected = "must be an id of 16 bytes",
+     .offset = offsetof (struct pay_reconcile_request, payment), .element_size = sizeof (struct id),
+     .min = UINT64_C (16), .max = UINT64_C (16)},
+    {.name = "version", .key = 2, .kind = CODEC_UINT,
+     .expected = "must be an unsigned integer",
+     .offset = offsetof (struct pay_reconcile_request, version), .element_size = sizeof (uint64_t),
+     .min = UINT64_C (0), .max = UINT64_C (18446744073709551615)},
+    {.name = "kind", .key = 3, .kind = CODEC_ENUM,
+     .expected = "must be one of refund, dispute",
+     .offset = offsetof (struct pay_reconcile_request, kind), .element_size = sizeof (uint64_t),
+     .min = 1, .max = 2, .enumeration = &reversal_kind_enum},
+    {.name = "reference", .key = 4, .kind = CODEC_TEXT,
+     .expected = "must be a text of 1..100 bytes",
+     .offset = offsetof (struct pay_reconcile_request, reference), .element_size = sizeof (struct bytes),
+     .min = UINT64_C (1), .max = UINT64_C (100)},
+    {.name = "amount_minor", .key = 5, .kind = CODEC_UINT,
+     .expected = "must be 1..1000000000000",
+     .offset = offsetof (struct pay_reconcile_request, amount_minor), .element_size = sizeof (uint64_t),
+     .min = UINT64_C (1), .max = UINT64_C (1000000000000)},
+    {.name = "returned", .key = 6, .kind = CODEC_BOOL,
+     .expected = "must be true or false",
+     .offset = offsetof (struct pay_reconcile_request, returned), .element_size = sizeof (bool),
+     .optional = true, .has_offset = offsetof (struct pay_reconcile_request, has_returned),
+     .min = UINT64_C (0), .max = UINT64_C (1)},
+};
+const struct codec_type pay_reconcile_request_type = {
+    .name = "pay_reconcile_request",
+    .fields = pay_reconcile_request_fields,
+    .field_count = 6,
+    .size = sizeof (struct pay_reconcile_request),
+    .depth = 1,
+    .required = UINT64_C (0x1f),
+    .encoded_max = PAY_RECONCILE_REQUEST_ENCODED_MAX,
+    .arena_max = PAY_RECONCILE_REQUEST_ARENA_MAX,
+};
+
+static const struct codec_field card_mark_fields[] = {
+    {.name = "account", .key = 1, .kind = CODEC_TEXT,
+     .expected = "must be a text of 1..80 bytes",
+     .offset = offsetof (struct card_mark, account), .element_size = sizeof (struct bytes),
+     .min = UINT64_C (1), .max = UINT64_C (80)},
+    {.name = "read_ms", .key = 2, .kind = CODEC_UINT,
+     .expected = "must be an unsigned integer",
+     .offset = offsetof (struct card_mark, read_ms), .element_size = sizeof (uint64_t),
+     .min = UINT64_C (0), .max = UINT64_C (18446744073709551615)},
+};
+const struct codec_type card_mark_type = {
+    .name = "card_mark",
+    .fields = card_mark_fields,
+    .field_count = 2,
+    .size = sizeof (struct card_mark),
+    .depth = 1,
+    .required = UINT64_C (0x3),
+    .encoded_max = CARD_MARK_ENCODED_MAX,
+    .arena_max = CARD_MARK_ARENA_MAX,
+};
+
+static const struct codec_field pay_save_mark_request_fields[] = {
+    {.name = "account", .key = 1, .kind = CODEC_TEXT,
+     .expected = "must be a text of 1..80 bytes",
+     .offset = offsetof (struct pay_save_mark_request, account), .element_size = sizeof (struct bytes),
+     .min = UINT64_C (1), .max = UINT64_C (80)},
+    {.name = "read_ms", .key = 2, .kind = CODEC_UINT,
+     .expected = "must be an unsigned integer",
+     .offset = offsetof (struct pay_save_mark_request, read_ms), .element_size = sizeof (uint64_t),
+     .min = UINT64_C (0), .max = UINT64_C (18446744073709551615)},
+    {.name = "action", .key = 3, .kind = CODEC_ENUM,
+     .expected = "must be one of add, advance, remove",
+     .offset = offsetof (struct pay_save_mark_request, action), .element_size = sizeof (uint64_t),
+     .min = 1, .max = 3, .enumeration = &mark_action_enum},
+};
+const struct codec_type pay_save_mark_request_type = {
+    .name = "pay_save_mark_request",
+    .fields = pay_save_mark_request_fields,
+    .field_count = 3,
+    .size = sizeof (struct pay_save_mark_request),
+    .depth = 1,
+    .required = UINT64_C (0x7),
+    .encoded_max = PAY_SAVE_MARK_REQUEST_ENCODED_MAX,
+    .arena_max = PAY_SAVE_MARK_REQUEST_ARENA_MAX,
+};
+
+static const struct codec_field pay_list_marks_request_fields[] = {
+    {.name = "after", .key = 1, .kind = CODEC_TEXT,
+     .expected = "must be a text of 1..80 bytes",
+     .offset = offsetof (struct pay_list_marks_request, after), .element_size = sizeof (struct bytes),
+     .optional = true, .has_offset = offsetof (struct pay_list_marks_request, has_after),
+     .min = UINT64_C (1), .max = UINT64_C (80)},
+};
+const struct codec_type pay_list_marks_request_type = {
+    .name = "pay_list_marks_request",
+    .fields = pay_list_marks_request_fields,
+    .field_count = 1,
+    .size = sizeof (struct pay_list_marks_request),
+    .depth = 1,
+    .required = UINT64_C (0x0),
+    .encoded_max = PAY_LIST_MARKS_REQUEST_ENCODED_MAX,
+    .arena_max = PAY_LIST_MARKS_REQUEST_ARENA_MAX,
+};
+
+static const struct codec_field pay_list_marks_reply_fields[] = {
+    {.name = "marks", .key = 1, .kind = CODEC_MAP,
+     .expected = "must be a map",
+     .offset = offsetof (struct pay_list_marks_reply, marks), .element_size = sizeof (struct card_mark),
+     .array = true, .count_offset = offsetof (struct pay_list_marks_reply, marks_count),
+     .count_min = 0, .count_max = 100,
+     .count_expected = "must have 0..100 elements",
+     .type = &card_mark_type},
+    {.name = "more", .key = 2, .kind = CODEC_BOOL,
+     .expected = "must be true or false",
+     .offset = offsetof (struct pay_list_marks_reply, more), .element_size = sizeof (bool),
+     .min = UINT64_C (0), .max = UINT64_C (1)},
+};
+const struct codec_type pay_list_marks_reply_type = {
+    .name = "pay_list_marks_reply",
+    .fields = pay_list_marks_reply_fields,
+    .field_count = 2,
+    .size = sizeof (struct pay_list_marks_reply),
+    .depth = 2,
+    .required = UINT64_C (0x3),
+    .encoded_max = PAY_LIST_MARKS_REPLY_ENCODED_MAX,
+    .arena_max = PAY_LIST_MARKS_REPLY_ARENA_MAX,
+};
+
+static const struct codec_field card_account_fields[] = {
+    {.name = "provider", .key = 1, .kind = CODEC_ID,
+     .expected = "must be an id of 16 bytes",
+     .offset = offsetof (struct card_account, provider), .element_size = sizeof (struct id),
+     .min = UINT64_C (16), .max = UINT64_C (16)},
+    {.name = "account", .key = 2, .kind = CODEC_TEXT,
+     .expected = "must be a text of 1..80 bytes",
+     .offset = offsetof (struct card_account, account), .element_size = sizeof (struct bytes),
+     .optional = true, .has_offset = offsetof (struct card_account, has_account),
+     .min = UINT64_C (1), .max = UINT64_C (80)},
+};
+const struct codec_type card_account_type = {
+    .name = "card_account",
+    .fields = card_account_fields,
+    .field_count = 2,
+    .size = sizeof (struct card_account),
+    .depth = 1,
+    .required = UINT64_C (0x1),
+    .encoded_max = CARD_ACCOUNT_ENCODED_MAX,
+    .arena_max = CARD_ACCOUNT_ARENA_MAX,
+};
+
+static const struct codec_field pay_set_card_account_request_fields[] = {
+    {.name = "provider", .key = 1, .kind = CODEC_ID,
+     .expected = "must be an id of 16 bytes",
+     .offset = offsetof (struct pay_set_card_account_request, provider), .element_size = sizeof (struct id),
+     .min = UINT64_C (16), .max = UINT64_C (16)},
+    {.name = "account", .key = 2, .kind = CODEC_TEXT,
+     .expected = "must be a text of 1..80 bytes",
+     .offset = offsetof (struct pay_set_card_account_request, account), .element_size = sizeof (struct bytes),
+     .optional = true, .has_offset = offsetof (struct pay_set_card_account_request, has_account),
+     .min = UINT64_C (1), .max = UINT64_C (80)},
+    {.name = "remove", .key = 3, .kind = CODEC_BOOL,
+     .expected = "must be true or false",
+     .offset = offsetof (struct pay_set_card_account_request, remove), .element_size = sizeof (bool),
+     .optional = true, .has_offset = offsetof (struct pay_set_card_account_request, has_remove),
+     .min = UINT64_C (0), .max = UINT64_C (1)},
+};
+const struct codec_type pay_set_card_account_request_type = {
+    .name = "pay_set_card_account_request",
+    .fields = pay_set_card_account_request_fields,
+    .field_count = 3,
+    .size = sizeof (struct pay_set_card_account_request),
+    .depth = 1,
+    .required = UINT64_C (0x1),
+    .encoded_max = PAY_SET_CARD_ACCOUNT_REQUEST_ENCODED_MAX,
+    .arena_max = PAY_SET_CARD_ACCOUNT_REQUEST_ARENA_MAX,
+};
+
+static const struct codec_field pay_get_card_account_request_fields[] = {
+    {.name = "provider", .key = 1, .kind = CODEC_ID,
+     .expected = "must be an id of 16 bytes",
+     .offset = offsetof (struct pay_get_card_account_request, provider), .element_size = sizeof (struct id),
+     .min = UINT64_C (16), .max = UINT64_C (16)},
+};
+const struct codec_type pay_get_card_account_request_type = {
+    .name = "pay_get_card_account_request",
+    .fields = pay_get_card_account_request_fields,
+    .field_count = 1,
+    .size = sizeof (struct pay_get_card_account_request),
+    .depth = 1,
+    .required = UINT64_C (0x1),
+    .encoded_max = PAY_GET_CARD_ACCOUNT_REQUEST_ENCODED_MAX,
+    .arena_max = PAY_GET_CARD_ACCOUNT_REQUEST_ARENA_MAX,
+};
+
 static const struct codec_field account_fields[] = {
     {.name = "kind", .key = 1, .kind = CODEC_ENUM,
-     .expected = "must be one of wallet, held, provider, card, desk, shards, outside",
+     .expected = "must be one of wallet, held, provider, card, desk, shards, outside, direct",
      .offset = offsetof (struct account, kind), .element_size = sizeof (uint64_t),
-     .min = 1, .max = 7, .enumeration = &account_kind_enum},
+     .min = 1, .max = 8, .enumeration = &account_kind_enum},
     {.name = "currency", .key = 2, .kind = CODEC_TEXT,
      .expected = "must be a text of 3 bytes",
      .offset = offsetof (struct account, currency), .element_size = sizeof (struct bytes),
@@ -1002,9 +1279,9 @@ const struct codec_type account_type = {
 
 static const struct codec_field ledger_entry_fields[] = {
     {.name = "kind", .key = 1, .kind = CODEC_ENUM,
-     .expected = "must be one of wallet, held, provider, card, desk, shards, outside",
+     .expected = "must be one of wallet, held, provider, card, desk, shards, outside, direct",
      .offset = offsetof (struct ledger_entry, kind), .element_size = sizeof (uint64_t),
-     .min = 1, .max = 7, .enumeration = &account_kind_enum},
+     .min = 1, .max = 8, .enumeration = &account_kind_enum},
     {.name = "currency", .key = 2, .kind = CODEC_TEXT,
      .expected = "must be a text of 3 bytes",
      .offset = offsetof (struct ledger_entry, currency), .element_size = sizeof (struct bytes),
@@ -1026,9 +1303,9 @@ static const struct codec_field ledger_entry_fields[] = {
      .offset = offsetof (struct ledger_entry, balance_minor), .element_size = sizeof (int64_t),
      .min = UINT64_C (0x8000000000000000), .max = UINT64_C (0x7fffffffffffffff)},
     {.name = "other", .key = 7, .kind = CODEC_ENUM,
-     .expected = "must be one of wallet, held, provider, card, desk, shards, outside",
+     .expected = "must be one of wallet, held, provider, card, desk, shards, outside, direct",
      .offset = offsetof (struct ledger_entry, other), .element_size = sizeof (uint64_t),
-     .min = 1, .max = 7, .enumeration = &account_kind_enum},
+     .min = 1, .max = 8, .enumeration = &account_kind_enum},
     {.name = "payment", .key = 8, .kind = CODEC_ID,
      .expected = "must be an id of 16 bytes",
      .offset = offsetof (struct ledger_entry, payment), .element_size = sizeof (struct id),

@@ -6,6 +6,8 @@
 
 #define TAX_RATE_MAX UINT64_C (10000)
 #define PAY_TEXT_LEN_MAX 200
+#define REVERSAL_REFERENCE_LEN_MAX 100
+#define CARD_ACCOUNT_TEXT_LEN_MAX 80
 
 enum pay_way {
     PAY_WAY_WALLET = 1,
@@ -48,8 +50,23 @@ enum pay_result {
 };
 extern const struct codec_enum pay_result_enum;
 
+/* Money that was taken from a card payment at the processor, and not by a step: a refund in its dashboard, or a dispute. */
+enum reversal_kind {
+    REVERSAL_KIND_REFUND = 1,
+    REVERSAL_KIND_DISPUTE = 2,
+};
+extern const struct codec_enum reversal_kind_enum;
+
+enum mark_action {
+    MARK_ACTION_ADD = 1,
+    MARK_ACTION_ADVANCE = 2,
+    MARK_ACTION_REMOVE = 3,
+};
+extern const struct codec_enum mark_action_enum;
+
 /* held: authorised out of a wallet; card: with the processor; shards: on its way between shards; outside: paid in and out by operators
- * provider: what the operator holds for a provider; desk: what a provider took at its own till, which the operator never pays out */
+ * provider: what the operator holds for a provider; desk: what a provider took at its own till, which the operator never pays out
+ * direct: what was paid by card into a provider's own account, which the operator never holds; from cluster version 3 on */
 enum account_kind {
     ACCOUNT_KIND_WALLET = 1,
     ACCOUNT_KIND_HELD = 2,
@@ -58,6 +75,7 @@ enum account_kind {
     ACCOUNT_KIND_DESK = 5,
     ACCOUNT_KIND_SHARDS = 6,
     ACCOUNT_KIND_OUTSIDE = 7,
+    ACCOUNT_KIND_DIRECT = 8,
 };
 extern const struct codec_enum account_kind_enum;
 
@@ -79,6 +97,21 @@ struct pay_step {
 #define PAY_STEP_ENCODED_MAX 252
 #define PAY_STEP_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type pay_step_type;
+
+struct pay_reversal {
+    uint64_t kind; /* enum reversal_kind */
+    struct bytes reference; /* the processor's id for the refund or dispute */
+    uint64_t amount_minor; /* what the processor took */
+    uint64_t booked_minor; /* the part that was entered as refunded: at most what was left of the payment */
+    uint64_t at_ms;
+    bool has_receipt;
+    uint64_t receipt; /* the number of its credit note */
+    bool has_returned_ms;
+    uint64_t returned_ms; /* when the money came back, because the refund failed or the dispute was won */
+};
+#define PAY_REVERSAL_ENCODED_MAX 156
+#define PAY_REVERSAL_ARENA_MAX (UINT64_C (0))
+extern const struct codec_type pay_reversal_type;
 
 struct payment {
     struct id payment;
@@ -108,11 +141,20 @@ struct payment {
     uint64_t ends_ms; /* when the authorisation expires at the processor */
     bool has_in_till;
     bool in_till;
+    bool has_return_url;
+    struct bytes return_url; /* where the customer goes after the processor's page; kept until then */
+    bool has_card_account;
+    struct bytes card_account; /* the provider's own Stripe account; absent: the operator's */
+    bool has_reversals;
+    struct pay_reversal *reversals; /* 1..32; refunds that were made at the processor, and disputes */
+    size_t reversals_count;
 };
 #define PAYMENT_STEPS_COUNT_MAX 64
-#define PAYMENT_ENCODED_MAX 18755
+#define PAYMENT_REVERSALS_COUNT_MAX 32
+#define PAYMENT_ENCODED_MAX 24840
 #define PAYMENT_ARENA_MAX (UINT64_C (0) \
-    + 64 * sizeof (struct pay_step) + ARENA_ALIGNMENT)
+    + 64 * sizeof (struct pay_step) + ARENA_ALIGNMENT \
+    + 32 * sizeof (struct pay_reversal) + ARENA_ALIGNMENT)
 extern const struct codec_type payment_type;
 
 /* The amount due to a provider for a booking. */
@@ -254,8 +296,10 @@ struct pay_create_request {
     struct bytes currency; /* must match the booking's currency, if there is a booking */
     bool has_provider;
     struct id provider; /* the provider to pay, if the reservation has several */
+    bool has_return_url;
+    struct bytes return_url;
 };
-#define PAY_CREATE_REQUEST_ENCODED_MAX 72
+#define PAY_CREATE_REQUEST_ENCODED_MAX 1077
 #define PAY_CREATE_REQUEST_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type pay_create_request_type;
 
@@ -310,7 +354,7 @@ extern const struct codec_type pay_get_request_type;
 struct pay_get_reply {
     struct payment payment;
 };
-#define PAY_GET_REPLY_ENCODED_MAX 18757
+#define PAY_GET_REPLY_ENCODED_MAX 24842
 #define PAY_GET_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1 * PAYMENT_ARENA_MAX)
 extern const struct codec_type pay_get_reply_type;
@@ -336,7 +380,7 @@ struct pay_bill_reply {
 #define PAY_BILL_REPLY_PAYMENTS_COUNT_MAX 32
 #define PAY_BILL_REPLY_BILLS_COUNT_MAX 64
 #define PAY_BILL_REPLY_PARTS_COUNT_MAX 32
-#define PAY_BILL_REPLY_ENCODED_MAX 610400
+#define PAY_BILL_REPLY_ENCODED_MAX 805120
 #define PAY_BILL_REPLY_ARENA_MAX (UINT64_C (0) \
     + 32 * sizeof (struct payment) + ARENA_ALIGNMENT \
     + 32 * PAYMENT_ARENA_MAX \
@@ -369,7 +413,7 @@ struct pay_list_reply {
     struct bytes page_token;
 };
 #define PAY_LIST_REPLY_PAYMENTS_COUNT_MAX 1000
-#define PAY_LIST_REPLY_ENCODED_MAX 18755609
+#define PAY_LIST_REPLY_ENCODED_MAX 24840609
 #define PAY_LIST_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1000 * sizeof (struct payment) + ARENA_ALIGNMENT \
     + 1000 * PAYMENT_ARENA_MAX)
@@ -417,6 +461,83 @@ struct pay_report_request {
 #define PAY_REPORT_REQUEST_ENCODED_MAX 2451
 #define PAY_REPORT_REQUEST_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type pay_report_request_type;
+
+struct pay_reconcile_request {
+    struct id payment;
+    uint64_t version; /* of the payment, read before the processor was asked */
+    uint64_t kind; /* enum reversal_kind */
+    struct bytes reference;
+    uint64_t amount_minor;
+    bool has_returned;
+    bool returned; /* the refund has failed, or the dispute was won */
+};
+#define PAY_RECONCILE_REQUEST_ENCODED_MAX 146
+#define PAY_RECONCILE_REQUEST_ARENA_MAX (UINT64_C (0))
+extern const struct codec_type pay_reconcile_request_type;
+
+/* How far the worker has read the events of one account at the processor. The system shard keeps it. */
+struct card_mark {
+    struct bytes account; /* "own" for the account of the worker's key */
+    uint64_t read_ms; /* by the processor's clock */
+};
+#define CARD_MARK_ENCODED_MAX 94
+#define CARD_MARK_ARENA_MAX (UINT64_C (0))
+extern const struct codec_type card_mark_type;
+
+struct pay_save_mark_request {
+    struct bytes account;
+    uint64_t read_ms;
+    uint64_t action; /* enum mark_action */
+};
+#define PAY_SAVE_MARK_REQUEST_ENCODED_MAX 96
+#define PAY_SAVE_MARK_REQUEST_ARENA_MAX (UINT64_C (0))
+extern const struct codec_type pay_save_mark_request_type;
+
+struct pay_list_marks_request {
+    bool has_after;
+    struct bytes after;
+};
+#define PAY_LIST_MARKS_REQUEST_ENCODED_MAX 84
+#define PAY_LIST_MARKS_REQUEST_ARENA_MAX (UINT64_C (0))
+extern const struct codec_type pay_list_marks_request_type;
+
+struct pay_list_marks_reply {
+    struct card_mark *marks; /* 0..100 */
+    size_t marks_count;
+    bool more;
+};
+#define PAY_LIST_MARKS_REPLY_MARKS_COUNT_MAX 100
+#define PAY_LIST_MARKS_REPLY_ENCODED_MAX 9406
+#define PAY_LIST_MARKS_REPLY_ARENA_MAX (UINT64_C (0) \
+    + 100 * sizeof (struct card_mark) + ARENA_ALIGNMENT)
+extern const struct codec_type pay_list_marks_reply_type;
+
+struct card_account {
+    struct id provider;
+    bool has_account;
+    struct bytes account; /* a Stripe account that is connected to the operator's; absent: the operator is paid */
+};
+#define CARD_ACCOUNT_ENCODED_MAX 102
+#define CARD_ACCOUNT_ARENA_MAX (UINT64_C (0))
+extern const struct codec_type card_account_type;
+
+struct pay_set_card_account_request {
+    struct id provider;
+    bool has_account;
+    struct bytes account; /* such as acct_1Nv0FGQ9RKHgCVdK */
+    bool has_remove;
+    bool remove; /* instead of an account: new payments go to the operator again */
+};
+#define PAY_SET_CARD_ACCOUNT_REQUEST_ENCODED_MAX 104
+#define PAY_SET_CARD_ACCOUNT_REQUEST_ARENA_MAX (UINT64_C (0))
+extern const struct codec_type pay_set_card_account_request_type;
+
+struct pay_get_card_account_request {
+    struct id provider;
+};
+#define PAY_GET_CARD_ACCOUNT_REQUEST_ENCODED_MAX 19
+#define PAY_GET_CARD_ACCOUNT_REQUEST_ARENA_MAX (UINT64_C (0))
+extern const struct codec_type pay_get_card_account_request_type;
 
 struct account {
     uint64_t kind; /* enum account_kind */

@@ -2032,6 +2032,18 @@ const char schema_text[] =
     "  ? &(receipt: 7) => uint,\n"
     "  ? &(problem: 8) => pay-text,\n"
     "}\n"
+    "reversal-kind = &(refund: 1, dispute: 2)\n"
+    "reversal-reference = tstr .size (1..100)\n"
+    "pay-reversal = {\n"
+    "  &(kind: 1) => reversal-kind,\n"
+    "  &(reference: 2) => reversal-reference,\n"
+    "  &(amount_minor: 3) => minor-units,\n"
+    "  &(booked_minor: 4) => minor-units,\n"
+    "  &(at_ms: 5) => time-ms,\n"
+    "  ? &(receipt: 6) => uint,\n"
+    "  ? &(returned_ms: 7) => time-ms,\n"
+    "}\n"
+    "card-account-text = tstr .size (1..80)\n"
     "payment = {\n"
     "  &(payment: 1) => own-id,\n"
     "  &(about: 2) => entity-id,\n"
@@ -2053,6 +2065,9 @@ const char schema_text[] =
     "  ? &(action_url: 18) => tstr .size (1..2000),\n"
     "  ? &(ends_ms: 19) => time-ms,\n"
     "  ? &(in_till: 20) => bool .feature \"rules-3\",\n"
+    "  ? &(return_url: 245) => tstr .size (1..1000) .feature \"rules-3\",\n"
+    "  ? &(card_account: 246) => card-account-text .feature \"rules-3\",\n"
+    "  ? &(reversals: 247) => [1*32 pay-reversal] .feature \"rules-3\",\n"
     "}\n"
     "bill = {\n"
     "  &(about: 1) => entity-id,\n"
@@ -2131,6 +2146,7 @@ const char schema_text[] =
     "  ? &(amount_minor: 4) => 1..1000000000000,\n"
     "  ? &(currency: 5) => currency-text,\n"
     "  ? &(provider: 6) => entity-id,\n"
+    "  ? &(return_url: 245) => tstr .size (1..1000) .feature \"rules-3\",\n"
     "}\n"
     "pay-reply = {\n"
     "  &(payment: 1) => own-id,\n"
@@ -2199,7 +2215,44 @@ const char schema_text[] =
     "  ? &(ends_ms: 7) => time-ms,\n"
     "  ? &(problem: 8) => pay-text,\n"
     "}\n"
-    "account-kind = &(wallet: 1, held: 2, provider: 3, card: 4, desk: 5, shards: 6, outside: 7)\n"
+    "pay-reconcile-request = {\n"
+    "  &(payment: 1) => own-id,\n"
+    "  &(version: 2) => uint,\n"
+    "  &(kind: 3) => reversal-kind,\n"
+    "  &(reference: 4) => reversal-reference,\n"
+    "  &(amount_minor: 5) => 1..1000000000000,\n"
+    "  ? &(returned: 6) => bool,\n"
+    "}\n"
+    "card-mark = {\n"
+    "  &(account: 1) => card-account-text,\n"
+    "  &(read_ms: 2) => time-ms,\n"
+    "}\n"
+    "mark-action = &(add: 1, advance: 2, remove: 3)\n"
+    "pay-save-mark-request = {\n"
+    "  &(account: 1) => card-account-text,\n"
+    "  &(read_ms: 2) => time-ms,\n"
+    "  &(action: 3) => mark-action,\n"
+    "}\n"
+    "pay-list-marks-request = {\n"
+    "  ? &(after: 1) => card-account-text,\n"
+    "}\n"
+    "pay-list-marks-reply = {\n"
+    "  &(marks: 1) => [0*100 card-mark],\n"
+    "  &(more: 2) => bool,\n"
+    "}\n"
+    "card-account = {\n"
+    "  &(provider: 1) => own-id,\n"
+    "  ? &(account: 2) => card-account-text,\n"
+    "}\n"
+    "pay-set-card-account-request = {\n"
+    "  &(provider: 1) => own-id,\n"
+    "  ? &(account: 2) => card-account-text,\n"
+    "  ? &(remove: 3) => bool,\n"
+    "}\n"
+    "pay-get-card-account-request = {\n"
+    "  &(provider: 1) => own-id,\n"
+    "}\n"
+    "account-kind = &(wallet: 1, held: 2, provider: 3, card: 4, desk: 5, shards: 6, outside: 7, direct: 8)\n"
     "account = {\n"
     "  &(kind: 1) => account-kind,\n"
     "  &(currency: 2) => currency-text,\n"
@@ -2263,6 +2316,11 @@ const char schema_text[] =
     "method-pay-list = [ \"pay.List\", 214, pay-list-request, pay-list-reply, \"fanout\", \"none\" ] .feature \"rules-2\"\n"
     "method-pay-receipts = [ \"pay.Receipts\", 215, pay-receipts-request, pay-receipts-reply, \"read\", \"id:about\" ] .feature \"rules-2\"\n"
     "method-pay-report = [ \"pay.Report\", 216, pay-report-request, pay-reply, \"write\", \"id:payment\" ] .feature \"rules-2\"\n"
+    "method-pay-reconcile = [ \"pay.Reconcile\", 152, pay-reconcile-request, pay-reply, \"write\", \"id:payment\" ] .feature \"rules-3\"\n"
+    "method-pay-set-card-account = [ \"pay.SetCardAccount\", 153, pay-set-card-account-request, card-account, \"write\", \"id:provider\" ] .feature \"rules-3\"\n"
+    "method-pay-get-card-account = [ \"pay.GetCardAccount\", 154, pay-get-card-account-request, card-account, \"read\", \"id:provider\" ] .feature \"rules-3\"\n"
+    "method-pay-save-mark = [ \"pay.SaveMark\", 155, pay-save-mark-request, card-mark, \"system-write\", \"none\" ] .feature \"rules-3\"\n"
+    "method-pay-list-marks = [ \"pay.ListMarks\", 158, pay-list-marks-request, pay-list-marks-reply, \"system-read\", \"none\" ] .feature \"rules-3\"\n"
     "method-pay-statement = [ \"pay.Statement\", 217, pay-statement-request, pay-statement-reply, \"read\", \"id:owner\" ] .feature \"rules-2\"\n"
     "method-pay-enter = [ \"pay.Enter\", 218, pay-enter-request, pay-enter-reply, \"write\", \"id:owner\" ] .feature \"rules-2\"\n"
     "method-pay-draw = [ \"pay.Draw\", 219, pay-draw-request, pay-draw-reply, \"write\", \"id:wallet\" ] .feature \"rules-2\"\n"
@@ -2272,6 +2330,8 @@ const char schema_text[] =
     "web-cancel-payment = [ \"POST /v1/payments/{id}/cancel\", \"pay.Cancel\", \"\", \"\" ]\n"
     "web-refund-payment = [ \"POST /v1/payments/{id}/refund\", \"pay.Refund\", \"\", \"\" ]\n"
     "web-resolve-payment = [ \"POST /v1/payments/{id}/resolve\", \"pay.Resolve\", \"\", \"\" ]\n"
+    "web-set-card-account = [ \"POST /v1/providers/{id}/card-account\", \"pay.SetCardAccount\", \"\", \"\" ]\n"
+    "web-get-card-account = [ \"GET /v1/providers/{id}/card-account\", \"pay.GetCardAccount\", \"\", \"\" ]\n"
     "web-get-bill = [ \"GET /v1/bills/{about}\", \"pay.Bill\", \"\", \"\" ]\n"
     "web-list-receipts = [ \"GET /v1/receipts/{about}\", \"pay.Receipts\", \"\", \"receipts\" ]\n"
     "web-get-statement = [ \"GET /v1/accounts/{owner}\", \"pay.Statement\", \"\", \"\" ]\n"
@@ -3898,6 +3958,8 @@ const struct codec_type *const codec_types[] = {
     &bind_folder_reply_type,
     &bind_folder_request_type,
     &cancel_step_type,
+    &card_account_type,
+    &card_mark_type,
     &catalog_get_reply_type,
     &catalog_get_request_type,
     &catalog_list_reply_type,
@@ -4101,16 +4163,23 @@ const struct codec_type *const codec_types[] = {
     &pay_draw_request_type,
     &pay_enter_reply_type,
     &pay_enter_request_type,
+    &pay_get_card_account_request_type,
     &pay_get_reply_type,
     &pay_get_request_type,
+    &pay_list_marks_reply_type,
+    &pay_list_marks_request_type,
     &pay_list_reply_type,
     &pay_list_request_type,
     &pay_receipts_reply_type,
     &pay_receipts_request_type,
+    &pay_reconcile_request_type,
     &pay_refund_request_type,
     &pay_reply_type,
     &pay_report_request_type,
     &pay_resolve_request_type,
+    &pay_reversal_type,
+    &pay_save_mark_request_type,
+    &pay_set_card_account_request_type,
     &pay_statement_reply_type,
     &pay_statement_request_type,
     &pay_step_type,
@@ -4345,7 +4414,7 @@ const struct codec_type *const codec_types[] = {
     &work_sweep_request_type,
     &zone_change_type,
 };
-const size_t codec_types_count = 483;
+const size_t codec_types_count = 492;
 
 const struct codec_type *codec_type_by_name (struct bytes name)
 {

@@ -1835,6 +1835,7 @@ static const struct web_field pay_create_request_fields[] = {
     {.name = "amount_minor", .doc = "default: the unpaid part of a hold's deposit, or else of the booking's price", .form = WEB_PLAIN},
     {.name = "currency", .doc = "must match the booking's currency, if there is a booking", .form = WEB_PLAIN},
     {.name = "provider", .doc = "the provider to pay, if the reservation has several", .form = WEB_PLAIN},
+    {.name = "return_url", .doc = "", .form = WEB_PLAIN},
 };
 static const struct web_type pay_create_request_web = {&pay_create_request_type, pay_create_request_fields, ""};
 
@@ -1871,6 +1872,17 @@ static const struct web_field pay_step_fields[] = {
 };
 static const struct web_type pay_step_web = {&pay_step_type, pay_step_fields, "An operation at the wallet, desk or card processor. The payment and number identify it permanently, so it is idempotent."};
 
+static const struct web_field pay_reversal_fields[] = {
+    {.name = "kind", .doc = "", .form = WEB_PLAIN},
+    {.name = "reference", .doc = "the processor's id for the refund or dispute", .form = WEB_PLAIN},
+    {.name = "amount_minor", .doc = "what the processor took", .form = WEB_PLAIN},
+    {.name = "booked_minor", .doc = "the part that was entered as refunded: at most what was left of the payment", .form = WEB_PLAIN},
+    {.name = "at", .doc = "", .form = WEB_TIME},
+    {.name = "receipt", .doc = "the number of its credit note", .form = WEB_PLAIN},
+    {.name = "returned_at", .doc = "when the money came back, because the refund failed or the dispute was won", .form = WEB_TIME},
+};
+static const struct web_type pay_reversal_web = {&pay_reversal_type, pay_reversal_fields, ""};
+
 static const struct web_field payment_fields[] = {
     {.name = "id", .doc = "", .form = WEB_PLAIN},
     {.name = "about", .doc = "the reservation or order; for a top-up, the wallet's owner", .form = WEB_PLAIN},
@@ -1892,6 +1904,9 @@ static const struct web_field payment_fields[] = {
     {.name = "action_url", .doc = "where to send the customer while action is required", .form = WEB_PLAIN},
     {.name = "ends_at", .doc = "when the authorisation expires at the processor", .form = WEB_TIME},
     {.name = "in_till", .doc = "", .form = WEB_PLAIN},
+    {.name = "return_url", .doc = "where the customer goes after the processor's page; kept until then", .form = WEB_PLAIN},
+    {.name = "card_account", .doc = "the provider's own Stripe account; absent: the operator's", .form = WEB_PLAIN},
+    {.name = "reversals", .doc = "refunds that were made at the processor, and disputes", .form = WEB_PLAIN, .type = &pay_reversal_web},
 };
 static const struct web_type payment_web = {&payment_type, payment_fields, ""};
 
@@ -1928,6 +1943,24 @@ static const struct web_field pay_resolve_request_fields[] = {
     {.name = "by_hand", .doc = "the step was settled manually; default: retry it", .form = WEB_PLAIN},
 };
 static const struct web_type pay_resolve_request_web = {&pay_resolve_request_type, pay_resolve_request_fields, ""};
+
+static const struct web_field pay_set_card_account_request_fields[] = {
+    {.name = "id", .doc = "", .form = WEB_PLAIN},
+    {.name = "account", .doc = "such as acct_1Nv0FGQ9RKHgCVdK", .form = WEB_PLAIN},
+    {.name = "remove", .doc = "instead of an account: new payments go to the operator again", .form = WEB_PLAIN},
+};
+static const struct web_type pay_set_card_account_request_web = {&pay_set_card_account_request_type, pay_set_card_account_request_fields, ""};
+
+static const struct web_field card_account_fields[] = {
+    {.name = "id", .doc = "", .form = WEB_PLAIN},
+    {.name = "account", .doc = "a Stripe account that is connected to the operator's; absent: the operator is paid", .form = WEB_PLAIN},
+};
+static const struct web_type card_account_web = {&card_account_type, card_account_fields, ""};
+
+static const struct web_field pay_get_card_account_request_fields[] = {
+    {.name = "id", .doc = "", .form = WEB_PLAIN},
+};
+static const struct web_type pay_get_card_account_request_web = {&pay_get_card_account_request_type, pay_get_card_account_request_fields, ""};
 
 static const struct web_field pay_bill_request_fields[] = {
     {.name = "about", .doc = "", .form = WEB_PLAIN},
@@ -3450,6 +3483,14 @@ const struct web_route web_routes[WEB_ROUTE_COUNT] = {
     {.name = "resolve_payment", .verb = "POST", .path = "/v1/payments/{id}/resolve",
      .doc = "Retries a stuck payment step, or records that it was settled manually. For the provider's front desk.",
      .method = METHOD_NUMBER_PAY_RESOLVE, .request = &pay_resolve_request_web, .reply = &pay_reply_web,
+     .result = ""},
+    {.name = "set_card_account", .verb = "POST", .path = "/v1/providers/{id}/card-account",
+     .doc = "Sends a provider's new card payments to its own Stripe account, or with `remove` to the operator's again. For operators.",
+     .method = METHOD_NUMBER_PAY_SET_CARD_ACCOUNT, .request = &pay_set_card_account_request_web, .reply = &card_account_web,
+     .result = ""},
+    {.name = "get_card_account", .verb = "GET", .path = "/v1/providers/{id}/card-account",
+     .doc = "Returns the Stripe account that receives a provider's card payments. For the provider's owner.",
+     .method = METHOD_NUMBER_PAY_GET_CARD_ACCOUNT, .request = &pay_get_card_account_request_web, .reply = &card_account_web,
      .result = ""},
     {.name = "get_bill", .verb = "GET", .path = "/v1/bills/{about}",
      .doc = "Returns the bill of a reservation or an order, with its payments.",

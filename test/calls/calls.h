@@ -182,6 +182,9 @@ uint64_t calls_hint_bucket (const struct calls_world *world, uint64_t bucket_kin
 unsigned calls_hint_weight (const struct method *method);
 /* Gives a drawn request rate plans, guests, extras and codes that fit each other: calls_draw_prices.c. */
 void calls_draw_prices (struct calls_draw *draw, const struct method *method, void *request);
+
+/* Mostly aims pay.Report and pay.Reconcile at a card payment that they fit: calls_draw_cards.c. */
+void calls_draw_cards (struct calls_world *world, const struct method *method, void *request);
 bool calls_name_in (const char *name, const char *words);
 
 /* ---- calls_steps.c: the people of a world, and what they do */

@@ -78,6 +78,13 @@ static void check_payment (struct calls_shard *shard, const struct calls_call *c
     if (begins && call != NULL && call->method->number == METHOD_NUMBER_PAY_REFUND &&
         !is_desk (world, &payment->provider))
         calls_fail ("somebody who is not its provider's desk refunds a payment", &payment->payment);
+    if (before != NULL && !bytes_equal (before->card_account, payment->card_account))
+        calls_fail ("a payment moves to another Stripe account", &payment->payment);
+    uint64_t reversed = 0;
+    for (size_t i = 0; i < payment->reversals_count; i++)
+        reversed += payment->reversals[i].has_returned_ms ? 0 : payment->reversals[i].booked_minor;
+    if (reversed > payment->refunded_minor)
+        calls_fail ("a dispute or a refund at the processor does not count as refunded", &payment->payment);
     check_receipts (shard, &payment->payment);
 }
 
@@ -86,9 +93,13 @@ static void check_ledger_entry (struct calls_shard *shard, const struct calls_ch
     struct calls_world *world = shard->world;
     const struct ledger_entry *entry = calls_decode (world, &ledger_entry_type, change->after);
     struct id owner;
-    if (entry == NULL || entry->kind != ACCOUNT_KIND_PROVIDER || !key_read_id (change->key, 1, &owner))
+    if (entry == NULL || !key_read_id (change->key, 1, &owner))
         return;
     const struct payment *payment = entry->has_payment ? calls_load (world, TABLE_PAYMENT, &entry->payment) : NULL;
+    if ((entry->kind == ACCOUNT_KIND_DIRECT) != (payment != NULL && payment->has_card_account))
+        calls_fail ("money in a provider's own Stripe account is mixed with other money", &owner);
+    if (entry->kind != ACCOUNT_KIND_PROVIDER)
+        return;
     if (payment != NULL && id_equal (&payment->provider, &owner))
         check_receipts (shard, &entry->payment);
     else if (entry->has_payment || !is_desk (world, &owner))
@@ -100,6 +111,8 @@ void calls_check_money (struct calls_shard *shard, const struct calls_call *call
     enum table table = change->key.data[0];
     if (table == TABLE_PAYMENT)
         check_payment (shard, call, change);
+    if (table == TABLE_CARD_ACCOUNT && (call == NULL || !calls_is_operator (call->caller)))
+        calls_fail ("somebody who is no operator changes where card payments go", NULL);
     if (table == TABLE_LEDGER)
         check_ledger_entry (shard, change);
     if (table == TABLE_RECEIPT && change->before.data != NULL)

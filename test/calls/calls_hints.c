@@ -41,7 +41,9 @@ unsigned calls_hint_weight (const struct method *method)
         return 10;
     if (strncmp (name, "invoice.", 8) == 0 || strncmp (name, "report.", 7) == 0)
         return calls_name_in (name, "invoice.Create") ? 30 : 4;
-    if (calls_name_in (name, "pay.Draw pay.Enter"))
+    if (calls_name_in (name, "pay.Report"))
+        return 25;
+    if (calls_name_in (name, "pay.Draw pay.Enter pay.SetCardAccount pay.GetCardAccount pay.SaveMark pay.ListMarks"))
         return 3;
     if (calls_name_in (name, "reserve.Move reserve.Confirm order.Place"))
         return 50;
@@ -193,6 +195,8 @@ static const char *likely_text (struct calls_world *world, const char *name)
         return groups[calls_below (world, CALLS_COUNT (groups))];
     if (ends_with (name, "password") || calls_name_in (name, "code"))
         return "correct horse battery staple";
+    if (calls_name_in (name, "account"))
+        return calls_chance (world, 50) ? "acct_1" : "acct_2";
     if (ends_with (name, "url"))
         return "https://hooks.example/maitred";
     if (calls_name_in (name, "key")) /* of metadata: seldom the same twice in one request */

@@ -170,6 +170,8 @@ static const struct calls_person *draw_caller (
 {
     if (calls_chance (world, 18))
         return &world->people[calls_below (world, CALLS_PEOPLE)];
+    if (calls_name_in (call->method->name, "pay.Report pay.Reconcile"))
+        return &world->people[calls_below (world, OPERATOR + 1)];
     if (tries == 0 && calls_chance (world, 80))
         return find_customer (world, call, subject);
     return tries < 3 && calls_chance (world, 70) ? find_member (world, &subject->provider)

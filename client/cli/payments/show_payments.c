@@ -62,6 +62,18 @@ static void print_change (const struct payment *payment)
             money_of (payment->amount_minor, payment->currency, given), (unsigned long long) payment->step.number);
 }
 
+static void print_reversal (const struct pay_reversal *reversal, struct bytes currency)
+{
+    char money[MONEY_TEXT_SIZE];
+    bool refund = reversal->kind == REVERSAL_KIND_REFUND;
+    printf ("  %s %s", money_of (reversal->amount_minor, currency, money), refund ? "refunded at Stripe" : "disputed");
+    print_text (" (", reversal->reference, ")");
+    puts (!reversal->has_returned_ms ? "" : refund ? ", failed" : ", won");
+    if (!reversal->has_returned_ms && reversal->booked_minor < reversal->amount_minor)
+        printf ("    %s of that exceeds the payment, and is not in the ledger\n",
+            money_of (reversal->amount_minor - reversal->booked_minor, currency, money));
+}
+
 static void print_payment (struct directory *directory, const struct payment *payment, bool details)
 {
     char money[MONEY_TEXT_SIZE], when[DATE_TEXT_SIZE], digits[ID_TEXT_LEN + 1];
@@ -80,6 +92,10 @@ static void print_payment (struct directory *directory, const struct payment *pa
         print_step (&payment->steps[i], payment->currency);
         putchar ('\n');
     }
+    for (size_t i = 0; i < payment->reversals_count; i++)
+        print_reversal (&payment->reversals[i], payment->currency);
+    if (details && payment->has_card_account)
+        print_text ("  into the Stripe account ", payment->card_account, "\n");
     if (payment->has_step && payment->state != PAY_STATE_ACTION_REQUIRED) {
         printf ("  to do (step %llu): ", (unsigned long long) payment->step.number);
         print_step (&payment->step, payment->currency);
@@ -339,6 +355,15 @@ static void show_statement (struct directory *directory, const json_t *reply)
     show_table (&grid, reply, "entries");
 }
 
+static void show_card_account (const json_t *reply)
+{
+    const char *account = json_string_value (json_object_get (reply, "account"));
+    if (account != NULL)
+        print_text ("new card payments go to the Stripe account ", bytes_text (account), "\n");
+    else
+        puts ("new card payments go to the operator, who holds the money for the provider");
+}
+
 bool show_payments (struct directory *directory, const struct method *method, const json_t *reply)
 {
     struct payment *payment;
@@ -361,6 +386,10 @@ bool show_payments (struct directory *directory, const struct method *method, co
         return show_bill (directory, reply);
     case METHOD_NUMBER_PAY_RECEIPTS:
         show_receipts (directory, reply);
+        return true;
+    case METHOD_NUMBER_PAY_SET_CARD_ACCOUNT:
+    case METHOD_NUMBER_PAY_GET_CARD_ACCOUNT:
+        show_card_account (reply);
         return true;
     case METHOD_NUMBER_PAY_STATEMENT:
         show_statement (directory, reply);

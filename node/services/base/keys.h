@@ -99,6 +99,8 @@ enum table {
     TABLE_RECEIPT,             /* provider, number u64         receipt */
     TABLE_GOODWILL,            /* reservation, provider, currency   u64: bill.c; from RULES_3 on */
     TABLE_PAID_PART,           /* reservation, part            empty: an ended part with payments; from RULES_3 on */
+    TABLE_CARD_ACCOUNT,        /* provider                     card-account; from RULES_3 on */
+    TABLE_CARD_MARK,           /* account                      card-mark; the system shard's, from RULES_3 on */
     TABLE_UNIT = 150,          /* offer, number u32            unit; this and what follows from RULES_3 on: units.h */
     TABLE_UNIT_NAME,           /* provider, name               offer, number u32 */
     TABLE_UNIT_LAYOUT,         /* offer                        the sizes of its units, packed */

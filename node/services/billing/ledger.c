@@ -79,6 +79,8 @@ void ledger_enter_step (struct service_call *call, const struct payment *payment
                                   : (struct ledger_side){ACCOUNT_KIND_PROVIDER, payment->provider};
     if (payment->in_till) /* the provider has the money already: the operator owes nothing for it */
         paid.kind = ACCOUNT_KIND_DESK;
+    if (payment->has_card_account) /* likewise, in its own account at the processor */
+        source.kind = paid.kind = ACCOUNT_KIND_DIRECT;
     if (step->kind == PAY_STEP_KIND_CAPTURE)
         ledger_move (call, source, paid, step->amount_minor, payment->currency, &payment->payment);
     else if (step->kind == PAY_STEP_KIND_REFUND)

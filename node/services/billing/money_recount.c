@@ -115,8 +115,9 @@ static bool payment_visit (void *argument, struct bytes key, struct bytes value)
         recount_drift (books->recount, "more was given back than taken, or taken than allowed", &payment.payment);
     if ((payment.state == PAY_STATE_CREATED || payment.state == PAY_STATE_ACTION_REQUIRED) && !payment.has_step)
         recount_drift (books->recount, "a payment waits for nothing", &payment.payment);
-    /* Both sides of what is in a provider's till are accounts of the kind desk, and cancel out. */
-    if (payment.way != PAY_WAY_WALLET && !payment.in_till)
+    /* Both sides of what is in a provider's till are accounts of the kind desk, and cancel out. So do those
+     * of the kind direct. */
+    if (payment.way != PAY_WAY_WALLET && !payment.in_till && !payment.has_card_account)
         total_of (books, payment.way == PAY_WAY_CARD ? ACCOUNT_KIND_CARD : ACCOUNT_KIND_DESK, payment.currency)
             ->expected -= kept;
     books->call->arena->used = mark;
@@ -184,7 +185,7 @@ void money_recount (struct service_call *call, struct recount *recount)
     for (size_t i = 0; i < books.count; i++) {
         const struct total *total = &books.totals[i];
         bool known = total->kind == 0 || total->kind == ACCOUNT_KIND_HELD || total->kind == ACCOUNT_KIND_CARD ||
-                     total->kind == ACCOUNT_KIND_DESK;
+                     total->kind == ACCOUNT_KIND_DESK || total->kind == ACCOUNT_KIND_DIRECT;
         if (known && total->balance != total->expected)
             recount_drift (recount,
                 total->kind == 0 ? "the sum over all accounts is not zero"

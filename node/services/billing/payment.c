@@ -22,19 +22,16 @@ static struct key step_key (const struct payment *payment, const struct pay_step
     return key;
 }
 
-/* `was`: the step that this change ended or replaced, if there was one. */
-static void publish (struct service_call *call, const struct payment *payment, const struct pay_step *was)
+static void publish (struct service_call *call, const struct payment *payment, uint64_t receipt)
 {
     struct id provider = payment->provider;
-    const struct pay_step *last = payment->steps_count > 0 ? &payment->steps[payment->steps_count - 1] : NULL;
-    bool paid = last != NULL && was != NULL && last->number == was->number && last->has_receipt;
     struct feed_event event = {.kind = FEED_KIND_PAYMENT,
         .entity = payment->payment,
         .version = payment->version,
         .has_payment_state = true,
         .payment_state = payment->state,
-        .has_receipt = paid,
-        .receipt = paid ? last->receipt : 0,
+        .has_receipt = receipt > 0,
+        .receipt = receipt,
         .providers = &provider,
         .providers_count = payment->has_provider,
         .has_customer = true,
@@ -44,6 +41,14 @@ static void publish (struct service_call *call, const struct payment *payment, c
 }
 
 void payment_store (struct service_call *call, struct payment *payment, const struct pay_step *was)
+{
+    const struct pay_step *last = payment->steps_count > 0 ? &payment->steps[payment->steps_count - 1] : NULL;
+    bool paid = last != NULL && was != NULL && last->number >= was->number && last->has_receipt;
+    payment_store_with_receipt (call, payment, was, paid ? last->receipt : 0);
+}
+
+void payment_store_with_receipt (
+    struct service_call *call, struct payment *payment, const struct pay_step *was, uint64_t receipt)
 {
     maitre_assert (payment->refunded_minor <= payment->captured_minor);
     maitre_assert (payment->captured_minor <= payment->amount_minor);
@@ -58,7 +63,7 @@ void payment_store (struct service_call *call, struct payment *payment, const st
     }
     payment->version++;
     call->reply->pays = call->reply->pays || (payment->has_step && payment->way != PAY_WAY_CARD);
-    publish (call, payment, was);
+    publish (call, payment, receipt);
     service_store (call, &key, &payment_type, payment);
 }
 
@@ -111,7 +116,7 @@ void payment_end (
     ended->problem = problem;
     payment->steps = steps;
     payment->steps_count = count;
-    payment->has_step = payment->has_action_url = false;
+    payment->has_step = payment->has_action_url = payment->has_return_url = false;
 }
 
 bool payment_is_stuck (const struct payment *payment)

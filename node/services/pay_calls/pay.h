@@ -18,6 +18,11 @@ service_apply pay_cancel_apply;
 service_apply pay_refund_apply;
 service_apply pay_resolve_apply;
 service_apply pay_report_apply;
+service_apply pay_reconcile_apply;
+service_apply pay_set_card_account_apply;
+service_apply pay_get_card_account_read;
+service_apply pay_save_mark_apply;
+service_apply pay_list_marks_read;
 service_apply pay_enter_apply;
 service_apply pay_get_read;
 service_apply pay_bill_read;
@@ -107,6 +112,25 @@ void pay_settle (struct service_call *call, struct payment *payment);
 
 /* The step is done: state, ledger, receipt. The caller stores. */
 void pay_done (struct service_call *call, struct payment *payment);
+
+/* False after refusing (OPERATORS_ONLY) a caller who may not speak for the card processor. */
+bool pay_check_reporter (struct service_call *call);
+
+/* A refund has come back, and is left to the desk as a refused step. Precondition: the payment has no step, or a stuck refund. */
+void pay_owe_refund (struct service_call *call, struct payment *payment, uint64_t amount_minor, struct bytes problem);
+
+/* ---- pay_manage.c */
+
+/* Counts a voluntary refund in the payment's bill, so that the amount is not due again. False: the data is corrupt. */
+bool pay_give (struct service_call *call, const struct payment *payment, uint64_t amount_minor);
+
+/* ---- pay_card_account.c */
+
+/* Gives a new card payment the account that its provider has now. It keeps that account for life. */
+void pay_card_account_assign (struct service_call *call, struct payment *payment);
+
+/* Whether the text has the form of a Stripe account's id, and is therefore safe in an HTTP header. */
+bool pay_card_account_is_valid (struct bytes account);
 
 /* ---- pay_receipt.c */
 

@@ -17,6 +17,28 @@ static bool check_id (struct service_call *call, const struct pay_create_request
     return !call->answered && ids_claim (call, &request->payment, ID_KIND_PAYMENT);
 }
 
+static bool begins_with (struct bytes text, struct bytes prefix)
+{
+    return text.len >= prefix.len && memcmp (text.data, prefix.data, prefix.len) == 0;
+}
+
+/* A fragment is refused because that is where links carry a guest's token. */
+static bool check_return_url (struct service_call *call, const struct pay_create_request *request)
+{
+    if (!request->has_return_url)
+        return true;
+    struct bytes url = request->return_url;
+    bool valid = begins_with (url, BYTES_LITERAL ("https://")) || begins_with (url, BYTES_LITERAL ("http://")) ||
+                 (begins_with (url, BYTES_LITERAL ("/")) && !begins_with (url, BYTES_LITERAL ("//")));
+    for (size_t i = 0; i < url.len && valid; i++)
+        valid = url.data[i] > ' ' && url.data[i] <= '~' && url.data[i] != '#' && url.data[i] != '\\';
+    if (!valid)
+        service_refuse_field (call, STATUS_INVALID_ARGUMENT, "BAD_URL",
+            "this is not a return address; give an http or https URL, or a path, in ASCII and without a fragment",
+            "return_url");
+    return valid;
+}
+
 /* Whom: the only provider, or the one that is named. False after refusing. */
 static bool choose_payee (struct service_call *call, const struct pay_create_request *request,
     const struct pay_about *about, struct id *provider)
@@ -164,7 +186,8 @@ void pay_create_apply (struct service_call *call)
     struct pay_about *about = service_alloc (call, sizeof *about);
     struct bill bill = {.about = request->about, .kind = BILL_KIND_WALLET, .customer = request->about, .open = true};
     uint64_t amount_minor = request->amount_minor;
-    if (!check_id (call, request) || !pay_about_open (call, &request->about, about))
+    if (!check_return_url (call, request) || !check_id (call, request) ||
+        !pay_about_open (call, &request->about, about))
         return;
     bool fills = about->kind == BILL_KIND_WALLET;
     if ((!fills && (!bill_check_id (call, &request->about, "about") ||
@@ -198,7 +221,10 @@ void pay_create_apply (struct service_call *call)
         .way = request->way,
         .amount_minor = amount_minor,
         .currency = bill.currency,
-        .created_ms = call->time_ms};
+        .created_ms = call->time_ms,
+        .has_return_url = request->has_return_url && request->way == PAY_WAY_CARD,
+        .return_url = request->return_url};
+    pay_card_account_assign (call, &payment);
     payment_add (call, &payment);
     if (!fills)
         keep_bill (call, about, &bill);

@@ -54,12 +54,27 @@ void pay_cancel_apply (struct service_call *call)
     pay_answer (call, &payment);
 }
 
+bool pay_give (struct service_call *call, const struct payment *payment, uint64_t amount_minor)
+{
+    struct bills bills;
+    if (payment->kind == BILL_KIND_WALLET)
+        return true;
+    struct bill *bill = bills_load (call, &payment->about, &bills) ? bill_of (&bills, &payment->provider) : NULL;
+    if (bill == NULL) {
+        service_damage (call);
+        return false;
+    }
+    if (call->rules < RULES_3 || bytes_equal (bill->currency, payment->currency))
+        bill->given_minor += amount_minor;
+    bills_store (call, &bills);
+    return true;
+}
+
 void pay_refund_apply (struct service_call *call)
 {
     const struct pay_refund_request *request = call->request;
     struct payment payment;
     struct pay_about about;
-    struct bills bills;
     if (!pay_open_desk (call, &request->payment, &payment, &about))
         return;
     uint64_t left = payment.captured_minor - payment.refunded_minor;
@@ -78,16 +93,8 @@ void pay_refund_apply (struct service_call *call)
             "no more can be given back than is left of the payment; refund less", &refusal);
         return;
     }
-    if (payment.kind != BILL_KIND_WALLET) {
-        struct bill *bill = bills_load (call, &payment.about, &bills) ? bill_of (&bills, &payment.provider) : NULL;
-        if (bill == NULL) {
-            service_damage (call);
-            return;
-        }
-        if (call->rules < RULES_3 || bytes_equal (bill->currency, payment.currency))
-            bill->given_minor += amount_minor;
-        bills_store (call, &bills);
-    }
+    if (!pay_give (call, &payment, amount_minor))
+        return;
     payment_begin (call, &payment, PAY_STEP_KIND_REFUND, amount_minor);
     payment_store (call, &payment, NULL);
     pay_answer (call, &payment);
@@ -116,6 +123,11 @@ void pay_resolve_apply (struct service_call *call)
         refuse_state (call, &payment, STATUS_FAILED_PRECONDITION, "BY_HAND",
             "this is for somebody at the desk to do; do it, then say by_hand");
         return;
+    }
+    /* The processor remembers the refusal under the step's number, so whatever happens next needs another one. */
+    if (call->rules >= RULES_3 && payment.way == PAY_WAY_CARD && payment_is_stuck (&payment)) {
+        payment_end (call, &payment, PAY_RESULT_REFUSED, 0, was.problem);
+        payment_begin (call, &payment, (enum pay_step_kind) was.kind, was.amount_minor);
     }
     if (by_hand) {
         pay_done (call, &payment);

@@ -69,6 +69,10 @@ static void wait_on (struct service_call *call, struct payment *payment, const s
 
 static void take (struct service_call *call, struct payment *payment, const struct pay_report_request *report)
 {
+    /* Two workers may each have opened a payment page. The customer may be on the first one already. */
+    if (call->rules >= RULES_3 && report->result == PAY_RESULT_ACTION && payment->has_action_url &&
+        payment->has_reference && report->has_reference && !bytes_equal (payment->reference, report->reference))
+        return;
     if (report->has_reference) {
         payment->has_reference = true;
         payment->reference = report->reference;
@@ -85,6 +89,15 @@ static void take (struct service_call *call, struct payment *payment, const stru
         wait_on (call, payment, report);
 }
 
+void pay_owe_refund (struct service_call *call, struct payment *payment, uint64_t amount_minor, struct bytes problem)
+{
+    if (payment->has_step)
+        payment->step.amount_minor += amount_minor;
+    else
+        payment_begin (call, payment, PAY_STEP_KIND_REFUND, amount_minor);
+    refused (call, payment, &(struct pay_report_request){.has_problem = problem.len > 0, .problem = problem});
+}
+
 /* Money that was given back has come again, days later: the account is closed, say. Somebody has to find another way. */
 static bool take_failed_refund (
     struct service_call *call, struct payment *payment, const struct pay_report_request *report)
@@ -92,7 +105,8 @@ static bool take_failed_refund (
     size_t at = 0;
     while (at < payment->steps_count && payment->steps[at].number != report->step)
         at++;
-    if (report->result != PAY_RESULT_REFUSED || at == payment->steps_count || payment->has_step ||
+    bool busy = payment->has_step && (call->rules < RULES_3 || !payment_is_stuck (payment));
+    if (report->result != PAY_RESULT_REFUSED || at == payment->steps_count || busy ||
         payment->steps[at].kind != PAY_STEP_KIND_REFUND || payment->steps[at].result != PAY_RESULT_DONE)
         return false;
     struct pay_step *failed = &payment->steps[at], back = *failed;
@@ -101,20 +115,25 @@ static bool take_failed_refund (
     payment->refunded_minor -= failed->amount_minor;
     ledger_enter_step (call, payment, &back);
     (void) pay_receipt_write (call, payment, failed);
-    payment_begin (call, payment, PAY_STEP_KIND_REFUND, failed->amount_minor);
-    refused (call, payment, report);
+    pay_owe_refund (call, payment, failed->amount_minor, report->has_problem ? report->problem : (struct bytes){0});
     return true;
+}
+
+bool pay_check_reporter (struct service_call *call)
+{
+    if (service_is_operator (call))
+        return true;
+    service_refuse (call, STATUS_PERMISSION_DENIED, "OPERATORS_ONLY",
+        "only operators, and what pays for them, report this; use an API key with that role", NULL);
+    return false;
 }
 
 void pay_report_apply (struct service_call *call)
 {
     const struct pay_report_request *report = call->request;
     struct payment payment;
-    if (!service_is_operator (call)) {
-        service_refuse (call, STATUS_PERMISSION_DENIED, "OPERATORS_ONLY",
-            "only operators, and what pays for them, report this; use an API key with that role", NULL);
+    if (!pay_check_reporter (call))
         return;
-    }
     if (!payment_load (call, &report->payment, &payment)) {
         if (!call->damaged)
             service_refuse_field (

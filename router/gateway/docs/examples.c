@@ -163,6 +163,8 @@ static const struct {
     {"refund_payment", "{'id': " PAYMENT ", 'amount_minor': 450}"},
     {"resolve_payment", "{'id': " PAYMENT ", 'step': 3, 'by_hand': true}"},
     {"cancel_payment", "{'id': " PAYMENT "}"},
+    {"set_card_account", "{'id': " HOTEL ", 'account': 'acct_1Nv0FGQ9RKHgCVdK'}"},
+    {"get_card_account", "{'id': " HOTEL "}"},
     {"list_receipts", "{'about': " HOTEL "}"},
     {"preview_invoice", "{'about': " ORDER ", 'buyer_name': 'Daly Tools Ltd'}"},
     {"create_invoice", "{'about': " ORDER ", 'buyer_name': 'Daly Tools Ltd', 'buyer_address': '4 Mill Road, Leeds',"

@@ -164,7 +164,7 @@ test ("every example does what it says", async () => {
   await pay (undefined, "captured");
   done.add ("create_payment");
   assert.equal ((await send ("get_bill")).json.bill.paid_minor, 1350);
-  for (const name of ["list_payments", "refund_payment", "resolve_payment", "get_statement"])
+  for (const name of ["list_payments", "refund_payment", "resolve_payment", "get_statement", "set_card_account", "get_card_account"])
     await send (name);
   assert.deepEqual ((await send ("list_receipts")).json.receipts.map ((/** @type {any} */ one) => one.amount_minor), [450, 1350]);
   assert.equal ((await send ("preview_invoice")).json.total_minor, 1350);

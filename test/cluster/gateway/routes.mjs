@@ -465,6 +465,10 @@ const routes = {
     await good ("POST", `/v1/payments/${id}/refund`, { token: admin, body: { amount_minor: 100 } });
     return { path: `/v1/payments/${id}/resolve`, token: admin, body: { step: 3, by_hand: true }, wrong: { body: { step: 3 }, code: 409 } };
   },
+  set_card_account: async () => ({ path: `/v1/providers/${at.provider}/card-account`, token: admin, body: { account: "acct_1A" },
+    wrong: { body: { account: "GB29NWBK" }, field: "account" }, check: (json) => assert.equal (json.account, "acct_1A") }),
+  get_card_account: async () => ({ path: `/v1/providers/${at.provider}/card-account`, token: admin,
+    wrong: { path: `/v1/providers/${nowhere}/card-account`, code: 404 } }),
   get_bill: async () => ({ path: `/v1/bills/${await booked ()}`, token: ann.token, wrong: { path: `/v1/bills/${nowhere}`, code: 404 },
     check: (json) => assert.equal (json.bill.paid_minor, 0) }),
   list_receipts: async () => ({ path: `/v1/receipts/${await paid ()}`, token: ann.token, wrong: { path: `/v1/receipts/${nowhere}`, code: 404 },
