@@ -47,11 +47,11 @@ static const char usage[] = "usage: maitre-worker [--cluster FILE] [option ...]\
                             "  --site URL             the web site that links in mails point to, such as\n"
                             "                         https://book.example.com (default: no links)\n"
                             "Card payments\n"
-                            "  --payments URL         a card processor with Stripe's PaymentIntents API, such\n"
-                            "                         as https://api.stripe.com\n"
+                            "  --payments URL         Stripe's API, which is https://api.stripe.com; customers\n"
+                            "                         return from its payment page to --site\n"
                             "  --payments-key FILE    file with the processor's secret key\n"
-                            "  --round SECONDS        how often to check the processor for failed refunds and\n"
-                            "                         the cluster for pending payments (default: 3600)\n"
+                            "  --round SECONDS        how often to read Stripe's events while nobody is paying,\n"
+                            "                         and to retry pending payments (default: 3600)\n"
                             "Retries and failover\n"
                             "  --retry MS             delay after a task's first failure; it doubles after\n"
                             "                         each further one, up to an hour (default: 1000)\n"
@@ -335,6 +335,7 @@ static void finish (struct worker *worker)
     free (worker->hooks);
     free (worker->hooks_new);
     postcodes_close (worker);
+    payments_close (worker);
     mail_limit_destroy (&worker->mail_limit);
 }
 
@@ -358,7 +359,7 @@ int main (int argc, char **argv)
     if (!postcodes_open (&worker))
         program_fail ("--outcodes", "names no usable table");
     open_client (&worker);
-    if (!jobs_open (&worker))
+    if (!payments_open (&worker) || !jobs_open (&worker))
         program_fail ("there is", "no memory, or no room for threads");
     write_pid (worker.options.pid_file);
     run (&worker, signals);

@@ -1,14 +1,10 @@
-/* What no event tells of, looked for now and then: payments that were made before this shard's feed was first read, or whose task was given
- * up, and refunds that a card's bank sends back, up to a month later. Nothing is remembered, so nothing is missed. */
+/* The round: looks now and then for card payments that wait without a task. They were made before their shard's feed was
+ * first read, or their task was given up, or they wait for Stripe. */
 #include <stdlib.h>
-#include <string.h>
 
 #include "router/worker/payments.h"
 
 #define AGAIN_MS 1000
-#define FAILED_MS 60000 /* the processor does not answer: again after that */
-#define REFUNDS_PAGE 50
-#define REFUNDS_S 3456000 /* forty days: so old a refund does not come back */
 
 /* ---- payments that wait, and have no task. On the main thread */
 
@@ -55,6 +51,7 @@ static bool ask (struct worker *worker, struct maitre_bytes page)
 void payments_missed (struct worker *worker)
 {
     worker->waiting_ms = 0;
+    payment_events_reload (worker);
 }
 
 void payments_tick (struct worker *worker, uint64_t now)
@@ -66,92 +63,5 @@ void payments_tick (struct worker *worker, uint64_t now)
         if (!ask (worker, (struct maitre_bytes){NULL, 0}))
             worker->waiting_ms = now + AGAIN_MS;
     }
-    if (now < worker->refunds_ms || worker->refunds_running)
-        return;
-    struct maitred_task all = {.kind = MAITRED_TASK_KIND_PAYMENT};
-    struct job *job = job_new (&all, JOB_WAITING);
-    if (job != NULL)
-        job->orphan = true;
-    worker->refunds_running = job != NULL && job_run (worker, job);
-    if (!worker->refunds_running)
-        free (job);
-}
-
-void payments_ended (struct worker *worker, const struct job *job)
-{
-    if (job->task.kind != MAITRED_TASK_KIND_PAYMENT || !maitre_id_is_zero (&job->task.about))
-        return;
-    if (job->end != TASK_DONE)
-        worker_say ("refunds cannot be looked at: %s", job->error);
-    worker->refunds_running = false;
-    worker->refunds_ms = now_ms () + worker->options.round_ms;
-    if (job->end != TASK_DONE && worker->options.round_ms > FAILED_MS)
-        worker->refunds_ms = now_ms () + FAILED_MS;
-}
-
-/* ---- refunds that came back. On a thread */
-
-/* The cluster counts it as given back. Steps that were heard of before, and what is under way, are left alone. */
-static bool is_news (const struct maitred_payment *payment, uint32_t number)
-{
-    for (size_t i = 0; i < payment->steps_count && payment->step == NULL; i++)
-        if (payment->steps[i].number == number)
-            return payment->steps[i].kind == MAITRED_PAY_STEP_KIND_REFUND &&
-                   payment->steps[i].result == MAITRED_PAY_RESULT_DONE;
-    return false;
-}
-
-static bool report (struct run *run, const json_t *refund)
-{
-    const json_t *metadata = json_object_get (refund, "metadata");
-    const char *id = json_string_value (json_object_get (metadata, "payment"));
-    const char *number = json_string_value (json_object_get (metadata, "step"));
-    struct maitred_pay_get_request request;
-    struct maitred_pay_get_reply *reply = NULL;
-    if (id == NULL || number == NULL || maitre_id_parse (id, &request.payment) != MAITRE_OK)
-        return true; /* somebody else's */
-    struct maitred_pay_report_request failed = {.payment = request.payment,
-        .step = (uint32_t) strtoul (number, NULL, 10),
-        .result = MAITRED_PAY_RESULT_REFUSED,
-        .problem = "the card's bank has sent the money back"};
-    enum maitre_status status = maitred_pay_get (run->client, &request, NULL, &reply);
-    if (status == MAITRE_OK && is_news (&reply->payment, failed.step))
-        status = maitred_pay_report (run->client, &failed, NULL, NULL);
-    if (status != MAITRE_OK && status != MAITRE_NOT_FOUND)
-        run_say (run, "%s", maitre_error (run->client)->message);
-    free (reply);
-    return status == MAITRE_OK || status == MAITRE_NOT_FOUND;
-}
-
-/* One page, the newest first. True when there are more; `last` is the end of this one. */
-static bool look_at_page (struct run *run, char last[200], bool *good)
-{
-    char path[400];
-    size_t index;
-    json_t *refund;
-    long code;
-    snprintf (path, sizeof path, "refunds?limit=%d&created%%5Bgte%%5D=%llu%s%s", REFUNDS_PAGE,
-        (unsigned long long) wall_ms () / 1000 - REFUNDS_S, last[0] != '\0' ? "&starting_after=" : "", last);
-    json_t *page = processor_ask (run, path, NULL, "", &code);
-    bool more = json_is_true (json_object_get (page, "has_more"));
-    *good = *good && code == 200 && page != NULL;
-    last[0] = '\0';
-    json_array_foreach (json_object_get (page, "data"), index, refund)
-    {
-        const char *id = json_string_value (json_object_get (refund, "id"));
-        snprintf (last, 200, "%s", id != NULL ? id : "");
-        if (processor_says (refund, "failed") || processor_says (refund, "canceled"))
-            *good = report (run, refund) && *good;
-    }
-    json_decref (page);
-    return more && *good && last[0] != '\0';
-}
-
-enum task_end refunds_run (struct run *run)
-{
-    char last[200] = "";
-    bool good = true;
-    while (!run->worker->stopping && look_at_page (run, last, &good))
-        ;
-    return good ? TASK_DONE : TASK_AGAIN;
+    payment_events_tick (worker, now);
 }

@@ -185,8 +185,9 @@ struct worker {
     bool hooks_known, hooks_asking, hooks_again; /* again: they have changed while they were asked for */
     uint64_t hooks_next_ms;
     /* payments_round.c: when it looks again, and whether it does just now */
-    uint64_t waiting_ms, refunds_ms;
-    bool waiting_asking, refunds_running;
+    uint64_t waiting_ms;
+    bool waiting_asking;
+    struct payment_events *payment_events;
     struct pool *pools; /* one a type */
     pthread_mutex_t lock;
     struct job *ended;
@@ -228,13 +229,20 @@ bool mail_is_on (const struct worker_options *options);
 enum task_end payment_run (struct run *run, const struct maitred_task *task);
 void payment_hear (struct heard *heard);
 bool payments_are_on (const struct worker_options *options);
+/* For --check: tries the key, and with run->client the providers' own accounts. run->error describes either result. */
+bool payments_check (struct run *run);
 
 /* ---- payments_round.c */
 
 void payments_tick (struct worker *worker, uint64_t now);
 /* A feed begins: there may be payments from before. */
 void payments_missed (struct worker *worker);
-/* A job of no shard has ended: maybe the look at the refunds. */
+
+/* ---- payments_events.c */
+
+bool payments_open (struct worker *worker); /* false: no memory */
+void payments_close (struct worker *worker);
+/* A job of no shard has ended: maybe a read of Stripe's events. */
 void payments_ended (struct worker *worker, const struct job *job);
 
 #endif

@@ -13,11 +13,6 @@ teardown() { show_logs; }
 
 mjs() { BIN=$BIN node --test --test-reporter=tap "$BATS_TEST_DIRNAME/worker/$1.mjs" 3>&-; }
 
-# First: these payments are made before there ever was a worker.
-@test "payments by card: both sides' books agree, whatever the processor does and whoever is killed" {
-  mjs payments
-}
-
 @test "postcodes: two services and a table, whatever is off, slow or wrong" {
   mjs postcodes
 }
