@@ -73,6 +73,7 @@
  *   - all holds of a customer count, and customers without an account have limits (reserve_limit.h)
  *   - logging out of a session that is not the user's ends no tokens (auth_sessions.c)
  *   - guests without an account write no messages; a removed courier loses the orders that they claimed (base/rights.c)
+ *   - customers write to a provider's desk (message/message.h); a payment can confirm its hold (pay_confirm.c)
  *   - erasing a person removes the postcodes of their orders (person_erase.c)
  *   - dishes have sections, allergens and daily stock, and can be sold out for a day: stock/dish.h, menu/menu.h
  *   - orders have a number, a handover and a chosen time; their refusals name the dish (order_board.c, order_hours.c)

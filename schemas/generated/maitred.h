@@ -738,6 +738,8 @@ struct maitred_payment {
     const char *card_account; /* optional; the provider's own Stripe account; absent: the operator's */
     const struct maitred_pay_reversal *reversals; /* optional; refunds that were made at the processor, and disputes */
     size_t reversals_count;
+    bool has_confirm;
+    bool confirm; /* the hold is confirmed as soon as this payment is authorised */
 };
 
 /* held: authorised out of a wallet; card: with the processor; shards: on its way between shards; outside: paid in and out by operators
@@ -2115,6 +2117,18 @@ struct maitred_reserve_guest_key_reply {
     const char *token; /* optional */
 };
 
+struct maitred_contact_provider_request {
+    struct maitre_id provider;
+    const char *login; /* optional; the caller's login, shown to the desk; omitted only by API keys */
+};
+
+struct maitred_conversation_reply {
+    struct maitre_id conversation;
+    uint64_t version;
+    uint64_t last;
+    uint64_t people;
+};
+
 struct maitred_order_quote_request {
     struct maitre_id provider;
     const struct maitred_order_line *lines;
@@ -2879,13 +2893,6 @@ struct maitred_start_conversation_request {
     const char *login; /* optional; the caller's login, shown to the others; omitted only by API keys */
 };
 
-struct maitred_conversation_reply {
-    struct maitre_id conversation;
-    uint64_t version;
-    uint64_t last;
-    uint64_t people;
-};
-
 struct maitred_add_people_request {
     struct maitre_id conversation;
     const struct maitred_new_talker *people; /* they can read only messages sent after they join */
@@ -2953,6 +2960,7 @@ struct maitred_conversation {
     uint64_t changed_ms;
     uint64_t people; /* the number of participants */
     uint64_t oldest_ms; /* the time of message `first` */
+    struct maitre_id provider; /* optional */
 };
 
 struct maitred_get_conversation_reply {
@@ -2965,6 +2973,9 @@ struct maitred_list_conversations_request {
     bool has_page_size;
     uint32_t page_size;
     struct maitre_bytes page_token; /* optional */
+    struct maitre_id provider; /* optional; the conversations of this provider's desk, instead of the caller's own */
+    bool has_changed_since;
+    uint64_t changed_since; /* only conversations that have changed since then, or have unread messages */
 };
 
 /* A summary of a conversation, as shown in a list. */
@@ -2978,6 +2989,7 @@ struct maitred_talk {
     uint64_t unread;
     uint64_t changed_ms;
     const struct maitred_message *latest; /* optional; the newest message, unless it was sent before the caller joined */
+    struct maitre_id provider; /* optional; the provider whose desk takes part */
 };
 
 struct maitred_list_conversations_reply {
@@ -3451,6 +3463,8 @@ struct maitred_pay_create_request {
     const char *currency; /* optional; must match the booking's currency, if there is a booking */
     struct maitre_id provider; /* optional; the provider to pay, if the reservation has several */
     const char *return_url; /* optional */
+    bool has_confirm;
+    bool confirm;
 };
 
 struct maitred_pay_cancel_request {
@@ -4418,8 +4432,9 @@ MAITRE_FIELDS maitred_payment_fields[] = {
     {245, sizeof (const char *), offsetof (struct maitred_payment, return_url), MAITRE_ALONE, NULL},
     {246, sizeof (const char *), offsetof (struct maitred_payment, card_account), MAITRE_ALONE, NULL},
     {247, sizeof (struct maitred_pay_reversal), offsetof (struct maitred_payment, reversals), offsetof (struct maitred_payment, reversals_count), &maitred_pay_reversal_layout},
+    {300, sizeof (bool), offsetof (struct maitred_payment, confirm), offsetof (struct maitred_payment, has_confirm), NULL},
 };
-MAITRE_LAYOUT maitred_payment_layout = {sizeof (struct maitred_payment), 23, maitred_payment_fields};
+MAITRE_LAYOUT maitred_payment_layout = {sizeof (struct maitred_payment), 24, maitred_payment_fields};
 MAITRE_FIELDS maitred_ledger_entry_fields[] = {
     {1, sizeof (enum maitred_account_kind), offsetof (struct maitred_ledger_entry, kind), MAITRE_ALONE, NULL},
     {2, sizeof (const char *), offsetof (struct maitred_ledger_entry, currency), MAITRE_ALONE, NULL},
@@ -5435,6 +5450,18 @@ MAITRE_FIELDS maitred_reserve_guest_key_reply_fields[] = {
     {3, sizeof (const char *), offsetof (struct maitred_reserve_guest_key_reply, token), MAITRE_ALONE, NULL},
 };
 MAITRE_LAYOUT maitred_reserve_guest_key_reply_layout = {sizeof (struct maitred_reserve_guest_key_reply), 3, maitred_reserve_guest_key_reply_fields};
+MAITRE_FIELDS maitred_contact_provider_request_fields[] = {
+    {1, sizeof (struct maitre_id), offsetof (struct maitred_contact_provider_request, provider), MAITRE_ALONE, NULL},
+    {2, sizeof (const char *), offsetof (struct maitred_contact_provider_request, login), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_contact_provider_request_layout = {sizeof (struct maitred_contact_provider_request), 2, maitred_contact_provider_request_fields};
+MAITRE_FIELDS maitred_conversation_reply_fields[] = {
+    {1, sizeof (struct maitre_id), offsetof (struct maitred_conversation_reply, conversation), MAITRE_ALONE, NULL},
+    {2, sizeof (uint64_t), offsetof (struct maitred_conversation_reply, version), MAITRE_ALONE, NULL},
+    {3, sizeof (uint64_t), offsetof (struct maitred_conversation_reply, last), MAITRE_ALONE, NULL},
+    {4, sizeof (uint64_t), offsetof (struct maitred_conversation_reply, people), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_conversation_reply_layout = {sizeof (struct maitred_conversation_reply), 4, maitred_conversation_reply_fields};
 MAITRE_FIELDS maitred_order_quote_request_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_order_quote_request, provider), MAITRE_ALONE, NULL},
     {2, sizeof (struct maitred_order_line), offsetof (struct maitred_order_quote_request, lines), offsetof (struct maitred_order_quote_request, lines_count), &maitred_order_line_layout},
@@ -6029,13 +6056,6 @@ MAITRE_FIELDS maitred_start_conversation_request_fields[] = {
     {4, sizeof (const char *), offsetof (struct maitred_start_conversation_request, login), MAITRE_ALONE, NULL},
 };
 MAITRE_LAYOUT maitred_start_conversation_request_layout = {sizeof (struct maitred_start_conversation_request), 4, maitred_start_conversation_request_fields};
-MAITRE_FIELDS maitred_conversation_reply_fields[] = {
-    {1, sizeof (struct maitre_id), offsetof (struct maitred_conversation_reply, conversation), MAITRE_ALONE, NULL},
-    {2, sizeof (uint64_t), offsetof (struct maitred_conversation_reply, version), MAITRE_ALONE, NULL},
-    {3, sizeof (uint64_t), offsetof (struct maitred_conversation_reply, last), MAITRE_ALONE, NULL},
-    {4, sizeof (uint64_t), offsetof (struct maitred_conversation_reply, people), MAITRE_ALONE, NULL},
-};
-MAITRE_LAYOUT maitred_conversation_reply_layout = {sizeof (struct maitred_conversation_reply), 4, maitred_conversation_reply_fields};
 MAITRE_FIELDS maitred_add_people_request_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_add_people_request, conversation), MAITRE_ALONE, NULL},
     {2, sizeof (struct maitred_new_talker), offsetof (struct maitred_add_people_request, people), offsetof (struct maitred_add_people_request, people_count), &maitred_new_talker_layout},
@@ -6099,8 +6119,9 @@ MAITRE_FIELDS maitred_conversation_fields[] = {
     {9, sizeof (uint64_t), offsetof (struct maitred_conversation, changed_ms), MAITRE_ALONE, NULL},
     {10, sizeof (uint64_t), offsetof (struct maitred_conversation, people), MAITRE_ALONE, NULL},
     {11, sizeof (uint64_t), offsetof (struct maitred_conversation, oldest_ms), MAITRE_ALONE, NULL},
+    {300, sizeof (struct maitre_id), offsetof (struct maitred_conversation, provider), MAITRE_ALONE, NULL},
 };
-MAITRE_LAYOUT maitred_conversation_layout = {sizeof (struct maitred_conversation), 11, maitred_conversation_fields};
+MAITRE_LAYOUT maitred_conversation_layout = {sizeof (struct maitred_conversation), 12, maitred_conversation_fields};
 MAITRE_FIELDS maitred_get_conversation_reply_fields[] = {
     {1, sizeof (struct maitred_conversation), offsetof (struct maitred_get_conversation_reply, conversation), MAITRE_ALONE, &maitred_conversation_layout},
     {2, sizeof (struct maitred_talker), offsetof (struct maitred_get_conversation_reply, people), offsetof (struct maitred_get_conversation_reply, people_count), &maitred_talker_layout},
@@ -6109,8 +6130,10 @@ MAITRE_LAYOUT maitred_get_conversation_reply_layout = {sizeof (struct maitred_ge
 MAITRE_FIELDS maitred_list_conversations_request_fields[] = {
     {1, sizeof (uint32_t), offsetof (struct maitred_list_conversations_request, page_size), offsetof (struct maitred_list_conversations_request, has_page_size), NULL},
     {2, sizeof (struct maitre_bytes), offsetof (struct maitred_list_conversations_request, page_token), MAITRE_ALONE, NULL},
+    {300, sizeof (struct maitre_id), offsetof (struct maitred_list_conversations_request, provider), MAITRE_ALONE, NULL},
+    {301, sizeof (uint64_t), offsetof (struct maitred_list_conversations_request, changed_since), offsetof (struct maitred_list_conversations_request, has_changed_since), NULL},
 };
-MAITRE_LAYOUT maitred_list_conversations_request_layout = {sizeof (struct maitred_list_conversations_request), 2, maitred_list_conversations_request_fields};
+MAITRE_LAYOUT maitred_list_conversations_request_layout = {sizeof (struct maitred_list_conversations_request), 4, maitred_list_conversations_request_fields};
 MAITRE_FIELDS maitred_talk_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_talk, conversation), MAITRE_ALONE, NULL},
     {2, sizeof (bool), offsetof (struct maitred_talk, pair), MAITRE_ALONE, NULL},
@@ -6120,8 +6143,9 @@ MAITRE_FIELDS maitred_talk_fields[] = {
     {6, sizeof (uint64_t), offsetof (struct maitred_talk, unread), MAITRE_ALONE, NULL},
     {7, sizeof (uint64_t), offsetof (struct maitred_talk, changed_ms), MAITRE_ALONE, NULL},
     {8, sizeof (struct maitred_message), offsetof (struct maitred_talk, latest), MAITRE_POINTER, &maitred_message_layout},
+    {300, sizeof (struct maitre_id), offsetof (struct maitred_talk, provider), MAITRE_ALONE, NULL},
 };
-MAITRE_LAYOUT maitred_talk_layout = {sizeof (struct maitred_talk), 8, maitred_talk_fields};
+MAITRE_LAYOUT maitred_talk_layout = {sizeof (struct maitred_talk), 9, maitred_talk_fields};
 MAITRE_FIELDS maitred_list_conversations_reply_fields[] = {
     {1, sizeof (struct maitred_talk), offsetof (struct maitred_list_conversations_reply, conversations), offsetof (struct maitred_list_conversations_reply, conversations_count), &maitred_talk_layout},
     {2, sizeof (struct maitre_bytes), offsetof (struct maitred_list_conversations_reply, page_token), MAITRE_ALONE, NULL},
@@ -6510,8 +6534,9 @@ MAITRE_FIELDS maitred_pay_create_request_fields[] = {
     {5, sizeof (const char *), offsetof (struct maitred_pay_create_request, currency), MAITRE_ALONE, NULL},
     {6, sizeof (struct maitre_id), offsetof (struct maitred_pay_create_request, provider), MAITRE_ALONE, NULL},
     {245, sizeof (const char *), offsetof (struct maitred_pay_create_request, return_url), MAITRE_ALONE, NULL},
+    {300, sizeof (bool), offsetof (struct maitred_pay_create_request, confirm), offsetof (struct maitred_pay_create_request, has_confirm), NULL},
 };
-MAITRE_LAYOUT maitred_pay_create_request_layout = {sizeof (struct maitred_pay_create_request), 7, maitred_pay_create_request_fields};
+MAITRE_LAYOUT maitred_pay_create_request_layout = {sizeof (struct maitred_pay_create_request), 8, maitred_pay_create_request_fields};
 MAITRE_FIELDS maitred_pay_cancel_request_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_pay_cancel_request, payment), MAITRE_ALONE, NULL},
 };
@@ -7231,6 +7256,10 @@ MAITRED_CALL (maitred_reserve_no_show, "reserve.NoShow", maitred_reserve_attend_
 /* who: operators, for maitre-worker; touches: reads whose it is */
 MAITRED_CALL (maitred_reserve_guest_key, "reserve.GuestKey", maitred_reserve_guest_key_request, maitred_reserve_guest_key_reply)
 
+/* Starts the conversation between the caller and a provider's desk, unless it already exists.
+ * who: users and API keys; touches: makes the conversation between the caller and the provider's desk */
+MAITRED_CALL (maitred_message_contact_provider, "message.ContactProvider", maitred_contact_provider_request, maitred_conversation_reply)
+
 /* Returns the price and availability of an order without placing it.
  * who: anybody; touches: reads prices and stock */
 MAITRED_CALL (maitred_order_quote, "order.Quote", maitred_order_quote_request, maitred_order_quote_reply)
@@ -7410,7 +7439,7 @@ MAITRED_CALL (maitred_message_read, "message.Read", maitred_read_messages_reques
  * who: who is in the conversation; touches: reads who else is, and what each has read */
 MAITRED_CALL (maitred_message_get, "message.Get", maitred_get_conversation_request, maitred_get_conversation_reply)
 
-/* Lists the caller's conversations, with the number of unread messages.
+/* Lists the caller's conversations, or those of a provider's desk, with the number of unread messages.
  * who: users and API keys; touches: reads the caller's conversations */
 MAITRED_CALL (maitred_message_list, "message.List", maitred_list_conversations_request, maitred_list_conversations_reply)
 MAITRED_LIST (maitred_conversations, "message.List", 1, maitred_list_conversations_request, maitred_list_conversations_reply, struct maitred_talk)

@@ -19,8 +19,10 @@ struct conversation {
     uint64_t changed_ms;
     uint64_t people; /* the number of participants */
     uint64_t oldest_ms; /* the time of message `first` */
+    bool has_provider;
+    struct id provider;
 };
-#define CONVERSATION_ENCODED_MAX 232
+#define CONVERSATION_ENCODED_MAX 252
 #define CONVERSATION_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type conversation_type;
 
@@ -95,6 +97,15 @@ struct start_conversation_request {
     + 63 * sizeof (struct new_talker) + ARENA_ALIGNMENT)
 extern const struct codec_type start_conversation_request_type;
 
+struct contact_provider_request {
+    struct id provider;
+    bool has_login;
+    struct bytes login; /* the caller's login, shown to the desk; omitted only by API keys */
+};
+#define CONTACT_PROVIDER_REQUEST_ENCODED_MAX 86
+#define CONTACT_PROVIDER_REQUEST_ARENA_MAX (UINT64_C (0))
+extern const struct codec_type contact_provider_request_type;
+
 struct add_people_request {
     struct id conversation;
     struct new_talker *people; /* 1..63; they can read only messages sent after they join */
@@ -138,7 +149,7 @@ struct get_conversation_reply {
     size_t people_count;
 };
 #define GET_CONVERSATION_REPLY_PEOPLE_COUNT_MAX 256
-#define GET_CONVERSATION_REPLY_ENCODED_MAX 35054
+#define GET_CONVERSATION_REPLY_ENCODED_MAX 35074
 #define GET_CONVERSATION_REPLY_ARENA_MAX (UINT64_C (0) \
     + 256 * sizeof (struct talker) + ARENA_ALIGNMENT)
 extern const struct codec_type get_conversation_reply_type;
@@ -217,9 +228,11 @@ struct talk {
     uint64_t changed_ms;
     bool has_latest;
     struct message latest; /* the newest message, unless it was sent before the caller joined */
+    bool has_provider;
+    struct id provider; /* the provider whose desk takes part */
 };
 #define TALK_LOGINS_COUNT_MAX 4
-#define TALK_ENCODED_MAX 4551
+#define TALK_ENCODED_MAX 4571
 #define TALK_ARENA_MAX (UINT64_C (0) \
     + 4 * sizeof (struct bytes) + ARENA_ALIGNMENT)
 extern const struct codec_type talk_type;
@@ -229,8 +242,12 @@ struct list_conversations_request {
     uint64_t page_size;
     bool has_page_token;
     struct bytes page_token;
+    bool has_provider;
+    struct id provider; /* the conversations of this provider's desk, instead of the caller's own */
+    bool has_changed_since;
+    uint64_t changed_since; /* only conversations that have changed since then, or have unread messages */
 };
-#define LIST_CONVERSATIONS_REQUEST_ENCODED_MAX 609
+#define LIST_CONVERSATIONS_REQUEST_ENCODED_MAX 641
 #define LIST_CONVERSATIONS_REQUEST_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type list_conversations_request_type;
 
@@ -241,7 +258,7 @@ struct list_conversations_reply {
     struct bytes page_token;
 };
 #define LIST_CONVERSATIONS_REPLY_CONVERSATIONS_COUNT_MAX 1000
-#define LIST_CONVERSATIONS_REPLY_ENCODED_MAX 4551609
+#define LIST_CONVERSATIONS_REPLY_ENCODED_MAX 4571609
 #define LIST_CONVERSATIONS_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1000 * sizeof (struct talk) + ARENA_ALIGNMENT \
     + 1000 * TALK_ARENA_MAX)

@@ -182,6 +182,9 @@ const struct method methods[METHOD_COUNT] = {
     {.name = "reserve.GuestKey", .number = 76, .class = METHOD_READ,
      .request = &reserve_guest_key_request_type, .reply = &reserve_guest_key_reply_type,
      .route = ROUTE_ID, .route_path = "reservation", .route_steps_count = 1, .route_steps = {0}, .rules = 2},
+    {.name = "message.ContactProvider", .number = 77, .class = METHOD_WRITE,
+     .request = &contact_provider_request_type, .reply = &conversation_reply_type,
+     .route = ROUTE_ID, .route_path = "provider", .route_steps_count = 1, .route_steps = {0}, .rules = 3},
     {.name = "order.Quote", .number = 80, .class = METHOD_READ,
      .request = &order_quote_request_type, .reply = &order_quote_reply_type,
      .route = ROUTE_ID, .route_path = "provider", .route_steps_count = 1, .route_steps = {0}},
@@ -600,8 +603,8 @@ const struct method methods[METHOD_COUNT] = {
 
 /* Ascending names. */
 static const uint16_t by_name[METHOD_COUNT] = {
-    153, /* address.Report */
-    152, /* address.Validate */
+    154, /* address.Report */
+    153, /* address.Validate */
     0, /* auth.AllowReset */
     17, /* auth.ChangePassword */
     12, /* auth.CreateApiKey */
@@ -611,7 +614,7 @@ static const uint16_t by_name[METHOD_COUNT] = {
     4, /* auth.Export */
     19, /* auth.FindUser */
     34, /* auth.ForgotPassword */
-    171, /* auth.GetContact */
+    172, /* auth.GetContact */
     2, /* auth.GetProfile */
     18, /* auth.GetUser */
     35, /* auth.IssueReset */
@@ -634,120 +637,121 @@ static const uint16_t by_name[METHOD_COUNT] = {
     40, /* avail.FindTable */
     37, /* avail.ListFree */
     39, /* avail.Search */
-    80, /* call.Outcome */
-    81, /* call.TakeKey */
+    81, /* call.Outcome */
+    82, /* call.TakeKey */
     30, /* catalog.AddMembers */
     27, /* catalog.AdjustCapacity */
-    196, /* catalog.ArchiveOffer */
-    195, /* catalog.ClaimShortName */
-    155, /* catalog.DeletePromotion */
-    192, /* catalog.FindShortName */
+    197, /* catalog.ArchiveOffer */
+    196, /* catalog.ClaimShortName */
+    156, /* catalog.DeletePromotion */
+    193, /* catalog.FindShortName */
     28, /* catalog.Get */
-    181, /* catalog.GetDays */
+    182, /* catalog.GetDays */
     29, /* catalog.List */
     32, /* catalog.ListMembers */
     33, /* catalog.ListMissingMembers */
-    156, /* catalog.ListPromotions */
-    193, /* catalog.ListShortNames */
-    184, /* catalog.PatchOffer */
-    183, /* catalog.PatchProvider */
-    194, /* catalog.PrepareShortName */
+    157, /* catalog.ListPromotions */
+    194, /* catalog.ListShortNames */
+    185, /* catalog.PatchOffer */
+    184, /* catalog.PatchProvider */
+    195, /* catalog.PrepareShortName */
     25, /* catalog.PutOffer */
-    154, /* catalog.PutPromotion */
+    155, /* catalog.PutPromotion */
     24, /* catalog.PutProvider */
-    191, /* catalog.ReleaseShortName */
+    192, /* catalog.ReleaseShortName */
     31, /* catalog.RemoveMember */
-    197, /* catalog.RestoreOffer */
-    180, /* catalog.SetDays */
+    198, /* catalog.RestoreOffer */
+    181, /* catalog.SetDays */
     41, /* catalog.SetHours */
     26, /* catalog.SetOfferState */
-    190, /* catalog.SetShortName */
-    99, /* cluster.BindFolder */
-    115, /* cluster.ChangeKeyring */
-    113, /* cluster.ChangeKeys */
-    104, /* cluster.InjectFault */
-    107, /* cluster.Invite */
-    112, /* cluster.Join */
-    120, /* cluster.KeepNode */
-    114, /* cluster.Keyring */
-    93, /* cluster.Members */
-    100, /* cluster.NoteMoves */
-    121, /* cluster.PauseMoves */
-    98, /* cluster.Placement */
-    111, /* cluster.RemoveNode */
-    97, /* cluster.ReplaceNode */
-    94, /* cluster.Ring */
-    106, /* cluster.SetDown */
-    103, /* cluster.SnapshotClose */
-    101, /* cluster.SnapshotOpen */
-    102, /* cluster.SnapshotRead */
-    110, /* cluster.SnapshotRecount */
-    92, /* cluster.Status */
-    96, /* cluster.TransferLeader */
-    105, /* cluster.Upgrade */
-    95, /* cluster.Where */
-    74, /* events.Places */
-    72, /* events.Read */
-    73, /* events.Tell */
-    108, /* health.Check */
-    142, /* hook.Disable */
-    147, /* hook.List */
-    145, /* hook.Put */
-    146, /* hook.Remove */
-    132, /* invoice.Create */
-    134, /* invoice.Credit */
-    135, /* invoice.Get */
-    136, /* invoice.List */
-    133, /* invoice.Preview */
-    66, /* menu.Get */
-    69, /* menu.Pause */
-    67, /* menu.SetSoldOut */
-    68, /* menu.SetStock */
-    128, /* message.Ack */
-    125, /* message.AddPeople */
-    123, /* message.FindPerson */
-    130, /* message.Get */
-    126, /* message.Leave */
-    131, /* message.List */
-    129, /* message.Read */
-    127, /* message.Send */
-    124, /* message.Start */
-    62, /* order.Advance */
-    65, /* order.Change */
-    71, /* order.Find */
-    63, /* order.Get */
-    64, /* order.List */
-    70, /* order.ListDue */
-    61, /* order.Place */
-    60, /* order.Quote */
-    173, /* order.Update */
-    164, /* pay.Bill */
-    160, /* pay.Cancel */
-    159, /* pay.Create */
-    170, /* pay.Draw */
-    169, /* pay.Enter */
-    163, /* pay.Get */
-    118, /* pay.GetCardAccount */
-    165, /* pay.List */
-    122, /* pay.ListMarks */
-    166, /* pay.Receipts */
-    116, /* pay.Reconcile */
-    161, /* pay.Refund */
-    167, /* pay.Report */
-    162, /* pay.Resolve */
-    119, /* pay.SaveMark */
-    117, /* pay.SetCardAccount */
-    168, /* pay.Statement */
-    185, /* photo.Create */
-    188, /* photo.Delete */
-    189, /* photo.Read */
-    187, /* photo.Update */
-    186, /* photo.Write */
-    109, /* reflect.Schema */
-    149, /* report.Covers */
-    148, /* report.Occupancy */
-    150, /* report.Sales */
-    151, /* report.Takings */
+    191, /* catalog.SetShortName */
+    100, /* cluster.BindFolder */
+    116, /* cluster.ChangeKeyring */
+    114, /* cluster.ChangeKeys */
+    105, /* cluster.InjectFault */
+    108, /* cluster.Invite */
+    113, /* cluster.Join */
+    121, /* cluster.KeepNode */
+    115, /* cluster.Keyring */
+    94, /* cluster.Members */
+    101, /* cluster.NoteMoves */
+    122, /* cluster.PauseMoves */
+    99, /* cluster.Placement */
+    112, /* cluster.RemoveNode */
+    98, /* cluster.ReplaceNode */
+    95, /* cluster.Ring */
+    107, /* cluster.SetDown */
+    104, /* cluster.SnapshotClose */
+    102, /* cluster.SnapshotOpen */
+    103, /* cluster.SnapshotRead */
+    111, /* cluster.SnapshotRecount */
+    93, /* cluster.Status */
+    97, /* cluster.TransferLeader */
+    106, /* cluster.Upgrade */
+    96, /* cluster.Where */
+    75, /* events.Places */
+    73, /* events.Read */
+    74, /* events.Tell */
+    109, /* health.Check */
+    143, /* hook.Disable */
+    148, /* hook.List */
+    146, /* hook.Put */
+    147, /* hook.Remove */
+    133, /* invoice.Create */
+    135, /* invoice.Credit */
+    136, /* invoice.Get */
+    137, /* invoice.List */
+    134, /* invoice.Preview */
+    67, /* menu.Get */
+    70, /* menu.Pause */
+    68, /* menu.SetSoldOut */
+    69, /* menu.SetStock */
+    129, /* message.Ack */
+    126, /* message.AddPeople */
+    60, /* message.ContactProvider */
+    124, /* message.FindPerson */
+    131, /* message.Get */
+    127, /* message.Leave */
+    132, /* message.List */
+    130, /* message.Read */
+    128, /* message.Send */
+    125, /* message.Start */
+    63, /* order.Advance */
+    66, /* order.Change */
+    72, /* order.Find */
+    64, /* order.Get */
+    65, /* order.List */
+    71, /* order.ListDue */
+    62, /* order.Place */
+    61, /* order.Quote */
+    174, /* order.Update */
+    165, /* pay.Bill */
+    161, /* pay.Cancel */
+    160, /* pay.Create */
+    171, /* pay.Draw */
+    170, /* pay.Enter */
+    164, /* pay.Get */
+    119, /* pay.GetCardAccount */
+    166, /* pay.List */
+    123, /* pay.ListMarks */
+    167, /* pay.Receipts */
+    117, /* pay.Reconcile */
+    162, /* pay.Refund */
+    168, /* pay.Report */
+    163, /* pay.Resolve */
+    120, /* pay.SaveMark */
+    118, /* pay.SetCardAccount */
+    169, /* pay.Statement */
+    186, /* photo.Create */
+    189, /* photo.Delete */
+    190, /* photo.Read */
+    188, /* photo.Update */
+    187, /* photo.Write */
+    110, /* reflect.Schema */
+    150, /* report.Covers */
+    149, /* report.Occupancy */
+    151, /* report.Sales */
+    152, /* report.Takings */
     50, /* reserve.Cancel */
     56, /* reserve.CheckIn */
     57, /* reserve.CheckOut */
@@ -759,45 +763,45 @@ static const uint16_t by_name[METHOD_COUNT] = {
     53, /* reserve.List */
     51, /* reserve.Move */
     58, /* reserve.NoShow */
-    157, /* reserve.PostCharge */
+    158, /* reserve.PostCharge */
     54, /* reserve.Prolong */
-    174, /* reserve.Quote */
-    176, /* reserve.QuoteCancel */
-    175, /* reserve.QuoteMove */
-    179, /* reserve.Reinstate */
+    175, /* reserve.Quote */
+    177, /* reserve.QuoteCancel */
+    176, /* reserve.QuoteMove */
+    180, /* reserve.Reinstate */
     49, /* reserve.Release */
-    178, /* reserve.Undo */
-    172, /* reserve.Update */
-    158, /* reserve.VoidCharge */
-    182, /* reserve.WaiveFee */
+    179, /* reserve.Undo */
+    173, /* reserve.Update */
+    159, /* reserve.VoidCharge */
+    183, /* reserve.WaiveFee */
     44, /* tables.Combinations */
     42, /* tables.Combine */
     46, /* tables.Covers */
     45, /* tables.Seat */
     43, /* tables.Separate */
-    76, /* txn.Follow */
-    78, /* txn.Look */
-    75, /* txn.Prepare */
-    177, /* txn.Quote */
-    77, /* txn.Settle */
-    79, /* txn.Try */
-    82, /* units.Add */
-    86, /* units.Assign */
-    88, /* units.Block */
-    90, /* units.Clean */
-    85, /* units.List */
-    87, /* units.Lock */
-    91, /* units.Plan */
-    84, /* units.Remove */
-    89, /* units.Unblock */
-    83, /* units.Update */
-    137, /* work.Lead */
-    140, /* work.List */
-    144, /* work.Missed */
-    138, /* work.Open */
-    143, /* work.Reminders */
-    141, /* work.Retry */
-    139, /* work.Save */
+    77, /* txn.Follow */
+    79, /* txn.Look */
+    76, /* txn.Prepare */
+    178, /* txn.Quote */
+    78, /* txn.Settle */
+    80, /* txn.Try */
+    83, /* units.Add */
+    87, /* units.Assign */
+    89, /* units.Block */
+    91, /* units.Clean */
+    86, /* units.List */
+    88, /* units.Lock */
+    92, /* units.Plan */
+    85, /* units.Remove */
+    90, /* units.Unblock */
+    84, /* units.Update */
+    138, /* work.Lead */
+    141, /* work.List */
+    145, /* work.Missed */
+    139, /* work.Open */
+    144, /* work.Reminders */
+    142, /* work.Retry */
+    140, /* work.Save */
 };
 
 /* Index plus one; 0 is no method. */
@@ -862,144 +866,145 @@ static const uint16_t by_number[METHOD_NUMBER_MAX + 1] = {
     [74] = 58,
     [75] = 59,
     [76] = 60,
-    [80] = 61,
-    [81] = 62,
-    [82] = 63,
-    [83] = 64,
-    [84] = 65,
-    [85] = 66,
-    [86] = 67,
-    [87] = 68,
-    [88] = 69,
-    [89] = 70,
-    [90] = 71,
-    [91] = 72,
-    [96] = 73,
-    [97] = 74,
-    [98] = 75,
-    [104] = 76,
-    [105] = 77,
-    [106] = 78,
-    [107] = 79,
-    [108] = 80,
-    [112] = 81,
-    [113] = 82,
-    [114] = 83,
-    [115] = 84,
-    [116] = 85,
-    [117] = 86,
-    [118] = 87,
-    [119] = 88,
-    [120] = 89,
-    [121] = 90,
-    [122] = 91,
-    [123] = 92,
-    [128] = 93,
-    [129] = 94,
-    [130] = 95,
-    [131] = 96,
-    [132] = 97,
-    [133] = 98,
-    [134] = 99,
-    [135] = 100,
-    [136] = 101,
-    [137] = 102,
-    [138] = 103,
-    [139] = 104,
-    [140] = 105,
-    [141] = 106,
-    [142] = 107,
-    [143] = 108,
-    [144] = 109,
-    [145] = 110,
-    [146] = 111,
-    [147] = 112,
-    [148] = 113,
-    [149] = 114,
-    [150] = 115,
-    [151] = 116,
-    [152] = 117,
-    [153] = 118,
-    [154] = 119,
-    [155] = 120,
-    [156] = 121,
-    [157] = 122,
-    [158] = 123,
-    [160] = 124,
-    [161] = 125,
-    [162] = 126,
-    [163] = 127,
-    [164] = 128,
-    [165] = 129,
-    [166] = 130,
-    [167] = 131,
-    [168] = 132,
-    [169] = 133,
-    [170] = 134,
-    [171] = 135,
-    [172] = 136,
-    [173] = 137,
-    [176] = 138,
-    [177] = 139,
-    [178] = 140,
-    [179] = 141,
-    [180] = 142,
-    [181] = 143,
-    [182] = 144,
-    [183] = 145,
-    [184] = 146,
-    [185] = 147,
-    [186] = 148,
-    [187] = 149,
-    [188] = 150,
-    [189] = 151,
-    [190] = 152,
-    [192] = 153,
-    [193] = 154,
-    [194] = 155,
-    [195] = 156,
-    [196] = 157,
-    [197] = 158,
-    [198] = 159,
-    [208] = 160,
-    [209] = 161,
-    [210] = 162,
-    [211] = 163,
-    [212] = 164,
-    [213] = 165,
-    [214] = 166,
-    [215] = 167,
-    [216] = 168,
-    [217] = 169,
-    [218] = 170,
-    [219] = 171,
-    [224] = 172,
-    [225] = 173,
-    [226] = 174,
-    [228] = 175,
-    [229] = 176,
-    [230] = 177,
-    [231] = 178,
-    [232] = 179,
-    [233] = 180,
-    [234] = 181,
-    [235] = 182,
-    [236] = 183,
-    [240] = 184,
-    [241] = 185,
-    [242] = 186,
-    [243] = 187,
-    [244] = 188,
-    [245] = 189,
-    [246] = 190,
-    [247] = 191,
-    [248] = 192,
-    [249] = 193,
-    [250] = 194,
-    [251] = 195,
-    [252] = 196,
-    [253] = 197,
-    [254] = 198,
+    [77] = 61,
+    [80] = 62,
+    [81] = 63,
+    [82] = 64,
+    [83] = 65,
+    [84] = 66,
+    [85] = 67,
+    [86] = 68,
+    [87] = 69,
+    [88] = 70,
+    [89] = 71,
+    [90] = 72,
+    [91] = 73,
+    [96] = 74,
+    [97] = 75,
+    [98] = 76,
+    [104] = 77,
+    [105] = 78,
+    [106] = 79,
+    [107] = 80,
+    [108] = 81,
+    [112] = 82,
+    [113] = 83,
+    [114] = 84,
+    [115] = 85,
+    [116] = 86,
+    [117] = 87,
+    [118] = 88,
+    [119] = 89,
+    [120] = 90,
+    [121] = 91,
+    [122] = 92,
+    [123] = 93,
+    [128] = 94,
+    [129] = 95,
+    [130] = 96,
+    [131] = 97,
+    [132] = 98,
+    [133] = 99,
+    [134] = 100,
+    [135] = 101,
+    [136] = 102,
+    [137] = 103,
+    [138] = 104,
+    [139] = 105,
+    [140] = 106,
+    [141] = 107,
+    [142] = 108,
+    [143] = 109,
+    [144] = 110,
+    [145] = 111,
+    [146] = 112,
+    [147] = 113,
+    [148] = 114,
+    [149] = 115,
+    [150] = 116,
+    [151] = 117,
+    [152] = 118,
+    [153] = 119,
+    [154] = 120,
+    [155] = 121,
+    [156] = 122,
+    [157] = 123,
+    [158] = 124,
+    [160] = 125,
+    [161] = 126,
+    [162] = 127,
+    [163] = 128,
+    [164] = 129,
+    [165] = 130,
+    [166] = 131,
+    [167] = 132,
+    [168] = 133,
+    [169] = 134,
+    [170] = 135,
+    [171] = 136,
+    [172] = 137,
+    [173] = 138,
+    [176] = 139,
+    [177] = 140,
+    [178] = 141,
+    [179] = 142,
+    [180] = 143,
+    [181] = 144,
+    [182] = 145,
+    [183] = 146,
+    [184] = 147,
+    [185] = 148,
+    [186] = 149,
+    [187] = 150,
+    [188] = 151,
+    [189] = 152,
+    [190] = 153,
+    [192] = 154,
+    [193] = 155,
+    [194] = 156,
+    [195] = 157,
+    [196] = 158,
+    [197] = 159,
+    [198] = 160,
+    [208] = 161,
+    [209] = 162,
+    [210] = 163,
+    [211] = 164,
+    [212] = 165,
+    [213] = 166,
+    [214] = 167,
+    [215] = 168,
+    [216] = 169,
+    [217] = 170,
+    [218] = 171,
+    [219] = 172,
+    [224] = 173,
+    [225] = 174,
+    [226] = 175,
+    [228] = 176,
+    [229] = 177,
+    [230] = 178,
+    [231] = 179,
+    [232] = 180,
+    [233] = 181,
+    [234] = 182,
+    [235] = 183,
+    [236] = 184,
+    [240] = 185,
+    [241] = 186,
+    [242] = 187,
+    [243] = 188,
+    [244] = 189,
+    [245] = 190,
+    [246] = 191,
+    [247] = 192,
+    [248] = 193,
+    [249] = 194,
+    [250] = 195,
+    [251] = 196,
+    [252] = 197,
+    [253] = 198,
+    [254] = 199,
 };
 
 const struct method *method_by_name (struct bytes name)

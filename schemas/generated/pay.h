@@ -148,10 +148,12 @@ struct payment {
     bool has_reversals;
     struct pay_reversal *reversals; /* 1..32; refunds that were made at the processor, and disputes */
     size_t reversals_count;
+    bool has_confirm;
+    bool confirm; /* the hold is confirmed as soon as this payment is authorised */
 };
 #define PAYMENT_STEPS_COUNT_MAX 64
 #define PAYMENT_REVERSALS_COUNT_MAX 32
-#define PAYMENT_ENCODED_MAX 24840
+#define PAYMENT_ENCODED_MAX 24845
 #define PAYMENT_ARENA_MAX (UINT64_C (0) \
     + 64 * sizeof (struct pay_step) + ARENA_ALIGNMENT \
     + 32 * sizeof (struct pay_reversal) + ARENA_ALIGNMENT)
@@ -298,8 +300,10 @@ struct pay_create_request {
     struct id provider; /* the provider to pay, if the reservation has several */
     bool has_return_url;
     struct bytes return_url;
+    bool has_confirm;
+    bool confirm;
 };
-#define PAY_CREATE_REQUEST_ENCODED_MAX 1077
+#define PAY_CREATE_REQUEST_ENCODED_MAX 1081
 #define PAY_CREATE_REQUEST_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type pay_create_request_type;
 
@@ -354,7 +358,7 @@ extern const struct codec_type pay_get_request_type;
 struct pay_get_reply {
     struct payment payment;
 };
-#define PAY_GET_REPLY_ENCODED_MAX 24842
+#define PAY_GET_REPLY_ENCODED_MAX 24847
 #define PAY_GET_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1 * PAYMENT_ARENA_MAX)
 extern const struct codec_type pay_get_reply_type;
@@ -380,7 +384,7 @@ struct pay_bill_reply {
 #define PAY_BILL_REPLY_PAYMENTS_COUNT_MAX 32
 #define PAY_BILL_REPLY_BILLS_COUNT_MAX 64
 #define PAY_BILL_REPLY_PARTS_COUNT_MAX 32
-#define PAY_BILL_REPLY_ENCODED_MAX 805120
+#define PAY_BILL_REPLY_ENCODED_MAX 805280
 #define PAY_BILL_REPLY_ARENA_MAX (UINT64_C (0) \
     + 32 * sizeof (struct payment) + ARENA_ALIGNMENT \
     + 32 * PAYMENT_ARENA_MAX \
@@ -413,7 +417,7 @@ struct pay_list_reply {
     struct bytes page_token;
 };
 #define PAY_LIST_REPLY_PAYMENTS_COUNT_MAX 1000
-#define PAY_LIST_REPLY_ENCODED_MAX 24840609
+#define PAY_LIST_REPLY_ENCODED_MAX 24845609
 #define PAY_LIST_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1000 * sizeof (struct payment) + ARENA_ALIGNMENT \
     + 1000 * PAYMENT_ARENA_MAX)

@@ -1689,6 +1689,7 @@ const char schema_text[] =
     "  &(changed_ms: 9) => time-ms,\n"
     "  &(people: 10) => uint,\n"
     "  &(oldest_ms: 11) => time-ms,\n"
+    "  ? &(provider: 300) => entity-id .feature \"rules-3\",\n"
     "}\n"
     "talker = {\n"
     "  &(person: 1) => principal-id,\n"
@@ -1724,6 +1725,10 @@ const char schema_text[] =
     "  &(people: 2) => [1*63 new-talker],\n"
     "  ? &(title: 3) => name-text,\n"
     "  ? &(login: 4) => login-text,\n"
+    "}\n"
+    "contact-provider-request = {\n"
+    "  &(provider: 1) => own-id,\n"
+    "  ? &(login: 2) => login-text,\n"
     "}\n"
     "add-people-request = {\n"
     "  &(conversation: 1) => own-id,\n"
@@ -1786,10 +1791,13 @@ const char schema_text[] =
     "  &(unread: 6) => uint,\n"
     "  &(changed_ms: 7) => time-ms,\n"
     "  ? &(latest: 8) => message,\n"
+    "  ? &(provider: 300) => entity-id .feature \"rules-3\",\n"
     "}\n"
     "list-conversations-request = {\n"
     "  ? &(page_size: 1) => page-size,\n"
     "  ? &(page_token: 2) => page-token,\n"
+    "  ? &(provider: 300) => entity-id .feature \"rules-3\",\n"
+    "  ? &(changed_since: 301) => time-ms .feature \"rules-3\",\n"
     "}\n"
     "list-conversations-reply = {\n"
     "  &(conversations: 1) => [0*1000 talk],\n"
@@ -1797,6 +1805,7 @@ const char schema_text[] =
     "}\n"
     "method-message-find-person = [ \"message.FindPerson\", 160, find-person-request, find-person-reply, \"read\", \"login:login\" ] .feature \"rules-2\"\n"
     "method-message-start = [ \"message.Start\", 161, start-conversation-request, conversation-reply, \"write\", \"id:conversation\" ] .feature \"rules-2\"\n"
+    "method-message-contact-provider = [ \"message.ContactProvider\", 77, contact-provider-request, conversation-reply, \"write\", \"id:provider\" ] .feature \"rules-3\"\n"
     "method-message-add-people = [ \"message.AddPeople\", 162, add-people-request, conversation-reply, \"write\", \"id:conversation\" ] .feature \"rules-2\"\n"
     "method-message-leave = [ \"message.Leave\", 163, leave-conversation-request, conversation-reply, \"write\", \"id:conversation\" ] .feature \"rules-2\"\n"
     "method-message-send = [ \"message.Send\", 164, send-message-request, send-message-reply, \"write\", \"id:conversation\" ] .feature \"rules-2\"\n"
@@ -1807,6 +1816,7 @@ const char schema_text[] =
     "web-find-person = [ \"GET /v1/people/{login}\", \"message.FindPerson\", \"\", \"\" ]\n"
     "web-start-group = [ \"POST /v1/conversations\", \"message.Start\", \"conversation@\", \"\" ]\n"
     "web-start-conversation = [ \"PUT /v1/conversations/{id}\", \"message.Start\", \"\", \"\" ]\n"
+    "web-contact-provider = [ \"POST /v1/providers/{id}/conversation\", \"message.ContactProvider\", \"\", \"\" ]\n"
     "web-list-conversations = [ \"GET /v1/conversations\", \"message.List\", \"\", \"conversations\" ]\n"
     "web-get-conversation = [ \"GET /v1/conversations/{id}\", \"message.Get\", \"\", \"\" ]\n"
     "web-add-people = [ \"POST /v1/conversations/{id}/people\", \"message.AddPeople\", \"\", \"\" ]\n"
@@ -2068,6 +2078,7 @@ const char schema_text[] =
     "  ? &(return_url: 245) => tstr .size (1..1000) .feature \"rules-3\",\n"
     "  ? &(card_account: 246) => card-account-text .feature \"rules-3\",\n"
     "  ? &(reversals: 247) => [1*32 pay-reversal] .feature \"rules-3\",\n"
+    "  ? &(confirm: 300) => bool .feature \"rules-3\",\n"
     "}\n"
     "bill = {\n"
     "  &(about: 1) => entity-id,\n"
@@ -2147,6 +2158,7 @@ const char schema_text[] =
     "  ? &(currency: 5) => currency-text,\n"
     "  ? &(provider: 6) => entity-id,\n"
     "  ? &(return_url: 245) => tstr .size (1..1000) .feature \"rules-3\",\n"
+    "  ? &(confirm: 300) => bool .feature \"rules-3\",\n"
     "}\n"
     "pay-reply = {\n"
     "  &(payment: 1) => own-id,\n"
@@ -3977,6 +3989,7 @@ const struct codec_type *const codec_types[] = {
     &cluster_replica_type,
     &cluster_shard_type,
     &contact_type,
+    &contact_provider_request_type,
     &conversation_type,
     &conversation_reply_type,
     &covers_quarter_type,
@@ -4414,7 +4427,7 @@ const struct codec_type *const codec_types[] = {
     &work_sweep_request_type,
     &zone_change_type,
 };
-const size_t codec_types_count = 492;
+const size_t codec_types_count = 493;
 
 const struct codec_type *codec_type_by_name (struct bytes name)
 {

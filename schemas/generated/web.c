@@ -1484,9 +1484,17 @@ static const struct web_field conversation_reply_fields[] = {
 };
 static const struct web_type conversation_reply_web = {&conversation_reply_type, conversation_reply_fields, ""};
 
+static const struct web_field contact_provider_request_fields[] = {
+    {.name = "id", .doc = "", .form = WEB_PLAIN},
+    {.name = "login", .doc = "the caller's login, shown to the desk; omitted only by API keys", .form = WEB_PLAIN},
+};
+static const struct web_type contact_provider_request_web = {&contact_provider_request_type, contact_provider_request_fields, ""};
+
 static const struct web_field list_conversations_request_fields[] = {
     {.name = "page_size", .doc = "", .form = WEB_PLAIN},
     {.name = "page_token", .doc = "", .form = WEB_TOKEN},
+    {.name = "provider", .doc = "the conversations of this provider's desk, instead of the caller's own", .form = WEB_PLAIN},
+    {.name = "changed_since", .doc = "only conversations that have changed since then, or have unread messages", .form = WEB_TIME},
 };
 static const struct web_type list_conversations_request_web = {&list_conversations_request_type, list_conversations_request_fields, ""};
 
@@ -1508,6 +1516,7 @@ static const struct web_field talk_fields[] = {
     {.name = "unread", .doc = "", .form = WEB_PLAIN},
     {.name = "changed_at", .doc = "", .form = WEB_TIME},
     {.name = "latest", .doc = "the newest message, unless it was sent before the caller joined", .form = WEB_PLAIN, .type = &message_web},
+    {.name = "provider", .doc = "the provider whose desk takes part", .form = WEB_PLAIN},
 };
 static const struct web_type talk_web = {&talk_type, talk_fields, "A summary of a conversation, as shown in a list."};
 
@@ -1534,6 +1543,7 @@ static const struct web_field conversation_fields[] = {
     {.name = "changed_at", .doc = "", .form = WEB_TIME},
     {.name = "people", .doc = "the number of participants", .form = WEB_PLAIN},
     {.name = "oldest_at", .doc = "the time of message `first`", .form = WEB_TIME},
+    {.name = "provider", .doc = "", .form = WEB_PLAIN},
 };
 static const struct web_type conversation_web = {&conversation_type, conversation_fields, ""};
 
@@ -1836,6 +1846,7 @@ static const struct web_field pay_create_request_fields[] = {
     {.name = "currency", .doc = "must match the booking's currency, if there is a booking", .form = WEB_PLAIN},
     {.name = "provider", .doc = "the provider to pay, if the reservation has several", .form = WEB_PLAIN},
     {.name = "return_url", .doc = "", .form = WEB_PLAIN},
+    {.name = "confirm", .doc = "", .form = WEB_PLAIN},
 };
 static const struct web_type pay_create_request_web = {&pay_create_request_type, pay_create_request_fields, ""};
 
@@ -1907,6 +1918,7 @@ static const struct web_field payment_fields[] = {
     {.name = "return_url", .doc = "where the customer goes after the processor's page; kept until then", .form = WEB_PLAIN},
     {.name = "card_account", .doc = "the provider's own Stripe account; absent: the operator's", .form = WEB_PLAIN},
     {.name = "reversals", .doc = "refunds that were made at the processor, and disputes", .form = WEB_PLAIN, .type = &pay_reversal_web},
+    {.name = "confirm", .doc = "the hold is confirmed as soon as this payment is authorised", .form = WEB_PLAIN},
 };
 static const struct web_type payment_web = {&payment_type, payment_fields, ""};
 
@@ -3394,8 +3406,12 @@ const struct web_route web_routes[WEB_ROUTE_COUNT] = {
      .doc = "Starts the conversation between two people, unless it already exists. Look up the person to get its id.",
      .method = METHOD_NUMBER_MESSAGE_START, .request = &start_conversation_request_web, .reply = &conversation_reply_web,
      .result = ""},
+    {.name = "contact_provider", .verb = "POST", .path = "/v1/providers/{id}/conversation",
+     .doc = "Starts the conversation between the caller and a provider's desk, unless it already exists.",
+     .method = METHOD_NUMBER_MESSAGE_CONTACT_PROVIDER, .request = &contact_provider_request_web, .reply = &conversation_reply_web,
+     .result = ""},
     {.name = "list_conversations", .verb = "GET", .path = "/v1/conversations",
-     .doc = "Lists the caller's conversations, with the number of unread messages.",
+     .doc = "Lists the caller's conversations, or those of a provider's desk, with the number of unread messages.",
      .method = METHOD_NUMBER_MESSAGE_LIST, .request = &list_conversations_request_web, .reply = &list_conversations_reply_web,
      .result = "conversations"},
     {.name = "get_conversation", .verb = "GET", .path = "/v1/conversations/{id}",

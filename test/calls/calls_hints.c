@@ -49,7 +49,8 @@ unsigned calls_hint_weight (const struct method *method)
         return 50;
     if (strncmp (name, "reserve.", 8) == 0 || strncmp (name, "order.", 6) == 0 || strncmp (name, "pay.", 4) == 0)
         return writes ? 14 : 4;
-    return calls_name_in (name, "auth.Login auth.Revoke catalog.PutOffer message.Start") ? 6 : 2;
+    return calls_name_in (name, "auth.Login auth.Revoke catalog.PutOffer message.Start message.ContactProvider") ? 6
+                                                                                                                 : 2;
 }
 
 unsigned calls_hint_presence (const struct codec_field *field)

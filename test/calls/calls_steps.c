@@ -141,9 +141,11 @@ static const struct calls_person *find_customer (
     struct calls_world *world, const struct calls_call *call, const struct calls_subject *subject)
 {
     const struct codec_field *login = codec_field_by_name (call->method->request, BYTES_LITERAL ("login"));
+    bool names_caller =
+        call->method->route == ROUTE_LOGIN || calls_name_in (call->method->name, "message.ContactProvider");
     for (size_t i = 0; i < CALLS_PEOPLE; i++) {
         const struct calls_person *person = &world->people[i];
-        if (call->method->route == ROUTE_LOGIN && login != NULL
+        if (names_caller && login != NULL
                 ? bytes_equal (
                       *(const struct bytes *) ((uint8_t *) call->request + login->offset), bytes_text (person->name))
                 : !id_is_zero (&subject->customer) && id_equal (&subject->customer, &person->principal.id))

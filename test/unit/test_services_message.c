@@ -394,6 +394,57 @@ static void test_services_message__people_are_found_by_their_login (void **state
     assert_refused (world_read (w, METHOD_NUMBER_MESSAGE_FIND_PERSON, &ann, &nobody), STATUS_NOT_FOUND, "NO_USER");
 }
 
+static struct id contact (const struct id *provider)
+{
+    struct contact_provider_request request = {
+        .provider = *provider, .has_login = true, .login = BYTES_LITERAL ("ann")};
+    struct conversation_reply reply;
+    assert_int_equal (world_call (w, METHOD_NUMBER_MESSAGE_CONTACT_PROVIDER, &ann, &request), STATUS_OK);
+    world_reply (w, &conversation_reply_type, &reply);
+    return reply.conversation;
+}
+
+static size_t count_talks (const struct principal *who, struct list_conversations_request request)
+{
+    struct list_conversations_reply reply;
+    assert_int_equal (world_read (w, METHOD_NUMBER_MESSAGE_LIST, who, &request), STATUS_OK);
+    world_reply (w, &list_conversations_reply_type, &reply);
+    return reply.conversations_count;
+}
+
+static void test_services_message__a_desk_answers_in_the_name_of_its_provider (void **state)
+{
+    (void) state;
+    struct id provider = rig_put_provider (w, &bob.id), id = contact (&provider), again = contact (&provider);
+    struct list_conversations_request desk = {.has_provider = true, .provider = provider}, recent = desk;
+    recent.has_changed_since = true;
+    recent.changed_since = w->now_ms + 1000000;
+    assert_true (id_equal (&id, &again));
+    assert_int_equal (send (&ann, &id, "Is there a cot?"), STATUS_OK);
+    assert_int_equal (count_talks (&bob, recent), 1);
+    assert_int_equal (ack (&bob, &id, 1), STATUS_OK);
+    assert_int_equal (count_talks (&bob, recent), 0);
+    assert_int_equal (count_talks (&bob, desk), 1);
+    assert_int_equal (count_talks (&bob, (struct list_conversations_request){0}), 0);
+    assert_int_equal (send (&bob, &id, "Yes."), STATUS_OK);
+    assert_int_equal (look (&ann, &id, newest), STATUS_OK);
+    assert_page (1, 2);
+    assert_true (id_equal (&page.messages[1].from, &provider));
+    assert_false (page.messages[1].has_login);
+    assert_refused (leave (&bob, &id, NULL), STATUS_PERMISSION_DENIED, "NOT_YOURS");
+
+    const struct principal *strangers[] = {&eve, &boss, &machine};
+    for (size_t i = 0; i < 3; i++) {
+        assert_refused (look (strangers[i], &id, newest), STATUS_NOT_FOUND, "NO_CONVERSATION");
+        assert_refused (
+            world_read (w, METHOD_NUMBER_MESSAGE_LIST, strangers[i], &desk), STATUS_PERMISSION_DENIED, "NOT_YOURS");
+    }
+    assert_int_equal (leave (&ann, &id, NULL), STATUS_OK);
+    assert_refused (send (&bob, &id, "Hello?"), STATUS_FAILED_PRECONDITION, "NOBODY_THERE");
+    (void) contact (&provider);
+    assert_int_equal (send (&bob, &id, "Welcome back."), STATUS_OK);
+}
+
 #define TEST(name) cmocka_unit_test_setup_teardown (test_services_message__##name, set_up, tear_down)
 
 int main (void)
@@ -410,6 +461,7 @@ int main (void)
         TEST (what_is_old_leaves_and_numbers_go_on),
         TEST (a_long_past_leaves_in_several_entries),
         TEST (tables_have_an_end),
+        TEST (a_desk_answers_in_the_name_of_its_provider),
         TEST (people_are_found_by_their_login),
     };
     return cmocka_run_group_tests (tests, NULL, NULL);

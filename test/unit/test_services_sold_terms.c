@@ -240,6 +240,41 @@ static void test_deposit__is_paid_before_confirming_and_the_rest_later (void **s
     }
 }
 
+/* Pays so much with `confirm`, waits, and returns the stage of the booking once the processor has authorised it. */
+static uint64_t pay_to_confirm (const struct principal *payer, uint64_t amount_minor, uint64_t wait_ms)
+{
+    struct principal processor = world_principal (13, ROLE_OPERATOR);
+    struct pay_create_request request = {.payment = world_id (w),
+        .about = booking,
+        .way = PAY_WAY_CARD,
+        .has_amount_minor = true,
+        .amount_minor = amount_minor,
+        .has_confirm = true,
+        .confirm = true};
+    struct pay_report_request report = {.payment = request.payment, .step = 1, .result = PAY_RESULT_DONE};
+    OK (world_call (w, METHOD_NUMBER_PAY_CREATE, payer, &request));
+    w->now_ms += wait_ms;
+    OK (world_call (w, METHOD_NUMBER_PAY_REPORT, &processor, &report));
+    return world_reservation (w, &booking).stage;
+}
+
+static void test_deposit__confirms_the_hold_if_the_customer_asks_for_that (void **state)
+{
+    (void) state;
+    open_room (w, (struct sale_terms){DEPOSIT (NIGHTS, 1)});
+    struct reserve_item item = stay (room, 20, 3);
+    OK (create (&alice, RESERVE_MODE_HOLD, &item, 1));
+    assert_int_equal (pay_to_confirm (&alice, NIGHT - 1, 0), RESERVE_STAGE_HELD);
+    assert_int_equal (pay_to_confirm (&alice, 1, 0), RESERVE_STAGE_CONFIRMED);
+    assert_int_equal (owed (), 3 * NIGHT);
+    OK (create (&alice, RESERVE_MODE_HOLD, &item, 1));
+    assert_int_equal (pay_to_confirm (&clerk, NIGHT, 0), RESERVE_STAGE_HELD);
+    OK (create (&alice, RESERVE_MODE_REQUEST, &item, 1));
+    assert_int_equal (pay_to_confirm (&alice, NIGHT, 0), RESERVE_STAGE_REQUESTED);
+    OK (create (&alice, RESERVE_MODE_HOLD, &item, 1));
+    assert_int_not_equal (pay_to_confirm (&alice, NIGHT, HOUR_MS), RESERVE_STAGE_CONFIRMED); /* it has run out */
+}
+
 static void test_deposit__is_shown_by_a_search_and_grows_with_a_move (void **state)
 {
     (void) state;
@@ -378,6 +413,7 @@ int main (void)
         TEST (test_steps__are_charged_for_a_part_in_another_shard),
         TEST (test_terms__that_make_no_sense_are_refused),
         TEST (test_deposit__is_paid_before_confirming_and_the_rest_later),
+        TEST (test_deposit__confirms_the_hold_if_the_customer_asks_for_that),
         TEST (test_deposit__is_shown_by_a_search_and_grows_with_a_move),
         TEST (test_deposit__of_a_part_in_another_shard_is_checked_there),
         TEST (test_no_show__owes_its_fee_until_it_is_undone),

@@ -317,6 +317,8 @@ const struct verb verbs[] = {
     {"message", "group", 0, "", NULL, "create a group", "maitre message group 'The wedding' bob carol",
         cli_message_group},
     {"message", "add", 0, "", NULL, "add people to a group", "maitre message add 'The wedding' dave", cli_message_add},
+    {"message", "contact", METHOD_NUMBER_MESSAGE_CONTACT_PROVIDER, "provider login", NULL,
+        "start a conversation with a business, under your own login", "maitre message contact Seaview ann"},
     {"message", "leave", 0, "", NULL, "leave a conversation", "maitre message leave 'The wedding'", cli_message_leave},
 
     {"events", "watch", 0, "", NULL, "print changes to bookings, orders and offers as they happen",

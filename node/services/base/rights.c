@@ -111,12 +111,27 @@ bool rights_is_member (struct service_call *call, const struct provider *provide
     return has;
 }
 
+bool rights_answers_messages (struct service_call *call, const struct id *provider)
+{
+    size_t mark = call->arena->used;
+    struct key key = key_entity (TABLE_PROVIDER, provider);
+    struct provider stored;
+    bool answers = service_load (call, &key, &provider_type, &stored) && rights_is_member (call, &stored) &&
+                   rights_may (call, provider, RIGHT_BOOKINGS);
+    call->arena->used = mark;
+    return answers;
+}
+
 bool rights_in_conversation (struct service_call *call, const struct id *conversation)
 {
     size_t mark = call->arena->used;
     struct key key = key_pair (TABLE_TALKER, conversation, &call->principal.id);
     struct talker talker;
     bool in = service_load (call, &key, &talker_type, &talker) && !talker.left;
+    struct key head = key_entity (TABLE_CONVERSATION, conversation);
+    struct conversation stored;
+    in = in || (service_load (call, &head, &conversation_type, &stored) && stored.has_provider &&
+                   rights_answers_messages (call, &stored.provider));
     call->arena->used = mark;
     return in;
 }

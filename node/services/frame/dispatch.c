@@ -202,6 +202,7 @@ static const struct service_method table[METHOD_NUMBER_MAX + 1] = {
 
     [METHOD_NUMBER_MESSAGE_FIND_PERSON] = {.read = message_find_person_read},
     [METHOD_NUMBER_MESSAGE_START] = {.apply = message_start_apply},
+    [METHOD_NUMBER_MESSAGE_CONTACT_PROVIDER] = {.apply = message_contact_provider_apply},
     [METHOD_NUMBER_MESSAGE_ADD_PEOPLE] = {.apply = message_add_people_apply},
     [METHOD_NUMBER_MESSAGE_LEAVE] = {.apply = message_leave_apply},
     [METHOD_NUMBER_MESSAGE_SEND] = {.apply = message_send_apply},

@@ -6,6 +6,9 @@
  * id that follows from theirs: whoever writes first, there is one. A message, and whoever comes or goes, is an event of the feed,
  * without the text: who waits there reads what is new.
  *
+ * A customer and a provider's desk have one conversation too, on the provider's shard. The provider is a participant under its own
+ * id. Its owner and staff read and write as that participant, so they share one read mark, and their messages name no person.
+ *
  * Invariants (message_recount)
  *   1. Of a conversation the messages `first` .. `last` are there, with times that never go back, and no others.
  *   2. `people` counts the talkers that have not left. Each who is or was in it has a row of TABLE_PERSON_CONVERSATION.
@@ -27,7 +30,9 @@
 
 /* The id of the conversation between two: it does not matter who asks. */
 struct id message_pair_id (const struct id *one, const struct id *other);
-/* True for such an id. */
+/* The id of the conversation between a customer and a provider's desk. It has the provider's placement hash. */
+struct id message_desk_id (const struct id *customer, const struct id *provider);
+/* True for an id of either kind. */
 bool message_is_pair (const struct id *conversation);
 
 /* ---- message_talk.c: what the handlers share */
@@ -50,6 +55,7 @@ struct key message_due_key (const struct conversation *conversation);
 /* ---- handlers */
 service_apply message_find_person_read; /* message_people.c */
 service_apply message_start_apply;
+service_apply message_contact_provider_apply;
 service_apply message_add_people_apply;
 service_apply message_leave_apply;
 service_apply message_send_apply; /* message_send.c */

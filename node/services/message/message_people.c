@@ -1,4 +1,4 @@
-/* Who talks with whom: message.FindPerson, Start, AddPeople, Leave. */
+/* Who talks with whom: message.FindPerson, Start, ContactProvider, AddPeople, Leave. */
 #include "node/services/message/message.h"
 
 #include "node/services/base/ids.h"
@@ -140,17 +140,23 @@ static bool may_start (struct service_call *call)
     return false;
 }
 
+/* False after refusing. */
+static bool add_caller (struct service_call *call, struct conversation *conversation, struct talker *talkers,
+    size_t *count, bool has_login, struct bytes login)
+{
+    struct new_talker self = {.has_login = has_login, .login = login, .has_person = true, .person = call->principal.id};
+    if (!has_login && call->principal.kind == PRINCIPAL_KIND_USER) {
+        refuse_person (call, "the others must know who writes; say your own login", "login");
+        return false;
+    }
+    return add (call, conversation, talkers, count, &self);
+}
+
 /* Who will be in it; false after refusing. The id of a pair is theirs alone: a stranger learns nothing from it, and takes it from nobody. */
 static bool invite (struct service_call *call, struct conversation *conversation, struct talker *talkers, size_t *count)
 {
     const struct start_conversation_request *request = call->request;
-    struct new_talker self = {
-        .has_login = request->has_login, .login = request->login, .has_person = true, .person = call->principal.id};
-    if (!request->has_login && call->principal.kind == PRINCIPAL_KIND_USER) {
-        refuse_person (call, "the others must know who writes; say your own login", "login");
-        return false;
-    }
-    if (!add (call, conversation, talkers, count, &self))
+    if (!add_caller (call, conversation, talkers, count, request->has_login, request->login))
         return false;
     for (size_t i = 0; i < request->people_count; i++)
         if (!add (call, conversation, talkers, count, &request->people[i]))
@@ -215,6 +221,45 @@ void message_start_apply (struct service_call *call)
         finish (call, &conversation, talkers, count);
 }
 
+/* ---- ContactProvider */
+
+void message_contact_provider_apply (struct service_call *call)
+{
+    const struct contact_provider_request *request = call->request;
+    struct key provider_key = key_entity (TABLE_PROVIDER, &request->provider);
+    struct provider provider;
+    if (!may_start (call))
+        return;
+    if (!service_load (call, &provider_key, &provider_type, &provider) ||
+        id_equal (&request->provider, &call->principal.id)) {
+        if (!call->damaged)
+            service_refuse_field (
+                call, STATUS_NOT_FOUND, "NO_PROVIDER", "there is no such provider; check the id", "provider");
+        return;
+    }
+    struct conversation present,
+        conversation = {.conversation = message_desk_id (&call->principal.id, &request->provider),
+            .pair = true,
+            .has_provider = true,
+            .provider = request->provider,
+            .has_title = true,
+            .title = provider.name,
+            .started_by = call->principal.id,
+            .created_ms = call->time_ms,
+            .first = 1};
+    struct new_talker desk = {.has_person = true, .person = request->provider};
+    struct talker talkers[2];
+    size_t count = 0;
+    if (!add_caller (call, &conversation, talkers, &count, request->has_login, request->login) ||
+        !add (call, &conversation, talkers, &count, &desk))
+        return;
+    struct key key = key_entity (TABLE_CONVERSATION, &conversation.conversation);
+    if (service_load (call, &key, &conversation_type, &present))
+        start_again (call, &present);
+    else if (ids_claim (call, &conversation.conversation, ID_KIND_CONVERSATION))
+        finish (call, &conversation, talkers, count);
+}
+
 /* ---- AddPeople, Leave */
 
 static void refuse_pair (struct service_call *call)
@@ -252,6 +297,11 @@ void message_leave_apply (struct service_call *call)
     struct talker leaver;
     if (!message_open (call, &request->conversation, &conversation, &leaver))
         return;
+    if (!id_equal (&leaver.person, &call->principal.id)) {
+        service_refuse_field (call, STATUS_PERMISSION_DENIED, "NOT_YOURS",
+            "a provider's desk cannot leave a conversation; mark it as read instead", "conversation");
+        return;
+    }
     if (request->has_person && !id_equal (&request->person, &call->principal.id)) {
         struct key row = key_pair (TABLE_TALKER, &request->conversation, &request->person);
         if (conversation.pair || !id_equal (&conversation.started_by, &call->principal.id)) {

@@ -1,6 +1,7 @@
 /* message.Read, Get, List. */
 #include "node/services/message/message.h"
 
+#include "node/services/base/rights.h"
 #include "node/services/events/events.h"
 #include "node/services/outcomes/outcomes.h"
 #include "schemas/runtime/assert.h"
@@ -24,14 +25,15 @@ static uint64_t first_for (const struct conversation *conversation, const struct
 /* ---- Read */
 
 /* How far everybody else has read, of those who are still there. */
-static uint64_t read_by_all (struct service_call *call, const struct conversation *conversation)
+static uint64_t read_by_all (
+    struct service_call *call, const struct conversation *conversation, const struct id *reader)
 {
     size_t mark = call->arena->used;
     struct talker *talkers = service_alloc (call, MESSAGE_PEOPLE_MAX * sizeof *talkers);
     size_t count = message_gather (call, &conversation->conversation, talkers);
     uint64_t read = conversation->last;
     for (size_t i = 0; i < count; i++)
-        if (!talkers[i].left && !id_equal (&talkers[i].person, &call->principal.id) && talkers[i].read < read)
+        if (!talkers[i].left && !id_equal (&talkers[i].person, reader) && talkers[i].read < read)
             read = talkers[i].read;
     call->arena->used = mark;
     return read;
@@ -94,7 +96,7 @@ void message_read_read (struct service_call *call)
     struct read_messages_reply reply = {.first = first_for (&conversation, &caller),
         .last = conversation.last,
         .read = caller.read,
-        .read_by_all = read_by_all (call, &conversation),
+        .read_by_all = read_by_all (call, &conversation, &caller.person),
         .cursor = events_cursor (call, meta.events_last + 1)};
     struct span span = choose (request, reply.first, reply.last);
     collect (call, &span, &reply);
@@ -119,19 +121,20 @@ void message_get_read (struct service_call *call)
 /* ---- List */
 
 struct listing {
+    struct id reader; /* the caller, or the provider for whose desk they read */
     struct service_page page;
     struct list_conversations_reply reply;
 };
 
-static void name_others (struct service_call *call, const struct id *conversation, struct talk *talk)
+static void name_others (
+    struct service_call *call, const struct id *conversation, const struct id *reader, struct talk *talk)
 {
     size_t mark = call->arena->used, lens[TALK_LOGINS_COUNT_MAX];
     uint8_t logins[TALK_LOGINS_COUNT_MAX][LOGIN_TEXT_LEN_MAX];
     struct talker *talkers = service_alloc (call, MESSAGE_PEOPLE_MAX * sizeof *talkers);
     size_t count = message_gather (call, conversation, talkers), named = 0;
     for (size_t i = 0; i < count && named < TALK_LOGINS_COUNT_MAX; i++) {
-        if ((talkers[i].left && !talk->pair) || !talkers[i].has_login ||
-            id_equal (&talkers[i].person, &call->principal.id))
+        if ((talkers[i].left && !talk->pair) || !talkers[i].has_login || id_equal (&talkers[i].person, reader))
             continue;
         lens[named] = talkers[i].login.len;
         memcpy (logins[named++], talkers[i].login.data, talkers[i].login.len);
@@ -145,7 +148,8 @@ static void name_others (struct service_call *call, const struct id *conversatio
 static enum service_row list_row (struct service_call *call, void *argument, const struct id *id)
 {
     struct listing *list = argument;
-    struct key key = key_entity (TABLE_CONVERSATION, id), row = key_pair (TABLE_TALKER, id, &call->principal.id);
+    const struct list_conversations_request *request = call->request;
+    struct key key = key_entity (TABLE_CONVERSATION, id), row = key_pair (TABLE_TALKER, id, &list->reader);
     struct conversation conversation;
     struct talker caller;
     size_t count = list->reply.conversations_count, before = call->arena->used;
@@ -156,19 +160,25 @@ static enum service_row list_row (struct service_call *call, void *argument, con
         service_damage (call);
         return SERVICE_ROW_FULL;
     }
-    if (caller.left)
+    /* Anybody can name a provider's id in a group. That does not make it a conversation of the desk. */
+    bool is_of_desk = conversation.has_provider && id_equal (&conversation.provider, &list->reader);
+    if (caller.left || (request->has_provider && !is_of_desk))
         return SERVICE_ROW_SKIPPED;
     struct talk *talk = &list->reply.conversations[count];
     uint64_t first = first_for (&conversation, &caller), seen = caller.read + 1 > first ? caller.read : first - 1;
     *talk = (struct talk){.conversation = *id,
         .pair = conversation.pair,
+        .has_provider = conversation.has_provider,
+        .provider = conversation.provider,
         .has_title = conversation.has_title,
         .title = conversation.title,
         .people = conversation.people,
         .unread = conversation.last > seen ? conversation.last - seen : 0,
         .changed_ms = conversation.changed_ms,
         .has_latest = conversation.last >= first};
-    name_others (call, id, talk);
+    if (request->has_changed_since && talk->changed_ms < request->changed_since && talk->unread == 0)
+        return SERVICE_ROW_SKIPPED;
+    name_others (call, id, &list->reader, talk);
     if (talk->has_latest && !load (call, id, conversation.last, &talk->latest))
         return SERVICE_ROW_FULL;
     if (!service_page_room (&list->page, count, call->arena->used - before))
@@ -179,8 +189,15 @@ static enum service_row list_row (struct service_call *call, void *argument, con
 
 void message_list_read (struct service_call *call)
 {
-    struct key prefix = key_entity (TABLE_PERSON_CONVERSATION, &call->principal.id);
-    struct listing list = {0};
+    const struct list_conversations_request *request = call->request;
+    struct listing list = {.reader = request->has_provider ? request->provider : call->principal.id};
+    struct key prefix = key_entity (TABLE_PERSON_CONVERSATION, &list.reader);
+    if (request->has_provider && service_is_local (call, &request->provider) &&
+        !rights_answers_messages (call, &request->provider)) {
+        service_refuse_field (call, STATUS_PERMISSION_DENIED, "NOT_YOURS",
+            "only the provider's owner and staff read its messages; leave provider out to list yours", "provider");
+        return;
+    }
     if (!service_page_open (call, &list.page))
         return;
     list.reply.conversations = service_alloc (call, (list.page.limit + 1) * sizeof *list.reply.conversations);

@@ -29,6 +29,16 @@ struct id message_pair_id (const struct id *one, const struct id *other)
         siphash24_joined (0, 0, BYTES_LITERAL ("conversation, low:"), pair));
 }
 
+struct id message_desk_id (const struct id *customer, const struct id *provider)
+{
+    uint8_t both[2 * ID_SIZE];
+    memcpy (both, customer->b, ID_SIZE);
+    memcpy (both + ID_SIZE, provider->b, ID_SIZE);
+    struct bytes pair = bytes_of (both, sizeof both);
+    return id_make (siphash24_joined (0, 0, BYTES_LITERAL ("desk conversation, high:"), pair) | PAIR_TIME,
+        id_hash (provider), siphash24_joined (0, 0, BYTES_LITERAL ("desk conversation, low:"), pair));
+}
+
 struct key message_key (const struct id *conversation, uint64_t number)
 {
     struct key key = key_entity (TABLE_MESSAGE, conversation);
@@ -48,9 +58,14 @@ bool message_open (
     struct service_call *call, const struct id *id, struct conversation *conversation, struct talker *caller)
 {
     struct key key = key_entity (TABLE_CONVERSATION, id), row = key_pair (TABLE_TALKER, id, &call->principal.id);
-    if (service_load (call, &key, &conversation_type, conversation) &&
-        service_load (call, &row, &talker_type, caller) && (!caller->left || PLANTED (MESSAGE_LEFT_READS)))
+    bool exists = service_load (call, &key, &conversation_type, conversation);
+    if (exists && service_load (call, &row, &talker_type, caller) && (!caller->left || PLANTED (MESSAGE_LEFT_READS)))
         return true;
+    if (exists && conversation->has_provider && rights_answers_messages (call, &conversation->provider)) {
+        row = key_pair (TABLE_TALKER, id, &conversation->provider);
+        if (service_load (call, &row, &talker_type, caller) && !caller->left)
+            return true;
+    }
     /* Whether others write to each other is nobody's business. */
     if (!call->damaged)
         service_refuse_field (call, STATUS_NOT_FOUND, "NO_CONVERSATION",

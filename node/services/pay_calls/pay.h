@@ -108,6 +108,11 @@ void pay_answer (struct service_call *call, const struct payment *payment);
 /* Goes on with what the payment is for. */
 void pay_settle (struct service_call *call, struct payment *payment);
 
+/* ---- pay_confirm.c */
+
+/* After a report: confirms the payment's hold if the payment asks for that and enough is paid, and then loads it again. */
+void pay_confirm_hold (struct service_call *call, struct payment *payment);
+
 /* ---- pay_report.c */
 
 /* The step is done: state, ledger, receipt. The caller stores. */

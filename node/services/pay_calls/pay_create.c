@@ -211,6 +211,9 @@ void pay_create_apply (struct service_call *call)
     if (about->kind == BILL_KIND_RESERVATION && about->reservation.state == RESERVE_STATE_HELD &&
         !about->reservation.has_whole)
         reserve_hold_on (call, &about->reservation, PAY_HOLD_MS);
+    bool confirms = request->confirm && about->kind == BILL_KIND_RESERVATION &&
+                    about->reservation.stage == RESERVE_STAGE_HELD &&
+                    id_equal (&about->reservation.customer, &call->principal.id);
     struct payment payment = {.payment = request->payment,
         .about = request->about,
         .kind = bill.kind,
@@ -219,6 +222,8 @@ void pay_create_apply (struct service_call *call)
         .customer = bill.customer,
         .payer = call->principal.id,
         .way = request->way,
+        .has_confirm = confirms,
+        .confirm = confirms,
         .amount_minor = amount_minor,
         .currency = bill.currency,
         .created_ms = call->time_ms,

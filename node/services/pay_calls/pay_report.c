@@ -154,6 +154,7 @@ void pay_report_apply (struct service_call *call)
     if (waits || take_failed_refund (call, &payment, report)) {
         payment_store (call, &payment, had ? &was : NULL);
         pay_settle (call, &payment);
+        pay_confirm_hold (call, &payment);
     }
     if (!call->damaged)
         pay_answer (call, &payment);

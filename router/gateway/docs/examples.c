@@ -181,6 +181,7 @@ static const struct {
     {"enter_money", "{'owner': " ANN ", 'amount_minor': 5000, 'currency': 'GBP'}"},
 
     {"find_person", "{'login': 'bob'}"},
+    {"contact_provider", "{'id': " HOTEL ", 'login': 'ann'}"},
     {"start_conversation", "{'id': " TALK ", 'people': [{'login': 'bob', 'person': " BOB "}], 'login': 'ann'}"},
     {"send_message", "{'id': " TALK ", 'text': 'Is the hall open at six?'}"},
     {"read_messages", "{'id': " TALK ", 'limit': 20}"},

@@ -293,6 +293,7 @@ const walk = [
   ["txn.Try", "", () => ({ reservation: beside (room) })],
   ["message.FindPerson", users, () => ({ login: logins.d })],
   ["message.Start", users, who => ({ conversation: random (16).replace (/^./, "0"), people: [{ login: logins[who === "d" ? "c" : "d"] }], login: logins[who] })],
+  ["message.ContactProvider", users, who => ({ provider: hotel, login: logins[who] })],
   ["message.AddPeople", "cd", async () => ({ conversation: await talk (), people: [{ login: logins.r }] })],
   ["message.Leave", "cd", async () => ({ conversation: await talk () })],
   ["message.Leave", "cr", async () => ({ conversation: await talk ("d", "r"), person: ids.r })],

@@ -186,6 +186,7 @@ test ("every example does what it says", async () => {
   for (const name of ["add_people", "leave_conversation"])
     await send (name);
   assert.equal ((await send ("list_conversations")).json.conversations.length, 1);
+  assert.equal ((await send ("contact_provider")).json.people, 2);
 
   real.set (parameter_of ("remove_hook", "id"), (await send ("create_hook")).json.id);
   assert.equal ((await send ("list_hooks")).json.hooks.length, 1);

@@ -509,6 +509,8 @@ const routes = {
     const { people } = await talk (false);
     return { path: "/v1/conversations", token: ann.token, body: { login: ann.login, people, title: "The wedding" }, wrong: { body: { people }, field: "login" } };
   },
+  contact_provider: async () => ({ path: `/v1/providers/${at.provider}/conversation`, token: ann.token, body: { login: ann.login },
+    wrong: { body: {}, field: "login" }, check: (json) => assert.equal (json.people, 2) }),
   list_conversations: async () => ({ path: "/v1/conversations", token: ann.token, wrong: { path: "/v1/conversations?page_size=many", field: "page_size" },
     check: (json) => assert.ok (json.conversations.length > 0) }),
   get_conversation: async () => ({ path: `/v1/conversations/${(await talk ()).id}`, token: ann.token, wrong: { path: `/v1/conversations/${nowhere}`, code: 404 },
