@@ -164,7 +164,7 @@ test ("every example does what it says", async () => {
   await pay (undefined, "captured");
   done.add ("create_payment");
   assert.equal ((await send ("get_bill")).json.bill.paid_minor, 1350);
-  for (const name of ["list_payments", "refund_payment", "resolve_payment", "get_statement", "set_card_account", "get_card_account"])
+  for (const name of ["list_payments", "refund_payment", "resolve_payment", "get_statement"])
     await send (name);
   assert.deepEqual ((await send ("list_receipts")).json.receipts.map ((/** @type {any} */ one) => one.amount_minor), [450, 1350]);
   assert.equal ((await send ("preview_invoice")).json.total_minor, 1350);
@@ -175,6 +175,8 @@ test ("every example does what it says", async () => {
   await send ("cancel_payment");
   real.set (put (parameter_of ("get_user", "id")), (await send ("who_am_i")).json.id);
   await send ("enter_money", admin);
+  await send ("set_card_account", admin);
+  assert.match ((await send ("get_card_account")).json.account, /^acct_/);
 
   real.set (parameter_of ("get_conversation", "id"), (await send ("find_person")).json.conversation);
   for (const name of ["start_conversation", "send_message", "mark_read", "get_conversation"])
