@@ -1,0 +1,98 @@
+// How long the site's pages take to become usable, and how much they download, with 200 businesses, a hotel of 150 rooms
+// with 50,000 bookings, and a menu of 300 dishes. `scripts/bench site` runs it; each page is a line of JSON.
+import { execFileSync } from "node:child_process";
+import { createRequire } from "node:module";
+
+const { MAITRE_URL: url, MAITRE_TOKEN: token, BIN } = process.env;
+const BUSINESSES = 200, ROOM_TYPES = 5, ROOMS_A_TYPE = 30, BOOKINGS = 50000, DISHES = 300, LOADS = 3;
+const owner = { login: "bench-owner", password: "correct horse battery" };
+
+async function post (path, body) {
+  const headers = { authorization: `Bearer ${token}`, "content-type": "application/json", prefer: "return=minimal" };
+  const answer = await fetch (url + path, { method: "POST", headers, body: JSON.stringify (body) });
+  if (!answer.ok) throw new Error (`${path}: ${await answer.text ()}`);
+  return answer.json ();
+}
+
+const day = days => new Date (Date.now () + days * 86400000).toISOString ().slice (0, 10);
+const times = (count, work) => Promise.all (Array.from ({ length: count }, (_, i) => work (i)));
+const nights = { kind: "room", currency: "GBP", bucket_kind: "night", from: day (-700), to: day (500), people: 2, policy: { guests: true } };
+
+/** Stays of two to four nights, from two years ago until the room has its share of the bookings. */
+async function fillRoom (offer, room) {
+  let at = -700 + room % 3, current;
+  for (let i = 0; i < Math.ceil (BOOKINGS / ROOM_TYPES / ROOMS_A_TYPE); i++) {
+    const length = 2 + (room + i) % 3, contact = { name: `Guest ${room}-${i}`, telephone: `01632 96${String (room * 400 + i).padStart (4, "0")}` };
+    const { id } = await post ("/v1/reservations", { mode: "book", contact, items: [{ offer, from: day (at), to: day (at + length), adults: 2 }] });
+    if (at <= 0) current = id;
+    at += length + ((room + i) % 4 === 0);
+  }
+  return current;
+}
+
+async function fill () {
+  const { user } = await post ("/v1/register", owner);
+  const business = async (kind, name) => (await post ("/v1/providers", { kind, name, owner: user, address: "1 Quay Street, Saltmouth" })).id;
+  await times (10, async lane => {
+    for (let i = 2 + lane; i < BUSINESSES; i += 10) {
+      const provider = await business ("hotel", `Guest house ${i}`);
+      await times (3, type => post ("/v1/offers", { ...nights, provider, name: `Room ${type}`, price_minor: 6000 + 40 * i + 900 * type, capacity: 5 }));
+    }
+  });
+  const hotel = await business ("hotel", "Grand Hotel"), restaurant = await business ("restaurant", "Banquet");
+  const [[booking]] = await times (ROOM_TYPES, async type => {
+    const { id } = await post ("/v1/offers", { ...nights, provider: hotel, name: `Type ${type}`, price_minor: 9000 + 2000 * type, capacity: ROOMS_A_TYPE });
+    await post (`/v1/offers/${id}/units`, { units: Array.from ({ length: ROOMS_A_TYPE }, (_, i) => ({ name: String (101 + 100 * type + i) })) });
+    return times (ROOMS_A_TYPE, room => fillRoom (id, room));
+  });
+  for (let i = 0; i < DISHES; i++) {
+    const { id } = await post ("/v1/offers", { provider: restaurant, kind: "dish", name: `Dish ${i}`, description: "With rice, greens and a sauce.",
+      price_minor: 500 + i, currency: "GBP", policy: { guests: true }, dish: { section: `Section ${i % 15}`, allergens: ["gluten"] } });
+    if (i < 12) await post ("/v1/orders", { provider: restaurant, lines: [{ offer: id, quantity: 2 }], contact: { name: `Diner ${i}` } });
+  }
+  return { hotel, restaurant, booking };
+}
+
+/** One load with an empty cache. A page is usable once it has its heading and nothing on it is loading. */
+async function load (browser, storageState, path) {
+  const context = await browser.newContext ({ storageState, locale: "en-GB", viewport: { width: 1280, height: 800 } });
+  const page = await context.newPage ();
+  await page.addInitScript (() => new globalThis.MutationObserver (() => {
+    const { document } = globalThis, ready = document.querySelector ("h1") && !document.querySelector ("[aria-busy=true]");
+    globalThis.usableAt = ready ? globalThis.usableAt ?? performance.now () : undefined;
+  }).observe (globalThis.document, { subtree: true, childList: true, attributes: true }));
+  await page.goto (url + path);
+  await page.waitForFunction (() => performance.now () > globalThis.usableAt + 500);
+  const result = await page.evaluate (() => {
+    const files = performance.getEntries ().filter (entry => entry.transferSize && entry.initiatorType !== "img");
+    return { usable_ms: Math.round (globalThis.usableAt), requests: files.length,
+      kilobytes: Math.round (files.reduce ((sum, file) => sum + file.transferSize, 0) / 1000),
+      error: globalThis.document.querySelector (".notice.danger")?.textContent };
+  });
+  await context.close ();
+  if (result.error) throw new Error (`${path}: ${result.error}`);
+  return result;
+}
+
+const { hotel, restaurant, booking } = await fill ();
+const browser = await createRequire (`${BIN}/npm/`) ("playwright-core").chromium.launch ({
+  executablePath: process.env.CHROMIUM ?? execFileSync ("sh", ["-c", "command -v chromium"], { encoding: "utf8" }).trim (),
+  args: ["--disable-gpu", "--disable-background-networking"],
+});
+try {
+  const staff = await browser.newContext ();
+  await staff.request.post (`${url}/v1/session`, { data: owner });
+  const stay = `from=${day (30)}&to=${day (33)}&adults=2`;
+  const pages = {
+    home: "/", search: `/search?${stay}`, hotel: `/${hotel}?${stay}`, menu: `/${restaurant}/menu`,
+    ...Object.fromEntries (["today", "plan", "bookings", "housekeeping", "rates", "reports"].map (name => [name, `/staff/${hotel}/${name}`])),
+    booking: `/staff/${hotel}/bookings/${booking}`, kitchen: `/staff/${restaurant}/kitchen`, dishes: `/staff/${restaurant}/dishes`,
+  };
+  for (const [name, path] of Object.entries (pages)) {
+    const results = [];
+    for (let i = 0; i < LOADS; i++) results.push (await load (browser, path.startsWith ("/staff") ? await staff.storageState () : undefined, path));
+    console.log (JSON.stringify ({ workload: "site", page: name, ...results.sort ((a, b) => a.usable_ms - b.usable_ms)[LOADS >> 1] }));
+  }
+} finally {
+  await browser.close ();
+}
