@@ -14,6 +14,7 @@ maitred_folder(cli requests cli_names cli_arguments)
 maitred_folder(cli catalog cli_requests cli_tables)
 maitred_folder(cli bookings cli_requests)
 maitred_folder(cli units cli_requests)
+maitred_folder(cli calendars cli_requests)
 maitred_folder(cli payments cli_requests)
 maitred_folder(cli accounting cli_names)
 maitred_folder(cli accounts cli_requests)
@@ -28,7 +29,7 @@ file(GLOB sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/commands/*.c)
 add_executable(maitre-cli ${sources})
 set_target_properties(maitre-cli PROPERTIES OUTPUT_NAME maitre RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR})
 target_link_libraries(maitre-cli PRIVATE
-  cli_catalog cli_bookings cli_units cli_payments cli_accounting cli_accounts cli_messages
+  cli_catalog cli_bookings cli_units cli_calendars cli_payments cli_accounting cli_accounts cli_messages
   cli_backup cli_demo cli_bench cli_replay)
 
 include(GNUInstallDirs)

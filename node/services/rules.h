@@ -61,6 +61,7 @@
  *     owes outlast a cancellation (change_fee.h)
  *   - an early check-out frees the rest of the stay; a change of rooms does not delay a check-in (reserve_attend.c)
  *   - offers have named units, and each stay gets one in the entry that sells it; blocks and upgrades (units/units.h)
+ *   - calendars of portals book, move, cancel and block, and are exported (portal/portal.h)
  *   - turn times and pacing; a customer books a table for at most 12 hours; a check-out frees a table at once (seating/seating.h)
  *   - opening hours have exceptions by date, and a table can be booked for the time of last orders (stock/hours.h)
  *   - hours and slots may begin 15, 30 or 45 minutes past the hour in UTC (calendar_phase_s)

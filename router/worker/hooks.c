@@ -2,6 +2,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "router/worker/calendars.h"
 #include "router/worker/worker.h"
 
 #define AGAIN_MS 500
@@ -68,6 +69,7 @@ static bool ask (struct worker *worker, struct maitre_bytes page)
 
 void hooks_changed (struct worker *worker)
 {
+    calendars_changed (worker); /* the same event announces both */
     worker->hooks_known = false;
     worker->hooks_again = worker->hooks_asking;
 }

@@ -63,6 +63,8 @@ bool http_send (struct run *run, const struct http_request *request, struct http
         curl_easy_setopt (curl, CURLOPT_POSTFIELDS, request->body);
         curl_easy_setopt (curl, CURLOPT_POSTFIELDSIZE, (long) strlen (request->body));
     }
+    if (request->adjust != NULL)
+        request->adjust (curl, request->user);
     CURLcode code = curl_easy_perform (curl);
     if (code == CURLE_OK)
         curl_easy_getinfo (curl, CURLINFO_RESPONSE_CODE, &answer->code);

@@ -12,11 +12,14 @@
 #include <unistd.h>
 
 #include "router/program/program.h"
+#include "router/worker/calendars.h"
 #include "router/worker/mail.h"
 #include "router/worker/mail_limit.h"
 #include "router/worker/worker.h"
 
 #define TICK_MS 100
+#define OPTION_CALENDARS 300
+#define OPTION_CALENDAR_INTERVAL 301
 #define LAST_SAVES_MS 3000
 
 static const char usage[] = "usage: maitre-worker [--cluster FILE] [option ...]\n\n"
@@ -39,6 +42,10 @@ static const char usage[] = "usage: maitre-worker [--cluster FILE] [option ...]\
                             "  --hooks URL            allow webhooks to this destination; may be repeated\n"
                             "                         (default: none). Examples: https://pms.example.com,\n"
                             "                         https://*.example.com, http://10.1.2.3:8080\n"
+                            "Calendars of booking portals\n"
+                            "  --calendars URL        allow fetching iCalendar feeds from this host, written\n"
+                            "                         as for --hooks; may be repeated (default: none)\n"
+                            "  --calendar-interval S  seconds between two fetches of a feed (default: 900)\n"
                             "Mail\n"
                             "  --mail URL             the SMTP server, such as smtp://mail.example.com:587\n"
                             "                         (default: no mail is sent)\n"
@@ -147,6 +154,14 @@ static void take_option (struct worker_options *options, int option)
         if (why != NULL)
             program_fail ("--hooks", why);
         break;
+    case OPTION_CALENDARS:
+        why = allow_add (&options->calendars, optarg);
+        if (why != NULL)
+            program_fail ("--calendars", why);
+        break;
+    case OPTION_CALENDAR_INTERVAL:
+        options->calendar_interval_s = program_number ("--calendar-interval", optarg, 1, 86400);
+        break;
     case 's':
         options->mail = optarg;
         break;
@@ -196,11 +211,13 @@ static void take_options (struct worker_options *options, int argc, char **argv)
 {
     static const struct option names[] = {{"cluster", 1, NULL, 'c'}, {"endpoints", 1, NULL, 'e'},
         {"key-file", 1, NULL, 'k'}, {"postcodes", 1, NULL, 'p'}, {"postcodes-match", 1, NULL, 'm'},
+        {"calendars", 1, NULL, OPTION_CALENDARS}, {"calendar-interval", 1, NULL, OPTION_CALENDAR_INTERVAL},
         {"outcodes", 1, NULL, 'o'}, {"hooks", 1, NULL, 'w'}, {"mail", 1, NULL, 's'}, {"mail-from", 1, NULL, 'f'},
         {"mail-login", 1, NULL, 'l'}, {"site", 1, NULL, 'S'}, {"payments", 1, NULL, 'y'},
         {"payments-key", 1, NULL, 'Y'}, {"round", 1, NULL, 'R'}, {"retry", 1, NULL, 'r'}, {"attempts", 1, NULL, 'a'},
         {"lease", 1, NULL, 't'}, {"pid-file", 1, NULL, 'P'}, {"version", 0, NULL, 'V'}, {"help", 0, NULL, 'h'}, {0}};
     *options = (struct worker_options){.retry_ms = 1000, .attempts_max = 16, .lease_ms = 5000, .round_ms = 3600000};
+    options->calendar_interval_s = 900;
     for (int option; (option = getopt_long (argc, argv, "h", names, NULL)) != -1;)
         take_option (options, option);
     if (optind < argc)
@@ -269,6 +286,7 @@ static void collect (struct worker *worker)
             shard_ended (worker, job);
             continue;
         }
+        calendars_ended (worker, job);
         payments_ended (worker, job);
         free (job);
     }
@@ -282,6 +300,7 @@ static void tick (struct worker *worker)
         payments_missed (worker);
     }
     if (leads) {
+        calendars_tick (worker, now_ms ());
         hooks_load (worker);
         payments_tick (worker, now_ms ());
     }

@@ -1,8 +1,10 @@
 /* The kinds of tasks: a new one is a line here, and a file with its function. */
+#include "router/worker/calendars.h"
 #include "router/worker/worker.h"
 
 const struct task_type task_types[] = {
     {.kind = MAITRED_TASK_KIND_POSTCODE, .threads = 4, .run = postcode_run},
+    {.kind = CALENDARS_TASK_KIND, .threads = 8, .run = calendar_fetch_run},
     {.kind = MAITRED_TASK_KIND_WEBHOOK, .threads = 8, .run = webhook_run, .hear = webhook_hear},
     {.kind = MAITRED_TASK_KIND_MAIL, .threads = 2, .run = mail_run, .hear = mail_hear, .is_on = mail_is_on},
     {.kind = MAITRED_TASK_KIND_PAYMENT,

@@ -38,8 +38,10 @@ struct worker_options {
     const char *token;
     struct postcode_service services[WORKER_SERVICES_MAX];
     size_t services_count;
-    const char *outcodes; /* a CSV file; NULL: none */
-    struct allow allow;   /* where webhooks may go */
+    const char *outcodes;   /* a CSV file; NULL: none */
+    struct allow allow;     /* where webhooks may go */
+    struct allow calendars; /* where the feeds of portals may come from */
+    uint32_t calendar_interval_s;
     const char *mail, *mail_from, *mail_login;
     const char *site;                    /* the gateway's, for links in mails; NULL: none */
     const char *payments, *payments_key; /* the card processor */
@@ -188,6 +190,13 @@ struct worker {
     uint64_t waiting_ms;
     bool waiting_asking;
     struct payment_events *payment_events;
+    struct calendar_round { /* calendars.c */
+        uint64_t next_ms;
+        unsigned running;
+        bool asking;
+        size_t page_len; /* of the token of the round's next page; 0: the round is over */
+        uint8_t page[600];
+    } calendars;
     struct pool *pools; /* one a type */
     pthread_mutex_t lock;
     struct job *ended;
@@ -202,8 +211,10 @@ void worker_say (const char *format, ...) __attribute__ ((format (printf, 1, 2))
 /* ---- http.c */
 
 struct http_request {
-    const char *url, *body;     /* body NULL: GET */
-    const char *const *headers; /* NULL ends them */
+    const char *url, *body;                  /* body NULL: GET */
+    const char *const *headers;              /* NULL ends them */
+    void (*adjust) (CURL *curl, void *user); /* sets further options, such as another place for the body; or NULL */
+    void *user;
     uint32_t timeout_ms;
     const struct allow *allow; /* NULL: the operator named the address himself */
 };

@@ -487,6 +487,7 @@ struct maitred_reservation {
     size_t change_fees_count;
     bool has_imported;
     bool imported; /* it was brought in from another system. No mail is sent about it */
+    struct maitre_id calendar; /* optional; the portal's calendar that it was imported from */
 };
 
 #define MAITRED_ORDER_STATE_PLACED ((enum maitre_order_state) 1)
@@ -2721,6 +2722,7 @@ struct maitred_unit_block {
     uint32_t first;
     uint32_t count;
     const char *reason;
+    struct maitre_id calendar; /* optional; the portal's calendar that it was imported from */
 };
 
 struct maitred_units_block_reply {
@@ -3455,6 +3457,177 @@ struct maitred_reserve_void_charge_request {
     uint64_t version; /* refuse (ABORTED) unless this is the current version */
 };
 
+struct maitred_calendar_add_request {
+    struct maitre_id calendar; /* in the provider's shard */
+    struct maitre_id provider;
+    const char *name;
+    struct maitre_id offer; /* optional; an offer that is sold by the night. Without offer and unit it is a staff calendar */
+    const char *unit; /* optional; the room that is listed on the portal */
+    const char *url; /* optional; the portal's feed; absent: nothing is imported */
+    const char *key; /* optional; a random secret for the address of the export; absent: nothing is exported */
+    bool has_ignore_blocks;
+    bool ignore_blocks; /* keep selling dates that the portal has only blocked */
+    bool has_price_minor;
+    uint64_t price_minor; /* the agreed price of one night in new bookings; default 0 */
+};
+
+/* One portal's link to a room or room type, or without an offer a staff member's view of all bookings. */
+struct maitred_calendar {
+    struct maitre_id calendar;
+    struct maitre_id provider;
+    const char *name; /* the portal's name, which its bookings get in place of a guest's */
+    struct maitre_id offer; /* optional; absent: a staff calendar */
+    const char *unit; /* optional; the room that is listed on the portal; default: any room of the offer */
+    const char *url; /* optional; the portal's feed, which is imported. Only the owner and operators see it */
+    const char *key; /* optional; the secret in the address of the export. Only those who may change the calendar see it */
+    bool has_ignore_blocks;
+    bool ignore_blocks; /* dates that the portal has only blocked stay on sale here */
+    bool has_price_minor;
+    uint64_t price_minor; /* the agreed price of one night in new bookings, in the offer's currency; default 0 */
+    struct maitre_id member; /* optional; of a staff calendar: it works only while this member may see the bookings */
+    uint64_t created_ms;
+    uint64_t revision; /* grows when the settings change or a fetch is requested */
+    bool has_requested;
+    bool requested; /* the next fetch is due now */
+    bool has_fetched_ms;
+    uint64_t fetched_ms; /* the last attempt to fetch it */
+    bool has_synced_ms;
+    uint64_t synced_ms; /* the last attempt that had no error */
+    const char *error; /* optional; what was wrong with the last attempt */
+    uint64_t stays; /* the portal's current and future stays */
+    uint64_t conflicts; /* the number of open conflicts */
+    bool has_empty;
+    bool empty; /* the feed is suddenly empty, and nothing was freed */
+    bool has_accept_empty;
+    bool accept_empty; /* the desk has confirmed that, so the next fetch frees what is missing */
+    bool has_unit_number;
+    uint32_t unit_number; /* stored only: it stays the same when the room is renamed */
+};
+
+struct maitred_calendar_reply {
+    struct maitred_calendar calendar;
+};
+
+/* Absent fields stay as they are. */
+struct maitred_calendar_update_request {
+    struct maitre_id calendar;
+    const char *name; /* optional */
+    const char *url; /* optional; empty: stop importing */
+    const char *key; /* optional; a new secret, which revokes the old address; empty: stop exporting */
+    bool has_ignore_blocks;
+    bool ignore_blocks;
+    bool has_price_minor;
+    uint64_t price_minor;
+};
+
+struct maitred_calendar_request {
+    struct maitre_id calendar;
+};
+
+struct maitred_calendar_remove_reply {
+    struct maitre_id calendar;
+};
+
+struct maitred_calendar_list_request {
+    struct maitre_id provider; /* optional; default: all providers (for operators) */
+    uint32_t due_seconds; /* optional; only imports that were requested, or not fetched for this long */
+    bool has_page_size;
+    uint32_t page_size;
+    struct maitre_bytes page_token; /* optional */
+};
+
+struct maitred_calendar_list_reply {
+    const struct maitred_calendar *calendars;
+    size_t calendars_count;
+    struct maitre_bytes page_token; /* optional */
+};
+
+struct maitred_calendar_fetch_request {
+    struct maitre_id calendar;
+    bool has_accept_empty;
+    bool accept_empty; /* the portal really has no bookings left: let an empty feed cancel them */
+};
+
+/* A VEVENT of a portal's feed. */
+struct maitred_portal_event {
+    const char *uid; /* optional */
+    const char *summary; /* optional */
+    const char *description; /* optional; becomes the note of a new booking */
+    uint32_t arrival;
+    uint32_t departure; /* if it is not after the arrival, the event has one night */
+    bool has_start_ms;
+    uint64_t start_ms; /* a time in UTC, whose day in the provider's time zone replaces the arrival */
+    bool has_end_ms;
+    uint64_t end_ms; /* the same for the departure */
+};
+
+struct maitred_calendar_sync_request {
+    struct maitre_id calendar;
+    uint64_t revision; /* of the settings that were fetched with; refuse (ABORTED) if they have changed */
+    const struct maitred_portal_event *events; /* optional */
+    size_t events_count;
+    bool has_skipped;
+    uint64_t skipped; /* the number of past and cancelled events that were left out */
+    const char *error; /* optional; why the fetch failed. With events: some could not be read, so nothing is freed */
+    bool has_resume;
+    bool resume; /* the same events again, after a reply with `more` */
+    bool has_notify;
+    bool notify; /* the worker sends mail: give it a task for new conflicts */
+};
+
+struct maitred_calendar_sync_reply {
+    uint64_t booked;
+    uint64_t moved;
+    uint64_t cancelled;
+    uint64_t conflicts; /* the number that is open now */
+    bool more; /* one call changes only some stays: call again with `resume` */
+};
+
+struct maitred_calendar_conflicts_request {
+    struct maitre_id provider;
+    struct maitre_id calendar; /* optional; only the conflicts of this calendar */
+    bool has_page_size;
+    uint32_t page_size;
+    struct maitre_bytes page_token; /* optional */
+};
+
+/* not_booked: the portal's stay does not fit. not_moved: its new dates do not fit. not_cancelled: it has left the portal,
+ * but has begun, was paid for or was changed here. cancelled_here: the portal still has a stay that was cancelled here */
+enum maitred_calendar_conflict_kind {
+    MAITRED_CALENDAR_CONFLICT_KIND_NOT_BOOKED = 1,
+    MAITRED_CALENDAR_CONFLICT_KIND_NOT_MOVED = 2,
+    MAITRED_CALENDAR_CONFLICT_KIND_NOT_CANCELLED = 3,
+    MAITRED_CALENDAR_CONFLICT_KIND_CANCELLED_HERE = 4
+};
+
+/* A stay of a portal that the bookings here do not match. */
+struct maitred_calendar_conflict {
+    struct maitre_id calendar;
+    uint64_t number; /* names it in calendar.Dismiss */
+    enum maitred_calendar_conflict_kind kind;
+    const char *portal;
+    struct maitre_id offer;
+    const char *offer_name;
+    const char *unit; /* optional */
+    uint32_t arrival; /* the portal's dates */
+    uint32_t departure;
+    struct maitre_id reservation; /* optional; the booking that was made for it */
+    const char *reason; /* optional; the reason code of the refusal, such as SOLD_OUT */
+    uint64_t since_ms;
+};
+
+struct maitred_calendar_conflicts_reply {
+    const struct maitred_calendar_conflict *conflicts;
+    size_t conflicts_count;
+    uint64_t total; /* on all pages together */
+    struct maitre_bytes page_token; /* optional */
+};
+
+struct maitred_calendar_dismiss_request {
+    struct maitre_id calendar;
+    uint64_t number;
+};
+
 struct maitred_pay_create_request {
     struct maitre_id payment; /* generated by the client, with the placement hash of `about` */
     struct maitre_id about; /* a reservation or an order, or the caller's own id to top up their wallet */
@@ -3660,6 +3833,34 @@ struct maitred_pay_draw_request {
 
 struct maitred_pay_draw_reply {
     bool done;
+};
+
+struct maitred_calendar_export_request {
+    struct maitre_id calendar;
+    const char *key;
+    struct maitre_bytes page_token; /* optional */
+};
+
+/* A VEVENT of an export. It has either days or times. */
+struct maitred_calendar_event {
+    const char *uid;
+    const char *summary;
+    uint64_t stamp_ms;
+    bool has_arrival;
+    uint32_t arrival;
+    bool has_departure;
+    uint32_t departure;
+    bool has_start_ms;
+    uint64_t start_ms;
+    bool has_end_ms;
+    uint64_t end_ms;
+};
+
+struct maitred_calendar_export_reply {
+    const struct maitred_calendar_event *events;
+    size_t events_count;
+    const char *name; /* optional; of a staff calendar: the provider's name */
+    struct maitre_bytes page_token; /* optional */
 };
 
 struct maitred_get_contact_request {
@@ -4301,8 +4502,9 @@ MAITRE_FIELDS maitred_reservation_fields[] = {
     {143, sizeof (struct maitred_reserve_cancel_period), offsetof (struct maitred_reservation, cancellation), offsetof (struct maitred_reservation, cancellation_count), &maitred_reserve_cancel_period_layout},
     {220, sizeof (struct maitred_change_fee), offsetof (struct maitred_reservation, change_fees), offsetof (struct maitred_reservation, change_fees_count), &maitred_change_fee_layout},
     {275, sizeof (bool), offsetof (struct maitred_reservation, imported), offsetof (struct maitred_reservation, has_imported), NULL},
+    {285, sizeof (struct maitre_id), offsetof (struct maitred_reservation, calendar), MAITRE_ALONE, NULL},
 };
-MAITRE_LAYOUT maitred_reservation_layout = {sizeof (struct maitred_reservation), 48, maitred_reservation_fields};
+MAITRE_LAYOUT maitred_reservation_layout = {sizeof (struct maitred_reservation), 49, maitred_reservation_fields};
 MAITRE_FIELDS maitred_order_line_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_order_line, offer), MAITRE_ALONE, NULL},
     {2, sizeof (uint32_t), offsetof (struct maitred_order_line, quantity), MAITRE_ALONE, NULL},
@@ -5909,8 +6111,9 @@ MAITRE_FIELDS maitred_unit_block_fields[] = {
     {3, sizeof (uint32_t), offsetof (struct maitred_unit_block, first), MAITRE_ALONE, NULL},
     {4, sizeof (uint32_t), offsetof (struct maitred_unit_block, count), MAITRE_ALONE, NULL},
     {5, sizeof (const char *), offsetof (struct maitred_unit_block, reason), MAITRE_ALONE, NULL},
+    {285, sizeof (struct maitre_id), offsetof (struct maitred_unit_block, calendar), MAITRE_ALONE, NULL},
 };
-MAITRE_LAYOUT maitred_unit_block_layout = {sizeof (struct maitred_unit_block), 5, maitred_unit_block_fields};
+MAITRE_LAYOUT maitred_unit_block_layout = {sizeof (struct maitred_unit_block), 6, maitred_unit_block_fields};
 MAITRE_FIELDS maitred_units_block_reply_fields[] = {
     {1, sizeof (struct maitred_unit_block), offsetof (struct maitred_units_block_reply, block), MAITRE_ALONE, &maitred_unit_block_layout},
     {2, sizeof (uint64_t), offsetof (struct maitred_units_block_reply, moved), MAITRE_ALONE, NULL},
@@ -6526,6 +6729,141 @@ MAITRE_FIELDS maitred_reserve_void_charge_request_fields[] = {
     {3, sizeof (uint64_t), offsetof (struct maitred_reserve_void_charge_request, version), offsetof (struct maitred_reserve_void_charge_request, has_version), NULL},
 };
 MAITRE_LAYOUT maitred_reserve_void_charge_request_layout = {sizeof (struct maitred_reserve_void_charge_request), 3, maitred_reserve_void_charge_request_fields};
+MAITRE_FIELDS maitred_calendar_add_request_fields[] = {
+    {1, sizeof (struct maitre_id), offsetof (struct maitred_calendar_add_request, calendar), MAITRE_ALONE, NULL},
+    {2, sizeof (struct maitre_id), offsetof (struct maitred_calendar_add_request, provider), MAITRE_ALONE, NULL},
+    {3, sizeof (const char *), offsetof (struct maitred_calendar_add_request, name), MAITRE_ALONE, NULL},
+    {4, sizeof (struct maitre_id), offsetof (struct maitred_calendar_add_request, offer), MAITRE_ALONE, NULL},
+    {5, sizeof (const char *), offsetof (struct maitred_calendar_add_request, unit), MAITRE_ALONE, NULL},
+    {6, sizeof (const char *), offsetof (struct maitred_calendar_add_request, url), MAITRE_ALONE, NULL},
+    {7, sizeof (const char *), offsetof (struct maitred_calendar_add_request, key), MAITRE_ALONE, NULL},
+    {8, sizeof (bool), offsetof (struct maitred_calendar_add_request, ignore_blocks), offsetof (struct maitred_calendar_add_request, has_ignore_blocks), NULL},
+    {9, sizeof (uint64_t), offsetof (struct maitred_calendar_add_request, price_minor), offsetof (struct maitred_calendar_add_request, has_price_minor), NULL},
+};
+MAITRE_LAYOUT maitred_calendar_add_request_layout = {sizeof (struct maitred_calendar_add_request), 9, maitred_calendar_add_request_fields};
+MAITRE_FIELDS maitred_calendar_fields[] = {
+    {1, sizeof (struct maitre_id), offsetof (struct maitred_calendar, calendar), MAITRE_ALONE, NULL},
+    {2, sizeof (struct maitre_id), offsetof (struct maitred_calendar, provider), MAITRE_ALONE, NULL},
+    {3, sizeof (const char *), offsetof (struct maitred_calendar, name), MAITRE_ALONE, NULL},
+    {4, sizeof (struct maitre_id), offsetof (struct maitred_calendar, offer), MAITRE_ALONE, NULL},
+    {5, sizeof (const char *), offsetof (struct maitred_calendar, unit), MAITRE_ALONE, NULL},
+    {6, sizeof (const char *), offsetof (struct maitred_calendar, url), MAITRE_ALONE, NULL},
+    {7, sizeof (const char *), offsetof (struct maitred_calendar, key), MAITRE_ALONE, NULL},
+    {8, sizeof (bool), offsetof (struct maitred_calendar, ignore_blocks), offsetof (struct maitred_calendar, has_ignore_blocks), NULL},
+    {9, sizeof (uint64_t), offsetof (struct maitred_calendar, price_minor), offsetof (struct maitred_calendar, has_price_minor), NULL},
+    {10, sizeof (struct maitre_id), offsetof (struct maitred_calendar, member), MAITRE_ALONE, NULL},
+    {11, sizeof (uint64_t), offsetof (struct maitred_calendar, created_ms), MAITRE_ALONE, NULL},
+    {12, sizeof (uint64_t), offsetof (struct maitred_calendar, revision), MAITRE_ALONE, NULL},
+    {13, sizeof (bool), offsetof (struct maitred_calendar, requested), offsetof (struct maitred_calendar, has_requested), NULL},
+    {14, sizeof (uint64_t), offsetof (struct maitred_calendar, fetched_ms), offsetof (struct maitred_calendar, has_fetched_ms), NULL},
+    {15, sizeof (uint64_t), offsetof (struct maitred_calendar, synced_ms), offsetof (struct maitred_calendar, has_synced_ms), NULL},
+    {16, sizeof (const char *), offsetof (struct maitred_calendar, error), MAITRE_ALONE, NULL},
+    {17, sizeof (uint64_t), offsetof (struct maitred_calendar, stays), MAITRE_ALONE, NULL},
+    {18, sizeof (uint64_t), offsetof (struct maitred_calendar, conflicts), MAITRE_ALONE, NULL},
+    {19, sizeof (bool), offsetof (struct maitred_calendar, empty), offsetof (struct maitred_calendar, has_empty), NULL},
+    {20, sizeof (bool), offsetof (struct maitred_calendar, accept_empty), offsetof (struct maitred_calendar, has_accept_empty), NULL},
+    {21, sizeof (uint32_t), offsetof (struct maitred_calendar, unit_number), offsetof (struct maitred_calendar, has_unit_number), NULL},
+};
+MAITRE_LAYOUT maitred_calendar_layout = {sizeof (struct maitred_calendar), 21, maitred_calendar_fields};
+MAITRE_FIELDS maitred_calendar_reply_fields[] = {
+    {1, sizeof (struct maitred_calendar), offsetof (struct maitred_calendar_reply, calendar), MAITRE_ALONE, &maitred_calendar_layout},
+};
+MAITRE_LAYOUT maitred_calendar_reply_layout = {sizeof (struct maitred_calendar_reply), 1, maitred_calendar_reply_fields};
+MAITRE_FIELDS maitred_calendar_update_request_fields[] = {
+    {1, sizeof (struct maitre_id), offsetof (struct maitred_calendar_update_request, calendar), MAITRE_ALONE, NULL},
+    {2, sizeof (const char *), offsetof (struct maitred_calendar_update_request, name), MAITRE_ALONE, NULL},
+    {3, sizeof (const char *), offsetof (struct maitred_calendar_update_request, url), MAITRE_ALONE, NULL},
+    {4, sizeof (const char *), offsetof (struct maitred_calendar_update_request, key), MAITRE_ALONE, NULL},
+    {5, sizeof (bool), offsetof (struct maitred_calendar_update_request, ignore_blocks), offsetof (struct maitred_calendar_update_request, has_ignore_blocks), NULL},
+    {6, sizeof (uint64_t), offsetof (struct maitred_calendar_update_request, price_minor), offsetof (struct maitred_calendar_update_request, has_price_minor), NULL},
+};
+MAITRE_LAYOUT maitred_calendar_update_request_layout = {sizeof (struct maitred_calendar_update_request), 6, maitred_calendar_update_request_fields};
+MAITRE_FIELDS maitred_calendar_request_fields[] = {
+    {1, sizeof (struct maitre_id), offsetof (struct maitred_calendar_request, calendar), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_calendar_request_layout = {sizeof (struct maitred_calendar_request), 1, maitred_calendar_request_fields};
+MAITRE_FIELDS maitred_calendar_remove_reply_fields[] = {
+    {1, sizeof (struct maitre_id), offsetof (struct maitred_calendar_remove_reply, calendar), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_calendar_remove_reply_layout = {sizeof (struct maitred_calendar_remove_reply), 1, maitred_calendar_remove_reply_fields};
+MAITRE_FIELDS maitred_calendar_list_request_fields[] = {
+    {1, sizeof (struct maitre_id), offsetof (struct maitred_calendar_list_request, provider), MAITRE_ALONE, NULL},
+    {2, sizeof (uint32_t), offsetof (struct maitred_calendar_list_request, due_seconds), MAITRE_ALONE, NULL},
+    {3, sizeof (uint32_t), offsetof (struct maitred_calendar_list_request, page_size), offsetof (struct maitred_calendar_list_request, has_page_size), NULL},
+    {4, sizeof (struct maitre_bytes), offsetof (struct maitred_calendar_list_request, page_token), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_calendar_list_request_layout = {sizeof (struct maitred_calendar_list_request), 4, maitred_calendar_list_request_fields};
+MAITRE_FIELDS maitred_calendar_list_reply_fields[] = {
+    {1, sizeof (struct maitred_calendar), offsetof (struct maitred_calendar_list_reply, calendars), offsetof (struct maitred_calendar_list_reply, calendars_count), &maitred_calendar_layout},
+    {2, sizeof (struct maitre_bytes), offsetof (struct maitred_calendar_list_reply, page_token), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_calendar_list_reply_layout = {sizeof (struct maitred_calendar_list_reply), 2, maitred_calendar_list_reply_fields};
+MAITRE_FIELDS maitred_calendar_fetch_request_fields[] = {
+    {1, sizeof (struct maitre_id), offsetof (struct maitred_calendar_fetch_request, calendar), MAITRE_ALONE, NULL},
+    {2, sizeof (bool), offsetof (struct maitred_calendar_fetch_request, accept_empty), offsetof (struct maitred_calendar_fetch_request, has_accept_empty), NULL},
+};
+MAITRE_LAYOUT maitred_calendar_fetch_request_layout = {sizeof (struct maitred_calendar_fetch_request), 2, maitred_calendar_fetch_request_fields};
+MAITRE_FIELDS maitred_portal_event_fields[] = {
+    {1, sizeof (const char *), offsetof (struct maitred_portal_event, uid), MAITRE_ALONE, NULL},
+    {2, sizeof (const char *), offsetof (struct maitred_portal_event, summary), MAITRE_ALONE, NULL},
+    {3, sizeof (const char *), offsetof (struct maitred_portal_event, description), MAITRE_ALONE, NULL},
+    {4, sizeof (uint32_t), offsetof (struct maitred_portal_event, arrival), MAITRE_ALONE, NULL},
+    {5, sizeof (uint32_t), offsetof (struct maitred_portal_event, departure), MAITRE_ALONE, NULL},
+    {6, sizeof (uint64_t), offsetof (struct maitred_portal_event, start_ms), offsetof (struct maitred_portal_event, has_start_ms), NULL},
+    {7, sizeof (uint64_t), offsetof (struct maitred_portal_event, end_ms), offsetof (struct maitred_portal_event, has_end_ms), NULL},
+};
+MAITRE_LAYOUT maitred_portal_event_layout = {sizeof (struct maitred_portal_event), 7, maitred_portal_event_fields};
+MAITRE_FIELDS maitred_calendar_sync_request_fields[] = {
+    {1, sizeof (struct maitre_id), offsetof (struct maitred_calendar_sync_request, calendar), MAITRE_ALONE, NULL},
+    {2, sizeof (uint64_t), offsetof (struct maitred_calendar_sync_request, revision), MAITRE_ALONE, NULL},
+    {3, sizeof (struct maitred_portal_event), offsetof (struct maitred_calendar_sync_request, events), offsetof (struct maitred_calendar_sync_request, events_count), &maitred_portal_event_layout},
+    {4, sizeof (uint64_t), offsetof (struct maitred_calendar_sync_request, skipped), offsetof (struct maitred_calendar_sync_request, has_skipped), NULL},
+    {5, sizeof (const char *), offsetof (struct maitred_calendar_sync_request, error), MAITRE_ALONE, NULL},
+    {6, sizeof (bool), offsetof (struct maitred_calendar_sync_request, resume), offsetof (struct maitred_calendar_sync_request, has_resume), NULL},
+    {7, sizeof (bool), offsetof (struct maitred_calendar_sync_request, notify), offsetof (struct maitred_calendar_sync_request, has_notify), NULL},
+};
+MAITRE_LAYOUT maitred_calendar_sync_request_layout = {sizeof (struct maitred_calendar_sync_request), 7, maitred_calendar_sync_request_fields};
+MAITRE_FIELDS maitred_calendar_sync_reply_fields[] = {
+    {1, sizeof (uint64_t), offsetof (struct maitred_calendar_sync_reply, booked), MAITRE_ALONE, NULL},
+    {2, sizeof (uint64_t), offsetof (struct maitred_calendar_sync_reply, moved), MAITRE_ALONE, NULL},
+    {3, sizeof (uint64_t), offsetof (struct maitred_calendar_sync_reply, cancelled), MAITRE_ALONE, NULL},
+    {4, sizeof (uint64_t), offsetof (struct maitred_calendar_sync_reply, conflicts), MAITRE_ALONE, NULL},
+    {5, sizeof (bool), offsetof (struct maitred_calendar_sync_reply, more), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_calendar_sync_reply_layout = {sizeof (struct maitred_calendar_sync_reply), 5, maitred_calendar_sync_reply_fields};
+MAITRE_FIELDS maitred_calendar_conflicts_request_fields[] = {
+    {1, sizeof (struct maitre_id), offsetof (struct maitred_calendar_conflicts_request, provider), MAITRE_ALONE, NULL},
+    {2, sizeof (struct maitre_id), offsetof (struct maitred_calendar_conflicts_request, calendar), MAITRE_ALONE, NULL},
+    {3, sizeof (uint32_t), offsetof (struct maitred_calendar_conflicts_request, page_size), offsetof (struct maitred_calendar_conflicts_request, has_page_size), NULL},
+    {4, sizeof (struct maitre_bytes), offsetof (struct maitred_calendar_conflicts_request, page_token), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_calendar_conflicts_request_layout = {sizeof (struct maitred_calendar_conflicts_request), 4, maitred_calendar_conflicts_request_fields};
+MAITRE_FIELDS maitred_calendar_conflict_fields[] = {
+    {1, sizeof (struct maitre_id), offsetof (struct maitred_calendar_conflict, calendar), MAITRE_ALONE, NULL},
+    {2, sizeof (uint64_t), offsetof (struct maitred_calendar_conflict, number), MAITRE_ALONE, NULL},
+    {3, sizeof (enum maitred_calendar_conflict_kind), offsetof (struct maitred_calendar_conflict, kind), MAITRE_ALONE, NULL},
+    {4, sizeof (const char *), offsetof (struct maitred_calendar_conflict, portal), MAITRE_ALONE, NULL},
+    {5, sizeof (struct maitre_id), offsetof (struct maitred_calendar_conflict, offer), MAITRE_ALONE, NULL},
+    {6, sizeof (const char *), offsetof (struct maitred_calendar_conflict, offer_name), MAITRE_ALONE, NULL},
+    {7, sizeof (const char *), offsetof (struct maitred_calendar_conflict, unit), MAITRE_ALONE, NULL},
+    {8, sizeof (uint32_t), offsetof (struct maitred_calendar_conflict, arrival), MAITRE_ALONE, NULL},
+    {9, sizeof (uint32_t), offsetof (struct maitred_calendar_conflict, departure), MAITRE_ALONE, NULL},
+    {10, sizeof (struct maitre_id), offsetof (struct maitred_calendar_conflict, reservation), MAITRE_ALONE, NULL},
+    {11, sizeof (const char *), offsetof (struct maitred_calendar_conflict, reason), MAITRE_ALONE, NULL},
+    {12, sizeof (uint64_t), offsetof (struct maitred_calendar_conflict, since_ms), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_calendar_conflict_layout = {sizeof (struct maitred_calendar_conflict), 12, maitred_calendar_conflict_fields};
+MAITRE_FIELDS maitred_calendar_conflicts_reply_fields[] = {
+    {1, sizeof (struct maitred_calendar_conflict), offsetof (struct maitred_calendar_conflicts_reply, conflicts), offsetof (struct maitred_calendar_conflicts_reply, conflicts_count), &maitred_calendar_conflict_layout},
+    {2, sizeof (uint64_t), offsetof (struct maitred_calendar_conflicts_reply, total), MAITRE_ALONE, NULL},
+    {3, sizeof (struct maitre_bytes), offsetof (struct maitred_calendar_conflicts_reply, page_token), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_calendar_conflicts_reply_layout = {sizeof (struct maitred_calendar_conflicts_reply), 3, maitred_calendar_conflicts_reply_fields};
+MAITRE_FIELDS maitred_calendar_dismiss_request_fields[] = {
+    {1, sizeof (struct maitre_id), offsetof (struct maitred_calendar_dismiss_request, calendar), MAITRE_ALONE, NULL},
+    {2, sizeof (uint64_t), offsetof (struct maitred_calendar_dismiss_request, number), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_calendar_dismiss_request_layout = {sizeof (struct maitred_calendar_dismiss_request), 2, maitred_calendar_dismiss_request_fields};
 MAITRE_FIELDS maitred_pay_create_request_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_pay_create_request, payment), MAITRE_ALONE, NULL},
     {2, sizeof (struct maitre_id), offsetof (struct maitred_pay_create_request, about), MAITRE_ALONE, NULL},
@@ -6705,6 +7043,28 @@ MAITRE_FIELDS maitred_pay_draw_reply_fields[] = {
     {1, sizeof (bool), offsetof (struct maitred_pay_draw_reply, done), MAITRE_ALONE, NULL},
 };
 MAITRE_LAYOUT maitred_pay_draw_reply_layout = {sizeof (struct maitred_pay_draw_reply), 1, maitred_pay_draw_reply_fields};
+MAITRE_FIELDS maitred_calendar_export_request_fields[] = {
+    {1, sizeof (struct maitre_id), offsetof (struct maitred_calendar_export_request, calendar), MAITRE_ALONE, NULL},
+    {2, sizeof (const char *), offsetof (struct maitred_calendar_export_request, key), MAITRE_ALONE, NULL},
+    {3, sizeof (struct maitre_bytes), offsetof (struct maitred_calendar_export_request, page_token), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_calendar_export_request_layout = {sizeof (struct maitred_calendar_export_request), 3, maitred_calendar_export_request_fields};
+MAITRE_FIELDS maitred_calendar_event_fields[] = {
+    {1, sizeof (const char *), offsetof (struct maitred_calendar_event, uid), MAITRE_ALONE, NULL},
+    {2, sizeof (const char *), offsetof (struct maitred_calendar_event, summary), MAITRE_ALONE, NULL},
+    {3, sizeof (uint64_t), offsetof (struct maitred_calendar_event, stamp_ms), MAITRE_ALONE, NULL},
+    {4, sizeof (uint32_t), offsetof (struct maitred_calendar_event, arrival), offsetof (struct maitred_calendar_event, has_arrival), NULL},
+    {5, sizeof (uint32_t), offsetof (struct maitred_calendar_event, departure), offsetof (struct maitred_calendar_event, has_departure), NULL},
+    {6, sizeof (uint64_t), offsetof (struct maitred_calendar_event, start_ms), offsetof (struct maitred_calendar_event, has_start_ms), NULL},
+    {7, sizeof (uint64_t), offsetof (struct maitred_calendar_event, end_ms), offsetof (struct maitred_calendar_event, has_end_ms), NULL},
+};
+MAITRE_LAYOUT maitred_calendar_event_layout = {sizeof (struct maitred_calendar_event), 7, maitred_calendar_event_fields};
+MAITRE_FIELDS maitred_calendar_export_reply_fields[] = {
+    {1, sizeof (struct maitred_calendar_event), offsetof (struct maitred_calendar_export_reply, events), offsetof (struct maitred_calendar_export_reply, events_count), &maitred_calendar_event_layout},
+    {2, sizeof (const char *), offsetof (struct maitred_calendar_export_reply, name), MAITRE_ALONE, NULL},
+    {3, sizeof (struct maitre_bytes), offsetof (struct maitred_calendar_export_reply, page_token), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_calendar_export_reply_layout = {sizeof (struct maitred_calendar_export_reply), 3, maitred_calendar_export_reply_fields};
 MAITRE_FIELDS maitred_get_contact_request_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_get_contact_request, user), MAITRE_ALONE, NULL},
 };
@@ -7557,6 +7917,43 @@ MAITRED_CALL (maitred_reserve_post_charge, "reserve.PostCharge", maitred_reserve
  * who: the desk of the charge's provider, operators; touches: the lines, total and bill of a confirmed or cancelled reservation */
 MAITRED_CALL (maitred_reserve_void_charge, "reserve.VoidCharge", maitred_reserve_void_charge_request, maitred_reserve_reply)
 
+/* Connects a room or room type to a portal's calendar, or creates a staff calendar.
+ * who: the provider's owner, operators; its desk for a staff calendar; touches: a new calendar */
+MAITRED_CALL (maitred_calendar_add, "calendar.Add", maitred_calendar_add_request, maitred_calendar_reply)
+
+/* Changes a calendar. A new key revokes the old address of its export.
+ * who: the provider's owner, operators; its desk for their own staff calendar; touches: the calendar, and the nights that it blocks */
+MAITRED_CALL (maitred_calendar_update, "calendar.Update", maitred_calendar_update_request, maitred_calendar_reply)
+
+/* Removes a calendar and its blocks. The bookings that it has made stay.
+ * who: the provider's owner, operators; its desk for their own staff calendar; touches: the calendar, and the nights that it blocks */
+MAITRED_CALL (maitred_calendar_remove, "calendar.Remove", maitred_calendar_request, maitred_calendar_remove_reply)
+
+/* Returns a calendar.
+ * who: the provider's desk, operators; touches: reads the calendar */
+MAITRED_CALL (maitred_calendar_get, "calendar.Get", maitred_calendar_request, maitred_calendar_reply)
+
+/* Lists a provider's calendars, each with its last fetch and its number of conflicts.
+ * who: the provider's desk its own, operators; touches: reads calendars */
+MAITRED_CALL (maitred_calendar_list, "calendar.List", maitred_calendar_list_request, maitred_calendar_list_reply)
+MAITRED_LIST (maitred_calendars, "calendar.List", 1, maitred_calendar_list_request, maitred_calendar_list_reply, struct maitred_calendar)
+
+/* Has the portal's feed fetched now.
+ * who: the provider's desk, operators; touches: when the calendar is fetched next */
+MAITRED_CALL (maitred_calendar_fetch, "calendar.Fetch", maitred_calendar_fetch_request, maitred_calendar_reply)
+
+/* who: operators, for maitre-worker; touches: the calendar, its bookings, blocks and conflicts, the stock of its offer */
+MAITRED_CALL (maitred_calendar_sync, "calendar.Sync", maitred_calendar_sync_request, maitred_calendar_sync_reply)
+
+/* Lists the portals' stays that the provider's bookings do not match.
+ * who: the provider's desk, operators; touches: reads its conflicts */
+MAITRED_CALL (maitred_calendar_conflicts, "calendar.Conflicts", maitred_calendar_conflicts_request, maitred_calendar_conflicts_reply)
+MAITRED_LIST (maitred_conflicts, "calendar.Conflicts", 1, maitred_calendar_conflicts_request, maitred_calendar_conflicts_reply, struct maitred_calendar_conflict)
+
+/* Closes a conflict that the desk has dealt with. The stay is left alone until the portal changes it.
+ * who: the provider's desk, operators; touches: one conflict */
+MAITRED_CALL (maitred_calendar_dismiss, "calendar.Dismiss", maitred_calendar_dismiss_request, maitred_calendar_reply)
+
 /* Pays for a booking, or tops up the caller's wallet. If the response has `action_url`, send the customer there.
  * who: who may see the booking; at the desk the provider's desk; touches: a payment, the booking's bill, the time of its hold */
 MAITRED_CALL (maitred_pay_create, "pay.Create", maitred_pay_create_request, maitred_pay_reply)
@@ -7606,6 +8003,11 @@ MAITRED_CALL (maitred_pay_enter, "pay.Enter", maitred_pay_enter_request, maitred
 
 /* who: the nodes; touches: the wallet of who pays */
 MAITRED_CALL (maitred_pay_draw, "pay.Draw", maitred_pay_draw_request, maitred_pay_draw_reply)
+
+/* Returns a calendar's export. It needs no token. Portals and calendar programs use this path with ".ics" appended.
+ * who: anybody who has the calendar's key; touches: reads which nights are taken, or for a staff calendar the provider's bookings */
+MAITRED_CALL (maitred_calendar_export, "calendar.Export", maitred_calendar_export_request, maitred_calendar_export_reply)
+MAITRED_LIST (maitred_events, "calendar.Export", 1, maitred_calendar_export_request, maitred_calendar_export_reply, struct maitred_calendar_event)
 
 /* who: oneself, operators, the nodes; touches: reads the contact that the user's bookings and orders get by default */
 MAITRED_CALL (maitred_auth_get_contact, "auth.GetContact", maitred_get_contact_request, maitred_get_contact_reply)

@@ -482,6 +482,33 @@ const struct method methods[METHOD_COUNT] = {
     {.name = "reserve.VoidCharge", .number = 198, .class = METHOD_WRITE,
      .request = &reserve_void_charge_request_type, .reply = &reserve_reply_type,
      .route = ROUTE_ID, .route_path = "reservation", .route_steps_count = 1, .route_steps = {0}, .rules = 3},
+    {.name = "calendar.Add", .number = 199, .class = METHOD_WRITE,
+     .request = &calendar_add_request_type, .reply = &calendar_reply_type,
+     .route = ROUTE_ID, .route_path = "provider", .route_steps_count = 1, .route_steps = {1}, .rules = 3},
+    {.name = "calendar.Update", .number = 200, .class = METHOD_WRITE,
+     .request = &calendar_update_request_type, .reply = &calendar_reply_type,
+     .route = ROUTE_ID, .route_path = "calendar", .route_steps_count = 1, .route_steps = {0}, .rules = 3},
+    {.name = "calendar.Remove", .number = 201, .class = METHOD_WRITE,
+     .request = &calendar_request_type, .reply = &calendar_remove_reply_type,
+     .route = ROUTE_ID, .route_path = "calendar", .route_steps_count = 1, .route_steps = {0}, .rules = 3},
+    {.name = "calendar.Get", .number = 202, .class = METHOD_READ,
+     .request = &calendar_request_type, .reply = &calendar_reply_type,
+     .route = ROUTE_ID, .route_path = "calendar", .route_steps_count = 1, .route_steps = {0}, .rules = 3},
+    {.name = "calendar.List", .number = 203, .class = METHOD_FANOUT,
+     .request = &calendar_list_request_type, .reply = &calendar_list_reply_type,
+     .route = ROUTE_NONE, .route_path = "", .route_steps_count = 0, .rules = 3},
+    {.name = "calendar.Fetch", .number = 204, .class = METHOD_WRITE,
+     .request = &calendar_fetch_request_type, .reply = &calendar_reply_type,
+     .route = ROUTE_ID, .route_path = "calendar", .route_steps_count = 1, .route_steps = {0}, .rules = 3},
+    {.name = "calendar.Sync", .number = 205, .class = METHOD_WRITE,
+     .request = &calendar_sync_request_type, .reply = &calendar_sync_reply_type,
+     .route = ROUTE_ID, .route_path = "calendar", .route_steps_count = 1, .route_steps = {0}, .rules = 3},
+    {.name = "calendar.Conflicts", .number = 206, .class = METHOD_READ,
+     .request = &calendar_conflicts_request_type, .reply = &calendar_conflicts_reply_type,
+     .route = ROUTE_ID, .route_path = "provider", .route_steps_count = 1, .route_steps = {0}, .rules = 3},
+    {.name = "calendar.Dismiss", .number = 207, .class = METHOD_WRITE,
+     .request = &calendar_dismiss_request_type, .reply = &calendar_reply_type,
+     .route = ROUTE_ID, .route_path = "calendar", .route_steps_count = 1, .route_steps = {0}, .rules = 3},
     {.name = "pay.Create", .number = 208, .class = METHOD_WRITE,
      .request = &pay_create_request_type, .reply = &pay_reply_type,
      .route = ROUTE_ID, .route_path = "about", .route_steps_count = 1, .route_steps = {1}, .rules = 2},
@@ -518,6 +545,9 @@ const struct method methods[METHOD_COUNT] = {
     {.name = "pay.Draw", .number = 219, .class = METHOD_WRITE,
      .request = &pay_draw_request_type, .reply = &pay_draw_reply_type,
      .route = ROUTE_ID, .route_path = "wallet", .route_steps_count = 1, .route_steps = {0}, .rules = 2},
+    {.name = "calendar.Export", .number = 220, .class = METHOD_READ,
+     .request = &calendar_export_request_type, .reply = &calendar_export_reply_type,
+     .route = ROUTE_ID, .route_path = "calendar", .route_steps_count = 1, .route_steps = {0}, .rules = 3},
     {.name = "auth.GetContact", .number = 224, .class = METHOD_READ,
      .request = &get_contact_request_type, .reply = &get_contact_reply_type,
      .route = ROUTE_ID, .route_path = "user", .route_steps_count = 1, .route_steps = {0}, .rules = 3},
@@ -614,7 +644,7 @@ static const uint16_t by_name[METHOD_COUNT] = {
     4, /* auth.Export */
     19, /* auth.FindUser */
     34, /* auth.ForgotPassword */
-    172, /* auth.GetContact */
+    182, /* auth.GetContact */
     2, /* auth.GetProfile */
     18, /* auth.GetUser */
     35, /* auth.IssueReset */
@@ -637,34 +667,44 @@ static const uint16_t by_name[METHOD_COUNT] = {
     40, /* avail.FindTable */
     37, /* avail.ListFree */
     39, /* avail.Search */
+    160, /* calendar.Add */
+    167, /* calendar.Conflicts */
+    168, /* calendar.Dismiss */
+    181, /* calendar.Export */
+    165, /* calendar.Fetch */
+    163, /* calendar.Get */
+    164, /* calendar.List */
+    162, /* calendar.Remove */
+    166, /* calendar.Sync */
+    161, /* calendar.Update */
     81, /* call.Outcome */
     82, /* call.TakeKey */
     30, /* catalog.AddMembers */
     27, /* catalog.AdjustCapacity */
-    197, /* catalog.ArchiveOffer */
-    196, /* catalog.ClaimShortName */
+    207, /* catalog.ArchiveOffer */
+    206, /* catalog.ClaimShortName */
     156, /* catalog.DeletePromotion */
-    193, /* catalog.FindShortName */
+    203, /* catalog.FindShortName */
     28, /* catalog.Get */
-    182, /* catalog.GetDays */
+    192, /* catalog.GetDays */
     29, /* catalog.List */
     32, /* catalog.ListMembers */
     33, /* catalog.ListMissingMembers */
     157, /* catalog.ListPromotions */
-    194, /* catalog.ListShortNames */
-    185, /* catalog.PatchOffer */
-    184, /* catalog.PatchProvider */
-    195, /* catalog.PrepareShortName */
+    204, /* catalog.ListShortNames */
+    195, /* catalog.PatchOffer */
+    194, /* catalog.PatchProvider */
+    205, /* catalog.PrepareShortName */
     25, /* catalog.PutOffer */
     155, /* catalog.PutPromotion */
     24, /* catalog.PutProvider */
-    192, /* catalog.ReleaseShortName */
+    202, /* catalog.ReleaseShortName */
     31, /* catalog.RemoveMember */
-    198, /* catalog.RestoreOffer */
-    181, /* catalog.SetDays */
+    208, /* catalog.RestoreOffer */
+    191, /* catalog.SetDays */
     41, /* catalog.SetHours */
     26, /* catalog.SetOfferState */
-    191, /* catalog.SetShortName */
+    201, /* catalog.SetShortName */
     100, /* cluster.BindFolder */
     116, /* cluster.ChangeKeyring */
     114, /* cluster.ChangeKeys */
@@ -724,29 +764,29 @@ static const uint16_t by_name[METHOD_COUNT] = {
     71, /* order.ListDue */
     62, /* order.Place */
     61, /* order.Quote */
-    174, /* order.Update */
-    165, /* pay.Bill */
-    161, /* pay.Cancel */
-    160, /* pay.Create */
-    171, /* pay.Draw */
-    170, /* pay.Enter */
-    164, /* pay.Get */
+    184, /* order.Update */
+    174, /* pay.Bill */
+    170, /* pay.Cancel */
+    169, /* pay.Create */
+    180, /* pay.Draw */
+    179, /* pay.Enter */
+    173, /* pay.Get */
     119, /* pay.GetCardAccount */
-    166, /* pay.List */
+    175, /* pay.List */
     123, /* pay.ListMarks */
-    167, /* pay.Receipts */
+    176, /* pay.Receipts */
     117, /* pay.Reconcile */
-    162, /* pay.Refund */
-    168, /* pay.Report */
-    163, /* pay.Resolve */
+    171, /* pay.Refund */
+    177, /* pay.Report */
+    172, /* pay.Resolve */
     120, /* pay.SaveMark */
     118, /* pay.SetCardAccount */
-    169, /* pay.Statement */
-    186, /* photo.Create */
-    189, /* photo.Delete */
-    190, /* photo.Read */
-    188, /* photo.Update */
-    187, /* photo.Write */
+    178, /* pay.Statement */
+    196, /* photo.Create */
+    199, /* photo.Delete */
+    200, /* photo.Read */
+    198, /* photo.Update */
+    197, /* photo.Write */
     110, /* reflect.Schema */
     150, /* report.Covers */
     149, /* report.Occupancy */
@@ -765,15 +805,15 @@ static const uint16_t by_name[METHOD_COUNT] = {
     58, /* reserve.NoShow */
     158, /* reserve.PostCharge */
     54, /* reserve.Prolong */
-    175, /* reserve.Quote */
-    177, /* reserve.QuoteCancel */
-    176, /* reserve.QuoteMove */
-    180, /* reserve.Reinstate */
+    185, /* reserve.Quote */
+    187, /* reserve.QuoteCancel */
+    186, /* reserve.QuoteMove */
+    190, /* reserve.Reinstate */
     49, /* reserve.Release */
-    179, /* reserve.Undo */
-    173, /* reserve.Update */
+    189, /* reserve.Undo */
+    183, /* reserve.Update */
     159, /* reserve.VoidCharge */
-    183, /* reserve.WaiveFee */
+    193, /* reserve.WaiveFee */
     44, /* tables.Combinations */
     42, /* tables.Combine */
     46, /* tables.Covers */
@@ -782,7 +822,7 @@ static const uint16_t by_name[METHOD_COUNT] = {
     77, /* txn.Follow */
     79, /* txn.Look */
     76, /* txn.Prepare */
-    178, /* txn.Quote */
+    188, /* txn.Quote */
     78, /* txn.Settle */
     80, /* txn.Try */
     83, /* units.Add */
@@ -966,45 +1006,55 @@ static const uint16_t by_number[METHOD_NUMBER_MAX + 1] = {
     [196] = 158,
     [197] = 159,
     [198] = 160,
-    [208] = 161,
-    [209] = 162,
-    [210] = 163,
-    [211] = 164,
-    [212] = 165,
-    [213] = 166,
-    [214] = 167,
-    [215] = 168,
-    [216] = 169,
-    [217] = 170,
-    [218] = 171,
-    [219] = 172,
-    [224] = 173,
-    [225] = 174,
-    [226] = 175,
-    [228] = 176,
-    [229] = 177,
-    [230] = 178,
-    [231] = 179,
-    [232] = 180,
-    [233] = 181,
-    [234] = 182,
-    [235] = 183,
-    [236] = 184,
-    [240] = 185,
-    [241] = 186,
-    [242] = 187,
-    [243] = 188,
-    [244] = 189,
-    [245] = 190,
-    [246] = 191,
-    [247] = 192,
-    [248] = 193,
-    [249] = 194,
-    [250] = 195,
-    [251] = 196,
-    [252] = 197,
-    [253] = 198,
-    [254] = 199,
+    [199] = 161,
+    [200] = 162,
+    [201] = 163,
+    [202] = 164,
+    [203] = 165,
+    [204] = 166,
+    [205] = 167,
+    [206] = 168,
+    [207] = 169,
+    [208] = 170,
+    [209] = 171,
+    [210] = 172,
+    [211] = 173,
+    [212] = 174,
+    [213] = 175,
+    [214] = 176,
+    [215] = 177,
+    [216] = 178,
+    [217] = 179,
+    [218] = 180,
+    [219] = 181,
+    [220] = 182,
+    [224] = 183,
+    [225] = 184,
+    [226] = 185,
+    [228] = 186,
+    [229] = 187,
+    [230] = 188,
+    [231] = 189,
+    [232] = 190,
+    [233] = 191,
+    [234] = 192,
+    [235] = 193,
+    [236] = 194,
+    [240] = 195,
+    [241] = 196,
+    [242] = 197,
+    [243] = 198,
+    [244] = 199,
+    [245] = 200,
+    [246] = 201,
+    [247] = 202,
+    [248] = 203,
+    [249] = 204,
+    [250] = 205,
+    [251] = 206,
+    [252] = 207,
+    [253] = 208,
+    [254] = 209,
 };
 
 const struct method *method_by_name (struct bytes name)

@@ -7,6 +7,7 @@
 #include "schemas/generated/auth.h"
 #include "schemas/generated/avail.h"
 #include "schemas/generated/backup.h"
+#include "schemas/generated/calendar.h"
 #include "schemas/generated/catalog.h"
 #include "schemas/generated/cluster.h"
 #include "schemas/generated/common.h"
@@ -192,6 +193,15 @@ enum method_number {
     METHOD_NUMBER_CATALOG_LIST_PROMOTIONS = 196,
     METHOD_NUMBER_RESERVE_POST_CHARGE = 197,
     METHOD_NUMBER_RESERVE_VOID_CHARGE = 198,
+    METHOD_NUMBER_CALENDAR_ADD = 199,
+    METHOD_NUMBER_CALENDAR_UPDATE = 200,
+    METHOD_NUMBER_CALENDAR_REMOVE = 201,
+    METHOD_NUMBER_CALENDAR_GET = 202,
+    METHOD_NUMBER_CALENDAR_LIST = 203,
+    METHOD_NUMBER_CALENDAR_FETCH = 204,
+    METHOD_NUMBER_CALENDAR_SYNC = 205,
+    METHOD_NUMBER_CALENDAR_CONFLICTS = 206,
+    METHOD_NUMBER_CALENDAR_DISMISS = 207,
     METHOD_NUMBER_PAY_CREATE = 208,
     METHOD_NUMBER_PAY_CANCEL = 209,
     METHOD_NUMBER_PAY_REFUND = 210,
@@ -204,6 +214,7 @@ enum method_number {
     METHOD_NUMBER_PAY_STATEMENT = 217,
     METHOD_NUMBER_PAY_ENTER = 218,
     METHOD_NUMBER_PAY_DRAW = 219,
+    METHOD_NUMBER_CALENDAR_EXPORT = 220,
     METHOD_NUMBER_AUTH_GET_CONTACT = 224,
     METHOD_NUMBER_RESERVE_UPDATE = 225,
     METHOD_NUMBER_ORDER_UPDATE = 226,
@@ -236,7 +247,7 @@ enum method_number {
 #define METHOD_NUMBER_MAX 254
 
 /* Every method, ascending numbers. */
-#define METHOD_COUNT 199
+#define METHOD_COUNT 209
 extern const struct method methods[METHOD_COUNT];
 
 /* The method of that name ("reserve.Create", exact case), or NULL. */

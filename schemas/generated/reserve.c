@@ -882,11 +882,17 @@ static const struct codec_field reservation_fields[] = {
      .optional = true, .has_offset = offsetof (struct reservation, has_imported),
      .rules = 3,
      .min = UINT64_C (0), .max = UINT64_C (1)},
+    {.name = "calendar", .key = 285, .kind = CODEC_ID,
+     .expected = "must be an id of 16 bytes",
+     .offset = offsetof (struct reservation, calendar), .element_size = sizeof (struct id),
+     .optional = true, .has_offset = offsetof (struct reservation, has_calendar),
+     .rules = 3,
+     .min = UINT64_C (16), .max = UINT64_C (16)},
 };
 const struct codec_type reservation_type = {
     .name = "reservation",
     .fields = reservation_fields,
-    .field_count = 48,
+    .field_count = 49,
     .size = sizeof (struct reservation),
     .depth = 4,
     .rules = 3,

@@ -445,6 +445,8 @@ struct reservation {
     size_t change_fees_count;
     bool has_imported;
     bool imported; /* it was brought in from another system. No mail is sent about it */
+    bool has_calendar;
+    struct id calendar; /* the portal's calendar that it was imported from */
 };
 #define RESERVATION_ITEMS_COUNT_MAX 16
 #define RESERVATION_HISTORY_COUNT_MAX 16
@@ -464,7 +466,7 @@ struct reservation {
 #define RESERVATION_SOLD_TERMS_COUNT_MAX 16
 #define RESERVATION_CANCELLATION_COUNT_MAX 265
 #define RESERVATION_CHANGE_FEES_COUNT_MAX 16
-#define RESERVATION_ENCODED_MAX 324370
+#define RESERVATION_ENCODED_MAX 324390
 #define RESERVATION_ARENA_MAX (UINT64_C (0) \
     + 16 * sizeof (struct reserve_item) + ARENA_ALIGNMENT \
     + 16 * RESERVE_ITEM_ARENA_MAX \
@@ -769,7 +771,7 @@ extern const struct codec_type reserve_get_request_type;
 struct reserve_get_reply {
     struct reservation reservation;
 };
-#define RESERVE_GET_REPLY_ENCODED_MAX 324372
+#define RESERVE_GET_REPLY_ENCODED_MAX 324392
 #define RESERVE_GET_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1 * RESERVATION_ARENA_MAX)
 extern const struct codec_type reserve_get_reply_type;
@@ -845,7 +847,7 @@ struct reserve_list_reply {
 };
 #define RESERVE_LIST_REPLY_RESERVATIONS_COUNT_MAX 1000
 #define RESERVE_LIST_REPLY_REMOVED_COUNT_MAX 1000
-#define RESERVE_LIST_REPLY_ENCODED_MAX 324387693
+#define RESERVE_LIST_REPLY_ENCODED_MAX 324407693
 #define RESERVE_LIST_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1000 * sizeof (struct reservation) + ARENA_ALIGNMENT \
     + 1000 * RESERVATION_ARENA_MAX \

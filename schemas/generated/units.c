@@ -73,11 +73,16 @@ static const struct codec_field unit_block_fields[] = {
      .expected = "must be a text of 1..200 bytes",
      .offset = offsetof (struct unit_block, reason), .element_size = sizeof (struct bytes),
      .min = UINT64_C (1), .max = UINT64_C (200)},
+    {.name = "calendar", .key = 285, .kind = CODEC_ID,
+     .expected = "must be an id of 16 bytes",
+     .offset = offsetof (struct unit_block, calendar), .element_size = sizeof (struct id),
+     .optional = true, .has_offset = offsetof (struct unit_block, has_calendar),
+     .min = UINT64_C (16), .max = UINT64_C (16)},
 };
 const struct codec_type unit_block_type = {
     .name = "unit_block",
     .fields = unit_block_fields,
-    .field_count = 5,
+    .field_count = 6,
     .size = sizeof (struct unit_block),
     .depth = 1,
     .required = UINT64_C (0x1f),

@@ -36,8 +36,10 @@ struct unit_block {
     uint64_t first;
     uint64_t count;
     struct bytes reason;
+    bool has_calendar;
+    struct id calendar; /* the portal's calendar that it was imported from */
 };
-#define UNIT_BLOCK_ENCODED_MAX 275
+#define UNIT_BLOCK_ENCODED_MAX 295
 #define UNIT_BLOCK_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type unit_block_type;
 
@@ -236,7 +238,7 @@ struct units_block_reply {
     struct unit_block block; /* what was blocked, or is free again */
     uint64_t moved; /* the number of stays that got another unit */
 };
-#define UNITS_BLOCK_REPLY_ENCODED_MAX 287
+#define UNITS_BLOCK_REPLY_ENCODED_MAX 307
 #define UNITS_BLOCK_REPLY_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type units_block_reply_type;
 
@@ -362,7 +364,7 @@ struct units_plan_reply {
 #define UNITS_PLAN_REPLY_UNITS_COUNT_MAX 1000
 #define UNITS_PLAN_REPLY_STAYS_COUNT_MAX 1000
 #define UNITS_PLAN_REPLY_BLOCKS_COUNT_MAX 1000
-#define UNITS_PLAN_REPLY_ENCODED_MAX 1003804
+#define UNITS_PLAN_REPLY_ENCODED_MAX 1023804
 #define UNITS_PLAN_REPLY_ARENA_MAX (UINT64_C (0) \
     + 16 * sizeof (struct plan_offer) + ARENA_ALIGNMENT \
     + 16 * PLAN_OFFER_ARENA_MAX \

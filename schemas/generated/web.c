@@ -413,6 +413,151 @@ static const struct web_field avail_find_table_reply_fields[] = {
 };
 static const struct web_type avail_find_table_reply_web = {&avail_find_table_reply_type, avail_find_table_reply_fields, ""};
 
+static const struct web_field calendar_add_request_fields[] = {
+    {.name = "id", .doc = "in the provider's shard", .form = WEB_PLAIN},
+    {.name = "provider", .doc = "", .form = WEB_PLAIN},
+    {.name = "name", .doc = "", .form = WEB_PLAIN},
+    {.name = "offer", .doc = "an offer that is sold by the night. Without offer and unit it is a staff calendar", .form = WEB_PLAIN},
+    {.name = "unit", .doc = "the room that is listed on the portal", .form = WEB_PLAIN},
+    {.name = "url", .doc = "the portal's feed; absent: nothing is imported", .form = WEB_PLAIN},
+    {.name = "key", .doc = "a random secret for the address of the export; absent: nothing is exported", .form = WEB_PLAIN},
+    {.name = "ignore_blocks", .doc = "keep selling dates that the portal has only blocked", .form = WEB_PLAIN},
+    {.name = "price_minor", .doc = "the agreed price of one night in new bookings; default 0", .form = WEB_PLAIN},
+};
+static const struct web_type calendar_add_request_web = {&calendar_add_request_type, calendar_add_request_fields, ""};
+
+static const struct web_field calendar_fields[] = {
+    {.name = "id", .doc = "", .form = WEB_PLAIN},
+    {.name = "provider", .doc = "", .form = WEB_PLAIN},
+    {.name = "name", .doc = "the portal's name, which its bookings get in place of a guest's", .form = WEB_PLAIN},
+    {.name = "offer", .doc = "absent: a staff calendar", .form = WEB_PLAIN},
+    {.name = "unit", .doc = "the room that is listed on the portal; default: any room of the offer", .form = WEB_PLAIN},
+    {.name = "url", .doc = "the portal's feed, which is imported. Only the owner and operators see it", .form = WEB_PLAIN},
+    {.name = "key", .doc = "the secret in the address of the export. Only those who may change the calendar see it", .form = WEB_PLAIN},
+    {.name = "ignore_blocks", .doc = "dates that the portal has only blocked stay on sale here", .form = WEB_PLAIN},
+    {.name = "price_minor", .doc = "the agreed price of one night in new bookings, in the offer's currency; default 0", .form = WEB_PLAIN},
+    {.name = "member", .doc = "of a staff calendar: it works only while this member may see the bookings", .form = WEB_PLAIN},
+    {.name = "created_at", .doc = "", .form = WEB_TIME},
+    {.name = "revision", .doc = "grows when the settings change or a fetch is requested", .form = WEB_PLAIN},
+    {.name = "requested", .doc = "the next fetch is due now", .form = WEB_PLAIN},
+    {.name = "fetched_at", .doc = "the last attempt to fetch it", .form = WEB_TIME},
+    {.name = "synced_at", .doc = "the last attempt that had no error", .form = WEB_TIME},
+    {.name = "error", .doc = "what was wrong with the last attempt", .form = WEB_PLAIN},
+    {.name = "stays", .doc = "the portal's current and future stays", .form = WEB_PLAIN},
+    {.name = "conflicts", .doc = "the number of open conflicts", .form = WEB_PLAIN},
+    {.name = "empty", .doc = "the feed is suddenly empty, and nothing was freed", .form = WEB_PLAIN},
+    {.name = "accept_empty", .doc = "the desk has confirmed that, so the next fetch frees what is missing", .form = WEB_PLAIN},
+    {.name = "unit_number", .doc = "stored only: it stays the same when the room is renamed", .form = WEB_PLAIN},
+};
+static const struct web_type calendar_web = {&calendar_type, calendar_fields, "One portal's link to a room or room type, or without an offer a staff member's view of all bookings."};
+
+static const struct web_field calendar_reply_fields[] = {
+    {.name = "calendar", .doc = "", .form = WEB_PLAIN, .type = &calendar_web},
+};
+static const struct web_type calendar_reply_web = {&calendar_reply_type, calendar_reply_fields, ""};
+
+static const struct web_field calendar_list_request_fields[] = {
+    {.name = "provider", .doc = "default: all providers (for operators)", .form = WEB_PLAIN},
+    {.name = "due_seconds", .doc = "only imports that were requested, or not fetched for this long", .form = WEB_PLAIN},
+    {.name = "page_size", .doc = "", .form = WEB_PLAIN},
+    {.name = "page_token", .doc = "", .form = WEB_TOKEN},
+};
+static const struct web_type calendar_list_request_web = {&calendar_list_request_type, calendar_list_request_fields, ""};
+
+static const struct web_field calendar_list_reply_fields[] = {
+    {.name = "calendars", .doc = "", .form = WEB_PLAIN, .type = &calendar_web},
+    {.name = "page_token", .doc = "", .form = WEB_TOKEN},
+};
+static const struct web_type calendar_list_reply_web = {&calendar_list_reply_type, calendar_list_reply_fields, ""};
+
+static const struct web_field calendar_request_fields[] = {
+    {.name = "id", .doc = "", .form = WEB_PLAIN},
+};
+static const struct web_type calendar_request_web = {&calendar_request_type, calendar_request_fields, ""};
+
+static const struct web_field calendar_update_request_fields[] = {
+    {.name = "id", .doc = "", .form = WEB_PLAIN},
+    {.name = "name", .doc = "", .form = WEB_PLAIN},
+    {.name = "url", .doc = "empty: stop importing", .form = WEB_PLAIN},
+    {.name = "key", .doc = "a new secret, which revokes the old address; empty: stop exporting", .form = WEB_PLAIN},
+    {.name = "ignore_blocks", .doc = "", .form = WEB_PLAIN},
+    {.name = "price_minor", .doc = "", .form = WEB_PLAIN},
+};
+static const struct web_type calendar_update_request_web = {&calendar_update_request_type, calendar_update_request_fields, "Absent fields stay as they are."};
+
+static const struct web_field calendar_remove_reply_fields[] = {
+    {.name = "id", .doc = "", .form = WEB_PLAIN},
+};
+static const struct web_type calendar_remove_reply_web = {&calendar_remove_reply_type, calendar_remove_reply_fields, ""};
+
+static const struct web_field calendar_fetch_request_fields[] = {
+    {.name = "id", .doc = "", .form = WEB_PLAIN},
+    {.name = "accept_empty", .doc = "the portal really has no bookings left: let an empty feed cancel them", .form = WEB_PLAIN},
+};
+static const struct web_type calendar_fetch_request_web = {&calendar_fetch_request_type, calendar_fetch_request_fields, ""};
+
+static const struct web_field calendar_conflicts_request_fields[] = {
+    {.name = "provider", .doc = "", .form = WEB_PLAIN},
+    {.name = "calendar", .doc = "only the conflicts of this calendar", .form = WEB_PLAIN},
+    {.name = "page_size", .doc = "", .form = WEB_PLAIN},
+    {.name = "page_token", .doc = "", .form = WEB_TOKEN},
+};
+static const struct web_type calendar_conflicts_request_web = {&calendar_conflicts_request_type, calendar_conflicts_request_fields, ""};
+
+static const struct web_field calendar_conflict_fields[] = {
+    {.name = "calendar", .doc = "", .form = WEB_PLAIN},
+    {.name = "number", .doc = "names it in calendar.Dismiss", .form = WEB_PLAIN},
+    {.name = "kind", .doc = "", .form = WEB_PLAIN},
+    {.name = "portal", .doc = "", .form = WEB_PLAIN},
+    {.name = "offer", .doc = "", .form = WEB_PLAIN},
+    {.name = "offer_name", .doc = "", .form = WEB_PLAIN},
+    {.name = "unit", .doc = "", .form = WEB_PLAIN},
+    {.name = "arrival", .doc = "the portal's dates", .form = WEB_DAY},
+    {.name = "departure", .doc = "", .form = WEB_DAY},
+    {.name = "reservation", .doc = "the booking that was made for it", .form = WEB_PLAIN},
+    {.name = "reason", .doc = "the reason code of the refusal, such as SOLD_OUT", .form = WEB_PLAIN},
+    {.name = "since_at", .doc = "", .form = WEB_TIME},
+};
+static const struct web_type calendar_conflict_web = {&calendar_conflict_type, calendar_conflict_fields, "A stay of a portal that the bookings here do not match."};
+
+static const struct web_field calendar_conflicts_reply_fields[] = {
+    {.name = "conflicts", .doc = "", .form = WEB_PLAIN, .type = &calendar_conflict_web},
+    {.name = "total", .doc = "on all pages together", .form = WEB_PLAIN},
+    {.name = "page_token", .doc = "", .form = WEB_TOKEN},
+};
+static const struct web_type calendar_conflicts_reply_web = {&calendar_conflicts_reply_type, calendar_conflicts_reply_fields, ""};
+
+static const struct web_field calendar_dismiss_request_fields[] = {
+    {.name = "id", .doc = "", .form = WEB_PLAIN},
+    {.name = "number", .doc = "", .form = WEB_PLAIN},
+};
+static const struct web_type calendar_dismiss_request_web = {&calendar_dismiss_request_type, calendar_dismiss_request_fields, ""};
+
+static const struct web_field calendar_export_request_fields[] = {
+    {.name = "id", .doc = "", .form = WEB_PLAIN},
+    {.name = "key", .doc = "", .form = WEB_PLAIN},
+    {.name = "page_token", .doc = "", .form = WEB_TOKEN},
+};
+static const struct web_type calendar_export_request_web = {&calendar_export_request_type, calendar_export_request_fields, ""};
+
+static const struct web_field calendar_event_fields[] = {
+    {.name = "uid", .doc = "", .form = WEB_PLAIN},
+    {.name = "summary", .doc = "", .form = WEB_PLAIN},
+    {.name = "stamp_at", .doc = "", .form = WEB_TIME},
+    {.name = "arrival", .doc = "", .form = WEB_DAY},
+    {.name = "departure", .doc = "", .form = WEB_DAY},
+    {.name = "start_at", .doc = "", .form = WEB_TIME},
+    {.name = "end_at", .doc = "", .form = WEB_TIME},
+};
+static const struct web_type calendar_event_web = {&calendar_event_type, calendar_event_fields, "A VEVENT of an export. It has either days or times."};
+
+static const struct web_field calendar_export_reply_fields[] = {
+    {.name = "events", .doc = "", .form = WEB_PLAIN, .type = &calendar_event_web},
+    {.name = "name", .doc = "of a staff calendar: the provider's name", .form = WEB_PLAIN},
+    {.name = "page_token", .doc = "", .form = WEB_TOKEN},
+};
+static const struct web_type calendar_export_reply_web = {&calendar_export_reply_type, calendar_export_reply_fields, ""};
+
 static const struct web_field catalog_list_request_fields[] = {
     {.name = "what", .doc = "default: offers", .form = WEB_PLAIN},
     {.name = "kind", .doc = "provider-kind or offer-kind", .form = WEB_PLAIN},
@@ -2318,6 +2463,7 @@ static const struct web_field reservation_fields[] = {
     {.name = "cancellation", .doc = "what cancelling costs the customer from now on. After the last period, only the provider can cancel. Only in the reply to Get", .form = WEB_PLAIN, .type = &reserve_cancel_period_web},
     {.name = "change_fees", .doc = "stored only: the last moves that cost a fee", .form = WEB_PLAIN, .type = &change_fee_web},
     {.name = "imported", .doc = "it was brought in from another system. No mail is sent about it", .form = WEB_PLAIN},
+    {.name = "calendar", .doc = "the portal's calendar that it was imported from", .form = WEB_PLAIN},
 };
 static const struct web_type reservation_web = {&reservation_type, reservation_fields, ""};
 
@@ -2942,6 +3088,7 @@ static const struct web_field unit_block_fields[] = {
     {.name = "from", .doc = "", .form = WEB_FROM},
     {.name = "to", .doc = "", .form = WEB_TO_BY_COUNT},
     {.name = "reason", .doc = "", .form = WEB_PLAIN},
+    {.name = "calendar", .doc = "the portal's calendar that it was imported from", .form = WEB_PLAIN},
 };
 static const struct web_type unit_block_web = {&unit_block_type, unit_block_fields, "A period in which a unit cannot be sold."};
 
@@ -3219,6 +3366,43 @@ const struct web_route web_routes[WEB_ROUTE_COUNT] = {
      .doc = "Finds the smallest free table for a party, and the other times that have one.",
      .method = METHOD_NUMBER_AVAIL_FIND_TABLE, .request = &avail_find_table_request_web, .reply = &avail_find_table_reply_web,
      .result = ""},
+    {.name = "add_calendar", .verb = "POST", .path = "/v1/calendars",
+     .doc = "Connects a room or room type to a portal's calendar, or creates a staff calendar.",
+     .method = METHOD_NUMBER_CALENDAR_ADD, .request = &calendar_add_request_web, .reply = &calendar_reply_web,
+     .made = "calendar", .beside = "provider",
+     .result = "calendar"},
+    {.name = "list_calendars", .verb = "GET", .path = "/v1/calendars",
+     .doc = "Lists a provider's calendars, each with its last fetch and its number of conflicts.",
+     .method = METHOD_NUMBER_CALENDAR_LIST, .request = &calendar_list_request_web, .reply = &calendar_list_reply_web,
+     .result = "calendars"},
+    {.name = "get_calendar", .verb = "GET", .path = "/v1/calendars/{id}",
+     .doc = "Returns a calendar.",
+     .method = METHOD_NUMBER_CALENDAR_GET, .request = &calendar_request_web, .reply = &calendar_reply_web,
+     .result = "calendar"},
+    {.name = "update_calendar", .verb = "PATCH", .path = "/v1/calendars/{id}",
+     .doc = "Changes a calendar. A new key revokes the old address of its export.",
+     .method = METHOD_NUMBER_CALENDAR_UPDATE, .request = &calendar_update_request_web, .reply = &calendar_reply_web,
+     .result = "calendar"},
+    {.name = "remove_calendar", .verb = "DELETE", .path = "/v1/calendars/{id}",
+     .doc = "Removes a calendar and its blocks. The bookings that it has made stay.",
+     .method = METHOD_NUMBER_CALENDAR_REMOVE, .request = &calendar_request_web, .reply = &calendar_remove_reply_web,
+     .result = ""},
+    {.name = "fetch_calendar", .verb = "POST", .path = "/v1/calendars/{id}/fetch",
+     .doc = "Has the portal's feed fetched now.",
+     .method = METHOD_NUMBER_CALENDAR_FETCH, .request = &calendar_fetch_request_web, .reply = &calendar_reply_web,
+     .result = "calendar"},
+    {.name = "list_calendar_conflicts", .verb = "GET", .path = "/v1/providers/{provider}/calendar-conflicts",
+     .doc = "Lists the portals' stays that the provider's bookings do not match.",
+     .method = METHOD_NUMBER_CALENDAR_CONFLICTS, .request = &calendar_conflicts_request_web, .reply = &calendar_conflicts_reply_web,
+     .result = "conflicts"},
+    {.name = "dismiss_calendar_conflict", .verb = "POST", .path = "/v1/calendars/{id}/conflicts/{number}/dismiss",
+     .doc = "Closes a conflict that the desk has dealt with. The stay is left alone until the portal changes it.",
+     .method = METHOD_NUMBER_CALENDAR_DISMISS, .request = &calendar_dismiss_request_web, .reply = &calendar_reply_web,
+     .result = "calendar"},
+    {.name = "export_calendar", .verb = "GET", .path = "/v1/calendars/{id}/export/{key}",
+     .doc = "Returns a calendar's export. It needs no token. Portals and calendar programs use this path with \".ics\" appended.",
+     .method = METHOD_NUMBER_CALENDAR_EXPORT, .request = &calendar_export_request_web, .reply = &calendar_export_reply_web,
+     .result = "events"},
     {.name = "list_providers", .verb = "GET", .path = "/v1/providers",
      .doc = "Lists providers, such as hotels, restaurants and bands.",
      .method = METHOD_NUMBER_CATALOG_LIST, .request = &catalog_list_request_web, .reply = &catalog_list_reply_web,

@@ -229,6 +229,7 @@ void calls_quote_menu (struct calls_world *world, const struct calls_call *menu)
 void calls_send_quoted (struct calls_world *world, struct calls_call *call);
 /* Before a client's write: notes the providers for which the caller acts on the booking that it names. */
 void calls_note_favours (struct calls_world *world, const struct calls_call *call);
+void calls_add_favour (struct calls_world *world, const struct id *booking, const struct id *provider);
 /* After a search: reserves one of its options as the same caller. Does nothing after other calls. */
 void calls_book_found (struct calls_world *world, const struct calls_call *search);
 bool calls_is_operator (const struct calls_person *person);
@@ -242,6 +243,13 @@ void calls_add_units (struct calls_world *world, const struct calls_person *call
 /* Usually makes a drawn units.* request name a unit, stay or block that exists. */
 void calls_aim_at_units (struct calls_world *world, const struct calls_call *call, struct calls_subject *subject);
 void calls_check_units (struct calls_shard *shard, const struct calls_change *change);
+
+/* ---- calls_calendars.c */
+
+/* Usually makes a drawn calendar.* request name a calendar that exists, with a feed that resembles its last one. */
+void calls_aim_at_calendars (struct calls_world *world, const struct calls_call *call, struct calls_subject *subject);
+/* Comes before calls_check_offers, because it notes a portal's bookings as the provider's own. */
+void calls_check_calendars (struct calls_shard *shard, const struct calls_change *change);
 
 /* ---- calls_tables.c */
 

@@ -35,6 +35,12 @@ void calls_note_favours (struct calls_world *world, const struct calls_call *cal
     }
 }
 
+void calls_add_favour (struct calls_world *world, const struct id *booking, const struct id *provider)
+{
+    maitre_assert (world->favours_count < CALLS_FAVOURS_MAX);
+    world->favours[world->favours_count++] = (struct calls_favour){without_hash (*booking), *provider};
+}
+
 /* The offer, if its rules bind the booking; otherwise NULL. */
 static const struct offer *binding_offer (
     struct calls_world *world, const struct id *id, const struct id *booking, uint64_t created_ms)

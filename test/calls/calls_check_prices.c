@@ -238,7 +238,7 @@ static void check_change (struct calls_world *world, const struct calls_call *ca
     if (before != NULL && before->state == RESERVE_STATE_CONFIRMED && calls_name_in (name, "reserve.Move"))
         check_past (world, call, before, after);
     if (before == NULL || !before->has_lines || waited || charges || before->items_count != after->items_count ||
-        after->has_whole || calls_name_in (name, "reserve.Move reserve.Confirm"))
+        after->has_whole || calls_name_in (name, "reserve.Move reserve.Confirm calendar.Sync"))
         return;
     if (before->lines_count != after->lines_count ||
         !same_lines (world, before->lines, after->lines, after->lines_count))

@@ -31,6 +31,8 @@ unsigned calls_hint_weight (const struct method *method)
         return 10;
     if (calls_name_in (name, "units.Assign units.Lock units.Block"))
         return 12;
+    if (calls_name_in (name, "calendar.Add calendar.Sync"))
+        return calls_name_in (name, "calendar.Sync") ? 24 : 5;
     if (calls_name_in (name, "menu.Get menu.SetStock menu.SetSoldOut"))
         return 6;
     if (calls_name_in (name, "photo.Create photo.Write catalog.SetShortName"))

@@ -208,6 +208,7 @@ void calls_step (struct calls_world *world)
         if (tries == 0 || call.reply.status == STATUS_FAILED_PRECONDITION) {
             call.request = calls_draw_request (world, call.method, &subject);
             calls_aim_at_units (world, &call, &subject);
+            calls_aim_at_calendars (world, &call, &subject);
             calls_aim_at_tables (world, &call, &subject);
         }
         /* Request ids are the caller's choice too, and become the ids of sessions. */

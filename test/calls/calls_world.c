@@ -238,6 +238,7 @@ void calls_apply (struct calls_shard *shard, struct bytes payload, struct calls_
         calls_check_money (shard, call, change);
         calls_check_invoices (shard, change);
         calls_check_receipts (shard, change);
+        calls_check_calendars (shard, change);
         calls_check_offers (shard, change);
         calls_check_units (shard, change);
         calls_check_menus (shard, change);

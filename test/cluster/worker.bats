@@ -21,6 +21,10 @@ mjs() { BIN=$BIN node --test --test-reporter=tap "$BATS_TEST_DIRNAME/worker/$1.m
   mjs webhooks
 }
 
+@test "calendars: portals' feeds come in, exports go out, and two providers settle" {
+  mjs calendars
+}
+
 @test "mail: bookings, orders, a place from the waiting list, and a link for who has no account" {
   mjs mail
 }

@@ -35,6 +35,7 @@ maitred_fuzz(token RUNS 10000 LIBS identity generated runtime)
 maitred_fuzz(shard RUNS 10000 LIBS shard services tree raft generated runtime)
 maitred_fuzz(json RUNS 20000 LIBS cli_arguments)
 maitred_fuzz(table RUNS 20000 LIBS cli_tables)
+maitred_fuzz(ical RUNS 20000 LIBS worker)
 maitred_fuzz(files RUNS 20000 SOURCES $<TARGET_OBJECTS:maitre_objects> LIBS engine identity PkgConfig::LIBZMQ)
 
 maitred_fuzz(many RUNS 50000 LIBS front generated runtime)

@@ -6,6 +6,7 @@
 
 #include "client/cli/accounting/accounting.h"
 #include "client/cli/arguments/arguments.h"
+#include "client/cli/calendars/calendars.h"
 #include "client/cli/cluster/cluster_stalled.h"
 #include "client/cli/commands/cli_verbs.h"
 #include "client/cli/commands/show_reply.h"
@@ -140,6 +141,8 @@ int cli_invoke (struct cli *cli, const struct method *method, json_t *request, c
         struct seed seed = cli_seed (cli, client);
         if (verb != NULL)
             code = units_fill_request (&directory, method, request);
+        if (code == CLI_OK && verb != NULL)
+            code = calendars_fill_request (&directory, method, request);
         if (code == CLI_OK && verb != NULL)
             code = resolve_request (&directory, method->request, request, verb->make);
         if (code == CLI_OK && cli->expected_currency[0] != '\0')
@@ -343,7 +346,8 @@ static bool is_complete (const struct verb *verb, const json_t *request)
         const char *name = type->fields[i].name, *word = strstr (verb->words, name);
         bool made = verb->make != NULL && strncmp (verb->make, name, strlen (name)) == 0;
         if (type->fields[i].optional || made || json_object_get (request, name) != NULL ||
-            units_finds_field (method_by_number (verb->method), name))
+            units_finds_field (method_by_number (verb->method), name) ||
+            calendars_finds_field (method_by_number (verb->method), name))
             continue;
         used += (size_t) snprintf (
             missing + used, sizeof missing - used, "%s%s", used > 0 ? ", " : "", word != NULL ? "" : "--");

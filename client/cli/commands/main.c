@@ -29,6 +29,7 @@ const struct cli_command cli_commands[] = {
     {"avail", "check availability", run_group},
     {"tables", "a restaurant's combinations of tables, walk-ins and covers", run_group},
     {"reserve", "hold, book, confirm, move and cancel", run_group},
+    {"calendar", "iCalendar feeds of booking portals, and for staff", run_group},
     {"units", "named rooms and tables: assign, lock, block and clean them", run_group},
     {"plan", "show the room or table plan (the same as units plan)", run_plan},
     {"menu", "show a menu; set stock, sold-out dishes and pauses", run_group},

@@ -5,6 +5,7 @@
 #include "client/cli/accounting/accounting.h"
 #include "client/cli/bookings/bookings.h"
 #include "client/cli/catalog/catalog.h"
+#include "client/cli/calendars/calendars.h"
 #include "client/cli/cluster/node_moves.h"
 #include "client/cli/commands/show_reply.h"
 #include "client/cli/names/show.h"
@@ -38,6 +39,8 @@ bool show_reply (struct directory *directory, const struct method *method, const
     if (method->number == METHOD_NUMBER_CALL_OUTCOME)
         return show_outcome (reply);
     if (show_units (directory, method, reply) || show_restaurant (directory, method, request, reply))
+        return true;
+    if (show_calendars (directory, method, reply))
         return true;
     if (show_invoices (directory, method, reply) || show_report (method, reply))
         return true;

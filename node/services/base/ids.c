@@ -12,6 +12,7 @@ static const struct {
     [ID_KIND_PAYMENT] = {"payment", TABLE_PAYMENT},
     [ID_KIND_CONVERSATION] = {"conversation", TABLE_CONVERSATION},
     [ID_KIND_HOOK] = {"hook", TABLE_HOOK},
+    [ID_KIND_CALENDAR] = {"calendar", TABLE_CALENDAR},
 };
 
 const char *ids_kind_name (enum id_kind kind)

@@ -24,6 +24,7 @@ enum id_kind {
     ID_KIND_PAYMENT,
     ID_KIND_CONVERSATION,
     ID_KIND_HOOK,
+    ID_KIND_CALENDAR,
     ID_KINDS,
 };
 

@@ -109,6 +109,9 @@ enum table {
     TABLE_UNIT_BOOKING,        /* reservation                  unit-booking */
     TABLE_UNIT_UNASSIGNED,     /* offer, last bucket u32, first bucket u32, reservation   empty */
     TABLE_UNIT_BLOCK,          /* offer, number u32, last bucket u32   unit-block */
+    TABLE_CALENDAR = 242,      /* calendar                     calendar; this and the next two from RULES_3 on */
+    TABLE_CALENDAR_IMPORT,     /* calendar                     calendar-import */
+    TABLE_PROVIDER_CALENDAR,   /* provider, calendar           its offer, or the zero id: portal.h */
     TABLE_PROMOTION = 165,     /* provider, code padded with zeros   promotion; this and the next from RULES_3 on */
     TABLE_PROMOTION_USE,       /* promotion's serial, reservation    empty: promotion.h */
     TABLE_RESERVATION_DAYS =

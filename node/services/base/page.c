@@ -23,7 +23,8 @@ static bool is_page_field (const struct codec_type *type, uint32_t key)
 static const void *page_field (const struct method *method, const void *request, const char *name)
 {
     const struct codec_field *field = codec_field_by_name (method->request, bytes_text (name));
-    maitre_assert (field != NULL);
+    if (field == NULL) /* a list whose pages have a fixed size */
+        return NULL;
     maitre_assert (field->optional);
     const uint8_t *base = request;
     bool present;

@@ -19,6 +19,7 @@
 #include "node/services/pay_calls/pay.h"
 #include "node/services/photo/photo.h"
 #include "node/services/places/places.h"
+#include "node/services/portal/portal.h"
 #include "node/services/recount/recount.h"
 #include "node/services/reserve/reserve.h"
 #include "node/services/short_name/short_name.h"
@@ -30,8 +31,9 @@
 
 static service_recount *const parts[] = {outcomes_recount, outcomes_keys_recount, auth_recount, members_recount,
     catalog_recount, photo_recount, short_name_recount, contact_retention_recount, reserve_recount, units_recount,
-    tables_recount, promotion_recount, txn_recount, order_recount, money_recount, pay_recount, invoice_recount,
-    receipt_recount, message_recount, events_recount, places_recount, work_recount, menu_recount, address_recount};
+    portal_recount, tables_recount, promotion_recount, txn_recount, order_recount, money_recount, pay_recount,
+    invoice_recount, receipt_recount, message_recount, events_recount, places_recount, work_recount, menu_recount,
+    address_recount};
 
 bool services_check_in (
     const struct services_config *config, struct state *state, struct arena *arena, char *drift, size_t drift_size)

@@ -16,6 +16,7 @@
 #include "node/services/pay_calls/pay.h"
 #include "node/services/person/person.h"
 #include "node/services/photo/photo.h"
+#include "node/services/portal/portal.h"
 #include "node/services/pricing/promotion.h"
 #include "node/services/quote/quote.h"
 #include "node/services/report/report.h"
@@ -136,6 +137,16 @@ static const struct service_method table[METHOD_NUMBER_MAX + 1] = {
     [METHOD_NUMBER_RESERVE_GUEST_KEY] = {.read = reserve_guest_key_read},
     [METHOD_NUMBER_RESERVE_LIST] = {.read = reserve_list_read},
 
+    [METHOD_NUMBER_CALENDAR_ADD] = {.apply = portal_add_apply},
+    [METHOD_NUMBER_CALENDAR_UPDATE] = {.apply = portal_update_apply},
+    [METHOD_NUMBER_CALENDAR_REMOVE] = {.apply = portal_remove_apply},
+    [METHOD_NUMBER_CALENDAR_GET] = {.read = portal_get_read},
+    [METHOD_NUMBER_CALENDAR_LIST] = {.read = portal_list_read},
+    [METHOD_NUMBER_CALENDAR_FETCH] = {.apply = portal_fetch_apply},
+    [METHOD_NUMBER_CALENDAR_SYNC] = {.apply = portal_sync_apply},
+    [METHOD_NUMBER_CALENDAR_CONFLICTS] = {.read = portal_conflicts_read},
+    [METHOD_NUMBER_CALENDAR_DISMISS] = {.apply = portal_dismiss_apply},
+    [METHOD_NUMBER_CALENDAR_EXPORT] = {.read = portal_export_read, .anonymous = true},
     [METHOD_NUMBER_UNITS_ADD] = {.apply = units_add_apply},
     [METHOD_NUMBER_UNITS_UPDATE] = {.apply = units_update_apply},
     [METHOD_NUMBER_UNITS_REMOVE] = {.apply = units_remove_apply},

@@ -3,6 +3,7 @@
 #include "node/services/base/keys.h"
 #include "schemas/generated/address.h"
 #include "schemas/generated/auth.h"
+#include "schemas/generated/calendar.h"
 #include "schemas/generated/catalog.h"
 #include "schemas/generated/days.h"
 #include "schemas/generated/events.h"
@@ -122,6 +123,9 @@ static const struct table_layout layouts[UINT8_MAX] = {
     [TABLE_PAID_PART] = {1 + 2 * ID_SIZE},
     [TABLE_CARD_ACCOUNT] = {1 + ID_SIZE, &card_account_type},
     [TABLE_CARD_MARK] = {ANY_LEN, &card_mark_type},
+    [TABLE_CALENDAR] = {1 + ID_SIZE, &calendar_type},
+    [TABLE_CALENDAR_IMPORT] = {1 + ID_SIZE, &calendar_import_type},
+    [TABLE_PROVIDER_CALENDAR] = {1 + 2 * ID_SIZE},
     [TABLE_UNIT] = {1 + ID_SIZE + 4, &unit_type},
     [TABLE_UNIT_NAME] = {ANY_LEN},
     [TABLE_UNIT_LAYOUT] = {1 + ID_SIZE},

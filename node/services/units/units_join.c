@@ -282,14 +282,30 @@ static size_t choose (
     return chosen;
 }
 
+/* The first stay that needs a unit of the offer that the wish names, or NO_STAY. */
+static size_t find_wishing (const struct units_change *change, const struct units_wish *wish)
+{
+    const struct unit_booking *booking = &change->edits[0].after;
+    for (size_t i = 0; i < booking->stays_count; i++) {
+        const struct unit_stay *stay = &booking->stays[i];
+        if (stay->places_count == 1 && stay->places->numbers_count == 0 && stay->begin < stay->end &&
+            id_equal (&stay->places->offer, &wish->tables.tables[0].offer))
+            return i;
+    }
+    return NO_STAY;
+}
+
 struct units_change *units_join_edit_for (struct service_call *call, const struct units_demand *demand)
 {
     struct units_change *change = units_edit_for (call, demand);
     struct options options = {.stay = find_unseated (change)};
+    bool wishes = call->wish != NULL && id_equal (&call->wish->reservation, &demand->reservation);
     uint32_t rank;
+    if (wishes && options.stay == NO_STAY)
+        options.stay = find_wishing (change, call->wish);
     if (options.stay == NO_STAY)
         return change;
-    if (call->wish != NULL && id_equal (&call->wish->reservation, &demand->reservation)) {
+    if (wishes) {
         seat_at (change, options.stay, &call->wish->tables);
         return change;
     }

@@ -20,7 +20,7 @@
 #define UNITS_SEATS_UNKNOWN (UNIT_PEOPLE_MAX + 1)
 #define UNITS_RANK_NO_TABLE (UINT32_MAX - 1) /* overbooked */
 
-/* The host has named the tables of a reservation that this call creates. */
+/* The tables, or the one room, that a new stay of this reservation must get in this call. */
 struct units_wish {
     struct id reservation;
     struct joined_tables tables;

@@ -88,6 +88,11 @@ bool collect_output (struct exchange *exchange, json_t *body, size_t reply_bytes
 /* Answers with an invoice, or a list of them, as a page for printing. */
 void print_answer (struct exchange *exchange, const json_t *body);
 
+/* ---- ics.c */
+
+/* Answers with a calendar's export, or with a reservation whose offers and providers are expanded, as iCalendar. */
+void ics_answer (struct exchange *exchange, const json_t *body);
+
 /* ---- csv.c */
 
 void csv_answer (struct exchange *exchange, const json_t *rows);

@@ -1,7 +1,8 @@
-/* Responses that are whole although the cluster answers in pages: reports, and invoices as a file. The gateway follows the
+/* Responses that are whole although the cluster answers in pages: reports, and invoices and calendars as a file. The gateway follows the
  * page tokens and joins the rows. It adds nothing up, because the last page of a report has the totals. */
 #include "router/gateway/api/api.h"
 #include "router/gateway/exchange/resource.h"
+#include "schemas/generated/methods.h"
 #include "schemas/runtime/checksum.h"
 
 #define COLLECTED_BYTES_MAX ((size_t) 8 * 1024 * 1024) /* of the rows, as the cluster encodes them */
@@ -9,6 +10,7 @@
 static bool collects (const struct exchange *exchange)
 {
     return resource_is_report (exchange->route) ||
+           (exchange->ics && exchange->method->number == METHOD_NUMBER_CALENDAR_EXPORT) ||
            (resource_prints (exchange->route) && (exchange->csv || exchange->html));
 }
 

@@ -55,6 +55,10 @@ bool related_input (struct exchange *exchange)
     const char *prefer = exchange_header (exchange, "Prefer");
     if (prefer == NULL || strstr (prefer, "return=minimal") == NULL)
         exchange->related.getter = resource_written (exchange->route);
+    if (exchange->ics) { /* the file of a reservation has the names of its offers and providers */
+        exchange->related.offers = exchange->related.providers = exchange->method->number == METHOD_NUMBER_RESERVE_GET;
+        return true;
+    }
     MHD_get_connection_values (exchange->connection, MHD_GET_ARGUMENT_KIND, take_expand, exchange);
     if (exchange->response != NULL)
         return false;

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "router/gateway/api/api.h"
+#include "schemas/generated/methods.h"
 
 /* A copy, for the time after the callback. */
 static bool keep (struct exchange *exchange, const struct maitre_reply *reply)
@@ -57,7 +58,8 @@ static void take_next (const struct exchange *exchange, json_t *body, char *link
 /* What an account sees is its own; what all see may be kept as long as it is asked for again each time. */
 static void tell_caches (struct exchange *exchange)
 {
-    bool own = exchange->token[0] != '\0' || strcmp (exchange->route->verb, "GET") != 0;
+    bool own = exchange->token[0] != '\0' || strcmp (exchange->route->verb, "GET") != 0 ||
+               exchange->method->number == METHOD_NUMBER_CALENDAR_EXPORT;
     answer_header (exchange, MHD_HTTP_HEADER_CACHE_CONTROL, own ? "no-store" : "no-cache");
 }
 
@@ -105,6 +107,8 @@ static void show_body (struct exchange *exchange, const struct maitre_reply *rep
         csv_answer (exchange, json_object_get (body, route->result));
     else if (exchange->html)
         print_answer (exchange, body);
+    else if (exchange->ics)
+        ics_answer (exchange, body);
     else
         answer_json (exchange, created ? MHD_HTTP_CREATED : MHD_HTTP_OK, json_incref (body), "application/json");
     if (tag[0] != '\0')

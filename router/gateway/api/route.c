@@ -73,10 +73,15 @@ bool route_find (struct exchange *exchange)
                      strcmp (exchange->path + len - 5, ".html") == 0;
     if (exchange->html)
         exchange->path[len - 5] = '\0';
+    exchange->ics = (strncmp (exchange->path, "/v1/reservations/", strlen ("/v1/reservations/")) == 0 ||
+                        strncmp (exchange->path, "/v1/calendars/", strlen ("/v1/calendars/")) == 0) &&
+                    !exchange->csv && strcmp (exchange->path + len - 4, ".ics") == 0;
+    if (exchange->ics)
+        exchange->path[len - 4] = '\0';
     for (size_t i = 0; i < WEB_ROUTE_COUNT; i++) {
         const struct web_route *route = &web_routes[i];
         if (!matches (route->path, exchange->path, &literal) || (exchange->csv && route->result[0] == '\0') ||
-            (exchange->html && !resource_prints (route)))
+            (exchange->html && !resource_prints (route)) || (exchange->ics && !resource_has_ics (route)))
             continue;
         if (strstr (allowed, route->verb) == NULL)
             snprintf (allowed + strlen (allowed), sizeof allowed - strlen (allowed), "%s%s%s",
@@ -241,7 +246,7 @@ static bool take_words (struct exchange *exchange)
 
 bool route_input (struct exchange *exchange)
 {
-    if (exchange->method->number == METHOD_NUMBER_PHOTO_READ)
+    if (exchange->method->number == METHOD_NUMBER_PHOTO_READ || exchange->ics)
         return true; /* a query, such as a proxy may add, changes nothing */
     if (exchange->method->number == METHOD_NUMBER_PHOTO_CREATE) {
         MHD_get_connection_values (exchange->connection, MHD_GET_ARGUMENT_KIND, take_argument, exchange->input);

@@ -18,6 +18,8 @@
 #define BOB "'7a3b2d0c4e5f60718293a4b5c6d7e8f9'"
 #define TALK "'c2a260320513a148d914e7639c91bc2f'"
 #define GROUP "'0197f3c6f0a00a1b2c3d4e5f60718293'"
+#define CALENDAR "'0197f3c7b2305be1c0d2c1d2e3f40517'"
+#define CALENDAR_KEY "'6b1f0c1e-58a3-4c0b-9d57-2f7a8e3c41d9'"
 #define HOOK "'0197f3c7a1205be1c0d2b1c2d3e4f506'"
 #define REQUEST "'0197f3c4d1115be1c0d2102030405060'"
 
@@ -95,6 +97,17 @@ static const struct {
     {"clean_units", "{'provider': " HOTEL ", 'units': ['11', '12']}"},
     {"block_unit", "{'offer': " ROOM ", 'unit': '11', 'from': '2030-02-02', 'to': '2030-02-05', 'reason': 'Painting'}"},
     {"unblock_unit", "{'offer': " ROOM ", 'unit': '11', 'at': '2030-02-02'}"},
+    {"add_calendar",
+        "{'provider': " HOTEL
+        ", 'name': 'Airbnb', 'unit': '11', 'url': 'https://portal.example/11.ics', 'key': " CALENDAR_KEY "}"},
+    {"list_calendars", "{'provider': " HOTEL "}"},
+    {"get_calendar", "{'id': " CALENDAR "}"},
+    {"update_calendar", "{'id': " CALENDAR ", 'ignore_blocks': true}"},
+    {"fetch_calendar", "{'id': " CALENDAR "}"},
+    {"export_calendar", "{'id': " CALENDAR ", 'key': " CALENDAR_KEY "}"},
+    {"list_calendar_conflicts", "{'provider': " HOTEL "}"},
+    {"dismiss_calendar_conflict", "{'id': " CALENDAR ", 'number': 1}"},
+    {"remove_calendar", "{'id': " CALENDAR "}"},
     {"assign_unit", "{'id': " BOOKING ", 'units': ['12']}"},
     {"lock_unit", "{'id': " BOOKING ", 'unlock': true}"},
     {"get_plan", "{'provider': " HOTEL ", 'day': '2030-02-01', 'days': 7}"},

@@ -166,6 +166,33 @@ static void add_html (json_t *paths, const struct web_route *route)
     json_object_set_new (paths, path, json_pack ("{s:o}", "get", operation));
 }
 
+/* Reservations and exports of calendars are also served as iCalendar, at their path with ".ics" appended. */
+static void add_ics (json_t *paths, const struct web_route *route)
+{
+    if (!resource_has_ics (route))
+        return;
+    char path[200];
+    json_t *operation = json_deep_copy (json_object_get (json_object_get (paths, route->path), "get")), *parameter;
+    json_t *success = response ("Success.", ON_SUCCESS, "text/calendar", described ("string", "iCalendar (RFC 5545)."));
+    json_t *parameters = json_array ();
+    size_t index;
+    json_array_foreach (json_object_get (operation, "parameters"), index, parameter)
+    {
+        const char *in = json_string_value (json_object_get (parameter, "in"));
+        json_object_del (parameter, "example");
+        if (in == NULL || strcmp (in, "query") != 0)
+            json_array_append (parameters, parameter);
+    }
+    json_object_set_new (operation, "parameters", parameters);
+    json_object_set_new (operation, "operationId", json_sprintf ("%s_ics", route->name));
+    json_object_set_new (operation, "tags", json_pack ("[s]", "ics"));
+    json_object_set_new (json_object_get (success, "headers"), "Content-Disposition",
+        json_pack ("{s:s, s:{s:s}}", "description", "The name of the file.", "schema", "type", "string"));
+    json_object_set_new (json_object_get (operation, "responses"), "200", success);
+    snprintf (path, sizeof path, "%s.ics", route->path);
+    json_object_set_new (paths, path, json_pack ("{s:o}", "get", operation));
+}
+
 static json_t *id_schema (const char *description)
 {
     return json_pack ("{s:s, s:s, s:s}", "type", "string", "pattern", "^[0-9a-f]{32}$", "description", description);
@@ -236,6 +263,7 @@ json_t *responses_complete (json_t *document)
     for (size_t i = 0; i < WEB_ROUTE_COUNT; i++) {
         add_csv (paths, &web_routes[i]);
         add_html (paths, &web_routes[i]);
+        add_ics (paths, &web_routes[i]);
     }
     json_object_set_new (document, "webhooks", json_pack ("{s:o}", "event", webhook ()));
     return document;

@@ -31,6 +31,11 @@ bool resource_prints (const struct web_route *route)
     return route->method == METHOD_NUMBER_INVOICE_GET || route->method == METHOD_NUMBER_INVOICE_LIST;
 }
 
+bool resource_has_ics (const struct web_route *route)
+{
+    return route->method == METHOD_NUMBER_RESERVE_GET || route->method == METHOD_NUMBER_CALENDAR_EXPORT;
+}
+
 const struct web_route *resource_getter (const char *path)
 {
     for (size_t i = 0; i < WEB_ROUTE_COUNT; i++)

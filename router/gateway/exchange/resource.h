@@ -24,6 +24,9 @@ bool resource_is_report (const struct web_route *route);
 /* True if the route is also served as a page for printing, at its path with ".html" appended. */
 bool resource_prints (const struct web_route *route);
 
+/* True if the route is also served as an iCalendar file, at its path with ".ics" appended. */
+bool resource_has_ics (const struct web_route *route);
+
 /* The route that gets the object at this path, or NULL. */
 const struct web_route *resource_getter (const char *path);
 

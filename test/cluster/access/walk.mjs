@@ -12,7 +12,7 @@ const everybody = "ncdrmoa", users = "cdrmoa", password = "open sesame";
 
 /** What a refusal for want of a right says; a thing that one may not see is not there. */
 const denials = ["NO_TOKEN", "ADMIN_ONLY", "OPERATORS_ONLY", "NOT_ALLOWED", "NOT_STAFF", "NOT_YOURS", "NOT_FOR_OTHERS", "NEEDS_APPROVAL",
-  "WRONG_ROLE", "NO_RESERVATION", "NO_ORDER", "NO_CONVERSATION", "NO_TASK", "NO_HOOK", "NO_BOOKING", "NO_PAYMENT",
+  "WRONG_ROLE", "NO_RESERVATION", "NO_ORDER", "NO_CONVERSATION", "NO_TASK", "NO_HOOK", "NO_CALENDAR", "NO_BOOKING", "NO_PAYMENT",
   "NO_INVOICE"];
 
 /** Calls as `maitre call` does: the answer, or the reason of the refusal. */
@@ -82,6 +82,9 @@ const shared = ask => {
   let made;
   return async who => ask (await (made ??= named ()), everybody.indexOf (who) + 2);
 };
+const calendarKey = random (16), portal = () => ({ calendar: beside (hotel), provider: hotel, name: "Portal", offer: nightly,
+  url: `https://portal.example/${serial++}`, key: calendarKey });
+const connected = async () => ({ calendar: (await good (admin, "calendar.Add", portal ())).calendar.calendar });
 const meal = more => ({ order: beside (hotel), provider: hotel, lines: [{ offer: soup, quantity: 1 }], ...more });
 const ordered = async () => (await good (tokens.c, "order.Place", meal ())).order;
 /** A group that c has started. */
@@ -229,6 +232,20 @@ const walk = [
   ["units.Clean", "moa", shared (({ unit }) => ({ provider: hotel, units: [unit] }))],
   ["units.Block", "moa", shared (({ offer, unit }, first) => ({ offer, unit, first, reason: "Painting" }))],
   ["units.Unblock", "moa", shared (({ offer, unit }) => ({ offer, unit, bucket: 5 })), { fine: ["NO_BLOCK"] }],
+  ["calendar.Add", "oa", portal],
+  ["calendar.Add", "moa", () => ({ calendar: beside (hotel), provider: hotel, name: "Mine" })],
+  ["calendar.Update", "oa", connected],
+  ["calendar.Remove", "oa", connected],
+  ["calendar.Get", "moa", connected],
+  ["calendar.Get", "oa", connected, { sees: ({ calendar }) => Boolean (calendar.key ?? calendar.url) }],
+  ["calendar.List", "moa", () => ({ provider: hotel })],
+  ["calendar.List", "oa", () => ({})],
+  ["calendar.Fetch", "moa", connected],
+  ["calendar.Sync", "oa", async () => ({ ...await connected (), revision: 1 })],
+  ["calendar.Conflicts", "moa", () => ({ provider: hotel })],
+  ["calendar.Dismiss", "moa", async () => ({ ...await connected (), number: 1 }), { fine: ["NO_CONFLICT"] }],
+  ["calendar.Export", everybody, async () => ({ ...await connected (), key: calendarKey })],
+  ["calendar.Export", "", async () => ({ ...await connected (), key: random (16) })],
   ["units.Assign", "moa", shared (({ reservation, unit }) => ({ reservation, units: [unit] }))],
   ["units.Lock", "moa", shared (({ reservation }) => ({ reservation }))],
   ["reserve.PostCharge", "moa", async () => ({ reservation: await booked (), name: "Minibar", price_minor: 450 })],

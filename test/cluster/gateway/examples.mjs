@@ -2,6 +2,7 @@
 // @ts-check
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { reportStay } from "./calendars.mjs";
 import { admin, good } from "./door.mjs";
 import { png } from "./pictures.mjs";
 
@@ -113,6 +114,12 @@ test ("every example does what it says", async () => {
     await send (name);
   const { json: plan } = await send ("get_plan");
   assert.deepEqual ([plan.stays[0].unit, plan.stays[0].to, plan.blocks[0].from], ["12", "2030-02-04", "2030-02-02"]);
+  const { json: calendar } = await send ("add_calendar");
+  real.set (parameter_of ("get_calendar", "id"), calendar.id);
+  reportStay (calendar, "2030-02-02", "2030-02-03");
+  for (const name of ["list_calendars", "get_calendar", "update_calendar", "fetch_calendar", "export_calendar", "list_calendar_conflicts",
+    "dismiss_calendar_conflict", "remove_calendar"])
+    await send (name);
   for (const name of ["unblock_unit", "remove_unit", "release_reservation"])
     await send (name);
   assert.equal ((await send ("list_units")).json.units.length, 2);

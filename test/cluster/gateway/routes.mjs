@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { after, before, test } from "node:test";
 import { setTimeout as sleep } from "node:timers/promises";
+import { calendarRoutes } from "./calendars.mjs";
 import { admin, call, good, hotel, key, password, person } from "./door.mjs";
 import { png } from "./pictures.mjs";
 
@@ -344,6 +345,7 @@ const routes = {
     return { path: `/v1/offers/${id}/blocks`, token: admin, body: { unit, from: "1", to: "3", reason: "Wobbles" },
       wrong: { body: { unit, from: "1", to: "3" }, field: "reason" }, check: (json) => assert.equal (json.moved, 1) };
   },
+  ...calendarRoutes,
   unblock_unit: async () => {
     const { id, names: [unit] } = await named ();
     await good ("POST", `/v1/offers/${id}/blocks`, { token: admin, body: { unit, from: "4", to: "6", reason: "Wobbles" } });
@@ -565,7 +567,7 @@ const routes = {
 /** A document for everybody says which routes there are; what is public answers anybody. */
 const { json: openapi } = await good ("GET", "/openapi.json");
 for (const path of Object.values (openapi.paths))
-  for (const [verb, operation] of Object.entries (path).filter (([, { tags }]) => !["session", "csv", "html"].includes (tags[0]))) // http.mjs has those
+  for (const [verb, operation] of Object.entries (path).filter (([, { tags }]) => !["session", "csv", "html", "ics"].includes (tags[0]))) // http.mjs has those
     test (`${verb} ${operation.operationId}`, async () => {
       seen.add (operation.operationId);
       assert.ok (routes[operation.operationId], `no test for ${operation.operationId}`);

@@ -1,0 +1,97 @@
+/* Answers about calendars, for people. */
+#include <stdlib.h>
+
+#include "client/cli/calendars/calendars.h"
+#include "client/cli/names/show.h"
+
+static void add_calendar (struct grid *grid, struct directory *directory, const struct calendar *calendar)
+{
+    char label[CALENDARS_LABEL_SIZE], time[DATE_TEXT_SIZE];
+    grid_add (grid, calendars_label (directory, calendar, label));
+    grid_add (grid, !calendar->has_url         ? "no import"
+                    : calendar->has_fetched_ms ? show_time (directory, &calendar->provider, calendar->fetched_ms, time)
+                                               : "not yet");
+    grid_addf (grid, "%llu", (unsigned long long) calendar->stays);
+    grid_addf (grid, "%llu", (unsigned long long) calendar->conflicts);
+    grid_addf (grid, "%.*s", (int) calendar->error.len, calendar->has_error ? (const char *) calendar->error.data : "");
+}
+
+/* The address stands alone on its line, so that it can be copied. It has only letters, digits and a few signs. */
+static void show_address (const struct calendar *calendar)
+{
+    const char *gateway = getenv ("MAITRE_URL");
+    char digits[ID_TEXT_LEN + 1];
+    id_format (&calendar->calendar, digits);
+    printf ("\nits secret export address%s:\n%s/v1/calendars/%s/export/%.*s.ics\n",
+        gateway != NULL ? "" : ", after the gateway's", gateway != NULL ? gateway : "", digits, (int) calendar->key.len,
+        (const char *) calendar->key.data);
+}
+
+static void show_list (struct directory *directory, const json_t *reply)
+{
+    static const char *const titles[] = {"Calendar", "Last fetch", "Stays", "Conflicts", "Problem"};
+    const json_t *rows = json_object_get (reply, "calendars");
+    struct calendar *one = rows == NULL ? show_struct (&calendar_type, json_object_get (reply, "calendar")) : NULL;
+    struct grid grid = {0};
+    show_titles (&grid, titles, 5);
+    if (one != NULL)
+        add_calendar (&grid, directory, one);
+    for (size_t i = 0; i < json_array_size (rows); i++) {
+        struct calendar *calendar = show_struct (&calendar_type, json_array_get (rows, i));
+        if (calendar != NULL)
+            add_calendar (&grid, directory, calendar);
+        free (calendar);
+    }
+    show_table (&grid, reply, "calendars");
+    if (one != NULL && one->has_key)
+        show_address (one);
+    free (one);
+}
+
+static void add_conflict (struct grid *grid, const struct calendar_conflict *conflict)
+{
+    static const char *const problems[] = {[CALENDAR_CONFLICT_KIND_NOT_BOOKED] = "could not be booked",
+        [CALENDAR_CONFLICT_KIND_NOT_MOVED] = "could not be moved there",
+        [CALENDAR_CONFLICT_KIND_NOT_CANCELLED] = "left the portal, but is still booked here",
+        [CALENDAR_CONFLICT_KIND_CANCELLED_HERE] = "was cancelled here, but not on the portal"};
+    struct bytes room = conflict->has_unit ? conflict->unit : conflict->offer_name;
+    char day[DATE_TEXT_SIZE];
+    grid_addf (grid, "%.*s/%.*s", (int) conflict->portal.len, (const char *) conflict->portal.data, (int) room.len,
+        (const char *) room.data);
+    grid_addf (grid, "%llu", (unsigned long long) conflict->number);
+    grid_add (grid, date_show_day (conflict->arrival, day));
+    grid_add (grid, date_show_day (conflict->departure, day));
+    FILE *out = grid_begin (grid);
+    fputs (conflict->kind < sizeof problems / sizeof *problems ? problems[conflict->kind] : "", out);
+    if (conflict->has_reason)
+        fprintf (out, " (%.*s)", (int) conflict->reason.len, (const char *) conflict->reason.data);
+    grid_end (grid);
+}
+
+static void show_conflicts (const json_t *reply)
+{
+    static const char *const titles[] = {"Calendar", "No.", "Arrival", "Departure", "The stay"};
+    const json_t *rows = json_object_get (reply, "conflicts");
+    struct grid grid = {0};
+    show_titles (&grid, titles, 5);
+    for (size_t i = 0; i < json_array_size (rows); i++) {
+        struct calendar_conflict *conflict = show_struct (&calendar_conflict_type, json_array_get (rows, i));
+        if (conflict != NULL)
+            add_conflict (&grid, conflict);
+        free (conflict);
+    }
+    show_table (&grid, reply, "conflicts");
+}
+
+bool show_calendars (struct directory *directory, const struct method *method, const json_t *reply)
+{
+    if (method->reply == &calendar_reply_type || method->reply == &calendar_list_reply_type)
+        show_list (directory, reply);
+    else if (method->reply == &calendar_conflicts_reply_type)
+        show_conflicts (reply);
+    else if (method->reply == &calendar_remove_reply_type)
+        puts ("the calendar is removed; the bookings that it has made stay");
+    else
+        return false;
+    return true;
+}

@@ -1,0 +1,31 @@
+/* Reads a portal's iCalendar feed (RFC 5545) into the events of calendar.Sync.
+ *
+ * Module: router/worker, pure. Thread safety: no shared state. The bytes come from outside and may be anything.
+ *
+ * Invariants
+ *   1. An event is listed, counted as skipped, or named in `error`. None is lost silently.
+ *   2. A file that is not a whole calendar has an error and no events.
+ *   3. Every event is within the bounds of the schema, and its texts are UTF-8.
+ */
+#ifndef MAITRED_ROUTER_WORKER_CALENDAR_FEED_H
+#define MAITRED_ROUTER_WORKER_CALENDAR_FEED_H
+
+#include <maitred.h>
+
+#define CALENDAR_FEED_EVENTS_MAX 400
+#define CALENDAR_FEED_BYTES_MAX ((size_t) 4 * 1024 * 1024)
+
+struct calendar_feed {
+    size_t count;
+    uint64_t skipped; /* events that are past or cancelled */
+    char error[200];  /* the first problem; empty: none */
+    struct maitred_portal_event events[CALENDAR_FEED_EVENTS_MAX];
+    struct calendar_feed_texts {
+        char uid[201], summary[61], description[201];
+    } texts[CALENDAR_FEED_EVENTS_MAX];
+};
+
+/* Fills *feed, whose events point into it. Events that ended before `first_day` (since 1970) are skipped. */
+void calendar_feed_read (struct calendar_feed *feed, const char *text, size_t len, uint32_t first_day);
+
+#endif

@@ -1,0 +1,127 @@
+/* The reader of portals' iCalendar feeds. */
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+#include <stdio.h>
+#include <string.h>
+
+#include <cmocka.h>
+
+#include "router/worker/calendar_feed.h"
+
+#define MAY_1 28244 /* of 2047 */
+#define EVENT(lines) "BEGIN:VEVENT\r\n" lines "END:VEVENT\r\n"
+#define CALENDAR(events) "BEGIN:VCALENDAR\r\nVERSION:2.0\r\n" events "END:VCALENDAR\r\n"
+#define STAY EVENT ("UID:good\r\nDTSTART;VALUE=DATE:20470501\r\nDTEND;VALUE=DATE:20470504\r\n")
+
+static struct calendar_feed feed;
+
+static void read_text (const char *text)
+{
+    calendar_feed_read (&feed, text, strlen (text), MAY_1 - 10);
+}
+
+static void assert_days (const char *text, uint32_t arrival, uint32_t departure, bool timed)
+{
+    read_text (text);
+    assert_string_equal (feed.error, "");
+    assert_int_equal (feed.count, 1);
+    assert_int_equal (feed.events[0].arrival, arrival);
+    assert_int_equal (feed.events[0].departure, departure);
+    assert_int_equal (feed.events[0].has_start_ms, timed);
+}
+
+static void test_calendar_feed__reads_each_way_to_write_a_period (void **state)
+{
+    (void) state;
+    assert_days (CALENDAR (STAY), MAY_1, MAY_1 + 3, false);
+    assert_days (CALENDAR (EVENT ("DTSTART:20470501\r\nDTEND:20470502\r\n")), MAY_1, MAY_1 + 1, false);
+    assert_days (CALENDAR (EVENT ("DTSTART;VALUE=DATE:20470501\r\nDURATION:P2W\r\n")), MAY_1, MAY_1 + 14, false);
+    assert_days (CALENDAR (EVENT ("DTSTART;VALUE=DATE:20470501\r\n")), MAY_1, MAY_1, false);
+    assert_days (
+        CALENDAR (EVENT ("DTSTART;TZID=Asia/Tokyo:20470501T010000\r\nDTEND;TZID=Asia/Tokyo:20470503T010000\r\n")),
+        MAY_1, MAY_1 + 2, false);
+    assert_days (CALENDAR (EVENT ("DTSTART:20470501T000000Z\r\nDTEND:20470503T000000Z\r\n")), MAY_1, MAY_1 + 2, false);
+    assert_days (CALENDAR (EVENT ("DTSTART:20470501T220000Z\r\nDTEND:20470503T080000Z\r\n")), MAY_1, MAY_1 + 2, true);
+    assert_int_equal (feed.events[0].start_ms, (MAY_1 * UINT64_C (24) + 22) * 3600000);
+}
+
+static void test_calendar_feed__accepts_the_habits_of_real_files (void **state)
+{
+    (void) state;
+    assert_days (
+        "\xef\xbb\xbf\nbegin:vcalendar\nBEGIN:VTIMEZONE\nBEGIN:STANDARD\nDTSTART:19701025T030000\n"
+        "RRULE:FREQ=YEARLY\nEND:STANDARD\nEND:VTIMEZONE\nBEGIN:VEVENT \nBEGIN:VALARM\nDURATION:P9D\nEND:VALARM\n"
+        "DTSTART;VALUE=DATE:2047\n 0501\nSUMMARY:Caf\xe9\nDESCRIPTION:M\xc3\n \xbcller\\, two\\nlines\n"
+        "END:VEVENT\nEND:VCALENDAR",
+        MAY_1, MAY_1, false);
+    assert_null (feed.events[0].uid);
+    assert_string_equal (feed.events[0].summary, "Caf?");
+    assert_string_equal (feed.events[0].description, "M\xc3\xbcller, two\nlines");
+}
+
+static void test_calendar_feed__counts_past_and_cancelled_events (void **state)
+{
+    (void) state;
+    assert_days (CALENDAR (EVENT ("DTSTART:20400101\r\n") EVENT ("DTSTART:19000101\r\n")
+                         EVENT ("DTSTART:20470601\r\nSTATUS:CANCELLED\r\n") STAY),
+        MAY_1, MAY_1 + 3, false);
+    assert_int_equal (feed.skipped, 3);
+}
+
+static void test_calendar_feed__has_no_events_unless_it_is_a_whole_calendar (void **state)
+{
+    static const char *const texts[] = {"", "\r\n", "<!doctype html><p>Please log in", "<pre>\n" CALENDAR (STAY),
+        "BEGIN:VCALENDAR\r\n" STAY, "BEGIN:VCALENDAR\r\n" STAY "BEGIN:VEVENT\r\nEND:VCALENDAR\r\n",
+        CALENDAR ("BEGIN:VEVENT\r\n" STAY), CALENDAR (STAY) "Fatal error"};
+    (void) state;
+    for (size_t i = 0; i < sizeof texts / sizeof *texts; i++) {
+        read_text (texts[i]);
+        assert_int_equal (feed.count, 0);
+        assert_string_not_equal (feed.error, "");
+    }
+}
+
+static void test_calendar_feed__names_a_bad_event_and_keeps_the_others (void **state)
+{
+    static const char *const cases[][2] = {{"SUMMARY:x", "no valid start"}, {"DTSTART:20470231", "no valid start"},
+        {"DTSTART:20470501\r\nDTEND:soon", "no valid end"}, {"DTSTART:20470501\r\nDURATION:-P1D", "no valid end"},
+        {"DTSTART:20470501\r\nDURATION:long", "no valid end"}, {"DTSTART:20470503\r\nDTEND:20470501", "ends before"},
+        {"DTSTART:20400501\r\nRRULE:FREQ=YEARLY", "repeats"}};
+    char text[512];
+    (void) state;
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+        snprintf (text, sizeof text, CALENDAR (EVENT ("UID:bad\r\n%s\r\n") STAY), cases[i][0]);
+        read_text (text);
+        assert_int_equal (feed.count, 1);
+        assert_non_null (strstr (feed.error, "the event bad "));
+        assert_non_null (strstr (feed.error, cases[i][1]));
+    }
+}
+
+static void test_calendar_feed__says_when_it_has_too_many_events (void **state)
+{
+    static char text[(CALENDAR_FEED_EVENTS_MAX + 2) * sizeof STAY];
+    char *end = stpcpy (text, "BEGIN:VCALENDAR\n");
+    (void) state;
+    for (int i = 0; i <= CALENDAR_FEED_EVENTS_MAX; i++)
+        end = stpcpy (end, STAY);
+    (void) stpcpy (end, "END:VCALENDAR\n");
+    read_text (text);
+    assert_int_equal (feed.count, CALENDAR_FEED_EVENTS_MAX);
+    assert_non_null (strstr (feed.error, "limit of 400"));
+}
+
+int main (void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test (test_calendar_feed__reads_each_way_to_write_a_period),
+        cmocka_unit_test (test_calendar_feed__accepts_the_habits_of_real_files),
+        cmocka_unit_test (test_calendar_feed__counts_past_and_cancelled_events),
+        cmocka_unit_test (test_calendar_feed__has_no_events_unless_it_is_a_whole_calendar),
+        cmocka_unit_test (test_calendar_feed__names_a_bad_event_and_keeps_the_others),
+        cmocka_unit_test (test_calendar_feed__says_when_it_has_too_many_events),
+    };
+    return cmocka_run_group_tests (tests, NULL, NULL);
+}
