@@ -9,6 +9,7 @@
  *                                 it, and replicas need no other shard
  *   catalog.SetShortName,         the steps in node/services/short_name/short_name.h. The write always gets its
  *   catalog.ReleaseShortName      name_fence from here, whatever the client sent
+ *   catalog.OpenProvider          the operator's policy lets this account open a business: node/services/signup/signup.h
  */
 #include <stdlib.h>
 #include <string.h>
@@ -23,6 +24,7 @@
 #include "schemas/generated/person.h"
 #include "schemas/generated/reserve.h"
 #include "schemas/generated/short_name.h"
+#include "schemas/generated/signup.h"
 #include "schemas/runtime/checksum.h"
 #include "schemas/runtime/placement_hash.h"
 
@@ -36,7 +38,7 @@ _Static_assert(CLAIM_SHORT_NAME_REQUEST_ENCODED_MAX <= QUESTION_BYTES_MAX, "and 
 _Static_assert(START_CONVERSATION_REQUEST_PEOPLE_COUNT_MAX <= QUESTIONS_MAX, "a question for each person");
 _Static_assert(ADD_PEOPLE_REQUEST_PEOPLE_COUNT_MAX <= QUESTIONS_MAX, "a question for each person");
 
-enum check { CHECK_LOGINS, CHECK_KEY, CHECK_CUSTOMER, CHECK_PROFILE, CHECK_SHORT_NAME };
+enum check { CHECK_LOGINS, CHECK_KEY, CHECK_CUSTOMER, CHECK_PROFILE, CHECK_SHORT_NAME, CHECK_SIGNUP };
 
 struct question {
     uint32_t method, hash;
@@ -189,6 +191,7 @@ static void add_questions (struct lookup *lookup, const struct call *call, struc
         struct add_people_request people;
         struct set_short_name_request set_name;
         struct release_short_name_request release_name;
+        struct open_provider_request opening;
         struct reserve_create_request reservation;
         struct order_place_request order;
     } request;
@@ -204,6 +207,11 @@ static void add_questions (struct lookup *lookup, const struct call *call, struc
         break;
     case METHOD_NUMBER_CATALOG_RELEASE_SHORT_NAME:
         add_short_name (lookup, request.release_name.provider, request.release_name.short_name, true);
+        break;
+    case METHOD_NUMBER_CATALOG_OPEN_PROVIDER:
+        lookup->check = CHECK_SIGNUP;
+        add_question (lookup, METHOD_NUMBER_CATALOG_CLAIM_OPENING, 0,
+            &(struct claim_opening_request){.user = call->principal.id, .provider = request.opening.provider});
         break;
     case METHOD_NUMBER_CATALOG_ADD_MEMBERS:
         for (size_t i = 0; i < request.members.members_count; i++)
@@ -244,6 +252,9 @@ static bool needs_lookup (const struct calls *calls, const struct call *call)
     case METHOD_NUMBER_CATALOG_SET_SHORT_NAME:
     case METHOD_NUMBER_CATALOG_RELEASE_SHORT_NAME:
         return true;
+    case METHOD_NUMBER_CATALOG_OPEN_PROVIDER:
+        return caller->kind == PRINCIPAL_KIND_USER && (caller->roles & ROLE_CUSTOMER) != 0 &&
+               (caller->roles & (ROLE_STAFF | ROLE_OPERATOR | ROLE_ADMIN)) == 0;
     case METHOD_NUMBER_CATALOG_ADD_MEMBERS:
     case METHOD_NUMBER_MESSAGE_START:
     case METHOD_NUMBER_MESSAGE_ADD_PEOPLE:
@@ -277,7 +288,12 @@ bool lookups_start (struct calls *calls, struct call *call, struct bytes body, u
     add_questions (lookup, call, body, calls->core);
     if (lookup->count == 0) {
         free (lookup);
-        return false;
+        if (call->method->number != METHOD_NUMBER_CATALOG_OPEN_PROVIDER)
+            return false;
+        /* Its shard relies on the claim, so it must never get there without one. */
+        call_refuse (calls, call, STATUS_INVALID_ARGUMENT, "BAD_REQUEST",
+            "the request does not follow the schema of catalog.OpenProvider; correct it", 0);
+        return true;
     }
     memcpy (lookup->body, body.data, body.len);
     calls->lookups = lookup;
@@ -297,6 +313,16 @@ static void answered (void *asker, struct call *own, const struct route_answer *
     struct call *call = call_find (calls, lookup->call);
     if (call != NULL && lookup->check == CHECK_SHORT_NAME) {
         short_name_answered (calls, lookup, call, answer);
+        return;
+    }
+    if (call != NULL && lookup->check == CHECK_SIGNUP) {
+        if (answer->status != STATUS_OK) /* without the hint at a leader, which is another shard's */
+            call_answer (calls, call,
+                &(struct route_answer){.status = answer->status,
+                    .reason = answer->reason,
+                    .message = answer->message,
+                    .body = answer->body,
+                    .retry_after_ms = answer->retry_after_ms});
         return;
     }
     bool exists = answer->status == STATUS_OK;
@@ -364,6 +390,9 @@ static void route_write (struct calls *calls, struct call *call, const struct lo
 static struct id step_request_id (const struct call *call, const struct question *question)
 {
     uint64_t caller = checksum64 (question->method, id_bytes (&call->principal.id));
+    if (question->method ==
+        METHOD_NUMBER_CATALOG_CLAIM_OPENING) /* a claim for one provider must not answer for another */
+        caller = checksum64 (caller, bytes_of (question->body, question->len));
     return id_make (id_time_ms (&call->request_id), question->hash, checksum64 (caller, id_bytes (&call->request_id)));
 }
 

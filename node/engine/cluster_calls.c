@@ -164,6 +164,21 @@ static struct stalled_shard *fill_stalled (struct core *core, size_t *count)
     return rows;
 }
 
+static void fill_disks_and_clocks (const struct membership *membership, struct rows *rows)
+{
+    const struct gossip_member *self = gossip_member_by_node (membership->gossip, membership->core->config.node);
+    for (struct cluster_node *row = rows->nodes; self != NULL && row < rows->nodes + rows->nodes_count; row++) {
+        const struct gossip_member *member = gossip_member_by_node (membership->gossip, (uint32_t) row->node);
+        if (member == NULL || row->state != NODE_STATE_ALIVE)
+            continue;
+        row->has_stored_bytes = row->has_free_bytes = member->stock.known;
+        row->stored_bytes = member->stock.held_bytes;
+        row->free_bytes = member->stock.room_bytes;
+        row->has_clock_ahead_ms = member == self || member->heard_ms != 0;
+        row->clock_ahead_ms = member->wall_offset_ms - self->wall_offset_ms;
+    }
+}
+
 static void answer_status (struct membership *membership, struct call *call, const struct status_request *request)
 {
     struct core *core = membership->core;
@@ -171,6 +186,8 @@ static void answer_status (struct membership *membership, struct call *call, con
     char survives[SURVIVES_BYTES];
     fill_nodes (membership, &rows);
     fill_shards (core, &rows, true);
+    if ((call->principal.roles & ROLES_OPERATING) != 0 && core->rules >= RULES_3)
+        fill_disks_and_clocks (membership, &rows);
     survives_write (membership, survives);
     bool with_shards = request->has_shards && request->shards;
     struct status_reply reply = {

@@ -91,6 +91,8 @@
  *   - a reservation's event names the previous stage, and says if the items are the same (reserve_event.h)
  *   - a put keeps the fields of an offer or provider that it does not name; patches change single fields (catalog_update.c)
  *   - photos (photo/photo.h); providers have a telephone number and a short name (short_name/short_name.h)
+ *   - accounts open a business if the operator's policy allows it (signup/signup.h); a provider names the sites that may frame
+ *     its booking form (catalog_embed.c); auth.ListUsers; the last backup is noted (activity/activity.h)
  *   - offers can be archived (catalog_archive.c), and be on sale for a rolling number of days (stock/sale_window.h)
  *   - an id names one thing of one kind (base/ids.h); money does not follow a booking whose id is shared (billing/billing.h)
  *   - a goodwill refund stays given when the price falls, and counts whenever the bill has its currency (bill.c)

@@ -355,6 +355,49 @@ struct get_user_reply {
 #define GET_USER_REPLY_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type get_user_reply_type;
 
+struct list_users_request {
+    bool has_text;
+    struct bytes text; /* each word is a part of the login, the name or the e-mail address */
+    bool has_role;
+    uint64_t role; /* enum role */
+    bool has_locked;
+    bool locked;
+    bool has_page_size;
+    uint64_t page_size;
+    bool has_page_token;
+    struct bytes page_token;
+};
+#define LIST_USERS_REQUEST_ENCODED_MAX 736
+#define LIST_USERS_REQUEST_ARENA_MAX (UINT64_C (0))
+extern const struct codec_type list_users_request_type;
+
+struct user_row {
+    struct id user;
+    struct bytes login;
+    uint64_t roles;
+    uint64_t created_ms;
+    bool locked;
+    bool has_name;
+    struct bytes name; /* from the profile, or else the display name */
+    bool has_email;
+    struct bytes email;
+};
+#define USER_ROW_ENCODED_MAX 481
+#define USER_ROW_ARENA_MAX (UINT64_C (0))
+extern const struct codec_type user_row_type;
+
+struct list_users_reply {
+    struct user_row *users; /* 0..1000 */
+    size_t users_count;
+    bool has_page_token;
+    struct bytes page_token;
+};
+#define LIST_USERS_REPLY_USERS_COUNT_MAX 1000
+#define LIST_USERS_REPLY_ENCODED_MAX 481609
+#define LIST_USERS_REPLY_ARENA_MAX (UINT64_C (0) \
+    + 1000 * sizeof (struct user_row) + ARENA_ALIGNMENT)
+extern const struct codec_type list_users_reply_type;
+
 /* Tokens that are worth less than they say. The system shard keeps such a row as long as one of them may be taken, and every node reads
  * the new ones twice a second. */
 struct ended_tokens {

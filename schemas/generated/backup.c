@@ -278,3 +278,63 @@ const struct codec_type backup_image_type = {
     .encoded_max = BACKUP_IMAGE_ENCODED_MAX,
     .arena_max = BACKUP_IMAGE_ARENA_MAX,
 };
+
+static const struct codec_field backup_note_fields[] = {
+    {.name = "ended_ms", .key = 1, .kind = CODEC_UINT,
+     .expected = "must be an unsigned integer",
+     .offset = offsetof (struct backup_note, ended_ms), .element_size = sizeof (uint64_t),
+     .min = UINT64_C (0), .max = UINT64_C (18446744073709551615)},
+    {.name = "bytes", .key = 2, .kind = CODEC_UINT,
+     .expected = "must be an unsigned integer",
+     .offset = offsetof (struct backup_note, bytes), .element_size = sizeof (uint64_t),
+     .min = UINT64_C (0), .max = UINT64_C (18446744073709551615)},
+};
+const struct codec_type backup_note_type = {
+    .name = "backup_note",
+    .fields = backup_note_fields,
+    .field_count = 2,
+    .size = sizeof (struct backup_note),
+    .depth = 1,
+    .required = UINT64_C (0x3),
+    .encoded_max = BACKUP_NOTE_ENCODED_MAX,
+    .arena_max = BACKUP_NOTE_ARENA_MAX,
+};
+
+static const struct codec_field note_backup_request_fields[] = {
+    {.name = "bytes", .key = 1, .kind = CODEC_UINT,
+     .expected = "must be 0..9007199254740991",
+     .offset = offsetof (struct note_backup_request, bytes), .element_size = sizeof (uint64_t),
+     .min = UINT64_C (0), .max = UINT64_C (9007199254740991)},
+};
+const struct codec_type note_backup_request_type = {
+    .name = "note_backup_request",
+    .fields = note_backup_request_fields,
+    .field_count = 1,
+    .size = sizeof (struct note_backup_request),
+    .depth = 1,
+    .required = UINT64_C (0x1),
+    .encoded_max = NOTE_BACKUP_REQUEST_ENCODED_MAX,
+    .arena_max = NOTE_BACKUP_REQUEST_ARENA_MAX,
+};
+
+static const struct codec_field activity_reply_fields[] = {
+    {.name = "worker_active", .key = 1, .kind = CODEC_BOOL,
+     .expected = "must be true or false",
+     .offset = offsetof (struct activity_reply, worker_active), .element_size = sizeof (bool),
+     .min = UINT64_C (0), .max = UINT64_C (1)},
+    {.name = "last_backup", .key = 2, .kind = CODEC_MAP,
+     .expected = "must be a map",
+     .offset = offsetof (struct activity_reply, last_backup), .element_size = sizeof (struct backup_note),
+     .optional = true, .has_offset = offsetof (struct activity_reply, has_last_backup),
+     .type = &backup_note_type},
+};
+const struct codec_type activity_reply_type = {
+    .name = "activity_reply",
+    .fields = activity_reply_fields,
+    .field_count = 2,
+    .size = sizeof (struct activity_reply),
+    .depth = 2,
+    .required = UINT64_C (0x1),
+    .encoded_max = ACTIVITY_REPLY_ENCODED_MAX,
+    .arena_max = ACTIVITY_REPLY_ARENA_MAX,
+};

@@ -113,4 +113,29 @@ struct backup_manifest {
     + 4097 * sizeof (struct backup_image) + ARENA_ALIGNMENT)
 extern const struct codec_type backup_manifest_type;
 
+/* The last backup that `maitre snapshot save` completed. The system shard stores it. */
+struct backup_note {
+    uint64_t ended_ms;
+    uint64_t bytes;
+};
+#define BACKUP_NOTE_ENCODED_MAX 21
+#define BACKUP_NOTE_ARENA_MAX (UINT64_C (0))
+extern const struct codec_type backup_note_type;
+
+struct note_backup_request {
+    uint64_t bytes;
+};
+#define NOTE_BACKUP_REQUEST_ENCODED_MAX 11
+#define NOTE_BACKUP_REQUEST_ARENA_MAX (UINT64_C (0))
+extern const struct codec_type note_backup_request_type;
+
+struct activity_reply {
+    bool worker_active; /* a maitre-worker is sending mail, webhooks and card payments */
+    bool has_last_backup;
+    struct backup_note last_backup;
+};
+#define ACTIVITY_REPLY_ENCODED_MAX 25
+#define ACTIVITY_REPLY_ARENA_MAX (UINT64_C (0))
+extern const struct codec_type activity_reply_type;
+
 #endif

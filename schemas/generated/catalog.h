@@ -14,6 +14,7 @@
 #define PHOTO_CAPTION_LEN_MAX 200
 #define SHORT_NAME_TEXT_LEN_MAX 64
 #define TELEPHONE_TEXT_LEN_MAX 40
+#define ORIGIN_TEXT_LEN_MAX 200
 #define WEEKDAY_SET_MAX UINT64_C (127)
 #define ALLERGEN_SET_MAX UINT64_C (16383)
 #define HANDOVER_SET_MAX UINT64_C (7)
@@ -306,16 +307,21 @@ struct provider {
     struct bytes language; /* of notifications, and of mails to guests who name none; default: "en" */
     bool has_reminder_hours;
     uint64_t reminder_hours; /* guests are reminded this long before a visit; 0: never; default: 24 */
+    bool has_embed_origins;
+    struct bytes *embed_origins; /* 0..10; the sites that may show its booking form in a frame */
+    size_t embed_origins_count;
 };
 #define PROVIDER_PHOTOS_COUNT_MAX 20
-#define PROVIDER_ENCODED_MAX 22798
+#define PROVIDER_EMBED_ORIGINS_COUNT_MAX 10
+#define PROVIDER_ENCODED_MAX 24822
 #define PROVIDER_ARENA_MAX (UINT64_C (0) \
     + 1 * TIME_ZONE_ARENA_MAX \
     + 1 * OPENING_ARENA_MAX \
     + 1 * DELIVERY_ARENA_MAX \
     + 1 * SEATING_ARENA_MAX \
     + 1 * MENU_SETTINGS_ARENA_MAX \
-    + 20 * sizeof (struct photo) + ARENA_ALIGNMENT)
+    + 20 * sizeof (struct photo) + ARENA_ALIGNMENT \
+    + 10 * sizeof (struct bytes) + ARENA_ALIGNMENT)
 extern const struct codec_type provider_type;
 
 struct policy {
@@ -570,16 +576,21 @@ struct put_provider_request {
     struct bytes language; /* of notifications, and of mails to guests who name none; default: "en" */
     bool has_reminder_hours;
     uint64_t reminder_hours; /* guests are reminded this long before a visit; 0: never; default: 24 */
+    bool has_embed_origins;
+    struct bytes *embed_origins; /* 0..10; the sites that may show its booking form in a frame */
+    size_t embed_origins_count;
 };
 #define PUT_PROVIDER_REQUEST_CLEAR_COUNT_MAX 64
-#define PUT_PROVIDER_REQUEST_ENCODED_MAX 23198
+#define PUT_PROVIDER_REQUEST_EMBED_ORIGINS_COUNT_MAX 10
+#define PUT_PROVIDER_REQUEST_ENCODED_MAX 25222
 #define PUT_PROVIDER_REQUEST_ARENA_MAX (UINT64_C (0) \
     + 1 * TIME_ZONE_ARENA_MAX \
     + 1 * OPENING_ARENA_MAX \
     + 1 * DELIVERY_ARENA_MAX \
     + 64 * sizeof (struct bytes) + ARENA_ALIGNMENT \
     + 1 * SEATING_ARENA_MAX \
-    + 1 * MENU_SETTINGS_ARENA_MAX)
+    + 1 * MENU_SETTINGS_ARENA_MAX \
+    + 10 * sizeof (struct bytes) + ARENA_ALIGNMENT)
 extern const struct codec_type put_provider_request_type;
 
 struct put_reply {
@@ -731,16 +742,21 @@ struct patch_provider_request {
     struct bytes language; /* of notifications, and of mails to guests who name none; default: "en" */
     bool has_reminder_hours;
     uint64_t reminder_hours; /* guests are reminded this long before a visit; 0: never; default: 24 */
+    bool has_embed_origins;
+    struct bytes *embed_origins; /* 0..10; the sites that may show its booking form in a frame */
+    size_t embed_origins_count;
 };
 #define PATCH_PROVIDER_REQUEST_CLEAR_COUNT_MAX 64
-#define PATCH_PROVIDER_REQUEST_ENCODED_MAX 23198
+#define PATCH_PROVIDER_REQUEST_EMBED_ORIGINS_COUNT_MAX 10
+#define PATCH_PROVIDER_REQUEST_ENCODED_MAX 25222
 #define PATCH_PROVIDER_REQUEST_ARENA_MAX (UINT64_C (0) \
     + 1 * TIME_ZONE_ARENA_MAX \
     + 1 * OPENING_ARENA_MAX \
     + 1 * DELIVERY_PATCH_ARENA_MAX \
     + 64 * sizeof (struct bytes) + ARENA_ALIGNMENT \
     + 1 * SEATING_ARENA_MAX \
-    + 1 * MENU_SETTINGS_ARENA_MAX)
+    + 1 * MENU_SETTINGS_ARENA_MAX \
+    + 10 * sizeof (struct bytes) + ARENA_ALIGNMENT)
 extern const struct codec_type patch_provider_request_type;
 
 /* Absent fields stay as they are. */
@@ -893,7 +909,7 @@ struct catalog_get_reply {
     bool has_offer;
     struct offer offer;
 };
-#define CATALOG_GET_REPLY_ENCODED_MAX 96629
+#define CATALOG_GET_REPLY_ENCODED_MAX 98653
 #define CATALOG_GET_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1 * PROVIDER_ARENA_MAX \
     + 1 * OFFER_ARENA_MAX)
@@ -944,7 +960,7 @@ struct catalog_list_reply {
 };
 #define CATALOG_LIST_REPLY_PROVIDERS_COUNT_MAX 1000
 #define CATALOG_LIST_REPLY_OFFERS_COUNT_MAX 1000
-#define CATALOG_LIST_REPLY_ENCODED_MAX 96626681
+#define CATALOG_LIST_REPLY_ENCODED_MAX 98650681
 #define CATALOG_LIST_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1000 * sizeof (struct provider) + ARENA_ALIGNMENT \
     + 1000 * PROVIDER_ARENA_MAX \

@@ -76,8 +76,14 @@ struct cluster_node {
     uint64_t bytes_per_s; /* the average rate since the answering node began to observe the move */
     bool has_waits;
     struct bytes waits; /* what its moves are waiting for, as text */
+    bool has_stored_bytes;
+    uint64_t stored_bytes; /* the size of its state on disk */
+    bool has_free_bytes;
+    uint64_t free_bytes; /* how much more its disk takes before it refuses writes */
+    bool has_clock_ahead_ms;
+    int64_t clock_ahead_ms; /* how far its clock is ahead of the answering node's, less the network delay */
 };
-#define CLUSTER_NODE_ENCODED_MAX 634
+#define CLUSTER_NODE_ENCODED_MAX 670
 #define CLUSTER_NODE_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type cluster_node_type;
 
@@ -160,7 +166,7 @@ struct status_reply {
 #define STATUS_REPLY_NODES_COUNT_MAX 256
 #define STATUS_REPLY_SHARDS_COUNT_MAX 4097
 #define STATUS_REPLY_STALLED_COUNT_MAX 4097
-#define STATUS_REPLY_ENCODED_MAX 1899747
+#define STATUS_REPLY_ENCODED_MAX 1908963
 #define STATUS_REPLY_ARENA_MAX (UINT64_C (0) \
     + 256 * sizeof (struct cluster_node) + ARENA_ALIGNMENT \
     + 4097 * sizeof (struct cluster_shard) + ARENA_ALIGNMENT \
@@ -180,7 +186,7 @@ struct members_reply {
     size_t nodes_count;
 };
 #define MEMBERS_REPLY_NODES_COUNT_MAX 256
-#define MEMBERS_REPLY_ENCODED_MAX 162309
+#define MEMBERS_REPLY_ENCODED_MAX 171525
 #define MEMBERS_REPLY_ARENA_MAX (UINT64_C (0) \
     + 256 * sizeof (struct cluster_node) + ARENA_ALIGNMENT)
 extern const struct codec_type members_reply_type;
@@ -202,7 +208,7 @@ struct ring_reply {
 };
 #define RING_REPLY_NODES_COUNT_MAX 256
 #define RING_REPLY_SHARDS_COUNT_MAX 4097
-#define RING_REPLY_ENCODED_MAX 989921
+#define RING_REPLY_ENCODED_MAX 999137
 #define RING_REPLY_ARENA_MAX (UINT64_C (0) \
     + 256 * sizeof (struct cluster_node) + ARENA_ALIGNMENT \
     + 4097 * sizeof (struct cluster_shard) + ARENA_ALIGNMENT \

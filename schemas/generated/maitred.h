@@ -1241,6 +1241,8 @@ struct maitred_put_provider_request {
     const char *language; /* optional; of notifications, and of mails to guests who name none; default: "en" */
     bool has_reminder_hours;
     uint32_t reminder_hours; /* guests are reminded this long before a visit; 0: never; default: 24 */
+    const char *const *embed_origins; /* optional; the sites that may show its booking form in a frame */
+    size_t embed_origins_count;
 };
 
 struct maitred_put_reply {
@@ -1503,6 +1505,8 @@ struct maitred_provider {
     const char *language; /* optional; of notifications, and of mails to guests who name none; default: "en" */
     bool has_reminder_hours;
     uint32_t reminder_hours; /* guests are reminded this long before a visit; 0: never; default: 24 */
+    const char *const *embed_origins; /* optional; the sites that may show its booking form in a frame */
+    size_t embed_origins_count;
 };
 
 /* The name and VAT rate of an offer. */
@@ -1613,6 +1617,40 @@ struct maitred_catalog_list_reply {
     size_t offers_count;
     struct maitre_bytes page_token; /* optional */
     struct maitre_bytes cursor; /* optional; for a list of the caller's own data: pass it as `after`, and the next list queries only the relevant shards */
+};
+
+struct maitred_open_provider_request {
+    struct maitre_id provider;
+    enum maitre_provider_kind kind;
+    const char *name;
+    const char *group; /* optional */
+    const struct maitred_time_zone *zone; /* optional */
+};
+
+struct maitred_list_users_request {
+    const char *text; /* optional; each word is a part of the login, the name or the e-mail address */
+    enum maitred_role role; /* optional */
+    bool has_locked;
+    bool locked;
+    bool has_page_size;
+    uint32_t page_size;
+    struct maitre_bytes page_token; /* optional */
+};
+
+struct maitred_user_row {
+    struct maitre_id user;
+    const char *login;
+    uint32_t roles; /* bits of maitred_role */
+    uint64_t created_ms;
+    bool locked;
+    const char *name; /* optional; from the profile, or else the display name */
+    const char *email; /* optional */
+};
+
+struct maitred_list_users_reply {
+    const struct maitred_user_row *users;
+    size_t users_count;
+    struct maitre_bytes page_token; /* optional */
 };
 
 struct maitred_new_member {
@@ -2474,6 +2512,83 @@ struct maitred_events_places_reply {
     bool told; /* this shard has told everybody of whom it has something */
 };
 
+struct maitred_empty {
+    char unused; /* there is nothing to say */
+};
+
+/* Who may open a business besides staff and operators: nobody, accounts that an operator has approved, or every account. */
+enum maitred_signup_policy {
+    MAITRED_SIGNUP_POLICY_CLOSED = 1,
+    MAITRED_SIGNUP_POLICY_APPROVAL = 2,
+    MAITRED_SIGNUP_POLICY_OPEN = 3
+};
+
+enum maitred_application_state {
+    MAITRED_APPLICATION_STATE_PENDING = 1,
+    MAITRED_APPLICATION_STATE_APPROVED = 2,
+    MAITRED_APPLICATION_STATE_DECLINED = 3
+};
+
+/* An account's request to open a business. */
+struct maitred_application {
+    struct maitre_id user;
+    enum maitre_provider_kind kind;
+    const char *name;
+    const char *note; /* optional; from the applicant; removed with the decision */
+    enum maitred_application_state state;
+    uint64_t applied_ms;
+    bool has_decided_ms;
+    uint64_t decided_ms;
+    const char *answer; /* optional; from the operator who decided */
+};
+
+struct maitred_signup_reply {
+    enum maitred_signup_policy policy;
+    bool may_open; /* whether the caller can open a business now */
+    const struct maitred_application *application; /* optional; the caller's own */
+    bool has_pending;
+    uint64_t pending; /* for operators: the number of applications that wait for a decision */
+};
+
+struct maitred_set_signup_request {
+    enum maitred_signup_policy policy;
+};
+
+struct maitred_apply_request {
+    enum maitre_provider_kind kind;
+    const char *name; /* of the business */
+    const char *note; /* optional; what the operator needs to know, such as a web site or a telephone number */
+};
+
+enum maitred_application_decision {
+    MAITRED_APPLICATION_DECISION_APPROVE = 1,
+    MAITRED_APPLICATION_DECISION_DECLINE = 2,
+    MAITRED_APPLICATION_DECISION_DELETE = 3
+};
+
+struct maitred_decide_application_request {
+    struct maitre_id user;
+    enum maitred_application_decision decision;
+    const char *answer; /* optional; the applicant sees it */
+};
+
+struct maitred_decide_application_reply {
+    const struct maitred_application *application; /* optional; absent once it is deleted */
+};
+
+struct maitred_list_applications_request {
+    enum maitred_application_state state; /* optional; default: all */
+    bool has_page_size;
+    uint32_t page_size;
+    struct maitre_bytes page_token; /* optional */
+};
+
+struct maitred_list_applications_reply {
+    const struct maitred_application *applications;
+    size_t applications_count;
+    struct maitre_bytes page_token; /* optional */
+};
+
 struct maitred_actor {
     struct maitre_id principal;
     enum maitred_principal_kind kind;
@@ -2571,6 +2686,11 @@ struct maitred_txn_try_request {
 
 struct maitred_txn_try_reply {
     bool held; /* false: nobody waits under this id any more */
+};
+
+struct maitred_claim_opening_request {
+    struct maitre_id user;
+    struct maitre_id provider;
 };
 
 struct maitred_outcome_request {
@@ -3418,10 +3538,6 @@ struct maitred_delete_promotion_request {
     const char *code;
 };
 
-struct maitred_empty {
-    char unused; /* there is nothing to say */
-};
-
 struct maitred_list_promotions_request {
     struct maitre_id provider;
     bool has_page_size;
@@ -4025,6 +4141,8 @@ struct maitred_patch_provider_request {
     const char *language; /* optional; of notifications, and of mails to guests who name none; default: "en" */
     bool has_reminder_hours;
     uint32_t reminder_hours; /* guests are reminded this long before a visit; 0: never; default: 24 */
+    const char *const *embed_origins; /* optional; the sites that may show its booking form in a frame */
+    size_t embed_origins_count;
 };
 
 /* Absent fields stay as they are. */
@@ -5008,8 +5126,9 @@ MAITRE_FIELDS maitred_put_provider_request_fields[] = {
     {261, sizeof (enum maitred_provider_notify), offsetof (struct maitred_put_provider_request, notify), MAITRE_ALONE, NULL},
     {262, sizeof (const char *), offsetof (struct maitred_put_provider_request, language), MAITRE_ALONE, NULL},
     {263, sizeof (uint32_t), offsetof (struct maitred_put_provider_request, reminder_hours), offsetof (struct maitred_put_provider_request, has_reminder_hours), NULL},
+    {330, sizeof (const char *), offsetof (struct maitred_put_provider_request, embed_origins), offsetof (struct maitred_put_provider_request, embed_origins_count), NULL},
 };
-MAITRE_LAYOUT maitred_put_provider_request_layout = {sizeof (struct maitred_put_provider_request), 22, maitred_put_provider_request_fields};
+MAITRE_LAYOUT maitred_put_provider_request_layout = {sizeof (struct maitred_put_provider_request), 23, maitred_put_provider_request_fields};
 MAITRE_FIELDS maitred_put_reply_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_put_reply, id), MAITRE_ALONE, NULL},
     {2, sizeof (uint64_t), offsetof (struct maitred_put_reply, version), MAITRE_ALONE, NULL},
@@ -5185,8 +5304,9 @@ MAITRE_FIELDS maitred_provider_fields[] = {
     {261, sizeof (enum maitred_provider_notify), offsetof (struct maitred_provider, notify), MAITRE_ALONE, NULL},
     {262, sizeof (const char *), offsetof (struct maitred_provider, language), MAITRE_ALONE, NULL},
     {263, sizeof (uint32_t), offsetof (struct maitred_provider, reminder_hours), offsetof (struct maitred_provider, has_reminder_hours), NULL},
+    {330, sizeof (const char *), offsetof (struct maitred_provider, embed_origins), offsetof (struct maitred_provider, embed_origins_count), NULL},
 };
-MAITRE_LAYOUT maitred_provider_layout = {sizeof (struct maitred_provider), 25, maitred_provider_fields};
+MAITRE_LAYOUT maitred_provider_layout = {sizeof (struct maitred_provider), 26, maitred_provider_fields};
 MAITRE_FIELDS maitred_offer_label_fields[] = {
     {1, sizeof (const char *), offsetof (struct maitred_offer_label, name), MAITRE_ALONE, NULL},
     {2, sizeof (uint32_t), offsetof (struct maitred_offer_label, tax_rate), MAITRE_ALONE, NULL},
@@ -5266,6 +5386,37 @@ MAITRE_FIELDS maitred_catalog_list_reply_fields[] = {
     {40, sizeof (struct maitre_bytes), offsetof (struct maitred_catalog_list_reply, cursor), MAITRE_ALONE, NULL},
 };
 MAITRE_LAYOUT maitred_catalog_list_reply_layout = {sizeof (struct maitred_catalog_list_reply), 4, maitred_catalog_list_reply_fields};
+MAITRE_FIELDS maitred_open_provider_request_fields[] = {
+    {1, sizeof (struct maitre_id), offsetof (struct maitred_open_provider_request, provider), MAITRE_ALONE, NULL},
+    {2, sizeof (enum maitre_provider_kind), offsetof (struct maitred_open_provider_request, kind), MAITRE_ALONE, NULL},
+    {3, sizeof (const char *), offsetof (struct maitred_open_provider_request, name), MAITRE_ALONE, NULL},
+    {4, sizeof (const char *), offsetof (struct maitred_open_provider_request, group), MAITRE_ALONE, NULL},
+    {5, sizeof (struct maitred_time_zone), offsetof (struct maitred_open_provider_request, zone), MAITRE_POINTER, &maitred_time_zone_layout},
+};
+MAITRE_LAYOUT maitred_open_provider_request_layout = {sizeof (struct maitred_open_provider_request), 5, maitred_open_provider_request_fields};
+MAITRE_FIELDS maitred_list_users_request_fields[] = {
+    {1, sizeof (const char *), offsetof (struct maitred_list_users_request, text), MAITRE_ALONE, NULL},
+    {2, sizeof (enum maitred_role), offsetof (struct maitred_list_users_request, role), MAITRE_ALONE, NULL},
+    {3, sizeof (bool), offsetof (struct maitred_list_users_request, locked), offsetof (struct maitred_list_users_request, has_locked), NULL},
+    {4, sizeof (uint32_t), offsetof (struct maitred_list_users_request, page_size), offsetof (struct maitred_list_users_request, has_page_size), NULL},
+    {5, sizeof (struct maitre_bytes), offsetof (struct maitred_list_users_request, page_token), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_list_users_request_layout = {sizeof (struct maitred_list_users_request), 5, maitred_list_users_request_fields};
+MAITRE_FIELDS maitred_user_row_fields[] = {
+    {1, sizeof (struct maitre_id), offsetof (struct maitred_user_row, user), MAITRE_ALONE, NULL},
+    {2, sizeof (const char *), offsetof (struct maitred_user_row, login), MAITRE_ALONE, NULL},
+    {3, sizeof (uint32_t), offsetof (struct maitred_user_row, roles), MAITRE_ALONE, NULL},
+    {4, sizeof (uint64_t), offsetof (struct maitred_user_row, created_ms), MAITRE_ALONE, NULL},
+    {5, sizeof (bool), offsetof (struct maitred_user_row, locked), MAITRE_ALONE, NULL},
+    {6, sizeof (const char *), offsetof (struct maitred_user_row, name), MAITRE_ALONE, NULL},
+    {7, sizeof (const char *), offsetof (struct maitred_user_row, email), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_user_row_layout = {sizeof (struct maitred_user_row), 7, maitred_user_row_fields};
+MAITRE_FIELDS maitred_list_users_reply_fields[] = {
+    {1, sizeof (struct maitred_user_row), offsetof (struct maitred_list_users_reply, users), offsetof (struct maitred_list_users_reply, users_count), &maitred_user_row_layout},
+    {2, sizeof (struct maitre_bytes), offsetof (struct maitred_list_users_reply, page_token), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_list_users_reply_layout = {sizeof (struct maitred_list_users_reply), 2, maitred_list_users_reply_fields};
 MAITRE_FIELDS maitred_new_member_fields[] = {
     {1, sizeof (const char *), offsetof (struct maitred_new_member, login), MAITRE_ALONE, NULL},
     {2, sizeof (enum maitred_member_role), offsetof (struct maitred_new_member, role), MAITRE_ALONE, NULL},
@@ -5911,6 +6062,59 @@ MAITRE_FIELDS maitred_events_places_reply_fields[] = {
     {2, sizeof (bool), offsetof (struct maitred_events_places_reply, told), MAITRE_ALONE, NULL},
 };
 MAITRE_LAYOUT maitred_events_places_reply_layout = {sizeof (struct maitred_events_places_reply), 2, maitred_events_places_reply_fields};
+MAITRE_FIELDS maitred_empty_fields[] = {
+    {0, 0, 0, MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_empty_layout = {sizeof (struct maitred_empty), 0, maitred_empty_fields};
+MAITRE_FIELDS maitred_application_fields[] = {
+    {1, sizeof (struct maitre_id), offsetof (struct maitred_application, user), MAITRE_ALONE, NULL},
+    {2, sizeof (enum maitre_provider_kind), offsetof (struct maitred_application, kind), MAITRE_ALONE, NULL},
+    {3, sizeof (const char *), offsetof (struct maitred_application, name), MAITRE_ALONE, NULL},
+    {4, sizeof (const char *), offsetof (struct maitred_application, note), MAITRE_ALONE, NULL},
+    {5, sizeof (enum maitred_application_state), offsetof (struct maitred_application, state), MAITRE_ALONE, NULL},
+    {6, sizeof (uint64_t), offsetof (struct maitred_application, applied_ms), MAITRE_ALONE, NULL},
+    {7, sizeof (uint64_t), offsetof (struct maitred_application, decided_ms), offsetof (struct maitred_application, has_decided_ms), NULL},
+    {8, sizeof (const char *), offsetof (struct maitred_application, answer), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_application_layout = {sizeof (struct maitred_application), 8, maitred_application_fields};
+MAITRE_FIELDS maitred_signup_reply_fields[] = {
+    {1, sizeof (enum maitred_signup_policy), offsetof (struct maitred_signup_reply, policy), MAITRE_ALONE, NULL},
+    {2, sizeof (bool), offsetof (struct maitred_signup_reply, may_open), MAITRE_ALONE, NULL},
+    {3, sizeof (struct maitred_application), offsetof (struct maitred_signup_reply, application), MAITRE_POINTER, &maitred_application_layout},
+    {4, sizeof (uint64_t), offsetof (struct maitred_signup_reply, pending), offsetof (struct maitred_signup_reply, has_pending), NULL},
+};
+MAITRE_LAYOUT maitred_signup_reply_layout = {sizeof (struct maitred_signup_reply), 4, maitred_signup_reply_fields};
+MAITRE_FIELDS maitred_set_signup_request_fields[] = {
+    {1, sizeof (enum maitred_signup_policy), offsetof (struct maitred_set_signup_request, policy), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_set_signup_request_layout = {sizeof (struct maitred_set_signup_request), 1, maitred_set_signup_request_fields};
+MAITRE_FIELDS maitred_apply_request_fields[] = {
+    {1, sizeof (enum maitre_provider_kind), offsetof (struct maitred_apply_request, kind), MAITRE_ALONE, NULL},
+    {2, sizeof (const char *), offsetof (struct maitred_apply_request, name), MAITRE_ALONE, NULL},
+    {3, sizeof (const char *), offsetof (struct maitred_apply_request, note), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_apply_request_layout = {sizeof (struct maitred_apply_request), 3, maitred_apply_request_fields};
+MAITRE_FIELDS maitred_decide_application_request_fields[] = {
+    {1, sizeof (struct maitre_id), offsetof (struct maitred_decide_application_request, user), MAITRE_ALONE, NULL},
+    {2, sizeof (enum maitred_application_decision), offsetof (struct maitred_decide_application_request, decision), MAITRE_ALONE, NULL},
+    {3, sizeof (const char *), offsetof (struct maitred_decide_application_request, answer), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_decide_application_request_layout = {sizeof (struct maitred_decide_application_request), 3, maitred_decide_application_request_fields};
+MAITRE_FIELDS maitred_decide_application_reply_fields[] = {
+    {1, sizeof (struct maitred_application), offsetof (struct maitred_decide_application_reply, application), MAITRE_POINTER, &maitred_application_layout},
+};
+MAITRE_LAYOUT maitred_decide_application_reply_layout = {sizeof (struct maitred_decide_application_reply), 1, maitred_decide_application_reply_fields};
+MAITRE_FIELDS maitred_list_applications_request_fields[] = {
+    {1, sizeof (enum maitred_application_state), offsetof (struct maitred_list_applications_request, state), MAITRE_ALONE, NULL},
+    {2, sizeof (uint32_t), offsetof (struct maitred_list_applications_request, page_size), offsetof (struct maitred_list_applications_request, has_page_size), NULL},
+    {3, sizeof (struct maitre_bytes), offsetof (struct maitred_list_applications_request, page_token), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_list_applications_request_layout = {sizeof (struct maitred_list_applications_request), 3, maitred_list_applications_request_fields};
+MAITRE_FIELDS maitred_list_applications_reply_fields[] = {
+    {1, sizeof (struct maitred_application), offsetof (struct maitred_list_applications_reply, applications), offsetof (struct maitred_list_applications_reply, applications_count), &maitred_application_layout},
+    {2, sizeof (struct maitre_bytes), offsetof (struct maitred_list_applications_reply, page_token), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_list_applications_reply_layout = {sizeof (struct maitred_list_applications_reply), 2, maitred_list_applications_reply_fields};
 MAITRE_FIELDS maitred_actor_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_actor, principal), MAITRE_ALONE, NULL},
     {2, sizeof (enum maitred_principal_kind), offsetof (struct maitred_actor, kind), MAITRE_ALONE, NULL},
@@ -5992,6 +6196,11 @@ MAITRE_FIELDS maitred_txn_try_reply_fields[] = {
     {1, sizeof (bool), offsetof (struct maitred_txn_try_reply, held), MAITRE_ALONE, NULL},
 };
 MAITRE_LAYOUT maitred_txn_try_reply_layout = {sizeof (struct maitred_txn_try_reply), 1, maitred_txn_try_reply_fields};
+MAITRE_FIELDS maitred_claim_opening_request_fields[] = {
+    {1, sizeof (struct maitre_id), offsetof (struct maitred_claim_opening_request, user), MAITRE_ALONE, NULL},
+    {2, sizeof (struct maitre_id), offsetof (struct maitred_claim_opening_request, provider), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_claim_opening_request_layout = {sizeof (struct maitred_claim_opening_request), 2, maitred_claim_opening_request_fields};
 MAITRE_FIELDS maitred_outcome_request_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_outcome_request, request_id), MAITRE_ALONE, NULL},
     {2, sizeof (struct maitre_id), offsetof (struct maitred_outcome_request, principal), MAITRE_ALONE, NULL},
@@ -6696,10 +6905,6 @@ MAITRE_FIELDS maitred_delete_promotion_request_fields[] = {
     {2, sizeof (const char *), offsetof (struct maitred_delete_promotion_request, code), MAITRE_ALONE, NULL},
 };
 MAITRE_LAYOUT maitred_delete_promotion_request_layout = {sizeof (struct maitred_delete_promotion_request), 2, maitred_delete_promotion_request_fields};
-MAITRE_FIELDS maitred_empty_fields[] = {
-    {0, 0, 0, MAITRE_ALONE, NULL},
-};
-MAITRE_LAYOUT maitred_empty_layout = {sizeof (struct maitred_empty), 0, maitred_empty_fields};
 MAITRE_FIELDS maitred_list_promotions_request_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_list_promotions_request, provider), MAITRE_ALONE, NULL},
     {2, sizeof (uint32_t), offsetof (struct maitred_list_promotions_request, page_size), offsetof (struct maitred_list_promotions_request, has_page_size), NULL},
@@ -7192,8 +7397,9 @@ MAITRE_FIELDS maitred_patch_provider_request_fields[] = {
     {261, sizeof (enum maitred_provider_notify), offsetof (struct maitred_patch_provider_request, notify), MAITRE_ALONE, NULL},
     {262, sizeof (const char *), offsetof (struct maitred_patch_provider_request, language), MAITRE_ALONE, NULL},
     {263, sizeof (uint32_t), offsetof (struct maitred_patch_provider_request, reminder_hours), offsetof (struct maitred_patch_provider_request, has_reminder_hours), NULL},
+    {330, sizeof (const char *), offsetof (struct maitred_patch_provider_request, embed_origins), offsetof (struct maitred_patch_provider_request, embed_origins_count), NULL},
 };
-MAITRE_LAYOUT maitred_patch_provider_request_layout = {sizeof (struct maitred_patch_provider_request), 22, maitred_patch_provider_request_fields};
+MAITRE_LAYOUT maitred_patch_provider_request_layout = {sizeof (struct maitred_patch_provider_request), 23, maitred_patch_provider_request_fields};
 MAITRE_FIELDS maitred_patch_offer_request_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_patch_offer_request, offer), MAITRE_ALONE, NULL},
     {2, sizeof (struct maitre_id), offsetof (struct maitred_patch_offer_request, provider), MAITRE_ALONE, NULL},
@@ -7493,6 +7699,15 @@ MAITRED_CALL (maitred_catalog_list, "catalog.List", maitred_catalog_list_request
 MAITRED_LIST (maitred_providers, "catalog.List", 1, maitred_catalog_list_request, maitred_catalog_list_reply, struct maitred_provider)
 MAITRED_LIST (maitred_offers, "catalog.List", 2, maitred_catalog_list_request, maitred_catalog_list_reply, struct maitred_offer)
 
+/* Opens a business that the caller owns, if the operator's policy allows it.
+ * who: users whom the policy allows, staff, operators; touches: a new provider, its owner's membership */
+MAITRED_CALL (maitred_catalog_open_provider, "catalog.OpenProvider", maitred_open_provider_request, maitred_put_reply)
+
+/* Lists or searches accounts, in no particular order. For operators.
+ * who: operators; touches: reads users */
+MAITRED_CALL (maitred_auth_list_users, "auth.ListUsers", maitred_list_users_request, maitred_list_users_reply)
+MAITRED_LIST (maitred_users, "auth.ListUsers", 1, maitred_list_users_request, maitred_list_users_reply, struct maitred_user_row)
+
 /* Makes users and API keys members of a provider, or gives them another role.
  * who: the provider's owner, operators; touches: the provider's members */
 MAITRED_CALL (maitred_catalog_add_members, "catalog.AddMembers", maitred_add_members_request, maitred_add_members_reply)
@@ -7683,6 +7898,27 @@ MAITRED_CALL (maitred_events_tell, "events.Tell", maitred_events_tell_request, m
 /* who: the nodes; touches: reads where somebody's things are */
 MAITRED_CALL (maitred_events_places, "events.Places", maitred_events_places_request, maitred_events_places_reply)
 
+/* Returns who may open a business, whether the caller may, and the caller's application.
+ * who: anybody; touches: reads the policy and the caller's application */
+MAITRED_CALL (maitred_catalog_get_signup, "catalog.GetSignup", maitred_empty, maitred_signup_reply)
+
+/* Sets who may open a business. For operators.
+ * who: operators; touches: the policy */
+MAITRED_CALL (maitred_catalog_set_signup, "catalog.SetSignup", maitred_set_signup_request, maitred_signup_reply)
+
+/* Applies for approval to open a business. It replaces the caller's pending or declined application.
+ * who: users; touches: the caller's application */
+MAITRED_CALL (maitred_catalog_apply, "catalog.Apply", maitred_apply_request, maitred_application)
+
+/* Approves, declines or deletes an application. For operators; applicants can delete their own.
+ * who: operators, the applicant to delete it; touches: an application */
+MAITRED_CALL (maitred_catalog_decide_application, "catalog.DecideApplication", maitred_decide_application_request, maitred_decide_application_reply)
+
+/* Lists applications. For operators.
+ * who: operators; touches: reads applications */
+MAITRED_CALL (maitred_catalog_list_applications, "catalog.ListApplications", maitred_list_applications_request, maitred_list_applications_reply)
+MAITRED_LIST (maitred_applications, "catalog.ListApplications", 1, maitred_list_applications_request, maitred_list_applications_reply, struct maitred_application)
+
 /* who: the nodes; touches: takes units of this shard's offers for a reservation of another */
 MAITRED_CALL (maitred_txn_prepare, "txn.Prepare", maitred_txn_prepare_request, maitred_txn_prepare_reply)
 
@@ -7697,6 +7933,9 @@ MAITRED_CALL (maitred_txn_look, "txn.Look", maitred_txn_look_request, maitred_tx
 
 /* who: the nodes; touches: gives a waiting reservation what it waits for, if all of it is free */
 MAITRED_CALL (maitred_txn_try, "txn.Try", maitred_txn_try_request, maitred_txn_try_reply)
+
+/* who: nodes; touches: the list of the providers that an account has opened */
+MAITRED_CALL (maitred_catalog_claim_opening, "catalog.ClaimOpening", maitred_claim_opening_request, maitred_empty)
 
 /* Returns the outcome of a request whose response was lost. If the request never arrived, it can no longer be applied.
  * who: anybody of one's own calls, operators of others'; touches: reads an outcome, or fences the id */

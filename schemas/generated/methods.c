@@ -92,6 +92,12 @@ const struct method methods[METHOD_COUNT] = {
     {.name = "catalog.List", .number = 37, .class = METHOD_FANOUT,
      .request = &catalog_list_request_type, .reply = &catalog_list_reply_type,
      .route = ROUTE_NONE, .route_path = "", .route_steps_count = 0},
+    {.name = "catalog.OpenProvider", .number = 38, .class = METHOD_WRITE,
+     .request = &open_provider_request_type, .reply = &put_reply_type,
+     .route = ROUTE_ID, .route_path = "provider", .route_steps_count = 1, .route_steps = {0}, .rules = 3},
+    {.name = "auth.ListUsers", .number = 39, .class = METHOD_FANOUT,
+     .request = &list_users_request_type, .reply = &list_users_reply_type,
+     .route = ROUTE_NONE, .route_path = "", .route_steps_count = 0, .rules = 3},
     {.name = "catalog.AddMembers", .number = 40, .class = METHOD_WRITE,
      .request = &add_members_request_type, .reply = &add_members_reply_type,
      .route = ROUTE_ID, .route_path = "provider", .route_steps_count = 1, .route_steps = {0}, .rules = 2},
@@ -230,6 +236,21 @@ const struct method methods[METHOD_COUNT] = {
     {.name = "events.Places", .number = 98, .class = METHOD_READ,
      .request = &events_places_request_type, .reply = &events_places_reply_type,
      .route = ROUTE_ID, .route_path = "principal", .route_steps_count = 1, .route_steps = {0}, .rules = 2},
+    {.name = "catalog.GetSignup", .number = 99, .class = METHOD_SYSTEM_READ,
+     .request = &empty_type, .reply = &signup_reply_type,
+     .route = ROUTE_NONE, .route_path = "", .route_steps_count = 0, .rules = 3},
+    {.name = "catalog.SetSignup", .number = 100, .class = METHOD_SYSTEM_WRITE,
+     .request = &set_signup_request_type, .reply = &signup_reply_type,
+     .route = ROUTE_NONE, .route_path = "", .route_steps_count = 0, .rules = 3},
+    {.name = "catalog.Apply", .number = 101, .class = METHOD_SYSTEM_WRITE,
+     .request = &apply_request_type, .reply = &application_type,
+     .route = ROUTE_NONE, .route_path = "", .route_steps_count = 0, .rules = 3},
+    {.name = "catalog.DecideApplication", .number = 102, .class = METHOD_SYSTEM_WRITE,
+     .request = &decide_application_request_type, .reply = &decide_application_reply_type,
+     .route = ROUTE_NONE, .route_path = "", .route_steps_count = 0, .rules = 3},
+    {.name = "catalog.ListApplications", .number = 103, .class = METHOD_SYSTEM_READ,
+     .request = &list_applications_request_type, .reply = &list_applications_reply_type,
+     .route = ROUTE_NONE, .route_path = "", .route_steps_count = 0, .rules = 3},
     {.name = "txn.Prepare", .number = 104, .class = METHOD_WRITE,
      .request = &txn_prepare_request_type, .reply = &txn_prepare_reply_type,
      .route = ROUTE_ID, .route_path = "part", .route_steps_count = 1, .route_steps = {0}, .rules = 2},
@@ -245,6 +266,15 @@ const struct method methods[METHOD_COUNT] = {
     {.name = "txn.Try", .number = 108, .class = METHOD_WRITE,
      .request = &txn_try_request_type, .reply = &txn_try_reply_type,
      .route = ROUTE_ID, .route_path = "reservation", .route_steps_count = 1, .route_steps = {0}, .rules = 2},
+    {.name = "catalog.ClaimOpening", .number = 109, .class = METHOD_SYSTEM_WRITE,
+     .request = &claim_opening_request_type, .reply = &empty_type,
+     .route = ROUTE_NONE, .route_path = "", .route_steps_count = 0, .rules = 3},
+    {.name = "cluster.Activity", .number = 110, .class = METHOD_SYSTEM_READ,
+     .request = &empty_type, .reply = &activity_reply_type,
+     .route = ROUTE_NONE, .route_path = "", .route_steps_count = 0, .rules = 3},
+    {.name = "cluster.NoteBackup", .number = 111, .class = METHOD_SYSTEM_WRITE,
+     .request = &note_backup_request_type, .reply = &backup_note_type,
+     .route = ROUTE_NONE, .route_path = "", .route_steps_count = 0, .rules = 3},
     {.name = "call.Outcome", .number = 112, .class = METHOD_WRITE,
      .request = &outcome_request_type, .reply = &outcome_reply_type,
      .route = ROUTE_ID, .route_path = "request_id", .route_steps_count = 1, .route_steps = {0}},
@@ -633,8 +663,8 @@ const struct method methods[METHOD_COUNT] = {
 
 /* Ascending names. */
 static const uint16_t by_name[METHOD_COUNT] = {
-    154, /* address.Report */
-    153, /* address.Validate */
+    164, /* address.Report */
+    163, /* address.Validate */
     0, /* auth.AllowReset */
     17, /* auth.ChangePassword */
     12, /* auth.CreateApiKey */
@@ -643,13 +673,14 @@ static const uint16_t by_name[METHOD_COUNT] = {
     5, /* auth.Erase */
     4, /* auth.Export */
     19, /* auth.FindUser */
-    34, /* auth.ForgotPassword */
-    182, /* auth.GetContact */
+    36, /* auth.ForgotPassword */
+    192, /* auth.GetContact */
     2, /* auth.GetProfile */
     18, /* auth.GetUser */
-    35, /* auth.IssueReset */
+    37, /* auth.IssueReset */
     14, /* auth.ListApiKeys */
     7, /* auth.ListEndedTokens */
+    31, /* auth.ListUsers */
     20, /* auth.Lock */
     9, /* auth.Login */
     1, /* auth.RedeemReset */
@@ -662,186 +693,195 @@ static const uint16_t by_name[METHOD_COUNT] = {
     10, /* auth.SetRole */
     6, /* auth.WebKeys */
     11, /* auth.WhoAmI */
-    36, /* avail.Check */
-    38, /* avail.FindCommon */
-    40, /* avail.FindTable */
-    37, /* avail.ListFree */
-    39, /* avail.Search */
-    160, /* calendar.Add */
-    167, /* calendar.Conflicts */
-    168, /* calendar.Dismiss */
-    181, /* calendar.Export */
-    165, /* calendar.Fetch */
-    163, /* calendar.Get */
-    164, /* calendar.List */
-    162, /* calendar.Remove */
-    166, /* calendar.Sync */
-    161, /* calendar.Update */
-    81, /* call.Outcome */
-    82, /* call.TakeKey */
-    30, /* catalog.AddMembers */
+    38, /* avail.Check */
+    40, /* avail.FindCommon */
+    42, /* avail.FindTable */
+    39, /* avail.ListFree */
+    41, /* avail.Search */
+    170, /* calendar.Add */
+    177, /* calendar.Conflicts */
+    178, /* calendar.Dismiss */
+    191, /* calendar.Export */
+    175, /* calendar.Fetch */
+    173, /* calendar.Get */
+    174, /* calendar.List */
+    172, /* calendar.Remove */
+    176, /* calendar.Sync */
+    171, /* calendar.Update */
+    91, /* call.Outcome */
+    92, /* call.TakeKey */
+    32, /* catalog.AddMembers */
     27, /* catalog.AdjustCapacity */
-    207, /* catalog.ArchiveOffer */
-    206, /* catalog.ClaimShortName */
-    156, /* catalog.DeletePromotion */
-    203, /* catalog.FindShortName */
+    80, /* catalog.Apply */
+    217, /* catalog.ArchiveOffer */
+    88, /* catalog.ClaimOpening */
+    216, /* catalog.ClaimShortName */
+    81, /* catalog.DecideApplication */
+    166, /* catalog.DeletePromotion */
+    213, /* catalog.FindShortName */
     28, /* catalog.Get */
-    192, /* catalog.GetDays */
+    202, /* catalog.GetDays */
+    78, /* catalog.GetSignup */
     29, /* catalog.List */
-    32, /* catalog.ListMembers */
-    33, /* catalog.ListMissingMembers */
-    157, /* catalog.ListPromotions */
-    204, /* catalog.ListShortNames */
-    195, /* catalog.PatchOffer */
-    194, /* catalog.PatchProvider */
-    205, /* catalog.PrepareShortName */
+    82, /* catalog.ListApplications */
+    34, /* catalog.ListMembers */
+    35, /* catalog.ListMissingMembers */
+    167, /* catalog.ListPromotions */
+    214, /* catalog.ListShortNames */
+    30, /* catalog.OpenProvider */
+    205, /* catalog.PatchOffer */
+    204, /* catalog.PatchProvider */
+    215, /* catalog.PrepareShortName */
     25, /* catalog.PutOffer */
-    155, /* catalog.PutPromotion */
+    165, /* catalog.PutPromotion */
     24, /* catalog.PutProvider */
-    202, /* catalog.ReleaseShortName */
-    31, /* catalog.RemoveMember */
-    208, /* catalog.RestoreOffer */
-    191, /* catalog.SetDays */
-    41, /* catalog.SetHours */
+    212, /* catalog.ReleaseShortName */
+    33, /* catalog.RemoveMember */
+    218, /* catalog.RestoreOffer */
+    201, /* catalog.SetDays */
+    43, /* catalog.SetHours */
     26, /* catalog.SetOfferState */
-    201, /* catalog.SetShortName */
-    100, /* cluster.BindFolder */
-    116, /* cluster.ChangeKeyring */
-    114, /* cluster.ChangeKeys */
-    105, /* cluster.InjectFault */
-    108, /* cluster.Invite */
-    113, /* cluster.Join */
-    121, /* cluster.KeepNode */
-    115, /* cluster.Keyring */
-    94, /* cluster.Members */
-    101, /* cluster.NoteMoves */
-    122, /* cluster.PauseMoves */
-    99, /* cluster.Placement */
-    112, /* cluster.RemoveNode */
-    98, /* cluster.ReplaceNode */
-    95, /* cluster.Ring */
-    107, /* cluster.SetDown */
-    104, /* cluster.SnapshotClose */
-    102, /* cluster.SnapshotOpen */
-    103, /* cluster.SnapshotRead */
-    111, /* cluster.SnapshotRecount */
-    93, /* cluster.Status */
-    97, /* cluster.TransferLeader */
-    106, /* cluster.Upgrade */
-    96, /* cluster.Where */
-    75, /* events.Places */
-    73, /* events.Read */
-    74, /* events.Tell */
-    109, /* health.Check */
-    143, /* hook.Disable */
-    148, /* hook.List */
-    146, /* hook.Put */
-    147, /* hook.Remove */
-    133, /* invoice.Create */
-    135, /* invoice.Credit */
-    136, /* invoice.Get */
-    137, /* invoice.List */
-    134, /* invoice.Preview */
-    67, /* menu.Get */
-    70, /* menu.Pause */
-    68, /* menu.SetSoldOut */
-    69, /* menu.SetStock */
-    129, /* message.Ack */
-    126, /* message.AddPeople */
-    60, /* message.ContactProvider */
-    124, /* message.FindPerson */
-    131, /* message.Get */
-    127, /* message.Leave */
-    132, /* message.List */
-    130, /* message.Read */
-    128, /* message.Send */
-    125, /* message.Start */
-    63, /* order.Advance */
-    66, /* order.Change */
-    72, /* order.Find */
-    64, /* order.Get */
-    65, /* order.List */
-    71, /* order.ListDue */
-    62, /* order.Place */
-    61, /* order.Quote */
-    184, /* order.Update */
-    174, /* pay.Bill */
-    170, /* pay.Cancel */
-    169, /* pay.Create */
-    180, /* pay.Draw */
-    179, /* pay.Enter */
-    173, /* pay.Get */
-    119, /* pay.GetCardAccount */
-    175, /* pay.List */
-    123, /* pay.ListMarks */
-    176, /* pay.Receipts */
-    117, /* pay.Reconcile */
-    171, /* pay.Refund */
-    177, /* pay.Report */
-    172, /* pay.Resolve */
-    120, /* pay.SaveMark */
-    118, /* pay.SetCardAccount */
-    178, /* pay.Statement */
-    196, /* photo.Create */
-    199, /* photo.Delete */
-    200, /* photo.Read */
-    198, /* photo.Update */
-    197, /* photo.Write */
-    110, /* reflect.Schema */
-    150, /* report.Covers */
-    149, /* report.Occupancy */
-    151, /* report.Sales */
-    152, /* report.Takings */
-    50, /* reserve.Cancel */
-    56, /* reserve.CheckIn */
-    57, /* reserve.CheckOut */
-    48, /* reserve.Confirm */
-    47, /* reserve.Create */
-    55, /* reserve.Decide */
-    52, /* reserve.Get */
-    59, /* reserve.GuestKey */
-    53, /* reserve.List */
-    51, /* reserve.Move */
-    58, /* reserve.NoShow */
-    158, /* reserve.PostCharge */
-    54, /* reserve.Prolong */
-    185, /* reserve.Quote */
-    187, /* reserve.QuoteCancel */
-    186, /* reserve.QuoteMove */
-    190, /* reserve.Reinstate */
-    49, /* reserve.Release */
-    189, /* reserve.Undo */
-    183, /* reserve.Update */
-    159, /* reserve.VoidCharge */
-    193, /* reserve.WaiveFee */
-    44, /* tables.Combinations */
-    42, /* tables.Combine */
-    46, /* tables.Covers */
-    45, /* tables.Seat */
-    43, /* tables.Separate */
-    77, /* txn.Follow */
-    79, /* txn.Look */
-    76, /* txn.Prepare */
-    188, /* txn.Quote */
-    78, /* txn.Settle */
-    80, /* txn.Try */
-    83, /* units.Add */
-    87, /* units.Assign */
-    89, /* units.Block */
-    91, /* units.Clean */
-    86, /* units.List */
-    88, /* units.Lock */
-    92, /* units.Plan */
-    85, /* units.Remove */
-    90, /* units.Unblock */
-    84, /* units.Update */
-    138, /* work.Lead */
-    141, /* work.List */
-    145, /* work.Missed */
-    139, /* work.Open */
-    144, /* work.Reminders */
-    142, /* work.Retry */
-    140, /* work.Save */
+    211, /* catalog.SetShortName */
+    79, /* catalog.SetSignup */
+    89, /* cluster.Activity */
+    110, /* cluster.BindFolder */
+    126, /* cluster.ChangeKeyring */
+    124, /* cluster.ChangeKeys */
+    115, /* cluster.InjectFault */
+    118, /* cluster.Invite */
+    123, /* cluster.Join */
+    131, /* cluster.KeepNode */
+    125, /* cluster.Keyring */
+    104, /* cluster.Members */
+    90, /* cluster.NoteBackup */
+    111, /* cluster.NoteMoves */
+    132, /* cluster.PauseMoves */
+    109, /* cluster.Placement */
+    122, /* cluster.RemoveNode */
+    108, /* cluster.ReplaceNode */
+    105, /* cluster.Ring */
+    117, /* cluster.SetDown */
+    114, /* cluster.SnapshotClose */
+    112, /* cluster.SnapshotOpen */
+    113, /* cluster.SnapshotRead */
+    121, /* cluster.SnapshotRecount */
+    103, /* cluster.Status */
+    107, /* cluster.TransferLeader */
+    116, /* cluster.Upgrade */
+    106, /* cluster.Where */
+    77, /* events.Places */
+    75, /* events.Read */
+    76, /* events.Tell */
+    119, /* health.Check */
+    153, /* hook.Disable */
+    158, /* hook.List */
+    156, /* hook.Put */
+    157, /* hook.Remove */
+    143, /* invoice.Create */
+    145, /* invoice.Credit */
+    146, /* invoice.Get */
+    147, /* invoice.List */
+    144, /* invoice.Preview */
+    69, /* menu.Get */
+    72, /* menu.Pause */
+    70, /* menu.SetSoldOut */
+    71, /* menu.SetStock */
+    139, /* message.Ack */
+    136, /* message.AddPeople */
+    62, /* message.ContactProvider */
+    134, /* message.FindPerson */
+    141, /* message.Get */
+    137, /* message.Leave */
+    142, /* message.List */
+    140, /* message.Read */
+    138, /* message.Send */
+    135, /* message.Start */
+    65, /* order.Advance */
+    68, /* order.Change */
+    74, /* order.Find */
+    66, /* order.Get */
+    67, /* order.List */
+    73, /* order.ListDue */
+    64, /* order.Place */
+    63, /* order.Quote */
+    194, /* order.Update */
+    184, /* pay.Bill */
+    180, /* pay.Cancel */
+    179, /* pay.Create */
+    190, /* pay.Draw */
+    189, /* pay.Enter */
+    183, /* pay.Get */
+    129, /* pay.GetCardAccount */
+    185, /* pay.List */
+    133, /* pay.ListMarks */
+    186, /* pay.Receipts */
+    127, /* pay.Reconcile */
+    181, /* pay.Refund */
+    187, /* pay.Report */
+    182, /* pay.Resolve */
+    130, /* pay.SaveMark */
+    128, /* pay.SetCardAccount */
+    188, /* pay.Statement */
+    206, /* photo.Create */
+    209, /* photo.Delete */
+    210, /* photo.Read */
+    208, /* photo.Update */
+    207, /* photo.Write */
+    120, /* reflect.Schema */
+    160, /* report.Covers */
+    159, /* report.Occupancy */
+    161, /* report.Sales */
+    162, /* report.Takings */
+    52, /* reserve.Cancel */
+    58, /* reserve.CheckIn */
+    59, /* reserve.CheckOut */
+    50, /* reserve.Confirm */
+    49, /* reserve.Create */
+    57, /* reserve.Decide */
+    54, /* reserve.Get */
+    61, /* reserve.GuestKey */
+    55, /* reserve.List */
+    53, /* reserve.Move */
+    60, /* reserve.NoShow */
+    168, /* reserve.PostCharge */
+    56, /* reserve.Prolong */
+    195, /* reserve.Quote */
+    197, /* reserve.QuoteCancel */
+    196, /* reserve.QuoteMove */
+    200, /* reserve.Reinstate */
+    51, /* reserve.Release */
+    199, /* reserve.Undo */
+    193, /* reserve.Update */
+    169, /* reserve.VoidCharge */
+    203, /* reserve.WaiveFee */
+    46, /* tables.Combinations */
+    44, /* tables.Combine */
+    48, /* tables.Covers */
+    47, /* tables.Seat */
+    45, /* tables.Separate */
+    84, /* txn.Follow */
+    86, /* txn.Look */
+    83, /* txn.Prepare */
+    198, /* txn.Quote */
+    85, /* txn.Settle */
+    87, /* txn.Try */
+    93, /* units.Add */
+    97, /* units.Assign */
+    99, /* units.Block */
+    101, /* units.Clean */
+    96, /* units.List */
+    98, /* units.Lock */
+    102, /* units.Plan */
+    95, /* units.Remove */
+    100, /* units.Unblock */
+    94, /* units.Update */
+    148, /* work.Lead */
+    151, /* work.List */
+    155, /* work.Missed */
+    149, /* work.Open */
+    154, /* work.Reminders */
+    152, /* work.Retry */
+    150, /* work.Save */
 };
 
 /* Index plus one; 0 is no method. */
@@ -876,185 +916,195 @@ static const uint16_t by_number[METHOD_NUMBER_MAX + 1] = {
     [35] = 28,
     [36] = 29,
     [37] = 30,
-    [40] = 31,
-    [41] = 32,
-    [42] = 33,
-    [43] = 34,
-    [44] = 35,
-    [45] = 36,
-    [48] = 37,
-    [49] = 38,
-    [50] = 39,
-    [51] = 40,
-    [52] = 41,
-    [53] = 42,
-    [54] = 43,
-    [55] = 44,
-    [56] = 45,
-    [57] = 46,
-    [58] = 47,
-    [64] = 48,
-    [65] = 49,
-    [66] = 50,
-    [67] = 51,
-    [68] = 52,
-    [69] = 53,
-    [70] = 54,
-    [71] = 55,
-    [72] = 56,
-    [73] = 57,
-    [74] = 58,
-    [75] = 59,
-    [76] = 60,
-    [77] = 61,
-    [80] = 62,
-    [81] = 63,
-    [82] = 64,
-    [83] = 65,
-    [84] = 66,
-    [85] = 67,
-    [86] = 68,
-    [87] = 69,
-    [88] = 70,
-    [89] = 71,
-    [90] = 72,
-    [91] = 73,
-    [96] = 74,
-    [97] = 75,
-    [98] = 76,
-    [104] = 77,
-    [105] = 78,
-    [106] = 79,
-    [107] = 80,
-    [108] = 81,
-    [112] = 82,
-    [113] = 83,
-    [114] = 84,
-    [115] = 85,
-    [116] = 86,
-    [117] = 87,
-    [118] = 88,
-    [119] = 89,
-    [120] = 90,
-    [121] = 91,
-    [122] = 92,
-    [123] = 93,
-    [128] = 94,
-    [129] = 95,
-    [130] = 96,
-    [131] = 97,
-    [132] = 98,
-    [133] = 99,
-    [134] = 100,
-    [135] = 101,
-    [136] = 102,
-    [137] = 103,
-    [138] = 104,
-    [139] = 105,
-    [140] = 106,
-    [141] = 107,
-    [142] = 108,
-    [143] = 109,
-    [144] = 110,
-    [145] = 111,
-    [146] = 112,
-    [147] = 113,
-    [148] = 114,
-    [149] = 115,
-    [150] = 116,
-    [151] = 117,
-    [152] = 118,
-    [153] = 119,
-    [154] = 120,
-    [155] = 121,
-    [156] = 122,
-    [157] = 123,
-    [158] = 124,
-    [160] = 125,
-    [161] = 126,
-    [162] = 127,
-    [163] = 128,
-    [164] = 129,
-    [165] = 130,
-    [166] = 131,
-    [167] = 132,
-    [168] = 133,
-    [169] = 134,
-    [170] = 135,
-    [171] = 136,
-    [172] = 137,
-    [173] = 138,
-    [176] = 139,
-    [177] = 140,
-    [178] = 141,
-    [179] = 142,
-    [180] = 143,
-    [181] = 144,
-    [182] = 145,
-    [183] = 146,
-    [184] = 147,
-    [185] = 148,
-    [186] = 149,
-    [187] = 150,
-    [188] = 151,
-    [189] = 152,
-    [190] = 153,
-    [192] = 154,
-    [193] = 155,
-    [194] = 156,
-    [195] = 157,
-    [196] = 158,
-    [197] = 159,
-    [198] = 160,
-    [199] = 161,
-    [200] = 162,
-    [201] = 163,
-    [202] = 164,
-    [203] = 165,
-    [204] = 166,
-    [205] = 167,
-    [206] = 168,
-    [207] = 169,
-    [208] = 170,
-    [209] = 171,
-    [210] = 172,
-    [211] = 173,
-    [212] = 174,
-    [213] = 175,
-    [214] = 176,
-    [215] = 177,
-    [216] = 178,
-    [217] = 179,
-    [218] = 180,
-    [219] = 181,
-    [220] = 182,
-    [224] = 183,
-    [225] = 184,
-    [226] = 185,
-    [228] = 186,
-    [229] = 187,
-    [230] = 188,
-    [231] = 189,
-    [232] = 190,
-    [233] = 191,
-    [234] = 192,
-    [235] = 193,
-    [236] = 194,
-    [240] = 195,
-    [241] = 196,
-    [242] = 197,
-    [243] = 198,
-    [244] = 199,
-    [245] = 200,
-    [246] = 201,
-    [247] = 202,
-    [248] = 203,
-    [249] = 204,
-    [250] = 205,
-    [251] = 206,
-    [252] = 207,
-    [253] = 208,
-    [254] = 209,
+    [38] = 31,
+    [39] = 32,
+    [40] = 33,
+    [41] = 34,
+    [42] = 35,
+    [43] = 36,
+    [44] = 37,
+    [45] = 38,
+    [48] = 39,
+    [49] = 40,
+    [50] = 41,
+    [51] = 42,
+    [52] = 43,
+    [53] = 44,
+    [54] = 45,
+    [55] = 46,
+    [56] = 47,
+    [57] = 48,
+    [58] = 49,
+    [64] = 50,
+    [65] = 51,
+    [66] = 52,
+    [67] = 53,
+    [68] = 54,
+    [69] = 55,
+    [70] = 56,
+    [71] = 57,
+    [72] = 58,
+    [73] = 59,
+    [74] = 60,
+    [75] = 61,
+    [76] = 62,
+    [77] = 63,
+    [80] = 64,
+    [81] = 65,
+    [82] = 66,
+    [83] = 67,
+    [84] = 68,
+    [85] = 69,
+    [86] = 70,
+    [87] = 71,
+    [88] = 72,
+    [89] = 73,
+    [90] = 74,
+    [91] = 75,
+    [96] = 76,
+    [97] = 77,
+    [98] = 78,
+    [99] = 79,
+    [100] = 80,
+    [101] = 81,
+    [102] = 82,
+    [103] = 83,
+    [104] = 84,
+    [105] = 85,
+    [106] = 86,
+    [107] = 87,
+    [108] = 88,
+    [109] = 89,
+    [110] = 90,
+    [111] = 91,
+    [112] = 92,
+    [113] = 93,
+    [114] = 94,
+    [115] = 95,
+    [116] = 96,
+    [117] = 97,
+    [118] = 98,
+    [119] = 99,
+    [120] = 100,
+    [121] = 101,
+    [122] = 102,
+    [123] = 103,
+    [128] = 104,
+    [129] = 105,
+    [130] = 106,
+    [131] = 107,
+    [132] = 108,
+    [133] = 109,
+    [134] = 110,
+    [135] = 111,
+    [136] = 112,
+    [137] = 113,
+    [138] = 114,
+    [139] = 115,
+    [140] = 116,
+    [141] = 117,
+    [142] = 118,
+    [143] = 119,
+    [144] = 120,
+    [145] = 121,
+    [146] = 122,
+    [147] = 123,
+    [148] = 124,
+    [149] = 125,
+    [150] = 126,
+    [151] = 127,
+    [152] = 128,
+    [153] = 129,
+    [154] = 130,
+    [155] = 131,
+    [156] = 132,
+    [157] = 133,
+    [158] = 134,
+    [160] = 135,
+    [161] = 136,
+    [162] = 137,
+    [163] = 138,
+    [164] = 139,
+    [165] = 140,
+    [166] = 141,
+    [167] = 142,
+    [168] = 143,
+    [169] = 144,
+    [170] = 145,
+    [171] = 146,
+    [172] = 147,
+    [173] = 148,
+    [176] = 149,
+    [177] = 150,
+    [178] = 151,
+    [179] = 152,
+    [180] = 153,
+    [181] = 154,
+    [182] = 155,
+    [183] = 156,
+    [184] = 157,
+    [185] = 158,
+    [186] = 159,
+    [187] = 160,
+    [188] = 161,
+    [189] = 162,
+    [190] = 163,
+    [192] = 164,
+    [193] = 165,
+    [194] = 166,
+    [195] = 167,
+    [196] = 168,
+    [197] = 169,
+    [198] = 170,
+    [199] = 171,
+    [200] = 172,
+    [201] = 173,
+    [202] = 174,
+    [203] = 175,
+    [204] = 176,
+    [205] = 177,
+    [206] = 178,
+    [207] = 179,
+    [208] = 180,
+    [209] = 181,
+    [210] = 182,
+    [211] = 183,
+    [212] = 184,
+    [213] = 185,
+    [214] = 186,
+    [215] = 187,
+    [216] = 188,
+    [217] = 189,
+    [218] = 190,
+    [219] = 191,
+    [220] = 192,
+    [224] = 193,
+    [225] = 194,
+    [226] = 195,
+    [228] = 196,
+    [229] = 197,
+    [230] = 198,
+    [231] = 199,
+    [232] = 200,
+    [233] = 201,
+    [234] = 202,
+    [235] = 203,
+    [236] = 204,
+    [240] = 205,
+    [241] = 206,
+    [242] = 207,
+    [243] = 208,
+    [244] = 209,
+    [245] = 210,
+    [246] = 211,
+    [247] = 212,
+    [248] = 213,
+    [249] = 214,
+    [250] = 215,
+    [251] = 216,
+    [252] = 217,
+    [253] = 218,
+    [254] = 219,
 };
 
 const struct method *method_by_name (struct bytes name)

@@ -27,6 +27,7 @@
 #include "schemas/generated/report.h"
 #include "schemas/generated/reserve.h"
 #include "schemas/generated/short_name.h"
+#include "schemas/generated/signup.h"
 #include "schemas/generated/tables.h"
 #include "schemas/generated/txn.h"
 #include "schemas/generated/units.h"
@@ -63,6 +64,8 @@ enum method_number {
     METHOD_NUMBER_CATALOG_ADJUST_CAPACITY = 35,
     METHOD_NUMBER_CATALOG_GET = 36,
     METHOD_NUMBER_CATALOG_LIST = 37,
+    METHOD_NUMBER_CATALOG_OPEN_PROVIDER = 38,
+    METHOD_NUMBER_AUTH_LIST_USERS = 39,
     METHOD_NUMBER_CATALOG_ADD_MEMBERS = 40,
     METHOD_NUMBER_CATALOG_REMOVE_MEMBER = 41,
     METHOD_NUMBER_CATALOG_LIST_MEMBERS = 42,
@@ -109,11 +112,19 @@ enum method_number {
     METHOD_NUMBER_EVENTS_READ = 96,
     METHOD_NUMBER_EVENTS_TELL = 97,
     METHOD_NUMBER_EVENTS_PLACES = 98,
+    METHOD_NUMBER_CATALOG_GET_SIGNUP = 99,
+    METHOD_NUMBER_CATALOG_SET_SIGNUP = 100,
+    METHOD_NUMBER_CATALOG_APPLY = 101,
+    METHOD_NUMBER_CATALOG_DECIDE_APPLICATION = 102,
+    METHOD_NUMBER_CATALOG_LIST_APPLICATIONS = 103,
     METHOD_NUMBER_TXN_PREPARE = 104,
     METHOD_NUMBER_TXN_FOLLOW = 105,
     METHOD_NUMBER_TXN_SETTLE = 106,
     METHOD_NUMBER_TXN_LOOK = 107,
     METHOD_NUMBER_TXN_TRY = 108,
+    METHOD_NUMBER_CATALOG_CLAIM_OPENING = 109,
+    METHOD_NUMBER_CLUSTER_ACTIVITY = 110,
+    METHOD_NUMBER_CLUSTER_NOTE_BACKUP = 111,
     METHOD_NUMBER_CALL_OUTCOME = 112,
     METHOD_NUMBER_CALL_TAKE_KEY = 113,
     METHOD_NUMBER_UNITS_ADD = 114,
@@ -247,7 +258,7 @@ enum method_number {
 #define METHOD_NUMBER_MAX 254
 
 /* Every method, ascending numbers. */
-#define METHOD_COUNT 209
+#define METHOD_COUNT 219
 extern const struct method methods[METHOD_COUNT];
 
 /* The method of that name ("reserve.Create", exact case), or NULL. */

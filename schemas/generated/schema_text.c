@@ -30,6 +30,7 @@
 #include "schemas/generated/reserve.h"
 #include "schemas/generated/shard.h"
 #include "schemas/generated/short_name.h"
+#include "schemas/generated/signup.h"
 #include "schemas/generated/tables.h"
 #include "schemas/generated/terms.h"
 #include "schemas/generated/token.h"
@@ -246,6 +247,26 @@ const char schema_text[] =
     "  ? &(display_name: 5) => name-text,\n"
     "  ? &(locked: 6) => bool,\n"
     "}\n"
+    "list-users-request = {\n"
+    "  ? &(text: 1) => tstr .size (1..120),\n"
+    "  ? &(role: 2) => role,\n"
+    "  ? &(locked: 3) => bool,\n"
+    "  ? &(page_size: 4) => page-size,\n"
+    "  ? &(page_token: 5) => page-token,\n"
+    "}\n"
+    "user-row = {\n"
+    "  &(user: 1) => own-id,\n"
+    "  &(login: 2) => login-text,\n"
+    "  &(roles: 3) => role-set,\n"
+    "  &(created_ms: 4) => time-ms,\n"
+    "  &(locked: 5) => bool,\n"
+    "  ? &(name: 6) => name-text,\n"
+    "  ? &(email: 7) => tstr .size (0..254),\n"
+    "}\n"
+    "list-users-reply = {\n"
+    "  &(users: 1) => [0*1000 user-row],\n"
+    "  ? &(page_token: 2) => page-token,\n"
+    "}\n"
     "ended-tokens = {\n"
     "  &(id: 1) => principal-id,\n"
     "  &(said_ms: 2) => time-ms,\n"
@@ -355,6 +376,7 @@ const char schema_text[] =
     "method-auth-change-password = [ \"auth.ChangePassword\", 25, change-password-request, change-password-reply, \"write\", \"login:login\" ]\n"
     "method-auth-get-user = [ \"auth.GetUser\", 26, get-user-request, get-user-reply, \"read\", \"id:user\" ] .feature \"rules-2\"\n"
     "method-auth-find-user = [ \"auth.FindUser\", 27, find-user-request, get-user-reply, \"read\", \"login:login\" ] .feature \"rules-2\"\n"
+    "method-auth-list-users = [ \"auth.ListUsers\", 39, list-users-request, list-users-reply, \"fanout\", \"none\" ] .feature \"rules-3\"\n"
     "method-auth-lock = [ \"auth.Lock\", 28, lock-request, set-role-reply, \"write\", \"login:login\" ] .feature \"rules-2\"\n"
     "method-auth-reset-password = [ \"auth.ResetPassword\", 29, reset-password-request, change-password-reply, \"write\", \"login:login\" ] .feature \"rules-2\"\n"
     "method-auth-allow-reset = [ \"auth.AllowReset\", 8, allow-reset-request, allow-reset-reply, \"write\", \"login:login\" ] .feature \"rules-2\"\n"
@@ -381,6 +403,7 @@ const char schema_text[] =
     "web-set-profile = [ \"PUT /v1/users/{login}/profile\", \"auth.SetProfile\", \"\", \"\" ]\n"
     "web-delete-user = [ \"DELETE /v1/users/{login}\", \"auth.DeleteUser\", \"\", \"\" ]\n"
     "web-find-user = [ \"GET /v1/users/{login}\", \"auth.FindUser\", \"\", \"\" ]\n"
+    "web-list-users = [ \"GET /v1/users\", \"auth.ListUsers\", \"\", \"users\" ]\n"
     "web-get-user = [ \"GET /v1/principals/{id}\", \"auth.GetUser\", \"\", \"\" ]\n"
     "web-who-am-i = [ \"GET /v1/me\", \"auth.WhoAmI\", \"\", \"\" ]\n"
     "web-web-keys = [ \"GET /.well-known/jwks.json\", \"auth.WebKeys\", \"\", \"keys\" ]\n"
@@ -514,10 +537,24 @@ const char schema_text[] =
     "  &(digest: 6) => bstr .size 32,\n"
     "  &(node: 7) => 1..65535,\n"
     "}\n"
+    "backup-note = {\n"
+    "  &(ended_ms: 1) => time-ms,\n"
+    "  &(bytes: 2) => uint,\n"
+    "}\n"
+    "note-backup-request = {\n"
+    "  &(bytes: 1) => 0..9007199254740991,\n"
+    "}\n"
+    "activity-reply = {\n"
+    "  &(worker_active: 1) => bool,\n"
+    "  ? &(last_backup: 2) => backup-note,\n"
+    "}\n"
+    "method-cluster-note-backup = [ \"cluster.NoteBackup\", 111, note-backup-request, backup-note, \"system-write\", \"none\" ] .feature \"rules-3\"\n"
+    "method-cluster-activity = [ \"cluster.Activity\", 110, empty, activity-reply, \"system-read\", \"none\" ] .feature \"rules-3\"\n"
     "method-cluster-snapshot-open = [ \"cluster.SnapshotOpen\", 137, snapshot-open-request, snapshot-open-reply, \"local\", \"none\" ]\n"
     "method-cluster-snapshot-read = [ \"cluster.SnapshotRead\", 138, snapshot-read-request, snapshot-read-reply, \"local\", \"none\" ]\n"
     "method-cluster-snapshot-recount = [ \"cluster.SnapshotRecount\", 146, snapshot-recount-request, snapshot-recount-reply, \"local\", \"none\" ]\n"
     "method-cluster-snapshot-close = [ \"cluster.SnapshotClose\", 139, snapshot-close-request, snapshot-close-reply, \"local\", \"none\" ]\n"
+    "web-cluster-activity = [ \"GET /v1/cluster/activity\", \"cluster.Activity\", \"\", \"\" ]\n"
     "; ---- calendar.cddl\n"
     "calendar-name = tstr .size (1..60)\n"
     "calendar-url = tstr .size (0..1000)\n"
@@ -765,6 +802,7 @@ const char schema_text[] =
     "}\n"
     "short-name-text = tstr .size (1..64)\n"
     "telephone-text = tstr .size (1..40)\n"
+    "origin-text = tstr .size (1..200)\n"
     "provider = {\n"
     "  &(provider: 1) => own-id,\n"
     "  &(kind: 2) => provider-kind,\n"
@@ -791,6 +829,7 @@ const char schema_text[] =
     "  ? &(notify: 261) => provider-notify .feature \"rules-3\",\n"
     "  ? &(language: 262) => tstr .size (2..35) .feature \"rules-3\",\n"
     "  ? &(reminder_hours: 263) => 0..336 .feature \"rules-3\",\n"
+    "  ? &(embed_origins: 330) => [0*10 origin-text] .feature \"rules-3\",\n"
     "}\n"
     "provider-notify = &(all: 1, requests: 2, none: 3)\n"
     "policy = {\n"
@@ -925,6 +964,7 @@ const char schema_text[] =
     "  ? &(notify: 261) => provider-notify .feature \"rules-3\",\n"
     "  ? &(language: 262) => tstr .size (2..35) .feature \"rules-3\",\n"
     "  ? &(reminder_hours: 263) => 0..336 .feature \"rules-3\",\n"
+    "  ? &(embed_origins: 330) => [0*10 origin-text] .feature \"rules-3\",\n"
     "}\n"
     "put-reply = {\n"
     "  &(id: 1) => entity-id,\n"
@@ -985,6 +1025,7 @@ const char schema_text[] =
     "  ? &(notify: 261) => provider-notify,\n"
     "  ? &(language: 262) => tstr .size (2..35),\n"
     "  ? &(reminder_hours: 263) => 0..336,\n"
+    "  ? &(embed_origins: 330) => [0*10 origin-text],\n"
     "}\n"
     "delivery-patch = {\n"
     "  ? &(place: 1) => location,\n"
@@ -1183,6 +1224,9 @@ const char schema_text[] =
     "  ? &(bytes_done: 21) => uint,\n"
     "  ? &(bytes_per_s: 22) => uint,\n"
     "  ? &(waits: 23) => tstr .size (0..200),\n"
+    "  ? &(stored_bytes: 330) => uint .feature \"rules-3\",\n"
+    "  ? &(free_bytes: 331) => uint .feature \"rules-3\",\n"
+    "  ? &(clock_ahead_ms: 332) => int .feature \"rules-3\",\n"
     "}\n"
     "cluster-replica = {\n"
     "  &(node: 1) => 1..65535,\n"
@@ -3572,6 +3616,85 @@ const char schema_text[] =
     "web-list-short-names = [ \"GET /v1/providers/{id}/short-names\", \"catalog.ListShortNames\", \"\", \"\" ]\n"
     "web-release-short-name = [ \"DELETE /v1/providers/{id}/short-names/{short_name}\", \"catalog.ReleaseShortName\", \"\", \"\" ]\n"
     "web-find-short-name = [ \"GET /v1/short-names/{short_name}\", \"catalog.FindShortName\", \"\", \"\" ]\n"
+    "; ---- signup.cddl\n"
+    "signup-policy = &(closed: 1, approval: 2, open: 3)\n"
+    "application-state = &(pending: 1, approved: 2, declined: 3)\n"
+    "application-decision = &(approve: 1, decline: 2, delete: 3)\n"
+    "application-note = tstr .size (1..1000)\n"
+    "application = {\n"
+    "  &(user: 1) => principal-id,\n"
+    "  &(kind: 2) => provider-kind,\n"
+    "  &(name: 3) => name-text,\n"
+    "  ? &(note: 4) => application-note,\n"
+    "  &(state: 5) => application-state,\n"
+    "  &(applied_ms: 6) => time-ms,\n"
+    "  ? &(decided_ms: 7) => time-ms,\n"
+    "  ? &(answer: 8) => application-note,\n"
+    "}\n"
+    "signup-settings = {\n"
+    "  &(policy: 1) => signup-policy,\n"
+    "  &(accounts: 2) => uint,\n"
+    "  &(pending: 3) => uint,\n"
+    "}\n"
+    "signup-account = {\n"
+    "  &(providers: 1) => [0*10 entity-id],\n"
+    "  ? &(application: 2) => application,\n"
+    "}\n"
+    "signup-reply = {\n"
+    "  &(policy: 1) => signup-policy,\n"
+    "  &(may_open: 2) => bool,\n"
+    "  ? &(application: 3) => application,\n"
+    "  ? &(pending: 4) => uint,\n"
+    "}\n"
+    "set-signup-request = {\n"
+    "  &(policy: 1) => signup-policy,\n"
+    "}\n"
+    "apply-request = {\n"
+    "  &(kind: 1) => provider-kind,\n"
+    "  &(name: 2) => name-text,\n"
+    "  ? &(note: 3) => application-note,\n"
+    "}\n"
+    "decide-application-request = {\n"
+    "  &(user: 1) => principal-id,\n"
+    "  &(decision: 2) => application-decision,\n"
+    "  ? &(answer: 3) => application-note,\n"
+    "}\n"
+    "decide-application-reply = {\n"
+    "  ? &(application: 1) => application,\n"
+    "}\n"
+    "list-applications-request = {\n"
+    "  ? &(state: 1) => application-state,\n"
+    "  ? &(page_size: 2) => page-size,\n"
+    "  ? &(page_token: 3) => page-token,\n"
+    "}\n"
+    "list-applications-reply = {\n"
+    "  &(applications: 1) => [0*1000 application],\n"
+    "  ? &(page_token: 2) => page-token,\n"
+    "}\n"
+    "open-provider-request = {\n"
+    "  &(provider: 1) => own-id,\n"
+    "  &(kind: 2) => provider-kind,\n"
+    "  &(name: 3) => name-text,\n"
+    "  ? &(group: 4) => name-text,\n"
+    "  ? &(zone: 5) => time-zone,\n"
+    "}\n"
+    "claim-opening-request = {\n"
+    "  &(user: 1) => principal-id,\n"
+    "  &(provider: 2) => entity-id,\n"
+    "}\n"
+    "method-catalog-get-signup = [ \"catalog.GetSignup\", 99, empty, signup-reply, \"system-read\", \"none\" ] .feature \"rules-3\"\n"
+    "method-catalog-set-signup = [ \"catalog.SetSignup\", 100, set-signup-request, signup-reply, \"system-write\", \"none\" ] .feature \"rules-3\"\n"
+    "method-catalog-apply = [ \"catalog.Apply\", 101, apply-request, application, \"system-write\", \"none\" ] .feature \"rules-3\"\n"
+    "method-catalog-decide-application = [ \"catalog.DecideApplication\", 102, decide-application-request, decide-application-reply, \"system-write\", \"none\" ] .feature \"rules-3\"\n"
+    "method-catalog-list-applications = [ \"catalog.ListApplications\", 103, list-applications-request, list-applications-reply, \"system-read\", \"none\" ] .feature \"rules-3\"\n"
+    "method-catalog-open-provider = [ \"catalog.OpenProvider\", 38, open-provider-request, put-reply, \"write\", \"id:provider\" ] .feature \"rules-3\"\n"
+    "method-catalog-claim-opening = [ \"catalog.ClaimOpening\", 109, claim-opening-request, empty, \"system-write\", \"none\" ] .feature \"rules-3\"\n"
+    "web-get-signup = [ \"GET /v1/signup\", \"catalog.GetSignup\", \"\", \"\" ]\n"
+    "web-set-signup = [ \"PUT /v1/signup\", \"catalog.SetSignup\", \"\", \"\" ]\n"
+    "web-apply = [ \"POST /v1/signup/applications\", \"catalog.Apply\", \"\", \"\" ]\n"
+    "web-list-applications = [ \"GET /v1/signup/applications\", \"catalog.ListApplications\", \"\", \"applications\" ]\n"
+    "web-decide-application = [ \"POST /v1/signup/applications/{user}/decision\", \"catalog.DecideApplication\", \"\", \"\" ]\n"
+    "web-open-provider = [ \"POST /v1/signup/providers\", \"catalog.OpenProvider\", \"provider@group\", \"\" ]\n"
     "; ---- tables.cddl\n"
     "table-names = [2*8 unit-name]\n"
     "table-combination = {\n"
@@ -4128,6 +4251,7 @@ const struct codec_type *const codec_types[] = {
     &account_type,
     &ack_messages_reply_type,
     &ack_messages_request_type,
+    &activity_reply_type,
     &actor_type,
     &add_members_reply_type,
     &add_members_request_type,
@@ -4139,6 +4263,8 @@ const struct codec_type *const codec_types[] = {
     &allow_reset_reply_type,
     &allow_reset_request_type,
     &api_key_type,
+    &application_type,
+    &apply_request_type,
     &archive_offer_request_type,
     &avail_check_reply_type,
     &avail_check_request_type,
@@ -4157,6 +4283,7 @@ const struct codec_type *const codec_types[] = {
     &avail_search_request_type,
     &backup_image_type,
     &backup_manifest_type,
+    &backup_note_type,
     &bill_type,
     &bills_type,
     &bind_folder_reply_type,
@@ -4197,6 +4324,7 @@ const struct codec_type *const codec_types[] = {
     &change_password_reply_type,
     &change_password_request_type,
     &child_band_type,
+    &claim_opening_request_type,
     &claim_short_name_request_type,
     &cluster_node_type,
     &cluster_replica_type,
@@ -4209,6 +4337,8 @@ const struct codec_type *const codec_types[] = {
     &create_api_key_reply_type,
     &create_api_key_request_type,
     &day_span_type,
+    &decide_application_reply_type,
+    &decide_application_request_type,
     &delete_promotion_request_type,
     &delete_user_request_type,
     &delivery_type,
@@ -4305,6 +4435,8 @@ const struct codec_type *const codec_types[] = {
     &ledger_entry_type,
     &list_api_keys_reply_type,
     &list_api_keys_request_type,
+    &list_applications_reply_type,
+    &list_applications_request_type,
     &list_conversations_reply_type,
     &list_conversations_request_type,
     &list_ended_tokens_reply_type,
@@ -4317,6 +4449,8 @@ const struct codec_type *const codec_types[] = {
     &list_promotions_reply_type,
     &list_promotions_request_type,
     &list_short_names_request_type,
+    &list_users_reply_type,
+    &list_users_request_type,
     &location_type,
     &lock_request_type,
     &log_entry_type,
@@ -4341,6 +4475,7 @@ const struct codec_type *const codec_types[] = {
     &new_talker_type,
     &new_unit_type,
     &node_keys_type,
+    &note_backup_request_type,
     &note_moves_reply_type,
     &note_moves_request_type,
     &occupancy_type,
@@ -4353,6 +4488,7 @@ const struct codec_type *const codec_types[] = {
     &offer_label_type,
     &offer_option_type,
     &offer_price_type,
+    &open_provider_request_type,
     &opening_type,
     &opening_exception_type,
     &opening_period_type,
@@ -4541,9 +4677,13 @@ const struct codec_type *const codec_types[] = {
     &set_role_reply_type,
     &set_role_request_type,
     &set_short_name_request_type,
+    &set_signup_request_type,
     &short_name_record_type,
     &short_name_state_type,
     &short_names_reply_type,
+    &signup_account_type,
+    &signup_reply_type,
+    &signup_settings_type,
     &snapshot_ack_type,
     &snapshot_chunk_type,
     &snapshot_close_reply_type,
@@ -4620,6 +4760,7 @@ const struct codec_type *const codec_types[] = {
     &upgrade_reply_type,
     &upgrade_request_type,
     &user_record_type,
+    &user_row_type,
     &wallet_hold_type,
     &where_reply_type,
     &where_request_type,
@@ -4641,7 +4782,7 @@ const struct codec_type *const codec_types[] = {
     &work_sweep_request_type,
     &zone_change_type,
 };
-const size_t codec_types_count = 515;
+const size_t codec_types_count = 533;
 
 const struct codec_type *codec_type_by_name (struct bytes name)
 {

@@ -211,6 +211,32 @@ static const struct web_field get_user_reply_fields[] = {
 };
 static const struct web_type get_user_reply_web = {&get_user_reply_type, get_user_reply_fields, ""};
 
+static const struct web_field list_users_request_fields[] = {
+    {.name = "text", .doc = "each word is a part of the login, the name or the e-mail address", .form = WEB_PLAIN},
+    {.name = "role", .doc = "", .form = WEB_PLAIN},
+    {.name = "locked", .doc = "", .form = WEB_PLAIN},
+    {.name = "page_size", .doc = "", .form = WEB_PLAIN},
+    {.name = "page_token", .doc = "", .form = WEB_TOKEN},
+};
+static const struct web_type list_users_request_web = {&list_users_request_type, list_users_request_fields, ""};
+
+static const struct web_field user_row_fields[] = {
+    {.name = "id", .doc = "", .form = WEB_PLAIN},
+    {.name = "login", .doc = "", .form = WEB_PLAIN},
+    {.name = "roles", .doc = "", .form = WEB_SET, .set = &role_enum},
+    {.name = "created_at", .doc = "", .form = WEB_TIME},
+    {.name = "locked", .doc = "", .form = WEB_PLAIN},
+    {.name = "name", .doc = "from the profile, or else the display name", .form = WEB_PLAIN},
+    {.name = "email", .doc = "", .form = WEB_PLAIN},
+};
+static const struct web_type user_row_web = {&user_row_type, user_row_fields, ""};
+
+static const struct web_field list_users_reply_fields[] = {
+    {.name = "users", .doc = "", .form = WEB_PLAIN, .type = &user_row_web},
+    {.name = "page_token", .doc = "", .form = WEB_TOKEN},
+};
+static const struct web_type list_users_reply_web = {&list_users_reply_type, list_users_reply_fields, ""};
+
 static const struct web_field get_user_request_fields[] = {
     {.name = "id", .doc = "", .form = WEB_PLAIN},
 };
@@ -412,6 +438,20 @@ static const struct web_field avail_find_table_reply_fields[] = {
     {.name = "nearest_at", .doc = "with an obstacle: the starts in `times` that are nearest to the requested time, earliest first", .form = WEB_TIME},
 };
 static const struct web_type avail_find_table_reply_web = {&avail_find_table_reply_type, avail_find_table_reply_fields, ""};
+
+static const struct web_type empty_web = {&empty_type, NULL, ""};
+
+static const struct web_field backup_note_fields[] = {
+    {.name = "ended_at", .doc = "", .form = WEB_TIME},
+    {.name = "bytes", .doc = "", .form = WEB_PLAIN},
+};
+static const struct web_type backup_note_web = {&backup_note_type, backup_note_fields, "The last backup that `maitre snapshot save` completed. The system shard stores it."};
+
+static const struct web_field activity_reply_fields[] = {
+    {.name = "worker_active", .doc = "a maitre-worker is sending mail, webhooks and card payments", .form = WEB_PLAIN},
+    {.name = "last_backup", .doc = "", .form = WEB_PLAIN, .type = &backup_note_web},
+};
+static const struct web_type activity_reply_web = {&activity_reply_type, activity_reply_fields, ""};
 
 static const struct web_field calendar_add_request_fields[] = {
     {.name = "id", .doc = "in the provider's shard", .form = WEB_PLAIN},
@@ -669,6 +709,7 @@ static const struct web_field provider_fields[] = {
     {.name = "notify", .doc = "which notifications go to `email`; default: all", .form = WEB_PLAIN},
     {.name = "language", .doc = "of notifications, and of mails to guests who name none; default: \"en\"", .form = WEB_PLAIN},
     {.name = "reminder_hours", .doc = "guests are reminded this long before a visit; 0: never; default: 24", .form = WEB_PLAIN},
+    {.name = "embed_origins", .doc = "the sites that may show its booking form in a frame", .form = WEB_PLAIN},
 };
 static const struct web_type provider_web = {&provider_type, provider_fields, ""};
 
@@ -892,6 +933,7 @@ static const struct web_field put_provider_request_fields[] = {
     {.name = "notify", .doc = "which notifications go to `email`; default: all", .form = WEB_PLAIN},
     {.name = "language", .doc = "of notifications, and of mails to guests who name none; default: \"en\"", .form = WEB_PLAIN},
     {.name = "reminder_hours", .doc = "guests are reminded this long before a visit; 0: never; default: 24", .form = WEB_PLAIN},
+    {.name = "embed_origins", .doc = "the sites that may show its booking form in a frame", .form = WEB_PLAIN},
 };
 static const struct web_type put_provider_request_web = {&put_provider_request_type, put_provider_request_fields, ""};
 
@@ -932,6 +974,7 @@ static const struct web_field patch_provider_request_fields[] = {
     {.name = "notify", .doc = "which notifications go to `email`; default: all", .form = WEB_PLAIN},
     {.name = "language", .doc = "of notifications, and of mails to guests who name none; default: \"en\"", .form = WEB_PLAIN},
     {.name = "reminder_hours", .doc = "guests are reminded this long before a visit; 0: never; default: 24", .form = WEB_PLAIN},
+    {.name = "embed_origins", .doc = "the sites that may show its booking form in a frame", .form = WEB_PLAIN},
 };
 static const struct web_type patch_provider_request_web = {&patch_provider_request_type, patch_provider_request_fields, "Absent fields stay as they are."};
 
@@ -1147,6 +1190,9 @@ static const struct web_field cluster_node_fields[] = {
     {.name = "bytes_done", .doc = "the amount moved so far", .form = WEB_PLAIN},
     {.name = "bytes_per_s", .doc = "the average rate since the answering node began to observe the move", .form = WEB_PLAIN},
     {.name = "waits", .doc = "what its moves are waiting for, as text", .form = WEB_PLAIN},
+    {.name = "stored_bytes", .doc = "the size of its state on disk", .form = WEB_PLAIN},
+    {.name = "free_bytes", .doc = "how much more its disk takes before it refuses writes", .form = WEB_PLAIN},
+    {.name = "clock_ahead_ms", .doc = "how far its clock is ahead of the answering node's, less the network delay", .form = WEB_PLAIN},
 };
 static const struct web_type cluster_node_web = {&cluster_node_type, cluster_node_fields, ""};
 
@@ -2585,8 +2631,6 @@ static const struct web_field delete_promotion_request_fields[] = {
 };
 static const struct web_type delete_promotion_request_web = {&delete_promotion_request_type, delete_promotion_request_fields, ""};
 
-static const struct web_type empty_web = {&empty_type, NULL, ""};
-
 static const struct web_field report_bookings_request_fields[] = {
     {.name = "provider", .doc = "", .form = WEB_PLAIN},
     {.name = "first_day", .doc = "", .form = WEB_DAY},
@@ -2924,6 +2968,72 @@ static const struct web_field find_short_name_reply_fields[] = {
     {.name = "provider", .doc = "", .form = WEB_PLAIN},
 };
 static const struct web_type find_short_name_reply_web = {&find_short_name_reply_type, find_short_name_reply_fields, ""};
+
+static const struct web_field application_fields[] = {
+    {.name = "user", .doc = "", .form = WEB_PLAIN},
+    {.name = "kind", .doc = "", .form = WEB_PLAIN},
+    {.name = "name", .doc = "", .form = WEB_PLAIN},
+    {.name = "note", .doc = "from the applicant; removed with the decision", .form = WEB_PLAIN},
+    {.name = "state", .doc = "", .form = WEB_PLAIN},
+    {.name = "applied_at", .doc = "", .form = WEB_TIME},
+    {.name = "decided_at", .doc = "", .form = WEB_TIME},
+    {.name = "answer", .doc = "from the operator who decided", .form = WEB_PLAIN},
+};
+static const struct web_type application_web = {&application_type, application_fields, "An account's request to open a business."};
+
+static const struct web_field signup_reply_fields[] = {
+    {.name = "policy", .doc = "", .form = WEB_PLAIN},
+    {.name = "may_open", .doc = "whether the caller can open a business now", .form = WEB_PLAIN},
+    {.name = "application", .doc = "the caller's own", .form = WEB_PLAIN, .type = &application_web},
+    {.name = "pending", .doc = "for operators: the number of applications that wait for a decision", .form = WEB_PLAIN},
+};
+static const struct web_type signup_reply_web = {&signup_reply_type, signup_reply_fields, ""};
+
+static const struct web_field set_signup_request_fields[] = {
+    {.name = "policy", .doc = "", .form = WEB_PLAIN},
+};
+static const struct web_type set_signup_request_web = {&set_signup_request_type, set_signup_request_fields, ""};
+
+static const struct web_field apply_request_fields[] = {
+    {.name = "kind", .doc = "", .form = WEB_PLAIN},
+    {.name = "name", .doc = "of the business", .form = WEB_PLAIN},
+    {.name = "note", .doc = "what the operator needs to know, such as a web site or a telephone number", .form = WEB_PLAIN},
+};
+static const struct web_type apply_request_web = {&apply_request_type, apply_request_fields, ""};
+
+static const struct web_field list_applications_request_fields[] = {
+    {.name = "state", .doc = "default: all", .form = WEB_PLAIN},
+    {.name = "page_size", .doc = "", .form = WEB_PLAIN},
+    {.name = "page_token", .doc = "", .form = WEB_TOKEN},
+};
+static const struct web_type list_applications_request_web = {&list_applications_request_type, list_applications_request_fields, ""};
+
+static const struct web_field list_applications_reply_fields[] = {
+    {.name = "applications", .doc = "", .form = WEB_PLAIN, .type = &application_web},
+    {.name = "page_token", .doc = "", .form = WEB_TOKEN},
+};
+static const struct web_type list_applications_reply_web = {&list_applications_reply_type, list_applications_reply_fields, ""};
+
+static const struct web_field decide_application_request_fields[] = {
+    {.name = "user", .doc = "", .form = WEB_PLAIN},
+    {.name = "decision", .doc = "", .form = WEB_PLAIN},
+    {.name = "answer", .doc = "the applicant sees it", .form = WEB_PLAIN},
+};
+static const struct web_type decide_application_request_web = {&decide_application_request_type, decide_application_request_fields, ""};
+
+static const struct web_field decide_application_reply_fields[] = {
+    {.name = "application", .doc = "absent once it is deleted", .form = WEB_PLAIN, .type = &application_web},
+};
+static const struct web_type decide_application_reply_web = {&decide_application_reply_type, decide_application_reply_fields, ""};
+
+static const struct web_field open_provider_request_fields[] = {
+    {.name = "id", .doc = "", .form = WEB_PLAIN},
+    {.name = "kind", .doc = "", .form = WEB_PLAIN},
+    {.name = "name", .doc = "", .form = WEB_PLAIN},
+    {.name = "group", .doc = "", .form = WEB_PLAIN},
+    {.name = "zone", .doc = "", .form = WEB_ZONE, .type = &time_zone_web},
+};
+static const struct web_type open_provider_request_web = {&open_provider_request_type, open_provider_request_fields, ""};
 
 static const struct web_field tables_combine_request_fields[] = {
     {.name = "provider", .doc = "", .form = WEB_PLAIN},
@@ -3333,6 +3443,10 @@ const struct web_route web_routes[WEB_ROUTE_COUNT] = {
      .doc = "Finds a user by login. For operators.",
      .method = METHOD_NUMBER_AUTH_FIND_USER, .request = &find_user_request_web, .reply = &get_user_reply_web,
      .result = ""},
+    {.name = "list_users", .verb = "GET", .path = "/v1/users",
+     .doc = "Lists or searches accounts, in no particular order. For operators.",
+     .method = METHOD_NUMBER_AUTH_LIST_USERS, .request = &list_users_request_web, .reply = &list_users_reply_web,
+     .result = "users"},
     {.name = "get_user", .verb = "GET", .path = "/v1/principals/{id}",
      .doc = "Returns a user by id. For operators and for that user.",
      .method = METHOD_NUMBER_AUTH_GET_USER, .request = &get_user_request_web, .reply = &get_user_reply_web,
@@ -3365,6 +3479,10 @@ const struct web_route web_routes[WEB_ROUTE_COUNT] = {
     {.name = "find_table", .verb = "GET", .path = "/v1/providers/{id}/tables",
      .doc = "Finds the smallest free table for a party, and the other times that have one.",
      .method = METHOD_NUMBER_AVAIL_FIND_TABLE, .request = &avail_find_table_request_web, .reply = &avail_find_table_reply_web,
+     .result = ""},
+    {.name = "cluster_activity", .verb = "GET", .path = "/v1/cluster/activity",
+     .doc = "Returns whether a worker is active, and when the last backup ended. For operators.",
+     .method = METHOD_NUMBER_CLUSTER_ACTIVITY, .request = &empty_web, .reply = &activity_reply_web,
      .result = ""},
     {.name = "add_calendar", .verb = "POST", .path = "/v1/calendars",
      .doc = "Connects a room or room type to a portal's calendar, or creates a staff calendar.",
@@ -3861,6 +3979,31 @@ const struct web_route web_routes[WEB_ROUTE_COUNT] = {
     {.name = "find_short_name", .verb = "GET", .path = "/v1/short-names/{short_name}",
      .doc = "Finds the provider that has a short name. Add expand=provider to get the provider too.",
      .method = METHOD_NUMBER_CATALOG_FIND_SHORT_NAME, .request = &find_short_name_request_web, .reply = &find_short_name_reply_web,
+     .result = ""},
+    {.name = "get_signup", .verb = "GET", .path = "/v1/signup",
+     .doc = "Returns who may open a business, whether the caller may, and the caller's application.",
+     .method = METHOD_NUMBER_CATALOG_GET_SIGNUP, .request = &empty_web, .reply = &signup_reply_web,
+     .result = ""},
+    {.name = "set_signup", .verb = "PUT", .path = "/v1/signup",
+     .doc = "Sets who may open a business. For operators.",
+     .method = METHOD_NUMBER_CATALOG_SET_SIGNUP, .request = &set_signup_request_web, .reply = &signup_reply_web,
+     .result = ""},
+    {.name = "apply", .verb = "POST", .path = "/v1/signup/applications",
+     .doc = "Applies for approval to open a business. It replaces the caller's pending or declined application.",
+     .method = METHOD_NUMBER_CATALOG_APPLY, .request = &apply_request_web, .reply = &application_web,
+     .result = ""},
+    {.name = "list_applications", .verb = "GET", .path = "/v1/signup/applications",
+     .doc = "Lists applications. For operators.",
+     .method = METHOD_NUMBER_CATALOG_LIST_APPLICATIONS, .request = &list_applications_request_web, .reply = &list_applications_reply_web,
+     .result = "applications"},
+    {.name = "decide_application", .verb = "POST", .path = "/v1/signup/applications/{user}/decision",
+     .doc = "Approves, declines or deletes an application. For operators; applicants can delete their own.",
+     .method = METHOD_NUMBER_CATALOG_DECIDE_APPLICATION, .request = &decide_application_request_web, .reply = &decide_application_reply_web,
+     .result = ""},
+    {.name = "open_provider", .verb = "POST", .path = "/v1/signup/providers",
+     .doc = "Opens a business that the caller owns, if the operator's policy allows it.",
+     .method = METHOD_NUMBER_CATALOG_OPEN_PROVIDER, .request = &open_provider_request_web, .reply = &put_reply_web,
+     .made = "provider", .beside = "group",
      .result = ""},
     {.name = "combine_tables", .verb = "POST", .path = "/v1/providers/{provider}/combinations",
      .doc = "Lists tables that can be pushed together for a larger party, or changes the party sizes of such a combination.",

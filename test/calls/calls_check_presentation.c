@@ -12,6 +12,8 @@ bool calls_hint_presentation (struct calls_draw *draw, const struct codec_field 
         *(struct bytes *) value = bytes_text (names[calls_below (world, CALLS_COUNT (names))]);
     else if (strcmp (field->name, "telephone") == 0)
         *(struct bytes *) value = BYTES_LITERAL ("01632 960001");
+    else if (strcmp (field->name, "embed_origins") == 0)
+        *(struct bytes *) value = BYTES_LITERAL ("https://example.com");
     else if (strcmp (field->name, "sale_days") == 0)
         *(uint64_t *) value = 2 + calls_below (world, 8);
     else if (field == codec_field_by_name (&photo_create_request_type, BYTES_LITERAL ("size")))

@@ -99,6 +99,8 @@ static void fill_element (const struct codec_field *field, void *out)
         fill (field->type, out);
     else if (strcmp (field->name, "email") == 0)
         *(struct bytes *) out = BYTES_LITERAL ("desk@example.com");
+    else if (strcmp (field->name, "embed_origins") == 0)
+        *(struct bytes *) out = BYTES_LITERAL ("https://example.com");
     else if (strcmp (field->name, "telephone") == 0)
         *(struct bytes *) out = BYTES_LITERAL ("01632 960001");
     else

@@ -22,6 +22,7 @@
 
 #define RATE_MIB 8
 #define WAIT_S 60
+#define NOTE_MS 5000
 #define CALL_MS 10000
 #define LOOK_MS 100
 #define SHOW_MS 5000
@@ -390,6 +391,18 @@ static int look (struct save *save)
     return CLI_OK;
 }
 
+/* For the status page. The backup is complete whether or not the cluster can store the note; an older one cannot. */
+static void note_backup (struct save *save)
+{
+    struct note_backup_request request = {.bytes = save->bytes};
+    struct maitre_call_options options;
+    void *reply = NULL;
+    maitre_call_options_init (&options);
+    options.deadline_ms = NOTE_MS;
+    if (cli_ask (save->client, METHOD_NUMBER_CLUSTER_NOTE_BACKUP, &request, &options, &reply) == MAITRE_OK)
+        free (reply);
+}
+
 static void finish (const struct save *save)
 {
     char cluster[ID_TEXT_LEN + 1];
@@ -429,6 +442,8 @@ static int run (struct save *save)
         show (save, save->shard_count, true);
     if (code == CLI_OK)
         code = write_manifest (save);
+    if (code == CLI_OK)
+        note_backup (save);
     if (code == CLI_OK)
         finish (save);
     else

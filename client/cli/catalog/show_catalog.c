@@ -465,6 +465,7 @@ bool show_catalog (struct directory *directory, const struct method *method, con
     case METHOD_NUMBER_MENU_SET_STOCK:
     case METHOD_NUMBER_MENU_PAUSE:
     case METHOD_NUMBER_CATALOG_PUT_PROVIDER:
+    case METHOD_NUMBER_CATALOG_OPEN_PROVIDER:
     case METHOD_NUMBER_CATALOG_SET_HOURS:
     case METHOD_NUMBER_CATALOG_PUT_OFFER:
     case METHOD_NUMBER_CATALOG_PATCH_OFFER:

@@ -78,6 +78,17 @@ static int find_customer (struct directory *directory, const char *name, struct 
     return CLI_OK;
 }
 
+static int find_user (struct directory *directory, const char *login, struct id *found)
+{
+    struct find_person_request request = {.login = bytes_text (login)};
+    void *memory;
+    if (cli_ask (directory->client, METHOD_NUMBER_MESSAGE_FIND_PERSON, &request, NULL, &memory) != MAITRE_OK)
+        return cli_failed (directory->cli, maitre_error (directory->client));
+    *found = ((const struct find_person_reply *) memory)->person;
+    free (memory);
+    return CLI_OK;
+}
+
 /* Whose account: a provider's, or that of who has this login. */
 static int find_owner (struct directory *directory, const char *name, struct id *found)
 {
@@ -119,6 +130,8 @@ static int find_named (struct directory *directory, const char *field, const cha
         return find_owner (directory, name, found);
     if (strcmp (field, "key") == 0 || strcmp (field, "member") == 0)
         return find_key (directory, name, found);
+    if (strcmp (field, "user") == 0)
+        return find_user (directory, name, found);
     if (strcmp (field, "customer") == 0)
         return find_customer (directory, name, found);
     if (strcmp (field, "provider") == 0)

@@ -93,6 +93,9 @@ bool auth_is_admin (struct service_call *call, const char *message);
 /* A PHC string out of what was prepared. False after refusing. */
 bool auth_read_hash (struct service_call *call, struct bytes hash);
 
+/* ---- auth_list.c */
+service_apply auth_list_users_read;
+
 /* ---- auth_reset.c: `prepared` of AllowReset is a PHC string; of RedeemReset as of ChangePassword */
 service_prepare auth_allow_reset_prepare;
 service_apply auth_allow_reset_apply;

@@ -48,6 +48,9 @@ void catalog_offer_store (struct service_call *call, const struct offer *offer);
 /* Stores a changed provider as its next version, and publishes that. */
 void catalog_provider_store_next (struct service_call *call, struct provider *provider);
 
+/* False after refusing (BAD_ORIGIN) one of the sites that may frame the booking form. */
+bool catalog_embed_check (struct service_call *call, const struct put_provider_request *request);
+
 /* False after refusing (ARCHIVED) to give an archived offer another state than closed. */
 bool catalog_archive_allows (struct service_call *call, const struct offer *offer, uint64_t state);
 

@@ -245,8 +245,9 @@ static void remember_creator (struct service_call *call, const struct id *provid
 
 static bool may_put (struct service_call *call, const struct provider *present)
 {
-    bool may =
-        present == NULL ? (call->principal.roles & WRITERS) != 0 : rights_may (call, &present->provider, RIGHT_MANAGE);
+    bool signs_up = call->method->number == METHOD_NUMBER_CATALOG_OPEN_PROVIDER; /* signup/signup.h has checked */
+    bool may = present == NULL ? signs_up || (call->principal.roles & WRITERS) != 0
+                               : rights_may (call, &present->provider, RIGHT_MANAGE);
     if (!may && present == NULL)
         service_refuse (call, STATUS_PERMISSION_DENIED, "NOT_STAFF",
             "only staff and operators may make a provider; ask an operator for the role", NULL);
@@ -276,6 +277,7 @@ void catalog_provider_replace (struct service_call *call, const struct put_provi
         !check_owner (call, request, exists ? &present : NULL) ||
         !check_group (call, request, exists ? &present : NULL) || !check_zone (call, request) ||
         !check_opening (call, request) || !check_delivery (call, request) || !check_telephone (call, request) ||
+        !catalog_embed_check (call, request) ||
         !catalog_check_version (call, request->has_version ? request->version : 0, exists ? present.version : 0) ||
         (!exists && !ids_claim (call, &request->provider, ID_KIND_PROVIDER)))
         return;
@@ -296,6 +298,9 @@ void catalog_provider_replace (struct service_call *call, const struct put_provi
         .menu = request->menu,
         .has_seating = request->has_seating,
         .seating = request->seating,
+        .has_embed_origins = request->has_embed_origins && request->embed_origins_count > 0,
+        .embed_origins = request->embed_origins,
+        .embed_origins_count = request->embed_origins_count,
         .has_telephone = request->has_telephone,
         .telephone = request->telephone,
         .has_short_name = exists && present.has_short_name,

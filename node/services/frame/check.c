@@ -23,6 +23,7 @@
 #include "node/services/recount/recount.h"
 #include "node/services/reserve/reserve.h"
 #include "node/services/short_name/short_name.h"
+#include "node/services/signup/signup.h"
 #include "node/services/table_calls/table_calls.h"
 #include "node/services/txn/txn.h"
 #include "node/services/units/units.h"
@@ -30,10 +31,10 @@
 #include "schemas/runtime/assert.h"
 
 static service_recount *const parts[] = {outcomes_recount, outcomes_keys_recount, auth_recount, members_recount,
-    catalog_recount, photo_recount, short_name_recount, contact_retention_recount, reserve_recount, units_recount,
-    portal_recount, tables_recount, promotion_recount, txn_recount, order_recount, money_recount, pay_recount,
-    invoice_recount, receipt_recount, message_recount, events_recount, places_recount, work_recount, menu_recount,
-    address_recount};
+    catalog_recount, photo_recount, short_name_recount, signup_recount, contact_retention_recount, reserve_recount,
+    units_recount, portal_recount, tables_recount, promotion_recount, txn_recount, order_recount, money_recount,
+    pay_recount, invoice_recount, receipt_recount, message_recount, events_recount, places_recount, work_recount,
+    menu_recount, address_recount};
 
 bool services_check_in (
     const struct services_config *config, struct state *state, struct arena *arena, char *drift, size_t drift_size)

@@ -1,6 +1,7 @@
 /* Which function carries out which method: one line each. Methods of class LOCAL are the entry node's own. */
 #include "node/services/frame/dispatch.h"
 
+#include "node/services/activity/activity.h"
 #include "node/services/address/address.h"
 #include "node/services/auth/auth.h"
 #include "node/services/avail/avail.h"
@@ -24,6 +25,7 @@
 #include "node/services/outcomes/outcomes.h"
 #include "node/services/places/places.h"
 #include "node/services/short_name/short_name.h"
+#include "node/services/signup/signup.h"
 #include "node/services/sweep/sweep.h"
 #include "node/services/table_calls/table_calls.h"
 #include "node/services/txn/txn.h"
@@ -51,6 +53,7 @@ static const struct service_method table[METHOD_NUMBER_MAX + 1] = {
     [METHOD_NUMBER_AUTH_SET_ROLE] = {.apply = auth_set_role_apply},
     [METHOD_NUMBER_AUTH_GET_USER] = {.read = auth_get_user_read},
     [METHOD_NUMBER_AUTH_FIND_USER] = {.read = auth_find_user_read},
+    [METHOD_NUMBER_AUTH_LIST_USERS] = {.read = auth_list_users_read},
     [METHOD_NUMBER_AUTH_LOCK] = {.apply = auth_lock_apply},
     [METHOD_NUMBER_AUTH_RESET_PASSWORD] = {.apply = auth_reset_password_apply, .prepare = auth_reset_password_prepare},
     [METHOD_NUMBER_AUTH_DELETE_USER] = {.apply = auth_delete_user_apply},
@@ -101,6 +104,17 @@ static const struct service_method table[METHOD_NUMBER_MAX + 1] = {
         .prepare = short_name_change_prepare},
     [METHOD_NUMBER_CATALOG_FIND_SHORT_NAME] = {.read = short_name_find_read, .anonymous = true},
     [METHOD_NUMBER_CATALOG_LIST_SHORT_NAMES] = {.read = short_name_list_read, .anonymous = true},
+
+    [METHOD_NUMBER_CATALOG_GET_SIGNUP] = {.read = signup_get_read, .anonymous = true},
+    [METHOD_NUMBER_CATALOG_SET_SIGNUP] = {.apply = signup_set_apply},
+    [METHOD_NUMBER_CATALOG_APPLY] = {.apply = signup_apply_apply},
+    [METHOD_NUMBER_CATALOG_DECIDE_APPLICATION] = {.apply = signup_decide_apply},
+    [METHOD_NUMBER_CATALOG_LIST_APPLICATIONS] = {.read = signup_list_read},
+    [METHOD_NUMBER_CATALOG_CLAIM_OPENING] = {.apply = signup_claim_apply},
+    [METHOD_NUMBER_CATALOG_OPEN_PROVIDER] = {.apply = signup_open_apply},
+
+    [METHOD_NUMBER_CLUSTER_NOTE_BACKUP] = {.apply = activity_note_backup_apply},
+    [METHOD_NUMBER_CLUSTER_ACTIVITY] = {.read = activity_read},
 
     [METHOD_NUMBER_PHOTO_CREATE] = {.apply = photo_create_apply},
     [METHOD_NUMBER_PHOTO_WRITE] = {.apply = photo_write_apply},

@@ -4,6 +4,7 @@
 #include "schemas/generated/address.h"
 #include "schemas/generated/auth.h"
 #include "schemas/generated/calendar.h"
+#include "schemas/generated/backup.h"
 #include "schemas/generated/catalog.h"
 #include "schemas/generated/days.h"
 #include "schemas/generated/events.h"
@@ -19,6 +20,7 @@
 #include "schemas/generated/placement.h"
 #include "schemas/generated/reserve.h"
 #include "schemas/generated/short_name.h"
+#include "schemas/generated/signup.h"
 #include "schemas/generated/tables.h"
 #include "schemas/generated/txn.h"
 #include "schemas/generated/units.h"
@@ -81,6 +83,9 @@ static const struct table_layout layouts[UINT8_MAX] = {
     [TABLE_SESSION] = {1 + 2 * ID_SIZE, &session_record_type},
     [TABLE_API_KEY] = {1 + ID_SIZE, &api_key_type},
     [TABLE_ENDED_TOKENS] = {1 + ID_SIZE, &ended_tokens_type},
+    [TABLE_SIGNUP] = {1, &signup_settings_type},
+    [TABLE_SIGNUP_ACCOUNT] = {1 + ID_SIZE, &signup_account_type},
+    [TABLE_LAST_BACKUP] = {1, &backup_note_type},
     [TABLE_PLACEMENT] = {1, &placement_type},
     [TABLE_KEYRING] = {1, &keyring_type},
     [TABLE_EVENT] = {1 + 8, &feed_event_type},

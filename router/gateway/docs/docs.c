@@ -31,7 +31,7 @@ static const struct {
 } sections[] = {
     {"bookings", "Bookings", " reservations "},
     {"offers", "Offers and availability", " search free offers "},
-    {"providers", "Providers", " providers "},
+    {"providers", "Providers", " providers signup "},
     {"orders", "Orders", " quotes orders "},
     {"payments", "Payments", " payments bills receipts accounts "},
     {"invoices", "Invoices and reports", " invoices reports "},

@@ -35,6 +35,7 @@ static const struct {
     {"set_roles", "{'login': 'ann', 'roles': ['customer', 'staff']}"},
     {"who_am_i", "{}"},
     {"find_user", "{'login': 'ann'}"},
+    {"list_users", "{'text': 'ann', 'role': 'customer'}"},
     {"get_user", "{'id': " ANN "}"},
     {"lock_user", "{'login': 'ann'}"},
     {"reset_password", "{'login': 'ann', 'password': 'another horse'}"},
@@ -51,6 +52,12 @@ static const struct {
     {"list_api_keys", "{'page_size': 20}"},
     {"revoke_api_key", "{'id': " KEY "}"},
 
+    {"set_signup", "{'policy': 'approval'}"},
+    {"get_signup", "{}"},
+    {"apply", "{'kind': 'band', 'name': 'The Gulls', 'note': 'Four musicians from Whitby.'}"},
+    {"list_applications", "{'state': 'pending'}"},
+    {"decide_application", "{'user': " ANN ", 'decision': 'approve'}"},
+    {"open_provider", "{'kind': 'band', 'name': 'The Gulls', 'zone': 'Europe/London'}"},
     {"list_providers", "{'kind': 'hotel'}"},
     {"create_provider",
         "{'kind': 'hotel', 'name': 'Seaview', 'description': 'Above the harbour.', 'zone': 'Europe/London'}"},
@@ -212,6 +219,7 @@ static const struct {
     {"validate_address", "{'provider': " HOTEL ", 'postcode': 'sw1a1aa'}"},
 
     {"cluster_status", "{}"},
+    {"cluster_activity", "{}"},
     {"cluster_members", "{}"},
     {"cluster_where", "{'id': " ROOM "}"},
     {"transfer_leader", "{'shard': 1}"},

@@ -68,6 +68,22 @@ static void put_head (FILE *out, const struct exchange *exchange, const struct p
         put_picture (out, exchange, &provider->photos[0]);
 }
 
+static bool is_embedded (const struct exchange *exchange)
+{
+    return strncmp (exchange->path, EMBED_PREFIX, strlen (EMBED_PREFIX)) == 0;
+}
+
+/* Only the booking form may be framed. The catalog has checked that each of its sites is one plain origin. */
+static void put_policy (struct exchange *exchange, const struct provider *provider)
+{
+    char origins[PROVIDER_EMBED_ORIGINS_COUNT_MAX * (ORIGIN_TEXT_LEN_MAX + 1) + 1] = " 'none'";
+    size_t count = provider != NULL && is_embedded (exchange) ? provider->embed_origins_count : 0;
+    for (size_t i = 0, len = 0; i < count; i++)
+        len += (size_t) snprintf (origins + len, sizeof origins - len, " %.*s", (int) provider->embed_origins[i].len,
+            (const char *) provider->embed_origins[i].data);
+    answer_header (exchange, "Content-Security-Policy", SITE_POLICY "%s", origins + 1);
+}
+
 /* `provider` may be NULL. */
 static void answer_html (struct exchange *exchange, unsigned code, const struct provider *provider)
 {
@@ -85,7 +101,7 @@ static void answer_html (struct exchange *exchange, unsigned code, const struct 
     } else {
         answer_bytes (exchange, code, "text/html; charset=utf-8", html, len);
         answer_header (exchange, MHD_HTTP_HEADER_CACHE_CONTROL, "no-cache");
-        answer_header (exchange, "Content-Security-Policy", SITE_POLICY "'none'");
+        put_policy (exchange, provider);
         answer_header (exchange, "Referrer-Policy", "same-origin");
     }
     free (html);
@@ -174,7 +190,7 @@ bool site_page_answer (struct exchange *exchange, const char *index)
     const char *marker = strstr (index, MARKER_BEGIN), *end = marker != NULL ? strstr (marker, MARKER_END) : NULL;
     if (end == NULL || exchange->path[0] != '/' || (exchange->site_index = strdup (index)) == NULL)
         return false;
-    bool embedded = strncmp (exchange->path, EMBED_PREFIX, strlen (EMBED_PREFIX)) == 0;
+    bool embedded = is_embedded (exchange);
     const char *segment = exchange->path + (embedded ? strlen (EMBED_PREFIX) : 1);
     struct bytes name = bytes_of (segment, strcspn (segment, "/"));
     if (!embedded &&

@@ -13,7 +13,7 @@ const everybody = "ncdrmoa", users = "cdrmoa", password = "open sesame";
 /** What a refusal for want of a right says; a thing that one may not see is not there. */
 const denials = ["NO_TOKEN", "ADMIN_ONLY", "OPERATORS_ONLY", "NOT_ALLOWED", "NOT_STAFF", "NOT_YOURS", "NOT_FOR_OTHERS", "NEEDS_APPROVAL",
   "WRONG_ROLE", "NO_RESERVATION", "NO_ORDER", "NO_CONVERSATION", "NO_TASK", "NO_HOOK", "NO_CALENDAR", "NO_BOOKING", "NO_PAYMENT",
-  "NO_INVOICE"];
+  "NO_INVOICE", "NOT_APPROVED"];
 
 /** Calls as `maitre call` does: the answer, or the reason of the refusal. */
 const call = (token, method, request = {}) => new Promise (resolve => {
@@ -129,6 +129,7 @@ const walk = [
   ["auth.DeleteUser", "a", fresh ()],
   ["auth.GetUser", "coa", () => ({ user: ids.c })],
   ["auth.FindUser", "oa", () => ({ login: logins.c })],
+  ["auth.ListUsers", "oa", () => ({ text: logins.c })],
   ["auth.WebKeys", everybody, () => ({})],
   ["auth.AllowReset", "a", fresh ({ code: "0123456789abcdef0123" })],
   ["auth.RedeemReset", everybody, async () => {
@@ -156,6 +157,16 @@ const walk = [
     version: (await good ("", "catalog.Get", { id: hotel })).provider.version }), { fine: ["STALE_VERSION"] }], // by who came a moment earlier
   ["catalog.PutOffer", "oa", () => ({ offer: beside (hotel), provider: hotel, kind: "room", name: "More", price_minor: 1, currency: "GBP", first_bucket: 0,
     last_bucket: 1, capacity: 1 })],
+  ["catalog.OpenProvider", "roa", () => ({ provider: beside (hotel), kind: "band", name: "New", group: "walk" })],
+  ["catalog.ClaimOpening", "", () => ({ user: ids.c, provider: beside (hotel) })],
+  ["catalog.GetSignup", everybody, () => ({})],
+  ["catalog.SetSignup", "oa", () => ({ policy: "approval" })],
+  ["catalog.Apply", "cdrm", () => ({ kind: "band", name: "New" })],
+  ["catalog.ListApplications", "oa", () => ({})],
+  ["catalog.DecideApplication", "oa", () => ({ user: ids.c, decision: "approve" })],
+  ["catalog.OpenProvider", "croa", () => ({ provider: beside (hotel), kind: "band", name: "New", group: "walk" })],
+  ["catalog.DecideApplication", "coa", () => ({ user: ids.c, decision: "delete" }), { fine: ["NO_APPLICATION"] }],
+  ["catalog.SetSignup", "oa", () => ({ policy: "closed" })],
   ["catalog.PatchProvider", "oa", () => ({ provider: hotel, address: "1 Harbour Road" })],
   ["catalog.SetHours", "oa", () => ({ provider: hotel, first_day: 40000, usual: true })],
   ["catalog.PatchOffer", "oa", () => ({ offer: room, description: "With a view" })],
@@ -404,6 +415,8 @@ const walk = [
   ["cluster.PauseMoves", "a", () => ({ resume: true })],
   ["cluster.BindFolder", "a", () => ({ node: 1, first_replica: 1, folder: random (16) }), { fine: ["NOT_FOUND"] }],
   ["cluster.NoteMoves", "a", () => ({ node: 1, first_replica: 1, moves: [{ shard: 1, phase: 1 }] }), { fine: ["NOT_FOUND"] }],
+  ["cluster.Activity", "oa", () => ({})],
+  ["cluster.NoteBackup", "a", () => ({ bytes: 1 })],
   ["cluster.SnapshotOpen", "a", () => ({ save: random (16), shard: 4000 }), { fine: ["NO_SUCH_SHARD"] }],
   ["cluster.SnapshotRead", "a", () => ({ save: random (16), shard: 1, piece: 0 }), { fine: ["NO_SNAPSHOT", "NOT_LEADER"] }],
   ["cluster.SnapshotRecount", "a", () => ({ save: random (16), shard: 1 }), { fine: ["NO_SNAPSHOT"] }],

@@ -208,10 +208,19 @@ test ("every example does what it says", async () => {
   for (const name of ["list_api_keys", "revoke_api_key", "cluster_status", "cluster_members", "cluster_where", "transfer_leader", "set_down",
     "list_faults", "inject_fault"])
     await send (name, admin);
+  await send ("set_signup", admin);
+  await send ("get_signup");
+  real.set (parameter_of ("decide_application", "user"), (await send ("apply")).json.user);
+  for (const name of ["list_applications", "decide_application"])
+    await send (name, admin);
+  await send ("open_provider");
+  await good ("PUT", "/v1/signup", { token: admin, body: { policy: "closed" } });
   for (const name of ["refresh", "change_password", "logout"])
     await send (name);
   real.set (parameter_of ("get_user", "id"), (await send ("find_user", admin)).json.id);
   await send ("forgot_password", "");
+  for (const name of ["list_users", "cluster_activity"])
+    await send (name, admin);
   await send ("allow_reset", admin);
   await send ("redeem_reset", "");
   for (const name of ["get_user", "lock_user", "reset_password", "delete_user"])

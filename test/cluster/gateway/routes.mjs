@@ -36,6 +36,14 @@ const hourly = async (/** @type {string} */ kind) => (await good ("POST", "/v1/o
   kind, name: "By the hour", price_minor: 100, currency: "GBP", bucket_kind: "hour", from: "2037-01-01T00:00Z", to: "2037-02-01T00:00Z",
   capacity: 1 } })).json.id;
 
+/** A new account that has applied to open a business. */
+async function applicant () {
+  const made = await person ();
+  await good ("PUT", "/v1/signup", { token: admin, body: { policy: "approval" } });
+  await good ("POST", "/v1/signup/applications", { token: made.token, body: { kind: "hotel", name: "Seaview" } });
+  return made;
+}
+
 let night = 0;
 const stay = () => {
   const day = (/** @type {number} */ n) => new Date (Date.UTC (2047, 0, 1 + n)).toISOString ().slice (0, 10);
@@ -148,6 +156,9 @@ const routes = {
   delete_user: async () => ({ path: `/v1/users/${(await person ()).login}`, token: admin, wrong: { path: "/v1/users/nobody-there", code: 404 } }),
   find_user: async () => ({ path: `/v1/users/${ann.login}`, token: admin, wrong: { path: "/v1/users/nobody-there", code: 404 },
     check: (json) => assert.equal (json.id, ann.session.user) }),
+  list_users: async () => ({ path: `/v1/users?text=${ann.login.toUpperCase ()}&role=customer&locked=false`, token: admin,
+    wrong: { path: "/v1/users?role=king", field: "role" },
+    check: (json) => assert.ok (json.users.some ((/** @type {any} */ user) => user.id === ann.session.user)) }),
   get_user: async () => ({ path: `/v1/principals/${ann.session.user}`, token: admin, wrong: { path: `/v1/principals/${nowhere}`, code: 404 },
     check: (json) => assert.equal (json.login, ann.login) }),
   web_keys: async () => ({ path: "/.well-known/jwks.json", wrong: { path: "/.well-known/jwks.json?kid=1", field: "kid" },
@@ -221,6 +232,21 @@ const routes = {
   update_photo: async () => ({ path: `/v1/photos/${await uploaded ()}`, token: admin, body: { caption: "Bath", position: 1 },
     wrong: { body: { position: 0 }, field: "position" }, check: (json) => assert.equal (json.photos[0].caption, "Bath") }),
   delete_photo: async () => ({ path: `/v1/photos/${await uploaded ()}`, token: admin, wrong: { path: `/v1/photos/${nowhere}`, code: 404 } }),
+  get_signup: async () => ({ path: "/v1/signup", wrong: { path: "/v1/signup?policy=open", field: "policy" },
+    check: (json) => assert.equal (json.may_open, false) }),
+  set_signup: async () => ({ path: "/v1/signup", token: admin, body: { policy: "approval" }, wrong: { body: { policy: "ajar" }, field: "policy" } }),
+  apply: async () => ({ path: "/v1/signup/applications", token: (await applicant ()).token, body: { kind: "band", name: "The Gulls" },
+    wrong: { body: { kind: "band" }, field: "name" }, check: (json) => assert.equal (json.state, "pending") }),
+  list_applications: async () => ({ path: "/v1/signup/applications?state=pending", token: admin,
+    wrong: { path: "/v1/signup/applications?state=lost", field: "state" } }),
+  decide_application: async () => ({ path: `/v1/signup/applications/${(await applicant ()).session.user}/decision`, token: admin,
+    body: { decision: "decline" }, wrong: { path: `/v1/signup/applications/${nowhere}/decision`, code: 404 },
+    check: (json) => assert.equal (json.application.state, "declined") }),
+  open_provider: async () => {
+    const { token, session } = await applicant ();
+    await good ("POST", `/v1/signup/applications/${session.user}/decision`, { token: admin, body: { decision: "approve" } });
+    return { path: "/v1/signup/providers", token, body: { kind: "band", name: "The Gulls" }, wrong: { body: { name: "The Gulls" }, field: "kind" } };
+  },
   set_short_name: async () => ({ path: `/v1/providers/${at.provider}/short-name`, token: admin, body: { short_name: "Routes" },
     wrong: { body: { short_name: "docs" }, field: "short_name" }, check: (json) => assert.equal (json.short_name, "routes") }),
   list_short_names: async () => ({ path: `/v1/providers/${at.provider}/short-names`, wrong: { path: "/v1/providers/x/short-names", field: "id" } }),
@@ -552,6 +578,7 @@ const routes = {
     wrong: { body: { postcode: "" }, field: "postcode" }, check: (json) => assert.equal (json.postcode, "SW1A 1AA") }),
   cluster_status: async () => ({ path: "/v1/cluster", wrong: { path: "/v1/cluster?shards=some", field: "shards" },
     check: (json) => assert.equal (json.nodes.length, 3) }),
+  cluster_activity: async () => ({ path: "/v1/cluster/activity", token: admin, wrong: { path: "/v1/cluster/activity?node=1", field: "node" } }),
   cluster_members: async () => ({ path: "/v1/cluster/members", wrong: { path: "/v1/cluster/members?node=1", field: "node" } }),
   cluster_where: async () => ({ path: `/v1/cluster/where?id=${at.room}`, wrong: { path: "/v1/cluster/where?id=here", field: "id" } }),
   transfer_leader: async () => ({ path: "/v1/cluster/shards/1/leader", token: admin, body: {}, repeats: false, nobody: 403,

@@ -1,0 +1,31 @@
+#include "node/services/activity/activity.h"
+
+#include "node/services/auth/auth.h"
+#include "schemas/generated/backup.h"
+#include "schemas/generated/work.h"
+
+void activity_read (struct service_call *call)
+{
+    struct key lease_key = key_table (TABLE_WORK_LEASE), backup_key = key_table (TABLE_LAST_BACKUP);
+    struct activity_reply reply = {0};
+    struct work_lease lease;
+    if (!service_is_operator (call)) {
+        service_refuse (
+            call, STATUS_PERMISSION_DENIED, "OPERATORS_ONLY", "only operators see workers and backups; ask one", NULL);
+        return;
+    }
+    reply.worker_active = service_load (call, &lease_key, &work_lease_type, &lease) && lease.until_ms > call->time_ms;
+    reply.has_last_backup = service_load (call, &backup_key, &backup_note_type, &reply.last_backup);
+    service_reply_ok (call, &activity_reply_type, &reply);
+}
+
+void activity_note_backup_apply (struct service_call *call)
+{
+    const struct note_backup_request *request = call->request;
+    struct key key = key_table (TABLE_LAST_BACKUP);
+    struct backup_note note = {.ended_ms = call->time_ms, .bytes = request->bytes};
+    if (!auth_is_admin (call, "only an administrator saves backups; ask one"))
+        return;
+    service_store (call, &key, &backup_note_type, &note);
+    service_reply_ok (call, &backup_note_type, &note);
+}

@@ -1,0 +1,37 @@
+/* How people without the role staff open a business: the operator's policy, applications, and the opening itself.
+ *
+ * Module: node/services/signup, pure; internal to the services. From RULES_3 on.
+ *
+ * The policy and the applications are in the system shard, and a new provider is in another one. The node that a client
+ * asks therefore makes two calls (node/calls/lookups.c), and stops if the first is refused:
+ *
+ *   ClaimOpening   system shard       checks the policy, the approval and the account's limit, and notes the provider's id
+ *   OpenProvider   provider's shard   creates the provider, with the caller as its owner
+ *
+ * Claiming the same id again changes nothing, so a retry uses up no more of the limit. Staff and operators need no claim.
+ *
+ * Invariants
+ *   1. Without a stored policy, signup is closed, as it was in earlier releases.
+ *   2. An account has at most one application, and opens at most SIGNUP_PROVIDERS_MAX providers.
+ *   3. The settings count the rows of TABLE_SIGNUP_ACCOUNT and the pending applications. No such row is empty.
+ */
+#ifndef MAITRED_NODE_SERVICES_SIGNUP_SIGNUP_H
+#define MAITRED_NODE_SERVICES_SIGNUP_SIGNUP_H
+
+#include "node/services/recount/recount.h"
+#include "schemas/generated/signup.h"
+
+#define SIGNUP_PROVIDERS_MAX SIGNUP_ACCOUNT_PROVIDERS_COUNT_MAX
+#define SIGNUP_PENDING_MAX 1000
+#define SIGNUP_ACCOUNTS_MAX 100000
+
+service_apply signup_get_read;
+service_apply signup_set_apply;
+service_apply signup_apply_apply;
+service_apply signup_decide_apply;
+service_apply signup_list_read;
+service_apply signup_claim_apply;
+service_apply signup_open_apply;
+service_recount signup_recount;
+
+#endif
