@@ -13,9 +13,14 @@ export function newGuestKey(): string {
  * below that address, and after the return from a payment page.
  */
 export function pageGuestKey(): string | undefined {
-  const id = /^\/(?:bookings|orders|receipts)\/([0-9a-f]{32})/.exec(location.pathname)?.[1];
+  const id = /^(?:\/embed\/[^/]+)?\/(?:bookings|orders|receipts)\/([0-9a-f]{32})/.exec(location.pathname)?.[1];
   if (!id) return undefined;
   const given = /^#key=([\w.-]+)$/.exec(location.hash)?.[1];
   if (given) storage.set(`key:${id}`, given);
   return given ?? storage.get(`key:${id}`);
+}
+
+/** `path` with the page's key, so that the link also works in another tab. */
+export function withGuestKey(path: string, key = pageGuestKey()): string {
+  return key ? `${path}#key=${key}` : path;
 }

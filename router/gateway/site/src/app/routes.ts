@@ -2,7 +2,7 @@
 import { accountRoutes } from "@/account/routes";
 import { adminRoutes } from "@/admin/routes";
 import { deskStaffRoutes } from "@/desk/routes";
-import { guestBusinessRoutes, guestRoutes } from "@/guest/routes";
+import { guestBusinessRoutes, guestRoutes, guestStaffRoutes } from "@/guest/routes";
 import { helpRoutes } from "@/help/routes";
 import { ownerRoutes, ownerStaffRoutes } from "@/owner/routes";
 import { restaurantBusinessRoutes, restaurantRoutes, restaurantStaffRoutes } from "@/restaurant/routes";
@@ -12,7 +12,7 @@ import { route, type Route } from "./routing";
 export const businessRoutes: Route[] = [...guestBusinessRoutes, ...restaurantBusinessRoutes];
 
 /** Below /staff/PROVIDER. */
-export const staffRoutes: Route[] = [...deskStaffRoutes, ...restaurantStaffRoutes, ...ownerStaffRoutes];
+export const staffRoutes: Route[] = [...deskStaffRoutes, ...restaurantStaffRoutes, ...ownerStaffRoutes, ...guestStaffRoutes];
 
 export const routes: Route[] = [
   ...guestRoutes,

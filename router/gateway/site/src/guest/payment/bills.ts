@@ -2,15 +2,16 @@
 import { useState } from "preact/hooks";
 import { read } from "@/api/client";
 import { useQuery, type Query } from "@/api/query";
-import type { Schemas } from "@/api/types";
+import type { Provider, Schemas } from "@/api/types";
+import { t } from "@/lib/i18n";
 
 export type Payment = Schemas["Payment"];
 export type Bill = Omit<Schemas["Bill"], "payments"> & { payments: Payment[] };
 
 export const isUnderWay = ({ state }: Payment) => state === "created" || state === "action_required";
 
-export const sumOf = (bills: Bill[], amount: (bill: Bill) => number | undefined) =>
-  bills.reduce((sum, bill) => sum + (amount(bill) ?? 0), 0);
+export const payLaterText = (providers: Provider[]) =>
+  providers.every(({ kind }) => kind === "hotel") ? t("You can pay at the hotel.") : t("You can pay the business directly.");
 
 export async function readBills(about: string): Promise<Bill[]> {
   const whole = await read("/v1/bills/{about}", { about });

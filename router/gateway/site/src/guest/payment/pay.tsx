@@ -1,8 +1,8 @@
 // What is due for a reservation or an order, and the buttons that pay it by card or from the wallet.
 import type { ComponentChildren } from "preact";
 import { useEffect, useState } from "preact/hooks";
-import { read, write } from "@/api/client";
-import { pageGuestKey } from "@/api/guest-key";
+import { apiEvents, read, write } from "@/api/client";
+import { pageGuestKey, withGuestKey } from "@/api/guest-key";
 import { useQuery } from "@/api/query";
 import { useSession } from "@/api/session";
 import { isEmbedded } from "@/app/embedded";
@@ -17,6 +17,8 @@ import { isUnderWay, useBills, type Bill, type Payment } from "./bills";
 interface Options {
   /** The booking or order goes ahead only once it is paid. */
   required?: boolean;
+  /** Let the server confirm the hold once it is paid, even if the guest never returns to this page. */
+  confirms?: boolean;
   /** How else to pay if it is not required: "Pay at the hotel". */
   later?: ComponentChildren;
   /** The providers' names by id, for a joint booking. */
@@ -62,7 +64,7 @@ function UnderWay({ payment }: { payment: Payment }) {
   );
 }
 
-function PayBill({ bill, required, later, name }: Options & { bill: Bill; name?: string }) {
+export function PayBill({ bill, required, confirms, later, name }: Options & { bill: Bill; name?: string }) {
   const { cards } = useSession();
   const { about, provider, currency, due_minor: due = 0, deposit_due_minor: deposit = 0 } = bill;
   const balance = useWalletBalance(currency);
@@ -85,8 +87,12 @@ function PayBill({ bill, required, later, name }: Options & { bill: Bill; name?:
     // An explicit amount is taken even if another tab is paying, so look again first.
     const { payments } = await read("/v1/bills/{about}", { about });
     const known = (payment: Payment) => bill.payments.some(({ id }) => id === payment.id);
-    if (payments.some(payment => payment.provider === provider && !known(payment))) return;
-    setStarted((await write("post", "/v1/payments", {}, { about, provider, way, amount_minor, currency })).id);
+    if (payments.some(payment => payment.provider === provider && !known(payment)))
+      return void apiEvents.dispatchEvent(new Event("change"));
+    // The bill of a joint booking's part has an id that the guest's page does not.
+    const return_url = way === "card" ? outsidePath() : undefined;
+    const body = { about, provider, way, amount_minor, currency, return_url, confirm: confirms };
+    setStarted((await write("post", "/v1/payments", {}, body)).id);
   };
   const payFromWallet = async () => {
     const title = t("Pay {amount} from your wallet?", { amount });
@@ -119,7 +125,7 @@ function PayBill({ bill, required, later, name }: Options & { bill: Bill; name?:
       {!required && later && <p>{later}</p>}
       {cards && isEmbedded && (
         // A processor's page cannot be framed, and it returns to a tab that must know the guest's key.
-        <a class={`button ${primary}`} href={outsideUrl()} target="_blank">
+        <a class={`button ${primary}`} href={withGuestKey(outsidePath())} target="_blank">
           {t("Pay by card in a new tab")}
         </a>
       )}
@@ -147,17 +153,14 @@ function PayBill({ bill, required, later, name }: Options & { bill: Bill; name?:
 }
 
 /** The present page outside the booking form's frame. */
-function outsideUrl(): string {
-  const key = pageGuestKey();
-  return location.pathname.replace(/^\/embed\/[^/]+/, "") + (key ? `#key=${key}` : "");
-}
+const outsidePath = () => location.pathname.replace(/^\/embed\/[^/]+/, "");
 
 export function PayBills({ bills, ...options }: Options & { bills: Bill[] }) {
   return (
     <>
       {bills.map(bill => {
         const { currency, paid_minor: paid, authorized_minor: authorised } = bill;
-        const name = bills.length > 1 ? options.names?.[bill.provider ?? ""] : undefined;
+        const name = options.names?.[bill.provider ?? ""];
         const refunded = bill.payments.reduce((sum, payment) => sum + payment.refunded_minor, 0);
         const rows: [string, number][] = [
           [name ? t("Paid to {name}", { name }) : t("Paid"), paid],
@@ -178,7 +181,7 @@ export function PayBills({ bills, ...options }: Options & { bills: Bill[] }) {
           </div>
         );
       })}
-      {bills.every(bill => bill.due_minor === 0) && <p class="notice success">{t("Nothing is due.")}</p>}
+      {bills.every(bill => bill.due_minor === 0) && <p class="muted">{t("Nothing is due.")}</p>}
     </>
   );
 }

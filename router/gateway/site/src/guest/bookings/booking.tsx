@@ -1,0 +1,151 @@
+// One booking, from the hold to the receipt.
+import { useEffect } from "preact/hooks";
+import { read, readFile } from "@/api/client";
+import { pageGuestKey, withGuestKey } from "@/api/guest-key";
+import { Live } from "@/api/live";
+import { useQuery } from "@/api/query";
+import type { Reservation } from "@/api/types";
+import { isEmbedded } from "@/app/embedded";
+import type { PageProps } from "@/app/routing";
+import { download } from "@/lib/download";
+import { t } from "@/lib/i18n";
+import { money } from "@/lib/money";
+import { ActionButton } from "@/ui/action";
+import { Loaded, Page } from "@/ui/page";
+import { payLaterText, useBills, type Bill } from "../payment/bills";
+import { PayBills } from "../payment/pay";
+import { providerOf, providersOf, type Expanded } from "../shared/items";
+import { isNotYours, NoAccess } from "../shared/no-access";
+import { Amount, PriceLines } from "../shared/price-lines";
+import { Terms } from "../shared/terms";
+import { forgetCheckout } from "../shared/unfinished";
+import "./bookings.css";
+import { CancelButton } from "./cancel";
+import { Details } from "./details";
+import { MoveButton } from "./move";
+import { stageOf } from "./stage";
+import { ConfirmHold, Status, titleOf } from "./status";
+
+interface Props {
+  booking: Reservation;
+  expanded: Expanded;
+  bills: Bill[];
+}
+
+function Payment({ booking, expanded, bills }: Props) {
+  const { state, items, lines = [], total_minor: total, fee_minor: fee = 0, currency } = booking;
+  const providers = providersOf(items, expanded);
+  const isHold = stageOf(booking) === "held";
+  const isPrepaid = ({ provider }: Bill) =>
+    items.some(item => expanded.offers?.[item.offer]?.policy?.prepaid && providerOf(item, expanded)?.id === provider);
+  const first = state === "held" ? bills.filter(bill => bill.deposit_due_minor || (bill.due_minor && isPrepaid(bill))) : [];
+  const names = Object.fromEntries(providers.map(({ id, name }) => [id, name]));
+  const isPaid = bills.some(bill => bill.authorized_minor > 0);
+  const hasPayments = bills.some(bill => bill.payments.length > 0);
+  const isOver = state !== "held" && state !== "confirmed";
+  if (isOver && !hasPayments && bills.every(bill => !bill.due_minor)) return null;
+  return (
+    <section class="card stack">
+      <h2>{t("Price and payment")}</h2>
+      {!isOver && <PriceLines lines={lines} total={total} currency={currency} />}
+      {fee > 0 && (
+        <dl>
+          <Amount label={t("Fees for cancelling or changing")} amount={money(fee, currency)} />
+        </dl>
+      )}
+      {first.length > 0 ? (
+        <PayBills bills={first} required confirms={isHold} names={bills.length > 1 ? names : undefined} />
+      ) : isHold ? (
+        <ConfirmHold booking={booking} isPaid={isPaid} />
+      ) : (
+        <PayBills bills={bills} later={!isOver && payLaterText(providers)} names={bills.length > 1 ? names : undefined} />
+      )}
+    </section>
+  );
+}
+
+function Actions({ booking, expanded, bills }: Props) {
+  const { id, reference = id, cancellation, total_minor: total, currency } = booking;
+  const stage = stageOf(booking);
+  const zone = providersOf(booking.items, expanded)[0]?.zone;
+  const isDated = booking.items.some(item => item.from?.includes("-"));
+  const addToCalendar = async () => download(await readFile("/v1/reservations/{id}.ics", { id }), `${reference}.ics`);
+  return (
+    <section class="card stack">
+      <h2>{t("Manage your booking")}</h2>
+      {(stage === "confirmed" || (booking.state === "held" && cancellation)) && (
+        <Terms periods={cancellation} noShow={booking.no_show_minor} total={total} currency={currency} zone={zone} />
+      )}
+      <div class="booking-actions no-print">
+        {stage === "confirmed" && isDated && <ActionButton onClick={addToCalendar}>{t("Add to calendar")}</ActionButton>}
+        {stage === "confirmed" && <MoveButton booking={booking} expanded={expanded} bills={bills} />}
+        {booking.state !== "held" && stage !== "waiting" && (
+          <a class="button" href={withGuestKey(`/receipts/${id}`)} target={isEmbedded ? "_blank" : undefined}>
+            {t("Receipts and invoices")}
+          </a>
+        )}
+        <CancelButton booking={booking} />
+      </div>
+      {pageGuestKey() && (
+        <small class="no-print">
+          {t("Keep this link: anybody who has it can see and change the booking.")}{" "}
+          <a href={withGuestKey(`/bookings/${id}`)} target="_blank">
+            {t("Link to this booking")}
+          </a>
+        </small>
+      )}
+    </section>
+  );
+}
+
+function BookingPage({ id }: { id: string }) {
+  const query = useQuery(() => read("/v1/reservations/{id}", { id, expand: ["offer", "provider"] }), [id]);
+  const bills = useBills(id);
+  const stage = query.data && stageOf(query.data);
+  useEffect(() => {
+    const key = pageGuestKey();
+    if (!key || !stage) return;
+    history.replaceState(history.state, "", withGuestKey(location.pathname)); // a payment page returns without it
+    if (stage !== "held") forgetCheckout(key);
+  }, [stage]);
+  if (isNotYours(query.error)) return <NoAccess />;
+  return (
+    <Loaded query={query}>
+      {({ expanded = {}, ...booking }) => (
+        <Page
+          title={titleOf(booking)}
+          subtitle={
+            <>
+              {t("Reference")} <strong class="booking-reference">{booking.reference}</strong>
+            </>
+          }
+        >
+          <Status booking={booking} />
+          <div class={booking.state === "held" ? "with-side booking-unpaid" : "with-side"}>
+            <div class="stack">
+              <Details booking={booking} expanded={expanded} />
+            </div>
+            <div class="stack">
+              <Loaded query={bills}>
+                {all => (
+                  <>
+                    {stage !== "waiting" && <Payment booking={booking} expanded={expanded} bills={all} />}
+                    <Actions booking={booking} expanded={expanded} bills={all} />
+                  </>
+                )}
+              </Loaded>
+            </div>
+          </div>
+        </Page>
+      )}
+    </Loaded>
+  );
+}
+
+export default function Booking({ id }: PageProps<"id">) {
+  return (
+    <Live about={id}>
+      <BookingPage id={id} />
+    </Live>
+  );
+}

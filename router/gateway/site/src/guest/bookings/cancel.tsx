@@ -1,0 +1,75 @@
+// Ending a booking, a hold, a request or a place on the waiting list.
+import { useState } from "preact/hooks";
+import { ask, write } from "@/api/client";
+import { useQuery } from "@/api/query";
+import type { Reservation } from "@/api/types";
+import { t } from "@/lib/i18n";
+import { money } from "@/lib/money";
+import { ActionButton, ErrorMessage, Form } from "@/ui/action";
+import { confirm, Dialog } from "@/ui/dialog";
+import { Loaded } from "@/ui/page";
+import { Amount } from "../shared/price-lines";
+import { answerOf } from "../shared/quote";
+import { stageOf } from "./stage";
+
+function CancelDialog({ booking: { id }, onClose }: { booking: Reservation; onClose: () => void }) {
+  const answer = useQuery(() => answerOf(ask("/v1/reservations/{id}/cancel/quote", { id }, {})), [id]);
+  const cancel = async (expected_fee_minor: number) => {
+    await write("post", "/v1/reservations/{id}/cancel", { id }, { expected_fee_minor });
+    onClose();
+  };
+  return (
+    <Dialog title={t("Cancel this booking?")} onClose={onClose}>
+      <Loaded query={answer}>
+        {({ quote, refusal }) => {
+          if (!quote) return <ErrorMessage error={refusal} />;
+          const { fee_minor: fee, due_minor: due = 0, currency } = quote;
+          return (
+            <Form
+              danger
+              onSubmit={() => cancel(fee)}
+              submit={fee > 0 ? t("Cancel for a fee of {fee}", { fee: money(fee, currency) }) : t("Cancel free of charge")}
+              buttons={
+                <button type="button" onClick={onClose}>
+                  {t("Keep the booking")}
+                </button>
+              }
+            >
+              <dl class="stack tight">
+                <Amount label={t("Cancellation fee")} amount={money(fee, currency)} />
+                {due > 0 && <Amount label={t("Left to pay afterwards")} amount={money(due, currency)} />}
+              </dl>
+              <p class="muted">{t("Anything that you have paid beyond what you owe is refunded.")}</p>
+            </Form>
+          );
+        }}
+      </Loaded>
+    </Dialog>
+  );
+}
+
+export function CancelButton({ booking }: { booking: Reservation }) {
+  const [isOpen, setOpen] = useState(false);
+  const stage = stageOf(booking);
+  if (stage === "confirmed")
+    return (
+      <>
+        <button class="danger" onClick={() => setOpen(true)}>
+          {t("Cancel booking")}
+        </button>
+        {isOpen && <CancelDialog booking={booking} onClose={() => setOpen(false)} />}
+      </>
+    );
+  if (stage !== "held" && stage !== "requested" && stage !== "waiting") return null;
+  const texts = { held: t("Give up this booking"), requested: t("Withdraw the request"), waiting: t("Leave the waiting list") };
+  const release = async () => {
+    const text = t("This costs nothing, but somebody else may then take your place.");
+    if (await confirm({ title: texts[stage], text, button: texts[stage], danger: true }))
+      await write("post", "/v1/reservations/{id}/release", { id: booking.id }, {});
+  };
+  return (
+    <ActionButton class="danger" onClick={release}>
+      {texts[stage]}
+    </ActionButton>
+  );
+}

@@ -1,0 +1,69 @@
+// What is booked, for whom, and where.
+import { businessUrl } from "@/api/provider";
+import type { Provider, Reservation } from "@/api/types";
+import { isEmbedded } from "@/app/embedded";
+import { withQuery } from "@/lib/address";
+import { t } from "@/lib/i18n";
+import { ItemSummary, Telephone } from "../shared/item-summary";
+import { dotted, providerOf, providersOf, type Expanded, type Item } from "../shared/items";
+import { StageBadge } from "./stage";
+
+function Place({ provider, booking }: { provider: Provider; booking: Reservation }) {
+  return (
+    <div class="stack tight">
+      <h3>
+        <a href={businessUrl(provider)}>{provider.name}</a>
+      </h3>
+      {provider.address && <p class="user-text">{provider.address}</p>}
+      <p class="row">
+        {provider.telephone && <Telephone number={provider.telephone} />}
+        <a
+          class="no-print"
+          href={withQuery("/messages/new", { to: provider.id, about: booking.reference })}
+          target={isEmbedded ? "_blank" : undefined}
+        >
+          {t("Send a message")}
+        </a>
+      </p>
+    </div>
+  );
+}
+
+export function Details({ booking, expanded }: { booking: Reservation; expanded: Expanded }) {
+  const { items, stages, withdrawn = [], contact, note } = booking;
+  const summary = (item: Item) => (
+    <ItemSummary item={item} offer={expanded.offers?.[item.offer]} provider={providerOf(item, expanded)} />
+  );
+  return (
+    <>
+      <section class="card stack">
+        <h2>{t("Your booking")}</h2>
+        {items.map((item, index) => (
+          <div key={index} class="row between">
+            {summary(item)}
+            {stages?.[index] && <StageBadge stage={stages[index]} />}
+          </div>
+        ))}
+        {withdrawn.length > 0 && (
+          <div class="notice warning stack">
+            <strong>{t("The business has cancelled this part:")}</strong>
+            {withdrawn.map(summary)}
+          </div>
+        )}
+        {contact?.name && (
+          <div>
+            <h3>{t("Booked for {name}", { name: contact.name })}</h3>
+            <p class="muted user-text">{dotted(contact.email, contact.telephone)}</p>
+          </div>
+        )}
+        {note && <p class="user-text">“{note}”</p>}
+      </section>
+      <section class="card stack">
+        <h2>{t("Where")}</h2>
+        {providersOf(items, expanded).map(provider => (
+          <Place key={provider.id} provider={provider} booking={booking} />
+        ))}
+      </section>
+    </>
+  );
+}

@@ -1,0 +1,84 @@
+// Where a booking stands, and the guest's next step.
+import { useEffect } from "preact/hooks";
+import { write } from "@/api/client";
+import type { Reservation } from "@/api/types";
+import { formatTime, localZone } from "@/lib/dates";
+import { t } from "@/lib/i18n";
+import { money } from "@/lib/money";
+import { useNow } from "@/lib/timers";
+import { ActionButton } from "@/ui/action";
+import { stageOf } from "./stage";
+
+const EXTEND_BELOW_S = 300;
+
+export function titleOf(booking: Reservation): string {
+  const wasWaiting = booking.history.some(({ stage }) => stage === "waiting");
+  return {
+    held: wasWaiting ? t("A place has become free") : t("We are holding your booking"),
+    requested: t("Your request has been sent"),
+    waiting: t("You are on the waiting list"),
+    confirmed: t("Your booking is confirmed"),
+    checked_in: t("You are checked in"),
+    completed: t("Thank you for your visit"),
+    no_show: t("You missed this booking"),
+    cancelled: t("This booking is cancelled"),
+    released: t("You gave up this booking"),
+    left: t("You are no longer on the waiting list"),
+    declined: t("Your request was declined"),
+    expired: t("This booking was not confirmed in time"),
+  }[stageOf(booking)];
+}
+
+function Countdown({ id, until }: { id: string; until: string }) {
+  const seconds = Math.max(Math.floor((Date.parse(until) - useNow()) / 1000), 0);
+  const time = `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, "0")}`;
+  return (
+    <div class="notice warning row between">
+      <strong role="timer">
+        {seconds > 3600
+          ? t("Held for you until {time}", { time: formatTime(until, localZone) })
+          : t("Held for you for {time} minutes", { time })}
+      </strong>
+      {seconds < EXTEND_BELOW_S && (
+        <ActionButton class="small" onClick={() => write("post", "/v1/reservations/{id}/prolong", { id }, {})}>
+          {t("I need more time")}
+        </ActionButton>
+      )}
+    </div>
+  );
+}
+
+export function Status({ booking }: { booking: Reservation }) {
+  const { id, hold_expires_at: until, place } = booking;
+  const stage = stageOf(booking);
+  if (stage === "held" && until) return <Countdown id={id} until={until} />;
+  if (stage === "requested" && until)
+    return (
+      <p class="notice info">
+        {t("The business has until {time} to answer. It is not booked before then.", { time: formatTime(until, localZone) })}
+      </p>
+    );
+  if (stage === "waiting")
+    return (
+      <p class="notice info">
+        {place !== undefined && <strong>{t("You are number {place} on the list.", { place })} </strong>}
+        {t("When a place becomes free, we hold it for you and send you an e-mail.")}
+      </p>
+    );
+  if (stage === "expired" || stage === "declined" || stage === "released")
+    return <p class="notice">{t("Nothing is booked. Anything that you have paid for it is returned to you.")}</p>;
+  return null;
+}
+
+/** For a hold that needs no further payment. If the guest has paid for it, they have already said that they want it. */
+export function ConfirmHold({ booking, isPaid }: { booking: Reservation; isPaid: boolean }) {
+  const { id, version, total_minor, currency } = booking;
+  const confirmHold = () => write("post", "/v1/reservations/{id}/confirm", { id }, { version });
+  // If this fails, the server was first, or the button stays and explains it.
+  useEffect(() => void (isPaid && confirmHold().catch(() => {})), [isPaid]);
+  return (
+    <ActionButton class="primary wide" onClick={confirmHold}>
+      {t("Book for {price}", { price: money(total_minor, currency) })}
+    </ActionButton>
+  );
+}

@@ -1,0 +1,60 @@
+// How to reach a business, and when it is open.
+import { useProvider } from "@/api/provider";
+import type { Schemas } from "@/api/types";
+import { addDays, addMinutes, formatAs, formatClock, formatShortDay, today } from "@/lib/dates";
+import { t } from "@/lib/i18n";
+import { Telephone } from "../shared/item-summary";
+import { Amount } from "../shared/price-lines";
+
+const WEEKDAYS = ["monday", "tuesday", "wednesday", "thursday", "friday", "saturday", "sunday"] as const;
+const A_MONDAY = "2024-01-01";
+
+function hoursText(periods: { from_minute?: number; to_minute?: number }[]): string {
+  const clock = (minute: number) => formatClock(addMinutes(A_MONDAY, minute));
+  const texts = periods.flatMap(({ from_minute, to_minute }) =>
+    from_minute === undefined || to_minute === undefined ? [] : `${clock(from_minute)} – ${clock(to_minute)}`,
+  );
+  return texts.join("\n") || t("Closed");
+}
+
+function Hours({ opening: { times = [], exceptions = [] }, zone }: { opening: Schemas["Opening"]; zone?: string }) {
+  const coming = exceptions.filter(({ first_day, last_day = first_day }) => last_day >= today(zone));
+  if (times.length === 0 && coming.length === 0) return null;
+  return (
+    <>
+      <h2>{t("Opening hours")}</h2>
+      <dl class="stack tight business-hours">
+        {times.length > 0 &&
+          WEEKDAYS.map((weekday, index) => (
+            <Amount
+              key={weekday}
+              label={formatAs(addDays(A_MONDAY, index), { weekday: "long" })}
+              amount={hoursText(times.filter(({ days }) => !days?.length || days.includes(weekday)))}
+            />
+          ))}
+        {coming.map(({ first_day, last_day = first_day, ...period }, index) => (
+          <Amount
+            key={index}
+            label={[...new Set([first_day, last_day])].map(day => formatShortDay(day)).join(" – ")}
+            amount={hoursText([period])}
+          />
+        ))}
+      </dl>
+    </>
+  );
+}
+
+export function About() {
+  const { id, address, telephone, opening, zone } = useProvider();
+  return (
+    <div class="card stack">
+      <h2>{t("Contact")}</h2>
+      {address && <p class="user-text">{address}</p>}
+      {telephone && <Telephone number={telephone} />}
+      <a class="button no-print" href={`/messages/new?to=${id}`}>
+        {t("Send a message")}
+      </a>
+      {opening && <Hours opening={opening} zone={zone} />}
+    </div>
+  );
+}

@@ -1,0 +1,140 @@
+// The last step before booking: the basket, who is coming, the price and the terms.
+import { useState } from "preact/hooks";
+import { isRefusal, read, write } from "@/api/client";
+import { newGuestKey } from "@/api/guest-key";
+import { businessUrl, useProvider } from "@/api/provider";
+import { useQuery } from "@/api/query";
+import { useSession } from "@/api/session";
+import { useNavigate, useQueryString } from "@/lib/address";
+import { t } from "@/lib/i18n";
+import { money } from "@/lib/money";
+import { useStored } from "@/lib/storage";
+import { ErrorMessage, useAction } from "@/ui/action";
+import { TextField } from "@/ui/fields";
+import { Empty, Loaded, Page } from "@/ui/page";
+import { useBasket, type Basket } from "../shared/basket";
+import { providersOf, type Expanded, type Item } from "../shared/items";
+import { answerOf, quoteItems, type Quote } from "../shared/quote";
+import { bookingUrl, rememberCheckout, Unfinished } from "../shared/unfinished";
+import { BasketItems } from "./basket-items";
+import "./checkout.css";
+import { ContactFields, useContact } from "./contact";
+import { dependsOnDay, FirstFree } from "./first-free";
+import { AccountLinks, PromotionCode, Summary } from "./summary";
+
+async function readExpanded(ids: string[]): Promise<Expanded> {
+  const offers = await Promise.all(ids.map(id => read("/v1/offers/{id}", { id })));
+  const providerIds = [...new Set(offers.map(offer => offer.provider))];
+  const providers = await Promise.all(providerIds.map(id => read("/v1/providers/{id}", { id })));
+  return {
+    offers: Object.fromEntries(offers.map(offer => [offer.id, offer])),
+    providers: Object.fromEntries(providers.map(provider => [provider.id, provider])),
+  };
+}
+
+/** In a joint booking, the server takes a prepaid offer only as the first item. */
+function prepaidFirst(items: Item[], { offers }: Expanded): Item[] {
+  const rank = (item: Item) => (offers?.[item.offer]?.policy?.prepaid ? 0 : 1);
+  return items.toSorted((a, b) => rank(a) - rank(b));
+}
+
+function buttonText({ mode, total_minor, currency }: Quote): string {
+  const price = money(total_minor, currency);
+  if (mode === "waitlist") return t("Join the waiting list");
+  if (mode === "request") return t("Request for {price}", { price });
+  return mode === "hold" ? t("Reserve for {price} and go to payment", { price }) : t("Book for {price}", { price });
+}
+
+function CheckoutForm({ basket, expanded }: { basket: Basket; expanded: Expanded }) {
+  const { login } = useSession();
+  const navigate = useNavigate();
+  const [query, change] = useQueryString();
+  const form = useContact();
+  const [note, setNote] = useStored("booking-note", "");
+  const [newKey] = useState(newGuestKey);
+  const guestKey = login ? undefined : newKey;
+  const items = prepaidFirst(basket.items, expanded);
+  const promotion_code = query.code;
+  const mode = query.wait ? "waitlist" : "book";
+  const answer = useQuery(
+    () => answerOf(quoteItems(items, { mode, promotion_code }, { guestKey })),
+    [items, mode, promotion_code, login],
+    { keepPrevious: true },
+  );
+  const { quote, refusal } = answer.data ?? {};
+  const { busy, error, run } = useAction();
+
+  async function book({ mode, total_minor }: Quote) {
+    if (guestKey) rememberCheckout(guestKey);
+    // The price of a place from the waiting list is set when it becomes free.
+    const expected_total_minor = mode === "waitlist" ? undefined : total_minor;
+    const body = { mode, items, promotion_code, expected_total_minor, note: note.trim() || undefined };
+    const { id } = await write("post", "/v1/reservations", {}, { ...body, contact: form.contact }, { guestKey });
+    navigate(bookingUrl(id, guestKey), true);
+    basket.set([]);
+    setNote("");
+  }
+  const submit = (event: Event) => {
+    event.preventDefault();
+    if (quote && !answer.loading) void run(() => book(quote));
+  };
+  const needsAccount = isRefusal(refusal, "NO_GUESTS", "GUEST_LIMIT");
+  return (
+    <form class="with-side" onSubmit={submit}>
+      <div class="stack">
+        <BasketItems basket={basket} expanded={expanded} />
+        {!needsAccount && (
+          <section class="card stack">
+            <h2>{t("Your details")}</h2>
+            {!login && <AccountLinks optional />}
+            <ContactFields form={form} />
+            <TextField label={t("Requests (optional)")} rows={2} maxLength={250} value={note} onChange={setNote} />
+          </section>
+        )}
+      </div>
+      <section class="card stack checkout-summary" aria-busy={answer.loading}>
+        <h2>{t("Summary")}</h2>
+        <Loaded query={answer}>{() => quote && <Summary quote={quote} providers={providersOf(items, expanded)} />}</Loaded>
+        <PromotionCode />
+        <ErrorMessage error={refusal ?? error} />
+        {needsAccount && <AccountLinks />}
+        {dependsOnDay(refusal) && <FirstFree basket={basket} expanded={expanded} />}
+        {isRefusal(refusal, "SOLD_OUT") && mode !== "waitlist" && (
+          <button type="button" onClick={() => change({ wait: true }, true)}>
+            {t("Wait for these dates")}
+          </button>
+        )}
+        {quote && (
+          <button
+            class="primary wide"
+            aria-busy={busy}
+            disabled={answer.loading}
+            onClick={event => event.detail > 1 && event.preventDefault()}
+          >
+            {buttonText(quote)}
+          </button>
+        )}
+      </section>
+    </form>
+  );
+}
+
+export default function Checkout() {
+  const provider = useProvider();
+  const basket = useBasket();
+  const ids = [...new Set(basket.items.map(item => item.offer))];
+  const expanded = useQuery(() => readExpanded(ids), [ids], { keepPrevious: true });
+  return (
+    <Page title={t("Complete your booking")}>
+      <Unfinished />
+      {ids.length > 0 ? (
+        <Loaded query={expanded}>{data => <CheckoutForm basket={basket} expanded={data} />}</Loaded>
+      ) : (
+        <Empty>
+          <p>{t("You have not selected anything yet.")}</p>
+          <a href={businessUrl(provider)}>{t("See what {name} offers", { name: provider.name })}</a>
+        </Empty>
+      )}
+    </Page>
+  );
+}

@@ -1,0 +1,140 @@
+// A receipt or an invoice as it is printed.
+import type { ComponentChildren } from "preact";
+import type { Schemas } from "@/api/types";
+import { formatDay, formatShortDay, formatTime } from "@/lib/dates";
+import { locale, t } from "@/lib/i18n";
+import { money } from "@/lib/money";
+import { countedName, dotted } from "../shared/items";
+import { Amount } from "../shared/price-lines";
+import "./documents.css";
+
+const percent = (rate: number) => (rate / 10_000).toLocaleString(locale(), { style: "percent", maximumFractionDigits: 2 });
+
+const daysText = (first?: string, last = first) =>
+  first && last && (first === last ? formatDay(first) : `${formatShortDay(first)} – ${formatDay(last)}`);
+
+export const PrintButton = () => (
+  <button class="primary" onClick={() => print()}>
+    {t("Print")}
+  </button>
+);
+
+const Party = ({ name, address, taxNumber }: { name: string; address?: string; taxNumber?: string }) => (
+  <div>
+    <strong>{name}</strong>
+    <p class="user-text">{address}</p>
+    {taxNumber && <p>{t("Tax number {number}", { number: taxNumber })}</p>}
+  </div>
+);
+
+interface Line {
+  text: string;
+  detail?: string;
+  tax_rate: number;
+  amount_minor: number;
+}
+
+const Lines = ({ lines, currency }: { lines: Line[]; currency: string }) => (
+  <table>
+    <thead>
+      <tr>
+        <th>{t("Description")}</th>
+        <th class="number">{t("VAT")}</th>
+        <th class="number">{t("Amount")}</th>
+      </tr>
+    </thead>
+    <tbody>
+      {lines.map((line, index) => (
+        <tr key={index}>
+          <td>
+            {line.text} {line.detail && <small>{line.detail}</small>}
+          </td>
+          <td class="number">{percent(line.tax_rate)}</td>
+          <td class="number">{money(line.amount_minor, currency)}</td>
+        </tr>
+      ))}
+    </tbody>
+  </table>
+);
+
+const Paper = ({ title, facts, children }: { title: string; facts: string; children: ComponentChildren }) => (
+  <article class="card stack document">
+    <div>
+      <h2>{title}</h2>
+      <p class="muted">{facts}</p>
+    </div>
+    {children}
+  </article>
+);
+
+const referenceText = (reference?: string) => reference && `${t("Reference")} ${reference}`;
+
+export function Receipt({ receipt, zone }: { receipt: Schemas["Receipt"]; zone?: string }) {
+  const { number, currency } = receipt;
+  const ways = { card: t("Card"), wallet: t("Wallet"), desk: t("At the business") };
+  const lines = receipt.lines.map(line => ({
+    ...line,
+    text: countedName(line.name, line.quantity),
+    detail: line.partial ? t("(in part)") : undefined,
+  }));
+  return (
+    <Paper
+      title={receipt.refund ? t("Credit note {number}", { number }) : t("Receipt {number}", { number })}
+      facts={dotted(formatTime(receipt.at, zone), referenceText(receipt.reference))}
+    >
+      <Party name={receipt.name} address={receipt.address} taxNumber={receipt.tax_number} />
+      <p>{dotted(receipt.customer_name, daysText(receipt.first_day, receipt.last_day))}</p>
+      <Lines lines={lines} currency={currency} />
+      <dl class="stack tight">
+        <Amount total label={receipt.refund ? t("Refunded") : t("Paid")} amount={money(receipt.amount_minor, currency)} />
+        {receipt.taxes.map(({ tax_rate, tax_minor }) => (
+          <Amount key={tax_rate} label={`${t("Including VAT")} ${percent(tax_rate)}`} amount={money(tax_minor, currency)} />
+        ))}
+        {!receipt.correction && <Amount label={t("Payment method")} amount={ways[receipt.way]} />}
+      </dl>
+      {receipt.correction && <p>{t("This corrects an earlier receipt. No money has moved.")}</p>}
+    </Paper>
+  );
+}
+
+export const invoiceTitle = ({ kind, number = 0 }: Schemas["Invoice"]) =>
+  kind === "credit_note" ? t("Credit note {number}", { number }) : t("Invoice {number}", { number });
+
+export function Invoice({ invoice }: { invoice: Schemas["Invoice"] }) {
+  const { currency, credits, credited_by, paid_minor: paid, due_minor: due } = invoice;
+  const lines = invoice.lines.map(line => ({
+    ...line,
+    text: countedName(line.name, line.quantity),
+    detail: daysText(line.first_day, line.last_day),
+  }));
+  return (
+    <Paper title={invoiceTitle(invoice)} facts={dotted(formatDay(invoice.day), referenceText(invoice.reference))}>
+      {credits !== undefined && <p class="notice">{t("This reverses invoice {number}.", { number: credits })}</p>}
+      {credited_by !== undefined && (
+        <p class="notice warning">{t("Credit note {number} has reversed this invoice.", { number: credited_by })}</p>
+      )}
+      <div class="columns">
+        <Party name={invoice.seller_name} address={invoice.seller_address} taxNumber={invoice.seller_tax_number} />
+        <div>
+          <small>{t("Billed to")}</small>
+          <Party name={invoice.buyer_name} address={invoice.buyer_address} taxNumber={invoice.buyer_tax_number} />
+        </div>
+      </div>
+      <Lines lines={lines} currency={currency} />
+      <dl class="stack tight">
+        <Amount label={t("Net")} amount={money(invoice.net_minor, currency)} />
+        {invoice.taxes.map(({ tax_rate, net_minor, tax_minor }) => (
+          <Amount
+            key={tax_rate}
+            label={t("VAT of {rate} on {amount}", { rate: percent(tax_rate), amount: money(net_minor, currency) })}
+            amount={money(tax_minor, currency)}
+          />
+        ))}
+        <Amount total label={t("Total")} amount={money(invoice.total_minor, currency)} />
+        {paid !== undefined && <Amount label={t("Paid")} amount={money(paid, currency)} />}
+        {due !== undefined && <Amount label={t("Due")} amount={money(due, currency)} />}
+      </dl>
+      {invoice.note && <p class="user-text">{invoice.note}</p>}
+    </Paper>
+  );
+}

@@ -1,0 +1,71 @@
+// The items of a booking: how an offer is sold, and an item in words.
+import type { Offer, Provider, Schemas } from "@/api/types";
+import { addDays, addMinutes, clockOf, dayOf, daysBetween, formatClock, formatDay, isDay, timeAt } from "@/lib/dates";
+import { t } from "@/lib/i18n";
+
+export type Item = Schemas["ReserveItem"];
+
+/** The offers and providers that a response refers to. */
+export interface Expanded {
+  offers?: Partial<Record<string, Offer>>;
+  providers?: Partial<Record<string, Provider>>;
+}
+
+export const providerOf = (item: Item, { offers, providers }: Expanded = {}) =>
+  providers?.[offers?.[item.offer]?.provider ?? ""];
+
+/** Each provider of the items once, in their order. */
+export const providersOf = (items: Item[], expanded?: Expanded) => [
+  ...new Set(items.flatMap(item => providerOf(item, expanded) ?? [])),
+];
+
+/** The length of one hour or slot in minutes, if the offer is sold by the clock. */
+export const stepOf = (offer: Offer) => (offer.bucket_kind === "hour" ? 60 : offer.slot_minutes);
+
+export const isTime = (value: string | undefined): value is string => value?.includes("T") ?? false;
+
+export const minutesBetween = (from: string, to: string) => (Date.parse(to) - Date.parse(from)) / 60_000;
+
+/** The day on which the item begins, if it has one. */
+export const firstDayOf = ({ from }: Item, zone?: string) => (isDay(from) || isTime(from) ? dayOf(from, zone) : undefined);
+
+/** The same item some days later, at the same time on the provider's clocks. */
+export function postpone(item: Item, days: number, zone?: string): Item {
+  const { from, to } = item;
+  if (isDay(from) && isDay(to)) return { ...item, from: addDays(from, days), to: addDays(to, days) };
+  if (!isTime(from) || !isTime(to)) return item;
+  const start = timeAt(addDays(dayOf(from, zone), days), clockOf(from, zone), zone);
+  return { ...item, from: start, to: addMinutes(start, minutesBetween(from, to)) };
+}
+
+export const nightsText = (count: number) => t("{count, plural, one {# night} other {# nights}}", { count });
+
+export const lengthText = (minutes: number) =>
+  minutes % 30 === 0 && minutes >= 60
+    ? t("{count, plural, one {# hour} other {# hours}}", { count: minutes / 60 })
+    : t("{count} minutes", { count: minutes });
+
+export function whenText({ from, to }: Item, kind: Offer["kind"] | undefined, zone?: string): string {
+  if (from === undefined || to === undefined) return "";
+  if (isTime(from)) {
+    const start = `${formatDay(from, zone)}, ${formatClock(from, zone)}`;
+    if (minutesBetween(from, to) >= 1440) return `${start} – ${formatDay(to, zone)}, ${formatClock(to, zone)}`;
+    return `${start} – ${formatClock(to, zone)}`;
+  }
+  if (!isDay(from)) return t("Number {number}", { number: +to - +from > 1 ? `${from}–${+to - 1}` : from });
+  const days = daysBetween(from, to);
+  if (kind === "room") return `${formatDay(from)} – ${formatDay(to)} (${nightsText(days)})`;
+  return days > 1 ? `${formatDay(from)} – ${formatDay(addDays(to, -1))}` : formatDay(from);
+}
+
+export function partyText({ people, adults, children = [] }: Pick<Item, "people" | "adults" | "children">): string {
+  if (!adults) return people ? t("{count, plural, one {# guest} other {# guests}}", { count: people }) : "";
+  const grownUps = t("{count, plural, one {# adult} other {# adults}}", { count: adults });
+  if (children.length === 0) return grownUps;
+  return `${grownUps}, ${t("{count, plural, one {# child} other {# children}}", { count: children.length })}`;
+}
+
+export const countedName = (name: string, quantity = 1) => (quantity > 1 ? `${quantity} × ${name}` : name);
+
+/** Joins the parts that are not empty. */
+export const dotted = (...parts: (string | false | undefined)[]) => parts.filter(Boolean).join(" · ");

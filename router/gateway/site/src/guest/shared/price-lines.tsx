@@ -1,0 +1,39 @@
+import type { Schemas } from "@/api/types";
+import { formatShortDay, isDay } from "@/lib/dates";
+import { t } from "@/lib/i18n";
+import { money } from "@/lib/money";
+import { countedName } from "./items";
+import "./shared.css";
+
+export const Amount = ({ label, amount, total }: { label: string; amount: string; total?: boolean }) => (
+  <div class={total ? "guest-amount total" : "guest-amount"}>
+    <dt>{label}</dt>
+    <dd>{amount}</dd>
+  </div>
+);
+
+type Line = Schemas["ReserveLine"];
+
+/** Nights at different prices are separate lines, which need their dates to be told apart. */
+function labelOf(line: Line, all: Line[]): string {
+  const name = countedName(line.name, line.quantity);
+  if (line.included) return t("{name} (included)", { name });
+  const isSplit = all.some(other => other.name === line.name && other.from !== line.from);
+  return isSplit && isDay(line.from) && line.to
+    ? `${name}, ${formatShortDay(line.from)} – ${formatShortDay(line.to)}`
+    : name;
+}
+
+export function PriceLines(props: { lines: Line[]; total: number; tax?: number; currency: string }) {
+  const { total, tax = 0, currency } = props;
+  const lines = props.lines.filter(line => !line.voided_at);
+  return (
+    <dl class="stack tight">
+      {lines.map((line, index) => (
+        <Amount key={index} label={labelOf(line, lines)} amount={money(line.amount_minor, currency)} />
+      ))}
+      <Amount total label={t("Total")} amount={money(total, currency)} />
+      {tax > 0 && <Amount label={t("Including VAT")} amount={money(tax, currency)} />}
+    </dl>
+  );
+}

@@ -1,0 +1,56 @@
+// The cancellation terms that the server has dated, in words.
+import type { Schemas } from "@/api/types";
+import { addMinutes, clockOf, formatTime } from "@/lib/dates";
+import { t } from "@/lib/i18n";
+import { money } from "@/lib/money";
+import "./shared.css";
+
+type Period = Schemas["ReserveCancelPeriod"];
+
+interface Props {
+  periods: Period[] | undefined;
+  total: number;
+  currency: string;
+  zone: string | undefined;
+}
+
+/** "Until Friday, 00:00" is often read as Friday night, so midnight is shown as the minute before. */
+const deadline = (time: string, zone?: string) =>
+  formatTime(clockOf(time, zone) === "00:00" ? addMinutes(time, -1) : time, zone);
+
+function periodText({ fee_minor, ends_at }: Period, isFirst: boolean, { total, currency, zone }: Props): string {
+  const fee = money(fee_minor, currency);
+  const time = ends_at && deadline(ends_at, zone);
+  if (fee_minor === 0) return time ? t("Free cancellation until {time}", { time }) : t("Free cancellation");
+  if (isFirst && fee_minor >= total) return t("Non-refundable");
+  if (isFirst)
+    return time ? t("Cancelling costs {fee} until {time}", { fee, time }) : t("Cancelling costs {fee}", { fee });
+  return time ? t("Then it costs {fee} until {time}", { fee, time }) : t("After that, it costs {fee}", { fee });
+}
+
+/** The terms that apply now. */
+export function TermsLine(props: Props) {
+  const first = props.periods?.[0];
+  if (!first) return <span class="guest-terms">{t("Cannot be cancelled online")}</span>;
+  return <span class={first.fee_minor === 0 ? "guest-terms free" : "guest-terms"}>{periodText(first, true, props)}</span>;
+}
+
+export function Terms({ noShow, ...props }: Props & { noShow?: number }) {
+  const { periods = [], currency } = props;
+  return (
+    <ul class="plain-list stack tight">
+      <li>
+        <TermsLine {...props} />
+      </li>
+      {periods.slice(1).map(period => (
+        <li key={period.ends_at} class="guest-terms">
+          {periodText(period, false, props)}
+        </li>
+      ))}
+      {periods.at(-1)?.ends_at && <li class="guest-terms">{t("After that, only the business can cancel")}</li>}
+      {noShow !== undefined && noShow > 0 && (
+        <li class="guest-terms">{t("If you do not come, you owe {fee}", { fee: money(noShow, currency) })}</li>
+      )}
+    </ul>
+  );
+}
