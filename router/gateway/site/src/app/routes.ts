@@ -12,7 +12,12 @@ import { route, type Route } from "./routing";
 export const businessRoutes: Route[] = [...guestBusinessRoutes, ...restaurantBusinessRoutes];
 
 /** Below /staff/PROVIDER. */
-export const staffRoutes: Route[] = [...deskStaffRoutes, ...restaurantStaffRoutes, ...ownerStaffRoutes, ...guestStaffRoutes];
+export const staffRoutes: Route[] = [
+  ...deskStaffRoutes,
+  ...restaurantStaffRoutes,
+  ...ownerStaffRoutes,
+  ...guestStaffRoutes,
+];
 
 export const routes: Route[] = [
   ...guestRoutes,

@@ -38,7 +38,8 @@ function Payment({ booking, expanded, bills }: Props) {
   const isHold = stageOf(booking) === "held";
   const isPrepaid = ({ provider }: Bill) =>
     items.some(item => expanded.offers?.[item.offer]?.policy?.prepaid && providerOf(item, expanded)?.id === provider);
-  const first = state === "held" ? bills.filter(bill => bill.deposit_due_minor || (bill.due_minor && isPrepaid(bill))) : [];
+  const first =
+    state === "held" ? bills.filter(bill => bill.deposit_due_minor || (bill.due_minor && isPrepaid(bill))) : [];
   const names = Object.fromEntries(providers.map(({ id, name }) => [id, name]));
   const isPaid = bills.some(bill => bill.authorized_minor > 0);
   const hasPayments = bills.some(bill => bill.payments.length > 0);
@@ -58,7 +59,11 @@ function Payment({ booking, expanded, bills }: Props) {
       ) : isHold ? (
         <ConfirmHold booking={booking} isPaid={isPaid} />
       ) : (
-        <PayBills bills={bills} later={!isOver && payLaterText(providers)} names={bills.length > 1 ? names : undefined} />
+        <PayBills
+          bills={bills}
+          later={!isOver && payLaterText(providers)}
+          names={bills.length > 1 ? names : undefined}
+        />
       )}
     </section>
   );
@@ -77,7 +82,9 @@ function Actions({ booking, expanded, bills }: Props) {
         <Terms periods={cancellation} noShow={booking.no_show_minor} total={total} currency={currency} zone={zone} />
       )}
       <div class="booking-actions no-print">
-        {stage === "confirmed" && isDated && <ActionButton onClick={addToCalendar}>{t("Add to calendar")}</ActionButton>}
+        {stage === "confirmed" && isDated && (
+          <ActionButton onClick={addToCalendar}>{t("Add to calendar")}</ActionButton>
+        )}
         {stage === "confirmed" && <MoveButton booking={booking} expanded={expanded} bills={bills} />}
         {booking.state !== "held" && stage !== "waiting" && (
           <a class="button" href={withGuestKey(`/receipts/${id}`)} target={isEmbedded ? "_blank" : undefined}>

@@ -28,7 +28,9 @@ function CancelDialog({ booking: { id }, onClose }: { booking: Reservation; onCl
             <Form
               danger
               onSubmit={() => cancel(fee)}
-              submit={fee > 0 ? t("Cancel for a fee of {fee}", { fee: money(fee, currency) }) : t("Cancel free of charge")}
+              submit={
+                fee > 0 ? t("Cancel for a fee of {fee}", { fee: money(fee, currency) }) : t("Cancel free of charge")
+              }
               buttons={
                 <button type="button" onClick={onClose}>
                   {t("Keep the booking")}
@@ -61,7 +63,11 @@ export function CancelButton({ booking }: { booking: Reservation }) {
       </>
     );
   if (stage !== "held" && stage !== "requested" && stage !== "waiting") return null;
-  const texts = { held: t("Give up this booking"), requested: t("Withdraw the request"), waiting: t("Leave the waiting list") };
+  const texts = {
+    held: t("Give up this booking"),
+    requested: t("Withdraw the request"),
+    waiting: t("Leave the waiting list"),
+  };
   const release = async () => {
     const text = t("This costs nothing, but somebody else may then take your place.");
     if (await confirm({ title: texts[stage], text, button: texts[stage], danger: true }))

@@ -69,7 +69,9 @@ const bookingCard = ({ expanded, ...booking }: Row) => (
 
 function Upcoming() {
   const query = useQuery(async () => {
-    const lists = await Promise.all(OPEN_STAGES.map(stage => readAll("/v1/reservations", { ...listParams(), stage }, rowsOf)));
+    const lists = await Promise.all(
+      OPEN_STAGES.map(stage => readAll("/v1/reservations", { ...listParams(), stage }, rowsOf)),
+    );
     const start = (row: Row) => row.items[0]?.from ?? "";
     const rows = new Map(lists.flat().map(row => [row.id, row]));
     return [...rows.values()].filter(isUpcoming).sort((a, b) => start(a).localeCompare(start(b)));

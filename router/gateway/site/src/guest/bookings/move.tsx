@@ -24,7 +24,8 @@ interface Props {
 }
 
 // Only staff may send an agreed price. Nights that stay keep theirs anyway.
-const itemsOf = (booking: Reservation): Item[] => booking.items.map(item => ({ ...item, agreed_price_minor: undefined }));
+const itemsOf = (booking: Reservation): Item[] =>
+  booking.items.map(item => ({ ...item, agreed_price_minor: undefined }));
 
 function NewPrice({ booking, expanded, quote }: Omit<Props, "bills"> & { quote: Schemas["ReserveQuoteReply"] }) {
   const { total_minor: total, due_minor: due, currency } = quote;
@@ -38,7 +39,12 @@ function NewPrice({ booking, expanded, quote }: Omit<Props, "bills"> & { quote: 
         <Amount label={t("Fee for this change")} amount={money(quote.fee_minor, currency)} />
         {due !== undefined && <Amount label={t("Left to pay afterwards")} amount={money(due, currency)} />}
       </dl>
-      <Terms periods={quote.cancellation} total={total} currency={currency} zone={providersOf(booking.items, expanded)[0]?.zone} />
+      <Terms
+        periods={quote.cancellation}
+        total={total}
+        currency={currency}
+        zone={providersOf(booking.items, expanded)[0]?.zone}
+      />
     </div>
   );
 }
@@ -50,7 +56,9 @@ function Refused({ refusal, bills }: { refusal: unknown; bills: Bill[] }) {
   if (!due_minor || !bill || others.length > 0) return <ErrorMessage error={refusal} />;
   return (
     <>
-      <p class="notice info">{t("This change must be paid for first. After paying, you come back here to confirm it.")}</p>
+      <p class="notice info">
+        {t("This change must be paid for first. After paying, you come back here to confirm it.")}
+      </p>
       <PayBill required bill={{ ...bill, due_minor, deposit_due_minor: 0 }} />
     </>
   );

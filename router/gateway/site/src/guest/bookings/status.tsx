@@ -55,7 +55,9 @@ export function Status({ booking }: { booking: Reservation }) {
   if (stage === "requested" && until)
     return (
       <p class="notice info">
-        {t("The business has until {time} to answer. It is not booked before then.", { time: formatTime(until, localZone) })}
+        {t("The business has until {time} to answer. It is not booked before then.", {
+          time: formatTime(until, localZone),
+        })}
       </p>
     );
   if (stage === "waiting")

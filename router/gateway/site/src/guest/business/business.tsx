@@ -72,7 +72,9 @@ export default function Business() {
   return (
     <Page title={provider.name} subtitle={!isEmbedded && provider.address}>
       <Unfinished />
-      {!isEmbedded && provider.photos && <Gallery photos={provider.photos} name={provider.name} class="business-cover" />}
+      {!isEmbedded && provider.photos && (
+        <Gallery photos={provider.photos} name={provider.name} class="business-cover" />
+      )}
       <div class={isEmbedded ? undefined : "with-side"}>
         <div class="stack">
           {!isEmbedded && provider.description && <p class="user-text">{provider.description}</p>}

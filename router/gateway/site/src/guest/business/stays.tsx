@@ -26,7 +26,9 @@ function WishForm({ wish, nights }: { wish: Wish; nights: boolean }) {
     <form class="card guest-fields no-print" onSubmit={submit}>
       <DateFields value={draft} nights={nights} min={today(zone)} onChange={change} />
       {nights && <PartyFields value={draft} onChange={change} />}
-      <button class={JSON.stringify(draft) === JSON.stringify(wish) ? "whole" : "primary whole"}>{t("Show prices")}</button>
+      <button class={JSON.stringify(draft) === JSON.stringify(wish) ? "whole" : "primary whole"}>
+        {t("Show prices")}
+      </button>
     </form>
   );
 }

@@ -39,7 +39,8 @@ function Starts({ offer, day, basket }: { offer: Offer; day: string; basket: Bas
   const usual = Math.max(60, (offer.policy?.least_buckets ?? 1) * step);
   const minutes = Math.ceil((wholeNumber(query.minutes, 5, 1440) ?? usual) / step) * step;
   // A search names a time on the clock. A button names an instant, because a clock shows one hour twice in autumn.
-  const isChosen = (at: string) => (query.at ? at === query.at && query.offer === offer.id : clockOf(at, zone) === query.time);
+  const isChosen = (at: string) =>
+    query.at ? at === query.at && query.offer === offer.id : clockOf(at, zone) === query.time;
   return (
     <Loaded query={starts}>
       {rows => {

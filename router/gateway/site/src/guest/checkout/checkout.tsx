@@ -94,7 +94,9 @@ function CheckoutForm({ basket, expanded }: { basket: Basket; expanded: Expanded
       </div>
       <section class="card stack checkout-summary" aria-busy={answer.loading}>
         <h2>{t("Summary")}</h2>
-        <Loaded query={answer}>{() => quote && <Summary quote={quote} providers={providersOf(items, expanded)} />}</Loaded>
+        <Loaded query={answer}>
+          {() => quote && <Summary quote={quote} providers={providersOf(items, expanded)} />}
+        </Loaded>
         <PromotionCode />
         <ErrorMessage error={refusal ?? error} />
         {needsAccount && <AccountLinks />}

@@ -8,7 +8,7 @@ import { t } from "@/lib/i18n";
 import { InputError } from "@/ui/refusals";
 import { toast } from "@/ui/toast";
 import type { Basket } from "../shared/basket";
-import { firstDayOf, isTime, postpone, providerOf, type Expanded, type Item } from "../shared/items";
+import { firstDayOf, postpone, providerOf, type Expanded, type Item } from "../shared/items";
 import { answerOf, quoteItems } from "../shared/quote";
 
 const QUOTES_MAX = 120;
@@ -28,8 +28,8 @@ async function findFirstFree(items: Item[], zoneOf: (item: Item) => string | und
     const { offer, next_free } = refusal.problem;
     const [blocked, ...more] = tried.filter(item => item.offer === offer);
     const day = blocked && firstDayOf(blocked, zoneOf(blocked));
-    const canSkip = day && more.length === 0 && next_free && (isTime(next_free) || next_free.includes("-"));
-    days += canSkip ? Math.max(daysBetween(day, dayOf(next_free, zoneOf(blocked))), 1) : 1;
+    const next = more.length === 0 && next_free?.includes("-") && dayOf(next_free, blocked && zoneOf(blocked));
+    days += day && next ? Math.max(daysBetween(day, next), 1) : 1;
   }
   throw new InputError(t("We found no day soon on which everything is free. Try later dates, or leave something out."));
 }

@@ -8,7 +8,8 @@ import { countedName, dotted } from "../shared/items";
 import { Amount } from "../shared/price-lines";
 import "./documents.css";
 
-const percent = (rate: number) => (rate / 10_000).toLocaleString(locale(), { style: "percent", maximumFractionDigits: 2 });
+const percent = (rate: number) =>
+  (rate / 10_000).toLocaleString(locale(), { style: "percent", maximumFractionDigits: 2 });
 
 const daysText = (first?: string, last = first) =>
   first && last && (first === last ? formatDay(first) : `${formatShortDay(first)} – ${formatDay(last)}`);
@@ -86,9 +87,17 @@ export function Receipt({ receipt, zone }: { receipt: Schemas["Receipt"]; zone?:
       <p>{dotted(receipt.customer_name, daysText(receipt.first_day, receipt.last_day))}</p>
       <Lines lines={lines} currency={currency} />
       <dl class="stack tight">
-        <Amount total label={receipt.refund ? t("Refunded") : t("Paid")} amount={money(receipt.amount_minor, currency)} />
+        <Amount
+          total
+          label={receipt.refund ? t("Refunded") : t("Paid")}
+          amount={money(receipt.amount_minor, currency)}
+        />
         {receipt.taxes.map(({ tax_rate, tax_minor }) => (
-          <Amount key={tax_rate} label={`${t("Including VAT")} ${percent(tax_rate)}`} amount={money(tax_minor, currency)} />
+          <Amount
+            key={tax_rate}
+            label={`${t("Including VAT")} ${percent(tax_rate)}`}
+            amount={money(tax_minor, currency)}
+          />
         ))}
         {!receipt.correction && <Amount label={t("Payment method")} amount={ways[receipt.way]} />}
       </dl>

@@ -38,7 +38,9 @@ export default function Receipts({ about }: PageProps<"about">) {
             {receipts.map(({ receipt, zone }) => (
               <Receipt key={`${receipt.provider} ${receipt.number}`} receipt={receipt} zone={zone} />
             ))}
-            {invoices.length === 0 && <p class="muted no-print">{t("If you need an invoice, ask the business for one.")}</p>}
+            {invoices.length === 0 && (
+              <p class="muted no-print">{t("If you need an invoice, ask the business for one.")}</p>
+            )}
           </>
         )}
       </Loaded>

@@ -13,7 +13,8 @@ async function startWithPeople(logins: string, title: string, login: string | un
   const found = await Promise.all(names.map(name => read("/v1/people/{login}", { login: name })));
   const body = { login, people: found.map(one => ({ person: one.person, login: one.login })) };
   const [only] = found;
-  if (only && found.length === 1 && !title) return write("put", "/v1/conversations/{id}", { id: only.conversation }, body);
+  if (only && found.length === 1 && !title)
+    return write("put", "/v1/conversations/{id}", { id: only.conversation }, body);
   return write("post", "/v1/conversations", {}, { ...body, title: title || undefined });
 }
 
@@ -41,7 +42,12 @@ export default function Compose() {
           <Form onSubmit={send} submit={t("Send")} class="card">
             {!business && (
               <>
-                <TextField label={t("To")} hint={t("A login, or several with commas between them")} required {...bind("logins")} />
+                <TextField
+                  label={t("To")}
+                  hint={t("A login, or several with commas between them")}
+                  required
+                  {...bind("logins")}
+                />
                 <TextField label={t("Name of the group (optional)")} maxLength={120} {...bind("title")} />
               </>
             )}

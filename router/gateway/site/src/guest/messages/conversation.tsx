@@ -62,7 +62,10 @@ function Thread({ id }: { id: string }) {
   if (isNotYours(query.error)) return <NotFound />;
   const leave = async () => {
     const text = t("You will no longer see its messages, or get new ones.");
-    if (!(await confirm({ title: t("Leave the conversation"), text, button: t("Leave the conversation"), danger: true }))) return;
+    if (
+      !(await confirm({ title: t("Leave the conversation"), text, button: t("Leave the conversation"), danger: true }))
+    )
+      return;
     await write("delete", "/v1/conversations/{id}/people/{person}", { id, person: user });
     navigate("/messages", true);
   };

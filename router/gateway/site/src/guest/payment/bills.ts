@@ -11,7 +11,9 @@ export type Bill = Omit<Schemas["Bill"], "payments"> & { payments: Payment[] };
 export const isUnderWay = ({ state }: Payment) => state === "created" || state === "action_required";
 
 export const payLaterText = (providers: Provider[]) =>
-  providers.every(({ kind }) => kind === "hotel") ? t("You can pay at the hotel.") : t("You can pay the business directly.");
+  providers.every(({ kind }) => kind === "hotel")
+    ? t("You can pay at the hotel.")
+    : t("You can pay the business directly.");
 
 export async function readBills(about: string): Promise<Bill[]> {
   const whole = await read("/v1/bills/{about}", { about });

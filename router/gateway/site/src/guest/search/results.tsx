@@ -98,11 +98,14 @@ export function Results({ criteria }: { criteria: Criteria }) {
   const limit = query.currency ? wholeNumber(query.max, 0, 1e12) : undefined;
   const filter = limit === undefined ? {} : { price_max_minor: limit, currency: query.currency };
   const params = { ...searchParams(criteria), ...filter, sort } as const;
-  const pages = usePages<Result>(async page_token => {
-    const page = await read("/v1/search", { ...params, page_size: 40, page_token, expand: ["provider"] });
-    const rows = page.results.map(result => ({ ...result, business: page.expanded?.providers?.[result.provider] }));
-    return { rows, page_token: page.page_token };
-  }, [params]);
+  const pages = usePages<Result>(
+    async page_token => {
+      const page = await read("/v1/search", { ...params, page_size: 40, page_token, expand: ["provider"] });
+      const rows = page.results.map(result => ({ ...result, business: page.expanded?.providers?.[result.provider] }));
+      return { rows, page_token: page.page_token };
+    },
+    [params],
+  );
   const currency = filter.currency ?? pages.data?.[0]?.option.currency;
   return (
     <section class="stack">

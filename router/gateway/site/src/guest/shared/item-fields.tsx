@@ -19,7 +19,11 @@ export function LengthField(props: { step: number; value: number; onChange: (min
   const lengths = Array.from({ length: Math.floor(720 / props.step) }, (_, index) => (index + 1) * props.step);
   if (!lengths.includes(props.value)) lengths.push(props.value);
   return (
-    <SelectField {...props} label={t("Duration")} options={lengths.map(length => [length, lengthText(length)] as const)} />
+    <SelectField
+      {...props}
+      label={t("Duration")}
+      options={lengths.map(length => [length, lengthText(length)] as const)}
+    />
   );
 }
 

@@ -27,7 +27,8 @@ export const isTime = (value: string | undefined): value is string => value?.inc
 export const minutesBetween = (from: string, to: string) => (Date.parse(to) - Date.parse(from)) / 60_000;
 
 /** The day on which the item begins, if it has one. */
-export const firstDayOf = ({ from }: Item, zone?: string) => (isDay(from) || isTime(from) ? dayOf(from, zone) : undefined);
+export const firstDayOf = ({ from }: Item, zone?: string) =>
+  isDay(from) || isTime(from) ? dayOf(from, zone) : undefined;
 
 /** The same item some days later, at the same time on the provider's clocks. */
 export function postpone(item: Item, days: number, zone?: string): Item {

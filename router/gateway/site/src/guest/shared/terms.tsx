@@ -32,7 +32,9 @@ function periodText({ fee_minor, ends_at }: Period, isFirst: boolean, { total, c
 export function TermsLine(props: Props) {
   const first = props.periods?.[0];
   if (!first) return <span class="guest-terms">{t("Cannot be cancelled online")}</span>;
-  return <span class={first.fee_minor === 0 ? "guest-terms free" : "guest-terms"}>{periodText(first, true, props)}</span>;
+  return (
+    <span class={first.fee_minor === 0 ? "guest-terms free" : "guest-terms"}>{periodText(first, true, props)}</span>
+  );
 }
 
 export function Terms({ noShow, ...props }: Props & { noShow?: number }) {

@@ -64,7 +64,13 @@ type Party = Pick<Wish, "adults" | "children">;
 
 const FIRST_AGE = 8;
 
-export function PartyFields({ value: { adults, children }, onChange }: { value: Party; onChange: (party: Party) => void }) {
+export function PartyFields({
+  value: { adults, children },
+  onChange,
+}: {
+  value: Party;
+  onChange: (party: Party) => void;
+}) {
   const setAges = (ages: number[]) => onChange({ adults, children: ages });
   return (
     <>
