@@ -17,6 +17,12 @@ browse() { node --test-reporter=tap "$BATS_TEST_DIRNAME/site/$1.mjs" 3>&-; }
 
 @test "the frame: addresses, link previews, amounts and old links" { browse frame; }
 
+@test "a restaurant's guests: tables, the menu and orders" { browse restaurant_guests; }
+
+@test "a restaurant's host, kitchen and couriers" { browse restaurant_staff; }
+
+@test "a restaurant's owner: the menu, tables and delivery areas" { browse restaurant_settings; }
+
 @test "the manual's search page shows totals for a stay" {
   block router/gateway/search.md "A search page" html >"$BATS_TEST_TMPDIR/search.html"
   (($(wc -l <"$BATS_TEST_TMPDIR/search.html") < 40))

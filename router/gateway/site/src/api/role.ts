@@ -12,7 +12,8 @@ export async function readRole(provider: string, session: Session): Promise<Role
   try {
     const { members, any_staff } = await read("/v1/providers/{id}/members", { id: provider });
     const role = members.find(({ member }) => member === session.user)?.role;
-    return role ?? (any_staff && hasRole(session, "staff") ? "owner" : undefined);
+    if (role || !any_staff) return role;
+    return hasRole(session, "staff") ? "owner" : hasRole(session, "courier") ? "courier" : undefined;
   } catch (error) {
     if (isRefusal(error) && [403, 404].includes(error.problem.status)) return undefined;
     throw error;

@@ -34,6 +34,7 @@ export function Header() {
             {link("/bookings", t("My bookings"))}
             {link("/messages", t("Messages"))}
             {link("/business", t("My business"))}
+            {hasRole(session, "courier") && link("/courier", t("Deliveries"))}
             {hasRole(session, "admin", "operator") && link("/admin", t("Administration"))}
             {link("/account", t("Account"))}
             <ActionButton class="quiet small" onClick={logOut}>

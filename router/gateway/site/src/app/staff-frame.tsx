@@ -6,21 +6,22 @@ import { useQuery } from "@/api/query";
 import { readRole, RoleContext, type Role } from "@/api/role";
 import { useSession } from "@/api/session";
 import type { Provider } from "@/api/types";
+import { useTrades, type Trades } from "@/restaurant/trades";
 import { Loaded, Page, Tabs } from "@/ui/page";
 import { staffRoutes } from "./routes";
 import { Redirect, Routes, type PageProps } from "./routing";
 
-function tabsOf({ kind }: Provider, role: Role): [path: string, text: string][] {
+function tabsOf({ kind }: Provider, role: Role, trades: Trades): [path: string, text: string][] {
   const desk = role === "owner" || role === "staff";
   const restaurant = kind === "restaurant";
   const tabs: [shown: boolean, path: string, text: string][] = [
     [desk && !restaurant, "/today", "Today"],
     [desk && !restaurant, "/plan", kind === "hotel" ? "Room plan" : "Plan"],
-    [desk && restaurant, "/tables", "Tables"],
-    [role === "kitchen" || (desk && restaurant), "/kitchen", "Kitchen"],
-    [role === "kitchen" || (desk && restaurant), "/dishes", "Dishes"],
-    [desk && restaurant, "/orders", "Orders"],
-    [role === "courier" || (desk && restaurant), "/deliveries", "Deliveries"],
+    [desk && trades.tables, "/tables", "Tables"],
+    [role === "kitchen" || (desk && trades.dishes), "/kitchen", "Kitchen"],
+    [role === "kitchen" || (desk && trades.dishes), "/dishes", "Dishes"],
+    [role === "kitchen" || (desk && trades.dishes), "/orders", "Orders"],
+    [role === "courier" || role === "kitchen" || (desk && trades.dishes), "/deliveries", "Deliveries"],
     [desk, "/bookings", "Bookings"],
     [desk && kind === "hotel", "/housekeeping", "Housekeeping"],
     [desk && !restaurant, "/rates", "Rates"],
@@ -33,8 +34,9 @@ function tabsOf({ kind }: Provider, role: Role): [path: string, text: string][] 
 
 function Workplace({ provider, role }: { provider: Provider; role: Role }) {
   const { path } = useLocation();
-  const tabs = tabsOf(provider, role).map(([to, text]): [string, string] => [staffUrl(provider, to), text]);
   const section = path.split("/")[3];
+  const trades = useTrades(provider, section);
+  const tabs = tabsOf(provider, role, trades).map(([to, text]): [string, string] => [staffUrl(provider, to), text]);
   if (!section && tabs[0]) return <Redirect to={tabs[0][0]} />;
   return (
     <ProviderContext.Provider value={provider}>

@@ -25,8 +25,8 @@ function menuOf({ kind }: Provider): [heading: string, entries: Entry[]][] {
     [
       "What you sell",
       [
-        ["/menu", "Menu", restaurant],
-        ["/tables", "Tables", restaurant],
+        ["/menu", "Menu", restaurant || kind === "hotel"],
+        ["/tables", "Tables", restaurant || kind === "hotel"],
         ["/delivery", "Delivery", restaurant],
         ["/offers", kind === "hotel" ? "Room types" : restaurant ? "Booking rules" : "Offers"],
         ["/promotions", "Promotion codes"],

@@ -1,0 +1,94 @@
+// Gives a party other tables, or another time, length or size.
+import { useState } from "preact/hooks";
+import { ask, isRefusal, write } from "@/api/client";
+import { useProvider } from "@/api/provider";
+import { addMinutes, clockOf, dayOf, timeAt } from "@/lib/dates";
+import { money } from "@/lib/money";
+import { Form } from "@/ui/action";
+import { confirm } from "@/ui/dialog";
+import { NumberField, SelectField, TextField, useDraft } from "@/ui/fields";
+import type { Party, Service } from "./service";
+import { TablePicker } from "./table-picker";
+
+interface Props {
+  party: Party;
+  service: Service;
+  onDone: () => void;
+}
+
+export function AssignTables({ party, service, onDone }: Props) {
+  const { id, version } = party.reservation;
+  const [units, setUnits] = useState<string[]>([]);
+  const assign = (swap: boolean) =>
+    write("post", "/v1/reservations/{id}/assign", { id }, { units, stay: party.assignment?.stay, swap, version });
+  const save = async () => {
+    try {
+      await assign(false);
+    } catch (error) {
+      if (!isRefusal(error, "UNIT_TAKEN") || units.length > 1) throw error;
+      const text = `The party that has it cannot be moved elsewhere. It would get the table of ${party.name}.`;
+      if (!(await confirm({ title: `Table ${units.join()} is taken`, text, button: "Swap tables" }))) return;
+      await assign(true);
+    }
+    onDone();
+  };
+  const from = Math.max(Date.parse(party.from), Date.now());
+  return (
+    <Form
+      onSubmit={save}
+      submit={units.length > 1 ? `Join tables ${units.join(" + ")}` : `Move to table ${units.join()}`}
+      disabled={units.length === 0}
+    >
+      <TablePicker
+        service={service}
+        label="Choose a table, or several to join them"
+        during={{ from, to: Date.parse(party.to), except: id }}
+        value={units}
+        onChange={setUnits}
+      />
+    </Form>
+  );
+}
+
+export function ChangeParty({ party, service: { types }, onDone }: Props) {
+  const { zone } = useProvider();
+  const { item, reservation } = party;
+  const { draft, change, bind } = useDraft({
+    day: dayOf(party.from, zone),
+    time: clockOf(party.from, zone),
+    minutes: ((Date.parse(party.to) - Date.parse(party.from)) / 60_000) as number | undefined,
+    people: item.people,
+    offer: item.offer,
+  });
+  const type = types.find(({ id }) => id === draft.offer);
+  const resize = (people: number | undefined) => {
+    const seats = (offer = type) => (offer?.people ?? Infinity) >= (people ?? 0);
+    const present = types.find(({ id }) => id === item.offer);
+    change({ people, offer: (seats(present) ? present : types.find(seats))?.id ?? item.offer });
+  };
+  const save = async () => {
+    const { id, total_minor: before } = reservation;
+    const from = timeAt(draft.day, draft.time, zone);
+    const moved = { ...item, offer: draft.offer, from, to: addMinutes(from, draft.minutes ?? 0), people: draft.people };
+    const request = { items: reservation.items.map(one => (one === item ? moved : one)), version: reservation.version };
+    const { total_minor, fee_minor, currency } = await ask("/v1/reservations/{id}/move/quote", { id }, request);
+    const text = `The total is now ${money(total_minor, currency)}, and the change costs a fee of ${money(fee_minor, currency)}.`;
+    const costs = total_minor !== before || fee_minor > 0;
+    if (costs && !(await confirm({ title: "The price changes", text, button: "Change the booking" }))) return;
+    const expected = { expected_total_minor: total_minor, expected_fee_minor: fee_minor };
+    await write("post", "/v1/reservations/{id}/move", { id }, { ...request, ...expected });
+    onDone();
+  };
+  const step = type?.slot_minutes ?? 60;
+  return (
+    <Form onSubmit={save} submit="Save changes">
+      <div class="floor-fields">
+        <TextField label="Day" type="date" required {...bind("day")} />
+        <TextField label="Time" type="time" required {...bind("time")} />
+        <NumberField label="Minutes" min={step} step={step} required {...bind("minutes")} />
+        <NumberField label="Guests" min={1} value={draft.people} onChange={resize} />
+        <SelectField label="Size of table" options={types.map(({ id, name }) => [id, name])} {...bind("offer")} />
+      </div>
+    </Form>
+  );
+}

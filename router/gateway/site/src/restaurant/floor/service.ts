@@ -1,0 +1,83 @@
+// One day in the dining room: its parties, tables and covers.
+import { read, readAll } from "@/api/client";
+import type { Offer, Reservation, Schemas } from "@/api/types";
+import type { Tone } from "@/ui/page";
+import { readTableTypes } from "../offers";
+
+export type Stage = Schemas["PlanStay"]["stage"];
+
+/** One table item of a reservation. */
+export interface Party {
+  key: string;
+  reservation: Reservation;
+  item: Schemas["ReserveItem"];
+  name: string;
+  stage: Stage;
+  from: string;
+  to: string;
+  /** Absent if its tables have no names. */
+  assignment?: Schemas["UnitAssignment"];
+}
+
+export interface Service extends Pick<Schemas["UnitsPlanReply"], "units" | "stays" | "blocks"> {
+  types: Offer[];
+  parties: Party[];
+  covers: Schemas["TablesCoversReply"];
+}
+
+export const stageLooks: Partial<Record<Stage, [text: string, tone?: Tone]>> = {
+  requested: ["Request", "warning"],
+  waiting: ["Waiting list", "warning"],
+  held: ["Held", "warning"],
+  confirmed: ["Booked", "info"],
+  checked_in: ["Seated", "success"],
+  completed: ["Finished"],
+  no_show: ["No-show", "danger"],
+};
+
+function partiesOf(reservation: Reservation, isTable: (offer: string) => boolean): Party[] {
+  return reservation.items.flatMap((item, index) => {
+    const stage = reservation.stages?.[index] ?? reservation.stage ?? reservation.state;
+    const { from = "", to = "" } = item;
+    if (!isTable(item.offer) || !stageLooks[stage]) return [];
+    // A party that changed tables has several assignments, of which the last is the present one.
+    const assignment = reservation.assignments
+      ?.filter(one => isTable(one.offer) && Date.parse(one.from ?? "") < Date.parse(to))
+      .at(-1);
+    const name = reservation.contact?.name || `Guest ${reservation.reference}`;
+    return [{ key: `${reservation.id}/${index}`, reservation, item, name, stage, from, to, assignment }];
+  });
+}
+
+async function readPlan(provider: string, day: string) {
+  const pages = await readAll("/v1/providers/{provider}/plan", { provider, day }, page => [page]);
+  return {
+    units: pages.flatMap(page => page.units),
+    stays: pages.flatMap(page => page.stays),
+    blocks: pages.flatMap(page => page.blocks),
+  };
+}
+
+export async function readService(provider: string, day: string): Promise<Service> {
+  const [types, plan, covers, reservations] = await Promise.all([
+    readTableTypes(provider),
+    readPlan(provider, day),
+    read("/v1/providers/{provider}/covers", { provider, day }),
+    readAll("/v1/reservations", { provider, day, expand: ["offer"] }, page => [page]),
+  ]);
+  // The bookings of an archived size of table are still expected.
+  const offers = [...types, ...reservations.flatMap(page => Object.values(page.expanded?.offers ?? {}))];
+  const tables = new Set(offers.filter(offer => offer.kind === "table").map(offer => offer.id));
+  const ofTables = <Row extends { offer: string }>(rows: Row[]) => rows.filter(row => tables.has(row.offer));
+  const parties = reservations
+    .flatMap(page => page.reservations)
+    .flatMap(reservation => partiesOf(reservation, offer => tables.has(offer)))
+    .sort((a, b) => Date.parse(a.from) - Date.parse(b.from) || a.key.localeCompare(b.key));
+  const units = ofTables(plan.units).sort((a, b) => a.name.localeCompare(b.name, "en", { numeric: true }));
+  return { types, parties, covers, units, stays: ofTables(plan.stays), blocks: ofTables(plan.blocks) };
+}
+
+export const seatsOf = (unit: Schemas["Unit"], types: Offer[]) =>
+  unit.most_people || types.find(type => type.id === unit.offer)?.people;
+
+export const tablesText = (party: Party) => party.assignment?.units.join(" + ") ?? "";

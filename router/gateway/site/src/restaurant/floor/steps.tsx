@@ -1,0 +1,58 @@
+// What the host does with a party: seat it, finish it, answer its request.
+import { write } from "@/api/client";
+import { money } from "@/lib/money";
+import { useNow } from "@/lib/timers";
+import { ActionButton } from "@/ui/action";
+import { confirm } from "@/ui/dialog";
+import { Badge } from "@/ui/page";
+import { toast } from "@/ui/toast";
+import { stageLooks, type Party } from "./service";
+
+const LATE_MS = 15 * 60_000;
+
+export async function attend(party: Party, step: "check-in" | "check-out" | "no-show", done: string) {
+  const { id, version } = party.reservation;
+  const after = await write("post", `/v1/reservations/{id}/${step}`, { id }, { version });
+  const undo = () => write("post", "/v1/reservations/{id}/undo", { id }, { version: after.version });
+  toast(`${party.name}: ${done}`, { undo });
+}
+
+export const decide = ({ reservation: { id, version } }: Party, decision: "approve" | "decline") =>
+  write("post", "/v1/reservations/{id}/decide", { id }, { decision, version });
+
+async function finish(party: Party) {
+  const { due_minor, currency } = party.reservation;
+  const title = `${party.name} still owes ${money(due_minor ?? 0, currency)}`;
+  if (!due_minor || (await confirm({ title, button: "Finish anyway" }))) await attend(party, "check-out", "finished");
+}
+
+/** The usual next step. Its version makes a second press fail instead of taking the step after it. */
+export function NextStep({ party, small, onDone }: { party: Party; small?: boolean; onDone?: () => void }) {
+  const seat = () => attend(party, "check-in", "seated");
+  const steps: Partial<Record<Party["stage"], [string, () => Promise<unknown>]>> = {
+    requested: ["Approve", () => decide(party, "approve")],
+    confirmed: ["Seat", seat],
+    no_show: ["Seat", seat],
+    checked_in: ["Finish", () => finish(party)],
+  };
+  const step = steps[party.stage];
+  if (!step) return null;
+  const [text, run] = step;
+  return (
+    <ActionButton
+      class={small ? "small" : "primary"}
+      label={`${text} ${party.name}`}
+      onClick={() => run().then(onDone)}
+    >
+      {text}
+    </ActionButton>
+  );
+}
+
+export function StageBadge({ party: { stage, from, to } }: { party: Party }) {
+  const now = useNow(30_000);
+  if (stage === "confirmed" && now > Date.parse(from) + LATE_MS) return <Badge tone="danger">Late</Badge>;
+  if (stage === "checked_in" && now > Date.parse(to)) return <Badge tone="warning">Over time</Badge>;
+  const [text, tone] = stageLooks[stage] ?? [stage];
+  return <Badge tone={tone}>{text}</Badge>;
+}

@@ -1,0 +1,47 @@
+import { seatsOf, type Service } from "./service";
+
+interface Props {
+  service: Service;
+  label: string;
+  value: string[];
+  onChange: (tables: string[]) => void;
+  /** Tables that others have at this time are marked. The server decides whether those parties can move. */
+  during: { from: number; to: number; except?: string };
+}
+
+/** Several tables are joined. */
+export function TablePicker({ service, label, value, onChange, during }: Props) {
+  const overlaps = ({ from = "", to = "" }) => Date.parse(from) < during.to && Date.parse(to) > during.from;
+  const occupancyOf = (unit: string) => {
+    if (service.blocks.some(block => block.unit === unit && overlaps(block))) return "blocked";
+    const others = service.stays.filter(
+      stay => stay.unit === unit && stay.reservation !== during.except && overlaps(stay),
+    );
+    if (others.some(({ stage }) => stage === "checked_in")) return "seated";
+    return others.some(({ stage }) => stage !== "completed" && stage !== "no_show") ? "booked" : undefined;
+  };
+  return (
+    <fieldset>
+      <legend>{label}</legend>
+      <div class="floor-choices">
+        {service.units
+          .filter(unit => !unit.removed)
+          .map(unit => {
+            const chosen = value.includes(unit.name);
+            const use = occupancyOf(unit.name);
+            return (
+              <button
+                key={unit.name}
+                type="button"
+                class={use && !chosen ? "floor-taken" : undefined}
+                aria-pressed={chosen}
+                onClick={() => onChange(chosen ? value.filter(name => name !== unit.name) : [...value, unit.name])}
+              >
+                {unit.name} <span>{use ?? `for ${seatsOf(unit, service.types) ?? "any"}`}</span>
+              </button>
+            );
+          })}
+      </div>
+    </fieldset>
+  );
+}

@@ -1,0 +1,99 @@
+// /staff/PROVIDER/tables: the host's page. The day's parties in order of time, beside the timeline by table.
+import { useState } from "preact/hooks";
+import { staffUrl, useProvider } from "@/api/provider";
+import { useQuery } from "@/api/query";
+import { useQueryString } from "@/lib/address";
+import { addDays, formatDay, isDay, today } from "@/lib/dates";
+import { useNow } from "@/lib/timers";
+import { Checkbox, TextField } from "@/ui/fields";
+import { Empty, Loaded, Page } from "@/ui/page";
+import { matches } from "../menu/menu";
+import { PartyDialog } from "./party-dialog";
+import { PartyList } from "./party-list";
+import { readService, type Party, type Service } from "./service";
+import { TelephoneBooking } from "./telephone-booking";
+import { Timeline } from "./timeline";
+import { WalkInDialog } from "./walk-in";
+import "./floor.css";
+
+type Opened = { party?: string; walkIn?: string[]; booking?: boolean };
+
+function Floor({ service, isToday, open }: { service: Service; isToday: boolean; open: (what: Opened) => void }) {
+  const provider = useProvider();
+  const [{ q = "", active }, setQuery] = useQueryString();
+  const settings = <a href={staffUrl(provider, "/settings/tables")}>Settings, Tables</a>;
+  if (service.types.length === 0 && service.parties.length === 0)
+    return <Empty>There are no tables yet. An owner adds them under {settings}.</Empty>;
+  const parties = service.parties
+    .filter(({ name, reservation }) => matches(q, name, reservation.reference, reservation.contact?.telephone))
+    .filter(({ stage }) => !active || (stage !== "completed" && stage !== "no_show"));
+  const onOpen = (party: Party) => open({ party: party.key });
+  return (
+    <div class="floor">
+      <div class="stack floor-list">
+        <div class="row between">
+          <TextField
+            label="Filter by name"
+            placeholder="Filter by name"
+            hideLabel
+            type="search"
+            value={q}
+            onChange={text => setQuery({ q: text })}
+          />
+          <Checkbox label="Hide finished" value={Boolean(active)} onChange={on => setQuery({ active: on })} />
+        </div>
+        <PartyList parties={parties} zone={provider.zone} onOpen={onOpen} />
+      </div>
+      <div class="stack">
+        <Timeline
+          {...{ service, provider, onOpen }}
+          onWalkIn={isToday ? table => open({ walkIn: [table] }) : undefined}
+        />
+        {service.units.length === 0 && <Empty>To see who sits where, name your tables under {settings}.</Empty>}
+      </div>
+    </div>
+  );
+}
+
+export default function TablesPage() {
+  const provider = useProvider();
+  const [query, setQuery] = useQueryString();
+  const [opened, open] = useState<Opened>({});
+  useNow(60_000); // the day changes at midnight
+  const present = today(provider.zone);
+  const day = isDay(query.day) ? query.day : present;
+  const service = useQuery(() => readService(provider.id, day), [provider.id, day]);
+  const { data } = service;
+  const party = data?.parties.find(({ key }) => key === opened.party);
+  const show = (next: string) => isDay(next) && setQuery({ day: next === present ? undefined : next });
+  const close = () => open({});
+  const actions = (
+    <>
+      <button type="button" aria-label="Previous day" onClick={() => show(addDays(day, -1))}>
+        ‹
+      </button>
+      <TextField label="Show day" hideLabel type="date" value={day} onChange={show} />
+      <button type="button" aria-label="Next day" onClick={() => show(addDays(day, 1))}>
+        ›
+      </button>
+      <button type="button" disabled={day === present} onClick={() => show(present)}>
+        Today
+      </button>
+      <button type="button" onClick={() => open({ booking: true })}>
+        Book a table
+      </button>
+      <button type="button" class="primary" disabled={day !== present} onClick={() => open({ walkIn: [] })}>
+        Walk-in
+      </button>
+    </>
+  );
+  const covers = data ? ` · ${data.covers.covers} ${data.covers.covers === 1 ? "cover" : "covers"}` : "";
+  return (
+    <Page title="Tables" subtitle={formatDay(day) + covers} actions={actions}>
+      <Loaded query={service}>{loaded => <Floor service={loaded} isToday={day === present} open={open} />}</Loaded>
+      {data && party && <PartyDialog party={party} service={data} onClose={close} />}
+      {data && opened.walkIn && <WalkInDialog service={data} tables={opened.walkIn} onClose={close} />}
+      {opened.booking && <TelephoneBooking day={day} onClose={close} />}
+    </Page>
+  );
+}

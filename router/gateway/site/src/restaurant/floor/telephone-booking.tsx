@@ -1,0 +1,86 @@
+// A table for a caller. Opening hours and pacing do not bind the host.
+import { read, write } from "@/api/client";
+import { useProvider } from "@/api/provider";
+import { useQuery } from "@/api/query";
+import { clockOf, dayOf, formatClock, formatTime, isDay, timeAt } from "@/lib/dates";
+import { money } from "@/lib/money";
+import { ErrorMessage, Form } from "@/ui/action";
+import { Dialog } from "@/ui/dialog";
+import { NumberField, TextField, useDraft } from "@/ui/fields";
+import { toast } from "@/ui/toast";
+import { refusalOf } from "../menu/basket";
+import { newCustomerId } from "../new-customer";
+import { nearest, TableTimes } from "../table/times";
+
+interface Draft {
+  customer: string;
+  people: number | undefined;
+  day: string;
+  time: string;
+  minutes?: number;
+  name?: string;
+  telephone?: string;
+  email?: string;
+  note?: string;
+}
+
+export function TelephoneBooking({ day, onClose }: { day: string; onClose: () => void }) {
+  const { id, zone } = useProvider();
+  const { draft, change, bind } = useDraft<Draft>({ customer: newCustomerId(), people: 2, day, time: "19:00" });
+  const { people, minutes } = draft;
+  const at = isDay(draft.day) && draft.time ? timeAt(draft.day, draft.time, zone) : undefined;
+  const found = useQuery(
+    async () => (people && at ? read("/v1/providers/{id}/tables", { id, people, at, minutes }) : undefined),
+    [id, people, at, minutes],
+    { keepPrevious: true },
+  );
+  const { table, obstacle, times = [] } = found.data ?? {};
+  const book = async () => {
+    if (!table) return;
+    const { customer, name, telephone, email, note } = draft;
+    const { reference } = await write(
+      "post",
+      "/v1/reservations",
+      {},
+      {
+        mode: "book",
+        items: [table.item],
+        customer,
+        contact: { name, telephone: telephone || undefined, email: email || undefined },
+        note: note || undefined,
+        expected_total_minor: table.total_minor,
+      },
+    );
+    toast(`Booked for ${name}, ${formatTime(table.item.from ?? "", zone)}. Reference ${reference}`);
+    onClose();
+  };
+  const period = table && [table.item.from, table.item.to].map(time => formatClock(time ?? "", zone)).join(" to ");
+  const price = table?.total_minor ? ` for ${money(table.total_minor, table.currency)}` : "";
+  return (
+    <Dialog title="Book a table" onClose={onClose}>
+      <Form onSubmit={book} submit={period ? `Book ${period}${price}` : "Book"} disabled={found.loading || !table}>
+        <div class="floor-fields">
+          <NumberField label="Guests" min={1} max={10000} required {...bind("people")} />
+          <NumberField label="Minutes" hint="Default: the turn time" min={1} max={720} {...bind("minutes")} />
+          <TextField label="Day" type="date" required {...bind("day")} />
+          <TextField label="Time" type="time" required {...bind("time")} />
+        </div>
+        <ErrorMessage error={obstacle ? refusalOf(obstacle.reason, obstacle.message) : found.error} />
+        {at && times.length > 0 && (
+          <TableTimes
+            options={nearest(times, at, 6)}
+            chosen={table}
+            zone={zone}
+            onChoose={from => change({ day: dayOf(from, zone), time: clockOf(from, zone) })}
+          />
+        )}
+        <div class="floor-fields">
+          <TextField label="Name" autocomplete="off" maxLength={120} required {...bind("name")} />
+          <TextField label="Telephone" type="tel" autocomplete="off" maxLength={40} {...bind("telephone")} />
+          <TextField label="E-mail" type="email" autocomplete="off" maxLength={254} {...bind("email")} />
+          <TextField label="Note" maxLength={1000} {...bind("note")} />
+        </div>
+      </Form>
+    </Dialog>
+  );
+}

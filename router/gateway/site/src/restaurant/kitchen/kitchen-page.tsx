@@ -1,0 +1,116 @@
+// /staff/PROVIDER/kitchen: the unfinished orders as tickets, the earliest due first.
+import { useEffect, useState } from "preact/hooks";
+import { read } from "@/api/client";
+import { useProvider } from "@/api/provider";
+import { useQuery } from "@/api/query";
+import type { Order } from "@/api/types";
+import { useQueryString } from "@/lib/address";
+import { useNow } from "@/lib/timers";
+import { Empty, Loaded, Page } from "@/ui/page";
+import { numberOf, readDueOrders } from "../orders/describe";
+import { OrderSteps } from "../orders/steps";
+import { useChime } from "./chime";
+import { PauseOrders } from "./pause";
+import { Ticket } from "./ticket";
+import "./kitchen.css";
+
+const SOON_MS = 2 * 3_600_000;
+
+async function readBoard(id: string) {
+  const [orders, { day }] = await Promise.all([
+    readDueOrders(id),
+    read("/v1/providers/{id}/menu", { id, page_size: 1 }),
+  ]);
+  return { day, orders: orders.filter(order => order.state !== "in_transit") };
+}
+
+/** An accepted order for another business day waits out of sight until it is nearly due. */
+function viewsOf(orders: Order[], day: string, now: number) {
+  const isLater = (order: Order) =>
+    order.state === "accepted" && (order.day ?? day) > day && Date.parse(order.due_at ?? "") > now + SOON_MS;
+  const present = orders.filter(order => !isLater(order));
+  const inStates = (...states: Order["state"][]) => present.filter(order => states.includes(order.state));
+  return [
+    { key: "", text: "All", orders: present },
+    { key: "new", text: "New", orders: inStates("placed") },
+    { key: "cooking", text: "Cooking", orders: inStates("accepted", "preparing") },
+    { key: "ready", text: "Ready", orders: inStates("ready") },
+    { key: "later", text: "Later days", orders: orders.filter(isLater) },
+  ];
+}
+
+/** While `order` is set, printing the page prints only its ticket. */
+function usePrinting() {
+  const [order, setOrder] = useState<Order | undefined>(undefined);
+  useEffect(() => {
+    if (!order) return;
+    const done = () => setOrder(undefined);
+    addEventListener("afterprint", done);
+    print();
+    return () => removeEventListener("afterprint", done);
+  }, [order]);
+  return [order, (next: Order) => setOrder({ ...next })] as const;
+}
+
+export default function KitchenPage() {
+  const { id } = useProvider();
+  const [{ show = "" }, setQuery] = useQueryString();
+  const now = useNow(15_000);
+  const [printed, printTicket] = usePrinting();
+  const board = useQuery(() => readBoard(id), [id], { refreshMs: 60_000 });
+  // An order that a guest has changed or paid for needs the kitchen's attention again.
+  const waiting = board.data?.orders.filter(order => order.state === "placed");
+  const sound = useChime(waiting?.map(order => `${order.id} ${order.version} ${order.prepaid && order.due_minor}`));
+  const views = viewsOf(board.data?.orders ?? [], board.data?.day ?? "", now);
+  const shown = views.find(view => view.key === show) ?? views[0];
+  const actions = (
+    <>
+      <div class="kitchen-views" role="group" aria-label="Show">
+        {views.map(view => (
+          <button
+            key={view.key}
+            type="button"
+            aria-pressed={view === shown}
+            onClick={() => setQuery({ show: view.key })}
+          >
+            {view.text} {view.orders.length}
+          </button>
+        ))}
+      </div>
+      <button type="button" class={sound.on ? undefined : "danger"} onClick={sound.toggle}>
+        {sound.on ? "Turn sound off" : "Turn sound on"}
+      </button>
+      <PauseOrders />
+    </>
+  );
+  return (
+    <>
+      <Page title="Kitchen" actions={actions} class={printed && "no-print"}>
+        <Loaded query={board}>
+          {() =>
+            shown?.orders.length ? (
+              <div class="kitchen-board">
+                {shown.orders.map(order => (
+                  <Ticket key={order.id} order={order} now={now}>
+                    <OrderSteps order={order}>
+                      <button type="button" aria-label={`Print ${numberOf(order)}`} onClick={() => printTicket(order)}>
+                        Print
+                      </button>
+                    </OrderSteps>
+                  </Ticket>
+                ))}
+              </div>
+            ) : (
+              <Empty>No orders here. New ones appear by themselves.</Empty>
+            )
+          }
+        </Loaded>
+      </Page>
+      {printed && (
+        <div class="kitchen-paper">
+          <Ticket order={printed} now={now} />
+        </div>
+      )}
+    </>
+  );
+}

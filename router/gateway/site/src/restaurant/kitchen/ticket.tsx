@@ -1,0 +1,61 @@
+import type { ComponentChildren } from "preact";
+import { staffUrl, useProvider } from "@/api/provider";
+import type { Order } from "@/api/types";
+import { money } from "@/lib/money";
+import { Badge } from "@/ui/page";
+import { allergenText } from "../menu/allergens";
+import { lineDate, lineName } from "../order/lines";
+import { fullAddress, nearTime, orderHandover } from "../order/words";
+import { destinationOf, numberOf, PaidBadge, StateBadge } from "../orders/describe";
+
+function ageOf({ created_at }: Order, now: number): string {
+  const minutes = Math.max(0, Math.floor((now - Date.parse(created_at)) / 60_000));
+  return minutes < 120 ? `${minutes} min` : `${Math.floor(minutes / 60)} h`;
+}
+
+export function Ticket({ order, now, children }: { order: Order; now: number; children?: ComponentChildren }) {
+  const provider = useProvider();
+  const { state, promised_at, note } = order;
+  const isLate = state !== "ready" && Date.parse(promised_at ?? "") < now;
+  return (
+    <article class={`ticket ticket-${state}`} aria-label={`Order ${numberOf(order)}`}>
+      <div class="ticket-head">
+        <h2>
+          <a href={staffUrl(provider, `/orders/${order.id}`)}>
+            {numberOf(order)} {order.contact?.name}
+          </a>
+        </h2>
+        <span class="nowrap no-print">{ageOf(order, now)}</span>
+        <StateBadge order={order} />
+      </div>
+      <p class="ticket-facts">
+        <strong class={isLate ? "ticket-late" : undefined}>
+          {destinationOf(order)} {promised_at && nearTime(promised_at, provider.zone)} {isLate && "(late)"}
+        </strong>
+        <span>
+          {money(order.total_minor, order.currency)} <PaidBadge order={order} />
+        </span>
+      </p>
+      {note && <p class="ticket-note user-text">{note}</p>}
+      <ul class="plain-list">
+        {order.lines.map((line, index) => (
+          <li key={index}>
+            <strong>
+              {line.quantity} × {lineName(line)}
+            </strong>{" "}
+            {[...(line.options ?? []), lineDate(line, provider.zone)].filter(Boolean).join(", ")}{" "}
+            <small class={note ? undefined : "ticket-on-paper"}>{allergenText(line)}</small>
+          </li>
+        ))}
+      </ul>
+      <p class="ticket-on-paper">{[fullAddress(order), order.contact?.telephone].filter(Boolean).join(" · ")}</p>
+      {state === "placed" && order.prepaid && order.due_minor ? (
+        <Badge tone="danger">Waiting for the payment</Badge>
+      ) : null}
+      {state === "ready" && orderHandover(order) === "delivery" && order.courier && (
+        <Badge tone="info">A courier is coming</Badge>
+      )}
+      {children}
+    </article>
+  );
+}

@@ -1,0 +1,63 @@
+// /PROVIDER/menu/checkout
+import { businessUrl, useProvider } from "@/api/provider";
+import { ContactFields, useContact } from "@/guest/checkout/contact";
+import { useNavigate } from "@/lib/address";
+import { t } from "@/lib/i18n";
+import { Empty, Loaded, Page } from "@/ui/page";
+import { handoverOf, quoteRequest, useBasket, useQuote, type BasketState } from "./basket";
+import { BasketLines } from "./basket-lines";
+import { HandoverChoice } from "./handover";
+import { useMenu, type Menu } from "./menu";
+import { OrderForm } from "./order-form";
+
+function Checkout({ menu, state }: { menu: Menu; state: BasketState }) {
+  const provider = useProvider();
+  const navigate = useNavigate();
+  const contact = useContact();
+  const request = quoteRequest(provider, state.basket, handoverOf(state.basket, menu.handovers));
+  const quote = useQuote(request);
+  const prepaid = menu.dishes.some(dish => dish.prepaid && request.lines.some(line => line.offer === dish.offer));
+  return (
+    <>
+      <HandoverChoice menu={menu} state={state} offered={menu.handovers} />
+      <section class="card stack">
+        <h2>{t("Basket")}</h2>
+        <BasketLines state={state} quote={quote} />
+        <small>
+          {prepaid
+            ? t("You pay online in the next step.")
+            : t("You can pay online in the next step, or when you get your order.")}
+        </small>
+      </section>
+      <section class="card stack">
+        <h2>{t("Your details")}</h2>
+        <OrderForm
+          {...{ state, request, quote }}
+          who={{ contact: contact.contact }}
+          onPlaced={({ id }) => navigate(`/orders/${id}`, true)}
+        >
+          <ContactFields form={contact} needsTelephone={request.handover === "delivery"} />
+        </OrderForm>
+      </section>
+    </>
+  );
+}
+
+export default function CheckoutPage() {
+  const provider = useProvider();
+  const state = useBasket(`basket:${provider.id}`);
+  const menu = useMenu(provider.id, state.basket.wanted_at);
+  return (
+    <Page
+      title={t("Your order from {name}", { name: provider.name })}
+      subtitle={<a href={businessUrl(provider, "/menu")}>{t("Back to the menu")}</a>}
+      class="narrow"
+    >
+      {state.basket.lines.length === 0 ? (
+        <Empty>{t("Your basket is empty.")}</Empty>
+      ) : (
+        <Loaded query={menu}>{data => <Checkout menu={data} state={state} />}</Loaded>
+      )}
+    </Page>
+  );
+}

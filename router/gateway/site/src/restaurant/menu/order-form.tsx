@@ -1,0 +1,77 @@
+// The last step of an order, for a guest and for the desk: where it goes, a note, and the button that names the price.
+import type { ComponentChildren } from "preact";
+import { write } from "@/api/client";
+import type { Body } from "@/api/types";
+import { t } from "@/lib/i18n";
+import { money } from "@/lib/money";
+import { Form } from "@/ui/action";
+import { TextField } from "@/ui/fields";
+import type { BasketState, QuoteQuery, QuoteRequest } from "./basket";
+
+interface Props {
+  state: BasketState;
+  request: QuoteRequest;
+  quote: QuoteQuery;
+  who: Pick<Body<"post", "/v1/orders">, "contact" | "customer">;
+  onPlaced: (order: { id: string; number?: number }) => void;
+  /** The contact's fields. */
+  children: ComponentChildren;
+}
+
+export function OrderForm({ state, request, quote, who, onPlaced, children }: Props) {
+  const { basket, change } = state;
+  const { data } = quote;
+  const place = async () => {
+    const order = await write(
+      "post",
+      "/v1/orders",
+      {},
+      {
+        ...request,
+        ...who,
+        address: request.handover === "delivery" ? basket.address : undefined,
+        table: request.handover === "table" ? basket.table : undefined,
+        note: basket.note?.trim() || undefined,
+        expected_total_minor: data?.total_minor,
+      },
+    );
+    state.clear();
+    onPlaced(order);
+  };
+  return (
+    <Form
+      onSubmit={place}
+      submit={data ? t("Order for {total}", { total: money(data.total_minor, data.currency) }) : t("Place the order")}
+      disabled={quote.loading || quote.error !== undefined || !data?.orderable}
+    >
+      {children}
+      {request.handover === "delivery" && (
+        <TextField
+          label={t("Street and number")}
+          autocomplete="street-address"
+          maxLength={300}
+          required
+          value={basket.address}
+          onChange={address => change({ address })}
+        />
+      )}
+      {request.handover === "table" && (
+        <TextField
+          label={t("Table number")}
+          maxLength={40}
+          required
+          value={basket.table}
+          onChange={table => change({ table })}
+        />
+      )}
+      <TextField
+        label={t("Allergies and notes for the kitchen")}
+        rows={2}
+        maxLength={500}
+        value={basket.note}
+        onChange={note => change({ note })}
+      />
+      {data?.reason === "BAD_HANDOVER" && <p class="notice warning">{t("Check your postcode above to order.")}</p>}
+    </Form>
+  );
+}

@@ -1,0 +1,106 @@
+// /orders/ID: a guest follows their order.
+import { write } from "@/api/client";
+import { businessUrl, staffUrl } from "@/api/provider";
+import { useSession } from "@/api/session";
+import type { Order, Provider } from "@/api/types";
+import { Redirect, type PageProps } from "@/app/routing";
+import { Pay } from "@/guest/payment/pay";
+import { withQuery } from "@/lib/address";
+import { t } from "@/lib/i18n";
+import { ActionButton } from "@/ui/action";
+import { confirm } from "@/ui/dialog";
+import { Page } from "@/ui/page";
+import { OrderLines } from "./lines";
+import { Progress } from "./progress";
+import { WithOrder } from "./with-order";
+import { fullAddress, handoverName, isUnfinished, nearTime, orderHandover, stateName, stateTones } from "./words";
+
+function statusText(order: Order): string {
+  if (order.state === "ready" && orderHandover(order) === "collection") return t("Ready for you to collect");
+  if (order.state !== "placed") return stateName(order.state, orderHandover(order));
+  return order.prepaid && order.due_minor
+    ? t("Pay now, so that the restaurant can accept your order")
+    : t("Waiting for the restaurant to accept your order");
+}
+
+async function cancel({ id, version }: Order) {
+  const text = t("Cancelling is free. Anything that you have paid is refunded.");
+  if (await confirm({ title: t("Cancel this order?"), text, button: t("Cancel the order"), danger: true }))
+    await write("post", "/v1/orders/{id}/{event}", { id, event: "cancel" }, { version });
+}
+
+function GuestOrder({ order, provider }: { order: Order; provider: Provider }) {
+  const { id, number, state, promised_at } = order;
+  const handover = orderHandover(order);
+  const place = { collection: provider.address, delivery: fullAddress(order), table: order.table }[handover];
+  return (
+    <Page
+      title={number ? t("Order {number}", { number: String(number) }) : t("Your order")}
+      subtitle={<a href={businessUrl(provider)}>{provider.name}</a>}
+      class="narrow"
+    >
+      <section class="card stack">
+        <div class={`notice ${stateTones[state] ?? "success"}`} role="status">
+          <h2>{statusText(order)}</h2>
+          {promised_at && isUnfinished(order) && (
+            <p>{t("Expected: {time}", { time: nearTime(promised_at, provider.zone) })}</p>
+          )}
+        </div>
+        <Progress order={order} zone={provider.zone} />
+        <p class="user-text">
+          <strong>{handoverName(handover)}</strong>
+          {place && `: ${place}`}
+        </p>
+      </section>
+      <section class="card stack">
+        <h2>{t("Payment")}</h2>
+        <Pay about={id} required={order.prepaid} later={t("Pay when you get your order.")} />
+      </section>
+      <section class="card stack">
+        <h2>{t("Your order")}</h2>
+        <OrderLines order={order} zone={provider.zone} />
+        {order.note && <p class="notice user-text">{order.note}</p>}
+        {(state === "placed" || state === "accepted") && (
+          <div class="row no-print">
+            {state === "placed" && (
+              <a class="button" href={`/orders/${id}/change`}>
+                {t("Change the order")}
+              </a>
+            )}
+            <ActionButton class="danger" onClick={() => cancel(order)}>
+              {t("Cancel the order")}
+            </ActionButton>
+          </div>
+        )}
+      </section>
+      <div class="row no-print">
+        {provider.telephone && (
+          <a class="button" href={`tel:${provider.telephone}`}>
+            {t("Call {telephone}", { telephone: provider.telephone })}
+          </a>
+        )}
+        <a class="button" href={withQuery("/messages/new", { to: provider.id })}>
+          {t("Write to the restaurant")}
+        </a>
+        <a class="button" href={`/receipts/${id}`}>
+          {t("Receipts")}
+        </a>
+      </div>
+    </Page>
+  );
+}
+
+export default function OrderPage({ id }: PageProps<"id">) {
+  const { user } = useSession();
+  return (
+    <WithOrder id={id}>
+      {(order, provider) =>
+        order.customer === user ? (
+          <GuestOrder order={order} provider={provider} />
+        ) : (
+          <Redirect to={staffUrl(provider, `/orders/${id}`)} />
+        )
+      }
+    </WithOrder>
+  );
+}

@@ -1,0 +1,27 @@
+import type { ComponentChildren } from "preact";
+import { isRefusal, read } from "@/api/client";
+import { Live } from "@/api/live";
+import { useQuery } from "@/api/query";
+import type { Order, Provider } from "@/api/types";
+import { Loaded, NotFound } from "@/ui/page";
+
+interface Props {
+  id: string;
+  children: (order: Order, provider: Provider) => ComponentChildren;
+}
+
+function Loader({ id, children }: Props) {
+  const query = useQuery(async () => {
+    const order = await read("/v1/orders/{id}", { id });
+    return { order, provider: await read("/v1/providers/{id}", { id: order.provider }) };
+  }, [id]);
+  if (isRefusal(query.error) && [400, 404].includes(query.error.problem.status)) return <NotFound />;
+  return <Loaded query={query}>{({ order, provider }) => children(order, provider)}</Loaded>;
+}
+
+/** A guest's order and its restaurant, kept up to date. */
+export const WithOrder = (props: Props) => (
+  <Live about={props.id}>
+    <Loader {...props} />
+  </Live>
+);

@@ -1,0 +1,73 @@
+// /staff/PROVIDER/orders/new: an order by telephone, at the counter or at a table.
+import { useState } from "preact/hooks";
+import { staffUrl, useProvider } from "@/api/provider";
+import { useNavigate } from "@/lib/address";
+import { Dialog } from "@/ui/dialog";
+import { TextField } from "@/ui/fields";
+import { Loaded, Page } from "@/ui/page";
+import { handoverOf, quoteRequest, useBasket, useQuote, type Handover } from "../menu/basket";
+import { HandoverChoice } from "../menu/handover";
+import { useMenu } from "../menu/menu";
+import { OrderForm } from "../menu/order-form";
+import { Ordering } from "../menu/ordering";
+import { newCustomerId } from "../new-customer";
+
+/** The handovers that are offered to customers do not bind the desk. */
+const offered: Handover[] = ["collection", "delivery", "table"];
+
+export default function NewOrderPage() {
+  const provider = useProvider();
+  const navigate = useNavigate();
+  const [customer] = useState(newCustomerId);
+  const [finishing, setFinishing] = useState(false);
+  const state = useBasket(`desk-basket:${provider.id}`);
+  const { contact = {}, wanted_at } = state.basket;
+  const menu = useMenu(provider.id, wanted_at);
+  const request = quoteRequest(provider, state.basket, handoverOf(state.basket, offered));
+  const quote = useQuote(request);
+  const bind = (name: "name" | "telephone") => ({
+    value: contact[name],
+    onChange: (value: string) => state.change({ contact: { ...contact, [name]: value || undefined } }),
+  });
+  const next = (
+    <div class="row">
+      <button type="button" class="primary grow" onClick={() => setFinishing(true)}>
+        Continue
+      </button>
+      <button type="button" onClick={state.clear}>
+        Start again
+      </button>
+    </div>
+  );
+  return (
+    <Page title="New order">
+      <Loaded query={menu}>
+        {data => (
+          <Ordering
+            menu={data}
+            {...{ state, quote, next }}
+            top={<HandoverChoice menu={data} state={state} offered={offered} />}
+          />
+        )}
+      </Loaded>
+      {finishing && (
+        <Dialog title="Who is it for?" onClose={() => setFinishing(false)}>
+          <OrderForm
+            {...{ state, request, quote }}
+            who={{ customer, contact }}
+            onPlaced={({ id }) => navigate(staffUrl(provider, `/orders/${id}`))}
+          >
+            <TextField
+              label="Name"
+              autocomplete="off"
+              maxLength={120}
+              required={request.handover !== "table"}
+              {...bind("name")}
+            />
+            <TextField label="Telephone" type="tel" autocomplete="off" maxLength={40} {...bind("telephone")} />
+          </OrderForm>
+        </Dialog>
+      )}
+    </Page>
+  );
+}

@@ -1,0 +1,61 @@
+// Tables that can be pushed together for a larger party.
+import { read, write } from "@/api/client";
+import { useProvider } from "@/api/provider";
+import { useQuery } from "@/api/query";
+import { ActionButton, Form } from "@/ui/action";
+import { NumberField, TextField, useDraft } from "@/ui/fields";
+import { Loaded } from "@/ui/page";
+import { InputError } from "@/ui/refusals";
+import { parseTableNames } from "./table-names";
+
+export function Combinations() {
+  const provider = useProvider().id;
+  const query = useQuery(() => read("/v1/providers/{provider}/combinations", { provider }), [provider]);
+  const { draft, change, bind } = useDraft<{ names: string; least_people?: number; most_people?: number }>({
+    names: "",
+  });
+  const add = async () => {
+    const { names, ...sizes } = draft;
+    const tables = parseTableNames(names.replaceAll("+", ","));
+    if (tables.length < 2 || tables.length > 8) throw new InputError("Name two to eight tables, such as 1 + 2.");
+    await write("post", "/v1/providers/{provider}/combinations", { provider }, { tables, ...sizes });
+    change({ names: "", least_people: undefined, most_people: undefined });
+  };
+  return (
+    <section class="card stack editor-card" aria-label="Combinations">
+      <h2>Combinations</h2>
+      <p class="muted">Tables that you push together, so that larger parties can book online.</p>
+      <Loaded query={query}>
+        {({ combinations }) =>
+          combinations.map(({ tables, least_people, most_people }) => (
+            <div class="row between" key={tables.join()}>
+              <span>
+                <strong>{tables.join(" + ")}</strong> for {least_people} to {most_people} guests
+              </span>
+              <ActionButton
+                class="small quiet"
+                label={`Remove ${tables.join(" + ")}`}
+                onClick={() => write("post", "/v1/providers/{provider}/combinations/remove", { provider }, { tables })}
+              >
+                Remove
+              </ActionButton>
+            </div>
+          ))
+        }
+      </Loaded>
+      <Form onSubmit={add} submit="Add combination">
+        <div class="columns">
+          <TextField label="Tables to join" placeholder="1 + 2" required {...bind("names")} />
+          <NumberField
+            label="From guests"
+            hint="Empty: too many for one"
+            min={1}
+            max={10000}
+            {...bind("least_people")}
+          />
+          <NumberField label="To guests" hint="Empty: all their seats" min={1} max={10000} {...bind("most_people")} />
+        </div>
+      </Form>
+    </section>
+  );
+}

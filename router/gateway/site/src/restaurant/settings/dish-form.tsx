@@ -1,0 +1,151 @@
+// Adds or changes a dish.
+import { useId } from "preact/hooks";
+import { write } from "@/api/client";
+import { useProvider } from "@/api/provider";
+import type { Offer } from "@/api/types";
+import { ActionButton, Form } from "@/ui/action";
+import { Dialog } from "@/ui/dialog";
+import { Checkbox, Field, MoneyField, NumberField, SelectField, TextField, useDraft } from "@/ui/fields";
+import { toast } from "@/ui/toast";
+import { UNLIMITED } from "../offers";
+import { AllergenField } from "./allergen-field";
+import { CurrencyField, useCurrency } from "./currency";
+import { OptionsEditor } from "./options-editor";
+
+interface Props {
+  /** Absent: a new dish. */
+  offer?: Offer;
+  /** The dish from which a new one takes its section, VAT rate and rules. */
+  model?: Offer;
+  sections: string[];
+  quotas: Offer[];
+  onClose: () => void;
+}
+
+function draftOf(offer: Offer | undefined, model: Offer | undefined) {
+  const { tax_rate, policy, dish } = offer ?? model ?? {};
+  return {
+    version: offer?.version,
+    name: offer?.name ?? "",
+    description: offer?.description ?? "",
+    section: dish?.section ?? "",
+    price_minor: offer?.price_minor,
+    vat: tax_rate === undefined ? undefined : tax_rate / 100,
+    allergens: offer?.dish?.allergens,
+    options: offer?.options ?? [],
+    state: offer?.state ?? "open",
+    quota: offer?.quota ?? "",
+    prepaid: policy?.prepaid ?? false,
+    acceptMinutes: policy?.hold_ttl_ms === undefined ? undefined : Math.ceil(policy.hold_ttl_ms / 60_000),
+  };
+}
+
+async function saveDish(
+  provider: string,
+  offer: Offer | undefined,
+  draft: ReturnType<typeof draftOf>,
+  currency: string,
+) {
+  const { name, price_minor = 0, state, allergens, prepaid, options, version } = draft;
+  const description = draft.description.trim() || undefined;
+  const section = draft.section.trim() || undefined;
+  const quota = draft.quota || undefined;
+  const tax_rate = draft.vat === undefined ? undefined : Math.round(draft.vat * 100);
+  const hold_ttl_ms = draft.acceptMinutes && draft.acceptMinutes * 60_000;
+  const common = { name: name.trim(), price_minor, state, description, quota, tax_rate, options };
+  const nested = { dish: { section, allergens }, policy: { prepaid, hold_ttl_ms } };
+  if (!offer)
+    return write(
+      "post",
+      "/v1/offers",
+      {},
+      { ...common, ...nested, provider, kind: "dish", currency, capacity: UNLIMITED },
+    );
+  // What the form shows replaces all of this, including the allergens of choices.
+  const clear = ["description", "quota", "tax_rate", "options", "dish.section", "dish.allergens", "policy.hold_ttl_ms"];
+  if (section !== offer.dish?.section) clear.push("dish.position");
+  return write("patch", "/v1/offers/{id}", { id: offer.id }, { ...common, ...nested, clear, version });
+}
+
+export function DishForm({ offer, model, sections, quotas, onClose }: Props) {
+  const provider = useProvider();
+  const sectionList = useId();
+  const { draft, change, bind } = useDraft(draftOf(offer, model));
+  const currency = useCurrency((offer ?? model)?.currency);
+  const save = async () => {
+    await saveDish(provider.id, offer, draft, currency.code);
+    toast(`${draft.name} is saved.`);
+    onClose();
+  };
+  const archive = async ({ id, name }: Offer) => {
+    await write("post", "/v1/offers/{id}/archive", { id }, {});
+    toast(`${name} is archived.`, { undo: () => write("post", "/v1/offers/{id}/restore", { id }, {}) });
+    onClose();
+  };
+  return (
+    <Dialog title={offer ? `Edit ${offer.name}` : "New dish"} wide onClose={onClose}>
+      <Form
+        onSubmit={save}
+        submit="Save dish"
+        buttons={
+          offer && (
+            <ActionButton class="danger" onClick={() => archive(offer)}>
+              Archive dish
+            </ActionButton>
+          )
+        }
+      >
+        <div class="columns">
+          <TextField label="Name" maxLength={120} required {...bind("name")} />
+          <Field label="Section">
+            {control => (
+              <input
+                {...control}
+                list={sectionList}
+                maxLength={120}
+                value={draft.section}
+                onInput={event => change({ section: event.currentTarget.value })}
+              />
+            )}
+          </Field>
+          <CurrencyField {...currency} />
+          <MoneyField label="Price" hint="Including VAT" currency={currency.code} required {...bind("price_minor")} />
+          <NumberField label="VAT rate in %" max={100} step={0.01} {...bind("vat")} />
+        </div>
+        <datalist id={sectionList}>
+          {sections.map(section => (
+            <option key={section} value={section} />
+          ))}
+        </datalist>
+        <TextField label="Description" rows={2} maxLength={2000} {...bind("description")} />
+        <AllergenField label="Allergens of the dish" {...bind("allergens")} />
+        <OptionsEditor currency={currency.code} {...bind("options")} />
+        <div class="columns">
+          <SelectField<Offer["state"]>
+            label="On the menu"
+            options={[
+              ["open", "On sale"],
+              ["paused", "Shown, but off sale"],
+              ["closed", "Hidden"],
+            ]}
+            {...bind("state")}
+          />
+          {quotas.length > 0 && (
+            <SelectField
+              label="Shared ingredient"
+              options={[["", "None"], ...quotas.map(({ id, name }) => [id, name] as const)]}
+              {...bind("quota")}
+            />
+          )}
+          <NumberField
+            label="Minutes to accept an order"
+            hint="Then it expires. Empty: no limit."
+            min={1}
+            {...bind("acceptMinutes")}
+          />
+          <Checkbox label="Must be paid online first" {...bind("prepaid")} />
+        </div>
+      </Form>
+    </Dialog>
+  );
+}

@@ -1,0 +1,175 @@
+// The dialogs that add and change sizes of table, and named tables.
+import { useRef } from "preact/hooks";
+import { write } from "@/api/client";
+import { useProvider } from "@/api/provider";
+import type { Offer, Schemas } from "@/api/types";
+import { addDays, timeAt, today } from "@/lib/dates";
+import { ActionButton, Form } from "@/ui/action";
+import { confirm, Dialog } from "@/ui/dialog";
+import { Checkbox, NumberField, SelectField, TextField, useDraft } from "@/ui/fields";
+import { InputError } from "@/ui/refusals";
+import { toast } from "@/ui/toast";
+import { CurrencyField, useCurrency } from "./currency";
+import { parseTableNames } from "./table-names";
+
+const YEARS_ON_SALE = 20;
+const NAMES_HINT = "Such as 1-6, 10, Window";
+
+export function NewTablesDialog({ types, onClose }: { types: Offer[]; onClose: () => void }) {
+  const { id: provider, zone } = useProvider();
+  const currency = useCurrency(types[0]?.currency);
+  const { draft, bind } = useDraft<{ people: number | undefined; names: string; area?: string; slot_minutes: number }>({
+    people: 2,
+    names: "",
+    slot_minutes: 15,
+  });
+  const { people } = draft;
+  // If the names are refused, the next attempt uses the size that this one made.
+  const made = useRef(new Map<number | undefined, string>());
+  const addType = async () => {
+    const [from, to] = [0, YEARS_ON_SALE * 365].map(days => timeAt(addDays(today(zone), days), "00:00", zone));
+    const { slot_minutes = draft.slot_minutes, start_minute, policy = { guests: true }, terms } = types[0] ?? {};
+    const slots = { bucket_kind: "slot", slot_minutes, start_minute, from, to, capacity: 0 } as const;
+    const sale = { price_minor: 0, currency: currency.code, policy, terms };
+    const { id } = await write(
+      "post",
+      "/v1/offers",
+      {},
+      { provider, kind: "table", name: `Table for ${people}`, people, ...slots, ...sale },
+    );
+    made.current.set(people, id);
+    return id;
+  };
+  const add = async () => {
+    const units = parseTableNames(draft.names).map(name => ({ name, area: draft.area || undefined }));
+    if (units.length === 0) throw new InputError("Enter the numbers or names of the tables.");
+    const offer = types.find(type => type.people === people)?.id ?? made.current.get(people) ?? (await addType());
+    const { unassigned } = await write("post", "/v1/offers/{offer}/units", { offer }, { units });
+    if (unassigned > 0)
+      toast(`Bookings without a table: ${unassigned}. Add more tables of this size.`, { danger: true });
+    onClose();
+  };
+  const unnamed = types.find(type => type.people === people && !type.units && type.capacity > 0);
+  return (
+    <Dialog title="Add tables" onClose={onClose}>
+      <Form onSubmit={add} submit="Save tables">
+        <NumberField label="Seats at each table" min={1} max={10000} required {...bind("people")} />
+        <TextField label="Numbers or names" hint={NAMES_HINT} required {...bind("names")} />
+        {unnamed && (
+          <p class="notice warning">
+            These replace your {unnamed.capacity} unnamed tables of this size, so name them all.
+          </p>
+        )}
+        <TextField label="Area" hint="Such as Terrace. It is optional." maxLength={40} {...bind("area")} />
+        {types.length === 0 && (
+          <SelectField
+            label="Bookings can start"
+            options={[15, 30].map(minutes => [minutes, `Every ${minutes} minutes`])}
+            {...bind("slot_minutes")}
+          />
+        )}
+        <CurrencyField {...currency} />
+      </Form>
+    </Dialog>
+  );
+}
+
+export function TypeDialog({ type, onClose }: { type: Offer; onClose: () => void }) {
+  const { id } = type;
+  const { draft, bind } = useDraft<{
+    name: string;
+    people?: number;
+    capacity?: number;
+    online: boolean;
+    guests: boolean;
+    approval: boolean;
+  }>({
+    name: type.name,
+    people: type.people,
+    capacity: type.units === undefined ? type.capacity : undefined,
+    online: type.state === "open",
+    guests: type.policy?.guests ?? false,
+    approval: type.policy?.approval ?? false,
+  });
+  const save = async () => {
+    const { name, people, capacity, online, guests, approval } = draft;
+    await write(
+      "patch",
+      "/v1/offers/{id}",
+      { id },
+      { name, people, capacity, state: online ? "open" : "paused", policy: { guests, approval } },
+    );
+    onClose();
+  };
+  const archive = async () => {
+    await write("post", "/v1/offers/{id}/archive", { id }, {});
+    toast(`${type.name} is archived. Its bookings stay.`, {
+      undo: () => write("post", "/v1/offers/{id}/restore", { id }, {}),
+    });
+    onClose();
+  };
+  const archiveButton = (
+    <ActionButton class="danger" onClick={archive}>
+      Archive this size
+    </ActionButton>
+  );
+  return (
+    <Dialog title={`Edit ${type.name}`} onClose={onClose}>
+      <Form onSubmit={save} submit="Save size" buttons={archiveButton}>
+        <TextField label="Name" maxLength={120} required {...bind("name")} />
+        <NumberField label="Seats" min={1} max={10000} required {...bind("people")} />
+        {type.units === undefined && <NumberField label="Number of tables" required {...bind("capacity")} />}
+        <Checkbox label="On sale" {...bind("online")} />
+        <Checkbox label="Guests can book without an account" {...bind("guests")} />
+        <Checkbox label="We approve each booking" {...bind("approval")} />
+      </Form>
+    </Dialog>
+  );
+}
+
+export function UnitDialog({ unit, onClose }: { unit: Schemas["Unit"]; onClose: () => void }) {
+  const address = { provider: useProvider().id, unit: unit.name };
+  const { draft, bind } = useDraft({
+    ...unit,
+    least_people: unit.least_people || undefined,
+    most_people: unit.most_people || undefined,
+  });
+  const save = async () => {
+    const { name, area = "", least_people = 0, most_people = 0, walk_in = false } = draft;
+    await write("patch", "/v1/providers/{provider}/units/{unit}", address, {
+      name,
+      area,
+      least_people,
+      most_people,
+      walk_in,
+    });
+    onClose();
+  };
+  const remove = async () => {
+    const text = "Its future bookings get other tables, and its combinations are removed.";
+    if (!(await confirm({ title: `Remove table ${unit.name}?`, text, button: "Remove the table", danger: true })))
+      return;
+    await write("delete", "/v1/providers/{provider}/units/{unit}", address);
+    onClose();
+  };
+  const removeButton = (
+    <ActionButton class="danger" onClick={remove}>
+      Remove
+    </ActionButton>
+  );
+  return (
+    <Dialog title={`Table ${unit.name}`} onClose={onClose}>
+      <Form onSubmit={save} submit="Save table" buttons={removeButton}>
+        <div class="columns">
+          <TextField label="Number or name" required {...bind("name")} />
+          <TextField label="Area" maxLength={40} {...bind("area")} />
+        </div>
+        <div class="columns">
+          <NumberField label="Fewest guests" min={1} max={10000} {...bind("least_people")} />
+          <NumberField label="Most guests" hint="Empty: its seats" min={1} max={10000} {...bind("most_people")} />
+        </div>
+        <Checkbox label="Keep it for walk-ins" hint="It is not booked in advance." {...bind("walk_in")} />
+      </Form>
+    </Dialog>
+  );
+}

@@ -1,0 +1,94 @@
+// /staff/PROVIDER/settings/tables
+import { useState } from "preact/hooks";
+import { readAll } from "@/api/client";
+import { businessUrl, useProvider } from "@/api/provider";
+import { useQuery } from "@/api/query";
+import type { Offer, Schemas } from "@/api/types";
+import { SettingsPage } from "@/owner/settings/frame";
+import { Badge, Empty, Loaded } from "@/ui/page";
+import { readTableTypes } from "../offers";
+import { ArchiveDialog } from "./archive";
+import { Combinations } from "./combinations";
+import { Seating } from "./seating";
+import { NewTablesDialog, TypeDialog, UnitDialog } from "./table-forms";
+import "./settings.css";
+
+type Unit = Schemas["Unit"];
+type Opened = { add?: boolean; archive?: boolean; type?: Offer; unit?: Unit };
+
+function TypeCard({ type, units, open }: { type: Offer; units: Unit[]; open: (what: Opened) => void }) {
+  return (
+    <section class="card stack editor-card" aria-label={type.name}>
+      <div class="row between">
+        <h2>
+          {type.name} {type.people && <small>{type.people} seats</small>}{" "}
+          {type.state !== "open" && <Badge>Off sale</Badge>}
+        </h2>
+        <button type="button" class="small" aria-label={`Edit ${type.name}`} onClick={() => open({ type })}>
+          Edit
+        </button>
+      </div>
+      <div class="row">
+        {units.length === 0 && <p class="muted">Tables without names: {type.capacity}</p>}
+        {units.map(unit => (
+          <button key={unit.name} type="button" onClick={() => open({ unit })}>
+            <span class="visually-hidden">Table</span> {unit.name} {unit.area && <small>{unit.area}</small>}
+            {unit.walk_in && <Badge tone="info">Walk-ins</Badge>}
+          </button>
+        ))}
+      </div>
+    </section>
+  );
+}
+
+export default function TableSettings() {
+  const provider = useProvider();
+  const [opened, open] = useState<Opened>({});
+  const query = useQuery(
+    () =>
+      Promise.all([
+        readTableTypes(provider.id),
+        readAll("/v1/providers/{provider}/units", { provider: provider.id }, page => page.units),
+      ]),
+    [provider.id],
+  );
+  const [types = [], units = []] = query.data ?? [];
+  const onClose = () => open({});
+  const actions = (
+    <>
+      <button type="button" onClick={() => open({ archive: true })}>
+        Archive
+      </button>
+      <button type="button" class="primary" disabled={!query.data} onClick={() => open({ add: true })}>
+        Add tables
+      </button>
+    </>
+  );
+  return (
+    <SettingsPage
+      title="Tables"
+      subtitle={<a href={businessUrl(provider, "/table")}>See it as a guest</a>}
+      actions={actions}
+    >
+      <Loaded query={query}>
+        {() =>
+          types.length === 0 ? (
+            <Empty>Add your tables, and guests can book them online.</Empty>
+          ) : (
+            <>
+              {types.map(type => (
+                <TypeCard key={type.id} type={type} units={units.filter(unit => unit.offer === type.id)} open={open} />
+              ))}
+              <Combinations />
+              <Seating />
+            </>
+          )
+        }
+      </Loaded>
+      {opened.add && <NewTablesDialog types={types} onClose={onClose} />}
+      {opened.archive && <ArchiveDialog kind="table" onClose={onClose} />}
+      {opened.type && <TypeDialog type={opened.type} onClose={onClose} />}
+      {opened.unit && <UnitDialog unit={opened.unit} onClose={onClose} />}
+    </SettingsPage>
+  );
+}

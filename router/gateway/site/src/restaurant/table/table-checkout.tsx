@@ -1,0 +1,109 @@
+// A chosen table: its terms, the guest's details, and the button that books it or joins its waiting list.
+import { useState } from "preact/hooks";
+import { ask, isRefusal, write } from "@/api/client";
+import { newGuestKey } from "@/api/guest-key";
+import { businessUrl, useProvider } from "@/api/provider";
+import { useQuery } from "@/api/query";
+import { loginUrl, useSession } from "@/api/session";
+import type { Schemas } from "@/api/types";
+import { isEmbedded } from "@/app/embedded";
+import { ContactFields, useContact } from "@/guest/checkout/contact";
+import { useNavigate } from "@/lib/address";
+import { formatClock, formatTime } from "@/lib/dates";
+import { t } from "@/lib/i18n";
+import { money } from "@/lib/money";
+import { useStored } from "@/lib/storage";
+import { Form } from "@/ui/action";
+import { TextField } from "@/ui/fields";
+import { Loaded } from "@/ui/page";
+import type { TableOption } from "./times";
+
+type Quote = Schemas["ReserveQuoteReply"];
+type Props = Pick<TableOption, "item" | "mode">;
+
+function buttonText(mode: Props["mode"], { total_minor, currency }: Quote): string {
+  if (mode === "waitlist") return t("Join the waiting list");
+  if (mode === "request") return t("Request this table");
+  if (mode === "hold") return t("Continue to payment");
+  return total_minor > 0 ? t("Book for {total}", { total: money(total_minor, currency) }) : t("Book this table");
+}
+
+function termsOf(quote: Quote, zone: string | undefined): string[] {
+  const amount = (minor: number) => money(minor, quote.currency);
+  const terms = quote.cancellation.map(({ fee_minor, ends_at }, index) => {
+    const values = { fee: amount(fee_minor), time: ends_at ? formatTime(ends_at, zone) : "" };
+    if (fee_minor === 0) return ends_at ? t("Cancelling is free before {time}.", values) : t("Cancelling is free.");
+    if (ends_at) return t("Cancelling before {time} costs {fee}.", values);
+    return index > 0 ? t("Cancelling later costs {fee}.", values) : t("Cancelling costs {fee}.", values);
+  });
+  if (terms.length === 0) terms.push(t("You cannot cancel this booking online."));
+  if (quote.prepay_minor > 0) terms.unshift(t("You pay {amount} now.", { amount: amount(quote.prepay_minor) }));
+  if (quote.total_minor > 0) terms.unshift(`${t("Total")}: ${amount(quote.total_minor)}`);
+  if (quote.no_show_minor)
+    terms.push(t("If you do not come, you owe {amount}.", { amount: amount(quote.no_show_minor) }));
+  return terms;
+}
+
+function LogIn() {
+  const outside = location.pathname.replace(/^\/embed/, "") + location.search;
+  return isEmbedded ? (
+    <a class="button primary" href={outside} target="_blank" rel="noopener">
+      {t("Continue in a new tab")}
+    </a>
+  ) : (
+    <a class="button primary" href={loginUrl()}>
+      {t("Log in to book")}
+    </a>
+  );
+}
+
+export function TableCheckout({ item, mode }: Props) {
+  const provider = useProvider();
+  const { login } = useSession();
+  const navigate = useNavigate();
+  const form = useContact();
+  const [note, setNote] = useStored(`table-note:${provider.id}`, "");
+  const [newKey] = useState(newGuestKey);
+  const guestKey = login ? undefined : newKey;
+  const request = { mode, items: [item] };
+  const quote = useQuery(() => ask("/v1/reservations/quote", {}, request, { guestKey }), [request, guestKey], {
+    keepPrevious: true,
+  });
+  const book = async (expected_total_minor: number) => {
+    const details = { contact: form.contact, note: note.trim() || undefined, expected_total_minor };
+    const { id } = await write("post", "/v1/reservations", {}, { ...request, ...details }, { guestKey });
+    setNote("");
+    navigate((isEmbedded ? businessUrl(provider) : "") + `/bookings/${id}` + (guestKey ? `#key=${guestKey}` : ""));
+  };
+  const { from = "", to = "", people = 0 } = item;
+  return (
+    <section class="card stack">
+      <div class="stack tight">
+        <h2>{t("Table for {people} on {time}", { people, time: formatTime(from, provider.zone) })}</h2>
+        <p class="muted">
+          {mode === "waitlist"
+            ? t("If a table becomes free, we keep it for you and let you know.")
+            : t("The table is yours until {time}.", { time: formatClock(to, provider.zone) })}
+          {mode === "request" && ` ${t("The restaurant has to confirm your request.")}`}
+        </p>
+      </div>
+      {isRefusal(quote.error, "NO_GUESTS", "GUEST_LIMIT") ? (
+        <LogIn />
+      ) : (
+        <Loaded query={quote}>
+          {data => (
+            <Form onSubmit={() => book(data.total_minor)} submit={buttonText(mode, data)} disabled={quote.loading}>
+              <ContactFields form={form} />
+              <TextField label={t("Allergies or wishes")} rows={2} maxLength={1000} value={note} onChange={setNote} />
+              <ul class="plain-list notice">
+                {termsOf(data, provider.zone).map(text => (
+                  <li key={text}>{text}</li>
+                ))}
+              </ul>
+            </Form>
+          )}
+        </Loaded>
+      )}
+    </section>
+  );
+}
