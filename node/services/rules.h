@@ -99,6 +99,7 @@
  *   - it also counts when its provider returns in a new part (pay_goodwill.c); a bill lists ended parts that have payments
  *   - a waiting list refuses items of other shards that it could never serve (txn_prepare.c)
  *   - what is paid at the desk has an account of its own (ledger.c); the kitchen role handles no money (pay_about.c)
+ *   - a payment at the desk, and its receipts, can be marked as taken at the card terminal (pay_create.c)
  *   - money that is being refunded does not count as paid, for prepayment and for pay.Create (bill_unpaid)
  *   - card payments have a return address and may go to the provider's own account (pay_card_account.c); refunds at the
  *     processor and disputes are booked (pay_reconcile.c); the worker's position in the processor's events (pay_mark.c)

@@ -741,6 +741,8 @@ struct maitred_payment {
     size_t reversals_count;
     bool has_confirm;
     bool confirm; /* the hold is confirmed as soon as this payment is authorised */
+    bool has_terminal;
+    bool terminal; /* taken at the provider's own card terminal */
 };
 
 /* held: authorised out of a wallet; card: with the processor; shards: on its way between shards; outside: paid in and out by operators
@@ -3454,6 +3456,8 @@ struct maitred_report_takings_row {
     int64_t net_minor; /* the same without VAT */
     const char *currency;
     uint32_t decimals; /* the currency's number of decimals: with 2, an amount of 1250 is 12.50 */
+    bool has_terminal;
+    bool terminal; /* with the method desk: the row has the payments at the card terminal, and not the cash */
 };
 
 struct maitred_report_takings_reply {
@@ -3754,6 +3758,8 @@ struct maitred_pay_create_request {
     const char *return_url; /* optional */
     bool has_confirm;
     bool confirm;
+    bool has_terminal;
+    bool terminal; /* with the method desk: it was taken at the provider's own card terminal, not in cash */
 };
 
 struct maitred_pay_cancel_request {
@@ -3884,6 +3890,8 @@ struct maitred_receipt {
     uint32_t first_day; /* the booking's first night, or the day of the service */
     bool has_last_day;
     uint32_t last_day; /* its last night, or the last day of the service */
+    bool has_terminal;
+    bool terminal; /* the payment was taken at the provider's own card terminal */
 };
 
 struct maitred_pay_receipts_reply {
@@ -4753,8 +4761,9 @@ MAITRE_FIELDS maitred_payment_fields[] = {
     {246, sizeof (const char *), offsetof (struct maitred_payment, card_account), MAITRE_ALONE, NULL},
     {247, sizeof (struct maitred_pay_reversal), offsetof (struct maitred_payment, reversals), offsetof (struct maitred_payment, reversals_count), &maitred_pay_reversal_layout},
     {300, sizeof (bool), offsetof (struct maitred_payment, confirm), offsetof (struct maitred_payment, has_confirm), NULL},
+    {310, sizeof (bool), offsetof (struct maitred_payment, terminal), offsetof (struct maitred_payment, has_terminal), NULL},
 };
-MAITRE_LAYOUT maitred_payment_layout = {sizeof (struct maitred_payment), 24, maitred_payment_fields};
+MAITRE_LAYOUT maitred_payment_layout = {sizeof (struct maitred_payment), 25, maitred_payment_fields};
 MAITRE_FIELDS maitred_ledger_entry_fields[] = {
     {1, sizeof (enum maitred_account_kind), offsetof (struct maitred_ledger_entry, kind), MAITRE_ALONE, NULL},
     {2, sizeof (const char *), offsetof (struct maitred_ledger_entry, currency), MAITRE_ALONE, NULL},
@@ -6840,8 +6849,9 @@ MAITRE_FIELDS maitred_report_takings_row_fields[] = {
     {8, sizeof (int64_t), offsetof (struct maitred_report_takings_row, net_minor), MAITRE_ALONE, NULL},
     {9, sizeof (const char *), offsetof (struct maitred_report_takings_row, currency), MAITRE_ALONE, NULL},
     {10, sizeof (uint32_t), offsetof (struct maitred_report_takings_row, decimals), MAITRE_ALONE, NULL},
+    {11, sizeof (bool), offsetof (struct maitred_report_takings_row, terminal), offsetof (struct maitred_report_takings_row, has_terminal), NULL},
 };
-MAITRE_LAYOUT maitred_report_takings_row_layout = {sizeof (struct maitred_report_takings_row), 10, maitred_report_takings_row_fields};
+MAITRE_LAYOUT maitred_report_takings_row_layout = {sizeof (struct maitred_report_takings_row), 11, maitred_report_takings_row_fields};
 MAITRE_FIELDS maitred_report_takings_reply_fields[] = {
     {1, sizeof (struct maitred_report_takings_row), offsetof (struct maitred_report_takings_reply, days), offsetof (struct maitred_report_takings_reply, days_count), &maitred_report_takings_row_layout},
     {2, sizeof (struct maitred_report_takings_row), offsetof (struct maitred_report_takings_reply, totals), offsetof (struct maitred_report_takings_reply, totals_count), &maitred_report_takings_row_layout},
@@ -7078,8 +7088,9 @@ MAITRE_FIELDS maitred_pay_create_request_fields[] = {
     {6, sizeof (struct maitre_id), offsetof (struct maitred_pay_create_request, provider), MAITRE_ALONE, NULL},
     {245, sizeof (const char *), offsetof (struct maitred_pay_create_request, return_url), MAITRE_ALONE, NULL},
     {300, sizeof (bool), offsetof (struct maitred_pay_create_request, confirm), offsetof (struct maitred_pay_create_request, has_confirm), NULL},
+    {310, sizeof (bool), offsetof (struct maitred_pay_create_request, terminal), offsetof (struct maitred_pay_create_request, has_terminal), NULL},
 };
-MAITRE_LAYOUT maitred_pay_create_request_layout = {sizeof (struct maitred_pay_create_request), 8, maitred_pay_create_request_fields};
+MAITRE_LAYOUT maitred_pay_create_request_layout = {sizeof (struct maitred_pay_create_request), 9, maitred_pay_create_request_fields};
 MAITRE_FIELDS maitred_pay_cancel_request_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_pay_cancel_request, payment), MAITRE_ALONE, NULL},
 };
@@ -7187,8 +7198,9 @@ MAITRE_FIELDS maitred_receipt_fields[] = {
     {191, sizeof (const char *), offsetof (struct maitred_receipt, reference), MAITRE_ALONE, NULL},
     {192, sizeof (uint32_t), offsetof (struct maitred_receipt, first_day), offsetof (struct maitred_receipt, has_first_day), NULL},
     {193, sizeof (uint32_t), offsetof (struct maitred_receipt, last_day), offsetof (struct maitred_receipt, has_last_day), NULL},
+    {310, sizeof (bool), offsetof (struct maitred_receipt, terminal), offsetof (struct maitred_receipt, has_terminal), NULL},
 };
-MAITRE_LAYOUT maitred_receipt_layout = {sizeof (struct maitred_receipt), 20, maitred_receipt_fields};
+MAITRE_LAYOUT maitred_receipt_layout = {sizeof (struct maitred_receipt), 21, maitred_receipt_fields};
 MAITRE_FIELDS maitred_pay_receipts_reply_fields[] = {
     {1, sizeof (struct maitred_receipt), offsetof (struct maitred_pay_receipts_reply, receipts), offsetof (struct maitred_pay_receipts_reply, receipts_count), &maitred_receipt_layout},
     {2, sizeof (struct maitre_bytes), offsetof (struct maitred_pay_receipts_reply, page_token), MAITRE_ALONE, NULL},

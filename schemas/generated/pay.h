@@ -150,10 +150,12 @@ struct payment {
     size_t reversals_count;
     bool has_confirm;
     bool confirm; /* the hold is confirmed as soon as this payment is authorised */
+    bool has_terminal;
+    bool terminal; /* taken at the provider's own card terminal */
 };
 #define PAYMENT_STEPS_COUNT_MAX 64
 #define PAYMENT_REVERSALS_COUNT_MAX 32
-#define PAYMENT_ENCODED_MAX 24845
+#define PAYMENT_ENCODED_MAX 24849
 #define PAYMENT_ARENA_MAX (UINT64_C (0) \
     + 64 * sizeof (struct pay_step) + ARENA_ALIGNMENT \
     + 32 * sizeof (struct pay_reversal) + ARENA_ALIGNMENT)
@@ -249,10 +251,12 @@ struct receipt {
     uint64_t first_day; /* the booking's first night, or the day of the service */
     bool has_last_day;
     uint64_t last_day; /* its last night, or the last day of the service */
+    bool has_terminal;
+    bool terminal; /* the payment was taken at the provider's own card terminal */
 };
 #define RECEIPT_LINES_COUNT_MAX 192
 #define RECEIPT_TAXES_COUNT_MAX 16
-#define RECEIPT_ENCODED_MAX 30113
+#define RECEIPT_ENCODED_MAX 30117
 #define RECEIPT_ARENA_MAX (UINT64_C (0) \
     + 192 * sizeof (struct receipt_line) + ARENA_ALIGNMENT \
     + 16 * sizeof (struct receipt_tax) + ARENA_ALIGNMENT)
@@ -281,9 +285,11 @@ struct receipt_balance {
     uint64_t first_day; /* of the booking, when it last had any */
     bool has_last_day;
     uint64_t last_day;
+    bool has_terminal;
+    bool terminal; /* of that payment */
 };
 #define RECEIPT_BALANCE_LINES_COUNT_MAX 400
-#define RECEIPT_BALANCE_ENCODED_MAX 71237
+#define RECEIPT_BALANCE_ENCODED_MAX 71241
 #define RECEIPT_BALANCE_ARENA_MAX (UINT64_C (0) \
     + 400 * sizeof (struct receipt_balance_line) + ARENA_ALIGNMENT)
 extern const struct codec_type receipt_balance_type;
@@ -302,8 +308,10 @@ struct pay_create_request {
     struct bytes return_url;
     bool has_confirm;
     bool confirm;
+    bool has_terminal;
+    bool terminal; /* with the method desk: it was taken at the provider's own card terminal, not in cash */
 };
-#define PAY_CREATE_REQUEST_ENCODED_MAX 1081
+#define PAY_CREATE_REQUEST_ENCODED_MAX 1085
 #define PAY_CREATE_REQUEST_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type pay_create_request_type;
 
@@ -358,7 +366,7 @@ extern const struct codec_type pay_get_request_type;
 struct pay_get_reply {
     struct payment payment;
 };
-#define PAY_GET_REPLY_ENCODED_MAX 24847
+#define PAY_GET_REPLY_ENCODED_MAX 24851
 #define PAY_GET_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1 * PAYMENT_ARENA_MAX)
 extern const struct codec_type pay_get_reply_type;
@@ -384,7 +392,7 @@ struct pay_bill_reply {
 #define PAY_BILL_REPLY_PAYMENTS_COUNT_MAX 32
 #define PAY_BILL_REPLY_BILLS_COUNT_MAX 64
 #define PAY_BILL_REPLY_PARTS_COUNT_MAX 32
-#define PAY_BILL_REPLY_ENCODED_MAX 805280
+#define PAY_BILL_REPLY_ENCODED_MAX 805408
 #define PAY_BILL_REPLY_ARENA_MAX (UINT64_C (0) \
     + 32 * sizeof (struct payment) + ARENA_ALIGNMENT \
     + 32 * PAYMENT_ARENA_MAX \
@@ -417,7 +425,7 @@ struct pay_list_reply {
     struct bytes page_token;
 };
 #define PAY_LIST_REPLY_PAYMENTS_COUNT_MAX 1000
-#define PAY_LIST_REPLY_ENCODED_MAX 24845609
+#define PAY_LIST_REPLY_ENCODED_MAX 24849609
 #define PAY_LIST_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1000 * sizeof (struct payment) + ARENA_ALIGNMENT \
     + 1000 * PAYMENT_ARENA_MAX)
@@ -441,7 +449,7 @@ struct pay_receipts_reply {
     struct bytes page_token;
 };
 #define PAY_RECEIPTS_REPLY_RECEIPTS_COUNT_MAX 1000
-#define PAY_RECEIPTS_REPLY_ENCODED_MAX 30113609
+#define PAY_RECEIPTS_REPLY_ENCODED_MAX 30117609
 #define PAY_RECEIPTS_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1000 * sizeof (struct receipt) + ARENA_ALIGNMENT \
     + 1000 * RECEIPT_ARENA_MAX)

@@ -133,8 +133,10 @@ struct report_takings_row {
     int64_t net_minor; /* the same without VAT */
     struct bytes currency;
     uint64_t decimals; /* the currency's number of decimals: with 2, an amount of 1250 is 12.50 */
+    bool has_terminal;
+    bool terminal; /* with the method desk: the row has the payments at the card terminal, and not the cash */
 };
-#define REPORT_TAKINGS_ROW_ENCODED_MAX 70
+#define REPORT_TAKINGS_ROW_ENCODED_MAX 72
 #define REPORT_TAKINGS_ROW_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type report_takings_row_type;
 
@@ -196,7 +198,7 @@ struct report_takings_reply {
 };
 #define REPORT_TAKINGS_REPLY_DAYS_COUNT_MAX 1536
 #define REPORT_TAKINGS_REPLY_TOTALS_COUNT_MAX 1024
-#define REPORT_TAKINGS_REPLY_ENCODED_MAX 339215
+#define REPORT_TAKINGS_REPLY_ENCODED_MAX 344335
 #define REPORT_TAKINGS_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1536 * sizeof (struct report_takings_row) + ARENA_ALIGNMENT \
     + 1024 * sizeof (struct report_takings_row) + ARENA_ALIGNMENT)

@@ -2038,6 +2038,7 @@ static const struct web_field pay_create_request_fields[] = {
     {.name = "provider", .doc = "the provider to pay, if the reservation has several", .form = WEB_PLAIN},
     {.name = "return_url", .doc = "", .form = WEB_PLAIN},
     {.name = "confirm", .doc = "", .form = WEB_PLAIN},
+    {.name = "terminal", .doc = "with the method desk: it was taken at the provider's own card terminal, not in cash", .form = WEB_PLAIN},
 };
 static const struct web_type pay_create_request_web = {&pay_create_request_type, pay_create_request_fields, ""};
 
@@ -2110,6 +2111,7 @@ static const struct web_field payment_fields[] = {
     {.name = "card_account", .doc = "the provider's own Stripe account; absent: the operator's", .form = WEB_PLAIN},
     {.name = "reversals", .doc = "refunds that were made at the processor, and disputes", .form = WEB_PLAIN, .type = &pay_reversal_web},
     {.name = "confirm", .doc = "the hold is confirmed as soon as this payment is authorised", .form = WEB_PLAIN},
+    {.name = "terminal", .doc = "taken at the provider's own card terminal", .form = WEB_PLAIN},
 };
 static const struct web_type payment_web = {&payment_type, payment_fields, ""};
 
@@ -2241,6 +2243,7 @@ static const struct web_field receipt_fields[] = {
     {.name = "reference", .doc = "the booking reference", .form = WEB_PLAIN},
     {.name = "first_day", .doc = "the booking's first night, or the day of the service", .form = WEB_DAY},
     {.name = "last_day", .doc = "its last night, or the last day of the service", .form = WEB_DAY},
+    {.name = "terminal", .doc = "the payment was taken at the provider's own card terminal", .form = WEB_PLAIN},
 };
 static const struct web_type receipt_web = {&receipt_type, receipt_fields, "The receipt for one capture, refund or correction, with the details as they were then. Each provider's receipts are numbered from 1, without gaps."};
 
@@ -2738,6 +2741,7 @@ static const struct web_field report_takings_row_fields[] = {
     {.name = "net_minor", .doc = "the same without VAT", .form = WEB_PLAIN},
     {.name = "currency", .doc = "", .form = WEB_PLAIN},
     {.name = "decimals", .doc = "the currency's number of decimals: with 2, an amount of 1250 is 12.50", .form = WEB_PLAIN},
+    {.name = "terminal", .doc = "with the method desk: the row has the payments at the card terminal, and not the cash", .form = WEB_PLAIN},
 };
 static const struct web_type report_takings_row_web = {&report_takings_row_type, report_takings_row_fields, ""};
 

@@ -304,6 +304,29 @@ static void test_report__has_takings_by_day_method_and_rate (void **state)
     assert_int_equal (report.totals[2].net_minor, 9000);
 }
 
+static void test_report__shows_the_card_terminal_apart_from_cash (void **state)
+{
+    (void) state;
+    struct id cash = dine (1), order = dine (3);
+    (void) take_payment (&cash, PAY_WAY_DESK, 2800);
+    struct pay_create_request pay = {
+        .payment = world_id (w), .about = order, .way = PAY_WAY_CARD, .has_terminal = true, .terminal = true};
+    assert_refused (world_call (w, METHOD_NUMBER_PAY_CREATE, &desk, &pay), STATUS_INVALID_ARGUMENT, "BAD_WAY");
+    pay.way = PAY_WAY_DESK;
+    assert_int_equal (world_call (w, METHOD_NUMBER_PAY_CREATE, &desk, &pay), STATUS_OK);
+    report_done (&pay.payment, 1);
+    report_done (&pay.payment, 2);
+
+    struct report_takings_request request = {hotel, today, today, .has_by_way = true, .by_way = true};
+    struct report_takings_reply report;
+    read_report (TAKINGS, &request, &report);
+    assert_int_equal (report.totals_count, 2);
+    assert_false (report.totals[0].has_terminal);
+    assert_int_equal (report.totals[0].amount_minor, 2800);
+    assert_true (report.totals[1].terminal && report.totals[1].way == PAY_WAY_DESK);
+    assert_int_equal (report.totals[1].amount_minor, 4200);
+}
+
 static void test_report__reads_a_year_of_150_rooms_in_bounded_pages (void **state)
 {
     (void) state;
@@ -415,6 +438,7 @@ int main (void)
         TEST (test_report__has_sales_by_dish_at_the_rates_they_were_sold_with),
         cmocka_unit_test_teardown (test_report__includes_orders_from_before_the_upgrade, teardown),
         TEST (test_report__has_takings_by_day_method_and_rate),
+        TEST (test_report__shows_the_card_terminal_apart_from_cash),
         TEST (test_report__reads_a_year_of_150_rooms_in_bounded_pages),
         TEST (test_report__goes_on_within_a_day_that_is_larger_than_a_page),
         TEST (test_report__refuses_bad_ranges_tokens_and_strangers),

@@ -19,6 +19,7 @@ static const char *money_of (uint64_t minor, struct bytes currency, char out[MON
 
 static const char *const ways[] = {
     [PAY_WAY_WALLET] = "from the wallet", [PAY_WAY_DESK] = "at the desk", [PAY_WAY_CARD] = "by card"};
+static const char at_terminal[] = "by terminal";
 
 /* What somebody typed, or a processor said. */
 static void print_text (const char *before, struct bytes text, const char *after)
@@ -81,7 +82,7 @@ static void print_payment (struct directory *directory, const struct payment *pa
     printf ("%s: %s %s", codec_enum_name (&pay_state_enum, payment->state),
         money_of (payment->state == PAY_STATE_CAPTURED ? payment->captured_minor : payment->amount_minor,
             payment->currency, money),
-        ways[payment->way]);
+        payment->terminal ? at_terminal : ways[payment->way]);
     if (payment->refunded_minor > 0)
         printf (", %s of it refunded", money_of (payment->refunded_minor, payment->currency, money));
     putchar ('\n');
@@ -166,7 +167,7 @@ static void show_list (struct directory *directory, const json_t *reply)
         grid_add (
             &grid, show_time (directory, payment->has_provider ? &payment->provider : NULL, payment->created_ms, when));
         show_money (&grid, payment->has_step ? step->amount_minor : payment->amount_minor, payment->currency);
-        grid_add (&grid, ways[payment->way]);
+        grid_add (&grid, payment->terminal ? at_terminal : ways[payment->way]);
         grid_add (&grid, codec_enum_name (&pay_state_enum, payment->state));
         if (!payment->has_step)
             grid_add (&grid, "");
@@ -293,7 +294,8 @@ static void print_receipt (struct directory *directory, const struct receipt *re
     if (receipt->correction)
         grid_add (&grid, receipt->refund ? "correction: moved to the next receipt" : "correction: paid earlier");
     else
-        grid_addf (&grid, "%s %s", receipt->refund ? "refunded" : "paid", ways[receipt->way]);
+        grid_addf (&grid, "%s %s", receipt->refund ? "refunded" : "paid",
+            receipt->terminal ? at_terminal : ways[receipt->way]);
     show_money (&grid, receipt->amount_minor, receipt->currency);
     for (size_t i = 0; i < receipt->taxes_count; i++) {
         const struct receipt_tax *tax = &receipt->taxes[i];

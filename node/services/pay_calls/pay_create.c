@@ -71,6 +71,9 @@ static bool check_way (struct service_call *call, const struct pay_create_reques
     else if (request->way == PAY_WAY_DESK && (!desk || fills))
         service_refuse_field (call, STATUS_PERMISSION_DENIED, "NOT_YOURS",
             "what is paid at the desk is entered there; pay by card or from your wallet", "way");
+    else if (request->terminal && request->way != PAY_WAY_DESK)
+        service_refuse_field (call, STATUS_INVALID_ARGUMENT, "BAD_WAY",
+            "a payment at the card terminal is recorded by the desk; choose the method desk", "terminal");
     else if (fills && (request->way != PAY_WAY_CARD || !about->customer))
         service_refuse_field (call, STATUS_INVALID_ARGUMENT, "BAD_WAY",
             "a wallet is filled by card by its owner, or by an operator with pay.Enter; choose one of these", "way");
@@ -224,6 +227,8 @@ void pay_create_apply (struct service_call *call)
         .way = request->way,
         .has_confirm = confirms,
         .confirm = confirms,
+        .has_terminal = request->terminal,
+        .terminal = request->terminal,
         .amount_minor = amount_minor,
         .currency = bill.currency,
         .created_ms = call->time_ms,

@@ -220,6 +220,7 @@ static void import_payment (struct receipt_book *book, const struct payment *pay
         line_within_limits (book, EARLIER_PAYMENT, 0)->moved_minor += left;
     book->balance.payment = payment->payment;
     book->balance.way = payment->way;
+    book->balance.has_terminal = book->balance.terminal = payment->terminal;
 }
 
 static bool is_counted (const struct bill *bill, const struct payment *payment)
@@ -294,6 +295,7 @@ bool receipt_book_open (
     if (moving != NULL) {
         book->balance.payment = moving->payment;
         book->balance.way = moving->way;
+        book->balance.has_terminal = book->balance.terminal = moving->terminal;
     }
     return !call->damaged;
 }

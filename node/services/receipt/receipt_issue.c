@@ -116,6 +116,8 @@ uint64_t receipt_issue (struct receipt_book *book, bool refund, bool correction)
         .about = book->bill.about,
         .kind = book->bill.kind,
         .way = book->balance.way,
+        .has_terminal = book->balance.terminal,
+        .terminal = book->balance.terminal,
         .refund = refund,
         .currency = book->bill.currency,
         .name = provider.name,

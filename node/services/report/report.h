@@ -32,6 +32,9 @@ service_apply report_covers_read;
 service_apply report_sales_read;
 service_apply report_takings_read;
 
+/* In a group's `way`: the desk's card terminal, which the takings show apart from its cash. */
+#define REPORT_WAY_TERMINAL 255
+
 /* What a row is about. Fields that a report is not broken down by are zero. */
 struct report_group {
     struct id offer;

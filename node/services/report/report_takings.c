@@ -65,7 +65,8 @@ static void add_part (struct report *report, const struct receipt *receipt, cons
         sums[CAPTURED] = -(int64_t) part->amount_minor;
     else
         sums[receipt->refund ? REFUNDED : CAPTURED] = (int64_t) part->amount_minor;
-    group.way = request->by_way ? (uint8_t) receipt->way : 0;
+    if (request->by_way)
+        group.way = receipt->terminal ? REPORT_WAY_TERMINAL : (uint8_t) receipt->way;
     group.tax_rate = request->by_tax_rate ? (uint16_t) part->tax_rate : 0;
     if (part->amount_minor > 0)
         report_add (report, report->first_day, &group, sums);
@@ -114,10 +115,13 @@ static struct report_takings_row *make_rows (const struct report *report, const 
         const struct report_cell *cell = &cells->cells[i];
         struct bytes currency = bytes_of (cell->group.currency, sizeof cell->group.currency);
         int64_t amount_minor = cell->sums[CAPTURED] - cell->sums[REFUNDED];
+        bool terminal = cell->group.way == REPORT_WAY_TERMINAL;
         rows[i] = (struct report_takings_row){.has_day = cells == &report->days,
             .day = cell->day,
             .has_way = cell->group.way != 0,
-            .way = cell->group.way,
+            .way = terminal ? PAY_WAY_DESK : cell->group.way,
+            .has_terminal = terminal,
+            .terminal = terminal,
             .has_tax_rate = request->by_tax_rate,
             .tax_rate = cell->group.tax_rate,
             .captured_minor = cell->sums[CAPTURED],
