@@ -7,6 +7,7 @@ import { readRole, RoleContext, type Role } from "@/api/role";
 import { useSession } from "@/api/session";
 import type { Provider } from "@/api/types";
 import { useTrades, type Trades } from "@/restaurant/trades";
+import { DeskTools } from "@/desk/bookings/desk-tools";
 import { Loaded, Page, Tabs } from "@/ui/page";
 import { staffRoutes } from "./routes";
 import { Redirect, Routes, type PageProps } from "./routing";
@@ -46,6 +47,7 @@ function Workplace({ provider, role }: { provider: Provider; role: Role }) {
             {provider.name}
           </a>
           <Tabs label="Staff pages" tabs={tabs} current={staffUrl(provider, `/${section}`)} />
+          {(role === "owner" || role === "staff") && <DeskTools />}
         </div>
         <Live about={provider.id} background={section === "kitchen"}>
           <Routes routes={staffRoutes} depth={2} />

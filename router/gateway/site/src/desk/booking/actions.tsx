@@ -1,0 +1,125 @@
+// What the desk can do with a booking at its stage.
+import type { ComponentChildren } from "preact";
+import { write } from "@/api/client";
+import { useProvider } from "@/api/provider";
+import { useQuery } from "@/api/query";
+import { dayOf, today } from "@/lib/dates";
+import { ActionButton } from "@/ui/action";
+import { confirm, Dialog } from "@/ui/dialog";
+import { Loaded } from "@/ui/page";
+import { toast } from "@/ui/toast";
+import { readBooking, unitsText, unitWord, type Booking } from "../shared/bookings";
+import { Cancel, ExtendHold, NoShow } from "./endings";
+import { Change } from "./change";
+import { CheckOut } from "./check-out";
+
+const dialogs = {
+  checkOut: { title: "Check out", Body: CheckOut },
+  noShow: { title: "No-show:", Body: NoShow },
+  cancel: { title: "Cancel the booking of", Body: Cancel },
+  change: { title: "Change the booking of", Body: Change },
+  extend: { title: "Extend the hold of", Body: ExtendHold },
+};
+
+export interface Task {
+  kind: keyof typeof dialogs;
+  booking: Pick<Booking, "id" | "name">;
+}
+
+/** A page shows it outside its list, because the task may take the booking off that list. */
+export function TaskDialog({ task: { kind, booking }, onClose }: { task: Task; onClose: () => void }) {
+  const provider = useProvider();
+  const query = useQuery(() => readBooking(booking.id, provider.id), [booking.id]);
+  const { title, Body } = dialogs[kind];
+  if (query.loading) return null; // the dialog focuses its first field as it opens
+  return (
+    <Dialog title={`${title} ${booking.name}`} wide={kind === "change"} onClose={onClose}>
+      <Loaded query={query}>{fresh => <Body booking={fresh} onClose={onClose} />}</Loaded>
+    </Dialog>
+  );
+}
+
+interface Props {
+  booking: Booking;
+  onTask: (task: Task) => void;
+  /** Only the everyday steps, as small buttons. */
+  inRow?: boolean;
+}
+
+export function StageButtons({ booking, onTask, inRow = false }: Props) {
+  const provider = useProvider();
+  const { id, name, version, stage, from } = booking;
+  const word = unitWord(provider).toLowerCase();
+  const hasBegun = !from || !/^\d{4}-/.test(from) || dayOf(from, provider.zone) <= today(provider.zone);
+
+  const button = (text: string, onClick: () => unknown, classes = "") => (
+    <ActionButton
+      key={text}
+      class={inRow ? "small" : classes}
+      label={inRow ? `${text}: ${name}` : undefined}
+      onClick={onClick}
+    >
+      {text}
+    </ActionButton>
+  );
+  const task = (text: string, kind: Task["kind"], classes?: string) =>
+    button(text, () => onTask({ kind, booking }), classes);
+  const undo = (version: number) => write("post", "/v1/reservations/{id}/undo", { id }, { version });
+  const checkIn = async () => {
+    // The button is about to go, and the keyboard should stay in its row.
+    document.activeElement?.closest("tr")?.querySelector("a")?.focus();
+    const now = await write("post", "/v1/reservations/{id}/check-in", { id }, { version });
+    const units = unitsText(now);
+    const dirty = now.assignments?.some(one => one.dirty) ? " It is not clean yet." : "";
+    toast(`${name} is checked in${units && `: ${word} ${units}`}.${dirty}`, { undo: () => undo(now.version) });
+  };
+  const decide = async (decision: "approve" | "decline") => {
+    const question = { title: `Decline the request of ${name}?`, button: "Decline the request", danger: true };
+    if (decision === "decline" && !(await confirm(question))) return;
+    await write("post", "/v1/reservations/{id}/decide", { id }, { decision, version });
+    toast(`The request of ${name} is ${decision}d.`);
+  };
+  const confirmHold = async () => {
+    await write("post", "/v1/reservations/{id}/confirm", { id }, { version });
+    toast(`The booking of ${name} is confirmed.`);
+  };
+  const release = async (title: string, button: string) => {
+    if (await confirm({ title, button, danger: true }))
+      await write("post", "/v1/reservations/{id}/release", { id }, { version });
+  };
+  const reinstate = async () => {
+    const text = "It gets its old price and terms back, and the cancellation fee is dropped.";
+    if (await confirm({ title: `Reinstate the booking of ${name}?`, text, button: "Reinstate" }))
+      await write("post", "/v1/reservations/{id}/reinstate", { id }, { version });
+  };
+
+  const change = task("Change booking", "change");
+  const buttons: Partial<Record<Booking["stage"], [everyday: ComponentChildren[], others: ComponentChildren[]]>> = {
+    confirmed: [
+      hasBegun ? [button("Check in", checkIn, "primary"), task("No-show", "noShow")] : [],
+      [change, task("Cancel booking", "cancel", "danger")],
+    ],
+    checked_in: [[task("Check out", "checkOut", "primary")], [change, button("Undo check-in", () => undo(version))]],
+    completed: [[button("Undo check-out", () => undo(version))], []],
+    no_show: [
+      [button("Came after all", checkIn)],
+      [button("Undo no-show", () => undo(version)), change, task(`Free the ${word}`, "cancel")],
+    ],
+    requested: [
+      [button("Approve", () => decide("approve"), "primary"), button("Decline", () => decide("decline"))],
+      [],
+    ],
+    held: [
+      [
+        button("Confirm", confirmHold, "primary"),
+        task("Extend", "extend"),
+        button("Release", () => release(`Release the hold of ${name}?`, "Release the hold")),
+      ],
+      [change],
+    ],
+    waiting: [[button("Remove", () => release(`Take ${name} off the waiting list?`, "Take off the list"))], []],
+    cancelled: [[], [button("Reinstate", reinstate)]],
+  };
+  const [everyday, others] = buttons[stage] ?? [[], []];
+  return <>{inRow ? everyday : [...everyday, ...others]}</>;
+}

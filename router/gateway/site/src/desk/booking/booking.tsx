@@ -1,0 +1,102 @@
+// One booking at the desk.
+import { useState } from "preact/hooks";
+import { isRefusal } from "@/api/client";
+import { useProvider } from "@/api/provider";
+import { useQuery } from "@/api/query";
+import type { PageProps } from "@/app/routing";
+import { Loaded, Page } from "@/ui/page";
+import { StageBadge } from "../bookings/table";
+import { Folio } from "../money/folio";
+import { lengthText, momentText, periodText, readBooking, stages, type Booking } from "../shared/bookings";
+import { StageButtons, TaskDialog, type Task } from "./actions";
+import { Charges } from "./charges";
+import { Guest } from "./guest";
+import { Stay } from "./stay";
+import "../shared/desk.css";
+
+function Notices({ booking }: { booking: Booking }) {
+  const { zone } = useProvider();
+  const { stage, hold_expires_at, place, whole, own, items } = booking;
+  const until = momentText(hold_expires_at, zone);
+  const notices = [
+    stage === "held" && `This hold ends on ${until}, unless it is confirmed or extended.`,
+    stage === "requested" && `This request waits for your answer until ${until}.`,
+    stage === "waiting" &&
+      `${place ? `Number ${place} on` : "On"} the waiting list. The guest gets a hold when there is space.`,
+    (whole !== undefined || own.length < items.length) &&
+      "This is your part of a joint booking with other businesses. They handle their own parts and payments.",
+  ];
+  return (
+    <>
+      {notices.filter(Boolean).map(text => (
+        <p key={text} class="notice info">
+          {text}
+        </p>
+      ))}
+    </>
+  );
+}
+
+function History({ booking: { history, customer } }: { booking: Booking }) {
+  const { zone } = useProvider();
+  const stageAt = (index: number) => history[index]?.stage ?? history[index]?.state;
+  return (
+    <section class="card stack">
+      <h2>History</h2>
+      <ol class="plain-list">
+        {history.map(({ at, actor, stage, state }, index) => (
+          <li key={index}>
+            <span class="muted">{momentText(at, zone)}</span>{" "}
+            {stageAt(index) === stageAt(index - 1) ? "Changed" : stages[stage ?? state].name}
+            {actor === customer && ", by the guest"}
+          </li>
+        ))}
+      </ol>
+    </section>
+  );
+}
+
+export default function BookingPage({ id }: PageProps<"id">) {
+  const provider = useProvider();
+  const [task, setTask] = useState<Task | undefined>(undefined);
+  const query = useQuery(() => readBooking(id, provider.id), [id]);
+  if ((isRefusal(query.error) && [400, 404].includes(query.error.problem.status)) || query.data?.own.length === 0) {
+    return (
+      <Page title="Booking not found" class="narrow">
+        <p>{provider.name} has no such booking, or no part in it any more.</p>
+        {query.data && <Folio about={id} />}
+      </Page>
+    );
+  }
+  return (
+    <Loaded query={query}>
+      {booking => (
+        <Page
+          title={booking.name}
+          class="desk-page"
+          subtitle={
+            <>
+              <StageBadge booking={booking} />{" "}
+              {[booking.reference, periodText(booking, provider.zone), lengthText(booking)].filter(Boolean).join(" · ")}
+            </>
+          }
+          actions={<StageButtons booking={booking} onTask={setTask} />}
+        >
+          <Notices booking={booking} />
+          <div class="with-side">
+            <div class="stack">
+              <Stay booking={booking} />
+              <Charges booking={booking} />
+              <History booking={booking} />
+            </div>
+            <div class="stack">
+              <Folio about={id} />
+              <Guest booking={booking} />
+            </div>
+          </div>
+          {task && <TaskDialog task={task} onClose={() => setTask(undefined)} />}
+        </Page>
+      )}
+    </Loaded>
+  );
+}

@@ -1,0 +1,83 @@
+// Other dates, rooms, guests, rate plans or prices for a booking, with the new total shown first.
+import { useEffect, useRef, useState } from "preact/hooks";
+import { ask, write } from "@/api/client";
+import { useQuery } from "@/api/query";
+import type { Offer } from "@/api/types";
+import { money } from "@/lib/money";
+import { ActionButton, ErrorMessage, Form } from "@/ui/action";
+import { Checkbox } from "@/ui/fields";
+import { Loaded } from "@/ui/page";
+import { toast } from "@/ui/toast";
+import type { Booking, Item } from "../shared/bookings";
+import { ItemEditor } from "../shared/item-editor";
+import { useOffers } from "../shared/offers";
+import { ChangeSums, currentQuote } from "../shared/quote";
+import type { TaskProps } from "./check-out";
+
+/** Quotes the move of a booking to `own` in place of this provider's items, and makes it at the quoted price. */
+export function useMove(booking: Booking, own: Item[] | undefined) {
+  const { id, version } = booking;
+  const [waive, setWaive] = useState(false);
+  const others = booking.items.filter(item => !booking.own.includes(item));
+  const change = own && { items: [...own, ...others], waive_fee: waive };
+  const load = async () => change && ask("/v1/reservations/{id}/move/quote", { id }, change);
+  const query = useQuery(load, [id, change], { keepPrevious: true });
+  const quote = currentQuote(query);
+  const move = async () => {
+    if (!change || !quote) return undefined;
+    const expected = { expected_total_minor: quote.total_minor, expected_fee_minor: quote.fee_minor };
+    return write("post", "/v1/reservations/{id}/move", { id }, { ...change, ...expected, version });
+  };
+  const unlock = () => write("post", "/v1/reservations/{id}/lock", { id }, { unlock: true });
+  const summary = (
+    <div class="stack" aria-busy={query.loading} aria-live="polite">
+      <ErrorMessage error={query.error} />
+      {query.error !== undefined && booking.assignments?.some(one => one.locked) && (
+        <p class="row">
+          The booking is locked to its room, which may be what is in the way.
+          <ActionButton onClick={unlock}>Unlock</ActionButton>
+        </p>
+      )}
+      {query.error === undefined && query.data && <ChangeSums quote={query.data} before={booking} />}
+      {(waive || (query.data?.fee_minor ?? 0) > 0) && (
+        <Checkbox label="Waive the fee" value={waive} onChange={setWaive} />
+      )}
+    </div>
+  );
+  return { quote, move, summary };
+}
+
+function ChangeForm({ booking, offers, onClose }: TaskProps & { offers: Offer[] }) {
+  const [items, setItems] = useState(booking.own);
+  const { quote, move, summary } = useMove(
+    booking,
+    JSON.stringify(items) === JSON.stringify(booking.own) ? undefined : items,
+  );
+  const fields = useRef<HTMLDivElement>(null);
+  useEffect(() => fields.current?.querySelector("input")?.focus(), []);
+  // What was sold may have been archived since.
+  const sold = booking.own.flatMap(({ offer }) =>
+    offers.some(({ id }) => id === offer) ? [] : (booking.offers[offer] ?? []),
+  );
+  const save = async () => {
+    await move();
+    toast(`The booking of ${booking.name} is changed.`);
+    onClose();
+  };
+  return (
+    <Form
+      onSubmit={save}
+      submit={quote ? `Change for ${money(quote.total_minor, quote.currency)}` : "Change"}
+      disabled={!quote}
+    >
+      <div class="stack" ref={fields}><ItemEditor items={items} offers={[...offers, ...new Set(sold)]} onChange={setItems} /></div>
+      {summary}
+    </Form>
+  );
+}
+
+export function Change(props: TaskProps) {
+  // If somebody else changes the items meanwhile, the form starts again from theirs.
+  const key = JSON.stringify(props.booking.own);
+  return <Loaded query={useOffers()}>{offers => <ChangeForm key={key} {...props} offers={offers} />}</Loaded>;
+}

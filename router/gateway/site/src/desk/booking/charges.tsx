@@ -1,0 +1,171 @@
+// The priced lines of a booking, with the charges that the desk posts and the fees that it can waive.
+import { useState } from "preact/hooks";
+import { write } from "@/api/client";
+import { useProvider } from "@/api/provider";
+import type { Schemas } from "@/api/types";
+import { money } from "@/lib/money";
+import { ActionButton, Form } from "@/ui/action";
+import { confirm, Dialog } from "@/ui/dialog";
+import { MoneyField, NumberField, SelectField, TextField, useDraft } from "@/ui/fields";
+import { Badge, Table } from "@/ui/page";
+import { percent } from "../money/methods";
+import { lengthText, momentText, type Booking } from "../shared/bookings";
+import type { TaskProps } from "./check-out";
+
+type Line = Schemas["ReserveLine"];
+type Draft = { extra: string; name: string; price?: number; quantity?: number; vat?: number };
+
+function PostCharge({ booking: { id, own, offers, currency }, onClose }: TaskProps) {
+  const offer = offers[own[0]?.offer ?? ""];
+  const extras = offer?.extras ?? [];
+  const { draft, bind, change } = useDraft<Draft>({
+    extra: "",
+    name: "",
+    quantity: 1,
+    vat: (offer?.tax_rate ?? 0) / 100,
+  });
+  const choose = (code: string) => {
+    const extra = extras.find(one => one.code === code);
+    change({
+      extra: code,
+      ...(extra && { name: extra.name, price: extra.price_minor, vat: (extra.tax_rate ?? 0) / 100 }),
+    });
+  };
+  const post = async () => {
+    const { name, price, quantity, vat = 0, extra } = draft;
+    const charge = { name: name.trim(), price_minor: price, quantity, tax_rate: Math.round(vat * 100), currency };
+    await write(
+      "post",
+      "/v1/reservations/{id}/charges",
+      { id },
+      { ...charge, offer: offer?.id, extra: extra || undefined },
+    );
+    onClose();
+  };
+  return (
+    <Dialog title="Post a charge" onClose={onClose}>
+      <Form
+        onSubmit={post}
+        submit={draft.price ? `Post ${draft.quantity ?? 1} × ${money(draft.price, currency)}` : "Post"}
+      >
+        {extras.length > 0 && (
+          <SelectField
+            label="Extra"
+            options={[["", "Something else"], ...extras.map(({ code, name }) => [code, name] as const)]}
+            value={draft.extra}
+            onChange={choose}
+          />
+        )}
+        <TextField label="Description" required maxLength={120} placeholder="Minibar" {...bind("name")} />
+        <div class="columns">
+          <MoneyField label="Price, including VAT" required currency={currency} {...bind("price")} />
+          <NumberField label="Quantity" required min={1} max={1000} {...bind("quantity")} />
+          <NumberField label="VAT %" required max={100} step={0.01} {...bind("vat")} />
+        </div>
+      </Form>
+    </Dialog>
+  );
+}
+
+function WaiveFees({ booking: { id, fee_minor, currency, version }, onClose }: TaskProps) {
+  const provider = useProvider();
+  const [amount, setAmount] = useState(fee_minor);
+  const waive = async () => {
+    const body = { amount_minor: amount, currency, provider: provider.id, version };
+    await write("post", "/v1/reservations/{id}/waive-fee", { id }, body);
+    onClose();
+  };
+  return (
+    <Dialog title="Waive fees" onClose={onClose}>
+      <Form onSubmit={waive} submit={`Waive ${money(amount ?? 0, currency)}`} danger>
+        <MoneyField
+          label="Amount"
+          hint="This cannot be undone."
+          required
+          currency={currency}
+          value={amount}
+          onChange={setAmount}
+        />
+      </Form>
+    </Dialog>
+  );
+}
+
+export function Charges({ booking }: { booking: Booking }) {
+  const provider = useProvider();
+  const [open, setOpen] = useState<"post" | "waive" | undefined>(undefined);
+  const { id, currency, state, offers, fee_minor: fees = 0 } = booking;
+  const lines = (booking.lines ?? []).filter(line => offers[line.offer]?.provider === provider.id);
+  const voidCharge = async ({ number = 0, name, amount_minor }: Line) => {
+    const text = "The line stays visible. Anything that the guest has then paid too much is refunded.";
+    const question = { title: `Void ${name}?`, text, button: `Void ${money(amount_minor, currency)}`, danger: true };
+    if (await confirm(question)) await write("post", "/v1/reservations/{id}/charges/{number}/void", { id, number }, {});
+  };
+  const isPerNight = ({ kind, per }: Line) => kind === "item" || per === "night" || per === "person_night";
+  return (
+    <section class="card stack">
+      <div class="row between">
+        <h2>Charges</h2>
+        {state === "confirmed" && (
+          <button class="no-print" onClick={() => setOpen("post")}>
+            Post a charge
+          </button>
+        )}
+      </div>
+      <Table label="Charges">
+        <thead>
+          <tr>
+            <th>Item</th>
+            <th>Date</th>
+            <th class="number">Quantity</th>
+            <th class="number">Price</th>
+            <th class="number">VAT</th>
+            <th class="number">Amount</th>
+          </tr>
+        </thead>
+        <tbody>
+          {lines.map((line, index) => (
+            <tr key={index}>
+              <td>
+                {line.name} {line.agreed && <Badge>Agreed price</Badge>} {line.included && <Badge>Included</Badge>}
+                {line.voided_at && <Badge>Voided</Badge>}
+                {line.kind === "charge" && !line.voided_at && (
+                  <ActionButton
+                    class="quiet small no-print"
+                    label={`Void ${line.name}`}
+                    onClick={() => voidCharge(line)}
+                  >
+                    Void
+                  </ActionButton>
+                )}
+              </td>
+              <td class="nowrap">{momentText(line.posted_at ?? line.from, provider.zone)}</td>
+              <td class="number">
+                {[line.quantity, isPerNight(line) && lengthText(line)].filter(Boolean).join(" × ")}
+              </td>
+              <td class="number">{line.kind !== "discount" && money(line.unit_price_minor, currency)}</td>
+              <td class="number">{percent(line.tax_rate)}</td>
+              <td class="number">{money(line.amount_minor, currency)}</td>
+            </tr>
+          ))}
+          {fees > 0 && (
+            <tr>
+              <td colSpan={5}>
+                Fees for changes, cancellation or no-show
+                <button class="quiet small no-print" onClick={() => setOpen("waive")}>
+                  Waive
+                </button>
+              </td>
+              <td class="number">{money(fees, currency)}</td>
+            </tr>
+          )}
+        </tbody>
+      </Table>
+      {(state === "cancelled" || booking.stage === "no_show") && (
+        <small>The folio shows what is still owed of this.</small>
+      )}
+      {open === "post" && <PostCharge booking={booking} onClose={() => setOpen(undefined)} />}
+      {open === "waive" && <WaiveFees booking={booking} onClose={() => setOpen(undefined)} />}
+    </section>
+  );
+}

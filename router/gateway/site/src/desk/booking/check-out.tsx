@@ -1,0 +1,98 @@
+// Checking out, with warnings of an open balance and of an early departure.
+import { useState } from "preact/hooks";
+import { ask, write } from "@/api/client";
+import { useProvider } from "@/api/provider";
+import { useQuery } from "@/api/query";
+import { addDays, isDay, today } from "@/lib/dates";
+import { money } from "@/lib/money";
+import { ActionButton, Form } from "@/ui/action";
+import { toast } from "@/ui/toast";
+import { readBill } from "../money/folio";
+import { needsAttention } from "../money/methods";
+import { PaymentRow } from "../money/payment-row";
+import { TakePayment } from "../money/take-payment";
+import { momentText, periodText, typesText, unitsText, type Booking, type Item } from "../shared/bookings";
+import { currentQuote } from "../shared/quote";
+
+export interface TaskProps {
+  booking: Booking;
+  onClose: () => void;
+}
+
+/** The items without the nights from `end` on. */
+function endingOn({ items, own }: Booking, end: string): Item[] {
+  return items.flatMap(item => {
+    if (!own.includes(item) || !isDay(item.from) || !isDay(item.to) || item.to <= end) return [item];
+    return item.from < end ? [{ ...item, to: end }] : [];
+  });
+}
+
+function Shorten({ booking, end }: { booking: Booking; end: string }) {
+  const { id, version } = booking;
+  const change = { items: endingOn(booking, end), waive_fee: true };
+  const quote = currentQuote(useQuery(() => ask("/v1/reservations/{id}/move/quote", { id }, change), [id, change]));
+  if (!quote) return null;
+  const shorten = () =>
+    write(
+      "post",
+      "/v1/reservations/{id}/move",
+      { id },
+      { ...change, version, expected_total_minor: quote.total_minor },
+    );
+  return (
+    <p>
+      <ActionButton onClick={shorten}>
+        Charge only the nights used: {money(quote.total_minor, quote.currency)}
+      </ActionButton>
+    </p>
+  );
+}
+
+export function CheckOut({ booking, onClose }: TaskProps) {
+  const provider = useProvider();
+  const { id, name, version, from, to, currency } = booking;
+  const [paying, setPaying] = useState(false);
+  const folio = useQuery(() => readBill(id, provider.id), [id]);
+  const due = folio.data?.bill.due_minor ?? booking.due_minor ?? 0;
+  const day = today(provider.zone);
+  const end = isDay(from) && from >= day ? addDays(from, 1) : day; // a stay has at least one night
+  const checkOut = async () => {
+    const now = await write("post", "/v1/reservations/{id}/check-out", { id }, { version });
+    const undo = () => write("post", "/v1/reservations/{id}/undo", { id }, { version: now.version });
+    toast(`${name} is checked out.`, { undo });
+    onClose();
+  };
+  return (
+    <>
+      <p>{[unitsText(booking), typesText(booking), periodText(booking, provider.zone)].filter(Boolean).join(" · ")}</p>
+      {isDay(to) && to > day && (
+        <div class="notice warning stack tight">
+          <p>
+            <strong>Early departure.</strong> The stay is booked until {momentText(to)}. The remaining nights go on sale
+            again, and the price stays {money(booking.total_minor, currency)}.
+          </p>
+          {to > end && <Shorten booking={booking} end={end} />}
+        </div>
+      )}
+      {due > 0 && (
+        <div class="notice danger row between">
+          <strong>Open balance: {money(due, currency)}</strong>
+          {folio.data && <button onClick={() => setPaying(true)}>Take payment</button>}
+        </div>
+      )}
+      {folio.data?.payments.filter(needsAttention).map(payment => (
+        <ul key={payment.id} class="plain-list">
+          <PaymentRow payment={payment} />
+        </ul>
+      ))}
+      {(booking.assignments?.length ?? 0) > 1 && <small>This checks out everybody in the booking.</small>}
+      <Form
+        onSubmit={checkOut}
+        submit={due > 0 ? "Check out unpaid" : "Check out"}
+        danger={due > 0}
+        disabled={folio.loading}
+      />
+      {paying && folio.data && <TakePayment bill={folio.data.bill} onClose={() => setPaying(false)} />}
+    </>
+  );
+}

@@ -1,0 +1,114 @@
+// The dialogs for a booking that does not go ahead, or not yet: cancelling, a no-show, and a longer hold.
+import { useState } from "preact/hooks";
+import { ask, write } from "@/api/client";
+import { useProvider } from "@/api/provider";
+import { useQuery } from "@/api/query";
+import { money } from "@/lib/money";
+import { ErrorMessage, Form } from "@/ui/action";
+import { Checkbox, SelectField } from "@/ui/fields";
+import { toast } from "@/ui/toast";
+import { momentText, periodText, typesText, unitWord } from "../shared/bookings";
+import { currentQuote } from "../shared/quote";
+import type { TaskProps } from "./check-out";
+
+export function Cancel({ booking, onClose }: TaskProps) {
+  const { zone } = useProvider();
+  const { id, version, currency } = booking;
+  const [waive, setWaive] = useState(false);
+  const query = useQuery(() => ask("/v1/reservations/{id}/cancel/quote", { id }, { waive_fee: waive }), [id, waive]);
+  const quote = currentQuote(query);
+  const fee = quote?.fee_minor ?? 0;
+  const cancel = async () => {
+    await write("post", "/v1/reservations/{id}/cancel", { id }, { version, waive_fee: waive, expected_fee_minor: fee });
+    toast(`The booking of ${booking.name} is cancelled.`);
+    onClose();
+  };
+  const submit = fee > 0 ? `Cancel with a fee of ${money(fee, currency)}` : "Cancel the booking";
+  return (
+    <Form onSubmit={cancel} submit={submit} danger disabled={!quote}>
+      <p>
+        {typesText(booking)} · {periodText(booking, zone)}
+      </p>
+      <ErrorMessage error={query.error} />
+      {quote && (
+        <p>
+          {fee > 0 ? `The fee is ${money(fee, currency)}.` : "There is no fee for this."}{" "}
+          {quote.due_minor ? `The guest will owe ${money(quote.due_minor, currency)}.` : ""} Anything paid beyond what
+          is owed is refunded.
+        </p>
+      )}
+      {(fee > 0 || waive) && <Checkbox label="Waive the fee" value={waive} onChange={setWaive} />}
+    </Form>
+  );
+}
+
+export function NoShow({ booking, onClose }: TaskProps) {
+  const word = unitWord(useProvider()).toLowerCase();
+  const { id, currency, own, offers } = booking;
+  const isTable = own.every(item => offers[item.offer]?.kind === "table"); // it is free again by itself
+  const owed = booking.no_show_minor ?? booking.total_minor;
+  const [waive, setWaive] = useState(false);
+  const [free, setFree] = useState(!isTable);
+  const mark = async () => {
+    const terms = { waive_fee: waive || undefined };
+    const { version } =
+      booking.stage === "no_show" // the first step of an earlier attempt went through
+        ? booking
+        : await write("post", "/v1/reservations/{id}/no-show", { id }, { ...terms, version: booking.version });
+    if (free) await write("post", "/v1/reservations/{id}/cancel", { id }, { ...terms, version });
+    toast(`${booking.name} is a no-show.${free || isTable ? ` The ${word} is on sale again.` : ""}`);
+    onClose();
+  };
+  return (
+    <Form onSubmit={mark} submit="Mark as no-show" danger>
+      <p>
+        {owed > 0 && !waive
+          ? `A no-show costs the guest ${money(owed, currency)}.`
+          : "The guest owes nothing for the stay."}{" "}
+        Anything paid beyond that is refunded.
+      </p>
+      {!isTable && (
+        <Checkbox
+          label={`Free the ${word}`}
+          hint="This also cancels the booking. You can reinstate it while there is space."
+          value={free}
+          onChange={setFree}
+        />
+      )}
+      {(owed > 0 || waive) && <Checkbox label="Waive the fee" value={waive} onChange={setWaive} />}
+    </Form>
+  );
+}
+
+const HOUR_MS = 3_600_000;
+
+export const holdTimes = [
+  [HOUR_MS, "1 hour"],
+  [4 * HOUR_MS, "4 hours"],
+  [24 * HOUR_MS, "1 day"],
+  [72 * HOUR_MS, "3 days"],
+  [168 * HOUR_MS, "1 week"],
+] as const;
+
+export function holdText(
+  { hold_expires_at, hold_cut }: { hold_expires_at?: string; hold_cut?: boolean },
+  zone?: string,
+) {
+  return `It is held until ${momentText(hold_expires_at, zone)}.${hold_cut ? " Your terms allow no longer hold." : ""}`;
+}
+
+export function ExtendHold({ booking: { id, version }, onClose }: TaskProps) {
+  const { zone } = useProvider();
+  const [ttlMs, setTtlMs] = useState(24 * HOUR_MS);
+  const extend = async () => {
+    toast(
+      holdText(await write("post", "/v1/reservations/{id}/prolong", { id }, { hold_ttl_ms: ttlMs, version }), zone),
+    );
+    onClose();
+  };
+  return (
+    <Form onSubmit={extend} submit="Extend the hold">
+      <SelectField<number> label="Hold from now for" options={holdTimes} value={ttlMs} onChange={setTtlMs} />
+    </Form>
+  );
+}

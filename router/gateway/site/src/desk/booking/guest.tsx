@@ -1,0 +1,77 @@
+// Who is coming, their note, and the desk's own note, which is in the provider's metadata.
+import { useState } from "preact/hooks";
+import { write } from "@/api/client";
+import { staffUrl, useProvider } from "@/api/provider";
+import { withQuery } from "@/lib/address";
+import { Form } from "@/ui/action";
+import { Dialog } from "@/ui/dialog";
+import { TextField, useDraft } from "@/ui/fields";
+import type { Booking } from "../shared/bookings";
+import type { TaskProps } from "./check-out";
+
+function EditGuest({ booking: { id, contact, metadata }, onClose }: TaskProps) {
+  const [before] = useState({
+    name: contact?.name ?? "",
+    telephone: contact?.telephone ?? "",
+    email: contact?.email ?? "",
+    note: metadata?.desk_note ?? "",
+  });
+  const { draft, bind } = useDraft(before);
+  // Only what was edited is sent: the desk of a joint booking may keep a note, but not change the contact.
+  const edited = (name: keyof typeof before) => (draft[name] === before[name] ? undefined : draft[name].trim());
+  const save = async () => {
+    const changes = { name: edited("name"), telephone: edited("telephone"), email: edited("email") };
+    const note = edited("note");
+    const body = {
+      contact: Object.values(changes).some(text => text !== undefined) ? changes : undefined,
+      metadata: note === undefined ? undefined : { desk_note: note || null },
+    };
+    if (body.contact ?? body.metadata) await write("patch", "/v1/reservations/{id}", { id }, body);
+    onClose();
+  };
+  return (
+    <Dialog title="Edit the guest" onClose={onClose}>
+      <Form onSubmit={save} submit="Save">
+        <TextField label="Name" maxLength={120} autocomplete="off" {...bind("name")} />
+        <TextField label="Telephone" type="tel" maxLength={40} autocomplete="off" {...bind("telephone")} />
+        <TextField label="E-mail" type="email" autocomplete="off" {...bind("email")} />
+        <TextField label="Desk note" hint="It is not shown to the guest." rows={3} maxLength={500} {...bind("note")} />
+      </Form>
+    </Dialog>
+  );
+}
+
+export function Guest({ booking }: { booking: Booking }) {
+  const provider = useProvider();
+  const [editing, setEditing] = useState(false);
+  const { contact: { name, telephone, email = booking.email } = {}, note, metadata } = booking;
+  const facts = [
+    ["Name", name],
+    ["Telephone", telephone && <a href={`tel:${telephone.replace(/[^\d+]/g, "")}`}>{telephone}</a>],
+    ["E-mail", email && <a href={`mailto:${encodeURIComponent(email).replace("%40", "@")}`}>{email}</a>],
+    ["Note", note],
+    ["Desk note", metadata?.desk_note],
+  ] as const;
+  return (
+    <section class="card stack" aria-label="Guest">
+      <h2>Guest</h2>
+      <dl class="desk-facts">
+        {facts
+          .filter(([, value]) => value)
+          .flatMap(([title, value]) => [
+            <dt key={title}>{title}</dt>,
+            <dd key={`${title} value`} class="user-text">
+              {value}
+            </dd>,
+          ])}
+      </dl>
+      <div class="row no-print">
+        <button onClick={() => setEditing(true)}>Edit guest</button>
+        <a class="button" href={withQuery(staffUrl(provider, "/new"), { again: booking.id })}>
+          Book again
+        </a>
+      </div>
+      {editing && <EditGuest booking={booking} onClose={() => setEditing(false)} />}
+    </section>
+  );
+}

@@ -1,0 +1,114 @@
+// Bookings as rows. The up and down keys go from guest to guest.
+import type { ComponentChildren } from "preact";
+import { staffUrl, useProvider } from "@/api/provider";
+import type { Provider } from "@/api/types";
+import { money } from "@/lib/money";
+import { Badge, Table } from "@/ui/page";
+import { guestCount, lengthText, momentText, stages, typesText, unitsText, unitWord } from "../shared/bookings";
+import type { Booking } from "../shared/bookings";
+import { csvAmount, csvMoment, saveCsv, type CsvColumn } from "../shared/export";
+import "../shared/desk.css";
+
+export const StageBadge = ({ booking: { stage } }: { booking: Booking }) => (
+  <Badge tone={stages[stage].tone}>{stages[stage].name}</Badge>
+);
+
+function Balance({ booking: { due_minor, total_minor, currency, state } }: { booking: Booking }) {
+  if (due_minor) return <span class={state === "held" ? undefined : "desk-due"}>{money(due_minor, currency)}</span>;
+  return due_minor === 0 && total_minor > 0 && state === "confirmed" ? <span class="muted">Paid</span> : null;
+}
+
+export function followArrowKeys(event: KeyboardEvent) {
+  const row = event.target instanceof Element && !event.target.closest("dialog") && event.target.closest("tr");
+  if (!row || (event.key !== "ArrowDown" && event.key !== "ArrowUp")) return;
+  event.preventDefault();
+  const next = event.key === "ArrowDown" ? row.nextElementSibling : row.previousElementSibling;
+  next?.querySelector<HTMLElement>("a, button")?.focus();
+}
+
+interface Props {
+  label: string;
+  bookings: Booking[];
+  /** Said beside the stage: "Overdue". */
+  remark?: (booking: Booking) => ComponentChildren;
+  actions?: (booking: Booking) => ComponentChildren;
+}
+
+export function BookingTable({ label, bookings, remark, actions }: Props) {
+  const provider = useProvider();
+  const nightly = bookings.every(({ from }) => !from?.includes("T"));
+  return (
+    <div class="desk-rows" onKeyDown={followArrowKeys}>
+      <Table label={label}>
+        <thead>
+          <tr>
+            <th>Guest</th>
+            <th>{unitWord(provider)}</th>
+            <th>Type</th>
+            <th>{nightly ? "Arrival" : "Start"}</th>
+            <th>Length</th>
+            {nightly && <th>Departure</th>}
+            <th class="number">Guests</th>
+            <th class="number">Balance</th>
+            <th>Status</th>
+            {actions ? <th class="desk-actions no-print">Actions</th> : <th>Reference</th>}
+          </tr>
+        </thead>
+        <tbody>
+          {bookings.map(booking => (
+            <tr key={booking.id}>
+              <th scope="row" class="desk-clip">
+                <a href={staffUrl(provider, `/bookings/${booking.id}`)}>{booking.name}</a>{" "}
+                {(booking.note || booking.metadata?.desk_note) && (
+                  <span class="badge" title={booking.note || (booking.metadata?.desk_note ?? "")}>
+                    Note
+                  </span>
+                )}
+              </th>
+              <td class="desk-clip">
+                {unitsText(booking)}{" "}
+                {booking.stage === "confirmed" && booking.assignments?.some(one => one.dirty) && actions && (
+                  <Badge tone="warning">Dirty</Badge>
+                )}
+              </td>
+              <td class="desk-clip">{typesText(booking)}</td>
+              <td>{momentText(booking.from, provider.zone)}</td>
+              <td>{lengthText(booking)}</td>
+              {nightly && <td>{momentText(booking.to, provider.zone)}</td>}
+              <td class="number">{guestCount(booking)}</td>
+              <td class="number">
+                <Balance booking={booking} />
+              </td>
+              <td>
+                <StageBadge booking={booking} /> {remark?.(booking)}
+              </td>
+              {actions ? <td class="desk-buttons desk-actions no-print">{actions(booking)}</td> : <td>{booking.reference}</td>}
+            </tr>
+          ))}
+        </tbody>
+      </Table>
+    </div>
+  );
+}
+
+export function saveBookings(name: string, bookings: Booking[], provider: Provider) {
+  const columns: CsvColumn<Booking>[] = [
+    ["Reference", row => row.reference],
+    ["Guest", row => row.contact?.name],
+    ["Telephone", row => row.contact?.telephone],
+    ["E-mail", row => row.contact?.email ?? row.email],
+    ["Status", row => stages[row.stage].name],
+    ["Arrival", row => csvMoment(row.from, provider.zone)],
+    ["Departure", row => csvMoment(row.to, provider.zone)],
+    ["Type", typesText],
+    [unitWord(provider), unitsText],
+    ["Guests", guestCount],
+    ["Total", row => csvAmount(row.total_minor, row.currency)],
+    ["Fees", row => csvAmount(row.fee_minor, row.currency)],
+    ["Balance", row => csvAmount(row.due_minor, row.currency)],
+    ["Currency", row => row.currency],
+    ["Booked", row => csvMoment(row.created_at, provider.zone)],
+    ["Note", row => row.note],
+  ];
+  saveCsv(name, columns, bookings);
+}

@@ -1,0 +1,143 @@
+// Which rooms need cleaning, and what happens in each of them today.
+import { useState } from "preact/hooks";
+import { write } from "@/api/client";
+import { staffUrl, useProvider } from "@/api/provider";
+import { useQuery } from "@/api/query";
+import { useQueryString, withQuery } from "@/lib/address";
+import { addDays, isDay } from "@/lib/dates";
+import { ActionButton } from "@/ui/action";
+import { Badge, Empty, Loaded, Page, Table, Tabs } from "@/ui/page";
+import { toast } from "@/ui/toast";
+import { followArrowKeys } from "../bookings/table";
+import { EndBlock, NewBlock } from "../plan/blocks";
+import { readPlan, type Block, type Plan } from "../plan/model";
+import { byText } from "../shared/bookings";
+import { useToday } from "../shared/days";
+import { ExportButton, saveCsv, type CsvColumn } from "../shared/export";
+
+function roomsOf(plan: Plan, today: string) {
+  return plan.units
+    .flatMap(unit => {
+      const offer = plan.offers.find(({ offer }) => offer === unit.offer);
+      if (unit.removed || !offer || !isDay(offer.from)) return [];
+      const stays = plan.stays.filter(stay => stay.unit === unit.name && stay.stage !== "no_show");
+      const leaving = stays.find(({ to }) => to === today);
+      const tonight = stays.find(
+        ({ from = "", to = "", stage }) => from <= today && today < to && stage !== "completed",
+      );
+      const events = [
+        leaving && (leaving.stage === "checked_in" ? "Due out" : leaving.stage === "completed" && "Checked out"),
+        tonight && (tonight.stage === "checked_in" ? "Occupied" : "Arrival"),
+      ];
+      const block = plan.blocks.find(({ unit: name, to = "" }) => name === unit.name && today < to);
+      return [{ ...unit, type: offer.name, block, today: events.filter(Boolean).join(", ") || "Vacant" }];
+    })
+    .sort((a, b) => byText(a.name, b.name));
+}
+
+type Room = ReturnType<typeof roomsOf>[number];
+
+const columns: CsvColumn<Room>[] = [
+  ["Room", room => room.name],
+  ["Type", room => room.type],
+  ["Area", room => room.area],
+  ["Today", room => (room.block ? `Blocked: ${room.block.reason}` : room.today)],
+  ["Condition", room => (room.dirty ? "Dirty" : "Clean")],
+];
+
+export default function Housekeeping() {
+  const provider = useProvider();
+  const today = useToday();
+  const [{ show }] = useQueryString();
+  const [block, setBlock] = useState<Block | "new" | undefined>(undefined);
+  const query = useQuery(() => readPlan(provider.id, addDays(today, -1), 2), [provider.id, today]);
+  const all = query.data ? roomsOf(query.data, today) : [];
+  const dirty = all.filter(room => room.dirty);
+  const rooms = show === "dirty" ? dirty : all;
+  const mark = (name: string, dirty: boolean) =>
+    write("post", "/v1/providers/{provider}/housekeeping", { provider: provider.id }, { units: [name], dirty });
+  const toggle = async ({ name, dirty = false }: Room) => {
+    await mark(name, !dirty);
+    toast(`Room ${name} is ${dirty ? "clean" : "dirty"}.`, { undo: () => mark(name, dirty) });
+  };
+  const urlOf = (show?: string) => withQuery(staffUrl(provider, "/housekeeping"), { show });
+  const actions = all.length > 0 && (
+    <>
+      <button onClick={() => setBlock("new")}>Block a room</button>
+      <button onClick={() => print()}>Print</button>
+      <ExportButton onClick={() => saveCsv(`housekeeping-${today}`, columns, rooms)} />
+    </>
+  );
+  return (
+    <Page title="Housekeeping" class="desk-page" actions={actions}>
+      <Loaded query={query}>
+        {plan => (
+          <>
+            <Tabs
+              label="Rooms"
+              tabs={[
+                [urlOf(), `All rooms (${all.length})`],
+                [urlOf("dirty"), `To clean (${dirty.length})`],
+              ]}
+              current={urlOf(show === "dirty" ? show : undefined)}
+            />
+            {rooms.length === 0 ? (
+              <Empty>
+                {all.length > 0
+                  ? "Every room is clean."
+                  : "Your rooms appear here once the owner has named them in the settings."}
+              </Empty>
+            ) : (
+              <div class="desk-rows" onKeyDown={followArrowKeys}>
+                <Table label="Housekeeping">
+                  <thead>
+                    <tr>
+                      <th>Room</th>
+                      <th>Condition</th>
+                      <th class="no-print">Action</th>
+                      <th>Today</th>
+                      <th>Type</th>
+                      <th>Area</th>
+                    </tr>
+                  </thead>
+                  <tbody>
+                    {rooms.map(room => (
+                      <tr key={room.name}>
+                        <th scope="row">{room.name}</th>
+                        <td>
+                          {room.dirty ? <Badge tone="warning">Dirty</Badge> : <Badge tone="success">Clean</Badge>}
+                        </td>
+                        <td class="no-print">
+                          <ActionButton
+                            class="small"
+                            label={`Mark ${room.dirty ? "clean" : "dirty"}: ${room.name}`}
+                            onClick={() => toggle(room)}
+                          >
+                            Mark {room.dirty ? "clean" : "dirty"}
+                          </ActionButton>
+                        </td>
+                        <td class="desk-clip">
+                          {room.block ? (
+                            <button class="quiet small" onClick={() => setBlock(room.block)}>
+                              Blocked: {room.block.reason}
+                            </button>
+                          ) : (
+                            room.today
+                          )}
+                        </td>
+                        <td>{room.type}</td>
+                        <td>{room.area}</td>
+                      </tr>
+                    ))}
+                  </tbody>
+                </Table>
+              </div>
+            )}
+            {block === "new" && <NewBlock plan={plan} day={today} onClose={() => setBlock(undefined)} />}
+            {typeof block === "object" && <EndBlock block={block} onClose={() => setBlock(undefined)} />}
+          </>
+        )}
+      </Loaded>
+    </Page>
+  );
+}

@@ -1,0 +1,167 @@
+// A booking, a hold or a place on the waiting list, taken at the desk or on the telephone.
+import { useEffect, useRef, useState } from "preact/hooks";
+import { ask, isRefusal, write } from "@/api/client";
+import { staffUrl, useProvider } from "@/api/provider";
+import { useQuery } from "@/api/query";
+import type { Offer } from "@/api/types";
+import { useNavigate, useQueryString } from "@/lib/address";
+import { money } from "@/lib/money";
+import { useDebounced } from "@/lib/timers";
+import { ErrorMessage, Form } from "@/ui/action";
+import { SelectField, TextField, useDraft } from "@/ui/fields";
+import { Empty, Loaded, Page } from "@/ui/page";
+import { explain } from "@/ui/refusals";
+import { toast } from "@/ui/toast";
+import { holdText, holdTimes } from "../booking/endings";
+import { lengthText, momentText, readBooking, unitWord, type Booking, type Item } from "../shared/bookings";
+import { isUsableDay } from "../shared/days";
+import { firstPeriod, ItemEditor } from "../shared/item-editor";
+import { useOffers } from "../shared/offers";
+import { CancellationTerms, currentQuote, Sum, type Quote } from "../shared/quote";
+
+/** A guest without an account needs an id of their own. Without one, the clerk would be the customer. */
+const newCustomer = () =>
+  Array.from(crypto.getRandomValues(new Uint8Array(16)), byte => byte.toString(16).padStart(2, "0")).join("");
+
+function Price({ quote: { lines, total_minor, deposit_minor, cancellation, currency } }: { quote: Quote }) {
+  return (
+    <>
+      <dl class="folio-sums">
+        {lines.map((line, index) => (
+          <Sum
+            key={index}
+            name={`${line.quantity} × ${line.name}${line.kind === "item" && line.from ? `, ${lengthText(line)}` : ""}`}
+            minor={line.amount_minor}
+            currency={currency}
+          />
+        ))}
+        <Sum name="Total" minor={total_minor} currency={currency} total />
+        {deposit_minor ? <Sum name="Usual deposit" minor={deposit_minor} currency={currency} /> : null}
+      </dl>
+      <CancellationTerms periods={cancellation} currency={currency} />
+    </>
+  );
+}
+
+interface Props {
+  offers: Offer[];
+  first: Offer;
+  /** An earlier booking of the same guest. */
+  earlier?: Booking;
+}
+
+function BookingForm({ offers, first, earlier }: Props) {
+  const provider = useProvider();
+  const navigate = useNavigate();
+  const [{ from, unit }] = useQueryString();
+  const start = isUsableDay(from?.slice(0, 10)) && !Number.isNaN(Date.parse(from ?? "")) ? from : undefined;
+  const [items, setItems] = useState<Item[]>([{ offer: first.id, ...firstPeriod(first, start, provider.zone) }]);
+  const [customer] = useState(() => (earlier && earlier.customer !== earlier.actor ? earlier.customer : newCustomer()));
+  const { name = "", telephone = "", email = "", language } = earlier?.contact ?? {};
+  const { draft, bind } = useDraft({ name, telephone, email, note: "", code: "", holdMs: 0 });
+  const fields = useRef<HTMLDivElement>(null);
+  useEffect(() => fields.current?.querySelector("input")?.focus(), []);
+
+  const code = useDebounced(draft.code.trim());
+  const wanted = { customer, items, promotion_code: code || undefined };
+  const query = useQuery(() => ask("/v1/reservations/quote", {}, { ...wanted, mode: "book" }), [wanted], {
+    keepPrevious: true,
+  });
+  const quote = code === draft.code.trim() ? currentQuote(query) : undefined;
+  const soldOut = isRefusal(query.error, "SOLD_OUT") ? query.error.problem : undefined;
+  const wantedUnit = items.length === 1 && items[0]?.offer === first.id ? unit : undefined;
+  const word = unitWord(provider).toLowerCase();
+
+  const book = async () => {
+    const contact = {
+      name: draft.name.trim(),
+      telephone: draft.telephone.trim() || undefined,
+      email: draft.email.trim() || undefined,
+      language,
+    };
+    const how = soldOut
+      ? ({ mode: "waitlist" } as const)
+      : ({ mode: draft.holdMs ? "hold" : "book", hold_ttl_ms: draft.holdMs || undefined } as const);
+    const body = { ...wanted, ...how, contact, note: draft.note.trim() || undefined };
+    const made = await write("post", "/v1/reservations", {}, { ...body, expected_total_minor: quote?.total_minor });
+    toast(`The reference is ${made.reference}. ${made.stage === "held" ? holdText(made, provider.zone) : ""}`);
+    if (wantedUnit && !soldOut) {
+      await write(
+        "post",
+        "/v1/reservations/{id}/assign",
+        { id: made.id },
+        { units: [wantedUnit], stay: 1, lock: false },
+      ).catch((error: unknown) =>
+        toast(`It is booked, but not in ${word} ${wantedUnit}. ${explain(error)}`, { danger: true }),
+      );
+    }
+    navigate(staffUrl(provider, `/bookings/${made.id}`), true);
+  };
+  const verb = draft.holdMs ? "Hold" : "Book";
+  const submit = quote?.total_minor ? `${verb} for ${money(quote.total_minor, quote.currency)}` : verb;
+  return (
+    <div class="with-side">
+      <Form
+        onSubmit={book}
+        submit={soldOut ? "Put on the waiting list" : submit}
+        disabled={!quote && !soldOut}
+        class="card"
+      >
+        <div class="columns" ref={fields}>
+          <TextField label="Name" required maxLength={120} autocomplete="off" {...bind("name")} />
+          <TextField label="Telephone" type="tel" maxLength={40} autocomplete="off" {...bind("telephone")} />
+          <TextField label="E-mail" type="email" hint="For the confirmation." autocomplete="off" {...bind("email")} />
+        </div>
+        <ItemEditor items={items} offers={offers} onChange={setItems} />
+        <div class="columns">
+          <TextField label="Note" maxLength={1000} autocomplete="off" {...bind("note")} />
+          <TextField label="Promotion code" minLength={3} maxLength={24} autocomplete="off" {...bind("code")} />
+          <SelectField<number>
+            label="Status"
+            options={[[0, "Confirmed"], ...holdTimes.map(([ms, text]) => [ms, `On hold for ${text}`] as const)]}
+            {...bind("holdMs")}
+          />
+        </div>
+      </Form>
+      <section class="card stack" aria-label="Price" aria-live="polite" aria-busy={query.loading}>
+        <h2>Price</h2>
+        {wantedUnit && <p>{`In ${word} ${wantedUnit}.`}</p>}
+        <ErrorMessage error={query.error} />
+        {soldOut?.next_free && <p>The same stay is free from {momentText(soldOut.next_free, provider.zone)}.</p>}
+        {query.error === undefined && query.data && <Price quote={query.data} />}
+      </section>
+    </div>
+  );
+}
+
+export default function NewBooking() {
+  const provider = useProvider();
+  const [{ offer, again }] = useQueryString();
+  const earlier = useQuery(
+    async () => ({ booking: again ? await readBooking(again, provider.id) : undefined }),
+    [again],
+  );
+  const offers = useOffers();
+  const first =
+    offers.data?.find(({ id }) => id === offer) ??
+    offers.data?.find(({ state }) => state === "open") ??
+    offers.data?.[0];
+  return (
+    <Page title="New booking" class="desk-page">
+      <Loaded query={offers}>
+        {all =>
+          first ? (
+            <Loaded query={earlier}>
+              {({ booking }) => <BookingForm offers={all} first={first} earlier={booking} />}
+            </Loaded>
+          ) : (
+            <Empty>
+              There is nothing to book yet. The owner adds it in the{" "}
+              <a href={staffUrl(provider, "/settings")}>settings</a>.
+            </Empty>
+          )
+        }
+      </Loaded>
+    </Page>
+  );
+}

@@ -1,0 +1,102 @@
+// The room plan: rooms by nights, or courts and halls by hours.
+import { useMemo, useState } from "preact/hooks";
+import { staffUrl, useProvider } from "@/api/provider";
+import { useQuery } from "@/api/query";
+import { useQueryString } from "@/lib/address";
+import { isDay } from "@/lib/dates";
+import { SelectField } from "@/ui/fields";
+import { Empty, Loaded, Page } from "@/ui/page";
+import { explain } from "@/ui/refusals";
+import { toast } from "@/ui/toast";
+import { stages, unitWord } from "../shared/bookings";
+import { DayPicker, useDay, useToday } from "../shared/days";
+import { stepMinutes, useOffers } from "../shared/offers";
+import { EndBlock, NewBlock } from "./blocks";
+import { assignDropped, DropDialog, isHarmless } from "./drop";
+import { Grid } from "./grid";
+import { hourAxis, nightAxis, readPlan, rowsOf, type Block, type Move } from "./model";
+
+const nightViews = [
+  [7, "1 week"],
+  [14, "2 weeks"],
+  [28, "4 weeks"],
+] as const;
+const hourView = [1, "By the hour"] as const;
+
+function PlanPage({ views, unnamed }: { views: (readonly [number, string])[]; unnamed: string[] }) {
+  const provider = useProvider();
+  const [query, setQuery] = useQueryString();
+  const day = useDay();
+  const today = useToday();
+  const [days] = views.find(([length]) => length === Number(query.days)) ?? views[1] ?? hourView;
+  const [dropped, setDropped] = useState<Move | undefined>(undefined);
+  const [block, setBlock] = useState<Block | "new" | undefined>(undefined);
+  const load = async () => ({ day, days, plan: await readPlan(provider.id, day, days) });
+  const loaded = useQuery(load, [provider.id, day, days], { keepPrevious: true });
+  const shown = useMemo(() => {
+    if (!loaded.data) return undefined;
+    const { day, days, plan } = loaded.data;
+    const axis = days === 1 ? hourAxis(day, provider.zone) : nightAxis(day, days, today);
+    const offers = plan.offers.filter(({ from }) => (days === 1 ? from?.includes("T") : isDay(from)));
+    return { plan, axis, rows: rowsOf(plan, offers, axis) };
+  }, [loaded.data, today]);
+  const drop = (move: Move) => {
+    if (isHarmless(move)) assignDropped(move).catch((error: unknown) => toast(explain(error), { danger: true }));
+    else setDropped(move);
+  };
+  const word = unitWord(provider).toLowerCase();
+  const settings = <a href={staffUrl(provider, "/settings")}>settings</a>;
+  const actions = (
+    <>
+      {(["confirmed", "checked_in", "held", "completed"] as const).map(stage => (
+        <span key={stage} class={`badge plan-key plan-${stage}`}>
+          {stages[stage].name}
+        </span>
+      ))}
+      <DayPicker step={Math.min(days, 7)} />
+      {views.length > 1 && (
+        <SelectField label="Period" hideLabel value={days} options={views} onChange={days => setQuery({ days })} />
+      )}
+      {shown?.rows.length ? <button onClick={() => setBlock("new")}>Block a {word}</button> : null}
+    </>
+  );
+  return (
+    <Page title={provider.kind === "hotel" ? "Room plan" : "Plan"} actions={actions}>
+      <div class="stack tight" aria-busy={loaded.loading}>
+        <Loaded query={{ ...loaded, data: shown }}>
+          {({ rows, axis }) =>
+            rows.length > 0 ? (
+              <Grid rows={rows} axis={axis} onDrop={drop} onBlock={setBlock} />
+            ) : (
+              <Empty>
+                The plan shows your {word}s once they have names or numbers. The owner enters them in the {settings}.
+              </Empty>
+            )
+          }
+        </Loaded>
+        {unnamed.length > 0 && shown?.rows.length ? (
+          <small>
+            Not shown until their {word}s have names in the {settings}: {unnamed.join(", ")}.
+          </small>
+        ) : null}
+      </div>
+      {dropped && <DropDialog move={dropped} onClose={() => setDropped(undefined)} />}
+      {block === "new" && shown && <NewBlock plan={shown.plan} day={day} onClose={() => setBlock(undefined)} />}
+      {typeof block === "object" && <EndBlock block={block} onClose={() => setBlock(undefined)} />}
+    </Page>
+  );
+}
+
+export default function Plan() {
+  return (
+    <Loaded query={useOffers()}>
+      {offers => {
+        const named = offers.filter(offer => offer.units);
+        const hourly = named.some(stepMinutes);
+        const nightly = !hourly || named.some(offer => offer.bucket_kind === "night");
+        const views = [...(nightly ? nightViews : []), ...(hourly ? [hourView] : [])];
+        return <PlanPage views={views} unnamed={offers.filter(offer => !offer.units).map(offer => offer.name)} />;
+      }}
+    </Loaded>
+  );
+}

@@ -1,0 +1,142 @@
+// Sets prices and restrictions for a range of dates and weekdays. What is left empty stays as it is.
+import { write } from "@/api/client";
+import { useRole } from "@/api/role";
+import type { Body, Offer } from "@/api/types";
+import { Form } from "@/ui/action";
+import { Dialog } from "@/ui/dialog";
+import { Checkbox, MoneyField, NumberField, SelectField, useDraft } from "@/ui/fields";
+import { explain, InputError } from "@/ui/refusals";
+import { toast } from "@/ui/toast";
+import { DayField } from "../shared/days";
+
+export interface Range {
+  offers: string[];
+  first: string;
+  last: string;
+}
+
+const week = ["monday", "tuesday", "wednesday", "thursday", "friday", "saturday", "sunday"] as const;
+
+interface Draft extends Range {
+  weekdays: (typeof week)[number][];
+  price?: number;
+  minStay?: number;
+  maxStay?: number;
+  noticeHours?: number;
+  daysAhead?: number;
+  sales: string;
+  arrival: string;
+  clear: string;
+}
+
+const openings = [
+  ["", "No change"],
+  ["open", "Open"],
+  ["closed", "Closed"],
+] as const;
+
+const clearings = [
+  ["", "Nothing"],
+  ["price_minor", "The price"],
+  ["min_stay max_stay", "Minimum and maximum stay"],
+  ["min_notice_minutes max_notice_days", "Notice"],
+  ["all", "Everything"],
+] as const;
+
+const toggled = <T,>(list: T[], value: T, on: boolean) => (on ? [...list, value] : list.filter(one => one !== value));
+
+function changesOf(draft: Draft): Partial<Body<"patch", "/v1/offers/{id}/days">> {
+  return {
+    price_minor: draft.price,
+    min_stay: draft.minStay,
+    max_stay: draft.maxStay,
+    min_notice_minutes: draft.noticeHours === undefined ? undefined : Math.round(draft.noticeHours * 60),
+    max_notice_days: draft.daysAhead,
+    closed: draft.sales ? draft.sales === "closed" : undefined,
+    closed_to_arrival: draft.arrival ? draft.arrival === "closed" : undefined,
+    reset: draft.clear === "all" || undefined,
+    clear: draft.clear && draft.clear !== "all" ? draft.clear.split(" ") : undefined,
+  };
+}
+
+export function SetDays({ range, offers, onClose }: { range: Range; offers: Offer[]; onClose: () => void }) {
+  const isOwner = useRole() === "owner";
+  const { draft, bind, change } = useDraft<Draft>({ ...range, weekdays: [...week], sales: "", arrival: "", clear: "" });
+  const chosen = offers.filter(({ id }) => draft.offers.includes(id));
+  const currency = (chosen[0] ?? offers[0])?.currency ?? "";
+  const save = async () => {
+    const changes = changesOf(draft);
+    if (chosen.length === 0 || draft.weekdays.length === 0)
+      throw new InputError("Choose at least one type and one weekday.");
+    if (Object.values(changes).every(value => value === undefined)) throw new InputError("Enter what should change.");
+    if (draft.price !== undefined && chosen.some(offer => offer.currency !== currency))
+      throw new InputError("These types have different currencies. Set their prices separately.");
+    const days = { first_day: draft.first, last_day: draft.last, weekdays: draft.weekdays };
+    for (const [index, { id, name }] of chosen.entries()) {
+      const body = { ...days, ...changes, currency: draft.price === undefined ? undefined : currency };
+      await write("patch", "/v1/offers/{id}/days", { id }, body).catch((error: unknown) => {
+        throw new InputError(`${name}: ${explain(error)}${index > 0 ? " The types before it are saved." : ""}`);
+      });
+    }
+    toast("The rates are saved. Existing bookings keep their price.");
+    onClose();
+  };
+  return (
+    <Dialog title="Set prices and restrictions" wide onClose={onClose}>
+      <Form onSubmit={save} submit="Save">
+        <div class="columns">
+          {isOwner && <MoneyField label="Price" currency={currency} {...bind("price")} />}
+          <DayField
+            label="First day"
+            value={draft.first}
+            onChange={first => change({ first, last: first > draft.last ? first : draft.last })}
+          />
+          <DayField label="Last day" min={draft.first} {...bind("last")} />
+          <SelectField<string> label="Sales" options={openings} {...bind("sales")} />
+          <SelectField<string> label="Arrivals" options={openings} {...bind("arrival")} />
+        </div>
+        <fieldset>
+          <legend>Weekdays</legend>
+          <div class="row">
+            {week.map(day => (
+              <Checkbox
+                key={day}
+                label={day.charAt(0).toUpperCase() + day.slice(1, 3)}
+                value={draft.weekdays.includes(day)}
+                onChange={on => change({ weekdays: toggled(draft.weekdays, day, on) })}
+              />
+            ))}
+            <button type="button" class="quiet small" onClick={() => change({ weekdays: ["friday", "saturday"] })}>
+              Only weekend nights
+            </button>
+          </div>
+        </fieldset>
+        <fieldset>
+          <legend>Types</legend>
+          <div class="row">
+            {offers.map(({ id, name }) => (
+              <Checkbox
+                key={id}
+                label={name}
+                value={draft.offers.includes(id)}
+                onChange={on => change({ offers: toggled(draft.offers, id, on) })}
+              />
+            ))}
+          </div>
+        </fieldset>
+        {isOwner ? (
+          <div class="columns">
+            <NumberField label="Minimum stay" min={1} max={366} {...bind("minStay")} />
+            <NumberField label="Maximum stay" min={1} max={366} {...bind("maxStay")} />
+            <NumberField label="Least notice, hours" max={8784} step={0.25} {...bind("noticeHours")} />
+            <NumberField label="Most days ahead" max={3660} {...bind("daysAhead")} />
+            <SelectField<string> label="Put back to the usual" options={clearings} {...bind("clear")} />
+          </div>
+        ) : (
+          <p class="muted">Only an owner changes prices, lengths of stay and notice.</p>
+        )}
+        <small>Empty fields stay as they are.</small>
+      </Form>
+    </Dialog>
+  );
+}

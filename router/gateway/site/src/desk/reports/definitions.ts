@@ -1,0 +1,211 @@
+// What each report reads and shows. Every figure is the server's; currencies are never added up.
+import { read } from "@/api/client";
+import type { Offer, Schemas } from "@/api/types";
+import { addDays, daysBetween, formatAs, formatDay } from "@/lib/dates";
+import { money } from "@/lib/money";
+import { methodName, percent } from "../money/methods";
+import { csvAmount } from "../shared/export";
+import type { ChartData } from "./chart";
+
+export interface Span {
+  provider: string;
+  first_day: string;
+  last_day: string;
+}
+
+export interface ReportTable {
+  title: string;
+  /** The first column is text, and the others are numbers. */
+  heads: string[];
+  rows: { text: string; csv: string | number | undefined }[][];
+}
+
+/** A report in one currency. */
+export interface Report {
+  currency?: string;
+  figures: [name: string, value: string][];
+  charts: ChartData[];
+  tables: ReportTable[];
+}
+
+type Base = { day?: string; name?: string; currency?: string };
+type Column<Row> = [title: string, form: "count" | "percent" | "money", value: (row: Row) => number | undefined];
+
+function cellOf<Row extends Base>([, form, valueOf]: Column<Row>, row: Row) {
+  const value = valueOf(row);
+  if (value === undefined) return { text: "–", csv: undefined };
+  if (form === "money") return { text: money(value, row.currency), csv: csvAmount(value, row.currency ?? "") };
+  return form === "percent"
+    ? { text: percent(Math.round(value / 10) * 10), csv: value / 100 }
+    : { text: String(value), csv: value };
+}
+
+function tableOf<Row extends Base>(
+  head: string,
+  columns: Column<Row>[],
+  rows: Row[],
+  nameOf = (row: Row) => row.name ?? "",
+): ReportTable {
+  const first = (row: Row) =>
+    row.day ? { text: formatDay(row.day), csv: row.day } : { text: nameOf(row), csv: nameOf(row) };
+  return {
+    title: `By ${head.replace(/^[A-Z][a-z]/, start => start.toLowerCase())}`,
+    heads: [head, ...columns.map(([title]) => title)],
+    rows: rows.map(row => [first(row), ...columns.map(column => cellOf(column, row))]),
+  };
+}
+
+const figuresOf = <Row extends Base>(columns: Column<Row>[], total: Row) =>
+  columns.map((column): [string, string] => [column[0], cellOf(column, total).text]);
+
+/** A chart with every day of the span, also those without a row. */
+function daily<Row extends Base>(
+  span: Span,
+  series: [label: string, rows: Row[], value: (row: Row) => number | undefined][],
+) {
+  const days = Array.from({ length: daysBetween(span.first_day, span.last_day) + 1 }, (_, index) =>
+    addDays(span.first_day, index),
+  );
+  return {
+    labels: days.map(day => formatAs(day, { day: "numeric", month: "short" })),
+    series: series.map(([label, rows, valueOf]) => {
+      const values = new Map(rows.map(row => [row.day, valueOf(row)]));
+      return { label, data: days.map(day => values.get(day) ?? null) };
+    }),
+  };
+}
+
+const alike = <Row extends Base>(total: Base, rows: Row[]) => rows.filter(row => row.currency === total.currency);
+const inMoney = (total: Base) => (value: number) => money(value, total.currency);
+
+export async function readOccupancy(span: Span, kind: Offer["kind"]): Promise<Report[]> {
+  const [all, types] = await Promise.all([
+    read("/v1/reports/{provider}/occupancy", { ...span, kind }),
+    read("/v1/reports/{provider}/occupancy", { ...span, kind, by_offer: true, totals_only: true }),
+  ]);
+  const columns: Column<Schemas["ReportOccupancyRow"]>[] = [
+    ["Occupancy", "percent", row => row.occupancy],
+    ["ADR", "money", row => row.adr_minor],
+    ["RevPAR", "money", row => row.revpar_minor],
+    ["Net revenue", "money", row => row.revenue_minor],
+    ["Nights sold", "count", row => row.sold],
+    ["Nights available", "count", row => row.available],
+    ["No-show nights", "count", row => row.no_shows],
+  ];
+  return all.totals.map(total => {
+    const days = alike(total, all.days);
+    return {
+      currency: total.currency,
+      figures: figuresOf(columns.slice(0, 5), total),
+      charts: [
+        {
+          title: "Occupancy",
+          type: "bar",
+          format: percent,
+          top: 10_000,
+          ...daily(span, [["Occupancy", days, row => row.occupancy]]),
+        },
+        {
+          title: "ADR and RevPAR, without VAT",
+          type: "line",
+          format: inMoney(total),
+          ...daily(span, [
+            ["ADR", days, row => row.adr_minor],
+            ["RevPAR", days, row => row.revpar_minor],
+          ]),
+        },
+      ],
+      tables: [tableOf("Type", columns, alike(total, types.totals)), tableOf("Day", columns, days)],
+    };
+  });
+}
+
+export async function readCovers(span: Span, kind: Offer["kind"]): Promise<Report[]> {
+  const [{ days, totals }, types] = await Promise.all([
+    read("/v1/reports/{provider}/covers", { ...span, kind }),
+    read("/v1/reports/{provider}/covers", { ...span, kind, by_offer: true, totals_only: true }),
+  ]);
+  const [parties, covers] = kind === "table" ? ["Parties", "Covers"] : ["Bookings", "Guests"];
+  const columns: Column<Schemas["ReportCoversRow"]>[] = [
+    [covers, "count", row => row.covers],
+    [parties, "count", row => row.parties],
+    ["No-shows", "count", row => row.no_shows],
+    ["No-show guests", "count", row => row.no_show_covers],
+  ];
+  const title = kind === "table" ? covers : parties;
+  const series = daily(span, [
+    [title, days, row => (kind === "table" ? row.covers : row.parties)],
+    ["No-shows", days, row => (kind === "table" ? row.no_show_covers : row.no_shows)],
+  ]);
+  return totals.map(total => ({
+    figures: figuresOf(columns, total),
+    charts: [{ title, type: "bar", format: String, ...series }],
+    tables: [tableOf("Type", columns, types.totals), tableOf("Day", columns, days)],
+  }));
+}
+
+export async function readSales(span: Span): Promise<Report[]> {
+  const [all, dishes] = await Promise.all([
+    read("/v1/reports/{provider}/sales", span),
+    read("/v1/reports/{provider}/sales", { ...span, by_offer: true, totals_only: true }),
+  ]);
+  const columns: Column<Schemas["ReportSalesRow"]>[] = [
+    ["Sales", "money", row => row.amount_minor],
+    ["Orders", "count", row => row.orders],
+    ["Portions", "count", row => row.quantity],
+    ["Net", "money", row => row.net_minor],
+    ["VAT", "money", row => row.tax_minor],
+    ["Delivery fees", "money", row => row.delivery_minor],
+  ];
+  return all.totals.map(total => {
+    const days = alike(total, all.days);
+    const best = alike(total, dishes.totals).sort((a, b) => b.amount_minor - a.amount_minor);
+    return {
+      currency: total.currency,
+      figures: figuresOf(columns, total),
+      charts: [
+        {
+          title: "Sales, including VAT",
+          type: "bar",
+          format: inMoney(total),
+          ...daily(span, [["Sales", days, row => row.amount_minor]]),
+        },
+      ],
+      tables: [tableOf("Dish", columns.slice(0, -1), best), tableOf("Day", columns, days)],
+    };
+  });
+}
+
+export async function readTakings(span: Span): Promise<Report[]> {
+  const [all, methods, rates] = await Promise.all([
+    read("/v1/reports/{provider}/takings", span),
+    read("/v1/reports/{provider}/takings", { ...span, by_way: true }),
+    read("/v1/reports/{provider}/takings", { ...span, by_tax_rate: true, totals_only: true }),
+  ]);
+  type Row = Schemas["ReportTakingsRow"];
+  const columns: Column<Row>[] = [
+    ["Takings", "money", row => row.amount_minor],
+    ["Received", "money", row => row.captured_minor],
+    ["Refunded", "money", row => row.refunded_minor],
+    ["VAT", "money", row => row.tax_minor],
+    ["Net", "money", row => row.net_minor],
+  ];
+  return all.totals.map(total => {
+    const byMethod = alike(total, methods.totals);
+    const daysOf = (name: string) => alike(total, methods.days).filter(row => methodName(row) === name);
+    const series = daily<Row>(
+      span,
+      byMethod.map(methodName).map(name => [name, daysOf(name), row => row.amount_minor]),
+    );
+    return {
+      currency: total.currency,
+      figures: figuresOf(columns, total),
+      charts: [{ title: "Takings, including VAT", type: "bar", format: inMoney(total), ...series }],
+      tables: [
+        tableOf("Payment method", columns, byMethod, methodName),
+        tableOf("VAT rate", columns, alike(total, rates.totals), row => percent(row.tax_rate ?? 0)),
+        tableOf("Day", columns, alike(total, all.days)),
+      ],
+    };
+  });
+}

@@ -1,0 +1,209 @@
+// Occupancy, covers, sales and takings for a range of days, as figures, charts and tables.
+import { read } from "@/api/client";
+import { staffUrl, useProvider } from "@/api/provider";
+import { useQuery } from "@/api/query";
+import type { Offer } from "@/api/types";
+import { useQueryString, withQuery } from "@/lib/address";
+import { addDays } from "@/lib/dates";
+import { SelectField } from "@/ui/fields";
+import { Empty, Loaded, Page, Table, Tabs } from "@/ui/page";
+import { DayField, isUsableDay, useToday } from "../shared/days";
+import { saveCsv, type CsvColumn } from "../shared/export";
+import { useOffers } from "../shared/offers";
+import { ReportChart } from "./chart";
+import {
+  readCovers,
+  readOccupancy,
+  readSales,
+  readTakings,
+  type Report,
+  type ReportTable,
+  type Span,
+} from "./definitions";
+import { Lists } from "./lists";
+import "../shared/desk.css";
+import "./reports.css";
+
+interface Choice {
+  key: string;
+  name: string;
+  load?: (span: Span) => Promise<Report[]>;
+}
+
+const kindNames: Partial<Record<Offer["kind"], string>> = {
+  room: "Rooms",
+  sport: "Courts",
+  hall: "Halls",
+  band: "Engagements",
+  seat: "Seats",
+};
+
+/** The reports that suit what the provider sells. */
+function choicesOf(offers: Offer[], hasDishes: boolean): Choice[] {
+  const kinds = (nightly: boolean) => [
+    ...new Set(offers.filter(offer => (offer.bucket_kind === "night") === nightly).map(offer => offer.kind)),
+  ];
+  const nameOf = (kind: Offer["kind"]) => kindNames[kind] ?? "Other bookings";
+  return [
+    ...kinds(true).map(kind => ({
+      key: `occupancy-${kind}`,
+      name: kind === "room" ? "Occupancy" : `${nameOf(kind)}: occupancy`,
+      load: (span: Span) => readOccupancy(span, kind),
+    })),
+    ...kinds(false).map(kind => ({
+      key: `covers-${kind}`,
+      name: kind === "table" ? "Covers" : nameOf(kind),
+      load: (span: Span) => readCovers(span, kind),
+    })),
+    ...(hasDishes ? [{ key: "sales", name: "Sales", load: readSales }] : []),
+    { key: "takings", name: "Takings", load: readTakings },
+    { key: "lists", name: "Export lists" },
+  ];
+}
+
+function periodsOf(today: string): [days: string, name: string][] {
+  const month = `${today.slice(0, 8)}01`;
+  const endOfMonth = addDays(`${addDays(month, 31).slice(0, 8)}01`, -1);
+  const year = today.slice(0, 4);
+  return [
+    [`${month} ${endOfMonth}`, "This month"],
+    [`${today} ${today}`, "Today"],
+    [`${addDays(today, -6)} ${today}`, "Last 7 days"],
+    [`${addDays(month, -1).slice(0, 8)}01 ${addDays(month, -1)}`, "Last month"],
+    [`${today} ${addDays(today, 29)}`, "Next 30 days"],
+    [`${year}-01-01 ${year}-12-31`, "This year"],
+  ];
+}
+
+function Figures({ table: { title, heads, rows }, file }: { table: ReportTable; file: string }) {
+  const columns = heads.map((head, index): CsvColumn<ReportTable["rows"][number]> => [head, row => row[index]?.csv]);
+  const save = () => saveCsv(`${file}-${title.toLowerCase().replaceAll(" ", "-")}`, columns, rows);
+  return (
+    <section class="stack tight report-table">
+      <div class="row between">
+        <h2>{title}</h2>
+        <button class="small no-print" aria-label={`Export CSV: ${title}`} onClick={save}>
+          Export CSV
+        </button>
+      </div>
+      <Table label={title}>
+        <thead>
+          <tr>
+            {heads.map((head, index) => (
+              <th key={head} class={index > 0 ? "number" : undefined}>
+                {head}
+              </th>
+            ))}
+          </tr>
+        </thead>
+        <tbody>
+          {rows.map((row, index) => (
+            <tr key={index}>
+              {row.map(({ text }, at) => (
+                <td key={at} class={at > 0 ? "number" : "nowrap"}>
+                  {text}
+                </td>
+              ))}
+            </tr>
+          ))}
+        </tbody>
+      </Table>
+    </section>
+  );
+}
+
+function ReportView({ load, name, span }: { load: NonNullable<Choice["load"]>; name: string; span: Span }) {
+  const [{ currency }, setQuery] = useQueryString();
+  const query = useQuery(() => load(span), [name, span]);
+  const report = query.data?.find(one => one.currency === currency) ?? query.data?.[0];
+  const file = [name, report?.currency, span.first_day, span.last_day].filter(Boolean).join("-");
+  return (
+    <Loaded query={query}>
+      {reports =>
+        report ? (
+          <>
+            {reports.length > 1 && (
+              <div class="row">
+                <SelectField
+                  label="Currency"
+                  value={report.currency}
+                  options={reports.map(({ currency = "" }) => [currency, currency] as const)}
+                  onChange={currency => setQuery({ currency })}
+                />
+              </div>
+            )}
+            <dl class="columns report-figures">
+              {report.figures.map(([title, value]) => (
+                <div key={title} class="card">
+                  <dt>{title}</dt>
+                  <dd>{value}</dd>
+                </div>
+              ))}
+            </dl>
+            <div class="report-charts">
+              {report.charts.map(chart => (
+                <ReportChart key={chart.title} chart={chart} />
+              ))}
+            </div>
+            {report.tables.map(table => (
+              <Figures key={table.title} table={table} file={file} />
+            ))}
+          </>
+        ) : (
+          <Empty>There is nothing to report for these days.</Empty>
+        )
+      }
+    </Loaded>
+  );
+}
+
+export default function Reports() {
+  const provider = useProvider();
+  const [query, setQuery] = useQueryString();
+  const periods = periodsOf(useToday());
+  const [usualFirst = "", usualLast = ""] = periods[0]?.[0].split(" ") ?? [];
+  const first = isUsableDay(query.from) ? query.from : usualFirst;
+  const last = [first, isUsableDay(query.to) ? query.to : usualLast].sort()[1] ?? first;
+  const span = { provider: provider.id, first_day: first, last_day: last };
+  const offers = useOffers();
+  const dishes = useQuery(
+    () => read("/v1/offers", { provider: provider.id, kind: "dish", page_size: 1 }),
+    [provider.id],
+  );
+  const hasDishes = provider.kind === "restaurant" || (dishes.data?.offers.length ?? 0) > 0;
+  const days = `${first} ${last}`;
+  const actions = (
+    <>
+      <SelectField
+        label="Period"
+        hideLabel
+        value={days}
+        options={periods.some(([value]) => value === days) ? periods : [...periods, [days, "Other days"]]}
+        onChange={value => setQuery({ from: value.slice(0, 10), to: value.slice(11) })}
+      />
+      <DayField label="First day" hideLabel value={first} onChange={from => setQuery({ from })} />
+      <DayField label="Last day" hideLabel min={first} value={last} onChange={to => setQuery({ to })} />
+    </>
+  );
+  const urlOf = (report = "") => withQuery(staffUrl(provider, "/reports"), { report, from: query.from, to: query.to });
+  return (
+    <Page title="Reports" class="desk-page" actions={actions}>
+      <Loaded query={offers}>
+        {all => {
+          const choices = choicesOf(all, hasDishes);
+          const choice = choices.find(({ key }) => key === query.report) ?? choices[0];
+          return (
+            <>
+              <Tabs
+                label="Reports"
+                tabs={choices.map(({ key, name }) => [urlOf(key), name])}
+                current={urlOf(choice?.key)}
+              />
+              {choice?.load ? <ReportView load={choice.load} name={choice.key} span={span} /> : <Lists span={span} />}
+            </>
+          );
+        }}
+      </Loaded>
+    </Page>
+  );
+}

@@ -1,0 +1,131 @@
+// Reservations as one provider's desk reads and words them.
+import { read } from "@/api/client";
+import type { Offer, Params, Provider, Reservation, Schemas } from "@/api/types";
+import { daysBetween, formatClock, formatShortDay, isDay } from "@/lib/dates";
+import type { Tone } from "@/ui/page";
+
+export type Item = Schemas["ReserveItem"];
+export type Stage = NonNullable<Reservation["stage"]>;
+export type Period = { from?: string; to?: string };
+export type Filter = Omit<Params<"get", "/v1/reservations">, "provider" | "expand">;
+
+export interface Booking extends Reservation, Period {
+  offers: Partial<Record<string, Offer>>;
+  /** This provider's items. `items` has others only for somebody who may act on the whole of a joint booking. */
+  own: Item[];
+  /** The stage, start and end are those of this provider's items. */
+  stage: Stage;
+  name: string;
+}
+
+function toBooking(reservation: Reservation, offers: Booking["offers"], provider: string): Booking {
+  const own = reservation.items.filter(item => offers[item.offer]?.provider === provider);
+  const first = reservation.items.findIndex(item => own.includes(item));
+  return {
+    ...reservation,
+    offers,
+    own,
+    stage: reservation.stages?.[first] ?? reservation.stage ?? reservation.state,
+    name: reservation.contact?.name ?? `Guest ${reservation.reference}`,
+    from: own.flatMap(item => item.from ?? []).sort()[0],
+    to: own
+      .flatMap(item => item.to ?? [])
+      .sort()
+      .at(-1),
+  };
+}
+
+export async function readBooking(id: string, provider: string): Promise<Booking> {
+  const reservation = await read("/v1/reservations/{id}", { id, expand: ["offer"] });
+  return toBooking(reservation, reservation.expanded?.offers ?? {}, provider);
+}
+
+export async function readBookingPage(provider: string, filter: Filter) {
+  const page = await read("/v1/reservations", { ...filter, provider, expand: ["offer"] });
+  const rows = page.reservations.map(reservation => toBooking(reservation, page.expanded?.offers ?? {}, provider));
+  return { rows, page_token: page.page_token };
+}
+
+/** The list up to its end, or until it has `enough` rows. */
+export async function readBookings(provider: string, filter: Filter, enough = Infinity): Promise<Booking[]> {
+  const rows: Booking[] = [];
+  let token: string | undefined;
+  do {
+    const page = await readBookingPage(provider, { ...filter, page_size: Math.min(enough, 1000), page_token: token });
+    rows.push(...page.rows);
+    token = page.page_token;
+  } while (token && rows.length < enough);
+  return rows;
+}
+
+export const stages: Record<Stage, { name: string; tone?: Tone }> = {
+  confirmed: { name: "Confirmed", tone: "info" },
+  checked_in: { name: "Checked in", tone: "success" },
+  completed: { name: "Checked out" },
+  requested: { name: "Requested", tone: "warning" },
+  held: { name: "On hold", tone: "warning" },
+  waiting: { name: "Waiting list", tone: "warning" },
+  no_show: { name: "No-show", tone: "danger" },
+  cancelled: { name: "Cancelled", tone: "danger" },
+  declined: { name: "Declined" },
+  released: { name: "Released" },
+  expired: { name: "Expired" },
+  left: { name: "Left the waiting list" },
+};
+
+export const count = (number: number, word: string) => `${number} ${word}${number === 1 ? "" : "s"}`;
+
+/** What the provider's units are called. */
+export const unitWord = ({ kind }: Provider) =>
+  kind === "restaurant"
+    ? "Table"
+    : kind === "sports_club"
+      ? "Court"
+      : kind === "band" || kind === "other"
+        ? "Unit"
+        : "Room";
+
+/** "3 nights", "2 hours" or "90 minutes" */
+export function lengthText({ from = "", to = "" }: Period): string {
+  if (isDay(from) && isDay(to)) return count(daysBetween(from, to), "night");
+  if (!from.includes("T") || !to.includes("T")) return "";
+  const minutes = (Date.parse(to) - Date.parse(from)) / 60_000;
+  return minutes % 60 === 0 ? count(minutes / 60, "hour") : count(minutes, "minute");
+}
+
+/** "Fri 8 Jan", or "Fri 8 Jan, 19:30". Another year than the present one is named. */
+export function momentText(value: string | undefined, zone?: string): string {
+  if (!value || !/^\d{4}-/.test(value)) return value ?? "";
+  const year = Number(value.slice(0, 4));
+  const day = formatShortDay(value, zone) + (year === new Date().getFullYear() ? "" : ` ${year}`);
+  return isDay(value) ? day : `${day}, ${formatClock(value, zone)}`;
+}
+
+export function periodText({ from, to }: Period, zone?: string): string {
+  if (!from || !to) return "";
+  const isShort = from.includes("T") && Date.parse(to) - Date.parse(from) < 86_400_000;
+  return `${momentText(from, zone)} – ${isShort ? formatClock(to, zone) : momentText(to, zone)}`;
+}
+
+/** "2 × Double, Suite" */
+export function typesText({ own, offers }: Booking): string {
+  const quantities = new Map<string, number>();
+  for (const { offer, quantity = 1 } of own) quantities.set(offer, (quantities.get(offer) ?? 0) + quantity);
+  return Array.from(quantities, ([offer, n]) => `${n > 1 ? `${n} × ` : ""}${offers[offer]?.name}`).join(", ");
+}
+
+/** Where each stay is now: a guest who has changed rooms has an assignment for each. */
+export const presentAssignments = (assignments: Reservation["assignments"] = []) => [
+  ...new Map(assignments.map(assignment => [assignment.stay, assignment])).values(),
+];
+
+export const unitsText = ({ assignments }: Pick<Reservation, "assignments">) =>
+  presentAssignments(assignments)
+    .map(({ units }) => units.join("+") || "unassigned")
+    .join(", ");
+
+/** The guests who arrive first. Later items are usually the same people in another room. */
+export const guestCount = ({ own, from }: Booking) =>
+  own.filter(item => item.from === from).reduce((sum, item) => sum + (item.people ?? 0), 0) || undefined;
+
+export const byText = new Intl.Collator("en", { numeric: true }).compare;

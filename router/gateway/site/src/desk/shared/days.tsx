@@ -1,0 +1,67 @@
+// Choosing a day.
+import { useState } from "preact/hooks";
+import { useProvider } from "@/api/provider";
+import { useQueryString } from "@/lib/address";
+import { addDays, isDay, today } from "@/lib/dates";
+import { useNow } from "@/lib/timers";
+import { TextField } from "@/ui/fields";
+
+const FIRST_DAY = "2000-01-01";
+const LAST_DAY = "2099-12-31";
+
+export const isUsableDay = (text: string | undefined): text is string =>
+  isDay(text) && text >= FIRST_DAY && text <= LAST_DAY;
+
+/** The provider's present day. A page that stays open overnight follows it. */
+export function useToday(): string {
+  useNow(60_000);
+  return today(useProvider().zone);
+}
+
+/** The day in the page's address, or today. */
+export function useDay(): string {
+  const [{ day }] = useQueryString();
+  const present = useToday();
+  return isUsableDay(day) ? day : present;
+}
+
+interface Props {
+  label: string;
+  hideLabel?: boolean;
+  value: string;
+  min?: string;
+  onChange: (day: string) => void;
+}
+
+/** Reports only whole dates: a browser's field passes through the years 2, 20 and 202 while somebody types 2027. */
+export function DayField({ value, min = FIRST_DAY, onChange, ...rest }: Props) {
+  const [typed, setTyped] = useState({ text: value, over: value });
+  const change = (text: string) => {
+    const isValid = isUsableDay(text) && text >= min;
+    setTyped({ text, over: isValid ? text : value });
+    if (isValid) onChange(text);
+  };
+  const shown = typed.over === value ? typed.text : value;
+  return <TextField {...rest} type="date" required min={min} max={LAST_DAY} value={shown} onChange={change} />;
+}
+
+/** Moves the day in the page's address by `step` days. */
+export function DayPicker({ step }: { step: number }) {
+  const [, setQuery] = useQueryString();
+  const day = useDay();
+  const go = (next: string | undefined) => setQuery({ day: next, page: undefined });
+  return (
+    <>
+      <button aria-label="Earlier" onClick={() => go(addDays(day, -step))}>
+        ‹
+      </button>
+      <DayField label="Date" hideLabel value={day} onChange={go} />
+      <button aria-label="Later" onClick={() => go(addDays(day, step))}>
+        ›
+      </button>
+      <button onClick={() => go(undefined)}>Today</button>
+    </>
+  );
+}
+
+export const isWeekend = (day: string) => [0, 6].includes(new Date(day).getUTCDay());

@@ -1,0 +1,32 @@
+// Lists as CSV files, with the columns that people see and amounts in whole units of their currency.
+import { clockOf, dayOf } from "@/lib/dates";
+import { download } from "@/lib/download";
+import { amountText } from "@/lib/money";
+import { ActionButton } from "@/ui/action";
+
+type Cell = string | number | undefined;
+export type CsvColumn<Row> = [title: string, cell: (row: Row) => Cell];
+
+/** A spreadsheet would run a guest's name as a formula if it began like one. */
+function csvCell(cell: Cell): string {
+  const text = String(cell ?? "");
+  if (/^(-?\d+(\.\d+)?)?$/.test(text)) return text;
+  return `"${/^\s*[=+@-]/.test(text) ? "'" : ""}${text.replaceAll('"', '""')}"`;
+}
+
+export function saveCsv<Row>(name: string, columns: CsvColumn<Row>[], rows: Row[]) {
+  const lines = [columns.map(([title]) => title), ...rows.map(row => columns.map(([, cell]) => cell(row)))];
+  const text = lines.map(line => `${line.map(csvCell).join(",")}\r\n`).join("");
+  download(new Blob(["\uFEFF", text], { type: "text/csv" }), `${name}.csv`); // the mark tells Excel that it is UTF-8
+}
+
+export const csvAmount = (minor: number | undefined, currency: string) =>
+  minor === undefined ? undefined : amountText(minor, currency);
+
+/** A time on the provider's clocks. A day stays as it is. */
+export const csvMoment = (value: string | undefined, zone?: string) =>
+  value?.includes("T") ? `${dayOf(value, zone)} ${clockOf(value, zone)}` : value;
+
+export const ExportButton = ({ onClick }: { onClick: () => unknown }) => (
+  <ActionButton onClick={onClick}>Export CSV</ActionButton>
+);

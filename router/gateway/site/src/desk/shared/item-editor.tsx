@@ -1,0 +1,207 @@
+// The fields for what a booking consists of: room types or courts, dates, guests, rate plans and extras.
+import { read } from "@/api/client";
+import { useProvider } from "@/api/provider";
+import { useQuery } from "@/api/query";
+import type { Offer } from "@/api/types";
+import { addDays, addMinutes, clockOf, dayOf, daysBetween, isDay, timeAt, today } from "@/lib/dates";
+import { money } from "@/lib/money";
+import { Checkbox, MoneyField, NumberField, SelectField } from "@/ui/fields";
+import { unitWord, type Item, type Period } from "./bookings";
+import { stepMinutes } from "./offers";
+import { PeriodFields } from "./period-fields";
+import "./desk.css";
+
+const ITEMS_MAX = 16;
+const CHILDREN_MAX = 16;
+
+/** One night, hour or sitting of the offer, beginning as near to `near` as its kind of calendar allows. */
+export function firstPeriod(offer: Offer, near: string | undefined, zone?: string): Period {
+  const step = stepMinutes(offer);
+  const day = near && /^\d{4}-/.test(near) ? dayOf(near, zone) : today(zone);
+  if (offer.bucket_kind === "night") return { from: day, to: addDays(day, 1) };
+  if (!step) return offer.bucket_kind === "pool" ? {} : { from: "0", to: "1" };
+  const nextHour = `${clockOf(addMinutes(new Date().toISOString(), 60), zone).slice(0, 2)}:00`;
+  const from = near?.includes("T") ? near : timeAt(day, nextHour, zone);
+  return { from, to: addMinutes(from, Math.ceil((offer.kind === "table" ? 90 : 60) / step) * step) };
+}
+
+/** How many of each offer are free throughout the period. Undefined if the search cannot tell. */
+function useFree({ from = "", to = "" }: Period) {
+  const { id: provider, zone } = useProvider();
+  const load = async () => {
+    const minutes = (Date.parse(to) - Date.parse(from)) / 60_000;
+    if (from.includes("T") ? minutes > 1440 : Number.isNaN(minutes) || !from.includes("-")) return undefined;
+    const [hour = 0, minute = 0] = isDay(from) ? [] : clockOf(from, zone).split(":").map(Number);
+    const when = isDay(from) ? { from, to } : { from: dayOf(from, zone), from_minute: hour * 60 + minute, minutes };
+    const page = await read("/v1/search", { provider, quantity: 1, page_size: 200, ...when });
+    return page.page_token ? undefined : new Map(page.results.map(({ option }) => [option.item.offer, option.free]));
+  };
+  return useQuery(load, [provider, from, to]).data;
+}
+
+function Guests({ item, offer, onChange }: { item: Item; offer: Offer; onChange: (changes: Partial<Item>) => void }) {
+  const children = item.children ?? [];
+  const adults = item.adults ?? (item.people === undefined ? undefined : item.people - children.length);
+  const set = (adults: number | undefined, ages: number[]) => onChange({ people: undefined, adults, children: ages });
+  if (offer.kind !== "room") {
+    const setPeople = (people: number | undefined) => onChange({ people, adults: undefined });
+    return (
+      <NumberField label="Guests" min={1} required={offer.kind === "table"} value={item.people} onChange={setPeople} />
+    );
+  }
+  const setCount = (length = 0) =>
+    length >= 0 &&
+    length <= CHILDREN_MAX &&
+    set(
+      adults,
+      Array.from({ length }, (_, index) => children[index] ?? 8),
+    );
+  return (
+    <>
+      <NumberField label="Adults" min={1} value={adults} onChange={next => set(next, children)} />
+      <NumberField label="Children" max={CHILDREN_MAX} value={children.length || undefined} onChange={setCount} />
+      {children.map((age, index) => (
+        <SelectField
+          key={index}
+          label={`Age of child ${index + 1}`}
+          value={age}
+          options={Array.from({ length: 18 }, (_, years) => [years, String(years)] as const)}
+          onChange={next => set(adults, children.with(index, next))}
+        />
+      ))}
+    </>
+  );
+}
+
+function Extras({ item, offer, onChange }: { item: Item; offer: Offer; onChange: (changes: Partial<Item>) => void }) {
+  const included = offer.rate_plans?.find(plan => plan.code === item.rate_plan)?.includes ?? [];
+  const chosen = item.extras ?? [];
+  const optional = offer.extras?.filter(extra => !extra.mandatory && !included.includes(extra.code)) ?? [];
+  return (
+    <>
+      {optional.map(({ code, name, price_minor }) => (
+        <Checkbox
+          key={code}
+          label={`${name} (${money(price_minor, offer.currency)})`}
+          value={chosen.some(extra => extra.code === code)}
+          onChange={on => onChange({ extras: on ? [...chosen, { code }] : chosen.filter(one => one.code !== code) })}
+        />
+      ))}
+    </>
+  );
+}
+
+interface FieldsProps {
+  item: Item;
+  offers: Offer[];
+  legend: string | undefined;
+  onChange: (item: Item) => void;
+  onRemove?: () => void;
+}
+
+function ItemFields({ item, offers, legend, onChange, onRemove }: FieldsProps) {
+  const provider = useProvider();
+  const free = useFree(item);
+  const offer = offers.find(({ id }) => id === item.offer);
+  if (!offer) return null;
+  const word = unitWord(provider);
+  const change = (changes: Partial<Item>) => onChange({ ...item, ...changes });
+  const isAlike = (other: Offer) =>
+    other.bucket_kind === offer.bucket_kind && stepMinutes(other) === stepMinutes(offer);
+  const chooseOffer = (id: string) => {
+    const next = offers.find(other => other.id === id) ?? offer;
+    const period = isAlike(next)
+      ? {}
+      : { from: undefined, to: undefined, ...firstPeriod(next, item.from, provider.zone) };
+    const extras = item.extras?.filter(({ code }) => next.extras?.some(extra => extra.code === code));
+    const keepsPlan = !item.rate_plan || next.rate_plans?.some(plan => plan.code === item.rate_plan);
+    change({ offer: id, ...period, extras, rate_plan: keepsPlan ? item.rate_plan : "", agreed_price_minor: undefined });
+  };
+  const choosePlan = (rate_plan: string) => {
+    const included = offer.rate_plans?.find(plan => plan.code === rate_plan)?.includes ?? [];
+    change({ rate_plan, extras: item.extras?.filter(({ code }) => !included.includes(code)) });
+  };
+  const offerText = (other: Offer) =>
+    free && isAlike(other) ? `${other.name} (${free.get(other.id) ?? "none"} free)` : other.name;
+  const nights = isDay(item.from) && isDay(item.to) && daysBetween(item.from, item.to) > 0;
+  return (
+    <fieldset class="desk-item">
+      <legend class={legend ? undefined : "visually-hidden"}>{legend ?? word}</legend>
+      <div class="desk-fields">
+        <PeriodFields period={item} step={stepMinutes(offer)} onChange={change} />
+        <div class="desk-wide">
+          <SelectField
+            label={`${word} type`}
+            value={item.offer}
+            options={offers.map(other => [other.id, offerText(other)] as const)}
+            onChange={chooseOffer}
+          />
+        </div>
+        <NumberField
+          label={`${word}s`}
+          min={1}
+          required
+          value={item.quantity ?? 1}
+          onChange={quantity => quantity && change({ quantity })}
+        />
+        <Guests item={item} offer={offer} onChange={change} />
+        {offer.rate_plans?.length ? (
+          <div class="desk-wide">
+            <SelectField
+              label="Rate plan"
+              value={item.rate_plan ?? ""}
+              options={[["", "Standard rate"], ...offer.rate_plans.map(plan => [plan.code, plan.name] as const)]}
+              onChange={choosePlan}
+            />
+          </div>
+        ) : null}
+        <div class="desk-wide">
+          <MoneyField
+            label={`Agreed price per ${nights ? "night" : offer.bucket_kind === "pool" ? "unit" : offer.bucket_kind}`}
+            currency={offer.currency}
+            value={item.agreed_price_minor}
+            onChange={agreed_price_minor => change({ agreed_price_minor })}
+          />
+        </div>
+      </div>
+      <div class="row">
+        <Extras item={item} offer={offer} onChange={change} />
+        {onRemove && (
+          <button type="button" class="quiet small" onClick={onRemove}>
+            Remove
+          </button>
+        )}
+      </div>
+    </fieldset>
+  );
+}
+
+export function ItemEditor(props: { items: Item[]; offers: Offer[]; onChange: (items: Item[]) => void }) {
+  const { items, offers, onChange } = props;
+  const word = unitWord(useProvider());
+  const last = items.at(-1);
+  return (
+    <>
+      {items.map((item, index) => (
+        <ItemFields
+          key={`${index} of ${items.length}`}
+          item={item}
+          offers={offers}
+          legend={items.length > 1 ? `Item ${index + 1}` : undefined}
+          onChange={next => onChange(items.with(index, next))}
+          onRemove={items.length > 1 ? () => onChange(items.filter(other => other !== item)) : undefined}
+        />
+      ))}
+      {last && items.length < ITEMS_MAX && (
+        <p>
+          <button
+            type="button"
+            onClick={() => onChange([...items, { offer: last.offer, from: last.from, to: last.to }])}
+          >
+            Add another {word.toLowerCase()}
+          </button>
+        </p>
+      )}
+    </>
+  );
+}

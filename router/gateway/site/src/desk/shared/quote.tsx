@@ -1,0 +1,42 @@
+// What the server says that a booking or a change would cost.
+import { useProvider } from "@/api/provider";
+import type { Query } from "@/api/query";
+import type { Result, Schemas } from "@/api/types";
+import { money } from "@/lib/money";
+import { momentText } from "./bookings";
+import "../money/folio.css";
+
+export type Quote = Result<"post", "/v1/reservations/quote">;
+
+/** The quote for the present input, unless it is still loading or was refused. */
+export const currentQuote = (query: Query<Quote | undefined>) =>
+  query.loading || query.error !== undefined ? undefined : query.data;
+
+export const Sum = (props: { name: string; minor: number; currency: string; total?: boolean }) => (
+  <>
+    <dt class={props.total ? "folio-total" : undefined}>{props.name}</dt>
+    <dd class={props.total ? "folio-total" : undefined}>{money(props.minor, props.currency)}</dd>
+  </>
+);
+
+export function CancellationTerms(props: { periods: Schemas["ReserveCancelPeriod"][]; currency: string }) {
+  const { zone } = useProvider();
+  const steps = props.periods.map(({ fee_minor, ends_at }) => {
+    const cost = fee_minor > 0 ? money(fee_minor, props.currency) : "free";
+    return ends_at ? `${cost} until ${momentText(ends_at, zone)}` : cost;
+  });
+  return <small>Cancellation: {steps.join(", then ") || "only through the desk"}.</small>;
+}
+
+/** A change of a booking: its totals before and after, and the fee. */
+export function ChangeSums({ quote, before }: { quote: Quote; before: { total_minor: number; currency: string } }) {
+  const { currency } = quote;
+  return (
+    <dl class="folio-sums">
+      <Sum name="Present total" minor={before.total_minor} currency={before.currency} />
+      <Sum name="New total" minor={quote.total_minor} currency={currency} />
+      {quote.fee_minor > 0 && <Sum name="Fee for this change" minor={quote.fee_minor} currency={currency} />}
+      {quote.due_minor !== undefined && <Sum name="New balance" minor={quote.due_minor} currency={currency} total />}
+    </dl>
+  );
+}
