@@ -3,6 +3,7 @@ import { useEffect, useRef, useState } from "preact/hooks";
 import { ask, isRefusal, write } from "@/api/client";
 import { staffUrl, useProvider } from "@/api/provider";
 import { useQuery } from "@/api/query";
+import { useSession } from "@/api/session";
 import type { Offer } from "@/api/types";
 import { useNavigate, useQueryString } from "@/lib/address";
 import { money } from "@/lib/money";
@@ -13,7 +14,7 @@ import { Empty, Loaded, Page } from "@/ui/page";
 import { explain } from "@/ui/refusals";
 import { toast } from "@/ui/toast";
 import { holdText, holdTimes } from "../booking/endings";
-import { lengthText, momentText, readBooking, unitWord, type Booking, type Item } from "../shared/bookings";
+import { lengthText, momentText, readBooking, stages, unitWord, type Booking, type Item } from "../shared/bookings";
 import { isUsableDay } from "../shared/days";
 import { firstPeriod, ItemEditor } from "../shared/item-editor";
 import { useOffers } from "../shared/offers";
@@ -53,12 +54,16 @@ interface Props {
 function BookingForm({ offers, first, earlier }: Props) {
   const provider = useProvider();
   const navigate = useNavigate();
+  const { user } = useSession();
   const [{ from, unit }] = useQueryString();
   const start = isUsableDay(from?.slice(0, 10)) && !Number.isNaN(Date.parse(from ?? "")) ? from : undefined;
   const [items, setItems] = useState<Item[]>([{ offer: first.id, ...firstPeriod(first, start, provider.zone) }]);
-  const [customer] = useState(() => (earlier && earlier.customer !== earlier.actor ? earlier.customer : newCustomer()));
   const { name = "", telephone = "", email = "", language } = earlier?.contact ?? {};
   const { draft, bind } = useDraft({ name, telephone, email, note: "", code: "", holdMs: 0 });
+  const [newId] = useState(newCustomer);
+  // A guest's link opens everything of its customer, so a booking made without an account lends its id to no other.
+  const isSameGuest = earlier && !earlier.guest && earlier.customer !== user && draft.name === name;
+  const customer = isSameGuest ? earlier.customer : newId;
   const fields = useRef<HTMLDivElement>(null);
   useEffect(() => fields.current?.querySelector("input")?.focus(), []);
 
@@ -84,7 +89,8 @@ function BookingForm({ offers, first, earlier }: Props) {
       : ({ mode: draft.holdMs ? "hold" : "book", hold_ttl_ms: draft.holdMs || undefined } as const);
     const body = { ...wanted, ...how, contact, note: draft.note.trim() || undefined };
     const made = await write("post", "/v1/reservations", {}, { ...body, expected_total_minor: quote?.total_minor });
-    toast(`The reference is ${made.reference}. ${made.stage === "held" ? holdText(made, provider.zone) : ""}`);
+    const status = made.stage === "held" ? holdText(made, provider.zone) : `Status: ${stages[made.stage ?? made.state].name}.`;
+    toast(`The reference is ${made.reference}. ${status}`);
     if (wantedUnit && !soldOut) {
       await write(
         "post",
@@ -152,7 +158,7 @@ export default function NewBooking() {
         {all =>
           first ? (
             <Loaded query={earlier}>
-              {({ booking }) => <BookingForm offers={all} first={first} earlier={booking} />}
+              {({ booking }) => <BookingForm key={location.search} offers={all} first={first} earlier={booking} />}
             </Loaded>
           ) : (
             <Empty>

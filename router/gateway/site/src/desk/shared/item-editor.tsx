@@ -63,7 +63,7 @@ function Guests({ item, offer, onChange }: { item: Item; offer: Offer; onChange:
       {children.map((age, index) => (
         <SelectField
           key={index}
-          label={`Age of child ${index + 1}`}
+          label={`Age ${index + 1}`}
           value={age}
           options={Array.from({ length: 18 }, (_, years) => [years, String(years)] as const)}
           onChange={next => set(adults, children.with(index, next))}
