@@ -88,6 +88,21 @@ static void test_shard_readers__hear_of_what_is_theirs (void **state)
     assert_int_equal (answer_of (anns).events_count, 0);
 }
 
+/* The world fails a shard that asks for turns without end. */
+static void test_shard_readers__leave_no_deadline_behind (void **state)
+{
+    (void) state;
+    uint32_t leader = shard_world_elect (w);
+    struct principal ann = world_principal (7, ROLE_CUSTOMER);
+    uint64_t token = watch (leader, &ann);
+    shard_world_run (w, 100);
+    assert_true (waits (token));
+    book (leader, &ann);
+    assert_false (waits (token));
+    shard_world_run (w, WAIT_MS + 1000);
+    assert_int_equal (shard_world_leader (w), leader);
+}
+
 /* However much happens meanwhile, whoever waited in vain goes on behind it. */
 static void test_shard_readers__an_empty_page_advances (void **state)
 {
@@ -216,6 +231,7 @@ int main (void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test_setup_teardown (test_shard_readers__hear_of_what_is_theirs, set_up, tear_down),
+        cmocka_unit_test_setup_teardown (test_shard_readers__leave_no_deadline_behind, set_up, tear_down),
         cmocka_unit_test_setup_teardown (test_shard_readers__an_empty_page_advances, set_up, tear_down),
         cmocka_unit_test_setup_teardown (test_shard_readers__a_dead_leader_costs_no_event, set_up, tear_down),
         cmocka_unit_test_setup_teardown (test_shard_readers__end_with_the_leadership, set_up, tear_down),
