@@ -219,6 +219,13 @@ void calls_check_presentation (struct calls_shard *shard, const struct calls_cha
 bool calls_hint_presentation (struct calls_draw *draw, const struct codec_field *field, uint8_t *value);
 /* What a node does before it routes a change of a short name. False when the call has its reply already. */
 bool calls_short_name_steps (struct calls_world *world, struct calls_call *call);
+
+/* ---- calls_signup.c */
+
+void calls_draw_signup (struct calls_world *world, const struct method *method, void *request);
+
+/* Claims a customer's new provider, as a node does first. False if that was refused; the call then has the refusal. */
+bool calls_signup_step (struct calls_world *world, struct calls_call *call);
 void calls_check_rights (struct calls_shard *shard, const struct calls_change *change);
 void calls_check_menus (struct calls_shard *shard, const struct calls_change *change);
 /* Makes a drawn request about dishes or orders consistent, most of the time. */

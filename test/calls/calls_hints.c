@@ -39,6 +39,8 @@ unsigned calls_hint_weight (const struct method *method)
         return 5;
     if (calls_name_in (name, "auth.ForgotPassword auth.IssueReset"))
         return 8;
+    if (calls_name_in (name, "catalog.Apply"))
+        return 6;
     if (calls_name_in (name, "catalog.SetDays"))
         return 10;
     if (strncmp (name, "invoice.", 8) == 0 || strncmp (name, "report.", 7) == 0)

@@ -229,7 +229,7 @@ void calls_send (struct calls_world *world, struct calls_call *call)
         return;
     if (method->class != METHOD_SYSTEM_READ && method->class != METHOD_SYSTEM_WRITE)
         shard = placement_shard (hash, CALLS_SHARDS);
-    if (!calls_short_name_steps (world, call))
+    if (!calls_short_name_steps (world, call) || !calls_signup_step (world, call))
         return;
     size_t favours = world->favours_count;
     world->cause = call;
