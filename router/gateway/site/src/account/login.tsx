@@ -1,25 +1,30 @@
 import { write } from "@/api/client";
 import { useSession } from "@/api/session";
 import { Redirect } from "@/app/routing";
-import { useQueryString } from "@/lib/address";
 import { t } from "@/lib/i18n";
 import { Form } from "@/ui/action";
 import { TextField, useDraft } from "@/ui/fields";
 import { Page } from "@/ui/page";
+import { LoginField, useBack } from "./credentials";
 
 export default function Login() {
   const session = useSession();
-  const [{ back = "/" }] = useQueryString();
+  const { back, withBack } = useBack();
   const { draft, bind } = useDraft({ login: "", password: "" });
-  if (session.login) return <Redirect to={/^\/(?![/\\])\S*$/.test(back) ? back : "/"} />;
+  if (session.login) return <Redirect to={back} />;
   const logIn = async () => {
     await write("post", "/v1/session", {}, draft);
     await session.reload();
   };
   return (
     <Page title={t("Log in")} class="narrow">
-      <Form onSubmit={logIn} submit={t("Log in")} class="card">
-        <TextField label={t("Login")} required autocomplete="username" {...bind("login")} />
+      <Form
+        onSubmit={logIn}
+        submit={t("Log in")}
+        class="card"
+        buttons={<a href="/reset">{t("Forgot your password?")}</a>}
+      >
+        <LoginField {...bind("login")} />
         <TextField
           label={t("Password")}
           type="password"
@@ -28,6 +33,9 @@ export default function Login() {
           {...bind("password")}
         />
       </Form>
+      <p>
+        {t("New here?")} <a href={withBack("/register")}>{t("Create an account")}</a>
+      </p>
     </Page>
   );
 }

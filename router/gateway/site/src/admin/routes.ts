@@ -1,3 +1,8 @@
-import type { Route } from "@/app/routing";
+import { route, type Route } from "@/app/routing";
 
-export const adminRoutes: Route[] = [];
+export const adminRoutes: Route[] = [
+  route("/admin", () => import("./accounts"), { login: true }),
+  route("/admin/businesses", () => import("./applications"), { login: true }),
+  route("/admin/problems", () => import("./problems"), { login: true }),
+  route("/admin/cluster", () => import("./cluster"), { login: true }),
+];

@@ -1,4 +1,5 @@
 // The one place that talks to the gateway. A login is a cookie that scripts cannot read, so no token is kept here.
+import { isEmbedded } from "@/app/embedded";
 import { pageGuestKey } from "./guest-key";
 import type { Body, Params, Path, Problem, Result, Verb } from "./types";
 
@@ -50,7 +51,7 @@ async function attempt(url: string, init: RequestInit, options: Options): Promis
   const signal = options.signal ? AbortSignal.any([options.signal, timeout]) : timeout;
   let response: Response, body: Blob;
   try {
-    response = await fetch(url, { ...init, headers, signal });
+    response = await fetch(url, { ...init, headers, signal, credentials: isEmbedded ? "omit" : "same-origin" });
     body = await response.blob();
   } catch {
     options.signal?.throwIfAborted();

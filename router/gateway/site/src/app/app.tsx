@@ -9,8 +9,9 @@ import { preferences } from "@/lib/storage";
 import { ConfirmHost } from "@/ui/dialog";
 import { SelectField } from "@/ui/fields";
 import { ToastHost } from "@/ui/toast";
-import { isEmbedded } from "./embedded";
+import { isEmbedded, isInsideForm } from "./embedded";
 import { Header } from "./header";
+import { Outside } from "./outside";
 import { routes } from "./routes";
 import { Broken, Routes } from "./routing";
 
@@ -38,6 +39,7 @@ function Content() {
   useEffect(() => {
     if (error) reset();
   }, [path]);
+  if (isEmbedded && !isInsideForm(path)) return <Outside />;
   return error ? <Broken /> : <Routes routes={routes} />;
 }
 

@@ -1,6 +1,22 @@
-import type { Route } from "@/app/routing";
+import { route, type Route } from "@/app/routing";
 
-export const ownerRoutes: Route[] = [];
+export const ownerRoutes: Route[] = [
+  route("/business", () => import("./businesses"), { login: true }),
+  route("/setup", () => import("./setup/start")),
+  route("/setup/:id", () => import("./setup/wizard"), { login: true }),
+];
 
 /** Below /staff/PROVIDER. */
-export const ownerStaffRoutes: Route[] = [];
+export const ownerStaffRoutes: Route[] = [
+  route("/settings", () => import("./settings/overview")),
+  route("/settings/details", () => import("./settings/details")),
+  route("/settings/photos", () => import("./photos/photos-page")),
+  route("/settings/hours", () => import("./hours/hours-page")),
+  route("/settings/offers", () => import("./offers/list-page")),
+  route("/settings/offers/:id", () => import("./offers/offer-page")),
+  route("/settings/promotions", () => import("./settings/promotions")),
+  route("/settings/payments", () => import("./settings/payments")),
+  route("/settings/staff", () => import("./settings/staff")),
+  route("/settings/website", () => import("./settings/website")),
+  route("/settings/webhooks", () => import("./settings/webhooks")),
+];

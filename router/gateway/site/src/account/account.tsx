@@ -1,0 +1,118 @@
+import { isRefusal, read, write } from "@/api/client";
+import { useQuery } from "@/api/query";
+import { useSession } from "@/api/session";
+import type { Result, Schemas } from "@/api/types";
+import { download } from "@/lib/download";
+import { language, languages, t } from "@/lib/i18n";
+import { ActionButton, Form } from "@/ui/action";
+import { SelectField, TextField, useDraft } from "@/ui/fields";
+import { Loaded, Page } from "@/ui/page";
+import { InputError } from "@/ui/refusals";
+import { toast } from "@/ui/toast";
+import { NewPasswordField } from "./credentials";
+import { AccountTabs } from "./tabs";
+
+const ADDRESSES_MAX = 8;
+
+function Profile({ stored: { login, profile } }: { stored: Schemas["GetProfileReply"] }) {
+  const { draft, bind } = useDraft({
+    language: language() as string,
+    ...profile,
+    addresses: profile.addresses?.join("\n") ?? "",
+  });
+  const save = async () => {
+    const addresses = draft.addresses.split("\n").flatMap(line => line.trim() || []);
+    if (addresses.length > ADDRESSES_MAX)
+      throw new InputError(t("You can save at most {limit} addresses.", { limit: ADDRESSES_MAX }));
+    await write(
+      "put",
+      "/v1/users/{login}/profile",
+      { login },
+      { profile: { ...draft, name: draft.name || undefined, addresses } },
+    );
+    toast(t("Your details are saved."));
+  };
+  const isNewAddress = (draft.email ?? "") !== (profile.email ?? "");
+  return (
+    <Form onSubmit={save} submit={t("Save my details")} class="card">
+      <h2>{t("Your details")}</h2>
+      <TextField label={t("Name")} maxLength={120} autocomplete="name" {...bind("name")} />
+      <TextField
+        label={t("E-mail")}
+        hint={isNewAddress ? t("For your safety, a new address may get no password links for three days.") : undefined}
+        type="email"
+        maxLength={254}
+        autocomplete="email"
+        {...bind("email")}
+      />
+      <TextField label={t("Telephone")} type="tel" maxLength={40} autocomplete="tel" {...bind("telephone")} />
+      <TextField label={t("Delivery addresses")} hint={t("One on each line.")} rows={2} {...bind("addresses")} />
+      <SelectField
+        label={t("Language of mails")}
+        options={Object.entries({ [draft.language]: draft.language, ...languages })}
+        {...bind("language")}
+      />
+    </Form>
+  );
+}
+
+function Password({ login }: { login: string }) {
+  const session = useSession();
+  const blank = { old_password: "", new_password: "" };
+  const { draft, bind, change } = useDraft(blank);
+  const save = async () => {
+    await write("post", "/v1/password", {}, { login, ...draft }).catch((error: unknown) => {
+      throw isRefusal(error, "BAD_CREDENTIALS") ? new InputError(t("The current password is wrong.")) : error;
+    });
+    await write("post", "/v1/session", {}, { login, password: draft.new_password }); // the change ended every session
+    await session.reload();
+    change(blank);
+    toast(t("Your password is changed."));
+  };
+  return (
+    <Form onSubmit={save} submit={t("Change my password")} class="card">
+      <h2>{t("Password")}</h2>
+      <p class="muted">{t("Changing it logs you out on all other devices.")}</p>
+      <input hidden readOnly autocomplete="username" value={login} />
+      <TextField
+        label={t("Current password")}
+        type="password"
+        required
+        autocomplete="current-password"
+        {...bind("old_password")}
+      />
+      <NewPasswordField label={t("New password")} {...bind("new_password")} />
+    </Form>
+  );
+}
+
+async function exportData(login: string) {
+  const pages: Result<"get", "/v1/me/data">[] = [];
+  do pages.push(await read("/v1/me/data", { page_token: pages.at(-1)?.page_token }));
+  while (pages.at(-1)?.page_token);
+  const data = { rows: pages.flatMap(page => page.rows), invoices: pages.flatMap(page => page.invoices ?? []) };
+  download(new Blob([JSON.stringify(data, null, 2)], { type: "application/json" }), `${login}.json`);
+}
+
+export default function Account() {
+  const login = useSession().login ?? "";
+  const query = useQuery(() => read("/v1/users/{login}/profile", { login }), [login]);
+  return (
+    <Page title={t("Account")} subtitle={login} class="narrow">
+      <AccountTabs />
+      <Loaded query={query}>{stored => <Profile stored={stored} />}</Loaded>
+      <Password login={login} />
+      <div class="card stack">
+        <h2>{t("Your data")}</h2>
+        <p class="muted">
+          {t(
+            "Download your account, bookings, orders, messages and payments. To have them erased, ask the administrator of this site.",
+          )}
+        </p>
+        <div>
+          <ActionButton onClick={() => exportData(login)}>{t("Download my data")}</ActionButton>
+        </div>
+      </div>
+    </Page>
+  );
+}

@@ -1,0 +1,53 @@
+// What the pages for logging in, registering and resetting a password share.
+import { useState } from "preact/hooks";
+import { useQueryString, withQuery } from "@/lib/address";
+import { t } from "@/lib/i18n";
+import { Checkbox, Field, TextField } from "@/ui/fields";
+
+interface Props {
+  value: string;
+  onChange: (value: string) => void;
+}
+
+/** Where to go afterwards, which is never another site, and how to pass that on to the next page. */
+export function useBack() {
+  const [{ back: asked = "" }] = useQueryString();
+  const back = /^\/(?![/\\])\S*$/.test(asked) ? asked : undefined;
+  return { back: back ?? "/", withBack: (path: string) => withQuery(path, { back }) };
+}
+
+export const LoginField = ({ value, onChange, hint }: Props & { hint?: string }) => (
+  <Field label={t("Login")} hint={hint} required>
+    {control => (
+      <input
+        {...control}
+        autocomplete="username"
+        autocapitalize="none"
+        spellcheck={false}
+        minLength={3}
+        maxLength={64}
+        value={value}
+        onInput={event => onChange(event.currentTarget.value)}
+      />
+    )}
+  </Field>
+);
+
+/** It can be shown, so that it need not be typed twice. */
+export function NewPasswordField({ label, ...props }: Props & { label: string }) {
+  const [shown, setShown] = useState(false);
+  return (
+    <div class="stack tight">
+      <TextField
+        label={label}
+        hint={t("Several words in a row are easy to remember and hard to guess.")}
+        type={shown ? "text" : "password"}
+        required
+        maxLength={256}
+        autocomplete="new-password"
+        {...props}
+      />
+      <Checkbox label={t("Show what I type")} value={shown} onChange={setShown} />
+    </div>
+  );
+}

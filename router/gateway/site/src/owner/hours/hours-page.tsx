@@ -1,0 +1,118 @@
+import { write } from "@/api/client";
+import { staffUrl, useProvider } from "@/api/provider";
+import type { Schemas } from "@/api/types";
+import { formatDay, today } from "@/lib/dates";
+import { ActionButton, Form } from "@/ui/action";
+import { NumberField, TextField, useDraft } from "@/ui/fields";
+import { Table } from "@/ui/page";
+import { saveProvider } from "../parts/patch";
+import { FormSection, Rows, Section } from "../parts/section";
+import { SettingsPage } from "../settings/frame";
+import { clockText, minutesOf, PeriodFields, periodsOf, timesOf, WeeklyHours, type Period } from "./weekly";
+
+/** One entry for each range of days, with all its periods. */
+function rangesOf(exceptions: Schemas["OpeningException"][]) {
+  const ranges = new Map<string, { first_day: string; last_day: string; hours: string[] }>();
+  for (const { first_day, last_day = first_day, from_minute, to_minute } of exceptions) {
+    const range = ranges.get(first_day + last_day) ?? { first_day, last_day, hours: [] };
+    const closed = from_minute === undefined || to_minute === undefined;
+    range.hours.push(closed ? "Closed" : `${clockText(from_minute)}–${clockText(to_minute)}`);
+    ranges.set(first_day + last_day, range);
+  }
+  return [...ranges.values()].sort((a, b) => a.first_day.localeCompare(b.first_day));
+}
+
+function SpecialDays() {
+  const { id, opening, zone } = useProvider();
+  const blank = { first: "", last: "", periods: [] as Period[] };
+  const { draft, bind, change } = useDraft(blank);
+  const ranges = rangesOf(opening?.exceptions ?? []);
+  const add = async () => {
+    const hours = draft.periods.length > 0 ? { times: draft.periods.map(minutesOf) } : { closed: true };
+    await write(
+      "post",
+      "/v1/providers/{id}/hours",
+      { id },
+      { first_day: draft.first, last_day: draft.last || undefined, ...hours },
+    );
+    change(blank);
+  };
+  return (
+    <Section
+      title="Closed days and special hours"
+      help="They replace the weekly hours. Existing bookings stay, so check them yourself."
+    >
+      {ranges.length > 0 && (
+        <Table label="Special days">
+          <tbody>
+            {ranges.map(({ first_day, last_day, hours }) => {
+              const days = formatDay(first_day) + (last_day === first_day ? "" : ` to ${formatDay(last_day)}`);
+              const remove = () =>
+                write("post", "/v1/providers/{id}/hours", { id }, { first_day, last_day, usual: true });
+              return (
+                <tr key={days}>
+                  <th scope="row">{days}</th>
+                  <td>{hours.join(", ")}</td>
+                  <td class="owner-actions">
+                    <ActionButton class="small" label={`Remove ${days}`} onClick={remove}>
+                      Remove
+                    </ActionButton>
+                  </td>
+                </tr>
+              );
+            })}
+          </tbody>
+        </Table>
+      )}
+      <Form onSubmit={add} submit={draft.periods.length > 0 ? "Set these hours" : "Close on these days"}>
+        <div class="owner-fields">
+          <TextField label="First day" type="date" required min={today(zone)} {...bind("first")} />
+          <TextField label="Last day" hint="Empty: only one day." type="date" min={draft.first} {...bind("last")} />
+        </div>
+        <Rows
+          noun="special hours"
+          max={4}
+          blank={{ opens: "12:00", closes: "16:00" }}
+          rows={draft.periods}
+          onChange={periods => change({ periods })}
+        >
+          {(period, changePeriod) => <PeriodFields period={period} change={changePeriod} />}
+        </Rows>
+      </Form>
+    </Section>
+  );
+}
+
+export default function HoursPage() {
+  const provider = useProvider();
+  const { id, opening, kind } = provider;
+  const { draft, bind } = useDraft({ periods: periodsOf(opening), last_orders_minutes: opening?.last_orders_minutes });
+  const save = () =>
+    saveProvider(id, { opening: { times: timesOf(draft.periods), last_orders_minutes: draft.last_orders_minutes } });
+  return (
+    <SettingsPage title="Opening hours">
+      {kind !== "restaurant" && (
+        <p class="notice info">
+          These hours limit only what is booked by the half hour or in shorter slots. To stop selling nights, days or
+          whole hours, close the dates under <a href={staffUrl(provider, "/rates")}>Rates</a>.
+        </p>
+      )}
+      <FormSection
+        title="Weekly hours"
+        help={`In the time zone ${provider.zone ?? "UTC"}. Closing can be after midnight. For a break, add a second row.`}
+        onSave={save}
+      >
+        <WeeklyHours {...bind("periods")} />
+        <div class="owner-fields">
+          <NumberField
+            label={kind === "restaurant" ? "Last orders" : "Last start"}
+            hint="Minutes before closing."
+            max={720}
+            {...bind("last_orders_minutes")}
+          />
+        </div>
+      </FormSection>
+      <SpecialDays />
+    </SettingsPage>
+  );
+}

@@ -1,0 +1,56 @@
+// The weekly opening hours.
+import type { Schemas } from "@/api/types";
+import { TextField } from "@/ui/fields";
+import { WeekdaysField, type Weekday } from "../parts/fields";
+import { Rows } from "../parts/section";
+
+const DAY_MINUTES = 1440;
+
+/** As time fields hold it. */
+export interface Period {
+  days?: Weekday[];
+  opens: string;
+  closes: string;
+}
+
+const twoDigits = (number: number) => String(number).padStart(2, "0");
+export const clockText = (minute: number) => `${twoDigits(Math.floor(minute / 60) % 24)}:${twoDigits(minute % 60)}`;
+const minuteOf = (clock: string) => Number(clock.slice(0, 2)) * 60 + Number(clock.slice(3, 5));
+
+/** A closing time that is not after the opening time is on the next day. */
+export function minutesOf({ opens, closes }: Period): Schemas["OpeningPeriod"] {
+  const [from_minute, to] = [minuteOf(opens), minuteOf(closes)];
+  return { from_minute, to_minute: to > from_minute ? to : to + DAY_MINUTES };
+}
+
+export const periodsOf = (opening: Schemas["Opening"] | undefined): Period[] =>
+  (opening?.times ?? []).map(time => ({
+    days: time.days,
+    opens: clockText(time.from_minute),
+    closes: clockText(time.to_minute),
+  }));
+
+export const timesOf = (periods: Period[]) => periods.map(period => ({ days: period.days, ...minutesOf(period) }));
+
+export const PeriodFields = ({ period, change }: { period: Period; change: (changes: Partial<Period>) => void }) => (
+  <>
+    <TextField label="Opens" type="time" required value={period.opens} onChange={opens => change({ opens })} />
+    <TextField label="Closes" type="time" required value={period.closes} onChange={closes => change({ closes })} />
+  </>
+);
+
+export function WeeklyHours({ value = [], onChange }: { value?: Period[]; onChange: (periods: Period[]) => void }) {
+  return (
+    <>
+      {value.length === 0 && <p class="notice">No hours are set, so you are always open.</p>}
+      <Rows<Period> noun="hours" max={21} blank={{ opens: "09:00", closes: "22:00" }} rows={value} onChange={onChange}>
+        {(period, change) => (
+          <>
+            <WeekdaysField value={period.days} onChange={days => change({ days })} />
+            <PeriodFields period={period} change={change} />
+          </>
+        )}
+      </Rows>
+    </>
+  );
+}

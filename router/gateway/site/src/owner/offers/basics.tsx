@@ -1,0 +1,68 @@
+import { useProvider } from "@/api/provider";
+import type { Offer } from "@/api/types";
+import { addDays, dayOf, timeAt } from "@/lib/dates";
+import { CurrencyField } from "@/ui/currency";
+import { MoneyField, NumberField, TextField, useDraft } from "@/ui/fields";
+import { VatField } from "../parts/fields";
+import { pick, saveOffer } from "../parts/patch";
+import { FormSection } from "../parts/section";
+import { hasDates, periodNoun, unitNoun } from "../parts/words";
+
+/** The API's ranges begin and end at a day for nights, and at a time for hours and slots. */
+export const startOfDay = (offer: Offer, day: string, zone: string | undefined) =>
+  offer.bucket_kind === "night" ? day : timeAt(day, "00:00", zone);
+
+function SalePeriod({ offer, from, to }: { offer: Offer; from: string; to: string }) {
+  const { zone } = useProvider();
+  const stored = { first: dayOf(from, zone), last: addDays(dayOf(to, zone), -1) };
+  const { draft, bind } = useDraft({ ...stored, sale_days: offer.sale_days });
+  const save = () =>
+    saveOffer(offer.id, {
+      sale_days: draft.sale_days,
+      from: draft.first === stored.first ? from : startOfDay(offer, draft.first, zone),
+      to: draft.last === stored.last ? to : startOfDay(offer, addDays(draft.last, 1), zone),
+    });
+  return (
+    <FormSection title="Period on sale" onSave={save}>
+      <div class="owner-fields">
+        <NumberField
+          label="Days that guests can book"
+          hint="Counted from today. Empty: up to the last day."
+          min={1}
+          max={3660}
+          {...bind("sale_days")}
+        />
+        <TextField label="First day" type="date" required {...bind("first")} />
+        <TextField label="Last day" type="date" required min={draft.first} {...bind("last")} />
+      </div>
+    </FormSection>
+  );
+}
+
+export function Basics({ offer }: { offer: Offer }) {
+  const { draft, bind } = useDraft(pick(offer, "name", "description", "price_minor", "currency", "tax_rate", "people"));
+  return (
+    <>
+      <FormSection
+        title="Name and price"
+        help="Existing bookings keep the price that they were sold at."
+        onSave={() => saveOffer(offer.id, draft)}
+      >
+        <TextField label="Name" required maxLength={120} {...bind("name")} />
+        <TextField label="Description" rows={3} maxLength={2000} {...bind("description")} />
+        <div class="owner-fields">
+          <MoneyField
+            label={`Price per ${periodNoun(offer)}`}
+            required
+            currency={draft.currency ?? offer.currency}
+            {...bind("price_minor")}
+          />
+          <CurrencyField {...bind("currency")} />
+          <VatField {...bind("tax_rate")} />
+          <NumberField label={`Most guests per ${unitNoun(offer)}`} min={1} max={10000} {...bind("people")} />
+        </div>
+      </FormSection>
+      {hasDates(offer) && offer.from && offer.to && <SalePeriod offer={offer} from={offer.from} to={offer.to} />}
+    </>
+  );
+}

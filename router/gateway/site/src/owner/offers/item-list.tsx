@@ -1,0 +1,82 @@
+// A list inside an offer, such as its extras, whose entries are edited in a dialog.
+import type { ComponentChildren } from "preact";
+import { useState } from "preact/hooks";
+import { ActionButton } from "@/ui/action";
+import { confirm, Dialog } from "@/ui/dialog";
+import { Empty, Table } from "@/ui/page";
+import { Section } from "../parts/section";
+import { capitalised, newCode } from "../parts/words";
+
+interface Coded {
+  code: string;
+  name: string;
+}
+
+export interface EditorProps<Item> {
+  item: Item | undefined;
+  onSave: (values: Omit<Item, "code">) => Promise<void>;
+}
+
+interface Props<Item> {
+  noun: string;
+  help: string;
+  items: Item[];
+  max: number;
+  describe: (item: Item) => string;
+  onChange: (items: Item[]) => Promise<unknown>;
+  children: (props: EditorProps<Item>) => ComponentChildren;
+}
+
+export function ItemList<Item extends Coded>({ noun, help, items, max, describe, onChange, children }: Props<Item>) {
+  const [editing, setEditing] = useState<{ item?: Item } | undefined>(undefined);
+  const onSave = async (values: Omit<Item, "code">) => {
+    const saved = { ...values, code: editing?.item?.code } as Item;
+    saved.code ??= newCode(saved.name, items);
+    const exists = items.some(({ code }) => code === saved.code);
+    await onChange(exists ? items.map(item => (item.code === saved.code ? saved : item)) : [...items, saved]);
+    setEditing(undefined);
+  };
+  const remove = async ({ code, name }: Item) => {
+    const question = { title: `Delete ${name}?`, text: "Existing bookings keep it.", button: `Delete ${noun}` };
+    if (await confirm({ ...question, danger: true })) await onChange(items.filter(item => item.code !== code));
+  };
+  const add =
+    items.length < max ? (
+      <button class="primary" onClick={() => setEditing({})}>
+        New {noun}
+      </button>
+    ) : (
+      <small>You have the most that are possible: {max}.</small>
+    );
+  return (
+    <Section title={`${capitalised(noun)}s`} help={help} action={add}>
+      {items.length === 0 ? (
+        <Empty>No {noun}s yet.</Empty>
+      ) : (
+        <Table label={`List of ${noun}s`}>
+          <tbody>
+            {items.map(item => (
+              <tr key={item.code}>
+                <th scope="row">{item.name}</th>
+                <td>{describe(item)}</td>
+                <td class="owner-actions">
+                  <ActionButton class="small" label={`Edit ${item.name}`} onClick={() => setEditing({ item })}>
+                    Edit
+                  </ActionButton>
+                  <ActionButton class="small danger" label={`Delete ${item.name}`} onClick={() => remove(item)}>
+                    Delete
+                  </ActionButton>
+                </td>
+              </tr>
+            ))}
+          </tbody>
+        </Table>
+      )}
+      {editing && (
+        <Dialog title={editing.item?.name ?? `New ${noun}`} wide onClose={() => setEditing(undefined)}>
+          {children({ item: editing.item, onSave })}
+        </Dialog>
+      )}
+    </Section>
+  );
+}

@@ -1,0 +1,129 @@
+// Prices that depend on the party or on the season.
+import { staffUrl, useProvider } from "@/api/provider";
+import type { Offer, Schemas } from "@/api/types";
+import { addDays, dayOf } from "@/lib/dates";
+import { Checkbox, MoneyField, NumberField, TextField, useDraft } from "@/ui/fields";
+import { WeekdaysField, type Weekday } from "../parts/fields";
+import { pick, saveOffer } from "../parts/patch";
+import { FormSection, Rows } from "../parts/section";
+import { hasDates, periodNoun } from "../parts/words";
+import { startOfDay } from "./basics";
+
+function Occupancy({ offer }: { offer: Offer }) {
+  const { currency, occupancy } = offer;
+  const { draft, bind } = useDraft({
+    used: occupancy !== undefined,
+    ...pick(occupancy, "base_adults", "extra_adult_minor", "single_reduction_minor"),
+    children: (occupancy?.children ?? []) as Partial<Schemas["ChildBand"]>[],
+  });
+  const save = () => {
+    const { used, base_adults = 1, ...amounts } = draft;
+    const children = draft.children.map(({ max_age = 0, price_minor = 0 }) => ({ max_age, price_minor }));
+    children.sort((a, b) => a.max_age - b.max_age);
+    return saveOffer(offer.id, { occupancy: used ? { ...amounts, base_adults, children } : null });
+  };
+  return (
+    <FormSection title="Prices by guests" help={`All amounts are per ${periodNoun(offer)}.`} onSave={save}>
+      <Checkbox label="The price depends on the number of guests" {...bind("used")} />
+      {draft.used && (
+        <>
+          <div class="owner-fields">
+            <NumberField label="Adults included in the price" required min={1} {...bind("base_adults")} />
+            <MoneyField label="Each further adult" currency={currency} {...bind("extra_adult_minor")} />
+            <MoneyField label="Reduction for single use" currency={currency} {...bind("single_reduction_minor")} />
+          </div>
+          <Rows noun="child price" max={6} blank={{}} rows={draft.children} onChange={bind("children").onChange}>
+            {(band, change) => (
+              <>
+                <NumberField
+                  label="Up to age"
+                  required
+                  max={17}
+                  value={band.max_age}
+                  onChange={max_age => change({ max_age })}
+                />
+                <MoneyField
+                  label="Price per child"
+                  required
+                  currency={currency}
+                  value={band.price_minor}
+                  onChange={price_minor => change({ price_minor })}
+                />
+              </>
+            )}
+          </Rows>
+          <small>A child who is older than every age here counts as an adult.</small>
+        </>
+      )}
+    </FormSection>
+  );
+}
+
+interface Season {
+  price_minor?: number;
+  days?: Weekday[];
+  from?: string;
+  to?: string;
+}
+
+function Seasons({ offer }: { offer: Offer }) {
+  const provider = useProvider();
+  const { zone } = provider;
+  const { draft, bind } = useDraft<{ prices: Season[] }>({ prices: offer.prices ?? [] });
+  const save = () =>
+    saveOffer(offer.id, { prices: draft.prices.map(({ price_minor = 0, ...when }) => ({ price_minor, ...when })) });
+  const bound = (day: string, shift: number) => (day ? startOfDay(offer, addDays(day, shift), zone) : undefined);
+  const lastDay = (to: string) =>
+    offer.bucket_kind === "night" ? addDays(to, -1) : dayOf(new Date(Date.parse(to) - 1).toISOString(), zone);
+  const help = (
+    <>
+      Standing prices, such as for weekends or the summer. If several match a day, the last one applies. A price set
+      under <a href={staffUrl(provider, "/rates")}>Rates</a> replaces them all.
+    </>
+  );
+  return (
+    <FormSection title="Weekend and season prices" help={help} onSave={save}>
+      <Rows<Season> noun="price" max={64} blank={{}} rows={draft.prices} onChange={bind("prices").onChange}>
+        {({ price_minor, days, from, to }, change) => (
+          <>
+            <MoneyField
+              label={`Price per ${periodNoun(offer)}`}
+              required
+              currency={offer.currency}
+              value={price_minor}
+              onChange={price_minor => change({ price_minor })}
+            />
+            <DayField
+              label="From (optional)"
+              day={from && dayOf(from, zone)}
+              onChange={day => change({ from: bound(day, 0) })}
+            />
+            <DayField
+              label="Until (optional)"
+              day={to && lastDay(to)}
+              onChange={day => change({ to: bound(day, 1) })}
+            />
+            <WeekdaysField value={days} onChange={days => change({ days })} />
+          </>
+        )}
+      </Rows>
+    </FormSection>
+  );
+}
+
+/** Keeps what is being typed: a year passes through 0002 and 0020 on its way to 2027. */
+function DayField({ label, day = "", onChange }: { label: string; day?: string; onChange: (day: string) => void }) {
+  const { draft, change } = useDraft({ typed: day });
+  const type = (typed: string) => {
+    change({ typed });
+    if (typed === "" || /^2\d{3}-/.test(typed)) onChange(typed);
+  };
+  return <TextField label={label} type="date" min="2000-01-01" max="2999-12-31" value={draft.typed} onChange={type} />;
+}
+
+export const Prices = ({ offer }: { offer: Offer }) => (
+  <>
+    <Occupancy offer={offer} />
+    {hasDates(offer) && <Seasons offer={offer} />}
+  </>
+);

@@ -1,0 +1,134 @@
+import { useProvider } from "@/api/provider";
+import { useQuery } from "@/api/query";
+import { readAll } from "@/api/client";
+import type { Offer } from "@/api/types";
+import { Checkbox, NumberField, SelectField, useDraft } from "@/ui/fields";
+import { ScaledField } from "../parts/fields";
+import { pick, saveOffer } from "../parts/patch";
+import { FormSection } from "../parts/section";
+import { hasDates, periodNoun, unitNoun } from "../parts/words";
+
+const MINUTE_MS = 60_000;
+
+function WhoBooks({ offer }: { offer: Offer }) {
+  const { draft, bind } = useDraft(
+    pick(
+      offer.policy,
+      "guests",
+      "approval",
+      "least_buckets",
+      "max_stay",
+      "min_notice_minutes",
+      "max_notice_days",
+      "overbooking",
+    ),
+  );
+  const period = periodNoun(offer);
+  return (
+    <FormSection
+      title="Booking rules"
+      help="Lengths and notice bind guests, not your staff. An empty field means no limit."
+      onSave={() => saveOffer(offer.id, { policy: draft })}
+    >
+      <Checkbox
+        label="Guests can book without an account"
+        hint="The booking form on your own web site needs this."
+        {...bind("guests")}
+      />
+      <Checkbox label="I approve each booking myself" hint="Guests send a request." {...bind("approval")} />
+      <div class="owner-fields">
+        <NumberField label={`Minimum length (${period}s)`} min={1} max={366} {...bind("least_buckets")} />
+        {hasDates(offer) && (
+          <>
+            <NumberField label={`Maximum length (${period}s)`} min={1} max={366} {...bind("max_stay")} />
+            <ScaledField
+              label="Least notice (hours)"
+              hint={offer.bucket_kind === "night" ? "Before the day of arrival ends: 6 means by 18:00." : undefined}
+              unit={60}
+              {...bind("min_notice_minutes")}
+            />
+            <NumberField label="Most notice (days)" max={3660} {...bind("max_notice_days")} />
+          </>
+        )}
+        <NumberField
+          label="Overbooking"
+          hint={`How many more ${unitNoun(offer)}s you sell than you have. Empty: none.`}
+          {...bind("overbooking")}
+        />
+      </div>
+    </FormSection>
+  );
+}
+
+function Limits({ offer }: { offer: Offer }) {
+  const provider = useProvider().id;
+  const quotas = useQuery(
+    () => readAll("/v1/offers", { provider, kind: "quota" }, page => page.offers ?? []),
+    [provider],
+  );
+  const { draft, bind } = useDraft({
+    quota: offer.quota ?? "",
+    ...pick(
+      offer.policy,
+      "hold_ttl_ms",
+      "answer_ttl_ms",
+      "customer_limit",
+      "guest_units",
+      "guest_daily_units",
+      "guest_percent",
+      "sell_past",
+    ),
+  });
+  const { quota, ...policy } = draft;
+  const others = quotas.data?.filter(({ id }) => id !== offer.id).map(({ id, name }) => [id, name] as const) ?? [];
+  const help = `The defaults suit most businesses. One ${unitNoun(offer)} for one ${periodNoun(offer)} counts as one unit.`;
+  return (
+    <FormSection title="Time limits and abuse" help={help} onSave={() => saveOffer(offer.id, { quota, policy })}>
+      <div class="owner-fields">
+        <ScaledField
+          label="Time to pay (minutes)"
+          hint="How long a hold lasts. Default: 10."
+          unit={MINUTE_MS}
+          {...bind("hold_ttl_ms")}
+        />
+        <ScaledField
+          label="Time to answer (hours)"
+          hint="Default: 24 for a request, 1 for a place from the waiting list."
+          unit={60 * MINUTE_MS}
+          {...bind("answer_ttl_ms")}
+        />
+        <NumberField label="Most units per customer" hint="Default: no limit." {...bind("customer_limit")} />
+        <NumberField
+          label="Most units in a booking without an account"
+          hint="Default: 30."
+          min={1}
+          {...bind("guest_units")}
+        />
+        <NumberField
+          label="Most unpaid units a day without accounts"
+          hint="Default: depends on your size."
+          min={1}
+          {...bind("guest_daily_units")}
+        />
+        <NumberField
+          label="Largest unpaid share without accounts (%)"
+          hint="Default: no limit."
+          min={1}
+          max={100}
+          {...bind("guest_percent")}
+        />
+        {others.length > 0 && (
+          <SelectField label="Shares the stock of" options={[["", "Nothing"], ...others]} {...bind("quota")} />
+        )}
+      </div>
+      {offer.policy?.sell_past && <Checkbox label="Guests can book dates in the past" {...bind("sell_past")} />}
+    </FormSection>
+  );
+}
+
+export const Rules = ({ offer }: { offer: Offer }) => (
+  <>
+    <WhoBooks offer={offer} />
+    <Limits offer={offer} />
+  </>
+);

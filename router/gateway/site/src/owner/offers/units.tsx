@@ -1,0 +1,120 @@
+// An offer's named rooms or courts, and how many of them are sold.
+import { useState } from "preact/hooks";
+import { readAll, write } from "@/api/client";
+import { useProvider } from "@/api/provider";
+import { useQuery } from "@/api/query";
+import type { Offer, Schemas } from "@/api/types";
+import { addDays } from "@/lib/dates";
+import { ActionButton, Form } from "@/ui/action";
+import { confirm, Dialog } from "@/ui/dialog";
+import { NumberField, TextField, useDraft } from "@/ui/fields";
+import { Loaded } from "@/ui/page";
+import { InputError } from "@/ui/refusals";
+import { toast } from "@/ui/toast";
+import { FormSection, Section } from "../parts/section";
+import { capitalised, counted, hasDates, unitNoun } from "../parts/words";
+import { startOfDay } from "./basics";
+import { unitNames } from "./offers";
+
+type Unit = Schemas["Unit"];
+
+function UnitDialog({ unit, noun, onClose }: { unit: Unit; noun: string; onClose: () => void }) {
+  const params = { provider: useProvider().id, unit: unit.name };
+  const { draft, bind } = useDraft({ name: unit.name, area: unit.area ?? "", most: unit.most_people || undefined });
+  const save = async () => {
+    const values = { name: draft.name, area: draft.area, most_people: draft.most ?? 0 };
+    await write("patch", "/v1/providers/{provider}/units/{unit}", params, values);
+    onClose();
+  };
+  const remove = async () => {
+    const text = `Its future bookings move to another ${noun} of this type.`;
+    if (!(await confirm({ title: `Remove ${noun} ${unit.name}?`, text, button: `Remove ${noun}`, danger: true })))
+      return;
+    await write("delete", "/v1/providers/{provider}/units/{unit}", params);
+    onClose();
+  };
+  const removeButton = (
+    <ActionButton class="danger" onClick={remove}>
+      Remove
+    </ActionButton>
+  );
+  return (
+    <Dialog title={`${capitalised(noun)} ${unit.name}`} onClose={onClose}>
+      <Form onSubmit={save} submit="Save" buttons={removeButton}>
+        <TextField label="Number or name" required maxLength={40} {...bind("name")} />
+        <TextField label="Floor or area" maxLength={40} {...bind("area")} />
+        <NumberField label="Most guests" hint="Only if it holds fewer than its type." min={1} {...bind("most")} />
+      </Form>
+    </Dialog>
+  );
+}
+
+function Capacity({ offer }: { offer: Offer }) {
+  const { zone } = useProvider();
+  const { draft, bind } = useDraft<{ capacity?: number; first: string; last: string }>({ first: "", last: "" });
+  const save = () => {
+    const { capacity = 0, first, last } = draft;
+    if (last && !first) throw new InputError("Enter the first day too, or leave both days empty.");
+    const range = first
+      ? { from: startOfDay(offer, first, zone), to: startOfDay(offer, addDays(last || first, 1), zone) }
+      : {};
+    return write("put", "/v1/offers/{id}/capacity", { id: offer.id }, { capacity, ...range });
+  };
+  return (
+    <FormSection
+      title="Number on sale"
+      help={`You normally sell ${counted(offer.capacity, unitNoun(offer))}. Change that for good, or only for some days.`}
+      onSave={save}
+    >
+      <div class="owner-fields">
+        <NumberField label="New number" required {...bind("capacity")} />
+        {hasDates(offer) && <TextField label="First day" hint="Empty: for good." type="date" {...bind("first")} />}
+        {hasDates(offer) && <TextField label="Last day" type="date" min={draft.first} {...bind("last")} />}
+      </div>
+    </FormSection>
+  );
+}
+
+export function Units({ offer }: { offer: Offer }) {
+  const noun = unitNoun(offer);
+  const [editing, setEditing] = useState<Unit | undefined>(undefined);
+  const { draft, bind, change } = useDraft({ names: "", area: "" });
+  const params = { provider: offer.provider, offer: offer.id };
+  const query = useQuery(() => readAll("/v1/providers/{provider}/units", params, page => page.units), [offer.id]);
+  const add = async () => {
+    const units = unitNames(draft.names).map(name => ({ name, area: draft.area || undefined }));
+    const { unassigned } = await write("post", "/v1/offers/{offer}/units", { offer: offer.id }, { units });
+    change({ names: "" });
+    toast(`${counted(units.length, noun)} added.${unassigned ? ` Bookings without a ${noun}: ${unassigned}.` : ""}`);
+  };
+  const help = offer.units
+    ? `Each booking gets one of these ${noun}s. Choose one to rename or remove it.`
+    : `Name your ${noun}s to see them in the plan. Add all of them at once: their number becomes the number on sale.`;
+  return (
+    <>
+      <Section title={`${capitalised(noun)}s`} help={help}>
+        <Loaded query={query}>
+          {units => (
+            <div class="row">
+              {units
+                .filter(unit => !unit.removed)
+                .map(unit => (
+                  <button key={unit.name} onClick={() => setEditing(unit)}>
+                    {unit.name} {unit.area && <small>{unit.area}</small>}
+                  </button>
+                ))}
+            </div>
+          )}
+        </Loaded>
+        <Form onSubmit={add} submit={`Add ${noun}s`}>
+          <div class="owner-fields">
+            <TextField label={`New ${noun}s`} hint="Such as 101-108, 201, Garden." required {...bind("names")} />
+            <TextField label="Their floor or area" maxLength={40} {...bind("area")} />
+          </div>
+        </Form>
+      </Section>
+      <Capacity offer={offer} />
+      {editing && <UnitDialog unit={editing} noun={noun} onClose={() => setEditing(undefined)} />}
+    </>
+  );
+}

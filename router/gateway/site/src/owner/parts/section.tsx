@@ -1,0 +1,112 @@
+// The blocks that settings pages are made of.
+import "./parts.css";
+import type { ComponentChildren } from "preact";
+import { useId } from "preact/hooks";
+import { ActionButton, Form } from "@/ui/action";
+import { Field } from "@/ui/fields";
+import { toast } from "@/ui/toast";
+
+interface Props {
+  title: string;
+  /** One or two sentences that say what the section is for. */
+  help?: ComponentChildren;
+  action?: ComponentChildren;
+  children?: ComponentChildren;
+}
+
+export function Section({ title, help, action, children }: Props) {
+  const heading = useId();
+  return (
+    <section class="card stack owner-section" aria-labelledby={heading}>
+      <div class="row between">
+        <div class="stack tight grow">
+          <h2 id={heading}>{title}</h2>
+          {help && <p class="muted">{help}</p>}
+        </div>
+        {action}
+      </div>
+      {children}
+    </section>
+  );
+}
+
+/** `onSave` returns false if the user decided against saving. */
+export function FormSection({ onSave, children, ...heading }: Props & { onSave: () => unknown }) {
+  const save = async () => {
+    if ((await onSave()) !== false) toast(`${heading.title}: saved.`);
+  };
+  return (
+    <Section {...heading}>
+      <Form onSubmit={save} submit="Save">
+        {children}
+      </Form>
+    </Section>
+  );
+}
+
+/** A text to copy, such as a link or a secret. */
+export function CopyField({
+  label,
+  value,
+  hint,
+  rows = 1,
+}: {
+  label: string;
+  value: string;
+  hint?: string;
+  rows?: number;
+}) {
+  const copy = async (id: string) => {
+    const field = document.getElementById(id);
+    if (field instanceof HTMLTextAreaElement) field.select();
+    if (!isSecureContext) return toast("The text is selected. Copy it with Ctrl+C.");
+    await navigator.clipboard.writeText(value);
+    toast("Copied.");
+  };
+  return (
+    <Field label={label} hint={hint}>
+      {control => (
+        <span class="owner-copy">
+          <textarea {...control} readOnly rows={rows} value={value} />
+          <ActionButton onClick={() => copy(control.id)}>Copy</ActionButton>
+        </span>
+      )}
+    </Field>
+  );
+}
+
+interface RowsProps<Row> {
+  /** What one row is called, in small letters. */
+  noun: string;
+  rows: Row[];
+  onChange: (rows: Row[]) => void;
+  blank: Row;
+  max: number;
+  children: (row: Row, change: (changes: Partial<Row>) => void, index: number) => ComponentChildren;
+}
+
+/** A list inside a form, to which rows can be added. */
+export function Rows<Row>({ noun, rows, onChange, blank, max, children }: RowsProps<Row>) {
+  const change = (index: number) => (changes: Partial<Row>) =>
+    onChange(rows.map((row, at) => (at === index ? { ...row, ...changes } : row)));
+  return (
+    <>
+      {rows.map((row, index) => (
+        // Fields keep typed text, so they start afresh when a removal shifts the rows.
+        <div key={`${rows.length} ${index}`} class="owner-row" role="group" aria-label={`${noun} ${index + 1}`}>
+          {children(row, change(index), index)}
+          <button type="button" class="quiet" onClick={() => onChange(rows.filter((_, at) => at !== index))}>
+            Remove
+          </button>
+        </div>
+      ))}
+      {rows.length < max && (
+        <div>
+          <button type="button" class="small" onClick={() => onChange([...rows, blank])}>
+            Add {noun}
+          </button>
+        </div>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,142 @@
+import { read, write } from "@/api/client";
+import { useProvider } from "@/api/provider";
+import { useQuery } from "@/api/query";
+import { languages } from "@/lib/i18n";
+import { ActionButton } from "@/ui/action";
+import { confirm } from "@/ui/dialog";
+import { NumberField, SelectField, TextField, useDraft } from "@/ui/fields";
+import { ZoneField } from "../parts/fields";
+import { pick, saveProvider } from "../parts/patch";
+import { FormSection } from "../parts/section";
+import { kindOptions } from "../parts/words";
+import { ContactFields, ShortNameField, useContactDraft } from "./contact-fields";
+import { SettingsPage } from "./frame";
+
+function About() {
+  const provider = useProvider();
+  const contact = useContactDraft(provider);
+  const { draft, bind } = useDraft(pick(provider, "name", "kind", "zone", "tax_number"));
+  const save = () => saveProvider(provider.id, { ...contact.draft, ...draft, zone: draft.zone ?? "UTC" });
+  return (
+    <FormSection title="Name and contact" help="Guests see this on your page, in mails and on receipts." onSave={save}>
+      <div class="columns">
+        <TextField label="Name" required maxLength={120} {...bind("name")} />
+        <SelectField label="Kind of business" options={kindOptions} {...bind("kind")} />
+      </div>
+      <ContactFields bind={contact.bind} />
+      <div class="columns">
+        <TextField label="VAT number" maxLength={40} {...bind("tax_number")} />
+        <ZoneField hint="Changing it does not move any booking." {...bind("zone")} />
+      </div>
+    </FormSection>
+  );
+}
+
+function WebAddress() {
+  const { id, short_name: current } = useProvider();
+  const { draft, bind } = useDraft({ short_name: current ?? "" });
+  const names = useQuery(() => read("/v1/providers/{id}/short-names", { id }), [id]).data?.short_names ?? [];
+  const release = async (short_name: string) => {
+    const text = "Links with this name stop working, and any other business can take it.";
+    if (await confirm({ title: `Give up /${short_name}?`, text, button: "Give it up", danger: true }))
+      await write("delete", "/v1/providers/{id}/short-names/{short_name}", { id, short_name });
+  };
+  return (
+    <FormSection
+      title="Web address"
+      help="If you change it, the earlier address keeps leading to you."
+      onSave={() => write("put", "/v1/providers/{id}/short-name", { id }, draft)}
+    >
+      <ShortNameField {...bind("short_name")} />
+      {names
+        .filter(name => name !== current)
+        .map(name => (
+          <div class="row" key={name}>
+            <span>Earlier address: /{name}</span>
+            <ActionButton class="small" label={`Give up /${name}`} onClick={() => release(name)}>
+              Give up
+            </ActionButton>
+          </div>
+        ))}
+    </FormSection>
+  );
+}
+
+const notifications = [
+  ["all", "Every booking, change and request"],
+  ["requests", "Only requests"],
+  ["none", "Nothing"],
+] as const;
+
+function Mail() {
+  const provider = useProvider();
+  const { id, notify = "all", language = "en" } = provider;
+  const { draft, bind } = useDraft({ notify, language, ...pick(provider, "reminder_hours", "mails_per_day") });
+  const options = Object.entries({ [language]: language, ...languages });
+  const help = provider.email
+    ? `Notifications and guests' replies go to ${provider.email}.`
+    : "Enter an e-mail address above to get notifications and guests' replies.";
+  return (
+    <FormSection title="Mail" help={help} onSave={() => saveProvider(id, draft)}>
+      <div class="owner-fields">
+        <SelectField label="Notify me of" options={notifications} {...bind("notify")} />
+        <SelectField
+          label="Language of mails"
+          hint="For you, and for guests who name none."
+          options={options}
+          {...bind("language")}
+        />
+        <NumberField
+          label="Remind guests (hours before)"
+          hint="Default: 24. With 0, never."
+          max={336}
+          {...bind("reminder_hours")}
+        />
+        <NumberField
+          label="Most mails a day to one guest"
+          hint="Default: 10, or 50 with an account."
+          min={1}
+          max={1000}
+          {...bind("mails_per_day")}
+        />
+      </div>
+    </FormSection>
+  );
+}
+
+function Privacy() {
+  const { id, contact_days: stored } = useProvider();
+  const { draft, bind } = useDraft({ days: stored || undefined });
+  const save = async () => {
+    const { days = 0 } = draft;
+    const text = `Names, telephone numbers and e-mail addresses are removed from all bookings and orders that ended more than ${days} days ago. This cannot be undone.`;
+    const sooner = days > 0 && (!stored || days < stored);
+    if (sooner && !(await confirm({ title: "Remove old guest details?", text, button: "Remove them", danger: true })))
+      return false;
+    return saveProvider(id, { contact_days: days });
+  };
+  return (
+    <FormSection title="Guests' privacy" onSave={save}>
+      <div class="owner-fields">
+        <NumberField
+          label="Keep guests' details (days)"
+          hint="After the visit. Empty: for ever."
+          min={1}
+          max={36500}
+          {...bind("days")}
+        />
+      </div>
+    </FormSection>
+  );
+}
+
+export default function DetailsPage() {
+  return (
+    <SettingsPage title="Details">
+      <About />
+      <WebAddress />
+      <Mail />
+      <Privacy />
+    </SettingsPage>
+  );
+}

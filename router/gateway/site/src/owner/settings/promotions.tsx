@@ -1,0 +1,164 @@
+import { useState } from "preact/hooks";
+import { read, write } from "@/api/client";
+import { useProvider } from "@/api/provider";
+import { usePages, useQuery } from "@/api/query";
+import type { Schemas } from "@/api/types";
+import { addDays, dayOf, formatDay, timeAt } from "@/lib/dates";
+import { money } from "@/lib/money";
+import { ActionButton, Form } from "@/ui/action";
+import { likelyCurrency } from "@/ui/currency";
+import { confirm, Dialog } from "@/ui/dialog";
+import { MoneyField, NumberField, SelectField, TextField, useDraft } from "@/ui/fields";
+import { PagedList, Table } from "@/ui/page";
+import { readAnyOffer } from "../offers/offers";
+import { Section } from "../parts/section";
+import { SettingsPage } from "./frame";
+
+type Promotion = Schemas["Promotion"];
+
+/** The days on which guests can enter the code. */
+const daysOf = ({ starts_at, ends_at }: Partial<Promotion>, zone: string | undefined) => ({
+  starts: starts_at ? dayOf(starts_at, zone) : "",
+  ends: ends_at ? dayOf(new Date(Date.parse(ends_at) - 1).toISOString(), zone) : "",
+});
+
+function PromotionDialog({ stored, onClose }: { stored: Partial<Promotion>; onClose: () => void }) {
+  const { id: provider, zone } = useProvider();
+  const offer = useQuery(() => readAnyOffer(provider), [provider]);
+  const currency = stored.discount?.currency ?? offer.data?.currency ?? likelyCurrency();
+  const days = daysOf(stored, zone);
+  const kind: "amount" | "percent" = stored.discount?.amount_minor ? "amount" : "percent";
+  const { code, name, max_uses } = stored;
+  const { draft, bind } = useDraft({ code, name, max_uses, ...stored.discount, ...days, kind });
+  const save = async () => {
+    const { starts, ends, percent, amount_minor } = draft;
+    const size = draft.kind === "percent" ? { percent } : { amount_minor, currency };
+    await write(
+      "put",
+      "/v1/providers/{provider}/promotions/{code}",
+      { provider, code: draft.code?.trim() ?? "" },
+      {
+        name: draft.name || undefined,
+        discount: { ...size, first_day: draft.first_day || undefined, last_day: draft.last_day || undefined },
+        starts_at: starts === days.starts ? stored.starts_at : starts ? timeAt(starts, "00:00", zone) : undefined,
+        ends_at: ends === days.ends ? stored.ends_at : ends ? timeAt(addDays(ends, 1), "00:00", zone) : undefined,
+        max_uses: draft.max_uses,
+        version: stored.version ?? 0,
+      },
+    );
+    onClose();
+  };
+  return (
+    <Dialog title={stored.code ?? "New promotion code"} onClose={onClose}>
+      <Form onSubmit={save} submit="Save code" disabled={offer.loading}>
+        <div class="owner-fields">
+          <TextField
+            label="Code"
+            required
+            disabled={Boolean(stored.code)}
+            minLength={3}
+            maxLength={24}
+            placeholder="SPRING"
+            {...bind("code")}
+          />
+          <TextField label="Name on the bill" maxLength={120} {...bind("name")} />
+          <SelectField<typeof kind>
+            label="Discount"
+            options={[
+              ["percent", "A percentage"],
+              ["amount", "An amount per booking"],
+            ]}
+            {...bind("kind")}
+          />
+          {draft.kind === "percent" ? (
+            <NumberField label="Percent off" required min={1} max={100} {...bind("percent")} />
+          ) : (
+            <MoneyField label="Amount off" required currency={currency} {...bind("amount_minor")} />
+          )}
+          <TextField label="Can be entered from" type="date" {...bind("starts")} />
+          <TextField label="Can be entered until" type="date" min={draft.starts} {...bind("ends")} />
+          <TextField label="For stays from" type="date" {...bind("first_day")} />
+          <TextField label="For stays until" type="date" min={draft.first_day} {...bind("last_day")} />
+          <NumberField label="Most uses" hint="Empty dates and uses mean no limit." {...bind("max_uses")} />
+        </div>
+      </Form>
+    </Dialog>
+  );
+}
+
+const span = (what: string, from?: string, to?: string) =>
+  from || to ? [what, from && `from ${formatDay(from)}`, to && `until ${formatDay(to)}`].filter(Boolean).join(" ") : "";
+
+function Row({ promotion, onEdit }: { promotion: Promotion; onEdit: () => void }) {
+  const { id: provider, zone } = useProvider();
+  const { code, discount, uses, max_uses } = promotion;
+  const { starts, ends } = daysOf(promotion, zone);
+  const limits = [span("Book", starts, ends), span("Stay", discount.first_day, discount.last_day)].filter(Boolean);
+  const remove = async () => {
+    const text = "Bookings that have it keep their discount.";
+    if (await confirm({ title: `Delete ${code}?`, text, button: "Delete code", danger: true }))
+      await write("delete", "/v1/providers/{provider}/promotions/{code}", { provider, code });
+  };
+  return (
+    <tr>
+      <th scope="row">{code}</th>
+      <td>{discount.percent ? `${discount.percent}%` : money(discount.amount_minor ?? 0, discount.currency)}</td>
+      <td>{limits.join("; ") || "Always"}</td>
+      <td class="nowrap">{max_uses === undefined ? uses : `${uses} of ${max_uses}`}</td>
+      <td class="owner-actions">
+        <ActionButton class="small" label={`Edit ${code}`} onClick={onEdit}>
+          Edit
+        </ActionButton>
+        <ActionButton class="small danger" label={`Delete ${code}`} onClick={remove}>
+          Delete
+        </ActionButton>
+      </td>
+    </tr>
+  );
+}
+
+export default function PromotionsPage() {
+  const provider = useProvider().id;
+  const [editing, setEditing] = useState<Partial<Promotion> | undefined>(undefined);
+  const pages = usePages(
+    async page_token => {
+      const page = await read("/v1/providers/{provider}/promotions", { provider, page_token });
+      return { ...page, rows: page.promotions };
+    },
+    [provider],
+  );
+  return (
+    <SettingsPage
+      title="Promotion codes"
+      actions={
+        <button class="primary" onClick={() => setEditing({})}>
+          New code
+        </button>
+      }
+    >
+      <Section title="Your codes" help="Guests enter a code when they book. Codes do not apply to food orders.">
+        <PagedList pages={pages} empty="No promotion codes yet.">
+          {promotions => (
+            <Table label="Codes">
+              <thead>
+                <tr>
+                  <th>Code</th>
+                  <th>Discount</th>
+                  <th>Valid</th>
+                  <th>Used</th>
+                  <th class="owner-actions">Actions</th>
+                </tr>
+              </thead>
+              <tbody>
+                {promotions.map(promotion => (
+                  <Row key={promotion.code} promotion={promotion} onEdit={() => setEditing(promotion)} />
+                ))}
+              </tbody>
+            </Table>
+          )}
+        </PagedList>
+      </Section>
+      {editing && <PromotionDialog stored={editing} onClose={() => setEditing(undefined)} />}
+    </SettingsPage>
+  );
+}

@@ -1,0 +1,154 @@
+import { useState } from "preact/hooks";
+import { readAll, write } from "@/api/client";
+import { useProvider } from "@/api/provider";
+import { useQuery } from "@/api/query";
+import type { Schemas } from "@/api/types";
+import { FailedTasks } from "@/admin/failed-tasks";
+import { ActionButton, Form } from "@/ui/action";
+import { confirm, Dialog } from "@/ui/dialog";
+import { Checkbox, TextField, useDraft } from "@/ui/fields";
+import { Badge, Empty, Loaded, Table } from "@/ui/page";
+import { CopyField, Section } from "../parts/section";
+import { SettingsPage } from "./frame";
+
+type Hook = Schemas["Hook"];
+type Kind = NonNullable<Hook["kinds"]>[number];
+
+const kinds: [Kind, string][] = [
+  ["reservation", "Bookings"],
+  ["order", "Orders"],
+  ["payment", "Payments"],
+  ["offer", "Offers and prices"],
+  ["provider", "Business details"],
+  ["members", "Staff"],
+];
+const kindName = (kind: Kind) => kinds.find(([known]) => known === kind)?.[1] ?? kind;
+
+function NewHook({ onClose, onAdded }: { onClose: () => void; onAdded: (hook: Hook) => void }) {
+  const provider = useProvider().id;
+  const { draft, bind, change } = useDraft<{ url: string; kinds: Kind[] }>({ url: "", kinds: [] });
+  const add = async () =>
+    onAdded(
+      await write(
+        "post",
+        "/v1/hooks",
+        {},
+        { provider, url: draft.url.trim(), kinds: draft.kinds.length > 0 ? draft.kinds : undefined },
+      ),
+    );
+  return (
+    <Dialog title="New webhook" onClose={onClose}>
+      <Form onSubmit={add} submit="Add webhook">
+        <TextField
+          label="URL"
+          type="url"
+          hint="The operator of this site must allow its host."
+          placeholder="https://"
+          required
+          maxLength={500}
+          {...bind("url")}
+        />
+        <fieldset>
+          <legend>Send only these events</legend>
+          {kinds.map(([kind, name]) => (
+            <Checkbox
+              key={kind}
+              label={name}
+              value={draft.kinds.includes(kind)}
+              onChange={on =>
+                change({ kinds: on ? [...draft.kinds, kind] : draft.kinds.filter(other => other !== kind) })
+              }
+            />
+          ))}
+          <small>With none ticked, it gets all events.</small>
+        </fieldset>
+      </Form>
+    </Dialog>
+  );
+}
+
+function HookRow({ hook, onSecret }: { hook: Hook; onSecret: () => void }) {
+  const { id, provider, url } = hook;
+  const remove = async () => {
+    if (await confirm({ title: "Delete this webhook?", text: url, button: "Delete webhook", danger: true }))
+      await write("delete", "/v1/hooks/{id}", { id });
+  };
+  const enable = () => write("post", "/v1/hooks", {}, { id, provider, url, kinds: hook.kinds });
+  return (
+    <tr>
+      <th scope="row" class="user-text">
+        {url} {hook.disabled_at && <Badge tone="warning">Off: it answered “410 Gone”</Badge>}
+      </th>
+      <td>{hook.kinds?.map(kindName).join(", ") ?? "All events"}</td>
+      <td class="owner-actions">
+        {hook.disabled_at && (
+          <ActionButton class="small" label={`Switch on ${url}`} onClick={enable}>
+            Switch on
+          </ActionButton>
+        )}
+        <ActionButton class="small" label={`Secret of ${url}`} onClick={onSecret}>
+          Secret
+        </ActionButton>
+        <ActionButton class="small danger" label={`Delete ${url}`} onClick={remove}>
+          Delete
+        </ActionButton>
+      </td>
+    </tr>
+  );
+}
+
+export default function WebhooksPage() {
+  const provider = useProvider().id;
+  const [dialog, setDialog] = useState<"new" | Hook | undefined>(undefined);
+  const query = useQuery(() => readAll("/v1/hooks", { provider }, page => page.hooks), [provider]);
+  const close = () => setDialog(undefined);
+  const help = (
+    <>
+      A webhook tells another program, such as your accounts, about each change. Its developer finds the format in the{" "}
+      <a href="/docs#events" target="_blank">
+        API reference
+      </a>
+      .
+    </>
+  );
+  return (
+    <SettingsPage
+      title="Webhooks"
+      actions={
+        <button class="primary" onClick={() => setDialog("new")}>
+          New webhook
+        </button>
+      }
+    >
+      <Section title="Your webhooks" help={help}>
+        <Loaded query={query}>
+          {hooks =>
+            hooks.length === 0 ? (
+              <Empty>No webhooks yet.</Empty>
+            ) : (
+              <Table label="List of webhooks">
+                <tbody>
+                  {hooks.map(hook => (
+                    <HookRow key={hook.id} hook={hook} onSecret={() => setDialog(hook)} />
+                  ))}
+                </tbody>
+              </Table>
+            )
+          }
+        </Loaded>
+      </Section>
+      <FailedTasks provider={provider} />
+      {dialog === "new" && <NewHook onClose={close} onAdded={setDialog} />}
+      {typeof dialog === "object" && (
+        <Dialog title="Signing secret" onClose={close}>
+          <CopyField
+            label="Secret"
+            hint={`With it, ${dialog.url} checks that a delivery comes from here.`}
+            rows={2}
+            value={dialog.secret ?? ""}
+          />
+        </Dialog>
+      )}
+    </SettingsPage>
+  );
+}

@@ -1,0 +1,135 @@
+// A restaurant's first dishes. The menu's own editor has options, stock and photos.
+import { read, write } from "@/api/client";
+import { staffUrl, useProvider } from "@/api/provider";
+import { usePages, useQuery } from "@/api/query";
+import type { Schemas } from "@/api/types";
+import { money } from "@/lib/money";
+import { Form } from "@/ui/action";
+import { CurrencyField, likelyCurrency } from "@/ui/currency";
+import { Checkbox, MoneyField, TextField, useDraft } from "@/ui/fields";
+import { PagedList, Table } from "@/ui/page";
+import { readAnyOffer, UNLIMITED } from "../offers/offers";
+import { VatField } from "../parts/fields";
+import { Section } from "../parts/section";
+import { capitalised } from "../parts/words";
+import { Continue, type StepProps } from "./steps";
+
+type Allergen = NonNullable<Schemas["Dish"]["allergens"]>[number];
+const allergens: Allergen[] = [
+  "celery",
+  "gluten",
+  "crustaceans",
+  "eggs",
+  "fish",
+  "lupin",
+  "milk",
+  "molluscs",
+  "mustard",
+  "nuts",
+  "peanuts",
+  "sesame",
+  "soya",
+  "sulphites",
+];
+
+interface Draft {
+  name: string;
+  section: string;
+  price_minor?: number;
+  tax_rate?: number;
+  currency?: string;
+  /** Undefined: not stated. */
+  allergens?: Allergen[];
+  added: number;
+}
+
+function NewDish() {
+  const provider = useProvider().id;
+  const like = useQuery(() => readAnyOffer(provider), [provider]);
+  const { draft, bind, change } = useDraft<Draft>({ name: "", section: "Mains", added: 0 });
+  const currency = like.data?.currency ?? draft.currency ?? likelyCurrency();
+  const add = async () => {
+    const { name, section, price_minor = 0, tax_rate } = draft;
+    const dish = { section: section || undefined, allergens: draft.allergens };
+    await write(
+      "post",
+      "/v1/offers",
+      {},
+      { provider, kind: "dish", capacity: UNLIMITED, name, price_minor, currency, tax_rate, dish, policy: { guests: true } },
+    );
+    change({ name: "", price_minor: undefined, allergens: undefined, added: draft.added + 1 });
+  };
+  const toggle = (allergen: Allergen, on: boolean) => {
+    const next = allergens.filter(one => (one === allergen ? on : draft.allergens?.includes(one)));
+    change({ allergens: next.length > 0 ? next : undefined });
+  };
+  return (
+    <Form onSubmit={add} submit="Add dish" disabled={like.loading}>
+      <div class="owner-fields" key={draft.added}>
+        <TextField label="Dish" required maxLength={120} placeholder="Fish and chips" {...bind("name")} />
+        <TextField label="Section of the menu" maxLength={120} {...bind("section")} />
+        <MoneyField label="Price" required currency={currency} {...bind("price_minor")} />
+        {!like.loading && !like.data && <CurrencyField value={currency} onChange={currency => change({ currency })} />}
+        <VatField {...bind("tax_rate")} />
+      </div>
+      <fieldset>
+        <legend>Allergens</legend>
+        <div class="columns setup-allergens">
+          <Checkbox
+            label="None of these"
+            value={draft.allergens?.length === 0}
+            onChange={on => change({ allergens: on ? [] : undefined })}
+          />
+          {allergens.map(allergen => (
+            <Checkbox
+              key={allergen}
+              label={capitalised(allergen)}
+              value={draft.allergens?.includes(allergen)}
+              onChange={on => toggle(allergen, on)}
+            />
+          ))}
+        </div>
+      </fieldset>
+    </Form>
+  );
+}
+
+export function MenuStep({ onNext }: StepProps) {
+  const provider = useProvider();
+  const pages = usePages(
+    async page_token => {
+      const page = await read("/v1/offers", { provider: provider.id, kind: "dish", page_size: 20, page_token });
+      return { ...page, rows: page.offers ?? [] };
+    },
+    [provider.id],
+  );
+  const help = (
+    <>
+      Add dishes if guests should order online. For a long menu,{" "}
+      <a href={staffUrl(provider, "/settings/import")}>import a spreadsheet</a>.
+    </>
+  );
+  return (
+    <>
+      <Section title="What is on the menu?" help={help}>
+        <PagedList pages={pages} empty="No dishes yet.">
+          {dishes => (
+            <Table label="Dishes">
+              <tbody>
+                {dishes.map(({ id, name, dish, price_minor, currency }) => (
+                  <tr key={id}>
+                    <th scope="row">{name}</th>
+                    <td>{dish?.section}</td>
+                    <td class="number">{money(price_minor, currency)}</td>
+                  </tr>
+                ))}
+              </tbody>
+            </Table>
+          )}
+        </PagedList>
+        <NewDish />
+      </Section>
+      <Continue done={Boolean(pages.data?.length)} onNext={onNext} />
+    </>
+  );
+}

@@ -1,0 +1,81 @@
+// The guided setup of a new business. Each step is saved at once, so the owner can leave and come back.
+import "./setup.css";
+import type { ComponentType } from "preact";
+import { ProviderContext, readProvider } from "@/api/provider";
+import { useQuery } from "@/api/query";
+import { readRole } from "@/api/role";
+import { useSession } from "@/api/session";
+import type { Provider } from "@/api/types";
+import type { PageProps } from "@/app/routing";
+import { useQueryString } from "@/lib/address";
+import { Loaded, NotFound, Page } from "@/ui/page";
+import { MenuStep } from "./menu-step";
+import { DetailsStep, DoneStep, HoursStep, OffersStep, PhotosStep, type StepProps } from "./steps";
+
+type Step = [name: string, text: string, content: ComponentType<StepProps>, shown?: boolean];
+
+function stepsOf({ kind }: Provider): Step[] {
+  const restaurant = kind === "restaurant";
+  const steps: Step[] = [
+    ["details", "Details", DetailsStep],
+    ["hours", "Hours", HoursStep, restaurant || kind === "sports_club" || kind === "conference_hall"],
+    ["offers", restaurant ? "Tables" : kind === "hotel" ? "Rooms" : "Offers", OffersStep],
+    ["menu", "Menu", MenuStep, restaurant],
+    ["photos", "Photos", PhotosStep],
+    ["done", "Done", DoneStep],
+  ];
+  return steps.filter(([, , , shown = true]) => shown);
+}
+
+function Steps({ provider }: { provider: Provider }) {
+  const [{ step }, change] = useQueryString();
+  const steps = stepsOf(provider);
+  const current = Math.max(
+    0,
+    steps.findIndex(([name]) => name === step),
+  );
+  const Content = steps[current]?.[2] ?? DetailsStep;
+  const next = () => {
+    change({ step: steps[current + 1]?.[0] }, true);
+    scrollTo(0, 0);
+  };
+  return (
+    <Page
+      title={`Set up ${provider.name}`}
+      subtitle={`Step ${current + 1} of ${steps.length}. You can change everything later.`}
+      class="setup"
+    >
+      <nav aria-label="Steps">
+        <ol class="plain-list setup-steps">
+          {steps.map(([name, text], index) => (
+            <li key={name}>
+              <a
+                href={`/setup/${provider.id}?step=${name}`}
+                class={index <= current ? "reached" : undefined}
+                aria-current={index === current ? "step" : undefined}
+              >
+                {text}
+              </a>
+            </li>
+          ))}
+        </ol>
+      </nav>
+      <ProviderContext.Provider value={provider}>
+        <Content onNext={next} />
+      </ProviderContext.Provider>
+    </Page>
+  );
+}
+
+export default function Wizard({ id }: PageProps<"id">) {
+  const session = useSession();
+  const query = useQuery(async () => {
+    const provider = await readProvider(id);
+    return { provider, role: await readRole(provider.id, session) };
+  }, [id]);
+  return (
+    <Loaded query={query}>
+      {({ provider, role }) => (role === "owner" ? <Steps provider={provider} /> : <NotFound />)}
+    </Loaded>
+  );
+}
