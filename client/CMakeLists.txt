@@ -10,7 +10,7 @@ if(NOT COMMAND maitred_room)
   return()
 endif()
 
-foreach(room src cli examples)
+foreach(room src import cli examples)
   if(EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/${room}/CMakeLists.txt)
     add_subdirectory(${room})
   endif()

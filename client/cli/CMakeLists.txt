@@ -7,11 +7,12 @@ maitred_folder(cli formats formats zone generated runtime PkgConfig::JANSSON)
 maitred_folder(cli base maitre generated runtime PkgConfig::JANSSON)
 maitred_folder(cli output cli_base cli_formats)
 maitred_folder(cli arguments cli_output)
-maitred_folder(cli tables cli_arguments ${CSV_LIBRARY})
+maitred_folder(cli tables cli_arguments import_sheet ${CSV_LIBRARY})
 maitred_folder(cli connection cli_output PkgConfig::LIBSODIUM PkgConfig::LIBZMQ)
 maitred_folder(cli names cli_connection)
 maitred_folder(cli requests cli_names cli_arguments)
-maitred_folder(cli catalog cli_requests cli_tables)
+maitred_folder(cli catalog cli_requests)
+maitred_folder(cli imports cli_connection cli_arguments import_plan)
 maitred_folder(cli bookings cli_requests)
 maitred_folder(cli units cli_requests)
 maitred_folder(cli calendars cli_requests)
@@ -29,7 +30,7 @@ file(GLOB sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/commands/*.c)
 add_executable(maitre-cli ${sources})
 set_target_properties(maitre-cli PROPERTIES OUTPUT_NAME maitre RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR})
 target_link_libraries(maitre-cli PRIVATE
-  cli_catalog cli_bookings cli_units cli_calendars cli_payments cli_accounting cli_accounts cli_messages
+  cli_catalog cli_imports cli_bookings cli_units cli_calendars cli_payments cli_accounting cli_accounts cli_messages
   cli_backup cli_demo cli_bench cli_replay)
 
 include(GNUInstallDirs)

@@ -203,7 +203,7 @@ static void make_room (struct gateway *gateway)
         gateway->options.body_max + 4 * ARENA_ALIGNMENT; /* bytes that were written in hex or base64 */
     gateway->room = malloc (gateway->room_size);
     gateway->kinds = kinds_new ();
-    if (gateway->room == NULL || gateway->kinds == NULL || !limits_open (gateway))
+    if (gateway->room == NULL || gateway->kinds == NULL || !limits_open (gateway) || !imports_init (gateway))
         program_fail ("there is", "no memory");
 }
 
@@ -263,7 +263,8 @@ static void run (struct gateway *gateway, int signals)
 {
     const union MHD_DaemonInfo *info = MHD_get_daemon_info (gateway->daemon, MHD_DAEMON_INFO_EPOLL_FD);
     struct pollfd polled[] = {{.fd = info->epoll_fd, .events = POLLIN},
-        {.fd = maitre_fd (gateway->client), .events = POLLIN}, {.fd = signals, .events = POLLIN}};
+        {.fd = maitre_fd (gateway->client), .events = POLLIN}, {.fd = signals, .events = POLLIN},
+        {.fd = gateway->imports_fd, .events = POLLIN}};
     uint64_t swept_us = 0, drain_us = 0, wake_us = UINT64_MAX;
     while (!gateway->draining || (gateway->exchanges > 0 && gateway_now_us () < drain_us)) {
         MHD_UNSIGNED_LONG_LONG timeout = SWEEP_MS;
@@ -272,7 +273,9 @@ static void run (struct gateway *gateway, int signals)
         uint64_t now_us = gateway_now_us ();
         if (wake_us < now_us + timeout * 1000)
             timeout = wake_us > now_us ? (wake_us - now_us + 999) / 1000 : 0;
-        poll (polled, 3, (int) timeout);
+        poll (polled, 4, (int) timeout);
+        if (polled[3].revents != 0)
+            imports_collect (gateway);
         if (polled[2].revents != 0)
             take_signal (gateway, signals);
         if (gateway->draining && drain_us == 0)
@@ -321,6 +324,7 @@ int main (int argc, char **argv)
     write_pid (options->pid_file);
     fprintf (stderr, "maitre-gateway: listens on %s port %u\n", options->host, options->port);
     run (&gateway, signals);
+    imports_close (&gateway);
     maitre_destroy (&gateway.client); /* answers what is still under way */
     MHD_run (gateway.daemon);
     http_close (&gateway);

@@ -3,7 +3,7 @@
 #include <stdlib.h>
 
 #include "client/cli/formats/word_set.h"
-#include "client/cli/requests/choices.h"
+#include "client/cli/formats/options_text.h"
 #include "schemas/generated/menu.h"
 
 static void write_text (FILE *out, struct bytes text)
@@ -15,7 +15,7 @@ void show_menu_options (FILE *out, const struct offer_option *options, size_t co
 {
     char code[4];
     snprintf (code, sizeof code, "%.*s", (int) currency.len, (const char *) currency.data);
-    choices_write (out, options, count, code);
+    options_text_write (out, options, count, code);
 }
 
 static void print_pieces (struct text_pieces *pieces)

@@ -2,11 +2,11 @@
  */
 #include "client/cli/accounts/accounts.h"
 #include "client/cli/bookings/bookings.h"
-#include "client/cli/catalog/import.h"
 #include "client/cli/catalog/members.h"
 #include "client/cli/catalog/photos.h"
 #include "client/cli/cluster/cluster.h"
 #include "client/cli/commands/cli_verbs.h"
+#include "client/cli/imports/imports.h"
 #include "client/cli/messages/message.h"
 
 /* words: fields in order; the last may end in "..." (all that follow). make: the id that is made when it is not given,
@@ -124,8 +124,8 @@ const struct verb verbs[] = {
         "maitre catalog add-members Seaview ann:staff bob:kitchen"},
     {"catalog", "remove-member", METHOD_NUMBER_CATALOG_REMOVE_MEMBER, "provider login", NULL,
         "remove a member, with immediate effect", "maitre catalog remove-member Seaview bob"},
-    {"catalog", "import", 0, "", NULL, "create and update offers from a CSV file",
-        "maitre catalog import rooms.csv --provider Seaview", cli_import},
+    {"catalog", "import", 0, "", NULL, "create and update offers from a spreadsheet",
+        "maitre catalog import rooms.csv --provider Seaview", imports_offers},
     {"catalog", "get", METHOD_NUMBER_CATALOG_GET, "id", NULL, "show a provider or an offer",
         "maitre catalog get Double"},
     {"catalog", "list", METHOD_NUMBER_CATALOG_LIST, "", NULL, "list offers or providers",
@@ -253,6 +253,8 @@ const struct verb verbs[] = {
         "maitre reserve update 'Ann Daly' --telephone '01632 960001'"},
     {"reserve", "get", METHOD_NUMBER_RESERVE_GET, "reservation", NULL, "show a reservation with its history",
         "maitre reserve get 'Ann Daly'"},
+    {"reserve", "import", 0, "", NULL, "bring in existing bookings from a spreadsheet",
+        "maitre reserve import bookings.csv --provider Seaview", imports_bookings},
     {"reserve", "list", METHOD_NUMBER_RESERVE_LIST, "", NULL, "list your reservations, a customer's or a provider's",
         "maitre reserve list --provider Seaview --state confirmed --all"},
 

@@ -273,6 +273,10 @@ static void add_offer (struct grid *grid, struct directory *directory, const str
     else
         grid_add (grid, "");
     show_menu_add_cells (grid, row);
+    if (row->has_tax_rate)
+        grid_addf (grid, "%g%%", (double) row->tax_rate / 100);
+    else
+        grid_add (grid, "");
 }
 
 static void add_avail (struct grid *grid, struct directory *directory, const struct avail_row *row)
@@ -339,7 +343,7 @@ static const char *const order_titles[] = {"ordered", "provider", "what", "units
     "state", "guest", "note", "address", "id", "number", "due", "handover", "table", "allergens"};
 static const char *const offer_titles[] = {"provider", "offer", "kind", "by", "price", "currency", "units", "from",
     "to", "cancel before", "cancel fee", "state", "description", "at least", "prices", "people", "section", "position",
-    "allergens", "daily stock", "options"};
+    "allergens", "daily stock", "options", "vat"};
 static const char *const avail_titles[] = {"what", "date", "free", "total", "held", "booked"};
 
 /* Lists that have a form of their own. */

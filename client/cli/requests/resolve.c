@@ -10,6 +10,7 @@
 #include "client/cli/formats/text.h"
 #include "client/cli/output/output.h"
 #include "client/cli/requests/booking_find.h"
+#include "client/cli/formats/options_text.h"
 #include "client/cli/requests/choices.h"
 #include "client/cli/requests/order_words.h"
 #include "client/cli/requests/resolve.h"
@@ -282,8 +283,8 @@ static int resolve_options (json_t *request)
 {
     const char *text = json_string_value (json_object_get (request, "options"));
     const char *currency = json_string_value (json_object_get (request, "currency"));
-    char why[CHOICES_WHY_SIZE];
-    json_t *options = text != NULL ? choices_read (text, currency != NULL ? currency : "", why) : NULL;
+    char why[OPTIONS_TEXT_WHY_SIZE];
+    json_t *options = text != NULL ? options_text_read (text, currency != NULL ? currency : "", why) : NULL;
     if (options != NULL)
         json_object_set_new (request, "options", options);
     return text == NULL || options != NULL ? CLI_OK : cli_complain (CLI_USAGE, "options: %s", why);

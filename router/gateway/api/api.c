@@ -270,6 +270,10 @@ void api_go_on (struct exchange *exchange)
 {
     const char *key = exchange_header (exchange, "Idempotency-Key");
     static const char none[] = "00000000000000000000000000000000";
+    if (imports_owns (exchange)) {
+        imports_go_on (exchange);
+        return;
+    }
     if (!limits_admit_token (exchange) || !route_input (exchange) || !related_input (exchange) ||
         !paging_input (exchange) || !collect_input (exchange))
         return;
@@ -295,7 +299,8 @@ void api_begin (struct exchange *exchange)
 {
     exchange->context = (struct fields_context){.kinds = exchange->gateway->kinds};
     trace_take (exchange);
-    if (!limits_admit_address (exchange) || session_route (exchange) || !route_find (exchange))
+    if (!limits_admit_address (exchange) || session_route (exchange) ||
+        !(imports_owns (exchange) ? imports_route (exchange) : route_find (exchange)))
         return;
     /* Shared caches keep photos, so their responses must neither depend on a login nor renew its cookie. */
     if (exchange->method->number == METHOD_NUMBER_PHOTO_READ || session_open (exchange))

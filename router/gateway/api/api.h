@@ -9,6 +9,8 @@
 
 /* Finds the route of verb and path, and says so if there is none. The path's fields go into exchange->input. */
 bool route_find (struct exchange *exchange);
+/* Answers a request whose path takes only the `allowed` verbs. */
+void route_refuse_verb (struct exchange *exchange, const char *allowed);
 /* Adds query, body and headers to exchange->input; answers what is wrong. */
 bool route_input (struct exchange *exchange);
 
@@ -74,6 +76,21 @@ void photos_refuse_busy (struct exchange *exchange);
 bool photos_take_file (struct exchange *exchange);
 /* True: the reply begins an upload or a download, which is answered or under way. */
 bool photos_answered (struct exchange *exchange, const struct maitre_reply *reply);
+
+/* ---- imports.c */
+
+/* False if there is no descriptor for gateway->imports_fd. */
+bool imports_init (struct gateway *gateway);
+/* Stops the imports that are under way, and answers them. */
+void imports_close (struct gateway *gateway);
+/* Whether the request is an import, whose body has its own size limit. */
+bool imports_owns (const struct exchange *exchange);
+/* In place of route_find. */
+bool imports_route (struct exchange *exchange);
+/* The caller is known: checks their rights, then starts the import. */
+void imports_go_on (struct exchange *exchange);
+/* Answers the imports that have ended. */
+void imports_collect (struct gateway *gateway);
 
 /* ---- collect.c */
 

@@ -30,7 +30,7 @@ static void refuse_unavailable (struct exchange *exchange, const char *message)
 
 void photos_refuse_busy (struct exchange *exchange)
 {
-    refuse_unavailable (exchange, "this gateway is transferring too many photos at once; try again");
+    refuse_unavailable (exchange, "this gateway is transferring too many files at once; try again");
 }
 
 static bool decode (

@@ -44,7 +44,7 @@ static void take_path (struct exchange *exchange)
 }
 
 /* 405 names what the path takes; OPTIONS asks for no more than that (and a browser, whether another site's script may). */
-static void refuse_verb (struct exchange *exchange, const char *allowed)
+void route_refuse_verb (struct exchange *exchange, const char *allowed)
 {
     if (strcmp (exchange->verb, "OPTIONS") == 0) {
         answer_bytes (exchange, MHD_HTTP_NO_CONTENT, "text/plain", "", 0);
@@ -95,7 +95,7 @@ bool route_find (struct exchange *exchange)
         problem_answer (exchange, MHD_HTTP_NOT_FOUND, "NO_ROUTE", NULL,
             "there is nothing at this path; /docs and /openapi.json say what there is");
     else if (exchange->route == NULL)
-        refuse_verb (exchange, allowed);
+        route_refuse_verb (exchange, allowed);
     if (exchange->route == NULL)
         return false;
     exchange->method = method_by_number (exchange->route->method);

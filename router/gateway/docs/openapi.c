@@ -368,6 +368,7 @@ json_t *openapi_document (void)
         "Bookings and orders: nothing is sold twice, and nothing acknowledged is lost.", "servers", "url", "/",
         "security", "bearer", "paths", paths, "components", parts);
     openapi_add_conventions (responses_complete (document));
+    openapi_add_imports (document);
     return document;
 }
 

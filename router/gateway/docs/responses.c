@@ -125,6 +125,13 @@ void responses_add (json_t *operation, const struct web_route *route, json_t *sc
         describe_feed (operation);
 }
 
+void responses_add_plain (json_t *operation, json_t *schema)
+{
+    json_t *responses = json_pack ("{s:o}", "200", response ("Success.", ON_SUCCESS, "application/json", schema));
+    add_problems (responses, false);
+    json_object_set_new (operation, "responses", responses);
+}
+
 /* A list is also served as CSV, at its path with ".csv" appended. */
 static void add_csv (json_t *paths, const struct web_route *route)
 {

@@ -30,6 +30,7 @@
 #define NOT_COUNTED (-1)
 
 struct connection;
+struct import_task;
 struct photo_file;
 struct session;
 struct upload_sender;
@@ -91,6 +92,8 @@ struct gateway {
     uint32_t streaming;
     struct photo_file *photos; /* api/photo_cache.h; the one used last is first */
     struct photo_file *photos_loading;
+    struct import_task *imports;          /* api/imports.c: under way */
+    int imports_fd;                       /* readable when one of them has ended */
     struct upload_sender *upload_senders; /* server/uploads.c */
     size_t photo_bytes;                   /* of all photo files in memory */
     size_t upload_bytes;                  /* of all bodies of photo uploads */

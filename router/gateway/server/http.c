@@ -8,6 +8,7 @@
 #include <string.h>
 #include <sys/socket.h>
 
+#include "client/import/sheet/sheet.h"
 #include "router/gateway/api/api.h"
 #include "router/gateway/api/once.h"
 #include "router/gateway/api/photo_cache.h"
@@ -184,8 +185,15 @@ static bool is_ours (const struct exchange *exchange)
     return false;
 }
 
+static bool is_upload (const struct exchange *exchange)
+{
+    return photos_is_upload (exchange) || imports_owns (exchange);
+}
+
 static size_t body_max (const struct exchange *exchange)
 {
+    if (imports_owns (exchange))
+        return SHEET_FILE_BYTES_MAX;
     return photos_is_upload (exchange) ? PICTURE_BYTES_MAX : exchange->gateway->options.body_max;
 }
 
@@ -195,8 +203,8 @@ static void refuse_large (struct exchange *exchange)
     if (photos_is_upload (exchange))
         photos_refuse (exchange, PICTURE_TOO_MANY_BYTES);
     else
-        problem_answer (exchange, MHD_HTTP_CONTENT_TOO_LARGE, "TOO_LARGE", NULL, "a body has at most %u bytes here",
-            exchange->gateway->options.body_max);
+        problem_answer (exchange, MHD_HTTP_CONTENT_TOO_LARGE, "TOO_LARGE", NULL, "a body has at most %zu bytes here",
+            body_max (exchange));
 }
 
 /* What can be said before the body has come. */
@@ -222,7 +230,7 @@ static bool take_chunk (struct exchange *exchange, const char *data, size_t len)
         uploads_release (exchange);
         return true;
     }
-    if (photos_is_upload (exchange) && !uploads_reserve (exchange, len))
+    if (is_upload (exchange) && !uploads_reserve (exchange, len))
         return true;
     char *grown = realloc (exchange->body, exchange->body_len + len);
     if (grown == NULL)
@@ -260,7 +268,7 @@ static enum MHD_Result handle (void *user, struct MHD_Connection *connection, co
         *context = exchange = exchange_new (user, connection, url, method);
         if (exchange == NULL)
             return MHD_NO;
-        give_time (connection, photos_is_upload (exchange) ? UPLOAD_S : BODY_S);
+        give_time (connection, is_upload (exchange) ? UPLOAD_S : BODY_S);
         judge (exchange);
         return exchange->response != NULL ? give (exchange) : MHD_YES;
     }

@@ -1,0 +1,311 @@
+#include "client/import/cells/amount.h"
+
+#include <ctype.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <strings.h>
+
+#include "client/cli/formats/text.h"
+#include "client/import/cells/words.h"
+#include "schemas/runtime/currency.h"
+
+#define TEXT_SIZE 96
+#define DIGITS "0123456789"
+#define TAX_RATE_PLAUSIBLE_MAX 3000
+
+/* ISO 4217 */
+static const char codes[] =
+    "AED AFN ALL AMD ANG AOA ARS AUD AWG AZN BAM BBD BDT BGN BHD BIF BMD BND BOB BRL BSD BTN BWP BYN BZD CAD CDF CHF "
+    "CLP CNY COP CRC CUP CVE CZK DJF DKK DOP DZD EGP ERN ETB EUR FJD FKP GBP GEL GHS GIP GMD GNF GTQ GYD HKD HNL HTG "
+    "HUF IDR ILS INR IQD IRR ISK JMD JOD JPY KES KGS KHR KMF KPW KRW KWD KYD KZT LAK LBP LKR LRD LSL LYD MAD MDL MGA "
+    "MKD MMK MNT MOP MRU MUR MVR MWK MXN MYR MZN NAD NGN NIO NOK NPR NZD OMR PAB PEN PGK PHP PKR PLN PYG QAR RON RSD "
+    "RUB RWF SAR SBD SCR SDG SEK SGD SHP SLE SOS SRD SSP STN SYP SZL THB TJS TMT TND TOP TRY TTD TWD TZS UAH UGX USD "
+    "UYU UZS VES VND VUV WST XAF XCD XCG XOF XPF YER ZAR ZMW ZWG";
+
+/* Signs are compared in small letters and without a closing full stop. */
+static const struct {
+    const char *signs, *codes;
+} signs[] = {
+    {"€ euro euros eura ευρώ", "EUR"},
+    {"£", "GBP"},
+    {"$ dollar dollars", "USD CAD AUD NZD SGD HKD MXN ARS CLP COP UYU TWD BRL DOP JMD TTD BBD BSD BZD FJD NAD XCD"},
+    {"peso pesos", "MXN ARS CLP COP UYU DOP PHP"},
+    {"us$ $us u$s", "USD"},
+    {"c$ ca$", "CAD NIO"},
+    {"a$ au$", "AUD"},
+    {"nz$", "NZD"},
+    {"s$", "SGD"},
+    {"hk$", "HKD"},
+    {"nt$", "TWD"},
+    {"mx$", "MXN"},
+    {"r$ reais", "BRL"},
+    {"¥ ￥", "JPY CNY"},
+    {"円 yen", "JPY"},
+    {"元 yuan rmb", "CNY TWD"},
+    {"₩ 원 won", "KRW"},
+    {"zł zl złotych", "PLN"},
+    {"kč kc", "CZK"},
+    {"ft forint", "HUF"},
+    {"lei leu", "RON MDL"},
+    {"лв lv", "BGN"},
+    {"kr kroner kronor", "SEK NOK DKK ISK"},
+    {"dkr", "DKK"},
+    {"nkr", "NOK"},
+    {"skr", "SEK"},
+    {"fr sfr franken", "CHF XOF XAF XPF"},
+    {"fcfa cfa", "XOF XAF"},
+    {"₺ tl", "TRY"},
+    {"₽ руб р", "RUB BYN"},
+    {"₴ грн", "UAH"},
+    {"din дин", "RSD"},
+    {"km", "BAM"},
+    {"ден", "MKD"},
+    {"lek lekë", "ALL"},
+    {"₾", "GEL"},
+    {"֏", "AMD"},
+    {"₼", "AZN"},
+    {"₸", "KZT"},
+    {"₪ nis", "ILS"},
+    {"₹", "INR"},
+    {"rs ₨ rupees", "INR PKR LKR NPR MUR"},
+    {"৳ tk taka", "BDT"},
+    {"rp", "IDR"},
+    {"rm", "MYR"},
+    {"₱", "PHP"},
+    {"฿ baht บาท", "THB"},
+    {"₫ đ vnđ đồng", "VND"},
+    {"₦", "NGN"},
+    {"₵ gh₵", "GHS"},
+    {"ksh", "KES"},
+    {"r rand", "ZAR"},
+    {"dh dhs", "MAD AED"},
+    {"dt", "TND"},
+    {"s/", "PEN"},
+    {"₡", "CRC"},
+    {"₲ gs", "PYG"},
+    {"bs", "BOB VES"},
+};
+
+/* What a price is for anyway. */
+static const char per_words[] = "per pro par por a al la the je za na pr p de";
+static const char unit_words[] =
+    "night nights nightly nacht ubernachtung nuit nuitee noche notte noite noc natt nat yo ej noapte gece dem malam "
+    "ночь сутки νυχτα βραδυ n pn day tag jour dia giorno doba dobe diaria room zimmer chambre each ea piece pc stk "
+    "stuck portion plate serving hour h hr stunde heure hora ora";
+
+bool amount_currency_is (const char *text, struct amount *amount)
+{
+    char *sign = text_fold (text);
+    size_t len = strlen (sign);
+    if (len > 1 && sign[len - 1] == '.')
+        len--;
+    const char *found = NULL;
+    size_t found_len = 3;
+    for (size_t i = 0; i < sizeof signs / sizeof *signs && found == NULL; i++)
+        if (memchr (sign, ' ', len) == NULL && words_have (signs[i].signs, sign, len)) {
+            found = signs[i].codes;
+            found_len = strlen (found);
+        }
+    for (size_t at = 0; len == 3 && found == NULL && at < sizeof codes; at += 4)
+        if (strncasecmp (codes + at, sign, 3) == 0)
+            found = codes + at;
+    free (sign);
+    if (found != NULL) {
+        amount->currencies = found;
+        amount->currencies_count = (unsigned) (found_len + 1) / 4;
+    }
+    return found != NULL;
+}
+
+bool amount_currency_in (const char *text, struct amount *amount)
+{
+    char word[TEXT_SIZE];
+    while (*text != '\0') {
+        size_t len = strcspn (text, " _-()[]/,");
+        snprintf (word, sizeof word, "%.*s", (int) len, text);
+        bool ordinary_word = len == 1 ? text[0] != '$' : words_match ("all top cup try fr km ft", word);
+        if (len < sizeof word && !ordinary_word && amount_currency_is (word, amount))
+            return true;
+        text += len + (text[len] != '\0');
+    }
+    return false;
+}
+
+bool amount_may_be_in (const struct amount *amount, const char *code)
+{
+    for (size_t i = 0; i < amount->currencies_count; i++)
+        if (strncmp (amount->currencies + 4 * i, code, 3) == 0)
+            return true;
+    return false;
+}
+
+static bool is_unit_phrase (const char *text)
+{
+    char words[WORDS_SIZE];
+    bool has_unit = false;
+    for (const char *at = words_split (text, words); *at != '\0'; at += strspn (at, " ")) {
+        size_t len = strcspn (at, " ");
+        bool unit = words_have (unit_words, at, len);
+        if (!unit && !words_have (per_words, at, len))
+            return false;
+        has_unit = has_unit || unit;
+        at += len;
+    }
+    return has_unit;
+}
+
+/* A sign, a phrase such as "per night", or both. */
+static bool read_suffix (char *text, struct amount *amount)
+{
+    struct amount sign = {0};
+    text_trim (text);
+    char *rest = text + strcspn (text, " /");
+    char separator = *rest;
+    *rest = '\0';
+    bool has_sign = amount_currency_is (text, &sign);
+    if (!has_sign) {
+        *rest = separator;
+        return text[0] == '\0' || (isascii ((unsigned char) text[0]) && is_unit_phrase (text));
+    }
+    if (separator != '\0' && !is_unit_phrase (rest + 1))
+        return false;
+    /* In "$12 CAD" the code narrows the sign down. */
+    if (amount->currencies != NULL && !amount_may_be_in (amount, sign.currencies))
+        return false;
+    amount->currencies = sign.currencies;
+    amount->currencies_count = sign.currencies_count;
+    return true;
+}
+
+/* The end of the digits, with the separators between them. */
+static const char *skip_number (const char *at)
+{
+    for (;;) {
+        at += strspn (at, DIGITS);
+        const char *next = at;
+        int32_t c = *at != '\0' ? text_next (&next) : 0;
+        if ((c == 'E' || c == 'e') && *next == '+')
+            next++;
+        else if (c != '.' && c != ',' && c != '\'' && c != 0x2019 && !text_is_space (c))
+            return at;
+        if (!isdigit ((unsigned char) *next))
+            return at;
+        at = next;
+    }
+}
+
+static bool copy_digits (const char *from, const char *to, struct amount *amount)
+{
+    size_t len = 0;
+    if (*from == '.' || *from == ',')
+        amount->digits[len++] = '0';
+    while (from < to && len + 4 < sizeof amount->digits) {
+        int32_t c = text_next (&from);
+        amount->digits[len++] = (char) (c == 0x2019 ? '\'' : c < 0 || c > 0x7f ? ' ' : c);
+    }
+    return from == to;
+}
+
+/* ",-" and "/-" stand for "and no cents". */
+static const char *skip_dash (const char *at)
+{
+    const char *dash = at + (*at != '\0' && strchr (".,:/", *at) != NULL), *end = dash;
+    while (*end == '-' || strncmp (end, "–", 3) == 0 || strncmp (end, "—", 3) == 0)
+        end += *end == '-' ? 1 : 3;
+    return dash > at && end > dash ? end : at;
+}
+
+bool amount_parse (const char *text, struct amount *amount)
+{
+    char part[TEXT_SIZE];
+    *amount = (struct amount){0};
+    if (strlen (text) >= sizeof part)
+        return false;
+    const char *first = text + strcspn (text, DIGITS);
+    if (*first == '\0') {
+        amount->digits[0] = '0';
+        return words_match ("free gratis gratuit gratuito kostenlos", text);
+    }
+    const char *end = skip_number (first);
+    if (first > text && first[-1] == '.' && (first - 1 == text || !isalpha ((unsigned char) first[-2])))
+        first--; /* "$.50", but not "Rs.50" */
+    snprintf (part, sizeof part, "%.*s", (int) (first - text), text);
+    if ((text_trim (part)[0] != '\0' && !amount_currency_is (part, amount)) || !copy_digits (first, end, amount))
+        return false;
+    if (strncmp (end, "€", 3) == 0 && strspn (end + 3, DIGITS) == 2 && end[5] == '\0' &&
+        strspn (amount->digits, DIGITS) == strlen (amount->digits)) { /* "12€50" */
+        snprintf (amount->digits + strlen (amount->digits), 4, ",%.2s", end + 3);
+        return amount_currency_is ("€", amount);
+    }
+    end = skip_dash (end);
+    amount->thousands = (*end == 'k' || *end == 'K') && (end[1] == '\0' || end[1] == ' ' || end[1] == '/');
+    snprintf (part, sizeof part, "%s", end + amount->thousands);
+    uint64_t minor;
+    return read_suffix (part, amount) && amount_minor (amount, "KWD", MONEY_POINT_UNKNOWN, &minor) != MONEY_NONE;
+}
+
+enum money_point amount_point (const struct amount *amount)
+{
+    const char *dot = strrchr (amount->digits, '.'), *comma = strrchr (amount->digits, ',');
+    const char *last = dot == NULL || (comma != NULL && comma > dot) ? comma : dot;
+    if (last == NULL)
+        return MONEY_POINT_UNKNOWN;
+    if (strchr (amount->digits, *last) != last) /* it stands twice, so it separates thousands */
+        return last == dot ? MONEY_POINT_COMMA : MONEY_POINT_DOT;
+    if (strlen (last + 1) == 3 && (dot == NULL || comma == NULL))
+        return MONEY_POINT_UNKNOWN;
+    return last == dot ? MONEY_POINT_DOT : MONEY_POINT_COMMA;
+}
+
+enum money_verdict amount_minor (
+    const struct amount *amount, const char *currency, enum money_point point, uint64_t *minor)
+{
+    char code[4], digits[sizeof amount->digits + 8];
+    snprintf (code, sizeof code, "%s", currency);
+    snprintf (digits, sizeof digits, "%s%s", amount->digits, amount->thousands ? "E+03" : "");
+    enum money_verdict verdict = money_read (digits, MONEY_POINT_UNKNOWN, minor, code);
+    if (verdict != MONEY_AMBIGUOUS)
+        return verdict;
+    if (point == MONEY_POINT_UNKNOWN && currency_decimals (code) == 0)
+        point = strchr (digits, '.') != NULL ? MONEY_POINT_COMMA : MONEY_POINT_DOT;
+    return money_read (digits, point, minor, code);
+}
+
+bool amount_tax_rate (const char *text, uint64_t *rate)
+{
+    char number[TEXT_SIZE], three_decimals[4] = "KWD";
+    size_t len = strcspn (text, "%");
+    bool percent = text[len] == '%';
+    if (len >= sizeof number || (percent && text[len + 1] != '\0') || strspn (text, DIGITS "., ") < len)
+        return false;
+    snprintf (number, sizeof number, "%.*s", (int) len, text);
+    uint64_t thousandths;
+    enum money_point point = strchr (number, ',') != NULL ? MONEY_POINT_COMMA : MONEY_POINT_DOT;
+    if (money_read (number, point, &thousandths, three_decimals) != MONEY_FINE)
+        return false;
+    bool fraction = !percent && thousandths < 1000;
+    *rate = fraction ? thousandths * 10 : thousandths / 10;
+    return (fraction || thousandths % 10 == 0) && *rate <= (percent ? 10000 : TAX_RATE_PLAUSIBLE_MAX);
+}
+
+enum money_verdict amount_count (const char *text, enum money_point point, bool of_people, uint64_t *count)
+{
+    static const char nouns[] =
+        "person persons people pers personen personnes personas persone pessoas osoby osob osoba guest guests pax "
+        "adult adults erwachsene adultes adultos adulti p orang nguoi khach rooms room zimmer chambres units x pcs "
+        "night nights nacht nachte nuit nuits noche noches notte notti portions seats min minutes";
+    char number[TEXT_SIZE], *rest;
+    enum money_verdict verdict = money_read_count (text, point, count);
+    if (verdict != MONEY_NONE)
+        return verdict;
+    size_t before = strcspn (text, DIGITS);
+    snprintf (number, sizeof number, "%.*s", (int) before, text);
+    if (text[before] == '\0' || (before > 0 && !(of_people && words_match ("max upto bis sleeps hasta", number))))
+        return MONEY_NONE;
+    *count = strtoull (text + before, &rest, 10);
+    rest += strspn (rest, " ");
+    if (of_people && (*rest == '-' || *rest == '+') && isdigit ((unsigned char) rest[1 + strspn (rest + 1, " ")]))
+        *count = (*rest == '+' ? *count : 0) + strtoull (rest + 1, &rest, 10);
+    return *rest == '\0' || words_match (nouns, rest) ? MONEY_FINE : MONEY_NONE;
+}

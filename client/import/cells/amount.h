@@ -1,0 +1,44 @@
+/* Prices as people write them: "14 zł", "R$ 18,00", "59,-", "£90 per night", "45k".
+ *
+ * Module: client/import/cells. Thread safety: no state. schemas/formats/money.h reads the digits.
+ *
+ * Invariant: words that change what a price is for, such as "per person" or "from", are never dropped. Such a text is
+ * not an amount.
+ */
+#ifndef MAITRE_IMPORT_AMOUNT_H
+#define MAITRE_IMPORT_AMOUNT_H
+
+#include "schemas/formats/money.h"
+
+struct amount {
+    char digits[48];
+    bool thousands;         /* it ends in "k" */
+    const char *currencies; /* the codes that its sign can mean, likeliest first, with spaces between; NULL: no sign */
+    unsigned currencies_count;
+};
+
+/* False if the text is not one amount. */
+bool amount_parse (const char *text, struct amount *amount);
+
+/* Finds a currency in a text such as "Price (€)" or "price_eur". False if it names none. */
+bool amount_currency_in (const char *text, struct amount *amount);
+/* The same for a text that is only a code or a sign. */
+bool amount_currency_is (const char *text, struct amount *amount);
+
+/* Whether the amount's sign can mean this code. */
+bool amount_may_be_in (const struct amount *amount, const char *code);
+
+/* What the digits show about the decimal separator: "12,50" a comma, "1,250" nothing. */
+enum money_point amount_point (const struct amount *amount);
+
+/* `point` settles "1,250" and the like. In a currency without decimals, those are thousands by default. */
+enum money_verdict amount_minor (
+    const struct amount *amount, const char *currency, enum money_point point, uint64_t *minor);
+
+/* "19%", "5,5 %", "19" or "0.19" in hundredths of a percent. */
+bool amount_tax_rate (const char *text, uint64_t *rate);
+
+/* The number in "4", "2 adults" or "max. 3"; the larger one in "1-2"; the sum in "2+1". */
+enum money_verdict amount_count (const char *text, enum money_point point, bool of_people, uint64_t *count);
+
+#endif

@@ -1,0 +1,170 @@
+#include "client/import/cells/heading.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "client/import/cells/allergens.h"
+#include "client/import/cells/amount.h"
+#include "client/import/cells/heading_words.h"
+#include "client/import/cells/words.h"
+
+#define BOTH (HEADING_OFFERS | HEADING_BOOKINGS)
+
+const struct meaning_about meanings[MEANINGS] = {
+    [MEANING_IGNORE] = {"ignore", "ignored", BOTH},
+    [MEANING_PROVIDER] = {"provider", "the provider", BOTH},
+    [MEANING_NAME] = {"name", "the name", HEADING_OFFERS},
+    [MEANING_PRICE] = {"price", "the price", HEADING_OFFERS},
+    [MEANING_PRICE_MINOR] = {"price_minor", "the price in cents or pence", HEADING_OFFERS},
+    [MEANING_CURRENCY] = {"currency", "the currency", BOTH},
+    [MEANING_DESCRIPTION] = {"description", "the description", HEADING_OFFERS},
+    [MEANING_UNITS] = {"units", "how many rooms or units", BOTH},
+    [MEANING_PEOPLE] = {"people", "how many people", BOTH},
+    [MEANING_ROOM] = {"room", "the number or name of a room", BOTH},
+    [MEANING_AREA] = {"area", "the floor or area", HEADING_OFFERS},
+    [MEANING_RATE_PLAN] = {"rate_plan", "the price of a rate plan", HEADING_OFFERS},
+    [MEANING_SECTION] = {"section", "the section of the menu", HEADING_OFFERS},
+    [MEANING_POSITION] = {"position", "the position on the menu", HEADING_OFFERS},
+    [MEANING_STOCK] = {"stock", "the portions in stock", HEADING_OFFERS},
+    [MEANING_DAILY_STOCK] = {"daily_stock", "the portions on each day", HEADING_OFFERS},
+    [MEANING_ALLERGENS] = {"allergens", "the allergens", HEADING_OFFERS},
+    [MEANING_ALLERGEN] = {"allergen", "whether it has this allergen", HEADING_OFFERS},
+    [MEANING_OPTIONS] = {"options", "the options", HEADING_OFFERS},
+    [MEANING_SIZE] = {"size", "the size of a dish", HEADING_OFFERS},
+    [MEANING_SIZE_PRICE] = {"size_price", "the price of one size", HEADING_OFFERS},
+    [MEANING_VAT] = {"vat", "the VAT rate", HEADING_OFFERS},
+    [MEANING_FROM] = {"from", "the first day on sale", HEADING_OFFERS},
+    [MEANING_TO] = {"to", "the last day on sale", HEADING_OFFERS},
+    [MEANING_PRICES] = {"prices", "prices for certain days", HEADING_OFFERS},
+    [MEANING_AT_LEAST] = {"at_least", "the minimum stay", HEADING_OFFERS},
+    [MEANING_CANCEL_BEFORE] = {"cancel_before", "the notice for free cancellation", HEADING_OFFERS},
+    [MEANING_CANCEL_FEE] = {"cancel_fee", "the cancellation fee", HEADING_OFFERS},
+    [MEANING_KIND] = {"kind", "the kind of offer", HEADING_OFFERS},
+    [MEANING_BY] = {"by", "how it is booked", HEADING_OFFERS},
+    [MEANING_STATE] = {"state", "the status", BOTH},
+    [MEANING_OFFER] = {"offer", "the room type or offer", HEADING_BOOKINGS},
+    [MEANING_GUEST] = {"guest", "the guest's name", HEADING_BOOKINGS},
+    [MEANING_FIRST_NAME] = {"first_name", "the guest's first name", HEADING_BOOKINGS},
+    [MEANING_EMAIL] = {"email", "the e-mail address", HEADING_BOOKINGS},
+    [MEANING_TELEPHONE] = {"telephone", "the telephone number", HEADING_BOOKINGS},
+    [MEANING_ARRIVAL] = {"arrival", "the day of arrival", HEADING_BOOKINGS},
+    [MEANING_TIME] = {"time", "the time of arrival", HEADING_BOOKINGS},
+    [MEANING_DEPARTURE] = {"departure", "the day of departure", HEADING_BOOKINGS},
+    [MEANING_NIGHTS] = {"nights", "the number of nights", HEADING_BOOKINGS},
+    [MEANING_MINUTES] = {"minutes", "the length in minutes", HEADING_BOOKINGS},
+    [MEANING_ADULTS] = {"adults", "the number of adults", HEADING_BOOKINGS},
+    [MEANING_CHILDREN] = {"children", "the number of children", HEADING_BOOKINGS},
+    [MEANING_TOTAL] = {"total", "the price of the whole stay", HEADING_BOOKINGS},
+    [MEANING_NIGHTLY_PRICE] = {"nightly_price", "the price of one room for one night", HEADING_BOOKINGS},
+    [MEANING_PAID] = {"paid", "what was already paid", HEADING_BOOKINGS},
+    [MEANING_BALANCE] = {"balance", "what is left to pay", HEADING_BOOKINGS},
+    [MEANING_REFERENCE] = {"reference", "the booking reference", HEADING_BOOKINGS},
+    [MEANING_NOTE] = {"note", "a note", HEADING_BOOKINGS},
+};
+
+static const char languages[] = "en de fr es it pt nl pl el cs sv da fi hu ro tr ru ar vi zh ja ko th gr eng english "
+                                "deutsch german french spanish local";
+static const char small_words[] = "of the in per pro par por du des del della do da di la le des van incl inkl gross "
+                                  "brutto ttc";
+static const char dish_words[] = "dish dishes food meal menu course allergens allergene allergenes gericht speise plat "
+                                 "plato piatto prato gerecht danie potrawa drink pizza";
+static const char room_words[] = "room rooms roomtype zimmer zimmertyp chambre habitacion camera quarto kamer pokoj "
+                                 "night nacht nuit noche notte";
+/* Words that only say what the table is about: "item price", "guest email". */
+static const char *const subjects[] = {
+    [HEADING_OFFERS] = "item items dish food meal menu product article artikel produit producto prodotto produto plat "
+                       "plato piatto prato room zimmer chambre habitacion camera quarto kamer night nacht nuit noche "
+                       "notte noite malam base standard regular unit short kamar makanan pizza drink",
+    [HEADING_BOOKINGS] = "booking reservation guest customer client primary main date datum fecha data total final",
+};
+static const char price_words[] = "price prices preis prix precio prezzo preco prijs cena pris hinta pret fiyat τιμη "
+                                  "цена harga gia tarif tarifa tariffa rate";
+/* With one of these, a price may be for something else than one unit, or not be what the guest pays. */
+static const char doubts[] = "person pers pp pax persona personne adult child kind week weekly woche semaine month "
+                             "monthly monat weekend kg 100g net netto excl exkl ht cost purchase einkauf old original "
+                             "previous extra additional min max from range level tax vat cents cent pence minor k 000 "
+                             "thousand thousands ribu discount";
+
+static enum meaning look_up (enum heading_table table, const char *key)
+{
+    for (const struct heading_words *entry = heading_words; entry->words != NULL; entry++)
+        if ((entry->tables & table) != 0 && words_have (entry->words, key, strlen (key)))
+            return entry->meaning;
+    return MEANING_IGNORE;
+}
+
+/* The key without brackets, languages, currencies and the words of `dropped`. */
+static void reduce (const char *text, const char *dropped, char key[WORDS_SIZE])
+{
+    char outside[WORDS_SIZE], words[WORDS_SIZE], word[WORDS_SIZE];
+    struct amount amount;
+    size_t used = 0;
+    snprintf (outside, sizeof outside, "%.*s", (int) strcspn (text, "(["), text);
+    key[0] = '\0';
+    for (const char *at = words_split (outside, words); *at != '\0'; at += strspn (at, " ")) {
+        size_t len = strcspn (at, " ");
+        snprintf (word, sizeof word, "%.*s", (int) len, at);
+        if (!words_have (languages, at, len) && !words_have (small_words, at, len) && !words_have (dropped, at, len) &&
+            (at == words || !amount_currency_is (word, &amount)))
+            used += (size_t) snprintf (key + used, WORDS_SIZE - used, "%s", word);
+        at += len;
+    }
+}
+
+/* "26 cm", "0,3 l", "12\"" */
+static bool is_measure (const char *text)
+{
+    const char *digits = text + strcspn (text, "0123456789"), *unit = digits + strspn (digits, "0123456789.,");
+    return *digits != '\0' && (*unit == '"' || words_match ("cm l cl ml dl oz in inch g pcs", unit));
+}
+
+static struct heading read_loosely (const char *text)
+{
+    struct amount amount;
+    uint64_t allergens;
+    if (allergens_read (text, &allergens) && allergens != 0)
+        return (struct heading){MEANING_ALLERGEN, HEADING_CLOSE};
+    if (words_mention (heading_board_words, text))
+        return (struct heading){MEANING_RATE_PLAN, HEADING_LOOSE};
+    if (words_mention (heading_size_words, text) || is_measure (text))
+        return (struct heading){MEANING_SIZE_PRICE, HEADING_LOOSE};
+    if (words_mention (price_words, text) || amount_currency_is (text, &amount))
+        return (struct heading){MEANING_PRICE, HEADING_LOOSE};
+    return (struct heading){MEANING_IGNORE, HEADING_UNKNOWN};
+}
+
+struct heading heading_read (enum heading_table table, const char *text)
+{
+    char key[WORDS_SIZE];
+    if (strlen (text) >= WORDS_SIZE / 2)
+        return (struct heading){MEANING_IGNORE, HEADING_UNKNOWN};
+    struct heading heading = {look_up (table, strcmp (text, "#") == 0 ? "no" : words_key (text, key)), HEADING_EXACT};
+    if (table == HEADING_OFFERS && heading.meaning == MEANING_OPEN_ROOM && strchr (text, '#') != NULL)
+        heading.meaning = MEANING_ROOM;
+    if (heading.meaning != MEANING_IGNORE)
+        return heading;
+    heading.fit = HEADING_CLOSE;
+    reduce (text, "", key);
+    heading.meaning = look_up (table, key);
+    if (heading.meaning == MEANING_IGNORE) {
+        reduce (text, subjects[table], key);
+        heading.meaning = look_up (table, key);
+    }
+    if (heading.meaning == MEANING_IGNORE && table == HEADING_OFFERS)
+        heading = read_loosely (text);
+    if (heading.meaning == MEANING_IGNORE)
+        heading.fit = HEADING_UNKNOWN;
+    if (heading.meaning == MEANING_PRICE && words_mention (doubts, text))
+        heading.fit = HEADING_DOUBTFUL;
+    return heading;
+}
+
+bool heading_is_of_dishes (const char *text)
+{
+    return words_mention (dish_words, text);
+}
+
+bool heading_is_of_rooms (const char *text)
+{
+    return words_mention (room_words, text);
+}

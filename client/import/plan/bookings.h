@@ -1,0 +1,64 @@
+/* The import of existing bookings: rows are read, compared with the bookings that are there, tried, and then written.
+ *
+ * Invariants
+ *   1. A booking's id follows from its provider and its reference. Without a reference, it follows from the offer, the
+ *      dates and the guest. Rows that agree in these are numbered in the order of the file, cancelled ones too.
+ *   2. The id of its payment follows from that, so neither is ever made twice.
+ *   3. The dates and price of a booking that is there are never changed. It only gets the steps that an interrupted
+ *      import did not reach.
+ */
+#ifndef MAITRE_IMPORT_BOOKINGS_H
+#define MAITRE_IMPORT_BOOKINGS_H
+
+#include "client/import/plan/job.h"
+#include "schemas/zone/zone.h"
+
+struct booking {
+    const struct sheet_row *row;
+    struct business *business;
+    const struct offer *offer;
+    const struct unit *unit; /* NULL: any */
+    const char *guest, *reference;
+    struct id id;
+    struct reserve_item item;
+    struct contact contact;
+    struct bytes note;
+    bool has_total;
+    uint64_t total_minor, paid_minor;
+    enum reserve_stage stage; /* confirmed, checked in, completed or cancelled */
+
+    bool is_there, is_unfit;
+    const char *refusal; /* of its quote, or NULL */
+    bool creates, assigns, pays, checks_in, checks_out;
+};
+
+static inline uint32_t bookings_bucket_s (const struct offer *offer)
+{
+    return zone_bucket_s (offer->bucket_kind, offer->slot_minutes);
+}
+
+/* ---- bookings_read.c */
+
+size_t bookings_read (struct job *job, struct booking **bookings);
+/* An id of the booking's shard that follows from `name`. */
+struct id bookings_derive_id (const struct business *business, const char *name);
+
+/* ---- bookings_match.c */
+
+/* Finds the bookings that are there, and sets the steps of all. A room that two stays want goes to one of them. */
+void bookings_match (struct job *job, struct booking *bookings, size_t count);
+
+/* ---- bookings_fit.c */
+
+/* Asks the cluster about each new booking, and counts them against what is free. */
+void bookings_fit (struct job *job, struct booking *bookings, size_t count);
+/* Whether the stay begins before the offer's first day, and that day may be moved back without selling anything. */
+bool bookings_needs_earlier_start (const struct booking *booking);
+
+/* ---- bookings.c */
+
+struct reserve_create_request bookings_request (const struct booking *booking, struct reserve_item *item);
+void bookings_refuse (struct job *job, struct booking *booking, const char *why);
+const char *bookings_show_bucket (struct job *job, const struct booking *booking, uint64_t bucket);
+
+#endif

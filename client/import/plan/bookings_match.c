@@ -1,0 +1,215 @@
+/* Compares the rows with the bookings that the provider has already. */
+#include <stdlib.h>
+
+#include "client/import/plan/bookings.h"
+
+#define PAGE_SIZE 1000
+
+/* A stay that needs one particular room. */
+struct claim {
+    const struct unit *unit;
+    uint64_t first, end;
+    struct booking *booking; /* NULL: it is not in the file */
+};
+
+struct matching {
+    struct job *job;
+    struct booking *bookings;
+    size_t count;
+    json_t *by_id;  /* the rows by their ids, and by references that are ids of this cluster */
+    json_t *others; /* how many bookings that no row has claimed there are for each guest, offer and dates */
+    struct claim *claims;
+    size_t claims_count;
+};
+
+static const char *stay_key (struct job *job, const struct reserve_item *item, const char *guest)
+{
+    char offer[ID_TEXT_LEN + 1];
+    id_format (&item->offer, offer);
+    return pool_format (&job->pool, "%s %llu %llu %s", offer, (unsigned long long) item->first,
+        (unsigned long long) (item->has_count ? item->count : 1), map_key (job, guest));
+}
+
+static bool has_ended (const struct booking *booking)
+{
+    return (booking->item.first + booking->item.count) * bookings_bucket_s (booking->offer) <=
+           booking->business->today * ZONE_DAY_S;
+}
+
+static void set_steps (struct booking *booking, const struct reservation *there)
+{
+    bool untouched = there == NULL || (there->stage == RESERVE_STAGE_CONFIRMED && there->history_count == 1);
+    bool only_checked_in = there != NULL && there->stage == RESERVE_STAGE_CHECKED_IN && there->history_count == 2;
+    booking->creates = there == NULL;
+    booking->assigns = booking->unit != NULL && untouched && !has_ended (booking) &&
+                       (there == NULL || (there->assignments_count == 1 && !there->assignments[0].locked));
+    booking->pays =
+        booking->paid_minor > 0 && (there == NULL || (there->has_due_minor && there->due_minor == there->total_minor));
+    booking->checks_in = booking->stage != RESERVE_STAGE_CONFIRMED && untouched;
+    booking->checks_out = booking->stage == RESERVE_STAGE_COMPLETED && (untouched || only_checked_in);
+}
+
+static void compare (struct job *job, struct booking *booking, const struct reservation *there)
+{
+    const struct reserve_item *item = there->items_count == 1 ? there->items : NULL;
+    bool is_live = there->state == RESERVE_STATE_CONFIRMED;
+    booking->is_there = true;
+    if (booking->stage == RESERVE_STAGE_CANCELLED) {
+        if (is_live && there->stage != RESERVE_STAGE_NO_SHOW)
+            bookings_refuse (
+                job, booking, "the file says that it is cancelled, but it is booked here; cancel it at the desk");
+    } else if (!is_live) {
+        report_add (job, "notes", booking->row, "These bookings have been cancelled here, and stay cancelled.");
+    } else if (!there->imported) {
+        return;
+    } else if (item == NULL || !id_equal (&item->offer, &booking->item.offer) || item->first != booking->item.first ||
+               item->count != booking->item.count) {
+        bookings_refuse (job, booking,
+            "its reference is booked here with other dates or another offer, which stay; move it at the desk");
+    } else {
+        if (booking->has_total && booking->total_minor != there->total_minor)
+            report_add (job, "notes", booking->row, "These bookings have another total here, which stays.");
+        if (there->has_due_minor && there->due_minor < there->total_minor &&
+            there->due_minor + booking->paid_minor > there->total_minor)
+            report_add (job, "notes", booking->row,
+                "The file says that more was paid than is recorded here; enter the rest at the desk.");
+        set_steps (booking, there);
+    }
+}
+
+static void add_claim (struct matching *matching, struct claim claim)
+{
+    matching->claims = pool_grow (&matching->job->pool, matching->claims, matching->claims_count, sizeof claim);
+    matching->claims[matching->claims_count++] = claim;
+}
+
+static void take_reservation (struct matching *matching, struct business *business, const struct reservation *there)
+{
+    struct job *job = matching->job;
+    char digits[ID_TEXT_LEN + 1];
+    id_format (&there->reservation, digits);
+    const json_t *rows = json_object_get (matching->by_id, digits);
+    for (size_t i = 0; i < json_array_size (rows); i++) {
+        struct booking *booking = &matching->bookings[json_integer_value (json_array_get (rows, i))];
+        if (id_equal (&booking->id, &there->reservation))
+            compare (job, booking, there);
+        booking->is_there = true;
+    }
+    if (there->state != RESERVE_STATE_CONFIRMED)
+        return;
+    for (size_t i = 0; i < there->items_count && rows == NULL && there->contact.name.len > 0; i++) {
+        const char *key =
+            stay_key (job, &there->items[i], pool_copy (&job->pool, there->contact.name.data, there->contact.name.len));
+        size_t before = map_get (matching->others, key);
+        map_set (matching->others, key, before == SIZE_MAX ? 1 : before + 1);
+    }
+    for (size_t i = 0; i < there->assignments_count; i++) {
+        const struct unit_assignment *stay = &there->assignments[i];
+        if (stay->units_count == 0 || (!stay->locked && there->stage != RESERVE_STAGE_CHECKED_IN))
+            continue;
+        const struct unit *unit =
+            business_unit (job, business, pool_copy (&job->pool, stay->units[0].data, stay->units[0].len));
+        add_claim (matching, (struct claim){unit, stay->first, stay->first + stay->count, NULL});
+    }
+}
+
+static void list_reservations (struct matching *matching, struct business *business)
+{
+    struct reserve_list_request request = {.has_provider = true,
+        .provider = business->id,
+        .has_page_size = true,
+        .page_size = PAGE_SIZE,
+        .has_first_day = true,
+        .first_day = DAY_NUMBER_MAX};
+    for (size_t i = 0; i < matching->count; i++) {
+        const struct booking *booking = &matching->bookings[i];
+        uint64_t day = booking->item.first * bookings_bucket_s (booking->offer) / ZONE_DAY_S;
+        if (booking->business == business && day <= request.first_day)
+            request.first_day = day > 0 ? day - 1 : 0; /* hours are counted in UTC */
+    }
+    if (request.first_day == DAY_NUMBER_MAX)
+        return;
+    do {
+        struct reserve_list_reply *page = calls_ask (matching->job, METHOD_NUMBER_RESERVE_LIST, &request);
+        if (page == NULL)
+            return;
+        for (size_t i = 0; i < page->reservations_count; i++)
+            take_reservation (matching, business, &page->reservations[i]);
+        request.page_token = bytes_of (
+            pool_copy (&matching->job->pool, page->page_token.data, page->page_token.len), page->page_token.len);
+        request.has_page_token = page->page_token.len > 0;
+        free (page);
+    } while (request.has_page_token);
+}
+
+static int compare_claims (const void *left, const void *right)
+{
+    const struct claim *a = left, *b = right;
+    if (a->unit != b->unit)
+        return (uintptr_t) a->unit < (uintptr_t) b->unit ? -1 : 1;
+    if (a->first != b->first)
+        return a->first < b->first ? -1 : 1;
+    return ((uintptr_t) a->booking > (uintptr_t) b->booking) - ((uintptr_t) a->booking < (uintptr_t) b->booking);
+}
+
+/* A stay that is there keeps its room; otherwise the earlier arrival does. */
+static void settle_claims (struct matching *matching)
+{
+    const struct claim *holder = NULL;
+    if (matching->claims_count > 0)
+        qsort (matching->claims, matching->claims_count, sizeof *matching->claims, compare_claims);
+    for (size_t i = 0; i < matching->claims_count; i++) {
+        const struct claim *claim = &matching->claims[i], *loser = NULL;
+        if (holder != NULL && holder->unit == claim->unit && claim->first < holder->end)
+            loser = claim->booking != NULL ? claim : holder;
+        if (loser != claim)
+            holder = claim;
+        if (loser == NULL || loser->booking == NULL)
+            continue;
+        loser->booking->assigns = false;
+        report_add (matching->job, "notes", loser->booking->row,
+            pool_format (&matching->job->pool,
+                "Room %.*s has another stay on these dates, so this one gets any room of its type.",
+                (int) claim->unit->name.len, (const char *) claim->unit->name.data));
+    }
+}
+
+static void index_row (struct matching *matching, const char *key, size_t index)
+{
+    if (json_object_get (matching->by_id, key) == NULL)
+        json_object_set_new (matching->by_id, key, json_array ());
+    json_array_append_new (json_object_get (matching->by_id, key), json_integer ((json_int_t) index));
+}
+
+void bookings_match (struct job *job, struct booking *bookings, size_t count)
+{
+    struct matching matching = {job, bookings, count, map_new (job), map_new (job), NULL, 0};
+    for (size_t i = 0; i < count; i++) {
+        char digits[ID_TEXT_LEN + 1];
+        id_format (&bookings[i].id, digits);
+        index_row (&matching, digits, i);
+        if (strlen (bookings[i].reference) == ID_TEXT_LEN)
+            index_row (&matching, bookings[i].reference, i);
+    }
+    for (size_t i = 0; i < job->businesses_count; i++)
+        list_reservations (&matching, job->businesses[i]);
+    for (size_t i = 0; i < count; i++) {
+        struct booking *booking = &bookings[i];
+        if (!booking->is_there && booking->stage != RESERVE_STAGE_CANCELLED) {
+            const char *key = stay_key (job, &booking->item, booking->guest);
+            size_t left = map_get (matching.others, key);
+            booking->is_there = left != SIZE_MAX && left > 0;
+            if (booking->is_there) {
+                map_set (matching.others, key, left - 1);
+                report_add (job, "notes", booking->row,
+                    "These guests are booked here for the same dates already, and are not booked again.");
+            } else {
+                set_steps (booking, NULL);
+            }
+        }
+        if (booking->assigns)
+            add_claim (&matching,
+                (struct claim){booking->unit, booking->item.first, booking->item.first + booking->item.count, booking});
+    }
+    settle_claims (&matching);
+}

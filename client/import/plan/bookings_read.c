@@ -1,0 +1,378 @@
+/* The rows of a list of bookings. */
+#include <strings.h>
+
+#include "client/cli/formats/date_show.h"
+#include "client/cli/formats/text.h"
+#include "client/import/cells/day.h"
+#include "client/import/cells/words.h"
+#include "client/import/plan/bookings.h"
+
+#define STAY_MAX 366
+#define PEOPLE_MAX 1000000
+#define OFFER_QUESTIONS_MAX 20
+#define OFFER_CHOICES_MAX 50
+#define NOTE_BYTES_MAX 3000
+#define REFERENCE_BYTES_MAX 200
+#define EXPORTED_REST "Extras, charges and discounts" /* the row that maitre reserve list --csv adds */
+
+static bool says (const struct job *job, const struct booking *booking, enum meaning meaning)
+{
+    return cell_says (job, booking->row, meaning);
+}
+
+static bool read_stage (struct job *job, struct booking *booking)
+{
+    static const struct {
+        enum reserve_stage stage;
+        const char *words;
+    } stages[] = {
+        {RESERVE_STAGE_CONFIRMED,
+            "confirmed ok booked reserved new modified accepted guaranteed definite active upcoming paid unpaid "
+            "arriving "
+            "arrivingtoday arrivingtomorrow bestatigt gebucht reserviert confirme confirmee confirmada confirmado "
+            "confermata confermato bevestigd potwierdzona bekraftad"},
+        {RESERVE_STAGE_CHECKED_IN, "checkedin checkin inhouse arrived seated currentlyhosting checkingouttoday "
+                                   "eingecheckt angereist imhaus arrive"},
+        {RESERVE_STAGE_COMPLETED, "checkedout checkout completed departed finished pastguest reviewguest ausgecheckt "
+                                  "abgereist parti termine completada completata"},
+        {RESERVE_STAGE_CANCELLED, "noshow nichterschienen declined rejected released expired left"},
+    };
+    static const char cancelled[] = "cancelled canceled storniert storno annule annulee cancelada cancelado anulada "
+                                    "cancellata cancellato annullata annullato geannuleerd anulowana avbokad zruseno";
+    const char *text = cell_of (job, booking->row, MEANING_STATE);
+    booking->stage = words_mention (cancelled, text) ? RESERVE_STAGE_CANCELLED : RESERVE_STAGE_CONFIRMED;
+    if (booking->stage == RESERVE_STAGE_CANCELLED && words_mention ("not nicht non no", text))
+        return cell_refuse (job, booking->row, MEANING_STATE, "is not a known status; write confirmed or cancelled");
+    if (text[0] == '\0' || booking->stage == RESERVE_STAGE_CANCELLED)
+        return true;
+    for (size_t i = 0; i < sizeof stages / sizeof *stages; i++)
+        if (words_match (stages[i].words, text)) {
+            booking->stage = stages[i].stage;
+            return true;
+        }
+    return cell_refuse (job, booking->row, MEANING_STATE,
+        "is not a known status; write confirmed, checked in, checked out or cancelled");
+}
+
+/* ---- the offer and the room */
+
+static const char *answered_offer (struct job *job, const char *name)
+{
+    for (size_t i = 0; i < job->options->offers_count; i++) {
+        const char *answer = job->options->offers[i];
+        size_t len = strlen (name);
+        if (strncasecmp (answer, name, len) == 0 && answer[len] == '=')
+            return answer + len + 1;
+    }
+    return NULL;
+}
+
+static bool ask_offer (struct job *job, const struct booking *booking, const char *name)
+{
+    const struct business *business = booking->business;
+    const char *question =
+        pool_format (&job->pool, "Which offer of %s is \"%s\"?", business->name, report_clip (job, name));
+    if (map_get (job->asked, question) != SIZE_MAX)
+        return false;
+    size_t count = 0;
+    for (size_t i = 0; i < business->offers_count; i++)
+        count += bookings_bucket_s (business->offers[i]) > 0;
+    if (count == 0 || count > OFFER_CHOICES_MAX || strlen (name) > NAME_TEXT_LEN_MAX || job->options->partial ||
+        json_object_size (job->asked) >= OFFER_QUESTIONS_MAX)
+        return cell_refuse (job, booking->row, MEANING_OFFER,
+            pool_format (&job->pool, "is no offer or room of %s; import the rooms first", business->name));
+    json_t *choices = report_ask (job, question);
+    for (size_t i = 0; i < business->offers_count; i++) {
+        const char *offer = pool_copy (&job->pool, business->offers[i]->name.data, business->offers[i]->name.len);
+        if (bookings_bucket_s (business->offers[i]) > 0)
+            report_choice (choices, offer, "offer", pool_format (&job->pool, "%s=%s", name, offer));
+    }
+    report_choice (choices, "none: leave these rows out", "offer", pool_format (&job->pool, "%s=", name));
+    return false;
+}
+
+static bool read_offer (struct job *job, struct booking *booking)
+{
+    struct business *business = booking->business;
+    const char *name = cell_of (job, booking->row, MEANING_OFFER), *room = cell_of (job, booking->row, MEANING_ROOM);
+    const char *answer = answered_offer (job, name);
+    if (answer != NULL && answer[0] == '\0') {
+        report_add (
+            job, "skipped", booking->row, pool_format (&job->pool, "\"%s\" is left out", report_clip (job, name)));
+        return false;
+    }
+    booking->offer = business_offer (job, business, answer != NULL ? answer : name, NULL);
+    if (booking->offer == NULL && answer != NULL)
+        return report_refuse (
+            job, IMPORT_BAD_OPTION, pool_format (&job->pool, "%s has no offer %s", business->name, answer));
+    if (room[0] != '\0' || (booking->offer == NULL && name[0] != '\0'))
+        booking->unit = business_unit (job, business, room[0] != '\0' ? room : name);
+    if (booking->offer == NULL && booking->unit != NULL)
+        booking->offer = business_offer_by_id (business, &booking->unit->offer);
+    if (booking->offer == NULL && name[0] == '\0')
+        booking->offer = room[0] != '\0'               ? business_offer (job, business, room, NULL)
+                         : business->offers_count == 1 ? business->offers[0]
+                                                       : NULL;
+    if (booking->offer == NULL && booking->stage == RESERVE_STAGE_CANCELLED) {
+        report_add (job, "skipped", booking->row, "cancelled, or a no-show");
+        return false;
+    }
+    if (booking->offer == NULL && name[0] != '\0')
+        return ask_offer (job, booking, name);
+    if (booking->offer == NULL)
+        return cell_refuse (job, booking->row, job_has (job, MEANING_OFFER) ? MEANING_OFFER : MEANING_ROOM,
+            pool_format (&job->pool, "is no room of %s; import the rooms first", business->name));
+    if (room[0] != '\0' && booking->unit == NULL && name[0] != '\0')
+        report_add (
+            job, "notes", booking->row, "The provider has no such room, so the stay gets any room of its type.");
+    return bookings_bucket_s (booking->offer) > 0 ||
+           cell_refuse (job, booking->row, MEANING_OFFER, "is not booked by the night, hour or minute");
+}
+
+/* ---- the dates */
+
+static bool read_bucket (struct job *job, const struct booking *booking, enum meaning meaning, uint64_t *bucket)
+{
+    const struct sheet_row *row = booking->row;
+    uint32_t bucket_s = bookings_bucket_s (booking->offer);
+    struct date date;
+    bool on_clock = zone_on_clock (bucket_s);
+    bool is_time_only = meaning == MEANING_DEPARTURE && on_clock && !columns_is_date (cell_of (job, row, meaning));
+    if (!cell_date (job, row, is_time_only ? MEANING_ARRIVAL : meaning, &date))
+        return false;
+    enum meaning time = is_time_only ? meaning : MEANING_TIME;
+    if (on_clock && (is_time_only || date.hour < 0) && !day_read_time (cell_of (job, row, time), &date))
+        return cell_refuse (job, row, time, "is not a time of day; write it like 19:30");
+    if (!on_clock)
+        date = (struct date){.day = date.day, .hour = -1};
+    const char *why = date_phased_bucket (
+        booking->business->zone, &date, bucket_s, zone_phase_s (bucket_s, booking->offer->start_minute), false, bucket);
+    return why == NULL || cell_refuse (job, row, meaning, why);
+}
+
+static bool read_dates (struct job *job, struct booking *booking)
+{
+    struct reserve_item *item = &booking->item;
+    uint32_t bucket_s = bookings_bucket_s (booking->offer);
+    uint64_t end = 0, minutes = 0;
+    bool counted = says (job, booking, MEANING_NIGHTS);
+    item->has_count = true;
+    if (!read_bucket (job, booking, MEANING_ARRIVAL, &item->first) ||
+        (counted && !cell_count (job, booking->row, MEANING_NIGHTS, 0, STAY_MAX, &item->count)))
+        return false;
+    if (!counted && !says (job, booking, MEANING_DEPARTURE) && job_has (job, MEANING_MINUTES) &&
+        zone_on_clock (bucket_s)) {
+        if (!cell_count (job, booking->row, MEANING_MINUTES, 1, STAY_MAX * bucket_s / 60, &minutes))
+            return false;
+        item->count = (minutes * 60 + bucket_s - 1) / bucket_s;
+        return true;
+    }
+    if (!says (job, booking, MEANING_DEPARTURE))
+        return counted || cell_refuse (job, booking->row,
+                              job_has (job, MEANING_NIGHTS) ? MEANING_NIGHTS : MEANING_DEPARTURE, "is no length");
+    if (!read_bucket (job, booking, MEANING_DEPARTURE, &end))
+        return false;
+    if (end < item->first || end - item->first > STAY_MAX)
+        return cell_refuse (job, booking->row, MEANING_DEPARTURE,
+            end < item->first ? "is before the arrival" : "is more than 366 nights, hours or slots after the arrival");
+    if (counted && item->count != end - item->first)
+        return cell_refuse (job, booking->row, MEANING_NIGHTS, "does not agree with the arrival and the departure");
+    item->count = end - item->first;
+    return true;
+}
+
+/* ---- the guests */
+
+static void add_note (struct job *job, struct booking *booking, const char *title, const char *text)
+{
+    if (text[0] != '\0')
+        booking->note = bytes_text (
+            pool_format (&job->pool, "%s%s%s%s", booking->note.len > 0 ? (const char *) booking->note.data : "",
+                booking->note.len > 0 ? "; " : "", title, text));
+}
+
+/* The ages of children are not known, so they only count as people. */
+static bool read_party (struct job *job, struct booking *booking)
+{
+    static const enum meaning counts[] = {MEANING_UNITS, MEANING_PEOPLE, MEANING_ADULTS, MEANING_CHILDREN};
+    uint64_t numbers[4] = {1, 0, 0, 0};
+    for (size_t i = 0; i < 4; i++)
+        if (says (job, booking, counts[i]) &&
+            !cell_count (job, booking->row, counts[i], i == 0, PEOPLE_MAX, &numbers[i]))
+            return false;
+    struct reserve_item *item = &booking->item;
+    item->has_quantity = true;
+    item->quantity = numbers[0];
+    item->people = numbers[1] > numbers[2] + numbers[3] ? numbers[1] : numbers[2] + numbers[3];
+    item->has_people = item->people > 0;
+    item->has_adults = numbers[2] > 0 && numbers[2] == item->people;
+    item->adults = item->has_adults ? numbers[2] : 0;
+    if (numbers[3] > 0)
+        add_note (job, booking, "Children: ", pool_format (&job->pool, "%llu", (unsigned long long) numbers[3]));
+    if (item->quantity > 1 && booking->unit != NULL) {
+        booking->unit = NULL;
+        report_add (job, "notes", booking->row,
+            "One room is named for a booking of several, so it gets any rooms of its type.");
+    }
+    return true;
+}
+
+static bool read_contact (struct job *job, struct booking *booking)
+{
+    struct contact *contact = &booking->contact;
+    struct bytes note, email;
+    contact->name = bytes_text (booking->guest);
+    if (contact->name.len > NAME_TEXT_LEN_MAX)
+        return cell_refuse (job, booking->row, job_has (job, MEANING_GUEST) ? MEANING_GUEST : MEANING_FIRST_NAME,
+            "is too long: the limit is 120 bytes");
+    if (!cell_text (job, booking->row, MEANING_TELEPHONE, TELEPHONE_TEXT_LEN_MAX, &contact->telephone) ||
+        !cell_text (job, booking->row, MEANING_EMAIL, EMAIL_TEXT_LEN_MAX, &email) ||
+        !cell_text (job, booking->row, MEANING_NOTE, NOTE_BYTES_MAX, &note))
+        return false;
+    const char *address = cell_of (job, booking->row, MEANING_EMAIL);
+    contact->has_email = strchr (address, '@') != NULL && strpbrk (address, " ,;<") == NULL;
+    contact->email = contact->has_email ? email : bytes_text ("");
+    contact->has_name = contact->name.len > 0;
+    contact->has_telephone = contact->telephone.len > 0;
+    add_note (job, booking, "", cell_of (job, booking->row, MEANING_NOTE));
+    add_note (job, booking, "E-mail: ", contact->has_email ? "" : address);
+    add_note (job, booking, "Former reference: ", booking->reference);
+    return true;
+}
+
+/* ---- the money */
+
+static bool read_amount (struct job *job, const struct booking *booking, enum meaning meaning, uint64_t *minor)
+{
+    char currency[4] = "";
+    memcpy (currency, booking->offer->currency.data, 3);
+    return cell_money_in (job, booking->row, job->column_of[meaning], currency, minor);
+}
+
+static bool read_paid (struct job *job, struct booking *booking)
+{
+    const char *paid = cell_of (job, booking->row, MEANING_PAID);
+    enum meaning meaning = paid[0] != '\0' ? MEANING_PAID : MEANING_BALANCE;
+    uint64_t minor = 0;
+    if (!says (job, booking, meaning) || words_mean_no (paid) || words_match ("unpaid", paid))
+        return true;
+    bool in_full = !columns_is_amount (paid) && (words_mean_yes (paid) || words_match ("paid bezahlt", paid));
+    if (!booking->has_total && (in_full || meaning == MEANING_BALANCE))
+        return cell_refuse (job, booking->row, meaning, "needs the price of the stay beside it");
+    if (strcmp (paid, "1") == 0)
+        return cell_refuse (
+            job, booking->row, meaning, "may be an amount or mean yes; write yes or the amount with decimals");
+    if (!in_full && !read_amount (job, booking, meaning, &minor))
+        return false;
+    if (booking->has_total && minor > booking->total_minor)
+        return cell_refuse (job, booking->row, meaning, "is more than the price of the stay");
+    booking->paid_minor = in_full || meaning == MEANING_BALANCE ? booking->total_minor - minor : minor;
+    return true;
+}
+
+static bool read_money (struct job *job, struct booking *booking)
+{
+    enum meaning meaning = says (job, booking, MEANING_TOTAL) ? MEANING_TOTAL : MEANING_NIGHTLY_PRICE;
+    uint64_t units = meaning == MEANING_TOTAL ? 1 : booking->item.count * booking->item.quantity;
+    booking->has_total = says (job, booking, meaning);
+    if (!booking->has_total)
+        report_add (
+            job, "notes", booking->row, "These bookings have no price in the file and get the offer's present price.");
+    else if (!read_amount (job, booking, meaning, &booking->total_minor))
+        return false;
+    if (booking->total_minor > MINOR_UNITS_MAX / units)
+        return cell_refuse (job, booking->row, meaning, "makes a total that is more than can be charged");
+    booking->total_minor *= units;
+    return read_paid (job, booking);
+}
+
+/* ---- all of it */
+
+struct id bookings_derive_id (const struct business *business, const char *name)
+{
+    struct maitre_id parent;
+    struct id id;
+    memcpy (parent.b, business->id.b, ID_SIZE);
+    struct maitre_id made = maitre_id_derive (id_time_ms (&business->id), &parent, name);
+    memcpy (id.b, made.b, ID_SIZE);
+    return id;
+}
+
+static void make_id (struct job *job, struct booking *booking, json_t *seen)
+{
+    char provider[ID_TEXT_LEN + 1], offer[ID_TEXT_LEN + 1];
+    id_format (&booking->business->id, provider);
+    id_format (&booking->offer->offer, offer);
+    const char *key =
+        booking->reference[0] != '\0'
+            ? pool_format (&job->pool, "import/%s/%s", provider, booking->reference)
+            : pool_format (&job->pool, "import/%s/%llu/%llu/%s", offer, (unsigned long long) booking->item.first,
+                  (unsigned long long) booking->item.count, map_key (job, booking->guest));
+    size_t number = map_get (seen, key) + 1; /* 0 for the first */
+    map_set (seen, key, number);
+    booking->id = bookings_derive_id (booking->business, pool_format (&job->pool, "%s/%zu", key, number));
+    if (number > 0 && booking->stage != RESERVE_STAGE_CANCELLED &&
+        (booking->guest[0] != '\0' || booking->reference[0] != '\0'))
+        report_add (job, "notes", booking->row,
+            "These rows have the reference, or the guest and dates, of an earlier row. Each is booked as a further "
+            "room.");
+}
+
+static bool read_stay (struct job *job, struct booking *booking)
+{
+    const struct sheet_row *row = booking->row;
+    const char *first = cell_of (job, row, MEANING_FIRST_NAME), *last = cell_of (job, row, MEANING_GUEST);
+    struct bytes reference;
+    if (!cell_row_has_data (job, row, !columns_is_date (cell_of (job, row, MEANING_ARRIVAL))))
+        return false;
+    if (strcmp (cell_of (job, row, MEANING_OFFER), EXPORTED_REST) == 0) {
+        report_add (job, "skipped", row, "extras, charges and discounts, which are not imported");
+        return false;
+    }
+    booking->guest = first[0] == '\0' ? last : text_trim (pool_format (&job->pool, "%s %s", first, last));
+    booking->reference = cell_of (job, row, MEANING_REFERENCE);
+    booking->business = business_of (job, row);
+    return booking->business != NULL && cell_text (job, row, MEANING_REFERENCE, REFERENCE_BYTES_MAX, &reference) &&
+           read_stage (job, booking) && read_offer (job, booking) && read_dates (job, booking);
+}
+
+/* An export has a row for each price of a stay. */
+static bool continues (const struct booking *above, const struct booking *booking)
+{
+    return booking->reference[0] != '\0' && strcmp (above->reference, booking->reference) == 0 &&
+           above->offer == booking->offer && above->unit == booking->unit && above->stage == booking->stage &&
+           above->item.quantity == booking->item.quantity && above->has_total == booking->has_total &&
+           above->item.first + above->item.count == booking->item.first &&
+           above->item.count + booking->item.count <= STAY_MAX &&
+           above->total_minor + booking->total_minor <= MINOR_UNITS_MAX;
+}
+
+size_t bookings_read (struct job *job, struct booking **bookings)
+{
+    json_t *seen = map_new (job);
+    size_t count = 0;
+    *bookings = pool_alloc (&job->pool, job->rows_count * sizeof **bookings);
+    for (size_t i = 0; i < job->rows_count && job_goes_on (job); i++) {
+        struct booking booking = {.row = &job->rows[i]}, *above = count > 0 ? &(*bookings)[count - 1] : NULL;
+        if (!read_stay (job, &booking))
+            continue;
+        booking.item.offer = booking.offer->offer;
+        if (booking.item.count == 0) {
+            report_add (job, "skipped", booking.row, "a stay of no nights");
+            continue;
+        }
+        bool fine = booking.stage == RESERVE_STAGE_CANCELLED ||
+                    (read_party (job, &booking) && read_contact (job, &booking) && read_money (job, &booking));
+        if (fine && above != NULL && continues (above, &booking)) {
+            above->item.count += booking.item.count;
+            above->total_minor += booking.total_minor;
+            above->paid_minor += booking.paid_minor;
+            report_add (job, "notes", booking.row, "These rows continue the stay in the row above.");
+            continue;
+        }
+        make_id (job, &booking, seen); /* also after a problem, so that later rows keep their numbers */
+        if (fine)
+            (*bookings)[count++] = booking;
+    }
+    return count;
+}

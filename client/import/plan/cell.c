@@ -1,0 +1,297 @@
+/* A cell as the text, number, date or amount that its column needs. */
+#include <ctype.h>
+
+#include "client/import/cells/day.h"
+#include "client/import/cells/words.h"
+#include "client/import/plan/job.h"
+
+#define UNDECIDED_CURRENCY "XXX" /* while the question is open, so that the other questions are found too */
+
+const char *cell_at (const struct sheet_row *row, size_t column)
+{
+    const char *text = sheet_cell (row, column);
+    return words_mean_nothing (text) ? "" : text;
+}
+
+const char *cell_of (const struct job *job, const struct sheet_row *row, enum meaning meaning)
+{
+    return cell_at (row, job->column_of[meaning]);
+}
+
+bool cell_says (const struct job *job, const struct sheet_row *row, enum meaning meaning)
+{
+    return cell_of (job, row, meaning)[0] != '\0';
+}
+
+bool cell_refuse (struct job *job, const struct sheet_row *row, enum meaning meaning, const char *why)
+{
+    if (job_has (job, meaning))
+        return report_cell (job, row, job->column_of[meaning], why);
+    report_add (job, "problems", row, pool_format (&job->pool, "a column for %s is missing", meanings[meaning].label));
+    return false;
+}
+
+/* ---- how the file writes things */
+
+static bool is_money (enum meaning meaning)
+{
+    return meaning == MEANING_PRICE || meaning == MEANING_SIZE_PRICE || meaning == MEANING_RATE_PLAN ||
+           meaning == MEANING_CANCEL_FEE || (meaning >= MEANING_TOTAL && meaning <= MEANING_BALANCE);
+}
+
+static void study_amounts (struct job *job)
+{
+    bool seen[MONEY_POINT_STRICT] = {false};
+    for (size_t column = 0; column < job->columns_count; column++)
+        for (size_t i = 0; i < job->rows_count && is_money (job->columns[column].meaning); i++) {
+            struct amount amount;
+            if (!amount_parse (cell_at (&job->rows[i], column), &amount))
+                continue;
+            seen[amount_point (&amount)] = true;
+            if (job->sign.currencies == NULL)
+                job->sign = amount;
+        }
+    if (job->point == MONEY_POINT_UNKNOWN && seen[MONEY_POINT_DOT] != seen[MONEY_POINT_COMMA])
+        job->point = seen[MONEY_POINT_DOT] ? MONEY_POINT_DOT : MONEY_POINT_COMMA;
+}
+
+/* Whether the row's dates exist in this order, and agree with its number of nights. */
+static bool fits_order (const struct job *job, const struct sheet_row *row, enum date_order order)
+{
+    bool offers = job->options->table == HEADING_OFFERS;
+    struct date first, last;
+    uint64_t nights;
+    enum date_verdict begins = day_read (cell_of (job, row, offers ? MEANING_FROM : MEANING_ARRIVAL), order, &first);
+    enum date_verdict ends = day_read (cell_of (job, row, offers ? MEANING_TO : MEANING_DEPARTURE), order, &last);
+    if (begins == DATE_FINE && ends == DATE_FINE &&
+        money_read_count (cell_of (job, row, MEANING_NIGHTS), job->point, &nights) == MONEY_FINE)
+        return last.day - first.day == (long) nights;
+    return begins != DATE_IMPOSSIBLE && ends != DATE_IMPOSSIBLE;
+}
+
+static void study_dates (struct job *job)
+{
+    const struct sheet_row *day_first = NULL, *month_first = NULL;
+    for (size_t i = 0; i < job->rows_count && job->dates == DATE_ORDER_UNKNOWN; i++) {
+        const struct sheet_row *row = &job->rows[i];
+        bool as_day = fits_order (job, row, DATE_DAY_FIRST), as_month = fits_order (job, row, DATE_MONTH_FIRST);
+        day_first = day_first == NULL && as_day && !as_month ? row : day_first;
+        month_first = month_first == NULL && as_month && !as_day ? row : month_first;
+    }
+    if ((day_first == NULL) == (month_first == NULL))
+        return;
+    job->dates = day_first != NULL ? DATE_DAY_FIRST : DATE_MONTH_FIRST;
+    report_add (job, "notes", NULL,
+        pool_format (&job->pool, "Dates are read with the %s first, because line %u allows no other order.",
+            day_first != NULL ? "day" : "month", (unsigned) (day_first != NULL ? day_first : month_first)->line));
+}
+
+void cell_study (struct job *job)
+{
+    study_amounts (job);
+    study_dates (job);
+}
+
+/* ---- rows */
+
+static bool repeats_headings (const struct job *job, const struct sheet_row *row)
+{
+    size_t same = 0;
+    for (size_t i = 0; i < job->columns_count; i++)
+        same += job->columns[i].heading[0] != '\0' && strcmp (sheet_cell (row, i), job->columns[i].heading) == 0;
+    return same > 1;
+}
+
+static bool is_total (const struct sheet_row *row)
+{
+    static const char totals[] =
+        "total totals subtotal grandtotal sum average summe gesamt gesamtsumme zwischensumme insgesamt somme soustotal "
+        "totalgeneral totale suma totaal razem celkem spolu summa totalt ialt yhteensa osszesen toplam ukupno συνολο "
+        "итого всего tong tongcong jumlah";
+    for (size_t i = 0; i < row->count; i++)
+        if (row->cells[i][0] != '\0' && !columns_is_amount (row->cells[i]))
+            return words_match (totals, row->cells[i]);
+    return false;
+}
+
+static bool is_digits (const char *text, size_t least, size_t most)
+{
+    size_t len = strspn (text, "0123456789");
+    return text[len] == '\0' && len >= least && len <= most;
+}
+
+/* "Soup,6,50" has a price of 6 and a description of 50. */
+static bool has_split_price (const struct job *job, const struct sheet_row *row)
+{
+    size_t price = job->column_of[MEANING_PRICE];
+    if (job->sheet.separator != ',' || price == NO_COLUMN || price + 1 >= job->columns_count)
+        return false;
+    const struct column *next = &job->columns[price + 1];
+    return (next->heading[0] == '\0' || next->meaning == MEANING_DESCRIPTION || next->meaning == MEANING_SECTION) &&
+           is_digits (sheet_cell (row, price), 1, 9) && is_digits (sheet_cell (row, price + 1), 2, 3);
+}
+
+bool cell_row_has_data (struct job *job, const struct sheet_row *row, bool may_be_total)
+{
+    bool too_wide = false;
+    for (size_t i = job->columns_count; i < row->count; i++)
+        too_wide = too_wide || row->cells[i][0] != '\0';
+    if (repeats_headings (job, row))
+        report_add (job, "skipped", row, "the headings again");
+    else if (may_be_total && is_total (row))
+        report_add (job, "skipped", row, "a total of other rows");
+    else if (too_wide)
+        report_add (job, "problems", row,
+            "there are more cells than column names; a text with a separator in it needs quotes around it");
+    else if (has_split_price (job, row))
+        cell_refuse (
+            job, row, MEANING_PRICE, "seems to go on in the next cell; a price with a comma needs quotes around it");
+    else
+        return true;
+    return false;
+}
+
+/* ---- texts, numbers and dates */
+
+bool cell_text (struct job *job, const struct sheet_row *row, enum meaning meaning, size_t bytes_max, struct bytes *out)
+{
+    *out = bytes_text (cell_of (job, row, meaning));
+    return out->len <= bytes_max ||
+           cell_refuse (job, row, meaning,
+               pool_format (&job->pool, "is too long: it has %zu bytes, and the limit is %zu", out->len, bytes_max));
+}
+
+static bool judge (struct job *job, const struct sheet_row *row, size_t column, enum money_verdict verdict)
+{
+    if (verdict != MONEY_AMBIGUOUS)
+        return verdict == MONEY_FINE ||
+               report_cell (job, row, column, verdict == MONEY_NONE ? "is not a number" : "has too many decimals");
+    if (map_get (job->asked, "decimal") != SIZE_MAX)
+        return false;
+    map_set (job->asked, "decimal", 0);
+    const char *text = cell_at (row, column);
+    bool dot = strchr (text, '.') != NULL;
+    json_t *choices =
+        report_ask (job, pool_format (&job->pool, "Is \"%s\" in line %u a thousand or more, or a fraction?", text,
+                             (unsigned) row->line));
+    report_choice (choices, "a thousand or more", "decimal", dot ? "comma" : "point");
+    report_choice (choices, "a fraction", "decimal", dot ? "point" : "comma");
+    return false;
+}
+
+bool cell_count (
+    struct job *job, const struct sheet_row *row, enum meaning meaning, uint64_t min, uint64_t max, uint64_t *out)
+{
+    if (!job_has (job, meaning))
+        return cell_refuse (job, row, meaning, "");
+    enum money_verdict verdict = amount_count (cell_of (job, row, meaning), job->point, meaning == MEANING_PEOPLE, out);
+    return judge (job, row, job->column_of[meaning], verdict) &&
+           ((*out >= min && *out <= max) || cell_refuse (job, row, meaning,
+                                                pool_format (&job->pool, "must be %llu to %llu",
+                                                    (unsigned long long) min, (unsigned long long) max)));
+}
+
+bool cell_date (struct job *job, const struct sheet_row *row, enum meaning meaning, struct date *out)
+{
+    const char *text = cell_of (job, row, meaning);
+    enum date_verdict verdict = day_read (text, job->dates, out);
+    if (verdict != DATE_AMBIGUOUS)
+        return verdict == DATE_FINE || cell_refuse (job, row, meaning, date_why (verdict));
+    if (map_get (job->asked, "dates") != SIZE_MAX)
+        return false;
+    map_set (job->asked, "dates", 0);
+    json_t *choices = report_ask (job, pool_format (&job->pool, "What comes first in the date \"%s\" in line %u?",
+                                           report_clip (job, text), (unsigned) row->line));
+    report_choice (choices, "the day", "dates", "day-first");
+    report_choice (choices, "the month", "dates", "month-first");
+    return false;
+}
+
+/* ---- amounts */
+
+static void ask_currency (struct job *job, const struct amount *sign, char currency[4])
+{
+    const struct amount common = {.currencies = "EUR GBP USD CHF", .currencies_count = 4};
+    const struct amount *offered = sign->currencies != NULL ? sign : &common;
+    json_t *choices = report_ask (job, "In which currency are the prices?");
+    for (size_t i = 0; i < offered->currencies_count && choices != NULL; i++) {
+        const char *code = pool_copy (&job->pool, offered->currencies + 4 * i, 3);
+        report_choice (choices, code, "currency", code);
+    }
+    memcpy (currency, UNDECIDED_CURRENCY, 4);
+}
+
+/* The row's currency cell: a sign, or any three letters, which go to `code`. */
+static bool read_currency_cell (struct job *job, const struct sheet_row *row, struct amount *sign, char code[4])
+{
+    const char *text = cell_of (job, row, MEANING_CURRENCY);
+    if (text[0] == '\0')
+        return true;
+    if (amount_currency_is (text, sign)) {
+        if (sign->currencies_count == 1)
+            memcpy (code, sign->currencies, 3);
+        return true;
+    }
+    for (size_t i = 0; i < 3 && isalpha ((unsigned char) text[i]); i++)
+        code[i] = (char) toupper ((unsigned char) text[i]);
+    return (code[2] != '\0' && text[3] == '\0') ||
+           cell_refuse (job, row, MEANING_CURRENCY, "must be three letters, such as GBP");
+}
+
+/* The nearest statement counts: the cell, the row, the heading, the option, the offer, the other rows, the provider. */
+static bool choose_currency (struct job *job, const struct sheet_row *row, size_t column, const struct amount *amount,
+    const char *usual, char currency[4])
+{
+    struct amount of_row = {0};
+    char row_code[4] = "", of_offer[4];
+    memcpy (of_offer, currency, 4);
+    if (!read_currency_cell (job, row, &of_row, row_code))
+        return false;
+    const struct amount *sign = amount->currencies != NULL                         ? amount
+                                : of_row.currencies != NULL || row_code[0] != '\0' ? &of_row
+                                                                                   : &job->columns[column].sign;
+    if (sign->currencies == NULL && row_code[0] == '\0' && job->currency[0] == '\0' && of_offer[0] == '\0')
+        sign = &job->sign;
+    const char *hints[] = {row_code, job->currency, of_offer, usual}, *chosen = NULL;
+    for (size_t i = 0; i < sizeof hints / sizeof *hints && chosen == NULL; i++)
+        if (hints[i][0] != '\0' && (sign->currencies == NULL || amount_may_be_in (sign, hints[i])))
+            chosen = hints[i];
+    if (chosen == NULL && sign->currencies != NULL && (sign->currencies_count == 1 || amount_may_be_in (sign, "JPY")))
+        chosen = sign->currencies;
+    if (chosen == NULL && job->currency[0] != '\0')
+        return report_cell (job, row, column, pool_format (&job->pool, "is not in %s", job->currency));
+    if (chosen == NULL) {
+        ask_currency (job, sign, currency);
+        return true;
+    }
+    memcpy (currency, chosen, 3);
+    if (chosen == usual && sign->currencies_count != 1)
+        report_add (job, "notes", NULL,
+            pool_format (&job->pool, "Prices are read as %s, like those of the other offers.", currency));
+    else if (chosen == sign->currencies && (sign->currencies_count > 1 || job->currency[0] != '\0'))
+        report_add (job, "notes", row, pool_format (&job->pool, "The file gives these prices in %s.", currency));
+    return true;
+}
+
+bool cell_money (struct job *job, const struct sheet_row *row, size_t column, const struct business *business,
+    char currency[4], uint64_t *minor)
+{
+    struct amount amount;
+    if (!amount_parse (cell_at (row, column), &amount))
+        return report_cell (job, row, column, "is not one price for one unit; write an amount such as 12.50");
+    if (!choose_currency (job, row, column, &amount, business != NULL ? business->currency : "", currency))
+        return false;
+    if (job->columns[column].meaning == MEANING_PRICE_MINOR)
+        return judge (job, row, column, money_read_count (amount.digits, job->point, minor));
+    return judge (job, row, column, amount_minor (&amount, currency, job->point, minor));
+}
+
+bool cell_money_in (struct job *job, const struct sheet_row *row, size_t column, const char *currency, uint64_t *minor)
+{
+    char found[4];
+    snprintf (found, sizeof found, "%s", currency);
+    return cell_money (job, row, column, NULL, found, minor) &&
+           (strcmp (found, currency) == 0 ||
+               report_cell (
+                   job, row, column, pool_format (&job->pool, "must be in %s, the currency of the offer", currency)));
+}

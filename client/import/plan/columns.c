@@ -1,0 +1,288 @@
+/* Where the table begins, what its headings and the user's answers say, and which columns are missing. */
+#include <stdlib.h>
+#include <strings.h>
+
+#include "client/cli/formats/text.h"
+#include "client/import/cells/day.h"
+#include "client/import/cells/words.h"
+#include "client/import/plan/job.h"
+
+#define SAMPLE_ROWS 500 /* whose values show what a column is */
+#define SCORED_COLUMNS_MAX 64
+
+/* ---- values */
+
+bool columns_is_amount (const char *text)
+{
+    struct amount amount;
+    return amount_parse (text, &amount);
+}
+
+bool columns_is_count (const char *text)
+{
+    uint64_t count;
+    return amount_count (text, MONEY_POINT_UNKNOWN, true, &count) != MONEY_NONE || words_match ("unlimited", text);
+}
+
+bool columns_is_date (const char *text)
+{
+    struct date date;
+    return day_read (text, DATE_ORDER_UNKNOWN, &date) != DATE_NONE;
+}
+
+static bool is_words (const char *text)
+{
+    return !columns_is_amount (text) && !columns_is_date (text) && strstr (text, "://") == NULL &&
+           !words_mean_yes (text) && !words_mean_no (text);
+}
+
+static bool has_sign (const char *text)
+{
+    struct amount amount;
+    return amount_parse (text, &amount) && amount.currencies != NULL;
+}
+
+bool columns_mostly (const struct job *job, size_t column, bool (*test) (const char *text))
+{
+    size_t filled = 0, passed = 0;
+    for (size_t i = 0; i < job->rows_count && filled < SAMPLE_ROWS; i++) {
+        const char *text = cell_at (&job->rows[i], column);
+        if (text[0] == '\0' || strcmp (text, job->columns[column].heading) == 0)
+            continue;
+        filled++;
+        passed += test (text);
+    }
+    return 2 * passed > filled;
+}
+
+size_t columns_distinct (const struct job *job, size_t column, size_t most)
+{
+    json_t *seen = json_object ();
+    for (size_t i = 0; i < job->rows_count && json_object_size (seen) < most; i++)
+        if (cell_at (&job->rows[i], column)[0] != '\0')
+            map_set (seen, cell_at (&job->rows[i], column), i);
+    size_t count = json_object_size (seen);
+    json_decref (seen);
+    return count;
+}
+
+/* ---- the headings */
+
+static size_t filled_cells (const struct sheet_row *row)
+{
+    size_t count = 0;
+    for (size_t i = 0; i < row->count; i++)
+        count += row->cells[i][0] != '\0';
+    return count;
+}
+
+static size_t count_values (const struct sheet_row *row)
+{
+    size_t count = 0;
+    for (size_t i = 0; i < row->count && i < SCORED_COLUMNS_MAX; i++)
+        count += columns_is_amount (row->cells[i]) || columns_is_date (row->cells[i]);
+    return count;
+}
+
+int columns_score (const struct sheet_row *row, void *job)
+{
+    enum heading_table table = ((const struct job *) job)->options->table;
+    int score = -2 * (int) count_values (row);
+    for (size_t i = 0; i < row->count && i < SCORED_COLUMNS_MAX; i++) {
+        enum heading_fit fit = heading_read (table, row->cells[i]).fit;
+        score += fit >= HEADING_CLOSE ? 2 : fit != HEADING_UNKNOWN;
+    }
+    return score;
+}
+
+/* The row with the most known headings; otherwise the widest one above the first number. SIZE_MAX: there is none. */
+static size_t find_headings (struct job *job)
+{
+    size_t found = SIZE_MAX, widest = SIZE_MAX, width = 1, rows_with_values = 0;
+    int best = 0;
+    for (size_t i = 0; i < job->sheet.count && i < SHEET_TITLE_ROWS_MAX; i++) {
+        const struct sheet_row *row = &job->sheet.rows[i];
+        size_t filled = filled_cells (row);
+        int score = columns_score (row, job) - (filled < 2 && i > 0 ? 2 : 0) - (rows_with_values > 0 ? 2 : 0);
+        if (score > best) {
+            best = score;
+            found = i;
+        }
+        rows_with_values += filled > 1 && count_values (row) > 0;
+        if (rows_with_values == 0 && filled > width) {
+            width = filled;
+            widest = i;
+        }
+    }
+    bool is_title = found != SIZE_MAX && widest != SIZE_MAX && filled_cells (&job->sheet.rows[found]) < 2;
+    return found == SIZE_MAX || is_title ? widest : found;
+}
+
+void columns_set (struct job *job, size_t column, enum meaning meaning, const char *reason)
+{
+    job->columns[column].meaning = meaning;
+    job->columns[column].reason = reason;
+    for (size_t i = 0; i < MEANINGS; i++)
+        job->column_of[i] = NO_COLUMN;
+    for (size_t i = job->columns_count; i-- > 0;)
+        if (job->columns[i].meaning < MEANINGS)
+            job->column_of[job->columns[i].meaning] = i;
+}
+
+static void read_heading (struct job *job, size_t index)
+{
+    struct column *column = &job->columns[index];
+    column->heading = job->headings != NULL ? sheet_cell (job->headings, index) : "";
+    bool names_it = column->heading[0] != '\0' && strlen (column->heading) < WORDS_SIZE / 2;
+    for (size_t i = 0; i < job->columns_count && names_it; i++)
+        names_it = i == index || strcasecmp (sheet_cell (job->headings, i), column->heading) != 0;
+    column->title = names_it ? column->heading : pool_format (&job->pool, "#%zu", index + 1);
+    struct heading heading = heading_read (job->options->table, column->heading);
+    column->fit = heading.fit;
+    if (heading.fit != HEADING_UNKNOWN)
+        amount_currency_in (column->heading, &column->sign);
+    columns_set (job, index, heading.meaning, NULL);
+}
+
+static const char *list_columns (struct job *job)
+{
+    struct text_pieces pieces;
+    FILE *out = text_begin (&pieces);
+    for (size_t i = 0; i < job->columns_count; i++)
+        fprintf (out, "%s%s", i > 0 ? ", " : "", report_clip (job, job->columns[i].title));
+    return pool_adopt (&job->pool, text_end (&pieces));
+}
+
+static enum meaning meaning_named (const struct job *job, const char *name)
+{
+    char key[WORDS_SIZE], other[WORDS_SIZE];
+    words_key (name, key);
+    for (enum meaning meaning = 0; meaning < MEANINGS; meaning++)
+        if ((meanings[meaning].tables & job->options->table) != 0 &&
+            strcmp (words_key (meanings[meaning].name, other), key) == 0)
+            return meaning;
+    struct heading heading = heading_read (job->options->table, name); /* "rooms" for units */
+    return heading.fit == HEADING_EXACT && heading.meaning < MEANINGS ? heading.meaning : MEANINGS;
+}
+
+static bool take_answer (struct job *job, const char *answer)
+{
+    const char *equals = strrchr (answer, '=');
+    enum meaning meaning = equals != NULL ? meaning_named (job, equals + 1) : MEANINGS;
+    if (meaning == MEANINGS)
+        return report_refuse (job, IMPORT_BAD_OPTION,
+            pool_format (&job->pool,
+                "\"%s\" does not say what a column means; write HEADING=MEANING, such as capacity=people or id=ignore",
+                report_clip (job, answer)));
+    const char *name = pool_copy (&job->pool, answer, (size_t) (equals - answer));
+    size_t index = name[0] == '#' ? strtoul (name + 1, NULL, 10) - 1 : NO_COLUMN;
+    for (size_t i = 0; i < job->columns_count && index >= job->columns_count; i++)
+        if (text_same (job->columns[i].heading, name))
+            index = i;
+    if (index >= job->columns_count)
+        return report_refuse (job, IMPORT_BAD_OPTION,
+            pool_format (
+                &job->pool, "the file has no column \"%s\"; it has %s", report_clip (job, name), list_columns (job)));
+    job->columns[index].answered = true;
+    columns_set (job, index, meaning, "as answered");
+    return true;
+}
+
+bool columns_read (struct job *job)
+{
+    size_t at = find_headings (job), first = at == SIZE_MAX ? 0 : at + 1;
+    job->headings = at != SIZE_MAX ? &job->sheet.rows[at] : NULL;
+    job->rows = job->sheet.rows + first;
+    job->rows_count = job->sheet.count - first;
+    if (job->rows_count == 0)
+        return report_refuse (job, IMPORT_BAD_FILE, "the file has no rows below its headings");
+    for (size_t i = 0; i + 1 < first; i++)
+        report_add (job, "skipped", &job->sheet.rows[i], "above the headings");
+    job->columns_count = job->headings != NULL ? job->headings->count : 0;
+    /* In a CSV file, a cell beyond the headings shows a separator that needed quotes. */
+    for (size_t i = 0; i < job->rows_count && (job->headings == NULL || job->sheet.separator == '\0'); i++)
+        if (job->rows[i].count > job->columns_count)
+            job->columns_count = job->rows[i].count;
+    job->columns = pool_alloc (&job->pool, job->columns_count * sizeof *job->columns);
+    for (size_t i = 0; i < job->columns_count; i++)
+        read_heading (job, i);
+    for (size_t i = 0; i < job->options->columns_count; i++)
+        if (!take_answer (job, job->options->columns[i]))
+            return false;
+    return true;
+}
+
+/* ---- missing columns */
+
+static const char *example_of (struct job *job, size_t column)
+{
+    for (size_t i = 0; i < job->rows_count; i++)
+        if (cell_at (&job->rows[i], column)[0] != '\0' && (job->columns_count < 2 || filled_cells (&job->rows[i]) > 1))
+            return report_clip (job, cell_at (&job->rows[i], column));
+    return "";
+}
+
+void columns_choice (struct job *job, json_t *choices, size_t column, enum meaning meaning, const char *label)
+{
+    const char *title = job->columns[column].title;
+    if (label == NULL)
+        label = pool_format (&job->pool, "%s (%s)", title, example_of (job, column));
+    report_choice (choices, label, "column", pool_format (&job->pool, "%s=%s", title, meanings[meaning].name));
+}
+
+static bool may_be (const struct job *job, size_t index, enum meaning meaning)
+{
+    const struct column *column = &job->columns[index];
+    if (column->answered)
+        return false;
+    if (meaning == MEANING_PRICE)
+        return (column->meaning == MEANING_IGNORE || column->meaning == MEANING_RATE_PLAN) &&
+               columns_mostly (job, index, columns_is_amount);
+    if (meaning == MEANING_ARRIVAL || meaning == MEANING_DEPARTURE)
+        return column->meaning == MEANING_IGNORE && columns_mostly (job, index, columns_is_date);
+    return (column->meaning == MEANING_IGNORE || column->meaning == MEANING_DESCRIPTION) &&
+           columns_mostly (job, index, is_words);
+}
+
+bool columns_require (struct job *job, enum meaning meaning)
+{
+    size_t candidates[SHEET_COLUMNS_MAX], count = 0;
+    if (job_has (job, meaning))
+        return true;
+    for (size_t i = 0; i < job->columns_count; i++)
+        if (may_be (job, i, meaning))
+            candidates[count++] = i;
+    if (count == 0)
+        return report_refuse (job, IMPORT_BAD_FILE,
+            pool_format (&job->pool, "a column for %s is missing; the file has %s", meanings[meaning].label,
+                list_columns (job)));
+    if (count == 1 && job->columns[candidates[0]].fit != HEADING_DOUBTFUL &&
+        (meaning == MEANING_NAME || (meaning == MEANING_PRICE && columns_mostly (job, candidates[0], has_sign)))) {
+        columns_set (job, candidates[0], meaning,
+            meaning == MEANING_NAME ? "it is the only column with names" : "its values are amounts of money");
+        return true;
+    }
+    json_t *choices = report_ask (job, pool_format (&job->pool, "Which column has %s?", meanings[meaning].label));
+    for (size_t i = 0; i < count; i++)
+        columns_choice (job, choices, candidates[i], meaning, NULL);
+    return false;
+}
+
+void columns_report (struct job *job)
+{
+    for (size_t i = 0; i < job->columns_count; i++) {
+        const struct column *column = &job->columns[i];
+        const char *example = example_of (job, i);
+        if (column->heading[0] == '\0' && example[0] == '\0')
+            continue;
+        bool open = column->meaning >= MEANINGS;
+        json_array_append_new (json_object_get (job->report, "columns"),
+            json_pack ("{s:i, s:s, s:s*, s:s, s:s*, s:s}", "number", (int) i + 1, "heading",
+                report_clip (job, column->title), "meaning", open ? NULL : meanings[column->meaning].name, "label",
+                open ? "not decided" : meanings[column->meaning].label, "reason", column->reason, "example", example));
+    }
+    for (enum meaning meaning = 0; meaning < MEANINGS; meaning++)
+        if ((meanings[meaning].tables & job->options->table) != 0)
+            json_array_append_new (json_object_get (job->report, "meanings"),
+                json_pack ("{s:s, s:s}", "name", meanings[meaning].name, "label", meanings[meaning].label));
+}

@@ -1,0 +1,351 @@
+/* Decides what the headings leave open, by the values and by the other columns. What stays open is asked. */
+#include <stdlib.h>
+
+#include "client/cli/formats/text.h"
+#include "client/import/cells/words.h"
+#include "client/import/plan/offers.h"
+
+#define ROOM_NUMBER_MIN 100 /* a hotel is unlikely to have so many rooms of every type */
+#define TAX_RATES_MAX 4
+
+static bool is_dishes (const struct job *job)
+{
+    return job->kind == OFFER_KIND_DISH;
+}
+
+static void ignore (struct job *job, size_t column, const char *reason)
+{
+    columns_set (job, column, MEANING_IGNORE, reason);
+}
+
+static void ask (struct job *job, size_t column, enum meaning first, enum meaning second)
+{
+    json_t *choices =
+        report_ask (job, pool_format (&job->pool, "What does the column \"%s\" mean?", job->columns[column].title));
+    columns_choice (job, choices, column, first, meanings[first].label);
+    if (second != MEANING_IGNORE)
+        columns_choice (job, choices, column, second, meanings[second].label);
+    columns_choice (job, choices, column, MEANING_IGNORE, "something else: ignore it");
+    columns_set (job, column, MEANINGS, NULL);
+}
+
+/* ---- tests of values */
+
+static bool is_kind (const char *text)
+{
+    uint64_t value;
+    return offers_enum_value (&offer_kind_enum, text, &value);
+}
+
+static bool is_state (const char *text)
+{
+    uint64_t value;
+    return offers_state (text, &value);
+}
+
+static bool is_flag (const char *text)
+{
+    return words_mean_yes (text) || words_mean_no (text);
+}
+
+static bool is_options (const char *text)
+{
+    return strchr (text, ':') != NULL;
+}
+
+static bool is_tax_rate (const char *text)
+{
+    uint64_t rate;
+    return amount_tax_rate (text, &rate);
+}
+
+static bool is_percentage (const char *text)
+{
+    return strchr (text, '%') != NULL;
+}
+
+static bool is_room_list (const char *text)
+{
+    return strpbrk (text, ",-") != NULL && strspn (text, "0123456789,- ") == strlen (text);
+}
+
+/* Whether the column has whole numbers from `least` on, each larger than the one above. *first is the first of them. */
+static bool ascends (const struct job *job, size_t column, uint64_t least, bool by_one, uint64_t *first)
+{
+    uint64_t last = 0, number;
+    size_t count = 0;
+    for (size_t i = 0; i < job->rows_count; i++) {
+        if (money_read_count (cell_at (&job->rows[i], column), MONEY_POINT_UNKNOWN, &number) != MONEY_FINE)
+            continue;
+        if (number < least || (count > 0 && (by_one ? number != last + 1 : number <= last)))
+            return false;
+        *first = count++ == 0 ? number : *first;
+        last = number;
+    }
+    return count > 1;
+}
+
+static bool numbers_rows (const struct job *job, size_t column)
+{
+    uint64_t first = 0;
+    return ascends (job, column, 0, true, &first) && first <= 1;
+}
+
+/* ---- offers */
+
+static uint64_t usual_kind (const struct job *job, const struct business *usual)
+{
+    bool dishes = false, rooms = false;
+    for (size_t i = 0; i < job->columns_count; i++) {
+        dishes = dishes || (job->columns[i].fit >= HEADING_CLOSE && heading_is_of_dishes (job->columns[i].heading));
+        rooms = rooms || heading_is_of_rooms (job->columns[i].heading);
+    }
+    return dishes && !rooms ? OFFER_KIND_DISH : offers_usual_kind (usual->kind);
+}
+
+/* Takes a meaning away that the values contradict. */
+static void check_offer_values (struct job *job, size_t i)
+{
+    const struct column *column = &job->columns[i];
+    enum meaning meaning = column->meaning;
+    bool loose = column->fit < HEADING_EXACT;
+    if ((meaning == MEANING_KIND && !columns_mostly (job, i, is_kind)) ||
+        (meaning == MEANING_SECTION && !is_dishes (job) && !words_match ("section", column->heading)))
+        columns_set (job, i, MEANING_OPEN_TYPE, NULL);
+    else if (meaning == MEANING_PRICES && !job_has (job, MEANING_PRICE) && columns_mostly (job, i, columns_is_amount))
+        columns_set (job, i, MEANING_PRICE, "its values are single prices");
+    else if (meaning == MEANING_STATE && !columns_mostly (job, i, is_flag) && columns_mostly (job, i, columns_is_count))
+        columns_set (job, i, MEANING_OPEN_QUANTITY, NULL);
+    else if (meaning == MEANING_STATE && !is_dishes (job) && !columns_mostly (job, i, offers_is_state_name))
+        ignore (job, i, "it does not say open, paused or closed");
+    else if (meaning == MEANING_UNITS && columns_mostly (job, i, is_room_list) &&
+             !columns_mostly (job, i, columns_is_amount))
+        columns_set (job, i, MEANING_ROOM, "its values are lists of rooms");
+    else if (((meaning == MEANING_SIZE_PRICE || meaning == MEANING_RATE_PLAN) &&
+                 (is_dishes (job) != (meaning == MEANING_SIZE_PRICE) || columns_mostly (job, i, is_flag))) ||
+             ((meaning == MEANING_SIZE || meaning == MEANING_ALLERGEN) && !is_dishes (job)))
+        ignore (job, i, NULL);
+    else if ((meaning == MEANING_STATE && !columns_mostly (job, i, is_state)) ||
+             (meaning == MEANING_ALLERGEN && !columns_mostly (job, i, is_flag)) ||
+             (meaning == MEANING_OPTIONS && !columns_mostly (job, i, is_options)))
+        ignore (job, i, "its values mean something else");
+    else if (meaning == MEANING_VAT && !columns_mostly (job, i, is_percentage) &&
+             (!columns_mostly (job, i, is_tax_rate) || columns_distinct (job, i, TAX_RATES_MAX + 1) > TAX_RATES_MAX))
+        ignore (job, i, "its values are not tax rates");
+    else if ((meaning == MEANING_SIZE_PRICE || meaning == MEANING_RATE_PLAN || (meaning == MEANING_PRICE && loose)) &&
+             !columns_mostly (job, i, columns_is_amount))
+        ignore (job, i, "its values are not prices");
+    else if (meaning == MEANING_PRICE && column->fit == HEADING_DOUBTFUL)
+        ignore (job, i, "it may not be the full price of one unit");
+    else if (meaning == MEANING_NAME && columns_mostly (job, i, columns_is_count) && is_dishes (job))
+        ignore (job, i, "its values are numbers");
+    else if (meaning >= MEANING_OPEN_CAPACITY && meaning <= MEANING_OPEN_QUANTITY && meaning != MEANING_OPEN_NUMBER &&
+             !columns_mostly (job, i, columns_is_count))
+        ignore (job, i, "its values are not numbers");
+}
+
+static size_t find_open (const struct job *job, enum meaning meaning)
+{
+    for (size_t i = 0; i < job->columns_count; i++)
+        if (job->columns[i].meaning == meaning)
+            return i;
+    return NO_COLUMN;
+}
+
+static bool names_an_offer (struct job *job, const struct business *business, size_t column)
+{
+    for (size_t i = 0; i < job->rows_count && i < SHEET_TITLE_ROWS_MAX; i++)
+        if (business_offer (job, business, cell_at (&job->rows[i], column), NULL) != NULL)
+            return true;
+    return false;
+}
+
+/* A file may have a room's type, its name and its number. Guests book the type if the rooms can be told apart. */
+static void settle_names (struct job *job, const struct business *usual)
+{
+    size_t room = find_open (job, MEANING_OPEN_ROOM), type = find_open (job, MEANING_OPEN_TYPE);
+    size_t number = find_open (job, MEANING_OPEN_NUMBER);
+    uint64_t first = 0;
+    bool has_name = job_has (job, MEANING_NAME), counted = job_has (job, MEANING_UNITS);
+    if (room != NO_COLUMN && !has_name && (type == NO_COLUMN || counted || names_an_offer (job, usual, room)))
+        columns_set (job, room, MEANING_NAME, NULL);
+    else if (room != NO_COLUMN && has_name && columns_mostly (job, room, columns_is_count))
+        columns_set (job, room, MEANING_OPEN_NUMBER, NULL); /* "Zimmer" is also the plural */
+    else if (room != NO_COLUMN)
+        columns_set (job, room, MEANING_ROOM, NULL);
+    number = number != NO_COLUMN ? number : find_open (job, MEANING_OPEN_NUMBER);
+    if (number != NO_COLUMN && !is_dishes (job) && !job_has (job, MEANING_ROOM) &&
+        ascends (job, number, ROOM_NUMBER_MIN, false, &first))
+        columns_set (job, number, MEANING_ROOM, "its values look like room numbers");
+    if (type == NO_COLUMN)
+        return;
+    size_t name = job->column_of[MEANING_NAME];
+    if (is_dishes (job) && !job_has (job, MEANING_SECTION)) {
+        columns_set (job, type, MEANING_SECTION, NULL);
+    } else if (!is_dishes (job) && name == NO_COLUMN) {
+        columns_set (job, type, MEANING_NAME, NULL);
+    } else if (!is_dishes (job) && job_has (job, MEANING_ROOM) && !job->columns[name].answered) {
+        ignore (job, name, "guests book the room type");
+        columns_set (job, type, MEANING_NAME, NULL);
+    }
+}
+
+static void settle_number (struct job *job, size_t i)
+{
+    enum meaning meaning = job->columns[i].meaning, count = is_dishes (job) ? MEANING_STOCK : MEANING_UNITS;
+    bool counted = job_has (job, MEANING_UNITS) || job_has (job, MEANING_STOCK) || job_has (job, MEANING_ROOM);
+    uint64_t first = 0;
+    if (meaning == MEANING_OPEN_CAPACITY && is_dishes (job) && !counted &&
+        words_match ("capacity", job->columns[i].heading))
+        columns_set (job, i, MEANING_UNITS, "a dish is not for a number of people");
+    else if (meaning == MEANING_OPEN_CAPACITY && counted && !job_has (job, MEANING_PEOPLE) && !is_dishes (job) &&
+             !words_match ("beds betten", job->columns[i].heading))
+        columns_set (job, i, MEANING_PEOPLE, "another column says which or how many rooms there are");
+    else if (meaning == MEANING_OPEN_NUMBER && is_dishes (job) &&
+             (numbers_rows (job, i) || !columns_mostly (job, i, columns_is_count) ||
+                 (ascends (job, i, 0, false, &first) && first <= 1)))
+        ignore (job, i, "it numbers the dishes");
+    else if (counted && (meaning != MEANING_OPEN_CAPACITY || job_has (job, MEANING_PEOPLE)))
+        ignore (job, i, "another column says how many there are");
+    else if (meaning == MEANING_OPEN_QUANTITY && !is_dishes (job) && job->columns[i].fit == HEADING_EXACT)
+        columns_set (job, i, MEANING_UNITS, NULL);
+    else if (meaning == MEANING_OPEN_CAPACITY && job_has (job, MEANING_PEOPLE))
+        ask (job, i, count, MEANING_IGNORE);
+    else if (meaning == MEANING_OPEN_CAPACITY)
+        ask (job, i, MEANING_PEOPLE, counted ? MEANING_IGNORE : MEANING_UNITS);
+    else
+        ask (job, i, count,
+            meaning == MEANING_OPEN_QUANTITY ? MEANING_IGNORE
+            : is_dishes (job)                ? MEANING_POSITION
+                                             : MEANING_ROOM);
+}
+
+static void settle_offers (struct job *job, const struct business *usual)
+{
+    uint64_t first = 0;
+    if (job->kind == 0)
+        job->kind = usual_kind (job, usual);
+    for (size_t i = 0; i < job->columns_count; i++)
+        if (!job->columns[i].answered && columns_distinct (job, i, 1) > 0)
+            check_offer_values (job, i);
+        else if (!job->columns[i].answered &&
+                 (job->columns[i].meaning > MEANINGS || job->columns[i].fit < HEADING_EXACT))
+            ignore (job, i, "it is empty");
+    settle_names (job, usual);
+    size_t units = job->column_of[MEANING_UNITS];
+    if (units != NO_COLUMN && !job->columns[units].answered && heading_is_of_rooms (job->columns[units].heading) &&
+        !job_has (job, MEANING_ROOM) && ascends (job, units, ROOM_NUMBER_MIN + 1, false, &first))
+        ask (job, units, MEANING_UNITS, MEANING_ROOM);
+    static const enum meaning numbers[] = {MEANING_OPEN_QUANTITY, MEANING_OPEN_NUMBER, MEANING_OPEN_CAPACITY};
+    for (size_t k = 0; k < sizeof numbers / sizeof *numbers; k++)
+        for (size_t i = 0; i < job->columns_count; i++)
+            if (job->columns[i].meaning == numbers[k])
+                settle_number (job, i);
+    for (size_t i = 0; i < job->columns_count; i++)
+        if (job->columns[i].meaning > MEANINGS ||
+            (job->columns[i].meaning == MEANING_AREA && !job_has (job, MEANING_ROOM)))
+            ignore (job, i, NULL);
+}
+
+/* ---- bookings */
+
+static void settle_bookings (struct job *job, const struct business *usual)
+{
+    for (size_t i = 0; i < job->columns_count; i++) {
+        const struct column *column = &job->columns[i];
+        if (column->answered)
+            continue;
+        if (column->meaning == MEANING_OPEN_ROOM && !job_has (job, MEANING_OFFER))
+            columns_set (job, i, MEANING_OFFER, NULL); /* it may name an offer or a room */
+        else if (column->meaning == MEANING_OPEN_ROOM)
+            columns_set (job, i, MEANING_ROOM, NULL);
+        else if (column->meaning == MEANING_REFERENCE && numbers_rows (job, i))
+            ignore (job, i, "it numbers the rows");
+        else if (column->meaning == MEANING_PEOPLE && !columns_mostly (job, i, columns_is_count))
+            columns_set (
+                job, i, job_has (job, MEANING_GUEST) ? MEANING_IGNORE : MEANING_GUEST, "its values are not numbers");
+        else if (column->meaning == MEANING_OPEN_PRICE &&
+                 (job_has (job, MEANING_TOTAL) || job_has (job, MEANING_NIGHTLY_PRICE)))
+            ignore (job, i, "another column has the price");
+        else if (column->meaning == MEANING_OPEN_PRICE && !columns_mostly (job, i, columns_is_amount))
+            ignore (job, i, "its values are not prices");
+        else if (column->meaning == MEANING_OPEN_PRICE)
+            ask (job, i, MEANING_TOTAL, MEANING_NIGHTLY_PRICE);
+    }
+    for (size_t i = 0; i < job->columns_count && !job_has (job, MEANING_OFFER); i++)
+        if (job->columns[i].meaning == MEANING_IGNORE && !job->columns[i].answered && names_an_offer (job, usual, i))
+            columns_set (job, i, MEANING_OFFER, "its values are names of offers");
+}
+
+/* ---- several columns with one meaning */
+
+static bool may_repeat (enum meaning meaning)
+{
+    return meaning == MEANING_IGNORE || meaning == MEANING_SIZE_PRICE || meaning == MEANING_RATE_PLAN ||
+           meaning == MEANING_ALLERGEN;
+}
+
+/* Where a wrong choice would only lose a text or a detail, the first column is taken. */
+static bool needs_answer (enum meaning meaning)
+{
+    static const enum meaning minor[] = {MEANING_DESCRIPTION, MEANING_SECTION, MEANING_AREA, MEANING_NOTE,
+        MEANING_TELEPHONE, MEANING_EMAIL, MEANING_PROVIDER, MEANING_SIZE, MEANING_POSITION};
+    for (size_t i = 0; i < sizeof minor / sizeof *minor; i++)
+        if (minor[i] == meaning)
+            return false;
+    return true;
+}
+
+/* A text in the language of the name fits better than its translation. */
+static int rank_of (const struct job *job, size_t i)
+{
+    const struct column *column = &job->columns[i];
+    const char *name = job_has (job, MEANING_NAME) ? job->columns[job->column_of[MEANING_NAME]].heading : "";
+    size_t len = strlen (column->heading), name_len = strlen (name);
+    bool same_language = !needs_answer (column->meaning) && len > 3 && name_len > 3 &&
+                         strcmp (column->heading + len - 3, name + name_len - 3) == 0;
+    bool only_date = words_match ("date datum fecha data", column->heading); /* beside "Arrival", the day of booking */
+    if (column->answered)
+        return 100;
+    return columns_distinct (job, i, 1) == 0 ? 0 : 2 * (int) column->fit + same_language - 4 * only_date;
+}
+
+static void choose_one (struct job *job, enum meaning meaning)
+{
+    size_t best[SHEET_COLUMNS_MAX], count = 0;
+    int best_rank = -1;
+    for (size_t i = 0; i < job->columns_count; i++) {
+        int rank = job->columns[i].meaning == meaning ? rank_of (job, i) : -2;
+        count = rank > best_rank ? 0 : count;
+        best_rank = rank > best_rank ? rank : best_rank;
+        if (rank == best_rank)
+            best[count++] = i;
+    }
+    if (count == 0)
+        return;
+    bool asks = count > 1 && best_rank > 0 && needs_answer (meaning);
+    if (asks && job->columns[best[0]].answered)
+        report_refuse (job, IMPORT_BAD_OPTION,
+            pool_format (&job->pool, "two columns are given as %s; choose one", meanings[meaning].label));
+    json_t *choices =
+        asks ? report_ask (job, pool_format (&job->pool, "Which column has %s?", meanings[meaning].label)) : NULL;
+    for (size_t i = 0; i < count && asks; i++)
+        columns_choice (job, choices, best[i], meaning, NULL);
+    for (size_t i = 0; i < job->columns_count; i++)
+        if (job->columns[i].meaning == meaning && asks)
+            columns_set (job, i, MEANINGS, NULL);
+        else if (job->columns[i].meaning == meaning && i != best[0])
+            ignore (job, i,
+                pool_format (&job->pool, "\"%s\" has %s", job->columns[best[0]].title, meanings[meaning].label));
+}
+
+void columns_settle (struct job *job, const struct business *usual)
+{
+    if (job->options->table == HEADING_OFFERS)
+        settle_offers (job, usual);
+    else
+        settle_bookings (job, usual);
+    for (enum meaning meaning = 0; meaning < MEANINGS; meaning++)
+        if (!may_repeat (meaning))
+            choose_one (job, meaning);
+}

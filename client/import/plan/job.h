@@ -1,0 +1,189 @@
+/* One import, as the files of this folder share it. Everything lives in its pool or its report. */
+#ifndef MAITRE_IMPORT_JOB_H
+#define MAITRE_IMPORT_JOB_H
+
+#include "client/import/cells/amount.h"
+#include "client/import/plan/import.h"
+#include "schemas/formats/date.h"
+#include "schemas/generated/methods.h"
+
+#define NO_COLUMN SIZE_MAX
+
+struct column {
+    const char *heading; /* "" if it has none */
+    const char *title;   /* how messages and answers name it: the heading, or "#3" */
+    enum meaning meaning;
+    enum heading_fit fit;
+    bool answered;
+    const char *reason; /* why it has this meaning, if the heading alone does not say; or NULL */
+    struct amount sign; /* the currency that its heading names */
+};
+
+struct business {
+    struct id id;
+    const char *name;
+    uint64_t kind;
+    const struct time_zone *zone;
+    uint64_t today;
+    char currency[4]; /* that all its offers have, or "" */
+    const struct offer **offers;
+    size_t offers_count;
+    const struct unit **units;
+    size_t units_count;
+    json_t *offers_by_name, *units_by_name;
+};
+
+struct job {
+    struct maitre *client;
+    const struct import_options *options;
+    struct import_result *result;
+    struct pool pool;
+    json_t *report, *maps, *entries, *asked;
+
+    struct sheet sheet;
+    const struct sheet_row *headings; /* NULL: the file has none */
+    const struct sheet_row *rows;     /* below the headings */
+    size_t rows_count;
+    struct column *columns;
+    size_t columns_count;
+    size_t column_of[MEANINGS]; /* the first one with each meaning, or NO_COLUMN */
+
+    char currency[4];   /* of the option */
+    struct amount sign; /* the first currency in the file's amounts */
+    enum date_order dates;
+    enum money_point point;
+    uint64_t kind; /* of new offers */
+
+    struct business *home; /* the provider that the caller has named; NULL until it is needed */
+    struct business **businesses;
+    size_t businesses_count;
+    json_t *businesses_by_name, *providers_by_name;
+    size_t distinct_providers; /* in the provider column: 0, 1, or 2 for more */
+};
+
+static inline bool job_goes_on (const struct job *job)
+{
+    return job->result->outcome == IMPORT_REPORTED;
+}
+
+static inline bool job_has (const struct job *job, enum meaning meaning)
+{
+    return job->column_of[meaning] != NO_COLUMN;
+}
+
+/* ---- report.c */
+
+void report_init (struct job *job);
+void report_close (struct job *job);
+
+/* Ends the import. Returns false. */
+bool report_refuse (struct job *job, enum import_outcome outcome, const char *message);
+
+/* Adds a text to "notes", "skipped", "problems" or "unfit". Rows with the same text share an entry. `row` may be NULL. */
+void report_add (struct job *job, const char *list, const struct sheet_row *row, const char *text);
+/* A problem that quotes the cell; `why` continues the sentence. Returns false. */
+bool report_cell (struct job *job, const struct sheet_row *row, size_t column, const char *why);
+/* Returns the question's choices, or NULL if it has been asked. */
+json_t *report_ask (struct job *job, const char *question);
+void report_choice (json_t *choices, const char *label, const char *option, const char *value);
+/* `words` is NULL for a row that changes nothing. */
+void report_change (struct job *job, const struct sheet_row *row, const char *offer, const struct id *id, bool is_new,
+    const char *words);
+void report_count (struct job *job, const char *counter);
+bool report_has (const struct job *job, const char *list);
+/* Invariant 1 of import.h. It records that the import has begun. */
+bool report_begin_writing (struct job *job);
+
+/* The beginning of a long text, for a message. */
+const char *report_clip (struct job *job, const char *text);
+
+/* A map from texts to indexes, which lives as long as the job. */
+json_t *map_new (struct job *job);
+/* SIZE_MAX if the key is not there. */
+size_t map_get (const json_t *map, const char *key);
+void map_set (json_t *map, const char *key, size_t index);
+/* The text without capitals and surplus spaces, as a key. */
+const char *map_key (struct job *job, const char *text);
+
+/* ---- calls.c: a failure ends the import with IMPORT_FAILED */
+
+/* The decoded reply, which the caller frees; NULL after a failure. */
+void *calls_ask (struct job *job, uint32_t method, const void *request);
+/* The same for the body of a successful reply. */
+void *calls_decode (struct job *job, uint32_t method, const struct maitre_reply *reply);
+
+/* Makes up to `count` calls, several at a time. `request` returns the request of one, or NULL if it needs none.
+ * `reply` gets successes, and refusals that concern only that one request. */
+struct calls_batch {
+    uint32_t method;
+    size_t count, window;
+    const void *(*request) (void *user, size_t index);
+    void (*reply) (void *user, size_t index, const struct maitre_reply *reply);
+    void *user;
+};
+void calls_run (struct job *job, const struct calls_batch *batch);
+
+/* ---- business.c */
+
+/* The provider that the caller has named, or the only one, or the first in the file. NULL ends the import. */
+struct business *business_usual (struct job *job);
+/* The provider of a row. NULL if the row has been reported, or the import has ended. */
+struct business *business_of (struct job *job, const struct sheet_row *row);
+/* NULL if there is none. Of several offers with one name, the one in `section` is preferred. */
+const struct offer *business_offer (
+    struct job *job, const struct business *business, const char *name, const char *section);
+const struct offer *business_offer_by_id (const struct business *business, const struct id *id);
+const struct unit *business_unit (struct job *job, struct business *business, const char *name);
+
+/* ---- columns.c, columns_settle.c */
+
+/* For sheet_options. */
+int columns_score (const struct sheet_row *row, void *job);
+/* Finds the headings, and reads them and the answers. False ends the import. */
+bool columns_read (struct job *job);
+/* Decides what the headings leave open, or asks. */
+void columns_settle (struct job *job, const struct business *usual);
+/* True if a column has this meaning, or gets it now by its values. Otherwise it asks, or ends the import. */
+bool columns_require (struct job *job, enum meaning meaning);
+void columns_set (struct job *job, size_t column, enum meaning meaning, const char *reason);
+void columns_choice (struct job *job, json_t *choices, size_t column, enum meaning meaning, const char *label);
+void columns_report (struct job *job);
+
+/* Whether more than half of the column's values pass the test. */
+bool columns_mostly (const struct job *job, size_t column, bool (*test) (const char *text));
+/* The number of different values, up to `most`. */
+size_t columns_distinct (const struct job *job, size_t column, size_t most);
+bool columns_is_amount (const char *text);
+bool columns_is_count (const char *text);
+bool columns_is_date (const char *text);
+
+/* ---- cell.c: those that return false have reported a problem, or asked */
+
+/* "" if there is no such column, or the cell has only a placeholder such as "n/a". */
+const char *cell_at (const struct sheet_row *row, size_t column);
+const char *cell_of (const struct job *job, const struct sheet_row *row, enum meaning meaning);
+bool cell_says (const struct job *job, const struct sheet_row *row, enum meaning meaning);
+bool cell_refuse (struct job *job, const struct sheet_row *row, enum meaning meaning, const char *why);
+
+/* Learns from all rows how the file writes amounts and dates. */
+void cell_study (struct job *job);
+/* False for a row that repeats the headings, sums the others up, or has its cells in the wrong columns. */
+bool cell_row_has_data (struct job *job, const struct sheet_row *row, bool may_be_total);
+
+bool cell_text (
+    struct job *job, const struct sheet_row *row, enum meaning meaning, size_t bytes_max, struct bytes *out);
+bool cell_count (
+    struct job *job, const struct sheet_row *row, enum meaning meaning, uint64_t min, uint64_t max, uint64_t *out);
+bool cell_date (struct job *job, const struct sheet_row *row, enum meaning meaning, struct date *out);
+/* `currency` comes in as that of the offer, or "", and goes out as that of the amount. */
+bool cell_money (struct job *job, const struct sheet_row *row, size_t column, const struct business *business,
+    char currency[4], uint64_t *minor);
+/* The same for an amount that must be in this currency. */
+bool cell_money_in (struct job *job, const struct sheet_row *row, size_t column, const char *currency, uint64_t *minor);
+
+/* ---- offers.c, bookings.c */
+
+void offers_import (struct job *job);
+void bookings_import (struct job *job);
+
+#endif

@@ -1,0 +1,69 @@
+/* The import of offers. Rows become entries, one for each offer; each entry becomes a request, and words for the
+ * preview. What the file does not say stays as it is. */
+#ifndef MAITRE_IMPORT_OFFERS_H
+#define MAITRE_IMPORT_OFFERS_H
+
+#include <stdio.h>
+
+#include "client/cli/formats/prices.h"
+#include "client/import/plan/job.h"
+#include "schemas/zone/zone.h"
+
+struct offers_entry {
+    const struct sheet_row *row;   /* the first one */
+    const struct sheet_row **rows; /* several if each is one room, or one size */
+    size_t rows_count;
+    struct business *business;
+    const char *name, *section; /* the section may be "" */
+    const struct offer *have;   /* NULL: it is new */
+    struct put_offer_request want;
+    char currency[4];
+    struct bytes clear[2];  /* the fields that `want` removes */
+    struct new_unit *units; /* the rooms to add */
+    size_t units_count;
+    bool puts; /* `want` differs from `have` */
+    bool refused;
+};
+
+static inline uint32_t offers_bucket_s (const struct put_offer_request *want)
+{
+    return zone_bucket_s (want->bucket_kind, want->slot_minutes);
+}
+
+static inline struct prices_terms offers_terms (const struct offers_entry *entry)
+{
+    uint32_t bucket_s = offers_bucket_s (&entry->want);
+    return (struct prices_terms){
+        bucket_s, entry->business->zone, entry->currency, zone_phase_s (bucket_s, entry->want.start_minute)};
+}
+
+/* ---- offers_rows.c */
+
+size_t offers_gather (struct job *job, struct offers_entry **entries);
+/* The first price column that the row fills, or NO_COLUMN. */
+size_t offers_price_column (const struct job *job, const struct sheet_row *row);
+
+/* ---- offers_read.c */
+
+/* Fills entry->want. False after a problem or a question. */
+bool offers_read (struct job *job, struct offers_entry *entry);
+
+uint64_t offers_usual_kind (uint64_t provider_kind);
+bool offers_enum_value (const struct codec_enum *names, const char *text, uint64_t *value);
+bool offers_is_state_name (const char *text);
+/* Also reads "yes", "available", "sold out" and the like. */
+bool offers_state (const char *text, uint64_t *state);
+
+/* ---- offers_dish.c, offers_room.c: after the price */
+
+bool offers_read_dish (struct job *job, struct offers_entry *entry);
+bool offers_read_rate_plans (struct job *job, struct offers_entry *entry);
+/* `seen` has the rooms of earlier entries. */
+bool offers_read_rooms (struct job *job, struct offers_entry *entry, json_t *seen);
+
+/* ---- offers_words.c */
+
+/* What is new or differs; "" if nothing does. It sets entry->puts. */
+const char *offers_describe (struct job *job, struct offers_entry *entry);
+
+#endif

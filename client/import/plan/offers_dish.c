@@ -1,0 +1,256 @@
+/* The columns that only dishes have: section, position, allergens, daily stock, options and sizes. */
+#include <stdlib.h>
+
+#include "client/cli/formats/json_value.h"
+#include "client/cli/formats/options_text.h"
+#include "client/cli/formats/text.h"
+#include "client/cli/formats/word_set.h"
+#include "client/import/cells/allergens.h"
+#include "client/import/cells/words.h"
+#include "client/import/plan/offers.h"
+
+#define POSITION_STEP 10 /* between rows, which leaves room for dishes that are added later */
+#define SIZE_OPTION "Size"
+#define CHOICES_MAX OFFER_OPTION_CHOICES_COUNT_MAX
+#define OPTIONS_MAX PUT_OFFER_REQUEST_OPTIONS_COUNT_MAX
+
+static void clear_field (struct offers_entry *entry, const char *path)
+{
+    entry->want.has_clear = true;
+    entry->want.clear = entry->clear;
+    entry->clear[entry->want.clear_count++] = bytes_text (path);
+}
+
+/* ---- options */
+
+static const char *write_options (
+    struct job *job, const struct offer_option *options, size_t count, const char *currency)
+{
+    struct text_pieces pieces;
+    options_text_write (text_begin (&pieces), options, count, currency);
+    return pool_adopt (&job->pool, text_end (&pieces));
+}
+
+static bool states_allergens (const struct offer *offer)
+{
+    for (size_t i = 0; i < offer->options_count; i++)
+        for (size_t k = 0; k < offer->options[i].choices_count; k++)
+            if (offer->options[i].choices[k].has_allergens)
+                return true;
+    return false;
+}
+
+static bool read_options (struct job *job, struct offers_entry *entry)
+{
+    char why[OPTIONS_TEXT_WHY_SIZE];
+    const char *text = cell_of (job, entry->row, MEANING_OPTIONS);
+    json_t *options = options_text_read (text, entry->currency, why), *option;
+    if (options == NULL)
+        return cell_refuse (
+            job, entry->row, MEANING_OPTIONS, codec_utf8_valid (bytes_text (why)) ? why : "is not a list of options");
+    json_array_append_new (job->maps, options); /* the structs borrow its texts */
+    size_t index, count = json_array_size (options);
+    bool fine = count <= OPTIONS_MAX;
+    entry->want.options = pool_alloc (&job->pool, (fine ? count : 0) * sizeof *entry->want.options);
+    entry->want.options_count = fine ? count : 0;
+    entry->want.has_options = true;
+    json_array_foreach (options, index, option)
+    {
+        struct arena arena;
+        struct json_value_error error;
+        size_t choices = json_array_size (json_object_get (option, "choices"));
+        size_t size = (choices + 1) * sizeof (struct offer_choice);
+        fine = fine && choices <= CHOICES_MAX;
+        if (!fine)
+            break;
+        arena_init (&arena, pool_alloc (&job->pool, size), size);
+        fine = json_value_to (&offer_option_type, option, &arena, &entry->want.options[index], &error) == STATUS_OK;
+    }
+    return fine || cell_refuse (job, entry->row, MEANING_OPTIONS,
+                       "has more than 12 options or 24 choices in one, or a name or a limit that a dish cannot have");
+}
+
+/* "Price (small)" is the size "small". */
+static const char *size_name (struct job *job, const struct column *column)
+{
+    if (column->meaning != MEANING_SIZE_PRICE)
+        return "Regular";
+    const char *heading = column->title;
+    size_t len = strcspn (heading, " _(");
+    struct heading first = heading_read (HEADING_OFFERS, pool_copy (&job->pool, heading, len));
+    if (first.meaning != MEANING_PRICE || heading[len] == '\0')
+        return heading;
+    heading += len + strspn (heading + len, " _(-:");
+    return heading[0] != '\0' ? pool_copy (&job->pool, heading, strcspn (heading, ")")) : column->title;
+}
+
+static bool add_size (struct job *job, const struct offers_entry *entry, const struct sheet_row *row, size_t column,
+    struct offer_option *sizes)
+{
+    const char *name =
+        entry->rows_count > 1 ? cell_of (job, row, MEANING_SIZE) : size_name (job, &job->columns[column]);
+    size_t blamed = entry->rows_count > 1 ? job->column_of[MEANING_SIZE] : column;
+    for (size_t i = 0; i < sizes->choices_count; i++)
+        if (bytes_equal (sizes->choices[i].name, bytes_text (name)))
+            return report_cell (job, row, blamed, "is a size that the dish has already");
+    if (sizes->choices_count == CHOICES_MAX || strlen (name) > NAME_TEXT_LEN_MAX)
+        return report_cell (job, row, blamed, "is too long, or the dish has more than 24 sizes");
+    struct offer_choice *choice = &sizes->choices[sizes->choices_count++];
+    *choice = (struct offer_choice){.name = bytes_text (name), .has_price_minor = true};
+    return cell_money_in (job, row, column, entry->currency, &choice->price_minor);
+}
+
+/* The sizes replace an option of that name and keep the others, and the allergens that their choices state. */
+static void put_sizes (struct job *job, struct put_offer_request *want, struct offer_option *sizes)
+{
+    struct offer_option *options = pool_alloc (&job->pool, (want->options_count + 1) * sizeof *options);
+    size_t count = 0;
+    options[count++] = *sizes;
+    for (size_t i = 0; i < want->options_count; i++) {
+        const struct offer_option *old = &want->options[i];
+        if (!bytes_equal (old->name, sizes->name)) {
+            options[count++] = *old;
+            continue;
+        }
+        for (size_t k = 0; k < old->choices_count; k++)
+            for (size_t n = 0; n < sizes->choices_count; n++)
+                if (bytes_equal (old->choices[k].name, sizes->choices[n].name)) {
+                    sizes->choices[n].has_allergens = old->choices[k].has_allergens;
+                    sizes->choices[n].allergens = old->choices[k].allergens;
+                }
+    }
+    want->has_options = true;
+    want->options = options;
+    want->options_count = count;
+}
+
+/* The dish costs as much as its cheapest size, and the others add the difference. */
+static bool read_sizes (struct job *job, struct offers_entry *entry)
+{
+    struct offer_choice choices[CHOICES_MAX];
+    struct offer_option sizes = {
+        .name = BYTES_LITERAL (SIZE_OPTION), .has_least = true, .least = 1, .choices = choices};
+    if (entry->rows_count > 1 && !job_has (job, MEANING_SIZE))
+        return true;
+    for (size_t i = 0; i < entry->rows_count; i++)
+        for (size_t column = 0; column < job->columns_count; column++) {
+            enum meaning meaning = job->columns[column].meaning;
+            bool is_price = meaning == MEANING_PRICE || meaning == MEANING_PRICE_MINOR || meaning == MEANING_SIZE_PRICE;
+            if (is_price && cell_at (entry->rows[i], column)[0] != '\0' &&
+                !add_size (job, entry, entry->rows[i], column, &sizes))
+                return false;
+        }
+    if (sizes.choices_count < 2)
+        return true;
+    uint64_t least = UINT64_MAX;
+    for (size_t i = 0; i < sizes.choices_count; i++)
+        least = choices[i].price_minor < least ? choices[i].price_minor : least;
+    if (least == 0)
+        return report_cell (job, entry->row, offers_price_column (job, entry->row),
+            "is beside a size that costs nothing; leave the cell of a size that is not sold empty");
+    for (size_t i = 0; i < sizes.choices_count; i++)
+        choices[i].price_minor -= least;
+    size_t size = sizes.choices_count * sizeof *choices;
+    sizes.choices = memcpy (pool_alloc (&job->pool, size), choices, size);
+    entry->want.price_minor = least;
+    put_sizes (job, &entry->want, &sizes);
+    return true;
+}
+
+/* Options that say the same as the stored ones are left alone, so that a choice stays sold out for today. */
+static void compare_options (struct job *job, struct offers_entry *entry)
+{
+    const struct offer *have = entry->have;
+    struct put_offer_request *want = &entry->want;
+    if (have == NULL || want->options == have->options)
+        return;
+    if (strcmp (write_options (job, have->options, have->options_count, entry->currency),
+            write_options (job, want->options, want->options_count, entry->currency)) == 0)
+        want->options = have->options;
+    else if (states_allergens (have))
+        clear_field (entry, "options"); /* or a choice without brackets would keep its allergens */
+}
+
+/* ---- the dish itself */
+
+static bool read_position (struct job *job, struct offers_entry *entry)
+{
+    struct dish *dish = &entry->want.dish;
+    if (strlen (entry->section) > NAME_TEXT_LEN_MAX)
+        return cell_refuse (job, entry->row, MEANING_SECTION, "is too long: the limit is 120 bytes");
+    if (entry->section[0] != '\0') {
+        dish->has_section = true;
+        dish->section = bytes_text (entry->section);
+    }
+    if (cell_says (job, entry->row, MEANING_POSITION)) {
+        dish->has_position = true;
+        return cell_count (job, entry->row, MEANING_POSITION, 0, DISH_POSITION_MAX, &dish->position);
+    }
+    if (entry->have == NULL && dish->has_section && !job_has (job, MEANING_POSITION)) {
+        uint64_t position = (uint64_t) entry->row->line * POSITION_STEP;
+        dish->has_position = true;
+        dish->position = position < DISH_POSITION_MAX ? position : DISH_POSITION_MAX;
+    }
+    return true;
+}
+
+static bool read_daily_stock (struct job *job, struct offers_entry *entry)
+{
+    struct dish *dish = &entry->want.dish;
+    if (!cell_says (job, entry->row, MEANING_DAILY_STOCK))
+        return true;
+    if (words_match ("unlimited", cell_of (job, entry->row, MEANING_DAILY_STOCK))) {
+        if (dish->has_daily_stock)
+            clear_field (entry, "dish.daily_stock");
+        dish->has_daily_stock = false;
+        return true;
+    }
+    dish->has_daily_stock = true;
+    return cell_count (job, entry->row, MEANING_DAILY_STOCK, 0, PORTION_COUNT_MAX, &dish->daily_stock);
+}
+
+/* Columns for single allergens state that a dish has none only if the file has all fourteen. */
+static bool read_allergens (struct job *job, struct offers_entry *entry)
+{
+    char why[WORD_SET_WHY_SIZE];
+    uint64_t set = 0, covered = 0, one;
+    bool listed = cell_says (job, entry->row, MEANING_ALLERGENS);
+    if (listed && !allergens_read (cell_of (job, entry->row, MEANING_ALLERGENS), &set))
+        return cell_refuse (job, entry->row, MEANING_ALLERGENS, word_set_why (&allergen_enum, why));
+    for (size_t i = 0; i < job->columns_count; i++) {
+        const char *mark = cell_at (entry->row, i);
+        if (job->columns[i].meaning != MEANING_ALLERGEN)
+            continue;
+        if (!allergens_read (job->columns[i].heading, &one))
+            return report_refuse (job, IMPORT_BAD_OPTION, "the heading of an allergen's column must name the allergen");
+        if (mark[0] != '\0' && !words_mean_yes (mark) && !words_mean_no (mark))
+            return report_cell (job, entry->row, i, "must be yes or no");
+        covered |= one;
+        set |= words_mean_yes (mark) ? one : 0;
+    }
+    if (!listed && covered != 0 && covered != ALLERGEN_SET_MAX) {
+        set |= entry->want.dish.allergens & ~covered;
+        report_add (job, "notes", NULL,
+            "The file has columns for only some of the 14 allergens; check the dishes for the others.");
+    }
+    if (listed || set != 0 || covered == ALLERGEN_SET_MAX) {
+        entry->want.dish.has_allergens = true;
+        entry->want.dish.allergens = set;
+    }
+    return true;
+}
+
+bool offers_read_dish (struct job *job, struct offers_entry *entry)
+{
+    struct put_offer_request *want = &entry->want;
+    const struct dish *dish = &want->dish;
+    if (want->kind != OFFER_KIND_DISH && want->kind != OFFER_KIND_QUOTA)
+        return true; /* a hall's file may have a column "section" that means something else */
+    if (!read_position (job, entry) || !read_daily_stock (job, entry) || !read_allergens (job, entry) ||
+        (cell_says (job, entry->row, MEANING_OPTIONS) && !read_options (job, entry)) || !read_sizes (job, entry))
+        return false;
+    compare_options (job, entry);
+    want->has_dish =
+        want->has_dish || dish->has_section || dish->has_position || dish->has_allergens || dish->has_daily_stock;
+    return true;
+}

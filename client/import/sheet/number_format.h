@@ -1,0 +1,26 @@
+/* What a spreadsheet's number format says about a number: that it is a date, a percentage or an amount in a currency.
+ *
+ * Module: client/import/sheet. Thread safety: no state.
+ */
+#ifndef MAITRE_IMPORT_NUMBER_FORMAT_H
+#define MAITRE_IMPORT_NUMBER_FORMAT_H
+
+#include <stdbool.h>
+
+enum number_kind { NUMBER_PLAIN, NUMBER_DATE, NUMBER_PERCENT };
+
+struct number_format {
+    enum number_kind kind;
+    char currency[16]; /* the sign that is shown with the number, or "" */
+};
+
+#define NUMBER_TEXT_SIZE 64
+
+/* `code` is NULL for the formats that the standard defines by their id. */
+struct number_format number_format_of (unsigned long id, const char *code);
+
+/* Writes the stored `value` as invariant 3 of sheet.h says. False if it is not a number of a sensible size. */
+bool number_format_write (
+    const struct number_format *format, const char *value, bool counts_from_1904, char out[NUMBER_TEXT_SIZE]);
+
+#endif

@@ -1,0 +1,77 @@
+#include "client/import/sheet/sheet.h"
+
+#include <string.h>
+
+#include "client/cli/formats/text.h"
+
+bool sheet_refuse (struct sheet *sheet, const char *error)
+{
+    if (sheet->error == NULL)
+        sheet->error = error;
+    return false;
+}
+
+bool sheet_refuse_width (struct sheet *sheet, uint32_t line)
+{
+    return sheet_refuse (
+        sheet, pool_format (sheet->pool, "line %u has more than %d columns; delete those that are not needed",
+                   (unsigned) line, SHEET_COLUMNS_MAX));
+}
+
+const char *sheet_text (struct sheet *sheet, const char *text, size_t len)
+{
+    return len == 0 ? "" : text_trim (pool_copy (sheet->pool, text, len));
+}
+
+bool sheet_add_row (struct sheet *sheet, uint32_t line, const char *const *cells, size_t count)
+{
+    size_t bytes = 0;
+    for (size_t i = 0; i < count; i++)
+        bytes += strlen (cells[i]);
+    if (bytes == 0)
+        return true;
+    sheet->text_bytes += bytes;
+    sheet->cells += count;
+    if (sheet->count == SHEET_ROWS_MAX || sheet->cells > SHEET_CELLS_MAX ||
+        sheet->text_bytes > SHEET_UNPACKED_BYTES_MAX)
+        return sheet_refuse (
+            sheet, pool_format (sheet->pool, "the file has more than %d rows, %d cells or %zu MiB of text; split it",
+                       SHEET_ROWS_MAX, SHEET_CELLS_MAX, SHEET_UNPACKED_BYTES_MAX >> 20));
+    const char **copy = pool_alloc (sheet->pool, count * sizeof *copy);
+    memcpy (copy, cells, count * sizeof *copy);
+    sheet->rows = pool_grow (sheet->pool, sheet->rows, sheet->count, sizeof *sheet->rows);
+    sheet->rows[sheet->count++] = (struct sheet_row){line, (uint32_t) count, copy};
+    return true;
+}
+
+static bool begins_with (struct bytes file, const char *start)
+{
+    return file.len >= strlen (start) && memcmp (file.data, start, strlen (start)) == 0;
+}
+
+/* What the file is, if it is a kind that people often choose by mistake; otherwise NULL. */
+static const char *other_format (struct bytes file)
+{
+    static const char *const formats[][2] = {{"\xd0\xcf\x11\xe0", "an old .xls file, or is protected by a password"},
+        {"%PDF", "a PDF document"}, {"\x1f\x8b", "compressed with gzip"}, {"<", "a web page or XML"},
+        {"BEGIN:VCALENDAR", "a calendar"}, {"[{", "JSON"}, {"{", "JSON"}};
+    for (size_t i = 0; i < sizeof formats / sizeof *formats; i++)
+        if (begins_with (file, formats[i][0]))
+            return formats[i][1];
+    return NULL;
+}
+
+bool sheet_read (struct sheet *sheet, struct pool *pool, struct bytes file, const struct sheet_options *options)
+{
+    *sheet = (struct sheet){.pool = pool};
+    if (file.len > SHEET_FILE_BYTES_MAX)
+        return sheet_refuse (
+            sheet, pool_format (pool, "the file is larger than %zu MiB; split it", SHEET_FILE_BYTES_MAX >> 20));
+    if (other_format (file) != NULL)
+        return sheet_refuse (
+            sheet, pool_format (pool, "the file is %s; save the table as .xlsx or CSV", other_format (file)));
+    bool packed = begins_with (file, "PK\x03\x04");
+    if (file.len > 0 && !(packed ? sheet_xlsx_read (sheet, file, options) : sheet_csv_read (sheet, file, options)))
+        return false;
+    return sheet->count > 0 || sheet_refuse (sheet, "the file is empty; choose another");
+}
