@@ -18,6 +18,10 @@ mjs() { node --test --test-reporter=tap "$BATS_TEST_DIRNAME/gateway/$1.mjs" 3>&-
   mjs routes
 }
 
+@test "imports: rights, questions, bad files, and other requests meanwhile" {
+  mjs imports
+}
+
 @test "conventions: updates, whole objects, expand, paging, filters, errors" {
   mjs conventions
 }

@@ -21,7 +21,7 @@ reader() { MAITRED_DIR=$CLUSTER bash -eu -o pipefail "$@" 3>&- 4>&-; }
 # guide PAGE: runs all examples of a page of client/guide from top to bottom, and answers their questions with yes.
 guide() {
   awk '/^```/ { inside = $0 == "```sh"; next } inside' "$ROOT/client/guide/$1" |
-    sed -E 's/^maitre (catalog import|order change|auth erase) .*/& --yes/' >examples
+    sed -E 's/^maitre (catalog import|reserve import|order change|auth erase) .*/& --yes/' >examples
   [ -s examples ]
   reader examples >said
 }
@@ -51,6 +51,9 @@ guide() {
   block client/guide/spreadsheets.md "Importing offers" csv >rooms.csv
   guide spreadsheets.md
   same 2 "$(grep -c '^Mermaid,' offers.csv)" "imported offers"
+  block client/guide/moving-in.md Importing csv | sed "s/2030/$(($(date +%Y) + 2))/g" >bookings.csv
+  guide moving-in.md
+  same 25500 "$(ask reservation.total_minor reserve get "Ann Daly" --provider Mermaid)" "the imported booking"
 }
 
 @test "client/guide/rates.md: rate plans, extras, an agreed price, a promotion code and charges" {

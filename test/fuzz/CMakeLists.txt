@@ -36,6 +36,7 @@ maitred_fuzz(shard RUNS 10000 LIBS shard services tree raft generated runtime)
 maitred_fuzz(json RUNS 20000 LIBS cli_arguments)
 maitred_fuzz(table RUNS 20000 LIBS cli_tables)
 maitred_fuzz(ical RUNS 20000 LIBS worker)
+maitred_fuzz(sheet RUNS 5000 LIBS import_sheet import_cells)
 maitred_fuzz(files RUNS 20000 SOURCES $<TARGET_OBJECTS:maitre_objects> LIBS engine identity PkgConfig::LIBZMQ)
 
 maitred_fuzz(many RUNS 50000 LIBS front generated runtime)

@@ -305,6 +305,36 @@ static void test_services_pricing__only_the_providers_desk_agrees_a_price (void 
     assert_int_equal (booked.total_minor, 1001 + 400);
 }
 
+static void test_services_pricing__an_imported_booking_has_its_agreed_total_to_the_penny (void **state)
+{
+    (void) state;
+    struct reserve_item item = stay (10, 3);
+    item.quantity = 2;
+    with_guests (&item, 3, NULL, 0);
+    struct reserve_create_request request = {.reservation = world_id (w),
+        .mode = RESERVE_MODE_BOOK,
+        .items = &item,
+        .items_count = 1,
+        .has_imported = true,
+        .imported = true};
+    assert_int_equal (world_call (w, METHOD_NUMBER_RESERVE_CREATE, &alice, &request), STATUS_PERMISSION_DENIED);
+    request.has_imported = request.imported = false;
+    request.has_agreed_total_minor = true;
+    request.agreed_total_minor = 50003;
+    assert_int_equal (world_call (w, METHOD_NUMBER_RESERVE_CREATE, &rival, &request), STATUS_PERMISSION_DENIED);
+    request.mode = RESERVE_MODE_HOLD;
+    assert_int_equal (world_call (w, METHOD_NUMBER_RESERVE_CREATE, &staff, &request), STATUS_INVALID_ARGUMENT);
+    request.mode = RESERVE_MODE_BOOK;
+    request.has_imported = request.imported = true;
+    assert_int_equal (world_call (w, METHOD_NUMBER_RESERVE_CREATE, &staff, &request), STATUS_OK);
+    assert_int_equal (sum_of (&request.reservation, RESERVE_LINE_KIND_ITEM), 50003);
+
+    item.count = 4; /* the nights that it keeps keep their prices */
+    assert_int_equal (move (&staff, &request.reservation, item), STATUS_OK);
+    assert_int_equal (sum_of (&request.reservation, RESERVE_LINE_KIND_ITEM), 50003 + 10000 + 8500);
+    assert_true (get (&staff, &request.reservation).imported);
+}
+
 static void test_services_pricing__a_customer_cannot_spread_an_agreed_price (void **state)
 {
     (void) state;
@@ -424,6 +454,7 @@ int main (void)
         PRICING_TEST (test_services_pricing__only_the_desk_changes_a_confirmed_plan),
         PRICING_TEST (test_services_pricing__a_part_of_a_hold_keeps_its_prices_and_gains_nothing),
         PRICING_TEST (test_services_pricing__only_the_providers_desk_agrees_a_price),
+        PRICING_TEST (test_services_pricing__an_imported_booking_has_its_agreed_total_to_the_penny),
         PRICING_TEST (test_services_pricing__a_customer_cannot_spread_an_agreed_price),
         PRICING_TEST (test_services_pricing__a_part_in_another_shard_has_its_own_lines),
         PRICING_TEST (test_services_pricing__the_largest_booking_can_be_paid_quoted_and_moved),

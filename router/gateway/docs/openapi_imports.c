@@ -167,7 +167,7 @@ void openapi_add_imports (json_t *document)
     for (size_t i = 0; i < sizeof routes / sizeof *routes; i++) {
         json_t *operation =
             json_pack ("{s:s, s:s, s:[s], s:o, s:o}", "operationId", routes[i].name, "summary", routes[i].summary,
-                "tags", "providers", "parameters", parameters_of (routes[i].table), "requestBody", file_body ());
+                "tags", "imports", "parameters", parameters_of (routes[i].table), "requestBody", file_body ());
         responses_add_plain (operation, reference ("schemas", "ImportReport"));
         json_object_set_new (
             json_object_get (document, "paths"), routes[i].path, json_pack ("{s:o}", "post", operation));

@@ -1,7 +1,7 @@
 /* maitre-gateway: the cluster's door for HTTP and JSON. One thread, one handle of libmaitre, no state that matters.
  *
  * Room: router/gateway/exchange (libmicrohttpd, jansson, libsodium, zlib, libmaitre). Ownership: `struct gateway` owns everything;
- * an exchange belongs to its HTTP request. Thread safety: none, all of it runs in one thread.
+ * an exchange belongs to its HTTP request. Thread safety: none, all of it runs in one thread; see api/imports.c for the exception.
  *
  * node/contributing.md "Gateway file map" lists the files.
  *

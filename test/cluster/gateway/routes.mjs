@@ -594,7 +594,7 @@ const routes = {
 /** A document for everybody says which routes there are; what is public answers anybody. */
 const { json: openapi } = await good ("GET", "/openapi.json");
 for (const path of Object.values (openapi.paths))
-  for (const [verb, operation] of Object.entries (path).filter (([, { tags }]) => !["session", "csv", "html", "ics"].includes (tags[0]))) // http.mjs has those
+  for (const [verb, operation] of Object.entries (path).filter (([, { tags }]) => !["session", "csv", "html", "ics", "imports"].includes (tags[0]))) // other files test those
     test (`${verb} ${operation.operationId}`, async () => {
       seen.add (operation.operationId);
       assert.ok (routes[operation.operationId], `no test for ${operation.operationId}`);

@@ -1,0 +1,163 @@
+// Imports rooms, a menu or existing bookings from a spreadsheet. The server reads the file; this page shows its report.
+import "./import.css";
+import { useState } from "preact/hooks";
+import { staffUrl, useProvider } from "@/api/provider";
+import { SettingsPage } from "@/owner/settings/frame";
+import { ErrorMessage, Form, useAction } from "@/ui/action";
+import { Checkbox, Field, RadioGroup } from "@/ui/fields";
+import { Loading } from "@/ui/page";
+import { InputError } from "@/ui/refusals";
+import { Changes, countLines, Remarks } from "./outcome";
+import { Columns, Questions, Reading } from "./questions";
+import { type Answers, apply, type Contents, FILE_BYTES_MAX, noAnswers, preview, type Report, type Upload } from "./request";
+
+const counted = (count: number, contents: Contents) =>
+  `${count.toLocaleString("en")} ${contents === "offers" ? "offer" : "booking"}${count === 1 ? "" : "s"}`;
+
+interface PreviewProps {
+  upload: Upload;
+  report: Report;
+  onChange: (answers: Answers) => void;
+  onImport: () => Promise<void>;
+}
+
+function Preview({ upload: { answers, contents }, report, onChange, onImport }: PreviewProps) {
+  const problems = countLines(report.problems);
+  return (
+    <section class="card stack">
+      <h2>Preview</h2>
+      <p role="status">
+        {report.new} new, {report.changed} to change, {report.same} already there. Nothing has been imported yet.
+      </p>
+      <Remarks title="Rows that cannot be read" tone="danger" remarks={report.problems} />
+      <Remarks title="Rows that do not fit, and are left out" tone="warning" remarks={report.unfit} />
+      <Changes changes={report.changes} />
+      <Remarks title="Rows that need no import" tone="info" remarks={report.skipped} />
+      <Remarks title="Please check" tone="info" remarks={report.notes} />
+      {report.changes.length > 0 && (
+        <Form submit={`Import ${counted(report.changes.length, contents)}`} disabled={problems > 0 && !answers.partial} onSubmit={onImport}>
+          {problems > 0 && (
+            <Checkbox
+              label={problems === 1 ? "Leave out the row that cannot be read" : `Leave out the ${problems} rows that cannot be read`}
+              hint="Or correct the file and choose it again."
+              value={answers.partial}
+              onChange={partial => onChange({ ...answers, partial })}
+            />
+          )}
+          {contents === "reservations" && <p class="muted">No mail is sent about imported bookings.</p>}
+        </Form>
+      )}
+    </section>
+  );
+}
+
+function Done({ report, contents }: { report: Report; contents: Contents }) {
+  const provider = useProvider();
+  const [path, text] =
+    contents === "reservations"
+      ? ["/bookings", "See the bookings"]
+      : provider.kind === "restaurant"
+        ? ["/settings/menu", "See the menu"]
+        : ["/settings/offers", "See the offers"];
+  return (
+    <section class="card stack">
+      <p class="notice success" role="status">
+        Imported {counted(report.written, contents)}. <a href={staffUrl(provider, path)}>{text}</a>
+      </p>
+      <Remarks title="Rows that were not imported in full" tone="warning" remarks={[...report.unfit, ...report.problems]} />
+    </section>
+  );
+}
+
+export default function Import() {
+  const provider = useProvider();
+  const [contents, setContents] = useState<Contents>("offers");
+  const [upload, setUpload] = useState<Upload>();
+  const [report, setReport] = useState<Report>();
+  const [done, setDone] = useState<Report>();
+  const [importing, setImporting] = useState(false);
+  const { busy, error, run } = useAction();
+
+  async function show(next: Upload) {
+    setUpload(next);
+    setDone(undefined);
+    try {
+      setReport(await preview(provider.id, next));
+    } catch (refusal) {
+      // After a wrong answer the columns stay, so that it can be corrected.
+      setReport(next.answers === noAnswers ? undefined : report);
+      throw refusal;
+    }
+  }
+  const choose = (input: HTMLInputElement) =>
+    run(async () => {
+      const file = input.files?.[0];
+      if (!file) return;
+      setReport(undefined);
+      setUpload(undefined);
+      if (file.size > FILE_BYTES_MAX) throw new InputError("The file is larger than 8 MiB. Split it into several.");
+      const bytes = new Blob([await file.arrayBuffer()]);
+      input.value = ""; // so that the same file can be chosen again after a correction
+      await show({ contents, name: file.name, bytes, answers: noAnswers });
+    });
+  function changeContents(next: Contents) {
+    setContents(next);
+    setDone(undefined);
+    if (upload) void run(() => show({ ...upload, contents: next, answers: noAnswers }));
+  }
+  const answer = (answers: Answers) => upload && void run(() => show({ ...upload, answers }));
+  async function importAll(what: Upload) {
+    setImporting(true);
+    const result = await apply(provider.id, what).finally(() => setImporting(false));
+    // The file can raise a new question if the offers have changed since the preview.
+    const stopped = !result.applied && result.changes.length + result.questions.length > 0;
+    setReport(stopped ? result : undefined);
+    setUpload(stopped ? what : undefined);
+    setDone(stopped ? undefined : result);
+  }
+
+  const offers = provider.kind === "hotel" ? "Rooms and prices" : provider.kind === "restaurant" ? "A menu" : "Offers and prices";
+  return (
+    <SettingsPage title="Import" subtitle="Bring in a spreadsheet as it is. You see a preview before anything changes.">
+      <fieldset class="stack import" disabled={busy || importing} aria-label="Import">
+        <section class="card stack">
+          <RadioGroup
+            label="What is in the file?"
+            options={[
+              ["offers", offers],
+              ["reservations", "Existing bookings"],
+            ]}
+            value={contents}
+            onChange={changeContents}
+          />
+          <Field
+            label="Spreadsheet"
+            hint={`An .xlsx or CSV file with ${contents === "offers" ? "a name and a price" : "a room and dates"} in each row. Importing it twice doubles nothing.`}
+          >
+            {control => <input {...control} type="file" accept=".xlsx,.csv,.tsv,.txt" onChange={event => void choose(event.currentTarget)} />}
+          </Field>
+          {upload && (
+            <>
+              <p>
+                Showing <strong>{upload.name}</strong>
+              </p>
+              <Reading sheets={report?.sheets ?? []} answers={upload.answers} onChange={answer} />
+            </>
+          )}
+          <ErrorMessage error={error} />
+          {busy && <Loading />}
+        </section>
+        {done && <Done report={done} contents={contents} />}
+        {upload && report && (
+          <>
+            <Questions report={report} answers={upload.answers} onChange={answer} />
+            <Columns report={report} answers={upload.answers} onChange={answer} />
+            {report.questions.length === 0 && error === undefined && (
+              <Preview upload={upload} report={report} onChange={answer} onImport={() => importAll(upload)} />
+            )}
+          </>
+        )}
+      </fieldset>
+    </SettingsPage>
+  );
+}

@@ -1,0 +1,110 @@
+// What the file leaves open, and the columns with what each was taken for.
+import { useState } from "preact/hooks";
+import { SelectField, TextField } from "@/ui/fields";
+import { Table } from "@/ui/page";
+import { type Answers, type Report, withChoice, withMeaning } from "./request";
+
+interface Props {
+  report: Report;
+  answers: Answers;
+  onChange: (answers: Answers) => void;
+}
+
+const capitalised = (text: string) => text.charAt(0).toUpperCase() + text.slice(1);
+
+function OtherCurrency({ onChoose }: { onChoose: (code: string) => void }) {
+  const [code, setCode] = useState("");
+  const change = (typed: string) => {
+    setCode(typed);
+    if (/^[a-z]{3}$/i.test(typed)) onChoose(typed.toUpperCase());
+  };
+  return <TextField label="Another currency" hint="Three letters, such as SEK" maxLength={3} value={code} onChange={change} />;
+}
+
+export function Questions({ report, answers, onChange }: Props) {
+  return (
+    <>
+      {report.questions.map(({ text, choices }) => (
+        <div class="card stack import-question" role="group" aria-label={text} key={text}>
+          <h2>{text}</h2>
+          <div class="row">
+            {choices.map(({ label, option, value }) => (
+              <button type="button" key={value} onClick={() => onChange(withChoice(answers, option, value))}>
+                {option === "column" && text.startsWith("Which") ? label : capitalised(label)}
+              </button>
+            ))}
+          </div>
+          {choices[0]?.option === "currency" && <OtherCurrency onChoose={currency => onChange({ ...answers, currency })} />}
+        </div>
+      ))}
+    </>
+  );
+}
+
+export function Columns({ report, answers, onChange }: Props) {
+  const meanings = report.meanings.map(({ name, label }) => [name, capitalised(label)] as const);
+  return (
+    <section class="card stack import-columns">
+      <h2>Columns</h2>
+      <Table label="Columns of the file">
+        <thead>
+          <tr>
+            <th>In the file</th>
+            <th>Taken for</th>
+          </tr>
+        </thead>
+        <tbody>
+          {report.columns.map(({ number, heading, example, meaning, reason }) => (
+            <tr key={number}>
+              <td>
+                <strong>{heading}</strong>
+                <div class="muted">{example}</div>
+              </td>
+              <td>
+                <SelectField
+                  label={`Meaning of ${heading}`}
+                  hideLabel
+                  hint={reason && capitalised(reason)}
+                  options={meaning === undefined ? [["", "Choose"], ...meanings] : meanings}
+                  value={meaning ?? ""}
+                  onChange={chosen => chosen !== "" && onChange(withMeaning(answers, number, chosen))}
+                />
+              </td>
+            </tr>
+          ))}
+        </tbody>
+      </Table>
+    </section>
+  );
+}
+
+const encodings = [
+  ["", "Find out"],
+  ["windows-1252", "Western European"],
+  ["windows-1250", "Central European"],
+  ["windows-1251", "Cyrillic"],
+  ["windows-1253", "Greek"],
+  ["windows-1254", "Turkish"],
+  ["windows-1257", "Baltic"],
+] as const;
+
+/** Also shown when the file was refused, since another sheet or encoding may be the remedy. */
+export function Reading({ sheets, answers, onChange }: Omit<Props, "report"> & { sheets: string[] }) {
+  if (sheets.length === 1) return null;
+  return sheets.length > 1 ? (
+    <SelectField
+      label="Sheet"
+      options={[["", "The first with cells"], ...sheets.map(name => [name, name] as const)]}
+      value={answers.sheet ?? ""}
+      onChange={sheet => onChange({ column: [], offer: [], sheet })}
+    />
+  ) : (
+    <SelectField
+      label="Alphabet"
+      hint="Change it if accents look wrong."
+      options={encodings}
+      value={answers.encoding ?? ""}
+      onChange={encoding => onChange({ ...answers, encoding })}
+    />
+  );
+}

@@ -1,0 +1,68 @@
+// An owner brings in rooms, a menu and existing bookings from spreadsheets.
+import assert from "node:assert/strict";
+import { account, api, checkPage, cluster, day, settled, task, unique, visit } from "./browser.mjs";
+
+async function open (kind) {
+  const user = await account ("staff");
+  const { id } = await api ("POST", "/v1/providers", { kind, name: unique ("Harbour ") }, user.token);
+  return { id, page: await visit (`/staff/${id}/settings/import`, { user }) };
+}
+
+async function choose (page, name, lines) {
+  await settled (page);
+  await page.getByLabel ("Spreadsheet").setInputFiles ({ name, mimeType: "text/csv", buffer: Buffer.from (lines.join ("\n")) });
+}
+
+const press = (page, name) => page.getByRole ("button", { name }).click ();
+const offersOf = async id => (await api ("GET", `/v1/offers?provider=${id}`)).offers;
+
+task ("O4: an owner imports rooms after a question, then bookings, and sees first what does not fit", async () => {
+  const { id, page } = await open ("hotel");
+  await checkPage (page, "import-empty");
+  await choose (page, "rooms.csv", ["Name;Price;Capacity;Remarks", "Garden room;85,00 €;2;Opens onto the lawn", "Attic room;110,00 €;3;"]);
+  await page.getByRole ("heading", { name: 'What does the column "Capacity" mean?' }).waitFor ();
+  await checkPage (page, "import-question");
+  await press (page, "How many people");
+  await page.getByRole ("row", { name: /Attic room.*EUR 110.00, 1 unit.*for 3 people/ }).waitFor ();
+  await page.getByLabel ("Meaning of Remarks").selectOption ("The description");
+  await page.getByRole ("row", { name: /Remarks.*As answered/ }).waitFor ();
+  assert.deepEqual (await offersOf (id), []);
+  await press (page, "Import 2 offers");
+  await page.getByText ("Imported 2 offers.").waitFor ();
+  assert.deepEqual ((await offersOf (id)).map (offer => [offer.name, offer.price_minor, offer.capacity, offer.people, offer.description]),
+    [["Garden room", 8500, 1, 2, "Opens onto the lawn"], ["Attic room", 11000, 1, 3, undefined]]);
+
+  await page.getByLabel ("Existing bookings").check ();
+  await choose (page, "bookings.csv", ["Guest,Room type,Arrival,Nights,Total,Paid,Status",
+    `Ann Daly,Garden room,${day (20)},3,250.00,100.00,Confirmed`, `Ben Okri,Garden room,${day (21)},1,85.00,,Confirmed`,
+    "Cara Lee,Attic room,soon,2,220.00,,Confirmed", `Dev Rao,Attic room,${day (20)},2,220.00,,Cancelled`]);
+  await page.getByRole ("region", { name: /do not fit/ }).getByText (/Line 3: Ben Okri: Garden room is fully booked/).waitFor ();
+  await page.getByRole ("region", { name: /cannot be read/ }).getByText (/Line 4: Arrival: "soon"/).waitFor ();
+  assert.ok (await page.getByRole ("button", { name: "Import 1 booking" }).isDisabled ());
+  await checkPage (page, "import-preview");
+  await page.getByLabel ("Leave out the row that cannot be read").check ();
+  await press (page, "Import 1 booking");
+  await page.getByText ("Imported 1 booking.").waitFor ();
+  await checkPage (page, "import-done");
+  const { reservations } = await api ("GET", `/v1/reservations?provider=${id}`);
+  assert.deepEqual (reservations.map (one => [one.contact.name, one.total_minor, one.imported]), [["Ann Daly", 25000, true]]);
+}, { sample: true });
+
+task ("O4: a menu is imported although a node and the gateway die after the preview, and a repeat doubles nothing", async () => {
+  const { id, page } = await open ("restaurant");
+  await choose (page, "menu.csv", ["%PDF-1.7"]);
+  await page.getByRole ("alert").getByText (/PDF document/).waitFor ();
+  const menu = ["Kategorie;Name;Klein;Groß;Preis", "Pizza;Funghi;6,00;9,50;", "Beilage;Brot;;;2,50"];
+  await choose (page, "menu.csv", menu);
+  await page.getByLabel ("Another currency").fill ("dkk");
+  await page.getByRole ("row", { name: /Funghi.*DKK 6.00.*Groß 3.50/ }).waitFor ();
+  await cluster ("kill", "2");
+  await cluster ("kill", "gateway");
+  await press (page, "Import 2 offers");
+  await cluster ("start", "gateway");
+  await cluster ("start", "2");
+  await page.getByText (/^Imported \d offers?\./).waitFor ();
+  await choose (page, "menu.csv", menu);
+  await page.getByText ("0 new, 0 to change, 2 already there").waitFor ();
+  assert.deepEqual ((await offersOf (id)).map (offer => offer.name), ["Funghi", "Brot"]);
+});

@@ -1,0 +1,176 @@
+/* The readers of CSV and .xlsx files, and of the amounts, dates and headings in them. */
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+#include <setjmp.h>
+#include <cmocka.h>
+
+#include <locale.h>
+
+#include "client/import/cells/allergens.h"
+#include "client/import/cells/amount.h"
+#include "client/import/cells/day.h"
+#include "client/import/cells/heading_words.h"
+#include "client/import/cells/words.h"
+#include "test/support/xlsx.h"
+
+static struct pool pool;
+static struct sheet sheet;
+
+static int release (void **state)
+{
+    (void) state;
+    pool_close (&pool);
+    return 0;
+}
+
+/* The rows as "LINE:cell|cell\n", or the error. */
+static const char *read_all (struct bytes file, const char *tab)
+{
+    const char *text = "";
+    if (!sheet_read (&sheet, &pool, file, &(struct sheet_options){.tab = tab}))
+        return sheet.error;
+    for (size_t i = 0; i < sheet.count; i++) {
+        text = pool_format (&pool, "%s%u:", text, (unsigned) sheet.rows[i].line);
+        for (size_t k = 0; k < sheet.rows[i].count; k++)
+            text =
+                pool_format (&pool, "%s%s%s", text, sheet.rows[i].cells[k], k + 1 < sheet.rows[i].count ? "|" : "\n");
+    }
+    return text;
+}
+
+static void assert_refused (struct bytes file, const char *cause)
+{
+    assert_false (sheet_read (&sheet, &pool, file, &(struct sheet_options){0}));
+    if (strstr (sheet.error, cause) == NULL)
+        fail_msg ("expected \"%s\" in \"%s\"", cause, sheet.error);
+}
+
+static const char *repeat (const char *text, size_t count)
+{
+    size_t len = strlen (text);
+    char *all = pool_alloc (&pool, len * count + 1);
+    for (size_t i = 0; i < len * count; i++)
+        all[i] = text[i % len];
+    return all;
+}
+
+static void test_import_sheet__csv_keeps_lines_and_quoted_cells (void **state)
+{
+    (void) state;
+    assert_string_equal (
+        read_all (bytes_text ("a;b\r\n\r\n\"x;\ny\" ;1,5\r'=z;2,5"), NULL), "1:a|b\n3:x;\ny|1,5\n5:=z|2,5\n");
+    assert_string_equal (read_all (bytes_text ("sep=|\na,b|c\n"), NULL), "2:a,b|c\n");
+    assert_string_equal (read_all (BYTES_LITERAL ("\xff\xfe"
+                                                  "a\0\t\0\xe9\0"),
+                             NULL),
+        "1:a|é\n");
+    assert_refused (bytes_text ("a,b\n\"x,1\ny,2\n"), "line 2: a quote");
+    assert_refused (BYTES_LITERAL ("name,\0price"), "not text");
+    assert_refused (bytes_text ("\xd0\xcf\x11\xe0\xa1"), "old .xls");
+}
+
+static void test_import_sheet__xlsx_cells_say_what_their_formats_show (void **state)
+{
+    (void) state;
+    struct bytes file = xlsx_make (&pool, "<si><r><t>Fish </t></r><r><t>&amp; chips</t></r><rPh><t>no</t></rPh></si>",
+        "<row r='3'><c r='A3' t='s'><v>0</v></c><c r='C3' s='1'><v>53693</v></c><c s='2'><v>0.19</v></c>"
+        "<c s='3'><v>11.499999999999998</v></c><c><v>1.234</v></c><c><f>A1*2</f></c><c t='str'><f>A1</f><v></v></c>"
+        "<c t='inlineStr'><is><t> x </t></is></c><c t='b'><v>1</v></c><c s='1'><v>0.8125</v></c></row>");
+    assert_string_equal (
+        read_all (file, NULL), "3:Fish & chips||2047-01-01|19%|11.5 €|1.2340|#NOT-CALCULATED||x|true|19:30\n");
+    assert_int_equal (sheet.tabs_count, 1); /* the other one is hidden */
+    assert_non_null (strstr (read_all (file, "Drinks"), "no sheet named Drinks"));
+    assert_refused (bytes_of (file.data, file.len - 30), "corrupt");
+    assert_refused (xlsx_make (&pool, "", "<row><c t='s'><v>7</v></c></row>"), "corrupt");
+}
+
+static void test_import_sheet__files_beyond_the_limits_are_refused (void **state)
+{
+    (void) state;
+    assert_refused (bytes_text (repeat ("a", SHEET_FILE_BYTES_MAX + 1)), "larger than 8 MiB");
+    assert_refused (bytes_text (repeat ("a,1\n", SHEET_ROWS_MAX + 1)), "more than 50000 rows");
+    assert_refused (bytes_text (repeat ("a,", SHEET_COLUMNS_MAX + 1)), "more than 256 columns");
+    assert_refused (xlsx_make (&pool, "", "<row><c r='XFD1'><v>1</v></c></row>"), "more than 256 columns");
+    assert_refused (xlsx_make (&pool, "", repeat ("<a>", 100)), "corrupt");
+    assert_refused (xlsx_make (&pool, "", repeat ("<row/>  ", SHEET_UNPACKED_BYTES_MAX / 8)), "when it is unpacked");
+    /* One long text that many cells name. */
+    assert_refused (xlsx_make (&pool, pool_format (&pool, "<si><t>%s</t></si>", repeat ("a", 100000)),
+                        repeat ("<row><c t='s'><v>0</v></c></row>", 1000)),
+        "MiB of text");
+}
+
+static void test_import_sheet__prices_are_read_as_people_write_them (void **state)
+{
+    (void) state;
+    static const struct {
+        const char *text, *currency;
+        uint64_t minor;
+    } prices[] = {{"14 zł", "PLN", 1400}, {"R$ 18,00", "BRL", 1800}, {"59,-", "", 5900}, {"£90 per night", "GBP", 9000},
+        {"650.000vnd/đêm", "VND", 650000}, {"19,50 lei", "RON", 1950}, {"Fr. 1’250.–", "CHF", 125000},
+        {"45k", "", 4500000}, {"12€50", "EUR", 1250}, {"$.50", "USD", 50}, {"Rs.120/-", "INR", 12000},
+        {"$12 CAD", "CAD", 1200}, {"1 200,00 Kč", "CZK", 120000}, {"¥1,200", "JPY", 1200},
+        {"85 € / Nacht", "EUR", 8500}};
+    static const char *const others[] = {"from £90", "£90 pp", "£90 per person", "90 €/Woche", "6.00 / 9.50", "10-12",
+        "-5", "(5.00)", "50p", "12 pcs", "5 ABC", "€5 USD", "1.2.3", "2047-01-01", "market price"};
+    struct amount amount;
+    for (size_t i = 0; i < sizeof prices / sizeof *prices; i++) {
+        uint64_t minor = 0;
+        if (!amount_parse (prices[i].text, &amount) ||
+            amount_minor (&amount, prices[i].currency, MONEY_POINT_UNKNOWN, &minor) != MONEY_FINE)
+            fail_msg ("%s is not read", prices[i].text);
+        assert_int_equal (minor, prices[i].minor);
+        assert_string_equal (
+            pool_copy (&pool, amount.currencies, amount.currencies != NULL ? 3 : 0), prices[i].currency);
+    }
+    for (size_t i = 0; i < sizeof others / sizeof *others; i++)
+        if (amount_parse (others[i], &amount))
+            fail_msg ("%s is read as %s", others[i], amount.digits);
+}
+
+static void test_import_sheet__dates_and_allergens_are_read_in_other_languages (void **state)
+{
+    (void) state;
+    static const char *const days[] = {
+        "53752", "1. März 2047", "vendredi 1er mars 2047", "1 de marzo de 2047", "01.03.2047"};
+    struct date date;
+    uint64_t set;
+    for (size_t i = 0; i < sizeof days / sizeof *days; i++) {
+        assert_int_equal (day_read (days[i], DATE_ORDER_UNKNOWN, &date), DATE_FINE);
+        assert_int_equal (date.day, date_days (2047, 3, 1));
+    }
+    assert_int_equal (day_read ("30. Februar 2047", DATE_ORDER_UNKNOWN, &date), DATE_IMPOSSIBLE);
+    assert_int_equal (day_read ("12", DATE_ORDER_UNKNOWN, &date), DATE_NONE);
+    assert_true (allergens_read ("Lait, œufs et fruits à coque", &set));
+    assert_int_equal (set, 64 + 8 + 512);
+    assert_false (allergens_read ("gluten free", &set));
+    assert_false (allergens_read ("milk, A", &set));
+}
+
+/* A word with an accent could never match, and one with two meanings would hide the second. */
+static void test_import_sheet__the_dictionary_has_keys_with_one_meaning (void **state)
+{
+    (void) state;
+    char key[WORDS_SIZE];
+    for (const struct heading_words *entry = heading_words; entry->words != NULL; entry++)
+        for (char *rest = pool_format (&pool, "%s", entry->words); rest != NULL;) {
+            const char *word = strsep (&rest, " ");
+            assert_string_equal (words_key (word, key), word);
+            for (enum heading_table table = HEADING_OFFERS; table <= HEADING_BOOKINGS; table++)
+                if ((entry->tables & table) != 0 && heading_read (table, word).meaning != entry->meaning)
+                    fail_msg ("%s has two meanings", word);
+        }
+}
+
+int main (void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test_teardown (test_import_sheet__csv_keeps_lines_and_quoted_cells, release),
+        cmocka_unit_test_teardown (test_import_sheet__xlsx_cells_say_what_their_formats_show, release),
+        cmocka_unit_test_teardown (test_import_sheet__files_beyond_the_limits_are_refused, release),
+        cmocka_unit_test_teardown (test_import_sheet__prices_are_read_as_people_write_them, release),
+        cmocka_unit_test_teardown (test_import_sheet__dates_and_allergens_are_read_in_other_languages, release),
+        cmocka_unit_test_teardown (test_import_sheet__the_dictionary_has_keys_with_one_meaning, release),
+    };
+    return setlocale (LC_CTYPE, "C.UTF-8") != NULL ? cmocka_run_group_tests (tests, NULL, NULL) : 1;
+}
