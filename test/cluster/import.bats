@@ -44,6 +44,8 @@ plan() {
   same "$pizza" "$(plan catalog 'Name;Size;Price\nFunghi;Klein;6,00\n;Groß;9,50\n' --currency EUR)"
   same 'Pie: EUR 9.00, unlimited units, VAT 7 %, allergens: eggs milk' "$(plan catalog 'Name;Preis;MwSt;Allergene\nPie;9 €;0,07;Milch, Eier\n')"
   matches '*"A, C" must be none, or some of*' "$(plan catalog 'Name;Preis;Allergene\nPie;9 €;A, C\n')"
+  same 'Duck (kg): EUR 31.00, unlimited units | Pie: EUR 4.00, unlimited units' \
+    "$(plan catalog 'item,price,price unit\nDuck,31€,kg\nLobster,on request,kg\nPie,4€,each\n')"
   matches 'Lamb (Curry): GBP 9.00*Lamb (Grill): GBP 12.00*' "$(plan catalog 'Course,Dish,Price\nCurry,Lamb,£9\nGrill,Lamb,£12\n')"
 }
 
@@ -58,7 +60,7 @@ plan() {
   matches '*"£85 per person" is not one price*' "$(plan catalog 'name,price\nLoft,£85 per person\n')"
   matches '*needs quotes*' "$(plan catalog 'name,price,description\nLoft,85,50\n' --currency EUR)"
   matches '*the price is missing; the file has name, view*' "$(plan catalog 'name,view\nLoft,sea\n')"
-  printf 'name,price\nLoft,£85\nCellar,on request\n' >some.csv
+  printf 'name,price\nLoft,£85\nCellar,50-60\n' >some.csv
   run maitre catalog import some.csv --yes
   same 2 "$status" "$output"
   matches '*1 new*done' "$(maitre catalog import some.csv --yes --partial 2>/dev/null)"
@@ -70,6 +72,7 @@ plan() {
     '102;Doppel;90 €;110 €;3;7%;53693' '201;Suite;150 €;;4;7%;1. Januar 2047' '202;Suite;180 €;;4;7%;01.01.2047' >rooms.csv
   matches '*Doppel*EUR 90.00, 2 units, 1 Jan 2047*for 3 people, VAT 7 %, Mit Frühstück EUR 110.00, rooms 101, 102*Suite 202*EUR 180.00*done' \
     "$(maitre catalog import rooms.csv --yes)"
+  matches 'Twin: EUR 70.00, 2 units*rooms 301, 303 | Loft: *room 302' "$(plan catalog '301,Twin,vacant,70\n302,Loft,vacant,90\n303,Twin,vacant,70\n')"
   same '101 102 201 202' "$(maitre units list --json | jq -r '[.units[].name] | sort | join (" ")')"
   matches '*0 new, 0 to change, 3 as they are' "$(maitre catalog import rooms.csv)"
   maitre catalog list --csv >out.csv

@@ -91,7 +91,8 @@ static const struct {
 static const char per_words[] = "per pro par por a al la the je za na pr p de";
 static const char unit_words[] =
     "night nights nightly nacht ubernachtung nuit nuitee noche notte noite noc natt nat yo ej noapte gece dem malam "
-    "ночь сутки νυχτα βραδυ n pn day tag jour dia giorno doba dobe diaria room zimmer chambre each ea piece pc stk "
+    "ночь сутки νυχτα βραδυ n pn day tag jour dia giorno doba dobe diaria room zimmer chambre each ea un uni unit item "
+    "piece pc stk "
     "stuck portion plate serving hour h hr stunde heure hora ora";
 
 bool amount_currency_is (const char *text, struct amount *amount)
@@ -140,7 +141,7 @@ bool amount_may_be_in (const struct amount *amount, const char *code)
     return false;
 }
 
-static bool is_unit_phrase (const char *text)
+bool amount_is_for_one_unit (const char *text)
 {
     char words[WORDS_SIZE];
     bool has_unit = false;
@@ -166,9 +167,9 @@ static bool read_suffix (char *text, struct amount *amount)
     bool has_sign = amount_currency_is (text, &sign);
     if (!has_sign) {
         *rest = separator;
-        return text[0] == '\0' || (isascii ((unsigned char) text[0]) && is_unit_phrase (text));
+        return text[0] == '\0' || (isascii ((unsigned char) text[0]) && amount_is_for_one_unit (text));
     }
-    if (separator != '\0' && !is_unit_phrase (rest + 1))
+    if (separator != '\0' && !amount_is_for_one_unit (rest + 1))
         return false;
     /* In "$12 CAD" the code narrows the sign down. */
     if (amount->currencies != NULL && !amount_may_be_in (amount, sign.currencies))

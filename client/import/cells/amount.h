@@ -20,6 +20,9 @@ struct amount {
 /* False if the text is not one amount. */
 bool amount_parse (const char *text, struct amount *amount);
 
+/* Whether words such as "per night" or "each" only say what a price is for anyway. */
+bool amount_is_for_one_unit (const char *text);
+
 /* Finds a currency in a text such as "Price (€)" or "price_eur". False if it names none. */
 bool amount_currency_in (const char *text, struct amount *amount);
 /* The same for a text that is only a code or a sign. */

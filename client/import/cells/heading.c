@@ -16,6 +16,7 @@ const struct meaning_about meanings[MEANINGS] = {
     [MEANING_NAME] = {"name", "the name", HEADING_OFFERS},
     [MEANING_PRICE] = {"price", "the price", HEADING_OFFERS},
     [MEANING_PRICE_MINOR] = {"price_minor", "the price in cents or pence", HEADING_OFFERS},
+    [MEANING_PRICE_UNIT] = {"price_unit", "what the price is for, such as a kilogram", HEADING_OFFERS},
     [MEANING_CURRENCY] = {"currency", "the currency", BOTH},
     [MEANING_DESCRIPTION] = {"description", "the description", HEADING_OFFERS},
     [MEANING_UNITS] = {"units", "how many rooms or units", BOTH},

@@ -233,11 +233,16 @@ void columns_choice (struct job *job, json_t *choices, size_t column, enum meani
 static bool may_be (const struct job *job, size_t index, enum meaning meaning)
 {
     const struct column *column = &job->columns[index];
+    size_t sample = job->rows_count < SAMPLE_ROWS ? job->rows_count : SAMPLE_ROWS;
     if (column->answered)
         return false;
     if (meaning == MEANING_PRICE)
         return (column->meaning == MEANING_IGNORE || column->meaning == MEANING_RATE_PLAN) &&
-               columns_mostly (job, index, columns_is_amount);
+               columns_mostly (job, index, columns_is_amount) && !columns_numbers_rows (job, index);
+    /* Most dishes have names of their own, and rooms have at least two types. */
+    size_t least = job->kind == OFFER_KIND_DISH ? sample * 2 / 3 : sample > 2 ? 2 : 1;
+    if (meaning == MEANING_NAME && columns_distinct (job, index, least) < least)
+        return false;
     if (meaning == MEANING_ARRIVAL || meaning == MEANING_DEPARTURE)
         return column->meaning == MEANING_IGNORE && columns_mostly (job, index, columns_is_date);
     return (column->meaning == MEANING_IGNORE || column->meaning == MEANING_DESCRIPTION) &&
@@ -257,9 +262,10 @@ bool columns_require (struct job *job, enum meaning meaning)
             pool_format (&job->pool, "a column for %s is missing; the file has %s", meanings[meaning].label,
                 list_columns (job)));
     if (count == 1 && job->columns[candidates[0]].fit != HEADING_DOUBTFUL &&
-        (meaning == MEANING_NAME || (meaning == MEANING_PRICE && columns_mostly (job, candidates[0], has_sign)))) {
+        (meaning == MEANING_NAME ||
+            (meaning == MEANING_PRICE && (job->headings == NULL || columns_mostly (job, candidates[0], has_sign))))) {
         columns_set (job, candidates[0], meaning,
-            meaning == MEANING_NAME ? "it is the only column with names" : "its values are amounts of money");
+            meaning == MEANING_NAME ? "it is the only column with names" : "it is the only column with amounts");
         return true;
     }
     json_t *choices = report_ask (job, pool_format (&job->pool, "Which column has %s?", meanings[meaning].label));

@@ -85,10 +85,21 @@ static bool ascends (const struct job *job, size_t column, uint64_t least, bool 
     return count > 1;
 }
 
-static bool numbers_rows (const struct job *job, size_t column)
+bool columns_numbers_rows (const struct job *job, size_t column)
 {
     uint64_t first = 0;
     return ascends (job, column, 0, true, &first) && first <= 1;
+}
+
+/* 101, 102, 103, 201: prices rarely go up in steps of one. */
+static bool numbers_rooms (const struct job *job, size_t column)
+{
+    uint64_t first = 0;
+    size_t steps = 0;
+    for (size_t i = 1; i < job->rows_count; i++)
+        steps += strtoull (cell_at (&job->rows[i], column), NULL, 10) ==
+                 strtoull (cell_at (&job->rows[i - 1], column), NULL, 10) + 1;
+    return 2 * steps >= job->rows_count && ascends (job, column, ROOM_NUMBER_MIN, false, &first);
 }
 
 /* ---- offers */
@@ -112,6 +123,10 @@ static void check_offer_values (struct job *job, size_t i)
     if ((meaning == MEANING_KIND && !columns_mostly (job, i, is_kind)) ||
         (meaning == MEANING_SECTION && !is_dishes (job) && !words_match ("section", column->heading)))
         columns_set (job, i, MEANING_OPEN_TYPE, NULL);
+    else if (meaning == MEANING_PRICE_UNIT && !is_dishes (job) && words_match ("unit einheit unidad", column->heading))
+        columns_set (job, i, MEANING_OPEN_ROOM, NULL);
+    else if (meaning == MEANING_PRICE_UNIT && columns_mostly (job, i, columns_is_amount))
+        columns_set (job, i, job_has (job, MEANING_PRICE) ? MEANING_IGNORE : MEANING_PRICE, "its values are numbers");
     else if (meaning == MEANING_PRICES && !job_has (job, MEANING_PRICE) && columns_mostly (job, i, columns_is_amount))
         columns_set (job, i, MEANING_PRICE, "its values are single prices");
     else if (meaning == MEANING_STATE && !columns_mostly (job, i, is_flag) && columns_mostly (job, i, columns_is_count))
@@ -177,6 +192,9 @@ static void settle_names (struct job *job, const struct business *usual)
     if (number != NO_COLUMN && !is_dishes (job) && !job_has (job, MEANING_ROOM) &&
         ascends (job, number, ROOM_NUMBER_MIN, false, &first))
         columns_set (job, number, MEANING_ROOM, "its values look like room numbers");
+    for (size_t i = 0; i < job->columns_count && job->headings == NULL && !is_dishes (job); i++)
+        if (!job_has (job, MEANING_ROOM) && !job->columns[i].answered && numbers_rooms (job, i))
+            columns_set (job, i, MEANING_ROOM, "its values look like room numbers");
     if (type == NO_COLUMN)
         return;
     size_t name = job->column_of[MEANING_NAME];
@@ -202,7 +220,7 @@ static void settle_number (struct job *job, size_t i)
              !words_match ("beds betten", job->columns[i].heading))
         columns_set (job, i, MEANING_PEOPLE, "another column says which or how many rooms there are");
     else if (meaning == MEANING_OPEN_NUMBER && is_dishes (job) &&
-             (numbers_rows (job, i) || !columns_mostly (job, i, columns_is_count) ||
+             (columns_numbers_rows (job, i) || !columns_mostly (job, i, columns_is_count) ||
                  (ascends (job, i, 0, false, &first) && first <= 1)))
         ignore (job, i, "it numbers the dishes");
     else if (counted && (meaning != MEANING_OPEN_CAPACITY || job_has (job, MEANING_PEOPLE)))
@@ -259,7 +277,7 @@ static void settle_bookings (struct job *job, const struct business *usual)
             columns_set (job, i, MEANING_OFFER, NULL); /* it may name an offer or a room */
         else if (column->meaning == MEANING_OPEN_ROOM)
             columns_set (job, i, MEANING_ROOM, NULL);
-        else if (column->meaning == MEANING_REFERENCE && numbers_rows (job, i))
+        else if (column->meaning == MEANING_REFERENCE && columns_numbers_rows (job, i))
             ignore (job, i, "it numbers the rows");
         else if (column->meaning == MEANING_PEOPLE && !columns_mostly (job, i, columns_is_count))
             columns_set (

@@ -153,6 +153,8 @@ void columns_report (struct job *job);
 bool columns_mostly (const struct job *job, size_t column, bool (*test) (const char *text));
 /* The number of different values, up to `most`. */
 size_t columns_distinct (const struct job *job, size_t column, size_t most);
+/* Whether it counts 1, 2, 3 ... */
+bool columns_numbers_rows (const struct job *job, size_t column);
 bool columns_is_amount (const char *text);
 bool columns_is_count (const char *text);
 bool columns_is_date (const char *text);

@@ -12,7 +12,7 @@ struct writing {
 
 static bool has_name_column (struct job *job)
 {
-    return job_has (job, MEANING_ROOM) || columns_require (job, MEANING_NAME);
+    return (job_has (job, MEANING_ROOM) && job->headings != NULL) || columns_require (job, MEANING_NAME);
 }
 
 /* A file that only changes offers needs no prices. */

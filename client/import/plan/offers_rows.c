@@ -32,6 +32,14 @@ static bool has_prices (const struct job *job)
     return job_has (job, MEANING_PRICE) || job_has (job, MEANING_PRICE_MINOR) || job_has (job, MEANING_SIZE_PRICE);
 }
 
+static const char *first_text (const struct sheet_row *row)
+{
+    size_t column = 0;
+    while (row->cells[column][0] == '\0')
+        column++;
+    return row->cells[column];
+}
+
 /* The text of a row that has nothing else, or NULL. */
 static const char *only_text (const struct sheet_row *row)
 {
@@ -92,6 +100,28 @@ static const char *name_of (struct job *job, const struct sheet_row *row)
     return line;
 }
 
+/* Menus have rows for remarks, and for dishes whose price is "on request". "#REF!" is a spreadsheet's error. */
+static bool lacks_price (struct job *job, const struct offers_entry *entry)
+{
+    const char *price = cell_at (entry->row, offers_price_column (job, entry->row));
+    return has_prices (job) && strpbrk (price, "0123456789#") == NULL && !columns_is_amount (price) &&
+           !cell_says (job, entry->row, MEANING_ROOM) &&
+           business_offer (job, entry->business, entry->name, NULL) == NULL;
+}
+
+/* A dish that is sold by weight says so in its name. False after a problem. */
+static bool take_price_unit (struct job *job, struct offers_entry *entry)
+{
+    const char *unit = cell_of (job, entry->row, MEANING_PRICE_UNIT);
+    if (unit[0] == '\0' || amount_is_for_one_unit (unit))
+        return true;
+    if (job->kind != OFFER_KIND_DISH)
+        return cell_refuse (job, entry->row, MEANING_PRICE_UNIT,
+            "is not what a price is for; give the price of one unit for one night or hour");
+    entry->name = pool_format (&job->pool, "%s (%s)", entry->name, unit);
+    return true;
+}
+
 static void take_row (struct gathering *gathering, size_t index)
 {
     struct job *job = gathering->job;
@@ -110,12 +140,16 @@ static void take_row (struct gathering *gathering, size_t index)
         entry.name = above->name;
         report_add (job, "notes", row, "These rows have no name and belong to the row above.");
     }
-    if (entry.name[0] == '\0') {
-        cell_refuse (job, row, job_has (job, MEANING_NAME) ? MEANING_NAME : MEANING_ROOM, "");
-        return;
-    }
     entry.business = business_of (job, row);
-    if (entry.business != NULL)
+    if (entry.business == NULL || (entry.name[0] != '\0' && !take_price_unit (job, &entry)))
+        return;
+    if (lacks_price (job, &entry))
+        report_add (job, "skipped", row,
+            pool_format (&job->pool, "\"%s\" has no price",
+                report_clip (job, entry.name[0] != '\0' ? entry.name : first_text (row))));
+    else if (entry.name[0] == '\0')
+        cell_refuse (job, row, job_has (job, MEANING_NAME) ? MEANING_NAME : MEANING_ROOM, "");
+    else
         gathering->rows[gathering->count++] = entry;
 }
 

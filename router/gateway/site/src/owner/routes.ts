@@ -18,5 +18,6 @@ export const ownerStaffRoutes: Route[] = [
   route("/settings/payments", () => import("./settings/payments")),
   route("/settings/staff", () => import("./settings/staff")),
   route("/settings/website", () => import("./settings/website")),
+  route("/settings/import", () => import("./import/import")),
   route("/settings/webhooks", () => import("./settings/webhooks")),
 ];

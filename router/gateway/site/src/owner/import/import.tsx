@@ -9,7 +9,16 @@ import { Loading } from "@/ui/page";
 import { InputError } from "@/ui/refusals";
 import { Changes, countLines, Remarks } from "./outcome";
 import { Columns, Questions, Reading } from "./questions";
-import { type Answers, apply, type Contents, FILE_BYTES_MAX, noAnswers, preview, type Report, type Upload } from "./request";
+import {
+  type Answers,
+  apply,
+  type Contents,
+  FILE_BYTES_MAX,
+  noAnswers,
+  preview,
+  type Report,
+  type Upload,
+} from "./request";
 
 const counted = (count: number, contents: Contents) =>
   `${count.toLocaleString("en")} ${contents === "offers" ? "offer" : "booking"}${count === 1 ? "" : "s"}`;
@@ -35,10 +44,18 @@ function Preview({ upload: { answers, contents }, report, onChange, onImport }: 
       <Remarks title="Rows that need no import" tone="info" remarks={report.skipped} />
       <Remarks title="Please check" tone="info" remarks={report.notes} />
       {report.changes.length > 0 && (
-        <Form submit={`Import ${counted(report.changes.length, contents)}`} disabled={problems > 0 && !answers.partial} onSubmit={onImport}>
+        <Form
+          submit={`Import ${counted(report.changes.length, contents)}`}
+          disabled={problems > 0 && !answers.partial}
+          onSubmit={onImport}
+        >
           {problems > 0 && (
             <Checkbox
-              label={problems === 1 ? "Leave out the row that cannot be read" : `Leave out the ${problems} rows that cannot be read`}
+              label={
+                problems === 1
+                  ? "Leave out the row that cannot be read"
+                  : `Leave out the ${problems} rows that cannot be read`
+              }
               hint="Or correct the file and choose it again."
               value={answers.partial}
               onChange={partial => onChange({ ...answers, partial })}
@@ -61,10 +78,15 @@ function Done({ report, contents }: { report: Report; contents: Contents }) {
         : ["/settings/offers", "See the offers"];
   return (
     <section class="card stack">
+      <h2>Result</h2>
       <p class="notice success" role="status">
         Imported {counted(report.written, contents)}. <a href={staffUrl(provider, path)}>{text}</a>
       </p>
-      <Remarks title="Rows that were not imported in full" tone="warning" remarks={[...report.unfit, ...report.problems]} />
+      <Remarks
+        title="Rows that were not imported in full"
+        tone="warning"
+        remarks={[...report.unfit, ...report.problems]}
+      />
     </section>
   );
 }
@@ -97,7 +119,7 @@ export default function Import() {
       setUpload(undefined);
       if (file.size > FILE_BYTES_MAX) throw new InputError("The file is larger than 8 MiB. Split it into several.");
       const bytes = new Blob([await file.arrayBuffer()]);
-      input.value = ""; // so that the same file can be chosen again after a correction
+      
       await show({ contents, name: file.name, bytes, answers: noAnswers });
     });
   function changeContents(next: Contents) {
@@ -116,7 +138,8 @@ export default function Import() {
     setDone(stopped ? undefined : result);
   }
 
-  const offers = provider.kind === "hotel" ? "Rooms and prices" : provider.kind === "restaurant" ? "A menu" : "Offers and prices";
+  const offers =
+    provider.kind === "hotel" ? "Rooms and prices" : provider.kind === "restaurant" ? "A menu" : "Offers and prices";
   return (
     <SettingsPage title="Import" subtitle="Bring in a spreadsheet as it is. You see a preview before anything changes.">
       <fieldset class="stack import" disabled={busy || importing} aria-label="Import">
@@ -134,7 +157,15 @@ export default function Import() {
             label="Spreadsheet"
             hint={`An .xlsx or CSV file with ${contents === "offers" ? "a name and a price" : "a room and dates"} in each row. Importing it twice doubles nothing.`}
           >
-            {control => <input {...control} type="file" accept=".xlsx,.csv,.tsv,.txt" onChange={event => void choose(event.currentTarget)} />}
+            {control => (
+              <input
+                {...control}
+                type="file"
+                accept=".xlsx,.csv,.tsv,.txt"
+                onClick={event => (event.currentTarget.value = "")} // or the same file could not be chosen again
+ onChange={event => void choose(event.currentTarget)}
+              />
+            )}
           </Field>
           {upload && (
             <>

@@ -18,7 +18,15 @@ function OtherCurrency({ onChoose }: { onChoose: (code: string) => void }) {
     setCode(typed);
     if (/^[a-z]{3}$/i.test(typed)) onChoose(typed.toUpperCase());
   };
-  return <TextField label="Another currency" hint="Three letters, such as SEK" maxLength={3} value={code} onChange={change} />;
+  return (
+    <TextField
+      label="Another currency"
+      hint="Three letters, such as SEK"
+      maxLength={3}
+      value={code}
+      onChange={change}
+    />
+  );
 }
 
 export function Questions({ report, answers, onChange }: Props) {
@@ -34,7 +42,9 @@ export function Questions({ report, answers, onChange }: Props) {
               </button>
             ))}
           </div>
-          {choices[0]?.option === "currency" && <OtherCurrency onChoose={currency => onChange({ ...answers, currency })} />}
+          {choices[0]?.option === "currency" && (
+            <OtherCurrency onChoose={currency => onChange({ ...answers, currency })} />
+          )}
         </div>
       ))}
     </>
