@@ -86,7 +86,7 @@ plan() {
   printf '%s\n' 'Ref,Guest,Room,Check-in,Check-out,Total,Paid,Status' "A1,Ann Daly,12,$(day -2),$(day +3),£400.01,£100,In house" \
     "A2,Ben Okri,12,$(day +3),$(day +6),£100,yes,Confirmed" "A3,Cara Lee,11,$(day +2),$(day +5),£270,,Confirmed" \
     "A4,Dev Rao,11,$(day +4),$(day +5),£90,,Confirmed" "A5,Eve Fox,11,$(day +4),$(day +5),£90,,Cancelled by guest" \
-    "A6,Gus Hall,11,$(day -9),$(day -7),£180,,Checked out" >bookings.csv
+    "A6,Gus Hall,12,$(day -9),$(day -7),£180,,Checked out" >bookings.csv
   run maitre reserve import bookings.csv
   matches '*4 new*1 that do not fit*line 5, Dev Rao: Double is fully booked*nothing was changed*' "$output"
   same 0 "$(maitre reserve list --json | jq '.reservations | length')"
@@ -100,7 +100,7 @@ plan() {
       map ("\(.contact.name) \(.stage) \(.total_minor) \(.due_minor) \(.assignments[0].units[0])") | join (", ")'
   }
   is_settled() {
-    [ "$(state)" = 'Ann Daly checked_in 40001 30001 12, Ben Okri confirmed 10000 0 12, Cara Lee confirmed 27000 27000 11, Gus Hall completed 18000 18000 null' ]
+    [ "$(state)" = 'Ann Daly checked_in 40001 30001 12, Ben Okri confirmed 10000 0 12, Cara Lee confirmed 27000 27000 11, Gus Hall completed 18000 18000 12' ]
   }
   until_true 20 is_settled || { state; false; }
   run maitre reserve import bookings.csv --yes

@@ -65,7 +65,7 @@ const struct meaning_about meanings[MEANINGS] = {
 
 static const char languages[] = "en de fr es it pt nl pl el cs sv da fi hu ro tr ru ar vi zh ja ko th gr eng english "
                                 "deutsch german french spanish local";
-static const char small_words[] = "of the in per pro par por du des del della do da di la le des van incl inkl gross "
+static const char small_words[] = "of the in per pro par por du des del della do da di la le des van incl inkl "
                                   "brutto ttc";
 static const char dish_words[] = "dish dishes food meal menu course allergens allergene allergenes gericht speise plat "
                                  "plato piatto prato gerecht danie potrawa drink pizza";

@@ -23,7 +23,7 @@ const struct heading_words heading_words[] = {
         "costpernight amount sellingprice saleprice tariff preis einzelpreis verkaufspreis vk betrag prix "
         "prixunitaire tarif precio pvp importe tarifa prezzo tariffa costo preco valor diaria prijs tarief cena "
         "cenazanoc cenazadobe cijena pris hinta ar pret fiyat fiyati ucret τιμη цена ціна стоимость harga gia "
-        "roomonly bedonly prize nurubernachtung ohnefruhstuck soloalojamiento solopernottamento logies"},
+        "roomonly bedonly grossprice prize nurubernachtung ohnefruhstuck soloalojamiento solopernottamento logies"},
     {HEADING_OFFERS, MEANING_PRICE_UNIT,
         "priceunit priceper unit per uom einheit unite unidad unita unidade eenheid jednostka"},
     {HEADING_OFFERS, MEANING_PRICE_MINOR, "priceminor pricecents priceincents pricepence"},

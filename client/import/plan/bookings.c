@@ -192,7 +192,9 @@ static void step_reply (void *user, size_t index, const struct maitre_reply *rep
     struct booking *booking = &writing->bookings[index];
     bool *const flags[] = {&booking->creates, &booking->pays, &booking->assigns, &booking->checks_in,
         &booking->checks_out, &booking->checks_in};
-    bool fine = reply->status == MAITRE_OK || strcmp (reply->reason, "EXISTS") == 0;
+    /* NO_STAY: it had ended before the offer got its named rooms. */
+    bool fine =
+        reply->status == MAITRE_OK || strcmp (reply->reason, "EXISTS") == 0 || strcmp (reply->reason, "NO_STAY") == 0;
     *flags[writing->step] = false;
     if (!fine && writing->step == STEP_CREATE) {
         bookings_refuse (job, booking, reply->message);
@@ -253,8 +255,9 @@ void bookings_import (struct job *job)
     size_t count = bookings_read (job, &bookings);
     if (report_has (job, "questions"))
         return;
-    bookings_match (job, bookings, count);
+    struct bookings_matching *matching = bookings_match (job, bookings, count);
     bookings_fit (job, bookings, count);
+    bookings_match_rooms (matching);
     report_bookings (job, bookings, count);
     if (report_begin_writing (job))
         write_bookings (job, bookings, count);

@@ -45,8 +45,10 @@ struct id bookings_derive_id (const struct business *business, const char *name)
 
 /* ---- bookings_match.c */
 
-/* Finds the bookings that are there, and sets the steps of all. A room that two stays want goes to one of them. */
-void bookings_match (struct job *job, struct booking *bookings, size_t count);
+/* Finds the bookings that are there, and sets the steps of all. */
+struct bookings_matching *bookings_match (struct job *job, struct booking *bookings, size_t count);
+/* After bookings_fit: gives a room that two stays want to one of them. */
+void bookings_match_rooms (struct bookings_matching *matching);
 
 /* ---- bookings_fit.c */
 

@@ -12,7 +12,7 @@ struct claim {
     struct booking *booking; /* NULL: it is not in the file */
 };
 
-struct matching {
+struct bookings_matching {
     struct job *job;
     struct booking *bookings;
     size_t count;
@@ -30,18 +30,12 @@ static const char *stay_key (struct job *job, const struct reserve_item *item, c
         (unsigned long long) (item->has_count ? item->count : 1), map_key (job, guest));
 }
 
-static bool has_ended (const struct booking *booking)
-{
-    return (booking->item.first + booking->item.count) * bookings_bucket_s (booking->offer) <=
-           booking->business->today * ZONE_DAY_S;
-}
-
 static void set_steps (struct booking *booking, const struct reservation *there)
 {
     bool untouched = there == NULL || (there->stage == RESERVE_STAGE_CONFIRMED && there->history_count == 1);
     bool only_checked_in = there != NULL && there->stage == RESERVE_STAGE_CHECKED_IN && there->history_count == 2;
     booking->creates = there == NULL;
-    booking->assigns = booking->unit != NULL && untouched && !has_ended (booking) &&
+    booking->assigns = booking->unit != NULL && untouched &&
                        (there == NULL || (there->assignments_count == 1 && !there->assignments[0].locked));
     booking->pays =
         booking->paid_minor > 0 && (there == NULL || (there->has_due_minor && there->due_minor == there->total_minor));
@@ -77,13 +71,14 @@ static void compare (struct job *job, struct booking *booking, const struct rese
     }
 }
 
-static void add_claim (struct matching *matching, struct claim claim)
+static void add_claim (struct bookings_matching *matching, struct claim claim)
 {
     matching->claims = pool_grow (&matching->job->pool, matching->claims, matching->claims_count, sizeof claim);
     matching->claims[matching->claims_count++] = claim;
 }
 
-static void take_reservation (struct matching *matching, struct business *business, const struct reservation *there)
+static void take_reservation (
+    struct bookings_matching *matching, struct business *business, const struct reservation *there)
 {
     struct job *job = matching->job;
     char digits[ID_TEXT_LEN + 1];
@@ -113,7 +108,7 @@ static void take_reservation (struct matching *matching, struct business *busine
     }
 }
 
-static void list_reservations (struct matching *matching, struct business *business)
+static void list_reservations (struct bookings_matching *matching, struct business *business)
 {
     struct reserve_list_request request = {.has_provider = true,
         .provider = business->id,
@@ -153,9 +148,15 @@ static int compare_claims (const void *left, const void *right)
 }
 
 /* A stay that is there keeps its room; otherwise the earlier arrival does. */
-static void settle_claims (struct matching *matching)
+void bookings_match_rooms (struct bookings_matching *matching)
 {
     const struct claim *holder = NULL;
+    for (size_t i = 0; i < matching->count; i++) {
+        struct booking *booking = &matching->bookings[i];
+        if (booking->assigns)
+            add_claim (matching,
+                (struct claim){booking->unit, booking->item.first, booking->item.first + booking->item.count, booking});
+    }
     if (matching->claims_count > 0)
         qsort (matching->claims, matching->claims_count, sizeof *matching->claims, compare_claims);
     for (size_t i = 0; i < matching->claims_count; i++) {
@@ -174,42 +175,40 @@ static void settle_claims (struct matching *matching)
     }
 }
 
-static void index_row (struct matching *matching, const char *key, size_t index)
+static void index_row (struct bookings_matching *matching, const char *key, size_t index)
 {
     if (json_object_get (matching->by_id, key) == NULL)
         json_object_set_new (matching->by_id, key, json_array ());
     json_array_append_new (json_object_get (matching->by_id, key), json_integer ((json_int_t) index));
 }
 
-void bookings_match (struct job *job, struct booking *bookings, size_t count)
+struct bookings_matching *bookings_match (struct job *job, struct booking *bookings, size_t count)
 {
-    struct matching matching = {job, bookings, count, map_new (job), map_new (job), NULL, 0};
+    struct bookings_matching *matching = pool_alloc (&job->pool, sizeof *matching);
+    *matching = (struct bookings_matching){job, bookings, count, map_new (job), map_new (job), NULL, 0};
     for (size_t i = 0; i < count; i++) {
         char digits[ID_TEXT_LEN + 1];
         id_format (&bookings[i].id, digits);
-        index_row (&matching, digits, i);
+        index_row (matching, digits, i);
         if (strlen (bookings[i].reference) == ID_TEXT_LEN)
-            index_row (&matching, bookings[i].reference, i);
+            index_row (matching, bookings[i].reference, i);
     }
     for (size_t i = 0; i < job->businesses_count; i++)
-        list_reservations (&matching, job->businesses[i]);
+        list_reservations (matching, job->businesses[i]);
     for (size_t i = 0; i < count; i++) {
         struct booking *booking = &bookings[i];
-        if (!booking->is_there && booking->stage != RESERVE_STAGE_CANCELLED) {
-            const char *key = stay_key (job, &booking->item, booking->guest);
-            size_t left = map_get (matching.others, key);
-            booking->is_there = left != SIZE_MAX && left > 0;
-            if (booking->is_there) {
-                map_set (matching.others, key, left - 1);
-                report_add (job, "notes", booking->row,
-                    "These guests are booked here for the same dates already, and are not booked again.");
-            } else {
-                set_steps (booking, NULL);
-            }
+        if (booking->is_there || booking->stage == RESERVE_STAGE_CANCELLED)
+            continue;
+        const char *key = stay_key (job, &booking->item, booking->guest);
+        size_t left = map_get (matching->others, key);
+        booking->is_there = left != SIZE_MAX && left > 0;
+        if (booking->is_there) {
+            map_set (matching->others, key, left - 1);
+            report_add (job, "notes", booking->row,
+                "These guests are booked here for the same dates already, and are not booked again.");
+        } else {
+            set_steps (booking, NULL);
         }
-        if (booking->assigns)
-            add_claim (&matching,
-                (struct claim){booking->unit, booking->item.first, booking->item.first + booking->item.count, booking});
     }
-    settle_claims (&matching);
+    return matching;
 }
