@@ -257,6 +257,8 @@ bool columns_require (struct job *job, enum meaning meaning)
     for (size_t i = 0; i < job->columns_count; i++)
         if (may_be (job, i, meaning))
             candidates[count++] = i;
+    if (count == 0 && meaning == MEANING_NAME && job_has (job, MEANING_ROOM))
+        return true; /* the offers are named after the rooms */
     if (count == 0)
         return report_refuse (job, IMPORT_BAD_FILE,
             pool_format (&job->pool, "a column for %s is missing; the file has %s", meanings[meaning].label,
