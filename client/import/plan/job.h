@@ -52,7 +52,8 @@ struct job {
     struct amount sign; /* the first currency in the file's amounts */
     enum date_order dates;
     enum money_point point;
-    uint64_t kind; /* of new offers */
+    uint64_t kind;        /* of new offers */
+    size_t options_bytes; /* of the dishes so far */
 
     struct business *home; /* the provider that the caller has named; NULL until it is needed */
     struct business **businesses;

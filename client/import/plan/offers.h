@@ -48,6 +48,7 @@ size_t offers_price_column (const struct job *job, const struct sheet_row *row);
 /* Fills entry->want. False after a problem or a question. */
 bool offers_read (struct job *job, struct offers_entry *entry);
 
+bool offers_check_name (struct job *job, const struct offers_entry *entry);
 uint64_t offers_usual_kind (uint64_t provider_kind);
 bool offers_enum_value (const struct codec_enum *names, const char *text, uint64_t *value);
 bool offers_is_state_name (const char *text);

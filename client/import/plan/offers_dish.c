@@ -9,7 +9,9 @@
 #include "client/import/cells/words.h"
 #include "client/import/plan/offers.h"
 
-#define POSITION_STEP 10 /* between rows, which leaves room for dishes that are added later */
+#define POSITION_STEP 10                     /* between rows, which leaves room for dishes that are added later */
+#define OPTIONS_BYTES_MAX ((size_t) 1 << 20) /* as JSON values they need a hundred times as much */
+#define OPTIONS_CELL_BYTES_MAX 65536
 #define SIZE_OPTION "Size"
 #define CHOICES_MAX OFFER_OPTION_CHOICES_COUNT_MAX
 #define OPTIONS_MAX PUT_OFFER_REQUEST_OPTIONS_COUNT_MAX
@@ -44,6 +46,10 @@ static bool read_options (struct job *job, struct offers_entry *entry)
 {
     char why[OPTIONS_TEXT_WHY_SIZE];
     const char *text = cell_of (job, entry->row, MEANING_OPTIONS);
+    job->options_bytes += strlen (text);
+    if (job->options_bytes > OPTIONS_BYTES_MAX || strlen (text) > OPTIONS_CELL_BYTES_MAX)
+        return report_refuse (
+            job, IMPORT_BAD_FILE, "the file has more than 1 MiB of options, or 64 KiB for one dish; split it");
     json_t *options = options_text_read (text, entry->currency, why), *option;
     if (options == NULL)
         return cell_refuse (
@@ -176,8 +182,7 @@ static void compare_options (struct job *job, struct offers_entry *entry)
 static bool read_position (struct job *job, struct offers_entry *entry)
 {
     struct dish *dish = &entry->want.dish;
-    if (strlen (entry->section) > NAME_TEXT_LEN_MAX)
-        return cell_refuse (job, entry->row, MEANING_SECTION, "is too long: the limit is 120 bytes");
+
     if (entry->section[0] != '\0') {
         dish->has_section = true;
         dish->section = bytes_text (entry->section);

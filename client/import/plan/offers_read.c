@@ -306,6 +306,17 @@ static bool read_people (struct job *job, struct offers_entry *entry)
     return true;
 }
 
+bool offers_check_name (struct job *job, const struct offers_entry *entry)
+{
+    size_t len = strlen (entry->name);
+    return len <= NAME_TEXT_LEN_MAX ||
+           cell_refuse (job, entry->row, job_has (job, MEANING_NAME) ? MEANING_NAME : MEANING_ROOM,
+               pool_format (&job->pool,
+                   "is too long: a name has at most %d bytes (%d Greek or Cyrillic letters), and this has %zu; shorten "
+                   "it",
+                   NAME_TEXT_LEN_MAX, NAME_TEXT_LEN_MAX / 2, len));
+}
+
 bool offers_read (struct job *job, struct offers_entry *entry)
 {
     struct put_offer_request *want = &entry->want;
@@ -317,11 +328,8 @@ bool offers_read (struct job *job, struct offers_entry *entry)
             .has_state = true,
             .state = OFFER_STATE_OPEN,
             .has_bucket_kind = true};
-    if (want->name.len > NAME_TEXT_LEN_MAX)
-        return cell_refuse (job, entry->row, job_has (job, MEANING_NAME) ? MEANING_NAME : MEANING_ROOM,
-            pool_format (&job->pool,
-                "is too long: a name has at most %d bytes (%d Greek or Cyrillic letters), and this has %zu; shorten it",
-                NAME_TEXT_LEN_MAX, NAME_TEXT_LEN_MAX / 2, want->name.len));
+    if (!offers_check_name (job, entry))
+        return false;
     if (says (job, entry, MEANING_DESCRIPTION)) {
         want->has_description = true;
         if (!cell_text (job, entry->row, MEANING_DESCRIPTION, LONG_TEXT_LEN_MAX, &want->description))

@@ -130,6 +130,9 @@ static void take_row (struct gathering *gathering, size_t index)
         return;
     struct offers_entry entry = {
         .row = row, .name = name_of (job, row), .section = cell_of (job, row, MEANING_SECTION)};
+    struct bytes section;
+    if (!cell_text (job, row, MEANING_SECTION, NAME_TEXT_LEN_MAX, &section) || !offers_check_name (job, &entry))
+        return; /* before the rows below inherit them */
     if (entry.section[0] == '\0')
         entry.section = gathering->section;
     else if (gathering->fills_down)
