@@ -87,11 +87,11 @@ export default function BookingPage({ id }: PageProps<"id">) {
             <div class="stack">
               <Stay booking={booking} />
               <Charges booking={booking} />
-              <History booking={booking} />
             </div>
             <div class="stack">
               <Folio about={id} />
               <Guest booking={booking} />
+              <History booking={booking} />
             </div>
           </div>
           {task && <TaskDialog task={task} onClose={() => setTask(undefined)} />}

@@ -70,7 +70,9 @@ function ChangeForm({ booking, offers, onClose }: TaskProps & { offers: Offer[] 
       submit={quote ? `Change for ${money(quote.total_minor, quote.currency)}` : "Change"}
       disabled={!quote}
     >
-      <div class="stack" ref={fields}><ItemEditor items={items} offers={[...offers, ...new Set(sold)]} onChange={setItems} /></div>
+      <div class="stack" ref={fields}>
+        <ItemEditor items={items} offers={[...offers, ...new Set(sold)]} onChange={setItems} />
+      </div>
       {summary}
     </Form>
   );

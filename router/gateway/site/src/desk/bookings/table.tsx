@@ -82,7 +82,11 @@ export function BookingTable({ label, bookings, remark, actions }: Props) {
               <td>
                 <StageBadge booking={booking} /> {remark?.(booking)}
               </td>
-              {actions ? <td class="desk-buttons desk-actions no-print">{actions(booking)}</td> : <td>{booking.reference}</td>}
+              {actions ? (
+                <td class="desk-buttons desk-actions no-print">{actions(booking)}</td>
+              ) : (
+                <td>{booking.reference}</td>
+              )}
             </tr>
           ))}
         </tbody>

@@ -106,6 +106,9 @@ export function PaymentRow({ payment }: { payment: Payment }) {
             {step?.kind === "refund" && !needsAttention(payment) && " · a refund is on its way"}
           </small>
         </span>
+        {payment.reversals?.some(one => one.kind === "dispute" && !one.returned_at) && (
+          <Badge tone="danger">Disputed</Badge>
+        )}
         {state === "captured" && !step && captured > refunded && (
           <button class="small no-print" onClick={() => setRefunding(true)}>
             Refund

@@ -89,7 +89,8 @@ function BookingForm({ offers, first, earlier }: Props) {
       : ({ mode: draft.holdMs ? "hold" : "book", hold_ttl_ms: draft.holdMs || undefined } as const);
     const body = { ...wanted, ...how, contact, note: draft.note.trim() || undefined };
     const made = await write("post", "/v1/reservations", {}, { ...body, expected_total_minor: quote?.total_minor });
-    const status = made.stage === "held" ? holdText(made, provider.zone) : `Status: ${stages[made.stage ?? made.state].name}.`;
+    const status =
+      made.stage === "held" ? holdText(made, provider.zone) : `Status: ${stages[made.stage ?? made.state].name}.`;
     toast(`The reference is ${made.reference}. ${status}`);
     if (wantedUnit && !soldOut) {
       await write(

@@ -73,6 +73,9 @@ export function EndBlock({ block, onClose }: { block: Block; onClose: () => void
         <p class="user-text">
           {periodText(block, provider.zone)}: {block.reason}
         </p>
+        {block.calendar && (
+          <p class="notice warning">This comes from a portal's calendar. Cancel it there, or it will come back.</p>
+        )}
       </Form>
     </Dialog>
   );

@@ -51,7 +51,7 @@ export function DayPicker({ step }: { step: number }) {
   const day = useDay();
   const go = (next: string | undefined) => setQuery({ day: next, page: undefined });
   return (
-    <>
+    <div class="row">
       <button aria-label="Earlier" onClick={() => go(addDays(day, -step))}>
         ‹
       </button>
@@ -60,7 +60,7 @@ export function DayPicker({ step }: { step: number }) {
         ›
       </button>
       <button onClick={() => go(undefined)}>Today</button>
-    </>
+    </div>
   );
 }
 

@@ -49,13 +49,13 @@ function Pager({ page, rows }: { page: number; rows: number }) {
 function Refunds() {
   const provider = useProvider();
   const load = () => readAll("/v1/payments", { provider: provider.id, stuck: true }, page => page.payments);
-  const payments = useQuery(load, [provider.id]).data?.filter(one => needsAttention(one) && one.kind === "reservation");
+  const payments = useQuery(load, [provider.id]).data?.filter(needsAttention);
   if (!payments?.length) return null;
   return (
     <p class="notice warning row no-print">
       Refunds to hand back:
-      {payments.map(({ id, about, step, currency }) => (
-        <a key={id} href={staffUrl(provider, `/bookings/${about}`)}>
+      {payments.map(({ id, kind, about, step, currency }) => (
+        <a key={id} href={staffUrl(provider, `/${kind === "order" ? "orders" : "bookings"}/${about}`)}>
           {money(step?.amount_minor ?? 0, currency)}
         </a>
       ))}
