@@ -6,6 +6,7 @@ import { language, t } from "@/lib/i18n";
 import { Form } from "@/ui/action";
 import { TextField, useDraft } from "@/ui/fields";
 import { Page } from "@/ui/page";
+import { InputError } from "@/ui/refusals";
 import { LoginField, NewPasswordField, useBack } from "./credentials";
 
 export default function Register() {
@@ -16,6 +17,7 @@ export default function Register() {
   if (session.login) return <Redirect to={back} />;
   const register = async () => {
     const { name, email, login, password } = draft;
+    if (login.includes("/")) throw new InputError(t("A login cannot contain a slash.")); // it is a part of API paths
     if (registered.current !== login) await write("post", "/v1/register", {}, { login, password });
     registered.current = login;
     await write("post", "/v1/session", {}, { login, password });

@@ -55,20 +55,21 @@ export function NewOffer({ like, prepare, onAdded }: Props) {
   const { draft, bind } = useDraft<Draft>({
     name: "",
     period: usual.period,
-    currency: like?.currency ?? likelyCurrency(),
+    currency: likelyCurrency(),
     tax_rate: like?.tax_rate,
     people: kind === "room" ? 2 : undefined,
     capacity: 1,
     units: "",
     approval: kind === "band",
   });
+  const currency = like?.currency ?? draft.currency;
   const slot_minutes = draft.period !== "slot" ? undefined : isTable ? 15 : 30;
   const timing = { kind, bucket_kind: draft.period, slot_minutes };
   const created = useRef<string | undefined>(undefined);
 
   // It stays paused until it has its rooms. If their names are refused, the next attempt completes the same offer.
   const add = async () => {
-    const { currency, tax_rate, people, approval, price_minor = 0, capacity = 1 } = draft;
+    const { tax_rate, people, approval, price_minor = 0, capacity = 1 } = draft;
     const names = usual.units ? unitNames(draft.units) : [];
     const name = isTable ? `Table for ${people}` : draft.name.trim();
     const values = { name, currency, price_minor, tax_rate, people, policy: { guests: true, approval } };
@@ -109,7 +110,7 @@ export function NewOffer({ like, prepare, onAdded }: Props) {
           <MoneyField
             label={`Price per ${periodNoun(timing)}`}
             required
-            currency={draft.currency}
+            currency={currency}
             {...bind("price_minor")}
           />
         )}

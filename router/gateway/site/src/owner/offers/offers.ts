@@ -32,6 +32,12 @@ export function longRange(byDay: boolean, zone: string | undefined): { from: str
   return { from, to: addMinutes(from, days * 24 * 60) };
 }
 
+/** The name is a part of the API's paths for changing and removing the unit. */
+export function checkedUnitName(name: string): string {
+  if (name.includes("/")) throw new InputError(`${name}: a name cannot contain a slash.`);
+  return name;
+}
+
 /** "101-103, Garden room" is four names. A range may have a prefix, as in "T1-T5". */
 export function unitNames(text: string): string[] {
   const parts = text.split(/[,;\n]/).map(part => part.trim());
@@ -43,5 +49,5 @@ export function unitNames(text: string): string[] {
     return Array.from({ length }, (_, index) => prefix + String(Number(first) + index).padStart(first.length, "0"));
   });
   if (names.length === 0) throw new InputError("Enter at least one name or number.");
-  return names;
+  return names.map(checkedUnitName);
 }

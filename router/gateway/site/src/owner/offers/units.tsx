@@ -14,7 +14,7 @@ import { toast } from "@/ui/toast";
 import { FormSection, Section } from "../parts/section";
 import { capitalised, counted, hasDates, unitNoun } from "../parts/words";
 import { startOfDay } from "./basics";
-import { unitNames } from "./offers";
+import { checkedUnitName, unitNames } from "./offers";
 
 type Unit = Schemas["Unit"];
 
@@ -22,7 +22,7 @@ function UnitDialog({ unit, noun, onClose }: { unit: Unit; noun: string; onClose
   const params = { provider: useProvider().id, unit: unit.name };
   const { draft, bind } = useDraft({ name: unit.name, area: unit.area ?? "", most: unit.most_people || undefined });
   const save = async () => {
-    const values = { name: draft.name, area: draft.area, most_people: draft.most ?? 0 };
+    const values = { name: checkedUnitName(draft.name), area: draft.area, most_people: draft.most ?? 0 };
     await write("patch", "/v1/providers/{provider}/units/{unit}", params, values);
     onClose();
   };
