@@ -131,6 +131,7 @@ task ("O2: set the delivery areas", async () => {
   await checkPage (page, "settings-delivery-empty");
   await fill (page, { "Your postcode": "sw1a2bb" });
   await press (page, "Find the coordinates");
+  await page.waitForFunction (field => field.value === "51.501", await page.getByLabel ("Latitude").elementHandle ());
   for (const [index, [km, fee]] of [["3", "2.50"], ["1.2", "0"]].entries ()) {
     await press (page, "Add area");
     await fill (group (page, `Area ${index + 1}`), { "Up to km": km, Fee: fee });

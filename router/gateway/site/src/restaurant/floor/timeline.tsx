@@ -95,10 +95,11 @@ export function Timeline({ service, provider, onOpen, onWalkIn }: Props) {
           {counts("seated", "Seated")}
         </div>
         {service.units.map(unit => {
+          const seats = seatsOf(unit, service.types);
           const name = (
             <>
               <strong>{unit.name}</strong>{" "}
-              <small>{[seatsOf(unit, service.types), unit.area].filter(Boolean).join(" · ")}</small>
+              <small>{[seats && `for ${seats}`, unit.area].filter(Boolean).join(" · ")}</small>
             </>
           );
           return (

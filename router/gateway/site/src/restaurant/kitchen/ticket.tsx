@@ -26,12 +26,12 @@ export function Ticket({ order, now, children }: { order: Order; now: number; ch
           </a>
         </h2>
         <span class="nowrap no-print">{ageOf(order, now)}</span>
-        <StateBadge order={order} />
       </div>
       <p class="ticket-facts">
         <strong class={isLate ? "ticket-late" : undefined}>
           {destinationOf(order)} {promised_at && nearTime(promised_at, provider.zone)} {isLate && "(late)"}
         </strong>
+        <StateBadge order={order} />
         <span>
           {money(order.total_minor, order.currency)} <PaidBadge order={order} />
         </span>
@@ -42,8 +42,10 @@ export function Ticket({ order, now, children }: { order: Order; now: number; ch
           <li key={index}>
             <strong>
               {line.quantity} × {lineName(line)}
-            </strong>{" "}
-            {[...(line.options ?? []), lineDate(line, provider.zone)].filter(Boolean).join(", ")}{" "}
+            </strong>
+            <div class="ticket-options">
+              {[...(line.options ?? []), lineDate(line, provider.zone)].filter(Boolean).join(", ")}
+            </div>
             <small class={note ? undefined : "ticket-on-paper"}>{allergenText(line)}</small>
           </li>
         ))}

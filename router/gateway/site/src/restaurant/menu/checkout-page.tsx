@@ -1,5 +1,6 @@
 // /PROVIDER/menu/checkout
 import { businessUrl, useProvider } from "@/api/provider";
+import { useSession } from "@/api/session";
 import { ContactFields, useContact } from "@/guest/checkout/contact";
 import { useNavigate } from "@/lib/address";
 import { t } from "@/lib/i18n";
@@ -13,6 +14,7 @@ import { OrderForm } from "./order-form";
 function Checkout({ menu, state }: { menu: Menu; state: BasketState }) {
   const provider = useProvider();
   const navigate = useNavigate();
+  const { cards } = useSession();
   const contact = useContact();
   const request = quoteRequest(provider, state.basket, handoverOf(state.basket, menu.handovers));
   const quote = useQuote(request);
@@ -26,7 +28,9 @@ function Checkout({ menu, state }: { menu: Menu; state: BasketState }) {
         <small>
           {prepaid
             ? t("You pay online in the next step.")
-            : t("You can pay online in the next step, or when you get your order.")}
+            : cards
+              ? t("You can pay online in the next step, or when you get your order.")
+              : t("Pay when you get your order.")}
         </small>
       </section>
       <section class="card stack">

@@ -3,7 +3,7 @@ import { useId, useState } from "preact/hooks";
 import type { Schemas } from "@/api/types";
 import { t } from "@/lib/i18n";
 import { money } from "@/lib/money";
-import { Form } from "@/ui/action";
+import { ErrorMessage, Form } from "@/ui/action";
 import { Dialog } from "@/ui/dialog";
 import { Photo } from "@/ui/page";
 import { InputError } from "@/ui/refusals";
@@ -74,10 +74,11 @@ interface Props {
 export function DishDialog({ dish, avoided, onAdd, onClose }: Props) {
   const [chosen, setChosen] = useState<string[]>([]);
   const [quantity, setQuantity] = useState(1);
+  const [tried, setTried] = useState(false);
   const options = dish.options ?? [];
+  const open = options.find(option => chosenOf(option, chosen).length < (option.least ?? 0));
   const add = () => {
-    const open = options.find(option => chosenOf(option, chosen).length < (option.least ?? 0));
-    if (open) throw new InputError(`${open.name}: ${rule(open)}`);
+    if (open) return setTried(true);
     const names = options.flatMap(option => chosenOf(option, chosen)).map(({ name }) => name);
     onAdd({ quantity, options: names.length > 0 ? names : undefined });
     onClose();
@@ -99,6 +100,7 @@ export function DishDialog({ dish, avoided, onAdd, onClose }: Props) {
         {options.map(option => (
           <Choices key={option.name} {...{ option, avoided, chosen }} currency={dish.currency} onChange={setChosen} />
         ))}
+        {tried && open && <ErrorMessage error={new InputError(`${open.name}: ${rule(open)}`)} />}
       </Form>
     </Dialog>
   );

@@ -61,7 +61,7 @@ function GuestOrder({ order, provider }: { order: Order; provider: Provider }) {
         <OrderLines order={order} zone={provider.zone} />
         {order.note && <p class="notice user-text">{order.note}</p>}
         {(state === "placed" || state === "accepted") && (
-          <div class="row no-print">
+          <div class="row order-actions no-print">
             {state === "placed" && (
               <a class="button" href={`/orders/${id}/change`}>
                 {t("Change the order")}
@@ -73,7 +73,7 @@ function GuestOrder({ order, provider }: { order: Order; provider: Provider }) {
           </div>
         )}
       </section>
-      <div class="row no-print">
+      <div class="row order-actions no-print">
         {provider.telephone && (
           <a class="button" href={`tel:${provider.telephone}`}>
             {t("Call {telephone}", { telephone: provider.telephone })}

@@ -45,7 +45,7 @@ export function Combinations() {
       </Loaded>
       <Form onSubmit={add} submit="Add combination">
         <div class="columns">
-          <TextField label="Tables to join" placeholder="1 + 2" required {...bind("names")} />
+          <TextField label="Tables to join" placeholder="1 + 2" {...bind("names")} />
           <NumberField
             label="From guests"
             hint="Empty: too many for one"

@@ -1,11 +1,12 @@
 // Adds or changes a dish.
 import { useId } from "preact/hooks";
-import { write } from "@/api/client";
+import { isRefusal, write } from "@/api/client";
 import { useProvider } from "@/api/provider";
 import type { Offer } from "@/api/types";
 import { ActionButton, Form } from "@/ui/action";
 import { Dialog } from "@/ui/dialog";
 import { Checkbox, Field, MoneyField, NumberField, SelectField, TextField, useDraft } from "@/ui/fields";
+import { InputError } from "@/ui/refusals";
 import { toast } from "@/ui/toast";
 import { UNLIMITED } from "../offers";
 import { AllergenField } from "./allergen-field";
@@ -73,7 +74,13 @@ export function DishForm({ offer, model, sections, quotas, onClose }: Props) {
   const { draft, change, bind } = useDraft(draftOf(offer, model));
   const currency = useCurrency((offer ?? model)?.currency);
   const save = async () => {
-    await saveDish(provider.id, offer, draft, currency.code);
+    try {
+      await saveDish(provider.id, offer, draft, currency.code);
+    } catch (error) {
+      if (!isRefusal(error, "STALE_VERSION")) throw error;
+      change({ version: error.problem.version });
+      throw new InputError("Somebody has changed this dish meanwhile. Save again to replace their changes.");
+    }
     toast(`${draft.name} is saved.`);
     onClose();
   };

@@ -43,7 +43,7 @@ export function IngredientsDialog({
           </button>
         </div>
       ))}
-      <Form onSubmit={add} submit="Add ingredient">
+      <Form key={quotas.length} onSubmit={add} submit="Add ingredient">
         <div class="columns">
           <TextField label="Ingredient" maxLength={120} required {...bind("name")} />
           <NumberField label="Portions a day" max={1000000} required {...bind("daily_stock")} />
