@@ -72,7 +72,8 @@ export function ChangeParty({ party, service: { types }, onDone }: Props) {
     const moved = { ...item, offer: draft.offer, from, to: addMinutes(from, draft.minutes ?? 0), people: draft.people };
     const request = { items: reservation.items.map(one => (one === item ? moved : one)), version: reservation.version };
     const { total_minor, fee_minor, currency } = await ask("/v1/reservations/{id}/move/quote", { id }, request);
-    const text = `The total is now ${money(total_minor, currency)}, and the change costs a fee of ${money(fee_minor, currency)}.`;
+    const fee = fee_minor > 0 ? ` The change costs a fee of ${money(fee_minor, currency)}.` : "";
+    const text = `The total is now ${money(total_minor, currency)}.${fee}`;
     const costs = total_minor !== before || fee_minor > 0;
     if (costs && !(await confirm({ title: "The price changes", text, button: "Change the booking" }))) return;
     const expected = { expected_total_minor: total_minor, expected_fee_minor: fee_minor };

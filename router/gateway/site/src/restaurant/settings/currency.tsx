@@ -3,12 +3,12 @@ import { useState } from "preact/hooks";
 import { read } from "@/api/client";
 import { useProvider } from "@/api/provider";
 import { useQuery } from "@/api/query";
-import { SelectField } from "@/ui/fields";
+import { CurrencyField, likelyCurrency } from "@/ui/currency";
 
 /** `known`, or else that of any offer of the provider. `choose` is present if there is none. */
 export function useCurrency(known?: string): { code: string; choose?: (code: string) => void } {
-  const { id, zone = "" } = useProvider();
-  const [chosen, choose] = useState(zone === "Europe/London" ? "GBP" : zone.startsWith("Europe/") ? "EUR" : "USD");
+  const { id } = useProvider();
+  const [chosen, choose] = useState(likelyCurrency);
   const { data, loading } = useQuery(
     async () =>
       known ?? (await read("/v1/offers", { provider: id, archived: "include", page_size: 1 })).offers[0]?.currency,
@@ -18,9 +18,5 @@ export function useCurrency(known?: string): { code: string; choose?: (code: str
   return code ? { code } : { code: chosen, choose: loading ? undefined : choose };
 }
 
-export function CurrencyField({ code, choose }: ReturnType<typeof useCurrency>) {
-  if (!choose) return null;
-  const names = new Intl.DisplayNames("en", { type: "currency" });
-  const options = Intl.supportedValuesOf("currency").map(one => [one, `${one}, ${names.of(one)}`] as const);
-  return <SelectField label="Currency" value={code} options={options} onChange={choose} />;
-}
+export const FirstCurrency = ({ code, choose }: ReturnType<typeof useCurrency>) =>
+  choose ? <CurrencyField value={code} onChange={choose} /> : null;

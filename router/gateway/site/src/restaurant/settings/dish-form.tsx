@@ -10,7 +10,7 @@ import { InputError } from "@/ui/refusals";
 import { toast } from "@/ui/toast";
 import { UNLIMITED } from "../offers";
 import { AllergenField } from "./allergen-field";
-import { CurrencyField, useCurrency } from "./currency";
+import { FirstCurrency, useCurrency } from "./currency";
 import { OptionsEditor } from "./options-editor";
 
 interface Props {
@@ -115,7 +115,7 @@ export function DishForm({ offer, model, sections, quotas, onClose }: Props) {
               />
             )}
           </Field>
-          <CurrencyField {...currency} />
+          <FirstCurrency {...currency} />
           <MoneyField label="Price" hint="Including VAT" currency={currency.code} required {...bind("price_minor")} />
           <NumberField label="VAT rate in %" max={100} step={0.01} {...bind("vat")} />
         </div>

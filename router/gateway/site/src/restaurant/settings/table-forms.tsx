@@ -9,7 +9,7 @@ import { confirm, Dialog } from "@/ui/dialog";
 import { Checkbox, NumberField, SelectField, TextField, useDraft } from "@/ui/fields";
 import { InputError } from "@/ui/refusals";
 import { toast } from "@/ui/toast";
-import { CurrencyField, useCurrency } from "./currency";
+import { FirstCurrency, useCurrency } from "./currency";
 import { parseTableNames } from "./table-names";
 
 const YEARS_ON_SALE = 20;
@@ -68,7 +68,7 @@ export function NewTablesDialog({ types, onClose }: { types: Offer[]; onClose: (
             {...bind("slot_minutes")}
           />
         )}
-        <CurrencyField {...currency} />
+        <FirstCurrency {...currency} />
       </Form>
     </Dialog>
   );
