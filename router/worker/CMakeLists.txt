@@ -1,6 +1,6 @@
-pkg_check_modules(WORKER REQUIRED IMPORTED_TARGET libcurl libical jansson libsodium)
+pkg_check_modules(WORKER REQUIRED IMPORTED_TARGET libcurl libical libidn2 jansson libsodium)
 
-file(GLOB sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/*.c)
+file(GLOB sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/*.c ${CMAKE_CURRENT_SOURCE_DIR}/*/*.c)
 list(FILTER sources EXCLUDE REGEX "/main\\.c$")
 add_library(worker STATIC ${sources}) # for its tests, too
 target_link_libraries(worker PUBLIC maitre formats zone generated runtime PkgConfig::WORKER m)

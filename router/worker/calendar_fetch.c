@@ -98,7 +98,7 @@ static enum task_end report (struct run *run, const struct maitred_calendar *cal
         .skipped = feed->skipped,
         .error = feed->error[0] != '\0' ? feed->error : NULL,
         .has_notify = true,
-        .notify = mail_is_on (&run->worker->options)};
+        .notify = run->worker->options.mail != NULL};
     do {
         struct maitred_calendar_sync_reply *reply = NULL;
         if (maitred_calendar_sync (run->client, &request, NULL, &reply) != MAITRE_OK)

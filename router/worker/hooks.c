@@ -25,6 +25,8 @@ static bool take (struct worker *worker, const struct maitred_list_hooks_reply *
     worker->hooks_new = hooks;
     for (size_t i = 0; i < reply->hooks_count; i++) {
         const struct maitred_hook *from = &reply->hooks[i];
+        if (from->has_disabled_ms)
+            continue;
         struct hook *hook = &hooks[worker->hooks_new_count++];
         *hook = (struct hook){.hook = from->hook, .provider = from->provider};
         for (size_t j = 0; j < from->kinds_count; j++)

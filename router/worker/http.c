@@ -17,6 +17,16 @@ static size_t take (char *data, size_t size, size_t count, void *user)
     return len;
 }
 
+static size_t stop_at_body (
+    char *data, size_t size, size_t count, void *user) // NOLINT(readability-non-const-parameter)
+{
+    (void) data;
+    (void) size;
+    (void) count;
+    (void) user;
+    return 0;
+}
+
 /* Asked with the address that a name has led to, right before the connection: no later answer of the name counts. */
 static curl_socket_t open_socket (void *user, curlsocktype purpose, struct curl_sockaddr *address)
 {
@@ -33,6 +43,7 @@ bool http_send (struct run *run, const struct http_request *request, struct http
     char why[CURL_ERROR_SIZE] = "";
     answer->code = 0;
     answer->len = 0;
+    answer->retry_after_s = 0;
     answer->body[0] = '\0';
     if (request->allow != NULL && !allow_url (request->allow, request->url)) {
         run_say (run, "the operator has not allowed this address");
@@ -52,7 +63,7 @@ bool http_send (struct run *run, const struct http_request *request, struct http
     curl_easy_setopt (curl, CURLOPT_HTTPHEADER, headers);
     curl_easy_setopt (curl, CURLOPT_TIMEOUT_MS, (long) request->timeout_ms);
     curl_easy_setopt (curl, CURLOPT_ERRORBUFFER, why);
-    curl_easy_setopt (curl, CURLOPT_WRITEFUNCTION, take);
+    curl_easy_setopt (curl, CURLOPT_WRITEFUNCTION, request->status_only ? stop_at_body : take);
     curl_easy_setopt (curl, CURLOPT_WRITEDATA, answer);
     curl_easy_setopt (curl, CURLOPT_OPENSOCKETFUNCTION, open_socket);
     curl_easy_setopt (curl, CURLOPT_OPENSOCKETDATA, request->allow);
@@ -66,10 +77,18 @@ bool http_send (struct run *run, const struct http_request *request, struct http
     if (request->adjust != NULL)
         request->adjust (curl, request->user);
     CURLcode code = curl_easy_perform (curl);
-    if (code == CURLE_OK)
-        curl_easy_getinfo (curl, CURLINFO_RESPONSE_CODE, &answer->code);
-    else
+    long status = 0;
+    curl_off_t retry_after_s = 0;
+    curl_easy_getinfo (curl, CURLINFO_RESPONSE_CODE, &status);
+    curl_easy_getinfo (curl, CURLINFO_RETRY_AFTER, &retry_after_s);
+    if (request->status_only && status >= 200)
+        code = CURLE_OK; /* whatever became of the body */
+    if (code == CURLE_OK) {
+        answer->code = status;
+        answer->retry_after_s = retry_after_s > 0 ? (uint64_t) retry_after_s : 0;
+    } else {
         run_say (run, "%s", why[0] != '\0' ? why : curl_easy_strerror (code));
+    }
     curl_easy_setopt (curl, CURLOPT_HTTPHEADER, NULL);
     curl_easy_setopt (curl, CURLOPT_ERRORBUFFER, NULL);
     curl_slist_free_all (headers);

@@ -93,6 +93,7 @@ static void *serve (void *argument)
     while ((job = take (pool)) != NULL) {
         job->end = TASK_AGAIN;
         run.error[0] = '\0';
+        run.later_ms = 0;
         maitre_id_format (&job->task.task, run.key);
         if (run.curl == NULL || (run.client == NULL && maitre_new (&options, &run.client, NULL) != MAITRE_OK))
             run_say (&run, "maitre-worker has no memory or descriptors left");

@@ -1,80 +1,19 @@
-/* E-mail to guests: what they have booked or ordered, what the provider makes of it, receipts, and that a place from the waiting list is theirs for a
- * while. */
+/* Runs a mail task: reads from the cluster what the mail is about and whom it is for, then writes and sends it.
+ *
+ * A task is done without a mail only if there is nobody to write to, nothing true is left to say, or the booking was
+ * imported. Every other mail that is not sent is retried or becomes a dead task.
+ */
+#include <sodium.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include "router/worker/mail.h"
-#include "router/worker/mail_limit.h"
+#include "router/worker/mail/mail.h"
+#include "router/worker/mail/mail_limit.h"
 #include "router/worker/worker.h"
 
-bool mail_is_on (const struct worker_options *options)
-{
-    return options->mail != NULL;
-}
-
-/* ---- which events a guest is told of */
-
-static enum mail_news news_of (const struct maitred_feed_event *event)
-{
-    bool nobody = maitre_id_is_zero (&event->actor), guest = maitre_id_equal (&event->actor, &event->customer);
-    switch (event->reservation_stage != 0 ? (unsigned) event->reservation_stage : (unsigned) event->reservation_state) {
-    case MAITRED_RESERVE_STAGE_CONFIRMED:
-        return guest || event->version == 1 ? MAIL_BOOKED : MAIL_CHANGED;
-    case MAITRED_RESERVE_STAGE_HELD:
-        return event->version > 1 && !guest ? MAIL_PLACE : MAIL_NONE; /* he waited for it */
-    case MAITRED_RESERVE_STAGE_DECLINED:
-        return MAIL_DECLINED;
-    case MAITRED_RESERVE_STAGE_CANCELLED:
-    case MAITRED_RESERVE_STAGE_RELEASED:
-        return !guest && !nobody ? MAIL_CANCELLED : MAIL_NONE;
-    default:
-        return MAIL_NONE;
-    }
-}
-
-/* Which of them it is, the order's history says: mail_order_news. */
-static bool may_be_news (const struct maitred_feed_event *event)
-{
-    switch (event->order_state) {
-    case MAITRE_ORDER_PREPARING:
-    case MAITRE_ORDER_COLLECTED:
-    case MAITRE_ORDER_DELIVERED:
-    case MAITRE_ORDER_RETURNED:
-        return false;
-    case MAITRE_ORDER_CANCELLED:
-        return !maitre_id_equal (&event->actor, &event->customer);
-    default:
-        return true;
-    }
-}
-
-void mail_hear (struct heard *heard)
-{
-    const struct maitred_feed_event *event = heard->event;
-    bool orders = event->kind == MAITRED_FEED_KIND_ORDER, pays = event->receipt > 0;
-    uint64_t which = pays ? event->receipt : event->version;
-    enum mail_news news = event->kind == MAITRED_FEED_KIND_RESERVATION ? news_of (event)
-                          : pays                                       ? MAIL_RECEIPT
-                          : orders && may_be_news (event)              ? MAIL_ORDER
-                                                                       : MAIL_NONE;
-    const uint8_t data[] = {
-        (uint8_t) news, (uint8_t) (which >> 24), (uint8_t) (which >> 16), (uint8_t) (which >> 8), (uint8_t) which};
-    if (news == MAIL_NONE || event->details_only || maitre_id_is_zero (&event->customer))
-        return;
-    for (size_t i = 0; i < event->providers_count; i++) {
-        /* A move names those that it took the booking from, too; one that lives here keeps the task. */
-        if (1 + maitre_id_hash (&event->providers[i]) % heard->worker->shards_count != heard->shard)
-            continue;
-        struct maitred_task task = {.kind = MAITRED_TASK_KIND_MAIL,
-            .provider = event->providers[i],
-            .about = event->entity,
-            .data = {data, orders || pays ? sizeof data : 1}};
-        heard->add (heard, &task);
-        return;
-    }
-}
-
-/* ---- what is needed for it */
+#define LINK_SIZE 1536
+#define RESET_CODE_BYTES 16
+#define NO_SERVER_WAIT_MS 3600000
 
 static enum task_end fail (struct run *run)
 {
@@ -87,8 +26,26 @@ static enum task_end fail (struct run *run)
 
 struct reader {
     bool has_account;
-    char to[255], language[36]; /* empty: he has none, or does not say */
+    char to[MAIL_ADDRESS_SIZE], language[36]; /* empty: they have none, or do not say */
+    const char *wrong;                        /* with the address that they gave; NULL: nothing */
 };
+
+static bool has_address (const struct reader *reader)
+{
+    return reader->to[0] != '\0' || reader->wrong != NULL;
+}
+
+static void take_address (struct reader *reader, const char *address)
+{
+    if (!has_address (reader) && address != NULL && address[0] != '\0')
+        reader->wrong = mail_address_read (address, reader->to);
+}
+
+static void take_language (struct reader *reader, const char *language)
+{
+    if (reader->language[0] == '\0' && language != NULL)
+        snprintf (reader->language, sizeof reader->language, "%s", language);
+}
 
 /* The address and language of the contact, or else of the profile. `given` is the address of a booking without a contact.
  * False: the cluster did not answer. */
@@ -99,47 +56,58 @@ static bool find_reader (struct run *run, const struct maitre_id *customer, cons
     struct maitred_get_user_reply *user = NULL;
     struct maitred_get_profile_reply *found = NULL;
     *reader = (struct reader){.has_account = true};
-    if (contact != NULL && contact->email != NULL)
-        given = contact->email;
-    if (contact != NULL && contact->language != NULL)
-        snprintf (reader->language, sizeof reader->language, "%s", contact->language);
-    if (given != NULL && mail_is_address (given))
-        snprintf (reader->to, sizeof reader->to, "%s", given);
+    if (contact != NULL) {
+        take_address (reader, contact->email);
+        take_language (reader, contact->language);
+    }
+    take_address (reader, given);
     if (maitred_auth_get_user (run->client, &who, NULL, &user) != MAITRE_OK) {
         reader->has_account = false;
         return maitre_error (run->client)->status == MAITRE_NOT_FOUND;
     }
     struct maitred_get_profile_request request = {.login = user->login};
     bool good = maitred_auth_get_profile (run->client, &request, NULL, &found) == MAITRE_OK;
-    if (good && reader->to[0] == '\0' && found->profile.email != NULL && mail_is_address (found->profile.email))
-        snprintf (reader->to, sizeof reader->to, "%s", found->profile.email);
-    if (good && reader->language[0] == '\0' && found->profile.language != NULL)
-        snprintf (reader->language, sizeof reader->language, "%s", found->profile.language);
+    if (good) {
+        take_address (reader, found->profile.email);
+        take_language (reader, found->profile.language);
+    }
     free (found);
     free (user);
     return good;
 }
 
-static bool find_provider (struct run *run, const struct maitre_id *provider, struct mail_about *about)
+static bool look_up (struct run *run, const struct maitre_id *id, struct maitred_catalog_get_reply **found)
 {
-    struct maitred_catalog_get_request request = {.id = *provider};
-    return maitred_catalog_get (run->client, &request, NULL, &about->provider) == MAITRE_OK;
+    return maitred_catalog_get (run->client, &(struct maitred_catalog_get_request){.id = *id}, NULL, found) ==
+           MAITRE_OK;
 }
 
-/* The offers' names and the provider, each an answer to free. */
+/* The offers and their providers. Unless `about` has a provider, it gets that of the first item. */
 static bool find_names (struct run *run, struct mail_about *about)
 {
     const struct maitred_reservation *reservation = about->reservation;
     for (size_t i = 0; i < reservation->items_count && i < MAIL_ITEMS_MAX; i++) {
-        struct maitred_catalog_get_request request = {.id = reservation->items[i].offer};
-        if (maitred_catalog_get (run->client, &request, NULL, &about->offers[i]) != MAITRE_OK)
+        if (!look_up (run, &reservation->items[i].offer, &about->offers[i]))
+            return false;
+        const struct maitre_id *provider = &about->offers[i]->offer->provider;
+        if (about->provider == NULL && !look_up (run, provider, &about->provider))
+            return false;
+        if (!maitre_id_equal (provider, &about->provider->provider->provider) &&
+            !look_up (run, provider, &about->others[i]))
             return false;
         about->items_count = i + 1;
     }
-    return find_provider (run, &about->offers[0]->offer->provider, about);
+    return true;
 }
 
-#define LINK_SIZE 1024
+static void free_names (struct mail_about *about)
+{
+    for (size_t i = 0; i < MAIL_ITEMS_MAX; i++) {
+        free (about->offers[i]);
+        free (about->others[i]);
+    }
+    free (about->provider);
+}
 
 /* A guest without an account gets a link that opens this booking. The desk's guests on the telephone have none. */
 static bool find_link (struct run *run, const struct reader *reader, struct mail_about *about, char link[LINK_SIZE])
@@ -153,7 +121,7 @@ static bool find_link (struct run *run, const struct reader *reader, struct mail
     maitre_id_format (reservation != NULL ? &reservation->reservation : &about->order->order, id);
     about->link = link;
     if (reader->has_account) {
-        snprintf (link, LINK_SIZE, "%s/#/%s/%s", site, reservation != NULL ? "bookings" : "orders", id);
+        snprintf (link, LINK_SIZE, "%s/%s/%s", site, reservation != NULL ? "bookings" : "orders", id);
         return true;
     }
     struct maitred_reserve_guest_key_request request = {.reservation = reservation->reservation};
@@ -161,43 +129,59 @@ static bool find_link (struct run *run, const struct reader *reader, struct mail
     if (maitred_reserve_guest_key (run->client, &request, NULL, &key) != MAITRE_OK)
         return false;
     about->secret = true;
-    snprintf (link, LINK_SIZE, "%s/#/guests/%s/%s", site, id, key->token);
+    snprintf (link, LINK_SIZE, "%s/bookings/%s#key=%s", site, id, key->token);
     free (key);
     return true;
 }
 
-static enum task_end write_and_send (struct run *run, const struct reader *reader, struct mail_about *about)
+/* ---- sending */
+
+/* Notifications and reset links are counted apart, so that mails about bookings cannot use up their limit. */
+static enum task_end deliver (struct run *run, const struct reader *reader, const struct mail_about *content)
 {
-    char link[LINK_SIZE];
     struct mail_limit *limit = run->worker->mail_limit;
-    bool describes = about->news == MAIL_BOOKED || about->news == MAIL_CHANGED;
-    if (describes && mail_limit_is_repeat (limit, about->reservation))
-        return TASK_DONE;
-    about->from = run->worker->options.mail_from;
-    about->to = reader->to;
-    about->key = run->key;
-    about->language = reader->language;
-    about->now_ms = wall_ms ();
-    if (!find_link (run, reader, about, link))
-        return fail (run);
-    if (!mail_limit_take (
-            limit, reader->to, reader->has_account, about->provider->provider->mails_per_day, now_ms ())) {
-        worker_say ("mail %s is dropped: its address has had as many mails today as the provider allows", run->key);
-        return TASK_DONE;
+    struct mail_about about = *content;
+    char counted[MAIL_ADDRESS_SIZE + 8];
+    bool notifies = mail_is_notification (about.news), resets = about.news == MAIL_RESET;
+    uint32_t most = notifies ? MAIL_LIMIT_NOTIFICATIONS
+                    : resets ? MAIL_LIMIT_USERS
+                             : about.provider->provider->mails_per_day;
+    if (reader->wrong != NULL) {
+        run_say (run, "the address %s; correct it, then retry", reader->wrong);
+        return TASK_DEAD;
     }
-    char *text = mail_text (about);
+    snprintf (counted, sizeof counted, "%s%s", notifies ? "notify:" : resets ? "reset:" : "", reader->to);
+    if (!mail_limit_take (limit, counted, reader->has_account, most, now_ms ())) {
+        run_say (run, "the address has had as many mails as it may get in 24 hours; retry later");
+        return TASK_DEAD;
+    }
+    about.from = &run->worker->options.mail_sender;
+    about.to = reader->to;
+    about.key = run->key;
+    about.language = reader->language[0] == '\0' && !resets ? about.provider->provider->language : reader->language;
+    about.now_ms = wall_ms ();
+    char *text = mail_text (&about);
+    run_say (run, "maitre-worker has no memory left");
     enum task_end end = text != NULL ? mail_send (run, reader->to, text) : TASK_AGAIN;
     free (text);
-    if (end == TASK_AGAIN)
-        mail_limit_return (limit, reader->to, reader->has_account);
-    if (end == TASK_DONE && describes)
-        mail_limit_note (limit, about->reservation);
+    if (end != TASK_DONE)
+        mail_limit_return (limit, counted, reader->has_account);
     return end;
 }
 
-/* ---- the three kinds */
+static enum task_end write_and_send (struct run *run, const struct reader *reader, const struct mail_about *content)
+{
+    char link[LINK_SIZE], reply_to[MAIL_ADDRESS_SIZE] = "";
+    struct mail_about about = *content;
+    if (about.provider->provider->email != NULL)
+        (void) mail_address_read (about.provider->provider->email, reply_to);
+    about.reply_to = reply_to;
+    return find_link (run, reader, &about, link) ? deliver (run, reader, &about) : fail (run);
+}
 
-/* The request was approved by the last provider, or the cancellation was taken back, and nothing has happened since. */
+/* ---- to guests */
+
+/* Before cluster version 3, an event does not say that the request was approved, or the cancellation taken back. */
 static bool was_approved (const struct maitred_reservation *reservation)
 {
     const struct maitred_reserve_event *last = &reservation->history[reservation->history_count - 1];
@@ -205,29 +189,93 @@ static bool was_approved (const struct maitred_reservation *reservation)
            (last[-1].stage == MAITRED_RESERVE_STAGE_REQUESTED || last[-1].stage == MAITRED_RESERVE_STAGE_CANCELLED);
 }
 
+static enum task_end tell_guest (struct run *run, const struct maitred_task *task, struct mail_about *about)
+{
+    const struct maitred_reservation *reservation = about->reservation;
+    struct mail_limit *limit = run->worker->mail_limit;
+    struct reader reader;
+    bool describes = about->news == MAIL_BOOKED || about->news == MAIL_CHANGED;
+    if (about->news == MAIL_CHANGED && was_approved (reservation))
+        about->news = MAIL_BOOKED;
+    /* A part of a booking over several shards: the guest is told of the whole. */
+    if (!maitre_id_is_zero (&reservation->whole) || (describes && mail_limit_is_repeat (limit, reservation)))
+        return TASK_DONE;
+    if (!find_reader (run, &reservation->customer, reservation->contact, reservation->email, &reader))
+        return fail (run);
+    if (!has_address (&reader))
+        return TASK_DONE;
+    if ((about->news == MAIL_REMINDER && !look_up (run, &task->provider, &about->provider)) || !find_names (run, about))
+        return fail (run);
+    enum task_end end = write_and_send (run, &reader, about);
+    if (end == TASK_DONE && (describes || about->news == MAIL_CANCELLED))
+        mail_limit_note (limit, reservation);
+    return end;
+}
+
+/* ---- to the business */
+
+/* It learns of requests, and of what customers do themselves. */
+static bool wants_notification (const struct maitred_task *task, const struct mail_about *about)
+{
+    const struct maitred_provider *provider = about->provider->provider;
+    const struct maitred_reservation *reservation = about->reservation;
+    struct maitre_id actor = reservation->actor;
+    if (provider->email == NULL || provider->email[0] == '\0' || provider->notify == MAITRED_PROVIDER_NOTIFY_NONE)
+        return false;
+    if (about->news == MAIL_NOTIFY_REQUESTED)
+        return true;
+    if (about->news != MAIL_NOTIFY_BOOKED && task->data.len == MAIL_TASK_BYTES + sizeof actor)
+        memcpy (&actor, (const uint8_t *) task->data.data + MAIL_TASK_BYTES, sizeof actor);
+    return provider->notify != MAITRED_PROVIDER_NOTIFY_REQUESTS && maitre_id_equal (&actor, &reservation->customer) &&
+           !maitre_id_equal (&actor, &provider->owner);
+}
+
+static enum task_end tell_business (struct run *run, const struct maitred_task *task, struct mail_about *about)
+{
+    const char *site = run->worker->options.site;
+    const struct maitred_contact *contact = about->reservation->contact;
+    char link[LINK_SIZE], reply_to[MAIL_ADDRESS_SIZE] = "", provider[MAITRE_ID_TEXT_SIZE], id[MAITRE_ID_TEXT_SIZE];
+    struct reader reader = {.has_account = true};
+    if (!look_up (run, &task->provider, &about->provider))
+        return fail (run);
+    if (!wants_notification (task, about))
+        return TASK_DONE;
+    if (!find_names (run, about))
+        return fail (run);
+    struct mail_about mail = *about;
+    struct maitred_reservation anonymous = *about->reservation;
+    bool has_item = false;
+    for (size_t i = 0; i < about->items_count; i++)
+        has_item = has_item || mail_shows_item (about, i);
+    if (!has_item) { /* the guest has moved to another business, so this one may no longer see them */
+        anonymous.contact = contact = NULL;
+        mail.reservation = &anonymous;
+    }
+    maitre_id_format (&task->provider, provider);
+    maitre_id_format (&task->about, id);
+    snprintf (link, sizeof link, "%s/staff/%s/bookings/%s", site != NULL ? site : "", provider, id);
+    mail.link = site != NULL && has_item ? link : NULL;
+    if (contact != NULL && contact->email != NULL)
+        (void) mail_address_read (contact->email, reply_to);
+    mail.reply_to = reply_to;
+    take_address (&reader, about->provider->provider->email);
+    return deliver (run, &reader, &mail);
+}
+
+/* ---- the kinds of task */
+
 static enum task_end tell_reservation (struct run *run, const struct maitred_task *task, enum mail_news news)
 {
     struct maitred_reserve_get_request request = {.reservation = task->about};
     struct maitred_reserve_get_reply *found = NULL;
-    struct mail_about about = {.news = news};
-    struct reader reader;
     enum task_end end = TASK_DONE;
     if (maitred_reserve_get (run->client, &request, NULL, &found) != MAITRE_OK)
         return fail (run);
-    const struct maitred_reservation *reservation = about.reservation = &found->reservation;
-    if (news == MAIL_CHANGED && was_approved (reservation))
-        about.news = MAIL_BOOKED;
-    /* A part of a booking over several shards: the whole is told of there. */
-    if (maitre_id_is_zero (&reservation->whole) && reservation->items_count > 0) {
-        if (!find_reader (run, &reservation->customer, reservation->contact, reservation->email, &reader) ||
-            (reader.to[0] != '\0' && !find_names (run, &about)))
-            end = fail (run);
-        else if (reader.to[0] != '\0')
-            end = write_and_send (run, &reader, &about);
-    }
-    for (size_t i = 0; i < MAIL_ITEMS_MAX; i++)
-        free (about.offers[i]);
-    free (about.provider);
+    struct mail_about about = {.news = news, .reservation = &found->reservation};
+    if (found->reservation.items_count > 0 && !found->reservation.imported &&
+        mail_is_current (news, &found->reservation))
+        end = mail_is_notification (news) ? tell_business (run, task, &about) : tell_guest (run, task, &about);
+    free_names (&about);
     free (found);
     return end;
 }
@@ -245,9 +293,9 @@ static enum task_end tell_order (struct run *run, const struct maitred_task *tas
     about.news = mail_order_news (about.order, version);
     if (about.news != MAIL_NONE) {
         if (!find_reader (run, &about.order->customer, about.order->contact, NULL, &reader) ||
-            (reader.to[0] != '\0' && !find_provider (run, &about.order->provider, &about)))
+            (has_address (&reader) && !look_up (run, &about.order->provider, &about.provider)))
             end = fail (run);
-        else if (reader.to[0] != '\0')
+        else if (has_address (&reader))
             end = write_and_send (run, &reader, &about);
     }
     free (about.provider);
@@ -264,7 +312,8 @@ static bool find_payer (struct run *run, const struct maitred_payment *payment, 
     if (payment->kind == MAITRED_BILL_KIND_RESERVATION) {
         struct maitred_reserve_get_request request = {.reservation = payment->about};
         good = maitred_reserve_get (run->client, &request, NULL, &booked) == MAITRE_OK &&
-               find_reader (run, &payment->customer, booked->reservation.contact, booked->reservation.email, reader);
+               (booked->reservation.imported || find_reader (run, &payment->customer, booked->reservation.contact,
+                                                    booked->reservation.email, reader));
     } else if (payment->kind == MAITRED_BILL_KIND_ORDER) {
         struct maitred_order_get_request request = {.order = payment->about};
         good = maitred_order_get (run->client, &request, NULL, &ordered) == MAITRE_OK &&
@@ -288,9 +337,9 @@ static enum task_end tell_receipt (struct run *run, const struct maitred_task *t
     bool good = maitred_pay_get (run->client, &request, NULL, &paid) == MAITRE_OK &&
                 maitred_pay_receipts (run->client, &list, NULL, &receipts) == MAITRE_OK &&
                 find_payer (run, &paid->payment, &reader) &&
-                (reader.to[0] == '\0' || find_provider (run, &task->provider, &about));
+                (!has_address (&reader) || look_up (run, &task->provider, &about.provider));
     enum task_end end = good ? TASK_DONE : fail (run);
-    for (size_t i = 0; good && reader.to[0] != '\0' && i < receipts->receipts_count; i++)
+    for (size_t i = 0; good && has_address (&reader) && i < receipts->receipts_count; i++)
         if (receipts->receipts[i].number == number) {
             about.receipt = &receipts->receipts[i];
             about.news = about.receipt->refund ? MAIL_CREDIT_NOTE : MAIL_RECEIPT;
@@ -302,12 +351,81 @@ static enum task_end tell_receipt (struct run *run, const struct maitred_task *t
     return end;
 }
 
-enum task_end mail_run (struct run *run, const struct maitred_task *task)
+/* Every attempt makes a new code, so that no code is ever stored where it can be read. */
+static enum task_end tell_reset (struct run *run, const struct maitred_task *task)
+{
+    const struct worker_options *options = &run->worker->options;
+    uint8_t random[RESET_CODE_BYTES];
+    char code[2 * RESET_CODE_BYTES + 1], link[LINK_SIZE];
+    struct maitred_issue_reset_reply *issued = NULL;
+    if (options->mail == NULL || options->site == NULL) {
+        run_say (run, "maitre-worker needs --mail and --site to send it");
+        return TASK_DEAD;
+    }
+    randombytes_buf (random, sizeof random);
+    sodium_bin2hex (code, sizeof code, random, sizeof random);
+    struct maitred_issue_reset_request request = {.user = task->about, .code = code};
+    if (maitred_auth_issue_reset (run->client, &request, NULL, &issued) != MAITRE_OK) {
+        run_say (run, "%s", maitre_error (run->client)->message);
+        return maitre_error (run->client)->status == MAITRE_FAILED_PRECONDITION ? TASK_DEAD : TASK_AGAIN;
+    }
+    struct reader reader = {.has_account = true};
+    struct mail_about about = {
+        .news = MAIL_RESET, .link = link, .login = issued->login, .link_ttl_ms = issued->link_ttl_ms};
+    char *login = curl_easy_escape (run->curl, issued->login, 0);
+    snprintf (link, sizeof link, "%s/reset#%s/%s", options->site, login != NULL ? login : "", code);
+    take_address (&reader, issued->email);
+    take_language (&reader, issued->language);
+    enum task_end end = login != NULL ? deliver (run, &reader, &about) : TASK_AGAIN;
+    curl_free (login);
+    free (issued);
+    return end;
+}
+
+static enum task_end tell (struct run *run, const struct maitred_task *task, enum mail_news news)
 {
     const uint8_t *data = task->data.data;
-    enum mail_news news = task->data.len > 0 ? (enum mail_news) data[0] : MAIL_BOOKED;
-    if (task->data.len < 5)
+    if (news == MAIL_MISSED)
+        return TASK_DONE;
+    if (news == MAIL_RESET)
+        return tell_reset (run, task);
+    if (run->worker->options.mail == NULL) {
+        run->later_ms = NO_SERVER_WAIT_MS; /* for a worker that has a server */
+        return TASK_LATER;
+    }
+    if ((news != MAIL_RECEIPT && news != MAIL_ORDER) || task->data.len < MAIL_TASK_BYTES)
         return tell_reservation (run, task, news);
     uint32_t which = (uint32_t) data[1] << 24 | (uint32_t) data[2] << 16 | (uint32_t) data[3] << 8 | data[4];
     return news == MAIL_RECEIPT ? tell_receipt (run, task, which) : tell_order (run, task, which);
+}
+
+/* For the list of tasks. */
+static const char *name_of (enum mail_news news)
+{
+    switch (news) {
+    case MAIL_BOOKED:
+        return "confirmation";
+    case MAIL_REMINDER:
+        return "reminder";
+    case MAIL_ORDER:
+        return "mail about an order";
+    case MAIL_RECEIPT:
+        return "receipt";
+    case MAIL_RESET:
+        return "password reset";
+    default:
+        return mail_is_notification (news) ? "notification to the business" : "mail about a booking";
+    }
+}
+
+enum task_end mail_run (struct run *run, const struct maitred_task *task)
+{
+    enum mail_news news = task->data.len > 0 ? *(const uint8_t *) task->data.data : MAIL_BOOKED;
+    enum task_end end = tell (run, task, news);
+    if (end == TASK_AGAIN || end == TASK_DEAD) {
+        char why[sizeof run->error];
+        memcpy (why, run->error, sizeof why);
+        run_say (run, "%s: %s", name_of (news), why);
+    }
+    return end;
 }

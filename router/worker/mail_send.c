@@ -1,59 +1,182 @@
-/* Hands a mail to the server. */
+/* SMTP: hands a mail to the operator's server, and tries that server for --check. */
+#include <arpa/inet.h>
 #include <string.h>
 
-#include "router/worker/mail.h"
+#include "router/worker/mail/mail.h"
 #include "router/worker/worker.h"
 
 #define TIMEOUT_MS 20000
 
-struct upload {
-    const char *text;
+/* One conversation with the server. */
+struct session {
+    const char *text; /* what is left to upload */
     size_t left;
+    char command[5];               /* the verb of the last command */
+    char refused[5];               /* the verb that the server refused, */
+    char reply[WORKER_ERROR_SIZE]; /* and the first line of its reply; empty: it refused nothing */
+    char why[CURL_ERROR_SIZE];
 };
 
 static size_t give (char *out, size_t size, size_t count, void *user)
 {
-    struct upload *upload = user;
-    size_t len = size * count < upload->left ? size * count : upload->left;
-    memcpy (out, upload->text, len);
-    upload->text += len;
-    upload->left -= len;
+    struct session *session = user;
+    size_t len = size * count < session->left ? size * count : session->left;
+    memcpy (out, session->text, len);
+    session->text += len;
+    session->left -= len;
     return len;
 }
 
-enum task_end mail_send (struct run *run, const char *to, const char *text)
+static size_t discard (char *data, size_t size, size_t count, void *user) // NOLINT(readability-non-const-parameter)
+{
+    (void) data;
+    (void) user;
+    return size * count;
+}
+
+/* libcurl reports only the number of a refusal. Its trace has the command and the server's words. */
+static int trace (
+    CURL *curl, curl_infotype type, char *data, size_t len, void *user) // NOLINT(readability-non-const-parameter)
+{
+    struct session *session = user;
+    (void) curl;
+    if (type == CURLINFO_HEADER_OUT && len >= 4)
+        memcpy (session->command, data, 4);
+    bool refuses = type == CURLINFO_HEADER_IN && len >= 3 && (data[0] == '4' || data[0] == '5');
+    bool continues = session->reply[0] != '\0' && strcmp (session->refused, session->command) == 0;
+    if (refuses && !continues && strcmp (session->command, "QUIT") != 0) {
+        memcpy (session->refused, session->command, sizeof session->refused);
+        snprintf (session->reply, sizeof session->reply, "%.*s", (int) len, data);
+        session->reply[strcspn (session->reply, "\r\n")] = '\0';
+    }
+    return 0;
+}
+
+static bool is_loopback (const char *url)
+{
+    CURLU *parts = curl_url ();
+    char *host = NULL;
+    struct in_addr address;
+    bool loopback = parts != NULL && curl_url_set (parts, CURLUPART_URL, url, 0) == CURLUE_OK &&
+                    curl_url_get (parts, CURLUPART_HOST, &host, 0) == CURLUE_OK &&
+                    (strcasecmp (host, "localhost") == 0 || strcmp (host, "[::1]") == 0 ||
+                        (inet_pton (AF_INET, host, &address) == 1 && ntohl (address.s_addr) >> 24 == 127));
+    curl_free (host);
+    curl_url_cleanup (parts);
+    return loopback;
+}
+
+static void set_tls (CURL *curl, const struct worker_options *options)
+{
+    enum mail_tls tls = options->mail_tls;
+    if (tls == MAIL_TLS_AUTO && (options->mail_login != NULL || options->mail_ca != NULL))
+        tls = MAIL_TLS_VERIFY;
+    /* A server on this machine has a self-signed certificate by default, and nobody is in between. */
+    if (tls == MAIL_TLS_AUTO && strncmp (options->mail, "smtp://", 7) == 0 && is_loopback (options->mail))
+        tls = MAIL_TLS_MAY;
+    bool required = tls == MAIL_TLS_VERIFY || tls == MAIL_TLS_ENCRYPT;
+    bool verified = tls == MAIL_TLS_VERIFY || tls == MAIL_TLS_AUTO;
+    curl_easy_setopt (curl, CURLOPT_USE_SSL,
+        (long) (required               ? CURLUSESSL_ALL
+                : tls == MAIL_TLS_NONE ? CURLUSESSL_NONE
+                                       : CURLUSESSL_TRY));
+    curl_easy_setopt (curl, CURLOPT_SSL_VERIFYPEER, verified ? 1L : 0L);
+    curl_easy_setopt (curl, CURLOPT_SSL_VERIFYHOST, verified ? 2L : 0L);
+    if (options->mail_ca != NULL) {
+        curl_easy_setopt (curl, CURLOPT_CAINFO, options->mail_ca);
+        curl_easy_setopt (curl, CURLOPT_CAPATH, NULL);
+    }
+}
+
+static void begin (struct run *run, struct session *session)
 {
     const struct worker_options *options = &run->worker->options;
     CURL *curl = run->curl;
-    char why[CURL_ERROR_SIZE] = "", from[300], rcpt[300];
-    struct upload upload = {text, strlen (text)};
-    snprintf (from, sizeof from, "<%s>", mail_address_of (options->mail_from));
-    snprintf (rcpt, sizeof rcpt, "<%s>", to);
-    struct curl_slist *recipients = curl_slist_append (NULL, rcpt);
-    curl_easy_reset (curl);
+    curl_easy_reset (curl); /* keeps its connection */
     curl_easy_setopt (curl, CURLOPT_URL, options->mail);
     curl_easy_setopt (curl, CURLOPT_PROTOCOLS_STR, "smtp,smtps");
     curl_easy_setopt (curl, CURLOPT_PROXY, "");
     curl_easy_setopt (curl, CURLOPT_NOSIGNAL, 1L);
     curl_easy_setopt (curl, CURLOPT_TIMEOUT_MS, (long) TIMEOUT_MS);
+    curl_easy_setopt (curl, CURLOPT_ERRORBUFFER, session->why);
+    curl_easy_setopt (curl, CURLOPT_WRITEFUNCTION, discard);
+    curl_easy_setopt (curl, CURLOPT_DEBUGFUNCTION, trace);
+    curl_easy_setopt (curl, CURLOPT_DEBUGDATA, session);
+    curl_easy_setopt (curl, CURLOPT_VERBOSE, 1L);
+    set_tls (curl, options);
+    if (options->mail_login != NULL)
+        curl_easy_setopt (curl, CURLOPT_USERPWD, options->mail_login);
+}
+
+/* Tasks are kept longer than a guest's contact, so their errors must not name the address. */
+static void hide_address (char *reply, const char *address)
+{
+    size_t len = strlen (address);
+    for (char *at = reply; len >= 3 && (at = strcasestr (at, address)) != NULL; at += 3) {
+        memmove (at + 3, at + len, strlen (at + len) + 1);
+        memset (at, '.', 3);
+    }
+}
+
+static void explain (struct run *run, const struct session *session, CURLcode code)
+{
+    const char *why = session->why[0] != '\0' ? session->why : curl_easy_strerror (code);
+    if (code == CURLE_PEER_FAILED_VERIFICATION)
+        run_say (run, "the mail server's certificate is not trusted (see --mail-ca and --mail-tls): %s", why);
+    else if (code == CURLE_USE_SSL_FAILED)
+        run_say (run, "the mail server offers no TLS, which --mail-login and --mail-tls may require");
+    else if (code == CURLE_LOGIN_DENIED || strncmp (session->reply, "530", 3) == 0)
+        run_say (run, "the mail server wants a valid login (see --mail-login): %s",
+            session->reply[0] != '\0' ? session->reply : why);
+    else if (session->reply[0] != '\0')
+        run_say (run, "the mail server answered: %s", session->reply);
+    else
+        run_say (run, "no answer from the mail server: %s", why);
+}
+
+enum task_end mail_send (struct run *run, const char *to, const char *text)
+{
+    CURL *curl = run->curl;
+    char from[MAIL_ADDRESS_SIZE + 2], rcpt[MAIL_ADDRESS_SIZE + 2];
+    struct session session = {.text = text, .left = strlen (text)};
+    snprintf (from, sizeof from, "<%s>", run->worker->options.mail_sender.address);
+    snprintf (rcpt, sizeof rcpt, "<%s>", to);
+    struct curl_slist *recipients = curl_slist_append (NULL, rcpt);
+    begin (run, &session);
     curl_easy_setopt (curl, CURLOPT_MAIL_FROM, from);
     curl_easy_setopt (curl, CURLOPT_MAIL_RCPT, recipients);
     curl_easy_setopt (curl, CURLOPT_UPLOAD, 1L);
     curl_easy_setopt (curl, CURLOPT_READFUNCTION, give);
-    curl_easy_setopt (curl, CURLOPT_READDATA, &upload);
-    curl_easy_setopt (curl, CURLOPT_ERRORBUFFER, why);
-    /* A password goes over TLS or not at all. */
-    curl_easy_setopt (curl, CURLOPT_USE_SSL, (long) (options->mail_login != NULL ? CURLUSESSL_ALL : CURLUSESSL_TRY));
-    if (options->mail_login != NULL)
-        curl_easy_setopt (curl, CURLOPT_USERPWD, options->mail_login);
-    CURLcode code = curl_easy_perform (curl);
-    long answer = 0;
-    curl_easy_getinfo (curl, CURLINFO_RESPONSE_CODE, &answer);
-    curl_easy_setopt (curl, CURLOPT_MAIL_RCPT, NULL);
-    curl_easy_setopt (curl, CURLOPT_ERRORBUFFER, NULL);
+    curl_easy_setopt (curl, CURLOPT_READDATA, &session);
+    CURLcode code = recipients != NULL ? curl_easy_perform (curl) : CURLE_OUT_OF_MEMORY;
+    curl_easy_reset (curl); /* it points into this function's stack */
     curl_slist_free_all (recipients);
     if (code == CURLE_OK)
         return TASK_DONE;
-    run_say (run, "%s", why[0] != '\0' ? why : curl_easy_strerror (code));
-    return answer >= 500 && answer < 600 ? TASK_DEAD : TASK_AGAIN; /* 5xx: the server will say so again */
+    hide_address (session.reply, to);
+    explain (run, &session, code);
+    return strcmp (session.refused, "RCPT") == 0 && mail_refusal_is_final (session.reply) ? TASK_DEAD : TASK_AGAIN;
+}
+
+bool mail_check (struct run *run)
+{
+    const char *address = run->worker->options.mail_sender.address;
+    char from[MAIL_ADDRESS_SIZE + 16], rcpt[MAIL_ADDRESS_SIZE + 16];
+    snprintf (from, sizeof from, "MAIL FROM:<%s>", address);
+    snprintf (rcpt, sizeof rcpt, "RCPT TO:<%s>", address);
+    const char *const commands[] = {from, rcpt, "RSET"}; /* a mail to the sender, up to its text */
+    for (size_t i = 0; i < sizeof commands / sizeof *commands; i++) {
+        struct session session = {0};
+        begin (run, &session);
+        curl_easy_setopt (run->curl, CURLOPT_CUSTOMREQUEST, commands[i]);
+        CURLcode code = curl_easy_perform (run->curl);
+        curl_easy_reset (run->curl);
+        if (commands[i] == rcpt && mail_refusal_is_final (session.reply))
+            return true; /* a sender such as noreply@ needs no mailbox */
+        if (code != CURLE_OK) {
+            explain (run, &session, code);
+            return false;
+        }
+    }
+    return true;
 }

@@ -13,8 +13,8 @@
 
 #include "router/program/program.h"
 #include "router/worker/calendars.h"
-#include "router/worker/mail.h"
-#include "router/worker/mail_limit.h"
+#include "router/worker/mail/mail.h"
+#include "router/worker/mail/mail_limit.h"
 #include "router/worker/worker.h"
 
 #define TICK_MS 100
@@ -51,6 +51,13 @@ static const char usage[] = "usage: maitre-worker [--cluster FILE] [option ...]\
                             "                         (default: no mail is sent)\n"
                             "  --mail-from ADDRESS    the sender, such as 'Seaview <desk@example.com>'\n"
                             "  --mail-login FILE      file with USER:PASSWORD; sent only over TLS\n"
+                            "  --mail-tls MODE        verify: require TLS and a trusted certificate\n"
+                            "                         encrypt: require TLS, accept any certificate\n"
+                            "                         may: use TLS if offered, accept any certificate\n"
+                            "                         none: no TLS\n"
+                            "                         auto (default): verify with a login or --mail-ca; may\n"
+                            "                         on this machine; else verify if TLS is offered\n"
+                            "  --mail-ca FILE         trust these certificates instead of the system's\n"
                             "  --site URL             the web site that links in mails point to, such as\n"
                             "                         https://book.example.com (default: no links)\n"
                             "Card payments\n"
@@ -63,9 +70,12 @@ static const char usage[] = "usage: maitre-worker [--cluster FILE] [option ...]\
                             "  --retry MS             delay after a task's first failure; it doubles after\n"
                             "                         each further one, up to an hour (default: 1000)\n"
                             "  --attempts N           attempts before a task is abandoned and appears in\n"
-                            "                         maitre work list --dead (default: 16, about four hours)\n"
+                            "                         maitre work list --dead (default: 84 for webhooks and\n"
+                            "                         mail, about three days; else 16, about four hours)\n"
                             "  --lease MS             how long after this worker stops another one takes over\n"
                             "                         (default: 5000)\n"
+                            "  --check                try the configured outside services, say what is\n"
+                            "                         wrong, and exit: 0 if all of them work, else 1\n"
                             "  --pid-file FILE        write the process id to FILE after starting\n"
                             "  --version              print the version\n\n"
                             "example: maitre-worker --key-file worker.token --hooks https://pms.example.com\n";
@@ -129,6 +139,35 @@ static const char *read_site (char *url)
     return url;
 }
 
+static enum mail_tls read_mail_tls (const char *mode)
+{
+    static const char *const modes[] = {[MAIL_TLS_AUTO] = "auto",
+        [MAIL_TLS_VERIFY] = "verify",
+        [MAIL_TLS_ENCRYPT] = "encrypt",
+        [MAIL_TLS_MAY] = "may",
+        [MAIL_TLS_NONE] = "none"};
+    for (size_t i = 0; i < sizeof modes / sizeof *modes; i++)
+        if (strcmp (mode, modes[i]) == 0)
+            return (enum mail_tls) i;
+    program_fail ("--mail-tls", "must be auto, verify, encrypt, may or none");
+}
+
+static void check_mail_options (struct worker_options *options)
+{
+    const char *why = options->mail_from != NULL ? mail_sender_read (options->mail_from, &options->mail_sender) : NULL;
+    char message[200];
+    if (why != NULL) {
+        snprintf (message, sizeof message, "%s; write 'Seaview <desk@example.com>'", why);
+        program_fail ("--mail-from", message);
+    }
+    if (options->mail_login != NULL && (options->mail_tls == MAIL_TLS_MAY || options->mail_tls == MAIL_TLS_NONE))
+        program_fail ("--mail-login", "is sent only over TLS; use --mail-tls verify or encrypt");
+    if (options->mail_ca != NULL && options->mail_tls != MAIL_TLS_AUTO && options->mail_tls != MAIL_TLS_VERIFY)
+        program_fail ("--mail-ca", "has no effect unless --mail-tls is auto or verify");
+    if (options->mail_ca != NULL && access (options->mail_ca, R_OK) != 0)
+        program_fail ("--mail-ca", strerror (errno));
+}
+
 static void take_option (struct worker_options *options, int option)
 {
     const char *why;
@@ -171,6 +210,15 @@ static void take_option (struct worker_options *options, int option)
     case 'l':
         options->mail_login = read_secret ("--mail-login", optarg);
         break;
+    case 'T':
+        options->mail_tls = read_mail_tls (optarg);
+        break;
+    case 'A':
+        options->mail_ca = optarg;
+        break;
+    case 'K':
+        options->check = true;
+        break;
     case 'S':
         options->site = read_site (optarg);
         break;
@@ -190,6 +238,7 @@ static void take_option (struct worker_options *options, int option)
         break;
     case 'a':
         options->attempts_max = program_number ("--attempts", optarg, 1, 1000);
+        options->attempts_given = true;
         break;
     case 't':
         options->lease_ms = program_number ("--lease", optarg, 500, 60000);
@@ -213,9 +262,10 @@ static void take_options (struct worker_options *options, int argc, char **argv)
         {"key-file", 1, NULL, 'k'}, {"postcodes", 1, NULL, 'p'}, {"postcodes-match", 1, NULL, 'm'},
         {"calendars", 1, NULL, OPTION_CALENDARS}, {"calendar-interval", 1, NULL, OPTION_CALENDAR_INTERVAL},
         {"outcodes", 1, NULL, 'o'}, {"hooks", 1, NULL, 'w'}, {"mail", 1, NULL, 's'}, {"mail-from", 1, NULL, 'f'},
-        {"mail-login", 1, NULL, 'l'}, {"site", 1, NULL, 'S'}, {"payments", 1, NULL, 'y'},
-        {"payments-key", 1, NULL, 'Y'}, {"round", 1, NULL, 'R'}, {"retry", 1, NULL, 'r'}, {"attempts", 1, NULL, 'a'},
-        {"lease", 1, NULL, 't'}, {"pid-file", 1, NULL, 'P'}, {"version", 0, NULL, 'V'}, {"help", 0, NULL, 'h'}, {0}};
+        {"mail-login", 1, NULL, 'l'}, {"mail-tls", 1, NULL, 'T'}, {"mail-ca", 1, NULL, 'A'}, {"check", 0, NULL, 'K'},
+        {"site", 1, NULL, 'S'}, {"payments", 1, NULL, 'y'}, {"payments-key", 1, NULL, 'Y'}, {"round", 1, NULL, 'R'},
+        {"retry", 1, NULL, 'r'}, {"attempts", 1, NULL, 'a'}, {"lease", 1, NULL, 't'}, {"pid-file", 1, NULL, 'P'},
+        {"version", 0, NULL, 'V'}, {"help", 0, NULL, 'h'}, {0}};
     *options = (struct worker_options){.retry_ms = 1000, .attempts_max = 16, .lease_ms = 5000, .round_ms = 3600000};
     options->calendar_interval_s = 900;
     for (int option; (option = getopt_long (argc, argv, "h", names, NULL)) != -1;)
@@ -229,9 +279,7 @@ static void take_options (struct worker_options *options, int argc, char **argv)
         program_fail ("--payments", "and --payments-key belong together");
     if ((options->mail == NULL) != (options->mail_from == NULL))
         program_fail ("--mail", "and --mail-from belong together");
-    if (options->mail_from != NULL && (!mail_is_address (mail_address_of (options->mail_from)) ||
-                                          options->mail_from[strcspn (options->mail_from, "\r\n")] != '\0'))
-        program_fail ("--mail-from", "must have an address: 'Seaview <desk@example.com>'");
+    check_mail_options (options);
 }
 
 static int open_signals (void)
@@ -371,12 +419,16 @@ int main (int argc, char **argv)
     take_options (&worker.options, argc, argv);
     if (sodium_init () < 0 || curl_global_init (CURL_GLOBAL_DEFAULT) != CURLE_OK)
         program_fail ("a library", "did not start");
-    int signals = open_signals ();
     worker.mail_limit = mail_limit_new ();
     if (worker.mail_limit == NULL)
         program_fail ("--mail", "there is no memory for counting mails");
     if (!postcodes_open (&worker))
         program_fail ("--outcodes", "names no usable table");
+    if (worker.options.check) {
+        signal (SIGPIPE, SIG_IGN);
+        return check_run (&worker);
+    }
+    int signals = open_signals ();
     open_client (&worker);
     if (!payments_open (&worker) || !jobs_open (&worker))
         program_fail ("there is", "no memory, or no room for threads");

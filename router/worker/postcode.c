@@ -13,6 +13,7 @@
 #define TIMEOUT_MS 800 /* the next one is asked within a second */
 #define OUTCODES_MAX 20000
 #define URL_SIZE 600
+#define CHECK_POSTCODE "SW1A 1AA"
 
 struct outcode {
     char code[5];
@@ -145,7 +146,9 @@ static bool read_answer (const struct postcode_service *service, const struct ht
                  (service->match ? word != NULL && strcmp (word, "match") == 0 : json_integer_value (status) == 200);
     const json_t *latitude = json_object_get (data, "latitude"), *longitude = json_object_get (data, "longitude");
     *verdict = (struct verdict){.verdict = none ? MAITRED_ADDRESS_VERDICT_INVALID : MAITRED_ADDRESS_VERDICT_VALID};
-    bool placeless = latitude == NULL || json_is_null (latitude); /* some are nowhere */
+    /* Those of the Channel Islands and the Isle of Man are valid, and have no coordinates. */
+    bool placeless = latitude == NULL || json_is_null (latitude) ||
+                     (json_is_string (latitude) && json_string_length (latitude) == 0);
     if (found && !placeless)
         verdict->has_place = found = read_degrees (latitude, 90, &verdict->place.latitude_millionths) &&
                                      read_degrees (longitude, 180, &verdict->place.longitude_millionths);
@@ -166,30 +169,71 @@ static bool ask (struct run *run, const struct postcode_service *service, const 
     while (len > 0 && service->url[len - 1] == '/')
         len--;
     snprintf (url, sizeof url, "%.*s/%s/%s", (int) len, service->url, service->match ? "postcode" : "postcodes", plain);
-    if (!http_send (run, &request, &answer) || !read_answer (service, &answer, postcode, verdict))
+    if (!http_send (run, &request, &answer))
         return false;
+    if (!read_answer (service, &answer, postcode, verdict)) {
+        run_say (run, "it answered with status %ld, and not in the form that %s expects", answer.code,
+            service->match ? "--postcodes-match" : "--postcodes");
+        return false;
+    }
     snprintf (verdict->source, sizeof verdict->source, "%.*s", (int) (len < 120 ? len : 120), service->url);
     return true;
+}
+
+bool postcode_check (struct run *run, const struct postcode_service *service)
+{
+    struct verdict verdict;
+    if (!ask (run, service, CHECK_POSTCODE, &verdict))
+        return false;
+    if (!verdict.has_place)
+        run_say (run, "it does not know where " CHECK_POSTCODE " is");
+    return verdict.has_place;
+}
+
+/* A service of the "match" form knows only Great Britain. */
+static bool is_in_great_britain (const char *postcode)
+{
+    static const char *const others[] = {"BT", "GY", "IM", "JE"};
+    for (size_t i = 0; i < sizeof others / sizeof *others; i++)
+        if (strncmp (postcode, others[i], 2) == 0)
+            return false;
+    return true;
+}
+
+static bool ask_unless_broken (struct run *run, size_t i, const char *postcode, struct verdict *verdict)
+{
+    struct postcodes *postcodes = run->worker->postcodes;
+    pthread_mutex_lock (&postcodes->lock);
+    bool allowed = breaker_allows (&postcodes->breakers[i], now_ms ());
+    pthread_mutex_unlock (&postcodes->lock);
+    if (!allowed)
+        return false;
+    bool answered = ask (run, &run->worker->options.services[i], postcode, verdict);
+    pthread_mutex_lock (&postcodes->lock);
+    breaker_note (&postcodes->breakers[i], now_ms (), answered);
+    pthread_mutex_unlock (&postcodes->lock);
+    return answered;
 }
 
 static void look_up (struct run *run, const char *postcode, struct verdict *verdict)
 {
     const struct worker_options *options = &run->worker->options;
-    struct postcodes *postcodes = run->worker->postcodes;
+    const struct verdict table = by_table (run->worker->postcodes, postcode);
+    *verdict = table;
     for (size_t i = 0; i < options->services_count; i++) {
-        pthread_mutex_lock (&postcodes->lock);
-        bool allowed = breaker_allows (&postcodes->breakers[i], now_ms ());
-        pthread_mutex_unlock (&postcodes->lock);
-        if (!allowed)
+        struct verdict answer;
+        if (!ask_unless_broken (run, i, postcode, &answer))
             continue;
-        bool answered = ask (run, &options->services[i], postcode, verdict);
-        pthread_mutex_lock (&postcodes->lock);
-        breaker_note (&postcodes->breakers[i], now_ms (), answered);
-        pthread_mutex_unlock (&postcodes->lock);
-        if (answered)
-            return;
+        bool is_final = answer.verdict == MAITRED_ADDRESS_VERDICT_VALID || !options->services[i].match;
+        if (is_final || is_in_great_britain (postcode))
+            *verdict = answer;
+        if (is_final)
+            break;
     }
-    *verdict = by_table (postcodes, postcode);
+    if (verdict->verdict == MAITRED_ADDRESS_VERDICT_VALID && !verdict->has_place) {
+        verdict->has_place = table.has_place;
+        verdict->place = table.place;
+    }
 }
 
 enum task_end postcode_run (struct run *run, const struct maitred_task *task)

@@ -14,6 +14,9 @@
 #define AGAIN_MS 200      /* after a call that failed */
 #define FULL_MS 2000
 #define PAUSE_MS_MAX 3600000
+#define RETRY_AFTER_MS_MAX 86400000
+#define CURSOR_EVERY_MS 3600000 /* a cursor that is saved too seldom falls out of the feed */
+#define PATIENT_ATTEMPTS 84     /* about three days */
 
 /* ---- its tasks */
 
@@ -40,7 +43,7 @@ static bool append (struct shard *shard, const struct maitred_task *task, enum j
         return false;
     /* A pause that another worker began, as far as its clock and this one's agree. */
     uint64_t wall = wall_ms (), left = task->attempts > 0 && task->due_ms > wall ? task->due_ms - wall : 0;
-    job->due_ms = now_ms () + (left < PAUSE_MS_MAX ? left : PAUSE_MS_MAX);
+    job->due_ms = now_ms () + (left < RETRY_AFTER_MS_MAX ? left : RETRY_AFTER_MS_MAX);
     shard->jobs[shard->jobs_count++] = job;
     shard->due_ms = 0;
     return true;
@@ -64,6 +67,9 @@ void shard_drop (struct shard *shard)
     shard->open = shard->stale = shard->full = shard->missed = shard->lost = false;
     shard->opening = shard->saving = shard->reading = false;
     shard->unsaved = shard->unsaved_sent = 0;
+    shard->catching_up = false;
+    shard->catch_up = shard->reminders = (struct sweep){0};
+    shard->reminded_ms = shard->reminded_sent = 0;
     shard->due_ms = 0;
     shard->opened = (struct maitre_id){{0}};
     shard->generation++; /* answers that are still to come are to what was */
@@ -81,7 +87,7 @@ bool shard_take_up (struct shard *shard, const struct maitred_task *task)
 
 bool shard_is_idle (const struct shard *shard)
 {
-    bool idle = !shard->saving && shard->unsaved == 0;
+    bool idle = !shard->saving && shard->unsaved == 0 && shard->reminded_ms == 0;
     for (size_t i = 0; i < shard->jobs_count; i++)
         idle = idle && shard->jobs[i]->state != JOB_NEW && shard->jobs[i]->state != JOB_ENDED;
     return idle;
@@ -148,6 +154,7 @@ static void opened (struct maitre *client, uint64_t call, const struct maitre_re
     if (first) {
         shard->version = result->version;
         put_cursor (shard, result->cursor);
+        shard->saved_ms = now_ms ();
     }
     for (size_t i = 0; i < result->tasks_count && good; i++) {
         shard->opened = result->tasks[i].task;
@@ -184,25 +191,57 @@ static bool is_crowded (const struct shard *shard, const struct maitre_id *hook)
     return !maitre_id_is_zero (hook) && count >= HOOK_JOBS_MAX;
 }
 
+/* Ids sort by time, and have the placement hash of the task's provider if that is in this shard. */
+static struct maitre_id task_id (
+    const struct shard *shard, const struct maitre_id *provider, uint64_t at_ms, uint64_t low)
+{
+    struct maitre_id id =
+        1 + maitre_id_hash (provider) % shard->worker->shards_count == shard->number ? *provider : shard->about;
+    for (int i = 0; i < 6; i++) {
+        id.b[i] = (uint8_t) (at_ms >> (40 - 8 * i));
+        id.b[10 + i] = (uint8_t) (low >> (40 - 8 * i));
+    }
+    return id;
+}
+
+static void append_dead (struct shard *shard, struct maitred_task *task, const char *error)
+{
+    task->dead = task->has_dead = true;
+    if (!append (shard, task, JOB_NEW)) {
+        shard->missed = true;
+        return;
+    }
+    struct job *job = shard->jobs[shard->jobs_count - 1];
+    snprintf (job->error, sizeof job->error, "%s", error);
+    job->task.error = job->error;
+}
+
+void shard_add_dead (struct shard *shard, const struct maitred_task *task)
+{
+    struct maitred_task made = *task;
+    made.due_ms = wall_ms ();
+    made.task = task_id (shard, &task->provider, made.due_ms, 0);
+    append_dead (shard, &made, task->error);
+}
+
 static void add (struct heard *heard, const struct maitred_task *task)
 {
     struct shard *shard = heard->to;
+    const struct maitred_feed_event *event = heard->event;
     struct maitred_task made = *task;
-    uint64_t at = heard->event->at_ms, low = heard->event->seq << 16 | (heard->made++ & 0xffff);
+    uint64_t seq = event->seq;
+    if (seq == 0) /* made up */
+        seq = checksum64 (checksum64 (0, bytes_of (event->entity.b, sizeof event->entity.b)),
+            bytes_of (event->providers[0].b, sizeof event->providers[0].b));
     /* Made of the event alone: whoever hears it again makes the same one. */
-    for (int i = 0; i < 6; i++) {
-        made.task.b[i] = (uint8_t) (at >> (40 - 8 * i));
-        made.task.b[10 + i] = (uint8_t) (low >> (40 - 8 * i));
-    }
-    memcpy (made.task.b + 6, task->provider.b + 6, 4);
-    made.due_ms = at;
-    made.dead = made.has_dead = is_crowded (shard, &task->hook);
+    made.task = task_id (shard, &task->provider, event->at_ms, seq << 16 | (heard->made++ & 0xffff));
+    made.due_ms = event->at_ms;
     if (find (shard, &made.task) != NULL)
         return;
-    if (!append (shard, &made, JOB_NEW))
+    if (is_crowded (shard, &task->hook))
+        append_dead (shard, &made, "too many before it wait for the same address");
+    else if (!append (shard, &made, JOB_NEW))
         shard->missed = true;
-    else if (made.dead)
-        shard->jobs[shard->jobs_count - 1]->task.error = "too many before it wait for the same address";
 }
 
 /* What a provider's webhooks are has changed: false, and they are read before what comes behind the event. */
@@ -228,6 +267,24 @@ static bool hear (struct shard *shard, const struct maitred_feed_event *event)
     return true;
 }
 
+bool shard_hear_made_up (
+    struct shard *shard, const struct maitred_feed_event *events, size_t count, void (*only) (struct heard *heard))
+{
+    for (size_t i = 0; i < count; i++) {
+        struct heard heard = {
+            .worker = shard->worker, .shard = shard->number, .event = &events[i], .add = add, .to = shard};
+        if (only != NULL)
+            only (&heard);
+        else
+            (void) hear (shard, &events[i]);
+    }
+    if (!shard->missed)
+        return true;
+    shard_drop (shard);
+    shard->call_ms = now_ms () + 5 * AGAIN_MS;
+    return false;
+}
+
 static void read_events (struct maitre *client, uint64_t call, const struct maitre_reply *reply, void *user)
 {
     struct shard *shard;
@@ -238,10 +295,8 @@ static void read_events (struct maitre *client, uint64_t call, const struct mait
         return;
     shard->reading = false;
     if (reply->status == MAITRE_OUT_OF_RANGE) { /* nobody worked for as long as events are kept */
-        worker_say (
-            "shard %u: events have left before any worker heard of them; going on with what is there", shard->number);
         shard->cursor_len = 0;
-        shard->lost = true;
+        shard->lost = shard->catching_up = true;
         return;
     }
     if (reply->status == MAITRE_INVALID_ARGUMENT &&
@@ -300,12 +355,24 @@ static void read_start (struct shard *shard)
 
 /* ---- save */
 
-static uint64_t pause_ms (const struct worker_options *options, uint32_t attempts)
+/* Before the next attempt of a task that has failed. */
+static uint64_t pause_ms (const struct worker_options *options, const struct job *job)
 {
     uint64_t pause = options->retry_ms;
-    for (uint32_t i = 1; i < attempts && pause < PAUSE_MS_MAX; i++)
+    for (uint32_t i = 1; i < job->task.attempts && pause < PAUSE_MS_MAX; i++)
         pause *= 2;
-    return pause < PAUSE_MS_MAX ? pause : PAUSE_MS_MAX;
+    pause = pause < PAUSE_MS_MAX ? pause : PAUSE_MS_MAX;
+    uint64_t asked = job->later_ms < RETRY_AFTER_MS_MAX ? job->later_ms : RETRY_AFTER_MS_MAX;
+    return asked > pause ? asked : pause;
+}
+
+/* Webhooks and mails outlast a weekend, unless they would fill the shard and so hold up its payments. */
+static uint32_t attempts_max (const struct worker *worker, const struct maitred_task *task)
+{
+    const struct shard *shard = &worker->shards[maitre_id_hash (&task->task) % worker->shards_count];
+    bool patient = (task->kind == MAITRED_TASK_KIND_WEBHOOK || task->kind == MAITRED_TASK_KIND_MAIL) &&
+                   !worker->options.attempts_given && shard->jobs_count < JOBS_MAX / 2;
+    return patient ? PATIENT_ATTEMPTS : worker->options.attempts_max;
 }
 
 /* What was saved is so from now on. */
@@ -325,8 +392,7 @@ static void settle (struct shard *shard)
         }
         if (ended) {
             job->state = JOB_WAITING;
-            job->due_ms =
-                now + (job->end == TASK_LATER ? job->later_ms : pause_ms (&shard->worker->options, job->task.attempts));
+            job->due_ms = now + (job->end == TASK_LATER ? job->later_ms : pause_ms (&shard->worker->options, job));
         }
         shard->jobs[kept++] = job;
     }
@@ -347,6 +413,8 @@ static void saved (struct maitre *client, uint64_t call, const struct maitre_rep
         shard->version = result->version;
         shard->full = false;
         shard->unsaved -= shard->unsaved_sent;
+        shard->saved_ms = shard->unsaved_sent > 0 ? now_ms () : shard->saved_ms;
+        shard->reminded_ms = shard->reminded_sent != 0 ? 0 : shard->reminded_ms;
         free (result);
         settle (shard);
         return;
@@ -373,8 +441,13 @@ void shard_ended (const struct worker *worker, struct job *job)
     if (job->end == TASK_DONE || job->end == TASK_LATER)
         return;
     task->attempts++;
-    task->dead = task->has_dead = job->end == TASK_DEAD || task->attempts >= options->attempts_max;
-    task->due_ms = wall_ms () + pause_ms (options, task->attempts);
+    task->dead = task->has_dead = job->end == TASK_DEAD || task->attempts >= attempts_max (worker, task);
+    task->due_ms = wall_ms () + pause_ms (options, job);
+    if (task->dead) {
+        char id[MAITRE_ID_TEXT_SIZE];
+        maitre_id_format (&task->task, id);
+        worker_say ("task %s is abandoned: %s", id, job->error);
+    }
     task->error = job->error;
 }
 
@@ -403,8 +476,11 @@ static bool save_start (struct shard *shard)
     }
     /* Behind events whose tasks are all saved with it, or were. */
     bool cursor = whole && shard->cursor_len > 0 && shard->unsaved > 0;
-    if (request.tasks_count + request.done_count == 0 && !(cursor && shard->unsaved >= CURSOR_EVERY) &&
-        !(cursor && shard->worker->stopping))
+    bool cursor_due = shard->unsaved >= CURSOR_EVERY || now_ms () >= shard->saved_ms + CURSOR_EVERY_MS;
+    request.reminded_ms = shard->reminded_sent = whole ? shard->reminded_ms : 0;
+    request.has_reminded_ms = request.reminded_ms != 0;
+    if (request.tasks_count + request.done_count == 0 && !request.has_reminded_ms &&
+        !(cursor && (cursor_due || shard->worker->stopping)))
         return false;
     shard->unsaved_sent = cursor ? shard->unsaved : 0;
     if (cursor)
@@ -429,7 +505,9 @@ static void dispatch (struct shard *shard, uint64_t now)
     for (size_t i = 0; i < shard->jobs_count && lines != NULL; i++) {
         struct job *job = shard->jobs[i];
         const struct maitred_task *task = &job->task;
-        uint64_t line = checksum64 (task->kind, bytes_of (task->about.b, sizeof task->about.b));
+        uint64_t lane =
+            2 * (uint64_t) task->kind + mail_task_is_notification (task); /* no guest waits for the business */
+        uint64_t line = checksum64 (lane, bytes_of (task->about.b, sizeof task->about.b));
         line = checksum64 (line, bytes_of (task->hook.b, sizeof task->hook.b)) | 1;
         size_t at = line & (size - 1);
         while (lines[at] != 0 && lines[at] != line)
@@ -462,8 +540,11 @@ void shard_tick (struct shard *shard, uint64_t now)
         (void) save_start (shard);
     if (worker->stopping)
         return;
-    if (!shard->reading && worker->hooks_known && now >= shard->read_ms && shard->jobs_count < JOBS_MAX && !shard->full)
-        read_start (shard);
+    if (worker->hooks_known && shard->jobs_count < JOBS_MAX && !shard->full) {
+        sweep_tick (shard, now);
+        if (!shard->reading && !shard->catching_up && now >= shard->read_ms)
+            read_start (shard);
+    }
     if (now >= shard->due_ms)
         dispatch (shard, now);
 }

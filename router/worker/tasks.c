@@ -6,7 +6,7 @@ const struct task_type task_types[] = {
     {.kind = MAITRED_TASK_KIND_POSTCODE, .threads = 4, .run = postcode_run},
     {.kind = CALENDARS_TASK_KIND, .threads = 8, .run = calendar_fetch_run},
     {.kind = MAITRED_TASK_KIND_WEBHOOK, .threads = 8, .run = webhook_run, .hear = webhook_hear},
-    {.kind = MAITRED_TASK_KIND_MAIL, .threads = 2, .run = mail_run, .hear = mail_hear, .is_on = mail_is_on},
+    {.kind = MAITRED_TASK_KIND_MAIL, .threads = 2, .run = mail_run, .hear = mail_hear},
     {.kind = MAITRED_TASK_KIND_PAYMENT,
         .threads = 8,
         .run = payment_run,

@@ -11,7 +11,9 @@
 #include "schemas/runtime/ids.h"
 #include "schemas/zone/when_write.h"
 
-#define TIMEOUT_MS 10000
+#define TIMEOUT_MS 20000
+#define RETRY_AFTER_S_MAX 86400
+#define HTTP_GONE 410
 #define SECRET_HEAD "whsec_"
 
 static const char *word (const struct codec_enum *names, uint64_t value)
@@ -191,6 +193,15 @@ static char *with_dates (struct run *run, const struct maitred_task *task)
     return text;
 }
 
+static enum task_end disable (struct run *run, const struct maitred_hook *hook)
+{
+    struct maitred_disable_hook_request request = {.hook = hook->hook, .url = hook->url};
+    enum maitre_status status = maitred_hook_disable (run->client, &request, NULL, NULL);
+    run_say (run, "it answered with status 410%s", status == MAITRE_OK ? ", so the webhook is disabled" : "");
+    /* Before cluster version 3 a webhook cannot be disabled. */
+    return status == MAITRE_OK || status == MAITRE_UNIMPLEMENTED ? TASK_DEAD : TASK_AGAIN;
+}
+
 static enum task_end tell (struct run *run, const struct maitred_task *task, const struct maitred_hook *hook)
 {
     struct http_answer answer;
@@ -209,12 +220,17 @@ static enum task_end tell (struct run *run, const struct maitred_task *task, con
         .body = task->data.data,
         .headers = headers,
         .timeout_ms = TIMEOUT_MS,
-        .allow = &run->worker->options.allow};
+        .allow = &run->worker->options.allow,
+        .status_only = true};
     if (!http_send (run, &request, &answer))
         return TASK_AGAIN;
     if (answer.code >= 200 && answer.code < 300)
         return TASK_DONE;
+    if (answer.code == HTTP_GONE)
+        return disable (run, hook);
     run_say (run, "it answered with status %ld", answer.code);
+    run->later_ms =
+        1000 * (uint32_t) (answer.retry_after_s < RETRY_AFTER_S_MAX ? answer.retry_after_s : RETRY_AFTER_S_MAX);
     return TASK_AGAIN;
 }
 
@@ -222,6 +238,11 @@ enum task_end webhook_run (struct run *run, const struct maitred_task *task)
 {
     const struct maitred_hook *hook;
     struct maitred_list_hooks_reply *hooks = find (run, task, &hook);
+    if (hook != NULL && hook->has_disabled_ms) {
+        run_say (run, "the webhook is disabled; save it again, then retry");
+        free (hooks);
+        return TASK_DEAD;
+    }
     char *body = hook != NULL ? with_dates (run, task) : NULL;
     enum task_end end = hooks != NULL && hook == NULL ? TASK_DONE : TASK_AGAIN;
     if (body != NULL) {

@@ -22,6 +22,7 @@
 #include <stdatomic.h>
 
 #include "router/worker/allow.h"
+#include "router/worker/mail/mail.h"
 
 #define WORKER_SERVICES_MAX 8
 #define WORKER_ERROR_SIZE 200
@@ -33,6 +34,9 @@ struct postcode_service {
     bool match; /* the form of "status": "match" */
 };
 
+/* --mail-tls */
+enum mail_tls { MAIL_TLS_AUTO, MAIL_TLS_VERIFY, MAIL_TLS_ENCRYPT, MAIL_TLS_MAY, MAIL_TLS_NONE };
+
 struct worker_options {
     const char *cluster_file, *endpoints, *pid_file;
     const char *token;
@@ -42,7 +46,10 @@ struct worker_options {
     struct allow allow;     /* where webhooks may go */
     struct allow calendars; /* where the feeds of portals may come from */
     uint32_t calendar_interval_s;
-    const char *mail, *mail_from, *mail_login;
+    const char *mail, *mail_from, *mail_login, *mail_ca;
+    struct mail_sender mail_sender; /* mail_from, taken apart */
+    enum mail_tls mail_tls;
+    bool check, attempts_given;
     const char *site;                    /* the gateway's, for links in mails; NULL: none */
     const char *payments, *payments_key; /* the card processor */
     uint32_t lease_ms, retry_ms, attempts_max, round_ms;
@@ -52,7 +59,7 @@ struct worker_options {
 
 enum task_end {
     TASK_DONE,
-    TASK_AGAIN, /* later; after attempts_max it is given up */
+    TASK_AGAIN, /* later, and not before run->later_ms; after attempts_max it is given up */
     TASK_DEAD,  /* given up at once: it would fail again */
     TASK_LATER, /* in run->later_ms; it has not failed */
 };
@@ -101,7 +108,7 @@ struct job {
     enum task_end end;
     bool saving, orphan; /* in the save that is under way; its shard was given up while it ran */
     uint64_t due_ms;     /* by now_ms () */
-    uint32_t later_ms;   /* with TASK_LATER */
+    uint32_t later_ms;   /* run->later_ms */
     struct job *next;    /* in a line */
     char error[WORKER_ERROR_SIZE];
     uint8_t data[];
@@ -123,6 +130,15 @@ struct job *jobs_ended (struct worker *worker);
 
 #define SHARD_CURSOR_MAX 64
 
+/* A search by sweep.c. */
+struct sweep {
+    bool asking;
+    uint64_t next_ms, until_ms; /* no call before; the end of the period, from the first page */
+    unsigned found;
+    size_t position_len; /* 0: the first page is next */
+    uint8_t position[64];
+};
+
 struct shard {
     struct worker *worker;
     uint32_t number;
@@ -134,6 +150,11 @@ struct shard {
     bool lost;                          /* events left unheard: it begins with the oldest that is there */
     uint64_t version, call_ms, read_ms; /* no calls, no reading before */
     uint64_t unsaved, unsaved_sent;     /* events read since the cursor was saved; those in the save under way */
+    uint64_t saved_ms;                  /* when the cursor was last saved */
+    bool catching_up;                   /* with what it lost, before it reads on */
+    struct sweep catch_up, reminders;
+    uint64_t reminded_ms,
+        reminded_sent; /* to be saved once the reminders' tasks are, or 0; the same in the save under way */
     size_t cursor_len;
     uint8_t cursor[SHARD_CURSOR_MAX];
     struct maitre_id opened; /* the last task of the page before */
@@ -152,6 +173,15 @@ void shard_ended (const struct worker *worker, struct job *job);
 bool shard_take_up (struct shard *shard, const struct maitred_task *task);
 /* Nothing waits to be saved. */
 bool shard_is_idle (const struct shard *shard);
+/* Makes tasks of events that are not in the feed, by `only` or else by all kinds. False: the shard was dropped. */
+bool shard_hear_made_up (
+    struct shard *shard, const struct maitred_feed_event *events, size_t count, void (*only) (struct heard *heard));
+/* Saves a task that is dead from the start, with its error. */
+void shard_add_dead (struct shard *shard, const struct maitred_task *task);
+
+/* ---- sweep.c */
+
+void sweep_tick (struct shard *shard, uint64_t now);
 
 /* ---- hooks.c: which webhooks there are, as the main thread knows them */
 
@@ -208,6 +238,11 @@ uint64_t now_ms (void);  /* CLOCK_MONOTONIC */
 uint64_t wall_ms (void); /* since 1970 */
 void worker_say (const char *format, ...) __attribute__ ((format (printf, 1, 2)));
 
+/* ---- check.c */
+
+/* --check; returns the exit status. */
+int check_run (const struct worker *worker);
+
 /* ---- http.c */
 
 struct http_request {
@@ -217,9 +252,11 @@ struct http_request {
     void *user;
     uint32_t timeout_ms;
     const struct allow *allow; /* NULL: the operator named the address himself */
+    bool status_only;          /* the answer's body is not read */
 };
 struct http_answer {
-    long code; /* 0: none came */
+    long code;              /* 0: none came */
+    uint64_t retry_after_s; /* 0: it names no time */
     size_t len;
     char body[131072]; /* and a NUL; a longer answer is none */
 };
@@ -230,13 +267,18 @@ bool http_send (struct run *run, const struct http_request *request, struct http
 enum task_end postcode_run (struct run *run, const struct maitred_task *task);
 bool postcodes_open (struct worker *worker);
 void postcodes_close (struct worker *worker);
+/* Asks for a postcode that exists. False, with run->error set: the service does not work. */
+bool postcode_check (struct run *run, const struct postcode_service *service);
 enum task_end webhook_run (struct run *run, const struct maitred_task *task);
 void webhook_hear (struct heard *heard);
 enum task_end mail_run (struct run *run, const struct maitred_task *task);
 void mail_hear (struct heard *heard);
+void mail_hear_reminder (struct heard *heard);
+bool mail_task_is_notification (const struct maitred_task *task);
 /* Through the operator's server, to this address. */
 enum task_end mail_send (struct run *run, const char *to, const char *text);
-bool mail_is_on (const struct worker_options *options);
+/* Begins a mail and abandons it. False, with run->error set: the server does not take mail. */
+bool mail_check (struct run *run);
 enum task_end payment_run (struct run *run, const struct maitred_task *task);
 void payment_hear (struct heard *heard);
 bool payments_are_on (const struct worker_options *options);

@@ -29,6 +29,14 @@ mjs() { BIN=$BIN node --test --test-reporter=tap "$BATS_TEST_DIRNAME/worker/$1.m
   mjs mail
 }
 
+@test "mail: notifications, reminders, password resets, and mails that fail" {
+  mjs mail_business
+}
+
+@test "--check tries the mail server, the card processor and the postcode services" {
+  mjs check
+}
+
 @test "scripts/cluster starts a worker where it is configured" {
   printf -- '--lease 1000\n--retry 100\n' >"$CLUSTER/worker.conf"
   cluster up

@@ -2,48 +2,13 @@
 // @ts-check
 import assert from "node:assert/strict";
 import { randomBytes } from "node:crypto";
-import { createServer } from "node:net";
 import { test } from "node:test";
-import { admin, ask, beside, listen, provider, random, until, worker } from "./rig.mjs";
+import { admin, ask, beside, provider, random, until, worker } from "./rig.mjs";
+import { certificate, mailServer } from "./smtp.mjs";
 
-/** @type {{to: string, subject: string, text: string, id: string}[]} */
-const mails = [];
 let refuse = 0;
-
-const words = (/** @type {string} */ text) => text.replace (/\r\n /g, "").replace (/=\?UTF-8\?B\?([^?]*)\?=/g, (_, code) => Buffer.from (code, "base64").toString ("latin1"));
-/** @param {string} to @param {string} data */
-function take (to, data) {
-  const [head, ...body] = data.split ("\r\n\r\n"), field = (/** @type {string} */ name) => new RegExp (`^${name}: ((?:.|\r\n )*)`, "m").exec (head)?.[1] ?? "";
-  mails.push ({ to, subject: Buffer.from (words (field ("Subject")), "latin1").toString (), text: Buffer.from (body.join (""), "base64").toString (), id: field ("Message-ID") });
-}
-const port = await listen (createServer (socket => {
-  let to = "", read = "", data = false;
-  const say = (/** @type {string} */ line) => socket.write (`${line}\r\n`);
-  socket.on ("error", () => {});
-  say ("220 sink");
-  socket.on ("data", bytes => {
-    read += bytes;
-    for (let end; (end = read.indexOf (data ? "\r\n.\r\n" : "\r\n")) >= 0;) {
-      const line = read.slice (0, end);
-      read = read.slice (end + (data ? 5 : 2));
-      if (data) {
-        take (to, line);
-        data = false;
-        say ("250 kept");
-      } else if (/^RCPT/i.test (line)) {
-        to = /<(.*)>/.exec (line)?.[1] ?? "";
-        say (refuse-- > 0 ? "451 later" : "250 yes");
-      } else if (/^DATA/i.test (line)) {
-        data = true;
-        say ("354 go on");
-      } else if (/^QUIT/i.test (line)) {
-        socket.end ("221 bye\r\n");
-      } else {
-        say ("250 yes");
-      }
-    }
-  });
-}));
+// Like Debian's Postfix, it offers STARTTLS with a self-signed certificate.
+const { url, mails } = await mailServer ({ tls: certificate (), refuse: line => /^RCPT/.test (line) && refuse-- > 0 ? "451 later" : undefined });
 
 const password = "open sesame", login = `ann${random (4)}`, email = `${login}@example.com`;
 await ask ("auth.Register", { login, password }, "");
@@ -58,15 +23,15 @@ const sent = () => new Set (mails.map (one => one.id)).size;
 const mail = (/** @type {string} */ subject) => until (() => mails.find (one => one.subject.includes (subject)), `a mail: ${subject}`);
 
 test ("a booking, also when the server puts it off; a change by the provider; a place from the waiting list", async () => {
-  await worker ("--mail", `smtp://127.0.0.1:${port}`, "--mail-from", "Seaview <desk@example.com>", "--site", "https://book.example.com/");
+  await worker ("--mail", url, "--mail-from", "Seaview <desk@example.com>", "--site", "https://book.example.com/");
   await until (async () => (await ask ("work.Open", { about: id })).cursor, "a worker that reads the feed");
   refuse = 2;
   const booking = await book ("book", token);
   const confirmed = await mail ("your booking");
-  assert.equal (confirmed.to, email);
+  assert.deepEqual ([confirmed.to, confirmed.secure], [email, true]);
   assert.equal (confirmed.subject, "Café Zürich: your booking");
   assert.match (confirmed.text, /Double room, 2 nights from .* 2038\r\n\r\nTotal: GBP 180\.00\r\nReference: \w{6}\r\n[^]*1 Harbour Lane/);
-  assert.ok (confirmed.text.includes (`https://book.example.com/#/bookings/${booking}\r\n`));
+  assert.ok (confirmed.text.includes (`https://book.example.com/bookings/${booking}\r\n`));
 
   await ask ("reserve.Move", { reservation: booking, items: [{ offer: table, first: 25010 }] });
   assert.match ((await mail ("has changed")).text, /1 night from/);
@@ -99,7 +64,7 @@ test ("an order, in the customer's language: taken, accepted for a time, changed
   const soup = beside (id), order = beside (id);
   await ask ("catalog.PutOffer", { offer: soup, provider: id, kind: "dish", name: "Soup", price_minor: 400, currency: "GBP", bucket_kind: "pool", first_bucket: 0, last_bucket: 0, capacity: 9 });
   await ask ("order.Place", { order, provider: id, lines: [{ offer: soup, quantity: 3 }] }, token);
-  assert.match ((await mail ("Café Zürich: Ihre Bestellung")).text, /  Soup x 3\r\n\r\nGesamt: GBP 12\.00\r\n[^]*#\/orders\//);
+  assert.match ((await mail ("Café Zürich: Ihre Bestellung")).text, /  Soup x 3\r\n\r\nGesamt: GBP 12\.00\r\n[^]*\.com\/orders\//);
   await ask ("order.Advance", { order, event: "accept", promised_ms: Date.UTC (2040, 6, 1, 17, 30) });
   assert.match ((await mail ("wurde angenommen")).text, /Abholbereit: So\. 1\. Juli 2040, 17:30 UTC/);
   await ask ("order.Change", { order, version: 2, lines: [{ offer: soup, quantity: 2 }], total_minor: 800 });
@@ -128,7 +93,7 @@ test ("a guest without an account gets a link that proves the booking", async ()
   const reservation = beside (id);
   await ask ("reserve.Create", { reservation, mode: "book", items: [{ offer: hall, first: 25001 }], email: address }, key);
   const { text } = await until (() => mails.find (one => one.to === address), "a mail to the guest");
-  const link = /https:\/\/book\.example\.com\/#\/guests\/(\w+)\/(\S+)\r\nAnyone with this link/.exec (text) ?? [];
+  const link = /https:\/\/book\.example\.com\/bookings\/(\w+)#key=(\S+)\r\nAnyone with this link/.exec (text) ?? [];
   assert.equal (link[1], reservation);
   const second = beside (id);
   await ask ("reserve.Create", { reservation: second, mode: "book", items: [{ offer: hall, first: 25002 }] }, key);

@@ -22,18 +22,20 @@ const postcodes = (name, form) => service (({ url }, response) => {
   return mood[name] === "slow" ? void setTimeout (answer, 3000).unref () : void answer ();
 });
 const first = await postcodes ("first", (postcode, known) => known
-  ? [200, { status: 200, result: { postcode, latitude, longitude } }]
+  ? [200, { status: 200, result: postcode.startsWith ("JE") ? { postcode, latitude: null, longitude: null } : { postcode, latitude, longitude } }]
   : [404, { status: 404, error: "Postcode not found" }]);
-const second = await postcodes ("second", (postcode, known) => known
+const second = await postcodes ("second", (postcode, known) => known && !postcode.startsWith ("BT")
   ? [200, { status: "match", data: { postcode, latitude: `${latitude}`, longitude: `${longitude}` } }]
   : [200, { status: "no_match" }]);
 
 const table = `${process.env.BATS_TEST_TMPDIR}/outcodes.csv`;
-writeFileSync (table, "postcode,latitude,longitude\nSE1,51.498,-0.089\nWC2N,51.5,-0.12\n");
+writeFileSync (table, "postcode,latitude,longitude\nSE1,51.498,-0.089\nWC2N,51.5,-0.12\nJE2,49.19,-2.11\n");
 const options = ["--postcodes", first, "--postcodes-match", second, "--outcodes", table];
 const delivery = { place: { latitude_millionths: 51501009, longitude_millionths: -141588 }, areas: [{ within_m: 500, fee_minor: 100 }, { within_m: 3000, fee_minor: 250 }] };
 const id = await provider ({ delivery });
 let serial = 0;
+/** @type {Awaited<ReturnType<typeof worker>>} */
+let running;
 
 /** A postcode that nobody has asked for yet, once its answer is there. */
 async function validate (outward = "WC2N") {
@@ -48,7 +50,7 @@ async function validate (outward = "WC2N") {
 }
 
 test ("the first service answers, and fee and distance follow", async () => {
-  await worker (...options);
+  running = await worker (...options);
   const answer = await validate ();
   assert.deepEqual ([answer.verdict, answer.source, answer.fee_minor], ["valid", first, 250]);
   assert.ok (Math.abs (answer.distance_m - 1190) < 10);
@@ -83,4 +85,17 @@ test ("an order is brought there for the fee that was shown", async () => {
   assert.deepEqual ([quote.delivery_minor, quote.total_minor], [250, 1150]);
   assert.equal ((await ask ("order.Place", { order: beside (id), delivery_minor: 250, ...order })).total_minor, 1150);
   await assert.rejects (ask ("order.Place", { order: beside (id), delivery_minor: 100, ...order }), /PRICE_CHANGED/);
+});
+
+test ("no_match is not final for Northern Ireland, and Jersey is valid without coordinates", async () => {
+  await running.end ();
+  await worker ("--postcodes-match", second, "--postcodes", first, "--outcodes", table);
+  mood.first = mood.second = "";
+  const belfast = await validate ("BT1");
+  assert.deepEqual ([belfast.verdict, belfast.source], ["valid", first]);
+  mood.second = "off";
+  const jersey = await validate ("JE2");
+  assert.deepEqual ([jersey.verdict, jersey.place.latitude_millionths], ["valid", 49190000]);
+  Object.assign (mood, { first: "off", second: "" });
+  assert.equal ((await validate ("BT1")).verdict, "unverified");
 });

@@ -105,3 +105,39 @@ test ("stock events say what was sold and freed, with dates and local times, and
       assert.deepEqual (data, { id: entity, version: data.version, provider: other, from, to });
   }
 });
+
+test ("any 2xx is success, Retry-After is honoured, and 410 disables the webhook until it is saved again", async () => {
+  /** @type {number[]} */
+  const times = [];
+  /** @type {(response: import("node:http").ServerResponse) => void} */
+  let answer = response => response.writeHead (429, { "retry-after": "1" }).end ();
+  const url = await service ((_, response) => {
+    times.push (Date.now ());
+    answer (response);
+  });
+  await present.end ();
+  present = await worker ("--hooks", url);
+  const other = await provider (), hook = { hook: beside (other), provider: other, url, kinds: ["provider"] };
+  const change = () => ask ("catalog.PatchProvider", { provider: other, description: random (4) });
+  const tasks = async (dead = false) => (await ask ("work.List", { provider: other, dead })).tasks ?? [];
+  await ask ("hook.Put", hook);
+  await change ();
+  await until (() => times.length > 0, "a first attempt");
+  answer = response => response.writeHead (200).end (Buffer.alloc (1 << 20));
+  await until (async () => (await tasks ()).length === 0, "a delivery with a long answer");
+  assert.ok (times[times.length - 1] - times[0] >= 990);
+
+  answer = response => response.writeHead (410).end ();
+  await change ();
+  const dead = await until (async () => (await tasks (true))[0], "a dead task");
+  assert.match (dead.error, /410, so the webhook is disabled/);
+  assert.ok ((await ask ("hook.List", { provider: other })).hooks[0].disabled_ms);
+  answer = response => response.writeHead (204).end ();
+  const before = times.length;
+  await ask ("work.Retry", { task: dead.task });
+  await until (async () => /is disabled; save it again/.test ((await tasks (true))[0]?.error), "the retry to be refused");
+  assert.equal (times.length, before);
+  await ask ("hook.Put", hook);
+  await ask ("work.Retry", { task: dead.task });
+  await until (() => times.length > before, "the event, once the webhook is enabled");
+});

@@ -6,24 +6,19 @@
 
 #include <cmocka.h>
 
-#include <sodium.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include "router/worker/mail.h"
+#include "router/worker/mail/mail.h"
 
-/* The body, as its reader sees it: to free. */
-static char *body_of (const char *mail)
+static const struct mail_sender sender = {"Seaview", "desk@example.com"};
+
+/* The text part: to free. test_worker_mail_form.c checks that it arrives as it is. */
+static char *body_of (const struct mail_about *about)
 {
-    const char *begin = strstr (mail, "\r\n\r\n");
-    assert_non_null (begin);
-    char *text = calloc (1, strlen (begin) + 1);
-    size_t len = 0;
-    assert_non_null (text);
-    assert_int_equal (sodium_base642bin ((unsigned char *) text, strlen (begin), begin, strlen (begin), "\r\n", &len,
-                          NULL, sodium_base64_VARIANT_ORIGINAL),
-        0);
-    return text;
+    struct mail_body body;
+    assert_true (mail_body_write (about, &body));
+    return body.text;
 }
 
 static void test_worker_mail__says_what_by_the_provider_s_clocks (void **state)
@@ -44,7 +39,7 @@ static void test_worker_mail__says_what_by_the_provider_s_clocks (void **state)
         .has_hold_expires_ms = true,
         .hold_expires_ms = UINT64_C (1782903600000)};
     struct mail_about about = {.news = MAIL_PLACE,
-        .from = "Seaview <desk@example.com>",
+        .from = &sender,
         .to = "ann@example.com",
         .key = "0123",
         .now_ms = UINT64_C (1782900000000),
@@ -52,7 +47,7 @@ static void test_worker_mail__says_what_by_the_provider_s_clocks (void **state)
         .offers = {&offer},
         .items_count = 1,
         .provider = &owner};
-    char *mail = mail_text (&about), *body = body_of (mail);
+    char *mail = mail_text (&about), *body = body_of (&about);
     assert_non_null (strstr (mail, "Message-ID: <0123@example.com>\r\n"));
     assert_non_null (strstr (mail, "Date: Wed, 01 Jul 2026 10:00:00 +0000\r\n"));
     assert_null (strstr (mail, "\nBcc:"));
@@ -64,14 +59,13 @@ static void test_worker_mail__says_what_by_the_provider_s_clocks (void **state)
     free (mail);
 
     about.language = "de-CH";
-    about.link = "https://book.example.com/#/guests/1/2";
+    about.link = "https://book.example.com/bookings/1#key=2";
     about.secret = true;
-    body = body_of (mail = mail_text (&about));
+    body = body_of (&about);
     assert_non_null (strstr (body, "  Hall x 2, Mi. 1. Juli 2026, 11:00\r\n"));
     assert_non_null (strstr (body, "ist bis Mi. 1. Juli 2026, 12:00 f\xc3\xbcr Sie"));
-    assert_non_null (strstr (body, "/#/guests/1/2\r\nWer diesen Link hat"));
+    assert_non_null (strstr (body, "/bookings/1#key=2\r\nWer diesen Link hat"));
     free (body);
-    free (mail);
 }
 
 static void test_worker_mail__names_the_rate_plan_and_each_extra_once (void **state)
@@ -88,14 +82,14 @@ static void test_worker_mail__names_the_rate_plan_and_each_extra_once (void **st
     const struct maitred_reservation reservation = {
         .items = &item, .items_count = 1, .currency = "GBP", .lines = lines, .lines_count = 4};
     const struct mail_about about = {.news = MAIL_PLACE,
-        .from = "desk@example.com",
+        .from = &sender,
         .to = "ann@example.com",
         .key = "0123",
         .reservation = &reservation,
         .offers = {&offer},
         .items_count = 1,
         .provider = &owner};
-    char *mail = mail_text (&about), *body = body_of (mail);
+    char *mail = mail_text (&about), *body = body_of (&about);
     assert_non_null (strstr (body, "  Double, Flexible\r\n    + Breakfast\r\n    + City tax\r\n\r\nTotal"));
     free (body);
     free (mail);
@@ -174,13 +168,14 @@ static void test_worker_mail__an_order_as_long_as_it_may_be (void **state)
     struct maitred_provider provider = {.name = "The Rig"};
     struct maitred_catalog_get_reply owner = {.provider = &provider};
     const struct mail_about about = {.news = MAIL_ORDER,
-        .from = "desk@example.com",
+        .from = &sender,
         .to = "ann@example.com",
         .key = "0123",
         .order = &order,
         .provider = &owner};
-    char *mail = mail_text (&about), *body = body_of (mail);
+    char *mail = mail_text (&about), *body = body_of (&about);
     assert_non_null (strstr (body, "The Rig: your order\r\n\r\n  nnn"));
+    assert_non_null (strstr (body, "\r\nTotal: GBP"));
     assert_string_equal (mail + strlen (mail) - 2, "\r\n");
     free (body);
     free (mail);
@@ -202,12 +197,12 @@ static void test_worker_mail__an_order_has_its_number_and_table (void **state)
     struct maitred_provider provider = {.name = "The Rig"};
     struct maitred_catalog_get_reply owner = {.provider = &provider};
     const struct mail_about about = {.news = MAIL_ORDER,
-        .from = "desk@example.com",
+        .from = &sender,
         .to = "ann@example.com",
         .key = "0123",
         .order = &order,
         .provider = &owner};
-    char *mail = mail_text (&about), *body = body_of (mail);
+    char *mail = mail_text (&about), *body = body_of (&about);
     assert_non_null (strstr (body, "\r\nOrder number: 17\r\nTable: 5 Total: 0\r\n"));
     free (body);
     free (mail);
@@ -223,8 +218,66 @@ static void test_worker_mail__addresses (void **state)
         assert_true (mail_is_address (good[i]));
     for (size_t i = 0; i < sizeof bad / sizeof *bad; i++)
         assert_false (mail_is_address (bad[i]));
-    assert_string_equal (mail_address_of ("Seaview <desk@example.com>"), "desk@example.com");
-    assert_string_equal (mail_address_of ("desk@example.com"), "desk@example.com");
+}
+
+static void test_worker_mail__an_old_address_is_repaired_or_named_as_wrong (void **state)
+{
+    (void) state;
+    char address[MAIL_ADDRESS_SIZE];
+    struct mail_sender from;
+    assert_null (mail_address_read (" ann@example.com \n", address));
+    assert_string_equal (address, "ann@example.com");
+    assert_null (mail_address_read ("post@Bücher.example", address));
+    assert_string_equal (address, "post@xn--bcher-kva.example");
+    assert_string_equal (mail_address_read ("jörg@example.com", address), "has a letter outside ASCII before its @");
+    assert_string_equal (mail_address_read ("ann@example,com", address), "is not an e-mail address");
+    assert_null (mail_sender_read ("\"Sea, \\\"view\\\"\" <desk@example.com> ", &from));
+    assert_string_equal (from.name, "Sea, \"view\"");
+    assert_string_equal (from.address, "desk@example.com");
+    assert_null (mail_sender_read ("desk@example.com", &from));
+    assert_string_equal (from.address, "desk@example.com");
+    assert_non_null (mail_sender_read ("Sea\r\nBcc: eve <desk@example.com>", &from));
+    assert_non_null (mail_sender_read ("Seaview <desk@example.com", &from));
+}
+
+static void test_worker_mail__only_an_unknown_recipient_is_final (void **state)
+{
+    (void) state;
+    static const char *const final[] = {
+        "550 5.1.1 User unknown", "550-5.1.1 No such account", "556 5.1.10 Null MX", "550 No such user here"};
+    static const char *const passing[] = {"", "450 4.1.1 Later", "530 5.7.0 Authentication required",
+        "550 5.4.5 Daily quota exceeded", "554 5.7.1 Relay access denied", "550 relay not permitted",
+        "550 5.1.0 Sender address rejected", "553 5.1.8 Sender's domain not found"};
+    for (size_t i = 0; i < sizeof final / sizeof *final; i++)
+        assert_true (mail_refusal_is_final (final[i]));
+    for (size_t i = 0; i < sizeof passing / sizeof *passing; i++)
+        assert_false (mail_refusal_is_final (passing[i]));
+}
+
+static enum mail_news news_by_the_desk (enum maitred_reserve_stage from, enum maitred_reserve_stage to)
+{
+    const struct maitred_feed_event event = {.seq = 9,
+        .version = 3,
+        .customer = ann,
+        .actor = cook,
+        .reservation_state = to == MAITRED_RESERVE_STAGE_CONFIRMED ? MAITRE_CONFIRMED : MAITRE_HELD,
+        .previous_stage = from,
+        .reservation_stage = to};
+    return mail_reservation_news (&event);
+}
+
+#define NEWS(from, to) news_by_the_desk (MAITRED_RESERVE_STAGE_##from, MAITRED_RESERVE_STAGE_##to)
+
+static void test_worker_mail__guests_hear_of_what_changes_for_them (void **state)
+{
+    (void) state;
+    assert_int_equal (NEWS (HELD, CONFIRMED), MAIL_BOOKED);
+    assert_int_equal (NEWS (CONFIRMED, CONFIRMED), MAIL_CHANGED);
+    assert_int_equal (NEWS (CHECKED_IN, CONFIRMED), MAIL_NONE);
+    assert_int_equal (NEWS (WAITING, HELD), MAIL_PLACE);
+    assert_int_equal (NEWS (HELD, HELD), MAIL_NONE);
+    assert_int_equal (NEWS (HELD, EXPIRED), MAIL_NONE);
+    assert_int_equal (NEWS (REQUESTED, EXPIRED), MAIL_UNANSWERED);
 }
 
 int main (void)
@@ -237,6 +290,9 @@ int main (void)
         cmocka_unit_test (test_worker_mail__an_order_as_long_as_it_may_be),
         cmocka_unit_test (test_worker_mail__an_order_has_its_number_and_table),
         cmocka_unit_test (test_worker_mail__addresses),
+        cmocka_unit_test (test_worker_mail__an_old_address_is_repaired_or_named_as_wrong),
+        cmocka_unit_test (test_worker_mail__only_an_unknown_recipient_is_final),
+        cmocka_unit_test (test_worker_mail__guests_hear_of_what_changes_for_them),
     };
     return cmocka_run_group_tests (tests, NULL, NULL);
 }

@@ -8,7 +8,7 @@
 
 #include <stdio.h>
 
-#include "router/worker/mail_limit.h"
+#include "router/worker/mail/mail_limit.h"
 
 static unsigned take_all (
     struct mail_limit *limit, const char *address, bool has_account, uint32_t mails_per_day, uint64_t time_ms)

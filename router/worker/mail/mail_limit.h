@@ -1,7 +1,7 @@
 /* Limits on mail. Nobody confirms an address, so a caller can name a stranger's: the worker counts mails by address, whoever
- * booked. It also remembers what it last said about a booking, so that a change that changes nothing sends no mail.
+ * booked. It also remembers what it last said about a booking, so that changes in quick succession send one mail.
  *
- * Room: router/worker. Thread safety: all functions lock. The memory is bounded, and is this process's alone: a worker that
+ * Module: router/worker/mail. Thread safety: all functions lock. The memory is bounded, and is this process's alone: a worker that
  * takes over starts counting from zero.
  *
  * Invariants
@@ -16,6 +16,7 @@
 #define MAIL_LIMIT_WINDOW_MS 86400000
 #define MAIL_LIMIT_GUESTS 10 /* mails in a window, unless the provider sets mails_per_day */
 #define MAIL_LIMIT_USERS 50
+#define MAIL_LIMIT_NOTIFICATIONS 1000 /* to a business */
 
 struct mail_limit;
 

@@ -1,40 +1,31 @@
-#include <sodium.h>
+/* The subject and the text part of each kind of mail. */
 #include <stdarg.h>
 #include <stdlib.h>
 #include <string.h>
 #include <time.h>
 
-#include "router/worker/mail.h"
+#include "router/worker/mail/mail.h"
 
-#define LINE_BYTES 57 /* of base64: 76 characters */
-#define WORD_BYTES 42 /* of an encoded word: it has 75 characters at most */
-#define BODY_SIZE 32768
-#define MAIL_SIZE 49152
-
-_Static_assert(MAIL_SIZE > BODY_SIZE / LINE_BYTES * 78 + 4096, "a whole body fits, behind any head");
-
-bool mail_is_address (const char *text)
+void mail_one_line (const char *text, char *out, size_t size)
 {
-    const char *at = strchr (text, '@');
-    for (const char *c = text; *c != '\0'; c++)
-        if (*c <= ' ' || *c >= 0x7f || strchr ("<>()[],;:\\\"", *c) != NULL)
-            return false;
-    return at != NULL && at != text && at[1] != '\0' && strchr (at + 1, '@') == NULL && strlen (text) <= 254;
+    snprintf (out, size, "%s", text);
+    for (char *c = out; *c != '\0'; c++)
+        if ((unsigned char) *c < ' ' || *c == 0x7f)
+            *c = ' ';
 }
 
-const char *mail_address_of (const char *from)
+char *mail_stream_close (FILE *stream, char **text)
 {
-    static _Thread_local char address[255];
-    const char *open = strchr (from, '<');
-    snprintf (address, sizeof address, "%s", open != NULL ? open + 1 : from);
-    address[strcspn (address, ">")] = '\0';
-    return address;
+    bool failed = ferror (stream) != 0;
+    if (fclose (stream) == 0 && !failed)
+        return *text;
+    free (*text);
+    return NULL;
 }
 
 struct text {
     const char *language;
-    size_t size, len;
-    char b[MAIL_SIZE];
+    FILE *out;
 };
 
 static void put (struct text *text, const char *format, ...) __attribute__ ((format (printf, 2, 3)));
@@ -42,15 +33,29 @@ static void put (struct text *text, const char *format, ...)
 {
     va_list arguments;
     va_start (arguments, format);
-    int len = vsnprintf (text->b + text->len, text->size - text->len, format, arguments);
+    vfprintf (text->out, format, arguments);
     va_end (arguments);
-    if (len > 0)
-        text->len = text->len + (size_t) len < text->size ? text->len + (size_t) len : text->size - 1;
 }
 
 static const char *word (const struct text *text, enum mail_word which)
 {
     return mail_word (text->language, which);
+}
+
+/* Anybody can book for any address, so what a customer wrote gets one line and cannot pose as the provider's text. */
+static void put_field (struct text *text, enum mail_word label, const char *value)
+{
+    char line[400];
+    if (value == NULL || value[0] == '\0')
+        return;
+    mail_one_line (value, line, sizeof line);
+    put (text, "%s: %s\r\n", word (text, label), line);
+}
+
+static void put_amount (struct text *text, enum mail_word label, uint64_t amount_minor, const char *currency)
+{
+    char money[MAITRE_TEXT_SIZE];
+    put_field (text, label, maitre_money_format (amount_minor, currency, money));
 }
 
 /* ---- times, as the provider's clocks show them */
@@ -87,6 +92,15 @@ static void put_time (struct text *text, const struct maitred_time_zone *zone, u
     put (text, ", %02d:%02d%s", parts.tm_hour, parts.tm_min, zone == NULL ? " UTC" : "");
 }
 
+/* A paragraph of one sentence, with the time in place of its @. */
+static void put_deadline (struct text *text, const struct mail_about *about, enum mail_word sentence, uint64_t time_ms)
+{
+    const char *words = word (text, sentence), *at = strchr (words, '@');
+    put (text, "\r\n%.*s", (int) (at - words), words);
+    put_time (text, about->provider->provider->zone, time_ms);
+    put (text, "%s\r\n", at + 1);
+}
+
 /* ---- what it is about */
 
 /* With its rate plan, as it was sold. */
@@ -104,7 +118,7 @@ static bool is_extra_of (const struct maitred_reserve_line *line, size_t i)
     return line->kind == MAITRED_RESERVE_LINE_KIND_EXTRA && line->item == i;
 }
 
-/* Each extra once. Half of the mail stays free for the total and the link. */
+/* Each extra once. */
 static void put_extras (struct text *text, const struct maitred_reservation *reservation, size_t i)
 {
     const struct maitred_reserve_line *lines = reservation->lines;
@@ -112,12 +126,8 @@ static void put_extras (struct text *text, const struct maitred_reservation *res
         bool wanted = is_extra_of (&lines[k], i);
         for (size_t before = 0; wanted && before < k; before++)
             wanted = !is_extra_of (&lines[before], i) || strcmp (lines[before].name, lines[k].name) != 0;
-        if (!wanted)
-            continue;
-        bool full = text->len > text->size / 2;
-        put (text, "    + %s\r\n", full ? "..." : lines[k].name);
-        if (full)
-            return;
+        if (wanted)
+            put (text, "    + %s\r\n", lines[k].name);
     }
 }
 
@@ -126,7 +136,9 @@ static void put_item (struct text *text, const struct mail_about *about, size_t 
     const struct maitred_reserve_item *item = &about->reservation->items[i];
     const struct maitred_offer *offer = about->offers[i]->offer;
     unsigned count = item->count > 0 ? item->count : 1, quantity = item->quantity > 0 ? item->quantity : 1;
-    put (text, "  %s", item_name (about, i));
+    const struct maitred_provider *provider = mail_item_provider (about, i);
+    bool elsewhere = provider != about->provider->provider;
+    put (text, "  %s%s%s", elsewhere ? provider->name : "", elsewhere ? ": " : "", item_name (about, i));
     if (quantity > 1)
         put (text, " x %u", quantity);
     if (offer->bucket_kind == MAITRE_BUCKET_NIGHT) {
@@ -138,12 +150,13 @@ static void put_item (struct text *text, const struct mail_about *about, size_t 
     } else if (offer->bucket_kind == MAITRE_BUCKET_HOUR || offer->slot_minutes > 0) {
         uint64_t minutes = offer->bucket_kind == MAITRE_BUCKET_HOUR ? 60 : offer->slot_minutes;
         put (text, ", ");
-        put_time (
-            text, about->provider->provider->zone, (item->first * minutes + offer->start_minute % minutes) * 60000);
+        put_time (text, provider->zone, (item->first * minutes + offer->start_minute % minutes) * 60000);
     } else if (offer->bucket_kind == MAITRE_BUCKET_SLOT) {
         put (text, ", %s %u", word (text, MAIL_WORD_NUMBER), item->first);
     }
     put (text, "\r\n");
+    if (item->people > 0)
+        put (text, "    %s: %u\r\n", word (text, MAIL_WORD_GUESTS), item->people);
     put_extras (text, about->reservation, i);
 }
 
@@ -188,6 +201,23 @@ static enum mail_word subject_of (enum mail_news news)
         return MAIL_WORD_RECEIPT;
     case MAIL_CREDIT_NOTE:
         return MAIL_WORD_CREDIT_NOTE;
+    case MAIL_REQUESTED:
+        return MAIL_WORD_REQUESTED;
+    case MAIL_UNANSWERED:
+        return MAIL_WORD_UNANSWERED;
+    case MAIL_REMINDER:
+        return MAIL_WORD_REMINDER;
+    case MAIL_RESET:
+        return MAIL_WORD_RESET;
+    case MAIL_NOTIFY_BOOKED:
+        return MAIL_WORD_NOTIFY_BOOKED;
+    case MAIL_NOTIFY_REQUESTED:
+        return MAIL_WORD_NOTIFY_REQUESTED;
+    case MAIL_NOTIFY_CHANGED:
+        return MAIL_WORD_NOTIFY_CHANGED;
+    case MAIL_NOTIFY_CANCELLED:
+        return MAIL_WORD_NOTIFY_CANCELLED;
+    case MAIL_MISSED:
     case MAIL_NONE:
     case MAIL_BOOKED:
         break;
@@ -195,46 +225,50 @@ static enum mail_word subject_of (enum mail_news news)
     return MAIL_WORD_BOOKED;
 }
 
-static void put_total (struct text *text, uint64_t total_minor, const char *currency)
+static void put_money (struct text *text, const struct mail_about *about)
 {
-    char money[MAITRE_TEXT_SIZE];
-    put (text, "\r\n%s: %s\r\n", word (text, MAIL_WORD_TOTAL), maitre_money_format (total_minor, currency, money));
+    const struct maitred_reservation *reservation = about->reservation;
+    bool stands = reservation->state == MAITRE_CONFIRMED;
+    put_amount (text, MAIL_WORD_TOTAL, reservation->total_minor, reservation->currency);
+    if (reservation->fee_minor > 0)
+        put_amount (text, MAIL_WORD_FEE, reservation->fee_minor, reservation->currency);
+    if (stands && reservation->due_minor > 0 && reservation->due_minor != reservation->total_minor)
+        put_amount (text, MAIL_WORD_DUE, reservation->due_minor, reservation->currency);
+}
+
+static void put_next_step (struct text *text, const struct mail_about *about)
+{
+    const struct maitred_reservation *reservation = about->reservation;
+    const struct maitred_reserve_cancel_period *first = reservation->cancellation;
+    enum mail_news news = about->news;
+    if (reservation->has_hold_expires_ms &&
+        (news == MAIL_PLACE || news == MAIL_REQUESTED || news == MAIL_NOTIFY_REQUESTED))
+        put_deadline (text, about,
+            news == MAIL_PLACE       ? MAIL_WORD_KEPT_UNTIL
+            : news == MAIL_REQUESTED ? MAIL_WORD_NOT_BOOKED_YET
+                                     : MAIL_WORD_ANSWER_BY,
+            reservation->hold_expires_ms);
+    if ((news == MAIL_BOOKED || news == MAIL_CHANGED || news == MAIL_REMINDER) && reservation->cancellation_count > 0 &&
+        first->fee_minor == 0 && first->has_ends_ms && first->ends_ms > about->now_ms)
+        put_deadline (text, about, MAIL_WORD_FREE_UNTIL, first->ends_ms - 1); /* its last moment */
 }
 
 static void put_reservation (struct text *text, const struct mail_about *about)
 {
-    const struct maitred_reservation *reservation = about->reservation;
-    for (size_t i = 0; i < about->items_count; i++)
-        put_item (text, about, i);
-    put_total (text, reservation->total_minor, reservation->currency);
-    if (reservation->reference != NULL && reservation->reference[0] != '\0')
-        put (text, "%s: %s\r\n", word (text, MAIL_WORD_REFERENCE), reservation->reference);
-    if (about->news != MAIL_PLACE || !reservation->has_hold_expires_ms)
-        return;
+    size_t shown = 0;
+    for (size_t i = 0; i < about->items_count; i++) {
+        if (mail_shows_item (about, i)) {
+            put_item (text, about, i);
+            shown++;
+        }
+    }
+    if (shown == 0)
+        put (text, "%s\r\n", word (text, MAIL_WORD_ITEMS_MOVED));
     put (text, "\r\n");
-    for (const char *c = word (text, MAIL_WORD_KEPT_UNTIL); *c != '\0'; c++)
-        if (*c == '@')
-            put_time (text, about->provider->provider->zone, reservation->hold_expires_ms);
-        else
-            put (text, "%c", *c);
-    put (text, "\r\n");
-}
-
-static bool is_brought (const struct maitred_order *order)
-{
-    return (order->postcode != NULL && order->postcode[0] != '\0') ||
-           (order->address != NULL && order->address[0] != '\0');
-}
-
-/* The customer writes the table's name, so it gets one line. */
-static void put_table (struct text *text, const char *table)
-{
-    if (table == NULL || table[0] == '\0')
-        return;
-    put (text, "%s: ", word (text, MAIL_WORD_TABLE));
-    for (; *table != '\0'; table++)
-        put (text, "%c", (unsigned char) *table < ' ' ? ' ' : *table);
-    put (text, "\r\n");
+    if (shown == about->items_count) /* the amounts are those of all providers together */
+        put_money (text, about);
+    put_field (text, MAIL_WORD_REFERENCE, about->reservation->reference);
+    put_next_step (text, about);
 }
 
 static void put_order (struct text *text, const struct mail_about *about)
@@ -244,12 +278,13 @@ static void put_order (struct text *text, const struct mail_about *about)
     bool comes = about->news == MAIL_ORDER || about->news == MAIL_ACCEPTED || about->news == MAIL_ORDER_CHANGED;
     for (size_t i = 0; i < order->lines_count; i++)
         put_line (text, &order->lines[i]);
-    put_total (text, order->total_minor, order->currency);
+    put (text, "\r\n");
+    put_amount (text, MAIL_WORD_TOTAL, order->total_minor, order->currency);
     if (order->number > 0)
         put (text, "%s: %llu\r\n", word (text, MAIL_WORD_ORDER_NUMBER), (unsigned long long) order->number);
-    put_table (text, order->table);
+    put_field (text, MAIL_WORD_TABLE, order->table);
     if (comes && order->has_promised_ms) {
-        put (text, "%s: ", word (text, is_brought (order) ? MAIL_WORD_WITH_YOU_AT : MAIL_WORD_READY_AT));
+        put (text, "%s: ", word (text, mail_order_is_delivered (order) ? MAIL_WORD_WITH_YOU_AT : MAIL_WORD_READY_AT));
         put_time (text, about->provider->provider->zone, order->promised_ms);
         put (text, "\r\n");
     }
@@ -307,26 +342,42 @@ static void put_receipt (struct text *text, const struct mail_about *about)
                 maitre_money_format (receipt->taxes[i].tax_minor, receipt->currency, money));
 }
 
-/* Anybody can book for any address, so the name gets one line and cannot pose as the provider's text. */
-static void put_name (struct text *text, const struct mail_about *about)
+static void put_customer (struct text *text, const struct mail_about *about)
 {
     const struct maitred_contact *contact = about->order != NULL         ? about->order->contact
                                             : about->reservation != NULL ? about->reservation->contact
                                                                          : NULL;
     const char *name = about->receipt != NULL ? about->receipt->customer_name : contact != NULL ? contact->name : NULL;
-    if (name == NULL || name[0] == '\0')
-        return;
-    put (text, "%s: ", word (text, MAIL_WORD_NAME));
-    for (; *name != '\0'; name++)
-        put (text, "%c", (unsigned char) *name < ' ' ? ' ' : *name);
-    put (text, "\r\n\r\n");
+    long before = ftell (text->out);
+    put_field (text, MAIL_WORD_NAME, name);
+    if (contact != NULL && mail_is_notification (about->news))
+        put_field (text, MAIL_WORD_TELEPHONE, contact->telephone);
+    if (ftell (text->out) != before)
+        put (text, "\r\n");
 }
 
-static void put_body (struct text *text, const struct mail_about *about)
+static void put_link (struct text *text, const struct mail_about *about, struct mail_body *body)
 {
-    const struct maitred_provider *provider = about->provider->provider;
-    put (text, "%s: %s\r\n\r\n", provider->name, word (text, subject_of (about->news)));
-    put_name (text, about);
+    body->link_at = (size_t) ftell (text->out);
+    put (text, "%s\r\n", about->link);
+    if (about->secret)
+        put (text, "%s\r\n", word (text, MAIL_WORD_SECRET_LINK));
+}
+
+static void put_signature (struct text *text, const struct maitred_provider *provider)
+{
+    const char *const lines[] = {provider->address, provider->telephone, provider->email};
+    char name[400];
+    mail_one_line (provider->name, name, sizeof name);
+    put (text, "\r\n%s\r\n", name);
+    for (size_t i = 0; i < sizeof lines / sizeof *lines; i++)
+        if (lines[i] != NULL && lines[i][0] != '\0')
+            put (text, "%s\r\n", lines[i]);
+}
+
+static void put_sale (struct text *text, const struct mail_about *about, struct mail_body *body)
+{
+    put_customer (text, about);
     if (about->receipt != NULL) {
         put_receipt (text, about);
         return;
@@ -335,110 +386,40 @@ static void put_body (struct text *text, const struct mail_about *about)
         put_order (text, about);
     else
         put_reservation (text, about);
-    if (about->link != NULL)
-        put (text, "\r\n%s\r\n%s\r\n%s%s", word (text, MAIL_WORD_LINK), about->link,
-            about->secret ? word (text, MAIL_WORD_SECRET_LINK) : "", about->secret ? "\r\n" : "");
-    if (provider->address != NULL && provider->address[0] != '\0')
-        put (text, "\r\n%s\r\n%s\r\n", provider->name, provider->address);
+    if (about->link != NULL) {
+        put (text, "\r\n%s\r\n", word (text, MAIL_WORD_LINK));
+        put_link (text, about, body);
+    }
+    if (!mail_is_notification (about->news))
+        put_signature (text, about->provider->provider);
 }
 
-/* ---- what is news of an order */
-
-static enum mail_news news_at (const struct maitred_order *order, size_t at)
+static void put_reset (struct text *text, const struct mail_about *about, struct mail_body *body)
 {
-    const struct maitred_order_history *entry = &order->history[at];
-    bool own = maitre_id_equal (&entry->actor, &order->customer);
-    if (entry->has_total_minor) /* other lines */
-        return own ? MAIL_ORDER : MAIL_ORDER_CHANGED;
-    if (at > 0 && order->history[at - 1].state == entry->state)
-        return MAIL_NONE; /* a courier has claimed it */
-    switch (entry->state) {
-    case MAITRE_ORDER_PLACED:
-        return MAIL_ORDER;
-    case MAITRE_ORDER_ACCEPTED:
-        return MAIL_ACCEPTED;
-    case MAITRE_ORDER_DECLINED:
-    case MAITRE_ORDER_EXPIRED:
-        return MAIL_NOT_ACCEPTED;
-    case MAITRE_ORDER_CANCELLED:
-        return own ? MAIL_NONE : MAIL_CALLED_OFF;
-    case MAITRE_ORDER_READY:
-        return is_brought (order) ? MAIL_NONE : MAIL_READY;
-    case MAITRE_ORDER_IN_TRANSIT:
-        return MAIL_ON_ITS_WAY;
-    case MAITRE_ORDER_FAILED:
-        return MAIL_NOT_DELIVERED;
-    default:
-        return MAIL_NONE;
-    }
+    const char *words = word (text, MAIL_WORD_RESET_LINK), *at = strchr (words, '@');
+    put_field (text, MAIL_WORD_RESET_ACCOUNT, about->login);
+    put (text, "\r\n%.*s%u%s\r\n", (int) (at - words), words, (unsigned) (about->link_ttl_ms / 3600000), at + 1);
+    put_link (text, about, body);
+    put (text, "\r\n%s\r\n", word (text, MAIL_WORD_RESET_IGNORE));
 }
 
-enum mail_news mail_order_news (const struct maitred_order *order, uint64_t version)
+bool mail_body_write (const struct mail_about *about, struct mail_body *body)
 {
-    size_t at = 0;
-    while (
-        at < order->history_count && (order->history[at].has_version ? order->history[at].version : at + 1) != version)
-        at++;
-    if (at == order->history_count)
-        return MAIL_NONE;
-    enum mail_news news = news_at (order, at);
-    bool waits = news == MAIL_ORDER || news == MAIL_ACCEPTED || news == MAIL_READY || news == MAIL_ON_ITS_WAY;
-    for (size_t i = at + 1; waits && i < order->history_count; i++) {
-        enum maitre_order_state state = order->history[i].state;
-        if (news_at (order, i) != MAIL_NONE || state == MAITRE_ORDER_COLLECTED || state == MAITRE_ORDER_DELIVERED ||
-            state == MAITRE_ORDER_CANCELLED)
-            return MAIL_NONE;
-    }
-    return news;
-}
-
-/* ---- as mail carries it: RFC 5322, 2045, 2047 */
-
-/* Any text in a head: words that end between two characters, so that nothing in it ends the line. */
-static void put_words (struct text *text, const char *words)
-{
-    char encoded[2 * WORD_BYTES];
-    for (size_t len = strlen (words), at = 0; at < len;) {
-        size_t end = at + WORD_BYTES < len ? at + WORD_BYTES : len;
-        while (end < len && end > at + 1 && ((unsigned char) words[end] & 0xc0) == 0x80)
-            end--;
-        sodium_bin2base64 (
-            encoded, sizeof encoded, (const unsigned char *) words + at, end - at, sodium_base64_VARIANT_ORIGINAL);
-        put (text, "%s=?UTF-8?B?%s?=", at > 0 ? "\r\n " : "", encoded);
-        at = end;
-    }
-    put (text, "\r\n");
-}
-
-char *mail_text (const struct mail_about *about)
-{
-    struct text *body = calloc (2, sizeof *body), *mail = body != NULL ? body + 1 : NULL;
-    if (body == NULL)
-        return NULL;
-    body->language = mail->language = about->language;
-    body->size = BODY_SIZE;
-    mail->size = MAIL_SIZE;
-    char date[60], subject[400], line[LINE_BYTES * 2];
-    time_t now = (time_t) (about->now_ms / 1000);
-    struct tm parts;
-    gmtime_r (&now, &parts);
-    strftime (date, sizeof date, "%a, %d %b %Y %H:%M:%S +0000", &parts);
-    snprintf (
-        subject, sizeof subject, "%s: %s", about->provider->provider->name, word (body, subject_of (about->news)));
-    const char *domain = strchr (mail_address_of (about->from), '@');
-    put_body (body, about);
-    put (mail, "From: %s\r\nTo: %s\r\nDate: %s\r\nMessage-ID: <%s%s>\r\nSubject: ", about->from, about->to, date,
-        about->key, domain != NULL ? domain : "@maitre");
-    put_words (mail, subject);
-    put (mail, "MIME-Version: 1.0\r\nContent-Type: text/plain; charset=utf-8\r\nContent-Transfer-Encoding: base64\r\n"
-               "Auto-Submitted: auto-generated\r\n\r\n");
-    for (size_t at = 0; at < body->len; at += LINE_BYTES) {
-        size_t len = body->len - at < LINE_BYTES ? body->len - at : LINE_BYTES;
-        sodium_bin2base64 (
-            line, sizeof line, (const unsigned char *) body->b + at, len, sodium_base64_VARIANT_ORIGINAL);
-        put (mail, "%s\r\n", line);
-    }
-    char *text = strdup (mail->b);
-    free (body);
-    return text;
+    char subject[sizeof body->subject];
+    size_t len = 0;
+    *body = (struct mail_body){0};
+    struct text text = {.language = about->language, .out = open_memstream (&body->text, &len)};
+    if (text.out == NULL)
+        return false;
+    bool resets = about->news == MAIL_RESET;
+    snprintf (subject, sizeof subject, "%s%s%s", resets ? "" : about->provider->provider->name, resets ? "" : ": ",
+        word (&text, subject_of (about->news)));
+    mail_one_line (subject, body->subject, sizeof body->subject);
+    put (&text, "%s\r\n\r\n", body->subject);
+    body->rest_at = (size_t) ftell (text.out);
+    if (resets)
+        put_reset (&text, about, body);
+    else
+        put_sale (&text, about, body);
+    return mail_stream_close (text.out, &body->text) != NULL;
 }

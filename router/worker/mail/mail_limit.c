@@ -1,4 +1,4 @@
-#include "router/worker/mail_limit.h"
+#include "router/worker/mail/mail_limit.h"
 
 #include <pthread.h>
 #include <sodium.h>
@@ -125,6 +125,8 @@ static uint64_t hash_booking (const struct mail_limit *limit, const struct maitr
             item->count != 0 ? item->count : 1, item->quantity != 0 ? item->quantity : 1, item->people};
         sum += hash (limit, line, sizeof line);
     }
+    for (size_t i = 0; i < reservation->lines_count; i++) /* another rate plan or extra may cost the same */
+        sum += hash (limit, reservation->lines[i].name, strlen (reservation->lines[i].name));
     return sum;
 }
 

@@ -1,0 +1,201 @@
+/* What mails say, and their form.
+ *
+ * Module: router/worker/mail. It calls neither the cluster nor a server. Thread safety: no shared state.
+ * Ownership: a text that a function returns as `char *` is the caller's, and NULL means that there is no memory.
+ */
+#ifndef MAITRED_ROUTER_WORKER_MAIL_MAIL_H
+#define MAITRED_ROUTER_WORKER_MAIL_MAIL_H
+
+#include <maitred.h>
+#include <stdio.h>
+
+#define MAIL_ITEMS_MAX 16
+#define MAIL_ADDRESS_SIZE 255
+#define MAIL_TASK_BYTES 5 /* of a task's data: its news, and a number of 32 bits */
+
+/* What a mail tells; the first byte of its task. */
+enum mail_news {
+    MAIL_NONE = 0,
+    MAIL_BOOKED = 'b',
+    MAIL_CHANGED = 'c',
+    MAIL_CANCELLED = 'x',
+    MAIL_DECLINED = 'd',
+    MAIL_PLACE = 'p',
+    MAIL_ORDER = 'o', /* a task has the order's version behind it, 32 bits: mail_order_news */
+    MAIL_ACCEPTED = 'a',
+    MAIL_ORDER_CHANGED = 'm',
+    MAIL_NOT_ACCEPTED = 'n',
+    MAIL_CALLED_OFF = 'v',
+    MAIL_READY = 'r',
+    MAIL_ON_ITS_WAY = 'w',
+    MAIL_NOT_DELIVERED = 'f',
+    MAIL_RECEIPT = 'q', /* a task has its number behind it, 32 bits */
+    MAIL_CREDIT_NOTE = 'g',
+    MAIL_REQUESTED = 'e',
+    MAIL_UNANSWERED = 'u',
+    MAIL_REMINDER = 'R',
+    MAIL_RESET = 'P',         /* node/services/auth/auth_forgot.c makes this task */
+    MAIL_MISSED = '!',        /* no mail, but a dead task that reports missed events */
+    MAIL_NOTIFY_BOOKED = 'B', /* these four go to the business */
+    MAIL_NOTIFY_REQUESTED = 'E',
+    MAIL_NOTIFY_CHANGED = 'C',
+    MAIL_NOTIFY_CANCELLED = 'X',
+};
+
+static inline bool mail_is_notification (enum mail_news news)
+{
+    return news == MAIL_NOTIFY_BOOKED || news == MAIL_NOTIFY_REQUESTED || news == MAIL_NOTIFY_CHANGED ||
+           news == MAIL_NOTIFY_CANCELLED;
+}
+
+struct mail_sender {
+    char name[200], address[MAIL_ADDRESS_SIZE];
+};
+
+struct mail_about {
+    enum mail_news news;
+    const struct mail_sender *from;
+    const char *to, *reply_to; /* as mail_address_read returns them; reply_to may be NULL or empty */
+    const char *key;           /* the same for the same mail: its Message-ID */
+    const char *language;      /* the reader's, as browsers say it: "de-CH"; NULL or one that is not known: English */
+    const char *link;          /* to the booking or order; NULL: none */
+    bool secret;               /* whoever has the link is the guest */
+    uint64_t now_ms;
+    const struct maitred_receipt *receipt;         /* or */
+    const struct maitred_order *order;             /* or */
+    const struct maitred_reservation *reservation; /* with the offers of its items */
+    struct maitred_catalog_get_reply *offers[MAIL_ITEMS_MAX];
+    struct maitred_catalog_get_reply *others[MAIL_ITEMS_MAX]; /* an item's provider; NULL: `provider` */
+    size_t items_count;
+    struct maitred_catalog_get_reply *provider; /* NULL in a reset mail, which has the next two */
+    const char *login;
+    uint64_t link_ttl_ms;
+};
+
+static inline const struct maitred_provider *mail_item_provider (const struct mail_about *about, size_t i)
+{
+    return (about->others[i] != NULL ? about->others[i] : about->provider)->provider;
+}
+
+/* A business learns only of its own items, and reminds only of them. */
+static inline bool mail_shows_item (const struct mail_about *about, size_t i)
+{
+    return about->others[i] == NULL || !(mail_is_notification (about->news) || about->news == MAIL_REMINDER);
+}
+
+/* The whole message with its headers (mail_mime.c). */
+char *mail_text (const struct mail_about *about);
+
+/* ---- its parts: mail_text.c, mail_html.c, mail_calendar.c */
+
+struct mail_body {
+    char subject[400];
+    char *text;
+    size_t rest_at, link_at; /* in the text: what follows the heading, and the link if there is one */
+};
+
+/* False: no memory. Otherwise the caller frees body->text. */
+bool mail_body_write (const struct mail_about *about, struct mail_body *body);
+char *mail_html (const struct mail_about *about, const struct mail_body *body);
+/* Empty if the mail has no attachment. */
+char *mail_calendar (const struct mail_about *about);
+
+/* Copies a text, with spaces in place of its control characters. */
+void mail_one_line (const char *text, char *out, size_t size);
+/* Closes a stream of open_memstream, and returns its text. */
+char *mail_stream_close (FILE *stream, char **text);
+
+/* ---- mail_news.c */
+
+/* What the guest is told of a reservation's event. */
+enum mail_news mail_reservation_news (const struct maitred_feed_event *event);
+
+/* False if the reservation has changed since, so that a later mail says what is true. */
+bool mail_is_current (enum mail_news news, const struct maitred_reservation *reservation);
+
+/* What its customer is told of a version of an order: nothing of what they did themselves, or of what a later mail says. */
+enum mail_news mail_order_news (const struct maitred_order *order, uint64_t version);
+bool mail_order_is_delivered (const struct maitred_order *order);
+
+/* True if this reply to RCPT TO says that the recipient does not exist. Other refusals may pass. */
+bool mail_refusal_is_final (const char *reply);
+
+/* ---- mail_address.c */
+
+/* True for what may stand as it is in a header and in a command of SMTP. */
+bool mail_is_address (const char *text);
+
+/* Trims the address and writes its domain in punycode. Returns NULL, or what is wrong with it: "is not ...". */
+const char *mail_address_read (const char *text, char out[MAIL_ADDRESS_SIZE]);
+
+/* The same for "Seaview <desk@example.com>", or an address alone. */
+const char *mail_sender_read (const char *text, struct mail_sender *sender);
+
+/* ---- mail_words.c */
+
+enum mail_word {
+    MAIL_WORD_BOOKED, /* what has happened, behind the provider's name and a colon */
+    MAIL_WORD_CHANGED,
+    MAIL_WORD_CANCELLED,
+    MAIL_WORD_DECLINED,
+    MAIL_WORD_PLACE,
+    MAIL_WORD_ORDER,
+    MAIL_WORD_ACCEPTED,
+    MAIL_WORD_ORDER_CHANGED,
+    MAIL_WORD_NOT_ACCEPTED,
+    MAIL_WORD_CALLED_OFF,
+    MAIL_WORD_READY,
+    MAIL_WORD_ON_ITS_WAY,
+    MAIL_WORD_NOT_DELIVERED,
+    MAIL_WORD_RECEIPT,
+    MAIL_WORD_CREDIT_NOTE,
+    MAIL_WORD_TAX_NUMBER,
+    MAIL_WORD_PAID,
+    MAIL_WORD_GIVEN_BACK,
+    MAIL_WORD_IN_PART, /* of a line of a receipt */
+    MAIL_WORD_TAX,     /* behind a rate in percent */
+    MAIL_WORD_NIGHT,   /* before a date */
+    MAIL_WORD_NIGHTS,
+    MAIL_WORD_NUMBER,
+    MAIL_WORD_TOTAL,
+    MAIL_WORD_REFERENCE,
+    MAIL_WORD_ORDER_NUMBER,
+    MAIL_WORD_TABLE,
+    MAIL_WORD_NAME,
+    MAIL_WORD_KEPT_UNTIL, /* @ is the time */
+    MAIL_WORD_READY_AT,   /* before a colon and the time */
+    MAIL_WORD_WITH_YOU_AT,
+    MAIL_WORD_LINK,
+    MAIL_WORD_SECRET_LINK,
+    MAIL_WORD_REQUESTED,
+    MAIL_WORD_UNANSWERED,
+    MAIL_WORD_REMINDER,
+    MAIL_WORD_NOTIFY_BOOKED,
+    MAIL_WORD_NOTIFY_REQUESTED,
+    MAIL_WORD_NOTIFY_CHANGED,
+    MAIL_WORD_NOTIFY_CANCELLED,
+    MAIL_WORD_NOT_BOOKED_YET, /* @ is the time */
+    MAIL_WORD_ANSWER_BY,      /* @ is the time */
+    MAIL_WORD_FREE_UNTIL,     /* @ is the time */
+    MAIL_WORD_ITEMS_MOVED,
+    MAIL_WORD_GUESTS,
+    MAIL_WORD_FEE,
+    MAIL_WORD_DUE,
+    MAIL_WORD_TELEPHONE,
+    MAIL_WORD_BOOKING_BUTTON,
+    MAIL_WORD_ORDER_BUTTON,
+    MAIL_WORD_RESET,
+    MAIL_WORD_RESET_ACCOUNT,
+    MAIL_WORD_RESET_LINK, /* @ is a number */
+    MAIL_WORD_RESET_BUTTON,
+    MAIL_WORD_RESET_IGNORE,
+    MAIL_WORD_LANGUAGE,                       /* its tag */
+    MAIL_WORD_DATE,                           /* 1 weekday, 2 day, 3 month, 4 year */
+    MAIL_WORD_SUNDAY,                         /* and the others behind it, short */
+    MAIL_WORD_JANUARY = MAIL_WORD_SUNDAY + 7, /* the same */
+    MAIL_WORDS = MAIL_WORD_JANUARY + 12,
+};
+
+const char *mail_word (const char *language, enum mail_word word);
+
+#endif

@@ -1,0 +1,149 @@
+/* Which changes are worth a mail, and which of the server's refusals end one. */
+#include <string.h>
+
+#include "router/worker/mail/mail.h"
+
+/* ---- reservations */
+
+static enum mail_news confirmed_news (const struct maitred_feed_event *event, bool is_new, bool by_guest)
+{
+    if (event->reservation_state != MAITRE_CONFIRMED)
+        return MAIL_NONE; /* other providers have not approved it yet */
+    switch ((unsigned) event->previous_stage) {
+    case 0: /* or from before cluster version 3 */
+        return is_new || by_guest ? MAIL_BOOKED : MAIL_CHANGED;
+    case MAITRED_RESERVE_STAGE_CONFIRMED:
+        return MAIL_CHANGED;
+    case MAITRED_RESERVE_STAGE_CHECKED_IN:
+    case MAITRED_RESERVE_STAGE_COMPLETED:
+    case MAITRED_RESERVE_STAGE_NO_SHOW:
+        return MAIL_NONE; /* the desk has undone a slip */
+    default:
+        return MAIL_BOOKED;
+    }
+}
+
+enum mail_news mail_reservation_news (const struct maitred_feed_event *event)
+{
+    bool by_nobody = maitre_id_is_zero (&event->actor), by_guest = maitre_id_equal (&event->actor, &event->customer);
+    unsigned previous = event->previous_stage;
+    bool is_new = event->version == 1 || (event->seq == 0 && previous == 0);
+    if (event->same_items || event->details_only)
+        return MAIL_NONE;
+    switch (event->reservation_stage != 0 ? (unsigned) event->reservation_stage : (unsigned) event->reservation_state) {
+    case MAITRED_RESERVE_STAGE_CONFIRMED:
+        return confirmed_news (event, is_new, by_guest);
+    case MAITRED_RESERVE_STAGE_REQUESTED:
+        return is_new || (previous != 0 && previous != MAITRED_RESERVE_STAGE_REQUESTED) ? MAIL_REQUESTED : MAIL_NONE;
+    case MAITRED_RESERVE_STAGE_HELD:
+        return previous == MAITRED_RESERVE_STAGE_WAITING || (previous == 0 && event->version > 1 && !by_guest)
+                   ? MAIL_PLACE
+                   : MAIL_NONE;
+    case MAITRED_RESERVE_STAGE_DECLINED:
+        return MAIL_DECLINED;
+    case MAITRED_RESERVE_STAGE_EXPIRED:
+        return previous == MAITRED_RESERVE_STAGE_REQUESTED ? MAIL_UNANSWERED : MAIL_NONE;
+    case MAITRED_RESERVE_STAGE_CANCELLED:
+        return MAIL_CANCELLED;
+    case MAITRED_RESERVE_STAGE_RELEASED:
+        return !by_guest && !by_nobody ? MAIL_CANCELLED : MAIL_NONE;
+    default:
+        return MAIL_NONE;
+    }
+}
+
+bool mail_is_current (enum mail_news news, const struct maitred_reservation *reservation)
+{
+    switch (news) {
+    case MAIL_BOOKED:
+    case MAIL_CHANGED:
+    case MAIL_REMINDER:
+    case MAIL_NOTIFY_BOOKED:
+    case MAIL_NOTIFY_CHANGED:
+        return reservation->state == MAITRE_CONFIRMED;
+    case MAIL_REQUESTED:
+    case MAIL_NOTIFY_REQUESTED:
+    case MAIL_PLACE:
+        return reservation->state == MAITRE_HELD;
+    default:
+        return reservation->state != MAITRE_CONFIRMED;
+    }
+}
+
+/* ---- orders */
+
+bool mail_order_is_delivered (const struct maitred_order *order)
+{
+    return (order->postcode != NULL && order->postcode[0] != '\0') ||
+           (order->address != NULL && order->address[0] != '\0');
+}
+
+static enum mail_news news_at (const struct maitred_order *order, size_t at)
+{
+    const struct maitred_order_history *entry = &order->history[at];
+    bool own = maitre_id_equal (&entry->actor, &order->customer);
+    if (entry->has_total_minor) /* other lines */
+        return own ? MAIL_ORDER : MAIL_ORDER_CHANGED;
+    if (at > 0 && order->history[at - 1].state == entry->state)
+        return MAIL_NONE; /* a courier has claimed it */
+    switch (entry->state) {
+    case MAITRE_ORDER_PLACED:
+        return MAIL_ORDER;
+    case MAITRE_ORDER_ACCEPTED:
+        return MAIL_ACCEPTED;
+    case MAITRE_ORDER_DECLINED:
+    case MAITRE_ORDER_EXPIRED:
+        return MAIL_NOT_ACCEPTED;
+    case MAITRE_ORDER_CANCELLED:
+        return own ? MAIL_NONE : MAIL_CALLED_OFF;
+    case MAITRE_ORDER_READY:
+        return mail_order_is_delivered (order) ? MAIL_NONE : MAIL_READY;
+    case MAITRE_ORDER_IN_TRANSIT:
+        return MAIL_ON_ITS_WAY;
+    case MAITRE_ORDER_FAILED:
+        return MAIL_NOT_DELIVERED;
+    default:
+        return MAIL_NONE;
+    }
+}
+
+enum mail_news mail_order_news (const struct maitred_order *order, uint64_t version)
+{
+    size_t at = 0;
+    while (
+        at < order->history_count && (order->history[at].has_version ? order->history[at].version : at + 1) != version)
+        at++;
+    if (at == order->history_count)
+        return MAIL_NONE;
+    enum mail_news news = news_at (order, at);
+    bool waits = news == MAIL_ORDER || news == MAIL_ACCEPTED || news == MAIL_READY || news == MAIL_ON_ITS_WAY;
+    for (size_t i = at + 1; waits && i < order->history_count; i++) {
+        enum maitre_order_state state = order->history[i].state;
+        if (news_at (order, i) != MAIL_NONE || state == MAITRE_ORDER_COLLECTED || state == MAITRE_ORDER_DELIVERED ||
+            state == MAITRE_ORDER_CANCELLED)
+            return MAIL_NONE;
+    }
+    return news;
+}
+
+/* ---- SMTP replies */
+
+bool mail_refusal_is_final (const char *reply)
+{
+    if (reply[0] != '5' || strlen (reply) < 3)
+        return false;
+    const char *status = reply + 3 + strspn (reply + 3, " -");
+    if (strncmp (status, "5.", 2) == 0) { /* RFC 3463. 5.1.0, 5.1.7 and 5.1.8 are used for the sender's address */
+        static const char *const of_recipient[] = {"5.1.1", "5.1.2", "5.1.3", "5.1.4", "5.1.6", "5.1.10", "5.2.1"};
+        size_t len = strspn (status, "0123456789.");
+        for (size_t i = 0; i < sizeof of_recipient / sizeof *of_recipient; i++)
+            if (len == strlen (of_recipient[i]) && strncmp (status, of_recipient[i], len) == 0)
+                return true;
+        return false;
+    }
+    static const char *const of_sender[] = {"relay", "sender", "auth", "quota", "limit"};
+    for (size_t i = 0; i < sizeof of_sender / sizeof *of_sender; i++)
+        if (strcasestr (status, of_sender[i]) != NULL)
+            return false;
+    return strncmp (reply, "550", 3) == 0 || strncmp (reply, "551", 3) == 0 || strncmp (reply, "553", 3) == 0;
+}
