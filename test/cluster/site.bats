@@ -29,6 +29,8 @@ browse() { node --test-reporter=tap "$BATS_TEST_DIRNAME/site/$1.mjs" 3>&-; }
 
 @test "an owner imports spreadsheets" { browse import; }
 
+@test "O5: calendars of portals" { browse calendars; }
+
 @test "the manual's search page shows totals for a stay" {
   block router/gateway/search.md "A search page" html >"$BATS_TEST_TMPDIR/search.html"
   (($(wc -l <"$BATS_TEST_TMPDIR/search.html") < 40))

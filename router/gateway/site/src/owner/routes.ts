@@ -20,4 +20,6 @@ export const ownerStaffRoutes: Route[] = [
   route("/settings/website", () => import("./settings/website")),
   route("/settings/import", () => import("./import/import")),
   route("/settings/webhooks", () => import("./settings/webhooks")),
+  route("/settings/calendars", () => import("./calendars/settings")),
+  route("/calendars", () => import("./calendars/desk")),
 ];

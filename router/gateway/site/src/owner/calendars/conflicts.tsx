@@ -1,0 +1,100 @@
+// Stays of portals that the bookings here do not match.
+import "./calendars.css";
+import { read, write } from "@/api/client";
+import { staffUrl, useProvider } from "@/api/provider";
+import { usePages, useQuery } from "@/api/query";
+import type { Schemas } from "@/api/types";
+import { formatDay } from "@/lib/dates";
+import { ActionButton } from "@/ui/action";
+import { confirm } from "@/ui/dialog";
+import { Badge, PagedList } from "@/ui/page";
+
+type Conflict = Schemas["CalendarConflict"];
+
+const REFRESH_MS = 30_000; // another conflict may take the place of one without an event
+
+const wording: Record<Conflict["kind"], [title: string, advice: string]> = {
+  not_booked: ["Not booked", "Make room and it is booked at the next fetch, or cancel it on the portal."],
+  not_moved: ["Not moved", "The booking here still has its old dates. Make room, or change it yourself."],
+  not_cancelled: ["Gone from the portal", "It has begun, or was paid for or changed here. Cancel or shorten it."],
+  cancelled_here: ["Cancelled only here", "The guest may still come. Reinstate it, or cancel it on the portal."],
+};
+
+const reasons: Record<string, string> = {
+  SOLD_OUT: "The room is taken.",
+  CLOSED: "The room type is not open for booking.",
+  OUT_OF_RANGE: "These dates are not on sale.",
+  NO_UNIT: "The room was removed.",
+};
+
+function ConflictRow({ conflict }: { conflict: Conflict }) {
+  const provider = useProvider();
+  const { calendar: id, number, portal, unit, offer_name, arrival, departure, reservation, reason } = conflict;
+  const [title, advice] = wording[conflict.kind];
+  const stay = `${portal}, ${offer_name}${unit ? ` ${unit}` : ""}: ${formatDay(arrival)} to ${formatDay(departure)}`;
+  async function dismiss() {
+    const text = `${stay}. This stay is then left as it is, until the portal changes it.`;
+    if (await confirm({ title: "Have you dealt with it?", text, button: "Dismiss the conflict" }))
+      await write("post", "/v1/calendars/{id}/conflicts/{number}/dismiss", { id, number });
+  }
+  return (
+    <li class="row between">
+      <div>
+        <Badge tone="danger">{title}</Badge> <strong>{stay}</strong>
+        <div class="muted">
+          {reason && (reasons[reason] ?? `It was refused (${reason}).`)} {advice}
+        </div>
+      </div>
+      <div class="row">
+        <a class="button" href={staffUrl(provider, reservation ? `/bookings/${reservation}` : `/plan?day=${arrival}`)}>
+          {reservation ? "Open the booking" : "Open the room plan"}
+        </a>
+        <ActionButton label={`Dismiss ${stay}`} onClick={dismiss}>
+          Dismiss
+        </ActionButton>
+      </div>
+    </li>
+  );
+}
+
+export function ConflictList() {
+  const { id: provider } = useProvider();
+  const pages = usePages(
+    async page_token => {
+      const page = await read("/v1/providers/{provider}/calendar-conflicts", { provider, page_size: 20, page_token });
+      return { ...page, rows: page.conflicts };
+    },
+    [provider],
+    { refreshMs: REFRESH_MS },
+  );
+  return (
+    <PagedList pages={pages} empty="No conflicts.">
+      {conflicts => (
+        <ul class="card plain-list calendar-conflicts">
+          {conflicts.map(conflict => (
+            <ConflictRow key={`${conflict.calendar} ${conflict.number}`} conflict={conflict} />
+          ))}
+        </ul>
+      )}
+    </PagedList>
+  );
+}
+
+function useConflictCount(): number {
+  const { id: provider } = useProvider();
+  const load = () => read("/v1/providers/{provider}/calendar-conflicts", { provider, page_size: 1 });
+  return useQuery(load, [provider], { refreshMs: REFRESH_MS }).data?.total ?? 0;
+}
+
+/** For the desk's Today page. It shows nothing while there is no conflict. */
+export function ConflictNotice() {
+  const provider = useProvider();
+  const count = useConflictCount();
+  if (count === 0) return null;
+  return (
+    <p class="notice danger" role="alert">
+      {count === 1 ? "A stay from a booking portal does" : `${count} stays from booking portals do`} not match your
+      bookings. <a href={staffUrl(provider, "/calendars")}>See the conflicts</a>
+    </p>
+  );
+}

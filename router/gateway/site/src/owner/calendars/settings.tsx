@@ -1,0 +1,96 @@
+// The owner's page for the calendars of booking portals.
+import { useState } from "preact/hooks";
+import { readAll } from "@/api/client";
+import { useProvider } from "@/api/provider";
+import { useQuery } from "@/api/query";
+import type { Offer } from "@/api/types";
+import { SettingsPage } from "@/owner/settings/frame";
+import { Empty, Loaded, Table } from "@/ui/page";
+import type { Calendar } from "./address";
+import { ConflictList } from "./conflicts";
+import { ConnectDialog, PortalDialog } from "./portal-form";
+import { PortalRow } from "./portal-row";
+import { Subscriptions } from "./subscriptions";
+import { useCalendars } from "./use-calendars";
+
+function Portals({ calendars, offers }: { calendars: Calendar[]; offers: Offer[] }) {
+  const [opened, setOpened] = useState<string | undefined>(undefined); // a calendar's id, or "new"
+  const close = () => setOpened(undefined);
+  const nightly = offers.filter(({ bucket_kind }) => bucket_kind === "night");
+  const portals = calendars.filter(({ offer }) => offer);
+  const offerOf = (calendar: Calendar) => offers.find(({ id }) => id === calendar.offer);
+  const titleOf = (calendar: Calendar) =>
+    `${calendar.name}, ${offerOf(calendar)?.name ?? "archived room type"} ${calendar.unit ?? ""}`.trim();
+  const edited = portals.find(({ id }) => id === opened);
+  return (
+    <section class="stack">
+      <div class="row between">
+        <h2>Booking portals</h2>
+        <button type="button" class="primary" disabled={nightly.length === 0} onClick={() => setOpened("new")}>
+          Connect a portal
+        </button>
+      </div>
+      <p class="muted">
+        Portals read your calendar only every 1 to 12 hours. Until then they can sell a night that you have just sold.
+        That cannot be prevented: you get a conflict here and on the Today page, and an e-mail.
+      </p>
+      {portals.length === 0 ? (
+        <Empty>
+          {nightly.length === 0
+            ? "Add a room type that is sold by the night first."
+            : "No portal is connected yet. Connect each listing on Airbnb, Booking.com or another portal once."}
+        </Empty>
+      ) : (
+        <Table label="Connected portals">
+          <thead>
+            <tr>
+              <th>Portal and room</th>
+              <th>Status</th>
+              <th class="number">Stays</th>
+              <th>
+                <span class="visually-hidden">Actions</span>
+              </th>
+            </tr>
+          </thead>
+          <tbody>
+            {portals.map(portal => (
+              <PortalRow
+                key={portal.id}
+                calendar={portal}
+                title={titleOf(portal)}
+                onOpen={() => setOpened(portal.id)}
+              />
+            ))}
+          </tbody>
+        </Table>
+      )}
+      {opened === "new" && <ConnectDialog offers={nightly} onClose={close} onConnected={({ id }) => setOpened(id)} />}
+      {edited && <PortalDialog calendar={edited} offer={offerOf(edited)} title={titleOf(edited)} onClose={close} />}
+    </section>
+  );
+}
+
+export default function CalendarSettings() {
+  const { id: provider } = useProvider();
+  const calendars = useCalendars();
+  const offers = useQuery(() => readAll("/v1/offers", { provider }, page => page.offers), [provider]);
+  const conflicts = calendars.data?.reduce((sum, calendar) => sum + calendar.conflicts, 0) ?? 0;
+  return (
+    <SettingsPage title="Calendars">
+      {conflicts > 0 && (
+        <section class="stack">
+          <h2>Conflicts</h2>
+          <ConflictList key={conflicts} />
+        </section>
+      )}
+      <Loaded query={calendars}>
+        {all => (
+          <>
+            <Loaded query={offers}>{sold => <Portals calendars={all} offers={sold} />}</Loaded>
+            <Subscriptions calendars={all} />
+          </>
+        )}
+      </Loaded>
+    </SettingsPage>
+  );
+}

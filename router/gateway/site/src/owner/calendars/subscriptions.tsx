@@ -1,0 +1,50 @@
+// Links with which staff see the bookings in a calendar program.
+import { write } from "@/api/client";
+import { useProvider } from "@/api/provider";
+import { useSession } from "@/api/session";
+import { ActionButton } from "@/ui/action";
+import { confirm } from "@/ui/dialog";
+import { type Calendar, ExportAddress, newKey } from "./address";
+
+function Subscription({ calendar }: { calendar: Calendar }) {
+  const { id, name } = calendar;
+  async function remove() {
+    const text = "Calendar programs that use this link get no more bookings.";
+    if (await confirm({ title: `Delete the link of ${name}?`, text, button: "Delete the link", danger: true }))
+      await write("delete", "/v1/calendars/{id}", { id });
+  }
+  return (
+    <div class="card calendar-address">
+      <ExportAddress calendar={calendar} label={`Link of ${name}`} />
+      <ActionButton label={`Delete the link of ${name}`} onClick={remove}>
+        Delete
+      </ActionButton>
+    </div>
+  );
+}
+
+/** The server shows a link's key only to its own member and to owners. */
+export function Subscriptions({ calendars }: { calendars: Calendar[] }) {
+  const { id: provider } = useProvider();
+  const name = (useSession().login ?? "Staff").slice(0, 30);
+  const links = calendars.filter(({ offer, key }) => !offer && key);
+  return (
+    <section class="stack">
+      <h2>Bookings in your own calendar</h2>
+      <p class="muted">
+        Subscribe to a link in Google Calendar, Outlook or Apple Calendar. It shows the guests' names, so keep it to
+        yourself.
+      </p>
+      {links.map(calendar => (
+        <Subscription key={calendar.id} calendar={calendar} />
+      ))}
+      {!links.some(link => link.name === name) && (
+        <div>
+          <ActionButton onClick={() => write("post", "/v1/calendars", {}, { provider, name, key: newKey() })}>
+            Create my link
+          </ActionButton>
+        </div>
+      )}
+    </section>
+  );
+}

@@ -1,0 +1,76 @@
+// Portals' calendars on the web site, with a real worker and a portal on loopback.
+import assert from "node:assert/strict";
+import { service, worker } from "../worker/rig.mjs";
+import { account, api, checkPage, day, task, url, visit } from "./browser.mjs";
+
+let stays = [];
+const date = days => day (days).replaceAll ("-", "");
+const portal = await service ((_, response) => response.end (["BEGIN:VCALENDAR", ...stays.flatMap (([uid, from, to]) =>
+  ["BEGIN:VEVENT", `UID:${uid}`, "SUMMARY:Reserved", `DTSTART;VALUE=DATE:${date (from)}`, `DTEND;VALUE=DATE:${date (to)}`, "END:VEVENT"]),
+"END:VCALENDAR"].join ("\r\n")));
+await worker ("--calendars", portal);
+
+async function hotel () {
+  const owner = await account (), clerk = await account ();
+  const { id } = await api ("POST", "/v1/providers", { kind: "hotel", name: "Seaview" });
+  await api ("POST", `/v1/providers/${id}/members`, { members: [{ login: owner.login, role: "owner" }, { login: clerk.login, role: "staff" }] });
+  const { id: offer } = await api ("POST", "/v1/offers", { provider: id, kind: "room", name: "Double", price_minor: 9000, currency: "GBP",
+    bucket_kind: "night", from: day (-2), to: day (2000), capacity: 1 });
+  await api ("POST", `/v1/offers/${offer}/units`, { units: [{ name: "12" }] });
+  await api ("POST", "/v1/reservations", { mode: "book", items: [{ offer, from: day (10), to: day (12) }], contact: { name: "Ann Daly" } });
+  return { id, owner, clerk };
+}
+
+const button = (page, name) => page.getByRole ("button", { name, exact: typeof name === "string" });
+
+task ("O5: an owner connects a portal and sees its last fetch, and the desk sees a conflict", async () => {
+  const { id, owner, clerk } = await hotel ();
+  const booked = async () => (await api ("GET", `/v1/reservations?provider=${id}&state=confirmed`)).reservations.length;
+  const page = await visit (`/staff/${id}/settings/calendars`, { user: owner });
+  await page.getByText ("No portal is connected yet").waitFor ();
+  await checkPage (page, "calendars-empty");
+
+  stays = [["a", 3, 6]];
+  await button (page, "Connect a portal").click ();
+  await page.getByLabel ("Portal", { exact: true }).fill ("Airbnb");
+  await page.getByLabel ("Room", { exact: true }).selectOption ("12");
+  await page.getByLabel ("The portal's calendar link").fill (`${portal}/12.ics`);
+  await checkPage (page, "calendars-connect");
+  await button (page, "Connect").click ();
+  const link = await page.getByLabel ("Your link for the portal").inputValue ();
+  assert.ok (link.startsWith (url));
+  assert.match (await (await fetch (link)).text (), new RegExp (`DTSTART;VALUE=DATE:${date (10)}`));
+  await checkPage (page, "calendars-link");
+  await button (page, "Close").click ();
+  await page.getByRole ("row", { name: /Airbnb, Double 12 Up to date Last fetch: .* 1 / }).waitFor ();
+  assert.equal (await booked (), 2);
+
+  const desk = await visit (`/staff/${id}/today`, { user: clerk });
+  stays.push (["b", 11, 13]);
+  await button (page, /Fetch now/).click ();
+  await page.getByText ("The room is taken.").waitFor ();
+  await checkPage (page, "calendars-conflict");
+  await desk.getByRole ("link", { name: "See the conflicts" }).click ();
+  await button (desk, "Create my link").click ();
+  assert.match (await (await fetch (await desk.getByLabel (`Link of ${clerk.login}`, { exact: true }).inputValue ())).text (), /Ann Daly/);
+  await checkPage (desk, "calendars-desk");
+  await button (desk, /^Dismiss Airbnb/).click ();
+  await button (desk, "Dismiss the conflict").click ();
+  await desk.getByText ("No conflicts.").waitFor ();
+
+  stays = [];
+  await button (page, /Fetch now/).click ();
+  await page.getByText ("The calendar is suddenly empty").waitFor ();
+  assert.equal (await booked (), 2);
+  await checkPage (page, "calendars-problem");
+  await button (page, "It really is empty").click ();
+  await button (page, "Free the dates").click ();
+  await page.getByText ("Up to date").waitFor ();
+  assert.equal (await booked (), 1);
+
+  await button (page, /Links and settings/).click ();
+  await button (page, "Disconnect").click ();
+  await button (page.getByRole ("dialog", { name: /^Disconnect/ }), "Disconnect").click ();
+  await page.getByText ("No portal is connected yet").waitFor ();
+  assert.equal ((await fetch (link)).status, 404);
+});
