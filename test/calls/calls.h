@@ -253,6 +253,8 @@ void calls_check_units (struct calls_shard *shard, const struct calls_change *ch
 
 /* ---- calls_calendars.c */
 
+/* Connects some offers and rooms to portals. */
+void calls_add_calendars (struct calls_world *world, const struct calls_person *caller);
 /* Usually makes a drawn calendar.* request name a calendar that exists, with a feed that resembles its last one. */
 void calls_aim_at_calendars (struct calls_world *world, const struct calls_call *call, struct calls_subject *subject);
 /* Comes before calls_check_offers, because it notes a portal's bookings as the provider's own. */

@@ -63,6 +63,17 @@ static void aim_at_room (struct calls_world *world, struct calendar_add_request 
     request->key = BYTES_LITERAL (KEY);
 }
 
+void calls_add_calendars (struct calls_world *world, const struct calls_person *caller)
+{
+    for (int i = 0; i < 4; i++) {
+        struct calendar_add_request request = {.name = BYTES_LITERAL ("Portal")};
+        struct calls_call call = {
+            .method = method_by_number (METHOD_NUMBER_CALENDAR_ADD), .caller = caller, .request = &request};
+        aim_at_room (world, &request);
+        calls_send (world, &call);
+    }
+}
+
 /* Most stored stays again, some of them changed, and a few new events. */
 static void draw_feed (
     struct calls_world *world, const struct calendar_import *import, struct calendar_sync_request *request)
@@ -133,6 +144,9 @@ void calls_aim_at_calendars (struct calls_world *world, const struct calls_call 
         return;
     }
     const struct calendar *calendar = pick_row (world, TABLE_CALENDAR, &calendar_type);
+    for (int tries = 0;
+         method == METHOD_NUMBER_CALENDAR_DISMISS && tries < 8 && calendar != NULL && calendar->conflicts == 0; tries++)
+        calendar = pick_row (world, TABLE_CALENDAR, &calendar_type);
     if (calendar == NULL)
         return;
     subject->provider = calendar->provider;

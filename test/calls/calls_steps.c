@@ -114,6 +114,7 @@ void calls_populate (struct calls_world *world)
     }
     calls_add_units (world, &world->people[OPERATOR]);
     calls_add_terms (world, &world->people[OPERATOR]);
+    calls_add_calendars (world, &world->people[OPERATOR]);
     calls_add_restaurant (world, &world->people[OPERATOR]);
 
     /* Each world stresses some calls and leaves others out, which reaches states that an even mix does not. */
