@@ -6,6 +6,7 @@ import { useQuery } from "@/api/query";
 import { useQueryString, withQuery } from "@/lib/address";
 import { formatDay } from "@/lib/dates";
 import { money } from "@/lib/money";
+import { ConflictNotice } from "@/owner/calendars/conflicts";
 import { Badge, Empty, Loaded, Page, Tabs } from "@/ui/page";
 import { StageButtons, TaskDialog, type Task } from "../booking/actions";
 import { BookingTable, saveBookings } from "../bookings/table";
@@ -110,6 +111,7 @@ export default function Today() {
         </>
       }
     >
+      <ConflictNotice />
       <div class="row between">
         <Tabs label="Lists of the day" tabs={tabs} current={urlOf(list.key)} />
         <Pager page={page} rows={rows?.length ?? 0} />
