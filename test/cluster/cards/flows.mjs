@@ -152,6 +152,25 @@ test ("a provider is paid into its own account, and another account's events cha
   await ask ("pay.SetCardAccount", { provider: own.id, remove: true });
 });
 
+test ("a retry by the desk does not repeat a refund that went through after it was given up", async () => {
+  const at = await hotel (), account = stripe.connect ("acct_Leaving");
+  await ask ("pay.SetCardAccount", { provider: at.id, account: account.id });
+  const { id } = await paid (at);
+  next ("POST /v1/refunds", "error_later");
+  await ask ("pay.Refund", { payment: id, amount_minor: 1200 });
+  await until (() => stripe.deferred.length > 0, "the refund is undecided");
+  stripe.connected.delete (account.id);
+  const { step } = await stuck (id);
+  await running.end ();
+  stripe.connected.set (account.id, account);
+  stripe.deferred.pop () ();
+  await ask ("pay.Resolve", { payment: id, step: step.number });
+  running = await worker (...options);
+  await refunded (id, 1200);
+  await agree (id, PRICE - 1200, account);
+  assert.equal ((await ask ("pay.Bill", { about: (await payment (id)).about })).bill.given_minor, 1200);
+});
+
 test ("amounts are in Stripe's units", () => Promise.all ([
   ...[["ISK", 900000], ["MGA", 90], ["JPY", 9000]].map (async ([currency, amount]) => {
     const { id, intent } = await paid (await hotel ({ currency }));
