@@ -84,6 +84,26 @@ function Attention({ payment: { id, way, step, currency } }: { payment: Payment 
   );
 }
 
+/** Refunds that were made in Stripe's dashboard, and disputes. */
+function Reversals({ payment: { reversals = [], currency } }: { payment: Payment }) {
+  return reversals.map(({ kind, reference, amount_minor, returned_at }) => {
+    const amount = money(amount_minor, currency);
+    if (kind === "refund") {
+      return (
+        <small key={reference}>
+          {amount} was refunded in Stripe{returned_at && ", but that refund failed"}.
+        </small>
+      );
+    }
+    return (
+      <p class={returned_at ? "notice success" : "notice warning"} key={reference}>
+        The cardholder disputed {amount}.{" "}
+        {returned_at ? "You won, and have the money again." : "Their bank has taken it back. See Stripe's dashboard."}
+      </p>
+    );
+  });
+}
+
 export function PaymentRow({ payment }: { payment: Payment }) {
   const { zone } = useProvider();
   const [refunding, setRefunding] = useState(false);
@@ -120,6 +140,7 @@ export function PaymentRow({ payment }: { payment: Payment }) {
           </ActionButton>
         )}
       </div>
+      <Reversals payment={payment} />
       {needsAttention(payment) && <Attention payment={payment} />}
       {refunding && <Refund payment={payment} onClose={() => setRefunding(false)} />}
     </li>
