@@ -55,7 +55,8 @@ export function TopUp({ owner, currency: usual = likelyCurrency() }: { owner: st
   const { draft, bind } = useDraft<{ amount_minor?: number; currency: string }>({ currency: usual });
   if (payment) return <Progress id={payment} leave={leave} onEnd={() => setPayment("")} />;
   const start = async () => {
-    const { id } = await write("post", "/v1/payments", {}, { about: owner, way: "card", ...draft });
+    const return_url = `${location.origin}/wallet`;
+    const { id } = await write("post", "/v1/payments", {}, { about: owner, way: "card", return_url, ...draft });
     leave.current = true;
     setPayment(id);
   };

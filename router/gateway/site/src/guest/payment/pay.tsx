@@ -90,7 +90,7 @@ export function PayBill({ bill, required, confirms, later, name }: Options & { b
     if (payments.some(payment => payment.provider === provider && !known(payment)))
       return void apiEvents.dispatchEvent(new Event("change"));
     // The bill of a joint booking's part has an id that the guest's page does not.
-    const return_url = way === "card" ? outsidePath() : undefined;
+    const return_url = way === "card" ? location.origin + outsidePath() : undefined;
     const body = { about, provider, way, amount_minor, currency, return_url, confirm: confirms };
     setStarted((await write("post", "/v1/payments", {}, body)).id);
   };
