@@ -160,7 +160,7 @@ task ("O3: prices and restrictions are set for a range of dates and weekdays in 
   await field (page, "Minimum stay").fill ("2");
   await checkPage (page, "desk-rates-set");
   await button (page, "Save").click ();
-  await page.getByRole ("button", { name: /^Double, Fri.*£1,250.00, 3 free, Min 2/ }).first ().waitFor ();
+  await page.getByRole ("button", { name: /^Double, Fri.*1250\.00 3 free Min 2/ }).first ().waitFor ();
   for (const { effective } of await daysOf (inn.double))
     assert.equal (effective.price_minor, new Date (effective.day).getUTCDay () >= 5 ? 125000 : 9000);
 

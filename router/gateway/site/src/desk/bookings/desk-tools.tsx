@@ -97,7 +97,7 @@ export function DeskTools() {
           onBlur={() => setFocused(false)}
           onKeyDown={onKeyDown}
         />
-        <ul id={list} class="plain-list" role="listbox" aria-label="Guests" hidden={!isOpen}>
+        <ul id={list} class="plain-list" role="listbox" aria-label="Matching bookings" hidden={!isOpen}>
           {choices.map(({ url, title, details }, index) => (
             <li
               key={url}

@@ -5,7 +5,7 @@ import { staffUrl, useProvider } from "@/api/provider";
 import { useQuery } from "@/api/query";
 import type { Offer, Schemas } from "@/api/types";
 import { addDays, formatAs, formatShortDay } from "@/lib/dates";
-import { amountText, money } from "@/lib/money";
+import { amountText } from "@/lib/money";
 import { Empty, Loaded, Page, Table } from "@/ui/page";
 import { DayPicker, isWeekend, useDay } from "../shared/days";
 import { csvAmount, ExportButton, saveCsv } from "../shared/export";
@@ -99,11 +99,6 @@ function Grid({ rows, onChoose }: { rows: Cell[][]; onChoose: (range: Range) => 
                 const { offer, effective, own, free, onSale } = cell;
                 const price = effective.price_minor;
                 const notes = onSale ? restrictionsOf(cell) : ["Not on sale"];
-                const said = [
-                  price !== undefined && money(price, offer.currency),
-                  free !== undefined && `${free} free`,
-                  ...notes,
-                ];
                 return (
                   <td
                     key={effective.day}
@@ -111,11 +106,11 @@ function Grid({ rows, onChoose }: { rows: Cell[][]; onChoose: (range: Range) => 
                   >
                     <button
                       tabIndex={rowIndex + index === 0 ? 0 : -1}
-                      aria-label={`${offer.name}, ${formatShortDay(effective.day)}: ${said.filter(Boolean).join(", ") || "usual price"}`}
                       onClick={() => onChoose(rangeOf(cell, cell))}
                       onMouseDown={event => event.button === 0 && setDrag({ start: cell, end: cell })}
                       onMouseEnter={() => drag && setDrag({ ...drag, end: cell })}
                     >
+                      <span class="visually-hidden">{`${offer.name}, ${formatShortDay(effective.day)}:`}</span>
                       <span class={own?.price_minor === undefined ? undefined : "rates-own"}>
                         {price === undefined ? "Usual" : amountText(price, offer.currency)}
                       </span>

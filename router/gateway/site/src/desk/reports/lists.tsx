@@ -1,9 +1,8 @@
 // Whole lists as CSV files, for an accountant or a spreadsheet.
-import { read, readAll, readFile } from "@/api/client";
+import { read, readAll } from "@/api/client";
 import { useProvider } from "@/api/provider";
 import type { Offer, Order, Provider, Schemas } from "@/api/types";
 import { dayOf } from "@/lib/dates";
-import { download } from "@/lib/download";
 import { ActionButton } from "@/ui/action";
 import { saveBookings } from "../bookings/table";
 import { methodName, percent } from "../money/methods";
@@ -63,6 +62,26 @@ async function saveReceipts({ id, zone }: Provider, span: Span) {
   saveCsv(nameOf("receipts", span), columns, rows);
 }
 
+/** A row for each VAT rate of each invoice and credit note. */
+async function saveInvoices(span: Span) {
+  const invoices = await readAll("/v1/invoices", span, page => page.invoices);
+  const rows = invoices.flatMap(invoice => invoice.taxes.map(tax => ({ ...invoice, ...tax })));
+  const columns: CsvColumn<(typeof rows)[number]>[] = [
+    ["Number", row => row.number],
+    ["Date", row => row.day],
+    ["Kind", row => (row.kind === "invoice" ? "Invoice" : "Credit note")],
+    ["Reference", row => row.reference],
+    ["Buyer", row => row.buyer_name],
+    ["Buyer's VAT number", row => row.buyer_tax_number],
+    ["VAT rate", row => percent(row.tax_rate)],
+    ["Net", row => csvAmount(row.net_minor, row.currency)],
+    ["VAT", row => csvAmount(row.tax_minor, row.currency)],
+    ["Gross", row => csvAmount(row.amount_minor, row.currency)],
+    ["Currency", row => row.currency],
+  ];
+  saveCsv(nameOf("invoices", span), columns, rows);
+}
+
 async function saveOrders({ zone }: Provider, span: Span) {
   const columns: CsvColumn<Order>[] = [
     ["Number", row => row.number],
@@ -104,12 +123,10 @@ export function Lists({ span }: { span: Span }) {
   const { first_day, last_day } = span;
   const saveStays = async () =>
     saveBookings(nameOf("bookings", span), await readBookings(provider.id, { first_day, last_day }), provider);
-  const saveInvoices = async () =>
-    download(await readFile("/v1/invoices.csv", span), `${nameOf("invoices", span)}.csv`);
   const lists: [name: string, text: string, save: () => Promise<void>][] = [
     ["Bookings", "Every booking that includes one of these days, with its guest, total and balance.", saveStays],
     ["Receipts", "Every payment and refund of these days, by VAT rate.", () => saveReceipts(provider, span)],
-    ["Invoices", "The invoices and credit notes of these days, by VAT rate.", saveInvoices],
+    ["Invoices", "The invoices and credit notes of these days, by VAT rate.", () => saveInvoices(span)],
     ["Orders", "The food orders that were placed on these days.", () => saveOrders(provider, span)],
     ["Price list", "Everything that you sell, with its usual price.", () => saveOffers(provider)],
   ];

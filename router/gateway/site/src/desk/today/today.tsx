@@ -112,7 +112,7 @@ export default function Today() {
       }
     >
       <ConflictNotice />
-      <div class="row between">
+      <div class="row between desk-lists">
         <Tabs label="Lists of the day" tabs={tabs} current={urlOf(list.key)} />
         <Pager page={page} rows={rows?.length ?? 0} />
       </div>
