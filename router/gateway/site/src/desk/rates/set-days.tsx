@@ -97,7 +97,7 @@ export function SetDays({ range, offers, onClose }: { range: Range; offers: Offe
         </div>
         <fieldset>
           <legend>Weekdays</legend>
-          <div class="row">
+          <div class="row rates-choices">
             {week.map(day => (
               <Checkbox
                 key={day}
@@ -113,7 +113,7 @@ export function SetDays({ range, offers, onClose }: { range: Range; offers: Offe
         </fieldset>
         <fieldset>
           <legend>Types</legend>
-          <div class="row">
+          <div class="row rates-choices">
             {offers.map(({ id, name }) => (
               <Checkbox
                 key={id}
