@@ -31,7 +31,7 @@ static const struct {
 } sections[] = {
     {"bookings", "Bookings", " reservations "},
     {"offers", "Offers and availability", " search free offers "},
-    {"providers", "Providers", " providers signup "},
+    {"providers", "Providers", " providers signup imports "},
     {"orders", "Orders", " quotes orders "},
     {"payments", "Payments", " payments bills receipts accounts "},
     {"invoices", "Invoices and reports", " invoices reports "},

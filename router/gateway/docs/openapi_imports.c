@@ -114,8 +114,8 @@ static json_t *parameters_of (enum heading_table table)
     for (size_t i = 0; i < MEANINGS; i++)
         if ((meanings[i].tables & table) != 0)
             snprintf (text + strlen (text), sizeof text - strlen (text), "%s %s", i > 0 ? "," : "", meanings[i].name);
-    json_t *parameters = json_pack ("[{s:s, s:s, s:b, s:{s:s, s:s}, s:s}]", "name", "id", "in", "path", "required",
-        true, "schema", "type", "string", "pattern", "^[0-9a-f]{32}$", "example", "0197f3c0d2005be1c0d2000000000001");
+    json_t *parameters = json_pack ("[{s:s, s:s, s:b, s:{s:s, s:s}}]", "name", "id", "in", "path", "required", true,
+        "schema", "type", "string", "pattern", "^[0-9a-f]{32}$");
     add_query (parameters, "column", list_of (typed ("string", NULL), text));
     add_query (parameters, "currency", typed ("string", "The currency of prices without a sign, or with one like $."));
     add_query (parameters, "dates", either ("day-first", "month-first", "How to read 03/04/2027."));

@@ -119,7 +119,7 @@ export default function Import() {
       setUpload(undefined);
       if (file.size > FILE_BYTES_MAX) throw new InputError("The file is larger than 8 MiB. Split it into several.");
       const bytes = new Blob([await file.arrayBuffer()]);
-      
+
       await show({ contents, name: file.name, bytes, answers: noAnswers });
     });
   function changeContents(next: Contents) {
@@ -163,7 +163,7 @@ export default function Import() {
                 type="file"
                 accept=".xlsx,.csv,.tsv,.txt"
                 onClick={event => (event.currentTarget.value = "")} // or the same file could not be chosen again
- onChange={event => void choose(event.currentTarget)}
+                onChange={event => void choose(event.currentTarget)}
               />
             )}
           </Field>
