@@ -38,7 +38,7 @@ task ("G1: search by dates and party, see only what is free, sort and filter", a
   await found.first ().getByText ("Anchor").waitFor ();
   assert.deepEqual (await names (), ["Anchor"]);
   await follow (page, "Anchor");
-  await see (page, /Total prices for .*2 nights.*2 adults, 1 child/);
+  await see (page, /Total prices for .*2\snights.*2 adults, 1 child/);
   await page.goto (`/search${datesOf (30, 2)}&text=${town}nowhere`);
   await see (page, "Nothing is free for this search");
   await checkPage (page, "guest-results-empty");
@@ -151,6 +151,7 @@ task ("G6: book a hotel and a band together, on the first day on which both are 
   await select (page, "Suite");
   await follow (page, "Continue");
   await follow (page, "Add another business");
+  await press (page, "Change search");
   await page.getByLabel ("Place or name").fill (name);
   await press (page, "Search");
   await follow (page, name);

@@ -44,7 +44,7 @@ function Payment({ booking, expanded, bills }: Props) {
   const isPaid = bills.some(bill => bill.authorized_minor > 0);
   const hasPayments = bills.some(bill => bill.payments.length > 0);
   const isOver = state !== "held" && state !== "confirmed";
-  if (isOver && !hasPayments && bills.every(bill => !bill.due_minor)) return null;
+  if ((isOver || (total === 0 && !isHold)) && !hasPayments && bills.every(bill => !bill.due_minor)) return null;
   return (
     <section class="card stack">
       <h2>{t("Price and payment")}</h2>

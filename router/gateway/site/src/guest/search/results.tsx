@@ -116,7 +116,7 @@ export function Results({ criteria }: { criteria: Criteria }) {
             <p class="muted">{dotted(whenText({ offer: "", ...criteria }, "room"), partyText(criteria))}</p>
           )}
         </div>
-        <div class="row end">
+        <div class="search-filters">
           <SelectField
             label={t("Sort by")}
             value={sort}

@@ -1,3 +1,4 @@
+import { useState } from "preact/hooks";
 import { localZone, today } from "@/lib/dates";
 import { t } from "@/lib/i18n";
 import { SelectField, TextField, useDraft } from "@/ui/fields";
@@ -6,17 +7,25 @@ import { CountField, DateFields, DayField, PartyFields } from "../shared/wish-fi
 import { usualTime, type Criteria } from "./criteria";
 import { offerKinds } from "./kinds";
 
-export function SearchForm({ criteria, onSearch }: { criteria: Criteria; onSearch: (criteria: Criteria) => void }) {
+interface Props {
+  criteria: Criteria;
+  hasResults: boolean;
+  onSearch: (criteria: Criteria) => void;
+}
+
+export function SearchForm({ criteria, hasResults, onSearch }: Props) {
+  const [isOpened, setOpened] = useState(false);
   const { draft, change, bind } = useDraft(criteria);
   const { kind, time } = draft;
   const times = Array.from({ length: 48 }, (_, index) => clockText(index * 30)).map(one => [one, one] as const);
   const min = today(localZone);
   const submit = (event: Event) => {
     event.preventDefault();
+    setOpened(false);
     onSearch(draft);
   };
   return (
-    <form class="card stack search-form" role="search" onSubmit={submit}>
+    <><form class={`card stack search-form ${hasResults && !isOpened ? "folded" : ""}`} role="search" onSubmit={submit}>
       <div class="search-kinds" role="group" aria-label={t("What are you looking for?")}>
         {offerKinds().map(([one, text]) => (
           <button
@@ -52,6 +61,6 @@ export function SearchForm({ criteria, onSearch }: { criteria: Criteria; onSearc
         {time && kind !== "table" && <LengthField step={30} {...bind("minutes")} />}
         <button class="primary whole">{t("Search")}</button>
       </div>
-    </form>
+    </form><button class="search-reopen" onClick={() => setOpened(true)}>{t("Change search")}</button></>
   );
 }

@@ -23,6 +23,7 @@ export default function Search() {
       <SearchForm
         key={JSON.stringify(criteria)}
         criteria={criteria}
+        hasResults={hasSearched}
         onSearch={next => navigate(withQuery("/search", { ...criteriaQuery(next), sort: query.sort }))}
       />
       {hasSearched ? <Results criteria={criteria} /> : <Directory />}

@@ -1,6 +1,6 @@
 // The items of a booking: how an offer is sold, and an item in words.
 import type { Offer, Provider, Schemas } from "@/api/types";
-import { addDays, addMinutes, clockOf, dayOf, daysBetween, formatClock, formatDay, isDay, timeAt } from "@/lib/dates";
+import { addDays, addMinutes, clockOf, dayOf, daysBetween, formatClock, formatDay, formatShortDay, isDay, timeAt } from "@/lib/dates";
 import { t } from "@/lib/i18n";
 
 export type Item = Schemas["ReserveItem"];
@@ -55,7 +55,7 @@ export function whenText({ from, to }: Item, kind: Offer["kind"] | undefined, zo
   }
   if (!isDay(from)) return t("Number {number}", { number: +to - +from > 1 ? `${from}–${+to - 1}` : from });
   const days = daysBetween(from, to);
-  if (kind === "room") return `${formatDay(from)} – ${formatDay(to)} (${nightsText(days)})`;
+  if (kind === "room") return `${formatShortDay(from)} – ${formatDay(to)} (${nightsText(days).replace(" ", "\u00a0")})`;
   return days > 1 ? `${formatDay(from)} – ${formatDay(addDays(to, -1))}` : formatDay(from);
 }
 

@@ -24,9 +24,17 @@ function labelOf(line: Line, all: Line[]): string {
     : name;
 }
 
+/** A discount has a line for each VAT rate, which matters only on a receipt. */
+function joinDiscounts(lines: Line[]): Line[] {
+  const discounts = lines.filter(line => line.kind === "discount");
+  const amount_minor = discounts.reduce((sum, line) => sum + line.amount_minor, 0);
+  const joined = discounts.slice(0, 1).map(line => ({ ...line, amount_minor }));
+  return [...lines.filter(line => line.kind !== "discount"), ...joined];
+}
+
 export function PriceLines(props: { lines: Line[]; total: number; tax?: number; currency: string }) {
   const { total, tax = 0, currency } = props;
-  const lines = props.lines.filter(line => !line.voided_at);
+  const lines = joinDiscounts(props.lines.filter(line => !line.voided_at));
   return (
     <dl class="stack tight">
       {lines.map((line, index) => (
