@@ -105,7 +105,7 @@ task ("G7: the confirmation says who, where, when, what is due and until when ca
   const { reference } = await storedBooking (first);
   const page = await visitByPhone (first.url (), { timezoneId: "Asia/Tokyo" });
   const dayText = days => new Date (inDays (days)).toLocaleDateString ("en-GB", { day: "numeric", month: "short", timeZone: "UTC" });
-  for (const text of ["Booked for Ann Daly", "2 Quay Street", reference, dayText (30), dayText (32), "After that, it costs £25.00"])
+  for (const text of ["Booked for Ann Daly", "2 Quay Street", reference, dayText (30), dayText (32), "Then it costs £25.00"])
     await see (page, text);
   await see (page, new RegExp (`Free cancellation until .* ${dayText (28)}.*18:00`));
   assert.match (await page.getByRole ("main").innerText (), /Due\s+£200\.00/);

@@ -51,7 +51,11 @@ function Thread({ id }: { id: string }) {
   const { user = "" } = useSession();
   const navigate = useNavigate();
   const [earlierPages, setEarlierPages] = useState(0);
-  const query = useQuery(() => readThread(id, earlierPages), [id, earlierPages], { keepPrevious: true });
+  // It also polls, because a new read mark is not an event.
+  const query = useQuery(() => readThread(id, earlierPages), [id, earlierPages], {
+    keepPrevious: true,
+    refreshMs: 5000,
+  });
   const list = useRef<HTMLDivElement>(null);
   const { last = 0, read: mark = 0 } = query.data ?? {};
   useEffect(() => list.current?.scrollTo(0, list.current.scrollHeight), [last]);

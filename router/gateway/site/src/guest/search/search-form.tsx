@@ -25,42 +25,47 @@ export function SearchForm({ criteria, hasResults, onSearch }: Props) {
     onSearch(draft);
   };
   return (
-    <><form class={`card stack search-form ${hasResults && !isOpened ? "folded" : ""}`} role="search" onSubmit={submit}>
-      <div class="search-kinds" role="group" aria-label={t("What are you looking for?")}>
-        {offerKinds().map(([one, text]) => (
-          <button
-            key={one}
-            type="button"
-            class="small"
-            aria-pressed={one === kind}
-            onClick={() => change({ kind: one, time: usualTime(one) })}
-          >
-            {text}
-          </button>
-        ))}
-      </div>
-      <div class="guest-fields">
-        <div class="whole">
-          <TextField label={t("Place or name")} type="search" maxLength={120} {...bind("text")} />
+    <>
+      <form class={`card stack search-form ${hasResults && !isOpened ? "folded" : ""}`} role="search" onSubmit={submit}>
+        <div class="search-kinds" role="group" aria-label={t("What are you looking for?")}>
+          {offerKinds().map(([one, text]) => (
+            <button
+              key={one}
+              type="button"
+              class="small"
+              aria-pressed={one === kind}
+              onClick={() => change({ kind: one, time: usualTime(one) })}
+            >
+              {text}
+            </button>
+          ))}
         </div>
-        {time ? (
-          <DayField label={t("Date")} min={min} {...bind("from")} />
-        ) : (
-          <DateFields value={draft} nights={kind === "room"} min={min} onChange={change} />
-        )}
-        {kind === "room" ? (
-          <PartyFields value={draft} onChange={change} />
-        ) : (
-          <SelectField
-            label={t("Time")}
-            options={kind === "table" ? times : [["", t("Whole day")], ...times]}
-            {...bind("time")}
-          />
-        )}
-        {kind === "table" && <CountField label={t("Guests")} max={30} {...bind("adults")} />}
-        {time && kind !== "table" && <LengthField step={30} {...bind("minutes")} />}
-        <button class="primary whole">{t("Search")}</button>
-      </div>
-    </form><button class="search-reopen" onClick={() => setOpened(true)}>{t("Change search")}</button></>
+        <div class="guest-fields">
+          <div class="whole">
+            <TextField label={t("Place or name")} type="search" maxLength={120} {...bind("text")} />
+          </div>
+          {time ? (
+            <DayField label={t("Date")} min={min} {...bind("from")} />
+          ) : (
+            <DateFields value={draft} nights={kind === "room"} min={min} onChange={change} />
+          )}
+          {kind === "room" ? (
+            <PartyFields value={draft} onChange={change} />
+          ) : (
+            <SelectField
+              label={t("Time")}
+              options={kind === "table" ? times : [["", t("Whole day")], ...times]}
+              {...bind("time")}
+            />
+          )}
+          {kind === "table" && <CountField label={t("Guests")} max={30} {...bind("adults")} />}
+          {time && kind !== "table" && <LengthField step={30} {...bind("minutes")} />}
+          <button class="primary whole">{t("Search")}</button>
+        </div>
+      </form>
+      <button class="search-reopen" onClick={() => setOpened(true)}>
+        {t("Change search")}
+      </button>
+    </>
   );
 }

@@ -1,6 +1,17 @@
 // The items of a booking: how an offer is sold, and an item in words.
 import type { Offer, Provider, Schemas } from "@/api/types";
-import { addDays, addMinutes, clockOf, dayOf, daysBetween, formatClock, formatDay, formatShortDay, isDay, timeAt } from "@/lib/dates";
+import {
+  addDays,
+  addMinutes,
+  clockOf,
+  dayOf,
+  daysBetween,
+  formatClock,
+  formatDay,
+  formatShortDay,
+  isDay,
+  timeAt,
+} from "@/lib/dates";
 import { t } from "@/lib/i18n";
 
 export type Item = Schemas["ReserveItem"];
