@@ -61,7 +61,7 @@ const bookingCard = ({ expanded, ...booking }: Row) => (
     total={booking.total_minor > 0 ? money(booking.total_minor, booking.currency) : ""}
     lines={booking.items.map(item => {
       const offer = expanded?.offers?.[item.offer];
-      const when = whenText(item, offer?.kind, providerOf(item, expanded)?.zone);
+      const when = offer?.bucket_kind !== "pool" && whenText(item, offer?.kind, providerOf(item, expanded)?.zone);
       return dotted(countedName(offer?.name ?? "", item.quantity), when);
     })}
   />

@@ -1,6 +1,6 @@
 // Courts, halls and whatever else is sold by the hour or in timed slots.
 import { useState } from "preact/hooks";
-import { readAll } from "@/api/client";
+import { read } from "@/api/client";
 import { useProvider } from "@/api/provider";
 import { useQuery } from "@/api/query";
 import type { Offer } from "@/api/types";
@@ -27,7 +27,7 @@ async function readStarts(offer: Offer, day: string, zone?: string) {
   const to = Math.min(startOf(addDays(day, 1)), Date.parse(offer.to ?? "") || Infinity);
   if (from >= to) return [];
   const range = { from: new Date(from).toISOString(), to: new Date(to).toISOString() };
-  const rows = await readAll("/v1/offers/{offer}/availability", { offer: offer.id, ...range }, page => page.rows);
+  const { rows } = await read("/v1/offers/{offer}/availability", { offer: offer.id, ...range });
   return rows.filter(row => !row.past && !row.shut && !row.closed && !row.no_arrival && !row.not_yet_on_sale);
 }
 

@@ -46,7 +46,11 @@ export function Undated({ offers, basket }: { offers: Offer[]; basket: Basket })
       {offers.map(offer => (
         <OfferCard key={offer.id} offer={offer}>
           {offer.bucket_kind === "pool" ? (
-            <QuotedRate item={{ offer: offer.id }} name={t("Standard rate")} basket={basket} />
+            <QuotedRate
+              item={{ offer: offer.id, from: offer.from, to: String(Number(offer.from) + 1) }}
+              name={t("Standard rate")}
+              basket={basket}
+            />
           ) : (
             <Numbers offer={offer} basket={basket} />
           )}

@@ -12,7 +12,7 @@ export function ItemSummary({ item, offer, provider }: { item: Item; offer?: Off
       {photo && <Photo photo={photo} />}
       <div>
         <h3>{dotted(countedName(offer?.name ?? "", item.quantity), plan?.name)}</h3>
-        <p>{whenText(item, offer?.kind, provider?.zone)}</p>
+        {offer?.bucket_kind !== "pool" && <p>{whenText(item, offer?.kind, provider?.zone)}</p>}
         <p class="muted">{dotted(provider?.name, partyText(item))}</p>
       </div>
     </div>
