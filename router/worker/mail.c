@@ -262,6 +262,35 @@ static enum task_end tell_business (struct run *run, const struct maitred_task *
     return deliver (run, &reader, &mail);
 }
 
+/* The open conflicts of a portal's calendar. A double booking is urgent, so the provider's `notify` does not apply. */
+static enum task_end tell_conflicts (struct run *run, const struct maitred_task *task)
+{
+    const struct maitred_calendar_conflicts_request request = {.provider = task->provider, .calendar = task->about};
+    const char *site = run->worker->options.site;
+    struct maitred_calendar_conflicts_reply *found = NULL;
+    struct reader reader = {.has_account = true};
+    char link[LINK_SIZE], provider[MAITRE_ID_TEXT_SIZE];
+    struct mail_about about = {.news = MAIL_CONFLICTS, .link = site != NULL ? link : NULL};
+    enum task_end end = TASK_DONE;
+    maitre_id_format (&task->provider, provider);
+    snprintf (link, sizeof link, "%s/staff/%s/calendars", site != NULL ? site : "", provider);
+    if (maitred_calendar_conflicts (run->client, &request, NULL, &found) != MAITRE_OK ||
+        !look_up (run, &task->provider, &about.provider)) {
+        end = fail (run);
+    } else if (found->total > 0 && about.provider->provider->email[0] == '\0') {
+        run_say (
+            run, "a portal's calendar has a conflict, but the business has no e-mail address; set one, then retry");
+        end = TASK_DEAD;
+    } else if (found->total > 0) {
+        about.conflicts = found;
+        take_address (&reader, about.provider->provider->email);
+        end = deliver (run, &reader, &about);
+    }
+    free (about.provider);
+    free (found);
+    return end;
+}
+
 /* ---- the kinds of task */
 
 static enum task_end tell_reservation (struct run *run, const struct maitred_task *task, enum mail_news news)
@@ -393,6 +422,8 @@ static enum task_end tell (struct run *run, const struct maitred_task *task, enu
         run->later_ms = NO_SERVER_WAIT_MS; /* for a worker that has a server */
         return TASK_LATER;
     }
+    if (news == MAIL_CONFLICTS)
+        return tell_conflicts (run, task);
     if ((news != MAIL_RECEIPT && news != MAIL_ORDER) || task->data.len < MAIL_TASK_BYTES)
         return tell_reservation (run, task, news);
     uint32_t which = (uint32_t) data[1] << 24 | (uint32_t) data[2] << 16 | (uint32_t) data[3] << 8 | data[4];

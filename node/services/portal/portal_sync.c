@@ -5,8 +5,8 @@
 #include "node/services/reserve/hold.h"
 #include "node/services/work/work.h"
 
-/* The data of the mail task, by which router/worker/calendar_mail.c recognises it. */
-#define MAIL_DATA "calendar"
+/* The data of the mail task, which is MAIL_CONFLICTS in router/worker/mail/mail.h. */
+#define MAIL_DATA "K"
 
 static void set_error (struct calendar *calendar, const char *text)
 {

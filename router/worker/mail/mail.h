@@ -35,6 +35,7 @@ enum mail_news {
     MAIL_UNANSWERED = 'u',
     MAIL_REMINDER = 'R',
     MAIL_RESET = 'P',         /* node/services/auth/auth_forgot.c makes this task */
+    MAIL_CONFLICTS = 'K',     /* to the business; node/services/portal/portal_sync.c makes this task */
     MAIL_MISSED = '!',        /* no mail, but a dead task that reports missed events */
     MAIL_NOTIFY_BOOKED = 'B', /* these four go to the business */
     MAIL_NOTIFY_REQUESTED = 'E',
@@ -44,8 +45,8 @@ enum mail_news {
 
 static inline bool mail_is_notification (enum mail_news news)
 {
-    return news == MAIL_NOTIFY_BOOKED || news == MAIL_NOTIFY_REQUESTED || news == MAIL_NOTIFY_CHANGED ||
-           news == MAIL_NOTIFY_CANCELLED;
+    return news == MAIL_CONFLICTS || news == MAIL_NOTIFY_BOOKED || news == MAIL_NOTIFY_REQUESTED ||
+           news == MAIL_NOTIFY_CHANGED || news == MAIL_NOTIFY_CANCELLED;
 }
 
 struct mail_sender {
@@ -61,9 +62,10 @@ struct mail_about {
     const char *link;          /* to the booking or order; NULL: none */
     bool secret;               /* whoever has the link is the guest */
     uint64_t now_ms;
-    const struct maitred_receipt *receipt;         /* or */
-    const struct maitred_order *order;             /* or */
-    const struct maitred_reservation *reservation; /* with the offers of its items */
+    const struct maitred_calendar_conflicts_reply *conflicts; /* or */
+    const struct maitred_receipt *receipt;                    /* or */
+    const struct maitred_order *order;                        /* or */
+    const struct maitred_reservation *reservation;            /* with the offers of its items */
     struct maitred_catalog_get_reply *offers[MAIL_ITEMS_MAX];
     struct maitred_catalog_get_reply *others[MAIL_ITEMS_MAX]; /* an item's provider; NULL: `provider` */
     size_t items_count;
@@ -184,6 +186,13 @@ enum mail_word {
     MAIL_WORD_TELEPHONE,
     MAIL_WORD_BOOKING_BUTTON,
     MAIL_WORD_ORDER_BUTTON,
+    MAIL_WORD_CONFLICTS,
+    MAIL_WORD_CONFLICT_NOT_BOOKED, /* and the other kinds of conflict, in their order */
+    MAIL_WORD_CONFLICT_NOT_MOVED,
+    MAIL_WORD_CONFLICT_NOT_CANCELLED,
+    MAIL_WORD_CONFLICT_CANCELLED_HERE,
+    MAIL_WORD_CONFLICTS_MORE, /* before a colon and a number */
+    MAIL_WORD_CONFLICTS_BUTTON,
     MAIL_WORD_RESET,
     MAIL_WORD_RESET_ACCOUNT,
     MAIL_WORD_RESET_LINK, /* @ is a number */

@@ -173,6 +173,8 @@ static void put_line (struct text *text, const struct maitred_order_line *line)
 static enum mail_word subject_of (enum mail_news news)
 {
     switch (news) {
+    case MAIL_CONFLICTS:
+        return MAIL_WORD_CONFLICTS;
     case MAIL_CHANGED:
         return MAIL_WORD_CHANGED;
     case MAIL_CANCELLED:
@@ -394,6 +396,30 @@ static void put_sale (struct text *text, const struct mail_about *about, struct 
         put_signature (text, about->provider->provider);
 }
 
+static void put_conflicts (struct text *text, const struct mail_about *about, struct mail_body *body)
+{
+    const struct maitred_calendar_conflicts_reply *all = about->conflicts;
+    for (size_t i = 0; i < all->conflicts_count; i++) {
+        const struct maitred_calendar_conflict *conflict = &all->conflicts[i];
+        unsigned kind = (unsigned) conflict->kind - MAITRED_CALENDAR_CONFLICT_KIND_NOT_BOOKED;
+        char room[256], line[sizeof room];
+        snprintf (room, sizeof room, "%s, %s%s%s", conflict->portal, conflict->offer_name,
+            conflict->unit[0] != '\0' ? " " : "", conflict->unit);
+        mail_one_line (room, line, sizeof line);
+        put (text, "  %s", line);
+        put_day_number (text, ": ", conflict->arrival);
+        put_day_number (text, " - ", conflict->departure);
+        if (kind <= MAIL_WORD_CONFLICT_CANCELLED_HERE - MAIL_WORD_CONFLICT_NOT_BOOKED)
+            put (text, "\r\n%s", word (text, MAIL_WORD_CONFLICT_NOT_BOOKED + kind));
+        put (text, "\r\n\r\n");
+    }
+    if (all->total > all->conflicts_count)
+        put (text, "%s: %llu\r\n\r\n", word (text, MAIL_WORD_CONFLICTS_MORE),
+            (unsigned long long) (all->total - all->conflicts_count));
+    if (about->link != NULL)
+        put_link (text, about, body);
+}
+
 static void put_reset (struct text *text, const struct mail_about *about, struct mail_body *body)
 {
     const char *words = word (text, MAIL_WORD_RESET_LINK), *at = strchr (words, '@');
@@ -419,6 +445,8 @@ bool mail_body_write (const struct mail_about *about, struct mail_body *body)
     body->rest_at = (size_t) ftell (text.out);
     if (resets)
         put_reset (&text, about, body);
+    else if (about->news == MAIL_CONFLICTS)
+        put_conflicts (&text, about, body);
     else
         put_sale (&text, about, body);
     return mail_stream_close (text.out, &body->text) != NULL;

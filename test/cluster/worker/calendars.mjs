@@ -8,6 +8,7 @@ import { test } from "node:test";
 import { gzipSync } from "node:zlib";
 import { admin, good } from "../gateway/door.mjs";
 import { provider, random, service, until, worker } from "./rig.mjs";
+import { mailServer } from "./smtp.mjs";
 
 const ICAL = createRequire (resolve (process.env.BIN ?? "build", "npm/package.json")) ("ical.js");
 const gateway = (process.env.MAITRE_URL ?? "").split (",")[0];
@@ -22,7 +23,9 @@ const stranger = await service ((_, response) => {
   strangerCalls++;
   response.end ();
 });
-await worker ("--calendars", portal, "--calendars", gateway, "--calendar-interval", "3600");
+const { url: smtp, mails } = await mailServer ();
+const options = ["--calendars", portal, "--calendars", gateway, "--mail", smtp, "--mail-from", "town@example.com", "--site", "https://book.example.com"];
+const running = await worker (...options);
 
 /** @param {...string[]} events each a UID, summary, arrival and departure */
 const feed = (...events) => ["BEGIN:VCALENDAR", "VERSION:2.0", ...events.flatMap (([uid, summary, from, to]) =>
@@ -156,4 +159,27 @@ test ("a booking and a staff calendar are files in which text stays text", async
   assert.match (staff.events.find ((/** @type {any} */ one) => one.uid === `${id}-0@maitred`).summary, /^Zoë \nEND:VEVENT: Cottage/);
   await api ("POST", `reservations/${id}/cancel`);
   assert.match ((await download (`/v1/reservations/${id}.ics`, admin)).text, /STATUS:CANCELLED/);
+});
+
+test ("feeds are fetched by themselves; the business is mailed about a conflict, and a portal's guest about nothing", async () => {
+  const email = `desk${random (4)}@example.com`, room = await cottage ({ email, notify: "none", language: "de" });
+  answers.set ("/busy", response => response.end (feed (["a", "Reserved", "20470601", "20470603"])));
+  await fetched (await api ("POST", "calendars", { ...room, name: "Portal", url: `${portal}/busy` }));
+  const [{ id }] = (await api ("GET", `reservations?provider=${room.provider}`)).reservations;
+  await api ("PATCH", `reservations/${id}`, { contact: { email: `guest.${email}` } });
+  await book (room.offer, "2047-07-01", "2047-07-03");
+  await running.end ();
+  answers.set ("/busy", response => response.end (feed (["a", "Reserved", "20470605", "20470607"], ["b", "Reserved", "20470702", "20470704"])));
+  await worker (...options, "--calendar-interval", "1");
+  const mail = await until (() => mails.find (one => one.to === email), "the mail about the conflict");
+  assert.equal (mail.subject, "Seaview: ein Konflikt mit einem Buchungsportal");
+  assert.match (mail.text, /Portal, Cottage: .*2\. Juli? 2047 - .*4\. Juli? 2047/);
+  assert.ok (mail.text.includes (`https://book.example.com/staff/${room.provider}/calendars`));
+  assert.deepEqual (await stays (room.provider), ["2047-06-05 2047-06-07", "2047-07-01 2047-07-03"]);
+
+  // The feed is heard in order, so every task for the portal's guest exists once this later mail has come.
+  await api ("POST", "reservations", { mode: "book", items: [{ offer: room.offer, from: "2047-08-01" }], contact: { email: `last.${email}` } });
+  await until (() => mails.some (one => one.to === `last.${email}`), "the mail about a later booking");
+  await until (async () => (await api ("GET", `tasks?provider=${room.provider}`)).tasks.length === 0, "the end of all tasks");
+  assert.deepEqual (mails.map (one => one.to).filter (to => to.endsWith (email)).sort (), [email, `last.${email}`]);
 });
