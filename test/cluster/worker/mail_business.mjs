@@ -129,7 +129,8 @@ test ("a forgotten password is reset by a link that works once", async () => {
   await ask ("auth.Register", { login, password }, "");
   const token = (await ask ("auth.Login", { login, password }, "")).access_token;
   await ask ("auth.SetProfile", { login, profile: { email, language: "fr" } }, token);
-  assert.deepEqual (await ask ("auth.ForgotPassword", { login }, ""), await ask ("auth.ForgotPassword", { login: "nobody at all" }, ""));
+  const forgot = async (/** @type {string} */ name) => ({ ...await ask ("auth.ForgotPassword", { login: name }, ""), request_id: "" });
+  assert.deepEqual (await forgot (login), await forgot ("nobody at all"));
   const link = new URL ((await mail (email, "mot de passe")).links[0]), [name, code] = link.hash.slice (1).split ("/");
   assert.deepEqual ([link.origin + link.pathname, decodeURIComponent (name)], [`${site}/reset`, login]);
   await ask ("auth.Login", { login, password }, "");
