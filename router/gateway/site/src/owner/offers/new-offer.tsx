@@ -107,12 +107,7 @@ export function NewOffer({ like, prepare, onAdded }: Props) {
           <SelectField label="Booked by the" options={periods} {...bind("period")} />
         )}
         {!isTable && (
-          <MoneyField
-            label={`Price per ${periodNoun(timing)}`}
-            required
-            currency={currency}
-            {...bind("price_minor")}
-          />
+          <MoneyField label={`Price per ${periodNoun(timing)}`} required currency={currency} {...bind("price_minor")} />
         )}
         {!like && <CurrencyField {...bind("currency")} />}
         {!isTable && <VatField {...bind("tax_rate")} />}

@@ -55,7 +55,17 @@ function NewDish() {
       "post",
       "/v1/offers",
       {},
-      { provider, kind: "dish", capacity: UNLIMITED, name, price_minor, currency, tax_rate, dish, policy: { guests: true } },
+      {
+        provider,
+        kind: "dish",
+        capacity: UNLIMITED,
+        name,
+        price_minor,
+        currency,
+        tax_rate,
+        dish,
+        policy: { guests: true },
+      },
     );
     change({ name: "", price_minor: undefined, allergens: undefined, added: draft.added + 1 });
   };

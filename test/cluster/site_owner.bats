@@ -1,0 +1,23 @@
+#!/usr/bin/env bats
+# The pages of owners, administrators and accounts in a real browser, with a worker. The tests are in site/.
+load helpers
+
+setup_file() {
+  "$ROOT/scripts/site" --bin "$BIN" && npm_tools "$BIN" || return 1
+  cluster_new 3 --gateway --demo-cards || return 1
+  eval "$(cluster env)"
+  export MAITRE_URL BIN ROOT
+}
+teardown_file() { cluster_end; }
+setup() { cluster up --gateway 3>&-; } # a failed test may have left a node or the gateway dead
+teardown() { show_logs; }
+
+browse() { node --test-reporter=tap "$BATS_TEST_DIRNAME/site/$1.mjs" 3>&-; }
+
+@test "owners open a business, set it up and frame its booking form" { browse owner; }
+
+# bats test_tags=long
+@test "owners edit their settings" { browse owner_settings; }
+
+# bats test_tags=long
+@test "administrators manage accounts and the cluster, and users their own account" { browse owner_accounts; }
