@@ -219,8 +219,8 @@ task ("G10: book a court by the hour, and request a hall in half hours", async (
 
   await page.goto (`${club.path}?from=${inDays (5)}`);
   await court.getByRole ("button", { name: "19:00 Taken" }).waitFor ();
-  assert.equal (await court.getByRole ("button", { name: /^0?7:00/ }).count (), 0);
   await press (card (page, "Hall"), "10:30");
+  assert.equal (await card (page, "Hall").getByRole ("button", { name: /^0?7:00/ }).count (), 0); // before it opens
   await press (card (page, "Hall"), "Select");
   await checkPage (page, "guest-business-hours");
   await follow (page, "Continue");
