@@ -2,7 +2,6 @@
 import { read } from "@/api/client";
 import { useQuery } from "@/api/query";
 import { formatTime, localZone } from "@/lib/dates";
-import { capitalised } from "@/owner/parts/words";
 import { Loaded } from "@/ui/page";
 import { AdminPage } from "./frame";
 import { LiveBookings } from "./live-bookings";
@@ -27,7 +26,7 @@ function Content() {
             title="Health"
             value={status.data.healthy ? "Healthy" : "Needs attention"}
             bad={!status.data.healthy}
-            detail={capitalised(status.data.survives ?? "")}
+            detail={`It survives ${status.data.survives}.`}
           />
         )}
         <Loaded query={activity}>
