@@ -164,8 +164,8 @@ void shard_readers_wake (struct shard *self)
 void shard_readers_expire (struct shard *self)
 {
     struct shard_readers *readers = &self->readers;
-    if (self->now_ms <
-        readers->until_ms) /* also without readers: a deadline left in the past would keep the node busy */
+    /* Also without readers: a deadline that is left in the past would keep the node from ever sleeping. */
+    if (self->now_ms < readers->until_ms)
         return;
     readers->until_ms = UINT64_MAX;
     uint32_t left = readers->count;
