@@ -1,3 +1,6 @@
-import type { Route } from "@/app/routing";
+import { route, type Route } from "@/app/routing";
 
-export const helpRoutes: Route[] = [];
+export const helpRoutes: Route[] = [
+  route("/help", () => import("./contents")),
+  route("/help/:name", () => import("./topic-page")),
+];
