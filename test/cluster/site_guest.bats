@@ -19,3 +19,5 @@ browse() { node --test-reporter=tap "$BATS_TEST_DIRNAME/site/$1.mjs" 3>&-; }
 
 # bats test_tags=long
 @test "guests pay, change their bookings, print receipts and write to the business" { browse guest_managing; }
+
+@test "a card payment, its refund and a dispute reach both sets of books" { browse cards; }
