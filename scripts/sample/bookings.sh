@@ -42,10 +42,10 @@ for at in -3 -2 -1 0 1 2; do
 done
 for at in 0 1 2 3; do
   next_guest
-  step reserve create "$court:$(($(date -d "$(day "$at") 18:00" +%s) / 3600)):1" "${contact[@]}"
+  step reserve create "$court:$(($(date -d "$(day "$at") 18:00" +%s) / 1800)):2" "${contact[@]}"
 done
 next_guest
-step reserve create "$great_hall:$(($(date -d "$(day 1) 14:00" +%s) / 3600)):4" "${contact[@]}"
+step reserve create "$great_hall:$(($(date -d "$(day 1) 14:00" +%s) / 1800)):8" "${contact[@]}"
 
 for events in "accept prepare ready collect" "accept prepare ready collect" "accept prepare ready" "accept prepare" accept; do
   next_guest

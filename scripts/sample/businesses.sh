@@ -4,7 +4,8 @@
 from=$(day -21) to=$(day 400)
 hour=$(($(date -u -d "$from" +%s) / 3600))
 nights=(--bucket-kind night --first-bucket "$from" --last-bucket "$to")
-hours=(--bucket-kind hour --first-bucket "$hour" --last-bucket $((hour + 10100)))
+# Opening hours bind timed slots, but not offers that are sold by the hour.
+slots=(--slot-minutes 30 --first-bucket $((hour * 2)) --last-bucket $(((hour + 10100) * 2)))
 
 photo() { step photo add "$1" "$sample/pictures/$2.webp" --caption "$3"; }
 offer() { run id catalog put-offer "$@" --currency GBP; }
@@ -49,11 +50,11 @@ band=$(provider harbour-quartet band "A piano, drums and a double bass on a stag
   hall=$(provider corn-exchange hall "Rows of chairs under arched windows" conference_hall "Corn Exchange" \
     --owner "$hotelier" --description "A hall for 120 people, by the hour." --address "Market Square, Saltmouth" \
     --telephone "+44 1632 960102" --times "mon tue wed thu fri sat sun 08:00-23:00") &&
-  great_hall=$(offer "$hall" hall "Great hall" --price-minor 4500 --capacity 1 "${hours[@]}") &&
+  great_hall=$(offer "$hall" hall "Great hall" --price-minor 2250 --capacity 1 "${slots[@]}" --least-buckets 2) &&
   club=$(provider riverside-courts court "An indoor tennis court" sports_club "Riverside Courts" --owner "$hotelier" \
     --description "Tennis and badminton, indoors." --address "Mill Lane, Saltmouth" --telephone "+44 1632 960103" \
     --times "mon tue wed thu fri sat sun 07:00-22:00") &&
-  court=$(offer "$club" sport "Tennis court" --price-minor 1800 --capacity 3 "${hours[@]}" --guests) || exit 1
+  court=$(offer "$club" sport "Tennis court" --price-minor 900 --capacity 3 "${slots[@]}" --least-buckets 2 --guests) || exit 1
 step units add "$court" A B C
 
 # It has no opening hours, so that visitors can order at any time of day.
@@ -62,8 +63,7 @@ kitchen=$(provider copper-pot restaurant "Two laid tables under copper lamps" re
   --telephone "+44 1632 960104" --sections Starters,Mains,Sides,Desserts,Drinks --turn-times 2:90,4:120,8:150) || exit 1
 step catalog add-members "$kitchen" courier:courier
 for seats in 2 4 8; do
-  id=$(offer "$kitchen" table "Table for $seats" --people "$seats" --capacity 3 --price-minor 0 --slot-minutes 30 --guests \
-    --first-bucket $((hour * 2)) --last-bucket $(((hour + 10100) * 2))) || exit 1
+  id=$(offer "$kitchen" table "Table for $seats" --people "$seats" --capacity 3 --price-minor 0 "${slots[@]}" --guests) || exit 1
   step units add "$id" "${seats}1-${seats}3"
 done
 step tables combine "$kitchen" 21 22
