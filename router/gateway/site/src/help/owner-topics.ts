@@ -84,7 +84,10 @@ export const ownerTopics: Topic[] = [
         "ADR (average daily rate) is the room revenue divided by the nights sold. RevPAR is the room revenue divided by the nights available. Revenue counts on the night that is slept, without VAT and extras.",
         "Takings are the money that you received or refunded on each day, by payment method and VAT rate.",
       ],
-      ["Exporting", "*Export CSV* saves a report for a spreadsheet. *Export lists* does the same for bookings and other lists."],
+      [
+        "Exporting",
+        "*Export CSV* saves a report for a spreadsheet. *Export lists* does the same for bookings and other lists.",
+      ],
     ],
   },
 ];

@@ -21,7 +21,10 @@ export const staffTopics: Topic[] = [
         "Taking a booking",
         "Choose *New booking*, or press N. Enter the name, the dates and the room type. You can agree a price that differs from the usual one, or hold the room while the guest decides.",
       ],
-      ["Finding a guest", "*Find a guest* is on every page. Type a part of the name, the telephone number or the reference."],
+      [
+        "Finding a guest",
+        "*Find a guest* is on every page. Type a part of the name, the telephone number or the reference.",
+      ],
       [
         "Requests and no-shows",
         "A request keeps its room until you approve or decline it, or until it expires. If a guest does not come, mark the booking as a no-show. You see what the guest owes before you confirm.",
