@@ -10,6 +10,7 @@
 /* What one night, party, line or receipt adds to a report. */
 struct fact {
     uint64_t day, way, tax_rate;
+    bool terminal;
     struct id offer;
     struct bytes currency;
     int64_t amounts[MEASURES];
@@ -173,8 +174,10 @@ static void note_receipt (struct checking *checking, const void *record)
     const struct receipt *receipt = record;
     if (!id_equal (&receipt->provider, &checking->provider->provider))
         return;
-    struct fact rest = {
-        .day = local_day (checking, receipt->at_ms / 1000), .way = receipt->way, .currency = receipt->currency};
+    struct fact rest = {.day = local_day (checking, receipt->at_ms / 1000),
+        .way = receipt->way,
+        .terminal = receipt->terminal,
+        .currency = receipt->currency};
     size_t measure = receipt->refund && !receipt->correction;
     int64_t sign = receipt->refund && receipt->correction ? -1 : 1;
     rest.amounts[measure] = sign * (int64_t) receipt->amount_minor;
@@ -244,7 +247,8 @@ static bool belongs (const struct codec_type *type, void *row, const struct fact
                    *tax_rate = field_of (type, row, "tax_rate");
     const struct id *offer = field_of (type, row, "offer");
     const struct bytes *currency = field_of (type, row, "currency");
-    return (day == NULL || *day == fact->day) && (way == NULL || *way == fact->way) &&
+    bool terminal = field_of (type, row, "terminal") != NULL;
+    return (day == NULL || *day == fact->day) && (way == NULL || (*way == fact->way && terminal == fact->terminal)) &&
            (tax_rate == NULL || *tax_rate == fact->tax_rate) && (offer == NULL || id_equal (offer, &fact->offer)) &&
            (currency == NULL || bytes_equal (*currency, fact->currency));
 }

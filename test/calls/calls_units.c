@@ -292,7 +292,8 @@ static size_t count_unassigned (const struct unit_booking *booking, const struct
     for (size_t i = 0; booking != NULL && i < booking->stays_count; i++) {
         const struct unit_stay *stay = &booking->stays[i];
         const struct unit_place *place = &stay->places[stay->places_count - 1];
-        count += place->numbers_count == 0 && id_equal (&place->offer, offer);
+        /* A no-show at a table occupies no slot. It needs a table again only if the party still comes. */
+        count += stay->begin < stay->end && place->numbers_count == 0 && id_equal (&place->offer, offer);
     }
     return count;
 }
