@@ -18,10 +18,6 @@ mjs() { node --test --test-reporter=tap "$BATS_TEST_DIRNAME/gateway/$1.mjs" 3>&-
   mjs routes
 }
 
-@test "imports: rights, questions, bad files, and other requests meanwhile" {
-  mjs imports
-}
-
 @test "conventions: updates, whole objects, expand, paging, filters, errors" {
   mjs conventions
 }
@@ -48,6 +44,11 @@ mjs() { node --test --test-reporter=tap "$BATS_TEST_DIRNAME/gateway/$1.mjs" 3>&-
 
 @test "every example of openapi.json does what it says" {
   mjs examples
+}
+
+# After the examples, which count the rooms that a search finds.
+@test "imports: rights, questions, bad files, and other requests meanwhile" {
+  mjs imports
 }
 
 @test "as a server: keys, cookies, other sites, sizes, slow clients, files" {
