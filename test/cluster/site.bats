@@ -29,6 +29,7 @@ browse() { node --test-reporter=tap "$BATS_TEST_DIRNAME/site/$1.mjs" 3>&-; }
 
 @test "an owner imports spreadsheets" { browse import; }
 
+# bats test_tags=long
 @test "O5: calendars of portals" { browse calendars; }
 
 @test "the manual's search page shows totals for a stay" {

@@ -220,8 +220,8 @@ static json_t *webhook_body (void)
     json_object_set_new (type, "pattern", json_string ("^[a-z]+\\.[a-z_]+$"));
     return json_pack ("{s:s, s:{s:o, s:o, s:o, s:o}, s:[s, s, s, s]}", "type", "object", "properties", "type", type,
         "at_ms", described ("integer", "The time of the change, in milliseconds since 1970."), "seq",
-        described ("integer", "The number of the event in its shard; 0 if it makes up for missed events."), "data", data, "required", "type", "at_ms",
-        "seq", "data");
+        described ("integer", "The number of the event in its shard; 0 if it makes up for missed events."), "data",
+        data, "required", "type", "at_ms", "seq", "data");
 }
 
 static json_t *webhook (void)

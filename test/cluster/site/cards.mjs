@@ -9,10 +9,10 @@ import { bookingId, business, checkOut, offer, press, see } from "./guest_town.m
 const baseURL = url.replace ("127.0.0.1", "localhost");
 const appears = (page, text) => page.getByText (text).first ().waitFor ({ timeout: 3 * patience });
 
-async function read_stripe (origin, path) {
+async function readStripe (page, origin, path) {
   const key = readFileSync (`${process.env.CLUSTER}/demo-cards.key`, "utf8").trim ();
   const headers = { authorization: `Bearer ${key}`, "stripe-version": API_VERSION };
-  return (await fetch (`${origin}/v1/${path}`, { headers })).json ();
+  return (await page.request.get (`${origin}/v1/${path}`, { headers })).json ();
 }
 
 /** Books with a deposit, and opens the payment page. */
@@ -48,7 +48,7 @@ task ("G5, H7: a guest pays a deposit by card, the desk refunds a part, and both
   await press (desk, "Refund £10.01");
   await appears (desk, "£10.01 refunded");
 
-  const session = await read_stripe (origin, `checkout/sessions/${pathname.split ("/").at (-1)}?expand[]=payment_intent.latest_charge`);
+  const session = await readStripe (page, origin, `checkout/sessions/${pathname.split ("/").at (-1)}?expand[]=payment_intent.latest_charge`);
   assert.equal (session.success_url, `${baseURL}/bookings/${id}`, "Stripe does not get the guest's key");
   const { amount_captured, amount_refunded } = session.payment_intent.latest_charge;
   assert.deepEqual ([amount_captured, amount_refunded], [6000, 1001]);
