@@ -49,3 +49,20 @@ task ("amounts follow ISO 4217, and a typed amount is read rightly or not at all
   assert.match (await run ('money (1500000, "HUF")'), /^HUF\s15,000\.00$/);
   assert.match (await run ('money (1500, "ISK")'), /^ISK\s1,500$/);
 }, { sample: true });
+
+task ("a write whose answer is lost and whose retry is rate-limited keeps its idempotency key", async () => {
+  const { login } = await account (), page = await visit ("/login"), keys = [];
+  await page.route ("**/v1/session", route => {
+    if (route.request ().method () !== "POST") return route.continue ();
+    keys.push (route.request ().headers ()["idempotency-key"]);
+    if (keys.length === 1) return route.abort ();
+    return keys.length === 2 ? route.fulfill ({ status: 429, json: { status: 429, reason: "ADDRESS_RATE", detail: "" } }) : route.continue ();
+  });
+  await page.getByLabel ("Login").fill (login);
+  await page.getByLabel ("Password").fill (password);
+  await page.getByRole ("button", { name: "Log in" }).click ();
+  await page.getByText ("it will not be done twice").waitFor ();
+  await page.getByRole ("button", { name: "Log in" }).click ();
+  await page.getByRole ("button", { name: "Log out" }).waitFor ();
+  assert.deepEqual (keys, [keys[0], keys[0], keys[0]]);
+});

@@ -70,14 +70,29 @@ const isTransient = (error: unknown) =>
     error.problem.reason === "STILL_RUNNING" ||
     [0, 502, 503, 504].includes(error.problem.status));
 
+/** A refusal that comes before the idempotency key is looked up says nothing about an earlier attempt. */
+const isBeforeLookup = (error: unknown) =>
+  error instanceof Refusal &&
+  (error.problem.status === 401 ||
+    error.problem.retry_after_ms !== undefined ||
+    isRefusal(error, "ADDRESS_RATE", "TOKEN_RATE"));
+
 /** A node or a gateway that dies during a request costs a moment, not an error. */
-async function persist(url: string, init: RequestInit, options: Options, patienceMs: number): Promise<Blob> {
+async function persist(
+  url: string,
+  init: RequestInit,
+  options: Options,
+  patienceMs: number,
+  onLost = () => {},
+): Promise<Blob> {
   const until = Date.now() + patienceMs;
   for (let waitMs = 200; ; waitMs = Math.min(waitMs * 2, 2000)) {
     try {
       return await attempt(url, init, options);
     } catch (error) {
-      if (!isTransient(error) || Date.now() > until) throw error;
+      if (!isTransient(error)) throw error;
+      onLost();
+      if (Date.now() > until) throw error;
     }
     await pause(waitMs);
   }
@@ -154,17 +169,18 @@ export async function write<V extends Exclude<Verb, "get">, P extends Path<V>>(
   const request = `${verb} ${url} ${isFile ? randomKey() : String(init.body)}`;
   const key = undecided.get(request) ?? randomKey();
   init.headers.set("Idempotency-Key", key);
-  undecided.delete(request);
+  const onLost = () => void undecided.set(request, key);
   try {
     const timeoutMs = options.timeoutMs ?? (isFile ? 180_000 : undefined);
-    const result = await parse(await persist(url, init, { ...options, timeoutMs }, WRITE_PATIENCE_MS));
+    const result = await parse(await persist(url, init, { ...options, timeoutMs }, WRITE_PATIENCE_MS, onLost));
+    undecided.delete(request);
     const { cursor } = result as { cursor?: string };
     if (cursor) cursors = [...cursors, cursor].slice(-16);
     return result as Result<V, P>;
   } catch (error) {
-    if (!isTransient(error)) throw error;
-    undecided.set(request, key);
-    throw offline("OUTCOME_UNKNOWN");
+    if (isTransient(error) || (undecided.has(request) && isBeforeLookup(error))) throw offline("OUTCOME_UNKNOWN");
+    undecided.delete(request);
+    throw error;
   } finally {
     apiEvents.dispatchEvent(new Event("change")); // a refusal often means that the page was out of date
   }
