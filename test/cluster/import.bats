@@ -132,3 +132,28 @@ plan() {
   matches '*does not agree with the arrival*' "$(plan reserve 'Offer,From,To,Nights\nDouble,2047-04-03,2047-04-05,3\n')"
   matches '*must be in EUR*' "$(plan reserve 'Offer,From,Nights,Total\nDouble,2047-04-03,3,£200\n')"
 }
+
+@test "rows with one reference share neither amounts nor guests, and a reference of another booking is listed" {
+  business hotel
+  printf 'name,price,rooms,from\nDouble,€90,3,2047-01-01\n' >rooms.csv
+  maitre catalog import rooms.csv --yes >/dev/null
+  local top='Ref,Guest,Offer,Arrival,Nights,Total,Paid\n' ann='A1,Ann,Double,2047-05-01,2'
+  matches '*Total: "510" is repeated for one reference*' "$(plan reserve "$top$ann,510,\n$ann,510,\n")"
+  matches '*Paid: "200" is repeated*' "$(plan reserve "$top$ann,250,200\nA1,Ann,Double,2047-05-03,2,260,200\n")"
+  same 'Double: Ann, 1 May 2047, 4 nights, EUR 510.00' "$(plan reserve "$top$ann,250,\nA1,Ann,Double,2047-05-03,2,260,\n")"
+  matches '*Ann, 1 May 2047, 2 nights*Ben, 3 May 2047, 2 nights*' "$(plan reserve "$top$ann,250,\nA1,Ben,Double,2047-05-03,2,260,\n")"
+  printf '%b' "$top$ann,250,\n" >first.csv
+  maitre reserve import first.csv --yes >/dev/null
+  matches 'Cara: its reference belongs to a booking of another guest*' "$(plan reserve "${top}A1,Cara,Double,2047-05-01,2,250,100\n")"
+  matches 'Cara: its reference is booked here with other dates*' "$(plan reserve "${top}A1,Cara,Double,2047-09-01,2,250,\n")"
+  maitre reserve cancel Ann >/dev/null
+  matches 'Ann: its reference belongs to*' "$(plan reserve "${top}A1,Ann,Double,2047-05-01,3,250,\n")"
+}
+
+@test "the preview lists a stay that begins before its quota" {
+  business hotel
+  local terms=(--price 'EUR 90.00' --bucket-kind night --capacity 2 --first-bucket "$(day -1)" --last-bucket "$(day +30)")
+  maitre catalog put-offer "$MAITRE_PROVIDER" quota Wing "${terms[@]}" >/dev/null
+  maitre catalog put-offer "$MAITRE_PROVIDER" room Double "${terms[@]}" --quota "$MAITRE_PROVIDER/Wing" >/dev/null
+  matches 'Ann: Wing is on sale only from*' "$(plan reserve "Guest,Offer,Arrival,Nights\nAnn,Double,$(day -3),6\n")"
+}

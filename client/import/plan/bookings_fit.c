@@ -46,8 +46,9 @@ static void take_quote (void *user, size_t index, const struct maitre_reply *rep
     struct booking *booking = &fitting->bookings[index];
     if (strcmp (reply->reason, "EXISTS") == 0) { /* it was moved to earlier dates than the list covered */
         booking->is_there = true;
-        booking->creates = booking->assigns = booking->pays = booking->checks_in = booking->checks_out = false;
-        report_add (job, "notes", booking->row, "These bookings are here with other dates, which stay.");
+        bookings_refuse (job, booking,
+            "its reference is booked here with other dates; move it at the desk, or if it is new, give it another "
+            "reference");
     } else if (reply->status != MAITRE_OK) {
         if (!bookings_needs_earlier_start (booking) || strcmp (reply->reason, "SOLD_OUT") != 0)
             booking->refusal = pool_format (&job->pool, "%s", reply->message);
@@ -115,6 +116,20 @@ static uint64_t walk (struct fitting *fitting, const struct offer *offer, const 
     return UINT64_MAX;
 }
 
+/* False after refusing the booking. */
+static bool is_in_range (struct job *job, struct booking *booking, const struct offer *offer, bool may_start_earlier)
+{
+    const struct reserve_item *item = &booking->item;
+    if ((item->first >= offer->first_bucket || may_start_earlier) &&
+        item->first + item->count - 1 <= offer->last_bucket)
+        return true;
+    bookings_refuse (job, booking,
+        pool_format (&job->pool, "%.*s is on sale only from %s to %s; change its dates first", (int) offer->name.len,
+            (const char *) offer->name.data, bookings_show_bucket (job, booking, offer->first_bucket),
+            bookings_show_bucket (job, booking, offer->last_bucket)));
+    return false;
+}
+
 static void count_booking (struct fitting *fitting, struct booking *booking)
 {
     struct job *job = fitting->job;
@@ -122,14 +137,9 @@ static void count_booking (struct fitting *fitting, struct booking *booking)
     const struct offer *quota = offer->has_quota ? business_offer_by_id (booking->business, &offer->quota) : NULL;
     const struct reserve_item *item = &booking->item;
     const char *name = pool_copy (&job->pool, offer->name.data, offer->name.len);
-    if ((item->first < offer->first_bucket && !bookings_needs_earlier_start (booking)) ||
-        item->first + item->count - 1 > offer->last_bucket) {
-        bookings_refuse (job, booking,
-            pool_format (&job->pool, "%s is on sale only from %s to %s; change its dates first", name,
-                bookings_show_bucket (job, booking, offer->first_bucket),
-                bookings_show_bucket (job, booking, offer->last_bucket)));
+    if (!is_in_range (job, booking, offer, bookings_needs_earlier_start (booking)) ||
+        (quota != NULL && !is_in_range (job, booking, quota, false)))
         return;
-    }
     uint64_t full = walk (fitting, offer, item, false);
     full = full != UINT64_MAX ? full : walk (fitting, quota, item, false);
     if (full != UINT64_MAX) {

@@ -16,8 +16,9 @@ struct bookings_matching {
     struct job *job;
     struct booking *bookings;
     size_t count;
-    json_t *by_id;  /* the rows by their ids, and by references that are ids of this cluster */
-    json_t *others; /* how many bookings that no row has claimed there are for each guest, offer and dates */
+    json_t *by_id;   /* the rows by their ids, and by references that are ids of this cluster */
+    json_t *others;  /* how many bookings that no row has claimed there are for each guest, offer and dates */
+    json_t *portals; /* the offers and dates of such bookings that came from a portal's calendar */
     struct claim *claims;
     size_t claims_count;
 };
@@ -43,21 +44,33 @@ static void set_steps (struct booking *booking, const struct reservation *there)
     booking->checks_out = booking->stage == RESERVE_STAGE_COMPLETED && (untouched || only_checked_in);
 }
 
+/* Two systems may use one reference, and anybody may have booked under the id that follows from it. */
+static bool is_foreign (struct job *job, const struct booking *booking, const struct reservation *there)
+{
+    const char *name = pool_copy (&job->pool, there->contact.name.data, there->contact.name.len);
+    return !there->imported || (name[0] != '\0' && booking->guest[0] != '\0' &&
+                                   strcmp (map_key (job, name), map_key (job, booking->guest)) != 0);
+}
+
 static void compare (struct job *job, struct booking *booking, const struct reservation *there)
 {
     const struct reserve_item *item = there->items_count == 1 ? there->items : NULL;
     bool is_live = there->state == RESERVE_STATE_CONFIRMED;
+    bool foreign = is_foreign (job, booking, there);
+    bool same_stay = item != NULL && id_equal (&item->offer, &booking->item.offer) &&
+                     item->first == booking->item.first && item->count == booking->item.count;
     booking->is_there = true;
     if (booking->stage == RESERVE_STAGE_CANCELLED) {
-        if (is_live && there->stage != RESERVE_STAGE_NO_SHOW)
+        if (is_live && !foreign && there->stage != RESERVE_STAGE_NO_SHOW)
             bookings_refuse (
                 job, booking, "the file says that it is cancelled, but it is booked here; cancel it at the desk");
+    } else if (foreign || (!is_live && !same_stay)) {
+        bookings_refuse (job, booking,
+            "its reference belongs to a booking of another guest or stay here; if it is new, give it another "
+            "reference");
     } else if (!is_live) {
         report_add (job, "notes", booking->row, "These bookings have been cancelled here, and stay cancelled.");
-    } else if (!there->imported) {
-        return;
-    } else if (item == NULL || !id_equal (&item->offer, &booking->item.offer) || item->first != booking->item.first ||
-               item->count != booking->item.count) {
+    } else if (!same_stay) {
         bookings_refuse (job, booking,
             "its reference is booked here with other dates or another offer, which stay; move it at the desk");
     } else {
@@ -92,6 +105,8 @@ static void take_reservation (
     }
     if (there->state != RESERVE_STATE_CONFIRMED)
         return;
+    if (there->has_calendar && rows == NULL && there->items_count == 1)
+        map_set (matching->portals, stay_key (job, there->items, ""), 0);
     for (size_t i = 0; i < there->items_count && rows == NULL && there->contact.name.len > 0; i++) {
         const char *key =
             stay_key (job, &there->items[i], pool_copy (&job->pool, there->contact.name.data, there->contact.name.len));
@@ -185,7 +200,7 @@ static void index_row (struct bookings_matching *matching, const char *key, size
 struct bookings_matching *bookings_match (struct job *job, struct booking *bookings, size_t count)
 {
     struct bookings_matching *matching = pool_alloc (&job->pool, sizeof *matching);
-    *matching = (struct bookings_matching){job, bookings, count, map_new (job), map_new (job), NULL, 0};
+    *matching = (struct bookings_matching){job, bookings, count, map_new (job), map_new (job), map_new (job), NULL, 0};
     for (size_t i = 0; i < count; i++) {
         char digits[ID_TEXT_LEN + 1];
         id_format (&bookings[i].id, digits);
@@ -208,6 +223,10 @@ struct bookings_matching *bookings_match (struct job *job, struct booking *booki
                 "These guests are booked here for the same dates already, and are not booked again.");
         } else {
             set_steps (booking, NULL);
+            if (map_get (matching->portals, stay_key (job, &booking->item, "")) != SIZE_MAX)
+                report_add (job, "notes", booking->row,
+                    "A portal's calendar has booked the same offer and dates. If these are the same stays, remove the "
+                    "rows, or they are booked twice.");
         }
     }
     return matching;

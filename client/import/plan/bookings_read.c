@@ -286,6 +286,34 @@ static bool read_money (struct job *job, struct booking *booking)
     return read_paid (job, booking);
 }
 
+static bool is_new_amount (
+    struct job *job, const struct booking *booking, json_t *seen, enum meaning meaning, uint64_t minor)
+{
+    char provider[ID_TEXT_LEN + 1];
+    if (minor == 0 || !columns_is_amount (cell_of (job, booking->row, meaning)))
+        return true;
+    id_format (&booking->business->id, provider);
+    const char *key = pool_format (
+        &job->pool, "%s %d %llu %s", provider, (int) meaning, (unsigned long long) minor, booking->reference);
+    bool is_new = map_get (seen, key) == SIZE_MAX;
+    map_set (seen, key, 0);
+    return is_new || cell_refuse (job, booking->row, meaning,
+                         "is repeated for one reference, and may be for the whole booking; give each row its share and "
+                         "a reference of its own");
+}
+
+/* Some systems repeat the amounts of a booking in each of its rows. Our own export, whose references are ids, does not. */
+static bool has_own_amounts (struct job *job, const struct booking *booking, json_t *seen)
+{
+    struct id id;
+    if (booking->reference[0] == '\0' || id_parse (bytes_text (booking->reference), &id) == STATUS_OK)
+        return true;
+    return is_new_amount (job, booking, seen, MEANING_TOTAL, booking->total_minor) &&
+           (says (job, booking, MEANING_PAID)
+                   ? is_new_amount (job, booking, seen, MEANING_PAID, booking->paid_minor)
+                   : is_new_amount (job, booking, seen, MEANING_BALANCE, booking->total_minor - booking->paid_minor));
+}
+
 /* ---- all of it */
 
 struct id bookings_derive_id (const struct business *business, const char *name)
@@ -340,6 +368,8 @@ static bool read_stay (struct job *job, struct booking *booking)
 static bool continues (const struct booking *above, const struct booking *booking)
 {
     return booking->reference[0] != '\0' && strcmp (above->reference, booking->reference) == 0 &&
+           (booking->guest[0] == '\0' || strcmp (above->guest, booking->guest) == 0) &&
+           (!booking->item.has_people || above->item.people == booking->item.people) &&
            above->offer == booking->offer && above->unit == booking->unit && above->stage == booking->stage &&
            above->item.quantity == booking->item.quantity && above->has_total == booking->has_total &&
            above->item.first + above->item.count == booking->item.first &&
@@ -349,7 +379,7 @@ static bool continues (const struct booking *above, const struct booking *bookin
 
 size_t bookings_read (struct job *job, struct booking **bookings)
 {
-    json_t *seen = map_new (job);
+    json_t *seen = map_new (job), *amounts = map_new (job);
     size_t count = 0;
     *bookings = pool_alloc (&job->pool, job->rows_count * sizeof **bookings);
     for (size_t i = 0; i < job->rows_count && job_goes_on (job); i++) {
@@ -362,7 +392,8 @@ size_t bookings_read (struct job *job, struct booking **bookings)
             continue;
         }
         bool fine = booking.stage == RESERVE_STAGE_CANCELLED ||
-                    (read_party (job, &booking) && read_contact (job, &booking) && read_money (job, &booking));
+                    (read_party (job, &booking) && read_contact (job, &booking) && read_money (job, &booking) &&
+                        has_own_amounts (job, &booking, amounts));
         if (fine && above != NULL && continues (above, &booking)) {
             above->item.count += booking.item.count;
             above->total_minor += booking.total_minor;
