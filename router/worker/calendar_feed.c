@@ -19,11 +19,14 @@ enum property { UID, SUMMARY, DESCRIPTION, STATUS, DTSTART, DTEND, DURATION, RRU
 static const char *const property_names[PROPERTIES] = {
     "UID", "SUMMARY", "DESCRIPTION", "STATUS", "DTSTART", "DTEND", "DURATION", "RRULE", "RDATE"};
 
+static const char repeats[] = "repeats, which is not supported";
+
 /* The lines of one event, each property at most once. */
 struct source {
     char text[PROPERTIES * (LINE_SIZE + 2) + 64];
     size_t len;
     bool has[PROPERTIES];
+    char until[9]; /* the date in the UNTIL of its RRULE, or empty */
 };
 
 /* ---- texts */
@@ -110,7 +113,7 @@ static const char *read_period (icalcomponent *event, const struct source *sourc
         return "has no valid end";
     if (period[1].local_s / DAY_S > LAST_DAY)
         return "has no valid end";
-    return source->has[RRULE] || source->has[RDATE] ? "repeats, which is not supported" : NULL;
+    return source->has[RRULE] || source->has[RDATE] ? repeats : NULL;
 }
 
 static void note_problem (struct calendar_feed *feed, icalcomponent *event, const char *problem)
@@ -137,6 +140,16 @@ static void add_event (struct calendar_feed *feed, icalcomponent *event, const s
         .end_ms = period[1].utc ? (uint64_t) period[1].local_s * 1000 : 0};
 }
 
+/* Whether the last repetition of an event has ended before that day. */
+static bool has_stopped_repeating (const struct source *source, const struct moment period[2], uint32_t first_day)
+{
+    struct moment until;
+    int64_t length_s = period[1].local_s - period[0].local_s, limit_s = ((int64_t) first_day - 1) * DAY_S;
+    return source->has[RRULE] && !source->has[RDATE] && strspn (source->until, "0123456789") == 8 &&
+           read_moment (icaltime_from_string (source->until), &until) && period[1].local_s < limit_s &&
+           until.local_s + length_s < limit_s;
+}
+
 static void read_event (struct calendar_feed *feed, struct source *source, uint32_t first_day)
 {
     struct moment period[2] = {{0}};
@@ -145,7 +158,8 @@ static void read_event (struct calendar_feed *feed, struct source *source, uint3
     const char *problem = event != NULL ? read_period (event, source, period) : "cannot be read";
     int64_t arrival = period[0].local_s / DAY_S, departure = period[1].local_s / DAY_S;
     if ((event != NULL && icalcomponent_get_status (event) == ICAL_STATUS_CANCELLED) ||
-        (problem == NULL && arrival < first_day && departure < first_day))
+        (problem == NULL && arrival < first_day && departure < first_day) ||
+        (problem == repeats && has_stopped_repeating (source, period, first_day)))
         feed->skipped++;
     else if (problem != NULL || departure < arrival)
         note_problem (feed, event, problem != NULL ? problem : "ends before it starts");
@@ -186,6 +200,10 @@ static void keep_line (struct source *source, const char *line)
             strncasecmp (line, property_names[i], name_len) != 0)
             continue;
         source->has[i] = true;
+        if (i == RRULE) {
+            const char *until = strstr (line, "UNTIL=");
+            snprintf (source->until, sizeof source->until, "%.8s", until != NULL ? until + strlen ("UNTIL=") : "");
+        }
         if (i < RRULE)
             source->len += (size_t) snprintf (source->text + source->len, LINE_SIZE + 2, "%s\r\n", line);
     }

@@ -6,6 +6,7 @@
 
 #include <cmocka.h>
 
+#include "schemas/generated/pay.h"
 #include "schemas/generated/work.h"
 #include "test/support/portal_rig.h"
 
@@ -254,6 +255,82 @@ static void test_portal__takes_over_the_bookings_of_a_removed_calendar (void **s
     assert_changes (import (&portal, NULL, 0), 0, 0, 1, 0);
 }
 
+static struct id book_from_spreadsheet (const struct id *offer, uint64_t arrival)
+{
+    struct reserve_item item = world_item (offer, today + arrival, 2, 1);
+    struct reserve_create_request request = {.reservation = world_id (w),
+        .mode = RESERVE_MODE_BOOK,
+        .items = &item,
+        .items_count = 1,
+        .has_imported = true,
+        .imported = true};
+    assert_int_equal (world_call (w, METHOD_NUMBER_RESERVE_CREATE, &desk, &request), STATUS_OK);
+    return request.reservation;
+}
+
+static void test_portal__takes_over_imported_bookings_only_at_the_first_fetch (void **state)
+{
+    (void) state;
+    struct id id = book_from_spreadsheet (&cottage, 1), portal = connect_portal (&cottage, NULL);
+    (void) book_from_spreadsheet (&cottage, 6);
+    assert_changes (IMPORT (&portal, event ("a", BOOKED, 1, 3)), 0, 0, 0, 0);
+    assert_changes (IMPORT (&portal, event ("a", BOOKED, 1, 4), event ("b", BOOKED, 6, 8)), 0, 1, 0, 1);
+    assert_int_equal (world_reservation (w, &id).items->count, 3);
+    assert_true (bytes_equal (only_conflict ().reason, BYTES_LITERAL ("SOLD_OUT")));
+}
+
+static void test_portal__asks_where_an_imported_booking_may_be_another_guest (void **state)
+{
+    (void) state;
+    struct id in_a = book_from_spreadsheet (&room, 1), in_b = book_from_spreadsheet (&room, 3);
+    struct id anywhere = book_from_spreadsheet (&room, 6), portal = connect_portal (&room, "A");
+    struct portal_event events[] = {event ("a", BOOKED, 1, 3), event ("b", BOOKED, 3, 5), event ("c", BOOKED, 6, 8)};
+    assert_int_equal (assign (&in_a, "A"), STATUS_OK);
+    assert_int_equal (assign (&in_b, "B"), STATUS_OK);
+    assert_changes (import (&portal, events, 3), 1, 0, 0, 1);
+    assert_changes (import (&portal, events, 3), 0, 0, 0, 1);
+    assert_true (bytes_equal (only_conflict ().reason, BYTES_LITERAL ("EXISTS")));
+    assert_int_equal (assign (&anywhere, "A"), STATUS_OK);
+    assert_changes (import (&portal, events, 3), 0, 0, 0, 0);
+    assert_string_equal (free_nights (&room), "2110021122");
+    portal = connect_portal (&room, NULL);
+    assert_changes (IMPORT (&portal, event ("d", BOOKED, 3, 5)), 0, 0, 0, 1);
+    assert_true (bytes_equal (only_conflict ().reason, BYTES_LITERAL ("EXISTS")));
+}
+
+static void test_portal__does_not_give_a_paid_booking_to_another_guest (void **state)
+{
+    (void) state;
+    struct calendar_add_request add = calendar_of (&room, NULL);
+    add.has_price_minor = true;
+    add.price_minor = 400;
+    assert_int_equal (world_call (w, METHOD_NUMBER_CALENDAR_ADD, &admin, &add), STATUS_OK);
+    assert_changes (IMPORT (&add.calendar, event ("a", BOOKED, 1, 3), event ("b", BOOKED, 5, 7)), 2, 0, 0, 0);
+    for (int arrival = 1; arrival <= 5; arrival += 4) {
+        struct pay_create_request pay = {.payment = world_id (w), .about = booking_from (arrival), .way = PAY_WAY_DESK};
+        assert_int_equal (world_call (w, METHOD_NUMBER_PAY_CREATE, &desk, &pay), STATUS_OK);
+    }
+    assert_changes (IMPORT (&add.calendar, event ("b", BOOKED, 5, 7)), 0, 0, 0, 1);
+    assert_changes (IMPORT (&add.calendar, event ("c", BOOKED, 1, 3), event ("d", BOOKED, 5, 7)), 2, 0, 0, 2);
+}
+
+static void test_portal__adds_the_blocks_of_a_feed_that_has_a_bad_event (void **state)
+{
+    (void) state;
+    struct id portal = connect_portal (&cottage, NULL);
+    struct portal_event block = event ("y", BLOCKED, 5, 8);
+    struct calendar_sync_request partial = {.has_error = true,
+        .error = BYTES_LITERAL ("an event repeats"),
+        .has_events = true,
+        .events = &block,
+        .events_count = 1};
+    assert_changes (IMPORT (&portal, event ("x", BLOCKED, 1, 3)), 0, 0, 0, 0);
+    assert_changes (report_feed (&portal, partial), 0, 0, 0, 0);
+    assert_string_equal (free_nights (&cottage), "1001100011");
+    assert_changes (IMPORT (&portal, block), 0, 0, 0, 0);
+    assert_string_equal (free_nights (&cottage), "1111100011");
+}
+
 static void test_portal__imports_a_long_feed_in_steps_and_pages_its_conflicts (void **state)
 {
     (void) state;
@@ -332,6 +409,10 @@ int main (void)
         TEST (test_portal__blocks_only_free_nights_and_yields_them_to_stays),
         TEST (test_portal__can_ignore_blocks),
         TEST (test_portal__takes_over_the_bookings_of_a_removed_calendar),
+        TEST (test_portal__takes_over_imported_bookings_only_at_the_first_fetch),
+        TEST (test_portal__asks_where_an_imported_booking_may_be_another_guest),
+        TEST (test_portal__does_not_give_a_paid_booking_to_another_guest),
+        TEST (test_portal__adds_the_blocks_of_a_feed_that_has_a_bad_event),
         TEST (test_portal__imports_a_long_feed_in_steps_and_pages_its_conflicts),
         TEST (test_portal__checks_settings_and_callers),
     };

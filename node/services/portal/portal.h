@@ -23,6 +23,8 @@
 #define PORTAL_CALENDARS_MAX 500       /* of one provider */
 #define PORTAL_OFFER_CALENDARS_MAX 200 /* of one offer, and the staff calendars of one provider */
 #define PORTAL_UID_END "@maitred"
+/* The `reason` of a stay that may have a booking here already: one of the first fetch, until it is settled. */
+#define PORTAL_MAY_EXIST "EXISTS"
 
 service_apply portal_add_apply, portal_update_apply, portal_remove_apply, portal_fetch_apply;
 service_apply portal_get_read, portal_list_read;
@@ -95,6 +97,9 @@ struct portal_match portal_match (struct portal *portal, const struct calendar_s
 
 /* Whether the stay has a reservation that is still confirmed. */
 bool portal_is_booked (struct service_call *call, const struct calendar_stay *stay);
+
+/* Whether money was taken for the stay, and its guest has yet to arrive. */
+bool portal_is_prepaid (const struct portal *portal, const struct calendar_stay *stay);
 
 /* At the start of a fetch: marks unsettled stays for another attempt, and notices cancellations by the desk. */
 void portal_review (struct portal *portal);

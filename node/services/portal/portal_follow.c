@@ -7,7 +7,8 @@
 #include "node/services/unit_calls/unit_calls.h"
 #include "schemas/runtime/checksum.h"
 
-#define ATTEMPTS_MAX 16 /* stays that one log entry works on */
+#define ATTEMPTS_MAX 16  /* stays that one log entry works on */
+#define SCANNED_MAX 1000 /* bookings after whose search an entry begins no further stay */
 
 static bool load_booked (struct service_call *call, const struct calendar_stay *stay, struct reservation *reservation)
 {
@@ -24,12 +25,24 @@ bool portal_is_booked (struct service_call *call, const struct calendar_stay *st
     return booked;
 }
 
+bool portal_is_prepaid (const struct portal *portal, const struct calendar_stay *stay)
+{
+    struct service_call *call = portal->call;
+    size_t mark = call->arena->used;
+    struct reservation booked;
+    bool prepaid = stay->has_reservation && stay->arrival >= portal->today && bills_exist (call, &stay->reservation) &&
+                   load_booked (call, stay, &booked) && booked.stage == RESERVE_STAGE_CONFIRMED;
+    call->arena->used = mark;
+    return prepaid;
+}
+
 /* ---- outcomes */
 
 static void settle (struct calendar_stay *stay)
 {
     stay->settled = true;
-    stay->has_conflict = stay->dismissed = false;
+    stay->has_conflict = stay->dismissed = stay->has_reason = false;
+    stay->reason = bytes_text ("");
 }
 
 /* `reason` is static text, or NULL. */
@@ -123,18 +136,27 @@ static void mark_source (struct portal *portal, const struct id *id)
     reserve_lookup_store (portal->call, &reservation);
 }
 
-static bool is_in_room (struct portal *portal, const struct id *reservation)
+/* Whether a booking is the one that the portal has sold. */
+enum identity { OTHER, UNCERTAIN, SAME };
+
+static enum identity compare_room (struct portal *portal, const struct reservation *old)
 {
     struct unit_booking booking;
-    units_booking_load (portal->call, reservation, &booking);
+    if (!portal->calendar.has_unit)
+        return old->has_calendar || portal->head.capacity == 1 ? SAME : UNCERTAIN;
+    units_booking_load (portal->call, &old->reservation, &booking);
     const struct unit_place *place = booking.stays_count == 1 ? units_place_of (booking.stays) : NULL;
-    return place != NULL && place->numbers_count == 1 && place->numbers[0] == portal->calendar.unit_number &&
-           id_equal (&place->offer, &portal->calendar.offer);
+    bool in_room = place != NULL && place->numbers_count == 1 && place->numbers[0] == portal->calendar.unit_number &&
+                   id_equal (&place->offer, &portal->calendar.offer);
+    if (old->has_calendar || portal->head.capacity == 1 || (place != NULL && booking.stays->locked))
+        return in_room ? SAME : OTHER;
+    return UNCERTAIN;
 }
 
 struct search {
     struct portal *portal;
     const struct calendar_stay *stay;
+    enum identity identity;
     struct id found;
 };
 
@@ -143,34 +165,42 @@ static enum service_row find_orphan (struct service_call *call, void *argument, 
     struct search *search = argument;
     struct portal *portal = search->portal;
     struct reservation old;
-    if (!reserve_load (call, id, &old) || !old.has_calendar || old.state != RESERVE_STATE_CONFIRMED ||
-        old.items_count != 1)
+    if (!reserve_load (call, id, &old) || !old.imported || old.state != RESERVE_STATE_CONFIRMED || old.items_count != 1)
         return SERVICE_ROW_SKIPPED;
     const struct reserve_item *item = old.items;
     struct key source = key_entity (TABLE_CALENDAR, &old.calendar);
     bool running = item->first <= portal->today && search->stay->arrival <= portal->today;
-    if (service_exists (call, &source) || !id_equal (&item->offer, &portal->calendar.offer) ||
+    if ((old.has_calendar && service_exists (call, &source)) || !id_equal (&item->offer, &portal->calendar.offer) ||
         (!running && item->first != search->stay->arrival) ||
-        item->first + reserve_item_count (item) != search->stay->departure ||
-        (portal->calendar.has_unit && !is_in_room (portal, id)))
+        item->first + reserve_item_count (item) != search->stay->departure)
         return SERVICE_ROW_SKIPPED;
-    search->found = *id;
-    return SERVICE_ROW_FULL;
+    enum identity identity = compare_room (portal, &old);
+    if (identity > search->identity) {
+        search->identity = identity;
+        search->found = *id;
+    }
+    return identity == SAME ? SERVICE_ROW_FULL : SERVICE_ROW_SKIPPED;
 }
 
-/* A calendar that was removed and connected again takes over the bookings that it had made. */
-static bool adopt (struct portal *portal, struct calendar_stay *stay)
+/* A new calendar takes over the bookings of one that was removed, and those that came from a spreadsheet. Where equal
+ * dates may be another guest's, the desk decides. Returns false if the stay is to be booked. */
+static bool adopt (struct portal *portal, struct calendar_stay *stay, size_t *scanned)
 {
+    if (!bytes_equal (stay->reason, BYTES_LITERAL (PORTAL_MAY_EXIST)))
+        return false;
     struct search search = {.portal = portal, .stay = stay};
     struct reserve_walk walk = {.page = &(struct service_page){.limit = 1}, .visit = find_orphan, .argument = &search};
     reserve_walk_days (portal->call, &walk, &portal->calendar.provider, stay->departure - 1, stay->departure - 1);
-    if (id_is_zero (&search.found))
-        return false;
-    mark_source (portal, &search.found);
-    stay->has_reservation = true;
-    stay->reservation = search.found;
-    settle (stay);
-    return true;
+    *scanned += walk.scanned;
+    if (search.identity == SAME) {
+        mark_source (portal, &search.found);
+        stay->has_reservation = true;
+        stay->reservation = search.found;
+        settle (stay);
+    } else if (search.identity == UNCERTAIN) {
+        raise_conflict (portal, stay, CALENDAR_CONFLICT_KIND_NOT_BOOKED, PORTAL_MAY_EXIST);
+    }
+    return search.identity != OTHER;
 }
 
 static struct id new_id (const struct portal *portal, const struct calendar_stay *stay, uint64_t purpose)
@@ -181,7 +211,7 @@ static struct id new_id (const struct portal *portal, const struct calendar_stay
 }
 
 /* Feeds name neither the guest nor the price. Nights that are past when a stay is first seen are not booked. */
-static bool book (struct portal *portal, struct calendar_stay *stay, struct bytes note)
+static bool book (struct portal *portal, struct calendar_stay *stay, struct bytes note, size_t *scanned)
 {
     uint64_t first = stay->arrival > portal->today ? stay->arrival : portal->today;
     stay->has_reservation = false;
@@ -189,7 +219,7 @@ static bool book (struct portal *portal, struct calendar_stay *stay, struct byte
         settle (stay);
         return false;
     }
-    if (adopt (portal, stay))
+    if (adopt (portal, stay, scanned))
         return false;
     struct reserve_item item = {.offer = portal->calendar.offer,
         .first = first,
@@ -315,8 +345,9 @@ void portal_follow (struct portal *portal, const struct bytes *notes, struct cal
 {
     struct service_call *call = portal->call;
     struct calendar_import *import = &portal->import;
-    size_t i = next_pending (import);
-    for (int attempts = 0; attempts < ATTEMPTS_MAX && i < import->stays_count && !call->damaged; attempts++) {
+    size_t i = next_pending (import), scanned = 0;
+    for (int attempts = 0;
+         attempts < ATTEMPTS_MAX && scanned < SCANNED_MAX && i < import->stays_count && !call->damaged; attempts++) {
         size_t mark = call->arena->used;
         struct calendar_stay *stay = &import->stays[i];
         struct reservation booked;
@@ -327,7 +358,7 @@ void portal_follow (struct portal *portal, const struct bytes *notes, struct cal
         } else if (stay->gone) {
             reply->cancelled += cancel (portal, stay, &booked);
         } else if (!is_booked) {
-            reply->booked += book (portal, stay, notes[i]);
+            reply->booked += book (portal, stay, notes[i], &scanned);
         } else if (move (portal, stay, &booked)) {
             reply->moved++;
             retry_moves (import);

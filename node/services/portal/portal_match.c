@@ -113,19 +113,27 @@ static int by_begin (const void *a, const void *b)
     return (x->begin > y->begin) - (x->begin < y->begin);
 }
 
-static void take_blocks (struct portal *portal, struct reading *reading)
+/* A feed that frees nothing adds its blocks to those that are known. */
+static void take_blocks (struct portal *portal, const struct reading *reading, bool frees)
 {
-    struct calendar_nights *blocks = reading->blocks;
-    size_t count = 0;
-    qsort (blocks, reading->blocks_count, sizeof *blocks, by_begin);
-    for (size_t i = 0; i < reading->blocks_count; i++) {
+    const struct calendar_import *import = &portal->import;
+    struct calendar_nights *blocks =
+        service_alloc (portal->call, (reading->blocks_count + import->wanted_count) * sizeof *blocks);
+    size_t count = 0, all = 0;
+    for (size_t i = 0; i < reading->blocks_count; i++)
+        blocks[all++] = reading->blocks[i];
+    for (size_t i = 0; i < import->wanted_count && !frees; i++)
+        if (import->wanted[i].end > portal->today)
+            blocks[all++] = import->wanted[i];
+    qsort (blocks, all, sizeof *blocks, by_begin);
+    for (size_t i = 0; i < all; i++) {
         if (count == 0 || blocks[i].begin > blocks[count - 1].end)
             blocks[count++] = blocks[i];
         else if (blocks[i].end > blocks[count - 1].end)
             blocks[count - 1].end = blocks[i].end;
     }
     portal->import.wanted = blocks;
-    portal->import.wanted_count = count;
+    portal->import.wanted_count = count < CALENDAR_IMPORT_WANTED_COUNT_MAX ? count : CALENDAR_IMPORT_WANTED_COUNT_MAX;
 }
 
 /* ---- stays */
@@ -137,11 +145,11 @@ static bool is_like (const struct calendar_stay *stay, const struct booking *boo
     bool dates = stay->arrival == booking->arrival && stay->departure == booking->departure;
     switch (likeness) {
     case SAME_UID_AND_DATES:
-        return stay->uid == booking->uid && dates;
+        return stay->uid == booking->uid && dates && (stay->uid != 0 || !stay->gone);
     case SAME_UID:
         return stay->uid == booking->uid && stay->uid != 0;
     case SAME_DATES:
-        return dates;
+        return dates && !stay->gone;
     case OVERLAPPING:
         return !stay->gone && stay->arrival < booking->departure && booking->arrival < stay->departure;
     case LIKENESSES:
@@ -170,16 +178,18 @@ static void take_booking (const struct portal *portal, struct calendar_stay *sta
 }
 
 /* Sets partners[i] to the booking of stay i, or leaves it NULL. A stay that is over is no partner for new dates: some
- * feeds number their events, and so use a UID again. */
+ * feeds number their events, and so use a UID again. Another UID may be another guest, who must not get a payment. */
 static void pair (const struct portal *portal, struct reading *reading, bool complete, const struct booking **partners)
 {
     const struct calendar_import *import = &portal->import;
     /* The event of an unmatched stay may be among those that could not be read. */
     enum likeness end = complete ? LIKENESSES : OVERLAPPING;
     for (enum likeness likeness = SAME_UID_AND_DATES; likeness < end; likeness++)
-        for (size_t i = 0; i < import->stays_count; i++)
+        for (size_t i = 0; i < import->stays_count; i++) {
+            const struct calendar_stay *stay = &import->stays[i];
+            if (partners[i] == NULL && likeness >= SAME_DATES && stay->uid != 0 && portal_is_prepaid (portal, stay))
+                continue;
             for (size_t k = 0; k < reading->bookings_count && partners[i] == NULL; k++) {
-                const struct calendar_stay *stay = &import->stays[i];
                 struct booking *booking = &reading->bookings[k];
                 if (booking->matched || !is_like (stay, booking, likeness) ||
                     (stay->departure <= portal->today && booking->arrival >= stay->departure))
@@ -187,6 +197,7 @@ static void pair (const struct portal *portal, struct reading *reading, bool com
                 booking->matched = true;
                 partners[i] = booking;
             }
+        }
 }
 
 /* Returns whether a stay that the feed lacks is still remembered. */
@@ -205,6 +216,7 @@ static bool take_absence (struct portal *portal, struct calendar_stay *stay, boo
 static void add_new (struct portal *portal, const struct reading *reading, struct portal_match *match)
 {
     struct calendar_import *import = &portal->import;
+    bool first_fetch = import->numbers == 0 && !portal->calendar.has_synced_ms;
     for (size_t k = 0; k < reading->bookings_count && !match->overflow; k++) {
         const struct booking *booking = &reading->bookings[k];
         if (booking->matched || booking->departure <= portal->today)
@@ -217,7 +229,9 @@ static void add_new (struct portal *portal, const struct reading *reading, struc
             .uid = booking->uid,
             .arrival = booking->arrival,
             .departure = booking->departure,
-            .pending = true};
+            .pending = true,
+            .has_reason = first_fetch,
+            .reason = bytes_text (first_fetch ? PORTAL_MAY_EXIST : "")};
     }
 }
 
@@ -248,8 +262,8 @@ struct portal_match portal_match (struct portal *portal, const struct calendar_s
     add_new (portal, &reading, &match);
     if (portal->calendar.ignore_blocks)
         import->wanted_count = 0;
-    else if (frees)
-        take_blocks (portal, &reading);
+    else
+        take_blocks (portal, &reading, frees);
     keeps = keeps || (import->wanted_count > 0 && import->wanted[import->wanted_count - 1].end > portal->today);
     match.empty = complete && !frees && keeps;
     return match;

@@ -88,7 +88,8 @@ static void test_calendar_feed__names_a_bad_event_and_keeps_the_others (void **s
     static const char *const cases[][2] = {{"SUMMARY:x", "no valid start"}, {"DTSTART:20470231", "no valid start"},
         {"DTSTART:20470501\r\nDTEND:soon", "no valid end"}, {"DTSTART:20470501\r\nDURATION:-P1D", "no valid end"},
         {"DTSTART:20470501\r\nDURATION:long", "no valid end"}, {"DTSTART:20470503\r\nDTEND:20470501", "ends before"},
-        {"DTSTART:20400501\r\nRRULE:FREQ=YEARLY", "repeats"}};
+        {"DTSTART:20400501\r\nRRULE:FREQ=YEARLY", "repeats"},
+        {"DTSTART:20400501\r\nDURATION:P60D\r\nRRULE:FREQ=DAILY;UNTIL=20470401", "repeats"}};
     char text[512];
     (void) state;
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
@@ -98,6 +99,14 @@ static void test_calendar_feed__names_a_bad_event_and_keeps_the_others (void **s
         assert_non_null (strstr (feed.error, "the event bad "));
         assert_non_null (strstr (feed.error, cases[i][1]));
     }
+}
+
+static void test_calendar_feed__skips_an_event_that_no_longer_repeats (void **state)
+{
+    (void) state;
+    assert_days (CALENDAR (EVENT ("DTSTART:20400501\r\nRRULE:FREQ=WEEKLY;UNTIL=20410501T000000Z\r\n") STAY), MAY_1,
+        MAY_1 + 3, false);
+    assert_int_equal (feed.skipped, 1);
 }
 
 static void test_calendar_feed__says_when_it_has_too_many_events (void **state)
@@ -121,6 +130,7 @@ int main (void)
         cmocka_unit_test (test_calendar_feed__counts_past_and_cancelled_events),
         cmocka_unit_test (test_calendar_feed__has_no_events_unless_it_is_a_whole_calendar),
         cmocka_unit_test (test_calendar_feed__names_a_bad_event_and_keeps_the_others),
+        cmocka_unit_test (test_calendar_feed__skips_an_event_that_no_longer_repeats),
         cmocka_unit_test (test_calendar_feed__says_when_it_has_too_many_events),
     };
     return cmocka_run_group_tests (tests, NULL, NULL);

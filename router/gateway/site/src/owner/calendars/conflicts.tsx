@@ -20,11 +20,14 @@ const wording: Record<Conflict["kind"], [title: string, advice: string]> = {
   cancelled_here: ["Cancelled only here", "The guest may still come. Reinstate it, or cancel it on the portal."],
 };
 
+const EXISTS_ADVICE = "If it is another guest, book this stay yourself. Then, or if it is the same, dismiss this.";
+
 const reasons: Record<string, string> = {
   SOLD_OUT: "The room is taken.",
   CLOSED: "The room type is not open for booking.",
   OUT_OF_RANGE: "These dates are not on sale.",
   NO_UNIT: "The room was removed.",
+  EXISTS: "An imported booking has the same dates.",
 };
 
 function ConflictRow({ conflict }: { conflict: Conflict }) {
@@ -42,7 +45,8 @@ function ConflictRow({ conflict }: { conflict: Conflict }) {
       <div>
         <Badge tone="danger">{title}</Badge> <strong>{stay}</strong>
         <div class="muted">
-          {reason && (reasons[reason] ?? `It was refused (${reason}).`)} {advice}
+          {reason && (reasons[reason] ?? `It was refused (${reason}).`)}{" "}
+          {reason === "EXISTS" ? EXISTS_ADVICE : advice}
         </div>
       </div>
       <div class="row">
