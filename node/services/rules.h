@@ -81,6 +81,7 @@
  *   - customers neither order nor book a quota itself, nor more tables than guests; TOO_SMALL names the limit (sale.c)
  *   - a dish that is sold by date takes the order's day; open orders gain the allergens of their dishes (order_menu.c)
  *   - SHUT names the next time for an order (order_hours.c); a no-show frees its tables (reserve_attend.c)
+ *   - a party that was seated early can check out before its time (reserve_attend.c)
  *   - the provider's side can deliver an order that no courier has claimed (order_advance.c)
  *   - reservations and orders have a contact, and e-mail addresses are trimmed and checked (contact/contact.h)
  *   - they are made anonymous after the provider's contact_days (contact_retention.h); metadata (contact_metadata.h)

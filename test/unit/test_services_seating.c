@@ -94,6 +94,16 @@ static void test_services_seating__a_party_that_leaves_frees_its_table_at_once (
     assert_cannot (attend (METHOD_NUMBER_RESERVE_UNDO, &id), "SOLD_OUT");
 }
 
+static void test_services_seating__a_party_that_was_seated_early_can_leave_early (void **state)
+{
+    (void) state;
+    struct id table = table_offer (4, 1), id;
+    assert_ok (book (&alice, party_item (&table, NOW + 4, 8, 2), &id));
+    assert_ok (attend (METHOD_NUMBER_RESERVE_CHECK_IN, &id));
+    assert_ok (attend (METHOD_NUMBER_RESERVE_CHECK_OUT, &id));
+    assert_ok (book (&host, party_item (&table, NOW + 4, 8, 2), NULL));
+}
+
 /* ---- pacing */
 
 static void test_services_seating__a_customer_books_no_more_tables_than_guests (void **state)
@@ -204,6 +214,7 @@ int main (void)
         TEST (test_services_seating__the_turn_time_follows_the_size_of_the_party),
         TEST (test_services_seating__several_items_or_a_move_give_no_longer_stay),
         TEST (test_services_seating__a_party_that_leaves_frees_its_table_at_once),
+        TEST (test_services_seating__a_party_that_was_seated_early_can_leave_early),
         TEST (test_services_seating__pacing_counts_all_tables_and_binds_only_customers),
         TEST (test_services_seating__a_customer_books_no_more_tables_than_guests),
         TEST (test_services_seating__a_hold_counts_until_it_expires),

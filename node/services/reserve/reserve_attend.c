@@ -26,7 +26,10 @@ bool reserve_is_early (
     uint32_t bucket_s = calendar_bucket_s (head);
     if (bucket_s == 0)
         return false;
-    uint32_t ahead = bucket_s < ZONE_DAY_S && stage == RESERVE_STAGE_CHECKED_IN ? CHECK_IN_AHEAD_S / bucket_s : 0;
+    /* A party that was seated early may also leave before its time begins. */
+    bool may_be_early = stage == RESERVE_STAGE_CHECKED_IN ||
+                        (stage == RESERVE_STAGE_COMPLETED && call->rules >= RULES_3 && seating_is_table (head));
+    uint32_t ahead = bucket_s < ZONE_DAY_S && may_be_early ? CHECK_IN_AHEAD_S / bucket_s : 0;
     return item->first > calendar_bucket (call, head, call->time_ms) + ahead;
 }
 

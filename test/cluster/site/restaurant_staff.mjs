@@ -88,7 +88,9 @@ task ("R2: seat a walk-in in two taps; take a telephone booking; seat, move, joi
   const bookings = await bookingsOf (house), booked = bookings.find (one => one.contact.name === "Ann Daly");
   assert.deepEqual (bookings.map (one => one.stage).sort (), ["checked_in", "completed"]);
   assert.notEqual (booked.customer, user.id);
-  sameTime (booked.items[0].to, at ("21:00"));
+  const { from, to } = booked.items[0];
+  assert.ok (Date.parse (from) <= Date.now (), "the early party has its table from now on");
+  assert.equal (Date.parse (to) - Date.parse (from), 120 * 60000);
   await press (page, "Undo");
   await see (partyRow (page, "Walk-in"), "Seated");
 });
