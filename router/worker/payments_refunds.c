@@ -51,13 +51,27 @@ static const struct maitred_pay_reversal *find_reversal (const struct maitred_pa
     return NULL;
 }
 
-/* The number of the step for which the refund was made; 0 for a reversal. */
-static uint32_t step_of (const struct payment_visit *visit, const json_t *refund)
+/* The step in the refund's metadata; 0 if there is none, or if the refund is booked as a reversal. */
+static uint32_t named_step (const struct payment_visit *visit, const json_t *refund)
 {
     const json_t *metadata = json_object_get (refund, "metadata");
     unsigned long number = strtoul (stripe_text (metadata, "step"), NULL, 10);
     bool ours = strcmp (stripe_text (metadata, "payment"), visit->id) == 0 && number <= UINT16_MAX;
     return ours && find_reversal (visit->payment, refund) == NULL ? (uint32_t) number : 0;
+}
+
+/* The number of the step for which the refund stands; 0 for a reversal. Release 0.1.0 could make several refunds for one
+ * step. The oldest that has not failed stands for it then, or the oldest if all have failed. */
+static uint32_t step_of (const struct payment_visit *visit, const json_t *refunds, const json_t *refund)
+{
+    uint32_t number = named_step (visit, refund);
+    const json_t *chosen = NULL;
+    for (size_t i = 0; i < json_array_size (refunds) && number > 0; i++) {
+        const json_t *other = json_array_get (refunds, i);
+        if (named_step (visit, other) == number && (chosen == NULL || (has_failed (chosen) && !has_failed (other))))
+            chosen = other;
+    }
+    return chosen == refund ? number : 0;
 }
 
 static bool is_booked (const struct maitred_payment *payment, uint32_t number)
@@ -76,6 +90,24 @@ static bool is_forgotten (const struct maitred_payment *payment, uint32_t number
 
 /* ---- the step */
 
+/* pay.Resolve ends a refused refund and begins its retry at the same time. */
+static bool is_retry (const struct maitred_payment *payment)
+{
+    const struct maitred_pay_step *last = payment->steps_count > 0 ? &payment->steps[payment->steps_count - 1] : NULL;
+    return last != NULL && last->kind == MAITRED_PAY_STEP_KIND_REFUND && last->result == MAITRED_PAY_RESULT_REFUSED &&
+           last->due_ms == payment->step->since_ms;
+}
+
+/* Whether the refund is not in the books yet, and may have repaid what the step is about to repay. */
+static bool is_stray (const struct maitred_payment *payment, const json_t *refund, uint32_t number)
+{
+    if (has_failed (refund))
+        return false;
+    if (number == 0)
+        return is_retry (payment) && find_reversal (payment, refund) == NULL;
+    return !is_booked (payment, number) && !is_forgotten (payment, number);
+}
+
 /* Reports the step if Stripe's refunds decide it, or waits for a pending one. False: Stripe has no refund for it. */
 static bool conclude (struct payment_visit *visit, const json_t *refunds, enum task_end *end)
 {
@@ -84,15 +116,15 @@ static bool conclude (struct payment_visit *visit, const json_t *refunds, enum t
     bool stray = false;
     for (size_t i = 0; i < json_array_size (refunds); i++) {
         const json_t *refund = json_array_get (refunds, i);
-        uint32_t number = step_of (visit, refund);
+        uint32_t number = step_of (visit, refunds, refund);
         if (number == payment->step->number && amount_minor_of (visit, refund) == payment->step->amount_minor)
             own = refund;
-        else if (number > 0 && !has_failed (refund) && !is_booked (payment, number) && !is_forgotten (payment, number))
+        else if (is_stray (payment, refund, number))
             stray = true;
     }
     *end = TASK_DONE;
     if (own == NULL && stray) /* it is then booked as a reversal, in place of this step */
-        *end = payment_refuse (visit, "an earlier attempt was refunded after all");
+        *end = payment_refuse (visit, "Stripe has made another refund meanwhile");
     else if (has_failed (own))
         *end = payment_refuse (visit, "the card's bank does not take the money back");
     else if (stripe_has_status (own, "succeeded"))
@@ -186,12 +218,13 @@ static enum task_end report_reversal (
 }
 
 /* Reports the object if its money has come back (`returned`), or else if it has left, and the books do not say so yet. */
-static bool report_difference (struct payment_visit *visit, const json_t *object, bool returned, enum task_end *end)
+static bool report_difference (
+    struct payment_visit *visit, const json_t *refunds, const json_t *object, bool returned, enum task_end *end)
 {
     const struct maitred_payment *payment = visit->payment;
     const struct maitred_pay_reversal *reversal = find_reversal (payment, object);
     bool is_refund = strcmp (stripe_text (object, "object"), "refund") == 0;
-    uint32_t number = is_refund ? step_of (visit, object) : 0;
+    uint32_t number = is_refund ? step_of (visit, refunds, object) : 0;
     bool as_step = is_booked (payment, number);
     bool booked = as_step || (reversal != NULL && !reversal->has_returned_ms);
     bool withdrawn = is_refund ? !has_failed (object) : has_withdrawn_funds (object);
@@ -212,11 +245,12 @@ enum task_end payment_reconcile (struct payment_visit *visit)
         result = read_all (visit, "disputes", &lists[1]);
     enum task_end end = result == STRIPE_OK ? TASK_DONE : stripe_is_final (result) ? TASK_DEAD : TASK_AGAIN;
     bool over = result != STRIPE_OK;
+    visit->waits = visit->payment->step != NULL; /* a stuck refund is often settled in the dashboard */
     /* What has come back goes first, because a payment cannot lose more than is left of it. */
     for (int pass = 0; pass < 2; pass++)
         for (size_t list = 0; list < 2; list++)
             for (size_t i = 0; i < json_array_size (lists[list]) && !over; i++)
-                over = report_difference (visit, json_array_get (lists[list], i), pass == 0, &end);
+                over = report_difference (visit, lists[0], json_array_get (lists[list], i), pass == 0, &end);
     json_decref (lists[0]);
     json_decref (lists[1]);
     return end;

@@ -216,6 +216,37 @@ static void test_cards__a_dispute_takes_at_most_what_is_left (void **state)
     assert_int_equal (balance (ACCOUNT_KIND_PROVIDER), 2000);
 }
 
+static void test_cards__a_dispute_takes_the_rest_when_a_refund_comes_back (void **state)
+{
+    (void) state;
+    for (int i = 0; i < 4; i++) {
+        bool in_dashboard = i >= 2;
+        uint64_t amount_minor = i % 2 == 0 ? 800 : 2800;
+        struct id order = dine (1), payment = take_payment (&order, PAY_WAY_CARD, 2800);
+        int64_t before = balance (ACCOUNT_KIND_PROVIDER);
+        if (in_dashboard) {
+            refund_at_stripe (&payment, amount_minor, false);
+        } else {
+            refund (&payment, amount_minor);
+            report_done (&payment, 3);
+        }
+        dispute (&payment, 2800, false);
+        if (in_dashboard)
+            refund_at_stripe (&payment, amount_minor, true);
+        else
+            refuse_step (&payment, 3);
+        assert_false (get (&payment).has_step);
+        assert_int_equal (get (&payment).refunded_minor, 2800);
+        assert_int_equal (balance (ACCOUNT_KIND_PROVIDER), before - 2800);
+        assert_int_equal (due (&order), 2800 - amount_minor);
+        assert_int_equal (net_tax (&order, 700), 0);
+        assert_int_equal (net_tax (&order, 1900), 0);
+        dispute (&payment, 2800, true);
+        assert_int_equal (balance (ACCOUNT_KIND_PROVIDER), before);
+        assert_int_equal (get (&payment).step.amount_minor, amount_minor); /* the guest is owed the refund again */
+    }
+}
+
 static void test_cards__a_dashboard_refund_settles_stuck_refunds (void **state)
 {
     (void) state;
@@ -308,6 +339,7 @@ int main (void)
         TEST (a_dashboard_refund_is_voluntary_and_booked_once),
         TEST (a_disputed_amount_is_due_again_and_never_kept_twice),
         TEST (a_dispute_takes_at_most_what_is_left),
+        TEST (a_dispute_takes_the_rest_when_a_refund_comes_back),
         TEST (a_dashboard_refund_settles_stuck_refunds),
         TEST (a_refused_refund_is_retried_as_a_new_step),
         TEST (reconciling_has_limits),

@@ -124,6 +124,11 @@ bool pay_check_reporter (struct service_call *call);
 /* A refund has come back, and is left to the desk as a refused step. Precondition: the payment has no step, or a stuck refund. */
 void pay_owe_refund (struct service_call *call, struct payment *payment, uint64_t amount_minor, struct bytes problem);
 
+/* ---- pay_reconcile.c */
+
+/* After money has come back: books what the reversals could not take before. The caller stores. */
+void pay_book_reversals (struct service_call *call, struct payment *payment);
+
 /* ---- pay_manage.c */
 
 /* Counts a voluntary refund in the payment's bill, so that the amount is not due again. False: the data is corrupt. */

@@ -7,6 +7,7 @@
  *   1. A reversal is booked once, because the payment lists it by the processor's id.
  *   2. Nothing is booked while a step is in progress, or if the payment has changed since the worker read it. So a refund
  *      that belongs to a step is never mistaken for a reversal.
+ *   3. A reversal is booked in full, unless nothing is left of the payment.
  */
 #include "node/services/pay_calls/pay.h"
 
@@ -15,11 +16,13 @@ static uint64_t least (uint64_t a, uint64_t b)
     return a < b ? a : b;
 }
 
+/* Books as much of the reversal's rest as the payment has left. */
 static void withdraw (struct service_call *call, struct payment *payment, struct pay_reversal *reversal)
 {
-    uint64_t booked = least (reversal->amount_minor, payment->captured_minor - payment->refunded_minor);
+    uint64_t booked =
+        least (reversal->amount_minor - reversal->booked_minor, payment->captured_minor - payment->refunded_minor);
     uint64_t covered = payment->has_step ? least (booked, payment->step.amount_minor) : 0;
-    reversal->booked_minor = booked;
+    reversal->booked_minor += booked;
     if (booked == 0 || (reversal->kind == REVERSAL_KIND_REFUND && !pay_give (call, payment, booked - covered)))
         return;
     struct pay_step step = {.kind = PAY_STEP_KIND_REFUND, .amount_minor = booked};
@@ -31,6 +34,13 @@ static void withdraw (struct service_call *call, struct payment *payment, struct
         payment_end (call, payment, PAY_RESULT_REFUSED, 0, payment->step.problem);
     else if (payment->has_step)
         payment->step.amount_minor -= covered;
+}
+
+void pay_book_reversals (struct service_call *call, struct payment *payment)
+{
+    for (size_t i = 0; i < payment->reversals_count && !call->damaged; i++)
+        if (!payment->reversals[i].has_returned_ms)
+            withdraw (call, payment, &payment->reversals[i]);
 }
 
 static void reinstate (struct service_call *call, struct payment *payment, struct pay_reversal *reversal)
@@ -108,6 +118,7 @@ void pay_reconcile_apply (struct service_call *call)
     bool had = payment.has_step;
     if (returned) {
         reinstate (call, &payment, reversal);
+        pay_book_reversals (call, &payment);
     } else {
         *reversal = (struct pay_reversal){.kind = request->kind,
             .reference = request->reference,

@@ -116,6 +116,7 @@ static bool take_failed_refund (
     ledger_enter_step (call, payment, &back);
     (void) pay_receipt_write (call, payment, failed);
     pay_owe_refund (call, payment, failed->amount_minor, report->has_problem ? report->problem : (struct bytes){0});
+    pay_book_reversals (call, payment);
     return true;
 }
 
@@ -154,6 +155,8 @@ void pay_report_apply (struct service_call *call)
     if (waits || take_failed_refund (call, &payment, report)) {
         payment_store (call, &payment, had ? &was : NULL);
         pay_settle (call, &payment);
+        if (!waits && payment.reversals_count > 0 && payment.has_provider && !call->damaged)
+            call->sale_changed (call, &payment.about); /* as after pay.Reconcile */
         pay_confirm_hold (call, &payment);
     }
     if (!call->damaged)

@@ -21,6 +21,9 @@ bool reserve_deposit_applies (
 uint64_t reserve_deposit_unpaid (
     struct service_call *call, const struct reservation *reservation, const struct id *provider);
 
+/* Whether its customer has paid enough to confirm it, whoever the caller is. Refuses nothing. In reserve_pay.c. */
+bool reserve_customer_has_paid (struct service_call *call, const struct reservation *reservation);
+
 /* Whether the provider's deposit is higher than in the stored version of the reservation. */
 bool reserve_deposit_grows (struct service_call *call, const struct reservation *moved, const struct id *provider);
 

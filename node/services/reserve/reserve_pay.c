@@ -180,12 +180,17 @@ void reserve_refuse_joint_request (struct service_call *call)
         "an offer with a deposit cannot be part of a request to several providers; book it by itself", "items");
 }
 
-static bool check_total (struct service_call *call, const struct reservation *reservation)
+static uint64_t total_with_fees (const struct reservation *reservation)
 {
     uint64_t total_minor, fee_minor = reservation->has_fee_minor ? reservation->fee_minor : 0;
     if (__builtin_add_overflow (reservation->total_minor, fee_minor, &total_minor))
         total_minor = UINT64_MAX;
-    return bill_check_total (call, total_minor, "items");
+    return total_minor;
+}
+
+static bool check_total (struct service_call *call, const struct reservation *reservation)
+{
+    return bill_check_total (call, total_with_fees (reservation), "items");
 }
 
 bool reserve_can_be_paid (struct service_call *call, const struct reservation *reservation)
@@ -218,28 +223,42 @@ static bool adds_to (const struct reserve_basket *basket, const struct id *provi
     return false;
 }
 
-uint64_t reserve_prepayment (
-    struct service_call *call, const struct reservation *reservation, const struct reserve_basket *basket)
+/* With `exempts_desk`, a provider for whom the caller may approve bookings asks for nothing. */
+static uint64_t prepayment (struct service_call *call, const struct reservation *reservation,
+    const struct reserve_basket *basket, bool exempts_desk)
 {
     struct id payees[RESERVE_PAYEES_MAX];
     uint64_t due_minor = 0;
     if ((!reservation->has_sold_terms && !has_prepaid (call, reservation)) || PLANTED (MONEY_FOR_NOTHING))
         return 0;
+    struct reservation booked = *reservation;
+    booked.state = RESERVE_STATE_CONFIRMED;
     size_t count = reserve_payees (call, reservation, payees);
     for (size_t i = 0; i < count; i++) {
-        struct reservation booked = *reservation;
-        struct bill bill;
-        booked.state = RESERVE_STATE_CONFIRMED;
-        if (!reserve_is_prepaid (call, reservation, &payees[i]) &&
-            reserve_deposit_applies (call, reservation, &payees[i]) &&
-            (basket == NULL || adds_to (basket, &payees[i]) || reserve_deposit_grows (call, reservation, &payees[i])))
-            due_minor += reserve_deposit_unpaid (call, reservation, &payees[i]);
-        if (!reserve_is_prepaid (call, reservation, &payees[i]) || (basket != NULL && !adds_to (basket, &payees[i])))
+        if (exempts_desk && !reserve_pays_first (call, reservation, &payees[i]))
             continue;
-        reserve_owes (call, &booked, &payees[i], &bill);
-        due_minor += bill_due (call, &reservation->reservation, &payees[i], bill.price_minor, bill.currency);
+        bool adds = basket == NULL || adds_to (basket, &payees[i]);
+        if (!reserve_has_prepaid_offer (call, reservation, &payees[i])) {
+            if (adds || reserve_deposit_grows (call, reservation, &payees[i]))
+                due_minor += reserve_deposit_unpaid (call, reservation, &payees[i]);
+        } else if (adds) {
+            struct bill bill;
+            reserve_owes (call, &booked, &payees[i], &bill);
+            due_minor += bill_due (call, &reservation->reservation, &payees[i], bill.price_minor, bill.currency);
+        }
     }
     return due_minor;
+}
+
+uint64_t reserve_prepayment (
+    struct service_call *call, const struct reservation *reservation, const struct reserve_basket *basket)
+{
+    return prepayment (call, reservation, basket, true);
+}
+
+bool reserve_customer_has_paid (struct service_call *call, const struct reservation *reservation)
+{
+    return total_with_fees (reservation) <= MINOR_UNITS_MAX && prepayment (call, reservation, NULL, false) == 0;
 }
 
 static bool check_paid (

@@ -171,6 +171,57 @@ test ("a retry by the desk does not repeat a refund that went through after it w
   assert.equal ((await ask ("pay.Bill", { about: (await payment (id)).about })).bill.given_minor, 1200);
 });
 
+test ("a retry by the desk does not repeat a dashboard refund that is not booked yet", async () => {
+  const { id, intent } = await paid (seaview);
+  await ask ("pay.Refund", { payment: id, amount_minor: 3000 });
+  await refunded (id, 3000);
+  stripe.own.settle_refund (stripe.own.all ("refund")[0].id, "failed");
+  const step = (await stuck (id)).step.number;
+  await running.end ();
+  stripe.own.refund ({ payment_intent: intent, amount: 3000 });
+  await ask ("pay.Resolve", { payment: id, step });
+  running = await worker (...options);
+  await reaches (id, now => now.reversals?.length === 1 && !now.step);
+  await agree (id, PRICE - 3000);
+});
+
+test ("while a refund is stuck, a dashboard refund does not wait for the round", async () => {
+  const { id, intent } = await paid (seaview);
+  await running.end ();
+  running = await worker (...options.slice (0, -1), "3600");
+  try {
+    next ("POST /v1/refunds", "pending");
+    await ask ("pay.Refund", { payment: id, amount_minor: 3000 });
+    await until (() => stripe.own.all ("refund")[0].payment_intent === intent, "the refund is pending");
+    stripe.own.settle_refund (stripe.own.all ("refund")[0].id, "failed");
+    await stuck (id);
+    await events_read ();
+    stripe.own.refund ({ payment_intent: intent, amount: 3000 });
+    await refunded (id, 3000);
+  } finally {
+    await running.end ();
+    running = await worker (...options);
+  }
+});
+
+test ("of two refunds for one step, which release 0.1.0 could send, one stands for the step", async () => {
+  for (const first_fails of [false, true]) {
+    const { id, intent } = await paid (seaview);
+    await ask ("pay.Refund", { payment: id, amount_minor: 1200 });
+    await refunded (id, 1200);
+    await running.end ();
+    const [first] = stripe.own.all ("refund");
+    stripe.own.refund ({ payment_intent: intent, amount: 1200, metadata: first.metadata });
+    if (first_fails)
+      stripe.own.settle_refund (first.id, "failed");
+    stripe.own.refund ({ payment_intent: intent, amount: 600 }); // the newest, so it is booked last
+    running = await worker (...options);
+    const total = first_fails ? 1800 : 3000, { about } = await refunded (id, total);
+    await agree (id, PRICE - total);
+    assert.equal ((await ask ("pay.Receipts", { about })).receipts.length, first_fails ? 3 : 4);
+  }
+});
+
 test ("amounts are in Stripe's units", () => Promise.all ([
   ...[["ISK", 900000], ["MGA", 90], ["JPY", 9000]].map (async ([currency, amount]) => {
     const { id, intent } = await paid (await hotel ({ currency }));

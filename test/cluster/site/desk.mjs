@@ -297,6 +297,15 @@ task ("H7: a charge, cash and terminal payments, a refund and a company's invoic
   assert.equal ((await api ("GET", `/v1/bills/${ann.id}`)).bill.paid_minor, 17000);
 });
 
+task ("H7: the refund of a terminal payment is made at the terminal", async () => {
+  const inn = await hotel (), ann = await inn.book ("Ann Daly", 9, 10);
+  await api ("POST", "/v1/payments", { about: ann.id, way: "desk", terminal: true });
+  const page = await inn.open (`/bookings/${ann.id}`);
+  await button (page, "Refund").waitFor ();
+  await act (ann, "cancel");
+  await page.getByText ("Refund £90.00 at your card terminal.").waitFor ();
+});
+
 for (const apart of [false, true]) {
   task (`H6: the desk sees, changes and cancels only its part of a joint booking${apart ? " in no group" : ""}`, async () => {
     const group = apart ? undefined : unique ("group");

@@ -55,19 +55,23 @@ function Refund({ payment, onClose }: { payment: Payment; onClose: () => void })
   );
 }
 
-function Attention({ payment: { id, way, step, currency } }: { payment: Payment }) {
+function Attention({ payment: { id, way, terminal, step, currency } }: { payment: Payment }) {
   if (!step) return null;
   const amount = money(step.amount_minor, currency);
   const isReturn = step.kind === "refund" || step.kind === "void";
   const settle = async () => {
     const question = { title: `Has the guest received ${amount}?`, button: `Yes, ${amount} is handed back` };
-    if (await confirm(question)) await resolve(id, step.number, true);
+    const text =
+      way === "card" &&
+      "If you refunded it in Stripe's dashboard, go back. That refund arrives by itself, and would count twice.";
+    if (await confirm({ ...question, text })) await resolve(id, step.number, true);
   };
+  const byHand = terminal ? `Refund ${amount} at your card terminal.` : `Hand ${amount} back to the guest.`;
   return (
     <div class="notice warning row between">
       <span>
         {way === "desk"
-          ? `Hand ${amount} back to the guest.`
+          ? byHand
           : `The ${isReturn ? "refund" : "payment"} of ${amount} failed: ${step.problem ?? "it was refused"}.`}
       </span>
       {way !== "desk" && (
