@@ -141,6 +141,30 @@ static void test_units_desk__a_guest_in_the_house_is_not_moved_into_an_occupied_
     assert_string_equal (dirty_units (), "A");
 }
 
+static void test_units_desk__a_guest_who_is_due_out_is_not_checked_in_to_the_next_guests_room (void **state)
+{
+    (void) state;
+    struct id late = stay_in (&room, "A", today - 1, 1), next = stay_in (&room, "A", today, 2);
+    assert_int_equal (assign (&late, "A"), STATUS_OK);
+    assert_int_equal (attend (CHECK_IN, &desk, &next), STATUS_OK);
+    assert_int_equal (unit_of (&next), 'A');
+    assert_refused (attend (CHECK_IN, &desk, &late), REFUSED, "UNIT_OCCUPIED");
+    assert_int_equal (assign_with (&late, "A", false, false), STATUS_OK);
+    assert_int_equal (attend (CHECK_IN, &desk, &late), STATUS_OK);
+    assert_int_not_equal (unit_of (&late), 'A');
+}
+
+static void test_units_desk__a_past_stay_is_recorded_in_a_room_that_has_a_guest (void **state)
+{
+    (void) state;
+    struct id past = stay_in (&room, "A", today, 1), next = stay_in (&room, "A", today + 1, 3);
+    w->now_ms += 2 * DAY_MS;
+    assert_int_equal (attend (CHECK_IN, &desk, &next), STATUS_OK);
+    assert_int_equal (attend (CHECK_IN, &desk, &past), STATUS_OK);
+    assert_int_equal (unit_of (&past), 'A');
+    assert_int_equal (attend (CHECK_OUT, &desk, &past), STATUS_OK);
+}
+
 /* ---- moving out */
 
 static void test_units_desk__the_room_that_a_group_gives_up_is_dirty_and_can_be_let (void **state)
@@ -296,6 +320,8 @@ int main (void)
         TEST (a_check_in_takes_a_vacant_room_and_prefers_a_clean_one),
         TEST (a_locked_stay_waits_for_its_room_and_takes_it_dirty),
         TEST (a_guest_in_the_house_is_not_moved_into_an_occupied_room),
+        TEST (a_guest_who_is_due_out_is_not_checked_in_to_the_next_guests_room),
+        TEST (a_past_stay_is_recorded_in_a_room_that_has_a_guest),
         TEST (the_room_that_a_group_gives_up_is_dirty_and_can_be_let),
         TEST (only_a_room_that_a_guest_leaves_becomes_dirty),
         TEST (the_nights_slept_stay_in_their_room_on_the_day_of_departure),

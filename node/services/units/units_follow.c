@@ -396,7 +396,7 @@ static void refuse_occupied (struct service_call *call, const struct units_probl
         return;
     memcpy (name, unit.name.data, unit.name.len);
     service_refuse (call, STATUS_FAILED_PRECONDITION, "UNIT_OCCUPIED",
-        service_text (call, "the last guest of room ", name,
+        service_text (call, "another guest in room ", name,
             " has not checked out; check that guest out first, or assign another room", NULL, NULL, NULL),
         &(struct refusal){.has_offer = true, .offer = problem->offer});
 }

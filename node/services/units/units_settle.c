@@ -67,6 +67,25 @@ static enum condition condition_after (struct units_board *board, const struct i
     return !is_due ? CLEAN : goes_on ? DIRTY : OCCUPIED;
 }
 
+/* Whether tonight's guest, of another reservation, has checked in to the room. */
+static bool is_taken_tonight (const struct units_stay *stay, uint32_t unit)
+{
+    struct units_board *board = stay->board;
+    struct service_call *call = board->change->call;
+    size_t mark = call->arena->used;
+    struct units_occupant next;
+    struct unit_booking booking = {0};
+    bool taken = false;
+    if (units_occupant_next (call, &board->head.offer, unit, board->now, &next) && next.begin <= board->now &&
+        (next.flags & UNITS_FLAG_ARRIVED) != 0 && !id_equal (&next.reservation, &stay->now.reservation))
+        units_booking_load (call, &next.reservation, &booking);
+    board->change->steps += booking.stays_count;
+    for (size_t i = 0; i < booking.stays_count; i++)
+        taken = taken || (!booking.stays[i].left && is_in (&booking.stays[i], &board->head.offer, unit));
+    call->arena->used = mark;
+    return taken;
+}
+
 static enum condition condition_of (const struct units_stay *stay, uint32_t unit)
 {
     struct units_board *board = stay->board;
@@ -76,6 +95,8 @@ static enum condition condition_of (const struct units_stay *stay, uint32_t unit
     struct units_occupant last;
     struct unit record;
     board->change->steps++;
+    if (stay->now.end == board->now) /* a guest who is due out needs no clean room */
+        return is_taken_tonight (stay, unit) ? OCCUPIED : CLEAN;
     if (board->now > 0 && units_occupant_next (call, &board->head.offer, unit, board->now - 1, &last) &&
         last.end == board->now && (last.flags & UNITS_FLAG_ARRIVED) != 0 &&
         !id_equal (&last.reservation, &stay->now.reservation))
@@ -86,8 +107,17 @@ static enum condition condition_of (const struct units_stay *stay, uint32_t unit
     return condition;
 }
 
+/* Whether the guests have not checked out, and have no room for tonight. */
+static bool is_due_out (const struct unit_booking *booking, uint64_t now)
+{
+    for (size_t i = 0; i < booking->stays_count; i++)
+        if (booking->stays[i].left || (booking->stays[i].begin <= now && booking->stays[i].end > now))
+            return false;
+    return true;
+}
+
 /* Whether the edit gives a guest the key to this room today. A guest who is checked in a day late may be in the room
- * already. */
+ * already, but on the day of departure the next guest may be. A stay that ended before today is only recorded. */
 static bool moves_in (const struct units_edit *edit, struct units_stay *stay)
 {
     struct units_board *board = stay->board;
@@ -102,6 +132,8 @@ static bool moves_in (const struct units_edit *edit, struct units_stay *stay)
             return false;
         was_in_house = was_in_house || old->arrived;
     }
+    if (stay->now.end == board->now)
+        return !was_in_house && is_due_out (&edit->after, board->now);
     return stay->now.begin == board->now ||
            (was_in_house && stay->now.begin < board->now && stay->now.end > board->now);
 }
