@@ -114,6 +114,16 @@ plan() {
   matches '*Cara Lee: the file says that it is cancelled, but it is booked here*' "$output"
 }
 
+@test "overlapping stays that have begun get the rooms that the file names" {
+  business hotel
+  printf 'room,type,price\n11,Double,£90\n12,Double,£90\n' >rooms.csv
+  maitre catalog import rooms.csv --yes >/dev/null
+  printf '%s\n' 'Guest,Room,Check-in,Check-out' "Ann Daly,12,$(day -3),$(day +2)" "Ben Okri,11,$(day -2),$(day +3)" >bookings.csv
+  maitre reserve import bookings.csv --yes
+  same 'Ann Daly 12, Ben Okri 11' "$(maitre reserve list --json |
+    jq -r '.reservations | map ("\(.contact.name) \(.assignments[0].units[0])") | sort | join (", ")')"
+}
+
 @test "variants of a list of bookings give the same stay" {
   business hotel
   printf 'name,price,rooms,from\nDouble,€90,2,2047-01-01\nSingle,€60,1,2047-01-01\n' >rooms.csv

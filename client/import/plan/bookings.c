@@ -219,10 +219,24 @@ static void take_step (struct writing *writing, enum step step, struct booking *
     calls_run (writing->job, &(struct calls_batch){numbers[step], count, WINDOW, step_request, step_reply, writing});
 }
 
+/* A stay that has begun is never moved for another one, so each must be in its room before the next is created. */
+static void place_begun_stays (struct writing *writing, struct booking *bookings, size_t count)
+{
+    for (size_t i = 0; i < count && job_goes_on (writing->job); i++) {
+        struct booking *booking = &bookings[i];
+        if (!booking->assigns ||
+            booking->item.first * bookings_bucket_s (booking->offer) / ZONE_DAY_S > booking->business->today)
+            continue;
+        take_step (writing, STEP_CREATE, booking, 1);
+        take_step (writing, STEP_ASSIGN, booking, 1);
+    }
+}
+
 static void write_bookings (struct job *job, struct booking *bookings, size_t count)
 {
     struct writing writing = {.job = job};
     move_first_days (job, bookings, count);
+    place_begun_stays (&writing, bookings, count);
     take_step (&writing, STEP_CREATE, bookings, count);
     take_step (&writing, STEP_PAY, bookings, count);
     take_step (&writing, STEP_ASSIGN, bookings, count);
