@@ -48,16 +48,27 @@ static bool gather (void *argument, struct bytes key, struct bytes value)
     return true;
 }
 
-/* What pay.Bill says that the provider is owed in that currency. */
-static int64_t owed_minor (struct calls_shard *shard, const struct invoice *invoice)
+/* Positive in an invoice, negative in its credit note. */
+static int64_t goodwill_minor (const struct invoice *invoice)
+{
+    int64_t sum = 0;
+    for (size_t i = 0; i < invoice->lines_count; i++)
+        if (invoice->lines[i].kind == INVOICE_LINE_KIND_DISCOUNT &&
+            bytes_equal (invoice->lines[i].name, BYTES_LITERAL ("Goodwill refund")))
+            sum -= invoice->lines[i].amount_minor;
+    return sum;
+}
+
+/* What pay.Bill says of the provider in that currency. */
+static struct bill bill_for (struct calls_shard *shard, const struct invoice *invoice)
 {
     const struct pay_bill_reply *reply =
         calls_read (shard, METHOD_NUMBER_PAY_BILL, &(struct pay_bill_request){.about = invoice->about});
     const struct bill *bills = reply->has_bills ? reply->bills : &reply->bill;
     for (size_t i = 0; i < (reply->has_bills ? reply->bills_count : 1); i++)
         if (id_equal (&bills[i].provider, &invoice->provider) && bytes_equal (bills[i].currency, invoice->currency))
-            return (int64_t) bills[i].owed_minor;
-    return 0;
+            return bills[i];
+    return (struct bill){0};
 }
 
 /* `issued`, if not NULL, is a new invoice: with it, all that is owed to its provider must be invoiced. */
@@ -73,18 +84,22 @@ static void check_booking (struct calls_shard *shard, const struct id *about, co
         invoices[i] = calls_decode (shard->world, &invoice_type, calls_row (shard, documents.keys[i]));
     for (size_t i = 0; i < documents.count; i++) {
         const struct invoice *invoice = invoices[i];
-        int64_t sum = 0;
+        int64_t sum = 0, goodwill = 0;
         bool first = id_equal (&invoice->about, about);
         for (size_t k = 0; k < documents.count && first; k++) {
             if (!id_equal (&invoices[k]->about, about) || !id_equal (&invoices[k]->provider, &invoice->provider) ||
                 !bytes_equal (invoices[k]->currency, invoice->currency))
                 continue;
             first = k >= i;
-            sum += invoices[k]->total_minor;
+            sum += invoices[k]->total_minor + goodwill_minor (invoices[k]);
+            goodwill += goodwill_minor (invoices[k]);
         }
         if (!first)
             continue;
-        int64_t owed = owed_minor (shard, invoice);
+        struct bill bill = bill_for (shard, invoice);
+        int64_t owed = (int64_t) bill.owed_minor;
+        if (goodwill < 0 || goodwill > sum || goodwill > (int64_t) bill.given_minor)
+            calls_fail ("invoices deduct more goodwill than was refunded", about);
         if (sum < 0 || sum > owed)
             calls_fail ("invoices less credit notes exceed what was sold", about);
         if (issued != NULL && id_equal (&issued->provider, &invoice->provider) && sum != owed)

@@ -423,6 +423,53 @@ static void test_invoice__is_exported_and_outlives_erasure (void **state)
     assert_int_equal (number, 2);
 }
 
+static void refund (const struct id *payment, uint64_t amount_minor)
+{
+    struct pay_get_reply reply;
+    struct pay_refund_request request = {.payment = *payment, .has_amount_minor = true, .amount_minor = amount_minor};
+    assert_int_equal (world_call (w, METHOD_NUMBER_PAY_REFUND, &desk, &request), STATUS_OK);
+    assert_int_equal (world_read (w, METHOD_NUMBER_PAY_GET, &admin, &(struct pay_get_request){*payment}), STATUS_OK);
+    world_reply (w, &pay_get_reply_type, &reply);
+    assert_true (reply.payment.has_step);
+    report_done (payment, reply.payment.step.number);
+}
+
+static void test_invoice__deducts_a_goodwill_refund_at_the_rates_of_its_credit_note (void **state)
+{
+    (void) state;
+    struct id order = dine (1), payment = take_payment (&order, PAY_WAY_CARD, 2000);
+    refund (&payment, 400);
+    struct invoice invoice = issue (&order);
+    assert_int_equal (invoice.lines_count, 4);
+    assert_text (invoice.lines[2].name, "Goodwill refund");
+    assert_int_equal (invoice.lines[2].amount_minor, -100);
+    assert_int_equal (invoice.lines[2].tax_rate, 700);
+    assert_int_equal (invoice.lines[3].amount_minor, -300);
+    assert_int_equal (invoice.lines[3].tax_rate, 1900);
+    assert_int_equal (invoice.total_minor, 2400);
+    assert_int_equal (invoice.paid_minor, 1600);
+    assert_int_equal (invoice.due_minor, 800);
+    assert_refused (create (&desk, &order), STATUS_FAILED_PRECONDITION, "ALREADY_INVOICED");
+}
+
+static void test_invoice__stays_open_after_a_refund_which_its_replacement_deducts (void **state)
+{
+    (void) state;
+    struct id stay = book (&alice, &twin, today + 10, 2), payment = take_payment (&stay, PAY_WAY_CARD, 22000);
+    (void) issue (&stay);
+    refund (&payment, 1100);
+    assert_false (get (1).has_credited_by);
+    struct reserve_item items[] = {world_item (&twin, today + 10, 2, 1), world_item (&twin, today + 20, 1, 1)};
+    assert_int_equal (world_move (w, &desk, &stay, items, 2), STATUS_OK);
+    assert_int_equal (issue (&stay).total_minor, 11000); /* the refund was for the first invoice */
+    assert_int_equal (credit (&desk, 1), STATUS_OK);
+    assert_int_equal (credit (&desk, 2), STATUS_OK);
+    struct invoice invoice = issue (&stay);
+    assert_int_equal (invoice.total_minor, 31900);
+    assert_int_equal (invoice.tax_minor, 2900);
+    assert_int_equal (invoice.paid_minor, 20900);
+}
+
 #define TEST(name) cmocka_unit_test_setup_teardown (name, books_setup, teardown)
 
 int main (void)
@@ -440,6 +487,8 @@ int main (void)
         TEST (test_invoice__of_an_order_has_a_subtotal_for_each_rate),
         TEST (test_invoice__shares_a_delivery_fee_in_proportion_to_the_basket),
         TEST (test_invoice__is_each_providers_own_in_a_joint_booking),
+        TEST (test_invoice__deducts_a_goodwill_refund_at_the_rates_of_its_credit_note),
+        TEST (test_invoice__stays_open_after_a_refund_which_its_replacement_deducts),
         TEST (test_invoice__lists_by_dates_and_numbers),
         TEST (test_invoice__is_exported_and_outlives_erasure),
     };

@@ -12,7 +12,8 @@
  *   3. The lines add up to the subtotals, and the subtotals to the totals. VAT is rounded once for each rate.
  *   4. An invoice has at most one credit note, whose amounts are the opposite of its own.
  *   5. Each line of an open invoice is a line of its booking and is on no other open invoice. The open invoices of a
- *      provider add up to at most what the booking owes it.
+ *      provider add up to at most what the booking owes it. Goodwill refunds are the exception: they are an invoice's
+ *      last lines, and its coverage does not count them, so a later refund reverses no invoice.
  */
 #ifndef MAITRED_NODE_SERVICES_INVOICE_INVOICE_H
 #define MAITRED_NODE_SERVICES_INVOICE_INVOICE_H
@@ -78,6 +79,14 @@ struct invoice_sale {
 /* Nothing is covered at first. Only the booking's id, kind and record are read of `about`. */
 void invoice_sale_open (
     struct service_call *call, const struct pay_about *about, const struct id *provider, struct invoice_sale *sale);
+
+/* The key of a row of TABLE_RECEIPT_BALANCE, which says at which VAT rates goodwill was refunded. */
+struct key invoice_balance_key (const struct bill *bill);
+
+/* Returns the number of *lines: one for each VAT rate with goodwill refunds for what is not covered. Refunds count for
+ * the covered lines first. The fee is taxed at `fee_tax_rate` from now on. */
+size_t invoice_sale_goodwill (
+    struct service_call *call, const struct invoice_sale *sale, uint64_t fee_tax_rate, struct invoice_line **lines);
 
 /* ---- what is invoiced: invoice_coverage.c */
 

@@ -110,7 +110,9 @@ static void take_lines (struct service_call *call, struct invoice_sale *sale, st
 {
     const struct invoice_create_request *request = call->request;
     struct invoice *invoice = &draft->invoice;
-    size_t count = 0;
+    uint64_t fee_tax_rate = request->has_fee_tax_rate ? request->fee_tax_rate : sale->fee.tax_rate;
+    struct invoice_line *goodwill;
+    size_t count = 0, goodwill_count = invoice_sale_goodwill (call, sale, fee_tax_rate, &goodwill);
     for (size_t i = 0; i < sale->count; i++) {
         if (sale->covered[i])
             continue;
@@ -119,8 +121,7 @@ static void take_lines (struct service_call *call, struct invoice_sale *sale, st
     }
     invoice->lines = sale->lines;
     invoice->lines_count = count;
-    if (request->has_fee_tax_rate)
-        sale->fee.tax_rate = request->fee_tax_rate;
+    sale->fee.tax_rate = fee_tax_rate;
     if (sale->fee.amount_minor > 0)
         invoice->lines[invoice->lines_count++] = sale->fee;
     invoice_add_up (call, invoice);
@@ -131,6 +132,9 @@ static void take_lines (struct service_call *call, struct invoice_sale *sale, st
         .currency = invoice->currency,
         .prints = sale->prints,
         .prints_count = count};
+    for (size_t i = 0; i < goodwill_count && invoice->lines_count < INVOICE_LINES_COUNT_MAX; i++)
+        invoice->lines[invoice->lines_count++] = goodwill[i];
+    invoice_add_up (call, invoice);
 }
 
 /* Payments count for the earlier invoices first, so whatever the booking still owes is due on this one. */
@@ -210,11 +214,12 @@ static void answer (struct service_call *call, const struct invoice *issued)
 /* The booking's fees keep the rate that their invoice gives them, and their receipts are corrected to it. */
 static void keep_fee_tax_rate (struct service_call *call, const struct invoice *invoice)
 {
-    const struct invoice_line *last = &invoice->lines[invoice->lines_count - 1];
-    if (last->kind != INVOICE_LINE_KIND_FEE)
-        return;
-    reserve_fee_tax_set (call, &invoice->about, &invoice->provider, last->tax_rate);
-    call->sale_changed (call, &invoice->about);
+    for (size_t i = 0; i < invoice->lines_count; i++) {
+        if (invoice->lines[i].kind != INVOICE_LINE_KIND_FEE)
+            continue;
+        reserve_fee_tax_set (call, &invoice->about, &invoice->provider, invoice->lines[i].tax_rate);
+        call->sale_changed (call, &invoice->about);
+    }
 }
 
 void invoice_create_apply (struct service_call *call)

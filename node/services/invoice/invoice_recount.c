@@ -10,6 +10,14 @@ static bool adds_up (struct service_call *call, const struct invoice *invoice)
                (int64_t) (invoice->paid_minor + invoice->due_minor) == invoice->total_minor);
 }
 
+static int64_t total_before_goodwill (const struct invoice *invoice, const struct invoice_covered *covered)
+{
+    int64_t total_minor = invoice->total_minor;
+    for (size_t i = covered->prints_count; i < invoice->lines_count; i++)
+        total_minor -= invoice->lines[i].kind == INVOICE_LINE_KIND_DISCOUNT ? invoice->lines[i].amount_minor : 0;
+    return total_minor;
+}
+
 static bool is_covered (struct service_call *call, const struct invoice *invoice)
 {
     struct invoice_coverage coverage;
@@ -17,7 +25,7 @@ static bool is_covered (struct service_call *call, const struct invoice *invoice
     for (size_t i = 0; i < coverage.invoices_count; i++)
         if (coverage.invoices[i].number == invoice->number &&
             id_equal (&coverage.invoices[i].provider, &invoice->provider))
-            return (int64_t) coverage.invoices[i].total_minor == invoice->total_minor;
+            return (int64_t) coverage.invoices[i].total_minor == total_before_goodwill (invoice, &coverage.invoices[i]);
     return false;
 }
 

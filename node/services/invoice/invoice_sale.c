@@ -275,3 +275,78 @@ void invoice_sale_open (
         open_order (call, zone, &about->order, sale);
     }
 }
+
+/* ---- goodwill refunds */
+
+struct key invoice_balance_key (const struct bill *bill)
+{
+    struct key key = key_entity (TABLE_RECEIPT_BALANCE, &bill->about);
+    key_bytes (&key, bytes_of (&(uint8_t){(uint8_t) bill->kind}, 1));
+    key_id (&key, &bill->provider);
+    key_bytes (&key, bill->currency);
+    return key;
+}
+
+static int64_t least (int64_t a, int64_t b)
+{
+    return a < b ? a : b;
+}
+
+static int64_t refunded_at (
+    const struct receipt_balance *balance, const struct invoice_line *fee, uint64_t fee_tax_rate, uint64_t tax_rate)
+{
+    int64_t sum = 0;
+    for (size_t i = 0; i < balance->lines_count; i++) {
+        const struct receipt_balance_line *line = &balance->lines[i];
+        bool is_fee = line->tax_rate == fee->tax_rate && bytes_equal (line->name, fee->name);
+        sum += (is_fee ? fee_tax_rate : line->tax_rate) == tax_rate ? (int64_t) line->waived_minor : 0;
+    }
+    return sum;
+}
+
+static int64_t covered_at (const struct invoice_sale *sale, uint64_t fee_tax_rate, uint64_t tax_rate)
+{
+    int64_t sum = 0, fees = (int64_t) sale->covered_minor;
+    for (size_t i = 0; i < sale->count; i++) {
+        int64_t amount_minor = sale->covered[i] ? sale->lines[i].amount_minor : 0;
+        fees -= amount_minor;
+        sum += sale->lines[i].tax_rate == tax_rate ? amount_minor : 0;
+    }
+    sum += fee_tax_rate == tax_rate ? fees : 0;
+    return sum > 0 ? sum : 0;
+}
+
+size_t invoice_sale_goodwill (
+    struct service_call *call, const struct invoice_sale *sale, uint64_t fee_tax_rate, struct invoice_line **lines)
+{
+    struct key key = invoice_balance_key (&sale->bill);
+    struct receipt_balance balance;
+    struct invoice rest = {.lines = service_alloc (call, (sale->count + 1) * sizeof *rest.lines)};
+    size_t count = 0;
+    *lines = service_alloc (call, (sale->count + 1) * sizeof **lines);
+    if (!service_load (call, &key, &receipt_balance_type, &balance))
+        return 0;
+    for (size_t i = 0; i < sale->count; i++)
+        if (!sale->covered[i])
+            rest.lines[rest.lines_count++] = sale->lines[i];
+    rest.lines[rest.lines_count] = sale->fee;
+    rest.lines[rest.lines_count++].tax_rate = fee_tax_rate;
+    invoice_add_up (call, &rest);
+    for (size_t i = 0; i < rest.taxes_count; i++) {
+        uint64_t rate = rest.taxes[i].tax_rate;
+        int64_t refunded =
+            refunded_at (&balance, &sale->fee, fee_tax_rate, rate) - covered_at (sale, fee_tax_rate, rate);
+        int64_t amount_minor = least (refunded, least (rest.taxes[i].amount_minor, rest.total_minor));
+        if (amount_minor <= 0)
+            continue;
+        rest.total_minor -= amount_minor;
+        (*lines)[count++] = (struct invoice_line){.kind = INVOICE_LINE_KIND_DISCOUNT,
+            .name = BYTES_LITERAL ("Goodwill refund"),
+            .first_day = rest.lines[0].first_day,
+            .last_day = rest.lines[0].last_day,
+            .quantity = 1,
+            .amount_minor = -amount_minor,
+            .tax_rate = rate};
+    }
+    return count;
+}

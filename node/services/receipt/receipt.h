@@ -48,8 +48,6 @@ struct receipt_book {
     uint64_t refunding_minor; /* the refunds that have begun and are not done */
 };
 
-struct key receipt_book_key (const struct bill *bill);
-
 /* `moving` is the payment whose step has just ended, or NULL. Without one, false means that nothing was ever captured. */
 bool receipt_book_open (
     struct service_call *call, const struct bill *bill, const struct payment *moving, struct receipt_book *book);

@@ -14,15 +14,6 @@ _Static_assert(RECEIPT_BALANCE_ENCODED_MAX <= STATE_VALUE_BYTES_MAX, "a balance 
 _Static_assert(INVOICE_LINES_COUNT_MAX + RECEIPT_LINES_COUNT_MAX <= RECEIPT_BALANCE_LINES_COUNT_MAX,
     "a book holds what is sold and a credit note beside its balance");
 
-struct key receipt_book_key (const struct bill *bill)
-{
-    struct key key = key_entity (TABLE_RECEIPT_BALANCE, &bill->about);
-    key_bytes (&key, bytes_of (&(uint8_t){(uint8_t) bill->kind}, 1));
-    key_id (&key, &bill->provider);
-    key_bytes (&key, bill->currency);
-    return key;
-}
-
 static struct receipt_book_line *find (const struct receipt_book *book, struct bytes name, uint64_t tax_rate)
 {
     for (size_t i = 0; i < book->count; i++)
@@ -275,7 +266,7 @@ static bool read_money (struct receipt_book *book, const struct payment *moving)
 bool receipt_book_open (
     struct service_call *call, const struct bill *bill, const struct payment *moving, struct receipt_book *book)
 {
-    struct key key = receipt_book_key (bill);
+    struct key key = invoice_balance_key (bill);
     *book = (struct receipt_book){.call = call, .bill = *bill};
     if (!read_money (book, moving) && moving == NULL)
         return false;
@@ -302,7 +293,7 @@ bool receipt_book_open (
 
 void receipt_book_store (struct receipt_book *book)
 {
-    struct key key = receipt_book_key (&book->bill);
+    struct key key = invoice_balance_key (&book->bill);
     struct receipt_balance balance = book->balance;
     balance.lines = service_alloc (book->call, book->count * sizeof *balance.lines);
     balance.lines_count = 0;

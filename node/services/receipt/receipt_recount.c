@@ -1,6 +1,8 @@
 /* Invariants 1 and 2 of receipt.h, and the index of receipts, for services_check. */
 #include "node/services/receipt/receipt.h"
 
+#include "node/services/invoice/invoice.h"
+
 static bool adds_up (const struct receipt *receipt)
 {
     uint64_t lines = 0, subtotals = 0;
@@ -33,7 +35,7 @@ static void recount_bills (struct service_call *call, struct recount *recount, c
     struct bills bills;
     (void) bills_load (call, about, &bills);
     for (size_t i = 0, mark = call->arena->used; i < bills.bills_count; i++, call->arena->used = mark) {
-        struct key key = receipt_book_key (&bills.bills[i]);
+        struct key key = invoice_balance_key (&bills.bills[i]);
         struct receipt_balance balance;
         int64_t paid_minor = 0;
         if (!service_load (call, &key, &receipt_balance_type, &balance))
