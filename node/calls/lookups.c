@@ -4,6 +4,7 @@
  *   catalog.AddMembers            each login is a user's; otherwise whoever registers it later would be a member
  *   message.Start, AddPeople      the same; otherwise that person would read the messages
  *   auth.CreateApiKey             the id names nothing else; otherwise the key would act as that user or provider
+ *   auth.DeleteUser               the account's application to open a business is deleted first, in the system shard
  *   reserve.Create, order.Place   the customer that a desk names is not a provider or an offer
  *                                 a user's own booking gets their profile as contact_defaults: the log entry then has
  *                                 it, and replicas need no other shard
@@ -38,7 +39,7 @@ _Static_assert(CLAIM_SHORT_NAME_REQUEST_ENCODED_MAX <= QUESTION_BYTES_MAX, "and 
 _Static_assert(START_CONVERSATION_REQUEST_PEOPLE_COUNT_MAX <= QUESTIONS_MAX, "a question for each person");
 _Static_assert(ADD_PEOPLE_REQUEST_PEOPLE_COUNT_MAX <= QUESTIONS_MAX, "a question for each person");
 
-enum check { CHECK_LOGINS, CHECK_KEY, CHECK_CUSTOMER, CHECK_PROFILE, CHECK_SHORT_NAME, CHECK_SIGNUP };
+enum check { CHECK_LOGINS, CHECK_KEY, CHECK_CUSTOMER, CHECK_PROFILE, CHECK_SHORT_NAME, CHECK_SIGNUP, CHECK_DELETION };
 
 struct question {
     uint32_t method, hash;
@@ -180,12 +181,39 @@ static void route_short_name (struct calls *calls, struct call *call, const stru
     call_route (calls, call, bytes_of (body, len), lookup->hops);
 }
 
+/* Passes on a refusal without the hint at a leader, which is another shard's. */
+static void pass_refusal (struct calls *calls, struct call *call, const struct route_answer *answer)
+{
+    call_answer (calls, call,
+        &(struct route_answer){.status = answer->status,
+            .reason = answer->reason,
+            .message = answer->message,
+            .body = answer->body,
+            .retry_after_ms = answer->retry_after_ms});
+}
+
+/* The first question finds the account, and the second deletes its application. Either may find nothing. */
+static void deletion_answered (
+    struct calls *calls, struct lookup *lookup, struct call *call, const struct route_answer *answer)
+{
+    struct get_user_reply found;
+    if (answer->status != STATUS_OK) {
+        if (answer->status != STATUS_NOT_FOUND)
+            pass_refusal (calls, call, answer);
+    } else if (lookup->asked == 1 &&
+               codec_decode (&get_user_reply_type, answer->body, CODEC_LENIENT, NULL, &found, NULL) == STATUS_OK) {
+        add_question (lookup, METHOD_NUMBER_CATALOG_DECIDE_APPLICATION, 0,
+            &(struct decide_application_request){.user = found.user, .decision = APPLICATION_DECISION_DELETE});
+    }
+}
+
 /* A request that is malformed gets no questions: its shard refuses it. */
 static void add_questions (struct lookup *lookup, const struct call *call, struct bytes body, struct core *core)
 {
     struct arena *arena = &core->arena;
     union {
         struct create_api_key_request key;
+        struct delete_user_request deletion;
         struct add_members_request members;
         struct start_conversation_request start;
         struct add_people_request people;
@@ -201,6 +229,10 @@ static void add_questions (struct lookup *lookup, const struct call *call, struc
     switch (call->method->number) {
     case METHOD_NUMBER_AUTH_CREATE_API_KEY:
         add_key (lookup, request.key.key);
+        break;
+    case METHOD_NUMBER_AUTH_DELETE_USER:
+        add_login (lookup, true, request.deletion.login);
+        lookup->check = CHECK_DELETION;
         break;
     case METHOD_NUMBER_CATALOG_SET_SHORT_NAME:
         add_short_name (lookup, request.set_name.provider, request.set_name.short_name, false);
@@ -249,6 +281,8 @@ static bool needs_lookup (const struct calls *calls, const struct call *call)
     switch (call->method->number) {
     case METHOD_NUMBER_AUTH_CREATE_API_KEY:
         return (caller->roles & ROLE_ADMIN) != 0 && calls->core->rules >= RULES_2;
+    case METHOD_NUMBER_AUTH_DELETE_USER:
+        return (caller->roles & ROLE_ADMIN) != 0 && calls->core->rules >= RULES_3;
     case METHOD_NUMBER_CATALOG_SET_SHORT_NAME:
     case METHOD_NUMBER_CATALOG_RELEASE_SHORT_NAME:
         return true;
@@ -316,13 +350,12 @@ static void answered (void *asker, struct call *own, const struct route_answer *
         return;
     }
     if (call != NULL && lookup->check == CHECK_SIGNUP) {
-        if (answer->status != STATUS_OK) /* without the hint at a leader, which is another shard's */
-            call_answer (calls, call,
-                &(struct route_answer){.status = answer->status,
-                    .reason = answer->reason,
-                    .message = answer->message,
-                    .body = answer->body,
-                    .retry_after_ms = answer->retry_after_ms});
+        if (answer->status != STATUS_OK)
+            pass_refusal (calls, call, answer);
+        return;
+    }
+    if (call != NULL && lookup->check == CHECK_DELETION) {
+        deletion_answered (calls, lookup, call, answer);
         return;
     }
     bool exists = answer->status == STATUS_OK;

@@ -136,34 +136,42 @@ static bool find_link (struct run *run, const struct reader *reader, struct mail
 
 /* ---- sending */
 
-/* Notifications and reset links are counted apart, so that mails about bookings cannot use up their limit. */
-static enum task_end deliver (struct run *run, const struct reader *reader, const struct mail_about *content)
+static enum task_end send_to (struct run *run, const struct reader *reader, const struct mail_about *content)
 {
-    struct mail_limit *limit = run->worker->mail_limit;
     struct mail_about about = *content;
-    char counted[MAIL_ADDRESS_SIZE + 8];
-    bool notifies = mail_is_notification (about.news), resets = about.news == MAIL_RESET;
-    uint32_t most = notifies ? MAIL_LIMIT_NOTIFICATIONS
-                    : resets ? MAIL_LIMIT_USERS
-                             : about.provider->provider->mails_per_day;
     if (reader->wrong != NULL) {
         run_say (run, "the address %s; correct it, then retry", reader->wrong);
-        return TASK_DEAD;
-    }
-    snprintf (counted, sizeof counted, "%s%s", notifies ? "notify:" : resets ? "reset:" : "", reader->to);
-    if (!mail_limit_take (limit, counted, reader->has_account, most, now_ms ())) {
-        run_say (run, "the address has had as many mails as it may get in 24 hours; retry later");
         return TASK_DEAD;
     }
     about.from = &run->worker->options.mail_sender;
     about.to = reader->to;
     about.key = run->key;
-    about.language = reader->language[0] == '\0' && !resets ? about.provider->provider->language : reader->language;
+    about.language =
+        reader->language[0] == '\0' && about.provider != NULL ? about.provider->provider->language : reader->language;
     about.now_ms = wall_ms ();
     char *text = mail_text (&about);
     run_say (run, "maitre-worker has no memory left");
     enum task_end end = text != NULL ? mail_send (run, reader->to, text) : TASK_AGAIN;
     free (text);
+    return end;
+}
+
+/* Each provider has its own counts, so that it cannot use up the limit of another. Notifications are counted apart from
+ * mails to guests for the same reason. */
+static enum task_end deliver (struct run *run, const struct reader *reader, const struct mail_about *about)
+{
+    struct mail_limit *limit = run->worker->mail_limit;
+    const struct maitred_provider *provider = about->provider->provider;
+    char id[MAITRE_ID_TEXT_SIZE], counted[MAITRE_ID_TEXT_SIZE + MAIL_ADDRESS_SIZE + 8];
+    bool notifies = mail_is_notification (about->news);
+    uint32_t most = notifies ? MAIL_LIMIT_NOTIFICATIONS : provider->mails_per_day;
+    maitre_id_format (&provider->provider, id);
+    snprintf (counted, sizeof counted, "%s%s:%s", notifies ? "notify:" : "", id, reader->to);
+    if (!mail_limit_take (limit, counted, reader->has_account, most, now_ms ())) {
+        run_say (run, "the address has had as many mails as it may get in 24 hours; retry later");
+        return TASK_DEAD;
+    }
+    enum task_end end = send_to (run, reader, about);
     if (end != TASK_DONE)
         mail_limit_return (limit, counted, reader->has_account);
     return end;
@@ -380,7 +388,8 @@ static enum task_end tell_receipt (struct run *run, const struct maitred_task *t
     return end;
 }
 
-/* Every attempt makes a new code, so that no code is ever stored where it can be read. */
+/* Every attempt makes a new code, so that no code is ever stored where it can be read. The cluster limits
+ * the links of an account. A limit by address would let a stranger, who enters that address too, block them. */
 static enum task_end tell_reset (struct run *run, const struct maitred_task *task)
 {
     const struct worker_options *options = &run->worker->options;
@@ -405,7 +414,7 @@ static enum task_end tell_reset (struct run *run, const struct maitred_task *tas
     snprintf (link, sizeof link, "%s/reset#%s/%s", options->site, login != NULL ? login : "", code);
     take_address (&reader, issued->email);
     take_language (&reader, issued->language);
-    enum task_end end = login != NULL ? deliver (run, &reader, &about) : TASK_AGAIN;
+    enum task_end end = login != NULL ? send_to (run, &reader, &about) : TASK_AGAIN;
     curl_free (login);
     free (issued);
     return end;

@@ -48,6 +48,18 @@ teardown() { show_logs; }
   same null "$(maitre reserve get "$booking" --json | jq .reservation.email)"
 }
 
+@test "deleting or erasing an account deletes its application" {
+  maitre catalog set-signup approval
+  for login in ida jon kim; do
+    as "$(user_token "$login")" maitre catalog apply hotel "Inn of $login"
+  done
+  maitre auth erase ida --yes
+  maitre auth delete jon
+  same '["Inn of kim"]' "$(maitre catalog applications --json | jq -c '[.applications[].name]')"
+  refused 3 NO_USER auth delete jon
+  maitre catalog set-signup closed
+}
+
 @test "a user's profile is the contact of their booking, also for a provider in another shard" {
   token=$(user_token zoe)
   refused 2 BAD_EMAIL auth set-profile zoe --email zoe.example.com --token "$token"

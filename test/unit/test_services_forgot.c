@@ -8,6 +8,7 @@
 
 #include "node/services/auth/auth.h"
 #include "node/services/outcomes/outcomes.h"
+#include "node/services/work/work.h"
 #include "test/support/services_rig.h"
 
 #define HASH "$argon2id$v=19$m=19456,t=2,p=1$one"
@@ -202,6 +203,100 @@ static void test_services_forgot__a_changed_address_waits_and_ends_the_link (voi
     assert_true (forgot ("ann"));
 }
 
+static void change_password (void)
+{
+    struct change_password_request request = {
+        .login = ANN, .old_password = AUTH_NO_SECRET, .new_password = AUTH_NO_SECRET};
+    uint8_t prepared[9 + sizeof HASH - 1] = {1};
+    bytes_put_u64 (prepared + 1, version++);
+    memcpy (prepared + 9, HASH, sizeof HASH - 1);
+    assert_int_equal (
+        call_prepared (METHOD_NUMBER_AUTH_CHANGE_PASSWORD, &nobody, &request, bytes_of (prepared, sizeof prepared)),
+        STATUS_OK);
+}
+
+static void reset_password (void)
+{
+    struct reset_password_request request = {.login = ANN, .password = AUTH_NO_SECRET};
+    assert_int_equal (
+        call_prepared (METHOD_NUMBER_AUTH_RESET_PASSWORD, &admin, &request, BYTES_LITERAL (HASH)), STATUS_OK);
+    version++;
+}
+
+static void redeem_administrators_link (void)
+{
+    struct allow_reset_request request = {.login = ANN, .code = AUTH_NO_SECRET};
+    assert_int_equal (
+        call_prepared (METHOD_NUMBER_AUTH_ALLOW_RESET, &admin, &request, BYTES_LITERAL (HASH)), STATUS_OK);
+    version++;
+    assert_int_equal (redeem (), STATUS_OK);
+}
+
+static void test_services_forgot__a_new_password_disowns_an_address_that_waits (void **state)
+{
+    (void) state;
+    void (*const ways[]) (void) = {change_password, reset_password, redeem_administrators_link};
+    w->now_ms += HOUR_MS;
+    for (size_t i = 0; i < sizeof ways / sizeof *ways; i++) {
+        set_address (&ann, "eve@example.com");
+        ways[i]();
+        set_address (&ann, "eve@example.com"); /* as when Ann edits her name */
+        w->now_ms += 100 * HOUR_MS;
+        assert_false (forgot ("ann"));
+        set_address (&ann, "ann@example.com");
+        w->now_ms += 72 * HOUR_MS;
+        ways[i]();
+        assert_true (forgot ("ann"));
+    }
+}
+
+static void add_tasks (size_t count, struct bytes data)
+{
+    static struct task tasks[WORK_SAVE_REQUEST_TASKS_COUNT_MAX];
+    static uint64_t serial;
+    w->unchecked = true;
+    while (count > 0) {
+        struct work_open_reply opened;
+        assert_int_equal (world_read (w, METHOD_NUMBER_WORK_OPEN, &worker, &(struct work_open_request){0}), STATUS_OK);
+        world_reply (w, &work_open_reply_type, &opened);
+        struct work_save_request request = {
+            .about = ann.id, .version = opened.version, .has_tasks = true, .tasks = tasks};
+        for (; count > 0 && request.tasks_count < WORK_SAVE_REQUEST_TASKS_COUNT_MAX; count--)
+            tasks[request.tasks_count++] = (struct task){.task = id_make (1, id_hash (&ann.id), ++serial),
+                .kind = TASK_KIND_MAIL,
+                .provider = ann.id,
+                .about = ann.id,
+                .has_data = true,
+                .data = data};
+        assert_int_equal (world_call (w, METHOD_NUMBER_WORK_SAVE, &worker, &request), STATUS_OK);
+    }
+    w->unchecked = false;
+}
+
+static enum status ask_for_link (struct bytes login)
+{
+    return world_call (
+        w, METHOD_NUMBER_AUTH_FORGOT_PASSWORD, &nobody, &(struct forgot_password_request){.login = login});
+}
+
+static void test_services_forgot__only_reset_mails_count_against_their_limit (void **state)
+{
+    (void) state;
+    add_tasks (1200, BYTES_LITERAL ("B"));
+    add_tasks (1023, BYTES_LITERAL ("P\0\0\0\0"));
+    assert_int_equal (ask_for_link (ANN), STATUS_OK);
+    assert_int_equal (issue (&worker), STATUS_OK);
+    assert_refused (ask_for_link (BYTES_LITERAL ("nobody")), STATUS_RESOURCE_EXHAUSTED, "TOO_MANY_TASKS");
+}
+
+static void test_services_forgot__a_full_shard_does_not_reveal_an_account (void **state)
+{
+    (void) state;
+    add_tasks (WORK_TASKS_MAX, BYTES_LITERAL ("B"));
+    assert_refused (ask_for_link (ANN), STATUS_RESOURCE_EXHAUSTED, "TOO_MANY_TASKS");
+    assert_refused (ask_for_link (BYTES_LITERAL ("nobody")), STATUS_RESOURCE_EXHAUSTED, "TOO_MANY_TASKS");
+}
+
 #define TEST(name) cmocka_unit_test_setup_teardown (test_services_forgot__##name, set_up, tear_down)
 
 int main (void)
@@ -213,6 +308,9 @@ int main (void)
         TEST (administrators_and_operators_get_no_link),
         TEST (an_administrators_link_is_not_replaced),
         TEST (a_changed_address_waits_and_ends_the_link),
+        TEST (a_new_password_disowns_an_address_that_waits),
+        TEST (only_reset_mails_count_against_their_limit),
+        TEST (a_full_shard_does_not_reveal_an_account),
     };
     return cmocka_run_group_tests (tests, NULL, NULL);
 }

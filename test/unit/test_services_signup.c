@@ -123,6 +123,22 @@ static void test_services_signup__a_repeated_claim_does_not_count_against_the_li
     assert_int_equal (claim (&bob, 99), STATUS_OK);
 }
 
+static void test_services_signup__only_an_operator_clears_the_claims (void **state)
+{
+    (void) state;
+    assert_int_equal (set_policy (&boss, SIGNUP_POLICY_APPROVAL), STATUS_OK);
+    assert_int_equal (apply (&ann), STATUS_OK);
+    assert_int_equal (set_policy (&boss, SIGNUP_POLICY_OPEN), STATUS_OK);
+    for (uint64_t i = 0; i < SIGNUP_PROVIDERS_MAX; i++)
+        assert_int_equal (claim (&ann, i), STATUS_OK);
+    assert_int_equal (decide (&ann, &ann, APPLICATION_DECISION_DELETE), STATUS_OK);
+    assert_refused (decide (&ann, &ann, APPLICATION_DECISION_DELETE), STATUS_NOT_FOUND, "NO_APPLICATION");
+    assert_refused (claim (&ann, 99), STATUS_FAILED_PRECONDITION, "TOO_MANY_PROVIDERS");
+    assert_int_equal (decide (&boss, &ann, APPLICATION_DECISION_DELETE), STATUS_OK);
+    assert_refused (decide (&boss, &ann, APPLICATION_DECISION_DELETE), STATUS_NOT_FOUND, "NO_APPLICATION");
+    assert_int_equal (claim (&ann, 99), STATUS_OK);
+}
+
 static void test_services_signup__pending_applications_are_limited_and_listed_completely (void **state)
 {
     (void) state;
@@ -168,6 +184,28 @@ static void test_services_signup__the_opener_owns_the_provider_and_takes_no_othe
         world_call (w, METHOD_NUMBER_CATALOG_OPEN_PROVIDER, &bob, &request), STATUS_PERMISSION_DENIED, "NOT_YOURS");
     assert_refused (
         world_call (w, METHOD_NUMBER_CATALOG_OPEN_PROVIDER, &ann, &request), STATUS_ALREADY_EXISTS, "EXISTS");
+}
+
+static enum status allow_mails (const struct principal *who, const struct id *provider, uint64_t mails)
+{
+    struct patch_provider_request request = {.provider = *provider, .has_mails_per_day = true, .mails_per_day = mails};
+    return world_call (w, METHOD_NUMBER_CATALOG_PATCH_PROVIDER, who, &request);
+}
+
+static void test_services_signup__a_high_mail_limit_needs_a_role (void **state)
+{
+    (void) state;
+    struct open_provider_request request = {.provider = world_id (w),
+        .kind = PROVIDER_KIND_BAND,
+        .name = BYTES_LITERAL ("The Gulls"),
+        .has_group = true,
+        .group = world_group (WORLD_SHARD)};
+    assert_int_equal (world_call (w, METHOD_NUMBER_CATALOG_OPEN_PROVIDER, &ann, &request), STATUS_OK);
+    assert_int_equal (allow_mails (&ann, &request.provider, 50), STATUS_OK);
+    assert_refused (allow_mails (&ann, &request.provider, 51), STATUS_PERMISSION_DENIED, "NOT_STAFF");
+    assert_int_equal (allow_mails (&boss, &request.provider, 200), STATUS_OK);
+    assert_int_equal (allow_mails (&ann, &request.provider, 200), STATUS_OK);
+    assert_refused (allow_mails (&ann, &request.provider, 201), STATUS_PERMISSION_DENIED, "NOT_STAFF");
 }
 
 static enum status allow_site (const struct id *provider, struct bytes origin)
@@ -228,6 +266,8 @@ int main (void)
         IN_SYSTEM (test_services_signup__a_repeated_claim_does_not_count_against_the_limit),
         IN_SYSTEM (test_services_signup__pending_applications_are_limited_and_listed_completely),
         AT_HOME (test_services_signup__the_opener_owns_the_provider_and_takes_no_other),
+        IN_SYSTEM (test_services_signup__only_an_operator_clears_the_claims),
+        AT_HOME (test_services_signup__a_high_mail_limit_needs_a_role),
         AT_HOME (test_services_signup__a_framing_site_is_one_plain_origin),
         IN_SYSTEM (test_services_signup__activity_shows_the_lease_and_the_last_backup),
     };

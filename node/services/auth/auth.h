@@ -115,6 +115,8 @@ service_apply auth_issue_reset_apply;
 bool auth_may_reset_by_mail (const struct service_call *call, const struct user_record *user);
 /* To be called before the user's profile gets another e-mail address. */
 void auth_address_changes (const struct service_call *call, struct user_record *user);
+/* To be called when the user gets another password, however it came. */
+void auth_password_changes (const struct service_call *call, struct user_record *user);
 
 /* ---- auth_profile.c */
 service_apply auth_get_profile_read;

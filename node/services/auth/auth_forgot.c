@@ -7,6 +7,7 @@
  *   3. Administrators and operators get no link. The worker sees every code, and must not gain their rights by it.
  *   4. A link outlasts the limit on requests, so whoever uses up an account's requests leaves its owner a valid link.
  *   5. An address that the user has changed gets no link for ADDRESS_WAIT_MS: a stolen session is not a password.
+ *      If the password changes during that wait, the address never gets one: a thief may have entered it.
  */
 #include "node/services/auth/auth.h"
 
@@ -18,8 +19,10 @@
 #define REQUESTS_MAX 3       /* of one account in LINK_TTL_MS */
 #define REQUEST_GAP_MS 60000 /* a second click must not end the link that is on its way */
 #define ADDRESS_WAIT_MS (72 * HOUR_MS)
-#define NEW_ACCOUNT_MS HOUR_MS         /* in which an address counts at once */
-#define TASKS_MAX (WORK_TASKS_MAX / 4) /* anonymous callers leave the rest to payments and bookings */
+#define NEVER_MS UINT64_C (253402300799000)  /* the end of the year 9999 */
+#define NEW_ACCOUNT_MS HOUR_MS               /* in which an address counts at once */
+#define RESET_TASKS_MAX (WORK_TASKS_MAX / 4) /* anonymous callers leave the rest to payments and bookings */
+#define SPARE_TASKS 128                      /* and never take the last places */
 
 /* The task's data: MAIL_RESET of router/worker/mail/mail.h. A worker of an earlier release finds no order for a task of
  * this length, and sends nothing. */
@@ -52,7 +55,22 @@ void auth_address_changes (const struct service_call *call, struct user_record *
     user->has_mail_reset = user->has_mail_reset || !trusted;
 }
 
+void auth_password_changes (const struct service_call *call, struct user_record *user)
+{
+    auth_forget_code (user);
+    if (call->time_ms < user->mail_reset.address_from_ms)
+        user->mail_reset.address_from_ms = NEVER_MS;
+}
+
 /* ---- ForgotPassword */
+
+/* Other tasks, such as the webhooks of a receiver that is down, do not count against RESET_TASKS_MAX. */
+static bool has_room (struct service_call *call)
+{
+    uint64_t tasks = work_load_mark (call).tasks;
+    return tasks < RESET_TASKS_MAX || (tasks < WORK_TASKS_MAX - SPARE_TASKS &&
+                                          work_count_waiting (call, TASK_KIND_MAIL, TASK_DATA) < RESET_TASKS_MAX);
+}
 
 static bool has_administrators_code (const struct service_call *call, const struct user_record *user)
 {
@@ -83,7 +101,7 @@ void auth_forgot_password_apply (struct service_call *call)
     struct user_record user;
     if (!auth_normalise (call, request->login, &login))
         return;
-    if (work_load_mark (call).tasks >= TASKS_MAX) {
+    if (!has_room (call)) {
         service_refuse (call, STATUS_RESOURCE_EXHAUSTED, "TOO_MANY_TASKS",
             "too much mail is waiting to be sent; try again later, or ask an administrator for a link", NULL);
         return;

@@ -150,7 +150,7 @@ void auth_reset_password_apply (struct service_call *call)
         return;
     user.hash = call->prepared;
     user.version++;
-    auth_forget_code (&user);
+    auth_password_changes (call, &user);
     auth_store_user (call, &user);
     (void) auth_remove_sessions (call, &user.user, NULL);
     struct change_password_reply reply = {.user = user.user, .has_changed_ms = true, .changed_ms = call->time_ms};

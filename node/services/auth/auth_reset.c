@@ -122,7 +122,7 @@ void auth_redeem_reset_apply (struct service_call *call)
         return;
     user.hash = hash;
     user.version++;
-    auth_forget_code (&user);
+    auth_password_changes (call, &user);
     auth_store_user (call, &user);
     (void) auth_remove_sessions (call, &user.user, NULL);
     struct change_password_reply reply = {.user = user.user, .has_changed_ms = true, .changed_ms = call->time_ms};

@@ -160,7 +160,7 @@ void auth_change_password_apply (struct service_call *call)
         return;
     user.hash = hash;
     user.version++;
-    auth_forget_code (&user);
+    auth_password_changes (call, &user);
     maitre_assert (!bytes_equal (user.hash, AUTH_NO_SECRET));
     auth_store_user (call, &user);
     (void) auth_remove_sessions (call, &user.user, NULL);

@@ -18,6 +18,7 @@
 #include "schemas/runtime/assert.h"
 #include "schemas/zone/zone.h"
 
+#define OWNER_MAILS_PER_DAY_MAX 50
 #define WRITERS (ROLE_STAFF | ROLE_OPERATOR | ROLE_ADMIN)
 
 _Static_assert(PROVIDER_ENCODED_MAX <= STATE_VALUE_BYTES_MAX, "and so is a provider");
@@ -269,6 +270,18 @@ static bool check_owner (
     return false;
 }
 
+/* Anybody may be an owner, and addresses are not verified, so a high limit needs a role. False after refusing. */
+static bool check_mails_per_day (
+    struct service_call *call, const struct put_provider_request *request, const struct provider *present)
+{
+    if (!request->has_mails_per_day || request->mails_per_day <= OWNER_MAILS_PER_DAY_MAX ||
+        (present != NULL && request->mails_per_day <= present->mails_per_day) || (call->principal.roles & WRITERS) != 0)
+        return true;
+    service_refuse_field (call, STATUS_PERMISSION_DENIED, "NOT_STAFF",
+        "only staff and operators may allow more than 50 mails a day to one address; ask an operator", "mails_per_day");
+    return false;
+}
+
 void catalog_provider_replace (struct service_call *call, const struct put_provider_request *request)
 {
     struct provider present;
@@ -277,7 +290,7 @@ void catalog_provider_replace (struct service_call *call, const struct put_provi
         !check_owner (call, request, exists ? &present : NULL) ||
         !check_group (call, request, exists ? &present : NULL) || !check_zone (call, request) ||
         !check_opening (call, request) || !check_delivery (call, request) || !check_telephone (call, request) ||
-        !catalog_embed_check (call, request) ||
+        !catalog_embed_check (call, request) || !check_mails_per_day (call, request, exists ? &present : NULL) ||
         !catalog_check_version (call, request->has_version ? request->version : 0, exists ? present.version : 0) ||
         (!exists && !ids_claim (call, &request->provider, ID_KIND_PROVIDER)))
         return;

@@ -187,8 +187,11 @@ void signup_decide_apply (struct service_call *call)
     struct application *application = &entry.account.application;
     bool deletes = request->decision == APPLICATION_DECISION_DELETE;
     bool withdraws = deletes && id_equal (&request->user, &call->principal.id);
-    if ((!withdraws && !check_operator (call)) || !check_application (call, &entry))
+    bool clears = deletes && service_is_operator (call) && entry.account.providers_count > 0;
+    if ((!withdraws && !check_operator (call)) || (!clears && !check_application (call, &entry)))
         return;
+    if (clears)
+        entry.account.providers_count = 0;
     entry.account.has_application = !deletes;
     application->state =
         request->decision == APPLICATION_DECISION_APPROVE ? APPLICATION_STATE_APPROVED : APPLICATION_STATE_DECLINED;

@@ -9,6 +9,7 @@
  *   OpenProvider   provider's shard   creates the provider, with the caller as its owner
  *
  * Claiming the same id again changes nothing, so a retry uses up no more of the limit. Staff and operators need no claim.
+ * A claim stays if the second call is refused. An operator's DecideApplication with `delete` removes the account's claims.
  *
  * Invariants
  *   1. Without a stored policy, signup is closed, as it was in earlier releases.

@@ -117,6 +117,35 @@ void work_add_nothing (struct service_call *call, const struct id *provider)
     tell_worker (call, &(struct task){.task = next_id (call, provider), .provider = *provider});
 }
 
+struct search {
+    struct service_call *call;
+    uint64_t kind;
+    struct bytes data;
+    uint64_t count;
+};
+
+static bool search_visit (void *argument, struct bytes key, struct bytes value)
+{
+    (void) key;
+    struct search *search = argument;
+    struct task task;
+    size_t mark = search->call->arena->used;
+    if (!service_read_value (search->call, value, &task_type, &task))
+        return false;
+    search->count += task.kind == search->kind && bytes_equal (task.data, search->data);
+    search->call->arena->used = mark;
+    return true;
+}
+
+uint64_t work_count_waiting (struct service_call *call, uint64_t kind, struct bytes data)
+{
+    struct search search = {.call = call, .kind = kind, .data = data};
+    struct key from = key_table (TABLE_TASK), to = from;
+    key_after_prefix (&to);
+    state_scan (call->state, key_of (&from), key_of (&to), false, search_visit, &search);
+    return search.count;
+}
+
 /* ---- work.Save */
 
 static size_t count_new (struct service_call *call, const struct work_save_request *request)

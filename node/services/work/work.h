@@ -30,6 +30,9 @@ bool work_add (struct service_call *call, const struct id *provider, struct task
 /* Publishes the event of work_add without adding a task, for a caller that must not reveal whether there is one. */
 void work_add_nothing (struct service_call *call, const struct id *provider);
 
+/* The number of waiting tasks of this kind with this data. It reads every waiting task, at most WORK_TASKS_MAX. */
+uint64_t work_count_waiting (struct service_call *call, uint64_t kind, struct bytes data);
+
 /* All zeros if the shard has none yet. */
 struct work_mark work_load_mark (struct service_call *call);
 

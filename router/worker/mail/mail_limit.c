@@ -7,7 +7,7 @@
 
 #define SETS 8192
 #define WAYS 8
-#define ADDRESS_BYTES_MAX 256
+#define ADDRESS_BYTES_MAX 320 /* with the prefix that names the sender */
 
 struct count {
     uint64_t address; /* its hash */

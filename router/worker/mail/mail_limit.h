@@ -1,5 +1,6 @@
-/* Limits on mail. Nobody confirms an address, so a caller can name a stranger's: the worker counts mails by address, whoever
- * booked. It also remembers what it last said about a booking, so that changes in quick succession send one mail.
+/* Limits on mail. Nobody confirms an address, so a caller can name a stranger's: the worker counts mails by provider and
+ * address, whoever booked. It also remembers what it last said about a booking, so that changes in quick succession send
+ * one mail.
  *
  * Module: router/worker/mail. Thread safety: all functions lock. The memory is bounded, and is this process's alone: a worker that
  * takes over starts counting from zero.

@@ -124,6 +124,15 @@ test ("a mail over the daily limit is listed", async () => {
   assert.match ((await until (async () => (await tasks (inn.id, true))[0], "a dead task")).error, /in 24 hours/);
 });
 
+test ("one business does not use up the daily limit of another", async () => {
+  const inns = [await business ({ mails_per_day: 1 }), await business ({ mails_per_day: 1 })], email = address ("both");
+  for (const inn of inns) {
+    await book ([inn], { email });
+    await settle (inn);
+  }
+  assert.equal (to (email).length, 2);
+});
+
 test ("a forgotten password is reset by a link that works once", async () => {
   const login = `zoë/${random (4)}`, password = "open sesame", email = address ("zoe");
   await ask ("auth.Register", { login, password }, "");
@@ -139,4 +148,21 @@ test ("a forgotten password is reset by a link that works once", async () => {
   await redeem ();
   await assert.rejects (redeem (), /BAD_CODE/);
   await ask ("auth.Login", { login, password: "another horse" }, "");
+});
+
+/** Waits for the limit on registrations and reset requests from one IP address. @param {() => Promise<unknown>} call */
+const politely = call => until (() => call ().then (() => true, error => {
+  assert.match (String (error), /TOO_MANY_ATTEMPTS/);
+  return false;
+}), "the limit on attempts");
+
+test ("other accounts with the same address do not block a reset link", async () => {
+  const email = address ("shared"), accounts = 51;
+  for (let i = 0; i < accounts; i++) {
+    const login = `user${random (6)}`;
+    await politely (() => ask ("auth.Register", { login, password: "open sesame" }, ""));
+    await ask ("auth.SetProfile", { login, profile: { email } });
+    await politely (() => ask ("auth.ForgotPassword", { login }, ""));
+  }
+  await until (() => to (email).length === accounts, "a link for every account");
 });
