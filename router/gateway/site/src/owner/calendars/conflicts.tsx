@@ -45,8 +45,7 @@ function ConflictRow({ conflict }: { conflict: Conflict }) {
       <div>
         <Badge tone="danger">{title}</Badge> <strong>{stay}</strong>
         <div class="muted">
-          {reason && (reasons[reason] ?? `It was refused (${reason}).`)}{" "}
-          {reason === "EXISTS" ? EXISTS_ADVICE : advice}
+          {reason && (reasons[reason] ?? `It was refused (${reason}).`)} {reason === "EXISTS" ? EXISTS_ADVICE : advice}
         </div>
       </div>
       <div class="row">
