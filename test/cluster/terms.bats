@@ -69,3 +69,25 @@ open_room() {
   maitre pay create "Ann Daly" desk --amount "GBP 50.00" >/dev/null
   until_true 20 bill_says "held as an advance"
 }
+
+@test "a customer is told what a move costs, and removes guests without paying first" {
+  local id
+  open_room Stork --deposit 30% --cancellation "always: 50%" --people 4
+  maitre catalog occupancy Stork/Double --base-adults 2 --extra-adult 50.00 >/dev/null
+  maitre auth register bea --password-stdin <<<'correct horse battery' >/dev/null
+  maitre pay enter bea --amount "GBP 1000.00" >/dev/null
+  MAITRE_TOKEN=$(maitre auth login bea --password-stdin --json <<<'correct horse battery' | jq -r .access_token)
+  refused 4 '*GBP 120.00 must be paid*add --mode hold*' reserve quote "Stork/Double:$(day 5):2" --adults 4
+  id=$(maitre reserve create "Stork/Double:$(day 5):2" --adults 4 --mode hold --json | jq -r .reservation)
+  maitre pay create "$id" wallet >/dev/null
+  until_true 20 maitre reserve confirm "$id"
+
+  run maitre reserve quote-move "$id" "Stork/Double:$(day 5):3"
+  matches '*new total is GBP 600.00*fee for the change is GBP 0.00; GBP 60.00 must be paid*' "$(tr -s '\n ' ' ' <<<"$output")"
+  run maitre reserve move "$id" "Stork/Double:$(day 5):3" --json
+  same '[6000,60000,0,"GBP"]' "$(jq -c '.error.refusal | [.due_minor, .total_minor, .fee_minor, .currency]' <<<"$output")" "amounts"
+
+  maitre reserve move "$id" "Stork/Double:$(day 5):2" --adults 1 >/dev/null
+  same '[20000,10000]' "$(maitre reserve get "$id" --json | jq -c '.reservation | [.total_minor, .fee_minor]')" "price and fee"
+  refused 4 '*NOT_PAID*' reserve move "$id" "Stork/Double:$(day 5):2" --adults 2
+}

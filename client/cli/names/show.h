@@ -51,7 +51,8 @@ void show_money (struct grid *grid, uint64_t minor, struct bytes currency);
 void show_table (struct grid *grid, const json_t *reply, const char *what);
 
 /* Says why the last call of the client failed, and returns the exit code: with --json as cli_failed does. */
-int show_failure (struct directory *directory, const struct method *method, const json_t *request);
+int show_failure (
+    struct directory *directory, const struct method *method, const json_t *request, const struct maitre_reply *reply);
 
 /* The message that a JSON object is, in memory that the caller frees; NULL when it is none. */
 void *show_struct (const struct codec_type *type, const json_t *object);

@@ -2,6 +2,7 @@
  */
 #include <stdlib.h>
 
+#include "client/cli/formats/json_value.h"
 #include "client/cli/names/show.h"
 #include "client/cli/output/output.h"
 
@@ -128,7 +129,29 @@ static void print_details (
         fprintf (stderr, "  its version is now: %llu\n", (unsigned long long) refusal->version);
 }
 
-int show_failure (struct directory *directory, const struct method *method, const json_t *request)
+/* Adds the amounts of NOT_PAID and PRICE_CHANGED, which struct maitre_refusal does not have, to an error object. */
+static void add_amounts (json_t *error, const struct maitre_reply *reply)
+{
+    static const char *const names[] = {"due_minor", "total_minor", "fee_minor", "currency"};
+    struct refusal refusal = {0};
+    if (reply == NULL || reply->body.len == 0 ||
+        codec_decode (&refusal_type, bytes_of (reply->body.data, reply->body.len), CODEC_LENIENT, NULL, &refusal,
+            NULL) != STATUS_OK)
+        return;
+    json_t *all = json_value_from (&refusal_type, &refusal);
+    for (size_t i = 0; i < sizeof names / sizeof *names; i++) {
+        json_t *value = json_object_get (all, names[i]);
+        if (value == NULL)
+            continue;
+        if (json_object_get (error, "refusal") == NULL)
+            json_object_set_new (error, "refusal", json_object ());
+        json_object_set (json_object_get (error, "refusal"), names[i], value);
+    }
+    json_decref (all);
+}
+
+int show_failure (
+    struct directory *directory, const struct method *method, const json_t *request, const struct maitre_reply *reply)
 {
     const struct maitre_error error = *maitre_error (directory->client); /* further questions write over it */
     bool write = method->class == METHOD_WRITE || method->class == METHOD_SYSTEM_WRITE;
@@ -144,6 +167,7 @@ int show_failure (struct directory *directory, const struct method *method, cons
         json_t *refusal = json_object_get (json_object_get (object, "error"), "refusal");
         if (next_free != NULL)
             json_object_set_new (refusal, "next_free", json_integer (next));
+        add_amounts (json_object_get (object, "error"), reply);
         cli_print_json (object);
         return cli_exit_of (error.status, error.maybe_applied);
     }
@@ -160,6 +184,8 @@ int show_failure (struct directory *directory, const struct method *method, cons
     free (words);
     if (!sold_out && !outside)
         print_details (directory, method, error.reason, &error.refusal);
+    if (method->number == METHOD_NUMBER_RESERVE_QUOTE && strcmp (error.reason, "NOT_PAID") == 0)
+        fputs ("  to see the price, add --mode hold\n", stderr);
     maitre_id_format (&error.request_id, id);
     if (!write || maitre_id_is_zero (&error.request_id))
         return code;

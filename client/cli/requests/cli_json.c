@@ -112,7 +112,7 @@ static int call_once (struct directory *directory, const struct method *method, 
         guest_move_to_note (request))
         code = CALL_AGAIN;
     else if (status != MAITRE_OK)
-        code = show_failure (directory, method, request);
+        code = show_failure (directory, method, request, reply);
     else if ((answer->object = decode (method, reply)) == NULL)
         code = cli_complain (CLI_FAILED, "the reply of %s is not understood; is the cluster newer?", method->name);
     answer->replayed = reply != NULL && reply->replayed;

@@ -127,6 +127,14 @@ static void draft_package (struct pricing_work *work, const struct pricing_stay 
         pricing_draft (work, stay, &included[i], included[i].quantity);
 }
 
+/* True when the units keep their plan, gain no guests and cost no more. */
+static bool only_reduces (const struct reserve_line *old, const struct reserve_line *line)
+{
+    return old != NULL && bytes_equal (old->code, line->code) && old->has_adults && line->has_adults &&
+           line->adults <= old->adults && line->children_count <= old->children_count &&
+           line->unit_price_minor <= old->unit_price_minor;
+}
+
 /* `old` is the line that the units had before their plan, guests or agreed price changed; NULL for new units. */
 static void draft_priced (struct pricing_work *work, struct pricing_stay *stay, const struct tariff *tariff,
     struct pricing_group *group, const struct reserve_line *old, uint64_t bucket, uint64_t units)
@@ -157,8 +165,9 @@ static void draft_priced (struct pricing_work *work, struct pricing_stay *stay, 
                                 ? item->agreed_price_minor
                                 : pricing_guests_price (&stay->offer, tariff->plan, group, line.base_price_minor);
     stay->unchanged[bucket - item->first] = false;
-    work->result->adds[stay->index] = true;
     draft_package (work, stay, tariff->plan, group, &line, units);
+    if (!only_reduces (old, &line)) /* both prices are now without the included extras */
+        work->result->adds[stay->index] = true;
 }
 
 static void add_group (struct pricing_work *work, struct pricing_stay *stay, const struct tariff *tariff,

@@ -7,6 +7,7 @@
 #include "node/services/reserve/reserve_deposit.h"
 #include "node/services/reserve/reserve_price.h"
 #include "node/services/reserve/sold_terms.h"
+#include "schemas/formats/money.h"
 #include "schemas/runtime/assert.h"
 
 /* ---- who */
@@ -261,6 +262,44 @@ bool reserve_customer_has_paid (struct service_call *call, const struct reservat
     return total_with_fees (reservation) <= MINOR_UNITS_MAX && prepayment (call, reservation, NULL, false) == 0;
 }
 
+static const char *money_text (struct service_call *call, uint64_t minor, struct bytes currency)
+{
+    char code[4] = "";
+    memcpy (code, currency.data, sizeof code - 1);
+    return money_show (minor, code, service_alloc (call, MONEY_TEXT_SIZE));
+}
+
+/* Adds the new total and the fee of a move to its refusal, and returns them as text. A part of a booking does not know
+ * them, and the desk of one of several providers may not see them. */
+static const char *describe_move (struct service_call *call, const struct reservation *moved, struct refusal *refusal)
+{
+    struct reservation old;
+    if (moved->has_whole || !reserve_load (call, &moved->reservation, &old) ||
+        !reserve_part (call, &old, RIGHT_BOOKINGS).whole)
+        return "";
+    refusal->has_total_minor = refusal->has_fee_minor = true;
+    refusal->total_minor = moved->total_minor;
+    refusal->fee_minor = reserve_fee_since (&old, moved);
+    return service_text (call, "the new total is ", money_text (call, moved->total_minor, moved->currency),
+        ", and the fee for the change is ", money_text (call, refusal->fee_minor, moved->currency), "; ", NULL);
+}
+
+static const char *describe_unpaid (
+    struct service_call *call, const struct reservation *reservation, bool moves, struct refusal *refusal)
+{
+    if (call->rules < RULES_3)
+        return "this is paid before it is booked: hold it, pay what is due, then confirm it";
+    const char *due = money_text (call, refusal->due_minor, reservation->currency);
+    refusal->has_currency = true;
+    refusal->currency = reservation->currency;
+    if (!moves)
+        return service_text (call, due, " must be paid before this is booked: hold it, pay that, then confirm it", NULL,
+            NULL, NULL, NULL);
+    return service_text (call, describe_move (call, reservation, refusal), due,
+        " must be paid first; pay that amount for this booking, then move it again, or ask the provider to move it",
+        NULL, NULL, NULL);
+}
+
 static bool check_paid (
     struct service_call *call, const struct reservation *reservation, const struct reserve_basket *basket)
 {
@@ -269,12 +308,8 @@ static bool check_paid (
     struct refusal refusal = {.has_due_minor = true, .due_minor = reserve_prepayment (call, reservation, basket)};
     if (refusal.due_minor == 0)
         return true;
-    bool moves = call->rules >= RULES_3 && basket != NULL;
-    service_refuse (call, STATUS_FAILED_PRECONDITION, "NOT_PAID",
-        moves ? "this change must be paid for first; make a payment for this booking that names the amount due, then "
-                "move it again, or ask the provider to move it"
-              : "this is paid before it is booked: hold it, pay what is due, then confirm it",
-        &refusal);
+    const char *message = describe_unpaid (call, reservation, basket != NULL, &refusal);
+    service_refuse (call, STATUS_FAILED_PRECONDITION, "NOT_PAID", message, &refusal);
     return false;
 }
 
