@@ -44,6 +44,9 @@ dish() { # NAME PRICE [OPTION...]
   matches '*it is shut then; there is one at * 18:00, * 18:30, * 19:00, * 19:30*' "$output"
   as "$token" maitre reserve table Night --people 2 --at "${evening}T19:00"
   maitre reserve table Night --people 2 --at "${evening}T16:00" --for 'Ben Okri'
+  matches '*rounded to the start of a slot: * 21:00' "$(maitre reserve table Night --people 2 --at "${evening}T21:07")"
+  run as "$token" maitre reserve table Night --people 5 --at "${evening}T19:00"
+  matches '*no table for a party of that size*' "$output"
 }
 
 @test "a guest uses their own reference, and cannot order an ingredient" {
@@ -65,6 +68,27 @@ dish() { # NAME PRICE [OPTION...]
   matches '*placed: *2 x Bread, GBP 6.00*' "$(as "$token" maitre order change "$order" Bread:2 --yes)"
   as "$(user_token gia)" refused 7 NOT_YOURS order get "$order" --provider Quay
   matches 'cancelled: *' "$(as "$token" maitre reserve cancel "$table" --provider Quay)"
+}
+
+@test "the preview of a change counts what it gives back, and a bill is found by the order's number" {
+  local day
+  maitre catalog put-provider restaurant Oven >/dev/null
+  export MAITRE_PROVIDER=Oven
+  maitre catalog put-offer Oven quota Dough --price 'GBP 0' --daily-stock 3 >/dev/null
+  maitre catalog put-offer Oven dish Bread --price 'GBP 3.00' --quota Oven/Dough >/dev/null
+  maitre catalog put-offer Oven dish Pizza --price 'GBP 9.00' --quota Oven/Dough >/dev/null
+  maitre order place Oven Pizza:2 Bread:1 --for 'Ann Daly' >/dev/null
+  day=$(maitre order get 'Ann Daly' --json | jq -r '.order.created_ms / 1000 | floor | strftime ("%Y-%m-%d")')
+  preview() { maitre order change 'Ann Daly' "$@" --json | jq -c '[.orderable, .lines[-1].orderable, .lines[-1].available]'; }
+  same '[true,true,2]' "$(preview Bread:3)" "two pizzas make room for two breads"
+  same '[false,false,2]' "$(preview Bread:4)" "but not for three"
+
+  same 2100 "$(maitre pay bill "1, $day" --json | jq .bill.due_minor)" "the bill of order 1"
+  refused 3 NO_ORDER pay bill "2, $day"
+  maitre catalog put-offer Oven dish Tea --price 'GBP 2.00' >/dev/null
+  maitre order place Oven Tea:1 --for 1 >/dev/null
+  run maitre pay bill "1, $day"
+  matches "*is both an order's number and a name*" "$output"
 }
 
 @test "a menu is imported, sells out, is ordered from for tomorrow, and survives export and import" {

@@ -63,6 +63,15 @@ static void show_taken (struct directory *directory, const struct maitre_table_w
     json_decref (taken);
 }
 
+static void show_rounding (
+    struct directory *directory, const struct known *provider, const struct maitre_table_wish *wanted)
+{
+    char when[DATE_TEXT_SIZE];
+    if (!directory->cli->json && wanted->from_ms != wanted->at_ms)
+        printf ("the time was rounded to the start of a slot: %s\n",
+            show_time (directory, &provider->id, wanted->from_ms, when));
+}
+
 /* Why there is none, and when there would be one. */
 static int show_others (
     struct directory *directory, const struct known *provider, const struct maitre_table_wish *wanted)
@@ -110,10 +119,12 @@ static int book (
             wanted->customer = guest_new_id (&seed);
         if (directory->cli->has_request_id) /* a repeat books it once */
             wanted->reservation = maitre_id_derive (id_time_ms (&seed.base), &wanted->provider, seed.name);
-        if (maitre_table (directory->client, wanted) == MAITRE_OK)
+        if (maitre_table (directory->client, wanted) == MAITRE_OK) {
             show_taken (directory, wanted);
-        else
+            show_rounding (directory, provider, wanted);
+        } else {
             code = show_others (directory, provider, wanted);
+        }
     }
     return code;
 }

@@ -322,20 +322,40 @@ static void free_candidates (struct search *search)
     free (search->candidates);
 }
 
+/* Finds an order by its number, where the word could also be the name or note of a booking. */
+static int decide_number (const struct search *search, const char *word, uint64_t number, struct id *found)
+{
+    const struct candidate *one = NULL;
+    bool dated = search->date.hour != NO_DATE;
+    if (count_of (search, false, &one) == 0)
+        return order_words_find (search->directory, number, dated ? search->date.day : -1, found);
+    struct order_find_request request = {.provider = search->directory->home->id,
+        .number = number,
+        .has_day = dated,
+        .day = dated ? (uint64_t) search->date.day : 0};
+    void *memory;
+    if (cli_ask (search->directory->client, METHOD_NUMBER_ORDER_FIND, &request, NULL, &memory) != MAITRE_OK)
+        return decide (search, word, found);
+    free (memory);
+    return cli_complain (CLI_USAGE,
+        "%s is both an order's number and a name or note; write '#%s' for the order, or a reference", search->name,
+        word);
+}
+
 int booking_find (struct directory *directory, enum booking_what what, const char *word, struct id *found)
 {
     struct search search = {.directory = directory, .what = what};
-    uint64_t number;
+    uint64_t number = 0;
     read_word (&search, word);
-    if ((what == BOOKING_ORDER || (what == BOOKING_ANY && word[0] == '#')) &&
-        order_words_is_number (search.name, &number)) {
+    bool is_number = (what & BOOKING_ORDER) != 0 && order_words_is_number (search.name, &number);
+    if (is_number && (what == BOOKING_ORDER || word[0] == '#')) {
         int home = directory_go_home (directory, true);
         long day = search.date.hour != NO_DATE ? search.date.day : -1;
         return home != CLI_OK ? home : order_words_find (directory, number, day, found);
     }
     int code = gather (&search, word);
     if (code == CLI_OK)
-        code = decide (&search, word, found);
+        code = is_number ? decide_number (&search, word, number, found) : decide (&search, word, found);
     free_candidates (&search);
     return code;
 }

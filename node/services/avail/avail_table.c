@@ -200,9 +200,9 @@ static struct avail_obstacle find_obstacle (struct service_call *call, const str
         return (struct avail_obstacle){.status = STATUS_FAILED_PRECONDITION,
             .reason = BYTES_LITERAL ("TOO_SMALL"),
             .message = bytes_text (rights_may (call, &finder->request->provider, RIGHT_BOOKINGS)
-                                       ? "there is no table for so many people; list a larger combination, or book one "
-                                         "table and assign more"
-                                       : "there is no table for so many people; ask for fewer, or ask the restaurant")};
+                                       ? "there is no table for a party of that size; list a combination for it, or "
+                                         "book one table and assign more"
+                                       : "there is no table for a party of that size; ask the restaurant")};
     if (!finder->blamed_is_free)
         return (struct avail_obstacle){.status = STATUS_FAILED_PRECONDITION,
             .reason = BYTES_LITERAL ("SOLD_OUT"),

@@ -221,8 +221,14 @@ uint32_t order_counter_left (struct service_call *call, const struct offer_head 
 /* How many of the dish can be ordered in that bucket on that business day. */
 uint32_t order_stock_left (struct service_call *call, const struct offer_head *head, uint64_t bucket, uint64_t day);
 
-/* True when the limits of that day allow all that the lines together want of line i's dish and quota. */
-bool order_fits_day (struct service_call *call, struct order_portions taken, size_t i, uint64_t day);
+/* The same once `returned` has been given back. */
+uint32_t order_stock_left_after (struct service_call *call, struct order_portions returned,
+    const struct offer_head *head, uint64_t bucket, uint64_t day);
+
+/* True when, once `returned` has been given back, there is all that the lines of `taken` together want of line i's dish
+ * and quota. */
+bool order_fits_stock (
+    struct service_call *call, struct order_portions returned, struct order_portions taken, size_t i, uint64_t day);
 
 /* ---- order_board.c: order numbers, and the kitchen's list by due time */
 
@@ -247,6 +253,9 @@ struct order_exchange {
     size_t kept_count, added_count;
     uint64_t *dropped; /* of each present line: units that are given back */
 };
+/* The portions that a change gives back. False when the state is damaged. */
+bool order_returned (struct service_call *call, const struct order *order, const struct order_exchange *change,
+    struct order_portions *returned);
 /* An order without lines has nothing to keep. */
 void order_compare (struct service_call *call, const struct order *order, const struct order_line *lines, size_t count,
     struct order_exchange *change);

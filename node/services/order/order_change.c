@@ -89,24 +89,34 @@ static bool may_change (struct service_call *call, const struct order *order, un
     return !call->answered;
 }
 
-/* Gives back what was dropped and takes what is new, all or nothing. The new lines are the last of `changed`. */
-static bool exchange_stock (struct service_call *call, const struct order *order, const struct order_exchange *change,
-    struct order *changed, const struct offer_head *heads, uint64_t day)
+bool order_returned (struct service_call *call, const struct order *order, const struct order_exchange *change,
+    struct order_portions *returned)
 {
     struct offer_head *dropped = service_alloc (call, order->lines_count * sizeof *dropped);
-    struct order_portions taken = {changed->lines + change->kept_count, heads, change->added_count};
-    struct order_portions returned = {service_alloc (call, order->lines_count * sizeof *order->lines), dropped, 0};
+    *returned = (struct order_portions){service_alloc (call, order->lines_count * sizeof *order->lines), dropped, 0};
     for (size_t i = 0; i < order->lines_count; i++) {
-        if (!hold_open_offer (call, &order->lines[i].offer, &dropped[returned.count])) {
+        const struct id *offer = &order->lines[i].offer;
+        struct offer_head *head = &dropped[returned->count];
+        bool quotes = call->method->number == METHOD_NUMBER_ORDER_QUOTE; /* a read cannot expire holds */
+        if (!(quotes ? offer_head_load (call, offer, head) : hold_open_offer (call, offer, head))) {
             service_damage (call); /* offers are never deleted */
             return false;
         }
         if (change->dropped[i] == 0 || PLANTED (CHANGE_KEEPS_STOCK))
             continue;
-        returned.lines[returned.count] = order->lines[i];
-        returned.lines[returned.count++].quantity = change->dropped[i];
+        returned->lines[returned->count] = order->lines[i];
+        returned->lines[returned->count++].quantity = change->dropped[i];
     }
-    return order_move_stock (call, &order->customer, returned, taken, day);
+    return true;
+}
+
+/* Gives back what was dropped and takes what is new, all or nothing. The new lines are the last of `changed`. */
+static bool exchange_stock (struct service_call *call, const struct order *order, const struct order_exchange *change,
+    struct order *changed, const struct offer_head *heads, uint64_t day)
+{
+    struct order_portions returned, taken = {changed->lines + change->kept_count, heads, change->added_count};
+    return order_returned (call, order, change, &returned) &&
+           order_move_stock (call, &order->customer, returned, taken, day);
 }
 
 /* The lines and their total as they will be. */

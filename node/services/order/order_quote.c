@@ -5,18 +5,6 @@
 #include "node/services/trial/trial.h"
 #include "schemas/runtime/assert.h"
 
-/* Whether the counter's bucket has what all lines together want of it: an item may stand twice. */
-static bool counter_fits (
-    struct service_call *call, struct order_portions added, const struct offer_head *counter, uint64_t bucket)
-{
-    uint64_t units = 0;
-    for (size_t i = 0; i < added.count; i++)
-        if (added.lines[i].bucket == bucket &&
-            (id_equal (&added.heads[i].offer, &counter->offer) || id_equal (&added.heads[i].quota, &counter->offer)))
-            units += added.lines[i].quantity;
-    return units <= order_counter_left (call, counter, bucket);
-}
-
 /* The line's own price and description; the caller adds what is available. */
 static struct order_quote_line describe (
     const struct service_call *call, const struct order_line *line, uint64_t price_minor)
@@ -36,19 +24,15 @@ static struct order_quote_line describe (
         .allergens_incomplete = line->allergens_incomplete};
 }
 
-static void quote_line (
-    struct service_call *call, struct order_portions added, size_t i, uint64_t day, struct order_quote_line *out)
+static void quote_line (struct service_call *call, struct order_portions returned, struct order_portions added,
+    size_t i, uint64_t day, struct order_quote_line *out)
 {
     maitre_assert (i < added.count);
     const struct order_line *line = &added.lines[i];
     const struct offer_head *head = &added.heads[i];
-    struct offer_head quota;
-    bool fits = counter_fits (call, added, head, line->bucket) && order_fits_day (call, added, i, day);
-    if (!id_is_zero (&head->quota) && offer_head_load (call, &head->quota, &quota))
-        fits = fits && counter_fits (call, added, &quota, line->bucket);
     *out = describe (call, line, head->price_minor);
-    out->available = order_stock_left (call, head, line->bucket, day);
-    out->orderable = fits && order_is_for_sale (call, line, head);
+    out->available = order_stock_left_after (call, returned, head, line->bucket, day);
+    out->orderable = order_fits_stock (call, returned, added, i, day) && order_is_for_sale (call, line, head);
     out->unlimited = out->available > 0 && dish_is_unlimited (call, head, line->bucket);
     out->has_unlimited = out->unlimited && call->rules >= RULES_3;
 }
@@ -187,12 +171,15 @@ static void quote (struct service_call *call)
         .has_difference_minor = request->has_order,
         .has_version = request->has_order,
         .version = order.version};
-    if (!quote_delivery (call, &order, &reply))
+    struct order_portions returned = {0};
+    if (!quote_delivery (call, &order, &reply) ||
+        (request->has_order && call->rules >= RULES_3 && !order_returned (call, &order, &change, &returned)))
         return;
     for (size_t i = 0; i < kept; i++)
         quote_kept (call, &change.kept[i], timing.day, &reply.lines[i]);
     for (size_t i = 0; i < count; i++)
-        quote_line (call, (struct order_portions){lines, heads, count}, i, timing.day, &reply.lines[kept + i]);
+        quote_line (
+            call, returned, (struct order_portions){lines, heads, count}, i, timing.day, &reply.lines[kept + i]);
     for (size_t i = 0; i < kept + count; i++) {
         reply.total_minor += reply.lines[i].line_minor;
         reply.orderable = reply.orderable && reply.lines[i].orderable;

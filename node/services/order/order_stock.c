@@ -69,12 +69,6 @@ static bool line_fits_day (struct service_call *call, struct order_portions retu
                offer_fits_day (call, &quota, returned, taken, day, available));
 }
 
-bool order_fits_day (struct service_call *call, struct order_portions taken, size_t i, uint64_t day)
-{
-    uint32_t available = 0;
-    return line_fits_day (call, (struct order_portions){0}, taken, i, day, &available);
-}
-
 static bool check_day (
     struct service_call *call, struct order_portions returned, struct order_portions taken, uint64_t day)
 {
@@ -114,6 +108,60 @@ static void add_to_days (struct service_call *call, struct order_portions portio
 }
 
 /* ---- both together */
+
+/* The portions that count against an offer's counter in one bucket. A dish may be in several lines. */
+static uint64_t portions_in (struct order_portions portions, const struct id *offer, uint64_t bucket)
+{
+    uint64_t units = 0;
+    for (size_t i = 0; i < portions.count; i++)
+        if (portions.lines[i].bucket == bucket &&
+            (id_equal (&portions.heads[i].offer, offer) || id_equal (&portions.heads[i].quota, offer)))
+            units += portions.lines[i].quantity;
+    return units;
+}
+
+static uint32_t counter_left_after (
+    struct service_call *call, struct order_portions returned, const struct offer_head *head, uint64_t bucket)
+{
+    uint64_t left = order_counter_left (call, head, bucket) + portions_in (returned, &head->offer, bucket);
+    return left < UINT32_MAX ? (uint32_t) left : UINT32_MAX;
+}
+
+static uint32_t own_left_after (struct service_call *call, struct order_portions returned,
+    const struct offer_head *head, uint64_t bucket, uint64_t day)
+{
+    uint32_t of_day = UINT32_MAX;
+    (void) offer_fits_day (call, head, returned, (struct order_portions){0}, day, &of_day);
+    return least (of_day, counter_left_after (call, returned, head, bucket));
+}
+
+uint32_t order_stock_left_after (struct service_call *call, struct order_portions returned,
+    const struct offer_head *head, uint64_t bucket, uint64_t day)
+{
+    struct offer_head quota;
+    if (returned.count == 0)
+        return order_stock_left (call, head, bucket, day);
+    uint32_t left = own_left_after (call, returned, head, bucket, day);
+    return dish_load_quota (call, head, &quota) ? least (left, own_left_after (call, returned, &quota, bucket, day))
+                                                : left;
+}
+
+static bool counter_fits (struct service_call *call, struct order_portions returned, struct order_portions taken,
+    const struct offer_head *head, uint64_t bucket)
+{
+    return portions_in (taken, &head->offer, bucket) <= counter_left_after (call, returned, head, bucket);
+}
+
+bool order_fits_stock (
+    struct service_call *call, struct order_portions returned, struct order_portions taken, size_t i, uint64_t day)
+{
+    struct offer_head quota;
+    uint32_t available = 0;
+    uint64_t bucket = taken.lines[i].bucket;
+    return counter_fits (call, returned, taken, &taken.heads[i], bucket) &&
+           (!dish_load_quota (call, &taken.heads[i], &quota) || counter_fits (call, returned, taken, &quota, bucket)) &&
+           line_fits_day (call, returned, taken, i, day, &available);
+}
 
 bool order_move_stock (struct service_call *call, const struct id *customer, struct order_portions returned,
     struct order_portions taken, uint64_t day)
