@@ -191,6 +191,27 @@ task ("H5: check-in and check-out warn of a balance and an early departure, and 
   await link (page, "In house (1)").waitFor ();
 });
 
+task ("H5: shortening an invoiced stay warns first, and the new invoice has the same buyer", async () => {
+  const inn = await hotel (), tom = await inn.book ("Tom Reed", 0, 3);
+  await act (tom, "check-in");
+  const buyer = { buyer_name: "ACME GmbH", buyer_address: "4 Mill Road", buyer_tax_number: "DE123456789" };
+  await api ("POST", "/v1/invoices", { about: tom.id, provider: inn.id, ...buyer });
+  const page = await inn.open (`/bookings/${tom.id}`);
+  await button (page, "Check out").click ();
+  await page.getByText ("Already invoiced: invoice 1 to ACME GmbH.").waitFor ();
+  await checkPage (page, "desk-check-out-invoiced");
+  await button (page, "Charge only the nights used: £90.00").click ();
+  await page.getByText ("One night is charged, and the total is £90.00.").waitFor ();
+  assert.equal (await page.getByText ("Early departure.").count (), 0);
+  await page.keyboard.press ("Escape");
+  await page.getByText ("Invoice 1 is reversed and has no replacement yet.").waitFor ();
+  await button (page, "New invoice").click ();
+  await button (page, "Issue invoice for £90.00").click ();
+  await told (page, "Invoice 3 is issued.");
+  const { buyer_name, buyer_address, buyer_tax_number } = await api ("GET", `/v1/invoices/${inn.id}/3`);
+  assert.deepEqual ({ buyer_name, buyer_address, buyer_tax_number }, buyer);
+});
+
 task ("H6: a stay is lengthened and shortened, a no-show frees its room, and requests are answered", async () => {
   const inn = await hotel ({ terms: { terms: { no_show: { kind: "nights", value: 1 } } } });
   const ann = await inn.book ("Ann Daly", -1, 1, { item: { adults: 2, agreed_price_minor: 8000 } });

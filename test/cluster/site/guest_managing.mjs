@@ -71,6 +71,7 @@ task ("G5: pay a prepaid room from the wallet, and pay first to extend it", asyn
   await untilPaid (bookingId (page), 20000);
   await press (page, "Change booking");
   await page.getByLabel ("Departure").fill (inDays (33));
+  await see (page, "The amount includes any fee for the change");
   await press (page, "Pay £100.00 from your wallet");
   await press (page, "Pay £100.00");
   await see (page, "New total");
@@ -139,6 +140,34 @@ task ("G8: move and cancel, seeing the new total, the difference and the fee fir
   const { state, fee_minor } = await storedBooking (page);
   assert.deepEqual ([state, fee_minor], ["cancelled", 15000]);
   await checkPage (page, "guest-booking-cancelled");
+});
+
+task ("G7: a non-refundable rate is called so although its city tax is refunded", async () => {
+  const hotel = await business ("hotel", `Saver ${Date.now ()}`);
+  await offer (hotel, "Double", { terms: { cancellation: [{ kind: "percent", value: 100 }] },
+    extras: [{ code: "tax", name: "City tax", price_minor: 200, per: "night", mandatory: true }] });
+  const words = "Non-refundable, except £4.00 for extras and local taxes", dates = `?from=${inDays (30)}&to=${inDays (32)}`;
+  for (const path of [`/search${dates}&text=${hotel.name}`, hotel.path + dates]) await see (await visitByPhone (path), words);
+  const page = await checkOut (hotel, "Double");
+  await see (page, words);
+  await see (page, "Changing the booking can cost as much as cancelling it");
+  await press (page, "Book for £204.00");
+  await seeHeading (page, CONFIRMED);
+  await see (page, words);
+});
+
+task ("G16: on a phone, the links of a logged-in user are in a menu", async () => {
+  const page = await visitByPhone ("/bookings", { user: await account () }), menu = page.getByRole ("navigation", { name: "Main menu" });
+  await press (page, "Main menu");
+  await checkPage (page, "header-menu");
+  await page.keyboard.press ("Escape");
+  await menu.waitFor ({ state: "hidden" });
+  await press (page, "Main menu");
+  await follow (menu, "Account");
+  await menu.waitFor ({ state: "hidden" });
+  await press (page, "Main menu");
+  await press (menu, "Log out");
+  await follow (menu, "Log in");
 });
 
 task ("G16: see upcoming and past bookings and orders, and print a receipt and an invoice", async () => {

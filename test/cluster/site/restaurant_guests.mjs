@@ -167,6 +167,38 @@ task ("G12: see a closed kitchen and a sold-out dish first, then choose a time a
   sameTime (placed.wanted_at, at ("21:00", 1));
 });
 
+task ("G12: a dish sells out and the kitchen pauses while the guest is at the checkout", async () => {
+  const house = await restaurant (), { dessert } = await smallMenu (house);
+  const page = await visit (`${house.path}/menu`, { user: await account (), viewport: phone });
+  await press (page, "Add Minestrone");
+  await press (page, "Add Crème brûlée");
+  await checkOut (page);
+  await fill (page, ann);
+  await button (page, "Order for £11.50").waitFor ();
+  await api ("POST", `/v1/offers/${dessert.id}/sold-out`, {});
+  await press (page, "Order for £11.50");
+  await see (page, /Crème brûlée: /);
+  await press (page, /^(One less|One fewer|Remove).*Crème brûlée/);
+  await button (page, "Order for £6.00").waitFor ();
+  await page.getByRole ("alert").filter ({ hasText: "Crème brûlée" }).waitFor ({ state: "detached" });
+  await api ("POST", `/v1/providers/${house.id}/pause`, { minutes: 15 });
+  await press (page, "One more: Minestrone");
+  await see (page, /The kitchen takes no orders until/);
+  await button (page, "Order for later").waitFor ();
+});
+
+task ("G13: a guest whose paid order is declined is told that nothing was charged", async () => {
+  const house = await restaurant (), user = await account (), { soup } = await smallMenu (house);
+  await api ("POST", `/v1/accounts/${user.id}/entries`, { amount_minor: 1000, currency: "GBP" });
+  const { id } = await order (house, "Ann Daly", [soup], { token: user.token });
+  const page = await visit (`/orders/${id}`, { user, viewport: phone });
+  await press (page, "Pay £6.00 from your wallet");
+  await press (page, "Pay £6.00");
+  await see (page, "Authorised, not yet charged");
+  await api ("POST", `/v1/orders/${id}/decline`, {});
+  await see (page, "Your wallet was not charged.");
+});
+
 task ("G13: change an order, follow it live, and cancel another", async () => {
   const house = await restaurant (), user = await account ();
   const { soup, pizza } = await smallMenu (house);

@@ -95,6 +95,20 @@ task ("R2: seat a walk-in in two taps; take a telephone booking; seat, move, joi
   await see (partyRow (page, "Walk-in"), "Seated");
 });
 
+task ("R2: a walk-in is offered a table until its next booking", async () => {
+  const house = await restaurant ({ seating: { turn_times: [{ people: 4, minutes: 180 }] } }), user = await member (house, "staff");
+  await bookTable (await tables (house, 4, ["11"]), "Bob Hale", 4, "19:00", "22:00");
+  const page = await visit (`${house.staff}/tables`, { user });
+  await press (page, "Walk-in");
+  await see (page, "free until 19:00");
+  await press (page, "Seat 4");
+  await see (page, "No table for 4 is free for the whole stay.");
+  await checkPage (page, "tables-walk-in-shorter");
+  await press (page, "Seat 4 at table 11 until 19:00");
+  await see (page, "Seated 4 at table 11");
+  sameTime ((await bookingsOf (house)).find (one => one.stage === "checked_in").items[0].to, at ("19:00"));
+});
+
 task ("R2: take a telephone order, find it again and change it", async () => {
   const house = await restaurant (), user = await member (house, "staff");
   await smallMenu (house);

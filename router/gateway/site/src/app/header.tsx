@@ -1,3 +1,4 @@
+import { useEffect, useRef, useState } from "preact/hooks";
 import { useLocation } from "preact-iso/router";
 import { write } from "@/api/client";
 import { hasRole, loginUrl, useSession } from "@/api/session";
@@ -11,9 +12,32 @@ async function logOut() {
   location.assign("/"); // a new page keeps nothing of the user in memory
 }
 
+/** On a phone, the links fold away behind a button. A choice, Escape or a tap elsewhere closes them. */
+function useFoldedMenu() {
+  const [open, setOpen] = useState(false);
+  const button = useRef<HTMLButtonElement>(null);
+  useEffect(() => {
+    if (!open) return;
+    const onClick = ({ target }: MouseEvent) => target !== button.current && setOpen(false);
+    const onKey = ({ key }: KeyboardEvent) => {
+      if (key !== "Escape") return;
+      setOpen(false);
+      button.current?.focus();
+    };
+    addEventListener("click", onClick);
+    addEventListener("keydown", onKey);
+    return () => {
+      removeEventListener("click", onClick);
+      removeEventListener("keydown", onKey);
+    };
+  }, [open]);
+  return { ref: button, "aria-expanded": open, onClick: () => setOpen(!open) };
+}
+
 export function Header() {
   const session = useSession();
   const { path } = useLocation();
+  const toggle = useFoldedMenu();
   const link = (url: string, text: string) => (
     <a href={url} aria-current={path === url ? "page" : undefined}>
       {text}
@@ -28,7 +52,16 @@ export function Header() {
         <img src="/icon.svg" alt="" width="26" height="26" />
         maitred
       </a>
-      <nav aria-label={t("Main menu")}>
+      {session.login && (
+        <button
+          type="button"
+          class="site-menu-button"
+          aria-label={t("Main menu")}
+          aria-controls="main-menu"
+          {...toggle}
+        />
+      )}
+      <nav id="main-menu" aria-label={t("Main menu")}>
         {session.login ? (
           <>
             {link("/bookings", t("My bookings"))}

@@ -19,7 +19,8 @@ export function useAction() {
     }
     running.current = false;
   }
-  return { ...state, run };
+  const clearError = () => setState(before => (before.error === undefined ? before : { busy: false }));
+  return { ...state, run, clearError };
 }
 
 export function ErrorMessage({ error }: { error: unknown }) {
@@ -73,13 +74,16 @@ interface FormProps {
   disabled?: boolean;
   /** Further buttons, after the submit button. */
   buttons?: ComponentChildren;
+  /** A refusal is hidden once this changes. It is compared as JSON. */
+  subject?: unknown;
   class?: string;
   children?: ComponentChildren;
 }
 
 /** To refuse the input yourself, throw an InputError in onSubmit. */
-export function Form({ onSubmit, submit, danger, disabled, buttons, children, ...rest }: FormProps) {
-  const { busy, error, run } = useAction();
+export function Form({ onSubmit, submit, danger, disabled, buttons, subject, children, ...rest }: FormProps) {
+  const { busy, error, run, clearError } = useAction();
+  useEffect(clearError, [JSON.stringify(subject)]);
   const actions = useRef<HTMLDivElement>(null);
   useEffect(() => {
     if (error !== undefined) actions.current?.scrollIntoView({ block: "nearest" });

@@ -13,8 +13,18 @@ const byRegion: Partial<Record<string, string>> = {
   US: "USD",
 };
 
-/** Only the first choice of a field that the user can change. */
-export const likelyCurrency = () => byRegion[new Intl.Locale(navigator.language).maximize().region ?? ""] ?? "EUR";
+const byZone: [RegExp, string][] = [
+  [/^Europe\/London$/, "GBP"],
+  [/^Europe\/Zurich$/, "CHF"],
+  [/^Europe\//, "EUR"],
+  [/^Australia\//, "AUD"],
+];
+
+/** Only the first choice of a field that the user can change. A business's zone says more than a browser's language. */
+export const likelyCurrency = (zone = "") =>
+  byZone.find(([pattern]) => pattern.test(zone))?.[1] ??
+  byRegion[new Intl.Locale(navigator.language).maximize().region ?? ""] ??
+  "EUR";
 
 export function CurrencyField(props: { value: string | undefined; onChange: (currency: string) => void }) {
   const names = new Intl.DisplayNames(locale(), { type: "currency" });

@@ -8,6 +8,7 @@ import { ActionButton, ErrorMessage, Form } from "@/ui/action";
 import { Checkbox } from "@/ui/fields";
 import { Loaded } from "@/ui/page";
 import { toast } from "@/ui/toast";
+import { InvoiceWarning } from "../money/invoices";
 import type { Booking, Item } from "../shared/bookings";
 import { ItemEditor } from "../shared/item-editor";
 import { useOffers } from "../shared/offers";
@@ -39,6 +40,7 @@ export function useMove(booking: Booking, own: Item[] | undefined) {
         </p>
       )}
       {query.error === undefined && query.data && <ChangeSums quote={query.data} before={booking} />}
+      {change && <InvoiceWarning about={id} />}
       {(waive || (query.data?.fee_minor ?? 0) > 0) && (
         <Checkbox label="Waive the fee" value={waive} onChange={setWaive} />
       )}

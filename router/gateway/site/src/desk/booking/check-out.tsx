@@ -8,6 +8,7 @@ import { money } from "@/lib/money";
 import { ActionButton, Form } from "@/ui/action";
 import { toast } from "@/ui/toast";
 import { readBill } from "../money/folio";
+import { InvoiceWarning } from "../money/invoices";
 import { needsAttention } from "../money/methods";
 import { PaymentRow } from "../money/payment-row";
 import { TakePayment } from "../money/take-payment";
@@ -40,11 +41,14 @@ function Shorten({ booking, end }: { booking: Booking; end: string }) {
       { ...change, version, expected_total_minor: quote.total_minor },
     );
   return (
-    <p>
-      <ActionButton onClick={shorten}>
-        Charge only the nights used: {money(quote.total_minor, quote.currency)}
-      </ActionButton>
-    </p>
+    <>
+      <p>
+        <ActionButton onClick={shorten}>
+          Charge only the nights used: {money(quote.total_minor, quote.currency)}
+        </ActionButton>
+      </p>
+      <InvoiceWarning about={id} />
+    </>
   );
 }
 
@@ -65,13 +69,19 @@ export function CheckOut({ booking, onClose }: TaskProps) {
   return (
     <>
       <p>{[unitsText(booking), typesText(booking), periodText(booking, provider.zone)].filter(Boolean).join(" · ")}</p>
-      {isDay(to) && to > day && (
+      {isDay(to) && to > day && to <= end && (
+        <p class="notice info">
+          The guest leaves without staying the night. One night is charged, and the total is{" "}
+          {money(booking.total_minor, currency)}.
+        </p>
+      )}
+      {isDay(to) && to > end && (
         <div class="notice warning stack tight">
           <p>
             <strong>Early departure.</strong> The stay is booked until {momentText(to)}. The remaining nights go on sale
             again, and the price stays {money(booking.total_minor, currency)}.
           </p>
-          {to > end && <Shorten booking={booking} end={end} />}
+          <Shorten booking={booking} end={end} />
         </div>
       )}
       {due > 0 && (

@@ -3,6 +3,7 @@ import { useState } from "preact/hooks";
 import { apiUrl, ask, isRefusal, readAll, write } from "@/api/client";
 import { staffUrl, useProvider } from "@/api/provider";
 import { useQuery } from "@/api/query";
+import type { Schemas } from "@/api/types";
 import { money } from "@/lib/money";
 import { ErrorMessage, Form } from "@/ui/action";
 import { Dialog } from "@/ui/dialog";
@@ -11,9 +12,43 @@ import { Badge, Loaded, Table } from "@/ui/page";
 import { toast } from "@/ui/toast";
 import { percent } from "./methods";
 
-function IssueInvoice({ about, onClose }: { about: string; onClose: () => void }) {
+type Invoice = Schemas["Invoice"];
+
+function useInvoices(about: string) {
+  const { id } = useProvider();
+  const load = async () => {
+    const all = await readAll("/v1/invoices", { about }, page => page.invoices);
+    return all.filter(({ provider }) => provider === id);
+  };
+  return useQuery(load, [about]);
+}
+
+/** For a form that changes what was sold. */
+export function InvoiceWarning({ about }: { about: string }) {
+  const valid = useInvoices(about).data?.filter(({ kind, credited_by }) => kind === "invoice" && !credited_by) ?? [];
+  if (valid.length === 0) return null;
+  return (
+    <p class="notice warning user-text">
+      Already invoiced: {valid.map(({ number, buyer_name }) => `invoice ${number} to ${buyer_name}`).join(", ")}. If
+      this changes anything on an invoice, a credit note reverses it. Issue a new invoice afterwards.
+    </p>
+  );
+}
+
+/** The newest invoice if it is reversed. Its replacement is most likely for the same buyer. */
+function toReplace(invoices: Invoice[] = []): Invoice | undefined {
+  const [newest] = invoices.filter(({ kind }) => kind === "invoice").sort((a, b) => (b.number ?? 0) - (a.number ?? 0));
+  return newest?.credited_by ? newest : undefined;
+}
+
+function IssueInvoice({ about, replaces, onClose }: { about: string; replaces?: Invoice; onClose: () => void }) {
   const provider = useProvider();
-  const { draft, bind } = useDraft({ name: "", address: "", taxNumber: "", note: "" });
+  const { draft, bind } = useDraft({
+    name: replaces?.buyer_name ?? "",
+    address: replaces?.buyer_address ?? "",
+    taxNumber: replaces?.buyer_tax_number ?? "",
+    note: "",
+  });
   const sale = { about, provider: provider.id };
   // The lines do not depend on the buyer, but a booking without a contact has no preview without one.
   const preview = useQuery(() => ask("/v1/invoices/preview", {}, { ...sale, buyer_name: "Buyer" }), [about]);
@@ -95,45 +130,46 @@ export function Invoices({ about, canIssue }: { about: string; canIssue: boolean
   const { id: provider } = useProvider();
   const [issuing, setIssuing] = useState(false);
   const [crediting, setCrediting] = useState<number | undefined>(undefined);
-  const query = useQuery(() => readAll("/v1/invoices", { about }, page => page.invoices), [about]);
+  const query = useInvoices(about);
+  const replaces = toReplace(query.data);
   return (
     <>
       <Loaded query={query}>
-        {all => {
-          const invoices = all.filter(invoice => invoice.provider === provider);
-          return (
-            invoices.length > 0 && (
-              <ul class="plain-list folio-list" aria-label="Invoices">
-                {invoices.map(({ number = 0, kind, credited_by, buyer_name, total_minor, currency }) => (
-                  <li key={number} class="row">
-                    <span class="grow">
-                      <a href={apiUrl("/v1/invoices/{provider}/{number}.html", { provider, number })} target="_blank">
-                        Print {kind === "invoice" ? "invoice" : "credit note"} {number}
-                      </a>{" "}
-                      {credited_by && <Badge>Reversed</Badge>}
-                      <br />
-                      <small>
-                        {money(total_minor, currency)} · {buyer_name}
-                      </small>
-                    </span>
-                    {kind === "invoice" && !credited_by && (
-                      <button class="small no-print" onClick={() => setCrediting(number)}>
-                        Reverse
-                      </button>
-                    )}
-                  </li>
-                ))}
-              </ul>
-            )
-          );
-        }}
+        {invoices =>
+          invoices.length > 0 && (
+            <ul class="plain-list folio-list" aria-label="Invoices">
+              {invoices.map(({ number = 0, kind, credited_by, buyer_name, total_minor, currency }) => (
+                <li key={number} class="row">
+                  <span class="grow">
+                    <a href={apiUrl("/v1/invoices/{provider}/{number}.html", { provider, number })} target="_blank">
+                      Print {kind === "invoice" ? "invoice" : "credit note"} {number}
+                    </a>{" "}
+                    {credited_by && <Badge>Reversed</Badge>}
+                    <br />
+                    <small>
+                      {money(total_minor, currency)} · {buyer_name}
+                    </small>
+                  </span>
+                  {kind === "invoice" && !credited_by && (
+                    <button class="small no-print" onClick={() => setCrediting(number)}>
+                      Reverse
+                    </button>
+                  )}
+                </li>
+              ))}
+            </ul>
+          )
+        }
       </Loaded>
       {canIssue && (
         <p class="no-print">
-          <button onClick={() => setIssuing(true)}>New invoice</button>
+          <button disabled={query.loading} onClick={() => setIssuing(true)}>
+            New invoice
+          </button>{" "}
+          {replaces && <small>Invoice {replaces.number} is reversed and has no replacement yet.</small>}
         </p>
       )}
-      {issuing && <IssueInvoice about={about} onClose={() => setIssuing(false)} />}
+      {issuing && <IssueInvoice about={about} replaces={replaces} onClose={() => setIssuing(false)} />}
       {crediting !== undefined && <CreditInvoice number={crediting} onClose={() => setCrediting(undefined)} />}
     </>
   );

@@ -8,7 +8,7 @@ import { SelectField, TextField, useDraft } from "@/ui/fields";
 import { toast } from "@/ui/toast";
 import { count, periodText, unitWord, type Period } from "../shared/bookings";
 import { PeriodFields } from "../shared/period-fields";
-import { stepMs, type Block, type Plan } from "./model";
+import { overlaps, stayKey, stepMs, type Block, type Plan } from "./model";
 import "../shared/desk.css";
 
 export function NewBlock({ plan, day, onClose }: { plan: Plan; day: string; onClose: () => void }) {
@@ -27,6 +27,9 @@ export function NewBlock({ plan, day, onClose }: { plan: Plan; day: string; onCl
   });
   const offer = offerOf(draft.unit);
   const kind = isDay(offer?.from) ? "nights" : "hours";
+  const stays = plan.stays.filter(
+    stay => stay.unit === draft.unit && stay.stage !== "completed" && overlaps(stay, draft[kind]),
+  );
   const block = async () => {
     const body = { unit: draft.unit, reason: draft.reason.trim(), ...draft[kind] };
     const { moved } = await write("post", "/v1/offers/{offer}/blocks", { offer: offer?.offer ?? "" }, body);
@@ -49,6 +52,14 @@ export function NewBlock({ plan, day, onClose }: { plan: Plan; day: string; onCl
             onChange={period => change({ [kind]: period })}
           />
         </div>
+        {stays.map(stay => (
+          <p key={stayKey(stay)} class="notice warning user-text">
+            {stay.guest ?? stay.reference} has this {word.toLowerCase()}, {periodText(stay, provider.zone)}.{" "}
+            {stay.locked || stay.stage === "checked_in"
+              ? "Move this stay first."
+              : "The stay moves to another one if it can."}
+          </p>
+        ))}
         <TextField label="Reason" required maxLength={200} placeholder="Repair" {...bind("reason")} />
       </Form>
     </Dialog>

@@ -79,7 +79,14 @@ function Actions({ booking, expanded, bills }: Props) {
     <section class="card stack">
       <h2>{t("Manage your booking")}</h2>
       {(stage === "confirmed" || (booking.state === "held" && cancellation)) && (
-        <Terms periods={cancellation} noShow={booking.no_show_minor} total={total} currency={currency} zone={zone} />
+        <Terms
+          periods={cancellation}
+          lines={booking.lines}
+          noShow={booking.no_show_minor}
+          total={total}
+          currency={currency}
+          zone={zone}
+        />
       )}
       <div class="booking-actions no-print">
         {stage === "confirmed" && isDated && (

@@ -41,6 +41,7 @@ function NewPrice({ booking, expanded, quote }: Omit<Props, "bills"> & { quote: 
       </dl>
       <Terms
         periods={quote.cancellation}
+        lines={quote.lines}
         total={total}
         currency={currency}
         zone={providersOf(booking.items, expanded)[0]?.zone}
@@ -57,7 +58,8 @@ function Refused({ refusal, bills }: { refusal: unknown; bills: Bill[] }) {
   return (
     <>
       <p class="notice info">
-        {t("This change must be paid for first. After paying, you come back here to confirm it.")}
+        {t("This change must be paid for first. After paying, you come back here to confirm it.")}{" "}
+        {t("The amount includes any fee for the change, which can be as high as the cancellation fee.")}
       </p>
       <PayBill required bill={{ ...bill, due_minor, deposit_due_minor: 0 }} />
     </>

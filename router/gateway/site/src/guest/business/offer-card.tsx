@@ -47,8 +47,8 @@ function paymentText({ mode, deposit_minor: deposit = 0, total_minor: total, cur
   return deposit < total ? t("Deposit of {amount}", { amount: money(deposit, currency) }) : t("Pay when you book");
 }
 
-export function Rate(props: { name: string; description?: string; price: Price; basket: Basket }) {
-  const { name, description, price, basket } = props;
+export function Rate(props: { name: string; description?: string; offer?: Offer; price: Price; basket: Basket }) {
+  const { name, description, offer, price, basket } = props;
   const { item, total_minor: total, currency } = price;
   const { zone } = useProvider();
   const isChosen = basket.has(item);
@@ -57,7 +57,13 @@ export function Rate(props: { name: string; description?: string; price: Price; 
       <div class="stack tight">
         <strong>{name}</strong>
         {description && <small>{description}</small>}
-        <TermsLine periods={price.cancellation} total={total} currency={currency} zone={zone} />
+        <TermsLine
+          periods={price.cancellation}
+          rate={{ offer, plan: item.rate_plan }}
+          total={total}
+          currency={currency}
+          zone={zone}
+        />
         <small>{dotted(price.mode === "request" && t("On request"), paymentText(price))}</small>
       </div>
       <div class="stack tight number">

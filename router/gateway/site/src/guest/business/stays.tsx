@@ -52,6 +52,7 @@ function Rates({ offer, results, basket }: { offer: Offer; results: Schemas["Ava
             key={plan?.code}
             name={dotted(quantity > 1 && countedName(offer.name, quantity), plan?.name ?? t("Standard rate"))}
             description={plan?.description}
+            offer={offer}
             price={{ ...terms, ...option }}
             basket={basket}
           />

@@ -40,6 +40,7 @@ export function Summary({ quote, providers }: { quote: Quote; providers: Provide
       {mode === "request" && <p>{t("The business must approve your request. You will get its answer by e-mail.")}</p>}
       <Terms
         periods={quote.cancellation}
+        lines={quote.lines}
         noShow={quote.no_show_minor}
         total={total}
         currency={currency}

@@ -162,6 +162,7 @@ export function PayBills({ bills, ...options }: Options & { bills: Bill[] }) {
         const { currency, paid_minor: paid, authorized_minor: authorised } = bill;
         const name = options.names?.[bill.provider ?? ""];
         const refunded = bill.payments.reduce((sum, payment) => sum + payment.refunded_minor, 0);
+        const last = bill.payments.at(-1);
         const rows: [string, number][] = [
           [name ? t("Paid to {name}", { name }) : t("Paid"), paid],
           [t("Authorised, not yet charged"), authorised],
@@ -177,6 +178,16 @@ export function PayBills({ bills, ...options }: Options & { bills: Bill[] }) {
                   <strong>{money(amount, currency)}</strong>
                 </p>
               ))}
+            {paid + authorised + refunded === 0 &&
+              bill.due_minor === 0 &&
+              last?.state === "voided" &&
+              last.way !== "desk" && (
+                <p>
+                  {last.way === "card"
+                    ? t("Your card was not charged. Your bank may show the reserved amount for a few more days.")
+                    : t("Your wallet was not charged.")}
+                </p>
+              )}
             {(bill.due_minor ?? 0) > 0 && <PayBill bill={bill} name={name} {...options} />}
           </div>
         );

@@ -3,7 +3,7 @@ import { useState } from "preact/hooks";
 import { read } from "@/api/client";
 import { businessUrl } from "@/api/provider";
 import { usePages } from "@/api/query";
-import type { Provider, Schemas } from "@/api/types";
+import type { Offer, Provider, Schemas } from "@/api/types";
 import { useQueryString, withQuery } from "@/lib/address";
 import { daysBetween } from "@/lib/dates";
 import { t } from "@/lib/i18n";
@@ -15,7 +15,7 @@ import { TermsLine } from "../shared/terms";
 import { wholeNumber, wishQuery } from "../shared/wish";
 import { searchParams, type Criteria } from "./criteria";
 
-type Result = Schemas["AvailResult"] & { business?: Provider };
+type Result = Schemas["AvailResult"] & { business?: Provider; offer?: Offer };
 
 const SHOWN_PER_BUSINESS = 2;
 
@@ -33,7 +33,13 @@ function Rate({ result, criteria }: { result: Result; criteria: Criteria }) {
     <li class="search-rate">
       <div class="stack tight">
         <strong>{dotted(countedName(result.name, item.quantity), result.rate_plan_name)}</strong>
-        <TermsLine periods={result.cancellation} total={total} currency={currency} zone={zone} />
+        <TermsLine
+          periods={result.cancellation}
+          rate={{ offer: result.offer, plan: item.rate_plan }}
+          total={total}
+          currency={currency}
+          zone={zone}
+        />
         <small>
           {dotted(
             result.kind !== "room" && whenText(item, result.kind, zone),
@@ -100,8 +106,12 @@ export function Results({ criteria }: { criteria: Criteria }) {
   const params = { ...searchParams(criteria), ...filter, sort } as const;
   const pages = usePages<Result>(
     async page_token => {
-      const page = await read("/v1/search", { ...params, page_size: 40, page_token, expand: ["provider"] });
-      const rows = page.results.map(result => ({ ...result, business: page.expanded?.providers?.[result.provider] }));
+      const page = await read("/v1/search", { ...params, page_size: 40, page_token, expand: ["provider", "offer"] });
+      const rows = page.results.map(result => ({
+        ...result,
+        business: page.expanded?.providers?.[result.provider],
+        offer: page.expanded?.offers?.[result.option.item.offer],
+      }));
       return { rows, page_token: page.page_token };
     },
     [params],

@@ -55,7 +55,7 @@ export function NewOffer({ like, prepare, onAdded }: Props) {
   const { draft, bind } = useDraft<Draft>({
     name: "",
     period: usual.period,
-    currency: likelyCurrency(),
+    currency: likelyCurrency(provider.zone),
     tax_rate: like?.tax_rate,
     people: kind === "room" ? 2 : undefined,
     capacity: 1,

@@ -156,6 +156,11 @@ export function TermsFields({ offer, inherited, otherwise = inherited, value: te
           onChange={no_show => change({ no_show })}
         />
       </div>
+      {terms.no_show && (
+        <small>
+          If the last cancellation fee is higher than the no-show fee, a guest who does not come owes that instead.
+        </small>
+      )}
     </>
   );
 }

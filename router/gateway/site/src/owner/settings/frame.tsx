@@ -25,8 +25,8 @@ function menuOf({ kind }: Provider): [heading: string, entries: Entry[]][] {
     [
       "What you sell",
       [
-        ["/menu", "Menu", restaurant || kind === "hotel"],
-        ["/tables", "Tables", restaurant || kind === "hotel"],
+        ["/menu", restaurant ? "Menu" : "Restaurant menu", restaurant || kind === "hotel"],
+        ["/tables", restaurant ? "Tables" : "Restaurant tables", restaurant || kind === "hotel"],
         ["/delivery", "Delivery", restaurant],
         ["/offers", kind === "hotel" ? "Room types" : restaurant ? "Booking rules" : "Offers"],
         ["/promotions", "Promotion codes"],

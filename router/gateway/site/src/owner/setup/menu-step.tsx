@@ -44,10 +44,10 @@ interface Draft {
 }
 
 function NewDish() {
-  const provider = useProvider().id;
+  const { id: provider, zone } = useProvider();
   const like = useQuery(() => readAnyOffer(provider), [provider]);
   const { draft, bind, change } = useDraft<Draft>({ name: "", section: "Mains", added: 0 });
-  const currency = like.data?.currency ?? draft.currency ?? likelyCurrency();
+  const currency = like.data?.currency ?? draft.currency ?? likelyCurrency(zone);
   const add = async () => {
     const { name, section, price_minor = 0, tax_rate } = draft;
     const dish = { section: section || undefined, allergens: draft.allergens };

@@ -80,4 +80,13 @@ export async function readService(provider: string, day: string): Promise<Servic
 export const seatsOf = (unit: Schemas["Unit"], types: Offer[]) =>
   unit.most_people || types.find(type => type.id === unit.offer)?.people;
 
+/** When the table is next booked or blocked, if nobody has it at `now`. */
+export function freeUntil({ stays, blocks }: Service, table: string, now: number): string | undefined {
+  const [next] = [...stays.filter(({ stage }) => stage !== "completed" && stage !== "no_show"), ...blocks]
+    .filter(({ unit, to = "" }) => unit === table && Date.parse(to) > now)
+    .map(({ from = "" }) => from)
+    .sort((a, b) => Date.parse(a) - Date.parse(b));
+  return next && Date.parse(next) > now ? next : undefined;
+}
+
 export const tablesText = (party: Party) => party.assignment?.units.join(" + ") ?? "";

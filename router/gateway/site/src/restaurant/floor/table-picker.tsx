@@ -1,4 +1,6 @@
-import { seatsOf, type Service } from "./service";
+import { useProvider } from "@/api/provider";
+import { formatClock } from "@/lib/dates";
+import { freeUntil, seatsOf, type Service } from "./service";
 
 interface Props {
   service: Service;
@@ -7,10 +9,13 @@ interface Props {
   onChange: (tables: string[]) => void;
   /** Tables that others have at this time are marked. The server decides whether those parties can move. */
   during: { from: number; to: number; except?: string };
+  /** Free tables also say when they are next booked. */
+  showNext?: boolean;
 }
 
 /** Several tables are joined. */
-export function TablePicker({ service, label, value, onChange, during }: Props) {
+export function TablePicker({ service, label, value, onChange, during, showNext }: Props) {
+  const { zone } = useProvider();
   const overlaps = ({ from = "", to = "" }) => Date.parse(from) < during.to && Date.parse(to) > during.from;
   const occupancyOf = (unit: string) => {
     if (service.blocks.some(block => block.unit === unit && overlaps(block))) return "blocked";
@@ -29,6 +34,7 @@ export function TablePicker({ service, label, value, onChange, during }: Props) 
           .map(unit => {
             const chosen = value.includes(unit.name);
             const use = occupancyOf(unit.name);
+            const next = showNext && !use && freeUntil(service, unit.name, during.from);
             return (
               <button
                 key={unit.name}
@@ -38,6 +44,7 @@ export function TablePicker({ service, label, value, onChange, during }: Props) 
                 onClick={() => onChange(chosen ? value.filter(name => name !== unit.name) : [...value, unit.name])}
               >
                 {unit.name} <span>{use ?? `for ${seatsOf(unit, service.types) ?? "any"}`}</span>
+                {next && <span> free until {formatClock(next, zone)}</span>}
               </button>
             );
           })}

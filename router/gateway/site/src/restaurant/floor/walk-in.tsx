@@ -1,11 +1,13 @@
 // Seats a party that has no booking. The tap on its size does it; everything else is optional.
-import { write } from "@/api/client";
+import { useState } from "preact/hooks";
+import { isRefusal, write } from "@/api/client";
 import { useProvider } from "@/api/provider";
+import { formatClock } from "@/lib/dates";
 import { ErrorMessage, useAction } from "@/ui/action";
 import { Dialog } from "@/ui/dialog";
 import { NumberField, TextField, useDraft } from "@/ui/fields";
 import { toast } from "@/ui/toast";
-import type { Service } from "./service";
+import { freeUntil, seatsOf, type Service } from "./service";
 import { TablePicker } from "./table-picker";
 
 const SIZES = Array.from({ length: 10 }, (_, index) => index + 1);
@@ -16,6 +18,21 @@ interface Draft {
   minutes?: number;
   people?: number;
 }
+
+/** The longest stay before the next booking: at the chosen tables, or else at one that is large enough. */
+function shorterStay(service: Service, chosen: string[], people: number) {
+  const fitting = service.units.filter(unit => !unit.removed && (seatsOf(unit, service.types) ?? people) >= people);
+  const candidates = chosen.length > 0 ? [chosen] : fitting.map(unit => [unit.name]);
+  const stays = candidates.flatMap(tables => {
+    const ends = tables.flatMap(table => freeUntil(service, table, Date.now()) ?? []);
+    const [until] = ends.sort((a, b) => Date.parse(a) - Date.parse(b));
+    return until && minutesUntil(until) > 0 ? [{ tables, until }] : [];
+  });
+  return stays.sort((a, b) => Date.parse(b.until) - Date.parse(a.until))[0];
+}
+
+// A minute is kept in hand, because the server's clock decides.
+const minutesUntil = (time: string) => Math.floor((Date.parse(time) - Date.now()) / 60_000) - 1;
 
 export function WalkInDialog({
   service,
@@ -29,8 +46,10 @@ export function WalkInDialog({
   const provider = useProvider();
   const { draft, bind } = useDraft<Draft>({ tables });
   const { busy, error, run } = useAction();
-  const seat = (people: number) =>
+  const [tried, setTried] = useState(0);
+  const seat = (people: number, { tables, minutes }: Draft = draft) =>
     void run(async () => {
+      setTried(people);
       const { assignments } = await write(
         "post",
         "/v1/reservations/walk-in",
@@ -38,8 +57,8 @@ export function WalkInDialog({
         {
           provider: provider.id,
           people,
-          tables: draft.tables.length > 0 ? draft.tables : undefined,
-          minutes: draft.minutes,
+          tables: tables.length > 0 ? tables : undefined,
+          minutes,
           contact: { name: draft.name?.trim() || "Walk-in" },
         },
       );
@@ -47,6 +66,8 @@ export function WalkInDialog({
       toast(`Seated ${people}${units ? ` at table ${units}` : ""}`);
       onClose();
     });
+  const isFull = isRefusal(error, "SOLD_OUT");
+  const shorter = isFull ? shorterStay(service, draft.tables, tried) : undefined;
   return (
     <Dialog title={tables.length > 0 ? `Walk-in at table ${tables.join(" + ")}` : "Walk-in"} onClose={onClose}>
       <fieldset aria-busy={busy}>
@@ -65,12 +86,27 @@ export function WalkInDialog({
           ))}
         </div>
       </fieldset>
-      <ErrorMessage error={error} />
+      {isFull ? (
+        <div class="notice warning stack tight" role="alert">
+          <p>No table for {tried} is free for the whole stay. Choose tables to join, or give fewer minutes.</p>
+          {shorter && (
+            <button
+              type="button"
+              onClick={() => seat(tried, { tables: shorter.tables, minutes: minutesUntil(shorter.until) })}
+            >
+              Seat {tried} at table {shorter.tables.join(" + ")} until {formatClock(shorter.until, provider.zone)}
+            </button>
+          )}
+        </div>
+      ) : (
+        <ErrorMessage error={error} />
+      )}
       {service.units.length > 0 && (
         <TablePicker
           service={service}
           label="Tables (if you choose none, the smallest free one)"
           during={{ from: Date.now(), to: Date.now() + 1 }}
+          showNext
           value={draft.tables}
           onChange={bind("tables").onChange}
         />

@@ -48,6 +48,7 @@ function obstacleOf({ data, error }: QuoteQuery): unknown {
     return new InputError(t("This order cannot be changed again. Please contact the restaurant."));
   if (data.lines.some(line => !line.orderable))
     return new InputError(t("Change or remove the dishes that are marked."));
+  if (data.reason === "SHUT") return new InputError(t("The kitchen takes no orders for this time."));
   return ["USER_LIMIT", "TOO_FAR_AHEAD"].includes(data.reason)
     ? new InputError(data.message)
     : refusalOf(data.reason, data.message);

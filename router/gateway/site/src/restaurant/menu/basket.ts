@@ -1,5 +1,6 @@
 // What somebody has chosen so far. It holds no prices: those come from a quote.
-import { ask, isRefusal, pause, Refusal } from "@/api/client";
+import { useEffect } from "preact/hooks";
+import { apiEvents, ask, isRefusal, pause, Refusal } from "@/api/client";
 import { useQuery, type Query } from "@/api/query";
 import type { Body, Order, Provider, Schemas } from "@/api/types";
 import { useStored } from "@/lib/storage";
@@ -97,8 +98,15 @@ async function readQuote(request: QuoteRequest): Promise<Quote | undefined> {
   }
 }
 
-export const useQuote = (request: QuoteRequest) =>
-  useQuery(() => readQuote(request), [request], { keepPrevious: true, refreshMs: 60_000 });
+export function useQuote(request: QuoteRequest): QuoteQuery {
+  const query = useQuery(() => readQuote(request), [request], { keepPrevious: true, refreshMs: 60_000 });
+  // The quote may be the first to learn of a pause. The menu says how long it lasts.
+  const isShut = query.data?.reason === "SHUT";
+  useEffect(() => {
+    if (isShut) apiEvents.dispatchEvent(new Event("change"));
+  }, [isShut]);
+  return query;
+}
 
 export type QuoteQuery = Query<Quote | undefined>;
 

@@ -41,6 +41,7 @@ export function OrderForm({ state, request, quote, who, onPlaced, children }: Pr
   return (
     <Form
       onSubmit={place}
+      subject={request}
       submit={data ? t("Order for {total}", { total: money(data.total_minor, data.currency) }) : t("Place the order")}
       disabled={quote.loading || quote.error !== undefined || !data?.orderable}
     >

@@ -7,8 +7,8 @@ import { CurrencyField, likelyCurrency } from "@/ui/currency";
 
 /** `known`, or else that of any offer of the provider. `choose` is present if there is none. */
 export function useCurrency(known?: string): { code: string; choose?: (code: string) => void } {
-  const { id } = useProvider();
-  const [chosen, choose] = useState(likelyCurrency);
+  const { id, zone } = useProvider();
+  const [chosen, choose] = useState(likelyCurrency(zone));
   const { data, loading } = useQuery(
     async () =>
       known ?? (await read("/v1/offers", { provider: id, archived: "include", page_size: 1 })).offers[0]?.currency,
