@@ -27,23 +27,31 @@ interface Props {
 const itemsOf = (booking: Reservation): Item[] =>
   booking.items.map(item => ({ ...item, agreed_price_minor: undefined }));
 
-function NewPrice({ booking, expanded, quote }: Omit<Props, "bills"> & { quote: Schemas["ReserveQuoteReply"] }) {
-  const { total_minor: total, due_minor: due, currency } = quote;
+type Price = Pick<Schemas["ReserveQuoteReply"], "total_minor" | "fee_minor" | "due_minor" | "currency">;
+
+function Sums({ booking, price }: { booking: Reservation; price: Price }) {
+  const { total_minor: total, due_minor: due, currency } = price;
   const difference = total - booking.total_minor;
   return (
+    <dl class="stack tight">
+      <Amount label={t("Previous total")} amount={money(booking.total_minor, booking.currency)} />
+      <Amount label={t("Difference")} amount={(difference > 0 ? "+" : "") + money(difference, currency)} />
+      <Amount total label={t("New total")} amount={money(total, currency)} />
+      <Amount label={t("Fee for this change")} amount={money(price.fee_minor, currency)} />
+      {due !== undefined && <Amount label={t("Left to pay afterwards")} amount={money(due, currency)} />}
+    </dl>
+  );
+}
+
+function NewPrice({ booking, expanded, quote }: Omit<Props, "bills"> & { quote: Schemas["ReserveQuoteReply"] }) {
+  return (
     <div class="notice stack" role="status">
-      <dl class="stack tight">
-        <Amount label={t("Previous total")} amount={money(booking.total_minor, booking.currency)} />
-        <Amount label={t("Difference")} amount={(difference > 0 ? "+" : "") + money(difference, currency)} />
-        <Amount total label={t("New total")} amount={money(total, currency)} />
-        <Amount label={t("Fee for this change")} amount={money(quote.fee_minor, currency)} />
-        {due !== undefined && <Amount label={t("Left to pay afterwards")} amount={money(due, currency)} />}
-      </dl>
+      <Sums booking={booking} price={quote} />
       <Terms
         periods={quote.cancellation}
         lines={quote.lines}
-        total={total}
-        currency={currency}
+        total={quote.total_minor}
+        currency={quote.currency}
         zone={providersOf(booking.items, expanded)[0]?.zone}
       />
     </div>
@@ -51,12 +59,18 @@ function NewPrice({ booking, expanded, quote }: Omit<Props, "bills"> & { quote: 
 }
 
 /** A prepaid stay is extended only once the difference is authorised. */
-function Refused({ refusal, bills }: { refusal: unknown; bills: Bill[] }) {
+function Refused({ booking, refusal, bills }: Omit<Props, "expanded"> & { refusal: unknown }) {
   const [bill, ...others] = bills;
-  const due_minor = isRefusal(refusal, "NOT_PAID") ? refusal.problem.due_minor : undefined;
+  const problem = isRefusal(refusal, "NOT_PAID") ? refusal.problem : undefined;
+  const { due_minor, total_minor, fee_minor = 0, currency = booking.currency } = problem ?? {};
   if (!due_minor || !bill || others.length > 0) return <ErrorMessage error={refusal} />;
   return (
     <>
+      {total_minor !== undefined && (
+        <div class="notice" role="status">
+          <Sums booking={booking} price={{ total_minor, fee_minor, currency }} />
+        </div>
+      )}
       <p class="notice info">
         {t("This change must be paid for first. After paying, you come back here to confirm it.")}{" "}
         {t("The amount includes any fee for the change, which can be as high as the cancellation fee.")}
@@ -107,7 +121,7 @@ function MoveDialog(props: Props & { items: Item[]; setItems: (items: Item[] | n
           {data => {
             if (!data) return <p class="muted">{t("You will see the new price before you confirm.")}</p>;
             if (data.quote) return <NewPrice booking={booking} expanded={expanded} quote={data.quote} />;
-            return <Refused refusal={data.refusal} bills={props.bills} />;
+            return <Refused booking={booking} refusal={data.refusal} bills={props.bills} />;
           }}
         </Loaded>
       </Form>
