@@ -71,7 +71,7 @@ task ("G5: pay a prepaid room from the wallet, and pay first to extend it", asyn
   await untilPaid (bookingId (page), 20000);
   await press (page, "Change booking");
   await page.getByLabel ("Departure").fill (inDays (33));
-  await see (page, "The amount includes any fee for the change");
+  await see (page, "New total");
   await press (page, "Pay £100.00 from your wallet");
   await press (page, "Pay £100.00");
   await see (page, "New total");
