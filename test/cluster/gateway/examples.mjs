@@ -174,10 +174,10 @@ test ("every example does what it says", async () => {
   for (const name of ["list_payments", "refund_payment", "resolve_payment", "get_statement"])
     await send (name);
   assert.deepEqual ((await send ("list_receipts")).json.receipts.map ((/** @type {any} */ one) => one.amount_minor), [450, 1350]);
-  assert.equal ((await send ("preview_invoice")).json.total_minor, 1350);
+  assert.equal ((await send ("preview_invoice")).json.total_minor, 900, "the price less the goodwill refund");
   for (const name of ["create_invoice", "get_invoice", "credit_invoice", "report_occupancy", "report_covers", "report_sales", "report_takings"])
     await send (name);
-  assert.deepEqual ((await send ("list_invoices")).json.invoices.map ((/** @type {any} */ one) => one.total_minor), [1350, -1350]);
+  assert.deepEqual ((await send ("list_invoices")).json.invoices.map ((/** @type {any} */ one) => one.total_minor), [900, -900]);
   await pay (100, "authorized");
   await send ("cancel_payment");
   real.set (put (parameter_of ("get_user", "id")), (await send ("who_am_i")).json.id);
