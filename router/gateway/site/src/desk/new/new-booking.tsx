@@ -1,6 +1,7 @@
 // A booking, a hold or a place on the waiting list, taken at the desk or on the telephone.
 import { useEffect, useRef, useState } from "preact/hooks";
 import { ask, isRefusal, write } from "@/api/client";
+import { newCustomerId } from "@/api/new-customer";
 import { staffUrl, useProvider } from "@/api/provider";
 import { useQuery } from "@/api/query";
 import { useSession } from "@/api/session";
@@ -19,10 +20,6 @@ import { isUsableDay } from "../shared/days";
 import { firstPeriod, ItemEditor } from "../shared/item-editor";
 import { useOffers } from "../shared/offers";
 import { CancellationTerms, currentQuote, Sum, type Quote } from "../shared/quote";
-
-/** A guest without an account needs an id of their own. Without one, the clerk would be the customer. */
-const newCustomer = () =>
-  Array.from(crypto.getRandomValues(new Uint8Array(16)), byte => byte.toString(16).padStart(2, "0")).join("");
 
 function Price({ quote: { lines, total_minor, deposit_minor, cancellation, currency } }: { quote: Quote }) {
   return (
@@ -60,7 +57,7 @@ function BookingForm({ offers, first, earlier }: Props) {
   const [items, setItems] = useState<Item[]>([{ offer: first.id, ...firstPeriod(first, start, provider.zone) }]);
   const { name = "", telephone = "", email = "", language } = earlier?.contact ?? {};
   const { draft, bind } = useDraft({ name, telephone, email, note: "", code: "", holdMs: 0 });
-  const [newId] = useState(newCustomer);
+  const [newId] = useState(newCustomerId);
   // A guest's link opens everything of its customer, so a booking made without an account lends its id to no other.
   const isSameGuest = earlier && !earlier.guest && earlier.customer !== user && draft.name === name;
   const customer = isSameGuest ? earlier.customer : newId;

@@ -9,7 +9,7 @@ import { Dialog } from "@/ui/dialog";
 import { NumberField, TextField, useDraft } from "@/ui/fields";
 import { toast } from "@/ui/toast";
 import { refusalOf } from "../menu/basket";
-import { newCustomerId } from "../new-customer";
+import { newCustomerId } from "@/api/new-customer";
 import { nearest, TableTimes } from "../table/times";
 
 interface Draft {

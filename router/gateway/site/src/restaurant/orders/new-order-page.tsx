@@ -10,7 +10,7 @@ import { HandoverChoice } from "../menu/handover";
 import { useMenu } from "../menu/menu";
 import { OrderForm } from "../menu/order-form";
 import { Ordering } from "../menu/ordering";
-import { newCustomerId } from "../new-customer";
+import { newCustomerId } from "@/api/new-customer";
 
 /** The handovers that are offered to customers do not bind the desk. */
 const offered: Handover[] = ["collection", "delivery", "table"];
