@@ -1,2 +1,1 @@
-pkg_check_modules(MICROHTTPD REQUIRED IMPORTED_TARGET GLOBAL libmicrohttpd)
-maitred_room(engine DEPS upkeep members calls core identity raft front route generated runtime PkgConfig::MICROHTTPD)
+maitred_room(engine DEPS upkeep members calls core identity raft front route generated metrics runtime)

@@ -25,7 +25,7 @@ struct engine {
     struct route_admission *admission;
     struct password_throttle *throttle;
     struct identity_claims claims; /* of the request that is being started */
-    struct metrics *metrics;
+    struct metrics_server *metrics;
 
     uint64_t load_since_us;
     uint64_t slow_tick_ms;

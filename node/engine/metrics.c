@@ -1,57 +1,23 @@
-/* /metrics (Prometheus), /livez, /readyz over HTTP, from a page that the reactor publishes ten times a second. */
+/* The node's metrics, which the reactor publishes ten times a second. */
 #include <arpa/inet.h>
 #include <errno.h>
 #include <stdio.h>
-#include <stdlib.h>
 #include <sys/resource.h>
-#include <sys/socket.h>
-
-#include <microhttpd.h>
 
 #include "node/engine/engine_internal.h"
 #include "node/upkeep/service_failures.h"
+#include "router/metrics/metrics_server.h"
 
 #define PAGE_BYTES (64 * 1024)
-#define STALE_MS 5000
-#define CONNECTIONS_MAX 64
-#define CONNECTIONS_KEPT (CONNECTIONS_MAX / 2) /* so that there is always room for the next one */
-#define BEHIND_ENTRIES 256                     /* more than what is under way to a follower that keeps up */
+#define STUCK_MS 5000
+#define BEHIND_ENTRIES 256 /* more than what is under way to a follower that keeps up */
 
-struct metrics {
-    struct MHD_Daemon *daemon;
-    pthread_mutex_t lock; /* of all below */
-    char page[PAGE_BYTES];
-    size_t page_len;
-    bool ready;
-    uint64_t published_ms;
-    int kept[CONNECTIONS_KEPT]; /* descriptors, oldest first; of the HTTP thread alone */
-    size_t kept_count;
-};
-
-struct page {
-    char *text;
-    size_t len;
-};
-
-__attribute__ ((format (printf, 2, 3))) static void add (struct page *page, const char *format, ...)
+static void metric (struct metrics_page *page, const char *name, const char *kind, const char *help, uint64_t value)
 {
-    va_list arguments;
-    va_start (arguments, format);
-    int len = vsnprintf (page->text + page->len, PAGE_BYTES - page->len, format, arguments);
-    va_end (arguments);
-    if (len > 0)
-        page->len += (size_t) len;
-    if (page->len >= PAGE_BYTES)
-        page->len = PAGE_BYTES - 1;
+    metrics_page_single (page, name, kind, help, value);
 }
 
-static void metric (struct page *page, const char *name, const char *kind, const char *help, uint64_t value)
-{
-    add (page, "# HELP maitred_%s %s\n# TYPE maitred_%s %s\nmaitred_%s %llu\n", name, help, name, kind, name,
-        (unsigned long long) value);
-}
-
-static void add_calls (struct page *page, const struct calls *calls)
+static void add_calls (struct metrics_page *page, const struct calls *calls)
 {
     const struct counters *c = &calls->core->counters;
     metric (page, "calls_total", "counter", "Calls of clients.", c->calls);
@@ -72,7 +38,7 @@ static void add_calls (struct page *page, const struct calls *calls)
     metric (page, "wrong_shard_total", "counter", "Calls whose id and body disagree.", c->wrong_shard);
 }
 
-static void add_turns (struct page *page, const struct upkeep *upkeep)
+static void add_turns (struct metrics_page *page, const struct upkeep *upkeep)
 {
     const struct core *core = upkeep->core;
     const struct counters *c = &core->counters;
@@ -108,7 +74,7 @@ static void add_turns (struct page *page, const struct upkeep *upkeep)
     metric (page, "impostor_frames_total", "counter", "Frames from exchanged data folders.", c->frames_impostor);
 }
 
-static void add_store (struct page *page, struct upkeep *upkeep)
+static void add_store (struct metrics_page *page, struct upkeep *upkeep)
 {
     struct core *core = upkeep->core;
     struct store_stats stats;
@@ -125,7 +91,7 @@ static void add_store (struct page *page, struct upkeep *upkeep)
     metric (page, "scrub_bytes_total", "counter", "Bytes that the scrubber has read.", scrubbed);
 }
 
-static void add_links (struct page *page, struct engine *engine)
+static void add_links (struct metrics_page *page, struct engine *engine)
 {
     struct core *core = &engine->core;
     struct transport_stats links;
@@ -176,110 +142,18 @@ static void add_links (struct page *page, struct engine *engine)
 void metrics_publish (struct engine *engine)
 {
     struct core *core = &engine->core;
-    struct upkeep *upkeep = &engine->upkeep;
-    struct metrics *metrics = engine->metrics;
-    if (metrics == NULL)
+    if (engine->metrics == NULL)
         return;
-    struct page page = {.text = (char *) core->page};
+    struct metrics_page page = {.prefix = "maitred_", .text = (char *) core->page, .size = PAGE_BYTES};
     add_calls (&page, &engine->calls);
-    add_turns (&page, upkeep);
-    add_store (&page, upkeep);
+    add_turns (&page, &engine->upkeep);
+    add_store (&page, &engine->upkeep);
     add_links (&page, engine);
-    pthread_mutex_lock (&metrics->lock);
-    memcpy (metrics->page, page.text, page.len);
-    metrics->page_len = page.len;
-    metrics->ready = drain_serves (engine);
-    metrics->published_ms = core->now_ms;
-    pthread_mutex_unlock (&metrics->lock);
+    metrics_server_publish (engine->metrics, &page, drain_serves (engine));
 }
 
-/* ---- HTTP, on its own thread */
-
-static enum MHD_Result reply (struct MHD_Connection *connection, unsigned code, const char *text, size_t len)
+static void log_http (const char *text)
 {
-    struct MHD_Response *response =
-        MHD_create_response_from_buffer (len, (void *) (uintptr_t) text, MHD_RESPMEM_MUST_COPY);
-    if (response == NULL)
-        return MHD_NO;
-    MHD_add_response_header (response, "Content-Type", "text/plain; version=0.0.4");
-    if (code == MHD_HTTP_METHOD_NOT_ALLOWED)
-        MHD_add_response_header (response, "Allow", "GET, HEAD, OPTIONS");
-    enum MHD_Result result = MHD_queue_response (connection, code, response);
-    MHD_destroy_response (response);
-    return result;
-}
-
-/* Load balancers ask in three ways, HAProxy by OPTIONS unless it is told otherwise: each gets the same answer. */
-static bool asks (const char *method)
-{
-    return strcmp (method, "GET") == 0 || strcmp (method, "HEAD") == 0 || strcmp (method, "OPTIONS") == 0;
-}
-
-static enum MHD_Result answer (void *argument, struct MHD_Connection *connection, const char *url, const char *method,
-    const char *version, const char *upload, size_t *upload_size, void **state)
-{
-    struct metrics *metrics = argument;
-    (void) version;
-    (void) upload;
-    (void) upload_size;
-    (void) state;
-    if (!asks (method))
-        return reply (connection, MHD_HTTP_METHOD_NOT_ALLOWED, "GET, HEAD or OPTIONS\n", 21);
-    pthread_mutex_lock (&metrics->lock);
-    bool live = clock_ms () < metrics->published_ms + STALE_MS;
-    bool ready = live && metrics->ready;
-    enum MHD_Result result;
-    if (strcmp (url, "/metrics") == 0)
-        result = reply (connection, MHD_HTTP_OK, metrics->page, metrics->page_len);
-    else if (strcmp (url, "/livez") == 0)
-        result = live ? reply (connection, MHD_HTTP_OK, "live\n", 5)
-                      : reply (connection, MHD_HTTP_SERVICE_UNAVAILABLE, "stuck\n", 6);
-    else if (strcmp (url, "/readyz") == 0)
-        result = ready ? reply (connection, MHD_HTTP_OK, "ready\n", 6)
-                       : reply (connection, MHD_HTTP_SERVICE_UNAVAILABLE, "not ready\n", 10);
-    else
-        result = reply (connection, MHD_HTTP_NOT_FOUND, "/metrics, /livez or /readyz\n", 28);
-    pthread_mutex_unlock (&metrics->lock);
-    return result;
-}
-
-static void forget_connection (struct metrics *metrics, size_t at)
-{
-    metrics->kept_count--;
-    memmove (&metrics->kept[at], &metrics->kept[at + 1], (metrics->kept_count - at) * sizeof *metrics->kept);
-}
-
-/* Connections that say nothing must not keep a probe waiting, or a supervisor restarts a healthy node: the oldest one makes
- * room for the newest. A probe asks as soon as it is connected. */
-static void note_connection (
-    void *argument, struct MHD_Connection *connection, void **context, enum MHD_ConnectionNotificationCode what)
-{
-    struct metrics *metrics = argument;
-    (void) context;
-    int fd = MHD_get_connection_info (connection, MHD_CONNECTION_INFO_CONNECTION_FD)->connect_fd;
-    if (what == MHD_CONNECTION_NOTIFY_STARTED) {
-        if (metrics->kept_count == CONNECTIONS_KEPT) {
-            shutdown (metrics->kept[0], SHUT_RDWR); /* libmicrohttpd notices, and closes it */
-            forget_connection (metrics, 0);
-        }
-        metrics->kept[metrics->kept_count++] = fd;
-        return;
-    }
-    for (size_t i = 0; i < metrics->kept_count; i++) {
-        if (metrics->kept[i] == fd) {
-            forget_connection (metrics, i);
-            return;
-        }
-    }
-}
-
-/* Mostly about clients that hang up or send garbage; by itself libmicrohttpd would write it to standard error as it is. */
-__attribute__ ((format (printf, 2, 0))) static void log_http (void *argument, const char *format, va_list arguments)
-{
-    char text[256];
-    (void) argument;
-    vsnprintf (text, sizeof text, format, arguments);
-    text[strcspn (text, "\n")] = '\0';
     event_log (EVENT_LOG_DEBUG, "metrics/endpoint", event_log_text ("why", text));
 }
 
@@ -289,26 +163,15 @@ bool metrics_open (struct engine *engine, struct node_error *error)
     if (core->config.metrics_port == 0)
         return true;
     struct sockaddr_in address = {.sin_family = AF_INET, .sin_port = htons (core->config.metrics_port)};
-    struct metrics *metrics = calloc (1, sizeof *metrics);
-    if (metrics == NULL)
-        return node_fail (error, NODE_EXIT_RESOURCES, "out of memory: give the node more");
-    error->exit = NODE_EXIT_CONFIG;
-    if (inet_pton (AF_INET, core->config.metrics_address, &address.sin_addr) != 1) {
-        snprintf (error->text, sizeof error->text, "metrics/endpoint = %s: give an IPv4 address such as 127.0.0.1",
+    if (inet_pton (AF_INET, core->config.metrics_address, &address.sin_addr) != 1)
+        return node_fail (error, NODE_EXIT_CONFIG, "metrics/endpoint = %s: give an IPv4 address such as 127.0.0.1",
             core->config.metrics_address);
-        free (metrics);
-        return false;
-    }
-    pthread_mutex_init (&metrics->lock, NULL);
-    engine->metrics = metrics;
+    engine->metrics = metrics_server_new (
+        &(struct metrics_server_config){.page_bytes_max = PAGE_BYTES, .stuck_ms = STUCK_MS, .log = log_http});
+    if (engine->metrics == NULL)
+        return node_fail (error, NODE_EXIT_RESOURCES, "out of memory: give the node more");
     metrics_publish (engine);
-    /* Not by select, MHD's own choice: a database of many files has all the descriptors that select knows. */
-    errno = 0;
-    metrics->daemon = MHD_start_daemon (MHD_USE_POLL_INTERNAL_THREAD | MHD_USE_ERROR_LOG, core->config.metrics_port,
-        NULL, NULL, answer, metrics, MHD_OPTION_EXTERNAL_LOGGER, log_http, NULL, MHD_OPTION_SOCK_ADDR, &address,
-        MHD_OPTION_CONNECTION_LIMIT, (unsigned) CONNECTIONS_MAX, MHD_OPTION_NOTIFY_CONNECTION, note_connection, metrics,
-        MHD_OPTION_CONNECTION_TIMEOUT, 5u, MHD_OPTION_END);
-    if (metrics->daemon != NULL)
+    if (metrics_server_listen (engine->metrics, &address))
         return true;
     if (errno == EADDRNOTAVAIL)
         return node_fail (error, NODE_EXIT_CONFIG,
@@ -327,11 +190,5 @@ bool metrics_open (struct engine *engine, struct node_error *error)
 
 void metrics_close (struct engine *engine)
 {
-    if (engine->metrics == NULL)
-        return;
-    if (engine->metrics->daemon != NULL)
-        MHD_stop_daemon (engine->metrics->daemon);
-    pthread_mutex_destroy (&engine->metrics->lock);
-    free (engine->metrics);
-    engine->metrics = NULL;
+    metrics_server_destroy (&engine->metrics);
 }

@@ -15,6 +15,7 @@
 #include "router/gateway/server/server.h"
 #include "router/gateway/server/tls.h"
 #include "router/program/program.h"
+#include "router/program/program_log.h"
 #include "schemas/generated/methods.h"
 
 #define SWEEP_MS 1000
@@ -50,6 +51,8 @@ static const char usage[] = "usage: maitre-gateway [--listen 127.0.0.1:8080] [--
                             "                         failed logins are counted per visitor, not per gateway\n"
                             "  --cards                offer card payments on the web site; maitre-worker must\n"
                             "                         have a card processor\n"
+                            "  --log-format FORMAT    json, text, or auto (default): text on a terminal,\n"
+                            "                         otherwise one JSON object per line\n"
                             "  --pid-file FILE        write the process id to FILE once it is listening\n"
                             "  --openapi              print the OpenAPI description of the API\n"
                             "  --version              print the version\n\n"
@@ -96,6 +99,7 @@ static void take_options (struct gateway_options *options, int argc, char **argv
         PID,
         KEY_FILE,
         CARDS,
+        LOG_FORMAT,
         OPENAPI,
         HELP
     };
@@ -105,8 +109,8 @@ static void take_options (struct gateway_options *options, int argc, char **argv
         {"timeout", 1, NULL, TIMEOUT}, {"body-max", 1, NULL, BODY}, {"connections", 1, NULL, CONNECTIONS},
         {"address-rate", 1, NULL, ADDRESS_RATE}, {"token-rate", 1, NULL, TOKEN_RATE},
         {"trust-proxy", 0, NULL, TRUST_PROXY}, {"pid-file", 1, NULL, PID}, {"key-file", 1, NULL, KEY_FILE},
-        {"cards", 0, NULL, CARDS}, {"openapi", 0, NULL, OPENAPI}, {"version", 0, NULL, 'V'}, {"help", 0, NULL, HELP},
-        {0}};
+        {"cards", 0, NULL, CARDS}, {"log-format", 1, NULL, LOG_FORMAT}, {"openapi", 0, NULL, OPENAPI},
+        {"version", 0, NULL, 'V'}, {"help", 0, NULL, HELP}, {0}};
     *options = (struct gateway_options){
         .host = "127.0.0.1", .port = 8080, .deadline_ms = 5000, .body_max = 262144, .connections_max = 4000};
     for (int option; (option = getopt_long (argc, argv, "h", names, NULL)) != -1;) {
@@ -169,6 +173,9 @@ static void take_options (struct gateway_options *options, int argc, char **argv
         case CARDS:
             options->cards = true;
             break;
+        case LOG_FORMAT:
+            program_log_set_format (optarg);
+            break;
         case OPENAPI:
             print_openapi ();
         case 'V':
@@ -230,7 +237,7 @@ static void raise_files (uint32_t connections)
         return;
     files.rlim_cur = files.rlim_max < wanted ? files.rlim_max : wanted;
     if (setrlimit (RLIMIT_NOFILE, &files) != 0 || files.rlim_cur < wanted)
-        fprintf (stderr, "maitre-gateway: %u connections need a higher limit of open files (ulimit -n)\n", connections);
+        program_log (PROGRAM_LOG_WARN, "%u connections need a higher limit of open files (ulimit -n)", connections);
 }
 
 static int open_signals (void)
@@ -255,7 +262,10 @@ static void take_signal (struct gateway *gateway, int signals)
         gateway->draining = true;
     } else if (options->tls_cert != NULL) {
         const char *why = tls_load (options->tls_cert, options->tls_key);
-        fprintf (stderr, "maitre-gateway: %s\n", why != NULL ? why : "the certificate was read again");
+        if (why != NULL)
+            program_log (PROGRAM_LOG_ERROR, "the old certificate stays in use: %s", why);
+        else
+            program_log (PROGRAM_LOG_INFO, "the certificate was read again");
     }
 }
 
@@ -322,7 +332,7 @@ int main (int argc, char **argv)
     if (http_open (&gateway, &why) != STATUS_OK)
         program_fail (options->host, why);
     write_pid (options->pid_file);
-    fprintf (stderr, "maitre-gateway: listens on %s port %u\n", options->host, options->port);
+    program_log (PROGRAM_LOG_INFO, "listens on %s port %u", options->host, options->port);
     run (&gateway, signals);
     imports_close (&gateway);
     maitre_destroy (&gateway.client); /* answers what is still under way */

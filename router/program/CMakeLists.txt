@@ -1,2 +1,3 @@
-maitred_room (program)
+pkg_check_modules(PROGRAM REQUIRED IMPORTED_TARGET GLOBAL jansson)
+maitred_room (program DEPS PkgConfig::PROGRAM)
 target_compile_definitions(program PRIVATE MAITRED_VERSION="${PROJECT_VERSION}")

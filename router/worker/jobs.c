@@ -91,6 +91,7 @@ static void *serve (void *argument)
     options.endpoints = worker->options.endpoints;
     options.token = worker->options.token;
     while ((job = take (pool)) != NULL) {
+        uint64_t started_ms = now_ms ();
         job->end = TASK_AGAIN;
         run.error[0] = '\0';
         run.later_ms = 0;
@@ -101,6 +102,7 @@ static void *serve (void *argument)
             job->end = pool->type->run (&run, &job->task);
         memcpy (job->error, run.error, sizeof job->error);
         job->later_ms = run.later_ms;
+        job->duration_ms = now_ms () - started_ms;
         give_back (worker, job);
     }
     maitre_destroy (&run.client);

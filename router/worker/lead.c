@@ -2,6 +2,7 @@
  * it in time stops by his own clock, a little before the cluster's lets another one in. */
 #include <stdlib.h>
 
+#include "router/program/program_log.h"
 #include "router/worker/worker.h"
 
 static void answered (struct maitre *client, uint64_t call, const struct maitre_reply *reply, void *user)
@@ -22,6 +23,7 @@ static void answered (struct maitre *client, uint64_t call, const struct maitre_
         worker->lead_next_ms = now + third / 2;
         return;
     }
+    worker->lead_answered_ms = now;
     if (result->leads)
         worker->lead_until_ms = worker->lead_asked_ms + result->for_ms * 4 / 5;
     else if (result->for_ms < third) /* it ends soon */
@@ -43,7 +45,7 @@ bool lead_tick (struct worker *worker, uint64_t now)
     }
     bool leads = now < worker->lead_until_ms;
     if (leads != worker->leads)
-        worker_say (leads ? "this worker works" : "another worker may work: this one waits");
+        program_log (PROGRAM_LOG_INFO, leads ? "this worker works" : "another worker may work: this one waits");
     worker->leads = leads;
     return leads;
 }

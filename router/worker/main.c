@@ -12,14 +12,18 @@
 #include <unistd.h>
 
 #include "router/program/program.h"
+#include "router/program/program_log.h"
 #include "router/worker/calendars.h"
 #include "router/worker/mail/mail.h"
 #include "router/worker/mail/mail_limit.h"
+#include "router/worker/monitor.h"
 #include "router/worker/worker.h"
 
 #define TICK_MS 100
 #define OPTION_CALENDARS 300
 #define OPTION_CALENDAR_INTERVAL 301
+#define OPTION_METRICS 320
+#define OPTION_LOG_FORMAT 321
 #define LAST_SAVES_MS 3000
 
 static const char usage[] = "usage: maitre-worker [--cluster FILE] [option ...]\n\n"
@@ -66,6 +70,11 @@ static const char usage[] = "usage: maitre-worker [--cluster FILE] [option ...]\
                             "  --payments-key FILE    file with the processor's secret key\n"
                             "  --round SECONDS        how often to read Stripe's events while nobody is paying,\n"
                             "                         and to retry pending payments (default: 3600)\n"
+                            "Monitoring\n"
+                            "  --metrics ADDRESS:PORT serve /metrics, /livez and /readyz there, without a\n"
+                            "                         password, such as 127.0.0.1:8082 (default: nowhere)\n"
+                            "  --log-format FORMAT    json, text, or auto (default): text on a terminal,\n"
+                            "                         otherwise one JSON object per line\n"
                             "Retries and failover\n"
                             "  --retry MS             delay after a task's first failure; it doubles after\n"
                             "                         each further one, up to an hour (default: 1000)\n"
@@ -96,12 +105,10 @@ uint64_t wall_ms (void)
 
 void worker_say (const char *format, ...)
 {
-    char line[600];
     va_list arguments;
     va_start (arguments, format);
-    vsnprintf (line, sizeof line, format, arguments);
+    program_log_va (PROGRAM_LOG_WARN, NULL, format, arguments);
     va_end (arguments);
-    fprintf (stderr, "maitre-worker: %s\n", line);
 }
 
 /* The first line of a file with a secret. */
@@ -243,6 +250,12 @@ static void take_option (struct worker_options *options, int option)
     case 't':
         options->lease_ms = program_number ("--lease", optarg, 500, 60000);
         break;
+    case OPTION_METRICS:
+        options->metrics = optarg;
+        break;
+    case OPTION_LOG_FORMAT:
+        program_log_set_format (optarg);
+        break;
     case 'P':
         options->pid_file = optarg;
         break;
@@ -265,7 +278,8 @@ static void take_options (struct worker_options *options, int argc, char **argv)
         {"mail-login", 1, NULL, 'l'}, {"mail-tls", 1, NULL, 'T'}, {"mail-ca", 1, NULL, 'A'}, {"check", 0, NULL, 'K'},
         {"site", 1, NULL, 'S'}, {"payments", 1, NULL, 'y'}, {"payments-key", 1, NULL, 'Y'}, {"round", 1, NULL, 'R'},
         {"retry", 1, NULL, 'r'}, {"attempts", 1, NULL, 'a'}, {"lease", 1, NULL, 't'}, {"pid-file", 1, NULL, 'P'},
-        {"version", 0, NULL, 'V'}, {"help", 0, NULL, 'h'}, {0}};
+        {"metrics", 1, NULL, OPTION_METRICS}, {"log-format", 1, NULL, OPTION_LOG_FORMAT}, {"version", 0, NULL, 'V'},
+        {"help", 0, NULL, 'h'}, {0}};
     *options = (struct worker_options){.retry_ms = 1000, .attempts_max = 16, .lease_ms = 5000, .round_ms = 3600000};
     options->calendar_interval_s = 900;
     for (int option; (option = getopt_long (argc, argv, "h", names, NULL)) != -1;)
@@ -332,8 +346,10 @@ static void collect (struct worker *worker)
         next = job->next;
         if (!job->orphan) {
             shard_ended (worker, job);
+            monitor_count (worker, job);
             continue;
         }
+        monitor_count (worker, job);
         calendars_ended (worker, job);
         payments_ended (worker, job);
         free (job);
@@ -368,6 +384,7 @@ static void run (struct worker *worker, int signals)
         uint64_t count;
         if (worker->shards != NULL || open_shards (worker))
             tick (worker);
+        monitor_tick (worker, now_ms ());
         poll (polled, 3, TICK_MS);
         if (polled[1].revents != 0 && read (worker->wake, &count, sizeof count) < 0)
             worker_say ("the wake-up cannot be read: %s", strerror (errno));
@@ -432,9 +449,13 @@ int main (int argc, char **argv)
     open_client (&worker);
     if (!payments_open (&worker) || !jobs_open (&worker))
         program_fail ("there is", "no memory, or no room for threads");
+    const char *why = monitor_init (&worker);
+    if (why != NULL)
+        program_fail ("--metrics", why);
     write_pid (worker.options.pid_file);
     run (&worker, signals);
     finish (&worker);
+    monitor_close (&worker);
     curl_global_cleanup ();
     return 0;
 }

@@ -40,6 +40,7 @@ enum mail_tls { MAIL_TLS_AUTO, MAIL_TLS_VERIFY, MAIL_TLS_ENCRYPT, MAIL_TLS_MAY, 
 struct worker_options {
     const char *cluster_file, *endpoints, *pid_file;
     const char *token;
+    const char *metrics; /* ADDRESS:PORT; NULL: none */
     struct postcode_service services[WORKER_SERVICES_MAX];
     size_t services_count;
     const char *outcodes;   /* a CSV file; NULL: none */
@@ -106,10 +107,11 @@ struct job {
     struct maitred_task task; /* what it points to is behind it */
     enum job_state state;
     enum task_end end;
-    bool saving, orphan; /* in the save that is under way; its shard was given up while it ran */
-    uint64_t due_ms;     /* by now_ms () */
-    uint32_t later_ms;   /* run->later_ms */
-    struct job *next;    /* in a line */
+    bool saving, orphan;  /* in the save that is under way; its shard was given up while it ran */
+    uint64_t due_ms;      /* by now_ms () */
+    uint32_t later_ms;    /* run->later_ms */
+    uint64_t duration_ms; /* of its last attempt */
+    struct job *next;     /* in a line */
     char error[WORKER_ERROR_SIZE];
     uint8_t data[];
 };
@@ -209,7 +211,7 @@ struct worker {
     struct shard *shards;
     uint32_t shards_count;
     /* lead.c */
-    uint64_t lead_until_ms, lead_next_ms, lead_asked_ms;
+    uint64_t lead_until_ms, lead_next_ms, lead_asked_ms, lead_answered_ms;
     bool lead_asking, leads;
     /* hooks.c */
     struct hook *hooks, *hooks_new;
@@ -227,7 +229,8 @@ struct worker {
         size_t page_len; /* of the token of the round's next page; 0: the round is over */
         uint8_t page[600];
     } calendars;
-    struct pool *pools; /* one a type */
+    struct monitor *monitor; /* NULL without --metrics */
+    struct pool *pools;      /* one a type */
     pthread_mutex_t lock;
     struct job *ended;
     struct postcodes *postcodes;
@@ -236,6 +239,7 @@ struct worker {
 
 uint64_t now_ms (void);  /* CLOCK_MONOTONIC */
 uint64_t wall_ms (void); /* since 1970 */
+/* Logs a warning. */
 void worker_say (const char *format, ...) __attribute__ ((format (printf, 1, 2)));
 
 /* ---- check.c */

@@ -17,6 +17,7 @@
 #include <microhttpd.h>
 
 #include "router/gateway/json/fields.h"
+#include "router/metrics/histogram.h"
 #include "schemas/generated/web.h"
 #include "schemas/runtime/ids.h"
 #include "schemas/runtime/method.h"
@@ -55,6 +56,7 @@ struct gateway_options {
 struct gateway_counters {
     uint64_t requests, by_class[6]; /* answered 1xx .. 5xx; [0] is not used */
     uint64_t latency_us;
+    struct histogram read_durations, write_durations;
     uint64_t calls; /* to the cluster */
     uint64_t refused_hosts, refused_sites, refused_rate, too_large, slow;
 };

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "router/gateway/exchange/gateway.h"
+#include "router/program/program_log.h"
 
 #define LINES_A_SECOND 10 /* an outage concerns every request */
 
@@ -29,7 +30,7 @@ void trace_failure (struct exchange *exchange, unsigned code, const char *reason
 {
     struct gateway *gateway = exchange->gateway;
     uint64_t now_us = gateway_now_us ();
-    char id[ID_TEXT_LEN + 1] = "none";
+    char id[ID_TEXT_LEN + 1] = "none", trace[TRACE_ID_LEN + 1] = "none";
     if (now_us >= gateway->failure_us + 1000000) {
         gateway->failure_us = now_us;
         gateway->failures = 0;
@@ -38,8 +39,13 @@ void trace_failure (struct exchange *exchange, unsigned code, const char *reason
         return;
     if (!id_is_zero (&exchange->request_id))
         id_format (&exchange->request_id, id);
-    fprintf (stderr, "maitre-gateway: %u %s: %s %s after %u ms, request %s, trace %.*s\n", code, reason,
-        exchange->route != NULL ? exchange->route->verb : "",
-        exchange->route != NULL ? exchange->route->path : "a page", (unsigned) ((now_us - exchange->started_us) / 1000),
-        id, TRACE_ID_LEN, exchange->traceparent[0] != '\0' ? TRACE_ID (exchange) : "none");
+    const char *verb = exchange->route != NULL ? exchange->route->verb : "";
+    const char *route = exchange->route != NULL ? exchange->route->path : "a page";
+    unsigned duration_ms = (unsigned) ((now_us - exchange->started_us) / 1000);
+    if (exchange->traceparent[0] != '\0')
+        snprintf (trace, sizeof trace, "%.*s", TRACE_ID_LEN, TRACE_ID (exchange));
+    json_t *fields = json_pack ("{s:i, s:s, s:s, s:s, s:I, s:s, s:s}", "status", (int) code, "reason", reason, "method",
+        verb, "route", route, "ms", (json_int_t) duration_ms, "request_id", id, "trace_id", trace);
+    program_log_fields (PROGRAM_LOG_WARN, fields, "%u %s: %s %s after %u ms, request %s, trace %s", code, reason, verb,
+        route, duration_ms, id, trace);
 }

@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "router/gateway/exchange/gateway.h"
+#include "router/program/program_log.h"
 #include "schemas/generated/auth.h"
 
 #define KEY_CHECK_MS 600000 /* the cluster may start later */
@@ -110,9 +111,8 @@ static void judged (struct maitre *client, uint64_t call, const struct maitre_re
             codec_decode (&who_reply_type, bytes_of (reply->body.data, reply->body.len), CODEC_LENIENT, NULL, &who,
                 NULL) == STATUS_OK &&
             who.kind != PRINCIPAL_KIND_GATEWAY_KEY))
-        fprintf (stderr, "maitre-gateway: its key is no good API key of the scope gateway: wrong passwords "
-                         "of one visitor "
-                         "count against all\n");
+        program_log (PROGRAM_LOG_ERROR,
+            "its key is no good API key of the scope gateway: wrong passwords of one visitor count against all");
 }
 
 void visitor_key_check (struct gateway *gateway)
@@ -126,7 +126,7 @@ void visitor_key_check (struct gateway *gateway)
     options.deadline_ms = KEY_CHECK_MS;
     if (maitre_start (gateway->client, "auth.WhoAmI", (struct maitre_bytes){nothing, sizeof nothing}, &options, judged,
             NULL, NULL) != MAITRE_OK)
-        fprintf (stderr, "maitre-gateway: its key: %s\n", maitre_error (gateway->client)->message);
+        program_log (PROGRAM_LOG_ERROR, "its key: %s", maitre_error (gateway->client)->message);
 }
 
 bool visitor_uses_tls (const struct exchange *exchange)

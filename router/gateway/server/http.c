@@ -15,6 +15,7 @@
 #include "router/gateway/server/server.h"
 #include "router/gateway/server/tls.h"
 #include "router/gateway/server/uploads.h"
+#include "router/program/program_log.h"
 
 #define IDLE_S 75    /* a connection that says nothing */
 #define HEADERS_S 15 /* from its first line to the end of its headers */
@@ -158,6 +159,7 @@ static void completed (
         gateway->counters.requests++;
         gateway->counters.by_class[exchange->code / 100 % 6]++;
         gateway->counters.latency_us += gateway_now_us () - exchange->started_us;
+        metrics_count_duration (exchange);
     }
     exchange_destroy (exchange);
     *context = NULL;
@@ -301,7 +303,7 @@ static void log_line (void *user, const char *format, va_list args)
     gateway->logged_us = now_us;
     vsnprintf (line, sizeof line, format, args);
     line[strcspn (line, "\r\n")] = '\0';
-    fprintf (stderr, "maitre-gateway: http: %s\n", line);
+    program_log (PROGRAM_LOG_INFO, "http: %s", line);
 }
 
 static bool is_loopback (const struct sockaddr *address)

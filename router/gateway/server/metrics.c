@@ -3,12 +3,38 @@
 #include <string.h>
 
 #include "router/gateway/server/server.h"
+#include "router/metrics/metrics_page.h"
+#include "schemas/generated/methods.h"
+
+void metrics_count_duration (const struct exchange *exchange)
+{
+    struct gateway_counters *counters = &exchange->gateway->counters;
+    bool waits_on_purpose = exchange->stream != NULL || exchange->watch.looked_us != 0 ||
+                            (exchange->method != NULL && exchange->method->number == METHOD_NUMBER_EVENTS_READ);
+    if (exchange->route == NULL || waits_on_purpose)
+        return;
+    bool reads = strcmp (exchange->route->verb, "GET") == 0;
+    histogram_add (
+        reads ? &counters->read_durations : &counters->write_durations, gateway_now_us () - exchange->started_us);
+}
+
+/* Appends to the text. */
+static void add_durations (const struct gateway *gateway, char *text, size_t size)
+{
+    struct metrics_page page = {.prefix = "maitre_gateway_", .size = size, .len = strlen (text)};
+    page.text = text;
+    metrics_page_declare (&page, "request_duration_seconds", "histogram",
+        "How long API requests took, without event streams and long polling.");
+    metrics_page_histogram (&page, "request_duration_seconds", "kind=\"read\"", &gateway->counters.read_durations);
+    metrics_page_histogram (&page, "request_duration_seconds", "kind=\"write\"", &gateway->counters.write_durations);
+    metrics_page_time (&page, gateway_now_ms ());
+}
 
 static void show_metrics (struct exchange *exchange)
 {
     const struct gateway *gateway = exchange->gateway;
     const struct gateway_counters *counters = &gateway->counters;
-    char page[4096];
+    char page[8192];
     uint32_t connected, nodes = maitre_nodes (gateway->client, &connected);
     const union MHD_DaemonInfo *info = MHD_get_daemon_info (gateway->daemon, MHD_DAEMON_INFO_CURRENT_CONNECTIONS);
     size_t used = (size_t) snprintf (page, sizeof page, "# TYPE maitre_gateway_requests_total counter\n");
@@ -31,6 +57,7 @@ static void show_metrics (struct exchange *exchange)
         (double) counters->latency_us / 1e6, counters->calls, counters->refused_hosts, counters->refused_sites,
         counters->too_large, counters->slow, counters->refused_rate, info != NULL ? info->num_connections : 0,
         gateway->exchanges, nodes, connected);
+    add_durations (gateway, page, sizeof page);
     answer_bytes (exchange, MHD_HTTP_OK, "text/plain; version=0.0.4", page, strlen (page));
 }
 

@@ -31,5 +31,7 @@ bool site_page_answer (struct exchange *exchange, const char *index);
 /* ---- metrics.c: /livez, /readyz, /metrics. False: none of them. */
 
 bool metrics_answer (struct exchange *exchange);
+/* Adds an answered API request to the latency histograms. */
+void metrics_count_duration (const struct exchange *exchange);
 
 #endif
