@@ -26,7 +26,7 @@ function(maitred_test source)
   set_tests_properties(${name} PROPERTIES TIMEOUT ${timeout})
 endfunction()
 
-set(pure shard tree services placement raft gossip route ring generated runtime)
+set(pure shard tree services health placement raft gossip route ring generated runtime)
 file(GLOB unit CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/unit/test_*.c)
 file(GLOB shard_world CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/support/shard_world*.c)
 add_library(shard_world STATIC ${shard_world}) # replicas of one shard in memory
@@ -67,7 +67,7 @@ maitred_label(long test_engine_replace test_services_events_million test_service
 
 get_property(folders GLOBAL PROPERTY MAITRED_FOLDERS) # of the command line and the gateway
 # Each room of the node links by itself, all of it: what it calls lies in the rooms that it names, below it.
-foreach(room failpoint raft gossip placement keyring services shard identity tree store backup transport core calls members upkeep engine
+foreach(room failpoint raft gossip health placement keyring services shard identity tree store backup transport core calls members upkeep engine
     ${folders})
   add_executable(room_${room} support/room_alone.c)
   target_link_libraries(room_${room} PRIVATE $<LINK_LIBRARY:WHOLE_ARCHIVE,${room}>)

@@ -27,12 +27,14 @@
 #include "node/store/state/store_state.h"
 #include "node/store/table/table.h"
 #include "node/transport/transport.h"
+#include "router/metrics/histogram.h"
 #include "router/route/route.h"
 #include "schemas/runtime/arena.h"
 #include "schemas/runtime/assert.h"
 
 #define CORE_PAGE_BYTES_MAX (4 * 1024 * 1024) /* a merged page of a list */
 #define CORE_SHARDS (SHARDS_MAX + 1)
+#define CORE_RECENT_SYNCS 5
 #define CORE_ARENA_BYTES (4 * 1024 * 1024)
 
 /* The services' view of a replica's state: survives a change of the table under it. */
@@ -87,6 +89,7 @@ struct counters {
     uint64_t turns, batches, batch_us, leader_changes, frames_impostor, wrong_shard, invalid;
     uint64_t flushes, flush_bytes, compactions, evicted_bytes, loops;
     uint64_t scrub_passes, damages, quarantines, backup_bytes, service_failures;
+    struct histogram read_durations, write_durations, sync_durations;
 };
 
 struct core {
@@ -124,6 +127,7 @@ struct core {
     bool left;    /* it was removed from the cluster, and stops */
     bool renewed; /* it has a new key, and starts again with it */
     bool disk_full, disk_slow, memory_full;
+    bool disk_low;
     uint64_t disk_checked_ms; /* 0: to be looked at at once */
     uint64_t room_bytes;      /* that the disk takes before writes are refused */
     bool hints_changed;
@@ -138,8 +142,10 @@ struct core {
     uint64_t sealed_us;
     uint64_t sync_us;       /* of late, smoothed */
     uint64_t sync_least_us; /* of the last few dozen */
-    bool kept_open;         /* the open batch, for one more turn */
-    bool after_waiting;     /* something was put in the AFTER lane since the last seal */
+    uint64_t recent_syncs_us[CORE_RECENT_SYNCS];
+    uint64_t synced_ms; /* when the last batch was */
+    bool kept_open;     /* the open batch, for one more turn */
+    bool after_waiting; /* something was put in the AFTER lane since the last seal */
     struct store_turn *install;
 
     struct arena arena; /* one request's decoded form */

@@ -19,6 +19,8 @@ static bool terminal;
 static pthread_mutex_t writing = PTHREAD_MUTEX_INITIALIZER;
 static uint64_t untold; /* lines dropped since the log last said so; under writing */
 static atomic_uint_fast64_t dropped;
+static char recent[EVENT_LOG_RECENT_BYTES]; /* a ring; under writing */
+static uint64_t recent_total;               /* bytes that were ever put in it */
 
 static const char *const level_names[] = {"debug", "info", "warn", "error"};
 
@@ -58,6 +60,7 @@ _Bool event_log_level_parse (const char *text, enum event_log_level *level)
 struct line {
     char text[LINE_BYTES];
     size_t len;
+    bool plain; /* for a terminal, not JSON */
 };
 
 __attribute__ ((format (printf, 2, 3))) static void add (struct line *line, const char *format, ...)
@@ -95,7 +98,7 @@ static void add_field (struct line *line, const struct event_log_field *field)
         id_format (&field->id, hex);
         text = hex;
     }
-    if (terminal) {
+    if (line->plain) {
         if (field->kind == 0)
             add (line, "  %s=%llu", field->name, (unsigned long long) field->number);
         else
@@ -119,7 +122,7 @@ static void compose (struct line *line, enum event_log_level level, const char *
     char stamp[32];
     strftime (stamp, sizeof stamp, "%Y-%m-%dT%H:%M:%S", &utc);
     line->len = 0;
-    if (terminal) {
+    if (line->plain) {
         add (line, "%.8s.%03ld %-5s %s", stamp + 11, now.tv_nsec / 1000000, level_names[level], event);
     } else {
         add (line, "{\"time\":\"%s.%03ldZ\",\"level\":\"%s\",\"node\":%u,\"event\":", stamp, now.tv_nsec / 1000000,
@@ -130,7 +133,7 @@ static void compose (struct line *line, enum event_log_level level, const char *
         if (fields[i].name != NULL)
             add_field (line, &fields[i]);
     }
-    add (line, terminal ? "\n" : "}\n");
+    add (line, line->plain ? "\n" : "}\n");
 }
 
 /* A pipe or socket that is ready has room for more than LINE_BYTES: the write does not wait. */
@@ -145,9 +148,15 @@ void event_log_write (enum event_log_level level, const char *event, const struc
 {
     if (level < level_min)
         return;
-    struct line line, gap;
+    struct line line = {.plain = false}, gap = {.plain = terminal};
     compose (&line, level, event, fields, count);
     pthread_mutex_lock (&writing);
+    for (size_t i = 0; level > EVENT_LOG_DEBUG && i < line.len; i++)
+        recent[recent_total++ % sizeof recent] = line.text[i];
+    if (terminal) {
+        line.plain = true;
+        compose (&line, level, event, fields, count);
+    }
     if (untold > 0) {
         struct event_log_field lines = event_log_u64 ("lines", untold);
         compose (&gap, EVENT_LOG_WARN, "lines are missing here: nobody read them in time", &lines, 1);
@@ -159,6 +168,19 @@ void event_log_write (enum event_log_level level, const char *event, const struc
         atomic_fetch_add (&dropped, 1);
     }
     pthread_mutex_unlock (&writing);
+}
+
+size_t event_log_recent (char text[EVENT_LOG_RECENT_BYTES])
+{
+    size_t len = 0;
+    pthread_mutex_lock (&writing);
+    uint64_t at = recent_total > sizeof recent ? recent_total - sizeof recent : 0;
+    for (bool partial = at > 0; partial && at < recent_total; at++)
+        partial = recent[at % sizeof recent] != '\n';
+    while (at < recent_total)
+        text[len++] = recent[at++ % sizeof recent];
+    pthread_mutex_unlock (&writing);
+    return len;
 }
 
 uint64_t event_log_dropped (void)

@@ -37,6 +37,11 @@ _Bool event_log_level_parse (const char *text, enum event_log_level *level);
 void event_log_write (
     enum event_log_level level, const char *event, const struct event_log_field *fields, size_t count);
 
+#define EVENT_LOG_RECENT_BYTES 262144
+
+/* Copies the latest whole lines above the level debug, as JSON, and returns their length. */
+size_t event_log_recent (char text[EVENT_LOG_RECENT_BYTES]);
+
 uint64_t event_log_dropped (void); /* lines, since the start */
 
 /* event_log (EVENT_LOG_INFO, "leader changed", event_log_u64 ("shard", 3), event_log_u64 ("term", 9)); */

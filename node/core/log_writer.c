@@ -95,6 +95,9 @@ static void note_committed (struct core *core, enum status status, const struct 
     uint64_t spent_us = clock_us () - core->sealed_us;
     core->counters.batches++;
     core->counters.batch_us += spent_us;
+    histogram_add (&core->counters.sync_durations, spent_us);
+    core->recent_syncs_us[core->counters.batches % CORE_RECENT_SYNCS] = spent_us;
+    core->synced_ms = core->now_ms;
     core->sync_us = (core->sync_us * 7 + spent_us) / 8;
     uint64_t aged_us = core->sync_least_us + QUICK_LEAST_US / 32;
     core->sync_least_us = spent_us < aged_us ? spent_us : aged_us;

@@ -14,7 +14,6 @@ struct rows {
     uint32_t nodes_count;
     struct cluster_shard *shards;
     uint32_t leaderless;
-    bool all_alive;
 };
 
 static void *take (struct core *core, size_t count, size_t size)
@@ -81,11 +80,8 @@ static void fill_nodes (struct membership *membership, struct rows *rows)
     struct core *core = membership->core;
     const struct cluster_nodes *config = &core->config.nodes;
     rows->nodes = take (core, config->node_count, sizeof *rows->nodes);
-    rows->all_alive = true;
-    for (uint32_t i = 0; i < config->node_count; i++) {
+    for (uint32_t i = 0; i < config->node_count; i++)
         fill_node (membership, &config->nodes[i], &rows->nodes[i]);
-        rows->all_alive = rows->all_alive && (rows->nodes[i].state == NODE_STATE_ALIVE || config->nodes[i].left);
-    }
     for (uint32_t shard = 0; shard <= core->config.shards; shard++) {
         const struct route_shard *route = route_map_shard (&core->map, shard);
         uint32_t leader = replica_leader (core, shard);
@@ -179,16 +175,16 @@ static void fill_disks_and_clocks (const struct membership *membership, struct r
     }
 }
 
-static void answer_status (struct membership *membership, struct call *call, const struct status_request *request)
+static void answer_status (struct upkeep *upkeep, struct call *call, const struct status_request *request)
 {
+    struct membership *membership = upkeep->membership;
     struct core *core = membership->core;
     struct rows rows = {.leaderless = 0};
-    char survives[SURVIVES_BYTES];
+    bool for_operator = (call->principal.roles & ROLES_OPERATING) != 0;
     fill_nodes (membership, &rows);
     fill_shards (core, &rows, true);
-    if ((call->principal.roles & ROLES_OPERATING) != 0 && core->rules >= RULES_3)
+    if (for_operator && core->rules >= RULES_3)
         fill_disks_and_clocks (membership, &rows);
-    survives_write (membership, survives);
     bool with_shards = request->has_shards && request->shards;
     struct status_reply reply = {
         .cluster = core->config.nodes.cluster,
@@ -202,16 +198,12 @@ static void answer_status (struct membership *membership, struct call *call, con
         .shards_count = with_shards ? core->config.shards + 1 : 0,
         .leaderless = rows.leaderless,
         .uptime_ms = core->now_ms - core->started_ms,
-        .has_healthy = true,
-        .healthy = rows.all_alive && rows.leaderless == 0,
         .has_cluster_version = true,
         .cluster_version = core->rules,
-        .has_survives = true,
-        .survives = bytes_text (survives),
     };
     reply.stalled = fill_stalled (core, &reply.stalled_count);
     reply.has_stalled = reply.stalled_count > 0;
-    reply.healthy = reply.healthy && !reply.has_stalled;
+    health_watch_fill_status (upkeep, request, for_operator, &reply);
     call_answer_value (membership->calls, call, &reply);
 }
 
@@ -371,7 +363,7 @@ bool cluster_answer (struct upkeep *upkeep, struct call *call, struct bytes body
     }
     switch (call->method->number) {
     case METHOD_NUMBER_CLUSTER_STATUS:
-        answer_status (membership, call, request);
+        answer_status (upkeep, call, request);
         return true;
     case METHOD_NUMBER_CLUSTER_MEMBERS:
         answer_members (membership, call);

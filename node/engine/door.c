@@ -67,6 +67,14 @@ static void count_answer (struct core *core, const struct route_answer *answer)
     counters->maybe_applied += answer->maybe_applied;
 }
 
+/* Uses the time of the loop iteration, so that it costs no reading of the clock. Readers of the feed wait on purpose. */
+static void count_duration (struct core *core, const struct call *call)
+{
+    if (!call->reader && call->method->class != METHOD_LOCAL)
+        histogram_add (call->write ? &core->counters.write_durations : &core->counters.read_durations,
+            core->now_us > call->started_us ? core->now_us - call->started_us : 0);
+}
+
 /* Only what was judged counts. Where it may have been, call.Outcome may tell the verdict. */
 static void note_attempt (struct engine *engine, const struct call *call, const struct route_answer *answer)
 {
@@ -102,6 +110,7 @@ static void answer_client (void *asker, struct call *call, const struct route_an
     struct engine *engine = asker;
     struct core *core = &engine->core;
     count_answer (core, answer);
+    count_duration (core, call);
     note_attempt (engine, call, answer);
     trace_answered (engine, call, answer);
     if (ended_tokens_tell (&engine->calls, call, answer, send_late, engine))

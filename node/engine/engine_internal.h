@@ -12,6 +12,7 @@
 #include "node/identity/password_throttle.h"
 #include "node/upkeep/upkeep.h"
 #include "router/front/zap.h"
+#include "router/metrics/metrics_page.h"
 #include "router/route/route_admission.h"
 
 struct engine {
@@ -50,6 +51,9 @@ struct engine {
 bool cluster_answer (struct upkeep *upkeep, struct call *call, struct bytes body);
 void cluster_leader_changed (struct calls *calls, struct replica *replica);
 
+/* diagnostics.c */
+void diagnostics_answer (struct engine *engine, struct call *call);
+
 /* door.c */
 void door_drain (struct engine *engine);
 void door_forwarded (struct engine *engine, uint32_t node, struct bytes item);
@@ -75,6 +79,9 @@ void faults_answer (struct calls *calls, struct call *call, const struct inject_
 void local_answer (struct engine *engine, struct call *call, struct bytes body);
 
 /* metrics.c */
+#define METRICS_PAGE_BYTES 524288 /* enough for HEALTH_PROBLEMS_MAX problems */
+/* `text` has METRICS_PAGE_BYTES bytes. */
+struct metrics_page metrics_write (struct engine *engine, char *text);
 bool metrics_open (struct engine *engine, struct node_error *error);
 void metrics_publish (struct engine *engine);
 void metrics_close (struct engine *engine);

@@ -99,6 +99,9 @@ void local_answer (struct engine *engine, struct call *call, struct bytes body)
     case METHOD_NUMBER_REFLECT_SCHEMA:
         answer_schema (calls, call);
         return;
+    case METHOD_NUMBER_CLUSTER_DIAGNOSTICS:
+        diagnostics_answer (engine, call);
+        return;
     case METHOD_NUMBER_CLUSTER_SET_DOWN:
         down_answer (engine, call, body);
         return;

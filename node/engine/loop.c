@@ -117,6 +117,7 @@ static void slow_tick (struct engine *engine)
     whereabouts_tick (membership);
     upgrade_tick (membership);
     scrub_tick (upkeep);
+    health_watch_tick (upkeep);
     note_ready (engine);
     note_refused_keys (engine);
     metrics_publish (engine);

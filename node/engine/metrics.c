@@ -8,9 +8,7 @@
 #include "node/upkeep/service_failures.h"
 #include "router/metrics/metrics_server.h"
 
-#define PAGE_BYTES (64 * 1024)
 #define STUCK_MS 5000
-#define BEHIND_ENTRIES 256 /* more than what is under way to a follower that keeps up */
 
 static void metric (struct metrics_page *page, const char *name, const char *kind, const char *help, uint64_t value)
 {
@@ -124,7 +122,9 @@ static void add_links (struct metrics_page *page, struct engine *engine)
         uint32_t leader = replica_leader (core, shard);
         leads += leader == core->config.node;
         known += leader != 0;
-        behind += core->replicas[shard] == NULL ? 0 : shard_voters_behind (core->replicas[shard]->core, BEHIND_ENTRIES);
+        behind += core->replicas[shard] == NULL
+                      ? 0
+                      : shard_voters_behind (core->replicas[shard]->core, HEALTH_WATCH_LAG_ENTRIES);
     }
     metric (page, "shards_led", "gauge", "Shards that this node leads.", leads);
     metric (page, "shards_leaderless", "gauge", "Shards without a leader in reach.", core->config.shards + 1 - known);
@@ -139,16 +139,74 @@ static void add_links (struct metrics_page *page, struct engine *engine)
     metric (page, "resident_kib_max", "gauge", "Highest resident memory.", (uint64_t) usage.ru_maxrss);
 }
 
-void metrics_publish (struct engine *engine)
+static void add_durations (struct metrics_page *page, const struct counters *counters)
 {
-    struct core *core = &engine->core;
-    if (engine->metrics == NULL)
-        return;
-    struct metrics_page page = {.prefix = "maitred_", .text = (char *) core->page, .size = PAGE_BYTES};
+    metrics_page_declare (page, "call_duration_seconds", "histogram",
+        "From the arrival of a client's call to its answer, without readers of the event feed.");
+    metrics_page_histogram (page, "call_duration_seconds", "kind=\"read\"", &counters->read_durations);
+    metrics_page_histogram (page, "call_duration_seconds", "kind=\"write\"", &counters->write_durations);
+    metrics_page_declare (page, "sync_duration_seconds", "histogram", "Synced writes of the replication log.");
+    metrics_page_histogram (page, "sync_duration_seconds", "", &counters->sync_durations);
+}
+
+static void add_problems (struct metrics_page *page, const struct health_watch *watch)
+{
+    metrics_page_declare (page, "problem", "gauge", "1 for each problem that this node sees anywhere in the cluster.");
+    for (uint32_t i = 0; i < watch->report.count; i++) {
+        const struct health_problem *problem = &watch->report.problems[i];
+        struct health_text text;
+        char labels[HEALTH_MACHINE_BYTES + 100], node[12] = "";
+        health_describe (&watch->facts, problem, &text);
+        if (problem->node != NULL)
+            snprintf (node, sizeof node, "%u", problem->node->node);
+        snprintf (labels, sizeof labels, "kind=\"%s\",severity=\"%s\",node=\"%s\",machine=\"%s\"",
+            health_kind_name (problem->kind), problem->is_error ? "error" : "warning", node, text.machine);
+        metrics_page_sample (page, "problem", labels, 1);
+    }
+}
+
+static void add_health (struct metrics_page *page, const struct upkeep *upkeep)
+{
+    const struct health_watch *watch = &upkeep->health;
+    const struct activity_reply *activity = &watch->facts.activity;
+    metric (page, "healthy", "gauge", "1 while the cluster has no problem of the severity error.",
+        watch->checked_ms != 0 && watch->report.errors == 0);
+    metric (page, "spare_nodes", "gauge", "How many more nodes may fail without an outage.",
+        watch->spare_nodes > 0 ? (uint64_t) watch->spare_nodes : 0);
+    metric (
+        page, "disk_room_bytes", "gauge", "What the disk takes before writes are refused.", upkeep->core->room_bytes);
+    add_problems (page, watch);
+    /* These have no sample while the system shard does not answer. */
+    metrics_page_declare (page, "worker_active", "gauge", "1 while a worker runs the cluster's tasks.");
+    if (watch->facts.has_activity)
+        metrics_page_sample (page, "worker_active", "", activity->worker_active);
+    metrics_page_declare (page, "backup_recorded", "gauge", "1 if a backup of this cluster was ever completed.");
+    if (watch->facts.has_activity)
+        metrics_page_sample (page, "backup_recorded", "", activity->has_last_backup);
+    metrics_page_declare (page, "backup_age_seconds", "gauge", "Since the last backup was completed.");
+    if (watch->facts.has_activity && activity->has_backup_age_ms)
+        metrics_page_seconds (page, "backup_age_seconds", "", (int64_t) activity->backup_age_ms);
+}
+
+struct metrics_page metrics_write (struct engine *engine, char *text)
+{
+    struct metrics_page page = {.prefix = "maitred_", .size = METRICS_PAGE_BYTES};
+    page.text = text;
     add_calls (&page, &engine->calls);
     add_turns (&page, &engine->upkeep);
     add_store (&page, &engine->upkeep);
     add_links (&page, engine);
+    add_durations (&page, &engine->core.counters);
+    add_health (&page, &engine->upkeep);
+    metrics_page_time (&page, clock_wall_ms ());
+    return page;
+}
+
+void metrics_publish (struct engine *engine)
+{
+    if (engine->metrics == NULL)
+        return;
+    struct metrics_page page = metrics_write (engine, (char *) engine->core.page);
     metrics_server_publish (engine->metrics, &page, drain_serves (engine));
 }
 
@@ -167,7 +225,7 @@ bool metrics_open (struct engine *engine, struct node_error *error)
         return node_fail (error, NODE_EXIT_CONFIG, "metrics/endpoint = %s: give an IPv4 address such as 127.0.0.1",
             core->config.metrics_address);
     engine->metrics = metrics_server_new (
-        &(struct metrics_server_config){.page_bytes_max = PAGE_BYTES, .stuck_ms = STUCK_MS, .log = log_http});
+        &(struct metrics_server_config){.page_bytes_max = METRICS_PAGE_BYTES, .stuck_ms = STUCK_MS, .log = log_http});
     if (engine->metrics == NULL)
         return node_fail (error, NODE_EXIT_RESOURCES, "out of memory: give the node more");
     metrics_publish (engine);

@@ -79,6 +79,8 @@ struct gossip_member {
     uint64_t heard_ms;       /* own monotonic time of its last message to this node; 0: never */
     int64_t wall_offset_ms;  /* its wall clock minus the own monotonic clock, at heard_ms */
     struct gossip_stock stock;
+    bool has_condition; /* its last message to this node had one */
+    struct node_condition condition;
 };
 
 struct gossip_config {
@@ -211,6 +213,9 @@ uint32_t gossip_hint_node (const struct gossip *gossip, uint32_t shard, uint64_t
 
 /* What this node tells of its disk from now on. Pre: every node can read it (RULES_2). */
 void gossip_set_stock (struct gossip *gossip, uint64_t held_bytes, uint64_t room_bytes);
+
+/* What this node reports of its condition from now on. Pre: every node can read it (RULES_3). */
+void gossip_set_condition (struct gossip *gossip, const struct node_condition *condition);
 
 /* The own committed ring epoch; smaller than the newest heard of is fine. */
 void gossip_set_ring_epoch (struct gossip *gossip, uint64_t epoch);

@@ -191,6 +191,8 @@ static void merge_message (struct gossip *gossip, const struct gossip_message *m
         slot->member.wall_offset_ms = gossip_wall_offset (message->wall_ms, gossip->now_ms);
         if (message->has_held_bytes && message->has_room_bytes)
             slot->member.stock = (struct gossip_stock){true, message->held_bytes, message->room_bytes};
+        slot->member.has_condition = message->has_condition;
+        slot->member.condition = message->condition;
     }
     bool table = message->kind == GOSSIP_KIND_PUSH || message->kind == GOSSIP_KIND_PULL;
     for (size_t i = 0; i < message->records_count; i++)

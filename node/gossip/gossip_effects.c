@@ -115,6 +115,8 @@ static struct gossip_message *begin_message (
         .held_bytes = gossip->self->member.stock.held_bytes,
         .has_room_bytes = gossip->self->member.stock.known,
         .room_bytes = gossip->self->member.stock.room_bytes,
+        .has_condition = gossip->self->member.has_condition,
+        .condition = gossip->self->member.condition,
     };
     gossip_record_of (gossip->self, &message->self);
     attach_records (gossip, effects, to, message);

@@ -205,6 +205,12 @@ const struct gossip_member *gossip_self (const struct gossip *gossip)
     return &gossip->self->member;
 }
 
+void gossip_set_condition (struct gossip *gossip, const struct node_condition *condition)
+{
+    gossip->self->member.has_condition = true;
+    gossip->self->member.condition = *condition;
+}
+
 void gossip_set_stock (struct gossip *gossip, uint64_t held_bytes, uint64_t room_bytes)
 {
     gossip->self->member.stock = (struct gossip_stock){true, held_bytes, room_bytes};

@@ -9,6 +9,7 @@
 
 #include "node/calls/calls.h"
 #include "node/gossip/gossip.h"
+#include "node/health/health.h"
 #include "node/keyring/keyring.h"
 #include "node/placement/placement.h"
 
@@ -224,7 +225,10 @@ void whereabouts_close (struct membership *membership);
 /* survives.c */
 #define SURVIVES_BYTES 200
 /* Which losses cost nothing now, in words that go on from "it survives". */
-void survives_write (struct membership *membership, char text[SURVIVES_BYTES]);
+void survives_write (
+    const struct membership *membership, const struct health_handicap *handicaps, char text[SURVIVES_BYTES]);
+/* How many nodes, whichever they are, may fail now. -1: a shard has no majority that can write. */
+int survives_count (const struct membership *membership, const struct health_handicap *handicaps);
 
 /* moves.c */
 #define MOVES_WAITS_BYTES 200

@@ -49,30 +49,59 @@ static int spare (const struct membership *membership, const bool alive[CLUSTER_
     return least < 0 ? -1 : least;
 }
 
-void survives_write (struct membership *membership, char text[SURVIVES_BYTES])
+/* `writing` is set for the nodes that store writes now. A lesser handicap matters only once another node has failed. */
+static int tolerance (
+    const struct membership *membership, const struct health_handicap *handicaps, bool writing[CLUSTER_NODES_MAX + 1])
+{
+    const struct cluster_nodes *nodes = &membership->core->config.nodes;
+    bool reliable[CLUSTER_NODES_MAX + 1] = {false};
+    for (uint32_t node = 1; node <= nodes->node_count; node++) {
+        writing[node] = !nodes->nodes[node - 1].left && lives (membership, node) && !handicaps[node].blocks;
+        reliable[node] = writing[node] && handicaps[node].until == NULL;
+    }
+    int any = spare (membership, writing, 0);
+    if (any <= 0)
+        return any;
+    any = spare (membership, reliable, 0);
+    return any < 0 ? 0 : any;
+}
+
+int survives_count (const struct membership *membership, const struct health_handicap *handicaps)
+{
+    bool writing[CLUSTER_NODES_MAX + 1] = {false};
+    return tolerance (membership, handicaps, writing);
+}
+
+void survives_write (
+    const struct membership *membership, const struct health_handicap *handicaps, char text[SURVIVES_BYTES])
 {
     static const char *const numbers[] = {"", "one node", "two nodes", "three nodes"};
     const struct cluster_nodes *nodes = &membership->core->config.nodes;
     const struct placement *record = &membership->placement.record;
     bool alive[CLUSTER_NODES_MAX + 1] = {false};
-    uint32_t gone = 0, may = 0, members = 0;
+    uint32_t gone = 0, handicapped = 0, may = 0, members = 0;
+    int any = tolerance (membership, handicaps, alive);
     for (uint32_t node = 1; node <= nodes->node_count; node++) {
         if (nodes->nodes[node - 1].left)
             continue;
         members++;
-        alive[node] = lives (membership, node);
         bool counts = placement_member_state (record, node) != STANDING_JOINING;
         gone = alive[node] || gone != 0 || !counts ? gone : node;
+        handicapped = handicaps[node].until == NULL || handicapped != 0 || !counts ? handicapped : node;
     }
-    int any = spare (membership, alive, 0);
+    const char *until = handicaps[gone].blocks ? handicaps[gone].until : "is back";
+    if (any == 0 && gone == 0 && spare (membership, alive, 0) > 0) {
+        gone = handicapped;
+        until = handicaps[gone].until != NULL ? handicaps[gone].until : until;
+    }
     for (uint32_t node = 1; any == 0 && node <= nodes->node_count; node++)
         may = alive[node] && may == 0 && spare (membership, alive, node) == 0 ? node : may;
     if (any > 0)
         snprintf (text, SURVIVES_BYTES, "the loss of any %s", numbers[any < 3 ? any : 3]);
     else if (any < 0)
-        snprintf (text, SURVIVES_BYTES, "nothing more, and some of it waits until node %u is back", gone);
+        snprintf (text, SURVIVES_BYTES, "nothing more, and some of it waits until node %u %s", gone, until);
     else if (gone != 0)
-        snprintf (text, SURVIVES_BYTES, "no other loss until node %u is back", gone);
+        snprintf (text, SURVIVES_BYTES, "no other loss until node %u %s", gone, until);
     else if (record->has_running)
         snprintf (text, SURVIVES_BYTES, "no loss yet: copies are on their way");
     else if (may != 0)

@@ -88,6 +88,7 @@
  *   - avail.Search and avail.FindTable; offers and availability rows are read with their currency's decimals (avail/avail.h)
  *   - a webhook that is added again gets a new secret (hook.serial); providers set a limit on mail (provider.mails_per_day)
  *   - providers have an e-mail address and settings for mail; webhooks can be disabled (hook.Disable)
+ *   - the worker's lease names its machine, and stays when the worker stops, until it is retired (work/lease.c)
  *   - password reset by mail (auth_forgot.c); the worker's mark has times, for reminders and missed events (sweep/sweep.h)
  *   - a reservation's event names the previous stage, and says if the items are the same (reserve_event.h)
  *   - a put keeps the fields of an offer or provider that it does not name; patches change single fields (catalog_update.c)

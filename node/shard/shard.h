@@ -301,6 +301,8 @@ bool shard_log_point (const struct shard *self, uint64_t index, uint64_t *term, 
 /* On a leader: how many of the other voters would be missed if one more failed: broken links, those that are being filled, and
  * those that lack more than so many entries, or have thousands yet to apply. 0 where it does not lead. */
 uint32_t shard_voters_behind (const struct shard *self, uint64_t entries);
+/* Sets by_node[N] for the node N of each of those voters. The array has node_max + 1 elements. */
+void shard_mark_voters_behind (const struct shard *self, uint64_t entries, bool *by_node, uint32_t node_max);
 
 /* What a log keeps although it was written back, so that a follower that was away for some seconds is fed from it and not by
  * a snapshot of everything. All zero: nothing was written back yet. */

@@ -32,18 +32,29 @@ uint64_t shard_log_cut (const struct shard *self, struct shard_log_keep *keep, u
     return cut < written ? cut : written;
 }
 
+static bool voter_is_behind (const struct shard *self, const struct raft_member *member, uint64_t entries)
+{
+    struct raft_peer_status peer;
+    if (self->status.role != RAFT_LEADER || member->replica == self->replica || (member->roles & RAFT_VOTER) == 0)
+        return false;
+    return !raft_peer_status (self->raft, member->replica, &peer) || peer.link_down || peer.snapshotting ||
+           peer.match + entries < self->status.last_index ||
+           (peer.applied != 0 && peer.applied + BALANCE_APPLY_LAG < self->status.commit);
+}
+
 uint32_t shard_voters_behind (const struct shard *self, uint64_t entries)
 {
     const struct raft_configuration *members = raft_configuration (self->raft);
     uint32_t behind = 0;
-    for (uint32_t i = 0; self->status.role == RAFT_LEADER && i < members->count; i++) {
-        const struct raft_member *member = &members->members[i];
-        struct raft_peer_status peer;
-        if (member->replica == self->replica || (member->roles & RAFT_VOTER) == 0)
-            continue;
-        bool known = raft_peer_status (self->raft, member->replica, &peer);
-        behind += !known || peer.link_down || peer.snapshotting || peer.match + entries < self->status.last_index ||
-                  (peer.applied != 0 && peer.applied + BALANCE_APPLY_LAG < self->status.commit);
-    }
+    for (uint32_t i = 0; i < members->count; i++)
+        behind += voter_is_behind (self, &members->members[i], entries);
     return behind;
+}
+
+void shard_mark_voters_behind (const struct shard *self, uint64_t entries, bool *by_node, uint32_t node_max)
+{
+    const struct raft_configuration *members = raft_configuration (self->raft);
+    for (uint32_t i = 0; i < members->count; i++)
+        if (members->members[i].node <= node_max && voter_is_behind (self, &members->members[i], entries))
+            by_node[members->members[i].node] = true;
 }

@@ -1,1 +1,1 @@
-maitred_room(upkeep DEPS members calls core backup generated runtime)
+maitred_room(upkeep DEPS health members calls core backup generated runtime)

@@ -20,6 +20,7 @@ void disk_watch (struct core *core)
     if (least == 0)
         least = total_bytes / 20 < 2 * GIB ? total_bytes / 20 : 2 * GIB;
     core->room_bytes = free_bytes > least ? free_bytes - least : 0;
+    core->disk_low = free_bytes / 3 < least;
     bool full = core->disk_full ? free_bytes < 2 * least : free_bytes < least;
     if (full != core->disk_full) {
         event_log (full ? EVENT_LOG_ERROR : EVENT_LOG_INFO,

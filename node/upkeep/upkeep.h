@@ -8,6 +8,7 @@
 #define MAITRED_NODE_UPKEEP_UPKEEP_H
 
 #include "node/members/membership.h"
+#include "node/upkeep/health_watch.h"
 
 enum flusher_job {
     FLUSHER_NOTHING,
@@ -76,6 +77,7 @@ struct upkeep {
     struct membership *membership;
     struct table_budget budget;
     struct arena scratch; /* of the shards */
+    struct health_watch health;
 
     struct flusher flusher;
     bool flush_again;        /* a round waits for the new database */

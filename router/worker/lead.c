@@ -1,9 +1,14 @@
 /* Of several workers one works: the one with the lease, which a row of the system shard keeps (node/services/work/lease.c). Who cannot renew
  * it in time stops by his own clock, a little before the cluster's lets another one in. */
 #include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
 
 #include "router/program/program_log.h"
 #include "router/worker/worker.h"
+
+#define UNNAMED_MS 60000
+#define MACHINE_BYTES 65
 
 static void answered (struct maitre *client, uint64_t call, const struct maitre_reply *reply, void *user)
 {
@@ -14,6 +19,12 @@ static void answered (struct maitre *client, uint64_t call, const struct maitre_
     (void) call;
     worker->lead_asking = false;
     worker->lead_next_ms = now + third;
+    if (reply->reason != NULL && strcmp (reply->reason, "UPGRADE_PENDING") == 0 &&
+        now >= worker->lead_unnamed_until_ms) {
+        worker->lead_unnamed_until_ms = now + UNNAMED_MS;
+        worker->lead_next_ms = now;
+        return;
+    }
     if (reply->status != MAITRE_OK || maitred_work_lead_result (reply, &result) != MAITRE_OK) {
         static uint64_t said_ms;
         if (reply->status != MAITRE_CANCELLED && now - said_ms > 10000) {
@@ -31,11 +42,24 @@ static void answered (struct maitre *client, uint64_t call, const struct maitre_
     free (result);
 }
 
+/* NULL if it has none. */
+static const char *host_name (char name[MACHINE_BYTES])
+{
+    if (gethostname (name, MACHINE_BYTES) != 0 || name[0] == '\0')
+        return NULL;
+    for (char *c = name; *c != '\0'; c++)
+        if (*c <= ' ' || *c > '~')
+            *c = '?';
+    return name;
+}
+
 bool lead_tick (struct worker *worker, uint64_t now)
 {
     if (!worker->lead_asking && now >= worker->lead_next_ms) {
         struct maitred_work_lead_request request = {.worker = worker->id, .for_ms = worker->options.lease_ms};
         struct maitre_call_options options;
+        char machine[MACHINE_BYTES];
+        request.machine = now >= worker->lead_unnamed_until_ms ? host_name (machine) : NULL;
         maitre_call_options_init (&options);
         options.deadline_ms = worker->options.lease_ms / 2;
         worker->lead_asked_ms = now;

@@ -212,6 +212,7 @@ struct worker {
     uint32_t shards_count;
     /* lead.c */
     uint64_t lead_until_ms, lead_next_ms, lead_asked_ms, lead_answered_ms;
+    uint64_t lead_unnamed_until_ms; /* the cluster cannot take the name of this machine before its upgrade */
     bool lead_asking, leads;
     /* hooks.c */
     struct hook *hooks, *hooks_new;

@@ -133,8 +133,16 @@ struct activity_reply {
     bool worker_active; /* a maitre-worker is sending mail, webhooks and card payments */
     bool has_last_backup;
     struct backup_note last_backup;
+    bool has_worker_machine;
+    struct bytes worker_machine; /* the host name of the worker that is or was active */
+    bool has_worker_absent_ms;
+    uint64_t worker_absent_ms; /* for how long none has been active; absent if one is, or none is expected */
+    bool has_worker_stopped;
+    bool worker_stopped; /* the last one was shut down, and did not fail */
+    bool has_backup_age_ms;
+    uint64_t backup_age_ms;
 };
-#define ACTIVITY_REPLY_ENCODED_MAX 25
+#define ACTIVITY_REPLY_ENCODED_MAX 122
 #define ACTIVITY_REPLY_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type activity_reply_type;
 

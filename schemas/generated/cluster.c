@@ -17,6 +17,12 @@ static const struct codec_enum_value shard_role_values[] = {
 };
 const struct codec_enum shard_role_enum = {"shard_role", shard_role_values, 4};
 
+static const struct codec_enum_value problem_severity_values[] = {
+    {"error", 1},
+    {"warning", 2},
+};
+const struct codec_enum problem_severity_enum = {"problem_severity", problem_severity_values, 2};
+
 static const struct codec_enum_value upgrade_word_values[] = {
     {"hold", 1},
     {"finish", 2},
@@ -280,17 +286,61 @@ const struct codec_type stalled_shard_type = {
     .arena_max = STALLED_SHARD_ARENA_MAX,
 };
 
+static const struct codec_field cluster_problem_fields[] = {
+    {.name = "kind", .key = 1, .kind = CODEC_TEXT,
+     .expected = "must be a text of 1..40 bytes",
+     .offset = offsetof (struct cluster_problem, kind), .element_size = sizeof (struct bytes),
+     .min = UINT64_C (1), .max = UINT64_C (40)},
+    {.name = "severity", .key = 2, .kind = CODEC_ENUM,
+     .expected = "must be one of error, warning",
+     .offset = offsetof (struct cluster_problem, severity), .element_size = sizeof (uint64_t),
+     .min = 1, .max = 2, .enumeration = &problem_severity_enum},
+    {.name = "node", .key = 3, .kind = CODEC_UINT,
+     .expected = "must be 1..65535",
+     .offset = offsetof (struct cluster_problem, node), .element_size = sizeof (uint64_t),
+     .optional = true, .has_offset = offsetof (struct cluster_problem, has_node),
+     .min = UINT64_C (1), .max = UINT64_C (65535)},
+    {.name = "machine", .key = 4, .kind = CODEC_TEXT,
+     .expected = "must be a text of 1..96 bytes",
+     .offset = offsetof (struct cluster_problem, machine), .element_size = sizeof (struct bytes),
+     .optional = true, .has_offset = offsetof (struct cluster_problem, has_machine),
+     .min = UINT64_C (1), .max = UINT64_C (96)},
+    {.name = "message", .key = 5, .kind = CODEC_TEXT,
+     .expected = "must be a text of 1..300 bytes",
+     .offset = offsetof (struct cluster_problem, message), .element_size = sizeof (struct bytes),
+     .min = UINT64_C (1), .max = UINT64_C (300)},
+    {.name = "advice", .key = 6, .kind = CODEC_TEXT,
+     .expected = "must be a text of 1..300 bytes",
+     .offset = offsetof (struct cluster_problem, advice), .element_size = sizeof (struct bytes),
+     .min = UINT64_C (1), .max = UINT64_C (300)},
+};
+const struct codec_type cluster_problem_type = {
+    .name = "cluster_problem",
+    .fields = cluster_problem_fields,
+    .field_count = 6,
+    .size = sizeof (struct cluster_problem),
+    .depth = 1,
+    .required = UINT64_C (0x33),
+    .encoded_max = CLUSTER_PROBLEM_ENCODED_MAX,
+    .arena_max = CLUSTER_PROBLEM_ARENA_MAX,
+};
+
 static const struct codec_field status_request_fields[] = {
     {.name = "shards", .key = 1, .kind = CODEC_BOOL,
      .expected = "must be true or false",
      .offset = offsetof (struct status_request, shards), .element_size = sizeof (bool),
      .optional = true, .has_offset = offsetof (struct status_request, has_shards),
      .min = UINT64_C (0), .max = UINT64_C (1)},
+    {.name = "caller_time_ms", .key = 400, .kind = CODEC_UINT,
+     .expected = "must be an unsigned integer",
+     .offset = offsetof (struct status_request, caller_time_ms), .element_size = sizeof (uint64_t),
+     .optional = true, .has_offset = offsetof (struct status_request, has_caller_time_ms),
+     .min = UINT64_C (0), .max = UINT64_C (18446744073709551615)},
 };
 const struct codec_type status_request_type = {
     .name = "status_request",
     .fields = status_request_fields,
-    .field_count = 1,
+    .field_count = 2,
     .size = sizeof (struct status_request),
     .depth = 1,
     .required = UINT64_C (0x0),
@@ -364,17 +414,59 @@ static const struct codec_field status_reply_fields[] = {
      .count_min = 0, .count_max = 4097,
      .count_expected = "must have 0..4097 elements",
      .type = &stalled_shard_type},
+    {.name = "problems", .key = 400, .kind = CODEC_MAP,
+     .expected = "must be a map",
+     .offset = offsetof (struct status_reply, problems), .element_size = sizeof (struct cluster_problem),
+     .optional = true, .has_offset = offsetof (struct status_reply, has_problems),
+     .array = true, .count_offset = offsetof (struct status_reply, problems_count),
+     .count_min = 0, .count_max = 2048,
+     .count_expected = "must have 0..2048 elements",
+     .type = &cluster_problem_type},
+    {.name = "activity", .key = 401, .kind = CODEC_MAP,
+     .expected = "must be a map",
+     .offset = offsetof (struct status_reply, activity), .element_size = sizeof (struct activity_reply),
+     .optional = true, .has_offset = offsetof (struct status_reply, has_activity),
+     .type = &activity_reply_type},
 };
 const struct codec_type status_reply_type = {
     .name = "status_reply",
     .fields = status_reply_fields,
-    .field_count = 13,
+    .field_count = 15,
     .size = sizeof (struct status_reply),
     .depth = 3,
     .rules = 3,
     .required = UINT64_C (0x1ff),
     .encoded_max = STATUS_REPLY_ENCODED_MAX,
     .arena_max = STATUS_REPLY_ARENA_MAX,
+};
+
+static const struct codec_field diagnostics_reply_fields[] = {
+    {.name = "node", .key = 1, .kind = CODEC_UINT,
+     .expected = "must be 1..65535",
+     .offset = offsetof (struct diagnostics_reply, node), .element_size = sizeof (uint64_t),
+     .min = UINT64_C (1), .max = UINT64_C (65535)},
+    {.name = "settings", .key = 2, .kind = CODEC_TEXT,
+     .expected = "must be a text of 0..1024 bytes",
+     .offset = offsetof (struct diagnostics_reply, settings), .element_size = sizeof (struct bytes),
+     .min = UINT64_C (0), .max = UINT64_C (1024)},
+    {.name = "metrics", .key = 3, .kind = CODEC_TEXT,
+     .expected = "must be a text of 0..524288 bytes",
+     .offset = offsetof (struct diagnostics_reply, metrics), .element_size = sizeof (struct bytes),
+     .min = UINT64_C (0), .max = UINT64_C (524288)},
+    {.name = "log", .key = 4, .kind = CODEC_BYTES,
+     .expected = "must be 0..262144 bytes",
+     .offset = offsetof (struct diagnostics_reply, log), .element_size = sizeof (struct bytes),
+     .min = UINT64_C (0), .max = UINT64_C (262144)},
+};
+const struct codec_type diagnostics_reply_type = {
+    .name = "diagnostics_reply",
+    .fields = diagnostics_reply_fields,
+    .field_count = 4,
+    .size = sizeof (struct diagnostics_reply),
+    .depth = 1,
+    .required = UINT64_C (0xf),
+    .encoded_max = DIAGNOSTICS_REPLY_ENCODED_MAX,
+    .arena_max = DIAGNOSTICS_REPLY_ARENA_MAX,
 };
 
 const struct codec_type members_request_type = {

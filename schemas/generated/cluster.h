@@ -3,6 +3,7 @@
 #define MAITRED_SCHEMAS_GENERATED_CLUSTER_H
 
 #include "schemas/runtime/codec.h"
+#include "schemas/generated/backup.h"
 
 #define NODE_NUMBER_MAX UINT64_C (65535)
 
@@ -21,6 +22,13 @@ enum shard_role {
     SHARD_ROLE_LEARNER = 4,
 };
 extern const struct codec_enum shard_role_enum;
+
+/* error: something does not work, or the next failure causes an outage; warning: it needs attention if it lasts */
+enum problem_severity {
+    PROBLEM_SEVERITY_ERROR = 1,
+    PROBLEM_SEVERITY_WARNING = 2,
+};
+extern const struct codec_enum problem_severity_enum;
 
 /* The upgrade of the cluster to a newer release: held, finished, or only looked at. */
 enum upgrade_word {
@@ -133,11 +141,28 @@ struct stalled_shard {
 #define STALLED_SHARD_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type stalled_shard_type;
 
+/* Something that is wrong with the cluster, and what to do about it. */
+struct cluster_problem {
+    struct bytes kind; /* such as disk_full; node/monitoring.md lists the kinds, and later releases may add more */
+    uint64_t severity; /* enum problem_severity */
+    bool has_node;
+    uint64_t node;
+    bool has_machine;
+    struct bytes machine; /* the host name or address of that node, or of the worker */
+    struct bytes message;
+    struct bytes advice;
+};
+#define CLUSTER_PROBLEM_ENCODED_MAX 757
+#define CLUSTER_PROBLEM_ARENA_MAX (UINT64_C (0))
+extern const struct codec_type cluster_problem_type;
+
 struct status_request {
     bool has_shards;
     bool shards; /* include a row for every shard */
+    bool has_caller_time_ms;
+    uint64_t caller_time_ms; /* the caller's clock, to be compared with the cluster's */
 };
-#define STATUS_REQUEST_ENCODED_MAX 3
+#define STATUS_REQUEST_ENCODED_MAX 15
 #define STATUS_REQUEST_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type status_request_type;
 
@@ -154,7 +179,7 @@ struct status_reply {
     uint64_t leaderless; /* shards without a known leader */
     uint64_t uptime_ms;
     bool has_healthy;
-    bool healthy; /* every member is alive and every shard has a leader */
+    bool healthy; /* none of the problems is an error */
     bool has_cluster_version;
     uint64_t cluster_version; /* the version in effect; newer features wait until every node runs a release that has them */
     bool has_survives;
@@ -162,17 +187,34 @@ struct status_reply {
     bool has_stalled;
     struct stalled_shard *stalled; /* 0..4097; among the replicas of the answering node */
     size_t stalled_count;
+    bool has_problems;
+    struct cluster_problem *problems; /* 0..2048; errors first */
+    size_t problems_count;
+    bool has_activity;
+    struct activity_reply activity; /* the worker and the last backup, for operators; about a second old */
 };
 #define STATUS_REPLY_NODES_COUNT_MAX 256
 #define STATUS_REPLY_SHARDS_COUNT_MAX 4097
 #define STATUS_REPLY_STALLED_COUNT_MAX 4097
-#define STATUS_REPLY_ENCODED_MAX 1908963
+#define STATUS_REPLY_PROBLEMS_COUNT_MAX 2048
+#define STATUS_REPLY_ENCODED_MAX 3459430
 #define STATUS_REPLY_ARENA_MAX (UINT64_C (0) \
     + 256 * sizeof (struct cluster_node) + ARENA_ALIGNMENT \
     + 4097 * sizeof (struct cluster_shard) + ARENA_ALIGNMENT \
     + 4097 * CLUSTER_SHARD_ARENA_MAX \
-    + 4097 * sizeof (struct stalled_shard) + ARENA_ALIGNMENT)
+    + 4097 * sizeof (struct stalled_shard) + ARENA_ALIGNMENT \
+    + 2048 * sizeof (struct cluster_problem) + ARENA_ALIGNMENT)
 extern const struct codec_type status_reply_type;
+
+struct diagnostics_reply {
+    uint64_t node;
+    struct bytes settings; /* the limits in effect */
+    struct bytes metrics; /* as at /metrics */
+    struct bytes log; /* its latest log output, one JSON object per line */
+};
+#define DIAGNOSTICS_REPLY_ENCODED_MAX 787477
+#define DIAGNOSTICS_REPLY_ARENA_MAX (UINT64_C (0))
+extern const struct codec_type diagnostics_reply_type;
 
 struct members_request {
     uint8_t unused; /* C has no empty struct */

@@ -95,6 +95,35 @@ const struct codec_type leader_hint_type = {
     .arena_max = LEADER_HINT_ARENA_MAX,
 };
 
+static const struct codec_field node_condition_fields[] = {
+    {.name = "faults", .key = 1, .kind = CODEC_UINT,
+     .expected = "must be an unsigned integer",
+     .offset = offsetof (struct node_condition, faults), .element_size = sizeof (uint64_t),
+     .min = UINT64_C (0), .max = UINT64_C (18446744073709551615)},
+    {.name = "sync_ms", .key = 2, .kind = CODEC_UINT,
+     .expected = "must be an unsigned integer",
+     .offset = offsetof (struct node_condition, sync_ms), .element_size = sizeof (uint64_t),
+     .min = UINT64_C (0), .max = UINT64_C (18446744073709551615)},
+    {.name = "lagging_node", .key = 3, .kind = CODEC_UINT,
+     .expected = "must be 0..65535",
+     .offset = offsetof (struct node_condition, lagging_node), .element_size = sizeof (uint64_t),
+     .min = UINT64_C (0), .max = UINT64_C (65535)},
+    {.name = "log_time_ahead_ms", .key = 4, .kind = CODEC_INT,
+     .expected = "must be an integer",
+     .offset = offsetof (struct node_condition, log_time_ahead_ms), .element_size = sizeof (int64_t),
+     .min = UINT64_C (0x8000000000000000), .max = UINT64_C (0x7fffffffffffffff)},
+};
+const struct codec_type node_condition_type = {
+    .name = "node_condition",
+    .fields = node_condition_fields,
+    .field_count = 4,
+    .size = sizeof (struct node_condition),
+    .depth = 1,
+    .required = UINT64_C (0xf),
+    .encoded_max = NODE_CONDITION_ENCODED_MAX,
+    .arena_max = NODE_CONDITION_ARENA_MAX,
+};
+
 static const struct codec_field gossip_message_fields[] = {
     {.name = "cluster", .key = 1, .kind = CODEC_ID,
      .expected = "must be an id of 16 bytes",
@@ -156,14 +185,20 @@ static const struct codec_field gossip_message_fields[] = {
      .optional = true, .has_offset = offsetof (struct gossip_message, has_room_bytes),
      .rules = 2,
      .min = UINT64_C (0), .max = UINT64_C (18446744073709551615)},
+    {.name = "condition", .key = 400, .kind = CODEC_MAP,
+     .expected = "must be a map",
+     .offset = offsetof (struct gossip_message, condition), .element_size = sizeof (struct node_condition),
+     .optional = true, .has_offset = offsetof (struct gossip_message, has_condition),
+     .rules = 3,
+     .type = &node_condition_type},
 };
 const struct codec_type gossip_message_type = {
     .name = "gossip_message",
     .fields = gossip_message_fields,
-    .field_count = 12,
+    .field_count = 13,
     .size = sizeof (struct gossip_message),
     .depth = 2,
-    .rules = 2,
+    .rules = 3,
     .required = UINT64_C (0x33f),
     .encoded_max = GOSSIP_MESSAGE_ENCODED_MAX,
     .arena_max = GOSSIP_MESSAGE_ARENA_MAX,

@@ -50,6 +50,17 @@ struct leader_hint {
 #define LEADER_HINT_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type leader_hint_type;
 
+/* What a node reports about itself for the diagnosis of the cluster (node/health/health.h). */
+struct node_condition {
+    uint64_t faults; /* bits of enum health_fault */
+    uint64_t sync_ms; /* how long its synced writes take */
+    uint64_t lagging_node; /* a node that does not keep up with the shards that the sender leads; 0: none */
+    int64_t log_time_ahead_ms; /* of a shard that it leads, against the nodes' clocks; 0: they agree */
+};
+#define NODE_CONDITION_ENCODED_MAX 35
+#define NODE_CONDITION_ARENA_MAX (UINT64_C (0))
+extern const struct codec_type node_condition_type;
+
 struct gossip_message {
     struct id cluster; /* another cluster's messages are dropped */
     uint64_t kind; /* enum gossip_kind */
@@ -69,10 +80,12 @@ struct gossip_message {
     uint64_t held_bytes; /* the sender's state on its disk ... */
     bool has_room_bytes;
     uint64_t room_bytes; /* ... and how much more it takes before it refuses writes */
+    bool has_condition;
+    struct node_condition condition;
 };
 #define GOSSIP_MESSAGE_RECORDS_COUNT_MAX 256
 #define GOSSIP_MESSAGE_HINTS_COUNT_MAX 128
-#define GOSSIP_MESSAGE_ENCODED_MAX 96093
+#define GOSSIP_MESSAGE_ENCODED_MAX 96131
 #define GOSSIP_MESSAGE_ARENA_MAX (UINT64_C (0) \
     + 256 * sizeof (struct gossip_record) + ARENA_ALIGNMENT \
     + 128 * sizeof (struct leader_hint) + ARENA_ALIGNMENT)

@@ -3179,6 +3179,9 @@ struct maitred_invoice_list_reply {
 struct maitred_work_lead_request {
     struct maitre_id worker; /* random, made by a worker when it starts */
     uint32_t for_ms; /* from now on; 0: it gives the work up */
+    const char *machine; /* optional; the worker's host name, for the cluster's status */
+    bool has_retire;
+    bool retire; /* with for_ms 0: the cluster no longer expects a worker */
 };
 
 struct maitred_work_lead_reply {
@@ -6624,8 +6627,10 @@ MAITRE_LAYOUT maitred_invoice_list_reply_layout = {sizeof (struct maitred_invoic
 MAITRE_FIELDS maitred_work_lead_request_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_work_lead_request, worker), MAITRE_ALONE, NULL},
     {2, sizeof (uint32_t), offsetof (struct maitred_work_lead_request, for_ms), MAITRE_ALONE, NULL},
+    {400, sizeof (const char *), offsetof (struct maitred_work_lead_request, machine), MAITRE_ALONE, NULL},
+    {401, sizeof (bool), offsetof (struct maitred_work_lead_request, retire), offsetof (struct maitred_work_lead_request, has_retire), NULL},
 };
-MAITRE_LAYOUT maitred_work_lead_request_layout = {sizeof (struct maitred_work_lead_request), 2, maitred_work_lead_request_fields};
+MAITRE_LAYOUT maitred_work_lead_request_layout = {sizeof (struct maitred_work_lead_request), 4, maitred_work_lead_request_fields};
 MAITRE_FIELDS maitred_work_lead_reply_fields[] = {
     {1, sizeof (bool), offsetof (struct maitred_work_lead_reply, leads), MAITRE_ALONE, NULL},
     {2, sizeof (uint32_t), offsetof (struct maitred_work_lead_reply, for_ms), MAITRE_ALONE, NULL},

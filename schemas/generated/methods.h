@@ -97,6 +97,7 @@ enum method_number {
     METHOD_NUMBER_RESERVE_NO_SHOW = 75,
     METHOD_NUMBER_RESERVE_GUEST_KEY = 76,
     METHOD_NUMBER_MESSAGE_CONTACT_PROVIDER = 77,
+    METHOD_NUMBER_CLUSTER_DIAGNOSTICS = 78,
     METHOD_NUMBER_ORDER_QUOTE = 80,
     METHOD_NUMBER_ORDER_PLACE = 81,
     METHOD_NUMBER_ORDER_ADVANCE = 82,
@@ -258,7 +259,7 @@ enum method_number {
 #define METHOD_NUMBER_MAX 254
 
 /* Every method, ascending numbers. */
-#define METHOD_COUNT 219
+#define METHOD_COUNT 220
 extern const struct method methods[METHOD_COUNT];
 
 /* The method of that name ("reserve.Create", exact case), or NULL. */

@@ -547,6 +547,10 @@ const char schema_text[] =
     "activity-reply = {\n"
     "  &(worker_active: 1) => bool,\n"
     "  ? &(last_backup: 2) => backup-note,\n"
+    "  ? &(worker_machine: 400) => tstr .size (1..64),\n"
+    "  ? &(worker_absent_ms: 401) => uint,\n"
+    "  ? &(worker_stopped: 402) => bool,\n"
+    "  ? &(backup_age_ms: 403) => uint,\n"
     "}\n"
     "method-cluster-note-backup = [ \"cluster.NoteBackup\", 111, note-backup-request, backup-note, \"system-write\", \"none\" ] .feature \"rules-3\"\n"
     "method-cluster-activity = [ \"cluster.Activity\", 110, empty, activity-reply, \"system-read\", \"none\" ] .feature \"rules-3\"\n"
@@ -1251,8 +1255,18 @@ const char schema_text[] =
     "  &(index: 3) => uint,\n"
     "  &(check: 4) => tstr .size (0..200),\n"
     "}\n"
+    "problem-severity = &(error: 1, warning: 2)\n"
+    "cluster-problem = {\n"
+    "  &(kind: 1) => tstr .size (1..40),\n"
+    "  &(severity: 2) => problem-severity,\n"
+    "  ? &(node: 3) => 1..65535,\n"
+    "  ? &(machine: 4) => tstr .size (1..96),\n"
+    "  &(message: 5) => tstr .size (1..300),\n"
+    "  &(advice: 6) => tstr .size (1..300),\n"
+    "}\n"
     "status-request = {\n"
     "  ? &(shards: 1) => bool,\n"
+    "  ? &(caller_time_ms: 400) => time-ms,\n"
     "}\n"
     "status-reply = {\n"
     "  &(cluster: 1) => bstr .size 16,\n"
@@ -1268,6 +1282,14 @@ const char schema_text[] =
     "  ? &(cluster_version: 11) => 1..65535,\n"
     "  ? &(survives: 12) => tstr .size (0..200),\n"
     "  ? &(stalled: 13) => [0*4097 stalled-shard],\n"
+    "  ? &(problems: 400) => [0*2048 cluster-problem],\n"
+    "  ? &(activity: 401) => activity-reply,\n"
+    "}\n"
+    "diagnostics-reply = {\n"
+    "  &(node: 1) => 1..65535,\n"
+    "  &(settings: 2) => tstr .size (0..1024),\n"
+    "  &(metrics: 3) => tstr .size (0..524288),\n"
+    "  &(log: 4) => bstr .size (0..262144),\n"
     "}\n"
     "members-request = {\n"
     "}\n"
@@ -1389,6 +1411,7 @@ const char schema_text[] =
     "method-call-take-key = [ \"call.TakeKey\", 113, take-key-request, take-key-reply, \"write\", \"id:key\" ] .feature \"rules-2\"\n"
     "method-call-outcome = [ \"call.Outcome\", 112, outcome-request, outcome-reply, \"write\", \"id:request_id\" ]\n"
     "method-cluster-status = [ \"cluster.Status\", 128, status-request, status-reply, \"local\", \"none\" ]\n"
+    "method-cluster-diagnostics = [ \"cluster.Diagnostics\", 78, empty, diagnostics-reply, \"local\", \"none\" ]\n"
     "method-cluster-members = [ \"cluster.Members\", 129, members-request, members-reply, \"local\", \"none\" ]\n"
     "method-cluster-ring = [ \"cluster.Ring\", 130, ring-request, ring-reply, \"local\", \"none\" ]\n"
     "method-cluster-where = [ \"cluster.Where\", 131, where-request, where-reply, \"local\", \"none\" ]\n"
@@ -1585,6 +1608,12 @@ const char schema_text[] =
     "  &(term: 2) => uint,\n"
     "  &(node: 3) => 1..4294967295,\n"
     "}\n"
+    "node-condition = {\n"
+    "  &(faults: 1) => uint,\n"
+    "  &(sync_ms: 2) => uint,\n"
+    "  &(lagging_node: 3) => 0..65535,\n"
+    "  &(log_time_ahead_ms: 4) => int,\n"
+    "}\n"
     "gossip-message = {\n"
     "  &(cluster: 1) => member-uuid,\n"
     "  &(kind: 2) => gossip-kind,\n"
@@ -1598,6 +1627,7 @@ const char schema_text[] =
     "  &(hints: 10) => [0*128 leader-hint],\n"
     "  ? &(held_bytes: 11) => uint .feature \"rules-2\",\n"
     "  ? &(room_bytes: 12) => uint .feature \"rules-2\",\n"
+    "  ? &(condition: 400) => node-condition .feature \"rules-3\",\n"
     "}\n"
     "; ---- invoice.cddl\n"
     "invoice-kind = &(invoice: 1, credit_note: 2)\n"
@@ -4133,10 +4163,14 @@ const char schema_text[] =
     "work-lease = {\n"
     "  &(worker: 1) => principal-id,\n"
     "  &(until_ms: 2) => time-ms,\n"
+    "  ? &(machine: 400) => tstr .size (1..64) .feature \"rules-3\",\n"
+    "  ? &(stopped: 401) => bool .feature \"rules-3\",\n"
     "}\n"
     "work-lead-request = {\n"
     "  &(worker: 1) => principal-id,\n"
     "  &(for_ms: 2) => 0..60000,\n"
+    "  ? &(machine: 400) => tstr .size (1..64) .feature \"rules-3\",\n"
+    "  ? &(retire: 401) => bool .feature \"rules-3\",\n"
     "}\n"
     "work-lead-reply = {\n"
     "  &(leads: 1) => bool,\n"
@@ -4332,6 +4366,7 @@ const struct codec_type *const codec_types[] = {
     &claim_opening_request_type,
     &claim_short_name_request_type,
     &cluster_node_type,
+    &cluster_problem_type,
     &cluster_replica_type,
     &cluster_shard_type,
     &contact_type,
@@ -4349,6 +4384,7 @@ const struct codec_type *const codec_types[] = {
     &delivery_type,
     &delivery_area_type,
     &delivery_patch_type,
+    &diagnostics_reply_type,
     &disable_hook_request_type,
     &discount_type,
     &dish_type,
@@ -4479,6 +4515,7 @@ const struct codec_type *const codec_types[] = {
     &new_member_type,
     &new_talker_type,
     &new_unit_type,
+    &node_condition_type,
     &node_keys_type,
     &note_backup_request_type,
     &note_moves_reply_type,
@@ -4787,7 +4824,7 @@ const struct codec_type *const codec_types[] = {
     &work_sweep_request_type,
     &zone_change_type,
 };
-const size_t codec_types_count = 533;
+const size_t codec_types_count = 536;
 
 const struct codec_type *codec_type_by_name (struct bytes name)
 {

@@ -450,6 +450,10 @@ static const struct web_type backup_note_web = {&backup_note_type, backup_note_f
 static const struct web_field activity_reply_fields[] = {
     {.name = "worker_active", .doc = "a maitre-worker is sending mail, webhooks and card payments", .form = WEB_PLAIN},
     {.name = "last_backup", .doc = "", .form = WEB_PLAIN, .type = &backup_note_web},
+    {.name = "worker_machine", .doc = "the host name of the worker that is or was active", .form = WEB_PLAIN},
+    {.name = "worker_absent_ms", .doc = "for how long none has been active; absent if one is, or none is expected", .form = WEB_PLAIN},
+    {.name = "worker_stopped", .doc = "the last one was shut down, and did not fail", .form = WEB_PLAIN},
+    {.name = "backup_age_ms", .doc = "", .form = WEB_PLAIN},
 };
 static const struct web_type activity_reply_web = {&activity_reply_type, activity_reply_fields, ""};
 
@@ -1166,6 +1170,7 @@ static const struct web_type outcome_reply_web = {&outcome_reply_type, outcome_r
 
 static const struct web_field status_request_fields[] = {
     {.name = "shards", .doc = "include a row for every shard", .form = WEB_PLAIN},
+    {.name = "caller_time", .doc = "the caller's clock, to be compared with the cluster's", .form = WEB_TIME},
 };
 static const struct web_type status_request_web = {&status_request_type, status_request_fields, ""};
 
@@ -1225,6 +1230,16 @@ static const struct web_field stalled_shard_fields[] = {
 };
 static const struct web_type stalled_shard_web = {&stalled_shard_type, stalled_shard_fields, "A committed log entry that a replica cannot apply, because a check in a service fails. It is never skipped."};
 
+static const struct web_field cluster_problem_fields[] = {
+    {.name = "kind", .doc = "such as disk_full; node/monitoring.md lists the kinds, and later releases may add more", .form = WEB_PLAIN},
+    {.name = "severity", .doc = "", .form = WEB_PLAIN},
+    {.name = "node", .doc = "", .form = WEB_PLAIN},
+    {.name = "machine", .doc = "the host name or address of that node, or of the worker", .form = WEB_PLAIN},
+    {.name = "message", .doc = "", .form = WEB_PLAIN},
+    {.name = "advice", .doc = "", .form = WEB_PLAIN},
+};
+static const struct web_type cluster_problem_web = {&cluster_problem_type, cluster_problem_fields, "Something that is wrong with the cluster, and what to do about it."};
+
 static const struct web_field status_reply_fields[] = {
     {.name = "cluster", .doc = "", .form = WEB_PLAIN},
     {.name = "node", .doc = "the answering node", .form = WEB_PLAIN},
@@ -1235,10 +1250,12 @@ static const struct web_field status_reply_fields[] = {
     {.name = "shards", .doc = "", .form = WEB_PLAIN, .type = &cluster_shard_web},
     {.name = "leaderless", .doc = "shards without a known leader", .form = WEB_PLAIN},
     {.name = "uptime_ms", .doc = "", .form = WEB_PLAIN},
-    {.name = "healthy", .doc = "every member is alive and every shard has a leader", .form = WEB_PLAIN},
+    {.name = "healthy", .doc = "none of the problems is an error", .form = WEB_PLAIN},
     {.name = "cluster_version", .doc = "the version in effect; newer features wait until every node runs a release that has them", .form = WEB_PLAIN},
     {.name = "survives", .doc = "which failures the cluster can currently survive, as text", .form = WEB_PLAIN},
     {.name = "stalled", .doc = "among the replicas of the answering node", .form = WEB_PLAIN, .type = &stalled_shard_web},
+    {.name = "problems", .doc = "errors first", .form = WEB_PLAIN, .type = &cluster_problem_web},
+    {.name = "activity", .doc = "the worker and the last backup, for operators; about a second old", .form = WEB_PLAIN, .type = &activity_reply_web},
 };
 static const struct web_type status_reply_web = {&status_reply_type, status_reply_fields, ""};
 

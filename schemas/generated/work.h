@@ -57,16 +57,24 @@ extern const struct codec_type work_mark_type;
 struct work_lease {
     struct id worker;
     uint64_t until_ms;
+    bool has_machine;
+    struct bytes machine;
+    bool has_stopped;
+    bool stopped; /* the worker gave the lease up; the row stays to show that one is expected */
 };
-#define WORK_LEASE_ENCODED_MAX 29
+#define WORK_LEASE_ENCODED_MAX 102
 #define WORK_LEASE_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type work_lease_type;
 
 struct work_lead_request {
     struct id worker; /* random, made by a worker when it starts */
     uint64_t for_ms; /* from now on; 0: it gives the work up */
+    bool has_machine;
+    struct bytes machine; /* the worker's host name, for the cluster's status */
+    bool has_retire;
+    bool retire; /* with for_ms 0: the cluster no longer expects a worker */
 };
-#define WORK_LEAD_REQUEST_ENCODED_MAX 23
+#define WORK_LEAD_REQUEST_ENCODED_MAX 96
 #define WORK_LEAD_REQUEST_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type work_lead_request_type;
 

@@ -255,6 +255,32 @@ static void test_services_signup__activity_shows_the_lease_and_the_last_backup (
     assert_int_equal (activity ().last_backup.ended_ms, w->now_ms);
 }
 
+static void test_services_signup__a_worker_is_expected_until_it_is_retired (void **state)
+{
+    (void) state;
+    struct work_lead_request lead = {
+        .worker = id_make (1, 1, 9), .for_ms = 5000, .has_machine = true, .machine = bytes_text ("web1")};
+    struct work_lead_request stop = {.worker = lead.worker};
+    struct work_lead_request retire = {.worker = id_make (1, 1, 10), .has_retire = true, .retire = true};
+    assert_int_equal (world_call (w, METHOD_NUMBER_WORK_LEAD, &boss, &stop), STATUS_OK);
+    assert_false (activity ().has_worker_absent_ms);
+    assert_int_equal (world_call (w, METHOD_NUMBER_WORK_LEAD, &boss, &lead), STATUS_OK);
+    assert_int_equal (world_call (w, METHOD_NUMBER_WORK_LEAD, &boss, &retire), STATUS_OK);
+    assert_true (activity ().worker_active);
+
+    w->now_ms += lead.for_ms + 700;
+    assert_true (activity ().has_worker_absent_ms && activity ().worker_absent_ms >= 700);
+    assert_false (activity ().has_worker_stopped);
+
+    assert_int_equal (world_call (w, METHOD_NUMBER_WORK_LEAD, &boss, &lead), STATUS_OK);
+    assert_int_equal (world_call (w, METHOD_NUMBER_WORK_LEAD, &boss, &stop), STATUS_OK);
+    assert_true (activity ().worker_stopped && !activity ().worker_active);
+    assert_true (bytes_equal (activity ().worker_machine, lead.machine));
+
+    assert_int_equal (world_call (w, METHOD_NUMBER_WORK_LEAD, &boss, &retire), STATUS_OK);
+    assert_false (activity ().has_worker_absent_ms || activity ().has_worker_machine);
+}
+
 #define IN_SYSTEM(test) cmocka_unit_test_setup_teardown (test, setup_system, teardown)
 #define AT_HOME(test) cmocka_unit_test_setup_teardown (test, setup_home, teardown)
 
@@ -269,6 +295,7 @@ int main (void)
         IN_SYSTEM (test_services_signup__only_an_operator_clears_the_claims),
         AT_HOME (test_services_signup__a_high_mail_limit_needs_a_role),
         AT_HOME (test_services_signup__a_framing_site_is_one_plain_origin),
+        IN_SYSTEM (test_services_signup__a_worker_is_expected_until_it_is_retired),
         IN_SYSTEM (test_services_signup__activity_shows_the_lease_and_the_last_backup),
     };
     return cmocka_run_group_tests (tests, NULL, NULL);

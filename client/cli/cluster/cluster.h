@@ -6,7 +6,9 @@
 
 int cli_cluster_reconcile (struct cli *cli);
 int cli_cluster_rotate (struct cli *cli);
+int cli_cluster_support_bundle (struct cli *cli);
 int cli_cluster_upgrade (struct cli *cli);
+int cli_work_retire (struct cli *cli);
 
 int cli_node_down (struct cli *cli);
 int cli_node_up (struct cli *cli);

@@ -3,6 +3,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+#include "client/cli/cluster/cluster_health.h"
 #include "client/cli/cluster/cluster_stalled.h"
 #include "client/cli/names/show.h"
 #include "client/cli/output/output.h"
@@ -74,6 +75,7 @@ bool node_moves_show (const struct method *method, const json_t *reply)
             json_object_del (row, in_words[i]);
     }
     json_object_del (plain, "stalled");
+    cluster_health_simplify (plain);
     cli_print_people (plain);
     json_decref (plain);
     json_array_foreach (nodes, index, row)
@@ -87,6 +89,7 @@ bool node_moves_show (const struct method *method, const json_t *reply)
         text_print_line (stdout, text);
         free (node);
     }
+    cluster_health_print_problems (reply);
     cluster_stalled_print (reply);
     return true;
 }

@@ -7,6 +7,7 @@
 #include "client/cli/accounting/accounting.h"
 #include "client/cli/arguments/arguments.h"
 #include "client/cli/calendars/calendars.h"
+#include "client/cli/cluster/cluster_health.h"
 #include "client/cli/cluster/cluster_stalled.h"
 #include "client/cli/commands/cli_verbs.h"
 #include "client/cli/commands/show_reply.h"
@@ -147,6 +148,8 @@ int cli_invoke (struct cli *cli, const struct method *method, json_t *request, c
             code = resolve_request (&directory, method->request, request, verb->make);
         if (code == CLI_OK && cli->expected_currency[0] != '\0')
             code = check_expected_currency (&directory, request);
+        if (verb != NULL && method->number == METHOD_NUMBER_CLUSTER_STATUS)
+            cluster_health_add_time (request);
         if (code == CLI_OK && cli->guest != NULL)
             code = guest_add (request, cli->guest, &seed);
         bool paid = code == CLI_OK && verb != NULL && method->number == METHOD_NUMBER_PAY_CREATE &&

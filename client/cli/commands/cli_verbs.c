@@ -369,6 +369,8 @@ const struct verb verbs[] = {
         "maitre work list --dead"},
     {"work", "retry", METHOD_NUMBER_WORK_RETRY, "task", NULL, "retry an abandoned task, or delete it with --drop",
         "maitre work retry TASK"},
+    {"work", "retire", 0, "", NULL, "stop expecting a worker in the cluster's status", "maitre work retire",
+        cli_work_retire},
 
     {"call", "outcome", METHOD_NUMBER_CALL_OUTCOME, "request_id", NULL,
         "look up the outcome of a write; one that never arrived can no longer be applied",
@@ -380,6 +382,8 @@ const struct verb verbs[] = {
         "maitre cluster members"},
     {"cluster", "activity", METHOD_NUMBER_CLUSTER_ACTIVITY, "", NULL,
         "show the worker's state and the last backup (operators)", "maitre cluster activity"},
+    {"cluster", "support-bundle", 0, "", NULL, "collect status, metrics and logs in a zip file without secrets",
+        "maitre cluster support-bundle support.zip", cli_cluster_support_bundle},
     {"cluster", "ring", METHOD_NUMBER_CLUSTER_RING, "", NULL, "show the replicas and the leader of each shard",
         "maitre cluster ring --json"},
     {"cluster", "where", METHOD_NUMBER_CLUSTER_WHERE, "", NULL, "show the shard of an id, login or group",

@@ -4,6 +4,16 @@
 #include "schemas/generated/backup.h"
 #include "schemas/generated/work.h"
 
+static void describe_worker (const struct work_lease *lease, uint64_t now_ms, struct activity_reply *reply)
+{
+    reply->has_worker_stopped = reply->worker_stopped = lease->has_stopped && lease->stopped;
+    reply->worker_active = !reply->worker_stopped && lease->until_ms > now_ms;
+    reply->has_worker_machine = lease->has_machine;
+    reply->worker_machine = lease->machine;
+    reply->has_worker_absent_ms = !reply->worker_active;
+    reply->worker_absent_ms = now_ms > lease->until_ms ? now_ms - lease->until_ms : 0;
+}
+
 void activity_read (struct service_call *call)
 {
     struct key lease_key = key_table (TABLE_WORK_LEASE), backup_key = key_table (TABLE_LAST_BACKUP);
@@ -14,8 +24,12 @@ void activity_read (struct service_call *call)
             call, STATUS_PERMISSION_DENIED, "OPERATORS_ONLY", "only operators see workers and backups; ask one", NULL);
         return;
     }
-    reply.worker_active = service_load (call, &lease_key, &work_lease_type, &lease) && lease.until_ms > call->time_ms;
+    if (service_load (call, &lease_key, &work_lease_type, &lease))
+        describe_worker (&lease, call->time_ms, &reply);
     reply.has_last_backup = service_load (call, &backup_key, &backup_note_type, &reply.last_backup);
+    reply.has_backup_age_ms = reply.has_last_backup;
+    if (reply.has_last_backup && call->time_ms > reply.last_backup.ended_ms)
+        reply.backup_age_ms = call->time_ms - reply.last_backup.ended_ms;
     service_reply_ok (call, &activity_reply_type, &reply);
 }
 

@@ -9,8 +9,8 @@ void work_lead_apply (struct service_call *call)
     struct work_lease lease;
     if (!work_is_worker (call))
         return;
-    bool taken = service_load (call, &key, &work_lease_type, &lease) &&
-                 (lease.until_ms > call->time_ms || PLANTED (WORK_LEASE_FOR_EVER));
+    bool exists = service_load (call, &key, &work_lease_type, &lease);
+    bool taken = exists && (lease.until_ms > call->time_ms || PLANTED (WORK_LEASE_FOR_EVER));
     if (call->damaged)
         return;
     if (taken && !id_equal (&lease.worker, &request->worker)) {
@@ -19,11 +19,19 @@ void work_lead_apply (struct service_call *call)
         service_reply_ok (call, &work_lead_reply_type, &reply);
         return;
     }
-    lease = (struct work_lease){.worker = request->worker, .until_ms = call->time_ms + request->for_ms};
-    if (request->for_ms > 0)
+    if (request->for_ms > 0) {
+        lease = (struct work_lease){.worker = request->worker,
+            .until_ms = call->time_ms + request->for_ms,
+            .has_machine = request->has_machine,
+            .machine = request->machine};
         service_store (call, &key, &work_lease_type, &lease);
-    else
+    } else if (call->rules < RULES_3 || (request->has_retire && request->retire)) {
         service_remove (call, &key);
+    } else if (exists && id_equal (&lease.worker, &request->worker)) {
+        lease.until_ms = taken ? call->time_ms : lease.until_ms;
+        lease.has_stopped = lease.stopped = true;
+        service_store (call, &key, &work_lease_type, &lease);
+    }
     struct work_lead_reply reply = {.leads = request->for_ms > 0, .for_ms = request->for_ms};
     service_reply_ok (call, &work_lead_reply_type, &reply);
 }

@@ -392,6 +392,7 @@ const walk = [
   ["call.TakeKey", everybody, () => ({ key: beside (hotel), print: 1 })],
 
   ["cluster.Status", everybody, () => ({})],
+  ["cluster.Diagnostics", "oa", () => ({})],
   ["cluster.Members", everybody, () => ({})],
   ["cluster.Ring", everybody, () => ({})],
   ["cluster.Where", everybody, () => ({ id: room })],

@@ -157,6 +157,7 @@ task ("A3: nodes, disks, clocks, the worker and the backup; bookings go on while
   const page = await visit ("/admin/cluster", { user: await account ("operator") });
   const node = number => page.getByRole ("row", { name: new RegExp (`^Node ${number}`) });
   await see (page, "It sends mails, webhooks and card payments.");
+  await see (page, /Just now, [\d.]+ \w*B/);
   assert.match (await page.getByRole ("main").innerText (), /Last backup\s+\w+,? \d+ \w+ \d{4}/);
   await see (node (3), /used, .* free/);
   await see (node (3), "In step");
@@ -172,6 +173,9 @@ task ("A3: nodes, disks, clocks, the worker and the backup; bookings go on while
   await cluster ("kill", "3");
   await node (3).getByText ("Unreachable").waitFor ({ timeout: 60000 });
   await see (page, "Needs attention");
+  await see (page, "Node 3 (127.0.0.1) does not answer.");
+  await see (page, /systemctl start maitred@3/);
+  await checkPage (page, "admin-cluster-problem");
   await cluster ("start", "3");
   await page.getByText ("Healthy").waitFor ({ timeout: 60000 });
 });

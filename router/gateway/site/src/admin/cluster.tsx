@@ -1,11 +1,12 @@
 // The cluster's health, as the node that the gateway asks sees it.
 import { read } from "@/api/client";
 import { useQuery } from "@/api/query";
+import type { Schemas } from "@/api/types";
 import { formatTime, localZone } from "@/lib/dates";
 import { Loaded } from "@/ui/page";
 import { AdminPage } from "./frame";
 import { LiveBookings } from "./live-bookings";
-import { Nodes, sizeText } from "./nodes";
+import { Nodes, sizeText, toneOf } from "./nodes";
 
 const Figure = ({ title, value, bad, detail }: { title: string; value: string; bad: boolean; detail: string }) => (
   <div class="card stack tight">
@@ -15,52 +16,73 @@ const Figure = ({ title, value, bad, detail }: { title: string; value: string; b
   </div>
 );
 
+function ageText(ms: number): string {
+  const minutes = Math.floor(ms / 60_000);
+  if (minutes < 2) return "Just now";
+  if (minutes < 120) return `${minutes} minutes ago`;
+  return minutes < 48 * 60 ? `${Math.floor(minutes / 60)} hours ago` : `${Math.floor(minutes / (24 * 60))} days ago`;
+}
+
+function Worker({ activity, bad }: { activity: Schemas["ActivityReply"]; bad: boolean }) {
+  const { worker_active, worker_machine, worker_absent_ms } = activity;
+  const where = worker_machine ? ` on ${worker_machine}` : "";
+  const inactive = worker_absent_ms === undefined ? "Not in use" : "Not running";
+  return (
+    <Figure
+      title="Worker"
+      value={worker_active ? `Running${where}` : inactive}
+      bad={bad}
+      detail={
+        worker_active
+          ? "It sends mails, webhooks and card payments."
+          : "Mails, webhooks and card payments wait until maitre-worker runs."
+      }
+    />
+  );
+}
+
+function Figures({ cluster }: { cluster: Schemas["StatusReply"] }) {
+  const { healthy, survives, activity, problems = [] } = cluster;
+  const has = (wanted: string) => problems.some(({ kind }) => kind === wanted);
+  const backup = activity?.last_backup;
+  return (
+    <div class="admin-figures">
+      <Figure
+        title="Health"
+        value={healthy ? "Healthy" : "Needs attention"}
+        bad={!healthy}
+        detail={`It survives ${survives}.`}
+      />
+      {activity && <Worker activity={activity} bad={has("worker_down")} />}
+      {activity && (
+        <Figure
+          title="Last backup"
+          value={backup ? formatTime(backup.ended_at, localZone) : "None recorded"}
+          bad={!backup || has("backup_old")}
+          detail={
+            backup
+              ? `${ageText(activity.backup_age_ms ?? 0)}, ${sizeText(backup.bytes)}`
+              : "Save one with “maitre snapshot save”."
+          }
+        />
+      )}
+    </div>
+  );
+}
+
 function Content() {
-  const status = useQuery(() => read("/v1/cluster", {}), [], { refreshMs: 1000 });
-  const activity = useQuery(() => read("/v1/cluster/activity", {}), [], { refreshMs: 5000 });
+  const status = useQuery(() => read("/v1/cluster", { caller_time: new Date().toISOString() }), [], {
+    refreshMs: 1000,
+  });
   return (
     <>
-      <div class="admin-figures">
-        {status.data && (
-          <Figure
-            title="Health"
-            value={status.data.healthy ? "Healthy" : "Needs attention"}
-            bad={!status.data.healthy}
-            detail={`It survives ${status.data.survives}.`}
-          />
-        )}
-        <Loaded query={activity}>
-          {({ worker_active, last_backup }) => (
-            <>
-              <Figure
-                title="Worker"
-                value={worker_active ? "Running" : "Not running"}
-                bad={!worker_active}
-                detail={
-                  worker_active
-                    ? "It sends mails, webhooks and card payments."
-                    : "Mails, webhooks and card payments wait until maitre-worker runs."
-                }
-              />
-              <Figure
-                title="Last backup"
-                value={last_backup ? formatTime(last_backup.ended_at, localZone) : "None recorded"}
-                bad={!last_backup}
-                detail={last_backup ? sizeText(last_backup.bytes) : "Save one with “maitre snapshot save”."}
-              />
-            </>
-          )}
-        </Loaded>
-      </div>
       <Loaded query={status}>
         {cluster => (
           <>
-            {cluster.leaderless > 0 && (
-              <p class="notice danger">{cluster.leaderless} shards have no leader, so their bookings have to wait.</p>
-            )}
-            {cluster.stalled?.map(({ shard, node, check }) => (
-              <p class="notice danger" key={`${shard} ${node}`}>
-                Shard {shard} is stalled on node {node}: {check}
+            <Figures cluster={cluster} />
+            {cluster.problems?.map(problem => (
+              <p class={`notice ${toneOf(problem)}`} key={`${problem.kind} ${problem.node}`}>
+                <strong>{problem.message}</strong> {problem.advice}
               </p>
             ))}
             <Nodes cluster={cluster} />

@@ -8,9 +8,9 @@ import { confirm } from "@/ui/dialog";
 import { Badge, Table, type Tone } from "@/ui/page";
 
 type ClusterNode = Schemas["ClusterNode"];
+type Problem = Schemas["ClusterProblem"];
 
 const OFF_MS = 60_000;
-const CLOCK_TOLERANCE_MS = 1000; // the measurement includes the network's delay
 
 const states: Record<ClusterNode["state"], [string, Tone]> = {
   alive: ["Running", "success"],
@@ -24,18 +24,34 @@ export function sizeText(bytes: number): string {
   return `${(bytes / 1024 ** power).toFixed(power > 0 ? 1 : 0)} ${["B", "KiB", "MiB", "GiB", "TiB"][power]}`;
 }
 
-function Clock({ aheadMs }: { aheadMs?: number }) {
-  if (aheadMs === undefined) return <>Unknown</>;
-  if (Math.abs(aheadMs) < CLOCK_TOLERANCE_MS) return <>In step</>;
-  return (
-    <Badge tone="warning">{`${(Math.abs(aheadMs) / 1000).toFixed(1)} s ${aheadMs > 0 ? "ahead" : "behind"}`}</Badge>
-  );
+export const toneOf = ({ severity }: Problem): Tone => (severity === "error" ? "danger" : "warning");
+
+const diskLabels: Partial<Record<string, string>> = {
+  disk_full: "Full",
+  disk_low: "Nearly full",
+  disk_slow: "Slow",
+  disk_corrupt: "Corrupt data",
+};
+
+function Clock({ node, problems }: { node: ClusterNode; problems: Problem[] }) {
+  const problem = problems.find(({ kind }) => kind === "clock_wrong");
+  if (problem) return <Badge tone={toneOf(problem)}>Wrong</Badge>;
+  return <>{node.clock_ahead_ms === undefined ? "Unknown" : "In step"}</>;
 }
 
-function Disk({ node: { stored_bytes = 0, free_bytes } }: { node: ClusterNode }) {
-  if (free_bytes === undefined) return <>Unknown</>;
-  if (free_bytes === 0) return <Badge tone="danger">Full</Badge>;
-  return <>{`${sizeText(stored_bytes)} used, ${sizeText(free_bytes)} free`}</>;
+function Disk({ node: { stored_bytes = 0, free_bytes }, problems }: { node: ClusterNode; problems: Problem[] }) {
+  return (
+    <>
+      {problems
+        .filter(({ kind }) => kind in diskLabels)
+        .map(problem => (
+          <span key={problem.kind}>
+            <Badge tone={toneOf(problem)}>{diskLabels[problem.kind]}</Badge>{" "}
+          </span>
+        ))}
+      {free_bytes === undefined ? "Unknown" : `${sizeText(stored_bytes)} used, ${sizeText(free_bytes)} free`}
+    </>
+  );
 }
 
 export function Nodes({ cluster }: { cluster: Schemas["StatusReply"] }) {
@@ -53,7 +69,7 @@ export function Nodes({ cluster }: { cluster: Schemas["StatusReply"] }) {
     const left = await write("put", "/v1/cluster/nodes/{node}/down", { node }, { for_ms });
     setOffUntil({ ...offUntil, [node]: left.for_ms > 0 ? Date.now() + left.for_ms : 0 });
   };
-  const help = `Release ${cluster.version}, ${cluster.shard_count} shards and the system shard. Clocks are compared with that of the answering node.`;
+  const help = `Release ${cluster.version}, ${cluster.shard_count} shards and the system shard.`;
   return (
     <Section title="Nodes" help={help}>
       <Table label="List of nodes">
@@ -73,6 +89,7 @@ export function Nodes({ cluster }: { cluster: Schemas["StatusReply"] }) {
             const offSeconds = Math.min(OFF_MS / 1000, Math.ceil(((offUntil[node] ?? 0) - now) / 1000));
             const isOff = offSeconds > 0 && state === "alive";
             const [text, tone] = isOff ? ([`Switched off for ${offSeconds} s`, "warning"] as const) : states[state];
+            const problems = cluster.problems?.filter(problem => problem.node === node) ?? [];
             const verb = isOff ? "Switch on" : "Switch off";
             return (
               <tr key={node}>
@@ -88,10 +105,10 @@ export function Nodes({ cluster }: { cluster: Schemas["StatusReply"] }) {
                   {row.leads} of {row.replicas} shards
                 </td>
                 <td class="nowrap">
-                  <Disk node={row} />
+                  <Disk node={row} problems={problems} />
                 </td>
                 <td class="nowrap">
-                  <Clock aheadMs={row.clock_ahead_ms} />
+                  <Clock node={row} problems={problems} />
                 </td>
                 <td class="owner-actions">
                   {state === "alive" && cluster.nodes.length > 1 && (

@@ -1,0 +1,171 @@
+/* What each problem is called, and what an operator is told to do about it. */
+#include <stdio.h>
+#include <string.h>
+
+#include "node/health/health.h"
+
+#define DURATION_BYTES 32
+#define SUBJECT_BYTES (HEALTH_MACHINE_BYTES + 24)
+
+static const struct {
+    const char *name, *advice;
+} kinds[HEALTH_KINDS] = {
+    [HEALTH_SHARDS_LEADERLESS] = {"shards_leaderless",
+        "Start the nodes that are down. If all are running, see \"Shards have no leader\" in node/trouble.md."},
+    [HEALTH_NODE_DOWN] = {"node_down", ""},
+    [HEALTH_REPLICA_STALLED] = {"replica_stalled",
+        "Restart that node. If the entry fails again, see \"A stalled replica\" in node/failures.md."},
+    [HEALTH_DISK_FULL] = {"disk_full",
+        "Enlarge the disk, or move backups and old log output off it; delete nothing in the data folder. See \"Freeing "
+        "disk space\" in node/trouble.md."},
+    [HEALTH_DISK_LOW] = {"disk_low",
+        "Make room before the node refuses writes. See \"Freeing disk space\" in node/trouble.md."},
+    [HEALTH_DISK_SLOW] = {"disk_slow", "Stop other programs that load that machine or its disk, and look for disk "
+                                       "errors with dmesg. If it stays slow, "
+                                       "move the node to a faster disk."},
+    [HEALTH_DISK_CORRUPT] = {"disk_corrupt", "Replace that disk soon. See node/corruption.md."},
+    [HEALTH_MEMORY_FULL] = {"memory_full", "If this lasts, reduce the load or raise limits/memory_mib on that node."},
+    [HEALTH_REPLICAS_RECOVERING] = {"replicas_recovering",
+        "Keep all other nodes running until this ends. If it lasts, see node/corruption.md."},
+    [HEALTH_REPLICAS_BEHIND] = {"replicas_behind",
+        "Keep all other nodes running until this ends. If it lasts, check that node's network and load."},
+    [HEALTH_CLOCK_WRONG] = {"clock_wrong",
+        "Check the time on that machine with timedatectl, and turn on NTP. If its time is right, correct the clocks of "
+        "the other nodes."},
+    [HEALTH_LOG_TIME_WRONG] = {"log_time_wrong",
+        "First make sure that every node's clock is right. Log time then follows by 6 seconds a minute. If it is "
+        "behind, stopping all nodes and starting them again corrects it at once."},
+    [HEALTH_CALLER_CLOCK_WRONG] = {"caller_clock_wrong",
+        "Check the time here with timedatectl. If it is right, correct the clocks of the nodes."},
+    [HEALTH_WORKER_DOWN] = {"worker_down",
+        "Start it with \"systemctl start maitre-worker\", and read \"journalctl -u maitre-worker\". If you no longer "
+        "want a worker, run \"maitre work retire\"."},
+    [HEALTH_BACKUP_OLD] = {"backup_old",
+        "Take a backup with \"maitre snapshot save\", and find out why the scheduled one did not run."},
+};
+
+const char *health_kind_name (enum health_kind kind)
+{
+    return kinds[kind].name;
+}
+
+static void write_duration (uint64_t ms, char text[DURATION_BYTES])
+{
+    static const struct {
+        uint64_t ms;
+        const char *name;
+    } units[] = {{86400000, "days"}, {3600000, "h"}, {60000, "min"}, {1000, "s"}, {1, "ms"}};
+    size_t unit = 0;
+    while (units[unit].ms > 1 && ms < 2 * units[unit].ms)
+        unit++;
+    uint64_t rounded = ms / units[unit].ms + (2 * (ms % units[unit].ms) >= units[unit].ms);
+    snprintf (text, DURATION_BYTES, "%llu %s", (unsigned long long) rounded, units[unit].name);
+}
+
+/* A worker names its own machine, so the name is reduced to what is safe in a message and in a metric's label. */
+static void write_machine (struct bytes name, char text[HEALTH_MACHINE_BYTES])
+{
+    size_t len = name.len < HEALTH_MACHINE_BYTES ? name.len : HEALTH_MACHINE_BYTES - 1;
+    for (size_t i = 0; i < len; i++) {
+        uint8_t byte = name.data[i];
+        text[i] = (char) (byte > ' ' && byte <= '~' && byte != '"' && byte != '\\' ? byte : '?');
+    }
+    text[len] = '\0';
+}
+
+static void describe_node_down (const struct health_node *node, const char *subject, struct health_text *text)
+{
+    const char *state = node->presence == HEALTH_STOPPED ? "was shut down" : "does not answer";
+    if (node->presence == HEALTH_FORBIDDEN) {
+        state = "is forbidden";
+        snprintf (text->advice, sizeof text->advice, "Add a node in its place, and run \"maitre node remove %u\".",
+            node->node);
+    } else if (node->presence == HEALTH_WRONG_FOLDER) {
+        state = "runs with another data folder than before";
+        snprintf (text->advice, sizeof text->advice,
+            "Put the right folder back. If it is lost, run \"maitre node replace %u\".", node->node);
+    } else {
+        snprintf (text->advice, sizeof text->advice,
+            "Run \"systemctl start maitred@%u\" on that machine. If the node is running, check the network. If the "
+            "machine is gone, see \"One node is down\" in node/trouble.md.",
+            node->node);
+    }
+    snprintf (text->message, sizeof text->message, "Node %s %s.", subject, state);
+}
+
+static void describe_of_node (const struct health_problem *problem, const char *duration, struct health_text *text)
+{
+    char subject[SUBJECT_BYTES], *message = text->message;
+    const size_t size = sizeof text->message;
+    write_machine (bytes_text (problem->node->machine), text->machine);
+    snprintf (subject, sizeof subject, "%u (%s)", problem->node->node, text->machine);
+    switch (problem->kind) {
+    case HEALTH_NODE_DOWN:
+        describe_node_down (problem->node, subject, text);
+        break;
+    case HEALTH_REPLICA_STALLED:
+        snprintf (message, size, "Node %s has a replica that cannot apply a log entry.", subject);
+        break;
+    case HEALTH_DISK_FULL:
+        snprintf (message, size, "The disk of node %s is full, so the node stores no writes.", subject);
+        break;
+    case HEALTH_DISK_LOW:
+        snprintf (message, size, "The disk of node %s is running out of space.", subject);
+        break;
+    case HEALTH_DISK_SLOW:
+        snprintf (message, size, "The disk of node %s is slow: a synced write takes %s.", subject, duration);
+        break;
+    case HEALTH_DISK_CORRUPT:
+        snprintf (message, size, "Node %s has read corrupt data from its disk since it started.", subject);
+        break;
+    case HEALTH_MEMORY_FULL:
+        snprintf (message, size, "The memory of node %s is full, so writes wait for a flush.", subject);
+        break;
+    case HEALTH_REPLICAS_RECOVERING:
+        snprintf (message, size, "Node %s has replicas that may not vote until they are resynchronised.", subject);
+        break;
+    case HEALTH_REPLICAS_BEHIND:
+        snprintf (message, size, "Node %s has replicas that are far behind their leader, or cut off from it.", subject);
+        break;
+    default:
+        snprintf (message, size, "The clock of node %s is %s %s the cluster's time.", subject, duration,
+            problem->behind ? "behind" : "ahead of");
+    }
+}
+
+static void describe_worker (const struct activity_reply *activity, const char *duration, struct health_text *text)
+{
+    if (activity->has_worker_machine)
+        write_machine (activity->worker_machine, text->machine);
+    snprintf (text->message, sizeof text->message,
+        "The worker%s%s %s %s ago. Mail, webhooks, card payments and calendars are waiting.",
+        text->machine[0] != '\0' ? " on " : "", text->machine,
+        activity->has_worker_stopped && activity->worker_stopped ? "was shut down" : "stopped responding", duration);
+}
+
+void health_describe (const struct health_facts *facts, const struct health_problem *problem, struct health_text *text)
+{
+    char duration[DURATION_BYTES], *message = text->message;
+    const size_t size = sizeof text->message;
+    const char *direction = problem->behind ? "behind" : "ahead of";
+    write_duration (problem->amount, duration);
+    text->machine[0] = '\0';
+    snprintf (text->advice, sizeof text->advice, "%s", kinds[problem->kind].advice);
+    if (problem->node != NULL)
+        describe_of_node (problem, duration, text);
+    else if (problem->kind == HEALTH_WORKER_DOWN)
+        describe_worker (&facts->activity, duration, text);
+    else if (problem->kind == HEALTH_SHARDS_LEADERLESS)
+        snprintf (message, size, "%u %s no leader, so requests to %s fail.", (unsigned) problem->amount,
+            problem->amount == 1 ? "shard has" : "shards have", problem->amount == 1 ? "it" : "them");
+    else if (problem->kind == HEALTH_LOG_TIME_WRONG)
+        snprintf (message, size,
+            "Log time is %s %s the nodes' clocks. Logins and requests may be refused, and holds expire at the wrong "
+            "time.",
+            duration, direction);
+    else if (problem->kind == HEALTH_CALLER_CLOCK_WRONG)
+        snprintf (message, size, "The clock of the machine that you are using is %s %s the cluster's time.", duration,
+            direction);
+    else
+        snprintf (message, size, "The last backup is %s old.", duration);
+}

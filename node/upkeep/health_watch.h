@@ -1,0 +1,46 @@
+/* Collects the facts for the diagnosis (node/health), spreads this node's own condition by gossip, and logs problems when
+ * they begin and end.
+ *
+ * Module: node/upkeep, not pure. Thread safety: the reactor's thread alone. All zeros is the initial state.
+ */
+#ifndef MAITRED_NODE_UPKEEP_HEALTH_WATCH_H
+#define MAITRED_NODE_UPKEEP_HEALTH_WATCH_H
+
+#include "node/health/health.h"
+
+#define HEALTH_WATCH_LAG_ENTRIES 256 /* more than what is under way to a follower that keeps up */
+
+struct upkeep;
+
+/* A problem of one kind and node, as the log has seen it. */
+struct health_episode {
+    uint8_t checks;   /* consecutive ones that disagree with `severity` */
+    uint8_t severity; /* that was logged last; 0: none */
+};
+
+struct health_watch {
+    /* As of the last check, for the metrics. */
+    uint64_t checked_ms;
+    struct health_facts facts;
+    struct health_report report;
+    int spare_nodes;
+
+    uint64_t lagging_from_ms[HEALTH_NODES_MAX + 1]; /* by node: when its lag counts; 0: it keeps up */
+    struct health_episode episodes[HEALTH_KINDS][HEALTH_NODES_MAX + 1]; /* by node; 0: the whole cluster */
+
+    /* The system shard's last answer to cluster.Activity. `activity` points into `activity_body`. */
+    struct activity_reply activity;
+    uint8_t activity_body[ACTIVITY_REPLY_ENCODED_MAX];
+    uint64_t activity_asked_ms, activity_ms;
+    bool activity_asking;
+    uint64_t worker_missed_since_ms; /* 0: the last answer showed no absent worker */
+};
+
+void health_watch_tick (struct upkeep *upkeep); /* about ten times a second */
+
+/* Diagnoses the cluster now, and sets healthy, survives, problems and activity, in the core's arena. Only operators learn
+ * the worker's machine and anything about backups. */
+void health_watch_fill_status (
+    struct upkeep *upkeep, const struct status_request *request, bool for_operator, struct status_reply *reply);
+
+#endif
