@@ -77,6 +77,22 @@ packages_need() {
   rm -f "$log"
 }
 
+# promtool_path BUILD: prints the path of Prometheus' promtool. Debian 12 has it only in the package prometheus, which starts
+# a server when it is installed. So the package is not installed: promtool alone is unpacked into BUILD/promtool.
+promtool_path() (
+  command -v promtool && exit 0
+  local folder=$1/promtool package=prometheus
+  if [ ! -x "$folder/usr/bin/promtool" ]; then
+    has_apt || die "this system has no apt; install promtool, which comes with Prometheus"
+    if apt-cache show promtool 2>/dev/null | grep -q '^Package:'; then package=promtool; fi
+    mkdir -p "$folder" && cd "$folder" || exit 1
+    apt-get download -q "$package" >log 2>&1 || { tail -n 5 log >&2; die "apt could not download $package; run apt-get update"; }
+    dpkg-deb --fsys-tarfile ./*.deb | tar -x ./usr/bin/promtool || die "the package $package has no promtool"
+    rm ./*.deb
+  fi
+  printf '%s\n' "$folder/usr/bin/promtool"
+)
+
 # npm_install SOURCE FOLDER: installs the packages of SOURCE/package-lock.json in FOLDER, unless they are there already.
 npm_install() (
   local wanted=("$1/package.json" "$1/package-lock.json")
