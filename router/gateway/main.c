@@ -16,6 +16,7 @@
 #include "router/gateway/server/tls.h"
 #include "router/program/program.h"
 #include "router/program/program_log.h"
+#include "router/program/program_notify.h"
 #include "schemas/generated/methods.h"
 
 #define SWEEP_MS 1000
@@ -51,6 +52,9 @@ static const char usage[] = "usage: maitre-gateway [--listen 127.0.0.1:8080] [--
                             "                         failed logins are counted per visitor, not per gateway\n"
                             "  --cards                offer card payments on the web site; maitre-worker must\n"
                             "                         have a card processor\n"
+                            "  --metrics ADDRESS:PORT serve /metrics, /livez and /readyz there, without a\n"
+                            "                         password, such as 127.0.0.1:8081 (default: /metrics is\n"
+                            "                         served at --listen, to this machine only)\n"
                             "  --log-format FORMAT    json, text, or auto (default): text on a terminal,\n"
                             "                         otherwise one JSON object per line\n"
                             "  --pid-file FILE        write the process id to FILE once it is listening\n"
@@ -99,6 +103,7 @@ static void take_options (struct gateway_options *options, int argc, char **argv
         PID,
         KEY_FILE,
         CARDS,
+        METRICS,
         LOG_FORMAT,
         OPENAPI,
         HELP
@@ -109,8 +114,8 @@ static void take_options (struct gateway_options *options, int argc, char **argv
         {"timeout", 1, NULL, TIMEOUT}, {"body-max", 1, NULL, BODY}, {"connections", 1, NULL, CONNECTIONS},
         {"address-rate", 1, NULL, ADDRESS_RATE}, {"token-rate", 1, NULL, TOKEN_RATE},
         {"trust-proxy", 0, NULL, TRUST_PROXY}, {"pid-file", 1, NULL, PID}, {"key-file", 1, NULL, KEY_FILE},
-        {"cards", 0, NULL, CARDS}, {"log-format", 1, NULL, LOG_FORMAT}, {"openapi", 0, NULL, OPENAPI},
-        {"version", 0, NULL, 'V'}, {"help", 0, NULL, HELP}, {0}};
+        {"cards", 0, NULL, CARDS}, {"metrics", 1, NULL, METRICS}, {"log-format", 1, NULL, LOG_FORMAT},
+        {"openapi", 0, NULL, OPENAPI}, {"version", 0, NULL, 'V'}, {"help", 0, NULL, HELP}, {0}};
     *options = (struct gateway_options){
         .host = "127.0.0.1", .port = 8080, .deadline_ms = 5000, .body_max = 262144, .connections_max = 4000};
     for (int option; (option = getopt_long (argc, argv, "h", names, NULL)) != -1;) {
@@ -172,6 +177,9 @@ static void take_options (struct gateway_options *options, int argc, char **argv
             break;
         case CARDS:
             options->cards = true;
+            break;
+        case METRICS:
+            options->metrics = optarg;
             break;
         case LOG_FORMAT:
             program_log_set_format (optarg);
@@ -295,6 +303,7 @@ static void run (struct gateway *gateway, int signals)
         maitre_process (gateway->client, 0);
         wake_us = watch_tick (gateway, gateway_now_us ());
         MHD_run (gateway->daemon);
+        metrics_publish (gateway, gateway_now_us ());
         if (gateway_now_us () - swept_us > SWEEP_MS * UINT64_C (1000)) {
             swept_us = gateway_now_us ();
             http_sweep (gateway, swept_us);
@@ -331,13 +340,18 @@ int main (int argc, char **argv)
         program_fail ("TLS:", why);
     if (http_open (&gateway, &why) != STATUS_OK)
         program_fail (options->host, why);
+    why = metrics_open (&gateway);
+    if (why != NULL)
+        program_fail ("--metrics", why);
     write_pid (options->pid_file);
+    program_notify_ready ();
     program_log (PROGRAM_LOG_INFO, "listens on %s port %u", options->host, options->port);
     run (&gateway, signals);
     imports_close (&gateway);
     maitre_destroy (&gateway.client); /* answers what is still under way */
     MHD_run (gateway.daemon);
     http_close (&gateway);
+    metrics_close (&gateway);
     tls_unload ();
     limits_close (&gateway);
     kinds_destroy (&gateway.kinds);

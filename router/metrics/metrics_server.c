@@ -1,5 +1,6 @@
 #include "router/metrics/metrics_server.h"
 
+#include <arpa/inet.h>
 #include <errno.h>
 #include <pthread.h>
 #include <stdio.h>
@@ -141,6 +142,18 @@ void metrics_server_destroy (struct metrics_server **server)
     pthread_mutex_destroy (&(*server)->lock);
     free (*server);
     *server = NULL;
+}
+
+bool metrics_server_parse_address (const char *text, struct sockaddr_in *address)
+{
+    char host[INET_ADDRSTRLEN], *end = NULL;
+    size_t len = strcspn (text, ":");
+    if (text[len] != ':' || len >= sizeof host || text[len + 1] < '0' || text[len + 1] > '9')
+        return false;
+    snprintf (host, sizeof host, "%.*s", (int) len, text);
+    unsigned long port = strtoul (text + len + 1, &end, 10);
+    *address = (struct sockaddr_in){.sin_family = AF_INET, .sin_port = htons ((uint16_t) port)};
+    return *end == '\0' && port >= 1 && port <= UINT16_MAX && inet_pton (AF_INET, host, &address->sin_addr) == 1;
 }
 
 bool metrics_server_listen (struct metrics_server *server, const struct sockaddr_in *address)

@@ -24,6 +24,9 @@ struct metrics_server_config {
 struct metrics_server *metrics_server_new (const struct metrics_server_config *config);
 void metrics_server_destroy (struct metrics_server **server);
 
+/* Reads an IPv4 address and a port, such as 127.0.0.1:8082. */
+bool metrics_server_parse_address (const char *text, struct sockaddr_in *address);
+
 /* Starts the thread. False: errno says why, and may be 0. */
 bool metrics_server_listen (struct metrics_server *server, const struct sockaddr_in *address);
 

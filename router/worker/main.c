@@ -13,6 +13,7 @@
 
 #include "router/program/program.h"
 #include "router/program/program_log.h"
+#include "router/program/program_notify.h"
 #include "router/worker/calendars.h"
 #include "router/worker/mail/mail.h"
 #include "router/worker/mail/mail_limit.h"
@@ -453,6 +454,7 @@ int main (int argc, char **argv)
     if (why != NULL)
         program_fail ("--metrics", why);
     write_pid (worker.options.pid_file);
+    program_notify_ready ();
     run (&worker, signals);
     finish (&worker);
     monitor_close (&worker);

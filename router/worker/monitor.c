@@ -1,6 +1,5 @@
 #include "router/worker/monitor.h"
 
-#include <arpa/inet.h>
 #include <errno.h>
 #include <stdlib.h>
 #include <string.h>
@@ -114,24 +113,12 @@ void monitor_tick (struct worker *worker, uint64_t now)
     metrics_server_publish (monitor->server, &page, ready);
 }
 
-static bool parse_address (const char *text, struct sockaddr_in *address)
-{
-    char host[INET_ADDRSTRLEN], *end = NULL;
-    size_t len = strcspn (text, ":");
-    if (text[len] != ':' || len >= sizeof host || text[len + 1] < '0' || text[len + 1] > '9')
-        return false;
-    snprintf (host, sizeof host, "%.*s", (int) len, text);
-    unsigned long port = strtoul (text + len + 1, &end, 10);
-    *address = (struct sockaddr_in){.sin_family = AF_INET, .sin_port = htons ((uint16_t) port)};
-    return *end == '\0' && port >= 1 && port <= UINT16_MAX && inet_pton (AF_INET, host, &address->sin_addr) == 1;
-}
-
 const char *monitor_init (struct worker *worker)
 {
     struct sockaddr_in address;
     if (worker->options.metrics == NULL)
         return NULL;
-    if (!parse_address (worker->options.metrics, &address))
+    if (!metrics_server_parse_address (worker->options.metrics, &address))
         return "must be an IPv4 address and a port, for example 127.0.0.1:8082";
     struct monitor *monitor = worker->monitor = calloc (1, sizeof *monitor);
     if (monitor != NULL)

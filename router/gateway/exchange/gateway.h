@@ -50,6 +50,7 @@ struct gateway_options {
     uint32_t address_rate, token_rate; /* requests a second; 0: no limit */
     bool trust_proxy;                  /* X-Forwarded-For says whose request it is */
     bool cards;                        /* the site offers to pay by card */
+    const char *metrics;               /* the address of the private listener; NULL: none */
     const char *pid_file, *key_file;
 };
 
@@ -78,6 +79,8 @@ struct gateway {
     uint8_t *room;                                 /* for one request or reply at a time: structs and arrays */
     size_t room_size;
     struct gateway_counters counters;
+    struct metrics_server *metrics_server; /* of --metrics; NULL: none */
+    uint64_t metrics_due_us;
     uint32_t exchanges; /* under way */
     bool draining;
     uint64_t logged_us;  /* a complaint of libmicrohttpd */
@@ -234,6 +237,8 @@ bool problem_from (struct exchange *exchange, const struct maitre_reply *reply);
 
 /* The address that a request comes from; of IPv6 its network. */
 struct id visitor_address (const struct exchange *exchange);
+/* Whether a program on this machine made the request for itself, as far as a proxy can be recognised. */
+bool visitor_is_local (const struct exchange *exchange);
 /* Whether the visitor reaches the gateway, or the proxy in front of it, over TLS. */
 bool visitor_uses_tls (const struct exchange *exchange);
 #define VISITOR_TEXT_SIZE 46

@@ -66,6 +66,30 @@ struct id visitor_address (const struct exchange *exchange)
     return who;
 }
 
+static bool names_loopback (const char *host)
+{
+    size_t len = host[0] == '[' ? strcspn (host, "]") : strcspn (host, ":");
+    return (len == strlen ("localhost") && strncasecmp (host, "localhost", len) == 0) ||
+           (len == strlen ("[::1") && strncmp (host, "[::1", len) == 0) ||
+           (strncmp (host, "127.", 4) == 0 && strspn (host, "0123456789.") == len);
+}
+
+bool visitor_is_local (const struct exchange *exchange)
+{
+    static const char *const of_proxies[] = {
+        "Forwarded", "Via", "X-Forwarded-For", "X-Forwarded-Host", "X-Forwarded-Proto", "X-Real-IP"};
+    static const struct id ipv6_loopback = {.b = {[15] = 1}};
+    const char *host = exchange_header (exchange, MHD_HTTP_HEADER_HOST);
+    struct id who = {0};
+    for (size_t i = 0; i < sizeof of_proxies / sizeof *of_proxies; i++) {
+        if (exchange_header (exchange, of_proxies[i]) != NULL)
+            return false;
+    }
+    read_peer (exchange, &who);
+    bool loopback = id_equal (&who, &ipv6_loopback) || (memcmp (who.b, ipv4, sizeof ipv4) == 0 && who.b[12] == 127);
+    return loopback && (host == NULL || names_loopback (host));
+}
+
 void visitor_text (const struct exchange *exchange, char out[VISITOR_TEXT_SIZE])
 {
     struct id who = visitor_address (exchange);

@@ -1,10 +1,15 @@
-/* /livez, /readyz, /metrics: as the nodes have them. */
+/* /livez and /readyz, which anybody may ask, and /metrics, which shows how busy the businesses are and is private. */
+#include <errno.h>
 #include <inttypes.h>
 #include <string.h>
 
 #include "router/gateway/server/server.h"
-#include "router/metrics/metrics_page.h"
+#include "router/metrics/metrics_server.h"
 #include "schemas/generated/methods.h"
+
+#define PAGE_BYTES 8192
+#define PUBLISH_US 250000
+#define STUCK_MS 30000
 
 void metrics_count_duration (const struct exchange *exchange)
 {
@@ -30,18 +35,16 @@ static void add_durations (const struct gateway *gateway, char *text, size_t siz
     metrics_page_time (&page, gateway_now_ms ());
 }
 
-static void show_metrics (struct exchange *exchange)
+static void write_page (const struct gateway *gateway, char page[PAGE_BYTES])
 {
-    const struct gateway *gateway = exchange->gateway;
     const struct gateway_counters *counters = &gateway->counters;
-    char page[8192];
     uint32_t connected, nodes = maitre_nodes (gateway->client, &connected);
     const union MHD_DaemonInfo *info = MHD_get_daemon_info (gateway->daemon, MHD_DAEMON_INFO_CURRENT_CONNECTIONS);
-    size_t used = (size_t) snprintf (page, sizeof page, "# TYPE maitre_gateway_requests_total counter\n");
+    size_t used = (size_t) snprintf (page, PAGE_BYTES, "# TYPE maitre_gateway_requests_total counter\n");
     for (int i = 1; i < 6; i++)
-        used += (size_t) snprintf (page + used, sizeof page - used,
+        used += (size_t) snprintf (page + used, PAGE_BYTES - used,
             "maitre_gateway_requests_total{code=\"%dxx\"} %" PRIu64 "\n", i, counters->by_class[i]);
-    snprintf (page + used, sizeof page - used,
+    snprintf (page + used, PAGE_BYTES - used,
         "# TYPE maitre_gateway_request_seconds_total counter\nmaitre_gateway_request_seconds_total %.6f\n"
         "# TYPE maitre_gateway_calls_total counter\nmaitre_gateway_calls_total %" PRIu64 "\n"
         "# TYPE maitre_gateway_refused_total counter\n"
@@ -57,21 +60,71 @@ static void show_metrics (struct exchange *exchange)
         (double) counters->latency_us / 1e6, counters->calls, counters->refused_hosts, counters->refused_sites,
         counters->too_large, counters->slow, counters->refused_rate, info != NULL ? info->num_connections : 0,
         gateway->exchanges, nodes, connected);
-    add_durations (gateway, page, sizeof page);
+    add_durations (gateway, page, PAGE_BYTES);
+}
+
+static bool is_ready (const struct gateway *gateway)
+{
+    uint32_t connected;
+    maitre_nodes (gateway->client, &connected);
+    return connected > 0 && !gateway->draining;
+}
+
+static void show_metrics (struct exchange *exchange)
+{
+    static const char refusal[] = "The metrics are private: see --metrics in maitre-gateway --help.\n";
+    char page[PAGE_BYTES];
+    if (exchange->gateway->options.metrics != NULL || !visitor_is_local (exchange)) {
+        answer_bytes (exchange, MHD_HTTP_NOT_FOUND, "text/plain", refusal, sizeof refusal - 1);
+        return;
+    }
+    write_page (exchange->gateway, page);
     answer_bytes (exchange, MHD_HTTP_OK, "text/plain; version=0.0.4", page, strlen (page));
+}
+
+void metrics_publish (struct gateway *gateway, uint64_t now_us)
+{
+    char text[PAGE_BYTES];
+    if (gateway->metrics_server == NULL || now_us < gateway->metrics_due_us)
+        return;
+    gateway->metrics_due_us = now_us + PUBLISH_US;
+    write_page (gateway, text);
+    struct metrics_page page = {.text = text, .size = sizeof text, .len = strlen (text)};
+    metrics_server_publish (gateway->metrics_server, &page, is_ready (gateway));
+}
+
+const char *metrics_open (struct gateway *gateway)
+{
+    struct sockaddr_in address;
+    if (gateway->options.metrics == NULL)
+        return NULL;
+    if (!metrics_server_parse_address (gateway->options.metrics, &address))
+        return "must be an IPv4 address and a port, for example 127.0.0.1:8081";
+    gateway->metrics_server =
+        metrics_server_new (&(struct metrics_server_config){.page_bytes_max = PAGE_BYTES, .stuck_ms = STUCK_MS});
+    if (gateway->metrics_server == NULL)
+        return "needs more memory than there is";
+    metrics_publish (gateway, gateway_now_us ());
+    if (metrics_server_listen (gateway->metrics_server, &address))
+        return NULL;
+    return errno == EADDRINUSE ? "names a port that is in use; give each gateway its own"
+                               : "names an address that this machine cannot listen on";
+}
+
+void metrics_close (struct gateway *gateway)
+{
+    if (gateway->metrics_server != NULL)
+        metrics_server_destroy (&gateway->metrics_server);
 }
 
 bool metrics_answer (struct exchange *exchange)
 {
-    const struct gateway *gateway = exchange->gateway;
-    uint32_t connected;
     if (strcmp (exchange->path, "/metrics") == 0) {
         show_metrics (exchange);
     } else if (strcmp (exchange->path, "/livez") == 0) {
         answer_bytes (exchange, MHD_HTTP_OK, "text/plain", "live\n", 5);
     } else if (strcmp (exchange->path, "/readyz") == 0) {
-        maitre_nodes (gateway->client, &connected);
-        if (connected > 0 && !gateway->draining)
+        if (is_ready (exchange->gateway))
             answer_bytes (exchange, MHD_HTTP_OK, "text/plain", "ready\n", 6);
         else
             answer_bytes (exchange, MHD_HTTP_SERVICE_UNAVAILABLE, "text/plain", "not ready\n", 10);

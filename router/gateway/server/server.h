@@ -31,6 +31,11 @@ bool site_page_answer (struct exchange *exchange, const char *index);
 /* ---- metrics.c: /livez, /readyz, /metrics. False: none of them. */
 
 bool metrics_answer (struct exchange *exchange);
+/* Starts the listener of --metrics, if there is one. Returns NULL, or the reason why not in words that follow the option. */
+const char *metrics_open (struct gateway *gateway);
+void metrics_close (struct gateway *gateway);
+/* Gives that listener a fresh page, a few times a second. */
+void metrics_publish (struct gateway *gateway, uint64_t now_us);
 /* Adds an answered API request to the latency histograms. */
 void metrics_count_duration (const struct exchange *exchange);
 

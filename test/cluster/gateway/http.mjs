@@ -263,6 +263,24 @@ test ("a client that takes for ever is cut off, while others are served", async 
   assert.match (metrics, /maitre_gateway_refused_total\{why="slow"\} 1\n/);
 });
 
+test ("metrics are for this machine alone, or for a listener of their own", async () => {
+  const get = (/** @type {string} */ headers, to = port) => raw (to, [`GET /metrics HTTP/1.1\r\n${headers}Connection: close\r\n\r\n`]);
+  assert.match (await get ("Host: localhost\r\n"), /^HTTP\/1.1 200 [^]*maitre_gateway_requests_total/);
+  for (const header of ["X-Forwarded-For: 127.0.0.1", "Forwarded: for=192.0.2.7", "X-Real-IP: 192.0.2.7", "Via: 1.1 proxy"])
+    assert.match (await get (`Host: localhost\r\n${header}\r\n`), /^HTTP\/1.1 404 [^]*--metrics/, header);
+  const named = await gateway (port - 3, "--host", "book.example");
+  const apart = await gateway (port - 4, "--metrics", `127.0.0.1:${port - 5}`);
+  try {
+    assert.match (await get ("Host: book.example\r\n", port - 3), /^HTTP\/1.1 404 /);
+    assert.match (await get ("Host: localhost\r\n", port - 4), /^HTTP\/1.1 404 /);
+    assert.match (await get ("Host: localhost\r\n", port - 5), /^HTTP\/1.1 200 [^]*maitre_gateway_requests_total/);
+    assert.match (await raw (port - 5, ["GET /v1/offers HTTP/1.0\r\n\r\n"]), /^HTTP\/1.[01] 404 /);
+  } finally {
+    named.kill ();
+    apart.kill ();
+  }
+});
+
 test ("who guesses passwords waits alone, where the gateway may say whom it calls for", async () => {
   const ordinary = `${folder}.key`, forged = `${folder}.forged`, own = `${process.env.CLUSTER}/gateway.token`;
   writeFileSync (ordinary, admin);
