@@ -8,6 +8,7 @@
 #include <unistd.h>
 
 #include "node/daemon/allow_faults.h"
+#include "node/daemon/package.h"
 #include "node/engine/engine.h"
 #include "node/identity/cluster_files.h"
 #include "node/daemon/text_out.h"
@@ -204,7 +205,7 @@ int create_cluster (int argc, char **argv)
         return code;
     if (!place_nodes (&plan, &nodes))
         return NODE_EXIT_CONFIG;
-    if (!allow_faults (plan.faults))
+    if (!allow_faults (plan.faults) || !package_become_service_user (plan.dir, NULL))
         return NODE_EXIT_CONFIG;
     enum status status = cluster_files_create (plan.dir, &nodes, plan.curve, (uint64_t) time (NULL) * 1000, &error);
     bool fine = status == STATUS_OK;

@@ -33,7 +33,7 @@ static int usage (FILE *out, int code)
                   "Adds this machine to a running cluster as a new node, and runs it. To get an\n"
                   "invitation, run maitre node invite on one of the cluster's machines. The other\n"
                   "nodes copy data to the new one while they keep serving; maitre node list shows\n"
-                  "the progress.\n\n"
+                  "the progress. If this command is interrupted, run it again.\n\n"
                   "  --data DIR    the data folder, which must be empty or not exist (default:\n"
                   "                /var/lib/maitred if it is writable, otherwise a folder in the\n"
                   "                user's home directory)\n"
@@ -169,13 +169,14 @@ static bool join_in (struct plan *plan, char path[PATH_MAX])
     struct cluster_member self;
     char at[ENDPOINT_TEXT_BYTES_MAX + 1];
     uint8_t public_key[CURVE_KEY_BYTES];
-    struct curve_keys keys;
+    struct join_journal journal;
     struct join_reply reply;
     struct arena arena;
     place_describe (&plan->place, &self);
+    if (!join_journal_init (&journal, plan->place.config, &plan->invitation.secret))
+        return false;
     void *memory = malloc (REPLY_BYTES);
-    if (memory == NULL || curve_keys_make (&keys) != STATUS_OK ||
-        curve_key_decode (bytes_text (keys.public_text), public_key) != STATUS_OK) {
+    if (memory == NULL || curve_key_decode (bytes_text (journal.keys.public_text), public_key) != STATUS_OK) {
         free (memory);
         return place_fail ("there is no memory, or no random number");
     }
@@ -188,9 +189,12 @@ static bool join_in (struct plan *plan, char path[PATH_MAX])
         .has_zone = plan->place.zone != NULL,
         .zone = bytes_text (self.zone),
         .public_key = bytes_of (public_key, sizeof public_key)};
-    bool fine = join_call (&plan->invitation, &request, &arena, &reply) && write_files (plan, &reply, &keys) &&
+    bool fine = join_call (&plan->invitation, &request, &journal, plan->place.config, &arena, &reply) &&
+                write_files (plan, &reply, &journal.keys) &&
                 place_write_config (&plan->place, PLACE_JOINED, (unsigned) reply.node, (unsigned) reply.shards,
                     (unsigned) reply.replication, path);
+    if (fine)
+        join_journal_remove (plan->place.config);
     if (fine)
         printf ("node %u joined as %s; it gets replicas of %u of %u shards, about %.1f MiB\n"
                 "start it again with:  maitred --config %s\n"
@@ -198,7 +202,7 @@ static bool join_in (struct plan *plan, char path[PATH_MAX])
             (unsigned) reply.node, place_text (&plan->place, at), (unsigned) reply.moves, (unsigned) reply.shards + 1,
             (double) reply.bytes / (1024 * 1024), path, plan->place.config);
     fflush (stdout);
-    curve_keys_close (&keys);
+    curve_keys_close (&journal.keys);
     free (memory);
     return fine;
 }
@@ -213,7 +217,7 @@ int join_cluster (int argc, char **argv, char config[PATH_MAX])
     if (sodium_init () < 0 || !read_invitation (&plan) || !find_address (&plan))
         return NODE_EXIT_CONFIG;
     const struct place *place = &plan.place;
-    if (!place_is_empty (place->data) || !place_is_empty (place->config)) {
+    if (!place_is_empty (place->data) || !join_journal_clean (place->config)) {
         place_fail (
             "%s is not empty: a node that joins brings nothing along; name another folder, or move that one away",
             place_is_empty (place->data) ? place->config : place->data);

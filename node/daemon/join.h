@@ -7,15 +7,15 @@
 
 #include <limits.h>
 
-#include "node/identity/curve_keys.h"
+#include "node/daemon/join_journal.h"
 #include "schemas/generated/placement.h"
 
 /* Returns an exit code; 0: *config is the path of the configuration to run with, or "" when it is only to be made. */
 int join_cluster (int argc, char **argv, char config[PATH_MAX]);
 
 /* join_call.c: asks the nodes of the invitation, one after the other, until one has answered. The reply lies in the arena. False after
- * saying why not. */
-bool join_call (const struct invitation_text *invitation, const struct join_request *request, struct arena *arena,
-    struct join_reply *reply);
+ * saying why not. It keeps the request id in the journal of `folder`, and removes the journal after a refusal. */
+bool join_call (const struct invitation_text *invitation, const struct join_request *request,
+    struct join_journal *journal, const char *folder, struct arena *arena, struct join_reply *reply);
 
 #endif

@@ -113,6 +113,12 @@ static struct id make_request_id (void)
     return id_make ((uint64_t) now.tv_sec * 1000 + (uint64_t) now.tv_nsec / 1000000, 0, random);
 }
 
+static bool renew_request (struct join_journal *journal, const char *folder)
+{
+    journal->request = make_request_id ();
+    return join_journal_save (journal, folder);
+}
+
 static void say_unreachable (const struct invitation_text *invitation)
 {
     fputs ("maitred: no node of the cluster answered:", stderr);
@@ -123,16 +129,18 @@ static void say_unreachable (const struct invitation_text *invitation)
         "\nCheck that this machine reaches these ports; the invitation can be used again until it expires\n", stderr);
 }
 
-bool join_call (const struct invitation_text *invitation, const struct join_request *request, struct arena *arena,
-    struct join_reply *reply)
+bool join_call (const struct invitation_text *invitation, const struct join_request *request,
+    struct join_journal *journal, const char *folder, struct arena *arena, struct join_reply *reply)
 {
+    if (id_is_zero (&journal->request) && !renew_request (journal, folder))
+        return false;
     uint8_t head[512], body[JOIN_REQUEST_ENCODED_MAX > 4096 ? 4096 : JOIN_REQUEST_ENCODED_MAX];
     size_t head_len, body_len;
     struct request_header header = {.protocol = 1,
         .call = 1,
         .method = BYTES_LITERAL ("cluster.Join"),
         .has_request_id = true,
-        .request_id = make_request_id (),
+        .request_id = journal->request,
         .has_remaining_ms = true,
         .remaining_ms = TRY_MS};
     if (codec_encode (&request_header_type, &header, head, sizeof head, &head_len) != STATUS_OK ||
@@ -147,6 +155,8 @@ bool join_call (const struct invitation_text *invitation, const struct join_requ
     bool waits = false;
     for (size_t i = 0; i < TRIES; i++) {
         enum outcome outcome = ask (&asked, &invitation->nodes[i % invitation->nodes_count], reply);
+        if (outcome == REFUSED)
+            join_journal_remove (folder);
         if (outcome == ANSWERED || outcome == REFUSED)
             return outcome == ANSWERED;
         if (outcome == NOT_YET) {
@@ -154,7 +164,9 @@ bool join_call (const struct invitation_text *invitation, const struct join_requ
                 fputs ("maitred: another node joins or leaves: this one waits for its turn\n", stderr);
             waits = true;
             i = 0;
-            header.request_id = make_request_id ();
+            if (!renew_request (journal, folder))
+                return false;
+            header.request_id = journal->request;
             if (codec_encode (&request_header_type, &header, head, sizeof head, &head_len) != STATUS_OK)
                 return false;
         }

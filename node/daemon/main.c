@@ -14,6 +14,8 @@
 #include "node/daemon/heap.h"
 #include "node/daemon/join.h"
 #include "node/daemon/memory_keeper.h"
+#include "node/daemon/package.h"
+#include "node/daemon/service_key.h"
 #include "node/daemon/snapshot.h"
 #include "node/daemon/verify.h"
 #include "node/daemon/wait_for_address.h"
@@ -39,9 +41,11 @@ static void usage (FILE *out)
 {
     fprintf (out, "usage: maitred [--new ...]            run a one-node cluster, creating it if\n"
                   "                                      needed (see maitred --new --help)\n"
+                  "       maitred setup --help           set up this machine's services\n"
                   "       maitred --config FILE          run a node\n"
                   "       maitred --check-config FILE    check a configuration and the files that\n"
                   "                                      it names, then exit\n"
+                  "       maitred service-key --help     make a key for a gateway or a worker\n"
                   "       maitred create-cluster --help  create the files for a new cluster\n"
                   "       maitred join --help            join a running cluster with an invitation\n"
                   "       maitred verify DIR             check the data folder of a stopped node\n"
@@ -211,6 +215,10 @@ int main (int argc, char **argv)
     if (!plant (getenv ("MAITRED_PLANT")))
         return 2;
 #endif
+    if (argc > 1 && strcmp (argv[1], "setup") == 0)
+        return package_run_setup (argv + 1);
+    if (argc > 1 && strcmp (argv[1], "service-key") == 0)
+        return service_key_command (argc - 1, argv + 1);
     if (argc > 1 && strcmp (argv[1], "create-cluster") == 0)
         return create_cluster (argc - 1, argv + 1);
     if (argc > 1 && strcmp (argv[1], "join") == 0)

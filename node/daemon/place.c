@@ -14,6 +14,7 @@
 
 #include "node/core/failure.h"
 #include "node/core/node_config.h"
+#include "node/daemon/package.h"
 
 #define PORT_PEERS 100 /* beside that for clients; as maitred create-cluster does */
 #define PORT_GOSSIP 200
@@ -179,7 +180,8 @@ int place_prepare (const struct place *place)
         if (!is_free (place, port))
             return NODE_EXIT_PORT;
     }
-    return make_folders (place->data) ? NODE_EXIT_OK : NODE_EXIT_FOLDER;
+    bool ready = make_folders (place->data) && package_become_service_user (place->config, place->data);
+    return ready ? NODE_EXIT_OK : NODE_EXIT_FOLDER;
 }
 
 static void endpoint_at (const struct place *place, unsigned beside, char out[CLUSTER_ENDPOINT_BYTES_MAX + 1])

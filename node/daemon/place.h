@@ -34,7 +34,8 @@ bool place_parse (int argc, char **argv, int words, int (*usage) (FILE *out, int
 
 /* Missing counts; what a new disk comes with does not. */
 bool place_is_empty (const char *folder);
-/* Makes the data folder, and looks whether the ports are free. Returns an exit code. */
+/* Makes the data folder, and looks whether the ports are free. Root may continue as the service's user (package.h).
+ * Returns an exit code. */
 int place_prepare (const struct place *place);
 
 /* The three endpoints and the zone. */

@@ -91,6 +91,37 @@ static bool is_endpoint (struct bytes from)
     return strlen (text) == from.len && endpoint_take (text, &endpoint);
 }
 
+/* A node that was admitted, has not started yet and asks again gets the same answer. The stored reply does not always serve: the
+ * cluster's first join is logged with `first` and its repetition without. Only that node can open the secret in the reply. */
+static bool answer_again (struct membership *membership, struct call *call, const struct join_request *request)
+{
+    const struct placement *record = &membership->placement.record;
+    const struct placed_member *last = record->has_rows ? &record->members[record->members_count - 1] : NULL;
+    const struct node_keys *keys = last != NULL ? keyring_node (&membership->keyring.record, last->node) : NULL;
+    bool invited = false;
+    if (last == NULL || last->state != STANDING_JOINING || (keys != NULL && keys->has_forbidden) ||
+        !last->has_public_key || !bytes_equal (last->public_key, request->public_key) ||
+        !bytes_equal (last->client_endpoint, request->client_endpoint))
+        return false;
+    for (size_t i = 0; i < record->invitations_count && !invited; i++) {
+        const struct invitation *invitation = &record->invitations[i];
+        invited =
+            invitation->has_node && invitation->node == last->node && id_equal (&invitation->hash, &request->hash);
+    }
+    if (!invited)
+        return false;
+    uint8_t body[64]; /* not the core's page, into which joining_finish writes */
+    size_t len;
+    uint32_t moves, done;
+    placement_count (record, &moves, &done);
+    struct join_reply reply = {
+        .node = last->node, .moves = moves, .has_public_key = true, .public_key = last->public_key};
+    enum status status = codec_encode (&join_reply_type, &reply, body, sizeof body, &len);
+    maitre_assert (status == STATUS_OK);
+    call_answer (membership->calls, call, &(struct route_answer){.status = STATUS_OK, .body = bytes_of (body, len)});
+    return true;
+}
+
 void joining_start (struct membership *membership, struct call *call, struct bytes body, uint32_t hops)
 {
     struct core *core = membership->core;
@@ -116,6 +147,8 @@ void joining_start (struct membership *membership, struct call *call, struct byt
         return;
     request.has_hash = true;
     request.hash = identity_invitation_hash (&request.secret);
+    if (answer_again (membership, call, &request))
+        return;
     request.has_secret = false;
     request.has_first = !membership->placement.record.has_rows;
     if (request.has_first)

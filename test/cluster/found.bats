@@ -99,3 +99,35 @@ found() { exec "$BIN/maitred" --new --data data --address "127.0.0.1:$((PORT + 1
   same 2 "$status" "exit code of half an address"
   [ ! -e data-config ]
 }
+
+@test "maitred service-key gives each service only its rights" {
+  found --shards 2 >said 2>node.log 3>&- &
+  reader=$!
+  until_true 20 grep -q '"ready' node.log
+  key() { maitred service-key "$1" data-config/cluster.secret; }
+  export MAITRE_CLUSTER=data-config/cluster.client
+  same 8 "$(as "$(key worker)" ask roles auth whoami)" "the worker's roles"
+  same 0 "$(as "$(key gateway)" ask roles auth whoami)" "the gateway's roles"
+  run -2 key admin
+  ends "$reader"
+}
+
+@test "a join that died while it wrote its files continues with the same invitation" {
+  found --shards 2 >said 2>node.log 3>&- &
+  reader=$!
+  until_true 20 grep -q '"ready' node.log
+  export MAITRE_CLUSTER=data-config/cluster.client MAITRE_TOKEN
+  MAITRE_TOKEN=$(cat data-config/admin.token)
+  local join=("$BIN/maitred" join "$(ask invitation node invite)" --data second --address "127.0.0.1:$((PORT + 2))" --no-start)
+  run ! prlimit --fsize=200 --core=0 "${join[@]}" # the secret is smaller than that, the list of nodes larger
+  [ -e second-config/cluster.secret ]
+  [ ! -e second-config/node-2.conf ]
+  matches 'node 2 joined*' "$("${join[@]}")"
+  [ ! -e second-config/joining ]
+  run -4 "${join[@]}"
+  "$BIN/maitred" --config second-config/node-2.conf 2>second.log 3>&- &
+  local second=$!
+  settled() { maitre node list --json | jq -e '.nodes | length == 2 and all(.moves == null and .state == "alive")'; }
+  until_true 30 settled || { ends $second; return 1; }
+  ends $second "$reader"
+}
