@@ -11,7 +11,7 @@
  *   client_invoke.c   blocking calls, typed requests and replies    api_*.c         the typed functions
  *   client_guard.c    who may use a handle now                      client_typed.c  the structs of maitred.h
  *   client_list.c     lists that page by themselves               client_seen.c   what lists must know of
- *   client_known.c    nodes that the client file does not have yet
+ *   client_known.c    nodes that the client file does not have yet  client_members.c  who belongs to the cluster
  *
  * The life of a call, each transition by the function named:
  *
@@ -75,7 +75,10 @@ struct client_node {
     uint32_t held_count;                /* calls of that message; 0: none is open */
     size_t held_bytes;                  /* of their bodies */
     uint64_t missed_us;                 /* since when it has no connection; 0: it has one */
-    bool left; /* the cluster knows it no more: once its connection breaks it is looked for no longer */
+    bool left;                          /* the last ring did not list it: it gets no call unless one names it */
+    bool gone;   /* known to be removed or forbidden: it has no connection, and gets no call at all */
+    bool listed; /* by a ring, or by a file that names its epoch */
+    bool asked;  /* for its ring, in the present cross-check */
     char other[ENDPOINT_TEXT_LEN_MAX +
                1]; /* where else it may be: the file and the cluster may call it differently; "" */
 };
@@ -129,11 +132,15 @@ struct call {
 
 struct client_map {
     uint32_t shard_count; /* 0: not known yet */
-    uint64_t epoch;
-    uint16_t *leaders; /* [0 .. shard_count]: index + 1 of the node, 0: not known */
+    uint64_t epoch;       /* the newest that the nodes' list was taken from */
+    uint16_t *leaders;    /* [0 .. shard_count]: index + 1 of the node, 0: not known */
     bool asking;
     bool answered;         /* the first question has ended, one way or the other */
     uint64_t ask_again_us; /* not before; 0: nothing to ask */
+    uint64_t asked_us;     /* when the last question began */
+    uint64_t active_us;    /* when the program last used the handle; 0: never */
+    uint64_t check_us;     /* when the cross-check began (client_members.c); 0: none is under way */
+    uint32_t check_rings;  /* that it has had */
 };
 
 struct maitre {
@@ -220,6 +227,26 @@ enum status client_file_add (
 
 void client_known_read (struct maitre *client);        /* after the client file */
 void client_known_write (const struct maitre *client); /* if anything of it has changed */
+/* Reads both files again, and takes their nodes if somebody has written newer ones there. */
+void client_known_reload (struct maitre *client);
+
+/* ---- client_members.c */
+
+struct ring_reply;
+/* Takes nodes, addresses and keys from a ring, unless it is older than what is known. */
+void client_members_take (struct maitre *client, const struct ring_reply *ring);
+/* Adds a node to a handle that is running, and connects to it. */
+void client_members_add (struct maitre *client, uint32_t number, struct bytes endpoint, struct bytes key);
+void client_members_set_gone (struct maitre *client, struct client_node *node, bool gone);
+/* Closes the connections to nodes that are gone. Not while a node's messages are being received. */
+void client_members_disconnect (struct maitre *client, uint64_t now_us);
+/* The program uses the handle. Begins a cross-check if it has not done so for a while. */
+void client_members_touch (struct maitre *client, uint64_t now_us);
+/* The next node whose ring the cross-check needs. NULL: none is up, or the cross-check is over, also by this call. */
+struct client_node *client_members_check_next (struct maitre *client, uint64_t now_us);
+uint64_t client_members_check_end_us (const struct maitre *client); /* Pre: one is under way */
+/* Until when the call must wait for the cross-check; 0: it need not. */
+uint64_t client_members_hold_us (const struct maitre *client, const struct call *call);
 
 /* ---- maitre.c */
 
@@ -285,8 +312,8 @@ struct client_node *client_map_choose (struct maitre *client, const struct call 
 bool client_map_hint (struct maitre *client, uint32_t shard, uint32_t node_index);
 /* Index of the node with that endpoint, UINT32_MAX: none. */
 uint32_t client_map_endpoint (const struct maitre *client, struct bytes endpoint);
-/* A connection broke: the node may come back at another address. */
-void client_map_missing (struct maitre *client, uint64_t now_us);
+/* Takes the body of an answer to cluster.Ring, whoever asked. False: it does not decode, or there is no memory. */
+bool client_map_take (struct maitre *client, struct bytes body);
 /* Asks for the ring when it is time to. */
 void client_map_tick (struct maitre *client, uint64_t now_us);
 /* A reply carried this epoch. */

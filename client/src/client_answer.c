@@ -106,6 +106,9 @@ static void outcome (struct maitre *client, const struct client_node *node, stru
         .body = {body.data, body.len}};
     if (header->status == STATUS_OK)
         client_seen_note (client, call, body, now_us);
+    if (header->status == STATUS_OK && !call->own && call->method != NULL &&
+        call->method->number == METHOD_NUMBER_CLUSTER_RING)
+        (void) client_map_take (client, body); /* the handle knows at least as much as its program */
     if (header->status != STATUS_OK) {
         client_text (reason, sizeof reason, header->reason);
         client_text (message, sizeof message, header->message);

@@ -220,6 +220,7 @@ enum status client_call_start (struct maitre *client, const struct call_start *s
         call->deadline_us += call->wait_us;
     if (!call->own)
         client->outstanding++;
+    client_members_touch (client, now_us);
     if (number != NULL)
         *number = client_call_number (call);
     if (start->delay_ms > 0)

@@ -2,6 +2,7 @@
  *
  *   maitre-client 1
  *   cluster <32 hex>
+ *   # epoch <number>                                 optional: of the ring that it was made from
  *   node <number> <endpoint> <z85 public key or ->
  *   client-key <z85 public> <z85 secret>             with CURVE only
  *   signature <hex>
@@ -82,6 +83,8 @@ static enum status read_line (struct maitre *client, char *line, uint32_t line_n
                    : STATUS_INVALID_ARGUMENT;
     if (words[0] != NULL && strcmp (words[0], "cluster") == 0 && words[1] != NULL)
         client_text (client->cluster, sizeof client->cluster, bytes_text (words[1]));
+    if (words[2] != NULL && strcmp (words[0], "#") == 0 && strcmp (words[1], "epoch") == 0)
+        client->map.epoch = strtoull (words[2], NULL, 10);
     if (words[0] == NULL || words[0][0] == '#' || strcmp (words[0], "cluster") == 0 ||
         strcmp (words[0], "signature") == 0)
         return STATUS_OK;
@@ -126,6 +129,8 @@ enum status client_file_read (struct maitre *client, const char *path, struct ma
             "the client file %s %s; get a fresh copy of cluster.client", path,
             client->node_count == 0 ? "names no node" : "has only a part of the keys");
     client->file = strdup (path);
+    for (uint32_t i = 0; i < client->node_count; i++)
+        client->nodes[i].listed = client->map.epoch != 0;
     client_known_read (client);
     return STATUS_OK;
 }

@@ -5,10 +5,10 @@
 
 #include "client/src/client.h"
 
-#define MAP_RETRY_US 1000000    /* after the ring could not be had */
-#define MAP_REFRESH_US 200000   /* at most so often on news of a newer epoch */
-#define MAP_MISSING_US 10000000 /* while a node is missing: it may be back elsewhere */
-#define MAP_PATIENCE_US 3000000 /* so long it is looked for in one place */
+#define MAP_RETRY_US 1000000      /* after the ring could not be had */
+#define MAP_REFRESH_US 200000     /* at most so often on news of a newer epoch */
+#define MAP_POLL_US 2000000       /* also when idle: nodes join and change their keys without any call */
+#define MAP_POLL_ALONE_US 1000000 /* the only node announces its next key for little longer than two of these */
 #define MAP_DEADLINE_MS 2000
 #define DOUBTED_EVERY 8   /* failures of a call: then a doubted node is asked rather than the one that just refused, */
 #define DOUBTED_RARELY 32 /* and then rather than any other; by then a leader would have been elected */
@@ -27,7 +27,7 @@ uint32_t client_map_shard (const struct maitre *client, const struct call *call)
 uint32_t client_map_endpoint (const struct maitre *client, struct bytes endpoint)
 {
     for (uint32_t i = 0; i < client->node_count; i++)
-        if (bytes_equal (endpoint, bytes_text (client->nodes[i].endpoint)))
+        if (!client->nodes[i].left && bytes_equal (endpoint, bytes_text (client->nodes[i].endpoint)))
             return i;
     return UINT32_MAX;
 }
@@ -45,7 +45,7 @@ static struct client_node *pinned (struct maitre *client, uint32_t number)
 {
     for (uint32_t i = 0; i < client->node_count; i++)
         if (client->nodes[i].number == number)
-            return client->nodes[i].up ? &client->nodes[i] : NULL;
+            return client->nodes[i].up && !client->nodes[i].gone ? &client->nodes[i] : NULL;
     return NULL;
 }
 
@@ -68,7 +68,8 @@ struct client_node *client_map_choose (struct maitre *client, const struct call 
     if (call->pinned != 0)
         return pinned (client, call->pinned);
     uint32_t avoid = call->avoid_last && call->node != 0 ? call->node - 1 : UINT32_MAX;
-    struct client_node *last = avoid != UINT32_MAX && client->nodes[avoid].up ? &client->nodes[avoid] : NULL;
+    struct client_node *last =
+        avoid != UINT32_MAX && client->nodes[avoid].up && !client->nodes[avoid].gone ? &client->nodes[avoid] : NULL;
     struct client_node *node = NULL;
     /* A doubted one costs an attempt's time, most likely: who answers is asked first, and who just refused is better if it
      * answered at all. But not for ever: what a doubted one was asked, or its answer, may have been lost. */
@@ -89,103 +90,6 @@ struct client_node *client_map_choose (struct maitre *client, const struct call 
     return node != NULL ? node : last;
 }
 
-static bool number_taken (const struct maitre *client, uint32_t number)
-{
-    for (uint32_t i = 0; i < client->node_count; i++)
-        if (client->nodes[i].number == number)
-            return true;
-    return false;
-}
-
-/* A list of endpoints numbers its nodes by position: the cluster knows better. */
-static void renumber (struct maitre *client, const struct ring_reply *ring)
-{
-    if (!client->numbers_guessed)
-        return;
-    client->numbers_guessed = false;
-    for (uint32_t i = 0; i < client->node_count; i++) {
-        client->nodes[i].number = 0;
-        for (size_t k = 0; k < ring->nodes_count; k++)
-            if (bytes_equal (ring->nodes[k].client_endpoint, bytes_text (client->nodes[i].endpoint)))
-                client->nodes[i].number = (uint32_t) ring->nodes[k].node;
-    }
-}
-
-/* Without CURVE it has none, and but for a change no second one. */
-static void follow_keys (struct maitre *client, struct client_node *node, const struct cluster_node *row)
-{
-    char key[CLIENT_KEY_LEN + 1], next[CLIENT_KEY_LEN + 1] = "";
-    if (node->key[0] == '\0' || !row->has_public_key ||
-        zmq_z85_encode (key, row->public_key.data, row->public_key.len) == NULL ||
-        (row->has_next_key && zmq_z85_encode (next, row->next_key.data, row->next_key.len) == NULL))
-        return;
-    client_node_keys (client, node, bytes_text (key), bytes_text (next));
-}
-
-/* The node's key as the file would have it, "" without CURVE. False: an older node answered, which tells no keys. */
-static bool take_key (const struct maitre *client, const struct cluster_node *node, char key[CLIENT_KEY_LEN + 1])
-{
-    key[0] = '\0';
-    return client->client_public[0] == '\0' ||
-           (node->has_public_key && zmq_z85_encode (key, node->public_key.data, node->public_key.len) != NULL);
-}
-
-/* Nodes that joined after the client file was written: what a node says whose key the file has is as good as the file. A
- * number that is taken means that the file calls the same node by another name. */
-static void add_nodes (struct maitre *client, const struct ring_reply *ring)
-{
-    for (size_t i = 0; i < ring->nodes_count; i++) {
-        const struct cluster_node *node = &ring->nodes[i];
-        char key[CLIENT_KEY_LEN + 1];
-        if (node->client_endpoint.len == 0 || node->state != NODE_STATE_ALIVE ||
-            number_taken (client, (uint32_t) node->node) ||
-            client_map_endpoint (client, node->client_endpoint) != UINT32_MAX || !take_key (client, node, key))
-            continue;
-        if (client_file_add (client, (uint32_t) node->node, node->client_endpoint, bytes_text (key)) != STATUS_OK)
-            continue;
-        client->news = true;
-        struct client_node *added = &client->nodes[client->node_count - 1];
-        if (client_node_open (client, added) != STATUS_OK || client_loop_watch (client, added) != STATUS_OK) {
-            client_node_close (added);
-            client->node_count--;
-        }
-    }
-}
-
-/* Who left is looked for no more. Who has no connection may be where the cluster says now, or where the file did. */
-static void follow_nodes (struct maitre *client, const struct ring_reply *ring)
-{
-    uint64_t now_us = client_now_us ();
-    for (uint32_t i = 0; i < client->node_count; i++) {
-        struct client_node *node = &client->nodes[i];
-        const struct cluster_node *row = NULL;
-        for (size_t k = 0; k < ring->nodes_count && row == NULL; k++)
-            row = ring->nodes[k].node == node->number ? &ring->nodes[k] : NULL;
-        node->left = node->number != 0 && (row == NULL || row->has_forbidden);
-        if (row != NULL)
-            follow_keys (client, node, row);
-        if (row != NULL && node->renew_us == UINT64_MAX) /* who said that it left had not heard of it yet */
-            node->renew_us = now_us;
-        bool missing = !node->up && node->number != 0 && node->renew_us != UINT64_MAX;
-        if (missing && node->left)
-            client_node_leave (client, node);
-        else if (!missing || now_us < node->missed_us + MAP_PATIENCE_US)
-            continue;
-        else if (!bytes_equal (row->client_endpoint, bytes_text (node->endpoint)) && row->client_endpoint.len > 0)
-            client_node_move (client, node, row->client_endpoint, now_us);
-        else if (node->other[0] != '\0')
-            client_node_move (client, node, bytes_text (node->other), now_us);
-    }
-}
-
-static bool some_missing (const struct maitre *client)
-{
-    for (uint32_t i = 0; i < client->node_count; i++)
-        if (!client->nodes[i].up && !client->nodes[i].left)
-            return true;
-    return false;
-}
-
 /* Index + 1 of the node that the ring calls by this number, 0: not known. */
 static uint16_t index_of (const struct maitre *client, const struct ring_reply *ring, uint64_t number)
 {
@@ -203,9 +107,7 @@ static uint16_t index_of (const struct maitre *client, const struct ring_reply *
 
 static bool install (struct maitre *client, const struct ring_reply *ring)
 {
-    renumber (client, ring);
-    follow_nodes (client, ring);
-    add_nodes (client, ring);
+    client_members_take (client, ring);
     if (client->map.shard_count != ring->shard_count) {
         uint16_t *leaders = calloc (ring->shard_count + 1, sizeof *leaders);
         if (leaders == NULL)
@@ -214,7 +116,6 @@ static bool install (struct maitre *client, const struct ring_reply *ring)
         client->map.leaders = leaders;
         client->map.shard_count = (uint32_t) ring->shard_count;
     }
-    client->map.epoch = ring->epoch;
     for (size_t i = 0; i < ring->shards_count; i++) {
         const struct cluster_shard *shard = &ring->shards[i];
         uint16_t leader = index_of (client, ring, shard->leader);
@@ -224,54 +125,85 @@ static bool install (struct maitre *client, const struct ring_reply *ring)
     return true;
 }
 
-static void ring_came (struct maitre *client, uint64_t number, const struct maitre_reply *reply, void *user)
+bool client_map_take (struct maitre *client, struct bytes body)
 {
-    (void) number;
-    (void) user;
-    client->map.asking = false;
-    client->map.answered = true;
-    bool fine = false;
-    void *room = reply->status == MAITRE_OK ? malloc (RING_REPLY_ARENA_MAX) : NULL;
-    if (room != NULL) {
-        struct arena arena;
-        struct ring_reply ring;
-        arena_init (&arena, room, RING_REPLY_ARENA_MAX);
-        fine = codec_decode (&ring_reply_type, bytes_of (reply->body.data, reply->body.len), CODEC_LENIENT, &arena,
-                   &ring, NULL) == STATUS_OK &&
-               install (client, &ring);
-        free (room);
-    }
+    struct arena arena;
+    struct ring_reply ring;
+    void *room = malloc (RING_REPLY_ARENA_MAX);
+    if (room == NULL)
+        return false;
+    arena_init (&arena, room, RING_REPLY_ARENA_MAX);
+    bool fine = codec_decode (&ring_reply_type, body, CODEC_LENIENT, &arena, &ring, NULL) == STATUS_OK &&
+                install (client, &ring);
+    free (room);
     if (fine && client->news)
         client_known_write (client);
+    client->news = client->news && !fine;
+    return fine;
+}
+
+static void ring_came (struct maitre *client, uint64_t number, const struct maitre_reply *reply, void *user)
+{
+    struct client_map *map = &client->map;
+    uint64_t now_us = client_now_us ();
+    uint32_t connected;
+    (void) number;
+    (void) user;
+    map->asking = false;
+    map->answered = true;
+    bool fine = reply->status == MAITRE_OK && client_map_take (client, bytes_of (reply->body.data, reply->body.len));
     if (fine) /* the node that a call names may be one that is up already, under a number that was guessed */
-        client_retry_waiting (client, client_now_us ());
-    client->map.ask_again_us = !fine                   ? client_now_us () + MAP_RETRY_US
-                               : some_missing (client) ? client_now_us () + MAP_MISSING_US
-                                                       : 0;
+        client_retry_waiting (client, now_us);
+    else if (reply->status != MAITRE_CANCELLED)
+        client_known_reload (client);
+    map->check_rings += fine && map->asked_us >= map->check_us;
+    maitre_nodes (client, &connected);
+    if (map->check_us != 0)
+        map->ask_again_us = now_us;
+    else
+        map->ask_again_us = now_us + (!fine ? MAP_RETRY_US : connected > 1 ? MAP_POLL_US : MAP_POLL_ALONE_US);
 }
 
-void client_map_missing (struct maitre *client, uint64_t now_us)
+/* The ring needs no token, and the node that is asked may not deserve one. node: NULL for any. */
+static void ask (struct maitre *client, const struct client_node *node, uint64_t now_us)
 {
-    if (client->map.ask_again_us == 0)
-        client->map.ask_again_us = now_us + MAP_PATIENCE_US;
-}
-
-void client_map_tick (struct maitre *client, uint64_t now_us)
-{
-    if (client->map.asking || client->map.ask_again_us == 0 || now_us < client->map.ask_again_us)
-        return;
     static const uint8_t empty_map[] = {0xa0};
-    struct maitre_call_options options = {.size = sizeof options, .deadline_ms = MAP_DEADLINE_MS};
+    struct maitre_call_options options = {.size = sizeof options,
+        .deadline_ms = MAP_DEADLINE_MS,
+        .token = "",
+        .node = node != NULL ? node->number : 0,
+        .attempts_max = node != NULL};
     struct call_start start = {.method = method_by_number (METHOD_NUMBER_CLUSTER_RING),
         .name = "cluster.Ring",
         .body = {empty_map, sizeof empty_map},
         .options = &options,
         .own = true,
         .answer = ring_came};
+    client->map.asked_us = now_us;
     if (client_call_start (client, &start, NULL) == STATUS_OK)
         client->map.asking = true;
     else
         client->map.ask_again_us = now_us + MAP_RETRY_US;
+}
+
+void client_map_tick (struct maitre *client, uint64_t now_us)
+{
+    struct client_map *map = &client->map;
+    client_members_disconnect (client, now_us);
+    client_members_touch (client, now_us);
+    if (map->asking)
+        return;
+    if (map->check_us != 0) {
+        const struct client_node *node = client_members_check_next (client, now_us);
+        if (map->check_us != 0)
+            map->ask_again_us = client_members_check_end_us (client);
+        else
+            map->ask_again_us = now_us + (map->check_rings > 0 ? MAP_POLL_ALONE_US : 0);
+        if (node != NULL)
+            ask (client, node, now_us);
+    }
+    if (map->check_us == 0 && map->ask_again_us != 0 && now_us >= map->ask_again_us)
+        ask (client, NULL, now_us);
 }
 
 void client_map_epoch (struct maitre *client, uint64_t epoch, uint64_t now_us)

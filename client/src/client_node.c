@@ -374,9 +374,8 @@ void client_node_listen (struct maitre *client, struct client_node *node, uint64
             while (client_node_receive (client, node, UINT32_MAX, now_us))
                 continue;
             node->many = false;
-            close_until (client, node, node->left ? UINT64_MAX : now_us + RENEW_MS * 1000);
+            close_until (client, node, node->gone ? UINT64_MAX : now_us + RENEW_MS * 1000);
             node->missed_us = now_us;
-            client_map_missing (client, now_us);
             client_retry_lost (client, node, now_us);
         } else if (event == ZMQ_EVENT_DISCONNECTED) {
             refused = true;

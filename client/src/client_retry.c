@@ -20,6 +20,14 @@ static bool attempts_left (const struct call *call)
     return call->attempts_max == 0 || call->attempts < call->attempts_max;
 }
 
+static bool names_gone_node (const struct maitre *client, const struct call *call)
+{
+    for (uint32_t i = 0; call->pinned != 0 && i < client->node_count; i++)
+        if (client->nodes[i].number == call->pinned)
+            return client->nodes[i].gone;
+    return false;
+}
+
 /* The end of a call that no node decided. Why it failed last says more than that time ran out. */
 static void give_up (struct maitre *client, struct call *call, uint64_t now_us)
 {
@@ -29,6 +37,9 @@ static void give_up (struct maitre *client, struct call *call, uint64_t now_us)
             now_us);
     else if (call->failure != NULL)
         client_call_fail (client, call, call->failure->status, call->failure->reason, call->failure->message, now_us);
+    else if (names_gone_node (client, call))
+        client_call_fail (client, call, STATUS_UNAVAILABLE, "NO_NODE",
+            "that node was removed or forbidden, so it is not called any more; name another one", now_us);
     else if (call->attempts == 0)
         client_call_fail (client, call, STATUS_UNAVAILABLE, "NO_NODE",
             call->pinned != 0
@@ -59,11 +70,12 @@ static uint64_t pause_us (struct maitre *client, const struct call *call)
 
 void client_retry_send (struct maitre *client, struct call *call, uint64_t now_us)
 {
-    struct client_node *node = client_map_choose (client, call);
+    uint64_t hold_us = client_members_hold_us (client, call);
+    struct client_node *node = now_us < hold_us ? NULL : client_map_choose (client, call);
     call->state = CALL_WAITING;
     if (node == NULL) {
         client_call_move (call, &client->waiting);
-        client_timer_set (client, call, call->deadline_us);
+        client_timer_set (client, call, now_us < hold_us ? hold_us : call->deadline_us);
         return;
     }
     call->attempts++;

@@ -176,6 +176,10 @@ static enum status make_room (struct maitre *client, struct maitre_error *error)
 static enum status connect_all (struct maitre *client, struct maitre_error *error)
 {
     for (uint32_t i = 0; i < client->node_count; i++) {
+        if (client->nodes[i].gone) {
+            client_node_leave (client, &client->nodes[i]);
+            continue;
+        }
         enum status status = client_node_open (client, &client->nodes[i]);
         if (status == STATUS_OK)
             status = client_loop_watch (client, &client->nodes[i]);
@@ -333,9 +337,11 @@ enum maitre_status maitre_set_token (struct maitre *client, const char *text)
 
 uint32_t maitre_nodes (const struct maitre *client, uint32_t *connected)
 {
-    uint32_t up = 0, count = client == NULL ? 0 : client->node_count;
-    for (uint32_t i = 0; i < count; i++)
-        up += client->nodes[i].up ? 1 : 0;
+    uint32_t up = 0, count = 0;
+    for (uint32_t i = 0; client != NULL && i < client->node_count; i++) {
+        count += !client->nodes[i].gone;
+        up += !client->nodes[i].gone && client->nodes[i].up;
+    }
     if (connected != NULL)
         *connected = up;
     return count;

@@ -54,6 +54,7 @@ static void reset (void)
     client->numbers_guessed = true;
     for (uint32_t i = 0; i < client->node_count; i++) {
         client->nodes[i].up = client->nodes[i].doubted = client->nodes[i].many = false;
+        client->nodes[i].left = client->nodes[i].gone = client->nodes[i].listed = false;
         client->nodes[i].number = i + 1;
     }
     memset (ours, 0, sizeof ours);

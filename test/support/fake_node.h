@@ -50,8 +50,10 @@ struct fake_node {
     void *user;
     const struct fake_node *const *cluster; /* what cluster.Ring says; NULL: UNIMPLEMENTED */
     uint32_t cluster_count;
-    uint32_t leader;                         /* node number that leads every shard, 0: unknown */
-    uint32_t shard_count;                    /* of the ring */
+    uint32_t leader;            /* node number that leads every shard, 0: unknown */
+    uint32_t shard_count;       /* of the ring */
+    _Atomic uint32_t forbidden; /* the node that the ring calls forbidden, at a later epoch; 0: none */
+    _Atomic uint32_t rings_with_token;
     char curve_public[41], curve_secret[41]; /* "" without CURVE */
     bool many;                               /* says that it takes several calls in one message */
     void *context, *socket;
@@ -70,18 +72,21 @@ static inline void fake_node_ring (
     const struct fake_node *node, struct ring_reply *ring, struct cluster_node *nodes, struct cluster_shard *shards)
 {
     static _Thread_local uint8_t keys[FAKE_NODES_MAX][32];
+    uint32_t forbidden = node->forbidden;
     for (uint32_t i = 0; i < node->cluster_count; i++) {
         bool curve = node->cluster[i]->curve_public[0] != '\0';
         nodes[i] = (struct cluster_node){.node = i + 1,
             .state = NODE_STATE_ALIVE,
             .client_endpoint = bytes_text (node->cluster[i]->endpoint),
             .peer_endpoint = BYTES_LITERAL (""),
+            .has_forbidden = forbidden == i + 1,
+            .forbidden = forbidden == i + 1,
             .has_public_key = curve && zmq_z85_decode (keys[i], node->cluster[i]->curve_public) != NULL,
             .public_key = bytes_of (keys[i], curve ? sizeof keys[i] : 0)};
     }
     for (uint32_t i = 0; i <= node->shard_count; i++)
         shards[i] = (struct cluster_shard){.shard = i, .leader = node->leader};
-    *ring = (struct ring_reply){.epoch = 1,
+    *ring = (struct ring_reply){.epoch = forbidden == 0 ? 1 : 2,
         .shard_count = node->shard_count,
         .nodes = nodes,
         .nodes_count = node->cluster_count,
@@ -144,6 +149,7 @@ static inline void fake_node_serve (struct fake_node *node, zmq_msg_t *identity,
         return;
     }
     if (bytes_equal (request.header.method, BYTES_LITERAL ("cluster.Ring"))) {
+        node->rings_with_token += request.header.has_token;
         if (node->cluster == NULL) {
             answer.header.status = STATUS_UNIMPLEMENTED;
         } else {

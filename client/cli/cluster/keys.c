@@ -14,6 +14,8 @@
 #define LOOK_MS 250
 #define WAIT_S 60
 #define ASK_MS 1000
+#define RING_WAIT_MS 5000
+#define RING_PAUSE_MS 20
 
 struct change {
     struct cli *cli;
@@ -155,10 +157,65 @@ static int end (struct change *change, int code)
 static const char forbid_help[] = "maitre node forbid NODE [--undo] [options]\n\n"
                                   "Blocks the key of a machine that was stolen or is otherwise out of your\n"
                                   "control. Within a second all nodes refuse its key and close its connections,\n"
-                                  "and treat it as switched off. The machine also had the cluster secret, so\n"
-                                  "run maitre cluster rotate-secret next. Requires the admin role.\n\n"
+                                  "and treat it as switched off. Clients stop calling it. The machine also had\n"
+                                  "the cluster secret, so run maitre cluster rotate-secret next. Requires the\n"
+                                  "admin role.\n\n"
                                   "  --undo  accept the node's key again\n\n"
                                   "Example: maitre node forbid 3\n";
+
+/* The ring of one node, or with 0 of any. It is asked for without a token. NULL: no answer. */
+static struct ring_reply *ask_ring (const struct change *change, uint32_t node, uint32_t deadline_ms)
+{
+    struct ring_request request = {0};
+    struct ring_reply *ring = NULL;
+    struct maitre_call_options options;
+    maitre_call_options_init (&options);
+    options.token = "";
+    options.node = node;
+    options.deadline_ms = deadline_ms;
+    return cli_ask (change->client, METHOD_NUMBER_CLUSTER_RING, &request, &options, (void **) &ring) == MAITRE_OK
+               ? ring
+               : NULL;
+}
+
+/* The machine that is about to be forbidden must not be the one that is asked to do it. 0: no other node answers. */
+static uint32_t find_other_node (const struct change *change)
+{
+    struct ring_reply *ring = ask_ring (change, 0, 0);
+    uint32_t found = 0;
+    for (int pass = 0; pass < 2; pass++) { /* first those that are said to be alive */
+        for (size_t i = 0; ring != NULL && found == 0 && i < ring->nodes_count; i++) {
+            const struct cluster_node *node = &ring->nodes[i];
+            if (node->node == change->request.node || node->has_forbidden ||
+                (node->state == NODE_STATE_ALIVE) != (pass == 0))
+                continue;
+            struct ring_reply *there = ask_ring (change, (uint32_t) node->node, pass == 0 ? 0 : ASK_MS);
+            found = there != NULL ? (uint32_t) node->node : 0;
+            free (there);
+        }
+    }
+    free (ring);
+    return found;
+}
+
+/* The library saves what a ring says beside the client file, so the next command knows it from its first moment. */
+static void await_ring (const struct change *change, bool forbidden)
+{
+    uint32_t asked = change->cli->node != 0 ? change->cli->node : change->informed;
+    uint64_t until_ms = cli_clock_ms (CLOCK_MONOTONIC) + RING_WAIT_MS;
+    for (bool known = asked == 0 || asked == change->request.node;
+         !known && cli_clock_ms (CLOCK_MONOTONIC) < until_ms;) {
+        struct ring_reply *ring = ask_ring (change, asked, ASK_MS);
+        known = ring != NULL;
+        for (size_t i = 0; ring != NULL && i < ring->nodes_count; i++) {
+            if (ring->nodes[i].node == change->request.node)
+                known = ring->nodes[i].has_forbidden == forbidden;
+        }
+        free (ring);
+        if (!known)
+            cli_pause_ms (RING_PAUSE_MS);
+    }
+}
 
 int cli_node_forbid (struct cli *cli)
 {
@@ -171,7 +228,10 @@ int cli_node_forbid (struct cli *cli)
     change.client = cli_client (cli, 1, &code);
     if (change.client == NULL)
         return code;
+    change.informed = cli->node == 0 ? find_other_node (&change) : 0;
     code = begin (&change);
+    if (code == CLI_OK)
+        await_ring (&change, !undo);
     if (code == CLI_OK && cli->json)
         cli_print_json (json_pack ("{s:I, s:b}", "node", (json_int_t) change.request.node, "forbidden", !undo));
     else if (code == CLI_OK)

@@ -215,6 +215,111 @@ static void test_client_files__what_the_cluster_says_of_its_nodes_is_kept (void 
     fake_node_stop (&joined);
 }
 
+/* ---- three nodes with keys, of which the client file names the first `count` */
+
+struct trio {
+    struct fake_node nodes[3];
+    const struct fake_node *cluster[3];
+    char public[41], secret[41];
+};
+
+static void start_trio (struct trio *trio)
+{
+    char known[sizeof path + 8];
+    snprintf (known, sizeof known, "%s.nodes", path);
+    unlink (known);
+    assert_int_equal (zmq_curve_keypair (trio->public, trio->secret), 0);
+    for (int i = 0; i < 3; i++) {
+        struct fake_node *node = &trio->nodes[i];
+        trio->cluster[i] = node;
+        node->cluster = trio->cluster;
+        node->cluster_count = 3;
+        assert_int_equal (zmq_curve_keypair (node->curve_public, node->curve_secret), 0);
+        assert_true (fake_node_start (node, fake_node_friendly, NULL));
+    }
+}
+
+static void write_trio_file (const struct trio *trio, int first, int last, const char *comment)
+{
+    char text[1024];
+    int len = snprintf (text, sizeof text, "maitre-client 1\ncluster 00112233445566778899aabbccddeeff\n%s", comment);
+    for (int i = first; i <= last; i++)
+        len += snprintf (text + len, sizeof text - (size_t) len, "node %d %s %s\n", i, trio->nodes[i - 1].endpoint,
+            trio->nodes[i - 1].curve_public);
+    snprintf (text + len, sizeof text - (size_t) len, "client-key %s %s\n", trio->public, trio->secret);
+    write_file (text);
+}
+
+static struct maitre *open_with_token (void)
+{
+    struct maitre *client = NULL;
+    struct maitre_options options;
+    maitre_options_init (&options);
+    options.cluster_file = path;
+    options.token = "secret";
+    options.attempt_ms = options.deadline_ms = 60000;
+    assert_int_equal (maitre_new (&options, &client, NULL), MAITRE_OK);
+    return client;
+}
+
+static void wait_for_nodes (struct maitre *client, uint32_t count)
+{
+    uint32_t connected = 0;
+    for (uint64_t end = now_ms () + 60000; maitre_nodes (client, &connected) != count || connected != count;) {
+        assert_true (now_ms () < end);
+        maitre_process (client, 10);
+    }
+}
+
+/* Node 1 was stolen, and still says that all is well. */
+static void test_client_files__an_idle_handle_drops_a_forbidden_node_for_good (void **state)
+{
+    (void) state;
+    static struct trio trio;
+    start_trio (&trio);
+    write_trio_file (&trio, 1, 3, "");
+    struct maitre *client = open_with_token ();
+    wait_for_nodes (client, 3);
+    trio.nodes[1].forbidden = trio.nodes[2].forbidden = 1;
+    wait_for_nodes (client, 2);
+    for (int run = 0; run < 2; run++) { /* the second handle knows it from the file of the first */
+        assert_int_equal (maitre_nodes (client, NULL), 2);
+        for (int i = 0; i < 6; i++)
+            assert_int_equal (maitre_connect (client, 60000), MAITRE_OK);
+        maitre_destroy (&client);
+        client = open_with_token ();
+    }
+    trio.nodes[1].forbidden = 0; /* an older ring */
+    struct maitre_call_options options;
+    struct maitre_reply *reply = NULL;
+    maitre_call_options_init (&options);
+    options.node = 2;
+    assert_int_equal (maitre_call (client, "cluster.Ring", no_fields, &options, &reply), MAITRE_OK);
+    maitre_reply_destroy (&reply);
+    assert_int_equal (maitre_nodes (client, NULL), 2);
+    maitre_destroy (&client);
+    for (int i = 0; i < 3; i++)
+        fake_node_stop (&trio.nodes[i]);
+    assert_int_equal (trio.nodes[0].requests, 0);
+    assert_int_equal (trio.nodes[0].rings_with_token + trio.nodes[2].rings_with_token, 0);
+}
+
+static void test_client_files__a_handle_that_reaches_no_node_reads_a_newer_file (void **state)
+{
+    (void) state;
+    static struct trio trio;
+    start_trio (&trio);
+    fake_node_stop (&trio.nodes[0]);
+    trio.nodes[1].forbidden = trio.nodes[2].forbidden = 1;
+    write_trio_file (&trio, 1, 1, "");
+    struct maitre *client = open_with_token ();
+    write_trio_file (&trio, 2, 3, "# epoch 2\n");
+    wait_for_nodes (client, 2);
+    maitre_destroy (&client);
+    fake_node_stop (&trio.nodes[1]);
+    fake_node_stop (&trio.nodes[2]);
+}
+
 static void test_client_files__ids_carry_their_placement (void **state)
 {
     (void) state;
@@ -262,6 +367,8 @@ int main (void)
         cmocka_unit_test (test_client_files__a_plain_file_connects),
         cmocka_unit_test (test_client_files__curve_talks_to_the_right_key_only),
         cmocka_unit_test (test_client_files__what_the_cluster_says_of_its_nodes_is_kept),
+        cmocka_unit_test (test_client_files__an_idle_handle_drops_a_forbidden_node_for_good),
+        cmocka_unit_test (test_client_files__a_handle_that_reaches_no_node_reads_a_newer_file),
         cmocka_unit_test (test_client_files__ids_carry_their_placement),
     };
     return cmocka_run_group_tests (tests, make_file, remove_file);
