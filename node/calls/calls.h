@@ -131,7 +131,8 @@ struct calls {
     uint64_t revoked_sum; /* of the list in the data folder */
     uint64_t ended_checked_ms, ended_since_ms;
     bool ended_asked;
-    uint32_t places_next; /* list_where.h: the shard that is asked next; beyond the last: all have said yes */
+    bool revoked_due, ended_due; /* a new data folder has never had that list: it is asked for without a pause */
+    uint32_t places_next;        /* list_where.h: the shard that is asked next; beyond the last: all have said yes */
     uint64_t places_due_ms;
     bool places_asked;
 };

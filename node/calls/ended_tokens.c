@@ -54,6 +54,8 @@ static void heard (void *asker, struct call *call, const struct route_answer *an
     struct calls *calls = asker;
     (void) call;
     calls->ended_asked = false;
+    if (answer->status == STATUS_OK || answer->status == STATUS_UNIMPLEMENTED) /* cluster version 1 has no such list */
+        calls->ended_due = false;
     if (answer->status == STATUS_OK && !take (calls, answer->body))
         event_log (EVENT_LOG_ERROR, "the system shard's list of ended tokens does not read; report this");
 }
@@ -61,7 +63,7 @@ static void heard (void *asker, struct call *call, const struct route_answer *an
 void ended_tokens_poll (struct calls *calls)
 {
     struct core *core = calls->core;
-    if (calls->ended_asked || core->now_ms < calls->ended_checked_ms + POLL_MS)
+    if (calls->ended_asked || (!calls->ended_due && core->now_ms < calls->ended_checked_ms + POLL_MS))
         return;
     struct call *call = call_own (calls, METHOD_NUMBER_AUTH_LIST_ENDED_TOKENS, TELL_MS, heard, calls);
     if (call == NULL)

@@ -79,13 +79,16 @@ static void take_page (void *asker, struct call *call, const struct route_answer
             event_log_u64 ("revoked", calls->revoked_count));
     else
         keep (calls);
+    calls->revoked_due = false;
     restart (calls);
 }
 
 void revoked_keys_poll (struct calls *calls)
 {
     struct core *core = calls->core;
-    if (calls->revoked_asked || (core->now_ms < calls->revoked_checked_ms + POLL_MS && calls->revoked_token_len == 0))
+    bool due =
+        calls->revoked_due || calls->revoked_token_len > 0 || core->now_ms >= calls->revoked_checked_ms + POLL_MS;
+    if (calls->revoked_asked || !due)
         return;
     /* The node asks as its cluster: only admins may see the list. */
     struct call *call = call_own (calls, METHOD_NUMBER_AUTH_LIST_API_KEYS, POLL_MS, take_page, calls);

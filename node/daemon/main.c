@@ -10,6 +10,8 @@
 
 #include "node/daemon/allow_faults.h"
 #include "node/daemon/create_cluster.h"
+#include "node/daemon/credentials.h"
+#include "node/daemon/first_node.h"
 #include "node/daemon/found.h"
 #include "node/daemon/heap.h"
 #include "node/daemon/join.h"
@@ -48,6 +50,8 @@ static void usage (FILE *out)
                   "       maitred service-key --help     make a key for a gateway or a worker\n"
                   "       maitred create-cluster --help  create the files for a new cluster\n"
                   "       maitred join --help            join a running cluster with an invitation\n"
+                  "       maitred client-file FILE       write a client file with the current nodes\n"
+                  "       maitred admin-token            print an administrator's token for an hour\n"
                   "       maitred verify DIR             check the data folder of a stopped node\n"
                   "       maitred snapshot --help        verify a backup, or restore it\n"
                   "       maitred --failpoints           list the fault injection points for tests\n"
@@ -140,7 +144,7 @@ static int load_and_run (const char *path, bool check_only)
         node_config_close (&config);
         return NODE_EXIT_OK;
     }
-    int code = !allow_faults (config.faults) ? NODE_EXIT_CONFIG : found_disk_check (&config, path);
+    int code = !allow_faults (config.faults) ? NODE_EXIT_CONFIG : first_node_check (&config, path);
     if (code != NODE_EXIT_OK) {
         node_config_close (&config);
         return code;
@@ -225,6 +229,10 @@ int main (int argc, char **argv)
         return make_and_run (argc - 1, argv + 1);
     if (argc == 1 || strcmp (argv[1], "--new") == 0)
         return make_and_run (argc == 1 ? 1 : argc - 1, argc == 1 ? argv : argv + 1);
+    if (argc > 1 && strcmp (argv[1], "client-file") == 0)
+        return credentials_client_file (argc - 1, argv + 1);
+    if (argc > 1 && strcmp (argv[1], "admin-token") == 0)
+        return credentials_admin_token (argc - 1, argv + 1);
     if (argc > 1 && strcmp (argv[1], "verify") == 0)
         return verify_folder (argc - 1, argv + 1);
     if (argc > 1 && strcmp (argv[1], "snapshot") == 0)

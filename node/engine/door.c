@@ -45,9 +45,9 @@ static void send_reply (struct engine *engine, const struct front_client *client
         header.has_leader = true;
         header.leader = bytes_text (leader);
     }
-    /* Who has the right leaders must hear of new keys all the same. */
-    header.has_map_epoch = leader != NULL || core->keys_number > 0;
+    /* Who has the right leaders must hear of new nodes and keys all the same. */
     header.map_epoch = core->map.epoch + core->keys_number;
+    header.has_map_epoch = leader != NULL || header.map_epoch > PLACEMENT_EPOCH_FIRST;
     if (failpoint (FAILPOINT_SEND_REPLY_BEFORE))
         return;
     enum status status = front_reply (engine->front, client, &header, answer->body);
@@ -158,13 +158,30 @@ static uint64_t wall_ms (const struct engine *engine)
     return engine->core.wall_median_ms != 0 ? engine->core.wall_median_ms : clock_wall_ms ();
 }
 
+/* What a node answers even while it cannot tell valid tokens from ended ones. The caller is then anonymous. */
+static bool is_diagnostic (const struct method *method)
+{
+    return method->number == METHOD_NUMBER_HEALTH_CHECK || method->number == METHOD_NUMBER_CLUSTER_STATUS ||
+           method->number == METHOD_NUMBER_CLUSTER_MEMBERS || method->number == METHOD_NUMBER_CLUSTER_WHERE ||
+           method->number == METHOD_NUMBER_REFLECT_SCHEMA;
+}
+
 /* Who calls: a verified token, or nobody in particular. */
 static bool authenticate (struct engine *engine, const struct front_request *request, const struct method *method,
     struct principal *principal, struct route_answer *refusal)
 {
     struct identity_claims *claims = &engine->claims;
     *principal = (struct principal){.kind = PRINCIPAL_KIND_ANONYMOUS};
-    if (!request->header.has_token) {
+    bool knows_tokens = new_folder_knows_tokens (&engine->membership);
+    if (!knows_tokens && !is_diagnostic (method)) { /* also without a token: a login would get one of an ended secret */
+        *refusal = (struct route_answer){.status = STATUS_UNAVAILABLE,
+            .reason = "NO_LEADER",
+            .message = "this node has not yet received the cluster's current keys from the leader of shard 0; send "
+                       "the same request id to another node",
+            .retry_after_ms = CALL_RETRY_MS};
+        return false;
+    }
+    if (!request->header.has_token || !knows_tokens) {
         *claims = (struct identity_claims){.kind = PRINCIPAL_KIND_ANONYMOUS};
         return true;
     }

@@ -13,6 +13,7 @@
 #include <unistd.h>
 
 #include "node/engine/engine_internal.h"
+#include "node/members/introduction.h"
 #include "router/front/accept_bound.h"
 
 #define DESCRIPTORS_LEAST 96 /* to start; each client, and each file of a database, is one more */
@@ -284,8 +285,11 @@ static bool open_all (struct engine *engine, struct node_error *error)
     revoked_keys_load (&engine->calls);
     ended_tokens_load (&engine->calls);
     /* Reading the log takes seconds where it is long: whoever could connect meanwhile would send calls, and wait. */
-    if (!upgrade_load (membership, error) || !recover_replicas (upkeep, error) || !keyring_load (membership, error) ||
-        !open_sockets (engine, error) || !peer_identity_load (membership, error))
+    if (!upgrade_load (membership, error) || !recover_replicas (upkeep, error) || !new_folder_load (membership, error))
+        return false;
+    introduction_load (membership);
+    if (!keyring_load (membership, error) || !open_sockets (engine, error) ||
+        !introduction_start_accepting (membership, error) || !peer_identity_load (membership, error))
         return false;
     if (!gossip_driver_open (membership, error))
         return false;
@@ -345,6 +349,7 @@ void engine_close (struct engine **self_p)
     backup_images_close (upkeep);
     replicas_close (core);
     whereabouts_close (membership);
+    introduction_close (membership);
     gossip_destroy (&membership->gossip);
     gossip_effects_destroy (&membership->gossip_effects);
     transport_destroy (&core->transport);

@@ -5,6 +5,7 @@
 
 #include "node/calls/list_where.h"
 #include "node/engine/engine_internal.h"
+#include "node/members/introduction.h"
 
 #define POLL_MS_MAX 50
 #define SLOW_TICK_MS 100
@@ -56,7 +57,7 @@ static void fill_wait (struct engine *engine)
 static void note_ready (struct engine *engine)
 {
     struct core *core = &engine->core;
-    bool led = true;
+    bool led = new_folder_knows_tokens (&engine->membership);
     for (uint32_t shard = 0; shard <= core->config.shards && led; shard++)
         led = replica_leader (core, shard) != 0;
     if (led)
@@ -110,6 +111,8 @@ static void slow_tick (struct engine *engine)
     older_image_tick (membership);
     placement_record_tick (membership);
     keyring_tick (membership);
+    new_folder_tick (membership);
+    introduction_tick (membership);
     replacement_tick (membership);
     moves_tick (membership);
     absence_tick (membership);

@@ -36,13 +36,22 @@ static const char *or_dash (const char *text)
 enum status cluster_client_make (const struct identity *identity, const struct cluster_nodes *nodes,
     const struct curve_keys *client_keys, char *out, size_t out_size, size_t *out_len)
 {
+    return cluster_client_make_at (identity, nodes, 0, client_keys, out, out_size, out_len);
+}
+
+enum status cluster_client_make_at (const struct identity *identity, const struct cluster_nodes *nodes, uint64_t epoch,
+    const struct curve_keys *client_keys, char *out, size_t out_size, size_t *out_len)
+{
     char cluster[ID_TEXT_LEN + 1], hex[2 * IDENTITY_SIGNATURE_BYTES + 1];
     size_t len = 0;
     id_format (identity_cluster (identity), cluster);
     bool fits = append (out, out_size, &len, "maitre-client 1\ncluster %s\n", cluster);
+    if (fits && epoch != 0)
+        fits = append (out, out_size, &len, "# epoch %llu\n", (unsigned long long) epoch);
     for (uint32_t i = 0; fits && i < nodes->node_count; i++)
-        fits = nodes->nodes[i].left || append (out, out_size, &len, "node %u %s %s\n", nodes->nodes[i].node,
-                                           nodes->nodes[i].client_endpoint, or_dash (nodes->nodes[i].public_text));
+        fits = nodes->nodes[i].left || nodes->nodes[i].forbidden ||
+               append (out, out_size, &len, "node %u %s %s\n", nodes->nodes[i].node, nodes->nodes[i].client_endpoint,
+                   or_dash (nodes->nodes[i].public_text));
     if (fits && client_keys != NULL)
         fits = append (out, out_size, &len, "client-key %s %s\n", client_keys->public_text, client_keys->secret_text);
     if (!fits)

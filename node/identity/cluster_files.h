@@ -87,6 +87,11 @@ WARN_UNUSED enum status cluster_client_verify (
 WARN_UNUSED enum status cluster_client_make (const struct identity *identity, const struct cluster_nodes *nodes,
     const struct curve_keys *client_keys, char *out, size_t out_size, size_t *out_len);
 
+/* The same for the nodes as they are at `epoch` (of cluster.Ring), without those that are forbidden. The file names the epoch in a
+ * comment, which older clients skip and by which newer ones tell outdated answers. */
+WARN_UNUSED enum status cluster_client_make_at (const struct identity *identity, const struct cluster_nodes *nodes,
+    uint64_t epoch, const struct curve_keys *client_keys, char *out, size_t out_size, size_t *out_len);
+
 /* Reads cluster.public. identity_file_read's statuses; INVALID_ARGUMENT: not such a file. */
 WARN_UNUSED enum status cluster_public_load (
     const char *path, uint8_t public_key[IDENTITY_PUBLIC_KEY_BYTES], struct identity_error *error);

@@ -90,6 +90,13 @@ void identity_ring_use (struct identity *identity, uint32_t signs, uint32_t olde
 WARN_UNUSED enum status identity_ring_seal (
     const struct identity *identity, const uint8_t public_key[32], uint8_t sealed[IDENTITY_SEALED_BYTES]);
 
+/* The number of the newest secret that this process has. */
+uint32_t identity_newest_secret (const struct identity *identity);
+
+/* The CURVE pair with which nodes introduce themselves to a node that has a new data folder. It is derived from the cluster key,
+ * so every node has it and it never changes. The caller wipes secret_key. */
+void identity_introducer_keys (const struct identity *identity, uint8_t public_key[32], uint8_t secret_key[32]);
+
 /* Wipes and frees; *identity becomes NULL. */
 void identity_destroy (struct identity **identity);
 

@@ -17,7 +17,8 @@ enum derived {
     DERIVED_REFRESH_KEY = 2,
     DERIVED_CLUSTER_SEED = 3,
     DERIVED_WEB_SEED = 4,
-    DERIVED_HOOK_KEY = 5
+    DERIVED_HOOK_KEY = 5,
+    DERIVED_INTRODUCER_KEY = 6 /* from the cluster key's seed */
 };
 
 static void derive (const uint8_t *secret, enum derived which, uint8_t *out, size_t out_len)
@@ -107,6 +108,18 @@ enum status identity_ring_seal (
 }
 
 /* ---- in use */
+
+uint32_t identity_newest_secret (const struct identity *identity)
+{
+    return identity->keys[0].number;
+}
+
+void identity_introducer_keys (const struct identity *identity, uint8_t public_key[32], uint8_t secret_key[32])
+{
+    derive (identity->cluster_seed, DERIVED_INTRODUCER_KEY, secret_key, crypto_scalarmult_SCALARBYTES);
+    int failed = crypto_scalarmult_base (public_key, secret_key);
+    maitre_assert (failed == 0);
+}
 
 static void derive_keys (struct identity_keys *keys, const uint8_t *from)
 {

@@ -3,7 +3,7 @@
 #include "router/ring/ring.h"
 
 /* Replica ids of the first placement follow from the configuration, so that all nodes found the same groups. */
-static uint64_t first_replica_id (const struct core *core, uint32_t shard, uint32_t position)
+uint64_t first_placement_replica (const struct core *core, uint32_t shard, uint32_t position)
 {
     return 1 + (uint64_t) shard * core->config.replication + position;
 }
@@ -37,8 +37,8 @@ bool first_placement_build (struct core *core, struct node_error *error)
         const struct ring_placement *placement = ring_placement_of (&ring, shard);
         struct route_replica replicas[ROUTE_REPLICAS_MAX];
         for (uint32_t i = 0; i < placement->count; i++)
-            replicas[i] =
-                (struct route_replica){.replica = first_replica_id (core, shard, i), .node = placement->nodes[i]};
+            replicas[i] = (struct route_replica){
+                .replica = first_placement_replica (core, shard, i), .node = placement->nodes[i]};
         enum status status = route_map_set_shard (&core->map, shard, replicas, placement->count);
         maitre_assert (status == STATUS_OK);
     }

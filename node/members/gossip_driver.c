@@ -1,7 +1,7 @@
 /* Gossip in this node: its sockets, its notices, the leader hints it spreads and the clocks it compares. */
 #include <stdlib.h>
 
-#include "node/members/membership.h"
+#include "node/members/introduction.h"
 #include "schemas/generated/gossip.h"
 
 #define GOSSIP_A_TURN 64
@@ -120,7 +120,8 @@ void gossip_driver_drain (struct membership *membership)
         enum status status = transport_gossip_receive (core->transport, &bytes, &node);
         if (status == STATUS_NOT_FOUND)
             return;
-        if (failpoint (FAILPOINT_RECEIVE_GOSSIP))
+        if (failpoint (FAILPOINT_RECEIVE_GOSSIP) ||
+            (status == STATUS_OK && introduction_receive (membership, node, bytes)))
             continue;
         arena_reset (&core->arena);
         if (status != STATUS_OK ||

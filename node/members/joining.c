@@ -21,32 +21,21 @@ static void *take (struct core *core, size_t size)
 
 /* ---- what the record does not know before its first rows */
 
-static void describe_member (struct core *core, const struct cluster_member *from, struct placed_member *member)
+/* With the keys of the nodes' own files, which is what an emptied node starts with. The record of keys has all later ones. */
+static struct placed_member *describe_founders (struct membership *membership, uint32_t count)
 {
-    *member = (struct placed_member){.node = from->node,
-        .state = from->left ? STANDING_LEFT : STANDING_MEMBER,
-        .client_endpoint = bytes_text (from->client_endpoint),
-        .peer_endpoint = bytes_text (from->peer_endpoint),
-        .gossip_endpoint = bytes_text (from->gossip_endpoint),
-        .has_zone = from->zone[0] != '\0',
-        .zone = bytes_text (from->zone)};
-    uint8_t *key = take (core, CURVE_KEY_BYTES);
-    if (from->public_text[0] == '\0' || curve_key_decode (bytes_text (from->public_text), key) != STATUS_OK)
-        return;
-    member->has_public_key = true;
-    member->public_key = bytes_of (key, CURVE_KEY_BYTES);
-}
-
-static struct placed_member *describe_members (struct core *core, uint32_t count)
-{
-    struct placed_member *members = take (core, count * sizeof *members);
-    for (uint32_t i = 0; i < count; i++)
-        describe_member (core, &core->config.nodes.nodes[i], &members[i]);
+    struct placed_member *members = roster_describe (membership->core, count);
+    for (uint32_t i = 0; i < count; i++) {
+        uint8_t *key = take (membership->core, CURVE_KEY_BYTES);
+        if (curve_key_decode (bytes_text (membership->keyring.listed[i]), key) == STATUS_OK)
+            members[i].public_key = bytes_of (key, CURVE_KEY_BYTES);
+    }
     return members;
 }
 
-static struct first_placement describe_placement (struct core *core)
+static struct first_placement describe_placement (struct membership *membership)
 {
+    struct core *core = membership->core;
     uint32_t width = route_map_shard (&core->map, 0)->replicas_count, count = core->config.nodes.node_count;
     size_t len = ((size_t) core->config.shards + 1) * width;
     uint8_t *nodes = take (core, len);
@@ -56,7 +45,7 @@ static struct first_placement describe_placement (struct core *core)
         for (uint32_t i = 0; i < width; i++)
             nodes[(size_t) shard * width + i] = (uint8_t) route->replicas[i].node;
     }
-    return (struct first_placement){.members = describe_members (core, count),
+    return (struct first_placement){.members = describe_founders (membership, count),
         .members_count = count,
         .replication = core->config.replication,
         .nodes = bytes_of (nodes, len)};
@@ -152,7 +141,7 @@ void joining_start (struct membership *membership, struct call *call, struct byt
     request.has_secret = false;
     request.has_first = !membership->placement.record.has_rows;
     if (request.has_first)
-        request.first = describe_placement (core);
+        request.first = describe_placement (membership);
     /* Whoever knows the secret has the right, and nobody else gets through: the cluster itself asks. */
     call->principal = (struct principal){.kind = PRINCIPAL_KIND_API_KEY, .roles = ROLE_ADMIN};
     send_on (membership, call, &request, hops);
@@ -182,7 +171,7 @@ bool joining_finish (struct membership *membership, struct route_answer *answer)
     reply.shards = core->config.shards;
     reply.replication = core->config.replication;
     reply.members_count = reply.node - 1;
-    reply.members = describe_members (core, (uint32_t) reply.members_count);
+    reply.members = roster_describe (core, (uint32_t) reply.members_count);
     reply.cluster_secret = bytes_of (sealed, sizeof sealed);
     reply.has_bytes = true;
     reply.bytes = reply.moves * moves_replica_bytes (membership);
@@ -261,7 +250,7 @@ void joining_remove (struct membership *membership, struct call *call, struct by
         return;
     request.has_first = !membership->placement.record.has_rows;
     if (request.has_first)
-        request.first = describe_placement (core);
+        request.first = describe_placement (membership);
     struct remove_node_reply reply;
     char text[MOVES_WAITS_BYTES];
     bool dry = request.has_dry_run && request.dry_run && core->rules >= RULES_2, fits = true;
@@ -294,7 +283,7 @@ void joining_give_up (struct membership *membership, uint32_t node)
     bool fits;
     arena_reset (&core->arena);
     if (request.has_first)
-        request.first = describe_placement (core);
+        request.first = describe_placement (membership);
     if (!request.has_known_folder || foresee (membership, &request, &reply, &fits, text) != PLACEMENT_FINE || !fits ||
         !replacement_tell (membership, METHOD_NUMBER_CLUSTER_REMOVE_NODE, &request))
         return;

@@ -7,7 +7,7 @@
 #include "node/members/membership.h"
 #include "schemas/runtime/checksum.h"
 
-#define RECORD_FILE "keyring"
+#define RECORD_FILE MEMBERS_KEYRING_FILE
 #define ASK_MS 300
 #define ASK_TIME_MS 1000
 #define MEMORY_BYTES (KEYRING_ENCODED_MAX + 64 + KEYRING_ARENA_MAX + 64)
@@ -37,17 +37,15 @@ static void use (struct membership *membership, const struct keyring *record)
 }
 
 /* What it changes of nodes.conf, and of what those brought who joined. The own key is the one that is in use. */
-void keyring_overlay (struct membership *membership)
+void keyring_overlay_nodes (struct cluster_nodes *nodes, const struct keyring *record, uint32_t own_node)
 {
-    struct core *core = membership->core;
-    const struct keyring *record = &membership->keyring.record;
     for (size_t i = 0; i < record->nodes_count; i++) {
         const struct node_keys *row = &record->nodes[i];
-        if (row->node > core->config.nodes.node_count)
+        if (row->node > nodes->node_count)
             return;
-        struct cluster_member *member = &core->config.nodes.nodes[row->node - 1];
+        struct cluster_member *member = &nodes->nodes[row->node - 1];
         member->forbidden = row->has_forbidden;
-        if (row->has_key && row->node != core->config.node)
+        if (row->has_key && row->node != own_node)
             curve_key_encode (row->key.data, member->public_text);
         member->next_text[0] = '\0';
         if (row->has_next)
@@ -55,6 +53,12 @@ void keyring_overlay (struct membership *membership)
         if (strcmp (member->next_text, member->public_text) == 0)
             member->next_text[0] = '\0';
     }
+}
+
+void keyring_overlay (struct membership *membership)
+{
+    struct core *core = membership->core;
+    keyring_overlay_nodes (&core->config.nodes, &membership->keyring.record, core->config.node);
 }
 
 bool keyring_load (struct membership *membership, struct node_error *error)
@@ -65,6 +69,8 @@ bool keyring_load (struct membership *membership, struct node_error *error)
     uint8_t *content = NULL;
     size_t len = 0;
     state->record = keyring_none ();
+    for (uint32_t i = 0; i < core->config.listed; i++)
+        memcpy (state->listed[i], core->config.nodes.nodes[i].public_text, sizeof state->listed[i]);
     for (int i = 0; i < 2; i++) {
         state->memory[i] = malloc (MEMORY_BYTES);
         if (state->memory[i] == NULL)
@@ -101,7 +107,7 @@ static void tell_forbidden (const struct core *core, const struct keyring *recor
     }
 }
 
-static void take (struct membership *membership, struct bytes bytes)
+void keyring_take (struct membership *membership, struct bytes bytes)
 {
     struct core *core = membership->core;
     struct keyring record;
@@ -134,7 +140,7 @@ static void look_here (struct membership *membership)
     if (seen == membership->keyring.seen)
         return;
     membership->keyring.seen = seen;
-    take (membership, bytes);
+    keyring_take (membership, bytes);
 }
 
 /* In turn those who hold shard 0, and anybody. */
@@ -157,46 +163,75 @@ static uint32_t whom_to_ask (struct membership *membership)
     return 0;
 }
 
-static void take_answer (void *asker, struct call *call, const struct route_answer *answer)
+static bool take_reply (struct membership *membership, const struct route_answer *answer)
 {
-    struct membership *membership = asker;
     struct core *core = membership->core;
     struct keyring_reply reply;
     size_t len;
-    (void) call;
-    membership->keyring.asking = false;
     if (answer->status != STATUS_OK)
-        return;
+        return false;
     arena_reset (&core->arena);
     if (codec_decode (&keyring_reply_type, answer->body, CODEC_STRICT, &core->arena, &reply, NULL) != STATUS_OK) {
         core->counters.invalid++;
-        return;
+        return false;
     }
     if (reply.has_keyring &&
         codec_encode (&keyring_type, &reply.keyring, core->encoded, CORE_PAGE_BYTES_MAX, &len) == STATUS_OK)
-        take (membership, bytes_of (core->encoded, len));
+        keyring_take (membership, bytes_of (core->encoded, len));
     if (reply.has_secrets)
         own_keys_hear (membership, reply.secrets);
+    return true;
 }
 
-static void ask (struct membership *membership)
+static void take_answer (void *asker, struct call *call, const struct route_answer *answer)
 {
-    struct core *core = membership->core;
+    struct membership *membership = asker;
+    (void) call;
+    membership->keyring.asking = false;
+    (void) take_reply (membership, answer);
+}
+
+/* *pending is set until `answered` is called. */
+static void ask (struct membership *membership, uint32_t node, call_answered *answered, bool *pending)
+{
     struct calls *calls = membership->calls;
     struct keyring_request request = {.has_known = true, .known = membership->keyring.record.number};
     uint8_t body[KEYRING_REQUEST_ENCODED_MAX];
     size_t len;
-    uint32_t node = whom_to_ask (membership);
     struct call *call =
-        node == 0 ? NULL : call_own (calls, METHOD_NUMBER_CLUSTER_KEYRING, ASK_TIME_MS, take_answer, membership);
-    membership->keyring.asked_ms = core->now_ms;
+        node == 0 ? NULL : call_own (calls, METHOD_NUMBER_CLUSTER_KEYRING, ASK_TIME_MS, answered, membership);
     if (call == NULL)
         return;
     enum status status = codec_encode (&keyring_request_type, &request, body, sizeof body, &len);
     maitre_assert (status == STATUS_OK);
-    membership->keyring.asking = true;
+    *pending = true;
     if (!forward_send (calls, call, bytes_of (body, len), node, 1))
         call_refuse (calls, call, STATUS_UNAVAILABLE, "NODE_NOT_REACHED", "try again", 0);
+}
+
+static void take_confirmation (void *asker, struct call *call, const struct route_answer *answer)
+{
+    struct membership *membership = asker;
+    (void) call;
+    membership->keyring.confirming = false;
+    /* A leader of the first release does not know the call, and under its rules no key ever changes. */
+    membership->keyring.confirmed = take_reply (membership, answer) || answer->status == STATUS_UNIMPLEMENTED;
+}
+
+bool keyring_confirm (struct membership *membership)
+{
+    const struct core *core = membership->core;
+    struct keyring_state *state = &membership->keyring;
+    uint32_t leader = replica_leader (core, 0);
+    if (!core->config.curve || state->confirmed)
+        return true;
+    if (leader == core->config.node) {
+        look_here (membership);
+        state->confirmed = true;
+    } else if (!state->confirming) {
+        ask (membership, leader, take_confirmation, &state->confirming);
+    }
+    return state->confirmed;
 }
 
 void keyring_answer (struct membership *membership, struct call *call, const struct keyring_request *request)
@@ -209,6 +244,8 @@ void keyring_answer (struct membership *membership, struct call *call, const str
             "only an administrator sees which keys count; ask one, or use an administrator's API key", 0);
         return;
     }
+    if (core->config.curve)
+        look_here (membership); /* keyring_confirm relies on the leader's answer being current */
     /* Frames of those who are none of the cluster any more do not get here. */
     bool node = core->config.curve && call->source == CALL_PEER && id_is_zero (&call->principal.id);
     struct keyring_reply reply = {
@@ -257,8 +294,10 @@ void keyring_tick (struct membership *membership)
         return;
     look_here (membership);
     bool hears = core->replicas[0] != NULL && core->replicas[0]->leader_node != 0 && own_keys_whole (membership);
-    if (!hears && !state->asking && core->now_ms >= state->asked_ms + ASK_MS)
-        ask (membership);
+    if (!hears && !state->asking && core->now_ms >= state->asked_ms + ASK_MS) {
+        state->asked_ms = core->now_ms;
+        ask (membership, whom_to_ask (membership), take_answer, &state->asking);
+    }
     if (state->telling || core->now_ms < state->told_ms + ASK_MS || !own_keys_step (membership, &request, key))
         return;
     state->told_ms = core->now_ms;

@@ -13,6 +13,12 @@
 #include "node/keyring/keyring.h"
 #include "node/placement/placement.h"
 
+/* Files of the data folder that saved_view.c reads as well. */
+#define MEMBERS_MAP_FILE "map"
+#define MEMBERS_KEYRING_FILE "keyring"
+#define MEMBERS_SECRETS_FILE "secrets" /* a ring: node/identity/identity.h */
+#define MEMBERS_NEW_FILE "new"         /* not empty: new_folder.c is still waiting */
+
 struct peer_state {
     struct id uuid;                      /* bound at first contact, kept on disk; zero: never met */
     struct id told;                      /* the last folder that is none of its; told so whenever there is a link */
@@ -70,6 +76,23 @@ struct keyring_state {
     struct curve_keys next;             /* the pair that this node goes over to; empty: none */
     uint64_t heard_ms;                  /* since when the record has it */
     uint8_t fresh[IDENTITY_RING_BYTES]; /* of a secret made here; zero: none */
+    bool confirming, confirmed;         /* keyring_confirm */
+    /* By node - 1: the key of nodes.conf, whatever the record has changed since; "" for nodes that it does not list. */
+    char listed[CLUSTER_NODES_MAX][CURVE_KEY_TEXT_LEN + 1];
+};
+
+/* A data folder that has not been in contact with the system shard yet (new_folder.c). */
+struct new_folder {
+    bool waiting;
+    bool accepts_introductions;
+};
+
+/* This node's connection to a node that is joining or being replaced (introduction_send.c). */
+struct introducer {
+    void *socket;    /* a zsock_t; NULL: none */
+    uint64_t change; /* that it was opened for */
+    uint64_t heard_ms, sent_ms;
+    uint32_t attempts;
 };
 
 /* What this node has seen of the change that is under way. */
@@ -95,6 +118,8 @@ struct membership {
     uint64_t heard[STORE_HEARD_MAX]; /* as of the start: the last turns that other folders told of their logs */
     struct placement_state placement;
     struct keyring_state keyring;
+    struct new_folder new_folder;
+    struct introducer introducer;
     bool in;               /* what this node has to say about joining is said */
     struct lookup *lookup; /* whereabouts.c; NULL: no name was ever looked up */
     struct move_watch moves;
@@ -107,6 +132,7 @@ struct membership {
 /* first_placement.c */
 /* The map of the written configuration alone, and the members that a shard's group is founded with by the map. */
 bool first_placement_build (struct core *core, struct node_error *error);
+uint64_t first_placement_replica (const struct core *core, uint32_t shard, uint32_t position);
 void first_placement_members (const struct core *core, uint32_t shard, struct raft_configuration *members);
 
 /* gossip_driver.c */
@@ -122,6 +148,10 @@ void gossip_driver_join (struct membership *membership);
 
 /* roster.c */
 void roster_take (struct membership *membership); /* the record has changed */
+/* Adds those of the members that `nodes` lacks, and notes who has left. Pre: they are numbered from 1 without gaps. */
+void roster_extend (struct cluster_nodes *nodes, bool curve, const struct placed_member *members, size_t count);
+/* The first `count` nodes as this one knows them now, in the core's arena. */
+struct placed_member *roster_describe (struct core *core, uint32_t count);
 /* Dials whom it does not dial yet, and hangs up on those who left. False: error tells. */
 WARN_UNUSED bool roster_dial (struct membership *membership, struct node_error *error);
 void roster_dial_left (struct membership *membership, uint32_t node); /* to tell one so that does not know it */
@@ -195,6 +225,11 @@ bool keyring_load (struct membership *membership, struct node_error *error);
 void keyring_close (struct membership *membership);
 /* Puts the record in force over the keys of the written configuration. */
 void keyring_overlay (struct membership *membership);
+void keyring_overlay_nodes (struct cluster_nodes *nodes, const struct keyring *record, uint32_t own_node);
+/* An encoded record from another node: saved and put in force if it is newer. */
+void keyring_take (struct membership *membership, struct bytes bytes);
+/* True once the record has been compared with that of the system shard's leader; until then each call asks for it. */
+bool keyring_confirm (struct membership *membership);
 /* cluster.Keyring */
 void keyring_answer (struct membership *membership, struct call *call, const struct keyring_request *request);
 /* Sends a change to the system shard, in the name of the cluster. False: no room. */
@@ -211,12 +246,21 @@ void own_keys_hear (struct membership *membership, struct bytes ring); /* a ring
 struct id own_keys_renew_secret (struct membership *membership, uint32_t number);
 /* Begins to change this node's key pair. False: none could be made. */
 bool own_keys_renew (struct membership *membership);
+/* Whether the record expects a rotated key of this node that this data folder does not have. */
+bool own_keys_lost (const struct membership *membership);
 /* True: this is to be told to the system shard; it may borrow `key`. */
 bool own_keys_step (
     struct membership *membership, struct change_keyring_request *request, uint8_t key[CURVE_KEY_BYTES]);
 
 /* key_calls.c: cluster.ChangeKeys; token_secret: the number of the secret that signed the caller's token */
 void key_calls_change (struct membership *membership, struct call *call, struct bytes body, uint32_t token_secret);
+
+/* new_folder.c: a node with a new data folder has the secret and the members of its files, which may be years old, and no list of
+ * revoked keys. It accepts no token until the system shard's leader has brought it up to date. */
+bool new_folder_load (struct membership *membership, struct node_error *error); /* before the incarnation is stored */
+void new_folder_tick (struct membership *membership);                           /* about ten times a second */
+/* False also while the node lacks the secret that signs. */
+bool new_folder_knows_tokens (const struct membership *membership);
 
 /* whereabouts.c */
 void whereabouts_tick (struct membership *membership); /* about ten times a second */

@@ -132,7 +132,15 @@ static void write_waits (const struct membership *membership, char text[MOVES_WA
     const struct placed_node *row = placement_node (record, record->running.node);
     text[0] = '\0';
     if (!row->has_folder && placement_member_state (record, row->node) != STANDING_LEAVING) {
-        snprintf (text, MOVES_WAITS_BYTES, "node %u has to be started", (unsigned) row->node);
+        bool forbidden = row->node <= membership->core->config.nodes.node_count &&
+                         membership->core->config.nodes.nodes[row->node - 1].forbidden;
+        if (forbidden)
+            snprintf (text, MOVES_WAITS_BYTES,
+                "node %u is forbidden, so another machine has to take its place "
+                "(maitre node invite --replaces %u)",
+                (unsigned) row->node, (unsigned) row->node);
+        else
+            snprintf (text, MOVES_WAITS_BYTES, "node %u has to be started", (unsigned) row->node);
         return;
     }
     if (record->paused) {

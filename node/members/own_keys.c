@@ -8,11 +8,11 @@
 
 #include "node/members/membership.h"
 
-#define KEYS_FILE "keys"          /* the pair in use, and the next one: public and secret half in Z85 */
-#define SECRETS_FILE "secrets"    /* a ring: node/identity/identity.h */
+#define KEYS_FILE "keys" /* the pair in use, and the next one: public and secret half in Z85 */
+#define SECRETS_FILE MEMBERS_SECRETS_FILE
 #define FRESH_FILE "secrets-made" /* one with a secret that this node has made; it counts once the record names it */
 #define PAIR_BYTES (2 * CURVE_KEY_TEXT_LEN)
-#define HEARD_MS 1500 /* nodes ask some times a second, clients when they hear of a newer record */
+#define HEARD_MS 2500 /* nodes ask some times a second, and an idle client of a single node once a second */
 
 /* ---- on the disk */
 
@@ -183,6 +183,15 @@ static bool has (bool there, struct bytes key, const char *text)
     if (there)
         curve_key_encode (key.data, own);
     return there && strcmp (own, text) == 0;
+}
+
+bool own_keys_lost (const struct membership *membership)
+{
+    const struct core *core = membership->core;
+    const struct node_keys *row = keyring_node (&membership->keyring.record, core->config.node);
+    const char *used = core->config.keys.public_text;
+    return row != NULL && (row->has_key || row->has_next) && !has (row->has_key, row->key, used) &&
+           !has (row->has_next, row->next, used);
 }
 
 /* True: the record is to be told of a key. */

@@ -9,7 +9,7 @@
 #include "node/placement/placement_rows.h"
 #include "schemas/runtime/checksum.h"
 
-#define MAP_FILE "map"
+#define MAP_FILE MEMBERS_MAP_FILE
 #define ASK_MS 1000
 #define FOREIGN_MS 10000
 #define ASK_SOON_MS 100 /* while somebody has heard of a newer one */
@@ -95,7 +95,7 @@ void placement_record_overlay (struct membership *membership)
         for (uint32_t i = 0; i < route->replicas_count; i++) {
             uint64_t id = given_replica (core, record, route->replicas[i].node, shard, i);
             replicas[i] = route->replicas[i];
-            replicas[i].replica = id != 0 ? id : replicas[i].replica;
+            replicas[i].replica = id != 0 ? id : first_placement_replica (core, shard, i);
         }
         enum status status = route_map_set_shard (&core->map, shard, replicas, route->replicas_count);
         maitre_assert (status == STATUS_OK);

@@ -35,6 +35,8 @@ void progress_tick (struct membership *membership)
     moves_look (membership, &view);
     if (state == 0 && core->now_ms >= core->started_ms + ALONE_MS)
         name_silent (membership);
+    if (placement_replaces (record, core->config.node))
+        state = STANDING_JOINING; /* a member by the record, but it is still being filled */
     if (view.waits[0] == '\0')
         membership->moved_ms = core->now_ms;
     if (state == STANDING_JOINING && core->now_ms >= membership->moved_ms + ALONE_MS) {

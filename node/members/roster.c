@@ -14,9 +14,8 @@ static void copy_text (char *to, size_t size, struct bytes from)
     to[from.len] = '\0';
 }
 
-static void add (struct core *core, const struct placed_member *from)
+static void add (struct cluster_nodes *nodes, bool curve, const struct placed_member *from)
 {
-    struct cluster_nodes *nodes = &core->config.nodes;
     maitre_assert (from->node == nodes->node_count + 1 && nodes->node_count < CLUSTER_NODES_MAX);
     struct cluster_member *member = &nodes->nodes[nodes->node_count++];
     *member = (struct cluster_member){.node = (uint32_t) from->node};
@@ -24,8 +23,39 @@ static void add (struct core *core, const struct placed_member *from)
     copy_text (member->peer_endpoint, sizeof member->peer_endpoint, from->peer_endpoint);
     copy_text (member->gossip_endpoint, sizeof member->gossip_endpoint, from->gossip_endpoint);
     copy_text (member->zone, sizeof member->zone, from->has_zone ? from->zone : bytes_of (NULL, 0));
-    if (core->config.curve && from->has_public_key)
+    if (curve && from->has_public_key)
         curve_key_encode (from->public_key.data, member->public_text);
+}
+
+void roster_extend (struct cluster_nodes *nodes, bool curve, const struct placed_member *members, size_t count)
+{
+    for (size_t i = 0; i < count; i++) {
+        if (members[i].node > nodes->node_count)
+            add (nodes, curve, &members[i]);
+        nodes->nodes[i].left = nodes->nodes[i].left || members[i].state == STANDING_LEFT;
+    }
+}
+
+struct placed_member *roster_describe (struct core *core, uint32_t count)
+{
+    struct placed_member *members = arena_alloc (&core->arena, count * sizeof *members);
+    uint8_t *keys = arena_alloc (&core->arena, (size_t) count * CURVE_KEY_BYTES);
+    maitre_assert (members != NULL && keys != NULL);
+    for (uint32_t i = 0; i < count; i++) {
+        const struct cluster_member *from = &core->config.nodes.nodes[i];
+        uint8_t *key = keys + (size_t) i * CURVE_KEY_BYTES;
+        bool has_key = curve_key_decode (bytes_text (from->public_text), key) == STATUS_OK;
+        members[i] = (struct placed_member){.node = from->node,
+            .state = from->left ? STANDING_LEFT : STANDING_MEMBER,
+            .client_endpoint = bytes_text (from->client_endpoint),
+            .peer_endpoint = bytes_text (from->peer_endpoint),
+            .gossip_endpoint = bytes_text (from->gossip_endpoint),
+            .has_zone = from->zone[0] != '\0',
+            .zone = bytes_text (from->zone),
+            .has_public_key = has_key,
+            .public_key = bytes_of (key, has_key ? CURVE_KEY_BYTES : 0)};
+    }
+    return members;
 }
 
 /* For the next start, which opens the databases before it knows any other node. */
@@ -45,11 +75,7 @@ void roster_take (struct membership *membership)
 {
     struct core *core = membership->core;
     const struct placement *record = &membership->placement.record;
-    for (size_t i = 0; i < record->members_count; i++) {
-        if (record->members[i].node > core->config.nodes.node_count)
-            add (core, &record->members[i]);
-        core->config.nodes.nodes[i].left = record->members[i].state == STANDING_LEFT;
-    }
+    roster_extend (&core->config.nodes, core->config.curve, record->members, record->members_count);
     if (record->has_rows)
         keep_alone (core);
 }

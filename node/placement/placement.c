@@ -42,6 +42,9 @@ bool placement_valid (const struct placement *record, uint32_t shard_count)
         return false;
     if (!record->has_running)
         return true;
+    if (record->running.has_before &&
+        record->running.before.replicas.len != (record->has_rows ? 4 * ((size_t) shard_count + 1) : 0))
+        return false;
     const struct placed_node *row = placement_node (record, record->running.node);
     return row != NULL && row->first_replica == record->running.first_replica &&
            phases_valid (&record->running, shard_count);

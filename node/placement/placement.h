@@ -13,6 +13,8 @@
  *                         old replica out. It looks at the shard's configuration as it is and takes the next step, so
  *                         a crash at any point, of anybody, loses nothing but time
  *   as it goes            placement_note: how far each shard is; the last one ends the replacement
+ *   cluster.KeepNode      placement_undo: until a folder is bound no shard has moved, so the old ids and folder can return
+ *   cluster.Join          with an invitation that names the node: a new number takes its place, and it has left
  * The members of a shard stand in its own Raft configuration and nowhere else (R16); the record says what they should be.
  *
  * How a node joins or leaves (placement_members.c)
@@ -25,7 +27,8 @@
  *
  * Invariants
  *   1. next_replica never goes down, and is above every id ever given out: no id is given twice (R12).
- *   2. A number belongs to one folder at most; one that it belonged to is refused from then on.
+ *   2. A number belongs to one folder at most; one that it belonged to is refused from then on, unless that
+ *      replacement is cancelled before another folder was bound.
  *   3. One change at a time: a replacement, somebody who joins, somebody who leaves; beginning it again is a no-op until a folder came for it.
  *   4. A phase never goes back within a replacement.
  */
@@ -71,7 +74,9 @@ enum placement_verdict {
     PLACEMENT_TOO_FEW_NODES,
     PLACEMENT_HAS_LEFT,
     PLACEMENT_FOLDER_LOST,
-    PLACEMENT_BAD_FIRST, /* what the entry node says of the first placement makes no sense */
+    PLACEMENT_NOT_AWAITED,  /* the node is not waiting for a new folder */
+    PLACEMENT_IRREVERSIBLE, /* its replacement cannot be cancelled any more */
+    PLACEMENT_BAD_FIRST,    /* what the entry node says of the first placement makes no sense */
     PLACEMENT_NO_IDS,
     PLACEMENT_NO_MEMORY,
 };
@@ -95,6 +100,16 @@ WARN_UNUSED enum placement_verdict placement_remove (struct placement *record,
 /* Takes back the removal that is under way. Asked again, or of a node that is not leaving, it changes nothing. */
 WARN_UNUSED enum placement_verdict placement_keep (struct placement *record, const struct keep_node_request *request,
     uint32_t shard_count, uint64_t time_ms, struct arena *arena);
+
+/* ---- cancelling a replacement (placement_undo.c) */
+
+/* Whether the change that is under way replaces this node, which is a member. */
+bool placement_replaces (const struct placement *record, uint64_t node);
+/* After placement_begin has turned `before` into `record`: keeps what placement_undo needs. False: no memory. */
+WARN_UNUSED bool placement_remember (
+    struct placement *record, const struct placement *before, uint32_t shard_count, struct arena *arena);
+/* Gives the node its old folder and replica ids back. Pre: placement_replaces. */
+WARN_UNUSED enum placement_verdict placement_undo (struct placement *record, uint32_t shard_count, struct arena *arena);
 
 /* No move begins until they are resumed; those that shards are in the middle of are finished. */
 void placement_pause (struct placement *record, bool paused);

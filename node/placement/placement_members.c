@@ -34,6 +34,12 @@ static const struct placement_objection objections[] = {
     [PLACEMENT_FOLDER_LOST] = {STATUS_FAILED_PRECONDITION, "FOLDER_LOST",
         "the node has no data folder to stay with: let its removal end, then let the machine join anew (maitre node "
         "invite)"},
+    [PLACEMENT_NOT_AWAITED] = {STATUS_FAILED_PRECONDITION, "NOT_AWAITED",
+        "the node whose place is to be taken is not waiting for a replacement; see maitre node list, and create "
+        "another invitation"},
+    [PLACEMENT_IRREVERSIBLE] = {STATUS_FAILED_PRECONDITION, "CANNOT_CANCEL",
+        "this replacement cannot be cancelled any more; start the node with its new data folder, or give its place to "
+        "another machine with maitre node invite --replaces N"},
     [PLACEMENT_BAD_FIRST] = {STATUS_INVALID_ARGUMENT, "BAD_REQUEST",
         "the entry node says who holds what: let maitre node remove or maitred join ask it"},
     [PLACEMENT_NO_IDS] = {STATUS_RESOURCE_EXHAUSTED, "NO_MORE_IDS",
@@ -60,11 +66,18 @@ static bool is_over (const struct invitation *invitation, uint64_t time_ms)
     return invitation->has_node || invitation->expires_ms <= time_ms;
 }
 
+static bool is_awaited (const struct placement *record, uint64_t node)
+{
+    return placement_replaces (record, node) && !placement_node (record, node)->has_folder;
+}
+
 /* Those that are over make room, the oldest first: as long as they are there, who uses them again is told why not. */
 enum placement_verdict placement_invite (
     struct placement *record, const struct invite_request *request, uint64_t time_ms, struct arena *arena)
 {
     size_t count = record->invitations_count, drop = count;
+    if (request->has_replaces && !is_awaited (record, request->replaces))
+        return PLACEMENT_NOT_AWAITED;
     for (size_t i = 0; i < count && count == PLACEMENT_INVITATIONS_COUNT_MAX && drop == count; i++) {
         if (is_over (&record->invitations[i], time_ms))
             drop = i;
@@ -79,7 +92,10 @@ enum placement_verdict placement_invite (
         if (i != drop)
             invitations[kept++] = record->invitations[i];
     }
-    invitations[kept++] = (struct invitation){.hash = request->hash, .expires_ms = time_ms + request->for_ms};
+    invitations[kept++] = (struct invitation){.hash = request->hash,
+        .expires_ms = time_ms + request->for_ms,
+        .has_replaces = request->has_replaces,
+        .replaces = request->replaces};
     maitre_assert (kept <= PLACEMENT_INVITATIONS_COUNT_MAX);
     record->has_invitations = true;
     record->invitations = invitations;
@@ -87,8 +103,9 @@ enum placement_verdict placement_invite (
     return PLACEMENT_FINE;
 }
 
-static enum placement_verdict spend (
-    struct placement *record, const struct join_request *request, uint64_t node, uint64_t time_ms, struct arena *arena)
+/* *replaces: the node whose place the invitation gives away, or 0. */
+static enum placement_verdict spend (struct placement *record, const struct join_request *request, uint64_t node,
+    uint64_t time_ms, struct arena *arena, uint64_t *replaces)
 {
     size_t size = record->invitations_count * sizeof *record->invitations, at = 0;
     while (at < record->invitations_count &&
@@ -105,6 +122,7 @@ static enum placement_verdict spend (
         return PLACEMENT_NO_MEMORY;
     invitations[at].has_node = true;
     invitations[at].node = node;
+    *replaces = invitations[at].has_replaces ? invitations[at].replaces : 0;
     record->invitations = invitations;
     return PLACEMENT_FINE;
 }
@@ -226,6 +244,24 @@ static bool add_member (struct placement *record, const struct join_request *req
     return true;
 }
 
+/* The newcomer gets exactly the slots of the lost node. From here on the change is a replacement of the newcomer, so it is a
+ * member at once: removing it must leave enough nodes, as removing the lost one had to. */
+static bool take_place (const struct placement_spread *spread, uint32_t lost, uint32_t node)
+{
+    bool fits = true;
+    spread->record->members[node - 1].state = STANDING_MEMBER;
+    for (uint32_t shard = 0; shard <= spread->shard_count && fits; shard++) {
+        struct placement_row row;
+        placement_row_get (spread->record, spread->shard_count, shard, &row);
+        for (uint32_t i = 0; i < row.count; i++) {
+            if (row.wanted[i].node == lost)
+                row.wanted[i] = (struct placement_slot){.node = node, .replica = spread->first + shard};
+        }
+        fits = placement_row_put (spread->record, spread->shard_count, shard, &row);
+    }
+    return fits;
+}
+
 enum placement_verdict placement_join (struct placement *record, const struct join_request *request,
     uint32_t shard_count, uint64_t time_ms, struct arena *arena)
 {
@@ -235,13 +271,18 @@ enum placement_verdict placement_join (struct placement *record, const struct jo
                                                  : 0);
     if (node > PLACEMENT_MEMBERS_COUNT_MAX)
         return PLACEMENT_TOO_MANY_NODES;
-    enum placement_verdict verdict = spend (&changed, request, node, time_ms, arena);
-    if (verdict == PLACEMENT_FINE && record->has_running)
+    uint64_t lost = 0;
+    enum placement_verdict verdict = spend (&changed, request, node, time_ms, arena, &lost);
+    if (verdict == PLACEMENT_FINE && lost != 0 && (lost >= node || !is_awaited (record, lost)))
+        verdict = PLACEMENT_NOT_AWAITED;
+    if (verdict == PLACEMENT_FINE && lost == 0 && record->has_running)
         verdict = PLACEMENT_RUNNING;
     if (verdict == PLACEMENT_FINE)
         verdict = take_rows (&changed, request->has_first, &request->first, shard_count, arena);
     if (verdict != PLACEMENT_FINE)
         return verdict;
+    if (lost != 0) /* its address is free from now on */
+        changed.members[lost - 1].state = STANDING_LEFT;
     if (address_taken (&changed, request))
         return PLACEMENT_ADDRESS_TAKEN;
     if (!ids_left (&changed, shard_count))
@@ -251,7 +292,8 @@ enum placement_verdict placement_join (struct placement *record, const struct jo
         return PLACEMENT_NO_MEMORY;
     row->first_replica = changed.next_replica;
     struct placement_spread spread = {.record = &changed, .shard_count = shard_count, .first = row->first_replica};
-    if (!placement_spread_in (&spread, (uint32_t) node))
+    if (!(lost != 0 ? take_place (&spread, (uint32_t) lost, (uint32_t) node)
+                    : placement_spread_in (&spread, (uint32_t) node)))
         return PLACEMENT_NO_IDS;
     if (!run (&changed, row, shard_count, time_ms, arena))
         return PLACEMENT_NO_MEMORY;

@@ -119,6 +119,7 @@
  *   - receipts list what was paid for or refunded, and a change of the booking corrects them (receipt/receipt.h)
  *   - fees keep their VAT rate (reserve_fee_tax.h); a payment at the desk replaces a failed one if there are too many (pay_create.c)
  *   - reports (report/report.h); older orders are indexed by time; new lines keep their VAT rate (order_lookup.h)
+ *   - a node's replacement can be cancelled (placement_undo.c), or a new node can take its place (invitation.replaces)
  *   - only nodes make the calls between shards (txn.*, pay.Draw), administrators no longer do: service_is_node
  *   - the customer that a request names is not a booking, a provider or another thing: ids_check_customer
  *   - a provider's owner cannot be the zero id (catalog_provider.c)

@@ -61,6 +61,7 @@ static const struct known_file {
     {"mend", STORE_VERIFY_MENDED, "nothing: the next start reads all state because of it"},
     {"place", STORE_VERIFY_MENDED,
         "nothing: the folder counts as copied, and its replicas vote again once leaders have filled them"},
+    {"new", STORE_VERIFY_MENDED, "nothing: the node accepts tokens once it has reached the system shard"},
     {"rows", STORE_VERIFY_NOTE, "nothing: rows are counted anew"},
     {"ends", STORE_VERIFY_NOTE, "nothing: the next start takes longer"},
     {NULL, STORE_VERIFY_OPERATOR, LOST_DISK},

@@ -164,6 +164,14 @@ WARN_UNUSED enum status transport_gossip_send (
  * dropped. */
 WARN_UNUSED enum status transport_gossip_receive (struct transport *transport, struct bytes *message, uint32_t *node);
 
+/* With CURVE: lets this key in besides those of the peers, or with NULL no longer. What it sends to the gossip port is received
+ * as from TRANSPORT_INTRODUCER; no frame of it counts. RESOURCE_EXHAUSTED: the list of keys is full. */
+#define TRANSPORT_INTRODUCER 1000
+WARN_UNUSED enum status transport_allow_introducer (struct transport *transport, const uint8_t *key);
+
+/* Where a peer's gossip port is dialled, as numbers; "" while that is not known. */
+const char *transport_gossip_address (const struct transport *transport, uint32_t node);
+
 struct transport_stats {
     uint64_t frames_sent, bytes_sent, frames_received, bytes_received;
     uint64_t frames_dropped; /* not taken by a peer's queue */

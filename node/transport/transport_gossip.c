@@ -2,6 +2,7 @@
 
 #include "node/transport/transport_internal.h"
 #include "router/front/safe_socket.h"
+#include "router/front/zap.h"
 
 static enum status answer (struct transport *transport, struct bytes message)
 {
@@ -73,4 +74,16 @@ enum status transport_gossip_receive (struct transport *transport, struct bytes 
     transport->stats.gossip_received++;
     *message = bytes_of (zmq_msg_data (&transport->gossip_frame), zmq_msg_size (&transport->gossip_frame));
     return STATUS_OK;
+}
+
+enum status transport_allow_introducer (struct transport *transport, const uint8_t *key)
+{
+    return transport->curve ? zap_set_keys (transport->zap, ZAP_PEER, TRANSPORT_INTRODUCER, key, key != NULL)
+                            : STATUS_OK;
+}
+
+const char *transport_gossip_address (const struct transport *transport, uint32_t node)
+{
+    bool dialled = node != 0 && node <= transport->nodes_max && transport->peers[node].node != 0;
+    return dialled ? transport->peers[node].gossip_at : "";
 }

@@ -36,6 +36,19 @@ struct placed_node {
     + 8 * sizeof (struct id) + ARENA_ALIGNMENT)
 extern const struct codec_type placed_node_type;
 
+/* What a node had before its replacement began, so that the replacement can be cancelled. */
+struct replaced_state {
+    bool has_first_replica;
+    uint64_t first_replica; /* of its placed-node; absent if it had none */
+    bool has_folder;
+    struct id folder; /* of its placed-node */
+    bool has_replicas;
+    struct bytes replicas; /* with rows: 32 bits for each shard, the id as the row stored it */
+};
+#define REPLACED_STATE_ENCODED_MAX 16421
+#define REPLACED_STATE_ARENA_MAX (UINT64_C (0))
+extern const struct codec_type replaced_state_type;
+
 /* The moves that are under way: each shard's leader carries out its own, and notes here how far it came. */
 struct replacement {
     uint64_t node;
@@ -46,8 +59,10 @@ struct replacement {
     bool ended; /* the node that leaves needs nobody to answer it any more */
     bool has_automatic;
     bool automatic; /* nobody heard of it for too long: it may stay if it comes back */
+    bool has_before;
+    struct replaced_state before; /* only of a replacement that interrupted no other change */
 };
-#define REPLACEMENT_ENCODED_MAX 4130
+#define REPLACEMENT_ENCODED_MAX 20554
 #define REPLACEMENT_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type replacement_type;
 
@@ -72,8 +87,10 @@ struct invitation {
     uint64_t expires_ms;
     bool has_node;
     uint64_t node; /* who has used it */
+    bool has_replaces;
+    uint64_t replaces; /* the lost node whose place the new one takes */
 };
-#define INVITATION_ENCODED_MAX 32
+#define INVITATION_ENCODED_MAX 37
 #define INVITATION_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type invitation_type;
 
@@ -100,7 +117,7 @@ struct placement {
 #define PLACEMENT_NODES_COUNT_MAX 256
 #define PLACEMENT_MEMBERS_COUNT_MAX 255
 #define PLACEMENT_INVITATIONS_COUNT_MAX 16
-#define PLACEMENT_ENCODED_MAX 243582
+#define PLACEMENT_ENCODED_MAX 260086
 #define PLACEMENT_ARENA_MAX (UINT64_C (0) \
     + 256 * sizeof (struct placed_node) + ARENA_ALIGNMENT \
     + 256 * PLACED_NODE_ARENA_MAX \
@@ -115,7 +132,7 @@ struct placement_file {
     bool has_made;
     uint64_t made; /* with rows: replicas of this node from this id on may not be made yet */
 };
-#define PLACEMENT_FILE_ENCODED_MAX 243596
+#define PLACEMENT_FILE_ENCODED_MAX 260100
 #define PLACEMENT_FILE_ARENA_MAX (UINT64_C (0) \
     + 1 * PLACEMENT_ARENA_MAX)
 extern const struct codec_type placement_file_type;
@@ -206,8 +223,10 @@ extern const struct codec_type first_placement_type;
 struct invite_request {
     struct id hash; /* of a secret that only the one who is invited gets */
     uint64_t for_ms; /* how long it can be used */
+    bool has_replaces;
+    uint64_t replaces; /* the new node takes the place of this one, whose replacement must be waiting */
 };
-#define INVITE_REQUEST_ENCODED_MAX 25
+#define INVITE_REQUEST_ENCODED_MAX 30
 #define INVITE_REQUEST_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type invite_request_type;
 
@@ -295,7 +314,7 @@ struct remove_node_reply {
     + 255 * sizeof (uint64_t) + ARENA_ALIGNMENT)
 extern const struct codec_type remove_node_reply_type;
 
-/* Takes a removal back that is not over. */
+/* Cancels a removal that is not over, or a replacement for which no new data folder has come yet. */
 struct keep_node_request {
     uint64_t node;
     bool has_automatic;
@@ -308,8 +327,10 @@ extern const struct codec_type keep_node_request_type;
 struct keep_node_reply {
     uint64_t node;
     uint64_t moves; /* shards that it takes its part in again; 0: it was not leaving */
+    bool has_restored;
+    bool restored; /* its replacement was cancelled: its old data folder counts again */
 };
-#define KEEP_NODE_REPLY_ENCODED_MAX 8
+#define KEEP_NODE_REPLY_ENCODED_MAX 12
 #define KEEP_NODE_REPLY_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type keep_node_reply_type;
 
@@ -340,10 +361,37 @@ struct placement_reply {
     bool has_cluster_version;
     uint64_t cluster_version; /* in force */
 };
-#define PLACEMENT_REPLY_ENCODED_MAX 243588
+#define PLACEMENT_REPLY_ENCODED_MAX 260092
 #define PLACEMENT_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1 * PLACEMENT_ARENA_MAX)
 extern const struct codec_type placement_reply_type;
+
+/* What running nodes send to a node with a new data folder, whose own files may be outdated (node/members/introduction.h). */
+struct introduction {
+    struct id cluster;
+    uint64_t node; /* the receiver */
+    uint64_t change; /* the first replica id of its join or replacement */
+    uint64_t cluster_version;
+    struct placed_member *members; /* 1..255 */
+    size_t members_count;
+    bool has_keyring;
+    struct bytes keyring; /* the encoded record of keys, if any key was ever changed */
+};
+#define INTRODUCTION_MEMBERS_COUNT_MAX 255
+#define INTRODUCTION_ENCODED_MAX 115158
+#define INTRODUCTION_ARENA_MAX (UINT64_C (0) \
+    + 255 * sizeof (struct placed_member) + ARENA_ALIGNMENT)
+extern const struct codec_type introduction_type;
+
+struct introduction_reply {
+    bool has_key;
+    struct bytes key; /* a new public key, because the node's rotated key was lost with its folder */
+    bool has_signature;
+    struct bytes signature; /* by the cluster key, over the node, the change and that key */
+};
+#define INTRODUCTION_REPLY_ENCODED_MAX 103
+#define INTRODUCTION_REPLY_ARENA_MAX (UINT64_C (0))
+extern const struct codec_type introduction_reply_type;
 
 struct invitation_node {
     struct bytes endpoint;

@@ -2784,6 +2784,11 @@ const char schema_text[] =
     "  ? &(folder: 3) => bstr .size 16,\n"
     "  &(retired: 4) => [0*8 bstr .size 16],\n"
     "}\n"
+    "replaced-state = {\n"
+    "  ? &(first_replica: 1) => raft-replica,\n"
+    "  ? &(folder: 2) => bstr .size 16,\n"
+    "  ? &(replicas: 3) => bstr .size (4..16388),\n"
+    "}\n"
     "replacement = {\n"
     "  &(node: 1) => 1..65535,\n"
     "  &(first_replica: 2) => raft-replica,\n"
@@ -2791,6 +2796,7 @@ const char schema_text[] =
     "  &(since_ms: 4) => time-ms,\n"
     "  ? &(ended: 5) => bool .feature \"rules-2\",\n"
     "  ? &(automatic: 6) => bool .feature \"rules-2\",\n"
+    "  ? &(before: 390) => replaced-state .feature \"rules-3\",\n"
     "}\n"
     "standing = &(joining: 1, member: 2, leaving: 3, left: 4)\n"
     "placed-member = {\n"
@@ -2806,6 +2812,7 @@ const char schema_text[] =
     "  &(hash: 1) => bstr .size 16,\n"
     "  &(expires_ms: 2) => time-ms,\n"
     "  ? &(node: 3) => 1..255,\n"
+    "  ? &(replaces: 390) => 1..255 .feature \"rules-3\",\n"
     "}\n"
     "placement = {\n"
     "  &(epoch: 1) => uint,\n"
@@ -2864,6 +2871,7 @@ const char schema_text[] =
     "invite-request = {\n"
     "  &(hash: 1) => bstr .size 16,\n"
     "  &(for_ms: 2) => 1000..604800000,\n"
+    "  ? &(replaces: 390) => 1..255 .feature \"rules-3\",\n"
     "}\n"
     "invite-reply = {\n"
     "  &(expires_ms: 1) => time-ms,\n"
@@ -2912,6 +2920,7 @@ const char schema_text[] =
     "keep-node-reply = {\n"
     "  &(node: 1) => 1..255,\n"
     "  &(moves: 2) => 0..4097,\n"
+    "  ? &(restored: 390) => bool .feature \"rules-3\",\n"
     "}\n"
     "pause-moves-request = {\n"
     "  ? &(resume: 1) => bool,\n"
@@ -2924,6 +2933,18 @@ const char schema_text[] =
     "placement-reply = {\n"
     "  &(placement: 1) => placement,\n"
     "  ? &(cluster_version: 2) => 1..65535 .feature \"rules-2\",\n"
+    "}\n"
+    "introduction = {\n"
+    "  &(cluster: 1) => bstr .size 16,\n"
+    "  &(node: 2) => 1..255,\n"
+    "  &(change: 3) => raft-replica,\n"
+    "  &(cluster_version: 4) => 1..65535,\n"
+    "  &(members: 5) => [1*255 placed-member],\n"
+    "  ? &(keyring: 6) => bstr .size (1..20000),\n"
+    "}\n"
+    "introduction-reply = {\n"
+    "  ? &(key: 1) => bstr .size (32..32),\n"
+    "  ? &(signature: 2) => bstr .size (64..64),\n"
     "}\n"
     "invitation-text = {\n"
     "  &(secret: 1) => bstr .size 16,\n"
@@ -4438,6 +4459,8 @@ const struct codec_type *const codec_types[] = {
     &hook_type,
     &inject_fault_reply_type,
     &inject_fault_request_type,
+    &introduction_type,
+    &introduction_reply_type,
     &invitation_type,
     &invitation_node_type,
     &invitation_text_type,
@@ -4652,6 +4675,7 @@ const struct codec_type *const codec_types[] = {
     &remove_node_request_type,
     &replace_node_reply_type,
     &replace_node_request_type,
+    &replaced_state_type,
     &replacement_type,
     &reply_header_type,
     &report_bookings_request_type,

@@ -1,5 +1,6 @@
 /* Frames between nodes: packed by the production outbox, decoded strictly; and whose data folder speaks (R12). */
 #include "test/sim/sim_engine.h"
+#include "test/sim/sim_roster.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -78,7 +79,9 @@ void sim_engine_bind (struct sim_engine *engine, uint32_t node, const struct id 
 
 bool sim_engine_impostor (const struct sim_engine *engine, uint32_t node, const struct id *uuid)
 {
-    return !id_equal (&engine->node->known[node], uuid);
+    return !id_equal (&engine->node->known[node], uuid) ||
+           (engine->sim->roster != NULL &&
+               sim_roster_is_retired (sim_roster_seen (engine->sim, engine->node), node, uuid));
 }
 
 /* ---- in ---- */

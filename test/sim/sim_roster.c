@@ -8,6 +8,7 @@
 #define MOVES_MAX SIM_SHARDS_MAX
 #define CHANGES_MIND 12 /* one in so many looks at a removal takes it back */
 #define PAUSES 40       /* likewise, of looks at the record: the moves are paused, or go on */
+#define REPLACES 3      /* one in so many seeds has replacements among its changes */
 #define SECOND_GONE_US (3 * 1000 * 1000)
 
 struct committed {
@@ -336,9 +337,33 @@ static uint32_t missed_by_all (const struct sim *sim, const struct placement *re
     return placement_overdue (record, presence, count);
 }
 
-static void begin (struct sim *sim, struct placement *record)
+/* The next node joins, with `replaces` in the place of that one. */
+static enum placement_verdict join (struct sim *sim, struct placement *record, uint32_t node, uint32_t replaces)
 {
     static const uint8_t key[32];
+    struct sim_roster *roster = sim->roster;
+    char text[SIM_ENDPOINT_SIZE];
+    sim_engine_endpoint (node, SIM_PORT_CLIENT, text);
+    struct join_request request = {.has_hash = true,
+        .hash = {{(uint8_t) node}},
+        .has_first = true,
+        .first = roster->first,
+        .client_endpoint = bytes_text (text),
+        .peer_endpoint = bytes_text (text),
+        .gossip_endpoint = bytes_text (text),
+        .public_key = bytes_of (key, sizeof key)};
+    struct invite_request invite = {
+        .hash = request.hash, .for_ms = 1000, .has_replaces = replaces != 0, .replaces = replaces};
+    enum placement_verdict verdict = placement_invite (record, &invite, 0, &roster->arena);
+    if (verdict == PLACEMENT_FINE)
+        verdict = placement_join (record, &request, roster->shard_count, 1, &roster->arena);
+    if (verdict == PLACEMENT_FINE)
+        commit (sim, record);
+    return verdict;
+}
+
+static void begin (struct sim *sim, struct placement *record)
+{
     struct sim_roster *roster = sim->roster;
     uint32_t count = record->has_rows ? (uint32_t) record->members_count : sim->founders;
     for (uint32_t shard = 0; shard < sim->shards_count; shard++)
@@ -348,21 +373,10 @@ static void begin (struct sim *sim, struct placement *record)
     uint32_t node = missed != 0 ? missed : (uint32_t) sim_between (sim, 1, count);
     enum placement_verdict verdict = PLACEMENT_NO_SUCH_NODE;
     if (missed == 0 && count < sim->nodes_count && sim_chance (sim, 2)) {
-        char text[SIM_ENDPOINT_SIZE];
         node = count + 1;
-        sim_engine_endpoint (node, SIM_PORT_CLIENT, text);
-        struct join_request request = {.has_hash = true,
-            .hash = {{(uint8_t) node}},
-            .has_first = true,
-            .first = roster->first,
-            .client_endpoint = bytes_text (text),
-            .peer_endpoint = bytes_text (text),
-            .gossip_endpoint = bytes_text (text),
-            .public_key = bytes_of (key, sizeof key)};
-        struct invite_request invite = {.hash = request.hash, .for_ms = 1000};
-        verdict = placement_invite (record, &invite, 0, &roster->arena);
-        if (verdict == PLACEMENT_FINE)
-            verdict = placement_join (record, &request, roster->shard_count, 1, &roster->arena);
+        verdict = join (sim, record, node, 0);
+    } else if (sim->options.seed % REPLACES == 0 && sim_chance (sim, 2)) {
+        verdict = sim_roster_replace (sim, record, node, &roster->arena);
         if (verdict == PLACEMENT_FINE)
             commit (sim, record);
     } else {
@@ -461,6 +475,14 @@ static void go_on (struct sim *sim, struct placement *record)
     uint32_t moves, done;
     placement_count (record, &moves, &done);
     bool leaves = placement_member_state (record, subject->index) == STANDING_LEAVING;
+    if (sim_roster_is_retired (record, subject->index, &subject->uuid)) {
+        bool succeeded = record->members_count < sim->nodes_count && sim_chance (sim, 2) &&
+                         join (sim, record, (uint32_t) record->members_count + 1, subject->index) == PLACEMENT_FINE;
+        if (!succeeded && sim_chance (sim, 4) &&
+            placement_undo (record, roster->shard_count, &roster->arena) == PLACEMENT_FINE)
+            commit (sim, record);
+        return;
+    }
     if (!leaves && !row->has_folder) {
         if (awake (sim, subject) &&
             placement_bind (record, subject->index, row->first_replica, &subject->uuid) == STATUS_OK)

@@ -28,4 +28,9 @@ void sim_roster_second_gone (struct sim *sim);
 /* The record as the node knows it. */
 const struct placement *sim_roster_seen (const struct sim *sim, const struct sim_node *node);
 
+/* sim_replace.c */
+enum placement_verdict sim_roster_replace (
+    struct sim *sim, struct placement *record, uint32_t node, struct arena *arena);
+bool sim_roster_is_retired (const struct placement *record, uint32_t node, const struct id *folder);
+
 #endif

@@ -570,6 +570,118 @@ static void test_members__damaged_rows_are_no_record (void **state)
     assert_false (placement_valid (&record, shards));
 }
 
+/* ---- replacements that are cancelled, or ended by another node */
+
+static void replace (uint64_t node)
+{
+    uint8_t hosted[SHARDS + 1];
+    const struct placement before = record;
+    memset (hosted, 1, sizeof hosted);
+    struct replace_node_request request = {.node = node,
+        .has_known_folder = true,
+        .known_folder = {{(uint8_t) node}},
+        .has_first_free = true,
+        .first_free = 1 + 3 * (SHARDS + 1),
+        .has_hosted = true,
+        .hosted = bytes_of (hosted, sizeof hosted)};
+    assert_int_equal (placement_begin (&record, &request, shards, now_ms, &arena), STATUS_OK);
+    assert_true (placement_remember (&record, &before, shards, &arena));
+    store ();
+}
+
+static enum placement_verdict undo (void)
+{
+    enum placement_verdict verdict = placement_undo (&record, shards, &arena);
+    store ();
+    return verdict;
+}
+
+static enum placement_verdict invite_in_place_of (uint8_t secret, uint64_t node)
+{
+    struct invite_request request = {
+        .hash = {{secret, 1}}, .for_ms = MINUTE_MS, .has_replaces = true, .replaces = node};
+    enum placement_verdict verdict = placement_invite (&record, &request, now_ms, &arena);
+    store ();
+    return verdict;
+}
+
+/* The record without what may never go back. */
+static size_t encode_lasting (uint8_t bytes[PLACEMENT_ENCODED_MAX])
+{
+    struct placement copy = record;
+    size_t len;
+    copy.epoch = copy.next_replica = 1;
+    assert_int_equal (codec_encode (&placement_type, &copy, bytes, PLACEMENT_ENCODED_MAX, &len), STATUS_OK);
+    return len;
+}
+
+static void assert_undo_restores (uint64_t node)
+{
+    static uint8_t before[PLACEMENT_ENCODED_MAX], after[PLACEMENT_ENCODED_MAX];
+    size_t len = encode_lasting (before);
+    replace (node);
+    replace (node); /* a repeated command must not lose the way back */
+    uint64_t epoch = record.epoch, next_replica = record.next_replica;
+    assert_int_equal (placement_folder_of (&record, node, &(struct id){{(uint8_t) node}}), PLACEMENT_FOLDER_REFUSED);
+    assert_int_equal (undo (), PLACEMENT_FINE);
+    assert_int_equal (encode_lasting (after), len);
+    assert_memory_equal (before, after, len);
+    assert_true (record.epoch > epoch);
+    assert_int_equal (record.next_replica, next_replica);
+}
+
+static void test_members__a_cancelled_replacement_leaves_everything_as_it_was (void **state)
+{
+    (void) state;
+    assert_undo_restores (2);
+    grow (NULL);
+    grow (NULL);
+    for (uint64_t node = 1; node <= 5; node++)
+        assert_undo_restores (node);
+    grow (NULL); /* nothing is blocked */
+}
+
+static void test_members__a_replacement_cannot_be_cancelled_once_a_folder_was_bound (void **state)
+{
+    (void) state;
+    grow (NULL);
+    replace (2);
+    assert_int_equal (placement_bind (&record, 2, record.running.first_replica, &(struct id){{9}}), STATUS_OK);
+    assert_int_equal (undo (), PLACEMENT_IRREVERSIBLE);
+    assert_int_equal (invite_in_place_of (1, 2), PLACEMENT_NOT_AWAITED);
+    replace (2);
+    assert_int_equal (undo (), PLACEMENT_IRREVERSIBLE);
+    assert_int_equal (invite_in_place_of (1, 2), PLACEMENT_FINE);
+    assert_int_equal (join_in (1, NULL), PLACEMENT_FINE);
+    finish (true);
+    assert_even (3);
+}
+
+static void test_members__a_new_node_takes_exactly_the_place_of_a_lost_one (void **state)
+{
+    (void) state;
+    assert_int_equal (invite_in_place_of (1, 2), PLACEMENT_NOT_AWAITED);
+    replace (2);
+    assert_int_equal (invite_in_place_of (1, 3), PLACEMENT_NOT_AWAITED);
+    assert_int_equal (invite_in_place_of (1, 2), PLACEMENT_FINE);
+    assert_int_equal (invite_in_place_of (2, 2), PLACEMENT_FINE);
+    assert_int_equal (invite (3, MINUTE_MS), PLACEMENT_FINE);
+    assert_int_equal (join_in (3, NULL), PLACEMENT_RUNNING);
+    assert_int_equal (join_in (1, NULL), PLACEMENT_FINE);
+    assert_int_equal (join_in (2, NULL), PLACEMENT_NOT_AWAITED);
+    assert_int_equal (placement_member_state (&record, 2), STANDING_LEFT);
+    assert_int_equal (leave (4), PLACEMENT_TOO_FEW_NODES); /* two copies would be left */
+    assert_int_equal (undo (), PLACEMENT_IRREVERSIBLE);
+    assert_int_equal (invite_in_place_of (4, 4), PLACEMENT_FINE); /* it never came */
+    assert_int_equal (join_in (4, NULL), PLACEMENT_FINE);
+    assert_int_equal (finish (true), SHARDS + 1);
+    for (uint32_t shard = 0; shard <= shards; shard++) {
+        struct placement_row row = row_of (shard);
+        assert_int_equal (row.count, 3);
+        assert_true (placement_row_find (&row, 1) && placement_row_find (&row, 3) && placement_row_find (&row, 5));
+    }
+}
+
 int main (void)
 {
 #define T(name) cmocka_unit_test_setup (name, set_up)
@@ -591,6 +703,9 @@ int main (void)
         T (test_members__one_of_two_stays_and_learns_again),
         T (test_members__a_join_that_was_taken_back_may_go_on),
         T (test_members__damaged_rows_are_no_record),
+        cmocka_unit_test_setup (test_members__a_cancelled_replacement_leaves_everything_as_it_was, set_up),
+        cmocka_unit_test_setup (test_members__a_replacement_cannot_be_cancelled_once_a_folder_was_bound, set_up),
+        cmocka_unit_test_setup (test_members__a_new_node_takes_exactly_the_place_of_a_lost_one, set_up),
     };
     return cmocka_run_group_tests (tests, NULL, NULL);
 }

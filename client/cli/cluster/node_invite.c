@@ -17,6 +17,7 @@
 #define FOR_MS 900000
 #define FOR_MS_MAX 604800000
 #define NODES_MAX 3
+#define REPLACES_VERSION 3 /* an older cluster refuses the invitation, and must then be left as it was */
 #define CHECK_BYTES 4
 #define TEXT_BYTES 2048
 #define LINE_BYTES 512
@@ -27,11 +28,16 @@ struct node_contact {
 
 static int help (bool asked)
 {
-    fputs ("maitre node invite [--for 15m] [options]\n\n"
+    fputs ("maitre node invite [--for 15m] [--replaces NODE] [options]\n\n"
            "Prints the command with which a new machine joins this cluster. The\n"
            "invitation works once, for a limited time. Anyone who has it can become an\n"
            "administrator, so keep it secret. Requires the admin role.\n\n"
-           "  --for  how long it is valid, such as 2h; at most a week (default: 15m)\n\n"
+           "  --for            how long it is valid, such as 2h; at most a week\n"
+           "                   (default: 15m)\n"
+           "  --replaces NODE  the new machine takes the place of this node, which is lost\n"
+           "                   for good, and may have its address. The lost node's data\n"
+           "                   folder is refused from now on; maitre node keep undoes that\n"
+           "                   until the invitation is used\n\n"
            "Example: maitre node invite --for 1h\n",
         asked ? stdout : stderr);
     return asked ? CLI_OK : CLI_USAGE;
@@ -72,14 +78,18 @@ static size_t read_file (
     return count;
 }
 
-static size_t take_members (const struct members_reply *members, struct node_contact *contacts)
+/* Adds live nodes until there are enough contacts: the client file may be older than all of them. */
+static size_t add_members (const struct members_reply *members, struct node_contact *contacts, size_t count)
 {
-    size_t count = 0;
     for (size_t i = 0; i < members->nodes_count && count < NODES_MAX; i++) {
         struct bytes endpoint = members->nodes[i].client_endpoint;
-        if (members->nodes[i].state == NODE_STATE_ALIVE)
-            snprintf (contacts[count++].endpoint, sizeof contacts->endpoint, "%.*s", (int) endpoint.len,
-                (const char *) endpoint.data);
+        bool known = false;
+        for (size_t k = 0; k < count; k++)
+            known = known || bytes_equal (endpoint, bytes_text (contacts[k].endpoint));
+        contacts[count] = (struct node_contact){.key = ""};
+        snprintf (contacts[count].endpoint, sizeof contacts->endpoint, "%.*s", (int) endpoint.len,
+            (const char *) endpoint.data);
+        count += !known && is_alive (members, &contacts[count]);
     }
     return count;
 }
@@ -127,7 +137,19 @@ static int print (const struct cli *cli, const char *text, uint64_t expires_ms)
     return CLI_OK;
 }
 
-static int invite (struct cli *cli, struct maitre *client, uint64_t for_ms)
+/* The cluster gives a node's place away only while it is waiting for that node's replacement. */
+static enum maitre_status begin_replacement (
+    struct maitre *client, const struct maitre_call_options *options, uint64_t node)
+{
+    struct replace_node_request request = {.node = node};
+    struct replace_node_reply *reply = NULL;
+    enum maitre_status status =
+        cli_ask (client, METHOD_NUMBER_CLUSTER_REPLACE_NODE, &request, options, (void **) &reply);
+    free (reply);
+    return status;
+}
+
+static int invite (struct cli *cli, struct maitre *client, uint64_t for_ms, uint64_t replaces)
 {
     struct node_contact contacts[NODES_MAX + 1] = {{.key = ""}};
     char client_secret[41] = "", text[TEXT_BYTES];
@@ -135,7 +157,7 @@ static int invite (struct cli *cli, struct maitre *client, uint64_t for_ms)
     struct status_request look = {.has_shards = false};
     struct status_reply *status = NULL;
     struct invite_reply *reply = NULL;
-    struct invite_request request = {.for_ms = for_ms};
+    struct invite_request request = {.for_ms = for_ms, .has_replaces = replaces != 0, .replaces = replaces};
     struct id secret;
     int code = CLI_OK;
     struct maitre_call_options options;
@@ -144,15 +166,16 @@ static int invite (struct cli *cli, struct maitre *client, uint64_t for_ms)
     randombytes_buf (secret.b, sizeof secret.b);
     crypto_generichash (request.hash.b, sizeof request.hash.b, secret.b, sizeof secret.b, NULL, 0);
     if (cli_ask (client, METHOD_NUMBER_CLUSTER_STATUS, &look, &options, (void **) &status) != MAITRE_OK ||
+        (replaces != 0 && status->cluster_version >= REPLACES_VERSION &&
+            begin_replacement (client, &options, replaces) != MAITRE_OK) ||
         cli_ask (client, METHOD_NUMBER_CLUSTER_INVITE, &request, &options, (void **) &reply) != MAITRE_OK) {
         code = cli_failed (cli, maitre_error (client));
     } else {
         struct members_reply members = {.nodes = status->nodes, .nodes_count = status->nodes_count};
-        size_t count = cli->endpoints == NULL && file != NULL ? read_file (file, &members, contacts, client_secret)
-                                                              : take_members (&members, contacts);
+        size_t count = cli->endpoints == NULL && file != NULL ? read_file (file, &members, contacts, client_secret) : 0;
+        count = add_members (&members, contacts, count);
         if (count == 0 || !write_text (&secret, &status->cluster, contacts, count, client_secret, text))
-            code = cli_complain (CLI_FAILED,
-                "none of the nodes in the clients' file is alive: take the cluster.client of a node that is");
+            code = cli_complain (CLI_FAILED, "the node that answered knows no live node: ask another one (--node)");
         else
             code = print (cli, text, reply->expires_ms);
     }
@@ -165,6 +188,7 @@ int cli_node_invite (struct cli *cli)
 {
     bool bad = false;
     uint64_t for_ms = cli_take_duration_ms (cli, "--for", FOR_MS, FOR_MS_MAX, &bad);
+    uint64_t replaces = cli_take_number (cli, "--replaces", 0, 1, 255, &bad);
     if (cli->help)
         return help (true);
     if (bad || cli->argc != 0)
@@ -175,7 +199,7 @@ int cli_node_invite (struct cli *cli)
     struct maitre *client = cli_client (cli, 1, &code);
     if (client == NULL)
         return code;
-    code = invite (cli, client, for_ms);
+    code = invite (cli, client, for_ms, replaces);
     maitre_destroy (&client);
     return code;
 }

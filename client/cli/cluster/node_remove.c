@@ -50,12 +50,14 @@ static int help_keep (bool asked)
 {
     fputs ("maitre node keep NODE [--wait SECONDS] [--no-wait] [options]\n\n"
            "Cancels a removal that has not finished. The node keeps the replicas that it\n"
-           "still has, and gets its share of the others back. Requires the admin role.\n\n"
+           "still has, and gets its share of the others back.\n\n"
+           "It also cancels maitre node replace, as long as the node has not started with\n"
+           "a new data folder. Its old folder then counts again. Requires the admin role.\n\n"
            "  --wait SECONDS  how long to wait for completion (default: 3600); the\n"
            "                  operation continues afterwards\n"
            "  --no-wait       start the operation and return at once\n\n"
            "Exit codes: 0 the node is a full member again (with --no-wait: it will be);\n"
-           "4 it has already left, or is being removed again; 6 not finished yet\n\n"
+           "4 it is too late, or the node is being removed again; 6 not finished yet\n\n"
            "Example: maitre node keep 4\n",
         asked ? stdout : stderr);
     return asked ? CLI_OK : CLI_USAGE;
@@ -189,8 +191,10 @@ static int finish_remove (const struct watch *watch, const struct remove_node_re
 static int finish_keep (const struct watch *watch, const struct keep_node_reply *reply)
 {
     if (watch->cli->json)
-        cli_print_json (json_pack ("{s:I, s:I, s:b}", "node", (json_int_t) watch->node, "moves",
-            (json_int_t) reply->moves, "over", reply->moves == 0 || over (watch)));
+        cli_print_json (json_pack ("{s:I, s:I, s:b, s:b}", "node", (json_int_t) watch->node, "moves",
+            (json_int_t) reply->moves, "over", reply->moves == 0 || over (watch), "restored", reply->has_restored));
+    else if (reply->has_restored)
+        printf ("node %u is not replaced after all: start it with its old data folder\n", (unsigned) watch->node);
     else if (reply->moves == 0)
         printf ("node %u is not being removed\n", (unsigned) watch->node);
     else

@@ -20,7 +20,7 @@ struct watch {
     struct maitre *client;
     uint64_t node, first_replica, moves, epoch;
     uint32_t phases[PLACEMENT_PHASE_DONE + 1];
-    bool awaited, over, terminal;
+    bool awaited, over, cancelled, terminal;
     uint64_t started_ms, deadline_ms;
     char shown[160];
 };
@@ -35,11 +35,13 @@ static int help (bool asked)
            "refused from then on, so keep it only for inspection. The command is refused\n"
            "if a shard would be left without a majority of two or more live replicas.\n"
            "Requires the admin role.\n\n"
+           "Until the node has started with the empty folder, maitre node keep cancels\n"
+           "this. If its configuration is lost too, use maitre node invite --replaces.\n\n"
            "  --wait SECONDS  how long to wait for completion (default: 3600); the\n"
            "                  operation continues afterwards\n"
            "  --no-wait       start the operation and return at once\n\n"
-           "Exit codes: 0 every new replica votes (with --no-wait: started); 4 refused;\n"
-           "6 not finished yet\n\n"
+           "Exit codes: 0 every new replica votes (with --no-wait: started); 4 refused or\n"
+           "cancelled; 6 not finished yet\n\n"
            "Example: maitre node replace 2\n",
         asked ? stdout : stderr);
     return asked ? CLI_OK : CLI_USAGE;
@@ -93,6 +95,7 @@ static bool look (struct watch *watch)
         ours = record->nodes[i].first_replica == watch->first_replica;
         watch->awaited = ours && !record->nodes[i].has_folder;
     }
+    watch->cancelled = watch->over && (!ours || watch->awaited);
     if (watch->over && ours)
         watch->phases[PLACEMENT_PHASE_DONE] = (uint32_t) watch->moves;
     free (reply);
@@ -125,6 +128,10 @@ static int finish (const struct watch *watch, bool watched)
     if (watched && !watch->over)
         return cli_complain (CLI_UNAVAILABLE,
             "node %u is not replaced yet; it goes on by itself, watch it with maitre cluster status",
+            (unsigned) watch->node);
+    if (watch->cancelled)
+        return cli_complain (CLI_CONFLICT,
+            "this replacement of node %u was cancelled, or another change took its place: see maitre node list",
             (unsigned) watch->node);
     json_t *object = json_object ();
     json_object_set_new (object, "node", json_integer ((json_int_t) watch->node));

@@ -45,7 +45,7 @@ void cluster_replace_node_apply (struct service_call *call)
     const struct replace_node_request *request = call->request;
     if (!is_admin (call))
         return;
-    struct placement record = cluster_record_load (call);
+    struct placement record = cluster_record_load (call), before = record;
     switch (placement_begin (&record, request, call->config->shard_count, call->time_ms, call->arena)) {
     case STATUS_OK:
         break;
@@ -60,6 +60,11 @@ void cluster_replace_node_apply (struct service_call *call)
     default:
         service_refuse_field (call, STATUS_INVALID_ARGUMENT, "BAD_REQUEST",
             "the entry node says which replicas the node has; let maitre node replace ask it", "hosted");
+        return;
+    }
+    if (call->rules >= RULES_3 && !placement_remember (&record, &before, call->config->shard_count, call->arena)) {
+        const struct placement_objection *objection = placement_objection (PLACEMENT_NO_MEMORY);
+        service_refuse (call, objection->status, objection->reason, objection->message, NULL);
         return;
     }
     cluster_record_store (call, &record);

@@ -76,12 +76,25 @@ void cluster_remove_node_apply (struct service_call *call)
     service_reply_ok (call, &remove_node_reply_type, &reply);
 }
 
+static void cancel_replacement (struct service_call *call, struct placement *record)
+{
+    struct keep_node_reply reply = {.node = record->running.node, .has_restored = true, .restored = true};
+    if (refused (call, placement_undo (record, call->config->shard_count, call->arena)))
+        return;
+    cluster_record_store (call, record);
+    service_reply_ok (call, &keep_node_reply_type, &reply);
+}
+
 void cluster_keep_node_apply (struct service_call *call)
 {
     const struct keep_node_request *request = call->request;
     if (!is_admin (call))
         return;
     struct placement record = cluster_record_load (call);
+    if (call->rules >= RULES_3 && !request->automatic && placement_replaces (&record, request->node)) {
+        cancel_replacement (call, &record);
+        return;
+    }
     uint64_t epoch = record.epoch;
     if (refused (call, placement_keep (&record, request, call->config->shard_count, call->time_ms, call->arena)))
         return;

@@ -115,6 +115,9 @@ WARN_UNUSED enum status store_file_put (struct store *store, const char *name, s
 #define STORE_ALONE_FILE "alone"
 WARN_UNUSED enum status store_file_get (struct store *store, const char *name, uint8_t **data, size_t *len);
 
+/* store_file_get of a data folder that is not open here. A node may be running in it, because its files are replaced whole. */
+WARN_UNUSED enum status store_file_peek (const char *dir, const char *name, uint8_t **data, size_t *len);
+
 /* After an INTERNAL of these two: the file, the system's reason (errno), and what to do, in *why. Returns its text. */
 const char *store_file_refused (const struct store *store, const char *name, struct store_error *why);
 

@@ -26,11 +26,11 @@ enum status store_file_put (struct store *store, const char *name, struct bytes 
     return status;
 }
 
-enum status store_file_get (struct store *store, const char *name, uint8_t **data, size_t *len)
+static enum status read_sealed (const char *files_dir, const char *name, uint8_t **data, size_t *len)
 {
     if (!name_good (name))
         return STATUS_NOT_FOUND;
-    enum status status = small_file_read (store->files_dir, name, STORE_FILE_BYTES_MAX + 8, data, len);
+    enum status status = small_file_read (files_dir, name, STORE_FILE_BYTES_MAX + 8, data, len);
     if (status != STATUS_OK)
         return status;
     if (*len < 8 ||
@@ -42,6 +42,19 @@ enum status store_file_get (struct store *store, const char *name, uint8_t **dat
     *len -= 8;
     memmove (*data, *data + 8, *len);
     return STATUS_OK;
+}
+
+enum status store_file_get (struct store *store, const char *name, uint8_t **data, size_t *len)
+{
+    return read_sealed (store->files_dir, name, data, len);
+}
+
+enum status store_file_peek (const char *dir, const char *name, uint8_t **data, size_t *len)
+{
+    char *files_dir = small_file_path (dir, "files");
+    enum status status = files_dir == NULL ? STATUS_RESOURCE_EXHAUSTED : read_sealed (files_dir, name, data, len);
+    free (files_dir);
+    return status;
 }
 
 const char *store_file_refused (const struct store *store, const char *name, struct store_error *why)
