@@ -80,6 +80,13 @@ static bool is_endpoint (struct bytes from)
     return strlen (text) == from.len && endpoint_take (text, &endpoint);
 }
 
+/* A node that takes the place of a lost one is a member from the start. A later replacement retires a folder of it. */
+static bool is_arriving (const struct placement *record, const struct placed_member *member)
+{
+    return member->state == STANDING_JOINING ||
+           (placement_replaces (record, member->node) && placement_node (record, member->node)->retired_count == 0);
+}
+
 /* A node that was admitted, has not started yet and asks again gets the same answer. The stored reply does not always serve: the
  * cluster's first join is logged with `first` and its repetition without. Only that node can open the secret in the reply. */
 static bool answer_again (struct membership *membership, struct call *call, const struct join_request *request)
@@ -88,8 +95,8 @@ static bool answer_again (struct membership *membership, struct call *call, cons
     const struct placed_member *last = record->has_rows ? &record->members[record->members_count - 1] : NULL;
     const struct node_keys *keys = last != NULL ? keyring_node (&membership->keyring.record, last->node) : NULL;
     bool invited = false;
-    if (last == NULL || last->state != STANDING_JOINING || (keys != NULL && keys->has_forbidden) ||
-        !last->has_public_key || !bytes_equal (last->public_key, request->public_key) ||
+    if (last == NULL || !is_arriving (record, last) || (keys != NULL && keys->has_forbidden) || !last->has_public_key ||
+        !bytes_equal (last->public_key, request->public_key) ||
         !bytes_equal (last->client_endpoint, request->client_endpoint))
         return false;
     for (size_t i = 0; i < record->invitations_count && !invited; i++) {

@@ -4848,7 +4848,7 @@ const struct codec_type *const codec_types[] = {
     &work_sweep_request_type,
     &zone_change_type,
 };
-const size_t codec_types_count = 536;
+const size_t codec_types_count = 539;
 
 const struct codec_type *codec_type_by_name (struct bytes name)
 {
