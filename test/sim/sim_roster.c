@@ -8,7 +8,7 @@
 #define MOVES_MAX SIM_SHARDS_MAX
 #define CHANGES_MIND 12 /* one in so many looks at a removal takes it back */
 #define PAUSES 40       /* likewise, of looks at the record: the moves are paused, or go on */
-#define REPLACES 3      /* one in so many seeds has replacements among its changes */
+#define REPLACES 5      /* one in so many seeds grows to three voters, and then replaces nodes */
 #define SECOND_GONE_US (3 * 1000 * 1000)
 
 struct committed {
@@ -372,13 +372,13 @@ static void begin (struct sim *sim, struct placement *record)
     uint32_t missed = missed_by_all (sim, record, count);
     uint32_t node = missed != 0 ? missed : (uint32_t) sim_between (sim, 1, count);
     enum placement_verdict verdict = PLACEMENT_NO_SUCH_NODE;
-    if (missed == 0 && count < sim->nodes_count && sim_chance (sim, 2)) {
+    bool replaces = sim->options.seed % REPLACES == 0;
+    if (replaces && sim_roster_replace (sim, record, node, &roster->arena) == PLACEMENT_FINE) {
+        verdict = PLACEMENT_FINE;
+        commit (sim, record);
+    } else if ((missed == 0 || replaces) && count < sim->nodes_count && (replaces || sim_chance (sim, 2))) {
         node = count + 1;
         verdict = join (sim, record, node, 0);
-    } else if (sim->options.seed % REPLACES == 0 && sim_chance (sim, 2)) {
-        verdict = sim_roster_replace (sim, record, node, &roster->arena);
-        if (verdict == PLACEMENT_FINE)
-            commit (sim, record);
     } else {
         struct remove_node_request request = {.node = node,
             .has_known_folder = true,
@@ -476,11 +476,15 @@ static void go_on (struct sim *sim, struct placement *record)
     placement_count (record, &moves, &done);
     bool leaves = placement_member_state (record, subject->index) == STANDING_LEAVING;
     if (sim_roster_is_retired (record, subject->index, &subject->uuid)) {
-        bool succeeded = record->members_count < sim->nodes_count && sim_chance (sim, 2) &&
-                         join (sim, record, (uint32_t) record->members_count + 1, subject->index) == PLACEMENT_FINE;
-        if (!succeeded && sim_chance (sim, 4) &&
-            placement_undo (record, roster->shard_count, &roster->arena) == PLACEMENT_FINE)
+        uint32_t next = (uint32_t) record->members_count + 1;
+        if (next <= sim->nodes_count && sim_chance (sim, 4) &&
+            join (sim, record, next, subject->index) == PLACEMENT_FINE) {
+            sim_trace (sim, "node %u takes the place of node %u", next, subject->index);
+        } else if (sim_chance (sim, 4) &&
+                   placement_undo (record, roster->shard_count, &roster->arena) == PLACEMENT_FINE) {
             commit (sim, record);
+            sim_trace (sim, "the replacement of node %u is cancelled", subject->index);
+        }
         return;
     }
     if (!leaves && !row->has_folder) {
