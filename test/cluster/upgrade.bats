@@ -20,8 +20,8 @@ upgrade() {
 }
 
 # The folders of release 1543444 stay at version 2 with a hold, which is copied from a new cluster.
-@test "before cluster version 3, --for names the guest in the note, and commands find the name" {
-  local offer dish id node
+cluster_at_version_2() {
+  local node
   cluster_new 1
   maitre cluster upgrade --hold
   cp "$CLUSTER/data-1/files/upgrade" "$BATS_TEST_TMPDIR"
@@ -35,6 +35,20 @@ upgrade() {
   for node in 1 2 3; do cp "$BATS_TEST_TMPDIR/upgrade" "$CLUSTER/data-$node/files"; done
   cluster up
   cluster_use
+}
+
+@test "before cluster version 3, a worker gets the lease without naming its machine, and the status is healthy" {
+  cluster_at_version_2
+  echo '--lease 1000' >"$CLUSTER/worker.conf"
+  cluster up
+  until_true 10 grep -q 'this worker works' "$CLUSTER/worker.log"
+  healthy
+  same 2 "$(ask cluster_version cluster status)"
+}
+
+@test "before cluster version 3, --for names the guest in the note, and commands find the name" {
+  local offer dish id
+  cluster_at_version_2
   export MAITRE_PROVIDER=Halfway
   id=$(new_provider restaurant Halfway)
   offer=$(new_offer "$id")
