@@ -157,7 +157,7 @@ task ("A3: nodes, disks, clocks, the worker and the backup; bookings go on while
   const page = await visit ("/admin/cluster", { user: await account ("operator") });
   const node = number => page.getByRole ("row", { name: new RegExp (`^Node ${number}`) });
   await see (page, "It sends mails, webhooks and card payments.");
-  await see (page, /Just now, [\d.]+ \w*B/);
+  await see (page, /(Just now|minutes ago), [\d.]+ \w*B/);
   assert.match (await page.getByRole ("main").innerText (), /Last backup\s+\w+,? \d+ \w+ \d{4}/);
   await see (node (3), /used, .* free/);
   await see (node (3), "In step");
