@@ -392,6 +392,9 @@ bool cluster_answer (struct upkeep *upkeep, struct call *call, struct bytes body
     case METHOD_NUMBER_CLUSTER_SNAPSHOT_CLOSE:
         backup_images_answer (upkeep, call, request);
         return true;
+    case METHOD_NUMBER_CLUSTER_READ_LOG:
+        backup_log_answer (upkeep, call, request);
+        return true;
     default:
         return false;
     }

@@ -205,9 +205,9 @@ static bool authenticate (struct engine *engine, const struct front_request *req
             .status = STATUS_UNIMPLEMENTED, .reason = "UPGRADE_PENDING", .message = SERVICES_UPGRADE_PENDING};
         return false;
     }
-    /* A gateway's key is nobody, and so is a guest's link outside its booking. */
+    /* A gateway's key is nobody. So are a guest's link outside its booking, and a backup key outside backups. */
     arena_reset (&engine->core.arena);
-    if (claims->kind != PRINCIPAL_KIND_GATEWAY_KEY &&
+    if (claims->kind != PRINCIPAL_KIND_GATEWAY_KEY && backup_key_allows (claims, method) &&
         identity_link_allows (claims, method, request->body, &engine->core.arena))
         *principal = (struct principal){.id = claims->principal, .kind = claims->kind, .roles = claims->roles};
     return true;
@@ -324,7 +324,8 @@ static bool check_request (struct engine *engine, const struct front_request *re
             .retry_after_ms = 1};
         return false;
     }
-    if (!new_credentials_fine (&engine->core, method, request->body, refusal))
+    if (!new_credentials_fine (&engine->core, method, request->body, refusal) ||
+        !backup_key_check_request (&engine->core, method, request->body, refusal))
         return false;
     bool throttled = costs_a_hash (method) || method->number == METHOD_NUMBER_AUTH_FORGOT_PASSWORD;
     return !throttled || throttle (engine, method, request, attempt, refusal);

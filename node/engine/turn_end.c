@@ -183,6 +183,8 @@ static void carry_out_replies (struct upkeep *upkeep, const struct shard_effects
         };
         if (call->method->number == METHOD_NUMBER_CLUSTER_SNAPSHOT_OPEN && answer.status == STATUS_OK)
             backup_images_confirmed (upkeep, call);
+        else if (call->method->number == METHOD_NUMBER_CLUSTER_READ_LOG && answer.status == STATUS_OK)
+            backup_log_confirmed (upkeep, call);
         else
             call_answer (calls, call, &answer);
     }

@@ -233,6 +233,18 @@ WARN_UNUSED enum status identity_prepare (struct identity *identity, enum identi
 
 /* ---- replies (identity_reply.c) */
 
+/* The key from which the secrets of webhooks are derived, after the number (32 bits) of the cluster's secret that it comes
+ * from. Nothing else can be signed with it, so a backup contains it. */
+#define IDENTITY_HOOK_KEY_BYTES 36
+#define IDENTITY_HOOK_SECRET_SIZE 39
+void identity_hook_key (const struct identity *identity, uint8_t key[IDENTITY_HOOK_KEY_BYTES]);
+
+/* The secret of a stored webhook; it lies in `secret` or in the hook. One that a restore has stored takes the place of the
+ * one from the cluster's first secret, so it ends when that is rotated. */
+struct hook;
+struct bytes identity_hook_secret (
+    const uint8_t key[IDENTITY_HOOK_KEY_BYTES], const struct hook *hook, char secret[IDENTITY_HOOK_SECRET_SIZE]);
+
 /* True when identity_finish_reply adds something to replies of this method. */
 bool identity_finishes (const struct method *method);
 

@@ -12,6 +12,9 @@
 #define HOOK_KEY_BYTES 24
 #define HOOK_KEY_SIZE (sizeof HOOK_KEY_HEAD + HOOK_KEY_BYTES / 3 * 4)
 
+_Static_assert(HOOK_KEY_SIZE == IDENTITY_HOOK_SECRET_SIZE, "the prefix, the key in base64, and a NUL");
+_Static_assert(IDENTITY_HOOK_KEY_BYTES == 4 + crypto_generichash_KEYBYTES, "the secret's number, and the key");
+
 /* Encodes what was added to; the arena keeps only what the encoding took. */
 static enum status encode_reply (
     const struct codec_type *type, const void *value, size_t room, struct arena *arena, struct bytes *out)
@@ -62,7 +65,8 @@ static enum status finish_api_key (
     char token[IDENTITY_TOKEN_SIZE];
     static const uint64_t kinds[] = {[KEY_SCOPE_ALL_PROVIDERS] = PRINCIPAL_KIND_API_KEY,
         [KEY_SCOPE_MEMBERSHIPS] = PRINCIPAL_KIND_MEMBER_KEY,
-        [KEY_SCOPE_GATEWAY] = PRINCIPAL_KIND_GATEWAY_KEY};
+        [KEY_SCOPE_GATEWAY] = PRINCIPAL_KIND_GATEWAY_KEY,
+        [KEY_SCOPE_BACKUP] = PRINCIPAL_KIND_BACKUP_KEY};
     struct identity_claims claims = {.principal = reply.key,
         .kind = kinds[reply.has_scope ? reply.scope : KEY_SCOPE_ALL_PROVIDERS],
         .roles = reply.roles,
@@ -98,13 +102,27 @@ static enum status finish_guest_key (
     return encode_reply (&reserve_guest_key_reply_type, &reply, body.len + sizeof token + 16, arena, out);
 }
 
-static struct bytes hook_secret (const struct identity_keys *keys, const struct hook *hook, char secret[HOOK_KEY_SIZE])
+static void pack_hook_key (const struct identity_keys *keys, uint8_t key[IDENTITY_HOOK_KEY_BYTES])
+{
+    bytes_put_u32 (key, keys->number);
+    memcpy (key + 4, keys->hook_key, sizeof keys->hook_key);
+}
+
+void identity_hook_key (const struct identity *identity, uint8_t key[IDENTITY_HOOK_KEY_BYTES])
+{
+    pack_hook_key (identity_signing (identity), key);
+}
+
+struct bytes identity_hook_secret (
+    const uint8_t key[IDENTITY_HOOK_KEY_BYTES], const struct hook *hook, char secret[IDENTITY_HOOK_SECRET_SIZE])
 {
     uint8_t raw[HOOK_KEY_BYTES], name[ID_SIZE + 8];
+    if (hook->has_secret && bytes_get_u32 (key) == 1)
+        return hook->secret;
     memcpy (name, hook->hook.b, ID_SIZE);
     bytes_put_u64 (name + ID_SIZE, hook->serial);
     int failed = crypto_generichash (
-        raw, sizeof raw, name, hook->has_serial ? sizeof name : ID_SIZE, keys->hook_key, sizeof keys->hook_key);
+        raw, sizeof raw, name, hook->has_serial ? sizeof name : ID_SIZE, key + 4, crypto_generichash_KEYBYTES);
     maitre_assert (failed == 0);
     memcpy (secret, HOOK_KEY_HEAD, sizeof HOOK_KEY_HEAD);
     sodium_bin2base64 (secret + sizeof HOOK_KEY_HEAD - 1, HOOK_KEY_SIZE - sizeof HOOK_KEY_HEAD + 1, raw, sizeof raw,
@@ -112,14 +130,24 @@ static struct bytes hook_secret (const struct identity_keys *keys, const struct 
     return bytes_text (secret);
 }
 
+static struct bytes hook_secret (const struct identity_keys *keys, const struct hook *hook, char secret[HOOK_KEY_SIZE])
+{
+    uint8_t key[IDENTITY_HOOK_KEY_BYTES];
+    pack_hook_key (keys, key);
+    struct bytes text = identity_hook_secret (key, hook, secret);
+    sodium_memzero (key, sizeof key);
+    return text;
+}
+
 /* Whoever checks the signature may have the former secret still. */
 static void add_secrets (const struct identity *identity, struct hook *hook, char secrets[2][HOOK_KEY_SIZE])
 {
+    const struct hook stored = *hook;
     hook->has_secret = true;
-    hook->secret = hook_secret (identity_signing (identity), hook, secrets[0]);
+    hook->secret = hook_secret (identity_signing (identity), &stored, secrets[0]);
     hook->has_former_secret = identity->signs + 1 < identity->keys_count;
     if (hook->has_former_secret)
-        hook->former_secret = hook_secret (&identity->keys[identity->signs + 1], hook, secrets[1]);
+        hook->former_secret = hook_secret (&identity->keys[identity->signs + 1], &stored, secrets[1]);
 }
 
 static enum status finish_hook (

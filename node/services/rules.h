@@ -122,6 +122,7 @@
  *   - a node's replacement can be cancelled (placement_undo.c), or a new node can take its place (invitation.replaces)
  *   - only nodes make the calls between shards (txn.*, pay.Draw), administrators no longer do: service_is_node
  *   - the customer that a request names is not a booking, a provider or another thing: ids_check_customer
+ *   - API keys with the scope `backup` (auth_keys.c); cluster.ReadLog; the note of the last backup has its schedule (activity.c)
  *   - a provider's owner cannot be the zero id (catalog_provider.c)
  *   - pay.Enter opens no wallet for a booking, an offer or another thing (pay_account.c)
  *   - a desk that made a reservation has only its own part once other providers are in it (reserve_part.c)

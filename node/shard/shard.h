@@ -298,6 +298,12 @@ void shard_status_get (const struct shard *self, struct shard_status *status);
  * written back nor the log be cut at such an index, for a snapshot of it would be refused. */
 bool shard_log_point (const struct shard *self, uint64_t index, uint64_t *term, struct raft_configuration *members);
 
+/* An applied entry, valid until the next step; NULL if the log no longer has it, or it is not applied yet. */
+const struct raft_entry *shard_log_entry (const struct shard *self, uint64_t index);
+
+/* The term of an applied entry, or of the one before the log's first; 0 if the log does not reach back to it. */
+uint64_t shard_log_term (const struct shard *self, uint64_t index);
+
 /* On a leader: how many of the other voters would be missed if one more failed: broken links, those that are being filled, and
  * those that lack more than so many entries, or have thousands yet to apply. 0 where it does not lead. */
 uint32_t shard_voters_behind (const struct shard *self, uint64_t entries);

@@ -8,6 +8,16 @@ bool shard_log_point (const struct shard *self, uint64_t index, uint64_t *term, 
     return *term != 0 && raft_configuration_at (self->raft, index, members);
 }
 
+const struct raft_entry *shard_log_entry (const struct shard *self, uint64_t index)
+{
+    return index <= self->applied ? raft_entry (self->raft, index) : NULL;
+}
+
+uint64_t shard_log_term (const struct shard *self, uint64_t index)
+{
+    return index <= self->applied ? raft_term_at (self->raft, index) : 0;
+}
+
 bool shard_restore_resets (const struct shard *self, uint64_t index, uint64_t term)
 {
     return raft_restore_resets (self->raft, index, term);

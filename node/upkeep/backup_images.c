@@ -68,9 +68,7 @@ static struct backup *take (struct upkeep *upkeep, const struct snapshot_open_re
     return backup;
 }
 
-/* A read of the shard, whose answer says only that this node led when the call came, and has applied all that was then
- * committed. */
-static void ask (struct calls *calls, struct call *call, struct replica *replica)
+void backup_confirm_leadership (struct calls *calls, struct call *call, struct replica *replica)
 {
     uint8_t body[PLACEMENT_REQUEST_ENCODED_MAX];
     size_t len;
@@ -87,25 +85,33 @@ static void ask (struct calls *calls, struct call *call, struct replica *replica
     replica_step (calls->core, replica, &event);
 }
 
-static void open_image (struct upkeep *upkeep, struct call *call, const struct snapshot_open_request *request)
+struct replica *backup_leading_replica (struct upkeep *upkeep, struct call *call, uint64_t shard)
 {
     struct core *core = upkeep->core;
     struct calls *calls = upkeep->calls;
-    struct replica *replica = replica_of (core, (uint32_t) request->shard);
-    if (request->shard > core->config.shards) {
+    if (shard > core->config.shards) {
         call_refuse (calls, call, STATUS_INVALID_ARGUMENT, "NO_SUCH_SHARD",
             "the cluster has no such shard; cluster.Ring says how many there are", 0);
-        return;
+        return NULL;
     }
-    call->shard = (uint32_t) request->shard;
-    if (replica == NULL || replica->damaged || replica->leader_node != core->config.node) {
-        struct route_answer answer = {.status = STATUS_UNAVAILABLE,
-            .reason = "NOT_LEADER",
-            .message = "another node leads the shard; ask that one (cluster.Where says which)",
-            .leader_node = replica_leader (core, call->shard)};
-        call_answer (calls, call, &answer);
+    call->shard = (uint32_t) shard;
+    struct replica *replica = replica_of (core, call->shard);
+    if (replica != NULL && !replica->damaged && replica->leader_node == core->config.node)
+        return replica;
+    struct route_answer answer = {.status = STATUS_UNAVAILABLE,
+        .reason = "NOT_LEADER",
+        .message = "another node leads the shard; ask that one (cluster.Where says which)",
+        .leader_node = replica_leader (core, call->shard)};
+    call_answer (calls, call, &answer);
+    return NULL;
+}
+
+static void open_image (struct upkeep *upkeep, struct call *call, const struct snapshot_open_request *request)
+{
+    struct calls *calls = upkeep->calls;
+    struct replica *replica = backup_leading_replica (upkeep, call, request->shard);
+    if (replica == NULL)
         return;
-    }
     struct backup *backup = take (upkeep, request);
     if (backup == NULL) {
         call_refuse (calls, call, STATUS_RESOURCE_EXHAUSTED, "SNAPSHOTS_BUSY",
@@ -113,7 +119,7 @@ static void open_image (struct upkeep *upkeep, struct call *call, const struct s
         return;
     }
     backup->call = call_token (calls, call);
-    ask (calls, call, replica);
+    backup_confirm_leadership (calls, call, replica);
 }
 
 void backup_images_confirmed (struct upkeep *upkeep, struct call *call)
@@ -160,7 +166,12 @@ static void begin (struct upkeep *upkeep, struct backup *backup, struct call *ca
         .term = backup->term,
         .log_time_ms = status.log_time_ms,
         .version = bytes_text (core->config.version)};
+    uint8_t webhook_key[IDENTITY_HOOK_KEY_BYTES];
+    identity_hook_key (calls->identity, webhook_key);
+    reply.has_webhook_key = backup->shard == 0 && core->rules >= RULES_3;
+    reply.webhook_key = bytes_of (webhook_key, sizeof webhook_key);
     call_answer_value (calls, call, &reply);
+    explicit_bzero (webhook_key, sizeof webhook_key);
 }
 
 void backup_images_step (struct upkeep *upkeep)
@@ -245,13 +256,19 @@ static void close_image (struct upkeep *upkeep, struct call *call, const struct 
     call_answer_value (upkeep->calls, call, &reply);
 }
 
+bool backup_check_caller (struct upkeep *upkeep, struct call *call)
+{
+    if ((call->principal.roles & ROLE_ADMIN) != 0 || call->principal.kind == PRINCIPAL_KIND_BACKUP_KEY)
+        return true;
+    call_refuse (upkeep->calls, call, STATUS_PERMISSION_DENIED, "ADMIN_ONLY",
+        "only an administrator or a backup key saves backups: they hold everybody's data and password hashes", 0);
+    return false;
+}
+
 void backup_images_answer (struct upkeep *upkeep, struct call *call, const void *request)
 {
-    if ((call->principal.roles & ROLE_ADMIN) == 0) {
-        call_refuse (upkeep->calls, call, STATUS_PERMISSION_DENIED, "ADMIN_ONLY",
-            "only an administrator saves backups: they hold everybody's data and password hashes", 0);
+    if (!backup_check_caller (upkeep, call))
         return;
-    }
     switch (call->method->number) {
     case METHOD_NUMBER_CLUSTER_SNAPSHOT_OPEN:
         open_image (upkeep, call, request);

@@ -65,6 +65,15 @@ struct backup {
     struct recount_job *recount; /* COUNTING, and afterwards until the next recount begins */
 };
 
+/* A cluster.ReadLog that waits for the confirmation of this node's leadership (backup_log.c). */
+#define LOG_READS_MAX 16
+
+struct log_read {
+    uint64_t call; /* its token; the slot is free once that call is answered */
+    bool has_after;
+    uint64_t index, term;
+};
+
 /* Recounts one image at a time (recount_images.c). Its thread begins with the first. */
 struct recounter {
     struct worker worker;
@@ -101,6 +110,7 @@ struct upkeep {
     uint32_t warm_next;       /* shard that is next ... */
     uint64_t warm_us;         /* ... and when */
     struct backup backups[BACKUPS_MAX];
+    struct log_read log_reads[LOG_READS_MAX];
     struct recounter recounter;
 
     struct scrubber scrubber;
@@ -121,6 +131,17 @@ void backup_images_answer (struct upkeep *upkeep, struct call *call, const void 
 void backup_images_confirmed (struct upkeep *upkeep, struct call *call); /* the shard answered its read */
 void backup_images_step (struct upkeep *upkeep);                         /* once a turn */
 void backup_images_close (struct upkeep *upkeep);
+/* False after refusing a caller who is neither an administrator nor a backup key. */
+bool backup_check_caller (struct upkeep *upkeep, struct call *call);
+/* The replica of the shard if this node leads it; NULL after refusing. */
+struct replica *backup_leading_replica (struct upkeep *upkeep, struct call *call, uint64_t shard);
+/* Starts a read of the shard. Its answer says that this node led when the call came, and has applied all that was committed then. */
+void backup_confirm_leadership (struct calls *calls, struct call *call, struct replica *replica);
+
+/* backup_log.c */
+struct read_log_request;
+void backup_log_answer (struct upkeep *upkeep, struct call *call, const struct read_log_request *request);
+void backup_log_confirmed (struct upkeep *upkeep, struct call *call); /* the shard answered its read */
 
 /* recount_images.c: of an open image; answers by itself or later. behind: NULL, or whom the people go on after */
 void recount_answer (struct upkeep *upkeep, struct call *call, struct backup *backup, const struct id *behind);

@@ -17,15 +17,17 @@ static const struct codec_enum_value principal_kind_values[] = {
     {"member_key", 3},
     {"gateway_key", 4},
     {"guest", 5},
+    {"backup_key", 6},
 };
-const struct codec_enum principal_kind_enum = {"principal_kind", principal_kind_values, 6};
+const struct codec_enum principal_kind_enum = {"principal_kind", principal_kind_values, 7};
 
 static const struct codec_enum_value key_scope_values[] = {
     {"all_providers", 1},
     {"memberships", 2},
     {"gateway", 3},
+    {"backup", 4},
 };
-const struct codec_enum key_scope_enum = {"key_scope", key_scope_values, 3};
+const struct codec_enum key_scope_enum = {"key_scope", key_scope_values, 4};
 
 static const struct codec_field register_request_fields[] = {
     {.name = "login", .key = 1, .kind = CODEC_TEXT,
@@ -1084,9 +1086,9 @@ static const struct codec_field who_reply_fields[] = {
      .offset = offsetof (struct who_reply, roles), .element_size = sizeof (uint64_t),
      .min = UINT64_C (0), .max = UINT64_C (31)},
     {.name = "kind", .key = 3, .kind = CODEC_ENUM,
-     .expected = "must be one of anonymous, user, api_key, member_key, gateway_key, guest",
+     .expected = "must be one of anonymous, user, api_key, member_key, gateway_key, guest, backup_key",
      .offset = offsetof (struct who_reply, kind), .element_size = sizeof (uint64_t),
-     .min = 0, .max = 5, .enumeration = &principal_kind_enum},
+     .min = 0, .max = 6, .enumeration = &principal_kind_enum},
     {.name = "expires_ms", .key = 4, .kind = CODEC_UINT,
      .expected = "must be an unsigned integer",
      .offset = offsetof (struct who_reply, expires_ms), .element_size = sizeof (uint64_t),
@@ -1142,11 +1144,11 @@ static const struct codec_field api_key_fields[] = {
      .rules = 2,
      .min = UINT64_C (16), .max = UINT64_C (16)},
     {.name = "scope", .key = 8, .kind = CODEC_ENUM,
-     .expected = "must be one of all_providers, memberships, gateway",
+     .expected = "must be one of all_providers, memberships, gateway, backup",
      .offset = offsetof (struct api_key, scope), .element_size = sizeof (uint64_t),
      .optional = true, .has_offset = offsetof (struct api_key, has_scope),
      .rules = 2,
-     .min = 1, .max = 3, .enumeration = &key_scope_enum},
+     .min = 1, .max = 4, .enumeration = &key_scope_enum},
     {.name = "expires_ms", .key = 9, .kind = CODEC_UINT,
      .expected = "must be an unsigned integer",
      .offset = offsetof (struct api_key, expires_ms), .element_size = sizeof (uint64_t),
@@ -1180,11 +1182,11 @@ static const struct codec_field create_api_key_request_fields[] = {
      .offset = offsetof (struct create_api_key_request, roles), .element_size = sizeof (uint64_t),
      .min = UINT64_C (0), .max = UINT64_C (31)},
     {.name = "scope", .key = 4, .kind = CODEC_ENUM,
-     .expected = "must be one of all_providers, memberships, gateway",
+     .expected = "must be one of all_providers, memberships, gateway, backup",
      .offset = offsetof (struct create_api_key_request, scope), .element_size = sizeof (uint64_t),
      .optional = true, .has_offset = offsetof (struct create_api_key_request, has_scope),
      .rules = 2,
-     .min = 1, .max = 3, .enumeration = &key_scope_enum},
+     .min = 1, .max = 4, .enumeration = &key_scope_enum},
     {.name = "valid_days", .key = 5, .kind = CODEC_UINT,
      .expected = "must be 1..3660",
      .offset = offsetof (struct create_api_key_request, valid_days), .element_size = sizeof (uint64_t),
@@ -1228,11 +1230,11 @@ static const struct codec_field create_api_key_reply_fields[] = {
      .secret = true,
      .min = UINT64_C (1), .max = UINT64_C (1024)},
     {.name = "scope", .key = 6, .kind = CODEC_ENUM,
-     .expected = "must be one of all_providers, memberships, gateway",
+     .expected = "must be one of all_providers, memberships, gateway, backup",
      .offset = offsetof (struct create_api_key_reply, scope), .element_size = sizeof (uint64_t),
      .optional = true, .has_offset = offsetof (struct create_api_key_reply, has_scope),
      .rules = 2,
-     .min = 1, .max = 3, .enumeration = &key_scope_enum},
+     .min = 1, .max = 4, .enumeration = &key_scope_enum},
     {.name = "expires_ms", .key = 7, .kind = CODEC_UINT,
      .expected = "must be an unsigned integer",
      .offset = offsetof (struct create_api_key_reply, expires_ms), .element_size = sizeof (uint64_t),

@@ -21,7 +21,8 @@ enum role {
 extern const struct codec_enum role_enum;
 
 /* From rules-2 on: member_key, an API key that acts by its memberships; gateway_key, one that is nobody, and says for which address it calls;
- * guest, who has no account, and proves by a key of his own who he is. */
+ * guest, who has no account, and proves by a key of his own who he is.
+ * From rules-3 on: backup_key, an API key that only takes backups. */
 enum principal_kind {
     PRINCIPAL_KIND_ANONYMOUS = 0,
     PRINCIPAL_KIND_USER = 1,
@@ -29,6 +30,7 @@ enum principal_kind {
     PRINCIPAL_KIND_MEMBER_KEY = 3,
     PRINCIPAL_KIND_GATEWAY_KEY = 4,
     PRINCIPAL_KIND_GUEST = 5,
+    PRINCIPAL_KIND_BACKUP_KEY = 6,
 };
 extern const struct codec_enum principal_kind_enum;
 
@@ -36,6 +38,7 @@ enum key_scope {
     KEY_SCOPE_ALL_PROVIDERS = 1,
     KEY_SCOPE_MEMBERSHIPS = 2,
     KEY_SCOPE_GATEWAY = 3,
+    KEY_SCOPE_BACKUP = 4,
 };
 extern const struct codec_enum key_scope_enum;
 
@@ -496,7 +499,7 @@ struct create_api_key_request {
     struct bytes name;
     uint64_t roles;
     bool has_scope;
-    uint64_t scope; /* enum key_scope; default: all_providers; memberships: only providers that the key is a member of; gateway: no provider */
+    uint64_t scope; /* enum key_scope; default: all_providers; memberships: only providers that the key is a member of; gateway: no provider; backup: only backups */
     bool has_valid_days;
     uint64_t valid_days; /* default: until it is revoked */
 };

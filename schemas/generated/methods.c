@@ -617,6 +617,9 @@ const struct method methods[METHOD_COUNT] = {
     {.name = "reserve.WaiveFee", .number = 236, .class = METHOD_WRITE,
      .request = &reserve_waive_fee_request_type, .reply = &reserve_reply_type,
      .route = ROUTE_ID, .route_path = "reservation", .route_steps_count = 1, .route_steps = {0}, .rules = 3},
+    {.name = "cluster.ReadLog", .number = 237, .class = METHOD_LOCAL,
+     .request = &read_log_request_type, .reply = &read_log_reply_type,
+     .route = ROUTE_NONE, .route_path = "", .route_steps_count = 0, .rules = 3},
     {.name = "catalog.PatchProvider", .number = 240, .class = METHOD_WRITE,
      .request = &patch_provider_request_type, .reply = &put_reply_type,
      .route = ROUTE_ID, .route_path = "provider", .route_steps_count = 1, .route_steps = {0}, .rules = 3},
@@ -716,12 +719,12 @@ static const uint16_t by_name[METHOD_COUNT] = {
     32, /* catalog.AddMembers */
     27, /* catalog.AdjustCapacity */
     81, /* catalog.Apply */
-    218, /* catalog.ArchiveOffer */
+    219, /* catalog.ArchiveOffer */
     89, /* catalog.ClaimOpening */
-    217, /* catalog.ClaimShortName */
+    218, /* catalog.ClaimShortName */
     82, /* catalog.DecideApplication */
     167, /* catalog.DeletePromotion */
-    214, /* catalog.FindShortName */
+    215, /* catalog.FindShortName */
     28, /* catalog.Get */
     203, /* catalog.GetDays */
     79, /* catalog.GetSignup */
@@ -730,21 +733,21 @@ static const uint16_t by_name[METHOD_COUNT] = {
     34, /* catalog.ListMembers */
     35, /* catalog.ListMissingMembers */
     168, /* catalog.ListPromotions */
-    215, /* catalog.ListShortNames */
+    216, /* catalog.ListShortNames */
     30, /* catalog.OpenProvider */
-    206, /* catalog.PatchOffer */
-    205, /* catalog.PatchProvider */
-    216, /* catalog.PrepareShortName */
+    207, /* catalog.PatchOffer */
+    206, /* catalog.PatchProvider */
+    217, /* catalog.PrepareShortName */
     25, /* catalog.PutOffer */
     166, /* catalog.PutPromotion */
     24, /* catalog.PutProvider */
-    213, /* catalog.ReleaseShortName */
+    214, /* catalog.ReleaseShortName */
     33, /* catalog.RemoveMember */
-    219, /* catalog.RestoreOffer */
+    220, /* catalog.RestoreOffer */
     202, /* catalog.SetDays */
     43, /* catalog.SetHours */
     26, /* catalog.SetOfferState */
-    212, /* catalog.SetShortName */
+    213, /* catalog.SetShortName */
     80, /* catalog.SetSignup */
     90, /* cluster.Activity */
     111, /* cluster.BindFolder */
@@ -761,6 +764,7 @@ static const uint16_t by_name[METHOD_COUNT] = {
     112, /* cluster.NoteMoves */
     133, /* cluster.PauseMoves */
     110, /* cluster.Placement */
+    205, /* cluster.ReadLog */
     123, /* cluster.RemoveNode */
     109, /* cluster.ReplaceNode */
     106, /* cluster.Ring */
@@ -826,11 +830,11 @@ static const uint16_t by_name[METHOD_COUNT] = {
     131, /* pay.SaveMark */
     129, /* pay.SetCardAccount */
     189, /* pay.Statement */
-    207, /* photo.Create */
-    210, /* photo.Delete */
-    211, /* photo.Read */
-    209, /* photo.Update */
-    208, /* photo.Write */
+    208, /* photo.Create */
+    211, /* photo.Delete */
+    212, /* photo.Read */
+    210, /* photo.Update */
+    209, /* photo.Write */
     121, /* reflect.Schema */
     161, /* report.Covers */
     160, /* report.Occupancy */
@@ -1095,21 +1099,22 @@ static const uint16_t by_number[METHOD_NUMBER_MAX + 1] = {
     [234] = 203,
     [235] = 204,
     [236] = 205,
-    [240] = 206,
-    [241] = 207,
-    [242] = 208,
-    [243] = 209,
-    [244] = 210,
-    [245] = 211,
-    [246] = 212,
-    [247] = 213,
-    [248] = 214,
-    [249] = 215,
-    [250] = 216,
-    [251] = 217,
-    [252] = 218,
-    [253] = 219,
-    [254] = 220,
+    [237] = 206,
+    [240] = 207,
+    [241] = 208,
+    [242] = 209,
+    [243] = 210,
+    [244] = 211,
+    [245] = 212,
+    [246] = 213,
+    [247] = 214,
+    [248] = 215,
+    [249] = 216,
+    [250] = 217,
+    [251] = 218,
+    [252] = 219,
+    [253] = 220,
+    [254] = 221,
 };
 
 const struct method *method_by_name (struct bytes name)

@@ -239,6 +239,7 @@ enum method_number {
     METHOD_NUMBER_CATALOG_SET_DAYS = 234,
     METHOD_NUMBER_CATALOG_GET_DAYS = 235,
     METHOD_NUMBER_RESERVE_WAIVE_FEE = 236,
+    METHOD_NUMBER_CLUSTER_READ_LOG = 237,
     METHOD_NUMBER_CATALOG_PATCH_PROVIDER = 240,
     METHOD_NUMBER_CATALOG_PATCH_OFFER = 241,
     METHOD_NUMBER_PHOTO_CREATE = 242,
@@ -259,7 +260,7 @@ enum method_number {
 #define METHOD_NUMBER_MAX 254
 
 /* Every method, ascending numbers. */
-#define METHOD_COUNT 220
+#define METHOD_COUNT 221
 extern const struct method methods[METHOD_COUNT];
 
 /* The method of that name ("reserve.Create", exact case), or NULL. */

@@ -299,8 +299,8 @@ const char schema_text[] =
     "  ? &(expires_ms: 4) => time-ms,\n"
     "  ? &(name: 5) => name-text,\n"
     "}\n"
-    "principal-kind = &(anonymous: 0, user: 1, api_key: 2, member_key: 3, gateway_key: 4, guest: 5)\n"
-    "key-scope = &(all_providers: 1, memberships: 2, gateway: 3)\n"
+    "principal-kind = &(anonymous: 0, user: 1, api_key: 2, member_key: 3, gateway_key: 4, guest: 5, backup_key: 6)\n"
+    "key-scope = &(all_providers: 1, memberships: 2, gateway: 3, backup: 4)\n"
     "api-key = {\n"
     "  &(key: 1) => own-id,\n"
     "  &(name: 2) => name-text,\n"
@@ -492,6 +492,7 @@ const char schema_text[] =
     "  &(term: 4) => uint,\n"
     "  &(log_time_ms: 5) => time-ms,\n"
     "  &(version: 6) => tstr .size (0..40),\n"
+    "  ? &(webhook_key: 420) => bstr .size (36..36) .feature \"rules-3\",\n"
     "}\n"
     "snapshot-read-request = {\n"
     "  &(save: 1) => bstr .size 16,\n"
@@ -519,6 +520,39 @@ const char schema_text[] =
     "}\n"
     "snapshot-close-reply = {\n"
     "}\n"
+    "read-log-request = {\n"
+    "  &(shard: 1) => 0..4096,\n"
+    "  ? &(after: 2) => log-position,\n"
+    "}\n"
+    "read-log-reply = {\n"
+    "  &(part: 1) => log-part,\n"
+    "  &(entries: 2) => bstr .size (0..524288),\n"
+    "  &(applied: 3) => uint,\n"
+    "  &(log_time_ms: 4) => time-ms,\n"
+    "  &(secret: 5) => uint,\n"
+    "}\n"
+    "log-position = {\n"
+    "  &(index: 1) => 0..281474976710655,\n"
+    "  &(term: 2) => uint,\n"
+    "}\n"
+    "log-part = {\n"
+    "  &(shard: 1) => 0..4096,\n"
+    "  &(after: 2) => log-position,\n"
+    "  &(last: 3) => log-position,\n"
+    "  &(bytes: 4) => 0..524288,\n"
+    "}\n"
+    "log-record = {\n"
+    "  &(cluster: 1) => bstr .size 16,\n"
+    "  &(shard_count: 2) => 1..4096,\n"
+    "  &(run: 3) => 1..999999999,\n"
+    "  &(parts: 4) => [0*4097 log-part],\n"
+    "  ? &(round: 5) => log-round,\n"
+    "  ? &(encrypted_to: 6) => bstr .size (32..32),\n"
+    "}\n"
+    "log-round = {\n"
+    "  &(earliest_ms: 1) => time-ms,\n"
+    "  &(latest_ms: 2) => time-ms,\n"
+    "}\n"
     "backup-manifest = {\n"
     "  &(cluster: 1) => bstr .size 16,\n"
     "  &(shard_count: 2) => 1..4096,\n"
@@ -527,6 +561,9 @@ const char schema_text[] =
     "  &(ended_ms: 5) => time-ms,\n"
     "  &(version: 6) => tstr .size (0..40),\n"
     "  &(images: 7) => [1*4097 backup-image],\n"
+    "  ? &(encrypted_to: 420) => bstr .size (32..32) .feature \"rules-3\",\n"
+    "  ? &(webhook_key: 421) => bstr .size (36..84) .feature \"rules-3\",\n"
+    "  ? &(origin: 422) => tstr .size (1..400) .feature \"rules-3\",\n"
     "}\n"
     "backup-image = {\n"
     "  &(shard: 1) => 0..4096,\n"
@@ -540,9 +577,13 @@ const char schema_text[] =
     "backup-note = {\n"
     "  &(ended_ms: 1) => time-ms,\n"
     "  &(bytes: 2) => uint,\n"
+    "  ? &(every_ms: 420) => uint .feature \"rules-3\",\n"
+    "  ? &(archived_ms: 421) => time-ms .feature \"rules-3\",\n"
     "}\n"
     "note-backup-request = {\n"
     "  &(bytes: 1) => 0..9007199254740991,\n"
+    "  ? &(every_ms: 420) => 1000..31622400000 .feature \"rules-3\",\n"
+    "  ? &(archived: 421) => bool .feature \"rules-3\",\n"
     "}\n"
     "activity-reply = {\n"
     "  &(worker_active: 1) => bool,\n"
@@ -557,6 +598,7 @@ const char schema_text[] =
     "method-cluster-snapshot-open = [ \"cluster.SnapshotOpen\", 137, snapshot-open-request, snapshot-open-reply, \"local\", \"none\" ]\n"
     "method-cluster-snapshot-read = [ \"cluster.SnapshotRead\", 138, snapshot-read-request, snapshot-read-reply, \"local\", \"none\" ]\n"
     "method-cluster-snapshot-recount = [ \"cluster.SnapshotRecount\", 146, snapshot-recount-request, snapshot-recount-reply, \"local\", \"none\" ]\n"
+    "method-cluster-read-log = [ \"cluster.ReadLog\", 237, read-log-request, read-log-reply, \"local\", \"none\" ] .feature \"rules-3\"\n"
     "method-cluster-snapshot-close = [ \"cluster.SnapshotClose\", 139, snapshot-close-request, snapshot-close-reply, \"local\", \"none\" ]\n"
     "web-cluster-activity = [ \"GET /v1/cluster/activity\", \"cluster.Activity\", \"\", \"\" ]\n"
     "; ---- calendar.cddl\n"
@@ -4518,6 +4560,10 @@ const struct codec_type *const codec_types[] = {
     &location_type,
     &lock_request_type,
     &log_entry_type,
+    &log_part_type,
+    &log_position_type,
+    &log_record_type,
+    &log_round_type,
     &login_reply_type,
     &login_request_type,
     &mail_reset_type,
@@ -4653,6 +4699,8 @@ const struct codec_type *const codec_types[] = {
     &raft_wire_member_type,
     &raft_wire_message_type,
     &rate_plan_type,
+    &read_log_reply_type,
+    &read_log_request_type,
     &read_messages_reply_type,
     &read_messages_request_type,
     &receipt_type,
@@ -4848,7 +4896,7 @@ const struct codec_type *const codec_types[] = {
     &work_sweep_request_type,
     &zone_change_type,
 };
-const size_t codec_types_count = 539;
+const size_t codec_types_count = 545;
 
 const struct codec_type *codec_type_by_name (struct bytes name)
 {

@@ -221,7 +221,7 @@ struct hook {
     size_t kinds_count;
     uint64_t since_ms;
     bool has_secret;
-    struct bytes secret; /* the secret that signs deliveries; it is derived, not stored */
+    struct bytes secret; /* the secret that signs deliveries; it is derived, and stored only by a restore */
     bool has_former_secret;
     struct bytes former_secret; /* also signs deliveries while the cluster's previous secret is still valid */
     bool has_serial;

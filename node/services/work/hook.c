@@ -125,6 +125,10 @@ void hook_put_apply (struct service_call *call)
     hook.has_serial = exists ? present.has_serial : call->rules >= RULES_3;
     if (hook.has_serial)
         hook.serial = exists ? present.serial : call->meta->events_last + 1;
+    if (exists && present.has_secret) { /* from before a restore */
+        hook.has_secret = true;
+        hook.secret = present.secret;
+    }
     service_store (call, &key, &hook_type, &hook);
     tell_worker (call, &hook.provider);
     struct put_hook_reply reply = {.hook = hook};

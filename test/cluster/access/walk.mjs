@@ -421,6 +421,7 @@ const walk = [
   ["cluster.SnapshotOpen", "a", () => ({ save: random (16), shard: 4000 }), { fine: ["NO_SUCH_SHARD"] }],
   ["cluster.SnapshotRead", "a", () => ({ save: random (16), shard: 1, piece: 0 }), { fine: ["NO_SNAPSHOT", "NOT_LEADER"] }],
   ["cluster.SnapshotRecount", "a", () => ({ save: random (16), shard: 1 }), { fine: ["NO_SNAPSHOT"] }],
+  ["cluster.ReadLog", "a", () => ({ shard: 4000 }), { fine: ["NO_SUCH_SHARD"] }],
   ["cluster.SnapshotClose", "a", () => ({ save: random (16), shard: 1 }), { fine: ["NO_SNAPSHOT", "NOT_LEADER"] }],
 ];
 
