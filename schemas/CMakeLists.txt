@@ -1,4 +1,4 @@
-foreach(room runtime codegen generated formats zone)
+foreach(room runtime codegen generated formats zone backup_files)
   if(EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/${room}/CMakeLists.txt)
     add_subdirectory(${room})
   endif()

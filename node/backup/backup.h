@@ -1,6 +1,6 @@
 /* A backup on disk: its manifest, and the images of shards in it, read and checked.
  *
- * Room: node/backup, not pure: files. Blocking. maitre snapshot save (client/cli/backup/snapshot_save.c) writes them; this reads.
+ * Room: node/backup, not pure: files. Blocking. schemas/backup_files/backup_writer.h writes them; this reads.
  * Ownership: backup_open makes, backup_close frees. Thread safety: one thread at a time.
  * Source: schemas/backup.cddl, schemas/runtime/backup_format.h, node/store/state/store_state.h (chunks).
  *
@@ -14,6 +14,7 @@
 
 #include "node/backup/backup_rows.h"
 #include "node/services/state.h"
+#include "schemas/backup_files/backup_seal.h"
 #include "schemas/generated/backup.h"
 #include "schemas/runtime/arena.h"
 #include "schemas/runtime/backup_format.h"
@@ -21,11 +22,6 @@
 #include "schemas/runtime/status.h"
 
 struct backup;
-
-/* One line for a person: which file, what is wrong. */
-struct backup_error {
-    char text[512];
-};
 
 /* The bytes of a MANIFEST; *manifest borrows from them and from the arena (BACKUP_MANIFEST_ARENA_MAX). DATA_LOSS: damaged,
  * or it says what cannot be. UNIMPLEMENTED: of a newer format, and intact. */
@@ -54,6 +50,13 @@ WARN_UNUSED enum status backup_stream_chunk (struct backup_stream *stream, struc
 WARN_UNUSED enum status backup_open (const char *dir, struct backup **backup, struct backup_error *error);
 void backup_close (struct backup **backup);
 
+/* Makes an encrypted backup readable; does nothing to another. `key` may be NULL, and must outlive the backup.
+ * UNAUTHENTICATED: no key, or another one; DATA_LOSS. */
+WARN_UNUSED enum status backup_unlock (struct backup *backup, const struct backup_key *key, struct backup_error *error);
+
+/* See identity_hook_key. NULL if the backup has none, or is locked. */
+const uint8_t *backup_webhook_key (const struct backup *backup);
+
 const struct backup_manifest *backup_manifest (const struct backup *backup);
 /* The digest at the manifest's end, which names this backup: BACKUP_DIGEST_BYTES. */
 const uint8_t *backup_digest (const struct backup *backup);
@@ -62,8 +65,17 @@ const uint8_t *backup_digest (const struct backup *backup);
 WARN_UNUSED enum status backup_check_file (const struct backup *backup, uint32_t shard, struct backup_error *error);
 
 /* The same, then puts every row into the state, which is empty (it holds something undefined after a failure), and has the
- * services recount it. DATA_LOSS, INTERNAL, RESOURCE_EXHAUSTED. counts may be NULL; it is added to. */
+ * services recount it. DATA_LOSS, INTERNAL, RESOURCE_EXHAUSTED, UNAUTHENTICATED (it is locked). counts may be NULL; it is added to. */
 WARN_UNUSED enum status backup_load (const struct backup *backup, uint32_t shard, struct state *state,
     struct backup_counts *counts, struct backup_error *error);
+
+/* Has the services recount a shard's state. DATA_LOSS. */
+WARN_UNUSED enum status backup_recount (
+    uint32_t shard, uint32_t shard_count, struct state *state, struct backup_error *error);
+
+/* The configuration with which the nodes of that cluster apply entries. */
+struct services_config;
+void backup_services_config (
+    uint32_t shard, uint32_t shard_count, const struct id *cluster, struct services_config *config);
 
 #endif

@@ -1,21 +1,12 @@
 /* The bytes of a backup: what they say, or why they say nothing. */
 #include <inttypes.h>
 #include <sodium.h>
-#include <stdio.h>
 #include <string.h>
 
-#include "node/backup/backup_internal.h"
+#include "node/backup/backup.h"
+#include "node/identity/identity.h"
 #include "node/store/state/store_chunk.h"
 #include "schemas/runtime/codec.h"
-
-enum status backup_fail (struct backup_error *error, enum status status, const char *format, ...)
-{
-    va_list arguments;
-    va_start (arguments, format);
-    vsnprintf (error->text, sizeof error->text, format, arguments);
-    va_end (arguments);
-    return status;
-}
 
 /* ---- the manifest */
 
@@ -24,6 +15,9 @@ static enum status check_manifest (const struct backup_manifest *manifest, struc
     if (manifest->images_count != manifest->shard_count + 1)
         return backup_fail (error, STATUS_DATA_LOSS, BACKUP_MANIFEST_NAME " names %zu images of %" PRIu64 " shards",
             manifest->images_count, manifest->shard_count + 1);
+    size_t key_len = IDENTITY_HOOK_KEY_BYTES + (manifest->has_encrypted_to ? BACKUP_SEAL_BYTES : 0);
+    if (manifest->has_webhook_key && manifest->webhook_key.len != key_len)
+        return backup_fail (error, STATUS_DATA_LOSS, BACKUP_MANIFEST_NAME " has a webhook key of the wrong length");
     for (size_t i = 0; i < manifest->images_count; i++) {
         const struct backup_image *image = &manifest->images[i];
         if (image->shard != i || image->index == 0 || image->term == 0)
@@ -45,7 +39,8 @@ enum status backup_parse (
     crypto_generichash (digest, sizeof digest, file.data, len, NULL, 0);
     if (memcmp (digest, file.data + len, sizeof digest) != 0)
         return backup_fail (error, STATUS_DATA_LOSS, BACKUP_MANIFEST_NAME " is damaged: its digest is another one");
-    if (memcmp (file.data, BACKUP_MAGIC, BACKUP_MAGIC_LEN) != 0)
+    if (memcmp (file.data, BACKUP_MAGIC, BACKUP_MAGIC_LEN) != 0 &&
+        memcmp (file.data, BACKUP_MAGIC_2, BACKUP_MAGIC_LEN) != 0)
         return backup_fail (error, STATUS_UNIMPLEMENTED, "a newer version made this backup: use that one's maitre");
     struct bytes map = bytes_of (file.data + BACKUP_MAGIC_LEN, len - BACKUP_MAGIC_LEN);
     if (codec_decode (&backup_manifest_type, map, CODEC_STRICT, arena, manifest, &why) != STATUS_OK)

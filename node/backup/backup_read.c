@@ -7,7 +7,8 @@
 #include <string.h>
 #include <sys/stat.h>
 
-#include "node/backup/backup_internal.h"
+#include "node/backup/backup.h"
+#include "node/identity/identity.h"
 #include "node/services/services.h"
 #include "node/store/state/store_state.h"
 
@@ -25,6 +26,18 @@ struct backup {
     size_t file_len;
     uint8_t *memory;
     struct backup_manifest manifest;
+    const struct backup_key *key; /* once an encrypted backup is unlocked */
+    uint8_t webhook_key[IDENTITY_HOOK_KEY_BYTES + BACKUP_SEAL_BYTES];
+};
+
+/* The bytes of an image, decrypted if necessary. */
+struct image_reader {
+    FILE *file;
+    const struct backup_key *key; /* NULL: not encrypted */
+    struct bytes left;            /* of the present block */
+    bool bad_block;
+    uint8_t box[BACKUP_BLOCK_BYTES_MAX + BACKUP_SEAL_BYTES], plain[BACKUP_BLOCK_BYTES_MAX + BACKUP_SEAL_BYTES];
+    uint8_t chunk[CHUNK_BYTES_MAX];
 };
 
 /* ---- the manifest */
@@ -79,8 +92,32 @@ void backup_close (struct backup **backup_at)
     free (backup->dir);
     free (backup->file);
     free (backup->memory);
+    sodium_memzero (backup->webhook_key, sizeof backup->webhook_key);
     free (backup);
     *backup_at = NULL;
+}
+
+enum status backup_unlock (struct backup *backup, const struct backup_key *key, struct backup_error *error)
+{
+    const struct backup_manifest *manifest = &backup->manifest;
+    struct bytes plain;
+    if (!manifest->has_encrypted_to)
+        return STATUS_OK;
+    enum status status = backup_key_check (key, manifest->encrypted_to, backup->dir, error);
+    if (status != STATUS_OK)
+        return status;
+    if (manifest->has_webhook_key && !backup_unseal (key, manifest->webhook_key, backup->webhook_key, &plain))
+        return backup_fail (error, STATUS_DATA_LOSS, "the webhook key in " BACKUP_MANIFEST_NAME " does not decrypt");
+    backup->key = key;
+    return STATUS_OK;
+}
+
+const uint8_t *backup_webhook_key (const struct backup *backup)
+{
+    const struct backup_manifest *manifest = &backup->manifest;
+    if (!manifest->has_webhook_key || (manifest->has_encrypted_to && backup->key == NULL))
+        return NULL;
+    return manifest->has_encrypted_to ? backup->webhook_key : manifest->webhook_key.data;
 }
 
 const struct backup_manifest *backup_manifest (const struct backup *backup)
@@ -153,31 +190,69 @@ static bool put_row (void *argument, struct bytes key, struct bytes value)
     return !state_failed (state);
 }
 
-static enum status read_chunks (FILE *file, struct backup_stream *stream, uint8_t *buffer, struct state *state,
+static bool next_block (struct image_reader *reader)
+{
+    uint8_t length[LENGTH_BYTES];
+    size_t got = fread (length, 1, sizeof length, reader->file);
+    if (got == 0)
+        return false;
+    size_t len = got == sizeof length ? bytes_get_u32 (length) : 0;
+    reader->bad_block = len > sizeof reader->box || fread (reader->box, 1, len, reader->file) != len ||
+                        !backup_unseal (reader->key, bytes_of (reader->box, len), reader->plain, &reader->left);
+    return !reader->bad_block;
+}
+
+/* As fread. */
+static size_t read_image (struct image_reader *reader, uint8_t *out, size_t len)
+{
+    size_t done = 0;
+    if (reader->key == NULL)
+        return fread (out, 1, len, reader->file);
+    while (done < len && !reader->bad_block && (reader->left.len > 0 || next_block (reader))) {
+        size_t part = len - done < reader->left.len ? len - done : reader->left.len;
+        memcpy (out + done, reader->left.data, part);
+        reader->left = bytes_of (reader->left.data + part, reader->left.len - part);
+        done += part;
+    }
+    return done;
+}
+
+static enum status read_chunks (struct image_reader *reader, struct backup_stream *stream, struct state *state,
     struct backup_counts *counts, struct backup_error *error)
 {
     uint8_t length[LENGTH_BYTES];
     enum status status = STATUS_OK;
     size_t got;
-    while (status == STATUS_OK && (got = fread (length, 1, sizeof length, file)) > 0) {
+    while (status == STATUS_OK && (got = read_image (reader, length, sizeof length)) > 0) {
         size_t len = got == sizeof length ? bytes_get_u32 (length) : 0;
-        if (len == 0 || len > CHUNK_BYTES_MAX || fread (buffer, 1, len, file) != len)
-            return backup_fail (error, STATUS_DATA_LOSS, BACKUP_IMAGE_NAME " ends within a chunk", stream->shard);
-        status = backup_stream_chunk (stream, bytes_of (buffer, len), put_row, state, counts, error);
+        if (len == 0 || len > CHUNK_BYTES_MAX || read_image (reader, reader->chunk, len) != len)
+            status = backup_fail (error, STATUS_DATA_LOSS, BACKUP_IMAGE_NAME " ends within a chunk", stream->shard);
+        else
+            status = backup_stream_chunk (stream, bytes_of (reader->chunk, len), put_row, state, counts, error);
     }
+    if (reader->bad_block)
+        return backup_fail (error, STATUS_DATA_LOSS, BACKUP_IMAGE_NAME " does not decrypt", stream->shard);
     if (status == STATUS_OK && !stream->over)
         return backup_fail (error, STATUS_DATA_LOSS, BACKUP_IMAGE_NAME " has no last chunk", stream->shard);
     return status;
 }
 
-static enum status recount (
-    const struct backup *backup, uint32_t shard, struct state *state, struct backup_error *error)
+void backup_services_config (
+    uint32_t shard, uint32_t shard_count, const struct id *cluster, struct services_config *config)
 {
-    struct services_config config = {.shard = shard,
-        .shard_count = (uint32_t) backup->manifest.shard_count,
+    *config = (struct services_config){.shard = shard,
+        .shard_count = shard_count,
         .records_max = RECORDS_MAX,
-        .record_ttl_ms = RECORD_TTL_MS};
+        .record_ttl_ms = RECORD_TTL_MS,
+        .cluster = bytes_get_u64 (cluster->b)};
+}
+
+enum status backup_recount (uint32_t shard, uint32_t shard_count, struct state *state, struct backup_error *error)
+{
+    static const struct id no_cluster = {{0}};
+    struct services_config config;
     char drift[200];
+    backup_services_config (shard, shard_count, &no_cluster, &config);
     if (services_check (&config, state, drift, sizeof drift))
         return STATUS_OK;
     return backup_fail (error, STATUS_DATA_LOSS, BACKUP_IMAGE_NAME " is not sound: %s", shard, drift);
@@ -191,21 +266,26 @@ enum status backup_load (const struct backup *backup, uint32_t shard, struct sta
     struct arena scratch;
     struct backup_stream stream = {.shard = shard, .index = image->index, .term = image->term, .scratch = &scratch};
     enum status status;
+    if (backup->manifest.has_encrypted_to && backup->key == NULL)
+        return backup_key_check (NULL, backup->manifest.encrypted_to, backup->dir, error);
     FILE *file = open_image (backup, shard, error, &status);
     if (file == NULL)
         return status;
-    uint8_t *buffer = malloc (CHUNK_BYTES_MAX), *memory = malloc (scratch_bytes);
-    if (buffer == NULL || memory == NULL)
-        status = backup_fail (error, STATUS_RESOURCE_EXHAUSTED, "out of memory");
-    if (status == STATUS_OK) {
+    struct image_reader *reader = calloc (1, sizeof *reader);
+    uint8_t *memory = malloc (scratch_bytes);
+    if (reader == NULL || memory == NULL) {
+        status = backup_fail_memory (error);
+    } else {
         arena_init (&scratch, memory, scratch_bytes);
-        status = check_digest (file, image, buffer, error);
+        reader->file = file;
+        reader->key = backup->key;
+        status = check_digest (file, image, reader->chunk, error);
         rewind (file);
+        if (status == STATUS_OK)
+            status = read_chunks (reader, &stream, state, counts, error);
     }
-    if (status == STATUS_OK)
-        status = read_chunks (file, &stream, buffer, state, counts, error);
-    free (buffer);
+    free (reader);
     free (memory);
     fclose (file);
-    return status == STATUS_OK ? recount (backup, shard, state, error) : status;
+    return status == STATUS_OK ? backup_recount (shard, (uint32_t) backup->manifest.shard_count, state, error) : status;
 }

@@ -53,7 +53,7 @@ static void usage (FILE *out)
                   "       maitred client-file FILE       write a client file with the current nodes\n"
                   "       maitred admin-token            print an administrator's token for an hour\n"
                   "       maitred verify DIR             check the data folder of a stopped node\n"
-                  "       maitred snapshot --help        verify a backup, or restore it\n"
+                  "       maitred snapshot --help        verify, restore, rewind or salvage backups\n"
                   "       maitred --failpoints           list the fault injection points for tests\n"
                   "       maitred --version | --help\n\n"
                   "example: maitred create-cluster --dir ./cluster --nodes 3\n"

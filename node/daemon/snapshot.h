@@ -1,4 +1,4 @@
-/* maitred snapshot verify DIR, maitred snapshot restore DIR --config FILE: what of backups needs the database.
+/* maitred snapshot: the commands for backups that need the database or the services, and no running cluster.
  *
  * Room: node/daemon. Thread safety: one thread.
  */

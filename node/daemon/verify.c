@@ -90,6 +90,9 @@ static void print_end (
             " entries, %" PRIu64 " rows (%" PRIu64 " bytes)\n",
         report->dir, totals->identity.node_index, totals->replicas, totals->turns, totals->log_bytes, totals->entries,
         totals->rows, totals->row_bytes);
+    printf ("If the cluster has lost most of its nodes for good, save this folder's data:\n"
+            "  maitre snapshot salvage %s --to NEW_BACKUP\n",
+        report->dir);
     if (status == STATUS_OK)
         printf ("sound%s\n", totals->notes > 0 ? ", with the notes above" : "");
     else if (status == STATUS_DATA_LOSS && totals->operators == 0)

@@ -219,7 +219,10 @@ static bool check_wal (struct verify *verify, enum status *status, struct store_
 static void note_replica (void *argument, const struct store_replica *replica)
 {
     struct verify *verify = argument;
+    const struct store_recovery *log = verify->visitor->log;
     verify->totals->replicas++;
+    if (log != NULL)
+        log->replica (log->argument, replica);
     if (replica->lost != NULL) {
         char where[48];
         snprintf (where, sizeof where, "log/ shard %" PRIu32, replica->shard);
@@ -235,10 +238,10 @@ static void note_replica (void *argument, const struct store_replica *replica)
 static void note_entry (void *argument, uint32_t shard, uint64_t replica, const struct store_entry *entry)
 {
     struct verify *verify = argument;
-    (void) shard;
-    (void) replica;
-    (void) entry;
+    const struct store_recovery *log = verify->visitor->log;
     verify->totals->entries++;
+    if (log != NULL)
+        log->entry (log->argument, shard, replica, entry);
 }
 
 static enum status read_log (struct verify *verify, struct store_error *why)
@@ -424,6 +427,8 @@ static enum status check_databases (struct verify *verify, struct store_error *e
         status = check_log (verify, error);
     if (status == STATUS_OK && store->recovered && store->state.db != NULL)
         status = check_state (verify, error);
+    if (status == STATUS_OK && store->recovered && verify->visitor->data != NULL)
+        verify->visitor->data (verify->visitor->argument, store);
     return status;
 }
 

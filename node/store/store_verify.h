@@ -6,6 +6,7 @@
 #define MAITRED_NODE_STORE_STORE_VERIFY_H
 
 #include "node/store/folder/store.h"
+#include "node/store/log/store_log.h"
 
 enum store_verify_kind {
     STORE_VERIFY_NOTE,     /* no damage: what the next start will do */
@@ -24,6 +25,10 @@ struct store_verify_visitor {
     void *argument;
     void (*finding) (void *argument, const struct store_verify_finding *finding);
     void (*progress) (void *argument, const char *what, uint64_t done, uint64_t total); /* NULL: silent */
+    /* For a caller that wants the data too; each may be NULL. `log` gets what a start would recover. `data` is called last, if
+     * the log could be read. It may read the small files and the replicas' state, and must write nothing. */
+    const struct store_recovery *log;
+    void (*data) (void *argument, struct store *store);
 };
 
 struct store_verify_totals {

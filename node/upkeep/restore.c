@@ -2,7 +2,6 @@
 
 #include <dirent.h>
 #include <errno.h>
-#include <fcntl.h>
 #include <ftw.h>
 #include <sodium.h>
 #include <stdio.h>
@@ -31,10 +30,11 @@ struct restore {
 
 static bool backup_failed (const struct restore *restore, enum status status, const struct backup_error *why)
 {
-    enum node_exit code = status == STATUS_NOT_FOUND       ? NODE_EXIT_CONFIG
-                          : status == STATUS_UNIMPLEMENTED ? NODE_EXIT_FOLDER
-                          : status == STATUS_DATA_LOSS     ? NODE_EXIT_DAMAGE
-                                                           : NODE_EXIT_RESOURCES;
+    enum node_exit code = status == STATUS_NOT_FOUND         ? NODE_EXIT_CONFIG
+                          : status == STATUS_UNIMPLEMENTED   ? NODE_EXIT_FOLDER
+                          : status == STATUS_UNAUTHENTICATED ? NODE_EXIT_KEY
+                          : status == STATUS_DATA_LOSS       ? NODE_EXIT_DAMAGE
+                                                             : NODE_EXIT_RESOURCES;
     return node_fail (restore->error, code, "%s%s", why->text,
         status == STATUS_DATA_LOSS ? "; nothing was restored: take another backup" : "");
 }
@@ -125,31 +125,15 @@ static int remove_one (const char *path, const struct stat *about, int type, str
     return remove (path);
 }
 
-static bool sync_folder (const char *path)
-{
-    int folder = open (path, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-    bool synced = folder >= 0 && fsync (folder) == 0;
-    if (folder >= 0)
-        close (folder);
-    return synced;
-}
-
 /* The store is closed. */
 static bool name_folder (const struct restore *restore)
 {
     const char *data = restore->core.config.data;
-    char parent[PATH_BYTES];
-    snprintf (parent, sizeof parent, "%s", data);
-    char *slash = strrchr (parent, '/');
-    if (slash == NULL)
-        snprintf (parent, sizeof parent, ".");
-    else
-        slash[slash == parent] = '\0';
-    if (!sync_folder (restore->temporary) || rename (restore->temporary, data) != 0)
+    if (!backup_sync_folder (restore->temporary) || rename (restore->temporary, data) != 0)
         return node_fail (
             restore->error, NODE_EXIT_RESOURCES, "%s cannot be renamed: %s", restore->temporary, strerror (errno));
-    return sync_folder (parent) ||
-           node_fail (restore->error, NODE_EXIT_RESOURCES, "%s cannot be synced: %s", parent, strerror (errno));
+    return backup_sync_parent (data) ||
+           node_fail (restore->error, NODE_EXIT_RESOURCES, "%s cannot be synced: %s", data, strerror (errno));
 }
 
 /* ---- the record of replica ids */
@@ -187,6 +171,8 @@ static bool make_record (struct restore *restore)
         status = STATUS_DATA_LOSS;
         snprintf (why.text, sizeof why.text, "the record of replaced nodes in shard 0 does not read");
     }
+    if (status == STATUS_OK)
+        carry_over_api_keys (table_state (table), &restore->restored->carried);
     uint64_t epoch = status == STATUS_OK ? before.epoch : 0;
     restore->system = table;
     free (memory);
@@ -272,10 +258,14 @@ static bool restore_shard (struct restore *restore, uint32_t shard)
         table_destroy (&table);
         return backup_failed (restore, status, &damage);
     }
-    if (shard == 0)
+    if (shard == 0) {
         services_placement_put (table_state (table), &membership->placement.record);
-    else if (!tell_again (restore, table_state (table), image))
-        status = STATUS_RESOURCE_EXHAUSTED;
+        carry_over_api_keys (table_state (table), NULL);
+    } else {
+        carry_over_webhooks (table_state (table), backup_webhook_key (restore->backup));
+        if (!tell_again (restore, table_state (table), image))
+            status = STATUS_RESOURCE_EXHAUSTED;
+    }
     if (status == STATUS_OK)
         status = table_failed (table) ? STATUS_RESOURCE_EXHAUSTED : write_table (restore, table, image, &why);
     table_destroy (&table);
@@ -306,6 +296,12 @@ static bool make_folder (struct restore *restore)
 
 static bool run (struct restore *restore)
 {
+    const struct backup_manifest *manifest = backup_manifest (restore->backup);
+    struct restored_folder *restored = restore->restored;
+    restored->carried.webhook_secrets = backup_webhook_key (restore->backup) != NULL;
+    if (manifest->has_origin)
+        snprintf (restored->origin, sizeof restored->origin, "%.*s", (int) manifest->origin.len,
+            (const char *) manifest->origin.data);
     if (!fits (restore) || !is_free (restore) || !first_placement_build (&restore->core, restore->error) ||
         !make_record (restore) || !open_store (restore))
         return false;
@@ -318,6 +314,12 @@ static bool run (struct restore *restore)
 _Bool restore_folder (
     const struct node_config *config, const char *dir, struct restored_folder *restored, struct node_error *error)
 {
+    return restore_folder_with_key (config, dir, NULL, restored, error);
+}
+
+_Bool restore_folder_with_key (const struct node_config *config, const char *dir, const struct backup_key *key,
+    struct restored_folder *restored, struct node_error *error)
+{
     struct restore restore = {.restored = restored, .error = error};
     struct backup_error why;
     *restored = (struct restored_folder){.shards = 0};
@@ -329,6 +331,8 @@ _Bool restore_folder (
     snprintf (why.text, sizeof why.text, "out of memory");
     if (status == STATUS_OK)
         status = backup_open (dir, &restore.backup, &why);
+    if (status == STATUS_OK)
+        status = backup_unlock (restore.backup, key, &why);
     bool fine = status == STATUS_OK ? run (&restore) : backup_failed (&restore, status, &why);
     store_turn_destroy (&restore.turn);
     store_close (&restore.core.store);

@@ -68,7 +68,7 @@ static void fuzz_manifest (struct fuzz *fuzz, bool made)
     if (map.len > 0)
         memcpy (file + BACKUP_MAGIC_LEN, map.data, map.len);
     if (map.len > 0 && map.data[0] == 'n') /* a newer format, or nonsense in its place */
-        file[BACKUP_MAGIC_NAME_LEN] = '2';
+        file[BACKUP_MAGIC_NAME_LEN] = '3';
     crypto_generichash (file + len, BACKUP_DIGEST_BYTES, file, len, NULL, 0);
     parse (bytes_of (file, len + BACKUP_DIGEST_BYTES));
     free (file);

@@ -73,7 +73,7 @@ static uint64_t duration_ms (const char *text)
     static const struct {
         char unit;
         uint64_t ms;
-    } units[] = {{'s', 1000}, {'m', 60000}, {'h', 3600000}};
+    } units[] = {{'s', 1000}, {'m', 60000}, {'h', 3600000}, {'d', 86400000}};
     char *end = NULL;
     errno = 0;
     unsigned long value = strtoul (text, &end, 10);

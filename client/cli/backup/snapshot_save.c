@@ -1,24 +1,19 @@
 /* maitre snapshot save DIR: one image of each shard, read from the node that leads it, while the cluster goes on.
  *
- * Everything is written into a folder beside DIR, synced, and takes its name at the very end: DIR is a whole backup or not
- * there. A transfer whose node goes away is begun again where the shard is led then; a change of leader alone disturbs none. */
-#include <dirent.h>
-#include <errno.h>
-#include <fcntl.h>
+ * A transfer whose node goes away is begun again where the shard is led then; a change of leader alone disturbs none. */
 #include <signal.h>
 #include <sodium.h>
+#include <stdatomic.h>
 #include <stdio.h>
 #include <stdlib.h>
-#include <sys/stat.h>
 #include <unistd.h>
 
 #include "client/cli/arguments/arguments.h"
 #include "client/cli/backup/backup.h"
 #include "client/cli/connection/connection.h"
 #include "client/cli/output/output.h"
-#include "schemas/generated/backup.h"
+#include "schemas/backup_files/backup_writer.h"
 #include "schemas/generated/cluster.h"
-#include "schemas/runtime/backup_format.h"
 
 #define RATE_MIB 8
 #define WAIT_S 60
@@ -26,31 +21,56 @@
 #define CALL_MS 10000
 #define LOOK_MS 100
 #define SHOW_MS 5000
-#define PATH_BYTES 4096
+#define WEBHOOK_KEY_BYTES 36
 #define MIB (1024.0 * 1024.0)
 
 struct save {
-    struct cli *cli;
+    const struct cli *cli;
+    const struct save_options *options;
     struct maitre *client;
-    char dir[PATH_BYTES - 64], temporary[PATH_BYTES];
-    int folder; /* the temporary one, opened; -1: none yet */
+    const char *dir;
+    struct backup_writer *writer;
+    struct backup_error error; /* of the writer */
     struct id id, cluster;
     uint32_t shard_count, nodes;
-    struct backup_image *images; /* [0 .. shard_count] */
+    struct backup_image image; /* that is being read */
     char version[41];
-    uint64_t bytes, read_bytes, begun_ms, wall_begun_ms, rate, wait_ms, moved_ms, shown_ms;
+    bool has_webhook_key;
+    uint8_t webhook_key[WEBHOOK_KEY_BYTES];
+    uint64_t bytes, read_bytes, begun_ms, wall_begun_ms, moved_ms, shown_ms;
     uint64_t restarts;
     bool terminal;
-    const char *why; /* the last failure that is tried again; static or the client's */
-    char why_text[600];
+    char why_text[600]; /* the last failure that is tried again */
 };
 
-static volatile sig_atomic_t interrupted;
+static atomic_bool interrupted;
+
+void snapshot_interrupt (void)
+{
+    interrupted = true;
+}
+
+bool snapshot_is_interrupted (void)
+{
+    return interrupted;
+}
 
 static void on_signal (int number)
 {
     (void) number;
-    interrupted = 1;
+    interrupted = true;
+}
+
+void snapshot_catch_signals (void)
+{
+    struct sigaction action = {.sa_handler = on_signal};
+    sigaction (SIGINT, &action, NULL);
+    sigaction (SIGTERM, &action, NULL);
+}
+
+int snapshot_complain (enum status status, const struct backup_error *error)
+{
+    return cli_complain (status == STATUS_ALREADY_EXISTS ? CLI_CONFLICT : CLI_FAILED, "%s", error->text);
 }
 
 static int help (bool asked)
@@ -59,11 +79,12 @@ static int help (bool asked)
            "Backs up the running cluster into DIR, which must be empty or not exist.\n"
            "Writes continue meanwhile. The backup has every write that was acknowledged\n"
            "before it began. Each shard is a consistent image, but different shards are\n"
-           "saved at different moments. It requires the admin role, because the files\n"
-           "(mode 0600) contain all users' data and password hashes.\n\n"
-           "  --rate MIB      read at most this many MiB per second (default: 8)\n"
-           "  --wait SECONDS  how long a shard may be unreachable before the backup is\n"
-           "                  abandoned and its files are removed (default: 60)\n\n"
+           "saved at different moments. It requires the admin role or a backup key, because\n"
+           "the files (mode 0600) contain all users' data and password hashes.\n\n"
+           "  --rate MIB         read at most this many MiB per second (default: 8)\n"
+           "  --wait SECONDS     how long a shard may be unreachable before the backup is\n"
+           "                     abandoned and its files are removed (default: 60)\n"
+           "  --encrypt-to FILE  encrypt it to this public key (maitre snapshot keygen)\n\n"
            "Exit codes: 0 saved; 1 it could not be written; 2 usage error; 4 DIR is not\n"
            "empty; 6 a shard was unreachable; 7 permission denied\n\n"
            "Example: maitre snapshot save /backup/2026-11-20\n"
@@ -75,124 +96,13 @@ static int help (bool asked)
 static void show (struct save *save, uint32_t shard, bool last)
 {
     uint64_t now = cli_clock_ms (CLOCK_MONOTONIC);
-    if (!last && now < save->shown_ms + (save->terminal ? 200 : SHOW_MS))
+    if (save->options->every_ms > 0 || (!last && now < save->shown_ms + (save->terminal ? 200 : SHOW_MS)))
         return;
     save->shown_ms = now;
     double seconds = (double) (now - save->begun_ms + 1) / 1000;
     fprintf (stderr, "%sshard %u of 0 to %u: %.1f MiB in all, %.1f MiB/s%s", save->terminal ? "\r\033[K" : "", shard,
         save->shard_count, (double) save->bytes / MIB, (double) save->bytes / MIB / seconds,
         save->terminal && !last ? "" : "\n");
-}
-
-/* ---- the folder */
-
-static int open_folder (struct save *save)
-{
-    struct stat about;
-    DIR *folder = opendir (save->dir);
-    if (folder == NULL && errno != ENOENT)
-        return cli_complain (CLI_FAILED, "%s cannot be a backup's folder: %s", save->dir, strerror (errno));
-    if (folder != NULL) {
-        int count = 0;
-        while (count < 3 && readdir (folder) != NULL)
-            count++;
-        closedir (folder);
-        if (count > 2)
-            return cli_complain (CLI_CONFLICT, "%s is not empty: give each backup a new folder", save->dir);
-    }
-    snprintf (save->temporary, sizeof save->temporary, "%s.partial-%ld", save->dir, (long) getpid ());
-    if (mkdir (save->temporary, 0700) != 0)
-        return cli_complain (CLI_FAILED, "%s cannot be made: %s", save->temporary, strerror (errno));
-    save->folder = open (save->temporary, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-    if (save->folder < 0 || fstat (save->folder, &about) != 0)
-        return cli_complain (CLI_FAILED, "%s cannot be opened: %s", save->temporary, strerror (errno));
-    return CLI_OK;
-}
-
-static void image_name (uint32_t shard, char name[BACKUP_NAME_BYTES])
-{
-    snprintf (name, BACKUP_NAME_BYTES, BACKUP_IMAGE_NAME, shard);
-}
-
-/* Leaves nothing of a save that came to nothing. */
-static void drop_folder (struct save *save)
-{
-    char name[BACKUP_NAME_BYTES];
-    if (save->folder < 0)
-        return;
-    for (uint32_t shard = 0; save->images != NULL && shard <= save->shard_count; shard++) {
-        image_name (shard, name);
-        unlinkat (save->folder, name, 0);
-    }
-    unlinkat (save->folder, BACKUP_MANIFEST_NAME, 0);
-    close (save->folder);
-    rmdir (save->temporary);
-}
-
-static bool write_all (int file, const uint8_t *data, size_t len)
-{
-    while (len > 0) {
-        ssize_t written = write (file, data, len);
-        if (written < 0 && errno == EINTR)
-            continue;
-        if (written <= 0)
-            return false;
-        data += written;
-        len -= (size_t) written;
-    }
-    return true;
-}
-
-static int sync_parent (const struct save *save)
-{
-    char path[PATH_BYTES];
-    snprintf (path, sizeof path, "%s", save->dir);
-    char *slash = strrchr (path, '/');
-    if (slash == NULL)
-        snprintf (path, sizeof path, ".");
-    else
-        slash[slash == path] = '\0';
-    int folder = open (path, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-    bool synced = folder >= 0 && fsync (folder) == 0;
-    if (folder >= 0)
-        close (folder);
-    return synced ? CLI_OK : cli_complain (CLI_FAILED, "%s cannot be synced: %s", path, strerror (errno));
-}
-
-static int write_manifest (struct save *save)
-{
-    struct backup_manifest manifest = {.cluster = save->cluster,
-        .shard_count = save->shard_count,
-        .nodes = save->nodes,
-        .begun_ms = save->wall_begun_ms,
-        .ended_ms = cli_clock_ms (CLOCK_REALTIME),
-        .version = bytes_text (save->version),
-        .images = save->images,
-        .images_count = save->shard_count + 1};
-    if (manifest.ended_ms < manifest.begun_ms)
-        manifest.ended_ms = manifest.begun_ms;
-    size_t room = BACKUP_MAGIC_LEN + BACKUP_MANIFEST_ENCODED_MAX + BACKUP_DIGEST_BYTES, len = 0;
-    uint8_t *bytes = malloc (room);
-    if (bytes == NULL)
-        return cli_complain (CLI_FAILED, "out of memory");
-    memcpy (bytes, BACKUP_MAGIC, BACKUP_MAGIC_LEN);
-    enum status status =
-        codec_encode (&backup_manifest_type, &manifest, bytes + BACKUP_MAGIC_LEN, BACKUP_MANIFEST_ENCODED_MAX, &len);
-    len += BACKUP_MAGIC_LEN;
-    crypto_generichash (bytes + len, BACKUP_DIGEST_BYTES, bytes, len, NULL, 0);
-    int file = openat (save->folder, BACKUP_MANIFEST_NAME, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0600);
-    bool written = status == STATUS_OK && file >= 0 && write_all (file, bytes, len + BACKUP_DIGEST_BYTES) &&
-                   fsync (file) == 0 && fsync (save->folder) == 0;
-    int why = errno;
-    if (file >= 0 && close (file) != 0)
-        written = false;
-    free (bytes);
-    if (!written)
-        return cli_complain (
-            CLI_FAILED, "%s/%s cannot be written: %s", save->temporary, BACKUP_MANIFEST_NAME, strerror (why));
-    if (rename (save->temporary, save->dir) != 0)
-        return cli_complain (CLI_FAILED, "%s cannot be renamed: %s", save->temporary, strerror (errno));
-    return sync_parent (save);
 }
 
 /* ---- one shard */
@@ -220,14 +130,14 @@ static enum step failed (struct save *save, bool reading, int *code)
     }
 }
 
-static uint32_t leader_of (struct save *save, uint32_t shard)
+uint32_t snapshot_find_leader (struct maitre *client, uint32_t shard, uint32_t deadline_ms)
 {
     struct where_request request = {.has_shard = true, .shard = shard};
     struct where_reply *reply;
     struct maitre_call_options options;
     maitre_call_options_init (&options);
-    options.deadline_ms = CALL_MS;
-    if (cli_ask (save->client, METHOD_NUMBER_CLUSTER_WHERE, &request, &options, (void **) &reply) != MAITRE_OK)
+    options.deadline_ms = deadline_ms;
+    if (cli_ask (client, METHOD_NUMBER_CLUSTER_WHERE, &request, &options, (void **) &reply) != MAITRE_OK)
         return 0;
     uint32_t leader = (uint32_t) reply->leader;
     free (reply);
@@ -236,11 +146,11 @@ static uint32_t leader_of (struct save *save, uint32_t shard)
 
 static enum step open_image (struct save *save, uint32_t shard, int *code)
 {
-    struct backup_image *image = &save->images[shard];
+    struct backup_image *image = &save->image;
     struct snapshot_open_request request = {.save = save->id, .shard = shard};
     struct snapshot_open_reply *reply;
     struct maitre_call_options options;
-    uint32_t leader = leader_of (save, shard);
+    uint32_t leader = snapshot_find_leader (save->client, shard, CALL_MS);
     if (leader == 0) {
         snprintf (save->why_text, sizeof save->why_text, "it has no leader that can be reached");
         return STEP_AGAIN;
@@ -256,6 +166,10 @@ static enum step open_image (struct save *save, uint32_t shard, int *code)
         .shard = shard, .index = reply->index, .term = reply->term, .log_time_ms = reply->log_time_ms, .node = leader};
     snprintf (
         save->version, sizeof save->version, "%.*s", (int) reply->version.len, (const char *) reply->version.data);
+    if (reply->has_webhook_key) {
+        save->has_webhook_key = true;
+        memcpy (save->webhook_key, reply->webhook_key.data, sizeof save->webhook_key);
+    }
     free (reply);
     if (same)
         return STEP_DONE;
@@ -267,52 +181,49 @@ static enum step open_image (struct save *save, uint32_t shard, int *code)
 /* No faster than asked: what was read so far may have taken no less time than this. */
 static void keep_pace (const struct save *save)
 {
-    uint64_t due_ms = save->begun_ms + save->read_bytes * 1000 / save->rate, now = cli_clock_ms (CLOCK_MONOTONIC);
+    uint64_t due_ms = save->begun_ms + save->read_bytes * 1000 / save->options->bytes_per_s,
+             now = cli_clock_ms (CLOCK_MONOTONIC);
     if (due_ms > now)
         cli_pause_ms (due_ms - now);
 }
 
-static enum step read_image (struct save *save, uint32_t shard, int file, int *code)
+static enum step check_written (const struct save *save, enum status status, int *code)
 {
-    struct backup_image *image = &save->images[shard];
+    if (status == STATUS_OK)
+        return STEP_DONE;
+    *code = snapshot_complain (status, &save->error);
+    return STEP_FAILED;
+}
+
+static enum step read_image (struct save *save, uint32_t shard, int *code)
+{
     struct snapshot_read_request request = {.save = save->id, .shard = shard};
     struct maitre_call_options options;
-    crypto_generichash_state digest;
-    crypto_generichash_init (&digest, NULL, 0, BACKUP_DIGEST_BYTES);
     maitre_call_options_init (&options);
     options.deadline_ms = CALL_MS;
-    options.node = (uint32_t) image->node;
-    for (bool last = false; !last; request.piece++) {
+    options.node = (uint32_t) save->image.node;
+    enum status status = backup_writer_begin (save->writer, &save->image, &save->error);
+    for (bool last = false; !last && status == STATUS_OK; request.piece++) {
         struct snapshot_read_reply *reply;
-        if (interrupted) {
-            *code = cli_complain (CLI_FAILED, "interrupted");
-            return STEP_FAILED;
-        }
+        if (interrupted)
+            return STEP_AGAIN;
         if (cli_ask (save->client, METHOD_NUMBER_CLUSTER_SNAPSHOT_READ, &request, &options, (void **) &reply) !=
             MAITRE_OK)
             return failed (save, true, code);
-        bool same = reply->index == image->index;
-        bool written = same && write_all (file, reply->data.data, reply->data.len);
-        if (same && !written)
-            *code = cli_complain (CLI_FAILED, "%s cannot be written: %s", save->temporary, strerror (errno));
-        crypto_generichash_update (&digest, reply->data.data, reply->data.len);
-        image->bytes += reply->data.len;
+        bool same = reply->index == save->image.index;
+        if (same)
+            status = backup_writer_add (save->writer, reply->data, &save->error);
         save->bytes += reply->data.len;
         save->read_bytes += reply->data.len;
         last = reply->last;
         free (reply);
         if (!same)
             return STEP_AGAIN;
-        if (!written)
-            return STEP_FAILED;
         save->moved_ms = cli_clock_ms (CLOCK_MONOTONIC);
         show (save, shard, false);
         keep_pace (save);
     }
-    static uint8_t digests[BACKUP_MANIFEST_IMAGES_COUNT_MAX][BACKUP_DIGEST_BYTES];
-    crypto_generichash_final (&digest, digests[shard], BACKUP_DIGEST_BYTES);
-    image->digest = bytes_of (digests[shard], BACKUP_DIGEST_BYTES);
-    return STEP_DONE;
+    return check_written (save, status == STATUS_OK ? backup_writer_end (save->writer, &save->error) : status, code);
 }
 
 /* It ends by itself too, after a while. */
@@ -324,18 +235,18 @@ static void close_image (struct save *save, uint32_t shard)
     maitre_call_options_init (&options);
     options.deadline_ms = 1000;
     options.attempts_max = 1;
-    options.node = (uint32_t) save->images[shard].node;
+    options.node = (uint32_t) save->image.node;
     if (cli_ask (save->client, METHOD_NUMBER_CLUSTER_SNAPSHOT_CLOSE, &request, &options, (void **) &reply) == MAITRE_OK)
         free (reply);
 }
 
-static enum step try_shard (struct save *save, uint32_t shard, int file, int *code)
+static enum step try_shard (struct save *save, uint32_t shard, int *code)
 {
     uint64_t before = save->bytes;
     enum step step = open_image (save, shard, code);
     if (step != STEP_DONE)
         return step;
-    step = read_image (save, shard, file, code);
+    step = read_image (save, shard, code);
     close_image (save, shard);
     if (step == STEP_AGAIN) {
         save->bytes = before;
@@ -346,31 +257,16 @@ static enum step try_shard (struct save *save, uint32_t shard, int file, int *co
 
 static int save_shard (struct save *save, uint32_t shard)
 {
-    char name[BACKUP_NAME_BYTES];
     int code = CLI_OK;
-    image_name (shard, name);
-    int file = openat (save->folder, name, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
-    if (file < 0)
-        return cli_complain (CLI_FAILED, "%s/%s cannot be made: %s", save->temporary, name, strerror (errno));
     save->moved_ms = cli_clock_ms (CLOCK_MONOTONIC);
-    enum step step;
-    while ((step = try_shard (save, shard, file, &code)) == STEP_AGAIN) {
-        if (cli_clock_ms (CLOCK_MONOTONIC) >= save->moved_ms + save->wait_ms) {
-            code = cli_complain (CLI_UNAVAILABLE, "shard %u was out of reach for %u s (%s): nothing is saved", shard,
-                (unsigned) (save->wait_ms / 1000), save->why_text);
-            break;
-        }
-        if (interrupted || ftruncate (file, 0) != 0 || lseek (file, 0, SEEK_SET) != 0) {
-            code = cli_complain (
-                CLI_FAILED, "%s/%s: %s", save->temporary, name, interrupted ? "interrupted" : strerror (errno));
-            break;
-        }
+    while (try_shard (save, shard, &code) == STEP_AGAIN) {
+        if (interrupted)
+            return cli_complain (CLI_FAILED, "the backup was interrupted: nothing is saved");
+        if (cli_clock_ms (CLOCK_MONOTONIC) >= save->moved_ms + save->options->wait_ms)
+            return cli_complain (CLI_UNAVAILABLE, "shard %u was out of reach for %u s (%s): nothing is saved", shard,
+                (unsigned) (save->options->wait_ms / 1000), save->why_text);
         cli_pause_ms (LOOK_MS);
     }
-    if (step == STEP_DONE && fsync (file) != 0)
-        code = cli_complain (CLI_FAILED, "%s/%s cannot be synced: %s", save->temporary, name, strerror (errno));
-    if (close (file) != 0 && code == CLI_OK)
-        code = cli_complain (CLI_FAILED, "%s/%s cannot be written: %s", save->temporary, name, strerror (errno));
     return code;
 }
 
@@ -385,16 +281,31 @@ static int look (struct save *save)
     save->cluster = cli_id_in (&cluster.cluster);
     save->shard_count = cluster.shard_count;
     save->nodes = cluster.nodes;
-    save->images = calloc (save->shard_count + 1, sizeof *save->images);
-    if (save->images == NULL || save->shard_count + 1 > BACKUP_MANIFEST_IMAGES_COUNT_MAX)
-        return cli_complain (CLI_FAILED, "out of memory");
+    if (save->shard_count >= BACKUP_MANIFEST_IMAGES_COUNT_MAX)
+        return cli_complain (CLI_FAILED, "the cluster has more shards than a backup can have");
     return CLI_OK;
+}
+
+static int write_manifest (struct save *save)
+{
+    struct backup_manifest manifest = {.cluster = save->cluster,
+        .nodes = save->nodes,
+        .begun_ms = save->wall_begun_ms,
+        .ended_ms = cli_clock_ms (CLOCK_REALTIME),
+        .version = bytes_text (save->version),
+        .has_webhook_key = save->has_webhook_key,
+        .webhook_key = bytes_of (save->webhook_key, sizeof save->webhook_key)};
+    if (manifest.ended_ms < manifest.begun_ms)
+        manifest.ended_ms = manifest.begun_ms;
+    enum status status = backup_writer_finish (save->writer, manifest, &save->error);
+    return status == STATUS_OK ? CLI_OK : snapshot_complain (status, &save->error);
 }
 
 /* For the status page. The backup is complete whether or not the cluster can store the note; an older one cannot. */
 static void note_backup (struct save *save)
 {
-    struct note_backup_request request = {.bytes = save->bytes};
+    struct note_backup_request request = {
+        .bytes = save->bytes, .has_every_ms = save->options->every_ms > 0, .every_ms = save->options->every_ms};
     struct maitre_call_options options;
     void *reply = NULL;
     maitre_call_options_init (&options);
@@ -427,15 +338,17 @@ static void finish (const struct save *save)
 
 static int run (struct save *save)
 {
-    struct sigaction action = {.sa_handler = on_signal};
-    sigaction (SIGINT, &action, NULL);
-    sigaction (SIGTERM, &action, NULL);
+    const struct save_options *options = save->options;
     randombytes_buf (save->id.b, ID_SIZE);
     save->begun_ms = cli_clock_ms (CLOCK_MONOTONIC);
     save->wall_begun_ms = cli_clock_ms (CLOCK_REALTIME);
     int code = look (save);
-    if (code == CLI_OK)
-        code = open_folder (save);
+    if (code != CLI_OK)
+        return code;
+    enum status status = backup_writer_new (
+        save->dir, save->shard_count, options->encrypts ? &options->key : NULL, &save->writer, &save->error);
+    if (status != STATUS_OK)
+        return snapshot_complain (status, &save->error);
     for (uint32_t shard = 0; code == CLI_OK && shard <= save->shard_count; shard++)
         code = save_shard (save, shard);
     if (code == CLI_OK)
@@ -444,37 +357,61 @@ static int run (struct save *save)
         code = write_manifest (save);
     if (code == CLI_OK)
         note_backup (save);
-    if (code == CLI_OK)
+    if (code == CLI_OK && options->every_ms == 0)
         finish (save);
-    else
-        drop_folder (save);
+    backup_writer_destroy (&save->writer);
     return code;
 }
 
-int cli_snapshot_save (struct cli *cli)
+int snapshot_save (const struct cli *cli, const char *dir, const struct save_options *options)
 {
-    bool bad = false;
-    struct save save = {.cli = cli, .folder = -1, .terminal = isatty (STDERR_FILENO) == 1};
-    save.rate = cli_take_number (cli, "--rate", RATE_MIB, 1, 100000, &bad) * 1024 * 1024;
-    save.wait_ms = cli_take_number (cli, "--wait", WAIT_S, 1, 1000000, &bad) * 1000;
-    if (cli->help)
-        return help (true);
-    size_t len = cli->argc == 2 ? strlen (cli->argv[1]) : 0;
-    while (len > 1 && cli->argv[1][len - 1] == '/')
-        len--;
-    if (bad || len == 0 || len >= sizeof save.dir || cli->argv[1][0] == '-')
-        return help (false);
-    if (cli->node != 0)
-        return cli_complain (CLI_USAGE, "save asks the node that leads each shard; leave --node away");
-    memcpy (save.dir, cli->argv[1], len);
+    struct save save = {.cli = cli, .options = options, .dir = dir, .terminal = isatty (STDERR_FILENO) == 1};
+    int code = CLI_OK;
     if (sodium_init () < 0)
         return cli_complain (CLI_FAILED, "libsodium cannot be started");
-    int code = CLI_OK;
     save.client = cli_client (cli, 4, &code);
     if (save.client == NULL)
         return code;
     code = run (&save);
     maitre_destroy (&save.client);
-    free (save.images);
+    sodium_memzero (save.webhook_key, sizeof save.webhook_key);
     return code;
+}
+
+bool snapshot_take_save_options (struct cli *cli, struct save_options *options)
+{
+    bool bad = false;
+    struct backup_error error;
+    options->bytes_per_s = cli_take_number (cli, "--rate", RATE_MIB, 1, 100000, &bad) * 1024 * 1024;
+    options->wait_ms = cli_take_number (cli, "--wait", WAIT_S, 1, 1000000, &bad) * 1000;
+    const char *key_path = cli_take (cli, "--encrypt-to", &bad);
+    options->encrypts = key_path != NULL;
+    if (bad || cli->help)
+        return !bad;
+    if (cli->node != 0) {
+        cli_complain (CLI_USAGE, "a backup is read from the node that leads each shard; leave --node out");
+        return false;
+    }
+    if (options->encrypts && backup_key_load_public (key_path, &options->key, &error) != STATUS_OK) {
+        cli_complain (CLI_USAGE, "%s", error.text);
+        return false;
+    }
+    return true;
+}
+
+int cli_snapshot_save (struct cli *cli)
+{
+    struct save_options options = {0};
+    bool valid = snapshot_take_save_options (cli, &options);
+    if (cli->help)
+        return help (true);
+    if (!valid)
+        return CLI_USAGE;
+    size_t len = cli->argc == 2 ? strlen (cli->argv[1]) : 0;
+    if (len == 0 || len >= BACKUP_DIR_BYTES || cli->argv[1][0] == '-')
+        return help (false);
+    while (len > 1 && cli->argv[1][len - 1] == '/')
+        cli->argv[1][--len] = '\0';
+    snapshot_catch_signals ();
+    return snapshot_save (cli, cli->argv[1], &options);
 }

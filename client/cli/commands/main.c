@@ -46,7 +46,7 @@ const struct cli_command cli_commands[] = {
     {"call", "call any method with JSON, or look up the outcome of a write", cli_call},
     {"cluster", "status, members, shard placement, leader transfer and upgrades", run_cluster},
     {"node", "add, remove, replace and check nodes", run_node},
-    {"snapshot", "back up a running cluster, verify a backup, or restore one", cli_snapshot},
+    {"snapshot", "take and schedule backups, verify them, or restore one", cli_snapshot},
     {"methods", "list the methods for maitre call", cli_methods},
     {"bench", "measure a running cluster", cli_bench},
     {"replay", "send recorded bookings or orders", cli_replay},

@@ -149,7 +149,7 @@ static void test_backup__no_backup_and_a_newer_one (void **state)
 {
     (void) state;
     struct backup_bytes content = backup_file_read (dir, BACKUP_MANIFEST_NAME);
-    content.data[BACKUP_MAGIC_NAME_LEN] = '2';
+    content.data[BACKUP_MAGIC_NAME_LEN] = '3';
     backup_file_write (dir, BACKUP_MANIFEST_NAME, content.data, content.len);
     expect (STATUS_DATA_LOSS, "damaged"); /* of that number: it has to be intact to be believed */
     size_t len = content.len - BACKUP_DIGEST_BYTES;
