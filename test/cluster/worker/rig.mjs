@@ -11,7 +11,7 @@ export const admin = process.env.MAITRE_TOKEN ?? "";
 const patience = Number (process.env.MAITRED_PATIENCE ?? 1);
 
 /** @param {string} method @param {object} request @param {string} [token] @returns {Promise<any>} */
-export const ask = (method, request, token = admin) => new Promise ((resolve, reject) => {
+export const ask = (method, request, token = process.env.MAITRE_TOKEN) => new Promise ((resolve, reject) => {
   const words = ["call", method, JSON.stringify (request), "--json", "--timeout", "30000"];
   execFile (`${bin}/maitre`, words, { env: { ...process.env, MAITRE_TOKEN: token } }, (_, out, errors) => {
     const answer = JSON.parse (out || "{}");
