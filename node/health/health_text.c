@@ -40,6 +40,9 @@ static const struct {
     [HEALTH_WORKER_DOWN] = {"worker_down",
         "Start it with \"systemctl start maitre-worker\", and read \"journalctl -u maitre-worker\". If you no longer "
         "want a worker, run \"maitre work retire\"."},
+    [HEALTH_ARCHIVE_STOPPED] = {"archive_stopped", "Start \"maitre snapshot archive\" again, and read its log output. "
+                                                   "Until then, later writes cannot be restored. "
+                                                   "See node/backups.md."},
     [HEALTH_BACKUP_OLD] = {"backup_old",
         "Take a backup with \"maitre snapshot save\", and find out why the scheduled one did not run."},
 };
@@ -166,6 +169,8 @@ void health_describe (const struct health_facts *facts, const struct health_prob
     else if (problem->kind == HEALTH_CALLER_CLOCK_WRONG)
         snprintf (message, size, "The clock of the machine that you are using is %s %s the cluster's time.", duration,
             direction);
+    else if (problem->kind == HEALTH_ARCHIVE_STOPPED)
+        snprintf (message, size, "The logs have not been archived for %s.", duration);
     else
         snprintf (message, size, "The last backup is %s old.", duration);
 }

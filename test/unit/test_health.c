@@ -167,6 +167,13 @@ static void test_health__an_old_backup_is_a_warning (void **state)
     facts.activity.backup_age_ms = 72 * HOUR_MS;
     assert_string_equal (diagnosis (), "warning backup_old");
     assert_string_equal (text.message, "The last backup is 3 days old.");
+    facts.activity.has_last_backup = true;
+    facts.activity.last_backup = (struct backup_note){
+        .has_every_ms = true, .every_ms = 168 * HOUR_MS, .has_archived_ms = true, .archived_ms = 72 * HOUR_MS - 60000};
+    assert_string_equal (diagnosis (), "");
+    facts.activity.last_backup.archived_ms = 69 * HOUR_MS;
+    assert_string_equal (diagnosis (), "warning archive_stopped");
+    assert_string_equal (text.message, "The logs have not been archived for 3 hours.");
 }
 
 static void assert_whole_sentences (void)
