@@ -10,7 +10,7 @@ setup() {
 teardown() {
   local pid
   for pid in "$archiver_pid" "$payer_pid" "$load_pid"; do [ -z "$pid" ] || gone "$pid" || kill -KILL "$pid"; done
-  [ -n "${BATS_TEST_COMPLETED:-}" ] || tail -n 20 archiver.log payer.log 2>/dev/null
+  [ -n "${BATS_TEST_COMPLETED:-}" ] || tail -n 20 archiver.log payer.log load.err 2>/dev/null
   show_logs
   cluster_end
 }
@@ -31,9 +31,11 @@ archiver_stop() {
   kill "$archiver_pid"
   archiver_ends 0
 }
-listed() { maitre snapshot list "$ARCHIVE" --json | jq -er "$1"; }
+# expect FILTER: jq on one JSON value. It fails if the result is false or null, and also if there is no input.
+expect() { jq -enr "input | $1"; }
+listed() { maitre snapshot list "$ARCHIVE" --json | expect "$1"; }
 iso() { date -u -d "@$1" +%Y-%m-%dT%H:%M:%SZ; }
-covers() { listed ".periods[] | select(.from <= \"$(iso "$1")\" and .until >= \"$(iso "$1")\")"; }
+covers() { listed ".periods | any(.from <= \"$(iso "$1")\" and .until >= \"$(iso "$1")\")"; }
 is_current() { listed ".periods[-1].until > \"$(iso "$1")\""; }
 archived_now() { until_true 30 is_current "$EPOCHSECONDS"; }
 
@@ -58,7 +60,7 @@ provider_in() {
   until n=$((n + 1)); [ "$(ask shard cluster where --group "in $1, $n")" = "$1" ]; do [ $n -lt 200 ]; done
   new_provider hotel "House $1" --group "in $1, $n"
 }
-hook_field() { call call hook.List | jq -er ".hooks[0].$1"; }
+hook_field() { call call hook.List | expect ".hooks[0].$1"; }
 new_hook() {
   call hook put "$1" https://pms.example.com/maitre >/dev/null
   SECRET=$(hook_field secret)
@@ -84,7 +86,7 @@ new_hook() {
   before=$(next_second)
   call reserve cancel "$booking"
   archived_now
-  call cluster activity | jq -e '.last_backup | .every_ms == 86400000 and .archived_ms > 0'
+  call cluster activity | expect '.last_backup | .every_ms == 86400000 and .archived_ms > 0'
   run ! grep -r Attic-with-a-view "$ARCHIVE"
   base=$ARCHIVE/$(listed '.backups[0].name')
   same false "$(ask rows_checked snapshot verify "$base")"
@@ -93,7 +95,7 @@ new_hook() {
   run -2 maitre snapshot rewind "$ARCHIVE" --until "$(iso $((before + 3600)))" --to rewound --key backup.key
   run -2 maitre snapshot rewind "$ARCHIVE" --until "$(iso "$before" | tr -d Z)" --to rewound --key backup.key
   call snapshot rewind "$ARCHIVE" --until "$(iso "$before")" --to rewound --key backup.key |
-    jq -e '.left_out == {"reserve.Cancel": 1}'
+    expect '.left_out == {"reserve.Cancel": 1}'
   grep "reserve.Cancel,.*,$booking," rewound/left-out.csv
   call auth api-key revoke backup
   archiver_ends 7
@@ -103,7 +105,7 @@ new_hook() {
   same confirmed "$(state_of "$booking")"
   refused 4 SOLD_OUT reserve create "$band:1" --mode book
   maitre cluster reconcile
-  call auth api-key list | jq -e '.keys | length > 0 and all(.revoked)'
+  call auth api-key list | expect '.keys | length > 0 and all(.revoked)'
   same "$SECRET" "$(hook_field secret)"
   call call hook.Put "{\"hook\": \"$(hook_field hook)\", \"provider\": \"$hotel\", \"url\": \"https://example.com/\"}"
   same "$SECRET" "$(hook_field secret)" "after a change"
@@ -130,7 +132,7 @@ new_hook() {
   same "$untouched" "$(sums)" "the folder"
   run -4 maitre snapshot salvage "$CLUSTER/data-3" --to salvaged
   run -2 maitre snapshot salvage "$PWD" --to nothing
-  call snapshot salvage "$CLUSTER/data-1" "$CLUSTER/data-3" --to both | jq -e '.shards[1:] | all(.node == 3)'
+  call snapshot salvage "$CLUSTER/data-1" "$CLUSTER/data-3" --to both | expect '.shards[1:] | all(.node == 3)'
   restored salvaged 1
   matches '*Salvaged; writes after 20*' "$(cat restore.out)"
   maitre bench verify history
@@ -145,7 +147,7 @@ new_hook() {
   run -6 maitre snapshot salvage "$CLUSTER/data-1" --to some
   matches '*shards are not in these folders*' "$output"
   [ -z "$(find . -maxdepth 1 -name 'some*')" ]
-  call snapshot salvage "$CLUSTER"/data-{1,2,3} --to all | jq -e '.missing_shards == 0'
+  call snapshot salvage "$CLUSTER"/data-{1,2,3} --to all | expect '.missing_shards == 0'
   for n in 1 2 3 4 5; do # until one lacks the system shard
     maitre snapshot salvage "$CLUSTER/data-$n" --to "some-$n" --partial >said
     ! grep 'ALL of shard 0,' said || break
@@ -204,22 +206,25 @@ pay_for_ever() {
   local slot booking part
   for ((slot = 0; ; slot++)); do
     booking=$(ask reservation reserve create "$room:$slot" "$band:$slot" --mode book) &&
-      part=$(ask reservation.parts.0.reservation reserve get "$booking") &&
+      part=$(ask parts.0 call pay.Bill "{\"about\": \"$booking\"}") &&
       call call pay.Create "{\"payment\": \"$(printf '%012x' "$(date +%s%3N)")${part:12:8}$(random_id | cut -c1-12)\",
         \"about\": \"$part\", \"way\": \"wallet\"}" >/dev/null &&
       { [ $((slot % 2)) = 0 ] || call reserve cancel "$booking" >/dev/null; } || true
   done
 }
 
-# Every booking has all its parts, and the wallet lacks exactly what its payments have kept.
+confirmed_slots() { call avail check "$1:0:300" | expect '.rows | map(.confirmed)'; }
+
+# Every booking has its one part, in the same state, and the wallet lacks exactly what its payments have kept.
 is_whole() {
-  local kept
-  maitre reserve list --all-providers --all --json | jq -e '.reservations | INDEX(.reservation) as $by | length > 0 and all(
-    .withdrawn == null and (.whole == null or $by[.whole].state == .state) and
-    (.state as $state | .parts // [] | all($by[.reservation].state == $state)))' || return 1
+  local kept wholes
+  wholes=$(call reserve list --all-providers --all | expect '.reservations | if all(.withdrawn == null) then length else false end') || return 1
+  rm -rf counted
+  call snapshot save counted --rate 1000 && call snapshot verify counted | expect ".reservations == 2 * $wholes" || return 1
+  same "$(confirmed_slots "$room")" "$(confirmed_slots "$band")" "confirmed slots" || return 1
   kept=$(call call pay.List "{\"customer\": \"$guest\", \"page_size\": 1000}" |
-    jq -e '.payments | select(all(.step == null)) | map(.captured_minor - .refunded_minor) | add // 0') || return 1
-  call call pay.Statement "{\"owner\": \"$guest\"}" | jq -e "(.accounts | map(.balance_minor) | add) == 10000000 - $kept"
+    expect '.payments | if all(.step == null) then map(.captured_minor - .refunded_minor) | add // 0 else false end') || return 1
+  call call pay.Statement "{\"owner\": \"$guest\"}" | expect "(.accounts | map(.balance_minor) | add) == 10000000 - $kept"
 }
 
 # bats test_tags=long
@@ -235,7 +240,7 @@ is_whole() {
   MAITRE_TOKEN=$token pay_for_ever >payer.log 2>&1 3>&- &
   payer_pid=$!
   history=$PWD/history
-  "$BIN/maitre" bench pair --across --groups 8 --clients 2 --seconds 3600 --warmup 0 --timeout 30000 --log "$history" \
+  "$BIN/maitre" bench pair --across --groups 5 --clients 2 --seconds 3600 --warmup 0 --timeout 30000 --log "$history" \
     --json >load 2>load.err 3>&- &
   load_pid=$!
   until_true 20 test -s history
@@ -256,14 +261,14 @@ is_whole() {
   archived_now
   archiver_stop
   same 1 "$(listed '.periods | length')" "periods"
-  call snapshot rewind "$ARCHIVE" --until "$(iso "$point")" --to point | jq -e '.left_out["reserve.Create"] > 0'
+  call snapshot rewind "$ARCHIVE" --until "$(iso "$point")" --to point | expect '.left_out["reserve.Create"] > 0'
   call snapshot rewind "$ARCHIVE" --to latest
 
   restored point 3
   maitre bench verify acknowledged
   until_true 20 is_whole
-  call call pay.List "{\"customer\": \"$guest\"}" | jq -e '.payments | any(.state == "captured")'
-  maitre reserve list --all-providers --all --json | jq -e "[.reservations[] | select(.whole == null) | .created_ms] | max < ${point}000"
+  call call pay.List "{\"customer\": \"$guest\"}" | expect '.payments | any(.state == "captured")'
+  call reserve list --all-providers --all | expect ".reservations | map(.created_ms) | max < ${point}000"
   maitre cluster reconcile
   restored latest 1
   verified 150

@@ -173,7 +173,7 @@ static void test_health__an_old_backup_is_a_warning (void **state)
     assert_string_equal (diagnosis (), "");
     facts.activity.last_backup.archived_ms = 69 * HOUR_MS;
     assert_string_equal (diagnosis (), "warning archive_stopped");
-    assert_string_equal (text.message, "The logs have not been archived for 3 hours.");
+    assert_string_equal (text.message, "The logs have not been archived for 3 h.");
 }
 
 static void assert_whole_sentences (void)
