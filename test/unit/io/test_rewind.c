@@ -394,6 +394,7 @@ int main (void)
         TEST (corruption_and_a_missing_file_end_the_period),
         TEST (a_gap_is_refused_and_the_next_backup_goes_on),
         TEST (an_older_backup_replaces_a_corrupt_one),
+        TEST (an_encrypted_archive_needs_its_own_key),
         TEST (a_mail_that_was_sent_later_is_not_sent_again),
         TEST (rotation_keeps_two_backups_and_foreign_files),
     };
