@@ -152,6 +152,7 @@ static void check_every_moment (struct world *ahead, uint64_t skew_ms)
     uint64_t first_ms = ahead->now_ms, rolled_back = 0;
     idle (skew_ms);
     book ();
+    rig_wait (skew_ms); /* so that some moment has the booking without the payment */
     pay ();
     uint64_t cancel_ms = w->now_ms;
     cancel ();
