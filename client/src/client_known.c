@@ -2,6 +2,9 @@
  * program finds a cluster whose first machines are all gone, and stays away from forbidden ones. It counts only for a client file
  * of the same cluster that is not newer; where nobody may write, programs do without.
  *
+ * A service that cannot write beside its client file names a file of its own in $MAITRE_KNOWN_NODES. That one is written, and the
+ * newer of the two is read.
+ *
  *   cluster <32 hex> <epoch>                        older releases neither write nor read the epoch
  *   node <number> <endpoint> <key or -> [<other key>]
  *   gone <number>                                   removed or forbidden
@@ -26,10 +29,19 @@ static bool is_own (FILE *file)
            (about.st_uid == geteuid () || about.st_uid == 0);
 }
 
-static bool make_path (const struct maitre *client, const char *end, char path[PATH_MAX])
+static const char *named_file (void)
 {
-    return client->file != NULL && client->cluster[0] != '\0' &&
-           snprintf (path, PATH_MAX, "%s%s", client->file, end) < PATH_MAX;
+    const char *path = getenv ("MAITRE_KNOWN_NODES");
+    return path != NULL && path[0] != '\0' ? path : NULL;
+}
+
+/* `named` is NULL for the file beside the client file. */
+static bool make_path (const struct maitre *client, const char *named, const char *end, char path[PATH_MAX])
+{
+    if (client->file == NULL || client->cluster[0] == '\0')
+        return false;
+    return (named != NULL ? snprintf (path, PATH_MAX, "%s%s", named, end)
+                          : snprintf (path, PATH_MAX, "%s.nodes%s", client->file, end)) < PATH_MAX;
 }
 
 static struct client_node *find_node (struct maitre *client, uint32_t number)
@@ -69,10 +81,10 @@ static void take_line (struct maitre *client, const char *line)
 }
 
 /* The file behind its first line, if it can be trusted and belongs to this cluster; else NULL. */
-static FILE *open_known (const struct maitre *client, uint64_t *epoch)
+static FILE *open_file (const struct maitre *client, const char *named, uint64_t *epoch)
 {
     char path[PATH_MAX], line[128], cluster[sizeof client->cluster] = "";
-    FILE *file = make_path (client, ".nodes", path) ? fopen (path, "re") : NULL;
+    FILE *file = make_path (client, named, "", path) ? fopen (path, "re") : NULL;
     *epoch = 0;
     if (file != NULL && is_own (file) && fgets (line, sizeof line, file) != NULL &&
         sscanf (line, "cluster %32s %" SCNu64, cluster, epoch) >= 1 && strcmp (cluster, client->cluster) == 0)
@@ -81,6 +93,20 @@ static FILE *open_known (const struct maitre *client, uint64_t *epoch)
         fclose (file);
     *epoch = 0;
     return NULL;
+}
+
+static FILE *open_known (const struct maitre *client, uint64_t *epoch)
+{
+    uint64_t named_epoch = 0;
+    FILE *beside = open_file (client, NULL, epoch);
+    FILE *named = named_file () != NULL ? open_file (client, named_file (), &named_epoch) : NULL;
+    bool named_is_newer = named != NULL && named_epoch >= *epoch;
+    FILE *older = named_is_newer ? beside : named;
+    if (older != NULL)
+        fclose (older);
+    if (named_is_newer)
+        *epoch = named_epoch;
+    return named_is_newer ? named : beside;
 }
 
 void client_known_read (struct maitre *client)
@@ -170,7 +196,8 @@ static bool is_newer (const struct maitre *client)
 void client_known_write (const struct maitre *client)
 {
     char path[PATH_MAX], fresh[PATH_MAX], *text = malloc (TEXT_BYTES_MAX);
-    if (text != NULL && make_path (client, ".nodes", path) && make_path (client, ".nodes.XXXXXX", fresh)) {
+    if (text != NULL && make_path (client, named_file (), "", path) &&
+        make_path (client, named_file (), ".XXXXXX", fresh)) {
         size_t len = write_text (client, text);
         int fd = is_written (path, text, len) || is_newer (client) ? -1 : mkostemp (fresh, O_CLOEXEC);
         if (fd >= 0) {
