@@ -1,25 +1,32 @@
-# Three nodes and a gateway on one machine, from the image that Containerfile makes: http://localhost:8080
-# For your own commands: docker compose exec gateway bash
+# Three nodes, a gateway and a worker on one machine, from the image that Containerfile makes: http://localhost:8080
+# "Containers" in node/install.md shows how to create the first administrator.
 name: maitred
 
 x-node: &node
   image: localhost/maitred
   restart: unless-stopped
   stop_grace_period: 15s # it hands its shards over
+  environment: {MAITRE_CLUSTER: /etc/maitred/cluster.client} # for: docker compose exec node-1 bash
   depends_on:
     files:
       condition: service_completed_successfully
 
 services:
-  files: # keys and configuration, once
+  files: # keys and configuration, once. The gateway and the worker get only what they need.
     image: localhost/maitred
     command:
       - sh
-      - -c
-      - >-
+      - -ec
+      - |
+        umask 077
         test -e /etc/maitred/admin.token ||
-        maitred create-cluster --dir /etc/maitred --data /var/lib/maitred --hosts 172.30.74.11,172.30.74.12,172.30.74.13
-    volumes: [files:/etc/maitred]
+          maitred create-cluster --dir /etc/maitred --data /var/lib/maitred --hosts 172.30.74.11,172.30.74.12,172.30.74.13
+        for service in gateway worker; do
+          cd /var/lib/maitre-$$service
+          cp /etc/maitred/cluster.client .
+          test -s key || maitred service-key $$service /etc/maitred/cluster.secret >key
+        done
+    volumes: [files:/etc/maitred, gateway:/var/lib/maitre-gateway, worker:/var/lib/maitre-worker]
   node-1:
     <<: *node
     command: maitred --config /etc/maitred/node-1.conf
@@ -37,10 +44,16 @@ services:
     networks: {cluster: {ipv4_address: 172.30.74.13}}
   gateway:
     <<: *node
-    command: maitre-gateway --listen 0.0.0.0:8080 --plain
-    environment: {MAITRE_CLUSTER: /etc/maitred/cluster.client}
-    volumes: [files:/etc/maitred:ro]
+    command: maitre-gateway --listen 0.0.0.0:8080 --plain --key-file /var/lib/maitre-gateway/key --metrics 0.0.0.0:8081
+    environment: {MAITRE_CLUSTER: /var/lib/maitre-gateway/cluster.client}
+    volumes: [gateway:/var/lib/maitre-gateway]
     ports: ["127.0.0.1:8080:8080"]
+    networks: [cluster]
+  worker: # add --mail and the other options of maitre-worker --help
+    <<: *node
+    command: maitre-worker --key-file /var/lib/maitre-worker/key --site http://localhost:8080 --metrics 0.0.0.0:8082
+    environment: {MAITRE_CLUSTER: /var/lib/maitre-worker/cluster.client}
+    volumes: [worker:/var/lib/maitre-worker]
     networks: [cluster]
 
 networks:
@@ -48,4 +61,4 @@ networks:
     ipam:
       config: [{subnet: 172.30.74.0/24}]
 
-volumes: {files: , data-1: , data-2: , data-3: }
+volumes: {files: , data-1: , data-2: , data-3: , gateway: , worker: }

@@ -1,9 +1,13 @@
-# Three nodes under Kubernetes, from the image that Containerfile makes (put where your registry has it below). Keys and configuration are made once, on your own machine:
+# Three nodes, two gateways and two workers under Kubernetes, from the image that Containerfile makes (put where your
+# registry has it below). Keys and configuration are made once, on your own machine:
 #
 #   maitred create-cluster --dir ./cluster --data /var/lib/maitred --hosts maitred-0.maitred,maitred-1.maitred,maitred-2.maitred
+#   maitred service-key gateway ./cluster/cluster.secret >./cluster/gateway.token
+#   maitred service-key worker ./cluster/cluster.secret >./cluster/worker.token
 #   kubectl create secret generic maitred --from-file=./cluster
 #   kubectl apply -f kubernetes.yaml
 #
+# Point an Ingress that terminates TLS at the service maitre-gateway, and put its address into --site of the worker.
 # Clients in the same namespace take cluster.client out of that secret. ./cluster makes administrators: keep it safe.
 apiVersion: v1
 kind: Service
@@ -99,3 +103,111 @@ spec:
         accessModes: [ReadWriteOnce]
         resources:
           requests: {storage: 20Gi}
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: maitre-gateway
+spec:
+  selector: {app: maitre-gateway}
+  ports:
+    - {name: http, port: 80, targetPort: http}
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: maitre-gateway
+spec:
+  replicas: 2
+  selector:
+    matchLabels: {app: maitre-gateway}
+  template:
+    metadata:
+      labels: {app: maitre-gateway}
+    spec:
+      automountServiceAccountToken: false
+      securityContext: {runAsNonRoot: true, runAsUser: 10001, runAsGroup: 10001, fsGroup: 10001}
+      containers:
+        - name: gateway
+          image: maitred
+          command: [maitre-gateway, --cluster, /secret/cluster.client, --key-file, /secret/key]
+          args: [--listen, '0.0.0.0:8080', --plain, --trust-proxy, --metrics, '0.0.0.0:8081']
+          env:
+            - {name: MAITRE_KNOWN_NODES, value: /state/cluster.client.nodes}
+          ports:
+            - {name: http, containerPort: 8080}
+            - {name: metrics, containerPort: 8081}
+          resources:
+            requests: {cpu: 100m, memory: 128Mi}
+            limits: {memory: 1Gi}
+          livenessProbe:
+            httpGet: {path: /livez, port: metrics}
+          readinessProbe:
+            httpGet: {path: /readyz, port: metrics}
+            periodSeconds: 2
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities: {drop: [ALL]}
+          volumeMounts:
+            - {name: secret, mountPath: /secret, readOnly: true}
+            - {name: state, mountPath: /state}
+      volumes:
+        - name: secret # not the cluster secret
+          secret:
+            secretName: maitred
+            defaultMode: 288 # 0440
+            items:
+              - {key: cluster.client, path: cluster.client}
+              - {key: gateway.token, path: key}
+        - name: state
+          emptyDir: {}
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: maitre-worker
+spec:
+  replicas: 2 # one is active, and the other takes over
+  selector:
+    matchLabels: {app: maitre-worker}
+  template:
+    metadata:
+      labels: {app: maitre-worker}
+    spec:
+      automountServiceAccountToken: false
+      securityContext: {runAsNonRoot: true, runAsUser: 10001, runAsGroup: 10001, fsGroup: 10001}
+      containers:
+        - name: worker
+          image: maitred
+          command: [maitre-worker, --cluster, /secret/cluster.client, --key-file, /secret/key]
+          args: [--site, 'https://book.example.com', --metrics, '0.0.0.0:8082']
+          env:
+            - {name: MAITRE_KNOWN_NODES, value: /state/cluster.client.nodes}
+          ports:
+            - {name: metrics, containerPort: 8082}
+          resources:
+            requests: {cpu: 100m, memory: 128Mi}
+            limits: {memory: 1Gi}
+          livenessProbe:
+            httpGet: {path: /livez, port: metrics}
+          readinessProbe:
+            httpGet: {path: /readyz, port: metrics}
+            periodSeconds: 2
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities: {drop: [ALL]}
+          volumeMounts:
+            - {name: secret, mountPath: /secret, readOnly: true}
+            - {name: state, mountPath: /state}
+      volumes:
+        - name: secret # not the cluster secret
+          secret:
+            secretName: maitred
+            defaultMode: 288 # 0440
+            items:
+              - {key: cluster.client, path: cluster.client}
+              - {key: worker.token, path: key}
+        - name: state
+          emptyDir: {}

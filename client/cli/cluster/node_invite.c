@@ -132,7 +132,8 @@ static int print (const struct cli *cli, const char *text, uint64_t expires_ms)
     }
     strftime (until, sizeof until, "%H:%M on %d %b", localtime_r (&end, &local));
     printf ("On the new machine:\n\nmaitred join %s --data /var/lib/maitred\n\n"
-            "Works once, until %s. Whoever has it can become administrator.\n",
+            "Works once, until %s. Whoever has it can become administrator.\n"
+            "With the Debian packages, use this instead: sudo maitred setup --invite\n",
         text, until);
     return CLI_OK;
 }
