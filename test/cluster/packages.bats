@@ -1,61 +1,226 @@
 #!/usr/bin/env bats
-# The Debian packages, in a bare Debian that has nothing else: a cluster by the commands of their units, a booking, the web site.
-# The network is a namespace of the test's own, so the ports are those of the manual.
+# shellcheck disable=SC2016 # the machines' shells expand them
+# The Debian packages on bare Debian machines, where systemd runs the units with all their restrictions. The machines have a
+# network of their own, so the ports are those of the manual. Machines 1 and 2 go on from one test to the next.
 # bats file_tags=long
 load helpers
+
+machines() { "$ROOT/test/machines/machines" --dir "$BATS_FILE_TMPDIR/machines" "$@"; }
+# on N SCRIPT: as root, with the two variables of the manual once the machine has their files.
+on() {
+  machines run "$1" bash -ec '[ ! -e /etc/maitred/admin.token ] ||
+    export MAITRE_CLUSTER=/etc/maitred/cluster.client MAITRE_TOKEN=$(cat /etc/maitred/admin.token)
+    eval "$0"' "$2"
+}
+install_on() { machines boot "$1" && on "$1" 'apt-get install -y -q --no-install-recommends ./packages/*.deb' >"$BATS_FILE_TMPDIR/install.log" 2>&1; }
+# web URL [option of curl ...]: from another computer, which trusts only $trusted.
+web() { machines outside curl --silent --show-error --noproxy '*' --max-time 60 ${trusted:+--cacert "$trusted"} "$@"; }
+web_status() { web --output /dev/null --write-out '%{http_code}' "$@"; }
+post() { web "$1" --header 'Content-Type: application/json' --data "$2" "${@:3}"; }
+trust() { trusted=$BATS_TEST_TMPDIR/trusted.pem && on "$1" "cat ${2:-/etc/maitre-gateway/tls-cert}" >"$trusted"; }
+process_ids() { on "$1" 'systemctl show --property MainPID "maitred@*" maitre-gateway maitre-worker'; }
+files_of() { on "$1" 'sha256sum /etc/maitre{d,d-setup,-gateway,-worker}/* | grep -v client.nodes'; }
+own_state() { cat /etc/passwd /etc/group; ls -d /etc/maitre* /var/lib/maitre* /etc/systemd/system/*/maitre* 2>/dev/null || true; }
 
 setup_file() {
   [ "$(id -u)" = 0 ] || skip "a bare Debian needs root"
   grep -q 'MAITRED_SANITIZE:.*=.' "$BIN/CMakeCache.txt" && skip "a bare Debian has no sanitizers"
-  packages_need mmdebstrap iproute2 dpkg-dev file systemd
-  BARE=$BATS_FILE_TMPDIR/bare
-  export BARE
+  packages_need mmdebstrap iproute2 dpkg-dev file python3-yaml
+  own_state >"$BATS_FILE_TMPDIR/own"
   rm -rf "$BIN/packages"
   (cd "$BIN" && cpack) >"$BATS_FILE_TMPDIR/cpack.log" 2>&1 || { tail "$BATS_FILE_TMPDIR/cpack.log"; return 1; }
-  mmdebstrap --quiet --variant=apt --mode=root --skip=cleanup/apt/lists --dpkgopt=force-unsafe-io bookworm "$BARE" 2>"$BATS_FILE_TMPDIR/bare.log" ||
-    { tail "$BATS_FILE_TMPDIR/bare.log"; return 1; }
-  cp "$BIN"/packages/*.deb "$BARE/root/"
-  in_bare sh -c 'apt-get install -y -q --no-install-recommends /root/*.deb' >"$BATS_FILE_TMPDIR/install.log" 2>&1 ||
-    { tail "$BATS_FILE_TMPDIR/install.log"; return 1; }
+  machines up "$BIN/packages" 1
+}
+teardown_file() {
+  [ -e "$BATS_FILE_TMPDIR/own" ] || return 0
+  machines down
+  same "$(cat "$BATS_FILE_TMPDIR/own")" "$(own_state)" "this computer's own users and files"
+}
+teardown() {
+  local number
+  [ -z "${BATS_TEST_COMPLETED:-}" ] || return 0
+  tail "$BATS_FILE_TMPDIR/install.log"
+  for number in 1 2 3; do on $number 'journalctl --no-pager --lines 15' 2>/dev/null || true; done
 }
 
-in_bare() { DEBIAN_FRONTEND=noninteractive LC_ALL=C.UTF-8 unshare --mount --pid --fork --kill-child --mount-proc="$BARE/proc" chroot "$BARE" "$@"; }
-# What a unit starts, as its user would see it.
-command_of() { sed -n 's/^ExecStart=//p' "$BARE/usr/lib/systemd/system/$1" | sed "s/%i/${2:-}/; s/ \$OPTIONS//; s#\${CREDENTIALS_DIRECTORY}#/etc/maitred#"; }
+@test "two steps lead from a bare machine to an administrator who is logged in over TLS" {
+  install_on 1
+  run -0 on 1 'maitred setup --shards 4'
+  matches '*self-signed*https://10.77.0.11/reset#admin/*' "$output"
+  local reset="{\"login\": \"admin\", \"old_password\": \"${output##*/}\", \"new_password\": \"a long password\"}" token
+  trust 1
+  matches '<!doctype html>*' "$(web https://10.77.0.11/reset)"
+  post https://10.77.0.11/v1/reset "$reset" --fail
+  run -22 post https://10.77.0.11/v1/reset "$reset" --fail
+  token=$(post https://10.77.0.11/v1/login '{"login": "admin", "password": "a long password"}' | json access_token)
+  matches '*"admin"*' "$(web https://10.77.0.11/v1/me --header "Authorization: Bearer $token" | jq -c .roles)"
+  on 1 "maitre catalog put-provider hotel Bellevue --zone Europe/London
+    maitre catalog put-offer Bellevue room Double --price 'GBP 90.00' --bucket-kind night --capacity 1 --first-bucket 2050-01-01 --last-bucket 2050-12-31"
+  matches '*confirmed*' "$(on 1 'maitre reserve create Bellevue/Double:2050-05-01:2 --mode book')"
+  until_true 20 on 1 'curl -sf 127.0.0.1:8082/metrics | grep -x "maitre_worker_active 1"'
+  same 404 "$(web_status https://10.77.0.11/metrics --header 'Host: localhost')" "metrics from outside"
+  on 1 'curl -sf 127.0.0.1:8081/metrics | grep maitre_gateway_requests_total'
+  run -1 on 1 'journalctl -u maitre-gateway | grep "no good API key"'
+}
 
-@test "a cluster, a booking and the web site, from the packages alone" {
-  cat >"$BARE/root/evening" <<TEXT
-set -eu
-runuser -u maitred -- maitred create-cluster --dir /etc/maitred --data /var/lib/maitred --shards 8
-for n in 1 2 3; do runuser -u maitred -- $(command_of maitred@.service "\$n") & done 2>/dev/null
-$(command_of maitre-gateway.service) 2>/dev/null &
-export MAITRE_CLUSTER=/etc/maitred/cluster.client MAITRE_TOKEN=\$(cat /etc/maitred/admin.token)
-for try in \$(seq 600); do maitre cluster status >/dev/null 2>&1 && break; sleep 0.1; done
-maitre catalog put-provider hotel Bellevue --zone Europe/London
-maitre catalog put-offer Bellevue room Double --price 'GBP 90.00' --bucket-kind night --capacity 1 --first-bucket 2030-01-01 --last-bucket 2030-12-31
-maitre reserve create Bellevue/Double:2030-05-01:2 --mode book
-MAITRE_TOKEN=\$(maitre auth api-key create worker operator --json | sed -nE 's/^.*"token": *"([^"]+)".*\$/\1/p') $(command_of maitre-worker.service) 2>/root/worker.log &
-for try in \$(seq 300); do grep -q 'this worker works' /root/worker.log && break; sleep 0.1; done
-cat /root/worker.log
-exec 3<>/dev/tcp/127.0.0.1/8080
-printf 'GET / HTTP/1.0\r\nHost: localhost\r\n\r\n' >&3
-cat <&3
-TEXT
-  run unshare --net sh -c 'ip link set lo up && exec "$@"' - unshare --mount --pid --fork --kill-child \
-    --mount-proc="$BARE/proc" chroot "$BARE" bash /root/evening
-  [ "$status" = 0 ] && matches '*confirmed*this worker works*200 OK*<!doctype html>*' "$output" || { echo "$output"; return 1; }
+@test "a repeated setup changes nothing, and neither does a refused one" {
+  local processes files wrong
+  processes=$(process_ids 1) files=$(files_of 1)
+  run -0 on 1 'maitred setup --shards 4'
+  [[ $output != *reset#* ]]
+  for wrong in '--shards 8' '--name a/b' '--mail smtp://localhost' '--hooks nonsense' '--tls-cert /etc/hostname --tls-key /etc/hostname' \
+    '--join mj1.x' '--start-over' '--listen 80' '--proxy' '--unset colour' '--monitor 10.77.0.99' \
+    '--backups /var' '--backups /root/backups'; do
+    run -2 on 1 "maitred setup $wrong </dev/null"
+  done
+  on 1 'echo a long password | maitre auth register visitor --password-stdin'
+  run -1 on 1 'maitred setup --admin visitor'
+  same 1 "$(on 1 'maitre auth user visitor --json' | json roles)" "roles of an account that somebody else registered"
+  same "$processes" "$(process_ids 1)" processes
+  same "$files" "$(files_of 1)" files
+}
+
+@test "the services read the operator's own certificate and secrets" {
+  on 1 'umask 077; echo desk:secret >login
+    openssl req -x509 -newkey rsa:2048 -noenc -subj /CN=book.example -addext subjectAltName=DNS:book.example -keyout key -out cert 2>/dev/null'
+  local sender='Sam'\''s $HOME %i <desk@book.example>' port
+  run -0 on 1 "maitred setup --name book.example --tls-cert cert --tls-key key --mail smtp://127.0.0.1:2525 --mail-login login --mail-from ${sender@Q} --monitor 0.0.0.0"
+  for port in 7701 8081 8082; do web http://10.77.0.11:$port/metrics --fail --output /dev/null; done
+  [[ $output != *self-signed* ]]
+  trust 1 cert
+  same ready "$(web https://book.example/readyz --resolve book.example:443:10.77.0.11)"
+  on 1 'tr "\0" "\n" </proc/$(systemctl show --value --property MainPID maitre-worker)/cmdline' | grep -Fx "$sender"
+  on 1 'systemctl reload maitre-gateway'
+  until_true 10 on 1 'journalctl -u maitre-gateway | grep "certificate was read again"'
+}
+
+@test "a second machine is two steps too, however often setup is killed" {
+  local join ticks=0
+  join=$(on 1 'maitred setup --invite' | grep '^sudo maitred setup --join')
+  install_on 2
+  on 2 'echo desk:secret >mail-login'
+  until on 2 "timeout --signal KILL $((ticks += 1 + ticks / 2))e-1 ${join#sudo }"; do [ $ticks -lt 3000 ]; done
+  [ $ticks -gt 1 ]
+  same 2 "$(on 2 'maitre node list --json' | jq '.nodes | length')" nodes
+  trust 2
+  matches '*Bellevue*' "$(web https://10.77.0.12/v1/providers)"
+  on 2 'grep -F -- "--mail smtp://127.0.0.1:2525" /etc/maitre-worker/setup.env'
+  until_true 20 on 2 'curl -sf 127.0.0.1:8082/readyz'
+}
+
+@test "the join command, run as root, makes a node that its unit can start" {
+  install_on 3
+  on 3 "$(on 1 'maitre node invite' | grep '^maitred join') --no-start; systemctl enable --now maitred@3"
+  same "" "$(on 3 'find /etc/maitred /var/lib/maitred -not -user maitred')" "files of other users"
+  until_true 60 on 1 'maitre cluster status | grep "survives: the loss of any one node"'
+}
+
+@test "after a power failure the services start, and remember nodes that no file of theirs has" {
+  machines crash 1
+  machines boot 1
+  on 1 'systemctl is-active maitred@1 maitre-gateway maitre-worker; systemctl stop maitred@1'
+  on 1 'rm /etc/maitred/cluster.client.nodes; systemctl restart maitre-gateway maitre-worker'
+  until_true 30 web https://10.77.0.11/v1/providers --insecure --fail
+  until_true 30 on 1 'curl -sf 127.0.0.1:8082/readyz'
+  on 1 'systemctl start maitred@1'
+}
+
+@test "new keys outlast the old cluster secret, and the replaced ones are revoked" {
+  local old
+  until_true 60 on 2 'maitre cluster status'
+  old=$(on 2 'cat /etc/maitre-worker/key')
+  on 2 'maitre cluster rotate-secret; maitred setup --new-keys'
+  until_true 10 on 2 "MAITRE_TOKEN=$old maitre auth whoami --json | grep TOKEN_REVOKED"
+  on 2 'maitre cluster rotate-secret --end-old; MAITRE_TOKEN=$(cat /etc/maitre-worker/key) maitre auth whoami'
+  on 1 'maitred setup --new-keys' # its keys are all invalid by now
+  on 1 'maitre cluster status'
+}
+
+@test "the first machine loses its disk, and another machine is replaced" {
+  machines lose-disk 1
+  on 1 'systemctl stop maitred@1'
+  until_true 30 on 2 'maitre node replace 1 --no-wait'
+  on 1 'maitred setup'
+  until_true 60 on 2 'maitre node list --json | jq -e ".nodes | all(.moves == null)"; maitre cluster status | grep "any one node"'
+  machines destroy 3
+  install_on 3
+  until_true 30 on 2 'maitred setup --invite --replaces 3 >/mnt/shared/invitation'
+  on 3 'echo desk:secret >mail-login; eval "$(grep ^sudo /mnt/shared/invitation)"'
+  until_true 60 on 3 'maitre cluster status | grep "any one node"'
+}
+
+@test "two machines are lost after a mistake, and the third starts over from the archive" {
+  local before
+  on 2 'maitre snapshot keygen backup.key; maitred setup --backups /mnt/shared/archive --backups-encrypt-to backup.key.pub'
+  rewind() { on 2 "rm -rf rewound; maitre snapshot rewind /mnt/shared/archive --until $1 --key backup.key --to rewound"; }
+  can_rewind() { before=$(date -u -d '3 seconds ago' +%FT%TZ) && rewind "$before"; }
+  until_true 60 can_rewind
+  on 2 'maitre catalog put-provider hotel Mistake'
+  machines destroy 1
+  machines destroy 3
+  rewind "$before"
+  run -1 on 2 'maitred setup --start-over --yes --restore /mnt/shared/nothing'
+  on 2 'systemctl is-active maitred@2'
+  on 2 'maitred setup --start-over --yes --restore rewound; test -d /var/lib/maitred/data/log'
+  trust 2
+  post https://10.77.0.12/v1/login '{"login": "admin", "password": "a long password"}' --fail
+  same '["Bellevue"]' "$(web https://10.77.0.12/v1/providers | jq -c '.providers | map(.name)')" providers
+  matches '*confirmed*' "$(on 2 'maitre reserve list --provider Bellevue --all')"
+  until_true 30 on 2 'ls -d /mnt/shared/archive/*Z | sed -n 2p | grep .' # the new cluster's first backup
 }
 
 @test "a C program against the development files" {
-  cc -std=c17 -I"$BARE/usr/include" "$ROOT/client/examples/wedding.c" -L"$BARE/usr/lib" -lmaitre -o "$BARE/root/wedding"
-  run in_bare ldd /root/wedding
-  matches '*libmaitre.so.0 => /lib/libmaitre.so.0*' "$output"
+  on 2 'cd / && tar -c usr/include/maitre*.h usr/lib/libmaitre.so*' | tar -x -C "$BATS_TEST_TMPDIR"
+  cc -std=c17 -I"$BATS_TEST_TMPDIR/usr/include" "$ROOT/client/examples/wedding.c" -L"$BATS_TEST_TMPDIR/usr/lib" -lmaitre \
+    -o "$BATS_FILE_TMPDIR/machines/shared/wedding"
+  matches '*libmaitre.so.0 => /lib/libmaitre.so.0*' "$(on 2 'ldd /mnt/shared/wedding')"
 }
 
-@test "the units are valid, and leave a node little to break" {
-  cp "$BARE"/usr/lib/systemd/system/maitre* "$BATS_TEST_TMPDIR/"
-  sed -i 's/^ExecStart=[^ ]*/ExecStart=\/bin\/true/' "$BATS_TEST_TMPDIR"/*.service # the programs are not installed here
-  run systemd-analyze verify "$BATS_TEST_TMPDIR"/*.service
-  [ "$status" = 0 ] && [ -z "$output" ]
-  systemd-analyze security --offline=true --threshold=25 "$BATS_TEST_TMPDIR"/*.service >/dev/null
+@test "the units are valid and leave little to break; manuals and default settings are installed" {
+  run -0 on 2 'systemd-analyze verify --man=no /usr/lib/systemd/system/maitre*'
+  same "" "$output" complaints
+  on 2 'systemd-analyze security --offline=true --threshold=25 /usr/lib/systemd/system/maitre*.service >/dev/null'
+  on 2 'ls /usr/share/doc/maitred/node/install.md /usr/share/maitred/monitoring/{alerts.yml,dashboard.json} \
+    /usr/share/man/man8/{maitred,maitred-setup,maitre-gateway,maitre-worker}.8*'
+  on 2 'echo OPTIONS=--cards >/etc/default/maitre-gateway; dpkg -i packages/maitre-gateway_*.deb; grep -- --cards /etc/default/maitre-gateway'
+  on 2 'grep ^OPTIONS= /etc/default/maitre-worker'
+  machines destroy 2
+}
+
+@test "setup adds the services to a node that was created by hand, behind a proxy" {
+  install_on 3
+  on 3 'maitred create-cluster --dir /etc/maitred --data /var/lib/maitred --hosts 10.77.0.13 --shards 2; systemctl enable --now maitred@1'
+  run -0 on 3 'maitred setup --admin ann --proxy --name book.example'
+  matches '*https://book.example/reset#ann/*' "$output"
+  on 3 'curl -sf -H "Host: book.example" 127.0.0.1:8080/v1/providers; test -d /var/lib/maitred/data-1/log'
+  same 404 "$(on 3 'curl -s -o /dev/null -w "%{http_code}" 127.0.0.1:8080/metrics')" "metrics through the proxy"
+  machines destroy 3
+}
+
+# The machine becomes the image, by the Containerfile's own command. It has no way to the package lists.
+image_on() {
+  machines boot "$1"
+  on "$1" "cp -r packages /tmp/packages
+    $(sed -n '/^RUN /,/[^\\]$/p' "$ROOT/scripts/packaging/Containerfile" | sed 's/^RUN apt-get update &&//')" >"$BATS_FILE_TMPDIR/install.log" 2>&1
+}
+
+containers_serve() {
+  on 3 "$("$ROOT/test/machines/containers.py" "$ROOT/scripts/packaging/$1")"
+  until_true 60 web http://10.77.0.13:8080/v1/providers --fail
+  until_true 30 on 3 'curl -sf 127.0.0.1:8082/metrics | grep -x "maitre_worker_active 1"'
+  same 404 "$(web_status http://10.77.0.13:8080/metrics)" "metrics at the public port"
+  run -1 on 3 'journalctl | grep "no good API key"'
+  machines destroy 3
+}
+
+@test "the image has CA certificates, and runs the containers of compose.yaml" {
+  image_on 3
+  on 3 'test -s /etc/ssl/certs/ca-certificates.crt; dpkg-query --show --showformat "\${Depends}" maitre-worker | grep ca-certificates'
+  containers_serve compose.yaml
+}
+
+@test "the image runs the containers of kubernetes.yaml" {
+  image_on 3
+  on 3 "$(sed -n 's/^#   \(maitred .*\)/\1/p' "$ROOT/scripts/packaging/kubernetes.yaml")"
+  containers_serve kubernetes.yaml
 }
