@@ -14,7 +14,8 @@
 #define TEXT_BYTES 128
 #define SPACE " \t\r\n"
 
-_Static_assert(BACKUP_KEY_BYTES == crypto_box_PUBLICKEYBYTES && BACKUP_KEY_BYTES == crypto_box_SECRETKEYBYTES, "keys");
+_Static_assert(BACKUP_KEY_BYTES == crypto_box_PUBLICKEYBYTES, "a public key");
+_Static_assert(BACKUP_KEY_BYTES == crypto_box_SECRETKEYBYTES, "a secret key");
 _Static_assert(BACKUP_SEAL_BYTES == crypto_box_SEALBYTES, "the ephemeral key and the tag");
 
 static enum status write_key (
