@@ -139,7 +139,7 @@ unpack() { python3 -m zipfile -e "$1" "${1%.zip}"; }
 @test "without a valid token or a cluster, the bundle has the rest and says what is missing" {
   cd "$BATS_TEST_TMPDIR"
   MAITRE_TOKEN=wrong maitre cluster support-bundle anonymous.zip --json |
-    jq -e '(.files | index("node-1/status.json")) and any(.missing[]; startswith("node-1/metrics"))'
+    jq -en 'input | (.files | index("node-1/status.json")) and any(.missing[]; startswith("node-1/metrics"))'
   cluster stop 1
   maitre cluster support-bundle down.zip "$CLUSTER/node-1.log" --timeout 500
   unpack down.zip

@@ -11,12 +11,12 @@ teardown_file() { cluster_end; }
 teardown() { show_logs; }
 
 # status_has FILTER [OPTION ...]: the status satisfies the jq filter.
-status_has() { { maitre cluster status --json "${@:2}" || true; } | jq -e "$1"; }
+status_has() { { maitre cluster status --json "${@:2}" || true; } | jq -en "input | ($1)"; }
 # has_problem KIND SEVERITY NODE [OPTION ...]
 has_problem() { status_has "any(.problems[]; .kind == \"$1\" and .severity == \"$2\" and .node == $3)" "${@:4}"; }
 sound() { status_has '.healthy and .survives == "the loss of any one node"' "$@"; }
 # logged NODE FILTER
-logged() { jq -eR "fromjson? | select($2) | true" "$CLUSTER/node-$1.log"; }
+logged() { jq -enR "any(inputs | fromjson?; $2)" "$CLUSTER/node-$1.log"; }
 exported() { http "$(metrics_port "$1")" /metrics | grep -F "$2"; }
 status_text() { { maitre cluster status "$@" || true; } | tr -s ' \n' ' '; }
 
@@ -48,7 +48,7 @@ start_worker() {
   until_true 10 status_has .activity --node 1
   matches '*healthy: yes*worker: not in use*last backup: none yet*' "$(status_text --node 1)"
   maitre snapshot save "$BATS_TEST_TMPDIR/backup"
-  until_true 10 status_has '.activity.backup_age_ms < 600000' --node 1
+  until_true 10 status_has '.activity.last_backup and .activity.backup_age_ms < 600000' --node 1
   matches '*last backup: * ago, *iB*' "$(status_text --node 1)"
   until_true 10 exported 2 'maitred_backup_recorded 1'
   MAITRE_TOKEN="" status_has '.healthy and .activity == null'
