@@ -216,7 +216,7 @@ cluster_size() { ask '.nodes | length' node list; }
 
 # Without the status's advice, which is for a cluster that is run by hand.
 cluster_survives() {
-  { maitre cluster status 2>/dev/null || true; } | sed -n 's/^survives: *//p' | sed 's/: add a node.*//' |
+  { maitre cluster status 2>/dev/null || true; } | sed -n 's/^survives: *//p' | sed -E 's/[:;] add (a node|nodes).*//' |
     fold -s -w 68 | sed '2,$s/^/            /'
 }
 
