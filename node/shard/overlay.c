@@ -53,6 +53,13 @@ static void insert (struct overlay *self, struct overlay_row *row)
         self->count++;
     }
     self->rows[at] = row;
+    self->tables[row->data[0]] = true;
+}
+
+static void forget_rows (struct overlay *self)
+{
+    self->count = 0;
+    memset (self->tables, 0, sizeof self->tables);
 }
 
 static void probe (const struct overlay *self)
@@ -96,7 +103,8 @@ static bool overlay_get (void *context, struct bytes key, struct bytes *value)
 {
     struct overlay *self = context;
     probe (self);
-    size_t at = lower_bound (self, key);
+    /* Most reads are of tables that no buffered write has touched. */
+    size_t at = key.len > 0 && self->tables[key.data[0]] ? lower_bound (self, key) : self->count;
     if (is_at (self, at, key)) {
         if (!self->rows[at]->removed)
             *value = row_value (self->rows[at]);
@@ -214,7 +222,7 @@ void overlay_commit (struct overlay *self)
             state_put (self->below, row_key (row), row_value (row));
         free (row);
     }
-    self->count = 0;
+    forget_rows (self);
 }
 
 void overlay_merge (struct overlay *self, struct overlay *into, uint64_t index)
@@ -223,7 +231,7 @@ void overlay_merge (struct overlay *self, struct overlay *into, uint64_t index)
         self->rows[i]->index = index;
         insert (into, self->rows[i]);
     }
-    self->count = 0;
+    forget_rows (self);
 }
 
 void overlay_drop (struct overlay *self, uint64_t index)
@@ -236,4 +244,6 @@ void overlay_drop (struct overlay *self, uint64_t index)
             self->rows[kept++] = self->rows[i];
     }
     self->count = kept;
+    if (kept == 0)
+        forget_rows (self);
 }

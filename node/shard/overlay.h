@@ -17,6 +17,7 @@ struct overlay {
     struct state *below;
     struct overlay_row **rows; /* in ascending order of keys */
     size_t count, size;
+    bool tables[UINT8_MAX + 1];    /* by the first byte of a key: false if no row begins with it */
     void (*probe) (void *context); /* for fault injection: called before each access; may be NULL */
     void *probe_context;
 };

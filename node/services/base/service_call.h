@@ -54,6 +54,7 @@ struct service_call {
     struct service_meta *meta;          /* the frame's; NULL in a read */
     const struct id *order;             /* of a transaction over several shards: the lower one goes first; NULL: none */
     const struct units_wish *wish;      /* the tables that the host has named for a walk-in; otherwise NULL */
+    struct offer_head *recent_head;     /* the last one loaded, shared by copies of the call; NULL: none is kept */
     /* Some of an offer was taken (`sold`) or is free again, in buckets from first to last; NULL in a read. It is
      * events_stock, which is in a folder above. */
     void (*stock_changed) (

@@ -14,6 +14,7 @@
 #include "node/services/order/order_lookup.h"
 #include "node/services/outcomes/outcomes.h"
 #include "node/services/places/places.h"
+#include "node/services/stock/offer.h"
 #include "node/services/txn/txn.h"
 #include "schemas/runtime/assert.h"
 
@@ -129,6 +130,7 @@ enum status services_apply (const struct services_config *config, struct state *
     if (entry.time_ms > meta.log_time_ms)
         meta.log_time_ms = entry.time_ms;
     maitre_assert (meta.log_time_ms >= entry.time_ms);
+    struct offer_head recent_head = {0};
     struct service_call call = {
         .config = config,
         .state = state,
@@ -138,6 +140,7 @@ enum status services_apply (const struct services_config *config, struct state *
         .index = index,
         .meta = &meta,
         .rules = meta.rules,
+        .recent_head = &recent_head,
         .stock_changed = events_stock,
         .redacted = reserve_lookup_store,
         .sale_changed = meta.rules >= RULES_3 ? receipt_follow : NULL,

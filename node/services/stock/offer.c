@@ -138,6 +138,8 @@ void offer_head_store (struct service_call *call, const struct offer_head *head)
     head_pack (head, packed);
     struct key key = key_entity (TABLE_OFFER_HEAD, &head->offer);
     state_put (call->state, key_of (&key), bytes_of (packed, sizeof packed));
+    if (call->recent_head != NULL)
+        *call->recent_head = (struct offer_head){0};
 }
 
 bool offer_head_matches (const struct offer_head *head, struct bytes stored)
@@ -149,6 +151,11 @@ bool offer_head_matches (const struct offer_head *head, struct bytes stored)
 
 bool offer_head_load (struct service_call *call, const struct id *offer, struct offer_head *head)
 {
+    /* One booking asks for the same head a dozen times. */
+    if (call->recent_head != NULL && id_equal (&call->recent_head->offer, offer) && !id_is_zero (offer)) {
+        *head = *call->recent_head;
+        return true;
+    }
     struct key key = key_entity (TABLE_OFFER_HEAD, offer);
     struct bytes stored;
     if (!state_get (call->state, key_of (&key), &stored))
@@ -186,6 +193,8 @@ bool offer_head_load (struct service_call *call, const struct id *offer, struct 
     head->prepaid = in[AT_MORE + 16] != 0;
     head->features = (uint16_t) (in[AT_MORE + 17] << 8 | in[AT_MORE + 18]);
     head->sale_days = (uint16_t) (in[AT_MORE + 19] << 8 | in[AT_MORE + 20]);
+    if (call->recent_head != NULL)
+        *call->recent_head = *head;
     return true;
 }
 
