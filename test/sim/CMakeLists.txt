@@ -3,7 +3,7 @@ add_executable(maitred_sim sim_main.c sim_run.c sim_node.c sim_turn.c sim_disk.c
   sim_duty.c sim_oracle.c sim_client.c sim_fault.c sim_sleep.c sim_upgrade.c sim_checks.c sim_image.c sim_admin.c sim_shard.c sim_shard_turn.c
   sim_promises.c sim_promises_time.c sim_phases.c planted.c
   sim_engine.c sim_engine_frames.c sim_engine_recall.c sim_engine_calls.c sim_engine_gossip.c
-  sim_work.c sim_work_asks.c sim_work_knows.c sim_work_final.c sim_work_list.c sim_work_feed.c sim_work_across.c sim_work_places.c sim_work_talk.c sim_work_money.c sim_work_tasks.c
+  sim_work.c sim_work_asks.c sim_work_knows.c sim_work_final.c sim_work_list.c sim_work_feed.c sim_work_across.c sim_work_places.c sim_work_talk.c sim_work_money.c sim_work_tasks.c sim_work_units.c
   sim_platter.c sim_platter_read.c sim_wipe.c sim_place.c sim_roster.c sim_bounds.c sim_front.c
   # the frames of the wire without its sockets, the formats of the log without RocksDB
   ${PROJECT_SOURCE_DIR}/router/front/front_outbox.c

@@ -60,6 +60,7 @@ const struct method *work_method (enum work_act act)
         [WORK_PAY_GET] = METHOD_NUMBER_PAY_GET,
         [WORK_REPORT] = METHOD_NUMBER_PAY_REPORT,
         [WORK_SAVE] = METHOD_NUMBER_WORK_SAVE,
+        [WORK_NAME_ROOMS] = METHOD_NUMBER_UNITS_ADD,
         [WORK_TALK_START] = METHOD_NUMBER_MESSAGE_START,
         [WORK_TALK_SEND] = METHOD_NUMBER_MESSAGE_SEND,
         [WORK_TALK_ACK] = METHOD_NUMBER_MESSAGE_ACK,
@@ -333,6 +334,8 @@ static void settle (struct sim *sim, struct work_request *request, const struct 
         note_founded (sim, request, answer);
     else if (request->act == WORK_SAVE)
         work_tasks_settled (sim, (size_t) (request - work_of (sim)->requests) + 1, answer);
+    else if (request->act == WORK_NAME_ROOMS)
+        work_units_settled (sim, request, answer);
     else if (request->act >= WORK_TALK_START)
         work_talk_settled (sim, (size_t) (request - work_of (sim)->requests) + 1, answer);
     else if (request->thing != 0) {

@@ -9,6 +9,7 @@
  *   sim_work_money.c    payments, and a card processor with books of its own
  *   sim_work_knows.c    what must be true of each thing, given what was acknowledged and what was only tried
  *   sim_work_across.c   bookings over two shards
+ *   sim_work_units.c    rooms get names while they are being booked
  *   sim_work_places.c   in the end: everybody's own shard knows where his things are
  *   sim_work_final.c    in the end: everything acknowledged is there, on every replica
  *
@@ -60,6 +61,7 @@ enum work_act {
     WORK_PAY_GET,
     WORK_REPORT,
     WORK_SAVE,
+    WORK_NAME_ROOMS,
     WORK_TALK_START,
     WORK_TALK_SEND,
     WORK_TALK_ACK,
@@ -141,7 +143,7 @@ struct work_shard {
     uint32_t hash;
     char group[16];
     struct id provider_id, offer_ids[WORK_OFFERS];
-    size_t provider_request, offer_requests[WORK_OFFERS], talk_request; /* index + 1 */
+    size_t provider_request, offer_requests[WORK_OFFERS], talk_request, units_request; /* index + 1 */
     struct work_slot slots[WORK_BUCKETS];
     uint64_t stock_sure;
     uint64_t customers_sure[WORK_CUSTOMERS];
@@ -206,6 +208,11 @@ void work_feeds_close (struct sim_work *work);
 
 /* sim_work_places.c */
 void work_places_final (struct sim *sim);
+
+/* sim_work_units.c: the request that names the shard's rooms; 0: not this time */
+size_t work_units_ask (struct sim *sim, uint32_t shard);
+/* The first verdict on it. */
+void work_units_settled (struct sim *sim, const struct work_request *request, const struct route_answer *answer);
 
 /* sim_work_across.c: another shard that sells something; 0: not this time */
 uint32_t work_other_shard (struct sim *sim, uint32_t shard);

@@ -320,6 +320,9 @@ size_t work_choose (struct sim *sim, uint32_t shard)
         if (!self->offers[i])
             return self->offer_requests[i] ? self->offer_requests[i]
                                            : (self->offer_requests[i] = found_offer (sim, shard, i));
+    size_t naming = work_units_ask (sim, shard);
+    if (naming != 0)
+        return naming;
     if (sim_chance (sim, 5)) {
         size_t again = some_request (sim, shard);
         if (again != 0)
