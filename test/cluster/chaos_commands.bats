@@ -45,8 +45,10 @@ nothing_left() { ! left "$1" && [ ! -e "$1" ]; }
   feed() { run env -u MAITRE_CLUSTER "$BIN/test/chaos/chaos_feed" --file "$1" --history "$history"; }
   feed "$events"
   same 0 "$status" "exit code of the judge of the feed ($output)"
+  # The missing event needs a successor in its shard, or there is no gap to see.
+  shard=$(awk '$2 == 2 {print $1; exit}' "$events")
   # shellcheck disable=SC2016 # sed's own words
-  for wrong in 20d '30,$d' 20p; do
+  for wrong in "/^$shard 1 /d" '30,$d' 20p; do
     sed "$wrong" "$events" >"$events.wrong"
     feed "$events.wrong"
     same 9 "$status" "exit code of the judge of the feed after $wrong ($output)"
