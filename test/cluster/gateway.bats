@@ -74,7 +74,8 @@ need_tools() {
 # bats test_tags=long
 @test "a client that a program made of openapi.json books a room" {
   need_tools
-  new_offer "$(new_provider)" --kind room --name Double --price 9000 --bucket-kind night --first 28125 --last 28489
+  provider=$(new_provider)
+  new_offer "$provider" --kind room --name Double --price 9000 --bucket-kind night --first 28125 --last 28489
   rm -rf "$tools/book"
   mkdir "$tools/book"
   cp "$BATS_TEST_DIRNAME/gateway/generated.ts" "$tools/book/"
@@ -83,7 +84,7 @@ need_tools() {
   node_modules/.bin/tsc --noEmit --strict --skipLibCheck --target es2022 --module esnext --moduleResolution bundler \
     --types node book/generated.ts 3>&-
   node_modules/.bin/esbuild book/generated.ts --bundle --platform=node --format=esm --outfile=book/book.mjs --log-level=error 3>&-
-  run node book/book.mjs
+  run node book/book.mjs "$provider"
   same 0 "$status" "exit code ($output)"
   matches 'booked * for 18000 GBP' "$output"
 }

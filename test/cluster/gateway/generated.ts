@@ -8,7 +8,8 @@ await register ({ body, throwOnError: true });
 const { data: session } = await login ({ body, throwOnError: true });
 client.setConfig ({ auth: () => session.access_token });
 
-const { data: list } = await listOffers ({ query: { kind: "room", state: "open" }, throwOnError: true });
+const { data: list } = await listOffers ({
+  query: { provider: process.argv[2], kind: "room", state: "open" }, throwOnError: true });
 const room: Offer | undefined = list.offers.find ((offer) => offer.bucket_kind === "night");
 if (!room)
   throw new Error ("there is no room");
