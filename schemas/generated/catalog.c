@@ -628,11 +628,17 @@ static const struct codec_field policy_fields[] = {
      .optional = true, .has_offset = offsetof (struct policy, has_max_notice_days),
      .rules = 3,
      .min = UINT64_C (0), .max = UINT64_C (3660)},
+    {.name = "opening_hours", .key = 360, .kind = CODEC_BOOL,
+     .expected = "must be true or false",
+     .offset = offsetof (struct policy, opening_hours), .element_size = sizeof (bool),
+     .optional = true, .has_offset = offsetof (struct policy, has_opening_hours),
+     .rules = 3,
+     .min = UINT64_C (0), .max = UINT64_C (1)},
 };
 const struct codec_type policy_type = {
     .name = "policy",
     .fields = policy_fields,
-    .field_count = 19,
+    .field_count = 20,
     .size = sizeof (struct policy),
     .depth = 1,
     .rules = 3,
@@ -740,11 +746,16 @@ static const struct codec_field menu_settings_fields[] = {
      .offset = offsetof (struct menu_settings, paused_until_ms), .element_size = sizeof (uint64_t),
      .optional = true, .has_offset = offsetof (struct menu_settings, has_paused_until_ms),
      .min = UINT64_C (0), .max = UINT64_C (18446744073709551615)},
+    {.name = "guest_orders", .key = 6, .kind = CODEC_UINT,
+     .expected = "must be 1..1000",
+     .offset = offsetof (struct menu_settings, guest_orders), .element_size = sizeof (uint64_t),
+     .optional = true, .has_offset = offsetof (struct menu_settings, has_guest_orders),
+     .min = UINT64_C (1), .max = UINT64_C (1000)},
 };
 const struct codec_type menu_settings_type = {
     .name = "menu_settings",
     .fields = menu_settings_fields,
-    .field_count = 5,
+    .field_count = 6,
     .size = sizeof (struct menu_settings),
     .depth = 1,
     .required = UINT64_C (0x0),
@@ -867,6 +878,27 @@ const struct codec_type offer_archive_type = {
     .required = UINT64_C (0x3),
     .encoded_max = OFFER_ARCHIVE_ENCODED_MAX,
     .arena_max = OFFER_ARCHIVE_ARENA_MAX,
+};
+
+static const struct codec_field offer_warning_fields[] = {
+    {.name = "field", .key = 1, .kind = CODEC_TEXT,
+     .expected = "must be a text of 1..80 bytes",
+     .offset = offsetof (struct offer_warning, field), .element_size = sizeof (struct bytes),
+     .min = UINT64_C (1), .max = UINT64_C (80)},
+    {.name = "message", .key = 2, .kind = CODEC_TEXT,
+     .expected = "must be a text of 1..200 bytes",
+     .offset = offsetof (struct offer_warning, message), .element_size = sizeof (struct bytes),
+     .min = UINT64_C (1), .max = UINT64_C (200)},
+};
+const struct codec_type offer_warning_type = {
+    .name = "offer_warning",
+    .fields = offer_warning_fields,
+    .field_count = 2,
+    .size = sizeof (struct offer_warning),
+    .depth = 1,
+    .required = UINT64_C (0x3),
+    .encoded_max = OFFER_WARNING_ENCODED_MAX,
+    .arena_max = OFFER_WARNING_ARENA_MAX,
 };
 
 static const struct codec_field offer_fields[] = {
@@ -1069,11 +1101,20 @@ static const struct codec_field offer_fields[] = {
      .count_expected = "must have 0..20 elements",
      .rules = 3,
      .type = &photo_type},
+    {.name = "warnings", .key = 360, .kind = CODEC_MAP,
+     .expected = "must be a map",
+     .offset = offsetof (struct offer, warnings), .element_size = sizeof (struct offer_warning),
+     .optional = true, .has_offset = offsetof (struct offer, has_warnings),
+     .array = true, .count_offset = offsetof (struct offer, warnings_count),
+     .count_min = 1, .count_max = 2,
+     .count_expected = "must have 1..2 elements",
+     .rules = 3,
+     .type = &offer_warning_type},
 };
 const struct codec_type offer_type = {
     .name = "offer",
     .fields = offer_fields,
-    .field_count = 35,
+    .field_count = 36,
     .size = sizeof (struct offer),
     .depth = 4,
     .rules = 3,

@@ -253,9 +253,11 @@ struct menu_settings {
     uint64_t day_start_minute; /* a business day begins no earlier than this many minutes after midnight; default 0 */
     bool has_paused_until_ms;
     uint64_t paused_until_ms; /* the kitchen starts no customer's order before this time */
+    bool has_guest_orders;
+    uint64_t guest_orders; /* customers without an account may order, while fewer than this many of their orders wait to be accepted; absent: they may not */
 };
 #define MENU_SETTINGS_SECTIONS_COUNT_MAX 64
-#define MENU_SETTINGS_ENCODED_MAX 7832
+#define MENU_SETTINGS_ENCODED_MAX 7836
 #define MENU_SETTINGS_ARENA_MAX (UINT64_C (0) \
     + 64 * sizeof (struct bytes) + ARENA_ALIGNMENT)
 extern const struct codec_type menu_settings_type;
@@ -313,7 +315,7 @@ struct provider {
 };
 #define PROVIDER_PHOTOS_COUNT_MAX 20
 #define PROVIDER_EMBED_ORIGINS_COUNT_MAX 10
-#define PROVIDER_ENCODED_MAX 24822
+#define PROVIDER_ENCODED_MAX 24826
 #define PROVIDER_ARENA_MAX (UINT64_C (0) \
     + 1 * TIME_ZONE_ARENA_MAX \
     + 1 * OPENING_ARENA_MAX \
@@ -363,8 +365,10 @@ struct policy {
     uint64_t min_notice_minutes; /* customers book at least this long before a stay begins; for nights, before the end of the day of arrival */
     bool has_max_notice_days;
     uint64_t max_notice_days; /* customers book at most this many days before the day of arrival */
+    bool has_opening_hours;
+    bool opening_hours; /* for hours and timed slots. true: customers book only within the provider's opening hours; false: at any time. Default: timed slots must begin within them, and hours follow only their exceptions by date */
 };
-#define POLICY_ENCODED_MAX 97
+#define POLICY_ENCODED_MAX 101
 #define POLICY_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type policy_type;
 
@@ -448,6 +452,15 @@ struct offer_archive {
 #define OFFER_ARCHIVE_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type offer_archive_type;
 
+/* A setting that is valid, but does not do what it seems to do. */
+struct offer_warning {
+    struct bytes field;
+    struct bytes message;
+};
+#define OFFER_WARNING_ENCODED_MAX 287
+#define OFFER_WARNING_ARENA_MAX (UINT64_C (0))
+extern const struct codec_type offer_warning_type;
+
 struct offer {
     struct id offer; /* has the same placement hash as the provider's id */
     struct id provider;
@@ -512,6 +525,9 @@ struct offer {
     bool has_photos;
     struct photo *photos; /* 0..20; the cover photo first (in replies only) */
     size_t photos_count;
+    bool has_warnings;
+    struct offer_warning *warnings; /* 1..2; only when the owner reads this one offer */
+    size_t warnings_count;
 };
 #define OFFER_PRICES_COUNT_MAX 64
 #define OFFER_OPTIONS_COUNT_MAX 12
@@ -519,7 +535,8 @@ struct offer {
 #define OFFER_RATE_PLANS_COUNT_MAX 8
 #define OFFER_EXTRAS_COUNT_MAX 16
 #define OFFER_PHOTOS_COUNT_MAX 20
-#define OFFER_ENCODED_MAX 73828
+#define OFFER_WARNINGS_COUNT_MAX 2
+#define OFFER_ENCODED_MAX 74410
 #define OFFER_ARENA_MAX (UINT64_C (0) \
     + 64 * sizeof (struct offer_price) + ARENA_ALIGNMENT \
     + 12 * sizeof (struct offer_option) + ARENA_ALIGNMENT \
@@ -530,7 +547,8 @@ struct offer {
     + 1 * OCCUPANCY_ARENA_MAX \
     + 16 * sizeof (struct extra) + ARENA_ALIGNMENT \
     + 1 * SALE_TERMS_ARENA_MAX \
-    + 20 * sizeof (struct photo) + ARENA_ALIGNMENT)
+    + 20 * sizeof (struct photo) + ARENA_ALIGNMENT \
+    + 2 * sizeof (struct offer_warning) + ARENA_ALIGNMENT)
 extern const struct codec_type offer_type;
 
 struct put_provider_request {
@@ -582,7 +600,7 @@ struct put_provider_request {
 };
 #define PUT_PROVIDER_REQUEST_CLEAR_COUNT_MAX 64
 #define PUT_PROVIDER_REQUEST_EMBED_ORIGINS_COUNT_MAX 10
-#define PUT_PROVIDER_REQUEST_ENCODED_MAX 25222
+#define PUT_PROVIDER_REQUEST_ENCODED_MAX 25226
 #define PUT_PROVIDER_REQUEST_ARENA_MAX (UINT64_C (0) \
     + 1 * TIME_ZONE_ARENA_MAX \
     + 1 * OPENING_ARENA_MAX \
@@ -666,7 +684,7 @@ struct put_offer_request {
 #define PUT_OFFER_REQUEST_CLEAR_COUNT_MAX 64
 #define PUT_OFFER_REQUEST_RATE_PLANS_COUNT_MAX 8
 #define PUT_OFFER_REQUEST_EXTRAS_COUNT_MAX 16
-#define PUT_OFFER_REQUEST_ENCODED_MAX 74139
+#define PUT_OFFER_REQUEST_ENCODED_MAX 74143
 #define PUT_OFFER_REQUEST_ARENA_MAX (UINT64_C (0) \
     + 64 * sizeof (struct offer_price) + ARENA_ALIGNMENT \
     + 12 * sizeof (struct offer_option) + ARENA_ALIGNMENT \
@@ -748,7 +766,7 @@ struct patch_provider_request {
 };
 #define PATCH_PROVIDER_REQUEST_CLEAR_COUNT_MAX 64
 #define PATCH_PROVIDER_REQUEST_EMBED_ORIGINS_COUNT_MAX 10
-#define PATCH_PROVIDER_REQUEST_ENCODED_MAX 25222
+#define PATCH_PROVIDER_REQUEST_ENCODED_MAX 25226
 #define PATCH_PROVIDER_REQUEST_ARENA_MAX (UINT64_C (0) \
     + 1 * TIME_ZONE_ARENA_MAX \
     + 1 * OPENING_ARENA_MAX \
@@ -831,7 +849,7 @@ struct patch_offer_request {
 #define PATCH_OFFER_REQUEST_CLEAR_COUNT_MAX 64
 #define PATCH_OFFER_REQUEST_RATE_PLANS_COUNT_MAX 8
 #define PATCH_OFFER_REQUEST_EXTRAS_COUNT_MAX 16
-#define PATCH_OFFER_REQUEST_ENCODED_MAX 74139
+#define PATCH_OFFER_REQUEST_ENCODED_MAX 74143
 #define PATCH_OFFER_REQUEST_ARENA_MAX (UINT64_C (0) \
     + 64 * sizeof (struct offer_price) + ARENA_ALIGNMENT \
     + 12 * sizeof (struct offer_option) + ARENA_ALIGNMENT \
@@ -909,7 +927,7 @@ struct catalog_get_reply {
     bool has_offer;
     struct offer offer;
 };
-#define CATALOG_GET_REPLY_ENCODED_MAX 98653
+#define CATALOG_GET_REPLY_ENCODED_MAX 99239
 #define CATALOG_GET_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1 * PROVIDER_ARENA_MAX \
     + 1 * OFFER_ARENA_MAX)
@@ -960,7 +978,7 @@ struct catalog_list_reply {
 };
 #define CATALOG_LIST_REPLY_PROVIDERS_COUNT_MAX 1000
 #define CATALOG_LIST_REPLY_OFFERS_COUNT_MAX 1000
-#define CATALOG_LIST_REPLY_ENCODED_MAX 98650681
+#define CATALOG_LIST_REPLY_ENCODED_MAX 99236681
 #define CATALOG_LIST_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1000 * sizeof (struct provider) + ARENA_ALIGNMENT \
     + 1000 * PROVIDER_ARENA_MAX \

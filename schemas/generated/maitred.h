@@ -316,6 +316,8 @@ struct maitred_unit_assignment {
     bool has_dirty;
     bool dirty; /* the unit needs cleaning */
     struct maitre_id sold_offer; /* optional; after an upgrade: the offer that was sold */
+    bool has_missing_seats;
+    uint64_t missing_seats; /* the party is larger than its tables or room by so many guests */
 };
 
 /* What a promotion code takes off: a percentage or an amount. */
@@ -406,6 +408,12 @@ struct maitred_change_fee {
     uint64_t fee_minor; /* what is left of the fee */
 };
 
+/* A check-in has moved a party's tables to the present time. */
+struct maitred_early_seating {
+    struct maitre_id provider;
+    uint64_t early_s; /* by this much */
+};
+
 struct maitred_reservation {
     struct maitre_id reservation;
     enum maitre_reserve_state state;
@@ -488,6 +496,7 @@ struct maitred_reservation {
     bool has_imported;
     bool imported; /* it was brought in from another system. No mail is sent about it */
     struct maitre_id calendar; /* optional; the portal's calendar that it was imported from */
+    const struct maitred_early_seating *seated_early; /* optional; stored only, until the check-in is undone or the reservation is moved */
 };
 
 #define MAITRED_ORDER_STATE_PLACED ((enum maitre_order_state) 1)
@@ -605,6 +614,8 @@ struct maitred_order {
     uint64_t wanted_ms; /* the time that the customer chose; absent: as soon as possible */
     bool has_due_ms;
     uint64_t due_ms; /* the promised time, or else the time of ordering. Only in replies */
+    bool has_guest;
+    bool guest; /* placed by a customer without an account */
 };
 
 enum maitred_member_role {
@@ -1207,6 +1218,7 @@ struct maitred_menu_settings {
     uint32_t day_start_minute; /* a business day begins no earlier than this many minutes after midnight; default 0 */
     bool has_paused_until_ms;
     uint64_t paused_until_ms; /* the kitchen starts no customer's order before this time */
+    uint32_t guest_orders; /* optional; customers without an account may order, while fewer than this many of their orders wait to be accepted; absent: they may not */
 };
 
 /* all: requests, and what guests book, change or cancel themselves */
@@ -1306,6 +1318,8 @@ struct maitred_policy {
     uint32_t min_notice_minutes; /* customers book at least this long before a stay begins; for nights, before the end of the day of arrival */
     bool has_max_notice_days;
     uint32_t max_notice_days; /* customers book at most this many days before the day of arrival */
+    bool has_opening_hours;
+    bool opening_hours; /* for hours and timed slots. true: customers book only within the provider's opening hours; false: at any time. Default: timed slots must begin within them, and hours follow only their exceptions by date */
 };
 
 /* A price for certain days, such as a season or weekends. If several prices match a day, the last one applies. */
@@ -1528,6 +1542,12 @@ struct maitred_offer_archive {
     enum maitred_offer_state state; /* the state that it gets again when it is restored */
 };
 
+/* A setting that is valid, but does not do what it seems to do. */
+struct maitred_offer_warning {
+    const char *field;
+    const char *message;
+};
+
 struct maitred_offer {
     struct maitre_id offer; /* has the same placement hash as the provider's id */
     struct maitre_id provider;
@@ -1574,6 +1594,8 @@ struct maitred_offer {
     const struct maitred_offer_archive *archived; /* optional */
     const struct maitred_photo *photos; /* optional; the cover photo first (in replies only) */
     size_t photos_count;
+    const struct maitred_offer_warning *warnings; /* optional; only when the owner reads this one offer */
+    size_t warnings_count;
 };
 
 struct maitred_catalog_get_reply {
@@ -1666,6 +1688,8 @@ struct maitred_add_members_request {
     struct maitre_id provider;
     const struct maitred_new_member *members; /* existing members get the new role */
     size_t members_count;
+    const struct maitre_id *login_users; /* optional; leave it out: the node sets it for logins that a deleted user had before */
+    size_t login_users_count;
 };
 
 struct maitred_add_members_reply {
@@ -2149,7 +2173,7 @@ struct maitred_reserve_attend_request {
 /* What a link has to have so that whoever opens it is the customer, where he has no account. He has a key of his own, which the cluster does
  * not keep; this is another one. */
 struct maitred_reserve_guest_key_request {
-    struct maitre_id reservation;
+    struct maitre_id reservation; /* or the id of an order */
 };
 
 struct maitred_reserve_guest_key_reply {
@@ -3015,12 +3039,16 @@ struct maitred_start_conversation_request {
     size_t people_count;
     const char *title; /* optional */
     const char *login; /* optional; the caller's login, shown to the others; omitted only by API keys */
+    const struct maitre_id *login_users; /* optional; leave it out: the node sets it for logins that a deleted user had before */
+    size_t login_users_count;
 };
 
 struct maitred_add_people_request {
     struct maitre_id conversation;
     const struct maitred_new_talker *people; /* they can read only messages sent after they join */
     size_t people_count;
+    const struct maitre_id *login_users; /* optional; leave it out: the node sets it for logins that a deleted user had before */
+    size_t login_users_count;
 };
 
 struct maitred_leave_conversation_request {
@@ -4515,8 +4543,9 @@ MAITRE_FIELDS maitred_unit_assignment_fields[] = {
     {6, sizeof (bool), offsetof (struct maitred_unit_assignment, locked), offsetof (struct maitred_unit_assignment, has_locked), NULL},
     {7, sizeof (bool), offsetof (struct maitred_unit_assignment, dirty), offsetof (struct maitred_unit_assignment, has_dirty), NULL},
     {8, sizeof (struct maitre_id), offsetof (struct maitred_unit_assignment, sold_offer), MAITRE_ALONE, NULL},
+    {9, sizeof (uint64_t), offsetof (struct maitred_unit_assignment, missing_seats), offsetof (struct maitred_unit_assignment, has_missing_seats), NULL},
 };
-MAITRE_LAYOUT maitred_unit_assignment_layout = {sizeof (struct maitred_unit_assignment), 8, maitred_unit_assignment_fields};
+MAITRE_LAYOUT maitred_unit_assignment_layout = {sizeof (struct maitred_unit_assignment), 9, maitred_unit_assignment_fields};
 MAITRE_FIELDS maitred_discount_fields[] = {
     {1, sizeof (uint32_t), offsetof (struct maitred_discount, percent), MAITRE_ALONE, NULL},
     {2, sizeof (uint64_t), offsetof (struct maitred_discount, amount_minor), MAITRE_ALONE, NULL},
@@ -4579,6 +4608,11 @@ MAITRE_FIELDS maitred_change_fee_fields[] = {
     {6, sizeof (uint64_t), offsetof (struct maitred_change_fee, fee_minor), MAITRE_ALONE, NULL},
 };
 MAITRE_LAYOUT maitred_change_fee_layout = {sizeof (struct maitred_change_fee), 6, maitred_change_fee_fields};
+MAITRE_FIELDS maitred_early_seating_fields[] = {
+    {1, sizeof (struct maitre_id), offsetof (struct maitred_early_seating, provider), MAITRE_ALONE, NULL},
+    {2, sizeof (uint64_t), offsetof (struct maitred_early_seating, early_s), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_early_seating_layout = {sizeof (struct maitred_early_seating), 2, maitred_early_seating_fields};
 MAITRE_FIELDS maitred_reservation_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_reservation, reservation), MAITRE_ALONE, NULL},
     {2, sizeof (enum maitre_reserve_state), offsetof (struct maitred_reservation, state), MAITRE_ALONE, NULL},
@@ -4629,8 +4663,9 @@ MAITRE_FIELDS maitred_reservation_fields[] = {
     {220, sizeof (struct maitred_change_fee), offsetof (struct maitred_reservation, change_fees), offsetof (struct maitred_reservation, change_fees_count), &maitred_change_fee_layout},
     {275, sizeof (bool), offsetof (struct maitred_reservation, imported), offsetof (struct maitred_reservation, has_imported), NULL},
     {285, sizeof (struct maitre_id), offsetof (struct maitred_reservation, calendar), MAITRE_ALONE, NULL},
+    {360, sizeof (struct maitred_early_seating), offsetof (struct maitred_reservation, seated_early), MAITRE_POINTER, &maitred_early_seating_layout},
 };
-MAITRE_LAYOUT maitred_reservation_layout = {sizeof (struct maitred_reservation), 49, maitred_reservation_fields};
+MAITRE_LAYOUT maitred_reservation_layout = {sizeof (struct maitred_reservation), 50, maitred_reservation_fields};
 MAITRE_FIELDS maitred_order_line_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_order_line, offer), MAITRE_ALONE, NULL},
     {2, sizeof (uint32_t), offsetof (struct maitred_order_line, quantity), MAITRE_ALONE, NULL},
@@ -4686,8 +4721,9 @@ MAITRE_FIELDS maitred_order_fields[] = {
     {153, sizeof (const char *), offsetof (struct maitred_order, table), MAITRE_ALONE, NULL},
     {154, sizeof (uint64_t), offsetof (struct maitred_order, wanted_ms), offsetof (struct maitred_order, has_wanted_ms), NULL},
     {155, sizeof (uint64_t), offsetof (struct maitred_order, due_ms), offsetof (struct maitred_order, has_due_ms), NULL},
+    {360, sizeof (bool), offsetof (struct maitred_order, guest), offsetof (struct maitred_order, has_guest), NULL},
 };
-MAITRE_LAYOUT maitred_order_layout = {sizeof (struct maitred_order), 31, maitred_order_fields};
+MAITRE_LAYOUT maitred_order_layout = {sizeof (struct maitred_order), 32, maitred_order_fields};
 MAITRE_FIELDS maitred_member_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_member, provider), MAITRE_ALONE, NULL},
     {2, sizeof (struct maitre_id), offsetof (struct maitred_member, member), MAITRE_ALONE, NULL},
@@ -5110,8 +5146,9 @@ MAITRE_FIELDS maitred_menu_settings_fields[] = {
     {3, sizeof (uint32_t), offsetof (struct maitred_menu_settings, days_ahead), offsetof (struct maitred_menu_settings, has_days_ahead), NULL},
     {4, sizeof (uint32_t), offsetof (struct maitred_menu_settings, day_start_minute), offsetof (struct maitred_menu_settings, has_day_start_minute), NULL},
     {5, sizeof (uint64_t), offsetof (struct maitred_menu_settings, paused_until_ms), offsetof (struct maitred_menu_settings, has_paused_until_ms), NULL},
+    {6, sizeof (uint32_t), offsetof (struct maitred_menu_settings, guest_orders), MAITRE_ALONE, NULL},
 };
-MAITRE_LAYOUT maitred_menu_settings_layout = {sizeof (struct maitred_menu_settings), 5, maitred_menu_settings_fields};
+MAITRE_LAYOUT maitred_menu_settings_layout = {sizeof (struct maitred_menu_settings), 6, maitred_menu_settings_fields};
 MAITRE_FIELDS maitred_put_provider_request_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_put_provider_request, provider), MAITRE_ALONE, NULL},
     {2, sizeof (enum maitre_provider_kind), offsetof (struct maitred_put_provider_request, kind), MAITRE_ALONE, NULL},
@@ -5164,8 +5201,9 @@ MAITRE_FIELDS maitred_policy_fields[] = {
     {140, sizeof (uint32_t), offsetof (struct maitred_policy, max_stay), MAITRE_ALONE, NULL},
     {141, sizeof (uint32_t), offsetof (struct maitred_policy, min_notice_minutes), offsetof (struct maitred_policy, has_min_notice_minutes), NULL},
     {142, sizeof (uint32_t), offsetof (struct maitred_policy, max_notice_days), offsetof (struct maitred_policy, has_max_notice_days), NULL},
+    {360, sizeof (bool), offsetof (struct maitred_policy, opening_hours), offsetof (struct maitred_policy, has_opening_hours), NULL},
 };
-MAITRE_LAYOUT maitred_policy_layout = {sizeof (struct maitred_policy), 19, maitred_policy_fields};
+MAITRE_LAYOUT maitred_policy_layout = {sizeof (struct maitred_policy), 20, maitred_policy_fields};
 MAITRE_FIELDS maitred_offer_price_fields[] = {
     {1, sizeof (uint64_t), offsetof (struct maitred_offer_price, price_minor), MAITRE_ALONE, NULL},
     {2, sizeof (uint32_t), offsetof (struct maitred_offer_price, first), offsetof (struct maitred_offer_price, has_first), NULL},
@@ -5331,6 +5369,11 @@ MAITRE_FIELDS maitred_offer_archive_fields[] = {
     {2, sizeof (enum maitred_offer_state), offsetof (struct maitred_offer_archive, state), MAITRE_ALONE, NULL},
 };
 MAITRE_LAYOUT maitred_offer_archive_layout = {sizeof (struct maitred_offer_archive), 2, maitred_offer_archive_fields};
+MAITRE_FIELDS maitred_offer_warning_fields[] = {
+    {1, sizeof (const char *), offsetof (struct maitred_offer_warning, field), MAITRE_ALONE, NULL},
+    {2, sizeof (const char *), offsetof (struct maitred_offer_warning, message), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_offer_warning_layout = {sizeof (struct maitred_offer_warning), 2, maitred_offer_warning_fields};
 MAITRE_FIELDS maitred_offer_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_offer, offer), MAITRE_ALONE, NULL},
     {2, sizeof (struct maitre_id), offsetof (struct maitred_offer, provider), MAITRE_ALONE, NULL},
@@ -5367,8 +5410,9 @@ MAITRE_FIELDS maitred_offer_fields[] = {
     {165, sizeof (uint32_t), offsetof (struct maitred_offer, sale_days), MAITRE_ALONE, NULL},
     {166, sizeof (struct maitred_offer_archive), offsetof (struct maitred_offer, archived), MAITRE_POINTER, &maitred_offer_archive_layout},
     {167, sizeof (struct maitred_photo), offsetof (struct maitred_offer, photos), offsetof (struct maitred_offer, photos_count), &maitred_photo_layout},
+    {360, sizeof (struct maitred_offer_warning), offsetof (struct maitred_offer, warnings), offsetof (struct maitred_offer, warnings_count), &maitred_offer_warning_layout},
 };
-MAITRE_LAYOUT maitred_offer_layout = {sizeof (struct maitred_offer), 35, maitred_offer_fields};
+MAITRE_LAYOUT maitred_offer_layout = {sizeof (struct maitred_offer), 36, maitred_offer_fields};
 MAITRE_FIELDS maitred_catalog_get_reply_fields[] = {
     {1, sizeof (struct maitred_provider), offsetof (struct maitred_catalog_get_reply, provider), MAITRE_POINTER, &maitred_provider_layout},
     {2, sizeof (struct maitred_offer), offsetof (struct maitred_catalog_get_reply, offer), MAITRE_POINTER, &maitred_offer_layout},
@@ -5435,8 +5479,9 @@ MAITRE_LAYOUT maitred_new_member_layout = {sizeof (struct maitred_new_member), 3
 MAITRE_FIELDS maitred_add_members_request_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_add_members_request, provider), MAITRE_ALONE, NULL},
     {2, sizeof (struct maitred_new_member), offsetof (struct maitred_add_members_request, members), offsetof (struct maitred_add_members_request, members_count), &maitred_new_member_layout},
+    {360, sizeof (struct maitre_id), offsetof (struct maitred_add_members_request, login_users), offsetof (struct maitred_add_members_request, login_users_count), NULL},
 };
-MAITRE_LAYOUT maitred_add_members_request_layout = {sizeof (struct maitred_add_members_request), 2, maitred_add_members_request_fields};
+MAITRE_LAYOUT maitred_add_members_request_layout = {sizeof (struct maitred_add_members_request), 3, maitred_add_members_request_fields};
 MAITRE_FIELDS maitred_add_members_reply_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_add_members_reply, provider), MAITRE_ALONE, NULL},
     {2, sizeof (uint64_t), offsetof (struct maitred_add_members_reply, members), MAITRE_ALONE, NULL},
@@ -6475,13 +6520,15 @@ MAITRE_FIELDS maitred_start_conversation_request_fields[] = {
     {2, sizeof (struct maitred_new_talker), offsetof (struct maitred_start_conversation_request, people), offsetof (struct maitred_start_conversation_request, people_count), &maitred_new_talker_layout},
     {3, sizeof (const char *), offsetof (struct maitred_start_conversation_request, title), MAITRE_ALONE, NULL},
     {4, sizeof (const char *), offsetof (struct maitred_start_conversation_request, login), MAITRE_ALONE, NULL},
+    {360, sizeof (struct maitre_id), offsetof (struct maitred_start_conversation_request, login_users), offsetof (struct maitred_start_conversation_request, login_users_count), NULL},
 };
-MAITRE_LAYOUT maitred_start_conversation_request_layout = {sizeof (struct maitred_start_conversation_request), 4, maitred_start_conversation_request_fields};
+MAITRE_LAYOUT maitred_start_conversation_request_layout = {sizeof (struct maitred_start_conversation_request), 5, maitred_start_conversation_request_fields};
 MAITRE_FIELDS maitred_add_people_request_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_add_people_request, conversation), MAITRE_ALONE, NULL},
     {2, sizeof (struct maitred_new_talker), offsetof (struct maitred_add_people_request, people), offsetof (struct maitred_add_people_request, people_count), &maitred_new_talker_layout},
+    {360, sizeof (struct maitre_id), offsetof (struct maitred_add_people_request, login_users), offsetof (struct maitred_add_people_request, login_users_count), NULL},
 };
-MAITRE_LAYOUT maitred_add_people_request_layout = {sizeof (struct maitred_add_people_request), 2, maitred_add_people_request_fields};
+MAITRE_LAYOUT maitred_add_people_request_layout = {sizeof (struct maitred_add_people_request), 3, maitred_add_people_request_fields};
 MAITRE_FIELDS maitred_leave_conversation_request_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_leave_conversation_request, conversation), MAITRE_ALONE, NULL},
     {2, sizeof (struct maitre_id), offsetof (struct maitred_leave_conversation_request, person), MAITRE_ALONE, NULL},

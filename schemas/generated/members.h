@@ -42,11 +42,16 @@ struct add_members_request {
     struct id provider;
     struct new_member *members; /* 1..64; existing members get the new role */
     size_t members_count;
+    bool has_login_users;
+    struct id *login_users; /* 1..64; leave it out: the node sets it for logins that a deleted user had before */
+    size_t login_users_count;
 };
 #define ADD_MEMBERS_REQUEST_MEMBERS_COUNT_MAX 64
-#define ADD_MEMBERS_REQUEST_ENCODED_MAX 5654
+#define ADD_MEMBERS_REQUEST_LOGIN_USERS_COUNT_MAX 64
+#define ADD_MEMBERS_REQUEST_ENCODED_MAX 6747
 #define ADD_MEMBERS_REQUEST_ARENA_MAX (UINT64_C (0) \
-    + 64 * sizeof (struct new_member) + ARENA_ALIGNMENT)
+    + 64 * sizeof (struct new_member) + ARENA_ALIGNMENT \
+    + 64 * sizeof (struct id) + ARENA_ALIGNMENT)
 extern const struct codec_type add_members_request_type;
 
 struct add_members_reply {

@@ -90,11 +90,16 @@ struct start_conversation_request {
     struct bytes title;
     bool has_login;
     struct bytes login; /* the caller's login, shown to the others; omitted only by API keys */
+    bool has_login_users;
+    struct id *login_users; /* 1..64; leave it out: the node sets it for logins that a deleted user had before */
+    size_t login_users_count;
 };
 #define START_CONVERSATION_REQUEST_PEOPLE_COUNT_MAX 63
-#define START_CONVERSATION_REQUEST_ENCODED_MAX 5630
+#define START_CONVERSATION_REQUEST_LOGIN_USERS_COUNT_MAX 64
+#define START_CONVERSATION_REQUEST_ENCODED_MAX 6723
 #define START_CONVERSATION_REQUEST_ARENA_MAX (UINT64_C (0) \
-    + 63 * sizeof (struct new_talker) + ARENA_ALIGNMENT)
+    + 63 * sizeof (struct new_talker) + ARENA_ALIGNMENT \
+    + 64 * sizeof (struct id) + ARENA_ALIGNMENT)
 extern const struct codec_type start_conversation_request_type;
 
 struct contact_provider_request {
@@ -110,11 +115,16 @@ struct add_people_request {
     struct id conversation;
     struct new_talker *people; /* 1..63; they can read only messages sent after they join */
     size_t people_count;
+    bool has_login_users;
+    struct id *login_users; /* 1..64; leave it out: the node sets it for logins that a deleted user had before */
+    size_t login_users_count;
 };
 #define ADD_PEOPLE_REQUEST_PEOPLE_COUNT_MAX 63
-#define ADD_PEOPLE_REQUEST_ENCODED_MAX 5440
+#define ADD_PEOPLE_REQUEST_LOGIN_USERS_COUNT_MAX 64
+#define ADD_PEOPLE_REQUEST_ENCODED_MAX 6533
 #define ADD_PEOPLE_REQUEST_ARENA_MAX (UINT64_C (0) \
-    + 63 * sizeof (struct new_talker) + ARENA_ALIGNMENT)
+    + 63 * sizeof (struct new_talker) + ARENA_ALIGNMENT \
+    + 64 * sizeof (struct id) + ARENA_ALIGNMENT)
 extern const struct codec_type add_people_request_type;
 
 struct leave_conversation_request {

@@ -320,11 +320,17 @@ static const struct codec_field order_fields[] = {
      .optional = true, .has_offset = offsetof (struct order, has_due_ms),
      .rules = 3,
      .min = UINT64_C (0), .max = UINT64_C (18446744073709551615)},
+    {.name = "guest", .key = 360, .kind = CODEC_BOOL,
+     .expected = "must be true or false",
+     .offset = offsetof (struct order, guest), .element_size = sizeof (bool),
+     .optional = true, .has_offset = offsetof (struct order, has_guest),
+     .rules = 3,
+     .min = UINT64_C (0), .max = UINT64_C (1)},
 };
 const struct codec_type order_type = {
     .name = "order",
     .fields = order_fields,
-    .field_count = 31,
+    .field_count = 32,
     .size = sizeof (struct order),
     .depth = 2,
     .rules = 3,

@@ -138,11 +138,13 @@ struct order {
     uint64_t wanted_ms; /* the time that the customer chose; absent: as soon as possible */
     bool has_due_ms;
     uint64_t due_ms; /* the promised time, or else the time of ordering. Only in replies */
+    bool has_guest;
+    bool guest; /* placed by a customer without an account */
 };
 #define ORDER_LINES_COUNT_MAX 64
 #define ORDER_HISTORY_COUNT_MAX 24
 #define ORDER_METADATA_COUNT_MAX 20
-#define ORDER_ENCODED_MAX 155930
+#define ORDER_ENCODED_MAX 155934
 #define ORDER_ARENA_MAX (UINT64_C (0) \
     + 64 * sizeof (struct order_line) + ARENA_ALIGNMENT \
     + 64 * ORDER_LINE_ARENA_MAX \
@@ -345,7 +347,7 @@ extern const struct codec_type order_get_request_type;
 struct order_get_reply {
     struct order order;
 };
-#define ORDER_GET_REPLY_ENCODED_MAX 155932
+#define ORDER_GET_REPLY_ENCODED_MAX 155936
 #define ORDER_GET_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1 * ORDER_ARENA_MAX)
 extern const struct codec_type order_get_reply_type;
@@ -384,7 +386,7 @@ struct order_list_reply {
     struct bytes cursor; /* for a list of the caller's own data: pass it as `after`, and the next list queries only the relevant shards */
 };
 #define ORDER_LIST_REPLY_ORDERS_COUNT_MAX 1000
-#define ORDER_LIST_REPLY_ENCODED_MAX 155930677
+#define ORDER_LIST_REPLY_ENCODED_MAX 155934677
 #define ORDER_LIST_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1000 * sizeof (struct order) + ARENA_ALIGNMENT \
     + 1000 * ORDER_ARENA_MAX)
@@ -412,7 +414,7 @@ struct order_list_due_reply {
     struct bytes page_token;
 };
 #define ORDER_LIST_DUE_REPLY_ORDERS_COUNT_MAX 1000
-#define ORDER_LIST_DUE_REPLY_ENCODED_MAX 155930609
+#define ORDER_LIST_DUE_REPLY_ENCODED_MAX 155934609
 #define ORDER_LIST_DUE_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1000 * sizeof (struct order) + ARENA_ALIGNMENT \
     + 1000 * ORDER_ARENA_MAX)

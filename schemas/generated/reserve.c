@@ -296,16 +296,42 @@ static const struct codec_field unit_assignment_fields[] = {
      .offset = offsetof (struct unit_assignment, sold_offer), .element_size = sizeof (struct id),
      .optional = true, .has_offset = offsetof (struct unit_assignment, has_sold_offer),
      .min = UINT64_C (16), .max = UINT64_C (16)},
+    {.name = "missing_seats", .key = 9, .kind = CODEC_UINT,
+     .expected = "must be an unsigned integer",
+     .offset = offsetof (struct unit_assignment, missing_seats), .element_size = sizeof (uint64_t),
+     .optional = true, .has_offset = offsetof (struct unit_assignment, has_missing_seats),
+     .min = UINT64_C (0), .max = UINT64_C (18446744073709551615)},
 };
 const struct codec_type unit_assignment_type = {
     .name = "unit_assignment",
     .fields = unit_assignment_fields,
-    .field_count = 8,
+    .field_count = 9,
     .size = sizeof (struct unit_assignment),
     .depth = 1,
     .required = UINT64_C (0x1f),
     .encoded_max = UNIT_ASSIGNMENT_ENCODED_MAX,
     .arena_max = UNIT_ASSIGNMENT_ARENA_MAX,
+};
+
+static const struct codec_field early_seating_fields[] = {
+    {.name = "provider", .key = 1, .kind = CODEC_ID,
+     .expected = "must be an id of 16 bytes",
+     .offset = offsetof (struct early_seating, provider), .element_size = sizeof (struct id),
+     .min = UINT64_C (16), .max = UINT64_C (16)},
+    {.name = "early_s", .key = 2, .kind = CODEC_UINT,
+     .expected = "must be an unsigned integer",
+     .offset = offsetof (struct early_seating, early_s), .element_size = sizeof (uint64_t),
+     .min = UINT64_C (0), .max = UINT64_C (18446744073709551615)},
+};
+const struct codec_type early_seating_type = {
+    .name = "early_seating",
+    .fields = early_seating_fields,
+    .field_count = 2,
+    .size = sizeof (struct early_seating),
+    .depth = 1,
+    .required = UINT64_C (0x3),
+    .encoded_max = EARLY_SEATING_ENCODED_MAX,
+    .arena_max = EARLY_SEATING_ARENA_MAX,
 };
 
 static const struct codec_field fee_level_fields[] = {
@@ -888,11 +914,17 @@ static const struct codec_field reservation_fields[] = {
      .optional = true, .has_offset = offsetof (struct reservation, has_calendar),
      .rules = 3,
      .min = UINT64_C (16), .max = UINT64_C (16)},
+    {.name = "seated_early", .key = 360, .kind = CODEC_MAP,
+     .expected = "must be a map",
+     .offset = offsetof (struct reservation, seated_early), .element_size = sizeof (struct early_seating),
+     .optional = true, .has_offset = offsetof (struct reservation, has_seated_early),
+     .rules = 3,
+     .type = &early_seating_type},
 };
 const struct codec_type reservation_type = {
     .name = "reservation",
     .fields = reservation_fields,
-    .field_count = 49,
+    .field_count = 50,
     .size = sizeof (struct reservation),
     .depth = 4,
     .rules = 3,

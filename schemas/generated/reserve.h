@@ -162,12 +162,23 @@ struct unit_assignment {
     bool dirty; /* the unit needs cleaning */
     bool has_sold_offer;
     struct id sold_offer; /* after an upgrade: the offer that was sold */
+    bool has_missing_seats;
+    uint64_t missing_seats; /* the party is larger than its tables or room by so many guests */
 };
 #define UNIT_ASSIGNMENT_UNITS_COUNT_MAX 8
-#define UNIT_ASSIGNMENT_ENCODED_MAX 392
+#define UNIT_ASSIGNMENT_ENCODED_MAX 402
 #define UNIT_ASSIGNMENT_ARENA_MAX (UINT64_C (0) \
     + 8 * sizeof (struct bytes) + ARENA_ALIGNMENT)
 extern const struct codec_type unit_assignment_type;
+
+/* A check-in has moved a party's tables to the present time. */
+struct early_seating {
+    struct id provider;
+    uint64_t early_s; /* by this much */
+};
+#define EARLY_SEATING_ENCODED_MAX 29
+#define EARLY_SEATING_ARENA_MAX (UINT64_C (0))
+extern const struct codec_type early_seating_type;
 
 /* From this time on, cancelling costs this much in all. */
 struct fee_level {
@@ -447,6 +458,8 @@ struct reservation {
     bool imported; /* it was brought in from another system. No mail is sent about it */
     bool has_calendar;
     struct id calendar; /* the portal's calendar that it was imported from */
+    bool has_seated_early;
+    struct early_seating seated_early; /* stored only, until the check-in is undone or the reservation is moved */
 };
 #define RESERVATION_ITEMS_COUNT_MAX 16
 #define RESERVATION_HISTORY_COUNT_MAX 16
@@ -466,7 +479,7 @@ struct reservation {
 #define RESERVATION_SOLD_TERMS_COUNT_MAX 16
 #define RESERVATION_CANCELLATION_COUNT_MAX 265
 #define RESERVATION_CHANGE_FEES_COUNT_MAX 16
-#define RESERVATION_ENCODED_MAX 324390
+#define RESERVATION_ENCODED_MAX 325422
 #define RESERVATION_ARENA_MAX (UINT64_C (0) \
     + 16 * sizeof (struct reserve_item) + ARENA_ALIGNMENT \
     + 16 * RESERVE_ITEM_ARENA_MAX \
@@ -771,7 +784,7 @@ extern const struct codec_type reserve_get_request_type;
 struct reserve_get_reply {
     struct reservation reservation;
 };
-#define RESERVE_GET_REPLY_ENCODED_MAX 324392
+#define RESERVE_GET_REPLY_ENCODED_MAX 325424
 #define RESERVE_GET_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1 * RESERVATION_ARENA_MAX)
 extern const struct codec_type reserve_get_reply_type;
@@ -779,7 +792,7 @@ extern const struct codec_type reserve_get_reply_type;
 /* What a link has to have so that whoever opens it is the customer, where he has no account. He has a key of his own, which the cluster does
  * not keep; this is another one. */
 struct reserve_guest_key_request {
-    struct id reservation;
+    struct id reservation; /* or the id of an order */
 };
 #define RESERVE_GUEST_KEY_REQUEST_ENCODED_MAX 19
 #define RESERVE_GUEST_KEY_REQUEST_ARENA_MAX (UINT64_C (0))
@@ -847,7 +860,7 @@ struct reserve_list_reply {
 };
 #define RESERVE_LIST_REPLY_RESERVATIONS_COUNT_MAX 1000
 #define RESERVE_LIST_REPLY_REMOVED_COUNT_MAX 1000
-#define RESERVE_LIST_REPLY_ENCODED_MAX 324407693
+#define RESERVE_LIST_REPLY_ENCODED_MAX 325439693
 #define RESERVE_LIST_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1000 * sizeof (struct reservation) + ARENA_ALIGNMENT \
     + 1000 * RESERVATION_ARENA_MAX \

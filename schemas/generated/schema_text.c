@@ -852,6 +852,7 @@ const char schema_text[] =
     "  ? &(max_stay: 140) => 1..366 .feature \"rules-3\",\n"
     "  ? &(min_notice_minutes: 141) => 0..527040 .feature \"rules-3\",\n"
     "  ? &(max_notice_days: 142) => 0..3660 .feature \"rules-3\",\n"
+    "  ? &(opening_hours: 360) => bool .feature \"rules-3\",\n"
     "}\n"
     "weekday = &(monday: 1, tuesday: 2, wednesday: 4, thursday: 8, friday: 16, saturday: 32, sunday: 64)\n"
     "weekday-set = 1..127\n"
@@ -881,6 +882,7 @@ const char schema_text[] =
     "  ? &(days_ahead: 3) => 0..365,\n"
     "  ? &(day_start_minute: 4) => 0..720,\n"
     "  ? &(paused_until_ms: 5) => time-ms,\n"
+    "  ? &(guest_orders: 6) => 1..1000,\n"
     "}\n"
     "day-span = {\n"
     "  &(first_day: 1) => day-number,\n"
@@ -902,6 +904,10 @@ const char schema_text[] =
     "offer-archive = {\n"
     "  &(at_ms: 1) => time-ms,\n"
     "  &(state: 2) => offer-state,\n"
+    "}\n"
+    "offer-warning = {\n"
+    "  &(field: 1) => field-path,\n"
+    "  &(message: 2) => tstr .size (1..200),\n"
     "}\n"
     "offer = {\n"
     "  &(offer: 1) => own-id,\n"
@@ -939,6 +945,7 @@ const char schema_text[] =
     "  ? &(sale_days: 165) => 1..3660 .feature \"rules-3\",\n"
     "  ? &(archived: 166) => offer-archive .feature \"rules-3\",\n"
     "  ? &(photos: 167) => [0*20 photo] .feature \"rules-3\",\n"
+    "  ? &(warnings: 360) => [1*2 offer-warning] .feature \"rules-3\",\n"
     "}\n"
     "field-path = tstr .size (1..80)\n"
     "put-provider-request = {\n"
@@ -1814,6 +1821,7 @@ const char schema_text[] =
     "add-members-request = {\n"
     "  &(provider: 1) => own-id,\n"
     "  &(members: 2) => [1*64 new-member],\n"
+    "  ? &(login_users: 360) => [1*64 principal-id] .feature \"rules-3\",\n"
     "}\n"
     "add-members-reply = {\n"
     "  &(provider: 1) => own-id,\n"
@@ -1959,6 +1967,7 @@ const char schema_text[] =
     "  &(people: 2) => [1*63 new-talker],\n"
     "  ? &(title: 3) => name-text,\n"
     "  ? &(login: 4) => login-text,\n"
+    "  ? &(login_users: 360) => [1*64 principal-id] .feature \"rules-3\",\n"
     "}\n"
     "contact-provider-request = {\n"
     "  &(provider: 1) => own-id,\n"
@@ -1967,6 +1976,7 @@ const char schema_text[] =
     "add-people-request = {\n"
     "  &(conversation: 1) => own-id,\n"
     "  &(people: 2) => [1*63 new-talker],\n"
+    "  ? &(login_users: 360) => [1*64 principal-id] .feature \"rules-3\",\n"
     "}\n"
     "leave-conversation-request = {\n"
     "  &(conversation: 1) => own-id,\n"
@@ -2118,6 +2128,7 @@ const char schema_text[] =
     "  ? &(table: 153) => table-text .feature \"rules-3\",\n"
     "  ? &(wanted_ms: 154) => time-ms .feature \"rules-3\",\n"
     "  ? &(due_ms: 155) => time-ms .feature \"rules-3\",\n"
+    "  ? &(guest: 360) => bool .feature \"rules-3\",\n"
     "}\n"
     "order-place-request = {\n"
     "  &(order: 1) => own-id,\n"
@@ -3208,6 +3219,11 @@ const char schema_text[] =
     "  ? &(locked: 6) => bool,\n"
     "  ? &(dirty: 7) => bool,\n"
     "  ? &(sold_offer: 8) => entity-id,\n"
+    "  ? &(missing_seats: 9) => uint,\n"
+    "}\n"
+    "early-seating = {\n"
+    "  &(provider: 1) => entity-id,\n"
+    "  &(early_s: 2) => uint,\n"
     "}\n"
     "fee-level = {\n"
     "  &(from_ms: 1) => time-ms,\n"
@@ -3305,6 +3321,7 @@ const char schema_text[] =
     "  ? &(change_fees: 220) => [1*16 change-fee] .feature \"rules-3\",\n"
     "  ? &(imported: 275) => bool .feature \"rules-3\",\n"
     "  ? &(calendar: 285) => entity-id .feature \"rules-3\",\n"
+    "  ? &(seated_early: 360) => early-seating .feature \"rules-3\",\n"
     "}\n"
     "reserve-create-request = {\n"
     "  &(reservation: 1) => own-id,\n"
@@ -4352,6 +4369,7 @@ const struct codec_type *const codec_types[] = {
     &disable_hook_request_type,
     &discount_type,
     &dish_type,
+    &early_seating_type,
     &empty_type,
     &end_tokens_reply_type,
     &end_tokens_request_type,
@@ -4493,6 +4511,7 @@ const struct codec_type *const codec_types[] = {
     &offer_label_type,
     &offer_option_type,
     &offer_price_type,
+    &offer_warning_type,
     &open_provider_request_type,
     &opening_type,
     &opening_exception_type,
@@ -4787,7 +4806,7 @@ const struct codec_type *const codec_types[] = {
     &work_sweep_request_type,
     &zone_change_type,
 };
-const size_t codec_types_count = 533;
+const size_t codec_types_count = 535;
 
 const struct codec_type *codec_type_by_name (struct bytes name)
 {

@@ -279,7 +279,7 @@ struct units_assign_reply {
     uint64_t moved; /* the number of other stays that got another unit */
 };
 #define UNITS_ASSIGN_REPLY_ASSIGNMENTS_COUNT_MAX 100
-#define UNITS_ASSIGN_REPLY_ENCODED_MAX 39232
+#define UNITS_ASSIGN_REPLY_ENCODED_MAX 40232
 #define UNITS_ASSIGN_REPLY_ARENA_MAX (UINT64_C (0) \
     + 100 * sizeof (struct unit_assignment) + ARENA_ALIGNMENT \
     + 100 * UNIT_ASSIGNMENT_ARENA_MAX)

@@ -680,6 +680,7 @@ static const struct web_field menu_settings_fields[] = {
     {.name = "days_ahead", .doc = "customers may order this many business days ahead; 0: only for today; default 7", .form = WEB_PLAIN},
     {.name = "day_start_minute", .doc = "a business day begins no earlier than this many minutes after midnight; default 0", .form = WEB_PLAIN},
     {.name = "paused_until_at", .doc = "the kitchen starts no customer's order before this time", .form = WEB_TIME},
+    {.name = "guest_orders", .doc = "customers without an account may order, while fewer than this many of their orders wait to be accepted; absent: they may not", .form = WEB_PLAIN},
 };
 static const struct web_type menu_settings_web = {&menu_settings_type, menu_settings_fields, "How a provider's menu is arranged and how it takes orders."};
 
@@ -733,6 +734,7 @@ static const struct web_field policy_fields[] = {
     {.name = "max_stay", .doc = "the maximum stay, in consecutive nights, hours or slots", .form = WEB_PLAIN},
     {.name = "min_notice_minutes", .doc = "customers book at least this long before a stay begins; for nights, before the end of the day of arrival", .form = WEB_PLAIN},
     {.name = "max_notice_days", .doc = "customers book at most this many days before the day of arrival", .form = WEB_PLAIN},
+    {.name = "opening_hours", .doc = "for hours and timed slots. true: customers book only within the provider's opening hours; false: at any time. Default: timed slots must begin within them, and hours follow only their exceptions by date", .form = WEB_PLAIN},
 };
 static const struct web_type policy_web = {&policy_type, policy_fields, ""};
 
@@ -852,6 +854,12 @@ static const struct web_field offer_archive_fields[] = {
 };
 static const struct web_type offer_archive_web = {&offer_archive_type, offer_archive_fields, "An archived offer is closed, and is left out of lists."};
 
+static const struct web_field offer_warning_fields[] = {
+    {.name = "field", .doc = "", .form = WEB_PLAIN},
+    {.name = "message", .doc = "", .form = WEB_PLAIN},
+};
+static const struct web_type offer_warning_web = {&offer_warning_type, offer_warning_fields, "A setting that is valid, but does not do what it seems to do."};
+
 static const struct web_field offer_fields[] = {
     {.name = "id", .doc = "has the same placement hash as the provider's id", .form = WEB_PLAIN},
     {.name = "provider", .doc = "", .form = WEB_PLAIN},
@@ -888,6 +896,7 @@ static const struct web_field offer_fields[] = {
     {.name = "sale_days", .doc = "customers can book only this many days, counted from today in the provider's time zone", .form = WEB_PLAIN},
     {.name = "archived", .doc = "", .form = WEB_PLAIN, .type = &offer_archive_web},
     {.name = "photos", .doc = "the cover photo first (in replies only)", .form = WEB_PLAIN, .type = &photo_web},
+    {.name = "warnings", .doc = "only when the owner reads this one offer", .form = WEB_PLAIN, .type = &offer_warning_web},
 };
 static const struct web_type offer_web = {&offer_type, offer_fields, ""};
 
@@ -1527,6 +1536,7 @@ static const struct web_type new_member_web = {&new_member_type, new_member_fiel
 static const struct web_field add_members_request_fields[] = {
     {.name = "id", .doc = "", .form = WEB_PLAIN},
     {.name = "members", .doc = "existing members get the new role", .form = WEB_PLAIN, .type = &new_member_web},
+    {.name = "login_users", .doc = "leave it out: the node sets it for logins that a deleted user had before", .form = WEB_PLAIN},
 };
 static const struct web_type add_members_request_web = {&add_members_request_type, add_members_request_fields, "Adds members atomically. Once a provider that predates memberships has members, other users with the `staff` role can no longer act for it."};
 
@@ -1664,6 +1674,7 @@ static const struct web_field start_conversation_request_fields[] = {
     {.name = "people", .doc = "not including the caller", .form = WEB_PLAIN, .type = &new_talker_web},
     {.name = "title", .doc = "", .form = WEB_PLAIN},
     {.name = "login", .doc = "the caller's login, shown to the others; omitted only by API keys", .form = WEB_PLAIN},
+    {.name = "login_users", .doc = "leave it out: the node sets it for logins that a deleted user had before", .form = WEB_PLAIN},
 };
 static const struct web_type start_conversation_request_web = {&start_conversation_request_type, start_conversation_request_fields, ""};
 
@@ -1758,6 +1769,7 @@ static const struct web_type get_conversation_reply_web = {&get_conversation_rep
 static const struct web_field add_people_request_fields[] = {
     {.name = "id", .doc = "", .form = WEB_PLAIN},
     {.name = "people", .doc = "they can read only messages sent after they join", .form = WEB_PLAIN, .type = &new_talker_web},
+    {.name = "login_users", .doc = "leave it out: the node sets it for logins that a deleted user had before", .form = WEB_PLAIN},
 };
 static const struct web_type add_people_request_web = {&add_people_request_type, add_people_request_fields, ""};
 
@@ -1962,6 +1974,7 @@ static const struct web_field order_fields[] = {
     {.name = "table", .doc = "the table to which it is brought", .form = WEB_PLAIN},
     {.name = "wanted_at", .doc = "the time that the customer chose; absent: as soon as possible", .form = WEB_TIME},
     {.name = "due_at", .doc = "the promised time, or else the time of ordering. Only in replies", .form = WEB_TIME},
+    {.name = "guest", .doc = "placed by a customer without an account", .form = WEB_PLAIN},
 };
 static const struct web_type order_web = {&order_type, order_fields, ""};
 
@@ -2416,6 +2429,7 @@ static const struct web_field unit_assignment_fields[] = {
     {.name = "locked", .doc = "", .form = WEB_PLAIN},
     {.name = "dirty", .doc = "the unit needs cleaning", .form = WEB_PLAIN},
     {.name = "sold_offer", .doc = "after an upgrade: the offer that was sold", .form = WEB_PLAIN},
+    {.name = "missing_seats", .doc = "the party is larger than its tables or room by so many guests", .form = WEB_PLAIN},
 };
 static const struct web_type unit_assignment_web = {&unit_assignment_type, unit_assignment_fields, "The room or table of one stay. An item for three rooms is three stays."};
 
@@ -2462,6 +2476,12 @@ static const struct web_field change_fee_fields[] = {
     {.name = "fee_minor", .doc = "what is left of the fee", .form = WEB_PLAIN},
 };
 static const struct web_type change_fee_web = {&change_fee_type, change_fee_fields, "What the fee for one move was charged for. It is dropped if the guest checks in for these nights after all."};
+
+static const struct web_field early_seating_fields[] = {
+    {.name = "provider", .doc = "", .form = WEB_PLAIN},
+    {.name = "early_s", .doc = "by this much", .form = WEB_PLAIN},
+};
+static const struct web_type early_seating_web = {&early_seating_type, early_seating_fields, "A check-in has moved a party's tables to the present time."};
 
 static const struct web_field reservation_fields[] = {
     {.name = "id", .doc = "", .form = WEB_PLAIN},
@@ -2513,6 +2533,7 @@ static const struct web_field reservation_fields[] = {
     {.name = "change_fees", .doc = "stored only: the last moves that cost a fee", .form = WEB_PLAIN, .type = &change_fee_web},
     {.name = "imported", .doc = "it was brought in from another system. No mail is sent about it", .form = WEB_PLAIN},
     {.name = "calendar", .doc = "the portal's calendar that it was imported from", .form = WEB_PLAIN},
+    {.name = "seated_early", .doc = "stored only, until the check-in is undone or the reservation is moved", .form = WEB_PLAIN, .type = &early_seating_web},
 };
 static const struct web_type reservation_web = {&reservation_type, reservation_fields, ""};
 

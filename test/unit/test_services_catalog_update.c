@@ -205,7 +205,8 @@ static void assert_complete (const struct codec_type *type, void *value)
         const struct codec_field *field = &type->fields[i];
         if (is_one_of (field->name, " short_name archived photos set_days "))
             continue; /* calls of their own set these, and their tests check that an update keeps them */
-        if (field->optional && !*presence (field, value) && !is_one_of (field->name, " members original units "))
+        if (field->optional && !*presence (field, value) &&
+            !is_one_of (field->name, " members original units warnings "))
             fail_msg ("a put does not store %s.%s", type->name, field->name);
         if (field->kind == CODEC_MAP && !field->array)
             assert_complete (field->type, (uint8_t *) value + field->offset);
