@@ -525,6 +525,41 @@ static void test_services_joins__a_no_show_frees_joined_tables_and_can_be_cancel
     assert_string_equal (tables_of (&other), "1A");
 }
 
+static void test_services_joins__an_early_party_gets_a_table_that_is_free_now (void **state)
+{
+    (void) state;
+    struct id early, other;
+    assert_ok (book (&alice, party_item (&twos, NOW + 4, 6, 2), &early));
+    assert_string_equal (tables_of (&early), "1");
+    assert_ok (book (&bob, party_item (&twos, NOW, 2, 2), &other));
+    assert_ok (assign (&other, "1"));
+    assert_ok (attend (METHOD_NUMBER_RESERVE_CHECK_IN, &other));
+    assert_ok (attend (METHOD_NUMBER_RESERVE_CHECK_IN, &early));
+    assert_string_equal (tables_of (&early), "2");
+    assert_cannot (seat (2, "2", &other), "UNIT_TAKEN");
+    assert_ok (attend (METHOD_NUMBER_RESERVE_UNDO, &early));
+    assert_int_equal (world_reservation (w, &early).assignments[0].first, NOW + 4);
+    assert_ok (seat (2, "2", &other));
+}
+
+static void test_services_joins__a_party_that_outgrows_its_table_lacks_seats (void **state)
+{
+    (void) state;
+    struct id id;
+    assert_ok (seat (2, "1", &id));
+    assert_false (world_reservation (w, &id).assignments[0].has_missing_seats);
+    struct reserve_item item = world_reservation (w, &id).items[0];
+    item.people = 5;
+    assert_ok (world_move (w, &host, &id, &item, 1));
+    assert_int_equal (world_reservation (w, &id).assignments[0].missing_seats, 3);
+    assert_ok (assign (&id, "12"));
+    assert_int_equal (world_reservation (w, &id).assignments[0].missing_seats, 1);
+    assert_ok (combine_with ("12", (struct tables_combine_request){.has_most_people = true, .most_people = 5}));
+    assert_false (world_reservation (w, &id).assignments[0].has_missing_seats);
+    assert_ok (assign (&id, "1A"));
+    assert_false (world_reservation (w, &id).assignments[0].has_missing_seats);
+}
+
 int main (void)
 {
 #define TEST(name) cmocka_unit_test_setup_teardown (name, setup, restaurant_teardown)
@@ -548,6 +583,8 @@ int main (void)
         TEST (test_services_joins__an_offer_that_lends_a_table_keeps_its_slots),
         TEST (test_services_joins__a_lent_table_has_no_lock_of_its_own),
         TEST (test_services_joins__a_party_that_has_begun_extends_at_the_same_tables),
+        TEST (test_services_joins__an_early_party_gets_a_table_that_is_free_now),
+        TEST (test_services_joins__a_party_that_outgrows_its_table_lacks_seats),
     };
     return cmocka_run_group_tests (tests, NULL, NULL);
 }

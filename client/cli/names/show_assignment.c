@@ -31,4 +31,7 @@ void show_assignment (
     char *line = text_end (&pieces);
     text_print_line (stdout, line);
     free (line);
+    if (assignment->has_missing_seats)
+        printf ("%swarning: too small for the party by %llu; add places, or assign more\n", indent,
+            (unsigned long long) assignment->missing_seats);
 }

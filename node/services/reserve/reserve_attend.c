@@ -3,6 +3,7 @@
 #include "node/services/reserve/change_fee.h"
 #include "node/services/reserve/hold.h"
 #include "node/services/reserve/reserve.h"
+#include "node/services/reserve/reserve_early.h"
 #include "node/services/reserve/reserve_units.h"
 #include "node/services/reserve/sold_terms.h"
 #include "node/services/seating/seating.h"
@@ -247,7 +248,8 @@ static void attend (struct service_call *call, enum reserve_stage stage)
     if (!bring_on (call, &booked, stage, stages) ||
         (stage == RESERVE_STAGE_CHECKED_IN && !has_vacant_rooms (call, booked, stages)))
         return;
-    if (stage == RESERVE_STAGE_CHECKED_IN && !take_tables_again (call, &booked, stages))
+    if (stage == RESERVE_STAGE_CHECKED_IN &&
+        (!reserve_early_seat (call, &booked, stages) || !take_tables_again (call, &booked, stages)))
         return;
     if (stage != RESERVE_STAGE_CHECKED_IN && call->rules >= RULES_3)
         free_rest (call, &booked, stages);
@@ -314,6 +316,6 @@ void reserve_undo_apply (struct service_call *call)
         undone |= reserve_item_stage (&booked, i) == from ? own & BIT (i) : 0;
         stages[i] = (undone & BIT (i)) != 0 ? to : reserve_item_stage (&booked, i);
     }
-    if (take_again (call, &booked, undone, stages))
+    if (take_again (call, &booked, undone, stages) && reserve_early_undo (call, &booked, stages))
         record (call, &booked, stages, to);
 }

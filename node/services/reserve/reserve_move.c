@@ -241,6 +241,7 @@ void reserve_move_apply (struct service_call *call)
     struct reservation moved = old;
     moved.items = (struct reserve_item *) shares.items;
     moved.items_count = shares.count;
+    moved.has_seated_early = false;
     reserve_freed_keep (call, &old, &moved);
     struct counter_plan *plan = counter_plan_new (call, &old.customer);
     plan_upgrades (call, plan, &old, basket, moved);

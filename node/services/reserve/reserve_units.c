@@ -205,6 +205,8 @@ static void describe (struct service_call *call, const struct unit_booking *book
     for (size_t i = 0; stay->has_group && i < booking->stays_count; i++)
         if (booking->stays[i].companion && booking->stays[i].group == stay->group)
             add_names (call, booking->stays[i].places, assignment);
+    assignment->missing_seats = stay->left ? 0 : units_seats_missing (call, booking, stay);
+    assignment->has_missing_seats = assignment->missing_seats > 0;
 }
 
 size_t reserve_units_assignments (

@@ -71,6 +71,12 @@ bool units_tables_span_offers (struct service_call *call, const struct offer_hea
 /* Lets the waiting lists of the offers that share combinations with the board's offer try again. */
 void units_tables_wake (struct units_board *board);
 
+/* ---- units_seats.c */
+
+/* The guests of the stay for whom its room or tables have no place; 0 also if a size is not known. */
+uint64_t units_seats_missing (
+    struct service_call *call, const struct unit_booking *booking, const struct unit_stay *stay);
+
 /* ---- units_join.c */
 
 /* The stay that a companion belongs to; any other stay is its own. */

@@ -7,6 +7,7 @@ import { money } from "@/lib/money";
 import { Form } from "@/ui/action";
 import { confirm } from "@/ui/dialog";
 import { NumberField, SelectField, TextField, useDraft } from "@/ui/fields";
+import { toast } from "@/ui/toast";
 import type { Party, Service } from "./service";
 import { TablePicker } from "./table-picker";
 
@@ -77,7 +78,9 @@ export function ChangeParty({ party, service: { types }, onDone }: Props) {
     const costs = total_minor !== before || fee_minor > 0;
     if (costs && !(await confirm({ title: "The price changes", text, button: "Change the booking" }))) return;
     const expected = { expected_total_minor: total_minor, expected_fee_minor: fee_minor };
-    await write("post", "/v1/reservations/{id}/move", { id }, { ...request, ...expected });
+    const after = await write("post", "/v1/reservations/{id}/move", { id }, { ...request, ...expected });
+    if (after.assignments?.some(one => one.missing_seats))
+      toast(`The table is too small for ${party.name}. Add chairs, or join tables.`);
     onDone();
   };
   const step = type?.slot_minutes ?? 60;

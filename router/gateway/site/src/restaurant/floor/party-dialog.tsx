@@ -7,7 +7,7 @@ import { confirm, Dialog } from "@/ui/dialog";
 import { Badge } from "@/ui/page";
 import { AssignTables, ChangeParty } from "./move-party";
 import { tablesText, type Party, type Service } from "./service";
-import { attend, decide, NextStep, StageBadge } from "./steps";
+import { attend, decide, NextStep, SeatsBadge, StageBadge } from "./steps";
 
 export function PartyDialog({ party, service, onClose }: { party: Party; service: Service; onClose: () => void }) {
   const provider = useProvider();
@@ -44,6 +44,7 @@ export function PartyDialog({ party, service, onClose }: { party: Party; service
       <p class="row">
         <StageBadge party={party} />
         <strong>{facts.filter(Boolean).join(" · ")}</strong>
+<SeatsBadge party={party} />
         {due_minor ? <Badge tone="warning">{money(due_minor, currency)} due</Badge> : null}
       </p>
       {contact?.telephone && <a href={`tel:${contact.telephone}`}>{contact.telephone}</a>}

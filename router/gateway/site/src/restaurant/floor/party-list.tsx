@@ -1,7 +1,7 @@
 import { formatClock } from "@/lib/dates";
 import { Empty, Table } from "@/ui/page";
 import { tablesText, type Party } from "./service";
-import { NextStep, StageBadge } from "./steps";
+import { NextStep, SeatsBadge, StageBadge } from "./steps";
 
 interface Props {
   parties: Party[];
@@ -35,7 +35,7 @@ export function PartyList({ parties, zone, onOpen }: Props) {
               </button>
               {party.reservation.note && <small class="user-text">{party.reservation.note}</small>}
             </td>
-            <td>{tablesText(party) || "–"}</td>
+            <td>{tablesText(party) || "–"} <SeatsBadge party={party} /></td>
             <td>
               <StageBadge party={party} />
             </td>
