@@ -2,6 +2,7 @@
  * other, and routes the write when all have passed.
  *
  *   catalog.AddMembers            each login is a user's; otherwise whoever registers it later would be a member
+ *                                 a login that a deleted user had before has another id now, which goes into login_users
  *   message.Start, AddPeople      the same; otherwise that person would read the messages
  *   auth.CreateApiKey             the id names nothing else; otherwise the key would act as that user or provider
  *   auth.DeleteUser               the account's application to open a business is deleted first, in the system shard
@@ -16,6 +17,7 @@
 #include <string.h>
 
 #include "node/calls/calls.h"
+#include "node/services/auth/auth_id.h"
 #include "schemas/generated/auth.h"
 #include "schemas/generated/catalog.h"
 #include "schemas/generated/members.h"
@@ -56,7 +58,9 @@ struct lookup {
     size_t asked, count;
     struct question questions[QUESTIONS_MAX];
     uint64_t name_fence; /* from the answer to SHORT_NAME_PREPARE */
-    size_t profile_len;  /* of the answer to CHECK_PROFILE; 0: none came */
+    size_t login_users_count;
+    struct id login_users[QUESTIONS_MAX]; /* from the answers to CHECK_LOGINS */
+    size_t profile_len;                   /* of the answer to CHECK_PROFILE; 0: none came */
     uint8_t profile[GET_CONTACT_REPLY_ENCODED_MAX];
     size_t len;
     uint8_t body[]; /* of the write */
@@ -335,6 +339,17 @@ bool lookups_start (struct calls *calls, struct call *call, struct bytes body, u
     return true;
 }
 
+/* The shard of the write can derive only the id of a login's first user. */
+static void note_login_user (struct lookup *lookup, struct bytes answer)
+{
+    struct get_user_reply found;
+    if (codec_decode (&get_user_reply_type, answer, CODEC_LENIENT, NULL, &found, NULL) != STATUS_OK)
+        return;
+    struct id first = auth_user_id (found.login);
+    if (!id_equal (&first, &found.user))
+        lookup->login_users[lookup->login_users_count++] = found.user;
+}
+
 static void answered (void *asker, struct call *own, const struct route_answer *answer)
 {
     struct calls *calls = asker;
@@ -359,6 +374,8 @@ static void answered (void *asker, struct call *own, const struct route_answer *
         return;
     }
     bool exists = answer->status == STATUS_OK;
+    if (lookup->check == CHECK_LOGINS && exists && calls->core->rules >= RULES_3)
+        note_login_user (lookup, answer->body);
     if (lookup->check == CHECK_PROFILE && exists && answer->body.len <= sizeof lookup->profile) {
         memcpy (lookup->profile, answer->body.data, answer->body.len);
         lookup->profile_len = answer->body.len;
@@ -410,11 +427,51 @@ static uint8_t *add_profile (struct arena *arena, const struct call *call, const
     return NULL;
 }
 
-static void route_write (struct calls *calls, struct call *call, const struct lookup *lookup)
+/* The write with its login_users, on the heap. NULL: no memory. */
+static uint8_t *add_login_users (struct arena *arena, const struct call *call, struct lookup *lookup, size_t *len)
+{
+    union {
+        struct add_members_request members;
+        struct start_conversation_request start;
+        struct add_people_request people;
+    } request;
+    const struct codec_type *type = call->method->request;
+    arena_reset (arena);
+    enum status status =
+        codec_decode (type, bytes_of (lookup->body, lookup->len), CODEC_LENIENT, arena, &request, NULL);
+    maitre_assert (status == STATUS_OK); /* add_questions has read it */
+    if (call->method->number == METHOD_NUMBER_CATALOG_ADD_MEMBERS) {
+        request.members.has_login_users = true;
+        request.members.login_users = lookup->login_users;
+        request.members.login_users_count = lookup->login_users_count;
+    } else if (call->method->number == METHOD_NUMBER_MESSAGE_START) {
+        request.start.has_login_users = true;
+        request.start.login_users = lookup->login_users;
+        request.start.login_users_count = lookup->login_users_count;
+    } else {
+        request.people.has_login_users = true;
+        request.people.login_users = lookup->login_users;
+        request.people.login_users_count = lookup->login_users_count;
+    }
+    size_t size = lookup->len + 2 * sizeof lookup->login_users;
+    uint8_t *body = malloc (size);
+    if (body != NULL && codec_encode (type, &request, body, size, len) == STATUS_OK)
+        return body;
+    free (body);
+    return NULL;
+}
+
+static void route_write (struct calls *calls, struct call *call, struct lookup *lookup)
 {
     size_t len = 0;
-    uint8_t *body = add_profile (&calls->core->arena, call, lookup, &len);
-    call_route (calls, call, body != NULL ? bytes_of (body, len) : bytes_of (lookup->body, lookup->len), lookup->hops);
+    struct arena *arena = &calls->core->arena;
+    bool has_users = lookup->login_users_count > 0;
+    uint8_t *body = has_users ? add_login_users (arena, call, lookup, &len) : add_profile (arena, call, lookup, &len);
+    if (has_users && body == NULL)
+        refuse_busy (calls, call);
+    else
+        call_route (
+            calls, call, body != NULL ? bytes_of (body, len) : bytes_of (lookup->body, lookup->len), lookup->hops);
     free (body);
 }
 

@@ -182,4 +182,17 @@ everywhere() { # STATUS COMMAND...: how it ends on every node
   enroll eve
   second=$(maitre auth user eve --json | json user)
   [ "$first" != "$second" ]
+
+  # The login now means the second user, also in other shards.
+  local group=0190000000007000800000000000abce
+  maitre catalog put-provider hotel Eden >/dev/null
+  maitre catalog add-members Eden eve:staff >/dev/null
+  eve() { maitre catalog members Eden --json | jq -r '.members[] | select(.login == "eve") | .member'; }
+  same "$second" "$(eve)" "the member"
+  maitre catalog remove-member Eden eve >/dev/null
+  same "" "$(eve)" "the removed member"
+  enroll adam
+  maitre call message.Start '{"conversation": "'$group'", "login": "adam", "title": "Hi", "people": [{"login": "eve"}]}' \
+    --token "$(login adam)" >/dev/null
+  maitre call message.Leave '{"conversation": "'$group'"}' --token "$(login eve)" >/dev/null
 }

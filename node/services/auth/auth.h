@@ -15,6 +15,7 @@
 #ifndef MAITRED_NODE_SERVICES_AUTH_AUTH_H
 #define MAITRED_NODE_SERVICES_AUTH_AUTH_H
 
+#include "node/services/auth/auth_id.h"
 #include "node/services/recount/recount.h"
 #include "node/services/base/service_call.h"
 #include "schemas/generated/auth.h"
@@ -27,10 +28,6 @@
 #define AUTH_API_KEYS_LISTED_MAX 65536 /* as many revoked ones a node keeps in mind */
 
 #define AUTH_ENDED_TOKENS_MAX 1024 /* rows; beyond it tokens end by themselves */
-
-/* The id that the user of a normalised login has, after so many others who had it before; and that of the first. */
-struct id auth_user_id_after (struct bytes normalised_login, uint64_t users_before);
-struct id auth_user_id (struct bytes normalised_login);
 
 /* The version of credentials that are verified when there is no such user. */
 #define AUTH_NOBODY_VERSION 0

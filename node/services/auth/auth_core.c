@@ -30,6 +30,23 @@ struct id auth_user_id_after (struct bytes normalised_login, uint64_t users_befo
     return id;
 }
 
+const struct id *auth_login_among (struct bytes normalised_login, const struct id *ids, size_t count)
+{
+    for (uint64_t before = AUTH_LOGIN_USERS_MAX; count > 0 && before-- > 0;) {
+        struct id id = auth_user_id_after (normalised_login, before);
+        for (size_t i = 0; i < count; i++)
+            if (id_equal (&id, &ids[i]))
+                return &ids[i];
+    }
+    return NULL;
+}
+
+struct id auth_login_user (struct bytes normalised_login, const struct id *login_users, size_t count)
+{
+    const struct id *found = auth_login_among (normalised_login, login_users, count);
+    return found != NULL ? *found : auth_user_id (normalised_login);
+}
+
 bool auth_normalise (struct service_call *call, struct bytes login, struct bytes *normalised)
 {
     uint8_t *buffer = service_alloc (call, LOGIN_LEN_MAX);

@@ -160,6 +160,8 @@ void members_add_apply (struct service_call *call)
         if (!choose (call, wanted->has_login, wanted->login, wanted->has_member, &wanted->member, &member->login,
                 &member->member))
             return;
+        if (wanted->has_login)
+            member->member = auth_login_user (member->login, request->login_users, request->login_users_count);
         if (provider.has_owner && id_equal (&member->member, &provider.owner) && member->role != MEMBER_ROLE_OWNER) {
             refuse_owner (call);
             return;
@@ -193,11 +195,13 @@ void members_remove_apply (struct service_call *call)
     if (!open_provider (call, &request->provider, &provider) ||
         !choose (call, request->has_login, request->login, request->has_member, &request->member, &login, &who))
         return;
+    size_t count = members_gather (call, &request->provider, ids);
+    if (request->has_login && call->rules >= RULES_3)
+        who = auth_login_user (login, ids, count);
     if (provider.has_owner && id_equal (&who, &provider.owner)) {
         refuse_owner (call);
         return;
     }
-    size_t count = members_gather (call, &request->provider, ids);
     if (!is_among (&who, ids, count)) {
         service_refuse_field (call, STATUS_NOT_FOUND, "NO_MEMBER",
             "the provider has no such member; read the list of its members", "member");

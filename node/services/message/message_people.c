@@ -6,8 +6,6 @@
 #include "node/services/base/rights.h"
 #include "schemas/runtime/assert.h"
 
-#define LIVES_MAX 64 /* users who had a login one after the other, of whom a name is believed */
-
 void message_find_person_read (struct service_call *call)
 {
     const struct find_person_request *request = call->request;
@@ -35,15 +33,15 @@ static void refuse_person (struct service_call *call, const char *message, const
     service_refuse_field (call, STATUS_INVALID_ARGUMENT, "BAD_PERSON", message, field);
 }
 
-/* Whether the person has or had that login: nobody talks under another's name. */
-static bool had_login (struct bytes normalised, const struct id *person)
+static struct id user_of (const struct service_call *call, struct bytes normalised)
 {
-    for (uint64_t before = 0; before < LIVES_MAX; before++) {
-        struct id id = auth_user_id_after (normalised, before);
-        if (id_equal (&id, person))
-            return true;
-    }
-    return false;
+    const struct start_conversation_request *start = call->request;
+    const struct add_people_request *more = call->request;
+    if (call->method->number == METHOD_NUMBER_MESSAGE_START)
+        return auth_login_user (normalised, start->login_users, start->login_users_count);
+    if (call->method->number == METHOD_NUMBER_MESSAGE_ADD_PEOPLE)
+        return auth_login_user (normalised, more->login_users, more->login_users_count);
+    return auth_user_id (normalised);
 }
 
 /* Fills in who and login; false after refusing. */
@@ -56,8 +54,9 @@ static bool choose (struct service_call *call, const struct new_talker *wanted, 
     if (wanted->has_login && !auth_normalise (call, wanted->login, &talker->login))
         return false;
     talker->has_login = wanted->has_login;
-    talker->person = wanted->has_person ? wanted->person : auth_user_id (talker->login);
-    if (!wanted->has_login || had_login (talker->login, &talker->person))
+    talker->person = wanted->has_person ? wanted->person : user_of (call, talker->login);
+    /* Nobody talks under another's name. */
+    if (!wanted->has_login || auth_login_among (talker->login, &talker->person, 1) != NULL)
         return true;
     refuse_person (call, "this login is not that person's; ask message.FindPerson who has it", "people");
     return false;

@@ -84,6 +84,8 @@ static void request_prints (struct service_call *call, struct field_print **fiel
     const struct codec_field *added = codec_field_by_name (call->method->request, BYTES_LITERAL ("contact_defaults"));
     if (added == NULL) /* likewise */
         added = codec_field_by_name (call->method->request, BYTES_LITERAL ("name_fence"));
+    if (added == NULL)
+        added = codec_field_by_name (call->method->request, BYTES_LITERAL ("login_users"));
     size_t kept = 0;
     for (size_t i = 0; i < *count; i++)
         if (added == NULL || prints[i].key != added->key)

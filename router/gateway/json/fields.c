@@ -17,7 +17,8 @@ const struct codec_field *fields_find (const struct codec_type *type, const char
 
 bool fields_is_internal (const struct web_field *field)
 {
-    return strcmp (field->name, "contact_defaults") == 0 || strcmp (field->name, "name_fence") == 0;
+    return strcmp (field->name, "contact_defaults") == 0 || strcmp (field->name, "name_fence") == 0 ||
+           strcmp (field->name, "login_users") == 0;
 }
 
 uint32_t fields_named (const struct web_type *type, const char *name)
