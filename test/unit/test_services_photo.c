@@ -349,7 +349,7 @@ static void test_services_photo__a_provider_has_limits (void **state)
 
 static void put_usage (const struct id *provider, uint64_t count, uint64_t bytes)
 {
-    struct key key = key_entity (TABLE_PHOTO_USAGE, provider);
+    struct key key = photo_usage_key (provider != NULL ? PHOTO_HOLDER_PROVIDER : PHOTO_HOLDER_SHARD, provider);
     uint8_t value[16];
     bytes_put_u64 (value, count);
     bytes_put_u64 (value + 8, bytes);
@@ -384,7 +384,7 @@ static void test_services_photo__a_full_shard_refuses_uploads_and_chunks (void *
     struct id first = begin (&room, sizeof large, ""), second = begin (&room, sizeof large, "");
     w->has_twin = false;
     w->unchecked = true; /* the usage stands in for 2 GiB of other photos */
-    put_usage (&(struct id){{0}}, 2, PHOTO_SHARD_BYTES_MAX - sizeof large);
+    put_usage (NULL, 2, PHOTO_SHARD_BYTES_MAX - sizeof large);
     assert_refused (create (&owner, &room, sizeof large + 1, ""), STATUS_FAILED_PRECONDITION, "PHOTO_STORAGE_FULL");
     assert_int_equal (w->refusal.limit, PHOTO_SHARD_BYTES_MAX);
     assert_int_equal (write_large (&first, 0), STATUS_OK);
@@ -433,6 +433,29 @@ static void test_services_photo__usage_is_recounted_in_one_pass (void **state)
     assert_non_null (strstr (drift, "usage of photos"));
 }
 
+static void test_services_photo__a_provider_with_the_id_of_an_api_key_does_not_share_its_limit (void **state)
+{
+    (void) state;
+    struct principal key = {.id = world_id (w), .kind = PRINCIPAL_KIND_API_KEY, .roles = ROLE_STAFF};
+    struct principal rival = world_principal (7, ROLE_CUSTOMER | ROLE_STAFF);
+    struct id providers[] = {world_id (w), key.id};
+    for (size_t i = 0; i < 2; i++) {
+        struct put_provider_request request = {.provider = providers[i],
+            .kind = PROVIDER_KIND_HOTEL,
+            .name = BYTES_LITERAL ("Inn"),
+            .has_group = true,
+            .group = world_group (w->config.shard),
+            .has_owner = true,
+            .owner = i == 0 ? key.id : rival.id};
+        assert_int_equal (
+            world_call (w, METHOD_NUMBER_CATALOG_PUT_PROVIDER, i == 0 ? &key : &rival, &request), STATUS_OK);
+        world_member (w, &providers[i], &owner, MEMBER_ROLE_OWNER);
+    }
+    for (size_t i = 0; i < PHOTO_PROVIDER_BYTES_MAX / PICTURE_BYTES_MAX; i++)
+        begin (&providers[0], PICTURE_BYTES_MAX, "");
+    upload (&providers[1], sample_png (), "");
+}
+
 int main (void)
 {
     const struct CMUnitTest tests[] = {
@@ -451,6 +474,8 @@ int main (void)
             test_services_photo__the_providers_of_one_account_share_a_limit, setup, teardown),
         cmocka_unit_test_setup_teardown (test_services_photo__a_full_shard_refuses_uploads_and_chunks, setup, teardown),
         cmocka_unit_test_setup_teardown (test_services_photo__usage_is_recounted_in_one_pass, setup, teardown),
+        cmocka_unit_test_setup_teardown (
+            test_services_photo__a_provider_with_the_id_of_an_api_key_does_not_share_its_limit, setup, teardown),
     };
     return cmocka_run_group_tests (tests, NULL, NULL);
 }

@@ -44,8 +44,12 @@ struct photo_usage {
     uint64_t count, bytes;
 };
 
-/* Of a provider or of an account that created providers, or with a zero id of the shard. */
-struct photo_usage photo_usage_of (struct service_call *call, const struct id *provider);
+/* Whose usage a row counts. A provider may have the id of an API key or of a deleted user, so the id alone does not say. */
+enum photo_holder { PHOTO_HOLDER_SHARD, PHOTO_HOLDER_PROVIDER, PHOTO_HOLDER_CREATOR };
+
+/* The id is NULL for the shard. */
+struct key photo_usage_key (enum photo_holder holder, const struct id *id);
+struct photo_usage photo_usage_of (struct service_call *call, enum photo_holder holder, const struct id *id);
 
 bool photo_load (struct service_call *call, const struct id *id, struct photo_record *record);
 struct key photo_chunk_key (const struct id *id, uint64_t offset);

@@ -83,7 +83,8 @@ static bool refuse_shard_full (struct service_call *call)
 
 static bool shard_has_room (struct service_call *call, uint64_t size)
 {
-    return photo_usage_of (call, &(struct id){{0}}).bytes + size <= PHOTO_SHARD_BYTES_MAX || refuse_shard_full (call);
+    return photo_usage_of (call, PHOTO_HOLDER_SHARD, NULL).bytes + size <= PHOTO_SHARD_BYTES_MAX ||
+           refuse_shard_full (call);
 }
 
 /* Providers cost nothing to create, so their own limits would not stop one account from filling the shard. */
@@ -92,7 +93,7 @@ static bool creator_has_room (struct service_call *call, const struct id *provid
     struct id creator;
     if (!short_name_creator_of (call, provider, &creator))
         return true;
-    struct photo_usage usage = photo_usage_of (call, &creator);
+    struct photo_usage usage = photo_usage_of (call, PHOTO_HOLDER_CREATOR, &creator);
     if (usage.count >= PHOTO_CREATOR_COUNT_MAX)
         return refuse_limit (call, "TOO_MANY_PHOTOS",
             "the providers that one account created have at most 5000 photos in a shard; delete some first",
@@ -105,7 +106,8 @@ static bool creator_has_room (struct service_call *call, const struct id *provid
 
 static bool storage_has_room (struct service_call *call, const struct id *provider, uint64_t size)
 {
-    struct photo_usage own = photo_usage_of (call, provider), all = photo_usage_of (call, &(struct id){{0}});
+    struct photo_usage own = photo_usage_of (call, PHOTO_HOLDER_PROVIDER, provider),
+                       all = photo_usage_of (call, PHOTO_HOLDER_SHARD, NULL);
     if (own.count >= PHOTO_PROVIDER_COUNT_MAX)
         return refuse_limit (call, "TOO_MANY_PHOTOS",
             "a provider has at most 500 photos, with those of its offers and uploads under way; delete some first",

@@ -9,8 +9,6 @@
 
 _Static_assert(TABLE_PHOTO_CHUNK == STATE_BULK_TAG, "chunks are bulk rows");
 
-static const struct id whole_shard;
-
 bool photo_load (struct service_call *call, const struct id *id, struct photo_record *record)
 {
     struct key key = key_entity (TABLE_PHOTO, id);
@@ -55,9 +53,18 @@ static uint64_t stored_bytes (const struct photo_record *record)
 
 /* ---- usage */
 
-struct photo_usage photo_usage_of (struct service_call *call, const struct id *provider)
+struct key photo_usage_key (enum photo_holder holder, const struct id *id)
 {
-    struct key key = key_entity (TABLE_PHOTO_USAGE, provider);
+    const uint8_t tag = (uint8_t) holder;
+    struct key key = key_table (TABLE_PHOTO_USAGE);
+    key_bytes (&key, bytes_of (&tag, 1));
+    key_id (&key, id != NULL ? id : &(struct id){{0}});
+    return key;
+}
+
+struct photo_usage photo_usage_of (struct service_call *call, enum photo_holder holder, const struct id *id)
+{
+    struct key key = photo_usage_key (holder, id);
     struct bytes value;
     if (!state_get (call->state, key_of (&key), &value))
         return (struct photo_usage){0};
@@ -67,10 +74,11 @@ struct photo_usage photo_usage_of (struct service_call *call, const struct id *p
     return (struct photo_usage){0};
 }
 
-static void change_usage (struct service_call *call, const struct id *provider, struct photo_usage change, bool adds)
+static void change_usage (
+    struct service_call *call, enum photo_holder holder, const struct id *id, struct photo_usage change, bool adds)
 {
-    struct photo_usage usage = photo_usage_of (call, provider);
-    struct key key = key_entity (TABLE_PHOTO_USAGE, provider);
+    struct photo_usage usage = photo_usage_of (call, holder, id);
+    struct key key = photo_usage_key (holder, id);
     uint8_t value[USAGE_BYTES];
     bytes_put_u64 (value, adds ? usage.count + change.count : usage.count - change.count);
     bytes_put_u64 (value + 8, adds ? usage.bytes + change.bytes : usage.bytes - change.bytes);
@@ -85,17 +93,17 @@ static void change_usage (struct service_call *call, const struct id *provider, 
 static void count_record (struct service_call *call, const struct photo_record *record, bool adds)
 {
     struct id creator;
-    change_usage (call, &record->provider, (struct photo_usage){1, record->size}, adds);
+    change_usage (call, PHOTO_HOLDER_PROVIDER, &record->provider, (struct photo_usage){1, record->size}, adds);
     if (short_name_creator_of (call, &record->provider, &creator))
-        change_usage (call, &creator, (struct photo_usage){1, record->size}, adds);
-    change_usage (call, &whole_shard, (struct photo_usage){1, stored_bytes (record)}, adds);
+        change_usage (call, PHOTO_HOLDER_CREATOR, &creator, (struct photo_usage){1, record->size}, adds);
+    change_usage (call, PHOTO_HOLDER_SHARD, NULL, (struct photo_usage){1, stored_bytes (record)}, adds);
 }
 
 void photo_chunk_add (struct service_call *call, const struct id *id, uint64_t offset, struct bytes data)
 {
     struct key key = photo_chunk_key (id, offset);
     state_put (call->state, key_of (&key), data);
-    change_usage (call, &whole_shard, (struct photo_usage){.bytes = data.len}, true);
+    change_usage (call, PHOTO_HOLDER_SHARD, NULL, (struct photo_usage){.bytes = data.len}, true);
 }
 
 void photo_add (struct service_call *call, const struct id *id, const struct photo_record *record)
@@ -183,10 +191,10 @@ static void recount_photo (struct service_call *call, struct recount *recount, c
     for (uint64_t offset = 0; offset < stored_bytes (&record); offset += PHOTO_CHUNK_BYTES)
         if (!photo_chunk_load (call, id, &record, offset, &data))
             recount_drift (recount, "a photo lacks a chunk", id);
-    recount_photo_usage (recount, &record.provider, record.size);
+    recount_photo_usage (recount, photo_usage_key (PHOTO_HOLDER_PROVIDER, &record.provider), record.size);
     if (short_name_creator_of (call, &record.provider, &creator))
-        recount_photo_usage (recount, &creator, record.size);
-    recount_photo_usage (recount, &whole_shard, stored_bytes (&record));
+        recount_photo_usage (recount, photo_usage_key (PHOTO_HOLDER_CREATOR, &creator), record.size);
+    recount_photo_usage (recount, photo_usage_key (PHOTO_HOLDER_SHARD, NULL), stored_bytes (&record));
     if (record.has_upload) {
         struct key due = photo_due_key (id, &record);
         recount_index (recount, &due);
@@ -219,7 +227,7 @@ static void recount_chunks (struct service_call *call, struct recount *recount)
     uint64_t bytes = 0;
     key_after_prefix (&to);
     state_scan (call->state, key_of (&from), key_of (&to), false, chunk_visit, &bytes);
-    if (bytes != photo_usage_of (call, &whole_shard).bytes)
+    if (bytes != photo_usage_of (call, PHOTO_HOLDER_SHARD, NULL).bytes)
         recount_drift (recount, "the chunks of photos differ from the shard's usage", NULL);
 }
 

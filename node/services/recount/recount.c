@@ -225,9 +225,8 @@ static void photo_usage_add (struct rows *rows, struct bytes key, uint64_t count
     row->confirmed = bytes;
 }
 
-void recount_photo_usage (struct recount *recount, const struct id *provider, uint64_t bytes)
+void recount_photo_usage (struct recount *recount, struct key key, uint64_t bytes)
 {
-    struct key key = key_entity (TABLE_PHOTO_USAGE, provider);
     photo_usage_add (&recount->expected, key_of (&key), 1, bytes);
 }
 
@@ -283,7 +282,7 @@ static bool usage_visit (void *argument, struct bytes key, struct bytes value)
 static bool photo_usage_visit (void *argument, struct bytes key, struct bytes value)
 {
     struct recount *recount = argument;
-    if (key.len != 1 + ID_SIZE || value.len != 16)
+    if (key.len != 2 + ID_SIZE || value.len != 16)
         recount_drift (recount, "a usage of photos does not read", NULL);
     else
         photo_usage_add (&recount->actual, key, bytes_get_u64 (value.data), bytes_get_u64 (value.data + 8));

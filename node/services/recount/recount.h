@@ -23,7 +23,7 @@ void recount_named_units (
 void recount_portions (struct recount *recount, const struct key *key, uint64_t portions);
 
 /* One photo in a row of TABLE_PHOTO_USAGE. */
-void recount_photo_usage (struct recount *recount, const struct id *provider, uint64_t bytes);
+void recount_photo_usage (struct recount *recount, struct key key, uint64_t bytes);
 
 /* An index row (with an empty value) that must exist. Naming it twice is the same as once. */
 void recount_index (struct recount *recount, const struct key *key);
