@@ -28,6 +28,28 @@ static bool matches (const char *route, const char *path, size_t *literal)
     return *route == *path;
 }
 
+/* Only "/" and "%" are still escaped in an exchange's path. */
+static json_t *parameter_of (const char *segment, size_t len)
+{
+    char *text = strndup (segment, len);
+    json_t *value = text != NULL ? json_stringn (text, MHD_http_unescape (text)) : NULL;
+    free (text);
+    return value;
+}
+
+/* Whether the path ends with a login or with the name of a unit, which may look like the name of a file. */
+static bool ends_with_name (const char *path)
+{
+    size_t literal;
+    for (size_t i = 0; i < WEB_ROUTE_COUNT; i++) {
+        const char *last = strrchr (web_routes[i].path, '/');
+        if ((strcmp (last, "/{login}") == 0 || strcmp (last, "/{unit}") == 0) &&
+            matches (web_routes[i].path, path, &literal))
+            return true;
+    }
+    return false;
+}
+
 static void take_path (struct exchange *exchange)
 {
     const char *route = exchange->route->path, *path = exchange->path;
@@ -36,7 +58,7 @@ static void take_path (struct exchange *exchange)
         if (route[1] == '{') {
             char name[64];
             snprintf (name, sizeof name, "%.*s", (int) a - 3, route + 2);
-            json_object_set_new (exchange->input, name, json_stringn (path + 1, b - 1));
+            json_object_set_new (exchange->input, name, parameter_of (path + 1, b - 1));
         }
         route += a;
         path += b;
@@ -65,7 +87,7 @@ bool route_find (struct exchange *exchange)
     const char *verb = strcmp (exchange->verb, "HEAD") == 0 ? "GET" : exchange->verb;
     char allowed[64] = "";
     size_t best = 0, len = strlen (exchange->path), literal;
-    exchange->csv = len > 4 && strcmp (exchange->path + len - 4, ".csv") == 0;
+    exchange->csv = len > 4 && strcmp (exchange->path + len - 4, ".csv") == 0 && !ends_with_name (exchange->path);
     if (exchange->csv)
         exchange->path[len - 4] = '\0';
     /* Elsewhere, a path may end with a login such as "ann.html". */

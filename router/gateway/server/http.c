@@ -100,14 +100,33 @@ void http_sweep (struct gateway *gateway, uint64_t now_us)
 
 /* ---- exchanges */
 
+/* The path of a request's URI, on the heap. %2F and %25 stay escaped, so that a "/" within a name does not separate two
+ * segments; route.c decodes them in each parameter. */
+static char *path_of (const char *uri)
+{
+    size_t len = strcspn (uri, "?"), used = 0;
+    char *path = malloc (2 * len + 1);
+    if (path == NULL)
+        return NULL;
+    for (size_t i = 0; i < len; i++) {
+        path[used++] = uri[i];
+        if (strncasecmp (uri + i, "%2F", 3) == 0 || strncmp (uri + i, "%25", 3) == 0) {
+            path[used++] = '2';
+            path[used++] = '5';
+        }
+    }
+    path[used] = '\0';
+    MHD_http_unescape (path);
+    return path;
+}
+
 /* The headers are there. */
-static struct exchange *exchange_new (
-    struct gateway *gateway, struct MHD_Connection *handle, const char *path, const char *verb)
+static struct exchange *exchange_new (struct gateway *gateway, struct MHD_Connection *handle, const char *verb)
 {
     struct connection *connection = connection_of (handle);
     struct exchange *exchange = calloc (1, sizeof *exchange);
-    char *copy = strdup (path);
-    if (exchange == NULL || copy == NULL || connection == NULL || connection->uri == NULL) {
+    char *copy = connection != NULL && connection->uri != NULL ? path_of (connection->uri) : NULL;
+    if (exchange == NULL || copy == NULL) {
         free (exchange);
         free (copy);
         return NULL;
@@ -263,9 +282,10 @@ static enum MHD_Result handle (void *user, struct MHD_Connection *connection, co
     const char *version, const char *data, size_t *len, void **context)
 {
     struct exchange *exchange = *context;
+    (void) url;
     (void) version;
     if (exchange == NULL) {
-        *context = exchange = exchange_new (user, connection, url, method);
+        *context = exchange = exchange_new (user, connection, method);
         if (exchange == NULL)
             return MHD_NO;
         give_time (connection, is_upload (exchange) ? UPLOAD_S : BODY_S);

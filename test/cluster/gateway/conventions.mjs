@@ -276,3 +276,16 @@ test ("a payment step that nobody will attempt again has no due_at", async () =>
   assert.deepEqual ([step.amount_minor, step.due_at], [450, undefined]);
   assert.match (steps[0].due_at, /^\d{4}-.*Z$/);
 });
+
+test ("a login or a room may have any character in its name", async () => {
+  const { id } = await send ("POST", "/v1/offers", required ());
+  for (const name of ["12/A", "100%2F", "a/b.csv"]) {
+    await send ("POST", `/v1/offers/${id}/units`, { units: [{ name }] });
+    const unit = await send ("PATCH", `/v1/providers/${at.provider}/units/${encodeURIComponent (name)}`, { area: "Annex" });
+    assert.deepEqual ([unit.name, unit.area], [name, "Annex"]);
+  }
+  const login = `front/desk${process.pid}.csv`;
+  await send ("POST", "/v1/register", { login, password: "correct horse" });
+  await send ("PUT", `/v1/users/${encodeURIComponent (login)}/lock`, {});
+  assert.equal ((await get (`/v1/users/${encodeURIComponent (login)}`)).locked, true);
+});
