@@ -32,6 +32,9 @@ struct maitre_table_wish {
 
     /* The contact of the booking. NULL: none, or for the caller's own booking what their profile has. */
     const char *name, *telephone, *email;
+
+    /* 0: MAITRE_BOOK. With MAITRE_HOLD, pay the deposit if there is one, and confirm the reservation. */
+    enum maitre_mode mode;
 };
 
 /* Books the table. Returns FAILED_PRECONDITION with the reason SOLD_OUT or SHUT if no table is free or the

@@ -82,11 +82,17 @@ static void add_contact (const struct maitre_table_wish *wanted, struct reserve_
         .email = bytes_text (wanted->email != NULL ? wanted->email : "")};
 }
 
+static bool wants_hold (const struct maitre_table_wish *wanted)
+{
+    return wanted->size >= offsetof (struct maitre_table_wish, mode) + sizeof wanted->mode &&
+           wanted->mode == MAITRE_HOLD;
+}
+
 static enum maitre_status take (struct maitre *client, struct maitre_table_wish *wanted, struct reserve_item *item)
 {
     struct maitre_reply *reply = NULL;
     struct reserve_create_request request = {.reservation = client_id_in (&wanted->reservation),
-        .mode = RESERVE_MODE_BOOK,
+        .mode = wants_hold (wanted) ? RESERVE_MODE_HOLD : RESERVE_MODE_BOOK,
         .items = item,
         .items_count = 1,
         .has_customer = !maitre_id_is_zero (&wanted->customer),

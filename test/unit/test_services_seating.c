@@ -206,6 +206,81 @@ static void test_services_seating__pacing_follows_a_change_of_the_offer (void **
     assert_ok (book (&bob, party_item (&table, SEVEN, 6, 2), NULL));
 }
 
+static void test_services_seating__an_early_party_takes_a_table_at_its_price_until_that_is_undone (void **state)
+{
+    (void) state;
+    struct put_offer_request request = table_request (4, 1);
+    struct offer_price dearer = {.price_minor = 900, .has_last = true, .last = NOW + 5};
+    request.price_minor = 100;
+    request.has_prices = true;
+    request.prices = &dearer;
+    request.prices_count = 1;
+    struct id table = world_put_offer (w, &request), id, other;
+    assert_ok (book (&alice, party_item (&table, NOW + 4, 6, 2), &id));
+    assert_ok (book (&bob, party_item (&table, NOW, 2, 2), &other));
+    assert_cannot (attend (METHOD_NUMBER_RESERVE_CHECK_IN, &id), "SOLD_OUT");
+    assert_ok (world_resolve (w, METHOD_NUMBER_RESERVE_CANCEL, &host, &other));
+    assert_ok (attend (METHOD_NUMBER_RESERVE_CHECK_IN, &id));
+    struct reservation seated = world_reservation (w, &id);
+    assert_int_equal (seated.items[0].first, NOW);
+    assert_int_equal (seated.items[0].count, 6);
+    assert_int_equal (seated.total_minor, 2 * 900 + 4 * 100);
+    assert_int_equal (seated.version, 2);
+    assert_cannot (book (&bob, party_item (&table, NOW, 2, 2), NULL), "SOLD_OUT");
+
+    assert_ok (book (&bob, party_item (&table, NOW + 6, 2, 2), &other));
+    assert_cannot (attend (METHOD_NUMBER_RESERVE_UNDO, &id), "SOLD_OUT");
+    assert_ok (world_resolve (w, METHOD_NUMBER_RESERVE_CANCEL, &host, &other));
+    assert_ok (attend (METHOD_NUMBER_RESERVE_UNDO, &id));
+    assert_int_equal (world_reservation (w, &id).items[0].first, NOW + 4);
+    assert_int_equal (world_bucket (w, &table, NOW).free, 1);
+
+    assert_ok (attend (METHOD_NUMBER_RESERVE_CHECK_IN, &id)); /* after a move, an undo keeps the time */
+    struct reserve_item longer = party_item (&table, NOW, 8, 2);
+    assert_ok (world_move (w, &host, &id, &longer, 1));
+    assert_ok (attend (METHOD_NUMBER_RESERVE_UNDO, &id));
+    assert_int_equal (world_reservation (w, &id).items[0].first, NOW);
+}
+
+static void test_services_seating__a_check_in_does_not_bring_a_later_meal_forward (void **state)
+{
+    (void) state;
+    struct put_offer_request request = table_request (4, 1);
+    request.kind = OFFER_KIND_SPORT;
+    struct id court = world_put_offer (w, &request), table = table_offer (4, 2), id;
+    struct reserve_item items[] = {party_item (&table, NOW + 2, 6, 2), party_item (&table, NOW + 30, 6, 2)};
+    assert_ok (world_reserve (w, &alice, RESERVE_MODE_BOOK, items, 2, &id));
+    assert_ok (attend (METHOD_NUMBER_RESERVE_CHECK_IN, &id));
+    assert_int_equal (world_reservation (w, &id).items[0].first, NOW);
+    assert_int_equal (world_reservation (w, &id).items[1].first, NOW + 30);
+
+    items[0].offer = court;
+    assert_ok (world_reserve (w, &alice, RESERVE_MODE_BOOK, items, 2, &id));
+    assert_ok (attend (METHOD_NUMBER_RESERVE_CHECK_IN, &id));
+    assert_int_equal (world_reservation (w, &id).items[0].first, NOW + 2);
+    assert_int_equal (world_reservation (w, &id).items[1].first, NOW + 30);
+}
+
+static void test_services_seating__the_default_stay_is_at_least_the_minimum (void **state)
+{
+    (void) state;
+    struct put_offer_request request = table_request (4, 1);
+    request.has_policy = true;
+    request.policy = (struct policy){.has_least_buckets = true, .least_buckets = 8};
+    struct id table = world_put_offer (w, &request);
+    set_turn_times ();
+    assert_cannot (book (&alice, party_item (&table, SEVEN, 6, 2), NULL), "TOO_SHORT");
+    struct avail_search_request search = {
+        .from = TOMORROW, .has_from_minute = true, .from_minute = 1140, .has_people = true, .people = 2};
+    struct avail_search_reply results;
+    assert_ok (world_read (w, METHOD_NUMBER_AVAIL_SEARCH, &alice, &search));
+    world_reply (w, &avail_search_reply_type, &results);
+    assert_int_equal (results.results_count, 1);
+    struct avail_find_table_reply found = find_table (&alice, 2, SEVEN * SLOT_MS);
+    assert_int_equal (found.table.item.count, 8);
+    assert_ok (book (&alice, found.table.item, NULL));
+}
+
 int main (void)
 {
 #define TEST(name) cmocka_unit_test_setup_teardown (name, restaurant_setup, restaurant_teardown)
@@ -220,6 +295,9 @@ int main (void)
         TEST (test_services_seating__a_hold_counts_until_it_expires),
         TEST (test_services_seating__the_waiting_list_is_served_when_pacing_allows),
         TEST (test_services_seating__pacing_follows_a_change_of_the_offer),
+        TEST (test_services_seating__an_early_party_takes_a_table_at_its_price_until_that_is_undone),
+        TEST (test_services_seating__a_check_in_does_not_bring_a_later_meal_forward),
+        TEST (test_services_seating__the_default_stay_is_at_least_the_minimum),
     };
     return cmocka_run_group_tests (tests, NULL, NULL);
 }

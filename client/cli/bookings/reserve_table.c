@@ -20,6 +20,8 @@ static int help (bool asked)
            "  --people N    the number of guests\n"
            "  --at WHEN     the restaurant's local date and time: 2027-01-15T19:30\n"
            "  --minutes N   the length of the stay (default: the turn time, or 90)\n"
+           "  --mode hold   only hold it; then pay its deposit (maitre pay create) and\n"
+           "                confirm it (maitre reserve confirm). Default: book\n"
            "  --for NAME    the name of a guest without an account\n"
            "  --telephone NUMBER, --email ADDRESS\n"
            "                how to reach the guest\n"
@@ -56,6 +58,8 @@ static void show_taken (struct directory *directory, const struct maitre_table_w
     json_t *taken = json_pack ("{s:o, s:o, s:I, s:I, s:I, s:s}", "reservation", id_json (&wanted->reservation), "offer",
         id_json (&wanted->offer), "from_ms", (json_int_t) wanted->from_ms, "to_ms", (json_int_t) wanted->to_ms,
         "total_minor", (json_int_t) wanted->booked.total_minor, "currency", wanted->booked.currency);
+    if (wanted->booked.hold_expires_ms > 0)
+        json_object_set_new (taken, "hold_expires_ms", json_integer ((json_int_t) wanted->booked.hold_expires_ms));
     if (!directory->cli->json)
         show_bookings (directory, method_by_number (METHOD_NUMBER_RESERVE_CREATE), taken);
     else
@@ -86,6 +90,9 @@ static int show_others (
         cli_print_json (error);
         return cli_exit_of (why.status, why.maybe_applied);
     }
+    if (strcmp (why.reason, "NOT_PAID") == 0)
+        return cli_complain (cli_exit_of (why.status, false),
+            "NOT_PAID: this table needs a payment first; add --mode hold, then pay and confirm it");
     bool shut = strcmp (why.reason, "SHUT") == 0;
     if (!shut && strcmp (why.reason, "SOLD_OUT") != 0)
         return cli_failed (directory->cli, &why);
@@ -140,6 +147,10 @@ int cli_reserve_table (struct cli *cli)
     const char *at = cli_take (cli, "--at", &bad), *note = cli_take (cli, "--note", &bad);
     wanted.telephone = cli_take (cli, "--telephone", &bad);
     wanted.email = cli_take (cli, "--email", &bad);
+    const char *mode = cli_take (cli, "--mode", &bad);
+    if (mode != NULL && strcmp (mode, "hold") != 0 && strcmp (mode, "book") != 0)
+        return cli_complain (CLI_USAGE, "--mode is book or hold");
+    wanted.mode = mode != NULL && strcmp (mode, "hold") == 0 ? MAITRE_HOLD : MAITRE_BOOK;
     if (!cli->help && !cli_take_guest (cli))
         return CLI_USAGE;
     if (cli->help || bad || cli->argc != 1 || at == NULL || wanted.people == 0)

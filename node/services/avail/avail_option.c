@@ -90,6 +90,12 @@ void avail_item_seat (const struct offer_head *head, const struct seating_rules 
         item->count = most;
 }
 
+void avail_item_lengthen (const struct offer_head *head, struct reserve_item *item)
+{
+    if (item->count < head->least_buckets)
+        item->count = head->least_buckets;
+}
+
 /* ---- a booking on trial */
 
 /* The call as the rules see it: they answer a copy, whose reply the caller never gets. */

@@ -31,6 +31,9 @@ void avail_item_cover (const struct offer_head *head, uint64_t start_ms, uint64_
 void avail_item_seat (const struct offer_head *head, const struct seating_rules *rules, uint64_t start_ms,
     uint64_t minutes, struct reserve_item *item);
 
+/* Raises a length that nobody has chosen to the offer's minimum. */
+void avail_item_lengthen (const struct offer_head *head, struct reserve_item *item);
+
 /* True when the caller can reserve the item, and then fills *option, which borrows its currency from *head. */
 bool avail_option_make (struct service_call *call, const struct offer_head *head, const struct reserve_item *item,
     struct avail_option *option);

@@ -130,6 +130,8 @@ static bool make_item (struct service_call *call, const struct avail_search_requ
     struct seating_rules rules = seating_rules_for (call, &head->provider, seating_party (head, item));
     bool by_turn_time = !request->has_minutes && rules.turn_minutes > 0;
     avail_item_seat (head, &rules, start_ms, by_turn_time ? rules.turn_minutes : minutes, item);
+    if (!request->has_minutes)
+        avail_item_lengthen (head, item);
     return true;
 }
 

@@ -70,6 +70,8 @@ static struct reserve_item item_at (const struct finder *finder, const struct of
 {
     struct reserve_item item = {.offer = head->offer, .has_people = true, .people = finder->request->people};
     avail_item_seat (head, &finder->rules, start_ms, finder->minutes, &item);
+    if (!finder->request->has_minutes)
+        avail_item_lengthen (head, &item);
     return item;
 }
 

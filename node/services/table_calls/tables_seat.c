@@ -23,6 +23,8 @@ static struct reserve_item item_for (struct service_call *call, const struct off
     struct reserve_item item = {.offer = head->offer, .has_people = true, .people = request->people};
     avail_item_cover (
         head, call->time_ms, request->has_minutes ? request->minutes : seating_stay_minutes (&rules), &item);
+    if (!request->has_minutes)
+        avail_item_lengthen (head, &item);
     return item;
 }
 
