@@ -164,6 +164,75 @@ static void test_services_hours__slots_follow_the_clocks_of_kathmandu (void **st
     assert_cannot (world_call (w, METHOD_NUMBER_CATALOG_PATCH_OFFER, &owner, &patch), "IN_USE");
 }
 
+static struct id court (struct policy policy)
+{
+    struct put_offer_request request = world_offer_request (w, &restaurant);
+    request.kind = OFFER_KIND_SPORT;
+    request.has_bucket_kind = request.has_policy = true;
+    request.bucket_kind = BUCKET_KIND_HOUR;
+    request.first_bucket = NOW / 4;
+    request.last_bucket = NOW / 4 + 1000;
+    request.capacity = 9;
+    request.policy = policy;
+    return world_put_offer (w, &request);
+}
+
+static size_t warnings_about (const struct principal *who, const struct id *offer, const char *field)
+{
+    struct catalog_get_request request = {.id = *offer};
+    struct catalog_get_reply reply;
+    size_t count = 0;
+    assert_ok (world_read (w, METHOD_NUMBER_CATALOG_GET, who, &request));
+    world_reply (w, &catalog_get_reply_type, &reply);
+    for (size_t i = 0; i < reply.offer.warnings_count; i++)
+        count += bytes_equal (reply.offer.warnings[i].field, bytes_text (field));
+    return count;
+}
+
+static void test_services_hours__an_offer_by_the_hour_follows_the_hours_as_its_policy_says (void **state)
+{
+    (void) state;
+    struct opening_time time = {.from_minute = 9 * 60, .to_minute = 21 * 60 + 30};
+    assert_ok (change_restaurant ((struct patch_provider_request){
+        .has_opening = true, .opening = {.has_times = true, .times = &time, .times_count = 1}}));
+    struct id unset = court ((struct policy){0}), always = court ((struct policy){.has_opening_hours = true}), id;
+    struct id bound = court ((struct policy){.has_opening_hours = true, .opening_hours = true});
+    const uint64_t midnight = TOMORROW * 24;
+    assert_ok (book (&alice, party_item (&unset, midnight + 3, 1, 0), NULL));
+    assert_int_equal (warnings_about (&owner, &unset, "policy.opening_hours"), 1);
+    assert_int_equal (warnings_about (&owner, &always, "policy.opening_hours"), 0);
+    assert_cannot (book (&alice, party_item (&bound, midnight + 3, 1, 0), NULL), "SHUT");
+    assert_int_equal (w->refusal.opens_ms, (midnight + 9) * HOUR_MS);
+    assert_cannot (book (&alice, party_item (&bound, midnight + 20, 2, 0), NULL), "SHUT");
+    assert_int_equal (w->refusal.opens_ms, (midnight + 24 + 9) * HOUR_MS);
+    assert_true (world_bucket (w, &bound, midnight + 21).shut);
+    assert_ok (book (&host, party_item (&bound, midnight + 20, 3, 0), NULL));
+    assert_ok (book (&alice, party_item (&bound, midnight + 19, 2, 0), &id));
+    struct reserve_item longer = party_item (&bound, midnight + 19, 3, 0);
+    assert_cannot (world_move (w, &alice, &id, &longer, 1), "SHUT");
+
+    assert_ok (set_hours (TOMORROW, TOMORROW, closed));
+    assert_cannot (book (&alice, party_item (&unset, midnight + 12, 1, 0), NULL), "SHUT");
+    assert_cannot (book (&alice, party_item (&bound, midnight + 12, 1, 0), NULL), "SHUT");
+    assert_ok (book (&alice, party_item (&always, midnight + 12, 1, 0), NULL));
+}
+
+static void test_services_hours__the_owner_is_warned_of_fees_on_a_free_table (void **state)
+{
+    (void) state;
+    struct cancel_step step = {.kind = TERMS_CHARGE_KIND_PERCENT, .value = 50};
+    struct put_offer_request request = table_request (4, 1);
+    request.has_terms = true;
+    request.terms = (struct sale_terms){.has_cancellation = true, .cancellation = &step, .cancellation_count = 1};
+    struct id table = world_put_offer (w, &request), plain = table_offer (2, 1);
+    assert_int_equal (warnings_about (&owner, &table, "terms"), 1);
+    assert_int_equal (warnings_about (&alice, &table, "terms"), 0);
+    assert_int_equal (warnings_about (&owner, &plain, "terms"), 0);
+    struct patch_offer_request patch = {.offer = table, .has_price_minor = true, .price_minor = 100};
+    assert_ok (world_call (w, METHOD_NUMBER_CATALOG_PATCH_OFFER, &owner, &patch));
+    assert_int_equal (warnings_about (&owner, &table, "terms"), 0);
+}
+
 int main (void)
 {
 #define TEST(name) cmocka_unit_test_setup_teardown (name, restaurant_setup, restaurant_teardown)
@@ -174,6 +243,8 @@ int main (void)
         TEST (test_services_hours__nobody_gets_a_place_on_a_closed_day),
         TEST (test_services_hours__bad_exceptions_are_refused),
         TEST (test_services_hours__slots_follow_the_clocks_of_kathmandu),
+        TEST (test_services_hours__an_offer_by_the_hour_follows_the_hours_as_its_policy_says),
+        TEST (test_services_hours__the_owner_is_warned_of_fees_on_a_free_table),
     };
     return cmocka_run_group_tests (tests, NULL, NULL);
 }

@@ -307,6 +307,9 @@ static void print_policy (const struct offer *offer, const char *currency)
         printf ("sold beyond the units: %llu\n", (unsigned long long) policy->overbooking);
     if (policy->sell_past)
         puts ("customers may book what is past");
+    if (policy->has_opening_hours)
+        puts (
+            policy->opening_hours ? "customers book: within the opening hours" : "customers book: at any time of day");
     if (policy->approval)
         puts ("bookings need approval");
     if (policy->prepaid)
@@ -369,6 +372,7 @@ static void print_offer (struct directory *directory, const struct offer *offer)
     show_menu_dish (offer);
     show_terms_of_offer (offer);
     print_id (&offer->offer, offer->version);
+    show_terms_warnings (offer);
 }
 
 /* Each period as --times takes it. */

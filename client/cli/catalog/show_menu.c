@@ -172,6 +172,8 @@ void show_menu_settings (const struct provider *provider)
         word_set_write (stdout, &handover_enum, menu->handovers, ", ");
         putchar ('\n');
     }
+    if (menu->has_guest_orders)
+        printf ("orders without an account that may wait: %llu\n", (unsigned long long) menu->guest_orders);
     if (menu->has_days_ahead)
         printf ("days that customers may order ahead: %llu\n", (unsigned long long) menu->days_ahead);
     if (menu->day_start_minute > 0)

@@ -6,6 +6,21 @@
 #include "client/cli/names/show.h"
 #include "schemas/generated/days.h"
 
+void show_terms_warnings (const struct offer *offer)
+{
+    for (size_t i = 0; i < offer->warnings_count; i++) {
+        const struct offer_warning *warning = &offer->warnings[i];
+        struct text_pieces pieces;
+        fprintf (
+            text_begin (&pieces), "warning: %.*s", (int) warning->message.len, (const char *) warning->message.data);
+        if (bytes_equal (warning->field, BYTES_LITERAL ("policy.opening_hours")))
+            fputs (" (--opening-hours, or --opening-hours=false)", pieces.out);
+        char *line = text_end (&pieces);
+        text_print_line (stdout, line);
+        free (line);
+    }
+}
+
 void show_terms_of_offer (const struct offer *offer)
 {
     const struct policy *policy = &offer->policy;

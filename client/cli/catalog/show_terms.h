@@ -6,6 +6,7 @@
 
 /* The offer's restrictions and terms, and those of its rate plans. */
 void show_terms_of_offer (const struct offer *offer);
+void show_terms_warnings (const struct offer *offer);
 
 /* The answer of catalog.GetDays. Returns false if it cannot be read. */
 bool show_terms_days (const json_t *json);

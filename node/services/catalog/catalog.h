@@ -75,6 +75,9 @@ void catalog_days_recount (struct service_call *call, struct recount *recount, c
 /* False after refusing (BAD_TERMS, BAD_RANGE) the offer's terms, those of a rate plan, or its restrictions. */
 bool catalog_terms_check (struct service_call *call, const struct offer *offer);
 
+/* For a read by the offer's owner: adds its warnings. */
+void catalog_warnings_show (struct service_call *call, struct offer *offer);
+
 /* For a change of currency: the field whose terms keep an amount that was not given again; NULL: none. */
 const char *catalog_terms_kept_amount (const struct patch_offer_request *given, const struct put_offer_request *whole);
 

@@ -20,8 +20,10 @@ void catalog_get_read (struct service_call *call)
     reply.has_offer = catalog_offer_load (call, &request->id, &reply.offer);
     if (reply.has_offer)
         catalog_offer_show (call, &reply.offer);
-    if (reply.has_offer)
+    if (reply.has_offer) {
         contact_metadata_show_offer (call, &reply.offer);
+        catalog_warnings_show (call, &reply.offer);
+    }
     reply.has_provider = !reply.has_offer && catalog_provider_load (call, &request->id, &reply.provider);
     reply.provider.has_members = false; /* nobody else's business */
     if (reply.has_offer)

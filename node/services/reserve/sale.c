@@ -136,7 +136,9 @@ static enum rule broken_by_adding (struct service_call *call, const struct sale 
         return RULE_FOR_OTHERS;
     if (head->state != OFFER_STATE_OPEN)
         return RULE_CLOSED;
-    if (rights_is_guest (call) && !head->guests)
+    /* The provider decides for its whole menu whether guests may order: order_guest.c. */
+    bool is_on_menu = call->rules >= RULES_3 && sale->kind == SALE_ORDER && head->kind == OFFER_KIND_DISH;
+    if (rights_is_guest (call) && !head->guests && !is_on_menu)
         return RULE_GUESTS;
     if (takes_quota_itself (call, sale))
         return RULE_QUOTA_ITSELF;
@@ -231,7 +233,7 @@ static uint64_t first_in_hours (struct service_call *call, const struct sale *sa
     size_t mark = call->arena->used;
     struct hours hours;
     hours_open (call, sale->head, &hours);
-    uint64_t first = hours_first (&hours, item_of (sale)->first);
+    uint64_t first = hours_first (&hours, item_of (sale)->first, reserve_item_count (item_of (sale)));
     call->arena->used = mark;
     return first;
 }
@@ -303,7 +305,10 @@ static enum rule broken_by_shape (struct service_call *call, const struct sale *
         return RULE_PEOPLE;
     if (has_empty_tables (call, sale))
         return RULE_EMPTY_TABLES;
-    if (!was_so_before (call, sale, begins_together) && first_in_hours (call, sale) != item->first &&
+    /* A booking that the desk made outside the hours may stay, but it may not grow past closing time. */
+    bool grows = (sale->head->features & OFFER_FOLLOWS_HOURS) != 0 && sale->head->kind != OFFER_KIND_TABLE &&
+                 sale->added != SALE_ADDS_NOTHING;
+    if ((grows || !was_so_before (call, sale, begins_together)) && first_in_hours (call, sale) != item->first &&
         !PLANTED (TABLES_AT_NIGHT) &&
         (rights_of (call, &sale->head->provider) & (RIGHT_FOR_OTHERS | RIGHT_APPROVE | RIGHT_ORDERS)) == 0)
         return RULE_HOURS;
@@ -341,11 +346,13 @@ static const char *too_short_message (struct service_call *call, const struct of
 {
     if (call->rules < RULES_3)
         return "the offer is booked for longer, at least limit in a row; ask for more, or ask the provider";
+    bool is_timed = head->bucket_kind == BUCKET_KIND_SLOT && head->slot_minutes > 0;
     const char *unit = head->bucket_kind == BUCKET_KIND_NIGHT  ? " nights"
                        : head->bucket_kind == BUCKET_KIND_HOUR ? " hours"
+                       : is_timed                              ? " minutes"
                                                                : " slots";
     char least[11];
-    (void) snprintf (least, sizeof least, "%u", (unsigned) head->least_buckets);
+    (void) snprintf (least, sizeof least, "%u", head->least_buckets * (is_timed ? head->slot_minutes : 1U));
     return service_text (call, "the minimum for this offer is ", least, unit,
         " in a row; book a longer time, or ask the provider", NULL, NULL);
 }

@@ -7,6 +7,7 @@
 #define MINUTE_MS 60000
 #define NEVER UINT64_MAX
 #define PERIODS_MAX 200   /* in a row in which no slot begins; a week has at most 147 */
+#define TOO_SHORT_MAX 32  /* periods in a row that are too short for a booking */
 #define SEARCHED_MAX 1000 /* times that it opens and has nothing free */
 
 void hours_of_provider (const struct provider *provider, struct hours *hours)
@@ -153,29 +154,38 @@ void hours_open (struct service_call *call, const struct offer_head *head, struc
     struct key key = key_entity (TABLE_PROVIDER, &head->provider);
     *hours = (struct hours){.bucket_s = calendar_bucket_s (head)};
     bool is_table = call->rules >= RULES_3 && head->kind == OFFER_KIND_TABLE;
-    if (call->rules < RULES_2 || !zone_on_clock (hours->bucket_s) ||
-        (head->bucket_kind != BUCKET_KIND_SLOT && !is_table))
+    bool follows = (head->features & OFFER_FOLLOWS_HOURS) != 0;
+    if (call->rules < RULES_2 || !zone_on_clock (hours->bucket_s) || (head->features & OFFER_IGNORES_HOURS) != 0 ||
+        (head->bucket_kind != BUCKET_KIND_SLOT && call->rules < RULES_3))
         return;
     struct provider *provider = service_zero (call, sizeof *provider);
     if (!service_load (call, &key, &provider_type, provider)) {
         service_damage (call); /* providers are never deleted */
         return;
     }
-    if (head->bucket_kind != BUCKET_KIND_SLOT)
+    if (head->bucket_kind != BUCKET_KIND_SLOT && !follows)
         provider->opening.times_count = 0;
     hours_of_provider (provider, hours);
+    hours->until_closing = follows && !is_table;
+    if (hours->until_closing)
+        provider->opening.last_orders_minutes = 0;
     hours->bucket_s = calendar_bucket_s (head);
     hours->phase_s = calendar_phase_s (head);
     hours->includes_last_orders = is_table;
 }
 
-bool hours_is_open (const struct hours *hours, uint64_t bucket)
+static bool is_open_at (const struct hours *hours, uint64_t time_s)
 {
-    if (hours->opening == NULL)
-        return true;
-    uint64_t now = local_minute (hours, bucket * hours->bucket_s + hours->phase_s), today = now / DAY_MINUTES;
+    uint64_t now = local_minute (hours, time_s), today = now / DAY_MINUTES;
     return first_minute_of_day (hours, today, now) == now ||
            (today > 0 && first_minute_of_day (hours, today - 1, now) == now);
+}
+
+bool hours_is_open (const struct hours *hours, uint64_t bucket)
+{
+    uint64_t start_s = bucket * hours->bucket_s + hours->phase_s;
+    return hours->opening == NULL || (is_open_at (hours, start_s) &&
+                                         (!hours->until_closing || is_open_at (hours, start_s + hours->bucket_s - 1)));
 }
 
 bool hours_is_closed_by_date (const struct hours *hours, uint64_t bucket)
@@ -184,10 +194,9 @@ bool hours_is_closed_by_date (const struct hours *hours, uint64_t bucket)
            is_exception (hours->opening, local_minute (hours, bucket * hours->bucket_s + hours->phase_s) / DAY_MINUTES);
 }
 
-uint64_t hours_first (const struct hours *hours, uint64_t from)
+/* The first bucket from `from` on at whose beginning it is open. */
+static uint64_t first_start (const struct hours *hours, uint64_t from)
 {
-    if (hours->opening == NULL)
-        return from;
     maitre_assert (hours->bucket_s > 0);
     uint64_t bucket_ms = (uint64_t) hours->bucket_s * 1000, bucket = from;
     uint64_t phase_ms = (uint64_t) hours->phase_s * 1000;
@@ -206,6 +215,23 @@ uint64_t hours_first (const struct hours *hours, uint64_t from)
     return UINT64_MAX;
 }
 
+uint64_t hours_first (const struct hours *hours, uint64_t from, uint64_t count)
+{
+    if (hours->opening == NULL)
+        return from;
+    for (unsigned periods = 0; periods < TOO_SHORT_MAX; periods++) {
+        uint64_t first = first_start (hours, from), open = 0;
+        if (first == NEVER || !hours->until_closing)
+            return first;
+        while (open < count && hours_is_open (hours, first + open))
+            open++;
+        if (open == count)
+            return first;
+        from = first + open + 1;
+    }
+    return NEVER;
+}
+
 /* ---- search */
 
 /* The hours of all that are bound to any, each provider's once. */
@@ -218,7 +244,8 @@ static size_t open_all (
         size_t same = 0;
         while (same < i && (!id_equal (&demands[same].head.provider, &head->provider) ||
                                demands[same].head.slot_minutes != head->slot_minutes ||
-                               (call->rules >= RULES_3 && demands[same].head.kind != head->kind)))
+                               (call->rules >= RULES_3 && (demands[same].head.kind != head->kind ||
+                                                              demands[same].head.features != head->features))))
             same++;
         if (same < i)
             continue;
@@ -239,7 +266,7 @@ bool hours_search (struct service_call *call, const struct counter_demand *deman
             return false;
         uint64_t first = *found;
         for (size_t i = 0; i < bound && first <= UINT32_MAX; i++)
-            first = hours_first (&hours[i], first);
+            first = hours_first (&hours[i], first, count);
         if (first == *found)
             return true;
         if (first > UINT32_MAX)

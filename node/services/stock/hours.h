@@ -16,6 +16,7 @@ struct hours {
     const struct time_zone *zone;  /* NULL: UTC */
     uint32_t bucket_s, phase_s;    /* of the offer */
     bool includes_last_orders;     /* it is still open in the minute of last orders, if that is before closing */
+    bool until_closing;            /* a booking must also end by closing time */
 };
 
 void hours_of_provider (const struct provider *provider, struct hours *hours);
@@ -26,12 +27,12 @@ uint64_t hours_next_ms (const struct hours *hours, uint64_t time_ms);
 /* True when that time is within a period that began on the day before, up to its closing time. */
 bool hours_is_after_midnight (const struct hours *hours, uint64_t time_ms);
 
-/* The hours that an offer is bound to: those of its provider, if its slots are so many minutes long. A table that is sold by
- * the hour is bound by the exceptions only. */
+/* The hours that an offer is bound to: those of its provider, if its slots are so many minutes long. An offer that is sold
+ * by the hour is bound by the exceptions only. The offer's policy.opening_hours overrides both. */
 void hours_open (struct service_call *call, const struct offer_head *head, struct hours *hours);
 
-/* The first bucket from `from` on in which a customer's booking may begin; UINT64_MAX: none. How long he stays is up to him. */
-uint64_t hours_first (const struct hours *hours, uint64_t from);
+/* The first bucket from `from` on in which a customer's booking of `count` buckets may begin; UINT64_MAX: none. */
+uint64_t hours_first (const struct hours *hours, uint64_t from, uint64_t count);
 
 /* Whether a customer's booking may begin in this bucket. */
 bool hours_is_open (const struct hours *hours, uint64_t bucket);

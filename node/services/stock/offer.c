@@ -74,6 +74,8 @@ void offer_head_make (const struct offer *offer, struct offer_head *head)
     if (offer->has_archived)
         head->features |= OFFER_IS_ARCHIVED;
     head->features |= terms_features (offer);
+    if (offer->policy.has_opening_hours)
+        head->features |= offer->policy.opening_hours ? OFFER_FOLLOWS_HOURS : OFFER_IGNORES_HOURS;
     memcpy (head->currency, offer->currency.data, sizeof head->currency);
     if (!offer->has_policy)
         return;

@@ -37,6 +37,9 @@ enum offer_feature {
     OFFER_HAS_SOLD_OUT_DAY = 1 << 11, /* a dish that is, or was, sold out for a day */
 
     OFFER_IS_ARCHIVED = 1 << 13, /* no longer sold or listed */
+
+    OFFER_FOLLOWS_HOURS = 1 << 14, /* policy.opening_hours is true */
+    OFFER_IGNORES_HOURS = 1 << 15, /* it is false */
 };
 
 struct offer_head {

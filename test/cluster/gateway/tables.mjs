@@ -69,3 +69,16 @@ test ("racing guests never exceed the pacing, and a closed day sells nothing", a
   const { json: shut } = await book (token, { ...item, from: "2050-01-15T19:15Z" });
   assert.deepEqual ([shut.reason, shut.opens_at], ["SHUT", "2050-01-16T00:00:00Z"]);
 });
+
+test ("the command line warns of a deposit on a free table, and holds a table that has one", async () => {
+  const { id: provider } = await make ("/v1/providers", { kind: "restaurant", name: "Deposit" });
+  const { id } = await make ("/v1/offers", { provider, kind: "table", name: "Counter", people: 4, capacity: 1, price_minor: 0,
+    currency: "GBP", bucket_kind: "slot", slot_minutes: 15, from: "2050-01-01T00:00Z", to: "2050-02-01T00:00Z" });
+  assert.match (run ("catalog", "terms", id, "--deposit", "50%"), /warning: this offer costs nothing/);
+  await good ("PATCH", `/v1/offers/${id}`, { token: admin, body: { price_minor: 500, policy: { least_buckets: 8 } } });
+  const { token } = await person ();
+  const table = ["reserve", "table", provider, "--people", "2", "--at", "2050-01-15T19:00", "--token", token];
+  assert.throws (() => run (...table), /add --mode hold/);
+  assert.throws (() => run (...table, "--minutes", "30"), /TOO_SHORT[^]*120 minutes/);
+  assert.match (run (...table, "--mode", "hold"), /^held[^]*19:00,\s+(120 minutes|2 hours)/);
+});

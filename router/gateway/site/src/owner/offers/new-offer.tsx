@@ -72,7 +72,9 @@ export function NewOffer({ like, prepare, onAdded }: Props) {
     const { tax_rate, people, approval, price_minor = 0, capacity = 1 } = draft;
     const names = usual.units ? unitNames(draft.units) : [];
     const name = isTable ? `Table for ${people}` : draft.name.trim();
-    const values = { name, currency, price_minor, tax_rate, people, policy: { guests: true, approval } };
+    // A band plays elsewhere, and a table has the rule of last orders.
+    const opening_hours = draft.period === "night" || isTable || kind === "band" ? undefined : true;
+    const values = { name, currency, price_minor, tax_rate, people, policy: { guests: true, approval, opening_hours } };
     const range = longRange(draft.period === "night", provider.zone);
     const rest = { provider: provider.id, capacity, sale_days: isTable ? 180 : 730, state: "paused" } as const;
     if (created.current) await saveOffer(created.current, values);

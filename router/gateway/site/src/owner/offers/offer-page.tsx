@@ -74,6 +74,12 @@ function Editor({ offer }: { offer: Offer }) {
   return (
     <SettingsPage title={offer.name} subtitle={<StateBadge offer={offer} />} actions={<Actions offer={offer} />}>
       <Tabs label="Parts of the offer" tabs={tabs.map(([name, text]) => [urlOf(name), text])} current={urlOf(tab)} />
+      {offer.warnings?.map(({ field, message }) => (
+        <p key={field} class="notice warning" role="status">
+          {capitalised(message)}
+          {field === "policy.opening_hours" && <> under <a href={urlOf("rules")}>Booking rules</a></>}.
+        </p>
+      ))}
       <Content offer={offer} />
     </SettingsPage>
   );

@@ -11,11 +11,12 @@ import { hasDates, periodNoun, unitNoun } from "../parts/words";
 const MINUTE_MS = 60_000;
 
 function WhoBooks({ offer }: { offer: Offer }) {
-  const { draft, bind } = useDraft(
+  const { draft, change, bind } = useDraft(
     pick(
       offer.policy,
       "guests",
       "approval",
+      "opening_hours",
       "least_buckets",
       "max_stay",
       "min_notice_minutes",
@@ -36,6 +37,18 @@ function WhoBooks({ offer }: { offer: Offer }) {
         {...bind("guests")}
       />
       <Checkbox label="I approve each booking myself" hint="Guests send a request." {...bind("approval")} />
+      {(offer.bucket_kind === "hour" || offer.slot_minutes !== undefined) && (
+        <SelectField
+          label="Guests can book"
+          options={[
+            ["", offer.bucket_kind === "hour" ? "At any time, except on closed days" : "To start within opening hours"],
+            ["true", "Only within opening hours"],
+            ["false", "At any time, also on closed days"],
+          ]}
+          value={String(draft.opening_hours ?? "")}
+          onChange={choice => change({ opening_hours: choice ? choice === "true" : undefined })}
+        />
+      )}
       <div class="owner-fields">
         <NumberField label={`Minimum length (${period}s)`} min={1} max={366} {...bind("least_buckets")} />
         {hasDates(offer) && (
