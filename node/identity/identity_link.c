@@ -1,4 +1,4 @@
-/* The link in a guest's mail opens one booking. Its token has the kind guest, and names the booking in the place of a session. */
+/* The link in a guest's mail opens one booking or order. Its token has the kind guest, and names the booking in the place of a session. */
 #include "node/identity/identity.h"
 
 #include <string.h>
@@ -7,6 +7,7 @@
 #include "schemas/generated/events.h"
 #include "schemas/generated/invoice.h"
 #include "schemas/generated/methods.h"
+#include "schemas/generated/order.h"
 #include "schemas/generated/pay.h"
 #include "schemas/generated/reserve.h"
 
@@ -26,6 +27,7 @@ static const struct id *find_booking (const struct method *method, const void *r
 {
     const struct events_read_request *events = request;
     const struct invoice_list_request *invoices = request;
+    const struct order_quote_request *quote = request;
     switch (method->number) {
     case METHOD_NUMBER_RESERVE_GET:
         return &((const struct reserve_get_request *) request)->reservation;
@@ -43,6 +45,14 @@ static const struct id *find_booking (const struct method *method, const void *r
     case METHOD_NUMBER_RESERVE_MOVE:
     case METHOD_NUMBER_RESERVE_QUOTE_MOVE:
         return &((const struct reserve_move_request *) request)->reservation;
+    case METHOD_NUMBER_ORDER_GET:
+        return &((const struct order_get_request *) request)->order;
+    case METHOD_NUMBER_ORDER_ADVANCE:
+        return &((const struct order_advance_request *) request)->order;
+    case METHOD_NUMBER_ORDER_CHANGE:
+        return &((const struct order_change_request *) request)->order;
+    case METHOD_NUMBER_ORDER_QUOTE:
+        return quote->has_order ? &quote->order : NULL;
     case METHOD_NUMBER_PAY_CREATE:
         return &((const struct pay_create_request *) request)->about;
     case METHOD_NUMBER_PAY_BILL:

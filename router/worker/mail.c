@@ -109,27 +109,29 @@ static void free_names (struct mail_about *about)
     free (about->provider);
 }
 
-/* A guest without an account gets a link that opens this booking. The desk's guests on the telephone have none. */
+/* A guest without an account gets a link that opens this booking or order. The desk's guests on the telephone have none. */
 static bool find_link (struct run *run, const struct reader *reader, struct mail_about *about, char link[LINK_SIZE])
 {
     const char *site = run->worker->options.site;
     const struct maitred_reservation *reservation = about->reservation;
     char id[MAITRE_ID_TEXT_SIZE];
     if (site == NULL || about->receipt != NULL ||
-        (!reader->has_account && (reservation == NULL || !reservation->guest)))
+        (!reader->has_account && !(reservation != NULL ? reservation->guest : about->order->guest)))
         return true;
-    maitre_id_format (reservation != NULL ? &reservation->reservation : &about->order->order, id);
+    const struct maitre_id *subject = reservation != NULL ? &reservation->reservation : &about->order->order;
+    const char *folder = reservation != NULL ? "bookings" : "orders";
+    maitre_id_format (subject, id);
     about->link = link;
     if (reader->has_account) {
-        snprintf (link, LINK_SIZE, "%s/%s/%s", site, reservation != NULL ? "bookings" : "orders", id);
+        snprintf (link, LINK_SIZE, "%s/%s/%s", site, folder, id);
         return true;
     }
-    struct maitred_reserve_guest_key_request request = {.reservation = reservation->reservation};
+    struct maitred_reserve_guest_key_request request = {.reservation = *subject};
     struct maitred_reserve_guest_key_reply *key = NULL;
     if (maitred_reserve_guest_key (run->client, &request, NULL, &key) != MAITRE_OK)
         return false;
     about->secret = true;
-    snprintf (link, LINK_SIZE, "%s/bookings/%s#key=%s", site, id, key->token);
+    snprintf (link, LINK_SIZE, "%s/%s/%s#key=%s", site, folder, id, key->token);
     free (key);
     return true;
 }

@@ -29,7 +29,7 @@ enum table {
     TABLE_PHOTO_GALLERY = 185, /* provider or offer            photo-gallery */
     TABLE_PHOTO_CHUNK = 186,   /* photo, number u32            bytes of the file; STATE_BULK_TAG */
     TABLE_PHOTO_DUE = 187,     /* expires u64, photo           empty; uploads that are not complete */
-    TABLE_PHOTO_USAGE = 188,   /* provider, creator or zero    photos u64, bytes u64 */
+    TABLE_PHOTO_USAGE = 188,   /* enum photo_holder u8, id     photos u64, bytes u64 */
     TABLE_SHORT_NAME = 189,    /* name                         short-name-record; the system shard's */
     TABLE_SHORT_NAME_OF = 190, /* role u8, provider or creator, name   empty; the system shard's */
     TABLE_SHORT_NAME_STATE = 191, /* provider                   short-name-state */
@@ -52,6 +52,7 @@ enum table {
     TABLE_PROVIDER_ORDER, /* provider, order              empty */
     TABLE_COURIER_ORDER,  /* courier, order               empty */
     TABLE_ORDER_DUE,      /* accept by u64, order         empty; orders that expire unless accepted */
+    TABLE_GUEST_ORDER,    /* provider, order              empty; placed without an account; from RULES_3 on */
     TABLE_ORDER_NUMBER =
         177,             /* provider, day u32, number u32   the order's id; this and the next three from RULES_3 on */
     TABLE_ORDER_OPEN,    /* provider, due u64, order     empty; numbered orders that are not finished */

@@ -32,6 +32,7 @@
  *   4. history is in order of time and holds every change but those of order.Update (`updates`); there are too few transitions to pass its bound.
  *   5. An order with a number has one row in TABLE_ORDER_NUMBER, and one in TABLE_ORDER_OPEN until it is finished.
  *   6. While keeps_stock is set, a line with a stock_day or quota_day stands for its quantity in TABLE_DISH_DAY.
+ *   7. An order that was placed without an account has one row in TABLE_GUEST_ORDER while it is PLACED.
  */
 #ifndef MAITRED_NODE_SERVICES_ORDER_ORDER_H
 #define MAITRED_NODE_SERVICES_ORDER_ORDER_H
@@ -200,6 +201,21 @@ uint64_t order_handovers (const struct provider *provider);
 /* Checks the request's handover and gives it to the order. False after refusing. */
 bool order_set_handover (struct service_call *call, const struct provider *provider,
     const struct order_place_request *request, struct order *order);
+
+/* ---- order_guest.c: customers without an account, from RULES_3 on. The checks pass for all other callers */
+
+#define ORDER_GUEST_PORTIONS_MAX 50
+
+/* False after refusing (NO_GUESTS, GUEST_LIMIT) an order with these lines. */
+bool order_guest_may_have (
+    struct service_call *call, const struct provider *provider, const struct order_line *lines, size_t count);
+
+/* Marks a new order, which has its contact, as a guest's. False after refusing (BAD_REQUEST, GUEST_LIMIT). */
+bool order_guest_admit (struct service_call *call, const struct provider *provider, struct order *order);
+
+/* Updates the row of an order that is being stored. */
+void order_guest_index (struct service_call *call, const struct order *order);
+void order_guest_recount (struct recount *recount, const struct order *order);
 
 /* ---- order_stock.c: the counters of offers and their daily stock, moved together */
 

@@ -196,6 +196,8 @@ static void change_lines (struct service_call *call)
     (void) order_kitchen_load (call, &order.provider, &kitchen);
     struct order_timing timing = order_timing_of_change (call, &kitchen, &order);
     order_compare (call, &order, request->lines, request->lines_count, &change);
+    if (change.added_count > 0 && !order_guest_may_have (call, &kitchen.provider, request->lines, request->lines_count))
+        return;
     struct offer_head *heads = service_alloc (call, (change.added_count + 1) * sizeof *heads);
     if (change.kept_count + change.added_count > ORDER_LINES_COUNT_MAX) {
         order_refuse_lines (call);

@@ -62,6 +62,7 @@ void order_store (struct service_call *call, const struct order *order)
     struct key key = key_entity (TABLE_ORDER, &order->order);
     service_store (call, &key, &order_type, order);
     contact_retention_queue_order (call, order);
+    order_guest_index (call, order);
     if (order->version > 1 && bills_exist (call, &order->order))
         follow_bill (call, order);
     if (order->version > 1 && call->sale_changed != NULL)

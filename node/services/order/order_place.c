@@ -131,12 +131,13 @@ static void place (struct service_call *call)
 {
     const struct order_place_request *request = call->request;
     struct order_kitchen kitchen;
-    if (rights_is_guest (call)) {
+    if (rights_is_guest (call) && call->rules < RULES_3) {
         rights_refuse_guest (call);
         return;
     }
     if (!rights_may_buy (call) || !check_header (call, request) ||
-        !order_kitchen_load (call, &request->provider, &kitchen))
+        !order_kitchen_load (call, &request->provider, &kitchen) ||
+        !order_guest_may_have (call, &kitchen.provider, request->lines, request->lines_count))
         return;
     struct order_timing timing = order_timing_of (call, &kitchen, request->has_wanted_ms ? &request->wanted_ms : NULL);
     if (!order_timing_check (call, &kitchen, &timing))
@@ -168,7 +169,7 @@ static void place (struct service_call *call)
     order.has_prepaid = order.prepaid;
     struct contact_metadata metadata = {0};
     if (!order_set_handover (call, &kitchen.provider, request, &order) || !read_delivery (call, request, &order) ||
-        !add_details (call, request, &order, &metadata))
+        !add_details (call, request, &order, &metadata) || !order_guest_admit (call, &kitchen.provider, &order))
         return;
     order.total_minor = order.delivery_minor;
     for (size_t i = 0; i < count; i++) {

@@ -117,11 +117,16 @@ static const struct service_call *try_order (struct service_call *call, const st
         .wanted_ms = request->wanted_ms,
         .has_handover = request->has_handover,
         .handover = request->handover,
-        /* A quote comes before the customer says where to bring the order, and does not depend on that. */
+        /* A quote comes before the customer says who they are and where to bring the order, and does not depend on that. */
         .has_address = request->has_handover && request->handover == HANDOVER_DELIVERY,
         .address = BYTES_LITERAL ("-"),
         .has_table = request->has_handover && request->handover == HANDOVER_TABLE,
-        .table = BYTES_LITERAL ("-")};
+        .table = BYTES_LITERAL ("-"),
+        .has_contact = rights_is_guest (call),
+        .contact = {.has_name = true,
+            .name = BYTES_LITERAL ("-"),
+            .has_email = true,
+            .email = BYTES_LITERAL ("guest@example.com")}};
     struct service_call *trial = trial_begin (call, METHOD_NUMBER_ORDER_PLACE, place);
     order_place_apply (trial);
     return trial;

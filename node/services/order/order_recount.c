@@ -88,6 +88,7 @@ static void recount_row (struct service_call *call, struct recount *recount, con
     maitre_assert (order.lines_count >= 1);
     name_rows (recount, &order);
     order_board_recount (recount, &order);
+    order_guest_recount (recount, &order);
     for (size_t i = 0; order.keeps_stock && i < order.lines_count; i++)
         recount_days (call, recount, &order.lines[i]);
     order_lookup_recount (call, &order, recount);
@@ -102,6 +103,7 @@ void order_recount (struct service_call *call, struct recount *recount)
     recount_index_table (recount, TABLE_PROVIDER_ORDER);
     recount_index_table (recount, TABLE_ORDER_NUMBER);
     recount_index_table (recount, TABLE_ORDER_OPEN);
+    recount_index_table (recount, TABLE_GUEST_ORDER);
     recount_index_table (recount, TABLE_ORDER_TIME);
     recount_index_table (recount, TABLE_COURIER_ORDER);
     recount_index_table (recount, TABLE_ORDER_DUE);

@@ -10,6 +10,7 @@
 #include "node/services/reserve/reserve_terms.h"
 #include "node/services/reserve/waiting.h"
 
+#include "schemas/generated/order.h"
 #include "schemas/runtime/assert.h"
 
 static void show_reference (struct service_call *call, struct reservation *reservation)
@@ -20,6 +21,7 @@ static void show_reference (struct service_call *call, struct reservation *reser
     reservation->changed_ms = reserve_lookup_changed_ms (reservation);
     reserve_units_show (call, reservation);
     reservation->has_move_fees = reservation->has_sold_terms = reservation->has_change_fees = false;
+    reservation->has_seated_early = false;
     reservation->has_promotion = reservation->has_lines = false;
     /* What is in other shards is among the items, and not among the stages. */
     reservation->has_stages = reservation->has_stages && reservation->stages_count == reservation->items_count;
@@ -80,12 +82,16 @@ void reserve_guest_key_read (struct service_call *call)
             "only operators and maitre-worker make links for guests; ask one", NULL);
         return;
     }
-    if (!reserve_load (call, &request->reservation, &reservation) || !reservation.guest) {
+    struct key key = key_entity (TABLE_ORDER, &request->reservation);
+    struct order order;
+    bool is_booking = reserve_load (call, &request->reservation, &reservation);
+    if (is_booking ? !reservation.guest : !(service_load (call, &key, &order_type, &order) && order.guest)) {
         service_refuse_field (call, STATUS_NOT_FOUND, "NO_RESERVATION",
             "there is no such reservation of a guest without an account; check the id", "reservation");
         return;
     }
-    struct reserve_guest_key_reply reply = {.reservation = request->reservation, .customer = reservation.customer};
+    struct reserve_guest_key_reply reply = {
+        .reservation = request->reservation, .customer = is_booking ? reservation.customer : order.customer};
     service_reply_ok (call, &reserve_guest_key_reply_type, &reply);
 }
 

@@ -231,6 +231,32 @@ task ("G13: change an order, follow it live, and cancel another", async () => {
   assert.equal ((await api ("GET", `/v1/orders/${second.id}`)).state, "cancelled");
 });
 
+task ("G13: order for delivery without an account, and change the order", async () => {
+  const house = await restaurant ({ delivery, menu: { guest_orders: 5 } });
+  await smallMenu (house);
+  const page = await visit (`${house.path}/menu`, { viewport: phone });
+  await press (page, "Add Minestrone");
+  await press (page, "Delivery");
+  await checkOut (page);
+  await fill (page, { Postcode: "w1t1ab" });
+  await Promise.all ([page.waitForResponse (/addresses$/), press (page, "Check postcode")]);
+  await reportPostcode (house, "w1t1ab", 2000);
+  await see (page, "Delivery to W1T 1AB costs £2.50.");
+  await fill (page, { ...ann, "Street and number": "1 High Street" });
+  await press (page, /^Order for £/);
+  await see (page, "Waiting for the restaurant to accept your order");
+  await checkPage (page, "order-guest");
+  await follow (page, "Change the order");
+  await press (page, "Add Crème brûlée");
+  await press (page, /View basket/);
+  await press (page, /^Change the order to/);
+  await see (page, "Waiting for the restaurant to accept your order");
+  const [placed] = await ordersOf (house);
+  assert.deepEqual ([placed.guest, placed.contact.name, placed.lines.length], [true, "Ann Daly", 2]);
+  await api ("POST", `/v1/orders/${placed.id}/accept`, { promised_at: at ("20:15") });
+  await see (page, "Expected: 20:15");
+});
+
 task ("G14: the basket survives leaving a framed form, reload, Back and the login", async () => {
   const house = await restaurant (), { login } = await account ();
   await smallMenu (house);

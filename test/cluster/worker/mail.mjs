@@ -103,6 +103,21 @@ test ("a guest without an account gets a link that proves the booking", async ()
   await assert.rejects (ask ("reserve.GuestKey", { reservation: await book ("waitlist", token) }), /NO_RESERVATION/, "users have passwords");
 });
 
+test ("a guest's order has a link that opens only that order", async () => {
+  const inn = await provider ({ name: "Takeaway", menu: { guest_orders: 5 } }), [tea, order, second] = [1, 2, 3].map (() => beside (inn));
+  const key = `guest.${randomBytes (32).toString ("base64url")}`, address = `gil${random (4)}@example.com`, lines = [{ offer: tea, quantity: 1 }];
+  await ask ("catalog.PutOffer", { offer: tea, provider: inn, kind: "dish", name: "Tea", price_minor: 200, currency: "GBP", bucket_kind: "pool", first_bucket: 0, last_bucket: 0, capacity: 9 });
+  await ask ("order.Place", { order, provider: inn, lines, contact: { name: "Gil", email: address } }, key);
+  await ask ("order.Place", { order: second, provider: inn, lines, contact: { name: "Gil", telephone: "01632 960001" } }, key);
+  const { text } = await until (() => mails.find (one => one.to === address), "a mail to the guest");
+  const link = /https:\/\/book\.example\.com\/orders\/(\w+)#key=(\S+)/.exec (text) ?? [];
+  assert.equal (link[1], order);
+  await assert.rejects (ask ("order.Get", { order: second }, link[2]), /NO_TOKEN/);
+  await assert.rejects (ask ("order.Place", { order: beside (inn), provider: inn, lines }, link[2]), /NO_TOKEN/);
+  await assert.rejects (ask ("order.Advance", { order, event: "accept" }, link[2]), /WRONG_ROLE/);
+  assert.equal ((await ask ("order.Advance", { order, event: "cancel" }, link[2])).state, "cancelled");
+});
+
 test ("an address gets few mails, also from new guest keys, and none for a move that changes nothing", async () => {
   const inn = await provider ({ name: "Inn", mails_per_day: 3 }), room = beside (inn), items = [{ offer: room, first: 25001 }];
   await ask ("catalog.PutOffer", { offer: room, provider: inn, kind: "room", name: "Room", price_minor: 100, currency: "GBP", bucket_kind: "night", first_bucket: 25000, last_bucket: 25100, capacity: 99, policy: { guests: true } });

@@ -1,8 +1,8 @@
 import { route, type Route } from "@/app/routing";
 
 export const restaurantRoutes: Route[] = [
-  route("/orders/:id", () => import("./order/order-page"), { login: true }),
-  route("/orders/:id/change", () => import("./order/change-page"), { login: true }),
+  route("/orders/:id", () => import("./order/order-page")),
+  route("/orders/:id/change", () => import("./order/change-page")),
   route("/courier", () => import("./deliveries/courier-page"), { login: true }),
 ];
 
@@ -10,7 +10,7 @@ export const restaurantRoutes: Route[] = [
 export const restaurantBusinessRoutes: Route[] = [
   route("/table", () => import("./table/table-page")),
   route("/menu", () => import("./menu/menu-page")),
-  route("/menu/checkout", () => import("./menu/checkout-page"), { login: true }),
+  route("/menu/checkout", () => import("./menu/checkout-page")),
 ];
 
 /** Below /staff/PROVIDER. */

@@ -1,7 +1,9 @@
 // What somebody has chosen so far. It holds no prices: those come from a quote.
 import { useEffect } from "preact/hooks";
 import { apiEvents, ask, isRefusal, pause, Refusal } from "@/api/client";
+import { newGuestKey } from "@/api/guest-key";
 import { useQuery, type Query } from "@/api/query";
+import { useSession } from "@/api/session";
 import type { Body, Order, Provider, Schemas } from "@/api/types";
 import { useStored } from "@/lib/storage";
 
@@ -80,26 +82,28 @@ export function quoteRequest(provider: Provider, basket: Basket, handover: Hando
 const LOOKUP_PATIENCE_MS = 10_000;
 
 /** The first lookup of a postcode takes a moment. The answer still has `asked` if it took too long. */
-export async function lookUpPostcode(provider: string, postcode: string) {
+export async function lookUpPostcode(provider: string, postcode: string, guestKey?: string) {
   for (const until = Date.now() + LOOKUP_PATIENCE_MS; ; await pause(400)) {
-    const answer = await ask("/v1/providers/{provider}/addresses", { provider }, { postcode });
+    const answer = await ask("/v1/providers/{provider}/addresses", { provider }, { postcode }, { guestKey });
     if (!answer.asked || Date.now() > until) return answer;
   }
 }
 
-async function readQuote(request: QuoteRequest): Promise<Quote | undefined> {
+async function readQuote(request: QuoteRequest, isLoggedIn: boolean): Promise<Quote | undefined> {
   if (request.lines.length === 0) return undefined;
   try {
     return await ask("/v1/quotes", {}, request);
   } catch (error) {
     if (!isRefusal(error, "NOT_LOOKED_UP") || !request.postcode) throw error;
-    await lookUpPostcode(request.provider, request.postcode); // the cluster has forgotten it since the check
+    // The cluster has forgotten it since the check.
+    await lookUpPostcode(request.provider, request.postcode, isLoggedIn ? undefined : newGuestKey());
     return ask("/v1/quotes", {}, request);
   }
 }
 
 export function useQuote(request: QuoteRequest): QuoteQuery {
-  const query = useQuery(() => readQuote(request), [request], { keepPrevious: true, refreshMs: 60_000 });
+  const { login } = useSession();
+  const query = useQuery(() => readQuote(request, Boolean(login)), [request], { keepPrevious: true, refreshMs: 60_000 });
   // The quote may be the first to learn of a pause. The menu says how long it lasts.
   const isShut = query.data?.reason === "SHUT";
   useEffect(() => {

@@ -1,6 +1,9 @@
 // /PROVIDER/menu/checkout
+import { useState } from "preact/hooks";
+import { newGuestKey, withGuestKey } from "@/api/guest-key";
 import { businessUrl, useProvider } from "@/api/provider";
-import { useSession } from "@/api/session";
+import { loginUrl, useSession } from "@/api/session";
+import { Redirect } from "@/app/routing";
 import { ContactFields, useContact } from "@/guest/checkout/contact";
 import { useNavigate } from "@/lib/address";
 import { t } from "@/lib/i18n";
@@ -14,7 +17,9 @@ import { OrderForm } from "./order-form";
 function Checkout({ menu, state }: { menu: Menu; state: BasketState }) {
   const provider = useProvider();
   const navigate = useNavigate();
-  const { cards } = useSession();
+  const { cards, login } = useSession();
+  const [newKey] = useState(newGuestKey);
+  const guestKey = login ? undefined : newKey;
   const contact = useContact();
   const request = quoteRequest(provider, state.basket, handoverOf(state.basket, menu.handovers));
   const quote = useQuote(request);
@@ -36,11 +41,11 @@ function Checkout({ menu, state }: { menu: Menu; state: BasketState }) {
       <section class="card stack">
         <h2>{t("Your details")}</h2>
         <OrderForm
-          {...{ state, request, quote }}
+          {...{ state, request, quote, guestKey }}
           who={{ contact: contact.contact }}
-          onPlaced={({ id }) => navigate(`/orders/${id}`, true)}
+          onPlaced={({ id }) => navigate(withGuestKey(`/orders/${id}`, guestKey), true)}
         >
-          <ContactFields form={contact} needsTelephone={request.handover === "delivery"} />
+          <ContactFields form={contact} needsTelephone={request.handover === "delivery" || !login} />
         </OrderForm>
       </section>
     </>
@@ -51,6 +56,8 @@ export default function CheckoutPage() {
   const provider = useProvider();
   const state = useBasket(`basket:${provider.id}`);
   const menu = useMenu(provider.id, state.basket.wanted_at);
+  const { login } = useSession();
+  if (!login && !provider.menu?.guest_orders) return <Redirect to={loginUrl()} />;
   return (
     <Page
       title={t("Your order from {name}", { name: provider.name })}

@@ -13,12 +13,13 @@ interface Props {
   request: QuoteRequest;
   quote: QuoteQuery;
   who: Pick<Body<"post", "/v1/orders">, "contact" | "customer">;
+  guestKey?: string;
   onPlaced: (order: { id: string; number?: number }) => void;
   /** The contact's fields. */
   children: ComponentChildren;
 }
 
-export function OrderForm({ state, request, quote, who, onPlaced, children }: Props) {
+export function OrderForm({ state, request, quote, who, guestKey, onPlaced, children }: Props) {
   const { basket, change } = state;
   const { data } = quote;
   const place = async () => {
@@ -34,6 +35,7 @@ export function OrderForm({ state, request, quote, who, onPlaced, children }: Pr
         note: basket.note?.trim() || undefined,
         expected_total_minor: data?.total_minor,
       },
+      { guestKey },
     );
     state.clear();
     onPlaced(order);

@@ -1,5 +1,6 @@
 // Checks whether the restaurant delivers to a postcode, and for what fee.
 import { useState } from "preact/hooks";
+import { newGuestKey } from "@/api/guest-key";
 import { useProvider } from "@/api/provider";
 import { loginUrl, useSession } from "@/api/session";
 import { isEmbedded } from "@/app/embedded";
@@ -16,7 +17,7 @@ export function Postcode({ state, currency }: { state: BasketState; currency: st
   const [typed, setTyped] = useState(postcode?.code ?? "");
   const { busy, error, run } = useAction();
   const check = async () => {
-    const answer = await lookUpPostcode(provider.id, typed.trim());
+    const answer = await lookUpPostcode(provider.id, typed.trim(), session.login ? undefined : newGuestKey());
     if (answer.verdict === "invalid") throw refusalOf("BAD_POSTCODE");
     if (answer.fee_minor === undefined) throw refusalOf(answer.verdict === "valid" ? "TOO_FAR" : "UNVERIFIED");
     setTyped(answer.postcode);
@@ -34,7 +35,7 @@ export function Postcode({ state, currency }: { state: BasketState; currency: st
     t("{fee} up to {km, number} km", { fee: money(area.fee_minor, currency), km: area.within_m / 1000 }),
   );
   const fees = <small>{`${t("Delivery fee")}: ${areas.join(" · ")}`}</small>;
-  if (!session.login)
+  if (!session.login && (isEmbedded || !provider.menu?.guest_orders))
     return (
       <div class="stack tight">
         {fees}

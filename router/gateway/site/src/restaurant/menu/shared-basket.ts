@@ -1,4 +1,4 @@
-// Ordering needs a login, which a framed form does not have. Its basket travels to the site in the address.
+// Ordering may need a login, which a framed form does not have. Its basket travels to the site in the address.
 import type { Basket, Handover, Line } from "./basket";
 
 export const basketText = ({ lines, handover, wanted_at, table }: Basket) =>

@@ -1,4 +1,5 @@
 // /orders/ID/change
+import { withGuestKey } from "@/api/guest-key";
 import type { PageProps } from "@/app/routing";
 import { useNavigate } from "@/lib/address";
 import { t } from "@/lib/i18n";
@@ -8,7 +9,7 @@ import { WithOrder } from "./with-order";
 
 export default function ChangePage({ id }: PageProps<"id">) {
   const navigate = useNavigate();
-  const back = `/orders/${id}`;
+  const back = withGuestKey(`/orders/${id}`);
   return (
     <WithOrder id={id}>
       {order => (

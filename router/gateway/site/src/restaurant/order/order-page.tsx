@@ -1,5 +1,6 @@
 // /orders/ID: a guest follows their order.
 import { write } from "@/api/client";
+import { pageGuestKey, withGuestKey } from "@/api/guest-key";
 import { businessUrl, staffUrl } from "@/api/provider";
 import { useSession } from "@/api/session";
 import type { Order, Provider } from "@/api/types";
@@ -63,7 +64,7 @@ function GuestOrder({ order, provider }: { order: Order; provider: Provider }) {
         {(state === "placed" || state === "accepted") && (
           <div class="row order-actions no-print">
             {state === "placed" && (
-              <a class="button" href={`/orders/${id}/change`}>
+              <a class="button" href={withGuestKey(`/orders/${id}/change`)}>
                 {t("Change the order")}
               </a>
             )}
@@ -79,10 +80,10 @@ function GuestOrder({ order, provider }: { order: Order; provider: Provider }) {
             {t("Call {telephone}", { telephone: provider.telephone })}
           </a>
         )}
-        <a class="button" href={withQuery("/messages/new", { to: provider.id })}>
+        {!order.guest && (<a class="button" href={withQuery("/messages/new", { to: provider.id })}>
           {t("Write to the restaurant")}
-        </a>
-        <a class="button" href={`/receipts/${id}`}>
+        </a>)}
+        <a class="button" href={withGuestKey(`/receipts/${id}`)}>
           {t("Receipts")}
         </a>
       </div>
@@ -95,7 +96,7 @@ export default function OrderPage({ id }: PageProps<"id">) {
   return (
     <WithOrder id={id}>
       {(order, provider) =>
-        order.customer === user ? (
+        order.customer === user || pageGuestKey() ? (
           <GuestOrder order={order} provider={provider} />
         ) : (
           <Redirect to={staffUrl(provider, `/orders/${id}`)} />

@@ -1,8 +1,11 @@
 import type { ComponentChildren } from "preact";
 import { isRefusal, read } from "@/api/client";
+import { pageGuestKey } from "@/api/guest-key";
 import { Live } from "@/api/live";
 import { useQuery } from "@/api/query";
+import { loginUrl, useSession } from "@/api/session";
 import type { Order, Provider } from "@/api/types";
+import { Redirect } from "@/app/routing";
 import { Loaded, NotFound } from "@/ui/page";
 
 interface Props {
@@ -20,8 +23,12 @@ function Loader({ id, children }: Props) {
 }
 
 /** A guest's order and its restaurant, kept up to date. */
-export const WithOrder = (props: Props) => (
-  <Live about={props.id}>
-    <Loader {...props} />
-  </Live>
-);
+export function WithOrder(props: Props) {
+  const { login } = useSession();
+  if (!login && !pageGuestKey()) return <Redirect to={loginUrl()} />;
+  return (
+    <Live about={props.id}>
+      <Loader {...props} />
+    </Live>
+  );
+}

@@ -11,12 +11,14 @@ import { handoverName } from "../order/words";
 import { clockText } from "../table/times";
 
 const allHandovers: Handover[] = ["collection", "delivery", "table"];
+const GUEST_ORDERS = 20; // that may wait to be accepted
 
 export function OrderRulesDialog({ onClose }: { onClose: () => void }) {
   const { id, menu, opening } = useProvider();
   const { draft, change, bind } = useDraft({
     handovers: menu?.handovers ?? allHandovers,
     daysAhead: menu?.days_ahead,
+    guestOrders: menu?.guest_orders,
     readyMinutes: opening?.ready_minutes,
     dayStart: clockText(menu?.day_start_minute ?? 0),
   });
@@ -29,7 +31,7 @@ export function OrderRulesDialog({ onClose }: { onClose: () => void }) {
       "patch",
       "/v1/providers/{id}",
       { id },
-      { menu: settings, opening: { ready_minutes: draft.readyMinutes ?? null } },
+      { menu: { ...settings, guest_orders: draft.guestOrders ?? null }, opening: { ready_minutes: draft.readyMinutes ?? null } },
     );
     toast("The order rules are saved.");
     onClose();
@@ -50,6 +52,12 @@ export function OrderRulesDialog({ onClose }: { onClose: () => void }) {
             />
           ))}
         </fieldset>
+        <Checkbox
+          label="Guests can order without an account"
+          hint="They give their name, e-mail address and telephone number."
+          value={draft.guestOrders !== undefined}
+          onChange={on => change({ guestOrders: on ? (menu?.guest_orders ?? GUEST_ORDERS) : undefined })}
+        />
         <NumberField
           label="Preparation time in minutes"
           hint="An order is promised for this much later."
