@@ -23,9 +23,9 @@ everywhere() { # STATUS COMMAND...: how it ends on every node
   maitre auth set-role rival customer,staff >/dev/null
   OWNER=$(login owner) RIVAL=$(login rival) CLERK=$(login clerk) GUEST=$(login guest)
   maitre catalog put-provider hotel Seaview --token "$OWNER" >/dev/null
-  maitre catalog put-offer Seaview room Double --price 'GBP 90.00' --bucket-kind night --first-bucket 2030-01-01 \
-    --last-bucket 2030-12-31 --capacity 5 --token "$OWNER" >/dev/null
-  maitre reserve create Seaview/Double:2030-05-01:2 --note 'the code is 1234' --token "$GUEST" >/dev/null
+  maitre catalog put-offer Seaview room Double --price 'GBP 90.00' --bucket-kind night --first-bucket 2047-01-01 \
+    --last-bucket 2047-12-31 --capacity 5 --token "$OWNER" >/dev/null
+  maitre reserve create Seaview/Double:2047-05-01:2 --note 'the code is 1234' --token "$GUEST" >/dev/null
   run maitre reserve list --provider Seaview --token "$RIVAL"
   [ "$status" = 7 ]
   run maitre reserve list --provider Seaview --token "$CLERK"

@@ -89,7 +89,7 @@ says() {
   says '*opening hours: fri sat 18:00-01:00*12:00-24:00*' catalog put-provider conference_hall Corn --zone Asia/Tokyo \
     --address "1 High Street" --times "fri sat 18:00-01:00" --times 12:00-24:00
   says '*1 High Street*18:00-01:00*ready in: 20*' catalog put-provider conference_hall Corn --provider Corn --version 1 --ready-minutes 20
-  local loft=(catalog put-offer Corn hall Loft --capacity 1 --first-bucket 2035-01-01 --last-bucket 2035-12-31)
+  local loft=(catalog put-offer Corn hall Loft --capacity 1 --first-bucket 2057-01-01 --last-bucket 2057-12-31)
   says '*VAT: 5.5 %*then for EUR 50.00*pay in advance*' "${loft[@]}" --price "EUR 90.00" --bucket-kind hour --tax-rate "5.5 %" \
     --prepaid --cancel-window-buckets 7 --cancel-fee "EUR 50.00"
   printf 'offer,price\nLoft,EUR 95.00\n' >prices.csv
@@ -98,28 +98,31 @@ says() {
   run maitre catalog import yen.csv --provider Corn --yes
   same 2 "$status" "a fee in the old currency ($output)"
   matches '*changes the currency*' "$output"
-  says '*EUR 99.00 an hour*1 Jan 2035*31 Dec 2035*VAT: 5.5 %*then for EUR 50.00*pay in advance*' "${loft[@]}" --price "EUR 99.00" --offer Loft --version 2
+  says '*EUR 99.00 an hour*1 Jan 2057*31 Dec 2057*VAT: 5.5 %*then for EUR 50.00*pay in advance*' "${loft[@]}" --price "EUR 99.00" --offer Loft --version 2
   says '*then no more*pay in advance*' "${loft[@]}" --price "EUR 99.00" --offer Loft --version 3 --clear cancel-fee,tax-rate
   same null "$(maitre catalog get Corn/Loft --json | jq .offer.tax_rate)" "the VAT rate"
 }
 
 @test "a hall is let on its own clocks, dearer at weekends, and customers cannot book yesterday" {
+  local year=$(($(date +%Y) + 2)) forward back friday
+  first_sunday() { date -ud "$1-01 + $(((7 - $(date -ud "$1-01" +%w)) % 7)) days" +%F; }
+  forward=$(first_sunday "$year-10") back=$(first_sunday "$year-04") friday=$(date -ud "$forward - 2 days" +%F)
   says '*time zone: Australia/Sydney*' catalog put-provider conference_hall Harbour --zone Australia/Sydney
   says '*other prices: 80.00 sat sun*' catalog put-offer Harbour hall Aula --price 'AUD 50.00' --prices '80 sat sun' \
-    --bucket-kind hour --first-bucket 2026-01-01 --last-bucket 2030-12-31 --capacity 1 --least-buckets 2
+    --bucket-kind hour --first-bucket 2026-01-01 --last-bucket "$year-12-31" --capacity 1 --least-buckets 2
   # Clocks go forward on the one day and back on the other.
-  same 23 "$(maitre avail check Harbour/Aula:2028-10-01 --json | grep -o '"bucket"' | wc -l)"
-  same 25 "$(maitre avail check Harbour/Aula:2029-04-01 --json | grep -o '"bucket"' | wc -l)"
+  same 23 "$(maitre avail check "Harbour/Aula:$forward" --json | grep -o '"bucket"' | wc -l)"
+  same 25 "$(maitre avail check "Harbour/Aula:$back" --json | grep -o '"bucket"' | wc -l)"
   # From Friday 22:00 on: two hours of Friday, two of Saturday.
-  says 'confirmed: 29 Sep 2028 22:00, 4 hours, 1 x Aula, AUD 260.00, Ann*' \
-    reserve create 'Harbour/Aula:2028-09-29T22:4' --for Ann
+  says "confirmed: $(LC_ALL=C date -ud "$friday" '+%-d %b %Y') 22:00, 4 hours, 1 x Aula, AUD 260.00, Ann*" \
+    reserve create "Harbour/Aula:${friday}T22:4" --for Ann
   maitre auth register guest --password secret-enough >/dev/null
   local token
   token=$(ask access_token auth login guest --password secret-enough)
   run maitre --token "$token" reserve create 'Harbour/Aula:2026-01-05T09:2'
   same 4 "$status" "yesterday ($output)"
   matches '*PAST: that time is past*5 Jan 2026 09:00*' "$output"
-  run maitre --token "$token" reserve create 'Harbour/Aula:2029-01-05T09'
+  run maitre --token "$token" reserve create "Harbour/Aula:$year-01-05T09"
   same 4 "$status" "one hour ($output)"
   matches '*TOO_SHORT*limit: 2*' "$output"
 }

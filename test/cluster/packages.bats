@@ -32,8 +32,8 @@ $(command_of maitre-gateway.service) 2>/dev/null &
 export MAITRE_CLUSTER=/etc/maitred/cluster.client MAITRE_TOKEN=\$(cat /etc/maitred/admin.token)
 for try in \$(seq 600); do maitre cluster status >/dev/null 2>&1 && break; sleep 0.1; done
 maitre catalog put-provider hotel Bellevue --zone Europe/London
-maitre catalog put-offer Bellevue room Double --price 'GBP 90.00' --bucket-kind night --capacity 1 --first-bucket 2030-01-01 --last-bucket 2030-12-31
-maitre reserve create Bellevue/Double:2030-05-01:2 --mode book
+maitre catalog put-offer Bellevue room Double --price 'GBP 90.00' --bucket-kind night --capacity 1 --first-bucket 2047-01-01 --last-bucket 2047-12-31
+maitre reserve create Bellevue/Double:2047-05-01:2 --mode book
 MAITRE_TOKEN=\$(maitre auth api-key create worker operator --json | sed -nE 's/^.*"token": *"([^"]+)".*\$/\1/p') $(command_of maitre-worker.service) 2>/root/worker.log &
 for try in \$(seq 300); do grep -q 'this worker works' /root/worker.log && break; sleep 0.1; done
 cat /root/worker.log

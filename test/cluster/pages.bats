@@ -51,7 +51,7 @@ guide() {
   block client/guide/spreadsheets.md "Importing offers" csv >rooms.csv
   guide spreadsheets.md
   same 2 "$(grep -c '^Mermaid,' offers.csv)" "imported offers"
-  block client/guide/moving-in.md Importing csv | sed "s/2030/$(($(date +%Y) + 2))/g" >bookings.csv
+  block client/guide/moving-in.md Importing csv | sed "s/2047/$(($(date +%Y) + 2))/g" >bookings.csv
   guide moving-in.md
   same 25500 "$(ask reservation.total_minor reserve get "Ann Daly" --provider Mermaid)" "the imported booking"
 }
@@ -68,10 +68,10 @@ guide() {
 
 @test "client/guide: prices by date, restrictions, deposits and fees" {
   guide days.md
-  matches '*Sat 3 Jul 2027 *GBP 130.00 *2*Sun 4 Jul 2027 *GBP 110.00 *no arrival*' "$(tr '\n' ' ' <said)"
-  same 9000 "$(maitre catalog days Garden 2027-08-06 --json | jq '.days[0].effective.price_minor')" "a cleared price"
+  matches '*Sat 3 Jul 2049 *GBP 130.00 *2*Sun 4 Jul 2049 *GBP 110.00 *no arrival*' "$(tr '\n' ' ' <said)"
+  same 9000 "$(maitre catalog days Garden 2049-08-06 --json | jq '.days[0].effective.price_minor')" "a cleared price"
   guide deposits.md
-  matches '*deposit: GBP 90.00*no-show: GBP 240.00*GBP 100.00 until 18 Aug 2027 18:00*then GBP 150.00*deposit: GBP 270.00*' "$(tr '\n' ' ' <said)"
+  matches '*deposit: GBP 90.00*no-show: GBP 240.00*GBP 100.00 until 18 Aug 2049 18:00*then GBP 150.00*deposit: GBP 270.00*' "$(tr '\n' ' ' <said)"
 }
 
 @test "client/guide: tables, a waiting list and an order" {
@@ -164,21 +164,21 @@ guide() {
   for name in Inn Annex Barn Camp; do
     maitre catalog put-provider hotel "Sync$name" --group "sync-${name/Annex/Inn}" >/dev/null
     maitre catalog put-offer "Sync$name" room Bed --price "GBP 10.00" --bucket-kind night --capacity 9 \
-      --first-bucket 2030-01-01 --last-bucket 2030-12-31 >/dev/null
+      --first-bucket 2047-01-01 --last-bucket 2047-12-31 >/dev/null
   done
-  book() { maitre reserve create "${@/%//Bed:2030-06-01}" --json | jq -r .reservation; }
+  book() { maitre reserve create "${@/%//Bed:2047-06-01}" --json | jq -r .reservation; }
   inn=$(maitre catalog get SyncInn --json | jq -r .provider.provider)
   both=$(book SyncInn SyncAnnex SyncBarn SyncCamp) single=$(book SyncInn)
   book SyncBarn SyncInn >/dev/null
   book SyncCamp >/dev/null
-  beds() { jq '[.bookings[].items[] | select(.from == "2030-06-01")] | length' bookings.json; }
+  beds() { jq '[.bookings[].items[] | select(.from == "2047-06-01")] | length' bookings.json; }
   python3 sync.py 3>&-
   same 8 "$(beds)" "beds in the first copy"
   mkdir own
   (cd own && python3 ../sync.py "$inn" 3>&- && same true "$(jq --arg id "$both" '.bookings | has($id)' bookings.json)")
 
   maitre reserve cancel "$single" >/dev/null
-  maitre reserve move "$both" SyncAnnex/Bed:2030-06-01 >/dev/null
+  maitre reserve move "$both" SyncAnnex/Bed:2047-06-01 >/dev/null
   python3 sync.py 3>&-
   same 5 "$(beds)" "beds in the second copy"
   same cancelled "$(jq -r --arg id "$single" '.bookings[$id].state' bookings.json)"

@@ -27,17 +27,17 @@ shows() {
   : >"$BATS_TEST_TMPDIR/raw"
   shows catalog put-provider hotel "$BAD" --description "$BAD"
   provider=$(ask providers.0.provider catalog list --what providers)
-  shows catalog put-offer "$provider" room "$BAD" --price-minor 100 --currency GBP --bucket-kind night --first-bucket 2030-01-01 \
-    --last-bucket 2030-12-31 --capacity 1 --description "$BAD"
+  shows catalog put-offer "$provider" room "$BAD" --price-minor 100 --currency GBP --bucket-kind night --first-bucket 2047-01-01 \
+    --last-bucket 2047-12-31 --capacity 1 --description "$BAD"
   offer=$(ask offers.0.offer catalog list --provider "$provider")
   dish=$(new_offer "$provider" --kind dish --name "Soup $BAD" --last 0 --capacity 5)
-  shows reserve create "$offer:2030-02-01:2" --for "$BAD" --note "$BAD"
+  shows reserve create "$offer:2047-02-01:2" --for "$BAD" --note "$BAD"
   reservation=$(ask reservations.0.reservation reserve list --provider "$provider" --all)
-  shows reserve create "$offer:2030-02-01:1" --for "$BAD"
+  shows reserve create "$offer:2047-02-01:1" --for "$BAD"
   shows reserve get "$reservation"
   shows reserve list --provider "$provider" --all
   shows reserve list --provider "$provider" --all --csv
-  shows reserve move "$reservation" "$offer:2030-03-01:2"
+  shows reserve move "$reservation" "$offer:2047-03-01:2"
   shows reserve get "$BAD" --provider "$provider"
   shows reserve cancel "$BAD and more" --provider "$provider"
   for what in 'catalog get' 'avail search' 'avail calendar'; do
@@ -49,7 +49,7 @@ shows() {
   shows catalog list
   shows catalog list --provider "$BAD"
   shows catalog list --provider "$provider" --csv
-  shows catalog adjust "$offer" --first 2030-02-01 --count 1 --capacity 0
+  shows catalog adjust "$offer" --first 2047-02-01 --count 1 --capacity 0
   plain catalog set-state "$offer" paused
   plain catalog members "$provider"
   plain catalog members --missing
@@ -79,7 +79,7 @@ shows() {
   plain call catalog.Get "{\"$BAD\": 1}"
   shows snapshot verify "$BAD"
   shows node verify "$BAD"
-  printf 'name,kind,by,price,units,from,to\n"New %s",room,night,GBP 1.00,1,2030-01-01,2030-12-31\n' "$BAD" >"$BATS_TEST_TMPDIR/table.csv"
+  printf 'name,kind,by,price,units,from,to\n"New %s",room,night,GBP 1.00,1,2047-01-01,2047-12-31\n' "$BAD" >"$BATS_TEST_TMPDIR/table.csv"
   shows catalog import "$BATS_TEST_TMPDIR/table.csv" --provider "$provider" --yes
   said=$(timeout 3 "$BIN/maitre" events watch --provider "$provider" --all 2>&1) || true
   ! printf '%s' "$said" | LC_ALL=C grep -qE $'\e|\xe2\x80\xae|\xc2\x9b|^row ' || echo "events watch: $said" >>"$BATS_TEST_TMPDIR/raw"

@@ -18,19 +18,19 @@ const get = (/** @type {string} */ path) => send ("GET", path);
 /** Without the fields that change with every write. @param {any} object */
 const content = (object) => ({ ...object, version: 0, updated_at: "", cursor: "" });
 const required = () => ({ provider: at.provider, kind: "room", name: "Suite", price_minor: 9000, currency: "GBP",
-  from: "2031-01-01", to: "2032-01-01", capacity: 9 });
+  from: "2059-01-01", to: "2060-01-01", capacity: 9 });
 const suite = async () => "/v1/offers/" + (await send ("POST", "/v1/offers", { ...required (), bucket_kind: "night",
-  tax_rate: 2000, policy: { prepaid: true, cancel_hour: 18 }, prices: [{ price_minor: 1, from: "2031-07-01" }] })).id;
+  tax_rate: 2000, policy: { prepaid: true, cancel_hour: 18 }, prices: [{ price_minor: 1, from: "2059-07-01" }] })).id;
 const stay = (/** @type {string} */ from) => ({ mode: "book", items: [{ offer: at.room, from }] });
 
 test ("PATCH changes the given fields, and null removes one", async () => {
   const path = await suite (), was = await get (path);
   const { json } = await good ("PATCH", path, { token: admin, headers: { "content-type": "application/merge-patch+json" },
-    body: { to: "2033-01-01", tax_rate: null, policy: { cancel_hour: null, guests: true } } });
+    body: { to: "2061-01-01", tax_rate: null, policy: { cancel_hour: null, guests: true } } });
   delete was.tax_rate;
-  assert.deepEqual (content (json), content ({ ...was, to: "2033-01-01", policy: { prepaid: true, guests: true } }));
+  assert.deepEqual (content (json), content ({ ...was, to: "2061-01-01", policy: { prepaid: true, guests: true } }));
   for (const [field, body] of Object.entries ({ name: { name: null }, from: { from: null }, colour: { colour: null },
-    updated_at: { updated_at: was.updated_at }, to: { to: "2030-01-01" }, "policy.cancel_hour": { policy: { cancel_hour: 24 } } })) {
+    updated_at: { updated_at: was.updated_at }, to: { to: "2058-01-01" }, "policy.cancel_hour": { policy: { cancel_hour: 24 } } })) {
     const refused = await call ("PATCH", path, { token: admin, body });
     assert.deepEqual ([refused.code, refused.json.field], [400, field], refused.text);
   }
@@ -46,11 +46,12 @@ test ("concurrent patches of different fields all take effect", async () => {
 });
 
 test ("what GET returns can be PUT back, and a minimal PUT drops nothing", async () => {
+  const year = new Date ().getFullYear () + 1; // a time zone has its changes for twenty years
   const { id } = await send ("POST", "/v1/providers", { kind: "restaurant", name: "Pier", zone: "Europe/London", group: "pier",
     tax_number: "GB1", opening: { times: [{ days: ["friday"], from_minute: 600, to_minute: 1500 }] } });
   const table = await send ("POST", "/v1/offers", { ...required (), provider: id, kind: "table", slot_minutes: 30,
-    bucket_kind: "slot", from: "2031-07-01T12:00+01:00", to: "2031-08-01T12:00+01:00" });
-  assert.equal (table.from, "2031-07-01T12:00:00+01:00");
+    bucket_kind: "slot", from: `${year}-07-01T12:00+01:00`, to: `${year}-08-01T12:00+01:00` });
+  assert.equal (table.from, `${year}-07-01T12:00:00+01:00`);
   const room = await suite ();
   for (const path of [room, `/v1/providers/${id}`, ...[table.id, at.soup, at.hall].map ((offer) => `/v1/offers/${offer}`)]) {
     const was = await get (path);
@@ -174,7 +175,7 @@ test ("an error names the field that was sent, in the words of the HTTP API", as
     ["GET", offer + "/availability?from=2047-12-30&to=2048-01-03", undefined, "to"],
     ["GET", offer + "/availability?from=2047-01-05&to=2047-01-01", undefined, "to"],
     ["GET", offer + "/availability", undefined, "from"],
-    ["POST", "/v1/reservations", { mode: "book", items: [{ offer: single, from: "2031-03-01", people: 2 }] }, "items[0].people"],
+    ["POST", "/v1/reservations", { mode: "book", items: [{ offer: single, from: "2059-03-01", people: 2 }] }, "items[0].people"],
     ["POST", "/v1/reservations", { ...stay ("2047-03-01"), note: "a\0" }, undefined],
     ["POST", "/v1/reservations", { ...stay ("2047-03-01"), contact_defaults: { name: "Ann" } }, "contact_defaults"],
     ["GET", "/v1/search?from=2047-03-01&currency=gbp", undefined, "currency"],

@@ -33,7 +33,7 @@ before (async () => {
 
 /** A new offer of this kind by the hour, far enough ahead not to be past. */
 const hourly = async (/** @type {string} */ kind) => (await good ("POST", "/v1/offers", { token: admin, body: { provider: at.provider,
-  kind, name: "By the hour", price_minor: 100, currency: "GBP", bucket_kind: "hour", from: "2037-01-01T00:00Z", to: "2037-02-01T00:00Z",
+  kind, name: "By the hour", price_minor: 100, currency: "GBP", bucket_kind: "hour", from: "2054-01-01T00:00Z", to: "2054-02-01T00:00Z",
   capacity: 1 } })).json.id;
 
 /** A new account that has applied to open a business. */
@@ -287,18 +287,18 @@ const routes = {
     check: (json) => assert.deepEqual (json.rows.map ((/** @type {any} */ row) => row.at), ["2047-11-01", "2047-11-02"]) }),
   list_free: async () => {
     const id = await hourly ("hall");
-    return { path: `/v1/offers/${id}/free?from=2037-01-05T10:00Z&limit=2`, wrong: { path: `/v1/offers/${id}/free?from=2037-01-05`, field: "from" },
-      check: (json) => assert.deepEqual ([json.at, json.free], [["2037-01-05T10:00:00Z", "2037-01-05T11:00:00Z"], [1, 1]]) };
+    return { path: `/v1/offers/${id}/free?from=2054-01-05T10:00Z&limit=2`, wrong: { path: `/v1/offers/${id}/free?from=2054-01-05`, field: "from" },
+      check: (json) => assert.deepEqual ([json.at, json.free], [["2054-01-05T10:00:00Z", "2054-01-05T11:00:00Z"], [1, 1]]) };
   },
   search: async () => {
     const id = await hourly ("sport");
-    return { path: `/v1/search?from=2037-01-05&from_minute=600&kind=sport&provider=${at.provider}`, wrong: { path: "/v1/search", field: "from" },
+    return { path: `/v1/search?from=2054-01-05&from_minute=600&kind=sport&provider=${at.provider}`, wrong: { path: "/v1/search", field: "from" },
       check: (json) => assert.deepEqual (json.results.map ((/** @type {any} */ one) => one.option.item.offer), [id]) };
   },
   find_table: async () => {
     const id = await hourly ("table"), path = `/v1/providers/${at.provider}/tables`;
-    return { path: `${path}?people=2&at=2037-01-05T10:00Z`, wrong: { path, field: "people" },
-      check: (json) => assert.deepEqual (json.table.item, { offer: id, from: "2037-01-05T10:00:00Z", to: "2037-01-05T12:00:00Z", people: 2 }) };
+    return { path: `${path}?people=2&at=2054-01-05T10:00Z`, wrong: { path, field: "people" },
+      check: (json) => assert.deepEqual (json.table.item, { offer: id, from: "2054-01-05T10:00:00Z", to: "2054-01-05T12:00:00Z", people: 2 }) };
   },
   find_common: async () => ({ path: `/v1/free?offers=${at.room}&from=2047-11-01&to=2047-11-04`,
     wrong: { path: "/v1/free", field: "offers" }, check: (json) => assert.equal (json.from, "2047-11-01") }),

@@ -6,12 +6,12 @@ import { test } from "node:test";
 import { promisify } from "node:util";
 import { admin, call, good, person } from "./door.mjs";
 
-const town = `Searchton${process.pid}`, stay = `from=2035-02-01&to=2035-02-04&text=${town}`;
+const town = `Searchton${process.pid}`, stay = `from=2057-02-01&to=2057-02-04&text=${town}`;
 const maitre = `${process.env.BIN}/maitre`;
 const make = async (/** @type {string} */ path, /** @type {object} */ body) =>
   /** @type {string} */ ((await good ("POST", path, { token: admin, body })).json.id);
 const room = (/** @type {string} */ provider, /** @type {object} */ more) => make ("/v1/offers", { provider, kind: "room",
-  name: "Double", currency: "GBP", bucket_kind: "night", from: "2035-01-01", to: "2036-01-01", capacity: 2, people: 2, ...more });
+  name: "Double", currency: "GBP", bucket_kind: "night", from: "2057-01-01", to: "2058-01-01", capacity: 2, people: 2, ...more });
 const idOf = (/** @type {any} */ result) => result.option.item.offer;
 
 /** All pages; `between` runs after each.
@@ -51,7 +51,7 @@ test ("bad searches name the field", async () => {
   const { json } = await good ("GET", `/v1/search?${stay}&page_size=1`);
   for (const query of [`${stay}&people=2&page_token=${json.page_token}`, `${stay}&page_token=AQAB`])
     assert.equal ((await call ("GET", "/v1/search?" + query)).json.reason, "INVALID_PAGE_TOKEN");
-  for (const [path, field] of [["search?from=2035-02-04&to=2035-02-01", "to"], ["search?people=2", "from"], ["providers?state=closed", "state"]]) {
+  for (const [path, field] of [["search?from=2057-02-04&to=2057-02-01", "to"], ["search?people=2", "from"], ["providers?state=closed", "state"]]) {
     const { code, json: problem } = await call ("GET", "/v1/" + path);
     assert.deepEqual ([code, problem.field], [400, field]);
   }
@@ -59,30 +59,30 @@ test ("bad searches name the field", async () => {
 
 test ("the command line searches, and says when two providers have one name", async () => {
   const run = (/** @type {string[]} */ ...words) => execFileSync (maitre, words, { encoding: "utf8" });
-  const words = ["avail", "search", "1 Feb 2035", "4 Feb 2035", "--text", town, "--people", "3", "--page-size", "5"];
+  const words = ["avail", "search", "1 Feb 2057", "4 Feb 2057", "--text", town, "--people", "3", "--page-size", "5"];
   assert.match (run (...words), /Double +2 +2 +GBP 300\.00[^]*the list goes on/);
   assert.deepEqual (JSON.parse (run (...words, "--all", "--json")).results.map (idOf), sorted (1));
   assert.equal (run (...words, "--csv").trim ().split ("\n").length, 1 + rooms.length);
   const name = `Twin${process.pid}`, twins = [];
   for (let i = 0; i < 2; i++) twins.push (await make ("/v1/providers", { kind: "hotel", name }));
   await room (twins[0], { price_minor: 100 });
-  const { status, stderr } = spawnSync (maitre, ["avail", "check", `${name}/Double:2035-02-01`], { encoding: "utf8" });
+  const { status, stderr } = spawnSync (maitre, ["avail", "check", `${name}/Double:2057-02-01`], { encoding: "utf8" });
   assert.equal (status, 2);
   for (const text of ["may mean several providers", ...twins]) assert.ok (stderr.includes (text), stderr);
-  assert.match (run ("avail", "check", `${twins[0]}/Double:2035-02-01`), /2 of 2/);
+  assert.match (run ("avail", "check", `${twins[0]}/Double:2057-02-01`), /2 of 2/);
 });
 
 test ("parties that ask at once fill every table, and the last one is given other times", async () => {
   const provider = await make ("/v1/providers", { kind: "restaurant", name: "Busy", zone: "Europe/Berlin" });
   for (const people of [6, 2, 4, 8])
     await make ("/v1/offers", { provider, kind: "table", name: `For ${people}`, people, capacity: 1, price_minor: 0, currency: "EUR",
-      bucket_kind: "slot", slot_minutes: 30, from: "2035-01-01T00:00Z", to: "2035-02-01T00:00Z" });
+      bucket_kind: "slot", slot_minutes: 30, from: "2057-01-01T00:00Z", to: "2057-02-01T00:00Z" });
   const times = (/** @type {string[]} */ ...more) =>
-    execFileSync (maitre, ["avail", "tables", provider, "2035-01-15", "--people", "3", ...more], { encoding: "utf8" });
-  assert.match (times (), /15 Jan 2035 19:30 +For 4 /);
-  assert.match (times ("--csv"), /Busy,For 4,2035-01-15 19:30,3,1,1,0\.00,EUR,book,/);
+    execFileSync (maitre, ["avail", "tables", provider, "2057-01-15", "--people", "3", ...more], { encoding: "utf8" });
+  assert.match (times (), /15 Jan 2057 19:30 +For 4 /);
+  assert.match (times ("--csv"), /Busy,For 4,2057-01-15 19:30,3,1,1,0\.00,EUR,book,/);
   const parties = await Promise.all ([1, 2, 3, 4].map (() =>
-    promisify (execFile) (maitre, ["reserve", "table", provider, "--people", "3", "--at", "2035-01-15T19:30"]).catch (error => error)));
+    promisify (execFile) (maitre, ["reserve", "table", provider, "--people", "3", "--at", "2057-01-15T19:30"]).catch (error => error)));
   assert.deepEqual (parties.map (party => party.stdout.match (/For \d/)?.[0]).sort (), ["For 4", "For 6", "For 8", undefined]);
   assert.match (parties.find (party => party.code).stderr, /no table is free then; there is one at .*17:30, .*18:00, .*21:00, .*21:30/);
   assert.doesNotMatch (times (), /19:30/);
@@ -102,7 +102,7 @@ test ("a shard with more offers than one read examines is searched to its end", 
   const provider = await make ("/v1/providers", { kind: "hotel", name: "Large" }), count = 1050;
   for (let first = 0; first < count; first += 50)
     await Promise.all (Array.from ({ length: 50 }, (_, i) =>
-      room (provider, { price_minor: count - first - i, from: "2040-01-01", to: "2040-01-02" })));
-  const totals = (await search ("from=2040-01-01&page_size=1000")).map (result => result.option.total_minor);
+      room (provider, { price_minor: count - first - i, from: "2068-01-01", to: "2068-01-02" })));
+  const totals = (await search ("from=2068-01-01&page_size=1000")).map (result => result.option.total_minor);
   assert.deepEqual (totals, Array.from ({ length: count }, (_, i) => i + 1));
 });
