@@ -77,7 +77,13 @@ function Editor({ offer }: { offer: Offer }) {
       {offer.warnings?.map(({ field, message }) => (
         <p key={field} class="notice warning" role="status">
           {capitalised(message)}
-          {field === "policy.opening_hours" && <> under <a href={urlOf("rules")}>Booking rules</a></>}.
+          {field === "policy.opening_hours" && (
+            <>
+              {" "}
+              under <a href={urlOf("rules")}>Booking rules</a>
+            </>
+          )}
+          .
         </p>
       ))}
       <Content offer={offer} />

@@ -44,7 +44,7 @@ export function PartyDialog({ party, service, onClose }: { party: Party; service
       <p class="row">
         <StageBadge party={party} />
         <strong>{facts.filter(Boolean).join(" · ")}</strong>
-<SeatsBadge party={party} />
+        <SeatsBadge party={party} />
         {due_minor ? <Badge tone="warning">{money(due_minor, currency)} due</Badge> : null}
       </p>
       {contact?.telephone && <a href={`tel:${contact.telephone}`}>{contact.telephone}</a>}

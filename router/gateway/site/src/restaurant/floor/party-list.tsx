@@ -35,7 +35,9 @@ export function PartyList({ parties, zone, onOpen }: Props) {
               </button>
               {party.reservation.note && <small class="user-text">{party.reservation.note}</small>}
             </td>
-            <td>{tablesText(party) || "–"} <SeatsBadge party={party} /></td>
+            <td>
+              {tablesText(party) || "–"} <SeatsBadge party={party} />
+            </td>
             <td>
               <StageBadge party={party} />
             </td>

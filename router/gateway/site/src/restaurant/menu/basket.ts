@@ -103,7 +103,10 @@ async function readQuote(request: QuoteRequest, isLoggedIn: boolean): Promise<Qu
 
 export function useQuote(request: QuoteRequest): QuoteQuery {
   const { login } = useSession();
-  const query = useQuery(() => readQuote(request, Boolean(login)), [request], { keepPrevious: true, refreshMs: 60_000 });
+  const query = useQuery(() => readQuote(request, Boolean(login)), [request], {
+    keepPrevious: true,
+    refreshMs: 60_000,
+  });
   // The quote may be the first to learn of a pause. The menu says how long it lasts.
   const isShut = query.data?.reason === "SHUT";
   useEffect(() => {

@@ -80,9 +80,11 @@ function GuestOrder({ order, provider }: { order: Order; provider: Provider }) {
             {t("Call {telephone}", { telephone: provider.telephone })}
           </a>
         )}
-        {!order.guest && (<a class="button" href={withQuery("/messages/new", { to: provider.id })}>
-          {t("Write to the restaurant")}
-        </a>)}
+        {!order.guest && (
+          <a class="button" href={withQuery("/messages/new", { to: provider.id })}>
+            {t("Write to the restaurant")}
+          </a>
+        )}
         <a class="button" href={withGuestKey(`/receipts/${id}`)}>
           {t("Receipts")}
         </a>

@@ -31,7 +31,10 @@ export function OrderRulesDialog({ onClose }: { onClose: () => void }) {
       "patch",
       "/v1/providers/{id}",
       { id },
-      { menu: { ...settings, guest_orders: draft.guestOrders ?? null }, opening: { ready_minutes: draft.readyMinutes ?? null } },
+      {
+        menu: { ...settings, guest_orders: draft.guestOrders ?? null },
+        opening: { ready_minutes: draft.readyMinutes ?? null },
+      },
     );
     toast("The order rules are saved.");
     onClose();
