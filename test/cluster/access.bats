@@ -187,7 +187,7 @@ everywhere() { # STATUS COMMAND...: how it ends on every node
   local group=0190000000007000800000000000abce
   maitre catalog put-provider hotel Eden >/dev/null
   maitre catalog add-members Eden eve:staff >/dev/null
-  eve() { maitre catalog members Eden --json | jq -r '.members[] | select(.login == "eve") | .member'; }
+  eve() { maitre catalog members Eden --json | jq -r '.members[] | select(.who == "eve") | .member'; }
   same "$second" "$(eve)" "the member"
   maitre catalog remove-member Eden eve >/dev/null
   same "" "$(eve)" "the removed member"

@@ -279,7 +279,7 @@ test ("a payment step that nobody will attempt again has no due_at", async () =>
 });
 
 test ("a login or a room may have any character in its name", async () => {
-  const { id } = await send ("POST", "/v1/offers", required ());
+  const { id } = await send ("POST", "/v1/offers", { ...required (), bucket_kind: "night", capacity: 0 });
   for (const name of ["12/A", "100%2F", "a/b.csv"]) {
     await send ("POST", `/v1/offers/${id}/units`, { units: [{ name }] });
     const unit = await send ("PATCH", `/v1/providers/${at.provider}/units/${encodeURIComponent (name)}`, { area: "Annex" });

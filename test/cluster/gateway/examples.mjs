@@ -96,7 +96,7 @@ test ("every example does what it says", async () => {
   const { json: tables } = await good ("POST", "/v1/offers", { token, body: { provider: put (body_of ("create_offer").provider), kind: "table",
     name: "For two", people: 2, capacity: 2, price_minor: 0, currency: "GBP", bucket_kind: "hour", from: "2020-01-01T00:00Z", to: "2200-01-01T00:00Z" } });
   await good ("POST", `/v1/offers/${tables.id}/units`, { token, body: { units: [{ name: "T1" }, { name: "T2" }] } });
-  await good ("POST", `/v1/providers/${tables.provider}/hours`, { token, body: { first_day: "2047-12-25", last_day: "2047-12-26", usual: true } });
+  await good ("POST", `/v1/providers/${tables.provider}/hours`, { token, body: { first_day: "2058-12-25", last_day: "2058-12-26", usual: true } });
   for (const name of ["combine_tables", "get_combinations", "get_covers"])
     await send (name);
   const { json: seated } = await send ("seat_walk_in");
@@ -113,10 +113,10 @@ test ("every example does what it says", async () => {
   for (const name of ["add_units", "update_unit", "clean_units", "block_unit", "assign_unit", "lock_unit"])
     await send (name);
   const { json: plan } = await send ("get_plan");
-  assert.deepEqual ([plan.stays[0].unit, plan.stays[0].to, plan.blocks[0].from], ["12", "2047-02-04", "2047-02-02"]);
+  assert.deepEqual ([plan.stays[0].unit, plan.stays[0].to, plan.blocks[0].from], ["12", "2058-02-04", "2058-02-02"]);
   const { json: calendar } = await send ("add_calendar");
   real.set (parameter_of ("get_calendar", "id"), calendar.id);
-  reportStay (calendar, "2047-02-02", "2047-02-03");
+  reportStay (calendar, "2058-02-02", "2058-02-03");
   for (const name of ["list_calendars", "get_calendar", "update_calendar", "fetch_calendar", "export_calendar", "list_calendar_conflicts",
     "dismiss_calendar_conflict", "remove_calendar"])
     await send (name);
