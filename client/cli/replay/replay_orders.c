@@ -32,6 +32,7 @@ struct line {
     uint32_t item, quantity;
     uint64_t price;
     char order_id[24];
+    size_t index, order_index; /* of this line in the file, and of the first line of its order */
 };
 
 struct orders {
@@ -89,6 +90,31 @@ static int add_line (struct orders *orders, const struct table *table, const str
     return CLI_OK;
 }
 
+static int compare_lines (const void *left, const void *right)
+{
+    const struct line *a = left, *b = right;
+    if (a->order_index != b->order_index)
+        return a->order_index < b->order_index ? -1 : 1;
+    return (a->index > b->index) - (a->index < b->index);
+}
+
+/* The lines of an order need not stand together. It is placed where its first line is. */
+static void gather_lines (struct orders *orders)
+{
+    json_t *firsts = json_object ();
+    for (size_t i = 0; i < orders->line_count; i++) {
+        struct line *line = &orders->lines[i];
+        const json_t *first = json_object_get (firsts, line->order_id);
+        line->index = i;
+        line->order_index = first != NULL ? (size_t) json_integer_value (first) : i;
+        if (first == NULL)
+            json_object_set_new_nocheck (firsts, line->order_id, json_integer ((json_int_t) i));
+    }
+    json_decref (firsts);
+    if (orders->line_count > 0)
+        qsort (orders->lines, orders->line_count, sizeof *orders->lines, compare_lines);
+}
+
 static int load (struct orders *orders, const char *path)
 {
     struct table table;
@@ -101,6 +127,7 @@ static int load (struct orders *orders, const char *path)
     for (size_t i = 0; i < table.count && code == CLI_OK; i++)
         code = add_line (orders, &table, &table.rows[i]);
     table_close (&table);
+    gather_lines (orders);
     return code;
 }
 
@@ -162,7 +189,7 @@ static bool place (struct orders *orders, size_t first, size_t count)
         .customer = replay_id (replay, NULL, "customer/%s", orders->lines[first].order_id)};
     struct replay_answer answer;
     struct order_reply value;
-    snprintf (name, sizeof name, "order %s at line %zu", orders->lines[first].order_id, first + 1);
+    snprintf (name, sizeof name, "order %s at line %zu", orders->lines[first].order_id, orders->lines[first].index + 1);
     if (!replay_call (replay, METHOD_NUMBER_ORDER_PLACE, &request, &orders->provider, name, &answer))
         return false;
     if (answer.reply.status == MAITRE_OK &&
@@ -198,7 +225,7 @@ static bool run (struct orders *orders)
             struct item *item = &orders->items[orders->lines[i].item];
             if (item->price == orders->lines[i].price)
                 continue;
-            snprintf (name, sizeof name, "price of %s at line %zu", item->name, i + 1);
+            snprintf (name, sizeof name, "price of %s at line %zu", item->name, orders->lines[i].index + 1);
             if (!put_item (orders, item, orders->lines[i].price, name))
                 return false;
             orders->price_changes++;
