@@ -50,6 +50,20 @@ struct bookings_matching *bookings_match (struct job *job, struct booking *booki
 /* After bookings_fit: gives a room that two stays want to one of them. */
 void bookings_match_rooms (struct bookings_matching *matching);
 
+/* ---- bookings_portal.c */
+
+/* A booking that a portal's calendar has made, and that no row has claimed by its id. */
+struct portal_stay {
+    struct id offer;
+    uint64_t first, end;
+    const struct unit *unit; /* NULL: any */
+    const char *name;
+    bool paired;
+};
+
+void bookings_match_portals (
+    struct job *job, struct booking *bookings, size_t count, struct portal_stay *stays, size_t stays_count);
+
 /* ---- bookings_fit.c */
 
 /* Asks the cluster about each new booking, and counts them against what is free. */

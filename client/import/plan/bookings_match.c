@@ -1,6 +1,7 @@
 /* Compares the rows with the bookings that the provider has already. */
 #include <stdlib.h>
 
+#include "client/cli/formats/text.h"
 #include "client/import/plan/bookings.h"
 
 #define PAGE_SIZE 1000
@@ -16,11 +17,12 @@ struct bookings_matching {
     struct job *job;
     struct booking *bookings;
     size_t count;
-    json_t *by_id;   /* the rows by their ids, and by references that are ids of this cluster */
-    json_t *others;  /* how many bookings that no row has claimed there are for each guest, offer and dates */
-    json_t *portals; /* the offers and dates of such bookings that came from a portal's calendar */
+    json_t *by_id;  /* the rows by their ids, and by references that are ids of this cluster */
+    json_t *others; /* how many bookings that no row has claimed there are for each guest, offer and dates */
     struct claim *claims;
     size_t claims_count;
+    struct portal_stay *portals;
+    size_t portals_count;
 };
 
 static const char *stay_key (struct job *job, const struct reserve_item *item, const char *guest)
@@ -90,6 +92,35 @@ static void add_claim (struct bookings_matching *matching, struct claim claim)
     matching->claims[matching->claims_count++] = claim;
 }
 
+static void add_portal_stay (
+    struct bookings_matching *matching, struct business *business, const struct reservation *there)
+{
+    struct job *job = matching->job;
+    const struct reserve_item *item = there->items;
+    struct portal_stay stay = {.offer = item->offer,
+        .first = item->first,
+        .end = item->first + (item->has_count ? item->count : 1),
+        .name = pool_copy (&job->pool, there->contact.name.data, there->contact.name.len)};
+    const struct unit_assignment *room = there->assignments;
+    if (there->assignments_count == 1 && room->locked && room->units_count == 1)
+        stay.unit = business_unit (job, business, pool_copy (&job->pool, room->units[0].data, room->units[0].len));
+    matching->portals = pool_grow (&job->pool, matching->portals, matching->portals_count, sizeof stay);
+    matching->portals[matching->portals_count++] = stay;
+}
+
+/* The desk has entered the guest's name in a portal's booking, which is then no other row's. */
+static void claim_portal_stay (struct bookings_matching *matching, const struct booking *booking)
+{
+    for (size_t i = 0; i < matching->portals_count; i++) {
+        struct portal_stay *stay = &matching->portals[i];
+        if (!stay->paired && id_equal (&stay->offer, &booking->item.offer) && stay->first == booking->item.first &&
+            text_same (stay->name, booking->guest)) {
+            stay->paired = true;
+            return;
+        }
+    }
+}
+
 static void take_reservation (
     struct bookings_matching *matching, struct business *business, const struct reservation *there)
 {
@@ -106,7 +137,7 @@ static void take_reservation (
     if (there->state != RESERVE_STATE_CONFIRMED)
         return;
     if (there->has_calendar && rows == NULL && there->items_count == 1)
-        map_set (matching->portals, stay_key (job, there->items, ""), 0);
+        add_portal_stay (matching, business, there);
     for (size_t i = 0; i < there->items_count && rows == NULL && there->contact.name.len > 0; i++) {
         const char *key =
             stay_key (job, &there->items[i], pool_copy (&job->pool, there->contact.name.data, there->contact.name.len));
@@ -200,7 +231,8 @@ static void index_row (struct bookings_matching *matching, const char *key, size
 struct bookings_matching *bookings_match (struct job *job, struct booking *bookings, size_t count)
 {
     struct bookings_matching *matching = pool_alloc (&job->pool, sizeof *matching);
-    *matching = (struct bookings_matching){job, bookings, count, map_new (job), map_new (job), map_new (job), NULL, 0};
+    *matching = (struct bookings_matching){
+        .job = job, .bookings = bookings, .count = count, .by_id = map_new (job), .others = map_new (job)};
     for (size_t i = 0; i < count; i++) {
         char digits[ID_TEXT_LEN + 1];
         id_format (&bookings[i].id, digits);
@@ -219,15 +251,13 @@ struct bookings_matching *bookings_match (struct job *job, struct booking *booki
         booking->is_there = left != SIZE_MAX && left > 0;
         if (booking->is_there) {
             map_set (matching->others, key, left - 1);
+            claim_portal_stay (matching, booking);
             report_add (job, "notes", booking->row,
                 "These guests are booked here for the same dates already, and are not booked again.");
         } else {
             set_steps (booking, NULL);
-            if (map_get (matching->portals, stay_key (job, &booking->item, "")) != SIZE_MAX)
-                report_add (job, "notes", booking->row,
-                    "A portal's calendar has booked the same offer and dates. If these are the same stays, remove the "
-                    "rows, or they are booked twice.");
         }
     }
+    bookings_match_portals (job, bookings, count, matching->portals, matching->portals_count);
     return matching;
 }
