@@ -43,10 +43,107 @@ plan() {
   same "$pizza" "$(plan catalog 'Name;Preis Klein;Preis Groß\nFunghi;6,00;9,50\n' --currency EUR)"
   same "$pizza" "$(plan catalog 'Name;Size;Price\nFunghi;Klein;6,00\n;Groß;9,50\n' --currency EUR)"
   same 'Pie: EUR 9.00, unlimited units, VAT 7 %, allergens: eggs milk' "$(plan catalog 'Name;Preis;MwSt;Allergene\nPie;9 €;0,07;Milch, Eier\n')"
-  matches '*"A, C" must be none, or some of*' "$(plan catalog 'Name;Preis;Allergene\nPie;9 €;A, C\n')"
+  same 'Pie: EUR 9.00, unlimited units' "$(plan catalog 'Name;Preis;Allergene\nPie;9 €;A, C\n')"
+  matches '*line 2: The allergens of these dishes stay unstated*' "$(maitre catalog import file.csv)"
+  printf 'Name;Preis;Allergene\nTart;9 €;Milch\n' >tart.csv
+  maitre catalog import tart.csv --yes >/dev/null
+  matches '*"A, C" must be none, or some of*' "$(plan catalog 'Name;Preis;Allergene\nTart;9 €;A, C\n')"
   same 'Duck (kg): EUR 31.00, unlimited units | Pie: EUR 4.00, unlimited units' \
     "$(plan catalog 'item,price,price unit\nDuck,31€,kg\nLobster,on request,kg\nPie,4€,each\n')"
   matches 'Lamb (Curry): GBP 9.00*Lamb (Grill): GBP 12.00*' "$(plan catalog 'Course,Dish,Price\nCurry,Lamb,£9\nGrill,Lamb,£12\n')"
+}
+
+# dishes FILE OPTION...: the plan of a menu in euros, in short.
+dishes() { plan catalog "$@" --currency EUR | sed 's/, unlimited units//g; s/EUR //g'; }
+
+@test "menus without headings, and exports of tills and databases" {
+  business restaurant
+  same 'Broth: 4.00, in Starters | Stew: 9.00, in Mains' \
+    "$(dishes '7,Broth,Clear and made with root vegetables,4,Starters,a/b.png\n12,Stew,Beef that has simmered all night,9,Mains,a/c.png\n')"
+  same 'Pizza: 8.00, in Food | Lemonade: 3.00, in Drinks' "$(dishes 'Pizza,Food,8\nLemonade,Drinks,3\n')"
+  same 'Chai: 3.00 | Cocoa: 4.00' "$(dishes 'Chai,3,Black tea|Milk|Spices\nCocoa,4,Chocolate|Milk|Sugar\n')"
+  same 'Tea: 2.50' "$(dishes 'name,price\nTea,２．５０\n')"
+  same 'Tea: 2.50' "$(dishes 'name,price,price_cents\nTea,2.50,250\n')"
+  matches 'Is "50.000" in line 3 a thousand*' "$(dishes 'name,price\nTea,10.00\nCrab,50.000\n')"
+  same 'Which column has the name?' "$(dishes 'Pike,Lake,8\nCod,Sea,9\n')"
+  same 'Which column has the price?' "$(dishes 'Pike,18,25\nCod,19.5,30\n')"
+  same 'Pike: 18.00 | Cod: 19.50' "$(dishes 'Pike,18,25\nCod,19.5,30\n' --column '#2=price')"
+  same 'Tea: 2.00, VAT 7 %, options: Size: Cup, Pot 3.00 | Bun: 1.00, paused' \
+    "$(dishes 'Item Name,Variation Name,Cost,Price,Archived,Tax (7%)\nTea,Cup,1,2,N,Y\nTea,Pot,2,5,N,Y\nBun,,0.4,1,Y,N\n')"
+  same 'Tea: 2.00 | Bun: 1.00, paused' "$(dishes 'item,description,price,in stock\nA1,Tea,2,T\nA2,Bun,1,F\n')"
+  same 'Are the prices in whole EUR, or in cents?' "$(dishes 'name,price\nTea,250\nBun,320\n')"
+  same 'Tea: 2.50 | Bun: 3.20' "$(dishes 'name,price\nTea,250\nBun,320\n' --column price=price_minor)"
+  matches 'Tea: VND 20000*Bun: VND 35000*Pie: VND 1200000*' \
+    "$(plan catalog 'name;price\nTea;20,000\nBun;35.000\nPie;1.200.000\n' --currency VND)"
+  matches 'Tea: IDR 5000.00*' "$(plan catalog 'name;price\nTea;Rp 5.000\n')"
+  same 'Tea: 2.00, in Hot, options: Size: Cup, Pot 3.00' "$(dishes 'name,category,size,price\nTea,Hot,Cup,2\n,,Pot,5\n')"
+  same 'Dal: 4.00, options: Size: Half, Full 3.00' "$(dishes 'name,Half price,Full price\nDal,4,7\n')"
+  matches '*Crab: INR 1250.00*' "$(plan catalog 'name;price\nDal;180\nCrab;1,250\n' --currency INR)"
+}
+
+@test "several prices in a cell are sizes, and dishes with one name are told apart" {
+  business restaurant
+  same 'Dal: 4.00, options: Size: Small, Large 3.00' "$(dishes 'name,price\nDal,4/7\n')"
+  same 'Dal: 4.00, options: Size: Half, Full 3.00' "$(dishes 'name,size,price\nDal,Half/Full,4/7\n')"
+  same 'Wine: 4.00, options: Size: Bottle 14.00, Glass' "$(dishes 'name,price\nWine,Bottle 18 / Glass 4\n')"
+  matches '*"7/4" has several prices; name them*' "$(dishes 'name,price\nDal,7/4\n')"
+  same 'Cola: 3.00' "$(dishes 'name,price (small),price (large)\nCola,0,3\n')"
+  same 'Momo (Pork): 6.00 | Momo (Leek): 6.00' "$(dishes 'sku,name,filling,price\nM1,Momo,Pork,6\nM2,Momo,Leek,6\n')"
+  same 'Pie: 6.00' "$(dishes 'name,price,side,extra price\nPie,6,Peas,0\nPie,6,Chips,2\n')"
+  same 'Pot: 5.00 | Pot (2): 8.00' "$(dishes 'name,price\nPot,5\nPot,8\nPot,8\n')"
+  maitre catalog import file.csv --currency EUR --yes >/dev/null
+  matches '*0 new, 0 to change, 2 as they are' "$(maitre catalog import file.csv)"
+}
+
+@test "room numbers and types are found by their values" {
+  business hotel
+  rooms() { plan catalog "$@" --currency EUR | sed -E 's/, [0-9]+ units?, [^,]* to [^,|]*[0-9]//g; s/EUR //g'; }
+  same 'Twin: 70.00, rooms A11, A12 | Suite: 90.00, room B21' "$(rooms 'A11,Twin,70\nA12,Twin,70\nB21,Suite,90\n')"
+  same 'Twin: 70.00, rooms 305, 102 | Suite: 90.00, room 201' \
+    "$(rooms '305,vacant,2,70,Twin\n102,occupied,2,70,Twin\n305,vacant,2,70,Twin\n201,dirty,4,90,Suite\n')"
+  same 'Twin: 70.00, rooms 1, 3 | Twin 2: 80.00, room 2' "$(rooms 'room_id,bed,rate\n1,Twin,70\n2,Twin,80\n3,Twin,70\n')"
+  same 'Twin: 70.00, for 3 people' "$(rooms 'type,price,sleeps\nTwin,70,2 adults + 1 child\n')"
+  same 'Twin: 70.00, room 1A' "$(rooms 'room,type,price,occupancy\n1A,Twin,70,Vacant\n')"
+  same 'Twin: 70.00 | Suite: 90.00' "$(rooms 'id,type,price\n1,Twin,70\n2,Suite,90\n')"
+  matches '*"Twin" stands in line 2 already' "$(rooms 'type,season,rooms,price\nTwin,low,4,70\nTwin,high,4,90\n')"
+}
+
+@test "new offers get the VAT rate of the option or of the other offers, and the preview says which" {
+  business restaurant
+  printf 'name,price\nSoup,€5\n' >soup.csv
+  printf 'name,price\nCake,€4\n' >cake.csv
+  matches '*New offers without a VAT rate get 0 %*' "$(maitre catalog import soup.csv --yes)"
+  matches '*change*Soup*VAT 7 %*done' "$(maitre catalog import soup.csv --vat 7 --yes)"
+  matches '*Cake*VAT 7 %*new offers get 7 %*' "$(maitre catalog import cake.csv)"
+  matches '*Cake*VAT 19 %*done' "$(maitre catalog import cake.csv --vat 19% --yes)"
+  matches '*0 to change, 1 as they are' "$(maitre catalog import cake.csv --vat 7)"
+  same 'Pie: 4.00' "$(dishes 'name,price\nPie,4\n')"
+  matches '*your other offers have several*' "$(maitre catalog import file.csv)"
+  matches '*must be a percentage*' "$(dishes 'name,price\nPie,4\n' --vat much)"
+}
+
+@test "imports of one file at the same time create each offer once" {
+  business hotel
+  { echo room,type,price; for n in $(seq 101 160); do echo "$n,Type $((n / 2)),€90"; done; } >rooms.csv
+  local n pids=()
+  for n in 1 2 3 4; do
+    maitre catalog import rooms.csv --yes >"said-$n" 2>&1 3>&- &
+    pids+=($!)
+  done
+  for n in "${pids[@]}"; do wait "$n" || [ $? = 4 ]; done
+  names() { maitre catalog list --provider "$MAITRE_PROVIDER" --json | jq -r '[.offers[].name] | join (",")'; }
+  same "$(seq -s, -f 'Type %g' 50 80)" "$(names)"
+  matches '*0 new, 0 to change, 31 as they are' "$(maitre catalog import rooms.csv)"
+}
+
+@test "an offer that was renamed or archived keeps its id from the next import" {
+  business restaurant
+  printf 'name,price\nSoup,€5\nCake,€4\n' >menu.csv
+  maitre catalog import menu.csv --yes >/dev/null
+  maitre call catalog.PatchOffer "$(maitre catalog get Soup --json | jq -c '{offer: .offer.offer, name: "Broth"}')" >/dev/null
+  maitre catalog archive Cake >/dev/null
+  matches '*2 new*done' "$(maitre catalog import menu.csv --yes)"
+  same 'Broth Cake Soup' "$(maitre catalog list --provider "$MAITRE_PROVIDER" --json | jq -r '[.offers[].name] | sort | join (" ")')"
 }
 
 @test "what can be read in two ways is asked, and what cannot be read is named" {
@@ -160,10 +257,32 @@ plan() {
   matches 'Ann: its reference belongs to*' "$(plan reserve "${top}A1,Ann,Double,2047-05-01,3,250,\n")"
 }
 
+@test "stays that a portal's calendar has booked are listed, and not booked again" {
+  business hotel
+  printf 'room,type,price\n11,Double,£90\n12,Double,£90\n13,Double,£90\n14,Double,£90\n' >rooms.csv
+  maitre catalog import rooms.csv --yes >/dev/null
+  maitre calendar add Portal --unit 12 --url https://portal.example/12.ics --json >added.json
+  local today=$(($(date +%s) / 86400))
+  maitre call calendar.Sync "$(jq -c --argjson day "$today" '.calendar | {calendar, revision, events:
+    [[-3, 3], [10, 12], [20, 23]] | map ({uid: "u\(.[0])", summary: "Reserved", arrival: ($day + .[0]), departure: ($day + .[1])})}' added.json)"
+  printf '%s\n' 'Guest,Type,Room,Arrival,Nights' "Ann,Double,,$(day -3),6" "Ben,Double,11,$(day +10),2" "Cara,Double,,$(day +10),2" \
+    "Dev,Double,12,$(day +10),2" "Eve,Double,,$(day +21),3" >bookings.csv
+  run maitre reserve import bookings.csv --yes
+  same 4 "$status" "$output"
+  matches "*line 6: A portal's calendar has booked a similar stay*3 new*line 5, Dev: a portal's*line 2, Ann: a portal's*" "$output"
+  run maitre reserve import bookings.csv --yes
+  same 'Ben Cara Eve Portal Portal Portal' "$(maitre reserve list --json | jq -r '[.reservations[].contact.name] | sort | join (" ")')"
+}
+
 @test "the preview lists a stay that begins before its quota" {
   business hotel
   local terms=(--price 'EUR 90.00' --bucket-kind night --capacity 2 --first-bucket "$(day -1)" --last-bucket "$(day +30)")
   maitre catalog put-offer "$MAITRE_PROVIDER" quota Wing "${terms[@]}" >/dev/null
   maitre catalog put-offer "$MAITRE_PROVIDER" room Double "${terms[@]}" --quota "$MAITRE_PROVIDER/Wing" >/dev/null
   matches 'Ann: Wing is on sale only from*' "$(plan reserve "Guest,Offer,Arrival,Nights\nAnn,Double,$(day -3),6\n")"
+}
+
+@test "a replay takes the lines of an order together, wherever they stand" {
+  printf '%s\n' order_id,item,quantity,unit_price 7,Soup,1,4.00 8,Soup,2,4.00 7,Bun,1,1.00 >orders.csv
+  same '2 3 1300' "$(maitre replay orders orders.csv --stock 9 --json | jq -r '"\(.orders) \(.lines) \(.revenue_minor)"')"
 }

@@ -30,7 +30,7 @@ static const char offers_usage[] = "maitre catalog import FILE [--provider NAME]
                                    "asks for confirmation. Offers are matched by name. Anything not in the file\n"
                                    "stays unchanged. A new offer needs only a name and a price.\n\n"
                                    "Meanings of columns:\n"
-                                   "  name, description, price, currency, vat, state, provider\n"
+                                   "  name, description, price, price_minor, currency, vat, state, paused, provider\n"
                                    "  units              how many rooms or other units there are\n"
                                    "  people             how many people one unit holds\n"
                                    "  room, area         a room's number or name, and its floor\n"
@@ -48,7 +48,9 @@ static const char offers_usage[] = "maitre catalog import FILE [--provider NAME]
                                    "  options            Size: Small, Large 3.00; Extras 0-2: Cheese 1.00 [milk]\n"
                                    "  kind, by           room, dish, hall ...; booked by night, hour, slot or\n"
                                    "                     pool, or by 15 or 30 minutes\n\n" COMMON_OPTIONS
-                                   "  --kind KIND        the kind of new offers (default: the provider's usual one)\n\n"
+                                   "  --kind KIND        the kind of new offers (default: the provider's usual one)\n"
+                                   "  --vat PERCENT      the VAT rate of offers that have none, here or in the file\n"
+                                   "                     (default: that of your other offers, if they agree)\n\n"
                                    "maitre catalog list --csv writes a file that can be edited and imported.\n\n"
                                    "Example: maitre catalog import rooms.csv --provider Seaview\n";
 
@@ -113,6 +115,7 @@ static int take_options (struct session *session)
     options->encoding = cli_take (cli, "--encoding", &bad);
     options->sheet = cli_take (cli, "--sheet", &bad);
     options->kind = offers ? cli_take (cli, "--kind", &bad) : NULL;
+    options->vat = offers ? cli_take (cli, "--vat", &bad) : NULL;
     if (bad || !take_all (cli, "--column", options->columns, &options->columns_count) ||
         (!offers && !take_all (cli, "--offer", options->offers, &options->offers_count)))
         return CLI_USAGE;

@@ -10,7 +10,7 @@
 #include "client/import/cells/words.h"
 #include "schemas/runtime/currency.h"
 
-#define TEXT_SIZE 96
+#define TEXT_SIZE AMOUNT_TEXT_SIZE
 #define DIGITS "0123456789"
 #define TAX_RATE_PLAUSIBLE_MAX 3000
 
@@ -217,12 +217,31 @@ static const char *skip_dash (const char *at)
     return dash > at && end > dash ? end : at;
 }
 
+/* Full-width forms and Arabic digits as ASCII. `out` is at least as long as the text. */
+static const char *narrow (const char *text, char *out)
+{
+    size_t len = 0;
+    while (*text != '\0') {
+        const char *from = text;
+        int32_t c = text_next (&text);
+        if ((c >= 0xff01 && c <= 0xff5e) || (c >= 0x660 && c <= 0x669)) {
+            out[len++] = (char) (c >= 0xff01 ? c - 0xff01 + '!' : c - 0x660 + '0');
+        } else {
+            memcpy (out + len, from, (size_t) (text - from));
+            len += (size_t) (text - from);
+        }
+    }
+    out[len] = '\0';
+    return out;
+}
+
 bool amount_parse (const char *text, struct amount *amount)
 {
-    char part[TEXT_SIZE];
+    char part[TEXT_SIZE], narrowed[TEXT_SIZE];
     *amount = (struct amount){0};
     if (strlen (text) >= sizeof part)
         return false;
+    text = narrow (text, narrowed);
     const char *first = text + strcspn (text, DIGITS);
     if (*first == '\0') {
         amount->digits[0] = '0';
@@ -244,6 +263,42 @@ bool amount_parse (const char *text, struct amount *amount)
     snprintf (part, sizeof part, "%s", end + amount->thousands);
     uint64_t minor;
     return read_suffix (part, amount) && amount_minor (amount, "KWD", MONEY_POINT_UNKNOWN, &minor) != MONEY_NONE;
+}
+
+/* The label is as short as it can be, so that the price keeps its sign. */
+static bool split_label (char *text, char label[TEXT_SIZE], char price[TEXT_SIZE])
+{
+    struct amount amount;
+    for (size_t at = 0; text[at] != '\0'; at++) {
+        if ((at > 0 && strchr (" :=", text[at - 1]) == NULL) || strpbrk (text + at, DIGITS) == NULL ||
+            !amount_parse (text + at, &amount))
+            continue;
+        size_t len = at;
+        while (len > 0 && strchr (" :=-", text[len - 1]) != NULL)
+            len--;
+        snprintf (label, TEXT_SIZE, "%.*s", (int) len, text);
+        snprintf (price, TEXT_SIZE, "%s", text + at + strspn (text + at, " "));
+        return !words_match ("from ab desde da", label);
+    }
+    return false;
+}
+
+bool amount_list_parse (const char *text, struct amount_list *list)
+{
+    char copy[2 * TEXT_SIZE], *rest = copy;
+    struct amount amount;
+    list->count = 0;
+    if (strlen (text) >= sizeof copy || strpbrk (text, "/|;\n") == NULL || amount_parse (text, &amount))
+        return false;
+    snprintf (copy, sizeof copy, "%s", text);
+    for (; rest != NULL; list->count++) {
+        char *part = text_trim (strsep (&rest, "/|;\n"));
+        if (list->count == AMOUNT_LIST_MAX || strlen (part) >= TEXT_SIZE ||
+            !split_label (part, list->parts[list->count].label, list->parts[list->count].price) ||
+            (list->parts[list->count].label[0] == '\0') != (list->parts[0].label[0] == '\0'))
+            return false;
+    }
+    return true;
 }
 
 enum money_point amount_point (const struct amount *amount)
@@ -290,6 +345,26 @@ bool amount_tax_rate (const char *text, uint64_t *rate)
     return (fraction || thousandths % 10 == 0) && *rate <= (percent ? 10000 : TAX_RATE_PLAUSIBLE_MAX);
 }
 
+/* "2 adults + 1 child" */
+static bool count_family (const char *text, uint64_t *count)
+{
+    char words[WORDS_SIZE];
+    const char *at = words_split (text, words);
+    unsigned groups = 0;
+    for (*count = 0; *at != '\0'; at += strspn (at, " ")) {
+        size_t len = strcspn (at, " ");
+        if (strspn (at, DIGITS) == len && len <= 3) {
+            *count += strtoull (at, NULL, 10);
+            groups++;
+        } else if (!words_have ("adult adults child children kid kids and erwachsene kind kinder und", at, len)) {
+            return false;
+        }
+        at += len;
+    }
+    return groups == 2 && strchr (text, '-') == NULL && words_mention ("adult adults erwachsene", text) &&
+           words_mention ("child children kid kids kind kinder", text);
+}
+
 enum money_verdict amount_count (const char *text, enum money_point point, bool of_people, uint64_t *count)
 {
     static const char nouns[] =
@@ -300,6 +375,8 @@ enum money_verdict amount_count (const char *text, enum money_point point, bool 
     enum money_verdict verdict = money_read_count (text, point, count);
     if (verdict != MONEY_NONE)
         return verdict;
+    if (of_people && count_family (text, count))
+        return MONEY_FINE;
     size_t before = strcspn (text, DIGITS);
     snprintf (number, sizeof number, "%.*s", (int) before, text);
     if (text[before] == '\0' || (before > 0 && !(of_people && words_match ("max upto bis sleeps hasta", number))))

@@ -20,6 +20,20 @@ struct amount {
 /* False if the text is not one amount. */
 bool amount_parse (const char *text, struct amount *amount);
 
+#define AMOUNT_LIST_MAX 6
+#define AMOUNT_TEXT_SIZE 96
+
+/* The prices of several sizes in one cell. */
+struct amount_list {
+    struct {
+        char label[AMOUNT_TEXT_SIZE], price[AMOUNT_TEXT_SIZE];
+    } parts[AMOUNT_LIST_MAX];
+    unsigned count;
+};
+
+/* "130/229" or "Half: 130 | Full: 229". Either all parts have a label, or none. A range is not a list. */
+bool amount_list_parse (const char *text, struct amount_list *list);
+
 /* Whether words such as "per night" or "each" only say what a price is for anyway. */
 bool amount_is_for_one_unit (const char *text);
 

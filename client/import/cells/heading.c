@@ -6,6 +6,7 @@
 #include "client/import/cells/allergens.h"
 #include "client/import/cells/amount.h"
 #include "client/import/cells/heading_words.h"
+#include "client/import/cells/values.h"
 #include "client/import/cells/words.h"
 
 #define BOTH (HEADING_OFFERS | HEADING_BOOKINGS)
@@ -43,6 +44,7 @@ const struct meaning_about meanings[MEANINGS] = {
     [MEANING_KIND] = {"kind", "the kind of offer", HEADING_OFFERS},
     [MEANING_BY] = {"by", "how it is booked", HEADING_OFFERS},
     [MEANING_STATE] = {"state", "the status", BOTH},
+    [MEANING_PAUSED] = {"paused", "whether it is not on sale", HEADING_OFFERS},
     [MEANING_OFFER] = {"offer", "the room type or offer", HEADING_BOOKINGS},
     [MEANING_GUEST] = {"guest", "the guest's name", HEADING_BOOKINGS},
     [MEANING_FIRST_NAME] = {"first_name", "the guest's first name", HEADING_BOOKINGS},
@@ -63,10 +65,11 @@ const struct meaning_about meanings[MEANINGS] = {
     [MEANING_NOTE] = {"note", "a note", HEADING_BOOKINGS},
 };
 
-static const char languages[] = "en de fr es it pt nl pl el cs sv da fi hu ro tr ru ar vi zh ja ko th gr eng english "
+static const char languages[] = "en de fr es it pt nl pl el cs sv da fi hu ro tr ru ar vi zh ja ko th gr uk ua kk kz "
+                                "he hi vn cn jp kr sk sl hr sr bg eng english "
                                 "deutsch german french spanish local";
 static const char small_words[] = "of the in per pro par por du des del della do da di la le des van incl inkl "
-                                  "brutto ttc";
+                                  "brutto ttc percent percentage pct";
 static const char dish_words[] = "dish dishes food meal menu course allergens allergene allergenes gericht speise plat "
                                  "plato piatto prato gerecht danie potrawa drink pizza";
 static const char room_words[] = "room rooms roomtype zimmer zimmertyp chambre habitacion camera quarto kamer pokoj "
@@ -80,6 +83,16 @@ static const char *const subjects[] = {
 };
 static const char price_words[] = "price prices preis prix precio prezzo preco prijs cena pris hinta pret fiyat τιμη "
                                   "цена harga gia tarif tarifa tariffa rate";
+static const char name_words[] = "name title nom nombre nome naam nazwa nazev namn navn nama название";
+static const char section_words[] = "category categories section categoria categorie kategorie kategoria kategori";
+static const char description_words[] = "description desc descripcion descricao descrizione beschreibung ingredients";
+static const char tax_words[] = "tax vat gst mwst ust tva iva btw moms";
+/* With one of these, numbers below a size are not its prices. */
+static const char quantity_words[] =
+    "calories kcal cal energy protein fat carbs sugar caffeine weight level time stock "
+    "qty quantity count sold cost";
+/* With one of these, a heading is about something that belongs to a section or a description. */
+static const char attribute_words[] = "id key code slug order sort image icon url tax seo meta price";
 /* With one of these, a price may be for something else than one unit, or not be what the guest pays. */
 static const char doubts[] = "person pers pp pax persona personne adult child kind week weekly woche semaine month "
                              "monthly monat weekend kg 100g net netto excl exkl ht cost purchase einkauf old original "
@@ -112,11 +125,10 @@ static void reduce (const char *text, const char *dropped, char key[WORDS_SIZE])
     }
 }
 
-/* "26 cm", "0,3 l", "12\"" */
-static bool is_measure (const char *text)
+static bool names_size (const char *text)
 {
-    const char *digits = text + strcspn (text, "0123456789"), *unit = digits + strspn (digits, "0123456789.,");
-    return *digits != '\0' && (*unit == '"' || words_match ("cm l cl ml dl oz in inch g pcs", unit));
+    return words_mention (heading_size_words, text) || values_is_measure (text) ||
+           (heading_mentions_price (text) && words_mention ("s m l xl", text) && strchr (text, '/') == NULL);
 }
 
 static struct heading read_loosely (const char *text)
@@ -127,10 +139,15 @@ static struct heading read_loosely (const char *text)
         return (struct heading){MEANING_ALLERGEN, HEADING_CLOSE};
     if (words_mention (heading_board_words, text))
         return (struct heading){MEANING_RATE_PLAN, HEADING_LOOSE};
-    if (words_mention (heading_size_words, text) || is_measure (text))
+    if (strchr (text, '%') != NULL && words_mention (tax_words, text) && !heading_mentions_price (text))
+        return (struct heading){MEANING_VAT, HEADING_LOOSE};
+    if (names_size (text) && !words_mention (quantity_words, text) && !words_mention (description_words, text))
         return (struct heading){MEANING_SIZE_PRICE, HEADING_LOOSE};
     if (words_mention (price_words, text) || amount_currency_is (text, &amount))
         return (struct heading){MEANING_PRICE, HEADING_LOOSE};
+    bool section = words_mention (section_words, text), description = words_mention (description_words, text);
+    if (section != description && !words_mention (attribute_words, text))
+        return (struct heading){section ? MEANING_SECTION : MEANING_DESCRIPTION, HEADING_LOOSE};
     return (struct heading){MEANING_IGNORE, HEADING_UNKNOWN};
 }
 
@@ -139,6 +156,9 @@ struct heading heading_read (enum heading_table table, const char *text)
     char key[WORDS_SIZE];
     if (strlen (text) >= WORDS_SIZE / 2)
         return (struct heading){MEANING_IGNORE, HEADING_UNKNOWN};
+    if (table == HEADING_OFFERS && strcmp (words_split (text, key), "price s") == 0 && strstr (text, "(s)") == NULL)
+        return (struct heading){
+            names_size (text) ? MEANING_SIZE_PRICE : MEANING_PRICE, HEADING_LOOSE}; /* not "prices" */
     struct heading heading = {look_up (table, strcmp (text, "#") == 0 ? "no" : words_key (text, key)), HEADING_EXACT};
     if (table == HEADING_OFFERS && heading.meaning == MEANING_OPEN_ROOM && strchr (text, '#') != NULL)
         heading.meaning = MEANING_ROOM;
@@ -151,6 +171,8 @@ struct heading heading_read (enum heading_table table, const char *text)
         reduce (text, subjects[table], key);
         heading.meaning = look_up (table, key);
     }
+    if (heading.meaning == MEANING_PRICE && names_size (text + strcspn (text, "([")))
+        heading = (struct heading){MEANING_SIZE_PRICE, HEADING_LOOSE};
     if (heading.meaning == MEANING_IGNORE && table == HEADING_OFFERS)
         heading = read_loosely (text);
     if (heading.meaning == MEANING_IGNORE)
@@ -168,4 +190,21 @@ bool heading_is_of_dishes (const char *text)
 bool heading_is_of_rooms (const char *text)
 {
     return words_mention (room_words, text);
+}
+
+bool heading_mentions_name (const char *text)
+{
+    return words_mention (name_words, text);
+}
+
+bool heading_mentions_price (const char *text)
+{
+    return words_mention (price_words, text);
+}
+
+bool heading_is_id (const char *text)
+{
+    return words_match ("id code roomid idroom roomcode unitid codigo idhabitacion habitacionid idquarto idchambre "
+                        "zimmerid idkamar kodekamar maphong",
+        text);
 }

@@ -42,6 +42,7 @@ enum meaning {
     MEANING_KIND,
     MEANING_BY,
     MEANING_STATE,
+    MEANING_PAUSED,
     MEANING_OFFER,
     MEANING_GUEST,
     MEANING_FIRST_NAME,
@@ -97,5 +98,10 @@ struct heading heading_read (enum heading_table table, const char *text);
 /* Whether the heading is about dishes, or about rooms. */
 bool heading_is_of_dishes (const char *text);
 bool heading_is_of_rooms (const char *text);
+/* Whether it has a word for "name", or for "price", among others. */
+bool heading_mentions_name (const char *text);
+bool heading_mentions_price (const char *text);
+/* "id", "room code" and the like. */
+bool heading_is_id (const char *text);
 
 #endif

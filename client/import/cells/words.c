@@ -90,13 +90,14 @@ bool words_mention (const char *list, const char *text)
 bool words_mean_yes (const char *text)
 {
     return strcmp (text, "✓") == 0 || strcmp (text, "✔") == 0 ||
-           words_match ("yes y x 1 true ja oui si sim tak ano igen da evet kylla ναι да wahr vrai", text);
+           words_match ("yes y x t 1 ya true ja oui si sim tak ano igen da evet kylla ναι да wahr vrai", text);
 }
 
 bool words_mean_no (const char *text)
 {
     return strcmp (text, "-") == 0 ||
-           words_match ("no n 0 false nein non nao nie ne nee nej nei nem nu hayir ei οχι нет falsch faux", text);
+           words_match (
+               "no n f 0 tidak false nein non nao nie ne nee nej nei nem nu hayir ei οχι нет falsch faux", text);
 }
 
 bool words_mean_nothing (const char *text)

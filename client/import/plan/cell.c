@@ -4,8 +4,10 @@
 #include "client/import/cells/day.h"
 #include "client/import/cells/words.h"
 #include "client/import/plan/job.h"
+#include "schemas/runtime/currency.h"
 
 #define UNDECIDED_CURRENCY "XXX" /* while the question is open, so that the other questions are found too */
+#define THOUSANDS_BESIDE_MIN 50
 
 const char *cell_at (const struct sheet_row *row, size_t column)
 {
@@ -39,20 +41,42 @@ static bool is_money (enum meaning meaning)
            meaning == MEANING_CANCEL_FEE || (meaning >= MEANING_TOTAL && meaning <= MEANING_BALANCE);
 }
 
+/* Beside prices of 600 and 850, "1,250" is no fraction. */
+static void study_sizes (struct job *job, const char *unclear, uint64_t least_clear)
+{
+    if (unclear == NULL || least_clear == UINT64_MAX || least_clear < THOUSANDS_BESIDE_MIN)
+        return;
+    job->point = strchr (unclear, '.') != NULL ? MONEY_POINT_COMMA : MONEY_POINT_DOT;
+    report_add (job, "notes", NULL,
+        pool_format (&job->pool, "\"%s\" is read as a thousand or more, because no other price is below %d.", unclear,
+            THOUSANDS_BESIDE_MIN));
+}
+
 static void study_amounts (struct job *job)
 {
     bool seen[MONEY_POINT_STRICT] = {false};
+    const char *unclear = NULL;
+    uint64_t least_clear = UINT64_MAX, whole = 0;
     for (size_t column = 0; column < job->columns_count; column++)
         for (size_t i = 0; i < job->rows_count && is_money (job->columns[column].meaning); i++) {
             struct amount amount;
-            if (!amount_parse (cell_at (&job->rows[i], column), &amount))
+            struct amount_list list;
+            const char *text = cell_at (&job->rows[i], column);
+            if (!amount_parse (amount_list_parse (text, &list) ? list.parts[0].price : text, &amount))
                 continue;
             seen[amount_point (&amount)] = true;
             if (job->sign.currencies == NULL)
                 job->sign = amount;
+            enum money_verdict verdict = money_read_count (amount.digits, MONEY_POINT_UNKNOWN, &whole);
+            if (verdict == MONEY_AMBIGUOUS && unclear == NULL)
+                unclear = text;
+            else if (verdict == MONEY_FINE && whole < least_clear)
+                least_clear = whole;
         }
     if (job->point == MONEY_POINT_UNKNOWN && seen[MONEY_POINT_DOT] != seen[MONEY_POINT_COMMA])
         job->point = seen[MONEY_POINT_DOT] ? MONEY_POINT_DOT : MONEY_POINT_COMMA;
+    else if (job->point == MONEY_POINT_UNKNOWN && !seen[MONEY_POINT_DOT] && job->options->table == HEADING_OFFERS)
+        study_sizes (job, unclear, least_clear);
 }
 
 /* Whether the row's dates exist in this order, and agree with its number of nights. */
@@ -120,6 +144,14 @@ static bool is_digits (const char *text, size_t least, size_t most)
     return text[len] == '\0' && len >= least && len <= most;
 }
 
+static bool is_wider_than_others (const struct job *job, const struct sheet_row *row)
+{
+    for (size_t i = 0; i < job->rows_count && i < SHEET_TITLE_ROWS_MAX; i++)
+        if (job->rows[i].count < row->count && cell_says (job, &job->rows[i], MEANING_PRICE))
+            return true;
+    return false;
+}
+
 /* "Soup,6,50" has a price of 6 and a description of 50. */
 static bool has_split_price (const struct job *job, const struct sheet_row *row)
 {
@@ -127,6 +159,8 @@ static bool has_split_price (const struct job *job, const struct sheet_row *row)
     if (job->sheet.separator != ',' || price == NO_COLUMN || price + 1 >= job->columns_count)
         return false;
     const struct column *next = &job->columns[price + 1];
+    if (job->headings == NULL && !is_wider_than_others (job, row))
+        return false;
     return (next->heading[0] == '\0' || next->meaning == MEANING_DESCRIPTION || next->meaning == MEANING_SECTION) &&
            is_digits (sheet_cell (row, price), 1, 9) && is_digits (sheet_cell (row, price + 1), 2, 3);
 }
@@ -273,17 +307,47 @@ static bool choose_currency (struct job *job, const struct sheet_row *row, size_
     return true;
 }
 
-bool cell_money (struct job *job, const struct sheet_row *row, size_t column, const struct business *business,
-    char currency[4], uint64_t *minor)
+/* They have decimals, but nothing is priced in them. */
+static const char small_currencies[] = "ARS COP CRC HUF IDR IRR KHR KZT LAK LBP LKR MMK MNT NGN PKR RSD TZS UZS";
+
+bool cell_money_part (struct job *job, const struct sheet_row *row, size_t column, const char *text,
+    const struct business *business, char currency[4], uint64_t *minor)
 {
     struct amount amount;
-    if (!amount_parse (cell_at (row, column), &amount))
+    if (!amount_parse (text, &amount))
         return report_cell (job, row, column, "is not one price for one unit; write an amount such as 12.50");
     if (!choose_currency (job, row, column, &amount, business != NULL ? business->currency : "", currency))
         return false;
     if (job->columns[column].meaning == MEANING_PRICE_MINOR)
         return judge (job, row, column, money_read_count (amount.digits, job->point, minor));
-    return judge (job, row, column, amount_minor (&amount, currency, job->point, minor));
+    if (job->options->decimal == NULL && strstr (small_currencies, currency) != NULL &&
+        amount_minor (&amount, currency, MONEY_POINT_UNKNOWN, minor) == MONEY_AMBIGUOUS &&
+        (job->point == MONEY_POINT_UNKNOWN ||
+            strchr (amount.digits, job->point == MONEY_POINT_DOT ? '.' : ',') == NULL)) {
+        report_add (job, "notes", NULL,
+            pool_format (&job->pool, "In %s, a point or comma before three digits is read as thousands.", currency));
+        enum money_point point = strchr (amount.digits, '.') != NULL ? MONEY_POINT_COMMA : MONEY_POINT_DOT;
+        return judge (job, row, column, amount_minor (&amount, currency, point, minor));
+    }
+    /* Among prices such as 6.50, "50.000" is written in another way, so they say nothing about it. */
+    if (currency_decimals (currency) == 2 && job->options->decimal == NULL &&
+        strchr (amount.digits, job->point == MONEY_POINT_DOT ? '.' : ',') != NULL &&
+        amount_minor (&amount, currency, job->point, minor) == MONEY_FINE)
+        return judge (job, row, column, amount_minor (&amount, currency, MONEY_POINT_UNKNOWN, minor));
+    if (currency_decimals (currency) > 0 || job->options->decimal != NULL)
+        return judge (job, row, column, amount_minor (&amount, currency, job->point, minor));
+    /* Without decimals, "800,000" is never 800, however the other rows are written. */
+    const char *last = amount.digits + strlen (amount.digits);
+    if (strchr (amount.digits, '.') != NULL && strchr (amount.digits, ',') != NULL && last - amount.digits > 4 &&
+        (last[-4] == '.' || last[-4] == ','))
+        return report_cell (job, row, column, "has both points and commas between its thousands; use one of them");
+    return judge (job, row, column, amount_minor (&amount, currency, MONEY_POINT_UNKNOWN, minor));
+}
+
+bool cell_money (struct job *job, const struct sheet_row *row, size_t column, const struct business *business,
+    char currency[4], uint64_t *minor)
+{
+    return cell_money_part (job, row, column, cell_at (row, column), business, currency, minor);
 }
 
 bool cell_money_in (struct job *job, const struct sheet_row *row, size_t column, const char *currency, uint64_t *minor)

@@ -4,10 +4,10 @@
 
 #include "client/cli/formats/text.h"
 #include "client/import/cells/day.h"
+#include "client/import/cells/values.h"
 #include "client/import/cells/words.h"
 #include "client/import/plan/job.h"
 
-#define SAMPLE_ROWS 500 /* whose values show what a column is */
 #define SCORED_COLUMNS_MAX 64
 
 /* ---- values */
@@ -30,10 +30,10 @@ bool columns_is_date (const char *text)
     return day_read (text, DATE_ORDER_UNKNOWN, &date) != DATE_NONE;
 }
 
-static bool is_words (const char *text)
+bool columns_is_words (const char *text)
 {
-    return !columns_is_amount (text) && !columns_is_date (text) && strstr (text, "://") == NULL &&
-           !words_mean_yes (text) && !words_mean_no (text);
+    return !columns_is_amount (text) && !columns_is_date (text) && !values_is_link (text) && !words_mean_yes (text) &&
+           !words_mean_no (text);
 }
 
 static bool has_sign (const char *text)
@@ -45,7 +45,7 @@ static bool has_sign (const char *text)
 bool columns_mostly (const struct job *job, size_t column, bool (*test) (const char *text))
 {
     size_t filled = 0, passed = 0;
-    for (size_t i = 0; i < job->rows_count && filled < SAMPLE_ROWS; i++) {
+    for (size_t i = 0; i < job->rows_count && filled < COLUMNS_SAMPLE_ROWS; i++) {
         const char *text = cell_at (&job->rows[i], column);
         if (text[0] == '\0' || strcmp (text, job->columns[column].heading) == 0)
             continue;
@@ -87,12 +87,17 @@ static size_t count_values (const struct sheet_row *row)
 int columns_score (const struct sheet_row *row, void *job)
 {
     enum heading_table table = ((const struct job *) job)->options->table;
-    int score = -2 * (int) count_values (row);
+    size_t values = count_values (row);
+    int score = -2 * (int) values;
+    bool has_price = false, has_clear = false;
     for (size_t i = 0; i < row->count && i < SCORED_COLUMNS_MAX; i++) {
-        enum heading_fit fit = heading_read (table, row->cells[i]).fit;
-        score += fit >= HEADING_CLOSE ? 2 : fit != HEADING_UNKNOWN;
+        struct heading heading = heading_read (table, row->cells[i]);
+        score += heading.fit >= HEADING_CLOSE ? 2 : heading.fit != HEADING_UNKNOWN;
+        has_clear = has_clear || (heading.fit >= HEADING_CLOSE && heading.meaning != MEANING_ALLERGEN);
+        has_price = has_price || heading.meaning == MEANING_PRICE;
     }
-    return score;
+    /* "Pizza, Food, 250" is a dish, and so is "Tea, Milk, Large". */
+    return table == HEADING_OFFERS && (values > 0 || !has_clear) && !has_price && score > 0 ? 0 : score;
 }
 
 /* The row with the most known headings; otherwise the widest one above the first number. SIZE_MAX: there is none. */
@@ -114,8 +119,12 @@ static size_t find_headings (struct job *job)
             widest = i;
         }
     }
-    bool is_title = found != SIZE_MAX && widest != SIZE_MAX && filled_cells (&job->sheet.rows[found]) < 2;
-    return found == SIZE_MAX || is_title ? widest : found;
+    if (found == SIZE_MAX)
+        return widest;
+    const struct sheet_row *row = &job->sheet.rows[found];
+    bool is_title =
+        filled_cells (row) < 2 && (widest != SIZE_MAX || (rows_with_values > 0 && row->cells[0][0] != '\0'));
+    return is_title ? widest : found;
 }
 
 void columns_set (struct job *job, size_t column, enum meaning meaning, const char *reason)
@@ -230,33 +239,27 @@ void columns_choice (struct job *job, json_t *choices, size_t column, enum meani
     report_choice (choices, label, "column", pool_format (&job->pool, "%s=%s", title, meanings[meaning].name));
 }
 
-static bool may_be (const struct job *job, size_t index, enum meaning meaning)
+static size_t find_candidates (const struct job *job, enum meaning meaning, size_t candidates[SHEET_COLUMNS_MAX])
 {
-    const struct column *column = &job->columns[index];
-    size_t sample = job->rows_count < SAMPLE_ROWS ? job->rows_count : SAMPLE_ROWS;
-    if (column->answered)
-        return false;
+    bool is_date = meaning == MEANING_ARRIVAL || meaning == MEANING_DEPARTURE;
+    size_t count = 0;
+    if (meaning == MEANING_NAME)
+        return columns_name_candidates (job, candidates);
     if (meaning == MEANING_PRICE)
-        return (column->meaning == MEANING_IGNORE || column->meaning == MEANING_RATE_PLAN) &&
-               columns_mostly (job, index, columns_is_amount) && !columns_numbers_rows (job, index);
-    /* Most dishes have names of their own, and rooms have at least two types. */
-    size_t least = job->kind == OFFER_KIND_DISH ? sample * 2 / 3 : sample > 2 ? 2 : 1;
-    if (meaning == MEANING_NAME && columns_distinct (job, index, least) < least)
-        return false;
-    if (meaning == MEANING_ARRIVAL || meaning == MEANING_DEPARTURE)
-        return column->meaning == MEANING_IGNORE && columns_mostly (job, index, columns_is_date);
-    return (column->meaning == MEANING_IGNORE || column->meaning == MEANING_DESCRIPTION) &&
-           columns_mostly (job, index, is_words);
+        return columns_price_candidates (job, candidates);
+    for (size_t i = 0; i < job->columns_count; i++)
+        if (!job->columns[i].answered && job->columns[i].meaning == MEANING_IGNORE &&
+            columns_mostly (job, i, is_date ? columns_is_date : columns_is_words))
+            candidates[count++] = i;
+    return count;
 }
 
 bool columns_require (struct job *job, enum meaning meaning)
 {
-    size_t candidates[SHEET_COLUMNS_MAX], count = 0;
+    size_t candidates[SHEET_COLUMNS_MAX];
     if (job_has (job, meaning))
         return true;
-    for (size_t i = 0; i < job->columns_count; i++)
-        if (may_be (job, i, meaning))
-            candidates[count++] = i;
+    size_t count = find_candidates (job, meaning, candidates);
     if (count == 0 && meaning == MEANING_NAME && job_has (job, MEANING_ROOM))
         return true; /* the offers are named after the rooms */
     if (count == 0)

@@ -1,7 +1,6 @@
 /* Decides what the headings leave open, by the values and by the other columns. What stays open is asked. */
-#include <stdlib.h>
-
 #include "client/cli/formats/text.h"
+#include "client/import/cells/values.h"
 #include "client/import/cells/words.h"
 #include "client/import/plan/offers.h"
 
@@ -64,13 +63,31 @@ static bool is_percentage (const char *text)
     return strchr (text, '%') != NULL;
 }
 
+static bool is_price (const char *text)
+{
+    struct amount_list list;
+    return columns_is_amount (text) || amount_list_parse (text, &list);
+}
+
+static bool is_above_one (const char *text)
+{
+    return is_price (text) && !is_flag (text);
+}
+
+static bool has_any (const struct job *job, size_t column, bool (*test) (const char *text))
+{
+    for (size_t i = 0; i < job->rows_count; i++)
+        if (test (cell_at (&job->rows[i], column)))
+            return true;
+    return false;
+}
+
 static bool is_room_list (const char *text)
 {
     return strpbrk (text, ",-") != NULL && strspn (text, "0123456789,- ") == strlen (text);
 }
 
-/* Whether the column has whole numbers from `least` on, each larger than the one above. *first is the first of them. */
-static bool ascends (const struct job *job, size_t column, uint64_t least, bool by_one, uint64_t *first)
+bool columns_ascends (const struct job *job, size_t column, uint64_t least, bool by_one, uint64_t *first)
 {
     uint64_t last = 0, number;
     size_t count = 0;
@@ -88,18 +105,7 @@ static bool ascends (const struct job *job, size_t column, uint64_t least, bool 
 bool columns_numbers_rows (const struct job *job, size_t column)
 {
     uint64_t first = 0;
-    return ascends (job, column, 0, true, &first) && first <= 1;
-}
-
-/* 101, 102, 103, 201: prices rarely go up in steps of one. */
-static bool numbers_rooms (const struct job *job, size_t column)
-{
-    uint64_t first = 0;
-    size_t steps = 0;
-    for (size_t i = 1; i < job->rows_count; i++)
-        steps += strtoull (cell_at (&job->rows[i], column), NULL, 10) ==
-                 strtoull (cell_at (&job->rows[i - 1], column), NULL, 10) + 1;
-    return 2 * steps >= job->rows_count && ascends (job, column, ROOM_NUMBER_MIN, false, &first);
+    return columns_ascends (job, column, 0, true, &first) && first <= 1;
 }
 
 /* ---- offers */
@@ -120,6 +126,7 @@ static void check_offer_values (struct job *job, size_t i)
     const struct column *column = &job->columns[i];
     enum meaning meaning = column->meaning;
     bool loose = column->fit < HEADING_EXACT;
+    uint64_t rate;
     if ((meaning == MEANING_KIND && !columns_mostly (job, i, is_kind)) ||
         (meaning == MEANING_SECTION && !is_dishes (job) && !words_match ("section", column->heading)))
         columns_set (job, i, MEANING_OPEN_TYPE, NULL);
@@ -133,22 +140,31 @@ static void check_offer_values (struct job *job, size_t i)
         columns_set (job, i, MEANING_OPEN_QUANTITY, NULL);
     else if (meaning == MEANING_STATE && !is_dishes (job) && !columns_mostly (job, i, offers_is_state_name))
         ignore (job, i, "it does not say open, paused or closed");
+    else if (meaning == MEANING_PEOPLE && columns_mostly (job, i, values_is_room_status))
+        ignore (job, i, "it says how the rooms are today");
+    else if (meaning == MEANING_PEOPLE && columns_mostly (job, i, columns_is_words) &&
+             !has_any (job, i, columns_is_count) && columns_mostly (job, i, values_is_room_type))
+        ignore (job, i, "its values are not numbers");
+    else if (meaning == MEANING_PAUSED && !is_dishes (job))
+        ignore (job, i, "it may be about one room, or only about today");
     else if (meaning == MEANING_UNITS && columns_mostly (job, i, is_room_list) &&
              !columns_mostly (job, i, columns_is_amount))
         columns_set (job, i, MEANING_ROOM, "its values are lists of rooms");
     else if (((meaning == MEANING_SIZE_PRICE || meaning == MEANING_RATE_PLAN) &&
-                 (is_dishes (job) != (meaning == MEANING_SIZE_PRICE) || columns_mostly (job, i, is_flag))) ||
+                 (is_dishes (job) != (meaning == MEANING_SIZE_PRICE) ||
+                     (columns_mostly (job, i, is_flag) && !has_any (job, i, is_above_one)))) ||
              ((meaning == MEANING_SIZE || meaning == MEANING_ALLERGEN) && !is_dishes (job)))
         ignore (job, i, NULL);
     else if ((meaning == MEANING_STATE && !columns_mostly (job, i, is_state)) ||
-             (meaning == MEANING_ALLERGEN && !columns_mostly (job, i, is_flag)) ||
+             ((meaning == MEANING_ALLERGEN || meaning == MEANING_PAUSED) && !columns_mostly (job, i, is_flag)) ||
              (meaning == MEANING_OPTIONS && !columns_mostly (job, i, is_options)))
         ignore (job, i, "its values mean something else");
     else if (meaning == MEANING_VAT && !columns_mostly (job, i, is_percentage) &&
+             !(offers_heading_tax_rate (job, i, &rate) && columns_mostly (job, i, is_flag)) &&
              (!columns_mostly (job, i, is_tax_rate) || columns_distinct (job, i, TAX_RATES_MAX + 1) > TAX_RATES_MAX))
         ignore (job, i, "its values are not tax rates");
     else if ((meaning == MEANING_SIZE_PRICE || meaning == MEANING_RATE_PLAN || (meaning == MEANING_PRICE && loose)) &&
-             !columns_mostly (job, i, columns_is_amount))
+             !columns_mostly (job, i, is_price))
         ignore (job, i, "its values are not prices");
     else if (meaning == MEANING_PRICE && column->fit == HEADING_DOUBTFUL)
         ignore (job, i, "it may not be the full price of one unit");
@@ -157,6 +173,34 @@ static void check_offer_values (struct job *job, size_t i)
     else if (meaning >= MEANING_OPEN_CAPACITY && meaning <= MEANING_OPEN_QUANTITY && meaning != MEANING_OPEN_NUMBER &&
              !columns_mostly (job, i, columns_is_count))
         ignore (job, i, "its values are not numbers");
+}
+
+static bool is_yes_or_no (const char *text)
+{
+    return is_state (text) && !columns_is_count (text);
+}
+
+/* The same for the meanings that a menu can do without. */
+static void check_dish_values (struct job *job, size_t i)
+{
+    enum meaning meaning = job->columns[i].meaning;
+    bool is_stock = meaning == MEANING_STOCK || meaning == MEANING_UNITS || meaning == MEANING_DAILY_STOCK;
+    if (meaning == MEANING_STOCK && (columns_mostly (job, i, is_yes_or_no) ||
+                                        (words_match ("instock", job->columns[i].heading) &&
+                                            columns_mostly (job, i, is_flag) && !has_any (job, i, is_above_one))))
+        columns_set (job, i, MEANING_STATE, "its values are yes and no");
+    else if ((is_stock || meaning == MEANING_POSITION || meaning == MEANING_PEOPLE) &&
+             !has_any (job, i, columns_is_count))
+        ignore (job, i, "its values are not numbers");
+    else if ((meaning == MEANING_FROM || meaning == MEANING_TO) && !job_has (job, MEANING_KIND) &&
+             !job_has (job, MEANING_BY))
+        ignore (job, i, "dishes have no days on sale");
+    else if ((meaning == MEANING_SECTION || meaning == MEANING_OPEN_TYPE) && !job_has (job, MEANING_KIND) &&
+             columns_mostly (job, i, columns_is_amount))
+        ignore (job, i, "its values are numbers");
+    else if (meaning == MEANING_NAME && job_has (job, MEANING_DESCRIPTION) && columns_mostly (job, i, values_is_code) &&
+             !heading_mentions_name (job->columns[i].heading))
+        ignore (job, i, "its values are codes");
 }
 
 static size_t find_open (const struct job *job, enum meaning meaning)
@@ -190,15 +234,14 @@ static void settle_names (struct job *job, const struct business *usual)
         columns_set (job, room, MEANING_ROOM, NULL);
     number = number != NO_COLUMN ? number : find_open (job, MEANING_OPEN_NUMBER);
     if (number != NO_COLUMN && !is_dishes (job) && !job_has (job, MEANING_ROOM) &&
-        ascends (job, number, ROOM_NUMBER_MIN, false, &first))
+        columns_ascends (job, number, ROOM_NUMBER_MIN, false, &first))
         columns_set (job, number, MEANING_ROOM, "its values look like room numbers");
-    for (size_t i = 0; i < job->columns_count && job->headings == NULL && !is_dishes (job); i++)
-        if (!job_has (job, MEANING_ROOM) && !job->columns[i].answered && numbers_rooms (job, i))
-            columns_set (job, i, MEANING_ROOM, "its values look like room numbers");
     if (type == NO_COLUMN)
         return;
     size_t name = job->column_of[MEANING_NAME];
-    if (is_dishes (job) && !job_has (job, MEANING_SECTION)) {
+    if (is_dishes (job) && name == NO_COLUMN && job_has (job, MEANING_SECTION)) {
+        ignore (job, type, NULL); /* it may have the names */
+    } else if (is_dishes (job) && !job_has (job, MEANING_SECTION)) {
         columns_set (job, type, MEANING_SECTION, NULL);
     } else if (!is_dishes (job) && name == NO_COLUMN) {
         columns_set (job, type, MEANING_NAME, NULL);
@@ -206,6 +249,19 @@ static void settle_names (struct job *job, const struct business *usual)
         ignore (job, name, "guests book the room type");
         columns_set (job, type, MEANING_NAME, NULL);
     }
+}
+
+static bool is_beds (const struct job *job, size_t column)
+{
+    return words_mention ("beds betten", job->columns[column].heading);
+}
+
+static bool has_other_capacity (const struct job *job)
+{
+    for (size_t i = 0; i < job->columns_count; i++)
+        if (job->columns[i].meaning == MEANING_OPEN_CAPACITY && !is_beds (job, i))
+            return true;
+    return job_has (job, MEANING_PEOPLE) || find_open (job, MEANINGS) != NO_COLUMN;
 }
 
 static void settle_number (struct job *job, size_t i)
@@ -217,12 +273,18 @@ static void settle_number (struct job *job, size_t i)
         words_match ("capacity", job->columns[i].heading))
         columns_set (job, i, MEANING_UNITS, "a dish is not for a number of people");
     else if (meaning == MEANING_OPEN_CAPACITY && counted && !job_has (job, MEANING_PEOPLE) && !is_dishes (job) &&
-             !words_match ("beds betten", job->columns[i].heading))
+             !is_beds (job, i))
         columns_set (job, i, MEANING_PEOPLE, "another column says which or how many rooms there are");
     else if (meaning == MEANING_OPEN_NUMBER && is_dishes (job) &&
              (columns_numbers_rows (job, i) || !columns_mostly (job, i, columns_is_count) ||
-                 (ascends (job, i, 0, false, &first) && first <= 1)))
+                 !words_match ("number num numer", job->columns[i].heading) ||
+                 (columns_ascends (job, i, 0, false, &first) && (first <= 1 || job->rows_count > 4))))
         ignore (job, i, "it numbers the dishes");
+    else if (meaning == MEANING_OPEN_NUMBER && columns_numbers_rows (job, i) &&
+             !words_match ("number num numer numero nummer", job->columns[i].heading))
+        ignore (job, i, "it numbers the rows");
+    else if (is_beds (job, i) && has_other_capacity (job))
+        ignore (job, i, "another column says how many people fit");
     else if (counted && (meaning != MEANING_OPEN_CAPACITY || job_has (job, MEANING_PEOPLE)))
         ignore (job, i, "another column says how many there are");
     else if (meaning == MEANING_OPEN_QUANTITY && !is_dishes (job) && job->columns[i].fit == HEADING_EXACT)
@@ -249,10 +311,18 @@ static void settle_offers (struct job *job, const struct business *usual)
         else if (!job->columns[i].answered &&
                  (job->columns[i].meaning > MEANINGS || job->columns[i].fit < HEADING_EXACT))
             ignore (job, i, "it is empty");
+    for (size_t i = 0; i < job->columns_count && is_dishes (job); i++)
+        if (!job->columns[i].answered && columns_distinct (job, i, 1) > 0)
+            check_dish_values (job, i);
+    if (!is_dishes (job))
+        columns_infer_type (job);
     settle_names (job, usual);
+    columns_infer_name (job);
+    if (!is_dishes (job))
+        columns_infer_room (job);
     size_t units = job->column_of[MEANING_UNITS];
     if (units != NO_COLUMN && !job->columns[units].answered && heading_is_of_rooms (job->columns[units].heading) &&
-        !job_has (job, MEANING_ROOM) && ascends (job, units, ROOM_NUMBER_MIN + 1, false, &first))
+        !job_has (job, MEANING_ROOM) && columns_ascends (job, units, ROOM_NUMBER_MIN + 1, false, &first))
         ask (job, units, MEANING_UNITS, MEANING_ROOM);
     static const enum meaning numbers[] = {MEANING_OPEN_QUANTITY, MEANING_OPEN_NUMBER, MEANING_OPEN_CAPACITY};
     for (size_t k = 0; k < sizeof numbers / sizeof *numbers; k++)
@@ -307,15 +377,40 @@ static bool may_repeat (enum meaning meaning)
 static bool needs_answer (enum meaning meaning)
 {
     static const enum meaning minor[] = {MEANING_DESCRIPTION, MEANING_SECTION, MEANING_AREA, MEANING_NOTE,
-        MEANING_TELEPHONE, MEANING_EMAIL, MEANING_PROVIDER, MEANING_SIZE, MEANING_POSITION};
+        MEANING_TELEPHONE, MEANING_EMAIL, MEANING_PROVIDER, MEANING_SIZE, MEANING_POSITION, MEANING_PAUSED};
     for (size_t i = 0; i < sizeof minor / sizeof *minor; i++)
         if (minor[i] == meaning)
             return false;
     return true;
 }
 
+/* What speaks for or against a column beside others with its meaning. */
+static int weigh_rivals (const struct job *job, size_t i, size_t most_names)
+{
+    const struct column *column = &job->columns[i];
+    if (column->meaning == MEANING_PRICE && words_mention ("cost costo amount rate", column->heading))
+        return -3; /* beside a price: what the business pays, a quantity, or a rating */
+    if (column->meaning == MEANING_PRICE)
+        return job->currency[0] != '\0' && amount_may_be_in (&column->sign, job->currency);
+    if (column->meaning == MEANING_UNITS || column->meaning == MEANING_DESCRIPTION)
+        return words_mention ("available ingredients zutaten ingredientes", column->heading) ? -1 : 0;
+    if (column->meaning == MEANING_NAME && 2 * columns_distinct (job, i, COLUMNS_SAMPLE_ROWS) <= most_names)
+        return -3; /* "Menu" beside "Item" */
+    return 0;
+}
+
+static size_t count_most_names (const struct job *job)
+{
+    size_t most = 0;
+    for (size_t i = 0; i < job->columns_count; i++) {
+        size_t names = job->columns[i].meaning == MEANING_NAME ? columns_distinct (job, i, COLUMNS_SAMPLE_ROWS) : 0;
+        most = names > most ? names : most;
+    }
+    return most;
+}
+
 /* A text in the language of the name fits better than its translation. */
-static int rank_of (const struct job *job, size_t i)
+static int rank_of (const struct job *job, size_t i, size_t most_names)
 {
     const struct column *column = &job->columns[i];
     const char *name = job_has (job, MEANING_NAME) ? job->columns[job->column_of[MEANING_NAME]].heading : "";
@@ -325,15 +420,27 @@ static int rank_of (const struct job *job, size_t i)
     bool only_date = words_match ("date datum fecha data", column->heading); /* beside "Arrival", the day of booking */
     if (column->answered)
         return 100;
-    return columns_distinct (job, i, 1) == 0 ? 0 : 2 * (int) column->fit + same_language - 4 * only_date;
+    if (columns_distinct (job, i, 1) == 0)
+        return 0;
+    return 8 + 2 * (int) column->fit + same_language - 4 * only_date + weigh_rivals (job, i, most_names);
+}
+
+static bool are_copies (const struct job *job, const size_t *columns, size_t count)
+{
+    for (size_t k = 1; k < count; k++)
+        for (size_t i = 0; i < job->rows_count; i++)
+            if (strcmp (cell_at (&job->rows[i], columns[0]), cell_at (&job->rows[i], columns[k])) != 0)
+                return false;
+    return true;
 }
 
 static void choose_one (struct job *job, enum meaning meaning)
 {
     size_t best[SHEET_COLUMNS_MAX], count = 0;
+    size_t most_names = meaning == MEANING_NAME ? count_most_names (job) : 0;
     int best_rank = -1;
     for (size_t i = 0; i < job->columns_count; i++) {
-        int rank = job->columns[i].meaning == meaning ? rank_of (job, i) : -2;
+        int rank = job->columns[i].meaning == meaning ? rank_of (job, i, most_names) : -2;
         count = rank > best_rank ? 0 : count;
         best_rank = rank > best_rank ? rank : best_rank;
         if (rank == best_rank)
@@ -341,7 +448,7 @@ static void choose_one (struct job *job, enum meaning meaning)
     }
     if (count == 0)
         return;
-    bool asks = count > 1 && best_rank > 0 && needs_answer (meaning);
+    bool asks = count > 1 && best_rank > 0 && needs_answer (meaning) && !are_copies (job, best, count);
     if (asks && job->columns[best[0]].answered)
         report_refuse (job, IMPORT_BAD_OPTION,
             pool_format (&job->pool, "two columns are given as %s; choose one", meanings[meaning].label));
@@ -366,4 +473,7 @@ void columns_settle (struct job *job, const struct business *usual)
     for (enum meaning meaning = 0; meaning < MEANINGS; meaning++)
         if (!may_repeat (meaning))
             choose_one (job, meaning);
+    size_t price = job->column_of[MEANING_PRICE], minor = job->column_of[MEANING_PRICE_MINOR];
+    if (price != NO_COLUMN && minor != NO_COLUMN && columns_distinct (job, price, 1) > 0)
+        ignore (job, job->columns[minor].answered ? price : minor, "another column has the price");
 }

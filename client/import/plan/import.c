@@ -39,6 +39,8 @@ static bool take_options (struct job *job)
                                                   : MONEY_POINT_UNKNOWN;
     if (options->decimal != NULL && job->point == MONEY_POINT_UNKNOWN)
         return report_refuse (job, IMPORT_BAD_OPTION, "the option decimal must be point or comma");
+    if (options->vat != NULL && !amount_tax_rate (options->vat, &job->tax_rate))
+        return report_refuse (job, IMPORT_BAD_OPTION, "the VAT rate must be a percentage, such as 19 or 5.5");
     for (size_t i = 0; i < offer_kind_enum.count; i++)
         if (is (options->kind, offer_kind_enum.values[i].name))
             job->kind = offer_kind_enum.values[i].value;

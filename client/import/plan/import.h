@@ -8,7 +8,8 @@
  *      problem and `partial` is not set.
  *   2. Whatever is inferred or left out is in the report.
  *   3. What is there already is not written again, so an import can be repeated, also after it was interrupted.
- *      Offers are recognised by name. Bookings have ids that follow from their rows.
+ *      Offers are recognised by name. New offers and bookings have ids that follow from their rows, so imports of one
+ *      file at the same time double nothing either.
  *
  * The report is the schema ImportReport of the gateway's OpenAPI description.
  */
@@ -30,6 +31,7 @@ struct import_options {
     const char *provider; /* its name or id */
     bool confined;        /* rows of other providers are left out */
     const char *currency, *dates, *decimal, *encoding, *sheet, *kind;
+    const char *vat;                         /* of offers that have no rate, here or in the file */
     const char *columns[IMPORT_ANSWERS_MAX]; /* "HEADING=MEANING", or "#3=MEANING" for the third column */
     const char *offers[IMPORT_ANSWERS_MAX];  /* "NAME IN THE FILE=OFFER" */
     size_t columns_count, offers_count;

@@ -8,6 +8,7 @@
 #include "schemas/generated/methods.h"
 
 #define NO_COLUMN SIZE_MAX
+#define COLUMNS_SAMPLE_ROWS 500 /* whose values show what a column is */
 
 struct column {
     const char *heading; /* "" if it has none */
@@ -52,6 +53,7 @@ struct job {
     struct amount sign; /* the first currency in the file's amounts */
     enum date_order dates;
     enum money_point point;
+    uint64_t tax_rate;    /* of the option */
     uint64_t kind;        /* of new offers */
     size_t options_bytes; /* of the dishes so far */
 
@@ -87,9 +89,9 @@ bool report_cell (struct job *job, const struct sheet_row *row, size_t column, c
 /* Returns the question's choices, or NULL if it has been asked. */
 json_t *report_ask (struct job *job, const char *question);
 void report_choice (json_t *choices, const char *label, const char *option, const char *value);
-/* `words` is NULL for a row that changes nothing. */
-void report_change (struct job *job, const struct sheet_row *row, const char *offer, const struct id *id, bool is_new,
-    const char *words);
+/* `words` is NULL for a row that changes nothing. Otherwise it returns the entry, which the report owns. */
+json_t *report_change (struct job *job, const struct sheet_row *row, const char *offer, const struct id *id,
+    bool is_new, const char *words);
 void report_count (struct job *job, const char *counter);
 bool report_has (const struct job *job, const char *list);
 /* Invariant 1 of import.h. It records that the import has begun. */
@@ -156,9 +158,22 @@ bool columns_mostly (const struct job *job, size_t column, bool (*test) (const c
 size_t columns_distinct (const struct job *job, size_t column, size_t most);
 /* Whether it counts 1, 2, 3 ... */
 bool columns_numbers_rows (const struct job *job, size_t column);
+/* Whether it has whole numbers from `least` on, each larger than the one above. *first is the first of them. */
+bool columns_ascends (const struct job *job, size_t column, uint64_t least, bool by_one, uint64_t *first);
+bool columns_is_words (const char *text);
 bool columns_is_amount (const char *text);
 bool columns_is_count (const char *text);
 bool columns_is_date (const char *text);
+
+/* ---- columns_infer.c, in the order in which they are called */
+
+void columns_infer_type (struct job *job);
+void columns_infer_name (struct job *job);
+void columns_infer_room (struct job *job);
+void columns_infer_texts (struct job *job);
+/* The columns that may have the name, or the price. They return their number. */
+size_t columns_name_candidates (const struct job *job, size_t candidates[SHEET_COLUMNS_MAX]);
+size_t columns_price_candidates (const struct job *job, size_t candidates[SHEET_COLUMNS_MAX]);
 
 /* ---- cell.c: those that return false have reported a problem, or asked */
 
@@ -181,6 +196,9 @@ bool cell_date (struct job *job, const struct sheet_row *row, enum meaning meani
 /* `currency` comes in as that of the offer, or "", and goes out as that of the amount. */
 bool cell_money (struct job *job, const struct sheet_row *row, size_t column, const struct business *business,
     char currency[4], uint64_t *minor);
+/* The same for a part of the cell. */
+bool cell_money_part (struct job *job, const struct sheet_row *row, size_t column, const char *text,
+    const struct business *business, char currency[4], uint64_t *minor);
 /* The same for an amount that must be in this currency. */
 bool cell_money_in (struct job *job, const struct sheet_row *row, size_t column, const char *currency, uint64_t *minor);
 

@@ -1,14 +1,12 @@
 /* Imports offers: plans all of them, then writes those that differ. */
 #include "client/import/plan/offers.h"
 
-#define OFFERS_MAX 5000
-#define WINDOW 8
+#include <stdlib.h>
 
-struct writing {
-    struct job *job;
-    struct offers_entry *entries;
-    struct units_add_request add;
-};
+#include "client/import/cells/words.h"
+
+#define OFFERS_MAX 5000
+#define CENTS_MIN 200 /* dishes rarely cost so many euros, pounds or dollars */
 
 static bool has_name_column (struct job *job)
 {
@@ -28,72 +26,63 @@ static bool has_price_column (struct job *job)
     return true;
 }
 
-/* The ids ascend, because lists are in their order. */
-static void make_id (struct job *job, struct offers_entry *entry, uint64_t *time_ms)
+static bool may_be_cents (const char *text)
 {
-    struct maitre_id parent, made;
-    struct id id;
-    memcpy (parent.b, entry->business->id.b, ID_SIZE);
-    made = maitre_id_beside (job->client, &parent);
-    memcpy (id.b, made.b, ID_SIZE);
-    *time_ms = *time_ms == 0 ? id_time_ms (&id) - OFFERS_MAX : *time_ms + 1;
-    entry->want.offer = id_make (*time_ms, id_hash (&id), bytes_get_u64 (id.b + 8));
+    return text[strspn (text, "0123456789")] == '\0' && strtoull (text, NULL, 10) >= CENTS_MIN;
 }
 
-static const void *put_request (void *user, size_t index)
+/* Databases keep 3.30 as 330. After an answer about another column a note must do, so that one question is enough. */
+static void check_for_cents (struct job *job)
 {
-    const struct offers_entry *entry = &((struct writing *) user)->entries[index];
-    return entry->puts && !entry->refused ? &entry->want : NULL;
+    size_t column = job->column_of[MEANING_PRICE];
+    const char *currency = job->currency[0] != '\0' ? job->currency : job->businesses[0]->currency;
+    if (job->kind != OFFER_KIND_DISH || column == NO_COLUMN || job->columns[column].answered ||
+        job->columns[column].sign.currencies != NULL || job_has (job, MEANING_CURRENCY) ||
+        !words_match ("eur gbp usd chf cad aud nzd sgd pln brl", currency) ||
+        !columns_mostly (job, column, may_be_cents))
+        return;
+    for (size_t i = 0; i < job->rows_count; i++) {
+        const char *text = cell_at (&job->rows[i], column);
+        if (columns_is_amount (text) && text[strspn (text, "0123456789")] != '\0')
+            return;
+    }
+    if (job->options->columns_count > 0) {
+        report_add (job, "notes", NULL, "The prices are high. If they are in cents, change the column's meaning.");
+        return;
+    }
+    json_t *choices = report_ask (job, pool_format (&job->pool, "Are the prices in whole %s, or in cents?", currency));
+    columns_choice (job, choices, column, MEANING_PRICE_MINOR, "in cents: 450 is 4.50");
+    columns_choice (job, choices, column, MEANING_PRICE, "in whole units: 450 is 450.00");
 }
 
-static const void *add_request (void *user, size_t index)
+static void plan_entry (struct job *job, struct offers_entry *entry, json_t *rooms)
 {
-    struct writing *writing = user;
-    const struct offers_entry *entry = &writing->entries[index];
-    writing->add = (struct units_add_request){
-        .offer = entry->want.offer, .units = entry->units, .units_count = entry->units_count};
-    return entry->units_count > 0 && !entry->refused ? &writing->add : NULL;
-}
-
-static void take_reply (void *user, size_t index, const struct maitre_reply *reply)
-{
-    struct writing *writing = user;
-    struct offers_entry *entry = &writing->entries[index];
-    bool was_put = entry->puts;
-    entry->puts = false;
-    entry->refused = reply->status != MAITRE_OK;
+    entry->refused = !offers_read (job, entry) || !offers_read_rooms (job, entry, rooms);
     if (entry->refused)
-        report_add (writing->job, "unfit", entry->row,
-            pool_format (&writing->job->pool, "%s was not taken: %s", entry->name, reply->message));
-    else if (!was_put || entry->units_count == 0)
-        report_count (writing->job, "written");
+        return;
+    if (entry->have == NULL)
+        offers_next_id (job, entry);
+    if (entry->have == NULL && entry->want.price_minor == 0 && entry->want.kind != OFFER_KIND_QUOTA)
+        report_add (job, "notes", entry->row, "These offers have a price of 0, so customers get them for nothing.");
+    const char *words = offers_describe (job, entry);
+    entry->change = report_change (
+        job, entry->row, entry->name, &entry->want.offer, entry->have == NULL, words[0] != '\0' ? words : NULL);
 }
 
 void offers_import (struct job *job)
 {
-    struct writing writing = {.job = job};
-    uint64_t time_ms = 0;
+    struct offers_entry *entries = NULL;
     if (!job_goes_on (job) || report_has (job, "questions") || !has_name_column (job) || !has_price_column (job))
         return;
+    columns_infer_texts (job);
+    check_for_cents (job);
     cell_study (job);
-    size_t count = offers_gather (job, &writing.entries);
+    size_t count = offers_gather (job, &entries);
     if (count > OFFERS_MAX)
         report_refuse (job, IMPORT_BAD_FILE, "the file has more than 5000 offers; split it");
     json_t *rooms = map_new (job);
-    for (size_t i = 0; i < count && job_goes_on (job); i++) {
-        struct offers_entry *entry = &writing.entries[i];
-        entry->refused = !offers_read (job, entry) || !offers_read_rooms (job, entry, rooms);
-        if (entry->refused)
-            continue;
-        if (entry->have == NULL)
-            make_id (job, entry, &time_ms);
-        const char *words = offers_describe (job, entry);
-        report_change (
-            job, entry->row, entry->name, &entry->want.offer, entry->have == NULL, words[0] != '\0' ? words : NULL);
-    }
-    if (!report_begin_writing (job))
-        return;
-    calls_run (
-        job, &(struct calls_batch){METHOD_NUMBER_CATALOG_PUT_OFFER, count, WINDOW, put_request, take_reply, &writing});
-    calls_run (job, &(struct calls_batch){METHOD_NUMBER_UNITS_ADD, count, 1, add_request, take_reply, &writing});
+    for (size_t i = 0; i < count && job_goes_on (job); i++)
+        plan_entry (job, &entries[i], rooms);
+    if (report_begin_writing (job))
+        offers_write (job, entries, count);
 }

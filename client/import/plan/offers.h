@@ -23,6 +23,9 @@ struct offers_entry {
     size_t units_count;
     bool puts; /* `want` differs from `have` */
     bool refused;
+    json_t *change; /* in the report, or NULL */
+    unsigned id_attempts;
+    bool id_is_taken;
 };
 
 static inline uint32_t offers_bucket_s (const struct put_offer_request *want)
@@ -42,6 +45,18 @@ static inline struct prices_terms offers_terms (const struct offers_entry *entry
 size_t offers_gather (struct job *job, struct offers_entry **entries);
 /* The first price column that the row fills, or NO_COLUMN. */
 size_t offers_price_column (const struct job *job, const struct sheet_row *row);
+
+/* ---- offers_names.c */
+
+/* The same for all entries with one provider and name. */
+const char *offers_key (struct job *job, const struct offers_entry *entry);
+void offers_tell_apart (struct job *job, struct offers_entry *rows, size_t count);
+
+/* ---- offers_tax.c */
+
+bool offers_read_tax_rate (struct job *job, struct offers_entry *entry);
+/* The rate in a heading such as "VAT (19%)". */
+bool offers_heading_tax_rate (const struct job *job, size_t column, uint64_t *rate);
 
 /* ---- offers_read.c */
 
@@ -66,5 +81,11 @@ bool offers_read_rooms (struct job *job, struct offers_entry *entry, json_t *see
 
 /* What is new or differs; "" if nothing does. It sets entry->puts. */
 const char *offers_describe (struct job *job, struct offers_entry *entry);
+
+/* ---- offers_write.c */
+
+/* Gives a new offer its id, or the next one if that is taken. */
+void offers_next_id (struct job *job, struct offers_entry *entry);
+void offers_write (struct job *job, struct offers_entry *entries, size_t count);
 
 #endif

@@ -16,6 +16,10 @@
 #define CHOICES_MAX OFFER_OPTION_CHOICES_COUNT_MAX
 #define OPTIONS_MAX PUT_OFFER_REQUEST_OPTIONS_COUNT_MAX
 
+struct size {
+    const char *name, *price;
+};
+
 static void clear_field (struct offers_entry *entry, const char *path)
 {
     entry->want.has_clear = true;
@@ -84,6 +88,8 @@ static const char *size_name (struct job *job, const struct column *column)
     const char *heading = column->title;
     size_t len = strcspn (heading, " _(");
     struct heading first = heading_read (HEADING_OFFERS, pool_copy (&job->pool, heading, len));
+    if (first.meaning != MEANING_PRICE && len > 0 && words_match ("price preis prix rate", heading + len))
+        return pool_copy (&job->pool, heading, len);
     if (first.meaning != MEANING_PRICE || heading[len] == '\0')
         return heading;
     heading += len + strspn (heading + len, " _(-:");
@@ -91,19 +97,107 @@ static const char *size_name (struct job *job, const struct column *column)
 }
 
 static bool add_size (struct job *job, const struct offers_entry *entry, const struct sheet_row *row, size_t column,
+    struct size size, struct offer_option *sizes)
+{
+    size_t blamed = entry->rows_count > 1 ? job->column_of[MEANING_SIZE] : column;
+    struct offer_choice choice = {.name = bytes_text (size.name), .has_price_minor = true};
+    char currency[4];
+    memcpy (currency, entry->currency, sizeof currency);
+    if (!cell_money_part (job, row, column, size.price, NULL, currency, &choice.price_minor))
+        return false;
+    if (strcmp (currency, entry->currency) != 0)
+        return report_cell (job, row, column, "is not in the currency of the dish's other sizes");
+    for (size_t i = 0; i < sizes->choices_count; i++)
+        if (bytes_equal (sizes->choices[i].name, choice.name))
+            return report_cell (job, row, blamed, "is a size that the dish has already");
+    if (sizes->choices_count == CHOICES_MAX || choice.name.len > NAME_TEXT_LEN_MAX)
+        return report_cell (job, row, blamed, "is too long, or the dish has more than 24 sizes");
+    sizes->choices[sizes->choices_count++] = choice;
+    return true;
+}
+
+/* Fills `names` if the text has as many as the list has prices: "Half/Full", or "Noodles (Soup/Dry)". */
+static bool split_names (struct job *job, const char *text, unsigned count, const char *names[AMOUNT_LIST_MAX])
+{
+    const char *bracket = strrchr (text, '('), *first = bracket != NULL ? bracket + 1 : text;
+    char *rest = pool_copy (&job->pool, first, strcspn (first, ")"));
+    unsigned found = 0;
+    while (rest != NULL && found < count) {
+        names[found] = text_trim (strsep (&rest, "/|"));
+        if (names[found++][0] == '\0')
+            return false;
+    }
+    return rest == NULL && found == count;
+}
+
+static bool find_size_names (
+    struct job *job, const struct sheet_row *row, size_t column, unsigned count, const char *names[AMOUNT_LIST_MAX])
+{
+    if (split_names (job, cell_of (job, row, MEANING_SIZE), count, names) ||
+        (strchr (job->columns[column].heading, '(') != NULL &&
+            split_names (job, job->columns[column].heading, count, names)))
+        return true;
+    for (size_t i = 0; i < job->columns_count; i++) {
+        const char *text = cell_at (row, i);
+        bool may_name = job->columns[i].meaning == MEANING_NAME
+                            ? strchr (text, '(') != NULL
+                            : words_match ("quantity qty options menge", job->columns[i].heading);
+        if (may_name && split_names (job, text, count, names))
+            return true;
+    }
+    return false;
+}
+
+/* "130/229" */
+static bool add_listed_sizes (struct job *job, const struct offers_entry *entry, size_t column,
+    const struct amount_list *list, struct offer_option *sizes)
+{
+    static const char *const usual[] = {"Small", "Medium", "Large"};
+    const char *names[AMOUNT_LIST_MAX];
+    bool labelled = list->parts[0].label[0] != '\0';
+    bool named = labelled || find_size_names (job, entry->row, column, list->count, names);
+    for (unsigned i = 0; i < list->count; i++) {
+        const char *name = labelled           ? pool_format (&job->pool, "%s", list->parts[i].label)
+                           : named            ? names[i]
+                           : list->count <= 3 ? usual[i + 1 == list->count ? 2 : i]
+                                              : pool_format (&job->pool, "Size %u", i + 1);
+        if (!add_size (job, entry, entry->row, column, (struct size){name, list->parts[i].price}, sizes))
+            return false;
+        const struct offer_choice *added = &sizes->choices[sizes->choices_count - 1];
+        if (!named && i > 0 && added->price_minor <= added[-1].price_minor)
+            return report_cell (
+                job, entry->row, column, "has several prices; name them, as in \"Glass 4.50 / Bottle 18.00\"");
+    }
+    report_add (job, "notes", entry->row,
+        named ? "Several prices in one cell are taken as sizes."
+              : "Several prices in one cell are taken as sizes. The file does not name them, so check their names.");
+    return true;
+}
+
+static bool add_sizes (struct job *job, const struct offers_entry *entry, const struct sheet_row *row, size_t column,
     struct offer_option *sizes)
 {
-    const char *name =
-        entry->rows_count > 1 ? cell_of (job, row, MEANING_SIZE) : size_name (job, &job->columns[column]);
-    size_t blamed = entry->rows_count > 1 ? job->column_of[MEANING_SIZE] : column;
+    struct amount_list list;
+    struct size size = {size_name (job, &job->columns[column]), cell_at (row, column)};
+    if (entry->rows_count == 1 && amount_list_parse (size.price, &list))
+        return add_listed_sizes (job, entry, column, &list, sizes);
+    if (entry->rows_count > 1 && cell_says (job, row, MEANING_SIZE))
+        size.name = cell_of (job, row, MEANING_SIZE);
+    return add_size (job, entry, row, column, size, sizes);
+}
+
+/* Programs write 0 for a size that is not sold. */
+static void drop_unpriced_sizes (struct job *job, struct offers_entry *entry, struct offer_option *sizes)
+{
+    size_t kept = 0;
     for (size_t i = 0; i < sizes->choices_count; i++)
-        if (bytes_equal (sizes->choices[i].name, bytes_text (name)))
-            return report_cell (job, row, blamed, "is a size that the dish has already");
-    if (sizes->choices_count == CHOICES_MAX || strlen (name) > NAME_TEXT_LEN_MAX)
-        return report_cell (job, row, blamed, "is too long, or the dish has more than 24 sizes");
-    struct offer_choice *choice = &sizes->choices[sizes->choices_count++];
-    *choice = (struct offer_choice){.name = bytes_text (name), .has_price_minor = true};
-    return cell_money_in (job, row, column, entry->currency, &choice->price_minor);
+        if (sizes->choices[i].price_minor > 0)
+            sizes->choices[kept++] = sizes->choices[i];
+    if (kept > 0 && kept < sizes->choices_count) {
+        entry->want.price_minor = sizes->choices[0].price_minor;
+        report_add (job, "notes", entry->row, "A size with a price of 0 is taken as not sold.");
+    }
+    sizes->choices_count = kept;
 }
 
 /* The sizes replace an option of that name and keep the others, and the allergens that their choices state. */
@@ -143,17 +237,15 @@ static bool read_sizes (struct job *job, struct offers_entry *entry)
             enum meaning meaning = job->columns[column].meaning;
             bool is_price = meaning == MEANING_PRICE || meaning == MEANING_PRICE_MINOR || meaning == MEANING_SIZE_PRICE;
             if (is_price && cell_at (entry->rows[i], column)[0] != '\0' &&
-                !add_size (job, entry, entry->rows[i], column, &sizes))
+                !add_sizes (job, entry, entry->rows[i], column, &sizes))
                 return false;
         }
+    drop_unpriced_sizes (job, entry, &sizes);
     if (sizes.choices_count < 2)
         return true;
     uint64_t least = UINT64_MAX;
     for (size_t i = 0; i < sizes.choices_count; i++)
         least = choices[i].price_minor < least ? choices[i].price_minor : least;
-    if (least == 0)
-        return report_cell (job, entry->row, offers_price_column (job, entry->row),
-            "is beside a size that costs nothing; leave the cell of a size that is not sold empty");
     for (size_t i = 0; i < sizes.choices_count; i++)
         choices[i].price_minor -= least;
     size_t size = sizes.choices_count * sizeof *choices;
@@ -214,14 +306,25 @@ static bool read_daily_stock (struct job *job, struct offers_entry *entry)
     return cell_count (job, entry->row, MEANING_DAILY_STOCK, 0, PORTION_COUNT_MAX, &dish->daily_stock);
 }
 
+/* A dish may leave its allergens unstated, but must not keep a list that the file has replaced. */
+static bool skip_allergens (struct job *job, const struct offers_entry *entry)
+{
+    char why[WORD_SET_WHY_SIZE];
+    if (entry->want.dish.has_allergens || offers_price_column (job, entry->row) == NO_COLUMN)
+        return cell_refuse (job, entry->row, MEANING_ALLERGENS, word_set_why (&allergen_enum, why));
+    report_add (job, "notes", entry->row,
+        "The allergens of these dishes stay unstated, because the file has codes or other words than the names of the "
+        "14 allergens. Write names such as \"gluten, milk\", and import it again.");
+    return true;
+}
+
 /* Columns for single allergens state that a dish has none only if the file has all fourteen. */
 static bool read_allergens (struct job *job, struct offers_entry *entry)
 {
-    char why[WORD_SET_WHY_SIZE];
     uint64_t set = 0, covered = 0, one;
     bool listed = cell_says (job, entry->row, MEANING_ALLERGENS);
     if (listed && !allergens_read (cell_of (job, entry->row, MEANING_ALLERGENS), &set))
-        return cell_refuse (job, entry->row, MEANING_ALLERGENS, word_set_why (&allergen_enum, why));
+        return skip_allergens (job, entry);
     for (size_t i = 0; i < job->columns_count; i++) {
         const char *mark = cell_at (entry->row, i);
         if (job->columns[i].meaning != MEANING_ALLERGEN)

@@ -34,10 +34,18 @@ bool offers_is_state_name (const char *text)
 
 bool offers_state (const char *text, uint64_t *state)
 {
-    bool open = words_mean_yes (text) || words_match ("available active onsale instock aktiv disponible", text);
+    bool open =
+        words_mean_yes (text) ||
+        words_match (
+            "available active onsale instock lowstock limited seasonal live published enabled visible aktiv verfugbar "
+            "disponible disponivel disponibile activo ativo attivo actif aktif tersedia",
+            text);
     *state = open ? OFFER_STATE_OPEN : OFFER_STATE_PAUSED;
     return open || words_mean_no (text) || offers_enum_value (&offer_state_enum, text, state) ||
-           words_match ("unavailable notavailable inactive notonsale soldout outofstock inaktiv ausverkauft", text);
+           words_match ("unavailable notavailable inactive notonsale soldout outofstock draft hidden disabled archived "
+                        "discontinued inaktiv ausverkauft agotado nodisponible inactivo esgotado indisponivel inativo "
+                        "esaurito epuise indisponible habis",
+               text);
 }
 
 uint64_t offers_usual_kind (uint64_t provider_kind)
@@ -99,6 +107,20 @@ static bool read_by (struct job *job, struct offers_entry *entry)
     return want->has_slot_minutes || read_enum (job, entry, MEANING_BY, &bucket_kind_enum, &want->bucket_kind);
 }
 
+static bool read_state (struct job *job, struct offers_entry *entry)
+{
+    uint64_t *state = &entry->want.state;
+    const char *paused = cell_of (job, entry->row, MEANING_PAUSED);
+    if (words_mean_no (paused) && *state == OFFER_STATE_PAUSED)
+        *state = OFFER_STATE_OPEN;
+    if (says (job, entry, MEANING_STATE) && !offers_state (cell_of (job, entry->row, MEANING_STATE), state) &&
+        !read_enum (job, entry, MEANING_STATE, &offer_state_enum, state))
+        return false;
+    if (words_mean_yes (paused) && *state == OFFER_STATE_OPEN)
+        *state = OFFER_STATE_PAUSED;
+    return true;
+}
+
 static bool read_kinds (struct job *job, struct offers_entry *entry)
 {
     struct put_offer_request *want = &entry->want;
@@ -110,10 +132,7 @@ static bool read_kinds (struct job *job, struct offers_entry *entry)
         return false;
     if (entry->have == NULL)
         want->bucket_kind = usual_bucket_kind (want->kind);
-    return (!says (job, entry, MEANING_BY) || read_by (job, entry)) &&
-           (!says (job, entry, MEANING_STATE) ||
-               offers_state (cell_of (job, entry->row, MEANING_STATE), &want->state) ||
-               read_enum (job, entry, MEANING_STATE, &offer_state_enum, &want->state));
+    return (!says (job, entry, MEANING_BY) || read_by (job, entry)) && read_state (job, entry);
 }
 
 /* ---- amounts */
@@ -125,8 +144,13 @@ static bool read_price (struct job *job, struct offers_entry *entry)
     if (entry->have != NULL)
         memcpy (entry->currency, entry->have->currency.data, 3);
     want->currency = bytes_of (entry->currency, 3);
-    if (column != NO_COLUMN)
-        return cell_money (job, entry->row, column, entry->business, entry->currency, &want->price_minor);
+    if (column != NO_COLUMN) {
+        struct amount_list list;
+        const char *text = cell_at (entry->row, column);
+        if (want->kind == OFFER_KIND_DISH && entry->rows_count == 1 && amount_list_parse (text, &list))
+            text = list.parts[0].price; /* the others are sizes */
+        return cell_money_part (job, entry->row, column, text, entry->business, entry->currency, &want->price_minor);
+    }
     if (entry->have != NULL)
         return true;
     return cell_refuse (job, entry->row,
@@ -150,15 +174,6 @@ static bool read_prices (struct job *job, struct offers_entry *entry)
     entry->want.has_prices = true;
     entry->want.prices = memcpy (pool_alloc (&job->pool, size), prices, size);
     return true;
-}
-
-static bool read_tax_rate (struct job *job, struct offers_entry *entry)
-{
-    if (!says (job, entry, MEANING_VAT))
-        return true;
-    entry->want.has_tax_rate = true;
-    return amount_tax_rate (cell_of (job, entry->row, MEANING_VAT), &entry->want.tax_rate) ||
-           cell_refuse (job, entry->row, MEANING_VAT, "is not a tax rate; write it like 19%");
 }
 
 /* Until when cancelling is free, and what it costs then; how many nights there must be. */
@@ -337,7 +352,7 @@ bool offers_read (struct job *job, struct offers_entry *entry)
     }
     return read_kinds (job, entry) && read_people (job, entry) && read_price (job, entry) &&
            read_start_minute (job, entry) && read_prices (job, entry) && read_policy (job, entry) &&
-           read_tax_rate (job, entry) && check_new_currency (job, entry) &&
+           offers_read_tax_rate (job, entry) && check_new_currency (job, entry) &&
            read_bound (job, entry, MEANING_FROM, &want->first_bucket) &&
            read_bound (job, entry, MEANING_TO, &want->last_bucket) && read_units (job, entry) &&
            offers_read_dish (job, entry) && offers_read_rate_plans (job, entry);

@@ -3,18 +3,14 @@
 #include "client/import/cells/words.h"
 #include "client/import/plan/offers.h"
 
-/* What the rows with one name have in common. */
-struct namesakes {
-    const struct offers_entry *first;
-    bool prices_differ, sections_differ;
-};
-
 struct gathering {
     struct job *job;
     struct offers_entry *rows; /* an entry for each row, before those that belong together are joined */
     size_t count;
     const char *section; /* of the last section row */
     bool fills_down;     /* a section is named only in its first row, as merged cells are saved */
+    json_t *sections;    /* the first of `rows` with each section, whatever its capitals */
+    json_t *rooms;       /* the last of `rows` with each room */
 };
 
 size_t offers_price_column (const struct job *job, const struct sheet_row *row)
@@ -122,6 +118,34 @@ static bool take_price_unit (struct job *job, struct offers_entry *entry)
     return true;
 }
 
+static bool are_alike (const struct job *job, const struct sheet_row *a, const struct sheet_row *b)
+{
+    for (size_t i = 0; i < job->columns_count; i++)
+        if (job->columns[i].meaning != MEANING_IGNORE && job->columns[i].meaning != MEANING_NAME &&
+            job->columns[i].meaning != MEANING_DESCRIPTION && job->columns[i].meaning != MEANING_POSITION &&
+            !text_same (cell_at (a, i), cell_at (b, i)))
+            return false;
+    return true;
+}
+
+static void add_entry (struct gathering *gathering, struct offers_entry entry)
+{
+    struct job *job = gathering->job;
+    const char *room = cell_of (job, entry.row, MEANING_ROOM), *section = map_key (job, entry.section);
+    size_t twin = room[0] != '\0' ? map_get (gathering->rooms, room) : SIZE_MAX;
+    if (twin != SIZE_MAX && strcmp (gathering->rows[twin].name, entry.name) == 0 &&
+        are_alike (job, gathering->rows[twin].row, entry.row)) {
+        report_add (job, "skipped", entry.row, "the same room as in an earlier row");
+        return;
+    }
+    map_set (gathering->rooms, room, gathering->count);
+    if (map_get (gathering->sections, section) == SIZE_MAX)
+        map_set (gathering->sections, section, gathering->count);
+    else if (!job_has (job, MEANING_KIND))
+        entry.section = gathering->rows[map_get (gathering->sections, section)].section;
+    gathering->rows[gathering->count++] = entry;
+}
+
 static void take_row (struct gathering *gathering, size_t index)
 {
     struct job *job = gathering->job;
@@ -141,6 +165,7 @@ static void take_row (struct gathering *gathering, size_t index)
     bool is_part = cell_says (job, row, MEANING_SIZE) || cell_says (job, row, MEANING_ROOM);
     if (entry.name[0] == '\0' && is_part && above != NULL && above->row == row - 1) {
         entry.name = above->name;
+        entry.section = cell_says (job, row, MEANING_SECTION) ? entry.section : above->section;
         report_add (job, "notes", row, "These rows have no name and belong to the row above.");
     }
     entry.business = business_of (job, row);
@@ -153,76 +178,14 @@ static void take_row (struct gathering *gathering, size_t index)
     else if (entry.name[0] == '\0')
         cell_refuse (job, row, job_has (job, MEANING_NAME) ? MEANING_NAME : MEANING_ROOM, "");
     else
-        gathering->rows[gathering->count++] = entry;
-}
-
-static const char *key_of (struct job *job, const struct offers_entry *entry)
-{
-    char digits[ID_TEXT_LEN + 1];
-    id_format (&entry->business->id, digits);
-    return pool_format (&job->pool, "%s %s", digits, map_key (job, entry->name));
-}
-
-static bool have_same_price (const struct job *job, const struct sheet_row *a, const struct sheet_row *b)
-{
-    struct amount x, y;
-    uint64_t x_minor = 0, y_minor = 1;
-    const char *first = cell_at (a, offers_price_column (job, a)), *second = cell_at (b, offers_price_column (job, b));
-    return strcmp (first, second) == 0 ||
-           (amount_parse (first, &x) && amount_parse (second, &y) && x.currencies == y.currencies &&
-               amount_minor (&x, "KWD", job->point, &x_minor) == MONEY_FINE &&
-               amount_minor (&y, "KWD", job->point, &y_minor) == MONEY_FINE && x_minor == y_minor);
-}
-
-/* Gives rows that share a name, but cannot be one offer, names of their own. */
-static void tell_apart (struct job *job, struct offers_entry *rows, size_t count)
-{
-    struct namesakes *groups = pool_alloc (&job->pool, count * sizeof *groups);
-    size_t *group_of = pool_alloc (&job->pool, count * sizeof *group_of);
-    json_t *by_name = map_new (job);
-    for (size_t i = 0; i < count; i++) {
-        const char *key = key_of (job, &rows[i]);
-        if (map_get (by_name, key) == SIZE_MAX) {
-            map_set (by_name, key, i);
-            groups[i].first = &rows[i];
-        }
-        group_of[i] = map_get (by_name, key);
-        struct namesakes *group = &groups[group_of[i]];
-        group->sections_differ = group->sections_differ || strcmp (group->first->section, rows[i].section) != 0;
-        group->prices_differ = group->prices_differ || (offers_price_column (job, rows[i].row) != NO_COLUMN &&
-                                                           !have_same_price (job, group->first->row, rows[i].row));
-    }
-    for (size_t i = 0; i < count; i++) {
-        struct offers_entry *entry = &rows[i];
-        const struct namesakes *group = &groups[group_of[i]];
-        const struct offer *have = business_offer (job, entry->business, entry->name, entry->section);
-        bool in_its_section = have != NULL && bytes_equal (have->dish.section, bytes_text (entry->section));
-        if (group->prices_differ && cell_says (job, entry->row, MEANING_ROOM)) {
-            entry->name = pool_format (&job->pool, "%s %s", entry->name, cell_of (job, entry->row, MEANING_ROOM));
-            report_add (
-                job, "notes", entry->row, "Rooms of one type have different prices, so each is an offer of its own.");
-        } else if (group->sections_differ && entry->section[0] != '\0' && !in_its_section) {
-            entry->name = pool_format (&job->pool, "%s (%s)", entry->name, entry->section);
-            report_add (job, "notes", entry->row,
-                "Dishes in different sections have the same name, so the section is added to it.");
-        }
-    }
-}
-
-static bool are_alike (const struct job *job, const struct sheet_row *a, const struct sheet_row *b)
-{
-    for (size_t i = 0; i < job->columns_count; i++)
-        if (job->columns[i].meaning != MEANING_IGNORE && job->columns[i].meaning != MEANING_NAME &&
-            job->columns[i].meaning != MEANING_DESCRIPTION && strcmp (cell_at (a, i), cell_at (b, i)) != 0)
-            return false;
-    return true;
+        add_entry (gathering, entry);
 }
 
 /* Adds a further row with the same name to the entry, if it is another room or another size. */
 static void join (struct job *job, struct offers_entry *entry, const struct sheet_row *row)
 {
     bool alike = are_alike (job, entry->row, row), dish = job->kind == OFFER_KIND_DISH;
-    bool is_size = cell_says (job, row, MEANING_SIZE) && cell_says (job, entry->row, MEANING_SIZE) && !alike;
+    bool is_size = (cell_says (job, row, MEANING_SIZE) || cell_says (job, entry->row, MEANING_SIZE)) && !alike;
     bool is_room = cell_says (job, row, MEANING_ROOM) || (alike && !dish && !job_has (job, MEANING_UNITS));
     if (is_size || is_room) {
         entry->rows = pool_grow (&job->pool, entry->rows, entry->rows_count, sizeof (const struct sheet_row *));
@@ -240,10 +203,12 @@ size_t offers_gather (struct job *job, struct offers_entry **entries)
     struct gathering gathering = {.job = job,
         .rows = pool_alloc (&job->pool, job->rows_count * sizeof *gathering.rows),
         .section = "",
-        .fills_down = names_sections_once (job)};
+        .fills_down = names_sections_once (job),
+        .sections = map_new (job),
+        .rooms = map_new (job)};
     for (size_t i = 0; i < job->rows_count && job_goes_on (job); i++)
         take_row (&gathering, i);
-    tell_apart (job, gathering.rows, gathering.count);
+    offers_tell_apart (job, gathering.rows, gathering.count);
     json_t *by_name = map_new (job);
     size_t count = 0;
     *entries = gathering.rows;
@@ -253,7 +218,7 @@ size_t offers_gather (struct job *job, struct offers_entry **entries)
         entry.have = business_offer (job, entry.business, entry.name, entry.section);
         if (entry.have != NULL)
             id_format (&entry.have->offer, digits);
-        const char *key = entry.have != NULL ? digits : key_of (job, &entry);
+        const char *key = entry.have != NULL ? digits : offers_key (job, &entry);
         if (map_get (by_name, key) != SIZE_MAX) {
             join (job, &gathering.rows[map_get (by_name, key)], entry.row);
             continue;

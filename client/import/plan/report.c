@@ -96,17 +96,18 @@ void report_count (struct job *job, const char *counter)
     json_integer_set (number, json_integer_value (number) + 1);
 }
 
-void report_change (struct job *job, const struct sheet_row *row, const char *offer, const struct id *id, bool is_new,
-    const char *words)
+json_t *report_change (struct job *job, const struct sheet_row *row, const char *offer, const struct id *id,
+    bool is_new, const char *words)
 {
     char digits[ID_TEXT_LEN + 1];
     report_count (job, words == NULL ? "same" : is_new ? "new" : "changed");
     if (words == NULL)
-        return;
+        return NULL;
     id_format (id, digits);
-    json_array_append_new (json_object_get (job->report, "changes"),
-        json_pack ("{s:I, s:s, s:s, s:b, s:s}", "line", (json_int_t) row->line, "offer", offer, "id", digits, "new",
-            is_new, "words", words));
+    json_t *changes = json_object_get (job->report, "changes");
+    json_array_append_new (changes, json_pack ("{s:I, s:s, s:s, s:b, s:s}", "line", (json_int_t) row->line, "offer",
+                                        offer, "id", digits, "new", is_new, "words", words));
+    return json_array_get (changes, json_array_size (changes) - 1);
 }
 
 bool report_has (const struct job *job, const char *list)

@@ -124,6 +124,9 @@ static json_t *parameters_of (enum heading_table table)
     add_query (parameters, "sheet", typed ("string", "The sheet of an .xlsx file; default: the first."));
     add_query (parameters, "partial", typed ("boolean", "Import the other rows although some have problems."));
     if (table == HEADING_OFFERS)
+        add_query (parameters, "vat",
+            typed ("string", "The VAT rate in percent of offers that have none, here or in the file; such as 19."));
+    if (table == HEADING_OFFERS)
         add_query (parameters, "kind", typed ("string", "The kind of new offers; default: the provider's usual one."));
     else
         add_query (parameters, "offer",

@@ -11,6 +11,7 @@
 #include "client/import/cells/amount.h"
 #include "client/import/cells/day.h"
 #include "client/import/cells/heading_words.h"
+#include "client/import/cells/values.h"
 #include "client/import/cells/words.h"
 #include "test/support/xlsx.h"
 
@@ -162,6 +163,50 @@ static void test_import_sheet__the_dictionary_has_keys_with_one_meaning (void **
         }
 }
 
+static const char *sizes_of (const char *text)
+{
+    struct amount_list list;
+    const char *all = "";
+    if (!amount_list_parse (text, &list))
+        return "no list";
+    for (unsigned i = 0; i < list.count; i++)
+        all = pool_format (&pool, "%s[%s=%s]", all, list.parts[i].label, list.parts[i].price);
+    return all;
+}
+
+static void test_import_sheet__a_cell_may_list_the_prices_of_sizes (void **state)
+{
+    (void) state;
+    assert_string_equal (sizes_of ("Rs. 90/140"), "[=Rs. 90][=140]");
+    assert_string_equal (sizes_of ("Glass: € 4,50 | 0,5 l 9 €"), "[Glass=€ 4,50][0,5 l=9 €]");
+    static const char *const others[] = {
+        "12", "90/-", "£90/night", "9/kg", "10-12", "9/", "Glass 4/9", "from 4/from 9", "1/2/3/4/5/6/7"};
+    for (size_t i = 0; i < sizeof others / sizeof *others; i++)
+        assert_string_equal (sizes_of (others[i]), "no list");
+    assert_string_equal (sizes_of (repeat ("1/", 200)), "no list");
+}
+
+static void test_import_sheet__headings_and_values_show_what_a_column_is (void **state)
+{
+    (void) state;
+    static const struct {
+        const char *text;
+        enum meaning meaning;
+    } headings[] = {{"ราคา (บาท)", MEANING_PRICE}, {"価格（円）", MEANING_PRICE}, {"메뉴명", MEANING_NAME},
+        {"top_category", MEANING_SECTION}, {"category_id", MEANING_IGNORE}, {"category description", MEANING_IGNORE},
+        {"Price (large)", MEANING_SIZE_PRICE}, {"price_s", MEANING_SIZE_PRICE}, {"Price (S/)", MEANING_PRICE},
+        {"Tax - VAT (7%)", MEANING_VAT}, {"Price (incl. 7% VAT)", MEANING_PRICE}, {"Sold out", MEANING_PAUSED},
+        {"gst_percentage", MEANING_VAT}, {"kcal per 100 g", MEANING_IGNORE}};
+    for (size_t i = 0; i < sizeof headings / sizeof *headings; i++)
+        if (heading_read (HEADING_OFFERS, headings[i].text).meaning != headings[i].meaning)
+            fail_msg ("%s is misread", headings[i].text);
+    assert_true (values_is_typical_room_number ("204") && values_is_typical_room_number ("B-7"));
+    assert_false (values_is_typical_room_number ("220") || values_is_typical_room_number ("199"));
+    assert_false (values_may_be_room_number ("101.50") || values_may_be_room_number ("Suite"));
+    assert_true (values_is_link ("img/soup.JPG") && values_is_code ("SP-12"));
+    assert_false (values_is_link ("St. Louis ribs") || values_is_code ("250g"));
+}
+
 int main (void)
 {
     const struct CMUnitTest tests[] = {
@@ -171,6 +216,8 @@ int main (void)
         cmocka_unit_test_teardown (test_import_sheet__prices_are_read_as_people_write_them, release),
         cmocka_unit_test_teardown (test_import_sheet__dates_and_allergens_are_read_in_other_languages, release),
         cmocka_unit_test_teardown (test_import_sheet__the_dictionary_has_keys_with_one_meaning, release),
+        cmocka_unit_test_teardown (test_import_sheet__a_cell_may_list_the_prices_of_sizes, release),
+        cmocka_unit_test_teardown (test_import_sheet__headings_and_values_show_what_a_column_is, release),
     };
     return setlocale (LC_CTYPE, "C.UTF-8") != NULL ? cmocka_run_group_tests (tests, NULL, NULL) : 1;
 }

@@ -1,0 +1,80 @@
+#include "client/import/cells/values.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "client/import/cells/words.h"
+
+#define DIGITS "0123456789"
+#define CAPITALS "ABCDEFGHIJKLMNOPQRSTUVWXYZ"
+#define LETTERS CAPITALS "abcdefghijklmnopqrstuvwxyz"
+#define ROOM_TYPE_BYTES_MAX 32
+#define ROOMS_ON_A_FLOOR_MAX 40
+
+bool values_is_link (const char *text)
+{
+    const char *dot = strrchr (text, '.');
+    return strstr (text, "://") != NULL || text[0] == '/' ||
+           (dot != NULL && words_match ("jpg jpeg png webp gif svg avif jfif bmp", dot));
+}
+
+bool values_is_measure (const char *text)
+{
+    const char *digits = text + strcspn (text, DIGITS), *unit = digits + strspn (digits, DIGITS ".,");
+    return *digits != '\0' && (*unit == '"' || words_match ("cm l cl ml dl oz in inch g gr kg pcs", unit));
+}
+
+bool values_is_code (const char *text)
+{
+    return strpbrk (text, DIGITS) != NULL && text[strspn (text, LETTERS DIGITS "-_#")] == '\0' &&
+           !values_is_measure (text);
+}
+
+bool values_may_be_room_number (const char *text)
+{
+    size_t letters = strspn (text, LETTERS);
+    const char *digits = text + letters + (letters > 0 && text[letters] == '-');
+    size_t count = strspn (digits, DIGITS);
+    const char *rest = digits + count;
+    return letters <= 4 && count >= 1 && count <= 4 && rest[strspn (rest, CAPITALS)] == '\0' && strlen (rest) <= 1;
+}
+
+bool values_is_typical_room_number (const char *text)
+{
+    if (!values_may_be_room_number (text))
+        return false;
+    const char *digits = text + strcspn (text, DIGITS);
+    unsigned long number = strtoul (digits, NULL, 10);
+    return digits > text || text[0] == '0' ||
+           (number > 100 && number % 100 <= ROOMS_ON_A_FLOOR_MAX && number % 10 != 0);
+}
+
+bool values_is_room_type (const char *text)
+{
+    static const char words[] =
+        "single double twin triple quad quadruple family suite deluxe delux standard superior executive premium luxury "
+        "economy basic king queen studio dorm dormitory penthouse presidential vip apartment villa bungalow "
+        "einzelzimmer doppelzimmer einzel doppel simple sencilla individual doble matrimonial familiar estandar basica "
+        "singola doppia matrimoniale tripla solteiro casal duplo luxo familiale jednoosobowy dwuosobowy стандарт люкс";
+    return strlen (text) <= ROOM_TYPE_BYTES_MAX && words_mention (words, text);
+}
+
+bool values_is_room_status (const char *text)
+{
+    return words_match (
+        "available unavailable notavailable occupied unoccupied vacant booked unbooked notbooked reserved free empty "
+        "busy clean cleaned cleaning dirty maintenance undermaintenance outoforder frei belegt besetzt libre ocupado "
+        "ocupada disponible reservado reservada mantenimiento occupe occupee libera occupata livre disponivel wolny "
+        "zajety tersedia terisi kosong bos dolu trong",
+        text);
+}
+
+bool values_is_section (const char *text)
+{
+    return words_match (
+        "starter starters appetizer appetizers main mains maincourse maindish entree entrees side sides dessert "
+        "desserts drink drinks beverage beverages snack snacks food breakfast lunch dinner vorspeise vorspeisen "
+        "hauptgericht hauptgerichte getrank getranke plat plats boisson boissons entrada entradas bebida bebidas "
+        "postre postres sobremesa sobremesas antipasti primi secondi dolci bevande makanan minuman",
+        text);
+}

@@ -1,0 +1,27 @@
+/* What a cell looks like, for columns whose heading is missing or says too little.
+ *
+ * Module: client/import/cells. Thread safety: no state.
+ */
+#ifndef MAITRE_IMPORT_VALUES_H
+#define MAITRE_IMPORT_VALUES_H
+
+#include <stdbool.h>
+
+/* An address, a path or the name of an image file. */
+bool values_is_link (const char *text);
+/* An article number such as "A12" or "COF-250". */
+bool values_is_code (const char *text);
+/* "26 cm", "0,3 l", "12\"" */
+bool values_is_measure (const char *text);
+/* "12", "R101", "B-12" or "101A". */
+bool values_may_be_room_number (const char *text);
+/* A floor and a number that is not round, as prices are: "101" or "A204", but not "250". */
+bool values_is_typical_room_number (const char *text);
+/* A short text with a word such as "double" or "suite". */
+bool values_is_room_type (const char *text);
+/* How a room is today: "occupied", "dirty" and the like. */
+bool values_is_room_status (const char *text);
+/* A usual section of a menu, such as "Starters". */
+bool values_is_section (const char *text);
+
+#endif

@@ -1,0 +1,226 @@
+/* Finds the columns of offers that no heading names, by their values. Each gets a reason that the preview shows, and
+ * where two columns fit equally well, neither is taken, so that columns_require asks. */
+#include <stdlib.h>
+
+#include "client/import/cells/values.h"
+#include "client/import/cells/words.h"
+#include "client/import/plan/job.h"
+
+#define SEARCHED_COLUMNS_MAX 16 /* where each column is compared with the others */
+#define BEDS_MAX 12             /* smaller numbers in a room list are floors, beds or flags */
+
+struct summary {
+    size_t filled, distinct, mean_bytes;
+};
+
+static struct summary summary_of (const struct job *job, size_t column)
+{
+    struct summary summary = {.distinct = columns_distinct (job, column, COLUMNS_SAMPLE_ROWS)};
+    for (size_t i = 0; i < job->rows_count && summary.filled < COLUMNS_SAMPLE_ROWS; i++) {
+        size_t len = strlen (cell_at (&job->rows[i], column));
+        summary.filled += len > 0;
+        summary.mean_bytes += len;
+    }
+    summary.mean_bytes /= summary.filled > 0 ? summary.filled : 1;
+    return summary;
+}
+
+static bool is_free (const struct job *job, size_t column)
+{
+    return job->columns[column].meaning == MEANING_IGNORE && !job->columns[column].answered;
+}
+
+static bool is_dishes (const struct job *job)
+{
+    return job->kind == OFFER_KIND_DISH;
+}
+
+/* ---- names */
+
+void columns_infer_type (struct job *job)
+{
+    size_t found = NO_COLUMN;
+    for (size_t i = 0; i < job->columns_count; i++) {
+        enum meaning meaning = job->columns[i].meaning;
+        if (meaning == MEANING_NAME || meaning == MEANING_OPEN_TYPE ||
+            (meaning == MEANING_OPEN_ROOM && !columns_mostly (job, i, values_may_be_room_number)))
+            return;
+        if (found == NO_COLUMN && is_free (job, i) && columns_mostly (job, i, columns_is_words) &&
+            columns_mostly (job, i, values_is_room_type))
+            found = i;
+    }
+    if (found != NO_COLUMN)
+        columns_set (job, found, MEANING_OPEN_TYPE, "its values are room types");
+}
+
+static bool is_roman (const char *text)
+{
+    return text[strspn (text, "IVX")] == '\0';
+}
+
+static bool is_portion (const char *text)
+{
+    return text[0] >= '0' && text[0] <= '9' && values_is_measure (text);
+}
+
+static bool may_name (const struct job *job, size_t column)
+{
+    const struct column *about = &job->columns[column];
+    if ((!is_free (job, column) && (about->meaning != MEANING_DESCRIPTION || about->answered)) ||
+        !columns_mostly (job, column, columns_is_words) || columns_mostly (job, column, values_is_code))
+        return false;
+    if (is_dishes (job))
+        return !columns_mostly (job, column, values_is_section) && !columns_mostly (job, column, is_portion);
+    return !columns_mostly (job, column, values_is_room_status) && !columns_mostly (job, column, is_roman);
+}
+
+size_t columns_name_candidates (const struct job *job, size_t candidates[SHEET_COLUMNS_MAX])
+{
+    struct summary summaries[SHEET_COLUMNS_MAX];
+    size_t count = 0, kept = 0, most = 0;
+    for (size_t i = 0; i < job->columns_count; i++) {
+        if (!may_name (job, i))
+            continue;
+        summaries[count] = summary_of (job, i);
+        most = summaries[count].distinct > most ? summaries[count].distinct : most;
+        candidates[count++] = i;
+    }
+    /* Most dishes have names of their own, and rooms have at least two types. */
+    size_t least = is_dishes (job) ? (2 * most + 2) / 3 : job->rows_count > 2 ? 2 : 1;
+    for (size_t i = 0; i < count; i++)
+        if (summaries[i].distinct >= least)
+            candidates[kept++] = candidates[i];
+    return kept;
+}
+
+void columns_infer_name (struct job *job)
+{
+    size_t candidates[SHEET_COLUMNS_MAX], named = 0, last_named = 0;
+    if (job_has (job, MEANING_NAME) || (job_has (job, MEANING_ROOM) && job->headings != NULL))
+        return;
+    size_t count = columns_name_candidates (job, candidates);
+    for (size_t i = 0; i < count; i++)
+        if (heading_mentions_name (job->columns[candidates[i]].heading)) {
+            named++;
+            last_named = candidates[i];
+        }
+    if (named == 1)
+        columns_set (job, last_named, MEANING_NAME, NULL);
+    if (named > 0 || count < 2)
+        return;
+    size_t bytes = summary_of (job, candidates[0]).mean_bytes;
+    for (size_t i = 1; i < count; i++)
+        if (2 * summary_of (job, candidates[i]).mean_bytes < 3 * bytes)
+            return;
+    columns_set (job, candidates[0], MEANING_NAME, "the other texts are longer, or repeat");
+}
+
+/* ---- the numbers of rooms */
+
+static bool repeats_names (const struct job *job)
+{
+    if (!job_has (job, MEANING_NAME))
+        return false;
+    struct summary names = summary_of (job, job->column_of[MEANING_NAME]);
+    return names.distinct < names.filled;
+}
+
+static bool has_amounts_beside (const struct job *job, size_t column)
+{
+    for (size_t i = 0; i < job->columns_count && i < SEARCHED_COLUMNS_MAX; i++)
+        if (i != column && columns_mostly (job, i, columns_is_amount))
+            return true;
+    return false;
+}
+
+static bool may_number_rooms (const struct job *job, size_t i)
+{
+    const struct column *column = &job->columns[i];
+    if (job->headings != NULL ? column->answered || (column->meaning != MEANING_OPEN_NUMBER &&
+                                                        !(is_free (job, i) && heading_is_id (column->heading)))
+                              : !is_free (job, i) || !has_amounts_beside (job, i))
+        return false;
+    struct summary summary = summary_of (job, i);
+    return 4 * summary.distinct >= 3 * summary.filled && columns_mostly (job, i, values_may_be_room_number);
+}
+
+void columns_infer_room (struct job *job)
+{
+    if (job_has (job, MEANING_UNITS))
+        return;
+    for (size_t i = 0; i < job->columns_count && !job_has (job, MEANING_ROOM); i++)
+        if (may_number_rooms (job, i) && columns_mostly (job, i, values_is_typical_room_number) &&
+            (job->headings == NULL || repeats_names (job) || columns_mostly (job, i, columns_is_count)))
+            columns_set (job, i, MEANING_ROOM, "its values look like room numbers");
+    for (size_t i = 0; i < job->columns_count && !job_has (job, MEANING_ROOM); i++)
+        if (may_number_rooms (job, i) && (job->headings != NULL || columns_numbers_rows (job, i)) &&
+            repeats_names (job))
+            columns_set (job, i, MEANING_ROOM, "it tells the rooms of one type apart");
+}
+
+/* ---- prices */
+
+static bool is_flag (const char *text)
+{
+    return strcmp (text, "0") == 0 || strcmp (text, "1") == 0;
+}
+
+static bool is_small_count (const char *text)
+{
+    return columns_is_count (text) && strtoul (text, NULL, 10) <= BEDS_MAX && strpbrk (text, ".,") == NULL;
+}
+
+/* A first column of whole numbers that only go up, or of codes. */
+static bool identifies_rows (const struct job *job, size_t column)
+{
+    uint64_t first = 0;
+    if (column > 0 || !has_amounts_beside (job, column))
+        return false;
+    return columns_mostly (job, column, values_is_code) &&
+           (columns_ascends (job, column, 0, false, &first) || !columns_mostly (job, column, columns_is_count) ||
+               job->rows_count == 1);
+}
+
+static bool has_decimals (const struct job *job, size_t column)
+{
+    for (size_t i = 0; i < job->rows_count && i < COLUMNS_SAMPLE_ROWS; i++)
+        if (columns_is_amount (cell_at (&job->rows[i], column)) && strpbrk (cell_at (&job->rows[i], column), ".,"))
+            return true;
+    return false;
+}
+
+size_t columns_price_candidates (const struct job *job, size_t candidates[SHEET_COLUMNS_MAX])
+{
+    size_t count = 0;
+    for (int decimals = 1; decimals >= 0; decimals--)
+        for (size_t i = 0; i < job->columns_count; i++) {
+            const struct column *column = &job->columns[i];
+            if ((is_free (job, i) || (column->meaning == MEANING_RATE_PLAN && !column->answered)) &&
+                has_decimals (job, i) == decimals && columns_mostly (job, i, columns_is_amount) &&
+                !columns_numbers_rows (job, i) && !identifies_rows (job, i) &&
+                !columns_mostly (job, i, is_dishes (job) ? is_flag : is_small_count))
+                candidates[count++] = i;
+        }
+    return count;
+}
+
+/* ---- sections and descriptions */
+
+void columns_infer_texts (struct job *job)
+{
+    if (job->headings != NULL || !job_has (job, MEANING_NAME))
+        return;
+    struct summary names = summary_of (job, job->column_of[MEANING_NAME]);
+    for (size_t i = 0; i < job->columns_count; i++) {
+        if (!is_free (job, i) || !columns_mostly (job, i, columns_is_words) ||
+            columns_mostly (job, i, values_is_code) || columns_mostly (job, i, values_is_room_status))
+            continue;
+        struct summary texts = summary_of (job, i);
+        bool repeats = texts.distinct > 1 && 3 * texts.distinct <= 2 * texts.filled;
+        if (is_dishes (job) && !job_has (job, MEANING_SECTION) && !columns_mostly (job, i, is_portion) &&
+            (columns_mostly (job, i, values_is_section) || (repeats && texts.mean_bytes <= 2 * names.mean_bytes + 8)))
+            columns_set (job, i, MEANING_SECTION, "its values group the dishes");
+        else if (!job_has (job, MEANING_DESCRIPTION) && 4 * texts.mean_bytes >= 5 * names.mean_bytes + 16)
+            columns_set (job, i, MEANING_DESCRIPTION, "its texts are longer than the names");
+    }
+}
