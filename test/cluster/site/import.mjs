@@ -26,6 +26,9 @@ task ("O4: an owner imports rooms after a question, then bookings, and sees firs
   await page.getByRole ("row", { name: /Attic room.*EUR 110.00, 1 unit.*for 3 people/ }).waitFor ();
   await page.getByLabel ("Meaning of Remarks").selectOption ("The description");
   await page.getByRole ("row", { name: /Remarks.*As answered/ }).waitFor ();
+  await page.getByLabel ("VAT rate in percent").fill ("7");
+  await press (page, "Use this rate");
+  await page.getByRole ("row", { name: /Attic room.*VAT 7 %/ }).waitFor ();
   assert.deepEqual (await offersOf (id), []);
   await press (page, "Import 2 offers");
   await page.getByText ("Imported 2 offers.").waitFor ();

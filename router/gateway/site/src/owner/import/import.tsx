@@ -8,7 +8,7 @@ import { Checkbox, Field, RadioGroup } from "@/ui/fields";
 import { Loading } from "@/ui/page";
 import { InputError } from "@/ui/refusals";
 import { Changes, countLines, Remarks } from "./outcome";
-import { Columns, Questions, Reading } from "./questions";
+import { Columns, Questions, Reading, VatRate } from "./questions";
 import {
   type Answers,
   apply,
@@ -173,6 +173,7 @@ export default function Import() {
                 Showing <strong>{upload.name}</strong>
               </p>
               <Reading sheets={report?.sheets ?? []} answers={upload.answers} onChange={answer} />
+              {contents === "offers" && <VatRate answers={upload.answers} onChange={answer} />}
             </>
           )}
           <ErrorMessage error={error} />

@@ -118,3 +118,26 @@ export function Reading({ sheets, answers, onChange }: Omit<Props, "report"> & {
     />
   );
 }
+
+/** It has a button because each change makes a new preview, which would interrupt the typing. */
+export function VatRate({ answers, onChange }: Omit<Props, "report">) {
+  const [typed, setTyped] = useState(answers.vat ?? "");
+  const vat = typed.trim() || undefined;
+  return (
+    <>
+      <TextField
+        label="VAT rate in percent"
+        hint="For offers that have no rate, here or in the file."
+        value={typed}
+        onChange={setTyped}
+      />
+      {vat !== answers.vat && (
+        <div class="row">
+          <button type="button" onClick={() => onChange({ ...answers, vat })}>
+            Use this rate
+          </button>
+        </div>
+      )}
+    </>
+  );
+}

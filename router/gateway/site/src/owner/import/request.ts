@@ -13,6 +13,7 @@ export interface Answers {
   decimal?: "point" | "comma";
   encoding?: string;
   sheet?: string;
+  vat?: string;
   partial?: boolean;
 }
 
