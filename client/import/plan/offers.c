@@ -57,11 +57,12 @@ static void check_for_cents (struct job *job)
 
 static void plan_entry (struct job *job, struct offers_entry *entry, json_t *rooms)
 {
-    entry->refused = !offers_read (job, entry) || !offers_read_rooms (job, entry, rooms);
+    entry->refused = !offers_read (job, entry);
+    if (!entry->refused && entry->have == NULL)
+        offers_next_id (job, entry);
+    entry->refused = entry->refused || !offers_read_rooms (job, entry, rooms);
     if (entry->refused)
         return;
-    if (entry->have == NULL)
-        offers_next_id (job, entry);
     if (entry->have == NULL && entry->want.price_minor == 0 && entry->want.kind != OFFER_KIND_QUOTA)
         report_add (job, "notes", entry->row, "These offers have a price of 0, so customers get them for nothing.");
     const char *words = offers_describe (job, entry);

@@ -26,6 +26,7 @@ struct offers_entry {
     json_t *change; /* in the report, or NULL */
     unsigned id_attempts;
     bool id_is_taken;
+    bool has_known_rooms; /* the offer with its id has some of its rooms already */
 };
 
 static inline uint32_t offers_bucket_s (const struct put_offer_request *want)

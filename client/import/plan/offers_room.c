@@ -86,8 +86,10 @@ static bool add_room (
         return report_refuse (job, IMPORT_BAD_FILE, "the file has more than 50000 rooms; split it");
     map_set (seen, key, row->line);
     const struct unit *known = business_unit (job, entry->business, name);
+    /* Another import may have created the offer and its rooms since the offers were listed. */
+    entry->has_known_rooms = entry->has_known_rooms || known != NULL;
     if (known != NULL)
-        return (entry->have != NULL && id_equal (&known->offer, &entry->have->offer)) ||
+        return id_equal (&known->offer, &entry->want.offer) ||
                cell_refuse (job, row, MEANING_ROOM, "is a room of another offer; remove it there first");
     if (name[0] == '\0' || name[0] == '.' || strlen (name) > UNIT_NAME_LEN_MAX || strpbrk (name, "/\r\n\t") != NULL)
         return cell_refuse (job, row, MEANING_ROOM, "cannot name a room, which has at most 40 bytes and no slash");

@@ -77,6 +77,8 @@ static void get_reply (void *user, size_t index, const struct maitre_reply *repl
     if (found != NULL && found->has_offer && !found->offer.has_archived &&
         id_equal (&found->offer.provider, &entry->business->id) && bytes_equal (found->offer.name, entry->want.name)) {
         report_add (job, "notes", entry->row, "Another import has just created these offers; they stay as they are.");
+    } else if (entry->has_known_rooms) {
+        refuse (job, entry, "its rooms belong to an archived offer; restore that, or remove them there first");
     } else if (entry->id_attempts >= ID_ATTEMPTS_MAX) {
         refuse (job, entry, "its id is in use; move it to another row");
     } else {
