@@ -77,7 +77,7 @@ export const staffTopics: Topic[] = [
     sections: [
       [
         "Seating guests",
-        "*Tables* shows the day's parties in order of time, and as a timeline by table. *Seat* a party when it arrives. *Finish* it when it leaves, so that its table is free again.",
+        "*Tables* shows the day's parties in order of time, and as a timeline by table. *Seat* a party when it arrives; if it is early, its booking moves to now. *Finish* it when it leaves, so that its table is free again.",
         "For guests without a booking, tap *Walk-in* and then the number of guests. For a caller, choose *Book a table*.",
       ],
       [
