@@ -61,6 +61,7 @@
  *     owes outlast a cancellation (change_fee.h)
  *   - an early check-out frees the rest of the stay; a change of rooms does not delay a check-in (reserve_attend.c)
  *   - offers have named units, and each stay gets one in the entry that sells it; blocks and upgrades (units/units.h)
+ *   - changes of room by the desk are logged; a check-out is not undone once the next guest is in (units_settle.c)
  *   - calendars of portals book, move, cancel and block, and are exported (portal/portal.h)
  *   - turn times and pacing; a customer books a table for at most 12 hours; a check-out frees a table at once (seating/seating.h)
  *   - opening hours have exceptions by date, and a table can be booked for the time of last orders (stock/hours.h)
@@ -104,7 +105,7 @@
  *   - it also counts when its provider returns in a new part (pay_goodwill.c); a bill lists ended parts that have payments
  *   - a waiting list refuses items of other shards that it could never serve (txn_prepare.c)
  *   - what is paid at the desk has an account of its own (ledger.c); the kitchen role handles no money (pay_about.c)
- *   - a payment at the desk, and its receipts, can be marked as taken at the card terminal (pay_create.c)
+ *   - a payment at the desk, and its receipts, can be marked as a terminal payment, a transfer or imported (pay_create.c)
  *   - money that is being refunded does not count as paid, for prepayment and for pay.Create (bill_unpaid)
  *   - card payments have a return address and may go to the provider's own account (pay_card_account.c); refunds at the
  *     processor and disputes are booked (pay_reconcile.c); the worker's position in the processor's events (pay_mark.c)

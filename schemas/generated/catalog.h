@@ -1091,9 +1091,11 @@ struct avail_find_common_request {
     uint64_t count; /* consecutive buckets; default 1 */
     bool has_quantity;
     uint64_t quantity;
+    bool has_within_days;
+    uint64_t within_days; /* also try the same time of day on this many days, beginning with the requested one */
 };
 #define AVAIL_FIND_COMMON_REQUEST_OFFERS_COUNT_MAX 8
-#define AVAIL_FIND_COMMON_REQUEST_ENCODED_MAX 155
+#define AVAIL_FIND_COMMON_REQUEST_ENCODED_MAX 161
 #define AVAIL_FIND_COMMON_REQUEST_ARENA_MAX (UINT64_C (0) \
     + 8 * sizeof (struct id) + ARENA_ALIGNMENT)
 extern const struct codec_type avail_find_common_request_type;
@@ -1104,9 +1106,14 @@ struct avail_find_common_reply {
     uint64_t first;
     bool has_free;
     uint64_t free; /* the largest quantity that is free then in all the offers */
+    bool has_postponements;
+    uint64_t *postponements; /* 0..366; with `within_days`: each number of days by which the request can be postponed so that it is free, ascending */
+    size_t postponements_count;
 };
-#define AVAIL_FIND_COMMON_REPLY_ENCODED_MAX 16
-#define AVAIL_FIND_COMMON_REPLY_ARENA_MAX (UINT64_C (0))
+#define AVAIL_FIND_COMMON_REPLY_POSTPONEMENTS_COUNT_MAX 366
+#define AVAIL_FIND_COMMON_REPLY_ENCODED_MAX 1120
+#define AVAIL_FIND_COMMON_REPLY_ARENA_MAX (UINT64_C (0) \
+    + 366 * sizeof (uint64_t) + ARENA_ALIGNMENT)
 extern const struct codec_type avail_find_common_reply_type;
 
 #endif

@@ -212,11 +212,16 @@ static const struct codec_field invoice_fields[] = {
      .count_min = 1, .count_max = 200,
      .count_expected = "must have 1..200 elements",
      .type = &invoice_line_type},
+    {.name = "refunding_minor", .key = 28, .kind = CODEC_UINT,
+     .expected = "must be 0..1000000000000",
+     .offset = offsetof (struct invoice, refunding_minor), .element_size = sizeof (uint64_t),
+     .optional = true, .has_offset = offsetof (struct invoice, has_refunding_minor),
+     .min = UINT64_C (0), .max = UINT64_C (1000000000000)},
 };
 const struct codec_type invoice_type = {
     .name = "invoice",
     .fields = invoice_fields,
-    .field_count = 27,
+    .field_count = 28,
     .size = sizeof (struct invoice),
     .depth = 2,
     .required = UINT64_C (0x63397bd),

@@ -74,7 +74,7 @@ struct invoice {
     int64_t tax_minor;
     int64_t total_minor; /* the sum of the lines, including VAT */
     bool has_paid_minor;
-    uint64_t paid_minor; /* how much of the total was paid when the invoice was issued; absent in a credit note */
+    uint64_t paid_minor; /* how much of the total was paid when the invoice was issued, plus any pending refund; absent in a credit note */
     bool has_due_minor;
     uint64_t due_minor; /* the rest of the total; absent in a credit note */
     struct bytes currency;
@@ -89,10 +89,12 @@ struct invoice {
     size_t taxes_count;
     struct invoice_line *lines; /* 1..200 */
     size_t lines_count;
+    bool has_refunding_minor;
+    uint64_t refunding_minor; /* the part of paid_minor whose refund was pending; absent: nothing */
 };
 #define INVOICE_TAXES_COUNT_MAX 200
 #define INVOICE_LINES_COUNT_MAX 200
-#define INVOICE_ENCODED_MAX 65041
+#define INVOICE_ENCODED_MAX 65052
 #define INVOICE_ARENA_MAX (UINT64_C (0) \
     + 200 * sizeof (struct invoice_tax) + ARENA_ALIGNMENT \
     + 200 * sizeof (struct invoice_line) + ARENA_ALIGNMENT)
@@ -176,7 +178,7 @@ extern const struct codec_type invoice_get_request_type;
 struct invoice_get_reply {
     struct invoice invoice;
 };
-#define INVOICE_GET_REPLY_ENCODED_MAX 65043
+#define INVOICE_GET_REPLY_ENCODED_MAX 65054
 #define INVOICE_GET_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1 * INVOICE_ARENA_MAX)
 extern const struct codec_type invoice_get_reply_type;
@@ -210,7 +212,7 @@ struct invoice_list_reply {
     struct bytes page_token;
 };
 #define INVOICE_LIST_REPLY_INVOICES_COUNT_MAX 1000
-#define INVOICE_LIST_REPLY_ENCODED_MAX 65041609
+#define INVOICE_LIST_REPLY_ENCODED_MAX 65052609
 #define INVOICE_LIST_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1000 * sizeof (struct invoice) + ARENA_ALIGNMENT \
     + 1000 * INVOICE_ARENA_MAX)

@@ -408,6 +408,16 @@ struct maitred_change_fee {
     uint64_t fee_minor; /* what is left of the fee */
 };
 
+/* The desk gave a stay another room or table. */
+struct maitred_unit_move {
+    uint64_t at_ms;
+    struct maitre_id offer; /* the offer that was sold */
+    const char *const *old_units; /* as they were named then; empty if the stay had none */
+    size_t old_units_count;
+    const char *const *new_units;
+    size_t new_units_count;
+};
+
 /* A check-in has moved a party's tables to the present time. */
 struct maitred_early_seating {
     struct maitre_id provider;
@@ -496,6 +506,8 @@ struct maitred_reservation {
     bool has_imported;
     bool imported; /* it was brought in from another system. No mail is sent about it */
     struct maitre_id calendar; /* optional; the portal's calendar that it was imported from */
+    const struct maitred_unit_move *unit_moves; /* optional; the last changes of room or table by the desk, the oldest first. Only in the reply to Get, for the provider's desk */
+    size_t unit_moves_count;
     const struct maitred_early_seating *seated_early; /* optional; stored only, until the check-in is undone or the reservation is moved */
 };
 
@@ -722,6 +734,15 @@ struct maitred_pay_reversal {
     uint64_t returned_ms; /* when the money came back, because the refund failed or the dispute was won */
 };
 
+/* How a payment at the desk was made. terminal: at the provider's own card terminal; transfer: into its bank account;
+ * imported: before the booking was imported from another system, so the takings leave it out */
+enum maitred_pay_tender {
+    MAITRED_PAY_TENDER_CASH = 1,
+    MAITRED_PAY_TENDER_TERMINAL = 2,
+    MAITRED_PAY_TENDER_TRANSFER = 3,
+    MAITRED_PAY_TENDER_IMPORTED = 4
+};
+
 struct maitred_payment {
     struct maitre_id payment;
     struct maitre_id about; /* the reservation or order; for a top-up, the wallet's owner */
@@ -752,8 +773,7 @@ struct maitred_payment {
     size_t reversals_count;
     bool has_confirm;
     bool confirm; /* the hold is confirmed as soon as this payment is authorised */
-    bool has_terminal;
-    bool terminal; /* taken at the provider's own card terminal */
+    enum maitred_pay_tender tender; /* optional; with the method desk: how it was paid; absent: in cash */
 };
 
 /* held: authorised out of a wallet; card: with the processor; shards: on its way between shards; outside: paid in and out by operators
@@ -849,7 +869,7 @@ struct maitred_invoice {
     int64_t tax_minor;
     int64_t total_minor; /* the sum of the lines, including VAT */
     bool has_paid_minor;
-    uint64_t paid_minor; /* how much of the total was paid when the invoice was issued; absent in a credit note */
+    uint64_t paid_minor; /* how much of the total was paid when the invoice was issued, plus any pending refund; absent in a credit note */
     bool has_due_minor;
     uint64_t due_minor; /* the rest of the total; absent in a credit note */
     const char *currency;
@@ -861,6 +881,8 @@ struct maitred_invoice {
     size_t taxes_count;
     const struct maitred_invoice_line *lines;
     size_t lines_count;
+    bool has_refunding_minor;
+    uint64_t refunding_minor; /* the part of paid_minor whose refund was pending; absent: nothing */
 };
 
 struct maitred_export_reply {
@@ -1817,6 +1839,7 @@ struct maitred_avail_find_common_request {
     uint32_t first;
     uint32_t count; /* optional; consecutive buckets; default 1 */
     uint32_t quantity; /* optional */
+    uint32_t within_days; /* optional; also try the same time of day on this many days, beginning with the requested one */
 };
 
 struct maitred_avail_find_common_reply {
@@ -1825,6 +1848,8 @@ struct maitred_avail_find_common_reply {
     uint32_t first;
     bool has_free;
     uint32_t free; /* the largest quantity that is free then in all the offers */
+    const uint32_t *postponements; /* optional; with `within_days`: each number of days by which the request can be postponed so that it is free, ascending */
+    size_t postponements_count;
 };
 
 enum maitred_avail_sort {
@@ -2953,6 +2978,37 @@ struct maitred_units_plan_reply {
     struct maitre_bytes page_token; /* optional */
 };
 
+enum maitred_reserve_day_list {
+    MAITRED_RESERVE_DAY_LIST_ARRIVALS = 1,
+    MAITRED_RESERVE_DAY_LIST_IN_HOUSE = 2,
+    MAITRED_RESERVE_DAY_LIST_DEPARTURES = 3
+};
+
+struct maitred_reserve_list_day_request {
+    struct maitre_id provider;
+    bool has_day;
+    uint32_t day; /* default: today, in the provider's time zone */
+    enum maitred_reserve_day_list list; /* optional; default: arrivals */
+    bool has_offset;
+    uint32_t offset; /* the number of rows to skip before the first page */
+    bool has_page_size;
+    uint32_t page_size;
+    struct maitre_bytes page_token; /* optional */
+};
+
+struct maitred_reserve_list_day_reply {
+    const struct maitred_reservation *reservations; /* arrivals by their start, the other lists by room, and then by the guest's name */
+    size_t reservations_count;
+    struct maitre_bytes page_token; /* optional */
+    uint32_t day;
+    uint64_t arrivals; /* the length of that list. Today's includes guests who are late */
+    uint64_t in_house; /* today: those who are checked in; on other days: those who arrive or stay */
+    uint64_t departures; /* today's includes guests who are overdue */
+    uint64_t to_check_in; /* the arrivals that are still expected */
+    uint64_t to_check_out; /* the departures that are checked in */
+    uint32_t overdue_days; /* the number of earlier days that were searched for overdue guests */
+};
+
 struct maitred_pay_reconcile_request {
     struct maitre_id payment;
     uint64_t version; /* of the payment, read before the processor was asked */
@@ -3484,8 +3540,7 @@ struct maitred_report_takings_row {
     int64_t net_minor; /* the same without VAT */
     const char *currency;
     uint32_t decimals; /* the currency's number of decimals: with 2, an amount of 1250 is 12.50 */
-    bool has_terminal;
-    bool terminal; /* with the method desk: the row has the payments at the card terminal, and not the cash */
+    enum maitred_pay_tender tender; /* optional; with the method desk: how it was paid; absent: in cash */
 };
 
 struct maitred_report_takings_reply {
@@ -3786,8 +3841,7 @@ struct maitred_pay_create_request {
     const char *return_url; /* optional */
     bool has_confirm;
     bool confirm;
-    bool has_terminal;
-    bool terminal; /* with the method desk: it was taken at the provider's own card terminal, not in cash */
+    enum maitred_pay_tender tender; /* optional; with the method desk: how it was paid; default: in cash */
 };
 
 struct maitred_pay_cancel_request {
@@ -3838,6 +3892,8 @@ struct maitred_bill {
     uint32_t decimals; /* the currency's number of decimals: with 2, an amount of 1250 is 12.50 */
     bool has_deposit_due_minor;
     uint64_t deposit_due_minor; /* what is left to pay of the deposit of a hold or request; absent: nothing */
+    bool has_refunding_minor;
+    uint64_t refunding_minor; /* the part of paid_minor whose refund is pending; absent: nothing */
 };
 
 struct maitred_pay_bill_reply {
@@ -3918,8 +3974,7 @@ struct maitred_receipt {
     uint32_t first_day; /* the booking's first night, or the day of the service */
     bool has_last_day;
     uint32_t last_day; /* its last night, or the last day of the service */
-    bool has_terminal;
-    bool terminal; /* the payment was taken at the provider's own card terminal */
+    enum maitred_pay_tender tender; /* optional; with the method desk: how it was paid; absent: in cash */
 };
 
 struct maitred_pay_receipts_reply {
@@ -4608,6 +4663,13 @@ MAITRE_FIELDS maitred_change_fee_fields[] = {
     {6, sizeof (uint64_t), offsetof (struct maitred_change_fee, fee_minor), MAITRE_ALONE, NULL},
 };
 MAITRE_LAYOUT maitred_change_fee_layout = {sizeof (struct maitred_change_fee), 6, maitred_change_fee_fields};
+MAITRE_FIELDS maitred_unit_move_fields[] = {
+    {1, sizeof (uint64_t), offsetof (struct maitred_unit_move, at_ms), MAITRE_ALONE, NULL},
+    {2, sizeof (struct maitre_id), offsetof (struct maitred_unit_move, offer), MAITRE_ALONE, NULL},
+    {3, sizeof (const char *), offsetof (struct maitred_unit_move, old_units), offsetof (struct maitred_unit_move, old_units_count), NULL},
+    {4, sizeof (const char *), offsetof (struct maitred_unit_move, new_units), offsetof (struct maitred_unit_move, new_units_count), NULL},
+};
+MAITRE_LAYOUT maitred_unit_move_layout = {sizeof (struct maitred_unit_move), 4, maitred_unit_move_fields};
 MAITRE_FIELDS maitred_early_seating_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_early_seating, provider), MAITRE_ALONE, NULL},
     {2, sizeof (uint64_t), offsetof (struct maitred_early_seating, early_s), MAITRE_ALONE, NULL},
@@ -4663,9 +4725,10 @@ MAITRE_FIELDS maitred_reservation_fields[] = {
     {220, sizeof (struct maitred_change_fee), offsetof (struct maitred_reservation, change_fees), offsetof (struct maitred_reservation, change_fees_count), &maitred_change_fee_layout},
     {275, sizeof (bool), offsetof (struct maitred_reservation, imported), offsetof (struct maitred_reservation, has_imported), NULL},
     {285, sizeof (struct maitre_id), offsetof (struct maitred_reservation, calendar), MAITRE_ALONE, NULL},
+    {350, sizeof (struct maitred_unit_move), offsetof (struct maitred_reservation, unit_moves), offsetof (struct maitred_reservation, unit_moves_count), &maitred_unit_move_layout},
     {360, sizeof (struct maitred_early_seating), offsetof (struct maitred_reservation, seated_early), MAITRE_POINTER, &maitred_early_seating_layout},
 };
-MAITRE_LAYOUT maitred_reservation_layout = {sizeof (struct maitred_reservation), 50, maitred_reservation_fields};
+MAITRE_LAYOUT maitred_reservation_layout = {sizeof (struct maitred_reservation), 51, maitred_reservation_fields};
 MAITRE_FIELDS maitred_order_line_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_order_line, offer), MAITRE_ALONE, NULL},
     {2, sizeof (uint32_t), offsetof (struct maitred_order_line, quantity), MAITRE_ALONE, NULL},
@@ -4797,7 +4860,7 @@ MAITRE_FIELDS maitred_payment_fields[] = {
     {246, sizeof (const char *), offsetof (struct maitred_payment, card_account), MAITRE_ALONE, NULL},
     {247, sizeof (struct maitred_pay_reversal), offsetof (struct maitred_payment, reversals), offsetof (struct maitred_payment, reversals_count), &maitred_pay_reversal_layout},
     {300, sizeof (bool), offsetof (struct maitred_payment, confirm), offsetof (struct maitred_payment, has_confirm), NULL},
-    {310, sizeof (bool), offsetof (struct maitred_payment, terminal), offsetof (struct maitred_payment, has_terminal), NULL},
+    {310, sizeof (enum maitred_pay_tender), offsetof (struct maitred_payment, tender), MAITRE_ALONE, NULL},
 };
 MAITRE_LAYOUT maitred_payment_layout = {sizeof (struct maitred_payment), 25, maitred_payment_fields};
 MAITRE_FIELDS maitred_ledger_entry_fields[] = {
@@ -4870,8 +4933,9 @@ MAITRE_FIELDS maitred_invoice_fields[] = {
     {25, sizeof (const char *), offsetof (struct maitred_invoice, note), MAITRE_ALONE, NULL},
     {26, sizeof (struct maitred_invoice_tax), offsetof (struct maitred_invoice, taxes), offsetof (struct maitred_invoice, taxes_count), &maitred_invoice_tax_layout},
     {27, sizeof (struct maitred_invoice_line), offsetof (struct maitred_invoice, lines), offsetof (struct maitred_invoice, lines_count), &maitred_invoice_line_layout},
+    {28, sizeof (uint64_t), offsetof (struct maitred_invoice, refunding_minor), offsetof (struct maitred_invoice, has_refunding_minor), NULL},
 };
-MAITRE_LAYOUT maitred_invoice_layout = {sizeof (struct maitred_invoice), 27, maitred_invoice_fields};
+MAITRE_LAYOUT maitred_invoice_layout = {sizeof (struct maitred_invoice), 28, maitred_invoice_fields};
 MAITRE_FIELDS maitred_export_reply_fields[] = {
     {1, sizeof (struct maitred_export_row), offsetof (struct maitred_export_reply, rows), offsetof (struct maitred_export_reply, rows_count), &maitred_export_row_layout},
     {2, sizeof (struct maitre_bytes), offsetof (struct maitred_export_reply, page_token), MAITRE_ALONE, NULL},
@@ -5586,14 +5650,16 @@ MAITRE_FIELDS maitred_avail_find_common_request_fields[] = {
     {2, sizeof (uint32_t), offsetof (struct maitred_avail_find_common_request, first), offsetof (struct maitred_avail_find_common_request, has_first), NULL},
     {3, sizeof (uint32_t), offsetof (struct maitred_avail_find_common_request, count), MAITRE_ALONE, NULL},
     {4, sizeof (uint32_t), offsetof (struct maitred_avail_find_common_request, quantity), MAITRE_ALONE, NULL},
+    {350, sizeof (uint32_t), offsetof (struct maitred_avail_find_common_request, within_days), MAITRE_ALONE, NULL},
 };
-MAITRE_LAYOUT maitred_avail_find_common_request_layout = {sizeof (struct maitred_avail_find_common_request), 4, maitred_avail_find_common_request_fields};
+MAITRE_LAYOUT maitred_avail_find_common_request_layout = {sizeof (struct maitred_avail_find_common_request), 5, maitred_avail_find_common_request_fields};
 MAITRE_FIELDS maitred_avail_find_common_reply_fields[] = {
     {1, sizeof (bool), offsetof (struct maitred_avail_find_common_reply, found), MAITRE_ALONE, NULL},
     {2, sizeof (uint32_t), offsetof (struct maitred_avail_find_common_reply, first), offsetof (struct maitred_avail_find_common_reply, has_first), NULL},
     {70, sizeof (uint32_t), offsetof (struct maitred_avail_find_common_reply, free), offsetof (struct maitred_avail_find_common_reply, has_free), NULL},
+    {350, sizeof (uint32_t), offsetof (struct maitred_avail_find_common_reply, postponements), offsetof (struct maitred_avail_find_common_reply, postponements_count), NULL},
 };
-MAITRE_LAYOUT maitred_avail_find_common_reply_layout = {sizeof (struct maitred_avail_find_common_reply), 3, maitred_avail_find_common_reply_fields};
+MAITRE_LAYOUT maitred_avail_find_common_reply_layout = {sizeof (struct maitred_avail_find_common_reply), 4, maitred_avail_find_common_reply_fields};
 MAITRE_FIELDS maitred_avail_search_request_fields[] = {
     {1, sizeof (uint32_t), offsetof (struct maitred_avail_search_request, from), MAITRE_ALONE, NULL},
     {2, sizeof (uint32_t), offsetof (struct maitred_avail_search_request, to), offsetof (struct maitred_avail_search_request, has_to), NULL},
@@ -6445,6 +6511,27 @@ MAITRE_FIELDS maitred_units_plan_reply_fields[] = {
     {7, sizeof (struct maitre_bytes), offsetof (struct maitred_units_plan_reply, page_token), MAITRE_ALONE, NULL},
 };
 MAITRE_LAYOUT maitred_units_plan_reply_layout = {sizeof (struct maitred_units_plan_reply), 7, maitred_units_plan_reply_fields};
+MAITRE_FIELDS maitred_reserve_list_day_request_fields[] = {
+    {1, sizeof (struct maitre_id), offsetof (struct maitred_reserve_list_day_request, provider), MAITRE_ALONE, NULL},
+    {2, sizeof (uint32_t), offsetof (struct maitred_reserve_list_day_request, day), offsetof (struct maitred_reserve_list_day_request, has_day), NULL},
+    {3, sizeof (enum maitred_reserve_day_list), offsetof (struct maitred_reserve_list_day_request, list), MAITRE_ALONE, NULL},
+    {4, sizeof (uint32_t), offsetof (struct maitred_reserve_list_day_request, offset), offsetof (struct maitred_reserve_list_day_request, has_offset), NULL},
+    {5, sizeof (uint32_t), offsetof (struct maitred_reserve_list_day_request, page_size), offsetof (struct maitred_reserve_list_day_request, has_page_size), NULL},
+    {6, sizeof (struct maitre_bytes), offsetof (struct maitred_reserve_list_day_request, page_token), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_reserve_list_day_request_layout = {sizeof (struct maitred_reserve_list_day_request), 6, maitred_reserve_list_day_request_fields};
+MAITRE_FIELDS maitred_reserve_list_day_reply_fields[] = {
+    {1, sizeof (struct maitred_reservation), offsetof (struct maitred_reserve_list_day_reply, reservations), offsetof (struct maitred_reserve_list_day_reply, reservations_count), &maitred_reservation_layout},
+    {2, sizeof (struct maitre_bytes), offsetof (struct maitred_reserve_list_day_reply, page_token), MAITRE_ALONE, NULL},
+    {3, sizeof (uint32_t), offsetof (struct maitred_reserve_list_day_reply, day), MAITRE_ALONE, NULL},
+    {4, sizeof (uint64_t), offsetof (struct maitred_reserve_list_day_reply, arrivals), MAITRE_ALONE, NULL},
+    {5, sizeof (uint64_t), offsetof (struct maitred_reserve_list_day_reply, in_house), MAITRE_ALONE, NULL},
+    {6, sizeof (uint64_t), offsetof (struct maitred_reserve_list_day_reply, departures), MAITRE_ALONE, NULL},
+    {7, sizeof (uint64_t), offsetof (struct maitred_reserve_list_day_reply, to_check_in), MAITRE_ALONE, NULL},
+    {8, sizeof (uint64_t), offsetof (struct maitred_reserve_list_day_reply, to_check_out), MAITRE_ALONE, NULL},
+    {9, sizeof (uint32_t), offsetof (struct maitred_reserve_list_day_reply, overdue_days), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_reserve_list_day_reply_layout = {sizeof (struct maitred_reserve_list_day_reply), 9, maitred_reserve_list_day_reply_fields};
 MAITRE_FIELDS maitred_pay_reconcile_request_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_pay_reconcile_request, payment), MAITRE_ALONE, NULL},
     {2, sizeof (uint64_t), offsetof (struct maitred_pay_reconcile_request, version), MAITRE_ALONE, NULL},
@@ -6896,7 +6983,7 @@ MAITRE_FIELDS maitred_report_takings_row_fields[] = {
     {8, sizeof (int64_t), offsetof (struct maitred_report_takings_row, net_minor), MAITRE_ALONE, NULL},
     {9, sizeof (const char *), offsetof (struct maitred_report_takings_row, currency), MAITRE_ALONE, NULL},
     {10, sizeof (uint32_t), offsetof (struct maitred_report_takings_row, decimals), MAITRE_ALONE, NULL},
-    {11, sizeof (bool), offsetof (struct maitred_report_takings_row, terminal), offsetof (struct maitred_report_takings_row, has_terminal), NULL},
+    {11, sizeof (enum maitred_pay_tender), offsetof (struct maitred_report_takings_row, tender), MAITRE_ALONE, NULL},
 };
 MAITRE_LAYOUT maitred_report_takings_row_layout = {sizeof (struct maitred_report_takings_row), 11, maitred_report_takings_row_fields};
 MAITRE_FIELDS maitred_report_takings_reply_fields[] = {
@@ -7135,7 +7222,7 @@ MAITRE_FIELDS maitred_pay_create_request_fields[] = {
     {6, sizeof (struct maitre_id), offsetof (struct maitred_pay_create_request, provider), MAITRE_ALONE, NULL},
     {245, sizeof (const char *), offsetof (struct maitred_pay_create_request, return_url), MAITRE_ALONE, NULL},
     {300, sizeof (bool), offsetof (struct maitred_pay_create_request, confirm), offsetof (struct maitred_pay_create_request, has_confirm), NULL},
-    {310, sizeof (bool), offsetof (struct maitred_pay_create_request, terminal), offsetof (struct maitred_pay_create_request, has_terminal), NULL},
+    {310, sizeof (enum maitred_pay_tender), offsetof (struct maitred_pay_create_request, tender), MAITRE_ALONE, NULL},
 };
 MAITRE_LAYOUT maitred_pay_create_request_layout = {sizeof (struct maitred_pay_create_request), 9, maitred_pay_create_request_fields};
 MAITRE_FIELDS maitred_pay_cancel_request_fields[] = {
@@ -7181,8 +7268,9 @@ MAITRE_FIELDS maitred_bill_fields[] = {
     {65, sizeof (uint64_t), offsetof (struct maitred_bill, due_minor), offsetof (struct maitred_bill, has_due_minor), NULL},
     {66, sizeof (uint32_t), offsetof (struct maitred_bill, decimals), offsetof (struct maitred_bill, has_decimals), NULL},
     {140, sizeof (uint64_t), offsetof (struct maitred_bill, deposit_due_minor), offsetof (struct maitred_bill, has_deposit_due_minor), NULL},
+    {350, sizeof (uint64_t), offsetof (struct maitred_bill, refunding_minor), offsetof (struct maitred_bill, has_refunding_minor), NULL},
 };
-MAITRE_LAYOUT maitred_bill_layout = {sizeof (struct maitred_bill), 15, maitred_bill_fields};
+MAITRE_LAYOUT maitred_bill_layout = {sizeof (struct maitred_bill), 16, maitred_bill_fields};
 MAITRE_FIELDS maitred_pay_bill_reply_fields[] = {
     {1, sizeof (struct maitred_bill), offsetof (struct maitred_pay_bill_reply, bill), MAITRE_ALONE, &maitred_bill_layout},
     {2, sizeof (struct maitred_payment), offsetof (struct maitred_pay_bill_reply, payments), offsetof (struct maitred_pay_bill_reply, payments_count), &maitred_payment_layout},
@@ -7245,7 +7333,7 @@ MAITRE_FIELDS maitred_receipt_fields[] = {
     {191, sizeof (const char *), offsetof (struct maitred_receipt, reference), MAITRE_ALONE, NULL},
     {192, sizeof (uint32_t), offsetof (struct maitred_receipt, first_day), offsetof (struct maitred_receipt, has_first_day), NULL},
     {193, sizeof (uint32_t), offsetof (struct maitred_receipt, last_day), offsetof (struct maitred_receipt, has_last_day), NULL},
-    {310, sizeof (bool), offsetof (struct maitred_receipt, terminal), offsetof (struct maitred_receipt, has_terminal), NULL},
+    {310, sizeof (enum maitred_pay_tender), offsetof (struct maitred_receipt, tender), MAITRE_ALONE, NULL},
 };
 MAITRE_LAYOUT maitred_receipt_layout = {sizeof (struct maitred_receipt), 21, maitred_receipt_fields};
 MAITRE_FIELDS maitred_pay_receipts_reply_fields[] = {
@@ -8047,6 +8135,11 @@ MAITRED_LIST (maitred_units_plan_offers, "units.Plan", 3, maitred_units_plan_req
 MAITRED_LIST (maitred_units_plan_units, "units.Plan", 4, maitred_units_plan_request, maitred_units_plan_reply, struct maitred_unit)
 MAITRED_LIST (maitred_stays, "units.Plan", 5, maitred_units_plan_request, maitred_units_plan_reply, struct maitred_plan_stay)
 MAITRED_LIST (maitred_blocks, "units.Plan", 6, maitred_units_plan_request, maitred_units_plan_reply, struct maitred_unit_block)
+
+/* Lists the arrivals, guests in the house or departures of a day, sorted, and counts all three. For the provider's front desk.
+ * who: the provider's desk, operators; touches: reads the reservations of one day */
+MAITRED_CALL (maitred_reserve_list_day, "reserve.ListDay", maitred_reserve_list_day_request, maitred_reserve_list_day_reply)
+MAITRED_LIST (maitred_reserve_list_day_reservations, "reserve.ListDay", 1, maitred_reserve_list_day_request, maitred_reserve_list_day_reply, struct maitred_reservation)
 
 /* who: operators, for maitre-worker; touches: the payment, its bill, the ledger, a receipt */
 MAITRED_CALL (maitred_pay_reconcile, "pay.Reconcile", maitred_pay_reconcile_request, maitred_pay_reply)

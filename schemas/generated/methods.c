@@ -311,6 +311,9 @@ const struct method methods[METHOD_COUNT] = {
     {.name = "units.Plan", .number = 123, .class = METHOD_READ,
      .request = &units_plan_request_type, .reply = &units_plan_reply_type,
      .route = ROUTE_ID, .route_path = "provider", .route_steps_count = 1, .route_steps = {0}, .rules = 3},
+    {.name = "reserve.ListDay", .number = 124, .class = METHOD_READ,
+     .request = &reserve_list_day_request_type, .reply = &reserve_list_day_reply_type,
+     .route = ROUTE_ID, .route_path = "provider", .route_steps_count = 1, .route_steps = {0}, .rules = 3},
     {.name = "cluster.Status", .number = 128, .class = METHOD_LOCAL,
      .request = &status_request_type, .reply = &status_reply_type,
      .route = ROUTE_NONE, .route_path = "", .route_steps_count = 0},
@@ -663,8 +666,8 @@ const struct method methods[METHOD_COUNT] = {
 
 /* Ascending names. */
 static const uint16_t by_name[METHOD_COUNT] = {
-    164, /* address.Report */
-    163, /* address.Validate */
+    165, /* address.Report */
+    164, /* address.Validate */
     0, /* auth.AllowReset */
     17, /* auth.ChangePassword */
     12, /* auth.CreateApiKey */
@@ -674,7 +677,7 @@ static const uint16_t by_name[METHOD_COUNT] = {
     4, /* auth.Export */
     19, /* auth.FindUser */
     36, /* auth.ForgotPassword */
-    192, /* auth.GetContact */
+    193, /* auth.GetContact */
     2, /* auth.GetProfile */
     18, /* auth.GetUser */
     37, /* auth.IssueReset */
@@ -698,104 +701,104 @@ static const uint16_t by_name[METHOD_COUNT] = {
     42, /* avail.FindTable */
     39, /* avail.ListFree */
     41, /* avail.Search */
-    170, /* calendar.Add */
-    177, /* calendar.Conflicts */
-    178, /* calendar.Dismiss */
-    191, /* calendar.Export */
-    175, /* calendar.Fetch */
-    173, /* calendar.Get */
-    174, /* calendar.List */
-    172, /* calendar.Remove */
-    176, /* calendar.Sync */
-    171, /* calendar.Update */
+    171, /* calendar.Add */
+    178, /* calendar.Conflicts */
+    179, /* calendar.Dismiss */
+    192, /* calendar.Export */
+    176, /* calendar.Fetch */
+    174, /* calendar.Get */
+    175, /* calendar.List */
+    173, /* calendar.Remove */
+    177, /* calendar.Sync */
+    172, /* calendar.Update */
     91, /* call.Outcome */
     92, /* call.TakeKey */
     32, /* catalog.AddMembers */
     27, /* catalog.AdjustCapacity */
     80, /* catalog.Apply */
-    217, /* catalog.ArchiveOffer */
+    218, /* catalog.ArchiveOffer */
     88, /* catalog.ClaimOpening */
-    216, /* catalog.ClaimShortName */
+    217, /* catalog.ClaimShortName */
     81, /* catalog.DecideApplication */
-    166, /* catalog.DeletePromotion */
-    213, /* catalog.FindShortName */
+    167, /* catalog.DeletePromotion */
+    214, /* catalog.FindShortName */
     28, /* catalog.Get */
-    202, /* catalog.GetDays */
+    203, /* catalog.GetDays */
     78, /* catalog.GetSignup */
     29, /* catalog.List */
     82, /* catalog.ListApplications */
     34, /* catalog.ListMembers */
     35, /* catalog.ListMissingMembers */
-    167, /* catalog.ListPromotions */
-    214, /* catalog.ListShortNames */
+    168, /* catalog.ListPromotions */
+    215, /* catalog.ListShortNames */
     30, /* catalog.OpenProvider */
-    205, /* catalog.PatchOffer */
-    204, /* catalog.PatchProvider */
-    215, /* catalog.PrepareShortName */
+    206, /* catalog.PatchOffer */
+    205, /* catalog.PatchProvider */
+    216, /* catalog.PrepareShortName */
     25, /* catalog.PutOffer */
-    165, /* catalog.PutPromotion */
+    166, /* catalog.PutPromotion */
     24, /* catalog.PutProvider */
-    212, /* catalog.ReleaseShortName */
+    213, /* catalog.ReleaseShortName */
     33, /* catalog.RemoveMember */
-    218, /* catalog.RestoreOffer */
-    201, /* catalog.SetDays */
+    219, /* catalog.RestoreOffer */
+    202, /* catalog.SetDays */
     43, /* catalog.SetHours */
     26, /* catalog.SetOfferState */
-    211, /* catalog.SetShortName */
+    212, /* catalog.SetShortName */
     79, /* catalog.SetSignup */
     89, /* cluster.Activity */
-    110, /* cluster.BindFolder */
-    126, /* cluster.ChangeKeyring */
-    124, /* cluster.ChangeKeys */
-    115, /* cluster.InjectFault */
-    118, /* cluster.Invite */
-    123, /* cluster.Join */
-    131, /* cluster.KeepNode */
-    125, /* cluster.Keyring */
-    104, /* cluster.Members */
+    111, /* cluster.BindFolder */
+    127, /* cluster.ChangeKeyring */
+    125, /* cluster.ChangeKeys */
+    116, /* cluster.InjectFault */
+    119, /* cluster.Invite */
+    124, /* cluster.Join */
+    132, /* cluster.KeepNode */
+    126, /* cluster.Keyring */
+    105, /* cluster.Members */
     90, /* cluster.NoteBackup */
-    111, /* cluster.NoteMoves */
-    132, /* cluster.PauseMoves */
-    109, /* cluster.Placement */
-    122, /* cluster.RemoveNode */
-    108, /* cluster.ReplaceNode */
-    105, /* cluster.Ring */
-    117, /* cluster.SetDown */
-    114, /* cluster.SnapshotClose */
-    112, /* cluster.SnapshotOpen */
-    113, /* cluster.SnapshotRead */
-    121, /* cluster.SnapshotRecount */
-    103, /* cluster.Status */
-    107, /* cluster.TransferLeader */
-    116, /* cluster.Upgrade */
-    106, /* cluster.Where */
+    112, /* cluster.NoteMoves */
+    133, /* cluster.PauseMoves */
+    110, /* cluster.Placement */
+    123, /* cluster.RemoveNode */
+    109, /* cluster.ReplaceNode */
+    106, /* cluster.Ring */
+    118, /* cluster.SetDown */
+    115, /* cluster.SnapshotClose */
+    113, /* cluster.SnapshotOpen */
+    114, /* cluster.SnapshotRead */
+    122, /* cluster.SnapshotRecount */
+    104, /* cluster.Status */
+    108, /* cluster.TransferLeader */
+    117, /* cluster.Upgrade */
+    107, /* cluster.Where */
     77, /* events.Places */
     75, /* events.Read */
     76, /* events.Tell */
-    119, /* health.Check */
-    153, /* hook.Disable */
-    158, /* hook.List */
-    156, /* hook.Put */
-    157, /* hook.Remove */
-    143, /* invoice.Create */
-    145, /* invoice.Credit */
-    146, /* invoice.Get */
-    147, /* invoice.List */
-    144, /* invoice.Preview */
+    120, /* health.Check */
+    154, /* hook.Disable */
+    159, /* hook.List */
+    157, /* hook.Put */
+    158, /* hook.Remove */
+    144, /* invoice.Create */
+    146, /* invoice.Credit */
+    147, /* invoice.Get */
+    148, /* invoice.List */
+    145, /* invoice.Preview */
     69, /* menu.Get */
     72, /* menu.Pause */
     70, /* menu.SetSoldOut */
     71, /* menu.SetStock */
-    139, /* message.Ack */
-    136, /* message.AddPeople */
+    140, /* message.Ack */
+    137, /* message.AddPeople */
     62, /* message.ContactProvider */
-    134, /* message.FindPerson */
-    141, /* message.Get */
-    137, /* message.Leave */
-    142, /* message.List */
-    140, /* message.Read */
-    138, /* message.Send */
-    135, /* message.Start */
+    135, /* message.FindPerson */
+    142, /* message.Get */
+    138, /* message.Leave */
+    143, /* message.List */
+    141, /* message.Read */
+    139, /* message.Send */
+    136, /* message.Start */
     65, /* order.Advance */
     68, /* order.Change */
     74, /* order.Find */
@@ -804,34 +807,34 @@ static const uint16_t by_name[METHOD_COUNT] = {
     73, /* order.ListDue */
     64, /* order.Place */
     63, /* order.Quote */
-    194, /* order.Update */
-    184, /* pay.Bill */
-    180, /* pay.Cancel */
-    179, /* pay.Create */
-    190, /* pay.Draw */
-    189, /* pay.Enter */
-    183, /* pay.Get */
-    129, /* pay.GetCardAccount */
-    185, /* pay.List */
-    133, /* pay.ListMarks */
-    186, /* pay.Receipts */
-    127, /* pay.Reconcile */
-    181, /* pay.Refund */
-    187, /* pay.Report */
-    182, /* pay.Resolve */
-    130, /* pay.SaveMark */
-    128, /* pay.SetCardAccount */
-    188, /* pay.Statement */
-    206, /* photo.Create */
-    209, /* photo.Delete */
-    210, /* photo.Read */
-    208, /* photo.Update */
-    207, /* photo.Write */
-    120, /* reflect.Schema */
-    160, /* report.Covers */
-    159, /* report.Occupancy */
-    161, /* report.Sales */
-    162, /* report.Takings */
+    195, /* order.Update */
+    185, /* pay.Bill */
+    181, /* pay.Cancel */
+    180, /* pay.Create */
+    191, /* pay.Draw */
+    190, /* pay.Enter */
+    184, /* pay.Get */
+    130, /* pay.GetCardAccount */
+    186, /* pay.List */
+    134, /* pay.ListMarks */
+    187, /* pay.Receipts */
+    128, /* pay.Reconcile */
+    182, /* pay.Refund */
+    188, /* pay.Report */
+    183, /* pay.Resolve */
+    131, /* pay.SaveMark */
+    129, /* pay.SetCardAccount */
+    189, /* pay.Statement */
+    207, /* photo.Create */
+    210, /* photo.Delete */
+    211, /* photo.Read */
+    209, /* photo.Update */
+    208, /* photo.Write */
+    121, /* reflect.Schema */
+    161, /* report.Covers */
+    160, /* report.Occupancy */
+    162, /* report.Sales */
+    163, /* report.Takings */
     52, /* reserve.Cancel */
     58, /* reserve.CheckIn */
     59, /* reserve.CheckOut */
@@ -841,19 +844,20 @@ static const uint16_t by_name[METHOD_COUNT] = {
     54, /* reserve.Get */
     61, /* reserve.GuestKey */
     55, /* reserve.List */
+    103, /* reserve.ListDay */
     53, /* reserve.Move */
     60, /* reserve.NoShow */
-    168, /* reserve.PostCharge */
+    169, /* reserve.PostCharge */
     56, /* reserve.Prolong */
-    195, /* reserve.Quote */
-    197, /* reserve.QuoteCancel */
-    196, /* reserve.QuoteMove */
-    200, /* reserve.Reinstate */
+    196, /* reserve.Quote */
+    198, /* reserve.QuoteCancel */
+    197, /* reserve.QuoteMove */
+    201, /* reserve.Reinstate */
     51, /* reserve.Release */
-    199, /* reserve.Undo */
-    193, /* reserve.Update */
-    169, /* reserve.VoidCharge */
-    203, /* reserve.WaiveFee */
+    200, /* reserve.Undo */
+    194, /* reserve.Update */
+    170, /* reserve.VoidCharge */
+    204, /* reserve.WaiveFee */
     46, /* tables.Combinations */
     44, /* tables.Combine */
     48, /* tables.Covers */
@@ -862,7 +866,7 @@ static const uint16_t by_name[METHOD_COUNT] = {
     84, /* txn.Follow */
     86, /* txn.Look */
     83, /* txn.Prepare */
-    198, /* txn.Quote */
+    199, /* txn.Quote */
     85, /* txn.Settle */
     87, /* txn.Try */
     93, /* units.Add */
@@ -875,13 +879,13 @@ static const uint16_t by_name[METHOD_COUNT] = {
     95, /* units.Remove */
     100, /* units.Unblock */
     94, /* units.Update */
-    148, /* work.Lead */
-    151, /* work.List */
-    155, /* work.Missed */
-    149, /* work.Open */
-    154, /* work.Reminders */
-    152, /* work.Retry */
-    150, /* work.Save */
+    149, /* work.Lead */
+    152, /* work.List */
+    156, /* work.Missed */
+    150, /* work.Open */
+    155, /* work.Reminders */
+    153, /* work.Retry */
+    151, /* work.Save */
 };
 
 /* Index plus one; 0 is no method. */
@@ -989,122 +993,123 @@ static const uint16_t by_number[METHOD_NUMBER_MAX + 1] = {
     [121] = 101,
     [122] = 102,
     [123] = 103,
-    [128] = 104,
-    [129] = 105,
-    [130] = 106,
-    [131] = 107,
-    [132] = 108,
-    [133] = 109,
-    [134] = 110,
-    [135] = 111,
-    [136] = 112,
-    [137] = 113,
-    [138] = 114,
-    [139] = 115,
-    [140] = 116,
-    [141] = 117,
-    [142] = 118,
-    [143] = 119,
-    [144] = 120,
-    [145] = 121,
-    [146] = 122,
-    [147] = 123,
-    [148] = 124,
-    [149] = 125,
-    [150] = 126,
-    [151] = 127,
-    [152] = 128,
-    [153] = 129,
-    [154] = 130,
-    [155] = 131,
-    [156] = 132,
-    [157] = 133,
-    [158] = 134,
-    [160] = 135,
-    [161] = 136,
-    [162] = 137,
-    [163] = 138,
-    [164] = 139,
-    [165] = 140,
-    [166] = 141,
-    [167] = 142,
-    [168] = 143,
-    [169] = 144,
-    [170] = 145,
-    [171] = 146,
-    [172] = 147,
-    [173] = 148,
-    [176] = 149,
-    [177] = 150,
-    [178] = 151,
-    [179] = 152,
-    [180] = 153,
-    [181] = 154,
-    [182] = 155,
-    [183] = 156,
-    [184] = 157,
-    [185] = 158,
-    [186] = 159,
-    [187] = 160,
-    [188] = 161,
-    [189] = 162,
-    [190] = 163,
-    [192] = 164,
-    [193] = 165,
-    [194] = 166,
-    [195] = 167,
-    [196] = 168,
-    [197] = 169,
-    [198] = 170,
-    [199] = 171,
-    [200] = 172,
-    [201] = 173,
-    [202] = 174,
-    [203] = 175,
-    [204] = 176,
-    [205] = 177,
-    [206] = 178,
-    [207] = 179,
-    [208] = 180,
-    [209] = 181,
-    [210] = 182,
-    [211] = 183,
-    [212] = 184,
-    [213] = 185,
-    [214] = 186,
-    [215] = 187,
-    [216] = 188,
-    [217] = 189,
-    [218] = 190,
-    [219] = 191,
-    [220] = 192,
-    [224] = 193,
-    [225] = 194,
-    [226] = 195,
-    [228] = 196,
-    [229] = 197,
-    [230] = 198,
-    [231] = 199,
-    [232] = 200,
-    [233] = 201,
-    [234] = 202,
-    [235] = 203,
-    [236] = 204,
-    [240] = 205,
-    [241] = 206,
-    [242] = 207,
-    [243] = 208,
-    [244] = 209,
-    [245] = 210,
-    [246] = 211,
-    [247] = 212,
-    [248] = 213,
-    [249] = 214,
-    [250] = 215,
-    [251] = 216,
-    [252] = 217,
-    [253] = 218,
-    [254] = 219,
+    [124] = 104,
+    [128] = 105,
+    [129] = 106,
+    [130] = 107,
+    [131] = 108,
+    [132] = 109,
+    [133] = 110,
+    [134] = 111,
+    [135] = 112,
+    [136] = 113,
+    [137] = 114,
+    [138] = 115,
+    [139] = 116,
+    [140] = 117,
+    [141] = 118,
+    [142] = 119,
+    [143] = 120,
+    [144] = 121,
+    [145] = 122,
+    [146] = 123,
+    [147] = 124,
+    [148] = 125,
+    [149] = 126,
+    [150] = 127,
+    [151] = 128,
+    [152] = 129,
+    [153] = 130,
+    [154] = 131,
+    [155] = 132,
+    [156] = 133,
+    [157] = 134,
+    [158] = 135,
+    [160] = 136,
+    [161] = 137,
+    [162] = 138,
+    [163] = 139,
+    [164] = 140,
+    [165] = 141,
+    [166] = 142,
+    [167] = 143,
+    [168] = 144,
+    [169] = 145,
+    [170] = 146,
+    [171] = 147,
+    [172] = 148,
+    [173] = 149,
+    [176] = 150,
+    [177] = 151,
+    [178] = 152,
+    [179] = 153,
+    [180] = 154,
+    [181] = 155,
+    [182] = 156,
+    [183] = 157,
+    [184] = 158,
+    [185] = 159,
+    [186] = 160,
+    [187] = 161,
+    [188] = 162,
+    [189] = 163,
+    [190] = 164,
+    [192] = 165,
+    [193] = 166,
+    [194] = 167,
+    [195] = 168,
+    [196] = 169,
+    [197] = 170,
+    [198] = 171,
+    [199] = 172,
+    [200] = 173,
+    [201] = 174,
+    [202] = 175,
+    [203] = 176,
+    [204] = 177,
+    [205] = 178,
+    [206] = 179,
+    [207] = 180,
+    [208] = 181,
+    [209] = 182,
+    [210] = 183,
+    [211] = 184,
+    [212] = 185,
+    [213] = 186,
+    [214] = 187,
+    [215] = 188,
+    [216] = 189,
+    [217] = 190,
+    [218] = 191,
+    [219] = 192,
+    [220] = 193,
+    [224] = 194,
+    [225] = 195,
+    [226] = 196,
+    [228] = 197,
+    [229] = 198,
+    [230] = 199,
+    [231] = 200,
+    [232] = 201,
+    [233] = 202,
+    [234] = 203,
+    [235] = 204,
+    [236] = 205,
+    [240] = 206,
+    [241] = 207,
+    [242] = 208,
+    [243] = 209,
+    [244] = 210,
+    [245] = 211,
+    [246] = 212,
+    [247] = 213,
+    [248] = 214,
+    [249] = 215,
+    [250] = 216,
+    [251] = 217,
+    [252] = 218,
+    [253] = 219,
+    [254] = 220,
 };
 
 const struct method *method_by_name (struct bytes name)

@@ -137,6 +137,7 @@ enum method_number {
     METHOD_NUMBER_UNITS_UNBLOCK = 121,
     METHOD_NUMBER_UNITS_CLEAN = 122,
     METHOD_NUMBER_UNITS_PLAN = 123,
+    METHOD_NUMBER_RESERVE_LIST_DAY = 124,
     METHOD_NUMBER_CLUSTER_STATUS = 128,
     METHOD_NUMBER_CLUSTER_MEMBERS = 129,
     METHOD_NUMBER_CLUSTER_RING = 130,
@@ -258,7 +259,7 @@ enum method_number {
 #define METHOD_NUMBER_MAX 254
 
 /* Every method, ascending numbers. */
-#define METHOD_COUNT 219
+#define METHOD_COUNT 220
 extern const struct method methods[METHOD_COUNT];
 
 /* The method of that name ("reserve.Create", exact case), or NULL. */

@@ -8,6 +8,14 @@ static const struct codec_enum_value pay_way_values[] = {
 };
 const struct codec_enum pay_way_enum = {"pay_way", pay_way_values, 3};
 
+static const struct codec_enum_value pay_tender_values[] = {
+    {"cash", 1},
+    {"terminal", 2},
+    {"transfer", 3},
+    {"imported", 4},
+};
+const struct codec_enum pay_tender_enum = {"pay_tender", pay_tender_values, 4};
+
 static const struct codec_enum_value pay_state_values[] = {
     {"created", 1},
     {"action_required", 2},
@@ -275,12 +283,12 @@ static const struct codec_field payment_fields[] = {
      .optional = true, .has_offset = offsetof (struct payment, has_confirm),
      .rules = 3,
      .min = UINT64_C (0), .max = UINT64_C (1)},
-    {.name = "terminal", .key = 310, .kind = CODEC_BOOL,
-     .expected = "must be true or false",
-     .offset = offsetof (struct payment, terminal), .element_size = sizeof (bool),
-     .optional = true, .has_offset = offsetof (struct payment, has_terminal),
+    {.name = "tender", .key = 310, .kind = CODEC_ENUM,
+     .expected = "must be one of cash, terminal, transfer, imported",
+     .offset = offsetof (struct payment, tender), .element_size = sizeof (uint64_t),
+     .optional = true, .has_offset = offsetof (struct payment, has_tender),
      .rules = 3,
-     .min = UINT64_C (0), .max = UINT64_C (1)},
+     .min = 1, .max = 4, .enumeration = &pay_tender_enum},
 };
 const struct codec_type payment_type = {
     .name = "payment",
@@ -362,11 +370,17 @@ static const struct codec_field bill_fields[] = {
      .optional = true, .has_offset = offsetof (struct bill, has_deposit_due_minor),
      .rules = 3,
      .min = UINT64_C (0), .max = UINT64_C (18446744073709551615)},
+    {.name = "refunding_minor", .key = 350, .kind = CODEC_UINT,
+     .expected = "must be 0..1000000000000",
+     .offset = offsetof (struct bill, refunding_minor), .element_size = sizeof (uint64_t),
+     .optional = true, .has_offset = offsetof (struct bill, has_refunding_minor),
+     .rules = 3,
+     .min = UINT64_C (0), .max = UINT64_C (1000000000000)},
 };
 const struct codec_type bill_type = {
     .name = "bill",
     .fields = bill_fields,
-    .field_count = 15,
+    .field_count = 16,
     .size = sizeof (struct bill),
     .depth = 1,
     .rules = 3,
@@ -556,12 +570,12 @@ static const struct codec_field receipt_fields[] = {
      .optional = true, .has_offset = offsetof (struct receipt, has_last_day),
      .rules = 3,
      .min = UINT64_C (0), .max = UINT64_C (3652058)},
-    {.name = "terminal", .key = 310, .kind = CODEC_BOOL,
-     .expected = "must be true or false",
-     .offset = offsetof (struct receipt, terminal), .element_size = sizeof (bool),
-     .optional = true, .has_offset = offsetof (struct receipt, has_terminal),
+    {.name = "tender", .key = 310, .kind = CODEC_ENUM,
+     .expected = "must be one of cash, terminal, transfer, imported",
+     .offset = offsetof (struct receipt, tender), .element_size = sizeof (uint64_t),
+     .optional = true, .has_offset = offsetof (struct receipt, has_tender),
      .rules = 3,
-     .min = UINT64_C (0), .max = UINT64_C (1)},
+     .min = 1, .max = 4, .enumeration = &pay_tender_enum},
 };
 const struct codec_type receipt_type = {
     .name = "receipt",
@@ -642,11 +656,11 @@ static const struct codec_field receipt_balance_fields[] = {
      .offset = offsetof (struct receipt_balance, last_day), .element_size = sizeof (uint64_t),
      .optional = true, .has_offset = offsetof (struct receipt_balance, has_last_day),
      .min = UINT64_C (0), .max = UINT64_C (3652058)},
-    {.name = "terminal", .key = 310, .kind = CODEC_BOOL,
-     .expected = "must be true or false",
-     .offset = offsetof (struct receipt_balance, terminal), .element_size = sizeof (bool),
-     .optional = true, .has_offset = offsetof (struct receipt_balance, has_terminal),
-     .min = UINT64_C (0), .max = UINT64_C (1)},
+    {.name = "tender", .key = 310, .kind = CODEC_ENUM,
+     .expected = "must be one of cash, terminal, transfer, imported",
+     .offset = offsetof (struct receipt_balance, tender), .element_size = sizeof (uint64_t),
+     .optional = true, .has_offset = offsetof (struct receipt_balance, has_tender),
+     .min = 1, .max = 4, .enumeration = &pay_tender_enum},
 };
 const struct codec_type receipt_balance_type = {
     .name = "receipt_balance",
@@ -699,12 +713,12 @@ static const struct codec_field pay_create_request_fields[] = {
      .optional = true, .has_offset = offsetof (struct pay_create_request, has_confirm),
      .rules = 3,
      .min = UINT64_C (0), .max = UINT64_C (1)},
-    {.name = "terminal", .key = 310, .kind = CODEC_BOOL,
-     .expected = "must be true or false",
-     .offset = offsetof (struct pay_create_request, terminal), .element_size = sizeof (bool),
-     .optional = true, .has_offset = offsetof (struct pay_create_request, has_terminal),
+    {.name = "tender", .key = 310, .kind = CODEC_ENUM,
+     .expected = "must be one of cash, terminal, transfer, imported",
+     .offset = offsetof (struct pay_create_request, tender), .element_size = sizeof (uint64_t),
+     .optional = true, .has_offset = offsetof (struct pay_create_request, has_tender),
      .rules = 3,
-     .min = UINT64_C (0), .max = UINT64_C (1)},
+     .min = 1, .max = 4, .enumeration = &pay_tender_enum},
 };
 const struct codec_type pay_create_request_type = {
     .name = "pay_create_request",

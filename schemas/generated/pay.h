@@ -16,6 +16,16 @@ enum pay_way {
 };
 extern const struct codec_enum pay_way_enum;
 
+/* How a payment at the desk was made. terminal: at the provider's own card terminal; transfer: into its bank account;
+ * imported: before the booking was imported from another system, so the takings leave it out */
+enum pay_tender {
+    PAY_TENDER_CASH = 1,
+    PAY_TENDER_TERMINAL = 2,
+    PAY_TENDER_TRANSFER = 3,
+    PAY_TENDER_IMPORTED = 4,
+};
+extern const struct codec_enum pay_tender_enum;
+
 enum pay_state {
     PAY_STATE_CREATED = 1,
     PAY_STATE_ACTION_REQUIRED = 2,
@@ -150,8 +160,8 @@ struct payment {
     size_t reversals_count;
     bool has_confirm;
     bool confirm; /* the hold is confirmed as soon as this payment is authorised */
-    bool has_terminal;
-    bool terminal; /* taken at the provider's own card terminal */
+    bool has_tender;
+    uint64_t tender; /* enum pay_tender; with the method desk: how it was paid; absent: in cash */
 };
 #define PAYMENT_STEPS_COUNT_MAX 64
 #define PAYMENT_REVERSALS_COUNT_MAX 32
@@ -182,8 +192,10 @@ struct bill {
     uint64_t decimals; /* the currency's number of decimals: with 2, an amount of 1250 is 12.50 */
     bool has_deposit_due_minor;
     uint64_t deposit_due_minor; /* what is left to pay of the deposit of a hold or request; absent: nothing */
+    bool has_refunding_minor;
+    uint64_t refunding_minor; /* the part of paid_minor whose refund is pending; absent: nothing */
 };
-#define BILL_ENCODED_MAX 149
+#define BILL_ENCODED_MAX 161
 #define BILL_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type bill_type;
 
@@ -193,7 +205,7 @@ struct bills {
     size_t bills_count;
 };
 #define BILLS_BILLS_COUNT_MAX 32
-#define BILLS_ENCODED_MAX 4772
+#define BILLS_ENCODED_MAX 5156
 #define BILLS_ARENA_MAX (UINT64_C (0) \
     + 32 * sizeof (struct bill) + ARENA_ALIGNMENT)
 extern const struct codec_type bills_type;
@@ -251,8 +263,8 @@ struct receipt {
     uint64_t first_day; /* the booking's first night, or the day of the service */
     bool has_last_day;
     uint64_t last_day; /* its last night, or the last day of the service */
-    bool has_terminal;
-    bool terminal; /* the payment was taken at the provider's own card terminal */
+    bool has_tender;
+    uint64_t tender; /* enum pay_tender; with the method desk: how it was paid; absent: in cash */
 };
 #define RECEIPT_LINES_COUNT_MAX 192
 #define RECEIPT_TAXES_COUNT_MAX 16
@@ -285,8 +297,8 @@ struct receipt_balance {
     uint64_t first_day; /* of the booking, when it last had any */
     bool has_last_day;
     uint64_t last_day;
-    bool has_terminal;
-    bool terminal; /* of that payment */
+    bool has_tender;
+    uint64_t tender; /* enum pay_tender; of that payment */
 };
 #define RECEIPT_BALANCE_LINES_COUNT_MAX 400
 #define RECEIPT_BALANCE_ENCODED_MAX 71241
@@ -308,8 +320,8 @@ struct pay_create_request {
     struct bytes return_url;
     bool has_confirm;
     bool confirm;
-    bool has_terminal;
-    bool terminal; /* with the method desk: it was taken at the provider's own card terminal, not in cash */
+    bool has_tender;
+    uint64_t tender; /* enum pay_tender; with the method desk: how it was paid; default: in cash */
 };
 #define PAY_CREATE_REQUEST_ENCODED_MAX 1085
 #define PAY_CREATE_REQUEST_ARENA_MAX (UINT64_C (0))
@@ -392,7 +404,7 @@ struct pay_bill_reply {
 #define PAY_BILL_REPLY_PAYMENTS_COUNT_MAX 32
 #define PAY_BILL_REPLY_BILLS_COUNT_MAX 64
 #define PAY_BILL_REPLY_PARTS_COUNT_MAX 32
-#define PAY_BILL_REPLY_ENCODED_MAX 805408
+#define PAY_BILL_REPLY_ENCODED_MAX 806188
 #define PAY_BILL_REPLY_ARENA_MAX (UINT64_C (0) \
     + 32 * sizeof (struct payment) + ARENA_ALIGNMENT \
     + 32 * PAYMENT_ARENA_MAX \

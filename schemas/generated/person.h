@@ -63,7 +63,7 @@ struct export_row {
     bool has_money;
     struct ledger_entry money; /* an entry in the person's wallet */
 };
-#define EXPORT_ROW_ENCODED_MAX 513988
+#define EXPORT_ROW_ENCODED_MAX 525272
 #define EXPORT_ROW_ARENA_MAX (UINT64_C (0) \
     + 1 * EXPORT_ACCOUNT_ARENA_MAX \
     + 1 * RESERVATION_ARENA_MAX \
@@ -94,7 +94,7 @@ struct export_reply {
 };
 #define EXPORT_REPLY_ROWS_COUNT_MAX 200
 #define EXPORT_REPLY_INVOICES_COUNT_MAX 200
-#define EXPORT_REPLY_ENCODED_MAX 115806412
+#define EXPORT_REPLY_ENCODED_MAX 118065412
 #define EXPORT_REPLY_ARENA_MAX (UINT64_C (0) \
     + 200 * sizeof (struct export_row) + ARENA_ALIGNMENT \
     + 200 * EXPORT_ROW_ARENA_MAX \

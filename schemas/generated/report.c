@@ -351,11 +351,11 @@ static const struct codec_field report_takings_row_fields[] = {
      .expected = "must be 0..3",
      .offset = offsetof (struct report_takings_row, decimals), .element_size = sizeof (uint64_t),
      .min = UINT64_C (0), .max = UINT64_C (3)},
-    {.name = "terminal", .key = 11, .kind = CODEC_BOOL,
-     .expected = "must be true or false",
-     .offset = offsetof (struct report_takings_row, terminal), .element_size = sizeof (bool),
-     .optional = true, .has_offset = offsetof (struct report_takings_row, has_terminal),
-     .min = UINT64_C (0), .max = UINT64_C (1)},
+    {.name = "tender", .key = 11, .kind = CODEC_ENUM,
+     .expected = "must be one of cash, terminal, transfer, imported",
+     .offset = offsetof (struct report_takings_row, tender), .element_size = sizeof (uint64_t),
+     .optional = true, .has_offset = offsetof (struct report_takings_row, has_tender),
+     .min = 1, .max = 4, .enumeration = &pay_tender_enum},
 };
 const struct codec_type report_takings_row_type = {
     .name = "report_takings_row",

@@ -133,8 +133,8 @@ struct report_takings_row {
     int64_t net_minor; /* the same without VAT */
     struct bytes currency;
     uint64_t decimals; /* the currency's number of decimals: with 2, an amount of 1250 is 12.50 */
-    bool has_terminal;
-    bool terminal; /* with the method desk: the row has the payments at the card terminal, and not the cash */
+    bool has_tender;
+    uint64_t tender; /* enum pay_tender; with the method desk: how it was paid; absent: in cash */
 };
 #define REPORT_TAKINGS_ROW_ENCODED_MAX 72
 #define REPORT_TAKINGS_ROW_ARENA_MAX (UINT64_C (0))

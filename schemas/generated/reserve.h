@@ -68,6 +68,13 @@ enum reserve_guests {
 };
 extern const struct codec_enum reserve_guests_enum;
 
+enum reserve_day_list {
+    RESERVE_DAY_LIST_ARRIVALS = 1,
+    RESERVE_DAY_LIST_IN_HOUSE = 2,
+    RESERVE_DAY_LIST_DEPARTURES = 3,
+};
+extern const struct codec_enum reserve_day_list_enum;
+
 struct reserve_item {
     struct id offer;
     uint64_t first;
@@ -179,6 +186,35 @@ struct early_seating {
 #define EARLY_SEATING_ENCODED_MAX 29
 #define EARLY_SEATING_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type early_seating_type;
+
+/* The desk gave a stay another room or table. */
+struct unit_move {
+    uint64_t at_ms;
+    struct id offer; /* the offer that was sold */
+    struct bytes *old_units; /* 0..8; as they were named then; empty if the stay had none */
+    size_t old_units_count;
+    struct bytes *new_units; /* 1..8 */
+    size_t new_units_count;
+};
+#define UNIT_MOVE_OLD_UNITS_COUNT_MAX 8
+#define UNIT_MOVE_NEW_UNITS_COUNT_MAX 8
+#define UNIT_MOVE_ENCODED_MAX 705
+#define UNIT_MOVE_ARENA_MAX (UINT64_C (0) \
+    + 8 * sizeof (struct bytes) + ARENA_ALIGNMENT \
+    + 8 * sizeof (struct bytes) + ARENA_ALIGNMENT)
+extern const struct codec_type unit_move_type;
+
+/* Stored only: the last moves of a reservation's stays, the oldest first. */
+struct unit_move_log {
+    struct unit_move *moves; /* 1..16 */
+    size_t moves_count;
+};
+#define UNIT_MOVE_LOG_MOVES_COUNT_MAX 16
+#define UNIT_MOVE_LOG_ENCODED_MAX 11283
+#define UNIT_MOVE_LOG_ARENA_MAX (UINT64_C (0) \
+    + 16 * sizeof (struct unit_move) + ARENA_ALIGNMENT \
+    + 16 * UNIT_MOVE_ARENA_MAX)
+extern const struct codec_type unit_move_log_type;
 
 /* From this time on, cancelling costs this much in all. */
 struct fee_level {
@@ -458,6 +494,9 @@ struct reservation {
     bool imported; /* it was brought in from another system. No mail is sent about it */
     bool has_calendar;
     struct id calendar; /* the portal's calendar that it was imported from */
+    bool has_unit_moves;
+    struct unit_move *unit_moves; /* 1..16; the last changes of room or table by the desk, the oldest first. Only in the reply to Get, for the provider's desk */
+    size_t unit_moves_count;
     bool has_seated_early;
     struct early_seating seated_early; /* stored only, until the check-in is undone or the reservation is moved */
 };
@@ -479,7 +518,8 @@ struct reservation {
 #define RESERVATION_SOLD_TERMS_COUNT_MAX 16
 #define RESERVATION_CANCELLATION_COUNT_MAX 265
 #define RESERVATION_CHANGE_FEES_COUNT_MAX 16
-#define RESERVATION_ENCODED_MAX 325422
+#define RESERVATION_UNIT_MOVES_COUNT_MAX 16
+#define RESERVATION_ENCODED_MAX 336706
 #define RESERVATION_ARENA_MAX (UINT64_C (0) \
     + 16 * sizeof (struct reserve_item) + ARENA_ALIGNMENT \
     + 16 * RESERVE_ITEM_ARENA_MAX \
@@ -506,7 +546,9 @@ struct reservation {
     + 16 * sizeof (struct sold_terms) + ARENA_ALIGNMENT \
     + 16 * SOLD_TERMS_ARENA_MAX \
     + 265 * sizeof (struct reserve_cancel_period) + ARENA_ALIGNMENT \
-    + 16 * sizeof (struct change_fee) + ARENA_ALIGNMENT)
+    + 16 * sizeof (struct change_fee) + ARENA_ALIGNMENT \
+    + 16 * sizeof (struct unit_move) + ARENA_ALIGNMENT \
+    + 16 * UNIT_MOVE_ARENA_MAX)
 extern const struct codec_type reservation_type;
 
 struct reserve_create_request {
@@ -784,7 +826,7 @@ extern const struct codec_type reserve_get_request_type;
 struct reserve_get_reply {
     struct reservation reservation;
 };
-#define RESERVE_GET_REPLY_ENCODED_MAX 325424
+#define RESERVE_GET_REPLY_ENCODED_MAX 336708
 #define RESERVE_GET_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1 * RESERVATION_ARENA_MAX)
 extern const struct codec_type reserve_get_reply_type;
@@ -860,11 +902,48 @@ struct reserve_list_reply {
 };
 #define RESERVE_LIST_REPLY_RESERVATIONS_COUNT_MAX 1000
 #define RESERVE_LIST_REPLY_REMOVED_COUNT_MAX 1000
-#define RESERVE_LIST_REPLY_ENCODED_MAX 325439693
+#define RESERVE_LIST_REPLY_ENCODED_MAX 336723693
 #define RESERVE_LIST_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1000 * sizeof (struct reservation) + ARENA_ALIGNMENT \
     + 1000 * RESERVATION_ARENA_MAX \
     + 1000 * sizeof (struct id) + ARENA_ALIGNMENT)
 extern const struct codec_type reserve_list_reply_type;
+
+struct reserve_list_day_request {
+    struct id provider;
+    bool has_day;
+    uint64_t day; /* default: today, in the provider's time zone */
+    bool has_list;
+    uint64_t list; /* enum reserve_day_list; default: arrivals */
+    bool has_offset;
+    uint64_t offset; /* the number of rows to skip before the first page */
+    bool has_page_size;
+    uint64_t page_size;
+    bool has_page_token;
+    struct bytes page_token;
+};
+#define RESERVE_LIST_DAY_REQUEST_ENCODED_MAX 641
+#define RESERVE_LIST_DAY_REQUEST_ARENA_MAX (UINT64_C (0))
+extern const struct codec_type reserve_list_day_request_type;
+
+struct reserve_list_day_reply {
+    struct reservation *reservations; /* 0..1000; arrivals by their start, the other lists by room, and then by the guest's name */
+    size_t reservations_count;
+    bool has_page_token;
+    struct bytes page_token;
+    uint64_t day;
+    uint64_t arrivals; /* the length of that list. Today's includes guests who are late */
+    uint64_t in_house; /* today: those who are checked in; on other days: those who arrive or stay */
+    uint64_t departures; /* today's includes guests who are overdue */
+    uint64_t to_check_in; /* the arrivals that are still expected */
+    uint64_t to_check_out; /* the departures that are checked in */
+    uint64_t overdue_days; /* the number of earlier days that were searched for overdue guests */
+};
+#define RESERVE_LIST_DAY_REPLY_RESERVATIONS_COUNT_MAX 1000
+#define RESERVE_LIST_DAY_REPLY_ENCODED_MAX 336706667
+#define RESERVE_LIST_DAY_REPLY_ARENA_MAX (UINT64_C (0) \
+    + 1000 * sizeof (struct reservation) + ARENA_ALIGNMENT \
+    + 1000 * RESERVATION_ARENA_MAX)
+extern const struct codec_type reserve_list_day_reply_type;
 
 #endif

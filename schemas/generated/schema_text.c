@@ -1195,11 +1195,13 @@ const char schema_text[] =
     "  ? &(first: 2) => bucket-number,\n"
     "  ? &(count: 3) => 1..366,\n"
     "  ? &(quantity: 4) => 1..1000000,\n"
+    "  ? &(within_days: 350) => 1..366 .feature \"rules-3\",\n"
     "}\n"
     "avail-find-common-reply = {\n"
     "  &(found: 1) => bool,\n"
     "  ? &(first: 2) => bucket-number,\n"
     "  ? &(free: 70) => unit-count .feature \"rules-3\",\n"
+    "  ? &(postponements: 350) => [0*366 0..365] .feature \"rules-3\",\n"
     "}\n"
     "method-avail-check = [ \"avail.Check\", 48, avail-check-request, avail-check-reply, \"read\", \"id:queries.offer\" ]\n"
     "method-avail-list-free = [ \"avail.ListFree\", 49, avail-list-free-request, avail-list-free-reply, \"read\", \"id:offer\" ]\n"
@@ -1654,6 +1656,7 @@ const char schema_text[] =
     "  ? &(note: 25) => tstr .size (1..500),\n"
     "  &(taxes: 26) => [1*200 invoice-tax],\n"
     "  &(lines: 27) => [1*200 invoice-line],\n"
+    "  ? &(refunding_minor: 28) => minor-units,\n"
     "}\n"
     "invoice-coverage = {\n"
     "  &(invoices: 1) => [1*32 invoice-covered],\n"
@@ -2271,6 +2274,7 @@ const char schema_text[] =
     "web-advance-order = [ \"POST /v1/orders/{id}/{event}\", \"order.Advance\", \"\", \"\" ]\n"
     "; ---- pay.cddl\n"
     "pay-way = &(wallet: 1, desk: 2, card: 3)\n"
+    "pay-tender = &(cash: 1, terminal: 2, transfer: 3, imported: 4)\n"
     "pay-state = &(created: 1, action_required: 2, authorized: 3, captured: 4, voided: 5, declined: 6)\n"
     "bill-kind = &(reservation: 1, order: 2, wallet: 3)\n"
     "pay-step-kind = &(authorize: 1, capture: 2, void: 3, refund: 4)\n"
@@ -2324,7 +2328,7 @@ const char schema_text[] =
     "  ? &(card_account: 246) => card-account-text .feature \"rules-3\",\n"
     "  ? &(reversals: 247) => [1*32 pay-reversal] .feature \"rules-3\",\n"
     "  ? &(confirm: 300) => bool .feature \"rules-3\",\n"
-    "  ? &(terminal: 310) => bool .feature \"rules-3\",\n"
+    "  ? &(tender: 310) => pay-tender .feature \"rules-3\",\n"
     "}\n"
     "bill = {\n"
     "  &(about: 1) => entity-id,\n"
@@ -2342,6 +2346,7 @@ const char schema_text[] =
     "  ? &(due_minor: 65) => uint .feature \"rules-3\",\n"
     "  ? &(decimals: 66) => 0..3 .feature \"rules-3\",\n"
     "  ? &(deposit_due_minor: 140) => uint .feature \"rules-3\",\n"
+    "  ? &(refunding_minor: 350) => minor-units .feature \"rules-3\",\n"
     "}\n"
     "bills = {\n"
     "  &(bills: 1) => [1*32 bill],\n"
@@ -2379,7 +2384,7 @@ const char schema_text[] =
     "  ? &(reference: 191) => tstr .size 6 .feature \"rules-3\",\n"
     "  ? &(first_day: 192) => day-number .feature \"rules-3\",\n"
     "  ? &(last_day: 193) => day-number .feature \"rules-3\",\n"
-    "  ? &(terminal: 310) => bool .feature \"rules-3\",\n"
+    "  ? &(tender: 310) => pay-tender .feature \"rules-3\",\n"
     "}\n"
     "receipt-balance-line = {\n"
     "  &(name: 1) => name-text,\n"
@@ -2396,7 +2401,7 @@ const char schema_text[] =
     "  &(way: 3) => pay-way,\n"
     "  ? &(first_day: 4) => day-number,\n"
     "  ? &(last_day: 5) => day-number,\n"
-    "  ? &(terminal: 310) => bool,\n"
+    "  ? &(tender: 310) => pay-tender,\n"
     "}\n"
     "pay-create-request = {\n"
     "  &(payment: 1) => own-id,\n"
@@ -2407,7 +2412,7 @@ const char schema_text[] =
     "  ? &(provider: 6) => entity-id,\n"
     "  ? &(return_url: 245) => tstr .size (1..1000) .feature \"rules-3\",\n"
     "  ? &(confirm: 300) => bool .feature \"rules-3\",\n"
-    "  ? &(terminal: 310) => bool .feature \"rules-3\",\n"
+    "  ? &(tender: 310) => pay-tender .feature \"rules-3\",\n"
     "}\n"
     "pay-reply = {\n"
     "  &(payment: 1) => own-id,\n"
@@ -3138,7 +3143,7 @@ const char schema_text[] =
     "  &(net_minor: 8) => int,\n"
     "  &(currency: 9) => currency-text,\n"
     "  &(decimals: 10) => 0..3,\n"
-    "  ? &(terminal: 11) => bool,\n"
+    "  ? &(tender: 11) => pay-tender,\n"
     "}\n"
     "report-occupancy-reply = {\n"
     "  &(days: 1) => [0*1536 report-occupancy-row],\n"
@@ -3224,6 +3229,15 @@ const char schema_text[] =
     "early-seating = {\n"
     "  &(provider: 1) => entity-id,\n"
     "  &(early_s: 2) => uint,\n"
+    "}\n"
+    "unit-move = {\n"
+    "  &(at_ms: 1) => time-ms,\n"
+    "  &(offer: 2) => entity-id,\n"
+    "  &(old_units: 3) => [0*8 unit-name],\n"
+    "  &(new_units: 4) => [1*8 unit-name],\n"
+    "}\n"
+    "unit-move-log = {\n"
+    "  &(moves: 1) => [1*16 unit-move],\n"
     "}\n"
     "fee-level = {\n"
     "  &(from_ms: 1) => time-ms,\n"
@@ -3321,6 +3335,7 @@ const char schema_text[] =
     "  ? &(change_fees: 220) => [1*16 change-fee] .feature \"rules-3\",\n"
     "  ? &(imported: 275) => bool .feature \"rules-3\",\n"
     "  ? &(calendar: 285) => entity-id .feature \"rules-3\",\n"
+    "  ? &(unit_moves: 350) => [1*16 unit-move] .feature \"rules-3\",\n"
     "  ? &(seated_early: 360) => early-seating .feature \"rules-3\",\n"
     "}\n"
     "reserve-create-request = {\n"
@@ -3512,6 +3527,26 @@ const char schema_text[] =
     "  ? &(next_changed_since: 75) => time-ms .feature \"rules-3\",\n"
     "  ? &(removed: 76) => [1*1000 entity-id] .feature \"rules-3\",\n"
     "}\n"
+    "reserve-day-list = &(arrivals: 1, in_house: 2, departures: 3)\n"
+    "reserve-list-day-request = {\n"
+    "  &(provider: 1) => entity-id,\n"
+    "  ? &(day: 2) => day-number,\n"
+    "  ? &(list: 3) => reserve-day-list,\n"
+    "  ? &(offset: 4) => 0..100000,\n"
+    "  ? &(page_size: 5) => page-size,\n"
+    "  ? &(page_token: 6) => page-token,\n"
+    "}\n"
+    "reserve-list-day-reply = {\n"
+    "  &(reservations: 1) => [0*1000 reservation],\n"
+    "  ? &(page_token: 2) => page-token,\n"
+    "  &(day: 3) => day-number,\n"
+    "  &(arrivals: 4) => uint,\n"
+    "  &(in_house: 5) => uint,\n"
+    "  &(departures: 6) => uint,\n"
+    "  &(to_check_in: 7) => uint,\n"
+    "  &(to_check_out: 8) => uint,\n"
+    "  &(overdue_days: 9) => 0..14,\n"
+    "}\n"
     "method-reserve-create = [ \"reserve.Create\", 64, reserve-create-request, reserve-reply, \"write\", \"id:items.offer\" ]\n"
     "method-reserve-confirm = [ \"reserve.Confirm\", 65, reserve-confirm-request, reserve-reply, \"write\", \"id:reservation\" ]\n"
     "method-reserve-release = [ \"reserve.Release\", 66, reserve-release-request, reserve-reply, \"write\", \"id:reservation\" ]\n"
@@ -3522,6 +3557,7 @@ const char schema_text[] =
     "method-reserve-quote-cancel = [ \"reserve.QuoteCancel\", 230, reserve-cancel-request, reserve-quote-reply, \"read\", \"id:reservation\" ] .feature \"rules-3\"\n"
     "method-reserve-get = [ \"reserve.Get\", 69, reserve-get-request, reserve-get-reply, \"read\", \"id:reservation\" ]\n"
     "method-reserve-list = [ \"reserve.List\", 70, reserve-list-request, reserve-list-reply, \"fanout\", \"none\" ]\n"
+    "method-reserve-list-day = [ \"reserve.ListDay\", 124, reserve-list-day-request, reserve-list-day-reply, \"read\", \"id:provider\" ] .feature \"rules-3\"\n"
     "method-reserve-prolong = [ \"reserve.Prolong\", 71, reserve-prolong-request, reserve-reply, \"write\", \"id:reservation\" ] .feature \"rules-2\"\n"
     "method-reserve-update = [ \"reserve.Update\", 225, reserve-update-request, reserve-reply, \"write\", \"id:reservation\" ] .feature \"rules-3\"\n"
     "method-reserve-post-charge = [ \"reserve.PostCharge\", 197, reserve-post-charge-request, reserve-reply, \"write\", \"id:reservation\" ] .feature \"rules-3\"\n"
@@ -3537,6 +3573,7 @@ const char schema_text[] =
     "web-create-reservation = [ \"POST /v1/reservations\", \"reserve.Create\", \"reservation@items.offer\", \"\" ]\n"
     "web-quote-reservation = [ \"POST /v1/reservations/quote\", \"reserve.Quote\", \"reservation@items.offer\", \"\" ]\n"
     "web-list-reservations = [ \"GET /v1/reservations\", \"reserve.List\", \"\", \"reservations\" ]\n"
+    "web-list-day = [ \"GET /v1/providers/{provider}/day\", \"reserve.ListDay\", \"\", \"reservations\" ]\n"
     "web-get-reservation = [ \"GET /v1/reservations/{id}\", \"reserve.Get\", \"\", \"reservation\" ]\n"
     "web-update-reservation = [ \"PATCH /v1/reservations/{id}\", \"reserve.Update\", \"\", \"\" ]\n"
     "web-confirm-reservation = [ \"POST /v1/reservations/{id}/confirm\", \"reserve.Confirm\", \"\", \"\" ]\n"
@@ -4666,6 +4703,8 @@ const struct codec_type *const codec_types[] = {
     &reserve_item_type,
     &reserve_late_type,
     &reserve_line_type,
+    &reserve_list_day_reply_type,
+    &reserve_list_day_request_type,
     &reserve_list_reply_type,
     &reserve_list_request_type,
     &reserve_move_request_type,
@@ -4761,6 +4800,8 @@ const struct codec_type *const codec_types[] = {
     &unit_assignment_type,
     &unit_block_type,
     &unit_booking_type,
+    &unit_move_type,
+    &unit_move_log_type,
     &unit_place_type,
     &unit_stay_type,
     &units_add_request_type,
@@ -4806,7 +4847,7 @@ const struct codec_type *const codec_types[] = {
     &work_sweep_request_type,
     &zone_change_type,
 };
-const size_t codec_types_count = 535;
+const size_t codec_types_count = 539;
 
 const struct codec_type *codec_type_by_name (struct bytes name)
 {

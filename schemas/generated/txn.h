@@ -89,7 +89,7 @@ struct txn_prepared {
     size_t taken_count;
 };
 #define TXN_PREPARED_TAKEN_COUNT_MAX 64
-#define TXN_PREPARED_ENCODED_MAX 343641
+#define TXN_PREPARED_ENCODED_MAX 354925
 #define TXN_PREPARED_ARENA_MAX (UINT64_C (0) \
     + 1 * RESERVATION_ARENA_MAX \
     + 64 * sizeof (struct reserve_item) + ARENA_ALIGNMENT \

@@ -1149,6 +1149,7 @@ static const struct web_field avail_find_common_request_fields[] = {
     {.name = "from", .doc = "", .form = WEB_FROM},
     {.name = "to", .doc = "consecutive buckets; default 1", .form = WEB_TO_BY_COUNT},
     {.name = "quantity", .doc = "", .form = WEB_PLAIN},
+    {.name = "within_days", .doc = "also try the same time of day on this many days, beginning with the requested one", .form = WEB_PLAIN},
 };
 static const struct web_type avail_find_common_request_web = {&avail_find_common_request_type, avail_find_common_request_fields, ""};
 
@@ -1156,6 +1157,7 @@ static const struct web_field avail_find_common_reply_fields[] = {
     {.name = "found", .doc = "", .form = WEB_PLAIN},
     {.name = "from", .doc = "", .form = WEB_FROM},
     {.name = "free", .doc = "the largest quantity that is free then in all the offers", .form = WEB_PLAIN},
+    {.name = "postponements", .doc = "with `within_days`: each number of days by which the request can be postponed so that it is free, ascending", .form = WEB_PLAIN},
 };
 static const struct web_type avail_find_common_reply_web = {&avail_find_common_reply_type, avail_find_common_reply_fields, ""};
 
@@ -1478,7 +1480,7 @@ static const struct web_field invoice_fields[] = {
     {.name = "net_minor", .doc = "the total without VAT", .form = WEB_PLAIN},
     {.name = "tax_minor", .doc = "", .form = WEB_PLAIN},
     {.name = "total_minor", .doc = "the sum of the lines, including VAT", .form = WEB_PLAIN},
-    {.name = "paid_minor", .doc = "how much of the total was paid when the invoice was issued; absent in a credit note", .form = WEB_PLAIN},
+    {.name = "paid_minor", .doc = "how much of the total was paid when the invoice was issued, plus any pending refund; absent in a credit note", .form = WEB_PLAIN},
     {.name = "due_minor", .doc = "the rest of the total; absent in a credit note", .form = WEB_PLAIN},
     {.name = "currency", .doc = "", .form = WEB_PLAIN},
     {.name = "decimals", .doc = "the currency's number of decimals: with 2, an amount of 1250 is 12.50", .form = WEB_PLAIN},
@@ -1487,6 +1489,7 @@ static const struct web_field invoice_fields[] = {
     {.name = "note", .doc = "", .form = WEB_PLAIN},
     {.name = "taxes", .doc = "by ascending tax rate", .form = WEB_PLAIN, .type = &invoice_tax_web},
     {.name = "lines", .doc = "", .form = WEB_PLAIN, .type = &invoice_line_web},
+    {.name = "refunding_minor", .doc = "the part of paid_minor whose refund was pending; absent: nothing", .form = WEB_PLAIN},
 };
 static const struct web_type invoice_web = {&invoice_type, invoice_fields, "An invoice, or a credit note that reverses one with the opposite amounts. Neither is ever changed. Each provider's invoices and credit notes are numbered together from 1, without gaps."};
 
@@ -2051,7 +2054,7 @@ static const struct web_field pay_create_request_fields[] = {
     {.name = "provider", .doc = "the provider to pay, if the reservation has several", .form = WEB_PLAIN},
     {.name = "return_url", .doc = "", .form = WEB_PLAIN},
     {.name = "confirm", .doc = "", .form = WEB_PLAIN},
-    {.name = "terminal", .doc = "with the method desk: it was taken at the provider's own card terminal, not in cash", .form = WEB_PLAIN},
+    {.name = "tender", .doc = "with the method desk: how it was paid; default: in cash", .form = WEB_PLAIN},
 };
 static const struct web_type pay_create_request_web = {&pay_create_request_type, pay_create_request_fields, ""};
 
@@ -2124,7 +2127,7 @@ static const struct web_field payment_fields[] = {
     {.name = "card_account", .doc = "the provider's own Stripe account; absent: the operator's", .form = WEB_PLAIN},
     {.name = "reversals", .doc = "refunds that were made at the processor, and disputes", .form = WEB_PLAIN, .type = &pay_reversal_web},
     {.name = "confirm", .doc = "the hold is confirmed as soon as this payment is authorised", .form = WEB_PLAIN},
-    {.name = "terminal", .doc = "taken at the provider's own card terminal", .form = WEB_PLAIN},
+    {.name = "tender", .doc = "with the method desk: how it was paid; absent: in cash", .form = WEB_PLAIN},
 };
 static const struct web_type payment_web = {&payment_type, payment_fields, ""};
 
@@ -2201,6 +2204,7 @@ static const struct web_field bill_fields[] = {
     {.name = "due_minor", .doc = "what is left to pay of the price", .form = WEB_PLAIN},
     {.name = "decimals", .doc = "the currency's number of decimals: with 2, an amount of 1250 is 12.50", .form = WEB_PLAIN},
     {.name = "deposit_due_minor", .doc = "what is left to pay of the deposit of a hold or request; absent: nothing", .form = WEB_PLAIN},
+    {.name = "refunding_minor", .doc = "the part of paid_minor whose refund is pending; absent: nothing", .form = WEB_PLAIN},
 };
 static const struct web_type bill_web = {&bill_type, bill_fields, "The amount due to a provider for a booking."};
 
@@ -2256,7 +2260,7 @@ static const struct web_field receipt_fields[] = {
     {.name = "reference", .doc = "the booking reference", .form = WEB_PLAIN},
     {.name = "first_day", .doc = "the booking's first night, or the day of the service", .form = WEB_DAY},
     {.name = "last_day", .doc = "its last night, or the last day of the service", .form = WEB_DAY},
-    {.name = "terminal", .doc = "the payment was taken at the provider's own card terminal", .form = WEB_PLAIN},
+    {.name = "tender", .doc = "with the method desk: how it was paid; absent: in cash", .form = WEB_PLAIN},
 };
 static const struct web_type receipt_web = {&receipt_type, receipt_fields, "The receipt for one capture, refund or correction, with the details as they were then. Each provider's receipts are numbered from 1, without gaps."};
 
@@ -2477,6 +2481,14 @@ static const struct web_field change_fee_fields[] = {
 };
 static const struct web_type change_fee_web = {&change_fee_type, change_fee_fields, "What the fee for one move was charged for. It is dropped if the guest checks in for these nights after all."};
 
+static const struct web_field unit_move_fields[] = {
+    {.name = "at", .doc = "", .form = WEB_TIME},
+    {.name = "offer", .doc = "the offer that was sold", .form = WEB_PLAIN},
+    {.name = "old_units", .doc = "as they were named then; empty if the stay had none", .form = WEB_PLAIN},
+    {.name = "new_units", .doc = "", .form = WEB_PLAIN},
+};
+static const struct web_type unit_move_web = {&unit_move_type, unit_move_fields, "The desk gave a stay another room or table."};
+
 static const struct web_field early_seating_fields[] = {
     {.name = "provider", .doc = "", .form = WEB_PLAIN},
     {.name = "early_s", .doc = "by this much", .form = WEB_PLAIN},
@@ -2533,6 +2545,7 @@ static const struct web_field reservation_fields[] = {
     {.name = "change_fees", .doc = "stored only: the last moves that cost a fee", .form = WEB_PLAIN, .type = &change_fee_web},
     {.name = "imported", .doc = "it was brought in from another system. No mail is sent about it", .form = WEB_PLAIN},
     {.name = "calendar", .doc = "the portal's calendar that it was imported from", .form = WEB_PLAIN},
+    {.name = "unit_moves", .doc = "the last changes of room or table by the desk, the oldest first. Only in the reply to Get, for the provider's desk", .form = WEB_PLAIN, .type = &unit_move_web},
     {.name = "seated_early", .doc = "stored only, until the check-in is undone or the reservation is moved", .form = WEB_PLAIN, .type = &early_seating_web},
 };
 static const struct web_type reservation_web = {&reservation_type, reservation_fields, ""};
@@ -2762,7 +2775,7 @@ static const struct web_field report_takings_row_fields[] = {
     {.name = "net_minor", .doc = "the same without VAT", .form = WEB_PLAIN},
     {.name = "currency", .doc = "", .form = WEB_PLAIN},
     {.name = "decimals", .doc = "the currency's number of decimals: with 2, an amount of 1250 is 12.50", .form = WEB_PLAIN},
-    {.name = "terminal", .doc = "with the method desk: the row has the payments at the card terminal, and not the cash", .form = WEB_PLAIN},
+    {.name = "tender", .doc = "with the method desk: how it was paid; absent: in cash", .form = WEB_PLAIN},
 };
 static const struct web_type report_takings_row_web = {&report_takings_row_type, report_takings_row_fields, ""};
 
@@ -2859,6 +2872,29 @@ static const struct web_field reserve_list_reply_fields[] = {
     {.name = "removed", .doc = "with `provider` and `changed_since`: reservations that no longer have an item of this provider", .form = WEB_PLAIN},
 };
 static const struct web_type reserve_list_reply_web = {&reserve_list_reply_type, reserve_list_reply_fields, ""};
+
+static const struct web_field reserve_list_day_request_fields[] = {
+    {.name = "provider", .doc = "", .form = WEB_PLAIN},
+    {.name = "day", .doc = "default: today, in the provider's time zone", .form = WEB_DAY},
+    {.name = "list", .doc = "default: arrivals", .form = WEB_PLAIN},
+    {.name = "offset", .doc = "the number of rows to skip before the first page", .form = WEB_PLAIN},
+    {.name = "page_size", .doc = "", .form = WEB_PLAIN},
+    {.name = "page_token", .doc = "", .form = WEB_TOKEN},
+};
+static const struct web_type reserve_list_day_request_web = {&reserve_list_day_request_type, reserve_list_day_request_fields, ""};
+
+static const struct web_field reserve_list_day_reply_fields[] = {
+    {.name = "reservations", .doc = "arrivals by their start, the other lists by room, and then by the guest's name", .form = WEB_PLAIN, .type = &reservation_web},
+    {.name = "page_token", .doc = "", .form = WEB_TOKEN},
+    {.name = "day", .doc = "", .form = WEB_DAY},
+    {.name = "arrivals", .doc = "the length of that list. Today's includes guests who are late", .form = WEB_PLAIN},
+    {.name = "in_house", .doc = "today: those who are checked in; on other days: those who arrive or stay", .form = WEB_PLAIN},
+    {.name = "departures", .doc = "today's includes guests who are overdue", .form = WEB_PLAIN},
+    {.name = "to_check_in", .doc = "the arrivals that are still expected", .form = WEB_PLAIN},
+    {.name = "to_check_out", .doc = "the departures that are checked in", .form = WEB_PLAIN},
+    {.name = "overdue_days", .doc = "the number of earlier days that were searched for overdue guests", .form = WEB_PLAIN},
+};
+static const struct web_type reserve_list_day_reply_web = {&reserve_list_day_reply_type, reserve_list_day_reply_fields, ""};
 
 static const struct web_field reserve_get_request_fields[] = {
     {.name = "id", .doc = "", .form = WEB_PLAIN},
@@ -3916,6 +3952,10 @@ const struct web_route web_routes[WEB_ROUTE_COUNT] = {
     {.name = "list_reservations", .verb = "GET", .path = "/v1/reservations",
      .doc = "Lists the caller's reservations, a provider's, or those of all providers.",
      .method = METHOD_NUMBER_RESERVE_LIST, .request = &reserve_list_request_web, .reply = &reserve_list_reply_web,
+     .result = "reservations"},
+    {.name = "list_day", .verb = "GET", .path = "/v1/providers/{provider}/day",
+     .doc = "Lists the arrivals, guests in the house or departures of a day, sorted, and counts all three. For the provider's front desk.",
+     .method = METHOD_NUMBER_RESERVE_LIST_DAY, .request = &reserve_list_day_request_web, .reply = &reserve_list_day_reply_web,
      .result = "reservations"},
     {.name = "get_reservation", .verb = "GET", .path = "/v1/reservations/{id}",
      .doc = "Returns a reservation with its history.",

@@ -10,7 +10,7 @@
 /* What one night, party, line or receipt adds to a report. */
 struct fact {
     uint64_t day, way, tax_rate;
-    bool terminal;
+    uint64_t tender; /* 0 for cash */
     struct id offer;
     struct bytes currency;
     int64_t amounts[MEASURES];
@@ -55,6 +55,20 @@ static bool is_no_show (const struct reservation *booking, size_t i)
     return (booking->has_stages ? booking->stages[i] : booking->stage) == RESERVE_STAGE_NO_SHOW;
 }
 
+/* It counts only if the provider had the whole booking. */
+static bool is_cancelled_no_show (const struct checking *checking, const struct reservation *booking)
+{
+    bool absent = false;
+    for (size_t i = 0; booking->state == RESERVE_STATE_CANCELLED && i < booking->history_count; i++)
+        if (booking->history[i].state != RESERVE_STATE_CANCELLED)
+            absent = booking->history[i].stage == RESERVE_STAGE_NO_SHOW;
+    for (size_t i = 0; absent && i < booking->items_count; i++) {
+        const struct offer *offer = calls_load (checking->shard->world, TABLE_OFFER, &booking->items[i].offer);
+        absent = id_equal (&offer->provider, &checking->provider->provider);
+    }
+    return absent;
+}
+
 static bool is_freed (const struct reservation *booking, const struct id *offer, uint64_t night)
 {
     for (size_t i = 0; i < booking->freed_count; i++)
@@ -73,7 +87,8 @@ static void note_nights (struct checking *checking, const void *record)
     struct service_call call = {
         .config = &shard->config, .state = &shard->rows, .arena = &shard->world->entry_arena, .rules = RULES_NEWEST};
     struct reserve_line lines[RESERVE_PRICE_LINES_MAX];
-    if (booking->state != RESERVE_STATE_CONFIRMED)
+    bool absent = is_cancelled_no_show (checking, booking);
+    if (booking->state != RESERVE_STATE_CONFIRMED && !absent)
         return;
     size_t count = reserve_price_lines (&call, booking, lines);
     for (const struct reserve_line *line = lines; line < lines + count; line++) {
@@ -91,7 +106,7 @@ static void note_nights (struct checking *checking, const void *record)
                 .offer = line->offer,
                 .currency = booking->currency};
             left -= gross;
-            if (is_no_show (booking, item)) {
+            if (absent || is_no_show (booking, item)) {
                 fact.amounts[1] = rooms;
             } else if (!is_freed (booking, &line->offer, fact.day)) {
                 fact.amounts[0] = rooms;
@@ -106,17 +121,12 @@ static void note_parties (struct checking *checking, const void *record)
 {
     const struct reservation *booking = record;
     uint64_t begins[RESERVATION_ITEMS_COUNT_MAX], ends[RESERVATION_ITEMS_COUNT_MAX], days[RESERVATION_ITEMS_COUNT_MAX];
-    bool absent = false; /* a no-show that was cancelled afterwards */
-    for (size_t i = 0; booking->state == RESERVE_STATE_CANCELLED && i < booking->history_count; i++)
-        if (booking->history[i].state != RESERVE_STATE_CANCELLED)
-            absent = booking->history[i].stage == RESERVE_STAGE_NO_SHOW;
+    bool absent = is_cancelled_no_show (checking, booking);
     size_t count = booking->state == RESERVE_STATE_CONFIRMED || absent ? booking->items_count : 0;
     for (size_t i = 0; i < count; i++) {
         const struct reserve_item *item = &booking->items[i];
         const struct offer *offer = reported (checking, &item->offer);
         uint64_t seconds = offer != NULL ? zone_bucket_s (offer->bucket_kind, offer->slot_minutes) : 0;
-        if (absent && seconds == 0)
-            return;
         begins[i] = seconds > 0 ? item->first * seconds : UINT64_MAX;
         ends[i] = seconds > 0 ? begins[i] + (item->has_count ? item->count : 1) * seconds : UINT64_MAX;
         days[i] = seconds == ZONE_DAY_S || seconds == 0 ? item->first : local_day (checking, begins[i]);
@@ -172,11 +182,12 @@ static void note_order (struct checking *checking, const void *record)
 static void note_receipt (struct checking *checking, const void *record)
 {
     const struct receipt *receipt = record;
-    if (!id_equal (&receipt->provider, &checking->provider->provider))
+    bool paid_earlier = receipt->tender == PAY_TENDER_IMPORTED && !receipt->refund && !receipt->correction;
+    if (paid_earlier || !id_equal (&receipt->provider, &checking->provider->provider))
         return;
     struct fact rest = {.day = local_day (checking, receipt->at_ms / 1000),
         .way = receipt->way,
-        .terminal = receipt->terminal,
+        .tender = receipt->tender != PAY_TENDER_CASH ? receipt->tender : 0,
         .currency = receipt->currency};
     size_t measure = receipt->refund && !receipt->correction;
     int64_t sign = receipt->refund && receipt->correction ? -1 : 1;
@@ -247,8 +258,9 @@ static bool belongs (const struct codec_type *type, void *row, const struct fact
                    *tax_rate = field_of (type, row, "tax_rate");
     const struct id *offer = field_of (type, row, "offer");
     const struct bytes *currency = field_of (type, row, "currency");
-    bool terminal = field_of (type, row, "terminal") != NULL;
-    return (day == NULL || *day == fact->day) && (way == NULL || (*way == fact->way && terminal == fact->terminal)) &&
+    const uint64_t *tender = field_of (type, row, "tender");
+    return (day == NULL || *day == fact->day) &&
+           (way == NULL || (*way == fact->way && (tender != NULL ? *tender : 0) == fact->tender)) &&
            (tax_rate == NULL || *tax_rate == fact->tax_rate) && (offer == NULL || id_equal (offer, &fact->offer)) &&
            (currency == NULL || bytes_equal (*currency, fact->currency));
 }

@@ -209,6 +209,15 @@ dishes() { plan catalog "$@" --currency EUR | sed 's/, unlimited units//g; s/EUR
   sed -i 's/£270,,Confirmed/£270,,Cancelled/' bookings.csv
   run maitre reserve import bookings.csv
   matches '*Cara Lee: the file says that it is cancelled, but it is booked here*' "$output"
+
+  captured() { [ "$(maitre pay list --provider "$MAITRE_PROVIDER" --json | jq '[.payments[].captured_minor] | add')" = "$1" ]; }
+  takings() { maitre report takings "$MAITRE_PROVIDER" "$(day -1)" "$(day +2)" --by-way --totals-only "$@"; }
+  until_true 20 captured 20000
+  same 0 "$(takings --json | jq '.totals | length')" "rows in the takings"
+  maitre pay create 'Cara Lee' desk --tender transfer --amount 'GBP 70.00' >/dev/null
+  until_true 20 captured 27000
+  matches '*transfer*70.00*' "$(takings)"
+  matches 'arrivals: 0, in house: 1, departures: 0*Ann Daly*' "$(maitre reserve day "$MAITRE_PROVIDER" --list in_house)"
 }
 
 @test "overlapping stays that have begun get the rooms that the file names" {

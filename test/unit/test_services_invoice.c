@@ -452,6 +452,54 @@ static void test_invoice__deducts_a_goodwill_refund_at_the_rates_of_its_credit_n
     assert_refused (create (&desk, &order), STATUS_FAILED_PRECONDITION, "ALREADY_INVOICED");
 }
 
+static struct bill bill_for (const struct id *about)
+{
+    struct pay_bill_reply reply;
+    assert_int_equal (world_read (w, METHOD_NUMBER_PAY_BILL, &desk, &(struct pay_bill_request){*about}), STATUS_OK);
+    world_reply (w, &pay_bill_reply_type, &reply);
+    return reply.bill;
+}
+
+static void test_invoice__deducts_and_shows_a_goodwill_refund_that_is_pending (void **state)
+{
+    (void) state;
+    struct id order = dine (1), payment = take_payment (&order, PAY_WAY_CARD, 2000);
+    struct pay_refund_request request = {.payment = payment, .has_amount_minor = true, .amount_minor = 400};
+    struct invoice_create_request asked = to_company (&order);
+    assert_int_equal (world_call (w, METHOD_NUMBER_PAY_REFUND, &desk, &request), STATUS_OK);
+    assert_int_equal (bill_for (&order).refunding_minor, 400);
+    assert_int_equal (world_read (w, METHOD_NUMBER_INVOICE_PREVIEW, &desk, &asked), STATUS_OK);
+    struct invoice pending = issue (&order);
+    assert_int_equal (pending.total_minor, 2400);
+    assert_int_equal (pending.paid_minor, 2000);
+    assert_int_equal (pending.refunding_minor, 400);
+    assert_int_equal (pending.due_minor, 800);
+
+    report_done (&payment, 3);
+    assert_false (bill_for (&order).has_refunding_minor);
+    assert_int_equal (credit (&desk, 1), STATUS_OK);
+    assert_false (get (2).has_refunding_minor);
+    struct invoice done = issue (&order);
+    assert_int_equal (done.tax_minor, pending.tax_minor);
+    assert_int_equal (done.paid_minor, 1600);
+    assert_false (done.has_refunding_minor);
+}
+
+static void test_invoice__shows_the_refund_for_a_shorter_stay_behind_another_pending_one (void **state)
+{
+    (void) state;
+    struct id stay = book (&alice, &twin, today + 10, 3), payment = take_payment (&stay, PAY_WAY_DESK, 33000);
+    struct pay_refund_request request = {.payment = payment, .has_amount_minor = true, .amount_minor = 1000};
+    assert_int_equal (world_call (w, METHOD_NUMBER_PAY_REFUND, &desk, &request), STATUS_OK);
+    assert_int_equal (move (&desk, &stay, &twin, today + 10, 2), STATUS_OK);
+    assert_int_equal (bill_for (&stay).refunding_minor, 12000);
+    struct invoice invoice = issue (&stay);
+    assert_int_equal (invoice.total_minor, 21000);
+    assert_int_equal (invoice.paid_minor, 33000);
+    assert_int_equal (invoice.refunding_minor, 12000);
+    assert_int_equal (invoice.due_minor, 0);
+}
+
 static void test_invoice__stays_open_after_a_refund_which_its_replacement_deducts (void **state)
 {
     (void) state;
@@ -488,6 +536,8 @@ int main (void)
         TEST (test_invoice__shares_a_delivery_fee_in_proportion_to_the_basket),
         TEST (test_invoice__is_each_providers_own_in_a_joint_booking),
         TEST (test_invoice__deducts_a_goodwill_refund_at_the_rates_of_its_credit_note),
+        TEST (test_invoice__deducts_and_shows_a_goodwill_refund_that_is_pending),
+        TEST (test_invoice__shows_the_refund_for_a_shorter_stay_behind_another_pending_one),
         TEST (test_invoice__stays_open_after_a_refund_which_its_replacement_deducts),
         TEST (test_invoice__lists_by_dates_and_numbers),
         TEST (test_invoice__is_exported_and_outlives_erasure),

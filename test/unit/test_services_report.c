@@ -309,8 +309,11 @@ static void test_report__shows_the_card_terminal_apart_from_cash (void **state)
     (void) state;
     struct id cash = dine (1), order = dine (3);
     (void) take_payment (&cash, PAY_WAY_DESK, 2800);
-    struct pay_create_request pay = {
-        .payment = world_id (w), .about = order, .way = PAY_WAY_CARD, .has_terminal = true, .terminal = true};
+    struct pay_create_request pay = {.payment = world_id (w),
+        .about = order,
+        .way = PAY_WAY_CARD,
+        .has_tender = true,
+        .tender = PAY_TENDER_TERMINAL};
     assert_refused (world_call (w, METHOD_NUMBER_PAY_CREATE, &desk, &pay), STATUS_INVALID_ARGUMENT, "BAD_WAY");
     pay.way = PAY_WAY_DESK;
     assert_int_equal (world_call (w, METHOD_NUMBER_PAY_CREATE, &desk, &pay), STATUS_OK);
@@ -321,10 +324,81 @@ static void test_report__shows_the_card_terminal_apart_from_cash (void **state)
     struct report_takings_reply report;
     read_report (TAKINGS, &request, &report);
     assert_int_equal (report.totals_count, 2);
-    assert_false (report.totals[0].has_terminal);
+    assert_false (report.totals[0].has_tender);
     assert_int_equal (report.totals[0].amount_minor, 2800);
-    assert_true (report.totals[1].terminal && report.totals[1].way == PAY_WAY_DESK);
+    assert_true (report.totals[1].tender == PAY_TENDER_TERMINAL && report.totals[1].way == PAY_WAY_DESK);
     assert_int_equal (report.totals[1].amount_minor, 4200);
+}
+
+static enum status pay_at_desk (const struct id *about, uint64_t tender, uint64_t amount_minor, struct id *payment)
+{
+    struct pay_create_request pay = {.payment = *payment = world_id (w),
+        .about = *about,
+        .way = PAY_WAY_DESK,
+        .has_amount_minor = true,
+        .amount_minor = amount_minor,
+        .has_tender = true,
+        .tender = tender};
+    enum status status = world_call (w, METHOD_NUMBER_PAY_CREATE, &desk, &pay);
+    for (uint64_t step = 1; status == STATUS_OK && step <= 2; step++)
+        report_done (payment, step);
+    return status;
+}
+
+static void test_report__has_transfers_apart_and_leaves_out_what_was_paid_before_an_import (void **state)
+{
+    (void) state;
+    struct reserve_item item = world_item (&twin, today + 10, 2, 1);
+    struct reserve_create_request import = {.reservation = world_id (w),
+        .mode = RESERVE_MODE_BOOK,
+        .items = &item,
+        .items_count = 1,
+        .has_imported = true,
+        .imported = true};
+    struct id ordinary = book (&alice, &twin, today + 10, 1), earlier, payment;
+    assert_int_equal (world_call (w, METHOD_NUMBER_RESERVE_CREATE, &desk, &import), STATUS_OK);
+    assert_refused (pay_at_desk (&ordinary, PAY_TENDER_IMPORTED, 500, &payment), STATUS_INVALID_ARGUMENT, "BAD_WAY");
+    assert_int_equal (pay_at_desk (&import.reservation, PAY_TENDER_IMPORTED, 11000, &earlier), STATUS_OK);
+    assert_int_equal (world_reservation (w, &import.reservation).due_minor, 11000);
+    struct report_takings_request request = {hotel, today, today, .has_by_way = true, .by_way = true};
+    struct report_takings_reply report;
+    read_report (TAKINGS, &request, &report);
+    assert_int_equal (report.totals_count, 0);
+
+    assert_int_equal (pay_at_desk (&import.reservation, PAY_TENDER_CASH, 3000, &payment), STATUS_OK);
+    assert_int_equal (pay_at_desk (&import.reservation, PAY_TENDER_TRANSFER, 8000, &payment), STATUS_OK);
+    (void) take_payment (&ordinary, PAY_WAY_DESK, 500);
+    struct pay_refund_request refund = {.payment = earlier, .has_amount_minor = true, .amount_minor = 1100};
+    assert_int_equal (world_call (w, METHOD_NUMBER_PAY_REFUND, &desk, &refund), STATUS_OK);
+    struct pay_resolve_request handed_back = {.payment = earlier, .step = 3, .has_by_hand = true, .by_hand = true};
+    assert_int_equal (world_call (w, METHOD_NUMBER_PAY_RESOLVE, &desk, &handed_back), STATUS_OK);
+    read_report (TAKINGS, &request, &report);
+    assert_int_equal (report.totals_count, 3);
+    assert_false (report.totals[0].has_tender);
+    assert_int_equal (report.totals[0].amount_minor, 3500);
+    assert_int_equal (report.totals[1].tender, PAY_TENDER_TRANSFER);
+    assert_int_equal (report.totals[1].amount_minor, 8000);
+    assert_int_equal (report.totals[2].tender, PAY_TENDER_IMPORTED);
+    assert_int_equal (report.totals[2].amount_minor, -1100);
+}
+
+static void test_report__keeps_a_no_show_whose_room_was_freed (void **state)
+{
+    (void) state;
+    struct id absent = book (&alice, &twin, today, 2), undone = book (&alice, &twin, today, 3);
+    assert_int_equal (attend (NO_SHOW, &desk, &absent), STATUS_OK);
+    assert_int_equal (attend (NO_SHOW, &desk, &undone), STATUS_OK);
+    assert_int_equal (attend (UNDO, &desk, &undone), STATUS_OK);
+    assert_int_equal (world_resolve (w, CANCEL, &desk, &absent), STATUS_OK);
+    assert_int_equal (world_resolve (w, CANCEL, &desk, &undone), STATUS_OK);
+    struct report_occupancy_row total = occupancy (today, today + 2, false).totals[0];
+    assert_int_equal (total.no_shows, 2);
+    assert_int_equal (total.sold, 0);
+    assert_int_equal (total.revenue_minor, 0);
+    assert_int_equal (attend (METHOD_NUMBER_RESERVE_REINSTATE, &desk, &absent), STATUS_OK);
+    total = occupancy (today, today + 2, false).totals[0];
+    assert_int_equal (total.no_shows, 0);
+    assert_int_equal (total.sold, 2);
 }
 
 static void test_report__reads_a_year_of_150_rooms_in_bounded_pages (void **state)
@@ -439,6 +513,8 @@ int main (void)
         cmocka_unit_test_teardown (test_report__includes_orders_from_before_the_upgrade, teardown),
         TEST (test_report__has_takings_by_day_method_and_rate),
         TEST (test_report__shows_the_card_terminal_apart_from_cash),
+        TEST (test_report__has_transfers_apart_and_leaves_out_what_was_paid_before_an_import),
+        TEST (test_report__keeps_a_no_show_whose_room_was_freed),
         TEST (test_report__reads_a_year_of_150_rooms_in_bounded_pages),
         TEST (test_report__goes_on_within_a_day_that_is_larger_than_a_page),
         TEST (test_report__refuses_bad_ranges_tokens_and_strangers),

@@ -154,6 +154,66 @@ static void test_units_desk__a_guest_who_is_due_out_is_not_checked_in_to_the_nex
     assert_int_not_equal (unit_of (&late), 'A');
 }
 
+static void test_units_desk__a_check_out_is_not_undone_while_the_next_guest_is_in_the_room (void **state)
+{
+    (void) state;
+    struct id gone = guest_in (&room, "A", 1), next = book (&alice, &room, today, 1);
+    assert_int_equal (assign (&next, "A"), STATUS_OK);
+    assert_int_equal (attend (CHECK_OUT, &desk, &gone), STATUS_OK);
+    assert_int_equal (attend (UNDO, &desk, &gone), STATUS_OK);
+    assert_int_equal (attend (CHECK_OUT, &desk, &gone), STATUS_OK);
+    assert_int_equal (attend (CHECK_IN, &desk, &next), STATUS_OK);
+    assert_refused (attend (UNDO, &desk, &gone), REFUSED, "UNIT_OCCUPIED");
+    assert_non_null (strstr (w->reply.message, "room A has checked in since"));
+    w->now_ms += DAY_MS; /* the next guest is due out, and still there */
+    assert_refused (attend (UNDO, &desk, &gone), REFUSED, "UNIT_OCCUPIED");
+    assert_int_equal (attend (CHECK_OUT, &desk, &next), STATUS_OK);
+    assert_int_equal (attend (UNDO, &desk, &gone), STATUS_OK);
+}
+
+static void test_units_desk__a_room_that_a_group_gave_up_does_not_keep_its_check_out (void **state)
+{
+    (void) state;
+    struct reserve_item items[] = {world_item (&room, today - 1, 1, 1), world_item (&suite, today - 1, 3, 1)};
+    struct id group = book_items (&desk, items, 2), next = book (&alice, &room, today, 1);
+    assert_int_equal (attend (CHECK_IN, &desk, &group), STATUS_OK);
+    assert_int_equal (assign (&next, (char[]){unit_of (&group), '\0'}), STATUS_OK);
+    assert_int_equal (attend (CHECK_IN, &desk, &next), STATUS_OK);
+    assert_int_equal (attend (CHECK_OUT, &desk, &group), STATUS_OK);
+    assert_int_equal (attend (UNDO, &desk, &group), STATUS_OK);
+}
+
+static struct reservation read_as (const struct principal *who, const struct id *id)
+{
+    struct reserve_get_reply reply;
+    assert_int_equal (world_read (w, METHOD_NUMBER_RESERVE_GET, who, &(struct reserve_get_request){*id}), STATUS_OK);
+    world_reply (w, &reserve_get_reply_type, &reply);
+    return reply.reservation;
+}
+
+static void test_units_desk__the_desk_sees_the_last_moves_of_a_booking (void **state)
+{
+    (void) state;
+    struct id guest = book (&alice, &suite, today + 5, 2), other = book (&alice, &suite, today + 5, 2);
+    const char had[] = {unit_of (&guest), '\0'}, gets[] = {unit_of (&other), '\0'};
+    assert_int_equal (assign (&guest, had), STATUS_OK);
+    assert_false (read_as (&desk, &guest).has_unit_moves);
+    assert_int_equal (assign_with (&guest, gets, false, true), STATUS_OK);
+    struct reservation shown = read_as (&desk, &guest);
+    assert_int_equal (shown.unit_moves_count, 1);
+    assert_int_equal (shown.unit_moves[0].old_units[0].data[0], had[0]);
+    assert_int_equal (shown.unit_moves[0].new_units[0].data[0], gets[0]);
+    assert_int_equal (read_as (&desk, &other).unit_moves[0].new_units[0].data[0], had[0]);
+    assert_false (read_as (&alice, &guest).has_unit_moves);
+
+    for (int i = 0; i < 20; i++)
+        assert_int_equal (assign (&guest, i % 2 == 0 ? "A" : "B"), STATUS_OK);
+    assert_int_equal (world_resolve (w, CANCEL, &desk, &guest), STATUS_OK);
+    shown = read_as (&desk, &guest);
+    assert_int_equal (shown.unit_moves_count, 16);
+    assert_int_equal (shown.unit_moves[15].new_units[0].data[0], 'B');
+}
+
 static void test_units_desk__a_past_stay_is_recorded_in_a_room_that_has_a_guest (void **state)
 {
     (void) state;
@@ -321,6 +381,9 @@ int main (void)
         TEST (a_locked_stay_waits_for_its_room_and_takes_it_dirty),
         TEST (a_guest_in_the_house_is_not_moved_into_an_occupied_room),
         TEST (a_guest_who_is_due_out_is_not_checked_in_to_the_next_guests_room),
+        TEST (a_check_out_is_not_undone_while_the_next_guest_is_in_the_room),
+        TEST (a_room_that_a_group_gave_up_does_not_keep_its_check_out),
+        TEST (the_desk_sees_the_last_moves_of_a_booking),
         TEST (a_past_stay_is_recorded_in_a_room_that_has_a_guest),
         TEST (the_room_that_a_group_gives_up_is_dirty_and_can_be_let),
         TEST (only_a_room_that_a_guest_leaves_becomes_dirty),

@@ -126,6 +126,8 @@ static void print_sums (const struct invoice *invoice)
     invoices_add_amount (&grid, invoice->total_minor, invoice->currency);
     if (invoice->has_paid_minor) {
         add_settlement (&grid, "Paid", invoice->paid_minor, invoice->currency);
+        if (invoice->has_refunding_minor)
+            add_settlement (&grid, "Refund pending", invoice->refunding_minor, invoice->currency);
         add_settlement (&grid, "Due", invoice->due_minor, invoice->currency);
     }
     putchar ('\n');

@@ -77,8 +77,8 @@ static void add_cell (struct grid *grid, const struct column *column, const json
         grid_add (grid, column->form == FORM_DAY ? "total" : "");
     else if (column->form == FORM_DAY)
         grid_add (grid, date_write (&(struct date){.day = (long) number, .hour = -1}, day));
-    else if (strcmp (column->field, "way") == 0 && json_is_true (json_object_get (row, "terminal")))
-        grid_add (grid, "terminal");
+    else if (strcmp (column->field, "way") == 0 && json_is_string (json_object_get (row, "tender")))
+        grid_add (grid, json_string_value (json_object_get (row, "tender")));
     else if (column->form == FORM_TEXT)
         grid_add (grid, json_string_value (value));
     else if (column->form == FORM_AMOUNT)

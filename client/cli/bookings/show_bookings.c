@@ -49,7 +49,7 @@ static int by_date (const void *a, const void *b)
     return x->items[0].first < y->items[0].first ? -1 : x->items[0].first > y->items[0].first;
 }
 
-static void show_reservations (struct directory *directory, const json_t *reply)
+static void show_reservations (struct directory *directory, const json_t *reply, bool is_sorted)
 {
     static const char *const titles[] = {"When", "What", "Total", "State", "Guest", "Ref"};
     struct grid grid = {.right = {[2] = true}, .whole = {[0] = true, [3] = true, [5] = true}};
@@ -60,7 +60,7 @@ static void show_reservations (struct directory *directory, const json_t *reply)
     for (size_t i = 0; rows != NULL && i < json_array_size (json); i++)
         if ((rows[count] = show_struct (&reservation_type, json_array_get (json, i))) != NULL)
             count++;
-    if (count > 0)
+    if (count > 0 && !is_sorted)
         qsort (rows, count, sizeof (struct reservation *), by_date);
     for (size_t i = 0; i < count; i++) {
         add_reservation (&grid, directory, rows[i]);
@@ -499,7 +499,14 @@ bool show_bookings (struct directory *directory, const struct method *method, co
 {
     switch (method->number) {
     case METHOD_NUMBER_RESERVE_LIST:
-        show_reservations (directory, reply);
+        show_reservations (directory, reply, false);
+        return true;
+    case METHOD_NUMBER_RESERVE_LIST_DAY:
+        printf ("arrivals: %lld, in house: %lld, departures: %lld\n",
+            json_integer_value (json_object_get (reply, "arrivals")),
+            json_integer_value (json_object_get (reply, "in_house")),
+            json_integer_value (json_object_get (reply, "departures")));
+        show_reservations (directory, reply, true);
         return true;
     case METHOD_NUMBER_RESERVE_GET:
         return show_one_reservation (directory, reply);

@@ -257,6 +257,8 @@ const struct verb verbs[] = {
         "maitre reserve import bookings.csv --provider Seaview", imports_bookings},
     {"reserve", "list", METHOD_NUMBER_RESERVE_LIST, "", NULL, "list your reservations, a customer's or a provider's",
         "maitre reserve list --provider Seaview --state confirmed --all"},
+    {"reserve", "day", METHOD_NUMBER_RESERVE_LIST_DAY, "provider day", NULL,
+        "list a day's arrivals, departures or guests in the house", "maitre reserve day Seaview --list departures"},
 
     {"menu", "show", METHOD_NUMBER_MENU_GET, "provider", NULL, "show the menu as a guest sees it, now or --at a time",
         "maitre menu show 'Bombay Garden' --at 19:30 --all"},

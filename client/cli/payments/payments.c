@@ -60,8 +60,8 @@ static int pay_bill (struct directory *directory, const struct bill *bill, const
     id_format (&payment, digits[0]);
     id_format (&bill->about, digits[1]);
     id_format (&bill->provider, digits[2]);
-    json_t *one = json_pack ("{s:s, s:s, s:s, s:O}", "payment", digits[0], "about", digits[1], "provider", digits[2],
-        "way", json_object_get (request, "way"));
+    json_t *one = json_pack ("{s:s, s:s, s:s, s:O, s:O*}", "payment", digits[0], "about", digits[1], "provider",
+        digits[2], "way", json_object_get (request, "way"), "tender", json_object_get (request, "tender"));
     int code = cli_call_json (directory, method, one, &seed, false, &answer);
     if (code == CLI_OK && !directory->cli->json) {
         text_print (stdout, directory_name (directory, &bill->provider, name));

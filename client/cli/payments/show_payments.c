@@ -17,9 +17,15 @@ static const char *money_of (uint64_t minor, struct bytes currency, char out[MON
     return money_show (minor, code, out);
 }
 
-static const char *const ways[] = {
-    [PAY_WAY_WALLET] = "from the wallet", [PAY_WAY_DESK] = "at the desk", [PAY_WAY_CARD] = "by card"};
-static const char at_terminal[] = "by terminal";
+static const char *method_of (uint64_t way, uint64_t tender)
+{
+    static const char *const ways[] = {
+        [PAY_WAY_WALLET] = "from the wallet", [PAY_WAY_DESK] = "at the desk", [PAY_WAY_CARD] = "by card"};
+    return tender == PAY_TENDER_TERMINAL   ? "by terminal"
+           : tender == PAY_TENDER_TRANSFER ? "by bank transfer"
+           : tender == PAY_TENDER_IMPORTED ? "(imported payment)"
+                                           : ways[way];
+}
 
 /* What somebody typed, or a processor said. */
 static void print_text (const char *before, struct bytes text, const char *after)
@@ -82,7 +88,7 @@ static void print_payment (struct directory *directory, const struct payment *pa
     printf ("%s: %s %s", codec_enum_name (&pay_state_enum, payment->state),
         money_of (payment->state == PAY_STATE_CAPTURED ? payment->captured_minor : payment->amount_minor,
             payment->currency, money),
-        payment->terminal ? at_terminal : ways[payment->way]);
+        method_of (payment->way, payment->tender));
     if (payment->refunded_minor > 0)
         printf (", %s of it refunded", money_of (payment->refunded_minor, payment->currency, money));
     putchar ('\n');
@@ -167,7 +173,7 @@ static void show_list (struct directory *directory, const json_t *reply)
         grid_add (
             &grid, show_time (directory, payment->has_provider ? &payment->provider : NULL, payment->created_ms, when));
         show_money (&grid, payment->has_step ? step->amount_minor : payment->amount_minor, payment->currency);
-        grid_add (&grid, payment->terminal ? at_terminal : ways[payment->way]);
+        grid_add (&grid, method_of (payment->way, payment->tender));
         grid_add (&grid, codec_enum_name (&pay_state_enum, payment->state));
         if (!payment->has_step)
             grid_add (&grid, "");
@@ -212,6 +218,8 @@ static void print_bill (const struct bill *bill)
     printf (", paid %s", money_of (bill->paid_minor, bill->currency, money));
     if (bill->authorized_minor > 0)
         printf (", authorised %s", money_of (bill->authorized_minor, bill->currency, money));
+    if (bill->has_refunding_minor)
+        printf (", refund pending %s", money_of (bill->refunding_minor, bill->currency, money));
     print_due (bill);
 }
 
@@ -294,8 +302,7 @@ static void print_receipt (struct directory *directory, const struct receipt *re
     if (receipt->correction)
         grid_add (&grid, receipt->refund ? "correction: moved to the next receipt" : "correction: paid earlier");
     else
-        grid_addf (&grid, "%s %s", receipt->refund ? "refunded" : "paid",
-            receipt->terminal ? at_terminal : ways[receipt->way]);
+        grid_addf (&grid, "%s %s", receipt->refund ? "refunded" : "paid", method_of (receipt->way, receipt->tender));
     show_money (&grid, receipt->amount_minor, receipt->currency);
     for (size_t i = 0; i < receipt->taxes_count; i++) {
         const struct receipt_tax *tax = &receipt->taxes[i];

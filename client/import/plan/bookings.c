@@ -161,6 +161,8 @@ static const void *step_request (void *user, size_t index)
         writing->request.pay = (struct pay_create_request){.payment = id_beside (booking, "payment"),
             .about = booking->id,
             .way = PAY_WAY_DESK,
+            .has_tender = true,
+            .tender = PAY_TENDER_IMPORTED,
             .has_amount_minor = true,
             .amount_minor = booking->paid_minor};
         return booking->pays ? &writing->request : NULL;

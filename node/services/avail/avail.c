@@ -272,6 +272,43 @@ static bool search_common (struct service_call *call, const struct demands *dema
     return false;
 }
 
+/* The bucket that begins so many days after `first`, at the same time on the provider's clocks. False if there is none. */
+static bool postpone (
+    const struct offer_head *head, const struct time_zone *zone, uint64_t first, uint64_t days, uint64_t *bucket)
+{
+    int64_t times[2];
+    *bucket = first + days;
+    if (days == 0 || !zone_on_clock (calendar_bucket_s (head)))
+        return true;
+    int64_t local = zone_local (zone, (int64_t) calendar_start_s (head, first)) + (int64_t) days * ZONE_DAY_S;
+    if (zone_times (zone, local, times) == 0)
+        return false;
+    *bucket = calendar_slot_at (head, (uint64_t) times[0]);
+    return calendar_start_s (head, *bucket) == (uint64_t) times[0];
+}
+
+/* Each search goes on where the last one ended. Precondition: the reply has the earliest run. */
+static void list_postponements (struct service_call *call, const struct demands *demands, uint32_t quantity,
+    uint32_t count, uint64_t end, struct avail_find_common_reply *reply)
+{
+    const struct avail_find_common_request *request = call->request;
+    const struct offer_head *head = &demands->heads[0];
+    struct key key = key_entity (TABLE_PROVIDER, &head->provider);
+    struct provider provider;
+    bool has_zone = service_load (call, &key, &provider_type, &provider) && provider.has_zone;
+    uint32_t found = (uint32_t) reply->first;
+    reply->postponements = service_alloc (call, request->within_days * sizeof *reply->postponements);
+    for (uint64_t days = 0, bucket; days < request->within_days; days++) {
+        if (!postpone (head, has_zone ? &provider.zone : NULL, request->first, days, &bucket) || bucket < found)
+            continue;
+        if (bucket > UINT32_MAX || bucket + count > end ||
+            (bucket > found && !search_common (call, demands, quantity, (uint32_t) bucket, count, &found)))
+            break;
+        if (bucket == found)
+            reply->postponements[reply->postponements_count++] = days;
+    }
+}
+
 void avail_find_common_read (struct service_call *call)
 {
     const struct avail_find_common_request *request = call->request;
@@ -294,6 +331,11 @@ void avail_find_common_read (struct service_call *call)
             return;
         demand (&demands, &quota, quantity);
     }
+    if (request->has_within_days && (!request->has_first || calendar_bucket_s (&demands.heads[0]) == 0)) {
+        service_refuse_field (call, STATUS_INVALID_ARGUMENT, "BAD_RANGE",
+            "only a date or a time can be postponed by days; give one, or leave within_days out", "within_days");
+        return;
+    }
     maitre_assert (demands.count >= 1);
     maitre_assert (demands.count <= COUNTER_DEMANDS_MAX);
     uint32_t first = 0;
@@ -305,5 +347,8 @@ void avail_find_common_read (struct service_call *call)
     reply.first = reply.found ? first : 0;
     reply.has_free = reply.found && call->rules >= RULES_3;
     reply.free = reply.has_free ? common_free (call, &demands, quantity, first, count) : 0;
+    reply.has_postponements = request->has_within_days;
+    if (reply.has_postponements && reply.found)
+        list_postponements (call, &demands, quantity, count, end, &reply);
     service_reply_ok (call, &avail_find_common_reply_type, &reply);
 }

@@ -113,6 +113,7 @@ enum table {
     TABLE_UNIT_BOOKING,        /* reservation                  unit-booking */
     TABLE_UNIT_UNASSIGNED,     /* offer, last bucket u32, first bucket u32, reservation   empty */
     TABLE_UNIT_BLOCK,          /* offer, number u32, last bucket u32   unit-block */
+    TABLE_UNIT_MOVES,          /* reservation                  unit-move-log */
     TABLE_CALENDAR = 242,      /* calendar                     calendar; this and the next two from RULES_3 on */
     TABLE_CALENDAR_IMPORT,     /* calendar                     calendar-import */
     TABLE_PROVIDER_CALENDAR,   /* provider, calendar           its offer, or the zero id: portal.h */

@@ -32,6 +32,8 @@ struct service_meta; /* outcomes.h */
 struct offer_head;   /* stock/offer.h */
 struct payment;      /* schemas/generated/pay.h */
 struct pay_step;
+struct bill;
+struct receipt_balance;
 struct reservation; /* schemas/generated/reserve.h */
 struct units_wish;  /* units/units_join.h */
 
@@ -67,6 +69,8 @@ struct service_call {
     void (*sale_changed) (struct service_call *call, const struct id *about);
     /* Issues the receipt for a step of a payment; NULL in a read. It is receipt_for_step, which is in a folder above. */
     uint64_t (*money_moved) (struct service_call *call, const struct payment *payment, const struct pay_step *step);
+    /* What a bill's receipts will list once its pending refunds are done. It is receipt_balance_after_refunds. */
+    bool (*balance_after_refunds) (struct service_call *call, const struct bill *bill, struct receipt_balance *balance);
     bool has_room; /* something that people wait for: counter_freed */
     bool damaged;  /* see service_damage */
     bool answered;

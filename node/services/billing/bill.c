@@ -270,6 +270,25 @@ uint64_t bill_due (struct service_call *call, const struct id *about, const stru
     return due;
 }
 
+uint64_t bill_refunding (struct service_call *call, const struct bill *bill)
+{
+    if (!bills_exist (call, &bill->about) || ids_is_shared (call, &bill->about))
+        return 0;
+    size_t mark = call->arena->used;
+    struct bills bills;
+    struct bill *stored = bills_load (call, &bill->about, &bills) ? bill_of (&bills, &bill->provider) : NULL;
+    uint64_t sum = 0;
+    if (stored != NULL && bytes_equal (stored->currency, bill->currency)) {
+        bill_count (call, stored);
+        uint64_t kept = stored->owed_minor > stored->given_minor ? stored->owed_minor - stored->given_minor : 0;
+        sum = being_refunded (call, stored);
+        sum = sum > 0 && stored->paid_minor > kept + sum ? stored->paid_minor - kept : sum;
+        sum = sum < stored->paid_minor ? sum : stored->paid_minor;
+    }
+    call->arena->used = mark;
+    return sum < MINOR_UNITS_MAX ? sum : MINOR_UNITS_MAX;
+}
+
 uint64_t bill_left_to_pay (struct service_call *call, const struct bill *bill)
 {
     if (!bills_exist (call, &bill->about))

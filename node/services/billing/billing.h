@@ -112,6 +112,10 @@ uint64_t bill_unpaid (struct service_call *call, const struct bill *bill);
 uint64_t bill_due (struct service_call *call, const struct id *about, const struct id *provider, uint64_t price_minor,
     struct bytes currency);
 
+/* What has been paid and is still to be refunded: the refunds in progress, and those that wait for them. Only the bill's
+ * booking, provider and currency are read. */
+uint64_t bill_refunding (struct service_call *call, const struct bill *bill);
+
 /* What replies report as due_minor. Only the bill's booking, provider, price and currency are read. */
 uint64_t bill_left_to_pay (struct service_call *call, const struct bill *bill);
 

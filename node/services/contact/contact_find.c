@@ -187,3 +187,27 @@ bool contact_find_matches_order (struct service_call *call, const struct order *
     return is_order_number (shown, query) || reference_is (&shown->order, query) ||
            matches (call, &shown->contact, shown->has_note ? shown->note : (struct bytes){0}, query);
 }
+
+static bool is_decimal (const struct folded *folded, size_t i)
+{
+    return i < folded->count && folded->at[i] >= '0' && folded->at[i] <= '9';
+}
+
+void contact_find_sort_key (struct service_call *call, struct bytes text, uint8_t *key, size_t size)
+{
+    size_t mark = call->arena->used, used = 0;
+    struct folded folded = fold (call, text);
+    memset (key, 0, size);
+    for (size_t i = 0; i < folded.count; i++) {
+        uint8_t bytes[5];
+        size_t digits = 0, len = 0;
+        while ((i == 0 || !is_decimal (&folded, i - 1)) && digits < 9 && is_decimal (&folded, i + digits))
+            digits++;
+        if (digits > 0) /* a number begins with its length */
+            bytes[len++] = (uint8_t) ('0' + digits);
+        len += (size_t) utf8proc_encode_char (folded.at[i], bytes + len);
+        for (size_t k = 0; k < len && used < size; k++)
+            key[used++] = bytes[k];
+    }
+    call->arena->used = mark;
+}

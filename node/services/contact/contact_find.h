@@ -23,4 +23,8 @@ bool contact_find_matches_order (struct service_call *call, const struct order *
 /* Whether every word of `query` is a part of one of the texts. */
 bool contact_find_words (struct service_call *call, struct bytes query, const struct bytes *texts, size_t count);
 
+/* Writes a key by whose bytes names and room numbers sort as people expect: without case and accents, and "9" before "10".
+ * It is cut to `size` bytes, or filled up with zeros. */
+void contact_find_sort_key (struct service_call *call, struct bytes text, uint8_t *key, size_t size);
+
 #endif

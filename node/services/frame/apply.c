@@ -145,6 +145,7 @@ enum status services_apply (const struct services_config *config, struct state *
         .redacted = reserve_lookup_store,
         .sale_changed = meta.rules >= RULES_3 ? receipt_follow : NULL,
         .money_moved = receipt_for_step,
+        .balance_after_refunds = receipt_balance_after_refunds,
         .screening = config->screening,
     };
     enum status status = entry.kind == LOG_KIND_COMMAND ? apply_command (&call, &entry)

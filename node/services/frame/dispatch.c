@@ -150,6 +150,7 @@ static const struct service_method table[METHOD_NUMBER_MAX + 1] = {
     [METHOD_NUMBER_RESERVE_GET] = {.read = reserve_get_read},
     [METHOD_NUMBER_RESERVE_GUEST_KEY] = {.read = reserve_guest_key_read},
     [METHOD_NUMBER_RESERVE_LIST] = {.read = reserve_list_read},
+    [METHOD_NUMBER_RESERVE_LIST_DAY] = {.read = reserve_list_day_read},
 
     [METHOD_NUMBER_CALENDAR_ADD] = {.apply = portal_add_apply},
     [METHOD_NUMBER_CALENDAR_UPDATE] = {.apply = portal_update_apply},

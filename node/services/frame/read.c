@@ -3,6 +3,7 @@
 
 #include "node/services/frame/admit.h"
 #include "node/services/outcomes/outcomes.h"
+#include "node/services/receipt/receipt.h"
 #include "schemas/runtime/assert.h"
 
 /* Decodes the body; false after refusing what is not one. */
@@ -54,6 +55,7 @@ static void run_read (const struct services_config *config, struct state *state,
         .body = body,
         .watch = watch,
         .votes = votes,
+        .balance_after_refunds = receipt_balance_after_refunds,
         .rules = services_rules (state),
     };
     const struct service_method *handlers = dispatch_find (method->number);

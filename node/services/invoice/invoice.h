@@ -83,8 +83,8 @@ void invoice_sale_open (
 /* The key of a row of TABLE_RECEIPT_BALANCE, which says at which VAT rates goodwill was refunded. */
 struct key invoice_balance_key (const struct bill *bill);
 
-/* Returns the number of *lines: one for each VAT rate with goodwill refunds for what is not covered. Refunds count for
- * the covered lines first. The fee is taxed at `fee_tax_rate` from now on. */
+/* Returns the number of *lines: one for each VAT rate with goodwill refunds for what is not covered. Refunds, also
+ * pending ones, count for the covered lines first. The fee is taxed at `fee_tax_rate` from now on. */
 size_t invoice_sale_goodwill (
     struct service_call *call, const struct invoice_sale *sale, uint64_t fee_tax_rate, struct invoice_line **lines);
 

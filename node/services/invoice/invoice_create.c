@@ -144,6 +144,10 @@ static void set_paid (struct service_call *call, const struct invoice_sale *sale
     invoice->has_paid_minor = invoice->has_due_minor = true;
     invoice->due_minor = due_minor < total_minor ? due_minor : total_minor;
     invoice->paid_minor = total_minor - invoice->due_minor;
+    uint64_t refunding_minor = bill_refunding (call, &sale->bill), room_minor = MINOR_UNITS_MAX - invoice->paid_minor;
+    invoice->refunding_minor = refunding_minor < room_minor ? refunding_minor : room_minor;
+    invoice->has_refunding_minor = invoice->refunding_minor > 0;
+    invoice->paid_minor += invoice->refunding_minor;
 }
 
 static bool set_lines (struct service_call *call, struct draft *draft)

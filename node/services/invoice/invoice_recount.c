@@ -7,7 +7,7 @@ static bool adds_up (struct service_call *call, const struct invoice *invoice)
     invoice_add_up (call, &again);
     return bytes_equal (service_encode (call, &invoice_type, invoice), service_encode (call, &invoice_type, &again)) &&
            (invoice->kind == INVOICE_KIND_CREDIT_NOTE ||
-               (int64_t) (invoice->paid_minor + invoice->due_minor) == invoice->total_minor);
+               (int64_t) (invoice->paid_minor - invoice->refunding_minor + invoice->due_minor) == invoice->total_minor);
 }
 
 static int64_t total_before_goodwill (const struct invoice *invoice, const struct invoice_covered *covered)

@@ -324,7 +324,8 @@ size_t invoice_sale_goodwill (
     struct invoice rest = {.lines = service_alloc (call, (sale->count + 1) * sizeof *rest.lines)};
     size_t count = 0;
     *lines = service_alloc (call, (sale->count + 1) * sizeof **lines);
-    if (!service_load (call, &key, &receipt_balance_type, &balance))
+    if (!call->balance_after_refunds (call, &sale->bill, &balance) &&
+        !service_load (call, &key, &receipt_balance_type, &balance))
         return 0;
     for (size_t i = 0; i < sale->count; i++)
         if (!sale->covered[i])

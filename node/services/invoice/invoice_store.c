@@ -114,7 +114,7 @@ struct invoice invoice_reverse (struct service_call *call, const struct invoice 
     credit.kind = INVOICE_KIND_CREDIT_NOTE;
     credit.has_credits = true;
     credit.credits = invoice->number;
-    credit.has_paid_minor = credit.has_due_minor = false;
+    credit.has_paid_minor = credit.has_due_minor = credit.has_refunding_minor = false;
     credit.has_note = note.len > 0;
     credit.note = note;
     credit.lines = service_alloc (call, invoice->lines_count * sizeof *credit.lines);

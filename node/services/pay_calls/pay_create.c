@@ -71,9 +71,14 @@ static bool check_way (struct service_call *call, const struct pay_create_reques
     else if (request->way == PAY_WAY_DESK && (!desk || fills))
         service_refuse_field (call, STATUS_PERMISSION_DENIED, "NOT_YOURS",
             "what is paid at the desk is entered there; pay by card or from your wallet", "way");
-    else if (request->terminal && request->way != PAY_WAY_DESK)
+    else if (request->has_tender && request->way != PAY_WAY_DESK)
         service_refuse_field (call, STATUS_INVALID_ARGUMENT, "BAD_WAY",
-            "a payment at the card terminal is recorded by the desk; choose the method desk", "terminal");
+            "cash, terminal payments and bank transfers are recorded by the desk; choose the method desk", "tender");
+    else if (request->has_tender && request->tender == PAY_TENDER_IMPORTED &&
+             (about->kind != BILL_KIND_RESERVATION || !about->reservation.imported))
+        service_refuse_field (call, STATUS_INVALID_ARGUMENT, "BAD_WAY",
+            "only an imported booking can have been paid in another system; choose cash, terminal or transfer",
+            "tender");
     else if (fills && (request->way != PAY_WAY_CARD || !about->customer))
         service_refuse_field (call, STATUS_INVALID_ARGUMENT, "BAD_WAY",
             "a wallet is filled by card by its owner, or by an operator with pay.Enter; choose one of these", "way");
@@ -227,8 +232,8 @@ void pay_create_apply (struct service_call *call)
         .way = request->way,
         .has_confirm = confirms,
         .confirm = confirms,
-        .has_terminal = request->terminal,
-        .terminal = request->terminal,
+        .has_tender = request->has_tender,
+        .tender = request->tender,
         .amount_minor = amount_minor,
         .currency = bill.currency,
         .created_ms = call->time_ms,

@@ -35,6 +35,8 @@ static void add_up (const struct bill *bill, struct bill *all)
     all->due_minor += bill->due_minor;
     all->deposit_due_minor += bill->deposit_due_minor;
     all->has_deposit_due_minor = all->deposit_due_minor > 0;
+    add_amount (&all->refunding_minor, bill->refunding_minor);
+    all->has_refunding_minor = all->refunding_minor > 0;
     all->open = all->open || bill->open;
 }
 
@@ -43,6 +45,8 @@ static void show_due (struct service_call *call, struct bill *bill)
     bill->has_due_minor = bill->has_decimals = call->rules >= RULES_3;
     bill->due_minor = bill->has_provider ? bill_left_to_pay (call, bill) : 0;
     bill->decimals = offer_decimals (bill->currency);
+    bill->refunding_minor = bill->has_provider && call->rules >= RULES_3 ? bill_refunding (call, bill) : 0;
+    bill->has_refunding_minor = bill->refunding_minor > 0;
 }
 
 /* Those of the providers that the caller may see. */

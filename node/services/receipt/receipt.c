@@ -43,6 +43,23 @@ uint64_t receipt_for_step (struct service_call *call, const struct payment *paym
     return number;
 }
 
+bool receipt_balance_after_refunds (struct service_call *call, const struct bill *bill, struct receipt_balance *balance)
+{
+    struct receipt_book book;
+    uint64_t refunding_minor = bill_refunding (call, bill);
+    if (refunding_minor == 0 || !receipt_book_open (call, bill, NULL, &book))
+        return false;
+    receipt_share_refund (&book, (int64_t) refunding_minor);
+    book.refunding_minor = 0;
+    receipt_share_goodwill (&book);
+    *balance = (struct receipt_balance){.lines = service_alloc (call, book.count * sizeof *balance->lines)};
+    for (size_t i = 0; i < book.count; i++) {
+        book.lines[i].stored.paid_minor += book.lines[i].moved_minor;
+        balance->lines[balance->lines_count++] = book.lines[i].stored;
+    }
+    return true;
+}
+
 void receipt_follow (struct service_call *call, const struct id *about)
 {
     invoice_follow (call, about);

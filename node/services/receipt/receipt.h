@@ -25,6 +25,10 @@ uint64_t receipt_for_step (struct service_call *call, const struct payment *paym
 /* For service_call.sale_changed: corrects the invoices and the receipts that the stored booking has outdated. */
 void receipt_follow (struct service_call *call, const struct id *about);
 
+/* For service_call.balance_after_refunds. It writes nothing, and only sets the lines. False if no refund is pending. */
+bool receipt_balance_after_refunds (
+    struct service_call *call, const struct bill *bill, struct receipt_balance *balance);
+
 service_recount receipt_recount;
 
 /* ---- a balance beside what is sold: receipt_book.c */

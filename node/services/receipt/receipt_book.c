@@ -211,7 +211,8 @@ static void import_payment (struct receipt_book *book, const struct payment *pay
         line_within_limits (book, EARLIER_PAYMENT, 0)->moved_minor += left;
     book->balance.payment = payment->payment;
     book->balance.way = payment->way;
-    book->balance.has_terminal = book->balance.terminal = payment->terminal;
+    book->balance.has_tender = payment->has_tender;
+    book->balance.tender = payment->tender;
 }
 
 static bool is_counted (const struct bill *bill, const struct payment *payment)
@@ -286,7 +287,8 @@ bool receipt_book_open (
     if (moving != NULL) {
         book->balance.payment = moving->payment;
         book->balance.way = moving->way;
-        book->balance.has_terminal = book->balance.terminal = moving->terminal;
+        book->balance.has_tender = moving->has_tender;
+        book->balance.tender = moving->tender;
     }
     return !call->damaged;
 }

@@ -32,8 +32,8 @@ service_apply report_covers_read;
 service_apply report_sales_read;
 service_apply report_takings_read;
 
-/* In a group's `way`: the desk's card terminal, which the takings show apart from its cash. */
-#define REPORT_WAY_TERMINAL 255
+/* In a group's `way`, this plus a tender stands for payments at the desk that are not cash. */
+#define REPORT_WAY_TENDER 128
 
 /* What a row is about. Fields that a report is not broken down by are zero. */
 struct report_group {
@@ -132,6 +132,10 @@ bool report_check_index (struct service_call *call, bool complete);
 
 /* A source's work for the confirmed and cancelled reservations that may include a day of the window. */
 bool report_bookings_walk (struct report *report, report_booking_visit *visit, void *argument);
+
+/* Whether the booking was a no-show of this provider when it was cancelled, as it is when the desk frees its room. The
+ * history does not say whose no-show it was, so that holds only for a booking that has no other provider's items. */
+bool report_is_cancelled_no_show (const struct report *report, const struct reservation *booking);
 
 /* The query of a request for occupancy or covers. */
 struct report_query report_bookings_query (const struct report_bookings_request *request);

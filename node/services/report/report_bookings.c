@@ -23,6 +23,21 @@ bool report_check_index (struct service_call *call, bool complete)
     return complete;
 }
 
+bool report_is_cancelled_no_show (const struct report *report, const struct reservation *booking)
+{
+    size_t at = booking->history_count;
+    while (at > 0 && booking->history[at - 1].state == RESERVE_STATE_CANCELLED)
+        at--;
+    bool own =
+        booking->state == RESERVE_STATE_CANCELLED && at > 0 && booking->history[at - 1].stage == RESERVE_STAGE_NO_SHOW;
+    for (size_t i = 0; own && i < booking->items_count; i++) {
+        struct offer_head head;
+        own = offer_head_load (report->call, &booking->items[i].offer, &head) &&
+              id_equal (&head.provider, &report->query.provider);
+    }
+    return own;
+}
+
 static enum service_row visit_row (struct service_call *call, void *argument, const struct id *id)
 {
     const struct walking *walking = argument;

@@ -13,22 +13,11 @@ struct sitting {
     bool no_show;
 };
 
-static bool is_cancelled_no_show (const struct reservation *booking)
-{
-    size_t at = booking->history_count;
-    while (at > 0 && booking->history[at - 1].state == RESERVE_STATE_CANCELLED)
-        at--;
-    return booking->state == RESERVE_STATE_CANCELLED && at > 0 &&
-           booking->history[at - 1].stage == RESERVE_STAGE_NO_SHOW;
-}
-
-/* A no-show stays one when the desk cancels it. The history does not say whose no-show it was, so that holds only for a
- * booking that has nothing else. */
 static size_t find_sittings (struct report *report, const struct reservation *booking, struct sitting *sittings)
 {
     const struct report_bookings_request *request = report->call->request;
     size_t count = 0;
-    bool cancelled = is_cancelled_no_show (booking);
+    bool cancelled = report_is_cancelled_no_show (report, booking);
     if (booking->state != RESERVE_STATE_CONFIRMED && !cancelled)
         return 0;
     for (size_t i = 0; i < booking->items_count; i++) {
@@ -46,7 +35,7 @@ static size_t find_sittings (struct report *report, const struct reservation *bo
             .day = zone_on_clock (bucket_s) ? zone_day (report->zone, (int64_t) begin_s) : item->first,
             .no_show = cancelled || reserve_item_stage (booking, i) == RESERVE_STAGE_NO_SHOW};
     }
-    return cancelled && count < booking->items_count ? 0 : count;
+    return count;
 }
 
 /* 0 if the item does not say. */

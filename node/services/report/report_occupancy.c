@@ -166,11 +166,13 @@ static uint64_t slept_until (const struct reservation *booking, size_t i)
     return item->first + (came ? reserve_item_taken (booking, item) : 0);
 }
 
+/* A cancelled booking gets here only if it was a no-show. */
 static void add_nights (const struct hotel *hotel, const struct reservation *booking, size_t i)
 {
     const struct report *report = hotel->report;
     const struct reserve_item *item = &booking->items[i];
-    bool no_show = reserve_item_stage (booking, i) == RESERVE_STAGE_NO_SHOW;
+    bool no_show =
+        booking->state == RESERVE_STATE_CANCELLED || reserve_item_stage (booking, i) == RESERVE_STAGE_NO_SHOW;
     uint64_t end = no_show ? item->first + reserve_item_count (item) : slept_until (booking, i);
     int64_t sums[REPORT_SUMS] = {0};
     sums[no_show ? NO_SHOWS : SOLD] = reserve_item_quantity (item);
@@ -212,13 +214,13 @@ static void add_booking (struct report *report, void *argument, const struct res
 {
     const struct hotel *hotel = argument;
     bool has_rooms = false;
-    if (booking->state != RESERVE_STATE_CONFIRMED)
+    if (booking->state != RESERVE_STATE_CONFIRMED && !report_is_cancelled_no_show (report, booking))
         return;
     for (size_t i = 0; i < booking->items_count; i++) {
         if (find_type (hotel, &booking->items[i].offer) == NULL)
             continue;
         add_nights (hotel, booking, i);
-        has_rooms = true;
+        has_rooms = booking->state == RESERVE_STATE_CONFIRMED;
     }
     if (has_rooms && booking->total_minor > MINOR_UNITS_MAX) /* possible before cluster version 3 */
         report->too_large = true;

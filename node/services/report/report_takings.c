@@ -66,7 +66,7 @@ static void add_part (struct report *report, const struct receipt *receipt, cons
     else
         sums[receipt->refund ? REFUNDED : CAPTURED] = (int64_t) part->amount_minor;
     if (request->by_way)
-        group.way = receipt->terminal ? REPORT_WAY_TERMINAL : (uint8_t) receipt->way;
+        group.way = (uint8_t) (receipt->tender > PAY_TENDER_CASH ? REPORT_WAY_TENDER + receipt->tender : receipt->way);
     group.tax_rate = request->by_tax_rate ? (uint16_t) part->tax_rate : 0;
     if (part->amount_minor > 0)
         report_add (report, report->first_day, &group, sums);
@@ -75,6 +75,9 @@ static void add_part (struct report *report, const struct receipt *receipt, cons
 /* A receipt without lines has no tax rates. Its amount counts at the rate 0. */
 static void add_receipt (struct report *report, const struct receipt *receipt)
 {
+    /* The other system has counted that money on its own day. A refund of it does leave the till now. */
+    if (receipt->tender == PAY_TENDER_IMPORTED && !receipt->refund && !receipt->correction)
+        return;
     for (size_t i = 0; i < receipt->taxes_count; i++)
         add_part (report, receipt, &receipt->taxes[i]);
     if (receipt->taxes_count == 0)
@@ -115,13 +118,13 @@ static struct report_takings_row *make_rows (const struct report *report, const 
         const struct report_cell *cell = &cells->cells[i];
         struct bytes currency = bytes_of (cell->group.currency, sizeof cell->group.currency);
         int64_t amount_minor = cell->sums[CAPTURED] - cell->sums[REFUNDED];
-        bool terminal = cell->group.way == REPORT_WAY_TERMINAL;
+        bool has_tender = cell->group.way > REPORT_WAY_TENDER;
         rows[i] = (struct report_takings_row){.has_day = cells == &report->days,
             .day = cell->day,
             .has_way = cell->group.way != 0,
-            .way = terminal ? PAY_WAY_DESK : cell->group.way,
-            .has_terminal = terminal,
-            .terminal = terminal,
+            .way = has_tender ? PAY_WAY_DESK : cell->group.way,
+            .has_tender = has_tender,
+            .tender = has_tender ? cell->group.way - REPORT_WAY_TENDER : 0,
             .has_tax_rate = request->by_tax_rate,
             .tax_rate = cell->group.tax_rate,
             .captured_minor = cell->sums[CAPTURED],

@@ -105,8 +105,9 @@ static bool read_cell (const uint8_t *in, uint64_t first_day, uint64_t last_day,
     for (size_t k = 0; k < REPORT_SUMS; k++)
         cell->sums[k] = (int64_t) bytes_get_u64 (in + CELL_KEY_BYTES + 8 * k);
     return cell->day >= first_day && cell->day <= last_day && cell->group.tax_rate <= TAX_RATE_MAX &&
-           (cell->group.way == 0 || cell->group.way == REPORT_WAY_TERMINAL ||
-               codec_enum_name (&pay_way_enum, cell->group.way) != NULL);
+           (cell->group.way == 0 || codec_enum_name (&pay_way_enum, cell->group.way) != NULL ||
+               (cell->group.way > REPORT_WAY_TENDER &&
+                   codec_enum_name (&pay_tender_enum, cell->group.way - REPORT_WAY_TENDER) != NULL));
 }
 
 bool report_token_read (struct report *report)

@@ -72,6 +72,11 @@ service_apply reserve_reinstate_apply;
 service_apply reserve_get_read;
 service_apply reserve_guest_key_read;
 service_apply reserve_list_read;
+service_apply reserve_list_day_read;
+
+/* After reserve_show_part: adds what a row of a list shows, and removes what is only stored. */
+void reserve_show_row (struct service_call *call, struct reservation *reservation);
+
 service_recount reserve_recount;
 
 static inline uint32_t reserve_item_count (const struct reserve_item *item)

@@ -134,6 +134,13 @@ static void free_rest (struct service_call *call, struct reservation *booked, co
         counter_plan_commit (plan);
 }
 
+/* False after refusing. */
+static bool has_vacant_rooms (struct service_call *call, struct reservation booked, uint64_t *stages)
+{
+    reserve_stages_put (&booked, stages);
+    return reserve_units_check_in (call, &booked);
+}
+
 /* Takes again what the check-out or no-show of these items freed. False after refusing. */
 static bool take_again (struct service_call *call, struct reservation *booked, uint32_t undone, uint64_t *stages)
 {
@@ -150,7 +157,7 @@ static bool take_again (struct service_call *call, struct reservation *booked, u
             service_damage (call); /* offers are never deleted */
     }
     if (booked->freed_count == before.freed_count)
-        return !call->damaged;
+        return !call->damaged && has_vacant_rooms (call, *booked, stages);
     struct counter_plan *plan = counter_plan_new (call, &booked->customer);
     if (!reserve_freed_plan (call, plan, &before, 1) || !reserve_freed_plan (call, plan, booked, -1))
         return false;
@@ -230,13 +237,6 @@ static void record (struct service_call *call, struct reservation *booked, uint6
     reserve_store (call, booked);
     booked->stage = stage;
     reserve_answer (call, booked);
-}
-
-/* False after refusing. */
-static bool has_vacant_rooms (struct service_call *call, struct reservation booked, uint64_t *stages)
-{
-    reserve_stages_put (&booked, stages);
-    return reserve_units_check_in (call, &booked);
 }
 
 static void attend (struct service_call *call, enum reserve_stage stage)

@@ -20,7 +20,9 @@
 _Static_assert(RESERVATION_PRICES_MINOR_COUNT_MAX == RESERVATION_ITEMS_COUNT_MAX, "a price for each item");
 /* All parts together have no more items, and no more freed items, than the schema allows each of them. */
 #define IMPOSSIBLE_ITEMS (2 * (RESERVATION_PARTS_COUNT_MAX - 1) * RESERVATION_ITEMS_COUNT_MAX)
-#define NEVER_STORED_BYTES (RESERVATION_ASSIGNMENTS_COUNT_MAX * UNIT_ASSIGNMENT_ENCODED_MAX)
+#define NEVER_STORED_BYTES                                                                                             \
+    (RESERVATION_ASSIGNMENTS_COUNT_MAX * UNIT_ASSIGNMENT_ENCODED_MAX +                                                 \
+        RESERVATION_UNIT_MOVES_COUNT_MAX * UNIT_MOVE_ENCODED_MAX)
 _Static_assert(
     RESERVATION_ENCODED_MAX - IMPOSSIBLE_ITEMS * RESERVE_ITEM_ENCODED_MAX - NEVER_STORED_BYTES <= STATE_VALUE_BYTES_MAX,
     "a reservation is a value of the state");

@@ -13,7 +13,7 @@
 #include "schemas/generated/order.h"
 #include "schemas/runtime/assert.h"
 
-static void show_reference (struct service_call *call, struct reservation *reservation)
+void reserve_show_row (struct service_call *call, struct reservation *reservation)
 {
     reservation->has_reference = call->rules >= RULES_2;
     reservation->reference = reserve_reference (call, &reservation->reservation);
@@ -66,9 +66,11 @@ void reserve_get_read (struct service_call *call)
     reserve_show_part (call, &reply.reservation, &part);
     if (reply.reservation.has_place)
         reply.reservation.place = waiting_place (call, &reply.reservation);
-    show_reference (call, &reply.reservation);
+    reserve_show_row (call, &reply.reservation);
     show_lines (call, &share, &reply.reservation);
     show_terms (call, &share, &reply.reservation);
+    reply.reservation.unit_moves_count = units_moves_read (call, &request->reservation, &reply.reservation.unit_moves);
+    reply.reservation.has_unit_moves = reply.reservation.unit_moves_count > 0;
     service_reply_ok (call, &reserve_get_reply_type, &reply);
 }
 
@@ -150,7 +152,7 @@ static enum service_row list_row (struct service_call *call, void *argument, con
         return SERVICE_ROW_SKIPPED; /* of the caller's part */
     if (!reserve_find_fits (call, &list->find, row))
         return SERVICE_ROW_SKIPPED;
-    show_reference (call, row);
+    reserve_show_row (call, row);
     if (!service_page_room (list->page, list->reply.reservations_count, call->arena->used - before))
         return SERVICE_ROW_FULL;
     list->reply.reservations_count++;

@@ -80,7 +80,8 @@ bool reserve_units_check (struct service_call *call, const struct reservation *r
 bool reserve_units_check_in (struct service_call *call, const struct reservation *reservation)
 {
     struct units_problem problem;
-    if (!reserve_units_fit (call, reservation, &problem) && problem.verdict == UNITS_OCCUPIED)
+    if (!reserve_units_fit (call, reservation, &problem) &&
+        (problem.verdict == UNITS_OCCUPIED || problem.verdict == UNITS_REOCCUPIED))
         units_refuse (call, &problem);
     return !call->answered && !call->damaged;
 }

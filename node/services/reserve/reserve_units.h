@@ -23,8 +23,8 @@ bool reserve_units_fit (
 /* The same, but false after refusing. */
 bool reserve_units_check (struct service_call *call, const struct reservation *reservation);
 
-/* Whether the guests of the reservation, as it would be stored after a check-in, find their rooms vacant. False after
- * refusing. */
+/* Whether the guests of the reservation, as it would be stored after a check-in or an undone check-out, find their
+ * rooms vacant. False after refusing. */
 bool reserve_units_check_in (struct service_call *call, const struct reservation *reservation);
 
 /* As reserve_units_check, for a part that is prepared for another shard. `present` has no items unless the part is being moved. */

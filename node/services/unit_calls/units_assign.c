@@ -264,6 +264,7 @@ void units_assign_apply (struct service_call *call)
     if (!check_change (change))
         return;
     units_make_left_dirty (change);
+    units_moves_log (change);
     size_t swapped = change->edits_count - 1, moved = units_change_commit (change);
     unit_calls_publish (call, &assignment.head.offer, begin, end);
     answer (call, &request->reservation, swapped + moved);

@@ -166,15 +166,16 @@ enum units_verdict {
     UNITS_FIXED_IS_USED, /* the stay must keep its unit, which is not free */
     UNITS_UPGRADED,      /* only the provider may extend an upgraded stay */
     UNITS_TOO_MANY,
-    UNITS_OUTGROWN, /* the stay must keep its room, which is too small for the larger party */
-    UNITS_OCCUPIED, /* a guest would move into a room whose last guest has not checked out */
+    UNITS_OUTGROWN,   /* the stay must keep its room, which is too small for the larger party */
+    UNITS_OCCUPIED,   /* a guest would move into a room whose last guest has not checked out */
+    UNITS_REOCCUPIED, /* a check-out would be undone although the next guest is in the room */
 };
 
 struct units_problem {
     enum units_verdict verdict;
     struct id offer;
     uint64_t bucket;
-    uint32_t unit; /* of UNITS_OCCUPIED */
+    uint32_t unit; /* of UNITS_OCCUPIED and UNITS_REOCCUPIED */
 };
 
 /* Whether the demand can be met. It writes nothing and does not answer the call. */
@@ -192,6 +193,16 @@ void units_plan_upgrades (struct service_call *call, struct counter_plan *plan, 
 
 /* For the recount: whether the stored stays are those of the demand. */
 bool units_are_current (struct service_call *call, const struct units_demand *demand);
+
+/* ---- the log of moves by the desk: units_moves.c */
+
+struct units_change;
+
+/* Before a change by the desk is committed: logs the stays that its edits give other units. */
+void units_moves_log (struct units_change *change);
+
+/* The logged moves at providers whose desk the caller is. The list is in the arena. */
+size_t units_moves_read (struct service_call *call, const struct id *reservation, struct unit_move **moves);
 
 /* ---- units_recount.c */
 

@@ -397,7 +397,10 @@ static void refuse_occupied (struct service_call *call, const struct units_probl
     memcpy (name, unit.name.data, unit.name.len);
     service_refuse (call, STATUS_FAILED_PRECONDITION, "UNIT_OCCUPIED",
         service_text (call, "another guest in room ", name,
-            " has not checked out; check that guest out first, or assign another room", NULL, NULL, NULL),
+            problem->verdict == UNITS_OCCUPIED
+                ? " has not checked out; check that guest out first, or assign another room"
+                : " has checked in since; move that guest to another room first, or undo their check-in",
+            NULL, NULL, NULL),
         &(struct refusal){.has_offer = true, .offer = problem->offer});
 }
 
@@ -433,6 +436,7 @@ void units_refuse (struct service_call *call, const struct units_problem *proble
             &refusal);
         break;
     case UNITS_OCCUPIED:
+    case UNITS_REOCCUPIED:
         refuse_occupied (call, problem);
         break;
     case UNITS_UPGRADED:

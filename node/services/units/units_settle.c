@@ -180,6 +180,70 @@ static void move_in (struct units_stay *stay, bool may_move)
         note_problem (stay, UNITS_OCCUPIED);
 }
 
+/* ---- undoing a check-out */
+
+/* Whether a guest of another reservation is checked in to the room, for tonight or for last night. */
+static bool has_other_guest (struct units_board *board, const struct id *reservation, uint32_t unit)
+{
+    struct service_call *call = board->change->call;
+    size_t mark = call->arena->used;
+    struct units_occupant other;
+    bool found = false;
+    for (uint64_t night = board->now > 0 ? board->now - 1 : 0; night <= board->now && !found; night++) {
+        if (!units_occupant_next (call, &board->head.offer, unit, night, &other) || other.begin > night ||
+            (other.flags & UNITS_FLAG_ARRIVED) == 0 || id_equal (&other.reservation, reservation))
+            continue;
+        if (other.end == board->now) {
+            found = condition_after (board, &other.reservation, unit) == OCCUPIED;
+            continue;
+        }
+        struct unit_booking booking;
+        units_booking_load (call, &other.reservation, &booking);
+        for (size_t i = 0; i < booking.stays_count; i++)
+            found = found || (!booking.stays[i].left && is_in (&booking.stays[i], &board->head.offer, unit));
+    }
+    call->arena->used = mark;
+    return found;
+}
+
+/* Whether the guests of this stay are back in its room, although it has no night left. They are not if the reservation
+ * went on in other rooms of the provider. */
+static bool returns (struct units_change *change, const struct units_edit *edit, const struct unit_stay *stay)
+{
+    const struct unit_place *place = units_place_of (stay);
+    bool had_left = false;
+    for (size_t i = 0; stay->arrived && !stay->left && place->numbers_count == 1 && i < edit->before.stays_count; i++)
+        had_left = had_left ||
+                   (edit->before.stays[i].left && is_in (&edit->before.stays[i], &place->offer, place->numbers[0]));
+    struct units_board *board = had_left ? units_board_of (change, &place->offer) : NULL;
+    if (board == NULL || board->head.bucket_kind != BUCKET_KIND_NIGHT)
+        return false;
+    units_board_time (board);
+    for (size_t i = 0; i < edit->after.stays_count; i++) {
+        struct offer_head head;
+        if (edit->after.stays[i].end > stay->end &&
+            offer_head_load (change->call, &edit->after.stays[i].offer, &head) &&
+            head.bucket_kind == BUCKET_KIND_NIGHT && id_equal (&head.provider, &board->head.provider))
+            return false;
+    }
+    return stay->end <= board->now;
+}
+
+/* A stay that has nights left needs no such check, because it takes its room for them. */
+static void check_returns (struct units_change *change, const struct units_edit *edit)
+{
+    for (size_t i = 0; i < edit->after.stays_count && change->problem.verdict == UNITS_FITS; i++) {
+        const struct unit_stay *stay = &edit->after.stays[i];
+        const struct unit_place *place = units_place_of (stay);
+        if (returns (change, edit, stay) &&
+            has_other_guest (units_board_of (change, &place->offer), &edit->reservation, (uint32_t) place->numbers[0]))
+            change->problem = (struct units_problem){.verdict = UNITS_REOCCUPIED,
+                .offer = place->offer,
+                .bucket = stay->begin,
+                .unit = (uint32_t) place->numbers[0]};
+    }
+}
+
 /* ---- a smaller party */
 
 static bool has_shrunk (const struct units_edit *edit, const struct units_stay *stay)
@@ -217,6 +281,7 @@ bool units_settle (struct units_change *change, bool may_move)
             else if (may_move && has_shrunk (edit, stay) && !units_is_fixed (stay))
                 fit_smaller_party (stay);
         }
+    check_returns (change, &change->edits[0]);
     return change->problem.verdict == UNITS_FITS && !change->call->damaged;
 }
 

@@ -139,6 +139,7 @@ static void write_sums (FILE *out, const json_t *invoice)
     write_amount (out, invoice, invoice, "total_minor");
     fputs ("</tr>", out);
     write_settlement (out, invoice, "Paid", "paid_minor");
+    write_settlement (out, invoice, "Refund pending", "refunding_minor");
     write_settlement (out, invoice, "Due", "due_minor");
     fputs ("</tbody></table>", out);
 }

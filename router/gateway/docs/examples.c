@@ -138,6 +138,7 @@ static const struct {
     {"quote_reservation", "{'mode': 'book', 'items': [{'offer': " ROOM ", 'from': '2058-02-01', 'to': '2058-02-04'}]}"},
     {"get_reservation", "{'id': " BOOKING "}"},
     {"list_reservations", "{'state': 'confirmed', 'page_size': 20}"},
+    {"list_day", "{'provider': " HOTEL ", 'day': '2030-02-01', 'list': 'arrivals', 'page_size': 20}"},
     {"update_reservation",
         "{'id': " BOOKING ", 'contact': {'telephone': '01632 960001'}, 'metadata': {'crm': '4711'}}"},
     {"prolong_reservation", "{'id': " BOOKING ", 'hold_ttl_ms': 900000}"},

@@ -280,6 +280,7 @@ const walk = [
   ["tables.Covers", "moa", () => ({ provider: hotel })],
   ["reserve.Get", "cmoa", async () => ({ reservation: await booked () })],
   ["reserve.GuestKey", "oa", async () => ({ reservation: await booked () }), { fine: ["NO_RESERVATION"] }],
+  ["reserve.ListDay", "moa", () => ({ provider: hotel })],
   ["reserve.List", users, () => ({})],
   ["reserve.List", "moa", () => ({ provider: hotel })],
   ["reserve.List", "oa", () => ({ all_providers: true })],

@@ -46,7 +46,10 @@ test ("a report of several pages is one response, with a tag that covers every p
   assert.equal (json.page_token, undefined);
   const double = json.totals.find ((/** @type {any} */ row) => row.name === "Double");
   assert.deepEqual ([double.available, double.sold, double.adr_minor, double.revpar_minor], [730, 2, 9000, 25]);
-  assert.equal ((await good ("GET", `${base}.csv${query}`, { token: admin })).text.trimEnd ().split ("\r\n").length, 1 + 3 * 365 + 3);
+  const lines = (await good ("GET", `${base}.csv${query}`, { token: admin })).text.trim ().split ("\r\n");
+  assert.equal (lines.length, 1 + 3 * 365 + 3);
+  assert.equal (lines[0], "day,name,available,sold,no_shows,occupancy,revenue,adr,revpar,currency");
+  assert.ok (lines.includes ('"total","Double",730,2,0,0.27,180.00,90.00,0.25,"GBP"'));
 
   const known = { token: admin, headers: { "if-none-match": headers.get ("etag") ?? "" } };
   assert.equal ((await call ("GET", base + query, known)).code, 304);

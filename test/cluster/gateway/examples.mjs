@@ -84,6 +84,7 @@ test ("every example does what it says", async () => {
   for (const name of ["get_reservation", "prolong_reservation", "confirm_reservation", "move_reservation"])
     await send (name);
   assert.equal ((await send ("list_reservations")).json.reservations.length, 1);
+  assert.equal ((await send ("list_day")).json.day, "2030-02-01");
   for (const name of ["quote_move_reservation", "quote_cancel_reservation"])
     await send (name);
   await send ("cancel_reservation");

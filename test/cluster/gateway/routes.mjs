@@ -315,6 +315,8 @@ const routes = {
     wrong: { path: `/v1/reservations/${nowhere}/cancel/quote`, code: 404 }, check: (json) => assert.equal (json.stage, "cancelled") }),
   list_reservations: async () => ({ path: "/v1/reservations", token: ann.token,
     wrong: { path: "/v1/reservations?state=lost", field: "state" } }),
+  list_day: async () => ({ path: `/v1/providers/${at.provider}/day?day=2047-01-01&list=in_house&expand=offer`, token: admin,
+    wrong: { path: `/v1/providers/${at.provider}/day?list=all`, field: "list" }, check: (json) => assert.equal (json.day, "2047-01-01") }),
   get_reservation: async () => ({ path: `/v1/reservations/${await booked ()}`, token: ann.token,
     wrong: { path: `/v1/reservations/${nowhere}`, code: 404 }, check: (json) => assert.equal (json.state, "confirmed") }),
   update_reservation: async () => {
