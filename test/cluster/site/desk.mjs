@@ -23,7 +23,8 @@ task ("H1: today's arrivals, guests in the house and departures fit one screen, 
       if (from < 0) await act (booking, "check-in");
     }));
   }
-  await page.goto (`/staff/${inn.id}/today`);
+  const [listed] = await Promise.all ([page.waitForResponse (/\/day\?/), page.goto (`/staff/${inn.id}/today`)]);
+  assert.equal ((await listed.json ()).reservations.length, 20, "only the rows in sight are downloaded");
   for (const name of ["Arrivals (45)", "In house (56)", "Departures (26)"]) await link (page, name).waitFor ();
   assert.match (await row (page, "Guest 20").innerText (), /Guest 20\s+\d{3}\s+Double.*3 nights.*£270\.00/s);
   assert.equal (await page.getByRole ("rowheader").count (), 20);
@@ -128,7 +129,7 @@ task ("H4: a guest is found by name, telephone or reference, from any page", asy
   const inn = await hotel ();
   const muller = await inn.book ("Jörg Müller", 1, 3, { contact: { telephone: "+44 1632 960777" } });
   const past = await inn.book ("=Old <b>Guest</b>", -20, -18);
-  await inn.book ("Ann Daly", 0, 1);
+  await inn.book ("Ann Daly", 0, 1, { note: "\uFF1D1+1" });
   const page = await inn.open ("/housekeeping");
   const searches = [["mull", "Jörg Müller"], [past.reference, "=Old <b>Guest</b>"], ["01632 960777", "Jörg Müller"]];
   for (const [text, name] of searches) {
@@ -151,6 +152,7 @@ task ("H4: a guest is found by name, telephone or reference, from any page", asy
   await link (page, "Bookings").click ();
   await row (page, "Ann Daly").waitFor ();
   await checkPage (page, "desk-bookings");
+  assert.match ((await exported (page, "Export CSV")).join ("\n"), /,"'\uFF1D1\+1"$/m);
   await page.getByLabel ("Name, telephone or reference").pressSequentially ("old");
   await row (page, "Ann Daly").waitFor ({ state: "detached" });
   assert.match ((await exported (page, "Export CSV"))[1], /,"'=Old <b>Guest<\/b>",.*,180\.00,/);
@@ -292,8 +294,8 @@ task ("H7: a charge, cash and terminal payments, a refund and a company's invoic
   await button (page, "Refund £10.00").click ();
   await page.getByText ("£10.00 refunded").waitFor ();
   const bill = await api ("GET", `/v1/bills/${ann.id}`);
-  assert.deepEqual (bill.payments.map (one => [one.way, one.terminal, one.captured_minor, one.refunded_minor]),
-    [["desk", true, 10000, 1000], ["desk", undefined, 8900, 0]]);
+  assert.deepEqual (bill.payments.map (one => [one.way, one.tender, one.captured_minor, one.refunded_minor]),
+    [["desk", "terminal", 10000, 1000], ["desk", undefined, 8900, 0]]);
 
   await button (page, "New invoice").click ();
   await field (page, "Company or name").fill ("Daly Tools Ltd");
@@ -320,11 +322,37 @@ task ("H7: a charge, cash and terminal payments, a refund and a company's invoic
 
 task ("H7: the refund of a terminal payment is made at the terminal", async () => {
   const inn = await hotel (), ann = await inn.book ("Ann Daly", 9, 10);
-  await api ("POST", "/v1/payments", { about: ann.id, way: "desk", terminal: true });
+  await api ("POST", "/v1/payments", { about: ann.id, way: "desk", tender: "terminal" });
   const page = await inn.open (`/bookings/${ann.id}`);
   await button (page, "Refund").waitFor ();
   await act (ann, "cancel");
   await page.getByText ("Refund £90.00 at your card terminal.").waitFor ();
+});
+
+task ("H7: a bank transfer is recorded, and its pending refund is on the folio and the invoice", async () => {
+  const inn = await hotel (), ann = await inn.book ("Ann Daly", 9, 11);
+  const page = await inn.open (`/bookings/${ann.id}`);
+  await button (page, "Take payment").click ();
+  await field (page, "Bank transfer").check ();
+  await button (page, "Record £180.00 by bank transfer").click ();
+  await button (page, "Refund").waitFor ();
+  await api ("POST", `/v1/reservations/${ann.id}/move`, { items: [{ offer: inn.double, from: date (9), to: date (10) }] });
+  await page.getByText ("Transfer £90.00 back to the guest's bank account.").waitFor ();
+  assert.match (await page.getByRole ("region", { name: "Folio" }).innerText (), /Paid\s+£180\.00\s+Refund pending\s+-£90\.00/);
+  await api ("POST", `/v1/reservations/${ann.id}/assign`, { units: [(await stored (ann)).assignments[0].units[0] === "11" ? "12" : "11"] });
+  await page.getByText (/Moved from room \d+ to room 1[12]/).waitFor ();
+  await checkPage (page, "desk-booking-transfer");
+  await api ("POST", "/v1/invoices", { about: ann.id });
+  await page.goto (`/v1/invoices/${inn.id}/1.html`);
+  assert.match (await page.locator ("body").innerText (), /Paid\s+180\.00\s+Refund pending\s+90\.00\s+Due\s+0\.00/);
+  await page.goto (`/staff/${inn.id}/reports?report=takings`);
+  await row (page, "Bank transfer").getByText ("£180.00").first ().waitFor ();
+});
+
+task ("H1: staff reach the link for their own calendar from the menu", async () => {
+  const page = await (await hotel ()).open ("/today");
+  await link (page, "Calendars").click ();
+  await button (page, "Create my link").waitFor ();
 });
 
 for (const apart of [false, true]) {

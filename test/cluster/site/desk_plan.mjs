@@ -182,7 +182,7 @@ task ("O7: occupancy, ADR, RevPAR and takings are charts, and lists are exported
   const inn = await hotel ({ role: "owner" });
   const ann = await inn.book ("Ann Daly", -3, 0), ben = await inn.book ("Ben Okri", -1, 0, { item: { offer: inn.suite } });
   await api ("POST", "/v1/payments", { about: ann.id, way: "desk" });
-  await api ("POST", "/v1/payments", { about: ben.id, way: "desk", terminal: true });
+  await api ("POST", "/v1/payments", { about: ben.id, way: "desk", tender: "terminal" });
   await api ("POST", "/v1/invoices", { about: ann.id });
   const page = await inn.open ("/today");
   await settled (page);
@@ -197,7 +197,7 @@ task ("O7: occupancy, ADR, RevPAR and takings are charts, and lists are exported
   await page.getByRole ("img", { name: "Chart: ADR and RevPAR" }).waitFor ();
   assert.equal (await hasChartLibrary (), true);
   await checkPage (page, "desk-report-occupancy");
-  assert.equal ((await exported (page, "Export CSV: By day"))[4], `"${date (-3)}",25,75.00,18.75,75.00,1,4,0`);
+  assert.equal ((await exported (page, "Export CSV: By day"))[4], `"${date (-3)}",,4,1,0,25.00,75.00,75.00,18.75,"GBP"`);
   await link (page, "Takings").click ();
   await row (page, "Card terminal").getByText ("£160.00").first ().waitFor ();
   await row (page, "Cash").getByText ("£270.00").first ().waitFor ();

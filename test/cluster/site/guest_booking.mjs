@@ -164,8 +164,11 @@ task ("G6: book a hotel and a band together, on the first day on which both are 
   await see (page, /Sold out/);
   assert.equal ((await api ("GET", `/v1/reservations?provider=${hotel.id}&state=confirmed`)).reservations.length, 1);
   await checkPage (page, "guest-checkout-sold-out");
+  const tried = new Set ();
+  page.on ("request", request => request.url ().includes ("/quote") && tried.add (request.postDataJSON ().items[0].from));
   await press (page, "Find the first free day");
   await see (page, "We have changed your dates.");
+  assert.deepEqual ([...tried], [inDays (34)], "only the day that was found is quoted");
   await press (page, "Book for £600.00");
   await seeHeading (page, CONFIRMED);
   assert.deepEqual ((await storedBooking (page)).items.map (item => [item.offer, item.from]), [[room, inDays (34)], [gig, inDays (34)]]);

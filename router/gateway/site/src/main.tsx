@@ -8,10 +8,13 @@ import { App } from "./app/app";
 import { isEmbedded } from "./app/embedded";
 import { followOldLink } from "./app/old-links";
 import { openOutsideLinksInTabs } from "./app/outside";
-import { Broken } from "./app/routing";
+import { routes, staffRoutes } from "./app/routes";
+import { Broken, preload } from "./app/routing";
 import { loadLanguage, preferredLanguage } from "./lib/i18n";
 
 if (isEmbedded) openOutsideLinksInTabs();
+// A staff page's code would otherwise wait for the session, the provider, the role and the feed, one after the other.
+if (preload(routes)?.startsWith("/staff/")) preload(staffRoutes, 2);
 try {
   const [session] = await Promise.all([read("/v1/session", {}), loadLanguage(preferredLanguage()), followOldLink()]);
   render(

@@ -5,11 +5,14 @@ import { isEmbedded } from "@/app/embedded";
 import { read } from "./client";
 import type { Provider } from "./types";
 
+export async function readProviderId(name: string): Promise<string> {
+  const isId = /^[0-9a-f]{32}$/.test(name);
+  return isId ? name : (await read("/v1/short-names/{short_name}", { short_name: name })).provider;
+}
+
 /** By its short name or its id. */
 export async function readProvider(name: string): Promise<Provider> {
-  const isId = /^[0-9a-f]{32}$/.test(name);
-  const id = isId ? name : (await read("/v1/short-names/{short_name}", { short_name: name })).provider;
-  return read("/v1/providers/{id}", { id });
+  return read("/v1/providers/{id}", { id: await readProviderId(name) });
 }
 
 type Named = Pick<Provider, "id" | "short_name">;

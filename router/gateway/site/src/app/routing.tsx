@@ -52,14 +52,14 @@ export const Broken = () => (
 function LazyPage({ route, params }: { route: Route; params: PageProps<string> }) {
   const [, setStatus] = useState(0);
   const [failed, setFailed] = useState(false);
+  const Component = loaded.get(route);
   useEffect(() => {
-    if (loaded.has(route)) return;
+    if (Component) return;
     route.load().then(
       module => setStatus(loaded.set(route, module.default).size),
       () => setFailed(true),
     );
   }, [route]);
-  const Component = loaded.get(route);
   return Component ? <Component {...params} /> : failed ? <Broken /> : <Loading />;
 }
 
@@ -69,6 +69,20 @@ function match(path: string, route: Route): PageProps<string> | undefined {
   } catch {
     return undefined; // a malformed escape in the address
   }
+}
+
+/** Starts to download the page that <Routes> will show. If that fails, the page tries again and reports it. */
+export function preload(routes: Route[], depth = 0) {
+  const path = location.pathname
+    .split("/")
+    .slice(depth + 1)
+    .join("/");
+  const route = routes.find(one => match(path, one));
+  route?.load().then(
+    module => loaded.set(route, module.default),
+    () => {},
+  );
+  return route?.path;
 }
 
 /** Shows the first route that matches the address without its first `depth` segments. */

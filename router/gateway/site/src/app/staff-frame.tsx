@@ -1,7 +1,7 @@
 // The staff pages of one business: its tabs, and the event feed that keeps them current.
 import { useLocation } from "preact-iso/router";
 import { Live } from "@/api/live";
-import { businessUrl, ProviderContext, readProvider, staffUrl } from "@/api/provider";
+import { businessUrl, ProviderContext, readProvider, readProviderId, staffUrl } from "@/api/provider";
 import { useQuery } from "@/api/query";
 import { readRole, RoleContext, type Role } from "@/api/role";
 import { useSession } from "@/api/session";
@@ -28,6 +28,7 @@ function tabsOf({ kind }: Provider, role: Role, trades: Trades): [path: string, 
     [desk && !restaurant, "/rates", "Rates"],
     [desk, "/messages", "Messages"],
     [desk, "/reports", "Reports"],
+    [role === "staff" || (desk && restaurant), "/calendars", "Calendars"], // other owners have them in the settings
     [role === "owner", "/settings", "Settings"],
   ];
   return tabs.filter(([shown]) => shown).map(([, path, text]) => [path, text]);
@@ -60,8 +61,9 @@ function Workplace({ provider, role }: { provider: Provider; role: Role }) {
 export default function StaffFrame({ name }: PageProps<"name">) {
   const session = useSession();
   const query = useQuery(async () => {
-    const provider = await readProvider(name);
-    return { provider, role: await readRole(provider.id, session) };
+    const id = await readProviderId(name);
+    const [provider, role] = await Promise.all([readProvider(id), readRole(id, session)]);
+    return { provider, role };
   }, [name, session.user]);
   return (
     <Loaded query={query}>

@@ -23,7 +23,7 @@ export const ownerTopics: Topic[] = [
       ],
       [
         "Bringing in what you have",
-        "*Import* reads a room list, a menu or your existing bookings from a spreadsheet. You see a preview before anything is saved.",
+        "*Settings*, *Import* reads a room list, a menu or your existing bookings from a spreadsheet. You see a preview before anything is saved.",
       ],
       [
         "Adding staff",
@@ -43,7 +43,7 @@ export const ownerTopics: Topic[] = [
       ],
       [
         "The booking form on your own site",
-        "Under *Settings*, *Your web site*, name your site and paste the code into your page. The form appears only on the sites that you name. Guests use it without an account, so the offer's *Booking rules* must allow that.",
+        "Under *Settings*, *Your web site*, name your site and paste the code into your page. The form appears only on the sites that you name. Guests use it without an account, so turn on *Guests can book without an account* in the offer's *Booking rules*.",
       ],
       [
         "Card payments",
@@ -82,11 +82,11 @@ export const ownerTopics: Topic[] = [
         "What the figures mean",
         "Occupancy is the nights sold divided by the nights available. Blocked rooms are not available.",
         "ADR (average daily rate) is the room revenue divided by the nights sold. RevPAR is the room revenue divided by the nights available. Revenue counts on the night that is slept, without VAT and extras.",
-        "Takings are the money that you received or refunded on each day, by payment method and VAT rate.",
+        "Takings are the money that you received or refunded on each day, by payment method and VAT rate. What guests had paid before you imported their bookings is not included.",
       ],
       [
         "Exporting",
-        "*Export CSV* saves a report for a spreadsheet. *Export lists* does the same for bookings and other lists.",
+        "*Export CSV* saves a table of a report for a spreadsheet. The tab *Export lists* has your bookings, receipts, invoices, orders and prices.",
       ],
     ],
   },

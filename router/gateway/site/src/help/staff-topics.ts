@@ -15,7 +15,7 @@ export const staffTopics: Topic[] = [
       [
         "Checking in and out",
         "*Today* lists the arrivals, the guests in the house and the departures, each with the room and the balance. It updates by itself when a guest or a colleague changes something.",
-        "*Check out* warns you if money is still due, or if the guest leaves early. If you pressed the wrong button, choose *Undo* in the notice at the bottom of the screen, or on the booking's page.",
+        "*Check out* warns you if money is still due, or if the guest leaves early. If you pressed the wrong button, choose *Undo* in the notice at the bottom of the screen, or *Undo check-in* or *Undo check-out* on the booking's page. A check-out cannot be undone while the next guest is in the room.",
       ],
       [
         "Taking a booking",
@@ -27,7 +27,11 @@ export const staffTopics: Topic[] = [
       ],
       [
         "Requests and no-shows",
-        "A request keeps its room until you approve or decline it, or until it expires. If a guest does not come, mark the booking as a no-show. You see what the guest owes before you confirm.",
+        "A request keeps its room until you approve or decline it, or until it expires. If a guest does not come, choose *No-show*. You see what the guest owes before you confirm. *Free the room* puts the room on sale again, and the reports still count the no-show.",
+      ],
+      [
+        "Your own calendar",
+        "Under *Calendars*, choose *Create my link* and subscribe to it in your calendar program. A hotel's owner finds this under *Settings*.",
       ],
     ],
   },
@@ -39,11 +43,11 @@ export const staffTopics: Topic[] = [
     sections: [
       [
         "Moving a stay",
-        "Drag a stay to another room or date, or drag its right edge to change its length. By keyboard, choose a stay with the arrow keys, pick it up with Space, and move it with the arrow keys. You see a new price before it applies.",
+        "Drag a stay to another room or date, or drag its right edge to change its length. By keyboard, choose a stay with the arrow keys, pick it up with Space, move it with the arrow keys, and drop it with Enter. You see a new price before it applies. A change of room appears in the booking's *History*.",
       ],
       [
         "Locked stays",
-        "To make space for a new booking, future stays may move to another room of the same type. A guest who has checked in is never moved. If you have promised a particular room, *Lock* the stay.",
+        "To make space for a new booking, future stays may move to another room of the same type. A guest who has checked in is never moved. If you have promised a particular room, open the booking and *Lock* the stay.",
       ],
       [
         "Repairs and cleaning",
@@ -54,18 +58,18 @@ export const staffTopics: Topic[] = [
   {
     name: "money",
     title: "Charges, payments and invoices",
-    summary: "The minibar, cash, the card terminal, refunds and company invoices.",
+    summary: "The minibar, cash, the card terminal, bank transfers, refunds and company invoices.",
     picture: { url: booking, alt: "A booking, with its charges and its folio" },
     sections: [
       ["Charges", "Open the booking and choose *Post a charge*. If you made a mistake, *Void* the charge."],
       [
         "Payments and refunds",
-        "The *Folio* shows what is paid and what is due. *Take payment* records cash or a payment at your card terminal, and issues a receipt.",
-        "*Refund* returns money the way it was paid. For cash or a terminal payment, you have to hand the money back or refund it at the terminal yourself.",
+        "The *Folio* shows what is paid and what is due. *Take payment* records *Cash*, a payment at your *Card terminal* or a *Bank transfer*, and issues a receipt.",
+        "*Refund* returns money the way it was paid. If it was paid at the desk, you have to return it yourself. A refund that is not finished appears as *Refund pending*, in the folio and on a new invoice.",
       ],
       [
         "Invoices",
-        "*New invoice* lets you enter a company's name, address and tax number. An invoice cannot be changed. To correct one, *Reverse* it with a credit note and issue a new one.",
+        "*New invoice* lets you enter a company's name, address and VAT number. An invoice cannot be changed. To correct one, *Reverse* it with a credit note and issue a new one.",
       ],
     ],
   },
@@ -82,7 +86,7 @@ export const staffTopics: Topic[] = [
       ],
       [
         "Moving a party",
-        "Open the party to change its time or its table. Choose several tables to join them. The owner sets the turn times, and the tables that guests may be given together, under *Settings*, *Tables*.",
+        "Open the party to change its time or its table. Choose several tables to join them. The owner sets the turn times, and the tables that guests may be given together, under *Settings*, *Tables* (in a hotel, *Restaurant tables*).",
       ],
     ],
   },
@@ -95,7 +99,7 @@ export const staffTopics: Topic[] = [
       [
         "Working on an order",
         "A new order appears under *Kitchen* by itself. Choose *Turn sound on* to hear it. *Accept* it, *Start* it, and mark it *Ready*; the guest sees each step. If you *Decline* an order, the guest sees your reason.",
-        "*Hand over* finishes an order, and records its payment if it is not paid yet.",
+        "*Hand over* finishes an order (*Serve* for a table), and records its payment if it is not paid yet.",
       ],
       [
         "When it gets too busy",
@@ -103,7 +107,7 @@ export const staffTopics: Topic[] = [
       ],
       [
         "Deliveries",
-        "Under *Deliveries*, a courier can *Claim* an order, and then sees the address, the telephone number and what to collect. If you have no courier, the desk can finish the delivery there.",
+        "Under *Deliveries*, a courier can *Claim* an order, and then sees the address, the telephone number and what to collect. If you have no courier, choose *Send out* there, and then *Delivered*.",
       ],
     ],
   },

@@ -7,7 +7,7 @@ import type { PageProps } from "@/app/routing";
 import { Loaded, Page } from "@/ui/page";
 import { StageBadge } from "../bookings/table";
 import { Folio } from "../money/folio";
-import { lengthText, momentText, periodText, readBooking, stages, type Booking } from "../shared/bookings";
+import { lengthText, momentText, periodText, readBooking, stages, unitWord, type Booking } from "../shared/bookings";
 import { StageButtons, TaskDialog, type Task } from "./actions";
 import { Charges } from "./charges";
 import { Guest } from "./guest";
@@ -37,20 +37,29 @@ function Notices({ booking }: { booking: Booking }) {
   );
 }
 
-function History({ booking: { history, customer } }: { booking: Booking }) {
-  const { zone } = useProvider();
+function History({ booking: { history, unit_moves = [], customer, offers } }: { booking: Booking }) {
+  const provider = useProvider();
   const stageAt = (index: number) => history[index]?.stage ?? history[index]?.state;
+  const steps = history.map(({ at, actor, stage, state }, index) => {
+    const name = stageAt(index) === stageAt(index - 1) ? "Changed" : stages[stage ?? state].name;
+    return { at, text: actor === customer ? `${name}, by the guest` : name };
+  });
+  const moves = unit_moves.map(({ at, offer, old_units, new_units }) => {
+    const word = offers[offer]?.kind === "table" ? "table" : unitWord(provider).toLowerCase();
+    const from = old_units.length > 0 ? `from ${word} ${old_units.join("+")} ` : "";
+    return { at, text: `Moved ${from}to ${word} ${new_units.join("+")}` };
+  });
   return (
     <section class="card stack">
       <h2>History</h2>
       <ol class="plain-list">
-        {history.map(({ at, actor, stage, state }, index) => (
-          <li key={index}>
-            <span class="muted">{momentText(at, zone)}</span>{" "}
-            {stageAt(index) === stageAt(index - 1) ? "Changed" : stages[stage ?? state].name}
-            {actor === customer && ", by the guest"}
-          </li>
-        ))}
+        {[...steps, ...moves]
+          .sort((a, b) => Date.parse(a.at) - Date.parse(b.at))
+          .map(({ at, text }, index) => (
+            <li key={index}>
+              <span class="muted">{momentText(at, provider.zone)}</span> {text}
+            </li>
+          ))}
       </ol>
     </section>
   );

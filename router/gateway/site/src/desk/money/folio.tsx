@@ -41,6 +41,7 @@ export function Folio({ about }: { about: string }) {
                 {row("Total", bill.open ? bill.price_minor : bill.owed_minor)}
                 {bill.given_minor > 0 && row("Goodwill refunds", -bill.given_minor)}
                 {row("Paid", bill.paid_minor)}
+                {bill.refunding_minor ? row("Refund pending", -bill.refunding_minor) : null}
                 {bill.authorized_minor > 0 && row("Authorised", bill.authorized_minor)}
                 {bill.deposit_due_minor ? row("Deposit due", bill.deposit_due_minor) : null}
                 {row("Balance", due, "folio-total")}

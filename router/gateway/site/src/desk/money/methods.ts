@@ -2,9 +2,16 @@ import type { Schemas } from "@/api/types";
 
 export type Payment = Schemas["Payment"];
 
+const tenderNames = {
+  cash: "Cash",
+  terminal: "Card terminal",
+  transfer: "Bank transfer",
+  imported: "Paid before the import",
+};
+
 /** The payment method of a payment, a receipt or a row of the takings. */
-export function methodName({ way, terminal }: { way?: Payment["way"]; terminal?: boolean }): string {
-  if (way === "desk") return terminal ? "Card terminal" : "Cash";
+export function methodName({ way, tender = "cash" }: Partial<Pick<Payment, "way" | "tender">>): string {
+  if (way === "desk") return tenderNames[tender];
   return way === "card" ? "Card online" : way === "wallet" ? "Wallet" : "";
 }
 

@@ -23,6 +23,13 @@ const stateNames: Partial<Record<Payment["state"], string>> = {
 const resolve = (id: string, step: number, by_hand: boolean) =>
   write("post", "/v1/payments/{id}/resolve", { id }, { step, by_hand });
 
+/** What the desk has to do for a refund. */
+function byHand(tender: Payment["tender"], amount: string): string {
+  if (tender === "terminal") return `Refund ${amount} at your card terminal.`;
+  if (tender === "transfer") return `Transfer ${amount} back to the guest's bank account.`;
+  return tender === "imported" ? `Pay ${amount} back to the guest.` : `Hand ${amount} back to the guest.`;
+}
+
 function Refund({ payment, onClose }: { payment: Payment; onClose: () => void }) {
   const { id, currency } = payment;
   const left = payment.captured_minor - payment.refunded_minor;
@@ -34,7 +41,6 @@ function Refund({ payment, onClose }: { payment: Payment; onClose: () => void })
     if (payment.way === "desk" && step) await resolve(id, step.number, true);
     toast(`The refund of ${money(amount, currency)} is ${payment.way === "desk" ? "recorded" : "on its way"}.`);
   };
-  const byHand = payment.terminal ? "Refund the amount at your card terminal." : "Hand the amount back in cash.";
   return (
     <Dialog title="Refund" onClose={onClose}>
       <Form onSubmit={refund} submit={amount ? `Refund ${money(amount, currency)}` : "Refund"} danger>
@@ -47,15 +53,16 @@ function Refund({ payment, onClose }: { payment: Payment; onClose: () => void })
           onChange={setAmount}
         />
         <p>
-          {payment.way === "desk" ? byHand : "The amount goes back the way it was paid."} The guest will not owe it
-          again. If you cancel something or void a charge instead, its refund starts by itself.
+          {payment.way === "desk" ? byHand(payment.tender, "the amount") : "The amount goes back the way it was paid."}{" "}
+          The guest will not owe it again. If you cancel something or void a charge instead, its refund starts by
+          itself.
         </p>
       </Form>
     </Dialog>
   );
 }
 
-function Attention({ payment: { id, way, terminal, step, currency } }: { payment: Payment }) {
+function Attention({ payment: { id, way, tender, step, currency } }: { payment: Payment }) {
   if (!step) return null;
   const amount = money(step.amount_minor, currency);
   const isReturn = step.kind === "refund" || step.kind === "void";
@@ -66,12 +73,11 @@ function Attention({ payment: { id, way, terminal, step, currency } }: { payment
       "If you refunded it in Stripe's dashboard, go back. That refund arrives by itself, and would count twice.";
     if (await confirm({ ...question, text })) await resolve(id, step.number, true);
   };
-  const byHand = terminal ? `Refund ${amount} at your card terminal.` : `Hand ${amount} back to the guest.`;
   return (
     <div class="notice warning row between">
       <span>
         {way === "desk"
-          ? byHand
+          ? byHand(tender, amount)
           : `The ${isReturn ? "refund" : "payment"} of ${amount} failed: ${step.problem ?? "it was refused"}.`}
       </span>
       {way !== "desk" && (

@@ -19,6 +19,17 @@ const Padlock = () => (
   </svg>
 );
 
+const periodTexts = new WeakMap<Axis, Map<string, string>>();
+
+/** Hundreds of stays share a few dozen periods, and formatting a date is the most expensive part of a bar. */
+function cachedPeriodText(axis: Axis, stay: PlanStay, zone?: string): string {
+  const texts = periodTexts.get(axis) ?? new Map<string, string>();
+  const key = `${stay.from} ${stay.to}`;
+  const text = texts.get(key) ?? periodText(stay, zone);
+  periodTexts.set(axis, texts.set(key, text));
+  return text;
+}
+
 function StayBar({ stay, index, axis }: { stay: PlanStay; index: number; axis: Axis }) {
   const provider = useProvider();
   const name = stay.guest || stay.reference;
@@ -26,7 +37,7 @@ function StayBar({ stay, index, axis }: { stay: PlanStay; index: number; axis: A
   const label = [
     name,
     due,
-    periodText(stay, provider.zone),
+    cachedPeriodText(axis, stay, provider.zone),
     stages[stay.stage].name,
     stay.locked && "locked",
     stay.sold_offer && "other type than booked",

@@ -88,8 +88,11 @@ function PlanPage({ views, unnamed }: { views: (readonly [number, string])[]; un
 }
 
 export default function Plan() {
+  const query = useOffers();
+  // A hotel sells nights, so its plan is read while the offers are still on their way.
+  const assumed = useProvider().kind === "hotel" && query.loading ? [] : undefined;
   return (
-    <Loaded query={useOffers()}>
+    <Loaded query={{ ...query, data: query.data ?? assumed }}>
       {offers => {
         const named = offers.filter(offer => offer.units);
         const hourly = named.some(stepMinutes);

@@ -1,10 +1,9 @@
 // What each report reads and shows. Every figure is the server's; currencies are never added up.
-import { read } from "@/api/client";
+import { read, readFile } from "@/api/client";
 import type { Offer, Schemas } from "@/api/types";
 import { addDays, daysBetween, formatAs, formatDay } from "@/lib/dates";
 import { money } from "@/lib/money";
 import { methodName, percent } from "../money/methods";
-import { csvAmount } from "../shared/export";
 import type { ChartData } from "./chart";
 
 export interface Span {
@@ -17,7 +16,9 @@ export interface ReportTable {
   title: string;
   /** The first column is text, and the others are numbers. */
   heads: string[];
-  rows: { text: string; csv: string | number | undefined }[][];
+  rows: string[][];
+  /** The same figures, as the server writes them for a spreadsheet. */
+  readCsv: () => Promise<Blob>;
 }
 
 /** A report in one currency. */
@@ -33,30 +34,29 @@ type Column<Row> = [title: string, form: "count" | "percent" | "money", value: (
 
 function cellOf<Row extends Base>([, form, valueOf]: Column<Row>, row: Row) {
   const value = valueOf(row);
-  if (value === undefined) return { text: "–", csv: undefined };
-  if (form === "money") return { text: money(value, row.currency), csv: csvAmount(value, row.currency ?? "") };
-  return form === "percent"
-    ? { text: percent(Math.round(value / 10) * 10), csv: value / 100 }
-    : { text: String(value), csv: value };
+  if (value === undefined) return "–";
+  if (form === "money") return money(value, row.currency);
+  return form === "percent" ? percent(Math.round(value / 10) * 10) : String(value);
 }
 
 function tableOf<Row extends Base>(
   head: string,
   columns: Column<Row>[],
   rows: Row[],
+  readCsv: ReportTable["readCsv"],
   nameOf = (row: Row) => row.name ?? "",
 ): ReportTable {
-  const first = (row: Row) =>
-    row.day ? { text: formatDay(row.day), csv: row.day } : { text: nameOf(row), csv: nameOf(row) };
+  const first = (row: Row) => (row.day ? formatDay(row.day) : nameOf(row));
   return {
     title: `By ${head.replace(/^[A-Z][a-z]/, start => start.toLowerCase())}`,
     heads: [head, ...columns.map(([title]) => title)],
     rows: rows.map(row => [first(row), ...columns.map(column => cellOf(column, row))]),
+    readCsv,
   };
 }
 
 const figuresOf = <Row extends Base>(columns: Column<Row>[], total: Row) =>
-  columns.map((column): [string, string] => [column[0], cellOf(column, total).text]);
+  columns.map((column): [string, string] => [column[0], cellOf(column, total)]);
 
 /** A chart with every day of the span, also those without a row. */
 function daily<Row extends Base>(
@@ -75,14 +75,19 @@ function daily<Row extends Base>(
   };
 }
 
+const byOffer = { by_offer: true, totals_only: true };
 const alike = <Row extends Base>(total: Base, rows: Row[]) => rows.filter(row => row.currency === total.currency);
 const inMoney = (total: Base) => (value: number) => money(value, total.currency);
 
 export async function readOccupancy(span: Span, kind: Offer["kind"]): Promise<Report[]> {
   const [all, types] = await Promise.all([
     read("/v1/reports/{provider}/occupancy", { ...span, kind }),
-    read("/v1/reports/{provider}/occupancy", { ...span, kind, by_offer: true, totals_only: true }),
+    read("/v1/reports/{provider}/occupancy", { ...span, kind, ...byOffer }),
   ]);
+  const csv =
+    (rest = {}) =>
+    () =>
+      readFile("/v1/reports/{provider}/occupancy.csv", { ...span, kind, ...rest });
   const columns: Column<Schemas["ReportOccupancyRow"]>[] = [
     ["Occupancy", "percent", row => row.occupancy],
     ["ADR", "money", row => row.adr_minor],
@@ -115,7 +120,10 @@ export async function readOccupancy(span: Span, kind: Offer["kind"]): Promise<Re
           ]),
         },
       ],
-      tables: [tableOf("Type", columns, alike(total, types.totals)), tableOf("Day", columns, days)],
+      tables: [
+        tableOf("Type", columns, alike(total, types.totals), csv(byOffer)),
+        tableOf("Day", columns, days, csv()),
+      ],
     };
   });
 }
@@ -123,9 +131,13 @@ export async function readOccupancy(span: Span, kind: Offer["kind"]): Promise<Re
 export async function readCovers(span: Span, kind: Offer["kind"]): Promise<Report[]> {
   const [{ days, totals }, types] = await Promise.all([
     read("/v1/reports/{provider}/covers", { ...span, kind }),
-    read("/v1/reports/{provider}/covers", { ...span, kind, by_offer: true, totals_only: true }),
+    read("/v1/reports/{provider}/covers", { ...span, kind, ...byOffer }),
   ]);
   const [parties, covers] = kind === "table" ? ["Parties", "Covers"] : ["Bookings", "Guests"];
+  const csv =
+    (rest = {}) =>
+    () =>
+      readFile("/v1/reports/{provider}/covers.csv", { ...span, kind, ...rest });
   const columns: Column<Schemas["ReportCoversRow"]>[] = [
     [covers, "count", row => row.covers],
     [parties, "count", row => row.parties],
@@ -140,15 +152,19 @@ export async function readCovers(span: Span, kind: Offer["kind"]): Promise<Repor
   return totals.map(total => ({
     figures: figuresOf(columns, total),
     charts: [{ title, type: "bar", format: String, ...series }],
-    tables: [tableOf("Type", columns, types.totals), tableOf("Day", columns, days)],
+    tables: [tableOf("Type", columns, types.totals, csv(byOffer)), tableOf("Day", columns, days, csv())],
   }));
 }
 
 export async function readSales(span: Span): Promise<Report[]> {
   const [all, dishes] = await Promise.all([
     read("/v1/reports/{provider}/sales", span),
-    read("/v1/reports/{provider}/sales", { ...span, by_offer: true, totals_only: true }),
+    read("/v1/reports/{provider}/sales", { ...span, ...byOffer }),
   ]);
+  const csv =
+    (rest = {}) =>
+    () =>
+      readFile("/v1/reports/{provider}/sales.csv", { ...span, ...rest });
   const columns: Column<Schemas["ReportSalesRow"]>[] = [
     ["Sales", "money", row => row.amount_minor],
     ["Orders", "count", row => row.orders],
@@ -171,7 +187,7 @@ export async function readSales(span: Span): Promise<Report[]> {
           ...daily(span, [["Sales", days, row => row.amount_minor]]),
         },
       ],
-      tables: [tableOf("Dish", columns.slice(0, -1), best), tableOf("Day", columns, days)],
+      tables: [tableOf("Dish", columns.slice(0, -1), best, csv(byOffer)), tableOf("Day", columns, days, csv())],
     };
   });
 }
@@ -182,6 +198,10 @@ export async function readTakings(span: Span): Promise<Report[]> {
     read("/v1/reports/{provider}/takings", { ...span, by_way: true }),
     read("/v1/reports/{provider}/takings", { ...span, by_tax_rate: true, totals_only: true }),
   ]);
+  const csv =
+    (rest = {}) =>
+    () =>
+      readFile("/v1/reports/{provider}/takings.csv", { ...span, ...rest });
   type Row = Schemas["ReportTakingsRow"];
   const columns: Column<Row>[] = [
     ["Takings", "money", row => row.amount_minor],
@@ -202,9 +222,11 @@ export async function readTakings(span: Span): Promise<Report[]> {
       figures: figuresOf(columns, total),
       charts: [{ title: "Takings, including VAT", type: "bar", format: inMoney(total), ...series }],
       tables: [
-        tableOf("Payment method", columns, byMethod, methodName),
-        tableOf("VAT rate", columns, alike(total, rates.totals), row => percent(row.tax_rate ?? 0)),
-        tableOf("Day", columns, alike(total, all.days)),
+        tableOf("Payment method", columns, byMethod, csv({ by_way: true, totals_only: true }), methodName),
+        tableOf("VAT rate", columns, alike(total, rates.totals), csv({ by_tax_rate: true, totals_only: true }), row =>
+          percent(row.tax_rate ?? 0),
+        ),
+        tableOf("Day", columns, alike(total, all.days), csv()),
       ],
     };
   });

@@ -5,10 +5,11 @@ import { useQuery } from "@/api/query";
 import type { Offer } from "@/api/types";
 import { useQueryString, withQuery } from "@/lib/address";
 import { addDays } from "@/lib/dates";
+import { download } from "@/lib/download";
+import { ActionButton } from "@/ui/action";
 import { SelectField } from "@/ui/fields";
 import { Empty, Loaded, Page, Table, Tabs } from "@/ui/page";
 import { DayField, isUsableDay, useToday } from "../shared/days";
-import { saveCsv, type CsvColumn } from "../shared/export";
 import { useOffers } from "../shared/offers";
 import { ReportChart } from "./chart";
 import {
@@ -75,16 +76,15 @@ function periodsOf(today: string): [days: string, name: string][] {
   ];
 }
 
-function Figures({ table: { title, heads, rows }, file }: { table: ReportTable; file: string }) {
-  const columns = heads.map((head, index): CsvColumn<ReportTable["rows"][number]> => [head, row => row[index]?.csv]);
-  const save = () => saveCsv(`${file}-${title.toLowerCase().replaceAll(" ", "-")}`, columns, rows);
+function Figures({ table: { title, heads, rows, readCsv }, file }: { table: ReportTable; file: string }) {
+  const save = async () => download(await readCsv(), `${file}-${title.toLowerCase().replaceAll(" ", "-")}.csv`);
   return (
     <section class="stack tight report-table">
       <div class="row between">
         <h2>{title}</h2>
-        <button class="small no-print" aria-label={`Export CSV: ${title}`} onClick={save}>
+        <ActionButton class="small no-print" label={`Export CSV: ${title}`} onClick={save}>
           Export CSV
-        </button>
+        </ActionButton>
       </div>
       <Table label={title}>
         <thead>
@@ -99,7 +99,7 @@ function Figures({ table: { title, heads, rows }, file }: { table: ReportTable; 
         <tbody>
           {rows.map((row, index) => (
             <tr key={index}>
-              {row.map(({ text }, at) => (
+              {row.map((text, at) => (
                 <td key={at} class={at > 0 ? "number" : "nowrap"}>
                   {text}
                 </td>
@@ -116,7 +116,7 @@ function ReportView({ load, name, span }: { load: NonNullable<Choice["load"]>; n
   const [{ currency }, setQuery] = useQueryString();
   const query = useQuery(() => load(span), [name, span]);
   const report = query.data?.find(one => one.currency === currency) ?? query.data?.[0];
-  const file = [name, report?.currency, span.first_day, span.last_day].filter(Boolean).join("-");
+  const file = `${name}-${span.first_day}-${span.last_day}`;
   return (
     <Loaded query={query}>
       {reports =>

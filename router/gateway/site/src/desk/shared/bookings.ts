@@ -18,7 +18,7 @@ export interface Booking extends Reservation, Period {
   name: string;
 }
 
-function toBooking(reservation: Reservation, offers: Booking["offers"], provider: string): Booking {
+export function toBooking(reservation: Reservation, offers: Booking["offers"], provider: string): Booking {
   const own = reservation.items.filter(item => offers[item.offer]?.provider === provider);
   const first = reservation.items.findIndex(item => own.includes(item));
   return {

@@ -1,4 +1,5 @@
-// Lists as CSV files, with the columns that people see and amounts in whole units of their currency.
+// Tables as CSV files, with the columns that people see and amounts in whole units of their currency. The server's CSV of
+// a list has one page of raw records, with ids in place of names, so only the reports are downloaded from it.
 import { clockOf, dayOf } from "@/lib/dates";
 import { download } from "@/lib/download";
 import { amountText } from "@/lib/money";
@@ -7,11 +8,11 @@ import { ActionButton } from "@/ui/action";
 type Cell = string | number | undefined;
 export type CsvColumn<Row> = [title: string, cell: (row: Row) => Cell];
 
-/** A spreadsheet would run a guest's name as a formula if it began like one. */
+/** A spreadsheet would run a guest's name as a formula if it began like one, also in full width. */
 function csvCell(cell: Cell): string {
   const text = String(cell ?? "");
   if (/^(-?\d+(\.\d+)?)?$/.test(text)) return text;
-  return `"${/^\s*[=+@-]/.test(text) ? "'" : ""}${text.replaceAll('"', '""')}"`;
+  return `"${/^([\t\r\n]|\s*[=+@\uFF1D\uFF0B\uFF0D\uFF20-])/.test(text) ? "'" : ""}${text.replaceAll('"', '""')}"`;
 }
 
 export function saveCsv<Row>(name: string, columns: CsvColumn<Row>[], rows: Row[]) {

@@ -1,36 +1,23 @@
 // What the desk's day consists of.
+import { read } from "@/api/client";
 import { addDays, dayOf } from "@/lib/dates";
-import { byText, readBookings, unitsText, type Booking } from "../shared/bookings";
+import { byText, readBookings, toBooking, type Booking } from "../shared/bookings";
 
-const OVERDUE_DAYS = 14;
+export type DayList = "arrivals" | "in_house" | "departures";
 
-const byName = (a: Booking, b: Booking) => byText(a.name, b.name);
-const byStart = (a: Booking, b: Booking) => byText(a.from ?? "", b.from ?? "") || byName(a, b);
-const byUnit = (a: Booking, b: Booking) => byText(unitsText(a), unitsText(b)) || byName(a, b);
 const byAge = (a: Booking, b: Booking) => byText(a.created_at, b.created_at);
-const once = (bookings: Booking[]) => [...new Map(bookings.map(booking => [booking.id, booking])).values()];
 
-/** The order does not depend on the stage, so that a check-in moves no other row under the pointer. */
-export async function readDay(provider: string, day: string, today: string) {
-  const earlier = { first_day: addDays(day, -OVERDUE_DAYS), last_day: addDays(day, -1) };
-  const [arriving, staying, leaving, overdue] = await Promise.all([
-    readBookings(provider, { guests: "arriving", day }),
-    readBookings(provider, { guests: "staying", day }),
-    readBookings(provider, { guests: "leaving", day }),
-    day === today ? readBookings(provider, { guests: "leaving", stage: "checked_in", ...earlier }) : [],
-  ]);
-  const late = day === today ? [...staying, ...leaving].filter(({ stage }) => stage === "confirmed") : [];
-  const inHouse =
-    day === today
-      ? [...arriving, ...staying, ...leaving, ...overdue].filter(({ stage }) => stage === "checked_in")
-      : [...arriving, ...staying].filter(({ stage }) => stage !== "no_show");
-  return {
-    arrivals: once([...arriving, ...late]).sort(byStart),
-    house: once(inHouse).sort(byUnit),
-    departures: once([...leaving, ...overdue])
-      .filter(({ stage }) => stage !== "no_show")
-      .sort(byUnit),
-  };
+/** So many rows of one list, and the lengths of all three. The server sorts and counts. */
+export async function readDay(provider: string, day: string, list: DayList, offset: number, wanted: number) {
+  const rows: Booking[] = [];
+  let page_token: string | undefined;
+  for (;;) {
+    const paging = { offset, page_size: Math.min(Math.max(wanted - rows.length, 1), 1000), page_token };
+    const page = await read("/v1/providers/{provider}/day", { provider, day, list, expand: ["offer"], ...paging });
+    rows.push(...page.reservations.map(one => toBooking(one, page.expanded?.offers ?? {}, provider)));
+    page_token = page.page_token;
+    if (!page_token || rows.length >= wanted) return { ...page, rows: rows.slice(0, wanted) };
+  }
 }
 
 /** What waits for the desk, whatever its date. The oldest come first. */

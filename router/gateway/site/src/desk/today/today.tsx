@@ -1,5 +1,5 @@
 // The desk's day: arrivals, guests in the house, departures, and what waits for an answer.
-import { useState } from "preact/hooks";
+import { useEffect, useState } from "preact/hooks";
 import { readAll } from "@/api/client";
 import { staffUrl, useProvider } from "@/api/provider";
 import { useQuery } from "@/api/query";
@@ -14,9 +14,10 @@ import { needsAttention } from "../money/methods";
 import { momentText, type Booking } from "../shared/bookings";
 import { DayPicker, useDay, useToday } from "../shared/days";
 import { ExportButton } from "../shared/export";
-import { isBefore, readDay, readOpen } from "./lists";
+import { isBefore, readDay, readOpen, type DayList } from "./lists";
 
 const PAGE_ROWS = 20;
+const PAGES_MAX = 5000; // the server takes no larger offset
 
 const lists = [
   { key: "arrivals", name: "Arrivals", empty: "Nobody arrives on this day." },
@@ -26,6 +27,9 @@ const lists = [
   { key: "holds", name: "Holds", empty: "Nothing is on hold." },
   { key: "waiting", name: "Waiting list", empty: "Nobody is on the waiting list." },
 ] as const;
+
+type Key = (typeof lists)[number]["key"];
+const dayLists: Partial<Record<Key, DayList>> = { arrivals: "arrivals", house: "in_house", departures: "departures" };
 
 function Pager({ page, rows }: { page: number; rows: number }) {
   const [, setQuery] = useQueryString();
@@ -66,23 +70,42 @@ function Refunds() {
 
 export default function Today() {
   const provider = useProvider();
-  const [query] = useQueryString();
+  const [query, setQuery] = useQueryString();
   const [task, setTask] = useState<Task | undefined>(undefined);
   const day = useDay();
   const today = useToday();
-  const dayQuery = useQuery(() => readDay(provider.id, day, today), [provider.id, day, today]);
-  const openQuery = useQuery(() => readOpen(provider.id, today), [provider.id, today]);
-  const all = { ...dayQuery.data, ...openQuery.data };
   const list = lists.find(({ key }) => key === query.list) ?? lists[0];
-  const source = lists.indexOf(list) < 3 ? dayQuery : openQuery;
-  const rows = all[list.key];
-  const pages = Math.ceil((rows?.length ?? 0) / PAGE_ROWS);
-  const page = Math.max(1, Math.min(Math.floor(Number(query.page)) || 1, pages));
+  const dayList = dayLists[list.key];
+  const asked = Math.min(Math.max(1, Math.floor(Number(query.page)) || 1), PAGES_MAX);
+  const offset = dayList ? (asked - 1) * PAGE_ROWS : 0;
+  const dayQuery = useQuery(
+    () => readDay(provider.id, day, dayList ?? "arrivals", offset, dayList ? PAGE_ROWS : 0),
+    [provider.id, day, today, dayList, offset],
+    { keepPrevious: true },
+  );
+  const openQuery = useQuery(() => readOpen(provider.id, today), [provider.id, today]);
+  const counts = dayQuery.data?.day === day ? dayQuery.data : undefined;
+  const openOf = (key: Key) =>
+    key === "requests" || key === "holds" || key === "waiting" ? openQuery.data?.[key] : undefined;
+  const lengthOf = (key: Key) => (dayLists[key] ? counts?.[dayLists[key]] : openOf(key)?.length);
+  const length = lengthOf(list.key);
+  const page = Math.max(1, Math.min(asked, Math.ceil((length ?? Infinity) / PAGE_ROWS)));
+  // The last row of the last page may have left the list.
+  useEffect(() => {
+    if (page < asked) setQuery({ page });
+  }, [page, asked]);
+  const source = dayList ? dayQuery : openQuery;
+  const dayRows = dayQuery.loading || page < asked ? undefined : dayQuery.data?.rows;
+  const rows = dayList ? dayRows : openOf(list.key)?.slice((page - 1) * PAGE_ROWS, page * PAGE_ROWS);
+  const save = async () => {
+    const all = dayList ? (await readDay(provider.id, day, dayList, 0, Infinity)).rows : openOf(list.key);
+    saveBookings(`${list.key}-${day}`, all ?? [], provider);
+  };
 
   const urlOf = (key: string) => withQuery(staffUrl(provider, "/today"), { list: key, day: query.day });
   const tabs = lists.map(({ key, name }): [string, string] => [
     urlOf(key),
-    all[key] ? `${name} (${all[key].length})` : name,
+    lengthOf(key) === undefined ? name : `${name} (${lengthOf(key)})`,
   ]);
   const remark = ({ stage, from, to, hold_expires_at }: Booking) => {
     if (stage === "confirmed" && isBefore(from, today, provider.zone)) return <Badge tone="warning">Late</Badge>;
@@ -95,41 +118,38 @@ export default function Today() {
     list.key === "arrivals" && booking.stage === "checked_in" && !booking.from?.includes("T") ? null : (
       <StageButtons booking={booking} onTask={setTask} inRow />
     );
-  const left = (key: "arrivals" | "departures", stage: string) => all[key]?.filter(one => one.stage === stage).length;
   return (
     <Page
       title={day === today ? `Today: ${formatDay(day)}` : formatDay(day)}
       actions={
         <>
-          {day === today && dayQuery.data && (
+          {day === today && counts && (
             <span class="muted">
-              {left("arrivals", "confirmed")} to check in, {left("departures", "checked_in")} to check out
+              {counts.to_check_in} to check in, {counts.to_check_out} to check out
             </span>
           )}
           <DayPicker step={1} />
-          {rows && <ExportButton onClick={() => saveBookings(`${list.key}-${day}`, rows, provider)} />}
+          {rows && <ExportButton onClick={save} />}
         </>
       }
     >
       <ConflictNotice />
       <div class="row between desk-lists">
         <Tabs label="Lists of the day" tabs={tabs} current={urlOf(list.key)} />
-        <Pager page={page} rows={rows?.length ?? 0} />
+        <Pager page={page} rows={length ?? 0} />
       </div>
       <Loaded query={{ ...source, data: rows }}>
         {bookings =>
           bookings.length === 0 ? (
             <Empty>{list.empty}</Empty>
           ) : (
-            <BookingTable
-              label={list.name}
-              bookings={bookings.slice((page - 1) * PAGE_ROWS, page * PAGE_ROWS)}
-              remark={remark}
-              actions={actions}
-            />
+            <BookingTable label={list.name} bookings={bookings} remark={remark} actions={actions} />
           )
         }
       </Loaded>
+      {day === today && list.key === "departures" && counts && counts.overdue_days <= 1 && (
+        <small>Guests who should have left on earlier days may be missing here. Look for them under Bookings.</small>
+      )}
       <Refunds />
       {task && <TaskDialog task={task} onClose={() => setTask(undefined)} />}
     </Page>

@@ -1,9 +1,9 @@
 // Finds the first day from which a whole basket can be booked. The server judges each day.
 import { useEffect } from "preact/hooks";
-import { isRefusal } from "@/api/client";
+import { isRefusal, read } from "@/api/client";
 import { useAction, ErrorMessage } from "@/ui/action";
 import { useQueryString } from "@/lib/address";
-import { dayOf, daysBetween, formatDay } from "@/lib/dates";
+import { formatDay } from "@/lib/dates";
 import { t } from "@/lib/i18n";
 import { InputError } from "@/ui/refusals";
 import { toast } from "@/ui/toast";
@@ -11,25 +11,31 @@ import type { Basket } from "../shared/basket";
 import { firstDayOf, postpone, providerOf, type Expanded, type Item } from "../shared/items";
 import { answerOf, quoteItems } from "../shared/quote";
 
-const QUOTES_MAX = 120;
+const SEARCH_DAYS = 366;
+const QUOTES_MAX = 10; // a day that is free for each item alone may still have no room for all of them
 
 /** The refusals that another day can cure. */
 export const dependsOnDay = (refusal: unknown) =>
   isRefusal(refusal, "SOLD_OUT", "DAY_CLOSED", "NO_ARRIVAL", "SHUT", "SHORT_NOTICE", "PAST");
 
-/** /v1/free would need one request, but only takes offers of one placement group and with one length. */
+/** By how many days an item can be postponed. Items that are alike need their units together. */
+async function readPostponements({ offer, from, to }: Item, items: Item[]): Promise<number[]> {
+  const quantity = items
+    .filter(other => other.offer === offer && other.from === from && other.to === to)
+    .reduce((sum, other) => sum + (other.quantity ?? 1), 0);
+  const found = await read("/v1/free", { offers: [offer], from, to, quantity, within_days: SEARCH_DAYS });
+  return found.postponements ?? [];
+}
+
+/** One request for each item, because their lengths and shards differ, and normally one quote. */
 async function findFirstFree(items: Item[], zoneOf: (item: Item) => string | undefined): Promise<Item[]> {
-  let days = 0;
-  for (let quotes = 0; quotes < QUOTES_MAX; quotes++) {
+  const dated = items.filter(item => firstDayOf(item, zoneOf(item)));
+  const [own = [], ...others] = await Promise.all(dated.map(item => readPostponements(item, items)));
+  const common = own.filter(days => others.every(theirs => theirs.includes(days)));
+  for (const days of common.slice(0, QUOTES_MAX)) {
     const tried = items.map(item => postpone(item, days, zoneOf(item)));
     const { refusal } = await answerOf(quoteItems(tried));
-    if (!refusal) return tried;
-    if (!isRefusal(refusal) || !dependsOnDay(refusal)) break;
-    const { offer, next_free } = refusal.problem;
-    const [blocked, ...more] = tried.filter(item => item.offer === offer);
-    const day = blocked && firstDayOf(blocked, zoneOf(blocked));
-    const next = more.length === 0 && next_free?.includes("-") && dayOf(next_free, blocked && zoneOf(blocked));
-    days += day && next ? Math.max(daysBetween(day, next), 1) : 1;
+    if (!dependsOnDay(refusal)) return tried; // the checkout explains any other refusal
   }
   throw new InputError(t("We found no day soon on which everything is free. Try later dates, or leave something out."));
 }

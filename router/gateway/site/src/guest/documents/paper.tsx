@@ -73,6 +73,7 @@ const referenceText = (reference?: string) => reference && `${t("Reference")} ${
 export function Receipt({ receipt, zone }: { receipt: Schemas["Receipt"]; zone?: string }) {
   const { number, currency } = receipt;
   const ways = { card: t("Card"), wallet: t("Wallet"), desk: t("At the business") };
+  const tenders = { cash: ways.desk, terminal: ways.desk, transfer: t("Bank transfer"), imported: t("Paid earlier") };
   const lines = receipt.lines.map(line => ({
     ...line,
     text: countedName(line.name, line.quantity),
@@ -99,7 +100,9 @@ export function Receipt({ receipt, zone }: { receipt: Schemas["Receipt"]; zone?:
             amount={money(tax_minor, currency)}
           />
         ))}
-        {!receipt.correction && <Amount label={t("Payment method")} amount={ways[receipt.way]} />}
+        {!receipt.correction && (
+          <Amount label={t("Payment method")} amount={receipt.tender ? tenders[receipt.tender] : ways[receipt.way]} />
+        )}
       </dl>
       {receipt.correction && <p>{t("This corrects an earlier receipt. No money has moved.")}</p>}
     </Paper>
@@ -110,7 +113,7 @@ export const invoiceTitle = ({ kind, number = 0 }: Schemas["Invoice"]) =>
   kind === "credit_note" ? t("Credit note {number}", { number }) : t("Invoice {number}", { number });
 
 export function Invoice({ invoice }: { invoice: Schemas["Invoice"] }) {
-  const { currency, credits, credited_by, paid_minor: paid, due_minor: due } = invoice;
+  const { currency, credits, credited_by, paid_minor: paid, refunding_minor: refunding, due_minor: due } = invoice;
   const lines = invoice.lines.map(line => ({
     ...line,
     text: countedName(line.name, line.quantity),
@@ -141,6 +144,7 @@ export function Invoice({ invoice }: { invoice: Schemas["Invoice"] }) {
         ))}
         <Amount total label={t("Total")} amount={money(invoice.total_minor, currency)} />
         {paid !== undefined && <Amount label={t("Paid")} amount={money(paid, currency)} />}
+        {refunding !== undefined && <Amount label={t("Refund pending")} amount={money(refunding, currency)} />}
         {due !== undefined && <Amount label={t("Due")} amount={money(due, currency)} />}
       </dl>
       {invoice.note && <p class="user-text">{invoice.note}</p>}

@@ -166,6 +166,7 @@ export function PayBills({ bills, ...options }: Options & { bills: Bill[] }) {
         const rows: [string, number][] = [
           [name ? t("Paid to {name}", { name }) : t("Paid"), paid],
           [t("Authorised, not yet charged"), authorised],
+          [t("Refund pending"), bill.refunding_minor ?? 0],
           [t("Refunded"), refunded],
         ];
         return (

@@ -1,17 +1,21 @@
 // What the desk needs of calendars: the conflicts, and a link for its own calendar program.
+import { useProvider } from "@/api/provider";
 import { Loaded, Page } from "@/ui/page";
 import { ConflictList } from "./conflicts";
 import { Subscriptions } from "./subscriptions";
 import { useCalendars } from "./use-calendars";
 
 export default function DeskCalendars() {
+  const { kind } = useProvider();
   const calendars = useCalendars();
   return (
     <Page title="Calendars">
-      <section class="stack">
-        <h2>Conflicts with booking portals</h2>
-        <ConflictList />
-      </section>
+      {kind !== "restaurant" && (
+        <section class="stack">
+          <h2>Conflicts with booking portals</h2>
+          <ConflictList />
+        </section>
+      )}
       <Loaded query={calendars}>{all => <Subscriptions calendars={all} />}</Loaded>
     </Page>
   );
