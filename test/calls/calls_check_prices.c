@@ -240,8 +240,16 @@ static void check_change (struct calls_world *world, const struct calls_call *ca
     if (before == NULL || !before->has_lines || waited || charges || before->items_count != after->items_count ||
         after->has_whole || calls_name_in (name, "reserve.Move reserve.Confirm calendar.Sync"))
         return;
-    if (before->lines_count != after->lines_count ||
-        !same_lines (world, before->lines, after->lines, after->lines_count))
+    /* Seating a party early, and undoing that, changes the times of its lines and nothing else. */
+    bool retimed =
+        calls_name_in (name, "reserve.CheckIn reserve.Undo") && (before->has_seated_early || after->has_seated_early);
+    struct reserve_line expected[RESERVATION_LINES_COUNT_MAX];
+    for (size_t i = 0; i < before->lines_count; i++) {
+        expected[i] = before->lines[i];
+        if (retimed && i < after->lines_count && expected[i].kind != RESERVE_LINE_KIND_CHARGE)
+            expected[i].first = after->lines[i].first;
+    }
+    if (before->lines_count != after->lines_count || !same_lines (world, expected, after->lines, after->lines_count))
         calls_fail ("the lines of a reservation changed without a move or a charge", id);
 }
 
