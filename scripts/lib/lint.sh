@@ -26,12 +26,13 @@ lint_javascript() {
     xargs -r -d '\n' "$1/npm/node_modules/.bin/eslint" --config scripts/lib/eslint.config.cjs --max-warnings 0
 }
 
-# lint_types BUILD: the site by its tsconfig.json, and any other TypeScript outside test/ as a program for Node.js.
+# lint_types BUILD: the site by its tsconfig.json. Any other TypeScript outside test/, and the worker's JavaScript with
+# its JSDoc types, as programs for Node.js.
 lint_types() {
   local tsc=$1/npm/node_modules/.bin/tsc status=0
   site_types "$1" || status=1
-  lint_files '[cm]?ts|tsx' | sed -E '/^(test|router\/gateway\/site)\//d' |
+  { lint_files '[cm]?ts|tsx' | sed -E '/^(test|router\/gateway\/site)\//d'; lint_files '[cm]?js' | grep '^router/worker/'; } |
     xargs -r -d '\n' "$tsc" --noEmit --strict --skipLibCheck --target es2022 --module nodenext --jsx preserve \
-      --allowImportingTsExtensions --typeRoots "$1/npm/node_modules/@types" --types node || status=1
+      --allowJs --checkJs --allowImportingTsExtensions --typeRoots "$1/npm/node_modules/@types" --types node || status=1
   return $status
 }

@@ -2,8 +2,19 @@
 import * as make from "./objects.mjs";
 import { StripeError, invalid } from "./parameters.mjs";
 
+/**
+ * @typedef {{status: number, body: unknown}} Result
+ * @typedef {object} State
+ * @property {Record<string, make.StripeObject>} objects
+ * @property {Record<string, {title: string, payment_intent_data: make.IntentData}>} pages by the id of their session
+ * @property {Record<string, {asked: string, created: number, result: Result}>} keys the idempotency keys
+ */
+/** @typedef {{quantity: number, price_data: {currency: string, unit_amount: number, product_data: {name: string}}}} Line */
+
+/** @type {Record<string, number | undefined>} */
 const MINIMUM = { gbp: 30, usd: 50, eur: 50, chf: 50, jpy: 50 };
 const MAXIMUM = 99999999;
+/** @type {Record<string, number | undefined>} */
 const UNIT = { isk: 100, ugx: 100, bhd: 10, jod: 10, kwd: 10, omr: 10, tnd: 10 };
 
 /** The test cards of Stripe's documentation that the simulator knows. */
@@ -14,34 +25,59 @@ export const CARDS = {
   "4000000000005126": "succeeds, but its refunds fail later",
 };
 
+/** @type {(amount: number, currency: string, param: string) => void} */
 function check_unit (amount, currency, param) {
   if (amount % (UNIT[currency] ?? 1) !== 0)
     throw invalid (param, `Amounts in ${currency} must be evenly divisible by ${UNIT[currency]}.`);
 }
 
 export class Account {
-  /** `id` is undefined for the platform's own account. `state` is plain data, so that it can be saved. */
+  /**
+   * @param {string} [id] undefined for the platform's own account
+   * @param {State} [state] plain data, so that it can be saved
+   */
   constructor (id, state = { objects: {}, pages: {}, keys: {} }) {
     this.id = id;
     this.state = state;
   }
 
+  /**
+   * @template {make.StripeObject} T
+   * @param {T} object
+   */
   add (object) {
-    return this.state.objects[object.id] = object;
+    this.state.objects[object.id] = object;
+    return object;
   }
 
-  /** The objects of a kind, the newest first. */
+  /**
+   * The objects of a kind, the newest first.
+   * @template {keyof make.Kinds} Kind
+   * @param {Kind} kind
+   */
   all (kind) {
-    return Object.values (this.state.objects).filter (one => one.object === kind).reverse ();
+    const found = Object.values (this.state.objects).filter (one => one.object === kind);
+    return /** @type {make.Kinds[Kind][]} */ (found.reverse ());
   }
 
+  /**
+   * @template {keyof make.Kinds} Kind
+   * @param {Kind} kind
+   * @param {string | null} id
+   * @param {string} [param] that has the id; without it, the id is in the path
+   */
   get (kind, id, param) {
-    const found = this.state.objects[id];
+    const found = id === null ? undefined : this.state.objects[id];
     if (found?.object !== kind)
       throw new StripeError (param ? 400 : 404, `No such ${kind}: '${id}'`, { code: "resource_missing", param });
-    return found;
+    return /** @type {make.Kinds[Kind]} */ (found);
   }
 
+  /**
+   * @template {make.StripeObject} T
+   * @param {string} type
+   * @param {T} object
+   */
   publish (type, object) {
     this.add (make.event (type, object, this.id));
     return object;
@@ -53,7 +89,7 @@ export class Account {
       if (session.status === "open" && session.expires_at <= now)
         this.expire (session.id);
     for (const intent of this.all ("payment_intent"))
-      if (intent.status === "requires_capture" && this.card_of (intent).capture_before <= now)
+      if (intent.status === "requires_capture" && (this.card_of (intent).capture_before ?? Infinity) <= now)
         this.end_intent (intent, "expired");
     for (const refund of this.all ("refund"))
       if (refund.status === "succeeded" && this.card_of (refund).last4 === "5126" && refund.created + 10 <= now)
@@ -63,10 +99,16 @@ export class Account {
         delete this.state.keys[key];
   }
 
-  card_of ({ charge, latest_charge }) {
-    return this.get ("charge", charge ?? latest_charge).payment_method_details.card;
+  /** @param {make.Intent | make.Refund} object */
+  card_of (object) {
+    const charge = object.object === "refund" ? object.charge : object.latest_charge;
+    return this.get ("charge", charge).payment_method_details.card;
   }
 
+  /**
+   * @param {{line_items: Line[], success_url: string, expires_at?: number, payment_intent_data?: make.IntentData}} params
+   * @param {string} origin of the payment page
+   */
   create_session ({ line_items, payment_intent_data = {}, ...fields }, origin) {
     const { currency, product_data } = line_items[0].price_data;
     const amount = line_items.reduce ((sum, item) => sum + item.quantity * item.price_data.unit_amount, 0);
@@ -86,6 +128,7 @@ export class Account {
     return session;
   }
 
+  /** @param {string} id */
   expire (id) {
     const session = this.get ("checkout.session", id);
     if (session.status !== "open")
@@ -96,7 +139,11 @@ export class Account {
     return this.publish ("checkout.session.expired", session);
   }
 
-  /** The customer submits the page of an open session. False: the card is declined, and the session stays open. */
+  /**
+   * The customer submits the page of an open session. False: the card is declined, and the session stays open.
+   * @param {make.Session} session
+   * @param {string} number
+   */
   pay (session, number) {
     const { amount_total: amount, currency } = session, { payment_intent_data } = this.state.pages[session.id];
     session.payment_intent ??= this.add (make.intent ({ amount, currency, ...payment_intent_data })).id;
@@ -122,6 +169,10 @@ export class Account {
     return true;
   }
 
+  /**
+   * @param {string} id
+   * @param {string} verb
+   */
   authorised (id, verb) {
     const intent = this.get ("payment_intent", id);
     if (intent.status !== "requires_capture")
@@ -130,6 +181,10 @@ export class Account {
     return intent;
   }
 
+  /**
+   * @param {string} id
+   * @param {{amount_to_capture?: number}} params
+   */
   capture (id, { amount_to_capture }) {
     const intent = this.authorised (id, "captured"), amount = amount_to_capture ?? intent.amount_capturable;
     if (amount > intent.amount_capturable)
@@ -143,17 +198,28 @@ export class Account {
     return intent;
   }
 
-  /** The intent of a Checkout Session can be cancelled only while it is authorised. */
+  /**
+   * The intent of a Checkout Session can be cancelled only while it is authorised.
+   * @param {string} id
+   * @param {{cancellation_reason?: string | null}} params
+   */
   cancel (id, { cancellation_reason = null }) {
     return this.end_intent (this.authorised (id, "canceled"), cancellation_reason);
   }
 
+  /**
+   * @param {make.Intent} intent
+   * @param {string | null} cancellation_reason
+   */
   end_intent (intent, cancellation_reason) {
     Object.assign (intent, { status: "canceled", amount_capturable: 0, canceled_at: make.now (), cancellation_reason });
     return this.publish ("payment_intent.canceled", intent);
   }
 
-  /** Through the API or in the dashboard. `status` is "pending" when the account's balance is too low. */
+  /**
+   * Through the API or in the dashboard. `status` is "pending" when the account's balance is too low.
+   * @param {{payment_intent: string, amount?: number, metadata?: make.Metadata}} params
+   */
   refund ({ payment_intent, ...fields }, status = "succeeded") {
     const intent = this.get ("payment_intent", payment_intent, "payment_intent");
     if (intent.status !== "succeeded")
@@ -171,7 +237,11 @@ export class Account {
     return this.publish ("refund.created", this.add (make.refund (charge, { ...fields, amount, status })));
   }
 
-  /** A pending refund succeeds or fails. One that has succeeded can still fail. */
+  /**
+   * A pending refund succeeds or fails. One that has succeeded can still fail.
+   * @param {string} id
+   * @param {"succeeded" | "failed"} status
+   */
   settle_refund (id, status) {
     const refund = Object.assign (this.get ("refund", id), { status }), charge = this.get ("charge", refund.charge);
     if (status === "failed") {
@@ -182,20 +252,28 @@ export class Account {
     this.publish ("refund.updated", refund);
   }
 
-  /** The cardholder's bank asks about a payment. No money moves until `withdraw`. */
+  /**
+   * The cardholder's bank asks about a payment. No money moves until `withdraw`.
+   * @param {string} intent_id
+   * @param {number} [amount]
+   */
   inquire (intent_id, amount) {
     const charge = this.get ("charge", this.get ("payment_intent", intent_id).latest_charge);
     charge.disputed = true;
     return this.publish ("charge.dispute.created", this.add (make.dispute (charge, amount ?? charge.amount_captured)));
   }
 
+  /** @param {string} id */
   withdraw (id) {
     const dispute = Object.assign (this.get ("dispute", id), { status: "needs_response", is_charge_refundable: false });
     dispute.balance_transactions.push (make.adjustment (dispute, -dispute.amount));
     return this.publish ("charge.dispute.funds_withdrawn", dispute);
   }
 
-  /** `status` is "won" or "lost". */
+  /**
+   * @param {string} id
+   * @param {"won" | "lost"} status
+   */
   close_dispute (id, status) {
     const dispute = Object.assign (this.get ("dispute", id), { status, is_charge_refundable: status === "won" });
     this.publish ("charge.dispute.closed", dispute);

@@ -3,6 +3,8 @@ import { existsSync, readFileSync, renameSync, writeFileSync } from "node:fs";
 import { parseArgs } from "node:util";
 import { Simulator } from "./simulator.mjs";
 
+/** @typedef {import("./account.mjs").State} State */
+
 const usage = `usage: node main.mjs --key-file FILE [--port PORT] [--state FILE]
                      [--pid-file FILE]
 
@@ -13,9 +15,11 @@ Simulates Stripe on 127.0.0.1 and prints its URL. No money moves.
   --state FILE     keep the payments in FILE (default: only in memory)
   --pid-file FILE  write the process id to FILE after starting`;
 
+/** @type {(simulator: Simulator, file: string) => void} */
 function keep_state (simulator, file) {
+  /** @type {{own: State, connected: [string, State][]}} */
   const saved = existsSync (file) ? JSON.parse (readFileSync (file, "utf8")) : { own: simulator.own.state, connected: [] };
-  let written;
+  let written = "";
   simulator.own.state = saved.own;
   for (const [id, state] of saved.connected)
     simulator.connect (id, state);
@@ -31,7 +35,7 @@ function keep_state (simulator, file) {
 }
 
 try {
-  const text = { type: "string" };
+  const text = /** @type {const} */ ({ type: "string" });
   const { values } = parseArgs ({ options: { "key-file": text, port: text, state: text, "pid-file": text,
     help: { type: "boolean" } } });
   if (values.help || !values["key-file"]) {
@@ -47,6 +51,6 @@ try {
     writeFileSync (values["pid-file"], `${process.pid}\n`);
   console.log (simulator.url);
 } catch (error) {
-  console.error (`error: ${error.message}`);
+  console.error (`error: ${error instanceof Error ? error.message : error}`);
   process.exit (1);
 }

@@ -1,48 +1,79 @@
 // Stripe's objects, with every field that its published types require.
 import { randomBytes } from "node:crypto";
 
+/**
+ * The fields that the simulator itself reads. test/cluster/cards/types.mjs checks whole objects against Stripe's types.
+ * @typedef {{id: string, created: number, [field: string]: unknown}} Base
+ * @typedef {Record<string, string>} Metadata
+ * @typedef {{amount_total: number, currency: string, success_url: string}} SessionFields
+ * @typedef {Base & SessionFields & {object: "checkout.session", cancel_url: string | null, expires_at: number,
+ *   payment_intent: string | null, payment_status: string, status: string, url: string | null}} Session
+ * @typedef {{capture_method?: string, description?: string, metadata?: Metadata}} IntentData
+ * @typedef {Base & {object: "payment_intent", amount: number, amount_capturable: number, capture_method: string,
+ *   currency: string, latest_charge: string | null, metadata: Metadata, status: string}} Intent
+ * @typedef {{capture_before?: number, last4: string, [field: string]: unknown}} Card
+ * @typedef {Base & {object: "charge", amount_captured: number, amount_refunded: number, currency: string,
+ *   payment_intent: string, payment_method_details: {type: "card", card: Card}}} Charge
+ * @typedef {Base & {object: "refund", amount: number, charge: string, status: string}} Refund
+ * @typedef {Base & {object: "dispute", amount: number, balance_transactions: Base[], charge: string, currency: string,
+ *   is_charge_refundable: boolean}} Dispute
+ * @typedef {Base & {object: "event", type: string}} Event
+ * @typedef {{"checkout.session": Session, payment_intent: Intent, charge: Charge, refund: Refund, dispute: Dispute,
+ *   event: Event}} Kinds
+ * @typedef {Kinds[keyof Kinds]} StripeObject
+ */
+
 export const API_VERSION = "2026-12-16.endive";
 const DAY_S = 86400;
 
 export const now = () => Math.floor (Date.now () / 1000);
+/** @param {string} prefix */
 export const new_id = prefix => `${prefix}_${randomBytes (12).toString ("hex")}`;
 
+/** @param {string} names */
 const nulls = names => Object.fromEntries (names.trim ().split (/\s+/).map (name => [name, null]));
+/** @type {<const Kind>(prefix: string, object: Kind) => {id: string, object: Kind, created: number}} */
 const base = (prefix, object) => ({ id: new_id (prefix), object, created: now () });
 
+/** @type {(fields: SessionFields & Record<string, unknown>) => Session} */
 export const session = fields => ({
   ...base ("cs_test", "checkout.session"),
   ...nulls (`adaptive_pricing after_expiration allow_promotion_codes allowed_payment_method_types
-    billing_address_collection cancel_url client_reference_id client_secret collected_information consent
+    billing_address_collection client_reference_id client_secret collected_information consent
     consent_collection currency_conversion customer customer_account customer_creation customer_details customer_email
-    discounts integration_identifier invoice invoice_creation locale managed_payments origin_context payment_intent
+    discounts integration_identifier invoice invoice_creation locale managed_payments origin_context
     payment_link payment_method_collection payment_method_configuration_details payment_method_options permissions
     recovered_from saved_payment_method_options setup_intent shipping_address_collection shipping_cost submit_type
     subscription total_details ui_mode wallet_options`),
   automatic_tax: { enabled: false, ...nulls ("liability provider status") },
+  cancel_url: null,
   custom_fields: [],
   custom_text: nulls ("after_submit shipping_address submit terms_of_service_acceptance"),
   expires_at: now () + DAY_S,
   livemode: false,
   metadata: {},
+  payment_intent: null,
   payment_method_types: ["card"],
   payment_status: "unpaid",
   shipping_options: [],
   status: "open",
+  url: null,
   ...fields,
 });
 
+/** @type {(fields: IntentData & {amount: number, currency: string}) => Intent} */
 export const intent = fields => ({
   ...base ("pi", "payment_intent"),
   ...nulls (`allowed_payment_method_types application application_fee_amount automatic_payment_methods canceled_at
     cancellation_reason client_secret customer customer_account description excluded_payment_method_types
-    last_payment_error latest_charge managed_payments next_action on_behalf_of payment_method
+    last_payment_error managed_payments next_action on_behalf_of payment_method
     payment_method_configuration_details payment_method_options payment_record processing receipt_email review
     setup_future_usage shipping source statement_descriptor statement_descriptor_suffix transfer_group`),
   amount_capturable: 0,
   amount_received: 0,
   capture_method: "automatic_async",
   confirmation_method: "automatic",
+  latest_charge: null,
   livemode: false,
   metadata: {},
   payment_method_types: ["card"],
@@ -50,6 +81,7 @@ export const intent = fields => ({
   ...fields,
 });
 
+/** @type {(intent: Intent, last4: string) => Charge} */
 export const charge = ({ id, amount, currency, metadata }, last4) => ({
   ...base ("ch", "charge"),
   ...nulls (`application application_fee application_fee_amount balance_transaction calculated_statement_descriptor
@@ -84,6 +116,7 @@ export const charge = ({ id, amount, currency, metadata }, last4) => ({
   status: "succeeded",
 });
 
+/** @type {(charge: Charge, fields: {amount: number, status: string, metadata?: Metadata}) => Refund} */
 export const refund = (charge, fields) => ({
   ...base ("re", "refund"),
   ...nulls (`application balance_transaction customer customer_account payment_method reason receipt_number
@@ -92,10 +125,10 @@ export const refund = (charge, fields) => ({
   currency: charge.currency,
   metadata: {},
   payment_intent: charge.payment_intent,
-  status: "succeeded",
   ...fields,
 });
 
+/** @type {(charge: Charge, amount: number) => Dispute} */
 export const dispute = (charge, amount) => ({
   ...base ("du", "dispute"),
   amount,
@@ -123,6 +156,7 @@ export const dispute = (charge, amount) => ({
   status: "warning_needs_response",
 });
 
+/** @type {(dispute: Dispute, amount: number) => Base} */
 export const adjustment = (dispute, amount) => ({
   ...base ("txn", "balance_transaction"),
   ...nulls ("description exchange_rate"),
@@ -139,6 +173,7 @@ export const adjustment = (dispute, amount) => ({
   type: "adjustment",
 });
 
+/** @type {(type: string, object: StripeObject, account: string | undefined) => Event} */
 export const event = (type, object, account) => ({
   ...base ("evt", "event"),
   ...account && { account },
@@ -150,5 +185,6 @@ export const event = (type, object, account) => ({
   type,
 });
 
+/** @param {string} id */
 export const account = id => ({ id, object: "account", charges_enabled: true, details_submitted: true, email: null,
   payouts_enabled: true, type: "standard" });

@@ -1,17 +1,23 @@
 // The page on which a customer pays. It accepts only test cards, and says so.
 import { CARDS } from "./account.mjs";
 
+/** @typedef {import("./objects.mjs").Session} Session */
+
 const WITHOUT_DECIMALS = "bif clp djf gnf jpy kmf krw mga pyg rwf vnd vuv xaf xof xpf".split (" ");
 const THREE_DECIMALS = "bhd jod kwd omr tnd".split (" ");
 
+/** @param {string} text */
 const escape = text => text.replace (/[&<>"']/g, sign => `&#${sign.charCodeAt (0)};`);
+/** @param {string} number */
 const spaced = number => number.replace (/(\d{4})(?=\d)/g, "$1 ");
 
+/** @param {Session} session */
 function money ({ amount_total, currency }) {
   const decimals = WITHOUT_DECIMALS.includes (currency) ? 0 : THREE_DECIMALS.includes (currency) ? 3 : 2;
   return `${currency.toUpperCase ()} ${(amount_total / 10 ** decimals).toFixed (decimals)}`;
 }
 
+/** @param {string} body */
 const frame = body => `<!doctype html>
 <html lang="en"><meta charset="utf-8"><meta name="viewport" content="width=device-width, initial-scale=1">
 <title>Simulated card payment</title><link rel="icon" href="data:,">
@@ -26,8 +32,10 @@ const frame = body => `<!doctype html>
 <header><strong>Simulated card payment.</strong> This is not Stripe, and no money moves. Do not enter a real card.</header>
 <main>${body}</main></html>`;
 
+/** @param {string | null} url */
 const back = url => url ? `<p><a href="${escape (url)}">Back to the site</a></p>` : "";
 
+/** @type {(session: Session, title: string, problem?: string) => string} */
 const form = (session, title, problem) => frame (`<h1>${escape (title)}</h1>
 ${problem ? `<p role="alert">${problem}</p>` : ""}
 <form method="post">
@@ -38,7 +46,13 @@ ${back (session.cancel_url)}
 <h2>Test cards</h2>
 <ul>${Object.entries (CARDS).map (([number, what]) => `<li><code>${spaced (number)}</code> ${what}</li>`).join ("")}</ul>`);
 
-/** Answers a GET, or with `submitted` a POST. `account` is the one that has the session, if any does. */
+/**
+ * Answers a GET, or with `submitted` a POST. `account` is the one that has the session, if any does.
+ * @param {import("./account.mjs").Account | undefined} account
+ * @param {string} id
+ * @param {URLSearchParams | false} submitted
+ * @returns {{status: number, html: string, location?: string}}
+ */
 export function payment_page (account, id, submitted) {
   if (!account)
     return { status: 404, html: frame ("<h1>There is no such payment</h1>") };

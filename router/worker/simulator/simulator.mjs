@@ -7,14 +7,27 @@ import { operations } from "./operations.mjs";
 import { payment_page } from "./page.mjs";
 import { StripeError, decode } from "./parameters.mjs";
 
+/**
+ * @typedef {import("node:http").IncomingMessage} Request
+ * @typedef {import("node:http").ServerResponse} Response
+ * @typedef {import("./account.mjs").Result} Result
+ * @typedef {"drop" | "drop_answer" | "rate_limit" | "error" | "error_later" | "pending"} Fault
+ * @typedef {{operation: string, path: string, id?: string, account_id?: string, key?: string, fault?: Fault,
+ *   params?: unknown}} Call
+ */
+
 const BODY_BYTES_MAX = 65536;
 const OBJECT_ID = /(?<=\/)(cs|pi)_\w+/;
 
 const server_error = () => new StripeError (500, "An unknown error occurred", { type: "api_error" });
 
+/** @type {(request: Request, name: string) => string | undefined} */
+const header = (request, name) => request.headers[name]?.toString ();
+
+/** @type {(run: () => Result) => Result} */
 function attempt (run) {
   try {
-    return { status: 200, body: structuredClone (run ()) };
+    return run ();
   } catch (error) {
     if (!(error instanceof StripeError))
       throw error;
@@ -23,22 +36,33 @@ function attempt (run) {
 }
 
 export class Simulator {
+  /** Set by `listen`. */
+  url = "";
   own = new Account ();
+  /** @type {Map<string, Account>} */
   connected = new Map ();
   /** Whether every well-formed account id counts as connected. */
   connects_all = false;
-  /** The effects of requests that were answered with 500 and that Stripe completes later. Call them to do so. */
+  /**
+   * The effects of requests that were answered with 500 and that Stripe completes later. Call them to do so.
+   * @type {(() => Result)[]}
+   */
   deferred = [];
 
   /**
    * Called before an API request is executed. It may return a fault: "drop" (the request is lost), "drop_answer",
    * "rate_limit", "error" (a 500 without effect), "error_later" (a 500 whose effect is deferred), or "pending" (a refund
    * is not completed at once).
+   * @type {(call: Call) => Promise<Fault | undefined>}
    */
   before = async _call => undefined;
-  /** Called before the answer is sent. The call then has `status` and `body`, and `params` if they were valid. */
+  /**
+   * Called before the answer is sent. The call then has `status` and `body`, and `params` if they were valid.
+   * @type {(call: Call & Result) => Promise<unknown>}
+   */
   after = async _call => undefined;
 
+  /** @param {string} secret */
   constructor (secret) {
     this.secret = secret;
     this.server = createServer ((request, response) => this.serve (request, response).catch (error => {
@@ -50,7 +74,8 @@ export class Simulator {
 
   async listen (port = 0) {
     await once (this.server.listen (port, "127.0.0.1"), "listening");
-    this.url = `http://127.0.0.1:${this.server.address ().port}`;
+    const address = /** @type {import("node:net").AddressInfo} */ (this.server.address ());
+    this.url = `http://127.0.0.1:${address.port}`;
     return this;
   }
 
@@ -59,12 +84,20 @@ export class Simulator {
     this.server.closeAllConnections ();
   }
 
+  /**
+   * @param {string} id
+   * @param {import("./account.mjs").State} [state]
+   */
   connect (id, state) {
-    return this.connected.set (id, new Account (id, state)).get (id);
+    const account = new Account (id, state);
+    this.connected.set (id, account);
+    return account;
   }
 
-  account_of ({ authorization, "stripe-account": id, "stripe-version": version }) {
-    if (authorization !== `Bearer ${this.secret}`)
+  /** @param {Request} request */
+  account_of (request) {
+    const id = header (request, "stripe-account"), version = header (request, "stripe-version");
+    if (request.headers.authorization !== `Bearer ${this.secret}`)
       throw new StripeError (401, "Invalid API Key provided");
     if (version !== API_VERSION)
       throw new StripeError (400, `The simulator has only the API version ${API_VERSION}.`);
@@ -73,20 +106,27 @@ export class Simulator {
     return id === undefined ? this.own : this.connected.get (id) ?? this.connect (id);
   }
 
-  /** A key keeps the first result of a request that began to execute, also a 500. */
-  execute (call, headers, form) {
-    const account = this.account_of (headers), operation = operations[call.operation];
+  /**
+   * A key keeps the first result of a request that began to execute, also a 500.
+   * @param {Call} call
+   * @param {Request} request
+   * @param {string} form
+   */
+  execute (call, request, form) {
+    const account = this.account_of (request), operation = operations[call.operation];
     if (!operation)
       throw new StripeError (404, `Unrecognized request URL (${call.operation}).`);
     if (call.fault === "rate_limit")
       throw new StripeError (429, "Too many requests hit the API too quickly.", { code: "rate_limit" });
-    call.params = operation.params (decode (form));
+    const prepared = operation.prepare (decode (form));
+    call.params = prepared.params;
     account.sweep ();
     const asked = JSON.stringify ([call.path, call.params]), { keys } = account.state, slot = `key ${call.key}`;
     if (call.key && keys[slot] && keys[slot].asked !== asked)
       throw new StripeError (400, "Keys for idempotent requests can only be used with the same parameters.",
         { type: "idempotency_error" });
-    const run = () => operation.run ({ ...call, account, origin: this.url });
+    const context = { account, id: call.id ?? "", path: call.path, origin: this.url, fault: call.fault };
+    const run = () => ({ status: 200, body: structuredClone (prepared.run (context)) });
     const first = () => attempt (() => {
       if (call.fault === "error_later")
         this.deferred.push (() => attempt (run));
@@ -97,30 +137,42 @@ export class Simulator {
     return call.key ? (keys[slot] ??= { asked, created: now (), result: first () }).result : first ();
   }
 
-  async serve_api ({ method, headers }, { pathname, search }, body, response) {
-    const call = { operation: `${method} ${pathname.replace (OBJECT_ID, "ID")}`, path: pathname,
-      id: OBJECT_ID.exec (pathname)?.[0], account_id: headers["stripe-account"],
-      key: method === "POST" ? headers["idempotency-key"] : undefined };
+  /**
+   * @param {Request} request
+   * @param {URL} address
+   * @param {string} body
+   * @param {Response} response
+   */
+  async serve_api (request, { pathname, search }, body, response) {
+    const posts = request.method === "POST";
+    /** @type {Call} */
+    const call = { operation: `${request.method} ${pathname.replace (OBJECT_ID, "ID")}`, path: pathname,
+      id: OBJECT_ID.exec (pathname)?.[0], account_id: header (request, "stripe-account"),
+      key: posts ? header (request, "idempotency-key") : undefined };
     call.fault = await this.before (call);
     if (call.fault === "drop")
       return void response.destroy ();
-    const admitted = attempt (() => this.execute (call, headers, method === "POST" ? body : search));
-    Object.assign (call, admitted.status === 200 ? admitted.body : admitted);
-    await this.after (call);
+    const answered = Object.assign (call, attempt (() => this.execute (call, request, posts ? body : search)));
+    await this.after (answered);
     if (call.fault === "drop_answer")
       return void response.destroy ();
-    response.writeHead (call.status, { "content-type": "application/json" }).end (JSON.stringify (call.body, null, 2));
+    response.writeHead (answered.status, { "content-type": "application/json" })
+      .end (JSON.stringify (answered.body, null, 2));
   }
 
+  /**
+   * @param {Request} request
+   * @param {Response} response
+   */
   async serve (request, response) {
     let body = "";
     for await (const chunk of request.setEncoding ("utf8"))
       if ((body += chunk).length > BODY_BYTES_MAX)
         return void response.destroy ();
-    const address = new URL (request.url, this.url);
+    const address = new URL (request.url ?? "/", this.url);
     if (address.pathname.startsWith ("/v1/"))
       return this.serve_api (request, address, body, response);
-    const id = /^\/pay\/(cs_\w+)$/.exec (address.pathname)?.[1];
+    const id = /^\/pay\/(cs_\w+)$/.exec (address.pathname)?.[1] ?? "";
     const account = [this.own, ...this.connected.values ()].find (one => one.state.pages[id]);
     const { status, html, location } = payment_page (account, id, request.method === "POST" && new URLSearchParams (body));
     response.writeHead (status, { "content-type": "text/html; charset=utf-8", "cache-control": "no-store",
