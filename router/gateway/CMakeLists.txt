@@ -3,7 +3,7 @@ pkg_check_modules(GATEWAY REQUIRED IMPORTED_TARGET libmicrohttpd jansson libical
 # One library for each folder, from the bottom to the top.
 maitred_folder(gateway json maitre formats zone generated runtime PkgConfig::GATEWAY)
 maitred_folder(gateway exchange gateway_json route)
-maitred_folder(gateway api gateway_exchange import_plan Threads::Threads)
+maitred_folder(gateway api gateway_exchange ics import_plan Threads::Threads)
 maitred_folder(gateway docs gateway_exchange import_cells)
 # /docs explains each reason code with the text of the manual.
 set(reasons ${PROJECT_SOURCE_DIR}/node/reasons.md)
