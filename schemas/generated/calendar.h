@@ -57,8 +57,12 @@ struct calendar {
     bool accept_empty; /* the desk has confirmed that, so the next fetch frees what is missing */
     bool has_unit_number;
     uint64_t unit_number; /* stored only: it stays the same when the room is renamed */
+    bool has_failing_ms;
+    uint64_t failing_ms; /* since when every attempt has had an error */
+    bool has_failure_mailed;
+    bool failure_mailed; /* the provider was sent a mail about that */
 };
-#define CALENDAR_ENCODED_MAX 1535
+#define CALENDAR_ENCODED_MAX 1547
 #define CALENDAR_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type calendar_type;
 
@@ -164,7 +168,7 @@ extern const struct codec_type calendar_request_type;
 struct calendar_reply {
     struct calendar calendar;
 };
-#define CALENDAR_REPLY_ENCODED_MAX 1537
+#define CALENDAR_REPLY_ENCODED_MAX 1549
 #define CALENDAR_REPLY_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type calendar_reply_type;
 
@@ -196,7 +200,7 @@ struct calendar_list_reply {
     struct bytes page_token;
 };
 #define CALENDAR_LIST_REPLY_CALENDARS_COUNT_MAX 1000
-#define CALENDAR_LIST_REPLY_ENCODED_MAX 1535609
+#define CALENDAR_LIST_REPLY_ENCODED_MAX 1547609
 #define CALENDAR_LIST_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1000 * sizeof (struct calendar) + ARENA_ALIGNMENT)
 extern const struct codec_type calendar_list_reply_type;
@@ -242,7 +246,7 @@ struct calendar_sync_request {
     bool has_resume;
     bool resume; /* the same events again, after a reply with `more` */
     bool has_notify;
-    bool notify; /* the worker sends mail: give it a task for new conflicts */
+    bool notify; /* the worker sends mail: give it a task for new conflicts, and for an error that lasts */
 };
 #define CALENDAR_SYNC_REQUEST_EVENTS_COUNT_MAX 400
 #define CALENDAR_SYNC_REQUEST_ENCODED_MAX 201050

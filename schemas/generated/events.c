@@ -15,6 +15,12 @@ static const struct codec_enum_value feed_kind_values[] = {
 };
 const struct codec_enum feed_kind_enum = {"feed_kind", feed_kind_values, 10};
 
+static const struct codec_enum_value payment_alert_values[] = {
+    {"refund_failed", 1},
+    {"disputed", 2},
+};
+const struct codec_enum payment_alert_enum = {"payment_alert", payment_alert_values, 2};
+
 static const struct codec_field feed_event_fields[] = {
     {.name = "seq", .key = 1, .kind = CODEC_UINT,
      .expected = "must be an unsigned integer",
@@ -121,11 +127,23 @@ static const struct codec_field feed_event_fields[] = {
      .optional = true, .has_offset = offsetof (struct feed_event, has_same_items),
      .rules = 3,
      .min = UINT64_C (0), .max = UINT64_C (1)},
+    {.name = "new_email", .key = 375, .kind = CODEC_BOOL,
+     .expected = "must be true or false",
+     .offset = offsetof (struct feed_event, new_email), .element_size = sizeof (bool),
+     .optional = true, .has_offset = offsetof (struct feed_event, has_new_email),
+     .rules = 3,
+     .min = UINT64_C (0), .max = UINT64_C (1)},
+    {.name = "alert", .key = 376, .kind = CODEC_ENUM,
+     .expected = "must be one of refund_failed, disputed",
+     .offset = offsetof (struct feed_event, alert), .element_size = sizeof (uint64_t),
+     .optional = true, .has_offset = offsetof (struct feed_event, has_alert),
+     .rules = 3,
+     .min = 1, .max = 2, .enumeration = &payment_alert_enum},
 };
 const struct codec_type feed_event_type = {
     .name = "feed_event",
     .fields = feed_event_fields,
-    .field_count = 21,
+    .field_count = 23,
     .size = sizeof (struct feed_event),
     .depth = 1,
     .rules = 3,

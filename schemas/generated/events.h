@@ -23,6 +23,12 @@ enum feed_kind {
 };
 extern const struct codec_enum feed_kind_enum;
 
+enum payment_alert {
+    PAYMENT_ALERT_REFUND_FAILED = 1,
+    PAYMENT_ALERT_DISPUTED = 2,
+};
+extern const struct codec_enum payment_alert_enum;
+
 struct feed_event {
     uint64_t seq; /* the event's number in its shard, from 1 and without gaps */
     uint64_t at_ms; /* log time */
@@ -61,9 +67,13 @@ struct feed_event {
     uint64_t previous_stage; /* enum reserve_stage; the reservation's stage before the change; absent if it is new */
     bool has_same_items;
     bool same_items; /* the reservation kept its stage, and its items, extras and price are as before */
+    bool has_new_email;
+    bool new_email; /* with details_only: the reservation's contact has another e-mail address */
+    bool has_alert;
+    uint64_t alert; /* enum payment_alert; for payment events: why the provider should look at the payment */
 };
 #define FEED_EVENT_PROVIDERS_COUNT_MAX 32
-#define FEED_EVENT_ENCODED_MAX 762
+#define FEED_EVENT_ENCODED_MAX 770
 #define FEED_EVENT_ARENA_MAX (UINT64_C (0) \
     + 32 * sizeof (struct id) + ARENA_ALIGNMENT)
 extern const struct codec_type feed_event_type;
@@ -102,7 +112,7 @@ struct events_read_reply {
     bool more; /* with `visible`, or over HTTP without `about`: further events may be ready */
 };
 #define EVENTS_READ_REPLY_EVENTS_COUNT_MAX 1000
-#define EVENTS_READ_REPLY_ENCODED_MAX 762075
+#define EVENTS_READ_REPLY_ENCODED_MAX 770075
 #define EVENTS_READ_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1000 * sizeof (struct feed_event) + ARENA_ALIGNMENT \
     + 1000 * FEED_EVENT_ARENA_MAX)

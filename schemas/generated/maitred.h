@@ -714,6 +714,8 @@ struct maitred_pay_step {
     bool has_receipt;
     uint64_t receipt; /* the number of its receipt */
     const char *problem; /* optional; why it was refused; a refused refund needs manual attention */
+    bool has_by_hand;
+    bool by_hand; /* a card refund that the desk has marked as handed back */
 };
 
 /* Money that was taken from a card payment at the processor, and not by a step: a refund in its dashboard, or a dispute. */
@@ -885,12 +887,40 @@ struct maitred_invoice {
     uint64_t refunding_minor; /* the part of paid_minor whose refund was pending; absent: nothing */
 };
 
+#define MAITRED_PROVIDER_KIND_HOTEL ((enum maitre_provider_kind) 1)
+#define MAITRED_PROVIDER_KIND_RESTAURANT ((enum maitre_provider_kind) 2)
+#define MAITRED_PROVIDER_KIND_BAND ((enum maitre_provider_kind) 3)
+#define MAITRED_PROVIDER_KIND_SPORTS_CLUB ((enum maitre_provider_kind) 4)
+#define MAITRED_PROVIDER_KIND_CONFERENCE_HALL ((enum maitre_provider_kind) 5)
+#define MAITRED_PROVIDER_KIND_OTHER ((enum maitre_provider_kind) 15)
+
+enum maitred_application_state {
+    MAITRED_APPLICATION_STATE_PENDING = 1,
+    MAITRED_APPLICATION_STATE_APPROVED = 2,
+    MAITRED_APPLICATION_STATE_DECLINED = 3
+};
+
+/* An account's request to open a business. */
+struct maitred_application {
+    struct maitre_id user;
+    enum maitre_provider_kind kind;
+    const char *name;
+    const char *note; /* optional; from the applicant; removed with the decision */
+    enum maitred_application_state state;
+    uint64_t applied_ms;
+    bool has_decided_ms;
+    uint64_t decided_ms;
+    const char *answer; /* optional; from the operator who decided */
+};
+
 struct maitred_export_reply {
     const struct maitred_export_row *rows;
     size_t rows_count;
     struct maitre_bytes page_token; /* optional */
     const struct maitred_invoice *invoices; /* optional; the person's invoices and credit notes */
     size_t invoices_count;
+    const struct maitred_application *applications; /* optional; the person's application to open a business */
+    size_t applications_count;
 };
 
 struct maitred_erase_request {
@@ -1138,13 +1168,6 @@ struct maitred_end_tokens_request {
 struct maitred_end_tokens_reply {
     struct maitre_id id;
 };
-
-#define MAITRED_PROVIDER_KIND_HOTEL ((enum maitre_provider_kind) 1)
-#define MAITRED_PROVIDER_KIND_RESTAURANT ((enum maitre_provider_kind) 2)
-#define MAITRED_PROVIDER_KIND_BAND ((enum maitre_provider_kind) 3)
-#define MAITRED_PROVIDER_KIND_SPORTS_CLUB ((enum maitre_provider_kind) 4)
-#define MAITRED_PROVIDER_KIND_CONFERENCE_HALL ((enum maitre_provider_kind) 5)
-#define MAITRED_PROVIDER_KIND_OTHER ((enum maitre_provider_kind) 15)
 
 struct maitred_zone_change {
     uint64_t at_s; /* seconds since 1970 */
@@ -2502,6 +2525,11 @@ struct maitred_events_read_request {
     bool visible; /* instead of the events of `about`, all events of its shard that the caller may see */
 };
 
+enum maitred_payment_alert {
+    MAITRED_PAYMENT_ALERT_REFUND_FAILED = 1,
+    MAITRED_PAYMENT_ALERT_DISPUTED = 2
+};
+
 struct maitred_feed_event {
     uint64_t seq; /* the event's number in its shard, from 1 and without gaps */
     uint64_t at_ms; /* log time */
@@ -2530,6 +2558,9 @@ struct maitred_feed_event {
     enum maitred_reserve_stage previous_stage; /* optional; the reservation's stage before the change; absent if it is new */
     bool has_same_items;
     bool same_items; /* the reservation kept its stage, and its items, extras and price are as before */
+    bool has_new_email;
+    bool new_email; /* with details_only: the reservation's contact has another e-mail address */
+    enum maitred_payment_alert alert; /* optional; for payment events: why the provider should look at the payment */
 };
 
 struct maitred_events_read_reply {
@@ -2572,25 +2603,6 @@ enum maitred_signup_policy {
     MAITRED_SIGNUP_POLICY_CLOSED = 1,
     MAITRED_SIGNUP_POLICY_APPROVAL = 2,
     MAITRED_SIGNUP_POLICY_OPEN = 3
-};
-
-enum maitred_application_state {
-    MAITRED_APPLICATION_STATE_PENDING = 1,
-    MAITRED_APPLICATION_STATE_APPROVED = 2,
-    MAITRED_APPLICATION_STATE_DECLINED = 3
-};
-
-/* An account's request to open a business. */
-struct maitred_application {
-    struct maitre_id user;
-    enum maitre_provider_kind kind;
-    const char *name;
-    const char *note; /* optional; from the applicant; removed with the decision */
-    enum maitred_application_state state;
-    uint64_t applied_ms;
-    bool has_decided_ms;
-    uint64_t decided_ms;
-    const char *answer; /* optional; from the operator who decided */
 };
 
 struct maitred_signup_reply {
@@ -3341,10 +3353,14 @@ struct maitred_work_retry_request {
     struct maitre_id task; /* an abandoned task */
     bool has_drop;
     bool drop; /* delete the task instead of retrying it */
+    bool has_similar;
+    bool similar; /* also the provider's other abandoned tasks of the same kind and webhook */
 };
 
 struct maitred_work_retry_reply {
     struct maitre_id task;
+    bool has_count;
+    uint64_t count; /* with `similar`: the number of tasks that were retried or deleted */
 };
 
 struct maitred_disable_hook_request {
@@ -3379,8 +3395,10 @@ struct maitred_put_hook_request {
     struct maitre_id hook; /* in the provider's shard */
     struct maitre_id provider;
     const char *url;
-    const enum maitred_feed_kind *kinds; /* optional */
+    const enum maitred_feed_kind *kinds; /* optional; default: those that the webhook has; for a new one, all */
     size_t kinds_count;
+    bool has_all_kinds;
+    bool all_kinds; /* without `kinds`: the webhook gets all events again */
 };
 
 /* A webhook: a URL that receives a provider's events. */
@@ -3705,6 +3723,10 @@ struct maitred_calendar {
     bool accept_empty; /* the desk has confirmed that, so the next fetch frees what is missing */
     bool has_unit_number;
     uint32_t unit_number; /* stored only: it stays the same when the room is renamed */
+    bool has_failing_ms;
+    uint64_t failing_ms; /* since when every attempt has had an error */
+    bool has_failure_mailed;
+    bool failure_mailed; /* the provider was sent a mail about that */
 };
 
 struct maitred_calendar_reply {
@@ -3775,7 +3797,7 @@ struct maitred_calendar_sync_request {
     bool has_resume;
     bool resume; /* the same events again, after a reply with `more` */
     bool has_notify;
-    bool notify; /* the worker sends mail: give it a task for new conflicts */
+    bool notify; /* the worker sends mail: give it a task for new conflicts, and for an error that lasts */
 };
 
 struct maitred_calendar_sync_reply {
@@ -3975,6 +3997,8 @@ struct maitred_receipt {
     bool has_last_day;
     uint32_t last_day; /* its last night, or the last day of the service */
     enum maitred_pay_tender tender; /* optional; with the method desk: how it was paid; absent: in cash */
+    bool has_departure;
+    uint32_t departure; /* of a stay: the day after its last night */
 };
 
 struct maitred_pay_receipts_reply {
@@ -4823,8 +4847,9 @@ MAITRE_FIELDS maitred_pay_step_fields[] = {
     {6, sizeof (enum maitred_pay_result), offsetof (struct maitred_pay_step, result), MAITRE_ALONE, NULL},
     {7, sizeof (uint64_t), offsetof (struct maitred_pay_step, receipt), offsetof (struct maitred_pay_step, has_receipt), NULL},
     {8, sizeof (const char *), offsetof (struct maitred_pay_step, problem), MAITRE_ALONE, NULL},
+    {375, sizeof (bool), offsetof (struct maitred_pay_step, by_hand), offsetof (struct maitred_pay_step, has_by_hand), NULL},
 };
-MAITRE_LAYOUT maitred_pay_step_layout = {sizeof (struct maitred_pay_step), 8, maitred_pay_step_fields};
+MAITRE_LAYOUT maitred_pay_step_layout = {sizeof (struct maitred_pay_step), 9, maitred_pay_step_fields};
 MAITRE_FIELDS maitred_pay_reversal_fields[] = {
     {1, sizeof (enum maitred_reversal_kind), offsetof (struct maitred_pay_reversal, kind), MAITRE_ALONE, NULL},
     {2, sizeof (const char *), offsetof (struct maitred_pay_reversal, reference), MAITRE_ALONE, NULL},
@@ -4936,12 +4961,24 @@ MAITRE_FIELDS maitred_invoice_fields[] = {
     {28, sizeof (uint64_t), offsetof (struct maitred_invoice, refunding_minor), offsetof (struct maitred_invoice, has_refunding_minor), NULL},
 };
 MAITRE_LAYOUT maitred_invoice_layout = {sizeof (struct maitred_invoice), 28, maitred_invoice_fields};
+MAITRE_FIELDS maitred_application_fields[] = {
+    {1, sizeof (struct maitre_id), offsetof (struct maitred_application, user), MAITRE_ALONE, NULL},
+    {2, sizeof (enum maitre_provider_kind), offsetof (struct maitred_application, kind), MAITRE_ALONE, NULL},
+    {3, sizeof (const char *), offsetof (struct maitred_application, name), MAITRE_ALONE, NULL},
+    {4, sizeof (const char *), offsetof (struct maitred_application, note), MAITRE_ALONE, NULL},
+    {5, sizeof (enum maitred_application_state), offsetof (struct maitred_application, state), MAITRE_ALONE, NULL},
+    {6, sizeof (uint64_t), offsetof (struct maitred_application, applied_ms), MAITRE_ALONE, NULL},
+    {7, sizeof (uint64_t), offsetof (struct maitred_application, decided_ms), offsetof (struct maitred_application, has_decided_ms), NULL},
+    {8, sizeof (const char *), offsetof (struct maitred_application, answer), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_application_layout = {sizeof (struct maitred_application), 8, maitred_application_fields};
 MAITRE_FIELDS maitred_export_reply_fields[] = {
     {1, sizeof (struct maitred_export_row), offsetof (struct maitred_export_reply, rows), offsetof (struct maitred_export_reply, rows_count), &maitred_export_row_layout},
     {2, sizeof (struct maitre_bytes), offsetof (struct maitred_export_reply, page_token), MAITRE_ALONE, NULL},
     {180, sizeof (struct maitred_invoice), offsetof (struct maitred_export_reply, invoices), offsetof (struct maitred_export_reply, invoices_count), &maitred_invoice_layout},
+    {375, sizeof (struct maitred_application), offsetof (struct maitred_export_reply, applications), offsetof (struct maitred_export_reply, applications_count), &maitred_application_layout},
 };
-MAITRE_LAYOUT maitred_export_reply_layout = {sizeof (struct maitred_export_reply), 3, maitred_export_reply_fields};
+MAITRE_LAYOUT maitred_export_reply_layout = {sizeof (struct maitred_export_reply), 4, maitred_export_reply_fields};
 MAITRE_FIELDS maitred_erase_request_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_erase_request, about), MAITRE_ALONE, NULL},
     {2, sizeof (struct maitre_id), offsetof (struct maitred_erase_request, person), MAITRE_ALONE, NULL},
@@ -6155,8 +6192,10 @@ MAITRE_FIELDS maitred_feed_event_fields[] = {
     {60, sizeof (bool), offsetof (struct maitred_feed_event, details_only), offsetof (struct maitred_feed_event, has_details_only), NULL},
     {260, sizeof (enum maitred_reserve_stage), offsetof (struct maitred_feed_event, previous_stage), MAITRE_ALONE, NULL},
     {261, sizeof (bool), offsetof (struct maitred_feed_event, same_items), offsetof (struct maitred_feed_event, has_same_items), NULL},
+    {375, sizeof (bool), offsetof (struct maitred_feed_event, new_email), offsetof (struct maitred_feed_event, has_new_email), NULL},
+    {376, sizeof (enum maitred_payment_alert), offsetof (struct maitred_feed_event, alert), MAITRE_ALONE, NULL},
 };
-MAITRE_LAYOUT maitred_feed_event_layout = {sizeof (struct maitred_feed_event), 21, maitred_feed_event_fields};
+MAITRE_LAYOUT maitred_feed_event_layout = {sizeof (struct maitred_feed_event), 23, maitred_feed_event_fields};
 MAITRE_FIELDS maitred_events_read_reply_fields[] = {
     {1, sizeof (struct maitred_feed_event), offsetof (struct maitred_events_read_reply, events), offsetof (struct maitred_events_read_reply, events_count), &maitred_feed_event_layout},
     {2, sizeof (struct maitre_bytes), offsetof (struct maitred_events_read_reply, cursor), MAITRE_ALONE, NULL},
@@ -6186,17 +6225,6 @@ MAITRE_FIELDS maitred_empty_fields[] = {
     {0, 0, 0, MAITRE_ALONE, NULL},
 };
 MAITRE_LAYOUT maitred_empty_layout = {sizeof (struct maitred_empty), 0, maitred_empty_fields};
-MAITRE_FIELDS maitred_application_fields[] = {
-    {1, sizeof (struct maitre_id), offsetof (struct maitred_application, user), MAITRE_ALONE, NULL},
-    {2, sizeof (enum maitre_provider_kind), offsetof (struct maitred_application, kind), MAITRE_ALONE, NULL},
-    {3, sizeof (const char *), offsetof (struct maitred_application, name), MAITRE_ALONE, NULL},
-    {4, sizeof (const char *), offsetof (struct maitred_application, note), MAITRE_ALONE, NULL},
-    {5, sizeof (enum maitred_application_state), offsetof (struct maitred_application, state), MAITRE_ALONE, NULL},
-    {6, sizeof (uint64_t), offsetof (struct maitred_application, applied_ms), MAITRE_ALONE, NULL},
-    {7, sizeof (uint64_t), offsetof (struct maitred_application, decided_ms), offsetof (struct maitred_application, has_decided_ms), NULL},
-    {8, sizeof (const char *), offsetof (struct maitred_application, answer), MAITRE_ALONE, NULL},
-};
-MAITRE_LAYOUT maitred_application_layout = {sizeof (struct maitred_application), 8, maitred_application_fields};
 MAITRE_FIELDS maitred_signup_reply_fields[] = {
     {1, sizeof (enum maitred_signup_policy), offsetof (struct maitred_signup_reply, policy), MAITRE_ALONE, NULL},
     {2, sizeof (bool), offsetof (struct maitred_signup_reply, may_open), MAITRE_ALONE, NULL},
@@ -6818,12 +6846,14 @@ MAITRE_LAYOUT maitred_work_list_reply_layout = {sizeof (struct maitred_work_list
 MAITRE_FIELDS maitred_work_retry_request_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_work_retry_request, task), MAITRE_ALONE, NULL},
     {2, sizeof (bool), offsetof (struct maitred_work_retry_request, drop), offsetof (struct maitred_work_retry_request, has_drop), NULL},
+    {375, sizeof (bool), offsetof (struct maitred_work_retry_request, similar), offsetof (struct maitred_work_retry_request, has_similar), NULL},
 };
-MAITRE_LAYOUT maitred_work_retry_request_layout = {sizeof (struct maitred_work_retry_request), 2, maitred_work_retry_request_fields};
+MAITRE_LAYOUT maitred_work_retry_request_layout = {sizeof (struct maitred_work_retry_request), 3, maitred_work_retry_request_fields};
 MAITRE_FIELDS maitred_work_retry_reply_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_work_retry_reply, task), MAITRE_ALONE, NULL},
+    {375, sizeof (uint64_t), offsetof (struct maitred_work_retry_reply, count), offsetof (struct maitred_work_retry_reply, has_count), NULL},
 };
-MAITRE_LAYOUT maitred_work_retry_reply_layout = {sizeof (struct maitred_work_retry_reply), 1, maitred_work_retry_reply_fields};
+MAITRE_LAYOUT maitred_work_retry_reply_layout = {sizeof (struct maitred_work_retry_reply), 2, maitred_work_retry_reply_fields};
 MAITRE_FIELDS maitred_disable_hook_request_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_disable_hook_request, hook), MAITRE_ALONE, NULL},
     {2, sizeof (const char *), offsetof (struct maitred_disable_hook_request, url), MAITRE_ALONE, NULL},
@@ -6852,8 +6882,9 @@ MAITRE_FIELDS maitred_put_hook_request_fields[] = {
     {2, sizeof (struct maitre_id), offsetof (struct maitred_put_hook_request, provider), MAITRE_ALONE, NULL},
     {3, sizeof (const char *), offsetof (struct maitred_put_hook_request, url), MAITRE_ALONE, NULL},
     {4, sizeof (enum maitred_feed_kind), offsetof (struct maitred_put_hook_request, kinds), offsetof (struct maitred_put_hook_request, kinds_count), NULL},
+    {375, sizeof (bool), offsetof (struct maitred_put_hook_request, all_kinds), offsetof (struct maitred_put_hook_request, has_all_kinds), NULL},
 };
-MAITRE_LAYOUT maitred_put_hook_request_layout = {sizeof (struct maitred_put_hook_request), 4, maitred_put_hook_request_fields};
+MAITRE_LAYOUT maitred_put_hook_request_layout = {sizeof (struct maitred_put_hook_request), 5, maitred_put_hook_request_fields};
 MAITRE_FIELDS maitred_hook_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_hook, hook), MAITRE_ALONE, NULL},
     {2, sizeof (struct maitre_id), offsetof (struct maitred_hook, provider), MAITRE_ALONE, NULL},
@@ -7112,8 +7143,10 @@ MAITRE_FIELDS maitred_calendar_fields[] = {
     {19, sizeof (bool), offsetof (struct maitred_calendar, empty), offsetof (struct maitred_calendar, has_empty), NULL},
     {20, sizeof (bool), offsetof (struct maitred_calendar, accept_empty), offsetof (struct maitred_calendar, has_accept_empty), NULL},
     {21, sizeof (uint32_t), offsetof (struct maitred_calendar, unit_number), offsetof (struct maitred_calendar, has_unit_number), NULL},
+    {22, sizeof (uint64_t), offsetof (struct maitred_calendar, failing_ms), offsetof (struct maitred_calendar, has_failing_ms), NULL},
+    {23, sizeof (bool), offsetof (struct maitred_calendar, failure_mailed), offsetof (struct maitred_calendar, has_failure_mailed), NULL},
 };
-MAITRE_LAYOUT maitred_calendar_layout = {sizeof (struct maitred_calendar), 21, maitred_calendar_fields};
+MAITRE_LAYOUT maitred_calendar_layout = {sizeof (struct maitred_calendar), 23, maitred_calendar_fields};
 MAITRE_FIELDS maitred_calendar_reply_fields[] = {
     {1, sizeof (struct maitred_calendar), offsetof (struct maitred_calendar_reply, calendar), MAITRE_ALONE, &maitred_calendar_layout},
 };
@@ -7334,8 +7367,9 @@ MAITRE_FIELDS maitred_receipt_fields[] = {
     {192, sizeof (uint32_t), offsetof (struct maitred_receipt, first_day), offsetof (struct maitred_receipt, has_first_day), NULL},
     {193, sizeof (uint32_t), offsetof (struct maitred_receipt, last_day), offsetof (struct maitred_receipt, has_last_day), NULL},
     {310, sizeof (enum maitred_pay_tender), offsetof (struct maitred_receipt, tender), MAITRE_ALONE, NULL},
+    {375, sizeof (uint32_t), offsetof (struct maitred_receipt, departure), offsetof (struct maitred_receipt, has_departure), NULL},
 };
-MAITRE_LAYOUT maitred_receipt_layout = {sizeof (struct maitred_receipt), 21, maitred_receipt_fields};
+MAITRE_LAYOUT maitred_receipt_layout = {sizeof (struct maitred_receipt), 22, maitred_receipt_fields};
 MAITRE_FIELDS maitred_pay_receipts_reply_fields[] = {
     {1, sizeof (struct maitred_receipt), offsetof (struct maitred_pay_receipts_reply, receipts), offsetof (struct maitred_pay_receipts_reply, receipts_count), &maitred_receipt_layout},
     {2, sizeof (struct maitre_bytes), offsetof (struct maitred_pay_receipts_reply, page_token), MAITRE_ALONE, NULL},
@@ -7745,6 +7779,7 @@ MAITRED_CALL (maitred_auth_set_profile, "auth.SetProfile", maitred_set_profile_r
 MAITRED_CALL (maitred_auth_export, "auth.Export", maitred_export_request, maitred_export_reply)
 MAITRED_LIST (maitred_rows, "auth.Export", 1, maitred_export_request, maitred_export_reply, struct maitred_export_row)
 MAITRED_LIST (maitred_invoices, "auth.Export", 180, maitred_export_request, maitred_export_reply, struct maitred_invoice)
+MAITRED_LIST (maitred_applications, "auth.Export", 375, maitred_export_request, maitred_export_reply, struct maitred_application)
 
 /* who: administrators; touches: empties names, notes, addresses and messages of the person; bookings and their prices stay */
 MAITRED_CALL (maitred_auth_erase, "auth.Erase", maitred_erase_request, maitred_erase_reply)
@@ -8064,7 +8099,7 @@ MAITRED_CALL (maitred_catalog_decide_application, "catalog.DecideApplication", m
 /* Lists applications. For operators.
  * who: operators; touches: reads applications */
 MAITRED_CALL (maitred_catalog_list_applications, "catalog.ListApplications", maitred_list_applications_request, maitred_list_applications_reply)
-MAITRED_LIST (maitred_applications, "catalog.ListApplications", 1, maitred_list_applications_request, maitred_list_applications_reply, struct maitred_application)
+MAITRED_LIST (maitred_catalog_list_applications_applications, "catalog.ListApplications", 1, maitred_list_applications_request, maitred_list_applications_reply, struct maitred_application)
 
 /* who: the nodes; touches: takes units of this shard's offers for a reservation of another */
 MAITRED_CALL (maitred_txn_prepare, "txn.Prepare", maitred_txn_prepare_request, maitred_txn_prepare_reply)

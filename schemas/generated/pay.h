@@ -103,8 +103,10 @@ struct pay_step {
     uint64_t receipt; /* the number of its receipt */
     bool has_problem;
     struct bytes problem; /* why it was refused; a refused refund needs manual attention */
+    bool has_by_hand;
+    bool by_hand; /* a card refund that the desk has marked as handed back */
 };
-#define PAY_STEP_ENCODED_MAX 252
+#define PAY_STEP_ENCODED_MAX 256
 #define PAY_STEP_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type pay_step_type;
 
@@ -165,7 +167,7 @@ struct payment {
 };
 #define PAYMENT_STEPS_COUNT_MAX 64
 #define PAYMENT_REVERSALS_COUNT_MAX 32
-#define PAYMENT_ENCODED_MAX 24849
+#define PAYMENT_ENCODED_MAX 25109
 #define PAYMENT_ARENA_MAX (UINT64_C (0) \
     + 64 * sizeof (struct pay_step) + ARENA_ALIGNMENT \
     + 32 * sizeof (struct pay_reversal) + ARENA_ALIGNMENT)
@@ -265,10 +267,12 @@ struct receipt {
     uint64_t last_day; /* its last night, or the last day of the service */
     bool has_tender;
     uint64_t tender; /* enum pay_tender; with the method desk: how it was paid; absent: in cash */
+    bool has_departure;
+    uint64_t departure; /* of a stay: the day after its last night */
 };
 #define RECEIPT_LINES_COUNT_MAX 192
 #define RECEIPT_TAXES_COUNT_MAX 16
-#define RECEIPT_ENCODED_MAX 30117
+#define RECEIPT_ENCODED_MAX 30125
 #define RECEIPT_ARENA_MAX (UINT64_C (0) \
     + 192 * sizeof (struct receipt_line) + ARENA_ALIGNMENT \
     + 16 * sizeof (struct receipt_tax) + ARENA_ALIGNMENT)
@@ -299,9 +303,11 @@ struct receipt_balance {
     uint64_t last_day;
     bool has_tender;
     uint64_t tender; /* enum pay_tender; of that payment */
+    bool has_departure;
+    uint64_t departure; /* as in a receipt */
 };
 #define RECEIPT_BALANCE_LINES_COUNT_MAX 400
-#define RECEIPT_BALANCE_ENCODED_MAX 71241
+#define RECEIPT_BALANCE_ENCODED_MAX 71249
 #define RECEIPT_BALANCE_ARENA_MAX (UINT64_C (0) \
     + 400 * sizeof (struct receipt_balance_line) + ARENA_ALIGNMENT)
 extern const struct codec_type receipt_balance_type;
@@ -378,7 +384,7 @@ extern const struct codec_type pay_get_request_type;
 struct pay_get_reply {
     struct payment payment;
 };
-#define PAY_GET_REPLY_ENCODED_MAX 24851
+#define PAY_GET_REPLY_ENCODED_MAX 25111
 #define PAY_GET_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1 * PAYMENT_ARENA_MAX)
 extern const struct codec_type pay_get_reply_type;
@@ -404,7 +410,7 @@ struct pay_bill_reply {
 #define PAY_BILL_REPLY_PAYMENTS_COUNT_MAX 32
 #define PAY_BILL_REPLY_BILLS_COUNT_MAX 64
 #define PAY_BILL_REPLY_PARTS_COUNT_MAX 32
-#define PAY_BILL_REPLY_ENCODED_MAX 806188
+#define PAY_BILL_REPLY_ENCODED_MAX 814508
 #define PAY_BILL_REPLY_ARENA_MAX (UINT64_C (0) \
     + 32 * sizeof (struct payment) + ARENA_ALIGNMENT \
     + 32 * PAYMENT_ARENA_MAX \
@@ -437,7 +443,7 @@ struct pay_list_reply {
     struct bytes page_token;
 };
 #define PAY_LIST_REPLY_PAYMENTS_COUNT_MAX 1000
-#define PAY_LIST_REPLY_ENCODED_MAX 24849609
+#define PAY_LIST_REPLY_ENCODED_MAX 25109609
 #define PAY_LIST_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1000 * sizeof (struct payment) + ARENA_ALIGNMENT \
     + 1000 * PAYMENT_ARENA_MAX)
@@ -461,7 +467,7 @@ struct pay_receipts_reply {
     struct bytes page_token;
 };
 #define PAY_RECEIPTS_REPLY_RECEIPTS_COUNT_MAX 1000
-#define PAY_RECEIPTS_REPLY_ENCODED_MAX 30117609
+#define PAY_RECEIPTS_REPLY_ENCODED_MAX 30125609
 #define PAY_RECEIPTS_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1000 * sizeof (struct receipt) + ARENA_ALIGNMENT \
     + 1000 * RECEIPT_ARENA_MAX)

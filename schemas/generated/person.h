@@ -11,6 +11,7 @@
 #include "schemas/generated/order.h"
 #include "schemas/generated/pay.h"
 #include "schemas/generated/reserve.h"
+#include "schemas/generated/signup.h"
 
 #define ERASE_CURSOR_LEN_MAX 64
 
@@ -63,7 +64,7 @@ struct export_row {
     bool has_money;
     struct ledger_entry money; /* an entry in the person's wallet */
 };
-#define EXPORT_ROW_ENCODED_MAX 525272
+#define EXPORT_ROW_ENCODED_MAX 525532
 #define EXPORT_ROW_ARENA_MAX (UINT64_C (0) \
     + 1 * EXPORT_ACCOUNT_ARENA_MAX \
     + 1 * RESERVATION_ARENA_MAX \
@@ -91,15 +92,20 @@ struct export_reply {
     bool has_invoices;
     struct invoice *invoices; /* 1..200; the person's invoices and credit notes */
     size_t invoices_count;
+    bool has_applications;
+    struct application *applications; /* 1..1; the person's application to open a business */
+    size_t applications_count;
 };
 #define EXPORT_REPLY_ROWS_COUNT_MAX 200
 #define EXPORT_REPLY_INVOICES_COUNT_MAX 200
-#define EXPORT_REPLY_ENCODED_MAX 118065412
+#define EXPORT_REPLY_APPLICATIONS_COUNT_MAX 1
+#define EXPORT_REPLY_ENCODED_MAX 118119590
 #define EXPORT_REPLY_ARENA_MAX (UINT64_C (0) \
     + 200 * sizeof (struct export_row) + ARENA_ALIGNMENT \
     + 200 * EXPORT_ROW_ARENA_MAX \
     + 200 * sizeof (struct invoice) + ARENA_ALIGNMENT \
-    + 200 * INVOICE_ARENA_MAX)
+    + 200 * INVOICE_ARENA_MAX \
+    + 1 * sizeof (struct application) + ARENA_ALIGNMENT)
 extern const struct codec_type export_reply_type;
 
 struct erase_request {

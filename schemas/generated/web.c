@@ -488,6 +488,8 @@ static const struct web_field calendar_fields[] = {
     {.name = "empty", .doc = "the feed is suddenly empty, and nothing was freed", .form = WEB_PLAIN},
     {.name = "accept_empty", .doc = "the desk has confirmed that, so the next fetch frees what is missing", .form = WEB_PLAIN},
     {.name = "unit_number", .doc = "stored only: it stays the same when the room is renamed", .form = WEB_PLAIN},
+    {.name = "failing_at", .doc = "since when every attempt has had an error", .form = WEB_TIME},
+    {.name = "failure_mailed", .doc = "the provider was sent a mail about that", .form = WEB_PLAIN},
 };
 static const struct web_type calendar_web = {&calendar_type, calendar_fields, "One portal's link to a room or room type, or without an offer a staff member's view of all bookings."};
 
@@ -1412,6 +1414,8 @@ static const struct web_field feed_event_fields[] = {
     {.name = "details_only", .doc = "only the contact, metadata or posted charges of the reservation or order changed", .form = WEB_PLAIN},
     {.name = "previous_stage", .doc = "the reservation's stage before the change; absent if it is new", .form = WEB_PLAIN},
     {.name = "same_items", .doc = "the reservation kept its stage, and its items, extras and price are as before", .form = WEB_PLAIN},
+    {.name = "new_email", .doc = "with details_only: the reservation's contact has another e-mail address", .form = WEB_PLAIN},
+    {.name = "alert", .doc = "for payment events: why the provider should look at the payment", .form = WEB_PLAIN},
 };
 static const struct web_type feed_event_web = {&feed_event_type, feed_event_fields, ""};
 
@@ -2088,6 +2092,7 @@ static const struct web_field pay_step_fields[] = {
     {.name = "result", .doc = "absent: not known yet", .form = WEB_PLAIN},
     {.name = "receipt", .doc = "the number of its receipt", .form = WEB_PLAIN},
     {.name = "problem", .doc = "why it was refused; a refused refund needs manual attention", .form = WEB_PLAIN},
+    {.name = "by_hand", .doc = "a card refund that the desk has marked as handed back", .form = WEB_PLAIN},
 };
 static const struct web_type pay_step_web = {&pay_step_type, pay_step_fields, "An operation at the wallet, desk or card processor. The payment and number identify it permanently, so it is idempotent."};
 
@@ -2261,6 +2266,7 @@ static const struct web_field receipt_fields[] = {
     {.name = "first_day", .doc = "the booking's first night, or the day of the service", .form = WEB_DAY},
     {.name = "last_day", .doc = "its last night, or the last day of the service", .form = WEB_DAY},
     {.name = "tender", .doc = "with the method desk: how it was paid; absent: in cash", .form = WEB_PLAIN},
+    {.name = "departure", .doc = "of a stay: the day after its last night", .form = WEB_DAY},
 };
 static const struct web_type receipt_web = {&receipt_type, receipt_fields, "The receipt for one capture, refund or correction, with the details as they were then. Each provider's receipts are numbered from 1, without gaps."};
 
@@ -2564,10 +2570,23 @@ static const struct web_field export_row_fields[] = {
 };
 static const struct web_type export_row_web = {&export_row_type, export_row_fields, ""};
 
+static const struct web_field application_fields[] = {
+    {.name = "user", .doc = "", .form = WEB_PLAIN},
+    {.name = "kind", .doc = "", .form = WEB_PLAIN},
+    {.name = "name", .doc = "", .form = WEB_PLAIN},
+    {.name = "note", .doc = "from the applicant; removed with the decision", .form = WEB_PLAIN},
+    {.name = "state", .doc = "", .form = WEB_PLAIN},
+    {.name = "applied_at", .doc = "", .form = WEB_TIME},
+    {.name = "decided_at", .doc = "", .form = WEB_TIME},
+    {.name = "answer", .doc = "from the operator who decided", .form = WEB_PLAIN},
+};
+static const struct web_type application_web = {&application_type, application_fields, "An account's request to open a business."};
+
 static const struct web_field export_reply_fields[] = {
     {.name = "rows", .doc = "", .form = WEB_PLAIN, .type = &export_row_web},
     {.name = "page_token", .doc = "", .form = WEB_TOKEN},
     {.name = "invoices", .doc = "the person's invoices and credit notes", .form = WEB_PLAIN, .type = &invoice_web},
+    {.name = "applications", .doc = "the person's application to open a business", .form = WEB_PLAIN, .type = &application_web},
 };
 static const struct web_type export_reply_web = {&export_reply_type, export_reply_fields, ""};
 
@@ -3030,18 +3049,6 @@ static const struct web_field find_short_name_reply_fields[] = {
 };
 static const struct web_type find_short_name_reply_web = {&find_short_name_reply_type, find_short_name_reply_fields, ""};
 
-static const struct web_field application_fields[] = {
-    {.name = "user", .doc = "", .form = WEB_PLAIN},
-    {.name = "kind", .doc = "", .form = WEB_PLAIN},
-    {.name = "name", .doc = "", .form = WEB_PLAIN},
-    {.name = "note", .doc = "from the applicant; removed with the decision", .form = WEB_PLAIN},
-    {.name = "state", .doc = "", .form = WEB_PLAIN},
-    {.name = "applied_at", .doc = "", .form = WEB_TIME},
-    {.name = "decided_at", .doc = "", .form = WEB_TIME},
-    {.name = "answer", .doc = "from the operator who decided", .form = WEB_PLAIN},
-};
-static const struct web_type application_web = {&application_type, application_fields, "An account's request to open a business."};
-
 static const struct web_field signup_reply_fields[] = {
     {.name = "policy", .doc = "", .form = WEB_PLAIN},
     {.name = "may_open", .doc = "whether the caller can open a business now", .form = WEB_PLAIN},
@@ -3382,11 +3389,13 @@ static const struct web_type work_list_reply_web = {&work_list_reply_type, work_
 static const struct web_field work_retry_request_fields[] = {
     {.name = "id", .doc = "an abandoned task", .form = WEB_PLAIN},
     {.name = "drop", .doc = "delete the task instead of retrying it", .form = WEB_PLAIN},
+    {.name = "similar", .doc = "also the provider's other abandoned tasks of the same kind and webhook", .form = WEB_PLAIN},
 };
 static const struct web_type work_retry_request_web = {&work_retry_request_type, work_retry_request_fields, ""};
 
 static const struct web_field work_retry_reply_fields[] = {
     {.name = "id", .doc = "", .form = WEB_PLAIN},
+    {.name = "count", .doc = "with `similar`: the number of tasks that were retried or deleted", .form = WEB_PLAIN},
 };
 static const struct web_type work_retry_reply_web = {&work_retry_reply_type, work_retry_reply_fields, ""};
 
@@ -3394,7 +3403,8 @@ static const struct web_field put_hook_request_fields[] = {
     {.name = "id", .doc = "in the provider's shard", .form = WEB_PLAIN},
     {.name = "provider", .doc = "", .form = WEB_PLAIN},
     {.name = "url", .doc = "", .form = WEB_PLAIN},
-    {.name = "kinds", .doc = "", .form = WEB_PLAIN},
+    {.name = "kinds", .doc = "default: those that the webhook has; for a new one, all", .form = WEB_PLAIN},
+    {.name = "all_kinds", .doc = "without `kinds`: the webhook gets all events again", .form = WEB_PLAIN},
 };
 static const struct web_type put_hook_request_web = {&put_hook_request_type, put_hook_request_fields, ""};
 

@@ -155,7 +155,7 @@ struct work_sweep_reply {
     uint64_t missed; /* of work.Missed: how many events were dropped unread */
 };
 #define WORK_SWEEP_REPLY_EVENTS_COUNT_MAX 100
-#define WORK_SWEEP_REPLY_ENCODED_MAX 76301
+#define WORK_SWEEP_REPLY_ENCODED_MAX 77101
 #define WORK_SWEEP_REPLY_ARENA_MAX (UINT64_C (0) \
     + 100 * sizeof (struct feed_event) + ARENA_ALIGNMENT \
     + 100 * FEED_EVENT_ARENA_MAX)
@@ -191,15 +191,19 @@ struct work_retry_request {
     struct id task; /* an abandoned task */
     bool has_drop;
     bool drop; /* delete the task instead of retrying it */
+    bool has_similar;
+    bool similar; /* also the provider's other abandoned tasks of the same kind and webhook */
 };
-#define WORK_RETRY_REQUEST_ENCODED_MAX 21
+#define WORK_RETRY_REQUEST_ENCODED_MAX 25
 #define WORK_RETRY_REQUEST_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type work_retry_request_type;
 
 struct work_retry_reply {
     struct id task;
+    bool has_count;
+    uint64_t count; /* with `similar`: the number of tasks that were retried or deleted */
 };
-#define WORK_RETRY_REPLY_ENCODED_MAX 19
+#define WORK_RETRY_REPLY_ENCODED_MAX 31
 #define WORK_RETRY_REPLY_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type work_retry_reply_type;
 
@@ -232,11 +236,13 @@ struct put_hook_request {
     struct id provider;
     struct bytes url;
     bool has_kinds;
-    uint64_t *kinds; /* 1..8; enum feed_kind */
+    uint64_t *kinds; /* 1..8; enum feed_kind; default: those that the webhook has; for a new one, all */
     size_t kinds_count;
+    bool has_all_kinds;
+    bool all_kinds; /* without `kinds`: the webhook gets all events again */
 };
 #define PUT_HOOK_REQUEST_KINDS_COUNT_MAX 8
-#define PUT_HOOK_REQUEST_ENCODED_MAX 551
+#define PUT_HOOK_REQUEST_ENCODED_MAX 555
 #define PUT_HOOK_REQUEST_ARENA_MAX (UINT64_C (0) \
     + 8 * sizeof (uint64_t) + ARENA_ALIGNMENT)
 extern const struct codec_type put_hook_request_type;
