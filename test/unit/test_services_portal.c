@@ -216,10 +216,10 @@ static void check_blocks (const struct id *offer, const char *unit)
     assert_changes (IMPORT (&second, event ("a", CLOSED, 5, 7), event ("b", CLOSED, 2, 4)), 0, 0, 0, 1);
     assert_string_equal (free_nights (offer), "0000000011");
     assert_changes (IMPORT (&first, event ("z", BLOCKED, 0, 1), event ("w", BOOKED, 1, 2)), 1, 0, 0, 0);
-    assert_string_equal (free_nights (offer), "0010100111");
+    assert_string_equal (free_nights (offer), "0000100111"); /* the second portal has sold night 2 */
     assert_int_equal (
         world_call (w, METHOD_NUMBER_CALENDAR_REMOVE, &admin, &(struct calendar_request){first}), STATUS_OK);
-    assert_string_equal (free_nights (offer), "1010100111");
+    assert_string_equal (free_nights (offer), "1000100111");
 }
 
 static void test_portal__blocks_only_free_nights_and_yields_them_to_stays (void **state)
@@ -359,6 +359,104 @@ static void test_portal__imports_a_long_feed_in_steps_and_pages_its_conflicts (v
     assert_int_equal (seen, 20);
 }
 
+static void check_awaited_nights (const struct id *offer, const char *unit)
+{
+    struct id portal = connect_portal (offer, unit), direct = book (&alice, offer, today + 1, 2);
+    assert_changes (IMPORT (&portal, event ("a", BOOKED, 2, 6)), 0, 0, 0, 1);
+    assert_string_equal (free_nights (offer), "1000001111");
+    assert_changes (IMPORT (&portal, event ("a", BOOKED, 2, 5)), 0, 0, 0, 1);
+    assert_string_equal (free_nights (offer), "1000011111");
+    assert_false (read_calendar (&desk, &portal).requested);
+    assert_int_equal (world_resolve (w, CANCEL, &alice, &direct), STATUS_OK);
+    assert_string_equal (free_nights (offer), "1100011111");
+    assert_true (read_calendar (&desk, &portal).requested);
+    assert_changes (IMPORT (&portal, event ("a", BOOKED, 2, 5)), 1, 0, 0, 0);
+    assert_string_equal (free_nights (offer), "1100011111");
+
+    (void) book (&alice, offer, today + 7, 1);
+    assert_changes (IMPORT (&portal, event ("a", BOOKED, 2, 9)), 0, 0, 0, 1);
+    assert_string_equal (free_nights (offer), "1100000001");
+    struct calendar_dismiss_request dismiss = {.calendar = portal, .number = only_conflict ().number};
+    assert_int_equal (world_call (w, METHOD_NUMBER_CALENDAR_DISMISS, &desk, &dismiss), STATUS_OK);
+    assert_string_equal (free_nights (offer), "1100011011");
+}
+
+static void test_portal__keeps_the_nights_of_a_stay_that_does_not_fit (void **state)
+{
+    (void) state;
+    check_awaited_nights (&cottage, NULL);
+    assert_int_equal (add_units (&suite, "S"), STATUS_OK);
+    check_awaited_nights (&suite, "S");
+}
+
+static void test_portal__keeps_the_sold_room_of_several_for_a_longer_stay (void **state)
+{
+    (void) state;
+    struct id portal = connect_portal (&room, "B"), direct = book (&alice, &room, today + 5, 1);
+    struct id other = book (&alice, &room, today + 5, 1);
+    assert_int_equal (assign (&direct, "B"), STATUS_OK);
+    assert_changes (IMPORT (&portal, event ("a", BOOKED, 1, 3)), 1, 0, 0, 0);
+    struct id id = booking_from (1);
+    assert_changes (IMPORT (&portal, event ("a", BOOKED, 1, 7)), 0, 0, 0, 1);
+    assert_string_equal (free_nights (&room), "2111101222");
+    assert_int_equal (world_resolve (w, CANCEL, &desk, &direct), STATUS_OK);
+    assert_string_equal (free_nights (&room), "2111101222");
+    assert_changes (IMPORT (&portal, event ("a", BOOKED, 1, 7)), 0, 1, 0, 0);
+    assert_string_equal (free_nights (&room), "2111101222");
+    assert_int_equal (unit_of (&id), 'B');
+    assert_int_equal (unit_of (&other), 'A');
+}
+
+static void test_portal__gives_no_charge_contact_or_guest_in_the_house_to_another_stay (void **state)
+{
+    (void) state;
+    struct id portal = connect_portal (&room, NULL);
+    assert_changes (
+        IMPORT (&portal, event ("a", BOOKED, 0, 5), event ("b", BOOKED, 10, 12), event ("c", BOOKED, 20, 22)), 3, 0, 0,
+        0);
+    struct id arrived = booking_from (0), charged = booking_from (10), named = booking_from (20);
+    struct reserve_post_charge_request charge = {.reservation = charged,
+        .has_name = true,
+        .name = BYTES_LITERAL ("Wine"),
+        .has_price_minor = true,
+        .price_minor = 2000};
+    struct reserve_update_request update = {
+        .reservation = named, .has_contact = true, .contact = {.has_name = true, .name = BYTES_LITERAL ("Ann Daly")}};
+    assert_int_equal (attend (CHECK_IN, &desk, &arrived), STATUS_OK);
+    assert_int_equal (world_call (w, METHOD_NUMBER_RESERVE_POST_CHARGE, &desk, &charge), STATUS_OK);
+    assert_int_equal (world_call (w, METHOD_NUMBER_RESERVE_UPDATE, &desk, &update), STATUS_OK);
+    assert_changes (
+        IMPORT (&portal, event ("x", BOOKED, 2, 7), event ("y", BOOKED, 11, 15), event ("z", BOOKED, 21, 25)), 3, 0, 1,
+        2);
+    assert_int_equal (world_reservation (w, &arrived).items->count, 5);
+    assert_int_equal (world_reservation (w, &charged).items->first, today + 10);
+    assert_int_equal (world_reservation (w, &named).state, RESERVE_STATE_CANCELLED);
+}
+
+static void test_portal__mails_once_about_an_error_that_lasts (void **state)
+{
+    (void) state;
+    struct id portal = connect_portal (&cottage, NULL);
+    const struct calendar_sync_request failed = {
+        .has_error = true, .error = BYTES_LITERAL ("HTTP 404"), .has_notify = true, .notify = true};
+    for (size_t outage = 0; outage < 2; outage++) {
+        for (int i = 0; i < 5; i++, w->now_ms += HOUR_MS / 2) {
+            (void) report_feed (&portal, failed);
+            assert_int_equal (count_mails (), outage + (i >= 2));
+        }
+        (void) import (&portal, NULL, 0);
+        assert_false (read_calendar (&desk, &portal).has_failing_ms);
+    }
+}
+
+static void test_portal__takes_a_closed_season_for_a_block (void **state)
+{
+    (void) state;
+    struct id portal = connect_portal (&cottage, NULL);
+    assert_changes (IMPORT (&portal, event ("x", CLOSED, 4, 95)), 0, 0, 0, 0);
+    assert_string_equal (free_nights (&cottage), "1111000000");
+}
+
 static void test_portal__checks_settings_and_callers (void **state)
 {
     (void) state;
@@ -413,6 +511,11 @@ int main (void)
         TEST (test_portal__asks_where_an_imported_booking_may_be_another_guest),
         TEST (test_portal__does_not_give_a_paid_booking_to_another_guest),
         TEST (test_portal__adds_the_blocks_of_a_feed_that_has_a_bad_event),
+        TEST (test_portal__keeps_the_nights_of_a_stay_that_does_not_fit),
+        TEST (test_portal__keeps_the_sold_room_of_several_for_a_longer_stay),
+        TEST (test_portal__gives_no_charge_contact_or_guest_in_the_house_to_another_stay),
+        TEST (test_portal__mails_once_about_an_error_that_lasts),
+        TEST (test_portal__takes_a_closed_season_for_a_block),
         TEST (test_portal__imports_a_long_feed_in_steps_and_pages_its_conflicts),
         TEST (test_portal__checks_settings_and_callers),
     };

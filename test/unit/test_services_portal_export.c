@@ -55,6 +55,22 @@ static void test_export__leaves_out_the_portals_own_stays_and_all_imported_block
     assert_string_equal (exported (&second), "R4-7");
 }
 
+static void test_export__closes_the_nights_of_another_portals_conflict (void **state)
+{
+    (void) state;
+    struct id first = connect_portal (&cottage, NULL), second = connect_portal (&cottage, NULL);
+    struct id b = connect_portal (&room, "B"), also_b = connect_portal (&room, "B"), a = connect_portal (&room, "A");
+    struct id in_b = book (&alice, &room, today + 1, 2);
+    (void) book (&alice, &cottage, today + 1, 2);
+    assert_int_equal (assign (&in_b, "B"), STATUS_OK);
+    assert_changes (IMPORT (&first, event ("a", BOOKED, 2, 5)), 0, 0, 0, 1);
+    assert_changes (IMPORT (&b, event ("a", BOOKED, 2, 5)), 0, 0, 0, 1);
+    assert_string_equal (exported (&first), "R1-3");
+    assert_string_equal (exported (&second), "R1-3 N3-5");
+    assert_string_equal (exported (&also_b), "R1-3 N3-5");
+    assert_string_equal (exported (&a), "N2-3"); /* two guests need a room that night */
+}
+
 static void test_export__closes_an_offer_only_when_no_room_is_left (void **state)
 {
     (void) state;
@@ -169,6 +185,7 @@ int main (void)
 {
     const struct CMUnitTest tests[] = {
         TEST (test_export__leaves_out_the_portals_own_stays_and_all_imported_blocks),
+        TEST (test_export__closes_the_nights_of_another_portals_conflict),
         TEST (test_export__closes_an_offer_only_when_no_room_is_left),
         TEST (test_export__closes_nights_that_are_held_closed_or_not_on_sale),
         TEST (test_export__two_providers_settle_without_an_echo),

@@ -34,8 +34,9 @@ struct payment;      /* schemas/generated/pay.h */
 struct pay_step;
 struct bill;
 struct receipt_balance;
-struct reservation; /* schemas/generated/reserve.h */
-struct units_wish;  /* units/units_join.h */
+struct reservation;  /* schemas/generated/reserve.h */
+struct units_wish;   /* units/units_join.h */
+struct portal_freed; /* portal/portal.h */
 
 struct service_call {
     const struct services_config *config;
@@ -57,8 +58,9 @@ struct service_call {
     const struct id *order;             /* of a transaction over several shards: the lower one goes first; NULL: none */
     const struct units_wish *wish;      /* the tables that the host has named for a walk-in; otherwise NULL */
     struct offer_head *recent_head;     /* the last one loaded, shared by copies of the call; NULL: none is kept */
+    struct portal_freed *freed;         /* filled by stock_changed, shared by copies of the call; NULL in a read */
     /* Some of an offer was taken (`sold`) or is free again, in buckets from first to last; NULL in a read. It is
-     * events_stock, which is in a folder above. */
+     * portal_stock_changed, which is in a folder above. */
     void (*stock_changed) (
         struct service_call *call, const struct offer_head *head, bool sold, uint32_t first, uint32_t last);
     /* Stores a reservation that has lost personal data, so that lists of changes include it; NULL in a read. It is

@@ -6,6 +6,8 @@
 #include "node/services/frame/admit.h"
 #include "node/services/message/message.h"
 #include "node/services/photo/photo.h"
+#include "node/services/portal/portal.h"
+#include "node/services/signup/signup.h"
 #include "node/services/receipt/receipt.h"
 #include "node/services/reserve/hold.h"
 #include "node/services/reserve/reserve_lookup.h"
@@ -89,6 +91,7 @@ static enum status apply_housekeeping (struct service_call *call, const struct l
         order_expire_shard (call, from_ms, cut_ms);
         contact_retention_expire (call, from_ms, cut_ms);
         photo_expire (call, from_ms, cut_ms);
+        signup_expire (call, from_ms, cut_ms);
     } else if (entry->kind == LOG_KIND_FOLLOWED) {
         txn_followed (call, entry->cut);
     } else if (entry->kind == LOG_KIND_DROP_EVENTS) {
@@ -106,6 +109,20 @@ static enum status apply_housekeeping (struct service_call *call, const struct l
     }
     maitre_assert (!call->answered);
     return STATUS_OK;
+}
+
+/* Whoever has freed the nights, the node blocks them. The entry's reply stays as it is. */
+static void claim_for_portals (struct service_call *call)
+{
+    struct services_reply reply = {0};
+    struct service_call node = *call;
+    node.principal = (struct principal){.kind = PRINCIPAL_KIND_API_KEY, .roles = ROLE_ADMIN};
+    node.reply = &reply;
+    node.answered = node.in_doubt = false;
+    portal_claim_freed (&node);
+    call->has_room = node.has_room;
+    call->damaged = node.damaged;
+    call->reply->news = call->reply->news || reply.news;
 }
 
 enum status services_apply (const struct services_config *config, struct state *state, struct bytes payload,
@@ -131,6 +148,8 @@ enum status services_apply (const struct services_config *config, struct state *
         meta.log_time_ms = entry.time_ms;
     maitre_assert (meta.log_time_ms >= entry.time_ms);
     struct offer_head recent_head = {0};
+    struct portal_freed freed;
+    freed.count = 0;
     struct service_call call = {
         .config = config,
         .state = state,
@@ -141,7 +160,8 @@ enum status services_apply (const struct services_config *config, struct state *
         .meta = &meta,
         .rules = meta.rules,
         .recent_head = &recent_head,
-        .stock_changed = events_stock,
+        .freed = &freed,
+        .stock_changed = portal_stock_changed,
         .redacted = reserve_lookup_store,
         .sale_changed = meta.rules >= RULES_3 ? receipt_follow : NULL,
         .money_moved = receipt_for_step,
@@ -151,6 +171,8 @@ enum status services_apply (const struct services_config *config, struct state *
     enum status status = entry.kind == LOG_KIND_COMMAND ? apply_command (&call, &entry)
                          : entry.kind == LOG_KIND_RAISE ? apply_raise (&call, known, &entry)
                                                         : apply_housekeeping (&call, &entry);
+    if (status == STATUS_OK && freed.count > 0)
+        claim_for_portals (&call);
     if (status == STATUS_OK && (call.has_room || (entry.kind == LOG_KIND_EXPIRE && meta.rules >= RULES_2)))
         waiting_serve (&call);
     maitre_assert (meta.log_time_ms == call.time_ms);

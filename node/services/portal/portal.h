@@ -9,8 +9,10 @@
  * Invariants
  *   1. Only a feed that was read completely, and has some event or is confirmed to have none, frees anything.
  *   2. A reservation follows its stay only when the portal changes that stay, so other changes by the desk are kept.
- *   3. An export has neither the stays of its own portal nor the blocks of any portal. Either would echo for ever.
+ *   3. An export has neither the stays of its own portal nor the dates that a portal has only blocked. Either would echo.
  *   4. A calendar's `conflicts` counts the stays of its import for which portal_is_conflict holds.
+ *   5. The free nights of a stay that did not fit are blocked too, from the entry that frees them, and closed in the
+ *      exports for other portals.
  */
 #ifndef MAITRED_NODE_SERVICES_PORTAL_PORTAL_H
 #define MAITRED_NODE_SERVICES_PORTAL_PORTAL_H
@@ -75,6 +77,9 @@ static inline bool portal_is_conflict (const struct calendar_stay *stay)
 
 /* ---- portal_calls.c */
 
+/* Makes the worker fetch the calendar now. The caller stores it. */
+void portal_request_fetch (struct service_call *call, struct calendar *calendar);
+
 /* Answers with the calendar as the caller may see it. */
 void portal_answer (struct service_call *call, struct calendar calendar);
 
@@ -101,6 +106,9 @@ bool portal_is_booked (struct service_call *call, const struct calendar_stay *st
 /* Whether money was taken for the stay, and its guest has yet to arrive. */
 bool portal_is_prepaid (const struct portal *portal, const struct calendar_stay *stay);
 
+/* Whether an event with another UID and other dates, which arrives on that day, must be taken for another guest. */
+bool portal_is_other_guest (const struct portal *portal, const struct calendar_stay *stay, uint64_t arrival);
+
 /* At the start of a fetch: marks unsettled stays for another attempt, and notices cancellations by the desk. */
 void portal_review (struct portal *portal);
 
@@ -111,13 +119,19 @@ void portal_follow (struct portal *portal, const struct bytes *notes, struct cal
 
 #define PORTAL_BLOCKS_MAX CALENDAR_IMPORT_BLOCKED_COUNT_MAX
 
+/* For qsort: orders periods by their first night. */
+int portal_nights_compare (const void *a, const void *b);
+
 /* The nights that a calendar has blocked, in ascending order. `import` is used only if it has no unit. */
 size_t portal_blocks_held (struct service_call *call, const struct calendar *calendar,
     const struct calendar_import *import, struct calendar_nights held[PORTAL_BLOCKS_MAX]);
 
-/* Blocks the wanted nights that are free, except those of `spared` (may be NULL), and releases all others. The caller
+/* Blocks the wanted and the awaited nights that are free, except those of `spared` (may be NULL), and releases all others. The caller
  * stores the import. False if the limits left some nights on sale. */
 bool portal_blocks_follow (struct portal *portal, const struct calendar_nights *spared);
+
+/* Releases the calendar's own blocks on these nights. Returns whether it had any; portal_blocks_follow blocks them again. */
+bool portal_blocks_spare (struct portal *portal, const struct calendar_nights *nights);
 
 /* The calendars whose blocks have yielded to a stay. */
 struct portal_yield {
@@ -128,6 +142,26 @@ struct portal_yield {
 /* Releases the portals' blocks that may be in the way of these nights, and afterwards blocks again what is still free. */
 struct portal_yield portal_blocks_yield (struct portal *portal, const struct calendar_nights *nights);
 void portal_blocks_restore (struct portal *portal, const struct portal_yield *yield);
+
+/* ---- portal_awaited.c */
+
+/* The nights that the portal has sold and that have no booking here, in no order. `awaited` has room for two periods of
+ * each stay. */
+size_t portal_awaited (
+    struct service_call *call, const struct calendar_import *import, struct calendar_nights *awaited);
+
+/* The offers of which an entry has freed some nights. Those that find no room here wait for the next fetch. */
+struct portal_freed {
+    size_t count;
+    struct id offers[8];
+};
+
+/* For service_call.stock_changed: publishes the change, and notes it in service_call.freed. */
+void portal_stock_changed (
+    struct service_call *call, const struct offer_head *head, bool sold, uint32_t first, uint32_t last);
+
+/* At the end of an entry: blocks the freed nights that a portal's stay awaits, and has that calendar fetched. */
+void portal_claim_freed (struct service_call *call);
 
 /* ---- portal_nights.c, portal_staff.c: the events of an export. Both return false after refusing */
 

@@ -1,12 +1,20 @@
-/* Nights that a portal has blocked without a guest. Portals also block what they have imported from us, so only nights
- * that are free here are taken, and a block is never a conflict. A calendar of one room blocks that room; any other
- * lowers its offer's capacity by one. */
+/* Nights that a portal has blocked without a guest, or that its stays await (portal_awaited.c). Portals also block what
+ * they have imported from us, so only nights that are free here are taken, and a block is never a conflict. A calendar
+ * of one room blocks that room; any other lowers its offer's capacity by one. */
 #include "node/services/portal/portal.h"
+
+#include <stdlib.h>
 
 #include "node/services/stock/counter_page.h"
 #include "node/services/unit_calls/unit_calls.h"
 
 #define NIGHTS_MAX COUNTER_SET_BUCKETS_MAX /* of all blocks of one calendar */
+
+int portal_nights_compare (const void *a, const void *b)
+{
+    const struct calendar_nights *x = a, *y = b;
+    return (x->begin > y->begin) - (x->begin < y->begin);
+}
 
 /* ---- what is blocked */
 
@@ -98,11 +106,17 @@ static bool target_add (struct target *target, uint64_t night)
 static bool choose (struct survey *survey, const struct calendar_nights *spared, struct target *target)
 {
     const struct portal *portal = survey->portal;
-    uint64_t first = portal->today > portal->head.first ? portal->today : portal->head.first, nights = 0;
-    for (size_t i = 0; i < portal->import.wanted_count; i++) {
-        const struct calendar_nights *wanted = &portal->import.wanted[i];
-        for (uint64_t night = wanted->begin > first ? wanted->begin : first;
-             night < wanted->end && night <= portal->head.last; night++) {
+    const struct calendar_import *import = &portal->import;
+    struct calendar_nights *periods =
+        service_alloc (portal->call, (2 * import->stays_count + import->wanted_count + 1) * sizeof *periods);
+    size_t count = portal_awaited (portal->call, import, periods);
+    for (size_t i = 0; i < import->wanted_count; i++)
+        periods[count++] = import->wanted[i];
+    qsort (periods, count, sizeof *periods, portal_nights_compare);
+    uint64_t night = portal->today > portal->head.first ? portal->today : portal->head.first, nights = 0;
+    for (size_t i = 0; i < count; i++) {
+        for (night = periods[i].begin > night ? periods[i].begin : night;
+             night < periods[i].end && night <= portal->head.last; night++) {
             bool is_spared = spared != NULL && night >= spared->begin && night < spared->end;
             if (nights++ == NIGHTS_MAX || (!is_spared && can_block (survey, night) && !target_add (target, night)))
                 return false;
@@ -215,6 +229,11 @@ static bool adjust (struct portal *own, const struct id *id, const struct calend
         portal_store (portal);
     call->arena->used = mark;
     return concerned;
+}
+
+bool portal_blocks_spare (struct portal *portal, const struct calendar_nights *nights)
+{
+    return adjust (portal, &portal->calendar.calendar, nights);
 }
 
 struct portal_yield portal_blocks_yield (struct portal *portal, const struct calendar_nights *nights)

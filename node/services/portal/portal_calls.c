@@ -188,13 +188,19 @@ static bool choose_member (struct service_call *call, struct calendar *made)
 /* ---- changes */
 
 /* An event about the provider itself makes the worker read its webhooks and due calendars again. */
-static void request_fetch (struct service_call *call, struct calendar *calendar)
+void portal_request_fetch (struct service_call *call, struct calendar *calendar)
 {
     struct feed_event event = {.kind = FEED_KIND_WORK, .entity = calendar->provider, .actor = call->principal.id};
-    calendar->revision++;
     calendar->has_requested = calendar->requested = calendar->has_url;
     if (calendar->has_url)
         events_note (call, &event, &calendar->provider);
+}
+
+/* The result of a fetch that is in progress no longer counts. */
+static void request_fetch (struct service_call *call, struct calendar *calendar)
+{
+    calendar->revision++;
+    portal_request_fetch (call, calendar);
 }
 
 void portal_add_apply (struct service_call *call)
@@ -232,9 +238,10 @@ static void stop_import (struct service_call *call, struct calendar *calendar)
     if (!calendar->has_offer || !portal_open (call, calendar, &portal))
         return;
     portal.import.wanted_count = 0;
-    (void) portal_blocks_follow (&portal, NULL);
     for (size_t i = 0; i < portal.import.stays_count; i++)
         portal.import.stays[i].has_conflict = portal.import.stays[i].pending = false;
+    (void) portal_blocks_follow (&portal, NULL);
+    portal.calendar.has_failing_ms = portal.calendar.has_failure_mailed = false;
     portal.calendar.has_error = portal.calendar.has_empty = false;
     portal_store (&portal);
     *calendar = portal.calendar;

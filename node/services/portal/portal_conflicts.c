@@ -115,6 +115,7 @@ void portal_dismiss_apply (struct service_call *call)
             continue;
         stay->dismissed = true;
         stay->pending = false;
+        (void) portal_blocks_follow (&portal, NULL);
         portal_store (&portal);
         events_note (call, &event, &calendar.provider);
         portal_answer (call, portal.calendar);

@@ -36,6 +36,37 @@ bool portal_is_prepaid (const struct portal *portal, const struct calendar_stay 
     return prepaid;
 }
 
+static bool has_charge (const struct reservation *booked)
+{
+    for (size_t i = 0; i < booked->lines_count; i++)
+        if (booked->lines[i].kind == RESERVE_LINE_KIND_CHARGE && !booked->lines[i].has_voided_ms)
+            return true;
+    return false;
+}
+
+/* A new booking has only the portal's name. */
+static bool names_guest (const struct portal *portal, const struct reservation *booked)
+{
+    const struct contact *contact = &booked->contact;
+    return contact->has_email || contact->has_telephone ||
+           (contact->has_name && !bytes_equal (contact->name, portal->calendar.name));
+}
+
+/* A running stay may come back with a start of today, which the portal's time zone can make tomorrow. */
+bool portal_is_other_guest (const struct portal *portal, const struct calendar_stay *stay, uint64_t arrival)
+{
+    struct service_call *call = portal->call;
+    size_t mark = call->arena->used;
+    struct reservation booked;
+    bool other = false;
+    if (load_booked (call, stay, &booked)) {
+        bool running = booked.stage != RESERVE_STAGE_CONFIRMED || stay->arrival < portal->today;
+        other = running ? arrival > portal->today + 1 : has_charge (&booked) || names_guest (portal, &booked);
+    }
+    call->arena->used = mark;
+    return other;
+}
+
 /* ---- outcomes */
 
 static void settle (struct calendar_stay *stay)
@@ -107,6 +138,7 @@ static const char *take_nights (struct portal *portal, const struct attempt *att
     struct bytes name;
     if (wishes && !portal_unit_name (call, calendar, &name))
         return "NO_UNIT";
+    bool spared = portal_blocks_spare (portal, &nights);
     call->wish = wishes ? &wish : NULL;
     const char *reason = portal_run (call, attempt->method, attempt->apply, attempt->request);
     if (reason != NULL && strcmp (reason, "SOLD_OUT") == 0) {
@@ -119,6 +151,8 @@ static const char *take_nights (struct portal *portal, const struct attempt *att
     if (reason == NULL && wishes)
         (void) portal_run (call, METHOD_NUMBER_UNITS_LOCK, units_lock_apply,
             &(struct units_lock_request){.reservation = attempt->reservation});
+    if (spared)
+        (void) portal_blocks_follow (portal, reason == NULL ? &nights : NULL);
     return reason;
 }
 
@@ -259,7 +293,7 @@ static bool is_simple (const struct reservation *booked)
 }
 
 /* Portals drop a stay when it is over, and some when it has begun, so only a stay that lies ahead is cancelled. A
- * cancellation would also refund what the guest has paid here, which no feed should decide. */
+ * cancellation would also refund what the guest has paid here, or leave charges unnoticed, which no feed should decide. */
 static bool cancel (struct portal *portal, struct calendar_stay *stay, const struct reservation *booked)
 {
     const struct reserve_cancel_request request = {
@@ -269,7 +303,7 @@ static bool cancel (struct portal *portal, struct calendar_stay *stay, const str
         is_simple (booked) && (booked->stage != RESERVE_STAGE_CONFIRMED || booked->items->first < portal->today);
     if (over || (begun && stay->departure <= portal->today + 1))
         settle (stay);
-    else if (begun || !is_simple (booked) || bills_exist (portal->call, &booked->reservation))
+    else if (begun || !is_simple (booked) || has_charge (booked) || bills_exist (portal->call, &booked->reservation))
         raise_conflict (portal, stay, CALENDAR_CONFLICT_KIND_NOT_CANCELLED, NULL);
     else
         return conclude (portal, stay, CALENDAR_CONFLICT_KIND_NOT_CANCELLED,

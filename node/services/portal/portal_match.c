@@ -11,6 +11,7 @@
 
 #define STAYS_MAX CALENDAR_IMPORT_STAYS_COUNT_MAX
 #define TIME_MS_MAX (DAY_NUMBER_MAX * UINT64_C (86400000))
+#define CLOSED_STAY_NIGHTS_MAX 90 /* a longer "CLOSED" event is a closed season */
 
 /* An event that is a booking. */
 struct booking {
@@ -38,12 +39,14 @@ static bool has_word_at (struct bytes text, size_t at, const char *word)
     return true;
 }
 
-/* Booking.com calls its bookings "CLOSED - Not available". */
-static bool names_block (struct bytes summary)
+/* Booking.com calls its bookings and its closed dates "CLOSED - Not available". */
+static bool is_block (struct bytes summary, uint64_t nights)
 {
     static const char *const words[] = {"not available", "unavailable", "blocked"};
-    if (has_word_at (summary, 0, "closed - ") || has_word_at (summary, 0, "reserved"))
-        return false;
+    if (has_word_at (summary, 0, "closed - "))
+        return nights > CLOSED_STAY_NIGHTS_MAX;
+    if (nights > COUNTER_RUN_BUCKETS_MAX || has_word_at (summary, 0, "reserved"))
+        return nights > COUNTER_RUN_BUCKETS_MAX;
     for (size_t at = 0; at < summary.len; at++)
         for (size_t i = 0; i < sizeof words / sizeof *words; i++)
             if (has_word_at (summary, at, words[i]))
@@ -97,7 +100,7 @@ static struct reading read_events (struct portal *portal, const struct calendar_
             booking.departure = booking.arrival + 1;
         if (is_echo (portal, event->uid))
             continue;
-        if (names_block (event->summary) || booking.departure - booking.arrival > COUNTER_RUN_BUCKETS_MAX)
+        if (is_block (event->summary, booking.departure - booking.arrival))
             reading.blocks[reading.blocks_count++] = (struct calendar_nights){booking.arrival, booking.departure};
         else if (!is_listed (&reading, &booking))
             reading.bookings[reading.bookings_count++] = booking;
@@ -106,12 +109,6 @@ static struct reading read_events (struct portal *portal, const struct calendar_
 }
 
 /* ---- blocks have no identity: only their nights count */
-
-static int by_begin (const void *a, const void *b)
-{
-    const struct calendar_nights *x = a, *y = b;
-    return (x->begin > y->begin) - (x->begin < y->begin);
-}
 
 /* A feed that frees nothing adds its blocks to those that are known. */
 static void take_blocks (struct portal *portal, const struct reading *reading, bool frees)
@@ -125,7 +122,7 @@ static void take_blocks (struct portal *portal, const struct reading *reading, b
     for (size_t i = 0; i < import->wanted_count && !frees; i++)
         if (import->wanted[i].end > portal->today)
             blocks[all++] = import->wanted[i];
-    qsort (blocks, all, sizeof *blocks, by_begin);
+    qsort (blocks, all, sizeof *blocks, portal_nights_compare);
     for (size_t i = 0; i < all; i++) {
         if (count == 0 || blocks[i].begin > blocks[count - 1].end)
             blocks[count++] = blocks[i];
@@ -193,6 +190,8 @@ static void pair (const struct portal *portal, struct reading *reading, bool com
                 struct booking *booking = &reading->bookings[k];
                 if (booking->matched || !is_like (stay, booking, likeness) ||
                     (stay->departure <= portal->today && booking->arrival >= stay->departure))
+                    continue;
+                if (likeness == OVERLAPPING && stay->uid != 0 && portal_is_other_guest (portal, stay, booking->arrival))
                     continue;
                 booking->matched = true;
                 partners[i] = booking;

@@ -9,6 +9,7 @@
 #define PAGE COUNTER_PAGE_BUCKETS
 #define CLOSED_DAYS 1096 /* so far ahead, nights that are simply not on sale are exported too */
 #define PAGES_MAX 1024
+#define AWAITED_MAX 4096 /* periods; further ones stay open in the export */
 
 _Static_assert(DAYS_PER_PAGE == PAGE, "counters and restrictions have pages of the same days");
 
@@ -25,6 +26,11 @@ struct own_stay {
     struct calendar_nights nights;
 };
 
+struct awaited {
+    struct calendar_nights nights;
+    bool in_room; /* in the room of the exported calendar */
+};
+
 struct nights_export {
     struct portal portal;
     struct calendar_export_reply *reply;
@@ -32,7 +38,8 @@ struct nights_export {
     bool on_sale;
     struct own_stay *own;
     struct calendar_nights *blocks; /* of all portals */
-    size_t own_count, blocks_count;
+    struct awaited *awaited;        /* by the stays of other portals */
+    size_t own_count, blocks_count, awaited_count;
     struct units_occupant occupant; /* the room's next one */
     enum night_state occupant_state;
     struct night run; /* what the nights of `nights` have in common */
@@ -43,7 +50,7 @@ struct nights_export {
 struct page {
     struct counter_page offer, quota;
     struct offer_day days[PAGE];
-    uint32_t own[PAGE], blocks[PAGE];
+    uint32_t own[PAGE], blocks[PAGE], awaited[PAGE], awaited_in_room[PAGE];
 };
 
 /* ---- what is left out */
@@ -80,20 +87,34 @@ static void list_own (struct nights_export *work)
     }
 }
 
+static void add_awaited (struct nights_export *work, const struct calendar *other, const struct calendar_import *import)
+{
+    const struct calendar *own = &work->portal.calendar;
+    struct calendar_nights *periods =
+        service_alloc (work->portal.call, (2 * import->stays_count + 1) * sizeof *periods);
+    size_t count = portal_awaited (work->portal.call, import, periods);
+    bool in_room = own->has_unit && other->has_unit && own->unit_number == other->unit_number;
+    for (size_t i = 0; i < count && work->awaited_count < AWAITED_MAX; i++)
+        work->awaited[work->awaited_count++] = (struct awaited){periods[i], in_room};
+}
+
 static void list_blocks (struct nights_export *work)
 {
     struct service_call *call = work->portal.call;
     struct id *ids;
     size_t count = portal_ids (call, &work->portal.calendar.provider, &work->portal.calendar.offer, &ids);
     work->blocks = service_alloc (call, count * PORTAL_BLOCKS_MAX * sizeof *work->blocks);
+    work->awaited = service_alloc (call, AWAITED_MAX * sizeof *work->awaited);
     for (size_t i = 0; i < count; i++) {
         size_t mark = call->arena->used;
         struct calendar calendar;
         struct calendar_import import = {0};
         if (!portal_load (call, &ids[i], &calendar))
             continue;
-        if (!calendar.has_unit)
+        if (!calendar.has_unit || calendar.conflicts > 0)
             portal_import_load (call, &ids[i], &import);
+        if (calendar.conflicts > 0 && !id_equal (&ids[i], &work->portal.calendar.calendar))
+            add_awaited (work, &calendar, &import);
         work->blocks_count += portal_blocks_held (call, &calendar, &import, work->blocks + work->blocks_count);
         call->arena->used = mark;
     }
@@ -121,6 +142,11 @@ static void load_page (const struct nights_export *work, uint64_t number, struct
         count_nights (&work->own[i].nights, number * PAGE, page->own);
     for (size_t i = 0; i < work->blocks_count; i++)
         count_nights (&work->blocks[i], number * PAGE, page->blocks);
+    for (size_t i = 0; i < work->awaited_count; i++) {
+        count_nights (&work->awaited[i].nights, number * PAGE, page->awaited);
+        if (work->awaited[i].in_room)
+            count_nights (&work->awaited[i].nights, number * PAGE, page->awaited_in_room);
+    }
     call->arena->used = mark;
 }
 
@@ -144,6 +170,9 @@ static enum night_state offer_state (const struct nights_export *work, const str
     enum night_state state = counter_state (&page->offer, head, i, page->own[i], page->blocks[i]);
     if (state != NIGHT_OPEN)
         return state;
+    int64_t blocks = (int64_t) page->blocks[i] - page->awaited[i];
+    if (page->awaited_in_room[i] > 0 || counter_state (&page->offer, head, i, page->own[i], blocks) != NIGHT_OPEN)
+        return NIGHT_CLOSED;
     if (!id_is_zero (&head->quota) && counter_state (&page->quota, &work->quota, i, page->own[i], 0) != NIGHT_OPEN)
         return NIGHT_CLOSED;
     bool closed = !work->on_sale || !offer_has_range (head, night, 1) || page->days[i].closed;

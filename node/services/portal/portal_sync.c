@@ -5,8 +5,10 @@
 #include "node/services/reserve/hold.h"
 #include "node/services/work/work.h"
 
-/* The data of the mail task, which is MAIL_CONFLICTS in router/worker/mail/mail.h. */
-#define MAIL_DATA "K"
+/* The data of the mail tasks: MAIL_CONFLICTS and MAIL_FEED_FAILING of router/worker/mail/mail.h. */
+#define CONFLICTS_MAIL BYTES_LITERAL ("K")
+#define FAILING_MAIL BYTES_LITERAL ("F\0\0\0\0")
+#define FAILING_MS 3600000 /* portals have short outages, which are worth no mail */
 
 static void set_error (struct calendar *calendar, const char *text)
 {
@@ -14,24 +16,32 @@ static void set_error (struct calendar *calendar, const char *text)
     calendar->error = bytes_text (text);
 }
 
-/* One mail tells of all conflicts that are new. If the worker has too many tasks, the next fetch tries again. */
-static void notify (struct portal *portal)
+/* False if the worker has too many tasks. The next fetch then tries again. */
+static bool add_mail (struct portal *portal, struct bytes data)
 {
     struct service_call *call = portal->call;
     const struct services_reply unanswered = *call->reply;
+    struct task task = {.kind = TASK_KIND_MAIL, .about = portal->calendar.calendar, .has_data = true, .data = data};
+    bool added = work_add (call, &portal->calendar.provider, &task);
+    *call->reply = unanswered;
+    call->answered = false;
+    return added;
+}
+
+/* One mail tells of all conflicts that are new, and one of an error that lasts. */
+static void notify (struct portal *portal)
+{
+    struct calendar *calendar = &portal->calendar;
     struct calendar_import *import = &portal->import;
-    struct task task = {.kind = TASK_KIND_MAIL,
-        .about = portal->calendar.calendar,
-        .has_data = true,
-        .data = BYTES_LITERAL (MAIL_DATA)};
     bool fresh = false;
     for (size_t i = 0; i < import->stays_count; i++)
         fresh = fresh || (portal_is_conflict (&import->stays[i]) && !import->stays[i].mailed);
-    if (fresh && work_add (call, &portal->calendar.provider, &task))
+    if (fresh && add_mail (portal, CONFLICTS_MAIL))
         for (size_t i = 0; i < import->stays_count; i++)
             import->stays[i].mailed = true;
-    *call->reply = unanswered;
-    call->answered = false;
+    if (calendar->has_failing_ms && !calendar->has_failure_mailed &&
+        portal->call->time_ms >= calendar->failing_ms + FAILING_MS)
+        calendar->has_failure_mailed = calendar->failure_mailed = add_mail (portal, FAILING_MAIL);
 }
 
 static void import_feed (
@@ -81,6 +91,9 @@ void portal_sync_apply (struct service_call *call)
         calendar->fetched_ms = call->time_ms;
         calendar->has_synced_ms = calendar->has_synced_ms || !calendar->has_error;
         calendar->synced_ms = calendar->has_error ? calendar->synced_ms : call->time_ms;
+        calendar->failing_ms = calendar->has_failing_ms ? calendar->failing_ms : call->time_ms;
+        calendar->has_failing_ms = calendar->has_error;
+        calendar->has_failure_mailed = calendar->has_failure_mailed && calendar->has_error;
     }
     if (!reply.more && request->notify)
         notify (&portal);
