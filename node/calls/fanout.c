@@ -4,6 +4,7 @@
  *   1. A page holds whole parts, and of the last shard a prefix that the shard itself cut: its token says where to go on.
  *   2. Slots of the window cover shards[merge] .. shards[ask - 1]; each is asked or answered.
  *   3. avail.Search is the exception to 1: every page asks all shards, and fanout_search.c sorts their results.
+ *   4. The first page of auth.Export begins with the system shard, which has the application to open a business.
  */
 #include <stdio.h>
 #include <stdlib.h>
@@ -206,6 +207,14 @@ static void ask (struct calls *calls, struct fanout *fanout, uint32_t at)
 
 /* ---- which shards */
 
+/* list_shards leaves room for it. */
+static void begin_with_system_shard (struct fanout *fanout)
+{
+    memmove (fanout->shards + 1, fanout->shards, fanout->shards_count++ * sizeof *fanout->shards);
+    fanout->shards[0] = 0;
+    fanout->first_shard = 0;
+}
+
 /* By what the shard of the list's subject says; NULL: it says nothing, or nobody is asked. */
 static void choose (struct calls *calls, struct fanout *fanout, const struct events_places_reply *places)
 {
@@ -217,6 +226,9 @@ static void choose (struct calls *calls, struct fanout *fanout, const struct eve
     if (fanout->shards == NULL)
         fail (fanout, STATUS_INVALID_ARGUMENT, "BAD_CURSOR",
             "a cursor in `after` is none, or of another cluster; use them as replies gave them, or leave them out", 0);
+    else if (fanout->method->number == METHOD_NUMBER_AUTH_EXPORT && fanout->token.len == 0 &&
+             calls->core->rules >= RULES_3)
+        begin_with_system_shard (fanout);
     /* A token of a page that went on elsewhere: with the next one that has something. */
     while (fanout->ask < fanout->shards_count && fanout->shards[fanout->ask] < fanout->first_shard)
         fanout->merge = ++fanout->ask;

@@ -48,11 +48,12 @@ teardown() { show_logs; }
   same null "$(maitre reserve get "$booking" --json | jq .reservation.email)"
 }
 
-@test "deleting or erasing an account deletes its application" {
+@test "an application is exported, and deleting or erasing its account deletes it" {
   maitre catalog set-signup approval
   for login in ida jon kim; do
     as "$(user_token "$login")" maitre catalog apply hotel "Inn of $login"
   done
+  same '["Inn of kim"]' "$(maitre auth export kim | jq -c '[.applications[].name]')"
   maitre auth erase ida --yes
   maitre auth delete jon
   same '["Inn of kim"]' "$(maitre catalog applications --json | jq -c '[.applications[].name]')"

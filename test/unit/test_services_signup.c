@@ -7,6 +7,7 @@
 
 #include "node/services/signup/signup.h"
 #include "schemas/generated/backup.h"
+#include "schemas/generated/person.h"
 #include "schemas/generated/work.h"
 #include "test/support/services_world.h"
 
@@ -255,6 +256,47 @@ static void test_services_signup__activity_shows_the_lease_and_the_last_backup (
     assert_int_equal (activity ().last_backup.ended_ms, w->now_ms);
 }
 
+static void pass_days (uint64_t days)
+{
+    w->now_ms += days * 86400000;
+    while (world_tick (w))
+        continue;
+}
+
+static void test_services_signup__applications_expire_unless_they_are_approved (void **state)
+{
+    (void) state;
+    const struct principal cara = world_principal (5, ROLE_CUSTOMER);
+    assert_int_equal (set_policy (&boss, SIGNUP_POLICY_APPROVAL), STATUS_OK);
+    assert_int_equal (apply (&ann) | apply (&bob) | apply (&cara), STATUS_OK);
+    pass_days (89);
+    assert_int_equal (signup_of (&boss).pending, 3);
+    assert_int_equal (decide (&boss, &bob, APPLICATION_DECISION_DECLINE), STATUS_OK);
+    assert_int_equal (decide (&boss, &cara, APPLICATION_DECISION_APPROVE), STATUS_OK);
+    pass_days (1);
+    assert_false (signup_of (&ann).has_application);
+    assert_int_equal (signup_of (&boss).pending, 0);
+    assert_true (signup_of (&bob).has_application);
+    pass_days (89);
+    assert_false (signup_of (&bob).has_application);
+    assert_true (signup_of (&cara).may_open);
+}
+
+static void test_services_signup__an_export_has_only_the_persons_application (void **state)
+{
+    (void) state;
+    struct export_request request = {.person = ann.id};
+    struct export_reply reply;
+    assert_int_equal (set_policy (&boss, SIGNUP_POLICY_APPROVAL) | apply (&ann), STATUS_OK);
+    for (int own = 0; own < 2; own++) {
+        assert_int_equal (world_read (w, METHOD_NUMBER_AUTH_EXPORT, own ? &ann : &bob, &request), STATUS_OK);
+        world_reply (w, &export_reply_type, &reply);
+        assert_int_equal (reply.applications_count, own);
+    }
+    request.has_person = true;
+    assert_int_equal (world_read (w, METHOD_NUMBER_AUTH_EXPORT, &bob, &request), STATUS_PERMISSION_DENIED);
+}
+
 #define IN_SYSTEM(test) cmocka_unit_test_setup_teardown (test, setup_system, teardown)
 #define AT_HOME(test) cmocka_unit_test_setup_teardown (test, setup_home, teardown)
 
@@ -267,6 +309,8 @@ int main (void)
         IN_SYSTEM (test_services_signup__pending_applications_are_limited_and_listed_completely),
         AT_HOME (test_services_signup__the_opener_owns_the_provider_and_takes_no_other),
         IN_SYSTEM (test_services_signup__only_an_operator_clears_the_claims),
+        IN_SYSTEM (test_services_signup__applications_expire_unless_they_are_approved),
+        IN_SYSTEM (test_services_signup__an_export_has_only_the_persons_application),
         AT_HOME (test_services_signup__a_high_mail_limit_needs_a_role),
         AT_HOME (test_services_signup__a_framing_site_is_one_plain_origin),
         IN_SYSTEM (test_services_signup__activity_shows_the_lease_and_the_last_backup),

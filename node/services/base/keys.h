@@ -70,13 +70,14 @@ enum table {
     TABLE_API_KEY,           /* key                          api-key */
     TABLE_ENDED_TOKENS = 72, /* user, session or key         ended-tokens; the system shard's, from RULES_2 on */
     TABLE_SIGNUP = 73, /* (nothing)                    signup-settings; these three: system shard, from RULES_3 on */
-    TABLE_SIGNUP_ACCOUNT = 74, /* user                       signup-account */
-    TABLE_LAST_BACKUP = 75,    /* (nothing)                    backup-note */
-    TABLE_PLACEMENT = 80,      /* (nothing)                    placement; the system shard's */
-    TABLE_KEYRING = 81,        /* (nothing)                    keyring; the system shard's, from RULES_2 on */
-    TABLE_EVENT = 96,          /* seq u64                      event; from RULES_2 on */
-    TABLE_PLACE = 97,          /* principal, shard u32         empty: places.h; from RULES_2 on */
-    TABLE_TOLD = 98,           /* (nothing)                    cluster u64, event u64; from RULES_2 on */
+    TABLE_SIGNUP_ACCOUNT = 74,  /* user                       signup-account */
+    TABLE_LAST_BACKUP = 75,     /* (nothing)                    backup-note */
+    TABLE_APPLICATION_DUE = 79, /* expires u64, user          empty; the system shard's, from RULES_3 on */
+    TABLE_PLACEMENT = 80,       /* (nothing)                    placement; the system shard's */
+    TABLE_KEYRING = 81,         /* (nothing)                    keyring; the system shard's, from RULES_2 on */
+    TABLE_EVENT = 96,           /* seq u64                      event; from RULES_2 on */
+    TABLE_PLACE = 97,           /* principal, shard u32         empty: places.h; from RULES_2 on */
+    TABLE_TOLD = 98,            /* (nothing)                    cluster u64, event u64; from RULES_2 on */
     TABLE_PREPARED =
         104, /* part                         txn-prepared: taken for another shard, undecided; from RULES_2 on */
     TABLE_NEWS =

@@ -10,6 +10,7 @@
 #include "node/services/photo/photo.h"
 #include "node/services/reserve/hold.h"
 #include "node/services/reserve/reserve_lookup.h"
+#include "node/services/signup/signup.h"
 
 static const uint64_t timer_kinds[] = {LOG_KIND_EXPIRE, LOG_KIND_DROP_RECORDS, LOG_KIND_DROP_EVENTS,
     LOG_KIND_DROP_MESSAGES, LOG_KIND_INDEX_RESERVATIONS}; /* by priority */
@@ -26,6 +27,7 @@ static uint64_t expire_deadline (struct state *state, const struct service_meta 
 {
     uint64_t others_ms = earlier (order_next_deadline (state, from_ms), contact_retention_deadline (state, from_ms));
     others_ms = earlier (others_ms, photo_next_deadline (state, from_ms));
+    others_ms = earlier (others_ms, signup_next_deadline (state, from_ms));
     return earlier (others_ms, from_ms == 0 ? meta->next_deadline_ms : hold_next_due (state, from_ms));
 }
 

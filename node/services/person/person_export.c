@@ -7,6 +7,7 @@
 #include "node/services/contact/contact_metadata.h"
 #include "node/services/invoice/invoice.h"
 #include "node/services/message/message.h"
+#include "node/services/signup/signup.h"
 #include "node/services/billing/billing.h"
 #include "schemas/generated/person.h"
 #include "schemas/runtime/assert.h"
@@ -289,12 +290,26 @@ static bool may_export (struct service_call *call, const struct id *person)
     return false;
 }
 
+/* The system shard has nothing else about a person. */
+static void export_application (struct service_call *call, const struct id *person)
+{
+    struct application application;
+    bool found = signup_load_application (call, person, &application);
+    struct export_reply reply = {.has_applications = found, .applications = &application, .applications_count = found};
+    if (!call->damaged)
+        service_reply_ok (call, &export_reply_type, &reply);
+}
+
 void person_export_read (struct service_call *call)
 {
     const struct export_request *request = call->request;
     struct export export = {.person = request->has_person ? request->person : call->principal.id};
     if (!may_export (call, &export.person) || !service_page_open (call, &export.page))
         return;
+    if (call->config->shard == 0) {
+        export_application (call, &export.person);
+        return;
+    }
     if (!person_place_read (export.page.cursor, &export.place) || export.place.stage > STAGE_INVOICES) {
         service_refuse_field (call, STATUS_INVALID_ARGUMENT, "INVALID_PAGE_TOKEN",
             "the page token is not one that this list gave; start again without it", "page_token");

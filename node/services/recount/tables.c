@@ -86,6 +86,7 @@ static const struct table_layout layouts[UINT8_MAX] = {
     [TABLE_ENDED_TOKENS] = {1 + ID_SIZE, &ended_tokens_type},
     [TABLE_SIGNUP] = {1, &signup_settings_type},
     [TABLE_SIGNUP_ACCOUNT] = {1 + ID_SIZE, &signup_account_type},
+    [TABLE_APPLICATION_DUE] = {1 + 8 + ID_SIZE},
     [TABLE_LAST_BACKUP] = {1, &backup_note_type},
     [TABLE_PLACEMENT] = {1, &placement_type},
     [TABLE_KEYRING] = {1, &keyring_type},

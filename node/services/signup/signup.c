@@ -2,6 +2,8 @@
 
 #include "node/services/catalog/catalog.h"
 
+#define EXPIRED_MAX 100 /* applications that one entry deletes */
+
 /* An account's row and the settings that count it. A handler changes `account`, and `save` updates the counts. */
 struct entry {
     struct id user;
@@ -41,6 +43,19 @@ static bool is_empty (const struct signup_account *account)
     return !account->has_application && account->providers_count == 0;
 }
 
+/* False if the account has no application that expires. */
+static bool due_key (const struct signup_account *account, struct key *key)
+{
+    const struct application *application = &account->application;
+    if (!account->has_application || application->state == APPLICATION_STATE_APPROVED)
+        return false;
+    *key = key_table (TABLE_APPLICATION_DUE);
+    key_u64 (key,
+        (application->has_decided_ms ? application->decided_ms : application->applied_ms) + SIGNUP_APPLICATION_TTL_MS);
+    key_id (key, &application->user);
+    return true;
+}
+
 static struct entry load (struct service_call *call, const struct id *user)
 {
     struct entry entry = {.user = *user, .settings = load_settings (call), .account = load_account (call, user)};
@@ -68,6 +83,12 @@ static bool save (struct service_call *call, const struct entry *entry)
             "no more new businesses can be taken at the moment; try again later, or ask the operator", &refusal);
         return false;
     }
+    struct signup_account before = load_account (call, &entry->user);
+    struct key due;
+    if (due_key (&before, &due))
+        service_remove (call, &due);
+    if (due_key (&entry->account, &due))
+        service_mark (call, &due);
     if (is_empty (&entry->account))
         service_remove (call, &key);
     else
@@ -236,6 +257,59 @@ void signup_list_read (struct service_call *call)
     service_reply_ok (call, &list_applications_reply_type, &list.reply);
 }
 
+bool signup_load_application (struct service_call *call, const struct id *user, struct application *application)
+{
+    struct signup_account account = load_account (call, user);
+    *application = account.application;
+    return account.has_application;
+}
+
+/* ---- expiry */
+
+struct due {
+    uint64_t at_ms;
+    struct id user;
+};
+
+static bool due_visit (void *argument, struct bytes key, struct bytes value)
+{
+    struct due *due = argument;
+    (void) value;
+    due->at_ms = key_read_id (key, 1 + 8, &due->user) ? bytes_get_u64 (key.data + 1) : 0;
+    return false;
+}
+
+static struct due first_due (struct state *state, uint64_t from_ms)
+{
+    struct due due = {.at_ms = UINT64_MAX};
+    struct key from = key_table (TABLE_APPLICATION_DUE), to = from;
+    key_u64 (&from, from_ms);
+    key_after_prefix (&to);
+    state_scan (state, key_of (&from), key_of (&to), false, due_visit, &due);
+    return due;
+}
+
+uint64_t signup_next_deadline (struct state *state, uint64_t from_ms)
+{
+    return first_due (state, from_ms).at_ms;
+}
+
+void signup_expire (struct service_call *call, uint64_t from_ms, uint64_t cut_ms)
+{
+    for (unsigned i = 0; i < EXPIRED_MAX && !call->damaged; i++) {
+        struct due due = first_due (call->state, from_ms);
+        if (due.at_ms > cut_ms)
+            return;
+        struct entry entry = load (call, &due.user);
+        if (!entry.account.has_application) {
+            service_damage (call);
+            return;
+        }
+        entry.account.has_application = false;
+        (void) save (call, &entry); /* the counts only fall */
+    }
+}
+
 /* ---- opening */
 
 /* False after refusing. */
@@ -303,6 +377,14 @@ struct count {
     uint64_t accounts, pending;
 };
 
+static void recount_due (struct service_call *call, struct recount *recount, const struct id *user)
+{
+    struct signup_account account = load_account (call, user);
+    struct key due;
+    if (due_key (&account, &due))
+        recount_index (recount, &due);
+}
+
 static bool count_visit (void *argument, struct bytes key, struct bytes value)
 {
     struct count *count = argument;
@@ -327,6 +409,8 @@ void signup_recount (struct service_call *call, struct recount *recount)
     struct key from = key_table (TABLE_SIGNUP_ACCOUNT), to = from;
     key_after_prefix (&to);
     state_scan (call->state, key_of (&from), key_of (&to), false, count_visit, &count);
+    recount_index_table (recount, TABLE_APPLICATION_DUE);
+    recount_each (call, recount, TABLE_SIGNUP_ACCOUNT, recount_due);
     if (count.accounts != settings.accounts || count.pending != settings.pending)
         recount_drift (recount, "the signup settings count other accounts or applications than there are", NULL);
 }

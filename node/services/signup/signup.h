@@ -15,6 +15,7 @@
  *   1. Without a stored policy, signup is closed, as it was in earlier releases.
  *   2. An account has at most one application, and opens at most SIGNUP_PROVIDERS_MAX providers.
  *   3. The settings count the rows of TABLE_SIGNUP_ACCOUNT and the pending applications. No such row is empty.
+ *   4. TABLE_APPLICATION_DUE has the applications that are not approved. They expire; an approval lasts.
  */
 #ifndef MAITRED_NODE_SERVICES_SIGNUP_SIGNUP_H
 #define MAITRED_NODE_SERVICES_SIGNUP_SIGNUP_H
@@ -25,6 +26,7 @@
 #define SIGNUP_PROVIDERS_MAX SIGNUP_ACCOUNT_PROVIDERS_COUNT_MAX
 #define SIGNUP_PENDING_MAX 1000
 #define SIGNUP_ACCOUNTS_MAX 100000
+#define SIGNUP_APPLICATION_TTL_MS (90 * UINT64_C (86400000)) /* since it was made or declined */
 
 service_apply signup_get_read;
 service_apply signup_set_apply;
@@ -34,5 +36,14 @@ service_apply signup_list_read;
 service_apply signup_claim_apply;
 service_apply signup_open_apply;
 service_recount signup_recount;
+
+/* False if the account has none. */
+bool signup_load_application (struct service_call *call, const struct id *user, struct application *application);
+
+/* When the next application expires, from `from_ms` on; UINT64_MAX if none will. */
+uint64_t signup_next_deadline (struct state *state, uint64_t from_ms);
+
+/* Deletes some of the applications that expire between the two times. */
+void signup_expire (struct service_call *call, uint64_t from_ms, uint64_t cut_ms);
 
 #endif
