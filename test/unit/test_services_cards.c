@@ -7,6 +7,7 @@
 #include <cmocka.h>
 #include <stdio.h>
 
+#include "schemas/generated/events.h"
 #include "test/support/books_rig.h"
 
 static struct payment get (const struct id *id)
@@ -294,6 +295,115 @@ static void test_cards__reconciling_has_limits (void **state)
         reconcile (&payment, REVERSAL_KIND_REFUND, "re", 1, false), STATUS_RESOURCE_EXHAUSTED, "TOO_MANY_REVERSALS");
 }
 
+static struct id open_page (const struct id *about)
+{
+    struct pay_report_request report = {.payment = world_id (w), .step = 1, .result = PAY_RESULT_ACTION};
+    assert_int_equal (begin (&report.payment, about, "/"), STATUS_OK);
+    assert_int_equal (world_call (w, METHOD_NUMBER_PAY_REPORT, &admin, &report), STATUS_OK);
+    return report.payment;
+}
+
+static void test_cards__paying_at_the_desk_closes_an_open_page (void **state)
+{
+    (void) state;
+    for (uint64_t amount_minor = 0; amount_minor <= 2800; amount_minor += 1400) {
+        struct id order = dine (1), page = open_page (&order), again = world_id (w);
+        assert_refused (begin (&again, &order, "/"), STATUS_FAILED_PRECONDITION, "NOTHING_DUE");
+        assert_non_null (strstr (w->reply.message, "page is open"));
+        struct pay_create_request cash = {.payment = again,
+            .about = order,
+            .way = PAY_WAY_DESK,
+            .has_amount_minor = amount_minor > 0,
+            .amount_minor = amount_minor};
+        assert_int_equal (world_call (w, METHOD_NUMBER_PAY_CREATE, &desk, &cash), STATUS_OK);
+        assert_int_equal (get (&cash.payment).amount_minor, amount_minor > 0 ? amount_minor : 2800);
+        assert_int_equal (get (&page).step.kind, PAY_STEP_KIND_VOID);
+        report_done (&page, 1); /* the guest has paid at that very moment */
+        assert_int_equal (get (&page).step.kind, PAY_STEP_KIND_VOID);
+    }
+}
+
+static void test_cards__a_page_for_the_other_half_stays_open (void **state)
+{
+    (void) state;
+    struct pay_create_request half = {.payment = world_id (w),
+        .about = dine (1),
+        .way = PAY_WAY_CARD,
+        .has_amount_minor = true,
+        .amount_minor = 1400};
+    struct pay_report_request report = {.payment = half.payment, .step = 1, .result = PAY_RESULT_ACTION};
+    assert_int_equal (world_call (w, METHOD_NUMBER_PAY_CREATE, &alice, &half), STATUS_OK);
+    assert_int_equal (world_call (w, METHOD_NUMBER_PAY_REPORT, &admin, &report), STATUS_OK);
+    (void) take_payment (&half.about, PAY_WAY_DESK, 1400);
+    assert_int_equal (get (&half.payment).step.kind, PAY_STEP_KIND_AUTHORIZE);
+}
+
+static void test_cards__a_dashboard_refund_that_was_marked_as_handed_back_counts_once (void **state)
+{
+    (void) state;
+    struct id order = dine (1), payment = take_payment (&order, PAY_WAY_CARD, 2800);
+    struct pay_resolve_request by_hand = {.payment = payment, .step = 3, .has_by_hand = true, .by_hand = true};
+    refund (&payment, 500);
+    refuse_step (&payment, 3);
+    assert_int_equal (world_call (w, METHOD_NUMBER_PAY_RESOLVE, &desk, &by_hand), STATUS_OK);
+    int64_t tax = net_tax (&order, 1900);
+    refund_at_stripe (&payment, 500, false);
+    assert_int_equal (balance (ACCOUNT_KIND_PROVIDER), 2300);
+    assert_int_equal (net_tax (&order, 1900), tax);
+    assert_int_equal (reconcile (&payment, REVERSAL_KIND_REFUND, "re_2", 500, false), STATUS_OK);
+    assert_int_equal (balance (ACCOUNT_KIND_PROVIDER), 1800);
+    refund_at_stripe (&payment, 500, true);
+    assert_int_equal (balance (ACCOUNT_KIND_PROVIDER), 2300);
+    assert_int_equal (get (&payment).step.amount_minor, 500);
+}
+
+static size_t count_alerts (uint64_t alert)
+{
+    struct events_read_request request = {.about = hotel, .has_oldest = true, .oldest = true};
+    struct events_read_reply reply;
+    size_t count = 0;
+    assert_int_equal (world_read (w, METHOD_NUMBER_EVENTS_READ, &admin, &request), STATUS_OK);
+    world_reply (w, &events_read_reply_type, &reply);
+    for (size_t i = 0; i < reply.events_count; i++)
+        count += reply.events[i].has_alert && reply.events[i].alert == alert;
+    return count;
+}
+
+static void test_cards__a_failed_refund_and_a_dispute_each_alert_once (void **state)
+{
+    (void) state;
+    struct id order = dine (1), payment = take_payment (&order, PAY_WAY_CARD, 2800);
+    refund (&payment, 500);
+    report_done (&payment, 3);
+    assert_int_equal (count_alerts (PAYMENT_ALERT_REFUND_FAILED), 0);
+    refuse_step (&payment, 3);
+    refund_at_stripe (&payment, 100, false);
+    assert_int_equal (count_alerts (PAYMENT_ALERT_REFUND_FAILED), 1);
+    dispute (&payment, 1000, false);
+    dispute (&payment, 1000, false);
+    dispute (&payment, 1000, true);
+    assert_int_equal (count_alerts (PAYMENT_ALERT_DISPUTED), 1);
+}
+
+static struct receipt last_receipt (const struct id *about)
+{
+    struct pay_receipts_reply reply;
+    assert_int_equal (
+        world_read (w, METHOD_NUMBER_PAY_RECEIPTS, &admin, &(struct pay_receipts_request){.about = *about}), STATUS_OK);
+    world_reply (w, &pay_receipts_reply_type, &reply);
+    return reply.receipts[0];
+}
+
+static void test_cards__the_receipt_of_a_stay_has_its_departure (void **state)
+{
+    (void) state;
+    struct id stay = book_with_breakfast_and_code (today + 5), order = dine (1);
+    (void) take_payment (&stay, PAY_WAY_CARD, 1000);
+    (void) take_payment (&order, PAY_WAY_CARD, 1000);
+    assert_int_equal (last_receipt (&stay).departure, today + 7);
+    assert_false (last_receipt (&order).has_departure);
+}
+
 static uint64_t save_mark (const char *account, uint64_t read_ms, uint64_t action)
 {
     struct pay_save_mark_request request = {.account = bytes_text (account), .read_ms = read_ms, .action = action};
@@ -343,6 +453,11 @@ int main (void)
         TEST (a_dashboard_refund_settles_stuck_refunds),
         TEST (a_refused_refund_is_retried_as_a_new_step),
         TEST (reconciling_has_limits),
+        TEST (paying_at_the_desk_closes_an_open_page),
+        TEST (a_page_for_the_other_half_stays_open),
+        TEST (a_dashboard_refund_that_was_marked_as_handed_back_counts_once),
+        TEST (a_failed_refund_and_a_dispute_each_alert_once),
+        TEST (the_receipt_of_a_stay_has_its_departure),
         TEST (a_mark_only_advances_and_marks_are_listed_in_pages),
     };
     return cmocka_run_group_tests (tests, NULL, NULL);

@@ -138,6 +138,7 @@ int cli_invoke (struct cli *cli, const struct method *method, json_t *request, c
         struct cli_answer answer = {0};
         directory_open (&directory, cli, client);
         directory.archived_first = method->number == METHOD_NUMBER_CATALOG_RESTORE_OFFER;
+        directory.uncaptured_first = method->number == METHOD_NUMBER_PAY_CANCEL;
         struct seed seed = cli_seed (cli, client);
         if (verb != NULL)
             code = units_fill_request (&directory, method, request);

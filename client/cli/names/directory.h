@@ -27,10 +27,11 @@ struct directory {
     struct maitre *client;
     struct known **known;
     size_t count, room;
-    void *by_id;         /* the same for tsearch */
-    bool complete[2];    /* all providers, all offers are known */
-    bool has_home_id;    /* the request names the provider by its id */
-    bool archived_first; /* a name means an archived offer, if one has it */
+    void *by_id;           /* the same for tsearch */
+    bool complete[2];      /* all providers, all offers are known */
+    bool has_home_id;      /* the request names the provider by its id */
+    bool archived_first;   /* a name means an archived offer, if one has it */
+    bool uncaptured_first; /* a name means a payment that is not captured, if the booking has one */
     struct id home_id;
     const struct known *home; /* names of offers mean those of this provider; NULL: of all */
 };

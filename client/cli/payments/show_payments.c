@@ -81,6 +81,11 @@ static void print_reversal (const struct pay_reversal *reversal, struct bytes cu
             money_of (reversal->amount_minor - reversal->booked_minor, currency, money));
 }
 
+static bool waits_for_customer (const struct payment *payment)
+{
+    return payment->state == PAY_STATE_ACTION_REQUIRED && payment->step.kind == PAY_STEP_KIND_AUTHORIZE;
+}
+
 static void print_payment (struct directory *directory, const struct payment *payment, bool details)
 {
     char money[MONEY_TEXT_SIZE], when[DATE_TEXT_SIZE], digits[ID_TEXT_LEN + 1];
@@ -103,7 +108,7 @@ static void print_payment (struct directory *directory, const struct payment *pa
         print_reversal (&payment->reversals[i], payment->currency);
     if (details && payment->has_card_account)
         print_text ("  into the Stripe account ", payment->card_account, "\n");
-    if (payment->has_step && payment->state != PAY_STATE_ACTION_REQUIRED) {
+    if (payment->has_step && !waits_for_customer (payment)) {
         printf ("  to do (step %llu): ", (unsigned long long) payment->step.number);
         print_step (&payment->step, payment->currency);
         putchar ('\n');
@@ -127,7 +132,7 @@ static bool show_written (struct directory *directory, const json_t *reply)
             return false;
         const struct payment *payment = &((const struct pay_get_reply *) memory)->payment;
         bool waits = payment->has_step && !payment->step.has_result && payment->step.due_ms != UINT64_MAX;
-        if (!waits || payment->state == PAY_STATE_ACTION_REQUIRED)
+        if (!waits || waits_for_customer (payment))
             break;
         cli_pause_ms (50);
     }
@@ -285,8 +290,9 @@ static void print_receipt (struct directory *directory, const struct receipt *re
         booking_reference (&receipt->about, digits));
     if (receipt->has_first_day) {
         printf ("Booked for %s", date_show_day (receipt->first_day, when));
-        if (receipt->last_day > receipt->first_day)
-            printf (" to %s", date_show_day (receipt->last_day, when));
+        uint64_t end = receipt->has_departure ? receipt->departure : receipt->last_day;
+        if (end > receipt->first_day)
+            printf (" to %s", date_show_day (end, when));
         fputs (receipt->has_customer_name ? "\n" : "\n\n", stdout);
     }
     if (receipt->has_customer_name)

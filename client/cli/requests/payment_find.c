@@ -35,8 +35,11 @@ int payment_find (struct directory *directory, const char *word, struct id *foun
     if (cli_ask (directory->client, METHOD_NUMBER_PAY_BILL, &request, NULL, &memory) != MAITRE_OK)
         return cli_failed (directory->cli, maitre_error (directory->client));
     const struct pay_bill_reply *bill = memory;
+    bool only_uncaptured = false;
+    for (size_t i = 0; i < bill->payments_count && directory->uncaptured_first; i++)
+        only_uncaptured = only_uncaptured || bill->payments[i].state < PAY_STATE_CAPTURED;
     for (size_t i = 0; i < bill->payments_count; i++) {
-        if (!counts (&bill->payments[i]))
+        if (!counts (&bill->payments[i]) || (only_uncaptured && bill->payments[i].state >= PAY_STATE_CAPTURED))
             continue;
         *found = bill->payments[i].payment;
         count++;

@@ -49,9 +49,10 @@ void payment_add (struct service_call *call, struct payment *payment);
 /* Gives it a version, tells the feed, and stores it. `was` is the step that it had when it was loaded, or NULL. */
 void payment_store (struct service_call *call, struct payment *payment, const struct pay_step *was);
 
-/* The same for a change that is no step. Its event names the receipt, unless that is 0, so that the customer gets it by mail. */
-void payment_store_with_receipt (
-    struct service_call *call, struct payment *payment, const struct pay_step *was, uint64_t receipt);
+/* The same for a change that is no step. Its event names the receipt, unless that is 0, so that the customer gets it by mail,
+ * and alerts the provider to a new dispute. */
+void payment_store_reversal (
+    struct service_call *call, struct payment *payment, const struct pay_step *was, uint64_t receipt, bool disputed);
 
 /* The next step. Precondition: it has none. */
 void payment_begin (struct service_call *call, struct payment *payment, enum pay_step_kind kind, uint64_t amount_minor);

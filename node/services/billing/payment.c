@@ -22,7 +22,16 @@ static struct key step_key (const struct payment *payment, const struct pay_step
     return key;
 }
 
-static void publish (struct service_call *call, const struct payment *payment, uint64_t receipt)
+/* Whether the change leaves the provider with a card refund that has failed, or with a larger one. */
+static bool has_refund_failed (const struct payment *payment, const struct pay_step *was)
+{
+    if (payment->way != PAY_WAY_CARD || !payment_is_stuck (payment) || payment->step.kind != PAY_STEP_KIND_REFUND)
+        return false;
+    return was == NULL || !was->has_result || was->amount_minor < payment->step.amount_minor;
+}
+
+/* `alert` is a payment_alert, or 0. */
+static void publish (struct service_call *call, const struct payment *payment, uint64_t receipt, uint64_t alert)
 {
     struct id provider = payment->provider;
     struct feed_event event = {.kind = FEED_KIND_PAYMENT,
@@ -32,6 +41,8 @@ static void publish (struct service_call *call, const struct payment *payment, u
         .payment_state = payment->state,
         .has_receipt = receipt > 0,
         .receipt = receipt,
+        .has_alert = alert != 0 && call->rules >= RULES_3,
+        .alert = alert,
         .providers = &provider,
         .providers_count = payment->has_provider,
         .has_customer = true,
@@ -44,11 +55,11 @@ void payment_store (struct service_call *call, struct payment *payment, const st
 {
     const struct pay_step *last = payment->steps_count > 0 ? &payment->steps[payment->steps_count - 1] : NULL;
     bool paid = last != NULL && was != NULL && last->number >= was->number && last->has_receipt;
-    payment_store_with_receipt (call, payment, was, paid ? last->receipt : 0);
+    payment_store_reversal (call, payment, was, paid ? last->receipt : 0, false);
 }
 
-void payment_store_with_receipt (
-    struct service_call *call, struct payment *payment, const struct pay_step *was, uint64_t receipt)
+void payment_store_reversal (
+    struct service_call *call, struct payment *payment, const struct pay_step *was, uint64_t receipt, bool disputed)
 {
     maitre_assert (payment->refunded_minor <= payment->captured_minor);
     maitre_assert (payment->captured_minor <= payment->amount_minor);
@@ -63,7 +74,8 @@ void payment_store_with_receipt (
     }
     payment->version++;
     call->reply->pays = call->reply->pays || (payment->has_step && payment->way != PAY_WAY_CARD);
-    publish (call, payment, receipt);
+    uint64_t alert = has_refund_failed (payment, was) ? PAYMENT_ALERT_REFUND_FAILED : 0;
+    publish (call, payment, receipt, disputed ? PAYMENT_ALERT_DISPUTED : alert);
     service_store (call, &key, &payment_type, payment);
 }
 

@@ -96,17 +96,57 @@ static bool fills_already (struct service_call *call, const struct id *owner)
     return false;
 }
 
-/* What is being paid to this provider; `count`: of all payments for the booking. */
-static uint64_t under_way (struct service_call *call, const struct bill *bill, size_t *count)
+static bool is_under_way (const struct payment *payment, const struct bill *bill)
+{
+    return payment->state <= PAY_STATE_ACTION_REQUIRED && id_equal (&payment->provider, &bill->provider) &&
+           bytes_equal (payment->currency, bill->currency);
+}
+
+/* What is being paid to a provider. */
+struct under_way {
+    size_t count; /* of all payments for the booking */
+    uint64_t sum_minor;
+    uint64_t pages_minor; /* the part of the sum that waits for a customer on a card payment page */
+};
+
+static struct under_way under_way (struct service_call *call, const struct bill *bill)
 {
     struct payment *payments;
-    uint64_t sum = 0;
-    *count = payments_of (call, &bill->about, (enum bill_kind) bill->kind, &payments);
-    for (size_t i = 0; i < *count; i++)
-        if (payments[i].state <= PAY_STATE_ACTION_REQUIRED && id_equal (&payments[i].provider, &bill->provider) &&
-            bytes_equal (payments[i].currency, bill->currency))
-            sum += payments[i].amount_minor;
-    return sum;
+    struct under_way all = {.count = payments_of (call, &bill->about, (enum bill_kind) bill->kind, &payments)};
+    for (size_t i = 0; i < all.count; i++) {
+        if (!is_under_way (&payments[i], bill))
+            continue;
+        all.sum_minor += payments[i].amount_minor;
+        if (call->rules >= RULES_3 && payments[i].state == PAY_STATE_ACTION_REQUIRED)
+            all.pages_minor += payments[i].amount_minor;
+    }
+    return all;
+}
+
+/* The desk takes money that a customer had begun to pay by card. Closes the pages for more than is left to pay then. */
+static void close_pages (struct service_call *call, const struct bill *bill, uint64_t taken_minor)
+{
+    const struct pay_create_request *request = call->request;
+    size_t mark = call->arena->used;
+    struct under_way pending = under_way (call, bill);
+    uint64_t due = bill_unpaid (call, bill), covered = taken_minor + pending.sum_minor - pending.pages_minor;
+    uint64_t left = request->has_amount_minor && due > covered ? due - covered : 0;
+    struct payment *payments;
+    size_t count = payments_of (call, &bill->about, (enum bill_kind) bill->kind, &payments);
+    for (struct payment *page = payments; page < payments + count; page++) {
+        if (!is_under_way (page, bill) || page->state != PAY_STATE_ACTION_REQUIRED ||
+            page->step.kind != PAY_STEP_KIND_AUTHORIZE)
+            continue;
+        if (page->amount_minor <= left) {
+            left -= page->amount_minor;
+            continue;
+        }
+        const struct pay_step was = page->step;
+        payment_end (call, page, PAY_RESULT_REFUSED, 0, BYTES_LITERAL ("it was paid at the desk"));
+        payment_begin (call, page, PAY_STEP_KIND_VOID, page->amount_minor);
+        payment_store (call, page, &was);
+    }
+    call->arena->used = mark;
 }
 
 /* Failed attempts must not keep the desk from taking the money. Finds the oldest one that the booking can do without:
@@ -136,22 +176,27 @@ static bool find_failed (struct service_call *call, const struct bill *bill, str
 static bool choose_amount (struct service_call *call, const struct pay_create_request *request,
     const struct pay_about *about, const struct bill *bill, bool replaces, uint64_t *amount_minor)
 {
-    size_t count;
     uint64_t due = call->rules >= RULES_3 ? bill_unpaid (call, bill) : bill_missing (bill, bill->price_minor);
-    uint64_t pending = under_way (call, bill, &count);
+    struct under_way begun = under_way (call, bill);
+    uint64_t pending = begun.sum_minor - (request->way == PAY_WAY_DESK ? begun.pages_minor : 0);
+    bool page_is_open = begun.pages_minor > 0 && due > 0 && request->way != PAY_WAY_DESK;
     uint64_t deposit = pay_deposit_due (call, about, &bill->provider), next = deposit > 0 ? deposit : due;
     due = due > pending ? due - pending : 0;
     *amount_minor = request->has_amount_minor ? request->amount_minor : next > pending ? next - pending : 0;
-    struct refusal refusal = {.has_due_minor = true, .due_minor = due, .has_limit = true, .limit = PAYMENTS_MAX};
+    bool full = begun.count == PAYMENTS_MAX && !replaces;
+    struct refusal refusal = {
+        .has_due_minor = true, .due_minor = due, .has_limit = full || call->rules < RULES_3, .limit = PAYMENTS_MAX};
     if (request->has_currency && !bytes_equal (request->currency, bill->currency))
         service_refuse_field (call, STATUS_INVALID_ARGUMENT, "CURRENCY_MIXED",
             "the booking is in another currency; pay in that one", "currency");
-    else if (count == PAYMENTS_MAX && !replaces)
+    else if (full)
         service_refuse (call, STATUS_RESOURCE_EXHAUSTED, "TOO_MANY_PAYMENTS",
             "there are too many payments for this booking; pay the rest at the desk", &refusal);
     else if (*amount_minor == 0 || (due == 0 && !bill->open))
         service_refuse (call, STATUS_FAILED_PRECONDITION, "NOTHING_DUE",
-            "nothing is to be paid here, or it is being paid just now; read the bill", &refusal);
+            page_is_open ? "a card payment page is open for this amount; finish that payment, or cancel it first"
+                         : "nothing is to be paid here, or it is being paid just now; read the bill",
+            &refusal);
     else if (*amount_minor > MINOR_UNITS_MAX - bill->paid_minor - bill->authorized_minor)
         service_refuse_field (call, STATUS_INVALID_ARGUMENT, "TOTAL_TOO_LARGE",
             "this is more than can be charged; pay less", "amount_minor");
@@ -211,6 +256,8 @@ void pay_create_apply (struct service_call *call)
     if (fills ? !open_fill (call, request, &bill)
               : !choose_amount (call, request, about, &bill, replaces, &amount_minor))
         return;
+    if (request->way == PAY_WAY_DESK && call->rules >= RULES_3)
+        close_pages (call, &bill, amount_minor);
     if (replaces) { /* it stays in the lists of its customer and provider */
         struct key key = key_pair (TABLE_PAYMENT_OF, &request->about, &failed);
         service_remove (call, &key);

@@ -128,6 +128,7 @@ void pay_resolve_apply (struct service_call *call)
     if (call->rules >= RULES_3 && payment.way == PAY_WAY_CARD && payment_is_stuck (&payment)) {
         payment_end (call, &payment, PAY_RESULT_REFUSED, 0, was.problem);
         payment_begin (call, &payment, (enum pay_step_kind) was.kind, was.amount_minor);
+        payment.step.has_by_hand = payment.step.by_hand = by_hand && was.kind == PAY_STEP_KIND_REFUND;
     }
     if (by_hand) {
         pay_done (call, &payment);

@@ -8,8 +8,12 @@
  *   2. Nothing is booked while a step is in progress, or if the payment has changed since the worker read it. So a refund
  *      that belongs to a step is never mistaken for a reversal.
  *   3. A reversal is booked in full, unless nothing is left of the payment.
+ *   4. A refund that the desk has marked as handed back is not booked again when the processor reports it.
  */
 #include "node/services/pay_calls/pay.h"
+
+#define BY_HAND_MS                                                                                                     \
+    UINT64_C (604800000) /* for so long, a refund of the same amount is the one that the desk has marked */
 
 static uint64_t least (uint64_t a, uint64_t b)
 {
@@ -34,6 +38,27 @@ static void withdraw (struct service_call *call, struct payment *payment, struct
         payment_end (call, payment, PAY_RESULT_REFUSED, 0, payment->step.problem);
     else if (payment->has_step)
         payment->step.amount_minor -= covered;
+}
+
+/* The reversal takes the place of such a step, with its ledger entry and its credit note. False: there is none. */
+static bool replace_step_by_hand (
+    const struct service_call *call, struct payment *payment, struct pay_reversal *reversal)
+{
+    for (size_t i = payment->steps_count; i-- > 0 && reversal->kind == REVERSAL_KIND_REFUND;) {
+        struct pay_step *step = &payment->steps[i];
+        if (!step->by_hand || step->result != PAY_RESULT_DONE || step->amount_minor != reversal->amount_minor ||
+            call->time_ms > step->due_ms + BY_HAND_MS)
+            continue;
+        reversal->booked_minor = step->amount_minor;
+        reversal->has_receipt = step->has_receipt;
+        reversal->receipt = step->receipt;
+        step->has_receipt = false;
+        step->result = PAY_RESULT_REFUSED;
+        step->has_problem = true;
+        step->problem = BYTES_LITERAL ("it was refunded at the processor instead");
+        return true;
+    }
+    return false;
 }
 
 void pay_book_reversals (struct service_call *call, struct payment *payment)
@@ -115,7 +140,7 @@ void pay_reconcile_apply (struct service_call *call)
         return;
     }
     const struct pay_step was = payment.step;
-    bool had = payment.has_step;
+    bool had = payment.has_step, known = false;
     if (returned) {
         reinstate (call, &payment, reversal);
         pay_book_reversals (call, &payment);
@@ -126,10 +151,14 @@ void pay_reconcile_apply (struct service_call *call)
             .at_ms = call->time_ms};
         payment.reversals_count += !listed;
         payment.has_reversals = true;
-        withdraw (call, &payment, reversal);
+        /* A stuck refund of that amount is the likelier cause. */
+        known = !(had && was.amount_minor == reversal->amount_minor) && replace_step_by_hand (call, &payment, reversal);
+        if (!known)
+            withdraw (call, &payment, reversal);
     }
-    bool mailed = !returned && reversal->kind == REVERSAL_KIND_REFUND;
-    payment_store_with_receipt (call, &payment, had ? &was : NULL, mailed ? reversal->receipt : 0);
+    bool mailed = !returned && !known && reversal->kind == REVERSAL_KIND_REFUND;
+    payment_store_reversal (call, &payment, had ? &was : NULL, mailed ? reversal->receipt : 0,
+        !returned && reversal->kind == REVERSAL_KIND_DISPUTE);
     pay_settle (call, &payment);
     /* The document above was written before it was known which refunds would follow. */
     if (payment.has_provider && !call->damaged)

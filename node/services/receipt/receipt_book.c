@@ -3,6 +3,7 @@
 
 #include "node/services/invoice/invoice.h"
 #include "node/services/order/order.h"
+#include "node/services/stock/offer.h"
 #include "node/services/stock/price.h"
 #include "schemas/runtime/assert.h"
 
@@ -66,6 +67,22 @@ static void add_days (struct receipt_balance *balance, const struct invoice_line
     balance->has_first_day = balance->has_last_day = true;
 }
 
+/* Only if the provider's last day is a night. */
+static void add_departure (struct receipt_book *book, const struct reservation *reservation)
+{
+    struct receipt_balance *balance = &book->balance;
+    balance->has_departure = false;
+    balance->departure = balance->last_day + 1;
+    for (size_t i = 0; i < reservation->items_count && balance->last_day < DAY_NUMBER_MAX; i++) {
+        const struct reserve_item *item = &reservation->items[i];
+        struct offer_head head;
+        if (item->first + reserve_item_count (item) == balance->departure &&
+            offer_head_load (book->call, &item->offer, &head) && head.bucket_kind == BUCKET_KIND_NIGHT &&
+            id_equal (&head.provider, &book->bill.provider))
+            balance->has_departure = true;
+    }
+}
+
 static void add_sale (struct receipt_book *book)
 {
     struct service_call *call = book->call;
@@ -90,6 +107,8 @@ static void add_sale (struct receipt_book *book)
             dated = true;
         }
     }
+    if (dated)
+        add_departure (book, &about->reservation);
     add_sold (book, &sale.fee, sale.fee.amount_minor);
 }
 

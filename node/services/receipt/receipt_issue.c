@@ -131,6 +131,8 @@ uint64_t receipt_issue (struct receipt_book *book, bool refund, bool correction)
         .correction = correction,
         .has_reference = true,
         .reference = reserve_reference (call, &book->bill.about),
+        .has_departure = book->balance.has_departure,
+        .departure = book->balance.departure,
         .has_first_day = book->balance.has_first_day,
         .first_day = book->balance.first_day,
         .has_last_day = book->balance.has_last_day,

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { API_VERSION } from "../../../router/worker/simulator/objects.mjs";
-import { ask, until, worker } from "../worker/rig.mjs";
+import { ask, beside, until, worker } from "../worker/rig.mjs";
 import { PRICE, SITE, agree, begin, confirm, hotel, kept_at_stripe, options, paid, payment, reaches, refunded, stripe,
   stuck, submit } from "./books.mjs";
 import { published_version, type_errors } from "./types.mjs";
@@ -234,6 +234,24 @@ test ("amounts are in Stripe's units", () => Promise.all ([
     assert.match ((await reaches (id, "declined")).steps[0].problem, problem);
   }),
 ]));
+
+test ("the desk takes what a guest has left unpaid on a card page, and the page closes", async () => {
+  const at = await hotel (), { reservation, id } = await begin (at), { action_url } = await reaches (id, "action_required");
+  await ask ("pay.Create", { payment: beside (at.id), about: reservation, way: "desk" });
+  await reaches (id, "voided");
+  assert.equal ((await fetch (action_url)).status, 410);
+});
+
+test ("a dashboard refund that the desk has marked as handed back is booked once", async () => {
+  const { id, intent } = await paid (await hotel ());
+  await ask ("pay.Refund", { payment: id, amount_minor: 3000 });
+  await refunded (id, 3000);
+  stripe.own.settle_refund (stripe.own.all ("refund")[0].id, "failed");
+  await ask ("pay.Resolve", { payment: id, step: (await stuck (id)).step.number, by_hand: true });
+  stripe.own.refund ({ payment_intent: intent, amount: 3000 });
+  await reaches (id, now => now.reversals?.length === 1);
+  await agree (id, PRICE - 3000);
+});
 
 test ("every request and every object fits the types of npm's stripe", async () => {
   assert.equal (await running.end (), 0);

@@ -85,7 +85,7 @@ export function Receipt({ receipt, zone }: { receipt: Schemas["Receipt"]; zone?:
       facts={dotted(formatTime(receipt.at, zone), referenceText(receipt.reference))}
     >
       <Party name={receipt.name} address={receipt.address} taxNumber={receipt.tax_number} />
-      <p>{dotted(receipt.customer_name, daysText(receipt.first_day, receipt.last_day))}</p>
+      <p>{dotted(receipt.customer_name, daysText(receipt.first_day, receipt.departure ?? receipt.last_day))}</p>
       <Lines lines={lines} currency={currency} />
       <dl class="stack tight">
         <Amount
