@@ -16,6 +16,7 @@ maitred_folder(cli imports cli_connection cli_arguments import_plan)
 maitred_folder(cli bookings cli_requests)
 maitred_folder(cli units cli_requests)
 maitred_folder(cli calendars cli_requests)
+maitred_folder(cli tasks cli_names)
 maitred_folder(cli payments cli_requests)
 maitred_folder(cli accounting cli_names)
 maitred_folder(cli accounts cli_requests)
@@ -31,7 +32,7 @@ add_executable(maitre-cli ${sources})
 set_target_properties(maitre-cli PROPERTIES OUTPUT_NAME maitre RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR})
 target_link_libraries(maitre-cli PRIVATE
   cli_catalog cli_imports cli_bookings cli_units cli_calendars cli_payments cli_accounting cli_accounts cli_messages
-  cli_backup cli_demo cli_bench cli_replay)
+  cli_tasks cli_backup cli_demo cli_bench cli_replay)
 
 include(GNUInstallDirs)
 file(RELATIVE_PATH to_lib ${CMAKE_INSTALL_FULL_BINDIR} ${CMAKE_INSTALL_FULL_LIBDIR})

@@ -63,6 +63,7 @@
  *   - offers have named units, and each stay gets one in the entry that sells it; blocks and upgrades (units/units.h)
  *   - changes of room by the desk are logged; a check-out is not undone once the next guest is in (units_settle.c)
  *   - calendars of portals book, move, cancel and block, and are exported (portal/portal.h)
+ *   - nights that a portal has sold are blocked while its stay is a conflict (portal_awaited.c)
  *   - turn times and pacing; a customer books a table for at most 12 hours; a check-out frees a table at once (seating/seating.h)
  *   - opening hours have exceptions by date, and a table can be booked for the time of last orders (stock/hours.h)
  *   - hours and slots may begin 15, 30 or 45 minutes past the hour in UTC (calendar_phase_s)
@@ -92,6 +93,7 @@
  *   - they are made anonymous after the provider's contact_days (contact_retention.h); metadata (contact_metadata.h)
  *   - avail.Search and avail.FindTable; offers and availability rows are read with their currency's decimals (avail/avail.h)
  *   - a webhook that is added again gets a new secret (hook.serial); providers set a limit on mail (provider.mails_per_day)
+ *   - a webhook that is saved again keeps its kinds (hook.c); work.Retry takes all similar tasks at once (work.c)
  *   - providers have an e-mail address and settings for mail; webhooks can be disabled (hook.Disable)
  *   - password reset by mail (auth_forgot.c); the worker's mark has times, for reminders and missed events (sweep/sweep.h)
  *   - a reservation's event names the previous stage, and says if the items are the same (reserve_event.h)
@@ -99,6 +101,7 @@
  *   - photos (photo/photo.h); providers have a telephone number and a short name (short_name/short_name.h)
  *   - accounts open a business if the operator's policy allows it (signup/signup.h); a provider names the sites that may frame
  *     its booking form (catalog_embed.c); auth.ListUsers; the last backup is noted (activity/activity.h)
+ *   - applications to open a business expire, and are part of a person's export (signup.c)
  *   - offers can be archived (catalog_archive.c), and be on sale for a rolling number of days (stock/sale_window.h)
  *   - an id names one thing of one kind (base/ids.h); money does not follow a booking whose id is shared (billing/billing.h)
  *   - a goodwill refund stays given when the price falls, and counts whenever the bill has its currency (bill.c)
@@ -109,6 +112,8 @@
  *   - money that is being refunded does not count as paid, for prepayment and for pay.Create (bill_unpaid)
  *   - card payments have a return address and may go to the provider's own account (pay_card_account.c); refunds at the
  *     processor and disputes are booked (pay_reconcile.c); the worker's position in the processor's events (pay_mark.c)
+ *   - a payment at the desk closes the card payment pages that it makes needless (pay_create.c)
+ *   - events alert to failed card refunds and disputes (payment.c), and say that a contact has a new address
  *   - resolving a refused card step starts a new step (pay_manage.c); a payment keeps its first payment page, and a refund
  *     that fails later is added to one that is stuck (pay_report.c)
  *   - a stay that has begun cannot be moved wholly into the future (reserve_move.c)

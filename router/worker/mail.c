@@ -158,24 +158,22 @@ static enum task_end send_to (struct run *run, const struct reader *reader, cons
     return end;
 }
 
-/* Each provider has its own counts, so that it cannot use up the limit of another. Notifications are counted apart from
- * mails to guests for the same reason. */
 static enum task_end deliver (struct run *run, const struct reader *reader, const struct mail_about *about)
 {
     struct mail_limit *limit = run->worker->mail_limit;
-    const struct maitred_provider *provider = about->provider->provider;
-    char id[MAITRE_ID_TEXT_SIZE], counted[MAITRE_ID_TEXT_SIZE + MAIL_ADDRESS_SIZE + 8];
-    bool notifies = mail_is_notification (about->news);
-    uint32_t most = notifies ? MAIL_LIMIT_NOTIFICATIONS : provider->mails_per_day;
-    maitre_id_format (&provider->provider, id);
-    snprintf (counted, sizeof counted, "%s%s:%s", notifies ? "notify:" : "", id, reader->to);
-    if (!mail_limit_take (limit, counted, reader->has_account, most, now_ms ())) {
+    struct mail_charge charge = {.purpose = MAIL_FOR_RESET, .to = reader->to, .has_account = reader->has_account};
+    if (about->provider != NULL) {
+        charge.purpose = mail_is_notification (about->news) ? MAIL_FOR_BUSINESS : MAIL_FOR_CUSTOMER;
+        charge.provider = about->provider->provider->provider;
+        charge.mails_per_day = about->provider->provider->mails_per_day;
+    }
+    if (!mail_limit_admit (limit, &charge, now_ms ())) {
         run_say (run, "the address has had as many mails as it may get in 24 hours; retry later");
         return TASK_DEAD;
     }
     enum task_end end = send_to (run, reader, about);
     if (end != TASK_DONE)
-        mail_limit_return (limit, counted, reader->has_account);
+        mail_limit_withdraw (limit, &charge);
     return end;
 }
 
@@ -199,6 +197,36 @@ static bool was_approved (const struct maitred_reservation *reservation)
            (last[-1].stage == MAITRED_RESERVE_STAGE_REQUESTED || last[-1].stage == MAITRED_RESERVE_STAGE_CANCELLED);
 }
 
+static uint64_t refunds_since (const struct maitred_payment *payment, uint64_t since_ms)
+{
+    uint64_t sum = 0;
+    if (payment->step != NULL && payment->step->kind == MAITRED_PAY_STEP_KIND_REFUND)
+        sum += payment->step->amount_minor;
+    for (size_t i = 0; i < payment->steps_count; i++) {
+        const struct maitred_pay_step *step = &payment->steps[i];
+        if (step->kind == MAITRED_PAY_STEP_KIND_REFUND && step->result == MAITRED_PAY_RESULT_DONE &&
+            step->since_ms >= since_ms)
+            sum += step->amount_minor;
+    }
+    return sum;
+}
+
+/* What the cancellation refunds, whether that is done yet or not. No amount is named if other shards have bills too. */
+static bool find_refund (struct run *run, struct mail_about *about)
+{
+    const struct maitred_reservation *reservation = about->reservation;
+    struct maitred_pay_bill_request request = {.about = reservation->reservation};
+    struct maitred_pay_bill_reply *bill = NULL;
+    if (maitred_pay_bill (run->client, &request, NULL, &bill) != MAITRE_OK)
+        return false;
+    for (size_t i = 0; i < bill->payments_count && bill->parts_count == 0; i++)
+        if (strcmp (bill->payments[i].currency, reservation->currency) == 0)
+            about->amount_minor +=
+                refunds_since (&bill->payments[i], reservation->history[reservation->history_count - 1].at_ms);
+    free (bill);
+    return true;
+}
+
 static enum task_end tell_guest (struct run *run, const struct maitred_task *task, struct mail_about *about)
 {
     const struct maitred_reservation *reservation = about->reservation;
@@ -214,7 +242,8 @@ static enum task_end tell_guest (struct run *run, const struct maitred_task *tas
         return fail (run);
     if (!has_address (&reader))
         return TASK_DONE;
-    if ((about->news == MAIL_REMINDER && !look_up (run, &task->provider, &about->provider)) || !find_names (run, about))
+    if ((about->news == MAIL_REMINDER && !look_up (run, &task->provider, &about->provider)) ||
+        !find_names (run, about) || (about->news == MAIL_CANCELLED && !find_refund (run, about)))
         return fail (run);
     enum task_end end = write_and_send (run, &reader, about);
     if (end == TASK_DONE && (describes || about->news == MAIL_CANCELLED))
@@ -272,32 +301,91 @@ static enum task_end tell_business (struct run *run, const struct maitred_task *
     return deliver (run, &reader, &mail);
 }
 
-/* The open conflicts of a portal's calendar. A double booking is urgent, so the provider's `notify` does not apply. */
+/* ---- alerts */
+
+/* `page` follows /staff/PROVIDER/ in the link; NULL: no link. */
+static enum task_end alert (struct run *run, const struct maitred_task *task, struct mail_about about, const char *page)
+{
+    const char *site = run->worker->options.site;
+    struct reader reader = {.has_account = true};
+    char link[LINK_SIZE], provider[MAITRE_ID_TEXT_SIZE];
+    enum task_end end = TASK_DEAD;
+    if (!look_up (run, &task->provider, &about.provider))
+        return fail (run);
+    if (site != NULL && page != NULL) {
+        maitre_id_format (&task->provider, provider);
+        snprintf (link, sizeof link, "%s/staff/%s/%s", site, provider, page);
+        about.link = link;
+    }
+    take_address (&reader, about.provider->provider->email);
+    if (has_address (&reader))
+        end = deliver (run, &reader, &about);
+    else
+        run_say (run, "the business has no e-mail address; set one, then retry");
+    free (about.provider);
+    return end;
+}
+
 static enum task_end tell_conflicts (struct run *run, const struct maitred_task *task)
 {
     const struct maitred_calendar_conflicts_request request = {.provider = task->provider, .calendar = task->about};
-    const char *site = run->worker->options.site;
     struct maitred_calendar_conflicts_reply *found = NULL;
-    struct reader reader = {.has_account = true};
-    char link[LINK_SIZE], provider[MAITRE_ID_TEXT_SIZE];
-    struct mail_about about = {.news = MAIL_CONFLICTS, .link = site != NULL ? link : NULL};
-    enum task_end end = TASK_DONE;
-    maitre_id_format (&task->provider, provider);
-    snprintf (link, sizeof link, "%s/staff/%s/calendars", site != NULL ? site : "", provider);
-    if (maitred_calendar_conflicts (run->client, &request, NULL, &found) != MAITRE_OK ||
-        !look_up (run, &task->provider, &about.provider)) {
-        end = fail (run);
-    } else if (found->total > 0 && about.provider->provider->email[0] == '\0') {
-        run_say (
-            run, "a portal's calendar has a conflict, but the business has no e-mail address; set one, then retry");
-        end = TASK_DEAD;
-    } else if (found->total > 0) {
-        about.conflicts = found;
-        take_address (&reader, about.provider->provider->email);
-        end = deliver (run, &reader, &about);
-    }
-    free (about.provider);
+    if (maitred_calendar_conflicts (run->client, &request, NULL, &found) != MAITRE_OK)
+        return fail (run);
+    struct mail_about about = {.news = MAIL_CONFLICTS, .conflicts = found};
+    enum task_end end = found->total > 0 ? alert (run, task, about, "calendars") : TASK_DONE;
     free (found);
+    return end;
+}
+
+static enum task_end tell_failing_feed (struct run *run, const struct maitred_task *task)
+{
+    struct maitred_calendar_reply *found = NULL;
+    if (maitred_calendar_get (run->client, &(struct maitred_calendar_request){task->about}, NULL, &found) != MAITRE_OK)
+        return fail (run);
+    struct mail_about about = {.news = MAIL_FEED_FAILING, .calendar = &found->calendar};
+    enum task_end end = TASK_DONE;
+    if (found->calendar.has_failing_ms)
+        end = look_up (run, &found->calendar.offer, &about.offers[0]) ? alert (run, task, about, "calendars")
+                                                                      : fail (run);
+    free (about.offers[0]);
+    free (found);
+    return end;
+}
+
+/* 0 if the refund has been settled, or the dispute won, since the event. */
+static uint64_t alert_amount (const struct maitred_payment *payment, enum mail_news news)
+{
+    const struct maitred_pay_step *step = payment->step;
+    uint64_t sum = 0;
+    if (news == MAIL_REFUND_FAILED)
+        return step != NULL && step->result == MAITRED_PAY_RESULT_REFUSED ? step->amount_minor : 0;
+    for (size_t i = 0; i < payment->reversals_count; i++)
+        if (payment->reversals[i].kind == MAITRED_REVERSAL_KIND_DISPUTE && !payment->reversals[i].has_returned_ms)
+            sum += payment->reversals[i].amount_minor;
+    return sum;
+}
+
+static enum task_end tell_payment_alert (struct run *run, const struct maitred_task *task, enum mail_news news)
+{
+    struct maitred_pay_get_request request = {.payment = task->about};
+    struct maitred_pay_receipts_request list = {.about = task->about};
+    struct maitred_pay_get_reply *paid = NULL;
+    struct maitred_pay_receipts_reply *receipts = NULL;
+    enum task_end end = TASK_DONE;
+    if (maitred_pay_get (run->client, &request, NULL, &paid) != MAITRE_OK ||
+        maitred_pay_receipts (run->client, &list, NULL, &receipts) != MAITRE_OK) {
+        end = fail (run);
+    } else if (receipts->receipts_count > 0 && alert_amount (&paid->payment, news) > 0) {
+        char id[MAITRE_ID_TEXT_SIZE], page[MAITRE_ID_TEXT_SIZE + 16];
+        struct mail_about about = {
+            .news = news, .receipt = receipts->receipts, .amount_minor = alert_amount (&paid->payment, news)};
+        maitre_id_format (&paid->payment.about, id);
+        snprintf (page, sizeof page, "bookings/%s", id);
+        end = alert (run, task, about, paid->payment.kind == MAITRED_BILL_KIND_RESERVATION ? page : NULL);
+    }
+    free (receipts);
+    free (paid);
     return end;
 }
 
@@ -390,8 +478,7 @@ static enum task_end tell_receipt (struct run *run, const struct maitred_task *t
     return end;
 }
 
-/* Every attempt makes a new code, so that no code is ever stored where it can be read. The cluster limits
- * the links of an account. A limit by address would let a stranger, who enters that address too, block them. */
+/* Every attempt makes a new code, so that no code is ever stored where it can be read. */
 static enum task_end tell_reset (struct run *run, const struct maitred_task *task)
 {
     const struct worker_options *options = &run->worker->options;
@@ -416,7 +503,7 @@ static enum task_end tell_reset (struct run *run, const struct maitred_task *tas
     snprintf (link, sizeof link, "%s/reset#%s/%s", options->site, login != NULL ? login : "", code);
     take_address (&reader, issued->email);
     take_language (&reader, issued->language);
-    enum task_end end = login != NULL ? send_to (run, &reader, &about) : TASK_AGAIN;
+    enum task_end end = login != NULL ? deliver (run, &reader, &about) : TASK_AGAIN;
     curl_free (login);
     free (issued);
     return end;
@@ -435,6 +522,10 @@ static enum task_end tell (struct run *run, const struct maitred_task *task, enu
     }
     if (news == MAIL_CONFLICTS)
         return tell_conflicts (run, task);
+    if (news == MAIL_FEED_FAILING)
+        return tell_failing_feed (run, task);
+    if (mail_is_alert (news))
+        return tell_payment_alert (run, task, news);
     if ((news != MAIL_RECEIPT && news != MAIL_ORDER) || task->data.len < MAIL_TASK_BYTES)
         return tell_reservation (run, task, news);
     uint32_t which = (uint32_t) data[1] << 24 | (uint32_t) data[2] << 16 | (uint32_t) data[3] << 8 | data[4];
@@ -455,6 +546,14 @@ static const char *name_of (enum mail_news news)
         return "receipt";
     case MAIL_RESET:
         return "password reset";
+    case MAIL_CONFLICTS:
+        return "alert about a calendar's conflict";
+    case MAIL_FEED_FAILING:
+        return "alert about a calendar's import";
+    case MAIL_REFUND_FAILED:
+        return "alert about a failed refund";
+    case MAIL_DISPUTED:
+        return "alert about a dispute";
     default:
         return mail_is_notification (news) ? "notification to the business" : "mail about a booking";
     }

@@ -69,7 +69,12 @@ void mail_hear (struct heard *heard)
     bool books = event->kind == MAITRED_FEED_KIND_RESERVATION, pays = event->receipt > 0;
     bool orders = event->kind == MAITRED_FEED_KIND_ORDER && may_be_order_news (event);
     enum mail_news news = books ? mail_reservation_news (event) : pays ? MAIL_RECEIPT : orders ? MAIL_ORDER : MAIL_NONE;
-    if (heard->worker->options.mail == NULL || news == MAIL_NONE || event->details_only || event->providers_count == 0)
+    if (heard->worker->options.mail == NULL || event->providers_count == 0)
+        return;
+    if (event->alert != 0)
+        add (heard, &event->providers[0],
+            event->alert == MAITRED_PAYMENT_ALERT_DISPUTED ? MAIL_DISPUTED : MAIL_REFUND_FAILED, 0);
+    if (news == MAIL_NONE || (event->details_only && !event->new_email))
         return;
     if (!maitre_id_is_zero (&event->customer)) {
         size_t i = 0; /* a provider of this shard, if there is one, so that its owner sees the task */
@@ -78,7 +83,7 @@ void mail_hear (struct heard *heard)
         if (books || is_local (heard, &event->providers[i]))
             add (heard, &event->providers[i], news, pays ? event->receipt : event->version);
     }
-    if (books)
+    if (books && !event->details_only)
         notify_providers (heard, news);
 }
 

@@ -9,6 +9,7 @@
 #define READ_EVENTS 50
 #define SAVE_MAX 100      /* rows of one save */
 #define HOOK_JOBS_MAX 300 /* of one webhook: a dead address must not fill the shard */
+#define SPARE_JOBS 1200   /* while the shard has fewer, a webhook may have more */
 #define JOBS_MAX 3500     /* then the feed waits */
 #define CURSOR_EVERY 1000 /* events without a task: their cursor is worth a write */
 #define AGAIN_MS 200      /* after a call that failed */
@@ -186,6 +187,8 @@ static void open_start (struct shard *shard)
 static bool is_crowded (const struct shard *shard, const struct maitre_id *hook)
 {
     size_t count = 0;
+    if (shard->jobs_count < SPARE_JOBS)
+        return false;
     for (size_t i = 0; i < shard->jobs_count; i++)
         count += maitre_id_equal (&shard->jobs[i]->task.hook, hook);
     return !maitre_id_is_zero (hook) && count >= HOOK_JOBS_MAX;
@@ -306,7 +309,7 @@ static void read_events (struct maitre *client, uint64_t call, const struct mait
         return;
     }
     if (reply->status != MAITRE_OK || maitred_events_read_result (reply, &result) != MAITRE_OK) {
-        if (!reply->retryable)
+        if (!reply->retryable && reply->status != MAITRE_CANCELLED)
             worker_say ("shard %u: its feed cannot be read: %s", shard->number, reply->message);
         shard->read_ms = now_ms () + AGAIN_MS;
         return;

@@ -256,6 +256,48 @@ static void test_services_work__a_provider_says_whom_its_events_are_told_to (voi
     assert_refused (world_call (w, METHOD_NUMBER_HOOK_REMOVE, &owner, &gone), STATUS_NOT_FOUND, "NO_HOOK");
 }
 
+static size_t count_kinds (const struct put_hook_request *request)
+{
+    struct put_hook_reply reply;
+    assert_int_equal (world_call (w, METHOD_NUMBER_HOOK_PUT, &owner, request), STATUS_OK);
+    world_reply (w, &put_hook_reply_type, &reply);
+    return reply.hook.kinds_count;
+}
+
+static void test_services_work__a_webhook_that_is_saved_again_keeps_its_kinds (void **state)
+{
+    (void) state;
+    struct put_hook_request request = {.hook = id_make (w->now_ms, id_hash (&provider), 1),
+        .provider = provider,
+        .url = BYTES_LITERAL ("https://example.com/"),
+        .has_kinds = true,
+        .kinds = (uint64_t[]){FEED_KIND_RESERVATION},
+        .kinds_count = 1};
+    assert_int_equal (count_kinds (&request), 1);
+    request.has_kinds = false;
+    assert_int_equal (count_kinds (&request), 1);
+    request.has_all_kinds = request.all_kinds = true;
+    assert_int_equal (count_kinds (&request), 0);
+}
+
+static void test_services_work__all_abandoned_events_of_a_webhook_are_retried_at_once (void **state)
+{
+    (void) state;
+    struct task tasks[6];
+    for (uint64_t i = 0; i < 6; i++) {
+        tasks[i] = task (i + 1);
+        tasks[i].has_dead = tasks[i].dead = tasks[i].has_hook = true;
+        tasks[i].kind = i == 3 ? TASK_KIND_MAIL : TASK_KIND_WEBHOOK;
+        tasks[i].hook = id_make (1, 1, i == 4 ? 2 : 1);
+    }
+    tasks[5].provider = other;
+    assert_int_equal (save (0, tasks, 6, NULL, 0), STATUS_OK);
+    struct work_retry_request retry = {.task = tasks[1].task, .has_similar = true, .similar = true};
+    assert_int_equal (world_call (w, METHOD_NUMBER_WORK_RETRY, &owner, &retry), STATUS_OK);
+    assert_int_equal (count_listed (&boss, NULL, false), 3);
+    assert_int_equal (count_listed (&boss, NULL, true), 3);
+}
+
 static void test_services_work__a_webhook_shares_its_id_with_nothing (void **state)
 {
     (void) state;
@@ -279,6 +321,8 @@ int main (void)
         TEST (there_is_an_end_to_what_waits),
         TEST (a_provider_says_whom_its_events_are_told_to),
         TEST (a_webhook_shares_its_id_with_nothing),
+        TEST (a_webhook_that_is_saved_again_keeps_its_kinds),
+        TEST (all_abandoned_events_of_a_webhook_are_retried_at_once),
     };
     return cmocka_run_group_tests (tests, NULL, NULL);
 }

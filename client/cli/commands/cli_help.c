@@ -104,6 +104,8 @@ static void print_fields (const struct codec_type *request, const struct codec_t
         if (field->kind == CODEC_ENUM) {
             for (size_t k = 0; k < field->enumeration->count; k++)
                 printf ("%s%s", k > 0 ? ", " : "", field->enumeration->values[k].name);
+        } else if (field->kind == CODEC_BOOL) {
+            fputs ("takes no value; add =false to turn it off", stdout);
         } else if (field->type == &offer_price_type) {
             puts ("for certain days: \"110.00 fri sat; 150.00 1 Jul 2027 to 31 Aug 2027\"");
             continue;

@@ -364,10 +364,10 @@ const struct verb verbs[] = {
         "create a webhook for a provider's events, and show its signing secret",
         "maitre hook put Seaview https://pms.example.com/maitre --kinds reservation,order"},
     {"hook", "remove", METHOD_NUMBER_HOOK_REMOVE, "hook", NULL, "delete a webhook", "maitre hook remove HOOK"},
-    {"hook", "list", METHOD_NUMBER_HOOK_LIST, "", NULL, "list a provider's webhooks",
-        "maitre hook list --provider Seaview"},
+    {"hook", "list", METHOD_NUMBER_HOOK_LIST, "provider", NULL, "list a provider's webhooks",
+        "maitre hook list Seaview"},
 
-    {"work", "list", METHOD_NUMBER_WORK_LIST, "", NULL, "list pending tasks, or with --dead the abandoned ones",
+    {"work", "list", METHOD_NUMBER_WORK_LIST, "provider", NULL, "list pending tasks, or with --dead the abandoned ones",
         "maitre work list --dead"},
     {"work", "retry", METHOD_NUMBER_WORK_RETRY, "task", NULL, "retry an abandoned task, or delete it with --drop",
         "maitre work retry TASK"},

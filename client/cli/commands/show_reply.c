@@ -10,6 +10,7 @@
 #include "client/cli/commands/show_reply.h"
 #include "client/cli/names/show.h"
 #include "client/cli/payments/payments.h"
+#include "client/cli/tasks/show_tasks.h"
 #include "client/cli/units/units.h"
 
 /* What became of a write, in words. */
@@ -40,7 +41,7 @@ bool show_reply (struct directory *directory, const struct method *method, const
         return show_outcome (reply);
     if (show_units (directory, method, reply) || show_restaurant (directory, method, request, reply))
         return true;
-    if (show_calendars (directory, method, reply))
+    if (show_calendars (directory, method, reply) || show_tasks (directory, method, reply))
         return true;
     if (show_invoices (directory, method, reply) || show_report (method, reply))
         return true;

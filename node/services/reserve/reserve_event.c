@@ -3,6 +3,8 @@
 #include "node/services/reserve/reserve.h"
 #include "schemas/runtime/checksum.h"
 
+#define OWN_CORRECTIONS_MAX 10
+
 /* Digests are added up, so that the order of items and lines does not matter. */
 static uint64_t digest (const struct id *offer, const uint64_t numbers[4], struct bytes name)
 {
@@ -51,10 +53,20 @@ static uint64_t stage_of (const struct reservation *reservation)
     return reservation->has_stage ? reservation->stage : reservation->state;
 }
 
+/* The worker confirms the booking to a new address. One booking must not let its customer write to any number of them. */
+static bool has_new_email (
+    const struct reservation *before, const struct reservation *after, const struct feed_event *event)
+{
+    return event->details_only && after->contact.has_email &&
+           !bytes_equal (before->contact.email, after->contact.email) &&
+           (after->updates <= OWN_CORRECTIONS_MAX || !id_equal (&event->actor, &after->customer));
+}
+
 void reserve_event_compare (const struct reservation *before, const struct reservation *after, struct feed_event *event)
 {
     event->has_previous_stage = true;
     event->previous_stage = stage_of (before);
+    event->has_new_email = event->new_email = has_new_email (before, after, event);
     event->has_same_items = event->same_items = stage_of (before) == stage_of (after) &&
                                                 before->fee_minor == after->fee_minor &&
                                                 digest_all (before) == digest_all (after);

@@ -295,6 +295,44 @@ bool work_may_list (struct service_call *call, const struct id *provider)
 
 /* ---- work.Retry */
 
+struct selection {
+    struct service_call *call;
+    const struct task *model;
+    struct id ids[WORK_DEAD_MAX];
+    size_t count;
+};
+
+static bool similar_visit (void *argument, struct bytes key, struct bytes value)
+{
+    struct selection *selection = argument;
+    const struct task *model = selection->model;
+    size_t mark = selection->call->arena->used;
+    struct task task;
+    (void) key;
+    if (!service_read_value (selection->call, value, &task_type, &task))
+        return false;
+    if (task.kind == model->kind && id_equal (&task.provider, &model->provider) && id_equal (&task.hook, &model->hook))
+        selection->ids[selection->count++] = task.task;
+    selection->call->arena->used = mark;
+    return selection->count < WORK_DEAD_MAX;
+}
+
+static void revive (struct service_call *call, struct work_mark *mark, const struct id *id)
+{
+    size_t used = call->arena->used;
+    struct key key = key_entity (TABLE_TASK_DEAD, id);
+    struct task task;
+    if (!service_load (call, &key, &task_type, &task)) {
+        service_damage (call);
+        return;
+    }
+    task.has_dead = task.dead = false;
+    task.attempts = 0;
+    task.due_ms = call->time_ms;
+    put (call, mark, &task);
+    call->arena->used = used;
+}
+
 void work_retry_apply (struct service_call *call)
 {
     const struct work_retry_request *request = call->request;
@@ -307,19 +345,28 @@ void work_retry_apply (struct service_call *call)
             call, STATUS_NOT_FOUND, "NO_TASK", "no such task was given up; list those that were", "task");
         return;
     }
-    if (call->damaged || (!drop && !has_room (call, &mark, 1)))
-        return;
-    if (drop) {
-        take (call, &mark, &request->task);
+    struct selection *selection = service_zero (call, sizeof *selection);
+    selection->call = call;
+    selection->model = &task;
+    if (request->similar) {
+        struct key from = key_table (TABLE_TASK_DEAD), to = from;
+        key_after_prefix (&to);
+        state_scan (call->state, key_of (&from), key_of (&to), false, similar_visit, selection);
     } else {
-        task.has_dead = task.dead = false;
-        task.attempts = 0;
-        task.due_ms = call->time_ms;
-        put (call, &mark, &task);
-        tell_worker (call, &task);
+        selection->ids[selection->count++] = request->task;
     }
+    if (call->damaged || (!drop && !has_room (call, &mark, selection->count)))
+        return;
+    for (size_t i = 0; i < selection->count; i++) {
+        if (drop)
+            take (call, &mark, &selection->ids[i]);
+        else
+            revive (call, &mark, &selection->ids[i]);
+    }
+    if (!drop)
+        tell_worker (call, &task);
     store_mark (call, &mark);
-    struct work_retry_reply reply = {.task = request->task};
+    struct work_retry_reply reply = {.task = request->task, .has_count = request->similar, .count = selection->count};
     service_reply_ok (call, &work_retry_reply_type, &reply);
 }
 

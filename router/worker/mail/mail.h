@@ -36,6 +36,9 @@ enum mail_news {
     MAIL_REMINDER = 'R',
     MAIL_RESET = 'P',         /* node/services/auth/auth_forgot.c makes this task */
     MAIL_CONFLICTS = 'K',     /* to the business; node/services/portal/portal_sync.c makes this task */
+    MAIL_FEED_FAILING = 'F',  /* the same */
+    MAIL_REFUND_FAILED = 'U', /* these two go to the business, and are about a payment */
+    MAIL_DISPUTED = 'D',
     MAIL_MISSED = '!',        /* no mail, but a dead task that reports missed events */
     MAIL_NOTIFY_BOOKED = 'B', /* these four go to the business */
     MAIL_NOTIFY_REQUESTED = 'E',
@@ -43,9 +46,15 @@ enum mail_news {
     MAIL_NOTIFY_CANCELLED = 'X',
 };
 
+/* Something needs the business's attention, so the provider's `notify` does not apply. */
+static inline bool mail_is_alert (enum mail_news news)
+{
+    return news == MAIL_CONFLICTS || news == MAIL_FEED_FAILING || news == MAIL_REFUND_FAILED || news == MAIL_DISPUTED;
+}
+
 static inline bool mail_is_notification (enum mail_news news)
 {
-    return news == MAIL_CONFLICTS || news == MAIL_NOTIFY_BOOKED || news == MAIL_NOTIFY_REQUESTED ||
+    return mail_is_alert (news) || news == MAIL_NOTIFY_BOOKED || news == MAIL_NOTIFY_REQUESTED ||
            news == MAIL_NOTIFY_CHANGED || news == MAIL_NOTIFY_CANCELLED;
 }
 
@@ -62,8 +71,10 @@ struct mail_about {
     const char *link;          /* to the booking or order; NULL: none */
     bool secret;               /* whoever has the link is the guest */
     uint64_t now_ms;
+    uint64_t amount_minor;                   /* that a cancellation refunds, or that an alert is about */
+    const struct maitred_calendar *calendar; /* or */
     const struct maitred_calendar_conflicts_reply *conflicts; /* or */
-    const struct maitred_receipt *receipt;                    /* or */
+    const struct maitred_receipt *receipt;                    /* or; in an alert, the last one of its payment */
     const struct maitred_order *order;                        /* or */
     const struct maitred_reservation *reservation;            /* with the offers of its items */
     struct maitred_catalog_get_reply *offers[MAIL_ITEMS_MAX];
@@ -193,6 +204,17 @@ enum mail_word {
     MAIL_WORD_CONFLICT_CANCELLED_HERE,
     MAIL_WORD_CONFLICTS_MORE, /* before a colon and a number */
     MAIL_WORD_CONFLICTS_BUTTON,
+    MAIL_WORD_FEED_FAILING,
+    MAIL_WORD_FEED_FAILING_SINCE, /* @ is the time */
+    MAIL_WORD_CALENDARS_BUTTON,
+    MAIL_WORD_REFUND_FAILED,
+    MAIL_WORD_REFUND_FAILED_ADVICE,
+    MAIL_WORD_DISPUTED,
+    MAIL_WORD_DISPUTED_ADVICE,
+    MAIL_WORD_AMOUNT,
+    MAIL_WORD_CANCELLED_PRICE,
+    MAIL_WORD_REFUND,
+    MAIL_WORD_VIEW_LINK,
     MAIL_WORD_RESET,
     MAIL_WORD_RESET_ACCOUNT,
     MAIL_WORD_RESET_LINK, /* @ is a number */

@@ -28,10 +28,11 @@ static void put_button (FILE *out, const struct mail_about *about)
         out);
     put_escaped (out, about->link, strlen (about->link));
     fprintf (out, "\">%s</a>",
-        mail_word (about->language, about->news == MAIL_RESET       ? MAIL_WORD_RESET_BUTTON
-                                    : about->news == MAIL_CONFLICTS ? MAIL_WORD_CONFLICTS_BUTTON
-                                    : about->order != NULL          ? MAIL_WORD_ORDER_BUTTON
-                                                                    : MAIL_WORD_BOOKING_BUTTON));
+        mail_word (about->language, about->news == MAIL_RESET          ? MAIL_WORD_RESET_BUTTON
+                                    : about->news == MAIL_CONFLICTS    ? MAIL_WORD_CONFLICTS_BUTTON
+                                    : about->news == MAIL_FEED_FAILING ? MAIL_WORD_CALENDARS_BUTTON
+                                    : about->order != NULL             ? MAIL_WORD_ORDER_BUTTON
+                                                                       : MAIL_WORD_BOOKING_BUTTON));
 }
 
 /* Items are indented by two spaces, and their extras by four. */

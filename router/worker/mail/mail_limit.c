@@ -2,6 +2,7 @@
 
 #include <pthread.h>
 #include <sodium.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -112,6 +113,48 @@ void mail_limit_return (struct mail_limit *limit, const char *address, bool has_
     pthread_mutex_unlock (&limit->lock);
 }
 
+/* ---- a mail's two counts */
+
+static void name_own_count (const struct mail_charge *mail, char out[ADDRESS_BYTES_MAX])
+{
+    char id[MAITRE_ID_TEXT_SIZE];
+    maitre_id_format (&mail->provider, id);
+    snprintf (out, ADDRESS_BYTES_MAX, "%d:%s:%s", (int) mail->purpose, id, mail->to);
+}
+
+static void name_total (const struct mail_charge *mail, char out[ADDRESS_BYTES_MAX])
+{
+    snprintf (out, ADDRESS_BYTES_MAX, "%d:all:%s", (int) mail->purpose, mail->to);
+}
+
+bool mail_limit_admit (struct mail_limit *limit, const struct mail_charge *mail, uint64_t time_ms)
+{
+    static const uint32_t totals[] = {[MAIL_FOR_CUSTOMER] = MAIL_LIMIT_CUSTOMER_TOTAL,
+        [MAIL_FOR_BUSINESS] = MAIL_LIMIT_BUSINESS_TOTAL,
+        [MAIL_FOR_RESET] = MAIL_LIMIT_RESETS};
+    char own[ADDRESS_BYTES_MAX], all[ADDRESS_BYTES_MAX];
+    uint32_t most = mail->purpose == MAIL_FOR_CUSTOMER   ? mail->mails_per_day
+                    : mail->purpose == MAIL_FOR_BUSINESS ? MAIL_LIMIT_NOTIFICATIONS
+                                                         : MAIL_LIMIT_RESETS;
+    name_own_count (mail, own);
+    name_total (mail, all);
+    if (!mail_limit_take (limit, own, mail->has_account, most, time_ms))
+        return false;
+    if (mail_limit_take (limit, all, false, most > totals[mail->purpose] ? most : totals[mail->purpose], time_ms))
+        return true;
+    mail_limit_return (limit, own, mail->has_account);
+    return false;
+}
+
+void mail_limit_withdraw (struct mail_limit *limit, const struct mail_charge *mail)
+{
+    char name[ADDRESS_BYTES_MAX];
+    name_own_count (mail, name);
+    mail_limit_return (limit, name, mail->has_account);
+    name_total (mail, name);
+    mail_limit_return (limit, name, false);
+}
+
 /* ---- what was said about a booking */
 
 static uint64_t hash_booking (const struct mail_limit *limit, const struct maitred_reservation *reservation)
@@ -119,6 +162,8 @@ static uint64_t hash_booking (const struct mail_limit *limit, const struct maitr
     const uint64_t head[] = {hash (limit, &reservation->reservation, sizeof reservation->reservation),
         reservation->state, reservation->stage, reservation->total_minor, reservation->fee_minor};
     uint64_t sum = hash (limit, head, sizeof head);
+    if (reservation->contact != NULL && reservation->contact->email != NULL)
+        sum += hash (limit, reservation->contact->email, strlen (reservation->contact->email));
     for (size_t i = 0; i < reservation->items_count; i++) { /* in any order; an absent number is 1 */
         const struct maitred_reserve_item *item = &reservation->items[i];
         const uint64_t line[] = {hash (limit, &item->offer, sizeof item->offer), item->first,

@@ -1,6 +1,6 @@
 /* Limits on mail. Nobody confirms an address, so a caller can name a stranger's: the worker counts mails by provider and
- * address, whoever booked. It also remembers what it last said about a booking, so that changes in quick succession send
- * one mail.
+ * address, whoever booked, and by address alone. It also remembers what it last said about a booking, so that changes in
+ * quick succession send one mail.
  *
  * Module: router/worker/mail. Thread safety: all functions lock. The memory is bounded, and is this process's alone: a worker that
  * takes over starts counting from zero.
@@ -8,6 +8,7 @@
  * Invariants
  *   1. An address has one count for guests without an account and one for users, so guests cannot use up a user's mail.
  *   2. A count lasts MAIL_LIMIT_WINDOW_MS from its first mail. When the table is full, the lowest counts are forgotten first.
+ *   3. Each purpose has a total of its own, which is above the default limit of one provider or account.
  */
 #ifndef MAITRED_ROUTER_WORKER_MAIL_LIMIT_H
 #define MAITRED_ROUTER_WORKER_MAIL_LIMIT_H
@@ -18,6 +19,20 @@
 #define MAIL_LIMIT_GUESTS 10 /* mails in a window, unless the provider sets mails_per_day */
 #define MAIL_LIMIT_USERS 50
 #define MAIL_LIMIT_NOTIFICATIONS 1000 /* to a business */
+#define MAIL_LIMIT_CUSTOMER_TOTAL 200 /* from all providers together */
+#define MAIL_LIMIT_BUSINESS_TOTAL 3000
+#define MAIL_LIMIT_RESETS 60 /* for all accounts together */
+
+enum mail_purpose { MAIL_FOR_CUSTOMER, MAIL_FOR_BUSINESS, MAIL_FOR_RESET };
+
+/* What a mail is counted by. */
+struct mail_charge {
+    enum mail_purpose purpose;
+    const char *to;
+    struct maitre_id provider; /* zero for a reset link */
+    bool has_account;
+    uint32_t mails_per_day; /* the provider's, 0 for the default */
+};
 
 struct mail_limit;
 
@@ -25,7 +40,13 @@ struct mail_limit;
 struct mail_limit *mail_limit_new (void);
 void mail_limit_destroy (struct mail_limit **limit);
 
-/* Counts one mail; false when the address has had its share. mails_per_day is the provider's, 0 for the default. */
+/* Counts the mail for its provider and in the address's total. False, and nothing is counted, if either is used up. */
+bool mail_limit_admit (struct mail_limit *limit, const struct mail_charge *mail, uint64_t time_ms);
+
+/* Takes back the counts of a mail that was not sent. */
+void mail_limit_withdraw (struct mail_limit *limit, const struct mail_charge *mail);
+
+/* A single count: adds one mail, or returns false when the address has had its share. mails_per_day is the provider's, 0 for the default. */
 bool mail_limit_take (
     struct mail_limit *limit, const char *address, bool has_account, uint32_t mails_per_day, uint64_t time_ms);
 

@@ -23,11 +23,21 @@ static enum mail_news confirmed_news (const struct maitred_feed_event *event, bo
     }
 }
 
+/* The earlier mails went to another address, or to none. */
+static enum mail_news new_email_news (const struct maitred_feed_event *event)
+{
+    if (event->reservation_stage == MAITRED_RESERVE_STAGE_REQUESTED)
+        return MAIL_REQUESTED;
+    return event->reservation_stage == MAITRED_RESERVE_STAGE_CONFIRMED ? MAIL_BOOKED : MAIL_NONE;
+}
+
 enum mail_news mail_reservation_news (const struct maitred_feed_event *event)
 {
     bool by_nobody = maitre_id_is_zero (&event->actor), by_guest = maitre_id_equal (&event->actor, &event->customer);
     unsigned previous = event->previous_stage;
     bool is_new = event->version == 1 || (event->seq == 0 && previous == 0);
+    if (event->new_email)
+        return new_email_news (event);
     if (event->same_items || event->details_only)
         return MAIL_NONE;
     switch (event->reservation_stage != 0 ? (unsigned) event->reservation_stage : (unsigned) event->reservation_state) {

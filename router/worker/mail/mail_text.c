@@ -175,6 +175,12 @@ static enum mail_word subject_of (enum mail_news news)
     switch (news) {
     case MAIL_CONFLICTS:
         return MAIL_WORD_CONFLICTS;
+    case MAIL_FEED_FAILING:
+        return MAIL_WORD_FEED_FAILING;
+    case MAIL_REFUND_FAILED:
+        return MAIL_WORD_REFUND_FAILED;
+    case MAIL_DISPUTED:
+        return MAIL_WORD_DISPUTED;
     case MAIL_CHANGED:
         return MAIL_WORD_CHANGED;
     case MAIL_CANCELLED:
@@ -230,12 +236,16 @@ static enum mail_word subject_of (enum mail_news news)
 static void put_money (struct text *text, const struct mail_about *about)
 {
     const struct maitred_reservation *reservation = about->reservation;
+    const char *currency = reservation->currency;
     bool stands = reservation->state == MAITRE_CONFIRMED;
-    put_amount (text, MAIL_WORD_TOTAL, reservation->total_minor, reservation->currency);
+    bool cancelled = reservation->state == MAITRE_CANCELLED_RESERVATION;
+    put_amount (text, cancelled ? MAIL_WORD_CANCELLED_PRICE : MAIL_WORD_TOTAL, reservation->total_minor, currency);
     if (reservation->fee_minor > 0)
-        put_amount (text, MAIL_WORD_FEE, reservation->fee_minor, reservation->currency);
-    if (stands && reservation->due_minor > 0 && reservation->due_minor != reservation->total_minor)
-        put_amount (text, MAIL_WORD_DUE, reservation->due_minor, reservation->currency);
+        put_amount (text, MAIL_WORD_FEE, reservation->fee_minor, currency);
+    if (cancelled && about->amount_minor > 0)
+        put_amount (text, MAIL_WORD_REFUND, about->amount_minor, currency);
+    if (reservation->due_minor > 0 && (cancelled || (stands && reservation->due_minor != reservation->total_minor)))
+        put_amount (text, MAIL_WORD_DUE, reservation->due_minor, currency);
 }
 
 static void put_next_step (struct text *text, const struct mail_about *about)
@@ -310,8 +320,9 @@ static void put_receipt_booking (struct text *text, const struct maitred_receipt
     put (text, "%s: %s", word (text, MAIL_WORD_REFERENCE), receipt->reference);
     if (receipt->has_first_day)
         put_day_number (text, ", ", receipt->first_day);
-    if (receipt->last_day > receipt->first_day)
-        put_day_number (text, " - ", receipt->last_day);
+    uint32_t end = receipt->has_departure ? receipt->departure : receipt->last_day;
+    if (end > receipt->first_day)
+        put_day_number (text, " - ", end);
     put (text, "\r\n");
 }
 
@@ -389,7 +400,9 @@ static void put_sale (struct text *text, const struct mail_about *about, struct 
     else
         put_reservation (text, about);
     if (about->link != NULL) {
-        put (text, "\r\n%s\r\n", word (text, MAIL_WORD_LINK));
+        bool ended = about->news == MAIL_CANCELLED || about->news == MAIL_DECLINED || about->news == MAIL_UNANSWERED ||
+                     about->news == MAIL_NOTIFY_CANCELLED;
+        put (text, "\r\n%s\r\n", word (text, ended ? MAIL_WORD_VIEW_LINK : MAIL_WORD_LINK));
         put_link (text, about, body);
     }
     if (!mail_is_notification (about->news))
@@ -416,6 +429,32 @@ static void put_conflicts (struct text *text, const struct mail_about *about, st
     if (all->total > all->conflicts_count)
         put (text, "%s: %llu\r\n\r\n", word (text, MAIL_WORD_CONFLICTS_MORE),
             (unsigned long long) (all->total - all->conflicts_count));
+    if (about->link != NULL)
+        put_link (text, about, body);
+}
+
+static void put_failing_feed (struct text *text, const struct mail_about *about, struct mail_body *body)
+{
+    const struct maitred_calendar *calendar = about->calendar;
+    bool in_room = calendar->unit != NULL && calendar->unit[0] != '\0';
+    char problem[512], line[sizeof problem];
+    snprintf (problem, sizeof problem, "%s, %s%s%s: %s", calendar->name, about->offers[0]->offer->name,
+        in_room ? " " : "", in_room ? calendar->unit : "", calendar->error);
+    mail_one_line (problem, line, sizeof line);
+    put (text, "  %s\r\n", line);
+    put_deadline (text, about, MAIL_WORD_FEED_FAILING_SINCE, calendar->failing_ms);
+    put (text, "\r\n");
+    if (about->link != NULL)
+        put_link (text, about, body);
+}
+
+static void put_payment_alert (struct text *text, const struct mail_about *about, struct mail_body *body)
+{
+    put_customer (text, about);
+    put_receipt_booking (text, about->receipt);
+    put_amount (text, MAIL_WORD_AMOUNT, about->amount_minor, about->receipt->currency);
+    put (text, "\r\n%s\r\n\r\n",
+        word (text, about->news == MAIL_DISPUTED ? MAIL_WORD_DISPUTED_ADVICE : MAIL_WORD_REFUND_FAILED_ADVICE));
     if (about->link != NULL)
         put_link (text, about, body);
 }
@@ -447,6 +486,10 @@ bool mail_body_write (const struct mail_about *about, struct mail_body *body)
         put_reset (&text, about, body);
     else if (about->news == MAIL_CONFLICTS)
         put_conflicts (&text, about, body);
+    else if (about->news == MAIL_FEED_FAILING)
+        put_failing_feed (&text, about, body);
+    else if (mail_is_alert (about->news))
+        put_payment_alert (&text, about, body);
     else
         put_sale (&text, about, body);
     return mail_stream_close (text.out, &body->text) != NULL;

@@ -5,7 +5,7 @@ import { execFile } from "node:child_process";
 import { writeFileSync } from "node:fs";
 import { test } from "node:test";
 import { Simulator } from "../../../router/worker/simulator/simulator.mjs";
-import { service } from "./rig.mjs";
+import { admin, ask, beside, provider, service } from "./rig.mjs";
 import { certificate, mailServer } from "./smtp.mjs";
 
 /** @param {number} status @param {RegExp} says @param {...string} options */
@@ -61,4 +61,14 @@ test ("the card processor is tried with the key", async context => {
   await check (0, /ok card processor .* the key works/, ...options);
   writeFileSync (file, "sk_test_wrong");
   await check (1, /FAILED card processor/, ...options);
+});
+
+test ("the key is tried at the cluster, and addresses that are not allowed are named", async () => {
+  const file = `${process.env.BATS_TEST_TMPDIR}/worker.token`, id = await provider (), url = await service ((_, response) => response.end ());
+  const { hook } = await ask ("hook.Put", { hook: beside (id), provider: id, url: `${url}/secret`, kinds: ["order"] });
+  writeFileSync (file, "nonsense\n");
+  await check (1, /FAILED cluster/, "--key-file", file);
+  writeFileSync (file, admin);
+  await check (0, /ok cluster .* off webhooks .* --hooks does not allow .* ok calendars/, "--key-file", file, "--calendars", url);
+  await ask ("hook.Remove", { hook: hook.hook });
 });

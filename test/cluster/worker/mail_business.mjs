@@ -117,6 +117,39 @@ test ("the sender's problems are retried; an unknown recipient is listed, and ge
   await mail (right, "your booking");
 });
 
+test ("a corrected address gets the confirmation, and the business hears nothing of it", async () => {
+  const inn = await business (), { email, reservation, key } = await book ([inn]), right = address ("right");
+  await mail (email, "your booking");
+  await ask ("reserve.Update", { reservation, contact: { email: right } }, key);
+  await mail (right, "your booking");
+  await ask ("reserve.Update", { reservation, contact: { name: "Ann Finn", email: right } });
+  await settle (inn);
+  assert.deepEqual ([to (email).length, to (right).length, to (inn.email).length], [1, 1, 1]);
+});
+
+test ("a cancellation names its refund; a failed refund and a dispute are reported to the business", async () => {
+  const inn = await business ({ notify: "none" });
+  const step = async (/** @type {string} */ payment, /** @type {number} */ number, result = "done") =>
+    ask ("pay.Report", { payment, step: number, result });
+  const paid = async () => {
+    const booking = await book ([inn]), payment = beside (inn.id);
+    await ask ("pay.Create", { payment, about: booking.reservation, way: "card" }, booking.key);
+    await step (payment, 1);
+    return { ...booking, payment, version: (await step (payment, 2)).version };
+  };
+  const first = await paid (), second = await paid ();
+  const [, from, until_day] = /, \w+ (\d+ \w+ \d+) - \w+ (\d+ \w+ \d+)/.exec ((await mail (first.email, "receipt")).text) ?? [];
+  assert.equal (Date.parse (`${until_day} UTC`) - Date.parse (`${from} UTC`), 86400000, "one night ends on the next day");
+  await ask ("reserve.Cancel", { reservation: first.reservation }, first.key);
+  assert.match ((await mail (first.email, "cancelled")).text, /before the cancellation: EUR 90.00\s+You will be refunded: EUR 90.00[^]*View it here/);
+  await step (first.payment, 3, "refused");
+  const failed = await mail (inn.email, "refund has failed");
+  assert.match (failed.text, /Ann Daly[^]*Amount: EUR 90.00/);
+  assert.deepEqual (failed.links, [`${site}/staff/${inn.id}/bookings/${first.reservation}`]);
+  await ask ("pay.Reconcile", { payment: second.payment, version: second.version, kind: "dispute", reference: "du_1", amount_minor: 4000 });
+  assert.match ((await mail (inn.email, "disputed")).text, /Amount: EUR 40.00[^]*deadline/);
+});
+
 test ("a mail over the daily limit is listed", async () => {
   const inn = await business ({ mails_per_day: 1 }), email = address ("often");
   await book ([inn], { email });

@@ -1,9 +1,11 @@
 // A provider's events are told to its address: signed, in order, again after a failure, by whichever worker is left.
 // @ts-check
 import assert from "node:assert/strict";
+import { execFileSync } from "node:child_process";
 import { createHmac } from "node:crypto";
 import { test } from "node:test";
 import { checkWebhook } from "../gateway/contract.mjs";
+import { admin, good } from "../gateway/door.mjs";
 import { ask, beside, provider, random, service, until, worker } from "./rig.mjs";
 
 /** @type {{headers: any, body: any}[]} */
@@ -61,6 +63,11 @@ test ("what nobody takes is given up, listed, and tried again when a person says
     return tasks.length > 0 && tasks[0].attempts > 0 ? tasks : null;
   }, "a task that has failed");
   assert.match (task.error, /not allowed/);
+  for (const group of ["hook", "work"]) {
+    const shown = execFileSync (`${process.env.BIN}/maitre`, [group, "list", id], { encoding: "utf8" });
+    assert.match (shown.replace (/\s+/g, " "), /not allowed/);
+    assert.ok (shown.split ("\n").every (line => line.length <= 80), shown);
+  }
   // A worker that gives up sooner takes it over.
   const other = await worker ("--hooks", receiver, "--attempts", "2");
   assert.equal (await present.end (), 0);
@@ -140,4 +147,24 @@ test ("any 2xx is success, Retry-After is honoured, and 410 disables the webhook
   await ask ("hook.Put", hook);
   await ask ("work.Retry", { task: dead.task });
   await until (() => times.length > before, "the event, once the webhook is enabled");
+});
+
+test ("a burst of more than 300 events outlasts a short outage of the receiver", async () => {
+  let down = true;
+  const arrived = new Set (), url = await service (({ headers }, response) => {
+    if (!down)
+      arrived.add (headers["webhook-id"]);
+    response.writeHead (down ? 503 : 204).end ();
+  });
+  const other = await provider (), room = beside (other), events = 320;
+  await ask ("catalog.PutOffer", { offer: room, provider: other, kind: "room", name: "Loft", price_minor: 1, currency: "GBP",
+    bucket_kind: "night", first_bucket: 0, last_bucket: 999999, capacity: 1 });
+  await present.end ();
+  present = await worker ("--hooks", url);
+  await ask ("hook.Put", { hook: beside (other), provider: other, url, kinds: ["offer"] });
+  for (let i = 0; i < events; i++)
+    await good ("PATCH", `/v1/offers/${room}`, { token: admin, body: { price_minor: 2 + i } });
+  await until (async () => (await ask ("work.List", { provider: other, page_size: 1000 })).tasks.length === events, "all events to wait");
+  down = false;
+  await until (() => arrived.size === events, "all events");
 });

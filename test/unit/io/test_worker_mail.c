@@ -95,6 +95,21 @@ static void test_worker_mail__names_the_rate_plan_and_each_extra_once (void **st
     free (mail);
 }
 
+static void test_worker_mail__a_failing_feed_is_named_with_its_problem (void **state)
+{
+    (void) state;
+    struct maitred_provider provider = {.name = "Seaview"};
+    struct maitred_offer room = {.name = "Double"};
+    struct maitred_catalog_get_reply offer = {.offer = &room}, owner = {.provider = &provider};
+    const struct maitred_calendar calendar = {
+        .name = "Airbnb", .unit = "12", .error = "status\r\n404", .failing_ms = UINT64_C (1782900000000)};
+    char *body = body_of (
+        &(struct mail_about){.news = MAIL_FEED_FAILING, .calendar = &calendar, .offers = {&offer}, .provider = &owner});
+    assert_non_null (strstr (body, "  Airbnb, Double 12: status  404\r\n"));
+    assert_non_null (strstr (body, "has failed since Wed 1 July 2026, 10:00 UTC"));
+    free (body);
+}
+
 static void test_worker_mail__every_language_has_every_word (void **state)
 {
     (void) state;
@@ -285,6 +300,7 @@ int main (void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test (test_worker_mail__says_what_by_the_provider_s_clocks),
         cmocka_unit_test (test_worker_mail__names_the_rate_plan_and_each_extra_once),
+        cmocka_unit_test (test_worker_mail__a_failing_feed_is_named_with_its_problem),
         cmocka_unit_test (test_worker_mail__every_language_has_every_word),
         cmocka_unit_test (test_worker_mail__customers_hear_what_they_expect_of_an_order),
         cmocka_unit_test (test_worker_mail__an_order_as_long_as_it_may_be),

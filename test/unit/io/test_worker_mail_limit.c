@@ -49,6 +49,32 @@ static void test_worker_mail_limit__other_addresses_do_not_reset_a_count (void *
     mail_limit_destroy (&limit);
 }
 
+/* From up to 100 providers, each as many as it may. */
+static unsigned admit_all (struct mail_limit *limit, enum mail_purpose purpose)
+{
+    struct mail_charge mail = {.purpose = purpose, .to = "ann@example.com"};
+    unsigned admitted = 0;
+    for (uint8_t provider = 0; provider < 100; provider++) {
+        mail.provider.b[0] = provider;
+        mail.has_account = provider % 2 == 0;
+        while (mail_limit_admit (limit, &mail, 5))
+            admitted++;
+    }
+    return admitted;
+}
+
+static void test_worker_mail_limit__an_address_has_a_total_for_each_purpose (void **state)
+{
+    (void) state;
+    struct mail_limit *limit = mail_limit_new ();
+    assert_int_equal (admit_all (limit, MAIL_FOR_CUSTOMER), MAIL_LIMIT_CUSTOMER_TOTAL);
+    assert_int_equal (admit_all (limit, MAIL_FOR_BUSINESS), MAIL_LIMIT_BUSINESS_TOTAL);
+    assert_int_equal (admit_all (limit, MAIL_FOR_RESET), MAIL_LIMIT_RESETS);
+    mail_limit_withdraw (limit, &(struct mail_charge){.purpose = MAIL_FOR_CUSTOMER, .to = "ann@example.com"});
+    assert_int_equal (admit_all (limit, MAIL_FOR_CUSTOMER), 1);
+    mail_limit_destroy (&limit);
+}
+
 static void test_worker_mail_limit__an_unchanged_booking_is_a_repeat (void **state)
 {
     (void) state;
@@ -73,6 +99,7 @@ int main (void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test (test_worker_mail_limit__an_address_gets_its_share_each_day),
         cmocka_unit_test (test_worker_mail_limit__other_addresses_do_not_reset_a_count),
+        cmocka_unit_test (test_worker_mail_limit__an_address_has_a_total_for_each_purpose),
         cmocka_unit_test (test_worker_mail_limit__an_unchanged_booking_is_a_repeat),
     };
     return cmocka_run_group_tests (tests, NULL, NULL);

@@ -1,0 +1,10 @@
+/* Webhooks and the worker's tasks, for people. */
+#ifndef MAITRE_CLI_TASKS_SHOW_TASKS_H
+#define MAITRE_CLI_TASKS_SHOW_TASKS_H
+
+#include "client/cli/names/directory.h"
+
+/* Prints an answer. Returns false if it is about something else. */
+bool show_tasks (struct directory *directory, const struct method *method, const json_t *reply);
+
+#endif
