@@ -267,7 +267,7 @@ static size_t count_kinds (const struct put_hook_request *request)
 static void test_services_work__a_webhook_that_is_saved_again_keeps_its_kinds (void **state)
 {
     (void) state;
-    struct put_hook_request request = {.hook = id_make (w->now_ms, id_hash (&provider), 1),
+    struct put_hook_request request = {.hook = id_make (w->now_ms, id_hash (&provider), 7001),
         .provider = provider,
         .url = BYTES_LITERAL ("https://example.com/"),
         .has_kinds = true,
