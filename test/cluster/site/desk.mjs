@@ -300,9 +300,9 @@ task ("H7: a charge, cash and terminal payments, a refund and a company's invoic
   await button (page, "New invoice").click ();
   await field (page, "Company or name").fill ("Daly Tools Ltd");
   await field (page, "Address").fill ("4 Mill Road\nLeeds");
-  await button (page, "Issue invoice for £189.00").waitFor ();
+  await button (page, "Issue invoice for £179.00").waitFor ();
   await checkPage (page, "desk-invoice");
-  await button (page, "Issue invoice for £189.00").click ();
+  await button (page, "Issue invoice for £179.00").click ();
   const [invoice] = await Promise.all ([page.context ().waitForEvent ("page"), link (page, "Print invoice 1").click ()]);
   await invoice.getByText ("Daly Tools Ltd").waitFor ();
   await invoice.close ();

@@ -1,6 +1,6 @@
 // The parts that most pages are made of.
 import type { ComponentChildren } from "preact";
-import { useEffect } from "preact/hooks";
+import { useEffect, useRef } from "preact/hooks";
 import { useLocation } from "preact-iso/router";
 import type { Pages, Query } from "@/api/query";
 import type { Schemas } from "@/api/types";
@@ -92,8 +92,15 @@ export function Tabs({
   const { path } = useLocation();
   const matching = tabs.map(([url]) => url).filter(url => `${path}/`.startsWith(`${url}/`));
   const selected = current ?? matching.sort((a, b) => b.length - a.length)[0];
+  const bar = useRef<HTMLElement>(null);
+  // On a phone the bar scrolls sideways, and the selected tab may be beyond its edge.
+  useEffect(() => {
+    const tab = bar.current?.querySelector("[aria-current]")?.getBoundingClientRect();
+    const box = bar.current?.getBoundingClientRect();
+    if (tab && box) bar.current?.scrollBy((tab.left + tab.right - box.left - box.right) / 2, 0);
+  }, [selected, tabs.length]);
   return (
-    <nav class="tabs no-print" aria-label={label}>
+    <nav ref={bar} class="tabs no-print" aria-label={label}>
       {tabs.map(([url, text]) => (
         <a key={url} href={url} aria-current={url === selected ? "page" : undefined}>
           {text}

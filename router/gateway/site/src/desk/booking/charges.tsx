@@ -116,10 +116,10 @@ export function Charges({ booking }: { booking: Booking }) {
         <thead>
           <tr>
             <th>Item</th>
-            <th>Date</th>
+            <th class="wide-only">Date</th>
             <th class="number">Quantity</th>
-            <th class="number">Price</th>
-            <th class="number">VAT</th>
+            <th class="number wide-only">Price</th>
+            <th class="number wide-only">VAT</th>
             <th class="number">Amount</th>
           </tr>
         </thead>
@@ -139,23 +139,24 @@ export function Charges({ booking }: { booking: Booking }) {
                   </ActionButton>
                 )}
               </td>
-              <td class="nowrap">{momentText(line.posted_at ?? line.from, provider.zone)}</td>
+              <td class="nowrap wide-only">{momentText(line.posted_at ?? line.from, provider.zone)}</td>
               <td class="number">
                 {[line.quantity, isPerNight(line) && lengthText(line)].filter(Boolean).join(" × ")}
               </td>
-              <td class="number">{line.kind !== "discount" && money(line.unit_price_minor, currency)}</td>
-              <td class="number">{percent(line.tax_rate)}</td>
+              <td class="number wide-only">{line.kind !== "discount" && money(line.unit_price_minor, currency)}</td>
+              <td class="number wide-only">{percent(line.tax_rate)}</td>
               <td class="number">{money(line.amount_minor, currency)}</td>
             </tr>
           ))}
           {fees > 0 && (
             <tr>
-              <td colSpan={5}>
+              <td colSpan={2}>
                 Fees for changes, cancellation or no-show
                 <button class="quiet small no-print" onClick={() => setOpen("waive")}>
                   Waive
                 </button>
               </td>
+              <td class="wide-only" colSpan={3} />
               <td class="number">{money(fees, currency)}</td>
             </tr>
           )}

@@ -37,6 +37,7 @@ interface Props {
 export function BookingTable({ label, bookings, remark, actions }: Props) {
   const provider = useProvider();
   const nightly = bookings.every(({ from }) => !from?.includes("T"));
+  const startClass = actions && nightly ? "wide-only" : undefined;
   return (
     <div class="desk-rows" onKeyDown={followArrowKeys}>
       <Table label={label}>
@@ -44,11 +45,11 @@ export function BookingTable({ label, bookings, remark, actions }: Props) {
           <tr>
             <th>Guest</th>
             <th>{unitWord(provider)}</th>
-            <th>Type</th>
-            <th>{nightly ? "Arrival" : "Start"}</th>
-            <th>Length</th>
-            {nightly && <th>Departure</th>}
-            <th class="number">Guests</th>
+            <th class="wide-only">Type</th>
+            <th class={startClass}>{nightly ? "Arrival" : "Start"}</th>
+            <th class="wide-only">Length</th>
+            {nightly && <th class="wide-only">Departure</th>}
+            <th class="number wide-only">Guests</th>
             <th class="number">Balance</th>
             <th>Status</th>
             {actions ? <th class="desk-actions no-print">Actions</th> : <th>Reference</th>}
@@ -71,11 +72,11 @@ export function BookingTable({ label, bookings, remark, actions }: Props) {
                   <Badge tone="warning">Dirty</Badge>
                 )}
               </td>
-              <td class="desk-clip">{typesText(booking)}</td>
-              <td>{momentText(booking.from, provider.zone)}</td>
-              <td>{lengthText(booking)}</td>
-              {nightly && <td>{momentText(booking.to, provider.zone)}</td>}
-              <td class="number">{guestCount(booking)}</td>
+              <td class="desk-clip wide-only">{typesText(booking)}</td>
+              <td class={startClass}>{momentText(booking.from, provider.zone)}</td>
+              <td class="wide-only">{lengthText(booking)}</td>
+              {nightly && <td class="wide-only">{momentText(booking.to, provider.zone)}</td>}
+              <td class="number wide-only">{guestCount(booking)}</td>
               <td class="number">
                 <Balance booking={booking} />
               </td>

@@ -79,7 +79,7 @@ function Row({ offer, dish, day, open }: { offer: Offer; dish?: Dish; day: strin
         <button type="button" class="small quiet" onClick={() => open({ id, dialog: "stock" })}>
           <span class="visually-hidden">Stock of {name}:</span> {stockText(offer)}
         </button>
-        {dish?.available !== undefined && `${dish.available} left`}
+        {!isOut && dish?.available !== undefined && `${dish.available} left`}
       </td>
       <td class="number">
         <ActionButton

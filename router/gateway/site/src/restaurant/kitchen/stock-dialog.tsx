@@ -29,8 +29,8 @@ export function StockDialog({ offer, onClose }: { offer: Offer; onClose: () => v
           label="Limit"
           options={[
             ["unlimited", "Unlimited"],
-            ["daily", "So many each day"],
-            ["left", "So many more in all"],
+            ["daily", "A number for each day"],
+            ["left", "A total that runs out"],
           ]}
           {...bind("stock")}
         />

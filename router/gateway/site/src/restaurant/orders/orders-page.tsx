@@ -44,7 +44,7 @@ export default function OrdersPage() {
     <>
       <TextField
         label="Find an order"
-        placeholder="Number, name or telephone"
+        placeholder="No., name or phone"
         hideLabel
         type="search"
         maxLength={120}
