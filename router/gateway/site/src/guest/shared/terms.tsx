@@ -54,7 +54,8 @@ export function TermsLine(props: Props) {
 }
 
 export function Terms({ noShow, ...props }: Props & { noShow?: number }) {
-  const { periods = [], currency } = props;
+  const { periods = [], currency, zone } = props;
+  const end = periods.at(-1)?.ends_at;
   return (
     <ul class="plain-list stack tight">
       <li>
@@ -65,7 +66,9 @@ export function Terms({ noShow, ...props }: Props & { noShow?: number }) {
           {periodText(period, false, props)}
         </li>
       ))}
-      {periods.at(-1)?.ends_at && <li class="guest-terms">{t("After that, only the business can cancel")}</li>}
+      {end && (
+        <li class="guest-terms">{t("After {time}, only the business can cancel", { time: deadline(end, zone) })}</li>
+      )}
       {periods.some(period => period.fee_minor > 0) && (
         <li class="guest-terms">{t("Changing the booking can cost as much as cancelling it")}</li>
       )}
