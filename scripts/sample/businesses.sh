@@ -60,7 +60,8 @@ step units add "$court" A B C
 # It has no opening hours, so that visitors can order at any time of day.
 kitchen=$(provider copper-pot restaurant "Two laid tables under copper lamps" restaurant "The Copper Pot" \
   --owner "$cook" --description "Home cooking, to eat in or to take away." --address "7 Fore Street, Saltmouth" \
-  --telephone "+44 1632 960104" --sections Starters,Mains,Sides,Desserts,Drinks --turn-times 2:90,4:120,8:150) || exit 1
+  --telephone "+44 1632 960104" --sections Starters,Mains,Sides,Desserts,Drinks --turn-times 2:90,4:120,8:150 \
+  --guest-orders 20) || exit 1
 step catalog add-members "$kitchen" courier:courier
 for seats in 2 4 8; do
   id=$(offer "$kitchen" table "Table for $seats" --people "$seats" --capacity 3 --price-minor 0 "${slots[@]}" --guests) || exit 1
