@@ -56,6 +56,44 @@ plan() {
 # dishes FILE OPTION...: the plan of a menu in euros, in short.
 dishes() { plan catalog "$@" --currency EUR | sed 's/, unlimited units//g; s/EUR //g'; }
 
+@test "a text with commas and no quotes is joined where only one reading fits" {
+  business restaurant
+  same 'Pie: 4.00, allergens: eggs milk' "$(dishes 'name,price,allergens\nPie,4,milk,eggs\n')"
+  matches '*line 2: These rows have more cells*"allergens"*' "$(maitre catalog import file.csv --currency EUR)"
+  same 'Fish, chips: 9.00' "$(dishes 'name,price\nFish,chips,9\n')"
+  same 'Fish, chips: 9.00' "$(dishes 'name,price,notes\nFish, chips,9,\n')"
+  same 'Pie: 4.00, allergens: eggs milk' "$(dishes 'name,price,description,allergens\nPie,4,Warm, sweet,milk, eggs\n')"
+  maitre catalog import file.csv --currency EUR --yes >/dev/null
+  same 'Warm, sweet' "$(maitre catalog get Pie --json | jq -r .offer.description)"
+  matches '"Tart": there are more cells* | "Bun": there are more cells*' \
+    "$(dishes 'name,description,price\nTart,warm,sweet,4\nBun,soft,2,50\n')"
+  matches '"Soup": there are more cells*' "$(dishes 'name,price\nSoup,from 6,50\n')"
+}
+
+@test "sizes are found by their values, and a single size stays in the name" {
+  business restaurant
+  local heading
+  for heading in contenance Menge pojemność served; do
+    same 'Rioja: 4.00, options: Size: 1 dl, Bottle 20.00 | Cava (75cl): 30.00' \
+      "$(dishes "name,$heading,price\nRioja,1 dl,4\nRioja,Bottle,24\nCava,75cl,30\n")" "$heading"
+  done
+  maitre catalog import file.csv --currency EUR --yes >/dev/null
+  matches '*0 new, 0 to change, 2 as they are' "$(maitre catalog import file.csv)"
+  same 'Tea: 3.00' "$(dishes 'name,spice,price\nTea,medium,3\n')"
+  same 'Bao (Pork): 4.00 | Bao (Tofu): 3.00' "$(dishes 'name,filling,price\nBao,Pork,4\nBao,Tofu,3\n')"
+  same detail "$(maitre catalog import file.csv --json | jq -r '.columns[1].meaning')"
+}
+
+@test "one run lists all questions, and an abbreviated rate plan is spelt out" {
+  business hotel
+  matches 'What does the column "capacity" mean? | In which currency*' "$(plan catalog 'name,price,capacity\nLoft,85,2\n')"
+  matches 'Which column has the name? | In which currency*' "$(plan catalog 'name_de,name_en,price\nDach,Loft,85\n')"
+  matches 'Which column has the price? | In which currency*' "$(plan catalog 'name,price per person\nLoft,85\n')"
+  matches '*Bed and breakfast EUR 95.00' "$(plan catalog 'name,price,bb,sleeps\nLoft,€85,€95,1\n')"
+  maitre catalog import file.csv --yes >/dev/null
+  matches '*1 unit, for 1 person*' "$(maitre catalog get Loft)"
+}
+
 @test "menus without headings, and exports of tills and databases" {
   business restaurant
   same 'Broth: 4.00, in Starters | Stew: 9.00, in Mains' \
@@ -150,7 +188,7 @@ dishes() { plan catalog "$@" --currency EUR | sed 's/, unlimited units//g; s/EUR
   business hotel
   same 'What does the column "Seats" mean?' "$(plan catalog 'name,price,Seats\nLoft,£85,2\n')"
   same 'Which column has the name?' "$(plan catalog 'name_de,name_en,price\nDach,Loft,£85\n')"
-  same 'In which currency are the prices?' "$(plan catalog 'name,price\nLoft,850 kr\n')"
+  same 'In which currency are the prices? Any three-letter ISO code works.' "$(plan catalog 'name,price\nLoft,850 kr\n')"
   matches 'Is "£1,250" in line 2 a thousand*' "$(plan catalog 'name;price\nLoft;£1,250\n')"
   matches 'What comes first in the date*' "$(plan catalog 'name,price,from\nLoft,£85,03/04/2047\n')"
   same 'Which column has the price?' "$(plan catalog 'name,price per person\nLoft,£85\n')"

@@ -335,12 +335,13 @@ static void print_offer (struct directory *directory, const struct offer *offer)
         snprintf (each, sizeof each, bucket_s == ZONE_DAY_S ? " a night" : " an hour");
     snprintf (code, sizeof code, "%.*s", (int) offer->currency.len, (const char *) offer->currency.data);
     char units[SHOW_MENU_UNITS_SIZE];
-    fprintf (text_begin (&pieces), "%.*s of %s: %s, %s%s, %s units", (int) offer->name.len,
+    fprintf (text_begin (&pieces), "%.*s of %s: %s, %s%s, %s unit%s", (int) offer->name.len,
         (const char *) offer->name.data, directory_name (directory, &offer->provider, digits),
         codec_enum_name (&offer_kind_enum, offer->kind), money_show (offer->price_minor, code, price), each,
-        show_menu_units (offer->capacity, units));
+        show_menu_units (offer->capacity, units), offer->capacity == 1 ? "" : "s");
     if (offer->has_people)
-        fprintf (pieces.out, ", each for %llu people", (unsigned long long) offer->people);
+        fprintf (pieces.out, ", %sfor %llu %s", offer->capacity == 1 ? "" : "each ", (unsigned long long) offer->people,
+            offer->people == 1 ? "person" : "people");
     char *line = text_end (&pieces);
     text_print (stdout, line);
     free (line);

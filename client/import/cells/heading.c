@@ -15,6 +15,7 @@ const struct meaning_about meanings[MEANINGS] = {
     [MEANING_IGNORE] = {"ignore", "ignored", BOTH},
     [MEANING_PROVIDER] = {"provider", "the provider", BOTH},
     [MEANING_NAME] = {"name", "the name", HEADING_OFFERS},
+    [MEANING_DETAIL] = {"detail", "what tells dishes with one name apart", HEADING_OFFERS},
     [MEANING_PRICE] = {"price", "the price", HEADING_OFFERS},
     [MEANING_PRICE_MINOR] = {"price_minor", "the price in cents or pence", HEADING_OFFERS},
     [MEANING_PRICE_UNIT] = {"price_unit", "what the price is for, such as a kilogram", HEADING_OFFERS},

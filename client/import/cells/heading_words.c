@@ -41,7 +41,8 @@ const struct heading_words heading_words[] = {
         "description descriptions desc details ingredients beschreibung zutaten descripcion ingredientes "
         "descrizione ingredienti descricao omschrijving beschrijving opis skladniki popis beskrivning beskrivelse "
         "kuvaus leiras descriere aciklama περιγραφη описание состав deskripsi keterangan mota "
-        "body bodyhtml ingredient composition ingredienti ingredienser icerik 描述 说明 說明 简介 説明 설명 "
+        "body bodyhtml ingredient composition ingredienti ingredienser icerik icindekiler 描述 说明 說明 简介 説明 "
+        "설명 "
         "รายละเอยด "
         "الوصف תיאור опис"},
     {HEADING_OFFERS, MEANING_UNITS,
@@ -86,6 +87,7 @@ const struct heading_words heading_words[] = {
     {HEADING_OFFERS, MEANING_SIZE,
         "size variant variation portion grosse variante taille tamano formato dimensione tamanho maat rozmiar "
         "velikost storlek μεγεθοσ размер "
+        "contenance fullmenge portionsgrosse porcja porce kiszereles annoskoko storrelse "
         "sizes variationname variantname sizename option1value portionsize servingsize ukuran boyut 规格 規格 サイス "
         "ขนาด"},
     {HEADING_OFFERS, MEANING_SIZE_PRICE, "s m l xl xxl"},

@@ -3,12 +3,14 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "client/import/cells/heading_words.h"
 #include "client/import/cells/words.h"
 
 #define DIGITS "0123456789"
 #define CAPITALS "ABCDEFGHIJKLMNOPQRSTUVWXYZ"
 #define LETTERS CAPITALS "abcdefghijklmnopqrstuvwxyz"
 #define ROOM_TYPE_BYTES_MAX 32
+#define SIZE_BYTES_MAX 24
 #define ROOMS_ON_A_FLOOR_MAX 40
 
 bool values_is_link (const char *text)
@@ -22,6 +24,12 @@ bool values_is_measure (const char *text)
 {
     const char *digits = text + strcspn (text, DIGITS), *unit = digits + strspn (digits, DIGITS ".,");
     return *digits != '\0' && (*unit == '"' || words_match ("cm l cl ml dl oz in inch g gr kg pcs", unit));
+}
+
+bool values_is_size (const char *text)
+{
+    return strlen (text) <= SIZE_BYTES_MAX && !words_match ("hot iced", text) &&
+           (values_is_measure (text) || words_match (heading_size_words, text) || words_match ("s m l xl xxl", text));
 }
 
 bool values_is_code (const char *text)

@@ -13,6 +13,8 @@ bool values_is_link (const char *text);
 bool values_is_code (const char *text);
 /* "26 cm", "0,3 l", "12\"" */
 bool values_is_measure (const char *text);
+/* A short text with a measure, or a word such as "bottle" or "small". */
+bool values_is_size (const char *text);
 /* "12", "R101", "B-12" or "101A". */
 bool values_may_be_room_number (const char *text);
 /* A floor and a number that is not round, as prices are: "101" or "A204", but not "250". */

@@ -165,6 +165,15 @@ static bool has_split_price (const struct job *job, const struct sheet_row *row)
            is_digits (sheet_cell (row, price), 1, 9) && is_digits (sheet_cell (row, price + 1), 2, 3);
 }
 
+/* What a person knows the row by. */
+static const char *label_of (const struct job *job, const struct sheet_row *row)
+{
+    const char *label = cell_of (job, row, job->options->table == HEADING_OFFERS ? MEANING_NAME : MEANING_GUEST);
+    for (size_t i = 0; i < row->count && label[0] == '\0'; i++)
+        label = row->cells[i];
+    return label;
+}
+
 bool cell_row_has_data (struct job *job, const struct sheet_row *row, bool may_be_total)
 {
     bool too_wide = false;
@@ -176,7 +185,9 @@ bool cell_row_has_data (struct job *job, const struct sheet_row *row, bool may_b
         report_add (job, "skipped", row, "a total of other rows");
     else if (too_wide)
         report_add (job, "problems", row,
-            "there are more cells than column names; a text with a separator in it needs quotes around it");
+            pool_format (&job->pool,
+                "\"%s\": there are more cells than column names; a text with a separator in it needs quotes around it",
+                report_clip (job, label_of (job, row))));
     else if (has_split_price (job, row))
         cell_refuse (
             job, row, MEANING_PRICE, "seems to go on in the next cell; a price with a comma needs quotes around it");
@@ -247,7 +258,7 @@ static void ask_currency (struct job *job, const struct amount *sign, char curre
 {
     const struct amount common = {.currencies = "EUR GBP USD CHF", .currencies_count = 4};
     const struct amount *offered = sign->currencies != NULL ? sign : &common;
-    json_t *choices = report_ask (job, "In which currency are the prices?");
+    json_t *choices = report_ask (job, "In which currency are the prices? Any three-letter ISO code works.");
     for (size_t i = 0; i < offered->currencies_count && choices != NULL; i++) {
         const char *code = pool_copy (&job->pool, offered->currencies + 4 * i, 3);
         report_choice (choices, code, "currency", code);

@@ -254,6 +254,11 @@ static size_t find_candidates (const struct job *job, enum meaning meaning, size
     return count;
 }
 
+bool columns_is_asked (struct job *job, enum meaning meaning)
+{
+    return map_get (job->asked, pool_format (&job->pool, "Which column has %s?", meanings[meaning].label)) != SIZE_MAX;
+}
+
 bool columns_require (struct job *job, enum meaning meaning)
 {
     size_t candidates[SHEET_COLUMNS_MAX];

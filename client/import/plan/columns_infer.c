@@ -115,6 +115,44 @@ void columns_infer_name (struct job *job)
     columns_set (job, candidates[0], MEANING_NAME, "the other texts are longer, or repeat");
 }
 
+/* ---- sizes */
+
+/* Whether some rows have the same name, section and description, and this column tells all of those apart. */
+static bool tells_sizes_apart (struct job *job, size_t column)
+{
+    json_t *dishes = map_new (job), *sizes = map_new (job);
+    bool repeats = false;
+    for (size_t i = 0; i < job->rows_count && i < COLUMNS_SAMPLE_ROWS; i++) {
+        const struct sheet_row *row = &job->rows[i];
+        if (!cell_says (job, row, MEANING_NAME) || cell_at (row, column)[0] == '\0')
+            continue;
+        const char *dish = pool_format (&job->pool, "%s\n%s\n%s", report_clip (job, cell_of (job, row, MEANING_NAME)),
+            report_clip (job, cell_of (job, row, MEANING_SECTION)),
+            report_clip (job, cell_of (job, row, MEANING_DESCRIPTION)));
+        const char *size = pool_format (&job->pool, "%s\n%s", dish, report_clip (job, cell_at (row, column)));
+        if (map_get (sizes, size) != SIZE_MAX)
+            return false;
+        repeats = repeats || map_get (dishes, dish) != SIZE_MAX;
+        map_set (dishes, dish, i);
+        map_set (sizes, size, i);
+    }
+    return repeats;
+}
+
+void columns_infer_size (struct job *job)
+{
+    /* These may also head ingredients, a stock or the alcohol content, so the values must agree. */
+    static const char headings[] = "volume volumen inhalt menge format inhoud pojemnosc objetosc objem volym "
+                                   "capacidad capacita capacidade contenido contenuto tilavuus hacim объем";
+    for (size_t i = 0; i < job->columns_count && i < SEARCHED_COLUMNS_MAX && !job_has (job, MEANING_SIZE); i++) {
+        const struct column *column = &job->columns[i];
+        bool is_open = column->meaning == MEANING_OPEN_CAPACITY || column->meaning == MEANING_OPEN_QUANTITY;
+        if ((is_free (job, i) || is_open) && columns_mostly (job, i, values_is_size) &&
+            (words_mention (headings, column->heading) || tells_sizes_apart (job, i)))
+            columns_set (job, i, MEANING_SIZE, "its values are sizes");
+    }
+}
+
 /* ---- the numbers of rooms */
 
 static bool repeats_names (const struct job *job)

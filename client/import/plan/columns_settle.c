@@ -318,7 +318,9 @@ static void settle_offers (struct job *job, const struct business *usual)
         columns_infer_type (job);
     settle_names (job, usual);
     columns_infer_name (job);
-    if (!is_dishes (job))
+    if (is_dishes (job))
+        columns_infer_size (job);
+    else
         columns_infer_room (job);
     size_t units = job->column_of[MEANING_UNITS];
     if (units != NO_COLUMN && !job->columns[units].answered && heading_is_of_rooms (job->columns[units].heading) &&
@@ -370,7 +372,7 @@ static void settle_bookings (struct job *job, const struct business *usual)
 static bool may_repeat (enum meaning meaning)
 {
     return meaning == MEANING_IGNORE || meaning == MEANING_SIZE_PRICE || meaning == MEANING_RATE_PLAN ||
-           meaning == MEANING_ALLERGEN;
+           meaning == MEANING_ALLERGEN || meaning == MEANING_DETAIL;
 }
 
 /* Where a wrong choice would only lose a text or a detail, the first column is taken. */

@@ -78,6 +78,8 @@ void import_run (
     const struct business *usual =
         take_options (&job) && read_file (&job, file) && columns_read (&job) ? business_usual (&job) : NULL;
     if (usual != NULL) {
+        if (options->table == HEADING_OFFERS)
+            surplus_join (&job);
         columns_settle (&job, usual);
         if (options->table == HEADING_OFFERS)
             offers_import (&job);

@@ -148,6 +148,8 @@ bool columns_read (struct job *job);
 void columns_settle (struct job *job, const struct business *usual);
 /* True if a column has this meaning, or gets it now by its values. Otherwise it asks, or ends the import. */
 bool columns_require (struct job *job, enum meaning meaning);
+/* Whether "Which column has ...?" has been asked. */
+bool columns_is_asked (struct job *job, enum meaning meaning);
 void columns_set (struct job *job, size_t column, enum meaning meaning, const char *reason);
 void columns_choice (struct job *job, json_t *choices, size_t column, enum meaning meaning, const char *label);
 void columns_report (struct job *job);
@@ -165,10 +167,16 @@ bool columns_is_amount (const char *text);
 bool columns_is_count (const char *text);
 bool columns_is_date (const char *text);
 
+/* ---- surplus.c */
+
+/* After columns_read. Joins the cells of texts that needed quotes, where only one reading fits. */
+void surplus_join (struct job *job);
+
 /* ---- columns_infer.c, in the order in which they are called */
 
 void columns_infer_type (struct job *job);
 void columns_infer_name (struct job *job);
+void columns_infer_size (struct job *job);
 void columns_infer_room (struct job *job);
 void columns_infer_texts (struct job *job);
 /* The columns that may have the name, or the price. They return their number. */

@@ -70,11 +70,42 @@ static void plan_entry (struct job *job, struct offers_entry *entry, json_t *roo
         job, entry->row, entry->name, &entry->want.offer, entry->have == NULL, words[0] != '\0' ? words : NULL);
 }
 
+/* Asks what the prices leave open while the column of the name or the price is still in question. */
+static void ask_about_prices (struct job *job)
+{
+    size_t candidates[SHEET_COLUMNS_MAX], column = job->column_of[MEANING_PRICE];
+    if (column == NO_COLUMN)
+        column = job->column_of[MEANING_SIZE_PRICE];
+    for (size_t i = 0; i < job->columns_count && column == NO_COLUMN; i++)
+        if (job->columns[i].meaning == MEANINGS &&
+            heading_read (HEADING_OFFERS, job->columns[i].heading).meaning == MEANING_PRICE)
+            column = i;
+    if (column == NO_COLUMN && !job_has (job, MEANING_PRICE_MINOR) && columns_price_candidates (job, candidates) > 0) {
+        column = candidates[0];
+        columns_require (job, MEANING_PRICE);
+    }
+    check_for_cents (job);
+    cell_study (job);
+    for (size_t i = 0; i < job->rows_count && i < COLUMNS_SAMPLE_ROWS; i++) {
+        char currency[4] = "";
+        uint64_t minor;
+        if (columns_is_amount (cell_at (&job->rows[i], column)))
+            cell_money (job, &job->rows[i], column, job->businesses[0], currency, &minor);
+    }
+}
+
+/* It goes on after a question, so that one run finds all of them. */
 void offers_import (struct job *job)
 {
     struct offers_entry *entries = NULL;
-    if (!job_goes_on (job) || report_has (job, "questions") || !has_name_column (job) || !has_price_column (job))
+    if (!job_goes_on (job))
         return;
+    if (columns_is_asked (job, MEANING_NAME) || !has_name_column (job) || columns_is_asked (job, MEANING_PRICE) ||
+        !has_price_column (job)) {
+        if (job_goes_on (job))
+            ask_about_prices (job);
+        return;
+    }
     columns_infer_texts (job);
     check_for_cents (job);
     cell_study (job);

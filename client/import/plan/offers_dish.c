@@ -142,8 +142,11 @@ static bool find_size_names (
         bool may_name = job->columns[i].meaning == MEANING_NAME
                             ? strchr (text, '(') != NULL
                             : words_match ("quantity qty options menge", job->columns[i].heading);
-        if (may_name && split_names (job, text, count, names))
-            return true;
+        if (!may_name || !split_names (job, text, count, names))
+            continue;
+        if (job->columns[i].meaning == MEANING_IGNORE && !job->columns[i].answered)
+            columns_set (job, i, MEANING_DETAIL, "it names the sizes");
+        return true;
     }
     return false;
 }

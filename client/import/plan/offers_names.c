@@ -1,5 +1,8 @@
 /* Gives rows that share a name, but cannot be one offer, names of their own. */
+#include <strings.h>
+
 #include "client/import/cells/values.h"
+#include "client/import/cells/words.h"
 #include "client/import/plan/offers.h"
 
 #define DETAIL_BYTES_MAX 40
@@ -7,7 +10,7 @@
 /* What the rows with one name have in common. */
 struct namesakes {
     const struct offers_entry *first;
-    bool prices_differ, sections_differ;
+    bool prices_differ, sections_differ, sizes_differ;
     bool hides_prices;       /* they differ in a price that is not read, so they must not become offers */
     size_t detail;           /* a column that tells them apart, or NO_COLUMN */
     const char *usual_price; /* the key of the price that most of them have */
@@ -43,7 +46,8 @@ static bool is_detail (const char *text)
 static size_t find_detail (const struct job *job, const struct sheet_row *a, const struct sheet_row *b)
 {
     for (size_t i = 0; i < job->columns_count; i++)
-        if (job->columns[i].meaning == MEANING_IGNORE && !job->columns[i].answered &&
+        if ((job->columns[i].meaning == MEANING_DETAIL ||
+                (job->columns[i].meaning == MEANING_IGNORE && !job->columns[i].answered)) &&
             strcmp (cell_at (a, i), cell_at (b, i)) != 0 && is_detail (cell_at (a, i)) && is_detail (cell_at (b, i)))
             return i;
     return NO_COLUMN;
@@ -73,6 +77,8 @@ static struct namesakes **find_groups (struct job *job, const struct offers_entr
         struct namesakes *group = groups[i] = groups[map_get (by_name, key)];
         group->sections_differ = group->sections_differ || strcmp (group->first->section, rows[i].section) != 0;
         group->prices_differ = group->prices_differ || (price[0] != '\0' && strcmp (group->usual_price, price) != 0);
+        group->sizes_differ = group->sizes_differ || strcmp (cell_of (job, group->first->row, MEANING_SIZE),
+                                                         cell_of (job, rows[i].row, MEANING_SIZE)) != 0;
         group->hides_prices = group->hides_prices || differ_in_other_price (job, group->first->row, rows[i].row);
         if (group->detail == NO_COLUMN)
             group->detail = find_detail (job, group->first->row, rows[i].row);
@@ -111,6 +117,8 @@ static void name_by_detail (struct job *job, struct offers_entry *entry, const s
         !is_detail (detail) || job_has (job, MEANING_SIZE))
         return;
     entry->name = pool_format (&job->pool, "%s (%s)", entry->name, detail);
+    if (job->columns[group->detail].meaning == MEANING_IGNORE)
+        columns_set (job, group->detail, MEANING_DETAIL, NULL);
     report_add (job, "notes", entry->row,
         pool_format (&job->pool, "These dishes have the same name, so the column \"%s\" is added to it.",
             job->columns[group->detail].title));
@@ -141,6 +149,29 @@ static void number_dishes (struct job *job, struct offers_entry *rows, size_t co
     }
 }
 
+/* "Cola 0.5 l" ends with "0.5 l". */
+static bool ends_with (const char *name, const char *words)
+{
+    size_t len = strlen (name), tail = strlen (words);
+    return len > tail && name[len - tail - 1] == ' ' && strcasecmp (name + len - tail, words) == 0;
+}
+
+/* One size makes no option, so the name shows it. A dish that is known without it keeps its name. */
+static void name_by_only_size (struct job *job, struct offers_entry *entry, const struct namesakes *group)
+{
+    const char *size = cell_of (job, entry->row, MEANING_SIZE);
+    if (group->sizes_differ || size[0] == '\0' || ends_with (entry->name, size) ||
+        words_match ("regular standard normal default defaulttitle onesize", size) ||
+        !columns_is_amount (cell_at (entry->row, offers_price_column (job, entry->row))) ||
+        business_offer (job, entry->business, entry->name, NULL) != NULL)
+        return;
+    const char *name = pool_format (&job->pool, "%s (%s)", entry->name, size);
+    if (strlen (name) > NAME_TEXT_LEN_MAX)
+        return;
+    entry->name = name;
+    report_add (job, "notes", entry->row, "These dishes have only one size, so it is added to the name.");
+}
+
 void offers_tell_apart (struct job *job, struct offers_entry *rows, size_t count)
 {
     struct namesakes **groups = find_groups (job, rows, count);
@@ -153,4 +184,9 @@ void offers_tell_apart (struct job *job, struct offers_entry *rows, size_t count
     for (size_t i = 0; i < count; i++)
         name_by_detail (job, &rows[i], groups[i]);
     number_dishes (job, rows, count);
+    if (!job_has (job, MEANING_SIZE))
+        return;
+    groups = find_groups (job, rows, count);
+    for (size_t i = 0; i < count; i++)
+        name_by_only_size (job, &rows[i], groups[i]);
 }

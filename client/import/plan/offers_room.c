@@ -11,11 +11,22 @@
 
 /* ---- rate plans */
 
+/* The words for an abbreviation such as "B&B", or else the heading. */
+static const char *spell_out (const char *heading)
+{
+    static const char *const names[][2] = {{"bb", "Bed and breakfast"}, {"hb", "Half board"}, {"fb", "Full board"},
+        {"hp", "HP"}, {"vp", "VP"}, {"uf", "ÜF"}};
+    for (size_t i = 0; i < sizeof names / sizeof *names; i++)
+        if (words_match (names[i][0], heading))
+            return names[i][1];
+    return heading;
+}
+
 static struct rate_plan plan_for (struct job *job, size_t column)
 {
     char key[WORDS_SIZE];
-    const char *title = job->columns[column].title;
-    char *name = pool_copy (&job->pool, title, strlen (title)), *code = pool_alloc (&job->pool, PRICE_CODE_LEN_MAX + 1);
+    const char *title = job->columns[column].title, *words = spell_out (title);
+    char *name = pool_copy (&job->pool, words, strlen (words)), *code = pool_alloc (&job->pool, PRICE_CODE_LEN_MAX + 1);
     size_t len = 0;
     for (char *at = name; (at = strchr (at, '_')) != NULL;)
         *at = ' ';

@@ -123,7 +123,7 @@ static bool are_alike (const struct job *job, const struct sheet_row *a, const s
     for (size_t i = 0; i < job->columns_count; i++)
         if (job->columns[i].meaning != MEANING_IGNORE && job->columns[i].meaning != MEANING_NAME &&
             job->columns[i].meaning != MEANING_DESCRIPTION && job->columns[i].meaning != MEANING_POSITION &&
-            !text_same (cell_at (a, i), cell_at (b, i)))
+            job->columns[i].meaning != MEANING_DETAIL && !text_same (cell_at (a, i), cell_at (b, i)))
             return false;
     return true;
 }

@@ -40,7 +40,7 @@ bool sheet_add_row (struct sheet *sheet, uint32_t line, const char *const *cells
     const char **copy = pool_alloc (sheet->pool, count * sizeof *copy);
     memcpy (copy, cells, count * sizeof *copy);
     sheet->rows = pool_grow (sheet->pool, sheet->rows, sheet->count, sizeof *sheet->rows);
-    sheet->rows[sheet->count++] = (struct sheet_row){line, (uint32_t) count, copy};
+    sheet->rows[sheet->count++] = (struct sheet_row){.line = line, .count = (uint32_t) count, .cells = copy};
     return true;
 }
 

@@ -29,6 +29,7 @@ struct sheet_row {
     uint32_t line; /* in the file, from 1 */
     uint32_t count;
     const char **cells;
+    uint64_t spaced; /* CSV: bit i is set if the separator before cell i is followed by a space */
 };
 
 struct sheet_options {

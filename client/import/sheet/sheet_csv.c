@@ -14,6 +14,7 @@ struct reading {
     bool in_row;
     const char *cells[SHEET_COLUMNS_MAX];
     size_t width;
+    uint64_t spaced;
 };
 
 static void end_cell (void *data, size_t len, void *user)
@@ -33,9 +34,12 @@ static void end_cell (void *data, size_t len, void *user)
 static void end_row (int end, void *user)
 {
     struct reading *reading = user;
+    size_t index = reading->sheet->count;
     (void) end;
     if (reading->sheet->error == NULL)
         sheet_add_row (reading->sheet, reading->row_line, reading->cells, reading->width);
+    if (reading->sheet->count > index)
+        reading->sheet->rows[index].spaced = reading->spaced;
     reading->width = 0;
     reading->in_row = false;
 }
@@ -43,6 +47,19 @@ static void end_row (int end, void *user)
 static bool goes_on (const struct reading *reading)
 {
     return reading->sheet->error == NULL && reading->sheet->count < reading->rows_max;
+}
+
+/* libcsv drops the spaces around a cell. */
+static uint64_t find_spaced (const char *line, size_t len, char separator)
+{
+    uint64_t spaced = 0;
+    bool quoted = false;
+    for (size_t i = 0, cell = 0; i + 1 < len && cell < 63; i++) {
+        quoted = quoted != (line[i] == '"');
+        if (!quoted && line[i] == separator)
+            spaced |= (uint64_t) (line[i + 1] == ' ') << ++cell;
+    }
+    return spaced;
 }
 
 /* Feeds the parser line by line, so that every row knows its line. */
@@ -61,6 +78,7 @@ static void parse (struct sheet *sheet, const char *text, size_t rows_max)
         reading.line++;
         if (!reading.in_row) {
             reading.row_line = reading.line;
+            reading.spaced = find_spaced (text, len, sheet->separator);
             reading.in_row = strspn (text, " \t") < len;
         }
         csv_parse (&parser, text, len, end_cell, end_row, &reading);

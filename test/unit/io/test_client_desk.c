@@ -70,7 +70,7 @@ static void test_client_desk__a_table_for_some_people (void **state)
                                 "--first-bucket 2099-01-01 --last-bucket 2099-12-31 --capacity 1 --people %d";
     assert_int_equal (run ("catalog put-provider restaurant Pot --zone Europe/London"), 0);
     assert_int_equal (run (table, "four", 4), 0);
-    assert_non_null (strstr (output, "GBP 0.00 for 30 minutes, 1 units, each for 4 people\n"));
+    assert_non_null (strstr (output, "GBP 0.00 for 30 minutes, 1 unit, for 4 people\n"));
     assert_non_null (strstr (output, "open, 1 Jan 2099 00:00 to 31 Dec 2099 23:30\n"));
     assert_int_equal (run (table, "two", 2), 0);
     assert_int_equal (run ("reserve table Pot --people 2 --at 2099-07-15T19:30 --for 'Ann Daly'"), 0);

@@ -13,6 +13,7 @@
 #include "client/import/cells/heading_words.h"
 #include "client/import/cells/values.h"
 #include "client/import/cells/words.h"
+#include "schemas/generated/catalog.h"
 #include "test/support/xlsx.h"
 
 static struct pool pool;
@@ -207,6 +208,33 @@ static void test_import_sheet__headings_and_values_show_what_a_column_is (void *
     assert_false (values_is_link ("St. Louis ribs") || values_is_code ("250g"));
 }
 
+static void test_import_sheet__csv_notes_the_spaces_after_separators (void **state)
+{
+    (void) state;
+    assert_string_equal (
+        read_all (bytes_text ("a,b,c\n\"x, y\",warm, sweet,4\n"), NULL), "1:a|b|c\n2:x, y|warm|sweet|4\n");
+    assert_int_equal (sheet.rows[0].spaced, 0);
+    assert_int_equal (sheet.rows[1].spaced, 1 << 2);
+}
+
+static void test_import_sheet__sizes_and_allergens_are_known_by_their_words (void **state)
+{
+    static const struct {
+        const char *text;
+        uint64_t set;
+    } lists[] = {{"vejce, pšenice a vlčí bob", ALLERGEN_EGGS | ALLERGEN_GLUTEN | ALLERGEN_LUPIN}, {"Žádné", 0},
+        {"tojás és tej", ALLERGEN_EGGS | ALLERGEN_MILK}, {"γάλα, σουσάμι", ALLERGEN_MILK | ALLERGEN_SESAME},
+        {"orzeszki ziemne", ALLERGEN_PEANUTS}, {"яйца и рыба", ALLERGEN_EGGS | ALLERGEN_FISH}};
+    uint64_t set;
+    (void) state;
+    for (size_t i = 0; i < sizeof lists / sizeof *lists; i++)
+        if (!allergens_read (lists[i].text, &set) || set != lists[i].set)
+            fail_msg ("%s is misread", lists[i].text);
+    assert_false (allergens_read ("mléko, ovoce", &set));
+    assert_true (values_is_size ("0,5 l") && values_is_size ("33cl") && values_is_size ("Bouteille"));
+    assert_false (values_is_size ("12") || values_is_size ("Hot") || values_is_size ("Large prawns"));
+}
+
 int main (void)
 {
     const struct CMUnitTest tests[] = {
@@ -218,6 +246,8 @@ int main (void)
         cmocka_unit_test_teardown (test_import_sheet__the_dictionary_has_keys_with_one_meaning, release),
         cmocka_unit_test_teardown (test_import_sheet__a_cell_may_list_the_prices_of_sizes, release),
         cmocka_unit_test_teardown (test_import_sheet__headings_and_values_show_what_a_column_is, release),
+        cmocka_unit_test_teardown (test_import_sheet__csv_notes_the_spaces_after_separators, release),
+        cmocka_unit_test_teardown (test_import_sheet__sizes_and_allergens_are_known_by_their_words, release),
     };
     return setlocale (LC_CTYPE, "C.UTF-8") != NULL ? cmocka_run_group_tests (tests, NULL, NULL) : 1;
 }
