@@ -136,7 +136,7 @@ function Content() {
                   <tr key={application.user}>
                     <th scope="row">{application.name}</th>
                     <td>{kindNames[application.kind]}</td>
-                    <td>{formatDay(application.applied_at, localZone)}</td>
+                    <td class="wide-only">{formatDay(application.applied_at, localZone)}</td>
                     <td class="owner-actions">
                       <ActionButton
                         class="small"

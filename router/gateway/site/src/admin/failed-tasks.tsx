@@ -41,7 +41,7 @@ function TaskRow({ task, showBusiness }: { task: Task; showBusiness: boolean }) 
     <tr>
       <th scope="row">{kindNames[kind]}</th>
       {showBusiness && <td>{task.business ?? "None"}</td>}
-      <td>{formatTime(createdAt(task), localZone)}</td>
+      <td class="wide-only">{formatTime(createdAt(task), localZone)}</td>
       <td>
         {error ?? "Not tried yet"} {attempts > 0 && <small>(attempts: {attempts})</small>}
       </td>
@@ -95,7 +95,7 @@ export function FailedTasks({ provider }: { provider?: string }) {
               <tr>
                 <th>What</th>
                 {!provider && <th>Business</th>}
-                <th>Created</th>
+                <th class="wide-only">Created</th>
                 <th>Last error</th>
                 <th class="owner-actions">{dead ? "Actions" : "Next attempt"}</th>
               </tr>

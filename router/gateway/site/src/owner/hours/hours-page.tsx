@@ -93,8 +93,8 @@ export default function HoursPage() {
     <SettingsPage title="Opening hours">
       {kind !== "restaurant" && (
         <p class="notice info">
-          These hours limit only what is booked by the half hour or in shorter slots. To stop selling nights, days or
-          whole hours, close the dates under <a href={staffUrl(provider, "/rates")}>Rates</a>.
+          These hours limit what is booked by the hour or in shorter slots, unless its booking rules say otherwise. To
+          stop selling nights or days, close the dates under <a href={staffUrl(provider, "/rates")}>Rates</a>.
         </p>
       )}
       <FormSection

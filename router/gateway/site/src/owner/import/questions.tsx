@@ -89,7 +89,7 @@ export function Columns({ report, answers, onChange }: Props) {
 }
 
 const encodings = [
-  ["", "Find out"],
+  ["", "Detect automatically"],
   ["windows-1252", "Western European"],
   ["windows-1250", "Central European"],
   ["windows-1251", "Cyrillic"],
@@ -110,7 +110,7 @@ export function Reading({ sheets, answers, onChange }: Omit<Props, "report"> & {
     />
   ) : (
     <SelectField
-      label="Alphabet"
+      label="Character encoding"
       hint="Change it if accents look wrong."
       options={encodings}
       value={answers.encoding ?? ""}

@@ -72,7 +72,7 @@ function MemberRow({ member: { member, login, role, since_at } }: { member: Sche
         )}
         <ErrorMessage error={error} />
       </td>
-      <td>{formatDay(since_at, zone)}</td>
+      <td class="wide-only">{formatDay(since_at, zone)}</td>
       <td class="owner-actions">
         {member !== owner && (
           <ActionButton class="small danger" label={`Remove ${name}`} onClick={remove}>
@@ -141,7 +141,7 @@ export default function StaffPage() {
                   <tr>
                     <th>Login</th>
                     <th>Role</th>
-                    <th>Since</th>
+                    <th class="wide-only">Since</th>
                     <th class="owner-actions">Actions</th>
                   </tr>
                 </thead>
