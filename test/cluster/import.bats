@@ -39,7 +39,7 @@ plan() {
 
 @test "sizes, allergens, VAT and dishes with one name" {
   business restaurant
-  local pizza='Funghi: EUR 6.00, unlimited units, options: Size: Klein, Groß 3.50'
+  local pizza='Funghi: EUR 6.00, unlimited units, options: Size: Klein, Groß +3.50'
   same "$pizza" "$(plan catalog 'Name;Preis Klein;Preis Groß\nFunghi;6,00;9,50\n' --currency EUR)"
   same "$pizza" "$(plan catalog 'Name;Size;Price\nFunghi;Klein;6,00\n;Groß;9,50\n' --currency EUR)"
   same 'Pie: EUR 9.00, unlimited units, VAT 7 %, allergens: eggs milk' "$(plan catalog 'Name;Preis;MwSt;Allergene\nPie;9 €;0,07;Milch, Eier\n')"
@@ -74,7 +74,7 @@ dishes() { plan catalog "$@" --currency EUR | sed 's/, unlimited units//g; s/EUR
   business restaurant
   local heading
   for heading in contenance Menge pojemność served; do
-    same 'Rioja: 4.00, options: Size: 1 dl, Bottle 20.00 | Cava (75cl): 30.00' \
+    same 'Rioja: 4.00, options: Size: 1 dl, Bottle +20.00 | Cava (75cl): 30.00' \
       "$(dishes "name,$heading,price\nRioja,1 dl,4\nRioja,Bottle,24\nCava,75cl,30\n")" "$heading"
   done
   maitre catalog import file.csv --currency EUR --yes >/dev/null
@@ -106,7 +106,7 @@ dishes() { plan catalog "$@" --currency EUR | sed 's/, unlimited units//g; s/EUR
   same 'Which column has the name?' "$(dishes 'Pike,Lake,8\nCod,Sea,9\n')"
   same 'Which column has the price?' "$(dishes 'Pike,18,25\nCod,19.5,30\n')"
   same 'Pike: 18.00 | Cod: 19.50' "$(dishes 'Pike,18,25\nCod,19.5,30\n' --column '#2=price')"
-  same 'Tea: 2.00, VAT 7 %, options: Size: Cup, Pot 3.00 | Bun: 1.00, paused' \
+  same 'Tea: 2.00, VAT 7 %, options: Size: Cup, Pot +3.00 | Bun: 1.00, paused' \
     "$(dishes 'Item Name,Variation Name,Cost,Price,Archived,Tax (7%)\nTea,Cup,1,2,N,Y\nTea,Pot,2,5,N,Y\nBun,,0.4,1,Y,N\n')"
   same 'Tea: 2.00 | Bun: 1.00, paused' "$(dishes 'item,description,price,in stock\nA1,Tea,2,T\nA2,Bun,1,F\n')"
   same 'Are the prices in whole EUR, or in cents?' "$(dishes 'name,price\nTea,250\nBun,320\n')"
@@ -114,16 +114,16 @@ dishes() { plan catalog "$@" --currency EUR | sed 's/, unlimited units//g; s/EUR
   matches 'Tea: VND 20000*Bun: VND 35000*Pie: VND 1200000*' \
     "$(plan catalog 'name;price\nTea;20,000\nBun;35.000\nPie;1.200.000\n' --currency VND)"
   matches 'Tea: IDR 5000.00*' "$(plan catalog 'name;price\nTea;Rp 5.000\n')"
-  same 'Tea: 2.00, in Hot, options: Size: Cup, Pot 3.00' "$(dishes 'name,category,size,price\nTea,Hot,Cup,2\n,,Pot,5\n')"
-  same 'Dal: 4.00, options: Size: Half, Full 3.00' "$(dishes 'name,Half price,Full price\nDal,4,7\n')"
+  same 'Tea: 2.00, in Hot, options: Size: Cup, Pot +3.00' "$(dishes 'name,category,size,price\nTea,Hot,Cup,2\n,,Pot,5\n')"
+  same 'Dal: 4.00, options: Size: Half, Full +3.00' "$(dishes 'name,Half price,Full price\nDal,4,7\n')"
   matches '*Crab: INR 1250.00*' "$(plan catalog 'name;price\nDal;180\nCrab;1,250\n' --currency INR)"
 }
 
 @test "several prices in a cell are sizes, and dishes with one name are told apart" {
   business restaurant
-  same 'Dal: 4.00, options: Size: Small, Large 3.00' "$(dishes 'name,price\nDal,4/7\n')"
-  same 'Dal: 4.00, options: Size: Half, Full 3.00' "$(dishes 'name,size,price\nDal,Half/Full,4/7\n')"
-  same 'Wine: 4.00, options: Size: Bottle 14.00, Glass' "$(dishes 'name,price\nWine,Bottle 18 / Glass 4\n')"
+  same 'Dal: 4.00, options: Size: Small, Large +3.00' "$(dishes 'name,price\nDal,4/7\n')"
+  same 'Dal: 4.00, options: Size: Half, Full +3.00' "$(dishes 'name,size,price\nDal,Half/Full,4/7\n')"
+  same 'Wine: 4.00, options: Size: Bottle +14.00, Glass' "$(dishes 'name,price\nWine,Bottle 18 / Glass 4\n')"
   matches '*"7/4" has several prices; name them*' "$(dishes 'name,price\nDal,7/4\n')"
   same 'Cola: 3.00' "$(dishes 'name,price (small),price (large)\nCola,0,3\n')"
   same 'Momo (Pork): 6.00 | Momo (Leek): 6.00' "$(dishes 'sku,name,filling,price\nM1,Momo,Pork,6\nM2,Momo,Leek,6\n')"
@@ -133,17 +133,83 @@ dishes() { plan catalog "$@" --currency EUR | sed 's/, unlimited units//g; s/EUR
   matches '*0 new, 0 to change, 2 as they are' "$(maitre catalog import file.csv)"
 }
 
+# rooms FILE OPTION...: the plan of a room list in euros, in short.
+rooms() { plan catalog "$@" --currency EUR | sed -E 's/, [0-9]+ units?, [^,]* to [^,|]*[0-9]//g; s/EUR //g'; }
+
 @test "room numbers and types are found by their values" {
   business hotel
-  rooms() { plan catalog "$@" --currency EUR | sed -E 's/, [0-9]+ units?, [^,]* to [^,|]*[0-9]//g; s/EUR //g'; }
   same 'Twin: 70.00, rooms A11, A12 | Suite: 90.00, room B21' "$(rooms 'A11,Twin,70\nA12,Twin,70\nB21,Suite,90\n')"
-  same 'Twin: 70.00, rooms 305, 102 | Suite: 90.00, room 201' \
+  same 'Twin: 70.00, for 2 people, rooms 305, 102 | Suite: 90.00, for 4 people, room 201' \
     "$(rooms '305,vacant,2,70,Twin\n102,occupied,2,70,Twin\n305,vacant,2,70,Twin\n201,dirty,4,90,Suite\n')"
   same 'Twin: 70.00, rooms 1, 3 | Twin 2: 80.00, room 2' "$(rooms 'room_id,bed,rate\n1,Twin,70\n2,Twin,80\n3,Twin,70\n')"
   same 'Twin: 70.00, for 3 people' "$(rooms 'type,price,sleeps\nTwin,70,2 adults + 1 child\n')"
   same 'Twin: 70.00, room 1A' "$(rooms 'room,type,price,occupancy\n1A,Twin,70,Vacant\n')"
   same 'Twin: 70.00 | Suite: 90.00' "$(rooms 'id,type,price\n1,Twin,70\n2,Suite,90\n')"
   matches '*"Twin" stands in line 2 already' "$(rooms 'type,season,rooms,price\nTwin,low,4,70\nTwin,high,4,90\n')"
+}
+
+@test "prices that only their values show are also read once the offers exist" {
+  business restaurant
+  same 'Tea: 2.00 | Bun: 3.00' "$(dishes 'Tea,2\nBun,3.00\n' --yes)"
+  same 'Tea: 2.00 -> 2.50' "$(dishes 'Tea,2.50\nBun,3\n')"
+  same 'Bun: 3.00 -> 4.00' "$(dishes 'name,we ask\nTea,€2\nBun,€4\n')"
+  same 'Which column has the price?' "$(dishes 'Tea,2.50,20\nBun,3,15\n')"
+  same '' "$(dishes 'name,calories\nTea,20\nBun,150\n')"
+}
+
+@test "weekend and weekday prices apply on their nights only" {
+  business hotel
+  local file
+  for file in 'type,rate_weekday,rate_weekend\nTwin,70,95\n' 'Zimmertyp;Preis;Wochenendpreis\nTwin;70;95,00\n' \
+    'type,Midweek,Weekend\nTwin,70,95\n' 'tipo,precio,precio fin de semana\nTwin,70,95\n'; do
+    same 'Twin: 70.00, prices 95.00 fri sat' "$(rooms "$file")" "$file"
+  done
+  matches '*The weekend is Friday night and Saturday night*' "$(maitre catalog import file.csv --currency EUR)"
+  same 'Twin: 95.00, prices 70.00 mon tue wed thu sun' "$(rooms 'type,price,weekday price\nTwin,95,70\n')"
+  same 'Twin: 70.00, prices 95.00 fri sat' "$(rooms 'type,price,weekend\nTwin,70,95\n' --column weekend=prices)"
+  matches '*"95" names no days*' "$(rooms 'type,price,peak\nTwin,70,95\n' --column peak=prices)"
+  same 'Twin: 70.00' "$(rooms 'type,price,weekend,weekend price per person\nTwin,70,1,50\n')"
+  matches '*"15" is less than half the usual price*' "$(rooms 'type,price,weekend\nTwin,70,15\n')"
+  matches '*"99" differs from line 2*' "$(rooms 'room,type,price,weekend\n1,Twin,70,95\n2,Twin,70,99\n')"
+  matches 'Court: 20.00*prices 30.00 sat sun' "$(rooms 'name,price,weekend\nCourt,20,30\n' --kind sport)"
+  local summer='120.00 1 Jul 2049 to 31 Aug 2049'
+  rooms "type,price,prices\nTwin,70,$summer\n" --yes >/dev/null
+  same "Twin: prices 95.00 fri sat; $summer" "$(rooms 'type,weekend\nTwin,95\n' --yes)"
+  same '' "$(rooms 'type,weekend\nTwin,95\n')"
+  same "Twin: prices 99.00 fri sat; $summer" "$(rooms 'type,weekend\nTwin,99\n')"
+}
+
+@test "small numbers in a room list without headings are rooms and people, or are asked about" {
+  business hotel
+  same 'Twin: 70.00, for 2 people, rooms 1, 2 | Suite: 90.00, for 4 people, room 5' \
+    "$(rooms '1;Twin;2;70\n2;Twin;2;70\n5;Suite;4;90\n')"
+  local file='1;Twin;1;70\n2;Twin;1;70\n3;Suite;2;90\n'
+  same 'What does the column "#3" mean?' "$(rooms "$file")"
+  same 'Twin: 70.00, rooms 1, 2 | Suite: 90.00, room 3' "$(rooms "$file" --column '#3=area')"
+  file='1;Twin;1;2;70\n2;Twin;1;2;70\n3;Suite;2;4;90\n'
+  same 'Which column says how many people fit?' "$(rooms "$file")"
+  matches 'Twin: 70.00, for 2 people*' "$(rooms "$file" --column '#4=people')"
+  same 'Twin: 70.00, rooms 101, 201' "$(rooms '101;Twin;1;70\n201;Twin;2;70\n')"
+}
+
+@test "the preview points at what an ignored column or an odd row may mean" {
+  business restaurant
+  same 'Soup: 4.00, in first | Pate: 5.00, in first | Stew: 9.00, in second' \
+    "$(dishes 'category_id,name,price\nfirst,Soup,4\nfirst,Pate,5\nsecond,Stew,9\n')"
+  same 'Soup: 4.00 | Pate: 5.00 | Stew: 9.00' "$(dishes 'category_id,name,price\nC1,Soup,4\nC1,Pate,5\nC2,Stew,9\n')"
+  dishes 'id,name,price,noon,station,photo\n7,Soup,4,€3,Cold,a.png\n8,Pate,5,,Cold,a.png\n9,Stew,9,€7,Stove,b.png\n' >/dev/null
+  same 'noon=price station=section' \
+    "$(maitre catalog import file.csv --currency EUR --json | jq -r '[.columns[].suggestion.value // empty] | join (" ")')"
+  matches '*may be useful:*--column noon=price*if it is the price*' "$(maitre catalog import file.csv --currency EUR)"
+  dishes 'shop,category,name,price\nBar,Cakes,,\nBar,Drinks,Tea,2\n' >/dev/null
+  matches '*line 2: a row without a name and a price*' "$(maitre catalog import file.csv --currency EUR)"
+  same 'Tea: 2.00 | Bun: 3.50' "$(dishes 'name,price,notes\nTea,2,00,\nBun,3,50,\n')"
+  matches '*lines 2, 3: These rows have more cells*"price"*' "$(maitre catalog import file.csv --currency EUR)"
+  same 'Bun: 3.00' "$(dishes 'name,price,calories\nBun,3,50,\n')"
+  matches '*line 2: These rows have an empty cell beyond*' "$(maitre catalog import file.csv --currency EUR)"
+  business hotel
+  rooms 'type,price,fits\nTwin,70,2\nSuite,90,4\n' >/dev/null
+  matches '*--column fits=people*' "$(maitre catalog import file.csv --currency EUR)"
 }
 
 @test "new offers get the VAT rate of the option or of the other offers, and the preview says which" {

@@ -154,7 +154,7 @@ static json_t *option_json (const struct offer_option *option)
         (int) option->least, "most", option->has_most ? (int) option->most : 1, "choices", choices);
 }
 
-static void write_option (FILE *out, const struct offer_option *option, const char *currency)
+static void write_option (FILE *out, const struct offer_option *option, const char *currency, const char *sign)
 {
     char amount[MONEY_TEXT_SIZE];
     unsigned most = option->has_most ? (unsigned) option->most : 1;
@@ -165,7 +165,7 @@ static void write_option (FILE *out, const struct offer_option *option, const ch
         const struct offer_choice *choice = &option->choices[i];
         fprintf (out, "%s%.*s", i > 0 ? ", " : ": ", (int) choice->name.len, (const char *) choice->name.data);
         if (choice->price_minor > 0)
-            fprintf (out, " %s", money_write (choice->price_minor, currency, amount));
+            fprintf (out, " %s%s", sign, money_write (choice->price_minor, currency, amount));
         if (choice->has_allergens) {
             fputs (" [", out);
             word_set_write (out, &allergen_enum, choice->allergens, " ");
@@ -183,7 +183,7 @@ void options_text_write (FILE *out, const struct offer_option *options, size_t c
     FILE *words = text_begin (&pieces);
     for (size_t i = 0; i < count; i++) {
         fputs (i > 0 ? "; " : "", words);
-        write_option (words, &options[i], currency);
+        write_option (words, &options[i], currency, "");
         json_array_append_new (meant, option_json (&options[i]));
     }
     char *text = text_end (&pieces);
@@ -195,4 +195,12 @@ void options_text_write (FILE *out, const struct offer_option *options, size_t c
     json_decref (read);
     json_decref (meant);
     free (text);
+}
+
+void options_text_show (FILE *out, const struct offer_option *options, size_t count, const char *currency)
+{
+    for (size_t i = 0; i < count; i++) {
+        fputs (i > 0 ? "; " : "", out);
+        write_option (out, &options[i], currency, "+");
+    }
 }

@@ -19,4 +19,7 @@ json_t *options_text_read (const char *text, const char *currency, char why[OPTI
  * the day on which a choice is sold out. */
 void options_text_write (FILE *out, const struct offer_option *options, size_t count, const char *currency);
 
+/* For people only: surcharges have a plus sign. */
+void options_text_show (FILE *out, const struct offer_option *options, size_t count, const char *currency);
+
 #endif

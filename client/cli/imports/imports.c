@@ -38,6 +38,8 @@ static const char offers_usage[] = "maitre catalog import FILE [--provider NAME]
                                    "  from, to           the first and last day on sale (default: ten years)\n"
                                    "  prices             prices for certain days: 110.00 fri sat; 150.00 1 Jul\n"
                                    "                     2027 to 31 Aug 2027 (the last match applies)\n"
+                                   "  weekend_price, weekday_price\n"
+                                   "                     the price of Friday and Saturday nights, or the others\n"
                                    "  at_least           the minimum consecutive nights or hours\n"
                                    "  cancel_before, cancel_fee\n"
                                    "                     the notice for free cancellation, and the fee after it\n"
@@ -283,7 +285,7 @@ static int report_as_json (struct session *session, json_t **report)
 
 static int import (struct cli *cli, enum heading_table table)
 {
-    struct session session = {.cli = cli, .options = {.table = table}};
+    struct session session = {.cli = cli, .options = {.table = table, .suggest = table == HEADING_OFFERS}};
     json_t *report = NULL;
     if (cli->help) {
         fputs (table == HEADING_OFFERS ? offers_usage : bookings_usage, stdout);

@@ -51,6 +51,43 @@ static void print_grid (struct grid *grid, FILE *out)
     grid_close (grid);
 }
 
+/* As a shell needs it. */
+static void write_word (FILE *out, const char *word)
+{
+    if (strspn (word, "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789=_-.") == strlen (word)) {
+        fputs (word, out);
+        return;
+    }
+    fputc ('\'', out);
+    for (; *word != '\0'; word++)
+        if (*word == '\'')
+            fputs ("'\\''", out);
+        else
+            fputc (*word, out);
+    fputc ('\'', out);
+}
+
+static void show_suggestions (const json_t *report)
+{
+    struct grid grid = {.columns = 2, .whole = {[0] = true}};
+    size_t index;
+    json_t *column;
+    json_array_foreach (json_object_get (report, "columns"), index, column)
+    {
+        const json_t *suggestion = json_object_get (column, "suggestion");
+        if (suggestion == NULL)
+            continue;
+        FILE *cell = grid_begin (&grid);
+        fputs ("--column ", cell);
+        write_word (cell, text_at (suggestion, "value"));
+        grid_end (&grid);
+        grid_addf (&grid, "if it is %s", text_at (suggestion, "label"));
+    }
+    if (grid.count > 0)
+        puts ("Ignored columns that may be useful:");
+    print_grid (&grid, stdout);
+}
+
 void imports_show_columns (const json_t *report)
 {
     struct grid grid = {.columns = 2};
@@ -65,6 +102,8 @@ void imports_show_columns (const json_t *report)
     }
     puts ("Columns:");
     print_grid (&grid, stdout);
+    if (json_array_size (json_object_get (report, "questions")) == 0)
+        show_suggestions (report);
 }
 
 static void show_remarks (const json_t *report, const char *list, const char *title)
@@ -123,22 +162,6 @@ void imports_show_faults (const json_t *report, const char *list, const char *pa
         cli_complain (CLI_USAGE, "%s, %s, %s", path, lines, text_at (entry, "text"));
         free (lines);
     }
-}
-
-/* As a shell needs it. */
-static void write_word (FILE *out, const char *word)
-{
-    if (strspn (word, "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789=_-.") == strlen (word)) {
-        fputs (word, out);
-        return;
-    }
-    fputc ('\'', out);
-    for (; *word != '\0'; word++)
-        if (*word == '\'')
-            fputs ("'\\''", out);
-        else
-            fputc (*word, out);
-    fputc ('\'', out);
 }
 
 void imports_show_question (const json_t *question, bool numbered)

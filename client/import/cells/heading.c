@@ -39,6 +39,8 @@ const struct meaning_about meanings[MEANINGS] = {
     [MEANING_FROM] = {"from", "the first day on sale", HEADING_OFFERS},
     [MEANING_TO] = {"to", "the last day on sale", HEADING_OFFERS},
     [MEANING_PRICES] = {"prices", "prices for certain days", HEADING_OFFERS},
+    [MEANING_WEEKEND_PRICE] = {"weekend_price", "the price at weekends", HEADING_OFFERS},
+    [MEANING_WEEKDAY_PRICE] = {"weekday_price", "the price on weekdays", HEADING_OFFERS},
     [MEANING_AT_LEAST] = {"at_least", "the minimum stay", HEADING_OFFERS},
     [MEANING_CANCEL_BEFORE] = {"cancel_before", "the notice for free cancellation", HEADING_OFFERS},
     [MEANING_CANCEL_FEE] = {"cancel_fee", "the cancellation fee", HEADING_OFFERS},
@@ -95,10 +97,21 @@ static const char quantity_words[] =
 /* With one of these, a heading is about something that belongs to a section or a description. */
 static const char attribute_words[] = "id key code slug order sort image icon url tax seo meta price";
 /* With one of these, a price may be for something else than one unit, or not be what the guest pays. */
-static const char doubts[] = "person pers pp pax persona personne adult child kind week weekly woche semaine month "
-                             "monthly monat weekend kg 100g net netto excl exkl ht cost purchase einkauf old original "
+static const char doubts[] = "person pers pp pax persona personne adult child kind weekly month "
+                             "monthly monat kg 100g net netto excl exkl ht cost purchase einkauf old original "
                              "previous extra additional min max from range level tax vat cents cent pence minor k 000 "
                              "thousand thousands ribu discount";
+static const char week_words[] = "week woche semaine weekend";
+/* With one of these, an amount for certain days is not the whole price of one night. */
+static const char surcharge_words[] = "surcharge supplement premium markup uplift increase multiplier factor percent "
+                                      "pct package zuschlag aufschlag aufpreis pauschale recargo suplemento forfait";
+/* Parts of keys. */
+static const char *const weekend_stems[] = {"weekends", "weekend", "wochenende", "wochenend", "findesemana",
+    "finsemana", "fimdesemana", "fimsemana", "finesettimana", "vikend", "haftasonu", "akhirpekan", "cuoituan", "frisat",
+    "周末", "週末", NULL};
+static const char *const weekday_stems[] = {"weekdays", "weekday", "weeknight", "midweek", "wochentags", "wochentag",
+    "werktags", "werktag", "unterderwoche", "entresemana", "ensemaine", "feriale", "haftaici", "ngaythuong", "sunthu",
+    "平日", NULL};
 
 static enum meaning look_up (enum heading_table table, const char *key)
 {
@@ -152,6 +165,35 @@ static struct heading read_loosely (const char *text)
     return (struct heading){MEANING_IGNORE, HEADING_UNKNOWN};
 }
 
+/* Whether it is a price with one of the stems, or only a stem, or a stem joined to a word for "price". */
+static bool names_days (const char *text, bool is_price, const char *const *stems)
+{
+    char key[WORDS_SIZE];
+    if (is_price)
+        words_key (text, key);
+    else
+        reduce (text, subjects[HEADING_OFFERS], key);
+    for (; *stems != NULL; stems++) {
+        const char *found = strstr (key, *stems);
+        if (found == NULL)
+            continue;
+        const char *rest = found + strlen (*stems);
+        return is_price || (found == key && (*rest == '\0' || words_have (price_words, rest, strlen (rest))));
+    }
+    return false;
+}
+
+static struct heading read_days (const char *text, struct heading heading)
+{
+    bool is_price = heading.meaning == MEANING_PRICE;
+    bool weekend = names_days (text, is_price, weekend_stems), weekday = names_days (text, is_price, weekday_stems);
+    if (weekend == weekday)
+        return heading;
+    if (words_mention (doubts, text) || words_mention (surcharge_words, text) || strpbrk (text, "%+") != NULL)
+        return (struct heading){MEANING_PRICE, HEADING_DOUBTFUL};
+    return (struct heading){weekend ? MEANING_WEEKEND_PRICE : MEANING_WEEKDAY_PRICE, HEADING_LOOSE};
+}
+
 struct heading heading_read (enum heading_table table, const char *text)
 {
     char key[WORDS_SIZE];
@@ -178,8 +220,10 @@ struct heading heading_read (enum heading_table table, const char *text)
         heading = read_loosely (text);
     if (heading.meaning == MEANING_IGNORE)
         heading.fit = HEADING_UNKNOWN;
-    if (heading.meaning == MEANING_PRICE && words_mention (doubts, text))
+    if (heading.meaning == MEANING_PRICE && (words_mention (doubts, text) || words_mention (week_words, text)))
         heading.fit = HEADING_DOUBTFUL;
+    if (table == HEADING_OFFERS && (heading.meaning == MEANING_PRICE || heading.meaning == MEANING_IGNORE))
+        return read_days (text, heading);
     return heading;
 }
 
@@ -208,4 +252,15 @@ bool heading_is_id (const char *text)
     return words_match ("id code roomid idroom roomcode unitid codigo idhabitacion habitacionid idquarto idchambre "
                         "zimmerid idkamar kodekamar maphong",
         text);
+}
+
+bool heading_is_section_id (const char *text)
+{
+    char key[WORDS_SIZE];
+    reduce (text, "id key code slug codigo cod fk", key);
+    size_t len = strlen (key);
+    if (len > 2 && strcmp (key + len - 2, "id") == 0)
+        key[len - 2] = '\0';
+    enum meaning meaning = look_up (HEADING_OFFERS, key);
+    return meaning == MEANING_SECTION || meaning == MEANING_OPEN_TYPE;
 }

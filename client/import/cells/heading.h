@@ -37,6 +37,8 @@ enum meaning {
     MEANING_FROM,
     MEANING_TO,
     MEANING_PRICES,
+    MEANING_WEEKEND_PRICE,
+    MEANING_WEEKDAY_PRICE,
     MEANING_AT_LEAST,
     MEANING_CANCEL_BEFORE,
     MEANING_CANCEL_FEE,
@@ -104,5 +106,7 @@ bool heading_mentions_name (const char *text);
 bool heading_mentions_price (const char *text);
 /* "id", "room code" and the like. */
 bool heading_is_id (const char *text);
+/* "category_id", "group code" and the like. */
+bool heading_is_section_id (const char *text);
 
 #endif

@@ -72,7 +72,8 @@ bool values_is_room_status (const char *text)
     return words_match (
         "available unavailable notavailable occupied unoccupied vacant booked unbooked notbooked reserved free empty "
         "busy clean cleaned cleaning dirty maintenance undermaintenance outoforder frei belegt besetzt libre ocupado "
-        "ocupada disponible reservado reservada mantenimiento occupe occupee libera occupata livre disponivel wolny "
+        "ocupada disponible reservado reservada mantenimiento manutencao limpeza limpieza occupe occupee libera "
+        "occupata livre disponivel wolny "
         "zajety tersedia terisi kosong bos dolu trong",
         text);
 }

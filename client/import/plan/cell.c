@@ -38,7 +38,8 @@ bool cell_refuse (struct job *job, const struct sheet_row *row, enum meaning mea
 static bool is_money (enum meaning meaning)
 {
     return meaning == MEANING_PRICE || meaning == MEANING_SIZE_PRICE || meaning == MEANING_RATE_PLAN ||
-           meaning == MEANING_CANCEL_FEE || (meaning >= MEANING_TOTAL && meaning <= MEANING_BALANCE);
+           meaning == MEANING_WEEKEND_PRICE || meaning == MEANING_WEEKDAY_PRICE || meaning == MEANING_CANCEL_FEE ||
+           (meaning >= MEANING_TOTAL && meaning <= MEANING_BALANCE);
 }
 
 /* Beside prices of 600 and 850, "1,250" is no fraction. */

@@ -36,7 +36,7 @@ bool columns_is_words (const char *text)
            !words_mean_no (text);
 }
 
-static bool has_sign (const char *text)
+bool columns_has_sign (const char *text)
 {
     struct amount amount;
     return amount_parse (text, &amount) && amount.currencies != NULL;
@@ -94,7 +94,8 @@ int columns_score (const struct sheet_row *row, void *job)
         struct heading heading = heading_read (table, row->cells[i]);
         score += heading.fit >= HEADING_CLOSE ? 2 : heading.fit != HEADING_UNKNOWN;
         has_clear = has_clear || (heading.fit >= HEADING_CLOSE && heading.meaning != MEANING_ALLERGEN);
-        has_price = has_price || heading.meaning == MEANING_PRICE;
+        has_price = has_price || heading.meaning == MEANING_PRICE ||
+                    (heading.meaning == MEANING_WEEKDAY_PRICE && heading_mentions_price (row->cells[i]));
     }
     /* "Pizza, Food, 250" is a dish, and so is "Tea, Milk, Large". */
     return table == HEADING_OFFERS && (values > 0 || !has_clear) && !has_price && score > 0 ? 0 : score;
@@ -259,6 +260,15 @@ bool columns_is_asked (struct job *job, enum meaning meaning)
     return map_get (job->asked, pool_format (&job->pool, "Which column has %s?", meanings[meaning].label)) != SIZE_MAX;
 }
 
+bool columns_show_prices (const struct job *job)
+{
+    size_t candidates[SHEET_COLUMNS_MAX], count = columns_price_candidates (job, candidates);
+    if (job->headings == NULL)
+        return count > 0;
+    return count == 1 && job->columns[candidates[0]].fit == HEADING_UNKNOWN &&
+           columns_mostly (job, candidates[0], columns_has_sign);
+}
+
 bool columns_require (struct job *job, enum meaning meaning)
 {
     size_t candidates[SHEET_COLUMNS_MAX];
@@ -272,8 +282,10 @@ bool columns_require (struct job *job, enum meaning meaning)
             pool_format (&job->pool, "a column for %s is missing; the file has %s", meanings[meaning].label,
                 list_columns (job)));
     if (count == 1 && job->columns[candidates[0]].fit != HEADING_DOUBTFUL &&
+        job->columns[candidates[0]].meaning != MEANING_WEEKEND_PRICE &&
         (meaning == MEANING_NAME ||
-            (meaning == MEANING_PRICE && (job->headings == NULL || columns_mostly (job, candidates[0], has_sign))))) {
+            (meaning == MEANING_PRICE &&
+                (job->headings == NULL || columns_mostly (job, candidates[0], columns_has_sign))))) {
         columns_set (job, candidates[0], meaning,
             meaning == MEANING_NAME ? "it is the only column with names" : "it is the only column with amounts");
         return true;
@@ -292,10 +304,16 @@ void columns_report (struct job *job)
         if (column->heading[0] == '\0' && example[0] == '\0')
             continue;
         bool open = column->meaning >= MEANINGS;
+        enum meaning use = job->options->suggest && job_goes_on (job) ? columns_suggest (job, i) : MEANING_IGNORE;
         json_array_append_new (json_object_get (job->report, "columns"),
-            json_pack ("{s:i, s:s, s:s*, s:s, s:s*, s:s}", "number", (int) i + 1, "heading",
+            json_pack ("{s:i, s:s, s:s*, s:s, s:s*, s:s, s:o*}", "number", (int) i + 1, "heading",
                 report_clip (job, column->title), "meaning", open ? NULL : meanings[column->meaning].name, "label",
-                open ? "not decided" : meanings[column->meaning].label, "reason", column->reason, "example", example));
+                open ? "not decided" : meanings[column->meaning].label, "reason", column->reason, "example", example,
+                "suggestion",
+                use == MEANING_IGNORE
+                    ? NULL
+                    : json_pack ("{s:s, s:s, s:s}", "label", meanings[use].label, "option", "column", "value",
+                          pool_format (&job->pool, "%s=%s", column->title, meanings[use].name))));
     }
     for (enum meaning meaning = 0; meaning < MEANINGS; meaning++)
         if ((meanings[meaning].tables & job->options->table) != 0)

@@ -233,7 +233,9 @@ size_t columns_price_candidates (const struct job *job, size_t candidates[SHEET_
     for (int decimals = 1; decimals >= 0; decimals--)
         for (size_t i = 0; i < job->columns_count; i++) {
             const struct column *column = &job->columns[i];
-            if ((is_free (job, i) || (column->meaning == MEANING_RATE_PLAN && !column->answered)) &&
+            if ((is_free (job, i) ||
+                    ((column->meaning == MEANING_RATE_PLAN || column->meaning == MEANING_WEEKEND_PRICE) &&
+                        !column->answered)) &&
                 has_decimals (job, i) == decimals && columns_mostly (job, i, columns_is_amount) &&
                 !columns_numbers_rows (job, i) && !identifies_rows (job, i) &&
                 !columns_mostly (job, i, is_dishes (job) ? is_flag : is_small_count))
@@ -243,6 +245,22 @@ size_t columns_price_candidates (const struct job *job, size_t candidates[SHEET_
 }
 
 /* ---- sections and descriptions */
+
+static bool has_repeating_words (const struct job *job, size_t column)
+{
+    struct summary texts = summary_of (job, column);
+    return texts.distinct > 1 && 3 * texts.distinct <= 2 * texts.filled &&
+           columns_mostly (job, column, columns_is_words) && !columns_mostly (job, column, values_is_code) &&
+           !columns_mostly (job, column, is_portion) && !columns_mostly (job, column, values_is_room_status);
+}
+
+void columns_infer_section (struct job *job)
+{
+    for (size_t i = 0; i < job->columns_count && is_dishes (job) && !job_has (job, MEANING_SECTION); i++)
+        if (is_free (job, i) && job->columns[i].fit == HEADING_UNKNOWN &&
+            heading_is_section_id (job->columns[i].heading) && has_repeating_words (job, i))
+            columns_set (job, i, MEANING_SECTION, "its values are words that repeat");
+}
 
 void columns_infer_texts (struct job *job)
 {
@@ -261,4 +279,120 @@ void columns_infer_texts (struct job *job)
         else if (!job_has (job, MEANING_DESCRIPTION) && 4 * texts.mean_bytes >= 5 * names.mean_bytes + 16)
             columns_set (job, i, MEANING_DESCRIPTION, "its texts are longer than the names");
     }
+}
+
+/* ---- the other numbers of a room list without headings */
+
+static bool is_people (const char *text)
+{
+    return text[0] >= '1' && text[0] <= '9' && text[strspn (text, "0123456789")] == '\0' && is_small_count (text);
+}
+
+static bool may_count_people (const struct job *job, size_t column)
+{
+    return is_free (job, column) && columns_mostly (job, column, is_people) && !columns_numbers_rows (job, column) &&
+           !identifies_rows (job, column);
+}
+
+/* Whether the column has the first digit of room numbers such as 204. */
+static bool has_floors (const struct job *job, size_t column)
+{
+    for (size_t i = 0; i < job->rows_count && i < COLUMNS_SAMPLE_ROWS; i++)
+        if (strtoul (cell_of (job, &job->rows[i], MEANING_ROOM), NULL, 10) / 100 !=
+            strtoul (cell_at (&job->rows[i], column), NULL, 10))
+            return false;
+    return true;
+}
+
+/* Whether each room type has its own number of people, and the numbers do not climb from 1 as floors would. */
+static bool follows_types (struct job *job, size_t column)
+{
+    json_t *types = map_new (job);
+    size_t last = 0;
+    bool climbs = true;
+    for (size_t i = 0; i < job->rows_count && i < COLUMNS_SAMPLE_ROWS; i++) {
+        const char *type = cell_of (job, &job->rows[i], MEANING_NAME), *text = cell_at (&job->rows[i], column);
+        size_t people = strtoul (text, NULL, 10), known = map_get (types, type);
+        if (!is_people (text) || (known != SIZE_MAX && known != people))
+            return false;
+        map_set (types, type, people);
+        climbs = climbs && (people == last || people == last + 1);
+        last = people;
+    }
+    return !climbs && repeats_names (job) && columns_distinct (job, column, 2) > 1;
+}
+
+static void infer_people (struct job *job)
+{
+    size_t candidates[SEARCHED_COLUMNS_MAX], count = 0;
+    for (size_t i = 0; i < job->columns_count && i < SEARCHED_COLUMNS_MAX; i++)
+        if (may_count_people (job, i) && !has_floors (job, i))
+            candidates[count++] = i;
+    if (count == 1 && follows_types (job, candidates[0])) {
+        columns_set (job, candidates[0], MEANING_PEOPLE, "each room type has one small number");
+        return;
+    }
+    if (count == 0 || job->options->columns_count > 0)
+        return; /* after an answer about a column, a suggestion must do */
+    if (count > 1) {
+        json_t *choices = report_ask (job, "Which column says how many people fit?");
+        for (size_t i = 0; i < count; i++)
+            columns_choice (job, choices, candidates[i], MEANING_PEOPLE, NULL);
+        columns_choice (job, choices, candidates[0], MEANING_IGNORE, "none of them");
+        return;
+    }
+    enum meaning other = job_has (job, MEANING_ROOM) ? MEANING_AREA : MEANING_UNITS;
+    json_t *choices = report_ask (
+        job, pool_format (&job->pool, "What does the column \"%s\" mean?", job->columns[candidates[0]].title));
+    columns_choice (job, choices, candidates[0], MEANING_PEOPLE, meanings[MEANING_PEOPLE].label);
+    columns_choice (job, choices, candidates[0], other, meanings[other].label);
+    columns_choice (job, choices, candidates[0], MEANING_IGNORE, "something else: ignore it");
+    columns_set (job, candidates[0], MEANINGS, NULL);
+}
+
+void columns_infer_numbers (struct job *job)
+{
+    uint64_t first = 0;
+    if (job->headings != NULL || job->kind != OFFER_KIND_ROOM)
+        return;
+    bool lists_rooms = !job_has (job, MEANING_UNITS) && repeats_names (job);
+    for (size_t i = 0; i < job->columns_count && lists_rooms && !job_has (job, MEANING_ROOM); i++) {
+        struct summary numbers = summary_of (job, i);
+        if (may_number_rooms (job, i) && numbers.distinct == numbers.filled &&
+            (i < job->column_of[MEANING_NAME] || columns_ascends (job, i, 0, true, &first)))
+            columns_set (job, i, MEANING_ROOM, "it tells the rooms of one type apart");
+    }
+    if (!job_has (job, MEANING_PEOPLE))
+        infer_people (job);
+}
+
+/* ---- ignored columns */
+
+static bool looks_like_price (const struct job *job, size_t column)
+{
+    const char *heading = job->columns[column].heading;
+    bool has_price =
+        job_has (job, MEANING_PRICE) || job_has (job, MEANING_PRICE_MINOR) || job_has (job, MEANING_SIZE_PRICE);
+    return columns_mostly (job, column, columns_is_amount) && !columns_mostly (job, column, is_flag) &&
+           !words_mention ("cost costo purchase einkauf tax vat discount", heading) &&
+           (heading_mentions_price (heading) || columns_mostly (job, column, columns_has_sign) ||
+               ((!has_price || heading[0] == '\0') && has_decimals (job, column)));
+}
+
+enum meaning columns_suggest (const struct job *job, size_t column)
+{
+    const struct column *about = &job->columns[column];
+    if (!is_free (job, column) || heading_is_id (about->heading) || words_mention ("id sku uuid", about->heading))
+        return MEANING_IGNORE;
+    if (looks_like_price (job, column))
+        return job->kind == OFFER_KIND_ROOM && job_has (job, MEANING_PRICE) && about->fit == HEADING_UNKNOWN
+                   ? MEANING_RATE_PLAN
+                   : MEANING_PRICE;
+    if (about->fit != HEADING_UNKNOWN)
+        return MEANING_IGNORE; /* its heading says something else */
+    if (!is_dishes (job) && !job_has (job, MEANING_PEOPLE) && may_count_people (job, column) &&
+        !has_floors (job, column) && !words_mention ("rating stars children bathrooms", about->heading))
+        return MEANING_PEOPLE;
+    enum meaning text = is_dishes (job) ? MEANING_SECTION : MEANING_DESCRIPTION;
+    return !job_has (job, text) && has_repeating_words (job, column) ? text : MEANING_IGNORE;
 }

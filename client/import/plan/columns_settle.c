@@ -337,6 +337,38 @@ static void settle_offers (struct job *job, const struct business *usual)
             ignore (job, i, NULL);
 }
 
+static bool is_day_or_flag (const char *text)
+{
+    return text[0] >= '0' && text[0] <= '7' && text[1] == '\0';
+}
+
+static bool is_day_price (enum meaning meaning)
+{
+    return meaning == MEANING_WEEKEND_PRICE || meaning == MEANING_WEEKDAY_PRICE;
+}
+
+/* Without another price, that of weekdays is the offer's own. */
+static void settle_day_prices (struct job *job)
+{
+    bool has_price = job_has (job, MEANING_PRICE) || job_has (job, MEANING_PRICE_MINOR);
+    for (size_t i = 0; i < job->columns_count; i++) {
+        const struct column *column = &job->columns[i];
+        enum meaning named = heading_read (HEADING_OFFERS, column->heading).meaning;
+        if (column->meaning == MEANING_PRICES && is_day_price (named) && columns_mostly (job, i, columns_is_amount))
+            columns_set (job, i, named, "its heading names the days");
+        if (!is_day_price (column->meaning))
+            continue;
+        if (!column->answered &&
+            (!columns_mostly (job, i, columns_is_amount) ||
+                (!heading_mentions_price (column->heading) && columns_mostly (job, i, is_day_or_flag))))
+            ignore (job, i, "its values are not prices");
+        else if (column->meaning == MEANING_WEEKDAY_PRICE && !has_price)
+            columns_set (job, i, MEANING_PRICE, "on days without another price");
+        else if (!column->answered && is_dishes (job))
+            ignore (job, i, "a dish has the same price on all days");
+    }
+}
+
 /* ---- bookings */
 
 static void settle_bookings (struct job *job, const struct business *usual)
@@ -472,6 +504,8 @@ void columns_settle (struct job *job, const struct business *usual)
         settle_offers (job, usual);
     else
         settle_bookings (job, usual);
+    if (job->options->table == HEADING_OFFERS)
+        settle_day_prices (job);
     for (enum meaning meaning = 0; meaning < MEANINGS; meaning++)
         if (!may_repeat (meaning))
             choose_one (job, meaning);

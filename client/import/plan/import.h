@@ -36,6 +36,7 @@ struct import_options {
     const char *offers[IMPORT_ANSWERS_MAX];  /* "NAME IN THE FILE=OFFER" */
     size_t columns_count, offers_count;
     bool partial; /* import the other rows although some have problems */
+    bool suggest; /* an ignored column of offers that looks useful gets a "suggestion", which is like a choice */
     bool apply;
     const atomic_bool *stop; /* may be NULL; another thread sets it to end the import early */
 };

@@ -148,6 +148,8 @@ bool columns_read (struct job *job);
 void columns_settle (struct job *job, const struct business *usual);
 /* True if a column has this meaning, or gets it now by its values. Otherwise it asks, or ends the import. */
 bool columns_require (struct job *job, enum meaning meaning);
+/* Whether the values alone show that the file has prices. */
+bool columns_show_prices (const struct job *job);
 /* Whether "Which column has ...?" has been asked. */
 bool columns_is_asked (struct job *job, enum meaning meaning);
 void columns_set (struct job *job, size_t column, enum meaning meaning, const char *reason);
@@ -166,6 +168,8 @@ bool columns_is_words (const char *text);
 bool columns_is_amount (const char *text);
 bool columns_is_count (const char *text);
 bool columns_is_date (const char *text);
+/* An amount with a currency. */
+bool columns_has_sign (const char *text);
 
 /* ---- surplus.c */
 
@@ -178,7 +182,12 @@ void columns_infer_type (struct job *job);
 void columns_infer_name (struct job *job);
 void columns_infer_size (struct job *job);
 void columns_infer_room (struct job *job);
+void columns_infer_section (struct job *job);
 void columns_infer_texts (struct job *job);
+/* It may ask one question. */
+void columns_infer_numbers (struct job *job);
+/* What an ignored column could be used for, or MEANING_IGNORE. */
+enum meaning columns_suggest (const struct job *job, size_t column);
 /* The columns that may have the name, or the price. They return their number. */
 size_t columns_name_candidates (const struct job *job, size_t candidates[SHEET_COLUMNS_MAX]);
 size_t columns_price_candidates (const struct job *job, size_t candidates[SHEET_COLUMNS_MAX]);

@@ -13,7 +13,7 @@ static bool has_name_column (struct job *job)
     return (job_has (job, MEANING_ROOM) && job->headings != NULL) || columns_require (job, MEANING_NAME);
 }
 
-/* A file that only changes offers needs no prices. */
+/* A file that only changes offers needs no prices, but those that it has must not be missed. */
 static bool has_price_column (struct job *job)
 {
     if (job_has (job, MEANING_PRICE_MINOR) || job_has (job, MEANING_SIZE_PRICE) || job_has (job, MEANING_PRICE))
@@ -23,7 +23,7 @@ static bool has_price_column (struct job *job)
         if (job->distinct_providers < 2 && business_offer (job, job->businesses[0], name, NULL) == NULL)
             return columns_require (job, MEANING_PRICE);
     }
-    return true;
+    return !columns_show_prices (job) || columns_require (job, MEANING_PRICE);
 }
 
 static bool may_be_cents (const char *text)
@@ -106,7 +106,9 @@ void offers_import (struct job *job)
             ask_about_prices (job);
         return;
     }
+    columns_infer_section (job);
     columns_infer_texts (job);
+    columns_infer_numbers (job);
     check_for_cents (job);
     cell_study (job);
     size_t count = offers_gather (job, &entries);

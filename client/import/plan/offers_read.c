@@ -160,6 +160,20 @@ static bool read_price (struct job *job, struct offers_entry *entry)
         "is not a price");
 }
 
+static bool has_dates (const struct offer_price *price)
+{
+    return price->has_first || price->has_last;
+}
+
+/* Whether the last price would replace the offer's own on every day. An export may repeat such a price. */
+static bool hides_price (const struct offer *have, const struct offer_price *prices, size_t count)
+{
+    if (count == 0 || prices[count - 1].has_days || has_dates (&prices[count - 1]))
+        return false;
+    return have == NULL || have->prices_count != count || have->prices[count - 1].has_days ||
+           has_dates (&have->prices[count - 1]);
+}
+
 static bool read_prices (struct job *job, struct offers_entry *entry)
 {
     const struct prices_terms terms = offers_terms (entry);
@@ -170,10 +184,61 @@ static bool read_prices (struct job *job, struct offers_entry *entry)
     if (!prices_read (cell_of (job, entry->row, MEANING_PRICES), &terms, prices, &entry->want.prices_count, why))
         return cell_refuse (
             job, entry->row, MEANING_PRICES, codec_utf8_valid (bytes_text (why)) ? why : "is not a list of prices");
+    if (hides_price (entry->have, prices, entry->want.prices_count))
+        return cell_refuse (job, entry->row, MEANING_PRICES,
+            "names no days, so it would apply on all of them; add the days, as in \"110.00 fri sat\", or make the "
+            "column weekend_price");
     size_t size = entry->want.prices_count * sizeof *prices;
     entry->want.has_prices = true;
     entry->want.prices = memcpy (pool_alloc (&job->pool, size), prices, size);
     return true;
+}
+
+/* It replaces a price for the same days. A new one comes first, so that the prices of seasons still apply. */
+static bool put_day_price (struct job *job, struct offers_entry *entry, size_t column, struct offer_price price)
+{
+    struct put_offer_request *want = &entry->want;
+    size_t at = 0, count = want->prices_count;
+    while (at < count && (want->prices[at].days != price.days || has_dates (&want->prices[at])))
+        at++;
+    bool adds = at == count;
+    if (adds && price.price_minor == want->price_minor)
+        return true;
+    if (adds && count == PRICES_MAX)
+        return report_cell (job, entry->row, column, "is one price more than an offer can have");
+    struct offer_price *prices = pool_alloc (&job->pool, (count + 1) * sizeof *prices);
+    for (size_t i = 0; i < count; i++)
+        prices[i + adds] = want->prices[i];
+    prices[adds ? 0 : at] = price;
+    want->has_prices = true;
+    want->prices = prices;
+    want->prices_count = count + adds;
+    return true;
+}
+
+static bool read_day_price (struct job *job, struct offers_entry *entry, enum meaning meaning)
+{
+    size_t column = job->column_of[meaning];
+    bool nightly = entry->want.bucket_kind == BUCKET_KIND_NIGHT;
+    uint64_t weekend = WEEKDAY_SATURDAY | (nightly ? WEEKDAY_FRIDAY : WEEKDAY_SUNDAY);
+    struct offer_price price = {
+        .has_days = true, .days = meaning == MEANING_WEEKEND_PRICE ? weekend : WEEKDAY_SET_MAX & ~weekend};
+    for (size_t i = 1; i < entry->rows_count; i++)
+        if (!text_same (cell_at (entry->rows[i], column), cell_at (entry->row, column)))
+            return report_cell (job, entry->rows[i], column,
+                pool_format (&job->pool, "differs from line %u, which is the same offer", (unsigned) entry->row->line));
+    if (!says (job, entry, meaning))
+        return true;
+    if (offers_bucket_s (&entry->want) == 0)
+        return report_cell (job, entry->row, column, "is for certain days, but this is not booked by date");
+    if (!cell_money_in (job, entry->row, column, entry->currency, &price.price_minor))
+        return false;
+    if (price.price_minor < entry->want.price_minor / 2)
+        return report_cell (
+            job, entry->row, column, "is less than half the usual price; write the whole price, or ignore the column");
+    report_add (job, "notes", NULL,
+        nightly ? "The weekend is Friday night and Saturday night." : "The weekend is Saturday and Sunday.");
+    return put_day_price (job, entry, column, price);
 }
 
 /* Until when cancelling is free, and what it costs then; how many nights there must be. */
@@ -351,8 +416,9 @@ bool offers_read (struct job *job, struct offers_entry *entry)
             return false;
     }
     return read_kinds (job, entry) && read_people (job, entry) && read_price (job, entry) &&
-           read_start_minute (job, entry) && read_prices (job, entry) && read_policy (job, entry) &&
-           offers_read_tax_rate (job, entry) && check_new_currency (job, entry) &&
+           read_start_minute (job, entry) && read_prices (job, entry) &&
+           read_day_price (job, entry, MEANING_WEEKEND_PRICE) && read_day_price (job, entry, MEANING_WEEKDAY_PRICE) &&
+           read_policy (job, entry) && offers_read_tax_rate (job, entry) && check_new_currency (job, entry) &&
            read_bound (job, entry, MEANING_FROM, &want->first_bucket) &&
            read_bound (job, entry, MEANING_TO, &want->last_bucket) && read_units (job, entry) &&
            offers_read_dish (job, entry) && offers_read_rate_plans (job, entry);

@@ -28,14 +28,6 @@ static bool has_prices (const struct job *job)
     return job_has (job, MEANING_PRICE) || job_has (job, MEANING_PRICE_MINOR) || job_has (job, MEANING_SIZE_PRICE);
 }
 
-static const char *first_text (const struct sheet_row *row)
-{
-    size_t column = 0;
-    while (row->cells[column][0] == '\0')
-        column++;
-    return row->cells[column];
-}
-
 /* The text of a row that has nothing else, or NULL. */
 static const char *only_text (const struct sheet_row *row)
 {
@@ -173,8 +165,8 @@ static void take_row (struct gathering *gathering, size_t index)
         return;
     if (lacks_price (job, &entry))
         report_add (job, "skipped", row,
-            pool_format (&job->pool, "\"%s\" has no price",
-                report_clip (job, entry.name[0] != '\0' ? entry.name : first_text (row))));
+            entry.name[0] == '\0' ? "a row without a name and a price"
+                                  : pool_format (&job->pool, "\"%s\" has no price", report_clip (job, entry.name)));
     else if (entry.name[0] == '\0')
         cell_refuse (job, row, job_has (job, MEANING_NAME) ? MEANING_NAME : MEANING_ROOM, "");
     else

@@ -136,7 +136,7 @@ static void write_dish (FILE *out, const struct offers_entry *entry, const struc
         fputs ("no daily limit", next (out));
     if (entry->want.has_options && entry->want.options != have->options) {
         fputs ("options: ", next (out));
-        options_text_write (out, entry->want.options, entry->want.options_count, entry->currency);
+        options_text_show (out, entry->want.options, entry->want.options_count, entry->currency);
     }
 }
 

@@ -135,11 +135,42 @@ static bool has_surplus (const struct job *job, const struct sheet_row *row)
            !is_price (cell_of (job, row, MEANING_PRICE));
 }
 
+/* Whether the row has one cell too many, and its price may go on in the next one, as in "20,50". */
+static bool may_have_cents (const struct job *job, const struct sheet_row *row)
+{
+    size_t price = job->column_of[MEANING_PRICE];
+    if (job->sheet.separator != ',' || price == NO_COLUMN || row->count != job->columns_count + 1)
+        return false;
+    const char *whole = row->cells[price], *cents = row->cells[price + 1];
+    return splits_number (row, price + 1) && whole[strspn (whole, "0123456789")] == '\0' && strlen (cents) == 2 &&
+           strspn (cents, "0123456789") == 2;
+}
+
+/* Only cents are written as "00" or "05". Without such a row, an empty last cell may as well be padding. */
+static void join_cents (struct job *job, struct sheet_row *rows)
+{
+    size_t price = job->column_of[MEANING_PRICE];
+    bool shown = false;
+    for (size_t i = 0; i < job->rows_count; i++)
+        shown = shown || (may_have_cents (job, &rows[i]) && rows[i].cells[price + 1][0] == '0');
+    for (size_t i = 0; i < job->rows_count; i++) {
+        if (!may_have_cents (job, &rows[i]))
+            continue;
+        if (shown)
+            join (job, &rows[i], UINT64_C (1) << (price + 1));
+        else if (!has_surplus (job, &rows[i]))
+            report_add (job, "notes", &rows[i],
+                "These rows have an empty cell beyond the headings. If their prices have a decimal comma, put quotes "
+                "around them.");
+    }
+}
+
 void surplus_join (struct job *job)
 {
     if (job->headings == NULL || job->sheet.separator == '\0' || job->columns_count >= CELLS_MAX)
         return;
     struct sheet_row *rows = job->sheet.rows + (job->sheet.count - job->rows_count);
+    join_cents (job, rows);
     struct sheet_row *sample = pool_alloc (&job->pool, COLUMNS_SAMPLE_ROWS * sizeof *sample);
     struct job regular = {.rows = sample, .columns = job->columns};
     struct shape shapes[CELLS_MAX] = {{0}};

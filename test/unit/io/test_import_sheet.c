@@ -197,7 +197,9 @@ static void test_import_sheet__headings_and_values_show_what_a_column_is (void *
         {"top_category", MEANING_SECTION}, {"category_id", MEANING_IGNORE}, {"category description", MEANING_IGNORE},
         {"Price (large)", MEANING_SIZE_PRICE}, {"price_s", MEANING_SIZE_PRICE}, {"Price (S/)", MEANING_PRICE},
         {"Tax - VAT (7%)", MEANING_VAT}, {"Price (incl. 7% VAT)", MEANING_PRICE}, {"Sold out", MEANING_PAUSED},
-        {"gst_percentage", MEANING_VAT}, {"kcal per 100 g", MEANING_IGNORE}};
+        {"gst_percentage", MEANING_VAT}, {"kcal per 100 g", MEANING_IGNORE}, {"Prix week-end", MEANING_WEEKEND_PRICE},
+        {"Price (weekend)", MEANING_WEEKEND_PRICE}, {"Rate Sun-Thu", MEANING_WEEKDAY_PRICE},
+        {"weekend_bookings", MEANING_IGNORE}};
     for (size_t i = 0; i < sizeof headings / sizeof *headings; i++)
         if (heading_read (HEADING_OFFERS, headings[i].text).meaning != headings[i].meaning)
             fail_msg ("%s is misread", headings[i].text);
