@@ -122,11 +122,12 @@ static const struct service_call *try_order (struct service_call *call, const st
         .address = BYTES_LITERAL ("-"),
         .has_table = request->has_handover && request->handover == HANDOVER_TABLE,
         .table = BYTES_LITERAL ("-"),
-        .has_contact = rights_is_guest (call),
-        .contact = {.has_name = true,
+        .has_contact = rights_is_guest (call)};
+    if (place->has_contact)
+        place->contact = (struct contact){.has_name = true,
             .name = BYTES_LITERAL ("-"),
             .has_email = true,
-            .email = BYTES_LITERAL ("guest@example.com")}};
+            .email = BYTES_LITERAL ("guest@example.com")};
     struct service_call *trial = trial_begin (call, METHOD_NUMBER_ORDER_PLACE, place);
     order_place_apply (trial);
     return trial;
