@@ -316,6 +316,8 @@ struct maitred_unit_assignment {
     bool has_dirty;
     bool dirty; /* the unit needs cleaning */
     struct maitre_id sold_offer; /* optional; after an upgrade: the offer that was sold */
+    bool has_missing_seats;
+    uint64_t missing_seats; /* the party is larger than its tables or room by so many guests */
 };
 
 /* What a promotion code takes off: a percentage or an amount. */
@@ -406,6 +408,22 @@ struct maitred_change_fee {
     uint64_t fee_minor; /* what is left of the fee */
 };
 
+/* The desk gave a stay another room or table. */
+struct maitred_unit_move {
+    uint64_t at_ms;
+    struct maitre_id offer; /* the offer that was sold */
+    const char *const *old_units; /* as they were named then; empty if the stay had none */
+    size_t old_units_count;
+    const char *const *new_units;
+    size_t new_units_count;
+};
+
+/* A check-in has moved a party's tables to the present time. */
+struct maitred_early_seating {
+    struct maitre_id provider;
+    uint64_t early_s; /* by this much */
+};
+
 struct maitred_reservation {
     struct maitre_id reservation;
     enum maitre_reserve_state state;
@@ -488,6 +506,9 @@ struct maitred_reservation {
     bool has_imported;
     bool imported; /* it was brought in from another system. No mail is sent about it */
     struct maitre_id calendar; /* optional; the portal's calendar that it was imported from */
+    const struct maitred_unit_move *unit_moves; /* optional; the last changes of room or table by the desk, the oldest first. Only in the reply to Get, for the provider's desk */
+    size_t unit_moves_count;
+    const struct maitred_early_seating *seated_early; /* optional; stored only, until the check-in is undone or the reservation is moved */
 };
 
 #define MAITRED_ORDER_STATE_PLACED ((enum maitre_order_state) 1)
@@ -605,6 +626,8 @@ struct maitred_order {
     uint64_t wanted_ms; /* the time that the customer chose; absent: as soon as possible */
     bool has_due_ms;
     uint64_t due_ms; /* the promised time, or else the time of ordering. Only in replies */
+    bool has_guest;
+    bool guest; /* placed by a customer without an account */
 };
 
 enum maitred_member_role {
@@ -691,6 +714,8 @@ struct maitred_pay_step {
     bool has_receipt;
     uint64_t receipt; /* the number of its receipt */
     const char *problem; /* optional; why it was refused; a refused refund needs manual attention */
+    bool has_by_hand;
+    bool by_hand; /* a card refund that the desk has marked as handed back */
 };
 
 /* Money that was taken from a card payment at the processor, and not by a step: a refund in its dashboard, or a dispute. */
@@ -709,6 +734,15 @@ struct maitred_pay_reversal {
     uint64_t receipt; /* the number of its credit note */
     bool has_returned_ms;
     uint64_t returned_ms; /* when the money came back, because the refund failed or the dispute was won */
+};
+
+/* How a payment at the desk was made. terminal: at the provider's own card terminal; transfer: into its bank account;
+ * imported: before the booking was imported from another system, so the takings leave it out */
+enum maitred_pay_tender {
+    MAITRED_PAY_TENDER_CASH = 1,
+    MAITRED_PAY_TENDER_TERMINAL = 2,
+    MAITRED_PAY_TENDER_TRANSFER = 3,
+    MAITRED_PAY_TENDER_IMPORTED = 4
 };
 
 struct maitred_payment {
@@ -741,8 +775,7 @@ struct maitred_payment {
     size_t reversals_count;
     bool has_confirm;
     bool confirm; /* the hold is confirmed as soon as this payment is authorised */
-    bool has_terminal;
-    bool terminal; /* taken at the provider's own card terminal */
+    enum maitred_pay_tender tender; /* optional; with the method desk: how it was paid; absent: in cash */
 };
 
 /* held: authorised out of a wallet; card: with the processor; shards: on its way between shards; outside: paid in and out by operators
@@ -838,7 +871,7 @@ struct maitred_invoice {
     int64_t tax_minor;
     int64_t total_minor; /* the sum of the lines, including VAT */
     bool has_paid_minor;
-    uint64_t paid_minor; /* how much of the total was paid when the invoice was issued; absent in a credit note */
+    uint64_t paid_minor; /* how much of the total was paid when the invoice was issued, plus any pending refund; absent in a credit note */
     bool has_due_minor;
     uint64_t due_minor; /* the rest of the total; absent in a credit note */
     const char *currency;
@@ -850,6 +883,34 @@ struct maitred_invoice {
     size_t taxes_count;
     const struct maitred_invoice_line *lines;
     size_t lines_count;
+    bool has_refunding_minor;
+    uint64_t refunding_minor; /* the part of paid_minor whose refund was pending; absent: nothing */
+};
+
+#define MAITRED_PROVIDER_KIND_HOTEL ((enum maitre_provider_kind) 1)
+#define MAITRED_PROVIDER_KIND_RESTAURANT ((enum maitre_provider_kind) 2)
+#define MAITRED_PROVIDER_KIND_BAND ((enum maitre_provider_kind) 3)
+#define MAITRED_PROVIDER_KIND_SPORTS_CLUB ((enum maitre_provider_kind) 4)
+#define MAITRED_PROVIDER_KIND_CONFERENCE_HALL ((enum maitre_provider_kind) 5)
+#define MAITRED_PROVIDER_KIND_OTHER ((enum maitre_provider_kind) 15)
+
+enum maitred_application_state {
+    MAITRED_APPLICATION_STATE_PENDING = 1,
+    MAITRED_APPLICATION_STATE_APPROVED = 2,
+    MAITRED_APPLICATION_STATE_DECLINED = 3
+};
+
+/* An account's request to open a business. */
+struct maitred_application {
+    struct maitre_id user;
+    enum maitre_provider_kind kind;
+    const char *name;
+    const char *note; /* optional; from the applicant; removed with the decision */
+    enum maitred_application_state state;
+    uint64_t applied_ms;
+    bool has_decided_ms;
+    uint64_t decided_ms;
+    const char *answer; /* optional; from the operator who decided */
 };
 
 struct maitred_export_reply {
@@ -858,6 +919,8 @@ struct maitred_export_reply {
     struct maitre_bytes page_token; /* optional */
     const struct maitred_invoice *invoices; /* optional; the person's invoices and credit notes */
     size_t invoices_count;
+    const struct maitred_application *applications; /* optional; the person's application to open a business */
+    size_t applications_count;
 };
 
 struct maitred_erase_request {
@@ -1109,13 +1172,6 @@ struct maitred_end_tokens_reply {
     struct maitre_id id;
 };
 
-#define MAITRED_PROVIDER_KIND_HOTEL ((enum maitre_provider_kind) 1)
-#define MAITRED_PROVIDER_KIND_RESTAURANT ((enum maitre_provider_kind) 2)
-#define MAITRED_PROVIDER_KIND_BAND ((enum maitre_provider_kind) 3)
-#define MAITRED_PROVIDER_KIND_SPORTS_CLUB ((enum maitre_provider_kind) 4)
-#define MAITRED_PROVIDER_KIND_CONFERENCE_HALL ((enum maitre_provider_kind) 5)
-#define MAITRED_PROVIDER_KIND_OTHER ((enum maitre_provider_kind) 15)
-
 struct maitred_zone_change {
     uint64_t at_s; /* seconds since 1970 */
     int64_t offset_s; /* the UTC offset from then on */
@@ -1210,6 +1266,7 @@ struct maitred_menu_settings {
     uint32_t day_start_minute; /* a business day begins no earlier than this many minutes after midnight; default 0 */
     bool has_paused_until_ms;
     uint64_t paused_until_ms; /* the kitchen starts no customer's order before this time */
+    uint32_t guest_orders; /* optional; customers without an account may order, while fewer than this many of their orders wait to be accepted; absent: they may not */
 };
 
 /* all: requests, and what guests book, change or cancel themselves */
@@ -1309,6 +1366,8 @@ struct maitred_policy {
     uint32_t min_notice_minutes; /* customers book at least this long before a stay begins; for nights, before the end of the day of arrival */
     bool has_max_notice_days;
     uint32_t max_notice_days; /* customers book at most this many days before the day of arrival */
+    bool has_opening_hours;
+    bool opening_hours; /* for hours and timed slots. true: customers book only within the provider's opening hours; false: at any time. Default: timed slots must begin within them, and hours follow only their exceptions by date */
 };
 
 /* A price for certain days, such as a season or weekends. If several prices match a day, the last one applies. */
@@ -1531,6 +1590,12 @@ struct maitred_offer_archive {
     enum maitred_offer_state state; /* the state that it gets again when it is restored */
 };
 
+/* A setting that is valid, but does not do what it seems to do. */
+struct maitred_offer_warning {
+    const char *field;
+    const char *message;
+};
+
 struct maitred_offer {
     struct maitre_id offer; /* has the same placement hash as the provider's id */
     struct maitre_id provider;
@@ -1577,6 +1642,8 @@ struct maitred_offer {
     const struct maitred_offer_archive *archived; /* optional */
     const struct maitred_photo *photos; /* optional; the cover photo first (in replies only) */
     size_t photos_count;
+    const struct maitred_offer_warning *warnings; /* optional; only when the owner reads this one offer */
+    size_t warnings_count;
 };
 
 struct maitred_catalog_get_reply {
@@ -1669,6 +1736,8 @@ struct maitred_add_members_request {
     struct maitre_id provider;
     const struct maitred_new_member *members; /* existing members get the new role */
     size_t members_count;
+    const struct maitre_id *login_users; /* optional; leave it out: the node sets it for logins that a deleted user had before */
+    size_t login_users_count;
 };
 
 struct maitred_add_members_reply {
@@ -1796,6 +1865,7 @@ struct maitred_avail_find_common_request {
     uint32_t first;
     uint32_t count; /* optional; consecutive buckets; default 1 */
     uint32_t quantity; /* optional */
+    uint32_t within_days; /* optional; also try the same time of day on this many days, beginning with the requested one */
 };
 
 struct maitred_avail_find_common_reply {
@@ -1804,6 +1874,8 @@ struct maitred_avail_find_common_reply {
     uint32_t first;
     bool has_free;
     uint32_t free; /* the largest quantity that is free then in all the offers */
+    const uint32_t *postponements; /* optional; with `within_days`: each number of days by which the request can be postponed so that it is free, ascending */
+    size_t postponements_count;
 };
 
 enum maitred_avail_sort {
@@ -2152,7 +2224,7 @@ struct maitred_reserve_attend_request {
 /* What a link has to have so that whoever opens it is the customer, where he has no account. He has a key of his own, which the cluster does
  * not keep; this is another one. */
 struct maitred_reserve_guest_key_request {
-    struct maitre_id reservation;
+    struct maitre_id reservation; /* or the id of an order */
 };
 
 struct maitred_reserve_guest_key_reply {
@@ -2456,6 +2528,11 @@ struct maitred_events_read_request {
     bool visible; /* instead of the events of `about`, all events of its shard that the caller may see */
 };
 
+enum maitred_payment_alert {
+    MAITRED_PAYMENT_ALERT_REFUND_FAILED = 1,
+    MAITRED_PAYMENT_ALERT_DISPUTED = 2
+};
+
 struct maitred_feed_event {
     uint64_t seq; /* the event's number in its shard, from 1 and without gaps */
     uint64_t at_ms; /* log time */
@@ -2484,6 +2561,9 @@ struct maitred_feed_event {
     enum maitred_reserve_stage previous_stage; /* optional; the reservation's stage before the change; absent if it is new */
     bool has_same_items;
     bool same_items; /* the reservation kept its stage, and its items, extras and price are as before */
+    bool has_new_email;
+    bool new_email; /* with details_only: the reservation's contact has another e-mail address */
+    enum maitred_payment_alert alert; /* optional; for payment events: why the provider should look at the payment */
 };
 
 struct maitred_events_read_reply {
@@ -2526,25 +2606,6 @@ enum maitred_signup_policy {
     MAITRED_SIGNUP_POLICY_CLOSED = 1,
     MAITRED_SIGNUP_POLICY_APPROVAL = 2,
     MAITRED_SIGNUP_POLICY_OPEN = 3
-};
-
-enum maitred_application_state {
-    MAITRED_APPLICATION_STATE_PENDING = 1,
-    MAITRED_APPLICATION_STATE_APPROVED = 2,
-    MAITRED_APPLICATION_STATE_DECLINED = 3
-};
-
-/* An account's request to open a business. */
-struct maitred_application {
-    struct maitre_id user;
-    enum maitre_provider_kind kind;
-    const char *name;
-    const char *note; /* optional; from the applicant; removed with the decision */
-    enum maitred_application_state state;
-    uint64_t applied_ms;
-    bool has_decided_ms;
-    uint64_t decided_ms;
-    const char *answer; /* optional; from the operator who decided */
 };
 
 struct maitred_signup_reply {
@@ -2932,6 +2993,37 @@ struct maitred_units_plan_reply {
     struct maitre_bytes page_token; /* optional */
 };
 
+enum maitred_reserve_day_list {
+    MAITRED_RESERVE_DAY_LIST_ARRIVALS = 1,
+    MAITRED_RESERVE_DAY_LIST_IN_HOUSE = 2,
+    MAITRED_RESERVE_DAY_LIST_DEPARTURES = 3
+};
+
+struct maitred_reserve_list_day_request {
+    struct maitre_id provider;
+    bool has_day;
+    uint32_t day; /* default: today, in the provider's time zone */
+    enum maitred_reserve_day_list list; /* optional; default: arrivals */
+    bool has_offset;
+    uint32_t offset; /* the number of rows to skip before the first page */
+    bool has_page_size;
+    uint32_t page_size;
+    struct maitre_bytes page_token; /* optional */
+};
+
+struct maitred_reserve_list_day_reply {
+    const struct maitred_reservation *reservations; /* arrivals by their start, the other lists by room, and then by the guest's name */
+    size_t reservations_count;
+    struct maitre_bytes page_token; /* optional */
+    uint32_t day;
+    uint64_t arrivals; /* the length of that list. Today's includes guests who are late */
+    uint64_t in_house; /* today: those who are checked in; on other days: those who arrive or stay */
+    uint64_t departures; /* today's includes guests who are overdue */
+    uint64_t to_check_in; /* the arrivals that are still expected */
+    uint64_t to_check_out; /* the departures that are checked in */
+    uint32_t overdue_days; /* the number of earlier days that were searched for overdue guests */
+};
+
 struct maitred_pay_reconcile_request {
     struct maitre_id payment;
     uint64_t version; /* of the payment, read before the processor was asked */
@@ -3018,12 +3110,16 @@ struct maitred_start_conversation_request {
     size_t people_count;
     const char *title; /* optional */
     const char *login; /* optional; the caller's login, shown to the others; omitted only by API keys */
+    const struct maitre_id *login_users; /* optional; leave it out: the node sets it for logins that a deleted user had before */
+    size_t login_users_count;
 };
 
 struct maitred_add_people_request {
     struct maitre_id conversation;
     const struct maitred_new_talker *people; /* they can read only messages sent after they join */
     size_t people_count;
+    const struct maitre_id *login_users; /* optional; leave it out: the node sets it for logins that a deleted user had before */
+    size_t login_users_count;
 };
 
 struct maitred_leave_conversation_request {
@@ -3263,10 +3359,14 @@ struct maitred_work_retry_request {
     struct maitre_id task; /* an abandoned task */
     bool has_drop;
     bool drop; /* delete the task instead of retrying it */
+    bool has_similar;
+    bool similar; /* also the provider's other abandoned tasks of the same kind and webhook */
 };
 
 struct maitred_work_retry_reply {
     struct maitre_id task;
+    bool has_count;
+    uint64_t count; /* with `similar`: the number of tasks that were retried or deleted */
 };
 
 struct maitred_disable_hook_request {
@@ -3301,8 +3401,10 @@ struct maitred_put_hook_request {
     struct maitre_id hook; /* in the provider's shard */
     struct maitre_id provider;
     const char *url;
-    const enum maitred_feed_kind *kinds; /* optional */
+    const enum maitred_feed_kind *kinds; /* optional; default: those that the webhook has; for a new one, all */
     size_t kinds_count;
+    bool has_all_kinds;
+    bool all_kinds; /* without `kinds`: the webhook gets all events again */
 };
 
 /* A webhook: a URL that receives a provider's events. */
@@ -3462,8 +3564,7 @@ struct maitred_report_takings_row {
     int64_t net_minor; /* the same without VAT */
     const char *currency;
     uint32_t decimals; /* the currency's number of decimals: with 2, an amount of 1250 is 12.50 */
-    bool has_terminal;
-    bool terminal; /* with the method desk: the row has the payments at the card terminal, and not the cash */
+    enum maitred_pay_tender tender; /* optional; with the method desk: how it was paid; absent: in cash */
 };
 
 struct maitred_report_takings_reply {
@@ -3628,6 +3729,10 @@ struct maitred_calendar {
     bool accept_empty; /* the desk has confirmed that, so the next fetch frees what is missing */
     bool has_unit_number;
     uint32_t unit_number; /* stored only: it stays the same when the room is renamed */
+    bool has_failing_ms;
+    uint64_t failing_ms; /* since when every attempt has had an error */
+    bool has_failure_mailed;
+    bool failure_mailed; /* the provider was sent a mail about that */
 };
 
 struct maitred_calendar_reply {
@@ -3698,7 +3803,7 @@ struct maitred_calendar_sync_request {
     bool has_resume;
     bool resume; /* the same events again, after a reply with `more` */
     bool has_notify;
-    bool notify; /* the worker sends mail: give it a task for new conflicts */
+    bool notify; /* the worker sends mail: give it a task for new conflicts, and for an error that lasts */
 };
 
 struct maitred_calendar_sync_reply {
@@ -3764,8 +3869,7 @@ struct maitred_pay_create_request {
     const char *return_url; /* optional */
     bool has_confirm;
     bool confirm;
-    bool has_terminal;
-    bool terminal; /* with the method desk: it was taken at the provider's own card terminal, not in cash */
+    enum maitred_pay_tender tender; /* optional; with the method desk: how it was paid; default: in cash */
 };
 
 struct maitred_pay_cancel_request {
@@ -3816,6 +3920,8 @@ struct maitred_bill {
     uint32_t decimals; /* the currency's number of decimals: with 2, an amount of 1250 is 12.50 */
     bool has_deposit_due_minor;
     uint64_t deposit_due_minor; /* what is left to pay of the deposit of a hold or request; absent: nothing */
+    bool has_refunding_minor;
+    uint64_t refunding_minor; /* the part of paid_minor whose refund is pending; absent: nothing */
 };
 
 struct maitred_pay_bill_reply {
@@ -3896,8 +4002,9 @@ struct maitred_receipt {
     uint32_t first_day; /* the booking's first night, or the day of the service */
     bool has_last_day;
     uint32_t last_day; /* its last night, or the last day of the service */
-    bool has_terminal;
-    bool terminal; /* the payment was taken at the provider's own card terminal */
+    enum maitred_pay_tender tender; /* optional; with the method desk: how it was paid; absent: in cash */
+    bool has_departure;
+    uint32_t departure; /* of a stay: the day after its last night */
 };
 
 struct maitred_pay_receipts_reply {
@@ -4521,8 +4628,9 @@ MAITRE_FIELDS maitred_unit_assignment_fields[] = {
     {6, sizeof (bool), offsetof (struct maitred_unit_assignment, locked), offsetof (struct maitred_unit_assignment, has_locked), NULL},
     {7, sizeof (bool), offsetof (struct maitred_unit_assignment, dirty), offsetof (struct maitred_unit_assignment, has_dirty), NULL},
     {8, sizeof (struct maitre_id), offsetof (struct maitred_unit_assignment, sold_offer), MAITRE_ALONE, NULL},
+    {9, sizeof (uint64_t), offsetof (struct maitred_unit_assignment, missing_seats), offsetof (struct maitred_unit_assignment, has_missing_seats), NULL},
 };
-MAITRE_LAYOUT maitred_unit_assignment_layout = {sizeof (struct maitred_unit_assignment), 8, maitred_unit_assignment_fields};
+MAITRE_LAYOUT maitred_unit_assignment_layout = {sizeof (struct maitred_unit_assignment), 9, maitred_unit_assignment_fields};
 MAITRE_FIELDS maitred_discount_fields[] = {
     {1, sizeof (uint32_t), offsetof (struct maitred_discount, percent), MAITRE_ALONE, NULL},
     {2, sizeof (uint64_t), offsetof (struct maitred_discount, amount_minor), MAITRE_ALONE, NULL},
@@ -4585,6 +4693,18 @@ MAITRE_FIELDS maitred_change_fee_fields[] = {
     {6, sizeof (uint64_t), offsetof (struct maitred_change_fee, fee_minor), MAITRE_ALONE, NULL},
 };
 MAITRE_LAYOUT maitred_change_fee_layout = {sizeof (struct maitred_change_fee), 6, maitred_change_fee_fields};
+MAITRE_FIELDS maitred_unit_move_fields[] = {
+    {1, sizeof (uint64_t), offsetof (struct maitred_unit_move, at_ms), MAITRE_ALONE, NULL},
+    {2, sizeof (struct maitre_id), offsetof (struct maitred_unit_move, offer), MAITRE_ALONE, NULL},
+    {3, sizeof (const char *), offsetof (struct maitred_unit_move, old_units), offsetof (struct maitred_unit_move, old_units_count), NULL},
+    {4, sizeof (const char *), offsetof (struct maitred_unit_move, new_units), offsetof (struct maitred_unit_move, new_units_count), NULL},
+};
+MAITRE_LAYOUT maitred_unit_move_layout = {sizeof (struct maitred_unit_move), 4, maitred_unit_move_fields};
+MAITRE_FIELDS maitred_early_seating_fields[] = {
+    {1, sizeof (struct maitre_id), offsetof (struct maitred_early_seating, provider), MAITRE_ALONE, NULL},
+    {2, sizeof (uint64_t), offsetof (struct maitred_early_seating, early_s), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_early_seating_layout = {sizeof (struct maitred_early_seating), 2, maitred_early_seating_fields};
 MAITRE_FIELDS maitred_reservation_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_reservation, reservation), MAITRE_ALONE, NULL},
     {2, sizeof (enum maitre_reserve_state), offsetof (struct maitred_reservation, state), MAITRE_ALONE, NULL},
@@ -4635,8 +4755,10 @@ MAITRE_FIELDS maitred_reservation_fields[] = {
     {220, sizeof (struct maitred_change_fee), offsetof (struct maitred_reservation, change_fees), offsetof (struct maitred_reservation, change_fees_count), &maitred_change_fee_layout},
     {275, sizeof (bool), offsetof (struct maitred_reservation, imported), offsetof (struct maitred_reservation, has_imported), NULL},
     {285, sizeof (struct maitre_id), offsetof (struct maitred_reservation, calendar), MAITRE_ALONE, NULL},
+    {350, sizeof (struct maitred_unit_move), offsetof (struct maitred_reservation, unit_moves), offsetof (struct maitred_reservation, unit_moves_count), &maitred_unit_move_layout},
+    {360, sizeof (struct maitred_early_seating), offsetof (struct maitred_reservation, seated_early), MAITRE_POINTER, &maitred_early_seating_layout},
 };
-MAITRE_LAYOUT maitred_reservation_layout = {sizeof (struct maitred_reservation), 49, maitred_reservation_fields};
+MAITRE_LAYOUT maitred_reservation_layout = {sizeof (struct maitred_reservation), 51, maitred_reservation_fields};
 MAITRE_FIELDS maitred_order_line_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_order_line, offer), MAITRE_ALONE, NULL},
     {2, sizeof (uint32_t), offsetof (struct maitred_order_line, quantity), MAITRE_ALONE, NULL},
@@ -4692,8 +4814,9 @@ MAITRE_FIELDS maitred_order_fields[] = {
     {153, sizeof (const char *), offsetof (struct maitred_order, table), MAITRE_ALONE, NULL},
     {154, sizeof (uint64_t), offsetof (struct maitred_order, wanted_ms), offsetof (struct maitred_order, has_wanted_ms), NULL},
     {155, sizeof (uint64_t), offsetof (struct maitred_order, due_ms), offsetof (struct maitred_order, has_due_ms), NULL},
+    {360, sizeof (bool), offsetof (struct maitred_order, guest), offsetof (struct maitred_order, has_guest), NULL},
 };
-MAITRE_LAYOUT maitred_order_layout = {sizeof (struct maitred_order), 31, maitred_order_fields};
+MAITRE_LAYOUT maitred_order_layout = {sizeof (struct maitred_order), 32, maitred_order_fields};
 MAITRE_FIELDS maitred_member_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_member, provider), MAITRE_ALONE, NULL},
     {2, sizeof (struct maitre_id), offsetof (struct maitred_member, member), MAITRE_ALONE, NULL},
@@ -4730,8 +4853,9 @@ MAITRE_FIELDS maitred_pay_step_fields[] = {
     {6, sizeof (enum maitred_pay_result), offsetof (struct maitred_pay_step, result), MAITRE_ALONE, NULL},
     {7, sizeof (uint64_t), offsetof (struct maitred_pay_step, receipt), offsetof (struct maitred_pay_step, has_receipt), NULL},
     {8, sizeof (const char *), offsetof (struct maitred_pay_step, problem), MAITRE_ALONE, NULL},
+    {375, sizeof (bool), offsetof (struct maitred_pay_step, by_hand), offsetof (struct maitred_pay_step, has_by_hand), NULL},
 };
-MAITRE_LAYOUT maitred_pay_step_layout = {sizeof (struct maitred_pay_step), 8, maitred_pay_step_fields};
+MAITRE_LAYOUT maitred_pay_step_layout = {sizeof (struct maitred_pay_step), 9, maitred_pay_step_fields};
 MAITRE_FIELDS maitred_pay_reversal_fields[] = {
     {1, sizeof (enum maitred_reversal_kind), offsetof (struct maitred_pay_reversal, kind), MAITRE_ALONE, NULL},
     {2, sizeof (const char *), offsetof (struct maitred_pay_reversal, reference), MAITRE_ALONE, NULL},
@@ -4767,7 +4891,7 @@ MAITRE_FIELDS maitred_payment_fields[] = {
     {246, sizeof (const char *), offsetof (struct maitred_payment, card_account), MAITRE_ALONE, NULL},
     {247, sizeof (struct maitred_pay_reversal), offsetof (struct maitred_payment, reversals), offsetof (struct maitred_payment, reversals_count), &maitred_pay_reversal_layout},
     {300, sizeof (bool), offsetof (struct maitred_payment, confirm), offsetof (struct maitred_payment, has_confirm), NULL},
-    {310, sizeof (bool), offsetof (struct maitred_payment, terminal), offsetof (struct maitred_payment, has_terminal), NULL},
+    {310, sizeof (enum maitred_pay_tender), offsetof (struct maitred_payment, tender), MAITRE_ALONE, NULL},
 };
 MAITRE_LAYOUT maitred_payment_layout = {sizeof (struct maitred_payment), 25, maitred_payment_fields};
 MAITRE_FIELDS maitred_ledger_entry_fields[] = {
@@ -4840,14 +4964,27 @@ MAITRE_FIELDS maitred_invoice_fields[] = {
     {25, sizeof (const char *), offsetof (struct maitred_invoice, note), MAITRE_ALONE, NULL},
     {26, sizeof (struct maitred_invoice_tax), offsetof (struct maitred_invoice, taxes), offsetof (struct maitred_invoice, taxes_count), &maitred_invoice_tax_layout},
     {27, sizeof (struct maitred_invoice_line), offsetof (struct maitred_invoice, lines), offsetof (struct maitred_invoice, lines_count), &maitred_invoice_line_layout},
+    {28, sizeof (uint64_t), offsetof (struct maitred_invoice, refunding_minor), offsetof (struct maitred_invoice, has_refunding_minor), NULL},
 };
-MAITRE_LAYOUT maitred_invoice_layout = {sizeof (struct maitred_invoice), 27, maitred_invoice_fields};
+MAITRE_LAYOUT maitred_invoice_layout = {sizeof (struct maitred_invoice), 28, maitred_invoice_fields};
+MAITRE_FIELDS maitred_application_fields[] = {
+    {1, sizeof (struct maitre_id), offsetof (struct maitred_application, user), MAITRE_ALONE, NULL},
+    {2, sizeof (enum maitre_provider_kind), offsetof (struct maitred_application, kind), MAITRE_ALONE, NULL},
+    {3, sizeof (const char *), offsetof (struct maitred_application, name), MAITRE_ALONE, NULL},
+    {4, sizeof (const char *), offsetof (struct maitred_application, note), MAITRE_ALONE, NULL},
+    {5, sizeof (enum maitred_application_state), offsetof (struct maitred_application, state), MAITRE_ALONE, NULL},
+    {6, sizeof (uint64_t), offsetof (struct maitred_application, applied_ms), MAITRE_ALONE, NULL},
+    {7, sizeof (uint64_t), offsetof (struct maitred_application, decided_ms), offsetof (struct maitred_application, has_decided_ms), NULL},
+    {8, sizeof (const char *), offsetof (struct maitred_application, answer), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_application_layout = {sizeof (struct maitred_application), 8, maitred_application_fields};
 MAITRE_FIELDS maitred_export_reply_fields[] = {
     {1, sizeof (struct maitred_export_row), offsetof (struct maitred_export_reply, rows), offsetof (struct maitred_export_reply, rows_count), &maitred_export_row_layout},
     {2, sizeof (struct maitre_bytes), offsetof (struct maitred_export_reply, page_token), MAITRE_ALONE, NULL},
     {180, sizeof (struct maitred_invoice), offsetof (struct maitred_export_reply, invoices), offsetof (struct maitred_export_reply, invoices_count), &maitred_invoice_layout},
+    {375, sizeof (struct maitred_application), offsetof (struct maitred_export_reply, applications), offsetof (struct maitred_export_reply, applications_count), &maitred_application_layout},
 };
-MAITRE_LAYOUT maitred_export_reply_layout = {sizeof (struct maitred_export_reply), 3, maitred_export_reply_fields};
+MAITRE_LAYOUT maitred_export_reply_layout = {sizeof (struct maitred_export_reply), 4, maitred_export_reply_fields};
 MAITRE_FIELDS maitred_erase_request_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_erase_request, about), MAITRE_ALONE, NULL},
     {2, sizeof (struct maitre_id), offsetof (struct maitred_erase_request, person), MAITRE_ALONE, NULL},
@@ -5116,8 +5253,9 @@ MAITRE_FIELDS maitred_menu_settings_fields[] = {
     {3, sizeof (uint32_t), offsetof (struct maitred_menu_settings, days_ahead), offsetof (struct maitred_menu_settings, has_days_ahead), NULL},
     {4, sizeof (uint32_t), offsetof (struct maitred_menu_settings, day_start_minute), offsetof (struct maitred_menu_settings, has_day_start_minute), NULL},
     {5, sizeof (uint64_t), offsetof (struct maitred_menu_settings, paused_until_ms), offsetof (struct maitred_menu_settings, has_paused_until_ms), NULL},
+    {6, sizeof (uint32_t), offsetof (struct maitred_menu_settings, guest_orders), MAITRE_ALONE, NULL},
 };
-MAITRE_LAYOUT maitred_menu_settings_layout = {sizeof (struct maitred_menu_settings), 5, maitred_menu_settings_fields};
+MAITRE_LAYOUT maitred_menu_settings_layout = {sizeof (struct maitred_menu_settings), 6, maitred_menu_settings_fields};
 MAITRE_FIELDS maitred_put_provider_request_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_put_provider_request, provider), MAITRE_ALONE, NULL},
     {2, sizeof (enum maitre_provider_kind), offsetof (struct maitred_put_provider_request, kind), MAITRE_ALONE, NULL},
@@ -5170,8 +5308,9 @@ MAITRE_FIELDS maitred_policy_fields[] = {
     {140, sizeof (uint32_t), offsetof (struct maitred_policy, max_stay), MAITRE_ALONE, NULL},
     {141, sizeof (uint32_t), offsetof (struct maitred_policy, min_notice_minutes), offsetof (struct maitred_policy, has_min_notice_minutes), NULL},
     {142, sizeof (uint32_t), offsetof (struct maitred_policy, max_notice_days), offsetof (struct maitred_policy, has_max_notice_days), NULL},
+    {360, sizeof (bool), offsetof (struct maitred_policy, opening_hours), offsetof (struct maitred_policy, has_opening_hours), NULL},
 };
-MAITRE_LAYOUT maitred_policy_layout = {sizeof (struct maitred_policy), 19, maitred_policy_fields};
+MAITRE_LAYOUT maitred_policy_layout = {sizeof (struct maitred_policy), 20, maitred_policy_fields};
 MAITRE_FIELDS maitred_offer_price_fields[] = {
     {1, sizeof (uint64_t), offsetof (struct maitred_offer_price, price_minor), MAITRE_ALONE, NULL},
     {2, sizeof (uint32_t), offsetof (struct maitred_offer_price, first), offsetof (struct maitred_offer_price, has_first), NULL},
@@ -5337,6 +5476,11 @@ MAITRE_FIELDS maitred_offer_archive_fields[] = {
     {2, sizeof (enum maitred_offer_state), offsetof (struct maitred_offer_archive, state), MAITRE_ALONE, NULL},
 };
 MAITRE_LAYOUT maitred_offer_archive_layout = {sizeof (struct maitred_offer_archive), 2, maitred_offer_archive_fields};
+MAITRE_FIELDS maitred_offer_warning_fields[] = {
+    {1, sizeof (const char *), offsetof (struct maitred_offer_warning, field), MAITRE_ALONE, NULL},
+    {2, sizeof (const char *), offsetof (struct maitred_offer_warning, message), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_offer_warning_layout = {sizeof (struct maitred_offer_warning), 2, maitred_offer_warning_fields};
 MAITRE_FIELDS maitred_offer_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_offer, offer), MAITRE_ALONE, NULL},
     {2, sizeof (struct maitre_id), offsetof (struct maitred_offer, provider), MAITRE_ALONE, NULL},
@@ -5373,8 +5517,9 @@ MAITRE_FIELDS maitred_offer_fields[] = {
     {165, sizeof (uint32_t), offsetof (struct maitred_offer, sale_days), MAITRE_ALONE, NULL},
     {166, sizeof (struct maitred_offer_archive), offsetof (struct maitred_offer, archived), MAITRE_POINTER, &maitred_offer_archive_layout},
     {167, sizeof (struct maitred_photo), offsetof (struct maitred_offer, photos), offsetof (struct maitred_offer, photos_count), &maitred_photo_layout},
+    {360, sizeof (struct maitred_offer_warning), offsetof (struct maitred_offer, warnings), offsetof (struct maitred_offer, warnings_count), &maitred_offer_warning_layout},
 };
-MAITRE_LAYOUT maitred_offer_layout = {sizeof (struct maitred_offer), 35, maitred_offer_fields};
+MAITRE_LAYOUT maitred_offer_layout = {sizeof (struct maitred_offer), 36, maitred_offer_fields};
 MAITRE_FIELDS maitred_catalog_get_reply_fields[] = {
     {1, sizeof (struct maitred_provider), offsetof (struct maitred_catalog_get_reply, provider), MAITRE_POINTER, &maitred_provider_layout},
     {2, sizeof (struct maitred_offer), offsetof (struct maitred_catalog_get_reply, offer), MAITRE_POINTER, &maitred_offer_layout},
@@ -5441,8 +5586,9 @@ MAITRE_LAYOUT maitred_new_member_layout = {sizeof (struct maitred_new_member), 3
 MAITRE_FIELDS maitred_add_members_request_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_add_members_request, provider), MAITRE_ALONE, NULL},
     {2, sizeof (struct maitred_new_member), offsetof (struct maitred_add_members_request, members), offsetof (struct maitred_add_members_request, members_count), &maitred_new_member_layout},
+    {360, sizeof (struct maitre_id), offsetof (struct maitred_add_members_request, login_users), offsetof (struct maitred_add_members_request, login_users_count), NULL},
 };
-MAITRE_LAYOUT maitred_add_members_request_layout = {sizeof (struct maitred_add_members_request), 2, maitred_add_members_request_fields};
+MAITRE_LAYOUT maitred_add_members_request_layout = {sizeof (struct maitred_add_members_request), 3, maitred_add_members_request_fields};
 MAITRE_FIELDS maitred_add_members_reply_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_add_members_reply, provider), MAITRE_ALONE, NULL},
     {2, sizeof (uint64_t), offsetof (struct maitred_add_members_reply, members), MAITRE_ALONE, NULL},
@@ -5547,14 +5693,16 @@ MAITRE_FIELDS maitred_avail_find_common_request_fields[] = {
     {2, sizeof (uint32_t), offsetof (struct maitred_avail_find_common_request, first), offsetof (struct maitred_avail_find_common_request, has_first), NULL},
     {3, sizeof (uint32_t), offsetof (struct maitred_avail_find_common_request, count), MAITRE_ALONE, NULL},
     {4, sizeof (uint32_t), offsetof (struct maitred_avail_find_common_request, quantity), MAITRE_ALONE, NULL},
+    {350, sizeof (uint32_t), offsetof (struct maitred_avail_find_common_request, within_days), MAITRE_ALONE, NULL},
 };
-MAITRE_LAYOUT maitred_avail_find_common_request_layout = {sizeof (struct maitred_avail_find_common_request), 4, maitred_avail_find_common_request_fields};
+MAITRE_LAYOUT maitred_avail_find_common_request_layout = {sizeof (struct maitred_avail_find_common_request), 5, maitred_avail_find_common_request_fields};
 MAITRE_FIELDS maitred_avail_find_common_reply_fields[] = {
     {1, sizeof (bool), offsetof (struct maitred_avail_find_common_reply, found), MAITRE_ALONE, NULL},
     {2, sizeof (uint32_t), offsetof (struct maitred_avail_find_common_reply, first), offsetof (struct maitred_avail_find_common_reply, has_first), NULL},
     {70, sizeof (uint32_t), offsetof (struct maitred_avail_find_common_reply, free), offsetof (struct maitred_avail_find_common_reply, has_free), NULL},
+    {350, sizeof (uint32_t), offsetof (struct maitred_avail_find_common_reply, postponements), offsetof (struct maitred_avail_find_common_reply, postponements_count), NULL},
 };
-MAITRE_LAYOUT maitred_avail_find_common_reply_layout = {sizeof (struct maitred_avail_find_common_reply), 3, maitred_avail_find_common_reply_fields};
+MAITRE_LAYOUT maitred_avail_find_common_reply_layout = {sizeof (struct maitred_avail_find_common_reply), 4, maitred_avail_find_common_reply_fields};
 MAITRE_FIELDS maitred_avail_search_request_fields[] = {
     {1, sizeof (uint32_t), offsetof (struct maitred_avail_search_request, from), MAITRE_ALONE, NULL},
     {2, sizeof (uint32_t), offsetof (struct maitred_avail_search_request, to), offsetof (struct maitred_avail_search_request, has_to), NULL},
@@ -6050,8 +6198,10 @@ MAITRE_FIELDS maitred_feed_event_fields[] = {
     {60, sizeof (bool), offsetof (struct maitred_feed_event, details_only), offsetof (struct maitred_feed_event, has_details_only), NULL},
     {260, sizeof (enum maitred_reserve_stage), offsetof (struct maitred_feed_event, previous_stage), MAITRE_ALONE, NULL},
     {261, sizeof (bool), offsetof (struct maitred_feed_event, same_items), offsetof (struct maitred_feed_event, has_same_items), NULL},
+    {375, sizeof (bool), offsetof (struct maitred_feed_event, new_email), offsetof (struct maitred_feed_event, has_new_email), NULL},
+    {376, sizeof (enum maitred_payment_alert), offsetof (struct maitred_feed_event, alert), MAITRE_ALONE, NULL},
 };
-MAITRE_LAYOUT maitred_feed_event_layout = {sizeof (struct maitred_feed_event), 21, maitred_feed_event_fields};
+MAITRE_LAYOUT maitred_feed_event_layout = {sizeof (struct maitred_feed_event), 23, maitred_feed_event_fields};
 MAITRE_FIELDS maitred_events_read_reply_fields[] = {
     {1, sizeof (struct maitred_feed_event), offsetof (struct maitred_events_read_reply, events), offsetof (struct maitred_events_read_reply, events_count), &maitred_feed_event_layout},
     {2, sizeof (struct maitre_bytes), offsetof (struct maitred_events_read_reply, cursor), MAITRE_ALONE, NULL},
@@ -6081,17 +6231,6 @@ MAITRE_FIELDS maitred_empty_fields[] = {
     {0, 0, 0, MAITRE_ALONE, NULL},
 };
 MAITRE_LAYOUT maitred_empty_layout = {sizeof (struct maitred_empty), 0, maitred_empty_fields};
-MAITRE_FIELDS maitred_application_fields[] = {
-    {1, sizeof (struct maitre_id), offsetof (struct maitred_application, user), MAITRE_ALONE, NULL},
-    {2, sizeof (enum maitre_provider_kind), offsetof (struct maitred_application, kind), MAITRE_ALONE, NULL},
-    {3, sizeof (const char *), offsetof (struct maitred_application, name), MAITRE_ALONE, NULL},
-    {4, sizeof (const char *), offsetof (struct maitred_application, note), MAITRE_ALONE, NULL},
-    {5, sizeof (enum maitred_application_state), offsetof (struct maitred_application, state), MAITRE_ALONE, NULL},
-    {6, sizeof (uint64_t), offsetof (struct maitred_application, applied_ms), MAITRE_ALONE, NULL},
-    {7, sizeof (uint64_t), offsetof (struct maitred_application, decided_ms), offsetof (struct maitred_application, has_decided_ms), NULL},
-    {8, sizeof (const char *), offsetof (struct maitred_application, answer), MAITRE_ALONE, NULL},
-};
-MAITRE_LAYOUT maitred_application_layout = {sizeof (struct maitred_application), 8, maitred_application_fields};
 MAITRE_FIELDS maitred_signup_reply_fields[] = {
     {1, sizeof (enum maitred_signup_policy), offsetof (struct maitred_signup_reply, policy), MAITRE_ALONE, NULL},
     {2, sizeof (bool), offsetof (struct maitred_signup_reply, may_open), MAITRE_ALONE, NULL},
@@ -6406,6 +6545,27 @@ MAITRE_FIELDS maitred_units_plan_reply_fields[] = {
     {7, sizeof (struct maitre_bytes), offsetof (struct maitred_units_plan_reply, page_token), MAITRE_ALONE, NULL},
 };
 MAITRE_LAYOUT maitred_units_plan_reply_layout = {sizeof (struct maitred_units_plan_reply), 7, maitred_units_plan_reply_fields};
+MAITRE_FIELDS maitred_reserve_list_day_request_fields[] = {
+    {1, sizeof (struct maitre_id), offsetof (struct maitred_reserve_list_day_request, provider), MAITRE_ALONE, NULL},
+    {2, sizeof (uint32_t), offsetof (struct maitred_reserve_list_day_request, day), offsetof (struct maitred_reserve_list_day_request, has_day), NULL},
+    {3, sizeof (enum maitred_reserve_day_list), offsetof (struct maitred_reserve_list_day_request, list), MAITRE_ALONE, NULL},
+    {4, sizeof (uint32_t), offsetof (struct maitred_reserve_list_day_request, offset), offsetof (struct maitred_reserve_list_day_request, has_offset), NULL},
+    {5, sizeof (uint32_t), offsetof (struct maitred_reserve_list_day_request, page_size), offsetof (struct maitred_reserve_list_day_request, has_page_size), NULL},
+    {6, sizeof (struct maitre_bytes), offsetof (struct maitred_reserve_list_day_request, page_token), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_reserve_list_day_request_layout = {sizeof (struct maitred_reserve_list_day_request), 6, maitred_reserve_list_day_request_fields};
+MAITRE_FIELDS maitred_reserve_list_day_reply_fields[] = {
+    {1, sizeof (struct maitred_reservation), offsetof (struct maitred_reserve_list_day_reply, reservations), offsetof (struct maitred_reserve_list_day_reply, reservations_count), &maitred_reservation_layout},
+    {2, sizeof (struct maitre_bytes), offsetof (struct maitred_reserve_list_day_reply, page_token), MAITRE_ALONE, NULL},
+    {3, sizeof (uint32_t), offsetof (struct maitred_reserve_list_day_reply, day), MAITRE_ALONE, NULL},
+    {4, sizeof (uint64_t), offsetof (struct maitred_reserve_list_day_reply, arrivals), MAITRE_ALONE, NULL},
+    {5, sizeof (uint64_t), offsetof (struct maitred_reserve_list_day_reply, in_house), MAITRE_ALONE, NULL},
+    {6, sizeof (uint64_t), offsetof (struct maitred_reserve_list_day_reply, departures), MAITRE_ALONE, NULL},
+    {7, sizeof (uint64_t), offsetof (struct maitred_reserve_list_day_reply, to_check_in), MAITRE_ALONE, NULL},
+    {8, sizeof (uint64_t), offsetof (struct maitred_reserve_list_day_reply, to_check_out), MAITRE_ALONE, NULL},
+    {9, sizeof (uint32_t), offsetof (struct maitred_reserve_list_day_reply, overdue_days), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_reserve_list_day_reply_layout = {sizeof (struct maitred_reserve_list_day_reply), 9, maitred_reserve_list_day_reply_fields};
 MAITRE_FIELDS maitred_pay_reconcile_request_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_pay_reconcile_request, payment), MAITRE_ALONE, NULL},
     {2, sizeof (uint64_t), offsetof (struct maitred_pay_reconcile_request, version), MAITRE_ALONE, NULL},
@@ -6481,13 +6641,15 @@ MAITRE_FIELDS maitred_start_conversation_request_fields[] = {
     {2, sizeof (struct maitred_new_talker), offsetof (struct maitred_start_conversation_request, people), offsetof (struct maitred_start_conversation_request, people_count), &maitred_new_talker_layout},
     {3, sizeof (const char *), offsetof (struct maitred_start_conversation_request, title), MAITRE_ALONE, NULL},
     {4, sizeof (const char *), offsetof (struct maitred_start_conversation_request, login), MAITRE_ALONE, NULL},
+    {360, sizeof (struct maitre_id), offsetof (struct maitred_start_conversation_request, login_users), offsetof (struct maitred_start_conversation_request, login_users_count), NULL},
 };
-MAITRE_LAYOUT maitred_start_conversation_request_layout = {sizeof (struct maitred_start_conversation_request), 4, maitred_start_conversation_request_fields};
+MAITRE_LAYOUT maitred_start_conversation_request_layout = {sizeof (struct maitred_start_conversation_request), 5, maitred_start_conversation_request_fields};
 MAITRE_FIELDS maitred_add_people_request_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_add_people_request, conversation), MAITRE_ALONE, NULL},
     {2, sizeof (struct maitred_new_talker), offsetof (struct maitred_add_people_request, people), offsetof (struct maitred_add_people_request, people_count), &maitred_new_talker_layout},
+    {360, sizeof (struct maitre_id), offsetof (struct maitred_add_people_request, login_users), offsetof (struct maitred_add_people_request, login_users_count), NULL},
 };
-MAITRE_LAYOUT maitred_add_people_request_layout = {sizeof (struct maitred_add_people_request), 2, maitred_add_people_request_fields};
+MAITRE_LAYOUT maitred_add_people_request_layout = {sizeof (struct maitred_add_people_request), 3, maitred_add_people_request_fields};
 MAITRE_FIELDS maitred_leave_conversation_request_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_leave_conversation_request, conversation), MAITRE_ALONE, NULL},
     {2, sizeof (struct maitre_id), offsetof (struct maitred_leave_conversation_request, person), MAITRE_ALONE, NULL},
@@ -6692,12 +6854,14 @@ MAITRE_LAYOUT maitred_work_list_reply_layout = {sizeof (struct maitred_work_list
 MAITRE_FIELDS maitred_work_retry_request_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_work_retry_request, task), MAITRE_ALONE, NULL},
     {2, sizeof (bool), offsetof (struct maitred_work_retry_request, drop), offsetof (struct maitred_work_retry_request, has_drop), NULL},
+    {375, sizeof (bool), offsetof (struct maitred_work_retry_request, similar), offsetof (struct maitred_work_retry_request, has_similar), NULL},
 };
-MAITRE_LAYOUT maitred_work_retry_request_layout = {sizeof (struct maitred_work_retry_request), 2, maitred_work_retry_request_fields};
+MAITRE_LAYOUT maitred_work_retry_request_layout = {sizeof (struct maitred_work_retry_request), 3, maitred_work_retry_request_fields};
 MAITRE_FIELDS maitred_work_retry_reply_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_work_retry_reply, task), MAITRE_ALONE, NULL},
+    {375, sizeof (uint64_t), offsetof (struct maitred_work_retry_reply, count), offsetof (struct maitred_work_retry_reply, has_count), NULL},
 };
-MAITRE_LAYOUT maitred_work_retry_reply_layout = {sizeof (struct maitred_work_retry_reply), 1, maitred_work_retry_reply_fields};
+MAITRE_LAYOUT maitred_work_retry_reply_layout = {sizeof (struct maitred_work_retry_reply), 2, maitred_work_retry_reply_fields};
 MAITRE_FIELDS maitred_disable_hook_request_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_disable_hook_request, hook), MAITRE_ALONE, NULL},
     {2, sizeof (const char *), offsetof (struct maitred_disable_hook_request, url), MAITRE_ALONE, NULL},
@@ -6726,8 +6890,9 @@ MAITRE_FIELDS maitred_put_hook_request_fields[] = {
     {2, sizeof (struct maitre_id), offsetof (struct maitred_put_hook_request, provider), MAITRE_ALONE, NULL},
     {3, sizeof (const char *), offsetof (struct maitred_put_hook_request, url), MAITRE_ALONE, NULL},
     {4, sizeof (enum maitred_feed_kind), offsetof (struct maitred_put_hook_request, kinds), offsetof (struct maitred_put_hook_request, kinds_count), NULL},
+    {375, sizeof (bool), offsetof (struct maitred_put_hook_request, all_kinds), offsetof (struct maitred_put_hook_request, has_all_kinds), NULL},
 };
-MAITRE_LAYOUT maitred_put_hook_request_layout = {sizeof (struct maitred_put_hook_request), 4, maitred_put_hook_request_fields};
+MAITRE_LAYOUT maitred_put_hook_request_layout = {sizeof (struct maitred_put_hook_request), 5, maitred_put_hook_request_fields};
 MAITRE_FIELDS maitred_hook_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_hook, hook), MAITRE_ALONE, NULL},
     {2, sizeof (struct maitre_id), offsetof (struct maitred_hook, provider), MAITRE_ALONE, NULL},
@@ -6857,7 +7022,7 @@ MAITRE_FIELDS maitred_report_takings_row_fields[] = {
     {8, sizeof (int64_t), offsetof (struct maitred_report_takings_row, net_minor), MAITRE_ALONE, NULL},
     {9, sizeof (const char *), offsetof (struct maitred_report_takings_row, currency), MAITRE_ALONE, NULL},
     {10, sizeof (uint32_t), offsetof (struct maitred_report_takings_row, decimals), MAITRE_ALONE, NULL},
-    {11, sizeof (bool), offsetof (struct maitred_report_takings_row, terminal), offsetof (struct maitred_report_takings_row, has_terminal), NULL},
+    {11, sizeof (enum maitred_pay_tender), offsetof (struct maitred_report_takings_row, tender), MAITRE_ALONE, NULL},
 };
 MAITRE_LAYOUT maitred_report_takings_row_layout = {sizeof (struct maitred_report_takings_row), 11, maitred_report_takings_row_fields};
 MAITRE_FIELDS maitred_report_takings_reply_fields[] = {
@@ -6986,8 +7151,10 @@ MAITRE_FIELDS maitred_calendar_fields[] = {
     {19, sizeof (bool), offsetof (struct maitred_calendar, empty), offsetof (struct maitred_calendar, has_empty), NULL},
     {20, sizeof (bool), offsetof (struct maitred_calendar, accept_empty), offsetof (struct maitred_calendar, has_accept_empty), NULL},
     {21, sizeof (uint32_t), offsetof (struct maitred_calendar, unit_number), offsetof (struct maitred_calendar, has_unit_number), NULL},
+    {22, sizeof (uint64_t), offsetof (struct maitred_calendar, failing_ms), offsetof (struct maitred_calendar, has_failing_ms), NULL},
+    {23, sizeof (bool), offsetof (struct maitred_calendar, failure_mailed), offsetof (struct maitred_calendar, has_failure_mailed), NULL},
 };
-MAITRE_LAYOUT maitred_calendar_layout = {sizeof (struct maitred_calendar), 21, maitred_calendar_fields};
+MAITRE_LAYOUT maitred_calendar_layout = {sizeof (struct maitred_calendar), 23, maitred_calendar_fields};
 MAITRE_FIELDS maitred_calendar_reply_fields[] = {
     {1, sizeof (struct maitred_calendar), offsetof (struct maitred_calendar_reply, calendar), MAITRE_ALONE, &maitred_calendar_layout},
 };
@@ -7096,7 +7263,7 @@ MAITRE_FIELDS maitred_pay_create_request_fields[] = {
     {6, sizeof (struct maitre_id), offsetof (struct maitred_pay_create_request, provider), MAITRE_ALONE, NULL},
     {245, sizeof (const char *), offsetof (struct maitred_pay_create_request, return_url), MAITRE_ALONE, NULL},
     {300, sizeof (bool), offsetof (struct maitred_pay_create_request, confirm), offsetof (struct maitred_pay_create_request, has_confirm), NULL},
-    {310, sizeof (bool), offsetof (struct maitred_pay_create_request, terminal), offsetof (struct maitred_pay_create_request, has_terminal), NULL},
+    {310, sizeof (enum maitred_pay_tender), offsetof (struct maitred_pay_create_request, tender), MAITRE_ALONE, NULL},
 };
 MAITRE_LAYOUT maitred_pay_create_request_layout = {sizeof (struct maitred_pay_create_request), 9, maitred_pay_create_request_fields};
 MAITRE_FIELDS maitred_pay_cancel_request_fields[] = {
@@ -7142,8 +7309,9 @@ MAITRE_FIELDS maitred_bill_fields[] = {
     {65, sizeof (uint64_t), offsetof (struct maitred_bill, due_minor), offsetof (struct maitred_bill, has_due_minor), NULL},
     {66, sizeof (uint32_t), offsetof (struct maitred_bill, decimals), offsetof (struct maitred_bill, has_decimals), NULL},
     {140, sizeof (uint64_t), offsetof (struct maitred_bill, deposit_due_minor), offsetof (struct maitred_bill, has_deposit_due_minor), NULL},
+    {350, sizeof (uint64_t), offsetof (struct maitred_bill, refunding_minor), offsetof (struct maitred_bill, has_refunding_minor), NULL},
 };
-MAITRE_LAYOUT maitred_bill_layout = {sizeof (struct maitred_bill), 15, maitred_bill_fields};
+MAITRE_LAYOUT maitred_bill_layout = {sizeof (struct maitred_bill), 16, maitred_bill_fields};
 MAITRE_FIELDS maitred_pay_bill_reply_fields[] = {
     {1, sizeof (struct maitred_bill), offsetof (struct maitred_pay_bill_reply, bill), MAITRE_ALONE, &maitred_bill_layout},
     {2, sizeof (struct maitred_payment), offsetof (struct maitred_pay_bill_reply, payments), offsetof (struct maitred_pay_bill_reply, payments_count), &maitred_payment_layout},
@@ -7206,9 +7374,10 @@ MAITRE_FIELDS maitred_receipt_fields[] = {
     {191, sizeof (const char *), offsetof (struct maitred_receipt, reference), MAITRE_ALONE, NULL},
     {192, sizeof (uint32_t), offsetof (struct maitred_receipt, first_day), offsetof (struct maitred_receipt, has_first_day), NULL},
     {193, sizeof (uint32_t), offsetof (struct maitred_receipt, last_day), offsetof (struct maitred_receipt, has_last_day), NULL},
-    {310, sizeof (bool), offsetof (struct maitred_receipt, terminal), offsetof (struct maitred_receipt, has_terminal), NULL},
+    {310, sizeof (enum maitred_pay_tender), offsetof (struct maitred_receipt, tender), MAITRE_ALONE, NULL},
+    {375, sizeof (uint32_t), offsetof (struct maitred_receipt, departure), offsetof (struct maitred_receipt, has_departure), NULL},
 };
-MAITRE_LAYOUT maitred_receipt_layout = {sizeof (struct maitred_receipt), 21, maitred_receipt_fields};
+MAITRE_LAYOUT maitred_receipt_layout = {sizeof (struct maitred_receipt), 22, maitred_receipt_fields};
 MAITRE_FIELDS maitred_pay_receipts_reply_fields[] = {
     {1, sizeof (struct maitred_receipt), offsetof (struct maitred_pay_receipts_reply, receipts), offsetof (struct maitred_pay_receipts_reply, receipts_count), &maitred_receipt_layout},
     {2, sizeof (struct maitre_bytes), offsetof (struct maitred_pay_receipts_reply, page_token), MAITRE_ALONE, NULL},
@@ -7618,6 +7787,7 @@ MAITRED_CALL (maitred_auth_set_profile, "auth.SetProfile", maitred_set_profile_r
 MAITRED_CALL (maitred_auth_export, "auth.Export", maitred_export_request, maitred_export_reply)
 MAITRED_LIST (maitred_rows, "auth.Export", 1, maitred_export_request, maitred_export_reply, struct maitred_export_row)
 MAITRED_LIST (maitred_invoices, "auth.Export", 180, maitred_export_request, maitred_export_reply, struct maitred_invoice)
+MAITRED_LIST (maitred_applications, "auth.Export", 375, maitred_export_request, maitred_export_reply, struct maitred_application)
 
 /* who: administrators; touches: empties names, notes, addresses and messages of the person; bookings and their prices stay */
 MAITRED_CALL (maitred_auth_erase, "auth.Erase", maitred_erase_request, maitred_erase_reply)
@@ -7937,7 +8107,7 @@ MAITRED_CALL (maitred_catalog_decide_application, "catalog.DecideApplication", m
 /* Lists applications. For operators.
  * who: operators; touches: reads applications */
 MAITRED_CALL (maitred_catalog_list_applications, "catalog.ListApplications", maitred_list_applications_request, maitred_list_applications_reply)
-MAITRED_LIST (maitred_applications, "catalog.ListApplications", 1, maitred_list_applications_request, maitred_list_applications_reply, struct maitred_application)
+MAITRED_LIST (maitred_catalog_list_applications_applications, "catalog.ListApplications", 1, maitred_list_applications_request, maitred_list_applications_reply, struct maitred_application)
 
 /* who: the nodes; touches: takes units of this shard's offers for a reservation of another */
 MAITRED_CALL (maitred_txn_prepare, "txn.Prepare", maitred_txn_prepare_request, maitred_txn_prepare_reply)
@@ -8008,6 +8178,11 @@ MAITRED_LIST (maitred_units_plan_offers, "units.Plan", 3, maitred_units_plan_req
 MAITRED_LIST (maitred_units_plan_units, "units.Plan", 4, maitred_units_plan_request, maitred_units_plan_reply, struct maitred_unit)
 MAITRED_LIST (maitred_stays, "units.Plan", 5, maitred_units_plan_request, maitred_units_plan_reply, struct maitred_plan_stay)
 MAITRED_LIST (maitred_blocks, "units.Plan", 6, maitred_units_plan_request, maitred_units_plan_reply, struct maitred_unit_block)
+
+/* Lists the arrivals, guests in the house or departures of a day, sorted, and counts all three. For the provider's front desk.
+ * who: the provider's desk, operators; touches: reads the reservations of one day */
+MAITRED_CALL (maitred_reserve_list_day, "reserve.ListDay", maitred_reserve_list_day_request, maitred_reserve_list_day_reply)
+MAITRED_LIST (maitred_reserve_list_day_reservations, "reserve.ListDay", 1, maitred_reserve_list_day_request, maitred_reserve_list_day_reply, struct maitred_reservation)
 
 /* who: operators, for maitre-worker; touches: the payment, its bill, the ledger, a receipt */
 MAITRED_CALL (maitred_pay_reconcile, "pay.Reconcile", maitred_pay_reconcile_request, maitred_pay_reply)

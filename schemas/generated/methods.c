@@ -314,6 +314,9 @@ const struct method methods[METHOD_COUNT] = {
     {.name = "units.Plan", .number = 123, .class = METHOD_READ,
      .request = &units_plan_request_type, .reply = &units_plan_reply_type,
      .route = ROUTE_ID, .route_path = "provider", .route_steps_count = 1, .route_steps = {0}, .rules = 3},
+    {.name = "reserve.ListDay", .number = 124, .class = METHOD_READ,
+     .request = &reserve_list_day_request_type, .reply = &reserve_list_day_reply_type,
+     .route = ROUTE_ID, .route_path = "provider", .route_steps_count = 1, .route_steps = {0}, .rules = 3},
     {.name = "cluster.Status", .number = 128, .class = METHOD_LOCAL,
      .request = &status_request_type, .reply = &status_reply_type,
      .route = ROUTE_NONE, .route_path = "", .route_steps_count = 0},
@@ -669,8 +672,8 @@ const struct method methods[METHOD_COUNT] = {
 
 /* Ascending names. */
 static const uint16_t by_name[METHOD_COUNT] = {
-    165, /* address.Report */
-    164, /* address.Validate */
+    166, /* address.Report */
+    165, /* address.Validate */
     0, /* auth.AllowReset */
     17, /* auth.ChangePassword */
     12, /* auth.CreateApiKey */
@@ -680,7 +683,7 @@ static const uint16_t by_name[METHOD_COUNT] = {
     4, /* auth.Export */
     19, /* auth.FindUser */
     36, /* auth.ForgotPassword */
-    193, /* auth.GetContact */
+    194, /* auth.GetContact */
     2, /* auth.GetProfile */
     18, /* auth.GetUser */
     37, /* auth.IssueReset */
@@ -704,106 +707,106 @@ static const uint16_t by_name[METHOD_COUNT] = {
     42, /* avail.FindTable */
     39, /* avail.ListFree */
     41, /* avail.Search */
-    171, /* calendar.Add */
-    178, /* calendar.Conflicts */
-    179, /* calendar.Dismiss */
-    192, /* calendar.Export */
-    176, /* calendar.Fetch */
-    174, /* calendar.Get */
-    175, /* calendar.List */
-    173, /* calendar.Remove */
-    177, /* calendar.Sync */
-    172, /* calendar.Update */
+    172, /* calendar.Add */
+    179, /* calendar.Conflicts */
+    180, /* calendar.Dismiss */
+    193, /* calendar.Export */
+    177, /* calendar.Fetch */
+    175, /* calendar.Get */
+    176, /* calendar.List */
+    174, /* calendar.Remove */
+    178, /* calendar.Sync */
+    173, /* calendar.Update */
     92, /* call.Outcome */
     93, /* call.TakeKey */
     32, /* catalog.AddMembers */
     27, /* catalog.AdjustCapacity */
     81, /* catalog.Apply */
-    219, /* catalog.ArchiveOffer */
+    220, /* catalog.ArchiveOffer */
     89, /* catalog.ClaimOpening */
-    218, /* catalog.ClaimShortName */
+    219, /* catalog.ClaimShortName */
     82, /* catalog.DecideApplication */
-    167, /* catalog.DeletePromotion */
-    215, /* catalog.FindShortName */
+    168, /* catalog.DeletePromotion */
+    216, /* catalog.FindShortName */
     28, /* catalog.Get */
-    203, /* catalog.GetDays */
+    204, /* catalog.GetDays */
     79, /* catalog.GetSignup */
     29, /* catalog.List */
     83, /* catalog.ListApplications */
     34, /* catalog.ListMembers */
     35, /* catalog.ListMissingMembers */
-    168, /* catalog.ListPromotions */
-    216, /* catalog.ListShortNames */
+    169, /* catalog.ListPromotions */
+    217, /* catalog.ListShortNames */
     30, /* catalog.OpenProvider */
-    207, /* catalog.PatchOffer */
-    206, /* catalog.PatchProvider */
-    217, /* catalog.PrepareShortName */
+    208, /* catalog.PatchOffer */
+    207, /* catalog.PatchProvider */
+    218, /* catalog.PrepareShortName */
     25, /* catalog.PutOffer */
-    166, /* catalog.PutPromotion */
+    167, /* catalog.PutPromotion */
     24, /* catalog.PutProvider */
-    214, /* catalog.ReleaseShortName */
+    215, /* catalog.ReleaseShortName */
     33, /* catalog.RemoveMember */
-    220, /* catalog.RestoreOffer */
-    202, /* catalog.SetDays */
+    221, /* catalog.RestoreOffer */
+    203, /* catalog.SetDays */
     43, /* catalog.SetHours */
     26, /* catalog.SetOfferState */
-    213, /* catalog.SetShortName */
+    214, /* catalog.SetShortName */
     80, /* catalog.SetSignup */
     90, /* cluster.Activity */
-    111, /* cluster.BindFolder */
-    127, /* cluster.ChangeKeyring */
-    125, /* cluster.ChangeKeys */
+    112, /* cluster.BindFolder */
+    128, /* cluster.ChangeKeyring */
+    126, /* cluster.ChangeKeys */
     63, /* cluster.Diagnostics */
-    116, /* cluster.InjectFault */
-    119, /* cluster.Invite */
-    124, /* cluster.Join */
-    132, /* cluster.KeepNode */
-    126, /* cluster.Keyring */
-    105, /* cluster.Members */
+    117, /* cluster.InjectFault */
+    120, /* cluster.Invite */
+    125, /* cluster.Join */
+    133, /* cluster.KeepNode */
+    127, /* cluster.Keyring */
+    106, /* cluster.Members */
     91, /* cluster.NoteBackup */
-    112, /* cluster.NoteMoves */
-    133, /* cluster.PauseMoves */
-    110, /* cluster.Placement */
-    205, /* cluster.ReadLog */
-    123, /* cluster.RemoveNode */
-    109, /* cluster.ReplaceNode */
-    106, /* cluster.Ring */
-    118, /* cluster.SetDown */
-    115, /* cluster.SnapshotClose */
-    113, /* cluster.SnapshotOpen */
-    114, /* cluster.SnapshotRead */
-    122, /* cluster.SnapshotRecount */
-    104, /* cluster.Status */
-    108, /* cluster.TransferLeader */
-    117, /* cluster.Upgrade */
-    107, /* cluster.Where */
+    113, /* cluster.NoteMoves */
+    134, /* cluster.PauseMoves */
+    111, /* cluster.Placement */
+    206, /* cluster.ReadLog */
+    124, /* cluster.RemoveNode */
+    110, /* cluster.ReplaceNode */
+    107, /* cluster.Ring */
+    119, /* cluster.SetDown */
+    116, /* cluster.SnapshotClose */
+    114, /* cluster.SnapshotOpen */
+    115, /* cluster.SnapshotRead */
+    123, /* cluster.SnapshotRecount */
+    105, /* cluster.Status */
+    109, /* cluster.TransferLeader */
+    118, /* cluster.Upgrade */
+    108, /* cluster.Where */
     78, /* events.Places */
     76, /* events.Read */
     77, /* events.Tell */
-    120, /* health.Check */
-    154, /* hook.Disable */
-    159, /* hook.List */
-    157, /* hook.Put */
-    158, /* hook.Remove */
-    144, /* invoice.Create */
-    146, /* invoice.Credit */
-    147, /* invoice.Get */
-    148, /* invoice.List */
-    145, /* invoice.Preview */
+    121, /* health.Check */
+    155, /* hook.Disable */
+    160, /* hook.List */
+    158, /* hook.Put */
+    159, /* hook.Remove */
+    145, /* invoice.Create */
+    147, /* invoice.Credit */
+    148, /* invoice.Get */
+    149, /* invoice.List */
+    146, /* invoice.Preview */
     70, /* menu.Get */
     73, /* menu.Pause */
     71, /* menu.SetSoldOut */
     72, /* menu.SetStock */
-    140, /* message.Ack */
-    137, /* message.AddPeople */
+    141, /* message.Ack */
+    138, /* message.AddPeople */
     62, /* message.ContactProvider */
-    135, /* message.FindPerson */
-    142, /* message.Get */
-    138, /* message.Leave */
-    143, /* message.List */
-    141, /* message.Read */
-    139, /* message.Send */
-    136, /* message.Start */
+    136, /* message.FindPerson */
+    143, /* message.Get */
+    139, /* message.Leave */
+    144, /* message.List */
+    142, /* message.Read */
+    140, /* message.Send */
+    137, /* message.Start */
     66, /* order.Advance */
     69, /* order.Change */
     75, /* order.Find */
@@ -812,34 +815,34 @@ static const uint16_t by_name[METHOD_COUNT] = {
     74, /* order.ListDue */
     65, /* order.Place */
     64, /* order.Quote */
-    195, /* order.Update */
-    185, /* pay.Bill */
-    181, /* pay.Cancel */
-    180, /* pay.Create */
-    191, /* pay.Draw */
-    190, /* pay.Enter */
-    184, /* pay.Get */
-    130, /* pay.GetCardAccount */
-    186, /* pay.List */
-    134, /* pay.ListMarks */
-    187, /* pay.Receipts */
-    128, /* pay.Reconcile */
-    182, /* pay.Refund */
-    188, /* pay.Report */
-    183, /* pay.Resolve */
-    131, /* pay.SaveMark */
-    129, /* pay.SetCardAccount */
-    189, /* pay.Statement */
-    208, /* photo.Create */
-    211, /* photo.Delete */
-    212, /* photo.Read */
-    210, /* photo.Update */
-    209, /* photo.Write */
-    121, /* reflect.Schema */
-    161, /* report.Covers */
-    160, /* report.Occupancy */
-    162, /* report.Sales */
-    163, /* report.Takings */
+    196, /* order.Update */
+    186, /* pay.Bill */
+    182, /* pay.Cancel */
+    181, /* pay.Create */
+    192, /* pay.Draw */
+    191, /* pay.Enter */
+    185, /* pay.Get */
+    131, /* pay.GetCardAccount */
+    187, /* pay.List */
+    135, /* pay.ListMarks */
+    188, /* pay.Receipts */
+    129, /* pay.Reconcile */
+    183, /* pay.Refund */
+    189, /* pay.Report */
+    184, /* pay.Resolve */
+    132, /* pay.SaveMark */
+    130, /* pay.SetCardAccount */
+    190, /* pay.Statement */
+    209, /* photo.Create */
+    212, /* photo.Delete */
+    213, /* photo.Read */
+    211, /* photo.Update */
+    210, /* photo.Write */
+    122, /* reflect.Schema */
+    162, /* report.Covers */
+    161, /* report.Occupancy */
+    163, /* report.Sales */
+    164, /* report.Takings */
     52, /* reserve.Cancel */
     58, /* reserve.CheckIn */
     59, /* reserve.CheckOut */
@@ -849,19 +852,20 @@ static const uint16_t by_name[METHOD_COUNT] = {
     54, /* reserve.Get */
     61, /* reserve.GuestKey */
     55, /* reserve.List */
+    104, /* reserve.ListDay */
     53, /* reserve.Move */
     60, /* reserve.NoShow */
-    169, /* reserve.PostCharge */
+    170, /* reserve.PostCharge */
     56, /* reserve.Prolong */
-    196, /* reserve.Quote */
-    198, /* reserve.QuoteCancel */
-    197, /* reserve.QuoteMove */
-    201, /* reserve.Reinstate */
+    197, /* reserve.Quote */
+    199, /* reserve.QuoteCancel */
+    198, /* reserve.QuoteMove */
+    202, /* reserve.Reinstate */
     51, /* reserve.Release */
-    200, /* reserve.Undo */
-    194, /* reserve.Update */
-    170, /* reserve.VoidCharge */
-    204, /* reserve.WaiveFee */
+    201, /* reserve.Undo */
+    195, /* reserve.Update */
+    171, /* reserve.VoidCharge */
+    205, /* reserve.WaiveFee */
     46, /* tables.Combinations */
     44, /* tables.Combine */
     48, /* tables.Covers */
@@ -870,7 +874,7 @@ static const uint16_t by_name[METHOD_COUNT] = {
     85, /* txn.Follow */
     87, /* txn.Look */
     84, /* txn.Prepare */
-    199, /* txn.Quote */
+    200, /* txn.Quote */
     86, /* txn.Settle */
     88, /* txn.Try */
     94, /* units.Add */
@@ -883,13 +887,13 @@ static const uint16_t by_name[METHOD_COUNT] = {
     96, /* units.Remove */
     101, /* units.Unblock */
     95, /* units.Update */
-    149, /* work.Lead */
-    152, /* work.List */
-    156, /* work.Missed */
-    150, /* work.Open */
-    155, /* work.Reminders */
-    153, /* work.Retry */
-    151, /* work.Save */
+    150, /* work.Lead */
+    153, /* work.List */
+    157, /* work.Missed */
+    151, /* work.Open */
+    156, /* work.Reminders */
+    154, /* work.Retry */
+    152, /* work.Save */
 };
 
 /* Index plus one; 0 is no method. */
@@ -998,123 +1002,124 @@ static const uint16_t by_number[METHOD_NUMBER_MAX + 1] = {
     [121] = 102,
     [122] = 103,
     [123] = 104,
-    [128] = 105,
-    [129] = 106,
-    [130] = 107,
-    [131] = 108,
-    [132] = 109,
-    [133] = 110,
-    [134] = 111,
-    [135] = 112,
-    [136] = 113,
-    [137] = 114,
-    [138] = 115,
-    [139] = 116,
-    [140] = 117,
-    [141] = 118,
-    [142] = 119,
-    [143] = 120,
-    [144] = 121,
-    [145] = 122,
-    [146] = 123,
-    [147] = 124,
-    [148] = 125,
-    [149] = 126,
-    [150] = 127,
-    [151] = 128,
-    [152] = 129,
-    [153] = 130,
-    [154] = 131,
-    [155] = 132,
-    [156] = 133,
-    [157] = 134,
-    [158] = 135,
-    [160] = 136,
-    [161] = 137,
-    [162] = 138,
-    [163] = 139,
-    [164] = 140,
-    [165] = 141,
-    [166] = 142,
-    [167] = 143,
-    [168] = 144,
-    [169] = 145,
-    [170] = 146,
-    [171] = 147,
-    [172] = 148,
-    [173] = 149,
-    [176] = 150,
-    [177] = 151,
-    [178] = 152,
-    [179] = 153,
-    [180] = 154,
-    [181] = 155,
-    [182] = 156,
-    [183] = 157,
-    [184] = 158,
-    [185] = 159,
-    [186] = 160,
-    [187] = 161,
-    [188] = 162,
-    [189] = 163,
-    [190] = 164,
-    [192] = 165,
-    [193] = 166,
-    [194] = 167,
-    [195] = 168,
-    [196] = 169,
-    [197] = 170,
-    [198] = 171,
-    [199] = 172,
-    [200] = 173,
-    [201] = 174,
-    [202] = 175,
-    [203] = 176,
-    [204] = 177,
-    [205] = 178,
-    [206] = 179,
-    [207] = 180,
-    [208] = 181,
-    [209] = 182,
-    [210] = 183,
-    [211] = 184,
-    [212] = 185,
-    [213] = 186,
-    [214] = 187,
-    [215] = 188,
-    [216] = 189,
-    [217] = 190,
-    [218] = 191,
-    [219] = 192,
-    [220] = 193,
-    [224] = 194,
-    [225] = 195,
-    [226] = 196,
-    [228] = 197,
-    [229] = 198,
-    [230] = 199,
-    [231] = 200,
-    [232] = 201,
-    [233] = 202,
-    [234] = 203,
-    [235] = 204,
-    [236] = 205,
-    [237] = 206,
-    [240] = 207,
-    [241] = 208,
-    [242] = 209,
-    [243] = 210,
-    [244] = 211,
-    [245] = 212,
-    [246] = 213,
-    [247] = 214,
-    [248] = 215,
-    [249] = 216,
-    [250] = 217,
-    [251] = 218,
-    [252] = 219,
-    [253] = 220,
-    [254] = 221,
+    [124] = 105,
+    [128] = 106,
+    [129] = 107,
+    [130] = 108,
+    [131] = 109,
+    [132] = 110,
+    [133] = 111,
+    [134] = 112,
+    [135] = 113,
+    [136] = 114,
+    [137] = 115,
+    [138] = 116,
+    [139] = 117,
+    [140] = 118,
+    [141] = 119,
+    [142] = 120,
+    [143] = 121,
+    [144] = 122,
+    [145] = 123,
+    [146] = 124,
+    [147] = 125,
+    [148] = 126,
+    [149] = 127,
+    [150] = 128,
+    [151] = 129,
+    [152] = 130,
+    [153] = 131,
+    [154] = 132,
+    [155] = 133,
+    [156] = 134,
+    [157] = 135,
+    [158] = 136,
+    [160] = 137,
+    [161] = 138,
+    [162] = 139,
+    [163] = 140,
+    [164] = 141,
+    [165] = 142,
+    [166] = 143,
+    [167] = 144,
+    [168] = 145,
+    [169] = 146,
+    [170] = 147,
+    [171] = 148,
+    [172] = 149,
+    [173] = 150,
+    [176] = 151,
+    [177] = 152,
+    [178] = 153,
+    [179] = 154,
+    [180] = 155,
+    [181] = 156,
+    [182] = 157,
+    [183] = 158,
+    [184] = 159,
+    [185] = 160,
+    [186] = 161,
+    [187] = 162,
+    [188] = 163,
+    [189] = 164,
+    [190] = 165,
+    [192] = 166,
+    [193] = 167,
+    [194] = 168,
+    [195] = 169,
+    [196] = 170,
+    [197] = 171,
+    [198] = 172,
+    [199] = 173,
+    [200] = 174,
+    [201] = 175,
+    [202] = 176,
+    [203] = 177,
+    [204] = 178,
+    [205] = 179,
+    [206] = 180,
+    [207] = 181,
+    [208] = 182,
+    [209] = 183,
+    [210] = 184,
+    [211] = 185,
+    [212] = 186,
+    [213] = 187,
+    [214] = 188,
+    [215] = 189,
+    [216] = 190,
+    [217] = 191,
+    [218] = 192,
+    [219] = 193,
+    [220] = 194,
+    [224] = 195,
+    [225] = 196,
+    [226] = 197,
+    [228] = 198,
+    [229] = 199,
+    [230] = 200,
+    [231] = 201,
+    [232] = 202,
+    [233] = 203,
+    [234] = 204,
+    [235] = 205,
+    [236] = 206,
+    [237] = 207,
+    [240] = 208,
+    [241] = 209,
+    [242] = 210,
+    [243] = 211,
+    [244] = 212,
+    [245] = 213,
+    [246] = 214,
+    [247] = 215,
+    [248] = 216,
+    [249] = 217,
+    [250] = 218,
+    [251] = 219,
+    [252] = 220,
+    [253] = 221,
+    [254] = 222,
 };
 
 const struct method *method_by_name (struct bytes name)

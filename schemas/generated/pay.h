@@ -16,6 +16,16 @@ enum pay_way {
 };
 extern const struct codec_enum pay_way_enum;
 
+/* How a payment at the desk was made. terminal: at the provider's own card terminal; transfer: into its bank account;
+ * imported: before the booking was imported from another system, so the takings leave it out */
+enum pay_tender {
+    PAY_TENDER_CASH = 1,
+    PAY_TENDER_TERMINAL = 2,
+    PAY_TENDER_TRANSFER = 3,
+    PAY_TENDER_IMPORTED = 4,
+};
+extern const struct codec_enum pay_tender_enum;
+
 enum pay_state {
     PAY_STATE_CREATED = 1,
     PAY_STATE_ACTION_REQUIRED = 2,
@@ -93,8 +103,10 @@ struct pay_step {
     uint64_t receipt; /* the number of its receipt */
     bool has_problem;
     struct bytes problem; /* why it was refused; a refused refund needs manual attention */
+    bool has_by_hand;
+    bool by_hand; /* a card refund that the desk has marked as handed back */
 };
-#define PAY_STEP_ENCODED_MAX 252
+#define PAY_STEP_ENCODED_MAX 256
 #define PAY_STEP_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type pay_step_type;
 
@@ -150,12 +162,12 @@ struct payment {
     size_t reversals_count;
     bool has_confirm;
     bool confirm; /* the hold is confirmed as soon as this payment is authorised */
-    bool has_terminal;
-    bool terminal; /* taken at the provider's own card terminal */
+    bool has_tender;
+    uint64_t tender; /* enum pay_tender; with the method desk: how it was paid; absent: in cash */
 };
 #define PAYMENT_STEPS_COUNT_MAX 64
 #define PAYMENT_REVERSALS_COUNT_MAX 32
-#define PAYMENT_ENCODED_MAX 24849
+#define PAYMENT_ENCODED_MAX 25109
 #define PAYMENT_ARENA_MAX (UINT64_C (0) \
     + 64 * sizeof (struct pay_step) + ARENA_ALIGNMENT \
     + 32 * sizeof (struct pay_reversal) + ARENA_ALIGNMENT)
@@ -182,8 +194,10 @@ struct bill {
     uint64_t decimals; /* the currency's number of decimals: with 2, an amount of 1250 is 12.50 */
     bool has_deposit_due_minor;
     uint64_t deposit_due_minor; /* what is left to pay of the deposit of a hold or request; absent: nothing */
+    bool has_refunding_minor;
+    uint64_t refunding_minor; /* the part of paid_minor whose refund is pending; absent: nothing */
 };
-#define BILL_ENCODED_MAX 149
+#define BILL_ENCODED_MAX 161
 #define BILL_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type bill_type;
 
@@ -193,7 +207,7 @@ struct bills {
     size_t bills_count;
 };
 #define BILLS_BILLS_COUNT_MAX 32
-#define BILLS_ENCODED_MAX 4772
+#define BILLS_ENCODED_MAX 5156
 #define BILLS_ARENA_MAX (UINT64_C (0) \
     + 32 * sizeof (struct bill) + ARENA_ALIGNMENT)
 extern const struct codec_type bills_type;
@@ -251,12 +265,14 @@ struct receipt {
     uint64_t first_day; /* the booking's first night, or the day of the service */
     bool has_last_day;
     uint64_t last_day; /* its last night, or the last day of the service */
-    bool has_terminal;
-    bool terminal; /* the payment was taken at the provider's own card terminal */
+    bool has_tender;
+    uint64_t tender; /* enum pay_tender; with the method desk: how it was paid; absent: in cash */
+    bool has_departure;
+    uint64_t departure; /* of a stay: the day after its last night */
 };
 #define RECEIPT_LINES_COUNT_MAX 192
 #define RECEIPT_TAXES_COUNT_MAX 16
-#define RECEIPT_ENCODED_MAX 30117
+#define RECEIPT_ENCODED_MAX 30125
 #define RECEIPT_ARENA_MAX (UINT64_C (0) \
     + 192 * sizeof (struct receipt_line) + ARENA_ALIGNMENT \
     + 16 * sizeof (struct receipt_tax) + ARENA_ALIGNMENT)
@@ -285,11 +301,13 @@ struct receipt_balance {
     uint64_t first_day; /* of the booking, when it last had any */
     bool has_last_day;
     uint64_t last_day;
-    bool has_terminal;
-    bool terminal; /* of that payment */
+    bool has_tender;
+    uint64_t tender; /* enum pay_tender; of that payment */
+    bool has_departure;
+    uint64_t departure; /* as in a receipt */
 };
 #define RECEIPT_BALANCE_LINES_COUNT_MAX 400
-#define RECEIPT_BALANCE_ENCODED_MAX 71241
+#define RECEIPT_BALANCE_ENCODED_MAX 71249
 #define RECEIPT_BALANCE_ARENA_MAX (UINT64_C (0) \
     + 400 * sizeof (struct receipt_balance_line) + ARENA_ALIGNMENT)
 extern const struct codec_type receipt_balance_type;
@@ -308,8 +326,8 @@ struct pay_create_request {
     struct bytes return_url;
     bool has_confirm;
     bool confirm;
-    bool has_terminal;
-    bool terminal; /* with the method desk: it was taken at the provider's own card terminal, not in cash */
+    bool has_tender;
+    uint64_t tender; /* enum pay_tender; with the method desk: how it was paid; default: in cash */
 };
 #define PAY_CREATE_REQUEST_ENCODED_MAX 1085
 #define PAY_CREATE_REQUEST_ARENA_MAX (UINT64_C (0))
@@ -366,7 +384,7 @@ extern const struct codec_type pay_get_request_type;
 struct pay_get_reply {
     struct payment payment;
 };
-#define PAY_GET_REPLY_ENCODED_MAX 24851
+#define PAY_GET_REPLY_ENCODED_MAX 25111
 #define PAY_GET_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1 * PAYMENT_ARENA_MAX)
 extern const struct codec_type pay_get_reply_type;
@@ -392,7 +410,7 @@ struct pay_bill_reply {
 #define PAY_BILL_REPLY_PAYMENTS_COUNT_MAX 32
 #define PAY_BILL_REPLY_BILLS_COUNT_MAX 64
 #define PAY_BILL_REPLY_PARTS_COUNT_MAX 32
-#define PAY_BILL_REPLY_ENCODED_MAX 805408
+#define PAY_BILL_REPLY_ENCODED_MAX 814508
 #define PAY_BILL_REPLY_ARENA_MAX (UINT64_C (0) \
     + 32 * sizeof (struct payment) + ARENA_ALIGNMENT \
     + 32 * PAYMENT_ARENA_MAX \
@@ -425,7 +443,7 @@ struct pay_list_reply {
     struct bytes page_token;
 };
 #define PAY_LIST_REPLY_PAYMENTS_COUNT_MAX 1000
-#define PAY_LIST_REPLY_ENCODED_MAX 24849609
+#define PAY_LIST_REPLY_ENCODED_MAX 25109609
 #define PAY_LIST_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1000 * sizeof (struct payment) + ARENA_ALIGNMENT \
     + 1000 * PAYMENT_ARENA_MAX)
@@ -449,7 +467,7 @@ struct pay_receipts_reply {
     struct bytes page_token;
 };
 #define PAY_RECEIPTS_REPLY_RECEIPTS_COUNT_MAX 1000
-#define PAY_RECEIPTS_REPLY_ENCODED_MAX 30117609
+#define PAY_RECEIPTS_REPLY_ENCODED_MAX 30125609
 #define PAY_RECEIPTS_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1000 * sizeof (struct receipt) + ARENA_ALIGNMENT \
     + 1000 * RECEIPT_ARENA_MAX)

@@ -629,6 +629,8 @@ const char schema_text[] =
     "  ? &(empty: 19) => bool,\n"
     "  ? &(accept_empty: 20) => bool,\n"
     "  ? &(unit_number: 21) => unit-number,\n"
+    "  ? &(failing_ms: 22) => time-ms,\n"
+    "  ? &(failure_mailed: 23) => bool,\n"
     "}\n"
     "calendar-conflict-kind = &(not_booked: 1, not_moved: 2, not_cancelled: 3, cancelled_here: 4)\n"
     "calendar-stay = {\n"
@@ -898,6 +900,7 @@ const char schema_text[] =
     "  ? &(max_stay: 140) => 1..366 .feature \"rules-3\",\n"
     "  ? &(min_notice_minutes: 141) => 0..527040 .feature \"rules-3\",\n"
     "  ? &(max_notice_days: 142) => 0..3660 .feature \"rules-3\",\n"
+    "  ? &(opening_hours: 360) => bool .feature \"rules-3\",\n"
     "}\n"
     "weekday = &(monday: 1, tuesday: 2, wednesday: 4, thursday: 8, friday: 16, saturday: 32, sunday: 64)\n"
     "weekday-set = 1..127\n"
@@ -927,6 +930,7 @@ const char schema_text[] =
     "  ? &(days_ahead: 3) => 0..365,\n"
     "  ? &(day_start_minute: 4) => 0..720,\n"
     "  ? &(paused_until_ms: 5) => time-ms,\n"
+    "  ? &(guest_orders: 6) => 1..1000,\n"
     "}\n"
     "day-span = {\n"
     "  &(first_day: 1) => day-number,\n"
@@ -948,6 +952,10 @@ const char schema_text[] =
     "offer-archive = {\n"
     "  &(at_ms: 1) => time-ms,\n"
     "  &(state: 2) => offer-state,\n"
+    "}\n"
+    "offer-warning = {\n"
+    "  &(field: 1) => field-path,\n"
+    "  &(message: 2) => tstr .size (1..200),\n"
     "}\n"
     "offer = {\n"
     "  &(offer: 1) => own-id,\n"
@@ -985,6 +993,7 @@ const char schema_text[] =
     "  ? &(sale_days: 165) => 1..3660 .feature \"rules-3\",\n"
     "  ? &(archived: 166) => offer-archive .feature \"rules-3\",\n"
     "  ? &(photos: 167) => [0*20 photo] .feature \"rules-3\",\n"
+    "  ? &(warnings: 360) => [1*2 offer-warning] .feature \"rules-3\",\n"
     "}\n"
     "field-path = tstr .size (1..80)\n"
     "put-provider-request = {\n"
@@ -1234,11 +1243,13 @@ const char schema_text[] =
     "  ? &(first: 2) => bucket-number,\n"
     "  ? &(count: 3) => 1..366,\n"
     "  ? &(quantity: 4) => 1..1000000,\n"
+    "  ? &(within_days: 350) => 1..366 .feature \"rules-3\",\n"
     "}\n"
     "avail-find-common-reply = {\n"
     "  &(found: 1) => bool,\n"
     "  ? &(first: 2) => bucket-number,\n"
     "  ? &(free: 70) => unit-count .feature \"rules-3\",\n"
+    "  ? &(postponements: 350) => [0*366 0..365] .feature \"rules-3\",\n"
     "}\n"
     "method-avail-check = [ \"avail.Check\", 48, avail-check-request, avail-check-reply, \"read\", \"id:queries.offer\" ]\n"
     "method-avail-list-free = [ \"avail.ListFree\", 49, avail-list-free-request, avail-list-free-reply, \"read\", \"id:offer\" ]\n"
@@ -1572,6 +1583,7 @@ const char schema_text[] =
     "web-get-days = [ \"GET /v1/offers/{id}/days\", \"catalog.GetDays\", \"\", \"\" ]\n"
     "; ---- events.cddl\n"
     "feed-kind = &(provider: 1, offer: 2, reservation: 3, order: 4, conversation: 5, stock: 6, members: 7, work: 8, payment: 9, sold: 10)\n"
+    "payment-alert = &(refund_failed: 1, disputed: 2)\n"
     "feed-event = {\n"
     "  &(seq: 1) => uint,\n"
     "  &(at_ms: 2) => time-ms,\n"
@@ -1594,6 +1606,8 @@ const char schema_text[] =
     "  ? &(details_only: 60) => bool .feature \"rules-3\",\n"
     "  ? &(previous_stage: 260) => reserve-stage .feature \"rules-3\",\n"
     "  ? &(same_items: 261) => bool .feature \"rules-3\",\n"
+    "  ? &(new_email: 375) => bool .feature \"rules-3\",\n"
+    "  ? &(alert: 376) => payment-alert .feature \"rules-3\",\n"
     "}\n"
     "events-read-request = {\n"
     "  &(about: 1) => entity-id,\n"
@@ -1719,6 +1733,7 @@ const char schema_text[] =
     "  ? &(note: 25) => tstr .size (1..500),\n"
     "  &(taxes: 26) => [1*200 invoice-tax],\n"
     "  &(lines: 27) => [1*200 invoice-line],\n"
+    "  ? &(refunding_minor: 28) => minor-units,\n"
     "}\n"
     "invoice-coverage = {\n"
     "  &(invoices: 1) => [1*32 invoice-covered],\n"
@@ -1886,6 +1901,7 @@ const char schema_text[] =
     "add-members-request = {\n"
     "  &(provider: 1) => own-id,\n"
     "  &(members: 2) => [1*64 new-member],\n"
+    "  ? &(login_users: 360) => [1*64 principal-id] .feature \"rules-3\",\n"
     "}\n"
     "add-members-reply = {\n"
     "  &(provider: 1) => own-id,\n"
@@ -2031,6 +2047,7 @@ const char schema_text[] =
     "  &(people: 2) => [1*63 new-talker],\n"
     "  ? &(title: 3) => name-text,\n"
     "  ? &(login: 4) => login-text,\n"
+    "  ? &(login_users: 360) => [1*64 principal-id] .feature \"rules-3\",\n"
     "}\n"
     "contact-provider-request = {\n"
     "  &(provider: 1) => own-id,\n"
@@ -2039,6 +2056,7 @@ const char schema_text[] =
     "add-people-request = {\n"
     "  &(conversation: 1) => own-id,\n"
     "  &(people: 2) => [1*63 new-talker],\n"
+    "  ? &(login_users: 360) => [1*64 principal-id] .feature \"rules-3\",\n"
     "}\n"
     "leave-conversation-request = {\n"
     "  &(conversation: 1) => own-id,\n"
@@ -2190,6 +2208,7 @@ const char schema_text[] =
     "  ? &(table: 153) => table-text .feature \"rules-3\",\n"
     "  ? &(wanted_ms: 154) => time-ms .feature \"rules-3\",\n"
     "  ? &(due_ms: 155) => time-ms .feature \"rules-3\",\n"
+    "  ? &(guest: 360) => bool .feature \"rules-3\",\n"
     "}\n"
     "order-place-request = {\n"
     "  &(order: 1) => own-id,\n"
@@ -2332,6 +2351,7 @@ const char schema_text[] =
     "web-advance-order = [ \"POST /v1/orders/{id}/{event}\", \"order.Advance\", \"\", \"\" ]\n"
     "; ---- pay.cddl\n"
     "pay-way = &(wallet: 1, desk: 2, card: 3)\n"
+    "pay-tender = &(cash: 1, terminal: 2, transfer: 3, imported: 4)\n"
     "pay-state = &(created: 1, action_required: 2, authorized: 3, captured: 4, voided: 5, declined: 6)\n"
     "bill-kind = &(reservation: 1, order: 2, wallet: 3)\n"
     "pay-step-kind = &(authorize: 1, capture: 2, void: 3, refund: 4)\n"
@@ -2347,6 +2367,7 @@ const char schema_text[] =
     "  ? &(result: 6) => pay-result,\n"
     "  ? &(receipt: 7) => uint,\n"
     "  ? &(problem: 8) => pay-text,\n"
+    "  ? &(by_hand: 375) => bool .feature \"rules-3\",\n"
     "}\n"
     "reversal-kind = &(refund: 1, dispute: 2)\n"
     "reversal-reference = tstr .size (1..100)\n"
@@ -2385,7 +2406,7 @@ const char schema_text[] =
     "  ? &(card_account: 246) => card-account-text .feature \"rules-3\",\n"
     "  ? &(reversals: 247) => [1*32 pay-reversal] .feature \"rules-3\",\n"
     "  ? &(confirm: 300) => bool .feature \"rules-3\",\n"
-    "  ? &(terminal: 310) => bool .feature \"rules-3\",\n"
+    "  ? &(tender: 310) => pay-tender .feature \"rules-3\",\n"
     "}\n"
     "bill = {\n"
     "  &(about: 1) => entity-id,\n"
@@ -2403,6 +2424,7 @@ const char schema_text[] =
     "  ? &(due_minor: 65) => uint .feature \"rules-3\",\n"
     "  ? &(decimals: 66) => 0..3 .feature \"rules-3\",\n"
     "  ? &(deposit_due_minor: 140) => uint .feature \"rules-3\",\n"
+    "  ? &(refunding_minor: 350) => minor-units .feature \"rules-3\",\n"
     "}\n"
     "bills = {\n"
     "  &(bills: 1) => [1*32 bill],\n"
@@ -2440,7 +2462,8 @@ const char schema_text[] =
     "  ? &(reference: 191) => tstr .size 6 .feature \"rules-3\",\n"
     "  ? &(first_day: 192) => day-number .feature \"rules-3\",\n"
     "  ? &(last_day: 193) => day-number .feature \"rules-3\",\n"
-    "  ? &(terminal: 310) => bool .feature \"rules-3\",\n"
+    "  ? &(tender: 310) => pay-tender .feature \"rules-3\",\n"
+    "  ? &(departure: 375) => day-number .feature \"rules-3\",\n"
     "}\n"
     "receipt-balance-line = {\n"
     "  &(name: 1) => name-text,\n"
@@ -2457,7 +2480,8 @@ const char schema_text[] =
     "  &(way: 3) => pay-way,\n"
     "  ? &(first_day: 4) => day-number,\n"
     "  ? &(last_day: 5) => day-number,\n"
-    "  ? &(terminal: 310) => bool,\n"
+    "  ? &(tender: 310) => pay-tender,\n"
+    "  ? &(departure: 375) => day-number,\n"
     "}\n"
     "pay-create-request = {\n"
     "  &(payment: 1) => own-id,\n"
@@ -2468,7 +2492,7 @@ const char schema_text[] =
     "  ? &(provider: 6) => entity-id,\n"
     "  ? &(return_url: 245) => tstr .size (1..1000) .feature \"rules-3\",\n"
     "  ? &(confirm: 300) => bool .feature \"rules-3\",\n"
-    "  ? &(terminal: 310) => bool .feature \"rules-3\",\n"
+    "  ? &(tender: 310) => pay-tender .feature \"rules-3\",\n"
     "}\n"
     "pay-reply = {\n"
     "  &(payment: 1) => own-id,\n"
@@ -2729,6 +2753,7 @@ const char schema_text[] =
     "  &(rows: 1) => [0*200 export-row],\n"
     "  ? &(page_token: 2) => page-token,\n"
     "  ? &(invoices: 180) => [1*200 invoice] .feature \"rules-3\",\n"
+    "  ? &(applications: 375) => [1*1 application] .feature \"rules-3\",\n"
     "}\n"
     "erase-cursor = bstr .size (0..64)\n"
     "erase-request = {\n"
@@ -3220,7 +3245,7 @@ const char schema_text[] =
     "  &(net_minor: 8) => int,\n"
     "  &(currency: 9) => currency-text,\n"
     "  &(decimals: 10) => 0..3,\n"
-    "  ? &(terminal: 11) => bool,\n"
+    "  ? &(tender: 11) => pay-tender,\n"
     "}\n"
     "report-occupancy-reply = {\n"
     "  &(days: 1) => [0*1536 report-occupancy-row],\n"
@@ -3301,6 +3326,20 @@ const char schema_text[] =
     "  ? &(locked: 6) => bool,\n"
     "  ? &(dirty: 7) => bool,\n"
     "  ? &(sold_offer: 8) => entity-id,\n"
+    "  ? &(missing_seats: 9) => uint,\n"
+    "}\n"
+    "early-seating = {\n"
+    "  &(provider: 1) => entity-id,\n"
+    "  &(early_s: 2) => uint,\n"
+    "}\n"
+    "unit-move = {\n"
+    "  &(at_ms: 1) => time-ms,\n"
+    "  &(offer: 2) => entity-id,\n"
+    "  &(old_units: 3) => [0*8 unit-name],\n"
+    "  &(new_units: 4) => [1*8 unit-name],\n"
+    "}\n"
+    "unit-move-log = {\n"
+    "  &(moves: 1) => [1*16 unit-move],\n"
     "}\n"
     "fee-level = {\n"
     "  &(from_ms: 1) => time-ms,\n"
@@ -3398,6 +3437,8 @@ const char schema_text[] =
     "  ? &(change_fees: 220) => [1*16 change-fee] .feature \"rules-3\",\n"
     "  ? &(imported: 275) => bool .feature \"rules-3\",\n"
     "  ? &(calendar: 285) => entity-id .feature \"rules-3\",\n"
+    "  ? &(unit_moves: 350) => [1*16 unit-move] .feature \"rules-3\",\n"
+    "  ? &(seated_early: 360) => early-seating .feature \"rules-3\",\n"
     "}\n"
     "reserve-create-request = {\n"
     "  &(reservation: 1) => own-id,\n"
@@ -3588,6 +3629,26 @@ const char schema_text[] =
     "  ? &(next_changed_since: 75) => time-ms .feature \"rules-3\",\n"
     "  ? &(removed: 76) => [1*1000 entity-id] .feature \"rules-3\",\n"
     "}\n"
+    "reserve-day-list = &(arrivals: 1, in_house: 2, departures: 3)\n"
+    "reserve-list-day-request = {\n"
+    "  &(provider: 1) => entity-id,\n"
+    "  ? &(day: 2) => day-number,\n"
+    "  ? &(list: 3) => reserve-day-list,\n"
+    "  ? &(offset: 4) => 0..100000,\n"
+    "  ? &(page_size: 5) => page-size,\n"
+    "  ? &(page_token: 6) => page-token,\n"
+    "}\n"
+    "reserve-list-day-reply = {\n"
+    "  &(reservations: 1) => [0*1000 reservation],\n"
+    "  ? &(page_token: 2) => page-token,\n"
+    "  &(day: 3) => day-number,\n"
+    "  &(arrivals: 4) => uint,\n"
+    "  &(in_house: 5) => uint,\n"
+    "  &(departures: 6) => uint,\n"
+    "  &(to_check_in: 7) => uint,\n"
+    "  &(to_check_out: 8) => uint,\n"
+    "  &(overdue_days: 9) => 0..14,\n"
+    "}\n"
     "method-reserve-create = [ \"reserve.Create\", 64, reserve-create-request, reserve-reply, \"write\", \"id:items.offer\" ]\n"
     "method-reserve-confirm = [ \"reserve.Confirm\", 65, reserve-confirm-request, reserve-reply, \"write\", \"id:reservation\" ]\n"
     "method-reserve-release = [ \"reserve.Release\", 66, reserve-release-request, reserve-reply, \"write\", \"id:reservation\" ]\n"
@@ -3598,6 +3659,7 @@ const char schema_text[] =
     "method-reserve-quote-cancel = [ \"reserve.QuoteCancel\", 230, reserve-cancel-request, reserve-quote-reply, \"read\", \"id:reservation\" ] .feature \"rules-3\"\n"
     "method-reserve-get = [ \"reserve.Get\", 69, reserve-get-request, reserve-get-reply, \"read\", \"id:reservation\" ]\n"
     "method-reserve-list = [ \"reserve.List\", 70, reserve-list-request, reserve-list-reply, \"fanout\", \"none\" ]\n"
+    "method-reserve-list-day = [ \"reserve.ListDay\", 124, reserve-list-day-request, reserve-list-day-reply, \"read\", \"id:provider\" ] .feature \"rules-3\"\n"
     "method-reserve-prolong = [ \"reserve.Prolong\", 71, reserve-prolong-request, reserve-reply, \"write\", \"id:reservation\" ] .feature \"rules-2\"\n"
     "method-reserve-update = [ \"reserve.Update\", 225, reserve-update-request, reserve-reply, \"write\", \"id:reservation\" ] .feature \"rules-3\"\n"
     "method-reserve-post-charge = [ \"reserve.PostCharge\", 197, reserve-post-charge-request, reserve-reply, \"write\", \"id:reservation\" ] .feature \"rules-3\"\n"
@@ -3613,6 +3675,7 @@ const char schema_text[] =
     "web-create-reservation = [ \"POST /v1/reservations\", \"reserve.Create\", \"reservation@items.offer\", \"\" ]\n"
     "web-quote-reservation = [ \"POST /v1/reservations/quote\", \"reserve.Quote\", \"reservation@items.offer\", \"\" ]\n"
     "web-list-reservations = [ \"GET /v1/reservations\", \"reserve.List\", \"\", \"reservations\" ]\n"
+    "web-list-day = [ \"GET /v1/providers/{provider}/day\", \"reserve.ListDay\", \"\", \"reservations\" ]\n"
     "web-get-reservation = [ \"GET /v1/reservations/{id}\", \"reserve.Get\", \"\", \"reservation\" ]\n"
     "web-update-reservation = [ \"PATCH /v1/reservations/{id}\", \"reserve.Update\", \"\", \"\" ]\n"
     "web-confirm-reservation = [ \"POST /v1/reservations/{id}/confirm\", \"reserve.Confirm\", \"\", \"\" ]\n"
@@ -4285,9 +4348,11 @@ const char schema_text[] =
     "work-retry-request = {\n"
     "  &(task: 1) => own-id,\n"
     "  ? &(drop: 2) => bool,\n"
+    "  ? &(similar: 375) => bool .feature \"rules-3\",\n"
     "}\n"
     "work-retry-reply = {\n"
     "  &(task: 1) => own-id,\n"
+    "  ? &(count: 375) => uint .feature \"rules-3\",\n"
     "}\n"
     "method-work-lead = [ \"work.Lead\", 176, work-lead-request, work-lead-reply, \"system-write\", \"none\" ] .feature \"rules-2\"\n"
     "method-work-open = [ \"work.Open\", 177, work-open-request, work-open-reply, \"read\", \"id:about\" ] .feature \"rules-2\"\n"
@@ -4316,6 +4381,7 @@ const char schema_text[] =
     "  &(provider: 2) => entity-id,\n"
     "  &(url: 3) => hook-url,\n"
     "  ? &(kinds: 4) => [1*8 feed-kind],\n"
+    "  ? &(all_kinds: 375) => bool .feature \"rules-3\",\n"
     "}\n"
     "put-hook-reply = {\n"
     "  &(hook: 1) => hook,\n"
@@ -4451,6 +4517,7 @@ const struct codec_type *const codec_types[] = {
     &disable_hook_request_type,
     &discount_type,
     &dish_type,
+    &early_seating_type,
     &empty_type,
     &end_tokens_reply_type,
     &end_tokens_request_type,
@@ -4599,6 +4666,7 @@ const struct codec_type *const codec_types[] = {
     &offer_label_type,
     &offer_option_type,
     &offer_price_type,
+    &offer_warning_type,
     &open_provider_request_type,
     &opening_type,
     &opening_exception_type,
@@ -4756,6 +4824,8 @@ const struct codec_type *const codec_types[] = {
     &reserve_item_type,
     &reserve_late_type,
     &reserve_line_type,
+    &reserve_list_day_reply_type,
+    &reserve_list_day_request_type,
     &reserve_list_reply_type,
     &reserve_list_request_type,
     &reserve_move_request_type,
@@ -4851,6 +4921,8 @@ const struct codec_type *const codec_types[] = {
     &unit_assignment_type,
     &unit_block_type,
     &unit_booking_type,
+    &unit_move_type,
+    &unit_move_log_type,
     &unit_place_type,
     &unit_stay_type,
     &units_add_request_type,
@@ -4896,7 +4968,7 @@ const struct codec_type *const codec_types[] = {
     &work_sweep_request_type,
     &zone_change_type,
 };
-const size_t codec_types_count = 545;
+const size_t codec_types_count = 551;
 
 const struct codec_type *codec_type_by_name (struct bytes name)
 {

@@ -494,6 +494,8 @@ static const struct web_field calendar_fields[] = {
     {.name = "empty", .doc = "the feed is suddenly empty, and nothing was freed", .form = WEB_PLAIN},
     {.name = "accept_empty", .doc = "the desk has confirmed that, so the next fetch frees what is missing", .form = WEB_PLAIN},
     {.name = "unit_number", .doc = "stored only: it stays the same when the room is renamed", .form = WEB_PLAIN},
+    {.name = "failing_at", .doc = "since when every attempt has had an error", .form = WEB_TIME},
+    {.name = "failure_mailed", .doc = "the provider was sent a mail about that", .form = WEB_PLAIN},
 };
 static const struct web_type calendar_web = {&calendar_type, calendar_fields, "One portal's link to a room or room type, or without an offer a staff member's view of all bookings."};
 
@@ -686,6 +688,7 @@ static const struct web_field menu_settings_fields[] = {
     {.name = "days_ahead", .doc = "customers may order this many business days ahead; 0: only for today; default 7", .form = WEB_PLAIN},
     {.name = "day_start_minute", .doc = "a business day begins no earlier than this many minutes after midnight; default 0", .form = WEB_PLAIN},
     {.name = "paused_until_at", .doc = "the kitchen starts no customer's order before this time", .form = WEB_TIME},
+    {.name = "guest_orders", .doc = "customers without an account may order, while fewer than this many of their orders wait to be accepted; absent: they may not", .form = WEB_PLAIN},
 };
 static const struct web_type menu_settings_web = {&menu_settings_type, menu_settings_fields, "How a provider's menu is arranged and how it takes orders."};
 
@@ -739,6 +742,7 @@ static const struct web_field policy_fields[] = {
     {.name = "max_stay", .doc = "the maximum stay, in consecutive nights, hours or slots", .form = WEB_PLAIN},
     {.name = "min_notice_minutes", .doc = "customers book at least this long before a stay begins; for nights, before the end of the day of arrival", .form = WEB_PLAIN},
     {.name = "max_notice_days", .doc = "customers book at most this many days before the day of arrival", .form = WEB_PLAIN},
+    {.name = "opening_hours", .doc = "for hours and timed slots. true: customers book only within the provider's opening hours; false: at any time. Default: timed slots must begin within them, and hours follow only their exceptions by date", .form = WEB_PLAIN},
 };
 static const struct web_type policy_web = {&policy_type, policy_fields, ""};
 
@@ -858,6 +862,12 @@ static const struct web_field offer_archive_fields[] = {
 };
 static const struct web_type offer_archive_web = {&offer_archive_type, offer_archive_fields, "An archived offer is closed, and is left out of lists."};
 
+static const struct web_field offer_warning_fields[] = {
+    {.name = "field", .doc = "", .form = WEB_PLAIN},
+    {.name = "message", .doc = "", .form = WEB_PLAIN},
+};
+static const struct web_type offer_warning_web = {&offer_warning_type, offer_warning_fields, "A setting that is valid, but does not do what it seems to do."};
+
 static const struct web_field offer_fields[] = {
     {.name = "id", .doc = "has the same placement hash as the provider's id", .form = WEB_PLAIN},
     {.name = "provider", .doc = "", .form = WEB_PLAIN},
@@ -894,6 +904,7 @@ static const struct web_field offer_fields[] = {
     {.name = "sale_days", .doc = "customers can book only this many days, counted from today in the provider's time zone", .form = WEB_PLAIN},
     {.name = "archived", .doc = "", .form = WEB_PLAIN, .type = &offer_archive_web},
     {.name = "photos", .doc = "the cover photo first (in replies only)", .form = WEB_PLAIN, .type = &photo_web},
+    {.name = "warnings", .doc = "only when the owner reads this one offer", .form = WEB_PLAIN, .type = &offer_warning_web},
 };
 static const struct web_type offer_web = {&offer_type, offer_fields, ""};
 
@@ -1146,6 +1157,7 @@ static const struct web_field avail_find_common_request_fields[] = {
     {.name = "from", .doc = "", .form = WEB_FROM},
     {.name = "to", .doc = "consecutive buckets; default 1", .form = WEB_TO_BY_COUNT},
     {.name = "quantity", .doc = "", .form = WEB_PLAIN},
+    {.name = "within_days", .doc = "also try the same time of day on this many days, beginning with the requested one", .form = WEB_PLAIN},
 };
 static const struct web_type avail_find_common_request_web = {&avail_find_common_request_type, avail_find_common_request_fields, ""};
 
@@ -1153,6 +1165,7 @@ static const struct web_field avail_find_common_reply_fields[] = {
     {.name = "found", .doc = "", .form = WEB_PLAIN},
     {.name = "from", .doc = "", .form = WEB_FROM},
     {.name = "free", .doc = "the largest quantity that is free then in all the offers", .form = WEB_PLAIN},
+    {.name = "postponements", .doc = "with `within_days`: each number of days by which the request can be postponed so that it is free, ascending", .form = WEB_PLAIN},
 };
 static const struct web_type avail_find_common_reply_web = {&avail_find_common_reply_type, avail_find_common_reply_fields, ""};
 
@@ -1420,6 +1433,8 @@ static const struct web_field feed_event_fields[] = {
     {.name = "details_only", .doc = "only the contact, metadata or posted charges of the reservation or order changed", .form = WEB_PLAIN},
     {.name = "previous_stage", .doc = "the reservation's stage before the change; absent if it is new", .form = WEB_PLAIN},
     {.name = "same_items", .doc = "the reservation kept its stage, and its items, extras and price are as before", .form = WEB_PLAIN},
+    {.name = "new_email", .doc = "with details_only: the reservation's contact has another e-mail address", .form = WEB_PLAIN},
+    {.name = "alert", .doc = "for payment events: why the provider should look at the payment", .form = WEB_PLAIN},
 };
 static const struct web_type feed_event_web = {&feed_event_type, feed_event_fields, ""};
 
@@ -1488,7 +1503,7 @@ static const struct web_field invoice_fields[] = {
     {.name = "net_minor", .doc = "the total without VAT", .form = WEB_PLAIN},
     {.name = "tax_minor", .doc = "", .form = WEB_PLAIN},
     {.name = "total_minor", .doc = "the sum of the lines, including VAT", .form = WEB_PLAIN},
-    {.name = "paid_minor", .doc = "how much of the total was paid when the invoice was issued; absent in a credit note", .form = WEB_PLAIN},
+    {.name = "paid_minor", .doc = "how much of the total was paid when the invoice was issued, plus any pending refund; absent in a credit note", .form = WEB_PLAIN},
     {.name = "due_minor", .doc = "the rest of the total; absent in a credit note", .form = WEB_PLAIN},
     {.name = "currency", .doc = "", .form = WEB_PLAIN},
     {.name = "decimals", .doc = "the currency's number of decimals: with 2, an amount of 1250 is 12.50", .form = WEB_PLAIN},
@@ -1497,6 +1512,7 @@ static const struct web_field invoice_fields[] = {
     {.name = "note", .doc = "", .form = WEB_PLAIN},
     {.name = "taxes", .doc = "by ascending tax rate", .form = WEB_PLAIN, .type = &invoice_tax_web},
     {.name = "lines", .doc = "", .form = WEB_PLAIN, .type = &invoice_line_web},
+    {.name = "refunding_minor", .doc = "the part of paid_minor whose refund was pending; absent: nothing", .form = WEB_PLAIN},
 };
 static const struct web_type invoice_web = {&invoice_type, invoice_fields, "An invoice, or a credit note that reverses one with the opposite amounts. Neither is ever changed. Each provider's invoices and credit notes are numbered together from 1, without gaps."};
 
@@ -1546,6 +1562,7 @@ static const struct web_type new_member_web = {&new_member_type, new_member_fiel
 static const struct web_field add_members_request_fields[] = {
     {.name = "id", .doc = "", .form = WEB_PLAIN},
     {.name = "members", .doc = "existing members get the new role", .form = WEB_PLAIN, .type = &new_member_web},
+    {.name = "login_users", .doc = "leave it out: the node sets it for logins that a deleted user had before", .form = WEB_PLAIN},
 };
 static const struct web_type add_members_request_web = {&add_members_request_type, add_members_request_fields, "Adds members atomically. Once a provider that predates memberships has members, other users with the `staff` role can no longer act for it."};
 
@@ -1683,6 +1700,7 @@ static const struct web_field start_conversation_request_fields[] = {
     {.name = "people", .doc = "not including the caller", .form = WEB_PLAIN, .type = &new_talker_web},
     {.name = "title", .doc = "", .form = WEB_PLAIN},
     {.name = "login", .doc = "the caller's login, shown to the others; omitted only by API keys", .form = WEB_PLAIN},
+    {.name = "login_users", .doc = "leave it out: the node sets it for logins that a deleted user had before", .form = WEB_PLAIN},
 };
 static const struct web_type start_conversation_request_web = {&start_conversation_request_type, start_conversation_request_fields, ""};
 
@@ -1777,6 +1795,7 @@ static const struct web_type get_conversation_reply_web = {&get_conversation_rep
 static const struct web_field add_people_request_fields[] = {
     {.name = "id", .doc = "", .form = WEB_PLAIN},
     {.name = "people", .doc = "they can read only messages sent after they join", .form = WEB_PLAIN, .type = &new_talker_web},
+    {.name = "login_users", .doc = "leave it out: the node sets it for logins that a deleted user had before", .form = WEB_PLAIN},
 };
 static const struct web_type add_people_request_web = {&add_people_request_type, add_people_request_fields, ""};
 
@@ -1981,6 +2000,7 @@ static const struct web_field order_fields[] = {
     {.name = "table", .doc = "the table to which it is brought", .form = WEB_PLAIN},
     {.name = "wanted_at", .doc = "the time that the customer chose; absent: as soon as possible", .form = WEB_TIME},
     {.name = "due_at", .doc = "the promised time, or else the time of ordering. Only in replies", .form = WEB_TIME},
+    {.name = "guest", .doc = "placed by a customer without an account", .form = WEB_PLAIN},
 };
 static const struct web_type order_web = {&order_type, order_fields, ""};
 
@@ -2057,7 +2077,7 @@ static const struct web_field pay_create_request_fields[] = {
     {.name = "provider", .doc = "the provider to pay, if the reservation has several", .form = WEB_PLAIN},
     {.name = "return_url", .doc = "", .form = WEB_PLAIN},
     {.name = "confirm", .doc = "", .form = WEB_PLAIN},
-    {.name = "terminal", .doc = "with the method desk: it was taken at the provider's own card terminal, not in cash", .form = WEB_PLAIN},
+    {.name = "tender", .doc = "with the method desk: how it was paid; default: in cash", .form = WEB_PLAIN},
 };
 static const struct web_type pay_create_request_web = {&pay_create_request_type, pay_create_request_fields, ""};
 
@@ -2091,6 +2111,7 @@ static const struct web_field pay_step_fields[] = {
     {.name = "result", .doc = "absent: not known yet", .form = WEB_PLAIN},
     {.name = "receipt", .doc = "the number of its receipt", .form = WEB_PLAIN},
     {.name = "problem", .doc = "why it was refused; a refused refund needs manual attention", .form = WEB_PLAIN},
+    {.name = "by_hand", .doc = "a card refund that the desk has marked as handed back", .form = WEB_PLAIN},
 };
 static const struct web_type pay_step_web = {&pay_step_type, pay_step_fields, "An operation at the wallet, desk or card processor. The payment and number identify it permanently, so it is idempotent."};
 
@@ -2130,7 +2151,7 @@ static const struct web_field payment_fields[] = {
     {.name = "card_account", .doc = "the provider's own Stripe account; absent: the operator's", .form = WEB_PLAIN},
     {.name = "reversals", .doc = "refunds that were made at the processor, and disputes", .form = WEB_PLAIN, .type = &pay_reversal_web},
     {.name = "confirm", .doc = "the hold is confirmed as soon as this payment is authorised", .form = WEB_PLAIN},
-    {.name = "terminal", .doc = "taken at the provider's own card terminal", .form = WEB_PLAIN},
+    {.name = "tender", .doc = "with the method desk: how it was paid; absent: in cash", .form = WEB_PLAIN},
 };
 static const struct web_type payment_web = {&payment_type, payment_fields, ""};
 
@@ -2207,6 +2228,7 @@ static const struct web_field bill_fields[] = {
     {.name = "due_minor", .doc = "what is left to pay of the price", .form = WEB_PLAIN},
     {.name = "decimals", .doc = "the currency's number of decimals: with 2, an amount of 1250 is 12.50", .form = WEB_PLAIN},
     {.name = "deposit_due_minor", .doc = "what is left to pay of the deposit of a hold or request; absent: nothing", .form = WEB_PLAIN},
+    {.name = "refunding_minor", .doc = "the part of paid_minor whose refund is pending; absent: nothing", .form = WEB_PLAIN},
 };
 static const struct web_type bill_web = {&bill_type, bill_fields, "The amount due to a provider for a booking."};
 
@@ -2262,7 +2284,8 @@ static const struct web_field receipt_fields[] = {
     {.name = "reference", .doc = "the booking reference", .form = WEB_PLAIN},
     {.name = "first_day", .doc = "the booking's first night, or the day of the service", .form = WEB_DAY},
     {.name = "last_day", .doc = "its last night, or the last day of the service", .form = WEB_DAY},
-    {.name = "terminal", .doc = "the payment was taken at the provider's own card terminal", .form = WEB_PLAIN},
+    {.name = "tender", .doc = "with the method desk: how it was paid; absent: in cash", .form = WEB_PLAIN},
+    {.name = "departure", .doc = "of a stay: the day after its last night", .form = WEB_DAY},
 };
 static const struct web_type receipt_web = {&receipt_type, receipt_fields, "The receipt for one capture, refund or correction, with the details as they were then. Each provider's receipts are numbered from 1, without gaps."};
 
@@ -2435,6 +2458,7 @@ static const struct web_field unit_assignment_fields[] = {
     {.name = "locked", .doc = "", .form = WEB_PLAIN},
     {.name = "dirty", .doc = "the unit needs cleaning", .form = WEB_PLAIN},
     {.name = "sold_offer", .doc = "after an upgrade: the offer that was sold", .form = WEB_PLAIN},
+    {.name = "missing_seats", .doc = "the party is larger than its tables or room by so many guests", .form = WEB_PLAIN},
 };
 static const struct web_type unit_assignment_web = {&unit_assignment_type, unit_assignment_fields, "The room or table of one stay. An item for three rooms is three stays."};
 
@@ -2481,6 +2505,20 @@ static const struct web_field change_fee_fields[] = {
     {.name = "fee_minor", .doc = "what is left of the fee", .form = WEB_PLAIN},
 };
 static const struct web_type change_fee_web = {&change_fee_type, change_fee_fields, "What the fee for one move was charged for. It is dropped if the guest checks in for these nights after all."};
+
+static const struct web_field unit_move_fields[] = {
+    {.name = "at", .doc = "", .form = WEB_TIME},
+    {.name = "offer", .doc = "the offer that was sold", .form = WEB_PLAIN},
+    {.name = "old_units", .doc = "as they were named then; empty if the stay had none", .form = WEB_PLAIN},
+    {.name = "new_units", .doc = "", .form = WEB_PLAIN},
+};
+static const struct web_type unit_move_web = {&unit_move_type, unit_move_fields, "The desk gave a stay another room or table."};
+
+static const struct web_field early_seating_fields[] = {
+    {.name = "provider", .doc = "", .form = WEB_PLAIN},
+    {.name = "early_s", .doc = "by this much", .form = WEB_PLAIN},
+};
+static const struct web_type early_seating_web = {&early_seating_type, early_seating_fields, "A check-in has moved a party's tables to the present time."};
 
 static const struct web_field reservation_fields[] = {
     {.name = "id", .doc = "", .form = WEB_PLAIN},
@@ -2532,6 +2570,8 @@ static const struct web_field reservation_fields[] = {
     {.name = "change_fees", .doc = "stored only: the last moves that cost a fee", .form = WEB_PLAIN, .type = &change_fee_web},
     {.name = "imported", .doc = "it was brought in from another system. No mail is sent about it", .form = WEB_PLAIN},
     {.name = "calendar", .doc = "the portal's calendar that it was imported from", .form = WEB_PLAIN},
+    {.name = "unit_moves", .doc = "the last changes of room or table by the desk, the oldest first. Only in the reply to Get, for the provider's desk", .form = WEB_PLAIN, .type = &unit_move_web},
+    {.name = "seated_early", .doc = "stored only, until the check-in is undone or the reservation is moved", .form = WEB_PLAIN, .type = &early_seating_web},
 };
 static const struct web_type reservation_web = {&reservation_type, reservation_fields, ""};
 
@@ -2549,10 +2589,23 @@ static const struct web_field export_row_fields[] = {
 };
 static const struct web_type export_row_web = {&export_row_type, export_row_fields, ""};
 
+static const struct web_field application_fields[] = {
+    {.name = "user", .doc = "", .form = WEB_PLAIN},
+    {.name = "kind", .doc = "", .form = WEB_PLAIN},
+    {.name = "name", .doc = "", .form = WEB_PLAIN},
+    {.name = "note", .doc = "from the applicant; removed with the decision", .form = WEB_PLAIN},
+    {.name = "state", .doc = "", .form = WEB_PLAIN},
+    {.name = "applied_at", .doc = "", .form = WEB_TIME},
+    {.name = "decided_at", .doc = "", .form = WEB_TIME},
+    {.name = "answer", .doc = "from the operator who decided", .form = WEB_PLAIN},
+};
+static const struct web_type application_web = {&application_type, application_fields, "An account's request to open a business."};
+
 static const struct web_field export_reply_fields[] = {
     {.name = "rows", .doc = "", .form = WEB_PLAIN, .type = &export_row_web},
     {.name = "page_token", .doc = "", .form = WEB_TOKEN},
     {.name = "invoices", .doc = "the person's invoices and credit notes", .form = WEB_PLAIN, .type = &invoice_web},
+    {.name = "applications", .doc = "the person's application to open a business", .form = WEB_PLAIN, .type = &application_web},
 };
 static const struct web_type export_reply_web = {&export_reply_type, export_reply_fields, ""};
 
@@ -2760,7 +2813,7 @@ static const struct web_field report_takings_row_fields[] = {
     {.name = "net_minor", .doc = "the same without VAT", .form = WEB_PLAIN},
     {.name = "currency", .doc = "", .form = WEB_PLAIN},
     {.name = "decimals", .doc = "the currency's number of decimals: with 2, an amount of 1250 is 12.50", .form = WEB_PLAIN},
-    {.name = "terminal", .doc = "with the method desk: the row has the payments at the card terminal, and not the cash", .form = WEB_PLAIN},
+    {.name = "tender", .doc = "with the method desk: how it was paid; absent: in cash", .form = WEB_PLAIN},
 };
 static const struct web_type report_takings_row_web = {&report_takings_row_type, report_takings_row_fields, ""};
 
@@ -2857,6 +2910,29 @@ static const struct web_field reserve_list_reply_fields[] = {
     {.name = "removed", .doc = "with `provider` and `changed_since`: reservations that no longer have an item of this provider", .form = WEB_PLAIN},
 };
 static const struct web_type reserve_list_reply_web = {&reserve_list_reply_type, reserve_list_reply_fields, ""};
+
+static const struct web_field reserve_list_day_request_fields[] = {
+    {.name = "provider", .doc = "", .form = WEB_PLAIN},
+    {.name = "day", .doc = "default: today, in the provider's time zone", .form = WEB_DAY},
+    {.name = "list", .doc = "default: arrivals", .form = WEB_PLAIN},
+    {.name = "offset", .doc = "the number of rows to skip before the first page", .form = WEB_PLAIN},
+    {.name = "page_size", .doc = "", .form = WEB_PLAIN},
+    {.name = "page_token", .doc = "", .form = WEB_TOKEN},
+};
+static const struct web_type reserve_list_day_request_web = {&reserve_list_day_request_type, reserve_list_day_request_fields, ""};
+
+static const struct web_field reserve_list_day_reply_fields[] = {
+    {.name = "reservations", .doc = "arrivals by their start, the other lists by room, and then by the guest's name", .form = WEB_PLAIN, .type = &reservation_web},
+    {.name = "page_token", .doc = "", .form = WEB_TOKEN},
+    {.name = "day", .doc = "", .form = WEB_DAY},
+    {.name = "arrivals", .doc = "the length of that list. Today's includes guests who are late", .form = WEB_PLAIN},
+    {.name = "in_house", .doc = "today: those who are checked in; on other days: those who arrive or stay", .form = WEB_PLAIN},
+    {.name = "departures", .doc = "today's includes guests who are overdue", .form = WEB_PLAIN},
+    {.name = "to_check_in", .doc = "the arrivals that are still expected", .form = WEB_PLAIN},
+    {.name = "to_check_out", .doc = "the departures that are checked in", .form = WEB_PLAIN},
+    {.name = "overdue_days", .doc = "the number of earlier days that were searched for overdue guests", .form = WEB_PLAIN},
+};
+static const struct web_type reserve_list_day_reply_web = {&reserve_list_day_reply_type, reserve_list_day_reply_fields, ""};
 
 static const struct web_field reserve_get_request_fields[] = {
     {.name = "id", .doc = "", .form = WEB_PLAIN},
@@ -2991,18 +3067,6 @@ static const struct web_field find_short_name_reply_fields[] = {
     {.name = "provider", .doc = "", .form = WEB_PLAIN},
 };
 static const struct web_type find_short_name_reply_web = {&find_short_name_reply_type, find_short_name_reply_fields, ""};
-
-static const struct web_field application_fields[] = {
-    {.name = "user", .doc = "", .form = WEB_PLAIN},
-    {.name = "kind", .doc = "", .form = WEB_PLAIN},
-    {.name = "name", .doc = "", .form = WEB_PLAIN},
-    {.name = "note", .doc = "from the applicant; removed with the decision", .form = WEB_PLAIN},
-    {.name = "state", .doc = "", .form = WEB_PLAIN},
-    {.name = "applied_at", .doc = "", .form = WEB_TIME},
-    {.name = "decided_at", .doc = "", .form = WEB_TIME},
-    {.name = "answer", .doc = "from the operator who decided", .form = WEB_PLAIN},
-};
-static const struct web_type application_web = {&application_type, application_fields, "An account's request to open a business."};
 
 static const struct web_field signup_reply_fields[] = {
     {.name = "policy", .doc = "", .form = WEB_PLAIN},
@@ -3344,11 +3408,13 @@ static const struct web_type work_list_reply_web = {&work_list_reply_type, work_
 static const struct web_field work_retry_request_fields[] = {
     {.name = "id", .doc = "an abandoned task", .form = WEB_PLAIN},
     {.name = "drop", .doc = "delete the task instead of retrying it", .form = WEB_PLAIN},
+    {.name = "similar", .doc = "also the provider's other abandoned tasks of the same kind and webhook", .form = WEB_PLAIN},
 };
 static const struct web_type work_retry_request_web = {&work_retry_request_type, work_retry_request_fields, ""};
 
 static const struct web_field work_retry_reply_fields[] = {
     {.name = "id", .doc = "", .form = WEB_PLAIN},
+    {.name = "count", .doc = "with `similar`: the number of tasks that were retried or deleted", .form = WEB_PLAIN},
 };
 static const struct web_type work_retry_reply_web = {&work_retry_reply_type, work_retry_reply_fields, ""};
 
@@ -3356,7 +3422,8 @@ static const struct web_field put_hook_request_fields[] = {
     {.name = "id", .doc = "in the provider's shard", .form = WEB_PLAIN},
     {.name = "provider", .doc = "", .form = WEB_PLAIN},
     {.name = "url", .doc = "", .form = WEB_PLAIN},
-    {.name = "kinds", .doc = "", .form = WEB_PLAIN},
+    {.name = "kinds", .doc = "default: those that the webhook has; for a new one, all", .form = WEB_PLAIN},
+    {.name = "all_kinds", .doc = "without `kinds`: the webhook gets all events again", .form = WEB_PLAIN},
 };
 static const struct web_type put_hook_request_web = {&put_hook_request_type, put_hook_request_fields, ""};
 
@@ -3914,6 +3981,10 @@ const struct web_route web_routes[WEB_ROUTE_COUNT] = {
     {.name = "list_reservations", .verb = "GET", .path = "/v1/reservations",
      .doc = "Lists the caller's reservations, a provider's, or those of all providers.",
      .method = METHOD_NUMBER_RESERVE_LIST, .request = &reserve_list_request_web, .reply = &reserve_list_reply_web,
+     .result = "reservations"},
+    {.name = "list_day", .verb = "GET", .path = "/v1/providers/{provider}/day",
+     .doc = "Lists the arrivals, guests in the house or departures of a day, sorted, and counts all three. For the provider's front desk.",
+     .method = METHOD_NUMBER_RESERVE_LIST_DAY, .request = &reserve_list_day_request_web, .reply = &reserve_list_day_reply_web,
      .result = "reservations"},
     {.name = "get_reservation", .verb = "GET", .path = "/v1/reservations/{id}",
      .doc = "Returns a reservation with its history.",

@@ -307,6 +307,9 @@ static void print_policy (const struct offer *offer, const char *currency)
         printf ("sold beyond the units: %llu\n", (unsigned long long) policy->overbooking);
     if (policy->sell_past)
         puts ("customers may book what is past");
+    if (policy->has_opening_hours)
+        puts (
+            policy->opening_hours ? "customers book: within the opening hours" : "customers book: at any time of day");
     if (policy->approval)
         puts ("bookings need approval");
     if (policy->prepaid)
@@ -332,12 +335,13 @@ static void print_offer (struct directory *directory, const struct offer *offer)
         snprintf (each, sizeof each, bucket_s == ZONE_DAY_S ? " a night" : " an hour");
     snprintf (code, sizeof code, "%.*s", (int) offer->currency.len, (const char *) offer->currency.data);
     char units[SHOW_MENU_UNITS_SIZE];
-    fprintf (text_begin (&pieces), "%.*s of %s: %s, %s%s, %s units", (int) offer->name.len,
+    fprintf (text_begin (&pieces), "%.*s of %s: %s, %s%s, %s unit%s", (int) offer->name.len,
         (const char *) offer->name.data, directory_name (directory, &offer->provider, digits),
         codec_enum_name (&offer_kind_enum, offer->kind), money_show (offer->price_minor, code, price), each,
-        show_menu_units (offer->capacity, units));
+        show_menu_units (offer->capacity, units), offer->capacity == 1 ? "" : "s");
     if (offer->has_people)
-        fprintf (pieces.out, ", each for %llu people", (unsigned long long) offer->people);
+        fprintf (pieces.out, ", %sfor %llu %s", offer->capacity == 1 ? "" : "each ", (unsigned long long) offer->people,
+            offer->people == 1 ? "person" : "people");
     char *line = text_end (&pieces);
     text_print (stdout, line);
     free (line);
@@ -369,6 +373,7 @@ static void print_offer (struct directory *directory, const struct offer *offer)
     show_menu_dish (offer);
     show_terms_of_offer (offer);
     print_id (&offer->offer, offer->version);
+    show_terms_warnings (offer);
 }
 
 /* Each period as --times takes it. */

@@ -13,6 +13,7 @@ enum meaning {
     MEANING_IGNORE,
     MEANING_PROVIDER,
     MEANING_NAME,
+    MEANING_DETAIL,
     MEANING_PRICE,
     MEANING_PRICE_MINOR,
     MEANING_PRICE_UNIT,
@@ -36,12 +37,15 @@ enum meaning {
     MEANING_FROM,
     MEANING_TO,
     MEANING_PRICES,
+    MEANING_WEEKEND_PRICE,
+    MEANING_WEEKDAY_PRICE,
     MEANING_AT_LEAST,
     MEANING_CANCEL_BEFORE,
     MEANING_CANCEL_FEE,
     MEANING_KIND,
     MEANING_BY,
     MEANING_STATE,
+    MEANING_PAUSED,
     MEANING_OFFER,
     MEANING_GUEST,
     MEANING_FIRST_NAME,
@@ -97,5 +101,12 @@ struct heading heading_read (enum heading_table table, const char *text);
 /* Whether the heading is about dishes, or about rooms. */
 bool heading_is_of_dishes (const char *text);
 bool heading_is_of_rooms (const char *text);
+/* Whether it has a word for "name", or for "price", among others. */
+bool heading_mentions_name (const char *text);
+bool heading_mentions_price (const char *text);
+/* "id", "room code" and the like. */
+bool heading_is_id (const char *text);
+/* "category_id", "group code" and the like. */
+bool heading_is_section_id (const char *text);
 
 #endif

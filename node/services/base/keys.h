@@ -29,7 +29,7 @@ enum table {
     TABLE_PHOTO_GALLERY = 185, /* provider or offer            photo-gallery */
     TABLE_PHOTO_CHUNK = 186,   /* photo, number u32            bytes of the file; STATE_BULK_TAG */
     TABLE_PHOTO_DUE = 187,     /* expires u64, photo           empty; uploads that are not complete */
-    TABLE_PHOTO_USAGE = 188,   /* provider, creator or zero    photos u64, bytes u64 */
+    TABLE_PHOTO_USAGE = 188,   /* enum photo_holder u8, id     photos u64, bytes u64 */
     TABLE_SHORT_NAME = 189,    /* name                         short-name-record; the system shard's */
     TABLE_SHORT_NAME_OF = 190, /* role u8, provider or creator, name   empty; the system shard's */
     TABLE_SHORT_NAME_STATE = 191, /* provider                   short-name-state */
@@ -52,6 +52,7 @@ enum table {
     TABLE_PROVIDER_ORDER, /* provider, order              empty */
     TABLE_COURIER_ORDER,  /* courier, order               empty */
     TABLE_ORDER_DUE,      /* accept by u64, order         empty; orders that expire unless accepted */
+    TABLE_GUEST_ORDER,    /* provider, order              empty; placed without an account; from RULES_3 on */
     TABLE_ORDER_NUMBER =
         177,             /* provider, day u32, number u32   the order's id; this and the next three from RULES_3 on */
     TABLE_ORDER_OPEN,    /* provider, due u64, order     empty; numbered orders that are not finished */
@@ -69,13 +70,14 @@ enum table {
     TABLE_API_KEY,           /* key                          api-key */
     TABLE_ENDED_TOKENS = 72, /* user, session or key         ended-tokens; the system shard's, from RULES_2 on */
     TABLE_SIGNUP = 73, /* (nothing)                    signup-settings; these three: system shard, from RULES_3 on */
-    TABLE_SIGNUP_ACCOUNT = 74, /* user                       signup-account */
-    TABLE_LAST_BACKUP = 75,    /* (nothing)                    backup-note */
-    TABLE_PLACEMENT = 80,      /* (nothing)                    placement; the system shard's */
-    TABLE_KEYRING = 81,        /* (nothing)                    keyring; the system shard's, from RULES_2 on */
-    TABLE_EVENT = 96,          /* seq u64                      event; from RULES_2 on */
-    TABLE_PLACE = 97,          /* principal, shard u32         empty: places.h; from RULES_2 on */
-    TABLE_TOLD = 98,           /* (nothing)                    cluster u64, event u64; from RULES_2 on */
+    TABLE_SIGNUP_ACCOUNT = 74,  /* user                       signup-account */
+    TABLE_LAST_BACKUP = 75,     /* (nothing)                    backup-note */
+    TABLE_APPLICATION_DUE = 79, /* expires u64, user          empty; the system shard's, from RULES_3 on */
+    TABLE_PLACEMENT = 80,       /* (nothing)                    placement; the system shard's */
+    TABLE_KEYRING = 81,         /* (nothing)                    keyring; the system shard's, from RULES_2 on */
+    TABLE_EVENT = 96,           /* seq u64                      event; from RULES_2 on */
+    TABLE_PLACE = 97,           /* principal, shard u32         empty: places.h; from RULES_2 on */
+    TABLE_TOLD = 98,            /* (nothing)                    cluster u64, event u64; from RULES_2 on */
     TABLE_PREPARED =
         104, /* part                         txn-prepared: taken for another shard, undecided; from RULES_2 on */
     TABLE_NEWS =
@@ -112,6 +114,7 @@ enum table {
     TABLE_UNIT_BOOKING,        /* reservation                  unit-booking */
     TABLE_UNIT_UNASSIGNED,     /* offer, last bucket u32, first bucket u32, reservation   empty */
     TABLE_UNIT_BLOCK,          /* offer, number u32, last bucket u32   unit-block */
+    TABLE_UNIT_MOVES,          /* reservation                  unit-move-log */
     TABLE_CALENDAR = 242,      /* calendar                     calendar; this and the next two from RULES_3 on */
     TABLE_CALENDAR_IMPORT,     /* calendar                     calendar-import */
     TABLE_PROVIDER_CALENDAR,   /* provider, calendar           its offer, or the zero id: portal.h */

@@ -32,8 +32,11 @@ struct service_meta; /* outcomes.h */
 struct offer_head;   /* stock/offer.h */
 struct payment;      /* schemas/generated/pay.h */
 struct pay_step;
-struct reservation; /* schemas/generated/reserve.h */
-struct units_wish;  /* units/units_join.h */
+struct bill;
+struct receipt_balance;
+struct reservation;  /* schemas/generated/reserve.h */
+struct units_wish;   /* units/units_join.h */
+struct portal_freed; /* portal/portal.h */
 
 struct service_call {
     const struct services_config *config;
@@ -54,8 +57,10 @@ struct service_call {
     struct service_meta *meta;          /* the frame's; NULL in a read */
     const struct id *order;             /* of a transaction over several shards: the lower one goes first; NULL: none */
     const struct units_wish *wish;      /* the tables that the host has named for a walk-in; otherwise NULL */
+    struct offer_head *recent_head;     /* the last one loaded, shared by copies of the call; NULL: none is kept */
+    struct portal_freed *freed;         /* filled by stock_changed, shared by copies of the call; NULL in a read */
     /* Some of an offer was taken (`sold`) or is free again, in buckets from first to last; NULL in a read. It is
-     * events_stock, which is in a folder above. */
+     * portal_stock_changed, which is in a folder above. */
     void (*stock_changed) (
         struct service_call *call, const struct offer_head *head, bool sold, uint32_t first, uint32_t last);
     /* Stores a reservation that has lost personal data, so that lists of changes include it; NULL in a read. It is
@@ -66,6 +71,8 @@ struct service_call {
     void (*sale_changed) (struct service_call *call, const struct id *about);
     /* Issues the receipt for a step of a payment; NULL in a read. It is receipt_for_step, which is in a folder above. */
     uint64_t (*money_moved) (struct service_call *call, const struct payment *payment, const struct pay_step *step);
+    /* What a bill's receipts will list once its pending refunds are done. It is receipt_balance_after_refunds. */
+    bool (*balance_after_refunds) (struct service_call *call, const struct bill *bill, struct receipt_balance *balance);
     bool has_room; /* something that people wait for: counter_freed */
     bool damaged;  /* see service_damage */
     bool answered;

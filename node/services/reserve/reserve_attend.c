@@ -3,6 +3,7 @@
 #include "node/services/reserve/change_fee.h"
 #include "node/services/reserve/hold.h"
 #include "node/services/reserve/reserve.h"
+#include "node/services/reserve/reserve_early.h"
 #include "node/services/reserve/reserve_units.h"
 #include "node/services/reserve/sold_terms.h"
 #include "node/services/seating/seating.h"
@@ -133,6 +134,13 @@ static void free_rest (struct service_call *call, struct reservation *booked, co
         counter_plan_commit (plan);
 }
 
+/* False after refusing. */
+static bool has_vacant_rooms (struct service_call *call, struct reservation booked, uint64_t *stages)
+{
+    reserve_stages_put (&booked, stages);
+    return reserve_units_check_in (call, &booked);
+}
+
 /* Takes again what the check-out or no-show of these items freed. False after refusing. */
 static bool take_again (struct service_call *call, struct reservation *booked, uint32_t undone, uint64_t *stages)
 {
@@ -149,7 +157,7 @@ static bool take_again (struct service_call *call, struct reservation *booked, u
             service_damage (call); /* offers are never deleted */
     }
     if (booked->freed_count == before.freed_count)
-        return !call->damaged;
+        return !call->damaged && has_vacant_rooms (call, *booked, stages);
     struct counter_plan *plan = counter_plan_new (call, &booked->customer);
     if (!reserve_freed_plan (call, plan, &before, 1) || !reserve_freed_plan (call, plan, booked, -1))
         return false;
@@ -231,13 +239,6 @@ static void record (struct service_call *call, struct reservation *booked, uint6
     reserve_answer (call, booked);
 }
 
-/* False after refusing. */
-static bool has_vacant_rooms (struct service_call *call, struct reservation booked, uint64_t *stages)
-{
-    reserve_stages_put (&booked, stages);
-    return reserve_units_check_in (call, &booked);
-}
-
 static void attend (struct service_call *call, enum reserve_stage stage)
 {
     struct reservation booked;
@@ -247,7 +248,8 @@ static void attend (struct service_call *call, enum reserve_stage stage)
     if (!bring_on (call, &booked, stage, stages) ||
         (stage == RESERVE_STAGE_CHECKED_IN && !has_vacant_rooms (call, booked, stages)))
         return;
-    if (stage == RESERVE_STAGE_CHECKED_IN && !take_tables_again (call, &booked, stages))
+    if (stage == RESERVE_STAGE_CHECKED_IN &&
+        (!reserve_early_seat (call, &booked, stages) || !take_tables_again (call, &booked, stages)))
         return;
     if (stage != RESERVE_STAGE_CHECKED_IN && call->rules >= RULES_3)
         free_rest (call, &booked, stages);
@@ -314,6 +316,6 @@ void reserve_undo_apply (struct service_call *call)
         undone |= reserve_item_stage (&booked, i) == from ? own & BIT (i) : 0;
         stages[i] = (undone & BIT (i)) != 0 ? to : reserve_item_stage (&booked, i);
     }
-    if (take_again (call, &booked, undone, stages))
+    if (take_again (call, &booked, undone, stages) && reserve_early_undo (call, &booked, stages))
         record (call, &booked, stages, to);
 }

@@ -10,9 +10,10 @@
 #include "node/services/reserve/reserve_terms.h"
 #include "node/services/reserve/waiting.h"
 
+#include "schemas/generated/order.h"
 #include "schemas/runtime/assert.h"
 
-static void show_reference (struct service_call *call, struct reservation *reservation)
+void reserve_show_row (struct service_call *call, struct reservation *reservation)
 {
     reservation->has_reference = call->rules >= RULES_2;
     reservation->reference = reserve_reference (call, &reservation->reservation);
@@ -20,6 +21,7 @@ static void show_reference (struct service_call *call, struct reservation *reser
     reservation->changed_ms = reserve_lookup_changed_ms (reservation);
     reserve_units_show (call, reservation);
     reservation->has_move_fees = reservation->has_sold_terms = reservation->has_change_fees = false;
+    reservation->has_seated_early = false;
     reservation->has_promotion = reservation->has_lines = false;
     /* What is in other shards is among the items, and not among the stages. */
     reservation->has_stages = reservation->has_stages && reservation->stages_count == reservation->items_count;
@@ -64,9 +66,11 @@ void reserve_get_read (struct service_call *call)
     reserve_show_part (call, &reply.reservation, &part);
     if (reply.reservation.has_place)
         reply.reservation.place = waiting_place (call, &reply.reservation);
-    show_reference (call, &reply.reservation);
+    reserve_show_row (call, &reply.reservation);
     show_lines (call, &share, &reply.reservation);
     show_terms (call, &share, &reply.reservation);
+    reply.reservation.unit_moves_count = units_moves_read (call, &request->reservation, &reply.reservation.unit_moves);
+    reply.reservation.has_unit_moves = reply.reservation.unit_moves_count > 0;
     service_reply_ok (call, &reserve_get_reply_type, &reply);
 }
 
@@ -80,12 +84,16 @@ void reserve_guest_key_read (struct service_call *call)
             "only operators and maitre-worker make links for guests; ask one", NULL);
         return;
     }
-    if (!reserve_load (call, &request->reservation, &reservation) || !reservation.guest) {
+    struct key key = key_entity (TABLE_ORDER, &request->reservation);
+    struct order order;
+    bool is_booking = reserve_load (call, &request->reservation, &reservation);
+    if (is_booking ? !reservation.guest : !(service_load (call, &key, &order_type, &order) && order.guest)) {
         service_refuse_field (call, STATUS_NOT_FOUND, "NO_RESERVATION",
             "there is no such reservation of a guest without an account; check the id", "reservation");
         return;
     }
-    struct reserve_guest_key_reply reply = {.reservation = request->reservation, .customer = reservation.customer};
+    struct reserve_guest_key_reply reply = {
+        .reservation = request->reservation, .customer = is_booking ? reservation.customer : order.customer};
     service_reply_ok (call, &reserve_guest_key_reply_type, &reply);
 }
 
@@ -144,7 +152,7 @@ static enum service_row list_row (struct service_call *call, void *argument, con
         return SERVICE_ROW_SKIPPED; /* of the caller's part */
     if (!reserve_find_fits (call, &list->find, row))
         return SERVICE_ROW_SKIPPED;
-    show_reference (call, row);
+    reserve_show_row (call, row);
     if (!service_page_room (list->page, list->reply.reservations_count, call->arena->used - before))
         return SERVICE_ROW_FULL;
     list->reply.reservations_count++;

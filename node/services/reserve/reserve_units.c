@@ -80,7 +80,8 @@ bool reserve_units_check (struct service_call *call, const struct reservation *r
 bool reserve_units_check_in (struct service_call *call, const struct reservation *reservation)
 {
     struct units_problem problem;
-    if (!reserve_units_fit (call, reservation, &problem) && problem.verdict == UNITS_OCCUPIED)
+    if (!reserve_units_fit (call, reservation, &problem) &&
+        (problem.verdict == UNITS_OCCUPIED || problem.verdict == UNITS_REOCCUPIED))
         units_refuse (call, &problem);
     return !call->answered && !call->damaged;
 }
@@ -205,6 +206,8 @@ static void describe (struct service_call *call, const struct unit_booking *book
     for (size_t i = 0; stay->has_group && i < booking->stays_count; i++)
         if (booking->stays[i].companion && booking->stays[i].group == stay->group)
             add_names (call, booking->stays[i].places, assignment);
+    assignment->missing_seats = stay->left ? 0 : units_seats_missing (call, booking, stay);
+    assignment->has_missing_seats = assignment->missing_seats > 0;
 }
 
 size_t reserve_units_assignments (

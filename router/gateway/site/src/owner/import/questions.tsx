@@ -89,7 +89,7 @@ export function Columns({ report, answers, onChange }: Props) {
 }
 
 const encodings = [
-  ["", "Find out"],
+  ["", "Detect automatically"],
   ["windows-1252", "Western European"],
   ["windows-1250", "Central European"],
   ["windows-1251", "Cyrillic"],
@@ -110,11 +110,34 @@ export function Reading({ sheets, answers, onChange }: Omit<Props, "report"> & {
     />
   ) : (
     <SelectField
-      label="Alphabet"
+      label="Character encoding"
       hint="Change it if accents look wrong."
       options={encodings}
       value={answers.encoding ?? ""}
       onChange={encoding => onChange({ ...answers, encoding })}
     />
+  );
+}
+
+/** It has a button because each change makes a new preview, which would interrupt the typing. */
+export function VatRate({ answers, onChange }: Omit<Props, "report">) {
+  const [typed, setTyped] = useState(answers.vat ?? "");
+  const vat = typed.trim() || undefined;
+  return (
+    <>
+      <TextField
+        label="VAT rate in percent"
+        hint="For offers that have no rate, here or in the file."
+        value={typed}
+        onChange={setTyped}
+      />
+      {vat !== answers.vat && (
+        <div class="row">
+          <button type="button" onClick={() => onChange({ ...answers, vat })}>
+            Use this rate
+          </button>
+        </div>
+      )}
+    </>
   );
 }
