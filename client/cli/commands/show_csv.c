@@ -394,25 +394,42 @@ static void add_free (struct grid *grid, struct directory *directory, const stru
     }
 }
 
+static const struct list *list_named (const char *field)
+{
+    for (size_t i = 0; i < sizeof lists / sizeof *lists; i++)
+        if (strcmp (lists[i].field, field) == 0)
+            return &lists[i];
+    return NULL;
+}
+
+/* A reply may leave an empty list out. Returns the field for it, preferably one with headings, or NULL. */
+static const char *absent_list (const struct codec_type *reply)
+{
+    const char *found = NULL;
+    for (uint32_t i = 0; i < reply->field_count; i++)
+        if (reply->fields[i].array && (found == NULL || list_named (found) == NULL))
+            found = reply->fields[i].name;
+    return found;
+}
+
 int show_csv (struct directory *directory, const struct method *method, const json_t *request, const json_t *reply)
 {
     struct grid grid = {0};
     const char *name, *field = NULL;
     json_t *value, *row, *rows = NULL;
     size_t index;
-    const struct list *list = NULL;
     json_object_foreach ((json_t *) reply, name, value) /* the first list */
     {
         if (rows != NULL || !json_is_array (value))
             continue;
         field = name;
         rows = value;
-        for (size_t i = 0; i < sizeof lists / sizeof *lists; i++)
-            if (strcmp (lists[i].field, name) == 0)
-                list = &lists[i];
     }
-    if (rows == NULL)
+    if (field == NULL)
+        field = absent_list (method->reply);
+    if (field == NULL)
         return cli_complain (CLI_USAGE, "--csv is for lists; leave it away, or take --json");
+    const struct list *list = list_named (field);
     if (invoices_fill_csv (&grid, method, reply) || reports_fill_csv (&grid, method, reply)) {
         /* They have columns of their own. */
     } else if (strcmp (field, "buckets") == 0) {
