@@ -145,7 +145,53 @@ rooms() { plan catalog "$@" --currency EUR | sed -E 's/, [0-9]+ units?, [^,]* to
   same 'Twin: 70.00, for 3 people' "$(rooms 'type,price,sleeps\nTwin,70,2 adults + 1 child\n')"
   same 'Twin: 70.00, room 1A' "$(rooms 'room,type,price,occupancy\n1A,Twin,70,Vacant\n')"
   same 'Twin: 70.00 | Suite: 90.00' "$(rooms 'id,type,price\n1,Twin,70\n2,Suite,90\n')"
-  matches '*"Twin" stands in line 2 already' "$(rooms 'type,season,rooms,price\nTwin,low,4,70\nTwin,high,4,90\n')"
+  matches '*"Twin" stands in line 2 already, but "price" differs' "$(rooms 'type,season,rooms,price\nTwin,low,4,70\nTwin,high,4,90\n')"
+}
+
+@test "room numbers are found below an unknown or labelled heading, and --partial is not advised for sound rows" {
+  business hotel
+  same 'Twin: 70.00, rooms R01, R03 | Twin R02: 80.00, room R02' "$(rooms 'Key,type,price\nR01,Twin,70\nR02,Twin,80\nR03,Twin,70\n')"
+  same 'Twin: 70.00, rooms 101, 102' "$(rooms 'type,price,door\nTwin,70,101\nTwin,70,102\n')"
+  same 'Twin: 70.00' "$(rooms 'type,price,sqft\nTwin,70,215\nTwin,70,231\n')"
+  local file='# Columns: room no,type,price\n\n7,Twin,70\n9,Twin,70\n'
+  same 'Twin: 70.00, rooms 7, 9' "$(rooms "$file")"
+  same 'Twin: 70.00' "$(rooms "$file" --column '# Columns: room no=ignore')"
+  printf 'door,type,price\n17,Twin,€70\n29,Twin,€80\n' >doors.csv
+  run maitre catalog import doors.csv
+  same 2 "$status" "$output"
+  matches '*--column door=room*but "price" differs, and no column has room numbers*' "$output"
+  [[ $output != *--partial* ]]
+}
+
+@test "the price is found below a joined or unknown heading, and never in texts or codes" {
+  business hotel
+  local heading
+  for heading in Dailyrent roomprice pricepernight rent tariff 'Rent per day'; do
+    same 'Twin: 70.00' "$(rooms "type,$heading,balcony\nTwin,70,25\n")" "$heading"
+  done
+  for heading in priceperperson sqft; do
+    same 'Which column has the price?' "$(rooms "type,$heading\nTwin,70\n")" "$heading"
+  done
+  same 'Twin: 70.00' "$(rooms 'type,AR,Preis\nTwin,غرفة,70\n')"
+  rooms 'key,type,price\nR11,Twin,70\nR12,Suite,90\n' >/dev/null
+  same null "$(maitre catalog import file.csv --currency EUR --json | jq '.columns[0].suggestion')"
+  same 'Twin: 70.00' "$(rooms 'type,we ask\nTwin,70\n')"
+  matches '*we ask*the price (it is the only column with amounts)*' "$(maitre catalog import file.csv --currency EUR --yes)"
+  same 'Which column has the price?' "$(rooms 'type,we ask\nTwin,75\nSuite,90\n')"
+  same '' "$(rooms 'type,we ask\nTwin,75\n')"
+  matches '*we ask=price*' "$(maitre catalog import file.csv)"
+}
+
+@test "the decimal mark is asked only after the currency, and an empty list is exported" {
+  business hotel
+  local file='type;price\nTwin;45.000\n'
+  same 'In which currency are the prices? Any three-letter ISO code works.' "$(plan catalog "$file")"
+  matches 'Twin: ARS 45000.00*' "$(plan catalog "$file" --currency ARS)"
+  matches 'Is "45.000" in line 2 a thousand*' "$(plan catalog "$file" --currency EUR)"
+  run maitre catalog list --provider "$MAITRE_PROVIDER" --csv
+  same 0 "$status" "$output"
+  matches '*provider,offer,kind,*' "$output"
+  same 1 "${#lines[@]}"
 }
 
 @test "prices that only their values show are also read once the offers exist" {

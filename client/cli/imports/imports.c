@@ -83,6 +83,7 @@ struct session {
     const char *path;
     struct bytes file;
     bool yes;
+    bool has_namesakes; /* of the last run */
 };
 
 static bool has (const json_t *report, const char *list)
@@ -148,6 +149,7 @@ static int run (struct session *session, bool apply, json_t **report)
     struct import_result result;
     session->options.apply = apply;
     import_run (session->client, session->file, &session->options, &result);
+    session->has_namesakes = result.has_namesakes;
     json_decref (*report);
     *report = result.report;
     if (result.outcome == IMPORT_BAD_OPTION)
@@ -231,6 +233,9 @@ static int preview (struct session *session, json_t **report)
     imports_show_preview (*report, session->options.table == HEADING_OFFERS ? SIZE_MAX : BOOKINGS_SHOWN);
     imports_show_faults (*report, "unfit", session->path);
     imports_show_faults (*report, "problems", session->path);
+    if (exit_code_of (session, *report) == CLI_USAGE && session->has_namesakes)
+        return cli_complain (CLI_USAGE, "nothing was changed; give rows that share a name different names, or, if "
+                                        "each is a room, name the column of its number with --column HEADING=room");
     if (exit_code_of (session, *report) == CLI_USAGE)
         return cli_complain (CLI_USAGE, "nothing was changed; correct these rows, or add --partial to leave them out");
     return CLI_OK;

@@ -86,6 +86,10 @@ static const char *const subjects[] = {
 };
 static const char price_words[] = "price prices preis prix precio prezzo preco prijs cena pris hinta pret fiyat τιμη "
                                   "цена harga gia tarif tarifa tariffa rate";
+/* Headings such as "Dailyrent" consist of one of these or of price_words, and of some of the qualifiers. */
+static const char rent_words[] = "rent rental tariff tariffs rates charge charges fare";
+static const char qualifiers[] = "daily day nightly night per of the room unit item dish food menu base basic standard "
+                                 "zimmer tages nacht pro par nuit chambre por noche dia habitacion noite quarto";
 static const char name_words[] = "name title nom nombre nome naam nazwa nazev namn navn nama название";
 static const char section_words[] = "category categories section categoria categorie kategorie kategoria kategori";
 static const char description_words[] = "description desc descripcion descricao descrizione beschreibung ingredients";
@@ -145,6 +149,25 @@ static bool names_size (const char *text)
            (heading_mentions_price (text) && words_mention ("s m l xl", text) && strchr (text, '/') == NULL);
 }
 
+static bool joins_price (const char *text)
+{
+    char key[WORDS_SIZE];
+    /* Whether so many bytes of the key are only qualifiers, and whether they are qualifiers and one price. */
+    bool without_price[WORDS_SIZE] = {true}, with_price[WORDS_SIZE] = {false};
+    size_t len = strlen (words_key (text, key));
+    for (size_t from = 0; from < len; from++)
+        for (size_t to = from + 1; to <= len && (without_price[from] || with_price[from]); to++) {
+            if (words_have (qualifiers, key + from, to - from)) {
+                without_price[to] = without_price[to] || without_price[from];
+                with_price[to] = with_price[to] || with_price[from];
+            } else if (words_have (price_words, key + from, to - from) ||
+                       words_have (rent_words, key + from, to - from)) {
+                with_price[to] = with_price[to] || without_price[from];
+            }
+        }
+    return with_price[len];
+}
+
 static struct heading read_loosely (const char *text)
 {
     struct amount amount;
@@ -157,7 +180,7 @@ static struct heading read_loosely (const char *text)
         return (struct heading){MEANING_VAT, HEADING_LOOSE};
     if (names_size (text) && !words_mention (quantity_words, text) && !words_mention (description_words, text))
         return (struct heading){MEANING_SIZE_PRICE, HEADING_LOOSE};
-    if (words_mention (price_words, text) || amount_currency_is (text, &amount))
+    if (words_mention (price_words, text) || amount_currency_is (text, &amount) || joins_price (text))
         return (struct heading){MEANING_PRICE, HEADING_LOOSE};
     bool section = words_mention (section_words, text), description = words_mention (description_words, text);
     if (section != description && !words_mention (attribute_words, text))
@@ -245,6 +268,19 @@ bool heading_mentions_name (const char *text)
 bool heading_mentions_price (const char *text)
 {
     return words_mention (price_words, text);
+}
+
+bool heading_denies_price (const char *text)
+{
+    static const char *const stems[] = {"person", "adult", "child", "week", "month", "extra", "discount", "deposit",
+        "tax", "cost", "calor", "kalor", "weight", "size", "sqm", "sqft", "year", "rating", "code", "phone"};
+    char key[WORDS_SIZE];
+    words_key (text, key);
+    for (size_t i = 0; i < sizeof stems / sizeof *stems; i++)
+        if (strstr (key, stems[i]) != NULL)
+            return true;
+    return words_mention (doubts, text) || words_mention (quantity_words, text) ||
+           words_mention (surcharge_words, text) || words_mention ("id sku plu ean no nr number g ml", text);
 }
 
 bool heading_is_id (const char *text)

@@ -104,6 +104,8 @@ bool heading_is_of_rooms (const char *text);
 /* Whether it has a word for "name", or for "price", among others. */
 bool heading_mentions_name (const char *text);
 bool heading_mentions_price (const char *text);
+/* Whether an unknown heading hints at other numbers than the price of one unit: "Calories", "priceperperson". */
+bool heading_denies_price (const char *text);
 /* "id", "room code" and the like. */
 bool heading_is_id (const char *text);
 /* "category_id", "group code" and the like. */

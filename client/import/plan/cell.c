@@ -332,6 +332,11 @@ bool cell_money_part (struct job *job, const struct sheet_row *row, size_t colum
         return false;
     if (job->columns[column].meaning == MEANING_PRICE_MINOR)
         return judge (job, row, column, money_read_count (amount.digits, job->point, minor));
+    /* The currency may settle what "45.000" is, so that question waits for the answer. */
+    if (strcmp (currency, UNDECIDED_CURRENCY) == 0 && report_has (job, "questions") &&
+        amount_minor (&amount, currency, MONEY_POINT_UNKNOWN, minor) == MONEY_AMBIGUOUS)
+        return amount_minor (&amount, currency,
+                   strchr (amount.digits, '.') != NULL ? MONEY_POINT_COMMA : MONEY_POINT_DOT, minor) == MONEY_FINE;
     if (job->options->decimal == NULL && strstr (small_currencies, currency) != NULL &&
         amount_minor (&amount, currency, MONEY_POINT_UNKNOWN, minor) == MONEY_AMBIGUOUS &&
         (job->point == MONEY_POINT_UNKNOWN ||

@@ -84,6 +84,16 @@ static size_t count_values (const struct sheet_row *row)
     return count;
 }
 
+/* The first heading may follow a label, as in "# Format: number". */
+static const char *heading_at (enum heading_table table, const struct sheet_row *row, size_t index)
+{
+    const char *text = sheet_cell (row, index), *colon = strchr (text, ':');
+    if (index > 0 || colon == NULL || heading_read (table, text).fit != HEADING_UNKNOWN)
+        return text;
+    const char *rest = colon + 1 + strspn (colon + 1, " ");
+    return heading_read (table, rest).fit != HEADING_UNKNOWN ? rest : text;
+}
+
 int columns_score (const struct sheet_row *row, void *job)
 {
     enum heading_table table = ((const struct job *) job)->options->table;
@@ -91,7 +101,7 @@ int columns_score (const struct sheet_row *row, void *job)
     int score = -2 * (int) values;
     bool has_price = false, has_clear = false;
     for (size_t i = 0; i < row->count && i < SCORED_COLUMNS_MAX; i++) {
-        struct heading heading = heading_read (table, row->cells[i]);
+        struct heading heading = heading_read (table, heading_at (table, row, i));
         score += heading.fit >= HEADING_CLOSE ? 2 : heading.fit != HEADING_UNKNOWN;
         has_clear = has_clear || (heading.fit >= HEADING_CLOSE && heading.meaning != MEANING_ALLERGEN);
         has_price = has_price || heading.meaning == MEANING_PRICE ||
@@ -142,7 +152,7 @@ void columns_set (struct job *job, size_t column, enum meaning meaning, const ch
 static void read_heading (struct job *job, size_t index)
 {
     struct column *column = &job->columns[index];
-    column->heading = job->headings != NULL ? sheet_cell (job->headings, index) : "";
+    column->heading = job->headings != NULL ? heading_at (job->options->table, job->headings, index) : "";
     bool names_it = column->heading[0] != '\0' && strlen (column->heading) < WORDS_SIZE / 2;
     for (size_t i = 0; i < job->columns_count && names_it; i++)
         names_it = i == index || strcasecmp (sheet_cell (job->headings, i), column->heading) != 0;
@@ -187,7 +197,8 @@ static bool take_answer (struct job *job, const char *answer)
     const char *name = pool_copy (&job->pool, answer, (size_t) (equals - answer));
     size_t index = name[0] == '#' ? strtoul (name + 1, NULL, 10) - 1 : NO_COLUMN;
     for (size_t i = 0; i < job->columns_count && index >= job->columns_count; i++)
-        if (text_same (job->columns[i].heading, name))
+        if (text_same (job->columns[i].heading, name) ||
+            (job->headings != NULL && text_same (sheet_cell (job->headings, i), name)))
             index = i;
     if (index >= job->columns_count)
         return report_refuse (job, IMPORT_BAD_OPTION,
@@ -269,6 +280,21 @@ bool columns_show_prices (const struct job *job)
            columns_mostly (job, candidates[0], columns_has_sign);
 }
 
+/* Whether the only column with amounts may be taken without a question. Plain numbers below an unknown heading could be
+ * anything, so they never replace the price of an existing offer. */
+static bool is_surely_price (struct job *job, size_t index)
+{
+    const struct column *column = &job->columns[index];
+    if (job->headings == NULL || columns_mostly (job, index, columns_has_sign))
+        return true;
+    if (column->fit != HEADING_UNKNOWN || heading_denies_price (column->heading) || job->distinct_providers > 1)
+        return false;
+    for (size_t i = 0; i < job->rows_count; i++)
+        if (business_offer (job, job->businesses[0], cell_of (job, &job->rows[i], MEANING_NAME), NULL) != NULL)
+            return false;
+    return true;
+}
+
 bool columns_require (struct job *job, enum meaning meaning)
 {
     size_t candidates[SHEET_COLUMNS_MAX];
@@ -283,9 +309,7 @@ bool columns_require (struct job *job, enum meaning meaning)
                 list_columns (job)));
     if (count == 1 && job->columns[candidates[0]].fit != HEADING_DOUBTFUL &&
         job->columns[candidates[0]].meaning != MEANING_WEEKEND_PRICE &&
-        (meaning == MEANING_NAME ||
-            (meaning == MEANING_PRICE &&
-                (job->headings == NULL || columns_mostly (job, candidates[0], columns_has_sign))))) {
+        (meaning == MEANING_NAME || (meaning == MEANING_PRICE && is_surely_price (job, candidates[0])))) {
         columns_set (job, candidates[0], meaning,
             meaning == MEANING_NAME ? "it is the only column with names" : "it is the only column with amounts");
         return true;

@@ -182,6 +182,27 @@ static bool may_number_rooms (const struct job *job, size_t i)
     return 4 * summary.distinct >= 3 * summary.filled && columns_mostly (job, i, values_may_be_room_number);
 }
 
+/* Whether an unknown heading has another number or code in each row of a list whose types repeat. */
+static bool tells_rooms_apart (const struct job *job, size_t i)
+{
+    if (job->kind != OFFER_KIND_ROOM || job->headings == NULL || !is_free (job, i) ||
+        job->columns[i].fit != HEADING_UNKNOWN || job_has (job, MEANING_ROOM) || job_has (job, MEANING_UNITS) ||
+        !columns_mostly (job, i, values_may_be_room_number))
+        return false;
+    struct summary summary = summary_of (job, i);
+    return summary.distinct == summary.filled && repeats_names (job) && has_amounts_beside (job, i);
+}
+
+/* Behind the type, numbers in no order are more likely areas or prices. */
+static bool has_room_numbers (const struct job *job, size_t i)
+{
+    uint64_t first = 0;
+    return tells_rooms_apart (job, i) && columns_mostly (job, i, values_is_typical_room_number) &&
+           (i < job->column_of[MEANING_NAME] ||
+               (job_has (job, MEANING_PRICE) && !heading_denies_price (job->columns[i].heading) &&
+                   (!columns_mostly (job, i, columns_is_count) || columns_ascends (job, i, 0, false, &first))));
+}
+
 void columns_infer_room (struct job *job)
 {
     if (job_has (job, MEANING_UNITS))
@@ -194,9 +215,25 @@ void columns_infer_room (struct job *job)
         if (may_number_rooms (job, i) && (job->headings != NULL || columns_numbers_rows (job, i)) &&
             repeats_names (job))
             columns_set (job, i, MEANING_ROOM, "it tells the rooms of one type apart");
+    for (size_t i = 0; i < job->columns_count; i++)
+        if (has_room_numbers (job, i))
+            columns_set (job, i, MEANING_ROOM, "its values look like room numbers");
 }
 
 /* ---- prices */
+
+/* "R12" may be a code, or twelve rand. */
+static bool is_lettered_code (const char *text)
+{
+    return values_is_code (text) && (text[0] < '0' || text[0] > '9');
+}
+
+/* "R01" is no amount. */
+static bool is_padded_code (const char *text)
+{
+    const char *digits = text + strcspn (text, "0123456789");
+    return values_is_code (text) && digits[0] == '0' && digits[1] != '\0';
+}
 
 static bool is_flag (const char *text)
 {
@@ -238,6 +275,7 @@ size_t columns_price_candidates (const struct job *job, size_t candidates[SHEET_
                         !column->answered)) &&
                 has_decimals (job, i) == decimals && columns_mostly (job, i, columns_is_amount) &&
                 !columns_numbers_rows (job, i) && !identifies_rows (job, i) &&
+                !columns_mostly (job, i, is_padded_code) &&
                 !columns_mostly (job, i, is_dishes (job) ? is_flag : is_small_count))
                 candidates[count++] = i;
         }
@@ -368,15 +406,32 @@ void columns_infer_numbers (struct job *job)
 
 /* ---- ignored columns */
 
+/* Letters before the digits are a currency only if the heading or the prices agree. */
+static bool has_codes (const struct job *job, size_t column)
+{
+    return columns_mostly (job, column, is_padded_code) ||
+           (columns_mostly (job, column, is_lettered_code) && !heading_mentions_price (job->columns[column].heading) &&
+               !(job_has (job, MEANING_PRICE) &&
+                   columns_mostly (job, job->column_of[MEANING_PRICE], is_lettered_code)));
+}
+
+static bool is_only_amounts (const struct job *job, size_t column)
+{
+    size_t candidates[SHEET_COLUMNS_MAX];
+    return job->columns[column].fit == HEADING_UNKNOWN && !heading_denies_price (job->columns[column].heading) &&
+           columns_price_candidates (job, candidates) == 1 && candidates[0] == column;
+}
+
 static bool looks_like_price (const struct job *job, size_t column)
 {
     const char *heading = job->columns[column].heading;
     bool has_price =
         job_has (job, MEANING_PRICE) || job_has (job, MEANING_PRICE_MINOR) || job_has (job, MEANING_SIZE_PRICE);
     return columns_mostly (job, column, columns_is_amount) && !columns_mostly (job, column, is_flag) &&
-           !words_mention ("cost costo purchase einkauf tax vat discount", heading) &&
+           !has_codes (job, column) && !words_mention ("cost costo purchase einkauf tax vat discount", heading) &&
            (heading_mentions_price (heading) || columns_mostly (job, column, columns_has_sign) ||
-               ((!has_price || heading[0] == '\0') && has_decimals (job, column)));
+               ((!has_price || heading[0] == '\0') && has_decimals (job, column)) ||
+               (!has_price && column < SEARCHED_COLUMNS_MAX && is_only_amounts (job, column)));
 }
 
 enum meaning columns_suggest (const struct job *job, size_t column)
@@ -393,6 +448,8 @@ enum meaning columns_suggest (const struct job *job, size_t column)
     if (!is_dishes (job) && !job_has (job, MEANING_PEOPLE) && may_count_people (job, column) &&
         !has_floors (job, column) && !words_mention ("rating stars children bathrooms", about->heading))
         return MEANING_PEOPLE;
+    if (tells_rooms_apart (job, column))
+        return MEANING_ROOM;
     enum meaning text = is_dishes (job) ? MEANING_SECTION : MEANING_DESCRIPTION;
     return !job_has (job, text) && has_repeating_words (job, column) ? text : MEANING_IGNORE;
 }

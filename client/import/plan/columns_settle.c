@@ -69,6 +69,11 @@ static bool is_price (const char *text)
     return columns_is_amount (text) || amount_list_parse (text, &list);
 }
 
+static bool lacks_digits (const char *text)
+{
+    return strpbrk (text, "0123456789") == NULL;
+}
+
 static bool is_above_one (const char *text)
 {
     return is_price (text) && !is_flag (text);
@@ -120,6 +125,13 @@ static uint64_t usual_kind (const struct job *job, const struct business *usual)
     return dishes && !rooms ? OFFER_KIND_DISH : offers_usual_kind (usual->kind);
 }
 
+/* "AR" is the Hungarian word for a price, but may also head Arabic names. */
+static bool has_only_texts (const struct job *job, size_t i)
+{
+    return !heading_mentions_price (job->columns[i].heading) && columns_mostly (job, i, lacks_digits) &&
+           !has_any (job, i, is_price);
+}
+
 /* Takes a meaning away that the values contradict. */
 static void check_offer_values (struct job *job, size_t i)
 {
@@ -163,7 +175,8 @@ static void check_offer_values (struct job *job, size_t i)
              !(offers_heading_tax_rate (job, i, &rate) && columns_mostly (job, i, is_flag)) &&
              (!columns_mostly (job, i, is_tax_rate) || columns_distinct (job, i, TAX_RATES_MAX + 1) > TAX_RATES_MAX))
         ignore (job, i, "its values are not tax rates");
-    else if ((meaning == MEANING_SIZE_PRICE || meaning == MEANING_RATE_PLAN || (meaning == MEANING_PRICE && loose)) &&
+    else if ((meaning == MEANING_SIZE_PRICE || meaning == MEANING_RATE_PLAN ||
+                 (meaning == MEANING_PRICE && (loose || has_only_texts (job, i)))) &&
              !columns_mostly (job, i, is_price))
         ignore (job, i, "its values are not prices");
     else if (meaning == MEANING_PRICE && column->fit == HEADING_DOUBTFUL)
@@ -424,6 +437,8 @@ static int weigh_rivals (const struct job *job, size_t i, size_t most_names)
     const struct column *column = &job->columns[i];
     if (column->meaning == MEANING_PRICE && words_mention ("cost costo amount rate", column->heading))
         return -3; /* beside a price: what the business pays, a quantity, or a rating */
+    if (column->meaning == MEANING_PRICE && !columns_mostly (job, i, is_price))
+        return -1;
     if (column->meaning == MEANING_PRICE)
         return job->currency[0] != '\0' && amount_may_be_in (&column->sign, job->currency);
     if (column->meaning == MEANING_UNITS || column->meaning == MEANING_DESCRIPTION)

@@ -50,7 +50,8 @@ enum import_outcome {
 
 struct import_result {
     enum import_outcome outcome;
-    json_t *report; /* never NULL; the caller releases it */
+    json_t *report;     /* never NULL; the caller releases it */
+    bool has_namesakes; /* some problems are sound rows that share a name, which `partial` would lose */
     struct maitre_error error;
 };
 

@@ -110,14 +110,20 @@ static bool take_price_unit (struct job *job, struct offers_entry *entry)
     return true;
 }
 
-static bool are_alike (const struct job *job, const struct sheet_row *a, const struct sheet_row *b)
+/* The first column in which two rows with one name contradict each other, or NO_COLUMN. */
+static size_t find_difference (const struct job *job, const struct sheet_row *a, const struct sheet_row *b)
 {
     for (size_t i = 0; i < job->columns_count; i++)
         if (job->columns[i].meaning != MEANING_IGNORE && job->columns[i].meaning != MEANING_NAME &&
             job->columns[i].meaning != MEANING_DESCRIPTION && job->columns[i].meaning != MEANING_POSITION &&
             job->columns[i].meaning != MEANING_DETAIL && !text_same (cell_at (a, i), cell_at (b, i)))
-            return false;
-    return true;
+            return i;
+    return NO_COLUMN;
+}
+
+static bool are_alike (const struct job *job, const struct sheet_row *a, const struct sheet_row *b)
+{
+    return find_difference (job, a, b) == NO_COLUMN;
 }
 
 static void add_entry (struct gathering *gathering, struct offers_entry entry)
@@ -173,6 +179,18 @@ static void take_row (struct gathering *gathering, size_t index)
         add_entry (gathering, entry);
 }
 
+static void refuse_namesake (struct job *job, const struct sheet_row *first, const struct sheet_row *row)
+{
+    size_t column = find_difference (job, first, row);
+    const char *why = pool_format (&job->pool, "stands in line %u already", (unsigned) first->line);
+    if (column != NO_COLUMN)
+        why = pool_format (&job->pool, "%s, but \"%s\" differs", why, report_clip (job, job->columns[column].title));
+    if (job->kind == OFFER_KIND_ROOM && !job_has (job, MEANING_UNITS) && !job_has (job, MEANING_ROOM))
+        why = pool_format (&job->pool, "%s, and no column has room numbers", why);
+    job->result->has_namesakes = true;
+    cell_refuse (job, row, job_has (job, MEANING_NAME) ? MEANING_NAME : MEANING_ROOM, why);
+}
+
 /* Adds a further row with the same name to the entry, if it is another room or another size. */
 static void join (struct job *job, struct offers_entry *entry, const struct sheet_row *row)
 {
@@ -185,8 +203,7 @@ static void join (struct job *job, struct offers_entry *entry, const struct shee
     } else if (alike && dish && !job_has (job, MEANING_STOCK)) {
         report_add (job, "skipped", row, "the same dish at the same price as in an earlier row");
     } else {
-        cell_refuse (job, row, job_has (job, MEANING_NAME) ? MEANING_NAME : MEANING_ROOM,
-            pool_format (&job->pool, "stands in line %u already", (unsigned) entry->row->line));
+        refuse_namesake (job, entry->row, row);
     }
 }
 
