@@ -272,6 +272,20 @@ static void test_receipt__does_not_charge_again_what_was_refunded_as_goodwill (v
     assert_string_equal (documents (&stay, 2), "-[2~ Twin 1100@1000] +[1 Parking 1200@2000] +[1 Twin 11000@1000]");
 }
 
+static void test_receipt__keeps_the_rates_of_goodwill_when_a_stay_is_shortened (void **state)
+{
+    (void) state;
+    struct id stay = book (&alice, &twin, today + 10, 2);
+    post_parking (&stay);
+    struct id payment = take_payment (&stay, PAY_WAY_CARD, 23200);
+    give_back (&payment, 2320);
+    assert_int_equal (move (&desk, &stay, &twin, today + 10, 1), STATUS_OK);
+    assert_int_equal (net_tax (&stay), 1800 + 180);
+    finish (&payment);
+    assert_int_equal (net_tax (&stay), 800 + 180);
+    assert_tax_of_invoice (&stay);
+}
+
 static void test_receipt__has_a_fee_at_the_rate_of_its_invoice (void **state)
 {
     (void) state;
@@ -474,6 +488,7 @@ int main (void)
         TEST (has_a_deposit_the_rest_and_what_is_added),
         TEST (rounds_tax_once_over_many_payments),
         TEST (does_not_charge_again_what_was_refunded_as_goodwill),
+        TEST (keeps_the_rates_of_goodwill_when_a_stay_is_shortened),
         TEST (has_a_fee_at_the_rate_of_its_invoice),
         TEST (has_the_fee_of_a_provider_that_was_left),
         TEST (has_a_no_show_fee_in_place_of_the_stay),

@@ -54,6 +54,12 @@ static int64_t waived (const struct receipt_book_line *line)
     return least ((int64_t) line->stored.waived_minor, unpaid (line));
 }
 
+/* A line's share of the voluntary refunds that does not show as unpaid, because its price has fallen since. */
+static int64_t lapsed (const struct receipt_book_line *line)
+{
+    return positive (least ((int64_t) line->stored.waived_minor, line->price_minor) - waived (line));
+}
+
 static int64_t due (const struct receipt_book_line *line)
 {
     return unpaid (line) - waived (line);
@@ -94,15 +100,22 @@ void receipt_share_payment (struct receipt_book *book, int64_t amount_minor)
         receipt_book_line (book, BYTES_LITERAL ("Overpayment"), 0)->moved_minor += left;
 }
 
-void receipt_share_refund (struct receipt_book *book, int64_t amount_minor)
+/* Returns what is left of the amount. */
+static int64_t refund_in_order (struct receipt_book *book, line_measure *measure, int64_t amount_minor)
 {
     for (size_t i = 0; i < book->count; i++) {
-        int64_t share = least (surplus (&book->lines[i]), amount_minor);
+        int64_t share = least (measure (&book->lines[i]), amount_minor);
         book->lines[i].moved_minor -= share;
         amount_minor -= share;
     }
+    return amount_minor;
+}
+
+void receipt_share_refund (struct receipt_book *book, int64_t amount_minor)
+{
+    amount_minor = refund_in_order (book, lapsed, refund_in_order (book, surplus, amount_minor));
     struct receipt_split split = split_by (book, paid, amount_minor);
-    for (size_t i = 0; i < book->count; i++) {
+    for (size_t i = 0; i < book->count && split.amount > 0; i++) {
         struct receipt_book_line *line = &book->lines[i];
         int64_t share = receipt_split_next (&split, paid (line));
         line->stored.waived_minor = (uint64_t) (waived (line) + share);
@@ -118,10 +131,13 @@ void receipt_share_goodwill (struct receipt_book *book)
     /* A refund in progress will waive the lines that it is for. */
     struct receipt_split more = split_by (book, due, given - (int64_t) book->refunding_minor - now);
     struct receipt_split less = split_by (book, waived, now - given);
+    /* The refund for a line that became cheaper will bring its earlier share back. */
+    struct receipt_split kept = split_by (book, lapsed, given - now - more.amount);
     for (size_t i = 0; i < book->count; i++) {
         struct receipt_book_line *line = &book->lines[i];
-        line->stored.waived_minor = (uint64_t) (waived (line) + receipt_split_next (&more, due (line)) -
-                                                receipt_split_next (&less, waived (line)));
+        line->stored.waived_minor =
+            (uint64_t) (waived (line) + receipt_split_next (&more, due (line)) -
+                        receipt_split_next (&less, waived (line)) + receipt_split_next (&kept, lapsed (line)));
     }
 }
 
