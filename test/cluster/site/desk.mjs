@@ -181,6 +181,7 @@ task ("H5: check-in and check-out warn of a balance and an early departure, and 
   await button (page, "Charge only the nights used: £90.00").waitFor ();
   await checkPage (page, "desk-check-out");
   await button (page, "Charge only the nights used: £90.00").click ();
+  await button (page, "Shorten it for £90.00").click ();
   await page.getByText ("Open balance: £90.00").waitFor ();
   await button (page, "Take payment").click ();
   await button (page, "Record £90.00 in cash").click ();
@@ -203,6 +204,7 @@ task ("H5: shortening an invoiced stay warns first, and the new invoice has the 
   await page.getByText ("Already invoiced: invoice 1 to ACME GmbH.").waitFor ();
   await checkPage (page, "desk-check-out-invoiced");
   await button (page, "Charge only the nights used: £90.00").click ();
+  await button (page, "Shorten it for £90.00").click ();
   await page.getByText ("One night is charged, and the total is £90.00.").waitFor ();
   assert.equal (await page.getByText ("Early departure.").count (), 0);
   await page.keyboard.press ("Escape");

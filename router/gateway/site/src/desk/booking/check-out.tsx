@@ -6,6 +6,7 @@ import { useQuery } from "@/api/query";
 import { addDays, isDay, today } from "@/lib/dates";
 import { money } from "@/lib/money";
 import { ActionButton, Form } from "@/ui/action";
+import { confirm } from "@/ui/dialog";
 import { toast } from "@/ui/toast";
 import { readBill } from "../money/folio";
 import { InvoiceWarning } from "../money/invoices";
@@ -33,13 +34,15 @@ function Shorten({ booking, end }: { booking: Booking; end: string }) {
   const change = { items: endingOn(booking, end), waive_fee: true };
   const quote = currentQuote(useQuery(() => ask("/v1/reservations/{id}/move/quote", { id }, change), [id, change]));
   if (!quote) return null;
-  const shorten = () =>
-    write(
-      "post",
-      "/v1/reservations/{id}/move",
-      { id },
-      { ...change, version, expected_total_minor: quote.total_minor },
-    );
+  const shorten = async () => {
+    const question = {
+      title: "Shorten the stay?",
+      text: `It then ends on ${momentText(end)}. Anything paid beyond the new total is refunded.`,
+      button: `Shorten it for ${money(quote.total_minor, quote.currency)}`,
+    };
+    const body = { ...change, version, expected_total_minor: quote.total_minor };
+    if (await confirm(question)) await write("post", "/v1/reservations/{id}/move", { id }, body);
+  };
   return (
     <>
       <p>

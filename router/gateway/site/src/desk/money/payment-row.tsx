@@ -55,7 +55,7 @@ function Refund({ payment, onClose }: { payment: Payment; onClose: () => void })
         <p>
           {payment.way === "desk" ? byHand(payment.tender, "the amount") : "The amount goes back the way it was paid."}{" "}
           The guest will not owe it again. If you cancel something or void a charge instead, its refund starts by
-          itself.
+          itself. An invoice that is already issued stays as it is: reverse it and issue a new one to show the refund.
         </p>
       </Form>
     </Dialog>

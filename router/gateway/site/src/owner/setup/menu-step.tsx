@@ -1,9 +1,11 @@
 // A restaurant's first dishes. The menu's own editor has options, stock and photos.
+import { useState } from "preact/hooks";
 import { read, write } from "@/api/client";
 import { staffUrl, useProvider } from "@/api/provider";
 import { usePages, useQuery } from "@/api/query";
 import type { Schemas } from "@/api/types";
 import { money } from "@/lib/money";
+import { OrderRulesDialog } from "@/restaurant/settings/order-rules";
 import { Form } from "@/ui/action";
 import { CurrencyField, likelyCurrency } from "@/ui/currency";
 import { Checkbox, MoneyField, TextField, useDraft } from "@/ui/fields";
@@ -104,6 +106,21 @@ function NewDish() {
   );
 }
 
+function OrderRules() {
+  const [open, setOpen] = useState(false);
+  return (
+    <Section
+      title="How can guests order?"
+      help="Unless you change it, guests need an account, and you offer free delivery to any address."
+    >
+      <div>
+        <button onClick={() => setOpen(true)}>Choose collection, delivery and accounts</button>
+      </div>
+      {open && <OrderRulesDialog onClose={() => setOpen(false)} />}
+    </Section>
+  );
+}
+
 export function MenuStep({ onNext }: StepProps) {
   const provider = useProvider();
   const pages = usePages(
@@ -139,6 +156,7 @@ export function MenuStep({ onNext }: StepProps) {
         </PagedList>
         <NewDish />
       </Section>
+      {Boolean(pages.data?.length) && <OrderRules />}
       <Continue done={Boolean(pages.data?.length)} onNext={onNext} />
     </>
   );
