@@ -148,6 +148,45 @@ rooms() { plan catalog "$@" --currency EUR | sed -E 's/, [0-9]+ units?, [^,]* to
   matches '*"Twin" stands in line 2 already, but "price" differs' "$(rooms 'type,season,rooms,price\nTwin,low,4,70\nTwin,high,4,90\n')"
 }
 
+@test "rooms of one type with the same price are one offer, named by a column or by its rooms" {
+  business hotel
+  local file='room,type,finish,price\n1,Twin,Plain,70\n2,Twin,Plain,70\n3,Twin,Grand,90\n4,Twin,Grand,90\n'
+  local by_rooms='Twin: 70.00, rooms 1, 2 | Twin (3, 4): 90.00, rooms 3, 4'
+  same 'Twin (Plain): 70.00, rooms 1, 2 | Twin (Grand): 90.00, rooms 3, 4' "$(rooms "$file")"
+  matches '*the column "finish" is added*with --vat*' \
+    "$(maitre catalog import file.csv --currency EUR --json | jq -r '[.notes[].text] | join (" ")')"
+  same "$by_rooms" "$(rooms "$file" --column finish=ignore)"
+  same 'Twin (Plain): 70.00, rooms 1, 2 | Twin (Grand): 90.00, rooms 3, 4 | Twin (Grand) 5: 95.00, room 5' \
+    "$(rooms "${file}5,Twin,Grand,95\n" --column finish=detail)"
+  same 'Twin (Floor 1): 70.00, rooms 1, 2 | Twin (Floor 2): 90.00, rooms 3, 4' \
+    "$(rooms 'room,type,Floor,price\n1,Twin,1,70\n2,Twin,1,70\n3,Twin,2,90\n4,Twin,2,90\n')"
+  same "$by_rooms" "$(rooms '1,Twin,vacant,70\n2,Twin,vacant,70\n3,Twin,occupied,90\n4,Twin,occupied,90\n' --column '#1=room')"
+  same 'Twin 1: 70.00, room 1 | Twin 2: 90.00, room 2' "$(rooms 'room,type,price,lodger\n1,Twin,70,Ann\n2,Twin,90,Ben\n')"
+  printf 'name,price,rooms\nTwin,€70,2\n' >types.csv
+  maitre catalog import types.csv --yes >/dev/null
+  matches 'Twin: *1, 2 | Twin (Grand): 90.00, rooms 3, 4' "$(rooms "$file")"
+}
+
+@test "rooms stay in their offers when the prices or the order of the rows change" {
+  business hotel
+  # twins ROOM:PRICE...: imports these rooms, and prints the exit code and the offers.
+  twins() {
+    local code=0
+    { echo room,type,price; printf '%s\n' "${@/:/,Twin,€}"; } >twins.csv
+    maitre catalog import twins.csv --yes >said 2>&1 || code=$?
+    maitre catalog list --provider "$MAITRE_PROVIDER" --json |
+      jq -r --arg code "$code" '[$code] + ([.offers[] | "\(.name) \(.capacity)x\(.price_minor / 100)"] | sort) | join (" | ")'
+  }
+  same '0 | Twin (3, 4) 2x90 | Twin 2x70' "$(twins 1:70 2:70 3:90 4:90)"
+  same '0 | Twin (3, 4) 2x70 | Twin 2x90' "$(twins 4:70 3:70 2:90 1:90)"
+  same '0 | Twin (3, 4) 2x80 | Twin 2x80' "$(twins 1:80 2:80 3:80 4:80)"
+  same '2 | Twin (3, 4) 2x80 | Twin 2x80' "$(twins 1:80 2:80 3:80 4:85)"
+  matches '*"€85"*differs*Twin*' "$(cat said)"
+  local grown=(10-12:60 13:60 14:60 15:60 1:70 2:70 3:90 4:90 5:90)
+  same '0 | Twin (10-12, 13, 14, ...) 6x60 | Twin (3, 4) 3x90 | Twin 2x70' "$(twins "${grown[@]}")"
+  same '0 | Twin (10-12, 13, 14, ...) 6x70 | Twin (3, 4) 3x90 | Twin 2x70' "$(twins "${grown[@]/:60/:70}")"
+}
+
 @test "room numbers are found below an unknown or labelled heading, and --partial is not advised for sound rows" {
   business hotel
   same 'Twin: 70.00, rooms R01, R03 | Twin R02: 80.00, room R02' "$(rooms 'Key,type,price\nR01,Twin,70\nR02,Twin,80\nR03,Twin,70\n')"

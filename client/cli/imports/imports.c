@@ -118,6 +118,7 @@ static int take_options (struct session *session)
     options->encoding = cli_take (cli, "--encoding", &bad);
     options->sheet = cli_take (cli, "--sheet", &bad);
     options->kind = offers ? cli_take (cli, "--kind", &bad) : NULL;
+    options->names_flags = true;
     options->vat = offers ? cli_take (cli, "--vat", &bad) : NULL;
     if (bad || !take_all (cli, "--column", options->columns, &options->columns_count) ||
         (!offers && !take_all (cli, "--offer", options->offers, &options->offers_count)))

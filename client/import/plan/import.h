@@ -8,8 +8,8 @@
  *      problem and `partial` is not set.
  *   2. Whatever is inferred or left out is in the report.
  *   3. What is there already is not written again, so an import can be repeated, also after it was interrupted.
- *      Offers are recognised by name. New offers and bookings have ids that follow from their rows, so imports of one
- *      file at the same time double nothing either.
+ *      Offers are recognised by name, or by their rooms. New offers and bookings have ids that follow from their
+ *      rows, so imports of one file at the same time double nothing either.
  *
  * The report is the schema ImportReport of the gateway's OpenAPI description.
  */
@@ -35,8 +35,9 @@ struct import_options {
     const char *columns[IMPORT_ANSWERS_MAX]; /* "HEADING=MEANING", or "#3=MEANING" for the third column */
     const char *offers[IMPORT_ANSWERS_MAX];  /* "NAME IN THE FILE=OFFER" */
     size_t columns_count, offers_count;
-    bool partial; /* import the other rows although some have problems */
-    bool suggest; /* an ignored column of offers that looks useful gets a "suggestion", which is like a choice */
+    bool partial;     /* import the other rows although some have problems */
+    bool suggest;     /* an ignored column of offers that looks useful gets a "suggestion", which is like a choice */
+    bool names_flags; /* notes may name options of the command line */
     bool apply;
     const atomic_bool *stop; /* may be NULL; another thread sets it to end the import early */
 };

@@ -51,7 +51,16 @@ size_t offers_price_column (const struct job *job, const struct sheet_row *row);
 
 /* The same for all entries with one provider and name. */
 const char *offers_key (struct job *job, const struct offers_entry *entry);
+/* The same for "6" and "6.00"; "" for a row without a price. */
+const char *offers_price_key (struct job *job, const struct sheet_row *row);
+/* Whether the text could be added to a name. */
+bool offers_is_detail (const char *text);
 void offers_tell_apart (struct job *job, struct offers_entry *rows, size_t count);
+
+/* ---- offers_types.c */
+
+/* Gives each row with a room the name of its offer. */
+void offers_name_rooms (struct job *job, struct offers_entry *rows, size_t count);
 
 /* ---- offers_tax.c */
 
@@ -75,6 +84,8 @@ bool offers_state (const char *text, uint64_t *state);
 
 bool offers_read_dish (struct job *job, struct offers_entry *entry);
 bool offers_read_rate_plans (struct job *job, struct offers_entry *entry);
+/* Whether the first of the rooms in a cell is a range such as "101-110". */
+bool offers_starts_with_range (const char *cell);
 /* `seen` has the rooms of earlier entries. */
 bool offers_read_rooms (struct job *job, struct offers_entry *entry, json_t *seen);
 

@@ -11,10 +11,9 @@
 struct namesakes {
     const struct offers_entry *first;
     bool prices_differ, sections_differ, sizes_differ;
-    bool hides_prices;       /* they differ in a price that is not read, so they must not become offers */
-    size_t detail;           /* a column that tells them apart, or NO_COLUMN */
-    const char *usual_price; /* the key of the price that most of them have */
-    size_t usual_count;
+    bool hides_prices; /* they differ in a price that is not read, so they must not become offers */
+    size_t detail;     /* a column that tells them apart, or NO_COLUMN */
+    const char *price; /* the key of the first price */
 };
 
 const char *offers_key (struct job *job, const struct offers_entry *entry)
@@ -24,8 +23,7 @@ const char *offers_key (struct job *job, const struct offers_entry *entry)
     return pool_format (&job->pool, "%s %s", digits, map_key (job, entry->name));
 }
 
-/* The same for "6" and "6.00". */
-static const char *price_key (struct job *job, const struct sheet_row *row)
+const char *offers_price_key (struct job *job, const struct sheet_row *row)
 {
     struct amount amount;
     uint64_t minor = 0;
@@ -36,7 +34,7 @@ static const char *price_key (struct job *job, const struct sheet_row *row)
         &job->pool, "%.3s %llu", amount.currencies != NULL ? amount.currencies : "", (unsigned long long) minor);
 }
 
-static bool is_detail (const char *text)
+bool offers_is_detail (const char *text)
 {
     return strlen (text) <= DETAIL_BYTES_MAX &&
            (text[0] == '\0' || values_is_measure (text) || (columns_is_words (text) && !values_is_code (text)));
@@ -48,7 +46,8 @@ static size_t find_detail (const struct job *job, const struct sheet_row *a, con
     for (size_t i = 0; i < job->columns_count; i++)
         if ((job->columns[i].meaning == MEANING_DETAIL ||
                 (job->columns[i].meaning == MEANING_IGNORE && !job->columns[i].answered)) &&
-            strcmp (cell_at (a, i), cell_at (b, i)) != 0 && is_detail (cell_at (a, i)) && is_detail (cell_at (b, i)))
+            strcmp (cell_at (a, i), cell_at (b, i)) != 0 && offers_is_detail (cell_at (a, i)) &&
+            offers_is_detail (cell_at (b, i)))
             return i;
     return NO_COLUMN;
 }
@@ -66,44 +65,33 @@ static bool differ_in_other_price (const struct job *job, const struct sheet_row
 static struct namesakes **find_groups (struct job *job, const struct offers_entry *rows, size_t count)
 {
     struct namesakes **groups = pool_alloc (&job->pool, count * sizeof (struct namesakes *));
-    json_t *by_name = map_new (job), *by_price = map_new (job);
+    json_t *by_name = map_new (job);
     for (size_t i = 0; i < count; i++) {
-        const char *key = offers_key (job, &rows[i]), *price = price_key (job, rows[i].row);
+        const char *key = offers_key (job, &rows[i]), *price = offers_price_key (job, rows[i].row);
         if (map_get (by_name, key) == SIZE_MAX) {
             map_set (by_name, key, i);
             groups[i] = pool_alloc (&job->pool, sizeof *groups[i]);
-            *groups[i] = (struct namesakes){.first = &rows[i], .detail = NO_COLUMN, .usual_price = price};
+            *groups[i] = (struct namesakes){.first = &rows[i], .detail = NO_COLUMN, .price = price};
         }
         struct namesakes *group = groups[i] = groups[map_get (by_name, key)];
         group->sections_differ = group->sections_differ || strcmp (group->first->section, rows[i].section) != 0;
-        group->prices_differ = group->prices_differ || (price[0] != '\0' && strcmp (group->usual_price, price) != 0);
+        group->prices_differ = group->prices_differ || (price[0] != '\0' && strcmp (group->price, price) != 0);
         group->sizes_differ = group->sizes_differ || strcmp (cell_of (job, group->first->row, MEANING_SIZE),
                                                          cell_of (job, rows[i].row, MEANING_SIZE)) != 0;
         group->hides_prices = group->hides_prices || differ_in_other_price (job, group->first->row, rows[i].row);
         if (group->detail == NO_COLUMN)
             group->detail = find_detail (job, group->first->row, rows[i].row);
-        key = pool_format (&job->pool, "%s\n%s", key, price);
-        size_t alike = map_get (by_price, key) == SIZE_MAX ? 1 : map_get (by_price, key) + 1;
-        map_set (by_price, key, alike);
-        if (alike > group->usual_count) {
-            group->usual_count = alike;
-            group->usual_price = price;
-        }
     }
     return groups;
 }
 
-static void name_by_room_or_section (struct job *job, struct offers_entry *entry, const struct namesakes *group)
+static void name_by_section (struct job *job, struct offers_entry *entry, const struct namesakes *group)
 {
     const struct offer *have = business_offer (job, entry->business, entry->name, entry->section);
     bool in_its_section = have != NULL && bytes_equal (have->dish.section, bytes_text (entry->section));
-    if (group->prices_differ && cell_says (job, entry->row, MEANING_ROOM)) {
-        if (group->usual_count > 1 && strcmp (group->usual_price, price_key (job, entry->row)) == 0)
-            return;
-        entry->name = pool_format (&job->pool, "%s %s", entry->name, cell_of (job, entry->row, MEANING_ROOM));
-        report_add (job, "notes", entry->row,
-            "These rooms have another price than the others of their type, so each is an offer of its own.");
-    } else if (group->sections_differ && entry->section[0] != '\0' && !in_its_section) {
+    if (group->prices_differ && cell_says (job, entry->row, MEANING_ROOM))
+        return;
+    if (group->sections_differ && entry->section[0] != '\0' && !in_its_section) {
         entry->name = pool_format (&job->pool, "%s (%s)", entry->name, entry->section);
         report_add (job, "notes", entry->row,
             "Dishes in different sections have the same name, so the section is added to it.");
@@ -114,7 +102,7 @@ static void name_by_detail (struct job *job, struct offers_entry *entry, const s
 {
     const char *detail = cell_at (entry->row, group->detail);
     if (group->sections_differ || (group->hides_prices && !group->prices_differ) || detail[0] == '\0' ||
-        !is_detail (detail) || job_has (job, MEANING_SIZE))
+        !offers_is_detail (detail) || job_has (job, MEANING_SIZE))
         return;
     entry->name = pool_format (&job->pool, "%s (%s)", entry->name, detail);
     if (job->columns[group->detail].meaning == MEANING_IGNORE)
@@ -135,7 +123,7 @@ static void number_dishes (struct job *job, struct offers_entry *rows, size_t co
             continue;
         const char *size = cell_of (job, entry->row, MEANING_SIZE);
         const char *of_size = pool_format (&job->pool, "%s\n%s", offers_key (job, entry), size);
-        const char *of_price = pool_format (&job->pool, "%s\n%s", of_size, price_key (job, entry->row));
+        const char *of_price = pool_format (&job->pool, "%s\n%s", of_size, offers_price_key (job, entry->row));
         if (map_get (numbers, of_price) == SIZE_MAX) {
             size_t before = map_get (numbers, of_size);
             map_set (numbers, of_size, before == SIZE_MAX ? 1 : before + 1);
@@ -176,7 +164,8 @@ void offers_tell_apart (struct job *job, struct offers_entry *rows, size_t count
 {
     struct namesakes **groups = find_groups (job, rows, count);
     for (size_t i = 0; i < count; i++)
-        name_by_room_or_section (job, &rows[i], groups[i]);
+        name_by_section (job, &rows[i], groups[i]);
+    offers_name_rooms (job, rows, count);
     /* Two rows for one room type may be two seasons, and two offers would sell its rooms twice. */
     if (job->kind != OFFER_KIND_DISH || job_has (job, MEANING_KIND))
         return;

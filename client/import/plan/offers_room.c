@@ -117,16 +117,31 @@ static bool add_room (
     return true;
 }
 
-/* "12", "101, 102" or "101-110". With ends of different lengths, as in "1-101", it is one room. */
+/* With ends of different lengths, as in "1-101", it is one room. */
+static bool read_range (const char *name, unsigned long *first, unsigned long *last)
+{
+    char *dash, *end = NULL;
+    *first = strtoul (name, &dash, 10);
+    *last = *dash == '-' ? strtoul (dash + 1, &end, 10) : 0;
+    return name[0] >= '1' && name[0] <= '9' && end != NULL && (*end == '\0' || *end == ',') && dash[1] != '0' &&
+           *last > *first && *last - *first < 100 && end - dash - 1 == dash - name && dash - name < 6;
+}
+
+bool offers_starts_with_range (const char *cell)
+{
+    unsigned long first, last;
+    return read_range (cell, &first, &last);
+}
+
+/* "12", "101, 102" or "101-110". */
 static bool add_rooms (struct job *job, struct offers_entry *entry, const struct sheet_row *row, json_t *seen)
 {
     const char *cell = cell_of (job, row, MEANING_ROOM);
     char *rest = pool_copy (&job->pool, cell, strlen (cell));
     while (rest != NULL) {
-        char *name = text_trim (strsep (&rest, ",")), *dash, *end = NULL;
-        unsigned long first = strtoul (name, &dash, 10), last = *dash == '-' ? strtoul (dash + 1, &end, 10) : 0;
-        bool is_range = name[0] >= '1' && name[0] <= '9' && end != NULL && *end == '\0' && dash[1] != '0' &&
-                        last > first && last - first < 100 && end - dash - 1 == dash - name && dash - name < 6;
+        const char *name = text_trim (strsep (&rest, ","));
+        unsigned long first, last;
+        bool is_range = read_range (name, &first, &last);
         if (!is_range && !add_room (job, entry, row, name, seen))
             return false;
         if (is_range)
@@ -136,6 +151,18 @@ static bool add_rooms (struct job *job, struct offers_entry *entry, const struct
                 return false;
     }
     return true;
+}
+
+/* Rooms stay in their offer, which has one price. */
+static bool check_price (struct job *job, const struct offers_entry *entry, const struct sheet_row *row)
+{
+    const char *price = offers_price_key (job, row);
+    return price[0] == '\0' || strcmp (price, offers_price_key (job, entry->row)) == 0 ||
+           report_cell (job, row, offers_price_column (job, row),
+               pool_format (&job->pool,
+                   "differs from line %u, but both rooms are in the offer \"%s\"; give them one price, or remove a "
+                   "room from that offer first",
+                   (unsigned) entry->row->line, report_clip (job, entry->name)));
 }
 
 bool offers_read_rooms (struct job *job, struct offers_entry *entry, json_t *seen)
@@ -149,7 +176,7 @@ bool offers_read_rooms (struct job *job, struct offers_entry *entry, json_t *see
     for (size_t i = 0; i < entry->rows_count; i++) {
         const struct sheet_row *row = entry->rows[i];
         if (cell_says (job, row, MEANING_ROOM)
-                ? !add_rooms (job, entry, row, seen)
+                ? !add_rooms (job, entry, row, seen) || !check_price (job, entry, row)
                 : entry->rows_count > 1 && !cell_refuse (job, row, MEANING_ROOM, "names no room"))
             return false;
     }

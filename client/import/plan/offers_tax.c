@@ -60,9 +60,9 @@ bool offers_read_tax_rate (struct job *job, struct offers_entry *entry)
         rates == 1
             ? pool_format (&job->pool, "The file has no VAT rate, so new offers get %g %%, like your other ones.",
                   (double) rate / 100)
-        : rates == 2
-            ? "The file has no VAT rate, and your other offers have several, so new offers get 0 %. Name a rate if "
-              "their prices include VAT."
-            : "New offers without a VAT rate get 0 %. Name a rate if their prices include VAT.");
+            : pool_format (&job->pool, "%s Name a rate%s if their prices include VAT.",
+                  rates == 2 ? "The file has no VAT rate, and your other offers have several, so new offers get 0 %."
+                             : "New offers without a VAT rate get 0 %.",
+                  job->options->names_flags ? " with --vat" : ""));
     return true;
 }

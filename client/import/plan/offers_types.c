@@ -1,0 +1,300 @@
+/* In a list with a row for each room, names the offers of a type whose rooms differ in price.
+ *
+ * Invariant: a room that is in an offer of its type stays there. Prices only group the rooms that are new, so no change
+ * of prices makes a second offer for a room.
+ */
+#include "client/cli/formats/text.h"
+#include "client/import/cells/values.h"
+#include "client/import/plan/offers.h"
+
+#define DETAILS_MAX 50 /* different values in a column that describes classes of rooms */
+#define ROOMS_IN_NAME 3
+
+/* The rooms of one type with the same detail and price. */
+struct group {
+    const char *base;  /* the type, with the detail if there is one */
+    const char *rooms; /* the first few */
+    const char *name;  /* of its offer; NULL until that is settled */
+    size_t count;
+    bool shares_base, is_largest; /* among the groups with its base */
+};
+
+struct room {
+    struct offers_entry *entry;
+    const char *price;
+    const char *offer; /* the name of the offer that has it already, or NULL */
+    struct group *group;
+};
+
+struct type {
+    const char *name;
+    struct business *business;
+    struct room *rooms;
+    size_t count;
+    bool prices_differ;
+    size_t detail; /* the column that goes into the names, or NO_COLUMN */
+    json_t *taken; /* the names that its groups and known rooms have */
+};
+
+struct naming {
+    struct job *job;
+    const struct offers_entry *rows;
+    const char **notes; /* one for each row, so that the report has the lines in order */
+    json_t *types_by_key;
+    size_t named; /* the column with the meaning "detail", or NO_COLUMN */
+    size_t candidates[SHEET_COLUMNS_MAX], candidates_count;
+};
+
+/* ---- known rooms */
+
+/* The first room of a cell such as "12", "101, 102" or "101-110", or NULL if it is new. */
+static const struct unit *find_unit (struct job *job, struct business *business, const char *cell)
+{
+    const struct unit *unit = business_unit (job, business, pool_copy (&job->pool, cell, strcspn (cell, ",")));
+    if (unit != NULL || !offers_starts_with_range (cell))
+        return unit;
+    return business_unit (job, business, pool_copy (&job->pool, cell, strcspn (cell, "-")));
+}
+
+/* The name of the room's offer if that is "Double", "Double (...)" or "Double 6", and no other type of the file. */
+static const char *find_offer (const struct naming *naming, const struct offers_entry *entry)
+{
+    struct job *job = naming->job;
+    const struct unit *unit = find_unit (job, entry->business, cell_of (job, entry->row, MEANING_ROOM));
+    const struct offer *offer = unit != NULL ? business_offer_by_id (entry->business, &unit->offer) : NULL;
+    if (offer == NULL)
+        return NULL;
+    struct offers_entry known = {
+        .business = entry->business, .name = pool_copy (&job->pool, offer->name.data, offer->name.len)};
+    const char *type = map_key (job, entry->name), *name = map_key (job, known.name);
+    size_t len = strlen (type);
+    if (strcmp (name, type) == 0)
+        return entry->name;
+    if (strncmp (name, type, len) != 0 || name[len] != ' ' ||
+        map_get (naming->types_by_key, offers_key (job, &known)) != SIZE_MAX)
+        return NULL;
+    return name[len + 1] == '(' || find_unit (job, entry->business, name + len + 1) != NULL ? known.name : NULL;
+}
+
+/* ---- the column that tells the prices apart */
+
+/* Guests' names do not repeat, and a state such as "occupied" says nothing about the room itself. */
+static bool describes_rooms (const struct job *job, size_t column)
+{
+    size_t filled = 0, distinct = columns_distinct (job, column, DETAILS_MAX);
+    uint64_t state;
+    for (size_t i = 0; i < job->rows_count; i++) {
+        const char *text = cell_at (&job->rows[i], column);
+        if (text[0] == '\0')
+            continue;
+        filled++;
+        if (job->columns[column].meaning != MEANING_AREA &&
+            (!offers_is_detail (text) || columns_is_date (text) || columns_is_amount (text) ||
+                values_is_room_status (text) || offers_state (text, &state)))
+            return false;
+    }
+    return filled > 0 && distinct < DETAILS_MAX && 3 * distinct <= 2 * filled;
+}
+
+static void find_candidates (struct naming *naming)
+{
+    const struct job *job = naming->job;
+    for (size_t i = 0; i < job->columns_count; i++)
+        if (job->columns[i].meaning == MEANING_IGNORE && !job->columns[i].answered && describes_rooms (job, i))
+            naming->candidates[naming->candidates_count++] = i;
+    if (job_has (job, MEANING_AREA) && describes_rooms (job, job->column_of[MEANING_AREA]))
+        naming->candidates[naming->candidates_count++] = job->column_of[MEANING_AREA];
+}
+
+/* Whether rooms have the same value in the column exactly if they have the same price. */
+static bool follows_prices (struct job *job, const struct type *type, size_t column)
+{
+    json_t *by_value = json_object (), *by_price = json_object ();
+    bool follows = true;
+    for (size_t i = 0; i < type->count && follows; i++) {
+        const char *value = map_key (job, cell_at (type->rooms[i].entry->row, column)), *price = type->rooms[i].price;
+        follows = map_get (by_value, value) == map_get (by_price, price);
+        map_set (by_value, value, i);
+        map_set (by_price, price, i);
+    }
+    json_decref (by_value);
+    json_decref (by_price);
+    return follows;
+}
+
+static size_t find_detail (const struct naming *naming, const struct type *type)
+{
+    if (naming->named != NO_COLUMN)
+        return naming->named;
+    for (size_t i = 0; i < naming->candidates_count; i++)
+        if (follows_prices (naming->job, type, naming->candidates[i]))
+            return naming->candidates[i];
+    return NO_COLUMN;
+}
+
+/* "Single (Luxury)", or "Single (Floor 2)" for a number. */
+static const char *base_of (struct job *job, const struct type *type, const struct sheet_row *row)
+{
+    const char *detail = cell_at (row, type->detail);
+    if (detail[0] == '\0')
+        return type->name;
+    const char *heading = job->columns[type->detail].heading;
+    if (heading[0] != '\0' && columns_is_count (detail))
+        return pool_format (&job->pool, "%s (%s %s)", type->name, heading, detail);
+    return pool_format (&job->pool, "%s (%s)", type->name, detail);
+}
+
+/* ---- groups */
+
+/* Rooms without a price have that of their type, if it has only one. */
+static void compare_prices (struct type *type)
+{
+    const char *first = "";
+    for (size_t i = 0; i < type->count; i++) {
+        const char *price = type->rooms[i].price;
+        first = first[0] == '\0' ? price : first;
+        type->prices_differ = type->prices_differ || (price[0] != '\0' && strcmp (first, price) != 0);
+    }
+    for (size_t i = 0; i < type->count && !type->prices_differ; i++)
+        type->rooms[i].price = first;
+}
+
+static void form_groups (struct job *job, struct type *type)
+{
+    json_t *firsts = map_new (job);
+    for (size_t i = 0; i < type->count; i++) {
+        struct room *room = &type->rooms[i];
+        const char *base = base_of (job, type, room->entry->row), *cell = cell_of (job, room->entry->row, MEANING_ROOM);
+        const char *key = pool_format (&job->pool, "%s\n%s", map_key (job, base), room->price);
+        if (map_get (firsts, key) == SIZE_MAX) {
+            map_set (firsts, key, i);
+            room->group = pool_alloc (&job->pool, sizeof *room->group);
+            *room->group = (struct group){.base = base, .rooms = cell};
+        }
+        struct group *group = room->group = type->rooms[map_get (firsts, key)].group;
+        if (++group->count > 1 && group->count <= ROOMS_IN_NAME + 1)
+            group->rooms =
+                pool_format (&job->pool, "%s, %s", group->rooms, group->count > ROOMS_IN_NAME ? "..." : cell);
+        if (room->offer == NULL)
+            continue;
+        map_set (type->taken, map_key (job, room->offer), i);
+        if (group->name == NULL || text_same (room->offer, base))
+            group->name = room->offer;
+    }
+}
+
+/* Of equally large groups, the first counts as the largest. */
+static void rank_groups (struct job *job, const struct type *type)
+{
+    json_t *largest = map_new (job);
+    for (size_t i = 0; i < type->count; i++) {
+        struct group *group = type->rooms[i].group;
+        const char *key = map_key (job, group->base);
+        struct group *rival = map_get (largest, key) != SIZE_MAX ? type->rooms[map_get (largest, key)].group : NULL;
+        if (rival != NULL && rival != group)
+            rival->shares_base = group->shares_base = true;
+        if (rival != NULL && rival->count >= group->count)
+            continue;
+        if (rival != NULL)
+            rival->is_largest = false;
+        group->is_largest = true;
+        map_set (largest, key, i);
+    }
+}
+
+static bool is_free (struct job *job, const struct type *type, const char *name)
+{
+    return map_get (type->taken, map_key (job, name)) == SIZE_MAX;
+}
+
+/* An offer that has the plain name of the type must not stay on sale beside new ones for all of its rooms. */
+static void keep_plain_offer (struct job *job, struct type *type)
+{
+    struct group *largest = NULL;
+    if (business_offer (job, type->business, type->name, NULL) == NULL || !is_free (job, type, type->name))
+        return;
+    for (size_t i = 0; i < type->count; i++) {
+        struct group *group = type->rooms[i].group;
+        if (group->name != NULL || group->base == type->name ||
+            business_offer (job, type->business, group->base, NULL) != NULL)
+            return;
+        largest = largest == NULL || group->count > largest->count ? group : largest;
+    }
+    if (largest != NULL)
+        largest->name = type->name;
+}
+
+static const char *name_group (struct job *job, const struct type *type, const struct group *group)
+{
+    if (is_free (job, type, group->base) && (!group->shares_base || (group->is_largest && group->count > 1)))
+        return group->base;
+    return pool_format (&job->pool, group->count > 1 ? "%s (%s)" : "%s %s", group->base, group->rooms);
+}
+
+/* The note for the preview, or NULL if the room's offer has the name of its type. */
+static const char *explain (struct job *job, const struct type *type, const struct room *room)
+{
+    if (text_same (room->entry->name, type->name))
+        return NULL;
+    if (text_same (room->entry->name, room->group->base)) {
+        if (job->columns[type->detail].meaning == MEANING_IGNORE)
+            columns_set (job, type->detail, MEANING_DETAIL, NULL);
+        return pool_format (&job->pool, "Rooms of one type differ in price, so the column \"%s\" is added to the name.",
+            job->columns[type->detail].title);
+    }
+    if (room->offer != NULL)
+        return "These rooms stay in the offers that they are in.";
+    return "Rooms of one type differ in price, so those with the same price share an offer. These offers are named "
+           "after their rooms.";
+}
+
+static void name_type (const struct naming *naming, struct type *type)
+{
+    struct job *job = naming->job;
+    for (size_t i = 0; i < type->count; i++)
+        type->rooms[i].offer = find_offer (naming, type->rooms[i].entry);
+    compare_prices (type);
+    type->detail = type->prices_differ ? find_detail (naming, type) : NO_COLUMN;
+    type->taken = map_new (job);
+    form_groups (job, type);
+    rank_groups (job, type);
+    keep_plain_offer (job, type);
+    for (size_t i = 0; i < type->count; i++) {
+        struct room *room = &type->rooms[i];
+        if (room->group->name == NULL)
+            room->group->name = name_group (job, type, room->group);
+        room->entry->name = room->offer != NULL ? room->offer : room->group->name;
+        naming->notes[room->entry - naming->rows] = explain (job, type, room);
+    }
+}
+
+void offers_name_rooms (struct job *job, struct offers_entry *rows, size_t count)
+{
+    if (!job_has (job, MEANING_ROOM))
+        return;
+    struct naming naming = {.job = job,
+        .rows = rows,
+        .notes = pool_alloc (&job->pool, count * sizeof (const char *)),
+        .types_by_key = map_new (job),
+        .named = job->column_of[MEANING_DETAIL]};
+    struct type *types = pool_alloc (&job->pool, count * sizeof *types);
+    size_t types_count = 0;
+    for (size_t i = 0; i < count; i++) {
+        if (!cell_says (job, rows[i].row, MEANING_ROOM))
+            continue;
+        const char *key = offers_key (job, &rows[i]);
+        if (map_get (naming.types_by_key, key) == SIZE_MAX) {
+            map_set (naming.types_by_key, key, types_count);
+            types[types_count++] = (struct type){.name = rows[i].name, .business = rows[i].business};
+        }
+        struct type *type = &types[map_get (naming.types_by_key, key)];
+        type->rooms = pool_grow (&job->pool, type->rooms, type->count, sizeof *type->rooms);
+        type->rooms[type->count++] = (struct room){.entry = &rows[i], .price = offers_price_key (job, rows[i].row)};
+    }
+    find_candidates (&naming);
+    for (size_t i = 0; i < types_count && job_goes_on (job); i++)
+        name_type (&naming, &types[i]);
+    for (size_t i = 0; i < count; i++)
+        if (naming.notes[i] != NULL)
+            report_add (job, "notes", rows[i].row, naming.notes[i]);
+}
