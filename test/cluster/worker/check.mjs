@@ -69,6 +69,8 @@ test ("the key is tried at the cluster, and addresses that are not allowed are n
   writeFileSync (file, "nonsense\n");
   await check (1, /FAILED cluster/, "--key-file", file);
   writeFileSync (file, admin);
-  await check (0, /ok cluster .* off webhooks .* --hooks does not allow .* ok calendars/, "--key-file", file, "--calendars", url);
+  // Earlier tests may have left calendars on other ports, which turn "ok" into "note".
+  await check (0, /ok cluster .* off webhooks .* --hooks does not allow .* (ok|note) calendars \(allowed hosts: 1\)/,
+    "--key-file", file, "--calendars", url);
   await ask ("hook.Remove", { hook: hook.hook });
 });
