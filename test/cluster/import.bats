@@ -133,6 +133,33 @@ dishes() { plan catalog "$@" --currency EUR | sed 's/, unlimited units//g; s/EUR
   matches '*0 new, 0 to change, 2 as they are' "$(maitre catalog import file.csv)"
 }
 
+@test "dishes with one name and different descriptions are all kept, under names that stay" {
+  business restaurant
+  local top='name,description,price\n' long='with roast potatoes and a small mixed salad and'
+  local first="Plate,with rice,9\nPlate,$long peas,9\n" second="Plate,with chips,9\nPlate,$long beans,9\n"
+  same 'Pie (Leek): 5.00 | Pie (Ham): 5.00' "$(dishes "${top}Pie,Leek,5\nPie,Ham,5\nPie,Ham,5\n" | sed -E 's/, [^|]*[^| ]//g')"
+  printf '%b' "${top}Plate,with rice,9\n" >file.csv
+  maitre catalog import file.csv --currency EUR --yes >/dev/null
+  printf '%b' "$top$first$second" >file.csv
+  matches '*Plate (with roast potatoes and a small mixed... [0-9]*Plate (with chips)*3 new, 0 to change, 1 as*' \
+    "$(maitre catalog import file.csv --yes)"
+  matches '*0 new, 0 to change, 4 as they are' "$(maitre catalog import file.csv)"
+  printf '%b' "$top${second//9/8}$first" >file.csv
+  same 0 "$(maitre catalog import file.csv --json | jq .new)"
+  printf 'name,size,description,price\nCola,Small,A glass,2\nCola,Large,A jug,5\n' >file.csv
+  same Cola "$(maitre catalog import file.csv --json | jq -r '.changes[].offer')"
+}
+
+@test "numbers of people may be limits or ranges, and a column that cannot be read can be ignored" {
+  business hotel
+  local people top='Room type,Price,Sleeps\nSingle,€50,1\nTwin,€60,2\n'
+  for people in '+4 người' 4+ 'max. 4' '2-4 persons' '2–4' '2 to 4' 3+1; do
+    matches '*Loft: *for 4 people*' "$(plan catalog "${top}Loft,€90,$people\n")" "$people"
+  done
+  matches "*\"many\" is not a number; *--column '#3=ignore'*" "$(plan catalog "${top}Loft,€90,many\n")"
+  matches '*3 new*' "$(maitre catalog import file.csv --column '#3=ignore')"
+}
+
 # rooms FILE OPTION...: the plan of a room list in euros, in short.
 rooms() { plan catalog "$@" --currency EUR | sed -E 's/, [0-9]+ units?, [^,]* to [^,|]*[0-9]//g; s/EUR //g'; }
 

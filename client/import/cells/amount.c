@@ -365,6 +365,16 @@ static bool count_family (const char *text, uint64_t *count)
            words_mention ("child children kid kids kind kinder", text);
 }
 
+/* The length of the sign between two numbers of people, if the text begins with one; otherwise 0. */
+static size_t joining_sign (const char *text)
+{
+    static const char *const joints[] = {"+", "-", "–", "to ", "bis "};
+    for (size_t i = 0; i < sizeof joints / sizeof *joints; i++)
+        if (strncmp (text, joints[i], strlen (joints[i])) == 0)
+            return strlen (joints[i]);
+    return 0;
+}
+
 enum money_verdict amount_count (const char *text, enum money_point point, bool of_people, uint64_t *count)
 {
     static const char nouns[] =
@@ -379,11 +389,19 @@ enum money_verdict amount_count (const char *text, enum money_point point, bool 
         return MONEY_FINE;
     size_t before = strcspn (text, DIGITS);
     snprintf (number, sizeof number, "%.*s", (int) before, text);
-    if (text[before] == '\0' || (before > 0 && !(of_people && words_match ("max upto bis sleeps hasta", number))))
+    bool has_plus = strcmp (number, "+") == 0 && strspn (text + before, DIGITS) <= 2; /* not a telephone number */
+    bool has_limit = has_plus || words_match ("max maximum maximal upto bis biszu sleeps hasta", number);
+    if (text[before] == '\0' || (before > 0 && !(of_people && has_limit)))
         return MONEY_NONE;
     *count = strtoull (text + before, &rest, 10);
     rest += strspn (rest, " ");
-    if (of_people && (*rest == '-' || *rest == '+') && isdigit ((unsigned char) rest[1 + strspn (rest + 1, " ")]))
-        *count = (*rest == '+' ? *count : 0) + strtoull (rest + 1, &rest, 10);
+    size_t sign = of_people ? joining_sign (rest) : 0;
+    if (sign > 0 && isdigit ((unsigned char) rest[sign + strspn (rest + sign, " ")])) {
+        bool adds = *rest == '+';
+        uint64_t second = strtoull (rest + sign, &rest, 10), larger = second > *count ? second : *count;
+        *count = adds ? *count + second : larger;
+    } else if (of_people && *rest == '+') {
+        rest++;
+    }
     return *rest == '\0' || words_match (nouns, rest) ? MONEY_FINE : MONEY_NONE;
 }

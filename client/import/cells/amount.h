@@ -55,7 +55,7 @@ enum money_verdict amount_minor (
 /* "19%", "5,5 %", "19" or "0.19" in hundredths of a percent. */
 bool amount_tax_rate (const char *text, uint64_t *rate);
 
-/* The number in "4", "2 adults" or "max. 3"; the larger one in "1-2"; the sum in "2+1". */
+/* The number in "4", "2 adults", "4+", "+4" or "max. 3"; the larger one in "1-2"; the sum in "2+1". */
 enum money_verdict amount_count (const char *text, enum money_point point, bool of_people, uint64_t *count);
 
 #endif

@@ -6,6 +6,8 @@
 #include "client/import/plan/offers.h"
 
 #define DETAIL_BYTES_MAX 40
+#define SUFFIX_BYTES (sizeof " (... 123456)" - 1) /* around a shortened description */
+#define KNOWN_NUMBERS_MAX 50
 
 /* What the rows with one name have in common. */
 struct namesakes {
@@ -112,6 +114,91 @@ static void name_by_detail (struct job *job, struct offers_entry *entry, const s
             job->columns[group->detail].title));
 }
 
+/* "Gyros (with chips and...)". The checksum tells descriptions apart that begin alike, in any order of the rows. */
+static const char *described_name (struct job *job, const char *name, const char *description, bool with_checksum)
+{
+    size_t used = strlen (name) + SUFFIX_BYTES, room = used < NAME_TEXT_LEN_MAX ? NAME_TEXT_LEN_MAX - used : 0;
+    size_t len = strnlen (description, room < DETAIL_BYTES_MAX ? room : DETAIL_BYTES_MAX), end = len;
+    bool is_cut = description[len] != '\0';
+    while (is_cut && end > 0 && description[end] != ' ')
+        end--;
+    len = end > 0 ? end : len;
+    while (is_cut && len > 0 && (((unsigned char) description[len] & 0xc0) == 0x80 || description[len - 1] == ','))
+        len--;
+    char *start = pool_copy (&job->pool, description, len);
+    for (char *at = start; (at = strpbrk (at, "\r\n\t")) != NULL;)
+        *at = ' ';
+    if (!with_checksum)
+        return pool_format (&job->pool, "%s (%s%s)", name, start, is_cut ? "..." : "");
+    uint64_t sum = 0;
+    for (const char *at = description; *at != '\0'; at++)
+        sum = (sum * 257 + (unsigned char) *at) % 999983;
+    return pool_format (&job->pool, "%s (%s... %u)", name, start, (unsigned) sum);
+}
+
+/* The name of a dish that exists with this description, under the plain name or with a number; or NULL. */
+static const char *known_name (struct job *job, const struct offers_entry *entry, const char *description)
+{
+    for (unsigned number = 1; number <= KNOWN_NUMBERS_MAX; number++) {
+        const char *name = number == 1 ? entry->name : pool_format (&job->pool, "%s (%u)", entry->name, number);
+        const struct offer *have = business_offer (job, entry->business, name, entry->section);
+        if (have == NULL)
+            break;
+        if (bytes_equal (have->description, bytes_text (description)))
+            return name;
+    }
+    return NULL;
+}
+
+/* Notes the first row with the key. True if that row has another description. */
+static bool clashes (struct job *job, json_t *firsts, const char *key, const char **descriptions, size_t index)
+{
+    size_t first = map_get (firsts, key);
+    if (first == SIZE_MAX)
+        map_set (firsts, key, index);
+    return first != SIZE_MAX && strcmp (map_key (job, descriptions[first]), map_key (job, descriptions[index])) != 0;
+}
+
+/* Rows with one name and size, but different descriptions, are different dishes, whatever they cost. */
+static void name_by_description (struct job *job, struct offers_entry *rows, size_t count)
+{
+    const char **keys = pool_alloc (&job->pool, count * sizeof *keys);
+    const char **descriptions = pool_alloc (&job->pool, count * sizeof *descriptions);
+    json_t *sizes = map_new (job), *differing = map_new (job), *names = map_new (job), *alike = map_new (job);
+    for (size_t i = 0; i < count; i++) {
+        const char *size = cell_of (job, rows[i].row, MEANING_SIZE);
+        keys[i] = pool_format (&job->pool, "%s\n%s", offers_key (job, &rows[i]), rows[i].section);
+        descriptions[i] = cell_of (job, rows[i].row, MEANING_DESCRIPTION);
+        if (descriptions[i][0] == '\0' && size[0] != '\0' && i > 0 && strcmp (keys[i], keys[i - 1]) == 0)
+            descriptions[i] = descriptions[i - 1]; /* a further size of the dish above */
+        if (clashes (job, sizes, pool_format (&job->pool, "%s\n%s", keys[i], size), descriptions, i))
+            map_set (differing, keys[i], i);
+    }
+    for (size_t i = 0; i < count; i++) {
+        if (map_get (differing, keys[i]) == SIZE_MAX || descriptions[i][0] == '\0') {
+            keys[i] = NULL;
+            continue;
+        }
+        keys[i] = map_key (job, described_name (job, rows[i].name, descriptions[i], false));
+        if (clashes (job, names, keys[i], descriptions, i))
+            map_set (alike, keys[i], i);
+    }
+    for (size_t i = 0; i < count; i++) {
+        if (keys[i] == NULL)
+            continue;
+        const char *known = known_name (job, &rows[i], descriptions[i]);
+        const char *summed = described_name (job, rows[i].name, descriptions[i], true);
+        if (known != NULL) {
+            rows[i].name = known;
+            continue;
+        }
+        bool needs_sum =
+            map_get (alike, keys[i]) != SIZE_MAX || business_offer (job, rows[i].business, summed, NULL) != NULL;
+        rows[i].name = needs_sum ? summed : described_name (job, rows[i].name, descriptions[i], false);
+        report_add (job, "notes", rows[i].row, "These dishes have the same name, so the description is added to it.");
+    }
+}
+
 /* Nothing but the price tells them apart. A name with the price in it would not survive the next change of prices. */
 static void number_dishes (struct job *job, struct offers_entry *rows, size_t count)
 {
@@ -172,6 +259,8 @@ void offers_tell_apart (struct job *job, struct offers_entry *rows, size_t count
     groups = find_groups (job, rows, count);
     for (size_t i = 0; i < count; i++)
         name_by_detail (job, &rows[i], groups[i]);
+    if (job_has (job, MEANING_DESCRIPTION))
+        name_by_description (job, rows, count);
     number_dishes (job, rows, count);
     if (!job_has (job, MEANING_SIZE))
         return;

@@ -191,6 +191,13 @@ static void refuse_namesake (struct job *job, const struct sheet_row *first, con
     cell_refuse (job, row, job_has (job, MEANING_NAME) ? MEANING_NAME : MEANING_ROOM, why);
 }
 
+static bool have_one_description (struct job *job, const struct sheet_row *first, const struct sheet_row *row)
+{
+    return !cell_says (job, row, MEANING_DESCRIPTION) ||
+           strcmp (map_key (job, cell_of (job, first, MEANING_DESCRIPTION)),
+               map_key (job, cell_of (job, row, MEANING_DESCRIPTION))) == 0;
+}
+
 /* Adds a further row with the same name to the entry, if it is another room or another size. */
 static void join (struct job *job, struct offers_entry *entry, const struct sheet_row *row)
 {
@@ -200,7 +207,7 @@ static void join (struct job *job, struct offers_entry *entry, const struct shee
     if (is_size || is_room) {
         entry->rows = pool_grow (&job->pool, entry->rows, entry->rows_count, sizeof (const struct sheet_row *));
         entry->rows[entry->rows_count++] = row;
-    } else if (alike && dish && !job_has (job, MEANING_STOCK)) {
+    } else if (alike && dish && !job_has (job, MEANING_STOCK) && have_one_description (job, entry->row, row)) {
         report_add (job, "skipped", row, "the same dish at the same price as in an earlier row");
     } else {
         refuse_namesake (job, entry->row, row);

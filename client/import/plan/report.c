@@ -66,9 +66,20 @@ void report_add (struct job *job, const char *list, const struct sheet_row *row,
         json_array_append_new (lines, json_integer (row->line));
 }
 
+/* An offer can be sold correctly without these. That is not so for a price, a tax rate or allergens. */
+static bool is_optional (enum meaning meaning)
+{
+    return meaning == MEANING_PEOPLE || meaning == MEANING_DESCRIPTION || meaning == MEANING_SECTION ||
+           meaning == MEANING_POSITION || meaning == MEANING_AREA || meaning == MEANING_STOCK ||
+           meaning == MEANING_DAILY_STOCK || meaning == MEANING_AT_LEAST;
+}
+
 bool report_cell (struct job *job, const struct sheet_row *row, size_t column, const char *why)
 {
     const char *title = report_clip (job, job->columns[column].title), *cell = sheet_cell (row, column);
+    if (job->options->table == HEADING_OFFERS && is_optional (job->columns[column].meaning))
+        why =
+            pool_format (&job->pool, "%s; to import without this column, use --column '#%zu=ignore'", why, column + 1);
     report_add (job, "problems", row,
         cell[0] == '\0' ? pool_format (&job->pool, "%s: the cell is empty", title)
                         : pool_format (&job->pool, "%s: \"%s\" %s", title, report_clip (job, cell), why));
