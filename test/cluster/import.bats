@@ -150,6 +150,15 @@ dishes() { plan catalog "$@" --currency EUR | sed 's/, unlimited units//g; s/EUR
   same Cola "$(maitre catalog import file.csv --json | jq -r '.changes[].offer')"
 }
 
+@test "a column may mark the rows of sections, which name the sizes" {
+  business restaurant
+  local file='Type,No,Name,Price 1,Price 2\nCategory,1,Soups,Cup,Bowl\nDish,2,Leek,4,6\nDish,3,Pea,3,4\n'
+  file+='Category,4,Pies,Price,\nDish,5,Ham,5,\n'
+  local soups='Leek: 4.00, in Soups, options: Size: Cup, Bowl +2.00 | Pea: 3.00, in Soups, options: Size: Cup, Bowl +1.00'
+  same "$soups | Ham: 5.00, in Pies" "$(dishes "$file")"
+  same 'Leek: 4.00, in Soups | Ham: 5.00, in Soups' "$(dishes 'Type,Name,Price\nSoups,Leek,4\nSoups,Ham,5\n')"
+}
+
 @test "numbers of people may be limits or ranges, and a column that cannot be read can be ignored" {
   business hotel
   local people top='Room type,Price,Sleeps\nSingle,€50,1\nTwin,€60,2\n'

@@ -519,8 +519,10 @@ void columns_settle (struct job *job, const struct business *usual)
         settle_offers (job, usual);
     else
         settle_bookings (job, usual);
-    if (job->options->table == HEADING_OFFERS)
+    if (job->options->table == HEADING_OFFERS) {
         settle_day_prices (job);
+        columns_settle_marks (job);
+    }
     for (enum meaning meaning = 0; meaning < MEANINGS; meaning++)
         if (!may_repeat (meaning))
             choose_one (job, meaning);

@@ -45,6 +45,8 @@ struct job {
     const struct sheet_row *headings; /* NULL: the file has none */
     const struct sheet_row *rows;     /* below the headings */
     size_t rows_count;
+    bool has_marks;
+    size_t marks; /* the column that says which rows are sections */
     struct column *columns;
     size_t columns_count;
     size_t column_of[MEANINGS]; /* the first one with each meaning, or NO_COLUMN */
@@ -162,6 +164,9 @@ bool columns_mostly (const struct job *job, size_t column, bool (*test) (const c
 size_t columns_distinct (const struct job *job, size_t column, size_t most);
 /* Whether it counts 1, 2, 3 ... */
 bool columns_numbers_rows (const struct job *job, size_t column);
+/* Finds a column that says which rows of a menu are sections, and the sizes that these rows name. */
+void columns_settle_marks (struct job *job);
+bool columns_marks_section (const struct job *job, const struct sheet_row *row);
 /* Whether it has whole numbers from `least` on, each larger than the one above. *first is the first of them. */
 bool columns_ascends (const struct job *job, size_t column, uint64_t least, bool by_one, uint64_t *first);
 bool columns_is_words (const char *text);

@@ -13,6 +13,7 @@ struct offers_entry {
     const struct sheet_row *row;   /* the first one */
     const struct sheet_row **rows; /* several if each is one room, or one size */
     size_t rows_count;
+    const struct sheet_row *section_row; /* it may name the sizes; or NULL */
     struct business *business;
     const char *name, *section; /* the section may be "" */
     const struct offer *have;   /* NULL: it is new */

@@ -182,6 +182,9 @@ static bool add_sizes (struct job *job, const struct offers_entry *entry, const 
 {
     struct amount_list list;
     struct size size = {size_name (job, &job->columns[column]), cell_at (row, column)};
+    if (job->columns[column].meaning == MEANING_SIZE_PRICE && entry->section_row != NULL &&
+        cell_at (entry->section_row, column)[0] != '\0')
+        size.name = cell_at (entry->section_row, column);
     if (entry->rows_count == 1 && amount_list_parse (size.price, &list))
         return add_listed_sizes (job, entry, column, &list, sizes);
     if (entry->rows_count > 1 && cell_says (job, row, MEANING_SIZE))

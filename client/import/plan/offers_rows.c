@@ -7,10 +7,11 @@ struct gathering {
     struct job *job;
     struct offers_entry *rows; /* an entry for each row, before those that belong together are joined */
     size_t count;
-    const char *section; /* of the last section row */
-    bool fills_down;     /* a section is named only in its first row, as merged cells are saved */
-    json_t *sections;    /* the first of `rows` with each section, whatever its capitals */
-    json_t *rooms;       /* the last of `rows` with each room */
+    const char *section;                 /* of the last section row */
+    bool fills_down;                     /* a section is named only in its first row, as merged cells are saved */
+    const struct sheet_row *section_row; /* the last one that a column marks as such */
+    json_t *sections;                    /* the first of `rows` with each section, whatever its capitals */
+    json_t *rooms;                       /* the last of `rows` with each room */
 };
 
 size_t offers_price_column (const struct job *job, const struct sheet_row *row)
@@ -72,6 +73,17 @@ static bool take_lone_text (struct gathering *gathering, size_t index)
         pool_format (&job->pool, heads ? "\"%s\" has no price and is taken as a section." : "\"%s\" has no price",
             report_clip (job, text)));
     return true;
+}
+
+static void take_marked_section (struct gathering *gathering, const struct sheet_row *row)
+{
+    struct job *job = gathering->job;
+    struct bytes name;
+    if (!cell_text (job, row, MEANING_NAME, NAME_TEXT_LEN_MAX, &name))
+        return;
+    gathering->section = cell_of (job, row, MEANING_NAME);
+    gathering->section_row = row;
+    report_add (job, "notes", row, "These rows are taken as sections.");
 }
 
 static const char *name_of (struct job *job, const struct sheet_row *row)
@@ -148,10 +160,15 @@ static void take_row (struct gathering *gathering, size_t index)
 {
     struct job *job = gathering->job;
     const struct sheet_row *row = &job->rows[index];
+    if (columns_marks_section (job, row)) {
+        take_marked_section (gathering, row);
+        return;
+    }
     if (!cell_row_has_data (job, row, !cell_says (job, row, MEANING_KIND)) || take_lone_text (gathering, index))
         return;
     struct offers_entry entry = {
         .row = row, .name = name_of (job, row), .section = cell_of (job, row, MEANING_SECTION)};
+    entry.section_row = gathering->section_row;
     struct bytes section;
     if (!cell_text (job, row, MEANING_SECTION, NAME_TEXT_LEN_MAX, &section) || !offers_check_name (job, &entry))
         return; /* before the rows below inherit them */
