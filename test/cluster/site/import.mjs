@@ -58,7 +58,7 @@ task ("O4: a menu is imported although a node and the gateway die after the prev
   const menu = ["Kategorie;Name;Klein;Groß;Preis", "Pizza;Funghi;6,00;9,50;", "Beilage;Brot;;;2,50"];
   await choose (page, "menu.csv", menu);
   await page.getByLabel ("Another currency").fill ("dkk");
-  await page.getByRole ("row", { name: /Funghi.*DKK 6.00.*Groß 3.50/ }).waitFor ();
+  await page.getByRole ("row", { name: /Funghi.*DKK 6.00.*Groß \+3.50/ }).waitFor ();
   await cluster ("kill", "2");
   await cluster ("kill", "gateway");
   await press (page, "Import 2 offers");
