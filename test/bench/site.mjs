@@ -19,13 +19,23 @@ const times = (count, work) => Promise.all (Array.from ({ length: count }, (_, i
 const nights = { kind: "room", currency: "GBP", bucket_kind: "night", from: day (-700), to: day (500), people: 2, policy: { guests: true } };
 
 /** Stays of two to four nights, from two years ago until the room has its share of the bookings. */
-async function fillRoom (offer, room) {
-  let at = -700 + room % 3, current;
-  for (let i = 0; i < Math.ceil (BOOKINGS / ROOM_TYPES / ROOMS_A_TYPE); i++) {
-    const length = 2 + (room + i) % 3, contact = { name: `Guest ${room}-${i}`, telephone: `01632 96${String (room * 400 + i).padStart (4, "0")}` };
-    const { id } = await post ("/v1/reservations", { mode: "book", contact, items: [{ offer, from: day (at), to: day (at + length), adults: 2 }] });
-    if (at <= 0) current = id;
-    at += length + ((room + i) % 4 === 0);
+function staysOf (room) {
+  let next = -700 + room % 3;
+  return Array.from ({ length: Math.ceil (BOOKINGS / ROOM_TYPES / ROOMS_A_TYPE) }, (_, i) => {
+    const at = next, length = 2 + (room + i) % 3;
+    next += length + ((room + i) % 4 === 0);
+    return { at, length, contact: { name: `Guest ${room}-${i}`, telephone: `01632 96${String (room * 400 + i).padStart (4, "0")}` } };
+  });
+}
+
+/** Day by day, because past stays are never moved to make room for an earlier one. Returns a current booking. */
+async function fillRooms (offer) {
+  const stays = Array.from ({ length: ROOMS_A_TYPE }, (_, room) => staysOf (room)).flat ();
+  let current;
+  for (const arrival of [...new Set (stays.map (({ at }) => at))].sort ((a, b) => a - b)) {
+    const [{ id }] = await Promise.all (stays.filter (({ at }) => at === arrival).map (({ at, length, contact }) =>
+      post ("/v1/reservations", { mode: "book", contact, items: [{ offer, from: day (at), to: day (at + length), adults: 2 }] })));
+    if (arrival <= 0) current = id;
   }
   return current;
 }
@@ -40,10 +50,10 @@ async function fill () {
     }
   });
   const hotel = await business ("hotel", "Grand Hotel"), restaurant = await business ("restaurant", "Banquet");
-  const [[booking]] = await times (ROOM_TYPES, async type => {
+  const [booking] = await times (ROOM_TYPES, async type => {
     const { id } = await post ("/v1/offers", { ...nights, provider: hotel, name: `Type ${type}`, price_minor: 9000 + 2000 * type, capacity: ROOMS_A_TYPE });
     await post (`/v1/offers/${id}/units`, { units: Array.from ({ length: ROOMS_A_TYPE }, (_, i) => ({ name: String (101 + 100 * type + i) })) });
-    return times (ROOMS_A_TYPE, room => fillRoom (id, room));
+    return fillRooms (id);
   });
   for (let i = 0; i < DISHES; i++) {
     const { id } = await post ("/v1/offers", { provider: restaurant, kind: "dish", name: `Dish ${i}`, description: "With rice, greens and a sauce.",
