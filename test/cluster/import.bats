@@ -133,6 +133,42 @@ dishes() { plan catalog "$@" --currency EUR | sed 's/, unlimited units//g; s/EUR
   matches '*0 new, 0 to change, 2 as they are' "$(maitre catalog import file.csv)"
 }
 
+@test "dishes with one name and different descriptions are all kept, under names that stay" {
+  business restaurant
+  local top='name,description,price\n' long='with roast potatoes and a small mixed salad and'
+  local first="Plate,with rice,9\nPlate,$long peas,9\n" second="Plate,with chips,9\nPlate,$long beans,9\n"
+  same 'Pie (Leek): 5.00 | Pie (Ham): 5.00' "$(dishes "${top}Pie,Leek,5\nPie,Ham,5\nPie,Ham,5\n" | sed -E 's/, [^|]*[^| ]//g')"
+  printf '%b' "${top}Plate,with rice,9\n" >file.csv
+  maitre catalog import file.csv --currency EUR --yes >/dev/null
+  printf '%b' "$top$first$second" >file.csv
+  matches '*Plate (with roast potatoes and a small mixed... [0-9]*Plate (with chips)*3 new, 0 to change, 1 as*' \
+    "$(maitre catalog import file.csv --yes)"
+  matches '*0 new, 0 to change, 4 as they are' "$(maitre catalog import file.csv)"
+  printf '%b' "$top${second//9/8}$first" >file.csv
+  same 0 "$(maitre catalog import file.csv --json | jq .new)"
+  printf 'name,size,description,price\nCola,Small,A glass,2\nCola,Large,A jug,5\n' >file.csv
+  same Cola "$(maitre catalog import file.csv --json | jq -r '.changes[].offer')"
+}
+
+@test "a column may mark the rows of sections, which name the sizes" {
+  business restaurant
+  local file='Type,No,Name,Price 1,Price 2\nCategory,1,Soups,Cup,Bowl\nDish,2,Leek,4,6\nDish,3,Pea,3,4\n'
+  file+='Category,4,Pies,Price,\nDish,5,Ham,5,\n'
+  local soups='Leek: 4.00, in Soups, options: Size: Cup, Bowl +2.00 | Pea: 3.00, in Soups, options: Size: Cup, Bowl +1.00'
+  same "$soups | Ham: 5.00, in Pies" "$(dishes "$file")"
+  same 'Leek: 4.00, in Soups | Ham: 5.00, in Soups' "$(dishes 'Type,Name,Price\nSoups,Leek,4\nSoups,Ham,5\n')"
+}
+
+@test "numbers of people may be limits or ranges, and a column that cannot be read can be ignored" {
+  business hotel
+  local people top='Room type,Price,Sleeps\nSingle,€50,1\nTwin,€60,2\n'
+  for people in '+4 người' 4+ 'max. 4' '2-4 persons' '2–4' '2 to 4' 3+1; do
+    matches '*Loft: *for 4 people*' "$(plan catalog "${top}Loft,€90,$people\n")" "$people"
+  done
+  matches "*\"many\" is not a number; *--column '#3=ignore'*" "$(plan catalog "${top}Loft,€90,many\n")"
+  matches '*3 new*' "$(maitre catalog import file.csv --column '#3=ignore')"
+}
+
 # rooms FILE OPTION...: the plan of a room list in euros, in short.
 rooms() { plan catalog "$@" --currency EUR | sed -E 's/, [0-9]+ units?, [^,]* to [^,|]*[0-9]//g; s/EUR //g'; }
 
@@ -145,7 +181,92 @@ rooms() { plan catalog "$@" --currency EUR | sed -E 's/, [0-9]+ units?, [^,]* to
   same 'Twin: 70.00, for 3 people' "$(rooms 'type,price,sleeps\nTwin,70,2 adults + 1 child\n')"
   same 'Twin: 70.00, room 1A' "$(rooms 'room,type,price,occupancy\n1A,Twin,70,Vacant\n')"
   same 'Twin: 70.00 | Suite: 90.00' "$(rooms 'id,type,price\n1,Twin,70\n2,Suite,90\n')"
-  matches '*"Twin" stands in line 2 already' "$(rooms 'type,season,rooms,price\nTwin,low,4,70\nTwin,high,4,90\n')"
+  matches '*"Twin" stands in line 2 already, but "price" differs' "$(rooms 'type,season,rooms,price\nTwin,low,4,70\nTwin,high,4,90\n')"
+}
+
+@test "rooms of one type with the same price are one offer, named by a column or by its rooms" {
+  business hotel
+  local file='room,type,finish,price\n1,Twin,Plain,70\n2,Twin,Plain,70\n3,Twin,Grand,90\n4,Twin,Grand,90\n'
+  local by_rooms='Twin: 70.00, rooms 1, 2 | Twin (3, 4): 90.00, rooms 3, 4'
+  same 'Twin (Plain): 70.00, rooms 1, 2 | Twin (Grand): 90.00, rooms 3, 4' "$(rooms "$file")"
+  matches '*the column "finish" is added*with --vat*' \
+    "$(maitre catalog import file.csv --currency EUR --json | jq -r '[.notes[].text] | join (" ")')"
+  same "$by_rooms" "$(rooms "$file" --column finish=ignore)"
+  same 'Twin (Plain): 70.00, rooms 1, 2 | Twin (Grand): 90.00, rooms 3, 4 | Twin (Grand) 5: 95.00, room 5' \
+    "$(rooms "${file}5,Twin,Grand,95\n" --column finish=detail)"
+  same 'Twin (Floor 1): 70.00, rooms 1, 2 | Twin (Floor 2): 90.00, rooms 3, 4' \
+    "$(rooms 'room,type,Floor,price\n1,Twin,1,70\n2,Twin,1,70\n3,Twin,2,90\n4,Twin,2,90\n')"
+  same "$by_rooms" "$(rooms '1,Twin,vacant,70\n2,Twin,vacant,70\n3,Twin,occupied,90\n4,Twin,occupied,90\n' --column '#1=room')"
+  same 'Twin 1: 70.00, room 1 | Twin 2: 90.00, room 2' "$(rooms 'room,type,price,lodger\n1,Twin,70,Ann\n2,Twin,90,Ben\n')"
+  printf 'name,price,rooms\nTwin,€70,2\n' >types.csv
+  maitre catalog import types.csv --yes >/dev/null
+  matches 'Twin: *1, 2 | Twin (Grand): 90.00, rooms 3, 4' "$(rooms "$file")"
+}
+
+@test "rooms stay in their offers when the prices or the order of the rows change" {
+  business hotel
+  # twins ROOM:PRICE...: imports these rooms, and prints the exit code and the offers.
+  twins() {
+    local code=0
+    { echo room,type,price; printf '%s\n' "${@/:/,Twin,€}"; } >twins.csv
+    maitre catalog import twins.csv --yes >said 2>&1 || code=$?
+    maitre catalog list --provider "$MAITRE_PROVIDER" --json |
+      jq -r --arg code "$code" '[$code] + ([.offers[] | "\(.name) \(.capacity)x\(.price_minor / 100)"] | sort) | join (" | ")'
+  }
+  same '0 | Twin (3, 4) 2x90 | Twin 2x70' "$(twins 1:70 2:70 3:90 4:90)"
+  same '0 | Twin (3, 4) 2x70 | Twin 2x90' "$(twins 4:70 3:70 2:90 1:90)"
+  same '0 | Twin (3, 4) 2x80 | Twin 2x80' "$(twins 1:80 2:80 3:80 4:80)"
+  same '2 | Twin (3, 4) 2x80 | Twin 2x80' "$(twins 1:80 2:80 3:80 4:85)"
+  matches '*"€85"*differs*Twin*' "$(cat said)"
+  local grown=(10-12:60 13:60 14:60 15:60 1:70 2:70 3:90 4:90 5:90)
+  same '0 | Twin (10-12, 13, 14, ...) 6x60 | Twin (3, 4) 3x90 | Twin 2x70' "$(twins "${grown[@]}")"
+  same '0 | Twin (10-12, 13, 14, ...) 6x70 | Twin (3, 4) 3x90 | Twin 2x70' "$(twins "${grown[@]/:60/:70}")"
+}
+
+@test "room numbers are found below an unknown or labelled heading, and --partial is not advised for sound rows" {
+  business hotel
+  same 'Twin: 70.00, rooms R01, R03 | Twin R02: 80.00, room R02' "$(rooms 'Key,type,price\nR01,Twin,70\nR02,Twin,80\nR03,Twin,70\n')"
+  same 'Twin: 70.00, rooms 101, 102' "$(rooms 'type,price,door\nTwin,70,101\nTwin,70,102\n')"
+  same 'Twin: 70.00' "$(rooms 'type,price,sqft\nTwin,70,215\nTwin,70,231\n')"
+  local file='# Columns: room no,type,price\n\n7,Twin,70\n9,Twin,70\n'
+  same 'Twin: 70.00, rooms 7, 9' "$(rooms "$file")"
+  same 'Twin: 70.00' "$(rooms "$file" --column '# Columns: room no=ignore')"
+  printf 'door,type,price\n17,Twin,€70\n29,Twin,€80\n' >doors.csv
+  run maitre catalog import doors.csv
+  same 2 "$status" "$output"
+  matches '*--column door=room*but "price" differs, and no column has room numbers*' "$output"
+  [[ $output != *--partial* ]]
+}
+
+@test "the price is found below a joined or unknown heading, and never in texts or codes" {
+  business hotel
+  local heading
+  for heading in Dailyrent roomprice pricepernight rent tariff 'Rent per day'; do
+    same 'Twin: 70.00' "$(rooms "type,$heading,balcony\nTwin,70,25\n")" "$heading"
+  done
+  for heading in priceperperson sqft; do
+    same 'Which column has the price?' "$(rooms "type,$heading\nTwin,70\n")" "$heading"
+  done
+  same 'Twin: 70.00' "$(rooms 'type,AR,Preis\nTwin,غرفة,70\n')"
+  rooms 'key,type,price\nR11,Twin,70\nR12,Suite,90\n' >/dev/null
+  same null "$(maitre catalog import file.csv --currency EUR --json | jq '.columns[0].suggestion')"
+  same 'Twin: 70.00' "$(rooms 'type,we ask\nTwin,70\n')"
+  matches '*we ask*the price (it is the only column with amounts)*' "$(maitre catalog import file.csv --currency EUR --yes)"
+  same 'Which column has the price?' "$(rooms 'type,we ask\nTwin,75\nSuite,90\n')"
+  same '' "$(rooms 'type,we ask\nTwin,75\n')"
+  matches '*we ask=price*' "$(maitre catalog import file.csv)"
+}
+
+@test "the decimal mark is asked only after the currency, and an empty list is exported" {
+  business hotel
+  local file='type;price\nTwin;45.000\n'
+  same 'In which currency are the prices? Any three-letter ISO code works.' "$(plan catalog "$file")"
+  matches 'Twin: ARS 45000.00*' "$(plan catalog "$file" --currency ARS)"
+  matches 'Is "45.000" in line 2 a thousand*' "$(plan catalog "$file" --currency EUR)"
+  run maitre catalog list --provider "$MAITRE_PROVIDER" --csv
+  same 0 "$status" "$output"
+  matches '*provider,offer,kind,*' "$output"
+  same 1 "${#lines[@]}"
 }
 
 @test "prices that only their values show are also read once the offers exist" {

@@ -7,10 +7,11 @@ struct gathering {
     struct job *job;
     struct offers_entry *rows; /* an entry for each row, before those that belong together are joined */
     size_t count;
-    const char *section; /* of the last section row */
-    bool fills_down;     /* a section is named only in its first row, as merged cells are saved */
-    json_t *sections;    /* the first of `rows` with each section, whatever its capitals */
-    json_t *rooms;       /* the last of `rows` with each room */
+    const char *section;                 /* of the last section row */
+    bool fills_down;                     /* a section is named only in its first row, as merged cells are saved */
+    const struct sheet_row *section_row; /* the last one that a column marks as such */
+    json_t *sections;                    /* the first of `rows` with each section, whatever its capitals */
+    json_t *rooms;                       /* the last of `rows` with each room */
 };
 
 size_t offers_price_column (const struct job *job, const struct sheet_row *row)
@@ -74,6 +75,17 @@ static bool take_lone_text (struct gathering *gathering, size_t index)
     return true;
 }
 
+static void take_marked_section (struct gathering *gathering, const struct sheet_row *row)
+{
+    struct job *job = gathering->job;
+    struct bytes name;
+    if (!cell_text (job, row, MEANING_NAME, NAME_TEXT_LEN_MAX, &name))
+        return;
+    gathering->section = cell_of (job, row, MEANING_NAME);
+    gathering->section_row = row;
+    report_add (job, "notes", row, "These rows are taken as sections.");
+}
+
 static const char *name_of (struct job *job, const struct sheet_row *row)
 {
     enum meaning meaning = job_has (job, MEANING_NAME) ? MEANING_NAME : MEANING_ROOM;
@@ -110,14 +122,20 @@ static bool take_price_unit (struct job *job, struct offers_entry *entry)
     return true;
 }
 
-static bool are_alike (const struct job *job, const struct sheet_row *a, const struct sheet_row *b)
+/* The first column in which two rows with one name contradict each other, or NO_COLUMN. */
+static size_t find_difference (const struct job *job, const struct sheet_row *a, const struct sheet_row *b)
 {
     for (size_t i = 0; i < job->columns_count; i++)
         if (job->columns[i].meaning != MEANING_IGNORE && job->columns[i].meaning != MEANING_NAME &&
             job->columns[i].meaning != MEANING_DESCRIPTION && job->columns[i].meaning != MEANING_POSITION &&
             job->columns[i].meaning != MEANING_DETAIL && !text_same (cell_at (a, i), cell_at (b, i)))
-            return false;
-    return true;
+            return i;
+    return NO_COLUMN;
+}
+
+static bool are_alike (const struct job *job, const struct sheet_row *a, const struct sheet_row *b)
+{
+    return find_difference (job, a, b) == NO_COLUMN;
 }
 
 static void add_entry (struct gathering *gathering, struct offers_entry entry)
@@ -142,10 +160,15 @@ static void take_row (struct gathering *gathering, size_t index)
 {
     struct job *job = gathering->job;
     const struct sheet_row *row = &job->rows[index];
+    if (columns_marks_section (job, row)) {
+        take_marked_section (gathering, row);
+        return;
+    }
     if (!cell_row_has_data (job, row, !cell_says (job, row, MEANING_KIND)) || take_lone_text (gathering, index))
         return;
     struct offers_entry entry = {
         .row = row, .name = name_of (job, row), .section = cell_of (job, row, MEANING_SECTION)};
+    entry.section_row = gathering->section_row;
     struct bytes section;
     if (!cell_text (job, row, MEANING_SECTION, NAME_TEXT_LEN_MAX, &section) || !offers_check_name (job, &entry))
         return; /* before the rows below inherit them */
@@ -173,6 +196,25 @@ static void take_row (struct gathering *gathering, size_t index)
         add_entry (gathering, entry);
 }
 
+static void refuse_namesake (struct job *job, const struct sheet_row *first, const struct sheet_row *row)
+{
+    size_t column = find_difference (job, first, row);
+    const char *why = pool_format (&job->pool, "stands in line %u already", (unsigned) first->line);
+    if (column != NO_COLUMN)
+        why = pool_format (&job->pool, "%s, but \"%s\" differs", why, report_clip (job, job->columns[column].title));
+    if (job->kind == OFFER_KIND_ROOM && !job_has (job, MEANING_UNITS) && !job_has (job, MEANING_ROOM))
+        why = pool_format (&job->pool, "%s, and no column has room numbers", why);
+    job->result->has_namesakes = true;
+    cell_refuse (job, row, job_has (job, MEANING_NAME) ? MEANING_NAME : MEANING_ROOM, why);
+}
+
+static bool have_one_description (struct job *job, const struct sheet_row *first, const struct sheet_row *row)
+{
+    return !cell_says (job, row, MEANING_DESCRIPTION) ||
+           strcmp (map_key (job, cell_of (job, first, MEANING_DESCRIPTION)),
+               map_key (job, cell_of (job, row, MEANING_DESCRIPTION))) == 0;
+}
+
 /* Adds a further row with the same name to the entry, if it is another room or another size. */
 static void join (struct job *job, struct offers_entry *entry, const struct sheet_row *row)
 {
@@ -182,11 +224,10 @@ static void join (struct job *job, struct offers_entry *entry, const struct shee
     if (is_size || is_room) {
         entry->rows = pool_grow (&job->pool, entry->rows, entry->rows_count, sizeof (const struct sheet_row *));
         entry->rows[entry->rows_count++] = row;
-    } else if (alike && dish && !job_has (job, MEANING_STOCK)) {
+    } else if (alike && dish && !job_has (job, MEANING_STOCK) && have_one_description (job, entry->row, row)) {
         report_add (job, "skipped", row, "the same dish at the same price as in an earlier row");
     } else {
-        cell_refuse (job, row, job_has (job, MEANING_NAME) ? MEANING_NAME : MEANING_ROOM,
-            pool_format (&job->pool, "stands in line %u already", (unsigned) entry->row->line));
+        refuse_namesake (job, entry->row, row);
     }
 }
 
