@@ -324,8 +324,7 @@ static bool check_request (struct engine *engine, const struct front_request *re
             .retry_after_ms = 1};
         return false;
     }
-    if (!new_credentials_fine (&engine->core, method, request->body, refusal) ||
-        !backup_key_check_request (&engine->core, method, request->body, refusal))
+    if (!new_credentials_fine (&engine->core, method, request->body, refusal))
         return false;
     bool throttled = costs_a_hash (method) || method->number == METHOD_NUMBER_AUTH_FORGOT_PASSWORD;
     return !throttled || throttle (engine, method, request, attempt, refusal);

@@ -61,9 +61,6 @@ void door_forwarded (struct engine *engine, uint32_t node, struct bytes item);
 /* backup_key.c */
 /* False if the token is a backup key and the method is not one for backups: the caller is then anonymous. */
 bool backup_key_allows (const struct identity_claims *claims, const struct method *method);
-/* False, with the refusal, for a request that creates a backup key before the cluster knows such keys. */
-bool backup_key_check_request (
-    struct core *core, const struct method *method, struct bytes body, struct route_answer *refusal);
 
 /* new_credentials.c */
 /* False: the method would take a login or password that is no good, and *refusal says why. */

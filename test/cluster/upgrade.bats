@@ -46,6 +46,20 @@ cluster_at_version_2() {
   same 2 "$(ask cluster_version cluster status)"
 }
 
+# A node of the previous release would stop at such an entry, even though the request was refused.
+@test "before cluster version 3, a request with a newer value of an enumeration stays out of the log" {
+  local id
+  cluster_at_version_2
+  id=$(new_provider restaurant Halfway)
+  run maitre hook put "$id" https://unlogged.example/hook --kinds sold
+  matches '*UPGRADE_PENDING*' "$output"
+  run maitre auth api-key create unlogged.example '' --scope backup
+  matches '*UPGRADE_PENDING*' "$output"
+  maitre hook put "$id" https://logged.test/hook --kinds order
+  grep -rq logged.test "$CLUSTER"/data-?
+  same '' "$(grep -rl unlogged.example "$CLUSTER"/data-?)"
+}
+
 @test "before cluster version 3, --for names the guest in the note, and commands find the name" {
   local offer dish id
   cluster_at_version_2

@@ -62,17 +62,6 @@ static bool has_room (struct service_call *call, bool live)
     return false;
 }
 
-/* False after refusing. */
-static bool check_backup_key (struct service_call *call, const struct create_api_key_request *request)
-{
-    if (call->rules < RULES_3)
-        service_refuse_field (call, STATUS_UNIMPLEMENTED, "UPGRADE_PENDING", SERVICES_UPGRADE_PENDING, "scope");
-    else if (request->roles != 0)
-        service_refuse_field (call, STATUS_INVALID_ARGUMENT, "BAD_ROLES",
-            "a backup key has no role: it can only take backups; leave the roles out", "roles");
-    return !call->answered;
-}
-
 void auth_create_api_key_apply (struct service_call *call)
 {
     const struct create_api_key_request *request = call->request;
@@ -100,8 +89,11 @@ void auth_create_api_key_apply (struct service_call *call)
             "a gateway's key has no role: its visitors log in themselves; leave the roles out", "roles");
         return;
     }
-    if (request->has_scope && request->scope == KEY_SCOPE_BACKUP && !check_backup_key (call, request))
+    if (request->has_scope && request->scope == KEY_SCOPE_BACKUP && request->roles != 0) {
+        service_refuse_field (call, STATUS_INVALID_ARGUMENT, "BAD_ROLES",
+            "a backup key has no role: it can only take backups; leave the roles out", "roles");
         return;
+    }
     if (service_exists (call, &key)) {
         service_refuse_field (
             call, STATUS_ALREADY_EXISTS, "EXISTS", "there is an API key with this id; make a new random one", "key");

@@ -1,5 +1,7 @@
 #include "node/services/frame/admit.h"
 
+#include "schemas/generated/auth.h"
+#include "schemas/generated/work.h"
 #include "schemas/runtime/assert.h"
 #include "schemas/runtime/placement_hash.h"
 
@@ -19,11 +21,27 @@ bool call_routes_here (struct service_call *call)
     return true;
 }
 
+bool call_has_v3_value (const struct service_call *call)
+{
+    if (call->method->number == METHOD_NUMBER_AUTH_CREATE_API_KEY) {
+        const struct create_api_key_request *request = call->request;
+        return request->has_scope && request->scope == KEY_SCOPE_BACKUP;
+    }
+    if (call->method->number == METHOD_NUMBER_HOOK_PUT) {
+        const struct put_hook_request *request = call->request;
+        for (size_t i = 0; i < request->kinds_count; i++) {
+            if (request->kinds[i] == FEED_KIND_SOLD)
+                return true;
+        }
+    }
+    return false;
+}
+
 /* What older releases do not know waits until no node runs one. */
 static bool is_in_force (struct service_call *call)
 {
     struct codec_error error = {.path = ""};
-    if (call->method->rules <= call->rules &&
+    if (call->method->rules <= call->rules && (call->rules >= RULES_3 || !call_has_v3_value (call)) &&
         codec_within_rules (call->method->request, call->request, call->rules, &error))
         return true;
     /* The node that added this field is past the upgrade, and this shard is about to follow it. */

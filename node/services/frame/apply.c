@@ -60,6 +60,8 @@ static enum status apply_command (struct service_call *call, const struct log_en
     call->request = request;
     if (codec_decode (call->method->request, entry->body, CODEC_STRICT, call->arena, request, NULL) != STATUS_OK)
         return STATUS_DATA_LOSS;
+    /* A refused request is logged too, and an earlier release stops at an entry that it cannot decode. */
+    call->reply->aborts_v2 = call->rules < RULES_3 && call_has_v3_value (call);
     if (handlers->guard != NULL && !handlers->guard (call))
         return call->damaged ? STATUS_DATA_LOSS : STATUS_OK;
     maitre_assert (!call->answered);

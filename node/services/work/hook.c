@@ -76,24 +76,12 @@ static void tell_worker (struct service_call *call, const struct id *provider)
     events_note (call, &event, provider);
 }
 
-/* Nodes of earlier releases cannot decode the kind `sold`. False after refusing. */
-static bool check_kinds (struct service_call *call, const struct put_hook_request *request)
-{
-    for (size_t i = 0; i < request->kinds_count && call->rules < RULES_3; i++) {
-        if (request->kinds[i] == FEED_KIND_SOLD) {
-            service_refuse_field (call, STATUS_UNIMPLEMENTED, "UPGRADE_PENDING", SERVICES_UPGRADE_PENDING, "kinds");
-            return false;
-        }
-    }
-    return true;
-}
-
 void hook_put_apply (struct service_call *call)
 {
     const struct put_hook_request *request = call->request;
     struct key key = key_entity (TABLE_HOOK, &request->hook);
     struct hook present;
-    if (!open_provider (call, &request->provider) || !check_kinds (call, request))
+    if (!open_provider (call, &request->provider))
         return;
     if (id_hash (&request->hook) != id_hash (&request->provider)) {
         service_refuse_field (call, STATUS_INVALID_ARGUMENT, "WRONG_PLACEMENT",
