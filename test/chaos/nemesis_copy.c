@@ -7,7 +7,7 @@
 
 #include "test/chaos/nemesis.h"
 
-#define TWIN_PORTS 400 /* above the node's own */
+#define TWIN_PORTS 50 /* above the node's own, and within the block of ports that the run has reserved */
 #define FILE_MAX 65536
 #define STOP_MS 5000 /* beyond its time, on a busy machine */
 #define EXIT_PORT 3
