@@ -10,6 +10,23 @@
 
 #include "client/src/client.h"
 
+/* A busy node is slow to hash a password. A repeated attempt makes it slower, and turns a refusal into an unknown outcome. */
+#define PASSWORD_ATTEMPT_FACTOR 5
+
+static bool hashes_password (const struct call *call)
+{
+    switch (call->method != NULL ? call->method->number : 0) {
+    case METHOD_NUMBER_AUTH_REGISTER:
+    case METHOD_NUMBER_AUTH_LOGIN:
+    case METHOD_NUMBER_AUTH_CHANGE_PASSWORD:
+    case METHOD_NUMBER_AUTH_RESET_PASSWORD:
+    case METHOD_NUMBER_AUTH_REDEEM_RESET:
+        return true;
+    default:
+        return false;
+    }
+}
+
 static uint64_t min_u64 (uint64_t a, uint64_t b)
 {
     return a < b ? a : b;
@@ -91,7 +108,7 @@ void client_retry_send (struct maitre *client, struct call *call, uint64_t now_u
     call->node = (uint32_t) (node - client->nodes) + 1;
     call->state = CALL_SENT;
     client_call_move (call, &node->calls);
-    uint64_t attempt_us = (uint64_t) client->attempt_ms * 1000;
+    uint64_t attempt_us = (uint64_t) client->attempt_ms * 1000 * (hashes_password (call) ? PASSWORD_ATTEMPT_FACTOR : 1);
     for (uint32_t i = 0; i < call->timeouts && attempt_us < call->deadline_us - call->started_us; i++)
         attempt_us *= 2;
     client_timer_set (client, call, min_u64 (now_us + attempt_us + call->wait_us, call->deadline_us));

@@ -479,7 +479,9 @@ static struct maitre_error denied_in_the_end (bool login)
 static void test_client_retry__a_slow_wrong_password_is_no_unknown_outcome (void **state)
 {
     (void) state;
+    uint64_t started = now_ms ();
     struct maitre_error error = denied_in_the_end (true);
+    assert_true (now_ms () - started >= 499); /* five times attempt_ms before the second attempt */
     assert_string_equal (error.reason, "BAD_CREDENTIALS");
     assert_false (error.maybe_applied);
     assert_true (denied_in_the_end (false).maybe_applied); /* that refusal says nothing about the try before it */
