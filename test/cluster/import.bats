@@ -67,6 +67,8 @@ dishes() { plan catalog "$@" --currency EUR | sed 's/, unlimited units//g; s/EUR
   same 'Warm, sweet' "$(maitre catalog get Pie --json | jq -r .offer.description)"
   matches '"Tart": there are more cells* | "Bun": there are more cells*' \
     "$(dishes 'name,description,price\nTart,warm,sweet,4\nBun,soft,2,50\n')"
+  same 'Flan: 4.00 | Bun: 2.00' "$(dishes 'Flan,Baked with eggs, cream, and sugar,4\nBun,Soft and fresh from the oven,2\n')"
+  same 'Flan: 4.00' "$(dishes 'id,name,notes,price\n1,Flan,Warm, sweet,4\n')"
   matches '"Soup": there are more cells*' "$(dishes 'name,price\nSoup,from 6,50\n')"
 }
 
@@ -121,10 +123,10 @@ dishes() { plan catalog "$@" --currency EUR | sed 's/, unlimited units//g; s/EUR
 
 @test "several prices in a cell are sizes, and dishes with one name are told apart" {
   business restaurant
-  same 'Dal: 4.00, options: Size: Small, Large +3.00' "$(dishes 'name,price\nDal,4/7\n')"
+  same 'Dal: 4.00, options: Size: Small, Large +3.00' "$(dishes 'name,price\nDal,4/7\n' --prices sizes)"
   same 'Dal: 4.00, options: Size: Half, Full +3.00' "$(dishes 'name,size,price\nDal,Half/Full,4/7\n')"
   same 'Wine: 4.00, options: Size: Bottle +14.00, Glass' "$(dishes 'name,price\nWine,Bottle 18 / Glass 4\n')"
-  matches '*"7/4" has several prices; name them*' "$(dishes 'name,price\nDal,7/4\n')"
+  same 'Dal: 4.00, options: Size: Large +3.00, Small' "$(dishes 'name,price\nDal,7/4\n' --prices sizes)"
   same 'Cola: 3.00' "$(dishes 'name,price (small),price (large)\nCola,0,3\n')"
   same 'Momo (Pork): 6.00 | Momo (Leek): 6.00' "$(dishes 'sku,name,filling,price\nM1,Momo,Pork,6\nM2,Momo,Leek,6\n')"
   same 'Pie: 6.00' "$(dishes 'name,price,side,extra price\nPie,6,Peas,0\nPie,6,Chips,2\n')"
@@ -234,7 +236,11 @@ rooms() { plan catalog "$@" --currency EUR | sed -E 's/, [0-9]+ units?, [^,]* to
   printf 'door,type,price\n17,Twin,€70\n29,Twin,€80\n' >doors.csv
   run maitre catalog import doors.csv
   same 2 "$status" "$output"
-  matches '*--column door=room*but "price" differs, and no column has room numbers*' "$output"
+  matches '*Lines 2 and 3 have the same name*--column door=room*--prices separate*' "$output"
+  [[ $output != *--partial* ]]
+  printf 'type,rooms,price\nTwin,4,€70\nTwin,4,€80\n' >seasons.csv
+  run maitre catalog import seasons.csv
+  matches '*but "price" differs*different names*' "$output"
   [[ $output != *--partial* ]]
 }
 
@@ -371,6 +377,70 @@ rooms() { plan catalog "$@" --currency EUR | sed -E 's/, [0-9]+ units?, [^,]* to
   same 'Broth Cake Soup' "$(maitre catalog list --provider "$MAITRE_PROVIDER" --json | jq -r '[.offers[].name] | sort | join (" ")')"
 }
 
+@test "cells that are not one price raise one question, and each of its answers works" {
+  business restaurant
+  local file='name,price\nTea,2\nCola,3 - 5\nWine,9/4\n'
+  same 'How should prices such as "3 - 5" in line 3 be read?' "$(dishes "$file")"
+  same 'sizes lowest highest skip' \
+    "$(maitre catalog import file.csv --currency EUR --json | jq -r '[.questions[].choices[].value] | join (" ")')"
+  same 'Tea: 2.00 | Cola: 3.00, options: Size: Small, Large +2.00 | Wine: 4.00, options: Size: Large +5.00, Small' \
+    "$(dishes "$file" --prices sizes)"
+  same 'Tea: 2.00 | Cola: 3.00 | Wine: 4.00 | Pie: 6.00' "$(dishes "${file}Pie,from 6\n" --prices lowest)"
+  same 'Tea: 2.00 | Cola: 5.00 | Wine: 9.00' "$(dishes "$file" --prices highest)"
+  same 'Tea: 2.00' "$(dishes "$file" --prices skip)"
+  matches '*"from 6" is not one price*' "$(dishes "${file}Pie,from 6\n" --prices sizes)"
+  matches 'How should*In which currency*' "$(plan catalog 'name,price\nCola,3-5\n')"
+  same 'Bao: 6.00 | Tea: 2.00 | Pie: 4.00' "$(dishes 'name,count,price\nBao,3,6\nTea,,2\nPie,,4\n')"
+  same 'Duck (kg): 31.00' "$(dishes 'name,price\nDuck,31 €/kg\n')"
+  same 'Pie: 4.00, options: Size: 1, 2 +2.00' "$(dishes 'name,price 1,price 2\nPie,4,6\n' --prices sizes)"
+  same 'Are the prices in whole EUR, or in cents?' "$(dishes 'name_de,name_en,price\nTee,Tea,250\n' --column name_en=name)"
+}
+
+@test "a file about several businesses, or with namesakes, comes down to one question" {
+  business hotel
+  local file='hotel_id,room,type,price\n1,101,Twin,70\n2,101,Twin,80\n2,102,Twin,80\n'
+  same 'The column "hotel_id" names 2 businesses. Which is yours?' "$(rooms "$file")"
+  same 'Twin: 80.00, rooms 101, 102' "$(rooms "$file" --only hotel_id=2)"
+  matches '*no row has hotel_id=3*' "$(rooms "$file" --only hotel_id=3)"
+  file='Hotel,type,price\nNorth Inn,Twin,70\nSouth Inn,Loft,80\n'
+  matches '*names 2 businesses*' "$(rooms "$file")"
+  same 'Loft: 80.00' "$(rooms "$file" --only 'Hotel=South Inn')"
+  same 'Twin: 70.00 | Loft: 80.00' "$(rooms "$file" --column Hotel=ignore)"
+  file='type,view,price\nTwin,Yard,70\nTwin,Sea,90\nTwin,Sea,90\n'
+  matches 'Lines 2 and 3 have the same name*' "$(rooms "$file")"
+  matches 'Twin (Yard): EUR 70.00, 1 unit,* | Twin (Sea): EUR 90.00, 2 units*' \
+    "$(plan catalog "$file" --currency EUR --column view=detail)"
+  same 'Twin: 70.00 | Twin (2): 90.00' "$(rooms "$file" --prices separate)"
+  same 'Which column has the name?' "$(rooms 'Cabin,70\nCabin,70\nCabin,70\n')"
+  same 'Twin: 70.00' "$(rooms 'Twin,€70,250\n')"
+}
+
+@test "no row of an offer is overruled by its first one, and no price changes its period" {
+  business restaurant
+  local top='name,size,price,available,allergens\n'
+  same 'Tea: 3.00, allergens: milk soya, options: Size: Mug, Pot +2.00' \
+    "$(dishes "${top}Tea,Cup,2,no,none\nTea,Mug,3,yes,milk\nTea,Pot,5,yes,soy\n" --yes)"
+  matches 'Tea: 3.00 -> 5.00*options: Size: Pot' "$(dishes "${top}Tea,Pot,5,yes,soy\n")"
+  matches '*"19" differs from line 2*' "$(dishes 'name,size,price,vat\nCola,Cup,2,7\nCola,Jug,5,19\n')"
+  business hotel
+  same 'Twin: 70.00, room 2' "$(rooms 'room,type,price,state\n1,Twin,70,closed\n2,Twin,70,open\n')"
+  matches '*"€20/hour" is the price of an hour*' "$(rooms 'name,price\nStudio,€20/hour\n')"
+  matches '*"400" is the price of a day*' "$(rooms 'name,price per day\nBallroom,400\n' --kind hall)"
+}
+
+@test "the preview names rooms that are out of order, and suggests nothing doubtful" {
+  business hotel
+  rooms 'room,type,price,status,maid\n1,Twin,70,Vacant,Ann\n2,Twin,80,MAINTENANCE,Bea\n3,Loft,90,Vacant,Ann\n' --yes >/dev/null
+  run maitre catalog import file.csv
+  matches '*line 3: The file marks these rooms as out of order*' "$output"
+  [[ $output != *'may be useful'* ]]
+  matches '*1,Twin 1,*' "$(maitre units list --csv)"
+  matches 'Suite: EUR 120.00*' "$(plan catalog 'type,price\nSuite,120\n')"
+  business restaurant
+  dishes 'name,price,buying price,diet\nSoup,4,2,Veg\nStew,9,4,Meat\nPie,5,2,Veg\n' >/dev/null
+  same '' "$(maitre catalog import file.csv --currency EUR --json | jq -r '.columns[].suggestion // empty')"
+}
+
 @test "what can be read in two ways is asked, and what cannot be read is named" {
   business hotel
   same 'What does the column "Seats" mean?' "$(plan catalog 'name,price,Seats\nLoft,£85,2\n')"
@@ -379,7 +449,7 @@ rooms() { plan catalog "$@" --currency EUR | sed -E 's/, [0-9]+ units?, [^,]* to
   matches 'Is "£1,250" in line 2 a thousand*' "$(plan catalog 'name;price\nLoft;£1,250\n')"
   matches 'What comes first in the date*' "$(plan catalog 'name,price,from\nLoft,£85,03/04/2047\n')"
   same 'Which column has the price?' "$(plan catalog 'name,price per person\nLoft,£85\n')"
-  matches '*"£85 per person" is not one price*' "$(plan catalog 'name,price\nLoft,£85 per person\n')"
+  matches 'How should prices such as "£85 per person"*' "$(plan catalog 'name,price\nLoft,£85 per person\n')"
   matches '*needs quotes*' "$(plan catalog 'name,price,description\nLoft,85,50\n' --currency EUR)"
   matches '*the price is missing; the file has name, view*' "$(plan catalog 'name,view\nLoft,sea\n')"
   printf 'name,price\nLoft,£85\nCellar,50-60\n' >some.csv

@@ -21,6 +21,7 @@
     "  --decimal MARK     the decimal separator in the file: point or comma\n"                                         \
     "  --encoding NAME    the encoding, if not UTF-8 or UTF-16, such as windows-1250\n"                                \
     "  --sheet NAME       the sheet of an .xlsx file (default: the first)\n"                                           \
+    "  --only H=VALUE     import only the rows with this value in the column H\n"                                      \
     "  --partial          import the other rows although some have problems\n"                                         \
     "  --yes              apply the changes without asking\n"
 
@@ -51,6 +52,8 @@ static const char offers_usage[] = "maitre catalog import FILE [--provider NAME]
                                    "  kind, by           room, dish, hall ...; booked by night, hour, slot or\n"
                                    "                     pool, or by 15 or 30 minutes\n\n" COMMON_OPTIONS
                                    "  --kind KIND        the kind of new offers (default: the provider's usual one)\n"
+                                   "  --prices HOW       how to read several prices, such as 6-12: sizes, lowest,\n"
+                                   "                     highest or skip; separate: an offer for each row's price\n"
                                    "  --vat PERCENT      the VAT rate of offers that have none, here or in the file\n"
                                    "                     (default: that of your other offers, if they agree)\n\n"
                                    "maitre catalog list --csv writes a file that can be edited and imported.\n\n"
@@ -118,6 +121,8 @@ static int take_options (struct session *session)
     options->encoding = cli_take (cli, "--encoding", &bad);
     options->sheet = cli_take (cli, "--sheet", &bad);
     options->kind = offers ? cli_take (cli, "--kind", &bad) : NULL;
+    options->prices = offers ? cli_take (cli, "--prices", &bad) : NULL;
+    options->only = cli_take (cli, "--only", &bad);
     options->names_flags = true;
     options->vat = offers ? cli_take (cli, "--vat", &bad) : NULL;
     if (bad || !take_all (cli, "--column", options->columns, &options->columns_count) ||
@@ -187,8 +192,10 @@ static bool ask (struct session *session, const json_t *question)
     bool is_currency = option != NULL && strcmp (option, "currency") == 0;
     imports_show_question (question, true);
     const char *answer = read_answer (session, is_currency ? "Number, or another code: " : "Number: ");
-    const char *value =
-        json_string_value (json_object_get (json_array_get (choices, strtoul (answer, NULL, 10) - 1), "value"));
+    const json_t *choice = json_array_get (choices, strtoul (answer, NULL, 10) - 1);
+    const char *value = json_string_value (json_object_get (choice, "value"));
+    if (choice != NULL)
+        option = json_string_value (json_object_get (choice, "option"));
     if (value == NULL && is_currency && strlen (answer) == 3)
         value = answer;
     if (value == NULL || option == NULL || options->columns_count == IMPORT_ANSWERS_MAX ||
@@ -199,6 +206,10 @@ static bool ask (struct session *session, const json_t *question)
         options->columns[options->columns_count++] = value;
     else if (strcmp (option, "offer") == 0)
         options->offers[options->offers_count++] = value;
+    else if (strcmp (option, "prices") == 0)
+        options->prices = value;
+    else if (strcmp (option, "only") == 0)
+        options->only = value;
     else
         *(is_currency                       ? &options->currency
             : strcmp (option, "dates") == 0 ? &options->dates
@@ -291,7 +302,7 @@ static int report_as_json (struct session *session, json_t **report)
 
 static int import (struct cli *cli, enum heading_table table)
 {
-    struct session session = {.cli = cli, .options = {.table = table, .suggest = table == HEADING_OFFERS}};
+    struct session session = {.cli = cli, .options = {.table = table}};
     json_t *report = NULL;
     if (cli->help) {
         fputs (table == HEADING_OFFERS ? offers_usage : bookings_usage, stdout);

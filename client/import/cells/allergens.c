@@ -13,12 +13,13 @@ static const struct {
                       " celer zeler zeller telina kereviz σελινο сельдереи целина селера"},
     {ALLERGEN_GLUTEN, "gluten glutine wheat barley rye oats weizen gerste roggen ble trigo grano tarwe glutenhaltiges"
                       " lepek lepok psenice psenica zito jecmen oves pszenica buza gluteeni vehna vete hvede"
-                      " hvete grau bugday γλουτενη глютен пшеница"},
+                      " hvete grau bugday cereals getreide obiloviny γλουτενη глютен пшеница"},
     {ALLERGEN_CRUSTACEANS, "crustaceans crustacean shrimp prawns krebstiere crustaces crustaceos crostacei "
                            "schaaldieren skorupiaki"
                            " korysi korovce rakfelek kraftdjur krebsdyr ayriaiset crustacee rakovi raki kabuklular"
                            " καρκινοειδη ракообразные"},
-    {ALLERGEN_CRUSTACEANS | ALLERGEN_MOLLUSCS, "shellfish marisco mariscos"},
+    {ALLERGEN_CRUSTACEANS | ALLERGEN_MOLLUSCS, "shellfish marisco mariscos meeresfruchte mer mare"},
+    {ALLERGEN_CRUSTACEANS | ALLERGEN_MOLLUSCS | ALLERGEN_FISH, "seafood"},
     {ALLERGEN_EGGS, "eggs egg ei eier oeuf oeufs œuf œufs huevo huevos uova uovo ovo ovos eieren jaja jajka agg ag"
                     " vejce vajicka vajcia vajce tojas muna kananmuna oua jaje jajca yumurta αυγα αυγο яица"
                     " яицо яиця"},
@@ -52,9 +53,9 @@ static const struct {
                          " θειωδη сульфиты"},
 };
 
-static const char fillers[] = "and und et y e en i contains containing enthalt contient contiene cereals getreide tree "
-                              "seeds dioxide fruits frutos frutta a de "
-                              "bob boby plody plodovi semena oxid obiloviny olejna och og ja es si ve ξηροι και и";
+static const char fillers[] = "and und et y e en i contains containing enthalt contient contiene tree "
+                              "seeds dioxide fruits frutos frutta frutti a de di "
+                              "bob boby plody plodovi semena oxid olejna och og ja es si ve ξηροι και и";
 
 static const char nothing[] =
     "none noallergens keine aucun ninguno nessuno nenhum geen brak ingen inga "
@@ -76,5 +77,7 @@ bool allergens_read (const char *text, uint64_t *set)
             return false; /* a letter at either end is a code, not "and" */
         at += len;
     }
-    return *set != 0;
+    /* "Seeds" only completes a name. Alone it may stand for an allergen. */
+    return *set != 0 && (!words_mention ("seeds semena", text) ||
+                            (*set & (ALLERGEN_SESAME | ALLERGEN_MUSTARD | ALLERGEN_CELERY | ALLERGEN_LUPIN)) != 0);
 }

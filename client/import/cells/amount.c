@@ -283,22 +283,89 @@ static bool split_label (char *text, char label[TEXT_SIZE], char price[TEXT_SIZE
     return false;
 }
 
-bool amount_list_parse (const char *text, struct amount_list *list)
+static bool split_list (const char *text, const char *separator, struct amount_list *list)
 {
-    char copy[2 * TEXT_SIZE], *rest = copy;
+    char part[TEXT_SIZE];
     struct amount amount;
-    list->count = 0;
-    if (strlen (text) >= sizeof copy || strpbrk (text, "/|;\n") == NULL || amount_parse (text, &amount))
-        return false;
-    snprintf (copy, sizeof copy, "%s", text);
-    for (; rest != NULL; list->count++) {
-        char *part = text_trim (strsep (&rest, "/|;\n"));
-        if (list->count == AMOUNT_LIST_MAX || strlen (part) >= TEXT_SIZE ||
-            !split_label (part, list->parts[list->count].label, list->parts[list->count].price) ||
+    unsigned in_thousands = 0;
+    for (list->count = 0; text != NULL; list->count++) {
+        const char *end = strstr (text, separator);
+        size_t len = end != NULL ? (size_t) (end - text) : strlen (text);
+        snprintf (part, sizeof part, "%.*s", (int) len, text);
+        if (list->count == AMOUNT_LIST_MAX || len >= TEXT_SIZE ||
+            !split_label (text_trim (part), list->parts[list->count].label, list->parts[list->count].price) ||
             (list->parts[list->count].label[0] == '\0') != (list->parts[0].label[0] == '\0'))
             return false;
+        in_thousands += amount_parse (list->parts[list->count].price, &amount) && amount.thousands;
+        text = end != NULL ? end + strlen (separator) : NULL;
     }
-    return true;
+    return in_thousands == 0 || in_thousands == list->count; /* the first price in "45/60k" is not 45 */
+}
+
+bool amount_list_parse (const char *text, struct amount_list *list)
+{
+    /* A slash may also be part of a sign, as in "S/ 6 / S/ 12". */
+    static const char *const separators[] = {"\n", "|", ";", " / ", "/", " or "};
+    static const char *const dashes[] = {"-", "–", "—", "~", " to "};
+    struct amount amount;
+    list->count = 0;
+    if (strlen (text) >= (size_t) 2 * TEXT_SIZE || amount_parse (text, &amount))
+        return false;
+    for (size_t i = 0; i < sizeof separators / sizeof *separators; i++)
+        if (strstr (text, separators[i]) != NULL && split_list (text, separators[i], list))
+            return true;
+    for (size_t i = 0; i < sizeof dashes / sizeof *dashes; i++)
+        if (strstr (text, dashes[i]) != NULL && split_list (text, dashes[i], list) && list->count == 2)
+            return true;
+    return false;
+}
+
+static size_t word_start (const char *text, size_t at)
+{
+    while (at > 0 && text[at - 1] != ' ')
+        at--;
+    return at;
+}
+
+static void read_measure (const char *words, char measure[TEXT_SIZE])
+{
+    words += strspn (words, " /");
+    size_t len = strcspn (words, " ");
+    if (words[len] == ' ' && words_have (per_words, words, len))
+        words += len + 1;
+    if (words_match ("kg kilo 100g 100gr 100ml lb l liter litre litro dozen", words))
+        snprintf (measure, TEXT_SIZE, "%s", words);
+}
+
+bool amount_phrase_parse (const char *text, struct amount_phrase *phrase)
+{
+    struct amount amount;
+    size_t first = strcspn (text, DIGITS);
+    *phrase = (struct amount_phrase){0};
+    if (text[first] == '\0' || strlen (text) >= TEXT_SIZE || amount_parse (text, &amount))
+        return false;
+    /* The sign may be a word of its own, before or after the number. */
+    size_t start = word_start (text, first), end = (size_t) (skip_number (text + first) - text);
+    end += strcspn (text + end, " /(+*");
+    const size_t starts[] = {start > 0 ? word_start (text, start - 1) : 0, start};
+    const size_t ends[] = {text[end] == ' ' ? end + 1 + strcspn (text + end + 1, " /(+*") : end, end};
+    for (size_t i = 0; i < 4; i++) {
+        size_t from = starts[i / 2], to = ends[i % 2];
+        snprintf (phrase->price, TEXT_SIZE, "%.*s", (int) (to - from), text + from);
+        if (!amount_parse (text_trim (phrase->price), &amount))
+            continue;
+        if (from == 0)
+            read_measure (text + to, phrase->measure);
+        return phrase->measure[0] != '\0' || strpbrk (text + to, DIGITS) == NULL;
+    }
+    return false;
+}
+
+enum amount_period amount_period (const char *text)
+{
+    bool hour = words_mention ("hour hourly h hr stunde heure hora ora", text);
+    bool day = words_mention ("night nightly nacht nuit noche notte noite noc day daily tag jour dia giorno", text);
+    return hour == day ? AMOUNT_PERIOD_NONE : hour ? AMOUNT_PERIOD_HOUR : AMOUNT_PERIOD_DAY;
 }
 
 enum money_point amount_point (const struct amount *amount)

@@ -31,8 +31,21 @@ struct amount_list {
     unsigned count;
 };
 
-/* "130/229" or "Half: 130 | Full: 229". Either all parts have a label, or none. A range is not a list. */
+/* "130/229", "6 - 12" or "Half: 130 | Full: 229". Either all parts have a label, or none. */
 bool amount_list_parse (const char *text, struct amount_list *list);
+
+/* An amount among words that amount_parse must not drop: "from £9", "12+" or "31 €/kg". */
+struct amount_phrase {
+    char price[AMOUNT_TEXT_SIZE];
+    char measure[AMOUNT_TEXT_SIZE]; /* such as "kg", if the words only name a weight or a volume; otherwise "" */
+};
+
+bool amount_phrase_parse (const char *text, struct amount_phrase *phrase);
+
+enum amount_period { AMOUNT_PERIOD_NONE, AMOUNT_PERIOD_HOUR, AMOUNT_PERIOD_DAY };
+
+/* The time that a price or its heading names: "£20 per hour", "Nightly rate". */
+enum amount_period amount_period (const char *text);
 
 /* Whether words such as "per night" or "each" only say what a price is for anyway. */
 bool amount_is_for_one_unit (const char *text);

@@ -102,9 +102,12 @@ static const char quantity_words[] =
 static const char attribute_words[] = "id key code slug order sort image icon url tax seo meta price";
 /* With one of these, a price may be for something else than one unit, or not be what the guest pays. */
 static const char doubts[] = "person pers pp pax persona personne adult child kind weekly month "
-                             "monthly monat kg 100g net netto excl exkl ht cost purchase einkauf old original "
+                             "monthly monat kg 100g lb dozen net netto excl exkl ht old original "
                              "previous extra additional min max from range level tax vat cents cent pence minor k 000 "
                              "thousand thousands ribu discount";
+/* With one of these, an amount is not what guests pay. */
+static const char cost_words[] = "cost costs costo coste custo purchase buy buying wholesale supplier einkauf "
+                                 "einkaufspreis ek achat compra modal beli hpp nhap profit margin";
 static const char week_words[] = "week woche semaine weekend";
 /* With one of these, an amount for certain days is not the whole price of one night. */
 static const char surcharge_words[] = "surcharge supplement premium markup uplift increase multiplier factor percent "
@@ -116,6 +119,16 @@ static const char *const weekend_stems[] = {"weekends", "weekend", "wochenende",
 static const char *const weekday_stems[] = {"weekdays", "weekday", "weeknight", "midweek", "wochentags", "wochentag",
     "werktags", "werktag", "unterderwoche", "entresemana", "ensemaine", "feriale", "haftaici", "ngaythuong", "sunthu",
     "平日", NULL};
+
+bool heading_is_of_costs (const char *text)
+{
+    return words_mention (cost_words, text);
+}
+
+static bool has_doubts (const char *text)
+{
+    return words_mention (doubts, text) || heading_is_of_costs (text);
+}
 
 static enum meaning look_up (enum heading_table table, const char *key)
 {
@@ -212,7 +225,7 @@ static struct heading read_days (const char *text, struct heading heading)
     bool weekend = names_days (text, is_price, weekend_stems), weekday = names_days (text, is_price, weekday_stems);
     if (weekend == weekday)
         return heading;
-    if (words_mention (doubts, text) || words_mention (surcharge_words, text) || strpbrk (text, "%+") != NULL)
+    if (has_doubts (text) || words_mention (surcharge_words, text) || strpbrk (text, "%+") != NULL)
         return (struct heading){MEANING_PRICE, HEADING_DOUBTFUL};
     return (struct heading){weekend ? MEANING_WEEKEND_PRICE : MEANING_WEEKDAY_PRICE, HEADING_LOOSE};
 }
@@ -243,7 +256,7 @@ struct heading heading_read (enum heading_table table, const char *text)
         heading = read_loosely (text);
     if (heading.meaning == MEANING_IGNORE)
         heading.fit = HEADING_UNKNOWN;
-    if (heading.meaning == MEANING_PRICE && (words_mention (doubts, text) || words_mention (week_words, text)))
+    if (heading.meaning == MEANING_PRICE && (has_doubts (text) || words_mention (week_words, text)))
         heading.fit = HEADING_DOUBTFUL;
     if (table == HEADING_OFFERS && (heading.meaning == MEANING_PRICE || heading.meaning == MEANING_IGNORE))
         return read_days (text, heading);
@@ -279,14 +292,21 @@ bool heading_denies_price (const char *text)
     for (size_t i = 0; i < sizeof stems / sizeof *stems; i++)
         if (strstr (key, stems[i]) != NULL)
             return true;
-    return words_mention (doubts, text) || words_mention (quantity_words, text) ||
-           words_mention (surcharge_words, text) || words_mention ("id sku plu ean no nr number g ml", text);
+    return has_doubts (text) || words_mention (quantity_words, text) || words_mention (surcharge_words, text) ||
+           words_mention ("id sku plu ean no nr number g ml", text);
 }
 
 bool heading_is_id (const char *text)
 {
     return words_match ("id code roomid idroom roomcode unitid codigo idhabitacion habitacionid idquarto idchambre "
                         "zimmerid idkamar kodekamar maphong",
+        text);
+}
+
+bool heading_is_business_id (const char *text)
+{
+    return words_match ("hotelid idhotel hotelcode hotelno propertyid restaurantid idrestaurant idrestaurante "
+                        "restauranteid restaurantcode restid branchid outletid storeid shopid vendorid",
         text);
 }
 

@@ -106,6 +106,10 @@ bool heading_mentions_name (const char *text);
 bool heading_mentions_price (const char *text);
 /* Whether an unknown heading hints at other numbers than the price of one unit: "Calories", "priceperperson". */
 bool heading_denies_price (const char *text);
+/* Whether it is about what the business pays: "Cost price", "Harga modal". */
+bool heading_is_of_costs (const char *text);
+/* "hotel_id", "restaurant code" and the like. */
+bool heading_is_business_id (const char *text);
 /* "id", "room code" and the like. */
 bool heading_is_id (const char *text);
 /* "category_id", "group code" and the like. */

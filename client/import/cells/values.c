@@ -67,15 +67,25 @@ bool values_is_room_type (const char *text)
     return strlen (text) <= ROOM_TYPE_BYTES_MAX && words_mention (words, text);
 }
 
+bool values_is_out_of_order (const char *text)
+{
+    return words_match ("maintenance undermaintenance inmaintenance ismaintenance isundermaintenance outoforder "
+                        "outofservice repair underrepair renovation underrenovation closed blocked wartung gesperrt "
+                        "ausserbetrieb horsservice enmaintenance mantenimiento enmantenimiento fueradeservicio "
+                        "manutencao emmanutencao manutenzione perbaikan baotri ремонт",
+        text);
+}
+
 bool values_is_room_status (const char *text)
 {
-    return words_match (
-        "available unavailable notavailable occupied unoccupied vacant booked unbooked notbooked reserved free empty "
-        "busy clean cleaned cleaning dirty maintenance undermaintenance outoforder frei belegt besetzt libre ocupado "
-        "ocupada disponible reservado reservada mantenimiento manutencao limpeza limpieza occupe occupee libera "
-        "occupata livre disponivel wolny "
-        "zajety tersedia terisi kosong bos dolu trong",
-        text);
+    return values_is_out_of_order (text) ||
+           words_match ("available unavailable notavailable occupied unoccupied vacant booked unbooked notbooked "
+                        "reserved free empty "
+                        "busy clean cleaned cleaning dirty frei belegt besetzt libre ocupado "
+                        "ocupada disponible reservado reservada limpeza limpieza occupe occupee libera "
+                        "occupata livre disponivel wolny "
+                        "zajety tersedia terisi kosong bos dolu trong",
+               text);
 }
 
 bool values_is_section (const char *text)

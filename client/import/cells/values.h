@@ -23,6 +23,8 @@ bool values_is_typical_room_number (const char *text);
 bool values_is_room_type (const char *text);
 /* How a room is today: "occupied", "dirty" and the like. */
 bool values_is_room_status (const char *text);
+/* A word for a room that cannot be used, such as "maintenance". It may also be a heading. */
+bool values_is_out_of_order (const char *text);
 /* A usual section of a menu, such as "Starters". */
 bool values_is_section (const char *text);
 

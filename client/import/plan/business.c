@@ -178,6 +178,12 @@ struct business *business_usual (struct job *job)
     return open_home (job);
 }
 
+bool business_is_known (struct job *job, const char *name)
+{
+    struct id id;
+    return job->options->confined ? text_same (job->businesses[0]->name, name) : find_provider (job, name, &id) > 0;
+}
+
 /* A file that names one provider, and none that is known here, is meant for the one that the caller has named. */
 static struct business *open_for_stranger (struct job *job, const struct sheet_row *row, const char *name)
 {

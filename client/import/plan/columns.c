@@ -18,6 +18,17 @@ bool columns_is_amount (const char *text)
     return amount_parse (text, &amount);
 }
 
+bool columns_is_price (const char *text)
+{
+    struct amount_list list;
+    return columns_is_amount (text) || amount_list_parse (text, &list);
+}
+
+bool columns_is_flag (const char *text)
+{
+    return words_mean_yes (text) || words_mean_no (text);
+}
+
 bool columns_is_count (const char *text)
 {
     uint64_t count;
@@ -32,8 +43,7 @@ bool columns_is_date (const char *text)
 
 bool columns_is_words (const char *text)
 {
-    return !columns_is_amount (text) && !columns_is_date (text) && !values_is_link (text) && !words_mean_yes (text) &&
-           !words_mean_no (text);
+    return !columns_is_amount (text) && !columns_is_date (text) && !values_is_link (text) && !columns_is_flag (text);
 }
 
 bool columns_has_sign (const char *text)
@@ -185,6 +195,21 @@ static enum meaning meaning_named (const struct job *job, const char *name)
     return heading.fit == HEADING_EXACT && heading.meaning < MEANINGS ? heading.meaning : MEANINGS;
 }
 
+size_t columns_find (struct job *job, const char *name)
+{
+    size_t index = name[0] == '#' ? strtoul (name + 1, NULL, 10) - 1 : NO_COLUMN;
+    for (size_t i = 0; i < job->columns_count && index >= job->columns_count; i++)
+        if (text_same (job->columns[i].heading, name) ||
+            (job->headings != NULL && text_same (sheet_cell (job->headings, i), name)))
+            index = i;
+    if (index < job->columns_count)
+        return index;
+    report_refuse (job, IMPORT_BAD_OPTION,
+        pool_format (
+            &job->pool, "the file has no column \"%s\"; it has %s", report_clip (job, name), list_columns (job)));
+    return NO_COLUMN;
+}
+
 static bool take_answer (struct job *job, const char *answer)
 {
     const char *equals = strrchr (answer, '=');
@@ -194,16 +219,9 @@ static bool take_answer (struct job *job, const char *answer)
             pool_format (&job->pool,
                 "\"%s\" does not say what a column means; write HEADING=MEANING, such as capacity=people or id=ignore",
                 report_clip (job, answer)));
-    const char *name = pool_copy (&job->pool, answer, (size_t) (equals - answer));
-    size_t index = name[0] == '#' ? strtoul (name + 1, NULL, 10) - 1 : NO_COLUMN;
-    for (size_t i = 0; i < job->columns_count && index >= job->columns_count; i++)
-        if (text_same (job->columns[i].heading, name) ||
-            (job->headings != NULL && text_same (sheet_cell (job->headings, i), name)))
-            index = i;
-    if (index >= job->columns_count)
-        return report_refuse (job, IMPORT_BAD_OPTION,
-            pool_format (
-                &job->pool, "the file has no column \"%s\"; it has %s", report_clip (job, name), list_columns (job)));
+    size_t index = columns_find (job, pool_copy (&job->pool, answer, (size_t) (equals - answer)));
+    if (index == NO_COLUMN)
+        return false;
     job->columns[index].answered = true;
     columns_set (job, index, meaning, "as answered");
     return true;
@@ -266,6 +284,37 @@ static size_t find_candidates (const struct job *job, enum meaning meaning, size
     return count;
 }
 
+static bool has_a_price (const char *text)
+{
+    struct amount_phrase phrase;
+    return (columns_is_price (text) && !columns_is_amount (text)) ||
+           (amount_phrase_parse (text, &phrase) && columns_has_sign (phrase.price));
+}
+
+static bool may_be_name (const char *text)
+{
+    return columns_is_words (text) && !values_is_room_status (text);
+}
+
+/* When no column looks right, those that a person may still choose. */
+static size_t find_last_resorts (const struct job *job, enum meaning meaning, size_t candidates[SHEET_COLUMNS_MAX])
+{
+    size_t count = 0;
+    for (size_t i = 0; i < job->columns_count; i++) {
+        const struct column *column = &job->columns[i];
+        bool is_free = !column->answered && column->meaning == MEANING_IGNORE;
+        bool may_be_price = column->heading[0] == '\0' || heading_mentions_price (column->heading);
+        if (meaning == MEANING_NAME ? (is_free || (column->meaning == MEANING_SECTION && !column->answered)) &&
+                                          columns_mostly (job, i, may_be_name)
+                                    : meaning == MEANING_PRICE && is_free &&
+                                          (columns_mostly (job, i, has_a_price) ||
+                                              (may_be_price && columns_mostly (job, i, columns_is_amount) &&
+                                                  !columns_mostly (job, i, columns_is_flag))))
+            candidates[count++] = i;
+    }
+    return count;
+}
+
 bool columns_is_asked (struct job *job, enum meaning meaning)
 {
     return map_get (job->asked, pool_format (&job->pool, "Which column has %s?", meanings[meaning].label)) != SIZE_MAX;
@@ -303,11 +352,20 @@ bool columns_require (struct job *job, enum meaning meaning)
     size_t count = find_candidates (job, meaning, candidates);
     if (count == 0 && meaning == MEANING_NAME && job_has (job, MEANING_ROOM))
         return true; /* the offers are named after the rooms */
+    bool is_clear = count == 1;
+    if (count == 0)
+        count = find_last_resorts (job, meaning, candidates);
+    if (count == 0 && job->columns_count == 1)
+        return report_refuse (job, IMPORT_BAD_FILE,
+            pool_format (&job->pool,
+                "a column for %s is missing; the file has only one column, %s; separate the cells with commas, "
+                "semicolons or tabs",
+                meanings[meaning].label, list_columns (job)));
     if (count == 0)
         return report_refuse (job, IMPORT_BAD_FILE,
             pool_format (&job->pool, "a column for %s is missing; the file has %s", meanings[meaning].label,
                 list_columns (job)));
-    if (count == 1 && job->columns[candidates[0]].fit != HEADING_DOUBTFUL &&
+    if (is_clear && job->columns[candidates[0]].fit != HEADING_DOUBTFUL &&
         job->columns[candidates[0]].meaning != MEANING_WEEKEND_PRICE &&
         (meaning == MEANING_NAME || (meaning == MEANING_PRICE && is_surely_price (job, candidates[0])))) {
         columns_set (job, candidates[0], meaning,
@@ -328,7 +386,8 @@ void columns_report (struct job *job)
         if (column->heading[0] == '\0' && example[0] == '\0')
             continue;
         bool open = column->meaning >= MEANINGS;
-        enum meaning use = job->options->suggest && job_goes_on (job) ? columns_suggest (job, i) : MEANING_IGNORE;
+        enum meaning use =
+            job->options->table == HEADING_OFFERS && job_goes_on (job) ? columns_suggest (job, i) : MEANING_IGNORE;
         json_array_append_new (json_object_get (job->report, "columns"),
             json_pack ("{s:i, s:s, s:s*, s:s, s:s*, s:s, s:o*}", "number", (int) i + 1, "heading",
                 report_clip (job, column->title), "meaning", open ? NULL : meanings[column->meaning].name, "label",

@@ -279,7 +279,13 @@ size_t columns_price_candidates (const struct job *job, size_t candidates[SHEET_
                 !columns_mostly (job, i, is_dishes (job) ? is_flag : is_small_count))
                 candidates[count++] = i;
         }
-    return count;
+    /* Beside amounts with a currency, plain numbers are something else. */
+    size_t kept = 0;
+    for (size_t i = 0; i < count; i++)
+        if (columns_mostly (job, candidates[i], columns_has_sign) &&
+            !columns_mostly (job, candidates[i], is_lettered_code))
+            candidates[kept++] = candidates[i];
+    return kept > 0 ? kept : count;
 }
 
 /* ---- sections and descriptions */
@@ -428,16 +434,46 @@ static bool looks_like_price (const struct job *job, size_t column)
     bool has_price =
         job_has (job, MEANING_PRICE) || job_has (job, MEANING_PRICE_MINOR) || job_has (job, MEANING_SIZE_PRICE);
     return columns_mostly (job, column, columns_is_amount) && !columns_mostly (job, column, is_flag) &&
-           !has_codes (job, column) && !words_mention ("cost costo purchase einkauf tax vat discount", heading) &&
+           !has_codes (job, column) && !heading_is_of_costs (heading) && !words_mention ("tax vat discount", heading) &&
            (heading_mentions_price (heading) || columns_mostly (job, column, columns_has_sign) ||
                ((!has_price || heading[0] == '\0') && has_decimals (job, column)) ||
                (!has_price && column < SEARCHED_COLUMNS_MAX && is_only_amounts (job, column)));
 }
 
+/* The dishes of a section stand together, unlike those that are vegetarian or spicy. */
+static bool has_runs (const struct job *job, size_t column)
+{
+    size_t runs = 0;
+    const char *last = "";
+    for (size_t i = 0; i < job->rows_count; i++) {
+        const char *text = cell_at (&job->rows[i], column);
+        runs += text[0] != '\0' && strcmp (text, last) != 0;
+        last = text[0] != '\0' ? text : last;
+    }
+    return runs == columns_distinct (job, column, runs);
+}
+
+/* A description is the same for all rooms of a type, unlike their housekeepers or guests. */
+static bool follows_names (const struct job *job, size_t column)
+{
+    json_t *firsts = json_object ();
+    bool follows = true;
+    for (size_t i = 0; i < job->rows_count && i < COLUMNS_SAMPLE_ROWS && follows; i++) {
+        const char *name = cell_of (job, &job->rows[i], MEANING_NAME);
+        size_t first = map_get (firsts, name);
+        follows =
+            first == SIZE_MAX || strcmp (cell_at (&job->rows[first], column), cell_at (&job->rows[i], column)) == 0;
+        map_set (firsts, name, i);
+    }
+    json_decref (firsts);
+    return follows;
+}
+
 enum meaning columns_suggest (const struct job *job, size_t column)
 {
     const struct column *about = &job->columns[column];
-    if (!is_free (job, column) || heading_is_id (about->heading) || words_mention ("id sku uuid", about->heading))
+    if (!is_free (job, column) || heading_is_id (about->heading) || heading_is_business_id (about->heading) ||
+        words_mention ("id sku uuid", about->heading))
         return MEANING_IGNORE;
     if (looks_like_price (job, column))
         return job->kind == OFFER_KIND_ROOM && job_has (job, MEANING_PRICE) && about->fit == HEADING_UNKNOWN
@@ -451,5 +487,8 @@ enum meaning columns_suggest (const struct job *job, size_t column)
     if (tells_rooms_apart (job, column))
         return MEANING_ROOM;
     enum meaning text = is_dishes (job) ? MEANING_SECTION : MEANING_DESCRIPTION;
-    return !job_has (job, text) && has_repeating_words (job, column) ? text : MEANING_IGNORE;
+    return !job_has (job, text) && has_repeating_words (job, column) &&
+                   (is_dishes (job) ? has_runs (job, column) : follows_names (job, column))
+               ? text
+               : MEANING_IGNORE;
 }

@@ -42,11 +42,6 @@ static bool is_state (const char *text)
     return offers_state (text, &value);
 }
 
-static bool is_flag (const char *text)
-{
-    return words_mean_yes (text) || words_mean_no (text);
-}
-
 static bool is_options (const char *text)
 {
     return strchr (text, ':') != NULL;
@@ -63,12 +58,6 @@ static bool is_percentage (const char *text)
     return strchr (text, '%') != NULL;
 }
 
-static bool is_price (const char *text)
-{
-    struct amount_list list;
-    return columns_is_amount (text) || amount_list_parse (text, &list);
-}
-
 static bool lacks_digits (const char *text)
 {
     return strpbrk (text, "0123456789") == NULL;
@@ -76,7 +65,7 @@ static bool lacks_digits (const char *text)
 
 static bool is_above_one (const char *text)
 {
-    return is_price (text) && !is_flag (text);
+    return columns_is_price (text) && !columns_is_flag (text);
 }
 
 static bool has_any (const struct job *job, size_t column, bool (*test) (const char *text))
@@ -129,7 +118,7 @@ static uint64_t usual_kind (const struct job *job, const struct business *usual)
 static bool has_only_texts (const struct job *job, size_t i)
 {
     return !heading_mentions_price (job->columns[i].heading) && columns_mostly (job, i, lacks_digits) &&
-           !has_any (job, i, is_price);
+           !has_any (job, i, columns_is_price);
 }
 
 /* Takes a meaning away that the values contradict. */
@@ -148,7 +137,8 @@ static void check_offer_values (struct job *job, size_t i)
         columns_set (job, i, job_has (job, MEANING_PRICE) ? MEANING_IGNORE : MEANING_PRICE, "its values are numbers");
     else if (meaning == MEANING_PRICES && !job_has (job, MEANING_PRICE) && columns_mostly (job, i, columns_is_amount))
         columns_set (job, i, MEANING_PRICE, "its values are single prices");
-    else if (meaning == MEANING_STATE && !columns_mostly (job, i, is_flag) && columns_mostly (job, i, columns_is_count))
+    else if (meaning == MEANING_STATE && !columns_mostly (job, i, columns_is_flag) &&
+             columns_mostly (job, i, columns_is_count))
         columns_set (job, i, MEANING_OPEN_QUANTITY, NULL);
     else if (meaning == MEANING_STATE && !is_dishes (job) && !columns_mostly (job, i, offers_is_state_name))
         ignore (job, i, "it does not say open, paused or closed");
@@ -164,20 +154,21 @@ static void check_offer_values (struct job *job, size_t i)
         columns_set (job, i, MEANING_ROOM, "its values are lists of rooms");
     else if (((meaning == MEANING_SIZE_PRICE || meaning == MEANING_RATE_PLAN) &&
                  (is_dishes (job) != (meaning == MEANING_SIZE_PRICE) ||
-                     (columns_mostly (job, i, is_flag) && !has_any (job, i, is_above_one)))) ||
+                     (columns_mostly (job, i, columns_is_flag) && !has_any (job, i, is_above_one)))) ||
              ((meaning == MEANING_SIZE || meaning == MEANING_ALLERGEN) && !is_dishes (job)))
         ignore (job, i, NULL);
     else if ((meaning == MEANING_STATE && !columns_mostly (job, i, is_state)) ||
-             ((meaning == MEANING_ALLERGEN || meaning == MEANING_PAUSED) && !columns_mostly (job, i, is_flag)) ||
+             ((meaning == MEANING_ALLERGEN || meaning == MEANING_PAUSED) &&
+                 !columns_mostly (job, i, columns_is_flag)) ||
              (meaning == MEANING_OPTIONS && !columns_mostly (job, i, is_options)))
         ignore (job, i, "its values mean something else");
     else if (meaning == MEANING_VAT && !columns_mostly (job, i, is_percentage) &&
-             !(offers_heading_tax_rate (job, i, &rate) && columns_mostly (job, i, is_flag)) &&
+             !(offers_heading_tax_rate (job, i, &rate) && columns_mostly (job, i, columns_is_flag)) &&
              (!columns_mostly (job, i, is_tax_rate) || columns_distinct (job, i, TAX_RATES_MAX + 1) > TAX_RATES_MAX))
         ignore (job, i, "its values are not tax rates");
     else if ((meaning == MEANING_SIZE_PRICE || meaning == MEANING_RATE_PLAN ||
                  (meaning == MEANING_PRICE && (loose || has_only_texts (job, i)))) &&
-             !columns_mostly (job, i, is_price))
+             !columns_mostly (job, i, columns_is_price))
         ignore (job, i, "its values are not prices");
     else if (meaning == MEANING_PRICE && column->fit == HEADING_DOUBTFUL)
         ignore (job, i, "it may not be the full price of one unit");
@@ -198,9 +189,10 @@ static void check_dish_values (struct job *job, size_t i)
 {
     enum meaning meaning = job->columns[i].meaning;
     bool is_stock = meaning == MEANING_STOCK || meaning == MEANING_UNITS || meaning == MEANING_DAILY_STOCK;
-    if (meaning == MEANING_STOCK && (columns_mostly (job, i, is_yes_or_no) ||
-                                        (words_match ("instock", job->columns[i].heading) &&
-                                            columns_mostly (job, i, is_flag) && !has_any (job, i, is_above_one))))
+    if (meaning == MEANING_STOCK &&
+        (columns_mostly (job, i, is_yes_or_no) ||
+            (words_match ("instock", job->columns[i].heading) && columns_mostly (job, i, columns_is_flag) &&
+                !has_any (job, i, is_above_one))))
         columns_set (job, i, MEANING_STATE, "its values are yes and no");
     else if ((is_stock || meaning == MEANING_POSITION || meaning == MEANING_PEOPLE) &&
              !has_any (job, i, columns_is_count))
@@ -277,6 +269,14 @@ static bool has_other_capacity (const struct job *job)
     return job_has (job, MEANING_PEOPLE) || find_open (job, MEANINGS) != NO_COLUMN;
 }
 
+static bool is_mostly_empty (const struct job *job, size_t column)
+{
+    size_t filled = 0;
+    for (size_t i = 0; i < job->rows_count; i++)
+        filled += cell_at (&job->rows[i], column)[0] != '\0';
+    return 2 * filled < job->rows_count;
+}
+
 static void settle_number (struct job *job, size_t i)
 {
     enum meaning meaning = job->columns[i].meaning, count = is_dishes (job) ? MEANING_STOCK : MEANING_UNITS;
@@ -296,6 +296,8 @@ static void settle_number (struct job *job, size_t i)
     else if (meaning == MEANING_OPEN_NUMBER && columns_numbers_rows (job, i) &&
              !words_match ("number num numer numero nummer", job->columns[i].heading))
         ignore (job, i, "it numbers the rows");
+    else if (meaning == MEANING_OPEN_QUANTITY && is_dishes (job) && is_mostly_empty (job, i))
+        ignore (job, i, "most dishes have none, so it is not taken as a stock");
     else if (is_beds (job, i) && has_other_capacity (job))
         ignore (job, i, "another column says how many people fit");
     else if (counted && (meaning != MEANING_OPEN_CAPACITY || job_has (job, MEANING_PEOPLE)))
@@ -435,9 +437,10 @@ static bool needs_answer (enum meaning meaning)
 static int weigh_rivals (const struct job *job, size_t i, size_t most_names)
 {
     const struct column *column = &job->columns[i];
-    if (column->meaning == MEANING_PRICE && words_mention ("cost costo amount rate", column->heading))
+    if (column->meaning == MEANING_PRICE &&
+        (heading_is_of_costs (column->heading) || words_mention ("amount rate", column->heading)))
         return -3; /* beside a price: what the business pays, a quantity, or a rating */
-    if (column->meaning == MEANING_PRICE && !columns_mostly (job, i, is_price))
+    if (column->meaning == MEANING_PRICE && !columns_mostly (job, i, columns_is_price))
         return -1;
     if (column->meaning == MEANING_PRICE)
         return job->currency[0] != '\0' && amount_may_be_in (&column->sign, job->currency);
@@ -498,6 +501,15 @@ static void choose_one (struct job *job, enum meaning meaning)
     if (count == 0)
         return;
     bool asks = count > 1 && best_rank > 0 && needs_answer (meaning) && !are_copies (job, best, count);
+    bool may_be_sizes = asks && meaning == MEANING_PRICE && is_dishes (job) && !job->columns[best[0]].answered;
+    if (may_be_sizes && job->prices == PRICES_SIZES) {
+        for (size_t i = 0; i < job->columns_count; i++)
+            if (job->columns[i].meaning == meaning)
+                ignore (job, i, NULL);
+        for (size_t i = 0; i < count; i++)
+            columns_set (job, best[i], MEANING_SIZE_PRICE, "as answered");
+        return;
+    }
     if (asks && job->columns[best[0]].answered)
         report_refuse (job, IMPORT_BAD_OPTION,
             pool_format (&job->pool, "two columns are given as %s; choose one", meanings[meaning].label));
@@ -505,6 +517,8 @@ static void choose_one (struct job *job, enum meaning meaning)
         asks ? report_ask (job, pool_format (&job->pool, "Which column has %s?", meanings[meaning].label)) : NULL;
     for (size_t i = 0; i < count && asks; i++)
         columns_choice (job, choices, best[i], meaning, NULL);
+    if (may_be_sizes)
+        report_choice (choices, "each has the price of a size", "prices", "sizes");
     for (size_t i = 0; i < job->columns_count; i++)
         if (job->columns[i].meaning == meaning && asks)
             columns_set (job, i, MEANINGS, NULL);

@@ -21,8 +21,8 @@ static bool are_texts (const char *const *texts, size_t count)
 static bool take_options (struct job *job)
 {
     const struct import_options *options = job->options;
-    const char *const texts[] = {options->provider, options->encoding, options->sheet};
-    if (!are_texts (texts, 3) || !are_texts (options->columns, options->columns_count) ||
+    const char *const texts[] = {options->provider, options->encoding, options->sheet, options->only};
+    if (!are_texts (texts, 4) || !are_texts (options->columns, options->columns_count) ||
         !are_texts (options->offers, options->offers_count))
         return report_refuse (job, IMPORT_BAD_OPTION, "the options must be texts in UTF-8");
     for (size_t i = 0; options->currency != NULL && i < 3 && isalpha ((unsigned char) options->currency[i]); i++)
@@ -39,6 +39,17 @@ static bool take_options (struct job *job)
                                                   : MONEY_POINT_UNKNOWN;
     if (options->decimal != NULL && job->point == MONEY_POINT_UNKNOWN)
         return report_refuse (job, IMPORT_BAD_OPTION, "the option decimal must be point or comma");
+    static const char *const prices[] = {[PRICES_SIZES] = "sizes",
+        [PRICES_LOWEST] = "lowest",
+        [PRICES_HIGHEST] = "highest",
+        [PRICES_SEPARATE] = "separate",
+        [PRICES_SKIP] = "skip"};
+    for (enum several_prices i = PRICES_SIZES; i <= PRICES_SKIP; i++)
+        if (is (options->prices, prices[i]))
+            job->prices = i;
+    if (options->prices != NULL && job->prices == PRICES_UNDECIDED)
+        return report_refuse (
+            job, IMPORT_BAD_OPTION, "the option prices must be sizes, lowest, highest, separate or skip");
     if (options->vat != NULL && !amount_tax_rate (options->vat, &job->tax_rate))
         return report_refuse (job, IMPORT_BAD_OPTION, "the VAT rate must be a percentage, such as 19 or 5.5");
     for (size_t i = 0; i < offer_kind_enum.count; i++)
@@ -76,7 +87,9 @@ void import_run (
     *result = (struct import_result){.outcome = IMPORT_REPORTED};
     report_init (&job);
     const struct business *usual =
-        take_options (&job) && read_file (&job, file) && columns_read (&job) ? business_usual (&job) : NULL;
+        take_options (&job) && read_file (&job, file) && columns_read (&job) && selection_apply (&job)
+            ? business_usual (&job)
+            : NULL;
     if (usual != NULL) {
         if (options->table == HEADING_OFFERS)
             surplus_join (&job);

@@ -31,12 +31,13 @@ struct import_options {
     const char *provider; /* its name or id */
     bool confined;        /* rows of other providers are left out */
     const char *currency, *dates, *decimal, *encoding, *sheet, *kind;
-    const char *vat;                         /* of offers that have no rate, here or in the file */
+    const char *prices; /* what several prices for one offer mean: sizes, lowest, highest, separate or skip */
+    const char *only;   /* "HEADING=VALUE": the other rows are left out */
+    const char *vat;    /* of offers that have no rate, here or in the file */
     const char *columns[IMPORT_ANSWERS_MAX]; /* "HEADING=MEANING", or "#3=MEANING" for the third column */
     const char *offers[IMPORT_ANSWERS_MAX];  /* "NAME IN THE FILE=OFFER" */
     size_t columns_count, offers_count;
     bool partial;     /* import the other rows although some have problems */
-    bool suggest;     /* an ignored column of offers that looks useful gets a "suggestion", which is like a choice */
     bool names_flags; /* notes may name options of the command line */
     bool apply;
     const atomic_bool *stop; /* may be NULL; another thread sets it to end the import early */

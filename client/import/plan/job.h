@@ -34,6 +34,9 @@ struct business {
     json_t *offers_by_name, *units_by_name;
 };
 
+/* The answer about several prices for one offer. */
+enum several_prices { PRICES_UNDECIDED, PRICES_SIZES, PRICES_LOWEST, PRICES_HIGHEST, PRICES_SEPARATE, PRICES_SKIP };
+
 struct job {
     struct maitre *client;
     const struct import_options *options;
@@ -55,6 +58,7 @@ struct job {
     struct amount sign; /* the first currency in the file's amounts */
     enum date_order dates;
     enum money_point point;
+    enum several_prices prices;
     uint64_t tax_rate;    /* of the option */
     uint64_t kind;        /* of new offers */
     size_t options_bytes; /* of the dishes so far */
@@ -134,6 +138,8 @@ void calls_run (struct job *job, const struct calls_batch *batch);
 struct business *business_usual (struct job *job);
 /* The provider of a row. NULL if the row has been reported, or the import has ended. */
 struct business *business_of (struct job *job, const struct sheet_row *row);
+/* Whether the text names a provider for which this import may write. */
+bool business_is_known (struct job *job, const char *name);
 /* NULL if there is none. Of several offers with one name, the one in `section` is preferred. */
 const struct offer *business_offer (
     struct job *job, const struct business *business, const char *name, const char *section);
@@ -146,6 +152,8 @@ const struct unit *business_unit (struct job *job, struct business *business, co
 int columns_score (const struct sheet_row *row, void *job);
 /* Finds the headings, and reads them and the answers. False ends the import. */
 bool columns_read (struct job *job);
+/* The column that an option names by its heading, or as "#3". NO_COLUMN ends the import. */
+size_t columns_find (struct job *job, const char *name);
 /* Decides what the headings leave open, or asks. */
 void columns_settle (struct job *job, const struct business *usual);
 /* True if a column has this meaning, or gets it now by its values. Otherwise it asks, or ends the import. */
@@ -171,10 +179,20 @@ bool columns_marks_section (const struct job *job, const struct sheet_row *row);
 bool columns_ascends (const struct job *job, size_t column, uint64_t least, bool by_one, uint64_t *first);
 bool columns_is_words (const char *text);
 bool columns_is_amount (const char *text);
+/* One amount, or several. */
+bool columns_is_price (const char *text);
+bool columns_is_flag (const char *text);
 bool columns_is_count (const char *text);
 bool columns_is_date (const char *text);
 /* An amount with a currency. */
 bool columns_has_sign (const char *text);
+
+/* ---- selection.c */
+
+/* After columns_read. Keeps the rows that the option `only` selects. False ends the import. */
+bool selection_apply (struct job *job);
+/* Asks which rows are meant if the file is about several unknown businesses. True if it has asked. */
+bool selection_ask (struct job *job);
 
 /* ---- surplus.c */
 

@@ -31,7 +31,7 @@ static bool may_be_cents (const char *text)
     return text[strspn (text, "0123456789")] == '\0' && strtoull (text, NULL, 10) >= CENTS_MIN;
 }
 
-/* Databases keep 3.30 as 330. After an answer about another column a note must do, so that one question is enough. */
+/* Databases keep 3.30 as 330. */
 static void check_for_cents (struct job *job)
 {
     size_t column = job->column_of[MEANING_PRICE];
@@ -45,10 +45,6 @@ static void check_for_cents (struct job *job)
         const char *text = cell_at (&job->rows[i], column);
         if (columns_is_amount (text) && text[strspn (text, "0123456789")] != '\0')
             return;
-    }
-    if (job->options->columns_count > 0) {
-        report_add (job, "notes", NULL, "The prices are high. If they are in cents, change the column's meaning.");
-        return;
     }
     json_t *choices = report_ask (job, pool_format (&job->pool, "Are the prices in whole %s, or in cents?", currency));
     columns_choice (job, choices, column, MEANING_PRICE_MINOR, "in cents: 450 is 4.50");
@@ -100,8 +96,8 @@ void offers_import (struct job *job)
     struct offers_entry *entries = NULL;
     if (!job_goes_on (job))
         return;
-    if (columns_is_asked (job, MEANING_NAME) || !has_name_column (job) || columns_is_asked (job, MEANING_PRICE) ||
-        !has_price_column (job)) {
+    if (selection_ask (job) || columns_is_asked (job, MEANING_NAME) || !has_name_column (job) ||
+        columns_is_asked (job, MEANING_PRICE) || !has_price_column (job)) {
         if (job_goes_on (job))
             ask_about_prices (job);
         return;

@@ -48,6 +48,15 @@ size_t offers_gather (struct job *job, struct offers_entry **entries);
 /* The first price column that the row fills, or NO_COLUMN. */
 size_t offers_price_column (const struct job *job, const struct sheet_row *row);
 
+/* ---- offers_prices.c */
+
+/* Leaves one amount in each price cell, or the prices of sizes. False if the row is asked about or reported. */
+bool offers_settle_prices (struct job *job, struct offers_entry *entry);
+/* 0 for the lowest price of the list. No two have the same rank. */
+unsigned offers_price_rank (const struct job *job, const struct amount_list *list, unsigned index);
+/* Refuses a price "per hour" for an offer that is booked by the night, and the reverse. */
+bool offers_check_period (struct job *job, const struct offers_entry *entry, size_t column);
+
 /* ---- offers_names.c */
 
 /* The same for all entries with one provider and name. */
@@ -56,6 +65,8 @@ const char *offers_key (struct job *job, const struct offers_entry *entry);
 const char *offers_price_key (struct job *job, const struct sheet_row *row);
 /* Whether the text could be added to a name. */
 bool offers_is_detail (const char *text);
+/* Asks what tells two rows with one room type apart, where no column has room numbers. False if nothing could. */
+bool offers_ask_about_namesakes (struct job *job, const struct sheet_row *first, const struct sheet_row *row);
 void offers_tell_apart (struct job *job, struct offers_entry *rows, size_t count);
 
 /* ---- offers_types.c */
@@ -84,6 +95,9 @@ bool offers_state (const char *text, uint64_t *state);
 /* ---- offers_dish.c, offers_room.c: after the price */
 
 bool offers_read_dish (struct job *job, struct offers_entry *entry);
+/* Whether the row or the heading names `count` sizes for the prices in one cell. */
+bool offers_find_size_names (
+    struct job *job, const struct sheet_row *row, size_t column, unsigned count, const char *names[AMOUNT_LIST_MAX]);
 bool offers_read_rate_plans (struct job *job, struct offers_entry *entry);
 /* Whether the first of the rooms in a cell is a range such as "101-110". */
 bool offers_starts_with_range (const char *cell);

@@ -130,7 +130,7 @@ static bool split_names (struct job *job, const char *text, unsigned count, cons
     return rest == NULL && found == count;
 }
 
-static bool find_size_names (
+bool offers_find_size_names (
     struct job *job, const struct sheet_row *row, size_t column, unsigned count, const char *names[AMOUNT_LIST_MAX])
 {
     if (split_names (job, cell_of (job, row, MEANING_SIZE), count, names) ||
@@ -158,18 +158,15 @@ static bool add_listed_sizes (struct job *job, const struct offers_entry *entry,
     static const char *const usual[] = {"Small", "Medium", "Large"};
     const char *names[AMOUNT_LIST_MAX];
     bool labelled = list->parts[0].label[0] != '\0';
-    bool named = labelled || find_size_names (job, entry->row, column, list->count, names);
+    bool named = labelled || offers_find_size_names (job, entry->row, column, list->count, names);
     for (unsigned i = 0; i < list->count; i++) {
+        unsigned rank = offers_price_rank (job, list, i);
         const char *name = labelled           ? pool_format (&job->pool, "%s", list->parts[i].label)
                            : named            ? names[i]
-                           : list->count <= 3 ? usual[i + 1 == list->count ? 2 : i]
-                                              : pool_format (&job->pool, "Size %u", i + 1);
+                           : list->count <= 3 ? usual[rank + 1 == list->count ? 2 : rank]
+                                              : pool_format (&job->pool, "Size %u", rank + 1);
         if (!add_size (job, entry, entry->row, column, (struct size){name, list->parts[i].price}, sizes))
             return false;
-        const struct offer_choice *added = &sizes->choices[sizes->choices_count - 1];
-        if (!named && i > 0 && added->price_minor <= added[-1].price_minor)
-            return report_cell (
-                job, entry->row, column, "has several prices; name them, as in \"Glass 4.50 / Bottle 18.00\"");
     }
     report_add (job, "notes", entry->row,
         named ? "Several prices in one cell are taken as sizes."
@@ -187,7 +184,8 @@ static bool add_sizes (struct job *job, const struct offers_entry *entry, const 
         size.name = cell_at (entry->section_row, column);
     if (entry->rows_count == 1 && amount_list_parse (size.price, &list))
         return add_listed_sizes (job, entry, column, &list, sizes);
-    if (entry->rows_count > 1 && cell_says (job, row, MEANING_SIZE))
+    if (cell_says (job, row, MEANING_SIZE) &&
+        (entry->rows_count > 1 || job->columns[column].meaning != MEANING_SIZE_PRICE))
         size.name = cell_of (job, row, MEANING_SIZE);
     return add_size (job, entry, row, column, size, sizes);
 }
@@ -230,6 +228,19 @@ static void put_sizes (struct job *job, struct put_offer_request *want, struct o
     want->options_count = count;
 }
 
+/* Whether the file names the only size of a dish that has sizes. Their surcharges must not stay on top of its price. */
+static bool replaces_sizes (const struct job *job, const struct offers_entry *entry)
+{
+    size_t column = offers_price_column (job, entry->row);
+    if (!cell_says (job, entry->row, MEANING_SIZE) &&
+        (column == NO_COLUMN || job->columns[column].meaning != MEANING_SIZE_PRICE))
+        return false;
+    for (size_t i = 0; i < entry->want.options_count; i++)
+        if (bytes_equal (entry->want.options[i].name, bytes_text (SIZE_OPTION)))
+            return true;
+    return false;
+}
+
 /* The dish costs as much as its cheapest size, and the others add the difference. */
 static bool read_sizes (struct job *job, struct offers_entry *entry)
 {
@@ -247,7 +258,7 @@ static bool read_sizes (struct job *job, struct offers_entry *entry)
                 return false;
         }
     drop_unpriced_sizes (job, entry, &sizes);
-    if (sizes.choices_count < 2)
+    if (sizes.choices_count == 0 || (sizes.choices_count == 1 && !replaces_sizes (job, entry)))
         return true;
     uint64_t least = UINT64_MAX;
     for (size_t i = 0; i < sizes.choices_count; i++)
@@ -313,34 +324,43 @@ static bool read_daily_stock (struct job *job, struct offers_entry *entry)
 }
 
 /* A dish may leave its allergens unstated, but must not keep a list that the file has replaced. */
-static bool skip_allergens (struct job *job, const struct offers_entry *entry)
+static bool skip_allergens (struct job *job, const struct offers_entry *entry, const struct sheet_row *row)
 {
     char why[WORD_SET_WHY_SIZE];
     if (entry->want.dish.has_allergens || offers_price_column (job, entry->row) == NO_COLUMN)
-        return cell_refuse (job, entry->row, MEANING_ALLERGENS, word_set_why (&allergen_enum, why));
-    report_add (job, "notes", entry->row,
+        return cell_refuse (job, row, MEANING_ALLERGENS, word_set_why (&allergen_enum, why));
+    report_add (job, "notes", row,
         "The allergens of these dishes stay unstated, because the file has codes or other words than the names of the "
         "14 allergens. Write names such as \"gluten, milk\", and import it again.");
     return true;
 }
 
-/* Columns for single allergens state that a dish has none only if the file has all fourteen. */
+/* A dish has the allergens of all its sizes. Columns for single allergens state that it has none only if the file has
+ * all fourteen. */
 static bool read_allergens (struct job *job, struct offers_entry *entry)
 {
     uint64_t set = 0, covered = 0, one;
-    bool listed = cell_says (job, entry->row, MEANING_ALLERGENS);
-    if (listed && !allergens_read (cell_of (job, entry->row, MEANING_ALLERGENS), &set))
-        return skip_allergens (job, entry);
+    bool listed = false;
+    for (size_t k = 0; k < entry->rows_count; k++) {
+        if (!cell_says (job, entry->rows[k], MEANING_ALLERGENS))
+            continue;
+        if (!allergens_read (cell_of (job, entry->rows[k], MEANING_ALLERGENS), &one))
+            return skip_allergens (job, entry, entry->rows[k]);
+        listed = true;
+        set |= one;
+    }
     for (size_t i = 0; i < job->columns_count; i++) {
-        const char *mark = cell_at (entry->row, i);
         if (job->columns[i].meaning != MEANING_ALLERGEN)
             continue;
         if (!allergens_read (job->columns[i].heading, &one))
             return report_refuse (job, IMPORT_BAD_OPTION, "the heading of an allergen's column must name the allergen");
-        if (mark[0] != '\0' && !words_mean_yes (mark) && !words_mean_no (mark))
-            return report_cell (job, entry->row, i, "must be yes or no");
         covered |= one;
-        set |= words_mean_yes (mark) ? one : 0;
+        for (size_t k = 0; k < entry->rows_count; k++) {
+            const char *mark = cell_at (entry->rows[k], i);
+            if (mark[0] != '\0' && !columns_is_flag (mark))
+                return report_cell (job, entry->rows[k], i, "must be yes or no");
+            set |= words_mean_yes (mark) ? one : 0;
+        }
     }
     if (!listed && covered != 0 && covered != ALLERGEN_SET_MAX) {
         set |= entry->want.dish.allergens & ~covered;

@@ -200,7 +200,7 @@ static void name_by_description (struct job *job, struct offers_entry *rows, siz
 }
 
 /* Nothing but the price tells them apart. A name with the price in it would not survive the next change of prices. */
-static void number_dishes (struct job *job, struct offers_entry *rows, size_t count)
+static void number_namesakes (struct job *job, struct offers_entry *rows, size_t count)
 {
     struct namesakes **groups = find_groups (job, rows, count);
     json_t *numbers = map_new (job);
@@ -220,7 +220,7 @@ static void number_dishes (struct job *job, struct offers_entry *rows, size_t co
             continue;
         entry->name = pool_format (&job->pool, "%s (%zu)", entry->name, map_get (numbers, of_price));
         report_add (job, "notes", entry->row,
-            "These dishes have the name of an earlier one, but another price, so a number is added to it.");
+            "These rows have the name of an earlier one, but another price, so a number is added to it.");
     }
 }
 
@@ -247,6 +247,58 @@ static void name_by_only_size (struct job *job, struct offers_entry *entry, cons
     report_add (job, "notes", entry->row, "These dishes have only one size, so it is added to the name.");
 }
 
+/* ---- room lists without room numbers */
+
+static bool could_name_rooms (const struct job *job, size_t column)
+{
+    for (size_t i = 0; i < job->rows_count; i++) {
+        const char *text = cell_at (&job->rows[i], column);
+        if (strlen (text) > UNIT_NAME_LEN_MAX || strpbrk (text, "/,.") != NULL)
+            return false;
+    }
+    return columns_distinct (job, column, job->rows_count) == job->rows_count;
+}
+
+bool offers_ask_about_namesakes (struct job *job, const struct sheet_row *first, const struct sheet_row *row)
+{
+    if (map_get (job->asked, "namesakes") != SIZE_MAX)
+        return map_get (job->asked, "namesakes") > 0;
+    json_t *choices = json_array ();
+    for (size_t i = 0; i < job->columns_count; i++) {
+        const char *one = cell_at (first, i), *other = cell_at (row, i), *title = job->columns[i].title;
+        if (job->columns[i].meaning != MEANING_IGNORE || job->columns[i].answered || strcmp (one, other) == 0)
+            continue;
+        if (could_name_rooms (job, i) && !values_is_room_status (other) && !columns_is_flag (other))
+            columns_choice (job, choices, i, MEANING_ROOM,
+                pool_format (&job->pool, "%s has the numbers or names of the rooms", title));
+        if (offers_is_detail (one) && offers_is_detail (other) && !values_is_room_status (other))
+            columns_choice (
+                job, choices, i, MEANING_DETAIL, pool_format (&job->pool, "%s is added to the name", title));
+    }
+    if (job->prices == PRICES_UNDECIDED && strcmp (offers_price_key (job, first), offers_price_key (job, row)) != 0)
+        report_choice (choices, "each row is one room, and each price makes an offer", "prices", "separate");
+    size_t count = json_array_size (choices);
+    map_set (job->asked, "namesakes", count);
+    if (count > 0)
+        json_array_extend (
+            report_ask (
+                job, pool_format (&job->pool, "Lines %u and %u have the same name, but differ. What tells them apart?",
+                         (unsigned) first->line, (unsigned) row->line)),
+            choices);
+    json_decref (choices);
+    return count > 0;
+}
+
+/* After an answer to that question. */
+static void separate_rows (struct job *job, struct offers_entry *rows, size_t count)
+{
+    for (size_t i = 0; i < count; i++)
+        if (cell_says (job, rows[i].row, MEANING_DETAIL))
+            rows[i].name =
+                pool_format (&job->pool, "%s (%s)", rows[i].name, cell_of (job, rows[i].row, MEANING_DETAIL));
+    number_namesakes (job, rows, count);
+}
+
 void offers_tell_apart (struct job *job, struct offers_entry *rows, size_t count)
 {
     struct namesakes **groups = find_groups (job, rows, count);
@@ -254,6 +306,9 @@ void offers_tell_apart (struct job *job, struct offers_entry *rows, size_t count
         name_by_section (job, &rows[i], groups[i]);
     offers_name_rooms (job, rows, count);
     /* Two rows for one room type may be two seasons, and two offers would sell its rooms twice. */
+    if (job->kind != OFFER_KIND_DISH && !job_has (job, MEANING_ROOM) &&
+        (job->prices == PRICES_SEPARATE || job_has (job, MEANING_DETAIL)))
+        separate_rows (job, rows, count);
     if (job->kind != OFFER_KIND_DISH || job_has (job, MEANING_KIND))
         return;
     groups = find_groups (job, rows, count);
@@ -261,7 +316,7 @@ void offers_tell_apart (struct job *job, struct offers_entry *rows, size_t count
         name_by_detail (job, &rows[i], groups[i]);
     if (job_has (job, MEANING_DESCRIPTION))
         name_by_description (job, rows, count);
-    number_dishes (job, rows, count);
+    number_namesakes (job, rows, count);
     if (!job_has (job, MEANING_SIZE))
         return;
     groups = find_groups (job, rows, count);

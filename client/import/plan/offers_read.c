@@ -149,7 +149,8 @@ static bool read_price (struct job *job, struct offers_entry *entry)
         const char *text = cell_at (entry->row, column);
         if (want->kind == OFFER_KIND_DISH && entry->rows_count == 1 && amount_list_parse (text, &list))
             text = list.parts[0].price; /* the others are sizes */
-        return cell_money_part (job, entry->row, column, text, entry->business, entry->currency, &want->price_minor);
+        return offers_check_period (job, entry, column) &&
+               cell_money_part (job, entry->row, column, text, entry->business, entry->currency, &want->price_minor);
     }
     if (entry->have != NULL)
         return true;
@@ -223,10 +224,6 @@ static bool read_day_price (struct job *job, struct offers_entry *entry, enum me
     uint64_t weekend = WEEKDAY_SATURDAY | (nightly ? WEEKDAY_FRIDAY : WEEKDAY_SUNDAY);
     struct offer_price price = {
         .has_days = true, .days = meaning == MEANING_WEEKEND_PRICE ? weekend : WEEKDAY_SET_MAX & ~weekend};
-    for (size_t i = 1; i < entry->rows_count; i++)
-        if (!text_same (cell_at (entry->rows[i], column), cell_at (entry->row, column)))
-            return report_cell (job, entry->rows[i], column,
-                pool_format (&job->pool, "differs from line %u, which is the same offer", (unsigned) entry->row->line));
     if (!says (job, entry, meaning))
         return true;
     if (offers_bucket_s (&entry->want) == 0)
@@ -386,6 +383,27 @@ static bool read_people (struct job *job, struct offers_entry *entry)
     return true;
 }
 
+/* Whether an offer has one value for this, although it may have a row for each room or size. */
+static bool is_shared (enum meaning meaning)
+{
+    return meaning == MEANING_CURRENCY || meaning == MEANING_RATE_PLAN ||
+           (meaning >= MEANING_VAT && meaning <= MEANING_BY);
+}
+
+/* Only the first row's cell is read, so the others must not contradict it. */
+static bool check_rows_agree (struct job *job, const struct offers_entry *entry)
+{
+    for (size_t column = 0; column < job->columns_count; column++)
+        for (size_t i = 1; i < entry->rows_count && is_shared (job->columns[column].meaning); i++) {
+            const char *text = cell_at (entry->rows[i], column);
+            if (text[0] != '\0' && !text_same (text, cell_at (entry->row, column)))
+                return report_cell (job, entry->rows[i], column,
+                    pool_format (
+                        &job->pool, "differs from line %u, which is the same offer", (unsigned) entry->row->line));
+        }
+    return true;
+}
+
 bool offers_check_name (struct job *job, const struct offers_entry *entry)
 {
     size_t len = strlen (entry->name);
@@ -408,7 +426,7 @@ bool offers_read (struct job *job, struct offers_entry *entry)
             .has_state = true,
             .state = OFFER_STATE_OPEN,
             .has_bucket_kind = true};
-    if (!offers_check_name (job, entry))
+    if (!offers_check_name (job, entry) || !check_rows_agree (job, entry))
         return false;
     if (says (job, entry, MEANING_DESCRIPTION)) {
         want->has_description = true;

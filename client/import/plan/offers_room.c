@@ -3,6 +3,7 @@
 #include <stdlib.h>
 
 #include "client/cli/formats/text.h"
+#include "client/import/cells/values.h"
 #include "client/import/cells/words.h"
 #include "client/import/plan/offers.h"
 
@@ -165,6 +166,21 @@ static bool check_price (struct job *job, const struct offers_entry *entry, cons
                    (unsigned) entry->row->line, report_clip (job, entry->name)));
 }
 
+/* A status says nothing about when a room can be used again, so the import cannot block it. */
+static void note_out_of_order (struct job *job, const struct sheet_row *row)
+{
+    for (size_t i = 0; i < job->columns_count; i++) {
+        const char *text = cell_at (row, i);
+        if (job->columns[i].meaning == MEANING_IGNORE && !job->columns[i].answered &&
+            values_is_out_of_order (words_mean_yes (text) ? job->columns[i].heading : text))
+            report_add (job, "notes", row,
+                pool_format (&job->pool,
+                    "The file marks these rooms as out of order, but gives no dates, so they stay on sale. Block "
+                    "them%s for the nights on which they cannot be used.",
+                    job->options->names_flags ? " with maitre units block" : ""));
+    }
+}
+
 bool offers_read_rooms (struct job *job, struct offers_entry *entry, json_t *seen)
 {
     if (!job_has (job, MEANING_ROOM))
@@ -175,6 +191,7 @@ bool offers_read_rooms (struct job *job, struct offers_entry *entry, json_t *see
                    "names a room, but this is not booked by date; name the kind of offer");
     for (size_t i = 0; i < entry->rows_count; i++) {
         const struct sheet_row *row = entry->rows[i];
+        note_out_of_order (job, row);
         if (cell_says (job, row, MEANING_ROOM)
                 ? !add_rooms (job, entry, row, seen) || !check_price (job, entry, row)
                 : entry->rows_count > 1 && !cell_refuse (job, row, MEANING_ROOM, "names no room"))

@@ -184,7 +184,8 @@ static void take_row (struct gathering *gathering, size_t index)
         report_add (job, "notes", row, "These rows have no name and belong to the row above.");
     }
     entry.business = business_of (job, row);
-    if (entry.business == NULL || (entry.name[0] != '\0' && !take_price_unit (job, &entry)))
+    if (entry.business == NULL || (entry.name[0] != '\0' && !take_price_unit (job, &entry)) ||
+        !offers_settle_prices (job, &entry))
         return;
     if (lacks_price (job, &entry))
         report_add (job, "skipped", row,
@@ -202,8 +203,11 @@ static void refuse_namesake (struct job *job, const struct sheet_row *first, con
     const char *why = pool_format (&job->pool, "stands in line %u already", (unsigned) first->line);
     if (column != NO_COLUMN)
         why = pool_format (&job->pool, "%s, but \"%s\" differs", why, report_clip (job, job->columns[column].title));
-    if (job->kind == OFFER_KIND_ROOM && !job_has (job, MEANING_UNITS) && !job_has (job, MEANING_ROOM))
+    if (job->kind == OFFER_KIND_ROOM && !job_has (job, MEANING_UNITS) && !job_has (job, MEANING_ROOM)) {
+        if (!job->options->partial && offers_ask_about_namesakes (job, first, row))
+            return;
         why = pool_format (&job->pool, "%s, and no column has room numbers", why);
+    }
     job->result->has_namesakes = true;
     cell_refuse (job, row, job_has (job, MEANING_NAME) ? MEANING_NAME : MEANING_ROOM, why);
 }
@@ -229,6 +233,31 @@ static void join (struct job *job, struct offers_entry *entry, const struct shee
     } else {
         refuse_namesake (job, entry->row, row);
     }
+}
+
+static bool is_on_sale (const struct job *job, const struct sheet_row *row)
+{
+    uint64_t state = OFFER_STATE_OPEN;
+    return !words_mean_yes (cell_of (job, row, MEANING_PAUSED)) &&
+           (!offers_state (cell_of (job, row, MEANING_STATE), &state) || state == OFFER_STATE_OPEN);
+}
+
+/* An offer has one status. If its rows disagree, it is on sale without the sizes or rooms that are not. */
+static void drop_rows_off_sale (struct job *job, struct offers_entry *entry)
+{
+    size_t kept = 0;
+    for (size_t i = 0; i < entry->rows_count; i++)
+        kept += is_on_sale (job, entry->rows[i]);
+    if (kept == 0)
+        return;
+    kept = 0;
+    for (size_t i = 0; i < entry->rows_count; i++)
+        if (is_on_sale (job, entry->rows[i]))
+            entry->rows[kept++] = entry->rows[i];
+        else
+            report_add (job, "skipped", entry->rows[i], "not on sale, unlike the other rows of its offer");
+    entry->rows_count = kept;
+    entry->row = entry->rows[0];
 }
 
 size_t offers_gather (struct job *job, struct offers_entry **entries)
@@ -261,5 +290,7 @@ size_t offers_gather (struct job *job, struct offers_entry **entries)
         map_set (by_name, key, count);
         gathering.rows[count++] = entry;
     }
+    for (size_t i = 0; i < count; i++)
+        drop_rows_off_sale (job, &gathering.rows[i]);
     return count;
 }

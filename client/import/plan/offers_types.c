@@ -106,7 +106,8 @@ static void find_candidates (struct naming *naming)
         naming->candidates[naming->candidates_count++] = job->column_of[MEANING_AREA];
 }
 
-/* Whether rooms have the same value in the column exactly if they have the same price. */
+/* Whether rooms have the same value in the column exactly if they have the same price. If no two rooms share
+ * a price, that may be chance, as with the names of their housekeepers. */
 static bool follows_prices (struct job *job, const struct type *type, size_t column)
 {
     json_t *by_value = json_object (), *by_price = json_object ();
@@ -117,6 +118,7 @@ static bool follows_prices (struct job *job, const struct type *type, size_t col
         map_set (by_value, value, i);
         map_set (by_price, price, i);
     }
+    follows = follows && json_object_size (by_price) < type->count;
     json_decref (by_value);
     json_decref (by_price);
     return follows;
@@ -244,6 +246,8 @@ static const char *explain (struct job *job, const struct type *type, const stru
     }
     if (room->offer != NULL)
         return "These rooms stay in the offers that they are in.";
+    if (room->group->count == 1)
+        return "No other room of their type has the price of these rooms, so each is an offer with its own name.";
     return "Rooms of one type differ in price, so those with the same price share an offer. These offers are named "
            "after their rooms.";
 }

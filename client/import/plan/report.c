@@ -71,7 +71,8 @@ static bool is_optional (enum meaning meaning)
 {
     return meaning == MEANING_PEOPLE || meaning == MEANING_DESCRIPTION || meaning == MEANING_SECTION ||
            meaning == MEANING_POSITION || meaning == MEANING_AREA || meaning == MEANING_STOCK ||
-           meaning == MEANING_DAILY_STOCK || meaning == MEANING_AT_LEAST;
+           meaning == MEANING_DAILY_STOCK || meaning == MEANING_AT_LEAST || meaning == MEANING_FROM ||
+           meaning == MEANING_TO || meaning == MEANING_RATE_PLAN;
 }
 
 bool report_cell (struct job *job, const struct sheet_row *row, size_t column, const char *why)

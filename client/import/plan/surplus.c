@@ -15,24 +15,13 @@ struct shape {
     bool is_text;
 };
 
-static bool is_price (const char *text)
-{
-    struct amount_list list;
-    return columns_is_amount (text) || amount_list_parse (text, &list);
-}
-
-static bool is_flag (const char *text)
-{
-    return words_mean_yes (text) || words_mean_no (text);
-}
-
 /* `regular` has only the rows without surplus cells. */
 static struct shape shape_of (const struct job *regular, size_t column)
 {
-    static bool (*const tests[]) (const char *) = {is_price, is_flag, values_is_link, columns_is_date};
+    static bool (*const tests[]) (const char *) = {columns_is_price, columns_is_flag, values_is_link, columns_is_date};
     enum meaning meaning = regular->columns[column].meaning;
     if (meaning == MEANING_PRICE || meaning == MEANING_PRICE_MINOR)
-        return (struct shape){.test = is_price};
+        return (struct shape){.test = columns_is_price};
     for (size_t i = 0; i < sizeof tests / sizeof *tests; i++)
         if (columns_mostly (regular, column, tests[i]))
             return (struct shape){.test = tests[i]};
@@ -67,8 +56,8 @@ static bool fits (const struct job *job, const struct shape *shapes, const struc
         bool cuts_number = (!continues && splits_number (row, i)) || (!goes_on && splits_number (row, i + 1));
         if ((continues || goes_on) && (!shape->is_text || cuts_number))
             return false;
-        if (shape->is_text && columns_is_amount (text))
-            return false; /* it may be half of a price */
+        if (shape->is_text && columns_is_amount (text) && (i > 0 || goes_on))
+            return false; /* it may be half of a price, unless it numbers the row */
         if (text[0] == '\0' ? job->columns[column].meaning == MEANING_PRICE
                             : shape->test != NULL && !shape->test (text))
             return false;
@@ -119,7 +108,7 @@ static void join (struct job *job, struct sheet_row *row, uint64_t joined)
         cells[column] = pool_adopt (&job->pool, text_end (&pieces));
         report_add (job, "notes", row,
             pool_format (&job->pool,
-                "These rows have more cells than headings. The surplus is read as part of the column \"%s\".",
+                "These rows have more cells than columns. The surplus is read as part of the column \"%s\".",
                 report_clip (job, job->columns[column].title)));
     }
     *row = (struct sheet_row){.line = row->line, .count = (uint32_t) job->columns_count, .cells = cells};
@@ -132,7 +121,7 @@ static bool has_surplus (const struct job *job, const struct sheet_row *row)
         if (row->cells[i][0] != '\0')
             return true;
     return row->count > job->columns_count && cell_says (job, row, MEANING_PRICE) &&
-           !is_price (cell_of (job, row, MEANING_PRICE));
+           !columns_is_price (cell_of (job, row, MEANING_PRICE));
 }
 
 /* Whether the row has one cell too many, and its price may go on in the next one, as in "20,50". */
@@ -165,11 +154,39 @@ static void join_cents (struct job *job, struct sheet_row *rows)
     }
 }
 
+/* Without headings: rows of different widths that all have one width if each comma before a space is part of a text. */
+static void join_spaced (struct job *job, struct sheet_row *rows)
+{
+    size_t width = rows[0].count - (size_t) __builtin_popcountll (rows[0].spaced);
+    bool differ = false;
+    for (size_t i = 0; i < job->rows_count; i++) {
+        if (rows[i].spaced >> rows[i].count != 0 ||
+            rows[i].count - (size_t) __builtin_popcountll (rows[i].spaced) != width)
+            return;
+        for (size_t k = 1; k < rows[i].count; k++)
+            if (has_cell (rows[i].spaced, k) &&
+                (columns_is_amount (rows[i].cells[k]) || columns_is_amount (rows[i].cells[k - 1])))
+                return;
+        differ = differ || rows[i].count != rows[0].count;
+    }
+    if (!differ || width < 2)
+        return;
+    job->columns_count = width;
+    columns_set (job, 0, job->columns[0].meaning, job->columns[0].reason); /* forgets answers about the others */
+    for (size_t i = 0; i < job->rows_count; i++)
+        if (rows[i].spaced != 0)
+            join (job, &rows[i], rows[i].spaced);
+}
+
 void surplus_join (struct job *job)
 {
-    if (job->headings == NULL || job->sheet.separator == '\0' || job->columns_count >= CELLS_MAX)
+    if (job->sheet.separator == '\0' || job->columns_count >= CELLS_MAX)
         return;
     struct sheet_row *rows = job->sheet.rows + (job->sheet.count - job->rows_count);
+    if (job->headings == NULL) {
+        join_spaced (job, rows);
+        return;
+    }
     join_cents (job, rows);
     struct sheet_row *sample = pool_alloc (&job->pool, COLUMNS_SAMPLE_ROWS * sizeof *sample);
     struct job regular = {.rows = sample, .columns = job->columns};

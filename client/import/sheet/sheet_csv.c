@@ -93,6 +93,73 @@ static void parse (struct sheet *sheet, const char *text, size_t rows_max)
     csv_free (&parser);
 }
 
+/* ---- files that a spreadsheet has opened with the wrong separator, and saved again */
+
+/* The length of the quoted cell at the start of a line, or 0 if there is none or it goes on in the next line. */
+static size_t quoted_len (const char *line, size_t len)
+{
+    for (size_t i = 1; line[0] == '"' && i < len; i++)
+        if (line[i] == '"' && line[++i] != '"')
+            return i;
+    return 0;
+}
+
+/* Whether the text has a quoted cell of its own, as in `7,""Fish, chips"",9`. */
+static bool has_inner_cell (const char *text, size_t len)
+{
+    for (size_t i = 0; i + 3 < len; i++)
+        if (strchr (SEPARATORS, text[i]) != NULL && text[i + 1] == '"' && text[i + 2] == '"')
+            return true;
+    return len > 2 && text[1] == '"' && text[2] == '"' && memmem (text, len, "\"\",", 3) != NULL;
+}
+
+/* Whether no line has several cells. The headings may have, if the other lines are not padded. */
+static bool are_all_wrapped (const char *text)
+{
+    const char *padding = ",; ";
+    for (const char *line = text; *line != '\0'; line += strspn (line, "\r\n")) {
+        size_t len = strcspn (line, "\r\n"), quoted = quoted_len (line, len);
+        bool is_one =
+            quoted > 0 ? quoted + strspn (line + quoted, padding) == len : strcspn (line, SEPARATORS "\r\n") == len;
+        if (!is_one && line > text)
+            return false;
+        padding = is_one ? padding : "";
+        line += len;
+    }
+    return true;
+}
+
+/* Removes the quotes around whole lines, and the semicolons that pad the lines of a file with commas. */
+static const char *unwrap (struct pool *pool, const char *text)
+{
+    char *copy = pool_alloc (pool, strlen (text) + 1), *out = copy;
+    size_t first = strcspn (text, "\r\n"), cells = strcspn (text, ";\r\n");
+    bool padded = cells < first && cells + strspn (text + cells, ";") == first && strcspn (text, ",") < cells;
+    for (const char *at = text; padded && *at != '\0'; at += strspn (at, "\r\n")) {
+        at += strcspn (at, "\r\n");
+        padded = at[-1] == ';';
+    }
+    bool all = are_all_wrapped (text), in_cell = false;
+    while (*text != '\0') {
+        size_t whole = strcspn (text, "\r\n"), len = whole, quoted = in_cell ? 0 : quoted_len (text, len);
+        while (padded && len > 0 && text[len - 1] == ';')
+            len--;
+        bool wrapped = quoted > 0 && (all ? quoted + strspn (text + quoted, ",; ") == whole
+                                          : quoted == len && has_inner_cell (text, len));
+        for (size_t i = wrapped; i < (wrapped ? quoted - 1 : len); i++) {
+            *out++ = text[i];
+            in_cell = in_cell != (!wrapped && text[i] == '"');
+            i += wrapped && text[i] == '"';
+        }
+        text += whole;
+        if (*text != '\0')
+            *out++ = *text++;
+    }
+    return copy;
+}
+
+/* ---- the separator */
+
 /* Recognised headings count most, then the number of rows that have the same width. */
 static long rate_separator (char separator, const char *text, const struct sheet_options *options)
 {
@@ -127,6 +194,7 @@ bool sheet_csv_read (struct sheet *sheet, struct bytes file, const struct sheet_
         return sheet->error == NULL;
     }
     long best = 0;
+    text = unwrap (sheet->pool, text);
     sheet->separator = ',';
     for (const char *separator = SEPARATORS; *separator != '\0'; separator++) {
         long rating = rate_separator (*separator, text, options);

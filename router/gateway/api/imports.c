@@ -105,7 +105,8 @@ static bool take_parameter (struct import_options *options, const char *name, co
     const struct {
         const char *name, **text;
     } texts[] = {{"currency", &options->currency}, {"dates", &options->dates}, {"decimal", &options->decimal},
-        {"encoding", &options->encoding}, {"sheet", &options->sheet}, {"kind", &options->kind}, {"vat", &options->vat}};
+        {"encoding", &options->encoding}, {"sheet", &options->sheet}, {"kind", &options->kind}, {"vat", &options->vat},
+        {"prices", &options->prices}, {"only", &options->only}};
     for (size_t i = 0; i < sizeof texts / sizeof *texts; i++)
         if (strcmp (name, texts[i].name) == 0) {
             *texts[i].text = value;

@@ -37,24 +37,29 @@ static json_t *remarks (const char *description)
     return list_of (reference ("schemas", "ImportRemark"), description);
 }
 
+static json_t *choice_schema (void)
+{
+    return object_of (
+        json_pack ("{s:o, s:o, s:o}", "label", typed ("string", NULL), "option",
+            typed ("string", "The query parameter that gives this answer."), "value", typed ("string", "Its value.")),
+        "");
+}
+
 static json_t *column_schema (void)
 {
-    return object_of (json_pack ("{s:o, s:o, s:o, s:o, s:o, s:o}", "number", typed ("integer", "From 1."), "heading",
-                          typed ("string", "Its heading, or #3 for a third column without one of its own."), "meaning",
-                          typed ("string", "Absent while a question about it is open."), "label",
+    return object_of (json_pack ("{s:o, s:o, s:o, s:o, s:o, s:o, s:o}", "number", typed ("integer", "From 1."),
+                          "heading", typed ("string", "Its heading, or #3 for a third column without one of its own."),
+                          "meaning", typed ("string", "Absent while a question about it is open."), "label",
                           typed ("string", "The meaning, for people."), "reason",
                           typed ("string", "Why, if the heading alone does not say."), "example",
-                          typed ("string", "Its first value.")),
-        "meaning reason");
+                          typed ("string", "Its first value."), "suggestion", choice_schema ()),
+        "meaning reason suggestion");
 }
 
 static json_t *question_schema (void)
 {
-    json_t *choice = json_pack ("{s:o, s:o, s:o}", "label", typed ("string", NULL), "option",
-        typed ("string", "The query parameter that gives this answer."), "value", typed ("string", "Its value."));
     return object_of (
-        json_pack ("{s:o, s:o}", "text", typed ("string", NULL), "choices", list_of (object_of (choice, ""), NULL)),
-        "");
+        json_pack ("{s:o, s:o}", "text", typed ("string", NULL), "choices", list_of (choice_schema (), NULL)), "");
 }
 
 static json_t *change_schema (void)
@@ -122,7 +127,12 @@ static json_t *parameters_of (enum heading_table table)
     add_query (parameters, "decimal", either ("point", "comma", "The decimal separator, which settles 1,250."));
     add_query (parameters, "encoding", typed ("string", "Of a CSV file that is not Unicode, such as windows-1250."));
     add_query (parameters, "sheet", typed ("string", "The sheet of an .xlsx file; default: the first."));
+    add_query (parameters, "only", typed ("string", "HEADING=VALUE: import only the rows with this value."));
     add_query (parameters, "partial", typed ("boolean", "Import the other rows although some have problems."));
+    if (table == HEADING_OFFERS)
+        add_query (parameters, "prices",
+            json_pack ("{s:s, s:[s, s, s, s, s], s:s}", "type", "string", "enum", "sizes", "lowest", "highest",
+                "separate", "skip", "description", "How to read several prices for one offer, such as 6-12."));
     if (table == HEADING_OFFERS)
         add_query (parameters, "vat",
             typed ("string", "The VAT rate in percent of offers that have none, here or in the file; such as 19."));

@@ -51,6 +51,16 @@ task ("O4: an owner imports rooms after a question, then bookings, and sees firs
   assert.deepEqual (reservations.map (one => [one.contact.name, one.total_minor, one.imported]), [["Ann Daly", 25000, true]]);
 }, { sample: true });
 
+task ("O4: an owner says what two prices mean, and uses a column that the preview suggests", async () => {
+  const { page } = await open ("restaurant");
+  await choose (page, "menu.csv", ["Name;Price;Station", "Tea;2 € - 5 €;Bar", "Cola;3 €;Bar", "Stew;9 €;Stove"]);
+  await press (page, "As the prices of sizes");
+  await page.getByRole ("row", { name: /Tea.*EUR 2.00.*Large \+3.00/ }).waitFor ();
+  await checkPage (page, "import-suggestion");
+  await press (page, "Use Station as the section of the menu");
+  await page.getByRole ("row", { name: /Stew.*in Stove/ }).waitFor ();
+});
+
 task ("O4: a menu is imported although a node and the gateway die after the preview, and a repeat doubles nothing", async () => {
   const { id, page } = await open ("restaurant");
   await choose (page, "menu.csv", ["%PDF-1.7"]);

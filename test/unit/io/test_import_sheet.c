@@ -180,8 +180,12 @@ static void test_import_sheet__a_cell_may_list_the_prices_of_sizes (void **state
     (void) state;
     assert_string_equal (sizes_of ("Rs. 90/140"), "[=Rs. 90][=140]");
     assert_string_equal (sizes_of ("Glass: € 4,50 | 0,5 l 9 €"), "[Glass=€ 4,50][0,5 l=9 €]");
-    static const char *const others[] = {
-        "12", "90/-", "£90/night", "9/kg", "10-12", "9/", "Glass 4/9", "from 4/from 9", "1/2/3/4/5/6/7"};
+    assert_string_equal (sizes_of ("s/4 - s/9"), "[=s/4][=s/9]");
+    assert_string_equal (sizes_of ("S/ 4 / S/ 9"), "[=S/ 4][=S/ 9]");
+    assert_string_equal (sizes_of ("Cup - 3 / Pot - 5"), "[Cup=3][Pot=5]");
+    assert_string_equal (sizes_of ("10–12 €"), "[=10][=12 €]");
+    static const char *const others[] = {"12", "90/-", "£90/night", "9/kg", "2047-01-01", "45/60k", "-5", "9/",
+        "Glass 4/9", "from 4/from 9", "1/2/3/4/5/6/7"};
     for (size_t i = 0; i < sizeof others / sizeof *others; i++)
         assert_string_equal (sizes_of (others[i]), "no list");
     assert_string_equal (sizes_of (repeat ("1/", 200)), "no list");
@@ -237,6 +241,50 @@ static void test_import_sheet__sizes_and_allergens_are_known_by_their_words (voi
     assert_false (values_is_size ("12") || values_is_size ("Hot") || values_is_size ("Large prawns"));
 }
 
+static void test_import_sheet__quotes_around_whole_lines_are_removed (void **state)
+{
+    (void) state;
+    static const char *const files[][2] = {{"\"a;b\"\r\n\r\n\"x;1,5\"\r\n", "1:a|b\n3:x|1,5\n"},
+        {"a,b\n\"x,1\"\n\"y,2\"", "1:a|b\n2:x|1\n3:y|2\n"}, {"\"a,b\";;\n\"x,1\";;\n", "1:a|b\n2:x|1\n"},
+        {"a,b,c\n1,x,4\n\"2,\"\"y, z\"\",9\"\n", "1:a|b|c\n2:1|x|4\n3:2|y, z|9\n"},
+        {"a,b;;\nx,1;;\n", "1:a|b\n2:x|1\n"},
+        /* These are sound as they are. */
+        {"a,b\n\"Soups, hot\"\nx,1\n", "1:a|b\n2:Soups, hot\n3:x|1\n"},
+        {"\"a\",\"b\"\n\"x, y\",\n", "1:a|b\n2:x, y|\n"}, {"Menu, 2047;;\na;b;c\n", "1:Menu, 2047||\n2:a|b|c\n"}};
+    for (size_t i = 0; i < sizeof files / sizeof *files; i++)
+        assert_string_equal (read_all (bytes_text (files[i][0]), NULL), files[i][1]);
+}
+
+static const char *phrase_of (const char *text)
+{
+    struct amount_phrase phrase;
+    return amount_phrase_parse (text, &phrase) ? pool_format (&pool, "%s|%s", phrase.price, phrase.measure) : "none";
+}
+
+static void test_import_sheet__an_amount_is_found_among_words (void **state)
+{
+    (void) state;
+    static const char *const phrases[][2] = {{"from £9", "£9|"}, {"ab 6,50 €", "6,50 €|"}, {"from Rs 90", "Rs 90|"},
+        {"$12+", "$12|"}, {"£85 per person", "£85|"}, {"31 €/kg", "31 €|kg"}, {"4.20 per 100 g", "4.20|100 g"},
+        {"from 9/kg", "9|"}, {"£9", "none"}, {"-5", "none"}, {"50p", "none"}, {"2 for 5", "none"}, {"ask", "none"}};
+    for (size_t i = 0; i < sizeof phrases / sizeof *phrases; i++)
+        assert_string_equal (phrase_of (phrases[i][0]), phrases[i][1]);
+    assert_int_equal (amount_period ("£20/hr"), AMOUNT_PERIOD_HOUR);
+    assert_int_equal (amount_period ("pricePerNight"), AMOUNT_PERIOD_DAY);
+    assert_int_equal (amount_period ("Price"), AMOUNT_PERIOD_NONE);
+}
+
+static void test_import_sheet__a_general_word_loses_no_allergen (void **state)
+{
+    uint64_t set;
+    (void) state;
+    assert_true (allergens_read ("soy|seafood", &set));
+    assert_int_equal (set, ALLERGEN_SOYA | ALLERGEN_FISH | ALLERGEN_CRUSTACEANS | ALLERGEN_MOLLUSCS);
+    assert_true (allergens_read ("cereals, milk, sesame seeds", &set));
+    assert_int_equal (set, ALLERGEN_GLUTEN | ALLERGEN_MILK | ALLERGEN_SESAME);
+    assert_false (allergens_read ("milk, seeds", &set));
+}
+
 int main (void)
 {
     const struct CMUnitTest tests[] = {
@@ -250,6 +298,9 @@ int main (void)
         cmocka_unit_test_teardown (test_import_sheet__headings_and_values_show_what_a_column_is, release),
         cmocka_unit_test_teardown (test_import_sheet__csv_notes_the_spaces_after_separators, release),
         cmocka_unit_test_teardown (test_import_sheet__sizes_and_allergens_are_known_by_their_words, release),
+        cmocka_unit_test_teardown (test_import_sheet__quotes_around_whole_lines_are_removed, release),
+        cmocka_unit_test_teardown (test_import_sheet__an_amount_is_found_among_words, release),
+        cmocka_unit_test_teardown (test_import_sheet__a_general_word_loses_no_allergen, release),
     };
     return setlocale (LC_CTYPE, "C.UTF-8") != NULL ? cmocka_run_group_tests (tests, NULL, NULL) : 1;
 }

@@ -64,7 +64,7 @@ export function Columns({ report, answers, onChange }: Props) {
           </tr>
         </thead>
         <tbody>
-          {report.columns.map(({ number, heading, example, meaning, reason }) => (
+          {report.columns.map(({ number, heading, example, meaning, reason, suggestion }) => (
             <tr key={number}>
               <td>
                 <strong>{heading}</strong>
@@ -79,6 +79,16 @@ export function Columns({ report, answers, onChange }: Props) {
                   value={meaning ?? ""}
                   onChange={chosen => chosen !== "" && onChange(withMeaning(answers, number, chosen))}
                 />
+                {suggestion && (
+                  <button
+                    type="button"
+                    class="import-suggestion"
+                    aria-label={`Use ${heading} as ${suggestion.label}`}
+                    onClick={() => onChange(withChoice(answers, suggestion.option, suggestion.value))}
+                  >
+                    Use as {suggestion.label}
+                  </button>
+                )}
               </td>
             </tr>
           ))}

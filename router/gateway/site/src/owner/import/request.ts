@@ -11,6 +11,8 @@ export interface Answers {
   currency?: string;
   dates?: "day-first" | "month-first";
   decimal?: "point" | "comma";
+  prices?: "sizes" | "lowest" | "highest" | "separate" | "skip";
+  only?: string;
   encoding?: string;
   sheet?: string;
   vat?: string;
