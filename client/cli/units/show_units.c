@@ -40,6 +40,18 @@ static void show_list (struct directory *directory, const json_t *reply)
     show_table (&grid, reply, "units");
 }
 
+bool units_fill_csv (struct grid *grid, struct directory *directory, const struct method *method, const json_t *reply)
+{
+    static const char *const titles[] = {"unit", "offer", "area", "guests", "condition"};
+    const json_t *units = json_object_get (reply, "units");
+    if (method->number != METHOD_NUMBER_UNITS_LIST)
+        return false;
+    show_titles (grid, titles, 5);
+    for (size_t i = 0; i < json_array_size (units); i++)
+        add_unit (grid, directory, json_array_get (units, i));
+    return true;
+}
+
 static void print_pieces (struct text_pieces *pieces)
 {
     char *line = text_end (pieces);

@@ -3,6 +3,7 @@
 #define MAITRE_CLI_UNITS_UNITS_H
 
 #include "client/cli/names/directory.h"
+#include "client/cli/output/grid.h"
 
 /* Makes the request of `maitre units add`. *request stays NULL after help or a complaint. */
 int units_add_request (struct cli *cli, json_t **request);
@@ -15,6 +16,8 @@ int units_fill_request (struct directory *directory, const struct method *method
 
 /* Prints an answer for people. Returns false if it is not about units. */
 bool show_units (struct directory *directory, const struct method *method, const json_t *reply);
+/* False if the reply is not a list of units. */
+bool units_fill_csv (struct grid *grid, struct directory *directory, const struct method *method, const json_t *reply);
 
 /* Prints all pages of a plan, in 80 columns. */
 void show_plan (struct directory *directory, const json_t *reply);
