@@ -4,6 +4,7 @@
  *
  *   000012.log                    a log file (archive_log.h)
  *   000012_2027-05-20T030000Z/    a backup, begun at that time, after the first record of log file 12 was written
+ *   encrypt-to.pub                the public key, while the archive is being encrypted
  *   LOCK                          locked by the archiver
  *
  * The numbers give the order, because a clock can go back. Entries with other names are left alone.

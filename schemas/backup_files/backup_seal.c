@@ -57,6 +57,18 @@ enum status backup_key_generate (const char *path, struct backup_error *error)
     return status;
 }
 
+enum status backup_key_save_public (const char *path, const struct backup_key *key, struct backup_error *error)
+{
+    char new_path[BACKUP_PATH_BYTES];
+    if (snprintf (new_path, sizeof new_path, "%s.new", path) >= (int) sizeof new_path)
+        return backup_fail (error, STATUS_INTERNAL, "the name of the key file is too long");
+    unlink (new_path);
+    if (write_key (new_path, PUBLIC_HEAD, key->public_key, 0644, error) != STATUS_OK)
+        return STATUS_INTERNAL;
+    return rename (new_path, path) == 0 && backup_sync_parent (path) ? STATUS_OK
+                                                                     : backup_fail_file (error, path, "written");
+}
+
 static enum status read_key (const char *path, bool secret, uint8_t key[BACKUP_KEY_BYTES], struct backup_error *error)
 {
     char text[TEXT_BYTES] = "";

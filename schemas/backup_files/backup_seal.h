@@ -26,6 +26,10 @@ struct backup_key {
  * INTERNAL. */
 WARN_UNUSED enum status backup_key_generate (const char *path, struct backup_error *error);
 
+/* Writes the public key to `path`, and replaces a file that is there as a whole. INTERNAL. */
+WARN_UNUSED enum status backup_key_save_public (
+    const char *path, const struct backup_key *key, struct backup_error *error);
+
 /* UNAUTHENTICATED: the file cannot be read, or is not a key of that kind. */
 WARN_UNUSED enum status backup_key_load_public (const char *path, struct backup_key *key, struct backup_error *error);
 WARN_UNUSED enum status backup_key_load_secret (const char *path, struct backup_key *key, struct backup_error *error);

@@ -32,7 +32,7 @@ struct archiver {
     const char *dir;
     struct save_options save;
     uint64_t keep_ms;
-    bool copies_logs;
+    bool copies_logs, ends_encryption;
     struct maitre *client;
     struct log_copier copier;
     uint32_t last_number;
@@ -62,7 +62,9 @@ static int help (bool asked)
            "  --every TIME       the time between backups (default: 24h)\n"
            "  --keep TIME        how far back a restore must reach (default: 7d); the two\n"
            "                     newest backups are always kept\n"
-           "  --encrypt-to FILE  encrypt to this public key (maitre snapshot keygen)\n"
+           "  --encrypt-to FILE  encrypt to this public key (maitre snapshot keygen); the\n"
+           "                     archive remembers it\n"
+           "  --no-encrypt       continue an encrypted archive without encryption\n"
            "  --no-log           take backups only\n"
            "  --rate MIB         read at most this many MiB of a backup per second\n"
            "                     (default: 8)\n"
@@ -90,6 +92,31 @@ static int lock_folder (const char *dir, int *lock)
     if (*lock >= 0 && errno == EWOULDBLOCK)
         return cli_complain (CLI_CONFLICT, "another archiver uses %s: stop it, or choose another folder", dir);
     return cli_complain (CLI_FAILED, "%s cannot be locked: %s", path, strerror (errno));
+}
+
+/* The archive keeps its public key, so that it stays encrypted when another machine continues it. */
+static int choose_key (struct archiver *archiver)
+{
+    struct save_options *save = &archiver->save;
+    struct backup_error error;
+    struct stat about;
+    char path[BACKUP_PATH_BYTES];
+    snprintf (path, sizeof path, "%s/encrypt-to.pub", archiver->dir);
+    if (save->encrypts)
+        return backup_key_save_public (path, &save->key, &error) == STATUS_OK
+                   ? CLI_OK
+                   : cli_complain (CLI_FAILED, "%s", error.text);
+    if (lstat (path, &about) != 0 && errno == ENOENT)
+        return CLI_OK;
+    if (archiver->ends_encryption)
+        return unlink (path) == 0 ? CLI_OK
+                                  : cli_complain (CLI_FAILED, "%s cannot be removed: %s", path, strerror (errno));
+    if (backup_key_load_public (path, &save->key, &error) != STATUS_OK)
+        return cli_complain (
+            CLI_USAGE, "the archive is encrypted, but %s; give --encrypt-to or --no-encrypt", error.text);
+    save->encrypts = true;
+    cli_complain (CLI_OK, "encrypting as before, to %s", path);
+    return CLI_OK;
 }
 
 /* A backup loses its name first, so that no half of one is ever listed. */
@@ -344,10 +371,13 @@ int cli_snapshot_archive (struct cli *cli)
     archiver.save.every_ms = cli_take_duration_ms (cli, "--every", DAY_MS, 366 * DAY_MS, &bad);
     archiver.keep_ms = cli_take_duration_ms (cli, "--keep", 7 * DAY_MS, 3660 * DAY_MS, &bad);
     archiver.copies_logs = !cli_take_flag (cli, "--no-log");
+    archiver.ends_encryption = cli_take_flag (cli, "--no-encrypt");
     if (cli->help)
         return help (true);
     if (bad)
         return CLI_USAGE;
+    if (archiver.ends_encryption && archiver.save.encrypts)
+        return cli_complain (CLI_USAGE, "give either --encrypt-to or --no-encrypt");
     if (cli->argc != 2 || cli->argv[1][0] == '-' || cli->argv[1][0] == '\0' ||
         strlen (cli->argv[1]) >= BACKUP_DIR_BYTES - ARCHIVE_NAME_BYTES)
         return help (false);
@@ -358,6 +388,8 @@ int cli_snapshot_archive (struct cli *cli)
         return code;
     snapshot_catch_signals ();
     code = lock_folder (archiver.dir, &lock);
+    if (code == CLI_OK)
+        code = choose_key (&archiver);
     if (code == CLI_OK)
         code = run (&archiver);
     if (lock >= 0)
