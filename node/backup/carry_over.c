@@ -66,6 +66,12 @@ void carry_over_api_keys (struct state *system, struct carried_over *carried)
     }
 }
 
+void carry_over_backup_note (struct state *system)
+{
+    struct key key = key_table (TABLE_LAST_BACKUP);
+    state_remove (system, key_of (&key));
+}
+
 void carry_over_webhooks (struct state *state, const uint8_t *hook_key)
 {
     for (struct key key = key_table (TABLE_HOOK); next_row (state, &key);) {

@@ -21,6 +21,9 @@ struct carried_over {
 /* Lists the system shard's API keys as revoked, since no node of the new cluster accepts them. `carried` may be NULL. */
 void carry_over_api_keys (struct state *system, struct carried_over *carried);
 
+/* Removes the note of the old cluster's last backup, which says nothing about the new cluster. */
+void carry_over_backup_note (struct state *system);
+
 /* Stores in each webhook the secret that it had under `key` (identity_hook_key). Without a key, it gets a new secret. */
 void carry_over_webhooks (struct state *state, const uint8_t *key);
 

@@ -238,8 +238,10 @@ static void print_invalidated (const struct restored_folder *restored)
     }
     if (carried->api_keys > CARRIED_NAMES_MAX)
         printf ("      and %zu more: see maitre auth api-key list\n", carried->api_keys - CARRIED_NAMES_MAX);
-    printf ("%s\n\n", carried->webhook_secrets ? "Webhooks keep their secrets, and calendar exports their addresses."
-                                               : "Calendar exports keep their addresses.");
+    printf ("%s\n", carried->webhook_secrets ? "Webhooks keep their secrets, and calendar exports their addresses."
+                                             : "Calendar exports keep their addresses.");
+    printf ("The new cluster has no backup yet. Turn backups on again, with\n"
+            "maitred setup --backups DIR or maitre snapshot archive.\n\n");
 }
 
 static void put_invalidated (const struct restored_folder *restored)

@@ -65,7 +65,8 @@ static void print_text (const struct snapshot_order *order, const struct rewind_
             result->rolled_back, backup_time_text (result->rolled_back_ms, time));
     if (result->left_out.requests > 0)
         print_left_out (&result->left_out);
-    printf ("\n%sRestore it with maitre snapshot restore.\n", order->key != NULL ? "It is not encrypted. " : "");
+    printf ("\n%sRestore it with maitred setup --restore (packages) or maitre snapshot restore.\n",
+        order->key != NULL ? "It is not encrypted.\n" : "");
 }
 
 int snapshot_rewind (const struct snapshot_order *order)

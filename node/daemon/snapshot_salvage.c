@@ -68,7 +68,7 @@ static void print_text (const struct snapshot_order *order, const struct salvage
         id_format (&result->mismatches[i].id, id);
         printf ("  %s %s\n", result->mismatches[i].is_payment ? "payment" : "booking", id);
     }
-    printf ("\nRestore it with maitre snapshot restore.\n");
+    printf ("\nRestore it with maitred setup --restore (packages) or maitre snapshot restore.\n");
 }
 
 int snapshot_salvage (const struct snapshot_order *order)

@@ -261,6 +261,7 @@ static bool restore_shard (struct restore *restore, uint32_t shard)
     if (shard == 0) {
         services_placement_put (table_state (table), &membership->placement.record);
         carry_over_api_keys (table_state (table), NULL);
+        carry_over_backup_note (table_state (table));
     } else {
         carry_over_webhooks (table_state (table), backup_webhook_key (restore->backup));
         if (!tell_again (restore, table_state (table), image))

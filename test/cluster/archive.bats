@@ -85,6 +85,7 @@ new_hook() {
   booking=$(ask reservation reserve create "$room:1" "$band:1" --mode book)
   before=$(next_second)
   call reserve cancel "$booking"
+  matches '*cancelled (20??-??-??T??:??:??Z)*' "$(maitre reserve get "$booking")"
   archived_now
   call cluster activity | expect '.last_backup | .every_ms == 86400000 and .archived_ms > 0'
   run ! grep -r Attic-with-a-view "$ARCHIVE"
@@ -102,6 +103,8 @@ new_hook() {
 
   restored rewound 1
   matches '*all sessions*all API keys*backup*Webhooks keep their secrets*' "$(cat restore.out)"
+  matches '*Turn backups on again*' "$(cat restore.out)"
+  call cluster activity | expect '.last_backup == null'
   same confirmed "$(state_of "$booking")"
   refused 4 SOLD_OUT reserve create "$band:1" --mode book
   maitre cluster reconcile
@@ -113,6 +116,26 @@ new_hook() {
   until_true 10 hook_field former_secret
   same "$SECRET" "$(hook_field former_secret)" "after a rotation"
   [ "$(hook_field secret)" != "$SECRET" ]
+}
+
+@test "an encrypted archive stays encrypted without --encrypt-to, until --no-encrypt is given" {
+  cluster_new 1
+  maitre snapshot keygen backup.key
+  archiver_start --encrypt-to backup.key.pub
+  until_true 30 listed '.backups[0].encrypted'
+  archiver_stop
+  archiver_start --every 1s
+  until_true 30 listed '.backups | length > 1'
+  archiver_stop
+  listed '.backups | all(.encrypted)'
+  maitre snapshot verify "$ARCHIVE/$(listed '.backups[-1].name')" --key backup.key
+  echo corrupt >"$ARCHIVE/encrypt-to.pub"
+  run -2 maitre snapshot archive "$ARCHIVE"
+  run -2 maitre snapshot archive "$ARCHIVE" --no-encrypt --encrypt-to backup.key.pub
+  archiver_start --no-encrypt
+  until_true 30 listed '.backups[-1].encrypted | not'
+  archiver_stop
+  [ ! -e "$ARCHIVE/encrypt-to.pub" ]
 }
 
 @test "with two of three nodes lost, verify points to salvage, and the survivor's folder begins a new cluster" {
