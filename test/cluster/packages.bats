@@ -70,7 +70,7 @@ teardown() {
   [[ $output != *reset#* ]]
   for wrong in '--shards 8' '--name a/b' '--mail smtp://localhost' '--hooks nonsense' '--tls-cert /etc/hostname --tls-key /etc/hostname' \
     '--join mj1.x' '--start-over' '--listen 80' '--proxy' '--unset colour' '--monitor 10.77.0.99' \
-    '--backups /var' '--backups /root/backups'; do
+    '--revoke-keys 1' '--revoke-keys x' '--backups /var' '--backups /root/backups'; do
     run -2 on 1 "maitred setup $wrong </dev/null"
   done
   on 1 'echo a long password | maitre auth register visitor --password-stdin'
@@ -115,11 +115,24 @@ teardown() {
   until_true 60 on 1 'maitre cluster status | grep "survives: the loss of any one node"'
 }
 
+@test "a member of a running cluster does not start over, even if its own node is stopped" {
+  local files
+  files=$(files_of 1)
+  run -2 on 2 'maitred setup --start-over --yes --restore /mnt/shared/nothing'
+  matches '*is a member of a cluster that still runs*' "$output"
+  on 1 'systemctl stop maitred@1; rm -f /etc/maitred/cluster.client.nodes'
+  run -2 on 1 'maitred setup --start-over --yes'
+  matches '*is a member of a cluster that still runs*' "$output"
+  on 1 'systemctl start maitred@1'
+  same "$files" "$(files_of 1)" files
+  until_true 60 on 1 'maitre cluster status | grep "any one node"'
+}
+
 @test "after a power failure the services start, and remember nodes that no file of theirs has" {
   machines crash 1
   machines boot 1
   on 1 'systemctl is-active maitred@1 maitre-gateway maitre-worker; systemctl stop maitred@1'
-  on 1 'rm /etc/maitred/cluster.client.nodes; systemctl restart maitre-gateway maitre-worker'
+  on 1 'rm -f /etc/maitred/cluster.client.nodes; systemctl restart maitre-gateway maitre-worker'
   until_true 30 web https://10.77.0.11/v1/providers --insecure --fail
   until_true 30 on 1 'curl -sf 127.0.0.1:8082/readyz'
   on 1 'systemctl start maitred@1'
@@ -132,12 +145,15 @@ teardown() {
   on 2 'maitre cluster rotate-secret; maitred setup --new-keys'
   until_true 10 on 2 "MAITRE_TOKEN=$old maitre auth whoami --json | grep TOKEN_REVOKED"
   on 2 'maitre cluster rotate-secret --end-old; MAITRE_TOKEN=$(cat /etc/maitre-worker/key) maitre auth whoami'
-  on 1 'maitred setup --new-keys' # its keys are all invalid by now
+  matches '*no longer accepts*admin.token*' "$(on 1 'maitred setup')" # its keys are all invalid by now
+  on 1 'maitred setup --new-keys'
   on 1 'maitre cluster status'
 }
 
 @test "the first machine loses its disk, and another machine is replaced" {
   machines lose-disk 1
+  run -1 on 1 'systemctl stop maitred@1; maitred setup'
+  matches "*is empty*keeps exiting*maitre node replace 1*" "${output//$'\n'/ }"
   on 1 'systemctl stop maitred@1'
   until_true 30 on 2 'maitre node replace 1 --no-wait'
   on 1 'maitred setup'
@@ -146,6 +162,16 @@ teardown() {
   install_on 3
   until_true 30 on 2 'maitred setup --invite --replaces 3 >/mnt/shared/invitation'
   on 3 'echo desk:secret >mail-login; eval "$(grep ^sudo /mnt/shared/invitation)"'
+  until_true 60 on 3 'maitre cluster status | grep "any one node"'
+}
+
+@test "a stolen machine loses its keys and its place, and may start over once it is back" {
+  local keys='maitre auth api-key list --json | jq -c "[.keys[] | select(.revoked | not) | .name | select(test(\"node 4\"))] | length"'
+  same 3 "$(on 2 "$keys")" "keys of node 4"
+  on 2 'maitred setup --revoke-keys 4; maitre node forbid 4'
+  same 0 "$(on 2 "$keys")" "keys of node 4"
+  until_true 30 on 2 'maitred setup --invite --replaces 4 >/mnt/shared/invitation'
+  on 3 'eval "$(grep ^sudo /mnt/shared/invitation) --start-over --yes"'
   until_true 60 on 3 'maitre cluster status | grep "any one node"'
 }
 
@@ -162,11 +188,22 @@ teardown() {
   run -1 on 2 'maitred setup --start-over --yes --restore /mnt/shared/nothing'
   on 2 'systemctl is-active maitred@2'
   on 2 'maitred setup --start-over --yes --restore rewound; test -d /var/lib/maitred/data/log'
+  run -2 on 2 'maitred setup --start-over --yes --restore rewound'
+  matches '*has restored that backup already*' "$output"
   trust 2
   post https://10.77.0.12/v1/login '{"login": "admin", "password": "a long password"}' --fail
   same '["Bellevue"]' "$(web https://10.77.0.12/v1/providers | jq -c '.providers | map(.name)')" providers
   matches '*confirmed*' "$(on 2 'maitre reserve list --provider Bellevue --all')"
   until_true 30 on 2 'ls -d /mnt/shared/archive/*Z | sed -n 2p | grep .' # the new cluster's first backup
+}
+
+@test "an outdated bundle of the site is built again before it is packaged" {
+  cd "$BATS_TEST_TMPDIR"
+  mkdir site packages
+  echo outdated >site/index.html
+  ln -s "$BIN/npm-site" npm-site
+  cmake -D CPACK_PACKAGE_DIRECTORY="$PWD/packages" -P "$ROOT/scripts/packaging/site.cmake"
+  matches '<!doctype html>*' "$(cat site/index.html)"
 }
 
 @test "a C program against the development files" {
@@ -194,6 +231,15 @@ teardown() {
   matches '*https://book.example/reset#ann/*' "$output"
   on 3 'curl -sf -H "Host: book.example" 127.0.0.1:8080/v1/providers; test -d /var/lib/maitred/data-1/log'
   same 404 "$(on 3 'curl -s -o /dev/null -w "%{http_code}" 127.0.0.1:8080/metrics')" "metrics through the proxy"
+}
+
+@test "another machine continues an encrypted archive with encryption, until that is turned off" {
+  local backups='maitre snapshot list /mnt/shared/archive --json | jq -e' count
+  count=$(on 3 "$backups '.backups | length'")
+  matches '*/mnt/shared/archive, encrypted*' "$(on 3 'maitred setup --backups /mnt/shared/archive')"
+  until_true 60 on 3 "$backups '.backups | length > $count and all(.encrypted)'"
+  matches '*/mnt/shared/archive, not encrypted*' "$(on 3 'maitred setup --unset backups-encrypt-to')"
+  until_true 60 on 3 "$backups '.backups[-1].encrypted | not'"
   machines destroy 3
 }
 

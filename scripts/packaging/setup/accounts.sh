@@ -71,6 +71,20 @@ keys_create() {
   fi
 }
 
+# Finds the keys by the names that key_create has given them.
+keys_revoke_of_node() {
+  local keys key name
+  keys=$(ask ".keys[] | select((.revoked | not) and (.name | test(\"^(gateway|worker|operator|backups) of node $1 on \")))
+    | [.key, .name] | @tsv" auth api-key list --all)
+  [ -n "$keys" ] || { step "Node $1 has no API keys left that setup created"; return 0; }
+  while read -r key name; do
+    ask empty auth api-key revoke "$key" </dev/null
+    step "Revoked the API key '$name'"
+  done <<<"$keys"
+  [[ $keys != *backups\ of* ]] ||
+    say "That machine took the backups. Run 'maitred setup --backups DIR' on another one." >&2
+}
+
 keys_revoke_replaced() {
   local key
   for key in $(note_get replaced-keys); do ask empty auth api-key revoke "$key"; done

@@ -3,6 +3,9 @@
 
 ARCHIVE_UNIT=maitre-archive
 ARCHIVE_DROP_IN=/etc/systemd/system/$ARCHIVE_UNIT.service.d
+ARCHIVE_PUBLIC_KEY=encrypt-to.pub # the archiver keeps it in an encrypted archive
+
+archive_ends_encryption() { grep -qx backups-encrypt-to <<<"${given[unset]:-}"; }
 
 # The service's user will own the folder and all that is in it, so it must not be one that has anything else.
 archive_check() {
@@ -26,6 +29,11 @@ archive_check() {
   for name in backups-every backups-keep; do
     [[ ${settings[$name]:-1d} =~ ^[1-9][0-9]{0,3}[smhd]$ ]] || refuse "--$name needs a time such as 12h or 30d"
   done
+  if ! has backups-encrypt-to && ! archive_ends_encryption && [ -e "$folder/$ARCHIVE_PUBLIC_KEY" ]; then
+    settings[backups-encrypt-to]=$(head -c 200 "$folder/$ARCHIVE_PUBLIC_KEY" | tr -d '\0')
+    [[ ${settings[backups-encrypt-to]} = 'maitre-backup-public-key '* ]] ||
+      refuse "--backups: the archive is encrypted, but its $ARCHIVE_PUBLIC_KEY is corrupt; add --backups-encrypt-to"
+  fi
   ! has backups-encrypt-to || [[ ${settings[backups-encrypt-to]} = 'maitre-backup-public-key '* ]] ||
     refuse "--backups-encrypt-to needs the public key, FILE.pub, of 'maitre snapshot keygen FILE'"
 }
@@ -36,6 +44,16 @@ archive_options() {
   ! has backups-every || printf '%s\n' --every "${settings[backups-every]}"
   ! has backups-keep || printf '%s\n' --keep "${settings[backups-keep]}"
   ! has backups-encrypt-to || printf '%s\n' --encrypt-to "${prefix}encrypt-to"
+}
+
+archive_summary() {
+  if ! has backups; then
+    echo "none from this machine (see --backups)"
+  elif has backups-encrypt-to; then
+    echo "${settings[backups]}, encrypted"
+  else
+    echo "${settings[backups]}, not encrypted"
+  fi
 }
 
 archive_has_backup() { compgen -G "${settings[backups]}/[0-9]*_*Z" >/dev/null; }
@@ -57,6 +75,7 @@ archive_start() {
     write_file "$ARCHIVE_DIR/encrypt-to" "${settings[backups-encrypt-to]}"
   else
     rm -f "$ARCHIVE_DIR/encrypt-to"
+    ! archive_ends_encryption || rm -f "$folder/$ARCHIVE_PUBLIC_KEY"
   fi
   write_file "$ARCHIVE_DIR/setup.env" "$(archive_options | environment_text)"
   install -d -m 0755 "$ARCHIVE_DROP_IN"

@@ -15,9 +15,9 @@ step() { printf '%s\n' "$*" >&2; }
 refuse() { say "maitred setup: $*" >&2; exit 2; }
 fail() { say "maitred setup: $*" >&2; exit 1; }
 
-# unit_fail UNIT MESSAGE: fails with the unit's last log lines.
+# unit_fail UNIT MESSAGE: fails with the unit's last log lines, other than routine ones.
 unit_fail() {
-  journalctl --quiet --no-pager --output cat --lines 8 --unit "$1" >&2 || true
+  journalctl --quiet --no-pager --output cat --lines 200 --unit "$1" | grep -v '"level":"info"' | tail -n 8 >&2 || true
   fail "$2. The last lines of 'journalctl -u $1' are above. Correct the cause, and run setup again."
 }
 

@@ -3,6 +3,7 @@
 # A new node's files are made in $STAGE_DIR, and become $CONFIG_DIR by one rename. It gets a data folder that no other
 # node has used, so a node that --start-over replaces keeps its data where it is. Notes:
 #   origin, stage-origin   a digest of what the present node, and the one in $STAGE_DIR, were made from
+#   restored               a digest of the backup that the present node was restored from
 #   stage-data             the data folder of the node in $STAGE_DIR
 #   stage-complete         that node only has to be moved into place
 # shellcheck shell=bash disable=SC2154
@@ -54,6 +55,46 @@ node_is_wanted() {
   [ -n "${given[start-over]:-}" ]
 }
 
+# old_status KNOWN_NODES [OPTION...]: the status of the present node's cluster. It needs no token.
+old_status() {
+  MAITRE_KNOWN_NODES=$1 maitre cluster status --cluster "$CONFIG_DIR/cluster.client" --json "${@:2}" \
+    --timeout $((3000 * ${MAITRED_PATIENCE:-1})) 2>/dev/null || true
+}
+
+# Prints the address of another node that answers and still counts on this one. If this node is down, the client file
+# may name no other, so the nodes that the services have learned of are tried too.
+node_live_peer() {
+  local file known=$scratch/cluster.client.nodes status others other
+  for file in "$CONFIG_DIR/cluster.client.nodes" /var/lib/maitre-{gateway,worker}/cluster.client.nodes; do
+    cp "$file" "$known" 2>/dev/null || [[ $file = "$CONFIG_DIR"/* ]] || continue
+    status=$(old_status "$known")
+    [ "$(jq 'has("nodes")' <<<"$status")" = true ] || continue
+    others=$(jq ".nodes[] | select(.node != $node and (.forbidden | not)) | .node" <<<"$status")
+    for other in $others; do
+      old_status "$known" --node "$other" | jq -er "select(any(.nodes[]?; .node == $node and (.awaited or .forbidden | not)))
+        | .nodes[] | select(.node == $other) | .client_endpoint | ltrimstr(\"tcp://\")" | grep . && return 0
+    done
+    return 0
+  done
+}
+
+backup_digest() { cat -- "${given[restore]}/MANIFEST" 2>/dev/null | digest || true; }
+
+# --yes does not override these: the first would split a cluster in two, and the second is a command that was repeated.
+node_check_start_over() {
+  local peer stop="systemctl stop 'maitre-*' 'maitred@*'"
+  step "Checking that node $node is not needed any more"
+  peer=$(node_live_peer)
+  [ -z "$peer" ] ||
+    refuse "node $node is a member of a cluster that still runs at $peer. To replace that cluster, first stop it on" \
+      "every machine: $stop. To take only this machine out, first run 'maitre node remove $node'"
+  if [[ -n ${given[restore]:-} && $(note_get restored) = "$(backup_digest)" ]] &&
+    systemctl --quiet is-active "maitred@$node"; then
+    refuse "this machine has restored that backup already, and a second restore discards everything that was booked" \
+      "since. If you want that, first stop the cluster: $stop"
+  fi
+}
+
 node_confirm_start_over() {
   local reply=""
   [ -z "${given[yes]:-}" ] || return 0
@@ -90,7 +131,9 @@ node_check() {
       refuse "$DATA_DIR has a node's data, but $CONFIG_DIR has no configuration for it. Put the configuration back," \
         "or add --start-over to create a new node beside that data"
   fi
-  [ -z "$node" ] || node_confirm_start_over
+  [ -n "$node" ] || return 0
+  node_check_start_over
+  node_confirm_start_over
 }
 
 # Only a join continues where it stopped. Any other unfinished node has never run, and is made again.
@@ -155,6 +198,8 @@ stage_install() {
   note_remove admin-password
   note_remove admin-link
   note_remove replaced-keys
+  note_remove restored
+  [ -z "${given[restore]:-}" ] || note_set restored "$(backup_digest)"
   [ -n "${given[join]:-}${given[restore]:-}" ] || note_set admin-link "${given[admin]:-admin}"
   note_set origin "$(node_origin)"
   note_set unfinished
@@ -176,7 +221,7 @@ node_create() {
     fi
     if ! stage_fill; then
       [ $was_running = 0 ] || systemctl start "maitred@$node"
-      fail "no node was created; the message above says why"
+      fail "no node was created; the message above says why.${given[join]:+ If you need a new invitation, run maitred setup --invite on a machine of the cluster.}"
     fi
     note_set stage-complete
   fi
@@ -205,11 +250,32 @@ node_apply_monitor() {
   fi
 }
 
+node_restarts() { systemctl show --value --property NRestarts "maitred@$node"; }
+
+# node_keeps_exiting RESTARTS_BEFORE: a node that takes over a new key restarts once, which is no failure.
+node_keeps_exiting() { systemctl --quiet is-failed "maitred@$node" || [ "$(node_restarts)" -ge $(($1 + 3)) ]; }
+node_has_started_or_failed() { node_keeps_exiting "$1" || node_serves; }
+
+# node_fail_exiting SINCE: the node gives its reason as a line of JSON, or as plain text if it did not get that far.
+node_fail_exiting() {
+  local log
+  log=$(journalctl --quiet --output cat --since "@$1" --unit "maitred@$node")
+  [[ $log = *"status=4/"* ]] || unit_fail "maitred@$node" "node $node keeps exiting (see node/trouble.md)"
+  say "$(jq -Rr 'select(startswith("maitred: ")), (fromjson? | objects | select(.level == "error" and .problem == null) | .event)' \
+    <<<"$log" | tail -n 1)" >&2
+  fail "node $node keeps exiting, because it cannot use its data folder. If the disk is lost, run" \
+    "'maitre node replace $node --no-wait' on another machine, and then setup again. For other causes, see node/trouble.md"
+}
+
 node_start() {
+  local restarts began=$EPOCHSECONDS
   node_apply_monitor
   systemctl --quiet is-active "maitred@$node" || step "Starting node $node"
   systemctl --quiet enable --now "maitred@$node" || unit_fail "maitred@$node" "node $node does not start"
-  wait_until "$WAIT_S" node_serves || unit_fail "maitred@$node" "node $node does not serve (see node/trouble.md)"
+  restarts=$(node_restarts)
+  wait_until "$WAIT_S" node_has_started_or_failed "$restarts" ||
+    unit_fail "maitred@$node" "node $node does not serve (see node/trouble.md)"
+  ! node_keeps_exiting "$restarts" || node_fail_exiting "$began"
 }
 
 cluster_size() { ask '.nodes | length' node list; }

@@ -13,8 +13,8 @@ Creates this machine's node, gateway and worker with their keys, and starts them
 as systemd services. On the first machine, it prints a one-time link with which
 the first administrator chooses a password.
 
-It is safe to repeat and to interrupt. It remembers the settings, so give only
-those that you want to change. The package maitred-doc has the manuals:
+It is safe to interrupt, and without --start-over to repeat. It remembers the
+settings, so give only those that change. The package maitred-doc has manuals:
 /usr/share/doc/maitred/node/install.md and setup.md.
 
 A new node
@@ -25,10 +25,13 @@ A new node
   --restore BACKUP          begin the new cluster with the data of a backup
   --restore-key FILE        the secret key of that backup, if it is encrypted
   --start-over              put this machine's present node aside, and create a
-                            new one. It asks first, unless you add --yes
+                            new one. It asks first, unless you add --yes. It
+                            refuses while other nodes count on the present one
 Accounts and keys
   --admin LOGIN             create this administrator if necessary, and print a
                             one-time link (default on the first machine: admin)
+  --revoke-keys NODE        revoke the API keys of another machine that was
+                            stolen or removed, and do nothing else
   --new-keys                replace this machine's API keys and its admin.token,
                             and revoke the old ones
 Settings of the web site
@@ -47,7 +50,8 @@ Settings for backups, on one machine (see maitre snapshot archive --help)
   --backups DIR             take scheduled backups, and archive the logs there
   --backups-every TIME      the time between backups (default: 24h)
   --backups-keep TIME       how far back a restore must reach (default: 7d)
-  --backups-encrypt-to FILE the public key of maitre snapshot keygen
+  --backups-encrypt-to FILE the public key of maitre snapshot keygen; an
+                            encrypted archive remembers it
 Other settings
   --monitor ADDRESS         the IPv4 address at which the three services offer
                             their metrics (default: 127.0.0.1). A change
@@ -70,7 +74,8 @@ WORKER_SETTINGS=(mail mail-from mail-login mail-tls mail-ca payments payments-ke
 SHARED_SETTINGS=(name proxy cors "${WORKER_SETTINGS[@]}") # the same on every machine
 # These apply to one run.
 declare -A ACTION_KIND=([invite]=flag [join]=value [address]=value [zone]=value [shards]=value [restore]=value
-  [restore-key]=value [replaces]=value [start-over]=flag [yes]=flag [admin]=value [new-keys]=flag [unset]=list)
+  [restore-key]=value [replaces]=value [start-over]=flag [yes]=flag [admin]=value [new-keys]=flag [unset]=list
+  [revoke-keys]=value)
 FILE_BYTES_MAX=400000 # systemd allows a service 1 MiB of credentials
 
 declare -A given=() settings=()
@@ -102,6 +107,10 @@ options_parse() {
   done
   for name in "${!given[@]}"; do
     [[ -z ${given[invite]:-} || $name = invite || $name = replaces ]] || refuse "--invite does not take --$name"
+    [[ -z ${given[revoke-keys]:-} || $name = revoke-keys ]] || refuse "--revoke-keys does not take --$name"
+  done
+  for name in replaces revoke-keys; do
+    [[ ${given[$name]:-1} =~ ^[1-9][0-9]{0,2}$ ]] || refuse "--$name needs the number of a node"
   done
   [[ -z ${given[replaces]:-} || -n ${given[invite]:-} ]] || refuse "--replaces belongs to --invite"
   [[ -z ${given[restore-key]:-} || -n ${given[restore]:-} ]] || refuse "--restore-key belongs to --restore"
