@@ -150,6 +150,16 @@ task ("A2: a failed mail is sent again, and a stuck refund is settled", async ()
   });
 });
 
+task ("a session whose token the cluster no longer accepts, as after a restore, leads to the login form", async () => {
+  const page = await visit ("/admin/cluster", { user: await account ("operator") });
+  await see (page, "Healthy");
+  const [cookie] = await page.context ().cookies (), parts = cookie.value.split ("~");
+  parts[4] = parts[4].replace (/.{20}(.{4})$/, `${"A".repeat (20)}$1`); // the access token's signature
+  await page.context ().addCookies ([{ ...cookie, value: parts.join ("~") }]);
+  await page.getByLabel ("Password", { exact: true }).waitFor ();
+  assert.deepEqual (await page.context ().cookies (), []);
+});
+
 task ("A3: nodes, disks, clocks, the worker and the backup; bookings go on while a node is off", async () => {
   const { room } = await hotel ();
   execFileSync (`${BIN}/maitre`, ["snapshot", "save", `${CLUSTER}/${unique ("backup")}`], { stdio: "pipe" });
@@ -175,6 +185,7 @@ task ("A3: nodes, disks, clocks, the worker and the backup; bookings go on while
   await see (page, "Needs attention");
   await see (page, "Node 3 (127.0.0.1) does not answer.");
   await see (page, /systemctl start maitred@3/);
+  assert.equal (await page.getByRole ("button", { name: /Switch off/ }).count (), 0);
   await checkPage (page, "admin-cluster-problem");
   await cluster ("start", "3");
   await page.getByText ("Healthy").waitFor ({ timeout: 60000 });

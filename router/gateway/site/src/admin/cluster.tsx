@@ -58,11 +58,11 @@ function Figures({ cluster }: { cluster: Schemas["StatusReply"] }) {
         <Figure
           title="Last backup"
           value={backup ? formatTime(backup.ended_at, localZone) : "None recorded"}
-          bad={!backup || has("backup_old")}
+          bad={!backup || has("backup_old") || has("archive_stopped")}
           detail={
             backup
               ? `${ageText(activity.backup_age_ms ?? 0)}, ${sizeText(backup.bytes)}`
-              : "Save one with “maitre snapshot save”."
+              : "Turn backups on with “maitred setup --backups”, or save one with “maitre snapshot save”."
           }
         />
       )}

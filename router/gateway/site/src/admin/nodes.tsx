@@ -16,8 +16,11 @@ const states: Record<ClusterNode["state"], [string, Tone]> = {
   alive: ["Running", "success"],
   suspect: ["Not answering", "warning"],
   dead: ["Unreachable", "danger"],
-  left: ["Removed", "info"],
+  left: ["Shut down", "warning"],
 };
+
+const stateOf = ({ state, forbidden }: ClusterNode): [string, Tone] =>
+  forbidden ? ["Forbidden", "danger"] : states[state];
 
 export function sizeText(bytes: number): string {
   const power = Math.min(4, Math.floor(Math.log2(Math.max(1, bytes)) / 10));
@@ -69,6 +72,8 @@ export function Nodes({ cluster }: { cluster: Schemas["StatusReply"] }) {
     const left = await write("put", "/v1/cluster/nodes/{node}/down", { node }, { for_ms });
     setOffUntil({ ...offUntil, [node]: left.for_ms > 0 ? Date.now() + left.for_ms : 0 });
   };
+  const canSpareOne =
+    cluster.survives?.startsWith("the loss of any") && cluster.nodes.every(({ node }) => (offUntil[node] ?? 0) <= now);
   const help = `Release ${cluster.version}, ${cluster.shard_count} shards and the system shard.`;
   return (
     <Section title="Nodes" help={help}>
@@ -88,7 +93,7 @@ export function Nodes({ cluster }: { cluster: Schemas["StatusReply"] }) {
             const { node, state } = row;
             const offSeconds = Math.min(OFF_MS / 1000, Math.ceil(((offUntil[node] ?? 0) - now) / 1000));
             const isOff = offSeconds > 0 && state === "alive";
-            const [text, tone] = isOff ? ([`Switched off for ${offSeconds} s`, "warning"] as const) : states[state];
+            const [text, tone] = isOff ? ([`Switched off for ${offSeconds} s`, "warning"] as const) : stateOf(row);
             const problems = cluster.problems?.filter(problem => problem.node === node) ?? [];
             const verb = isOff ? "Switch on" : "Switch off";
             return (
@@ -111,7 +116,7 @@ export function Nodes({ cluster }: { cluster: Schemas["StatusReply"] }) {
                   <Clock node={row} problems={problems} />
                 </td>
                 <td class="owner-actions">
-                  {state === "alive" && cluster.nodes.length > 1 && (
+                  {state === "alive" && (isOff || canSpareOne) && (
                     <ActionButton
                       class="small"
                       label={`${verb} node ${node}`}

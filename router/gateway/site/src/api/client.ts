@@ -58,9 +58,10 @@ async function attempt(url: string, init: RequestInit, options: Options): Promis
     throw offline("OFFLINE");
   }
   if (response.ok) return body;
-  if (response.status === 401 && !key) apiEvents.dispatchEvent(new Event("unauthenticated"));
   // A proxy in front of the gateway answers with HTML.
   const problem = body.type.includes("json") ? (JSON.parse(await body.text()) as Problem) : undefined;
+  if (response.status === 401 && !key)
+    apiEvents.dispatchEvent(new CustomEvent("unauthenticated", { detail: problem?.reason }));
   throw new Refusal(problem ?? { type: "", title: "", status: response.status, detail: response.statusText });
 }
 

@@ -1,7 +1,7 @@
 // The frame of every page: the session, the language, the header and the footer.
 import { useEffect, useErrorBoundary, useRef, useState } from "preact/hooks";
 import { useLocation } from "preact-iso/router";
-import { apiEvents, read } from "@/api/client";
+import { apiEvents, read, write } from "@/api/client";
 import { SessionContext } from "@/api/session";
 import type { Session } from "@/api/types";
 import { isStaffPage, language, languages, loadLanguage, t, type Language } from "@/lib/i18n";
@@ -50,7 +50,13 @@ export function App({ firstSession }: { firstSession: Session }) {
   const main = useNewPageFocus(path);
   const reload = async () => setSession(await read("/v1/session", {}));
   useEffect(() => {
-    const check = () => void (session.login && reload().catch(() => {})); // the refused request shows its own error
+    // After a restore or a new cluster secret, the cookie still looks valid to the gateway.
+    const refresh = async (reason: unknown) => {
+      if (reason === "BAD_TOKEN") await write("delete", "/v1/session", {});
+      await reload();
+    };
+    // The refused request shows its own error.
+    const check = (event: Event) => void (session.login && refresh((event as CustomEvent).detail).catch(() => {}));
     apiEvents.addEventListener("unauthenticated", check);
     return () => apiEvents.removeEventListener("unauthenticated", check);
   }, [session.login]);
