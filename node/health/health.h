@@ -45,6 +45,7 @@ enum health_presence {
 struct health_node {
     uint32_t node;
     enum health_presence presence;
+    bool awaited;                       /* the cluster expects it with a new data folder */
     char machine[HEALTH_MACHINE_BYTES]; /* its host name or address */
     struct node_condition condition;    /* as it last reported; all zeros if it has not */
     bool has_clock;

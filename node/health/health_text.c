@@ -40,9 +40,11 @@ static const struct {
     [HEALTH_WORKER_DOWN] = {"worker_down",
         "Start it with \"systemctl start maitre-worker\", and read \"journalctl -u maitre-worker\". If you no longer "
         "want a worker, run \"maitre work retire\"."},
-    [HEALTH_ARCHIVE_STOPPED] = {"archive_stopped", "Start \"maitre snapshot archive\" again, and read its log output. "
-                                                   "Until then, later writes cannot be restored. "
-                                                   "See node/backups.md."},
+    [HEALTH_ARCHIVE_STOPPED] = {"archive_stopped",
+        "On the machine that takes the backups, read \"journalctl -u maitre-archive\", and start that unit or \"maitre "
+        "snapshot archive\" again. If the machine is lost, run \"maitred setup --backups DIR\" on another one. Until "
+        "then, "
+        "later writes cannot be restored."},
     [HEALTH_BACKUP_OLD] = {"backup_old",
         "Take a backup with \"maitre snapshot save\", and find out why the scheduled one did not run."},
 };
@@ -76,27 +78,49 @@ static void write_machine (struct bytes name, char text[HEALTH_MACHINE_BYTES])
     text[len] = '\0';
 }
 
-static void describe_node_down (const struct health_node *node, const char *subject, struct health_text *text)
+static bool is_majority_alive (const struct health_facts *facts)
 {
-    const char *state = node->presence == HEALTH_STOPPED ? "was shut down" : "does not answer";
-    if (node->presence == HEALTH_FORBIDDEN) {
-        state = "is forbidden";
-        snprintf (text->advice, sizeof text->advice, "Add a node in its place, and run \"maitre node remove %u\".",
-            node->node);
-    } else if (node->presence == HEALTH_WRONG_FOLDER) {
-        state = "runs with another data folder than before";
-        snprintf (text->advice, sizeof text->advice,
-            "Put the right folder back. If it is lost, run \"maitre node replace %u\".", node->node);
-    } else {
-        snprintf (text->advice, sizeof text->advice,
-            "Run \"systemctl start maitred@%u\" on that machine. If the node is running, check the network. If the "
-            "machine is gone, see \"One node is down\" in node/trouble.md.",
-            node->node);
-    }
-    snprintf (text->message, sizeof text->message, "Node %s %s.", subject, state);
+    uint32_t alive = 0;
+    for (uint32_t i = 0; i < facts->nodes_count; i++)
+        alive += facts->nodes[i].presence == HEALTH_ALIVE;
+    return 2 * alive > facts->nodes_count;
 }
 
-static void describe_of_node (const struct health_problem *problem, const char *duration, struct health_text *text)
+static void describe_node_down (
+    const struct health_facts *facts, const struct health_node *node, const char *subject, struct health_text *text)
+{
+    char *advice = text->advice;
+    const size_t size = sizeof text->advice;
+    const char *state = node->presence == HEALTH_FORBIDDEN      ? "is forbidden"
+                        : node->presence == HEALTH_WRONG_FOLDER ? "runs with another data folder than before"
+                        : node->presence == HEALTH_STOPPED      ? "was shut down"
+                                                                : "does not answer";
+    snprintf (text->message, sizeof text->message, "Node %s %s.", subject, state);
+    if (node->presence == HEALTH_FORBIDDEN)
+        snprintf (advice, size,
+            "Let another machine take its place: \"maitred setup --invite --replaces %u\", or without the packages "
+            "\"maitre node invite --replaces %u\". See \"A stolen machine\" in node/security.md.",
+            node->node, node->node);
+    else if (node->awaited)
+        snprintf (advice, size,
+            "The cluster is waiting for it. Start it with an empty data folder (\"maitred setup\" or \"systemctl start "
+            "maitred@%u\"), or join the machine that was invited in its place.",
+            node->node);
+    else if (node->presence == HEALTH_WRONG_FOLDER)
+        snprintf (
+            advice, size, "Put the right folder back. If it is lost, run \"maitre node replace %u\".", node->node);
+    else
+        snprintf (advice, size,
+            "Run \"systemctl start maitred@%u\" on that machine. If the node is running, check the network. If %s in "
+            "node/trouble.md.",
+            node->node,
+            facts->leaderless == 0 || is_majority_alive (facts)
+                ? "the machine is gone, see \"One node is down\""
+                : "the machines are gone, salvage and restore the data: see \"The whole cluster is lost\"");
+}
+
+static void describe_of_node (const struct health_facts *facts, const struct health_problem *problem,
+    const char *duration, struct health_text *text)
 {
     char subject[SUBJECT_BYTES], *message = text->message;
     const size_t size = sizeof text->message;
@@ -104,7 +128,7 @@ static void describe_of_node (const struct health_problem *problem, const char *
     snprintf (subject, sizeof subject, "%u (%s)", problem->node->node, text->machine);
     switch (problem->kind) {
     case HEALTH_NODE_DOWN:
-        describe_node_down (problem->node, subject, text);
+        describe_node_down (facts, problem->node, subject, text);
         break;
     case HEALTH_REPLICA_STALLED:
         snprintf (message, size, "Node %s has a replica that cannot apply a log entry.", subject);
@@ -155,7 +179,7 @@ void health_describe (const struct health_facts *facts, const struct health_prob
     text->machine[0] = '\0';
     snprintf (text->advice, sizeof text->advice, "%s", kinds[problem->kind].advice);
     if (problem->node != NULL)
-        describe_of_node (problem, duration, text);
+        describe_of_node (facts, problem, duration, text);
     else if (problem->kind == HEALTH_WORKER_DOWN)
         describe_worker (&facts->activity, duration, text);
     else if (problem->kind == HEALTH_SHARDS_LEADERLESS)

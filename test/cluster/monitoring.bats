@@ -116,6 +116,7 @@ unpack() { python3 -m zipfile -e "$1" "${1%.zip}"; }
   printf 'maitred: bad token %s for %s\nmaitred@1.service: Main process exited, code=exited, status=70\n' "$token" "${GUEST[2]}" >quoted.log
   maitre reserve list --json >bookings.json
   maitre cluster support-bundle bundle.zip "$CLUSTER"/{worker.log,gateway.log} quoted.log bookings.json "$CLUSTER"/*.{secret,token,client,conf}
+  same 600 "$(stat -c %a bundle.zip)" mode
   unpack bundle.zip
   jq -e '.nodes[0].state == "alive" and .activity.worker_active' bundle/node-1/status.json
   jq -e '.abandoned.mail == 1' bundle/tasks.json

@@ -81,6 +81,30 @@ static void test_health__nothing_that_a_dead_node_once_reported_counts (void **s
     assert_string_equal (handicaps[2].until, "has caught up");
 }
 
+static void test_health__the_advice_for_a_missing_node_is_the_next_step (void **state)
+{
+    (void) state;
+    cluster_of (3);
+    facts.nodes[1].presence = HEALTH_WRONG_FOLDER;
+    assert_string_equal (diagnosis (), "error node_down 2");
+    assert_non_null (strstr (text.advice, "maitre node replace 2"));
+    facts.nodes[1].awaited = true;
+    assert_string_equal (diagnosis (), "error node_down 2");
+    assert_non_null (strstr (text.advice, "Start it with an empty data folder"));
+    facts.nodes[1].presence = HEALTH_FORBIDDEN;
+    assert_string_equal (diagnosis (), "error node_down 2");
+    assert_non_null (strstr (text.advice, "maitred setup --invite --replaces 2"));
+
+    facts.nodes[1] = (struct health_node){.node = 2, .presence = HEALTH_UNREACHABLE};
+    facts.leaderless = 4;
+    struct health_problem down = {.kind = HEALTH_NODE_DOWN, .node = &facts.nodes[1]};
+    health_describe (&facts, &down, &text);
+    assert_non_null (strstr (text.advice, "One node is down"));
+    facts.nodes[2].presence = HEALTH_UNREACHABLE;
+    health_describe (&facts, &down, &text);
+    assert_non_null (strstr (text.advice, "The whole cluster is lost"));
+}
+
 static uint64_t disk_faults (uint64_t slow_count, uint64_t slow_ms, uint64_t idle_ms, uint64_t pending_ms)
 {
     struct node_condition condition = {0};
@@ -217,6 +241,7 @@ int main (void)
         cmocka_unit_test (test_health__a_single_node_without_worker_or_backup_has_no_problem),
         cmocka_unit_test (test_health__a_full_disk_is_an_error_that_blocks_its_node),
         cmocka_unit_test (test_health__nothing_that_a_dead_node_once_reported_counts),
+        cmocka_unit_test (test_health__the_advice_for_a_missing_node_is_the_next_step),
         cmocka_unit_test (test_health__a_disk_is_slow_by_its_median_and_not_for_ever),
         cmocka_unit_test (test_health__every_node_blames_the_same_clock),
         cmocka_unit_test (test_health__clocks_that_are_all_wrong_show_against_log_time_and_the_caller),

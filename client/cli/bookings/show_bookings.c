@@ -8,6 +8,15 @@
 #include "client/cli/names/show.h"
 #include "client/cli/requests/booking_find.h"
 
+/* The exact time is in the form that maitre snapshot rewind --until takes. */
+static void print_history_line (
+    struct directory *directory, const struct id *provider, uint64_t at_ms, const char *state)
+{
+    char local[DATE_TEXT_SIZE], exact[DATE_TEXT_SIZE];
+    printf ("  %s  %s (%s)\n", show_time (directory, provider, at_ms, local), state,
+        date_format ((int64_t) (at_ms / 1000), "%Y-%m-%dT%H:%M:%SZ", exact));
+}
+
 static void add_ref (struct grid *grid, const struct id *id)
 {
     char reference[ID_TEXT_LEN + 1];
@@ -281,7 +290,7 @@ static bool show_charged (struct directory *directory, const json_t *reply)
 static bool show_one_reservation (struct directory *directory, const json_t *reply)
 {
     struct reservation *reservation = show_struct (&reservation_type, json_object_get (reply, "reservation"));
-    char when[DATE_TEXT_SIZE], digits[ID_TEXT_LEN + 1];
+    char digits[ID_TEXT_LEN + 1];
     if (reservation == NULL)
         return false;
     print_booking (directory, reservation);
@@ -295,8 +304,7 @@ static bool show_one_reservation (struct directory *directory, const json_t *rep
     for (size_t i = 0; !detailed && i < reservation->rates_count; i++)
         print_rate (directory, &reservation->rates[i], reservation->currency);
     for (size_t i = 0; i < reservation->history_count; i++)
-        printf ("  %s  %s\n",
-            show_time (directory, provider_of (directory, reservation), reservation->history[i].at_ms, when),
+        print_history_line (directory, provider_of (directory, reservation), reservation->history[i].at_ms,
             reservation->history[i].has_stage ? codec_enum_name (&reserve_stage_enum, reservation->history[i].stage)
                                               : codec_enum_name (&reserve_state_enum, reservation->history[i].state));
     show_reservation_terms (directory, reservation);
@@ -439,7 +447,7 @@ static bool print_order (struct directory *directory, const json_t *json, bool d
     print_note ("  note: ", order->has_note, order->note);
     print_details (&order->contact, order->metadata, details ? order->metadata_count : 0);
     for (size_t i = 0; details && i < order->history_count; i++)
-        printf ("  %s  %s\n", show_time (directory, &order->provider, order->history[i].at_ms, when),
+        print_history_line (directory, &order->provider, order->history[i].at_ms,
             codec_enum_name (&order_state_enum, order->history[i].state));
     if (details)
         printf ("id: %s\n", digits);

@@ -62,7 +62,7 @@ static json_t *backup_text (const json_t *activity)
     char age[AGE_BYTES], size[NODE_BYTES_SIZE];
     const json_t *backup = json_object_get (activity, "last_backup");
     if (backup == NULL)
-        return json_string ("none yet (maitre snapshot save)");
+        return json_string ("none yet (maitred setup --backups, or maitre snapshot save)");
     node_bytes_write (number_of (backup, "bytes"), size);
     return json_sprintf ("%s ago, %s", write_age (number_of (activity, "backup_age_ms"), age), size);
 }

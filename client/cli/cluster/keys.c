@@ -321,13 +321,22 @@ static const char rotate_help[] = "maitre cluster rotate-secret [--end-old] [--w
                                   "out, because tokens signed with the old secret stay valid until they expire.\n"
                                   "Requires the admin role.\n\n"
                                   "  --end-old       revoke all tokens signed with the old secret, including\n"
-                                  "                  API keys and admin.token. Use it after a theft, once\n"
-                                  "                  everyone who needs a key has a new one\n"
+                                  "                  API keys and admin.token, and the former secrets of\n"
+                                  "                  webhooks. Use it after a theft, once every program and\n"
+                                  "                  every receiver of webhooks has a new one\n"
                                   "  --wait SECONDS  how long to wait for completion (default: 60); the\n"
                                   "                  operation continues afterwards\n"
                                   "  --no-wait       start the operation and return at once\n\n"
                                   "Exit codes: 0 done (with --no-wait: started); 4 refused; 6 not finished yet\n\n"
                                   "Example: maitre cluster rotate-secret\n";
+
+#define ENDED_WITH_SECRET                                                                                              \
+    "  - API keys and admin.token files from before the rotation, even if they are\n"                                  \
+    "    not listed as revoked: run maitred setup --new-keys on EVERY machine, and\n"                                  \
+    "    give other programs new keys\n"                                                                               \
+    "  - the former secrets of webhooks: give each receiver its new one from\n"                                        \
+    "    maitre hook list\n"                                                                                           \
+    "  - sessions from before the rotation: users log in again"
 
 static int say_awaited (const struct change *change)
 {
@@ -390,9 +399,10 @@ static int rotate (struct change *change)
     if (change->cli->json)
         cli_print_json (json_pack ("{s:b}", "over", over));
     else
-        puts (ends   ? "tokens of the former secret count no more"
+        puts (ends   ? "tokens of the former secret count no more. From now on, these fail:\n" ENDED_WITH_SECRET
               : over ? "a new secret signs; tokens of the former one count until they end.\n"
-                       "If it had leaked: give out new API keys, then maitre cluster rotate-secret --end-old"
+                       "If it had leaked, run maitre cluster rotate-secret --end-old. First replace\n"
+                       "what that will break:\n" ENDED_WITH_SECRET
                      : "the nodes get a new secret");
     return CLI_OK;
 }

@@ -276,6 +276,7 @@ int cli_cluster_support_bundle (struct cli *cli)
         return help (cli->help);
     const char *path = cli->argv[0];
     int error = 0;
+    umask (077); /* it describes the machines and their addresses */
     struct bundle bundle = {.cli = cli, .zip = zip_open (path, ZIP_CREATE | ZIP_EXCL, &error)};
     if (bundle.zip == NULL && error == ZIP_ER_EXISTS)
         return cli_complain (CLI_CONFLICT, "%s exists already; choose another name", path);
