@@ -53,7 +53,7 @@ foreach(source ${unit_io})
   elseif(source MATCHES "/test_client_(table|words)\\.c$") # how the command line reads and writes
     maitred_test(${source} LIBS cli_tables)
   elseif(source MATCHES "/test_import_[a-z_]+\\.c$")
-    maitred_test(${source} LIBS import_sheet import_cells)
+    maitred_test(${source} LIBS import_plan import_sheet import_cells)
   elseif(source MATCHES "/test_zone\\.c$")
     maitred_test(${source} LIBS zone)
   else()

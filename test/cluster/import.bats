@@ -31,7 +31,7 @@ plan() {
     'Karte, 2047;;\r\n;;\r\nKategorie;Gericht;Preis (€)\r\nStarters;Soup;6,50\r\nSweets;Cr\xe8me;1.200,-\r\nSumme;;1.206,50\r\n' \
     'Nom\tPrix\nStarters\t\nSoup\t6€50\nNom\tPrix\nSweets\nCrème\t1 200,00 €\n' \
     'item_id|item_name|category_name|price_eur\r1|Soup|Starters|6.5\r2|Crème|Sweets|1,200\r' \
-    'No.,Nazwa,Kategoria,Cena\n1,Soup,Starters,"6,50"\n2,Crème,Sweets,1200\n3,Soup,Starters,"6,50"\n'; do
+    'No.,Nazwa,Kategoria,Cena\n1,Soup,Starters,"6,50"\n2,Crème,Sweets,1200\n1,Soup,Starters,"6,50"\n'; do
     [[ $file != *'\xe8'* ]] || file=${file/€/\\x80}
     same "$clean" "$(plan catalog "$file" --currency EUR)" "$file"
   done

@@ -18,21 +18,22 @@ static long long number_at (const json_t *object, const char *name)
     return json_integer_value (json_object_get (object, name));
 }
 
-/* "lines 3, 5, 8, 9 and 12 more", which the caller frees. */
+/* "lines 3, 5, 8, 9 and 12 other lines", which the caller frees. */
 static char *name_lines (const json_t *entry)
 {
     const json_t *lines = json_object_get (entry, "lines");
     size_t count = json_array_size (lines);
+    size_t shown = count > LINES_SHOWN + 1 ? LINES_SHOWN : count;
     struct text_pieces pieces;
     FILE *out = text_begin (&pieces);
-    for (size_t i = 0; i < count && i < LINES_SHOWN; i++)
+    for (size_t i = 0; i < shown; i++)
         fprintf (out, "%s%lld",
             i > 0       ? ", "
             : count > 1 ? "lines "
                         : "line ",
             (long long) json_integer_value (json_array_get (lines, i)));
-    if (count > LINES_SHOWN)
-        fprintf (out, " and %zu more", count - LINES_SHOWN);
+    if (count > shown)
+        fprintf (out, " and %zu other lines", count - shown);
     return text_end (&pieces);
 }
 

@@ -67,6 +67,39 @@ bool values_is_room_type (const char *text)
     return strlen (text) <= ROOM_TYPE_BYTES_MAX && words_mention (words, text);
 }
 
+unsigned values_people_in_name (const char *text)
+{
+    static const char *const types[] = {"single einzelzimmer sencilla individual singola solteiro jednoosobowy",
+        "double twin doppelzimmer zweibettzimmer doble matrimonial doppia matrimoniale casal duplo dwuosobowy",
+        "triple dreibettzimmer tripla triplo trzyosobowy",
+        "quad quadruple vierbettzimmer cuadruple quadrupla quadruplo czteroosobowy"};
+    char key[WORDS_SIZE];
+    unsigned people = 0;
+    for (unsigned i = 0; i < sizeof types / sizeof *types; i++) {
+        if (!words_mention (types[i], text))
+            continue;
+        if (people != 0)
+            return 0; /* "Double for single use" */
+        people = i + 1;
+    }
+    return people + (people != 0 && strstr (words_key (text, key), "extrabed") != NULL);
+}
+
+unsigned long values_room_in_name (const char *text)
+{
+    char before[WORDS_SIZE], words[WORDS_SIZE];
+    size_t len = strcspn (text, DIGITS);
+    const char *rest = text + len + strspn (text + len, DIGITS);
+    if (len >= sizeof before || rest[strspn (rest, ")")] != '\0')
+        return 0;
+    memcpy (before, text, len);
+    before[len] = '\0';
+    const char *space = strrchr (words_split (before, words), ' ');
+    return words_match ("room no nr zimmer chambre habitacion camera quarto kamer pokoj", space != NULL ? space : words)
+               ? strtoul (text + len, NULL, 10)
+               : 0;
+}
+
 bool values_is_out_of_order (const char *text)
 {
     return words_match ("maintenance undermaintenance inmaintenance ismaintenance isundermaintenance outoforder "

@@ -21,6 +21,10 @@ bool values_may_be_room_number (const char *text);
 bool values_is_typical_room_number (const char *text);
 /* A short text with a word such as "double" or "suite". */
 bool values_is_room_type (const char *text);
+/* 2 for "Twin room"; 0 if the name does not say. */
+unsigned values_people_in_name (const char *text);
+/* 4 for "Twin (room 4)"; 0 if the name does not end with the number of a room. */
+unsigned long values_room_in_name (const char *text);
 /* How a room is today: "occupied", "dirty" and the like. */
 bool values_is_room_status (const char *text);
 /* A word for a room that cannot be used, such as "maintenance". It may also be a heading. */

@@ -127,16 +127,21 @@ static bool repeats_headings (const struct job *job, const struct sheet_row *row
     return same > 1;
 }
 
-static bool is_total (const struct sheet_row *row)
+/* The word that makes the row a total, or NULL. A pizza "Totale" has a description. */
+static const char *total_of (const struct job *job, const struct sheet_row *row)
 {
     static const char totals[] =
         "total totals subtotal grandtotal sum average summe gesamt gesamtsumme zwischensumme insgesamt somme soustotal "
         "totalgeneral totale suma totaal razem celkem spolu summa totalt ialt yhteensa osszesen toplam ukupno συνολο "
         "итого всего tong tongcong jumlah";
+    const char *description = cell_of (job, row, MEANING_DESCRIPTION);
+    if (job->kind == OFFER_KIND_DISH && cell_says (job, row, MEANING_NAME) && description[0] != '\0' &&
+        columns_is_words (description) && !words_mention (totals, description))
+        return NULL;
     for (size_t i = 0; i < row->count; i++)
         if (row->cells[i][0] != '\0' && !columns_is_amount (row->cells[i]))
-            return words_match (totals, row->cells[i]);
-    return false;
+            return words_match (totals, row->cells[i]) ? row->cells[i] : NULL;
+    return NULL;
 }
 
 static bool is_digits (const char *text, size_t least, size_t most)
@@ -177,13 +182,15 @@ static const char *label_of (const struct job *job, const struct sheet_row *row)
 
 bool cell_row_has_data (struct job *job, const struct sheet_row *row, bool may_be_total)
 {
+    const char *total = may_be_total ? total_of (job, row) : NULL;
     bool too_wide = false;
     for (size_t i = job->columns_count; i < row->count; i++)
         too_wide = too_wide || row->cells[i][0] != '\0';
     if (repeats_headings (job, row))
         report_add (job, "skipped", row, "the headings again");
-    else if (may_be_total && is_total (row))
-        report_add (job, "skipped", row, "a total of other rows");
+    else if (total != NULL)
+        report_add (
+            job, "skipped", row, pool_format (&job->pool, "\"%s\" is a total of other rows", report_clip (job, total)));
     else if (too_wide)
         report_add (job, "problems", row,
             pool_format (&job->pool,

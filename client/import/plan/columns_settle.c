@@ -141,7 +141,10 @@ static void check_offer_values (struct job *job, size_t i)
              columns_mostly (job, i, columns_is_count))
         columns_set (job, i, MEANING_OPEN_QUANTITY, NULL);
     else if (meaning == MEANING_STATE && !is_dishes (job) && !columns_mostly (job, i, offers_is_state_name))
-        ignore (job, i, "it does not say open, paused or closed");
+        ignore (job, i,
+            columns_mostly (job, i, is_state) || columns_mostly (job, i, values_is_room_status)
+                ? "it may only say which rooms are free today"
+                : "it does not say open, paused or closed");
     else if (meaning == MEANING_PEOPLE && columns_mostly (job, i, values_is_room_status))
         ignore (job, i, "it says how the rooms are today");
     else if (meaning == MEANING_PEOPLE && columns_mostly (job, i, columns_is_words) &&
@@ -306,6 +309,8 @@ static void settle_number (struct job *job, size_t i)
         columns_set (job, i, MEANING_UNITS, NULL);
     else if (meaning == MEANING_OPEN_CAPACITY && job_has (job, MEANING_PEOPLE))
         ask (job, i, count, MEANING_IGNORE);
+    else if (meaning == MEANING_OPEN_CAPACITY && job->kind == OFFER_KIND_ROOM && columns_counts_people (job, i))
+        columns_set (job, i, MEANING_PEOPLE, "its numbers fit the names of the rooms");
     else if (meaning == MEANING_OPEN_CAPACITY)
         ask (job, i, MEANING_PEOPLE, counted ? MEANING_IGNORE : MEANING_UNITS);
     else
@@ -486,6 +491,29 @@ static bool are_copies (const struct job *job, const size_t *columns, size_t cou
     return true;
 }
 
+/* Of several columns with names, keeps the one that an earlier import has used. Returns how many are left. */
+static size_t keep_known_names (struct job *job, size_t *columns, size_t count)
+{
+    size_t most = 0, second = 0, best = 0;
+    for (size_t k = 0; k < count; k++) {
+        size_t known = 0;
+        for (size_t i = 0; i < job->rows_count && i < COLUMNS_SAMPLE_ROWS; i++)
+            known += business_offer (job, job->businesses[0], cell_at (&job->rows[i], columns[k]), NULL) != NULL;
+        if (known > most) {
+            second = most;
+            most = known;
+            best = k;
+        } else if (known > second) {
+            second = known;
+        }
+    }
+    if (most <= 2 * second + 1)
+        return count; /* "Pizza" is the same in many languages */
+    columns[0] = columns[best];
+    columns_set (job, columns[0], MEANING_NAME, "your offers have these names");
+    return 1;
+}
+
 static void choose_one (struct job *job, enum meaning meaning)
 {
     size_t best[SHEET_COLUMNS_MAX], count = 0;
@@ -500,6 +528,8 @@ static void choose_one (struct job *job, enum meaning meaning)
     }
     if (count == 0)
         return;
+    if (meaning == MEANING_NAME && count > 1 && !job->columns[best[0]].answered)
+        count = keep_known_names (job, best, count);
     bool asks = count > 1 && best_rank > 0 && needs_answer (meaning) && !are_copies (job, best, count);
     bool may_be_sizes = asks && meaning == MEANING_PRICE && is_dishes (job) && !job->columns[best[0]].answered;
     if (may_be_sizes && job->prices == PRICES_SIZES) {

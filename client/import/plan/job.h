@@ -215,6 +215,11 @@ enum meaning columns_suggest (const struct job *job, size_t column);
 size_t columns_name_candidates (const struct job *job, size_t candidates[SHEET_COLUMNS_MAX]);
 size_t columns_price_candidates (const struct job *job, size_t candidates[SHEET_COLUMNS_MAX]);
 
+/* ---- columns_people.c */
+
+/* Whether the names of the rooms leave no doubt that the column says how many people fit. */
+bool columns_counts_people (struct job *job, size_t column);
+
 /* ---- cell.c: those that return false have reported a problem, or asked */
 
 /* "" if there is no such column, or the cell has only a placeholder such as "n/a". */

@@ -31,6 +31,22 @@ static bool may_be_cents (const char *text)
     return text[strspn (text, "0123456789")] == '\0' && strtoull (text, NULL, 10) >= CENTS_MIN;
 }
 
+/* MEANING_PRICE or MEANING_PRICE_MINOR if the prices of existing dishes fit only that reading. */
+static enum meaning known_reading (struct job *job, size_t column, const char *currency)
+{
+    size_t as_cents = 0, as_units = 0;
+    for (size_t i = 0; i < job->rows_count && i < COLUMNS_SAMPLE_ROWS; i++) {
+        const char *text = cell_at (&job->rows[i], column), *name = cell_of (job, &job->rows[i], MEANING_NAME);
+        const struct offer *have = business_offer (job, job->businesses[0], name, NULL);
+        if (have == NULL || !may_be_cents (text) || !bytes_equal (have->currency, bytes_text (currency)))
+            continue;
+        uint64_t number = strtoull (text, NULL, 10);
+        as_cents += have->price_minor == number;
+        as_units += have->price_minor % 100 == 0 && have->price_minor / 100 == number;
+    }
+    return (as_cents > 0) == (as_units > 0) ? MEANING_IGNORE : as_cents > 0 ? MEANING_PRICE_MINOR : MEANING_PRICE;
+}
+
 /* Databases keep 3.30 as 330. */
 static void check_for_cents (struct job *job)
 {
@@ -45,6 +61,11 @@ static void check_for_cents (struct job *job)
         const char *text = cell_at (&job->rows[i], column);
         if (columns_is_amount (text) && text[strspn (text, "0123456789")] != '\0')
             return;
+    }
+    enum meaning known = known_reading (job, column, currency);
+    if (known != MEANING_IGNORE) {
+        columns_set (job, column, known, "your dishes have these prices");
+        return;
     }
     json_t *choices = report_ask (job, pool_format (&job->pool, "Are the prices in whole %s, or in cents?", currency));
     columns_choice (job, choices, column, MEANING_PRICE_MINOR, "in cents: 450 is 4.50");

@@ -65,9 +65,16 @@ const char *offers_key (struct job *job, const struct offers_entry *entry);
 const char *offers_price_key (struct job *job, const struct sheet_row *row);
 /* Whether the text could be added to a name. */
 bool offers_is_detail (const char *text);
+/* Whether two rows have one price, but differ in another that is not read, such as that of a side dish. */
+bool offers_are_variants (struct job *job, const struct sheet_row *a, const struct sheet_row *b);
 /* Asks what tells two rows with one room type apart, where no column has room numbers. False if nothing could. */
 bool offers_ask_about_namesakes (struct job *job, const struct sheet_row *first, const struct sheet_row *row);
 void offers_tell_apart (struct job *job, struct offers_entry *rows, size_t count);
+
+/* ---- offers_numbers.c: both give dishes that still share a name the value of a column */
+
+void offers_name_by_answer (struct job *job, struct offers_entry *rows, size_t count);
+void offers_name_by_number (struct job *job, struct offers_entry *rows, size_t count);
 
 /* ---- offers_types.c */
 

@@ -46,6 +46,10 @@ bool offers_is_detail (const char *text)
 static size_t find_detail (const struct job *job, const struct sheet_row *a, const struct sheet_row *b)
 {
     for (size_t i = 0; i < job->columns_count; i++)
+        if (job->columns[i].meaning == MEANING_DETAIL && job->columns[i].answered &&
+            strcmp (cell_at (a, i), cell_at (b, i)) != 0)
+            return offers_is_detail (cell_at (a, i)) && offers_is_detail (cell_at (b, i)) ? i : NO_COLUMN;
+    for (size_t i = 0; i < job->columns_count; i++)
         if ((job->columns[i].meaning == MEANING_DETAIL ||
                 (job->columns[i].meaning == MEANING_IGNORE && !job->columns[i].answered)) &&
             strcmp (cell_at (a, i), cell_at (b, i)) != 0 && offers_is_detail (cell_at (a, i)) &&
@@ -61,6 +65,11 @@ static bool differ_in_other_price (const struct job *job, const struct sheet_row
             heading_mentions_price (job->columns[i].heading))
             return true;
     return false;
+}
+
+bool offers_are_variants (struct job *job, const struct sheet_row *a, const struct sheet_row *b)
+{
+    return differ_in_other_price (job, a, b) && strcmp (offers_price_key (job, a), offers_price_key (job, b)) == 0;
 }
 
 /* Returns the group of each row. */
@@ -314,8 +323,10 @@ void offers_tell_apart (struct job *job, struct offers_entry *rows, size_t count
     groups = find_groups (job, rows, count);
     for (size_t i = 0; i < count; i++)
         name_by_detail (job, &rows[i], groups[i]);
+    offers_name_by_answer (job, rows, count);
     if (job_has (job, MEANING_DESCRIPTION))
         name_by_description (job, rows, count);
+    offers_name_by_number (job, rows, count);
     number_namesakes (job, rows, count);
     if (!job_has (job, MEANING_SIZE))
         return;

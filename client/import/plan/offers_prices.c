@@ -75,7 +75,9 @@ static bool settle_cell (struct job *job, struct offers_entry *entry, size_t col
         return true;
     }
     if (job->prices == PRICES_SKIP)
-        report_add (job, "skipped", row, pool_format (&job->pool, "\"%s\" is not one price", report_clip (job, text)));
+        report_add (job, "skipped", row,
+            pool_format (&job->pool, "\"%s\": \"%s\" is not one price", report_clip (job, entry->name),
+                report_clip (job, text)));
     else if (job->prices == PRICES_UNDECIDED && !job->options->partial)
         ask (job, row, column, is_list);
     else

@@ -145,7 +145,9 @@ static void add_entry (struct gathering *gathering, struct offers_entry entry)
     size_t twin = room[0] != '\0' ? map_get (gathering->rooms, room) : SIZE_MAX;
     if (twin != SIZE_MAX && strcmp (gathering->rows[twin].name, entry.name) == 0 &&
         are_alike (job, gathering->rows[twin].row, entry.row)) {
-        report_add (job, "skipped", entry.row, "the same room as in an earlier row");
+        report_add (job, "skipped", entry.row,
+            pool_format (&job->pool, "room \"%s\" repeats line %u", report_clip (job, room),
+                (unsigned) gathering->rows[twin].row->line));
         return;
     }
     map_set (gathering->rooms, room, gathering->count);
@@ -219,6 +221,22 @@ static bool have_one_description (struct job *job, const struct sheet_row *first
                map_key (job, cell_of (job, row, MEANING_DESCRIPTION))) == 0;
 }
 
+static void skip_repetition (struct job *job, const struct offers_entry *entry, const struct sheet_row *row)
+{
+    const char *why =
+        pool_format (&job->pool, "\"%s\" repeats line %u", report_clip (job, entry->name), (unsigned) entry->row->line);
+    for (size_t i = 0; i < job->columns_count; i++) {
+        if (job->columns[i].meaning != MEANING_IGNORE || job->columns[i].answered ||
+            text_same (cell_at (entry->row, i), cell_at (row, i)))
+            continue;
+        why = pool_format (&job->pool, "%s, except for \"%s\"", why, report_clip (job, job->columns[i].title));
+        if (job->options->names_flags && !job_has (job, MEANING_KIND))
+            why = pool_format (&job->pool, "%s; to keep both, use --column '#%zu=detail'", why, i + 1);
+        break;
+    }
+    report_add (job, "skipped", row, why);
+}
+
 /* Adds a further row with the same name to the entry, if it is another room or another size. */
 static void join (struct job *job, struct offers_entry *entry, const struct sheet_row *row)
 {
@@ -229,7 +247,7 @@ static void join (struct job *job, struct offers_entry *entry, const struct shee
         entry->rows = pool_grow (&job->pool, entry->rows, entry->rows_count, sizeof (const struct sheet_row *));
         entry->rows[entry->rows_count++] = row;
     } else if (alike && dish && !job_has (job, MEANING_STOCK) && have_one_description (job, entry->row, row)) {
-        report_add (job, "skipped", row, "the same dish at the same price as in an earlier row");
+        skip_repetition (job, entry, row);
     } else {
         refuse_namesake (job, entry->row, row);
     }
@@ -240,6 +258,16 @@ static bool is_on_sale (const struct job *job, const struct sheet_row *row)
     uint64_t state = OFFER_STATE_OPEN;
     return !words_mean_yes (cell_of (job, row, MEANING_PAUSED)) &&
            (!offers_state (cell_of (job, row, MEANING_STATE), &state) || state == OFFER_STATE_OPEN);
+}
+
+static void skip_off_sale (struct job *job, const struct offers_entry *entry, const struct sheet_row *row)
+{
+    const char *part = cell_of (job, row, cell_says (job, row, MEANING_ROOM) ? MEANING_ROOM : MEANING_SIZE);
+    const char *name = report_clip (job, entry->name);
+    if (part[0] != '\0')
+        name = pool_format (&job->pool, "%s, %s", name, report_clip (job, part));
+    report_add (job, "skipped", row,
+        pool_format (&job->pool, "\"%s\" is not on sale, unlike the other rows of its offer", name));
 }
 
 /* An offer has one status. If its rows disagree, it is on sale without the sizes or rooms that are not. */
@@ -255,7 +283,7 @@ static void drop_rows_off_sale (struct job *job, struct offers_entry *entry)
         if (is_on_sale (job, entry->rows[i]))
             entry->rows[kept++] = entry->rows[i];
         else
-            report_add (job, "skipped", entry->rows[i], "not on sale, unlike the other rows of its offer");
+            skip_off_sale (job, entry, entry->rows[i]);
     entry->rows_count = kept;
     entry->row = entry->rows[0];
 }

@@ -1,0 +1,189 @@
+/* Which rows of a file become which offers, for a provider whose offers are known already. */
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+#include <setjmp.h>
+#include <cmocka.h>
+
+#include <locale.h>
+
+#include "client/import/plan/offers.h"
+
+static struct job job;
+static struct import_options options;
+static struct import_result result;
+static struct business home;
+
+static int release (void **state)
+{
+    (void) state;
+    if (job.report != NULL) {
+        report_close (&job);
+        json_decref (result.report);
+        pool_close (&job.pool);
+    }
+    job = (struct job){0};
+    return 0;
+}
+
+/* `answer` is an option for a column, or NULL. */
+static void begin (uint64_t kind, const char *answer)
+{
+    release (NULL);
+    options = (struct import_options){
+        .table = HEADING_OFFERS, .columns = {answer}, .columns_count = answer != NULL, .names_flags = true};
+    result = (struct import_result){.outcome = IMPORT_REPORTED};
+    job = (struct job){.options = &options, .result = &result, .kind = kind, .currency = "EUR", .home = &home};
+    report_init (&job);
+    home = (struct business){.name = "Mermaid", .offers_by_name = map_new (&job), .units_by_name = map_new (&job)};
+    job.businesses = pool_grow (&job.pool, NULL, 0, sizeof (struct business *));
+    job.businesses[job.businesses_count++] = &home;
+}
+
+static void have (const char *name, uint64_t price_minor)
+{
+    struct offer *offer = pool_alloc (&job.pool, sizeof *offer);
+    *offer = (struct offer){.name = bytes_text (name), .price_minor = price_minor, .currency = bytes_text ("EUR")};
+    memset (&offer->offer, (int) home.offers_count + 1, sizeof offer->offer);
+    home.offers = pool_grow (&job.pool, home.offers, home.offers_count, sizeof (const struct offer *));
+    map_set (home.offers_by_name, map_key (&job, name), home.offers_count);
+    home.offers[home.offers_count++] = offer;
+}
+
+static void settle (const char *file)
+{
+    const struct sheet_options reading = {NULL, NULL, columns_score, &job};
+    assert_true (sheet_read (&job.sheet, &job.pool, bytes_text (file), &reading));
+    assert_true (columns_read (&job));
+    columns_settle (&job, &home);
+}
+
+/* The names of the offers, each followed by "|". */
+static const char *names (const char *file)
+{
+    struct offers_entry *entries;
+    const char *text = "";
+    settle (file);
+    size_t count = offers_gather (&job, &entries);
+    for (size_t i = 0; i < count; i++)
+        text = pool_format (&job.pool, "%s%s|", text, entries[i].name);
+    assert_false (report_has (&job, "problems"));
+    return text;
+}
+
+static const char *dishes (const char *file, const char *answer)
+{
+    begin (OFFER_KIND_DISH, answer);
+    return names (file);
+}
+
+static const char *left_out (void)
+{
+    const json_t *entry = json_array_get (json_object_get (job.report, "skipped"), 0);
+    return entry != NULL ? json_string_value (json_object_get (entry, "text")) : "";
+}
+
+static void test_import_plan__numbers_tell_dishes_apart (void **state)
+{
+    (void) state;
+    const char *file = "no,name,price\n7,Duck,9\n8,Rice,3\n9a,Duck,9\n";
+    assert_string_equal (dishes (file, NULL), "Duck (no. 7)|Rice|Duck (no. 9a)|");
+    assert_string_equal (dishes (file, "no=detail"), "Duck (no. 7)|Rice|Duck (no. 9a)|");
+    assert_string_equal (dishes (file, "no=ignore"), "Duck|Rice|");
+    assert_string_equal (dishes ("id,nr,name,price\n1,20,Duck,9\n2,31,Duck,8\n", NULL), "Duck (no. 20)|Duck (no. 31)|");
+    assert_string_equal (dishes ("no,name,price\n1,Duck,9\n2,Duck,9\n", NULL), "Duck (no. 1)|Duck (no. 2)|");
+    assert_string_equal (dishes ("no,name,price\n1,Duck,9\n2,Duck,8\n", NULL), "Duck|Duck (2)|");
+    assert_string_equal (dishes ("id,name,size,price\n1,Tea,Small,2\n2,Tea,Large,3\n", NULL), "Tea|");
+    assert_string_equal (
+        dishes ("id,name,description,price\n1,Tea,green,2\n2,Tea,black,2\n", NULL), "Tea (green)|Tea (black)|");
+}
+
+static void test_import_plan__a_chosen_detail_wins (void **state)
+{
+    (void) state;
+    assert_string_equal (dishes ("name,cook,heat,price\nWings,Ann,2,5\nWings,Bob,4,5\n", "heat=detail"),
+        "Wings (heat 2)|Wings (heat 4)|");
+}
+
+static void test_import_plan__known_dishes_keep_their_names (void **state)
+{
+    (void) state;
+    begin (OFFER_KIND_DISH, NULL);
+    have ("Duck", 900);
+    have ("Duck (2)", 800);
+    assert_string_equal (names ("no,name,price\n1,Duck,9\n2,Duck,9\n3,Duck,8\n"), "Duck|Duck (no. 2)|Duck (2)|");
+    begin (OFFER_KIND_DISH, NULL);
+    have ("Duck (no. 2)", 900);
+    assert_string_equal (names ("no,name,price\n2,Duck,7\n"), "Duck (no. 2)|");
+}
+
+static void test_import_plan__rows_that_are_left_out_are_named (void **state)
+{
+    (void) state;
+    assert_string_equal (dishes ("no,name,price\n1,Duck,9\n2,Rice,3\n1,Duck,9\n", NULL), "Duck|Rice|");
+    assert_string_equal (left_out (), "\"Duck\" repeats line 2");
+    assert_string_equal (dishes ("name,price,likes\nDuck,9,14\nDuck,9,3\n", NULL), "Duck|");
+    assert_string_equal (
+        left_out (), "\"Duck\" repeats line 2, except for \"likes\"; to keep both, use --column '#3=detail'");
+    assert_string_equal (dishes ("name,description,price\nTotale,with everything,12\nTotal,,12\n", NULL), "Totale|");
+    assert_string_equal (left_out (), "\"Total\" is a total of other rows");
+    begin (OFFER_KIND_ROOM, NULL);
+    assert_string_equal (names ("room no,type,price\n101,Twin,80\n102,Twin,80\n101,Twin,80\n"), "Twin|");
+    assert_string_equal (left_out (), "room \"101\" repeats line 2");
+}
+
+static bool counts_people (const char *rows)
+{
+    begin (OFFER_KIND_ROOM, NULL);
+    settle (pool_format (&job.pool, "name,capacity,price\n%s", rows));
+    assert_int_equal (report_has (&job, "questions"), !job_has (&job, MEANING_PEOPLE));
+    return job_has (&job, MEANING_PEOPLE);
+}
+
+static void test_import_plan__capacity_is_asked_unless_the_names_settle_it (void **state)
+{
+    (void) state;
+    assert_true (counts_people ("Single,1,50\nTwin,2,80\nTriple,3,95\nLoft,5,150\n"));
+    assert_true (counts_people ("Single,1,50\nDouble,2,80\nDouble with extra bed,3,95\n"));
+    assert_true (counts_people ("Twin (room 4),2,80\nTwin (room 5),2,80\nDouble (room 7),2,80\n"));
+    assert_false (counts_people ("Single,1,50\nDouble,2,80\n"));
+    assert_false (counts_people ("Twin,2,80\nDouble,2,80\nDeluxe double,2,95\n"));
+    assert_false (counts_people ("Single,1,50\nTwin,2,80\nTriple,3,95\nDouble,6,80\n"));
+    assert_false (counts_people ("Single,1,50\nTwin,2,80\nTriple,3,95\nStandard,40,80\n"));
+}
+
+static void test_import_plan__known_offers_settle_the_column_of_names (void **state)
+{
+    (void) state;
+    const char *file = "name_de,name_en,price\nEnte,Duck,9\nReis,Rice,3\n";
+    begin (OFFER_KIND_DISH, NULL);
+    settle (file);
+    assert_true (report_has (&job, "questions"));
+    begin (OFFER_KIND_DISH, NULL);
+    have ("Duck", 900);
+    have ("Rice", 300);
+    assert_string_equal (names (file), "Duck|Rice|");
+    assert_false (report_has (&job, "questions"));
+}
+
+static void test_import_plan__available_rooms_are_only_free_today (void **state)
+{
+    (void) state;
+    begin (OFFER_KIND_ROOM, NULL);
+    settle ("name,price,availability\nTwin,80,available\nLoft,95,available\n");
+    assert_string_equal (job.columns[2].reason, "it may only say which rooms are free today");
+}
+
+int main (void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test_teardown (test_import_plan__numbers_tell_dishes_apart, release),
+        cmocka_unit_test_teardown (test_import_plan__a_chosen_detail_wins, release),
+        cmocka_unit_test_teardown (test_import_plan__known_dishes_keep_their_names, release),
+        cmocka_unit_test_teardown (test_import_plan__rows_that_are_left_out_are_named, release),
+        cmocka_unit_test_teardown (test_import_plan__capacity_is_asked_unless_the_names_settle_it, release),
+        cmocka_unit_test_teardown (test_import_plan__known_offers_settle_the_column_of_names, release),
+        cmocka_unit_test_teardown (test_import_plan__available_rooms_are_only_free_today, release),
+    };
+    return setlocale (LC_CTYPE, "C.UTF-8") != NULL ? cmocka_run_group_tests (tests, NULL, NULL) : 1;
+}
