@@ -1,8 +1,9 @@
 # Chaos on real processes: the nemesis, the load, the checker of its histories.
 include(${CMAKE_CURRENT_LIST_DIR}/nemesis.cmake)
 
-# chaos_core: histories and their checker, without sockets; test/unit/test_chaos_* link it.
-file(GLOB core_sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/history*.c ${CMAKE_CURRENT_SOURCE_DIR}/check*.c)
+# chaos_core: histories, their checker and the scenario language, without sockets; test/unit/test_chaos_* link it.
+file(GLOB core_sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/history*.c ${CMAKE_CURRENT_SOURCE_DIR}/check*.c
+  ${CMAKE_CURRENT_SOURCE_DIR}/script*.c)
 list(FILTER core_sources EXCLUDE REGEX "/check_main\\.c$")
 add_library(chaos_core STATIC ${core_sources})
 target_link_libraries(chaos_core PUBLIC runtime Threads::Threads)
