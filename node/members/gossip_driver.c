@@ -7,6 +7,7 @@
 #define GOSSIP_A_TURN 64
 #define WALL_AGE_MS 60000
 #define WALL_CHECK_MS 100
+#define WALL_QUEUED_MS 200 /* what arrives this soon after a suspension was queued, and tells the time from before it */
 
 bool gossip_driver_open (struct membership *membership, struct node_error *error)
 {
@@ -162,8 +163,12 @@ void gossip_driver_tick (struct membership *membership)
     if (core->now_ms >= membership->wall_checked_ms + WALL_CHECK_MS || membership->wall_checked_ms == 0) {
         uint64_t awake_ms = core->now_ms - membership->woke_ms;
         membership->wall_checked_ms = core->now_ms;
-        membership->wall_base_ms = gossip_wall_agreed_ms (
-            membership->gossip, core->now_ms, awake_ms < WALL_AGE_MS ? awake_ms : WALL_AGE_MS, roster_count (core));
+        membership->wall_base_ms = 0;
+        if (awake_ms >= WALL_QUEUED_MS) {
+            uint64_t age_ms = awake_ms - WALL_QUEUED_MS;
+            membership->wall_base_ms = gossip_wall_agreed_ms (
+                membership->gossip, core->now_ms, age_ms < WALL_AGE_MS ? age_ms : WALL_AGE_MS, roster_count (core));
+        }
     }
     core->wall_median_ms =
         membership->wall_base_ms == 0 ? 0 : membership->wall_base_ms + (core->now_ms - membership->wall_checked_ms);
