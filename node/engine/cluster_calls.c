@@ -118,6 +118,8 @@ static void fill_own_replica (const struct replica *replica, struct cluster_shar
     row->applied_index = status.applied_index;
     row->has_log_time_ms = true;
     row->log_time_ms = status.log_time_ms;
+    row->has_settled_ms = status.settled_ms != 0;
+    row->settled_ms = status.settled_ms;
     row->has_suspect = status.suspect;
     row->suspect = status.suspect;
     row->has_log_time_off = status.log_time_off;

@@ -247,6 +247,7 @@ void shard_step (struct shard *self, const struct shard_event *event)
         break;
     case SHARD_EVENT_SLEPT:
         log_time_slept (&self->log_time, event->slept_ms);
+        self->housekeeping_next_ms = self->pays.next_ms = self->now_ms; /* deadlines have passed meanwhile */
         self->live_after = self->status.last_index > self->live_after ? self->status.last_index : self->live_after;
         break;
     case SHARD_EVENT_DOUBT:
@@ -478,6 +479,7 @@ void shard_status_get (const struct shard *self, struct shard_status *status)
         .applied_index = PLANTED (R14_INDEX_AHEAD_OF_STATE) ? self->status.commit : self->applied,
         .leader_node = self->status.leader_node,
         .log_time_ms = log_time_now (&self->log_time, self->now_ms, self->wall_median_ms),
+        .settled_ms = self->status.role == RAFT_LEADER && !shard_txn_is_telling (self) ? self->settled_ms : 0,
         .rules = self->rules,
         .log_bytes = self->status.log_bytes,
         .log_time_off = log_time_off (&self->log_time, self->now_ms, self->wall_median_ms),

@@ -247,6 +247,8 @@ struct shard_status {
     uint64_t snapshot_index, last_index, commit_index, applied_index;
     uint32_t leader_node; /* 0: not known */
     uint64_t log_time_ms;
+    /* Of a leader: the timers up to this log time are applied, and other shards know of it. 0: not known. */
+    uint64_t settled_ms;
     uint64_t rules;     /* in force */
     uint64_t log_bytes; /* entries held in memory */
     bool log_time_off;  /* more than a minute from the median of the members' wall clocks */

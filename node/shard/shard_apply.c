@@ -217,6 +217,7 @@ void shard_housekeeping (struct shard *self)
     if (stamp_ms < due_ms)
         due_ms = stamp_ms;
     if (due_ms > log_now_ms) { /* log time runs at most a tenth faster than ours */
+        self->settled_ms = log_now_ms;
         uint64_t wait_ms = (due_ms - log_now_ms) / 11 * 10;
         wait_ms = wait_ms < HOUSEKEEPING_IDLE_MS ? wait_ms : HOUSEKEEPING_IDLE_MS;
         if (wait_ms > HOUSEKEEPING_CHECK_MS)

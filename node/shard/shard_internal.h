@@ -232,8 +232,9 @@ struct shard {
     uint64_t balance_tried_ms;   /* 0: never */
     uint64_t housekeeping_index; /* in flight; 0: none */
     uint64_t housekeeping_next_ms;
-    uint64_t lives;    /* sum over the peers: grows when one starts anew */
-    bool stamp_wanted; /* by a peer that has started anew, unless the log goes on by itself beyond stamp_beyond */
+    uint64_t settled_ms; /* the log time at which housekeeping last found nothing due */
+    uint64_t lives;      /* sum over the peers: grows when one starts anew */
+    bool stamp_wanted;   /* by a peer that has started anew, unless the log goes on by itself beyond stamp_beyond */
     uint64_t stamp_beyond;
     uint32_t told_leader_node; /* last hint that went out */
     uint64_t told_leader_term;
@@ -349,6 +350,8 @@ void shard_txn_close (struct shard *self);
 /* Before the last Raft step of a turn: what is due again. Behind it: what others have to hear. */
 void shard_txn_step (struct shard *self);
 void shard_txn_tell (struct shard *self);
+/* Another shard has yet to acknowledge a notification. */
+bool shard_txn_is_telling (const struct shard *self);
 
 /* For shard_readers.c. */
 void shard_calls_reply (struct shard *self, uint64_t token, const struct services_reply *reply);

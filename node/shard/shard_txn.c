@@ -421,6 +421,14 @@ void shard_txn_tell (struct shard *self)
         tell (self, target_of (self, shard));
 }
 
+bool shard_txn_is_telling (const struct shard *self)
+{
+    bool telling = self->txns.news;
+    for (size_t i = 0; i < self->txns.targets_count && !telling; i++)
+        telling = self->txns.targets[i].token != 0 || self->txns.targets[i].again_ms > self->now_ms;
+    return telling;
+}
+
 /* News in answer to news: they are for this shard's log. False: there were none. */
 static bool take_answer (struct shard *self, const struct shard_event *event)
 {

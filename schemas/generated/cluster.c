@@ -245,11 +245,16 @@ static const struct codec_field cluster_shard_fields[] = {
      .offset = offsetof (struct cluster_shard, log_time_off), .element_size = sizeof (bool),
      .optional = true, .has_offset = offsetof (struct cluster_shard, has_log_time_off),
      .min = UINT64_C (0), .max = UINT64_C (1)},
+    {.name = "settled_ms", .key = 430, .kind = CODEC_UINT,
+     .expected = "must be an unsigned integer",
+     .offset = offsetof (struct cluster_shard, settled_ms), .element_size = sizeof (uint64_t),
+     .optional = true, .has_offset = offsetof (struct cluster_shard, has_settled_ms),
+     .min = UINT64_C (0), .max = UINT64_C (18446744073709551615)},
 };
 const struct codec_type cluster_shard_type = {
     .name = "cluster_shard",
     .fields = cluster_shard_fields,
-    .field_count = 11,
+    .field_count = 12,
     .size = sizeof (struct cluster_shard),
     .depth = 2,
     .required = UINT64_C (0xf),

@@ -123,9 +123,11 @@ struct cluster_shard {
     bool suspect;
     bool has_log_time_off;
     bool log_time_off; /* more than a minute away from the median of the members' clocks */
+    bool has_settled_ms;
+    uint64_t settled_ms;
 };
 #define CLUSTER_SHARD_REPLICAS_COUNT_MAX 9
-#define CLUSTER_SHARD_ENCODED_MAX 202
+#define CLUSTER_SHARD_ENCODED_MAX 214
 #define CLUSTER_SHARD_ARENA_MAX (UINT64_C (0) \
     + 9 * sizeof (struct cluster_replica) + ARENA_ALIGNMENT)
 extern const struct codec_type cluster_shard_type;
@@ -197,7 +199,7 @@ struct status_reply {
 #define STATUS_REPLY_SHARDS_COUNT_MAX 4097
 #define STATUS_REPLY_STALLED_COUNT_MAX 4097
 #define STATUS_REPLY_PROBLEMS_COUNT_MAX 2048
-#define STATUS_REPLY_ENCODED_MAX 3459454
+#define STATUS_REPLY_ENCODED_MAX 3508618
 #define STATUS_REPLY_ARENA_MAX (UINT64_C (0) \
     + 256 * sizeof (struct cluster_node) + ARENA_ALIGNMENT \
     + 4097 * sizeof (struct cluster_shard) + ARENA_ALIGNMENT \
@@ -250,7 +252,7 @@ struct ring_reply {
 };
 #define RING_REPLY_NODES_COUNT_MAX 256
 #define RING_REPLY_SHARDS_COUNT_MAX 4097
-#define RING_REPLY_ENCODED_MAX 999137
+#define RING_REPLY_ENCODED_MAX 1048301
 #define RING_REPLY_ARENA_MAX (UINT64_C (0) \
     + 256 * sizeof (struct cluster_node) + ARENA_ALIGNMENT \
     + 4097 * sizeof (struct cluster_shard) + ARENA_ALIGNMENT \

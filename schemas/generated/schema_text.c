@@ -1301,6 +1301,7 @@ const char schema_text[] =
     "  ? &(log_time_ms: 9) => time-ms,\n"
     "  ? &(suspect: 10) => bool,\n"
     "  ? &(log_time_off: 11) => bool,\n"
+    "  ? &(settled_ms: 430) => time-ms,\n"
     "}\n"
     "stalled-shard = {\n"
     "  &(shard: 1) => 0..65535,\n"

@@ -1234,6 +1234,7 @@ static const struct web_field cluster_shard_fields[] = {
     {.name = "log_time", .doc = "", .form = WEB_TIME},
     {.name = "suspect", .doc = "", .form = WEB_PLAIN},
     {.name = "log_time_off", .doc = "more than a minute away from the median of the members' clocks", .form = WEB_PLAIN},
+    {.name = "settled_at", .doc = "", .form = WEB_TIME},
 };
 static const struct web_type cluster_shard_web = {&cluster_shard_type, cluster_shard_fields, ""};
 
