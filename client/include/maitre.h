@@ -190,6 +190,10 @@ MAITRE_API const struct maitre_error *maitre_error (const struct maitre *client)
  * the requested one). Returns false if there is none. */
 MAITRE_API bool maitre_next_free (const struct maitre *client, uint32_t *bucket);
 
+/* Returns the current time in milliseconds since 1970. This is the machine's clock, except that a handle of a sandbox
+ * (<maitre_sandbox.h>) follows the sandbox's clock. client may be NULL. */
+MAITRE_API uint64_t maitre_now_ms (const struct maitre *client);
+
 /* Returns the number of nodes that the handle knows, and stores how many of them are currently connected. */
 MAITRE_API uint32_t maitre_nodes (const struct maitre *client, uint32_t *connected);
 

@@ -6,7 +6,7 @@
 
 struct maitre_id maitre_id_provider (struct maitre *client, const char *group)
 {
-    struct id id = id_make (client_wall_ms (), 0, client_random (client));
+    struct id id = id_make (maitre_now_ms (client), 0, client_random (client));
     uint32_t hash = group != NULL && group[0] != '\0' ? placement_hash_group (client_text_in (group))
                                                       : placement_hash_provider (&id);
     id = id_make (id_time_ms (&id), hash, bytes_get_u64 (id.b + 8));
@@ -15,13 +15,13 @@ struct maitre_id maitre_id_provider (struct maitre *client, const char *group)
 
 struct maitre_id maitre_id_beside (struct maitre *client, const struct maitre_id *parent)
 {
-    struct id id = id_make (client_wall_ms (), maitre_id_hash (parent), client_random (client));
+    struct id id = id_make (maitre_now_ms (client), maitre_id_hash (parent), client_random (client));
     return client_id_out (&id);
 }
 
 struct maitre_id maitre_id_random (struct maitre *client)
 {
-    struct id id = id_make (client_wall_ms (), (uint32_t) client_random (client), client_random (client));
+    struct id id = id_make (maitre_now_ms (client), (uint32_t) client_random (client), client_random (client));
     return client_id_out (&id);
 }
 

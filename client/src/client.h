@@ -161,6 +161,7 @@ struct maitre {
     char cluster[33];     /* as it says */
     bool numbers_guessed; /* from a list of endpoints, until the ring is known */
     struct client_map map;
+    struct sandbox_clock *sandbox_clock; /* mapped if the client file is a sandbox's; else NULL */
 
     struct call **calls; /* by slot, made on demand */
     uint32_t call_count, *free_slots, free_count;
@@ -256,10 +257,15 @@ bool client_alive (const struct maitre *client);
 enum status client_error (struct maitre_error *error, enum status status, const char *reason, const char *format, ...)
     __attribute__ ((format (printf, 4, 5)));
 uint64_t client_now_us (void); /* monotonic */
-uint64_t client_wall_ms (void);
 uint64_t client_random (struct maitre *client);
 /* At least size bytes at client->scratch; what was there is lost. NULL: no memory. */
 uint8_t *client_scratch (struct maitre *client, size_t size);
+
+/* ---- client_clock.c */
+
+/* Maps the clock file beside a sandbox's client file. */
+bool client_clock_open (struct maitre *client, const char *client_file);
+void client_clock_close (struct maitre *client);
 
 /* The first line of a text as a token with one use. NULL in *out: it is empty. INVALID_ARGUMENT: too long.
  * RESOURCE_EXHAUSTED: no memory. */

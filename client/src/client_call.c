@@ -54,7 +54,7 @@ void client_call_move (struct call *call, struct call **list)
 
 struct id client_call_request_id (struct maitre *client, uint32_t hash)
 {
-    return id_make (client_wall_ms (), hash, client_random (client));
+    return id_make (maitre_now_ms (client), hash, client_random (client));
 }
 
 /* A slot, made when there is none: the room of heap and free list was made for all of them by maitre_new. */

@@ -3,6 +3,7 @@
  *   maitre-client 1
  *   cluster <32 hex>
  *   # epoch <number>                                 optional: of the ring that it was made from
+ *   # sandbox                                        only in a sandbox: its clock file is in the same folder
  *   node <number> <endpoint> <z85 public key or ->
  *   client-key <z85 public> <z85 secret>             with CURVE only
  *   signature <hex>
@@ -17,6 +18,7 @@
 #include <stdlib.h>
 
 #include "client/src/client.h"
+#include "schemas/runtime/sandbox.h"
 
 #define FILE_LINE_MAX 512
 #define FILE_BYTES_MAX (256 * 1024)
@@ -114,9 +116,11 @@ enum status client_file_read (struct maitre *client, const char *path, struct ma
     char line[FILE_LINE_MAX];
     uint32_t line_number = 0;
     size_t bytes = 0;
+    bool sandbox = false;
     enum status status = STATUS_OK;
     while (status == STATUS_OK && fgets (line, sizeof line, file) != NULL) {
         bytes += strlen (line);
+        sandbox = sandbox || strcmp (line, "# " SANDBOX_CLIENT_FILE_MARK "\n") == 0;
         bool whole = strchr (line, '\n') != NULL || feof (file);
         status = whole && bytes <= FILE_BYTES_MAX ? read_line (client, line, ++line_number) : STATUS_INVALID_ARGUMENT;
     }
@@ -128,6 +132,10 @@ enum status client_file_read (struct maitre *client, const char *path, struct ma
         return client_error (error, STATUS_INVALID_ARGUMENT, "BAD_CLUSTER_FILE",
             "the client file %s %s; get a fresh copy of cluster.client", path,
             client->node_count == 0 ? "names no node" : "has only a part of the keys");
+    if (sandbox && !client_clock_open (client, path))
+        return client_error (error, STATUS_INVALID_ARGUMENT, "BAD_CLUSTER_FILE",
+            "the client file %s is a sandbox's, but its clock is not beside it; use the file in the sandbox's folder",
+            path);
     client->file = strdup (path);
     for (uint32_t i = 0; i < client->node_count; i++)
         client->nodes[i].listed = client->map.epoch != 0;

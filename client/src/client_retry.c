@@ -9,6 +9,7 @@
 #include <stdlib.h>
 
 #include "client/src/client.h"
+#include "schemas/runtime/sandbox.h"
 
 static uint64_t min_u64 (uint64_t a, uint64_t b)
 {
@@ -142,12 +143,19 @@ static void note_failure (struct call *call, const struct reply_header *header)
     client_text (call->failure->message, sizeof call->failure->message, header->message);
 }
 
+static bool is_injected (const struct maitre *client, const struct reply_header *header)
+{
+    size_t len = strlen (SANDBOX_FAULT_PREFIX);
+    return client->sandbox_clock != NULL && header->message.len >= len &&
+           memcmp (header->message.data, SANDBOX_FAULT_PREFIX, len) == 0;
+}
+
 void client_retry_refused (struct maitre *client, struct call *call, const struct reply_header *header, uint64_t now_us)
 {
     note_failure (call, header);
     if (call->write && header->has_maybe_applied && header->maybe_applied)
         call->unknown = true;
-    if (!attempts_left (call)) {
+    if (!attempts_left (call) || is_injected (client, header)) {
         give_up (client, call, now_us);
         return;
     }

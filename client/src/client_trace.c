@@ -18,7 +18,7 @@ void client_trace_add (struct maitre *client, const struct call *call, const str
     plain (entry->method, sizeof entry->method, call->name);
     entry->request_id = reply->request_id;
     entry->latency_us = reply->latency_us;
-    entry->started_ms = client_wall_ms () - reply->latency_us / 1000;
+    entry->started_ms = maitre_now_ms (client) - reply->latency_us / 1000;
     entry->node = call->node == 0 ? 0 : client->nodes[call->node - 1].number;
     entry->attempts = reply->attempts;
     entry->status = reply->status;

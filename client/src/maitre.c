@@ -32,13 +32,6 @@ uint64_t client_now_us (void)
     return (uint64_t) now.tv_sec * 1000000 + (uint64_t) now.tv_nsec / 1000;
 }
 
-uint64_t client_wall_ms (void)
-{
-    struct timespec now;
-    clock_gettime (CLOCK_REALTIME, &now);
-    return (uint64_t) now.tv_sec * 1000 + (uint64_t) now.tv_nsec / 1000000;
-}
-
 /* SplitMix64: for jitter and the random part of ids. */
 uint64_t client_random (struct maitre *client)
 {
@@ -280,6 +273,7 @@ void maitre_destroy (struct maitre **out)
     free (client->map.leaders);
     free (client->scratch);
     free (client->file);
+    client_clock_close (client);
     free (client->nodes);
     if (client->fork_page != NULL)
         munmap ((void *) client->fork_page, (size_t) getpagesize ());
