@@ -1,9 +1,9 @@
-/* A restaurant: a menu, then orders from an event loop that could watch other things as well.
+/* A restaurant: tables are booked from an event loop that could watch other things as well, then an order is served.
  *
  *   cc restaurant.c $(pkg-config --cflags --libs maitre) -o restaurant
  *   MAITRE_CLUSTER=.../cluster.client MAITRE_TOKEN=... ./restaurant
  */
-#include <maitre.h>
+#include <maitred.h>
 #include <poll.h>
 #include <stdlib.h>
 
@@ -19,49 +19,50 @@ static void check (enum maitre_status status, const char *what)
     exit (1);
 }
 
-static struct maitre_id put_offer (struct maitre_id provider, enum maitre_offer_kind kind, const char *name,
-    uint64_t pence, uint32_t last_bucket, uint32_t capacity)
+static struct maitre_id put_offer (
+    struct maitre_id provider, enum maitre_offer_kind kind, const char *name, uint64_t pence, uint32_t capacity)
 {
-    struct maitre_offer offer = {.offer = maitre_id_beside (client, &provider),
+    struct maitred_put_offer_request offer = {.offer = maitre_id_beside (client, &provider),
         .provider = provider,
         .kind = kind,
         .name = name,
         .price_minor = pence,
         .currency = "GBP",
-        .last_bucket = last_bucket,
         .capacity = capacity};
-    check (maitre_put_offer (client, &offer, NULL), name);
+    check (maitred_catalog_put_offer (client, &offer, NULL, NULL), name);
     return offer.offer;
 }
 
 static void on_table (struct maitre *handle, uint64_t call, const struct maitre_reply *reply, void *user)
 {
+    struct maitred_reserve_reply *booked;
     (void) handle, (void) call, (void) user;
-    if (reply->status == MAITRE_OK)
-        seated++;
-    else if (!reply->maybe_applied)
+    if (maitred_reserve_create_result (reply, &booked) == MAITRE_OK)
+        seated += booked->stage == MAITRED_RESERVE_STAGE_CONFIRMED;
+    else if (strcmp (reply->reason, MAITRED_REASON_SOLD_OUT) == 0)
         refused++;
+    else
+        fprintf (stderr, "asking for a table: %s\n", reply->message);
+    free (booked);
 }
 
 int main (void)
 {
-    struct maitre_error error;
-    if (maitre_new (NULL, &client, &error) != MAITRE_OK) {
-        fprintf (stderr, "%s\n", error.message);
-        return 1;
-    }
-    struct maitre_provider restaurant = {
-        .provider = maitre_id_provider (client, NULL), .kind = MAITRE_RESTAURANT, .name = "Chez Maitre"};
-    check (maitre_put_provider (client, &restaurant, NULL), restaurant.name);
-    struct maitre_id tables = put_offer (restaurant.provider, MAITRE_TABLE, "table at seven", 0, 0, 8);
-    struct maitre_id soup = put_offer (restaurant.provider, MAITRE_DISH, "onion soup", 650, 0, 40);
+    check (maitre_new (NULL, &client, NULL), "connecting");
+    struct maitre_id restaurant = maitre_id_provider (client, NULL);
+    struct maitred_put_provider_request provider = {
+        .provider = restaurant, .kind = MAITRED_PROVIDER_KIND_RESTAURANT, .name = "Chez Maitre"};
+    check (maitred_catalog_put_provider (client, &provider, NULL, NULL), provider.name);
+    struct maitre_id tables = put_offer (restaurant, MAITRED_OFFER_KIND_TABLE, "table at seven", 0, 8);
+    struct maitre_id soup = put_offer (restaurant, MAITRED_OFFER_KIND_DISH, "onion soup", 650, 40);
 
     /* Ten parties want the eight tables at once. */
-    struct maitre_item item = {.offer = tables};
-    struct maitre_reserve table = {.mode = MAITRE_BOOK, .items = &item, .items_count = 1};
+    struct maitred_reserve_item item = {.offer = tables};
+    struct maitred_reserve_create_request table = {.mode = MAITRED_RESERVE_MODE_BOOK, .items = &item, .items_count = 1};
     for (int i = 0; i < 10; i++) {
+        table.reservation = maitre_id_beside (client, &tables);
         table.customer = maitre_id_random (client);
-        check (maitre_reserve_create_start (client, &table, NULL, on_table, NULL, NULL), "asking for a table");
+        check (maitred_reserve_create_start (client, &table, NULL, on_table, NULL, NULL), "asking for a table");
     }
     while (maitre_outstanding (client) > 0) {
         struct pollfd events[] = {{.fd = maitre_fd (client), .events = POLLIN}}; /* and sockets of your own */
@@ -70,16 +71,22 @@ int main (void)
     }
     printf ("%d parties have a table, %d do not\n", seated, refused);
 
-    struct maitre_line lines[] = {{.offer = soup, .quantity = 2, .has_unit_price = true, .unit_price_minor = 650}};
-    struct maitre_order_request request = {.provider = restaurant.provider, .lines = lines, .lines_count = 1};
-    struct maitre_ordered order;
-    check (maitre_order_place (client, &request, &order), "ordering");
+    struct maitred_order_line line = {.offer = soup, .quantity = 2};
+    struct maitred_order_place_request request = {
+        .order = maitre_id_beside (client, &restaurant), .provider = restaurant, .lines = &line, .lines_count = 1};
+    struct maitred_order_reply *order;
+    check (maitred_order_place (client, &request, NULL, &order), "ordering");
     char price[MAITRE_TEXT_SIZE];
-    printf ("two soups: %s\n", maitre_money_format (order.total_minor, order.currency, price));
-    static const enum maitre_order_event events[] = {MAITRE_ACCEPT, MAITRE_PREPARE, MAITRE_READY, MAITRE_COLLECT};
-    for (size_t i = 0; i < sizeof events / sizeof *events; i++)
-        check (maitre_order_advance (client, &order.order, events[i], 0, &order), "serving");
-    printf ("served: %s\n", maitre_order_state_name (order.state));
+    printf ("two soups: %s\n", maitre_money_format (order->total_minor, order->currency, price));
+    const enum maitre_order_event events[] = {MAITRED_ORDER_EVENT_KIND_ACCEPT, MAITRED_ORDER_EVENT_KIND_PREPARE,
+        MAITRED_ORDER_EVENT_KIND_READY, MAITRED_ORDER_EVENT_KIND_COLLECT};
+    for (size_t i = 0; i < sizeof events / sizeof *events; i++) {
+        struct maitred_order_advance_request step = {.order = request.order, .event = events[i]};
+        free (order);
+        check (maitred_order_advance (client, &step, NULL, &order), maitred_order_event_kind_name (step.event));
+    }
+    printf ("served: %s\n", maitred_order_state_name (order->state));
+    free (order);
     maitre_destroy (&client);
     return 0;
 }

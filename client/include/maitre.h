@@ -1,19 +1,17 @@
 /* libmaitre: the client library of maitred, a booking and order cluster. For C (C99 and later) and C++.
  *
- * A first program needs these functions (client/README.md has an example):
+ * Programs include <maitred.h>, which has a function for every call of the cluster and includes this header. This
+ * header has what those calls share (client/README.md has an example):
  *
  *   maitre_new (NULL, &client, NULL)               create a handle for the cluster that the environment names
- *   maitre_put_provider, maitre_put_offer          define a hotel and its rooms, with capacity and price
- *   maitre_reserve_create, _get, _move, _cancel    make and change bookings, atomically
- *   maitre_order_place, _advance, _get             place and process orders
+ *   maitre_id_provider, maitre_id_beside           generate the ids of new objects
  *   maitre_bucket_parse, maitre_money_format       convert dates and amounts from and to text
- *   maitre_error (client)->message                 find out why the last call failed, and what to do next
+ *   maitre_error (client), maitre_failed_with      find out why the last call failed, and what to do next
+ *   maitre_fd, maitre_process                      run calls in an event loop
  *   maitre_destroy (&client)                       close the handle
  *
- * Functions that call the cluster block until the reply arrives, and return its status. <maitred.h> has a typed
- * function for every method of the cluster, with an optional deadline and request id, a non-blocking form, and
- * automatic pagination of lists. maitre_call calls any method in schemas/ by name, with a CBOR body. Event loops use
- * maitre_fd and maitre_process. The library links only with libzmq and libcbor.
+ * Functions that call the cluster block until the reply arrives, and return its status. maitre_call calls any method
+ * in schemas/ by name, with a CBOR body. The library links only with libzmq and libcbor.
  *
  * Terms. A provider (a hotel) sells offers (its double rooms). A bucket is one unit of time or stock of an offer,
  * such as a night, an hour or a slot, and has a capacity. A hold is a reservation that expires unless it is
@@ -37,7 +35,7 @@
  * Idempotency. Every write carries a request id. Until the deadline, the library retries a write with the same id
  * when a node replies UNAVAILABLE, a connection breaks or an attempt times out. A write therefore takes effect at
  * most once, and its outcome is known unless the error has `maybe_applied` set. In that case, send the same body
- * again with the request id from the error, or call maitre_call_outcome.
+ * again with the request id from the error, or call maitred_call_outcome.
  *
  * Guarantees, each with a test in test/unit/io/test_client*.c:
  *  1. The callback of every started call runs exactly once, at the latest inside maitre_destroy.
@@ -78,7 +76,7 @@ enum maitre_status {
     MAITRE_CANCELLED = 1,
     MAITRE_UNKNOWN = 2,
     MAITRE_INVALID_ARGUMENT = 3,
-    MAITRE_DEADLINE_EXCEEDED = 4, /* retry with the same request id, or call maitre_call_outcome */
+    MAITRE_DEADLINE_EXCEEDED = 4, /* retry with the same request id, or call maitred_call_outcome */
     MAITRE_NOT_FOUND = 5,
     MAITRE_ALREADY_EXISTS = 6,
     MAITRE_PERMISSION_DENIED = 7,
@@ -186,6 +184,9 @@ MAITRE_API MAITRE_WARN_UNUSED enum maitre_status maitre_set_token (struct maitre
  * NULL and is valid until the next call on the handle. If client is NULL, it describes why this thread's last
  * maitre_new failed. */
 MAITRE_API const struct maitre_error *maitre_error (const struct maitre *client);
+/* Returns whether that failure has the reason, such as MAITRED_REASON_SOLD_OUT. A successful call does not clear the
+ * failure, so ask only after a status other than OK. */
+MAITRE_API bool maitre_failed_with (const struct maitre *client, const char *reason);
 /* After SOLD_OUT, stores the earliest free bucket at or after the requested one (refusal.earliest_free may be before
  * the requested one). Returns false if there is none. */
 MAITRE_API bool maitre_next_free (const struct maitre *client, uint32_t *bucket);
@@ -280,7 +281,7 @@ MAITRE_API void maitre_reply_destroy (struct maitre_reply **reply);
 
 /* Generates an id for a new provider. Providers with the same group (neither NULL nor "") are stored in the same
  * shard, which is the fastest way to book several of them in one reservation. Pass the same group to
- * maitre_put_provider. */
+ * maitred_catalog_put_provider. */
 MAITRE_API struct maitre_id maitre_id_provider (struct maitre *client, const char *group);
 /* Generates an id in the same shard as `parent`. Use it for a provider's offer or order, or an offer's reservation. */
 MAITRE_API struct maitre_id maitre_id_beside (struct maitre *client, const struct maitre_id *parent);
@@ -330,7 +331,7 @@ MAITRE_API MAITRE_WARN_UNUSED enum maitre_status maitre_refresh (struct maitre *
 MAITRE_API MAITRE_WARN_UNUSED enum maitre_status maitre_logout (
     struct maitre *client, const struct maitre_session *session);
 
-/* ---- catalogue */
+/* ---- enumerations that <maitred.h> shares with <maitre_legacy.h>. <maitred.h> has all their values and names. */
 
 enum maitre_provider_kind {
     MAITRE_HOTEL = 1,
@@ -358,48 +359,6 @@ enum maitre_bucket_kind {
     MAITRE_BUCKET_NIGHT = 3,
     MAITRE_BUCKET_HOUR = 4
 };
-
-struct maitre_provider {
-    struct maitre_id provider; /* from maitre_id_provider */
-    enum maitre_provider_kind kind;
-    const char *name;
-    const char *description; /* NULL: none */
-    const char *group;       /* the group given to maitre_id_provider; NULL: none */
-    uint64_t version;        /* the version to replace; 0: create a new one */
-};
-struct maitre_offer {
-    struct maitre_id offer; /* from maitre_id_beside (client, &provider) */
-    struct maitre_id provider;
-    enum maitre_offer_kind kind;
-    const char *name;
-    const char *description;             /* NULL: none */
-    uint64_t price_minor;                /* the price of one unit in one bucket */
-    const char *currency;                /* ISO 4217 */
-    enum maitre_bucket_kind bucket_kind; /* 0: slots */
-    uint32_t first_bucket, last_bucket;  /* inclusive */
-    uint32_t capacity;                   /* units in each bucket */
-    uint32_t customer_limit;             /* the most units that one customer may hold or book; 0: no limit */
-    uint64_t hold_ttl_ms;                /* how long a hold lasts; 0: ten minutes */
-    uint64_t version;                    /* the version to replace; 0: create a new one */
-};
-
-/* These functions create or update a provider or an offer. If version is not NULL, it receives the new version.
- * From cluster version 3 on, an update keeps the fields that these structs do not have.
- * They return ABORTED with the reason STALE_VERSION if the version to replace is not the current one. */
-MAITRE_API MAITRE_WARN_UNUSED enum maitre_status maitre_put_provider (
-    struct maitre *client, const struct maitre_provider *provider, uint64_t *version);
-MAITRE_API MAITRE_WARN_UNUSED enum maitre_status maitre_put_offer (
-    struct maitre *client, const struct maitre_offer *offer, uint64_t *version);
-
-/* Finds the earliest run of `count` consecutive buckets, at or after `first`, in which every offer has `quantity`
- * units free. It takes 1 to 8 offers of one placement group. A count or quantity of 0 means 1. *found is false if
- * there is no such run. */
-MAITRE_API MAITRE_WARN_UNUSED enum maitre_status maitre_find_common (struct maitre *client,
-    const struct maitre_id *offers, size_t offers_count, uint32_t first, uint32_t count, uint32_t quantity, bool *found,
-    uint32_t *bucket);
-
-/* ---- reservations */
-
 enum maitre_mode { MAITRE_HOLD = 1, MAITRE_BOOK = 2 };
 enum maitre_reserve_state {
     MAITRE_HELD = 1,
@@ -408,81 +367,6 @@ enum maitre_reserve_state {
     MAITRE_EXPIRED = 4,
     MAITRE_CANCELLED_RESERVATION = 5
 };
-
-#define MAITRE_ITEMS_MAX 16
-#define MAITRE_NOTE_MAX 4096
-
-struct maitre_item {
-    struct maitre_id offer;
-    uint32_t first;    /* the first bucket */
-    uint32_t count;    /* consecutive buckets; 0: 1 */
-    uint32_t quantity; /* units in each bucket; 0: 1 */
-};
-struct maitre_reserve {
-    struct maitre_id reservation; /* from maitre_id_beside (client, &items[0].offer); zero: generated */
-    enum maitre_mode mode;
-    const struct maitre_item *items;
-    size_t items_count;          /* 1 to MAITRE_ITEMS_MAX, all or nothing */
-    struct maitre_id customer;   /* zero: the caller */
-    uint64_t hold_ttl_ms;        /* how long a hold lasts; 0: the offer's setting */
-    struct maitre_bytes note;    /* empty: none */
-    struct maitre_id request_id; /* zero: generated */
-};
-struct maitre_reserved {
-    struct maitre_id reservation;
-    enum maitre_reserve_state state;
-    uint64_t version;
-    uint64_t total_minor;
-    char currency[4];
-    uint64_t hold_expires_ms; /* 0 unless the reservation is a hold */
-    uint64_t fee_minor;
-    bool replayed;
-};
-struct maitre_reserve_event {
-    uint64_t at_ms;
-    enum maitre_reserve_state state;
-    struct maitre_id actor;
-};
-struct maitre_reservation {
-    struct maitre_id reservation, customer, actor;
-    enum maitre_reserve_state state;
-    uint64_t version, created_ms, total_minor, fee_minor, hold_expires_ms;
-    char currency[4];
-    size_t items_count, history_count, note_len;
-    struct maitre_item items[MAITRE_ITEMS_MAX];
-    struct maitre_reserve_event history[16];
-    uint8_t note[MAITRE_NOTE_MAX];
-};
-
-/* Holds or books all the items atomically. Returns FAILED_PRECONDITION with a reason such as SOLD_OUT (see
- * maitre_next_free), CLOSED or USER_LIMIT. In all functions below, `result` may be NULL. */
-MAITRE_API MAITRE_WARN_UNUSED enum maitre_status maitre_reserve_create (
-    struct maitre *client, const struct maitre_reserve *request, struct maitre_reserved *result);
-/* Confirms a hold. If items is NULL, it confirms all of it. Otherwise it confirms those items and releases the rest. */
-MAITRE_API MAITRE_WARN_UNUSED enum maitre_status maitre_reserve_confirm (struct maitre *client,
-    const struct maitre_id *reservation, const struct maitre_item *items, size_t items_count,
-    struct maitre_reserved *result);
-MAITRE_API MAITRE_WARN_UNUSED enum maitre_status maitre_reserve_release (
-    struct maitre *client, const struct maitre_id *reservation, struct maitre_reserved *result);
-MAITRE_API MAITRE_WARN_UNUSED enum maitre_status maitre_reserve_cancel (
-    struct maitre *client, const struct maitre_id *reservation, struct maitre_reserved *result);
-/* Replaces the items of a reservation atomically. On failure the reservation keeps its old items. */
-MAITRE_API MAITRE_WARN_UNUSED enum maitre_status maitre_reserve_move (struct maitre *client,
-    const struct maitre_id *reservation, const struct maitre_item *items, size_t items_count,
-    struct maitre_reserved *result);
-MAITRE_API MAITRE_WARN_UNUSED enum maitre_status maitre_reserve_get (
-    struct maitre *client, const struct maitre_id *reservation, struct maitre_reservation *result);
-
-/* The non-blocking form of maitre_reserve_create; see maitre_start. Decode the reply with maitre_reserve_result. */
-MAITRE_API MAITRE_WARN_UNUSED enum maitre_status maitre_reserve_create_start (struct maitre *client,
-    const struct maitre_reserve *request, const struct maitre_call_options *options, maitre_reply_fn *answer,
-    void *user, uint64_t *call);
-/* Decodes the OK reply to a reservation write. Returns INTERNAL if the body is not such a reply. */
-MAITRE_API MAITRE_WARN_UNUSED enum maitre_status maitre_reserve_result (
-    const struct maitre_reply *reply, struct maitre_reserved *result);
-
-/* ---- orders */
-
 enum maitre_order_state {
     MAITRE_ORDER_PLACED = 1,
     MAITRE_ORDER_ACCEPTED = 2,
@@ -511,59 +395,7 @@ enum maitre_order_event {
     MAITRE_CLAIM = 11
 };
 
-#define MAITRE_LINES_MAX 64
-
-struct maitre_line {
-    struct maitre_id offer;
-    uint32_t quantity;   /* 0: 1 */
-    bool has_unit_price; /* refuse with PRICE_CHANGED unless unit_price_minor is the current price */
-    uint64_t unit_price_minor;
-};
-struct maitre_order_request {
-    struct maitre_id order; /* from maitre_id_beside (client, &provider); zero: generated */
-    struct maitre_id provider;
-    const struct maitre_line *lines;
-    size_t lines_count;          /* 1 to MAITRE_LINES_MAX, all or nothing */
-    struct maitre_id customer;   /* zero: the caller */
-    const char *address;         /* NULL: none */
-    const char *note;            /* NULL: none */
-    struct maitre_id request_id; /* zero: generated */
-};
-struct maitre_ordered {
-    struct maitre_id order;
-    enum maitre_order_state state;
-    uint64_t version;
-    uint64_t total_minor;
-    char currency[4];
-    bool replayed;
-};
-struct maitre_order_history {
-    uint64_t at_ms;
-    enum maitre_order_state state;
-    struct maitre_id actor;
-    char note[201];
-};
-struct maitre_order {
-    struct maitre_id order, provider, customer, courier, actor;
-    enum maitre_order_state state;
-    uint64_t version, created_ms, total_minor;
-    char currency[4];
-    char address[301];
-    char note[501];
-    size_t lines_count, history_count;
-    struct maitre_line lines[MAITRE_LINES_MAX];
-    struct maitre_order_history history[24];
-};
-
-MAITRE_API MAITRE_WARN_UNUSED enum maitre_status maitre_order_place (
-    struct maitre *client, const struct maitre_order_request *request, struct maitre_ordered *result);
-/* Applies an event to an order. Unless version is 0, it returns ABORTED if that is not the order's current version. */
-MAITRE_API MAITRE_WARN_UNUSED enum maitre_status maitre_order_advance (struct maitre *client,
-    const struct maitre_id *order, enum maitre_order_event event, uint64_t version, struct maitre_ordered *result);
-MAITRE_API MAITRE_WARN_UNUSED enum maitre_status maitre_order_get (
-    struct maitre *client, const struct maitre_id *order, struct maitre_order *result);
-
-/* ---- dates, amounts and states as text */
+/* ---- dates and amounts as text */
 
 #define MAITRE_TEXT_SIZE 40
 
@@ -585,15 +417,12 @@ MAITRE_API const char *maitre_money_format (uint64_t minor, const char *currency
 MAITRE_API MAITRE_WARN_UNUSED enum maitre_status maitre_money_parse (
     const char *text, char currency[4], uint64_t *minor);
 
-/* These functions return the name of a state, such as "confirmed" or "in_transit", or "unknown" for other values. */
-MAITRE_API const char *maitre_reserve_state_name (enum maitre_reserve_state state);
-MAITRE_API const char *maitre_order_state_name (enum maitre_order_state state);
-
 #ifdef __cplusplus
 #pragma GCC diagnostic pop
 }
 #endif
 
+#include <maitre_legacy.h>
 #include <maitre_watch.h>
 
 #endif

@@ -23,6 +23,9 @@ enum maitre_earliest_step {
     MAITRE_EARLIEST_TROUBLE = 5
 };
 
+/* Returns the name of a step, such as "moved", or "unknown". */
+MAITRE_API const char *maitre_earliest_step_name (enum maitre_earliest_step step);
+
 struct maitre_earliest_news {
     enum maitre_earliest_step step;
     struct maitre_id reservation;

@@ -25,6 +25,9 @@ enum maitre_event_kind {
     MAITRE_STOCK_SOLD = 10 /* stock was taken in buckets `first` to `last`; visible to everyone */
 };
 
+/* Returns the name that a kind has in the HTTP API, such as "reservation", or "unknown". */
+MAITRE_API const char *maitre_event_kind_name (enum maitre_event_kind kind);
+
 #define MAITRE_EVENT_PROVIDERS_MAX 32
 
 /* A position in a feed. A program that saves it can resume there after a restart without missing an event. */
@@ -45,6 +48,7 @@ struct maitre_event {
     struct maitre_id providers[MAITRE_EVENT_PROVIDERS_MAX];
     struct maitre_cursor cursor; /* the position just after this event */
     uint32_t first, last;        /* the range of buckets, for MAITRE_STOCK_FREED and MAITRE_STOCK_SOLD */
+    uint32_t stage; /* of a reservation: a maitred_reserve_stage, which is more exact than `state`; otherwise 0 */
 };
 
 /* Selects the events to receive. Call maitre_feed_options_init, set either `about` or `shard`, then set any other

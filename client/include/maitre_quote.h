@@ -2,6 +2,8 @@
  *
  * A quote changes nothing and holds nothing. If the real call would be refused, the quote fails with the same error.
  * All amounts are in the currency's minor units.
+ *
+ * These functions take the structs of <maitre_legacy.h>. With <maitred.h>, use maitred_reserve_quote instead.
  */
 #ifndef MAITRE_QUOTE_H
 #define MAITRE_QUOTE_H
@@ -14,6 +16,9 @@ extern "C" {
 
 /* Later releases may add kinds. Show a line of an unknown kind by its name and amount. */
 enum maitre_line_kind { MAITRE_LINE_ITEM = 1 };
+
+/* Returns the name of a kind, such as "item", or "unknown". */
+MAITRE_API const char *maitre_line_kind_name (enum maitre_line_kind kind);
 
 struct maitre_quote_line {
     enum maitre_line_kind kind;

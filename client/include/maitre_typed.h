@@ -12,6 +12,12 @@
 extern "C" {
 #endif
 
+#ifdef __cplusplus
+#define MAITRE_ENUM(type, value) (static_cast<enum type> (value))
+#else
+#define MAITRE_ENUM(type, value) ((enum type) (value))
+#endif
+
 struct maitre_layout;
 struct maitre_field {
     uint32_t key;    /* the field's key in the schema */

@@ -90,6 +90,9 @@ void client_event_out (const struct feed_event *in, struct maitre_event *out)
         .version = in->version,
         .first = (uint32_t) in->first,
         .last = (uint32_t) in->last,
+        .stage = (uint32_t) (in->has_reservation_stage   ? in->reservation_stage
+                             : in->has_reservation_state ? in->reservation_state
+                                                         : 0),
         .state = (uint32_t) (in->has_reservation_state ? in->reservation_state
                              : in->has_order_state     ? in->order_state
                              : in->has_offer_state     ? in->offer_state

@@ -2,24 +2,59 @@
  */
 #include <ctype.h>
 #include <inttypes.h>
+#include <maitre_earliest.h>
+#include <maitre_feed.h>
+#include <maitre_quote.h>
 
 #include "client/src/client.h"
 #include "schemas/formats/date.h"
 #include "schemas/formats/money.h"
+#include "schemas/generated/events.h"
 
 #define DAY_S 86400
 #define HOUR_S 3600
 
+static const char *name_of (const struct codec_enum *enumeration, uint64_t value)
+{
+    const char *name = codec_enum_name (enumeration, value);
+    return name != NULL ? name : "unknown";
+}
+
 const char *maitre_reserve_state_name (enum maitre_reserve_state state)
 {
-    const char *name = codec_enum_name (&reserve_state_enum, (uint64_t) state);
-    return name != NULL ? name : "unknown";
+    return name_of (&reserve_state_enum, (uint64_t) state);
 }
 
 const char *maitre_order_state_name (enum maitre_order_state state)
 {
-    const char *name = codec_enum_name (&order_state_enum, (uint64_t) state);
-    return name != NULL ? name : "unknown";
+    return name_of (&order_state_enum, (uint64_t) state);
+}
+
+const char *maitre_event_kind_name (enum maitre_event_kind kind)
+{
+    return name_of (&feed_kind_enum, (uint64_t) kind);
+}
+
+const char *maitre_line_kind_name (enum maitre_line_kind kind)
+{
+    return name_of (&reserve_line_kind_enum, (uint64_t) kind);
+}
+
+const char *maitre_earliest_step_name (enum maitre_earliest_step step)
+{
+    switch (step) {
+    case MAITRE_EARLIEST_TAKEN:
+        return "taken";
+    case MAITRE_EARLIEST_MOVED:
+        return "moved";
+    case MAITRE_EARLIEST_FULL:
+        return "full";
+    case MAITRE_EARLIEST_LOST:
+        return "lost";
+    case MAITRE_EARLIEST_TROUBLE:
+        return "trouble";
+    }
+    return "unknown";
 }
 
 const char *maitre_bucket_format (enum maitre_bucket_kind kind, uint32_t bucket, char text[MAITRE_TEXT_SIZE])

@@ -83,6 +83,12 @@ struct maitre_bytes client_refusal (const struct maitre *client)
     return (struct maitre_bytes){client == NULL ? NULL : client->refusal, answered ? client->refusal_len : 0};
 }
 
+bool maitre_failed_with (const struct maitre *client, const char *reason)
+{
+    const struct maitre_error *error = maitre_error (client);
+    return reason != NULL && error->status != MAITRE_OK && strcmp (error->reason, reason) == 0;
+}
+
 bool maitre_next_free (const struct maitre *client, uint32_t *bucket)
 {
     struct maitre_bytes body = client_refusal (client);

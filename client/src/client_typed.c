@@ -290,6 +290,21 @@ static void field_out (const struct maitre_field *field, uint8_t *to, const stru
     value_out (field, at, known, from + known->offset, room);
 }
 
+/* A reservation from cluster version 1 has no stage. Its state, whose numbers are those of the first stages, is
+ * returned in place of it, so that programs need only the stage. */
+static const struct codec_field *source_of (
+    const struct codec_type *type, const struct codec_field *known, const uint8_t *from)
+{
+    if (known->enumeration != &reserve_stage_enum || !known->optional || from[known->has_offset] != 0)
+        return known;
+    const struct codec_field *state = NULL;
+    if (strcmp (known->name, "stage") == 0)
+        state = codec_field_by_name (type, BYTES_LITERAL ("state"));
+    else if (strcmp (known->name, "reservation_stage") == 0)
+        state = codec_field_by_name (type, BYTES_LITERAL ("reservation_state"));
+    return state != NULL ? state : known;
+}
+
 static void map_out (const struct maitre_layout *layout, uint8_t *to, const struct codec_type *type,
     const uint8_t *from, struct room *room)
 {
@@ -298,7 +313,7 @@ static void map_out (const struct maitre_layout *layout, uint8_t *to, const stru
     for (uint32_t i = 0; i < layout->fields_count; i++) {
         const struct codec_field *known = codec_field_by_key (type, layout->fields[i].key);
         if (known != NULL)
-            field_out (&layout->fields[i], to, known, from, room);
+            field_out (&layout->fields[i], to, source_of (type, known, from), from, room);
     }
 }
 

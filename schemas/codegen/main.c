@@ -1,6 +1,7 @@
-/* maitred_codegen [--check] OUTPUT-FOLDER FILE.cddl...
+/* maitred_codegen [--check] [--reasons PAGE.md] OUTPUT-FOLDER FILE.cddl...
  *
  * Reads all CDDL files at once and writes C structs and tables, or with --check says whether they are up to date.
+ * The page lists the reason codes for which maitred.h gets constants.
  * Exit status: 0 done; 1 --check found a difference; 2 an error in a file or of the machine.
  */
 #include <errno.h>
@@ -50,7 +51,7 @@ static void put_file (struct output *output, const char *name, const struct text
     if (same)
         return;
     if (output->check) {
-        fprintf (stderr, "%s: differs from what its CDDL says: build codegen_run and commit\n", path);
+        fprintf (stderr, "%s: differs from what its sources say: build codegen_run and commit\n", path);
         output->differences++;
     } else {
         write_whole (path, text);
@@ -118,7 +119,16 @@ static bool reaches (const struct model *model, const struct source *from, const
     return false;
 }
 
-static void write_outputs (struct model *model, struct output *output)
+static const char *read_reasons (const char *path)
+{
+    struct text page = {0}, constants = {0};
+    if (!read_whole (path, &page))
+        gen_fail (path, 0, "cannot read: %s", strerror (errno));
+    emit_reasons (path, page.data == NULL ? "" : page.data, &constants);
+    return constants.data;
+}
+
+static void write_outputs (struct model *model, const char *reasons, struct output *output)
 {
     for (size_t i = 0; i < model->sources_count; i++) {
         const struct source *source = &model->sources[i];
@@ -144,7 +154,7 @@ static void write_outputs (struct model *model, struct output *output)
     emit_web_source (model, &web_source);
     put_file (output, "web.h", &web_header);
     put_file (output, "web.c", &web_source);
-    emit_client_header (model, &client_header);
+    emit_client_header (model, reasons, &client_header);
     put_file (output, "maitred.h", &client_header);
 }
 
@@ -152,13 +162,18 @@ int main (int argc, char **argv)
 {
     struct output output = {0};
     struct model model = {0};
+    const char *reasons = "";
     int first = 1;
     if (argc > 1 && strcmp (argv[1], "--check") == 0) {
         output.check = true;
         first = 2;
     }
+    if (argc > first + 1 && strcmp (argv[first], "--reasons") == 0) {
+        reasons = read_reasons (argv[first + 1]);
+        first += 2;
+    }
     if (argc < first + 2) {
-        fprintf (stderr, "usage: maitred_codegen [--check] OUTPUT-FOLDER FILE.cddl...\n");
+        fprintf (stderr, "usage: maitred_codegen [--check] [--reasons PAGE.md] OUTPUT-FOLDER FILE.cddl...\n");
         return 2;
     }
     output.folder = argv[first];
@@ -169,7 +184,7 @@ int main (int argc, char **argv)
     }
     resolve_run (&model);
     web_run (&model);
-    write_outputs (&model, &output);
+    write_outputs (&model, reasons, &output);
     gen_release ();
     return output.differences > 0 ? 1 : 0;
 }

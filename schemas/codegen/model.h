@@ -152,7 +152,9 @@ void emit_methods_source (const struct model *model, struct text *out);
 void emit_web_header (const struct model *model, struct text *out);
 void emit_web_source (const struct model *model, struct text *out);
 /* For users of the library; after all others, because it marks the rules anew. */
-void emit_client_header (const struct model *model, struct text *out);
+void emit_client_header (const struct model *model, const char *reasons, struct text *out);
+/* The `reasons` of that header, from the text of the Markdown page at `path`. */
+void emit_reasons (const char *path, const char *page, struct text *out);
 void emit_schema_header (const struct model *model, struct text *out);
 void emit_schema_source (const struct model *model, struct text *out);
 

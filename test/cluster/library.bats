@@ -2,7 +2,10 @@
 # Programs on libmaitre and a real cluster: the examples, and what was written for an earlier release.
 load helpers
 
-setup_file() { cluster_new 3; }
+setup_file() {
+  export prefix=$BATS_FILE_TMPDIR/installed
+  cmake --install "$BIN" --component development --prefix "$prefix" >/dev/null && cluster_new 3
+}
 teardown_file() { cluster_end; }
 setup() { cd "$BATS_TEST_TMPDIR" && export LD_LIBRARY_PATH=$BIN/client/src; }
 teardown() { show_logs; }
@@ -17,12 +20,86 @@ books() {
   esac
 }
 
+# compile NAME [SOURCE]: builds a program from the installed headers.
+compile() {
+  cc -std=c99 -D_POSIX_C_SOURCE=200809L -Wall -Wextra -Werror -I"$prefix/include" "${2:-$1.c}" -L"$LD_LIBRARY_PATH" -lmaitre -o "$1"
+}
+# shown PAGE HEADING NAME: builds the program that the manual shows there.
+shown() { block "client/$1" "$2" c >"$3.c" && compile "$3"; }
+
 @test "the examples" {
   local example
   for example in wedding restaurant; do
-    cc -std=c17 -D_POSIX_C_SOURCE=200809L -I"$ROOT/client/include" "$ROOT/client/examples/$example.c" -L"$LD_LIBRARY_PATH" -lmaitre -o $example
+    compile $example "$ROOT/client/examples/$example.c"
     books ./$example
   done
+}
+
+@test "a waiting guest is shown as waiting: in a reply, in the feed and by the command line" {
+  local hotel
+  compile waiting "$ROOT/client/examples/waiting.c"
+  same $'Ann Daly: it costs GBP 240.00\nAnn Daly: confirmed\nBen Okri: waiting, number 1 on the list' "$(./waiting)"
+  hotel=$(ask provider.provider catalog get "Pinewood Lodge")
+  shown library.md Events follow
+  sed -i 's/feed, 2000/feed, event_count++ < 2 ? 60000 : 0/; s/^int main/static int event_count;\n&/' follow.c # no waiting for a time
+  compile follow
+  same $'reservation confirmed\nreservation waiting' "$(./follow "$hotel")"
+  local watch=(maitre events watch --provider "$hotel" --kinds reservation --from oldest --limit 2)
+  matches '*reservation ?????? confirmed*reservation ?????? waiting*' "$("${watch[@]}")"
+  same "released waiting" "$("${watch[@]}" --json | jq -rs '.[1] | "\(.reservation_state) \(.reservation_stage)"')"
+}
+
+@test "the programs of the manual, with free rooms under a quota" {
+  local hotel quota room today=$(($(date +%s) / 86400))
+  shown README.md "A booking in ten minutes" night
+  matches 'confirmed: three nights from 2???-??-?? for GBP 270.00' "$(./night)"
+
+  hotel=$(new_provider hotel Shared)
+  local nights=(--bucket-kind night --first $((today - 1)) --last $((today + 30)))
+  quota=$(new_offer "$hotel" --kind quota --name Floor --capacity 3 "${nights[@]}")
+  new_offer "$hotel" --kind room --name Twin --capacity 5 --quota "$quota" "${nights[@]}"
+  room=$(new_offer "$hotel" --kind room --name Single --capacity 5 --quota "$quota" "${nights[@]}")
+  maitre reserve create "$room:$(date -ud @$(((today + 3) * 86400)) +%F)"
+  shown library.md "The full API" week
+  same "1 6" "$(./week | grep -c 'Twin: 2 free') $(./week | grep -c 'Twin: 3 free')"
+
+  shown library.md "Cluster calls" nodes
+  same 3 "$(./nodes | grep -c '^node [123] is alive and leads [0-9]* shards$')"
+  shown library.md "All events under one cursor" changes
+  ./changes >all
+  grep -qx 'reservation changed' all
+  new_provider hotel Later
+  matches '*provider changed*' "$(./changes "$(tail -n 1 all)")"
+}
+
+@test "the manual quotes the examples exactly, and they use neither older calls nor the sample town's names" {
+  local nth name manual=("$ROOT"/client/{README,library}.md) example=$ROOT/client/examples/restaurant.c
+  for nth in 1 2; do
+    block client/library.md "Event loops" c $nth >excerpt
+    [[ $(cat "$example") == *"$(cat excerpt)"* ]]
+  done
+  awk '/^```/ { inside = $0 == "```c"; next } inside' "${manual[@]}" | cat - "$ROOT"/client/examples/*.c >code
+  grep -oE '\bmaitre_[a-z_]+ \(' "$prefix"/include/maitre_{legacy,quote}.h --no-filename | grep -vx 'maitre_\(error\|id_.*\) (' >older
+  [ "$(wc -l <older)" -gt 15 ]
+  run -1 grep -Ff older code
+  for name in Lakeside "Orchard Hall" "The Swing Five" "Chez Maitre" "Pinewood Lodge"; do
+    grep -qF "\"$name\"" code
+    run -1 grep -rF "$name" "$ROOT"/scripts/{sample,quickstart}
+  done
+}
+
+@test "a program for the maitred.h of an earlier release builds with that header and with today's, and runs" {
+  local release=$ROOT/test/compat/1543444 hotel today=$(($(date +%s) / 86400)) headers
+  mkdir old && tar -C old -xf "$release/client.tar.xz" && tar -C old -xf "$release/typed.tar.xz"
+  hotel=$(new_provider hotel Earlier)
+  new_offer "$hotel" --kind room --name Attic --capacity 4 --bucket-kind night --first $((today - 1)) --last $((today + 30))
+  cp old/week.c .
+  for headers in old "$prefix/include"; do
+    cc -Wall -Werror -I"$headers" week.c -L"$LD_LIBRARY_PATH" -lmaitre -o week
+    same 7 "$(./week | grep -c 'Attic: 4 free')" "$headers"
+  done
+  names() { grep -ohiE '\bmaitred?_[a-z0-9_]+' "$1"/*.h | sort -u; }
+  same "" "$(comm -23 <(names old) <(names "$prefix/include"))" "names that are gone"
 }
 
 @test "the examples of earlier releases build with their header and with today's, and their programs run" {
@@ -32,7 +109,7 @@ books() {
     for example in wedding restaurant; do
       cc -D_POSIX_C_SOURCE=200809L -Iold old/$example.c -L"$LD_LIBRARY_PATH" -lmaitre -o $example-old
       cp old/$example.c . # away from its header
-      cc -D_POSIX_C_SOURCE=200809L -I"$ROOT/client/include" $example.c -L"$LD_LIBRARY_PATH" -lmaitre -o $example-new
+      cc -D_POSIX_C_SOURCE=200809L -I"$prefix/include" $example.c -L"$LD_LIBRARY_PATH" -lmaitre -o $example-new
       books ./$example-old
       books ./$example-new
       [ ! -e "old/$example.$(uname -m)" ] || books "old/$example.$(uname -m)"

@@ -127,7 +127,7 @@ guide() {
   reader build-it >said
   matches 'confirmed: three nights from 20??-??-?? for GBP 270.00' "$(tail -n 1 said)"
   reader build-again >said
-  [ "$(grep -c '^20..-..-..  Double: 11 free$' said)" -ge 3 ]
+  [ "$(grep -c '^20..-..-..  Lake view: 11 free$' said)" -ge 3 ]
   [ "$(grep -c '^20.* free$' said)" -ge 7 ]
 }
 

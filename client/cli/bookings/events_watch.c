@@ -157,6 +157,8 @@ static void print_json (const struct maitre_event *event, uint32_t shard, const 
         .offer_state = event->state,
         .has_reservation_state = event->kind == MAITRE_RESERVATION_CHANGED,
         .reservation_state = event->state,
+        .has_reservation_stage = event->kind == MAITRE_RESERVATION_CHANGED,
+        .reservation_stage = event->stage,
         .has_first = has_range (event),
         .first = event->first,
         .has_last = has_range (event),
@@ -211,15 +213,16 @@ static void describe_range (struct watch *watch, const struct maitre_event *even
 static void print_people (struct watch *watch, const struct maitre_event *event, bool ask)
 {
     static const struct codec_enum *const states[] = {[MAITRE_OFFER_CHANGED] = &offer_state_enum,
-        [MAITRE_RESERVATION_CHANGED] = &reserve_state_enum,
+        [MAITRE_RESERVATION_CHANGED] = &reserve_stage_enum,
         [MAITRE_ORDER_CHANGED] = &order_state_enum};
     struct text_pieces pieces;
     FILE *out = text_begin (&pieces);
     char time[DATE_TEXT_SIZE], digits[ID_TEXT_LEN + 1];
     struct id entity = cli_id_in (&event->entity);
     const char *kind = has_range (event) ? "stock" : codec_enum_name (&feed_kind_enum, event->kind);
+    uint32_t value = event->kind == MAITRE_RESERVATION_CHANGED ? event->stage : event->state;
     const char *state = event->kind >= MAITRE_OFFER_CHANGED && event->kind <= MAITRE_ORDER_CHANGED
-                            ? codec_enum_name (states[event->kind], event->state)
+                            ? codec_enum_name (states[event->kind], value)
                             : NULL;
     id_format (&entity, digits);
     fprintf (out, "%s  %s ", date_show_ms (NULL, event->at_ms, time), kind != NULL ? kind : "thing");

@@ -6,8 +6,12 @@
 #include <setjmp.h>
 #include <cmocka.h>
 
+#include <maitre_earliest.h>
+#include <maitre_feed.h>
+#include <maitre_quote.h>
 #include <maitred.h>
 
+#include "client/src/api_events.h"
 #include "client/src/client.h"
 #include "test/support/client_rig.h"
 
@@ -70,6 +74,7 @@ static void test_client_typed__lists_page_by_themselves (void **state)
         assert_int_equal (booking->items[0].count, 3);
         assert_int_equal (booking->prices_minor[0], 9000);
         assert_false (booking->has_hold_expires_ms);
+        assert_int_equal (booking->stage, MAITRED_RESERVE_STAGE_CONFIRMED); /* the node sent only the state */
     }
     assert_null (booking);
     assert_false (maitred_reservations_next (list, &booking));
@@ -87,6 +92,8 @@ static void test_client_typed__lists_page_by_themselves (void **state)
     assert_int_equal (maitre_cancel (client, 1), MAITRE_NOT_FOUND);
     assert_int_equal (maitre_list_close (&list), MAITRE_PERMISSION_DENIED);
     assert_string_equal (maitre_error (client)->reason, "FORBIDDEN");
+    assert_true (maitre_failed_with (client, "FORBIDDEN"));
+    assert_false (maitre_failed_with (client, MAITRED_REASON_SOLD_OUT) || maitre_failed_with (client, NULL));
 
     /* All that a node says about a refusal, as long as it is the last failure. */
     struct maitred_refusal *refusal;
@@ -226,6 +233,51 @@ static void test_client_typed__old_and_new_headers_are_served (void **state)
     fake_node_stop (&node);
 }
 
+static void test_client_typed__an_event_keeps_its_stage_or_gets_its_state (void **state)
+{
+    (void) state;
+    struct feed_event sent = {
+        .kind = FEED_KIND_RESERVATION, .has_reservation_state = true, .reservation_state = RESERVE_STATE_RELEASED};
+    struct maitre_event event;
+    struct maitred_feed_event *typed = client_typed_reply (&maitred_feed_event_layout, &feed_event_type, &sent);
+    client_event_out (&sent, &event);
+    assert_int_equal (typed->reservation_stage, MAITRED_RESERVE_STAGE_RELEASED);
+    assert_int_equal (typed->previous_stage, 0);
+    assert_int_equal (event.stage, MAITRED_RESERVE_STAGE_RELEASED);
+    free (typed);
+
+    sent.has_reservation_stage = true;
+    sent.reservation_stage = RESERVE_STAGE_WAITING;
+    typed = client_typed_reply (&maitred_feed_event_layout, &feed_event_type, &sent);
+    client_event_out (&sent, &event);
+    assert_string_equal (maitred_reserve_stage_name (typed->reservation_stage), "waiting");
+    assert_int_equal (event.stage, MAITRED_RESERVE_STAGE_WAITING);
+    assert_int_equal (event.state, MAITRE_RELEASED);
+    free (typed);
+
+    sent = (struct feed_event){.kind = FEED_KIND_ORDER, .has_order_state = true, .order_state = ORDER_STATE_READY};
+    typed = client_typed_reply (&maitred_feed_event_layout, &feed_event_type, &sent);
+    client_event_out (&sent, &event);
+    assert_true (typed->reservation_stage == 0 && event.stage == 0);
+    free (typed);
+}
+
+static void test_client_typed__values_have_the_names_of_the_schema (void **state)
+{
+    (void) state;
+    for (unsigned value = 0; value < 20; value++) {
+        const char *stage = codec_enum_name (&reserve_stage_enum, value);
+        const char *mode = codec_enum_name (&reserve_mode_enum, value);
+        assert_string_equal (maitred_reserve_stage_name (value), stage != NULL ? stage : "unknown");
+        assert_string_equal (maitred_reserve_mode_name (value), mode != NULL ? mode : "unknown");
+        assert_string_equal (maitre_event_kind_name (value), maitred_feed_kind_name (value));
+        assert_string_equal (maitre_line_kind_name (value), maitred_reserve_line_kind_name (value));
+    }
+    assert_string_equal (maitred_reserve_mode_name (MAITRED_RESERVE_MODE_WAITLIST), "waitlist");
+    assert_string_equal (maitre_earliest_step_name (MAITRE_EARLIEST_MOVED), "moved");
+    assert_string_equal (maitre_earliest_step_name (0), "unknown");
+}
+
 static void test_client_typed__dates_are_dates (void **state)
 {
     (void) state;
@@ -305,6 +357,8 @@ int main (void)
         cmocka_unit_test (test_client_typed__lists_page_by_themselves),
         cmocka_unit_test (test_client_typed__calls_carry_what_is_given_and_nothing_else),
         cmocka_unit_test (test_client_typed__old_and_new_headers_are_served),
+        cmocka_unit_test (test_client_typed__an_event_keeps_its_stage_or_gets_its_state),
+        cmocka_unit_test (test_client_typed__values_have_the_names_of_the_schema),
         cmocka_unit_test (test_client_typed__dates_are_dates),
         cmocka_unit_test (test_client_typed__money_is_exact),
     };

@@ -109,6 +109,38 @@ static void test_codegen__makes_structs_and_tables (void **state)
     assert_non_null (strstr (output, "METHOD_NUMBER_PET_GET = 7,"));
 }
 
+static void test_codegen__makes_constants_from_the_page_of_reasons (void **state)
+{
+    (void) state;
+    char output[OUTPUT_SIZE], page[256];
+    put ("one.cddl", "one = { &(a: 1) => uint }\n");
+    put ("page.md", "## Statuses\n\n| Status | HTTP |\n|---|---|\n| ABORTED | 409 |\n\n"
+                    "## Pets\n\n| Code | Meaning |\n|---|---|\n| NO_CAT, NO_DOG | Not ASLEEP. |\n\n"
+                    "## Birds\n\n| Code | Meaning |\n|---|---|\n| NO_CAT | Again. |\n| FLOWN | Gone. |");
+    assert_int_equal (run ("--reasons page.md", "one.cddl", output), 0);
+    get ("maitred.h", output);
+    assert_non_null (strstr (output, "/* Pets */\n#define MAITRED_REASON_NO_CAT \"NO_CAT\"\n"
+                                     "#define MAITRED_REASON_NO_DOG \"NO_DOG\"\n\n"
+                                     "/* Birds */\n#define MAITRED_REASON_FLOWN \"FLOWN\"\n"));
+    assert_null (strstr (output, "REASON_ABORTED"));
+    assert_int_equal (run ("--check --reasons page.md", "one.cddl", output), 0);
+    put ("page.md", "| Code | Meaning |\n|---|---|\n| FLOWN | Gone. |\n");
+    assert_int_equal (run ("--check --reasons page.md", "one.cddl", output), 1);
+    assert_non_null (strstr (output, "maitred.h"));
+
+    static const char *const wrong[] = {"| flown | x |", "| NO CAT | x |", "| A, | x |", "|", "| A",
+        "| A2345678901234567890123456789012345678901 | x |"};
+    for (size_t i = 0; i < sizeof wrong / sizeof *wrong; i++) {
+        snprintf (page, sizeof page, "| Code | Meaning |\n|---|---|\n%s\n", wrong[i]);
+        put ("page.md", page);
+        assert_int_equal (run ("--reasons page.md", "one.cddl", output), 2);
+        assert_non_null (strstr (output, "page.md:3: the first cell must list codes"));
+    }
+    put ("page.md", "");
+    assert_int_equal (run ("--reasons page.md", "one.cddl", output), 2);
+    assert_non_null (strstr (output, "there is no table"));
+}
+
 static void test_codegen__check_sees_every_difference (void **state)
 {
     (void) state;
@@ -279,6 +311,8 @@ int main (void)
     strcpy (strrchr (generator, '/'), "/schemas/codegen/maitred_codegen");
     const struct CMUnitTest tests[] = {
         cmocka_unit_test_setup_teardown (test_codegen__makes_structs_and_tables, open_folder, close_folder),
+        cmocka_unit_test_setup_teardown (
+            test_codegen__makes_constants_from_the_page_of_reasons, open_folder, close_folder),
         cmocka_unit_test_setup_teardown (test_codegen__check_sees_every_difference, open_folder, close_folder),
         cmocka_unit_test_setup_teardown (
             test_codegen__does_not_depend_on_the_order_of_files, open_folder, close_folder),
