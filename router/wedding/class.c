@@ -8,8 +8,6 @@
 
 #include "router/wedding/wedding.h"
 
-const char *const service_names[SERVICES] = {"hotel", "band"};
-
 static bool read_student (struct student *student, json_t *entry)
 {
     for (size_t i = 0; i < SERVICES; i++) {
@@ -45,8 +43,8 @@ const char *class_open (struct wedding *wedding, const char *path)
     size_t count = json_array_size (students);
     wedding->token = json_string_value (json_object_get (wedding->file, "token"));
     wedding->teacher = json_string_value (json_object_get (wedding->file, "teacher"));
-    if (wedding->token == NULL || wedding->teacher == NULL || slots < 1 || slots > SLOTS_MAX || count == 0 ||
-        count > STUDENTS_MAX)
+    if (wedding->token == NULL || wedding->teacher == NULL || wedding->teacher[0] == '\0' || slots < 1 ||
+        slots > SLOTS_MAX || count == 0 || count > STUDENTS_MAX)
         return "needs token, teacher, 1 to 1000 slots and 1 to 1000 students";
     wedding->slots = (uint32_t) slots;
     for (size_t i = 0; i < SERVICES; i++) {
@@ -106,6 +104,20 @@ static bool save (const struct wedding *wedding)
     if (folder_fd >= 0)
         close (folder_fd);
     return kept;
+}
+
+bool class_set (struct wedding *wedding, const char *key, json_t *value)
+{
+    pthread_mutex_lock (&wedding->file_lock);
+    json_t *before = json_incref (json_object_get (wedding->file, key));
+    bool saved = json_object_set_new (wedding->file, key, value) == 0 && save (wedding);
+    if (!saved && before != NULL)
+        json_object_set (wedding->file, key, before);
+    else if (!saved)
+        json_object_del (wedding->file, key);
+    json_decref (before);
+    pthread_mutex_unlock (&wedding->file_lock);
+    return saved;
 }
 
 static unsigned take (struct wedding *wedding, const char *name, size_t *student)

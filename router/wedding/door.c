@@ -2,7 +2,7 @@
  * clients read nothing else.
  *
  * A request waits for its turn (one at a time, `pace_us` apart), then for its delay, then may be refused with 503. All of
- * that comes before the cluster hears of it: what was refused was not done.
+ * that comes before the cluster hears of it: what was refused was not done. Only afterwards may a write's answer be lost.
  */
 #include <errno.h>
 #include <stdlib.h>
@@ -122,15 +122,27 @@ struct wish {
     const char *slot; /* as it was written */
 };
 
+/* Returns the path behind its first segment, or NULL if that is not `word`. A client that appends "/reservation" to the
+ * url of api.ini sends two slashes, so any number of them counts as one. */
+static const char *behind (const char *path, const char *word)
+{
+    size_t slashes = strspn (path, "/"), len = strlen (word);
+    if (slashes == 0 || strncmp (path + slashes, word, len) != 0)
+        return NULL;
+    path += slashes + len;
+    return *path == '/' || *path == '\0' ? path : NULL;
+}
+
 static struct wish wish_of (const char *verb, const char *path)
 {
-    static const char head[] = "/reservation";
     bool get = strcmp (verb, MHD_HTTP_METHOD_GET) == 0;
-    if (strncmp (path, head, sizeof head - 1) != 0)
+    path = behind (path, "reservation");
+    if (path == NULL)
         return (struct wish){BAD, NULL};
-    path += sizeof head - 1;
-    if (get && (*path == '\0' || strcmp (path, "/available") == 0))
-        return (struct wish){*path == '\0' ? HELD : AVAILABLE, NULL};
+    if (get && (*path == '\0' || strcmp (path, "/") == 0))
+        return (struct wish){HELD, NULL};
+    if (get && strcmp (path, "/available") == 0)
+        return (struct wish){AVAILABLE, NULL};
     if (*path != '/' || path[1] == '\0' || strspn (path + 1, "0123456789") != strlen (path + 1))
         return (struct wish){BAD, NULL};
     if (strcmp (verb, MHD_HTTP_METHOD_POST) == 0)
@@ -172,6 +184,9 @@ static enum MHD_Result serve (
     else
         code = slots_held (wedding, student, service, &slots);
     pthread_mutex_unlock (&student->at[service].turn);
+    /* Refusals are lost too, or a lost answer would reveal a success. */
+    if (wish.slot != NULL && arc4random_uniform (1000) < wedding->lost_permille)
+        return wedding->lost_closes ? MHD_NO : answer (connection, MHD_HTTP_INTERNAL_SERVER_ERROR, NULL);
     if (code == MHD_HTTP_OK && wish.what == BOOK)
         body = json_pack ("{s:s}", "id", wish.slot);
     else if (code == MHD_HTTP_OK && wish.what == GIVE_BACK)
@@ -181,32 +196,53 @@ static enum MHD_Result serve (
     return answer (connection, code, body);
 }
 
+/* The API is at /hotel/api/reservation. A client that resolves a reference against the url, as Python's urljoin does,
+ * can also arrive at /hotel/reservation (if the url lacks its last slash) or at /reservation (if the reference begins
+ * with one). There, the key tells which service is meant. */
 static enum MHD_Result route (struct wedding *wedding, struct MHD_Connection *connection, const char *verb,
-    const char *path, const struct visit *visit)
+    const char *path, const struct form *form)
 {
     enum MHD_Result result;
     for (size_t i = 0; i < SERVICES; i++) {
-        char head[16];
-        int len = snprintf (head, sizeof head, "/%s/api", service_names[i]);
-        if (strncmp (path, head, (size_t) len) == 0)
-            return serve (wedding, connection, i, verb, path + len);
+        const char *rest = behind (path, service_names[i]), *api = rest != NULL ? behind (rest, "api") : NULL;
+        if (rest != NULL)
+            return serve (wedding, connection, i, verb, api != NULL ? api : rest);
     }
-    return pages_answer (wedding, connection, verb, path, visit, &result)
+    if (behind (path, "reservation") != NULL)
+        return serve (wedding, connection, student_of (wedding, connection, 0) != NULL ? 0 : 1, verb, path);
+    return pages_answer (wedding, connection, verb, path, form, &result)
                ? result
                : answer (connection, MHD_HTTP_BAD_REQUEST, NULL);
 }
 
 /* ---- the daemon */
 
+/* What came with a request. */
+struct visit {
+    struct MHD_PostProcessor *parser; /* NULL unless it posts a form */
+    struct form form;
+};
+
 static enum MHD_Result take_field (void *user, enum MHD_ValueKind kind, const char *key, const char *filename,
     const char *type, const char *encoding, const char *data, uint64_t offset, size_t size)
 {
-    struct visit *visit = user;
+    struct form *form = user;
+    const struct {
+        const char *key;
+        char *text;
+        size_t size;
+    } fields[] = {{"name", form->name, sizeof form->name}, {"secret", form->secret, sizeof form->secret},
+        {"action", form->action, sizeof form->action}, {"service", form->service, sizeof form->service},
+        {"slots", form->slots, sizeof form->slots}, {"schedule", form->schedule, sizeof form->schedule}};
     (void) kind, (void) filename, (void) type, (void) encoding, (void) offset;
-    size_t room = sizeof visit->name - 1 - visit->name_len, len = size < room ? size : room;
-    if (key != NULL && strcmp (key, "name") == 0 && len > 0) { /* a part of a form need not have a name */
-        memcpy (visit->name + visit->name_len, data, len);
-        visit->name_len += len;
+    if (key == NULL || size == 0) /* a part of a form need not have a name */
+        return MHD_YES;
+    if (memchr (data, '\0', size) != NULL)
+        form->malformed = true;
+    for (size_t i = 0; i < sizeof fields / sizeof *fields; i++) {
+        size_t used = strlen (fields[i].text), room = fields[i].size - 1 - used;
+        if (strcmp (key, fields[i].key) == 0)
+            memcpy (fields[i].text + used, data, size < room ? size : room);
     }
     return MHD_YES;
 }
@@ -222,17 +258,18 @@ static enum MHD_Result handle (void *user, struct MHD_Connection *connection, co
         if (visit == NULL)
             return MHD_NO;
         wedding->requests++;
-        if (strcmp (path, "/") == 0 && strcmp (verb, MHD_HTTP_METHOD_POST) == 0)
-            visit->form = MHD_create_post_processor (connection, 1024, take_field, visit);
+        if ((strcmp (path, "/") == 0 || strcmp (path, "/teacher/slots") == 0) &&
+            strcmp (verb, MHD_HTTP_METHOD_POST) == 0)
+            visit->parser = MHD_create_post_processor (connection, 1024, take_field, &visit->form);
         return MHD_YES;
     }
     if (*len > 0) { /* the API's requests have none; what comes with one is not read */
-        if (visit->form != NULL)
-            MHD_post_process (visit->form, data, *len);
+        if (visit->parser != NULL && MHD_post_process (visit->parser, data, *len) != MHD_YES)
+            visit->form.malformed = true;
         *len = 0;
         return MHD_YES;
     }
-    return route (wedding, connection, verb, path, visit);
+    return route (wedding, connection, verb, path, visit->parser != NULL ? &visit->form : NULL);
 }
 
 static void completed (
@@ -243,8 +280,8 @@ static void completed (
     (void) connection, (void) why;
     if (visit == NULL)
         return;
-    if (visit->form != NULL)
-        MHD_destroy_post_processor (visit->form);
+    if (visit->parser != NULL)
+        MHD_destroy_post_processor (visit->parser);
     free (visit);
     *context = NULL;
     wedding->requests--;
@@ -252,6 +289,8 @@ static void completed (
 
 struct MHD_Daemon *door_open (struct wedding *wedding, int fd)
 {
+    for (size_t i = 0; i + 1 < sizeof wedding->form_secret; i++)
+        wedding->form_secret[i] = "0123456789abcdef"[arc4random_uniform (16)];
     return MHD_start_daemon (
         MHD_USE_THREAD_PER_CONNECTION | MHD_USE_INTERNAL_POLLING_THREAD | MHD_USE_POLL | MHD_USE_ITC, 0, NULL, NULL,
         handle, wedding, MHD_OPTION_LISTEN_SOCKET, fd, MHD_OPTION_NOTIFY_COMPLETED, completed, wedding,

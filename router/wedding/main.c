@@ -22,6 +22,12 @@ static const char usage[] = "usage: maitre-wedding --class FILE [--listen 127.0.
                             "  --listen ADDRESS:PORT  the address to listen on, without TLS\n"
                             "  --url URL              the public address, if the server is behind a proxy\n"
                             "  --unavailable 10%      answer this share of requests with 503, without effect\n"
+                            "  --lost 10%             lose this share of the answers to POST and DELETE,\n"
+                            "                         after the request has taken effect\n"
+                            "  --lost-as 500|close    what the client gets instead: status 500 (default),\n"
+                            "                         or a closed connection\n"
+                            "  --schedule FILE        block and release slots at the times in this file,\n"
+                            "                         with lines such as: at 5m release 20-1 every 30s\n"
                             "  --delay 0..5s          delay each request, so that replies arrive out of order\n"
                             "  --pace 1s              minimum time between a student's requests to one\n"
                             "                         service; 0s removes the limit\n"
@@ -60,6 +66,25 @@ static void take_delay (struct wedding *wedding, const char *text)
     wedding->delay_max_us = (uint64_t) (max * 1e6);
 }
 
+static uint32_t permille (const char *text, const char *option)
+{
+    return (uint32_t) (10 * number (text, "%", 100, option, "must be a share of the requests, for example 10%"));
+}
+
+static bool closes (const char *text)
+{
+    if (strcmp (text, "close") != 0 && strcmp (text, "500") != 0)
+        fail ("--lost-as", "must be 500 or close");
+    return strcmp (text, "close") == 0;
+}
+
+static const char *without_last_slashes (char *url)
+{
+    for (size_t len = strlen (url); len > 0 && url[len - 1] == '/'; len--)
+        url[len - 1] = '\0';
+    return url;
+}
+
 static int listen_on (const char *where)
 {
     struct addrinfo hints = {.ai_socktype = SOCK_STREAM, .ai_flags = AI_NUMERICHOST | AI_NUMERICSERV}, *address = NULL;
@@ -81,14 +106,15 @@ static int listen_on (const char *where)
 }
 
 struct places {
-    const char *file, *cluster, *listen;
+    const char *file, *cluster, *listen, *schedule;
 };
 
 static void take_options (struct wedding *wedding, struct places *places, int argc, char **argv)
 {
     static const struct option names[] = {{"class", 1, NULL, 'f'}, {"cluster", 1, NULL, 'c'}, {"listen", 1, NULL, 'l'},
         {"url", 1, NULL, 'w'}, {"unavailable", 1, NULL, 'u'}, {"delay", 1, NULL, 'd'}, {"pace", 1, NULL, 'p'},
-        {"version", 0, NULL, 'V'}, {"help", 0, NULL, 'h'}, {0}};
+        {"lost", 1, NULL, 'o'}, {"lost-as", 1, NULL, 'a'}, {"schedule", 1, NULL, 's'}, {"version", 0, NULL, 'V'},
+        {"help", 0, NULL, 'h'}, {0}};
     for (int option; (option = getopt_long (argc, argv, "h", names, NULL)) != -1;) {
         if (option == 'f')
             places->file = optarg;
@@ -97,10 +123,15 @@ static void take_options (struct wedding *wedding, struct places *places, int ar
         else if (option == 'l')
             places->listen = optarg;
         else if (option == 'w')
-            wedding->url = optarg;
+            wedding->url = without_last_slashes (optarg);
         else if (option == 'u')
-            wedding->unavailable_permille = (uint32_t) (10 * number (optarg, "%", 100, "--unavailable",
-                                                                 "must be a share of the requests, for example 10%"));
+            wedding->unavailable_permille = permille (optarg, "--unavailable");
+        else if (option == 'o')
+            wedding->lost_permille = permille (optarg, "--lost");
+        else if (option == 'a')
+            wedding->lost_closes = closes (optarg);
+        else if (option == 's')
+            places->schedule = optarg;
         else if (option == 'd')
             take_delay (wedding, optarg);
         else if (option == 'p')
@@ -119,10 +150,54 @@ static void take_options (struct wedding *wedding, struct places *places, int ar
         fail ("--class", "is missing: scripts/wedding makes the file");
 }
 
+static void refuse_schedule (const char *path, const char *why)
+{
+    fprintf (stderr, "maitre-wedding: the schedule in %s cannot be used.\n%s\n", path, why);
+    exit (2);
+}
+
+/* Reads the file and checks it, so that a mistake is reported before anything has changed. */
+static void read_schedule (const struct wedding *wedding, const char *path, char text[SCHEDULE_BYTES_MAX + 2])
+{
+    struct schedule schedule;
+    char why[WHY_SIZE];
+    FILE *file = fopen (path, "rbe");
+    if (file == NULL)
+        refuse_schedule (path, strerror (errno));
+    size_t len = fread (text, 1, SCHEDULE_BYTES_MAX + 1, file);
+    if (ferror (file))
+        refuse_schedule (path, strerror (errno));
+    fclose (file);
+    text[len] = '\0';
+    if (strlen (text) != len)
+        refuse_schedule (path, "The schedule must be text in UTF-8.");
+    if (!schedule_parse (&schedule, text, wedding->slots, why))
+        refuse_schedule (path, why);
+    schedule_close (&schedule);
+    schedule_normalise (text);
+}
+
+/* The same text as the last schedule's continues that one, so that a restart does not undo its steps. */
+static void start_schedule (struct wedding *wedding, const char *path, const char *text)
+{
+    struct schedule_progress progress;
+    char why[WHY_SIZE];
+    scheduler_progress (wedding, &progress);
+    if (strcmp (progress.text, text) == 0)
+        fprintf (stderr, "maitre-wedding: this schedule was started before; %zu of %zu steps are done.\n%s",
+            progress.done, progress.count,
+            progress.running ? "" : "To run it again, start it on the page /teacher/slots.\n");
+    else if (scheduler_start (wedding, text, why) != MHD_HTTP_OK)
+        refuse_schedule (path, why);
+}
+
 int main (int argc, char **argv)
 {
-    struct wedding wedding = {
-        .pace_us = 1000000, .file_lock = PTHREAD_MUTEX_INITIALIZER, .pace_lock = PTHREAD_MUTEX_INITIALIZER};
+    struct wedding wedding = {.pace_us = 1000000,
+        .file_lock = PTHREAD_MUTEX_INITIALIZER,
+        .pace_lock = PTHREAD_MUTEX_INITIALIZER,
+        .scheduler = {.lock = PTHREAD_MUTEX_INITIALIZER, .changed = PTHREAD_COND_INITIALIZER}};
+    char schedule[SCHEDULE_BYTES_MAX + 2] = "", mistake[WHY_SIZE];
     struct places places = {.listen = "127.0.0.1:8090"};
     sigset_t signals;
     int which;
@@ -135,10 +210,19 @@ int main (int argc, char **argv)
     const char *why = class_open (&wedding, places.file);
     if (why != NULL)
         fail (places.file, why);
+    if (!scheduler_load (&wedding, mistake))
+        refuse_schedule (places.file, mistake);
+    if (places.schedule != NULL)
+        read_schedule (&wedding, places.schedule, schedule);
     why = slots_open (&wedding, places.cluster);
     if (why != NULL)
         fail ("the cluster:", why);
-    struct MHD_Daemon *daemon = door_open (&wedding, listen_on (places.listen));
+    int listener = listen_on (places.listen);
+    if (places.schedule != NULL)
+        start_schedule (&wedding, places.schedule, schedule);
+    if (!scheduler_init (&wedding))
+        fail ("the schedule", "cannot run: no thread could be started");
+    struct MHD_Daemon *daemon = door_open (&wedding, listener);
     if (daemon == NULL)
         fail (places.listen, "cannot be served: libmicrohttpd did not start");
     fprintf (stderr, "maitre-wedding: listens on %s\n", places.listen);
@@ -149,6 +233,7 @@ int main (int argc, char **argv)
         usleep (50000);
     MHD_stop_daemon (daemon);
     close (fd);
+    scheduler_close (&wedding);
     slots_close ();
     class_close (&wedding);
     return 0;

@@ -7,22 +7,26 @@
 
 #define COOKIE "maitre_wedding"
 
-static const char head[] =
+const char pages_head[] =
     "<!doctype html><html lang=en><meta charset=utf-8><meta name=viewport content='width=device-width'>"
     "<title>The wedding exercise</title><style>body{font:16px/1.5 system-ui,sans-serif;max-width:46rem;margin:2rem "
     "auto;"
     "padding:0 "
     "1rem;color:#222;background:#fff}pre,table{background:#f4f4f4;padding:.7rem;overflow-x:auto;display:block}"
     "th,td{text-align:left;padding:.2rem .8rem .2rem "
-    "0;vertical-align:top}code{overflow-wrap:anywhere}input,button{font:inherit;padding:.3rem "
+    "0;vertical-align:top}code{overflow-wrap:anywhere}input,select,button{font:inherit;padding:.3rem "
     ".6rem}"
-    "</style>";
+    "textarea{display:block;box-sizing:border-box;width:100%;padding:.5rem;font:1rem/1.4 monospace}"
+    ".row{display:flex;flex-wrap:wrap;align-items:baseline;gap:.6rem 1rem}[role=alert]{color:#a00}</style>";
 
 static const char manual[] =
     "<h2>The exercise</h2><p>You are getting married. The hotel and the band each have slots %u to %u, and you need "
     "both in the same "
-    "slot: the earliest that you can get. So does everybody else. You may hold two slots in each service at a time.</p>"
-    "<h2>The API</h2><p>Send your key with each request: <code>Authorization: Bearer KEY</code>. No request has a body."
+    "slot: the earliest that you can get. So does everybody else. You may hold two slots in each service at a time. "
+    "Slots that are taken can become free at any time, so keep looking for an earlier pair.</p>"
+    "<h2>The API</h2><p>Send your key with each request: <code>Authorization: Bearer KEY</code>. No request has a "
+    "body. "
+    "The <code>url</code> of <code>api.ini</code> ends with a slash, and a second one after it does no harm."
     "</p><table><tr><th>Request<th>Answer, 200"
     "<tr><td><code>GET {url}/reservation/available</code><td>free slots, the earliest first: "
     "<code>[{\"id\":\"10\"},{\"id\":\"12\"}]</code>"
@@ -34,12 +38,13 @@ static const char manual[] =
     "<tr><td>401<td>the key is missing, or it is not one of this service<tr><td>403<td>there is no such slot"
     "<tr><td>409<td>somebody has the slot; or you wanted to give back one that is not yours"
     "<tr><td>451<td>you hold two slots already"
-    "<tr><td>500, 503<td>the service cannot answer now: wait a moment, and send the same request again</table>"
+    "<tr><td>503<td>the service cannot answer now: wait a moment, and send the same request again"
+    "<tr><td>500, or no answer<td>your request may have taken effect: ask which slots you hold before you go on</table>"
     "<p>Send one request a second to each service; earlier ones have to wait, or hear 503. Answers may be late, and "
     "come "
     "in another order than you asked. What was free when you looked may be gone when you book.</p>";
 
-static void put_text (FILE *page, const char *text)
+void pages_put_text (FILE *page, const char *text)
 {
     for (; *text != '\0'; text++) {
         if (strchr ("<>&\"'", *text) != NULL)
@@ -49,8 +54,8 @@ static void put_text (FILE *page, const char *text)
     }
 }
 
-/* Takes the page over. With a cookie the browser gets it, and asks for the students' page anew. */
-static enum MHD_Result answer (struct MHD_Connection *connection, unsigned code, char *page, const char *cookie)
+enum MHD_Result pages_send (
+    struct MHD_Connection *connection, unsigned code, char *page, const char *location, const char *cookie)
 {
     struct MHD_Response *response =
         page != NULL ? MHD_create_response_from_buffer (strlen (page), page, MHD_RESPMEM_MUST_FREE) : NULL;
@@ -66,13 +71,25 @@ static enum MHD_Result answer (struct MHD_Connection *connection, unsigned code,
     if (cookie != NULL) {
         snprintf (line, sizeof line, COOKIE "=%s; Path=/; Max-Age=31536000; HttpOnly; SameSite=Strict", cookie);
         MHD_add_response_header (response, MHD_HTTP_HEADER_SET_COOKIE, line);
-        MHD_add_response_header (response, MHD_HTTP_HEADER_LOCATION, "/");
     }
+    if (location != NULL)
+        MHD_add_response_header (response, MHD_HTTP_HEADER_LOCATION, location);
     enum MHD_Result result = code == MHD_HTTP_UNAUTHORIZED
                                  ? MHD_queue_basic_auth_fail_response (connection, "teacher", response)
                                  : MHD_queue_response (connection, code, response);
     MHD_destroy_response (response);
     return result;
+}
+
+bool pages_same_secret (const char *given, const char *secret)
+{
+    size_t len = strlen (secret);
+    unsigned difference = 0;
+    if (strlen (given) != len)
+        return false;
+    for (size_t i = 0; i < len; i++)
+        difference |= (unsigned) (given[i] != secret[i]);
+    return difference == 0;
 }
 
 /* ---- students */
@@ -83,9 +100,9 @@ static void put_keys (FILE *page, const struct wedding *wedding, const struct st
         fprintf (page, "[%s]\nurl = ", service_names[i]);
         if (wedding->url == NULL)
             fputs ("http://", page);
-        put_text (page, wedding->url != NULL ? wedding->url : host);
-        fprintf (page, "/%s/api\nkey = ", service_names[i]);
-        put_text (page, student->at[i].key);
+        pages_put_text (page, wedding->url != NULL ? wedding->url : host);
+        fprintf (page, "/%s/api/\nkey = ", service_names[i]);
+        pages_put_text (page, student->at[i].key);
         fputs ("\n\n", page);
     }
     fputs ("[global]\nretries = 3\ndelay = 1\n", page);
@@ -111,12 +128,12 @@ static char *student_page (struct wedding *wedding, struct MHD_Connection *conne
         free (name);
         return NULL;
     }
-    fprintf (page, "%s<main><h1>The wedding exercise</h1>", head);
+    fprintf (page, "%s<main><h1>The wedding exercise</h1>", pages_head);
     if (complaint != NULL)
         fprintf (page, "<p role=alert><strong>%s</strong></p>", complaint);
     if (name != NULL) {
         fputs ("<p>These keys belong to ", page);
-        put_text (page, name);
+        pages_put_text (page, name);
         fputs (". Save them as <code>api.ini</code>, and show them to nobody.</p><pre tabindex=0>", page);
         put_keys (page, wedding, &wedding->students[student], host != NULL ? host : "localhost");
         fputs ("</pre>", page);
@@ -131,10 +148,10 @@ static char *student_page (struct wedding *wedding, struct MHD_Connection *conne
     return fclose (page) == 0 ? text : NULL;
 }
 
-static enum MHD_Result take_keys (struct wedding *wedding, struct MHD_Connection *connection, const struct visit *visit)
+static enum MHD_Result take_keys (struct wedding *wedding, struct MHD_Connection *connection, const struct form *form)
 {
     size_t student = 0;
-    unsigned code = class_take (wedding, visit->name, &student);
+    unsigned code = class_take (wedding, form->name, &student);
     const char *complaint =
         code == MHD_HTTP_CONFLICT      ? "This name has its keys already. If it is yours, open this page in "
                                          "the browser that you used then, or ask your teacher."
@@ -142,8 +159,8 @@ static enum MHD_Result take_keys (struct wedding *wedding, struct MHD_Connection
         : code == MHD_HTTP_BAD_REQUEST ? "Please write a name of at most 64 letters; some letters count twice."
                                        : "The keys cannot be given out now. Tell your teacher.";
     if (code == MHD_HTTP_OK)
-        return answer (connection, MHD_HTTP_SEE_OTHER, strdup (""), wedding->students[student].at[0].key);
-    return answer (connection, code, student_page (wedding, connection, complaint), NULL);
+        return pages_send (connection, MHD_HTTP_SEE_OTHER, strdup (""), "/", wedding->students[student].at[0].key);
+    return pages_send (connection, code, student_page (wedding, connection, complaint), NULL, NULL);
 }
 
 /* ---- the teacher */
@@ -185,7 +202,7 @@ static void put_class (FILE *page, struct wedding *wedding, struct slots *const 
             if (slot <= wedding->slots)
                 fprintf (page, "%u", slot);
             fputs ("<td>", page);
-            put_text (page, name);
+            pages_put_text (page, name);
             free (name);
             for (size_t k = 0; k < SERVICES; k++)
                 put_slots (page, wedding, &held[k][i]);
@@ -206,15 +223,15 @@ static char *keys_page (struct wedding *wedding)
     fprintf (page,
         "%s<main><h1>All keys</h1><p><a href='/teacher'>Back to the "
         "class</a></p><table><tr><th>Student<th>Hotel<th>Band\n",
-        head);
+        pages_head);
     for (size_t i = 0; i < wedding->students_count; i++) {
         char *name = class_name (wedding, i);
         fputs ("<tr><td>", page);
-        put_text (page, name != NULL ? name : "(free)");
+        pages_put_text (page, name != NULL ? name : "(free)");
         free (name);
         for (size_t k = 0; k < SERVICES; k++) {
             fputs ("<td><code>", page);
-            put_text (page, wedding->students[i].at[k].key);
+            pages_put_text (page, wedding->students[i].at[k].key);
             fputs ("</code>", page);
         }
         fputc ('\n', page);
@@ -230,11 +247,14 @@ static char *class_page (struct wedding *wedding, struct slots *const held[SERVI
     FILE *page = open_memstream (&text, &size);
     if (page == NULL)
         return NULL;
-    fprintf (page, "%s<meta http-equiv=refresh content=10><main><h1>The class</h1>", head);
-    if (code == MHD_HTTP_OK)
+    fprintf (page, "%s<meta http-equiv=refresh content=10><main><h1>The class</h1>", pages_head);
+    if (code == MHD_HTTP_OK) {
         put_class (page, wedding, held);
-    else
+        fputs ("<p><a href='/teacher/slots'>Block and release slots</a></p>", page);
+        controls_put_blocked (page, wedding);
+    } else {
         fputs ("<p role=alert>The cluster does not answer now. This page asks again by itself.</p>", page);
+    }
     fputs ("<p>Who has taken keys is listed here, every 10 s anew. <a href='/teacher/keys'>All keys</a> are for those "
            "who lost theirs.</p>",
         page);
@@ -255,31 +275,37 @@ static enum MHD_Result show_class (struct wedding *wedding, struct MHD_Connectio
     char *page = class_page (wedding, held, code);
     for (size_t i = 0; i < SERVICES; i++)
         free (held[i]);
-    return answer (connection, code, page, NULL);
+    return pages_send (connection, code, page, NULL, NULL);
 }
 
-static enum MHD_Result teach (struct wedding *wedding, struct MHD_Connection *connection, bool keys)
+static enum MHD_Result teach (
+    struct wedding *wedding, struct MHD_Connection *connection, const char *path, const struct form *form)
 {
     char *password = NULL, *user = MHD_basic_auth_get_username_password (connection, &password);
-    bool known = password != NULL && strcmp (password, wedding->teacher) == 0;
+    bool known = password != NULL && pages_same_secret (password, wedding->teacher);
     MHD_free (user);
     MHD_free (password);
     if (!known)
-        return answer (connection, MHD_HTTP_UNAUTHORIZED, strdup ("This page is the teacher's."), NULL);
-    return keys ? answer (connection, MHD_HTTP_OK, keys_page (wedding), NULL) : show_class (wedding, connection);
+        return pages_send (connection, MHD_HTTP_UNAUTHORIZED, strdup ("This page is the teacher's."), NULL, NULL);
+    if (strcmp (path, "/teacher/slots") == 0)
+        return controls_answer (wedding, connection, form);
+    if (strcmp (path, "/teacher/keys") == 0)
+        return pages_send (connection, MHD_HTTP_OK, keys_page (wedding), NULL, NULL);
+    return show_class (wedding, connection);
 }
 
 bool pages_answer (struct wedding *wedding, struct MHD_Connection *connection, const char *verb, const char *path,
-    const struct visit *visit, enum MHD_Result *result)
+    const struct form *form, enum MHD_Result *result)
 {
     bool get = strcmp (verb, MHD_HTTP_METHOD_GET) == 0 || strcmp (verb, MHD_HTTP_METHOD_HEAD) == 0;
-    bool keys = strcmp (path, "/teacher/keys") == 0;
-    if (strcmp (path, "/") == 0 && visit->form != NULL)
-        *result = take_keys (wedding, connection, visit);
+    bool teachers =
+        strcmp (path, "/teacher") == 0 || strcmp (path, "/teacher/keys") == 0 || strcmp (path, "/teacher/slots") == 0;
+    if (strcmp (path, "/") == 0 && form != NULL)
+        *result = take_keys (wedding, connection, form);
     else if (strcmp (path, "/") == 0 && get)
-        *result = answer (connection, MHD_HTTP_OK, student_page (wedding, connection, NULL), NULL);
-    else if (get && (keys || strcmp (path, "/teacher") == 0))
-        *result = teach (wedding, connection, keys);
+        *result = pages_send (connection, MHD_HTTP_OK, student_page (wedding, connection, NULL), NULL, NULL);
+    else if (teachers && (get || form != NULL))
+        *result = teach (wedding, connection, path, form);
     else
         return false;
     return true;

@@ -5,10 +5,9 @@
 #include <time.h>
 
 #include "router/wedding/wedding.h"
-#include "schemas/generated/catalog.h"
-#include "schemas/generated/reserve.h"
 
 #define HANDLES 8
+#define QUERY_SLOTS_MAX 366 /* in one query of avail.Check */
 #define HANDLE_WAIT_S 10
 #define DEADLINE_MS 10000 /* longer than a shard is without a leader when a node dies */
 
@@ -75,117 +74,64 @@ static void handle_return (struct maitre *client)
 }
 
 /* What the exercise calls it. */
-static unsigned code_of (enum maitre_status status, const char *reason, const char *message)
+static unsigned code_of (const struct maitre *client, enum maitre_status status)
 {
     if (status == MAITRE_OK)
         return MHD_HTTP_OK;
-    if (strcmp (reason, "SOLD_OUT") == 0)
+    if (maitre_failed_with (client, MAITRED_REASON_SOLD_OUT))
         return MHD_HTTP_CONFLICT;
-    if (strcmp (reason, "USER_LIMIT") == 0)
+    if (maitre_failed_with (client, MAITRED_REASON_USER_LIMIT))
         return MHD_HTTP_UNAVAILABLE_FOR_LEGAL_REASONS;
     if (status == MAITRE_UNAVAILABLE || status == MAITRE_DEADLINE_EXCEEDED || status == MAITRE_RESOURCE_EXHAUSTED)
         return MHD_HTTP_SERVICE_UNAVAILABLE;
-    fprintf (stderr, "maitre-wedding: the cluster said %s %s: %s\n", maitre_status_name (status), reason, message);
+    const struct maitre_error *error = maitre_error (client);
+    fprintf (stderr, "maitre-wedding: the cluster said %s %s: %s\n", maitre_status_name (status), error->reason,
+        error->message);
     return MHD_HTTP_INTERNAL_SERVER_ERROR;
-}
-
-static unsigned code_of_last (const struct maitre *client, enum maitre_status status)
-{
-    return code_of (status, maitre_error (client)->reason, maitre_error (client)->message);
 }
 
 /* ---- reading */
 
-/* Decodes an answer into *value. The caller destroys *reply, from which it borrows, and frees *room. */
-static unsigned ask (struct maitre *client, const char *method, const struct codec_type *request_type,
-    const void *request, const struct codec_type *type, void *value, struct maitre_reply **reply, void **room)
-{
-    uint8_t body[RESERVE_LIST_REQUEST_ENCODED_MAX];
-    struct arena arena;
-    size_t len;
-    *reply = NULL;
-    *room = malloc ((size_t) type->arena_max);
-    if (*room == NULL || codec_encode (request_type, request, body, sizeof body, &len) != STATUS_OK)
-        return MHD_HTTP_INTERNAL_SERVER_ERROR;
-    enum maitre_status status = maitre_call (client, method, (struct maitre_bytes){body, len}, NULL, reply);
-    if (status != MAITRE_OK)
-        return *reply != NULL ? code_of (status, (*reply)->reason, (*reply)->message) : code_of_last (client, status);
-    arena_init (&arena, *room, (size_t) type->arena_max);
-    return codec_decode (type, bytes_of ((*reply)->body.data, (*reply)->body.len), CODEC_LENIENT, &arena, value,
-               NULL) == STATUS_OK
-               ? MHD_HTTP_OK
-               : MHD_HTTP_INTERNAL_SERVER_ERROR;
-}
-
-static struct id id_in (const struct maitre_id *id)
-{
-    struct id in;
-    memcpy (in.b, id->b, sizeof in.b);
-    return in;
-}
-
 unsigned slots_available (struct wedding *wedding, size_t service, struct slots *slots)
 {
-    struct avail_list_free_request request = {
-        .offer = id_in (&wedding->services[service].offer), .has_limit = true, .limit = SLOTS_MAX};
-    struct avail_list_free_reply free_ones;
-    struct maitre_reply *reply;
-    void *room;
+    struct maitred_avail_list_free_request request = {.offer = wedding->services[service].offer, .limit = SLOTS_MAX};
+    struct maitred_avail_list_free_reply *reply = NULL;
     struct maitre *client = handle_take ();
     if (client == NULL)
         return MHD_HTTP_SERVICE_UNAVAILABLE;
-    unsigned code = ask (client, "avail.ListFree", &avail_list_free_request_type, &request, &avail_list_free_reply_type,
-        &free_ones, &reply, &room);
-    for (size_t i = 0; code == MHD_HTTP_OK && i < free_ones.buckets_count; i++) {
-        if (free_ones.buckets[i] <= wedding->slots)
-            slots->in[free_ones.buckets[i]] = true;
+    unsigned code = code_of (client, maitred_avail_list_free (client, &request, NULL, &reply));
+    for (size_t i = 0; reply != NULL && i < reply->buckets_count; i++) {
+        if (reply->buckets[i] <= wedding->slots)
+            slots->in[reply->buckets[i]] = true;
     }
-    maitre_reply_destroy (&reply);
-    free (room);
+    free (reply);
     handle_return (client);
     return code;
 }
 
-typedef void see_fn (const struct reservation *reservation, uint32_t slot, void *user);
+typedef void see_fn (const struct maitred_reservation *reservation, uint32_t slot, void *user);
 
 /* Shows every booking in the service, of a customer or of all. */
 static unsigned each_booking (struct maitre *client, const struct wedding *wedding, size_t service,
     const struct maitre_id *customer, see_fn *see, void *user)
 {
-    uint8_t token[RESERVE_LIST_REQUEST_ENCODED_MAX];
-    struct id offer = id_in (&wedding->services[service].offer);
-    struct reserve_list_request request = {.has_state = true, .state = MAITRE_CONFIRMED};
-    struct reserve_list_reply list;
-    unsigned code;
-    if (customer != NULL) {
-        request.has_customer = true;
-        request.customer = id_in (customer);
-    } else {
-        request.has_provider = true;
-        request.provider = id_in (&wedding->services[service].provider);
+    struct maitred_reserve_list_request request = {.state = MAITRED_RESERVE_STATE_CONFIRMED};
+    const struct maitred_reservation *reservation = NULL;
+    if (customer != NULL)
+        request.customer = *customer;
+    else
+        request.provider = wedding->services[service].provider;
+    struct maitre_list *list = maitred_reservations_open (client, &request, NULL);
+    while (maitred_reservations_next (list, &reservation)) {
+        const struct maitred_reserve_item *item = reservation->items;
+        if (reservation->items_count > 0 && maitre_id_equal (&item->offer, &wedding->services[service].offer) &&
+            item->first <= wedding->slots)
+            see (reservation, item->first, user);
     }
-    do {
-        struct maitre_reply *reply;
-        void *room;
-        code = ask (client, "reserve.List", &reserve_list_request_type, &request, &reserve_list_reply_type, &list,
-            &reply, &room);
-        request.has_page_token = code == MHD_HTTP_OK && list.has_page_token && list.page_token.len <= sizeof token;
-        for (size_t i = 0; code == MHD_HTTP_OK && i < list.reservations_count; i++) {
-            const struct reserve_item *item = &list.reservations[i].items[0];
-            if (id_equal (&item->offer, &offer) && item->first <= wedding->slots)
-                see (&list.reservations[i], (uint32_t) item->first, user);
-        }
-        if (request.has_page_token) {
-            memcpy (token, list.page_token.data, list.page_token.len);
-            request.page_token = bytes_of (token, list.page_token.len);
-        }
-        maitre_reply_destroy (&reply);
-        free (room);
-    } while (request.has_page_token);
-    return code;
+    return code_of (client, maitre_list_close (&list));
 }
 
-static void see_slot (const struct reservation *reservation, uint32_t slot, void *user)
+static void see_slot (const struct maitred_reservation *reservation, uint32_t slot, void *user)
 {
     (void) reservation;
     ((struct slots *) user)->in[slot] = true;
@@ -206,11 +152,11 @@ struct everybody {
     struct slots *slots;
 };
 
-static void see_holder (const struct reservation *reservation, uint32_t slot, void *user)
+static void see_holder (const struct maitred_reservation *reservation, uint32_t slot, void *user)
 {
     const struct everybody *everybody = user;
     for (size_t i = 0; i < everybody->wedding->students_count; i++) {
-        if (memcmp (everybody->wedding->students[i].customer.b, reservation->customer.b, ID_SIZE) == 0)
+        if (maitre_id_equal (&everybody->wedding->students[i].customer, &reservation->customer))
             everybody->slots[i].in[slot] = true;
     }
 }
@@ -242,7 +188,7 @@ static unsigned settle (struct maitre *client, enum maitre_status status, struct
 {
     if (status == MAITRE_OK || !maitre_error (client)->maybe_applied)
         attempt->slot = 0;
-    return code_of_last (client, status);
+    return code_of (client, status);
 }
 
 unsigned slots_book (struct wedding *wedding, struct student *student, size_t service, uint32_t slot)
@@ -256,14 +202,16 @@ unsigned slots_book (struct wedding *wedding, struct student *student, size_t se
         attempt->reservation = maitre_id_beside (client, offer);
         attempt->request_id = maitre_id_beside (client, offer);
     }
-    struct maitre_item item = {.offer = *offer, .first = slot};
-    struct maitre_reserve request = {.reservation = attempt->reservation,
-        .mode = MAITRE_BOOK,
+    struct maitred_reserve_item item = {.offer = *offer, .first = slot};
+    struct maitred_reserve_create_request request = {.reservation = attempt->reservation,
+        .mode = MAITRED_RESERVE_MODE_BOOK,
         .items = &item,
         .items_count = 1,
-        .customer = student->customer,
-        .request_id = attempt->request_id};
-    unsigned code = settle (client, maitre_reserve_create (client, &request, NULL), attempt);
+        .customer = student->customer};
+    struct maitre_call_options options;
+    maitre_call_options_init (&options);
+    options.request_id = attempt->request_id;
+    unsigned code = settle (client, maitred_reserve_create (client, &request, &options, NULL), attempt);
     handle_return (client);
     return code;
 }
@@ -273,11 +221,11 @@ struct wanted {
     struct maitre_id reservation;
 };
 
-static void see_wanted (const struct reservation *reservation, uint32_t slot, void *user)
+static void see_wanted (const struct maitred_reservation *reservation, uint32_t slot, void *user)
 {
     struct wanted *wanted = user;
     if (slot == wanted->slot)
-        memcpy (wanted->reservation.b, reservation->reservation.b, ID_SIZE);
+        wanted->reservation = reservation->reservation;
 }
 
 /* Cancels the booking of attempt->slot, once that is found. */
@@ -295,8 +243,9 @@ static unsigned give_back (struct maitre *client, const struct wedding *wedding,
             return code;
         }
     }
-    enum maitre_status status = maitre_reserve_cancel (client, &attempt->reservation, NULL);
-    if (status == MAITRE_FAILED_PRECONDITION && strcmp (maitre_error (client)->reason, "CANCELLED") == 0)
+    struct maitred_reserve_cancel_request request = {.reservation = attempt->reservation};
+    enum maitre_status status = maitred_reserve_cancel (client, &request, NULL, NULL);
+    if (status == MAITRE_FAILED_PRECONDITION && maitre_failed_with (client, MAITRED_REASON_CANCELLED))
         status = MAITRE_OK; /* by the first try: nobody else cancels it */
     return settle (client, status, attempt);
 }
@@ -309,6 +258,74 @@ unsigned slots_give_back (struct wedding *wedding, struct student *student, size
         return MHD_HTTP_SERVICE_UNAVAILABLE;
     bool again = go_on (attempt, false, slot);
     unsigned code = give_back (client, wedding, student, service, attempt, again);
+    handle_return (client);
+    return code;
+}
+
+/* ---- blocking: a blocked slot has the capacity 0 */
+
+unsigned slots_blocked (struct wedding *wedding, size_t service, struct slots *slots)
+{
+    struct maitred_avail_query queries[SLOTS_MAX / QUERY_SLOTS_MAX + 1];
+    struct maitred_avail_check_request request = {.queries = queries};
+    struct maitred_avail_check_reply *reply = NULL;
+    for (uint32_t first = 1; first <= wedding->slots; first += QUERY_SLOTS_MAX) {
+        uint32_t left = wedding->slots - first + 1;
+        queries[request.queries_count++] = (struct maitred_avail_query){.offer = wedding->services[service].offer,
+            .first = first,
+            .count = left < QUERY_SLOTS_MAX ? left : QUERY_SLOTS_MAX};
+    }
+    struct maitre *client = handle_take ();
+    if (client == NULL)
+        return MHD_HTTP_SERVICE_UNAVAILABLE;
+    unsigned code = code_of (client, maitred_avail_check (client, &request, NULL, &reply));
+    for (size_t i = 0; reply != NULL && i < reply->rows_count; i++) {
+        if (reply->rows[i].bucket <= wedding->slots)
+            slots->in[reply->rows[i].bucket] = reply->rows[i].total == 0;
+    }
+    free (reply);
+    handle_return (client);
+    return code;
+}
+
+/* The cluster refuses a range that has a held slot, and names that slot. The range is then split around it. */
+static unsigned set_capacity (struct maitre *client, struct maitre_id offer, const struct step *step, uint32_t *held)
+{
+    uint32_t first = step->first, last = step->last;
+    while (first <= step->last) {
+        struct maitred_adjust_capacity_request request = {.offer = offer,
+            .capacity = step->block ? 0 : 1,
+            .has_first = true,
+            .first = first,
+            .count = last - first + 1};
+        enum maitre_status status = maitred_catalog_adjust_capacity (client, &request, NULL, NULL);
+        uint32_t taken = maitre_error (client)->refusal.bucket;
+        if (status == MAITRE_OK) {
+            first = last + 1;
+            last = step->last;
+        } else if (!maitre_failed_with (client, MAITRED_REASON_BELOW_COMMITTED) || taken < first || taken > last) {
+            return code_of (client, status);
+        } else if (taken > first) {
+            last = taken - 1;
+        } else {
+            (*held)++;
+            first++;
+            last = step->last;
+        }
+    }
+    return MHD_HTTP_OK;
+}
+
+unsigned slots_apply (struct wedding *wedding, const struct step *step, uint32_t *held)
+{
+    unsigned code = MHD_HTTP_OK;
+    struct maitre *client = handle_take ();
+    if (client == NULL)
+        return MHD_HTTP_SERVICE_UNAVAILABLE;
+    for (size_t i = 0; i < SERVICES && code == MHD_HTTP_OK; i++) {
+        if (step->service == i || step->service == SERVICES)
+            code = set_capacity (client, wedding->services[i].offer, step, held);
+    }
     handle_return (client);
     return code;
 }

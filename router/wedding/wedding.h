@@ -6,24 +6,27 @@
  *   main.c    options, signals            door.c     the exercise's API, and whatever makes it hard
  *   slots.c   calls to the cluster        pages.c    for students and their teacher
  *   class.c   the file of a class: keys, and who took them
+ *   controls.c   the teacher's page for blocking slots
+ *   schedule.c   parses a schedule        scheduler.c   runs it
  *
- * The cluster alone knows who holds what. The file holds what was made before the first start, and the students' names.
+ * The cluster alone knows who holds what, and what is blocked. The file holds what was made before the first start, the
+ * students' names, and the schedule.
  */
 #ifndef MAITRED_ROUTER_WEDDING_WEDDING_H
 #define MAITRED_ROUTER_WEDDING_WEDDING_H
 
 #include <jansson.h>
-#include <maitre.h>
+#include <maitred.h>
 #include <microhttpd.h>
 #include <pthread.h>
 #include <stdatomic.h>
 
-#define SERVICES 2
+#include "router/wedding/schedule.h"
+
 #define SLOTS_MAX 1000 /* as many as one answer of the cluster lists */
 #define STUDENTS_MAX 1000
 #define NAME_MAX_BYTES 64
-
-extern const char *const service_names[SERVICES]; /* "hotel", "band" */
+#define SLOT_LIST_BYTES_MAX 500
 
 /* A write whose outcome is not known. Asked for again it goes on with the same ids, and so happens once. */
 struct attempt {
@@ -49,6 +52,24 @@ struct service {
     struct maitre_id provider, offer;
 };
 
+/* A schedule, and how far it has come. */
+struct schedule_run {
+    char *text; /* NULL: there is none */
+    struct schedule schedule;
+    uint64_t started_ms; /* since the Unix epoch */
+    size_t done;
+    bool stopped;
+    bool failing; /* the last attempt at the next step failed */
+};
+
+struct scheduler {
+    pthread_mutex_t lock; /* guards run; it is taken before wedding.file_lock */
+    pthread_cond_t changed;
+    pthread_t thread;
+    atomic_bool closing;
+    struct schedule_run run;
+};
+
 struct wedding {
     const char *path; /* of the class's file */
     json_t *file;     /* guarded by file_lock; keys never change */
@@ -60,10 +81,14 @@ struct wedding {
     size_t students_count;
 
     const char *url; /* as others reach it; NULL: by the name that they used */
-    uint32_t unavailable_permille;
+    uint32_t unavailable_permille, lost_permille;
+    bool lost_closes; /* a lost answer is a closed connection, not status 500 */
     uint64_t delay_min_us, delay_max_us, pace_us;
     pthread_mutex_t pace_lock;
     atomic_uint requests; /* under way */
+
+    char form_secret[33]; /* see controls.c */
+    struct scheduler scheduler;
 };
 
 /* Slot N is in it: slots[N]. */
@@ -81,6 +106,8 @@ char *class_name (struct wedding *wedding, size_t student);
 /* Gives the next free keys to a name, on disk before it returns. 200 and *student; 400: no name; 409: the name has keys
  * already; 410: none are left; 500: the file cannot be written. */
 unsigned class_take (struct wedding *wedding, const char *name, size_t *student);
+/* Sets a member of the file, on disk before it returns, and takes the value over. On failure, nothing has changed. */
+bool class_set (struct wedding *wedding, const char *key, json_t *value);
 
 /* ---- slots.c: each returns the status of the answer, 200 when all is well. */
 
@@ -93,22 +120,60 @@ unsigned slots_available (struct wedding *wedding, size_t service, struct slots 
 unsigned slots_held (struct wedding *wedding, const struct student *student, size_t service, struct slots *slots);
 /* What each student holds: slots has students_count elements, empty ones. */
 unsigned slots_everybody (struct wedding *wedding, size_t service, struct slots *slots);
+unsigned slots_blocked (struct wedding *wedding, size_t service, struct slots *slots);
+/* Blocks or releases the step's slots. A slot that a student holds is not blocked, and is added to *held. */
+unsigned slots_apply (struct wedding *wedding, const struct step *step, uint32_t *held);
+
+/* ---- scheduler.c: after a failure, `why` has a sentence for the teacher. */
+
+struct schedule_progress {
+    char text[SCHEDULE_BYTES_MAX + 1];
+    size_t done, count; /* steps; a count of 0 means that there is no schedule */
+    bool running, failing;
+    struct step next; /* while it is running */
+    uint64_t next_in_s;
+};
+
+/* Reads the schedule of the class file, if it has one. */
+bool scheduler_load (struct wedding *wedding, char why[WHY_SIZE]);
+/* Applies the steps that are due, and starts the thread. */
+bool scheduler_init (struct wedding *wedding);
+void scheduler_close (struct wedding *wedding);
+/* Replaces the schedule by one that starts now, and applies the steps that are due at once. Returns an HTTP status. */
+unsigned scheduler_start (struct wedding *wedding, const char *text, char why[WHY_SIZE]);
+unsigned scheduler_stop (struct wedding *wedding, char why[WHY_SIZE]);
+void scheduler_progress (struct wedding *wedding, struct schedule_progress *progress);
 
 /* ---- door.c */
 
-/* What came with a request. */
-struct visit {
-    struct MHD_PostProcessor *form;
-    char name[NAME_MAX_BYTES + 2]; /* of the form on the students' page; one byte more tells that it is too long */
-    size_t name_len;
+/* The fields of all forms. Each has room for one byte more than its limit, which shows that a text is too long. */
+struct form {
+    char name[NAME_MAX_BYTES + 2];
+    char secret[34], action[16], service[16], slots[SLOT_LIST_BYTES_MAX + 2], schedule[SCHEDULE_BYTES_MAX + 2];
+    bool malformed; /* the body could not be parsed, or a field has a zero byte */
 };
 
 struct MHD_Daemon *door_open (struct wedding *wedding, int fd);
 
 /* ---- pages.c */
 
-/* True: it was the address of a page, and is answered. */
+/* True: it was the address of a page, and is answered. form is NULL unless the request posted one. */
 bool pages_answer (struct wedding *wedding, struct MHD_Connection *connection, const char *verb, const char *path,
-    const struct visit *visit, enum MHD_Result *result);
+    const struct form *form, enum MHD_Result *result);
+
+extern const char pages_head[];
+/* Writes a text so that it cannot become markup. */
+void pages_put_text (FILE *page, const char *text);
+/* Takes the page over. location and cookie may be NULL. */
+enum MHD_Result pages_send (
+    struct MHD_Connection *connection, unsigned code, char *page, const char *location, const char *cookie);
+/* Compares in a time that does not depend on where the texts differ. */
+bool pages_same_secret (const char *given, const char *secret);
+
+/* ---- controls.c: only for a request with the teacher's password. */
+
+/* Shows the page if form is NULL, and otherwise does what the form says. */
+enum MHD_Result controls_answer (struct wedding *wedding, struct MHD_Connection *connection, const struct form *form);
+void controls_put_blocked (FILE *page, struct wedding *wedding);
 
 #endif
