@@ -11,8 +11,8 @@
 #include <maitre_quote.h>
 #include <maitred.h>
 
-#include "client/src/api_events.h"
 #include "client/src/client.h"
+#include "schemas/generated/events.h"
 #include "test/support/client_rig.h"
 
 /* Bookings 1 to 5 in pages of two; the third page is empty and not the last one. */
@@ -236,29 +236,25 @@ static void test_client_typed__old_and_new_headers_are_served (void **state)
 static void test_client_typed__an_event_keeps_its_stage_or_gets_its_state (void **state)
 {
     (void) state;
-    struct feed_event sent = {
-        .kind = FEED_KIND_RESERVATION, .has_reservation_state = true, .reservation_state = RESERVE_STATE_RELEASED};
-    struct maitre_event event;
-    struct maitred_feed_event *typed = client_typed_reply (&maitred_feed_event_layout, &feed_event_type, &sent);
-    client_event_out (&sent, &event);
-    assert_int_equal (typed->reservation_stage, MAITRED_RESERVE_STAGE_RELEASED);
-    assert_int_equal (typed->previous_stage, 0);
-    assert_int_equal (event.stage, MAITRED_RESERVE_STAGE_RELEASED);
-    free (typed);
-
-    sent.has_reservation_stage = true;
-    sent.reservation_stage = RESERVE_STAGE_WAITING;
-    typed = client_typed_reply (&maitred_feed_event_layout, &feed_event_type, &sent);
-    client_event_out (&sent, &event);
-    assert_string_equal (maitred_reserve_stage_name (typed->reservation_stage), "waiting");
-    assert_int_equal (event.stage, MAITRED_RESERVE_STAGE_WAITING);
-    assert_int_equal (event.state, MAITRE_RELEASED);
-    free (typed);
-
-    sent = (struct feed_event){.kind = FEED_KIND_ORDER, .has_order_state = true, .order_state = ORDER_STATE_READY};
-    typed = client_typed_reply (&maitred_feed_event_layout, &feed_event_type, &sent);
-    client_event_out (&sent, &event);
-    assert_true (typed->reservation_stage == 0 && event.stage == 0);
+    struct feed_event sent[] = {
+        {.kind = FEED_KIND_RESERVATION, .has_reservation_state = true, .reservation_state = RESERVE_STATE_RELEASED},
+        {.kind = FEED_KIND_RESERVATION,
+            .has_reservation_state = true,
+            .reservation_state = RESERVE_STATE_RELEASED,
+            .has_reservation_stage = true,
+            .reservation_stage = RESERVE_STAGE_WAITING},
+        {.kind = FEED_KIND_ORDER, .has_order_state = true, .order_state = ORDER_STATE_READY}};
+    struct events_read_reply page = {.events = sent, .events_count = 3, .cursor = BYTES_LITERAL ("a position")};
+    uint8_t body[512];
+    struct maitre_reply reply = {.body.data = body};
+    struct maitred_events_read_reply *typed = NULL;
+    assert_int_equal (codec_encode (&events_read_reply_type, &page, body, sizeof body, &reply.body.len), STATUS_OK);
+    assert_int_equal (maitred_events_read_result (&reply, &typed), MAITRE_OK);
+    assert_int_equal (typed->events[0].reservation_stage, MAITRED_RESERVE_STAGE_RELEASED);
+    assert_int_equal (typed->events[0].previous_stage, 0);
+    assert_int_equal (typed->events[1].reservation_stage, MAITRED_RESERVE_STAGE_WAITING);
+    assert_int_equal (typed->events[1].reservation_state, MAITRE_RELEASED);
+    assert_int_equal (typed->events[2].reservation_stage, 0);
     free (typed);
 }
 
