@@ -194,6 +194,7 @@ struct maitre {
     size_t refusal_len;
     struct maitre_trace trace[CLIENT_TRACE_MAX];
     uint64_t trace_count;
+    int trace_fd; /* of MAITRE_TRACE_FILE; -1: none */
 };
 
 /* ---- client_guard.c */
@@ -397,6 +398,8 @@ void client_loop_touched (struct maitre *client);
 
 /* ---- client_trace.c */
 
+enum status client_trace_open (struct maitre *client, struct maitre_error *error);
+void client_trace_close (struct maitre *client);
 void client_trace_add (struct maitre *client, const struct call *call, const struct maitre_reply *reply);
 
 /* ---- client_invoke.c */

@@ -1,5 +1,9 @@
 /* The flight recorder: the last calls of a handle, for the day when something went wrong and nobody was watching. */
+#include <errno.h>
+#include <fcntl.h>
 #include <inttypes.h>
+#include <stdlib.h>
+#include <unistd.h>
 
 #include "client/src/client.h"
 
@@ -10,6 +14,70 @@ static void plain (char *out, size_t size, const char *text)
     for (; *out != '\0'; out++)
         if (*out == '"' || *out == '\\')
             *out = '?';
+}
+
+enum status client_trace_open (struct maitre *client, struct maitre_error *error)
+{
+    const char *path = secure_getenv ("MAITRE_TRACE_FILE");
+    if (path == NULL || path[0] == '\0')
+        return STATUS_OK;
+    client->trace_fd = open (path, O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC | O_NONBLOCK | O_NOCTTY, 0600);
+    if (client->trace_fd >= 0)
+        return STATUS_OK;
+    return client_error (error, STATUS_INVALID_ARGUMENT, "BAD_OPTIONS",
+        "cannot append to the file that MAITRE_TRACE_FILE names: %s; correct or unset the variable", strerror (errno));
+}
+
+void client_trace_close (struct maitre *client)
+{
+    if (client->trace_fd >= 0)
+        close (client->trace_fd);
+}
+
+/* The id of the user or API key, with which a token's claims begin (schemas/token.cddl); "" for any other token. */
+static void principal_of (const struct client_token *token, char text[MAITRE_ID_TEXT_SIZE])
+{
+    static const char head[] = "v4.public.";
+    static const char digits[] = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
+    enum { ID_AT = 3, DIGITS = 26 }; /* after the head of the map, the key 1 and the head of 16 bytes */
+    uint8_t claims[DIGITS * 6 / 8] = {0};
+    uint32_t bits = 0, bit_count = 0, len = 0;
+    text[0] = '\0';
+    if (token == NULL || token->len < sizeof head - 1 + DIGITS || memcmp (token->text, head, sizeof head - 1) != 0)
+        return;
+    for (size_t i = 0; i < DIGITS; i++) {
+        const char *digit = memchr (digits, token->text[sizeof head - 1 + i], sizeof digits - 1);
+        if (digit == NULL)
+            return;
+        bits = (bits & 0xff) << 6 | (uint32_t) (digit - digits);
+        bit_count += 6;
+        if (bit_count >= 8) {
+            bit_count -= 8;
+            claims[len++] = (uint8_t) (bits >> bit_count);
+        }
+    }
+    struct maitre_id id;
+    memcpy (id.b, claims + ID_AT, sizeof id.b);
+    if (claims[1] == 0x01 && claims[2] == 0x50)
+        maitre_id_format (&id, text);
+}
+
+/* One write for each line, so that several processes can share the file. A line that cannot be written is dropped. */
+static void append (
+    struct maitre *client, const struct call *call, const struct maitre_trace *entry, bool maybe_applied)
+{
+    char line[512], id[MAITRE_ID_TEXT_SIZE], principal[MAITRE_ID_TEXT_SIZE];
+    maitre_id_format (&entry->request_id, id);
+    principal_of (call->token, principal);
+    int len = snprintf (line, sizeof line,
+        "{\"t\":%" PRIu64 ",\"pid\":%ld,\"method\":\"%s\",\"request_id\":\"%s\",\"principal\":\"%s\","
+        "\"latency_us\":%" PRIu32 ",\"node\":%" PRIu32 ",\"attempts\":%" PRIu32 ",\"status\":\"%s\",\"reason\":\"%s\","
+        "\"write\":%s,\"maybe_applied\":%s}\n",
+        client_now_us () * 1000, (long) client->maker, entry->method, id, principal, entry->latency_us, entry->node,
+        entry->attempts, maitre_status_name (entry->status), entry->reason, call->write ? "true" : "false",
+        maybe_applied ? "true" : "false");
+    while (write (client->trace_fd, line, (size_t) len) < 0 && errno == EINTR)
+        continue;
 }
 
 void client_trace_add (struct maitre *client, const struct call *call, const struct maitre_reply *reply)
@@ -23,6 +91,8 @@ void client_trace_add (struct maitre *client, const struct call *call, const str
     entry->attempts = reply->attempts;
     entry->status = reply->status;
     plain (entry->reason, sizeof entry->reason, reply->reason);
+    if (client->trace_fd >= 0)
+        append (client, call, entry, reply->maybe_applied);
 }
 
 size_t maitre_trace (const struct maitre *client, struct maitre_trace *entries, size_t max)

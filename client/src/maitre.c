@@ -193,7 +193,7 @@ static enum status make (const struct maitre_options *options, struct maitre **o
     struct maitre *client = calloc (1, sizeof *client);
     if (client != NULL) {
         client->nodes = calloc (CLIENT_NODES_MAX, sizeof *client->nodes);
-        client->epoll = client->event = client->timer = -1;
+        client->epoll = client->event = client->timer = client->trace_fd = -1;
     }
     if (client == NULL || client->nodes == NULL || !watch_forks (client)) {
         if (client != NULL)
@@ -202,6 +202,8 @@ static enum status make (const struct maitre_options *options, struct maitre **o
         return client_error (error, STATUS_RESOURCE_EXHAUSTED, "NO_MEMORY", "no memory for a handle");
     }
     enum status status = take_options (client, options, error);
+    if (status == STATUS_OK)
+        status = client_trace_open (client, error);
     if (status == STATUS_OK)
         status = make_room (client, error);
     if (status == STATUS_OK)
@@ -264,6 +266,7 @@ void maitre_destroy (struct maitre **out)
             continue;
     }
     client_loop_close (client);
+    client_trace_close (client);
     for (uint32_t slot = 0; slot < client->call_count; slot++)
         free (client->calls[slot]);
     client_token_release (&client->token);
