@@ -96,7 +96,7 @@ __attribute__ ((constructor)) static void begin (void)
     char *slash = strrchr (parent, '/');
     const char *name = slash == NULL ? parent : slash + 1;
     char base[NAME_MAX + 1], real[PATH_MAX];
-    snprintf (base, sizeof base, "%s", name);
+    snprintf (base, sizeof base, "%.*s", (int) sizeof base - 1, name);
     if (slash != NULL)
         *slash = 0;
     if (realpath (slash == NULL ? "." : *parent == 0 ? "/" : parent, real) == NULL)
