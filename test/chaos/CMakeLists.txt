@@ -3,7 +3,7 @@ include(${CMAKE_CURRENT_LIST_DIR}/nemesis.cmake)
 
 # chaos_core: histories, their checker and the scenario language, without sockets; test/unit/test_chaos_* link it.
 file(GLOB core_sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/history*.c ${CMAKE_CURRENT_SOURCE_DIR}/check*.c
-  ${CMAKE_CURRENT_SOURCE_DIR}/script*.c)
+  ${CMAKE_CURRENT_SOURCE_DIR}/script*.c ${CMAKE_CURRENT_SOURCE_DIR}/tally.c)
 list(FILTER core_sources EXCLUDE REGEX "/check_main\\.c$")
 add_library(chaos_core STATIC ${core_sources})
 target_link_libraries(chaos_core PUBLIC runtime Threads::Threads)
@@ -19,7 +19,13 @@ target_link_libraries(chaos_load PRIVATE maitre chaos_core generated runtime Thr
 add_executable(chaos_feed feed_main.c)
 target_link_libraries(chaos_feed PRIVATE maitre chaos_core runtime)
 
+# Looks up the writes of a user's command.
+add_executable(chaos_audit audit_main.c)
+target_link_libraries(chaos_audit PRIVATE maitre chaos_core generated runtime)
+
 # Ill-meant load on nodes, past every check of the client library.
 pkg_check_modules(HOSTILE_ZMQ REQUIRED IMPORTED_TARGET libzmq)
 add_executable(hostile hostile.c)
 target_link_libraries(hostile PRIVATE generated runtime PkgConfig::HOSTILE_ZMQ)
+
+include(${CMAKE_CURRENT_LIST_DIR}/install.cmake)

@@ -159,6 +159,7 @@ struct load {
     enum load_workload order[LOAD_WORKLOADS]; /* the chosen ones */
     uint32_t workloads_count, clients, nodes, shards;
     uint64_t seconds, seed, pace, reach_s;
+    uint64_t pinned; /* 0: no call is sent to a fixed node */
     const char *path;
     struct history_writer writer;
     struct load_names names;

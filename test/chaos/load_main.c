@@ -18,7 +18,7 @@ enum { FINE = 0, FAILED = 1, USAGE = 2, DEAF = 3 };
 
 static const char usage[] =
     "usage: chaos_load --history FILE [--workloads LIST] [--clients N] [--seconds S] [--seed X] [--pace OPS_PER_S]\n"
-    "                  [--reach S]\n"
+    "                  [--reach S] [--pinned 0|1]\n"
     "       chaos_load --final --history FILE\n"
     "\n"
     "Clients that book, cancel, move, order and read in a cluster, all reaching for the same few things, and write "
@@ -35,6 +35,7 @@ static const char usage[] =
     "  --reach S         at the end every handle that was used must get an answer from every node within S seconds (0: "
     "it "
     "need not)\n"
+    "  --pinned 0|1      whether some calls go to a fixed node, and wait for it even if it is down (1)\n"
     "  --history FILE    written anew\n"
     "  --final           no load: asks what became of every write without an answer, then reads everything once more "
     "and appends\n"
@@ -138,6 +139,9 @@ static int parse (struct load *load, int argc, char **argv, bool *final)
         } else if (strcmp (argv[i - 1], "--pace") == 0) {
             if (!parse_number (value, 1000000, &load->pace))
                 return complain ("--pace is a number of calls a second");
+        } else if (strcmp (argv[i - 1], "--pinned") == 0) {
+            if (!parse_number (value, 1, &load->pinned))
+                return complain ("--pinned is 0 or 1");
         } else if (strcmp (argv[i - 1], "--reach") == 0) {
             if (!parse_number (value, REACH_S_MAX, &load->reach_s))
                 return complain ("--reach is a number of seconds, at most 600");
@@ -278,7 +282,7 @@ static int run (struct load *load)
 
 int main (int argc, char **argv)
 {
-    static struct load load = {.clients = 16, .seconds = 30, .seed = 1, .pace = 1500};
+    static struct load load = {.clients = 16, .seconds = 30, .seed = 1, .pace = 1500, .pinned = 1};
     bool final = false;
     for (int i = 1; i < argc; i++) {
         if (strcmp (argv[i], "--help") == 0 || strcmp (argv[i], "-h") == 0) {

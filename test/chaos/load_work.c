@@ -383,6 +383,8 @@ bool load_choose (struct load_client *client, struct load_call *call)
         call->request = fresh_id (client, decides (call));
     if (call->node == 0 && call->f != HISTORY_LIST && chance (client, 10))
         call->node = 1 + (uint32_t) load_draw (client->lane, client->lane->load->nodes);
+    if (client->lane->load->pinned == 0)
+        call->node = 0;
     call->deadline_ms = call->node != 0 ? PINNED_DEADLINE_MS : DEADLINE_MS;
     if (arena->workload == LOAD_ONCE && load_is_write (call->f) && call->f != HISTORY_OUTCOME) {
         arena->recent[arena->recent_count++ % LOAD_RECENT] = *call;

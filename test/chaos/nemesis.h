@@ -22,6 +22,7 @@
 #include <sys/types.h>
 
 #include "test/chaos/proxy.h"
+#include "test/chaos/script.h"
 #include "test/support/preload_chaos.h"
 
 #define NEMESIS_NODES_MAX (PROXY_ENDS - 1)
@@ -29,6 +30,9 @@
 #define NEMESIS_PHASE_MIN_MS 10000
 #define NEMESIS_PHASE_MAX_MS 30000
 #define NEMESIS_READY_MS 60000
+#define NEMESIS_SHARDS_MAX 4096
+#define NEMESIS_TOKEN 1100
+#define NEMESIS_WORKLOADS "slots,pairs,orders,idempotence,set,reads,across"
 
 enum nemesis_exit { NEMESIS_FINE = 0, NEMESIS_FAILED = 1, NEMESIS_USAGE = 2, NEMESIS_VIOLATION = 9 };
 
@@ -70,12 +74,35 @@ struct nemesis_node {
     int owner;                                /* the family that holds it, -1: none */
     bool may_halt;                            /* its disk was made to fail: exit 70 is right, at a start 7 */
     bool may_refuse;                          /* its files were damaged: exit 6 is right */
+    bool stopping;                            /* it was sent SIGTERM: exit 0 is right */
     uint64_t restart_ms;                      /* when to start it again after it halted; 0: not */
     uint32_t starts, halts, refusals, deaths; /* deaths: that nothing asked for */
 };
 
+/* A fault whose nodes have been chosen. */
+struct nemesis_fault {
+    struct script_fault fault;
+    uint32_t nodes, others; /* the sets that its `target` and `other` stand for */
+    bool active;
+    uint32_t recorded; /* its position in the schedule, from 1; 0: none */
+    struct nemesis_fault *next;
+};
+
+struct nemesis_link_faults {
+    int64_t loss, duplicate, delay_us, jitter_us, rate, reset;
+};
+
+struct nemesis_shard {
+    uint32_t leader;         /* 0: none, or its node is down */
+    uint32_t last, previous; /* the latest leader, and the one before it */
+    uint32_t replicas;       /* the set of nodes that have named a leader */
+    uint64_t term, since_ms; /* of the latest leader */
+};
+
 struct nemesis_options {
-    uint32_t nodes, seconds, clients, shards, replication, port, kills;
+    uint32_t nodes, seconds, clients, shards, replication, port, kills, pace;
+    bool pinned;   /* the load sends some calls to a fixed node */
+    bool scenario; /* the run comes from a scenario file */
     uint64_t seed;
     uint32_t families; /* bits */
     enum nemesis_network network;
@@ -88,7 +115,7 @@ struct nemesis {
     struct nemesis_options options;
     struct nemesis_node nodes[NEMESIS_NODES_MAX + 1]; /* [1 ..] */
     char cluster[NEMESIS_PATH], history[NEMESIS_PATH];
-    char token[1100];
+    char token[NEMESIS_TOKEN];
     int client_space;
     bool private_mounts, preloaded;
     pid_t proxy, load, feed;
@@ -102,8 +129,19 @@ struct nemesis {
     uint64_t lingers_until_ms; /* the end of the pause that outlived its phase, between two phases; 0: there is none */
     char skipped[FAMILY_COUNT][128];
     uint32_t phases, quiet_phases, broken;
-    char why_broken[600]; /* the first */
-    int janitor;          /* pipe to the janitor */
+    char why_broken[600];                        /* the first */
+    int janitor;                                 /* pipe to the janitor */
+    struct nemesis_fault *faults;                /* the active ones */
+    struct nemesis_fault drawn[FAMILY_COUNT][2]; /* what each family's `on` has begun */
+    struct nemesis_link_faults links[PROXY_ENDS][PROXY_ENDS];
+    uint32_t lines[FAMILY_COUNT]; /* the scenario's line that a family's notes belong to; 0: none */
+    uint32_t chosen;              /* the node whose disk a wipe must take; 0: it draws one */
+    struct script schedule;       /* the faults so far, counted from zero_ms */
+    uint64_t zero_ms;
+    struct nemesis_shard shards[NEMESIS_SHARDS_MAX + 1];
+    bool (*tick) (void *user); /* called by nemesis_tick, or NULL. False: the time for faults is over */
+    void *tick_user;
+    bool over;
 };
 
 /* What a family does: turns on, for how long; turns off again. The schedule calls them alternately. */
@@ -133,6 +171,13 @@ __attribute__ ((format (printf, 4, 5))) void nemesis_note (
     struct nemesis *run, const char *event, int family, const char *format, ...);
 /* The run has shown something that must not be; it goes on. */
 __attribute__ ((format (printf, 2, 3))) void nemesis_broken (struct nemesis *run, const char *format, ...);
+/* Prints the text in lines of 80 columns, of which the first already has `indent` columns. */
+void nemesis_wrap (FILE *out, int indent, const char *text);
+void nemesis_put_json (FILE *out, const char *text); /* as a string */
+/* The number after the first "KEY": in a JSON text; 0 if there is none. */
+uint64_t nemesis_json_number (const char *text, const char *key);
+/* Passes each whole line after *offset to the callback, and advances *offset. A missing file has no lines. */
+void nemesis_tail (const char *path, off_t *offset, void (*callback) (char *line, void *user), void *user);
 bool nemesis_path (char out[NEMESIS_PATH], const char *folder, const char *name);
 bool nemesis_read_file (const char *path, char *out, size_t size);
 bool nemesis_write_file (const char *path, const char *text);
@@ -192,12 +237,38 @@ bool nemesis_nodes_ready (struct nemesis *run, uint64_t timeout_ms);
 uint64_t nemesis_metric (struct nemesis *run, uint32_t node, const char *name);
 /* The node that leads the shard, 0: nobody knows. Takes up to a second. */
 uint32_t nemesis_leader (struct nemesis *run, uint32_t shard);
+/* The shard of the provider with that name; 0: there is none, or no node answers. Takes up to two seconds. */
+uint32_t nemesis_provider_shard (struct nemesis *run, const char *name);
 bool nemesis_node_ready (struct nemesis *run, uint32_t node);
 /* A node that runs and is nobody's, 0: none. */
 uint32_t nemesis_pick (struct nemesis *run);
 /* Ends everything in order; the exit codes are judged when `judge`. */
 void nemesis_nodes_stop (struct nemesis *run, bool judge);
 void nemesis_heal (struct nemesis *run);
+
+/* ---- nemesis_leaders.c: who leads which shard, according to the nodes' logs */
+
+/* Updates run->shards and leaders.jsonl; nemesis_nodes_watch calls it. */
+void nemesis_leaders_watch (struct nemesis *run);
+
+/* ---- nemesis_fault.c: faults as values, drawn or from a scenario. They can overlap */
+
+/* Any kind but power, wipe and inject, which only their families can begin. The caller keeps *fault in place while it
+ * is active. False: it had no effect. */
+bool nemesis_fault_begin (struct nemesis *run, struct nemesis_fault *fault);
+void nemesis_fault_end (struct nemesis *run, struct nemesis_fault *fault);
+/* The fault with that node as its target, or with all nodes (0). */
+struct nemesis_fault nemesis_fault_of (const struct nemesis *run, struct script_fault fault, uint32_t node);
+/* For a family's `on`: begins a fault, which nemesis_family_off ends before it calls the family's `off`. */
+bool nemesis_fault_draw (struct nemesis *run, struct nemesis_fault fault);
+/* A family's `on` and `off`, recorded in the schedule. */
+uint64_t nemesis_family_on (struct nemesis *run, int family);
+void nemesis_family_off (struct nemesis *run, int family);
+uint32_t nemesis_all_nodes (const struct nemesis *run); /* as a set */
+/* Time zero of the schedule is now. */
+void nemesis_schedule_start (struct nemesis *run);
+/* Writes schedule.chaos: the faults so far, with the commands and expectations of `script`, which may be NULL. */
+bool nemesis_schedule_save (struct nemesis *run, const struct script *script);
 
 /* ---- nemesis_disk.c, nemesis_damage.c: clocks, syncs, full and damaged disks */
 
@@ -210,6 +281,9 @@ uint64_t nemesis_clock_on (struct nemesis *run);
 void nemesis_clock_off (struct nemesis *run);
 uint64_t nemesis_diskfull_on (struct nemesis *run);
 void nemesis_diskfull_off (struct nemesis *run);
+/* Fills the node's small disk until only left_mib are free, and frees it again. */
+bool nemesis_disk_fill (struct nemesis *run, uint32_t node, uint64_t left_mib);
+void nemesis_disk_free (struct nemesis *run, uint32_t node);
 uint64_t nemesis_fsync_on (struct nemesis *run);
 void nemesis_fsync_off (struct nemesis *run);
 uint64_t nemesis_slowdisk_on (struct nemesis *run);
@@ -298,5 +372,31 @@ enum nemesis_exit nemesis_run (struct nemesis *run);
 enum nemesis_exit nemesis_failover (struct nemesis *run);
 /* Cluster, network, nodes: ready. Used by both. */
 bool nemesis_up (struct nemesis *run);
+
+/* The parts of nemesis_run after nemesis_up, in their order; a scenario uses them too. Without clients there is no load. */
+struct nemesis_verdict {
+    int checked;      /* the checker's exit status; -1: it did not run */
+    bool feed_judged; /* the reader of the feed came to a verdict */
+};
+/* What a client of the cluster needs in its environment; NULL: it could not be made. */
+const char *const *nemesis_client_environment (struct nemesis *run);
+bool nemesis_load_start (struct nemesis *run);
+/* Watches the nodes and the load. False: the load has died, the run was interrupted, or run->over. */
+bool nemesis_tick (struct nemesis *run);
+bool nemesis_random_faults (struct nemesis *run);
+/* Heals everything. False: not every node became ready, which is noted as broken. */
+bool nemesis_recover (struct nemesis *run);
+/* Ends the load and reads everything again. False: the history is not complete. */
+bool nemesis_load_finish (struct nemesis *run, bool ready, struct nemesis_verdict *verdict);
+/* Stops the nodes, and has a complete history checked. */
+void nemesis_judge (struct nemesis *run, bool complete, struct nemesis_verdict *verdict);
+
+/* Starts a process that removes the folder when the returned descriptor closes, unless a byte came first. -1: failed. */
+int nemesis_janitor (const char *folder);
+void nemesis_catch_signals (void);
+/* Finds out what the families in the options need: private mounts and the preloaded library. */
+void nemesis_probe (struct nemesis *run);
+/* Kills whatever still runs, and closes the journal. */
+void nemesis_close (struct nemesis *run);
 
 #endif

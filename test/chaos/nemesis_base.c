@@ -9,7 +9,10 @@
 #include <time.h>
 #include <unistd.h>
 
+#include "schemas/runtime/codec.h"
 #include "test/chaos/nemesis.h"
+
+#define COLUMNS 80
 
 volatile int nemesis_interrupted;
 
@@ -65,8 +68,48 @@ void nemesis_say (const char *format, ...)
     fputc ('\n', stderr);
 }
 
-static void put_json_text (FILE *out, const char *text)
+void nemesis_wrap (FILE *out, int indent, const char *text)
 {
+    size_t width = (size_t) (COLUMNS - indent);
+    while (strlen (text) > width) {
+        const char *space = memrchr (text, ' ', width + 1);
+        space = space != NULL ? space : strchr (text, ' ');
+        if (space == NULL)
+            break;
+        fprintf (out, "%.*s\n%*s", (int) (space - text), text, indent, "");
+        text = space + 1;
+    }
+    fprintf (out, "%s\n", text);
+}
+
+uint64_t nemesis_json_number (const char *text, const char *key)
+{
+    char quoted[64];
+    snprintf (quoted, sizeof quoted, "\"%s\":", key);
+    const char *at = strstr (text, quoted);
+    return at == NULL ? 0 : strtoull (at + strlen (quoted), NULL, 10);
+}
+
+void nemesis_tail (const char *path, off_t *offset, void (*callback) (char *line, void *user), void *user)
+{
+    char *line = NULL;
+    size_t size = 0;
+    FILE *file = fopen (path, "re");
+    if (file == NULL)
+        return;
+    bool placed = fseeko (file, *offset, SEEK_SET) == 0;
+    for (ssize_t len; placed && (len = getline (&line, &size, file)) > 0 && line[len - 1] == '\n';) {
+        *offset += len;
+        line[len - 1] = '\0';
+        callback (line, user);
+    }
+    free (line);
+    fclose (file);
+}
+
+void nemesis_put_json (FILE *out, const char *text)
+{
+    bool is_utf8 = codec_utf8_valid (bytes_text (text));
     fputc ('"', out);
     for (; *text != '\0'; text++) {
         if (*text == '"' || *text == '\\')
@@ -74,7 +117,7 @@ static void put_json_text (FILE *out, const char *text)
         else if ((unsigned char) *text < 32)
             fprintf (out, "\\u%04x", (unsigned) (unsigned char) *text);
         else
-            fputc (*text, out);
+            fputc (is_utf8 || (unsigned char) *text < 128 ? *text : '?', out);
     }
     fputc ('"', out);
 }
@@ -97,11 +140,16 @@ void nemesis_note (struct nemesis *run, const char *event, int family, const cha
     fprintf (run->journal,
         "{\"t\":%llu,\"time\":\"%s.%03ld\",\"event\":\"%s\",\"fault\":\"%s\",\"what\":", (unsigned long long) now_ns,
         time, wall.tv_nsec / 1000000, event, name);
-    put_json_text (run->journal, text);
+    nemesis_put_json (run->journal, text);
+    if (family != FAMILY_COUNT && run->lines[family] != 0)
+        fprintf (run->journal, ",\"line\":%u", run->lines[family]);
     fputs ("}\n", run->journal);
     fflush (run->journal);
     uint64_t after_ms = now_ns / 1000000 - run->begin_ms;
-    nemesis_say ("%8.3f s  %-9s %-6s %s", (double) after_ms / 1000.0, name, event, text);
+    if (run->options.scenario)
+        nemesis_wrap (stderr, fprintf (stderr, "%8.3f s  %-7s ", (double) after_ms / 1000.0, event), text);
+    else
+        nemesis_say ("%8.3f s  %-9s %-6s %s", (double) after_ms / 1000.0, name, event, text);
 }
 
 void nemesis_broken (struct nemesis *run, const char *format, ...)

@@ -85,7 +85,7 @@ const char *nemesis_bitflip_unable (struct nemesis *run)
 uint32_t nemesis_unlucky (struct nemesis *run)
 {
     if (flip_node == 0)
-        flip_node = 1 + nemesis_draw (run, run->options.nodes);
+        flip_node = run->chosen != 0 ? run->chosen : 1 + nemesis_draw (run, run->options.nodes);
     return flip_node;
 }
 

@@ -6,7 +6,6 @@
 #include <string.h>
 #include <sys/stat.h>
 #include <sys/statvfs.h>
-#include <time.h>
 #include <unistd.h>
 
 #include "test/chaos/nemesis.h"
@@ -25,13 +24,6 @@ const char *nemesis_preload_unable (struct nemesis *run)
 
 /* ---- clocks */
 
-static int64_t wall_ns (void)
-{
-    struct timespec now;
-    clock_gettime (CLOCK_REALTIME, &now);
-    return (int64_t) now.tv_sec * SECOND_NS + now.tv_nsec;
-}
-
 uint64_t nemesis_clock_on (struct nemesis *run)
 {
     static const int64_t jumps_ns[] = {HOUR_NS, -HOUR_NS, TEN_YEARS_NS, -TEN_YEARS_NS};
@@ -39,14 +31,9 @@ uint64_t nemesis_clock_on (struct nemesis *run)
     uint32_t all = nemesis_draw (run, 3) == 0, kind = nemesis_draw (run, 6);
     uint32_t one = 1 + nemesis_draw (run, run->options.nodes);
     int64_t drift_ppm = (int64_t) nemesis_log_between (run, 1000, 500000) * (nemesis_draw (run, 2) == 0 ? 1 : -1);
-    for (uint32_t node = 1; node <= run->options.nodes; node++) {
-        struct preload_chaos *chaos = run->nodes[node].chaos;
-        if (!all && node != one)
-            continue;
-        atomic_store (&chaos->drift_since_ns, wall_ns ());
-        atomic_store (&chaos->offset_ns, kind < 4 ? jumps_ns[kind] : 0);
-        atomic_store (&chaos->drift_ppm, kind < 4 ? 0 : drift_ppm);
-    }
+    struct script_fault fault = {.kind = kind < 4 ? SCRIPT_CLOCK_SHIFT : SCRIPT_CLOCK_DRIFT,
+        .amount = kind < 4 ? jumps_ns[kind] / 1000 : drift_ppm};
+    nemesis_fault_draw (run, nemesis_fault_of (run, fault, all ? 0 : one));
     char who[32];
     snprintf (who, sizeof who, all ? "all nodes" : "node %u", one);
     if (kind < 4)
@@ -58,10 +45,6 @@ uint64_t nemesis_clock_on (struct nemesis *run)
 
 void nemesis_clock_off (struct nemesis *run)
 {
-    for (uint32_t node = 1; node <= run->options.nodes; node++) {
-        atomic_store (&run->nodes[node].chaos->offset_ns, 0);
-        atomic_store (&run->nodes[node].chaos->drift_ppm, 0);
-    }
     nemesis_note (run, "end", FAMILY_CLOCK, "all clocks are right");
 }
 
@@ -72,9 +55,8 @@ uint64_t nemesis_slowdisk_on (struct nemesis *run)
     bool all = nemesis_draw (run, 5) == 0;
     uint64_t delay_us = nemesis_log_between (run, 5000, all ? 100000 : 2000000);
     uint32_t one = 1 + nemesis_draw (run, run->options.nodes);
-    for (uint32_t node = 1; node <= run->options.nodes; node++)
-        if (all || node == one)
-            atomic_store (&run->nodes[node].chaos->sync_delay_us, delay_us);
+    struct script_fault fault = {.kind = SCRIPT_SLOW_DISK, .amount = (int64_t) delay_us};
+    nemesis_fault_draw (run, nemesis_fault_of (run, fault, all ? 0 : one));
     if (all)
         nemesis_note (run, "begin", FAMILY_SLOWDISK, "every sync takes %llu us longer", (unsigned long long) delay_us);
     else
@@ -85,8 +67,6 @@ uint64_t nemesis_slowdisk_on (struct nemesis *run)
 
 void nemesis_slowdisk_off (struct nemesis *run)
 {
-    for (uint32_t node = 1; node <= run->options.nodes; node++)
-        atomic_store (&run->nodes[node].chaos->sync_delay_us, 0);
     nemesis_note (run, "end", FAMILY_SLOWDISK, "syncs are as fast as they can");
 }
 
@@ -95,16 +75,13 @@ uint64_t nemesis_fsync_on (struct nemesis *run)
     uint32_t node = nemesis_wipe_node () != 0 ? 0 : nemesis_pick (run);
     if (node == 0)
         return 0;
-    run->nodes[node].may_halt = true;
-    atomic_store (&run->nodes[node].chaos->sync_fail, 1);
+    nemesis_fault_draw (run, nemesis_fault_of (run, (struct script_fault){.kind = SCRIPT_FAIL_SYNC}, node));
     nemesis_note (run, "begin", FAMILY_FSYNC, "the next sync of node %u fails", node);
     return nemesis_between (run, 1500, 4000);
 }
 
 void nemesis_fsync_off (struct nemesis *run)
 {
-    for (uint32_t node = 1; node <= run->options.nodes; node++)
-        atomic_store (&run->nodes[node].chaos->sync_fail, 0);
     nemesis_note (run, "end", FAMILY_FSYNC, "syncs are done");
 }
 
@@ -166,26 +143,34 @@ static bool ballast_path (struct nemesis *run, uint32_t node, char path[NEMESIS_
     return nemesis_path (path, run->cluster, name);
 }
 
-uint64_t nemesis_diskfull_on (struct nemesis *run)
+bool nemesis_disk_fill (struct nemesis *run, uint32_t node, uint64_t left_mib)
 {
     char path[NEMESIS_PATH];
     struct statvfs free_now;
+    int fd = ballast_path (run, node, path) ? open (path, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0600) : -1;
+    off_t size = fd < 0 || fstatvfs (fd, &free_now) != 0
+                     ? 0
+                     : (off_t) (free_now.f_bavail * free_now.f_frsize) - (off_t) (left_mib << 20);
+    bool filled = size > 0 && posix_fallocate (fd, 0, size) == 0;
+    if (fd >= 0)
+        close (fd);
+    return filled;
+}
+
+void nemesis_disk_free (struct nemesis *run, uint32_t node)
+{
+    char path[NEMESIS_PATH];
+    if (ballast_path (run, node, path))
+        unlink (path);
+}
+
+uint64_t nemesis_diskfull_on (struct nemesis *run)
+{
     bool all = nemesis_draw (run, 6) == 0;
-    uint32_t one = 1 + nemesis_draw (run, run->options.nodes), filled = 0;
+    uint32_t one = 1 + nemesis_draw (run, run->options.nodes);
     uint64_t left_mib = nemesis_between (run, DISK_FREE_MIN_MIB / 4, DISK_FREE_MIN_MIB - 8);
-    for (uint32_t node = 1; node <= run->options.nodes; node++) {
-        if ((!all && node != one) || !ballast_path (run, node, path))
-            continue;
-        int fd = open (path, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0600);
-        off_t size = fd < 0 || fstatvfs (fd, &free_now) != 0
-                         ? 0
-                         : (off_t) (free_now.f_bavail * free_now.f_frsize) - (off_t) (left_mib << 20);
-        if (size > 0 && posix_fallocate (fd, 0, size) == 0)
-            filled++;
-        if (fd >= 0)
-            close (fd);
-    }
-    if (filled == 0)
+    struct script_fault fault = {.kind = SCRIPT_FILL_DISK, .amount = (int64_t) left_mib};
+    if (!nemesis_fault_draw (run, nemesis_fault_of (run, fault, all ? 0 : one)))
         return 0;
     if (all)
         nemesis_note (run, "begin", FAMILY_DISKFULL, "%llu MiB left on every disk", (unsigned long long) left_mib);
@@ -197,9 +182,5 @@ uint64_t nemesis_diskfull_on (struct nemesis *run)
 
 void nemesis_diskfull_off (struct nemesis *run)
 {
-    char path[NEMESIS_PATH];
-    for (uint32_t node = 1; node <= run->options.nodes; node++)
-        if (ballast_path (run, node, path))
-            unlink (path);
     nemesis_note (run, "end", FAMILY_DISKFULL, "there is room again");
 }

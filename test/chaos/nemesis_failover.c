@@ -253,7 +253,6 @@ enum nemesis_exit nemesis_failover (struct nemesis *run)
     bool links = is (run, "partition") || is (run, "oneway");
     if (!links)
         run->options.network = NETWORK_NONE;
-    run->options.families = 0;
     if (run->options.clients > WRITER_CLIENTS_MAX || !run->preloaded || !nemesis_up (run))
         return NEMESIS_FAILED;
     struct writer_shared *shared = writer_start (run, strcmp (run->options.shards_hit, "all") == 0, &run->load);

@@ -1,6 +1,5 @@
 /* Families that hurt processes and links. Who is hurt is drawn from the seed; only "the leader" is asked for at run time.
  */
-#include <signal.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -8,24 +7,25 @@
 
 /* ---- helpers: the nodes that a family holds */
 
-static void name_nodes (struct nemesis *run, int family, char *out, size_t size)
+static void name_nodes (uint32_t set, char *out, size_t size)
 {
     size_t used = 0;
     out[0] = '\0';
-    for (uint32_t node = 1; node <= run->options.nodes && used + 8 < size; node++)
-        if (run->nodes[node].owner == family)
+    for (uint32_t node = 1; node <= NEMESIS_NODES_MAX && used + 8 < size; node++)
+        if ((set >> node & 1) != 0)
             used += (size_t) snprintf (out + used, size - used, "%s%u", used == 0 ? "" : ", ", node);
 }
 
+/* The set of those that it could take. */
 static uint32_t take_nodes (struct nemesis *run, int family, uint32_t wanted)
 {
     uint32_t taken = 0;
-    while (taken < wanted) {
+    for (uint32_t i = 0; i < wanted; i++) {
         uint32_t node = nemesis_pick (run);
         if (node == 0)
             break;
         run->nodes[node].owner = family;
-        taken++;
+        taken |= 1u << node;
     }
     return taken;
 }
@@ -53,18 +53,28 @@ static bool clocks_are_off (const struct nemesis *run)
     return off > 1;
 }
 
+/* shard: the one that the node was taken for as its leader; 0: none. */
+static void hurt_nodes (struct nemesis *run, enum script_fault_kind kind, uint32_t nodes, uint32_t shard)
+{
+    struct script_target leader = {.kind = SCRIPT_LEADER, .shard = shard}, listed = {.set = nodes};
+    nemesis_fault_draw (
+        run, (struct nemesis_fault){.fault = {.kind = kind, .target = shard != 0 ? leader : listed}, .nodes = nodes});
+}
+
 /* ---- kill */
 
 static uint64_t kill_on (struct nemesis *run)
 {
-    uint32_t dice = nemesis_draw (run, 10), shard = 0, wanted = 1;
+    uint32_t dice = nemesis_draw (run, 10), shard = 0, wanted = 1, nodes = 0;
     const char *who = "one";
     /* All nodes started while their clocks are wrong would rightly take the wrong time for the true one. */
     if (clocks_are_off (run) && dice >= 8)
         dice = 0;
     if (dice >= 4 && dice < 8) {
-        if (take_leader (run, FAMILY_KILL, &shard) == 0)
+        uint32_t leader = take_leader (run, FAMILY_KILL, &shard);
+        if (leader == 0)
             return 0;
+        nodes = 1u << leader;
         who = "a leader";
         wanted = 0;
     } else if (dice == 8) {
@@ -74,17 +84,12 @@ static uint64_t kill_on (struct nemesis *run)
         who = "all";
         wanted = run->options.nodes;
     }
-    take_nodes (run, FAMILY_KILL, wanted);
-    char names[64];
-    name_nodes (run, FAMILY_KILL, names, sizeof names);
-    if (names[0] == '\0')
+    nodes |= take_nodes (run, FAMILY_KILL, wanted);
+    if (nodes == 0)
         return 0;
-    for (uint32_t node = 1; node <= run->options.nodes; node++)
-        if (run->nodes[node].owner == FAMILY_KILL)
-            kill (run->nodes[node].pid, SIGKILL); /* all at the same moment, then one is waited for after the other */
-    for (uint32_t node = 1; node <= run->options.nodes; node++)
-        if (run->nodes[node].owner == FAMILY_KILL)
-            nemesis_node_kill (run, node);
+    char names[64];
+    name_nodes (nodes, names, sizeof names);
+    hurt_nodes (run, SCRIPT_KILL, nodes, shard);
     if (shard != 0)
         nemesis_note (run, "begin", FAMILY_KILL, "kill -9 of node %s, which leads shard %u", names, shard);
     else
@@ -92,21 +97,10 @@ static uint64_t kill_on (struct nemesis *run)
     return nemesis_log_between (run, 50, 4000);
 }
 
-static void release (struct nemesis *run, int family)
-{
-    for (uint32_t node = 1; node <= run->options.nodes; node++)
-        if (run->nodes[node].owner == family) {
-            run->nodes[node].owner = -1;
-            nemesis_node_resume (run, node);
-            nemesis_node_start (run, node);
-        }
-}
-
 static void kill_off (struct nemesis *run)
 {
     char names[64];
-    name_nodes (run, FAMILY_KILL, names, sizeof names);
-    release (run, FAMILY_KILL);
+    name_nodes (run->drawn[FAMILY_KILL][0].nodes, names, sizeof names);
     nemesis_note (run, "end", FAMILY_KILL, "started node %s", names);
 }
 
@@ -121,7 +115,7 @@ static uint64_t pause_on (struct nemesis *run)
         run->nodes[node].owner = FAMILY_PAUSE;
     if (node == 0)
         return 0;
-    nemesis_node_pause (run, node);
+    hurt_nodes (run, SCRIPT_PAUSE, 1u << node, shard);
     uint64_t lasts_ms = nemesis_log_between (run, 100, 60000);
     nemesis_note (run, "begin", FAMILY_PAUSE, "node %u stands still for at most %llu ms%s", node,
         (unsigned long long) lasts_ms, shard != 0 ? " (a leader)" : "");
@@ -131,8 +125,7 @@ static uint64_t pause_on (struct nemesis *run)
 static void pause_off (struct nemesis *run)
 {
     char names[64];
-    name_nodes (run, FAMILY_PAUSE, names, sizeof names);
-    release (run, FAMILY_PAUSE);
+    name_nodes (run->drawn[FAMILY_PAUSE][0].nodes, names, sizeof names);
     nemesis_note (run, "end", FAMILY_PAUSE, "node %s goes on", names);
 }
 
@@ -148,10 +141,10 @@ static const char *needs_three (struct nemesis *run)
     return run->options.nodes < 2 ? "it takes at least two nodes" : needs_network (run);
 }
 
-static void cut (struct nemesis *run, int family, uint32_t a, uint32_t b)
+static void cut (struct nemesis *run, enum script_fault_kind kind, uint32_t from, uint32_t to)
 {
-    nemesis_drop (run, family, a, b, true);
-    nemesis_drop (run, family, b, a, true);
+    struct script_fault fault = {.kind = kind, .target.set = from, .other.set = to};
+    nemesis_fault_draw (run, (struct nemesis_fault){.fault = fault, .nodes = from, .others = to});
 }
 
 /* An order of the nodes, drawn. */
@@ -172,15 +165,16 @@ static uint64_t partition_on (struct nemesis *run)
     uint32_t bridge = dice == 2 && nodes > 2 ? nodes - 1 : nodes;
     char text[128];
     size_t used = 0;
+    uint32_t small = 0;
     for (uint32_t i = 0; i < side; i++) {
         used += (size_t) snprintf (text + used, sizeof text - used, "%s%u", i == 0 ? "" : ", ", order[i]);
-        for (uint32_t j = side; j < nodes; j++)
-            if (j != bridge)
-                cut (run, FAMILY_PARTITION, order[i], order[j]);
+        small |= 1u << order[i];
     }
+    uint32_t rest = nemesis_all_nodes (run) & ~small;
+    cut (run, SCRIPT_PARTITION, small, bridge < nodes ? rest & ~(1u << order[bridge]) : rest);
     bool clients = nemesis_draw (run, 4) == 0;
-    for (uint32_t j = side; clients && j < nodes; j++)
-        cut (run, FAMILY_PARTITION, 0, order[j]);
+    if (clients)
+        cut (run, SCRIPT_PARTITION, SCRIPT_CLIENTS, rest);
     if (bridge < nodes)
         nemesis_note (run, "begin", FAMILY_PARTITION, "node %s against the rest, node %u sees both%s", text,
             order[bridge], clients ? "; the clients see the small side" : "");
@@ -190,18 +184,9 @@ static uint64_t partition_on (struct nemesis *run)
     return nemesis_log_between (run, 200, 12000);
 }
 
-static void undrop (struct nemesis *run, int family)
-{
-    for (uint32_t i = 0; i <= run->options.nodes; i++)
-        for (uint32_t j = 0; j <= run->options.nodes; j++)
-            if (run->drops[family][i][j])
-                nemesis_drop (run, family, i, j, false);
-    nemesis_note (run, "end", family, "the links are whole");
-}
-
 static void partition_off (struct nemesis *run)
 {
-    undrop (run, FAMILY_PARTITION);
+    nemesis_note (run, "end", FAMILY_PARTITION, "the links are whole");
 }
 
 static uint64_t oneway_on (struct nemesis *run)
@@ -209,12 +194,12 @@ static uint64_t oneway_on (struct nemesis *run)
     uint32_t order[NEMESIS_NODES_MAX] = {0}, dice = nemesis_draw (run, 4);
     shuffle (run, order);
     if (dice < 2) {
-        nemesis_drop (run, FAMILY_ONEWAY, order[0], order[1], true);
+        cut (run, SCRIPT_BLOCK, 1u << order[0], 1u << order[1]);
         nemesis_note (run, "begin", FAMILY_ONEWAY, "nothing from node %u reaches node %u", order[0], order[1]);
         return nemesis_log_between (run, 200, 12000);
     }
-    for (uint32_t i = 1; i < run->options.nodes; i++)
-        nemesis_drop (run, FAMILY_ONEWAY, order[dice == 2 ? 0 : i], order[dice == 2 ? i : 0], true);
+    uint32_t one = 1u << order[0], rest = nemesis_all_nodes (run) & ~one;
+    cut (run, SCRIPT_BLOCK, dice == 2 ? one : rest, dice == 2 ? rest : one);
     nemesis_note (run, "begin", FAMILY_ONEWAY,
         dice == 2 ? "nothing from node %u reaches any node" : "nothing from any node reaches node %u", order[0]);
     return nemesis_log_between (run, 200, 12000);
@@ -222,71 +207,56 @@ static uint64_t oneway_on (struct nemesis *run)
 
 static void oneway_off (struct nemesis *run)
 {
-    undrop (run, FAMILY_ONEWAY);
+    nemesis_note (run, "end", FAMILY_ONEWAY, "the links are whole");
 }
 
 /* Half of the time all links, else those of one node. */
-static void links_of (struct nemesis *run, const char *fields, char *what, size_t size)
+static void hurt_links (struct nemesis *run, struct script_fault fault)
 {
+    char text[SCRIPT_LINE_SIZE];
     uint32_t node = nemesis_draw (run, 2) == 0 ? 0 : 1 + nemesis_draw (run, run->options.nodes);
-    char command[160];
-    if (node == 0) {
-        snprintf (what, size, "all links: %s", fields);
-        snprintf (command, sizeof command, "link * * %s", fields);
-        nemesis_link (run, command);
-        return;
-    }
-    snprintf (what, size, "node %u's links: %s", node, fields);
-    snprintf (command, sizeof command, "link %u * %s", node, fields);
-    nemesis_link (run, command);
-    snprintf (command, sizeof command, "link * %u %s", node, fields);
-    nemesis_link (run, command);
+    struct nemesis_fault drawn = nemesis_fault_of (run, fault, node);
+    nemesis_fault_draw (run, drawn);
+    script_write_fault (&drawn.fault, text);
+    nemesis_note (run, "begin", (int) script_fault_family (&fault), "%s", text);
 }
 
 static uint64_t loss_on (struct nemesis *run)
 {
-    char fields[64], what[128];
-    snprintf (fields, sizeof fields, "loss %u double %u", (unsigned) nemesis_log_between (run, 10, 300),
-        nemesis_draw (run, 2) * nemesis_draw (run, 100));
-    links_of (run, fields, what, sizeof what);
-    nemesis_note (run, "begin", FAMILY_LOSS, "%s (of 1000)", what);
+    struct script_fault fault = {.kind = SCRIPT_LOSS, .spread = nemesis_draw (run, 2)};
+    fault.spread *= nemesis_draw (run, 100);
+    fault.amount = (int64_t) nemesis_log_between (run, 10, 300);
+    hurt_links (run, fault);
     return nemesis_log_between (run, 500, 8000);
 }
 
 static void loss_off (struct nemesis *run)
 {
-    nemesis_link (run, "link * * loss 0 double 0");
-    nemesis_note (run, "end", FAMILY_LOSS, "nothing is lost");
+    nemesis_note (run, "end", FAMILY_LOSS, "packets are no longer lost");
 }
 
 static uint64_t delay_on (struct nemesis *run)
 {
-    char fields[96], what[160];
-    unsigned delay_us = (unsigned) nemesis_log_between (run, 500, 200000);
-    unsigned rate = nemesis_draw (run, 4) == 0 ? (unsigned) nemesis_between (run, 200000, 5000000) : 0;
-    snprintf (fields, sizeof fields, "delay %u jitter %u rate %u", delay_us, nemesis_draw (run, delay_us + 1), rate);
-    links_of (run, fields, what, sizeof what);
-    nemesis_note (run, "begin", FAMILY_DELAY, "%s (us, bytes/s)", what);
+    struct script_fault fault = {.kind = SCRIPT_DELAY, .amount = (int64_t) nemesis_log_between (run, 500, 200000)};
+    fault.rate = nemesis_draw (run, 4) == 0 ? (int64_t) nemesis_between (run, 200000, 5000000) : 0;
+    fault.spread = nemesis_draw (run, (uint32_t) fault.amount + 1);
+    hurt_links (run, fault);
     return nemesis_log_between (run, 500, 8000);
 }
 
 static void delay_off (struct nemesis *run)
 {
-    nemesis_link (run, "link * * delay 0 jitter 0 rate 0");
     nemesis_note (run, "end", FAMILY_DELAY, "no delay");
 }
 
 static uint64_t reset_on (struct nemesis *run)
 {
-    char what[128];
-    links_of (run, "reset 1", what, sizeof what);
-    nemesis_note (run, "begin", FAMILY_RESET, "%s", what);
+    hurt_links (run, (struct script_fault){.kind = SCRIPT_RESET});
     return nemesis_log_between (run, 10, 400);
 }
 
 static void reset_off (struct nemesis *run)
 {
-    nemesis_link (run, "link * * reset 0");
     nemesis_note (run, "end", FAMILY_RESET, "no more resets");
 }
 

@@ -15,9 +15,9 @@
 #include <unistd.h>
 
 #include "test/chaos/nemesis.h"
+#include "test/chaos/runner/runner.h"
 
 #define FOLDER "maitred-chaos-run."
-#define ALL_WORKLOADS "slots,pairs,orders,idempotence,set,reads,across"
 
 static const char usage[] =
     "usage: chaos_nemesis families [--faults LIST] --bin DIR\n"
@@ -26,6 +26,7 @@ static const char usage[] =
     "                         [--port BASE] [--bin DIR]\n"
     "       chaos_nemesis failover [--kills 100] [--fault kill|pause|partition|oneway|slowdisk|transfer|follower]\n"
     "                         [--shards-hit one|all] ... [--json]\n"
+    "       chaos_nemesis scenario ...      (maitre chaos runs this)\n"
     "scripts/chaos --help has the manual.\n";
 
 static int wrong (const char *what, const char *value)
@@ -157,7 +158,7 @@ static bool workloads_known (const char *list)
     snprintf (copy, sizeof copy, "%s", list);
     bool any = false;
     for (char *word = strtok_r (copy, ",", &rest); word != NULL; word = strtok_r (NULL, ",", &rest), any = true)
-        if (!one_of (word, ALL_WORKLOADS))
+        if (!one_of (word, NEMESIS_WORKLOADS))
             return false;
     return any;
 }
@@ -302,22 +303,23 @@ static void janitor (int from, const char *folder)
     _exit (0);
 }
 
-static bool start_janitor (struct nemesis *run)
+int nemesis_janitor (const char *folder)
 {
     int ends[2];
     if (pipe2 (ends, O_CLOEXEC) != 0)
-        return false;
+        return -1;
     pid_t pid = fork ();
     if (pid == 0) {
         close (ends[1]);
         for (int fd = 3; fd < 64; fd++)
             if (fd != ends[0])
                 close (fd);
-        janitor (ends[0], run->options.dir);
+        janitor (ends[0], folder);
     }
     close (ends[0]);
-    run->janitor = ends[1];
-    return pid > 0;
+    if (pid < 0)
+        close (ends[1]);
+    return pid < 0 ? -1 : ends[1];
 }
 
 static void on_signal (int signal_number)
@@ -326,13 +328,28 @@ static void on_signal (int signal_number)
     nemesis_interrupted = 1;
 }
 
+void nemesis_catch_signals (void)
+{
+    struct sigaction action = {.sa_handler = on_signal};
+    sigaction (SIGINT, &action, NULL);
+    sigaction (SIGTERM, &action, NULL);
+    sigaction (SIGHUP, &action, NULL);
+    signal (SIGPIPE, SIG_IGN);
+}
+
+void nemesis_probe (struct nemesis *run)
+{
+    char path[NEMESIS_PATH];
+    run->preloaded = nemesis_path (path, run->options.bin, "test/support/preload_chaos.so") && access (path, R_OK) == 0;
+    if ((run->options.families >> FAMILY_DISKFULL & 1) != 0)
+        run->private_mounts = geteuid () == 0 && access ("/dev/loop-control", R_OK | W_OK) == 0 &&
+                              unshare (CLONE_NEWNS) == 0 && mount ("none", "/", NULL, MS_REC | MS_PRIVATE, NULL) == 0;
+}
+
 /* What cannot be done here is said and left out; where it was asked for by name, too. */
 static bool settle_families (struct nemesis *run)
 {
     struct nemesis_options *options = &run->options;
-    if ((options->families >> FAMILY_DISKFULL & 1) != 0)
-        run->private_mounts = geteuid () == 0 && access ("/dev/loop-control", R_OK | W_OK) == 0 &&
-                              unshare (CLONE_NEWNS) == 0 && mount ("none", "/", NULL, MS_REC | MS_PRIVATE, NULL) == 0;
     for (int family = 0; family < FAMILY_COUNT; family++) {
         if ((options->families >> family & 1) == 0)
             continue;
@@ -348,9 +365,8 @@ static bool settle_families (struct nemesis *run)
     return options->families != 0;
 }
 
-static void close_run (struct nemesis *run, enum nemesis_exit code)
+void nemesis_close (struct nemesis *run)
 {
-    char path[NEMESIS_PATH];
     if (run->load > 0) {
         kill (run->load, SIGKILL);
         nemesis_wait (run->load, 5000);
@@ -361,6 +377,13 @@ static void close_run (struct nemesis *run, enum nemesis_exit code)
         nemesis_wait (run->proxy, 5000);
     }
     fclose (run->journal);
+    script_close (&run->schedule);
+}
+
+static void close_run (struct nemesis *run, enum nemesis_exit code)
+{
+    char path[NEMESIS_PATH];
+    nemesis_close (run);
     bool keep = run->options.keep || run->options.own_dir || (code != NEMESIS_FINE && !nemesis_interrupted);
     if (keep && nemesis_path (path, run->options.dir, "keep"))
         nemesis_write_file (path, "");
@@ -376,8 +399,7 @@ static void close_run (struct nemesis *run, enum nemesis_exit code)
 /* Those of the families that work here, for who plans runs; the others are said. */
 static int tell_families (struct nemesis *run)
 {
-    char path[NEMESIS_PATH];
-    run->preloaded = nemesis_path (path, run->options.bin, "test/support/preload_chaos.so") && access (path, R_OK) == 0;
+    nemesis_probe (run);
     if (!settle_families (run))
         return NEMESIS_FAILED;
     for (int family = 0, first = 1; family < FAMILY_COUNT; family++)
@@ -399,11 +421,15 @@ int main (int argc, char **argv)
         .shards = 16,
         .port = 7400,
         .kills = 100,
+        .pace = 1500,
+        .pinned = true,
         .seed = (uint64_t) time (NULL),
         .families = (1u << FAMILY_COUNT) - 1,
-        .workloads = ALL_WORKLOADS,
+        .workloads = NEMESIS_WORKLOADS,
         .fault = "kill",
         .shards_hit = "one"};
+    if (argc > 1 && strcmp (argv[1], "scenario") == 0)
+        return runner_main (argc - 2, argv + 2);
     bool failover = argc > 1 && strcmp (argv[1], "failover") == 0;
     bool tell = argc > 1 && strcmp (argv[1], "families") == 0;
     if (argc < 2 || (!failover && !tell && strcmp (argv[1], "run") != 0)) {
@@ -423,16 +449,15 @@ int main (int argc, char **argv)
     run.random = options->seed;
     run.begin_ms = nemesis_now_ms ();
     char path[NEMESIS_PATH];
-    struct sigaction action = {.sa_handler = on_signal};
-    sigaction (SIGINT, &action, NULL);
-    sigaction (SIGTERM, &action, NULL);
-    sigaction (SIGHUP, &action, NULL);
-    signal (SIGPIPE, SIG_IGN);
-    if (!start_janitor (&run) || !nemesis_path (path, options->dir, "nemesis.jsonl") ||
+    nemesis_catch_signals ();
+    run.janitor = nemesis_janitor (options->dir);
+    if (run.janitor < 0 || !nemesis_path (path, options->dir, "nemesis.jsonl") ||
         (run.journal = fopen (path, "we")) == NULL)
         return NEMESIS_FAILED;
     enum nemesis_exit result = NEMESIS_FAILED;
-    run.preloaded = nemesis_path (path, options->bin, "test/support/preload_chaos.so") && access (path, R_OK) == 0;
+    if (failover)
+        options->families = 0;
+    nemesis_probe (&run);
     if (failover)
         result = nemesis_failover (&run);
     else if (settle_families (&run))

@@ -127,6 +127,7 @@ bool nemesis_node_start (struct nemesis *run, uint32_t node)
     if (self->pid == 0)
         return false;
     self->state = NODE_RUNNING;
+    self->stopping = false;
     self->restart_ms = 0;
     self->may_halt = atomic_load (&self->chaos->sync_fail) != 0;
     self->starts++;
@@ -196,6 +197,10 @@ static void died (struct nemesis *run, struct nemesis_node *self, int code)
     last_line (run, self->number, line, sizeof line);
     self->pid = 0;
     self->state = NODE_DOWN;
+    if (self->stopping && (code == 0 || code == 128 + SIGTERM)) { /* the signal itself ends a node that is starting */
+        self->restart_ms = self->owner < 0 ? nemesis_now_ms () : 0;
+        return;
+    }
     if ((code == HALTED || code == DISK_REFUSED) && self->may_halt && strcmp (line, "maitred: ") != 0) {
         self->halts++;
         atomic_store (&self->chaos->sync_fail, 0); /* a bad sector, not a dead disk: the node must come back */
@@ -234,6 +239,7 @@ void nemesis_nodes_watch (struct nemesis *run)
             nemesis_node_start (run, node);
         }
     }
+    nemesis_leaders_watch (run);
     nemesis_wipe_step (run);
     nemesis_guest_step (run);
     if (run->proxy > 0 && nemesis_wait (run->proxy, 0) >= 0) {
@@ -314,25 +320,35 @@ bool nemesis_nodes_ready (struct nemesis *run, uint64_t timeout_ms)
     return true;
 }
 
-uint32_t nemesis_leader (struct nemesis *run, uint32_t shard)
+/* One number of the answer of `maitre cluster where OPTION VALUE`; 0: there is none. */
+static uint32_t where (struct nemesis *run, const char *option, const char *value, const char *key)
 {
-    char program[NEMESIS_PATH], out[NEMESIS_PATH], client[NEMESIS_PATH + 48], token[1200], number[16], answer[2048];
+    char program[NEMESIS_PATH], out[NEMESIS_PATH], client[NEMESIS_PATH + 48], token[1200], answer[2048];
     if (!nemesis_path (program, run->options.bin, "maitre") || !nemesis_path (out, run->options.dir, "where.json"))
         return 0;
     snprintf (client, sizeof client, "MAITRE_CLUSTER=%s/client/chaos.client", run->cluster);
     snprintf (token, sizeof token, "MAITRE_TOKEN=%s", run->token);
-    snprintf (number, sizeof number, "%u", shard);
-    const char *const argv[] = {program, "cluster", "where", "--shard", number, "--json", "--timeout", "800", NULL};
+    const char *const argv[] = {program, "cluster", "where", option, value, "--json", "--timeout", "800", NULL};
     const char *const more[] = {client, token, NULL};
     struct child_setup setup = {.argv = argv, .space = run->client_space, .more = more, .out = out, .err = "/dev/null"};
     unlink (out);
     if (nemesis_program (&setup, 2000) != 0 || !nemesis_read_file (out, answer, sizeof answer))
         return 0;
-    const char *at = strstr (answer, "\"leader\":");
-    unsigned leader = 0;
-    if (at == NULL || sscanf (at, "\"leader\": %u", &leader) != 1 || leader > run->options.nodes)
-        return 0;
-    return leader;
+    return (uint32_t) nemesis_json_number (answer, key);
+}
+
+uint32_t nemesis_leader (struct nemesis *run, uint32_t shard)
+{
+    char number[16];
+    snprintf (number, sizeof number, "%u", shard);
+    uint32_t leader = where (run, "--shard", number, "leader");
+    return leader > run->options.nodes ? 0 : leader;
+}
+
+uint32_t nemesis_provider_shard (struct nemesis *run, const char *name)
+{
+    uint32_t shard = where (run, "--id", name, "shard");
+    return shard > run->options.shards ? 0 : shard;
 }
 
 uint32_t nemesis_pick (struct nemesis *run)

@@ -18,7 +18,8 @@
 #define CHECK_MS 600000
 #define FEED_MS 90000
 #define RECONCILE_MS 120000
-#define CALM_MS 2000      /* load on a healed cluster, before the final reads */
+#define CALM_MS 2000 /* load on a healed cluster, before the final reads */
+#define SCENARIO_CALM_MS 500
 #define OVERTIME_MS 60000 /* for families whose turn has not come: a run that never hurt proves nothing */
 
 /* One family at work in the present phase. */
@@ -66,9 +67,11 @@ bool nemesis_up (struct nemesis *run)
 struct judge {
     char feed[NEMESIS_PATH], events[NEMESIS_PATH], feed_out[NEMESIS_PATH], maitre[NEMESIS_PATH];
     char load[NEMESIS_PATH], check[NEMESIS_PATH], out[NEMESIS_PATH], verdict[NEMESIS_PATH], verdict_words[NEMESIS_PATH];
-    char client[NEMESIS_PATH + 48], token[1200], clients[16], seconds[16], seed[32];
+    char client[NEMESIS_PATH + 48], token[1200], clients[16], seconds[16], seed[32], pace[16];
     const char *environment[6];
 };
+
+static struct judge the_judge;
 
 static bool judge_open (struct nemesis *run, struct judge *judge)
 {
@@ -88,7 +91,8 @@ static bool judge_open (struct nemesis *run, struct judge *judge)
     snprintf (judge->token, sizeof judge->token, "MAITRE_TOKEN=%s", run->token);
     snprintf (judge->clients, sizeof judge->clients, "%u", options->clients);
     /* Told to stop at the end; the seconds are for the case that nobody tells it. */
-    snprintf (judge->seconds, sizeof judge->seconds, "%u", options->seconds + 300);
+    snprintf (judge->seconds, sizeof judge->seconds, "%u", options->seconds < 86100 ? options->seconds + 300 : 86400);
+    snprintf (judge->pace, sizeof judge->pace, "%u", options->pace);
     snprintf (judge->seed, sizeof judge->seed, "%llu", (unsigned long long) options->seed);
     judge->environment[0] = judge->client;
     judge->environment[1] = judge->token;
@@ -101,7 +105,8 @@ static bool judge_open (struct nemesis *run, struct judge *judge)
 static bool load_start (struct nemesis *run, struct judge *judge)
 {
     const char *const argv[] = {judge->load, "--workloads", run->options.workloads, "--clients", judge->clients,
-        "--seconds", judge->seconds, "--seed", judge->seed, "--reach", REACH_S, "--history", run->history, NULL};
+        "--seconds", judge->seconds, "--seed", judge->seed, "--reach", REACH_S, "--history", run->history, "--pace",
+        judge->pace, "--pinned", run->options.pinned ? "1" : "0", NULL};
     struct child_setup setup = {
         .argv = argv, .space = run->client_space, .more = judge->environment, .out = judge->out, .err = judge->out};
     run->load = nemesis_spawn (&setup);
@@ -205,7 +210,7 @@ static int check (struct nemesis *run, struct judge *judge)
 {
     const char *const argv[] = {judge->check, run->history, "--json", NULL};
     struct child_setup setup = {.argv = argv, .space = -1, .out = judge->verdict, .err = judge->verdict_words};
-    nemesis_note (run, "check", FAMILY_COUNT, "%s", run->history);
+    nemesis_note (run, "check", FAMILY_COUNT, "%s", run->options.scenario ? "the load's history" : run->history);
     return nemesis_program (&setup, CHECK_MS);
 }
 
@@ -274,9 +279,9 @@ static void act (struct nemesis *run, struct actor *actor)
     const struct family *family = &nemesis_families[actor->family];
     uint64_t lasts_ms = 0;
     if (actor->on)
-        family->off (run);
+        nemesis_family_off (run, actor->family);
     else
-        lasts_ms = family->on (run);
+        lasts_ms = nemesis_family_on (run, actor->family);
     actor->on = lasts_ms > 0;
     run->counts[actor->family] += actor->on ? 1 : 0;
     if (actor->on) {
@@ -295,7 +300,7 @@ static void act (struct nemesis *run, struct actor *actor)
 static void linger_end (struct nemesis *run)
 {
     if (run->lingers_until_ms > 0)
-        nemesis_families[FAMILY_PAUSE].off (run);
+        nemesis_family_off (run, FAMILY_PAUSE);
     run->lingers_until_ms = 0;
 }
 
@@ -309,7 +314,7 @@ static void mix_end (struct nemesis *run, const struct actor *mix, uint32_t coun
         if (may_linger && mix[i].family == FAMILY_PAUSE && mix[i].next_ms > nemesis_now_ms ())
             run->lingers_until_ms = mix[i].next_ms;
         else
-            nemesis_families[mix[i].family].off (run);
+            nemesis_family_off (run, mix[i].family);
     }
 }
 
@@ -328,6 +333,18 @@ static uint32_t mix_begin (struct nemesis *run, struct actor mix[FEW + 1], uint3
     run->lingers_until_ms = 0;
     run->worked = 1u << FAMILY_PAUSE;
     return at == count ? count + 1 : count;
+}
+
+bool nemesis_tick (struct nemesis *run)
+{
+    nemesis_nodes_watch (run);
+    int code = run->load == 0 ? -1 : nemesis_wait (run->load, 0);
+    if (code >= 0) {
+        nemesis_say ("error: the load ended by itself with status %d: see %s/load.log", code, run->options.dir);
+        run->load = 0;
+    }
+    run->over = run->over || (run->tick != NULL && !run->tick (run->tick_user));
+    return (run->load != 0 || run->options.clients == 0) && !nemesis_interrupted && !run->over;
 }
 
 /* False: the load has died, or somebody wants us to stop. */
@@ -350,13 +367,7 @@ static bool phase (struct nemesis *run, uint64_t end_ms, bool overtime)
         for (uint32_t i = 0; i < count; i++)
             if (nemesis_now_ms () >= mix[i].next_ms && (mix[i].on || !mix[i].last))
                 act (run, &mix[i]);
-        nemesis_nodes_watch (run);
-        int code = nemesis_wait (run->load, 0);
-        if (code >= 0) {
-            nemesis_say ("error: the load ended by itself with status %d: see %s/load.log", code, run->options.dir);
-            run->load = 0;
-        }
-        fine = run->load != 0 && !nemesis_interrupted;
+        fine = nemesis_tick (run);
         nemesis_sleep_ms (TICK_MS);
     }
     mix_end (run, mix, count, fine && !overtime && !strangers (run));
@@ -365,7 +376,7 @@ static bool phase (struct nemesis *run, uint64_t end_ms, bool overtime)
 
 /* The time counts from the first call on: on a busy machine a cluster takes long to come up. Where few families were
    asked for, each has been at work in the end, however long it had to wait for its turn. */
-static bool hurt (struct nemesis *run)
+bool nemesis_random_faults (struct nemesis *run)
 {
     uint64_t end_ms = nemesis_now_ms () + (uint64_t) run->options.seconds * 1000;
     bool fine = true;
@@ -456,43 +467,82 @@ static void tell_violation (struct nemesis *run, int checked)
     nemesis_say ("the history is %s/history.jsonl, what was done and when %s/nemesis.jsonl, the nodes' logs "
                  "%s/cluster/node-*.log",
         run->options.dir, run->options.dir, run->options.dir);
+    nemesis_say (
+        "to repeat these faults and find the fewest that fail: %s/maitre chaos run %s/schedule.chaos --shrink 20",
+        run->options.bin, run->options.dir);
 }
 
-enum nemesis_exit nemesis_run (struct nemesis *run)
+const char *const *nemesis_client_environment (struct nemesis *run)
 {
-    static struct judge judge;
-    if (!nemesis_up (run) || !judge_open (run, &judge) || !load_start (run, &judge))
-        return NEMESIS_FAILED;
+    return the_judge.environment[0] != NULL || judge_open (run, &the_judge) ? the_judge.environment : NULL;
+}
+
+bool nemesis_load_start (struct nemesis *run)
+{
+    if (nemesis_client_environment (run) == NULL)
+        return false;
+    if (run->options.clients == 0)
+        return true;
+    if (!load_start (run, &the_judge))
+        return false;
     load_wait (run);
-    bool fine = feed_start (run, &judge) && hurt (run);
-    if (nemesis_interrupted || run->load == 0)
-        return NEMESIS_FAILED;
+    return feed_start (run, &the_judge);
+}
+
+bool nemesis_recover (struct nemesis *run)
+{
     nemesis_heal (run);
-    nemesis_note (run, "heal", FAMILY_COUNT, "everything is healed, everybody runs");
+    nemesis_note (run, "heal", FAMILY_COUNT, "all faults have ended");
     bool ready = nemesis_wipe_finish (run, NEMESIS_READY_MS) && nemesis_guest_finish (run, NEMESIS_READY_MS) &&
                  nemesis_nodes_ready (run, NEMESIS_READY_MS);
     if (!ready)
         nemesis_broken (run, "not every node is ready %d s after healing", NEMESIS_READY_MS / 1000);
     else
         nemesis_note (run, "ready", FAMILY_COUNT, "all nodes are ready");
-    for (uint64_t end_ms = nemesis_now_ms () + CALM_MS; nemesis_now_ms () < end_ms; nemesis_sleep_ms (TICK_MS))
+    uint64_t calm_ms = run->options.scenario ? SCENARIO_CALM_MS : CALM_MS;
+    for (uint64_t end_ms = nemesis_now_ms () + calm_ms; nemesis_now_ms () < end_ms; nemesis_sleep_ms (TICK_MS))
         nemesis_nodes_watch (run);
-    fine = load_stop (run, &judge) && ready && final_reads (run, &judge) && fine;
-    bool feed_judged = ready && feed_stop (run, &judge);
+    return ready;
+}
+
+bool nemesis_load_finish (struct nemesis *run, bool ready, struct nemesis_verdict *verdict)
+{
+    bool complete = run->load != 0 && load_stop (run, &the_judge) && ready && final_reads (run, &the_judge);
+    verdict->feed_judged = ready && run->feed != 0 && feed_stop (run, &the_judge);
     if (ready)
-        reconcile (run, &judge);
+        reconcile (run, &the_judge);
+    return complete;
+}
+
+void nemesis_judge (struct nemesis *run, bool complete, struct nemesis_verdict *verdict)
+{
     nemesis_nodes_watch (run);
     nemesis_nodes_stop (run, true);
-    int checked = fine ? check (run, &judge) : -1;
+    verdict->checked = complete ? check (run, &the_judge) : -1;
+}
+
+enum nemesis_exit nemesis_run (struct nemesis *run)
+{
+    struct nemesis_verdict verdict;
+    if (!nemesis_up (run) || !nemesis_load_start (run))
+        return NEMESIS_FAILED;
+    nemesis_schedule_start (run);
+    bool fine = nemesis_random_faults (run);
+    fine = nemesis_schedule_save (run, NULL) && fine;
+    if (nemesis_interrupted || run->load == 0)
+        return NEMESIS_FAILED;
+    bool ready = nemesis_recover (run);
+    nemesis_judge (run, nemesis_load_finish (run, ready, &verdict) && fine, &verdict);
+    int checked = verdict.checked;
     enum nemesis_exit code = NEMESIS_FINE;
     if (run->broken > 0 || checked == NEMESIS_VIOLATION)
         code = NEMESIS_VIOLATION;
-    else if (checked != 0 || !feed_judged)
+    else if (checked != 0 || !verdict.feed_judged)
         code = NEMESIS_FAILED;
-    summary (run, code, &judge);
+    summary (run, code, &the_judge);
     if (code == NEMESIS_VIOLATION)
         tell_violation (run, checked);
     else if (checked != 0)
-        nemesis_say ("error: the check ended with status %d: see %s", checked, judge.verdict_words);
+        nemesis_say ("error: the check ended with status %d: see %s", checked, the_judge.verdict_words);
     return code;
 }

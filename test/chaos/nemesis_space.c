@@ -14,6 +14,7 @@
 #include <sys/prctl.h>
 #include <sys/socket.h>
 #include <sys/stat.h>
+#include <sys/un.h>
 #include <unistd.h>
 
 #include "test/chaos/nemesis.h"
@@ -213,7 +214,16 @@ static bool rewrite_all (struct nemesis *run)
 
 static bool control_path (const struct nemesis *run, char path[NEMESIS_PATH])
 {
-    return nemesis_path (path, run->options.dir, "network.sock");
+    static int folder = -1;
+    if (!nemesis_path (path, run->options.dir, "network.sock"))
+        return false;
+    if (strlen (path) < sizeof ((struct sockaddr_un *) NULL)->sun_path)
+        return true;
+    /* Too long for the address of a socket, which is then reached through a descriptor of its folder. */
+    if (folder < 0)
+        folder = open (run->options.dir, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+    snprintf (path, NEMESIS_PATH, "/proc/self/fd/%d/network.sock", folder);
+    return folder >= 0;
 }
 
 bool nemesis_network_open (struct nemesis *run)

@@ -74,6 +74,8 @@ uint64_t nemesis_wipe_on (struct nemesis *run)
     uint32_t node = (run->options.families & (1u << FAMILY_BITFLIP | 1u << FAMILY_STALE | 1u << FAMILY_COPY)) != 0
                         ? nemesis_unlucky (run)
                         : 1 + nemesis_draw (run, run->options.nodes);
+    if (run->chosen != 0)
+        node = run->chosen;
     if (wipe.stage != WIPE_NONE || run->nodes[node].owner >= 0 || run->nodes[node].state != NODE_RUNNING ||
         !others_are_well (run, node))
         return 0;

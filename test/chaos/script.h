@@ -115,6 +115,7 @@ struct script {
     uint32_t nodes, shards, replicas;
     bool gateway;
     enum script_network network;
+    uint32_t network_line;
     bool has_seed;
     uint64_t seed;
     uint64_t duration_ms;                  /* 0: not given */

@@ -41,6 +41,7 @@ static bool parse_cluster (struct script_words *words, struct script *script)
 
 static bool parse_network (struct script_words *words, struct script *script)
 {
+    script->network_line = words->line;
     if (script_take (words, "proxy"))
         script->network = SCRIPT_NETWORK_PROXY;
     else if (script_take (words, "namespaces"))
@@ -53,7 +54,7 @@ static bool parse_network (struct script_words *words, struct script *script)
 static bool parse_seed (struct script_words *words, struct script *script)
 {
     script->has_seed = true;
-    return script_number (words, "a seed", 0, UINT64_MAX, &script->seed);
+    return script_number (words, "a seed", 0, INT64_MAX, &script->seed);
 }
 
 static bool parse_duration (struct script_words *words, struct script *script)

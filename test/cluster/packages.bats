@@ -176,11 +176,16 @@ teardown() {
   matches '*libmaitre.so.0 => /lib/libmaitre.so.0*' "$(on 2 'ldd /mnt/shared/wedding')"
 }
 
+@test "a chaos scenario runs without root, beside the machine's own cluster" {
+  run -0 on 2 'cd /tmp; setpriv --reuid 65534 --regid 65534 --clear-groups maitre chaos run /usr/share/maitred/scenarios/own-command.chaos'
+  matches '*Result: passed*Report: own-command-1/report.html' "$output"
+}
+
 @test "the units are valid and leave little to break; manuals and default settings are installed" {
   run -0 on 2 'systemd-analyze verify --man=no /usr/lib/systemd/system/maitre*'
   same "" "$output" complaints
   on 2 'systemd-analyze security --offline=true --threshold=25 /usr/lib/systemd/system/maitre*.service >/dev/null'
-  on 2 'ls /usr/share/doc/maitred/node/install.md /usr/share/maitred/monitoring/{alerts.yml,dashboard.json} \
+  on 2 'ls /usr/share/doc/maitred/{node/install.md,client/chaos.md} /usr/share/maitred/monitoring/{alerts.yml,dashboard.json} \
     /usr/share/man/man8/{maitred,maitred-setup,maitre-gateway,maitre-worker}.8*'
   on 2 'echo OPTIONS=--cards >/etc/default/maitre-gateway; dpkg -i packages/maitre-gateway_*.deb; grep -- --cards /etc/default/maitre-gateway'
   on 2 'grep ^OPTIONS= /etc/default/maitre-worker'

@@ -9,6 +9,7 @@
 #include "client/cli/backup/backup.h"
 #include "client/cli/bench/bench.h"
 #include "client/cli/bookings/bookings.h"
+#include "client/cli/chaos/chaos.h"
 #include "client/cli/cluster/cluster.h"
 #include "client/cli/commands/cli_verbs.h"
 #include "client/cli/demo/demo.h"
@@ -49,6 +50,7 @@ const struct cli_command cli_commands[] = {
     {"snapshot", "take and schedule backups, verify them, or restore one", cli_snapshot},
     {"methods", "list the methods for maitre call", cli_methods},
     {"bench", "measure a running cluster", cli_bench},
+    {"chaos", "test a program under faults, on a temporary cluster", cli_chaos},
     {"replay", "send recorded bookings or orders", cli_replay},
     {"help", "show a command's help: maitre help reserve create", NULL},
     {"manual", "print all help as a manual page: maitre manual | man -l -", cli_manual},

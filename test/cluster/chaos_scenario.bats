@@ -1,0 +1,181 @@
+#!/usr/bin/env bats
+# shellcheck disable=SC2154,SC2016 # run --separate-stderr sets $stderr, and the scenarios' shells expand the variables
+# maitre chaos: scenario files on real nodes.
+load helpers
+
+HOTEL='setup maitre catalog put-provider hotel Lakeside --timeout 30000
+setup maitre catalog put-offer Lakeside room Double --price "GBP 90.00" --bucket-kind night --capacity 50000 --first-bucket 2050-01-01 --last-bucket 2050-12-31 --timeout 30000'
+BOOK='maitre reserve create Lakeside/Double:2050-05-01:2 --mode book --timeout 60000'
+
+setup() { cd "$BATS_TEST_TMPDIR" || return 1; }
+teardown() { [ -z "${runner:-}" ] || kill -KILL "$runner" 2>/dev/null || true; }
+
+# scenario STATUS [option ...]: runs the scenario on standard input, and leaves result.json in $output.
+scenario() {
+  cat >test.chaos
+  run --separate-stderr "$BIN/maitre" chaos run test.chaos --json "${@:2}" </dev/null
+  printf '%s\n' "$stderr" "$output"
+  same "$1" "$status" "exit status"
+}
+# finding TEXT: its result and detail.
+finding() { jq -r --arg text "$1" '.expectations[] | select(.text | startswith($text)) | "\(.result): \(.detail)"' <<<"$output"; }
+# manual_block TITLE: the block of client/chaos.md whose first line has that text.
+manual_block() { awk -v title="$1" '/^```/ { if (inside) exit; getline; inside = index($0, title) } inside' "$ROOT/client/chaos.md"; }
+# The processes that have this test's folder in their command line or their environment.
+leftovers() { grep -las -F "$BATS_TEST_TMPDIR/test-1" /proc/[0-9]*/{cmdline,environ} | grep -v "^/proc/$BASHPID/" | xargs -r ls 2>/dev/null || true; }
+nothing_left() { [ ! -e test-1 ] && [ -z "$(leftovers)" ]; }
+install_programs() {
+  for component in node tools library development gateway testing; do
+    cmake --install "$BIN" --prefix "$1" --component $component >/dev/null
+  done
+}
+
+@test "a mistake is named with its line, before anything is created" {
+  printf 'cluster 3 nodes\n\nat 5s kill node 4\n' >test.chaos
+  run -2 maitre chaos run test.chaos
+  same 'test.chaos:3: there is no node 4: the cluster has 3' "$output"
+  run -2 maitre chaos run missing.chaos
+  run -2 maitre chaos run test.chaos --shrink many
+  printf 'cluster 1 node\nat 1s wipe the disk of 1\n' >test.chaos
+  run -1 maitre chaos run test.chaos
+  matches "test.chaos:2: the fault 'wipe' is not possible here*" "$output"
+  same test.chaos "$(ls)"
+  for file in "$ROOT"/test/chaos/scenarios/*.chaos; do maitre chaos check "$file"; done
+}
+
+@test "a provider's leader is killed under a command, whose writes are all found again" {
+  MAITRE_URL=http://127.0.0.1:1 scenario 0 <<END
+cluster 3 nodes, 2 shards
+load none
+$HOTEL
+repeat $BOOK && echo booked | tee -a \$MAITRE_CHAOS_DIR/own
+after output booked kill the leader of Lakeside for 500ms
+after the election delay packets of the leader of Lakeside by 5ms for 100ms
+check test -z "\$MAITRE_URL" && test \$(maitre reserve list --provider Lakeside --all --csv | grep -c ,confirmed,) = \$(wc -l <\$MAITRE_CHAOS_DIR/own)
+expect nothing lost
+END
+  matches "passed: $(wc -l <test-1/own) writes that were acknowledged*" "$(finding 'nothing lost')"
+  local shard killed
+  shard=$(json providers.0.shard <<<"$output")
+  killed=$(jq -s '.[] | select(.event == "begin" and .fault == "kill")' test-1/nemesis.jsonl)
+  same "kill the leader of Lakeside (node $(jq -s --argjson shard "$shard" --argjson t "$(json t <<<"$killed")" \
+    'map(select(.shard == $shard and .t < $t)) | last.leader' test-1/leaders.jsonl))" "$(json what <<<"$killed")"
+  same 'node-1.log node-2.log node-3.log' "$(cd test-1/cluster && echo *)"
+  maitre chaos check test-1/schedule.chaos
+}
+
+@test "what was not checked does not pass" {
+  scenario 1 <<'END'
+cluster 1 node, 1 shard
+load none
+run true
+at 1h kill 1
+expect nothing lost
+expect no gap over 1s
+END
+  matches 'unchecked: no write of the command was seen*' "$(finding 'nothing lost')"
+  matches 'unchecked: *' "$(finding 'no gap')"
+  matches 'unchecked: *line 4*the command ended*' "$(finding 'the faults happen')"
+}
+
+@test "a write that the cluster does not have is lost, and a failing command is quoted" {
+  # The command claims a second acknowledgement, with the first request id changed in its last digits.
+  scenario 9 <<END
+cluster 1 node, 1 shard
+load none
+$HOTEL
+run $BOOK; grep reserve.Create \$MAITRE_TRACE_FILE | sed -E 's/[0-9a-f]{8}(","principal)/00000000\\1/' >claim; cat claim >>\$MAITRE_TRACE_FILE; echo giving up; exit 3
+expect nothing lost
+END
+  matches 'failed: the cluster has no record of 1 of*' "$(finding 'nothing lost')"
+  matches 'failed: it exited with status 3*giving up' "$(finding 'the command succeeds')"
+}
+
+@test "neither Ctrl-C nor kill -9 leaves a process or a file, even of a daemon" {
+  local signal
+  printf 'cluster 1 node, 1 shard\nload none\nsetup setsid sleep 600 &\nrun trap "" TERM; (sleep 600 &); touch started; sleep 600\n' >test.chaos
+  for signal in INT KILL; do
+    rm -f started
+    "$BIN/maitre" chaos run test.chaos >log 2>&1 3>&- &
+    runner=$!
+    until_true 20 test -e started
+    [ "$(leftovers | wc -l)" -ge 4 ]
+    kill -$signal $runner
+    wait $runner || true
+    runner=""
+    until_true 10 nothing_left
+  done
+}
+
+# bats test_tags=long
+@test "client/chaos.md: the first example works from an installation, without root" {
+  grep -q 'MAITRED_SANITIZE:.*=.' "$BIN/CMakeCache.txt" && skip "the example is built without sanitizers"
+  local prefix user=()
+  prefix=$(mktemp -d /tmp/maitred-chaos-manual.XXXXXX)
+  install_programs "$prefix"
+  mkdir -m 777 "$prefix/work"
+  chmod 755 "$prefix"
+  cd "$prefix/work"
+  manual_block '/* book.c */' >book.c
+  manual_block '# kill.chaos' | sed 's/over 1s/over 1min/' >kill.chaos # speed is not judged here
+  manual_block 'cc book.c' >steps
+  echo 'at 1s fill the disk of 1' >root.chaos
+  [ "$(id -u)" != 0 ] || user=(setpriv --reuid 65534 --regid 65534 --clear-groups)
+  user+=(env PATH="$prefix/bin:$PATH" PKG_CONFIG_PATH="$(dirname "$(find "$prefix" -name maitre.pc)")"
+    LD_LIBRARY_PATH="$(dirname "$(find "$prefix" -name libmaitre.so.0)")")
+  local refusal report
+  refusal=$("${user[@]}" maitre chaos run root.chaos 2>&1) || true
+  run "${user[@]}" sh -e steps
+  report=$(cat kill-1/report.html) || true
+  cd /
+  rm -rf "$prefix"
+  matches '*passed*nothing lost*Result: passed*Report: kill-1/report.html' "$output"
+  matches '*kill the leader of Lakeside*' "$report"
+  matches "root.chaos:1: the fault 'diskfull' is not possible here: it takes root*" "$refusal"
+}
+
+# bats test_tags=long
+@test "the end of one fault does not heal another, and a gap is measured" {
+  scenario 9 <<'END'
+cluster 3 nodes, 2 shards
+load 4 clients, 100 calls/s
+at 0s partition the clients from all nodes for 2s
+at 100ms partition the clients from all nodes for 100ms
+after recovery stop 1 for 200ms
+expect no gap over 1.5s
+END
+  matches 'failed: the longest wait*' "$(finding 'no gap')"
+  matches 'passed: *linearizable*' "$(finding 'the built-in load')"
+  matches 'passed: *' "$(finding 'the cluster recovers')"
+  same 'passed: 3 faults were injected' "$(finding 'the faults happen')"
+}
+
+# bats test_tags=long
+@test "a random run saves its faults, and writes through the gateway are checked" {
+  scenario 0 --seed 7 <<'END'
+cluster 3 nodes, 2 shards, a gateway
+load none
+duration 5s
+repeat curl -s --noproxy '*' -H "Authorization: Bearer $MAITRE_TOKEN" -H 'Content-Type: application/json' -d '{"kind":"hotel","name":"Lakeside"}' $MAITRE_URL/v1/providers; sleep 0.1
+random delay, clock
+expect nothing lost
+END
+  same "$(grep -c '"event":"begin"' test-1/nemesis.jsonl)" "$(grep -c '^at ' test-1/schedule.chaos)" faults
+  maitre chaos check test-1/schedule.chaos
+}
+
+# bats test_tags=long
+@test "a failing run is shrunk to the fault that causes the failure" {
+  scenario 9 --shrink 6 <<'END'
+cluster 1 node, 1 shard
+load none
+repeat sleep 0.1
+check ! grep -q '"fault":"kill"' $MAITRE_CHAOS_DIR/nemesis.jsonl
+at 0s pause 1 for 10ms
+after the previous fault kill 1 for 10ms
+at 100ms slow the disk of 1 by 1ms for 10ms
+END
+  matches '*It still fails with 1 of the 3 faults*' "$stderr"
+  matches 'at *s kill 1 for 10ms' "$(grep '^at ' test-1/shrunk/scenario.chaos)"
+  [ ! -e test-1/trial ]
+}
