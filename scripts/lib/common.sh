@@ -7,7 +7,8 @@ BUILD_PACKAGES=(gcc g++ libc6-dev cmake ninja-build pkg-config libzmq3-dev libcz
   libmicrohttpd-dev libcurl4-gnutls-dev libgnutls28-dev libjansson-dev libical-dev libidn2-dev libcsv-dev libzip-dev libexpat1-dev libutf8proc-dev libsnappy-dev liblz4-dev libzstd-dev libbz2-dev zlib1g-dev libgflags-dev)
 TEST_PACKAGES=(libcmocka-dev bats clang libclang-rt-14-dev clang-format clang-tidy python3-cbor2 python3-zmq libcap2-bin procps jq shellcheck pyflakes3 xz-utils curl openssl)
 # What a chaos run calls; a campaign keeps copies.
-CHAOS_PROGRAMS=(maitred maitre test/chaos/chaos_nemesis test/chaos/chaos_load test/chaos/chaos_feed test/chaos/chaos_check)
+CHAOS_PROGRAMS=(maitred maitre test/chaos/chaos_nemesis test/chaos/chaos_load test/chaos/chaos_feed test/chaos/chaos_check
+  test/chaos/chaos_report)
 # What may be there without being a package.
 command -v npm >/dev/null || TEST_PACKAGES+=(nodejs npm)
 command -v chromium >/dev/null || TEST_PACKAGES+=(chromium)

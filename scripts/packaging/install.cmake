@@ -22,6 +22,7 @@ foreach(page README.md ${pages} scripts/packaging/Containerfile scripts/packagin
   install(FILES ${page} DESTINATION ${manuals}/${folder} COMPONENT manuals)
 endforeach()
 install(DIRECTORY scripts/monitoring DESTINATION ${manuals}/scripts COMPONENT manuals)
+install(DIRECTORY client/pictures DESTINATION ${manuals}/client COMPONENT manuals)
 install(DIRECTORY router/gateway/site/src/help/pictures DESTINATION ${manuals}/router/gateway/site/src/help COMPONENT manuals)
 
 function(install_manual_page component name program summary manual)

@@ -11,6 +11,11 @@ target_link_libraries(chaos_core PUBLIC runtime Threads::Threads)
 add_executable(chaos_check check_main.c)
 target_link_libraries(chaos_check PRIVATE chaos_core)
 
+file(GLOB report_sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/report/*.c)
+add_executable(chaos_report ${report_sources})
+target_link_libraries(chaos_report PRIVATE chaos_core m)
+add_dependencies(chaos_nemesis chaos_report)
+
 file(GLOB load_sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/load*.c)
 add_executable(chaos_load ${load_sources})
 target_link_libraries(chaos_load PRIVATE maitre chaos_core generated runtime Threads::Threads)

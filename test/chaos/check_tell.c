@@ -31,7 +31,9 @@ static void say (struct text *text, const char *format, ...)
 static double seconds (const struct history *history, uint64_t ns)
 {
     uint64_t first = history->ops_count > 0 ? history->ops[0].begin_ns : 0;
-    return (double) (ns - first) / 1e9;
+    if (history->origin_ns != 0)
+        first = history->origin_ns;
+    return ns >= first ? (double) (ns - first) / 1e9 : (double) (first - ns) / -1e9;
 }
 
 static void say_items (struct text *text, const struct history *history, uint32_t basket)

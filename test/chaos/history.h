@@ -141,9 +141,10 @@ struct history {
     size_t customer_ids_count, customer_ids_room;
     struct history_names offer_names, customers, entities, ids, baskets, bodies;
     uint64_t lines, seed, began_ms;
-    bool torn;  /* the last line had no end and was left out */
-    bool final; /* the final reads are there, to the last */
-    bool begun; /* the run line is there */
+    uint64_t origin_ns; /* the checker's sentences count seconds from here; 0: from the first operation */
+    bool torn;          /* the last line had no end and was left out */
+    bool final;         /* the final reads are there, to the last */
+    bool begun;         /* the run line is there */
     char error[200];
     uint64_t error_line;
 };

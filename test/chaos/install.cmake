@@ -1,10 +1,7 @@
 # The programs behind `maitre chaos`. They are installed in the layout of a build folder, in which they find each other.
 include(GNUInstallDirs)
 set(testing lib/maitred/testing)
-set(programs chaos_nemesis chaos_load chaos_feed chaos_check chaos_audit)
-if(TARGET chaos_report)
-  list(APPEND programs chaos_report)
-endif()
+set(programs chaos_nemesis chaos_load chaos_feed chaos_check chaos_audit chaos_report)
 file(RELATIVE_PATH to_lib ${CMAKE_INSTALL_PREFIX}/${testing}/test/chaos ${CMAKE_INSTALL_FULL_LIBDIR})
 set_target_properties(${programs} PROPERTIES INSTALL_RPATH "$ORIGIN/${to_lib}")
 install(TARGETS ${programs} RUNTIME DESTINATION ${testing}/test/chaos COMPONENT testing)

@@ -369,6 +369,8 @@ void nemesis_readdress_off (struct nemesis *run);
 /* ---- nemesis_run.c, nemesis_failover.c, nemesis_main.c */
 
 enum nemesis_exit nemesis_run (struct nemesis *run);
+/* Has chaos_report write report.html into the folder of a finished run. */
+bool nemesis_report (const char *bin, const char *folder);
 enum nemesis_exit nemesis_failover (struct nemesis *run);
 /* Cluster, network, nodes: ready. Used by both. */
 bool nemesis_up (struct nemesis *run);

@@ -391,6 +391,10 @@ static void close_run (struct nemesis *run, enum nemesis_exit code)
         nemesis_say ("kept: %s", run->options.dir);
         if (write (run->janitor, "k", 1) != 1)
             nemesis_say ("error: the janitor is gone");
+        /* A measurement of failover has no history, and neither has a run that could not start. */
+        if (access (run->history, F_OK) == 0 && !nemesis_interrupted &&
+            nemesis_report (run->options.bin, run->options.dir))
+            nemesis_say ("report: %s/report.html", run->options.dir);
     }
     /* The mounts of this run are ours alone and go with us; the janitor sees the folder without them. */
     close (run->janitor);

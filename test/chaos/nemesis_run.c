@@ -16,6 +16,7 @@
 #define LOAD_DEAF 3  /* exit status of one that does not */
 #define FINAL_MS 180000
 #define CHECK_MS 600000
+#define REPORT_MS (CHECK_MS + 60000) /* the report runs the checker again */
 #define FEED_MS 90000
 #define RECONCILE_MS 120000
 #define CALM_MS 2000 /* load on a healed cluster, before the final reads */
@@ -212,6 +213,14 @@ static int check (struct nemesis *run, struct judge *judge)
     struct child_setup setup = {.argv = argv, .space = -1, .out = judge->verdict, .err = judge->verdict_words};
     nemesis_note (run, "check", FAMILY_COUNT, "%s", run->options.scenario ? "the load's history" : run->history);
     return nemesis_program (&setup, CHECK_MS);
+}
+
+bool nemesis_report (const char *bin, const char *folder)
+{
+    char program[NEMESIS_PATH];
+    const char *const argv[] = {program, folder, NULL};
+    struct child_setup setup = {.argv = argv, .space = -1};
+    return nemesis_path (program, bin, "test/chaos/chaos_report") && nemesis_program (&setup, REPORT_MS) == 0;
 }
 
 /* ---- phases */

@@ -41,8 +41,10 @@ may_make_spaces() { [ "$(id -u)" = 0 ] && [ -c /dev/net/tun ] && unshare --net t
 }
 
 @test "mixed faults behind the TCP proxy: the checker finds nothing wrong" {
-  chaos_run proxy 20 --faults "$FAULTS"
+  chaos_run proxy 20 --faults "$FAULTS" --dir "$BATS_TEST_TMPDIR/run"
   judged
+  matches '*<strong>Passed</strong>*class=faults*class=throughput*class=latency*class=leaders*' \
+    "$(cat "$BATS_TEST_TMPDIR/run/report.html")"
   same proxy "$(printf '%s' "$output" | json network)"
 }
 

@@ -15,7 +15,6 @@
 #include "test/chaos/runner/runner.h"
 
 #define ORPHANS_MS 20000
-#define REPORT_MS 600000
 
 static bool save_scenario (const struct runner_options *options, const char *folder)
 {
@@ -121,9 +120,7 @@ struct runner_outcome runner_supervise (
 
 bool runner_report (const struct runner_options *options, const char *folder)
 {
-    char program[NEMESIS_PATH], result[NEMESIS_PATH];
-    const char *const argv[] = {program, folder, NULL};
-    struct child_setup setup = {.argv = argv, .space = -1};
+    char result[NEMESIS_PATH];
     return nemesis_path (result, folder, "result.json") && access (result, F_OK) == 0 &&
-           nemesis_path (program, options->bin, "test/chaos/chaos_report") && nemesis_program (&setup, REPORT_MS) == 0;
+           nemesis_report (options->bin, folder);
 }
