@@ -1,5 +1,5 @@
 # One seed, one cluster, one thread. sim_gossip*.c have a binary of their own (gossip.cmake).
-add_executable(maitred_sim sim_main.c sim_run.c sim_node.c sim_turn.c sim_disk.c sim_net.c sim_queue.c sim_random.c sim_machine.c
+add_library(simulator STATIC sim_base.c sim_run.c sim_node.c sim_turn.c sim_disk.c sim_net.c sim_queue.c sim_random.c sim_machine.c
   sim_duty.c sim_oracle.c sim_client.c sim_fault.c sim_sleep.c sim_upgrade.c sim_checks.c sim_image.c sim_admin.c sim_shard.c sim_shard_turn.c
   sim_promises.c sim_promises_time.c sim_phases.c planted.c
   sim_engine.c sim_engine_frames.c sim_engine_recall.c sim_engine_calls.c sim_engine_gossip.c
@@ -13,7 +13,25 @@ add_executable(maitred_sim sim_main.c sim_run.c sim_node.c sim_turn.c sim_disk.c
   ${PROJECT_SOURCE_DIR}/node/store/log/wal_scan.c ${PROJECT_SOURCE_DIR}/node/store/log/wal_salvage.c
   ${PROJECT_SOURCE_DIR}/node/store/folder/registry.c ${PROJECT_SOURCE_DIR}/node/store/log/crc32c.c
   ${PROJECT_SOURCE_DIR}/node/store/folder/small_file.c)
-target_link_libraries(maitred_sim PRIVATE shard placement services tree raft gossip route ring failpoint generated runtime)
+target_link_libraries(simulator PUBLIC shard placement services tree raft gossip route ring failpoint generated runtime)
+add_executable(maitred_sim sim_main.c)
+target_link_libraries(maitred_sim PRIVATE simulator)
+
+# A chaos scenario in the simulator. The program stands beside the other programs of `maitre chaos`.
+file(GLOB scenario_sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/scenario/*.c)
+add_library(simulator_scenario OBJECT ${scenario_sources})
+target_link_libraries(simulator_scenario PUBLIC simulator chaos_core)
+add_executable(chaos_simulate)
+# For cluster/chaos_simulate.bats: these files replace those of the libraries, so that --plant SLOT_SOLD_TWICE works.
+add_executable(chaos_simulate_planted planted.c ${PROJECT_SOURCE_DIR}/schemas/runtime/planted.c
+  ${PROJECT_SOURCE_DIR}/node/services/stock/counter_plan.c)
+target_compile_definitions(chaos_simulate_planted PRIVATE MAITRED_PLANTED=1)
+foreach(program chaos_simulate chaos_simulate_planted)
+  target_link_libraries(${program} PRIVATE simulator_scenario)
+  set_target_properties(${program} PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/test/chaos)
+  add_dependencies(${program} chaos_report)
+endforeach()
+
 include(gossip.cmake)
 include(planted.cmake)
 

@@ -230,6 +230,8 @@ struct sim_node {
     bool went_back;   /* from this release to the first, once at least */
     uint64_t word;    /* count of the operator's words on the upgrade */
     uint64_t disk_full_until_us;
+    uint64_t sync_delay_us; /* a scenario adds this to each sync */
+    bool held_down;         /* a scenario has killed it, and will start it */
     struct sim_replica **replicas;
     size_t replicas_count, replicas_size;
 };
@@ -441,12 +443,23 @@ void sim_wipe (struct sim *sim, struct sim_node *node);
 void sim_wipe_replace (struct sim *sim, uint32_t shard);
 void sim_admin_replace (struct sim *sim, uint32_t shard, uint64_t leaves, uint32_t node);
 
+/* A run whose cluster and faults come from a scenario file instead of the seed (test/sim/scenario). */
+struct sim_driver {
+    uint32_t nodes, shards, voters; /* shards: without the system shard */
+    /* Runs the clients and the faults, and calls sim_fault_heal. */
+    void (*play) (void *user, struct sim *sim);
+    /* An invariant was violated. Returns the exit status of the process. */
+    int (*failed) (void *user, const char *message);
+    void *user;
+};
+
 struct sim_options {
     uint64_t seed;
     uint64_t duration_ms;
     bool trace;
     bool services;                   /* whole shards with their services instead of bare Raft cores */
     uint32_t families, families_set; /* forced when families_set */
+    const struct sim_driver *driver; /* NULL: the seed decides everything */
 };
 
 struct sim {
@@ -461,10 +474,10 @@ struct sim {
     bool chaos; /* faults are being injected */
     uint32_t families;
     uint32_t nodes_count, shards_count, voters;
-    uint32_t founders;                        /* nodes that the cluster is founded with */
-    struct sim_roster *roster;                /* of the family of that name; else NULL */
-    struct sim_node nodes[SIM_NODES_MAX + 1]; /* [0] is not used */
-    struct sim_path paths[SIM_NODES_MAX + 1][SIM_NODES_MAX + 1];
+    uint32_t founders;                                           /* nodes that the cluster is founded with */
+    struct sim_roster *roster;                                   /* of the family of that name; else NULL */
+    struct sim_node nodes[SIM_NODES_MAX + 1];                    /* [0] is not used */
+    struct sim_path paths[SIM_NODES_MAX + 1][SIM_NODES_MAX + 1]; /* 0: the clients, whose paths can only be cut */
     struct sim_queue queue;
     struct sim_oracle oracle;
     uint64_t replicas_made;
@@ -507,6 +520,9 @@ uint64_t sim_run (const struct sim_options *options, struct sim_result *result);
 /* The fault families of a seed, without running it. */
 uint32_t sim_draw (const struct sim_options *options);
 
+/* ---- sim_base.c ---- */
+/* The command that repeats the run, written into `text`. */
+const char *sim_again (const struct sim_options *options, char *text, size_t size);
 uint64_t sim_new_replica (struct sim *sim, uint32_t node);
 uint32_t sim_node_of (const struct sim *sim, uint64_t replica);
 /* A line of the trace: always hashed, printed when asked for. */

@@ -129,7 +129,7 @@ void sim_disk_start (struct sim *sim, struct sim_node *node)
     if (sim->time_us < sim->disk_slow_until_us[node->index])
         takes_us = sim_between (sim, 5 * 1000, 400 * 1000);
     sim_queue_push (&sim->queue, (struct sim_happening){
-                                     .time_us = sim->time_us + takes_us,
+                                     .time_us = sim->time_us + takes_us + node->sync_delay_us,
                                      .kind = SIM_DISK,
                                      .node = node->index,
                                      .epoch = node->epoch,

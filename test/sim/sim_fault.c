@@ -167,6 +167,13 @@ static void damage (struct sim *sim, struct sim_node *node, enum sim_damage kind
     crash (sim, node, 50, 1500);
 }
 
+bool sim_fault_flip (struct sim *sim, struct sim_node *node)
+{
+    bool alive = node->alive;
+    damage (sim, node, SIM_DAMAGE_FLIP);
+    return alive && !node->alive;
+}
+
 /* A third replica of each shard that both nodes hold has all that committed. */
 static bool third_holds (struct sim *sim, struct sim_node *a, struct sim_node *b)
 {
@@ -403,7 +410,7 @@ void sim_fault_heal (struct sim *sim)
     uint32_t stays_dead = 0;
     bool whole = (sim->families & (SIM_ROT | SIM_TORN | SIM_EIO | SIM_FLIP | SIM_MISDIRECT | SIM_WIPE | SIM_MEMBERS |
                                       SIM_IMAGE | SIM_ROSTER)) ||
-                 sim->voters < 3;
+                 sim->voters < 3 || sim->options.driver != NULL;
     if (!whole && sim_chance (sim, 2))
         stays_dead = any_node (sim);
     sim_net_heal (sim);

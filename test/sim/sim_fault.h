@@ -59,6 +59,8 @@ void sim_fault_strike (struct sim *sim, struct sim_node *node);
 void sim_fault_dies (struct sim *sim, struct sim_node *node);
 /* The damage that waits for a node that has just crashed. True: it may stop the node from starting. */
 bool sim_fault_damage (struct sim *sim, struct sim_node *node);
+/* The node crashes, bits of its log change, and it comes back. False: a shard cannot do without its data now. */
+bool sim_fault_flip (struct sim *sim, struct sim_node *node);
 /* A batch of the node is about to be synced: true when that fails, and the process with it. */
 bool sim_fault_sync_fails (struct sim *sim, struct sim_node *node);
 /* Whether another disk of the shard may lose synced data: never more than a minority. */

@@ -205,6 +205,7 @@ void sim_front_close (struct sim_engine *engine)
 void sim_front_answered (struct sim *sim, uint32_t node, uint64_t epoch, uint32_t client, struct bytes message)
 {
     bool broken = (!sim->nodes[node].alive || sim->nodes[node].epoch != epoch) && sim_chance (sim, 2);
+    broken = broken || sim->paths[node][0].cut;
     while (message.len > 0) {
         struct reply_header header;
         char reason[48];

@@ -2,77 +2,14 @@
 #include "test/sim/sim.h"
 
 #include <signal.h>
-#include <stdarg.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
-#include "schemas/runtime/assert.h"
-#include "schemas/runtime/checksum.h"
 #include "test/sim/number.h"
 #include "test/sim/planted.h"
 
 static struct sim_options running; /* for whoever reads of an abort */
-
-/* ---- small helpers ---- */
-
-void sim_grow (void *array, size_t *size, size_t count, size_t item_size)
-{
-    void **items = array;
-    if (count < *size)
-        return;
-    *size = *size == 0 ? 16 : 2 * *size;
-    *items = realloc (*items, *size * item_size);
-    maitre_assert (*items != NULL);
-}
-
-void *sim_copy (const void *data, size_t len)
-{
-    void *copy = malloc (len + 1);
-    maitre_assert (copy != NULL);
-    if (len > 0)
-        memcpy (copy, data, len);
-    return copy;
-}
-
-void sim_trace (struct sim *sim, const char *format, ...)
-{
-    char line[400];
-    va_list arguments;
-    va_start (arguments, format);
-    int len = vsnprintf (line, sizeof line, format, arguments);
-    va_end (arguments);
-    if (len >= (int) sizeof line)
-        len = (int) sizeof line - 1;
-    sim->hash = checksum64 (sim->hash ^ sim->time_us, bytes_of (line, (size_t) len));
-    if (sim->options.trace)
-        printf ("%10.3f %s\n", (double) sim->time_us / 1000.0, line);
-}
-
-/* The command that does it again, into `text`. */
-static const char *again (const struct sim_options *options, char *text, size_t size)
-{
-    char families[32] = "";
-    if (options->families_set)
-        snprintf (families, sizeof families, " --families %x", options->families);
-    snprintf (text, size, "again: maitred_sim --seed %lu --duration %lu%s%s --trace\n", (unsigned long) options->seed,
-        (unsigned long) options->duration_ms, families, options->services ? " --services" : "");
-    return text;
-}
-
-void sim_fail (const struct sim *sim, const char *format, ...)
-{
-    va_list arguments;
-    char text[200];
-    fflush (stdout);
-    fprintf (stderr, "seed %lu at %.3f ms, families %x: ", (unsigned long) sim->options.seed,
-        (double) sim->time_us / 1000.0, sim->families);
-    va_start (arguments, format);
-    vfprintf (stderr, format, arguments);
-    va_end (arguments);
-    fprintf (stderr, "\n%s", again (&sim->options, text, sizeof text));
-    exit (1);
-}
 
 /* The process is ending: what may not work in a handler does no more harm. */
 static void on_abort (int number)
@@ -81,31 +18,10 @@ static void on_abort (int number)
     fflush (stdout); /* NOLINT(bugprone-signal-handler) */
     /* NOLINTNEXTLINE(bugprone-signal-handler) */
     size_t len = (size_t) snprintf (text, sizeof text, "while running seed %lu\n", (unsigned long) running.seed);
-    again (&running, text + len, sizeof text - len);
+    sim_again (&running, text + len, sizeof text - len);
     ssize_t written = write (2, text, strlen (text));
     (void) written;
     (void) number;
-}
-
-uint64_t sim_new_replica (struct sim *sim, uint32_t node)
-{
-    uint64_t id = ++sim->replicas_made;
-    while (sim->replica_nodes_size <= id)
-        sim_grow (&sim->replica_nodes, &sim->replica_nodes_size, sim->replica_nodes_size, sizeof *sim->replica_nodes);
-    sim->replica_nodes[id] = node;
-    while (sim->voted_terms_size <= id)
-        sim_grow (&sim->voted_terms, &sim->voted_terms_size, sim->voted_terms_size, sizeof *sim->voted_terms);
-    while (sim->voted_for_size <= id)
-        sim_grow (&sim->voted_for, &sim->voted_for_size, sim->voted_for_size, sizeof *sim->voted_for);
-    sim->voted_terms[id] = sim->voted_for[id] = 0;
-    return id;
-}
-
-uint32_t sim_node_of (const struct sim *sim, uint64_t replica)
-{
-    maitre_assert (replica > 0);
-    maitre_assert (replica <= sim->replicas_made);
-    return sim->replica_nodes[replica];
 }
 
 /* ---- the command line ---- */
@@ -181,7 +97,7 @@ static bool one_seed (const struct sim_options *options, bool once, bool stats, 
         if (sim_run (&quiet, NULL) != first) {
             char text[200];
             fprintf (stderr, "seed %lu: two runs, two traces\n%s", (unsigned long) options->seed,
-                again (options, text, sizeof text));
+                sim_again (options, text, sizeof text));
             return false;
         }
     }

@@ -7,6 +7,7 @@
 #include "schemas/runtime/assert.h"
 
 #define SETTLE_US (30 * 1000 * 1000)
+#define RECORDS_MAX 1000000
 
 static void found_shards (struct sim *sim)
 {
@@ -56,9 +57,15 @@ static void draw (struct sim *sim, const struct sim_options *options)
     uint64_t most = sim_chance (sim, 12) ? 32 : sim_chance (sim, 4) ? 8 : 3;
     sim->shards_count = (uint32_t) sim_between (sim, 1, most) + options->services; /* and the system shard */
     sim->voters = sim_chance (sim, 8) ? 1 : sim_chance (sim, 4) && sim->nodes_count >= 5 ? 5 : 3;
+    sim->records_max = sim_chance (sim, 3) ? sim_between (sim, 20, 200) : RECORDS_MAX;
+    if (options->driver != NULL) {
+        sim->nodes_count = options->driver->nodes;
+        sim->shards_count = options->driver->shards + 1;
+        sim->voters = options->driver->voters;
+        sim->records_max = RECORDS_MAX;
+    }
     for (uint32_t n = 1; n <= sim->nodes_count; n++)
         sim->nodes[n].index = n;
-    sim->records_max = sim_chance (sim, 3) ? sim_between (sim, 20, 200) : 1000000;
     sim_fault_draw (sim);
 }
 
@@ -87,6 +94,8 @@ static void setup (struct sim *sim, const struct sim_options *options)
     sim->clients = sim_between (sim, 1, 6);
     for (uint64_t client = 1; client <= sim->clients; client++)
         sim_queue_push (&sim->queue, (struct sim_happening){.time_us = client, .kind = SIM_CLIENT, .value = client});
+    if (options->driver != NULL)
+        return;
     sim_queue_push (&sim->queue, (struct sim_happening){.time_us = 1000, .kind = SIM_FAULT});
     sim_queue_push (&sim->queue, (struct sim_happening){.time_us = 2000 * 1000, .kind = SIM_ADMIN});
 }
@@ -145,7 +154,7 @@ static void happen (struct sim *sim, struct sim_happening *happening, bool clien
         sim_fault_next (sim);
         break;
     case SIM_RESTART:
-        if (!node->alive && sim->chaos)
+        if (!node->alive && sim->chaos && !node->held_down)
             sim_node_start (sim, node);
         break;
     case SIM_STRIKE:
@@ -153,6 +162,7 @@ static void happen (struct sim *sim, struct sim_happening *happening, bool clien
             sim_fault_strike (sim, node);
         break;
     case SIM_ASKED:
+        reaches = reaches && !sim->paths[0][happening->node].cut;
         if (reaches)
             sim_engine_packet (sim, node,
                 (struct sim_packet){.data = happening->data, .len = happening->len, .client = happening->peer});
@@ -264,6 +274,17 @@ static void require_calm (struct sim *sim)
         sim_fail (sim, "an election although nothing happened");
 }
 
+static void later_phases (struct sim *sim)
+{
+    require_calm (sim);
+    sim_roster_second_gone (sim);
+    sim_phase_deaf (sim);
+    sim_bounds_silence (sim);
+    sim_bounds_kill (sim);
+    sim_phase_forget (sim);
+    sim_phase_restart (sim);
+}
+
 static void close_all (struct sim *sim)
 {
     for (uint32_t n = 1; n <= sim->nodes_count; n++) {
@@ -293,18 +314,17 @@ uint64_t sim_run (const struct sim_options *options, struct sim_result *result)
     struct sim *sim = malloc (sizeof *sim);
     maitre_assert (sim != NULL);
     setup (sim, options);
-    sim_run_until (sim, options->duration_ms * 1000, true);
-    sim_fault_heal (sim);
+    if (options->driver != NULL) {
+        options->driver->play (options->driver->user, sim);
+    } else {
+        sim_run_until (sim, options->duration_ms * 1000, true);
+        sim_fault_heal (sim);
+    }
     uint64_t healed_us = sim->time_us;
     require_convergence (sim);
     uint64_t settled_us = sim->time_us;
-    require_calm (sim);
-    sim_roster_second_gone (sim);
-    sim_phase_deaf (sim);
-    sim_bounds_silence (sim);
-    sim_bounds_kill (sim);
-    sim_phase_forget (sim);
-    sim_phase_restart (sim);
+    if (options->driver == NULL) /* a scenario has only the faults that it names */
+        later_phases (sim);
     if (sim->options.services)
         work_across_final (sim);
     for (uint32_t n = 1; sim->options.services && n <= sim->nodes_count; n++)

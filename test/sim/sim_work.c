@@ -82,7 +82,7 @@ struct principal work_customer (uint64_t customer)
         .id = id_make (1, hash, 100 + customer), .kind = PRINCIPAL_KIND_USER, .roles = ROLE_CUSTOMER};
 }
 
-static bool is_read (enum work_act act)
+bool work_is_read (enum work_act act)
 {
     return act == WORK_GET || act == WORK_ORDER_GET || act == WORK_CHECK || act == WORK_LIST || act == WORK_FEED ||
            act == WORK_TALK_READ || act == WORK_PAY_GET;
@@ -99,7 +99,7 @@ size_t work_request_new (
     request->shard = shard;
     request->thing = thing;
     request->who = *who;
-    if (!is_read (act))
+    if (!work_is_read (act))
         request->id = work_new_id (sim, shard);
     enum status status =
         codec_encode (work_method (act)->request, value, request->body, sizeof request->body, &request->body_len);
@@ -127,10 +127,9 @@ static uint32_t any_shard (struct sim *sim)
     return sim_chance (sim, 30) ? 0 : (uint32_t) sim_between (sim, 1, sim->shards_count - 1);
 }
 
-static uint64_t new_attempt (struct sim *sim, const struct sim_node *node, uint32_t client, uint32_t shard)
+uint64_t work_attempt_new (struct sim *sim, const struct sim_node *node, uint32_t client, size_t place)
 {
     struct sim_work *work = work_of (sim);
-    size_t place = work_choose (sim, shard);
     const struct work_request *request = &work->requests[place - 1];
     sim_grow (&work->attempts, &work->attempts_size, work->attempts_count, sizeof *work->attempts);
     struct work_attempt *attempt = &work->attempts[work->attempts_count++];
@@ -142,7 +141,7 @@ static uint64_t new_attempt (struct sim *sim, const struct sim_node *node, uint3
         work_feed_noted (sim, work->attempts_count);
     else if (request->act == WORK_TALK_READ)
         work_talk_noted (sim, work->attempts_count);
-    else if (is_read (request->act) && request->act != WORK_PAY_GET)
+    else if (work_is_read (request->act) && request->act != WORK_PAY_GET)
         work_note_read (sim, attempt);
     return work->attempts_count;
 }
@@ -163,7 +162,8 @@ void sim_shard_ask (struct sim *sim, uint64_t client)
     bool together = sim_front_many ((uint32_t) client) && sim_chance (sim, 3);
     size_t count = together ? (size_t) sim_between (sim, 2, WORK_TOGETHER_MAX) : 1;
     for (size_t i = 0; i < count; i++)
-        attempts[i] = new_attempt (sim, node, (uint32_t) client, i == 0 ? shard : any_shard (sim));
+        attempts[i] =
+            work_attempt_new (sim, node, (uint32_t) client, work_choose (sim, i == 0 ? shard : any_shard (sim)));
     sim_front_send (sim, node, (uint32_t) client, attempts, count);
 }
 
@@ -381,6 +381,9 @@ void sim_shard_answer (
         sim_fail (sim, "client %u gets the answer to call %lu, which client %u made", client, (unsigned long) token,
             attempt->client);
     attempt->pending = false;
+    attempt->answered_us = sim->time_us;
+    attempt->status = answer->status;
+    attempt->maybe_applied = answer->maybe_applied;
     sim_trace (sim, "node %u answers %lu (act %u, request %lu): %s %s%s", node, (unsigned long) token,
         (unsigned) request->act, (unsigned long) attempt->request, status_name (answer->status),
         answer->reason ? answer->reason : "", answer->maybe_applied ? ", perhaps applied" : "");
@@ -396,7 +399,7 @@ void sim_shard_answer (
         *(answer->maybe_applied ? &sim->oracle.counts.unknown : &sim->oracle.counts.refused) += 1;
         return;
     }
-    if (is_read (request->act)) {
+    if (work_is_read (request->act)) {
         sim->oracle.counts.reads++;
         if (request->act == WORK_LIST)
             work_list_answered (sim, token, request, answer);

@@ -123,6 +123,9 @@ struct work_attempt {
     size_t request;
     bool pending, changed; /* changed: with another body under the same id */
     uint32_t node, client;
+    uint64_t answered_us; /* 0: it is pending, or was lost */
+    enum status status;
+    bool maybe_applied;
     uint64_t
         must; /* reads: states that the thing may have, or had since it was asked, by what was acknowledged; 0: no matter */
     uint64_t moves;
@@ -173,6 +176,9 @@ struct principal work_admin (void);
 struct principal work_customer (uint64_t customer);
 size_t work_request_new (
     struct sim *sim, enum work_act act, uint32_t shard, size_t thing, const struct principal *who, const void *value);
+bool work_is_read (enum work_act act);
+/* The token of one more attempt at a request (its index + 1), which the caller sends with sim_front_send. */
+uint64_t work_attempt_new (struct sim *sim, const struct sim_node *node, uint32_t client, size_t place);
 
 /* sim_work_asks.c: the place + 1 of the request that a client of this shard sends next. */
 size_t work_choose (struct sim *sim, uint32_t shard);

@@ -162,9 +162,9 @@ static bool make_folder (const struct runner_options *options, char folder[PATH_
 
 static int simulate (const struct runner_options *options)
 {
-    char program[NEMESIS_PATH], seed[24];
-    const char *argv[8] = {program, options->file};
-    size_t count = 2;
+    char program[NEMESIS_PATH], folder[PATH_MAX], seed[24];
+    const char *argv[8] = {program, options->file, "--dir"};
+    size_t count = 4;
     if (options->keep || options->has_shrink) {
         misused ("--keep and --shrink are for real nodes, not for --simulate", "");
         return NEMESIS_USAGE;
@@ -174,15 +174,18 @@ static int simulate (const struct runner_options *options)
         argv[count++] = "--seed";
         argv[count++] = seed;
     }
-    if (options->dir != NULL) {
-        argv[count++] = "--dir";
-        argv[count++] = options->dir;
-    }
     if (options->json)
         argv[count++] = "--json";
-    if (nemesis_path (program, options->bin, "test/chaos/chaos_simulate"))
-        execv (program, (char *const *) argv);
-    runner_complain ("maitre chaos", 0, "the simulator is not installed; use the maitre of a source build with tests");
+    if (!nemesis_path (program, options->bin, "test/chaos/chaos_simulate") || access (program, X_OK) != 0) {
+        runner_complain (
+            "maitre chaos", 0, "the simulator is not installed; use the maitre of a source build with tests");
+        return NEMESIS_FAILED;
+    }
+    if (!make_folder (options, folder))
+        return NEMESIS_FAILED;
+    argv[3] = runner_shown (folder);
+    execv (program, (char *const *) argv);
+    runner_complain (program, 0, "cannot be started: %s", strerror (errno));
     return NEMESIS_FAILED;
 }
 

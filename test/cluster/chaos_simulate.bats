@@ -1,0 +1,143 @@
+#!/usr/bin/env bats
+# shellcheck disable=SC2154 # $stderr is set by run --separate-stderr
+# Chaos scenarios in the simulator. Times are simulated, so these tests can assert on them on any machine.
+load helpers
+
+setup() { cd "$BATS_TEST_TMPDIR" || return 1; }
+
+# simulate STATUS LINE ...: runs these lines as a scenario in the folder "run", and expects that exit status.
+simulate() {
+  rm -rf run
+  printf '%s\n' "${@:2}" >test.chaos
+  run --separate-stderr "$BIN/test/chaos/chaos_simulate" test.chaos --dir run --json
+  same "$1" "$status" "exit status ($stderr $output)"
+}
+
+SMALL='cluster 3 nodes, 2 shards'
+
+result() { json "$1" <run/result.json; }
+
+# Milliseconds after time zero of the first line of a file that matches, from FROM_MS on.
+# first_ms FILE PATTERN [FROM_MS]
+first_ms() {
+  awk -F'[:,]' -v zero="$(result zero)" -v pattern="$2" -v from="${3:-0}" \
+    '$0 ~ pattern && ($2 - zero) / 1e6 >= from {printf "%d\n", ($2 - zero) / 1e6; exit}' "run/$1"
+}
+
+# answered FROM_MS TO_MS: the number of writes that were answered in that time.
+answered() {
+  awk -F'[:,]' -v zero="$(result zero)" -v from="$1" -v to="$2" \
+    '!/DEADLINE_EXCEEDED/ && ($2 - zero) / 1e6 >= from && ($2 - zero) / 1e6 < to {n++} END {print n + 0}' run/calls.jsonl
+}
+
+# between LEAST MOST VALUE WHAT
+between() { [ "$3" -ge "$1" ] && [ "$3" -le "$2" ] || { echo "$4: $3 is not from $1 to $2" >&2; return 1; }; }
+
+@test "a killed leader is replaced at once, and the run has a report" {
+  simulate 0 "$SMALL" 'at 500ms kill the leader of shard 1 for 1s' 'expect nothing lost' 'expect no gap over 100ms' \
+    'expect no failed writes' 'expect at least 100 writes'
+  same passed "$(printf '%s' "$output" | json result)"
+  victim=$(sed -nE 's/.*"begin".*\(node ([0-9])\).*/\1/p' run/nemesis.jsonl)
+  same 500 "$(first_ms nemesis.jsonl '"begin"')"
+  same 1500 "$(first_ms nemesis.jsonl '"end"')"
+  same 500 "$(first_ms leaders.jsonl '"shard":1,"leader":0')"
+  between 501 600 "$(first_ms leaders.jsonl "\"shard\":1,\"leader\":[^0$victim]")" "the election"
+  matches "*<strong>Passed</strong>*kill the leader of shard 1 (node $victim)*" "$(cat run/report.html)"
+}
+
+@test "maitre chaos runs an example in the simulator" {
+  run -0 "$BIN/maitre" chaos run "$ROOT/test/chaos/scenarios/rolling-restart.chaos" --simulate --seed 5
+  matches '*passed in the simulator, with seed 5*rolling-restart-1/report.html' "$output"
+  grep -q 'in the simulator' rolling-restart-1/report.html
+}
+
+@test "the same file and seed give the same files, and another seed does not" {
+  printf '%s\n' "$SMALL" 'setup true' 'at 200ms kill a follower of Seaview for 300ms' \
+    'at 100ms lose 5% of packets' >test.chaos
+  for run in a:7 b:7 c:8; do "$BIN/test/chaos/chaos_simulate" test.chaos --dir "${run%:*}" --seed "${run#*:}"; done
+  diff -r a b
+  run -1 cmp -s a/calls.jsonl c/calls.jsonl
+}
+
+@test "faults that take the majority away stop writes exactly while they last" {
+  for fault in 'kill 1 2' 'stop 2 3' 'pause 1 3' 'cut the power' 'partition the clients from all nodes' \
+    'block packets from 1 2 3 to the clients' 'lose 100% of packets' 'fill the disk of all nodes'; do
+    simulate 9 "$SMALL" "at 200ms $fault for 1500ms" 'expect no gap over 500ms' 'expect nothing lost'
+    same failed "$(result expectations.0.result)" "$fault"
+    same passed "$(result expectations.1.result)" "$fault"
+    between 20 200 "$(answered 0 200)" "writes before $fault"
+    same 0 "$(answered 1000 1700)" "writes during $fault"
+    between 20 9999 "$(answered 1700 9999)" "writes after $fault"
+  done
+  matches '*<strong>Failed</strong>*no gap over 500ms*class=finding*' "$(cat run/report.html)"
+}
+
+@test "a leader that falls silent is replaced after a timeout" {
+  for fault in 'pause the leader of shard 1' 'partition the leader of shard 1 from the rest' \
+    'block packets from the leader of shard 1 to the rest'; do
+    simulate 0 "$SMALL" "at 200ms $fault for 1500ms" 'expect no failed writes'
+    between 400 1300 "$(first_ms leaders.jsonl '"shard":1,"leader":[^0]')" "the election after $fault"
+  done
+}
+
+@test "slow disks and links slow the writes down" {
+  simulate 0 "$SMALL" 'duration 1s' 'expect no gap over 30ms'
+  simulate 9 "$SMALL" 'at 100ms slow the disk of all nodes by 40ms for 500ms' 'expect no gap over 30ms'
+  simulate 9 "$SMALL" 'at 100ms delay packets by 20ms for 500ms' 'expect no gap over 30ms'
+}
+
+@test "the other faults show in the simulator's trace" {
+  printf '%s\n' "$SMALL" 'at 100ms reset connections of 2 for 50ms' 'at 500ms fail a sync of 3 for 500ms' \
+    'after recovery inject bitflip for 100ms' 'after recovery inject sleep for 100ms' \
+    'after recovery shift the clock of 1 by 1h for 300ms' >test.chaos
+  "$BIN/test/chaos/chaos_simulate" test.chaos --trace >trace
+  grep -A 999999 'scenario: zero' trace >faults
+  grep -q 'node 1: link to 2 is down' faults
+  grep -q 'node 3: a sync fails' faults
+  same 2 "$(grep -c ' crashes$' faults)" "crashes"
+  grep -q 'node 1: its clock is off by 3600000 ms' faults
+  printf '%s\n' "$SMALL" 'at 100ms wipe the disk of 2' 'expect nothing lost' >test.chaos
+  "$BIN/test/chaos/chaos_simulate" test.chaos --trace >trace
+  matches '*node 2 lost its data folder*scenario: end: wipe*scenario: heal*' "$(grep 'lost its\|scenario:' trace)"
+}
+
+@test "faults follow events, and overlapping ones do not end each other" {
+  simulate 0 "$SMALL" 'after 50 writes pause the leader of shard 2 for 2s' '100ms after the election kill all nodes for 1s' \
+    'after recovery kill 1 for 100ms'
+  between 50 1000 "$(first_ms nemesis.jsonl '"begin".*"line":2')" "the pause"
+  election=$(first_ms leaders.jsonl '"leader":[^0]')
+  between "$((election + 100))" "$((election + 101))" "$(first_ms nemesis.jsonl '"begin".*"line":3')" "the kill"
+  between "$((election + 1101))" 9999 "$(first_ms nemesis.jsonl '"begin".*"line":4')" "the last fault"
+  simulate 0 "$SMALL" 'at 100ms kill 1 2 for 1500ms' 'at 200ms kill 1 2 for 100ms'
+  same 0 "$(answered 400 1600)" "writes"
+}
+
+@test "a planted bug fails a scenario that passes without it" {
+  simulate 0 'cluster 3 nodes, 1 shards' 'at 100ms kill 1 for 2s' 'expect nothing lost'
+  run -9 "$BIN/test/chaos/chaos_simulate_planted" test.chaos --plant SLOT_SOLD_TWICE --dir planted
+  same failed "$(json result <planted/result.json)"
+  same unchecked "$(json expectations.0.result <planted/result.json)"
+  matches '*<strong>Failed</strong>*invariants hold*shard 1: *' "$(cat planted/report.html)"
+}
+
+@test "what the simulator lacks is named by line, and the run is inconclusive" {
+  simulate 1 "$SMALL" 'run ./book' 'at 100ms inject heldlock for 1s' 'after recovery kill 1 for 1s' \
+    'after output "paid" kill 2' 'at 100ms kill 3 for 100ms' 'expect the command succeeds'
+  for line in 2 3 4 5; do matches "*test.chaos:$line: not simulated: *" "$stderr"; done
+  same 1 "$(grep -c '"begin"' run/nemesis.jsonl)" "faults"
+  same inconclusive "$(result result)"
+  same unchecked "$(result expectations.0.result)"
+  matches '*<strong>Inconclusive</strong>*line 3 is not simulated*' "$(cat run/report.html)"
+  simulate 1 "$SMALL" 'duration 200ms' 'after 100000 writes kill 1'
+  matches '*line 3 did not happen*' "$output"
+  simulate 1 "$SMALL" 'duration 5s' 'random kill, join'
+  matches '*test.chaos:3: not simulated: join *' "$stderr"
+  between 0 5000 "$(first_ms leaders.jsonl '"leader":0')" "a random kill"
+}
+
+@test "a mistake, or a cluster that is too large, is named by line" {
+  simulate 2 "$SMALL" 'at 1s explode 1'
+  matches 'test.chaos:2: *' "$stderr"
+  simulate 1 '# large' 'cluster 9 nodes' 'duration 1s'
+  same 'test.chaos:2: the simulator has at most 7 nodes and 32 shards' "$stderr"
+}
