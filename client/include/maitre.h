@@ -359,7 +359,12 @@ enum maitre_bucket_kind {
     MAITRE_BUCKET_NIGHT = 3,
     MAITRE_BUCKET_HOUR = 4
 };
+#if defined __cplusplus && __cplusplus >= 201103L
+/* Without a type of its own, it could not hold the further modes of <maitred.h> in C++. */
+enum maitre_mode : int { MAITRE_HOLD = 1, MAITRE_BOOK = 2 };
+#else
 enum maitre_mode { MAITRE_HOLD = 1, MAITRE_BOOK = 2 };
+#endif
 enum maitre_reserve_state {
     MAITRE_HELD = 1,
     MAITRE_CONFIRMED = 2,
