@@ -464,6 +464,15 @@ bool shard_leads (const struct shard *self)
     return self->status.role == RAFT_LEADER && self->status.read_ready;
 }
 
+/* Another shard has yet to acknowledge a notification (shard_txn.c). */
+static bool is_notifying (const struct shard *self)
+{
+    bool open = self->txns.news;
+    for (size_t i = 0; i < self->txns.targets_count && !open; i++)
+        open = self->txns.targets[i].token != 0 || self->txns.targets[i].again_ms > self->now_ms;
+    return open;
+}
+
 void shard_status_get (const struct shard *self, struct shard_status *status)
 {
     maitre_assert (self->applied <= self->status.commit);
@@ -479,7 +488,7 @@ void shard_status_get (const struct shard *self, struct shard_status *status)
         .applied_index = PLANTED (R14_INDEX_AHEAD_OF_STATE) ? self->status.commit : self->applied,
         .leader_node = self->status.leader_node,
         .log_time_ms = log_time_now (&self->log_time, self->now_ms, self->wall_median_ms),
-        .settled_ms = self->status.role == RAFT_LEADER && !shard_txn_is_telling (self) ? self->settled_ms : 0,
+        .settled_ms = self->status.role == RAFT_LEADER && !is_notifying (self) ? self->settled_ms : 0,
         .rules = self->rules,
         .log_bytes = self->status.log_bytes,
         .log_time_off = log_time_off (&self->log_time, self->now_ms, self->wall_median_ms),

@@ -6,6 +6,7 @@
 #define MAITRED_NODE_SHARD_INTERNAL_H
 
 #include "node/services/pay_calls/pay.h"
+#include "node/services/txn/txn.h"
 #include "node/shard/log_time.h"
 #include "node/shard/output.h"
 #include "node/shard/overlay.h"
@@ -71,6 +72,18 @@ struct proposed_call {
 };
 
 #define TXN_QUESTIONS_MAX 16 /* about parts that hear nothing, at once */
+
+/* A shard that had to hear something. */
+struct txn_target {
+    uint32_t shard;
+    struct txn_place told, telling;
+    uint64_t token;                          /* of what is under way; 0: nothing */
+    uint64_t telling_heard, heard, followed; /* indexes: heard up to there when that is answered; heard; and logged */
+    uint32_t rows, telling_rows;             /* heard and not logged; under way */
+    uint64_t followed_ms;
+    uint64_t again_ms; /* after a failure */
+    uint32_t failures;
+};
 
 /* What a leader knows of other shards. */
 struct shard_txns {
@@ -350,8 +363,6 @@ void shard_txn_close (struct shard *self);
 /* Before the last Raft step of a turn: what is due again. Behind it: what others have to hear. */
 void shard_txn_step (struct shard *self);
 void shard_txn_tell (struct shard *self);
-/* Another shard has yet to acknowledge a notification. */
-bool shard_txn_is_telling (const struct shard *self);
 
 /* For shard_readers.c. */
 void shard_calls_reply (struct shard *self, uint64_t token, const struct services_reply *reply);

@@ -43,18 +43,6 @@ struct txn {
     struct vote votes[TXN_PARTS_MAX];
 };
 
-/* A shard that had to hear something. */
-struct txn_target {
-    uint32_t shard;
-    struct txn_place told, telling;
-    uint64_t token;                          /* of what is under way; 0: nothing */
-    uint64_t telling_heard, heard, followed; /* indexes: heard up to there when that is answered; heard; and logged */
-    uint32_t rows, telling_rows;             /* heard and not logged; under way */
-    uint64_t followed_ms;
-    uint64_t again_ms; /* after a failure */
-    uint32_t failures;
-};
-
 /* ---- asks */
 
 /* Of kind, slot and a running number, so that a late answer finds nobody. */
@@ -419,14 +407,6 @@ void shard_txn_tell (struct shard *self)
     for (uint32_t shard = txn_news_shard (&self->state, 1); shard != 0;
          shard = txn_news_shard (&self->state, shard + 1))
         tell (self, target_of (self, shard));
-}
-
-bool shard_txn_is_telling (const struct shard *self)
-{
-    bool telling = self->txns.news;
-    for (size_t i = 0; i < self->txns.targets_count && !telling; i++)
-        telling = self->txns.targets[i].token != 0 || self->txns.targets[i].again_ms > self->now_ms;
-    return telling;
 }
 
 /* News in answer to news: they are for this shard's log. False: there were none. */
