@@ -80,6 +80,7 @@ void lead_give_up (struct worker *worker)
     struct maitre_call_options options;
     maitre_call_options_init (&options);
     options.deadline_ms = 1000;
-    if (worker->leads && maitred_work_lead (worker->client, &request, &options, NULL) != MAITRE_OK)
+    bool may_hold = worker->leads || worker->lead_asking || now_ms () < worker->lead_until_ms;
+    if (may_hold && maitred_work_lead (worker->client, &request, &options, NULL) != MAITRE_OK)
         worker_say ("another worker takes over within %u ms", worker->options.lease_ms);
 }

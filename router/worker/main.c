@@ -25,6 +25,7 @@
 #define OPTION_CALENDAR_INTERVAL 301
 #define OPTION_METRICS 320
 #define OPTION_LOG_FORMAT 321
+#define OPTION_UNTIL_IDLE 330
 #define LAST_SAVES_MS 3000
 
 static const char usage[] = "usage: maitre-worker [--cluster FILE] [option ...]\n\n"
@@ -86,6 +87,7 @@ static const char usage[] = "usage: maitre-worker [--cluster FILE] [option ...]\
                             "                         (default: 5000)\n"
                             "  --check                try the configured outside services, say what is\n"
                             "                         wrong, and exit: 0 if all of them work, else 1\n"
+                            "  --until-idle           send the mails and webhooks that are due, then exit\n"
                             "  --pid-file FILE        write the process id to FILE after starting\n"
                             "  --version              print the version\n\n"
                             "example: maitre-worker --key-file worker.token --hooks https://pms.example.com\n";
@@ -227,6 +229,9 @@ static void take_option (struct worker_options *options, int option)
     case 'K':
         options->check = true;
         break;
+    case OPTION_UNTIL_IDLE:
+        options->until_idle = true;
+        break;
     case 'S':
         options->site = read_site (optarg);
         break;
@@ -280,7 +285,7 @@ static void take_options (struct worker_options *options, int argc, char **argv)
         {"site", 1, NULL, 'S'}, {"payments", 1, NULL, 'y'}, {"payments-key", 1, NULL, 'Y'}, {"round", 1, NULL, 'R'},
         {"retry", 1, NULL, 'r'}, {"attempts", 1, NULL, 'a'}, {"lease", 1, NULL, 't'}, {"pid-file", 1, NULL, 'P'},
         {"metrics", 1, NULL, OPTION_METRICS}, {"log-format", 1, NULL, OPTION_LOG_FORMAT}, {"version", 0, NULL, 'V'},
-        {"help", 0, NULL, 'h'}, {0}};
+        {"until-idle", 0, NULL, OPTION_UNTIL_IDLE}, {"help", 0, NULL, 'h'}, {0}};
     *options = (struct worker_options){.retry_ms = 1000, .attempts_max = 16, .lease_ms = 5000, .round_ms = 3600000};
     options->calendar_interval_s = 900;
     for (int option; (option = getopt_long (argc, argv, "h", names, NULL)) != -1;)
@@ -345,6 +350,7 @@ static void collect (struct worker *worker)
 {
     for (struct job *job = jobs_ended (worker), *next; job != NULL; job = next) {
         next = job->next;
+        worker->round++;
         if (!job->orphan) {
             shard_ended (worker, job);
             monitor_count (worker, job);
@@ -377,6 +383,14 @@ static void tick (struct worker *worker)
     }
 }
 
+static bool is_done (const struct worker *worker)
+{
+    bool done = worker->options.until_idle && worker->leads;
+    for (uint32_t i = 0; i < worker->shards_count && done; i++)
+        done = shard_is_done (&worker->shards[i], now_ms ());
+    return done;
+}
+
 static void run (struct worker *worker, int signals)
 {
     struct pollfd polled[] = {{.fd = maitre_fd (worker->client), .events = POLLIN},
@@ -385,6 +399,10 @@ static void run (struct worker *worker, int signals)
         uint64_t count;
         if (worker->shards != NULL || open_shards (worker))
             tick (worker);
+        if (is_done (worker)) {
+            worker->stopping = true;
+            break;
+        }
         monitor_tick (worker, now_ms ());
         poll (polled, 3, TICK_MS);
         if (polled[1].revents != 0 && read (worker->wake, &count, sizeof count) < 0)
@@ -434,6 +452,7 @@ static void write_pid (const char *path)
 int main (int argc, char **argv)
 {
     static struct worker worker;
+    worker.round = 1;
     take_options (&worker.options, argc, argv);
     if (sodium_init () < 0 || curl_global_init (CURL_GLOBAL_DEFAULT) != CURLE_OK)
         program_fail ("a library", "did not start");

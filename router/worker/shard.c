@@ -69,6 +69,7 @@ void shard_drop (struct shard *shard)
     shard->opening = shard->saving = shard->reading = false;
     shard->unsaved = shard->unsaved_sent = 0;
     shard->catching_up = false;
+    shard->empty_round = 0;
     shard->catch_up = shard->reminders = (struct sweep){0};
     shard->reminded_ms = shard->reminded_sent = 0;
     shard->due_ms = 0;
@@ -92,6 +93,17 @@ bool shard_is_idle (const struct shard *shard)
     for (size_t i = 0; i < shard->jobs_count; i++)
         idle = idle && shard->jobs[i]->state != JOB_NEW && shard->jobs[i]->state != JOB_ENDED;
     return idle;
+}
+
+bool shard_is_done (const struct shard *shard, uint64_t now)
+{
+    const struct worker *worker = shard->worker;
+    bool done = shard->open && !shard->stale && !shard->catching_up && shard->empty_round == worker->round &&
+                (worker->options.mail == NULL || shard->reminders.finished) && !shard->saving &&
+                shard->reminded_ms == 0 && shard->due_ms > now;
+    for (size_t i = 0; i < shard->jobs_count; i++)
+        done = done && shard->jobs[i]->state == JOB_WAITING;
+    return done;
 }
 
 /* ---- calls: an answer finds the shard as it was, or is for nobody */
@@ -332,11 +344,17 @@ static void read_events (struct maitre *client, uint64_t call, const struct mait
     }
     put_cursor (shard, cursor);
     shard->lost = false;
+    shard->empty_round = result->events_count == 0 ? shard->read_round : 0;
     free (result);
 }
 
 static void read_start (struct shard *shard)
 {
+    const struct worker *worker = shard->worker;
+    if (worker->options.until_idle && shard->empty_round == worker->round)
+        return;
+    bool waits = shard->cursor_len > 0 && !worker->options.until_idle;
+    shard->read_round = worker->round;
     struct maitred_events_read_request request = {.about = shard->about,
         .has_all = true,
         .all = true,
@@ -344,8 +362,8 @@ static void read_start (struct shard *shard)
         .has_oldest = shard->lost,
         .oldest = shard->lost,
         .limit = READ_EVENTS,
-        .has_wait_ms = shard->cursor_len > 0,
-        .wait_ms = shard->cursor_len > 0 ? READ_WAIT_MS : 0};
+        .has_wait_ms = waits,
+        .wait_ms = waits ? READ_WAIT_MS : 0};
     struct maitre_call_options options;
     maitre_call_options_init (&options);
     options.deadline_ms = READ_WAIT_MS + 5000;

@@ -59,8 +59,8 @@ static void finish (struct shard *shard, bool missed, const struct maitred_work_
     }
     if (reply != NULL && shard->reminders.found > 0)
         shard->reminded_ms = reply->until_ms;
-    shard->reminders =
-        (struct sweep){.next_ms = now_ms () + (round_ms < REMINDERS_EVERY_MS ? round_ms : REMINDERS_EVERY_MS)};
+    shard->reminders = (struct sweep){
+        .finished = true, .next_ms = now_ms () + (round_ms < REMINDERS_EVERY_MS ? round_ms : REMINDERS_EVERY_MS)};
 }
 
 static void take_page (struct shard *shard, bool missed, const struct maitred_work_sweep_reply *reply)

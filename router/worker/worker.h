@@ -50,7 +50,7 @@ struct worker_options {
     const char *mail, *mail_from, *mail_login, *mail_ca;
     struct mail_sender mail_sender; /* mail_from, taken apart */
     enum mail_tls mail_tls;
-    bool check, attempts_given;
+    bool check, attempts_given, until_idle;
     const char *site;                    /* the gateway's, for links in mails; NULL: none */
     const char *payments, *payments_key; /* the card processor */
     uint32_t lease_ms, retry_ms, attempts_max, round_ms;
@@ -134,7 +134,7 @@ struct job *jobs_ended (struct worker *worker);
 
 /* A search by sweep.c. */
 struct sweep {
-    bool asking;
+    bool asking, finished;
     uint64_t next_ms, until_ms; /* no call before; the end of the period, from the first page */
     unsigned found;
     size_t position_len; /* 0: the first page is next */
@@ -153,6 +153,7 @@ struct shard {
     uint64_t version, call_ms, read_ms; /* no calls, no reading before */
     uint64_t unsaved, unsaved_sent;     /* events read since the cursor was saved; those in the save under way */
     uint64_t saved_ms;                  /* when the cursor was last saved */
+    uint64_t read_round, empty_round;   /* worker->round at the start of the last read, and of the last empty one */
     bool catching_up;                   /* with what it lost, before it reads on */
     struct sweep catch_up, reminders;
     uint64_t reminded_ms,
@@ -175,6 +176,8 @@ void shard_ended (const struct worker *worker, struct job *job);
 bool shard_take_up (struct shard *shard, const struct maitred_task *task);
 /* Nothing waits to be saved. */
 bool shard_is_idle (const struct shard *shard);
+/* For --until-idle: the feed and the reminders are read, and no task runs or is due. */
+bool shard_is_done (const struct shard *shard, uint64_t now);
 /* Makes tasks of events that are not in the feed, by `only` or else by all kinds. False: the shard was dropped. */
 bool shard_hear_made_up (
     struct shard *shard, const struct maitred_feed_event *events, size_t count, void (*only) (struct heard *heard));
@@ -210,6 +213,7 @@ struct worker {
     atomic_bool stopping; /* threads look at it, too */
     struct shard *shards;
     uint32_t shards_count;
+    uint64_t round; /* from 1; grows when a task ends, which may have caused events */
     /* lead.c */
     uint64_t lead_until_ms, lead_next_ms, lead_asked_ms, lead_answered_ms;
     uint64_t lead_unnamed_until_ms; /* the cluster cannot take the name of this machine before its upgrade */
