@@ -49,6 +49,8 @@ struct cli {
 /* ---- cli_time.c */
 
 uint64_t cli_clock_ms (clockid_t clock);
+/* Makes CLOCK_REALTIME follow the handle's clock, which is ahead in a sandbox. */
+void cli_clock_follow (const struct maitre *client);
 void cli_pause_ms (uint64_t ms);
 
 static inline struct id cli_id_in (const struct maitre_id *id)

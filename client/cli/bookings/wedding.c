@@ -68,7 +68,7 @@ static int choose_offer (struct wedding *wedding, const char *word, const struct
 /* The first place that may be booked now. */
 static uint32_t first_of (const struct known *offer)
 {
-    uint64_t now = (uint64_t) time (NULL), first = offer->first_bucket;
+    uint64_t now = cli_clock_ms (CLOCK_REALTIME) / 1000, first = offer->first_bucket;
     uint64_t present = offer->bucket_s > 0 ? (now - offer->phase_s) / offer->bucket_s : 0;
     return (uint32_t) (first > present || present > offer->last_bucket ? first : present);
 }

@@ -36,8 +36,10 @@ struct maitre *cli_client (const struct cli *cli, uint32_t outstanding_max, int 
     options.deadline_ms = cli->timeout_ms;
     options.attempt_ms = cli->attempt_ms;
     options.outstanding_max = outstanding_max;
-    if (maitre_new (&options, &client, &error) == MAITRE_OK)
+    if (maitre_new (&options, &client, &error) == MAITRE_OK) {
+        cli_clock_follow (client);
         return client;
+    }
     bool usage = error.status == MAITRE_INVALID_ARGUMENT || error.status == MAITRE_NOT_FOUND;
     cli_failed (cli, &error);
     *exit_code = usage ? CLI_USAGE : CLI_FAILED;

@@ -56,7 +56,7 @@ static bool read_time (const struct time_zone *zone, const char *text, struct da
     snprintf (dated, sizeof dated, "2000-01-01 %.60s", text);
     if (date_read (dated, DATE_ORDER_UNKNOWN, date) != DATE_FINE || date->hour < 0 || date->has_offset)
         return false;
-    struct date now = date_at (zone, time (NULL));
+    struct date now = date_at (zone, (int64_t) (cli_clock_ms (CLOCK_REALTIME) / 1000));
     date->day = now.day + (date->hour * 3600 + date->seconds < now.hour * 3600 + now.seconds ? 1 : 0);
     return true;
 }

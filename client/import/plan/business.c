@@ -89,7 +89,7 @@ static struct business *open_business (struct job *job, const struct id *id)
         .name = text_of (job, reply->provider.name),
         .kind = reply->provider.kind,
         .zone = reply->provider.has_zone ? &reply->provider.zone : NULL};
-    business->today = zone_day (business->zone, time (NULL));
+    business->today = zone_day (business->zone, (int64_t) (maitre_now_ms (job->client) / 1000));
     load_offers (job, business);
     job->businesses = pool_grow (&job->pool, job->businesses, job->businesses_count, sizeof (struct business *));
     job->businesses[job->businesses_count++] = business;
