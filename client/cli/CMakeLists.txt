@@ -23,6 +23,7 @@ maitred_folder(cli accounts cli_requests)
 maitred_folder(cli messages cli_names cli_arguments)
 maitred_folder(cli cluster cli_names cli_arguments PkgConfig::IMPORT)
 maitred_folder(cli backup cli_cluster backup_files Threads::Threads)
+maitred_folder(cli sandbox cli_names cli_arguments)
 maitred_folder(cli demo cli_cluster Threads::Threads)
 maitred_folder(cli bench cli_connection cli_arguments Threads::Threads)
 maitred_folder(cli chaos cli_output)
@@ -33,7 +34,7 @@ add_executable(maitre-cli ${sources})
 set_target_properties(maitre-cli PROPERTIES OUTPUT_NAME maitre RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR})
 target_link_libraries(maitre-cli PRIVATE
   cli_catalog cli_imports cli_bookings cli_units cli_calendars cli_payments cli_accounting cli_accounts cli_messages
-  cli_tasks cli_backup cli_demo cli_bench cli_chaos cli_replay)
+  cli_tasks cli_backup cli_sandbox cli_demo cli_bench cli_chaos cli_replay)
 
 include(GNUInstallDirs)
 file(RELATIVE_PATH to_lib ${CMAKE_INSTALL_FULL_BINDIR} ${CMAKE_INSTALL_FULL_LIBDIR})

@@ -3,7 +3,7 @@
  * A sandbox is a folder with a client file, a clock file and a control socket. Requests and replies on the socket are one
  * SEQPACKET message each: "VERB ARGUMENT ..." and "STATUS TEXT", where STATUS is a number from status.h.
  *
- * Thread safety: each field of the clock is atomic, and only the sandbox changes offset_ms and round.
+ * Thread safety: each field of the clock is atomic, and the nodes change only `waiting`.
  */
 #ifndef MAITRED_SCHEMAS_RUNTIME_SANDBOX_H
 #define MAITRED_SCHEMAS_RUNTIME_SANDBOX_H
@@ -34,7 +34,8 @@
 
 /* The content of the clock file, which all processes map. */
 struct sandbox_clock {
-    _Atomic uint64_t offset_ms; /* how far the sandbox is ahead of the machine */
+    _Atomic uint64_t offset_ms;  /* how far the sandbox is ahead of the machine */
+    _Atomic uint64_t hurried_ms; /* the part of it by which the nodes' monotonic clocks are ahead too */
     /* While round is not 0, a node stops at the start of its next loop iteration and copies it to waiting[node - 1]. */
     _Atomic uint32_t round, waiting[SANDBOX_NODES_MAX];
 };

@@ -12,7 +12,7 @@ CHAOS_PROGRAMS=(maitred maitre test/chaos/chaos_nemesis test/chaos/chaos_load te
 # What may be there without being a package.
 command -v npm >/dev/null || TEST_PACKAGES+=(nodejs npm)
 command -v chromium >/dev/null || TEST_PACKAGES+=(chromium)
-TEST_PACKAGES+=(python3-requests)
+TEST_PACKAGES+=(python3-requests python3-pytest)
 
 say() { printf '%s\n' "$*" >&2; }
 die() { printf 'error: %s\n' "$*" >&2; exit 1; }

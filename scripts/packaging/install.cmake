@@ -21,6 +21,8 @@ foreach(page README.md ${pages} scripts/packaging/Containerfile scripts/packagin
   cmake_path(GET page PARENT_PATH folder)
   install(FILES ${page} DESTINATION ${manuals}/${folder} COMPONENT manuals)
 endforeach()
+install(FILES client/examples/testing/test_booking.c client/examples/testing/test_checkout.py
+  DESTINATION ${manuals}/client/examples/testing COMPONENT manuals)
 install(DIRECTORY scripts/monitoring DESTINATION ${manuals}/scripts COMPONENT manuals)
 install(DIRECTORY client/pictures DESTINATION ${manuals}/client COMPONENT manuals)
 install(DIRECTORY router/gateway/site/src/help/pictures DESTINATION ${manuals}/router/gateway/site/src/help COMPONENT manuals)
@@ -35,5 +37,7 @@ install_manual_page(node maitred $<TARGET_FILE:maitred> "a node of a booking and
 install_manual_page(setup maitred-setup ${packaging}/setup/setup "set up a machine of a maitred cluster" node/install.md)
 install_manual_page(gateway maitre-gateway $<TARGET_FILE:maitre-gateway> "the HTTP API and web site of a maitred cluster"
   router/gateway/running.md)
+install_manual_page(testing maitre-sandbox $<TARGET_FILE:maitre-sandbox> "a temporary maitred cluster for a test"
+  client/testing.md)
 install_manual_page(worker maitre-worker $<TARGET_FILE:maitre-worker> "mail, webhooks and card payments for a maitred cluster"
   router/worker/README.md)

@@ -7,6 +7,7 @@ foreach(shim preload_fsync preload_faults preload_alloc preload_power preload_ch
   target_compile_options(${shim} PRIVATE -fno-sanitize=all)
   target_link_options(${shim} PRIVATE -fno-sanitize=all)
 endforeach()
+target_sources(preload_chaos PRIVATE ${PROJECT_SOURCE_DIR}/router/sandbox/clock/clock_shift.c)
 
 add_executable(power_cut power_cut.c)
 set_target_properties(power_cut PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tools)

@@ -15,6 +15,7 @@
 #include "client/cli/demo/demo.h"
 #include "client/cli/output/output.h"
 #include "client/cli/replay/replay.h"
+#include "client/cli/sandbox/sandbox.h"
 
 static int run_group (struct cli *cli);
 static int run_status (struct cli *cli);
@@ -48,6 +49,7 @@ const struct cli_command cli_commands[] = {
     {"cluster", "status, members, shard placement, leader transfer and upgrades", run_cluster},
     {"node", "add, remove, replace and check nodes", run_node},
     {"snapshot", "take and schedule backups, verify them, or restore one", cli_snapshot},
+    {"sandbox", "run your tests against a temporary cluster, with faults", cli_sandbox},
     {"methods", "list the methods for maitre call", cli_methods},
     {"bench", "measure a running cluster", cli_bench},
     {"chaos", "test a program under faults, on a temporary cluster", cli_chaos},
