@@ -33,7 +33,7 @@ package(development libmaitre-dev "headers of libmaitre, for C programs" "libmai
 package(setup maitred-setup "sets up a machine of a maitred cluster with one command"
   "maitred ${same}, maitre ${same}, maitre-gateway ${same}, maitre-worker ${same}, jq, openssl (>= 3.0), systemd (>= 252)")
 package(testing maitred-testing "tests programs against a temporary maitred cluster under faults"
-  "maitred ${same}, maitre ${same}, maitre-gateway ${same}, maitre-worker ${same}")
+  "maitred ${same}, maitre ${same}, maitre-gateway ${same}, maitre-worker ${same}, libmaitre0 ${same}")
 package(manuals maitred-doc "the manuals of maitred")
 set(CPACK_DEBIAN_SETUP_PACKAGE_RECOMMENDS "maitred-doc, systemd-timesyncd | time-daemon")
 set(CPACK_DEBIAN_TESTING_PACKAGE_RECOMMENDS "maitred-doc, libmaitre-dev")

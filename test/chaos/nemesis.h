@@ -89,7 +89,7 @@ struct nemesis_fault {
 };
 
 struct nemesis_link_faults {
-    int64_t loss, duplicate, delay_us, jitter_us, rate, reset;
+    int64_t drop, loss, duplicate, delay_us, jitter_us, rate, reset;
 };
 
 struct nemesis_shard {
@@ -122,7 +122,6 @@ struct nemesis {
     struct proxy_setup *proxy_setup;
     FILE *journal;
     uint64_t begin_ms, random;
-    bool drops[FAMILY_COUNT][PROXY_ENDS][PROXY_ENDS];
     uint32_t counts[FAMILY_COUNT]; /* faults injected */
     /* Bits of the families that were at work in the same phase as this one, itself included; in the present one. */
     uint32_t together[FAMILY_COUNT], worked;
@@ -209,7 +208,7 @@ bool nemesis_network_open (struct nemesis *run);
 /* Starts the proxy. */
 bool nemesis_network_start (struct nemesis *run);
 void nemesis_link (struct nemesis *run, const char *command);
-void nemesis_drop (struct nemesis *run, int family, uint32_t from, uint32_t to, bool drop);
+void nemesis_drop (struct nemesis *run, uint32_t from, uint32_t to); /* until the next "heal" */
 /* Whether this process may make namespaces with a device each, and the run is not to do without. */
 bool nemesis_may_make_spaces (const struct nemesis *run);
 /* Each end has two addresses there. */
@@ -237,8 +236,10 @@ bool nemesis_nodes_ready (struct nemesis *run, uint64_t timeout_ms);
 uint64_t nemesis_metric (struct nemesis *run, uint32_t node, const char *name);
 /* The node that leads the shard, 0: nobody knows. Takes up to a second. */
 uint32_t nemesis_leader (struct nemesis *run, uint32_t shard);
-/* The shard of the provider with that name; 0: there is none, or no node answers. Takes up to two seconds. */
-uint32_t nemesis_provider_shard (struct nemesis *run, const char *name);
+/* Starts `maitre cluster where OPTION VALUE`, whose answer goes into the file `name` in the run's folder. 0: it failed. */
+pid_t nemesis_where_start (
+    struct nemesis *run, const char *option, const char *value, const char *timeout_ms, const char *name);
+uint64_t nemesis_where_answer (const struct nemesis *run, const char *name, const char *key); /* 0: there is none */
 bool nemesis_node_ready (struct nemesis *run, uint32_t node);
 /* A node that runs and is nobody's, 0: none. */
 uint32_t nemesis_pick (struct nemesis *run);

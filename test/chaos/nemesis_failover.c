@@ -38,9 +38,9 @@ static void isolate (struct nemesis *run, uint32_t victim, bool in, bool out, bo
         if (end == victim)
             continue;
         if (in)
-            nemesis_drop (run, FAMILY_PARTITION, end, victim, true);
+            nemesis_drop (run, end, victim);
         if (out)
-            nemesis_drop (run, FAMILY_PARTITION, victim, end, true);
+            nemesis_drop (run, victim, end);
     }
 }
 
@@ -64,7 +64,6 @@ static void strike (struct nemesis *run, uint32_t victim, uint32_t count)
 
 static void heal (struct nemesis *run, uint32_t victim)
 {
-    memset (run->drops, 0, sizeof run->drops);
     if (run->proxy > 0)
         nemesis_link (run, "heal");
     atomic_store (&run->nodes[victim].chaos->sync_delay_us, 0);

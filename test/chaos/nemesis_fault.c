@@ -116,24 +116,24 @@ static void add_to_link (struct nemesis_link_faults *link, const struct script_f
     }
 }
 
-static void settle_link (struct nemesis *run, uint32_t from, uint32_t to)
+/* Appends the proxy's command for the link if it has to change. */
+static void settle_link (struct nemesis *run, uint32_t from, uint32_t to, char commands[PROXY_MESSAGE_SIZE])
 {
     struct nemesis_link_faults link = {0};
-    bool dropped = false;
-    char command[200];
     for (const struct nemesis_fault *fault = run->faults; fault != NULL; fault = fault->next) {
-        dropped = dropped || cuts (fault, from, to);
+        if (cuts (fault, from, to))
+            link.drop = 1;
         if (has (fault->nodes, from) || has (fault->nodes, to) || fault->fault.target.kind == SCRIPT_ALL)
             add_to_link (&link, &fault->fault);
     }
-    nemesis_drop (run, FAMILY_PARTITION, from, to, dropped);
     if (memcmp (&link, &run->links[from][to], sizeof link) == 0)
         return;
     run->links[from][to] = link;
-    snprintf (command, sizeof command, "link %u %u loss %lld double %lld delay %lld jitter %lld rate %lld reset %lld",
-        from, to, (long long) link.loss, (long long) link.duplicate, (long long) link.delay_us,
+    size_t used = strlen (commands);
+    snprintf (commands + used, PROXY_MESSAGE_SIZE - used,
+        "link %u %u drop %lld loss %lld double %lld delay %lld jitter %lld rate %lld reset %lld\n", from, to,
+        (long long) link.drop, (long long) link.loss, (long long) link.duplicate, (long long) link.delay_us,
         (long long) link.jitter_us, (long long) link.rate, (long long) link.reset);
-    nemesis_link (run, command);
 }
 
 /* ---- nodes */
@@ -166,11 +166,14 @@ static void settle_clock_and_disk (struct nemesis *run, uint32_t node)
 
 static void settle (struct nemesis *run)
 {
+    char commands[PROXY_MESSAGE_SIZE] = "";
     uint32_t ends = run->proxy_setup != NULL ? run->proxy_setup->ends : 0;
     for (uint32_t from = 0; from < ends; from++)
         for (uint32_t to = 0; to < ends; to++)
             if (from != to)
-                settle_link (run, from, to);
+                settle_link (run, from, to, commands);
+    if (commands[0] != '\0')
+        nemesis_link (run, commands);
     for (uint32_t node = 1; node <= run->options.nodes; node++)
         settle_clock_and_disk (run, node);
 }

@@ -320,35 +320,40 @@ bool nemesis_nodes_ready (struct nemesis *run, uint64_t timeout_ms)
     return true;
 }
 
-/* One number of the answer of `maitre cluster where OPTION VALUE`; 0: there is none. */
-static uint32_t where (struct nemesis *run, const char *option, const char *value, const char *key)
+pid_t nemesis_where_start (
+    struct nemesis *run, const char *option, const char *value, const char *timeout_ms, const char *name)
 {
-    char program[NEMESIS_PATH], out[NEMESIS_PATH], client[NEMESIS_PATH + 48], token[1200], answer[2048];
-    if (!nemesis_path (program, run->options.bin, "maitre") || !nemesis_path (out, run->options.dir, "where.json"))
+    char program[NEMESIS_PATH], out[NEMESIS_PATH], client[NEMESIS_PATH + 48], token[1200];
+    if (!nemesis_path (program, run->options.bin, "maitre") || !nemesis_path (out, run->options.dir, name))
         return 0;
     snprintf (client, sizeof client, "MAITRE_CLUSTER=%s/client/chaos.client", run->cluster);
     snprintf (token, sizeof token, "MAITRE_TOKEN=%s", run->token);
-    const char *const argv[] = {program, "cluster", "where", option, value, "--json", "--timeout", "800", NULL};
+    const char *const argv[] = {program, "cluster", "where", option, value, "--json", "--timeout", timeout_ms, NULL};
     const char *const more[] = {client, token, NULL};
     struct child_setup setup = {.argv = argv, .space = run->client_space, .more = more, .out = out, .err = "/dev/null"};
     unlink (out);
-    if (nemesis_program (&setup, 2000) != 0 || !nemesis_read_file (out, answer, sizeof answer))
-        return 0;
-    return (uint32_t) nemesis_json_number (answer, key);
+    return nemesis_spawn (&setup);
+}
+
+uint64_t nemesis_where_answer (const struct nemesis *run, const char *name, const char *key)
+{
+    char path[NEMESIS_PATH], answer[2048];
+    bool read = nemesis_path (path, run->options.dir, name) && nemesis_read_file (path, answer, sizeof answer);
+    return read ? nemesis_json_number (answer, key) : 0;
 }
 
 uint32_t nemesis_leader (struct nemesis *run, uint32_t shard)
 {
     char number[16];
     snprintf (number, sizeof number, "%u", shard);
-    uint32_t leader = where (run, "--shard", number, "leader");
-    return leader > run->options.nodes ? 0 : leader;
-}
-
-uint32_t nemesis_provider_shard (struct nemesis *run, const char *name)
-{
-    uint32_t shard = where (run, "--id", name, "shard");
-    return shard > run->options.shards ? 0 : shard;
+    pid_t pid = nemesis_where_start (run, "--shard", number, "800", "where.json");
+    int code = pid == 0 ? 1 : nemesis_wait (pid, 2000);
+    if (code < 0) {
+        kill (pid, SIGKILL);
+        nemesis_wait (pid, 5000);
+    }
+    uint64_t leader = code == 0 ? nemesis_where_answer (run, "where.json", "leader") : 0;
+    return leader > run->options.nodes ? 0 : (uint32_t) leader;
 }
 
 uint32_t nemesis_pick (struct nemesis *run)
@@ -366,7 +371,7 @@ uint32_t nemesis_pick (struct nemesis *run)
 
 void nemesis_heal (struct nemesis *run)
 {
-    memset (run->drops, 0, sizeof run->drops);
+    memset (run->links, 0, sizeof run->links);
     if (run->proxy > 0)
         nemesis_link (run, "heal");
     for (uint32_t node = 1; node <= run->options.nodes; node++) {

@@ -300,16 +300,9 @@ void nemesis_link (struct nemesis *run, const char *command)
         nemesis_broken (run, "the proxy did not take '%s': %s", command, answer);
 }
 
-void nemesis_drop (struct nemesis *run, int family, uint32_t from, uint32_t to, bool drop)
+void nemesis_drop (struct nemesis *run, uint32_t from, uint32_t to)
 {
-    bool before = false, after = false;
-    for (int other = 0; other < FAMILY_COUNT; other++)
-        before = before || run->drops[other][from][to];
-    run->drops[family][from][to] = drop;
-    for (int other = 0; other < FAMILY_COUNT; other++)
-        after = after || run->drops[other][from][to];
     char command[64];
-    snprintf (command, sizeof command, "link %u %u drop %d", from, to, after);
-    if (before != after)
-        nemesis_link (run, command);
+    snprintf (command, sizeof command, "link %u %u drop 1", from, to);
+    nemesis_link (run, command);
 }

@@ -144,28 +144,36 @@ static void heal (struct proxy *proxy)
         }
 }
 
-static void serve (struct proxy *proxy, int fd)
+static const char *execute (struct proxy *proxy, char *command)
 {
     static char answer[ANSWER_MAX];
-    char command[512];
-    ssize_t len = recv (fd, command, sizeof command - 1, MSG_DONTWAIT);
+    char *rest = NULL;
+    const char *word = strtok_r (command, " ", &rest);
+    if (word != NULL && strcmp (word, "link") == 0)
+        return command_link (proxy, &rest);
+    if (word != NULL && strcmp (word, "stats") == 0)
+        return command_stats (proxy, answer, sizeof answer);
+    if (word == NULL || strcmp (word, "heal") != 0)
+        return "error: the commands are link, heal and stats";
+    heal (proxy);
+    return "ok";
+}
+
+static void serve (struct proxy *proxy, int fd)
+{
+    char message[PROXY_MESSAGE_SIZE], *rest = NULL;
+    ssize_t len = recv (fd, message, sizeof message - 1, MSG_DONTWAIT);
     if (len < 0 && (errno == EAGAIN || errno == EINTR))
         return;
     if (len <= 0) {
         close (fd); /* which takes it out of the epoll set */
         return;
     }
-    command[len] = '\0';
-    char *rest = NULL;
-    const char *word = strtok_r (command, " \n", &rest), *said = "ok";
-    if (word != NULL && strcmp (word, "link") == 0)
-        said = command_link (proxy, &rest);
-    else if (word != NULL && strcmp (word, "heal") == 0)
-        heal (proxy);
-    else if (word != NULL && strcmp (word, "stats") == 0)
-        said = command_stats (proxy, answer, sizeof answer);
-    else
-        said = "error: the commands are link, heal and stats";
+    message[len] = '\0';
+    char *command = strtok_r (message, "\n", &rest);
+    const char *said = command != NULL ? execute (proxy, command) : "error: there is no command";
+    while (strcmp (said, "ok") == 0 && (command = strtok_r (NULL, "\n", &rest)) != NULL)
+        said = execute (proxy, command);
     if (!proxy->setup->packets)
         proxy_streams_changed (proxy);
     if (send (fd, said, strlen (said), MSG_NOSIGNAL | MSG_DONTWAIT) < 0)

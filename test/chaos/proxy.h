@@ -9,13 +9,13 @@
  *            nothing, so a dropped direction is a stalled one, and a lost packet a pause of a retransmission (200 ms).
  *
  * Ownership: proxy_run takes the descriptors of its description and ends with the process. Control is a SEQPACKET
- * socket in the file system (PROXY.sock of the run's folder): one command a message, one answer a message,
+ * socket in the file system (PROXY.sock of the run's folder): one command a line, one answer a message,
  *
  *   link FROM TO [drop 0|1] [loss PERMILLE] [delay US] [jitter US] [double PERMILLE] [rate BYTES_PER_S] [reset 0|1]
  *   heal            all links as new; what was held back flows
  *   stats           counters of all links as one JSON object
  *
- * FROM and TO are ends or *. The answer is "ok", the JSON, or "error: ...".
+ * FROM and TO are ends or *. The answer is "ok", the JSON, or "error: ...". The lines of a message take effect together.
  *
  * Invariants
  *  1. What is not said to be hurt passes unchanged and in order.
@@ -33,6 +33,7 @@
 #define PROXY_HELD_MAX 16384
 #define PROXY_BUFFER 262144
 #define PROXY_LISTENERS_MAX 320
+#define PROXY_MESSAGE_SIZE 16384 /* holds a full link command for every link */
 
 struct proxy_link {
     bool drop, reset;

@@ -6,6 +6,7 @@
  *   runner_folder.c    a run's process and folder        runner_command.c   the user's commands
  *   runner_run.c       one run from start to end         runner_findings.c  expectations and implied checks
  *   runner_shrink.c    repeated runs with fewer faults   runner_result.c    the summary and result.json
+ *   runner_providers.c the shards of named providers
  *
  * Invariants
  *   1. No process outlives the run, however it ends. That includes everything that the user's commands started.
@@ -98,6 +99,11 @@ struct runner {
     struct runner_step *steps;
     struct runner_command commands[SCRIPT_COMMANDS_MAX], *main; /* main: the `run` or `repeat`, or NULL */
     pid_t gateway;
+    struct {
+        pid_t pid;         /* 0: none is under way */
+        uint32_t position; /* two for each step: its target, and the other side */
+        uint64_t next_ms;
+    } lookup;         /* of a provider */
     mode_t user_mask; /* the umask for the commands */
     char calls[NEMESIS_PATH];
     struct tally tally; /* of the main command if there is one, otherwise of the load */
@@ -136,8 +142,14 @@ struct runner_outcome runner_run (
 /* ---- runner_shrink.c: for the failed run in that folder */
 void runner_shrink (const struct runner_options *options, const char *folder, uint64_t failures);
 
+/* ---- runner_providers.c: finds the shards of the providers that the steps name */
+/* False: one is missing, and nothing can create it later. */
+bool runner_providers_open (struct runner *runner);
+/* Goes on looking for the missing ones, without waiting. */
+void runner_providers_advance (struct runner *runner);
+void runner_providers_close (struct runner *runner);
+
 /* ---- runner_steps.c */
-/* Looks up the providers that the steps name. False: one is missing, and nothing can create it later. */
 bool runner_steps_open (struct runner *runner);
 /* Begins and ends the faults that are due. Returns when the last step changed, or 0 if more is to come. */
 uint64_t runner_steps_advance (struct runner *runner);

@@ -197,6 +197,8 @@ static void last_output (const struct runner_command *command, char *out, size_t
         if (byte < ' ' || byte == 0x7f || c1_control)
             tail[first - 1] = ' ';
     }
+    while (first < len && tail[first] == ' ')
+        first++;
     snprintf (out, size, "%.*s", len > 0 ? (int) (len - first) : 0, len > 0 ? tail + first : "");
 }
 

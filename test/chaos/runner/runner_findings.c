@@ -112,7 +112,7 @@ static void find_command_writes (const struct runner *runner, struct runner_find
             (count_t) audit->unchecked);
     }
     if (audit->unknown > 0)
-        describe (finding, "; of %llu writes that ended with an unknown outcome, %llu were applied",
+        describe (finding, "; writes with an unknown outcome: %llu, of which the cluster applied %llu",
             (count_t) audit->unknown, (count_t) audit->unknown_applied);
 }
 

@@ -60,8 +60,8 @@ static void wait_for_orphans (void)
 /* Leaves the results and the logs, and removes the nodes' data and keys. */
 static void remove_data (const char *folder)
 {
-    static const char *const patterns[] = {
-        "cluster/*", "disk-*.ext4", "copy", "stale", "stale-aside", "network.sock", "where.json", "guest.txt"};
+    static const char *const patterns[] = {"cluster/*", "disk-*.ext4", "copy", "stale", "stale-aside", "network.sock",
+        "where.json", "provider.json", "guest.txt"};
     int here = open (".", O_PATH | O_CLOEXEC);
     if (here < 0)
         return;

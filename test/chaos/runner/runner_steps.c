@@ -15,31 +15,16 @@ static bool has (uint32_t set, uint32_t node)
     return (set >> node & 1) != 0;
 }
 
-static bool find_shard (struct runner *runner, const struct script_target *target, uint32_t *shard)
-{
-    if (*shard == 0)
-        *shard =
-            target->provider[0] != '\0' ? nemesis_provider_shard (&runner->nemesis, target->provider) : target->shard;
-    return *shard != 0 || target->provider[0] == '\0';
-}
-
 bool runner_steps_open (struct runner *runner)
 {
     const struct script *script = runner->script;
     runner->steps = calloc (script->steps_count + 1, sizeof *runner->steps);
     for (uint32_t i = 0; runner->steps != NULL && i < script->steps_count; i++) {
-        struct runner_step *step = &runner->steps[i];
-        step->line = &script->steps[i];
-        const struct script_target *targets[] = {&step->line->fault.target, &step->line->fault.other};
-        for (int side = 0; side < 2; side++) {
-            if (find_shard (runner, targets[side], &step->shards[side]) || runner->main != NULL)
-                continue;
-            runner_complain (runner->options->file, step->line->line,
-                "after the setup commands, there is no single provider named '%s'", targets[side]->provider);
-            return false;
-        }
+        const struct script_step *line = &script->steps[i];
+        runner->steps[i] =
+            (struct runner_step){.line = line, .shards = {line->fault.target.shard, line->fault.other.shard}};
     }
-    return runner->steps != NULL;
+    return runner->steps != NULL && runner_providers_open (runner);
 }
 
 /* ---- events */
@@ -126,7 +111,7 @@ static const char *await_event (struct runner *runner, struct runner_step *step,
 /* ---- faults */
 
 /* NULL: *set has the target's nodes. Otherwise why it has none at the moment. */
-static const char *choose (struct runner *runner, const struct script_target *target, uint32_t *number, uint32_t *set)
+static const char *choose (struct runner *runner, const struct script_target *target, uint32_t number, uint32_t *set)
 {
     const struct nemesis *run = &runner->nemesis;
     *set = target->set;
@@ -134,9 +119,9 @@ static const char *choose (struct runner *runner, const struct script_target *ta
         *set |= nemesis_all_nodes (run);
     if (target->kind != SCRIPT_LEADER && target->kind != SCRIPT_FOLLOWER)
         return NULL;
-    if (!find_shard (runner, target, number))
+    if (number == 0)
         return "no single provider with that name was found";
-    const struct nemesis_shard *shard = &run->shards[*number];
+    const struct nemesis_shard *shard = &run->shards[number];
     if (shard->leader == 0 || shard->leader > run->options.nodes)
         return "the shard had no leader";
     for (uint32_t node = 1; node <= run->options.nodes; node++) {
@@ -209,8 +194,8 @@ static const char *begin (struct runner *runner, struct runner_step *step)
     struct nemesis_fault *chosen = &step->fault;
     const char *obstacle = NULL;
     chosen->fault = *fault;
-    if ((obstacle = choose (runner, &fault->target, &step->shards[0], &chosen->nodes)) != NULL ||
-        (obstacle = choose (runner, &fault->other, &step->shards[1], &chosen->others)) != NULL ||
+    if ((obstacle = choose (runner, &fault->target, step->shards[0], &chosen->nodes)) != NULL ||
+        (obstacle = choose (runner, &fault->other, step->shards[1], &chosen->others)) != NULL ||
         (obstacle = find_conflict (runner, step)) != NULL)
         return obstacle;
     chosen->others &= ~chosen->nodes;
@@ -288,6 +273,7 @@ uint64_t runner_steps_advance (struct runner *runner)
 {
     uint64_t last_ms = runner->nemesis.zero_ms;
     bool more = false;
+    runner_providers_advance (runner);
     /* Ends come first: a fault that ends at the moment when another begins does not overlap it. */
     for (uint32_t i = 0; i < runner->script->steps_count; i++)
         if (runner->steps[i].state == STEP_ACTIVE && is_over (&runner->steps[i]))
@@ -306,6 +292,7 @@ uint64_t runner_steps_advance (struct runner *runner)
 void runner_steps_finish (struct runner *runner)
 {
     uint64_t duration_ms = runner->script->duration_ms;
+    runner_providers_close (runner);
     for (uint32_t i = 0; i < runner->script->steps_count; i++) {
         struct runner_step *step = &runner->steps[i];
         if (step->state == STEP_ACTIVE)
