@@ -369,6 +369,7 @@ void nemesis_readdress_off (struct nemesis *run);
 
 /* ---- nemesis_run.c, nemesis_failover.c, nemesis_main.c */
 
+int nemesis_main (int argc, char **argv); /* every command but `scenario` */
 enum nemesis_exit nemesis_run (struct nemesis *run);
 /* Has chaos_report write report.html into the folder of a finished run. */
 bool nemesis_report (const char *bin, const char *folder);

@@ -15,7 +15,6 @@
 #include <unistd.h>
 
 #include "test/chaos/nemesis.h"
-#include "test/chaos/runner/runner.h"
 
 #define FOLDER "maitred-chaos-run."
 
@@ -415,7 +414,7 @@ static int tell_families (struct nemesis *run)
     return NEMESIS_FINE;
 }
 
-int main (int argc, char **argv)
+int nemesis_main (int argc, char **argv)
 {
     static struct nemesis run;
     struct nemesis_options *options = &run.options;
@@ -432,8 +431,6 @@ int main (int argc, char **argv)
         .workloads = NEMESIS_WORKLOADS,
         .fault = "kill",
         .shards_hit = "one"};
-    if (argc > 1 && strcmp (argv[1], "scenario") == 0)
-        return runner_main (argc - 2, argv + 2);
     bool failover = argc > 1 && strcmp (argv[1], "failover") == 0;
     bool tell = argc > 1 && strcmp (argv[1], "families") == 0;
     if (argc < 2 || (!failover && !tell && strcmp (argv[1], "run") != 0)) {

@@ -8,7 +8,10 @@ setup maitre catalog put-offer Lakeside room Double --price "GBP 90.00" --bucket
 BOOK='maitre reserve create Lakeside/Double:2050-05-01:2 --mode book --timeout 60000'
 
 setup() { cd "$BATS_TEST_TMPDIR" || return 1; }
-teardown() { [ -z "${runner:-}" ] || kill -KILL "$runner" 2>/dev/null || true; }
+teardown() {
+  [ -z "${runner:-}" ] || kill -KILL "$runner" 2>/dev/null || true
+  [ -z "${prefix:-}" ] || rm -rf "$prefix"
+}
 
 # scenario STATUS [option ...]: runs the scenario on standard input, and leaves result.json in $output.
 scenario() {
@@ -41,6 +44,15 @@ install_programs() {
   matches "test.chaos:2: the fault 'wipe' is not possible here*" "$output"
   same test.chaos "$(ls)"
   for file in "$ROOT"/test/chaos/scenarios/*.chaos; do maitre chaos check "$file"; done
+}
+
+@test "a provider that the setup did not create is named with its line" {
+  scenario 1 <<'END'
+cluster 1 node, 1 shard
+setup maitre catalog put-provider hotel Lakeside --timeout 30000
+at 1s kill the leader of Seaview
+END
+  matches "*test.chaos:3: after the setup commands, there is no single provider named*'Seaview'*" "$stderr"
 }
 
 @test "a provider's leader is killed under a command, whose writes are all found again" {
@@ -110,8 +122,8 @@ END
 # bats test_tags=long
 @test "client/chaos.md: the first example works from an installation, without root" {
   grep -q 'MAITRED_SANITIZE:.*=.' "$BIN/CMakeCache.txt" && skip "the example is built without sanitizers"
-  local prefix user=()
-  prefix=$(mktemp -d /tmp/maitred-chaos-manual.XXXXXX)
+  local user=()
+  prefix=$(mktemp -d /tmp/maitred-chaos-manual.XXXXXX) # another user cannot enter the folders of bats
   install_programs "$prefix"
   mkdir -m 777 "$prefix/work"
   chmod 755 "$prefix"
@@ -127,8 +139,6 @@ END
   refusal=$("${user[@]}" maitre chaos run root.chaos 2>&1) || true
   run "${user[@]}" sh -e steps
   report=$(cat kill-1/report.html) || true
-  cd /
-  rm -rf "$prefix"
   matches '*passed*nothing lost*Result: passed*Report: kill-1/report.html' "$output"
   matches '*kill the leader of Lakeside*' "$report"
   matches "root.chaos:1: the fault 'diskfull' is not possible here: it takes root*" "$refusal"

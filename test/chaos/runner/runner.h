@@ -117,7 +117,6 @@ struct runner {
 };
 
 /* ---- runner_main.c */
-int runner_main (int argc, char **argv); /* with the arguments after "maitre chaos" */
 /* Reads and parses a file, and returns its text. NULL: it has said why not. The caller frees the text, and closes the
  * script in either case. */
 char *runner_load (const char *path, struct script *script);

@@ -1,4 +1,4 @@
-/* The command line of maitre chaos, whose help is in client/cli/chaos.
+/* The entry point of chaos_nemesis, and the command line of maitre chaos, whose help is in client/cli/chaos.
  */
 #include <errno.h>
 #include <limits.h>
@@ -218,7 +218,8 @@ static int run (struct runner_options *options, struct script *script)
     return nemesis_interrupted ? INTERRUPTED : (int) outcome.code;
 }
 
-int runner_main (int argc, char **argv)
+/* With the arguments after "maitre chaos". */
+static int scenario_main (int argc, char **argv)
 {
     static struct runner_options options;
     static struct script script;
@@ -247,4 +248,11 @@ int runner_main (int argc, char **argv)
     free (text);
     script_close (&script);
     return code;
+}
+
+int main (int argc, char **argv)
+{
+    if (argc > 1 && strcmp (argv[1], "scenario") == 0)
+        return scenario_main (argc - 2, argv + 2);
+    return nemesis_main (argc, argv);
 }
