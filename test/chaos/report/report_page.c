@@ -85,8 +85,9 @@ static void write_reason (FILE *out, const struct report *report, enum report_re
 {
     const struct report_expectation *expectation = first_with (report, result);
     if (result == REPORT_PASSED) {
-        fprintf (out, "Every check passed, with %s fault%s injected.", report_count (report->faults_count).text,
-            plural (report->faults_count));
+        fprintf (out, "%s, with %s fault%s injected.",
+            first_with (report, REPORT_INCONCLUSIVE) == NULL ? "Every check passed" : "No check failed",
+            report_count (report->faults_count).text, plural (report->faults_count));
     } else if (report->check.violations_count > 0) {
         fputs ("The checker found <a href=#violations>a violation</a>: ", out);
         report_html_text (out, report->check.violations[0].headline);
