@@ -161,6 +161,7 @@ struct maitre {
     char cluster[33];     /* as it says */
     bool numbers_guessed; /* from a list of endpoints, until the ring is known */
     struct client_map map;
+    struct sandbox_clock *sandbox_clock; /* mapped if the client file is a sandbox's; else NULL */
 
     struct call **calls; /* by slot, made on demand */
     uint32_t call_count, *free_slots, free_count;
@@ -193,6 +194,7 @@ struct maitre {
     size_t refusal_len;
     struct maitre_trace trace[CLIENT_TRACE_MAX];
     uint64_t trace_count;
+    int trace_fd; /* of MAITRE_TRACE_FILE; -1: none */
 };
 
 /* ---- client_guard.c */
@@ -256,10 +258,15 @@ bool client_alive (const struct maitre *client);
 enum status client_error (struct maitre_error *error, enum status status, const char *reason, const char *format, ...)
     __attribute__ ((format (printf, 4, 5)));
 uint64_t client_now_us (void); /* monotonic */
-uint64_t client_wall_ms (void);
 uint64_t client_random (struct maitre *client);
 /* At least size bytes at client->scratch; what was there is lost. NULL: no memory. */
 uint8_t *client_scratch (struct maitre *client, size_t size);
+
+/* ---- client_clock.c */
+
+/* Maps the clock file beside a sandbox's client file. */
+bool client_clock_open (struct maitre *client, const char *client_file);
+void client_clock_close (struct maitre *client);
 
 /* The first line of a text as a token with one use. NULL in *out: it is empty. INVALID_ARGUMENT: too long.
  * RESOURCE_EXHAUSTED: no memory. */
@@ -391,6 +398,8 @@ void client_loop_touched (struct maitre *client);
 
 /* ---- client_trace.c */
 
+enum status client_trace_open (struct maitre *client, struct maitre_error *error);
+void client_trace_close (struct maitre *client);
 void client_trace_add (struct maitre *client, const struct call *call, const struct maitre_reply *reply);
 
 /* ---- client_invoke.c */

@@ -32,13 +32,6 @@ uint64_t client_now_us (void)
     return (uint64_t) now.tv_sec * 1000000 + (uint64_t) now.tv_nsec / 1000;
 }
 
-uint64_t client_wall_ms (void)
-{
-    struct timespec now;
-    clock_gettime (CLOCK_REALTIME, &now);
-    return (uint64_t) now.tv_sec * 1000 + (uint64_t) now.tv_nsec / 1000000;
-}
-
 /* SplitMix64: for jitter and the random part of ids. */
 uint64_t client_random (struct maitre *client)
 {
@@ -200,7 +193,7 @@ static enum status make (const struct maitre_options *options, struct maitre **o
     struct maitre *client = calloc (1, sizeof *client);
     if (client != NULL) {
         client->nodes = calloc (CLIENT_NODES_MAX, sizeof *client->nodes);
-        client->epoll = client->event = client->timer = -1;
+        client->epoll = client->event = client->timer = client->trace_fd = -1;
     }
     if (client == NULL || client->nodes == NULL || !watch_forks (client)) {
         if (client != NULL)
@@ -209,6 +202,8 @@ static enum status make (const struct maitre_options *options, struct maitre **o
         return client_error (error, STATUS_RESOURCE_EXHAUSTED, "NO_MEMORY", "no memory for a handle");
     }
     enum status status = take_options (client, options, error);
+    if (status == STATUS_OK)
+        status = client_trace_open (client, error);
     if (status == STATUS_OK)
         status = make_room (client, error);
     if (status == STATUS_OK)
@@ -271,6 +266,7 @@ void maitre_destroy (struct maitre **out)
             continue;
     }
     client_loop_close (client);
+    client_trace_close (client);
     for (uint32_t slot = 0; slot < client->call_count; slot++)
         free (client->calls[slot]);
     client_token_release (&client->token);
@@ -280,6 +276,7 @@ void maitre_destroy (struct maitre **out)
     free (client->map.leaders);
     free (client->scratch);
     free (client->file);
+    client_clock_close (client);
     free (client->nodes);
     if (client->fork_page != NULL)
         munmap ((void *) client->fork_page, (size_t) getpagesize ());

@@ -6,6 +6,7 @@
 #define MAITRED_NODE_SHARD_INTERNAL_H
 
 #include "node/services/pay_calls/pay.h"
+#include "node/services/txn/txn.h"
 #include "node/shard/log_time.h"
 #include "node/shard/output.h"
 #include "node/shard/overlay.h"
@@ -71,6 +72,18 @@ struct proposed_call {
 };
 
 #define TXN_QUESTIONS_MAX 16 /* about parts that hear nothing, at once */
+
+/* A shard that had to hear something. */
+struct txn_target {
+    uint32_t shard;
+    struct txn_place told, telling;
+    uint64_t token;                          /* of what is under way; 0: nothing */
+    uint64_t telling_heard, heard, followed; /* indexes: heard up to there when that is answered; heard; and logged */
+    uint32_t rows, telling_rows;             /* heard and not logged; under way */
+    uint64_t followed_ms;
+    uint64_t again_ms; /* after a failure */
+    uint32_t failures;
+};
 
 /* What a leader knows of other shards. */
 struct shard_txns {
@@ -232,8 +245,9 @@ struct shard {
     uint64_t balance_tried_ms;   /* 0: never */
     uint64_t housekeeping_index; /* in flight; 0: none */
     uint64_t housekeeping_next_ms;
-    uint64_t lives;    /* sum over the peers: grows when one starts anew */
-    bool stamp_wanted; /* by a peer that has started anew, unless the log goes on by itself beyond stamp_beyond */
+    uint64_t settled_ms; /* the log time at which housekeeping last found nothing due */
+    uint64_t lives;      /* sum over the peers: grows when one starts anew */
+    bool stamp_wanted;   /* by a peer that has started anew, unless the log goes on by itself beyond stamp_beyond */
     uint64_t stamp_beyond;
     uint32_t told_leader_node; /* last hint that went out */
     uint64_t told_leader_term;

@@ -43,18 +43,6 @@ struct txn {
     struct vote votes[TXN_PARTS_MAX];
 };
 
-/* A shard that had to hear something. */
-struct txn_target {
-    uint32_t shard;
-    struct txn_place told, telling;
-    uint64_t token;                          /* of what is under way; 0: nothing */
-    uint64_t telling_heard, heard, followed; /* indexes: heard up to there when that is answered; heard; and logged */
-    uint32_t rows, telling_rows;             /* heard and not logged; under way */
-    uint64_t followed_ms;
-    uint64_t again_ms; /* after a failure */
-    uint32_t failures;
-};
-
 /* ---- asks */
 
 /* Of kind, slot and a running number, so that a late answer finds nobody. */

@@ -14,6 +14,7 @@
 #include <sys/prctl.h>
 #include <sys/socket.h>
 #include <sys/stat.h>
+#include <sys/un.h>
 #include <unistd.h>
 
 #include "test/chaos/nemesis.h"
@@ -213,7 +214,16 @@ static bool rewrite_all (struct nemesis *run)
 
 static bool control_path (const struct nemesis *run, char path[NEMESIS_PATH])
 {
-    return nemesis_path (path, run->options.dir, "network.sock");
+    static int folder = -1;
+    if (!nemesis_path (path, run->options.dir, "network.sock"))
+        return false;
+    if (strlen (path) < sizeof ((struct sockaddr_un *) NULL)->sun_path)
+        return true;
+    /* Too long for the address of a socket, which is then reached through a descriptor of its folder. */
+    if (folder < 0)
+        folder = open (run->options.dir, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+    snprintf (path, NEMESIS_PATH, "/proc/self/fd/%d/network.sock", folder);
+    return folder >= 0;
 }
 
 bool nemesis_network_open (struct nemesis *run)
@@ -290,16 +300,9 @@ void nemesis_link (struct nemesis *run, const char *command)
         nemesis_broken (run, "the proxy did not take '%s': %s", command, answer);
 }
 
-void nemesis_drop (struct nemesis *run, int family, uint32_t from, uint32_t to, bool drop)
+void nemesis_drop (struct nemesis *run, uint32_t from, uint32_t to)
 {
-    bool before = false, after = false;
-    for (int other = 0; other < FAMILY_COUNT; other++)
-        before = before || run->drops[other][from][to];
-    run->drops[family][from][to] = drop;
-    for (int other = 0; other < FAMILY_COUNT; other++)
-        after = after || run->drops[other][from][to];
     char command[64];
-    snprintf (command, sizeof command, "link %u %u drop %d", from, to, after);
-    if (before != after)
-        nemesis_link (run, command);
+    snprintf (command, sizeof command, "link %u %u drop 1", from, to);
+    nemesis_link (run, command);
 }

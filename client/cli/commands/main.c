@@ -9,11 +9,13 @@
 #include "client/cli/backup/backup.h"
 #include "client/cli/bench/bench.h"
 #include "client/cli/bookings/bookings.h"
+#include "client/cli/chaos/chaos.h"
 #include "client/cli/cluster/cluster.h"
 #include "client/cli/commands/cli_verbs.h"
 #include "client/cli/demo/demo.h"
 #include "client/cli/output/output.h"
 #include "client/cli/replay/replay.h"
+#include "client/cli/sandbox/sandbox.h"
 
 static int run_group (struct cli *cli);
 static int run_status (struct cli *cli);
@@ -47,8 +49,10 @@ const struct cli_command cli_commands[] = {
     {"cluster", "status, members, shard placement, leader transfer and upgrades", run_cluster},
     {"node", "add, remove, replace and check nodes", run_node},
     {"snapshot", "take and schedule backups, verify them, or restore one", cli_snapshot},
+    {"sandbox", "run your tests against a temporary cluster, with faults", cli_sandbox},
     {"methods", "list the methods for maitre call", cli_methods},
     {"bench", "measure a running cluster", cli_bench},
+    {"chaos", "test a program under faults, on a temporary cluster", cli_chaos},
     {"replay", "send recorded bookings or orders", cli_replay},
     {"help", "show a command's help: maitre help reserve create", NULL},
     {"manual", "print all help as a manual page: maitre manual | man -l -", cli_manual},

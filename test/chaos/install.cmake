@@ -1,0 +1,17 @@
+# The programs behind `maitre chaos`. They are installed in the layout of a build folder, in which they find each other.
+include(GNUInstallDirs)
+set(testing lib/maitred/testing)
+set(programs chaos_nemesis chaos_load chaos_feed chaos_check chaos_audit chaos_report)
+file(RELATIVE_PATH to_lib ${CMAKE_INSTALL_PREFIX}/${testing}/test/chaos ${CMAKE_INSTALL_FULL_LIBDIR})
+set_target_properties(${programs} PROPERTIES INSTALL_RPATH "$ORIGIN/${to_lib}")
+install(TARGETS ${programs} RUNTIME DESTINATION ${testing}/test/chaos COMPONENT testing)
+install(TARGETS preload_chaos preload_power LIBRARY DESTINATION ${testing}/test/support COMPONENT testing)
+install(TARGETS power_cut RUNTIME DESTINATION ${testing}/tools COMPONENT testing)
+
+file(RELATIVE_PATH to_bin ${CMAKE_INSTALL_PREFIX}/${testing} ${CMAKE_INSTALL_FULL_BINDIR})
+file(MAKE_DIRECTORY ${CMAKE_CURRENT_BINARY_DIR}/links)
+foreach(program maitred maitre maitre-gateway)
+  file(CREATE_LINK ${to_bin}/${program} ${CMAKE_CURRENT_BINARY_DIR}/links/${program} SYMBOLIC)
+endforeach()
+install(DIRECTORY ${CMAKE_CURRENT_BINARY_DIR}/links/ DESTINATION ${testing} COMPONENT testing)
+install(DIRECTORY scenarios DESTINATION ${CMAKE_INSTALL_DATADIR}/maitred COMPONENT testing)
