@@ -284,6 +284,9 @@ struct moves_view {
 void moves_tick (struct membership *membership); /* about ten times a second */
 /* Of the change that is under way; all zero: there is none. */
 void moves_look (const struct membership *membership, struct moves_view *view);
+
+/* Whether the running operation waits for that node to start with a new data folder. */
+bool moves_awaits (const struct membership *membership, uint32_t node);
 /* About how large a replica is; 0: not known. */
 uint64_t moves_replica_bytes (const struct membership *membership);
 /* Whether everybody's disk takes what the record, one with rows, would give them. False: the text says whose does not. */

@@ -126,6 +126,13 @@ static bool shard_waits (const struct membership *membership, uint32_t shard, ch
     return false;
 }
 
+bool moves_awaits (const struct membership *membership, uint32_t node)
+{
+    const struct placement *record = &membership->placement.record;
+    return record->has_running && record->running.node == node && !placement_node (record, node)->has_folder &&
+           placement_member_state (record, node) != STANDING_LEAVING;
+}
+
 static void write_waits (const struct membership *membership, char text[MOVES_WAITS_BYTES])
 {
     const struct placement *record = &membership->placement.record;

@@ -4,7 +4,6 @@
 #include <string.h>
 
 #include "node/identity/endpoint.h"
-#include "node/placement/placement_rows.h"
 #include "node/upkeep/upkeep.h"
 
 #define CHECK_MS 500
@@ -141,12 +140,9 @@ static void collect_node (const struct upkeep *upkeep, const struct cluster_memb
 {
     const struct gossip *gossip = upkeep->membership->gossip;
     const struct gossip_member *member = gossip_member_by_node (gossip, listed->node), *self = gossip_self (gossip);
-    const struct placement *record = &upkeep->membership->placement.record;
     struct endpoint endpoint;
     *node = (struct health_node){.node = listed->node, .presence = presence_of (upkeep->core, listed, member)};
-    node->awaited = record->has_running && record->running.node == listed->node &&
-                    !placement_node (record, listed->node)->has_folder &&
-                    placement_member_state (record, listed->node) != STANDING_LEAVING;
+    node->awaited = moves_awaits (upkeep->membership, listed->node);
     snprintf (node->machine, sizeof node->machine, "%.96s",
         endpoint_take (listed->client_endpoint, &endpoint) ? endpoint.host : listed->client_endpoint);
     if (member == NULL)
