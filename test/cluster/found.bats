@@ -112,6 +112,19 @@ found() { exec "$BIN/maitred" --new --data data --address "127.0.0.1:$((PORT + 1
   ends "$reader"
 }
 
+@test "the second of two nodes is removed, and stops" {
+  found --shards 2 >said 2>node.log 3>&- &
+  reader=$!
+  until_true 20 grep -q '"ready' node.log
+  export MAITRE_CLUSTER=data-config/cluster.client MAITRE_TOKEN
+  MAITRE_TOKEN=$(cat data-config/admin.token)
+  "$BIN/maitred" join "$(ask invitation node invite)" --data second --address "127.0.0.1:$((PORT + 2))" 2>second.log 3>&- &
+  local second=$!
+  { until_true 30 grep -q 'this node is in' second.log && maitre node remove 2 --wait 60; } || { ends $second; return 1; }
+  wait $second
+  ends "$reader"
+}
+
 @test "a join that died while it wrote its files continues with the same invitation" {
   found --shards 2 >said 2>node.log 3>&- &
   reader=$!
