@@ -475,13 +475,12 @@ void placement_record_tick (struct membership *membership)
     leave (membership);
     gossip_driver_forget_replaced (membership);
     /* One that is being filled, or whose folder the others do not take for this node's, is told nothing by Raft. Neither is a
-     * replica that has been removed, although it still names its last leader. */
-    bool told = replica != NULL && replica->leader_node != 0 &&
-                placement_member_state (&placement->record, core->config.node) != STANDING_LEAVING;
+     * replica that has been removed, although it still names its last leader: only gossip shows that it is behind. */
+    bool behind = gossip_ring_epoch (membership->gossip) > placement->record.epoch;
+    bool told = replica != NULL && replica->leader_node != 0 && !behind;
     bool moves = placement->record.has_running && !placement->record.has_rows; /* with rows each step has its epoch */
-    bool news = gossip_ring_epoch (membership->gossip) > placement->record.epoch || moves;
     if (told || placement->asking || core->config.nodes.node_count < 2 ||
-        core->now_ms < placement->asked_ms + (news ? ASK_SOON_MS : ASK_MS))
+        core->now_ms < placement->asked_ms + (behind || moves ? ASK_SOON_MS : ASK_MS))
         return;
     placement->asked_ms = core->now_ms;
     ask (membership);
