@@ -432,7 +432,7 @@ rooms() { plan catalog "$@" --currency EUR | sed -E 's/, [0-9]+ units?, [^,]* to
   business hotel
   rooms 'room,type,price,status,maid\n1,Twin,70,Vacant,Ann\n2,Twin,80,MAINTENANCE,Bea\n3,Loft,90,Vacant,Ann\n' --yes >/dev/null
   run maitre catalog import file.csv
-  matches '*line 3: The file marks these rooms as out of order*' "$output"
+  matches '*line 3: The file marks a room as out of order*' "$output"
   [[ $output != *'may be useful'* ]]
   matches '*1,Twin 1,*' "$(maitre units list --csv)"
   matches 'Suite: EUR 120.00*' "$(plan catalog 'type,price\nSuite,120\n')"

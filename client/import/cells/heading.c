@@ -21,6 +21,7 @@ const struct meaning_about meanings[MEANINGS] = {
     [MEANING_PRICE_UNIT] = {"price_unit", "what the price is for, such as a kilogram", HEADING_OFFERS},
     [MEANING_CURRENCY] = {"currency", "the currency", BOTH},
     [MEANING_DESCRIPTION] = {"description", "the description", HEADING_OFFERS},
+    [MEANING_DESCRIPTION_PART] = {"description_part", "a part of the description", HEADING_OFFERS},
     [MEANING_UNITS] = {"units", "how many rooms or units", BOTH},
     [MEANING_PEOPLE] = {"people", "how many people", BOTH},
     [MEANING_ROOM] = {"room", "the number or name of a room", BOTH},

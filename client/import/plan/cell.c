@@ -6,7 +6,6 @@
 #include "client/import/plan/job.h"
 #include "schemas/runtime/currency.h"
 
-#define UNDECIDED_CURRENCY "XXX" /* while the question is open, so that the other questions are found too */
 #define THOUSANDS_BESIDE_MIN 50
 
 const char *cell_at (const struct sheet_row *row, size_t column)

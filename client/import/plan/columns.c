@@ -386,13 +386,14 @@ void columns_report (struct job *job)
         if (column->heading[0] == '\0' && example[0] == '\0')
             continue;
         bool open = column->meaning >= MEANINGS;
+        bool is_unnamed = column->meaning == MEANING_IGNORE && column->reason == NULL && column->heading[0] == '\0';
         enum meaning use =
             job->options->table == HEADING_OFFERS && job_goes_on (job) ? columns_suggest (job, i) : MEANING_IGNORE;
         json_array_append_new (json_object_get (job->report, "columns"),
             json_pack ("{s:i, s:s, s:s*, s:s, s:s*, s:s, s:o*}", "number", (int) i + 1, "heading",
                 report_clip (job, column->title), "meaning", open ? NULL : meanings[column->meaning].name, "label",
-                open ? "not decided" : meanings[column->meaning].label, "reason", column->reason, "example", example,
-                "suggestion",
+                open ? "not decided" : meanings[column->meaning].label, "reason",
+                is_unnamed ? "it has no heading" : column->reason, "example", example, "suggestion",
                 use == MEANING_IGNORE
                     ? NULL
                     : json_pack ("{s:s, s:s, s:s}", "label", meanings[use].label, "option", "column", "value",

@@ -160,11 +160,15 @@ static void check_offer_values (struct job *job, size_t i)
                      (columns_mostly (job, i, columns_is_flag) && !has_any (job, i, is_above_one)))) ||
              ((meaning == MEANING_SIZE || meaning == MEANING_ALLERGEN) && !is_dishes (job)))
         ignore (job, i, NULL);
-    else if ((meaning == MEANING_STATE && !columns_mostly (job, i, is_state)) ||
-             ((meaning == MEANING_ALLERGEN || meaning == MEANING_PAUSED) &&
-                 !columns_mostly (job, i, columns_is_flag)) ||
-             (meaning == MEANING_OPTIONS && !columns_mostly (job, i, is_options)))
-        ignore (job, i, "its values mean something else");
+    else if (meaning == MEANING_STATE && !columns_mostly (job, i, is_state))
+        ignore (job, i, "too few of its values say whether a dish is on sale");
+    else if ((meaning == MEANING_ALLERGEN || meaning == MEANING_PAUSED) && !columns_mostly (job, i, columns_is_flag))
+        ignore (job, i, "too few of its values are yes or no");
+    else if (meaning == MEANING_OPTIONS && !is_dishes (job) && !columns_mostly (job, i, is_options))
+        ignore (job, i, "only dishes have options");
+    else if (meaning == MEANING_OPTIONS && !columns_mostly (job, i, is_options) &&
+             !has_any (job, i, offers_lists_choices))
+        ignore (job, i, "it lists no choices with prices");
     else if (meaning == MEANING_VAT && !columns_mostly (job, i, is_percentage) &&
              !(offers_heading_tax_rate (job, i, &rate) && columns_mostly (job, i, columns_is_flag)) &&
              (!columns_mostly (job, i, is_tax_rate) || columns_distinct (job, i, TAX_RATES_MAX + 1) > TAX_RATES_MAX))
@@ -172,14 +176,14 @@ static void check_offer_values (struct job *job, size_t i)
     else if ((meaning == MEANING_SIZE_PRICE || meaning == MEANING_RATE_PLAN ||
                  (meaning == MEANING_PRICE && (loose || has_only_texts (job, i)))) &&
              !columns_mostly (job, i, columns_is_price))
-        ignore (job, i, "its values are not prices");
+        ignore (job, i, has_only_texts (job, i) ? NULL : "too few of its values are plain prices");
     else if (meaning == MEANING_PRICE && column->fit == HEADING_DOUBTFUL)
         ignore (job, i, "it may not be the full price of one unit");
     else if (meaning == MEANING_NAME && columns_mostly (job, i, columns_is_count) && is_dishes (job))
         ignore (job, i, "its values are numbers");
     else if (meaning >= MEANING_OPEN_CAPACITY && meaning <= MEANING_OPEN_QUANTITY && meaning != MEANING_OPEN_NUMBER &&
              !columns_mostly (job, i, columns_is_count))
-        ignore (job, i, "its values are not numbers");
+        ignore (job, i, "too few of its values are plain numbers");
 }
 
 static bool is_yes_or_no (const char *text)
@@ -381,7 +385,7 @@ static void settle_day_prices (struct job *job)
         if (!column->answered &&
             (!columns_mostly (job, i, columns_is_amount) ||
                 (!heading_mentions_price (column->heading) && columns_mostly (job, i, is_day_or_flag))))
-            ignore (job, i, "its values are not prices");
+            ignore (job, i, "too few of its values are plain prices");
         else if (column->meaning == MEANING_WEEKDAY_PRICE && !has_price)
             columns_set (job, i, MEANING_PRICE, "on days without another price");
         else if (!column->answered && is_dishes (job))
@@ -424,14 +428,15 @@ static void settle_bookings (struct job *job, const struct business *usual)
 static bool may_repeat (enum meaning meaning)
 {
     return meaning == MEANING_IGNORE || meaning == MEANING_SIZE_PRICE || meaning == MEANING_RATE_PLAN ||
-           meaning == MEANING_ALLERGEN || meaning == MEANING_DETAIL;
+           meaning == MEANING_ALLERGEN || meaning == MEANING_DETAIL || meaning == MEANING_DESCRIPTION_PART;
 }
 
 /* Where a wrong choice would only lose a text or a detail, the first column is taken. */
 static bool needs_answer (enum meaning meaning)
 {
     static const enum meaning minor[] = {MEANING_DESCRIPTION, MEANING_SECTION, MEANING_AREA, MEANING_NOTE,
-        MEANING_TELEPHONE, MEANING_EMAIL, MEANING_PROVIDER, MEANING_SIZE, MEANING_POSITION, MEANING_PAUSED};
+        MEANING_TELEPHONE, MEANING_EMAIL, MEANING_PROVIDER, MEANING_SIZE, MEANING_POSITION, MEANING_PAUSED,
+        MEANING_OPTIONS};
     for (size_t i = 0; i < sizeof minor / sizeof *minor; i++)
         if (minor[i] == meaning)
             return false;

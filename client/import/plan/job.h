@@ -8,7 +8,8 @@
 #include "schemas/generated/methods.h"
 
 #define NO_COLUMN SIZE_MAX
-#define COLUMNS_SAMPLE_ROWS 500 /* whose values show what a column is */
+#define COLUMNS_SAMPLE_ROWS 500  /* whose values show what a column is */
+#define UNDECIDED_CURRENCY "XXX" /* while the question is open, so that the other questions are found too */
 
 struct column {
     const char *heading; /* "" if it has none */

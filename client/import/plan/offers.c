@@ -131,9 +131,12 @@ void offers_import (struct job *job)
     size_t count = offers_gather (job, &entries);
     if (count > OFFERS_MAX)
         report_refuse (job, IMPORT_BAD_FILE, "the file has more than 5000 offers; split it");
+    offers_find_description_parts (job);
     json_t *rooms = map_new (job);
     for (size_t i = 0; i < count && job_goes_on (job); i++)
         plan_entry (job, &entries[i], rooms);
+    if (count > 0 && job_goes_on (job) && !report_has (job, "questions"))
+        offers_note_unused_prices (job, entries[0].currency);
     if (report_begin_writing (job))
         offers_write (job, entries, count);
 }

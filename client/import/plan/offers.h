@@ -9,6 +9,8 @@
 #include "client/import/plan/job.h"
 #include "schemas/zone/zone.h"
 
+#define SIZE_OPTION "Size"
+
 struct offers_entry {
     const struct sheet_row *row;   /* the first one */
     const struct sheet_row **rows; /* several if each is one room, or one size */
@@ -81,6 +83,27 @@ void offers_name_by_number (struct job *job, struct offers_entry *rows, size_t c
 /* Gives each row with a room the name of its offer. */
 void offers_name_rooms (struct job *job, struct offers_entry *rows, size_t count);
 
+/* ---- offers_choices.c */
+
+/* Whether the text is a list of names with amounts, such as "Small 2.49 • Large 4.99". */
+bool offers_lists_choices (const char *text);
+/* Whether a text has an amount with a sign of this currency, or one such as "+1.50". */
+bool offers_mentions_price (const char *text, const char *currency);
+/* Makes options of such a list. False if it cannot; then it has changed and reported nothing. */
+bool offers_read_choices (struct job *job, struct offers_entry *entry, const char *text);
+
+/* ---- offers_texts.c */
+
+/* After offers_gather, which may find a better use for these columns. */
+void offers_find_description_parts (struct job *job);
+void offers_read_description_parts (struct job *job, struct offers_entry *entry);
+/* False if the cell does not fit; a note says so. */
+bool offers_add_to_description (
+    struct job *job, struct offers_entry *entry, const struct sheet_row *row, size_t column);
+/* Whether this is the offer's description, but for added parts. */
+bool offers_has_description (const struct offer *offer, const char *text);
+void offers_note_unused_prices (struct job *job, const char *currency);
+
 /* ---- offers_tax.c */
 
 bool offers_read_tax_rate (struct job *job, struct offers_entry *entry);
@@ -102,6 +125,10 @@ bool offers_state (const char *text, uint64_t *state);
 /* ---- offers_dish.c, offers_room.c: after the price */
 
 bool offers_read_dish (struct job *job, struct offers_entry *entry);
+/* It replaces an option of that name and keeps the others, and the allergens that its choices state. */
+void offers_put_option (struct job *job, struct put_offer_request *want, struct offer_option *option);
+/* The same for choices with full prices. The dish costs as much as the cheapest, and the others add the difference. */
+void offers_put_sizes (struct job *job, struct offers_entry *entry, struct offer_option *sizes);
 /* Whether the row or the heading names `count` sizes for the prices in one cell. */
 bool offers_find_size_names (
     struct job *job, const struct sheet_row *row, size_t column, unsigned count, const char *names[AMOUNT_LIST_MAX]);

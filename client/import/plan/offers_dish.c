@@ -12,7 +12,6 @@
 #define POSITION_STEP 10                     /* between rows, which leaves room for dishes that are added later */
 #define OPTIONS_BYTES_MAX ((size_t) 1 << 20) /* as JSON values they need a hundred times as much */
 #define OPTIONS_CELL_BYTES_MAX 65536
-#define SIZE_OPTION "Size"
 #define CHOICES_MAX OFFER_OPTION_CHOICES_COUNT_MAX
 #define OPTIONS_MAX PUT_OFFER_REQUEST_OPTIONS_COUNT_MAX
 
@@ -46,38 +45,82 @@ static bool states_allergens (const struct offer *offer)
     return false;
 }
 
-static bool read_options (struct job *job, struct offers_entry *entry)
+/* "Size: Small, Large 3.00". A price in another form would end up in the name of a free choice, so it is not read. */
+static bool read_named_options (struct job *job, struct offers_entry *entry, const char *text)
 {
     char why[OPTIONS_TEXT_WHY_SIZE];
+    json_t *given = options_text_read (text, entry->currency, why);
+    if (given == NULL)
+        return false;
+    json_array_append_new (job->maps, given); /* the structs borrow its texts */
+    size_t count = json_array_size (given);
+    if (count > OPTIONS_MAX || (text[0] != '[' && offers_mentions_price (text, entry->currency)))
+        return false;
+    struct offer_option *options = pool_alloc (&job->pool, count * sizeof *options);
+    for (size_t i = 0; i < count; i++) {
+        struct arena arena;
+        struct json_value_error error;
+        json_t *option = json_array_get (given, i);
+        size_t choices = json_array_size (json_object_get (option, "choices"));
+        size_t size = (choices + 1) * sizeof (struct offer_choice);
+        if (choices > CHOICES_MAX)
+            return false;
+        arena_init (&arena, pool_alloc (&job->pool, size), size);
+        if (json_value_to (&offer_option_type, option, &arena, &options[i], &error) != STATUS_OK)
+            return false;
+    }
+    entry->want.has_options = true;
+    entry->want.options = options;
+    entry->want.options_count = count;
+    return true;
+}
+
+static void keep_options_as_text (struct job *job, struct offers_entry *entry, const struct sheet_row *row)
+{
+    if (offers_add_to_description (job, entry, row, job->column_of[MEANING_OPTIONS]))
+        report_add (job, "notes", row,
+            "The options cannot be read, so their text is added to the description, and no price in it is charged. "
+            "Write them as \"Size: Small, Large 3.00\" or \"Bacon +2.00\".");
+}
+
+/* Whether an option that the cell has not replaced has a surcharge in a currency that the dish no longer has. */
+static bool keeps_old_currency (const struct offers_entry *entry)
+{
+    const struct offer *have = entry->have;
+    if (have == NULL || bytes_equal (have->currency, entry->want.currency))
+        return false;
+    for (size_t i = 0; i < have->options_count; i++)
+        for (size_t k = 0; k < entry->want.options_count; k++)
+            for (size_t n = 0; n < have->options[i].choices_count; n++)
+                if (entry->want.options[k].choices == have->options[i].choices &&
+                    have->options[i].choices[n].price_minor > 0)
+                    return true;
+    return false;
+}
+
+/* The first row of a dish gives its options. */
+static bool read_options (struct job *job, struct offers_entry *entry)
+{
+    const struct offer *have = entry->have;
     const char *text = cell_of (job, entry->row, MEANING_OPTIONS);
     job->options_bytes += strlen (text);
     if (job->options_bytes > OPTIONS_BYTES_MAX || strlen (text) > OPTIONS_CELL_BYTES_MAX)
         return report_refuse (
             job, IMPORT_BAD_FILE, "the file has more than 1 MiB of options, or 64 KiB for one dish; split it");
-    json_t *options = options_text_read (text, entry->currency, why), *option;
-    if (options == NULL)
+    bool is_settled =
+        text[0] == '\0' ||
+        (have != NULL && strcmp (text, write_options (job, have->options, have->options_count, entry->currency)) == 0);
+    if (!is_settled &&
+        !(offers_lists_choices (text) ? offers_read_choices (job, entry, text) : read_named_options (job, entry, text)))
+        keep_options_as_text (job, entry, entry->row);
+    if (!is_settled && keeps_old_currency (entry))
         return cell_refuse (
-            job, entry->row, MEANING_OPTIONS, codec_utf8_valid (bytes_text (why)) ? why : "is not a list of options");
-    json_array_append_new (job->maps, options); /* the structs borrow its texts */
-    size_t index, count = json_array_size (options);
-    bool fine = count <= OPTIONS_MAX;
-    entry->want.options = pool_alloc (&job->pool, (fine ? count : 0) * sizeof *entry->want.options);
-    entry->want.options_count = fine ? count : 0;
-    entry->want.has_options = true;
-    json_array_foreach (options, index, option)
-    {
-        struct arena arena;
-        struct json_value_error error;
-        size_t choices = json_array_size (json_object_get (option, "choices"));
-        size_t size = (choices + 1) * sizeof (struct offer_choice);
-        fine = fine && choices <= CHOICES_MAX;
-        if (!fine)
-            break;
-        arena_init (&arena, pool_alloc (&job->pool, size), size);
-        fine = json_value_to (&offer_option_type, option, &arena, &entry->want.options[index], &error) == STATUS_OK;
-    }
-    return fine || cell_refuse (job, entry->row, MEANING_OPTIONS,
-                       "has more than 12 options or 24 choices in one, or a name or a limit that a dish cannot have");
+            job, entry->row, MEANING_OPTIONS, "leaves surcharges in the old currency; give all options");
+    for (size_t i = 1; i < entry->rows_count; i++)
+        if (cell_says (job, entry->rows[i], MEANING_OPTIONS) &&
+            strcmp (cell_of (job, entry->rows[i], MEANING_OPTIONS), text) != 0)
+            keep_options_as_text (job, entry, entry->rows[i]);
+    return true;
 }
 
 /* "Price (small)" is the size "small". */
@@ -204,28 +247,38 @@ static void drop_unpriced_sizes (struct job *job, struct offers_entry *entry, st
     sizes->choices_count = kept;
 }
 
-/* The sizes replace an option of that name and keep the others, and the allergens that their choices state. */
-static void put_sizes (struct job *job, struct put_offer_request *want, struct offer_option *sizes)
+void offers_put_option (struct job *job, struct put_offer_request *want, struct offer_option *option)
 {
     struct offer_option *options = pool_alloc (&job->pool, (want->options_count + 1) * sizeof *options);
     size_t count = 0;
-    options[count++] = *sizes;
+    options[count++] = *option;
     for (size_t i = 0; i < want->options_count; i++) {
         const struct offer_option *old = &want->options[i];
-        if (!bytes_equal (old->name, sizes->name)) {
+        if (!bytes_equal (old->name, option->name)) {
             options[count++] = *old;
             continue;
         }
         for (size_t k = 0; k < old->choices_count; k++)
-            for (size_t n = 0; n < sizes->choices_count; n++)
-                if (bytes_equal (old->choices[k].name, sizes->choices[n].name)) {
-                    sizes->choices[n].has_allergens = old->choices[k].has_allergens;
-                    sizes->choices[n].allergens = old->choices[k].allergens;
+            for (size_t n = 0; n < option->choices_count; n++)
+                if (bytes_equal (old->choices[k].name, option->choices[n].name)) {
+                    option->choices[n].has_allergens = old->choices[k].has_allergens;
+                    option->choices[n].allergens = old->choices[k].allergens;
                 }
     }
     want->has_options = true;
     want->options = options;
     want->options_count = count;
+}
+
+void offers_put_sizes (struct job *job, struct offers_entry *entry, struct offer_option *sizes)
+{
+    uint64_t least = UINT64_MAX;
+    for (size_t i = 0; i < sizes->choices_count; i++)
+        least = sizes->choices[i].price_minor < least ? sizes->choices[i].price_minor : least;
+    for (size_t i = 0; i < sizes->choices_count; i++)
+        sizes->choices[i].price_minor -= least;
+    entry->want.price_minor = least;
+    offers_put_option (job, &entry->want, sizes);
 }
 
 /* Whether the file names the only size of a dish that has sizes. Their surcharges must not stay on top of its price. */
@@ -241,7 +294,6 @@ static bool replaces_sizes (const struct job *job, const struct offers_entry *en
     return false;
 }
 
-/* The dish costs as much as its cheapest size, and the others add the difference. */
 static bool read_sizes (struct job *job, struct offers_entry *entry)
 {
     struct offer_choice choices[CHOICES_MAX];
@@ -260,15 +312,9 @@ static bool read_sizes (struct job *job, struct offers_entry *entry)
     drop_unpriced_sizes (job, entry, &sizes);
     if (sizes.choices_count == 0 || (sizes.choices_count == 1 && !replaces_sizes (job, entry)))
         return true;
-    uint64_t least = UINT64_MAX;
-    for (size_t i = 0; i < sizes.choices_count; i++)
-        least = choices[i].price_minor < least ? choices[i].price_minor : least;
-    for (size_t i = 0; i < sizes.choices_count; i++)
-        choices[i].price_minor -= least;
     size_t size = sizes.choices_count * sizeof *choices;
     sizes.choices = memcpy (pool_alloc (&job->pool, size), choices, size);
-    entry->want.price_minor = least;
-    put_sizes (job, &entry->want, &sizes);
+    offers_put_sizes (job, entry, &sizes);
     return true;
 }
 
@@ -381,7 +427,7 @@ bool offers_read_dish (struct job *job, struct offers_entry *entry)
     if (want->kind != OFFER_KIND_DISH && want->kind != OFFER_KIND_QUOTA)
         return true; /* a hall's file may have a column "section" that means something else */
     if (!read_position (job, entry) || !read_daily_stock (job, entry) || !read_allergens (job, entry) ||
-        (cell_says (job, entry->row, MEANING_OPTIONS) && !read_options (job, entry)) || !read_sizes (job, entry))
+        !read_options (job, entry) || !read_sizes (job, entry))
         return false;
     compare_options (job, entry);
     want->has_dish =

@@ -153,7 +153,7 @@ static const char *known_name (struct job *job, const struct offers_entry *entry
         const struct offer *have = business_offer (job, entry->business, name, entry->section);
         if (have == NULL)
             break;
-        if (bytes_equal (have->description, bytes_text (description)))
+        if (offers_has_description (have, description))
             return name;
     }
     return NULL;

@@ -433,6 +433,7 @@ bool offers_read (struct job *job, struct offers_entry *entry)
         if (!cell_text (job, entry->row, MEANING_DESCRIPTION, LONG_TEXT_LEN_MAX, &want->description))
             return false;
     }
+    offers_read_description_parts (job, entry);
     return read_kinds (job, entry) && read_people (job, entry) && read_price (job, entry) &&
            read_start_minute (job, entry) && read_prices (job, entry) &&
            read_day_price (job, entry, MEANING_WEEKEND_PRICE) && read_day_price (job, entry, MEANING_WEEKDAY_PRICE) &&

@@ -175,8 +175,8 @@ static void note_out_of_order (struct job *job, const struct sheet_row *row)
             values_is_out_of_order (words_mean_yes (text) ? job->columns[i].heading : text))
             report_add (job, "notes", row,
                 pool_format (&job->pool,
-                    "The file marks these rooms as out of order, but gives no dates, so they stay on sale. Block "
-                    "them%s for the nights on which they cannot be used.",
+                    "The file marks a room as out of order, but gives no dates, so the room stays on sale. Block "
+                    "it%s for the nights on which it cannot be used.",
                     job->options->names_flags ? " with maitre units block" : ""));
     }
 }

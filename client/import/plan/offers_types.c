@@ -245,9 +245,9 @@ static const char *explain (struct job *job, const struct type *type, const stru
             job->columns[type->detail].title);
     }
     if (room->offer != NULL)
-        return "These rooms stay in the offers that they are in.";
+        return "A room that is in an offer already stays in it.";
     if (room->group->count == 1)
-        return "No other room of their type has the price of these rooms, so each is an offer with its own name.";
+        return "A room that shares its price with no other room of its type becomes an offer with its own name.";
     return "Rooms of one type differ in price, so those with the same price share an offer. These offers are named "
            "after their rooms.";
 }

@@ -78,6 +78,9 @@ static bool is_optional (enum meaning meaning)
 bool report_cell (struct job *job, const struct sheet_row *row, size_t column, const char *why)
 {
     const char *title = report_clip (job, job->columns[column].title), *cell = sheet_cell (row, column);
+    size_t len = strlen (cell);
+    if (strncmp (why, cell, len) == 0 && strncmp (why + len, ": ", 2) == 0)
+        why += len + 2; /* the reader of a list names the wrong part, which may be the whole cell */
     if (job->options->table == HEADING_OFFERS && is_optional (job->columns[column].meaning))
         why =
             pool_format (&job->pool, "%s; to import without this column, use --column '#%zu=ignore'", why, column + 1);

@@ -7,6 +7,8 @@
 
 #include <locale.h>
 
+#include "client/cli/formats/options_text.h"
+#include "client/cli/formats/text.h"
 #include "client/import/plan/offers.h"
 
 static struct job job;
@@ -174,6 +176,109 @@ static void test_import_plan__available_rooms_are_only_free_today (void **state)
     assert_string_equal (job.columns[2].reason, "it may only say which rooms are free today");
 }
 
+/* The first dish of the file, as "price in cents|options|description". */
+static const char *planned (const char *file)
+{
+    struct offers_entry *entry;
+    struct text_pieces pieces;
+    settle (file);
+    cell_study (&job);
+    assert_true (offers_gather (&job, &entry) > 0);
+    offers_find_description_parts (&job);
+    assert_true (offers_read (&job, entry));
+    offers_note_unused_prices (&job, entry->currency);
+    assert_false (report_has (&job, "problems") || report_has (&job, "questions"));
+    const struct put_offer_request *want = &entry->want;
+    FILE *out = text_begin (&pieces);
+    fprintf (out, "%u|", (unsigned) want->price_minor);
+    options_text_show (out, want->options, want->options_count, entry->currency);
+    fprintf (
+        out, "|%.*s", (int) want->description.len, want->has_description ? (const char *) want->description.data : "");
+    return pool_adopt (&job.pool, text_end (&pieces));
+}
+
+static const char *with_options (const char *cell)
+{
+    begin (OFFER_KIND_DISH, NULL);
+    return planned (
+        pool_format (&job.pool, "name,description,price,options\nSoup,Hot,4.00,\"%s\"\nTea,,2.00,Lemon +0.50\n", cell));
+}
+
+/* The note that has these words, or NULL. */
+static const json_t *note_with (const char *words)
+{
+    const json_t *notes = json_object_get (job.report, "notes");
+    for (size_t i = 0; i < json_array_size (notes); i++)
+        if (strstr (json_string_value (json_object_get (json_array_get (notes, i), "text")), words) != NULL)
+            return json_array_get (notes, i);
+    return NULL;
+}
+
+static void test_import_plan__choices_with_prices_become_options (void **state)
+{
+    (void) state;
+    assert_string_equal (with_options ("Cup €4.00 • Bowl €6.50"), "400|Size: Cup, Bowl +2.50|Hot");
+    assert_string_equal (with_options ("Cup: 3; Big cup: 4"), "300|Size: Cup, Big cup +1.00|Hot");
+    assert_string_equal (with_options ("Egg (+1,50 €), Add ham 2"), "400|Extras 0-2: Egg +1.50, Add ham +2.00|Hot");
+    assert_string_equal (with_options ("Medium +1 | Large +2"), "400|Extras 0-1: Medium +1.00, Large +2.00|Hot");
+    assert_string_equal (
+        with_options ("Cup 4 / Bowl 6 / Egg +1"), "400|Size: Cup, Bowl +2.00; Extras 0-1: Egg +1.00|Hot");
+    assert_string_equal (with_options ("Pieces: 4, 8 2.00"), "400|Pieces: 4, 8 +2.00|Hot");
+    assert_null (note_with ("cannot be read"));
+}
+
+static void test_import_plan__unreadable_options_stay_in_the_description (void **state)
+{
+    (void) state;
+    static const char *const cells[] = {"One refill.", "Egg 1.00, Ham 2.00", "Egg +£1", "Egg +1, Egg +2",
+        "Extras: Egg +1.00", "Egg €1 ~ Ham +€2", "Extras: Egg 1.00 [gravel]"};
+    for (size_t i = 0; i < sizeof cells / sizeof *cells; i++) {
+        const char *dish = with_options (cells[i]);
+        assert_string_equal (dish, pool_format (&job.pool, "400||Hot · %s", cells[i]));
+        const json_t *lines = json_object_get (note_with ("cannot be read"), "lines");
+        assert_int_equal (json_integer_value (json_array_get (lines, 0)), 2);
+    }
+}
+
+static void test_import_plan__portions_are_added_to_the_description_once (void **state)
+{
+    (void) state;
+    begin (OFFER_KIND_DISH, NULL);
+    assert_string_equal (planned ("name,description,price,quantity\nToast,Rye,3,4 slices\n"), "300||Rye · 4 slices");
+    begin (OFFER_KIND_DISH, NULL);
+    assert_string_equal (planned ("name,description,price,quantity\nToast,4 slices,3,4 slices\n"), "300||4 slices");
+    begin (OFFER_KIND_DISH, "quantity=ignore");
+    assert_string_equal (planned ("name,description,price,quantity\nToast,Rye,3,4 slices\n"), "300||Rye");
+    assert_true (offers_has_description (&(struct offer){.description = bytes_text ("Rye · 4 slices")}, "Rye"));
+    assert_false (offers_has_description (&(struct offer){.description = bytes_text ("Rye and butter")}, "Rye"));
+}
+
+static void test_import_plan__ignored_prices_get_a_note (void **state)
+{
+    (void) state;
+    const char *file =
+        "name,description,price,takeaway price,upsell,shelf,AR\nSoup,Hot,4,3.50,bread for 1 €,R12,حساء\n";
+    begin (OFFER_KIND_DISH, NULL);
+    planned (file);
+    assert_non_null (note_with ("\"takeaway price\" seems to have prices"));
+    assert_non_null (note_with ("\"upsell\" seems to have prices"));
+    assert_null (note_with ("\"shelf\""));
+    assert_null (job.columns[6].reason);
+    begin (OFFER_KIND_DISH, "upsell=ignore");
+    planned (file);
+    assert_null (note_with ("\"upsell\""));
+}
+
+static void test_import_plan__a_problem_quotes_its_cell_once (void **state)
+{
+    (void) state;
+    begin (OFFER_KIND_ROOM, NULL);
+    settle ("name,price,seasons\nTwin,80,ask us\n");
+    report_cell (&job, &job.rows[0], 2, "ask us: is no number");
+    const json_t *problem = json_array_get (json_object_get (job.report, "problems"), 0);
+    assert_string_equal (json_string_value (json_object_get (problem, "text")), "seasons: \"ask us\" is no number");
+}
+
 int main (void)
 {
     const struct CMUnitTest tests[] = {
@@ -184,6 +289,11 @@ int main (void)
         cmocka_unit_test_teardown (test_import_plan__capacity_is_asked_unless_the_names_settle_it, release),
         cmocka_unit_test_teardown (test_import_plan__known_offers_settle_the_column_of_names, release),
         cmocka_unit_test_teardown (test_import_plan__available_rooms_are_only_free_today, release),
+        cmocka_unit_test_teardown (test_import_plan__choices_with_prices_become_options, release),
+        cmocka_unit_test_teardown (test_import_plan__unreadable_options_stay_in_the_description, release),
+        cmocka_unit_test_teardown (test_import_plan__portions_are_added_to_the_description_once, release),
+        cmocka_unit_test_teardown (test_import_plan__ignored_prices_get_a_note, release),
+        cmocka_unit_test_teardown (test_import_plan__a_problem_quotes_its_cell_once, release),
     };
     return setlocale (LC_CTYPE, "C.UTF-8") != NULL ? cmocka_run_group_tests (tests, NULL, NULL) : 1;
 }

@@ -1,0 +1,88 @@
+/* What no field of an offer can take: texts are added to its description, and unused prices get a note. */
+#include "client/import/cells/words.h"
+#include "client/import/plan/offers.h"
+
+#define JOINT " · "
+
+static bool is_unused (const struct column *column)
+{
+    return column->meaning == MEANING_IGNORE && !column->answered;
+}
+
+static bool is_label (const char *text)
+{
+    return text[strspn (text, "0123456789., ")] != '\0' && !columns_is_flag (text) && !words_match ("unlimited", text);
+}
+
+void offers_find_description_parts (struct job *job)
+{
+    bool has_options = job_has (job, MEANING_OPTIONS); /* a second column is usually a translation */
+    for (size_t i = 0; i < job->columns_count && job->kind == OFFER_KIND_DISH; i++) {
+        enum meaning named = heading_read (HEADING_OFFERS, job->columns[i].heading).meaning;
+        if (is_unused (&job->columns[i]) && columns_mostly (job, i, is_label) &&
+            (named == MEANING_OPEN_QUANTITY || (named == MEANING_OPTIONS && !has_options)))
+            columns_set (job, i, MEANING_DESCRIPTION_PART,
+                named == MEANING_OPTIONS ? "it lists no choices with prices" : "its values are portions");
+        has_options = has_options || (named == MEANING_OPTIONS && job->columns[i].meaning != MEANING_IGNORE);
+    }
+}
+
+bool offers_add_to_description (struct job *job, struct offers_entry *entry, const struct sheet_row *row, size_t column)
+{
+    struct bytes *description = &entry->want.description;
+    const char *text = cell_at (row, column);
+    const char *old =
+        description->len > 0 ? pool_copy (&job->pool, (const char *) description->data, description->len) : "";
+    if (strstr (old, text) != NULL)
+        return true;
+    if (description->len + strlen (JOINT) + strlen (text) > LONG_TEXT_LEN_MAX) {
+        report_add (job, "notes", row,
+            pool_format (&job->pool, "The text in \"%s\" is left out, because the description would be too long.",
+                job->columns[column].title));
+        return false;
+    }
+    entry->want.has_description = true;
+    *description = bytes_text (pool_format (&job->pool, "%s%s%s", old, old[0] != '\0' ? JOINT : "", text));
+    return true;
+}
+
+void offers_read_description_parts (struct job *job, struct offers_entry *entry)
+{
+    for (size_t column = 0; column < job->columns_count; column++)
+        for (size_t i = 0; i < entry->rows_count && job->columns[column].meaning == MEANING_DESCRIPTION_PART; i++)
+            offers_add_to_description (job, entry, entry->rows[i], column);
+}
+
+bool offers_has_description (const struct offer *offer, const char *text)
+{
+    size_t len = strlen (text), joint = strlen (JOINT);
+    struct bytes stored = offer->description;
+    if (stored.len > len + joint && memcmp (stored.data + len, JOINT, joint) == 0)
+        stored.len = len;
+    return bytes_equal (stored, bytes_text (text));
+}
+
+static bool has_prices (const struct job *job, size_t column, const char *currency)
+{
+    const char *heading = job->columns[column].heading;
+    enum meaning use = columns_suggest (job, column);
+    if (use == MEANING_PRICE || use == MEANING_RATE_PLAN ||
+        (heading_mentions_price (heading) && !words_mention ("id", heading) &&
+            columns_mostly (job, column, columns_is_price) && !columns_mostly (job, column, columns_is_flag)))
+        return true;
+    for (size_t i = 0; i < job->rows_count && i < COLUMNS_SAMPLE_ROWS; i++) {
+        const char *text = cell_at (&job->rows[i], column);
+        if (strpbrk (text, "0123456789") != NULL && offers_mentions_price (text, currency))
+            return true;
+    }
+    return false;
+}
+
+void offers_note_unused_prices (struct job *job, const char *currency)
+{
+    for (size_t i = 0; i < job->columns_count; i++)
+        if (is_unused (&job->columns[i]) && has_prices (job, i, currency))
+            report_add (job, "notes", NULL,
+                pool_format (&job->pool, "The column \"%s\" seems to have prices. They are not imported.",
+                    job->columns[i].title));
+}
