@@ -2,6 +2,7 @@
 #include <ctype.h>
 
 #include "client/import/cells/day.h"
+#include "client/import/cells/local_currency.h"
 #include "client/import/cells/words.h"
 #include "client/import/plan/job.h"
 #include "schemas/runtime/currency.h"
@@ -266,9 +267,15 @@ static void ask_currency (struct job *job, const struct amount *sign, char curre
     const struct amount common = {.currencies = "EUR GBP USD CHF", .currencies_count = 4};
     const struct amount *offered = sign->currencies != NULL ? sign : &common;
     json_t *choices = report_ask (job, "In which currency are the prices? Any three-letter ISO code works.");
+    const struct time_zone *zone = job->businesses_count > 0 ? job->businesses[0]->zone : NULL;
+    const char *local =
+        zone != NULL ? local_currency (pool_copy (&job->pool, (const char *) zone->name.data, zone->name.len)) : "";
+    if (choices != NULL && local[0] != '\0' && (sign->currencies == NULL || amount_may_be_in (sign, local)))
+        report_choice (choices, local, "currency", local);
     for (size_t i = 0; i < offered->currencies_count && choices != NULL; i++) {
         const char *code = pool_copy (&job->pool, offered->currencies + 4 * i, 3);
-        report_choice (choices, code, "currency", code);
+        if (strcmp (code, local) != 0)
+            report_choice (choices, code, "currency", code);
     }
     memcpy (currency, UNDECIDED_CURRENCY, 4);
 }
@@ -328,14 +335,9 @@ static bool choose_currency (struct job *job, const struct sheet_row *row, size_
 /* They have decimals, but nothing is priced in them. */
 static const char small_currencies[] = "ARS COP CRC HUF IDR IRR KHR KZT LAK LBP LKR MMK MNT NGN PKR RSD TZS UZS";
 
-bool cell_money_part (struct job *job, const struct sheet_row *row, size_t column, const char *text,
-    const struct business *business, char currency[4], uint64_t *minor)
+static bool read_minor (struct job *job, const struct sheet_row *row, size_t column, struct amount amount,
+    const char *currency, uint64_t *minor)
 {
-    struct amount amount;
-    if (!amount_parse (text, &amount))
-        return report_cell (job, row, column, "is not one price for one unit; write an amount such as 12.50");
-    if (!choose_currency (job, row, column, &amount, business != NULL ? business->currency : "", currency))
-        return false;
     if (job->columns[column].meaning == MEANING_PRICE_MINOR)
         return judge (job, row, column, money_read_count (amount.digits, job->point, minor));
     /* The currency may settle what "45.000" is, so that question waits for the answer. */
@@ -365,6 +367,70 @@ bool cell_money_part (struct job *job, const struct sheet_row *row, size_t colum
         (last[-4] == '.' || last[-4] == ','))
         return report_cell (job, row, column, "has both points and commas between its thousands; use one of them");
     return judge (job, row, column, amount_minor (&amount, currency, MONEY_POINT_UNKNOWN, minor));
+}
+
+/* Whether the mark separates thousands in an amount that has been read as `minor`. */
+static bool groups_digits (const struct amount *amount, char mark, const char *currency, uint64_t minor)
+{
+    enum money_point point = mark == '.' ? MONEY_POINT_DOT : MONEY_POINT_COMMA;
+    uint64_t thousandths = 0;
+    if (strchr (amount->digits, mark) == NULL)
+        return false;
+    if (amount_point (amount) != MONEY_POINT_UNKNOWN)
+        return amount_point (amount) != point;
+    for (unsigned i = currency_decimals (currency); i > 0; i--)
+        minor /= 10;
+    return minor > 0 && amount_minor (amount, "KWD", point, &thousandths) == MONEY_FINE && minor == thousandths;
+}
+
+static bool has_decimal_mark (const struct job *job, const char *text, char mark)
+{
+    enum money_point point = mark == '.' ? MONEY_POINT_DOT : MONEY_POINT_COMMA;
+    struct amount amount;
+    if (!amount_parse (text, &amount) || strchr (amount.digits, mark) == NULL)
+        return false;
+    return amount_point (&amount) == point ||
+           (amount_point (&amount) == MONEY_POINT_UNKNOWN && job->options->decimal != NULL && job->point == point);
+}
+
+/* The mark separates thousands in this row. Names the cells of the column in which it is a decimal mark, once. */
+static void note_decimal_marks (struct job *job, const struct sheet_row *row, size_t column, char mark)
+{
+    const char *key = pool_format (&job->pool, "mark %c %zu", mark, column), *note = NULL;
+    if (map_get (job->asked, key) != SIZE_MAX)
+        return;
+    map_set (job->asked, key, 0);
+    for (size_t i = 0; i < job->rows_count; i++) {
+        const char *text = cell_at (&job->rows[i], column);
+        struct amount_list list;
+        bool is_decimal = has_decimal_mark (job, text, mark), is_list = amount_list_parse (text, &list);
+        for (unsigned k = 0; is_list && k < list.count; k++)
+            is_decimal = is_decimal || has_decimal_mark (job, list.parts[k].price, mark);
+        if (!is_decimal)
+            continue;
+        if (note == NULL)
+            note = pool_format (&job->pool,
+                "Check these prices. Their %s is read as a decimal mark, as in \"%s\", but it separates thousands in "
+                "\"%s\" in line %u.",
+                mark == '.' ? "point" : "comma", report_clip (job, text), report_clip (job, cell_at (row, column)),
+                (unsigned) row->line);
+        report_add (job, "notes", &job->rows[i], note);
+    }
+}
+
+bool cell_money_part (struct job *job, const struct sheet_row *row, size_t column, const char *text,
+    const struct business *business, char currency[4], uint64_t *minor)
+{
+    struct amount amount;
+    if (!amount_parse (text, &amount))
+        return report_cell (job, row, column, "is not one price for one unit; write an amount such as 12.50");
+    if (!choose_currency (job, row, column, &amount, business != NULL ? business->currency : "", currency) ||
+        !read_minor (job, row, column, amount, currency, minor))
+        return false;
+    for (const char *mark = ".,"; *mark != '\0' && strcmp (currency, UNDECIDED_CURRENCY) != 0; mark++)
+        if (groups_digits (&amount, *mark, currency, *minor))
+            note_decimal_marks (job, row, column, *mark);
+    return true;
 }
 
 bool cell_money (struct job *job, const struct sheet_row *row, size_t column, const struct business *business,

@@ -65,6 +65,14 @@ bool columns_mostly (const struct job *job, size_t column, bool (*test) (const c
     return 2 * passed > filled;
 }
 
+bool columns_any (const struct job *job, size_t column, bool (*test) (const char *text))
+{
+    for (size_t i = 0; i < job->rows_count; i++)
+        if (test (cell_at (&job->rows[i], column)))
+            return true;
+    return false;
+}
+
 size_t columns_distinct (const struct job *job, size_t column, size_t most)
 {
     json_t *seen = json_object ();
@@ -305,7 +313,7 @@ static size_t find_last_resorts (const struct job *job, enum meaning meaning, si
         bool is_free = !column->answered && column->meaning == MEANING_IGNORE;
         bool may_be_price = column->heading[0] == '\0' || heading_mentions_price (column->heading);
         if (meaning == MEANING_NAME ? (is_free || (column->meaning == MEANING_SECTION && !column->answered)) &&
-                                          columns_mostly (job, i, may_be_name)
+                                          columns_mostly (job, i, may_be_name) && !columns_has_occupants (job, i)
                                     : meaning == MEANING_PRICE && is_free &&
                                           (columns_mostly (job, i, has_a_price) ||
                                               (may_be_price && columns_mostly (job, i, columns_is_amount) &&

@@ -2,6 +2,7 @@
  * where two columns fit equally well, neither is taken, so that columns_require asks. */
 #include <stdlib.h>
 
+#include "client/import/cells/allergens.h"
 #include "client/import/cells/values.h"
 #include "client/import/cells/words.h"
 #include "client/import/plan/job.h"
@@ -33,6 +34,28 @@ static bool is_free (const struct job *job, size_t column)
 static bool is_dishes (const struct job *job)
 {
     return job->kind == OFFER_KIND_DISH;
+}
+
+/* ---- allergens */
+
+static bool is_allergens (const char *text)
+{
+    uint64_t set = 0;
+    return allergens_read (text, &set);
+}
+
+/* "Fish" alone may be a section or a dish, so some cell must have a list. */
+static bool is_allergen_list (const char *text)
+{
+    return strpbrk (text, ",;|") != NULL && is_allergens (text);
+}
+
+void columns_infer_allergens (struct job *job)
+{
+    for (size_t i = 0; i < job->columns_count && is_dishes (job) && !job_has (job, MEANING_ALLERGENS); i++)
+        if (is_free (job, i) && job->columns[i].heading[0] == '\0' && columns_mostly (job, i, is_allergens) &&
+            columns_any (job, i, is_allergen_list))
+            columns_set (job, i, MEANING_ALLERGENS, "its values are allergens");
 }
 
 /* ---- names */
@@ -71,7 +94,8 @@ static bool may_name (const struct job *job, size_t column)
         return false;
     if (is_dishes (job))
         return !columns_mostly (job, column, values_is_section) && !columns_mostly (job, column, is_portion);
-    return !columns_mostly (job, column, values_is_room_status) && !columns_mostly (job, column, is_roman);
+    return !columns_mostly (job, column, values_is_room_status) && !columns_mostly (job, column, is_roman) &&
+           !columns_has_occupants (job, column);
 }
 
 size_t columns_name_candidates (const struct job *job, size_t candidates[SHEET_COLUMNS_MAX])
@@ -106,7 +130,7 @@ void columns_infer_name (struct job *job)
         }
     if (named == 1)
         columns_set (job, last_named, MEANING_NAME, NULL);
-    if (named > 0 || count < 2)
+    if (named == 1 || count < 2 || columns_keep_known_names (job, candidates, count) == 1 || named > 1)
         return;
     size_t bytes = summary_of (job, candidates[0]).mean_bytes;
     for (size_t i = 1; i < count; i++)
@@ -203,10 +227,24 @@ static bool has_room_numbers (const struct job *job, size_t i)
                    (!columns_mostly (job, i, columns_is_count) || columns_ascends (job, i, 0, false, &first))));
 }
 
+/* A list with occupants has a row for each room. If it has no types, only the numbers can name the offers. */
+static bool has_only_occupants (const struct job *job)
+{
+    size_t candidates[SHEET_COLUMNS_MAX];
+    for (size_t i = 0; i < job->columns_count; i++)
+        if (columns_has_occupants (job, i))
+            return !job_has (job, MEANING_NAME) && columns_name_candidates (job, candidates) == 0;
+    return false;
+}
+
 void columns_infer_room (struct job *job)
 {
     if (job_has (job, MEANING_UNITS))
         return;
+    bool lists_rooms = has_only_occupants (job);
+    for (size_t i = 0; i < job->columns_count && lists_rooms && !job_has (job, MEANING_ROOM); i++)
+        if (may_number_rooms (job, i))
+            columns_set (job, i, MEANING_ROOM, "a list with occupants has a row for each room");
     for (size_t i = 0; i < job->columns_count && !job_has (job, MEANING_ROOM); i++)
         if (may_number_rooms (job, i) && columns_mostly (job, i, values_is_typical_room_number) &&
             (job->headings == NULL || repeats_names (job) || columns_mostly (job, i, columns_is_count)))
@@ -256,6 +294,13 @@ static bool identifies_rows (const struct job *job, size_t column)
                job->rows_count == 1);
 }
 
+static bool copies_room_numbers (const struct job *job, size_t column)
+{
+    const size_t pair[] = {job_has (job, MEANING_ROOM) ? job->column_of[MEANING_ROOM] : 0, column};
+    return !is_dishes (job) && columns_are_copies (job, pair, 2) &&
+           (job_has (job, MEANING_ROOM) || identifies_rows (job, 0));
+}
+
 static bool has_decimals (const struct job *job, size_t column)
 {
     for (size_t i = 0; i < job->rows_count && i < COLUMNS_SAMPLE_ROWS; i++)
@@ -274,7 +319,7 @@ size_t columns_price_candidates (const struct job *job, size_t candidates[SHEET_
                     ((column->meaning == MEANING_RATE_PLAN || column->meaning == MEANING_WEEKEND_PRICE) &&
                         !column->answered)) &&
                 has_decimals (job, i) == decimals && columns_mostly (job, i, columns_is_amount) &&
-                !columns_numbers_rows (job, i) && !identifies_rows (job, i) &&
+                !columns_numbers_rows (job, i) && !identifies_rows (job, i) && !copies_room_numbers (job, i) &&
                 !columns_mostly (job, i, is_padded_code) &&
                 !columns_mostly (job, i, is_dishes (job) ? is_flag : is_small_count))
                 candidates[count++] = i;
@@ -332,19 +377,26 @@ static bool is_people (const char *text)
     return text[0] >= '1' && text[0] <= '9' && text[strspn (text, "0123456789")] == '\0' && is_small_count (text);
 }
 
-static bool may_count_people (const struct job *job, size_t column)
+static bool has_zeros_and_ones (const struct job *job, size_t column)
 {
-    return is_free (job, column) && columns_mostly (job, column, is_people) && !columns_numbers_rows (job, column) &&
-           !identifies_rows (job, column);
+    return columns_distinct (job, column, 3) == 2 && columns_any (job, column, words_mean_no) &&
+           columns_mostly (job, column, is_flag);
 }
 
-/* Whether the column has the first digit of room numbers such as 204. */
+static bool may_count_people (const struct job *job, size_t column)
+{
+    return is_free (job, column) && !has_zeros_and_ones (job, column) && columns_mostly (job, column, is_people) &&
+           !columns_numbers_rows (job, column) && !identifies_rows (job, column);
+}
+
+/* Whether the column has the first digit of room numbers such as 204 or 24. */
 static bool has_floors (const struct job *job, size_t column)
 {
-    for (size_t i = 0; i < job->rows_count && i < COLUMNS_SAMPLE_ROWS; i++)
-        if (strtoul (cell_of (job, &job->rows[i], MEANING_ROOM), NULL, 10) / 100 !=
-            strtoul (cell_at (&job->rows[i], column), NULL, 10))
+    for (size_t i = 0; i < job->rows_count && i < COLUMNS_SAMPLE_ROWS; i++) {
+        unsigned long room = strtoul (cell_of (job, &job->rows[i], MEANING_ROOM), NULL, 10);
+        if (room / (room < 100 ? 10 : 100) != strtoul (cell_at (&job->rows[i], column), NULL, 10))
             return false;
+    }
     return true;
 }
 
@@ -484,6 +536,8 @@ enum meaning columns_suggest (const struct job *job, size_t column)
     if (!is_dishes (job) && !job_has (job, MEANING_PEOPLE) && may_count_people (job, column) &&
         !has_floors (job, column) && !words_mention ("rating stars children bathrooms", about->heading))
         return MEANING_PEOPLE;
+    if (!job_has (job, MEANING_AREA) && columns_mostly (job, column, is_people) && has_floors (job, column))
+        return MEANING_AREA;
     if (tells_rooms_apart (job, column))
         return MEANING_ROOM;
     enum meaning text = is_dishes (job) ? MEANING_SECTION : MEANING_DESCRIPTION;

@@ -1,7 +1,8 @@
-/* Whether the names of the rooms show that a column such as "capacity" counts people, and not rooms. */
+/* The columns of a room list that are about people: how many fit, and who lives there. */
 #include <stdlib.h>
 
 #include "client/import/cells/values.h"
+#include "client/import/cells/words.h"
 #include "client/import/plan/job.h"
 
 #define PEOPLE_MAX 12
@@ -29,4 +30,13 @@ bool columns_counts_people (struct job *job, size_t column)
         varies = varies || named != first;
     }
     return agreeing >= AGREEING_ROWS_MIN && (varies || lists_rooms);
+}
+
+bool columns_has_occupants (const struct job *job, size_t column)
+{
+    static const char headings[] =
+        "occupant occupantname occupiedby tenant tenantname resident guest guestname customer customername gast "
+        "bewohner mieter locataire client cliente ocupante huesped inquilino hospede ospite bewoner huurder penghuni "
+        "namapenghuni penyewa tamu namatamu khach гость жилец";
+    return job->kind == OFFER_KIND_ROOM && words_match (headings, job->columns[column].heading);
 }

@@ -68,14 +68,6 @@ static bool is_above_one (const char *text)
     return columns_is_price (text) && !columns_is_flag (text);
 }
 
-static bool has_any (const struct job *job, size_t column, bool (*test) (const char *text))
-{
-    for (size_t i = 0; i < job->rows_count; i++)
-        if (test (cell_at (&job->rows[i], column)))
-            return true;
-    return false;
-}
-
 static bool is_room_list (const char *text)
 {
     return strpbrk (text, ",-") != NULL && strspn (text, "0123456789,- ") == strlen (text);
@@ -118,7 +110,7 @@ static uint64_t usual_kind (const struct job *job, const struct business *usual)
 static bool has_only_texts (const struct job *job, size_t i)
 {
     return !heading_mentions_price (job->columns[i].heading) && columns_mostly (job, i, lacks_digits) &&
-           !has_any (job, i, columns_is_price);
+           !columns_any (job, i, columns_is_price);
 }
 
 /* Takes a meaning away that the values contradict. */
@@ -148,7 +140,7 @@ static void check_offer_values (struct job *job, size_t i)
     else if (meaning == MEANING_PEOPLE && columns_mostly (job, i, values_is_room_status))
         ignore (job, i, "it says how the rooms are today");
     else if (meaning == MEANING_PEOPLE && columns_mostly (job, i, columns_is_words) &&
-             !has_any (job, i, columns_is_count) && columns_mostly (job, i, values_is_room_type))
+             !columns_any (job, i, columns_is_count) && columns_mostly (job, i, values_is_room_type))
         ignore (job, i, "its values are not numbers");
     else if (meaning == MEANING_PAUSED && !is_dishes (job))
         ignore (job, i, "it may be about one room, or only about today");
@@ -157,7 +149,7 @@ static void check_offer_values (struct job *job, size_t i)
         columns_set (job, i, MEANING_ROOM, "its values are lists of rooms");
     else if (((meaning == MEANING_SIZE_PRICE || meaning == MEANING_RATE_PLAN) &&
                  (is_dishes (job) != (meaning == MEANING_SIZE_PRICE) ||
-                     (columns_mostly (job, i, columns_is_flag) && !has_any (job, i, is_above_one)))) ||
+                     (columns_mostly (job, i, columns_is_flag) && !columns_any (job, i, is_above_one)))) ||
              ((meaning == MEANING_SIZE || meaning == MEANING_ALLERGEN) && !is_dishes (job)))
         ignore (job, i, NULL);
     else if (meaning == MEANING_STATE && !columns_mostly (job, i, is_state))
@@ -167,7 +159,7 @@ static void check_offer_values (struct job *job, size_t i)
     else if (meaning == MEANING_OPTIONS && !is_dishes (job) && !columns_mostly (job, i, is_options))
         ignore (job, i, "only dishes have options");
     else if (meaning == MEANING_OPTIONS && !columns_mostly (job, i, is_options) &&
-             !has_any (job, i, offers_lists_choices))
+             !columns_any (job, i, offers_lists_choices))
         ignore (job, i, "it lists no choices with prices");
     else if (meaning == MEANING_VAT && !columns_mostly (job, i, is_percentage) &&
              !(offers_heading_tax_rate (job, i, &rate) && columns_mostly (job, i, columns_is_flag)) &&
@@ -199,10 +191,10 @@ static void check_dish_values (struct job *job, size_t i)
     if (meaning == MEANING_STOCK &&
         (columns_mostly (job, i, is_yes_or_no) ||
             (words_match ("instock", job->columns[i].heading) && columns_mostly (job, i, columns_is_flag) &&
-                !has_any (job, i, is_above_one))))
+                !columns_any (job, i, is_above_one))))
         columns_set (job, i, MEANING_STATE, "its values are yes and no");
     else if ((is_stock || meaning == MEANING_POSITION || meaning == MEANING_PEOPLE) &&
-             !has_any (job, i, columns_is_count))
+             !columns_any (job, i, columns_is_count))
         ignore (job, i, "its values are not numbers");
     else if ((meaning == MEANING_FROM || meaning == MEANING_TO) && !job_has (job, MEANING_KIND) &&
              !job_has (job, MEANING_BY))
@@ -341,6 +333,7 @@ static void settle_offers (struct job *job, const struct business *usual)
     if (!is_dishes (job))
         columns_infer_type (job);
     settle_names (job, usual);
+    columns_infer_allergens (job);
     columns_infer_name (job);
     if (is_dishes (job))
         columns_infer_size (job);
@@ -487,7 +480,7 @@ static int rank_of (const struct job *job, size_t i, size_t most_names)
     return 8 + 2 * (int) column->fit + same_language - 4 * only_date + weigh_rivals (job, i, most_names);
 }
 
-static bool are_copies (const struct job *job, const size_t *columns, size_t count)
+bool columns_are_copies (const struct job *job, const size_t *columns, size_t count)
 {
     for (size_t k = 1; k < count; k++)
         for (size_t i = 0; i < job->rows_count; i++)
@@ -496,8 +489,7 @@ static bool are_copies (const struct job *job, const size_t *columns, size_t cou
     return true;
 }
 
-/* Of several columns with names, keeps the one that an earlier import has used. Returns how many are left. */
-static size_t keep_known_names (struct job *job, size_t *columns, size_t count)
+size_t columns_keep_known_names (struct job *job, size_t *columns, size_t count)
 {
     size_t most = 0, second = 0, best = 0;
     for (size_t k = 0; k < count; k++) {
@@ -534,8 +526,8 @@ static void choose_one (struct job *job, enum meaning meaning)
     if (count == 0)
         return;
     if (meaning == MEANING_NAME && count > 1 && !job->columns[best[0]].answered)
-        count = keep_known_names (job, best, count);
-    bool asks = count > 1 && best_rank > 0 && needs_answer (meaning) && !are_copies (job, best, count);
+        count = columns_keep_known_names (job, best, count);
+    bool asks = count > 1 && best_rank > 0 && needs_answer (meaning) && !columns_are_copies (job, best, count);
     bool may_be_sizes = asks && meaning == MEANING_PRICE && is_dishes (job) && !job->columns[best[0]].answered;
     if (may_be_sizes && job->prices == PRICES_SIZES) {
         for (size_t i = 0; i < job->columns_count; i++)

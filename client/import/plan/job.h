@@ -169,6 +169,10 @@ void columns_report (struct job *job);
 
 /* Whether more than half of the column's values pass the test. */
 bool columns_mostly (const struct job *job, size_t column, bool (*test) (const char *text));
+bool columns_any (const struct job *job, size_t column, bool (*test) (const char *text));
+bool columns_are_copies (const struct job *job, const size_t *columns, size_t count);
+/* Of several columns with names, keeps the one that an earlier import has used. Returns how many are left. */
+size_t columns_keep_known_names (struct job *job, size_t *columns, size_t count);
 /* The number of different values, up to `most`. */
 size_t columns_distinct (const struct job *job, size_t column, size_t most);
 /* Whether it counts 1, 2, 3 ... */
@@ -203,6 +207,7 @@ void surplus_join (struct job *job);
 /* ---- columns_infer.c, in the order in which they are called */
 
 void columns_infer_type (struct job *job);
+void columns_infer_allergens (struct job *job);
 void columns_infer_name (struct job *job);
 void columns_infer_size (struct job *job);
 void columns_infer_room (struct job *job);
@@ -220,6 +225,8 @@ size_t columns_price_candidates (const struct job *job, size_t candidates[SHEET_
 
 /* Whether the names of the rooms leave no doubt that the column says how many people fit. */
 bool columns_counts_people (struct job *job, size_t column);
+/* Whether its heading says that it names who is in each room. */
+bool columns_has_occupants (const struct job *job, size_t column);
 
 /* ---- cell.c: those that return false have reported a problem, or asked */
 

@@ -50,16 +50,16 @@ static const char *name_with (const struct numbering *numbering, const char *nam
     return pool_format (&job->pool, "%s (%s%s%s)", name, label, label[0] != '\0' ? " " : "", value);
 }
 
-/* The sizes of one dish may have numbers of their own, so only rows of one size count. A column that counts the rows
- * shifts with each new row, so it is not used where the price tells the rows apart. */
-static void find_clashes (struct numbering *numbering, const struct offers_entry *rows, size_t count, const char **keys)
+/* The sizes of one dish may have numbers of their own, so only rows of one size count. With `by_price`, only rows with
+ * one price do. */
+static void find_clashes (
+    struct numbering *numbering, const struct offers_entry *rows, size_t count, const char **keys, bool by_price)
 {
     struct job *job = numbering->job;
     json_t *firsts = map_new (job);
-    bool shifts = !job->columns[numbering->column].answered && columns_numbers_rows (job, numbering->column);
     for (size_t i = 0; i < count; i++) {
         const char *size = pool_format (&job->pool, "%s\n%s\n%s", keys[i], cell_of (job, rows[i].row, MEANING_SIZE),
-            shifts ? offers_price_key (job, rows[i].row) : "");
+            by_price ? offers_price_key (job, rows[i].row) : "");
         const char *value = value_of (numbering, &rows[i]);
         size_t first = map_get (firsts, size);
         if (value[0] == '\0')
@@ -124,7 +124,12 @@ static void name_by_column (struct job *job, struct offers_entry *rows, size_t c
     const char **keys = pool_alloc (&job->pool, count * sizeof *keys);
     for (size_t i = 0; i < count; i++)
         keys[i] = pool_format (&job->pool, "%s\n%s", offers_key (job, &rows[i]), rows[i].section);
-    find_clashes (&numbering, rows, count, keys);
+    /* A column that counts the rows shifts with each new row, so it is used only if some dish needs it. Then all
+     * namesakes get it, unless their rows are sizes that belong together. */
+    bool shifts = !job->columns[column].answered && columns_numbers_rows (job, column);
+    find_clashes (&numbering, rows, count, keys, shifts);
+    if (shifts && json_object_size (numbering.clashing) > 0 && !job_has (job, MEANING_SIZE))
+        find_clashes (&numbering, rows, count, keys, false);
     for (size_t i = 0; i < count; i++)
         if (value_of (&numbering, &rows[i])[0] != '\0')
             name_row (&numbering, rows, i, keys[i]);

@@ -288,6 +288,14 @@ static void drop_rows_off_sale (struct job *job, struct offers_entry *entry)
     entry->row = entry->rows[0];
 }
 
+static void note_other_descriptions (struct job *job, const struct offers_entry *entry)
+{
+    for (size_t i = 1; i < entry->rows_count; i++)
+        if (!have_one_description (job, entry->row, entry->rows[i]))
+            report_add (job, "notes", entry->rows[i],
+                "These descriptions are left out, because an offer has only that of its first row.");
+}
+
 size_t offers_gather (struct job *job, struct offers_entry **entries)
 {
     struct gathering gathering = {.job = job,
@@ -318,7 +326,9 @@ size_t offers_gather (struct job *job, struct offers_entry **entries)
         map_set (by_name, key, count);
         gathering.rows[count++] = entry;
     }
-    for (size_t i = 0; i < count; i++)
+    for (size_t i = 0; i < count; i++) {
         drop_rows_off_sale (job, &gathering.rows[i]);
+        note_other_descriptions (job, &gathering.rows[i]);
+    }
     return count;
 }

@@ -279,6 +279,142 @@ static void test_import_plan__a_problem_quotes_its_cell_once (void **state)
     assert_string_equal (json_string_value (json_object_get (problem, "text")), "seasons: \"ask us\" is no number");
 }
 
+static void read_prices (const char *file)
+{
+    settle (file);
+    cell_study (&job);
+    for (size_t i = 0; i < job.rows_count; i++) {
+        char currency[4] = "";
+        uint64_t minor = 0;
+        assert_true (cell_money (&job, &job.rows[i], job.column_of[MEANING_PRICE], &home, currency, &minor));
+    }
+}
+
+/* The lines of the note with these words, as JSON; "" if there is none. */
+static const char *lines_of (const char *words)
+{
+    const json_t *notes = json_object_get (job.report, "notes");
+    for (size_t i = 0; i < json_array_size (notes); i++) {
+        const json_t *note = json_array_get (notes, i);
+        if (strstr (json_string_value (json_object_get (note, "text")), words) != NULL)
+            return pool_adopt (&job.pool, json_dumps (json_object_get (note, "lines"), JSON_COMPACT));
+    }
+    return "";
+}
+
+/* The choices of the question about the currency, each followed by a space. */
+static const char *currencies (const char *zone_name, const char *price)
+{
+    static struct time_zone zone;
+    const char *text = "";
+    begin (OFFER_KIND_DISH, NULL);
+    zone.name = bytes_text (zone_name);
+    home.zone = &zone;
+    job.currency[0] = '\0';
+    read_prices (pool_format (&job.pool, "name,price\nTea,%s\n", price));
+    const json_t *choices = json_object_get (json_array_get (json_object_get (job.report, "questions"), 0), "choices");
+    for (size_t i = 0; i < json_array_size (choices); i++)
+        text = pool_format (
+            &job.pool, "%s%s ", text, json_string_value (json_object_get (json_array_get (choices, i), "value")));
+    return text;
+}
+
+static void test_import_plan__a_mark_that_is_read_in_two_ways_is_noted (void **state)
+{
+    (void) state;
+    begin (OFFER_KIND_DISH, NULL);
+    options.decimal = "comma";
+    job.point = MONEY_POINT_COMMA;
+    read_prices ("name;price\nTea;10.00\nCake;10.000\nPie;9,50\nJam;8.5\n");
+    assert_string_equal (lines_of ("as in \"10.00\", but it separates thousands in \"10.000\" in line 3"), "[2,5]");
+    begin (OFFER_KIND_DISH, NULL);
+    memcpy (job.currency, "VND", 4);
+    read_prices ("name;price\nTea;45,000\nCake;50,00\n");
+    assert_string_equal (lines_of ("Their comma"), "[3]");
+    begin (OFFER_KIND_DISH, NULL);
+    read_prices ("name;price\nTea;9,50\nFeast;1.200,00\n");
+    assert_string_equal (lines_of ("decimal mark"), "");
+}
+
+static void test_import_plan__descriptions_of_further_sizes_are_noted (void **state)
+{
+    (void) state;
+    assert_string_equal (
+        dishes ("name,size,price,description\nTea,S,2,A cup\nTea,M,3,a cup\nTea,L,4,A pot\nTea,XL,5,\n", NULL), "Tea|");
+    assert_string_equal (lines_of ("descriptions are left out"), "[4]");
+}
+
+static void test_import_plan__allergens_need_no_heading (void **state)
+{
+    (void) state;
+    const char *file = "Scone,3.50,\"Wheat, Egg\"\nLatte,3.00,Milk\nApple,1.00,none\n";
+    begin (OFFER_KIND_DISH, NULL);
+    settle (file);
+    assert_int_equal (job.column_of[MEANING_ALLERGENS], 2);
+    begin (OFFER_KIND_DISH, "#3=ignore");
+    settle (file);
+    assert_false (job_has (&job, MEANING_ALLERGENS));
+    begin (OFFER_KIND_DISH, NULL);
+    settle ("Cod,13.50,Fish\nHake,12.00,Fish\nOmelette,7.00,Eggs\n");
+    assert_false (job_has (&job, MEANING_ALLERGENS));
+}
+
+static void test_import_plan__flags_and_copies_raise_no_question (void **state)
+{
+    (void) state;
+    begin (OFFER_KIND_ROOM, NULL);
+    settle ("31,Twin,31,80,1,3\n32,Suite,32,95,0,3\n41,Twin,41,80,1,4\n42,Suite,42,95,1,4\n");
+    assert_true (columns_require (&job, MEANING_NAME) && columns_require (&job, MEANING_PRICE));
+    columns_infer_numbers (&job);
+    assert_int_equal (job.column_of[MEANING_PRICE], 3);
+    assert_false (report_has (&job, "questions") || job_has (&job, MEANING_PEOPLE));
+    assert_int_equal (columns_suggest (&job, 4), MEANING_IGNORE);
+    assert_int_equal (columns_suggest (&job, 5), MEANING_AREA);
+}
+
+static void test_import_plan__occupants_are_no_names (void **state)
+{
+    (void) state;
+    begin (OFFER_KIND_ROOM, NULL);
+    assert_string_equal (names ("number,price,tenant\n2,80,Ann\n5,90,Bob\n7,70,Cy\n"), "Room 2|Room 5|Room 7|");
+    assert_false (report_has (&job, "questions"));
+}
+
+static void test_import_plan__known_offers_settle_names_without_headings (void **state)
+{
+    (void) state;
+    const char *file = "Ente,Duck,9.00\nReis,Rice,3.00\n";
+    begin (OFFER_KIND_DISH, NULL);
+    settle (file);
+    assert_false (columns_require (&job, MEANING_NAME));
+    begin (OFFER_KIND_DISH, NULL);
+    have ("Duck", 900);
+    have ("Rice", 300);
+    settle (file);
+    assert_int_equal (job.column_of[MEANING_NAME], 1);
+}
+
+static void test_import_plan__namesakes_are_numbered_in_one_way (void **state)
+{
+    (void) state;
+    const char *file = "id,name,price\n1,Duck,9\n2,Duck,9\n3,Rice,3\n4,Rice,4\n";
+    assert_string_equal (dishes (file, NULL), "Duck (no. 1)|Duck (no. 2)|Rice (no. 3)|Rice (no. 4)|");
+    begin (OFFER_KIND_DISH, NULL);
+    have ("Rice", 300);
+    have ("Rice (2)", 400);
+    assert_string_equal (names (file), "Duck (no. 1)|Duck (no. 2)|Rice|Rice (2)|");
+}
+
+static void test_import_plan__the_local_currency_is_offered_first (void **state)
+{
+    (void) state;
+    assert_string_equal (currencies ("America/Lima", "9"), "PEN EUR GBP USD CHF ");
+    assert_string_equal (currencies ("Europe/Zurich", "9"), "CHF EUR GBP USD ");
+    assert_string_equal (currencies ("UTC", "9"), "EUR GBP USD CHF ");
+    assert_memory_equal (currencies ("Australia/Perth", "$9"), "AUD ", 4);
+    assert_null (strstr (currencies ("Europe/London", "9 kr"), "GBP"));
+}
+
 int main (void)
 {
     const struct CMUnitTest tests[] = {
@@ -294,6 +430,14 @@ int main (void)
         cmocka_unit_test_teardown (test_import_plan__portions_are_added_to_the_description_once, release),
         cmocka_unit_test_teardown (test_import_plan__ignored_prices_get_a_note, release),
         cmocka_unit_test_teardown (test_import_plan__a_problem_quotes_its_cell_once, release),
+        cmocka_unit_test_teardown (test_import_plan__a_mark_that_is_read_in_two_ways_is_noted, release),
+        cmocka_unit_test_teardown (test_import_plan__descriptions_of_further_sizes_are_noted, release),
+        cmocka_unit_test_teardown (test_import_plan__allergens_need_no_heading, release),
+        cmocka_unit_test_teardown (test_import_plan__flags_and_copies_raise_no_question, release),
+        cmocka_unit_test_teardown (test_import_plan__occupants_are_no_names, release),
+        cmocka_unit_test_teardown (test_import_plan__known_offers_settle_names_without_headings, release),
+        cmocka_unit_test_teardown (test_import_plan__namesakes_are_numbered_in_one_way, release),
+        cmocka_unit_test_teardown (test_import_plan__the_local_currency_is_offered_first, release),
     };
     return setlocale (LC_CTYPE, "C.UTF-8") != NULL ? cmocka_run_group_tests (tests, NULL, NULL) : 1;
 }
