@@ -183,10 +183,12 @@ static bool go_on (struct attempt *attempt, bool book, uint32_t slot)
     return false;
 }
 
-/* Whatever is known now need not be kept. */
+/* Whatever is known now need not be kept. A retry that finds the cluster busy or unavailable settles nothing. */
 static unsigned settle (struct maitre *client, enum maitre_status status, struct attempt *attempt)
 {
-    if (status == MAITRE_OK || !maitre_error (client)->maybe_applied)
+    const struct maitre_error *error = maitre_error (client);
+    attempt->unknown = status != MAITRE_OK && (error->maybe_applied || (attempt->unknown && error->retryable));
+    if (!attempt->unknown)
         attempt->slot = 0;
     return code_of (client, status);
 }

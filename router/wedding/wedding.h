@@ -31,6 +31,7 @@
 /* A write whose outcome is not known. Asked for again it goes on with the same ids, and so happens once. */
 struct attempt {
     bool book;     /* or give back */
+    bool unknown;  /* one of its calls may have been applied */
     uint32_t slot; /* 0: there is none */
     struct maitre_id reservation, request_id;
 };

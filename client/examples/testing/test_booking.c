@@ -4,10 +4,11 @@
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stdlib.h>
+#include <unistd.h>
 
 #include <cmocka.h>
 
-/* The code under test. It books one room for one night, and retries while the outcome is unknown. */
+/* The code under test. It books one room for one night. DEADLINE_EXCEEDED means that the room may be booked. */
 static enum maitre_status book_room (struct maitre *client, struct maitre_id offer, uint32_t night)
 {
     struct maitred_reserve_item item = {.offer = offer, .first = night};
@@ -17,11 +18,17 @@ static enum maitre_status book_room (struct maitre *client, struct maitre_id off
         .items_count = 1};
     struct maitre_call_options options;
     maitre_call_options_init (&options);
+    bool unknown = false;
     for (int attempt = 1;; attempt++) {
         enum maitre_status status = maitred_reserve_create (client, &request, &options, NULL);
-        if (status == MAITRE_OK || !maitre_error (client)->maybe_applied || attempt == 3)
-            return status;
-        options.request_id = maitre_error (client)->request_id;
+        if (status == MAITRE_OK || status == MAITRE_FAILED_PRECONDITION || status == MAITRE_ALREADY_EXISTS)
+            return status; /* the cluster has decided, for example that the night is sold out */
+        const struct maitre_error *error = maitre_error (client);
+        unknown = unknown || error->maybe_applied; /* a later "busy" or "unavailable" does not settle it */
+        if (!error->retryable || attempt == 3)
+            return unknown ? MAITRE_DEADLINE_EXCEEDED : status;
+        options.request_id = error->request_id;
+        usleep (error->retry_after_ms * 1000);
     }
 }
 

@@ -3,6 +3,7 @@ import datetime
 import json
 import os
 import subprocess
+import time
 import uuid
 
 import pytest
@@ -13,14 +14,24 @@ AUTH = {"Authorization": "Bearer " + os.environ["MAITRE_TOKEN"]}
 
 
 # The code under test.
+def is_definite(response):
+    if response.status_code in (401, 429) or response.status_code >= 500:
+        return False  # these say nothing about an earlier attempt
+    return response.ok or response.json().get("reason") != "STILL_RUNNING"
+
+
 def post(path, body):
-    """Sends a write, and retries it while the cluster gives no definite answer."""
+    """Sends a write, and retries it until the cluster gives a definite answer."""
     key = str(uuid.uuid4())
     for _ in range(3):
-        response = requests.post(API + path, json=body, headers={**AUTH, "Idempotency-Key": key})
-        if response.status_code not in (503, 504):
-            break
-    return response
+        try:
+            response = requests.post(API + path, json=body, headers={**AUTH, "Idempotency-Key": key}, timeout=30)
+            if is_definite(response):
+                return response
+        except requests.RequestException:
+            pass
+        time.sleep(1)
+    raise TimeoutError(f"the write may have happened; send it again with the key {key}")
 
 
 def hold_room(offer, night):
