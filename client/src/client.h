@@ -364,6 +364,8 @@ void client_retry_send (struct maitre *client, struct call *call, uint64_t now_u
 void client_retry_later (struct maitre *client, struct call *call, uint64_t wake_us);
 /* The time of the call has come: deadline, attempt timeout, or end of a pause. */
 void client_retry_wake (struct maitre *client, struct call *call, uint64_t now_us);
+/* The reply is a fault that a sandbox has injected. */
+bool client_retry_is_injected (const struct maitre *client, const struct reply_header *header);
 /* The node answered that it cannot now. */
 void client_retry_refused (
     struct maitre *client, struct call *call, const struct reply_header *header, uint64_t now_us);

@@ -129,6 +129,8 @@ static void answer (struct maitre *client, const struct client_node *node, const
     if (call == NULL || (header->has_more && header->more))
         return;
     learn (client, node, call, header, now_us);
+    if (header->has_maybe_applied && !header->maybe_applied && client_retry_is_injected (client, header))
+        call->unknown = false; /* the sandbox has let no attempt through */
     if (!undecided (client, call, header)) {
         outcome (client, node, call, header, body, now_us);
         return;

@@ -160,7 +160,7 @@ static void note_failure (struct call *call, const struct reply_header *header)
     client_text (call->failure->message, sizeof call->failure->message, header->message);
 }
 
-static bool is_injected (const struct maitre *client, const struct reply_header *header)
+bool client_retry_is_injected (const struct maitre *client, const struct reply_header *header)
 {
     size_t len = strlen (SANDBOX_FAULT_PREFIX);
     return client->sandbox_clock != NULL && header->message.len >= len &&
@@ -172,7 +172,7 @@ void client_retry_refused (struct maitre *client, struct call *call, const struc
     note_failure (call, header);
     if (call->write && header->has_maybe_applied && header->maybe_applied)
         call->unknown = true;
-    if (!attempts_left (call) || is_injected (client, header)) {
+    if (!attempts_left (call) || client_retry_is_injected (client, header)) {
         give_up (client, call, now_us);
         return;
     }

@@ -98,6 +98,18 @@ static void decide_new (struct faults *faults, struct fault_recent *call)
         faults->recent[faults->recent_count++ % FAULTS_RECENT_MAX] = *call;
 }
 
+/* An attempt that is sent to a killed node gets no answer, so libmaitre takes its outcome for unknown. Only the proxy knows better. */
+static void note_passage (struct faults *faults, struct fault_recent *call, bool is_retry)
+{
+    uint32_t bit = 0;
+    for (size_t i = 0; i < sizeof call->request_id.b; i++)
+        bit = (bit * 257 + call->request_id.b[i]) % FAULTS_PASSED_BITS;
+    uint8_t *byte = &faults->passed[bit / 8], mask = (uint8_t) (1U << bit % 8);
+    if (call->verdict.values[FAULT_REFUSE] == 0)
+        *byte |= mask;
+    call->verdict.never_passed = is_retry && (*byte & mask) == 0;
+}
+
 struct fault_verdict faults_decide (struct faults *faults, const struct request_header *header)
 {
     struct fault_recent call = {.method = method_by_name (header->method), .number = header->call >> ATTEMPT_BITS};
@@ -111,13 +123,17 @@ struct fault_verdict faults_decide (struct faults *faults, const struct request_
     if (call.method->class == METHOD_WRITE && !is_bookkeeping (call.method))
         faults->last_write_hash = id_hash (&call.request_id);
     struct fault_recent *recent = find_recent (faults, &call);
-    if (recent != NULL && is_retry) {
+    if (recent != NULL && (is_retry || recent->awaits_first)) {
         call.verdict = recent->verdict;
+        recent->awaits_first = recent->awaits_first && is_retry;
     } else {
         if (recent != NULL) /* another process repeats the request, and happens to give it the same number */
             recent->method = NULL;
+        call.awaits_first = is_retry;
         decide_new (faults, &call);
     }
+    if (faults_is_write (call.method))
+        note_passage (faults, &call, is_retry);
     pthread_mutex_unlock (&faults->lock);
     return call.verdict;
 }

@@ -7,6 +7,7 @@
  *     the program itself repeats the request, even with the same request id, that is a new call.
  *  2. Calls with the sandbox's own token get no fault. Calls that a node answers by itself, such as the library's requests for the
  *     shard map, get only faults that name their method.
+ *  3. `never_passed` is never set for a request id that has reached a node. It may be missing for one that has not.
  */
 #ifndef MAITRED_ROUTER_SANDBOX_FAULTS_H
 #define MAITRED_ROUTER_SANDBOX_FAULTS_H
@@ -17,6 +18,7 @@
 #include "schemas/runtime/method.h"
 
 #define FAULTS_RECENT_MAX 4096
+#define FAULTS_PASSED_BITS (1U << 20)
 
 enum fault_kind { FAULT_REFUSE, FAULT_DELAY, FAULT_LOSE_ANSWER, FAULT_KINDS };
 
@@ -29,6 +31,7 @@ struct fault_rule {
 /* The value of each kind of fault for one call, or 0. */
 struct fault_verdict {
     uint64_t values[FAULT_KINDS];
+    bool never_passed; /* a refused retry of a write, none of whose attempts has reached a node */
 };
 
 struct faults {
@@ -42,8 +45,10 @@ struct faults {
         uint64_t number;
         struct id request_id;
         struct fault_verdict verdict;
+        bool awaits_first;       /* a retry has overtaken the first attempt */
     } recent[FAULTS_RECENT_MAX]; /* the last affected calls, as a ring */
     uint64_t recent_count;
+    uint8_t passed[FAULTS_PASSED_BITS / 8]; /* one bit for the hash of each request id that was passed on */
 };
 
 /* own_token is borrowed. */

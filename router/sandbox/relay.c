@@ -24,12 +24,15 @@ static void send_failure (struct relay *relay, bool delimited, struct reply_head
 
 /* ---- calls */
 
-static void refuse (struct relay *relay, const struct stream_call *call, uint64_t number, uint64_t status)
+static void refuse (
+    struct relay *relay, const struct stream_call *call, uint64_t number, const struct fault_verdict *verdict)
 {
+    uint64_t status = verdict->values[FAULT_REFUSE];
     struct reply_header header = {.call = number,
         .status = status,
         .reason = bytes_text (status == STATUS_UNAVAILABLE ? "NO_LEADER" : "NODE_BUSY"),
-        .message = bytes_text (SANDBOX_FAULT_PREFIX "the test refused this call, and it was not applied; try again"),
+        .message = bytes_text (SANDBOX_FAULT_PREFIX "the test refused this attempt; send the same request again"),
+        .has_maybe_applied = verdict->never_passed, /* an explicit "no", which covers libmaitre's earlier attempts */
         .has_retry_after_ms = true,
         .retry_after_ms = RETRY_AFTER_MS};
     send_failure (relay, call->delimited, &header);
@@ -85,7 +88,7 @@ static void pass_calls (
         buffer_add (&relay->to[RELAY_NODE], message->raw);
     for (size_t i = 0; split && i < message->calls_count; i++) {
         if (verdicts[i].values[FAULT_REFUSE] != 0)
-            refuse (relay, &message->calls[i], numbers[i], verdicts[i].values[FAULT_REFUSE]);
+            refuse (relay, &message->calls[i], numbers[i], &verdicts[i]);
         else if (verdicts[i].values[FAULT_DELAY] != 0)
             delay (relay, &message->calls[i], now_ms + verdicts[i].values[FAULT_DELAY]);
         else

@@ -73,6 +73,27 @@ static void test_sandbox__every_leader_and_handle_has_the_same_time (void **stat
     maitre_sandbox_stop (&sandbox);
 }
 
+/* The handle has not noticed the kill, and sends its first attempt to the dead node. */
+static void test_sandbox__a_refusal_after_a_kill_is_definite (void **state)
+{
+    (void) state;
+    struct maitre_sandbox *sandbox = start (3);
+    struct maitre *client = maitre_sandbox_client (sandbox);
+    struct maitre_sandbox_hotel hotel;
+    struct maitre_id id;
+    assert_ok (maitre_sandbox_add_hotel (sandbox, "Seaview", 9, &hotel));
+    const enum maitre_status statuses[] = {MAITRE_UNAVAILABLE, MAITRE_RESOURCE_EXHAUSTED};
+    for (size_t i = 0; i < sizeof statuses / sizeof *statuses; i++) {
+        assert_ok (maitre_sandbox_heal (sandbox));
+        assert_ok (hold (client, &hotel, &id));
+        assert_ok (maitre_sandbox_kill_leader (sandbox, &hotel.offer, NULL));
+        assert_ok (maitre_sandbox_refuse (sandbox, NULL, 1, statuses[i]));
+        assert_int_equal (hold (client, &hotel, &id), statuses[i]);
+        assert_false (maitre_error (client)->maybe_applied);
+    }
+    maitre_sandbox_stop (&sandbox);
+}
+
 static void test_sandbox__leaves_no_child_and_no_folder (void **state)
 {
     (void) state;
@@ -142,6 +163,7 @@ int main (void)
         cmocka_unit_test (test_sandbox__leaves_no_child_and_no_folder),
         cmocka_unit_test (test_sandbox__ends_with_a_killed_owner_whose_child_lives),
         cmocka_unit_test (test_sandbox__every_leader_and_handle_has_the_same_time),
+        cmocka_unit_test (test_sandbox__a_refusal_after_a_kill_is_definite),
         cmocka_unit_test (test_sandbox__explains_why_it_does_not_start),
     };
     return cmocka_run_group_tests (tests, NULL, NULL);

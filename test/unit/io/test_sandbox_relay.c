@@ -126,6 +126,24 @@ static void test_sandbox_relay__loses_the_librarys_retries_but_not_the_programs 
     assert_int_equal (faults_affected (&faults), 1);
 }
 
+static void test_sandbox_relay__vouches_only_for_writes_that_never_passed (void **state)
+{
+    (void) state;
+    struct reply_header header;
+    faults_set (&faults, FAULT_REFUSE, &(struct fault_rule){.value = STATUS_UNAVAILABLE, .calls = 1});
+    send_call ("reserve.Create", CALL (1, 2), "test", false);
+    take (RELAY_CLIENT, &reply_header_type, &header);
+    assert_true (header.has_maybe_applied && !header.maybe_applied);
+    send_call ("reserve.Create", CALL (1, 1), "test", false); /* it was overtaken */
+    expect_reply (CALL (1, 1), STATUS_UNAVAILABLE);
+
+    send_call ("reserve.Create", CALL (2, 1), "test", false);
+    expect_call (CALL (2, 1));
+    faults_set (&faults, FAULT_REFUSE, &(struct fault_rule){.value = STATUS_UNAVAILABLE, .calls = 1});
+    send_call ("reserve.Create", CALL (2, 2), "test", false);
+    expect_reply (CALL (2, 2), STATUS_UNAVAILABLE);
+}
+
 static void test_sandbox_relay__affects_one_call_of_a_batch (void **state)
 {
     (void) state;
@@ -177,6 +195,7 @@ int main (void)
 {
     const struct CMUnitTest tests[] = {
         TEST (test_sandbox_relay__loses_the_librarys_retries_but_not_the_programs),
+        TEST (test_sandbox_relay__vouches_only_for_writes_that_never_passed),
         TEST (test_sandbox_relay__affects_one_call_of_a_batch),
         TEST (test_sandbox_relay__delays_all_but_its_own_and_local_calls),
         TEST (test_sandbox_relay__passes_what_is_not_a_call_unchanged),
