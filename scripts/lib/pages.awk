@@ -1,6 +1,7 @@
 # Reads all pages (*.md, paths from the root) and complains of links and anchors that lead nowhere, and of source files that are
 # named and are not there.
 # Anchors are made of headings as GitHub makes them. `-v files=FILE` lists the files of the tree, one a line.
+# `-v links_only=1` skips the source files that are only named.
 function anchor(text) {
   gsub(/`|\*|\]\([^)]*\)|\[/, "", text)
   text = tolower(text)
@@ -43,7 +44,7 @@ code || /^    / { next }
     name = substr(line, RSTART + 1, RLENGTH - 2)
     line = substr(line, 1, RSTART - 1) substr(line, RSTART + RLENGTH)
     sub(/^(\.\.\/)+/, "", name)
-    if (name ~ /^[a-z0-9_\/]+\.(c|h|cddl|bats|bash|awk)$/ && !(name in ends)) print FILENAME ":" FNR ": there is no " name
+    if (!links_only && name ~ /^[a-z0-9_\/]+\.(c|h|cddl|bats|bash|awk)$/ && !(name in ends)) print FILENAME ":" FNR ": there is no " name
   }
   while (match(line, /\]\([^)]*\)/)) {
     link = substr(line, RSTART + 2, RLENGTH - 3)

@@ -21,8 +21,10 @@ foreach(page README.md ${pages} scripts/packaging/Containerfile scripts/packagin
   cmake_path(GET page PARENT_PATH folder)
   install(FILES ${page} DESTINATION ${manuals}/${folder} COMPONENT manuals)
 endforeach()
-install(FILES client/examples/testing/test_booking.c client/examples/testing/test_checkout.py
-  DESTINATION ${manuals}/client/examples/testing COMPONENT manuals)
+install(CODE "include(\"${packaging}/linked_files.cmake\")
+  install_linked_files(\"${PROJECT_SOURCE_DIR}\" \"${manuals}\" \"README.md;${pages}\")" COMPONENT manuals)
+install(DIRECTORY client/examples DESTINATION ${manuals}/client COMPONENT manuals
+  FILES_MATCHING PATTERN *.c PATTERN *.py PATTERN __pycache__ EXCLUDE PATTERN .pytest_cache EXCLUDE)
 install(DIRECTORY scripts/monitoring DESTINATION ${manuals}/scripts COMPONENT manuals)
 install(DIRECTORY client/pictures DESTINATION ${manuals}/client COMPONENT manuals)
 install(DIRECTORY router/gateway/site/src/help/pictures DESTINATION ${manuals}/router/gateway/site/src/help COMPONENT manuals)

@@ -225,10 +225,38 @@ block() { awk -v fence="\`\`\`$1" '$0 == "```" {inside = 0} inside; $0 == fence 
   block c >right.c
   cmp right.c "$ROOT/client/examples/testing/test_booking.c"
   grep -v 'options.request_id = ' right.c >wrong.c
-  for name in right wrong; do cc $name.c -I"$prefix/include" -L"$lib" -lmaitre -lcmocka -o $name; done
+  # After the lost answer, REFUSALS attempts are refused.
+  sed -e 's/^#include <cmocka.h>$/&\nstatic struct maitre_sandbox *shared;/' -e 's/^    \*state = sandbox;$/& shared = sandbox;/' \
+    -e 's/^ *options.request_id = .*/& if (attempt == 1) maitre_sandbox_refuse (shared, NULL, REFUSALS, MAITRE_UNAVAILABLE);/' \
+    right.c >refused.c
+  for name in 1 2; do sed "s/REFUSALS/$name/" refused.c >refused$name.c; done
+  for name in right wrong refused1 refused2; do cc $name.c -I"$prefix/include" -L"$lib" -lmaitre -lcmocka -o $name; done
   PATH=$prefix/bin LD_LIBRARY_PATH=$lib ./right
   run -1 env PATH="$prefix/bin" LD_LIBRARY_PATH="$lib" ./wrong
   matches '*"ALREADY_EXISTS" != "OK"*' "$output"
+  PATH=$prefix/bin LD_LIBRARY_PATH=$lib ./refused1
+  run -1 env PATH="$prefix/bin" LD_LIBRARY_PATH="$lib" ./refused2
+  matches '*"DEADLINE_EXCEEDED" != "OK"*' "$output"
+}
+
+@test "the installed wedding exercise continues a booking after a lost answer and a refusal" {
+  local component url key port
+  for component in library tools testing; do
+    cmake --install "$BIN" --component $component --prefix "$PWD/prefix" >/dev/null
+  done
+  enter --nodes 1
+  port=$(($(port_base 1) + 1))
+  url=http://127.0.0.1:$port
+  prefix/lib/maitred/testing/scripts/wedding --dir class --students 1 --listen "127.0.0.1:$port" --pace 0s 3>&- &
+  owners+=($!)
+  until_true 20 curl -sf "$url"
+  curl -sf "$url" -d name=Ann >/dev/null
+  key=$(jq -r '.students[0].hotel' class/class.json)
+  book() { curl -s -o /dev/null -w '%{http_code}' -X POST -H "Authorization: Bearer $key" "$url/hotel/api/reservation/7"; }
+  maitre sandbox lose-answer --method reserve.Create
+  same 503 "$(book)"
+  maitre sandbox refuse --method reserve.Create --calls 1
+  same "503 200" "$(book) $(book)"
 }
 
 @test "the manual's pytest tests pass, and each catches its mistake" {
@@ -236,7 +264,16 @@ block() { awk -v fence="\`\`\`$1" '$0 == "```" {inside = 0} inside; $0 == fence 
   cmp test_right.py "$ROOT/client/examples/testing/test_checkout.py"
   sed -e '/^    key = /d' -e 's/^    for _ in range(3):$/&\n        key = str(uuid.uuid4())/' \
     -e 's/return "booked" if .*/return "booked"/' test_right.py >test_wrong.py
+  cat >>test_right.py <<'END'
+
+
+def test_no_answer_is_no_refusal(hotel):
+    reservation = hold_room(hotel["offer"], hotel["night"])
+    sandbox("refuse", "--busy", "--method", "reserve.Confirm")
+    with pytest.raises(TimeoutError):
+        finish_checkout(reservation)
+END
   run -1 env COLUMNS=200 "$BIN/maitre" sandbox --gateway -- "$(command -v pytest-3 || command -v pytest)" -v test_right.py test_wrong.py
-  same "2 2" "$(grep -c '^test_right.py::.* PASSED' <<<"$output") $(grep -c '^test_wrong.py::.* FAILED' <<<"$output")" "$output"
+  same "3 2" "$(grep -c '^test_right.py::.* PASSED' <<<"$output") $(grep -c '^test_wrong.py::.* FAILED' <<<"$output")" "$output"
   matches "*\['held', 'held'\] == \['held'\]*'booked' == 'please choose again'*" "$output"
 }
