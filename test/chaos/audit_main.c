@@ -4,6 +4,7 @@
  * stored outcome, or a different one, was lost. This says nothing about whether the write's effect was correct.
  */
 #include <maitre.h>
+#include <search.h>
 #include <stdlib.h>
 
 #include "schemas/generated/cluster.h"
@@ -19,7 +20,7 @@ static const char usage[] = "usage: chaos_audit FILE SINCE_NS\n\n"
                             "their numbers as JSON, and each lost write on standard error.\n";
 
 static struct {
-    unsigned long long kept, lost, unchecked, unknown, unknown_applied, first_lost_ns;
+    unsigned long long kept, lost, unchecked, retried, unknown, unknown_applied, first_lost_ns;
     bool failed;
 } totals;
 
@@ -103,15 +104,66 @@ static void ask (struct maitre *client, const struct tally_call *call)
     free (question);
 }
 
+/* ---- writes with an unknown outcome */
+
+static void *unanswered; /* a tree of the request ids of those that no later attempt got an answer for */
+
+static int compare_ids (const void *a, const void *b)
+{
+    return memcmp (a, b, sizeof (struct id));
+}
+
+/* False: its request id is not in the tree. */
+static bool remove_unanswered (const struct tally_call *call)
+{
+    struct id id;
+    struct id **node = parse_id (call->request_id, &id) ? (struct id **) tfind (&id, &unanswered, compare_ids) : NULL;
+    if (node == NULL)
+        return false;
+    struct id *stored = *node;
+    tdelete (&id, &unanswered, compare_ids);
+    free (stored);
+    return true;
+}
+
+static void follow_retries (const struct tally_call *call)
+{
+    struct id id;
+    if (call->end == HISTORY_OK || call->end == HISTORY_REFUSED)
+        totals.retried += remove_unanswered (call) ? 1 : 0;
+    if (call->end != HISTORY_UNKNOWN || !parse_id (call->request_id, &id) ||
+        tfind (&id, &unanswered, compare_ids) != NULL)
+        return;
+    struct id *stored = malloc (sizeof *stored);
+    if (stored != NULL)
+        *stored = id;
+    if (stored == NULL || tsearch (stored, &unanswered, compare_ids) == NULL) {
+        totals.failed = true;
+        free (stored);
+    }
+}
+
+/* ---- the file */
+
+static bool parse_write (char *line, uint64_t since_ns, struct tally_call *call)
+{
+    line[strcspn (line, "\n")] = '\0';
+    return tally_parse_call (line, call) && call->end_ns >= since_ns;
+}
+
 static void audit (struct maitre *client, FILE *file, uint64_t since_ns)
 {
     char *line = NULL;
     size_t size = 0;
+    struct tally_call call;
+    while (getline (&line, &size, file) > 0)
+        if (parse_write (line, since_ns, &call))
+            follow_retries (&call);
+    if (fseek (file, 0, SEEK_SET) != 0)
+        totals.failed = true;
     while (!totals.failed && getline (&line, &size, file) > 0) {
-        struct tally_call call;
-        line[strcspn (line, "\n")] = '\0';
-        if (tally_parse_call (line, &call) && call.end_ns >= since_ns &&
-            (call.end == HISTORY_OK || call.end == HISTORY_UNKNOWN))
+        if (parse_write (line, since_ns, &call) &&
+            (call.end == HISTORY_OK || (call.end == HISTORY_UNKNOWN && remove_unanswered (&call))))
             ask (client, &call);
         while (maitre_outstanding (client) >= IN_FLIGHT_MAX)
             maitre_process (client, -1);
@@ -140,7 +192,8 @@ int main (int argc, char **argv)
     maitre_destroy (&client);
     fclose (file);
     printf ("{\"kept\":%llu,\"lost\":%llu,\"unchecked\":%llu,\"unknown\":%llu,\"unknown_applied\":%llu,"
-            "\"first_lost\":%llu}\n",
-        totals.kept, totals.lost, totals.unchecked, totals.unknown, totals.unknown_applied, totals.first_lost_ns);
+            "\"retried\":%llu,\"first_lost\":%llu}\n",
+        totals.kept, totals.lost, totals.unchecked, totals.unknown, totals.unknown_applied, totals.retried,
+        totals.first_lost_ns);
     return totals.failed ? 1 : 0;
 }

@@ -53,12 +53,10 @@ static bool clocks_are_off (const struct nemesis *run)
     return off > 1;
 }
 
-/* shard: the one that the node was taken for as its leader; 0: none. */
-static void hurt_nodes (struct nemesis *run, enum script_fault_kind kind, uint32_t nodes, uint32_t shard)
+/* A leader is recorded by its number too, so that the faults overlap in the same way in a replay. */
+static void hurt_nodes (struct nemesis *run, enum script_fault_kind kind, uint32_t nodes)
 {
-    struct script_target leader = {.kind = SCRIPT_LEADER, .shard = shard}, listed = {.set = nodes};
-    nemesis_fault_draw (
-        run, (struct nemesis_fault){.fault = {.kind = kind, .target = shard != 0 ? leader : listed}, .nodes = nodes});
+    nemesis_fault_draw (run, (struct nemesis_fault){.fault = {.kind = kind, .target.set = nodes}, .nodes = nodes});
 }
 
 /* ---- kill */
@@ -89,7 +87,7 @@ static uint64_t kill_on (struct nemesis *run)
         return 0;
     char names[64];
     name_nodes (nodes, names, sizeof names);
-    hurt_nodes (run, SCRIPT_KILL, nodes, shard);
+    hurt_nodes (run, SCRIPT_KILL, nodes);
     if (shard != 0)
         nemesis_note (run, "begin", FAMILY_KILL, "kill -9 of node %s, which leads shard %u", names, shard);
     else
@@ -115,10 +113,14 @@ static uint64_t pause_on (struct nemesis *run)
         run->nodes[node].owner = FAMILY_PAUSE;
     if (node == 0)
         return 0;
-    hurt_nodes (run, SCRIPT_PAUSE, 1u << node, shard);
+    hurt_nodes (run, SCRIPT_PAUSE, 1u << node);
     uint64_t lasts_ms = nemesis_log_between (run, 100, 60000);
-    nemesis_note (run, "begin", FAMILY_PAUSE, "node %u stands still for at most %llu ms%s", node,
-        (unsigned long long) lasts_ms, shard != 0 ? " (a leader)" : "");
+    const char *role = shard != 0 ? " (a leader)" : "";
+    if (run->options.scenario) /* the drawn time can be much longer than the scenario */
+        nemesis_note (run, "begin", FAMILY_PAUSE, "pause node %u%s", node, role);
+    else
+        nemesis_note (run, "begin", FAMILY_PAUSE, "node %u stands still for at most %llu ms%s", node,
+            (unsigned long long) lasts_ms, role);
     return lasts_ms;
 }
 
@@ -145,6 +147,13 @@ static void cut (struct nemesis *run, enum script_fault_kind kind, uint32_t from
 {
     struct script_fault fault = {.kind = kind, .target.set = from, .other.set = to};
     nemesis_fault_draw (run, (struct nemesis_fault){.fault = fault, .nodes = from, .others = to});
+}
+
+static void note_cut_end (struct nemesis *run, int family)
+{
+    char text[SCRIPT_LINE_SIZE];
+    script_write_fault (&run->drawn[family][0].fault, text);
+    nemesis_note (run, "end", family, "%s", text);
 }
 
 /* An order of the nodes, drawn. */
@@ -186,7 +195,7 @@ static uint64_t partition_on (struct nemesis *run)
 
 static void partition_off (struct nemesis *run)
 {
-    nemesis_note (run, "end", FAMILY_PARTITION, "the links are whole");
+    note_cut_end (run, FAMILY_PARTITION);
 }
 
 static uint64_t oneway_on (struct nemesis *run)
@@ -207,7 +216,7 @@ static uint64_t oneway_on (struct nemesis *run)
 
 static void oneway_off (struct nemesis *run)
 {
-    nemesis_note (run, "end", FAMILY_ONEWAY, "the links are whole");
+    note_cut_end (run, FAMILY_ONEWAY);
 }
 
 /* Half of the time all links, else those of one node. */

@@ -34,7 +34,7 @@ struct nemesis_fault nemesis_fault_of (const struct nemesis *run, struct script_
 void nemesis_schedule_start (struct nemesis *run)
 {
     run->zero_ms = nemesis_now_ms ();
-    nemesis_note (run, "zero", FAMILY_COUNT, "the load has started");
+    nemesis_note (run, "zero", FAMILY_COUNT, "%s has started", run->options.scenario ? "the scenario" : "the load");
 }
 
 static void record_begin (struct nemesis *run, struct nemesis_fault *fault, uint64_t began_ms)

@@ -143,7 +143,7 @@ static bool parse_expectation (struct script_words *words, struct script *script
     } else if (script_take (words, "the command succeeds")) {
         expectation.kind = SCRIPT_COMMAND_SUCCEEDS;
     } else {
-        return script_expected (words,
+        return script_expected_phrase (words,
             "'nothing lost', 'no gap over TIME', 'no failed writes', 'at least N writes' or 'the command succeeds'");
     }
     if (script->expectations_count == SCRIPT_EXPECTATIONS_MAX)

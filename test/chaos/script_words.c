@@ -30,15 +30,27 @@ static size_t next_word (struct script_words *words)
     return words->rest[0] == '#' ? 0 : strcspn (words->rest, SEPARATORS);
 }
 
-bool script_expected (struct script_words *words, const char *what)
+static bool expected (struct script_words *words, const char *what, size_t len)
 {
-    size_t len = next_word (words);
     if (len == 0)
         return script_mistake (words, "expected %s, but the line ends", what);
     if (len > 40)
         for (len = 40; len > 0 && ((unsigned char) words->rest[len] & 0xc0) == 0x80;)
             len--;
     return script_mistake (words, "expected %s, but found '%.*s'", what, (int) len, words->rest);
+}
+
+bool script_expected (struct script_words *words, const char *what)
+{
+    return expected (words, what, next_word (words));
+}
+
+bool script_expected_phrase (struct script_words *words, const char *what)
+{
+    size_t len = next_word (words) > 0 ? strcspn (words->rest, "#") : 0;
+    while (len > 0 && strchr (SEPARATORS, words->rest[len - 1]) != NULL)
+        len--;
+    return expected (words, what, len);
 }
 
 bool script_at_end (struct script_words *words)
@@ -127,7 +139,7 @@ bool script_time_us (struct script_words *words, bool may_be_negative, int64_t h
     bool is_number = read_decimal (&ahead, may_be_negative, &millionths);
     for (size_t i = 0; is_number && i < SCRIPT_UNITS; i++) {
         int64_t unit_us = script_units[i].us, whole = millionths / MILLION;
-        if (!script_take (&ahead, script_units[i].name))
+        if (!script_take (&ahead, script_units[i].name) && !(unit_us == 60 * SECOND_US && script_take (&ahead, "m")))
             continue;
         bool fits = whole <= high_us / unit_us && whole >= -high_us / unit_us;
         *us = fits ? whole * unit_us + millionths % MILLION * unit_us / MILLION : 0;

@@ -23,6 +23,8 @@ extern const struct script_unit script_units[SCRIPT_UNITS]; /* the largest first
 __attribute__ ((format (printf, 2, 3))) bool script_mistake (struct script_words *words, const char *format, ...);
 /* The mistake "expected WHAT, but found" the next word. */
 bool script_expected (struct script_words *words, const char *what);
+/* The same, but it quotes the rest of the line. */
+bool script_expected_phrase (struct script_words *words, const char *what);
 
 /* Whether only spaces, commas and a comment are left. */
 bool script_at_end (struct script_words *words);

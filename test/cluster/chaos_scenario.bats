@@ -72,6 +72,9 @@ END
   killed=$(jq -s '.[] | select(.event == "begin" and .fault == "kill")' test-1/nemesis.jsonl)
   same "kill the leader of Lakeside (node $(jq -s --argjson shard "$shard" --argjson t "$(json t <<<"$killed")" \
     'map(select(.shard == $shard and .t < $t)) | last.leader' test-1/leaders.jsonl))" "$(json what <<<"$killed")"
+  matches "* kill $(json what <<<"$killed" | tr -dc 0-9) for 500ms*" "$(cat test-1/schedule.chaos)"
+  same 0 "$(grep -c leader test-1/schedule.chaos)" 'leaders in the schedule'
+  same 2 "$(grep -c 'the leader of Lakeside' test-1/roles.chaos)" 'leaders in roles.chaos'
   same 'node-1.log node-2.log node-3.log' "$(cd test-1/cluster && echo *)"
   maitre chaos check test-1/schedule.chaos
 }
@@ -88,6 +91,19 @@ END
   matches 'unchecked: no write of the command was seen*' "$(finding 'nothing lost')"
   matches 'unchecked: *' "$(finding 'no gap')"
   matches 'unchecked: *line 4*the command ended*' "$(finding 'the faults happen')"
+}
+
+@test "a command that was stopped has not succeeded, and a misspelt provider is quoted" {
+  scenario 1 <<'END'
+cluster 1 node, 1 shard
+load none
+duration 1s
+run sleep 1m
+at 0s kill the leader of "Old Mil"
+expect the command succeeds
+END
+  matches 'unchecked: *stopped by SIGTERM*' "$(finding 'the command succeeds')"
+  matches "unchecked: *line 5*named 'Old Mil'*Check the spelling*" "$(finding 'the faults happen')"
 }
 
 @test "a write that the cluster does not have is lost, and a failing command is quoted" {
@@ -145,6 +161,25 @@ END
 }
 
 # bats test_tags=long
+@test "client/chaos.md: a retry under a new request id is caught, and one under the same id passes" {
+  grep -q 'MAITRED_SANITIZE:.*=.' "$BIN/CMakeCache.txt" && skip "the example is built without sanitizers"
+  compile() {
+    manual_block '/* book.c */' | sed -e '/failed = maitred_reserve_create/{r loop.c' -e 'd}' >book.c
+    cc -Wall -Wextra -Werror book.c -I"$ROOT/client/include" -I"$BIN/client/src/include" -L"$BIN/client/src" \
+      -Wl,-rpath,"$BIN/client/src" -lmaitre -o book
+  }
+  manual_block '/* retry loop */' >loop.c
+  compile
+  scenario 9 < <(manual_block '# retry.chaos')
+  matches 'failed: *' "$(finding 'the check succeeds')"
+  matches 'passed: *of which 0 were retried*it made duplicates' "$(finding 'nothing lost')"
+  sed -i 's|.*/\* the mistake \*/|options.request_id = error->request_id;|' loop.c
+  compile
+  scenario 0 < <(manual_block '# retry.chaos')
+  matches 'passed: *of which [1-9]* were retried*until they were answered' "$(finding 'nothing lost')"
+}
+
+# bats test_tags=long
 @test "the end of one fault does not heal another, and a gap is measured" {
   scenario 9 <<'END'
 cluster 3 nodes, 2 shards
@@ -188,4 +223,31 @@ END
   matches '*It still fails with 1 of the 3 faults*' "$stderr"
   matches 'at *s kill 1 for 10ms' "$(grep '^at ' test-1/shrunk/scenario.chaos)"
   [ ! -e test-1/trial ]
+}
+
+# bats test_tags=long
+@test "shrinking keeps a leader, unless only the node that was hit fails again" {
+  local common='cluster 1 node, 1 shard
+load none
+repeat sleep 0.1
+at 0s kill the leader of shard 1 for 10ms'
+  scenario 9 --shrink 1 <<<"$common"$'\ncheck false'
+  matches 'at 0s kill the leader of shard 1 for 10ms' "$(grep '^at ' test-1/shrunk/scenario.chaos)"
+  # This check fails in the first run, and then only in runs that name the node.
+  scenario 9 --shrink 4 <<<"$common"$'\ncheck ! mkdir first && ! grep -q "^at 0s kill [1]" $MAITRE_CHAOS_DIR/scenario.chaos'
+  matches '*Trying again with the nodes that were hit*' "$stderr"
+  matches 'at 0s kill 1 for 10ms' "$(grep '^at ' test-2/shrunk/scenario.chaos)"
+}
+
+# bats test_tags=long
+@test "a random run saves the nodes that it hit, even if it chose them as leaders" {
+  scenario 0 --seed 5 <<'END'
+load none
+duration 6s
+repeat sleep 0.1
+random kill, pause, partition
+END
+  same "$(jq -r 'select(.event == "begin" and .fault == "kill") | .what' test-1/nemesis.jsonl |
+    sed -E 's/.*node ([0-9, ]*[0-9]).*/\1/; s/,//g')" "$(sed -nE 's/^at .* kill (.*) for .*/\1/p' test-1/schedule.chaos)"
+  matches "passed: $(grep -c '"event":"begin"' test-1/nemesis.jsonl) faults were*" "$(finding 'the faults happen')"
 }

@@ -83,6 +83,9 @@ static void test_chaos_script__accepts_other_spellings (void **state)
     assert_int_equal (script.steps[0].fault.target.set, 1 << 1);
     assert_int_equal (script.steps[0].fault.other.set, 1 << 2 | 1 << 3);
     assert_int_equal (script.expectations[0].limit, 300);
+    assert_true (parse ("at 1m kill 1 for 1.5 m"));
+    assert_int_equal (script.steps[0].delay_ms, 60000);
+    assert_int_equal (script.steps[0].duration_ms, 90000);
 }
 
 static void test_chaos_script__names_each_mistake_with_its_line (void **state)
@@ -104,8 +107,9 @@ static void test_chaos_script__names_each_mistake_with_its_line (void **state)
         {"duration 1s\nduration 2s", 2, "on line 1"}, {"duration 1s\nat 1s kill 1", 2, "after the scenario's"},
         {"run a\nrepeat b", 2, "only one"}, {"run # nothing", 1, "a shell command"}, {"run a\033b", 1, "control"},
         {"cluster 10 nodes", 1, "at most 9"}, {"cluster 2 nodes, 3 replicas", 1, "no more than"},
-        {"random kill", 1, "duration"}, {"duration 5s\nrandom kill\nat 1s kill 1", 3, "cannot list"},
-        {"duration 5s\nload none", 2, "needs a 'run'"}, {"duration 5s\nexpect the command succeeds", 2, "no 'run'"}};
+        {"expect nothing is lost # why", 1, "but found 'nothing is lost'"}, {"random kill", 1, "duration"},
+        {"duration 5s\nrandom kill\nat 1s kill 1", 3, "cannot list"}, {"duration 5s\nload none", 2, "needs a 'run'"},
+        {"duration 5s\nexpect the command succeeds", 2, "no 'run'"}};
     (void) state;
     for (size_t i = 0; i < sizeof mistakes / sizeof mistakes[0]; i++)
         if (parse (mistakes[i].text) || error.line != mistakes[i].line ||

@@ -184,7 +184,8 @@ static void write_checks (FILE *out, const struct report *report)
         report_html_text (out, expectation->detail);
         fputs ("</span>\n", out);
     }
-    if (report->history.lines > 0 || report->result == REPORT_ABSENT)
+    /* A scenario's results include the checker's, so it gets a row of its own only if it has more to say. */
+    if (report->result == REPORT_ABSENT || (report->history.lines > 0 && checker_result (report) != REPORT_PASSED))
         write_checker (out, report);
     for (size_t i = 0, shown = 0; i < report->events_count && shown < ROWS_MAX; i++) {
         if (!report->events[i].defect)
@@ -239,6 +240,9 @@ static void write_series (FILE *out, const struct report *report, const struct r
     if (series->latency.count > 0)
         fprintf (out, " Latency: median %s, p99 %s, slowest %s.", report_duration (series->latency.median_ns).text,
             report_duration (series->latency.p99_ns).text, report_duration (series->latency.max_ns).text);
+    if (series == &report->load && report->history.ops_count > series->calls_count)
+        fprintf (out, " The final reads are not shown; with them, the checker saw %s calls.",
+            report_count (report->history.ops_count).text);
     fprintf (out, "</p>\n<h3>Throughput <span class=note>calls per second, in steps of %s</span></h3>\n",
         report_duration (series->interval_ns).text);
     report_chart_throughput (out, report, series);

@@ -24,6 +24,7 @@
 #define RUNNER_TICK_MS 5
 #define RUNNER_OPEN_ENDED_MS 600000 /* the time limit of whatever has no duration */
 #define RUNNER_DETAIL_SIZE 900
+#define RUNNER_ROLES_FILE "roles.chaos" /* the schedule with the leaders and followers that the scenario names */
 #define RUNNER_FINDINGS_MAX (SCRIPT_EXPECTATIONS_MAX + SCRIPT_COMMANDS_MAX + 8)
 
 struct runner_options {
@@ -47,6 +48,7 @@ struct runner_progress { /* shared with the keeper */
     _Atomic int first_code;                   /* of the first failure: the exit status, or 128 + signal */
     _Atomic uint64_t first_ns, first_log_end; /* when it ended, and the size of the log then */
     _Atomic bool finish;                      /* a `repeat` starts no further run */
+    _Atomic bool stopped;                     /* the SIGTERM at the end of the duration killed it */
     _Atomic bool done;
 };
 
@@ -72,6 +74,7 @@ struct runner_step {
     bool printed;       /* its text has appeared in the command's output */
     struct nemesis_fault fault;
     const char *obstacle; /* why it has not begun (static storage) */
+    const char *missing;  /* the provider that was not found, if that is the obstacle */
 };
 
 /* ---- findings */
@@ -89,7 +92,7 @@ struct runner_finding {
 
 struct runner_audit {
     bool complete;
-    uint64_t kept, lost, unchecked, unknown, unknown_applied, first_lost_ns;
+    uint64_t kept, lost, unchecked, retried, unknown, unknown_applied, first_lost_ns;
 };
 
 struct runner {
@@ -154,6 +157,8 @@ bool runner_steps_open (struct runner *runner);
 uint64_t runner_steps_advance (struct runner *runner);
 /* Ends the active faults, and leaves the schedule in the words of the scenario. */
 void runner_steps_finish (struct runner *runner);
+/* Saves schedule.chaos with the nodes that were hit, and RUNNER_ROLES_FILE if a leader or a follower was. */
+bool runner_steps_save (struct runner *runner);
 
 /* ---- runner_command.c */
 bool runner_command_start (struct runner *runner, struct runner_command *command);

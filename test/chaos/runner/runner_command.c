@@ -80,7 +80,8 @@ static void keep (const struct runner_command *command, const struct child_setup
         int code = reap (shell);
         if (code >= 0) {
             shell = 0;
-            count_run (command, terminated && code == 128 + SIGTERM ? 0 : code);
+            command->progress->stopped = terminated && code == 128 + SIGTERM;
+            count_run (command, command->progress->stopped ? 0 : code);
             command->progress->done = command->line->kind != SCRIPT_REPEAT || command->progress->finish;
         }
         if (shell == 0 && !command->progress->done && (shell = nemesis_spawn (setup)) == 0) {

@@ -77,10 +77,25 @@ static void find_history (const struct runner *runner, struct runner_finding *fi
         describe (finding, "the load made no booking and no order");
     } else {
         describe (finding,
-            "the load's %llu calls are linearizable, and its %llu bookings and orders were read back at the end",
+            "the load's %llu calls are linearizable, including the final reads of its %llu bookings and orders",
             (count_t) nemesis_json_number (verdict, "operations"),
             (count_t) nemesis_json_number (verdict, "entities_read"));
     }
+}
+
+static void describe_unknown (const struct runner_audit *audit, struct runner_finding *finding)
+{
+    if (audit->retried + audit->unknown == 0)
+        return;
+    describe (finding,
+        "; writes with an unknown outcome: %llu, of which %llu were retried under the same request id "
+        "until they were answered",
+        (count_t) (audit->retried + audit->unknown), (count_t) audit->retried);
+    if (audit->unknown > 0)
+        describe (finding, "; the cluster applied %llu of the other %llu", (count_t) audit->unknown_applied,
+            (count_t) audit->unknown);
+    if (audit->unknown_applied > 0)
+        describe (finding, ". If the command sent those again under a new request id, it made duplicates");
 }
 
 static void find_command_writes (const struct runner *runner, struct runner_finding *finding)
@@ -111,9 +126,7 @@ static void find_command_writes (const struct runner *runner, struct runner_find
         describe (finding, "; %llu others, such as logins and calls without a token, cannot be looked up",
             (count_t) audit->unchecked);
     }
-    if (audit->unknown > 0)
-        describe (finding, "; writes with an unknown outcome: %llu, of which the cluster applied %llu",
-            (count_t) audit->unknown, (count_t) audit->unknown_applied);
+    describe_unknown (audit, finding);
 }
 
 static void find_gap (const struct runner *runner, struct runner_finding *finding, uint64_t limit_ms)
@@ -172,8 +185,13 @@ static void find_exit (
             describe (finding, "it %s", failure);
     } else if (repeats) {
         describe (finding, "all of its %u runs exited with status 0", progress->runs);
+    } else if (progress->stopped) {
+        finding->result = RUNNER_UNCHECKED;
+        finding->optional = finding->line == 0;
+        describe (
+            finding, "it was still running after the duration and was stopped by SIGTERM, so it has no exit status");
     } else {
-        describe (finding, "%s", command->terminated ? "it ran until it was sent SIGTERM" : "it exited with status 0");
+        describe (finding, "it exited with status 0%s", command->terminated ? " after it was sent SIGTERM" : "");
     }
 }
 
@@ -188,24 +206,51 @@ static void find_cluster (const struct runner *runner, struct runner_finding *fi
             finding, "no node crashed, all became ready again, and a recount of the inventory found no difference");
 }
 
+static void describe_missed (
+    const struct runner *runner, struct runner_finding *finding, const struct runner_step *step)
+{
+    bool awaits_output = step->state == STEP_WAITING && step->line->event == SCRIPT_OUTPUT;
+    if (step->missing != NULL)
+        describe (finding, "no single provider was named '%s'", step->missing);
+    else if (awaits_output)
+        describe (finding, "the command had not printed '%s'", step->line->text);
+    else
+        describe (finding, "%s", step->obstacle != NULL ? step->obstacle : "its time had not come");
+    if (step->state != STEP_MISSED)
+        describe (finding, " when %s, at %.3f s", runner->end_reason, seconds (runner, runner->end_ns));
+    if (step->missing != NULL)
+        describe (finding, ". Check the spelling, and that exactly one provider has that name");
+    else if (awaits_output)
+        describe (finding, ". Compare the text with command.log, and check that the command flushes its output");
+    else if (runner->main != NULL && runner->main->line->kind == SCRIPT_RUN && !runner->main->terminated)
+        describe (finding, ". To start a short command again and again, use 'repeat' instead of 'run'");
+}
+
+/* A random partition that also cuts off the clients is one fault, but two lines of the schedule. */
+static uint32_t count_injected (const struct runner *runner)
+{
+    uint32_t drawn = 0;
+    for (uint32_t family = 0; family < FAMILY_COUNT; family++)
+        drawn += runner->nemesis.counts[family];
+    return runner->script->random_families != 0 ? drawn : runner->nemesis.schedule.steps_count;
+}
+
 static void find_faults (const struct runner *runner, struct runner_finding *finding)
 {
     const struct runner_step *first = NULL;
-    uint32_t missed = 0, injected = runner->nemesis.schedule.steps_count;
+    uint32_t missed = 0, injected = count_injected (runner), lines = runner->nemesis.schedule.steps_count;
     for (uint32_t i = 0; i < runner->script->steps_count; i++)
         if (runner->steps[i].state != STEP_ENDED && missed++ == 0)
             first = &runner->steps[i];
     if (first != NULL || injected == 0)
         finding->result = RUNNER_UNCHECKED;
     describe (finding, "%u %s injected", injected, injected == 1 ? "fault was" : "faults were");
+    if (lines > injected)
+        describe (finding, "; schedule.chaos needs %u lines for that", lines);
     if (first == NULL)
         return;
-    describe (finding, ", and %u did not happen. For the one on line %u, %s", missed, first->line->line,
-        first->obstacle != NULL ? first->obstacle : "its time had not come");
-    if (first->state != STEP_MISSED)
-        describe (finding, " when %s, at %.3f s", runner->end_reason, seconds (runner, runner->end_ns));
-    if (runner->main != NULL && runner->main->line->kind == SCRIPT_RUN && !runner->main->terminated)
-        describe (finding, ". To start a short command again and again, use 'repeat' instead of 'run'");
+    describe (finding, ", and %u did not happen. For the one on line %u, ", missed, first->line->line);
+    describe_missed (runner, finding, first);
 }
 
 static void find_expected (struct runner *runner, uint32_t index)

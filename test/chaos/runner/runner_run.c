@@ -275,7 +275,7 @@ static bool inject_faults (struct runner *runner)
         nemesis_sleep_ms (RUNNER_TICK_MS);
     runner_steps_finish (runner);
     runner->end_ns = nemesis_now_ns ();
-    return nemesis_schedule_save (run, runner->script) && run->over;
+    return runner_steps_save (runner) && run->over;
 }
 
 /* ---- afterwards */
@@ -298,6 +298,7 @@ static void audit (struct runner *runner)
     totals->kept = nemesis_json_number (answer, "kept");
     totals->lost = nemesis_json_number (answer, "lost");
     totals->unchecked = nemesis_json_number (answer, "unchecked");
+    totals->retried = nemesis_json_number (answer, "retried");
     totals->unknown = nemesis_json_number (answer, "unknown");
     totals->unknown_applied = nemesis_json_number (answer, "unknown_applied");
     totals->first_lost_ns = nemesis_json_number (answer, "first_lost");

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
+#include <unistd.h>
 
 #include "test/chaos/runner/runner.h"
 #include "test/chaos/script_shrink.h"
@@ -99,21 +100,18 @@ static void explain (const struct script *script, uint32_t before, bool minimal,
     nemesis_wrap (stderr, 0, line);
 }
 
-static void search (struct shrink *shrink, struct script *script)
+/* False: the script did not fail again. */
+static bool search (struct shrink *shrink, struct script *script)
 {
-    uint64_t limit = shrink->runs_max;
+    uint64_t limit = shrink->runs_max, earlier = shrink->runs;
     uint32_t before = script->steps_count;
     enum script_trial result = SCRIPT_TRIAL_PASSES;
-    nemesis_say ("\nLooking for the fewest faults that still fail, in at most %llu runs.", (unsigned long long) limit);
-    while (result == SCRIPT_TRIAL_PASSES && shrink->runs < REPRODUCE_RUNS)
+    while (result == SCRIPT_TRIAL_PASSES && shrink->runs < earlier + REPRODUCE_RUNS)
         result = trial (script, shrink);
-    if (result != SCRIPT_TRIAL_FAILS) {
-        if (!nemesis_interrupted)
-            nemesis_say ("The same faults did not cause the failure again, so they were not shrunk.");
-        return;
-    }
-    uint32_t failed = 1, runs = (uint32_t) shrink->runs;
-    shrink->runs_max = limit > REPRODUCE_RUNS + 2 * CONFIRM_RUNS ? limit - CONFIRM_RUNS : limit;
+    if (result != SCRIPT_TRIAL_FAILS)
+        return false;
+    uint32_t failed = 1, runs = (uint32_t) (shrink->runs - earlier);
+    shrink->runs_max = limit > earlier + REPRODUCE_RUNS + 2 * CONFIRM_RUNS ? limit - CONFIRM_RUNS : limit;
     bool minimal = script_shrink (script, trial, shrink);
     shrink->runs_max = limit;
     runs = script->steps_count < before ? 1 : runs;
@@ -125,21 +123,37 @@ static void search (struct shrink *shrink, struct script *script)
     nemesis_say ("Scenario: %s/scenario.chaos", runner_shown (shrink->best));
     if (!nemesis_interrupted && runner_report (&shrink->options, shrink->best))
         nemesis_say ("Report: %s/report.html", runner_shown (shrink->best));
+    return true;
 }
 
+/* Providers and leaders are on other nodes in each run. So if the scenario aims at a leader, that is tried first, and
+ * the nodes that were hit only if the failure does not come back. */
 void runner_shrink (const struct runner_options *options, const char *folder, uint64_t failures)
 {
+    static const char *const files[] = {RUNNER_ROLES_FILE, "schedule.chaos"};
     static struct script script;
     struct shrink shrink = {.options = *options, .failures = failures, .runs_max = options->shrink_runs};
     char path[NEMESIS_PATH];
+    bool found = false;
     shrink.options.file = "scenario.chaos";
     shrink.options.json = false;
-    if (!nemesis_path (path, folder, "schedule.chaos") || !nemesis_path (shrink.trial, folder, "trial") ||
-        !nemesis_path (shrink.best, folder, "shrunk"))
+    if (!nemesis_path (shrink.trial, folder, "trial") || !nemesis_path (shrink.best, folder, "shrunk"))
         return;
-    char *text = runner_load (path, &script);
-    if (text != NULL && script.steps_count > 0)
-        search (&shrink, &script);
-    free (text);
-    script_close (&script);
+    for (size_t i = 0; i < sizeof files / sizeof files[0] && !found && !nemesis_interrupted; i++) {
+        if (shrink.runs >= shrink.runs_max || !nemesis_path (path, folder, files[i]) || access (path, F_OK) != 0)
+            continue;
+        char *text = runner_load (path, &script);
+        if (text != NULL && script.steps_count > 0) {
+            if (shrink.runs == 0)
+                nemesis_say ("\nLooking for the fewest faults that still fail, in at most %llu runs.",
+                    (unsigned long long) shrink.runs_max);
+            else
+                nemesis_say ("Trying again with the nodes that were hit, instead of leaders and followers.");
+            found = search (&shrink, &script);
+        }
+        free (text);
+        script_close (&script);
+    }
+    if (!found && shrink.runs > 0 && !nemesis_interrupted)
+        nemesis_say ("The same faults did not cause the failure again, so they were not shrunk.");
 }

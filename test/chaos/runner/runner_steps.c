@@ -102,7 +102,7 @@ static const char *await_event (struct runner *runner, struct runner_step *step,
         return runner->tally.writes[HISTORY_OK] >= step->line->writes ? NULL : "too few writes were acknowledged";
     case SCRIPT_OUTPUT:
         search_output (runner);
-        return step->printed ? NULL : "the command did not print the text, or did not flush it";
+        return step->printed ? NULL : "the command had not printed the text";
     default:
         return await_previous (runner, step, deadline_ms);
     }
@@ -110,17 +110,25 @@ static const char *await_event (struct runner *runner, struct runner_step *step,
 
 /* ---- faults */
 
+static bool is_role (const struct script_target *target)
+{
+    return target->kind == SCRIPT_LEADER || target->kind == SCRIPT_FOLLOWER;
+}
+
 /* NULL: *set has the target's nodes. Otherwise why it has none at the moment. */
-static const char *choose (struct runner *runner, const struct script_target *target, uint32_t number, uint32_t *set)
+static const char *choose (struct runner *runner, struct runner_step *step, uint32_t side, uint32_t *set)
 {
     const struct nemesis *run = &runner->nemesis;
+    const struct script_target *target = side == 0 ? &step->line->fault.target : &step->line->fault.other;
+    uint32_t number = step->shards[side];
+    step->missing = is_role (target) && number == 0 ? target->provider : NULL;
     *set = target->set;
     if (target->kind == SCRIPT_ALL || target->kind == SCRIPT_REST)
         *set |= nemesis_all_nodes (run);
-    if (target->kind != SCRIPT_LEADER && target->kind != SCRIPT_FOLLOWER)
+    if (!is_role (target))
         return NULL;
     if (number == 0)
-        return "no single provider with that name was found";
+        return "no single provider was found";
     const struct nemesis_shard *shard = &run->shards[number];
     if (shard->leader == 0 || shard->leader > run->options.nodes)
         return "the shard had no leader";
@@ -164,7 +172,7 @@ static void note (struct runner *runner, const struct runner_step *step, const c
     char text[SCRIPT_LINE_SIZE], which[32] = "";
     uint32_t family = script_fault_family (fault), others_line = run->lines[family];
     script_write_fault (fault, text);
-    if (fault->target.kind == SCRIPT_LEADER || fault->target.kind == SCRIPT_FOLLOWER)
+    if (is_role (&fault->target))
         snprintf (which, sizeof which, " (node %d)", __builtin_ctz (step->fault.nodes & ~SCRIPT_CLIENTS));
     run->lines[family] = step->line->line;
     nemesis_note (run, event, (int) family, "%s%s", text, which);
@@ -194,8 +202,8 @@ static const char *begin (struct runner *runner, struct runner_step *step)
     struct nemesis_fault *chosen = &step->fault;
     const char *obstacle = NULL;
     chosen->fault = *fault;
-    if ((obstacle = choose (runner, &fault->target, step->shards[0], &chosen->nodes)) != NULL ||
-        (obstacle = choose (runner, &fault->other, step->shards[1], &chosen->others)) != NULL ||
+    if ((obstacle = choose (runner, step, 0, &chosen->nodes)) != NULL ||
+        (obstacle = choose (runner, step, 1, &chosen->others)) != NULL ||
         (obstacle = find_conflict (runner, step)) != NULL)
         return obstacle;
     chosen->others &= ~chosen->nodes;
@@ -308,4 +316,31 @@ void runner_steps_finish (struct runner *runner)
         saved->event = SCRIPT_START;
         saved->delay_ms = duration_ms != 0 && began_ms >= duration_ms ? duration_ms - 1 : began_ms;
     }
+}
+
+static bool hit_a_role (const struct runner_step *step)
+{
+    return step->recorded != 0 && (is_role (&step->line->fault.target) || is_role (&step->line->fault.other));
+}
+
+bool runner_steps_save (struct runner *runner)
+{
+    struct nemesis *run = &runner->nemesis;
+    char schedule[NEMESIS_PATH], roles[NEMESIS_PATH];
+    bool has_roles = false;
+    if (!nemesis_schedule_save (run, runner->script))
+        return false;
+    for (uint32_t i = 0; i < runner->script->steps_count; i++) {
+        const struct runner_step *step = &runner->steps[i];
+        if (!hit_a_role (step))
+            continue;
+        has_roles = true;
+        /* Both sides are replaced, because the other side may list the node that turned out to be the leader. */
+        struct script_fault *saved = &run->schedule.steps[step->recorded - 1].fault;
+        saved->target = (struct script_target){.set = step->fault.nodes};
+        saved->other = (struct script_target){.set = step->fault.others};
+    }
+    return !has_roles || (nemesis_path (schedule, run->options.dir, "schedule.chaos") &&
+                             nemesis_path (roles, run->options.dir, RUNNER_ROLES_FILE) &&
+                             rename (schedule, roles) == 0 && nemesis_schedule_save (run, runner->script));
 }
