@@ -104,7 +104,7 @@ Mains,Tea,GBP 2.00,,,"[{""name"":""Size; cup"",""choices"":[{""name"":""No. 2""}
 CSV
   maitre catalog import menu.csv --yes >/dev/null
   maitre catalog put-offer Lantern dish Bread --price 'GBP 1.00' >/dev/null
-  matches '*Starters*Soup*celery, milk*3 left*Olives*none*Mains*Pizza*Cheese 1.00*Tea*not stated*Bread*' \
+  matches '*Starters*Soup*celery, milk*3 left*Olives*none*Mains*Pizza*Cheese +1.00*Tea*not stated*Bread*' \
     "$(maitre menu show Lantern --page-size 2 --all)"
   matches '*Starters,Soup,4.00,GBP,"celery, milk",,on sale,3*' "$(maitre menu show Lantern --csv)"
 

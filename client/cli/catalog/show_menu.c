@@ -18,6 +18,13 @@ void show_menu_options (FILE *out, const struct offer_option *options, size_t co
     options_text_write (out, options, count, code);
 }
 
+static void show_surcharges (FILE *out, const struct offer_option *options, size_t count, struct bytes currency)
+{
+    char code[4];
+    snprintf (code, sizeof code, "%.*s", (int) currency.len, (const char *) currency.data);
+    options_text_show (out, options, count, code);
+}
+
 static void print_pieces (struct text_pieces *pieces)
 {
     char *line = text_end (pieces);
@@ -54,7 +61,7 @@ static void add_dish (struct grid *grid, const struct menu_dish *dish, bool begi
     write_text (out, dish->name);
     if (dish->options_count > 0) {
         fputs (" (", out);
-        show_menu_options (out, dish->options, dish->options_count, dish->currency);
+        show_surcharges (out, dish->options, dish->options_count, dish->currency);
         fputc (')', out);
     }
     grid_end (grid);
