@@ -242,6 +242,8 @@ rooms() { plan catalog "$@" --currency EUR | sed -E 's/, [0-9]+ units?, [^,]* to
   run maitre catalog import seasons.csv
   matches '*but "price" differs*different names*' "$output"
   [[ $output != *--partial* ]]
+  printf 'room no,type,sleeps,price\n1,Twin,2,€70\n2,Suite,0,€90\n3,Suite,2,€90\n' >partly.csv
+  matches '*Left out, lines 3, 4: "Suite" has a problem*1 new*' "$(maitre catalog import partly.csv --partial 2>&1)"
 }
 
 @test "the price is found below a joined or unknown heading, and never in texts or codes" {

@@ -78,8 +78,12 @@ static void plan_entry (struct job *job, struct offers_entry *entry, json_t *roo
     if (!entry->refused && entry->have == NULL)
         offers_next_id (job, entry);
     entry->refused = entry->refused || !offers_read_rooms (job, entry, rooms);
-    if (entry->refused)
+    if (entry->refused) {
+        for (size_t i = 0; i < entry->rows_count && entry->rows_count > 1; i++)
+            report_add (job, "skipped", entry->rows[i],
+                pool_format (&job->pool, "\"%s\" has a problem in one of these rows", report_clip (job, entry->name)));
         return;
+    }
     if (entry->have == NULL && entry->want.price_minor == 0 && entry->want.kind != OFFER_KIND_QUOTA)
         report_add (job, "notes", entry->row, "These offers have a price of 0, so customers get them for nothing.");
     const char *words = offers_describe (job, entry);
