@@ -250,7 +250,7 @@ static void answer (struct upkeep *upkeep, struct call *call, const struct recou
     size_t from = 0;
     while (behind != NULL && from < job->people.count && id_compare (&job->people.ids[from], behind) <= 0)
         from++;
-    reply.people = job->people.ids + from;
+    reply.people = job->people.count > 0 ? job->people.ids + from : NULL;
     reply.people_count = job->people.count - from;
     if (reply.people_count > SNAPSHOT_RECOUNT_REPLY_PEOPLE_COUNT_MAX)
         reply.people_count = SNAPSHOT_RECOUNT_REPLY_PEOPLE_COUNT_MAX;
