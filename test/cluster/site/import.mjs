@@ -57,7 +57,7 @@ task ("O4: an owner says what two prices mean, and uses a column that the previe
   await press (page, "As the prices of sizes");
   await page.getByRole ("row", { name: /Tea.*EUR 2.00.*Large \+3.00/ }).waitFor ();
   await checkPage (page, "import-suggestion");
-  await press (page, "Use Station as the section of the menu");
+  await press (page, "Use as the section of the menu: Station");
   await page.getByRole ("row", { name: /Stew.*in Stove/ }).waitFor ();
 });
 

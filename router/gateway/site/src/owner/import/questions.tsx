@@ -83,7 +83,7 @@ export function Columns({ report, answers, onChange }: Props) {
                   <button
                     type="button"
                     class="import-suggestion"
-                    aria-label={`Use ${heading} as ${suggestion.label}`}
+                    aria-label={`Use as ${suggestion.label}: ${heading}`}
                     onClick={() => onChange(withChoice(answers, suggestion.option, suggestion.value))}
                   >
                     Use as {suggestion.label}
