@@ -42,8 +42,9 @@ __attribute__ ((format (printf, 2, 3))) static void note_missing (struct bundle 
 /* Takes the text over. */
 static void add_file (struct bundle *bundle, const char *name, char *text)
 {
-    zip_source_t *source = text == NULL ? NULL : zip_source_buffer (bundle->zip, text, strlen (text), 1);
-    if (source == NULL)
+    size_t len = text != NULL ? strlen (text) : 0;
+    zip_source_t *source = text == NULL ? NULL : zip_source_buffer (bundle->zip, len > 0 ? text : NULL, len, 1);
+    if (source == NULL || len == 0) /* libzip does not take an empty buffer over */
         free (text);
     if (source == NULL || zip_file_add (bundle->zip, name, source, 0) < 0) {
         zip_source_free (source);
