@@ -3,6 +3,7 @@
 load helpers
 
 setup_file() {
+  ! sanitized || skip "a user's program has no sanitizers"
   export prefix=$BATS_FILE_TMPDIR/installed
   cmake --install "$BIN" --component development --prefix "$prefix" >/dev/null && cluster_new 3
 }
