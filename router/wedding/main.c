@@ -177,18 +177,24 @@ static void read_schedule (const struct wedding *wedding, const char *path, char
     schedule_normalise (text);
 }
 
-/* The same text as the last schedule's continues that one, so that a restart does not undo its steps. */
+/* A file is started only once, so that a restart undoes neither its steps nor a schedule that has replaced it since. */
 static void start_schedule (struct wedding *wedding, const char *path, const char *text)
 {
     struct schedule_progress progress;
     char why[WHY_SIZE];
+    const char *last_file = json_string_value (json_object_get (wedding->file, "schedule_file"));
+    bool known = last_file != NULL && strcmp (last_file, text) == 0;
     scheduler_progress (wedding, &progress);
     if (strcmp (progress.text, text) == 0)
         fprintf (stderr, "maitre-wedding: this schedule was started before; %zu of %zu steps are done.\n%s",
             progress.done, progress.count,
             progress.running ? "" : "To run it again, start it on the page /teacher/slots.\n");
+    else if (known)
+        fputs ("maitre-wedding: this schedule was replaced on the page; the newer one stays.\n", stderr);
     else if (scheduler_start (wedding, text, why) != MHD_HTTP_OK)
         refuse_schedule (path, why);
+    if (!known && !class_set (wedding, "schedule_file", json_string (text)))
+        refuse_schedule (path, "The class file cannot be written.");
 }
 
 int main (int argc, char **argv)

@@ -147,7 +147,7 @@ control() {
   same "2 3 4 5" "$(first_free band)"
   same 200 "$(control action=stop)"
   wedding_end
-  wedding --pace 0s
+  wedding --pace 0s --schedule "$file"
   matches '*was stopped. Steps done: 1 of 801*' "$(teacher "$WEDDING_URL/teacher/slots")"
 }
 
