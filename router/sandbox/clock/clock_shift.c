@@ -21,7 +21,9 @@ static int (*real_clock_wait) (
 /* POSIX gives dlsym as the way to functions; ISO C knows no cast from its void *. */
 void clock_shift_find (void *function, const char *name)
 {
-    void *symbol = dlvsym (RTLD_NEXT, name, "GLIBC_2.3.2"); /* where condition variables have two versions */
+    /* Only this function can have two versions. A failed lookup allocates memory, which deadlocks an allocator that is just
+     * asking for the time, as AddressSanitizer's does. */
+    void *symbol = strcmp (name, "pthread_cond_timedwait") == 0 ? dlvsym (RTLD_NEXT, name, "GLIBC_2.3.2") : NULL;
     if (symbol == NULL)
         symbol = dlsym (RTLD_NEXT, name);
     memcpy (function, &symbol, sizeof symbol);
@@ -38,14 +40,20 @@ void *clock_shift_map (const char *variable, size_t size)
     return mapped != MAP_FAILED ? mapped : NULL;
 }
 
-/* Also called on demand, because other libraries' constructors may ask for the time first. */
+static void prepare_clock (void)
+{
+    if (real_clock == NULL)
+        clock_shift_find (&real_clock, "clock_gettime");
+}
+
+/* Both are also called on demand, because other libraries' constructors may run first. */
 __attribute__ ((constructor)) static void prepare (void)
 {
-    if (real_clock != NULL)
+    prepare_clock ();
+    if (real_clock_wait != NULL)
         return;
     clock_shift_find (&real_wait, "pthread_cond_timedwait");
     clock_shift_find (&real_clock_wait, "pthread_cond_clockwait");
-    clock_shift_find (&real_clock, "clock_gettime");
 }
 
 static void shift (struct timespec *time, int64_t by_ns)
@@ -65,7 +73,7 @@ static int64_t ahead_ns (clockid_t clock, const struct timespec *real)
 
 CLOCK_SHIFT_EXPORT int clock_gettime (clockid_t clock, struct timespec *time)
 {
-    prepare ();
+    prepare_clock ();
     int status = real_clock (clock, time);
     if (status == 0)
         shift (time, ahead_ns (clock, time));
