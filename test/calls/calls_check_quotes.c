@@ -60,6 +60,14 @@ static bool quote_of (struct calls_world *world, const struct calls_call *call, 
     return quote->request != NULL;
 }
 
+/* An order without an account needs a contact, and its quote has none. */
+static bool lacks_contact (const struct calls_call *call)
+{
+    const struct contact *contact = &((const struct order_place_request *) call->request)->contact;
+    return call->caller->principal.kind == PRINCIPAL_KIND_GUEST && calls_name_in (call->reply.reason, "BAD_REQUEST") &&
+           !(contact->has_name && (contact->has_email || contact->has_telephone));
+}
+
 static void check_order (struct calls_world *world, const struct calls_call *quote, const struct calls_call *call)
 {
     const struct order_place_request *request = call->request;
@@ -75,7 +83,7 @@ static void check_order (struct calls_world *world, const struct calls_call *quo
         const struct order_reply *placed = decode_reply (world, call);
         if (quoted->has_reason || quoted->total_minor != placed->total_minor)
             calls_fail ("an order differs from its quote", &request->order);
-    } else if (quoted->orderable && !calls_name_in (call->reply.reason, not_quoted)) {
+    } else if (quoted->orderable && !calls_name_in (call->reply.reason, not_quoted) && !lacks_contact (call)) {
         calls_fail ("an order is refused although its quote said orderable", &request->order);
     }
 }
