@@ -7,7 +7,7 @@ setup_file() {
   export prefix=$BATS_FILE_TMPDIR/installed
   cmake --install "$BIN" --component development --prefix "$prefix" >/dev/null && cluster_new 3
 }
-teardown_file() { cluster_end; }
+teardown_file() { sanitized || cluster_end; }
 setup() { cd "$BATS_TEST_TMPDIR" && export LD_LIBRARY_PATH=$BIN/client/src; }
 teardown() { show_logs; }
 
