@@ -18,7 +18,7 @@ static void on_abort (int number)
     fflush (stdout); /* NOLINT(bugprone-signal-handler) */
     /* NOLINTNEXTLINE(bugprone-signal-handler) */
     size_t len = (size_t) snprintf (text, sizeof text, "while running seed %lu\n", (unsigned long) running.seed);
-    sim_again (&running, text + len, sizeof text - len);
+    sim_again (&running, text + len, sizeof text - len); /* NOLINT(bugprone-signal-handler) */
     ssize_t written = write (2, text, strlen (text));
     (void) written;
     (void) number;
