@@ -1,10 +1,11 @@
 /* The load for Redis in `scripts/bench --vs redis`; test/bench/redis starts the servers and compiles this file.
  *
- *     bench_redis reserve|read PORT CLIENTS SECONDS WARMUP
+ *     bench_redis reserve|records|read PORT CLIENTS SECONDS WARMUP SCRIPT
  *
  * Each client has one connection to the primary on loopback and one operation under way. A booking is SET NX of a new
- * key and WAIT 1, sent together; redis-benchmark cannot send two different commands. A read is GET of one of READ_KEYS
- * keys. Any unexpected reply ends the program. Prints one line of JSON.
+ * key and WAIT 1, sent together; redis-benchmark cannot send two different commands. With `records`, a booking is a call
+ * of redis_booking.lua, whose hash is SCRIPT, and WAIT 1. A read is GET of one of READ_KEYS keys.
+ * Any unexpected reply ends the program. Prints one line of JSON.
  */
 #include <arpa/inet.h>
 #include <errno.h>
@@ -19,6 +20,7 @@
 #include <unistd.h>
 
 #define READ_KEYS 10000
+#define OFFERS 1000
 #define VALUE_BYTES 100
 #define REPLY_TIMEOUT_MS 10000
 #define EVENTS_MAX 256
@@ -36,6 +38,7 @@ struct load {
     size_t clients_count;
     int epoll;
     bool reads;
+    const char *script; /* NULL unless bookings keep all records */
     uint64_t next_key;
     uint64_t *latencies_ns;
     size_t count, capacity;
@@ -75,11 +78,20 @@ static void connect_clients (struct load *load, uint16_t port)
 
 static void send_request (struct load *load, struct client *client)
 {
-    char text[3 * VALUE_BYTES];
-    uint64_t key = load->next_key++;
-    int len = load->reads ? snprintf (text, sizeof text, "GET booking:%" PRIu64 "\r\n", key % READ_KEYS)
-                          : snprintf (text, sizeof text, "SET booking:%" PRIu64 " %0*d NX\r\nWAIT 1 %d\r\n", key,
-                                VALUE_BYTES, 0, REPLY_TIMEOUT_MS / 2);
+    char text[6 * VALUE_BYTES];
+    uint64_t key = load->next_key++, offer = key % OFFERS;
+    int len;
+    if (load->reads)
+        len = snprintf (text, sizeof text, "GET booking:%" PRIu64 "\r\n", key % READ_KEYS);
+    else if (load->script != NULL)
+        len = snprintf (text, sizeof text,
+            "EVALSHA %.40s 6 outcome:%" PRIu64 " taken:%" PRIu64 ":%" PRIu64 " booking:%" PRIu64 " of-offer:%" PRIu64
+            " of-customer:%td events %0*d %" PRIu64 "\r\nWAIT 1 %d\r\n",
+            load->script, key, offer, key / OFFERS, key, offer, client - load->clients, VALUE_BYTES, 0, key,
+            REPLY_TIMEOUT_MS / 2);
+    else
+        len = snprintf (text, sizeof text, "SET booking:%" PRIu64 " %0*d NX\r\nWAIT 1 %d\r\n", key, VALUE_BYTES, 0,
+            REPLY_TIMEOUT_MS / 2);
     client->reply_len = 0;
     client->sent_ns = now_ns ();
     require (send (client->fd, text, (size_t) len, MSG_NOSIGNAL) == len, "cannot send to Redis");
@@ -152,10 +164,12 @@ static double percentile_ms (const struct load *load, size_t percent)
 
 int main (int argc, char **argv)
 {
-    require (argc == 6, "usage: bench_redis reserve|read PORT CLIENTS SECONDS WARMUP");
+    require (argc == 7, "usage: bench_redis reserve|records|read PORT CLIENTS SECONDS WARMUP SCRIPT");
     struct load load = {.clients_count = strtoul (argv[3], NULL, 10)};
     uint64_t seconds = strtoull (argv[4], NULL, 10), warmup_s = strtoull (argv[5], NULL, 10);
     connect_clients (&load, (uint16_t) strtoul (argv[2], NULL, 10));
+    if (strcmp (argv[1], "records") == 0)
+        load.script = argv[6];
     if (strcmp (argv[1], "read") == 0) {
         run (&load, UINT64_MAX, UINT64_MAX, READ_KEYS);
         load.reads = true;
