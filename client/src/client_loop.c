@@ -5,6 +5,7 @@
  * Until maitre_fd was asked for, nobody but the loop itself waits, and the eventfd and the timerfd cost nothing.
  */
 #include <errno.h>
+#include <maitre_batch.h>
 #include <sys/epoll.h>
 #include <sys/eventfd.h>
 #include <sys/timerfd.h>
@@ -148,6 +149,31 @@ static void gather (struct maitre *client, int timeout_ms)
     }
 }
 
+static void send_gathered (struct maitre *client)
+{
+    client->gathering = false;
+    for (uint32_t i = 0; i < client->node_count; i++)
+        client_node_flush (&client->nodes[i]);
+}
+
+void maitre_batch_begin (struct maitre *client)
+{
+    if (client_enter (client, false) != MAITRE_OK)
+        return;
+    if (!client->inside)
+        client->gathering = true;
+    client_leave (client);
+}
+
+void maitre_batch_end (struct maitre *client)
+{
+    if (client_enter (client, false) != MAITRE_OK)
+        return;
+    if (!client->inside)
+        send_gathered (client);
+    client_leave (client);
+}
+
 static void turn (struct maitre *client)
 {
     uint64_t now_us = client_now_us ();
@@ -167,9 +193,7 @@ static void turn (struct maitre *client)
     now_us = client_now_us ();
     while (client_timer_next (client) <= now_us)
         client_retry_wake (client, client->heap[1], now_us);
-    client->gathering = false;
-    for (uint32_t i = 0; i < client->node_count; i++)
-        client_node_flush (&client->nodes[i]);
+    send_gathered (client);
 }
 
 /* True when something can be received without waiting. */

@@ -1,6 +1,7 @@
 /* maitre-gateway: options, signals and the one loop. */
 #include <errno.h>
 #include <getopt.h>
+#include <maitre_batch.h>
 #include <poll.h>
 #include <signal.h>
 #include <sodium.h>
@@ -301,8 +302,10 @@ static void run (struct gateway *gateway, int signals)
         if (gateway->draining)
             events_drain (gateway);
         maitre_process (gateway->client, 0);
+        maitre_batch_begin (gateway->client);
         wake_us = watch_tick (gateway, gateway_now_us ());
         MHD_run (gateway->daemon);
+        maitre_batch_end (gateway->client);
         metrics_publish (gateway, gateway_now_us ());
         if (gateway_now_us () - swept_us > SWEEP_MS * UINT64_C (1000)) {
             swept_us = gateway_now_us ();

@@ -4,8 +4,10 @@
 #include <stdint.h>
 #include <setjmp.h>
 #include <cmocka.h>
+#include <unistd.h>
 
 #include <maitre.h>
+#include <maitre_batch.h>
 
 #include "test/support/fake_node.h"
 
@@ -94,6 +96,36 @@ static void test_client_many__calls_of_one_turn_share_messages_and_all_are_sent 
     }
 }
 
+static void test_client_many__a_batch_shares_a_message_and_ends_by_itself_too (void **state)
+{
+    (void) state;
+    struct fake_node node = {.many = true};
+    assert_true (fake_node_start (&node, script_empty, NULL));
+    struct maitre *client = client_of (&node);
+    struct burst burst = {0};
+    run_burst (client, &burst);
+    for (uint32_t round = 1; round <= 2; round++) {
+        maitre_batch_begin (client);
+        for (int i = 0; i < 10; i++)
+            start (client, 0, &burst);
+        if (round == 1)
+            maitre_batch_end (client);
+        while (round == 1 && node.requests < 11) /* they arrive without maitre_process */
+            usleep (1000);
+        while (burst.answers < 1 + round * 10)
+            assert_true (maitre_process (client, WAIT_MS) > 0);
+    }
+    maitre_batch_begin (client);
+    start (client, 0, &burst);
+    maitre_destroy (&client); /* in the middle of a batch */
+    fake_node_stop (&node);
+    assert_int_equal (burst.answers, 22);
+    assert_int_equal (burst.fine, 21);
+    assert_int_equal (node.bad_requests, 0);
+    assert_int_equal (node.calls_most, 10);
+    assert_int_equal (node.messages, 3);
+}
+
 static void test_client_many__large_calls_close_their_message_early (void **state)
 {
     (void) state;
@@ -153,6 +185,7 @@ int main (void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test (test_client_many__calls_of_one_turn_share_messages_and_all_are_sent),
+        cmocka_unit_test (test_client_many__a_batch_shares_a_message_and_ends_by_itself_too),
         cmocka_unit_test (test_client_many__large_calls_close_their_message_early),
         cmocka_unit_test (test_client_many__who_does_not_say_many_gets_one_call_a_message),
         cmocka_unit_test (test_client_many__a_connection_that_breaks_takes_its_message_along),
