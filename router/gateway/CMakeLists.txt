@@ -15,6 +15,10 @@ maitred_folder(gateway server gateway_api gateway_docs)
 
 add_executable(maitre-gateway main.c)
 set_target_properties(maitre-gateway PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR})
+if(NOT (MAITRED_SANITIZE OR MAITRED_FUZZ OR MAITRED_VALGRIND)) # a faster malloc; first, so that all libraries use it
+  find_library(MIMALLOC_LIBRARY mimalloc REQUIRED)
+  target_link_libraries(maitre-gateway PRIVATE ${MIMALLOC_LIBRARY})
+endif()
 target_link_libraries(maitre-gateway PRIVATE gateway_server program)
 
 include(GNUInstallDirs)

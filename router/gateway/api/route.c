@@ -12,20 +12,41 @@
 static bool matches (const char *route, const char *path, size_t *literal)
 {
     *literal = 0;
-    while (*route != '\0' && *path != '\0') {
-        size_t a = strcspn (route + 1, "/") + 1, b = strcspn (path + 1, "/") + 1;
-        if (route[1] == '{') {
-            if (b == 1)
+    while (*route == '/' && *path == '/') {
+        route++;
+        path++;
+        if (*route == '{') {
+            if (*path == '/' || *path == '\0')
                 return false;
-        } else if (a == b && memcmp (route, path, a) == 0) {
-            ++*literal;
-        } else {
-            return false;
+            route = strchrnul (route, '/');
+            path = strchrnul (path, '/');
+            continue;
         }
-        route += a;
-        path += b;
+        for (; *route == *path && *route != '/' && *route != '\0'; route++)
+            path++;
+        ++*literal;
     }
-    return *route == *path;
+    return *route == '\0' && *path == '\0';
+}
+
+/* Equal for a path and every route that it can match: those have as many segments, and no parameter in the first two. */
+static uint32_t shape_of (const char *path)
+{
+    uint32_t segments = 0, hash = 0;
+    for (; *path != '\0'; path++) {
+        segments += *path == '/';
+        hash = segments <= 2 ? hash * 31 + (uint8_t) *path : hash;
+    }
+    return hash * 31 + segments;
+}
+
+static const uint32_t *route_shapes (void)
+{
+    static uint32_t shapes[WEB_ROUTE_COUNT];
+    static size_t known;
+    for (; known < WEB_ROUTE_COUNT; known++)
+        shapes[known] = shape_of (web_routes[known].path);
+    return shapes;
 }
 
 /* Only "/" and "%" are still escaped in an exchange's path. */
@@ -55,11 +76,8 @@ static void take_path (struct exchange *exchange)
     const char *route = exchange->route->path, *path = exchange->path;
     while (*route != '\0') {
         size_t a = strcspn (route + 1, "/") + 1, b = strcspn (path + 1, "/") + 1;
-        if (route[1] == '{') {
-            char name[64];
-            snprintf (name, sizeof name, "%.*s", (int) a - 3, route + 2);
-            json_object_set_new (exchange->input, name, parameter_of (path + 1, b - 1));
-        }
+        if (route[1] == '{')
+            json_object_setn_new (exchange->input, route + 2, a - 3, parameter_of (path + 1, b - 1));
         route += a;
         path += b;
     }
@@ -100,12 +118,14 @@ bool route_find (struct exchange *exchange)
                     !exchange->csv && strcmp (exchange->path + len - 4, ".ics") == 0;
     if (exchange->ics)
         exchange->path[len - 4] = '\0';
+    const uint32_t *shapes = route_shapes (), shape = shape_of (exchange->path);
     for (size_t i = 0; i < WEB_ROUTE_COUNT; i++) {
         const struct web_route *route = &web_routes[i];
-        if (!matches (route->path, exchange->path, &literal) || (exchange->csv && route->result[0] == '\0') ||
-            (exchange->html && !resource_prints (route)) || (exchange->ics && !resource_has_ics (route)))
+        if (shapes[i] != shape || !matches (route->path, exchange->path, &literal) ||
+            (exchange->csv && route->result[0] == '\0') || (exchange->html && !resource_prints (route)) ||
+            (exchange->ics && !resource_has_ics (route)))
             continue;
-        if (strstr (allowed, route->verb) == NULL)
+        if (exchange->route == NULL && strcmp (route->verb, verb) != 0 && strstr (allowed, route->verb) == NULL)
             snprintf (allowed + strlen (allowed), sizeof allowed - strlen (allowed), "%s%s%s",
                 allowed[0] != '\0' ? ", " : "", route->verb, strcmp (route->verb, "GET") == 0 ? ", HEAD" : "");
         if (strcmp (route->verb, verb) == 0 && (exchange->route == NULL || literal > best)) {
@@ -113,7 +133,7 @@ bool route_find (struct exchange *exchange)
             best = literal;
         }
     }
-    if (allowed[0] == '\0')
+    if (exchange->route == NULL && allowed[0] == '\0')
         problem_answer (exchange, MHD_HTTP_NOT_FOUND, "NO_ROUTE", NULL,
             "there is nothing at this path; /docs and /openapi.json say what there is");
     else if (exchange->route == NULL)
