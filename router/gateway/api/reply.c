@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "router/gateway/api/api.h"
+#include "router/gateway/exchange/resource.h"
 #include "schemas/generated/methods.h"
 
 /* A copy, for the time after the callback. */
@@ -83,8 +84,8 @@ void show_unchanged (struct exchange *exchange)
     tell_caches (exchange);
 }
 
-/* Takes the body over. */
-static void show_body (struct exchange *exchange, const struct maitre_reply *reply, json_t *body)
+/* Takes the body over. If `text` has data, it is the response, and the body has only the fields that headers repeat. */
+static void show_body (struct exchange *exchange, const struct maitre_reply *reply, json_t *body, struct bytes text)
 {
     const struct web_route *route = exchange->route;
     const json_t *version = json_object_get (body, "version");
@@ -109,6 +110,8 @@ static void show_body (struct exchange *exchange, const struct maitre_reply *rep
         print_answer (exchange, body);
     else if (exchange->ics)
         ics_answer (exchange, body);
+    else if (text.data != NULL)
+        answer_bytes (exchange, created ? MHD_HTTP_CREATED : MHD_HTTP_OK, "application/json", text.data, text.len);
     else
         answer_json (exchange, created ? MHD_HTTP_CREATED : MHD_HTTP_OK, json_incref (body), "application/json");
     if (tag[0] != '\0')
@@ -139,6 +142,54 @@ static json_t *unwrap (const struct exchange *exchange, json_t *body)
     return member;
 }
 
+static void no_result (struct exchange *exchange)
+{
+    problem_answer (
+        exchange, MHD_HTTP_NOT_FOUND, "NOT_FOUND", "id", "there is no such %s; check the id", exchange->route->result);
+}
+
+/* Whether the response is the reply in JSON, with nothing added to it. */
+static bool is_verbatim (const struct exchange *exchange)
+{
+    return !exchange->csv && !exchange->html && !exchange->ics && exchange->related.getter == NULL &&
+           !related_expands (exchange) && resource_paging (exchange->route) == RESOURCE_PAGING_NONE &&
+           !resource_is_report (exchange->route);
+}
+
+static uint64_t bit_of (const struct web_type *type, const char *name)
+{
+    uint32_t index = fields_named (type, name);
+    return index != UINT32_MAX ? UINT64_C (1) << index : 0;
+}
+
+/* Writes the text straight from the decoded reply, which saves building a tree. */
+static void show_verbatim (struct exchange *exchange, const struct maitre_reply *reply, uint8_t *value)
+{
+    const struct web_type *type = resource_type (exchange->route);
+    const struct codec_field *result = fields_find (exchange->method->reply, exchange->route->result, NULL);
+    struct writer out;
+    if (result != NULL && !result->array && !fields_has (result, value)) {
+        no_result (exchange);
+        return;
+    }
+    if (result != NULL && !result->array)
+        value += result->offset;
+    else if (result != NULL && result->optional) /* an absent list is shown as an empty one */
+        *(bool *) (value + result->has_offset) = true;
+    uint64_t token = bit_of (type, "page_token");
+    json_t *head =
+        fields_write_some (&exchange->context, type, value, token | bit_of (type, "id") | bit_of (type, "version"));
+    bool has_next = json_string_length (json_object_get (head, "page_token")) > 0;
+    writer_init (&out, WRITER_TEXT);
+    fields_write_to (&exchange->context, type, value, has_next ? FIELDS_ALL : ~token, &out);
+    if (head == NULL || out.failed)
+        no_memory (exchange);
+    else if (exchange->context.wanted_count == 0)
+        show_body (exchange, reply, json_incref (head), writer_result_text (&out));
+    json_decref (head);
+    writer_close (&out);
+}
+
 static void show_ok (struct exchange *exchange, const struct maitre_reply *reply)
 {
     const struct codec_type *type = exchange->method->reply;
@@ -151,6 +202,10 @@ static void show_ok (struct exchange *exchange, const struct maitre_reply *reply
             "a node's answer is not understood; is the node newer than this gateway?");
         return;
     }
+    if (is_verbatim (exchange)) {
+        show_verbatim (exchange, reply, value);
+        return;
+    }
     json_t *body = fields_write (&exchange->context, exchange->route->reply, value);
     if (exchange->context.wanted_count > 0) {
         json_decref (body);
@@ -158,8 +213,7 @@ static void show_ok (struct exchange *exchange, const struct maitre_reply *reply
     }
     body = unwrap (exchange, body);
     if (body == NULL) {
-        problem_answer (exchange, MHD_HTTP_NOT_FOUND, "NOT_FOUND", "id", "there is no such %s; check the id",
-            exchange->route->result);
+        no_result (exchange);
         return;
     }
     paging_output (exchange, body);
@@ -170,7 +224,7 @@ static void show_ok (struct exchange *exchange, const struct maitre_reply *reply
     if ((exchange->related.getter != NULL || related_expands (exchange)) && !keep (exchange, reply))
         exchange->related.failed = true; /* the reply could not wait for further reads */
     if (related_output (exchange, body))
-        show_body (exchange, reply, body);
+        show_body (exchange, reply, body, (struct bytes){0});
     else
         json_decref (body);
 }

@@ -6,7 +6,7 @@
 const struct codec_field *fields_find (const struct codec_type *type, const char *name, uint32_t *index)
 {
     for (uint32_t i = 0; i < type->field_count; i++) {
-        if (strcmp (type->fields[i].name, name) != 0)
+        if (type->fields[i].name[0] != name[0] || strcmp (type->fields[i].name, name) != 0)
             continue;
         if (index != NULL)
             *index = i;
@@ -24,7 +24,8 @@ bool fields_is_internal (const struct web_field *field)
 uint32_t fields_named (const struct web_type *type, const char *name)
 {
     for (uint32_t i = 0; i < type->codec->field_count; i++) {
-        if (strcmp (type->fields[i].name, name) == 0 && !fields_is_internal (&type->fields[i]))
+        if (type->fields[i].name[0] == name[0] && strcmp (type->fields[i].name, name) == 0 &&
+            !fields_is_internal (&type->fields[i]))
             return i;
     }
     return UINT32_MAX;

@@ -12,9 +12,11 @@
 #include <jansson.h>
 
 #include "router/gateway/json/kinds.h"
+#include "router/gateway/json/writer.h"
 #include "schemas/runtime/web.h"
 
 #define FIELDS_WANTED_MAX 64
+#define FIELDS_ALL UINT64_MAX
 
 struct fields_context {
     const struct kinds *kinds;
@@ -39,6 +41,14 @@ enum status fields_read (struct fields_context *context, const struct web_type *
 
 /* The struct as a new JSON object; NULL: no memory. */
 json_t *fields_write (struct fields_context *context, const struct web_type *type, const void *value);
+
+/* The same with only those fields whose bit is set: bit i stands for type->fields[i]. */
+json_t *fields_write_some (
+    struct fields_context *context, const struct web_type *type, const void *value, uint64_t fields);
+
+/* The same as the next value of a writer. */
+void fields_write_to (struct fields_context *context, const struct web_type *type, const void *value, uint64_t fields,
+    struct writer *out);
 
 /* The offer that a message is about: its own, or that of its first item. Zero: none. */
 struct id fields_offer (const struct codec_type *type, const void *value);

@@ -1,5 +1,6 @@
 /* From structs to JSON. */
 #include <inttypes.h>
+#include <sodium.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -16,9 +17,26 @@ static uint64_t number_at (const void *value, const struct codec_field *field)
     return number;
 }
 
-static bool take_id (const struct codec_type *type, const void *value, const char *name, struct id *out)
+/* A type with those of its fields that say how its buckets are counted (NULL: it has no such field). They are looked
+ * up once for all elements of an array. */
+struct layout {
+    const struct web_type *type;
+    const struct codec_field *bucket_kind, *offer, *entity;
+};
+
+static void write_map (struct fields_context *context, const struct layout *layout, const void *value, uint64_t fields,
+    struct writer *out);
+
+static struct layout layout_of (const struct web_type *type)
 {
-    const struct codec_field *field = fields_find (type, name, NULL);
+    return (struct layout){.type = type,
+        .bucket_kind = fields_find (type->codec, "bucket_kind", NULL),
+        .offer = fields_find (type->codec, "offer", NULL),
+        .entity = fields_find (type->codec, "entity", NULL)};
+}
+
+static bool take_id (const struct codec_field *field, const void *value, struct id *out)
+{
     if (field == NULL || field->kind != CODEC_ID || !fields_has (field, value))
         return false;
     memcpy (out, fields_at (value, field->offset), sizeof *out);
@@ -26,9 +44,10 @@ static bool take_id (const struct codec_type *type, const void *value, const cha
 }
 
 /* How the buckets of this map are counted, and on whose clocks. */
-static struct kind kind_here (struct fields_context *context, const struct codec_type *type, const void *value)
+static struct kind kind_here (struct fields_context *context, const struct layout *layout, const void *value)
 {
-    const struct codec_field *own = fields_find (type, "bucket_kind", NULL);
+    const struct codec_type *type = layout->type->codec;
+    const struct codec_field *own = layout->bucket_kind;
     const struct kind *found = NULL;
     struct kind kind = {0};
     struct id offer;
@@ -38,8 +57,8 @@ static struct kind kind_here (struct fields_context *context, const struct codec
         kind.bucket_s = zone_bucket_s (number_at (value, own), timed ? number_at (value, minutes) : 0);
         const struct codec_field *start = fields_find (type, "start_minute", NULL);
         kind.start_minute = start != NULL && fields_has (start, value) ? (uint8_t) number_at (value, start) : 0;
-        (void) take_id (type, value, "provider", &kind.provider);
-    } else if (take_id (type, value, "offer", &offer) || take_id (type, value, "entity", &offer)) {
+        (void) take_id (fields_find (type, "provider", NULL), value, &kind.provider);
+    } else if (take_id (layout->offer, value, &offer) || take_id (layout->entity, value, &offer)) {
         found = fields_kind (context, &offer);
     } else if (context->around != NULL) {
         return *context->around;
@@ -54,187 +73,252 @@ static struct kind kind_here (struct fields_context *context, const struct codec
     return kind;
 }
 
-static json_t *write_number (uint64_t number)
+static inline void write_number (uint64_t number, struct writer *out)
 {
     char text[24];
-    if (number <= INT64_MAX)
-        return json_integer ((json_int_t) number);
+    if (number <= INT64_MAX) {
+        writer_integer (out, (int64_t) number);
+        return;
+    }
     snprintf (text, sizeof text, "%" PRIu64, number);
-    return json_string (text);
-}
-
-static json_t *write_text (struct bytes text)
-{
-    return json_stringn (text.len > 0 ? (const char *) text.data : "", text.len);
+    writer_word (out, text);
 }
 
 /* Bytes that somebody wrote as a text are one again; others are "hex:...", as the command line has them. */
-static json_t *write_bytes (struct bytes in)
+static void write_bytes (struct bytes in, struct writer *out)
 {
     bool plain = codec_utf8_valid (in) && !(in.len >= 4 && memcmp (in.data, "hex:", 4) == 0);
     for (size_t i = 0; i < in.len; i++)
         plain = plain && in.data[i] != 0;
-    if (plain)
-        return write_text (in);
+    if (plain) {
+        writer_string (out, in);
+        return;
+    }
     char *text = malloc (in.len * 2 + 5);
-    if (text == NULL)
-        return NULL;
+    if (text == NULL) {
+        out->failed = true;
+        return;
+    }
     memcpy (text, "hex:", 5);
-    for (size_t i = 0; i < in.len; i++)
-        snprintf (text + 4 + i * 2, 3, "%02x", in.data[i]);
-    json_t *out = json_string (text);
+    sodium_bin2hex (text + 4, in.len * 2 + 1, in.data, in.len);
+    writer_word (out, text);
     free (text);
-    return out;
 }
 
-static json_t *write_set (const struct codec_enum *set, uint64_t bits)
+static void write_token (struct bytes in, struct writer *out)
 {
-    json_t *array = json_array ();
+    json_t *text = base64_json (in);
+    if (text != NULL)
+        writer_word (out, json_string_value (text));
+    else
+        out->failed = true;
+    json_decref (text);
+}
+
+static void write_set (const struct codec_enum *set, uint64_t bits, struct writer *out)
+{
+    writer_begin_array (out);
     for (size_t i = 0; i < set->count; i++) {
         if ((bits & set->values[i].value) != 0)
-            json_array_append_new (array, json_string (set->values[i].name));
+            writer_word (out, set->values[i].name);
     }
-    return array;
+    writer_end_array (out);
 }
 
-static json_t *write_plain (
-    struct fields_context *context, const struct codec_field *field, const struct web_field *web, const void *value)
+static inline void write_plain (struct fields_context *context, const struct codec_field *field,
+    const struct web_field *web, const void *value, struct writer *out)
 {
     char text[ID_TEXT_LEN + 1];
     struct bytes bytes;
     uint64_t number;
-    switch ((enum codec_kind) field->kind) {
-    case CODEC_UINT:
+    if (field->kind == CODEC_UINT) {
         memcpy (&number, value, sizeof number);
-        return write_number (number);
-    case CODEC_INT:
-        memcpy (&number, value, sizeof number);
-        return json_integer ((json_int_t) number);
-    case CODEC_BOOL:
-        return json_boolean (*(const bool *) value);
-    case CODEC_TEXT:
-    case CODEC_BYTES:
-        memcpy (&bytes, value, sizeof bytes);
-        return field->kind == CODEC_TEXT ? write_text (bytes) : write_bytes (bytes);
-    case CODEC_ID:
+        write_number (number, out);
+    } else if (field->kind == CODEC_ID) {
         id_format (value, text);
-        return json_string (text);
-    case CODEC_ENUM:
+        writer_word (out, text);
+    } else if (field->kind == CODEC_TEXT) {
+        memcpy (&bytes, value, sizeof bytes);
+        writer_string (out, bytes);
+    } else if (field->kind == CODEC_BYTES) {
+        memcpy (&bytes, value, sizeof bytes);
+        write_bytes (bytes, out);
+    } else if (field->kind == CODEC_INT) {
+        memcpy (&number, value, sizeof number);
+        writer_integer (out, (int64_t) number);
+    } else if (field->kind == CODEC_BOOL) {
+        writer_boolean (out, *(const bool *) value);
+    } else if (field->kind == CODEC_MAP) {
+        fields_write_to (context, web->type, value, FIELDS_ALL, out);
+    } else {
         memcpy (&number, value, sizeof number);
         const char *name = codec_enum_name (field->enumeration, number);
-        return name != NULL ? json_string (name) : write_number (number);
-    case CODEC_MAP:
-        return fields_write (context, web->type, value);
+        if (name != NULL)
+            writer_word (out, name);
+        else
+            write_number (number, out);
     }
-    return NULL;
 }
 
 /* One field, or one element of an array; `kind` is used for buckets alone. */
-static json_t *write_element (struct fields_context *context, const struct codec_field *field,
-    const struct web_field *web, const struct kind *kind, const void *value)
+static void write_element (struct fields_context *context, const struct codec_field *field, const struct web_field *web,
+    const struct kind *kind, const void *value, struct writer *out)
 {
     char text[WHEN_TEXT_SIZE];
     struct bytes bytes;
     uint64_t number = 0;
     switch (web->form) {
     case WEB_PLAIN:
-        return write_plain (context, field, web, value);
+        write_plain (context, field, web, value, out);
+        return;
     case WEB_METADATA: /* write_metadata writes the whole list */
-        return NULL;
+        return;
     case WEB_TOKEN:
         memcpy (&bytes, value, sizeof bytes);
-        return base64_json (bytes);
+        write_token (bytes, out);
+        return;
     case WEB_ZONE:
-        return write_text (((const struct time_zone *) value)->name);
+        writer_string (out, ((const struct time_zone *) value)->name);
+        return;
+    case WEB_SET:
+        memcpy (&number, value, sizeof number);
+        write_set (web->set, number, out);
+        return;
     case WEB_TIME:
         memcpy (&number, value, sizeof number);
         when_write (number, text);
-        return json_string (text);
+        break;
     case WEB_DAY:
         memcpy (&number, value, sizeof number);
         when_write_bucket (ZONE_DAY_S, NULL, number, text);
-        return json_string (text);
-    case WEB_SET:
-        memcpy (&number, value, sizeof number);
-        return write_set (web->set, number);
+        break;
     case WEB_TO_BY_LAST:
-        memcpy (&number, value, sizeof number);
-        when_write_phased (
-            kind->bucket_s, zone_phase_s (kind->bucket_s, kind->start_minute), kind->zone, number + 1, text);
-        return json_string (text);
     case WEB_BUCKET:
     case WEB_FROM:
     case WEB_TO_BY_COUNT: /* its caller has added the first one */
         memcpy (&number, value, sizeof number);
+        number += web->form == WEB_TO_BY_LAST;
         when_write_phased (kind->bucket_s, zone_phase_s (kind->bucket_s, kind->start_minute), kind->zone, number, text);
-        return json_string (text);
+        break;
     }
-    return NULL;
+    writer_word (out, text);
 }
 
-static json_t *write_metadata (const struct metadata_entry *entries, size_t count)
+/* A JSON object has each key once, so of entries with the same key the last one counts. */
+static void write_metadata (const struct metadata_entry *entries, size_t count, struct writer *out)
 {
-    json_t *object = json_object ();
-    for (size_t i = 0; i < count; i++)
-        json_object_setn_new (
-            object, (const char *) entries[i].key.data, entries[i].key.len, write_text (entries[i].value));
-    return object;
+    writer_begin_object (out);
+    for (size_t i = 0; i < count; i++) {
+        bool replaced = false;
+        for (size_t later = i + 1; later < count && !replaced; later++)
+            replaced = bytes_equal (entries[later].key, entries[i].key);
+        if (replaced)
+            continue;
+        writer_name (out, entries[i].key);
+        writer_string (out, entries[i].value);
+    }
+    writer_end_object (out);
 }
 
-static json_t *write_array (struct fields_context *context, const struct codec_field *field,
-    const struct web_field *web, const struct kind *kind, const void *value)
+static void write_array (struct fields_context *context, const struct codec_field *field, const struct web_field *web,
+    const struct kind *kind, const void *value, struct writer *out)
 {
     const void *elements;
     size_t count;
     memcpy (&elements, fields_at (value, field->offset), sizeof elements);
     memcpy (&count, fields_at (value, field->count_offset), sizeof count);
-    if (web->form == WEB_METADATA)
-        return write_metadata (elements, count);
-    json_t *array = json_array ();
-    for (size_t i = 0; i < count; i++)
-        json_array_append_new (
-            array, write_element (context, field, web, kind, fields_at (elements, i * field->element_size)));
-    return array;
+    if (web->form == WEB_METADATA) {
+        write_metadata (elements, count, out);
+        return;
+    }
+    writer_begin_array (out);
+    if (web->form == WEB_PLAIN && field->kind == CODEC_MAP && count > 0) {
+        struct layout layout = layout_of (web->type);
+        for (size_t i = 0; i < count; i++)
+            write_map (context, &layout, fields_at (elements, i * field->element_size), FIELDS_ALL, out);
+    } else {
+        for (size_t i = 0; i < count; i++)
+            write_element (context, field, web, kind, fields_at (elements, i * field->element_size), out);
+    }
+    writer_end_array (out);
 }
 
-json_t *fields_write (struct fields_context *context, const struct web_type *type, const void *value)
+/* A login's reply has its access token in two forms under one name, and HTTP shows the later one. */
+static bool is_replaced (const struct web_type *type, uint32_t index, const void *value)
 {
-    json_t *object = json_object ();
+    for (uint32_t later = index + 1; later < type->codec->field_count; later++)
+        if (strcmp (type->fields[later].name, type->fields[index].name) == 0 &&
+            fields_has (&type->codec->fields[later], value))
+            return true;
+    return false;
+}
+
+static void write_map (
+    struct fields_context *context, const struct layout *layout, const void *value, uint64_t fields, struct writer *out)
+{
+    const struct web_type *type = layout->type;
     struct kind kind = {0}; /* looked up when the first bucket comes */
     bool known = false;
     uint64_t first = 0;
     const struct kind *around = context->around;
     struct kind own;
-    if (fields_find (type->codec, "bucket_kind", NULL) != NULL) { /* prices of an offer have its days */
-        own = kind_here (context, type->codec, value);
+    if (layout->bucket_kind != NULL) { /* prices of an offer have its days */
+        own = kind_here (context, layout, value);
         context->around = &own;
     }
-    for (uint32_t i = 0; i < type->codec->field_count; i++) {
+    writer_begin_object (out);
+    for (uint32_t i = 0, count = type->codec->field_count; i < count; i++) {
         const struct codec_field *field = &type->codec->fields[i];
         const struct web_field *web = &type->fields[i];
         bool has = fields_has (field, value);
         /* A span says where it ends, also where the contract leaves the usual length of one out. */
-        if (!has && web->form != WEB_TO_BY_COUNT)
+        if ((!has && web->form != WEB_TO_BY_COUNT) || (fields >> i & 1) == 0)
+            continue;
+        if (field->secret && is_replaced (type, i, value))
             continue;
         if (web->form == WEB_TIME && !field->array && number_at (value, field) == UINT64_MAX)
             continue; /* never */
         if (web->form >= WEB_BUCKET && !known) {
-            kind = kind_here (context, type->codec, value);
+            kind = kind_here (context, layout, value);
             known = true;
         }
         if (web->form == WEB_FROM)
             first = number_at (value, field);
-        json_t *out;
+        writer_name_word (out, web->name);
         if (web->form == WEB_TO_BY_COUNT) {
             uint64_t end = first + (has ? number_at (value, field) : 1);
-            out = write_element (context, field, web, &kind, &end);
+            write_element (context, field, web, &kind, &end, out);
         } else if (field->array) {
-            out = write_array (context, field, web, &kind, value);
+            write_array (context, field, web, &kind, value, out);
+        } else if (web->form == WEB_PLAIN && field->kind == CODEC_UINT) { /* most fields are */
+            write_number (number_at (value, field), out);
         } else {
-            out = write_element (context, field, web, &kind, fields_at (value, field->offset));
+            write_element (context, field, web, &kind, fields_at (value, field->offset), out);
         }
-        json_object_set_new (object, web->name, out);
     }
+    writer_end_object (out);
     context->around = around;
-    return object;
+}
+
+void fields_write_to (
+    struct fields_context *context, const struct web_type *type, const void *value, uint64_t fields, struct writer *out)
+{
+    struct layout layout = layout_of (type);
+    write_map (context, &layout, value, fields, out);
+}
+
+json_t *fields_write_some (
+    struct fields_context *context, const struct web_type *type, const void *value, uint64_t fields)
+{
+    struct writer out;
+    writer_init (&out, WRITER_TREE);
+    fields_write_to (context, type, value, fields, &out);
+    json_t *tree = writer_result_tree (&out);
+    writer_close (&out);
+    return tree;
+}
+
+json_t *fields_write (struct fields_context *context, const struct web_type *type, const void *value)
+{
+    return fields_write_some (context, type, value, FIELDS_ALL);
 }
