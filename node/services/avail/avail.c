@@ -77,6 +77,7 @@ static bool check_query (
     uint64_t first_open = calendar_first_open (call, &head, query->first);
     uint64_t sale_end = sale_window_end (call, &head);
     memcpy (currency, head.currency, sizeof head.currency);
+    unsigned decimals = offer_decimals (bytes_of (currency, sizeof head.currency));
     maitre_assert (reply->rows_count + count <= AVAIL_CHECK_REPLY_ROWS_COUNT_MAX);
     maitre_assert (query->first + count - 1 <= head.last);
     struct price_list prices;
@@ -109,7 +110,7 @@ static bool check_query (
             .has_currency = v3,
             .currency = bytes_of (currency, sizeof head.currency),
             .has_decimals = v3,
-            .decimals = offer_decimals (bytes_of (currency, sizeof head.currency)),
+            .decimals = decimals,
         };
         restriction_describe (restrictions, &reply->rows[reply->rows_count - 1]);
     }
