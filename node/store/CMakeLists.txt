@@ -1,6 +1,6 @@
 # Two libraries: `tree` is pure (the simulator and unit tests use it too), `store` owns RocksDB.
 # Folders, from the bottom to the top: folder, log, state, table; what needs all of them lies here.
-add_library(tree STATIC table/tree.c table/tree_node.c)
+add_library(tree STATIC table/tree.c table/tree_check.c table/tree_node.c)
 target_link_libraries(tree PUBLIC runtime)
 
 # The system's RocksDB, or another one by -DCMAKE_PREFIX_PATH=PREFIX.
@@ -24,7 +24,7 @@ else()
 endif()
 
 file(GLOB sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/*.c ${CMAKE_CURRENT_SOURCE_DIR}/*/*.c)
-list(REMOVE_ITEM sources ${CMAKE_CURRENT_SOURCE_DIR}/table/tree.c ${CMAKE_CURRENT_SOURCE_DIR}/table/tree_node.c)
+list(FILTER sources EXCLUDE REGEX "/table/tree[a-z_]*[.]c$")
 add_library(store STATIC ${sources})
 target_link_libraries(store PUBLIC tree runtime PRIVATE failpoint ${rocksdb} Threads::Threads)
 target_include_directories(store SYSTEM PUBLIC ${ROCKSDB_INCLUDE_DIR})

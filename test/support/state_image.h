@@ -48,7 +48,7 @@ static inline struct state_image state_image_of (const struct state_map *map)
         bytes_put_u32 (head + 4, entry->value_len);
         state_image_append (&image, head, sizeof head);
         state_image_append (&image, entry->key, entry->key_len);
-        state_image_append (&image, entry->value, entry->value_len);
+        state_image_append (&image, tree_value (entry).data, entry->value_len);
     }
     return image;
 }

@@ -207,6 +207,42 @@ static void test_tree__entries_stay_where_they_are (void **state)
     tree_destroy (&tree);
 }
 
+/* A tag, an owner, and a number that grows. */
+static struct bytes run_key (uint32_t owner, uint32_t number, uint8_t key[21])
+{
+    memset (key, 0, 21);
+    key[0] = 33;
+    bytes_put_u32 (key + 1, owner);
+    bytes_put_u32 (key + 17, number);
+    return bytes_of (key, 21);
+}
+
+static void test_tree__runs_that_grow_in_turns_fill_their_leaves (void **state)
+{
+    (void) state;
+    enum { OWNERS = 8, EACH = 4000, NODE_BYTES_A_ROW = 38 }; /* 44 in leaves that are three quarters full */
+    struct tree *tree = tree_new ();
+    uint8_t key[21];
+    size_t entry_bytes = 0;
+    for (uint32_t i = 0; i < OWNERS * EACH; i++) {
+        bool made;
+        assert_null (tree_find (tree, run_key (i % OWNERS, i, key)));
+        struct tree_entry *entry = tree_insert (tree, run_key (i % OWNERS, i, key), 0, &made);
+        assert_true (made);
+        assert_ptr_equal (tree_find (tree, run_key (i % OWNERS, i, key)), entry);
+        entry_bytes += tree_entry_bytes (entry);
+    }
+    tree_check (tree);
+    assert_in_range (tree_bytes (tree) - entry_bytes, 0, OWNERS * EACH * NODE_BYTES_A_ROW);
+    for (uint32_t i = OWNERS * EACH; i-- > 0;) { /* the leaves that the runs remember go first */
+        assert_true (tree_remove (tree, run_key (i % OWNERS, i, key)));
+        assert_null (tree_find (tree, run_key (i % OWNERS, i, key)));
+        if (i % 1000 == 0)
+            tree_check (tree);
+    }
+    tree_destroy (&tree);
+}
+
 #define INDEX_ROWS 30000
 
 /* As an index has them: a tag, whose it is, and a number far behind. They ascend with i. */
@@ -277,6 +313,7 @@ int main (void)
         cmocka_unit_test (test_tree__seek_stands_before_the_key_or_its_successor),
         cmocka_unit_test (test_tree__ascending_inserts_fill_and_descending_ones_hold),
         cmocka_unit_test (test_tree__entries_stay_where_they_are),
+        cmocka_unit_test (test_tree__runs_that_grow_in_turns_fill_their_leaves),
         cmocka_unit_test (test_tree__a_sweep_removes_the_condemned_and_no_others),
     };
     return cmocka_run_group_tests (tests, NULL, NULL);

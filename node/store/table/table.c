@@ -1,33 +1,41 @@
 #include "node/store/table/table.h"
 
 #include <stdlib.h>
+#include <string.h>
 
 #include "node/store/state/store_state.h"
 #include "node/store/table/table_internal.h"
 #include "schemas/runtime/assert.h"
 
-void table_list_add (struct table_list *list, struct tree_entry *entry)
+#define LIST_SIZE_FIRST 64
+
+void table_list_add (struct table *table, struct table_list *list, struct tree_entry *entry)
 {
-    entry->prev = list->last;
-    entry->next = NULL;
-    if (list->last != NULL)
-        list->last->next = entry;
-    else
-        list->first = entry;
-    list->last = entry;
+    if (list->end == list->size && list->head > list->size / 2) {
+        list->end -= list->head;
+        memmove (list->entries, list->entries + list->head, list->end * sizeof (struct tree_entry *));
+        list->head = 0;
+    }
+    if (list->end == list->size) {
+        size_t size = list->size == 0 ? LIST_SIZE_FIRST : 2 * list->size;
+        struct tree_entry **entries = realloc (list->entries, size * sizeof (struct tree_entry *));
+        if (entries == NULL) {
+            table->failed = true;
+            return;
+        }
+        list->entries = entries;
+        list->size = size;
+    }
+    list->entries[list->end++] = entry;
 }
 
-void table_list_drop (struct table_list *list, struct tree_entry *entry)
+void table_list_pop (struct table_list *list)
 {
-    if (entry->prev != NULL)
-        entry->prev->next = entry->next;
-    else
-        list->first = entry->next;
-    if (entry->next != NULL)
-        entry->next->prev = entry->prev;
-    else
-        list->last = entry->prev;
-    entry->prev = entry->next = NULL;
+    maitre_assert (list->head < list->end);
+    if (++list->head < list->end)
+        return;
+    free (list->entries);
+    *list = (struct table_list){0};
 }
 
 void table_count_bytes (struct table *table)
@@ -61,11 +69,14 @@ void table_fail (struct table *table, enum status status)
 
 void table_reap (struct table *table, size_t max)
 {
-    for (; max > 0 && table->graves.first != NULL && table->graves.first->epoch <= table->durable; max--) {
-        struct tree_entry *entry = table->graves.first;
-        maitre_assert (entry->mark[0] == TABLE_COPIED);
-        table_list_drop (&table->graves, entry);
-        table_forget (table, entry);
+    for (struct tree_entry *entry; max > 0 && (entry = table_list_first (&table->graves)) != NULL; max--) {
+        bool grave = entry->mark[0] == TABLE_COPIED && !table_entry_there (entry);
+        if (grave && entry->epoch > table->durable)
+            break;
+        table_list_pop (&table->graves);
+        entry->mark[1] = (uint8_t) (entry->mark[1] & ~TABLE_BURIED);
+        if (grave)
+            table_forget (table, entry);
     }
     table_count_bytes (table);
 }
@@ -82,19 +93,16 @@ static void save (struct table *table, struct tree_entry *entry)
 
 void table_touch (struct table *table, struct tree_entry *entry)
 {
-    bool tombstone = !table_entry_there (entry);
     if (entry->mark[0] == TABLE_DIRTY && entry->epoch == table->epoch)
         return;
     if (entry->mark[0] == TABLE_DIRTY) {
         maitre_assert (table->batch != NULL);
         save (table, entry);
-        table_list_drop (&table->pending, entry);
-    } else if (entry->mark[0] == TABLE_COPIED && tombstone) {
-        table_list_drop (&table->graves, entry);
     }
     entry->mark[0] = TABLE_DIRTY;
     entry->epoch = table->epoch;
-    table_list_add (&table->dirty, entry);
+    if (table->store != NULL)
+        table_list_add (table, &table->dirty, entry);
 }
 
 struct tree_entry *table_remember (struct table *table, struct bytes key, struct bytes value, bool there)
@@ -184,7 +192,7 @@ static void put (void *context, struct bytes key, struct bytes value)
     table_touch (table, entry); /* saves the old version, if a write-back wants it, before it goes */
     if (!tree_set_value (table->tree, entry, value))
         table->failed = true;
-    entry->mark[1] = TABLE_WARM;
+    entry->mark[1] = (entry->mark[1] & TABLE_BURIED) | TABLE_WARM;
     table->dirty_bytes += key.len + value.len;
     table_count_bytes (table);
 }
@@ -203,7 +211,6 @@ static void discard (void *context, struct bytes key)
     if (entry == NULL)
         return;
     if (table->store == NULL) { /* nobody has to be told: no tombstone */
-        table_list_drop (&table->dirty, entry);
         table_forget (table, entry);
         table_count_bytes (table);
         return;
@@ -212,7 +219,7 @@ static void discard (void *context, struct bytes key)
     bool kept = tree_set_value (table->tree, entry, (struct bytes){0});
     maitre_assert (kept);
     table->rows -= table_entry_there (entry);
-    entry->mark[1] = TABLE_WARM | TABLE_TOMBSTONE;
+    entry->mark[1] |= TABLE_WARM | TABLE_TOMBSTONE;
     table->dirty_bytes += key.len;
     table_count_bytes (table);
 }
@@ -257,6 +264,9 @@ void table_destroy (struct table **table_at)
         table->budget->used_bytes -= table->counted_bytes;
     store_batch_destroy (&table->batch);
     tree_destroy (&table->tree);
+    free (table->dirty.entries);
+    free (table->pending.entries);
+    free (table->graves.entries);
     free (table->holes);
     free (table->bulk_value);
     free (table);
@@ -303,26 +313,50 @@ uint64_t table_written_index (const struct table *table)
     return table->written_index;
 }
 
-static void check_entry (const struct table *table, const struct tree_entry *entry, size_t *listed)
+/* How many entries each list must have. */
+struct listed {
+    size_t dirty, pending, graves;
+};
+
+static void check_entry (const struct table *table, const struct tree_entry *entry, struct listed *listed)
 {
+    bool buried = (entry->mark[1] & TABLE_BURIED) != 0;
     maitre_assert (entry->mark[0] <= TABLE_COPIED);
     maitre_assert (table_entry_there (entry) || entry->value_len == 0);
+    listed->graves += buried;
     if (entry->mark[0] == TABLE_DIRTY) {
         maitre_assert (entry->epoch == table->epoch || (table->writing && entry->epoch + 1 == table->epoch));
-        (*listed)++;
+        listed->dirty += entry->epoch == table->epoch && table->store != NULL;
+        listed->pending += entry->epoch != table->epoch;
     } else if (entry->mark[0] == TABLE_COPIED) {
         maitre_assert (entry->epoch < table->epoch);
-        *listed += !table_entry_there (entry);
+        maitre_assert (buried || table_entry_there (entry));
     }
     /* Without a store behind it, a complete table has no use for tombstones that nobody has to be told of. */
     maitre_assert (table_entry_there (entry) || !table->complete || entry->mark[0] != TABLE_CLEAN);
+}
+
+static void check_lists (const struct table *table, struct listed listed)
+{
+    maitre_assert (table->dirty.end - table->dirty.head == listed.dirty);
+    for (size_t i = table->dirty.head; i < table->dirty.end; i++)
+        maitre_assert (
+            table->dirty.entries[i]->mark[0] == TABLE_DIRTY && table->dirty.entries[i]->epoch == table->epoch);
+    for (size_t i = table->pending.head; i < table->pending.end; i++) {
+        maitre_assert (table->pending.entries[i]->mark[0] == TABLE_DIRTY);
+        listed.pending -= table->pending.entries[i]->epoch != table->epoch;
+    }
+    maitre_assert (listed.pending == 0);
+    maitre_assert (table->graves.end - table->graves.head == listed.graves);
+    for (size_t i = table->graves.head; i < table->graves.end; i++)
+        maitre_assert ((table->graves.entries[i]->mark[1] & TABLE_BURIED) != 0);
 }
 
 void table_check (struct table *table)
 {
     tree_check (table->tree);
     maitre_assert (table->counted_bytes == tree_bytes (table->tree));
-    size_t listed = 0, found = 0;
+    struct listed listed = {0};
     uint64_t rows = 0;
     struct tree_cursor cursor;
     tree_seek (table->tree, (struct bytes){0}, &cursor);
@@ -331,12 +365,6 @@ void table_check (struct table *table)
         rows += table_entry_there (entry);
     }
     maitre_assert (rows == table->rows);
-    const struct table_list *lists[] = {&table->dirty, &table->pending, &table->graves};
-    for (size_t i = 0; i < 3; i++) {
-        for (struct tree_entry *entry = lists[i]->first; entry != NULL; entry = entry->next) {
-            maitre_assert (entry->next != NULL ? entry->next->prev == entry : lists[i]->last == entry);
-            found++;
-        }
-    }
-    maitre_assert (found == listed);
+    if (!table->failed) /* then a list may lack an entry */
+        check_lists (table, listed);
 }

@@ -3,6 +3,9 @@
  * An entry's marks (tree.h): mark[0] its phase, mark[1] its flags. `epoch` counts write-backs: an entry is in the current
  * list of changed entries when it is dirty with the table's epoch, in the list of the running write-back when it is dirty
  * with the epoch before. So begin and done cost nothing, however many entries they concern.
+ *
+ * The lists are queues of pointers, which cost an entry nothing once it is clean. An entry leaves a queue only at its head: one that
+ * has changed meanwhile stays in `pending` or `graves`, and is passed over there. No entry is freed while a queue has it.
  */
 #ifndef MAITRED_NODE_STORE_TABLE_TABLE_INTERNAL_H
 #define MAITRED_NODE_STORE_TABLE_TABLE_INTERNAL_H
@@ -14,9 +17,11 @@ enum table_phase { TABLE_CLEAN = 0, TABLE_DIRTY = 1, TABLE_COPIED = 2 };
 
 #define TABLE_TOMBSTONE 1 /* the key is known not to be there */
 #define TABLE_WARM 2      /* used since the eviction's hand passed */
+#define TABLE_BURIED 4    /* in the queue of graves */
 
 struct table_list {
-    struct tree_entry *first, *last;
+    struct tree_entry **entries;
+    size_t head, end, size; /* [head, end) are in the queue */
 };
 
 #define TABLE_BOUND_BYTES 24
@@ -68,9 +73,17 @@ struct table {
     size_t warm_quota, warm_left; /* how many keys of each first byte this pass brings, and how many more of this one */
 };
 
-/* Adds an entry at the end, or takes one out. */
-void table_list_add (struct table_list *list, struct tree_entry *entry);
-void table_list_drop (struct table_list *list, struct tree_entry *entry);
+/* Adds an entry at the end. Latches `failed` when memory is out. */
+void table_list_add (struct table *table, struct table_list *list, struct tree_entry *entry);
+
+/* The entry at the head; NULL in an empty list. */
+static inline struct tree_entry *table_list_first (const struct table_list *list)
+{
+    return list->head < list->end ? list->entries[list->head] : NULL;
+}
+
+/* Takes that entry out. A list that becomes empty gives its memory back. */
+void table_list_pop (struct table_list *list);
 
 /* True when nothing of the entry would be lost with it. */
 bool table_entry_clean (const struct table *table, const struct tree_entry *entry);

@@ -4,6 +4,8 @@
 #include "node/store/table/table_internal.h"
 #include "schemas/runtime/assert.h"
 
+#define PREFETCH_AHEAD 8
+
 enum status table_read_written (struct table *table, struct store_error *error)
 {
     uint64_t term;
@@ -44,7 +46,7 @@ enum status table_write_back_begin (struct table *table, uint64_t applied_index,
     maitre_assert (table->store != NULL);
     if (table->writing)
         return STATUS_FAILED_PRECONDITION;
-    maitre_assert (table->pending.first == NULL);
+    maitre_assert (table->pending.entries == NULL);
     maitre_assert (applied_index >= table->written_index);
     table->batch = store_batch_new (table->shard, table->replica, table->generation, applied_index, applied_term);
     if (table->batch == NULL)
@@ -64,29 +66,42 @@ enum status table_write_back_begin (struct table *table, uint64_t applied_index,
     return STATUS_OK;
 }
 
+/* False: the batch has no memory for it. */
+static bool copy_entry (struct table *table, struct tree_entry *entry)
+{
+    maitre_assert (entry->mark[0] == TABLE_DIRTY);
+    if (entry->epoch == table->epoch)
+        return true; /* table_touch has saved it */
+    maitre_assert (entry->epoch + 1 == table->epoch);
+    bool there = table_entry_there (entry);
+    enum status status = there ? store_batch_put (table->batch, tree_key (entry), tree_value (entry))
+                               : store_batch_remove (table->batch, tree_key (entry));
+    if (status != STATUS_OK)
+        return false;
+    entry->mark[0] = TABLE_COPIED;
+    if (!there && (entry->mark[1] & TABLE_BURIED) == 0) {
+        entry->mark[1] |= TABLE_BURIED;
+        table_list_add (table, &table->graves, entry);
+    }
+    return true;
+}
+
 bool table_write_back_step (struct table *table, size_t max, struct store_batch **batch)
 {
     maitre_assert (table->writing);
     maitre_assert (table->batch != NULL);
     table_reap (table, max);
-    for (; max > 0 && table->pending.first != NULL; max--) {
-        struct tree_entry *entry = table->pending.first;
-        maitre_assert (entry->mark[0] == TABLE_DIRTY && entry->epoch + 1 == table->epoch);
-        if (entry->next != NULL)
-            __builtin_prefetch (entry->next); /* the list is in the order of change: each entry is a cache miss */
-        bool there = table_entry_there (entry);
-        enum status status = there ? store_batch_put (table->batch, tree_key (entry), tree_value (entry))
-                                   : store_batch_remove (table->batch, tree_key (entry));
-        if (status != STATUS_OK) {
+    struct table_list *pending = &table->pending;
+    for (; max > 0 && table_list_first (pending) != NULL; max--) {
+        if (pending->head + PREFETCH_AHEAD < pending->end) /* in the order of change, each entry is a cache miss */
+            __builtin_prefetch (pending->entries[pending->head + PREFETCH_AHEAD]);
+        if (!copy_entry (table, table_list_first (pending))) {
             table->failed = true;
             return false;
         }
-        table_list_drop (&table->pending, entry);
-        entry->mark[0] = TABLE_COPIED;
-        if (!there)
-            table_list_add (&table->graves, entry);
+        table_list_pop (pending);
     }
-    if (table->pending.first != NULL || table->failed)
+    if (table_list_first (pending) != NULL || table->failed)
         return false;
     *batch = table->batch;
     table->batch = NULL;
@@ -124,6 +139,11 @@ static bool eviction_over (const struct eviction *eviction)
     return eviction->visits_left == 0 || eviction->freed_bytes >= eviction->wanted_bytes;
 }
 
+static bool is_evictable (const struct table *table, const struct tree_entry *entry)
+{
+    return table_entry_clean (table, entry) && (entry->mark[1] & TABLE_BURIED) == 0;
+}
+
 static enum tree_verdict evict_entry (struct eviction *eviction, const struct tree_entry *entry)
 {
     struct table *table = eviction->table;
@@ -142,8 +162,7 @@ static enum tree_verdict second_chance (void *argument, struct tree_entry *entry
     if (eviction_over (eviction))
         return TREE_STOP;
     eviction->visits_left--;
-    bool grave = entry->mark[0] == TABLE_COPIED && !table_entry_there (entry);
-    if (!table_entry_clean (table, entry) || grave)
+    if (!is_evictable (table, entry))
         return TREE_KEEP;
     if ((entry->mark[1] & TABLE_WARM) != 0) {
         entry->mark[1] = (uint8_t) (entry->mark[1] & ~TABLE_WARM);
@@ -159,7 +178,7 @@ static enum tree_verdict bulk_only (void *argument, struct tree_entry *entry)
     if (!table_is_bulk (tree_key (entry)) || eviction_over (eviction))
         return TREE_STOP;
     eviction->visits_left--;
-    return table_entry_there (entry) && table_entry_clean (table, entry) ? evict_entry (eviction, entry) : TREE_KEEP;
+    return table_entry_there (entry) && is_evictable (table, entry) ? evict_entry (eviction, entry) : TREE_KEEP;
 }
 
 static struct tree_entry *first_from (const struct table *table, struct bytes key)

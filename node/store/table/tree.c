@@ -3,17 +3,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "node/store/table/tree_hints.h"
+#include "node/store/table/tree_internal.h"
 #include "schemas/runtime/assert.h"
-
-/* What malloc keeps beside each block, taken as a constant so that accounts agree on every machine. */
-#define BLOCK_OVERHEAD 16
-
-struct tree {
-    struct tree_node *root;
-    size_t count, bytes;
-    struct tree_hints *hints;
-};
 
 /* The way from the root to a leaf: inner nodes and the child taken in each. */
 struct tree_path {
@@ -21,23 +12,6 @@ struct tree_path {
     unsigned child[TREE_DEPTH_MAX];
     unsigned depth;
 };
-
-static struct tree_inner *as_inner (struct tree_node *node)
-{
-    maitre_assert (node->level > 0);
-    return (struct tree_inner *) (void *) node;
-}
-
-static struct tree_leaf *as_leaf (struct tree_node *node)
-{
-    maitre_assert (node->level == 0);
-    return (struct tree_leaf *) (void *) node;
-}
-
-static size_t node_bytes (unsigned level)
-{
-    return (level == 0 ? sizeof (struct tree_leaf) : sizeof (struct tree_inner)) + BLOCK_OVERHEAD;
-}
 
 static struct tree_node *node_new (unsigned level)
 {
@@ -52,20 +26,20 @@ static struct tree_node *node_new (unsigned level)
     return node;
 }
 
-static bool value_inside (const struct tree_entry *entry)
+static uint8_t *value_of (struct tree_entry *entry)
 {
-    return entry->value == entry->key + entry->key_len;
+    return (uint8_t *) tree_value (entry).data;
 }
 
 size_t tree_entry_bytes (const struct tree_entry *entry)
 {
     size_t bytes = sizeof *entry + entry->key_len + entry->value_room + BLOCK_OVERHEAD;
-    return value_inside (entry) ? bytes : bytes + BLOCK_OVERHEAD;
+    return entry->value_outside ? bytes + BLOCK_OVERHEAD : bytes;
 }
 
 static struct tree_entry *entry_new (struct bytes key, size_t value_len)
 {
-    size_t size = sizeof (struct tree_entry) + key.len + value_len;
+    size_t size = sizeof (struct tree_entry) + key.len + (value_len > sizeof (void *) ? value_len : sizeof (void *));
     size_t rounded = (size + 15) & ~(size_t) 15;
     struct tree_entry *entry = malloc (rounded);
     if (entry == NULL)
@@ -73,15 +47,14 @@ static struct tree_entry *entry_new (struct bytes key, size_t value_len)
     *entry = (struct tree_entry){.key_len = (uint16_t) key.len};
     if (key.len > 0)
         memcpy (entry->key, key.data, key.len);
-    entry->value = entry->key + key.len;
     entry->value_room = (uint32_t) (rounded - sizeof *entry - key.len);
     return entry;
 }
 
 static void entry_free (struct tree_entry *entry)
 {
-    if (!value_inside (entry))
-        free (entry->value);
+    if (entry->value_outside)
+        free (value_of (entry));
     free (entry);
 }
 
@@ -146,6 +119,24 @@ static struct tree_leaf *descend (const struct tree *tree, struct bytes key, str
     return as_leaf (node);
 }
 
+/* The leaf in which a key is or belongs, and its slot there. */
+static struct tree_leaf *find_leaf (const struct tree *tree, struct bytes key, uint32_t *slot, bool *found)
+{
+    uint64_t hash = 0;
+    struct tree_run *run = tree_hints_run (tree->hints, key, &hash);
+    struct tree_leaf **finger = tree_hints_finger (tree->hints, key);
+    if (run != NULL && run->hash == hash && tree_hints_within (run->leaf, key, slot, found))
+        return run->leaf;
+    if (tree_hints_within (*finger, key, slot, found))
+        return *finger;
+    struct tree_path path;
+    *finger = descend (tree, key, &path);
+    *slot = tree_node_search (&(*finger)->node, key, found);
+    if (run != NULL)
+        *run = (struct tree_run){.hash = hash, .leaf = *finger};
+    return *finger;
+}
+
 /* The entry of a key. NULL: there is none, and *place is where it belongs. */
 static struct tree_entry *locate (const struct tree *tree, struct bytes key, struct tree_cursor *place)
 {
@@ -154,16 +145,11 @@ static struct tree_entry *locate (const struct tree *tree, struct bytes key, str
     if (entry != NULL)
         return entry;
     bool found;
-    struct tree_leaf **finger = tree_hints_finger (tree->hints, key);
-    if (!tree_hints_within (*finger, key, &place->slot, &found)) {
-        struct tree_path path;
-        *finger = descend (tree, key, &path);
-        place->slot = tree_node_search (&(*finger)->node, key, &found);
-    }
-    place->leaf = *finger;
+    struct tree_leaf *leaf = find_leaf (tree, key, &place->slot, &found);
+    place->leaf = leaf;
     if (!found)
         return NULL;
-    entry = (*finger)->node.entry[place->slot];
+    entry = leaf->node.entry[place->slot];
     tree_hints_found (tree->hints, hash, entry);
     return entry;
 }
@@ -171,7 +157,7 @@ static struct tree_entry *locate (const struct tree *tree, struct bytes key, str
 struct tree_entry *tree_find (const struct tree *tree, struct bytes key)
 {
     struct tree_cursor place;
-    return locate (tree, key, &place);
+    return tree_hints_above_all (tree->hints, key) ? NULL : locate (tree, key, &place);
 }
 
 /* Adds (separator, right) behind child `at` of an inner node with a free slot. */
@@ -205,6 +191,22 @@ static void leaf_split (struct tree_leaf *leaf, struct tree_leaf *right, unsigne
     if (leaf->next != NULL)
         leaf->next->prev = right;
     leaf->next = right;
+}
+
+/* Makes room in a full leaf by moving entries before *slot into the leaf on its left. Without this, a table that grows at its end
+ * would leave a quarter of every leaf empty. False: the left one has too little room, or another parent. */
+static bool leaf_shift (const struct tree_path *path, struct tree_leaf *leaf, unsigned *slot)
+{
+    if (path->depth == 0 || path->child[path->depth - 1] == 0)
+        return false;
+    struct tree_node *left = &leaf->prev->node;
+    unsigned n = TREE_SLOTS - left->count;
+    if (n < TREE_SLOTS_MIN || n >= *slot)
+        return false;
+    tree_node_move (left, left->count, &leaf->node, 0, n);
+    tree_node_replace (&path->inner[path->depth - 1]->node, path->child[path->depth - 1] - 1, leaf->node.entry[0]);
+    *slot -= n;
+    return true;
 }
 
 /* Nodes for every split that one insert below `path` can need, so that running out of memory changes nothing. */
@@ -258,7 +260,7 @@ static void split_up (struct tree *tree, struct tree_path *path, struct tree_ent
 struct tree_entry *tree_insert (struct tree *tree, struct bytes key, size_t value_len, bool *made)
 {
     maitre_assert (key.len <= UINT16_MAX);
-    maitre_assert (value_len <= UINT32_MAX / 2);
+    maitre_assert (value_len <= UINT32_MAX / 4);
     struct tree_cursor place = {0};
     struct tree_entry *entry = locate (tree, key, &place);
     *made = entry == NULL;
@@ -271,14 +273,16 @@ struct tree_entry *tree_insert (struct tree *tree, struct bytes key, size_t valu
     unsigned spares = 0;
     bool full = leaf->node.count == TREE_SLOTS;
     struct tree_path path;
-    if (full) {
+    if (full && entry != NULL) {
         const struct tree_leaf *same = descend (tree, key, &path);
         maitre_assert (same == leaf);
+        full = !leaf_shift (&path, leaf, &slot);
     }
     if (entry == NULL || (full && !spare_nodes (&path, spare, &spares))) {
         free (entry);
         return NULL;
     }
+    tree_hints_raise_ceiling (tree->hints, key);
     tree->count++;
     tree->bytes += tree_entry_bytes (entry);
     if (!full) {
@@ -298,7 +302,7 @@ struct tree_entry *tree_insert (struct tree *tree, struct bytes key, size_t valu
 
 bool tree_set_value (struct tree *tree, struct tree_entry *entry, struct bytes value)
 {
-    maitre_assert (value.len <= UINT32_MAX / 2);
+    maitre_assert (value.len <= UINT32_MAX / 4);
     if (value.len > entry->value_room) {
         size_t room = (value.len + value.len / 4 + 15) & ~(size_t) 15; /* what grew will grow again */
         uint8_t *block = malloc (room);
@@ -306,13 +310,14 @@ bool tree_set_value (struct tree *tree, struct tree_entry *entry, struct bytes v
             return false;
         memcpy (block, value.data, value.len);
         tree->bytes -= tree_entry_bytes (entry);
-        if (!value_inside (entry))
-            free (entry->value);
-        entry->value = block;
+        if (entry->value_outside)
+            free (value_of (entry));
+        memcpy (entry->key + entry->key_len, &block, sizeof block);
+        entry->value_outside = true;
         entry->value_room = (uint32_t) room;
         tree->bytes += tree_entry_bytes (entry);
     } else if (value.len > 0) {
-        memmove (entry->value, value.data, value.len);
+        memmove (value_of (entry), value.data, value.len);
     }
     entry->value_len = (uint32_t) value.len;
     return true;
@@ -512,57 +517,4 @@ struct tree_entry *tree_prev (struct tree_cursor *cursor)
         *cursor = (struct tree_cursor){.leaf = leaf, .slot = leaf->node.count};
     }
     return leaf->node.entry[--cursor->slot];
-}
-
-/* Checks a subtree; returns its first entry and adds up what it holds. */
-static struct tree_entry *check_node (
-    const struct tree *tree, struct tree_node *node, size_t *count, size_t *bytes, struct tree_leaf **previous)
-{
-    tree_node_check (node);
-    maitre_assert (node == tree->root || node->count >= TREE_SLOTS_MIN);
-    *bytes += node_bytes (node->level);
-    if (node->level == 0) {
-        struct tree_leaf *leaf = as_leaf (node);
-        maitre_assert (leaf->prev == *previous);
-        maitre_assert (*previous == NULL || (*previous)->next == leaf);
-        *previous = leaf;
-        *count += node->count;
-        for (unsigned i = 0; i < node->count; i++)
-            *bytes += tree_entry_bytes (node->entry[i]);
-        return node->count > 0 ? node->entry[0] : NULL;
-    }
-    struct tree_inner *inner = as_inner (node);
-    struct tree_entry *first = NULL;
-    for (unsigned i = 0; i <= node->count; i++) {
-        maitre_assert (inner->child[i]->level + 1 == node->level);
-        struct tree_entry *child_first = check_node (tree, inner->child[i], count, bytes, previous);
-        maitre_assert (i == 0 || node->entry[i - 1] == child_first);
-        first = i == 0 ? child_first : first;
-    }
-    return first;
-}
-
-void tree_check (const struct tree *tree)
-{
-    size_t count = 0, bytes = 0;
-    struct tree_leaf *last = NULL;
-    check_node (tree, tree->root, &count, &bytes, &last);
-    maitre_assert (last->next == NULL);
-    maitre_assert (count == tree->count);
-    maitre_assert (bytes == tree->bytes);
-    for (unsigned i = 0; i < TREE_MEMOS; i++) {
-        struct tree_cursor cursor;
-        struct tree_entry *entry = tree->hints->memos[i].entry;
-        if (entry == NULL)
-            continue;
-        tree_seek (tree, tree_key (entry), &cursor);
-        const struct tree_entry *there = tree_next (&cursor);
-        maitre_assert (there == entry);
-    }
-    for (unsigned i = 0; i < TREE_FINGERS; i++) {
-        const struct tree_leaf *finger = tree->hints->fingers[i], *leaf = last;
-        while (finger != NULL && leaf != NULL && leaf != finger)
-            leaf = leaf->prev;
-        maitre_assert (leaf != NULL);
-    }
 }

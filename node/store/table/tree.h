@@ -14,20 +14,20 @@
 #include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
+#include <string.h>
 
 #include "schemas/runtime/bytes.h"
 
 struct tree;
 
 struct tree_entry {
-    uint8_t *value; /* within the entry while it fits, else a block of its own */
     uint32_t value_len;
-    uint32_t value_room;
+    uint32_t value_room : 31;
+    uint32_t value_outside : 1; /* the value outgrew the entry, and is in a block of its own */
     uint16_t key_len;
-    uint8_t mark[2];                /* the user's; 0 in a new entry */
-    uint32_t epoch;                 /* the user's; 0 in a new entry */
-    struct tree_entry *prev, *next; /* the user's list links; NULL in a new entry */
-    uint8_t key[];                  /* then room for a value */
+    uint8_t mark[2]; /* the user's; 0 in a new entry */
+    uint32_t epoch;  /* the user's; 0 in a new entry */
+    uint8_t key[];   /* then the value, or the address of its block */
 };
 
 /* NULL when memory is out. destroy frees all entries and nulls. */
@@ -61,7 +61,10 @@ static inline struct bytes tree_key (const struct tree_entry *entry)
 
 static inline struct bytes tree_value (const struct tree_entry *entry)
 {
-    return (struct bytes){.data = entry->value, .len = entry->value_len};
+    const uint8_t *data = entry->key + entry->key_len;
+    if (entry->value_outside)
+        memcpy (&data, data, sizeof data);
+    return (struct bytes){.data = data, .len = entry->value_len};
 }
 
 /* A place between entries. Valid until the next insert or remove. */

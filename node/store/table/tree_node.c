@@ -4,17 +4,6 @@
 
 #include "schemas/runtime/assert.h"
 
-/* The eight bytes of key from `skip`, zero-padded, so that integer order is byte order. */
-static uint64_t prefix_of (struct bytes key, size_t skip)
-{
-    if (key.len >= skip + 8)
-        return bytes_get_u64 (key.data + skip);
-    uint64_t padded = 0;
-    for (size_t at = skip; at < key.len; at++)
-        padded |= (uint64_t) key.data[at] << (56 - 8 * (at - skip));
-    return padded;
-}
-
 static bool starts_with (struct bytes key, const uint8_t *common, size_t skip)
 {
     return key.len >= skip && memcmp (key.data, common, skip) == 0;
@@ -66,7 +55,7 @@ unsigned tree_node_search (const struct tree_node *node, struct bytes key, bool 
     unsigned low = 0, high = node->count;
     for (size_t word = 0; word < TREE_WORDS; word++) {
         const uint64_t *prefixes = node->prefix[word];
-        uint64_t prefix = prefix_of (key, node->skip + 8 * word);
+        uint64_t prefix = tree_key_word (key, node->skip + 8 * word);
         if (high == 0 || prefix > prefixes[high - 1])
             return high;
         low += prefix_lower (prefixes + low, high - low, prefix);
@@ -93,7 +82,7 @@ bool tree_node_behind (const struct tree_node *node, struct bytes key)
 {
     struct bytes start = bytes_of (key.data, key.len < node->skip ? key.len : node->skip);
     int order = bytes_compare (start, bytes_of (node->common, node->skip));
-    return order != 0 ? order < 0 : prefix_of (key, node->skip) < node->prefix[0][0];
+    return order != 0 ? order < 0 : tree_key_word (key, node->skip) < node->prefix[0][0];
 }
 
 void tree_node_prefetch (const struct tree_node *node, unsigned slot)
@@ -108,7 +97,7 @@ static void take_prefixes (struct tree_node *node, unsigned slot)
 {
     struct bytes key = tree_key (node->entry[slot]);
     for (size_t word = 0; word < TREE_WORDS; word++)
-        node->prefix[word][slot] = prefix_of (key, node->skip + 8 * word);
+        node->prefix[word][slot] = tree_key_word (key, node->skip + 8 * word);
 }
 
 /* Takes the longest common beginning again. It reads every entry. */
@@ -197,7 +186,7 @@ void tree_node_check (const struct tree_node *node)
         struct bytes key = tree_key (node->entry[i]);
         maitre_assert (starts_with (key, node->common, node->skip));
         for (size_t word = 0; word < TREE_WORDS; word++)
-            maitre_assert (node->prefix[word][i] == prefix_of (key, node->skip + 8 * word));
+            maitre_assert (node->prefix[word][i] == tree_key_word (key, node->skip + 8 * word));
         maitre_assert (i == 0 || bytes_compare (tree_key (node->entry[i - 1]), key) < 0);
     }
 }

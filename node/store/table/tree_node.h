@@ -40,6 +40,17 @@ struct tree_inner {
     struct tree_node *child[TREE_SLOTS + 1];
 };
 
+/* The eight bytes of key from `skip`, zero-padded, so that integer order is byte order. */
+static inline uint64_t tree_key_word (struct bytes key, size_t skip)
+{
+    if (key.len >= skip + 8)
+        return bytes_get_u64 (key.data + skip);
+    uint64_t padded = 0;
+    for (size_t at = skip; at < key.len; at++)
+        padded |= (uint64_t) key.data[at] << (56 - 8 * (at - skip));
+    return padded;
+}
+
 /* The first slot whose key is >= key (count when there is none); *found when it is equal. */
 unsigned tree_node_search (const struct tree_node *node, struct bytes key, bool *found);
 

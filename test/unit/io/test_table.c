@@ -127,6 +127,37 @@ static void test_table__changed_during_a_write_back_stays_dirty (void **state)
     world_close (&world);
 }
 
+static void test_table__a_removed_row_that_returns_outlives_its_grave (void **state)
+{
+    (void) state;
+    static struct world world;
+    world_open (&world, 5);
+    struct state *view = table_state (world.table);
+    struct bytes value, key = BYTES_LITERAL ("returns");
+    struct store_error error = {0};
+    for (uint64_t round = 1; round <= 6; round++) {
+        struct store_batch *batch = NULL;
+        bool there = round % 2 == 1;
+        if (there)
+            state_put (view, key, BYTES_LITERAL ("1"));
+        else
+            state_remove (view, key);
+        assert_int_equal (table_write_back_begin (world.table, round, 1), STATUS_OK);
+        assert_true (table_write_back_step (world.table, 10, &batch));
+        assert_int_equal (store_batch_count (batch), 1);
+        assert_int_equal (store_state_write (world.store, &batch, 1, &error), STATUS_OK);
+        store_batch_destroy (&batch);
+        table_write_back_done (world.table);
+        table_check (world.table);
+        assert_int_equal (state_get (view, key, &value), there);
+    }
+    table_evict (world.table, 1, 10);
+    table_check (world.table);
+    assert_int_equal (table_entries (world.table), 0);
+    assert_true (table_complete (world.table));
+    world_close (&world);
+}
+
 static void test_table__damage_latches_failed (void **state)
 {
     (void) state;
@@ -159,6 +190,7 @@ int main (void)
         cmocka_unit_test (test_table__agrees_with_a_sorted_array_while_evicting),
         cmocka_unit_test (test_table__loads_what_it_wrote_and_hashes_alike),
         cmocka_unit_test (test_table__changed_during_a_write_back_stays_dirty),
+        cmocka_unit_test (test_table__a_removed_row_that_returns_outlives_its_grave),
         cmocka_unit_test (test_table__damage_latches_failed),
     };
     return cmocka_run_group_tests (tests, NULL, NULL);
