@@ -61,7 +61,8 @@ bool ids_claim (struct service_call *call, const struct id *id, enum id_kind kin
 bool ids_check_customer (struct service_call *call, const struct id *customer, const struct id *booking)
 {
     bool own = service_checks_v3 (call) && id_equal (customer, booking);
-    if (id_equal (customer, &call->principal.id) || (!own && ids_is_free (call, customer, ID_KIND_USER)))
+    if (id_equal (customer, &call->principal.id) ||
+        (!own && (!service_is_local (call, customer) || ids_is_free (call, customer, ID_KIND_USER))))
         return true;
     service_refuse_field (call, STATUS_INVALID_ARGUMENT, "BAD_ID",
         "this is not the id of a person; name a customer, or leave the field out", "customer");
