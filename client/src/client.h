@@ -74,6 +74,7 @@ struct client_node {
     zmq_msg_t held;                     /* the last frame of a message that is still open */
     uint32_t held_count;                /* calls of that message; 0: none is open */
     size_t held_bytes;                  /* of their bodies */
+    uint64_t held_until_us;             /* when that message is sent at the latest */
     uint64_t missed_us;                 /* since when it has no connection; 0: it has one */
     bool left;                          /* the last ring did not list it: it gets no call unless one names it */
     bool gone;   /* known to be removed or forbidden: it has no connection, and gets no call at all */
@@ -291,8 +292,8 @@ void client_node_renew (struct maitre *client, struct client_node *node, uint64_
 /* Sends one attempt of the call. UNAVAILABLE: the node takes nothing now. */
 enum status client_node_send (
     struct maitre *client, struct client_node *node, struct call *call, uint64_t now_us) WARN_UNUSED;
-/* Sends what client_node_send gathered. */
-void client_node_flush (struct client_node *node);
+/* Sends what client_node_send gathered, unless the node is busy and more calls are about to follow. */
+void client_node_flush (struct client_node *node, uint64_t now_us);
 /* Receives up to `max` messages; true when there may be more. */
 bool client_node_receive (struct maitre *client, struct client_node *node, uint32_t max, uint64_t now_us);
 /* Takes in what the monitor saw: connections made and broken. */

@@ -91,6 +91,8 @@ static uint64_t next_wake_us (const struct maitre *client)
     for (uint32_t i = 0; i < client->node_count; i++) {
         uint64_t renew_us = client->nodes[i].renew_us;
         wake = renew_us != 0 && renew_us < wake ? renew_us : wake;
+        if (client->nodes[i].held_count > 0 && client->nodes[i].held_until_us < wake)
+            wake = client->nodes[i].held_until_us;
     }
     return wake;
 }
@@ -149,11 +151,11 @@ static void gather (struct maitre *client, int timeout_ms)
     }
 }
 
-static void send_gathered (struct maitre *client)
+static void send_gathered (struct maitre *client, uint64_t now_us)
 {
     client->gathering = false;
     for (uint32_t i = 0; i < client->node_count; i++)
-        client_node_flush (&client->nodes[i]);
+        client_node_flush (&client->nodes[i], now_us);
 }
 
 void maitre_batch_begin (struct maitre *client)
@@ -170,7 +172,7 @@ void maitre_batch_end (struct maitre *client)
     if (client_enter (client, false) != MAITRE_OK)
         return;
     if (!client->inside)
-        send_gathered (client);
+        send_gathered (client, UINT64_MAX); /* as if every message had waited long enough */
     client_leave (client);
 }
 
@@ -193,7 +195,7 @@ static void turn (struct maitre *client)
     now_us = client_now_us ();
     while (client_timer_next (client) <= now_us)
         client_retry_wake (client, client->heap[1], now_us);
-    send_gathered (client);
+    send_gathered (client, now_us);
 }
 
 /* True when something can be received without waiting. */

@@ -11,6 +11,9 @@
 
 #include "client/src/client.h"
 
+#define LINGER_US 1000
+#define BUSY_CALLS_MIN 8
+#define BUSY_RECENT_US 20000
 #define RENEW_MS 10        /* as ZeroMQ's own pause: a node that closes every connection is not asked all the time */
 #define RENEW_AGAIN_MS 200 /* as its longest one */
 
@@ -275,7 +278,7 @@ static void end_message (struct client_node *node)
     while (rc < 0 && errno == EINTR);
 }
 
-void client_node_flush (struct client_node *node)
+static void send_message (struct client_node *node)
 {
     if (node->held_count == 0)
         return;
@@ -285,6 +288,26 @@ void client_node_flush (struct client_node *node)
     node->ready = true;
 }
 
+/* Whether the node has more recent calls to answer than the open message has. Their replies will start more calls. */
+static bool is_busy (const struct client_node *node, uint64_t now_us)
+{
+    uint32_t count = 0;
+    for (const struct call *call = node->calls; call != NULL; call = call->next) { /* the newest first */
+        if (call->wait_us > 0 || call->started_us + BUSY_RECENT_US < now_us)
+            return false;
+        if (++count >= BUSY_CALLS_MIN && count > 2 * node->held_count)
+            return true;
+    }
+    return false;
+}
+
+/* A message costs both sides more than several calls do, so under load it is worth waiting for a fuller one. */
+void client_node_flush (struct client_node *node, uint64_t now_us)
+{
+    if (node->held_count > 0 && (now_us >= node->held_until_us || !is_busy (node, now_us)))
+        send_message (node);
+}
+
 enum status client_node_send (struct maitre *client, struct client_node *node, struct call *call, uint64_t now_us)
 {
     zmq_msg_t header, body;
@@ -292,7 +315,7 @@ enum status client_node_send (struct maitre *client, struct client_node *node, s
         return STATUS_UNAVAILABLE;
     node->ready = true;
     if (node->held_count == CLIENT_MESSAGE_CALLS_MAX || node->held_bytes > CLIENT_MESSAGE_BYTES)
-        client_node_flush (node);
+        send_message (node);
     zmq_msg_init (&body);
     bool open = node->held_count > 0;
     bool sent = zmq_msg_copy (&body, &call->body) == 0 && (!open || send_held (node, ZMQ_SNDMORE)) &&
@@ -302,7 +325,8 @@ enum status client_node_send (struct maitre *client, struct client_node *node, s
     if (sent && client->gathering && node->many) {
         zmq_msg_init (&node->held);
         zmq_msg_move (&node->held, &body);
-        node->held_count++;
+        if (node->held_count++ == 0)
+            node->held_until_us = now_us + LINGER_US;
         node->held_bytes += zmq_msg_size (&node->held);
     } else {
         sent = sent && send_frame (node, &body, 0);
@@ -368,7 +392,7 @@ void client_node_listen (struct maitre *client, struct client_node *node, uint64
             node->doubted = false;
             client_retry_waiting (client, now_us);
         } else if (event == ZMQ_EVENT_DISCONNECTED && node->up) {
-            client_node_flush (node); /* what is open belongs to the connection that is gone */
+            send_message (node); /* what is open belongs to the connection that is gone */
             /* What had arrived before the break still counts; what its callbacks start goes elsewhere. */
             node->up = false;
             while (client_node_receive (client, node, UINT32_MAX, now_us))

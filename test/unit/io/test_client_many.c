@@ -181,11 +181,42 @@ static void test_client_many__a_connection_that_breaks_takes_its_message_along (
     }
 }
 
+static void script_ignore_large (struct fake_node *node, const struct fake_request *request, struct fake_answer *answer)
+{
+    script_empty (node, request, answer);
+    answer->silent = bytes_equal (request->header.method, BYTES_LITERAL ("echo.Large"));
+}
+
+static void test_client_many__a_call_waits_only_briefly_behind_unanswered_ones (void **state)
+{
+    (void) state;
+    for (int polls = 0; polls <= 1; polls++) {
+        struct fake_node node = {.many = true};
+        assert_true (fake_node_start (&node, script_ignore_large, NULL));
+        struct maitre *client = client_of (&node);
+        struct burst ignored = {0}, first = {0}, burst = {.calls = 1};
+        run_burst (client, &first);
+        for (int i = 0; i < 16; i++)
+            start (client, 1, &ignored);
+        start (client, 0, &burst);
+        while (burst.answers < 2) {
+            if (polls)
+                assert_int_equal (poll (&(struct pollfd){.fd = maitre_fd (client), .events = POLLIN}, 1, WAIT_MS), 1);
+            assert_true (maitre_process (client, polls ? 0 : WAIT_MS) >= 0);
+        }
+        assert_int_equal (burst.fine, 2);
+        assert_int_equal (ignored.answers, 0); /* their deadline did not have to wake the loop */
+        maitre_destroy (&client);
+        fake_node_stop (&node);
+    }
+}
+
 int main (void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test (test_client_many__calls_of_one_turn_share_messages_and_all_are_sent),
         cmocka_unit_test (test_client_many__a_batch_shares_a_message_and_ends_by_itself_too),
+        cmocka_unit_test (test_client_many__a_call_waits_only_briefly_behind_unanswered_ones),
         cmocka_unit_test (test_client_many__large_calls_close_their_message_early),
         cmocka_unit_test (test_client_many__who_does_not_say_many_gets_one_call_a_message),
         cmocka_unit_test (test_client_many__a_connection_that_breaks_takes_its_message_along),
