@@ -116,6 +116,8 @@ void table_hole_ends (struct table_hole *hole, struct bytes key)
         set_bound (&hole->behind, key);
     else
         set_bound_behind (&hole->behind, key);
+    if (behind_hole (hole, bound_of (&hole->first))) /* a scan has filled it from its beginning up to here */
+        hole->there = false;
 }
 
 /* ---- the holes of a table that has nothing in memory: for each first byte that there is, falling, that byte, the length of the

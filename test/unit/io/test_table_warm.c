@@ -50,6 +50,47 @@ static void test_table_warm__warms_up_while_it_works (void **state)
     warm_while_working (false, 77);
 }
 
+static bool expect_next_number (void *argument, struct bytes key, struct bytes value)
+{
+    (void) value;
+    uint8_t *next = argument;
+    assert_int_equal (key.data[1], (*next)++);
+    return true;
+}
+
+/* A scan fills a hole from its beginning and warming fills it from its end, so the two pass each other. */
+static void test_table_warm__a_scan_visits_each_row_once_where_warming_meets_an_earlier_scan (void **state)
+{
+    (void) state;
+    enum { TAG = 5, ROWS = 40, SCANNED = 30, WARMED = 20 };
+    static struct world world;
+    world_open (&world, 3);
+    for (uint8_t i = 0; i < ROWS; i++)
+        state_put (table_state (world.table), bytes_of ((uint8_t[]){TAG, i}, 2), BYTES_LITERAL ("row"));
+    struct store_error error = {0};
+    assert_int_equal (table_write_back_begin (world.table, 1, 1), STATUS_OK);
+    assert_true (table_write_back_step (world.table, ROWS, &world.batch));
+    assert_int_equal (store_state_write (world.store, &world.batch, 1, &error), STATUS_OK);
+    table_destroy (&world.table);
+    world.table = table_new (world.store, &world.budget, 1, 7, 0, false);
+    table_warm_begin (world.table);
+
+    struct state *view = table_state (world.table);
+    struct bytes from = bytes_of ((uint8_t[]){TAG}, 1);
+    uint8_t next = 0;
+    state_scan (view, from, bytes_of ((uint8_t[]){TAG, SCANNED}, 2), false, expect_next_number, &next);
+    assert_int_equal (next, SCANNED);
+    assert_false (table_warm_step (world.table, WARMED));
+    next = 0;
+    state_scan (view, from, bytes_of ((uint8_t[]){TAG + 1}, 1), false, expect_next_number, &next);
+    assert_int_equal (next, ROWS);
+    while (!table_warm_step (world.table, WARMED))
+        continue;
+    assert_true (table_complete (world.table));
+    assert_int_equal (table_entries (world.table), ROWS);
+    world_close (&world);
+}
+
 static void test_table_warm__evicted_while_it_warms_up_it_is_not_complete (void **state)
 {
     (void) state;
@@ -236,6 +277,7 @@ int main (void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test (test_table_warm__warms_up_while_it_works),
+        cmocka_unit_test (test_table_warm__a_scan_visits_each_row_once_where_warming_meets_an_earlier_scan),
         cmocka_unit_test (test_table_warm__evicted_while_it_warms_up_it_is_not_complete),
         cmocka_unit_test (test_table_warm__warms_up_no_further_than_the_budget),
         cmocka_unit_test (test_table_warm__warms_up_small_ranges_whole_and_large_ones_from_their_end),
