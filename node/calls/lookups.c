@@ -62,6 +62,11 @@ struct lookup {
     struct id login_users[QUESTIONS_MAX]; /* from the answers to CHECK_LOGINS */
     size_t profile_len;                   /* of the answer to CHECK_PROFILE; 0: none came */
     uint8_t profile[GET_CONTACT_REPLY_ENCODED_MAX];
+    struct {
+        uint64_t call; /* 0: none */
+        size_t len;
+        uint8_t body[QUESTION_BYTES_MAX];
+    } follower; /* a read with the write's request id, which must not overtake it */
     size_t len;
     uint8_t body[]; /* of the write */
 };
@@ -313,10 +318,25 @@ static void refuse_busy (struct calls *calls, struct call *call)
         "this node has as many calls in flight as it may; slow down and send the same request id again", 10);
 }
 
+/* True if the call is a read that has come right behind the write of the newest lookup. It is routed after that write. */
+static bool keep_follower (struct calls *calls, const struct call *call, struct bytes body, uint32_t hops)
+{
+    struct lookup *lookup = calls->lookups;
+    const struct call *write = lookup != NULL && !call->write ? call_find (calls, lookup->call) : NULL;
+    if (write == NULL || !write->write || lookup->follower.call != 0 || hops != lookup->hops ||
+        body.len > sizeof lookup->follower.body || !id_equal (&call->request_id, &write->request_id))
+        return false;
+    lookup->follower.call = call_token (calls, call);
+    lookup->follower.len = body.len;
+    if (body.len > 0)
+        memcpy (lookup->follower.body, body.data, body.len);
+    return true;
+}
+
 bool lookups_start (struct calls *calls, struct call *call, struct bytes body, uint32_t hops)
 {
     if (!needs_lookup (calls, call))
-        return false;
+        return keep_follower (calls, call, body, hops);
     struct lookup *lookup = malloc (sizeof *lookup + body.len);
     if (lookup == NULL) {
         refuse_busy (calls, call);
@@ -536,6 +556,9 @@ void lookups_pump (struct calls *calls)
             continue;
         }
         *at = lookup->next;
+        struct call *follower = call_find (calls, lookup->follower.call);
+        if (follower != NULL)
+            call_route (calls, follower, bytes_of (lookup->follower.body, lookup->follower.len), lookup->hops);
         free (lookup);
     }
 }

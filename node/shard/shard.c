@@ -170,6 +170,7 @@ static void turn_open (struct shard *self)
     output_reset (&self->output);
     self->replies_count = self->jobs_count = self->asks_count = self->chunks_count = self->acks_count = 0;
     self->failures_count = 0;
+    self->unsent_write.index = 0;
     if (self->applied_told < self->applied) {
         self->applied_told = self->applied;
         raft_tell (self, (struct raft_event){.type = RAFT_APPLIED, .index = self->applied});

@@ -117,6 +117,7 @@ struct waiting_call *shard_calls_wait (struct shard *self, const struct shard_ca
         self->waiting_deadline_ms = call->deadline_ms;
     waiting->kind = kind;
     waiting->next = 0;
+    waiting->follows_write = false;
     waiting->call = *call;
     uint8_t *memory = copy_into (waiting->memory, &waiting->call.body);
     memory = copy_into (memory, &waiting->call.prepared);
@@ -216,9 +217,13 @@ bool shard_calls_propose (struct shard *self, const struct shard_call *call, str
     maitre_assert (len <= size);
     struct services_reply refusal;
     status = shard_propose (self, bytes_of (payload, len), call, &refusal);
-    if (status == STATUS_OK)
+    if (status == STATUS_OK) {
         proposed_push (self, self->raft_effects.proposed_index, self->raft_effects.proposed_term, call->token, waiting);
-    else if (status == STATUS_ABORTED)
+        self->unsent_write.request_id = call->request_id;
+        self->unsent_write.index = self->raft_effects.proposed_index;
+        return true;
+    }
+    if (status == STATUS_ABORTED)
         shard_calls_reply (self, call->token, &refusal);
     else if (status == STATUS_RESOURCE_EXHAUSTED)
         refuse_full (self, call->token);
@@ -226,7 +231,7 @@ bool shard_calls_propose (struct shard *self, const struct shard_call *call, str
         refuse_too_large (self, call->token);
     else
         shard_calls_refuse_not_leader (self, call->token);
-    return status == STATUS_OK;
+    return false;
 }
 
 /* While it may still be decided here, nobody is told that it was not. */
@@ -278,6 +283,21 @@ static void write_start (struct shard *self, const struct shard_call *call)
         .token = call->token, .prepare = prepare, .logged_body = output_copy (&self->output, logged_body)};
 }
 
+/* A read that comes right behind a write, with the same request id, is served once that write is applied. It needs no
+ * round of its own: the write's entry has not left this node yet, so if it commits, it comes after every entry that was
+ * committed before the read arrived. */
+static bool follow_write (struct shard *self, const struct shard_call *call)
+{
+    if (self->unsent_write.index == 0 || id_is_zero (&call->request_id) ||
+        !id_equal (&call->request_id, &self->unsent_write.request_id))
+        return false;
+    struct waiting_call *waiting = shard_calls_wait (self, call, WAITING_STATE);
+    waiting->index = self->unsent_write.index;
+    waiting->follows_write = true;
+    self->state_waiting++;
+    return true;
+}
+
 void shard_calls_start (struct shard *self, const struct shard_call *call)
 {
     if (self->status.role != RAFT_LEADER) {
@@ -313,6 +333,8 @@ void shard_calls_start (struct shard *self, const struct shard_call *call)
         self->ready_last = number;
         return;
     }
+    if (follow_write (self, call))
+        return;
     struct waiting_call *waiting = shard_calls_wait (self, call, WAITING_ROUND);
     uint64_t read_id = ((uint64_t) waiting->generation << 32) | shard_calls_number (self, waiting);
     maitre_assert ((uint32_t) read_id >= 1);
@@ -479,10 +501,12 @@ void shard_calls_leadership_lost (struct shard *self)
     }
     shard_txn_leadership_lost (self);
     self->ready_first = self->ready_last = 0;
+    self->unsent_write.index = 0;
     for (size_t i = 0; i < self->waiting_size; i++) {
         struct waiting_call *waiting = &self->waiting[i];
-        if (waiting->kind != WAITING_READY && waiting->kind != WAITING_ROUND)
-            continue; /* a WAITING_STATE read was confirmed while this node led: its answer stays right */
+        bool unconfirmed = waiting->kind == WAITING_STATE && waiting->follows_write; /* its entry may be replaced */
+        if (waiting->kind != WAITING_READY && waiting->kind != WAITING_ROUND && !unconfirmed)
+            continue; /* any other WAITING_STATE read was confirmed while this node led: its answer stays right */
         uint64_t token = waiting->call.token;
         shard_calls_done (self, waiting);
         shard_calls_refuse_not_leader (self, token);

@@ -55,6 +55,7 @@ struct waiting_call {
     uint32_t generation;    /* of the slot: tells a late answer for its former tenant */
     uint32_t next;          /* free list, or order of arrival; index + 1, 0 ends */
     uint64_t index;         /* WAITING_STATE */
+    bool follows_write;     /* WAITING_STATE: no round has confirmed it, the commit of the entry at `index` will */
     struct shard_call call; /* body, prepared and logged_body point into memory */
     uint8_t *memory;
     size_t memory_size;
@@ -264,6 +265,10 @@ struct shard {
     uint32_t state_waiting;           /* how many WAITING_STATE */
     struct proposed_call *proposed;   /* ring, ascending indices */
     size_t proposed_size, proposed_first, proposed_count;
+    struct {
+        struct id request_id;
+        uint64_t index; /* 0: none */
+    } unsent_write;     /* the last call that this leadership proposed in this turn */
 
     struct shard_readers readers;
     struct shard_txns txns;

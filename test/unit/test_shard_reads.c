@@ -194,6 +194,62 @@ static void test_shard_reads__the_reads_of_a_turn_share_one_round (void **state)
     shard_world_settle (w);
 }
 
+/* A read with the request id of a write. */
+static uint64_t look_behind (uint32_t node, uint64_t write)
+{
+    struct principal anyone = {0};
+    struct id request_id = shard_world_find (w, write)->request_id;
+    struct avail_query query = {.offer = offer, .first = 5};
+    struct avail_check_request request = {.queries = &query, .queries_count = 1};
+    return shard_world_call (w, node, METHOD_NUMBER_AVAIL_CHECK, &anyone, &request_id, &request);
+}
+
+static void test_shard_reads__a_read_behind_a_write_sees_it_without_a_round (void **state)
+{
+    (void) state;
+    uint32_t leader = shard_world_leader (w);
+    rounds = 0;
+    w->on_raft = count_rounds;
+    uint64_t token = look_behind (leader, book (leader));
+    assert_int_equal (shard_world_wait (w, token)->status, STATUS_OK);
+    assert_int_equal (seen (token), 1);
+    assert_int_equal (rounds, 0);
+    w->on_raft = NULL;
+    shard_world_settle (w);
+}
+
+/* The write may have committed under another leader, who has acknowledged more since. */
+static void test_shard_reads__a_write_that_was_sent_confirms_no_later_read (void **state)
+{
+    (void) state;
+    uint32_t leader = shard_world_leader (w);
+    w->slow[leader] = true;
+    uint64_t write = book (leader);
+    shard_world_run (w, 50);
+    w->no_links = true;
+    shard_world_isolate (w, leader, true);
+    uint64_t token = look_behind (leader, write);
+    w->slow[leader] = false;
+    assert_int_equal (shard_world_wait (w, write)->status, STATUS_OK);
+    assert_string_equal (shard_world_wait (w, token)->reason, "NOT_LEADER");
+    shard_world_settle (w);
+}
+
+static void test_shard_reads__a_read_behind_a_write_that_is_replaced_is_refused (void **state)
+{
+    (void) state;
+    uint32_t leader = shard_world_leader (w);
+    w->no_links = true;
+    shard_world_isolate (w, leader, true);
+    uint64_t token = look_behind (leader, book (leader));
+    while (shard_world_leader (w) == leader || shard_world_leader (w) == 0)
+        shard_world_run (w, 1);
+    shard_world_wait (w, book (shard_world_leader (w)));
+    shard_world_isolate (w, leader, false);
+    assert_string_equal (shard_world_wait (w, token)->reason, "NOT_LEADER");
+    shard_world_settle (w);
+}
+
 static void test_shard_reads__lost_rounds_are_repeated (void **state)
 {
     (void) state;
@@ -288,6 +344,12 @@ int main (void)
             test_shard_reads__a_leader_that_is_cut_off_answers_nothing_stale, set_up, tear_down),
         cmocka_unit_test_setup_teardown (test_shard_reads__a_fresh_leader_waits_for_its_no_op, set_up, tear_down),
         cmocka_unit_test_setup_teardown (test_shard_reads__the_reads_of_a_turn_share_one_round, set_up, tear_down),
+        cmocka_unit_test_setup_teardown (
+            test_shard_reads__a_read_behind_a_write_sees_it_without_a_round, set_up, tear_down),
+        cmocka_unit_test_setup_teardown (
+            test_shard_reads__a_write_that_was_sent_confirms_no_later_read, set_up, tear_down),
+        cmocka_unit_test_setup_teardown (
+            test_shard_reads__a_read_behind_a_write_that_is_replaced_is_refused, set_up, tear_down),
         cmocka_unit_test_setup_teardown (test_shard_reads__lost_rounds_are_repeated, set_up, tear_down),
         cmocka_unit_test_setup_teardown (test_shard_reads__a_deadline_ends_the_wait, set_up, tear_down),
         cmocka_unit_test_setup_teardown (test_shard_reads__too_many_are_refused, set_up, tear_down),
