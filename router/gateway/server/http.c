@@ -21,6 +21,7 @@
 #define HEADERS_S 15 /* from its first line to the end of its headers */
 #define BODY_S 60
 #define UPLOAD_S 180
+#define LISTEN_QUEUE 65535  /* at most net.core.somaxconn. A client that finds the queue full waits 1, 3, 7, ... s */
 #define HEADERS_BYTES 24576 /* with what libmicrohttpd needs for itself */
 
 /* What a connection does, for http_sweep: a client that sends a byte a second is never idle. */
@@ -339,7 +340,7 @@ static bool listen_on (const struct addrinfo *address, int *fd)
     int one = 1;
     *fd = socket (address->ai_family, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0);
     if (*fd >= 0 && setsockopt (*fd, SOL_SOCKET, SO_REUSEADDR, &one, sizeof one) == 0 &&
-        bind (*fd, address->ai_addr, address->ai_addrlen) == 0 && listen (*fd, 511) == 0)
+        bind (*fd, address->ai_addr, address->ai_addrlen) == 0 && listen (*fd, LISTEN_QUEUE) == 0)
         return true;
     int error = errno;
     if (*fd >= 0)
