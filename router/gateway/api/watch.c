@@ -14,6 +14,7 @@
 #define WAIT_S_MAX 30
 #define PUBLIC_US 333000
 #define OWN_US 1000000
+#define PAYMENT_US_MIN 20000
 #define ASKED_US 1000000 /* for so long a reading by somebody else is waited for */
 
 static bool is_public (const struct method *method)
@@ -49,12 +50,21 @@ static void watch_add (struct exchange *exchange)
     gateway->watching++;
 }
 
+/* A payment's step is usually done within moments, and a customer waits for it: the pauses start short and double. */
+static uint64_t pause_us_of (const struct exchange *exchange, uint64_t now_us)
+{
+    uint64_t waited_us = now_us - exchange->started_us;
+    if (exchange->method->number == METHOD_NUMBER_PAY_GET && waited_us < OWN_US)
+        return waited_us > PAYMENT_US_MIN ? waited_us : PAYMENT_US_MIN;
+    return is_public (exchange->method) ? PUBLIC_US : OWN_US;
+}
+
 bool watch_waits (struct exchange *exchange)
 {
     struct gateway *gateway = exchange->gateway;
     const char *prefer = exchange_header (exchange, "Prefer"), *wait = prefer != NULL ? strstr (prefer, "wait=") : NULL;
     long seconds = wait != NULL ? strtol (wait + strlen ("wait="), NULL, 10) : 0;
-    uint64_t now_us = gateway_now_us (), pause_us = is_public (exchange->method) ? PUBLIC_US : OWN_US;
+    uint64_t now_us = gateway_now_us (), pause_us = pause_us_of (exchange, now_us);
     seconds = seconds > WAIT_S_MAX ? WAIT_S_MAX : seconds;
     /* Others need connections, too. */
     if (seconds <= 0 || now_us + pause_us > exchange->started_us + (uint64_t) seconds * 1000000 || gateway->draining ||
