@@ -47,21 +47,25 @@ static bool still_runs (const struct exchange *exchange)
 
 static void begin (struct exchange *exchange)
 {
-    if (!exchange->once.first)
+    struct once *once = &exchange->once;
+    if (!once->first)
         return;
-    exchange->once.next = exchange->gateway->firsts;
-    exchange->gateway->firsts = exchange;
+    once->link = &exchange->gateway->firsts;
+    once->next = *once->link;
+    if (once->next != NULL)
+        once->next->once.link = &once->next;
+    *once->link = exchange;
 }
 
 void once_end (struct exchange *exchange)
 {
-    struct exchange **at = &exchange->gateway->firsts;
-    if (!exchange->once.first)
+    struct once *once = &exchange->once;
+    if (!once->first)
         return;
-    while (*at != exchange)
-        at = &(*at)->once.next;
-    *at = exchange->once.next;
-    exchange->once.first = false;
+    *once->link = once->next;
+    if (once->next != NULL)
+        once->next->once.link = once->link;
+    once->first = false;
 }
 
 static void taken (struct maitre *client, uint64_t call, const struct maitre_reply *reply, void *user)

@@ -113,10 +113,10 @@ struct kept_reply {
 /* The Idempotency-Key of an exchange (api/once.h). */
 struct once {
     bool given, taken;
-    bool first;            /* nobody had taken it before: this exchange is the one to wait for */
-    struct bytes text;     /* borrowed from the header */
-    struct id request;     /* that took the key */
-    struct exchange *next; /* of the gateway's `firsts` */
+    bool first;                    /* nobody had taken it before: this exchange is the one to wait for */
+    struct bytes text;             /* borrowed from the header */
+    struct id request;             /* that took the key */
+    struct exchange *next, **link; /* in the gateway's `firsts`: the next one, and the pointer to this one */
 };
 
 /* What is added to the reply of an exchange's call (api/related.c). */
