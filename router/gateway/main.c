@@ -304,6 +304,7 @@ static void run (struct gateway *gateway, int signals)
         maitre_process (gateway->client, 0);
         maitre_batch_begin (gateway->client);
         wake_us = watch_tick (gateway, gateway_now_us ());
+        api_admit_queued (gateway);
         MHD_run (gateway->daemon);
         maitre_batch_end (gateway->client);
         metrics_publish (gateway, gateway_now_us ());

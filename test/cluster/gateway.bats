@@ -55,6 +55,10 @@ mjs() { node --test --test-reporter=tap "$BATS_TEST_DIRNAME/gateway/$1.mjs" 3>&-
   mjs http
 }
 
+@test "a rush on one provider is queued, and a new booking is read together with its write" {
+  mjs rush
+}
+
 @test "a response that differs from openapi.json is noticed" {
   mjs description
 }

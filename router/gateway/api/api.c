@@ -18,8 +18,10 @@ bool api_owns (const char *path)
 
 void api_done (struct exchange *exchange)
 {
-    if (exchange->response != NULL && exchange->suspended && exchange->lookups == 0)
-        answer_resume (exchange);
+    if (exchange->response == NULL || !exchange->suspended || exchange->lookups > 0)
+        return;
+    provider_queue_leave (&exchange->gateway->queue, &exchange->ticket);
+    answer_resume (exchange);
 }
 
 /* ---- calls */
@@ -201,6 +203,24 @@ static void refuse_schema_field (struct exchange *exchange, const char *path, co
         refuse_field (exchange, name, why);
 }
 
+/* False: the request waits for api_admit_queued. Payments and confirmations do not queue behind new customers. */
+static bool is_admitted (struct exchange *exchange, const void *request)
+{
+    const struct method *method = exchange->method;
+    uint32_t hash;
+    return (method->number != METHOD_NUMBER_RESERVE_CREATE && method->number != METHOD_NUMBER_ORDER_PLACE) ||
+           exchange->gateway->draining || method_routing_hash (method, request, &hash) != STATUS_OK ||
+           provider_queue_enter (&exchange->gateway->queue, &exchange->ticket, hash, gateway_now_us (), exchange);
+}
+
+void api_admit_queued (struct gateway *gateway)
+{
+    uint64_t now_us = gateway_now_us ();
+    uint64_t patience_us = gateway->draining ? 0 : gateway->options.deadline_ms * UINT64_C (1000);
+    for (struct exchange *exchange; (exchange = provider_queue_next (&gateway->queue, now_us, patience_us)) != NULL;)
+        api_again (exchange);
+}
+
 /* Encodes and sends; request is one that fields_read has made. */
 static void send_request (struct exchange *exchange, void *request, uint8_t *out, size_t out_size)
 {
@@ -209,6 +229,8 @@ static void send_request (struct exchange *exchange, void *request, uint8_t *out
     size_t len;
     uint32_t hash = 0;
     bool write = method->class == METHOD_WRITE || method->class == METHOD_SYSTEM_WRITE;
+    if (!is_admitted (exchange, request))
+        return;
     if (write && exchange->once.given && !exchange->once.taken && once_take (exchange, request, out, out_size))
         return; /* and here again, once it is known which request this is */
     if (exchange->makes)
@@ -228,7 +250,8 @@ static void send_request (struct exchange *exchange, void *request, uint8_t *out
         exchange->node = (uint32_t) ((const struct inject_fault_request *) request)->node;
     exchange->context.about = fields_offer (method->request, request);
     watch_asks (exchange, bytes_of (out, len));
-    api_call (exchange, method->name, bytes_of (out, len), exchange->token, &exchange->request_id, answered);
+    if (api_call (exchange, method->name, bytes_of (out, len), exchange->token, &exchange->request_id, answered))
+        related_read_early (exchange, request);
     if (!write)
         exchange->request_id = (struct id){0}; /* it only carried the hash */
 }

@@ -28,6 +28,8 @@ bool api_call (struct exchange *exchange, const char *method, struct bytes body,
     const struct id *request_id, maitre_reply_fn *answer);
 /* The same call once more. */
 void api_again (struct exchange *exchange);
+/* Goes on with the bookings and orders whose turn has come in gateway->queue. */
+void api_admit_queued (struct gateway *gateway);
 /* To be called at the end of each callback: an exchange that has its answer goes back to libmicrohttpd. */
 void api_done (struct exchange *exchange);
 
@@ -60,6 +62,9 @@ void paging_output (const struct exchange *exchange, json_t *body);
 /* Takes `expand` and the Prefer header. False: the request was refused. */
 bool related_input (struct exchange *exchange);
 bool related_expands (const struct exchange *exchange);
+/* Call it right after the write was started: asks at once for the booking, order or payment that it creates. This
+ * overwrites the gateway's room. */
+void related_read_early (struct exchange *exchange, const void *request);
 /* Adds the whole object and the expansions. False: the response is an error, or has to wait for reads that were started
  * here or for the offers in context.wanted. */
 bool related_output (struct exchange *exchange, json_t *body);

@@ -4,6 +4,10 @@
  * These take further reads, which are kept in exchange->related as they arrive. After each round of reads, show_reply
  * builds the response again from the start. A write has already succeeded by then, so if a read fails, the response
  * is the write's own reply and not an error.
+ *
+ * A new booking, order or payment is asked for together with the write, under the same request id. The leader then
+ * answers the read right after the write (schemas/protocol.md, "Request ids"). Nothing relies on that: an object that is
+ * found has been created, and one that is not found is read again after the write's reply.
  */
 #include <stdlib.h>
 #include <string.h>
@@ -108,8 +112,25 @@ static void arrived (struct maitre *client, uint64_t call, const struct maitre_r
     api_done (exchange);
 }
 
+static void arrived_early (struct maitre *client, uint64_t call, const struct maitre_reply *reply, void *user)
+{
+    struct related_read *read = user;
+    struct exchange *exchange = read->exchange;
+    (void) client;
+    (void) call;
+    if (reply->status == MAITRE_OK)
+        exchange->related.replies =
+            json_pack ("{s:o}", read->id, json_stringn_nocheck (reply->body.data, reply->body.len));
+    free (read);
+    exchange->related.early_call = 0;
+    if (exchange->kept == NULL)
+        return; /* the write's reply is still to come */
+    show_reply (exchange, &exchange->kept->reply);
+    api_done (exchange);
+}
+
 /* The request of each route that gets an object has its id as the only required field. */
-static bool start_read (struct exchange *exchange, const struct web_route *getter, const char *id)
+static bool start_read (struct exchange *exchange, const struct web_route *getter, const char *id, bool early)
 {
     const struct codec_type *type = getter->request->codec;
     struct maitre_call_options options;
@@ -124,6 +145,8 @@ static bool start_read (struct exchange *exchange, const struct web_route *gette
     /* Expansions are read as anybody sees them, because the token of a guest's link allows few calls. */
     options.token = getter == exchange->related.getter ? exchange->token : "";
     options.traceparent = exchange->traceparent[0] != '\0' ? exchange->traceparent : NULL;
+    if (early)
+        memcpy (options.request_id.b, exchange->request_id.b, ID_SIZE);
     if (read != NULL) {
         read->exchange = exchange;
         snprintf (read->id, sizeof read->id, "%s", id);
@@ -131,13 +154,28 @@ static bool start_read (struct exchange *exchange, const struct web_route *gette
     if (read == NULL || id_parse (bytes_text (id), field) != STATUS_OK ||
         codec_encode (type, request, body, (size_t) type->encoded_max, &len) != STATUS_OK ||
         maitre_start (exchange->gateway->client, method_by_number (getter->method)->name,
-            (struct maitre_bytes){body, len}, &options, arrived, read, NULL) != MAITRE_OK) {
+            (struct maitre_bytes){body, len}, &options, early ? arrived_early : arrived, read,
+            early ? &exchange->related.early_call : NULL) != MAITRE_OK) {
         free (read);
         return false;
     }
     exchange->gateway->counters.calls++;
-    exchange->lookups++;
+    exchange->lookups += !early;
     return true;
+}
+
+void related_read_early (struct exchange *exchange, const void *request)
+{
+    const struct web_route *route = exchange->route;
+    char id[ID_TEXT_LEN + 1];
+    if (exchange->ticket.waited)
+        return; /* most requests of a rush are refused, and leave nothing to read */
+    if (exchange->related.getter == NULL ||
+        (route->method != METHOD_NUMBER_RESERVE_CREATE && route->method != METHOD_NUMBER_ORDER_PLACE &&
+            route->method != METHOD_NUMBER_PAY_CREATE))
+        return;
+    id_format (fields_at (request, fields_find (route->request->codec, route->made, NULL)->offset), id);
+    (void) start_read (exchange, exchange->related.getter, id, true);
 }
 
 /* The object as its GET route shows it. NULL if it does not exist, or if it still has to be read. */
@@ -145,7 +183,8 @@ static json_t *object_of (struct exchange *exchange, const struct web_route *get
 {
     const json_t *reply = json_object_get (exchange->related.replies, id);
     if (reply == NULL && exchange->lookups < ROUND_MAX && !exchange->related.failed &&
-        (json_object_set_new (exchange->related.replies, id, json_null ()) != 0 || !start_read (exchange, getter, id)))
+        (json_object_set_new (exchange->related.replies, id, json_null ()) != 0 ||
+            !start_read (exchange, getter, id, false)))
         exchange->related.failed = true;
     if (!json_is_string (reply))
         return NULL;

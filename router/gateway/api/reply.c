@@ -231,6 +231,10 @@ static void show_ok (struct exchange *exchange, const struct maitre_reply *reply
 
 void show_reply (struct exchange *exchange, const struct maitre_reply *reply)
 {
+    if (exchange->related.early_call != 0 && keep (exchange, reply))
+        return; /* the end of that read shows the reply */
+    if (exchange->related.early_call != 0)
+        maitre_cancel (exchange->gateway->client, exchange->related.early_call);
     exchange->related.reading = false;
     exchange->context.wanted_count = 0;
     exchange->context.now_ms = gateway_now_ms ();

@@ -16,6 +16,7 @@
 #include <maitre.h>
 #include <microhttpd.h>
 
+#include "router/gateway/exchange/provider_queue.h"
 #include "router/gateway/json/fields.h"
 #include "router/metrics/histogram.h"
 #include "schemas/generated/web.h"
@@ -92,6 +93,7 @@ struct gateway {
     struct exchange *firsts;   /* under way, with an Idempotency-Key that they were the first to bring */
     struct exchange *watchers; /* requests that wait for a change */
     uint32_t watching;
+    struct provider_queue queue; /* of new bookings and orders */
     struct watch_recent recent[WATCH_RECENT];
     struct stream *streams; /* that listen to events */
     uint32_t streaming;
@@ -123,6 +125,7 @@ struct once {
 struct related {
     const struct web_route *getter; /* of the object that a write changed; NULL: the reply is enough */
     json_t *replies;                /* by id: the encoded reply, or null while it is read or if there is none */
+    uint64_t early_call;            /* the read that was sent together with the write; 0: none is under way */
     bool offers, providers;         /* what `expand` asks for */
     bool reading;                   /* the reads under way are for these additions */
     bool failed;
@@ -158,6 +161,7 @@ struct exchange {
     struct id principal;     /* as the token says; the cluster judges it */
     struct id request_id;
     struct once once;
+    struct provider_ticket ticket; /* in the gateway's queue */
     struct fields_context context;
     struct kind *known;
     size_t known_size;

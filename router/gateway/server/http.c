@@ -274,6 +274,7 @@ static void serve (struct exchange *exchange)
 static enum MHD_Result give (struct exchange *exchange)
 {
     uploads_release (exchange); /* the client may never read the response */
+    provider_queue_leave (&exchange->gateway->queue, &exchange->ticket);
     session_finish (exchange);
     answer_finish (exchange);
     if (exchange->response == NULL)

@@ -1,0 +1,58 @@
+// Many bookings of one provider at once, and the read that is sent together with a new booking.
+// @ts-check
+import assert from "node:assert/strict";
+import { spawn } from "node:child_process";
+import { after, before, test } from "node:test";
+import { setTimeout as sleep } from "node:timers/promises";
+import { admin, good, hotel, key, person } from "./door.mjs";
+
+const url = `http://127.0.0.1:${process.env.SECOND_PORT}`;
+/** @type {import("node:child_process").ChildProcess} */
+let gateway;
+
+// With this timeout, a request that the queue forgets is never answered.
+before (async () => {
+  gateway = spawn (`${process.env.BIN}/maitre-gateway`, ["--listen", url.slice ("http://".length), "--timeout", "3600000"],
+    { stdio: "inherit" });
+  while (!await fetch (`${url}/readyz`).then (answer => answer.ok, () => false)) {
+    assert.equal (gateway.exitCode, null);
+    await sleep (50);
+  }
+});
+after (() => new Promise (resolve => gateway.once ("exit", resolve).kill ()));
+
+/** @param {string} token @param {string} offer @param {string} from @param {object} [more] */
+async function book (token, offer, from, more = {}) {
+  const answer = await fetch (`${url}/v1/reservations`, { method: "POST",
+    body: JSON.stringify ({ mode: "book", note: "late", items: [{ offer, from }], ...more }),
+    headers: { authorization: `Bearer ${token}`, "content-type": "application/json", "idempotency-key": key () } });
+  return { code: answer.status, json: await answer.json () };
+}
+
+const count_calls = async () =>
+  Number (/^maitre_gateway_calls_total (\d+)/m.exec (await (await fetch (`${url}/metrics`)).text ())?.[1]);
+
+test ("everybody in a rush is answered, and refusals free their place in the queue", { timeout: 300000 }, async () => {
+  const { room } = await hotel ();
+  const rush = (/** @type {object} */ more) =>
+    Promise.all (Array.from ({ length: 200 }, () => book (admin, room, "2047-03-01", more)));
+  for (const { code } of await rush ({ note: "x".repeat (5000) })) // refused before any call to the cluster
+    assert.equal (code, 400);
+  const answers = await rush ({});
+  assert.deepEqual (answers.filter (({ code }) => code === 201).map (({ json }) => json.note), ["late", "late"]);
+  assert.equal (answers.filter (({ json }) => json.reason === "SOLD_OUT").length, 198);
+  assert.equal ((await book (admin, room, "2047-03-02")).code, 201);
+});
+
+test ("a user's new booking is whole without a read after the write's reply", async () => {
+  const { room } = await hotel (), ann = await person (), bookings = 10;
+  await book (ann.token, room, "2047-04-01"); // the gateway looks the offer up
+  const calls_before = await count_calls ();
+  for (let day = 10; day < 10 + bookings; day++) {
+    const { json } = await book (ann.token, room, `2047-04-${day}`);
+    const { json: read } = await good ("GET", `/v1/reservations/${json.id}`, { token: ann.token });
+    assert.deepEqual (json, { ...read, cursor: json.cursor });
+  }
+  // The key, the write and the read. The order of the last two is not guaranteed, so some bookings may need a fourth call.
+  assert.ok (await count_calls () - calls_before < 4 * bookings);
+});
