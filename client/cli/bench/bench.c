@@ -44,7 +44,8 @@ static const char usage[] = "maitre bench WORKLOAD [options]  measure a running 
                             "                   booking (default: 0)\n"
                             "  --follow         add one reader of all events; reports events per second\n"
                             "                   and their delay after the request\n"
-                            "  --each-second    also report the number of operations in each second\n"
+                            "  --each-second    also report the number of operations in each second,\n"
+                            "                   and the longest gap between a client's answers\n"
                             "  --log FILE       write one JSON line per acknowledged booking, for verify\n"
                             "  --json           print one JSON object\n\n"
                             "It creates its own providers, offers and bookings, so MAITRE_TOKEN must be\n"
@@ -130,7 +131,8 @@ static int prepare_lane (struct bench *bench, struct bench_lane *lane, uint32_t 
     }
     if (bench->workload != BENCH_RACE) {
         lane->each_second = calloc (bench->seconds, sizeof *lane->each_second);
-        if (lane->each_second == NULL)
+        lane->each_gap_ns = calloc (bench->seconds, sizeof *lane->each_gap_ns);
+        if (lane->each_second == NULL || lane->each_gap_ns == NULL)
             return cli_complain (CLI_FAILED, "no memory");
     }
     return CLI_OK;
@@ -193,6 +195,7 @@ static int run (struct bench *bench)
         free (lanes[i].clients);
         free (lanes[i].latencies_us);
         free (lanes[i].each_second);
+        free (lanes[i].each_gap_ns);
     }
     free (lanes);
     return code;

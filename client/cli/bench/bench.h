@@ -66,6 +66,7 @@ struct bench_lane {
     uint32_t *latencies_us;
     size_t latency_count, latency_room;
     uint32_t *each_second; /* operations in each second of the measured window */
+    uint64_t *each_gap_ns; /* the longest gap that overlaps each of these seconds */
     uint64_t ops, refused, errors, unknown, attempts, gap_ns;
     char first_error[560];
 };

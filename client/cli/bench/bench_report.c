@@ -39,8 +39,11 @@ static bool merge (struct bench *bench, struct bench_lane *lanes)
         all->errors += lanes[i].errors;
         all->unknown += lanes[i].unknown;
         all->attempts += lanes[i].attempts;
-        for (uint64_t at = 0; all->each_second != NULL && at < bench->seconds; at++)
+        for (uint64_t at = 0; all->each_second != NULL && at < bench->seconds; at++) {
             all->each_second[at] += lanes[i].each_second[at];
+            if (lanes[i].each_gap_ns[at] > all->each_gap_ns[at])
+                all->each_gap_ns[at] = lanes[i].each_gap_ns[at];
+        }
         if (lanes[i].gap_ns > all->gap_ns)
             all->gap_ns = lanes[i].gap_ns;
         if (all->first_error[0] == '\0')
@@ -51,16 +54,20 @@ static bool merge (struct bench *bench, struct bench_lane *lanes)
 }
 
 /* A mean hides seconds in which hardly anything went: how many had less than half of what the median one had. */
-static bool report_seconds (const struct bench *bench, uint32_t *each, uint64_t ran_ns, json_t *object)
+static bool report_seconds (const struct bench *bench, const struct bench_lane *all, uint64_t ran_ns, json_t *object)
 {
+    uint32_t *each = all->each_second;
     size_t count = (size_t) (ran_ns / UINT64_C (1000000000)), slow = 0;
     if (each == NULL || count == 0)
         return true;
     if (bench->each_second) {
-        json_t *list = json_array ();
-        for (size_t i = 0; i < count; i++)
+        json_t *list = json_array (), *gaps = json_array ();
+        for (size_t i = 0; i < count; i++) {
             json_array_append_new (list, json_integer (each[i]));
+            json_array_append_new (gaps, json_integer ((json_int_t) (all->each_gap_ns[i] / 1000)));
+        }
         json_object_set_new (object, "each_second", list);
+        json_object_set_new (object, "each_second_gap_us", gaps);
     }
     qsort (each, count, sizeof *each, by_value);
     while (slow < count && each[slow] < each[count / 2] / 2)
@@ -92,7 +99,7 @@ int bench_report (struct bench *bench, struct bench_lane *lanes, double cpu_s, j
         "client_cpu_s", cpu_s);
     json_object_update (object, rest);
     json_decref (rest);
-    if (!report_seconds (bench, all->each_second, end_ns - bench->begin_ns, object))
+    if (!report_seconds (bench, all, end_ns - bench->begin_ns, object))
         return cli_complain (CLI_FAILED, "no memory for the report");
     json_object_update (object, more);
     json_decref (more);

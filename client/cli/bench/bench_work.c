@@ -139,6 +139,14 @@ static void note_error (struct bench_lane *lane, const struct maitre_reply *repl
             reply->reason, reply->message);
 }
 
+static void note_gap (struct bench_lane *lane, uint64_t from_ns, uint64_t to_ns)
+{
+    uint64_t begin_ns = lane->bench->begin_ns, second_ns = 1000000000;
+    for (uint64_t at = (from_ns - begin_ns) / second_ns; at <= (to_ns - begin_ns) / second_ns; at++)
+        if (to_ns - from_ns > lane->each_gap_ns[at])
+            lane->each_gap_ns[at] = to_ns - from_ns;
+}
+
 static void answer (struct maitre *handle, uint64_t call, const struct maitre_reply *reply, void *user)
 {
     (void) handle;
@@ -158,6 +166,8 @@ static void answer (struct maitre *handle, uint64_t call, const struct maitre_re
         uint64_t last = client->answered_ns > bench->begin_ns ? client->answered_ns : bench->begin_ns;
         if (counted && now_ns - last > client->gap_ns)
             client->gap_ns = now_ns - last;
+        if (counted && lane->each_gap_ns != NULL)
+            note_gap (lane, last, now_ns);
         client->answered_ns = now_ns;
         lane->attempts += counted ? 1 : 0;
         lane->refused += counted && refused ? 1 : 0;
