@@ -216,6 +216,14 @@ void raft_vote_persisted (struct raft *raft, struct raft_effects *effects)
     tally (raft, effects);
 }
 
+/* In a group of three that has lost its leader, a candidate whose log is shorter than ours cannot win, and nobody else is left
+ * to stand. Waiting for our rank's turn would only lengthen the failover (P6). In a larger group the others may elect it. */
+static bool sole_electable (const struct raft *raft, const struct raft_message *prevote)
+{
+    return raft_quick (raft) && raft->role != RAFT_CANDIDATE && raft_role_turns (raft) == 3 &&
+           raft_may_campaign (raft) && prevote->term > raft->term && !up_to_date (raft, prevote);
+}
+
 static void answer_prevote (struct raft *raft, const struct raft_message *message, struct raft_effects *effects)
 {
     bool granted = message->term > raft->term && up_to_date (raft, message) && !sticky (raft);
@@ -228,6 +236,8 @@ static void answer_prevote (struct raft *raft, const struct raft_message *messag
                                                                           : raft->term;
     reply->flags = granted ? (raft->suspect ? RAFT_FLAG_SUSPECT : 0) : RAFT_FLAG_REJECT;
     maitre_assert (reply->to == message->from);
+    if (sole_electable (raft, message))
+        raft_vote_prepare (raft, effects);
 }
 
 static void answer_vote (struct raft *raft, const struct raft_message *message, struct raft_effects *effects)

@@ -121,6 +121,37 @@ static void test_raft_failover__lost_link_tries_again_between_the_turns_of_other
     }
 }
 
+/* Replica 1 leads, and has sent one entry to replica 3, which is the last in rank. Returns whether that one stands for election
+ * when replica 2 asks for a pre-vote. */
+static bool stands_when_asked (uint32_t voters, bool leader_lost, uint64_t candidate_index)
+{
+    struct rig rig;
+    rig_open_voter (&rig, voters, 3, 1);
+    rig_append (&rig, 1, 1, 0, 0, 0, (uint64_t[]){1}, 1);
+    rig_turn (&rig);
+    rig_sync (&rig);
+    rig_reset (&rig);
+    if (leader_lost)
+        rig_step (&rig, (struct raft_event){.type = RAFT_LINK, .node = 1, .up = false});
+    rig_receive (&rig, rig_vote_request (&rig, RAFT_PREVOTE, 2, 2, candidate_index, candidate_index));
+    bool stands = rig_status (&rig).role == RAFT_PRE_CANDIDATE;
+    if (stands)
+        assert_int_equal (rig_now (&rig, RAFT_PREVOTE, 2)->index, 1);
+    assert_int_equal (rig_status (&rig).term, 1);
+    rig_close (&rig);
+    return stands;
+}
+
+/* P6: the only follower that can win does not wait for its rank's turn. */
+static void test_raft_failover__longer_log_stands_at_once_when_nobody_else_can_win (void **state)
+{
+    (void) state;
+    assert_true (stands_when_asked (3, true, 0));
+    assert_false (stands_when_asked (3, true, 1));  /* the candidate's log will do */
+    assert_false (stands_when_asked (3, false, 0)); /* the leader is still there */
+    assert_false (stands_when_asked (5, true, 0));  /* the other two may elect the candidate */
+}
+
 /* What a dead leader left in the socket must not look like life. */
 static void test_raft_failover__leftovers_of_a_dead_leader_do_not_delay (void **state)
 {
@@ -146,6 +177,7 @@ int main (void)
         cmocka_unit_test (test_raft_failover__lost_link_skips_the_rank_of_the_leader),
         cmocka_unit_test (test_raft_failover__lost_link_lets_those_go_first_who_applied),
         cmocka_unit_test (test_raft_failover__lost_link_tries_again_between_the_turns_of_others),
+        cmocka_unit_test (test_raft_failover__longer_log_stands_at_once_when_nobody_else_can_win),
         cmocka_unit_test (test_raft_failover__leftovers_of_a_dead_leader_do_not_delay),
     };
     return cmocka_run_group_tests (tests, NULL, NULL);
