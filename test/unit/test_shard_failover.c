@@ -199,6 +199,25 @@ static void test_shard_failover__a_new_leader_takes_writes_in_order_once_it_is_r
     }
 }
 
+/* With the old leader dead, no further message arrives that would give the shard another turn. */
+static void test_shard_failover__a_write_that_waited_is_proposed_as_soon_as_the_leader_is_ready (void **state)
+{
+    (void) state;
+    for (int round = 0; round < 5; round++) { /* in one, a heartbeat may be due by chance */
+        uint32_t old = shard_world_leader (w), fresh;
+        shard_world_crash (w, old);
+        while ((fresh = shard_world_leader (w)) == 0)
+            shard_world_run (w, 1);
+        uint64_t noop = shard_world_status (w, fresh).last_index, token = book (fresh);
+        while (shard_world_status (w, fresh).applied_index < noop)
+            shard_world_run (w, 1);
+        shard_world_run (w, 1);
+        assert_true (shard_world_status (w, fresh).last_index > noop);
+        assert_int_equal (shard_world_wait (w, token)->status, STATUS_OK);
+        shard_world_settle (w);
+    }
+}
+
 static void test_shard_failover__writes_that_wait_for_a_leader_in_vain_are_refused (void **state)
 {
     (void) state;
@@ -544,6 +563,8 @@ int main (void)
             test_shard_failover__an_entry_that_survives_its_leader_is_replayed, set_up, tear_down),
         cmocka_unit_test_setup_teardown (
             test_shard_failover__a_new_leader_takes_writes_in_order_once_it_is_ready, set_up, tear_down),
+        cmocka_unit_test_setup_teardown (
+            test_shard_failover__a_write_that_waited_is_proposed_as_soon_as_the_leader_is_ready, set_up, tear_down),
         cmocka_unit_test_setup_teardown (
             test_shard_failover__writes_that_wait_for_a_leader_in_vain_are_refused, set_up, tear_down),
         cmocka_unit_test_setup_teardown (
