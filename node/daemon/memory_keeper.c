@@ -11,6 +11,7 @@
 #include <sys/prctl.h>
 #include <sys/syscall.h>
 #include <sys/wait.h>
+#include <time.h>
 #include <unistd.h>
 
 #include "node/core/event_log.h"
@@ -28,7 +29,8 @@
 #endif
 
 #define STACK_BYTES 16384
-#define OWN_FD 0 /* the one descriptor that it keeps */
+#define OWN_FD 0      /* the one descriptor that it keeps */
+#define LINGER_MS 250 /* longer than a failover, and shorter than the pause before a supervisor restarts the node */
 
 static _Alignas(16) char stack[STACK_BYTES];
 static pid_t keeper;        /* 0: there is none */
@@ -47,6 +49,8 @@ static int keep (void *argument)
     struct pollfd ended = {.fd = OWN_FD, .events = POLLIN};
     while (ready && syscall (SYS_ppoll, &ended, 1, NULL, NULL, 0) < 0 && errno == EINTR)
         ;
+    if (ready)
+        syscall (SYS_ppoll, NULL, 0, &(struct timespec){.tv_nsec = LINGER_MS * 1000000L}, NULL, 0);
     syscall (SYS_exit_group, 0);
     return 0;
 }

@@ -4,6 +4,8 @@
  * 45 ms a GiB, in which the other nodes still see every connection standing, and wait for a leader that is gone. The keeper
  * is a sleeping process that shares the memory and has no descriptor but one, which becomes readable when the node has
  * ended. So the node's end frees nothing: its sockets close at once, and the memory goes with the keeper, a moment later.
+ * The keeper waits a quarter of a second first, because freeing occupies a core that other nodes and clients on the same
+ * machine need for the failover.
  *
  * It shows in a list of processes as "memory-keeper" with the node's arguments and memory, which is counted once. Where it
  * cannot be had (Linux before 5.9, no more processes) the node runs without, and dies as slowly as any other; so it does
