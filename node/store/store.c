@@ -276,12 +276,7 @@ uint64_t store_held_bytes (const struct store *store)
 
 void store_stats (struct store *store, struct store_stats *stats)
 {
-    int level0 = 0;
-    char *value = rocksdb_property_value (store->state.db, "rocksdb.num-files-at-level0");
-    if (value != NULL) {
-        level0 = atoi (value);
-        rocksdb_free (value);
-    }
+    int level0 = database_level0_files (&store->state);
     pthread_mutex_lock (&store->lock);
     *stats = store->stats;
     stats->turn_last = store->turn_last;

@@ -157,6 +157,14 @@ enum status database_open (
     return tell_holder (dir, what, error);
 }
 
+int database_level0_files (const struct database *database)
+{
+    char *value = rocksdb_property_value (database->db, "rocksdb.num-files-at-level0");
+    int files = value == NULL ? 0 : atoi (value);
+    rocksdb_free (value);
+    return files;
+}
+
 enum status store_forget_ingest (struct store *store, struct store_error *error)
 {
     DIR *folder = opendir (store->ingest_dir);
@@ -185,6 +193,8 @@ void database_close (struct database *database)
         rocksdb_cache_destroy (database->cache);
     if (database->limiter != NULL)
         rocksdb_ratelimiter_destroy (database->limiter);
+    if (database->pace != NULL)
+        rocksdb_compactionfilter_destroy (database->pace);
     if (database->env != NULL)
         rocksdb_env_destroy (database->env);
     *database = (struct database){0};

@@ -24,6 +24,8 @@ struct database {
     rocksdb_readoptions_t *read;
     rocksdb_writeoptions_t *write;
     rocksdb_ratelimiter_t *limiter;
+    rocksdb_compactionfilter_t *pace; /* of the state alone: state_pace.h */
+    atomic_size_t pace_bytes_per_s;
     rocksdb_env_t *env;
 };
 
@@ -124,6 +126,7 @@ void database_limit (struct database *database, size_t bytes_per_s); /* of flush
 void database_set_table (struct database *database, size_t cache_bytes, size_t block_bytes, bool filter);
 WARN_UNUSED enum status database_open (
     struct database *database, const char *dir, bool read_only, const char *what, struct store_error *error);
+int database_level0_files (const struct database *database); /* that wait for compaction */
 void database_close (struct database *database);
 
 #endif

@@ -6,6 +6,7 @@
 #include <unistd.h>
 
 #include "node/failpoint/failpoint.h"
+#include "node/store/state/state_pace.h"
 
 /* RESOURCE_EXHAUSTED: the disk is full. Nothing of the file is live, so whoever writes it may try again. */
 static enum status fail_write (struct store_error *error, char *failed)
@@ -147,6 +148,7 @@ enum status sst_ingest (struct sst *sst, struct store_error *error)
         return database_fail (error, "the state database does not take files in", failed);
     if (database_unbounded (&store->state))
         return take_out (sst, error);
+    state_pace_update (store);
     pthread_mutex_lock (&store->lock);
     store->stats.state_writes++;
     pthread_mutex_unlock (&store->lock);

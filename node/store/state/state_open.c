@@ -1,9 +1,10 @@
 #include <limits.h>
 
 #include "node/store/state/state_internal.h"
+#include "node/store/state/state_pace.h"
 
 #define MIB ((size_t) 1024 * 1024)
-#define MERGED_BYTES_PER_S (5 * MIB) /* an eighth of a core; the log is synced on the same disk meanwhile */
+#define MERGED_BYTES_PER_S_MAX (20 * MIB) /* on the disk that also syncs the log; state_pace.h sets the usual rate */
 #define UNMERGED_BYTES (512 * MIB)
 #define UNMERGED_MOST 48 /* files: who reads a range opens all of them */
 
@@ -39,11 +40,13 @@ enum status database_open_state (struct store *store, bool create, struct store_
     rocksdb_options_set_level0_stop_writes_trigger (state->options, INT_MAX);
     rocksdb_options_set_soft_pending_compaction_bytes_limit (state->options, 0);
     rocksdb_options_set_hard_pending_compaction_bytes_limit (state->options, 0);
-    database_limit (state, MERGED_BYTES_PER_S);
+    database_limit (state, MERGED_BYTES_PER_S_MAX);
     rocksdb_options_set_level_compaction_dynamic_level_bytes (state->options, 1);
     rocksdb_options_set_max_bytes_for_level_base (state->options, UNMERGED_BYTES);
-    if (!database_set_by_text (state, "compaction_pri=kOldestSmallestSeqFirst"))
+    /* With a compaction filter, RocksDB would otherwise rewrite every file once a month. */
+    if (!database_set_by_text (state, "compaction_pri=kOldestSmallestSeqFirst;periodic_compaction_seconds=0"))
         return store_fail (error, STATUS_INTERNAL, "this RocksDB lacks an option that maitred needs");
+    state_pace_init (store);
     database_set_table (state, cache, 8 * 1024, true);
     rocksdb_writeoptions_disable_WAL (state->write, 1);
     status = database_open (state, store->state_dir, store->folder.read_only, "state database", error);
@@ -51,7 +54,9 @@ enum status database_open_state (struct store *store, bool create, struct store_
     if (status == STATUS_OK && database_unbounded (state))
         return store_fail (error, STATUS_DATA_LOSS,
             "state database: the disk did not let it read a file that it was given, so its keys cannot be found");
-    if (status == STATUS_OK)
-        state_deleted_read (store);
-    return status;
+    if (status != STATUS_OK)
+        return status;
+    state_deleted_read (store);
+    state_pace_update (store);
+    return STATUS_OK;
 }
