@@ -36,12 +36,14 @@ load helpers
 }
 
 @test "scripts/bench: one JSON line with the nodes' CPU and memory, nothing left running" {
-  run --separate-stderr "$ROOT/scripts/bench" reserve:8 --seconds 1 --warmup 0 --no-curve --shards 8 --bin "$BIN"
+  run --separate-stderr "$ROOT/scripts/bench" reserve:8 --seconds 1 --warmup 0 --no-curve --shards 8 --bench --each-second --bin "$BIN"
   same 0 "$status" "exit code ($stderr)"
   same 1 "${#lines[@]}" "lines"
   [ "$(printf '%s' "$output" | json ops)" -gt 0 ]
   same 0 "$(printf '%s' "$output" | json errors)" "errors"
   same 3 "$(printf '%s' "$output" | json 'resident_kib.#')" "nodes"
+  same 1 "$(printf '%s' "$output" | json 'each_second_gap_us.#')" "seconds with a gap"
+  [ "$(printf '%s' "$output" | json each_second_gap_us.0)" -gt 0 ]
   printf '%s' "$output" | json server_cpu_s_per_1000
   same "" "$(find "$TMPDIR" -name 'maitred-bench.*')" "folders left"
 }

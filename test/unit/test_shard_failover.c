@@ -204,10 +204,11 @@ static void test_shard_failover__a_write_that_waited_is_proposed_as_soon_as_the_
 {
     (void) state;
     for (int round = 0; round < 5; round++) { /* in one, a heartbeat may be due by chance */
-        uint32_t old = shard_world_leader (w), fresh;
+        uint32_t old = shard_world_elect (w), fresh = 1;
         shard_world_crash (w, old);
-        while ((fresh = shard_world_leader (w)) == 0)
-            shard_world_run (w, 1);
+        for (; fresh == old || shard_world_status (w, fresh).role != RAFT_LEADER; fresh = fresh % 3 + 1)
+            shard_world_run (w, fresh == 3);          /* a millisecond, after a look at every node */
+        assert_int_equal (shard_world_leader (w), 0); /* not ready yet */
         uint64_t noop = shard_world_status (w, fresh).last_index, token = book (fresh);
         while (shard_world_status (w, fresh).applied_index < noop)
             shard_world_run (w, 1);
