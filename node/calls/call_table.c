@@ -2,6 +2,7 @@
 #include <stdlib.h>
 
 #include "node/calls/calls.h"
+#include "node/calls/read_barrier.h"
 
 enum status calls_open (struct calls *calls)
 {
@@ -24,6 +25,7 @@ void calls_close (struct calls *calls)
     asks_close (calls);
     commons_close (calls);
     lookups_close (calls);
+    read_barrier_close (calls);
     if (calls->table == NULL)
         return;
     for (uint32_t i = 0; i < calls->core->config.limits.calls; i++) {

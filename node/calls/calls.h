@@ -36,6 +36,7 @@ struct call;
 struct fanout;
 struct common;
 struct lookup;
+struct read_barrier;
 
 /* Takes the answer to a call, which ends with it. */
 typedef void call_answered (void *asker, struct call *call, const struct route_answer *answer);
@@ -115,6 +116,8 @@ struct calls {
     struct common *commons;             /* so do searches over several shards */
     struct lookup *lookups;             /* writes that wait for what other shards say */
     bool lookups_due;                   /* one of them can go on */
+    struct read_barrier *barrier;       /* searches that wait for the leaders' positions; NULL before the first one */
+    bool barrier_due;                   /* it has something to do */
     struct ask *asks_first, *asks_last; /* of shards led here, from this turn */
     uint32_t held;                      /* calls that wait for a leader ... */
     size_t held_bytes;

@@ -3,7 +3,7 @@
  * Invariants
  *   1. A page holds whole parts, and of the last shard a prefix that the shard itself cut: its token says where to go on.
  *   2. Slots of the window cover shards[merge] .. shards[ask - 1]; each is asked or answered.
- *   3. avail.Search is the exception to 1: every page asks all shards, and fanout_search.c sorts their results.
+ *   3. avail.Search is the exception to 1: every page covers all shards, and fanout_search.c sorts their results.
  *   4. The first page of auth.Export begins with the system shard, which has the application to open a business.
  */
 #include <stdio.h>
@@ -11,11 +11,14 @@
 
 #include "node/calls/fanout_internal.h"
 #include "node/calls/list_where.h"
+#include "node/calls/read_barrier.h"
+#include "node/services/avail/avail_search.h"
 #include "schemas/generated/events.h"
 #include "schemas/runtime/placement_hash.h"
 
 #define PAGE_SIZE_DEFAULT 100
-#define PLACES_MS_MAX 1000 /* so long a list waits to hear where somebody's things are: then it asks everywhere */
+#define SEARCHES_US_MAX 1000 /* no further search begins in a loop iteration after this time, so that bookings pass */
+#define PLACES_MS_MAX 1000   /* so long a list waits to hear where somebody's things are: then it asks everywhere */
 
 /* ---- life */
 
@@ -86,6 +89,8 @@ static void finish (struct calls *calls, struct fanout *fanout)
 {
     struct core *core = calls->core;
     const struct codec_type *type = fanout->method->reply;
+    if (fanout->search != NULL)
+        fanout_search_finish (fanout);
     fanout_sync_finish (fanout);
     set_token (type, fanout->reply, bytes_of (fanout->next_token, fanout->next_token_len));
     for (uint32_t i = 0; i < type->field_count; i++) {
@@ -317,8 +322,21 @@ static void pump (struct calls *calls, struct fanout *fanout)
     }
 }
 
+static void pump_searches (struct calls *calls)
+{
+    if (!calls->barrier_due)
+        return;
+    read_barrier_pump (calls);
+    uint64_t until_us = clock_us () + SEARCHES_US_MAX;
+    for (struct call *call; clock_us () < until_us && (call = read_barrier_take (calls)) != NULL;) {
+        fanout_search_here (calls, call->fanout);
+        pump (calls, call->fanout);
+    }
+}
+
 void fanouts_pump (struct calls *calls)
 {
+    pump_searches (calls);
     while (calls->fanouts != NULL) {
         struct fanout *fanout = calls->fanouts;
         calls->fanouts = fanout->next_queued;
@@ -365,5 +383,6 @@ void fanout_start (struct calls *calls, struct call *call, struct bytes body)
         return;
     }
     fanout->first_shard = first;
-    enqueue (calls, fanout);
+    if (fanout->search == NULL || !avail_search_is_indexed (fanout->request) || !read_barrier_join (calls, call))
+        enqueue (calls, fanout);
 }

@@ -125,6 +125,10 @@ void *fanout_decode_part (const struct fanout *fanout, const struct part *part, 
 
 /* fanout_search.c. fanout_search_open is false when the client's page token is not of this search. */
 bool fanout_search_open (struct fanout *fanout);
+/* Searches the replicas on this node that are up to date, for a call that the read barrier has released. Sets
+ * fanout->shards to the shards that remain to be asked. */
+void fanout_search_here (struct calls *calls, struct fanout *fanout);
+void fanout_search_finish (struct fanout *fanout);
 void fanout_search_ask (struct fanout *fanout, uint32_t at, uint8_t token[SERVICES_PAGE_TOKEN_BYTES_MAX]);
 enum merge fanout_search_merge (struct fanout *fanout, struct part *part);
 

@@ -216,6 +216,8 @@ void overlay_commit (struct overlay *self)
 {
     for (size_t i = 0; i < self->count; i++) {
         struct overlay_row *row = self->rows[i];
+        if (self->committed != NULL)
+            self->committed (self->committed_context, row_key (row));
         if (row->removed)
             state_remove (self->below, row_key (row));
         else

@@ -20,6 +20,8 @@ struct overlay {
     bool tables[UINT8_MAX + 1];    /* by the first byte of a key: false if no row begins with it */
     void (*probe) (void *context); /* for fault injection: called before each access; may be NULL */
     void *probe_context;
+    void (*committed) (void *context, struct bytes key); /* called by overlay_commit for each row; may be NULL */
+    void *committed_context;
 };
 
 void overlay_init (struct overlay *self, struct state *below);

@@ -124,6 +124,7 @@ void shard_destroy (struct shard **self_p)
     shard_calls_close (self);
     shard_readers_close (self);
     shard_places_close (self);
+    shard_search_close (self);
     shard_guard_close (self);
     free (self->replies);
     free (self->jobs);

@@ -46,6 +46,7 @@
 
 struct snapshot_chunk; /* schemas/generated/shard.h */
 struct snapshot_ack;
+struct avail_source; /* node/services/avail/avail_search.h */
 
 #define SHARD_CALLS_MAX 4096 /* calls in flight in one shard; more are refused, RESOURCE_EXHAUSTED */
 #define SHARD_WAITING_BYTES_MAX (8 * 1024 * 1024) /* bodies of calls that wait outside the log; likewise */
@@ -294,6 +295,12 @@ void shard_rules_set (struct shard *self, uint64_t rules);
 bool shard_leads (const struct shard *self);
 
 void shard_status_get (const struct shard *self, struct shard_status *status);
+
+/* A leader answers an avail.Search of a node itself with its position: applied index u64, log time u64. */
+#define SHARD_POSITION_BYTES 16
+
+/* Lets a search read this replica, inside a guard and before the next step. False if it has not reached the position. */
+bool shard_search_open (struct shard *self, const uint8_t position[SHARD_POSITION_BYTES], struct avail_source *source);
 
 /* The term of a log index and the configuration as of it, for a cut of the stored log there; false when the log does not
  * reach back to it. No members: the replica is a new one and has not come to the entry that names them; the state must not be

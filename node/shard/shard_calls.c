@@ -189,8 +189,7 @@ static void proposed_push (struct shard *self, uint64_t index, uint64_t term, ui
     self->proposed[at] = (struct proposed_call){.index = index, .term = term, .token = token, .waiting = waiting};
 }
 
-/* What a node makes itself bears the time of the median that it would have to bear out. */
-static bool is_nodes_own (const struct principal *principal)
+bool shard_is_nodes_own (const struct principal *principal)
 {
     return id_is_zero (&principal->id) && principal->roles == ROLE_ADMIN;
 }
@@ -201,8 +200,9 @@ bool shard_calls_propose (struct shard *self, const struct shard_call *call, str
     size_t size = logged_body.len + call->prepared.len + 256;
     uint8_t *payload = output_alloc (&self->output, size);
     size_t len = 0;
-    if (!is_nodes_own (&call->principal) && !log_time_called (&self->log_time, id_time_ms (&call->request_id),
-                                                OUTCOMES_AHEAD_MS_MAX, self->now_ms, self->wall_median_ms)) {
+    /* What a node makes itself bears the time of the median that it would have to bear out. */
+    if (!shard_is_nodes_own (&call->principal) && !log_time_called (&self->log_time, id_time_ms (&call->request_id),
+                                                      OUTCOMES_AHEAD_MS_MAX, self->now_ms, self->wall_median_ms)) {
         shard_calls_refuse_not_leader (self, call->token); /* soon it is known who is right */
         return false;
     }

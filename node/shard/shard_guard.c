@@ -39,11 +39,16 @@ void shard_guard_report (struct shard *self, enum shard_stage stage, const struc
         .cause = self->cause};
 }
 
-bool shard_guard_try (struct shard *self, enum shard_stage stage, void (*function) (void *argument), void *argument)
+void shard_guard_begin (struct shard *self, enum shard_stage stage)
 {
     overlay_drop (&self->writes, UINT64_MAX);
     self->writes.below = stage == SHARD_STAGE_TRIAL ? &self->pending.state : &self->state;
     self->stage = stage;
+}
+
+bool shard_guard_try (struct shard *self, enum shard_stage stage, void (*function) (void *argument), void *argument)
+{
+    shard_guard_begin (self, stage);
     return guard_run (function, argument, &self->cause);
 }
 
@@ -92,6 +97,10 @@ static void run_read (void *argument)
 {
     const struct lookup *lookup = argument;
     struct shard *self = lookup->self;
+    if (lookup->call->method->number == METHOD_NUMBER_AVAIL_SEARCH) {
+        shard_search_read (self, lookup->call, lookup->log_time_ms, lookup->reply);
+        return;
+    }
     services_read_on (&self->services, &self->writes.state, lookup->call->method, &lookup->call->principal,
         lookup->call->body, lookup->watch, lookup->log_time_ms, self->scratch, lookup->reply);
 }

@@ -270,6 +270,7 @@ struct shard {
         uint64_t index; /* 0: none */
     } unsent_write;     /* the last call that this leadership proposed in this turn */
 
+    struct avail_index *search_index; /* NULL until the first search */
     struct shard_readers readers;
     struct shard_txns txns;
     struct shard_places places;
@@ -305,6 +306,8 @@ WARN_UNUSED enum status shard_raft_step (struct shard *self, struct raft_event *
 /* shard_guard.c */
 void shard_guard_init (struct shard *self, const struct shard_config *config);
 void shard_guard_close (struct shard *self);
+/* Makes self->writes.state an empty buffer over the state of that stage. */
+void shard_guard_begin (struct shard *self, enum shard_stage stage);
 /* Runs service code, which must use self->writes.state. Returns false and sets self->cause when a check fails. */
 bool shard_guard_try (struct shard *self, enum shard_stage stage, void (*function) (void *argument), void *argument);
 /* The same for the leader's own work; reports a failure. */
@@ -333,6 +336,7 @@ WARN_UNUSED enum status shard_propose (
 /* shard_calls.c */
 /* Leads and is not handing over, and everything before its term is applied. */
 bool shard_ready (const struct shard *self);
+bool shard_is_nodes_own (const struct principal *principal);
 void shard_calls_start (struct shard *self, const struct shard_call *call);
 void shard_calls_release_ready (struct shard *self);
 void shard_calls_expire (struct shard *self);
@@ -408,6 +412,12 @@ void shard_apply_committed (struct shard *self);
 /* Applies everything that waits. */
 void shard_apply_all (struct shard *self);
 void shard_housekeeping (struct shard *self);
+
+/* shard_search.c */
+/* Answers avail.Search, inside a guard. */
+void shard_search_read (
+    struct shard *self, const struct shard_call *call, uint64_t time_ms, struct services_reply *reply);
+void shard_search_close (struct shard *self); /* also when the state is replaced */
 
 /* shard_rules.c */
 #define SHARD_NEWER_RELEASE "the cluster was upgraded to a newer release than this one: start that release here"

@@ -81,6 +81,7 @@ static void receive_finish (struct shard *self, const struct snapshot_chunk *chu
     maitre_assert (self->status.role != RAFT_LEADER);
     struct snapshot_in in = self->in;
     self->in.active = false;
+    shard_search_close (self);
     enum status status =
         self->snapshot_ops->finish (self->snapshot_context, self->shard, in.index, in.index_term, &in.members);
     if (status == STATUS_UNAVAILABLE) {

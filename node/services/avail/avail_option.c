@@ -32,8 +32,7 @@ bool avail_is_open (struct service_call *call, const struct offer_head *head)
     return head->state == OFFER_STATE_OPEN && (!load_quota (call, head, &quota) || quota.state == OFFER_STATE_OPEN);
 }
 
-/* Lowers each of left[] to what this one counter has left. */
-static void limit_by_counter (
+void avail_limit_by_counter (
     struct service_call *call, const struct offer_head *counter, uint64_t first, uint64_t count, uint32_t *left)
 {
     size_t mark = call->arena->used;
@@ -55,9 +54,9 @@ void avail_units_left (
 {
     struct offer_head quota;
     dish_left_in (call, head, first, count, left);
-    limit_by_counter (call, head, first, count, left);
+    avail_limit_by_counter (call, head, first, count, left);
     if (load_quota (call, head, &quota))
-        limit_by_counter (call, &quota, first, count, left);
+        avail_limit_by_counter (call, &quota, first, count, left);
     if (units_are_tables (head))
         units_tables_left (call, head, first, count, left);
 }

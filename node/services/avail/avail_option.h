@@ -16,6 +16,10 @@
 /* False when the offer or its quota is paused or closed. */
 bool avail_is_open (struct service_call *call, const struct offer_head *head);
 
+/* Lowers each of left[] to what this one counter has left. */
+void avail_limit_by_counter (
+    struct service_call *call, const struct offer_head *counter, uint64_t first, uint64_t count, uint32_t *left);
+
 /* The units that the offer and its quota have left in each of `count` buckets; 0 outside their ranges. */
 void avail_units_left (
     struct service_call *call, const struct offer_head *head, uint64_t first, uint64_t count, uint32_t *left);

@@ -7,6 +7,7 @@
  *   1. The order is that of the keys' bytes: currency, total, offer id, rate plan. No two results have the same key.
  *   2. The cursor in a client's page token is the key of the last result on the previous page. A shard that has not looked
  *      at all its offers yet returns that key (zeros on the first page) followed by the id of the last one it looked at.
+ *      A node that has a full ranking already sends that key followed by the rank of its last result (avail_search.h).
  */
 #ifndef MAITRED_NODE_SERVICES_AVAIL_AVAIL_RANKING_H
 #define MAITRED_NODE_SERVICES_AVAIL_AVAIL_RANKING_H

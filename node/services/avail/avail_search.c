@@ -2,22 +2,14 @@
 #include "node/services/avail/avail.h"
 
 #include "node/services/avail/avail_option.h"
-#include "node/services/avail/avail_ranking.h"
+#include "node/services/avail/avail_search.h"
 #include "node/services/catalog/catalog.h"
 #include "node/services/contact/contact_find.h"
 #include "node/services/gallery/gallery.h"
 #include "node/services/stock/calendar.h"
 #include "schemas/runtime/assert.h"
 
-#define OFFERS_PER_READ_MAX 1000 /* other calls get their turn before the shard is asked for the rest */
 #define MINUTES_DEFAULT 60
-
-struct search {
-    const struct avail_search_request *request;
-    struct avail_ranking *ranking;
-    uint8_t cursor[AVAIL_KEY_BYTES + ID_SIZE]; /* invariant 2 of avail_ranking.h */
-    size_t offers_seen;
-};
 
 static bool is_in_capitals (struct bytes text)
 {
@@ -27,10 +19,10 @@ static bool is_in_capitals (struct bytes text)
     return true;
 }
 
-/* False after refusing. */
-static bool check_request (struct service_call *call, const struct avail_search_request *request)
+const char *avail_search_fault (const struct avail_search_request *request, const char **field)
 {
-    const char *field = "to", *message = NULL;
+    const char *message = NULL;
+    *field = "to";
     if (request->has_to && request->has_from_minute) {
         message = "to is for nights and from_minute is for hours and slots; leave one of them out";
     } else if (request->has_to && request->to <= request->from) {
@@ -38,27 +30,25 @@ static bool check_request (struct service_call *call, const struct avail_search_
     } else if (request->has_to && request->to - request->from > COUNTER_RUN_BUCKETS_MAX) {
         message = "a stay has at most 366 nights; choose an earlier day of departure";
     } else if (request->has_minutes && !request->has_from_minute) {
-        field = "minutes";
+        *field = "minutes";
         message = "minutes needs a time to start at; add from_minute, or leave minutes out";
     } else if (request->has_people ? request->has_adults || request->children_count > 0
                                    : request->children_count > 0 && !request->has_adults) {
-        field = "adults";
+        *field = "adults";
         message = "give either people, or adults and the children's ages; correct the party";
     } else if (request->has_price_max_minor && request->price_min_minor > request->price_max_minor) {
-        field = "price_max_minor";
+        *field = "price_max_minor";
         message = "the highest price is below the lowest; correct one of them";
     } else if (request->has_currency && !is_in_capitals (request->currency)) {
-        field = "currency";
+        *field = "currency";
         message = "the currency must be three capital letters of ISO 4217, such as GBP; correct it";
     }
-    if (message != NULL)
-        service_refuse_field (call, STATUS_INVALID_ARGUMENT, "BAD_REQUEST", message, field);
-    return message == NULL;
+    return message;
 }
 
 /* ---- filters */
 
-static bool head_matches (const struct avail_search_request *request, const struct offer_head *head)
+bool avail_search_matches (const struct avail_search_request *request, const struct offer_head *head)
 {
     uint32_t bucket_s = calendar_bucket_s (head);
     return (request->has_kind ? head->kind == request->kind : head->kind != OFFER_KIND_QUOTA) &&
@@ -89,26 +79,23 @@ static uint64_t party_of (const struct avail_search_request *request)
     return request->has_adults ? request->adults + request->children_count : request->people;
 }
 
-static uint64_t quantity_for (const struct avail_search_request *request, const struct offer_head *head)
+uint64_t avail_search_quantity (const struct avail_search_request *request, uint64_t kind, uint64_t people)
 {
     if (request->has_quantity)
         return request->quantity;
-    if (party_of (request) == 0 || head->people == 0 || head->kind == OFFER_KIND_TABLE)
+    if (party_of (request) == 0 || people == 0 || kind == OFFER_KIND_TABLE)
         return 1;
-    return (party_of (request) + head->people - 1) / head->people;
+    return (party_of (request) + people - 1) / people;
 }
 
-/* What the party would book of this offer. False if the provider's clocks skip the requested time. */
-static bool make_item (struct service_call *call, const struct avail_search_request *request,
-    const struct offer_head *head, const struct provider *provider, struct reserve_item *item)
+struct reserve_item avail_search_item (const struct avail_search_request *request, const struct offer_head *head)
 {
-    int64_t starts_s[2];
-    *item = (struct reserve_item){.offer = head->offer,
+    return (struct reserve_item){.offer = head->offer,
         .first = request->from,
         .has_count = true,
         .count = request->has_to ? request->to - request->from : 1,
         .has_quantity = true,
-        .quantity = quantity_for (request, head),
+        .quantity = avail_search_quantity (request, head->kind, head->people),
         .has_people = party_of (request) > 0,
         .people = party_of (request),
         .has_adults = request->has_adults,
@@ -116,6 +103,14 @@ static bool make_item (struct service_call *call, const struct avail_search_requ
         .has_children = request->children_count > 0,
         .children = request->children,
         .children_count = request->children_count};
+}
+
+/* What the party would book of this offer. False if the provider's clocks skip the requested time. */
+static bool make_item (struct service_call *call, const struct avail_search_request *request,
+    const struct offer_head *head, const struct provider *provider, struct reserve_item *item)
+{
+    int64_t starts_s[2];
+    *item = avail_search_item (request, head);
     if (!request->has_from_minute)
         return true;
     int64_t local_s = (int64_t) (request->from * ZONE_DAY_S + request->from_minute * 60);
@@ -136,7 +131,7 @@ static bool make_item (struct service_call *call, const struct avail_search_requ
 }
 
 /* Ranks the item under one rate plan; NULL is the standard rate. False when a record is missing. */
-static bool rank_item (struct service_call *call, struct search *search, const struct offer_head *head,
+static bool rank_item (struct service_call *call, struct avail_search *search, const struct offer_head *head,
     const struct provider *provider, struct reserve_item item, const struct rate_plan *plan)
 {
     const struct avail_search_request *request = search->request;
@@ -169,8 +164,7 @@ static bool rank_item (struct service_call *call, struct search *search, const s
     return true;
 }
 
-/* False when a record is missing. */
-static bool rank_offer (struct service_call *call, struct search *search, const struct id *id)
+bool avail_search_offer (struct service_call *call, struct avail_search *search, const struct id *id)
 {
     struct offer_head head;
     struct provider provider;
@@ -178,7 +172,7 @@ static bool rank_offer (struct service_call *call, struct search *search, const 
     struct reserve_item item;
     if (!offer_head_load (call, id, &head))
         return false;
-    if (!head_matches (search->request, &head))
+    if (!avail_search_matches (search->request, &head))
         return true;
     if (!catalog_provider_load (call, &head.provider, &provider) ||
         ((head.features & OFFER_HAS_PRICING) != 0 && !catalog_offer_load (call, id, &offer)))
@@ -197,31 +191,47 @@ static bool rank_offer (struct service_call *call, struct search *search, const 
 
 static enum service_row visit_offer (struct service_call *call, void *argument, const struct id *id)
 {
-    struct search *search = argument;
-    if (search->offers_seen++ >= OFFERS_PER_READ_MAX)
+    struct avail_search *search = argument;
+    if (search->offers_seen++ >= AVAIL_OFFERS_PER_READ_MAX)
         return SERVICE_ROW_FULL;
     memcpy (search->cursor + AVAIL_KEY_BYTES, id->b, ID_SIZE);
-    if (!rank_offer (call, search, id))
+    if (!avail_search_offer (call, search, id))
         service_damage (call);
     return SERVICE_ROW_SKIPPED; /* the ranking has its own copy */
 }
 
-void avail_search_read (struct service_call *call)
+/* False when the index cannot answer. */
+static bool search_index (struct service_call *call, struct avail_search search, struct avail_index *index)
+{
+    struct avail_source source = {
+        .config = call->config, .state = call->state, .index = index, .rules = call->rules, .time_ms = call->time_ms};
+    return index != NULL && avail_search_is_indexed (search.request) &&
+           avail_search_sources (&search, &call->principal, &source, 1, 0, call->arena) && source.searched;
+}
+
+void avail_search_answer (struct service_call *call, struct avail_index *index)
 {
     const struct avail_search_request *request = call->request;
-    struct search search = {.request = request, .ranking = service_alloc (call, sizeof *search.ranking)};
+    struct avail_search search = {
+        .request = request, .ranking = service_alloc (call, sizeof *search.ranking), .rank_max = UINT64_MAX};
     struct avail_search_reply reply = {0};
     struct service_page page;
-    if (!check_request (call, request) || !service_page_open (call, &page))
+    const char *field, *fault = avail_search_fault (request, &field);
+    if (fault != NULL)
+        service_refuse_field (call, STATUS_INVALID_ARGUMENT, "BAD_REQUEST", fault, field);
+    if (fault != NULL || !service_page_open (call, &page))
         return;
     avail_ranking_init (search.ranking, request, page.limit);
     bool resumes = page.cursor.len == sizeof search.cursor;
-    if (resumes || page.cursor.len == AVAIL_KEY_BYTES)
+    if (page.cursor.len >= AVAIL_KEY_BYTES)
         memcpy (search.cursor, page.cursor.data, AVAIL_KEY_BYTES);
+    if (page.cursor.len == AVAIL_KEY_BYTES + AVAIL_RANK_BYTES)
+        search.rank_max = bytes_get_u64 (page.cursor.data + AVAIL_KEY_BYTES);
     page.cursor = resumes ? bytes_of (page.cursor.data + AVAIL_KEY_BYTES, ID_SIZE) : bytes_of (NULL, 0);
     struct key prefix =
         request->has_provider ? key_entity (TABLE_PROVIDER_OFFER, &request->provider) : key_table (TABLE_OFFER_HEAD);
-    reply.has_page_token = service_list (call, &page, &prefix, false, visit_offer, &search).len > 0;
+    if (resumes || !search_index (call, search, index))
+        reply.has_page_token = service_list (call, &page, &prefix, false, visit_offer, &search).len > 0;
     if (reply.has_page_token)
         reply.page_token = service_page_token (call, &page, bytes_of (search.cursor, sizeof search.cursor));
     reply.results = service_alloc (call, search.ranking->limit * sizeof *reply.results);
@@ -230,4 +240,9 @@ void avail_search_read (struct service_call *call)
     for (size_t i = 0; i < reply.results_count && !call->damaged; i++)
         avail_option_add_terms (call, &reply.results[i]);
     service_reply_ok (call, &avail_search_reply_type, &reply);
+}
+
+void avail_search_read (struct service_call *call)
+{
+    avail_search_answer (call, NULL);
 }

@@ -1,6 +1,7 @@
 /* What happens without the log: linearizable reads, and the leader's look at a write before it proposes it. */
 #include "node/services/services.h"
 
+#include "node/services/avail/avail_search.h"
 #include "node/services/frame/admit.h"
 #include "node/services/outcomes/outcomes.h"
 #include "node/services/receipt/receipt.h"
@@ -40,7 +41,8 @@ static void finish (struct service_call *call)
 
 static void run_read (const struct services_config *config, struct state *state, const struct method *method,
     const struct principal *principal, struct bytes body, const struct services_watch *watch,
-    const struct services_votes *votes, uint64_t log_time_ms, struct arena *arena, struct services_reply *reply)
+    const struct services_votes *votes, struct avail_index *index, uint64_t log_time_ms, struct arena *arena,
+    struct services_reply *reply)
 {
     maitre_assert (arena->size - arena->used >= SERVICES_ARENA_BYTES_MIN);
     *reply = (struct services_reply){0};
@@ -67,7 +69,10 @@ static void run_read (const struct services_config *config, struct state *state,
         method->class == METHOD_READ || method->class == METHOD_SYSTEM_READ || method->class == METHOD_FANOUT);
     if (!decode_request (&call) || !call_admit (&call, handlers))
         return;
-    handlers->read (&call);
+    if (index != NULL)
+        avail_search_answer (&call, index);
+    else
+        handlers->read (&call);
     finish (&call);
     maitre_assert (call.answered);
     maitre_assert ((reply->status == STATUS_OK) == (reply->reason == NULL));
@@ -78,21 +83,28 @@ void services_read (const struct services_config *config, struct state *state, c
     const struct principal *principal, struct bytes body, uint64_t log_time_ms, struct arena *arena,
     struct services_reply *reply)
 {
-    run_read (config, state, method, principal, body, NULL, NULL, log_time_ms, arena, reply);
+    run_read (config, state, method, principal, body, NULL, NULL, NULL, log_time_ms, arena, reply);
 }
 
 void services_read_on (const struct services_config *config, struct state *state, const struct method *method,
     const struct principal *principal, struct bytes body, const struct services_watch *watch, uint64_t log_time_ms,
     struct arena *arena, struct services_reply *reply)
 {
-    run_read (config, state, method, principal, body, watch, NULL, log_time_ms, arena, reply);
+    run_read (config, state, method, principal, body, watch, NULL, NULL, log_time_ms, arena, reply);
 }
 
 void services_read_voted (const struct services_config *config, struct state *state, const struct method *method,
     const struct principal *principal, struct bytes body, const struct services_votes *votes, uint64_t log_time_ms,
     struct arena *arena, struct services_reply *reply)
 {
-    run_read (config, state, method, principal, body, NULL, votes, log_time_ms, arena, reply);
+    run_read (config, state, method, principal, body, NULL, votes, NULL, log_time_ms, arena, reply);
+}
+
+void services_read_search (const struct avail_source *source, const struct principal *principal, struct bytes body,
+    struct arena *arena, struct services_reply *reply)
+{
+    run_read (source->config, source->state, method_by_number (METHOD_NUMBER_AVAIL_SEARCH), principal, body, NULL, NULL,
+        source->index, source->time_ms, arena, reply);
 }
 
 void services_prepare (const struct services_config *config, struct state *state, const struct method *method,

@@ -115,6 +115,18 @@ uint64_t pricing_guests_price (
     return price > 0 ? (uint64_t) price : 0; /* a kept base price may be lower than any that the offer has now */
 }
 
+uint64_t pricing_guests_least (const struct offer *offer, uint64_t base_minor)
+{
+    int64_t least = pricing_plan_minor (NULL, base_minor);
+    for (size_t i = 0; i < offer->rate_plans_count; i++) {
+        int64_t price = pricing_plan_minor (&offer->rate_plans[i], base_minor);
+        least = price < least ? price : least;
+    }
+    if (offer->has_occupancy)
+        least -= (int64_t) offer->occupancy.single_reduction_minor;
+    return least > 0 ? (uint64_t) least : 0;
+}
+
 uint64_t pricing_guests_takes (const struct offer *offer, const struct extra *extra, const struct pricing_group *group)
 {
     if (extra->per == EXTRA_BASIS_NIGHT || extra->per == EXTRA_BASIS_STAY)

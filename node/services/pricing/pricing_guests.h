@@ -1,6 +1,6 @@
 /* Who stays in each unit of an item, and what that makes of its price.
  *
- * Module: node/services/pricing, pure; internal to that folder.
+ * Module: node/services/pricing, pure; internal to that folder, except for pricing_guests_least.
  *
  * Invariants
  *   1. Adults are spread evenly over the units. Children are dealt out from the last unit on, which has the fewest adults.
@@ -33,6 +33,10 @@ int64_t pricing_plan_minor (const struct rate_plan *plan, uint64_t base_minor);
 /* The price of one of the group's units for one night; at least 0, and perhaps above MINOR_UNITS_MAX. */
 uint64_t pricing_guests_price (
     const struct offer *offer, const struct rate_plan *plan, const struct pricing_group *group, uint64_t base_minor);
+
+/* A price that pricing_guests_price does not go below, for any guests under any of the offer's rate plans. Searches
+ * rely on it, and on the rule that extras never lower a total. */
+uint64_t pricing_guests_least (const struct offer *offer, uint64_t base_minor);
 
 /* How many of the extra one of the group's units gets. */
 uint64_t pricing_guests_takes (const struct offer *offer, const struct extra *extra, const struct pricing_group *group);

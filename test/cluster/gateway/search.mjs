@@ -98,6 +98,25 @@ test ("results are booked at their totals, and selling them out between pages sk
   assert.deepEqual (await search (stay), []);
 });
 
+test ("a search without a text sees every write that was acknowledged before it", async () => {
+  const from = "2066-03-01", nights = { from, to: "2066-03-03", capacity: 1 };
+  const totals = async () => (await search (`from=${from}&page_size=3`)).map (result => result.option.total_minor);
+  const ids = await Promise.all (hotels.map ((hotel, i) => room (hotel, { ...nights, price_minor: 100 + i })));
+  const prices = ids.map ((_, i) => 100 + i);
+  const expect = async (/** @type {number[]} */ wanted) => {
+    for (const found of await Promise.all ([totals (), totals (), totals ()]))
+      assert.deepEqual (found, [...wanted].sort ((a, b) => a - b));
+  };
+  for (const [i, offer] of ids.entries ()) {
+    const booking = await make ("/v1/reservations", { mode: "book", items: [{ offer, from }] });
+    await expect (prices.filter ((_, other) => other !== i));
+    await good ("POST", `/v1/reservations/${booking}/cancel`, { token: admin, body: {} });
+    await expect (prices);
+    await good ("PATCH", `/v1/offers/${offer}`, { token: admin, body: { price_minor: prices[i] = 50 - i } });
+    await expect (prices);
+  }
+});
+
 test ("a shard with more offers than one read examines is searched to its end", async () => {
   const provider = await make ("/v1/providers", { kind: "hotel", name: "Large" }), count = 1050;
   for (let first = 0; first < count; first += 50)

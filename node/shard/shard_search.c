@@ -1,0 +1,57 @@
+/* The replica's index for searches, and what lets a follower answer them (node/calls/read_barrier.h). */
+#include "node/services/avail/avail_index.h"
+#include "node/services/avail/avail_search.h"
+#include "node/shard/shard_internal.h"
+
+#define INDEXES_BYTES_MAX ((size_t) 64 * 1024 * 1024) /* of all shards together */
+
+static void row_committed (void *context, struct bytes key)
+{
+    avail_index_changed (context, key);
+}
+
+void shard_search_close (struct shard *self)
+{
+    self->writes.committed = NULL;
+    avail_index_destroy (&self->search_index);
+}
+
+/* A replica that is never searched has no index to maintain. The source's index is NULL without memory. */
+static struct avail_source source_at (struct shard *self, uint64_t time_ms)
+{
+    if (self->search_index == NULL) {
+        self->search_index = avail_index_new (INDEXES_BYTES_MAX / self->services.shard_count);
+        self->writes.committed = self->search_index != NULL ? row_committed : NULL;
+        self->writes.committed_context = self->search_index;
+    }
+    return (struct avail_source){.config = &self->services,
+        .state = &self->writes.state,
+        .index = self->search_index,
+        .rules = self->rules,
+        .time_ms = time_ms};
+}
+
+void shard_search_read (
+    struct shard *self, const struct shard_call *call, uint64_t time_ms, struct services_reply *reply)
+{
+    if (shard_is_nodes_own (&call->principal)) {
+        uint8_t *position = arena_alloc (self->scratch, SHARD_POSITION_BYTES);
+        maitre_assert (position != NULL);
+        bytes_put_u64 (position, self->applied);
+        bytes_put_u64 (position + sizeof (uint64_t), time_ms);
+        *reply = (struct services_reply){.body = bytes_of (position, SHARD_POSITION_BYTES)};
+        return;
+    }
+    struct avail_source source = source_at (self, time_ms);
+    services_read_search (&source, &call->principal, call->body, self->scratch, reply);
+}
+
+bool shard_search_open (struct shard *self, const uint8_t position[SHARD_POSITION_BYTES], struct avail_source *source)
+{
+    if (self->fatal || self->rules < RULES_3 || self->applied < bytes_get_u64 (position))
+        return false;
+    uint64_t time_ms = bytes_get_u64 (position + sizeof (uint64_t));
+    shard_guard_begin (self, SHARD_STAGE_READ);
+    *source = source_at (self, time_ms > self->log_time.last_ms ? time_ms : self->log_time.last_ms);
+    return source->index != NULL;
+}
