@@ -4,6 +4,7 @@
 
 #include "node/services/avail/avail_index.h"
 #include "node/services/avail/avail_option.h"
+#include "node/services/base/record_cache.h"
 #include "node/services/reserve/reserve.h"
 #include "node/services/units/units_join.h"
 #include "schemas/runtime/placement_hash.h"
@@ -197,6 +198,7 @@ static void collect (struct shortlist *list, const struct avail_source *sources,
 struct reader {
     struct service_call call;
     struct offer_head recent_head;
+    struct record_cache *records; /* NULL while the indexes are prepared */
     struct avail_source *sources;
     size_t count;
 };
@@ -204,7 +206,7 @@ struct reader {
 static struct service_call *read_from (struct reader *reader, const struct avail_source *source)
 {
     reader->call.config = source->config;
-    reader->call.state = source->state;
+    reader->call.state = reader->records != NULL ? record_cache_over (reader->records, source->state) : source->state;
     reader->call.rules = source->rules;
     reader->call.time_ms = source->time_ms;
     return &reader->call;
@@ -282,6 +284,7 @@ bool avail_search_sources (struct avail_search *search, const struct principal *
     for (size_t i = 0; i < count; i++)
         sources[i].searched =
             avail_index_prepare (sources[i].index, read_from (&reader, &sources[i]), list.first, list.nights, &budget);
+    reader.records = record_cache_new (&reader.call);
     bool complete = !reader.call.damaged && rank_candidates (&reader, search, &list);
     for (size_t i = 0; complete && i < terms_count && i < ranking->count; i++)
         add_terms (&reader, ranking->order[i]);

@@ -1,5 +1,6 @@
 #include "node/services/base/service_call.h"
 
+#include "node/services/base/record_cache.h"
 #include "schemas/runtime/assert.h"
 #include "schemas/runtime/placement_hash.h"
 
@@ -59,6 +60,8 @@ bool service_load (struct service_call *call, const struct key *key, const struc
 {
     maitre_assert (key->len >= 1);
     struct bytes stored;
+    if (record_cache_load (call->state, key, type, value))
+        return true;
     if (!state_get (call->state, key_of (key), &stored))
         return false;
     return service_read_value (call, stored, type, value);
