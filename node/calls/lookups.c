@@ -318,7 +318,7 @@ static void refuse_busy (struct calls *calls, struct call *call)
         "this node has as many calls in flight as it may; slow down and send the same request id again", 10);
 }
 
-/* True if the call is a read that has come right behind the write of the newest lookup. It is routed after that write. */
+/* True if the call is a read right behind the write of the newest lookup. It is routed after that write. */
 static bool keep_follower (struct calls *calls, const struct call *call, struct bytes body, uint32_t hops)
 {
     struct lookup *lookup = calls->lookups;

@@ -2,9 +2,9 @@
  *
  *     bench_sale PORT EVENT-OFFER OTHER-OFFERS-FILE FIRST-SLOT RATE SECONDS WARMUP
  *
- * All BUYERS arrive at the same moment. Each is a guest with a key and a connection of their own, BUYERS_AT_ONCE of which
- * are open at a time. A buyer holds one place, or leaves on SOLD_OUT. The box office then records the buyer's payment
- * with the token in MAITRE_TOKEN. The buyer waits by long polling until it is authorised, and confirms the hold.
+ * All BUYERS arrive at the same moment. Each is a guest with a key and a connection of their own, and BUYERS_AT_ONCE
+ * connections are open at a time. A buyer holds one place, or leaves on SOLD_OUT. The box office then records the
+ * payment with the token in MAITRE_TOKEN. The buyer waits by long polling until it is authorised, and confirms.
  *
  * OTHERS clients book other providers' offers, before the sale and during it. Together they book RATE times a second,
  * or as fast as they can if RATE is 0. A client that was kept waiting does not make up for the lost time.

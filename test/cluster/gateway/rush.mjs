@@ -12,7 +12,7 @@ let gateway;
 
 // With this timeout, a request that the queue forgets is never answered.
 before (async () => {
-  gateway = spawn (`${process.env.BIN}/maitre-gateway`, ["--listen", url.slice ("http://".length), "--timeout", "3600000"],
+  gateway = spawn (`${process.env.BIN}/maitre-gateway`, ["--listen", new URL (url).host, "--timeout", "3600000"],
     { stdio: "inherit" });
   while (!await fetch (`${url}/readyz`).then (answer => answer.ok, () => false)) {
     assert.equal (gateway.exitCode, null);
@@ -53,6 +53,6 @@ test ("a user's new booking is whole without a read after the write's reply", as
     const { json: read } = await good ("GET", `/v1/reservations/${json.id}`, { token: ann.token });
     assert.deepEqual (json, { ...read, cursor: json.cursor });
   }
-  // The key, the write and the read. The order of the last two is not guaranteed, so some bookings may need a fourth call.
+  // The key, the write and the read. The order of the last two is not guaranteed, so some may need a fourth call.
   assert.ok (await count_calls () - calls_before < 4 * bookings);
 });
