@@ -1,28 +1,15 @@
-// The gateway figures of node/speed.md: bookings over HTTP and by libmaitre, one after the other on the same cluster, with the processor time of
-// each part; what idle connections cost; how soon many people learn of one change; the size of the site's first page.
-//   eval "$(scripts/cluster env)"; node test/bench/gateway.mjs [CLIENTS ...] [--seconds 5]
-import { execFile, execFileSync } from "node:child_process";
-import { readFileSync, readdirSync } from "node:fs";
+// Gateway figures of node/speed.md: what idle connections cost; how soon many people learn of one change; the size of the site's first page.
+//   eval "$(scripts/cluster env)"; node test/bench/gateway.mjs
+import { execFileSync } from "node:child_process";
+import { readFileSync } from "node:fs";
 import { Agent, request } from "node:http";
 import { createRequire } from "node:module";
 import { dirname } from "node:path";
-import { promisify } from "node:util";
 
-const words = process.argv.slice (2), option = words.indexOf ("--seconds"), seconds = option < 0 ? 5 : Number (words.splice (option, 2)[1]);
 const many = 1000;
 const { MAITRE_URL: url, MAITRE_TOKEN: token, MAITRE_CLUSTER: cluster } = process.env;
 if (!url || !cluster) throw new Error ("run eval \"$(scripts/cluster env)\" first");
 const agent = new Agent ({ keepAlive: true, maxFreeSockets: many });
-
-/** Processor seconds of the gateway, and of all nodes, since they started. */
-function spent () {
-  const folder = dirname (cluster), sum = { gateway: 0, nodes: 0 };
-  for (const name of readdirSync (folder).filter (file => file.endsWith (".pid"))) {
-    const stat = readFileSync (`/proc/${readFileSync (`${folder}/${name}`, "utf8").trim ()}/stat`, "utf8").split (") ")[1].split (" ");
-    sum[name === "gateway.pid" ? "gateway" : "nodes"] += (Number (stat[11]) + Number (stat[12])) / 100;
-  }
-  return sum;
-}
 
 /** @returns {Promise<{ body: any, headers: any, code: number }>} */
 const ask = (method, path, body, headers = { authorization: `Bearer ${token}` }) => new Promise ((resolve, reject) => {
@@ -42,29 +29,6 @@ async function make_offer (capacity) {
   const provider = (await post ("/v1/providers", { kind: "other", name: "Bench" })).id;
   return (await post ("/v1/offers", { provider, kind: "other", name: "Seat", price_minor: 100, currency: "GBP", bucket_kind: "slot",
     from: "0", to: "1000", capacity })).id;
-}
-
-async function over_http (clients) {
-  const offer = await make_offer (1000000), times = [], end = performance.now () + seconds * 1000;
-  await Promise.all (Array.from ({ length: clients }, async () => {
-    for (let begin; (begin = performance.now ()) < end; times.push (performance.now () - begin))
-      await post ("/v1/reservations", { mode: "book", items: [{ offer, from: String (times.length % 1000) }] });
-  }));
-  return { ops: times.length, p50_ms: rank (times, 0.5), p99_ms: rank (times, 0.99) };
-}
-
-async function by_libmaitre (clients) {
-  const { stdout } = await promisify (execFile) ("maitre", ["bench", "reserve", "--clients", clients, "--seconds", seconds, "--json"].map (String));
-  return JSON.parse (stdout);
-}
-
-async function bookings (clients) {
-  for (const [name, run] of [["HTTP", over_http], ["libmaitre", by_libmaitre]]) {
-    const before = spent (), { ops, p50_ms, p99_ms } = await run (clients), after = spent ();
-    const cpu = part => ((after[part] - before[part]) * 1000 / ops).toFixed (3);
-    console.log (`${name}: ${clients} clients, ${Math.round (ops / seconds)}/s, p50 ${p50_ms.toFixed (2)} ms, p99 ${p99_ms.toFixed (2)} ms; ` +
-      `1,000 bookings take ${cpu ("gateway")} s of the gateway and ${cpu ("nodes")} s of the nodes`);
-  }
 }
 
 const memory_kib = () => {
@@ -110,5 +74,4 @@ async function first_page () {
 await first_page (); // before the others fill the catalogue
 await idle ();
 await freed_place ();
-for (const clients of words.length ? words.map (Number) : [1, 64]) await bookings (clients);
 agent.destroy ();
