@@ -79,6 +79,7 @@ struct sim_engine {
     struct sim_ask *asks;
     size_t asks_count, asks_size;
     uint64_t calls_checked_ms;
+    struct id last_write; /* the request id of the last write that a replica here was given */
     struct gossip *gossip;
     uint64_t gossip_next_ms;
     uint64_t wall_base_ms, wall_checked_ms, wall_median_ms;
