@@ -63,7 +63,7 @@ static inline struct bytes tree_value (const struct tree_entry *entry)
 {
     const uint8_t *data = entry->key + entry->key_len;
     if (entry->value_outside)
-        memcpy (&data, data, sizeof data);
+        memcpy (&data, entry->key + entry->key_len, sizeof data);
     return (struct bytes){.data = data, .len = entry->value_len};
 }
 
