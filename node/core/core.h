@@ -118,6 +118,7 @@ struct core {
     uint64_t work;  /* messages, for load_per_ms */
     uint64_t worked_ms;   /* when there was one last */
     uint32_t load_per_ms; /* messages a millisecond, of late */
+    uint32_t catch_up;    /* shard_config's, for all replicas */
     uint32_t random_state[4];
     struct counters counters;
 

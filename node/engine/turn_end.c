@@ -6,6 +6,8 @@
 #include "node/raft/raft_codec.h"
 #include "schemas/generated/shard.h"
 
+#define CATCH_UP_ENTRIES 256 /* a turn: a few milliseconds */
+
 /* ---- duty 3: into the open batch */
 
 static void halt_on_turn (enum status status, uint32_t shard)
@@ -248,6 +250,7 @@ static void end_turn (struct engine *engine, struct replica *replica)
 void turn_end_all (struct engine *engine)
 {
     struct core *core = &engine->core;
+    core->catch_up = CATCH_UP_ENTRIES;
     for (uint32_t shard = 0; shard <= core->config.shards; shard++) {
         if (core->due_ms[shard] > core->now_ms)
             continue;

@@ -2,8 +2,8 @@
 #include "node/raft/raft_internal.h"
 
 #define SPLIT_TRIES_MAX 4
-#define SOON_TRIES 2   /* repeated before the next rank has its turn */
-#define APPLY_LAG 8192 /* entries: a few tenths of a second */
+#define SOON_TRIES 2  /* repeated before the next rank has its turn */
+#define APPLY_LAG 256 /* entries: a few milliseconds, but a node may be this far behind in dozens of shards */
 
 /* Own log as a candidate shows it. */
 static void describe_log (const struct raft *raft, struct raft_message *message)

@@ -105,7 +105,10 @@ struct shard_config {
     void *snapshot_context;
     uint32_t calls_max; /* 0: SHARD_CALLS_MAX */
     uint32_t apply_max; /* entries that a follower, or a leader that is not ready, applies in one turn; 0: 128 */
-    bool balance;       /* hand leadership to the replica of rank 0 once it has caught up */
+    /* How many entries of their backlogs the followers of this thread may still apply in this turn, beyond those that have just
+     * been committed. It is borrowed, and the caller refills it for each turn. NULL: no limit but apply_max. */
+    uint32_t *catch_up;
+    bool balance; /* hand leadership to the replica of rank 0 once it has caught up */
     /* The number of rules of a cluster that is being founded: a shard that nobody has led yet begins with it. 0: the cluster
      * exists, and says when. */
     uint64_t founding_rules;

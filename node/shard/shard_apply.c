@@ -58,6 +58,7 @@ static void apply_some (struct shard *self, uint64_t most)
     bool live = false; /* only a stamp tells the time: neither a no-op nor a raise warms a cold clock */
     maitre_assert (most > 0);
     uint64_t last = self->committed - self->applied > most ? self->applied + most : self->committed;
+    self->apply_credit = 0;
     self->apply_due_ms = last < self->committed ? self->now_ms + 1 : UINT64_MAX;
     if (self->applied == last)
         return;
@@ -89,6 +90,22 @@ void shard_apply_all (struct shard *self)
     maitre_assert (self->fatal || self->stalled_index != 0 || self->applied == self->committed);
 }
 
+/* A follower keeps pace with new entries, and shares one allowance for its backlog with the node's other followers. A node
+ * that has restarted has a backlog in every shard, and would otherwise answer only a few times a second meanwhile. */
+static void apply_following (struct shard *self)
+{
+    uint64_t backlog = self->committed - self->applied, most = backlog < self->apply_max ? backlog : self->apply_max;
+    if (self->catch_up != NULL && most > self->apply_credit) {
+        uint64_t extra = most - self->apply_credit < *self->catch_up ? most - self->apply_credit : *self->catch_up;
+        *self->catch_up -= (uint32_t) extra;
+        most = self->apply_credit + extra;
+    }
+    if (most > 0)
+        apply_some (self, most);
+    else
+        self->apply_due_ms = self->now_ms + 1;
+}
+
 void shard_apply_committed (struct shard *self)
 {
     uint64_t first = self->raft_effects.apply_first, last = self->raft_effects.apply_last;
@@ -96,6 +113,9 @@ void shard_apply_committed (struct shard *self)
         maitre_assert (first == self->committed + 1);
         maitre_assert (last <= self->status.commit);
         self->committed = last;
+        self->apply_credit += last - first + 1;
+        if (self->apply_credit > self->apply_max)
+            self->apply_credit = self->apply_max;
     }
     if (self->applied == self->committed)
         return;
@@ -107,8 +127,10 @@ void shard_apply_committed (struct shard *self)
     bool leads = self->status.role == RAFT_LEADER;
     if ((leads && self->applied >= self->ready_index) || self->shard == 0)
         shard_apply_all (self);
-    else if (leads || self->committed - self->applied >= APPLY_TOGETHER || self->now_ms >= self->apply_due_ms)
-        apply_some (self, leads ? self->apply_max * APPLY_LEADER_TIMES : self->apply_max);
+    else if (leads)
+        apply_some (self, self->apply_max * APPLY_LEADER_TIMES);
+    else if (self->committed - self->applied >= APPLY_TOGETHER || self->now_ms >= self->apply_due_ms)
+        apply_following (self);
 }
 
 /* A replica that has started anew learns the time from the first entry that it did not find in its log, and so does one

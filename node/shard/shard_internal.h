@@ -24,7 +24,7 @@
 #define HOUSEKEEPING_IDLE_MS 500 /* and one with nothing due so soon; no hold is shorter than a second */
 #define STAMP_AFTER_MS 60000     /* an idle shard's log gets the time at least this often */
 #define BALANCE_AFTER_MS 3000    /* a leadership must have lasted this long before it is handed to rank 0 */
-#define BALANCE_APPLY_LAG 4096   /* entries: 15 ms or so */
+#define BALANCE_APPLY_LAG 256    /* entries: a few milliseconds, in each of the shards that a node gets back */
 #define BALANCE_AFTER_MS_MAX 300000
 #define BALANCE_BACK_MS 60000    /* a leadership that comes back sooner says that rank 0 does not want it */
 #define MEMBERS_STEP_MS 10       /* how often a leader looks whether the next step to other members can be taken */
@@ -209,6 +209,8 @@ struct shard {
     uint64_t committed;    /* handed over by Raft, to be applied */
     uint64_t applied;      /* handed to the services */
     uint64_t apply_max;    /* entries a turn, where nobody waits for the answer */
+    uint32_t *catch_up;    /* shard_config's */
+    uint64_t apply_credit; /* entries committed since the last were applied, up to apply_max */
     uint64_t apply_due_ms; /* what waits to be applied waits no longer; UINT64_MAX: nothing waits */
     uint64_t applied_told; /* reported to Raft: a turn later, because reporting moves the log under the effects */
     uint64_t live_after;   /* entries above this index came here as soon as they were stamped */

@@ -377,6 +377,7 @@ static bool open_core (
             .emptied = replica->suspect && row->generation > 0 && row->compact_index == 0 && found->entries_count == 0,
             .log_bytes_max = 64 * 1024 * 1024},
         .stored = &stored,
+        .catch_up = &core->catch_up,
         .state = replica->state,
         .scratch = &upkeep->scratch,
         .snapshot_ops = &snapshot_ops,

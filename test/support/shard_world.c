@@ -172,6 +172,7 @@ void shard_world_start (struct shard_world *w, uint32_t number)
         .snapshot_context = node,
         .calls_max = w->options.calls_max,
         .apply_max = w->options.apply_max,
+        .catch_up = w->options.catch_up,
         .balance = w->options.balance,
         .founding_rules = node->life == 1 ? w->options.founding_rules : 0,
         .probe = probe,

@@ -83,6 +83,7 @@ struct shard_world_options {
     uint64_t seed;
     bool balance;
     uint32_t calls_max, apply_max;
+    uint32_t *catch_up; /* shared by all nodes, and never refilled */
     uint64_t log_bytes_max;
     uint64_t founding_rules;
 };
