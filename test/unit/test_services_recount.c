@@ -67,7 +67,7 @@ static void test_services_recount__misses_every_row_that_is_taken_away (void **s
             uint8_t key_copy[256], value_copy[1024];
             struct bytes key = {key_copy, entry->key_len}, value = {value_copy, entry->value_len};
             memcpy (key_copy, entry->key, key.len);
-            memcpy (value_copy, entry->value, value.len);
+            memcpy (value_copy, tree_value (entry).data, value.len);
             assert_true (is_sound ());
             state_remove (&w->state, key);
             assert_false (is_sound ());
@@ -87,9 +87,9 @@ static void test_services_recount__sees_every_flipped_bit_of_a_count (void **sta
         struct tree_entry *entry;
         for (size_t n = 0; (entry = row_of (tables[t], n)) != NULL; n++) {
             for (size_t bit = 0; bit < entry->value_len * 8; bit++) {
-                entry->value[bit / 8] ^= (uint8_t) (1 << bit % 8);
+                ((uint8_t *) tree_value (entry).data)[bit / 8] ^= (uint8_t) (1 << bit % 8);
                 assert_false (is_sound ());
-                entry->value[bit / 8] ^= (uint8_t) (1 << bit % 8);
+                ((uint8_t *) tree_value (entry).data)[bit / 8] ^= (uint8_t) (1 << bit % 8);
             }
         }
     }
@@ -107,7 +107,7 @@ static void test_services_recount__rows_that_stand_for_nothing_are_drift (void *
         uint8_t key_copy[256], value_copy[1024];
         struct bytes key = {key_copy, entry->key_len}, value = {value_copy, entry->value_len};
         memcpy (key_copy, entry->key, key.len);
-        memcpy (value_copy, entry->value, value.len);
+        memcpy (value_copy, tree_value (entry).data, value.len);
         key_copy[key.len - 1] ^= 0x80;
         state_put (&w->state, key, value);
         assert_false (is_sound ());
@@ -127,7 +127,7 @@ static void test_services_recount__oversold_is_drift (void **state)
     }
     assert_non_null (entry);
     /* {..., 12: 10, ...}: the default capacity, in the offer and in its head. */
-    uint8_t *capacity = memmem (entry->value, entry->value_len, "\x0c\x0a", 2);
+    uint8_t *capacity = memmem (tree_value (entry).data, entry->value_len, "\x0c\x0a", 2);
     assert_non_null (capacity);
     struct key key = key_entity (TABLE_OFFER_HEAD, &offer);
     struct tree_entry *head = tree_find (w->map.tree, key_of (&key));

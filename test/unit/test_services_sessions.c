@@ -330,7 +330,7 @@ static void test_services_sessions__damaged_rows_halt (void **state)
         assert_int_equal (entry->key[0], tables[i]);
         uint8_t value[600];
         size_t len = entry->value_len;
-        memcpy (value, entry->value, len);
+        memcpy (value, tree_value (entry).data, len);
         assert_true (tree_set_value (w->map.tree, entry, bytes_of (value, len - 1)));
         uint8_t body[512], payload[1024];
         size_t body_len = 0, payload_len = 0;

@@ -276,7 +276,7 @@ static void test_backup__every_misshapen_row_is_noticed (void **state)
         for (size_t i = 0; (entry = tree_next (&cursor)) != NULL; i++) {
             size_t len = entry->value_len;
             assert_true (len < sizeof value);
-            memcpy (value, entry->value, len);
+            memcpy (value, tree_value (entry).data, len);
             value[len] = 0;
             if (i == bad / 2)
                 len = bad % 2 == 0 || len == 0 ? len + 1 : len - 1;
