@@ -131,9 +131,9 @@ static void test_services_recount__oversold_is_drift (void **state)
     assert_non_null (capacity);
     struct key key = key_entity (TABLE_OFFER_HEAD, &offer);
     struct tree_entry *head = tree_find (w->map.tree, key_of (&key));
-    capacity[1] = head->value[40 + 11] = 2;
+    capacity[1] = ((uint8_t *) tree_value (head).data)[40 + 11] = 2;
     assert_true (is_sound ());
-    capacity[1] = head->value[40 + 11] = 1;
+    capacity[1] = ((uint8_t *) tree_value (head).data)[40 + 11] = 1;
     assert_false (is_sound ());
 }
 
