@@ -1,6 +1,7 @@
 #include "router/gateway/api/once.h"
 
 #include <sodium.h>
+#include <string.h>
 
 #include "router/gateway/api/api.h"
 #include "schemas/generated/log.h"
@@ -21,12 +22,14 @@ uint64_t once_random (const struct once *once, enum once_id which)
     return checksum64 ((uint64_t) which, id_bytes (&once->request));
 }
 
-/* Where the cluster keeps the key. Those who have no token yet share it only where they speak of the same login. */
+/* Where the cluster keeps the key. Those who have no token yet share it only where they speak of the same login. A guest's
+ * principal is known only to the cluster, but their key must have one place, whichever provider they turn to. */
 static struct id place_of (const struct exchange *exchange, uint32_t login_hash)
 {
     struct id place;
     uint8_t scope[sizeof login_hash];
-    bytes_put_u32 (scope, id_is_zero (&exchange->principal) ? login_hash : 0);
+    bool guest = strncmp (exchange->token, "guest.", strlen ("guest.")) == 0;
+    bytes_put_u32 (scope, id_is_zero (&exchange->principal) && !guest ? login_hash : 0);
     crypto_generichash_state state;
     crypto_generichash_init (&state, NULL, 0, sizeof place.b);
     crypto_generichash_update (&state, exchange->principal.b, ID_SIZE);

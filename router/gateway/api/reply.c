@@ -242,6 +242,8 @@ void show_reply (struct exchange *exchange, const struct maitre_reply *reply)
         show_ok (exchange, reply);
     else
         problem_from (exchange, reply);
+    if (reply->status != MAITRE_OK && reply->replayed && exchange->response != NULL)
+        answer_header (exchange, "Idempotency-Replayed", "true");
     if (exchange->collected.goes_on) {
         exchange->collected.goes_on = false;
         api_again (exchange);

@@ -168,6 +168,33 @@ static enum MHD_Result take_argument (void *user, enum MHD_ValueKind kind, const
     return MHD_YES;
 }
 
+static bool is_text (const char *text, size_t len)
+{
+    return len == 0 || (memchr (text, '\0', len) == NULL && codec_utf8_valid (bytes_of (text, len)));
+}
+
+static enum MHD_Result check_argument (
+    void *user, enum MHD_ValueKind kind, const char *name, size_t name_len, const char *value, size_t value_len)
+{
+    (void) kind;
+    bool named = is_text (name, name_len);
+    if (named && is_text (value, value_len))
+        return MHD_YES;
+    problem_answer (user, MHD_HTTP_BAD_REQUEST, "BAD_REQUEST", named ? name : NULL,
+        "a query parameter is not valid UTF-8 or has a NUL character; encode text as UTF-8");
+    return MHD_NO;
+}
+
+/* False after refusing. A parameter that is no text must not be dropped or cut, because it may be a filter. */
+static bool take_query (struct exchange *exchange)
+{
+    MHD_get_connection_values_n (exchange->connection, MHD_GET_ARGUMENT_KIND, check_argument, exchange);
+    if (exchange->response != NULL)
+        return false;
+    MHD_get_connection_values (exchange->connection, MHD_GET_ARGUMENT_KIND, take_argument, exchange->input);
+    return true;
+}
+
 /* A query writes the fields of one map in an array as if they were its own: ?from=...&to=... of queries[0]. */
 static void nest (const struct web_type *type, json_t *input)
 {
@@ -291,11 +318,11 @@ bool route_input (struct exchange *exchange)
     if (exchange->method->number == METHOD_NUMBER_PHOTO_READ || exchange->ics)
         return true; /* a query, such as a proxy may add, changes nothing */
     if (exchange->method->number == METHOD_NUMBER_PHOTO_CREATE) {
-        MHD_get_connection_values (exchange->connection, MHD_GET_ARGUMENT_KIND, take_argument, exchange->input);
-        if (!photos_take_file (exchange))
+        if (!take_query (exchange) || !photos_take_file (exchange))
             return false;
     } else if (reads (exchange)) {
-        MHD_get_connection_values (exchange->connection, MHD_GET_ARGUMENT_KIND, take_argument, exchange->input);
+        if (!take_query (exchange))
+            return false;
         nest (exchange->route->request, exchange->input);
     } else if (!take_body (exchange)) {
         return false;

@@ -21,7 +21,7 @@ static const struct {
     {"Link", ON_READ, "^<.+>; rel=\"next\"$", "The URL of the next page (RFC 8288)."},
     {"X-Accel-Buffering", ON_READ, "^no$", "Tells a proxy not to buffer a stream of events."},
     {"Location", ON_CREATED, "^/v1/", "The URL of the new object."},
-    {"Idempotency-Replayed", ON_WRITE, "^true$", "This is the stored response to an earlier request with the key."},
+    {"Idempotency-Replayed", ON_WRITE | ON_PROBLEM, "^true$", "This is the stored response to an earlier request with the key."},
     {"Request-Id", ON_WRITE | ON_PROBLEM, "^[0-9a-f]{32}$", "The id of a write, by which its outcome can be found."},
     {"Cache-Control", ON_ANY, "^no-(store|cache)$", "Only responses to anonymous reads may be stored."},
     {"RateLimit", ON_ANY, "^(\"[a-z]+\";r=[0-9]+;t=[0-9]+(, )?)+$",

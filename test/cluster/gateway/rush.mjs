@@ -2,9 +2,10 @@
 // @ts-check
 import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
+import { randomBytes } from "node:crypto";
 import { after, before, test } from "node:test";
 import { setTimeout as sleep } from "node:timers/promises";
-import { admin, good, hotel, key, person } from "./door.mjs";
+import { admin, call, good, hotel, key, person } from "./door.mjs";
 
 const url = `http://127.0.0.1:${process.env.SECOND_PORT}`;
 /** @type {import("node:child_process").ChildProcess} */
@@ -55,4 +56,33 @@ test ("a user's new booking is whole without a read after the write's reply", as
   }
   // The key, the write and the read. The order of the last two is not guaranteed, so some may need a fourth call.
   assert.ok (await count_calls () - calls_before < 4 * bookings);
+});
+
+test ("a guest's key is refused at any other provider, and a replayed refusal says so", async () => {
+  const token = `guest.${randomBytes (32).toString ("base64url")}`, headers = { "idempotency-key": key () };
+  const open_room = async () => {
+    const { room } = await hotel ();
+    await good ("PATCH", `/v1/offers/${room}`, { token: admin, body: { policy: { guests: true } } });
+    return room;
+  };
+  const ask = (/** @type {string} */ offer) => call ("POST", "/v1/reservations",
+    { token, headers, body: { mode: "book", items: [{ offer, from: "2047-05-01" }] } });
+  const room = await open_room ();
+  for (let i = 0; i < 2; i++)
+    assert.equal ((await book (admin, room, "2047-05-01")).code, 201);
+  for (const replayed of [null, "true"]) {
+    const refusal = await ask (room);
+    assert.deepEqual ([refusal.json.reason, refusal.headers.get ("idempotency-replayed")], ["SOLD_OUT", replayed]);
+  }
+  for (let i = 0; i < 4; i++) // most of them are in other shards
+    assert.equal ((await ask (await open_room ())).json.reason, "KEY_REUSED");
+});
+
+test ("a query parameter that is no text is refused, not dropped", async () => {
+  for (const query of ["text=caf%E9", "text=a%00b", "provider=%ff", "%ff=1"]) {
+    const { code, json } = await call ("GET", `/v1/search?from=2047-03-01&${query}`);
+    assert.equal (code, 400, query);
+    assert.match (json.detail, /UTF-8/);
+  }
+  await good ("GET", "/v1/search?from=2047-03-01&text=caf%C3%A9");
 });
