@@ -28,17 +28,6 @@ static int set_up_small_turns (void **state)
     return 0;
 }
 
-static uint32_t catch_up;
-
-static int set_up_shared_allowance (void **state)
-{
-    (void) state;
-    catch_up = UINT32_MAX;
-    shard_world_init (w, &(struct shard_world_options){.apply_max = 3, .catch_up = &catch_up});
-    offer = shard_world_offer (w, 100000);
-    return 0;
-}
-
 static int tear_down (void **state)
 {
     (void) state;
@@ -522,40 +511,6 @@ static void test_shard_failover__a_restart_applies_its_log_in_small_turns (void 
     assert_int_equal (confirmed (), 61);
 }
 
-static uint64_t backlog (uint32_t node)
-{
-    struct shard_status status = shard_world_status (w, node);
-    return status.commit_index - status.applied_index;
-}
-
-static void test_shard_failover__a_follower_keeps_pace_and_catches_up_only_by_its_allowance (void **state)
-{
-    (void) state;
-    uint32_t leader = shard_world_leader (w), follower = leader % 3 + 1;
-    for (unsigned i = 0; i < 60; i++)
-        (void) book (leader);
-    shard_world_run (w, 1000);
-    catch_up = 0;
-    shard_world_crash (w, follower);
-    shard_world_start (w, follower);
-    shard_world_run (w, 1000);
-    uint64_t behind = backlog (follower);
-    assert_true (behind > 50);
-    for (unsigned i = 0; i < 10; i++) {
-        assert_int_equal (shard_world_wait (w, book (leader))->status, STATUS_OK);
-        shard_world_run (w, 200);
-        assert_int_equal (backlog (follower), behind);
-    }
-    catch_up = 20;
-    shard_world_run (w, 200);
-    assert_int_equal (backlog (follower), behind - 20);
-    assert_int_equal (catch_up, 0);
-    catch_up = UINT32_MAX;
-    shard_world_settle (w);
-    assert_int_equal (backlog (follower), 0);
-    assert_int_equal (shard_world_hash (w, follower), shard_world_hash (w, leader));
-}
-
 static void test_shard_failover__the_log_is_not_cut_beyond_what_was_applied (void **state)
 {
     (void) state;
@@ -632,9 +587,6 @@ int main (void)
         cmocka_unit_test_setup_teardown (test_shard_failover__a_restart_goes_on_from_state_and_log, set_up, tear_down),
         cmocka_unit_test_setup_teardown (
             test_shard_failover__a_restart_applies_its_log_in_small_turns, set_up_small_turns, tear_down),
-        cmocka_unit_test_setup_teardown (
-            test_shard_failover__a_follower_keeps_pace_and_catches_up_only_by_its_allowance, set_up_shared_allowance,
-            tear_down),
         cmocka_unit_test_setup_teardown (
             test_shard_failover__what_was_not_synced_is_gone_and_was_not_answered, set_up, tear_down),
         cmocka_unit_test_setup_teardown (

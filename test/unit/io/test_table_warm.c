@@ -65,8 +65,8 @@ static void test_table_warm__a_scan_visits_each_row_once_where_warming_meets_an_
     enum { TAG = 5, ROWS = 40, SCANNED = 30, WARMED = 20 };
     static struct world world;
     world_open (&world, 3);
-    for (uint8_t i = 0; i < ROWS; i++)
-        state_put (table_state (world.table), bytes_of ((uint8_t[]){TAG, i}, 2), BYTES_LITERAL ("row"));
+    for (int i = 0; i < ROWS; i++)
+        state_put (table_state (world.table), bytes_of ((uint8_t[]){TAG, (uint8_t) i}, 2), BYTES_LITERAL ("row"));
     struct store_error error = {0};
     assert_int_equal (table_write_back_begin (world.table, 1, 1), STATUS_OK);
     assert_true (table_write_back_step (world.table, ROWS, &world.batch));
