@@ -17,7 +17,8 @@ add_executable(maitre-gateway main.c)
 set_target_properties(maitre-gateway PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR})
 if(NOT (MAITRED_SANITIZE OR MAITRED_FUZZ OR MAITRED_VALGRIND)) # a faster malloc; first, so that all libraries use it
   find_library(MIMALLOC_LIBRARY mimalloc REQUIRED)
-  target_link_libraries(maitre-gateway PRIVATE ${MIMALLOC_LIBRARY})
+  # With link-time optimisation, the linker does not see the calls of malloc yet, and would drop the library.
+  target_link_libraries(maitre-gateway PRIVATE -Wl,--push-state,--no-as-needed ${MIMALLOC_LIBRARY} -Wl,--pop-state)
 endif()
 target_link_libraries(maitre-gateway PRIVATE gateway_server program)
 
