@@ -86,13 +86,17 @@ void answer_bytes (struct exchange *exchange, unsigned code, const char *type, c
 void answer_json (struct exchange *exchange, unsigned code, json_t *body, const char *type)
 {
     static const char none[] = "{\"title\":\"No memory\",\"status\":500}";
-    char *text = body == NULL ? NULL : json_dumps (body, JSON_COMPACT);
+    struct writer out;
+    writer_init (&out, WRITER_TEXT);
+    if (body != NULL)
+        writer_json (&out, body);
     json_decref (body);
-    if (text != NULL)
-        answer_bytes (exchange, code, type, text, strlen (text));
+    struct bytes text = writer_result_text (&out);
+    if (text.data != NULL)
+        answer_bytes (exchange, code, type, text.data, text.len);
     else
         answer_bytes (exchange, MHD_HTTP_INTERNAL_SERVER_ERROR, "application/problem+json", none, sizeof none - 1);
-    free (text);
+    writer_close (&out);
 }
 
 /* Scripts of other sites may read the answer only where the operator named the site (Fetch, 3.2). Cookies are not theirs to

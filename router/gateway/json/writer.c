@@ -8,6 +8,7 @@
 #define FIRST_BYTES 8192
 #define ESCAPE_BYTES_MAX 6   /* \u001F */
 #define INTEGER_BYTES_MAX 20 /* -9223372036854775808 */
+#define REAL_BYTES_MAX 32
 
 void writer_init (struct writer *writer, enum writer_form form)
 {
@@ -241,4 +242,46 @@ void writer_boolean (struct writer *writer, bool value)
         tree_add (writer, json_boolean (value));
     else if (text_reserve (writer, text.len))
         writer->at = mempcpy (writer->at, text.data, text.len);
+}
+
+/* ---- the text of a tree */
+
+/* Real numbers and null are rare, and left to jansson. */
+static void text_scalar (struct writer *writer, const json_t *value)
+{
+    if (!text_reserve (writer, REAL_BYTES_MAX + 1))
+        return;
+    size_t len = json_dumpb (value, writer->at, REAL_BYTES_MAX, JSON_ENCODE_ANY);
+    if (len == 0 || len > REAL_BYTES_MAX) {
+        writer->failed = true;
+        return;
+    }
+    writer->at += len;
+    *writer->at++ = ',';
+}
+
+void writer_json (struct writer *writer, json_t *value)
+{
+    maitre_assert (writer->form == WRITER_TEXT);
+    if (json_is_object (value)) {
+        writer_begin_object (writer);
+        for (void *at = json_object_iter (value); at != NULL; at = json_object_iter_next (value, at)) {
+            writer_name (writer, bytes_of (json_object_iter_key (at), json_object_iter_key_len (at)));
+            writer_json (writer, json_object_iter_value (at));
+        }
+        writer_end_object (writer);
+    } else if (json_is_array (value)) {
+        writer_begin_array (writer);
+        for (size_t i = 0; i < json_array_size (value); i++)
+            writer_json (writer, json_array_get (value, i));
+        writer_end_array (writer);
+    } else if (json_is_string (value)) {
+        writer_string (writer, bytes_of (json_string_value (value), json_string_length (value)));
+    } else if (json_is_integer (value)) {
+        writer_integer (writer, json_integer_value (value));
+    } else if (json_is_boolean (value)) {
+        writer_boolean (writer, json_is_true (value));
+    } else {
+        text_scalar (writer, value);
+    }
 }

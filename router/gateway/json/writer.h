@@ -51,4 +51,7 @@ void writer_string (struct writer *writer, struct bytes text);
 void writer_integer (struct writer *writer, int64_t number);
 void writer_boolean (struct writer *writer, bool value);
 
+/* Writes a whole tree. Precondition: the writer makes a text. */
+void writer_json (struct writer *writer, json_t *value);
+
 #endif

@@ -95,7 +95,21 @@ static void assert_as_jansson (struct writer *writer, json_t *tree)
     char *wanted = json_dumps (tree, JSON_COMPACT);
     assert_non_null (wanted);
     assert_text (writer, wanted);
+    writer_json (writer, tree);
+    assert_text (writer, wanted);
     free (wanted);
+    json_decref (tree);
+}
+
+static void test_gateway_writer__a_tree_may_have_real_numbers_and_null (void **state)
+{
+    const char *text = "[null,0.5,-1.7976931348623157e308,{},[],{\"a\":null}]";
+    json_t *tree = json_loads (text, 0, NULL);
+    struct writer writer;
+    (void) state;
+    writer_init (&writer, WRITER_TEXT);
+    writer_json (&writer, tree);
+    assert_text (&writer, text);
     json_decref (tree);
 }
 
@@ -219,6 +233,7 @@ static void test_gateway_writer__dates_are_those_of_the_c_library (void **state)
 int main (void)
 {
     const struct CMUnitTest tests[] = {
+        cmocka_unit_test (test_gateway_writer__a_tree_may_have_real_numbers_and_null),
         cmocka_unit_test (test_gateway_writer__every_reply_is_the_text_that_jansson_writes),
         cmocka_unit_test (test_gateway_writer__no_result_depends_on_the_reply_around_it),
         cmocka_unit_test (test_gateway_writer__a_login_shows_the_web_token_if_it_has_one),
