@@ -296,7 +296,7 @@ enum status raft_step (struct raft *raft, const struct raft_event *event, struct
         status = propose (raft, event, effects);
         break;
     case RAFT_READ:
-        status = raft_read_queue (raft, event->read_id);
+        status = raft_read_queue (raft, event->read_id, event->on_follower);
         break;
     case RAFT_PERSISTED:
         raft_persist_done (raft, event->sequence, effects);

@@ -168,7 +168,10 @@ struct raft_event {
             const struct bytes *payloads;
             size_t payloads_count;
         };
-        uint64_t read_id;
+        struct {
+            uint64_t read_id;
+            bool on_follower; /* a follower will serve the read, so its round tells all of them what is committed */
+        };
         uint64_t sequence;
         struct {
             uint32_t node;

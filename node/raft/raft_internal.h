@@ -150,6 +150,8 @@ struct raft {
     bool transfer_sent;
     struct raft_read *reads;
     size_t reads_head, reads_count, reads_size, reads_assigned;
+    bool reads_on_follower;     /* one of the reads of the next round is for a follower */
+    uint64_t reads_commit_sent; /* the commit index when such a round last went to all followers */
     uint64_t round;
 
     uint64_t anomalies;
@@ -279,7 +281,7 @@ void raft_heartbeat_receive (struct raft *raft, const struct raft_message *messa
 void raft_heartbeat_reply (struct raft *raft, const struct raft_message *message, struct raft_effects *effects);
 
 /* ---- raft_read.c ---- */
-enum status raft_read_queue (struct raft *raft, uint64_t read_id) WARN_UNUSED;
+enum status raft_read_queue (struct raft *raft, uint64_t read_id, bool on_follower) WARN_UNUSED;
 /* At the end of a turn: reads that wait begin a round. */
 void raft_read_begin (struct raft *raft, struct raft_effects *effects);
 /* A fresh round for reads that still wait for theirs, 0 when none does (R5). */

@@ -28,12 +28,13 @@ static bool room (struct raft *raft)
     return true;
 }
 
-enum status raft_read_queue (struct raft *raft, uint64_t read_id)
+enum status raft_read_queue (struct raft *raft, uint64_t read_id, bool on_follower)
 {
     if (raft->role != RAFT_LEADER)
         return STATUS_UNAVAILABLE;
     if (raft->reads_count >= raft->options.reads_max || !room (raft))
         return STATUS_RESOURCE_EXHAUSTED;
+    raft->reads_on_follower = raft->reads_on_follower || on_follower;
     raft->reads_count++;
     *nth (raft, raft->reads_count - 1) = (struct raft_read){.read_id = read_id};
     maitre_assert (raft->reads_assigned < raft->reads_count);
@@ -130,10 +131,14 @@ void raft_read_begin (struct raft *raft, struct raft_effects *effects)
         read->index = raft->commit;
         raft->reads_assigned++;
     }
+    bool to_all = raft->reads_on_follower && raft->reads_commit_sent < raft->commit;
+    raft->reads_on_follower = false;
+    if (to_all)
+        raft->reads_commit_sent = raft->commit;
     if (raft_quorum_alone (raft) || PLANTED (R6_LEASE_READ))
         raft_read_confirm (raft, effects);
     else
-        raft_heartbeat_send (raft, raft->round, choose (raft, asked) ? asked : NULL, effects);
+        raft_heartbeat_send (raft, raft->round, !to_all && choose (raft, asked) ? asked : NULL, effects);
     maitre_assert (raft->reads_assigned <= raft->reads_count);
 }
 

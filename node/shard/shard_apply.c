@@ -129,7 +129,8 @@ void shard_apply_committed (struct shard *self)
         shard_apply_all (self);
     else if (leads)
         apply_some (self, self->apply_max * APPLY_LEADER_TIMES);
-    else if (self->committed - self->applied >= APPLY_TOGETHER || self->now_ms >= self->apply_due_ms)
+    else if (self->committed - self->applied >= APPLY_TOGETHER || self->now_ms >= self->apply_due_ms ||
+             self->now_ms < self->searched_until_ms)
         apply_following (self);
 }
 

@@ -338,7 +338,7 @@ void shard_calls_start (struct shard *self, const struct shard_call *call)
     struct waiting_call *waiting = shard_calls_wait (self, call, WAITING_ROUND);
     uint64_t read_id = ((uint64_t) waiting->generation << 32) | shard_calls_number (self, waiting);
     maitre_assert ((uint32_t) read_id >= 1);
-    struct raft_event event = {.type = RAFT_READ, .read_id = read_id};
+    struct raft_event event = {.type = RAFT_READ, .read_id = read_id, .on_follower = shard_search_asks_position (call)};
     enum status status = shard_raft_step (self, &event);
     if (status == STATUS_OK)
         return;

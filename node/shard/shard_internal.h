@@ -273,6 +273,7 @@ struct shard {
     } unsent_write;     /* the last call that this leadership proposed in this turn */
 
     struct avail_index *search_index; /* NULL until the first search */
+    uint64_t searched_until_ms;       /* until then, a follower expects more searches and applies entries at once */
     struct shard_readers readers;
     struct shard_txns txns;
     struct shard_places places;
@@ -409,13 +410,15 @@ void shard_pay_answered (struct shard *self, const struct shard_event *event);
  * does: it applies what has come together, up to APPLY_TOGETHER entries or APPLY_LATER_MS, since a shard's rows are in the
  * processor's caches from the second entry on. After a start all that came since the last write-back commits with the first
  * word of the leader, in every shard: so a turn applies no more than apply_max, also on a leader that is not there yet, and
- * the node's other work goes on between. The system shard is never behind: every node goes by what it says. */
+ * the node's other work goes on between. The system shard is never behind: every node goes by what it says.
+ * A follower that is being searched does not wait for more entries. */
 void shard_apply_committed (struct shard *self);
 /* Applies everything that waits. */
 void shard_apply_all (struct shard *self);
 void shard_housekeeping (struct shard *self);
 
 /* shard_search.c */
+bool shard_search_asks_position (const struct shard_call *call);
 /* Answers avail.Search, inside a guard. */
 void shard_search_read (
     struct shard *self, const struct shard_call *call, uint64_t time_ms, struct services_reply *reply);

@@ -4,6 +4,7 @@
 #include "node/shard/shard_internal.h"
 
 #define INDEXES_BYTES_MAX ((size_t) 64 * 1024 * 1024) /* of all shards together */
+#define SEARCHED_MS 100
 
 static void row_committed (void *context, struct bytes key)
 {
@@ -31,10 +32,15 @@ static struct avail_source source_at (struct shard *self, uint64_t time_ms)
         .time_ms = time_ms};
 }
 
+bool shard_search_asks_position (const struct shard_call *call)
+{
+    return call->method->number == METHOD_NUMBER_AVAIL_SEARCH && shard_is_nodes_own (&call->principal);
+}
+
 void shard_search_read (
     struct shard *self, const struct shard_call *call, uint64_t time_ms, struct services_reply *reply)
 {
-    if (shard_is_nodes_own (&call->principal)) {
+    if (shard_search_asks_position (call)) {
         uint8_t *position = arena_alloc (self->scratch, SHARD_POSITION_BYTES);
         maitre_assert (position != NULL);
         bytes_put_u64 (position, self->applied);
@@ -48,6 +54,7 @@ void shard_search_read (
 
 bool shard_search_open (struct shard *self, const uint8_t position[SHARD_POSITION_BYTES], struct avail_source *source)
 {
+    self->searched_until_ms = self->now_ms + SEARCHED_MS;
     if (self->fatal || self->rules < RULES_3 || self->applied < bytes_get_u64 (position))
         return false;
     uint64_t time_ms = bytes_get_u64 (position + sizeof (uint64_t));

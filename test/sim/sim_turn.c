@@ -95,6 +95,7 @@ static void step_input (struct sim *sim, struct sim_replica *replica, struct sim
         break;
     case RAFT_READ:
         input->event.read_id = input->op;
+        input->event.on_follower = input->op % 8 == 0;
         sim->ops[input->op - 1].asked_us = sim->time_us;
         if (raft_step (replica->raft, &input->event, &sim->effects) != STATUS_OK)
             sim_client_done (sim, input->op, replica, 0, false);

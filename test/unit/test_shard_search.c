@@ -92,6 +92,22 @@ static void test_shard_search__a_follower_is_searched_after_it_has_applied_a_wri
     assert_int_equal (search_follower (), 1);
 }
 
+static void test_shard_search__a_searched_follower_keeps_up_with_each_write (void **state)
+{
+    struct principal admin = world_admin ();
+    (void) state;
+    for (int i = 0; i < 2; i++) { /* a round of ordinary reads asks only one of the two */
+        struct reserve_cancel_request cancel = {.reservation = reservation};
+        assert_int_equal (search_follower (), 0);
+        expect_ok (shard_world_call (w, leader, METHOD_NUMBER_RESERVE_CANCEL, &admin, NULL, &cancel));
+        assert_int_equal (search_follower (), 1);
+        expect_ok (shard_world_book (w, leader, &offer, TOMORROW, RESERVE_MODE_BOOK, &reservation));
+        assert_int_equal (search_follower (), 0);
+        shard_world_settle (w);
+        follower = 6 - leader - follower;
+    }
+}
+
 static void test_shard_search__a_snapshot_replaces_the_index (void **state)
 {
     (void) state;
@@ -117,6 +133,7 @@ int main (void)
 #define TEST(name) cmocka_unit_test_setup_teardown (name, setup, teardown)
     const struct CMUnitTest tests[] = {
         TEST (test_shard_search__a_follower_is_searched_after_it_has_applied_a_write),
+        TEST (test_shard_search__a_searched_follower_keeps_up_with_each_write),
         TEST (test_shard_search__a_snapshot_replaces_the_index),
         TEST (test_shard_search__a_leader_without_a_majority_gives_no_position),
     };
