@@ -179,13 +179,15 @@ uint64_t units_past_before (struct service_call *call, const struct offer_head *
 
 struct bytes units_occupant_pack (const struct units_occupant *occupant, uint8_t out[UNITS_OCCUPANT_BYTES_MAX])
 {
+    size_t count = occupant->units.count;
+    maitre_assert (count <= UNITS_SET_MAX);
     memcpy (out, occupant->reservation.b, ID_SIZE);
     bytes_put_u32 (out + ID_SIZE, (uint32_t) occupant->begin);
     bytes_put_u32 (out + ID_SIZE + 4, occupant->people);
     out[ID_SIZE + 8] = occupant->flags;
-    for (size_t i = 0; i < occupant->units.count; i++)
+    for (size_t i = 0; i < count; i++)
         bytes_put_u16 (out + OCCUPANT_HEAD_BYTES + 2 * i, occupant->units.numbers[i]);
-    return bytes_of (out, OCCUPANT_HEAD_BYTES + 2 * (size_t) occupant->units.count);
+    return bytes_of (out, OCCUPANT_HEAD_BYTES + 2 * count);
 }
 
 bool units_occupant_parse (struct bytes key, struct bytes value, struct units_occupant *occupant)
