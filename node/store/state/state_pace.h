@@ -11,8 +11,8 @@
 
 #include <stddef.h>
 
-#define STATE_PACE_BYTES_PER_S_MIN ((size_t) 12 * 1024 * 1024) /* of keys and values; about 5 MiB/s when compressed */
-#define STATE_PACE_FACTOR_MAX 4
+#define STATE_PACE_BYTES_PER_S_MIN ((size_t) 8 * 1024 * 1024) /* of keys and values; about 3 MiB/s when compressed */
+#define STATE_PACE_FACTOR_MAX 6
 
 struct store;
 

@@ -23,7 +23,7 @@ static void test_store_pace__rate_is_proportional_to_the_backlog_within_its_limi
     assert_int_equal (state_pace_bytes_per_s (48, 48), SLOWEST);
     assert_int_equal (state_pace_bytes_per_s (72, 48), SLOWEST * 3 / 2);
     assert_int_equal (state_pace_bytes_per_s (144, 48), SLOWEST * 3);
-    assert_int_equal (state_pace_bytes_per_s (192, 48), SLOWEST * STATE_PACE_FACTOR_MAX);
+    assert_int_equal (state_pace_bytes_per_s (48 * STATE_PACE_FACTOR_MAX, 48), SLOWEST * STATE_PACE_FACTOR_MAX);
     assert_int_equal (state_pace_bytes_per_s (INT_MAX, 48), SLOWEST * STATE_PACE_FACTOR_MAX);
     assert_int_equal (state_pace_bytes_per_s (1, 0), SLOWEST * STATE_PACE_FACTOR_MAX);
 }
