@@ -60,7 +60,8 @@ static void *write_state (void *argument)
             status = store_mend_copy (core->store, &flusher->mended, &flusher->error);
         pthread_mutex_lock (&flusher->disk);
         if (job == FLUSHER_ROUND)
-            status = store_state_write (core->store, flusher->batches, flusher->batches_count, &flusher->error);
+            status = store_state_write_paced (
+                core->store, flusher->batches, flusher->batches_count, &flusher->paced, &flusher->error);
         if (status == STATUS_OK && sweep) {
             status = store_state_sweep (core->store, 16, &left, &flusher->error);
             if (status == STATUS_DATA_LOSS) {
@@ -102,6 +103,7 @@ enum status flusher_start (struct upkeep *upkeep)
 void flusher_stop (struct upkeep *upkeep)
 {
     struct flusher *flusher = &upkeep->flusher;
+    atomic_store (&flusher->paced, false);
     worker_stop (&flusher->worker);
     store_mend_close (&flusher->mended);
     store_mend_close (&upkeep->mend);
@@ -366,6 +368,30 @@ static bool waits_for_merging (const struct upkeep *upkeep)
     return stats.merging_lags && !memory_presses (upkeep);
 }
 
+/* Whether something waits for the present round, or the next one will soon be due. */
+static bool is_urgent (const struct upkeep *upkeep)
+{
+    const struct core *core = upkeep->core;
+    struct store_stats stats;
+    for (uint32_t shard = 0; shard <= core->config.shards; shard++) {
+        if (core->replicas[shard] != NULL && core->replicas[shard]->wanted > core->replicas[shard]->written)
+            return true;
+    }
+    store_stats (core->store, &stats);
+    return stats.turn_bytes - upkeep->flush_seen_bytes > core->config.limits.flush_bytes / ROUNDS * 3 / 4 ||
+           core->draining || upkeep->log_damaged || upkeep->mending != MEND_NONE || receiving (core) ||
+           waits_for_chunk (upkeep) || memory_presses (upkeep);
+}
+
+/* At full speed, a round occupies a core for a third of a second, and bookings slow down meanwhile. */
+static void pace_round (struct upkeep *upkeep)
+{
+    if (upkeep->flushing_count == 0 || upkeep->core->now_ms < upkeep->flush_paced_ms + CHECK_MS)
+        return;
+    upkeep->flush_paced_ms = upkeep->core->now_ms;
+    atomic_store (&upkeep->flusher.paced, !is_urgent (upkeep));
+}
+
 void flush_keep_waiting (struct upkeep *upkeep)
 {
     if (waits_for_chunk (upkeep))
@@ -376,6 +402,7 @@ void flush_step (struct upkeep *upkeep)
 {
     struct core *core = upkeep->core;
     evict (upkeep);
+    pace_round (upkeep);
     if (upkeep->flush_building < upkeep->flushing_count) {
         copy_slice (upkeep);
         return;

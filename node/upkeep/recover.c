@@ -546,6 +546,7 @@ bool replica_start_over (struct upkeep *upkeep, struct replica *replica, struct 
     store_log_hard_state (core->store, replica->shard, replica->id, &found.row.term, &found.row.vote);
     shard_destroy (&replica->core); /* aborts what is being received */
     table_destroy (&replica->table);
+    atomic_store (&upkeep->flusher.paced, false); /* the event loop is about to wait for the write-back */
     pthread_mutex_lock (&upkeep->flusher.disk);
     bool fine = incarnation_keep (core, life) == STATUS_OK
                     ? start_over (core, &found, error)

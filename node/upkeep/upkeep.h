@@ -18,6 +18,7 @@ enum flusher_job {
 };
 
 struct flusher {
+    atomic_bool paced;    /* nobody waits for the present round, so it may take its time */
     struct worker worker; /* its lock guards the fields below */
     pthread_mutex_t disk; /* held while the state database is written: imports take turns with write-backs */
     struct store_batch **batches;
@@ -92,7 +93,7 @@ struct upkeep {
     bool flush_again;        /* a round waits for the new database */
     bool flush_no_room;      /* told that the disk had no room for it */
     uint64_t flush_retry_ms; /* when the round is handed over once more; 0: it was not refused */
-    uint64_t flush_checked_ms;
+    uint64_t flush_checked_ms, flush_paced_ms;
     uint32_t flush_next_shard, evict_shard;
     uint64_t flush_seen_bytes; /* log written, as of the last look */
     double flush_due;          /* replicas whose turn has come */

@@ -6,6 +6,7 @@
 
 #define SLICE_BYTES ((size_t) 256 * 1024) /* a millisecond or two of work */
 #define SECOND_NS UINT64_C (1000000000)
+#define WRITE_BACK_PAUSE_NS_MAX (SECOND_NS / 5)
 
 size_t state_pace_bytes_per_s (int files, int trigger)
 {
@@ -23,6 +24,17 @@ static uint64_t now_ns (void)
     return (uint64_t) now.tv_sec * SECOND_NS + (uint64_t) now.tv_nsec;
 }
 
+static void sleep_ns (uint64_t ns)
+{
+    nanosleep (&(struct timespec){.tv_sec = (time_t) (ns / SECOND_NS), .tv_nsec = (long) (ns % SECOND_NS)}, NULL);
+}
+
+void state_pace_write_back (size_t bytes)
+{
+    uint64_t ns = bytes * SECOND_NS / STATE_PACE_WRITE_BACK_BYTES_PER_S;
+    sleep_ns (ns < WRITE_BACK_PAUSE_NS_MAX ? ns : WRITE_BACK_PAUSE_NS_MAX);
+}
+
 /* A slice that was late earns no credit, so no burst follows a pause. */
 static void pace (struct database *state, size_t bytes)
 {
@@ -32,12 +44,8 @@ static void pace (struct database *state, size_t bytes)
         return;
     uint64_t due_ns = slice_begun_ns + slice_bytes * SECOND_NS / atomic_load (&state->pace_bytes_per_s);
     uint64_t at_ns = now_ns ();
-    if (at_ns < due_ns) {
-        uint64_t wait_ns = due_ns - at_ns;
-        nanosleep (
-            &(struct timespec){.tv_sec = (time_t) (wait_ns / SECOND_NS), .tv_nsec = (long) (wait_ns % SECOND_NS)},
-            NULL);
-    }
+    if (at_ns < due_ns)
+        sleep_ns (due_ns - at_ns);
     slice_begun_ns = at_ns < due_ns ? due_ns : at_ns;
     slice_bytes = 0;
 }

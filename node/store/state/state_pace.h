@@ -2,7 +2,7 @@
  * syncs, so it runs slowly while it keeps up, and faster the more files wait for it.
  *
  * RocksDB's C interface cannot change the rate of a limiter. So a compaction filter, which RocksDB calls for every row, keeps
- * all rows and sleeps between slices of them.
+ * all rows and sleeps between slices of them. Write-backs that nobody waits for are slowed down for the same reason.
  *
  * Module: node/store/state, private. state_pace_bytes_per_s is pure. Thread safety: any thread.
  */
@@ -13,6 +13,7 @@
 
 #define STATE_PACE_BYTES_PER_S_MIN ((size_t) 8 * 1024 * 1024) /* of keys and values; about 3 MiB/s when compressed */
 #define STATE_PACE_FACTOR_MAX 6
+#define STATE_PACE_WRITE_BACK_BYTES_PER_S ((size_t) 10 * 1024 * 1024)
 
 struct store;
 
@@ -25,5 +26,8 @@ void state_pace_init (struct store *store);
 
 /* Sets the rate from the backlog of the open database. Called whenever files were added. */
 void state_pace_update (struct store *store);
+
+/* Sleeps for the time that so many bytes of a write-back should take, but at most 200 ms. */
+void state_pace_write_back (size_t bytes);
 
 #endif

@@ -11,6 +11,7 @@
 #include "node/store/folder/ends.h"
 #include "node/store/folder/rows.h"
 #include "node/store/state/sst.h"
+#include "node/store/state/state_pace.h"
 #include "node/store/state/state_scan.h"
 #include "schemas/runtime/assert.h"
 
@@ -73,6 +74,12 @@ static void note_ends (struct store *store, struct store_batch *const *batches, 
 enum status store_state_write (
     struct store *store, struct store_batch *const *batches, size_t n, struct store_error *error)
 {
+    return store_state_write_paced (store, batches, n, NULL, error);
+}
+
+enum status store_state_write_paced (struct store *store, struct store_batch *const *batches, size_t n,
+    const atomic_bool *paced, struct store_error *error)
+{
     if (n == 0)
         return STATUS_OK;
     struct store_batch **ordered = malloc (n * sizeof *ordered);
@@ -84,6 +91,8 @@ enum status store_state_write (
     enum status status = sst_open (&sst, store, error);
     for (size_t i = 0; status == STATUS_OK && i < n; i++) {
         maitre_assert (i == 0 || batch_order (&ordered[i - 1], &ordered[i]) < 0);
+        if (i > 0 && paced != NULL && atomic_load (paced))
+            state_pace_write_back (store_batch_bytes (ordered[i - 1]));
         /* What is written of a few shards is merged later with files of the same few alone. */
         uint32_t span = store->options.shards_a_file;
         if (i > 0 && span != 0 && store_batch_shard (ordered[i - 1]) / span != store_batch_shard (ordered[i]) / span)

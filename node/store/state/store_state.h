@@ -20,6 +20,8 @@
 #define MAITRED_NODE_STORE_STATE_STORE_STATE_H
 
 #include "node/store/folder/store.h"
+#include <stdatomic.h>
+
 #include "node/services/state.h"
 #include "node/store/state/store_batch.h"
 
@@ -30,6 +32,10 @@
  * DATA_LOSS, INTERNAL: the database or its disk failed, nothing was taken in: end the process (the log replays). */
 WARN_UNUSED enum status store_state_write (
     struct store *store, struct store_batch *const *batches, size_t n, struct store_error *error);
+
+/* The same, with a pause between batches while *paced is true. Another thread may change it meanwhile. */
+WARN_UNUSED enum status store_state_write_paced (struct store *store, struct store_batch *const *batches, size_t n,
+    const atomic_bool *paced, struct store_error *error);
 
 /* The durable applied index of a generation: 0, 0 when nothing was written back. DATA_LOSS, INTERNAL: error (may be NULL) says
  * why. */

@@ -82,11 +82,41 @@ static void test_store_pace__compaction_keeps_the_rate_of_its_backlog_and_all_ro
     fixture_rig_close (&rig);
 }
 
+static void test_store_pace__a_paced_write_back_pauses_between_shards_and_writes_them_all (void **state)
+{
+    (void) state;
+    static const uint8_t value[ROW_BYTES];
+    struct store_batch *batches[FILES];
+    struct fixture_rig rig;
+    atomic_bool paced = true;
+    fixture_rig_init (&rig);
+    for (uint32_t shard = 0; shard < FILES; shard++) {
+        batches[shard] = store_batch_new (shard, 7, 0, 1, 1);
+        for (uint8_t row = 0; row < ROWS; row++)
+            assert_int_equal (
+                store_batch_put (batches[shard], bytes_of (&row, 1), bytes_of (value, sizeof value)), STATUS_OK);
+    }
+    uint64_t begun_us = clock_us (), paced_bytes = ROW_BYTES * ROWS * (FILES - 1);
+    assert_int_equal (store_state_write_paced (rig.store, batches, FILES, &paced, NULL), STATUS_OK);
+    assert_true (clock_us () - begun_us >= paced_bytes * 1000000 / STATE_PACE_WRITE_BACK_BYTES_PER_S);
+    for (uint32_t shard = 0; shard < FILES; shard++) {
+        uint8_t row = ROWS - 1, *stored;
+        size_t len;
+        assert_int_equal (store_state_get (rig.store, shard, 7, 0, bytes_of (&row, 1), &stored, &len), STATUS_OK);
+        assert_int_equal (len, ROW_BYTES);
+        free (stored);
+        store_batch_destroy (&batches[shard]);
+    }
+    fixture_rig_stop (&rig);
+    fixture_rig_close (&rig);
+}
+
 int main (void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test (test_store_pace__rate_is_proportional_to_the_backlog_within_its_limits),
         cmocka_unit_test (test_store_pace__compaction_keeps_the_rate_of_its_backlog_and_all_rows),
+        cmocka_unit_test (test_store_pace__a_paced_write_back_pauses_between_shards_and_writes_them_all),
     };
     return cmocka_run_group_tests (tests, NULL, NULL);
 }
