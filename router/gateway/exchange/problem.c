@@ -56,12 +56,29 @@ static json_t *title_of (const char *reason)
     return json_string (title);
 }
 
+/* A message may quote the caller's bytes, or cut them within a character. What is not UTF-8 becomes a question mark. */
+static json_t *lossy_string (const char *text)
+{
+    char *copy = strdup (text);
+    for (char *at = copy; at != NULL && *at != '\0';) {
+        uint8_t lead = (uint8_t) *at;
+        size_t len = strnlen (at, lead < 0xc0 ? 1 : lead < 0xe0 ? 2 : lead < 0xf0 ? 3 : 4);
+        if (codec_utf8_valid (bytes_of (at, len)))
+            at += len;
+        else
+            *at++ = '?';
+    }
+    json_t *string = json_string (copy);
+    free (copy);
+    return string;
+}
+
 json_t *problem_new (struct exchange *exchange, unsigned code, const char *reason, const char *detail)
 {
     char type[80], id[ID_TEXT_LEN + 1];
     snprintf (type, sizeof type, "/docs#%s", reason);
-    json_t *problem = json_pack ("{s:s, s:o, s:i, s:s, s:s}", "type", type, "title", title_of (reason), "status",
-        (int) code, "reason", reason, "detail", detail);
+    json_t *problem = json_pack ("{s:s, s:o, s:i, s:s, s:o}", "type", type, "title", title_of (reason), "status",
+        (int) code, "reason", reason, "detail", lossy_string (detail));
     if (!id_is_zero (&exchange->request_id)) {
         id_format (&exchange->request_id, id);
         json_object_set_new (problem, "request_id", json_string (id));
@@ -83,7 +100,7 @@ void problem_answer (
     va_end (args);
     json_t *problem = problem_new (exchange, code, reason, detail);
     if (field != NULL && problem != NULL)
-        json_object_set_new (problem, "field", json_string (field));
+        json_object_set_new (problem, "field", lossy_string (field));
     answer_json (exchange, code, problem, PROBLEM);
     if (code == MHD_HTTP_UNAUTHORIZED)
         answer_header (exchange, MHD_HTTP_HEADER_WWW_AUTHENTICATE, "Bearer");

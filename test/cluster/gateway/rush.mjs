@@ -86,3 +86,14 @@ test ("a query parameter that is no text is refused, not dropped", async () => {
   }
   await good ("GET", "/v1/search?from=2047-03-01&text=caf%C3%A9");
 });
+
+test ("an unknown field is refused with 400, even if its name is cut within a character", async () => {
+  for (const character of ["é", "€", "😀"]) {
+    const name = `a${character.repeat (40)}`;
+    for (const { code, json } of [await call ("GET", `/v1/search?${encodeURIComponent (name)}=1`),
+      await call ("POST", "/v1/reservations", { token: admin, body: { [name]: 1 } })]) {
+      assert.deepEqual ([code, json.reason], [400, "BAD_REQUEST"]);
+      assert.ok (json.field.startsWith (`a${character.repeat (14)}`), json.field);
+    }
+  }
+});
