@@ -45,7 +45,6 @@ package_provided() {
 packages_missing() {
   local package
   for package in "$@"; do
-    [ "$package" != python3-requests ] || ! python3 -c 'import requests' 2>/dev/null || continue
     if has_apt; then
       dpkg-query -W -f='${db:Status-Abbrev}' "$package" 2>/dev/null | grep -q '^ii'
     else
