@@ -49,7 +49,7 @@
  *   - what is booked and ordered is paid for: money.h */
 #define RULES_2 2
 
-/* This release:
+/* Release 0.3.0:
  *   - a timer entry can leave out what is due before a given time (log-entry.from)
  *   - a reservation keeps its cancellation terms, a move does not reduce the fee, and each item's fee is at most its own price;
  *     only the desk gives back what is past: reserve_terms.h

@@ -271,7 +271,7 @@ void calls_check_tables (struct calls_shard *shard, const struct calls_change *c
 /* ---- calls_report.c: failures and coverage */
 
 struct calls_position {
-    const char *program, *plant;
+    const char *program, *plant, *record;
     uint64_t seed, step;
     bool trace; /* prints every call, and recounts after every step */
 };

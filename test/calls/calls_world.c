@@ -5,7 +5,7 @@
 #include "schemas/generated/work.h"
 #include "schemas/runtime/placement_hash.h"
 #include "test/calls/calls.h"
-#include "test/support/raise.h"
+#include "test/support/services_world.h"
 
 #define START_MS UINT64_C (1750000000000)
 #define ARENA_BYTES ((size_t) 64 * 1024 * 1024)
@@ -212,6 +212,44 @@ static bool passes_screening (struct calls_shard *shard, struct bytes payload, s
     return true;
 }
 
+/* With MAITRED_RECORD=PATH, each shard's entries also go to PATH.SHARD, for test/compat. */
+static enum status apply_next (
+    struct calls_shard *shard, struct state *state, struct bytes payload, struct services_reply *reply)
+{
+    const char *prefix = calls_position.record;
+    struct entry_record record = {.len = payload.len,
+        .index = ++shard->index,
+        .shard = shard->config.shard,
+        .shard_count = shard->config.shard_count,
+        .records_max = shard->config.records_max,
+        .record_ttl_ms = shard->config.record_ttl_ms};
+    if (prefix != NULL) {
+        record.rules = services_rules (&shard->rows);
+        record.before = world_hash (shard->map.tree, false);
+    }
+    enum status status =
+        services_apply (&shard->config, state, payload, shard->index, &shard->world->service_arena, reply);
+    if (prefix != NULL) {
+        char path[FILENAME_MAX];
+        snprintf (path, sizeof path, "%s.%u", prefix, shard->config.shard);
+        record.after = world_hash (shard->map.tree, false);
+        record.reply = entry_record_reply (reply);
+        entry_record_write (path, &record, payload);
+    }
+    return status;
+}
+
+static void raise_version (struct calls_shard *shard, uint64_t version)
+{
+    uint8_t payload[32];
+    size_t len = 0;
+    struct services_reply reply;
+    arena_reset (&shard->world->service_arena);
+    if (services_encode_raise (version, payload, sizeof payload, &len) != STATUS_OK ||
+        apply_next (shard, &shard->rows, bytes_of (payload, len), &reply) != STATUS_OK)
+        calls_fail ("the cluster version cannot be raised", NULL);
+}
+
 void calls_apply (struct calls_shard *shard, struct bytes payload, struct calls_call *call)
 {
     struct calls_world *world = shard->world;
@@ -220,8 +258,7 @@ void calls_apply (struct calls_shard *shard, struct bytes payload, struct calls_
     arena_reset (&world->service_arena);
     if (call != NULL && services_rules (&shard->rows) < RULES_3 && !passes_screening (shard, payload, call))
         return;
-    if (services_apply (&shard->config, &shard->state, payload, ++shard->index, &world->service_arena, &reply) !=
-        STATUS_OK)
+    if (apply_next (shard, &shard->state, payload, &reply) != STATUS_OK)
         calls_fail ("an entry halts its shard", NULL);
     if (call != NULL)
         call->reply = reply;
@@ -320,16 +357,15 @@ void calls_world_reset (struct calls_world *world, uint64_t seed)
                 .record_ttl_ms = CALLS_DAY_MS,
                 .event_ttl_ms = 2 * CALLS_DAY_MS,
                 .message_ttl_ms = 2 * CALLS_DAY_MS},
-            .state = {.ops = &ops, .context = shard},
-            .index = 1};
+            .state = {.ops = &ops, .context = shard}};
         state_map_init (&shard->map);
         shard->rows = state_map_state (&shard->map);
-        raise_rules (&shard->config, &shard->rows, &world->service_arena, rules);
+        raise_version (shard, rules);
     }
 }
 
 void calls_upgrade (struct calls_shard *shard)
 {
     if (services_rules (&shard->rows) < RULES_NEWEST)
-        raise_rules (&shard->config, &shard->rows, &shard->world->service_arena, RULES_NEWEST);
+        raise_version (shard, RULES_NEWEST);
 }

@@ -9,10 +9,11 @@ endforeach()
 
 add_executable(replay_entries replay_entries.c)
 target_link_libraries(replay_entries PRIVATE services tree generated runtime)
-file(GLOB entries CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/*/entries.xz)
+file(GLOB entries CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/*/entries.xz ${CMAKE_CURRENT_SOURCE_DIR}/*/calls.xz)
 foreach(file ${entries})
   get_filename_component(release ${file} DIRECTORY)
   get_filename_component(release ${release} NAME)
-  add_test(NAME compat_entries_${release}
+  get_filename_component(kind ${file} NAME_WE)
+  add_test(NAME compat_${kind}_${release}
     COMMAND bash -c "set -o pipefail; xz -dc '${file}' | '$<TARGET_FILE:replay_entries>'")
 endforeach()

@@ -1,7 +1,8 @@
 /* The entries that an earlier release applied, on standard input, applied once more under the rules of that release: the same
  * state and the same answers, byte for byte. In the middle of an upgrade replicas of both releases apply one log.
  *
- * Exit 0: the same; 1: not. Made by the unit tests of the services with MAITRED_RECORD=FILE (test/support/entry_record.h). */
+ * Exit 0: the same; 1: not. Made by the unit tests of the services and the all-calls generator, with
+ * MAITRED_RECORD=FILE (test/support/entry_record.h). */
 #include "test/support/entry_record.h"
 #include "test/support/services_world.h"
 
@@ -22,6 +23,7 @@ int main (void)
     struct world world, *w = &world;
     struct entry_record record;
     unsigned long same = 0, shards = 0, other = 0;
+    uint64_t hash = 0;
     bool open = false, follows = false;
     while (entry_record_read (stdin, &record, payload, sizeof payload)) {
         if (record.index == 1) {
@@ -29,19 +31,21 @@ int main (void)
                 world_close (w);
             world_init_under (w, record.rules);
             open = follows = true;
+            hash = world_hash (w->map.tree, false);
             shards++;
         }
         w->config = (struct services_config){.shard = (uint32_t) record.shard,
             .shard_count = (uint32_t) record.shard_count,
             .records_max = record.records_max,
             .record_ttl_ms = record.record_ttl_ms};
-        follows = follows && world_hash (w->map.tree, false) == record.before;
+        follows = follows && hash == record.before;
         if (!follows) /* its test had changed the state by hand, or an entry before this one already did something else */
             continue;
         arena_reset (&w->arena);
         struct bytes bytes = bytes_of (payload, record.len);
         enum status status = services_apply (&w->config, &w->state, bytes, record.index, &w->arena, &w->reply);
-        bool state = world_hash (w->map.tree, false) == record.after;
+        hash = world_hash (w->map.tree, false);
+        bool state = hash == record.after;
         if (status == STATUS_OK && state && entry_record_reply (&w->reply) == record.reply) {
             same++;
             continue;

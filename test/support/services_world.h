@@ -166,7 +166,10 @@ static inline enum status world_apply_payload (struct world *w, struct bytes pay
     bool due = w->unchecked || world_holds_due (w);
     if (!due)
         before = world_entities_hash (w);
-    const char *file = w->index < WORLD_RECORDED_MAX ? getenv ("MAITRED_RECORD") : NULL;
+    /* A record has none of these settings, and its hashes cannot see writes that a test buffers. */
+    bool replayable = w->config.cluster == 0 && w->config.events_max == 0 && !w->config.screening &&
+                      w->state.ops == state_map_state (&w->map).ops;
+    const char *file = replayable && w->index < WORLD_RECORDED_MAX ? getenv ("MAITRED_RECORD") : NULL;
     struct entry_record record = {.len = payload.len,
         .index = w->index + 1,
         .rules = services_rules (&w->state),
