@@ -101,6 +101,8 @@ struct client_token {
     char text[];
 };
 
+#define CLIENT_OPEN_ATTEMPTS 8
+
 struct call {
     uint32_t slot, generation;
     enum call_state state;
@@ -125,6 +127,11 @@ struct call {
     uint32_t redirects;
     uint32_t pinned; /* node number, 0: any */
     uint32_t node;   /* index + 1 of the last node asked, 0: none */
+    /* Of a read: the attempts that a node may still be working on, by their number modulo the size. */
+    struct open_attempt {
+        uint32_t node; /* index + 1; 0: none */
+        uint8_t number;
+    } open[CLIENT_OPEN_ATTEMPTS];
     struct call *previous, *next, **list;
     struct call_failure *failure; /* NULL: none yet */
     maitre_reply_fn *answer;
@@ -289,6 +296,8 @@ void client_node_move (struct maitre *client, struct client_node *node, struct b
 void client_node_leave (struct maitre *client, struct client_node *node);
 /* Opens it again, or says when to try again. */
 void client_node_renew (struct maitre *client, struct client_node *node, uint64_t now_us);
+/* Tells the nodes that still have an attempt of this read that nobody waits for it. */
+void client_node_cancel (struct maitre *client, struct call *call, uint64_t now_us);
 /* Sends one attempt of the call. UNAVAILABLE: the node takes nothing now. */
 enum status client_node_send (
     struct maitre *client, struct client_node *node, struct call *call, uint64_t now_us) WARN_UNUSED;

@@ -128,6 +128,8 @@ static void answer (struct maitre *client, const struct client_node *node, const
     struct call *call = client_call_find (client, (uint32_t) (number & 0xfffff), (uint32_t) (number >> 20));
     if (call == NULL || (header->has_more && header->more))
         return;
+    if (call->open[header->call % CLIENT_OPEN_ATTEMPTS].number == (uint8_t) header->call)
+        call->open[header->call % CLIENT_OPEN_ATTEMPTS].node = 0;
     learn (client, node, call, header, now_us);
     if (header->has_maybe_applied && !header->maybe_applied && client_retry_is_injected (client, header))
         call->unknown = false; /* the sandbox has let no attempt through */

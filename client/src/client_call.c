@@ -246,6 +246,7 @@ void client_call_finish (struct maitre *client, struct call *call, struct maitre
     void *user = call->user;
     bool own = call->own;
     struct call_failure *failure = call->failure;
+    client_node_cancel (client, call, now_us);
     client_call_move (call, NULL);
     client_timer_remove (client, call);
     zmq_msg_close (&call->body);

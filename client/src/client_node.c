@@ -214,10 +214,10 @@ bool client_node_readable (struct client_node *node)
 }
 
 /* The header of this attempt: what is left of the deadline, and a call number that tells the attempts apart. */
-static bool make_header (const struct call *call, uint64_t now_us, zmq_msg_t *message)
+static struct request_header header_of (const struct call *call, uint64_t now_us)
 {
     uint64_t left_ms = call->deadline_us > now_us ? (call->deadline_us - now_us + 999) / 1000 : 1;
-    struct request_header header = {
+    return (struct request_header){
         .protocol = 1,
         .call = (client_call_number (call) << 8) | (call->attempts & 0xff),
         .method = bytes_text (call->name),
@@ -234,9 +234,13 @@ static bool make_header (const struct call *call, uint64_t now_us, zmq_msg_t *me
         .has_many = true,
         .many = true,
     };
+}
+
+static bool make_header (const struct request_header *header, zmq_msg_t *message)
+{
     uint8_t buffer[REQUEST_HEADER_ENCODED_MAX];
     size_t len = 0;
-    enum status status = codec_encode (&request_header_type, &header, buffer, sizeof buffer, &len);
+    enum status status = codec_encode (&request_header_type, header, buffer, sizeof buffer, &len);
     maitre_assert (status == STATUS_OK);
     if (zmq_msg_init_size (message, len) != 0)
         return false;
@@ -308,17 +312,18 @@ void client_node_flush (struct client_node *node, uint64_t now_us)
         send_message (node);
 }
 
-enum status client_node_send (struct maitre *client, struct client_node *node, struct call *call, uint64_t now_us)
+static enum status send_request (struct maitre *client, struct client_node *node, const struct request_header *fields,
+    zmq_msg_t *content, uint64_t now_us)
 {
     zmq_msg_t header, body;
-    if (!make_header (call, now_us, &header))
+    if (!make_header (fields, &header))
         return STATUS_UNAVAILABLE;
     node->ready = true;
     if (node->held_count == CLIENT_MESSAGE_CALLS_MAX || node->held_bytes > CLIENT_MESSAGE_BYTES)
         send_message (node);
     zmq_msg_init (&body);
     bool open = node->held_count > 0;
-    bool sent = zmq_msg_copy (&body, &call->body) == 0 && (!open || send_held (node, ZMQ_SNDMORE)) &&
+    bool sent = zmq_msg_copy (&body, content) == 0 && (!open || send_held (node, ZMQ_SNDMORE)) &&
                 send_frame (node, &header, ZMQ_SNDMORE);
     if (!sent && open)
         end_message (node);
@@ -336,6 +341,42 @@ enum status client_node_send (struct maitre *client, struct client_node *node, s
     zmq_msg_close (&header);
     zmq_msg_close (&body);
     return sent ? STATUS_OK : STATUS_UNAVAILABLE;
+}
+
+enum status client_node_send (struct maitre *client, struct client_node *node, struct call *call, uint64_t now_us)
+{
+    struct request_header header = header_of (call, now_us);
+    enum status status = send_request (client, node, &header, &call->body, now_us);
+    if (status == STATUS_OK && !call->write && call->method != NULL && call->method->class != METHOD_LOCAL)
+        call->open[call->attempts % CLIENT_OPEN_ATTEMPTS] =
+            (struct open_attempt){(uint32_t) (node - client->nodes) + 1, (uint8_t) call->attempts};
+    return status;
+}
+
+static void cancel_attempt (struct maitre *client, struct client_node *node, uint64_t attempt, uint64_t now_us)
+{
+    struct request_header header = {.protocol = 1,
+        .call = attempt,
+        .method = BYTES_LITERAL ("health.Check"),
+        .has_remaining_ms = true,
+        .has_many = true,
+        .many = true};
+    zmq_msg_t body;
+    if (!client_alive (client) || !node->up || zmq_msg_init_size (&body, 1) != 0)
+        return;
+    *(uint8_t *) zmq_msg_data (&body) = 0xa0; /* an empty map */
+    (void) send_request (client, node, &header, &body, now_us);
+    zmq_msg_close (&body);
+}
+
+void client_node_cancel (struct maitre *client, struct call *call, uint64_t now_us)
+{
+    for (struct open_attempt *open = call->open; open < call->open + CLIENT_OPEN_ATTEMPTS; open++) {
+        if (open->node != 0 && now_us < call->deadline_us)
+            cancel_attempt (
+                client, &client->nodes[open->node - 1], client_call_number (call) << 8 | open->number, now_us);
+        open->node = 0;
+    }
 }
 
 /* The next two frames of a message: how many there were, and whether more follow. */
