@@ -11,6 +11,8 @@
 #ifndef MAITRED_NODE_CALLS_CALLS_H
 #define MAITRED_NODE_CALLS_CALLS_H
 
+#include "node/calls/abandoned.h"
+#include "node/calls/long_calls.h"
 #include "node/core/core.h"
 #include "node/identity/identity.h"
 #include "node/services/services.h"
@@ -54,6 +56,7 @@ struct call {
     bool write;
     bool reader;         /* of the feed: may wait for long */
     bool started;        /* a shard or another node has it: a write's outcome may be unknown from now on */
+    bool abandoned;      /* nobody waits for its answer */
     uint32_t generation; /* of the slot */
     uint32_t next;       /* free list, index + 1 */
     uint32_t shard;
@@ -124,6 +127,8 @@ struct calls {
     bool held_again; /* ... and there may be one now */
     uint64_t checked_ms;
     struct password_workers workers;
+    struct long_calls long_calls;
+    struct abandoned abandoned;
 
     uint64_t revoked_checked_ms;
     bool revoked_asked; /* a page is under way */
@@ -191,6 +196,8 @@ void asks_close (struct calls *calls);
 
 /* forward.c */
 bool forward_send (struct calls *calls, struct call *call, struct bytes body, uint32_t node, uint32_t hops);
+/* Tells the node that has this read that nobody waits for it. */
+void forward_cancel (struct calls *calls, const struct call *call);
 struct call *forward_taken (struct calls *calls, uint32_t node, uint64_t remote_call); /* NULL: no room */
 void forward_reply (struct core *core, uint32_t node, uint64_t remote_call, const struct route_answer *answer);
 void forward_reply_received (struct calls *calls, uint32_t node, struct bytes item);

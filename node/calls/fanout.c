@@ -327,6 +327,8 @@ static void pump_searches (struct calls *calls)
     if (!calls->barrier_due)
         return;
     read_barrier_pump (calls);
+    if (calls->long_calls.reads.credit_us <= 0)
+        return;
     uint64_t until_us = clock_us () + SEARCHES_US_MAX;
     for (struct call *call; clock_us () < until_us && (call = read_barrier_take (calls)) != NULL;) {
         fanout_search_here (calls, call->fanout);

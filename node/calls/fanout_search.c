@@ -86,13 +86,17 @@ void fanout_search_here (struct calls *calls, struct fanout *fanout)
             shard_search_open (replica->core, position, &local.sources[local.count]))
             local.count++;
     }
-    /* After a failed check the leaders are asked. If it fails there too, they report it and refuse the call. */
+    /* A search that is too long for one stretch goes to the leaders, where it can pause. So does one that fails a check: if
+     * it fails there too, they report it and refuse the call. */
     struct guard_failure failure;
+    uint64_t mark = meter_begin (SHARD_INDEX_WORK, NULL, NULL);
     if (!guard_run (run_local, &local, &failure)) {
         search->ranking.count = 0;
-        event_log (EVENT_LOG_DEBUG, "a check failed in a search of this node's replicas",
-            event_log_text ("check", failure.check));
+        event_log (
+            EVENT_LOG_DEBUG, "a search of this node's replicas was abandoned", event_log_text ("check", failure.check));
     }
+    struct shard_call call = {.method = fanout->method, .principal = fanout->principal};
+    call_queue_charge (core->read_queue, 0, &call, meter_end (mark), core->now_ms);
     const struct avail_source *source = local.sources, *end = source + (local.complete ? local.count : 0);
     for (uint32_t shard = 1; shard <= core->config.shards; shard++) {
         bool here = source < end && source->config->shard == shard;

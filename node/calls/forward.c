@@ -4,6 +4,27 @@
 #define FORWARD_CALL_HEAD_BYTES 128
 #define FORWARD_REPLY_HEAD_BYTES 640
 
+static bool send_call (struct core *core, uint32_t node, const struct forward_call *forward)
+{
+    size_t size = forward->body.len + FORWARD_CALL_HEAD_BYTES, len;
+    uint8_t *room = transport_reserve (core->transport, node, TRANSPORT_NOW, TRANSPORT_CALLS, size);
+    if (room == NULL || codec_encode (&forward_call_type, forward, room, size, &len) != STATUS_OK)
+        return false;
+    transport_commit (core->transport, len);
+    return true;
+}
+
+void forward_cancel (struct calls *calls, const struct call *call)
+{
+    /* An older node answers this health check, and the answer finds no call. */
+    struct forward_call forward = {.call = call_token (calls, call),
+        .method = METHOD_NUMBER_HEALTH_CHECK,
+        .actor = {.kind = PRINCIPAL_KIND_ANONYMOUS},
+        .hops = 1,
+        .body = BYTES_LITERAL ("\xa0")};
+    (void) send_call (calls->core, call->forwarded_to, &forward);
+}
+
 bool forward_send (struct calls *calls, struct call *call, struct bytes body, uint32_t node, uint32_t hops)
 {
     struct core *core = calls->core;
@@ -20,11 +41,8 @@ bool forward_send (struct calls *calls, struct call *call, struct bytes body, ui
         .hops = hops,
         .body = body,
     };
-    size_t size = body.len + FORWARD_CALL_HEAD_BYTES, len;
-    uint8_t *room = transport_reserve (core->transport, node, TRANSPORT_NOW, TRANSPORT_CALLS, size);
-    if (room == NULL || codec_encode (&forward_call_type, &forward, room, size, &len) != STATUS_OK)
+    if (!send_call (core, node, &forward))
         return false;
-    transport_commit (core->transport, len);
     failpoint_pass (FAILPOINT_SEND_CALL_AFTER);
     call->forwarded_to = node;
     call->started = true;

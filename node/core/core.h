@@ -21,6 +21,7 @@
 #include "node/core/poller.h"
 #include "node/core/worker.h"
 #include "node/failpoint/failpoint.h"
+#include "node/shard/call_queue.h"
 #include "node/shard/shard.h"
 #include "node/store/folder/store.h"
 #include "node/store/log/store_log.h"
@@ -89,6 +90,7 @@ struct counters {
     uint64_t turns, batches, batch_us, leader_changes, frames_impostor, wrong_shard, invalid;
     uint64_t flushes, flush_bytes, compactions, evicted_bytes, loops;
     uint64_t scrub_passes, damages, quarantines, backup_bytes, service_failures;
+    uint64_t long_call_us, reads_abandoned;
     struct histogram read_durations, write_durations, sync_durations;
 };
 
@@ -116,9 +118,10 @@ struct core {
     bool upgrading; /* newer ones are in force in a moment, or already, and not heard of here yet */
     bool founding;  /* this life began with an empty folder */
     uint64_t work;  /* messages, for load_per_ms */
-    uint64_t worked_ms;   /* when there was one last */
-    uint32_t load_per_ms; /* messages a millisecond, of late */
-    uint32_t catch_up;    /* shard_config's, for all replicas */
+    uint64_t worked_ms;                          /* when there was one last */
+    uint32_t load_per_ms;                        /* messages a millisecond, of late */
+    uint32_t catch_up;                           /* shard_config's, for all replicas */
+    struct call_queue *read_queue, *write_queue; /* likewise */
     uint32_t random_state[4];
     struct counters counters;
 

@@ -109,7 +109,10 @@ static void answer_client (void *asker, struct call *call, const struct route_an
 {
     struct engine *engine = asker;
     struct core *core = &engine->core;
-    count_answer (core, answer);
+    if (call->abandoned)
+        core->counters.reads_abandoned++;
+    else
+        count_answer (core, answer);
     count_duration (core, call);
     note_attempt (engine, call, answer);
     trace_answered (engine, call, answer);
@@ -351,6 +354,8 @@ static void start (struct engine *engine, const struct front_request *request)
         request->header.has_remaining_ms ? request->header.remaining_ms : core->config.limits.call_ms;
     core->counters.calls++;
     const struct method *method = method_by_name (request->header.method);
+    if (remaining_ms == 0 && method != NULL && method->number == METHOD_NUMBER_HEALTH_CHECK)
+        abandoned_by_client (calls, &request->client, request->header.call);
     if (!check_request (engine, request, method, &attempt, &refusal) ||
         !authenticate (engine, request, method, &principal, &refusal) ||
         !admit (engine, request, &principal, remaining_ms, &refusal)) {
@@ -431,6 +436,10 @@ void door_forwarded (struct engine *engine, uint32_t node, struct bytes item)
         return;
     if (codec_decode (&forward_call_type, item, CODEC_STRICT, NULL, &forward, NULL) != STATUS_OK) {
         core->counters.invalid++;
+        return;
+    }
+    if (forward.remaining_ms == 0 && forward.method == METHOD_NUMBER_HEALTH_CHECK) {
+        abandoned_by_peer (calls, node, forward.call);
         return;
     }
     core->counters.forwarded_in++;

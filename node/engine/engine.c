@@ -40,9 +40,11 @@ static bool open_memory (struct engine *engine, struct node_error *error)
         arena_init (&core->arena, arena, CORE_ARENA_BYTES);
     if (scratch != NULL)
         arena_init (&upkeep->scratch, scratch, SHARD_SCRATCH_BYTES);
-    if (core->encoded == NULL || core->page == NULL || engine->entries == NULL || engine->wire_entries == NULL ||
-        engine->store_entries == NULL || arena == NULL || scratch == NULL ||
-        getrandom (core->random_state, sizeof core->random_state, 0) != sizeof core->random_state ||
+    core->read_queue = call_queue_new (&call_budgets_read);
+    core->write_queue = call_queue_new (&call_budgets_write);
+    if (core->read_queue == NULL || core->write_queue == NULL || core->encoded == NULL || core->page == NULL ||
+        engine->entries == NULL || engine->wire_entries == NULL || engine->store_entries == NULL || arena == NULL ||
+        scratch == NULL || getrandom (core->random_state, sizeof core->random_state, 0) != sizeof core->random_state ||
         calls_open (&engine->calls) != STATUS_OK)
         return node_fail (error, NODE_EXIT_RESOURCES, "out of memory: give the node more, or lower limits/calls");
     upkeep->budget.max_bytes = core->config.limits.memory_mib * MIB;
@@ -348,6 +350,8 @@ void engine_close (struct engine **self_p)
     calls_close (calls);
     backup_images_close (upkeep);
     replicas_close (core);
+    call_queue_destroy (&core->read_queue);
+    call_queue_destroy (&core->write_queue);
     whereabouts_close (membership);
     introduction_close (membership);
     gossip_destroy (&membership->gossip);

@@ -9,6 +9,7 @@
 #include <stdatomic.h>
 
 #include "node/engine/engine.h"
+#include "node/engine/slow_calls.h"
 #include "node/identity/password_throttle.h"
 #include "node/upkeep/upkeep.h"
 #include "router/front/zap.h"
@@ -20,6 +21,7 @@ struct engine {
     struct calls calls;
     struct membership membership;
     struct upkeep upkeep;
+    struct slow_calls slow_calls;
 
     struct zap *zap;
     struct front *front;

@@ -19,9 +19,8 @@ static long patience_ms (const struct upkeep *upkeep)
     const struct core *core = upkeep->core;
     const struct calls *calls = upkeep->calls;
     const struct membership *membership = upkeep->membership;
-    if (calls->fanouts != NULL || calls->commons != NULL || calls->lookups_due || calls->barrier_due ||
-        calls->held_again || upkeep->flush_building < upkeep->flushing_count ||
-        (upkeep->warming && upkeep->warm_us <= core->now_us))
+    if (calls->fanouts != NULL || calls->commons != NULL || calls->lookups_due || calls->held_again ||
+        upkeep->flush_building < upkeep->flushing_count || (upkeep->warming && upkeep->warm_us <= core->now_us))
         return 0;
     if (core->at_writer == NULL && !store_turn_empty (core->collecting))
         return 0;
@@ -29,6 +28,10 @@ static long patience_ms (const struct upkeep *upkeep)
     uint64_t shards_ms = replica_deadline_ms (core);
     if (shards_ms < until_ms)
         until_ms = shards_ms;
+    if (long_calls_due_ms (&calls->long_calls, core) < until_ms)
+        until_ms = long_calls_due_ms (&calls->long_calls, core);
+    if (calls->barrier_due && long_calls_reads_ms (&calls->long_calls, core) < until_ms)
+        until_ms = long_calls_reads_ms (&calls->long_calls, core);
     if (upkeep->warming && upkeep->warm_us / 1000 + 1 < until_ms)
         until_ms = upkeep->warm_us / 1000 + 1;
     if (membership->gossip_next_ms < until_ms)
@@ -174,10 +177,13 @@ static void turn (struct engine *engine)
     gossip_driver_tick (membership);
     door_drain (engine);
     calls_held_pump (calls);
+    long_calls_credit (&calls->long_calls, core);
     fanouts_pump (calls);
     commons_pump (calls);
     lookups_pump (calls);
     calls_expire (calls);
+    abandoned_sweep (calls, engine->front);
+    long_calls_pump (&calls->long_calls, core);
     flush_step (upkeep);
     backup_images_step (upkeep);
     warm_step (upkeep);

@@ -28,6 +28,11 @@ static void add_calls (struct metrics_page *page, const struct calls *calls)
     metric (page, "calls_replayed_total", "counter", "Calls answered from a stored outcome.", c->replayed);
     metric (page, "calls_unknown_total", "counter", "Calls whose outcome was unknown.", c->maybe_applied);
     metric (page, "calls_in_flight", "gauge", "Calls waiting for their reply.", calls->used);
+    metric (page, "long_calls", "gauge", "Calls that have exceeded their first budget and are not answered yet.",
+        calls->core->read_queue->count + calls->core->write_queue->count);
+    metric (page, "long_call_us_total", "counter", "Microseconds that the loop has spent on them.", c->long_call_us);
+    metric (page, "reads_abandoned_total", "counter", "Reads that ended because their caller had gone.",
+        c->reads_abandoned);
     metric (page, "writes_total", "counter", "Writes stepped into a shard here.", c->writes);
     metric (page, "reads_total", "counter", "Reads stepped into a shard here.", c->reads);
     metric (page, "forwarded_out_total", "counter", "Calls forwarded to other nodes.", c->forwarded_out);
@@ -193,6 +198,7 @@ struct metrics_page metrics_write (struct engine *engine, char *text)
     struct metrics_page page = {.prefix = "maitred_", .size = METRICS_PAGE_BYTES};
     page.text = text;
     add_calls (&page, &engine->calls);
+    slow_calls_write_metrics (&engine->slow_calls, &page);
     add_turns (&page, &engine->upkeep);
     add_store (&page, &engine->upkeep);
     add_links (&page, engine);

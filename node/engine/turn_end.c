@@ -232,6 +232,8 @@ static void end_turn (struct engine *engine, struct replica *replica)
                                           : effects.fatal_reason);
     upgrade_learn (core, effects.rules);
     service_failures_log (core, replica->shard, &effects);
+    for (size_t i = 0; i < effects.slow_count; i++)
+        slow_calls_add (&engine->slow_calls, replica->shard, &effects.slow[i], core->now_ms);
     if (replica->unreadable)
         quarantine_begin (upkeep, replica, "a snapshot of its state cannot be read");
     note_suspect (core, replica, &effects); /* before anybody hears of it: who forgets it again could vote (R12) */

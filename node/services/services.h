@@ -124,6 +124,10 @@ void services_read_voted (const struct services_config *config, struct state *st
     const struct principal *principal, struct bytes body, const struct services_votes *votes, uint64_t log_time_ms,
     struct arena *arena, struct services_reply *reply);
 
+/* The provider that a request is about, for the log of slow calls; zero if it names none that this shard has. */
+struct id services_provider_of (
+    struct state *state, const struct method *method, struct bytes body, struct arena *arena);
+
 /* What an event concerns: the changed thing, its customer, its providers. */
 #define SERVICES_EVENT_IDS_MAX 34
 struct services_event {

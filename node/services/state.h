@@ -5,7 +5,8 @@
  * Thread safety: none, one shard is stepped by one thread at a time.
  *
  * Invariants
- *   1. A value handed out by get or scan is borrowed: it is valid until the next put or delete on the same state.
+ *   1. A value is borrowed. That of a get is valid until the next get, put or delete on the same state, and a scan's key and
+ *      value until the visitor returns.
  *   2. put and delete copy what they are given.
  *   3. A state that could not read or load (damage, a failed disk) latches `failed`; from then on nothing that the step
  *      produced may leave the node (P9). A bounded cache never fails for want of memory alone: it evicts.
@@ -20,7 +21,7 @@
 #define STATE_VALUE_BYTES_MAX (256 * 1024)
 
 /* The first byte of the keys of bulk rows: large values that bookings never read. A bounded cache neither loads them
- * in advance nor keeps what a get has read, and evicts them first. Such a value is valid only until the next get. */
+ * in advance nor keeps what a get has read, and evicts them first. */
 #define STATE_BULK_TAG 186
 
 /* Returns false to stop the scan. The visitor must not put or delete. */

@@ -4,7 +4,12 @@
 
 #include "node/shard/output.h"
 #include "schemas/runtime/assert.h"
-#include "schemas/runtime/guard.h"
+#include "schemas/runtime/meter.h"
+
+#define SEEK_WORK 200
+#define VISIT_WORK 40
+#define WRITE_WORK 400
+#define BYTES_PER_WORK 4
 
 struct overlay_row {
     uint64_t index;
@@ -62,8 +67,15 @@ static void forget_rows (struct overlay *self)
     memset (self->tables, 0, sizeof self->tables);
 }
 
+static void charge (const struct overlay *self, uint64_t work)
+{
+    if (self->metered)
+        meter_charge (work);
+}
+
 static void probe (const struct overlay *self)
 {
+    charge (self, SEEK_WORK);
     if (self->probe != NULL)
         self->probe (self->probe_context);
 }
@@ -73,6 +85,7 @@ static void probe (const struct overlay *self)
 static void write_row (struct overlay *self, struct bytes key, struct bytes value, bool removed)
 {
     probe (self);
+    charge (self, WRITE_WORK + value.len / BYTES_PER_WORK);
     maitre_assert (key.len >= 1 && key.len <= STATE_KEY_BYTES_MAX);
     maitre_assert (value.len <= STATE_VALUE_BYTES_MAX);
     struct guard *guard = guard_suspend ();
@@ -113,6 +126,7 @@ static bool overlay_get (void *context, struct bytes key, struct bytes *value)
     struct guard *guard = guard_suspend ();
     bool found = state_get (self->below, key, value);
     guard_resume (guard);
+    charge (self, found ? value->len / BYTES_PER_WORK : 0);
     return found;
 }
 
@@ -130,6 +144,7 @@ struct scan {
 static void call_visitor (void *argument)
 {
     struct scan *scan = argument;
+    charge (scan->overlay, VISIT_WORK + scan->value.len / BYTES_PER_WORK);
     scan->more = scan->visit (scan->argument, scan->key, scan->value);
 }
 

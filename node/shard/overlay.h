@@ -18,9 +18,11 @@ struct overlay {
     struct overlay_row **rows; /* in ascending order of keys */
     size_t count, size;
     bool tables[UINT8_MAX + 1];    /* by the first byte of a key: false if no row begins with it */
+    bool metered;                  /* counts each access as work (meter.h) */
     void (*probe) (void *context); /* for fault injection: called before each access; may be NULL */
     void *probe_context;
-    void (*committed) (void *context, struct bytes key); /* called by overlay_commit for each row; may be NULL */
+    void (*committed) (
+        void *context, struct bytes key); /* called by overlay_commit before it writes a row; may be NULL */
     void *committed_context;
 };
 

@@ -12,6 +12,7 @@ void shard_fail (struct shard *self, const char *reason)
         return;
     self->fatal = true;
     self->fatal_reason = reason;
+    shard_queued_drop (self); /* it takes no more steps */
 }
 
 /* ---- Raft ---- */
@@ -95,6 +96,8 @@ enum status shard_new (const struct shard_config *config, uint64_t now_ms, struc
     self->calls_max = config->calls_max != 0 ? config->calls_max : SHARD_CALLS_MAX;
     self->apply_max = config->apply_max != 0 ? config->apply_max : APPLY_MAX;
     self->catch_up = config->catch_up;
+    self->read_queue = config->read_queue;
+    self->write_queue = config->write_queue;
     self->balance = config->balance;
     self->waiting_deadline_ms = self->readers.until_ms = self->txns.again_ms = self->places.next_ms = UINT64_MAX;
     self->now_ms = now_ms;
@@ -127,6 +130,8 @@ void shard_destroy (struct shard **self_p)
     shard_places_close (self);
     shard_search_close (self);
     shard_guard_close (self);
+    shard_queued_drop (self);
+    free (self->slow);
     free (self->replies);
     free (self->jobs);
     free (self->chunks);
@@ -171,7 +176,7 @@ static void turn_open (struct shard *self)
     raft_effects_reset (&self->raft_effects);
     output_reset (&self->output);
     self->replies_count = self->jobs_count = self->asks_count = self->chunks_count = self->acks_count = 0;
-    self->failures_count = 0;
+    self->failures_count = self->slow_count = 0;
     self->unsent_write.index = 0;
     if (self->applied_told < self->applied) {
         self->applied_told = self->applied;
@@ -265,6 +270,9 @@ void shard_step (struct shard *self, const struct shard_event *event)
             shard_waiting_answered (self, event);
         else
             shard_txn_answered (self, event);
+        break;
+    case SHARD_EVENT_QUEUED:
+        shard_budget_step (self, event->queued);
         break;
     case SHARD_EVENT_PLACE:
         shard_members_want (self, event->members);
@@ -392,6 +400,7 @@ void shard_turn_end (struct shard *self, uint64_t now_ms, uint64_t wall_median_m
         shard_calls_serve_reads (self);
         shard_readers_wake (self);
         shard_readers_expire (self);
+        shard_budget_turn_end (self);
         shard_txn_tell (self);
         shard_pay_step (self);
         shard_waiting_step (self);
@@ -426,6 +435,8 @@ void shard_turn_end (struct shard *self, uint64_t now_ms, uint64_t wall_median_m
     effects->asks_count = self->asks_count;
     effects->failures = self->failures;
     effects->failures_count = self->failures_count;
+    effects->slow = self->slow;
+    effects->slow_count = self->slow_count;
     effects->chunks = self->chunks;
     effects->chunks_count = self->chunks_count;
     effects->acks = self->acks;

@@ -43,15 +43,20 @@
 #include "schemas/runtime/bytes.h"
 #include "schemas/runtime/guard.h"
 #include "schemas/runtime/ids.h"
+#include "schemas/runtime/meter.h"
 
 struct snapshot_chunk; /* schemas/generated/shard.h */
 struct snapshot_ack;
+struct call_queue; /* call_queue.h */
+struct queued_call;
 struct avail_source; /* node/services/avail/avail_search.h */
 
 #define SHARD_CALLS_MAX 4096 /* calls in flight in one shard; more are refused, RESOURCE_EXHAUSTED */
 #define SHARD_WAITING_BYTES_MAX (8 * 1024 * 1024) /* bodies of calls that wait outside the log; likewise */
 #define SHARD_CHUNK_BYTES (128 * 1024)
 #define SHARD_SCRATCH_BYTES (4 * 1024 * 1024)
+#define SHARD_SLOW_WORK (10 * METER_MS) /* from here on, a call is reported as slow */
+#define SHARD_INDEX_WORK (3 * METER_MS) /* of a search with the index, which cannot pause */
 
 /* Where snapshots come from. In the engine a RocksDB snapshot, in test/sim a copy of the map. Calls never block for
  * long: one chunk at a time. Where begin and finish return false the disk failed. */
@@ -95,6 +100,13 @@ struct shard_failure {
     struct guard_failure cause;
 };
 
+struct shard_slow_call {
+    const struct method *method;
+    struct principal caller;
+    struct id provider; /* zero: the request names none */
+    uint64_t work;
+};
+
 struct shard_config {
     struct services_config services;
     struct raft_options raft;
@@ -108,6 +120,8 @@ struct shard_config {
     /* How many entries of their backlogs the followers of this thread may still apply in this turn, beyond those that have just
      * been committed. It is borrowed, and the caller refills it for each turn. NULL: no limit but apply_max. */
     uint32_t *catch_up;
+    /* For the calls that exceed their budgets; borrowed, and shared by the shards of a thread. NULL: no budgets. */
+    struct call_queue *read_queue, *write_queue;
     bool balance; /* hand leadership to the replica of rank 0 once it has caught up */
     /* The number of rules of a cluster that is being founded: a shard that nobody has led yet begins with it. 0: the cluster
      * exists, and says when. */
@@ -131,6 +145,7 @@ enum shard_event_type {
     SHARD_EVENT_DOUBT,     /* another life of this data folder was met: see RAFT_DOUBT */
     SHARD_EVENT_ANSWERED,  /* an ask: what came of it */
     SHARD_EVENT_PLACE, /* the members that the shard should have: its leader goes there, step by step (placement_plan.h) */
+    SHARD_EVENT_QUEUED, /* it is the turn of a call of this shard: call_queue_next */
 };
 
 /* A call as it reaches the replica that should answer it. */
@@ -154,6 +169,7 @@ struct shard_event {
         const struct snapshot_chunk *chunk;
         const struct snapshot_ack *ack;
         struct shard_call call;
+        struct queued_call *queued;
         uint64_t persist_sequence;
         struct {
             uint32_t node;
@@ -235,6 +251,8 @@ struct shard_effects {
     size_t asks_count;
     const struct shard_failure *failures;
     size_t failures_count;
+    const struct shard_slow_call *slow;
+    size_t slow_count;
 
     bool leader_changed; /* leader_node and leader_term are news: tell gossip and the router */
     uint32_t leader_node;
@@ -276,6 +294,9 @@ void shard_destroy (struct shard **self_p);
 /* Lets go of the snapshots that are being sent, and of what they read. Only for a shard that is stepped no more: who is
  * being filled hears nothing of it, and asks the next leader. */
 void shard_snapshots_drop (struct shard *self);
+
+/* Takes its calls out of the queues, without a reply. Likewise only for a shard that is stepped no more. */
+void shard_queued_drop (struct shard *self);
 
 /* One event in; its effects are collected until the end of the turn. */
 void shard_step (struct shard *self, const struct shard_event *event);

@@ -67,7 +67,9 @@ static void apply_some (struct shard *self, uint64_t most)
         const struct raft_entry *entry = raft_entry (self->raft, index);
         maitre_assert (entry != NULL);
         maitre_assert (entry->index == index);
+        uint64_t mark = meter.used;
         bool stamped = apply_one (self, entry);
+        shard_budget_written (self, NULL, meter.used - mark);
         if (self->stalled_index != 0)
             break;
         live = live || (stamped && index > self->live_after);

@@ -89,6 +89,12 @@ static size_t call_bytes (const struct shard_call *call)
     return call->body.len + call->prepared.len + call->logged_body.len;
 }
 
+static bool has_room (const struct shard *self, const struct shard_call *call)
+{
+    return shard_calls_count (self) < self->calls_max &&
+           self->waiting_bytes + call_bytes (call) <= SHARD_WAITING_BYTES_MAX;
+}
+
 struct waiting_call *shard_calls_wait (struct shard *self, const struct shard_call *call, enum waiting_kind kind)
 {
     maitre_assert (kind != WAITING_FREE);
@@ -158,7 +164,7 @@ void shard_calls_done (struct shard *self, struct waiting_call *waiting)
 
 /* ---- writes ---- */
 
-static bool is_read (const struct method *method)
+bool shard_is_read (const struct method *method)
 {
     return method->class == METHOD_READ || method->class == METHOD_SYSTEM_READ || method->class == METHOD_FANOUT;
 }
@@ -194,7 +200,8 @@ bool shard_is_nodes_own (const struct principal *principal)
     return id_is_zero (&principal->id) && principal->roles == ROLE_ADMIN;
 }
 
-bool shard_calls_propose (struct shard *self, const struct shard_call *call, struct bytes logged_body, uint32_t waiting)
+enum status shard_calls_propose (
+    struct shard *self, const struct shard_call *call, struct bytes logged_body, uint32_t waiting)
 {
     maitre_assert (shard_ready (self));
     size_t size = logged_body.len + call->prepared.len + 256;
@@ -204,14 +211,14 @@ bool shard_calls_propose (struct shard *self, const struct shard_call *call, str
     if (!shard_is_nodes_own (&call->principal) && !log_time_called (&self->log_time, id_time_ms (&call->request_id),
                                                       OUTCOMES_AHEAD_MS_MAX, self->now_ms, self->wall_median_ms)) {
         shard_calls_refuse_not_leader (self, call->token); /* soon it is known who is right */
-        return false;
+        return STATUS_ABORTED;
     }
     uint64_t time_ms = log_time_stamp (&self->log_time, self->now_ms, self->wall_median_ms);
     enum status status = services_encode_command (
         call->method, &call->principal, &call->request_id, time_ms, logged_body, call->prepared, payload, size, &len);
     if (status != STATUS_OK) {
         refuse_too_large (self, call->token);
-        return false;
+        return STATUS_ABORTED;
     }
     maitre_assert (len > 0);
     maitre_assert (len <= size);
@@ -221,8 +228,9 @@ bool shard_calls_propose (struct shard *self, const struct shard_call *call, str
         proposed_push (self, self->raft_effects.proposed_index, self->raft_effects.proposed_term, call->token, waiting);
         self->unsent_write.request_id = call->request_id;
         self->unsent_write.index = self->raft_effects.proposed_index;
-        return true;
     }
+    if (status == STATUS_OK || status == STATUS_CANCELLED)
+        return status;
     if (status == STATUS_ABORTED)
         shard_calls_reply (self, call->token, &refusal);
     else if (status == STATUS_RESOURCE_EXHAUSTED)
@@ -231,7 +239,7 @@ bool shard_calls_propose (struct shard *self, const struct shard_call *call, str
         refuse_too_large (self, call->token);
     else
         shard_calls_refuse_not_leader (self, call->token);
-    return false;
+    return STATUS_ABORTED;
 }
 
 /* While it may still be decided here, nobody is told that it was not. */
@@ -243,31 +251,39 @@ static bool is_early (struct shard *self, const struct shard_call *call)
            shard_txn_is_live (self, &request.whole);
 }
 
-static void write_start (struct shard *self, const struct shard_call *call)
+bool shard_calls_write (struct shard *self, const struct shard_call *call, uint64_t budget)
 {
-    maitre_assert (!is_read (call->method));
+    maitre_assert (!shard_is_read (call->method));
     if (call->prepared.len != 0) {
         (void) shard_calls_propose (self, call, call->logged_body, 0);
-        return;
+        return true;
     }
     if (is_early (self, call)) {
         shard_calls_refuse (self, call->token, STATUS_ABORTED, "IN_DOUBT", "it is not decided yet; ask again", 20);
-        return;
+        return true;
     }
     struct services_prepare prepare = {.kind = SERVICES_PREPARE_NONE};
     struct services_reply reply = {.status = STATUS_OK};
     struct bytes logged_body = call->body;
-    shard_guard_prepare (self, call, &prepare, &logged_body, &reply);
+    uint64_t mark = meter_begin (budget, NULL, NULL);
+    bool fits =
+        shard_guard_prepare (self, call, &prepare, &logged_body, &reply) &&
+        (prepare.kind != SERVICES_PREPARE_NONE || shard_calls_propose (self, call, logged_body, 0) != STATUS_CANCELLED);
+    (void) meter_end (mark);
+    if (!fits)
+        return false;
     switch (prepare.kind) {
     case SERVICES_PREPARE_NONE:
-        (void) shard_calls_propose (self, call, logged_body, 0);
-        return;
+        return true;
     case SERVICES_PREPARE_PARTS:
+        /* Its trial comes when other shards hold their parts, and must not wait then. */
+        if (self->write_queue != NULL && budget <= self->write_queue->budgets.first)
+            return false;
         shard_txn_begin (self, call, &prepare.whole);
-        return;
+        return true;
     case SERVICES_PREPARE_DONE:
         shard_calls_reply (self, call->token, &reply);
-        return;
+        return true;
     case SERVICES_PREPARE_HASH:
     case SERVICES_PREPARE_VERIFY:
     case SERVICES_PREPARE_CHANGE:
@@ -281,6 +297,7 @@ static void write_start (struct shard *self, const struct shard_call *call)
     prepare.hash = output_copy (&self->output, prepare.hash);
     self->jobs[self->jobs_count++] = (struct shard_prepare_job){
         .token = call->token, .prepare = prepare, .logged_body = output_copy (&self->output, logged_body)};
+    return true;
 }
 
 /* A read that comes right behind a write, with the same request id, is served once that write is applied. It needs no
@@ -312,15 +329,14 @@ void shard_calls_start (struct shard *self, const struct shard_call *call)
             STALLED_RETRY_MS);
         return;
     }
-    if (shard_calls_count (self) >= self->calls_max ||
-        self->waiting_bytes + call_bytes (call) > SHARD_WAITING_BYTES_MAX) {
+    if (!has_room (self, call)) {
         refuse_full (self, call->token);
         return;
     }
     maitre_assert (self->waiting_bytes + call_bytes (call) <= SHARD_WAITING_BYTES_MAX);
-    if (!is_read (call->method)) {
+    if (!shard_is_read (call->method)) {
         if (shard_ready (self) && self->ready_first == 0) {
-            write_start (self, call);
+            shard_budget_write (self, call);
             return;
         }
         /* A leader of some milliseconds, or one that hands over: soon it is known who decides this. */
@@ -361,7 +377,7 @@ void shard_calls_release_ready (struct shard *self)
             self->ready_last = 0;
         uint32_t number = shard_calls_number (self, waiting);
         struct shard_call call = waiting->call;
-        write_start (self, &call); /* which may make another one wait, and move the slots */
+        shard_budget_write (self, &call); /* which may make another one wait, and move the slots */
         shard_calls_done (self, &self->waiting[number - 1]);
     }
 }
@@ -387,24 +403,30 @@ void shard_calls_applied (struct shard *self, uint64_t index, uint64_t term, con
 
 /* ---- reads ---- */
 
+void shard_calls_read_done (
+    struct shard *self, const struct shard_call *call, const struct services_reply *reply, uint64_t index)
+{
+    /* Who leads no more hears of nothing new in time: the empty page is the answer, and the caller goes on at the next leader. */
+    if (self->status.role != RAFT_LEADER || (!reply->needs_votes && reply->watch.wait_ms == 0))
+        shard_calls_reply (self, call->token, reply);
+    else if (reply->needs_votes && has_room (self, call))
+        shard_txn_quote (self, shard_calls_wait (self, call, WAITING_PARTS));
+    else if (reply->needs_votes)
+        refuse_full (self, call->token);
+    else if (!shard_readers_park (self, call, &reply->watch, index))
+        refuse_reader (self, call->token);
+}
+
 static void read_serve (struct shard *self, struct waiting_call *waiting)
 {
     maitre_assert (waiting->kind == WAITING_ROUND || waiting->kind == WAITING_STATE);
     maitre_assert (waiting->kind != WAITING_STATE || waiting->index <= self->applied);
     struct services_reply reply = {.status = STATUS_OK};
-    shard_guard_read (self, &waiting->call, NULL, &reply);
-    if (reply.needs_votes && self->status.role == RAFT_LEADER) {
-        self->state_waiting -= waiting->kind == WAITING_STATE;
-        waiting->kind = WAITING_PARTS;
-        shard_txn_quote (self, waiting);
-        return;
-    }
-    /* Who leads no more hears of nothing new in time: the empty page is the answer, and the caller goes on at the next leader. */
-    if (reply.watch.wait_ms == 0 || self->status.role != RAFT_LEADER)
-        shard_calls_reply (self, waiting->call.token, &reply);
-    else if (!shard_readers_park (self, &waiting->call, &reply.watch))
-        refuse_reader (self, waiting->call.token);
-    shard_calls_done (self, waiting);
+    struct shard_call call = waiting->call;
+    uint32_t number = shard_calls_number (self, waiting);
+    if (shard_budget_read (self, &call, NULL, NULL, &reply))
+        shard_calls_read_done (self, &call, &reply, self->applied); /* which may move the slots */
+    shard_calls_done (self, &self->waiting[number - 1]);
 }
 
 void shard_calls_read_result (struct shard *self, const struct raft_read_result *result)
@@ -415,7 +437,7 @@ void shard_calls_read_result (struct shard *self, const struct raft_read_result 
     struct waiting_call *waiting = &self->waiting[number - 1];
     if (waiting->kind != WAITING_ROUND || waiting->generation != (uint32_t) (result->read_id >> 32))
         return; /* answered when the leadership was lost */
-    maitre_assert (is_read (waiting->call.method));
+    maitre_assert (shard_is_read (waiting->call.method));
     if (!result->ok) {
         uint64_t token = waiting->call.token;
         shard_calls_done (self, waiting);

@@ -2,6 +2,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+#include "node/services/avail/avail_index.h"
 #include "node/shard/shard_internal.h"
 
 #define MESSAGE_BYTES 320
@@ -12,6 +13,14 @@ static void probe (void *context)
     self->probe (self->probe_context, self->stage);
 }
 
+static void row_changes (void *context, struct bytes key)
+{
+    struct shard *self = context;
+    if (self->search_index != NULL)
+        avail_index_changed (self->search_index, key);
+    shard_budget_row_changes (self, key);
+}
+
 void shard_guard_init (struct shard *self, const struct shard_config *config)
 {
     overlay_init (&self->pending, &self->state);
@@ -20,6 +29,9 @@ void shard_guard_init (struct shard *self, const struct shard_config *config)
     self->probe_context = config->probe_context;
     self->writes.probe = config->probe != NULL ? probe : NULL;
     self->writes.probe_context = self;
+    self->writes.committed = row_changes;
+    self->writes.committed_context = self;
+    self->writes.metered = true;
 }
 
 void shard_guard_close (struct shard *self)
@@ -76,9 +88,7 @@ struct lookup {
     struct shard *self;
     const struct shard_call *call;
     struct services_reply *reply;
-    const struct services_watch *watch;
-    const struct services_votes *votes;
-    uint64_t log_time_ms;
+    const struct read_input *input;
     struct services_prepare *prepare;
     struct bytes *logged_body;
 };
@@ -88,51 +98,30 @@ static bool run_lookup (struct lookup *lookup, void (*function) (void *argument)
     arena_reset (lookup->self->scratch);
     if (shard_guard_try (lookup->self, SHARD_STAGE_READ, function, lookup))
         return true;
+    if (meter_is_cause (&lookup->self->cause))
+        return false;
     shard_guard_report (lookup->self, SHARD_STAGE_READ, lookup->call, 0);
     shard_guard_reply (lookup->self, lookup->call, lookup->reply);
-    return false;
+    if (lookup->prepare != NULL)
+        lookup->prepare->kind = SERVICES_PREPARE_DONE;
+    return true;
 }
 
 static void run_read (void *argument)
 {
     const struct lookup *lookup = argument;
     struct shard *self = lookup->self;
-    if (lookup->call->method->number == METHOD_NUMBER_AVAIL_SEARCH) {
-        shard_search_read (self, lookup->call, lookup->log_time_ms, lookup->reply);
-        return;
-    }
-    services_read_on (&self->services, &self->writes.state, lookup->call->method, &lookup->call->principal,
-        lookup->call->body, lookup->watch, lookup->log_time_ms, self->scratch, lookup->reply);
+    if (lookup->call->method->number == METHOD_NUMBER_AVAIL_SEARCH)
+        shard_search_read (self, lookup->call, lookup->input->time_ms, lookup->reply);
+    else
+        long_read_execute (lookup->input, &self->writes.state, self->scratch, lookup->reply);
 }
 
-void shard_guard_read (
-    struct shard *self, const struct shard_call *call, const struct services_watch *watch, struct services_reply *reply)
+bool shard_guard_read (
+    struct shard *self, const struct shard_call *call, const struct read_input *input, struct services_reply *reply)
 {
-    struct lookup lookup = {.self = self,
-        .call = call,
-        .reply = reply,
-        .watch = watch,
-        .log_time_ms = log_time_now (&self->log_time, self->now_ms, self->wall_median_ms)};
-    (void) run_lookup (&lookup, run_read);
-}
-
-static void run_read_voted (void *argument)
-{
-    const struct lookup *lookup = argument;
-    struct shard *self = lookup->self;
-    services_read_voted (&self->services, &self->writes.state, lookup->call->method, &lookup->call->principal,
-        lookup->call->body, lookup->votes, lookup->log_time_ms, self->scratch, lookup->reply);
-}
-
-void shard_guard_read_voted (
-    struct shard *self, const struct shard_call *call, const struct services_votes *votes, struct services_reply *reply)
-{
-    struct lookup lookup = {.self = self,
-        .call = call,
-        .reply = reply,
-        .votes = votes,
-        .log_time_ms = log_time_now (&self->log_time, self->now_ms, self->wall_median_ms)};
-    (void) run_lookup (&lookup, run_read_voted);
+    struct lookup lookup = {.self = self, .call = call, .reply = reply, .input = input};
+    return run_lookup (&lookup, run_read);
 }
 
 static void run_prepare (void *argument)
@@ -144,12 +133,11 @@ static void run_prepare (void *argument)
         call->body, self->scratch, lookup->prepare, lookup->logged_body, lookup->reply);
 }
 
-void shard_guard_prepare (struct shard *self, const struct shard_call *call, struct services_prepare *prepare,
+bool shard_guard_prepare (struct shard *self, const struct shard_call *call, struct services_prepare *prepare,
     struct bytes *logged_body, struct services_reply *reply)
 {
     struct lookup lookup = {.self = self, .call = call, .reply = reply, .prepare = prepare, .logged_body = logged_body};
-    if (!run_lookup (&lookup, run_prepare))
-        prepare->kind = SERVICES_PREPARE_DONE;
+    return run_lookup (&lookup, run_prepare);
 }
 
 /* ---- log entries */
@@ -175,5 +163,7 @@ enum status shard_guard_execute (struct shard *self, enum shard_stage stage, con
 {
     struct execution run = {.self = self, .config = config, .payload = payload, .index = index, .reply = reply};
     arena_reset (self->scratch);
-    return shard_guard_try (self, stage, run_entry, &run) ? run.status : STATUS_INTERNAL;
+    if (shard_guard_try (self, stage, run_entry, &run))
+        return run.status;
+    return meter_is_cause (&self->cause) ? STATUS_CANCELLED : STATUS_INTERNAL;
 }

@@ -7,6 +7,7 @@
 
 #include "node/services/pay_calls/pay.h"
 #include "node/services/txn/txn.h"
+#include "node/shard/call_queue.h"
 #include "node/shard/log_time.h"
 #include "node/shard/output.h"
 #include "node/shard/overlay.h"
@@ -272,6 +273,11 @@ struct shard {
         uint64_t index; /* 0: none */
     } unsent_write;     /* the last call that this leadership proposed in this turn */
 
+    /* budgets */
+    struct call_queue *read_queue, *write_queue;
+    struct row_history history;
+    bool write_has_turn; /* the write that is being started comes from the queue */
+
     struct avail_index *search_index; /* NULL until the first search */
     uint64_t searched_until_ms;       /* until then, a follower expects more searches and applies entries at once */
     struct shard_readers readers;
@@ -299,6 +305,8 @@ struct shard {
     size_t acks_count, acks_size;
     struct shard_failure *failures;
     size_t failures_count, failures_size;
+    struct shard_slow_call *slow;
+    size_t slow_count, slow_size;
 };
 
 void shard_fail (struct shard *self, const char *reason);
@@ -319,20 +327,33 @@ bool shard_guard_task (struct shard *self, void (*function) (void *argument), vo
 void shard_guard_report (struct shard *self, enum shard_stage stage, const struct shard_call *call, uint64_t index);
 /* The reply to a call that failed. */
 void shard_guard_reply (struct shard *self, const struct shard_call *call, struct services_reply *reply);
-/* services_read_on and services_prepare. A failure is reported and becomes the reply. */
-void shard_guard_read (struct shard *self, const struct shard_call *call, const struct services_watch *watch,
-    struct services_reply *reply);
-void shard_guard_read_voted (struct shard *self, const struct shard_call *call, const struct services_votes *votes,
-    struct services_reply *reply);
-void shard_guard_prepare (struct shard *self, const struct shard_call *call, struct services_prepare *prepare,
+/* A read, and services_prepare. A failure is reported and becomes the reply. False: the meter's budget is used up. */
+bool shard_guard_read (
+    struct shard *self, const struct shard_call *call, const struct read_input *input, struct services_reply *reply);
+bool shard_guard_prepare (struct shard *self, const struct shard_call *call, struct services_prepare *prepare,
     struct bytes *logged_body, struct services_reply *reply);
-/* services_apply, with the writes left in self->writes. INTERNAL: a check failed. */
+/* services_apply, with the writes left in self->writes. INTERNAL: a check failed. CANCELLED: the meter's budget is
+ * used up. */
 WARN_UNUSED enum status shard_guard_execute (struct shard *self, enum shard_stage stage,
     const struct services_config *config, struct bytes payload, uint64_t index, struct services_reply *reply);
 
+/* shard_budget.c */
+/* True with the reply. False if the read exceeds its budget: it is then answered later, through shard_calls_read_done. */
+bool shard_budget_read (struct shard *self, const struct shard_call *call, const struct services_watch *watch,
+    const struct services_votes *votes, struct services_reply *reply);
+/* Starts a write on a ready leader, or queues it. */
+void shard_budget_write (struct shard *self, const struct shard_call *call);
+/* Accounts for a trial, or without a call for a committed entry. */
+void shard_budget_written (struct shard *self, const struct shard_call *call, uint64_t work);
+void shard_budget_step (struct shard *self, struct queued_call *call);
+void shard_budget_row_changes (struct shard *self, struct bytes key); /* before the next entry writes the row */
+void shard_budget_turn_end (struct shard *self);
+void shard_budget_state_replaced (struct shard *self);
+
 /* shard_propose.c */
 /* Tries the entry, then proposes it. Returns what RAFT_PROPOSE does, or ABORTED when the trial keeps it out of the log; then
- * *refusal is the reply to `call`. Both are NULL for the leader's own entries. */
+ * *refusal is the reply to `call`. Both are NULL for the leader's own entries. CANCELLED: the trial has used up the
+ * meter's budget. */
 WARN_UNUSED enum status shard_propose (
     struct shard *self, struct bytes payload, const struct shard_call *call, struct services_reply *refusal);
 
@@ -341,6 +362,12 @@ WARN_UNUSED enum status shard_propose (
 bool shard_ready (const struct shard *self);
 bool shard_is_nodes_own (const struct principal *principal);
 void shard_calls_start (struct shard *self, const struct shard_call *call);
+bool shard_is_read (const struct method *method);
+/* False, with nothing done, if the write needs more than the budget. */
+bool shard_calls_write (struct shard *self, const struct shard_call *call, uint64_t budget);
+/* Goes on with a read that has its reply, from the state at `index`. */
+void shard_calls_read_done (
+    struct shard *self, const struct shard_call *call, const struct services_reply *reply, uint64_t index);
 void shard_calls_release_ready (struct shard *self);
 void shard_calls_expire (struct shard *self);
 void shard_calls_read_result (struct shard *self, const struct raft_read_result *result);
@@ -355,8 +382,8 @@ void shard_calls_check (const struct shard *self);
 struct waiting_call *shard_calls_wait (struct shard *self, const struct shard_call *call, enum waiting_kind kind);
 void shard_calls_done (struct shard *self, struct waiting_call *waiting);
 uint32_t shard_calls_number (const struct shard *self, const struct waiting_call *waiting);
-/* False after refusing. waiting: as proposed_call has it. */
-bool shard_calls_propose (
+/* ABORTED after refusing; CANCELLED as shard_propose. waiting: as proposed_call has it. */
+enum status shard_calls_propose (
     struct shard *self, const struct shard_call *call, struct bytes logged_body, uint32_t waiting);
 void shard_calls_refuse (struct shard *self, uint64_t token, enum status status, const char *reason,
     const char *message, uint32_t retry_after_ms);
@@ -381,8 +408,9 @@ void shard_calls_reply (struct shard *self, uint64_t token, const struct service
 void shard_calls_refuse_not_leader (struct shard *self, uint64_t token);
 
 /* shard_readers.c */
-/* False: too many wait, or there is no memory. */
-bool shard_readers_park (struct shard *self, const struct shard_call *call, const struct services_watch *watch);
+/* The reader has seen the state at `index`. False: too many wait, or there is no memory. */
+bool shard_readers_park (
+    struct shard *self, const struct shard_call *call, const struct services_watch *watch, uint64_t index);
 void shard_readers_wake (struct shard *self); /* the state has changed */
 void shard_readers_expire (struct shard *self);
 void shard_readers_leadership_lost (struct shard *self);
@@ -419,6 +447,7 @@ void shard_housekeeping (struct shard *self);
 
 /* shard_search.c */
 bool shard_search_asks_position (const struct shard_call *call);
+bool shard_search_is_indexed (struct shard *self, const struct shard_call *call);
 /* Answers avail.Search, inside a guard. */
 void shard_search_read (
     struct shard *self, const struct shard_call *call, uint64_t time_ms, struct services_reply *reply);

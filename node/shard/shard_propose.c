@@ -34,6 +34,8 @@ enum status shard_propose (
     enum status status = shard_guard_execute (self, SHARD_STAGE_TRIAL, &self->services, payload, index, &reply);
     if (state_failed (&self->state))
         return STATUS_UNAVAILABLE; /* the end of the turn stops the replica */
+    if (status == STATUS_CANCELLED)
+        return status;
     if (status != STATUS_OK) {
         if (status != STATUS_INTERNAL)
             self->cause = (struct guard_failure){"stored records contradict each other", __FILE__, __LINE__};

@@ -83,7 +83,24 @@ static bool keep_body (struct reader *reader, struct bytes body)
     return true;
 }
 
-bool shard_readers_park (struct shard *self, const struct shard_call *call, const struct services_watch *watch)
+/* Reads on for it; it stays parked when there is still nothing and it may wait. */
+static void serve (struct shard *self, struct reader *reader)
+{
+    struct services_reply reply = {.status = STATUS_OK};
+    if (reader->watch.wait_ms > 0) /* what is left, in case it is queued and parked again */
+        reader->watch.wait_ms = reader->until_ms > self->now_ms ? reader->until_ms - self->now_ms : 0;
+    if (shard_budget_read (self, &reader->call, &reader->watch, NULL, &reply)) {
+        if (reply.watch.wait_ms > 0) {
+            reader->watch.next = reply.watch.next;
+            return;
+        }
+        shard_calls_reply (self, reader->call.token, &reply);
+    }
+    remove_reader (&self->readers, reader);
+}
+
+bool shard_readers_park (
+    struct shard *self, const struct shard_call *call, const struct services_watch *watch, uint64_t index)
 {
     struct shard_readers *readers = &self->readers;
     maitre_assert (watch->wait_ms > 0);
@@ -109,20 +126,9 @@ bool shard_readers_park (struct shard *self, const struct shard_call *call, cons
         readers->until_ms = reader->until_ms;
     reader->next = *chain;
     *chain = number;
+    if (index < self->applied) /* the events since then may have been compared without it */
+        serve (self, reader);
     return true;
-}
-
-/* Reads on for it; it stays parked when there is still nothing and it may wait. */
-static void serve (struct shard *self, struct reader *reader)
-{
-    struct services_reply reply = {.status = STATUS_OK};
-    shard_guard_read (self, &reader->call, &reader->watch, &reply);
-    if (reply.watch.wait_ms > 0) {
-        reader->watch.next = reply.watch.next;
-        return;
-    }
-    shard_calls_reply (self, reader->call.token, &reply);
-    remove_reader (&self->readers, reader);
 }
 
 static void note_due (struct shard_readers *readers, const struct services_event *event, const struct id *id)

@@ -6,25 +6,16 @@
 #define INDEXES_BYTES_MAX ((size_t) 64 * 1024 * 1024) /* of all shards together */
 #define SEARCHED_MS 100
 
-static void row_committed (void *context, struct bytes key)
-{
-    avail_index_changed (context, key);
-}
-
 void shard_search_close (struct shard *self)
 {
-    self->writes.committed = NULL;
     avail_index_destroy (&self->search_index);
 }
 
 /* A replica that is never searched has no index to maintain. The source's index is NULL without memory. */
 static struct avail_source source_at (struct shard *self, uint64_t time_ms)
 {
-    if (self->search_index == NULL) {
+    if (self->search_index == NULL)
         self->search_index = avail_index_new (INDEXES_BYTES_MAX / self->services.shard_count);
-        self->writes.committed = self->search_index != NULL ? row_committed : NULL;
-        self->writes.committed_context = self->search_index;
-    }
     return (struct avail_source){.config = &self->services,
         .state = &self->writes.state,
         .index = self->search_index,
@@ -35,6 +26,16 @@ static struct avail_source source_at (struct shard *self, uint64_t time_ms)
 bool shard_search_asks_position (const struct shard_call *call)
 {
     return call->method->number == METHOD_NUMBER_AVAIL_SEARCH && shard_is_nodes_own (&call->principal);
+}
+
+bool shard_search_is_indexed (struct shard *self, const struct shard_call *call)
+{
+    struct avail_search_request request;
+    arena_reset (self->scratch);
+    return call->method->number == METHOD_NUMBER_AVAIL_SEARCH &&
+           codec_decode (&avail_search_request_type, call->body, CODEC_STRICT, self->scratch, &request, NULL) ==
+               STATUS_OK &&
+           avail_search_is_indexed (&request);
 }
 
 void shard_search_read (

@@ -82,6 +82,7 @@ static void receive_finish (struct shard *self, const struct snapshot_chunk *chu
     struct snapshot_in in = self->in;
     self->in.active = false;
     shard_search_close (self);
+    shard_budget_state_replaced (self);
     enum status status =
         self->snapshot_ops->finish (self->snapshot_context, self->shard, in.index, in.index_term, &in.members);
     if (status == STATUS_UNAVAILABLE) {

@@ -126,3 +126,20 @@ bool shard_task_event (struct shard *self, uint64_t seq, struct services_event *
     struct task_call task = {.self = self, .number = seq, .out = event};
     return run (&task, run_event) && task.found;
 }
+
+static void run_provider_of (void *argument)
+{
+    struct task_call *task = argument;
+    const struct shard_call *call = task->in;
+    *(struct id *) task->out =
+        services_provider_of (&task->self->writes.state, call->method, call->body, task->self->scratch);
+}
+
+struct id shard_task_provider_of (struct shard *self, const struct shard_call *call)
+{
+    struct id provider = {0};
+    struct task_call task = {.self = self, .in = call, .out = &provider};
+    arena_reset (self->scratch);
+    (void) shard_guard_task (self, run_provider_of, &task);
+    return provider;
+}

@@ -21,5 +21,6 @@ bool shard_task_txn_asks (struct shard *self, const struct shard_call *call, uin
     struct txn_ask asks[TXN_PARTS_MAX], size_t *count);
 bool shard_task_txn_news (struct shard *self, uint32_t shard, struct txn_place *position, uint64_t *heard,
     uint32_t *rows, struct txn_ask *ask, bool *found);
+struct id shard_task_provider_of (struct shard *self, const struct shard_call *call);
 
 #endif

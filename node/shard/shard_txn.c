@@ -265,8 +265,8 @@ static void decide (struct shard *self, struct waiting_call *waiting)
     if (txn->quote) {
         struct services_votes votes = {answers, txn->votes_count, txn->version};
         struct services_reply reply;
-        shard_guard_read_voted (self, &waiting->call, &votes, &reply);
-        shard_calls_reply (self, waiting->call.token, &reply);
+        if (shard_budget_read (self, &waiting->call, NULL, &votes, &reply))
+            shard_calls_reply (self, waiting->call.token, &reply);
         end (self, waiting);
         return;
     }
@@ -281,7 +281,9 @@ static void decide (struct shard *self, struct waiting_call *waiting)
     call.prepared = output_copy (&self->output, txn_votes (answers, txn->votes_count, txn->version, self->scratch));
     for (size_t i = 0; PLANTED (TXN_TOLD_EARLY) && i < txn->votes_count; i++)
         tell_early (self, txn, &txn->votes[i]);
-    txn->proposed = shard_calls_propose (self, &call, call.body, shard_calls_number (self, waiting));
+    uint64_t mark = meter.used;
+    txn->proposed = shard_calls_propose (self, &call, call.body, shard_calls_number (self, waiting)) == STATUS_OK;
+    shard_budget_written (self, &call, meter.used - mark);
     self->txns.proposed += txn->proposed;
     if (txn->proposed)
         return;

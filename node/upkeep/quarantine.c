@@ -73,6 +73,7 @@ static void take_out (struct calls *calls, struct replica *replica)
 {
     struct core *core = calls->core;
     replica->dead = true;
+    shard_queued_drop (replica->core);
     replica->stepped = false;
     replica->deadline_ms = UINT64_MAX;
     if (replica->leader_node == core->config.node)

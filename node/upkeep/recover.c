@@ -378,6 +378,8 @@ static bool open_core (
             .log_bytes_max = 64 * 1024 * 1024},
         .stored = &stored,
         .catch_up = &core->catch_up,
+        .read_queue = core->read_queue,
+        .write_queue = core->write_queue,
         .state = replica->state,
         .scratch = &upkeep->scratch,
         .snapshot_ops = &snapshot_ops,

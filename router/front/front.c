@@ -301,6 +301,12 @@ enum status front_receive (struct front *front, struct front_request *request)
     return STATUS_OK;
 }
 
+bool front_is_gone (const struct front *front, const struct front_client *client)
+{
+    return client->generation != 0 &&
+           front_connections_generation (front->connections, client->fd) != client->generation;
+}
+
 void front_address (struct front *front, char out[FRONT_ADDRESS_BYTES_MAX + 1])
 {
     const char *address = front->call == NULL ? NULL : zmq_msg_gets (&front->call->head, "Peer-Address");

@@ -103,6 +103,9 @@ WARN_UNUSED enum status front_receive (struct front *front, struct front_request
 /* The address the last request came from, for throttling. Empty when not known. Pre: front_receive returned OK. */
 void front_address (struct front *front, char out[FRONT_ADDRESS_BYTES_MAX + 1]);
 
+/* True if the connection is known to have ended. */
+bool front_is_gone (const struct front *front, const struct front_client *client);
+
 /* Takes a reply, to leave with the next front_flush at the latest. RESOURCE_EXHAUSTED: no memory, the client has to ask
  * again. INVALID_ARGUMENT: the header is out of its bounds (a bug of the caller). */
 WARN_UNUSED enum status front_reply (

@@ -1,6 +1,6 @@
 # One seed, one cluster, one thread. sim_gossip*.c have a binary of their own (gossip.cmake).
 add_library(simulator STATIC sim_base.c sim_run.c sim_node.c sim_turn.c sim_disk.c sim_net.c sim_queue.c sim_random.c sim_machine.c
-  sim_duty.c sim_oracle.c sim_client.c sim_fault.c sim_sleep.c sim_upgrade.c sim_checks.c sim_image.c sim_admin.c sim_shard.c sim_shard_turn.c
+  sim_duty.c sim_oracle.c sim_client.c sim_fault.c sim_sleep.c sim_upgrade.c sim_checks.c sim_budgets.c sim_image.c sim_admin.c sim_shard.c sim_shard_turn.c
   sim_promises.c sim_promises_time.c sim_phases.c planted.c
   sim_engine.c sim_engine_frames.c sim_engine_recall.c sim_engine_calls.c sim_engine_gossip.c
   sim_work.c sim_work_asks.c sim_work_knows.c sim_work_final.c sim_work_list.c sim_work_feed.c sim_work_across.c sim_work_places.c sim_work_talk.c sim_work_money.c sim_work_tasks.c sim_work_units.c

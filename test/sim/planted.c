@@ -164,6 +164,8 @@ static const struct planted_entry entries[PLANTED_COUNT] = {
     ENTRY (FEED_TIME_UNHEARD, "events", SHARD, "a hold that runs out is no event"),
     ENTRY (FEED_PAGE_SKIPS, "events", SHARD, "a full page's cursor leaves out the event that had no room"),
     ENTRY (FEED_CUT_UNSEEN, "events", SHARD, "a cursor behind what was dropped goes on as if nothing were missing"),
+    ENTRY (READ_SEES_LATER_ROWS, "P2", SHARD, "a read that has paused sees rows that were written meanwhile"),
+    ENTRY (READ_SHARED_TOO_LATE, "P2", SHARD, "a read gets the answer of an identical one that began before it"),
     ENTRY (FEED_WAIT_SKIPS, "events", SHARD, "a reader that waited in vain goes on one event too far"),
     ENTRY (TXN_TOLD_EARLY, "T1", SHARD, "parts follow a decision that is not in the log yet"),
     ENTRY (TXN_TAKEN_TWICE, "T2", SHARD, "what is prepared again takes its units again"),

@@ -1,4 +1,5 @@
 /* A shard's environment: its state, its snapshots, its birth from what the disk holds. */
+#include "test/sim/sim_budgets.h"
 #include "test/sim/sim_checks.h"
 #include "test/sim/sim_platter.h"
 #include "test/sim/sim_shard.h"
@@ -236,6 +237,7 @@ void sim_shard_open (
         .probe_context = self,
     };
     config.services.rules_known = replica->node->release;
+    sim_budgets_open (self, &config);
     enum status status = shard_new (&config, sim_node_now_ms (sim, replica->node), &self->core);
     if (status != STATUS_OK)
         sim_fail (sim, "node %u shard %u replica %lu does not start: %s", replica->node->index, replica->shard,
@@ -248,6 +250,7 @@ void sim_shard_close (struct sim_replica *replica)
 {
     struct sim_shard *self = replica->shard_core;
     shard_destroy (&self->core);
+    sim_budgets_close (self);
     maitre_assert (!self->receiving);
     state_map_close (&self->map);
     free (self->incoming.data);
@@ -258,5 +261,6 @@ void sim_shard_close (struct sim_replica *replica)
 
 uint64_t sim_shard_deadline_ms (const struct sim_replica *replica)
 {
-    return shard_deadline_ms (replica->shard_core->core);
+    const struct sim_shard *self = replica->shard_core;
+    return sim_budgets_are_due (self) ? self->core->now_ms + 1 : shard_deadline_ms (self->core);
 }

@@ -25,6 +25,7 @@ struct sim_shard {
     struct sim *sim;
     struct sim_replica *replica;
     struct shard *core;
+    struct sim_budgets *budgets; /* NULL: calls have none */
     struct state_map map;
     uint64_t state_hash;  /* of all rows, whatever order they came in */
     bool stepped;         /* since its last turn end */

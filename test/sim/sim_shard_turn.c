@@ -1,4 +1,5 @@
 /* One turn of a simulated shard: step what arrived, then the caller's duties of shard.h, in their order. */
+#include "test/sim/sim_budgets.h"
 #include "test/sim/sim_checks.h"
 #include "test/sim/sim_upgrade.h"
 
@@ -171,6 +172,7 @@ bool sim_shard_turn (struct sim *sim, struct sim_replica *replica, uint64_t now_
 {
     struct sim_shard *self = replica->shard_core;
     struct sim_engine *engine = replica->node->engine;
+    sim_budgets_run (self, now_ms);
     write_back (self, now_ms);
     struct shard_effects effects;
     struct raft_status before;

@@ -5,6 +5,9 @@
 #include "schemas/runtime/placement_hash.h"
 
 #define TEXT_BYTES_MAX 400
+#define ALLOCATION_WORK 30
+#define CODEC_BYTE_WORK 3
+#define ZEROED_BYTES_PER_WORK 32
 
 _Static_assert(KEY_BYTES_MAX <= STATE_KEY_BYTES_MAX, "our keys are keys of the state");
 _Static_assert(
@@ -49,6 +52,7 @@ bool service_read_value (struct service_call *call, struct bytes stored, const s
 {
     maitre_assert (type->size > 0);
     struct bytes copy = service_copy (call, stored);
+    meter_charge (copy.len * CODEC_BYTE_WORK);
     enum status status = codec_decode (type, copy, CODEC_STRICT, call->arena, value, NULL);
     maitre_assert (status != STATUS_RESOURCE_EXHAUSTED);
     if (status != STATUS_OK)
@@ -104,6 +108,7 @@ void service_damage (struct service_call *call)
 
 void *service_alloc (struct service_call *call, size_t size)
 {
+    meter_charge (ALLOCATION_WORK);
     void *memory = arena_alloc (call->arena, size);
     maitre_assert (memory != NULL);
     return memory;
@@ -111,6 +116,7 @@ void *service_alloc (struct service_call *call, size_t size)
 
 void *service_zero (struct service_call *call, size_t size)
 {
+    meter_add (size / ZEROED_BYTES_PER_WORK);
     return memset (service_alloc (call, size), 0, size);
 }
 
@@ -132,6 +138,7 @@ struct bytes service_encode (struct service_call *call, const struct codec_type 
     maitre_assert (len <= type->encoded_max);
     maitre_assert (len <= room);
     call->arena->used = (size_t) (out - call->arena->base) + len;
+    meter_add (len * CODEC_BYTE_WORK);
     return bytes_of (out, len);
 }
 

@@ -127,6 +127,7 @@ struct tree_entry *table_ask (struct table *table, struct bytes key)
 {
     uint8_t *value;
     size_t value_len;
+    meter_add (TABLE_STORE_SEEK_WORK);
     enum status status =
         store_state_get (table->store, table->shard, table->replica, table->generation, key, &value, &value_len);
     if (status == STATUS_NOT_FOUND) /* a table that will soon be complete needs no such marks */
@@ -145,6 +146,7 @@ static bool get_bulk (struct table *table, struct bytes key, struct bytes *value
 {
     uint8_t *read = NULL;
     size_t len = 0;
+    meter_add (TABLE_STORE_SEEK_WORK);
     enum status status =
         store_state_get (table->store, table->shard, table->replica, table->generation, key, &read, &len);
     if (status != STATUS_OK && status != STATUS_NOT_FOUND)

@@ -12,6 +12,11 @@
 
 #include "node/store/table/table.h"
 #include "node/store/table/tree.h"
+#include "schemas/runtime/meter.h"
+
+/* Rows that are not in memory cost a call more of its budget. */
+#define TABLE_STORE_SEEK_WORK (10 * METER_US)
+#define TABLE_STORE_ROW_WORK METER_US
 
 enum table_phase { TABLE_CLEAN = 0, TABLE_DIRTY = 1, TABLE_COPIED = 2 };
 

@@ -85,6 +85,7 @@ static bool fill (struct table *table, struct store_cursor *cursor, size_t n, st
     *reached = NULL;
     for (size_t i = 0; i < n; i++) {
         struct bytes key, value;
+        meter_add (TABLE_STORE_ROW_WORK);
         enum status status = store_cursor_next (cursor, &key, &value, NULL);
         if (status == STATUS_NOT_FOUND) {
             *reached = NULL;
@@ -110,6 +111,7 @@ static bool scan_filling (
     struct table *table, struct range *whole, struct table_hole *hole, state_visit *visit, void *argument)
 {
     struct store_cursor *cursor;
+    meter_add (TABLE_STORE_SEEK_WORK);
     enum status status = store_cursor_open (
         table->store, table->shard, table->replica, table->generation, whole->from, whole->to, whole->reverse, &cursor);
     if (status != STATUS_OK) {

@@ -1,0 +1,1 @@
+maitred_room(fiber DEPS runtime)
