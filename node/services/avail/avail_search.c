@@ -159,8 +159,7 @@ static bool rank_item (struct service_call *call, struct avail_search *search, c
     result.provider_short_name = provider->short_name;
     result.has_photo = gallery_cover (call, &head->offer, &result.photo);
     result.has_provider_photo = gallery_cover (call, &head->provider, &result.provider_photo);
-    if (!request->has_text || text_matches (call, request->text, &offer, provider))
-        avail_ranking_add (search->ranking, &result);
+    avail_ranking_add (search->ranking, &result);
     return true;
 }
 
@@ -175,8 +174,11 @@ bool avail_search_offer (struct service_call *call, struct avail_search *search,
     if (!avail_search_matches (search->request, &head))
         return true;
     if (!catalog_provider_load (call, &head.provider, &provider) ||
-        ((head.features & OFFER_HAS_PRICING) != 0 && !catalog_offer_load (call, id, &offer)))
+        ((search->request->has_text || (head.features & OFFER_HAS_PRICING) != 0) &&
+            !catalog_offer_load (call, id, &offer)))
         return false;
+    if (search->request->has_text && !text_matches (call, search->request->text, &offer, &provider))
+        return true;
     if (!make_item (call, search->request, &head, &provider, &item))
         return true;
     search->offers_seen += offer.rate_plans_count; /* each is as much work as an offer */

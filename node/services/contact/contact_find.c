@@ -42,7 +42,7 @@ static const char *plain_spelling (int32_t point)
 
 static void append (struct folded *folded, int32_t point)
 {
-    const char *plain = point >= 0x80 ? plain_spelling (point) : NULL;
+    const char *plain = point >= 0x80 && point < 0x180 ? plain_spelling (point) : NULL;
     if (point == ' ' || (point >= '\t' && point <= '\r')) {
         if (folded->count > 0 && folded->at[folded->count - 1] != ' ')
             folded->at[folded->count++] = ' ';
@@ -54,34 +54,66 @@ static void append (struct folded *folded, int32_t point)
     }
 }
 
-/* Without case, accents and repeated white space; typographic apostrophes, hyphens and spaces become the plain ones. */
-static struct folded fold (struct service_call *call, struct bytes text)
+#define KNOWN_POINTS 64
+#define DECOMPOSE_WORK UINT64_C (25)
+
+/* The decomposition of a code point. Texts repeat few of them, and each look-up in the Unicode tables is slow. */
+struct decomposed {
+    int32_t point, count, points[FOLDED_MAX];
+};
+
+static void decompose (int32_t point, struct decomposed *out)
 {
     const utf8proc_option_t options =
         UTF8PROC_DECOMPOSE | UTF8PROC_COMPAT | UTF8PROC_CASEFOLD | UTF8PROC_STRIPMARK | UTF8PROC_IGNORE | UTF8PROC_LUMP;
+    int boundary = 0;
+    utf8proc_ssize_t count = utf8proc_decompose_char (point, out->points, FOLDED_MAX, options, &boundary);
+    if (count < 0 || count > FOLDED_MAX) {
+        out->points[0] = point;
+        count = 1;
+    }
+    out->point = point;
+    out->count = (int32_t) count;
+    meter_charge (DECOMPOSE_WORK * (uint64_t) (count + 1));
+}
+
+/* Without case, accents and repeated white space; typographic apostrophes, hyphens and spaces become the plain ones. */
+static struct folded fold (struct service_call *call, struct bytes text)
+{
     /* Only code points of two bytes or more expand, and `append` at most doubles each result. */
     struct folded folded = {.at = service_alloc (call, (text.len * FOLDED_MAX + 1) * sizeof (int32_t))};
+    struct decomposed known[KNOWN_POINTS];
+    for (size_t i = 0; i < KNOWN_POINTS; i++)
+        known[i].point = 0;
+    meter_add (3 * text.len);
     while (text.len > 0) {
-        int32_t point = next_point (&text), points[FOLDED_MAX];
-        int boundary = 0;
-        utf8proc_ssize_t count = utf8proc_decompose_char (point, points, FOLDED_MAX, options, &boundary);
-        if (count < 0 || count > FOLDED_MAX) {
-            points[0] = point;
-            count = 1;
+        int32_t point = next_point (&text);
+        if (point < 0x80) {
+            append (&folded, point >= 'A' && point <= 'Z' ? point - 'A' + 'a' : point);
+            continue;
         }
-        for (utf8proc_ssize_t i = 0; i < count; i++)
-            append (&folded, points[i]);
+        struct decomposed *found = &known[point % KNOWN_POINTS];
+        if (found->point != point)
+            decompose (point, found);
+        for (int32_t i = 0; i < found->count; i++)
+            append (&folded, found->points[i]);
     }
     if (folded.count > 0 && folded.at[folded.count - 1] == ' ')
         folded.count--;
+    meter_charge (2 * folded.count);
     return folded;
 }
 
 static bool contains (struct folded text, struct folded word)
 {
-    for (size_t at = 0; word.count > 0 && at + word.count <= text.count; at++)
-        if (text.at[at] == word.at[0] && memcmp (text.at + at, word.at, word.count * sizeof *word.at) == 0)
+    meter_charge (text.count);
+    for (size_t at = 0; word.count > 0 && at + word.count <= text.count; at++) {
+        if (text.at[at] != word.at[0])
+            continue;
+        meter_charge (4 + word.count / 8);
+        if (memcmp (text.at + at, word.at, word.count * sizeof *word.at) == 0)
             return true;
+    }
     return false;
 }
 
