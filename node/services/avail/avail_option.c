@@ -41,6 +41,7 @@ void avail_limit_by_counter (
     struct counter_bucket *buckets = service_zero (call, count * sizeof *buckets);
     if (begin < end)
         counter_read (call, counter, (uint32_t) begin, (uint32_t) (end - begin), buckets + (begin - first));
+    meter_charge (2 * count);
     for (uint64_t i = 0; i < count; i++) {
         uint64_t taken = (uint64_t) buckets[i].held + buckets[i].confirmed;
         uint32_t units = taken < buckets[i].total ? (uint32_t) (buckets[i].total - taken) : 0;
@@ -129,7 +130,8 @@ static bool check_price (struct service_call *call, const struct offer_head *hea
 }
 
 /* False after refusing the call, which is a trial's. */
-static bool try_item (struct service_call *call, const struct offer_head *head, struct avail_option *option)
+static bool try_item (
+    struct service_call *call, const struct offer_head *head, struct avail_option *option, bool with_units)
 {
     struct reservation reservation = {.state = RESERVE_STATE_CONFIRMED, .items = &option->item, .items_count = 1};
     struct sale sale = {.kind = SALE_BOOKING,
@@ -146,7 +148,7 @@ static bool try_item (struct service_call *call, const struct offer_head *head, 
     basket->heads[0] = *head;
     if (!sale_check (call, &sale) || !check_stock (call, head, &option->item) ||
         !seating_pacing_check (call, &option->item, 1, NULL) || !reserve_guest_may_take (call, basket, NULL) ||
-        !check_price (call, head, &reservation) || !reserve_units_check (call, &reservation))
+        !check_price (call, head, &reservation) || (with_units && !reserve_units_check (call, &reservation)))
         return false;
     option->total_minor = reservation.total_minor;
     bool pays_first = option->total_minor > 0 && reserve_pays_first (call, &reservation, &head->provider);
@@ -156,19 +158,19 @@ static bool try_item (struct service_call *call, const struct offer_head *head, 
     return true;
 }
 
-static bool run_trial (
-    struct service_call *call, const struct offer_head *head, struct avail_option *option, struct trial *trial)
+static bool run_trial (struct service_call *call, const struct offer_head *head, struct avail_option *option,
+    bool with_units, struct trial *trial)
 {
     *trial = (struct trial){.call = *call};
     trial->call.reply = &trial->reply;
-    bool bookable = try_item (&trial->call, head, option);
+    bool bookable = try_item (&trial->call, head, option, with_units);
     if (trial->call.damaged)
         service_damage (call);
     return bookable && !call->damaged;
 }
 
-bool avail_option_make (struct service_call *call, const struct offer_head *head, const struct reserve_item *item,
-    struct avail_option *option)
+static bool make_option (struct service_call *call, const struct offer_head *head, const struct reserve_item *item,
+    bool with_units, struct avail_option *option)
 {
     size_t mark = call->arena->used;
     struct trial trial;
@@ -177,10 +179,58 @@ bool avail_option_make (struct service_call *call, const struct offer_head *head
     option->free = avail_units_throughout (call, head, item->first, reserve_item_count (item));
     /* Where every table is taken, a party at joined tables may still make room by taking fewer. */
     uint64_t quantity = reserve_item_quantity (item);
-    bool bookable = (option->free >= quantity || units_are_tables (head)) && run_trial (call, head, option, &trial);
+    bool bookable =
+        (option->free >= quantity || units_are_tables (head)) && run_trial (call, head, option, with_units, &trial);
     option->free = bookable && option->free < quantity ? quantity : option->free;
     call->arena->used = mark;
     return bookable;
+}
+
+/* ---- tables */
+
+static bool gets_named_table (struct service_call *call, const struct offer_head *head, const struct reserve_item *item)
+{
+    return units_are_tables (head) && units_first_bucket (call, head) <= item->first + item->count;
+}
+
+static struct units_demand demand_of (const struct reserve_item *item)
+{
+    return (struct units_demand){.is_new = true,
+        .is_direct = true,
+        .count = 1,
+        .items = {{.offer = item->offer,
+            .begin = item->first,
+            .end = item->first + item->count,
+            .taken = item->count,
+            .quantity = 1,
+            .people = (uint32_t) item->people}}};
+}
+
+uint32_t avail_table_rank (struct service_call *call, const struct offer_head *head, const struct reserve_item *item)
+{
+    const struct units_demand demand = demand_of (item);
+    return gets_named_table (call, head, item) ? units_join_rank (call, &demand)
+                                               : units_table_rank (head->people, 1, false);
+}
+
+uint32_t avail_option_make_table (struct service_call *call, const struct offer_head *head,
+    const struct reserve_item *item, uint32_t below, struct units_failures *failures, struct avail_option *option)
+{
+    const struct units_demand demand = demand_of (item);
+    bool named = gets_named_table (call, head, item);
+    if (!make_option (call, head, item, !named, option))
+        return UINT32_MAX;
+    return named ? units_join_predict (call, &demand, below, failures) : units_table_rank (head->people, 1, false);
+}
+
+/* ---- any offer */
+
+bool avail_option_make (struct service_call *call, const struct offer_head *head, const struct reserve_item *item,
+    struct avail_option *option)
+{
+    if (call->index == 0 && units_are_tables (head) && item->people > 0 && reserve_item_quantity (item) == 1)
+        return avail_option_make_table (call, head, item, UINT32_MAX, NULL, option) != UINT32_MAX;
+    return make_option (call, head, item, true, option);
 }
 
 void avail_option_add_terms (struct service_call *call, struct avail_result *result)
@@ -213,7 +263,7 @@ struct avail_obstacle avail_option_obstacle (
 {
     struct trial trial;
     struct avail_option option = {.item = *item};
-    bool bookable = run_trial (call, head, &option, &trial);
+    bool bookable = run_trial (call, head, &option, true, &trial);
     if (call->damaged)
         return (struct avail_obstacle){0};
     maitre_assert (!bookable && trial.call.answered);

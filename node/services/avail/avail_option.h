@@ -57,4 +57,11 @@ bool avail_table_seats (struct service_call *call, const struct offer_head *head
 /* How well the table that a bookable item would get suits its party. Lower is better (units_table_rank). */
 uint32_t avail_table_rank (struct service_call *call, const struct offer_head *head, const struct reserve_item *item);
 
+struct units_failures; /* units/units_join.h */
+
+/* avail_option_make and avail_table_rank in one, for a read. Returns `below` or more unless the party can book a table of
+ * a lower rank. */
+uint32_t avail_option_make_table (struct service_call *call, const struct offer_head *head,
+    const struct reserve_item *item, uint32_t below, struct units_failures *failures, struct avail_option *option);
+
 #endif

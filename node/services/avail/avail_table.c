@@ -37,6 +37,8 @@ struct finder {
     struct offer_head blamed; /* the table whose refusal explains why the requested time has none */
     bool has_blamed, blamed_is_free;
     struct id last_seen;
+    bool is_second_pass;
+    struct units_failures failures;
 };
 
 static uint32_t size_of (const struct offer_head *head)
@@ -50,22 +52,6 @@ bool avail_table_seats (struct service_call *call, const struct offer_head *head
                                    : head->people == 0 || people <= head->people;
 }
 
-uint32_t avail_table_rank (struct service_call *call, const struct offer_head *head, const struct reserve_item *item)
-{
-    if (!units_are_tables (head) || units_first_bucket (call, head) > item->first + item->count)
-        return units_table_rank (head->people, 1, false);
-    const struct units_demand demand = {.is_new = true,
-        .is_direct = true,
-        .count = 1,
-        .items = {{.offer = head->offer,
-            .begin = item->first,
-            .end = item->first + item->count,
-            .taken = item->count,
-            .quantity = 1,
-            .people = (uint32_t) item->people}}};
-    return units_join_rank (call, &demand);
-}
-
 static struct reserve_item item_at (const struct finder *finder, const struct offer_head *head, uint64_t start_ms)
 {
     struct reserve_item item = {.offer = head->offer, .has_people = true, .people = finder->request->people};
@@ -75,17 +61,17 @@ static struct reserve_item item_at (const struct finder *finder, const struct of
     return item;
 }
 
-static void consider (
-    struct service_call *call, const struct offer_head *head, const struct reserve_item *item, struct choice *choice)
+static void consider (struct service_call *call, struct finder *finder, const struct offer_head *head,
+    const struct reserve_item *item, struct choice *choice)
 {
     struct avail_option option;
-    uint32_t best = choice->size != 0 ? choice->size : UINT32_MAX;
+    /* Of equal tables, the first offer has it. */
+    uint32_t best =
+        choice->size != 0 ? choice->size + (id_compare (&head->offer, &choice->option.item.offer) < 0) : UINT32_MAX;
     /* No table is smaller than the party, and without names all tables of an offer are alike. */
     uint32_t least =
         units_table_rank (units_are_tables (head) ? item->people : head->people, 1, units_are_tables (head));
-    if (best <= least || !avail_option_make (call, head, item, &option))
-        return;
-    uint32_t rank = avail_table_rank (call, head, item);
+    uint32_t rank = best > least ? avail_option_make_table (call, head, item, best, &finder->failures, &option) : best;
     if (rank >= best)
         return;
     choice->size = rank;
@@ -116,7 +102,7 @@ static void consider_times (struct service_call *call, struct finder *finder, co
     for (uint64_t minute = first; minute < finder->to_minute; minute += step) {
         struct reserve_item item = item_at (finder, head, minute * MINUTE_MS);
         if (minute * MINUTE_MS >= call->time_ms && hours_is_open (&hours, item.first))
-            consider (call, head, &item, &finder->times[minute - finder->from_minute]);
+            consider (call, finder, head, &item, &finder->times[minute - finder->from_minute]);
     }
 }
 
@@ -134,11 +120,23 @@ static enum service_row visit_offer (struct service_call *call, void *argument, 
     struct reserve_item item = item_at (finder, &head, finder->request->at_ms);
     if (!avail_table_seats (call, &head, item.people))
         return SERVICE_ROW_SKIPPED;
-    consider_blame (call, finder, &head, &item);
+    if (!finder->is_second_pass)
+        consider_blame (call, finder, &head, &item);
+    /* Joining small tables needs the longest searches, and a table of the right size makes most of them needless. */
+    if ((size_of (&head) < item.people) != finder->is_second_pass)
+        return SERVICE_ROW_SKIPPED;
     if (finder->request->has_at_ms)
-        consider (call, &head, &item, &finder->requested);
+        consider (call, finder, &head, &item, &finder->requested);
     consider_times (call, finder, &head);
     return SERVICE_ROW_SKIPPED; /* a choice has its own copy */
+}
+
+static void visit_offers (struct service_call *call, struct finder *finder)
+{
+    struct key prefix = key_entity (TABLE_PROVIDER_OFFER, &finder->request->provider);
+    struct service_page page = {.limit = 1};
+    while (service_list (call, &page, &prefix, false, visit_offer, finder).len > 0)
+        page.cursor = id_bytes (&finder->last_seen);
 }
 
 /* Sets the minutes in which a listed stay may start. False after refusing. */
@@ -224,10 +222,9 @@ void avail_find_table_read (struct service_call *call)
     finder.minutes = request->has_minutes ? request->minutes : seating_stay_minutes (&finder.rules);
     size_t window = finder.to_minute - finder.from_minute;
     finder.times = service_zero (call, (window + 1) * sizeof *finder.times);
-    struct key prefix = key_entity (TABLE_PROVIDER_OFFER, &request->provider);
-    struct service_page page = {.limit = 1};
-    while (service_list (call, &page, &prefix, false, visit_offer, &finder).len > 0)
-        page.cursor = id_bytes (&finder.last_seen);
+    visit_offers (call, &finder);
+    finder.is_second_pass = true;
+    visit_offers (call, &finder);
 
     struct avail_find_table_reply reply = {.minutes = finder.minutes,
         .has_table = finder.requested.size != 0,

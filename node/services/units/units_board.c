@@ -6,6 +6,10 @@
 /* A page has a u32 for each unit up to the last occupied one, with a bit for each bucket. An empty page is absent. */
 #define PAGE_BUCKETS COUNTER_PAGE_BUCKETS
 
+#define STEP_WORK 40
+#define UNIT_WORK UINT64_C (2)
+
+/* A unit's list begins with the stay that was put or found there last, which is mostly the one that is asked for next. */
 struct units_link {
     struct units_link *next;
     struct units_stay *stay;
@@ -88,7 +92,7 @@ static struct units_page **cache_slot (const struct units_board *board, uint64_t
     return &board->change->pages[(number + (uint64_t) board->index * 13) % UNITS_CACHED_PAGES];
 }
 
-static void page_load (struct units_board *board, uint32_t number, struct units_page *page)
+__attribute__ ((noinline)) static void page_load (struct units_board *board, uint32_t number, struct units_page *page)
 {
     struct service_call *call = board->change->call;
     struct key key = units_unit_key (TABLE_UNIT_PAGE, &board->head.offer, number);
@@ -108,11 +112,12 @@ static void page_load (struct units_board *board, uint32_t number, struct units_
     size_t stays = 0;
     for (const struct units_stay *stay = board->stays; stay != NULL; stay = stay->next, stays++)
         page_mark (page, stay, &stay->now.units, true);
+    meter_charge ((4 * stays + board->layout.count) * UNIT_WORK);
     board->change->steps += 1 + stays / 64 + board->layout.count / 256;
 }
 
 /* Valid until the next page is asked for. */
-static struct units_page *page_of (struct units_board *board, uint64_t number)
+static inline struct units_page *page_of (struct units_board *board, uint64_t number)
 {
     struct units_page **slot = cache_slot (board, number);
     if (*slot != NULL && (*slot)->board == board && (*slot)->number == number)
@@ -133,15 +138,25 @@ static void mark_cached (const struct units_stay *stay, bool taken)
     }
 }
 
-uint64_t units_board_free_until (struct units_board *board, uint32_t unit, uint64_t begin, uint64_t end)
+static inline uint64_t free_until (struct units_board *board, uint32_t unit, uint64_t begin, uint64_t end)
 {
     maitre_assert (unit < board->layout.count);
-    for (uint64_t number = begin / PAGE_BUCKETS; number * PAGE_BUCKETS < end; number++) {
-        uint32_t taken = page_of (board, number)->masks[unit] & bits_of (number, begin, end);
-        if (taken != 0)
-            return number * PAGE_BUCKETS + (unsigned) __builtin_ctz (taken);
+    uint32_t bits = UINT32_MAX << begin % PAGE_BUCKETS;
+    for (uint64_t number = begin / PAGE_BUCKETS; number * PAGE_BUCKETS < end; number++, bits = UINT32_MAX) {
+        uint32_t taken = page_of (board, number)->masks[unit] & bits;
+        if (taken != 0) {
+            uint64_t bucket = number * PAGE_BUCKETS + (unsigned) __builtin_ctz (taken);
+            return bucket < end ? bucket : end;
+        }
     }
     return end;
+}
+
+uint64_t units_board_free_until (struct units_board *board, uint32_t unit, uint64_t begin, uint64_t end)
+{
+    uint64_t until = free_until (board, unit, begin, end);
+    meter_charge (UNIT_WORK * (2 + (until > begin ? until - begin : 0) / PAGE_BUCKETS));
+    return until;
 }
 
 const uint64_t *units_board_all_free_until (struct units_board *board, uint64_t begin, uint64_t end)
@@ -160,6 +175,7 @@ const uint64_t *units_board_all_free_until (struct units_board *board, uint64_t 
                 untils[unit] = number * PAGE_BUCKETS + (unsigned) __builtin_ctz (masks[unit] & bits);
                 still_free--;
             }
+        meter_charge (count * UNIT_WORK);
         change->steps += count / 256;
     }
     return untils;
@@ -172,6 +188,7 @@ uint64_t units_board_next_full (struct units_board *board, const bool *marked, u
         uint32_t full = bits_of (number, begin, end);
         for (size_t unit = 0; unit < board->layout.count && full != 0; unit++)
             full &= marked[unit] ? masks[unit] : UINT32_MAX;
+        meter_charge (board->layout.count);
         board->change->steps += board->layout.count / 256;
         if (full != 0)
             return number * PAGE_BUCKETS + (unsigned) __builtin_ctz (full);
@@ -194,18 +211,26 @@ bool units_board_are_free (struct units_board *board, const struct units_set *un
 
 /* ---- stays */
 
+static void move_to_front (struct units_link **first, struct units_link **at)
+{
+    struct units_link *link = *at;
+    *at = link->next;
+    link->next = *first;
+    *first = link;
+}
+
 static void link_units (struct units_stay *stay)
 {
     for (size_t i = 0; i < stay->now.units.count; i++) {
         maitre_assert (stay->now.units.numbers[i] < stay->board->layout.count);
-        struct units_link **first = &stay->board->links[stay->now.units.numbers[i]], *link = *first;
-        while (link != NULL && link->stay != stay)
-            link = link->next;
-        if (link != NULL)
-            continue;
-        link = units_change_alloc (stay->board->change, sizeof *link);
-        *link = (struct units_link){.next = *first, .stay = stay};
-        *first = link;
+        struct units_link **first = &stay->board->links[stay->now.units.numbers[i]], **link = first;
+        for (; *link != NULL && (*link)->stay != stay; link = &(*link)->next)
+            meter_add (UNIT_WORK);
+        if (*link == NULL) {
+            *link = units_change_alloc (stay->board->change, sizeof **link);
+            (*link)->stay = stay;
+        }
+        move_to_front (first, link);
     }
 }
 
@@ -238,13 +263,16 @@ static bool is_at (const struct units_stay *stay, uint32_t unit, uint64_t bucket
 struct units_stay *units_board_first (struct units_board *board, uint32_t unit, uint64_t begin, uint64_t end)
 {
     struct units_occupant stored;
-    uint64_t bucket = begin < end ? units_board_free_until (board, unit, begin, end) : end;
+    uint64_t bucket = begin < end ? free_until (board, unit, begin, end) : end;
     if (bucket == end)
         return NULL;
     board->change->steps++;
-    for (const struct units_link *link = board->links[unit]; link != NULL; link = link->next)
-        if (is_at (link->stay, unit, bucket))
-            return link->stay;
+    meter_charge (STEP_WORK);
+    for (struct units_link **link = &board->links[unit]; *link != NULL; link = &(*link)->next)
+        if (is_at ((*link)->stay, unit, bucket)) {
+            move_to_front (&board->links[unit], link);
+            return board->links[unit]->stay;
+        }
     if (units_occupant_next (board->change->call, &board->head.offer, unit, bucket, &stored) && stored.begin <= bucket)
         return units_board_add_stored (board, &stored);
     /* The bitmap and the rows disagree. A stand-in that cannot be moved ends the search. */

@@ -55,6 +55,9 @@ struct units_candidates {
 /* The list is made once for each board and party. */
 struct units_candidates *units_candidates_of (struct units_board *board, uint32_t people, bool walk_in);
 
+/* The fewest units that a candidate has; UNITS_SET_MAX if there is none. */
+size_t units_candidates_fewest (const struct units_candidates *candidates);
+
 bool units_candidates_have (const struct units_candidates *candidates, const struct units_set *units);
 
 /* Whether a stay that the caller books in one step, from this bucket on, may get a unit that is kept for walk-ins. */
@@ -161,6 +164,10 @@ static inline struct units_set units_set_of (uint32_t unit)
 
 /* Whether the stay must keep its units: a block, a lock, or a guest who has arrived. */
 bool units_is_fixed (struct units_stay *stay);
+
+/* False if no arrangement of the board's stays leaves so many units free in each bucket of [begin, end). It adds steps
+ * to the change, so a change that is going to be solved must not be asked. */
+bool units_may_spare (struct units_board *board, uint64_t begin, uint64_t end, size_t units);
 
 /* Puts a lifted stay into `required`, or with NULL into one of its candidates, and moves other stays where needed. If
  * that fails, the board is unchanged and *bucket is where the units are short. */

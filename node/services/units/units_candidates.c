@@ -71,6 +71,14 @@ struct units_candidates *units_candidates_of (struct units_board *board, uint32_
     return candidates;
 }
 
+size_t units_candidates_fewest (const struct units_candidates *candidates)
+{
+    size_t fewest = UNITS_SET_MAX;
+    for (size_t i = 0; i < candidates->count && fewest > 1; i++)
+        fewest = candidates->list[i].units.count < fewest ? candidates->list[i].units.count : fewest;
+    return fewest;
+}
+
 bool units_candidates_have (const struct units_candidates *candidates, const struct units_set *units)
 {
     for (size_t i = 0; i < candidates->count; i++)

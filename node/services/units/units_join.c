@@ -256,6 +256,11 @@ static uint32_t rank_found (struct units_change *change, size_t index)
     return UNITS_RANK_NO_TABLE;
 }
 
+static uint32_t rank_of_option (const struct joined_tables *combination)
+{
+    return units_table_rank (combination->most_people, combination->tables_count, false);
+}
+
 /* Solves `change`, the first of several trials, and frees it. Returns the option that is better than all candidates of
  * the stay's own offer, or options->count. *rank is that of the best choice. */
 static size_t choose (
@@ -268,7 +273,7 @@ static size_t choose (
         call->arena->used = mark;
         change = units_edit_for (call, demand);
         const struct joined_tables *combination = option_at (change, options, i);
-        uint32_t own_rank = units_table_rank (combination->most_people, combination->tables_count, false);
+        uint32_t own_rank = rank_of_option (combination);
         if (own_rank >= *rank)
             break;
         seat_at (change, options->stay, combination);
@@ -329,6 +334,96 @@ uint32_t units_join_rank (struct service_call *call, const struct units_demand *
         list_options (change, &options);
         (void) choose (change, demand, &options, &rank);
     }
+    call->arena->used = mark;
+    return rank;
+}
+
+/* ---- the same result for a read, without the searches that cannot change it */
+
+static bool may_fit (struct units_change *change, const struct unit_stay *stay, const struct joined_tables *tables)
+{
+    for (size_t i = 0; i < tables->tables_count; i++) {
+        const struct id *offer = &tables->tables[i].offer;
+        if (!units_may_spare (
+                units_board_of (change, offer), stay->begin, stay->end, units_part_of (tables, offer).count))
+            return false;
+    }
+    return true;
+}
+
+/* Solves a change of its own: at these tables, or with NULL at the candidates of the stay's offer. */
+static uint32_t try_tables (struct service_call *call, const struct units_demand *demand, size_t index,
+    const struct joined_tables *tables, size_t *steps)
+{
+    size_t mark = call->arena->used;
+    struct units_change *change = units_edit_for (call, demand);
+    (void) units_combinations_of (board_of_stay (change, index));
+    if (tables != NULL)
+        seat_at (change, index, tables);
+    uint32_t rank = !units_change_solve (change) ? UINT32_MAX
+                    : tables != NULL             ? rank_of_option (tables)
+                                                 : rank_found (change, index);
+    *steps += tables != NULL ? change->steps : 0;
+    call->arena->used = mark;
+    return rank;
+}
+
+static bool option_fits (struct units_change *change, const struct units_demand *demand, const struct options *options,
+    size_t i, struct units_failures *failures, size_t *steps)
+{
+    const struct unit_stay *stay = &change->edits[0].after.stays[options->stay];
+    struct units_failure trial = {.begin = stay->begin, .end = stay->end, .position = options->positions[i]};
+    for (size_t k = 0; failures != NULL && k < failures->count; k++) {
+        const struct units_failure *known = &failures->list[k];
+        if (known->begin == trial.begin && known->end == trial.end && known->position == trial.position) {
+            *steps += known->steps;
+            return false;
+        }
+    }
+    if (try_tables (change->call, demand, options->stay, option_at (change, options, i), &trial.steps) != UINT32_MAX)
+        return true;
+    if (failures != NULL && failures->count < UNITS_FAILURES_MAX)
+        failures->list[failures->count++] = trial;
+    *steps += trial.steps;
+    return false;
+}
+
+static uint32_t predict (struct units_change *change, const struct units_demand *demand, size_t index, uint32_t below,
+    struct units_failures *failures)
+{
+    const struct unit_stay *stay = &change->edits[0].after.stays[index];
+    struct units_board *board = board_of_stay (change, index);
+    const struct units_candidates *own = units_candidates_of (board, (uint32_t) stay->people, stay->walk_in);
+    struct options options = {.stay = index};
+    list_options (change, &options);
+    /* A hopeless option before a promising one is still tried, because its steps count towards the limit. */
+    while (options.count > 0 && (rank_of_option (option_at (change, &options, options.count - 1)) >= below ||
+                                    !may_fit (change, stay, option_at (change, &options, options.count - 1))))
+        options.count--;
+    bool own_is_open = own->count > 0 && own->list[0].rank < below &&
+                       units_may_spare (board, stay->begin, stay->end, units_candidates_fewest (own));
+    uint32_t rank = UINT32_MAX;
+    for (size_t i = 0, steps = 0;; i++) {
+        const struct joined_tables *tables =
+            i < options.count && steps < TRIAL_STEPS_MAX ? option_at (change, &options, i) : NULL;
+        if (own_is_open && (tables == NULL || own->list[0].rank <= rank_of_option (tables))) {
+            rank = try_tables (change->call, demand, index, NULL, &steps);
+            own_is_open = false;
+        }
+        if (tables == NULL || rank_of_option (tables) >= rank)
+            return rank;
+        if (option_fits (change, demand, &options, i, failures, &steps))
+            return rank_of_option (tables);
+    }
+}
+
+uint32_t units_join_predict (
+    struct service_call *call, const struct units_demand *demand, uint32_t below, struct units_failures *failures)
+{
+    size_t mark = call->arena->used;
+    struct units_change *change = units_edit_for (call, demand);
+    size_t index = find_unseated (change);
+    uint32_t rank = index != NO_STAY ? predict (change, demand, index, below, failures) : UNITS_RANK_NO_TABLE;
     call->arena->used = mark;
     return rank;
 }

@@ -99,4 +99,21 @@ struct units_change *units_join_edit_for (struct service_call *call, const struc
 /* The rank of the tables that a new reservation with a single stay would get. Precondition: it fits. */
 uint32_t units_join_rank (struct service_call *call, const struct units_demand *demand);
 
+#define UNITS_FAILURES_MAX 256
+
+/* The combinations of one provider that could not be cleared for a period. Each of their offers would repeat that
+ * search. It starts zeroed. */
+struct units_failures {
+    size_t count;
+    struct units_failure {
+        uint64_t begin, end, position;
+        size_t steps;
+    } list[UNITS_FAILURES_MAX];
+};
+
+/* The same rank for a read, if the stay fits and the rank is less than `below`. Otherwise `below` or more. `failures`
+ * may be NULL. */
+uint32_t units_join_predict (
+    struct service_call *call, const struct units_demand *demand, uint32_t below, struct units_failures *failures);
+
 #endif

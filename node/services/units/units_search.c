@@ -177,6 +177,36 @@ static bool find_full_bucket (const struct search *search, uint64_t *bucket)
     return false;
 }
 
+/* The free units, and those that parties at several tables could give up. Stops counting at `enough`. */
+static size_t count_spare (const struct search *search, uint64_t bucket, size_t enough)
+{
+    struct units_board *board = search->board;
+    const uint64_t *untils = units_board_all_free_until (board, bucket, bucket + 1);
+    size_t spare = 0;
+    for (uint32_t unit = 0; unit < board->layout.count; unit++)
+        spare += untils[unit] > bucket && !board->layout.specs[unit].removed;
+    for (uint32_t unit = 0; unit < board->layout.count && spare < enough; unit++) {
+        if (is_exhausted (search))
+            return enough;
+        struct units_stay *stay = units_board_first (board, unit, bucket, bucket + 1);
+        if (stay == NULL || stay->now.units.count == 1 || stay->now.units.numbers[0] != unit ||
+            !can_move (search, stay))
+            continue;
+        size_t fewest = units_candidates_fewest (candidates_of (search, stay));
+        spare += fewest < stay->now.units.count ? stay->now.units.count - fewest : 0;
+    }
+    return spare;
+}
+
+bool units_may_spare (struct units_board *board, uint64_t begin, uint64_t end, size_t units)
+{
+    const struct search search = {.change = board->change, .board = board, .steps_end = UNITS_CHANGE_STEPS_MAX};
+    for (uint64_t bucket = begin; bucket < end && board->head.overbooking == 0; bucket++)
+        if (count_spare (&search, bucket, units) < units)
+            return false;
+    return true;
+}
+
 /* ---- step 3 */
 
 /* Collects the stays of two units that overlap `first`, or each other from there. False if one cannot change over. */

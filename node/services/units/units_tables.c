@@ -27,6 +27,7 @@ const struct joined_list *units_combinations_of (struct units_board *board)
 struct units_set units_part_of (const struct joined_tables *combination, const struct id *offer)
 {
     struct units_set part = {0};
+    meter_charge (4 * combination->tables_count);
     for (size_t i = 0; i < combination->tables_count; i++)
         if (id_equal (&combination->tables[i].offer, offer))
             part.numbers[part.count++] = (uint16_t) combination->tables[i].number;
