@@ -99,6 +99,7 @@ enum status shard_new (const struct shard_config *config, uint64_t now_ms, struc
     self->read_queue = config->read_queue;
     self->write_queue = config->write_queue;
     self->balance = config->balance;
+    self->shares = config->shares;
     self->waiting_deadline_ms = self->readers.until_ms = self->txns.again_ms = self->places.next_ms = UINT64_MAX;
     self->now_ms = now_ms;
     raft_effects_init (&self->raft_effects);
@@ -134,6 +135,7 @@ void shard_destroy (struct shard **self_p)
     free (self->slow);
     free (self->replies);
     free (self->jobs);
+    free (self->ledger);
     free (self->chunks);
     free (self->acks);
     output_close (&self->output);

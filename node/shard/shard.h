@@ -122,6 +122,7 @@ struct shard_config {
     uint32_t *catch_up;
     /* For the calls that exceed their budgets; borrowed, and shared by the shards of a thread. NULL: no budgets. */
     struct call_queue *read_queue, *write_queue;
+    bool shares;  /* refuse the writes of a caller who has used up their share: node/services/share/share.h */
     bool balance; /* hand leadership to the replica of rank 0 once it has caught up */
     /* The number of rules of a cluster that is being founded: a shard that nobody has led yet begins with it. 0: the cluster
      * exists, and says when. */

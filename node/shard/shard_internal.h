@@ -285,6 +285,8 @@ struct shard {
     struct shard_places places;
     struct shard_pays pays;
     struct shard_waiting waits;
+    bool shares;
+    struct share_ledger *ledger; /* NULL until a caller with a share writes */
 
     uint32_t sending; /* slots of `out` in use: most of the time none, and a turn need not look */
     struct snapshot_out out[RAFT_MEMBERS_MAX];

@@ -1,6 +1,9 @@
 /* The only way into a shard's log. The leader first runs each entry on the state that the entries before it will leave, and
  * proposes it only if no check fails. A bug in a service therefore never reaches the log, and no entry ever has to be skipped
  * (node/failures.md). */
+#include <stdlib.h>
+
+#include "node/services/share/share.h"
 #include "node/shard/shard_internal.h"
 
 /* Before cluster version 3 the log is applied by the old rules, which accept some harmful commands. Returns true, with the
@@ -20,6 +23,33 @@ static bool screen (struct shard *self, struct bytes payload, uint64_t index, st
     return true;
 }
 
+struct share_check {
+    struct shard *self;
+    const struct shard_call *call;
+    struct services_reply *refusal;
+    bool succeeded, exceeded;
+};
+
+/* Service code: it runs in a guard, while the trial's writes are still buffered. */
+static void check_share (void *argument)
+{
+    struct share_check *check = argument;
+    struct shard *self = check->self;
+    const struct share_trial trial = {.config = &self->services,
+        .before = &self->pending.state,
+        .after = &self->writes.state,
+        .arena = self->scratch,
+        .method = check->call->method,
+        .principal = check->call->principal,
+        .body = check->call->body,
+        .succeeded = check->succeeded,
+        .now_ms = self->now_ms};
+    if (self->ledger == NULL)
+        self->ledger = calloc (1, sizeof *self->ledger);
+    arena_reset (self->scratch);
+    check->exceeded = self->ledger != NULL && !share_admit (self->ledger, &trial, check->refusal);
+}
+
 enum status shard_propose (
     struct shard *self, struct bytes payload, const struct shard_call *call, struct services_reply *refusal)
 {
@@ -32,6 +62,11 @@ enum status shard_propose (
     bool harmful = call != NULL && screen (self, payload, index, refusal);
     struct services_reply reply;
     enum status status = shard_guard_execute (self, SHARD_STAGE_TRIAL, &self->services, payload, index, &reply);
+    struct share_check share = {.self = self, .call = call, .refusal = refusal};
+    if (status == STATUS_OK && call != NULL && self->shares && !share_is_exempt (&call->principal)) {
+        share.succeeded = reply.status == STATUS_OK;
+        status = guard_run (check_share, &share, &self->cause) ? STATUS_OK : STATUS_INTERNAL;
+    }
     if (state_failed (&self->state))
         return STATUS_UNAVAILABLE; /* the end of the turn stops the replica */
     if (status == STATUS_CANCELLED)
@@ -44,7 +79,7 @@ enum status shard_propose (
             shard_guard_reply (self, call, refusal);
         return STATUS_ABORTED;
     }
-    if (harmful && reply.status == STATUS_OK)
+    if (share.exceeded || (harmful && reply.status == STATUS_OK))
         return STATUS_ABORTED;
     if (call != NULL && reply.aborts_v2 && self->rules < RULES_3) {
         *refusal = (struct services_reply){

@@ -384,6 +384,7 @@ static bool open_core (
         .scratch = &upkeep->scratch,
         .snapshot_ops = &snapshot_ops,
         .snapshot_context = upkeep,
+        .shares = true,
         .balance = true,
         .founding_rules = core->founding ? RULES_NEWEST : 0,
         .probe = core->config.faults ? service_failures_probe : NULL,

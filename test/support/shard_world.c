@@ -173,6 +173,7 @@ void shard_world_start (struct shard_world *w, uint32_t number)
         .calls_max = w->options.calls_max,
         .apply_max = w->options.apply_max,
         .catch_up = w->options.catch_up,
+        .shares = w->options.shared_rows != 0,
         .balance = w->options.balance,
         .founding_rules = node->life == 1 ? w->options.founding_rules : 0,
         .probe = probe,
@@ -244,6 +245,8 @@ void shard_world_init (struct shard_world *w, const struct shard_world_options *
     w->options.seed++;
     w->random = w->options.seed * UINT64_C (0x9e3779b97f4a7c15);
     world_init (&w->ids);
+    if (w->options.shared_rows != 0)
+        w->ids.config.records_max = w->ids.config.events_max = w->options.shared_rows;
     arena_init (&w->scratch, malloc (SHARD_SCRATCH_BYTES), SHARD_SCRATCH_BYTES);
     arena_init (&w->arena, malloc (REPLY_BYTES), REPLY_BYTES);
     maitre_assert (w->scratch.base != NULL && w->arena.base != NULL);

@@ -86,6 +86,7 @@ struct shard_world_options {
     uint32_t *catch_up; /* shared by all nodes, and never refilled */
     uint64_t log_bytes_max;
     uint64_t founding_rules;
+    uint64_t shared_rows; /* not 0: callers have shares, of this many outcomes and events */
 };
 
 struct shard_world {
