@@ -2,10 +2,13 @@
 #include <stdlib.h>
 
 #include "node/calls/calls.h"
+#include "node/services/share/share.h"
+#include "schemas/runtime/checksum.h"
 #include "node/calls/read_barrier.h"
 
 enum status calls_open (struct calls *calls)
 {
+    calls->callers_seed = (uint64_t) calls->core->random_state[0] << 32 | calls->core->random_state[1];
     struct core *core = calls->core;
     uint32_t count = core->config.limits.calls;
     calls->table = calloc (count, sizeof *calls->table);
@@ -78,16 +81,34 @@ struct call *call_own (struct calls *calls, uint32_t method, uint64_t patience_m
     return call;
 }
 
-bool call_admit_reader (struct calls *calls, struct call *call)
+/* Guest keys cost nothing, so all readers without an account count as one caller. The other calls of such callers are
+ * not counted, or one visitor could stop all logins and guest bookings. */
+static uint32_t *caller_count (struct calls *calls, const struct call *call)
 {
-    if (call->method->number != METHOD_NUMBER_EVENTS_READ)
+    const struct principal *caller = &call->principal;
+    if (share_is_exempt (caller))
+        return NULL;
+    if (caller->kind == PRINCIPAL_KIND_GUEST || caller->kind == PRINCIPAL_KIND_ANONYMOUS)
+        return call->reader ? &calls->callers[true][0] : NULL;
+    uint64_t hash = checksum64 (calls->callers_seed, id_bytes (&caller->id));
+    return &calls->callers[call->reader][1 + hash % (CALL_CALLER_SLOTS - 1)];
+}
+
+bool call_admit_share (struct calls *calls, struct call *call)
+{
+    uint32_t calls_max = calls->core->config.limits.calls;
+    call->reader = call->method->number == METHOD_NUMBER_EVENTS_READ;
+    calls->readers += call->reader;
+    call->caller_count = caller_count (calls, call);
+    bool exceeded = call->caller_count != NULL && ++*call->caller_count > calls_max / CALL_CALLER_SHARE;
+    if (call->reader && (exceeded || calls->readers > calls_max / CALL_READERS_SHARE))
+        call_refuse (calls, call, STATUS_RESOURCE_EXHAUSTED, "TOO_MANY_READERS",
+            "too many readers wait for events at this node; ask another one, or come back later", 1000);
+    else if (exceeded)
+        call_refuse (calls, call, STATUS_RESOURCE_EXHAUSTED, "NODE_BUSY",
+            "you have too many calls in flight at this node; slow down and send the same request id again", 10);
+    else
         return true;
-    call->reader = true;
-    calls->readers++;
-    if (calls->readers <= calls->core->config.limits.calls / CALL_READERS_SHARE)
-        return true;
-    call_refuse (calls, call, STATUS_RESOURCE_EXHAUSTED, "TOO_MANY_READERS",
-        "too many readers wait for events at this node; ask another one, or come back later", 1000);
     return false;
 }
 
@@ -103,6 +124,8 @@ void call_free (struct calls *calls, struct call *call)
 {
     maitre_assert (call->source != CALL_FREE && calls->used > 0);
     calls->readers -= call->reader;
+    if (call->caller_count != NULL)
+        --*call->caller_count;
     call_held_drop (calls, call);
     free (call->attempt);
     call->attempt = NULL;

@@ -22,8 +22,10 @@
 #include "schemas/generated/methods.h"
 
 #define CALL_BODY_BYTES_MAX (1024 * 1024)
-#define CALL_RETRY_MS 20        /* the client's pause where it is not known who leads */
-#define CALL_READERS_SHARE 4    /* one call in four may be a reader that waits for events */
+#define CALL_RETRY_MS 20     /* the client's pause where it is not known who leads */
+#define CALL_READERS_SHARE 4 /* one call in four may be a reader that waits for events */
+#define CALL_CALLER_SHARE 8  /* one in eight may be a reader of one caller, and as many may be their other calls */
+#define CALL_CALLER_SLOTS 8192
 #define PASSWORD_JOB_BYTES 1100 /* a refresh token, or a whole auth.ChangePassword */
 
 enum call_source {
@@ -76,6 +78,9 @@ struct call {
     struct held_body *held;  /* NULL: not held */
     uint64_t held_until_ms;  /* 0: it never was */
     struct principal principal;
+    uint32_t *caller_count;   /* in calls.callers; NULL: it is not counted */
+    uint64_t token_issued_ms; /* CALL_CLIENT: this and the next identify the token in the list of ended ones */
+    struct id token_session;
     struct id request_id;
     char trace_id[33]; /* of the client's traceparent; "": none */
     struct front_client client;
@@ -129,6 +134,8 @@ struct calls {
     struct password_workers workers;
     struct long_calls long_calls;
     struct abandoned abandoned;
+    uint32_t callers[2][CALL_CALLER_SLOTS]; /* other calls, and readers, by a hash of their caller */
+    uint64_t callers_seed;
 
     uint64_t revoked_checked_ms;
     bool revoked_asked; /* a page is under way */
@@ -153,8 +160,9 @@ struct call *call_new (struct calls *calls, enum call_source source, call_answer
 /* The same for a question of the node itself, in the name of its cluster. A write has a fresh request id. */
 struct call *call_own (
     struct calls *calls, uint32_t method, uint64_t patience_ms, call_answered *answered, void *asker);
-/* For a call whose method is known: false after refusing a reader of the feed, of whom too many wait here. */
-bool call_admit_reader (struct calls *calls, struct call *call);
+/* For a call whose method is known: false after refusing it, because too many readers of the feed wait here, or its
+ * caller has too many calls here. */
+bool call_admit_share (struct calls *calls, struct call *call);
 /* Sends all readers elsewhere: this node stops. */
 void calls_end_readers (struct calls *calls);
 void call_free (struct calls *calls, struct call *call);
@@ -221,6 +229,8 @@ void revoked_keys_poll (struct calls *calls);
 /* ended_tokens.c */
 void ended_tokens_load (struct calls *calls);
 void ended_tokens_poll (struct calls *calls);
+/* Replaces the answer to a client's reader whose token ended, or lost a role, while it waited. */
+void ended_tokens_check_reader (const struct calls *calls, const struct call *call, struct route_answer *answer);
 /* True when the answer says that tokens are worth less from now on: the system shard is told, and then `send` is called as the call's own
  * `answered` would be. So who reads the answer can rely on it: nodes that hear the system shard take such a token for half a second at
  * most. Without the system shard it ends by itself. */

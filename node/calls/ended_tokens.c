@@ -91,6 +91,24 @@ void ended_tokens_load (struct calls *calls)
     free (content);
 }
 
+void ended_tokens_check_reader (const struct calls *calls, const struct call *call, struct route_answer *answer)
+{
+    struct identity_claims claims = {.principal = call->principal.id,
+        .kind = call->principal.kind,
+        .roles = call->principal.roles,
+        .issued_ms = call->token_issued_ms,
+        .session = call->token_session};
+    if (!identity_ended_judge (calls->identity, &claims))
+        *answer = (struct route_answer){.status = STATUS_UNAUTHENTICATED,
+            .reason = identity_reason_name (IDENTITY_TOKEN_REVOKED),
+            .message = identity_reason_message (IDENTITY_TOKEN_REVOKED)};
+    else if (claims.roles != call->principal.roles) /* clients repeat the read, with the roles that are left */
+        *answer = (struct route_answer){.status = STATUS_UNAVAILABLE,
+            .reason = "NO_LEADER",
+            .message = "your roles changed while the read waited; send it again",
+            .retry_after_ms = 1};
+}
+
 /* ---- what it is told */
 
 struct late {

@@ -119,6 +119,8 @@ static void answer_client (void *asker, struct call *call, const struct route_an
     if (ended_tokens_tell (&engine->calls, call, answer, send_late, engine))
         return;
     struct route_answer finished = *answer;
+    if (answer->status == STATUS_OK && call->reader)
+        ended_tokens_check_reader (&engine->calls, call, &finished);
     if (answer->status == STATUS_OK && identity_finishes (call->method)) {
         arena_reset (&core->arena);
         enum status status = identity_finish_reply (
@@ -374,6 +376,8 @@ static void start (struct engine *engine, const struct front_request *request)
     call->write = needs_request_id (method);
     call->method = method;
     call->principal = principal;
+    call->token_issued_ms = engine->claims.issued_ms;
+    call->token_session = engine->claims.session;
     keep_attempt (call, &attempt);
     call->client = request->client;
     call->remote_call = request->header.call;
@@ -382,7 +386,7 @@ static void start (struct engine *engine, const struct front_request *request)
         call->request_id = request->header.request_id;
     if (request->header.has_traceparent)
         trace_take (call, request->header.traceparent);
-    if (!call_admit_reader (calls, call) || !call_in_force (calls, call, request->body))
+    if (!call_admit_share (calls, call) || !call_in_force (calls, call, request->body))
         return;
     uint32_t hops = request->header.has_hops ? (uint32_t) request->header.hops : 0;
     if (method->class == METHOD_LOCAL) {
@@ -464,7 +468,7 @@ void door_forwarded (struct engine *engine, uint32_t node, struct bytes item)
         (struct principal){.id = forward.actor.principal, .kind = forward.actor.kind, .roles = forward.actor.roles};
     call->request_id = forward.request_id;
     call->deadline_ms = core->now_ms + forward.remaining_ms;
-    if (!call_admit_reader (calls, call) ||
+    if (!call_admit_share (calls, call) ||
         (method->number == METHOD_NUMBER_CLUSTER_PLACEMENT && placement_record_tell (&engine->membership, call)))
         return;
     if (method->class == METHOD_LOCAL)

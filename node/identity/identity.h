@@ -179,6 +179,9 @@ WARN_UNUSED enum status identity_ended_put (
     struct identity *identity, const struct ended_tokens *rows, size_t count, uint64_t forget_ms);
 const struct ended_tokens *identity_ended (const struct identity *identity, size_t *count);
 
+/* Takes from the claims what ended since the token was made; false: all of it. */
+bool identity_ended_judge (const struct identity *identity, struct identity_claims *claims);
+
 /* The id under which one session of one user is ended. Callers choose session ids, so a session id alone could name somebody
  * else's session, account or API key; this hash of both ids cannot. */
 struct id identity_session_name (const struct id *user, const struct id *session);

@@ -54,9 +54,6 @@ struct identity {
     size_t ended_count;
 };
 
-/* Takes from the claims what ended since the token was made; false: all of it. */
-bool identity_ended_judge (const struct identity *identity, struct identity_claims *claims);
-
 /* Base64url without padding; every run of bytes has one spelling. */
 WARN_UNUSED bool identity_base64 (uint8_t *out, size_t out_size, struct bytes text, size_t *len);
 
