@@ -38,7 +38,7 @@ struct calendar {
     bool has_price_minor;
     uint64_t price_minor; /* the agreed price of one night in new bookings, in the offer's currency; default 0 */
     bool has_member;
-    struct id member; /* of a staff calendar: it works only while this member may see the bookings */
+    struct id member; /* of a staff calendar: it works only while this member may see the bookings. Absent: the maker of the link is unknown, and it works until its key is replaced */
     uint64_t created_ms;
     uint64_t revision; /* grows when the settings change or a fetch is requested */
     bool has_requested;

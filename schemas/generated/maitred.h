@@ -5042,7 +5042,7 @@ struct maitred_put_hook_request {
     bool all_kinds; /* without `kinds`: the webhook gets all events again */
 };
 
-/* A webhook: a URL that receives a provider's events. */
+/* A webhook: a URL that receives a provider's events. Its maker is unknown, so it works until it is removed. */
 struct maitred_hook {
     struct maitre_id hook;
     struct maitre_id provider;
@@ -5355,7 +5355,7 @@ struct maitred_calendar {
     bool ignore_blocks; /* dates that the portal has only blocked stay on sale here */
     bool has_price_minor;
     uint64_t price_minor; /* the agreed price of one night in new bookings, in the offer's currency; default 0 */
-    struct maitre_id member; /* optional; of a staff calendar: it works only while this member may see the bookings */
+    struct maitre_id member; /* optional; of a staff calendar: it works only while this member may see the bookings. Absent: the maker of the link is unknown, and it works until its key is replaced */
     uint64_t created_ms;
     uint64_t revision; /* grows when the settings change or a fetch is requested */
     bool has_requested;

@@ -482,7 +482,7 @@ static const struct web_field calendar_fields[] = {
     {.name = "key", .doc = "the secret in the address of the export. Only those who may change the calendar see it", .form = WEB_PLAIN},
     {.name = "ignore_blocks", .doc = "dates that the portal has only blocked stay on sale here", .form = WEB_PLAIN},
     {.name = "price_minor", .doc = "the agreed price of one night in new bookings, in the offer's currency; default 0", .form = WEB_PLAIN},
-    {.name = "member", .doc = "of a staff calendar: it works only while this member may see the bookings", .form = WEB_PLAIN},
+    {.name = "member", .doc = "of a staff calendar: it works only while this member may see the bookings. Absent: the maker of the link is unknown, and it works until its key is replaced", .form = WEB_PLAIN},
     {.name = "created_at", .doc = "", .form = WEB_TIME},
     {.name = "revision", .doc = "grows when the settings change or a fetch is requested", .form = WEB_PLAIN},
     {.name = "requested", .doc = "the next fetch is due now", .form = WEB_PLAIN},
@@ -3439,7 +3439,7 @@ static const struct web_field hook_fields[] = {
     {.name = "serial", .doc = "the secret is derived from this and the id; absent: from the id alone", .form = WEB_PLAIN},
     {.name = "disabled_at", .doc = "when its URL answered 410 Gone. It gets no events until it is saved again", .form = WEB_TIME},
 };
-static const struct web_type hook_web = {&hook_type, hook_fields, "A webhook: a URL that receives a provider's events."};
+static const struct web_type hook_web = {&hook_type, hook_fields, "A webhook: a URL that receives a provider's events. Its maker is unknown, so it works until it is removed."};
 
 static const struct web_field put_hook_reply_fields[] = {
     {.name = "hook", .doc = "", .form = WEB_PLAIN, .type = &hook_web},

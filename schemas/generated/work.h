@@ -215,7 +215,7 @@ struct work_retry_reply {
 #define WORK_RETRY_REPLY_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type work_retry_reply_type;
 
-/* A webhook: a URL that receives a provider's events. */
+/* A webhook: a URL that receives a provider's events. Its maker is unknown, so it works until it is removed. */
 struct hook {
     struct id hook;
     struct id provider;

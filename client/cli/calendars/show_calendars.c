@@ -4,6 +4,11 @@
 #include "client/cli/calendars/calendars.h"
 #include "client/cli/names/show.h"
 
+static bool has_unknown_maker (const struct calendar *calendar)
+{
+    return calendar->has_key && !calendar->has_member;
+}
+
 static void add_calendar (struct grid *grid, struct directory *directory, const struct calendar *calendar)
 {
     char label[CALENDARS_LABEL_SIZE], time[DATE_TEXT_SIZE];
@@ -13,6 +18,7 @@ static void add_calendar (struct grid *grid, struct directory *directory, const 
                                                : "not yet");
     grid_addf (grid, "%llu", (unsigned long long) calendar->stays);
     grid_addf (grid, "%llu", (unsigned long long) calendar->conflicts);
+    grid_add (grid, has_unknown_maker (calendar) ? "unknown" : calendar->has_member ? "a member" : "");
     grid_addf (grid, "%.*s", (int) calendar->error.len, calendar->has_error ? (const char *) calendar->error.data : "");
 }
 
@@ -29,20 +35,24 @@ static void show_address (const struct calendar *calendar)
 
 static void show_list (struct directory *directory, const json_t *reply)
 {
-    static const char *const titles[] = {"Calendar", "Last fetch", "Stays", "Conflicts", "Problem"};
+    static const char *const titles[] = {"Calendar", "Last fetch", "Stays", "Conflicts", "Link by", "Problem"};
     const json_t *rows = json_object_get (reply, "calendars");
     struct calendar *one = rows == NULL ? show_struct (&calendar_type, json_object_get (reply, "calendar")) : NULL;
     struct grid grid = {0};
-    show_titles (&grid, titles, 5);
+    bool unknown = one != NULL && has_unknown_maker (one);
+    show_titles (&grid, titles, 6);
     if (one != NULL)
         add_calendar (&grid, directory, one);
     for (size_t i = 0; i < json_array_size (rows); i++) {
         struct calendar *calendar = show_struct (&calendar_type, json_array_get (rows, i));
         if (calendar != NULL)
             add_calendar (&grid, directory, calendar);
+        unknown = unknown || (calendar != NULL && has_unknown_maker (calendar));
         free (calendar);
     }
     show_table (&grid, reply, "calendars");
+    if (unknown)
+        puts ("\nA link whose maker is unknown works until it is replaced or removed.");
     if (one != NULL && one->has_key)
         show_address (one);
     free (one);

@@ -149,6 +149,7 @@ static void print_hook (struct directory *directory, const struct hook *hook)
             show_time (directory, &hook->provider, hook->disabled_ms, when));
     print_failures (directory, hook, false);
     print_failures (directory, hook, true);
+    puts ("  maker: unknown, so it works until it is removed");
     print_field ("secret", hook->secret);
     print_field ("former secret", hook->former_secret);
     print_id (&hook->hook);

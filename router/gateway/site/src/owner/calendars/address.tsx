@@ -14,7 +14,9 @@ export const newKey = () =>
 const addressOf = (id: string, key: string) =>
   location.origin + apiUrl("/v1/calendars/{id}/export/{key}.ics", { id, key });
 
-export function ExportAddress({ calendar: { id, key }, label }: { calendar: Calendar; label: string }) {
+const unknownMaker = "The maker of this link is unknown, so it keeps working when they leave. If in doubt, replace it.";
+
+export function ExportAddress({ calendar: { id, key, member }, label }: { calendar: Calendar; label: string }) {
   const renew = () => write("patch", "/v1/calendars/{id}", { id }, { key: newKey() });
   if (!key)
     return (
@@ -34,7 +36,7 @@ export function ExportAddress({ calendar: { id, key }, label }: { calendar: Cale
   }
   return (
     <div class="calendar-address">
-      <Field label={label}>
+      <Field label={label} hint={member ? undefined : unknownMaker}>
         {control => <input {...control} readOnly value={address} onFocus={event => event.currentTarget.select()} />}
       </Field>
       <div class="row">

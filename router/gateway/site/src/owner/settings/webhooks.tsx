@@ -108,7 +108,8 @@ export default function WebhooksPage() {
       <a href="/docs#events" target="_blank">
         API reference
       </a>
-      .
+      . The makers of these webhooks are unknown, so they keep working when an owner leaves. Delete any that you do not
+      recognise.
     </>
   );
   return (
