@@ -12,13 +12,15 @@
  *   catalog.SetShortName,         the steps in node/services/short_name/short_name.h. The write always gets its
  *   catalog.ReleaseShortName      name_fence from here, whatever the client sent
  *   catalog.OpenProvider          the operator's policy lets this account open a business: node/services/signup/signup.h
+ *   calendar.Add, calendar.Export the account or API key behind a staff calendar: lookups_calendar.c
  */
 #include <stdlib.h>
 #include <string.h>
 
-#include "node/calls/calls.h"
+#include "node/calls/lookups_internal.h"
 #include "node/services/auth/auth_id.h"
 #include "schemas/generated/auth.h"
+#include "schemas/generated/calendar.h"
 #include "schemas/generated/catalog.h"
 #include "schemas/generated/members.h"
 #include "schemas/generated/message.h"
@@ -31,54 +33,13 @@
 #include "schemas/runtime/checksum.h"
 #include "schemas/runtime/placement_hash.h"
 
-#define QUESTION_BYTES_MAX 160
 #define FIELD_KEY_BYTES_MAX 4
-#define QUESTIONS_MAX ADD_MEMBERS_REQUEST_MEMBERS_COUNT_MAX
 #define CUSTOMER_WAIT_MS_MAX 500 /* then the booking goes ahead: it must not depend on the customer's shard */
 
 _Static_assert(FIND_USER_REQUEST_ENCODED_MAX <= QUESTION_BYTES_MAX, "a login fits into a question");
 _Static_assert(CLAIM_SHORT_NAME_REQUEST_ENCODED_MAX <= QUESTION_BYTES_MAX, "and so does a short name");
 _Static_assert(START_CONVERSATION_REQUEST_PEOPLE_COUNT_MAX <= QUESTIONS_MAX, "a question for each person");
 _Static_assert(ADD_PEOPLE_REQUEST_PEOPLE_COUNT_MAX <= QUESTIONS_MAX, "a question for each person");
-
-enum check { CHECK_LOGINS, CHECK_KEY, CHECK_CUSTOMER, CHECK_PROFILE, CHECK_SHORT_NAME, CHECK_SIGNUP, CHECK_DELETION };
-
-struct question {
-    uint32_t method, hash;
-    size_t len;
-    uint8_t body[QUESTION_BYTES_MAX];
-};
-
-struct lookup {
-    struct lookup *next;
-    uint64_t call; /* token of the write */
-    uint32_t hops;
-    enum check check;
-    bool waiting;
-    size_t asked, count;
-    struct question questions[QUESTIONS_MAX];
-    uint64_t name_fence; /* from the answer to SHORT_NAME_PREPARE */
-    size_t login_users_count;
-    struct id login_users[QUESTIONS_MAX]; /* from the answers to CHECK_LOGINS */
-    size_t profile_len;                   /* of the answer to CHECK_PROFILE; 0: none came */
-    uint8_t profile[GET_CONTACT_REPLY_ENCODED_MAX];
-    struct {
-        uint64_t call; /* 0: none */
-        size_t len;
-        uint8_t body[QUESTION_BYTES_MAX];
-    } follower; /* a read with the write's request id, which must not overtake it */
-    size_t len;
-    uint8_t body[]; /* of the write */
-};
-
-static void add_question (struct lookup *lookup, uint32_t method, uint32_t hash, const void *request)
-{
-    struct question *question = &lookup->questions[lookup->count++];
-    *question = (struct question){.method = method, .hash = hash};
-    enum status status = codec_encode (
-        method_by_number (method)->request, request, question->body, sizeof question->body, &question->len);
-    maitre_assert (status == STATUS_OK);
-}
 
 static void add_login (struct lookup *lookup, bool has_login, struct bytes login)
 {
@@ -217,12 +178,14 @@ static void deletion_answered (
 }
 
 /* A request that is malformed gets no questions: its shard refuses it. */
-static void add_questions (struct lookup *lookup, const struct call *call, struct bytes body, struct core *core)
+static void add_questions (struct lookup *lookup, struct call *call, struct bytes body, struct core *core)
 {
     struct arena *arena = &core->arena;
     union {
         struct create_api_key_request key;
         struct delete_user_request deletion;
+        struct calendar_add_request calendar;
+        struct calendar_export_request export;
         struct add_members_request members;
         struct start_conversation_request start;
         struct add_people_request people;
@@ -242,6 +205,10 @@ static void add_questions (struct lookup *lookup, const struct call *call, struc
     case METHOD_NUMBER_AUTH_DELETE_USER:
         add_login (lookup, true, request.deletion.login);
         lookup->check = CHECK_DELETION;
+        break;
+    case METHOD_NUMBER_CALENDAR_ADD:
+    case METHOD_NUMBER_CALENDAR_EXPORT:
+        lookups_calendar_begin (lookup, call, &request);
         break;
     case METHOD_NUMBER_CATALOG_SET_SHORT_NAME:
         add_short_name (lookup, request.set_name.provider, request.set_name.short_name, false);
@@ -292,6 +259,9 @@ static bool needs_lookup (const struct calls *calls, const struct call *call)
         return (caller->roles & ROLE_ADMIN) != 0 && calls->core->rules >= RULES_2;
     case METHOD_NUMBER_AUTH_DELETE_USER:
         return (caller->roles & ROLE_ADMIN) != 0 && calls->core->rules >= RULES_3;
+    case METHOD_NUMBER_CALENDAR_ADD:
+        return (caller->roles & (ROLE_OPERATOR | ROLE_ADMIN)) != 0;
+    case METHOD_NUMBER_CALENDAR_EXPORT:
     case METHOD_NUMBER_CATALOG_SET_SHORT_NAME:
     case METHOD_NUMBER_CATALOG_RELEASE_SHORT_NAME:
         return true;
@@ -391,6 +361,10 @@ static void answered (void *asker, struct call *own, const struct route_answer *
     }
     if (call != NULL && lookup->check == CHECK_DELETION) {
         deletion_answered (calls, lookup, call, answer);
+        return;
+    }
+    if (call != NULL && lookup->check == CHECK_CALENDAR) {
+        lookups_calendar_answered (calls, lookup, call, answer);
         return;
     }
     bool exists = answer->status == STATUS_OK;

@@ -196,3 +196,73 @@ everywhere() { # STATUS COMMAND...: how it ends on every node
     --token "$(login adam)" >/dev/null
   maitre call message.Leave '{"conversation": "'$group'"}' --token "$(login eve)" >/dev/null
 }
+
+# ---- staff calendars
+
+calendar_key=0123456789abcdef0123456789abcdef
+new_link() { ask calendar.calendar calendar add Mine --provider "$1" --key "$calendar_key" --token "$2"; } # PROVIDER TOKEN
+link_request() { echo "{\"calendar\": \"$1\", \"key\": \"$calendar_key\"}"; }
+link_works() { MAITRE_TOKEN='' maitre call calendar.Export "$(link_request "$1")" >/dev/null; }
+link_has_ended() { matches '*NO_CALENDAR*' "$(MAITRE_TOKEN='' maitre call calendar.Export "$(link_request "$1")" 2>&1)"; }
+
+@test "a staff calendar ends while its maker's account is locked, and when it is deleted" {
+  local provider link
+  provider=$(new_provider hotel Linked)
+  enroll lena
+  maitre catalog add-members Linked lena:staff >/dev/null
+  link=$(new_link "$provider" "$(login lena)")
+  link_works "$link"
+  maitre auth lock lena >/dev/null
+  link_has_ended "$link"
+  maitre auth lock lena --unlock >/dev/null
+  link_works "$link"
+  maitre auth delete lena >/dev/null
+  enroll lena
+  link_has_ended "$link"
+}
+
+@test "a staff calendar ends with its maker's API key, whatever the key's role" {
+  local provider role id token link
+  provider=$(new_provider hotel Keyed)
+  for role in 1 8; do
+    id=$(random_id | cut -c1-28)0000 # the id before it differs in several bytes
+    token=$(ask token call auth.CreateApiKey "{\"key\": \"$id\", \"name\": \"pms $role\", \"roles\": $role}")
+    maitre call catalog.AddMembers "{\"provider\": \"$provider\", \"members\": [{\"member\": \"$id\", \"role\": \"staff\"}]}" >/dev/null
+    link=$(new_link "$provider" "$token")
+    link_works "$link"
+    maitre auth api-key revoke "$id" >/dev/null
+    link_has_ended "$link"
+  done
+}
+
+@test "a staff calendar ends when its maker's API key expires" {
+  cat >"$BATS_TEST_TMPDIR/story" <<'SCRIPT'
+provider=$(maitre catalog put-provider hotel Expiring --json | jq -r .id)
+key=$(maitre auth api-key create pms customer --scope memberships --valid-days 1 --json)
+maitre call catalog.AddMembers "$(jq --arg id "$provider" '{provider: $id, members: [{member: .key, role: "staff"}]}' <<<"$key")"
+link=$(maitre calendar add Mine --provider "$provider" --token "$(jq -r .token <<<"$key")" --json | jq '.calendar | {calendar, key}')
+maitre call calendar.Export "$link"
+maitre sandbox advance 2d
+echo "two days later"
+maitre call calendar.Export "$link"
+SCRIPT
+  PATH=$BIN:$PATH run "$BIN/maitre" sandbox -- bash -e "$BATS_TEST_TMPDIR/story" 3>&-
+  matches '*two days later*NO_CALENDAR*' "$output"
+}
+
+@test "an operator's staff calendar needs a membership, and a link without one is shown to the owner" {
+  local provider token link
+  provider=$(new_provider hotel Operated)
+  enroll otto
+  maitre auth set-role otto customer,operator >/dev/null
+  token=$(login otto)
+  refused 7 NOT_YOURS calendar add Mine --provider "$provider" --token "$token"
+  maitre catalog add-members Operated otto:staff >/dev/null
+  link=$(new_link "$provider" "$token")
+  link_works "$link"
+  same 0 "$(maitre calendar list --provider "$provider" | grep -c unknown)"
+  maitre catalog remove-member Operated otto >/dev/null
+  link_has_ended "$link"
+  link_works "$(new_link "$provider" "$MAITRE_TOKEN")" # admin.token is on no list
+  matches '*Mine*unknown*maker is unknown*' "$(maitre calendar list --provider "$provider")"
+}

@@ -1,0 +1,66 @@
+/* A call that waits for answers from other shards. Internal to lookups.c and lookups_calendar.c. */
+#ifndef MAITRED_NODE_CALLS_LOOKUPS_INTERNAL_H
+#define MAITRED_NODE_CALLS_LOOKUPS_INTERNAL_H
+
+#include "node/calls/calls.h"
+#include "schemas/generated/members.h"
+#include "schemas/generated/person.h"
+
+#define QUESTION_BYTES_MAX 160
+#define QUESTIONS_MAX ADD_MEMBERS_REQUEST_MEMBERS_COUNT_MAX
+
+enum check {
+    CHECK_LOGINS,
+    CHECK_KEY,
+    CHECK_CUSTOMER,
+    CHECK_PROFILE,
+    CHECK_SHORT_NAME,
+    CHECK_SIGNUP,
+    CHECK_DELETION,
+    CHECK_CALENDAR
+};
+
+struct question {
+    uint32_t method, hash;
+    size_t len;
+    uint8_t body[QUESTION_BYTES_MAX];
+};
+
+struct lookup {
+    struct lookup *next;
+    uint64_t call; /* token of the write */
+    uint32_t hops;
+    enum check check;
+    bool waiting;
+    size_t asked, count;
+    struct question questions[QUESTIONS_MAX];
+    uint64_t name_fence; /* from the answer to SHORT_NAME_PREPARE */
+    struct id member;    /* of CHECK_CALENDAR */
+    size_t login_users_count;
+    struct id login_users[QUESTIONS_MAX]; /* from the answers to CHECK_LOGINS */
+    size_t profile_len;                   /* of the answer to CHECK_PROFILE; 0: none came */
+    uint8_t profile[GET_CONTACT_REPLY_ENCODED_MAX];
+    struct {
+        uint64_t call; /* 0: none */
+        size_t len;
+        uint8_t body[QUESTION_BYTES_MAX];
+    } follower; /* a read with the write's request id, which must not overtake it */
+    size_t len;
+    uint8_t body[]; /* of the write */
+};
+
+static inline void add_question (struct lookup *lookup, uint32_t method, uint32_t hash, const void *request)
+{
+    struct question *question = &lookup->questions[lookup->count++];
+    *question = (struct question){.method = method, .hash = hash};
+    enum status status = codec_encode (
+        method_by_number (method)->request, request, question->body, sizeof question->body, &question->len);
+    maitre_assert (status == STATUS_OK);
+}
+
+/* lookups_calendar.c. Each adds the next question, if there is one. */
+void lookups_calendar_begin (struct lookup *lookup, struct call *call, const void *request);
+void lookups_calendar_answered (
+    struct calls *calls, struct lookup *lookup, struct call *call, const struct route_answer *answer);
+
+#endif
