@@ -1,8 +1,9 @@
 /* A staff calendar ends with the account or API key of its member. Its own shard checks only the membership.
  *
  *   calendar.Export   reads the calendar, then its member's account, and if there is none, the list of API keys
- *   calendar.Add      an operator acts as a member, because the shard stores no member for an operator. A key that is not
- *                     listed, such as admin.token, stays an operator: an export could not tell it from a deleted account
+ *   calendar.Add      an operator who is on the provider's desk acts as that member, because the shard stores no member
+ *                     for an operator. A key that is not listed, such as admin.token, stays an operator: an export could
+ *                     not tell it from a deleted account
  */
 #include "node/calls/lookups_internal.h"
 #include "schemas/generated/auth.h"
@@ -40,6 +41,17 @@ void lookups_calendar_begin (struct lookup *lookup, struct call *call, const voi
             &(struct calendar_request){.calendar = export->calendar});
     } else if (!add->has_offer && !add->has_unit) {
         lookup->member = call->principal.id;
+        add_question (lookup, METHOD_NUMBER_CATALOG_LIST_MEMBERS, id_hash (&add->provider),
+            &(struct list_members_request){.provider = add->provider});
+    }
+}
+
+static void members_answered (struct lookup *lookup, struct call *call, const struct list_members_reply *list)
+{
+    for (size_t i = 0; i < list->members_count; i++) {
+        const struct member *member = &list->members[i];
+        if (!id_equal (&member->member, &lookup->member) || !services_role_sees_bookings (member->role))
+            continue;
         if (call->principal.kind == PRINCIPAL_KIND_USER)
             act_as_member (call);
         else
@@ -77,12 +89,13 @@ void lookups_calendar_answered (
     struct calls *calls, struct lookup *lookup, struct call *call, const struct route_answer *answer)
 {
     const struct method *asked = method_by_number (lookup->questions[lookup->asked - 1].method);
-    uint64_t memory[128]; /* for one API key */
+    struct member memory[LIST_MEMBERS_REPLY_MEMBERS_COUNT_MAX + 1]; /* for the largest reply */
     struct arena arena;
     union {
         struct calendar_reply found;
         struct get_user_reply user;
         struct list_api_keys_reply page;
+        struct list_members_reply members;
     } reply;
     arena_init (&arena, (uint8_t *) memory, sizeof memory);
     if (answer->status == STATUS_NOT_FOUND) {
@@ -93,6 +106,8 @@ void lookups_calendar_answered (
     } else if (codec_decode (asked->reply, answer->body, CODEC_LENIENT, &arena, &reply, NULL) != STATUS_OK) {
         call_refuse (calls, call, STATUS_UNAVAILABLE, "NO_LEADER",
             "another shard gave no usable answer; send the same request again", CALL_RETRY_MS);
+    } else if (asked->number == METHOD_NUMBER_CATALOG_LIST_MEMBERS) {
+        members_answered (lookup, call, &reply.members);
     } else if (asked->number == METHOD_NUMBER_AUTH_LIST_API_KEYS) {
         key_answered (calls->core, lookup, call, &reply.page);
     } else if (asked->number == METHOD_NUMBER_AUTH_GET_USER) {

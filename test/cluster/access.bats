@@ -250,19 +250,18 @@ SCRIPT
   matches '*two days later*NO_CALENDAR*' "$output"
 }
 
-@test "an operator's staff calendar needs a membership, and a link without one is shown to the owner" {
+@test "an operator's staff calendar ends with their membership, and a link without one is shown to the owner" {
   local provider token link
   provider=$(new_provider hotel Operated)
   enroll otto
   maitre auth set-role otto customer,operator >/dev/null
   token=$(login otto)
-  refused 7 NOT_YOURS calendar add Mine --provider "$provider" --token "$token"
   maitre catalog add-members Operated otto:staff >/dev/null
   link=$(new_link "$provider" "$token")
   link_works "$link"
   same 0 "$(maitre calendar list --provider "$provider" | grep -c unknown)"
   maitre catalog remove-member Operated otto >/dev/null
   link_has_ended "$link"
-  link_works "$(new_link "$provider" "$MAITRE_TOKEN")" # admin.token is on no list
+  link_works "$(new_link "$provider" "$token")"
   matches '*Mine*unknown*maker is unknown*' "$(maitre calendar list --provider "$provider")"
 }

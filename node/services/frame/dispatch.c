@@ -152,7 +152,7 @@ static const struct service_method table[METHOD_NUMBER_MAX + 1] = {
     [METHOD_NUMBER_RESERVE_LIST] = {.read = reserve_list_read},
     [METHOD_NUMBER_RESERVE_LIST_DAY] = {.read = reserve_list_day_read},
 
-    [METHOD_NUMBER_CALENDAR_ADD] = {.apply = portal_add_apply, .prepare = portal_add_prepare},
+    [METHOD_NUMBER_CALENDAR_ADD] = {.apply = portal_add_apply},
     [METHOD_NUMBER_CALENDAR_UPDATE] = {.apply = portal_update_apply},
     [METHOD_NUMBER_CALENDAR_REMOVE] = {.apply = portal_remove_apply},
     [METHOD_NUMBER_CALENDAR_GET] = {.read = portal_get_read},

@@ -29,7 +29,6 @@
 #define PORTAL_MAY_EXIST "EXISTS"
 
 service_apply portal_add_apply, portal_update_apply, portal_remove_apply, portal_fetch_apply;
-service_prepare portal_add_prepare;
 service_apply portal_get_read, portal_list_read;
 service_apply portal_sync_apply, portal_dismiss_apply, portal_conflicts_read, portal_export_read;
 service_recount portal_recount;

@@ -203,20 +203,6 @@ static void request_fetch (struct service_call *call, struct calendar *calendar)
     portal_request_fetch (call, calendar);
 }
 
-/* An operator arrives here without that role (node/calls/lookups_calendar.c), and the handler's refusal would not say why. */
-void portal_add_prepare (struct service_call *call, struct services_prepare *prepare, struct bytes *logged_body)
-{
-    const struct calendar_add_request *request = call->request;
-    struct key key = key_entity (TABLE_PROVIDER, &request->provider);
-    (void) prepare;
-    (void) logged_body;
-    if (!request->has_offer && !request->has_unit && service_exists (call, &key) &&
-        !rights_may (call, &request->provider, RIGHT_BOOKINGS))
-        service_refuse_field (call, STATUS_PERMISSION_DENIED, "NOT_YOURS",
-            "a staff calendar needs a membership, even for an operator; become the provider's owner or staff first",
-            "provider");
-}
-
 void portal_add_apply (struct service_call *call)
 {
     const struct calendar_add_request *request = call->request;

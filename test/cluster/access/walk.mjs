@@ -244,7 +244,7 @@ const walk = [
   ["units.Block", "moa", shared (({ offer, unit }, first) => ({ offer, unit, first, reason: "Painting" }))],
   ["units.Unblock", "moa", shared (({ offer, unit }) => ({ offer, unit, bucket: 5 })), { fine: ["NO_BLOCK"] }],
   ["calendar.Add", "oa", portal],
-  ["calendar.Add", "m", () => ({ calendar: beside (hotel), provider: hotel, name: "Mine" })],
+  ["calendar.Add", "moa", () => ({ calendar: beside (hotel), provider: hotel, name: "Mine" })],
   ["calendar.Update", "oa", connected],
   ["calendar.Remove", "oa", connected],
   ["calendar.Get", "moa", connected],
