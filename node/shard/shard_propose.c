@@ -65,7 +65,8 @@ enum status shard_propose (
     struct share_check share = {.self = self, .call = call, .refusal = refusal};
     if (status == STATUS_OK && call != NULL && self->shares && !share_is_exempt (&call->principal)) {
         share.succeeded = reply.status == STATUS_OK;
-        status = guard_run (check_share, &share, &self->cause) ? STATUS_OK : STATUS_INTERNAL;
+        if (!guard_run (check_share, &share, &self->cause))
+            status = meter_is_cause (&self->cause) ? STATUS_CANCELLED : STATUS_INTERNAL;
     }
     if (state_failed (&self->state))
         return STATUS_UNAVAILABLE; /* the end of the turn stops the replica */

@@ -45,6 +45,7 @@ struct fake_answer {
 typedef void fake_script (struct fake_node *node, const struct fake_request *request, struct fake_answer *answer);
 
 struct fake_node {
+    _Atomic uint64_t cancelled_call; /* the first one */
     char endpoint[64];
     fake_script *script;
     void *user;
@@ -157,6 +158,10 @@ static inline void fake_node_serve (struct fake_node *node, zmq_msg_t *identity,
             answer.type = &ring_reply_type;
             answer.value = &ring;
         }
+    } else if (request.header.has_remaining_ms && request.header.remaining_ms == 0) {
+        if (node->cancelled_call == 0)
+            node->cancelled_call = request.header.call;
+        answer.header.status = STATUS_DEADLINE_EXCEEDED;
     } else {
         request.number = ++node->requests;
         node->script (node, &request, &answer);

@@ -174,6 +174,8 @@ void shard_world_start (struct shard_world *w, uint32_t number)
         .apply_max = w->options.apply_max,
         .catch_up = w->options.catch_up,
         .shares = w->options.shared_rows != 0,
+        .read_queue = number == 1 ? w->options.read_queue : NULL,
+        .write_queue = number == 1 ? w->options.write_queue : NULL,
         .balance = w->options.balance,
         .founding_rules = node->life == 1 ? w->options.founding_rules : 0,
         .probe = probe,

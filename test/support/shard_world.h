@@ -83,7 +83,8 @@ struct shard_world_options {
     uint64_t seed;
     bool balance;
     uint32_t calls_max, apply_max;
-    uint32_t *catch_up; /* shared by all nodes, and never refilled */
+    uint32_t *catch_up;                          /* shared by all nodes, and never refilled */
+    struct call_queue *read_queue, *write_queue; /* of node 1; the test gives them their steps */
     uint64_t log_bytes_max;
     uint64_t founding_rules;
     uint64_t shared_rows; /* not 0: callers have shares, of this many outcomes and events */

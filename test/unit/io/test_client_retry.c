@@ -504,6 +504,31 @@ static void test_client_retry__nobody_there_is_unavailable_and_not_unknown (void
     maitre_destroy (&client);
 }
 
+static void script_slow_once (struct fake_node *node, const struct fake_request *request, struct fake_answer *answer)
+{
+    note (node->user, request);
+    answer->silent = request->number == 1;
+    answer->header.status = STATUS_NOT_FOUND;
+}
+
+static void test_client_retry__an_answered_read_cancels_its_other_attempt (void **state)
+{
+    (void) state;
+    struct seen seen = {0};
+    struct fake_node node = {0};
+    struct maitre_reservation found;
+    assert_true (fake_node_start (&node, script_slow_once, &seen));
+    struct maitre_options options;
+    maitre_options_init (&options);
+    options.attempt_ms = 500;
+    struct maitre *client = client_of (&node, NULL, &options);
+    for (int i = 0; i < 2; i++) /* the second answer shows that the node has read all earlier messages */
+        assert_int_equal (maitre_reserve_get (client, &(struct maitre_id){{1}}, &found), MAITRE_NOT_FOUND);
+    maitre_destroy (&client);
+    fake_node_stop (&node);
+    assert_int_equal (node.cancelled_call, seen.calls[0]);
+}
+
 int main (void)
 {
     const struct CMUnitTest tests[] = {
@@ -523,6 +548,7 @@ int main (void)
         cmocka_unit_test (test_client_retry__an_unknown_refresh_is_repeated_under_its_id),
         cmocka_unit_test (test_client_retry__a_slow_wrong_password_is_no_unknown_outcome),
         cmocka_unit_test (test_client_retry__nobody_there_is_unavailable_and_not_unknown),
+        cmocka_unit_test (test_client_retry__an_answered_read_cancels_its_other_attempt),
     };
     return cmocka_run_group_tests (tests, NULL, NULL);
 }

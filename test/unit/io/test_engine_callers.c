@@ -47,18 +47,30 @@ static void enroll (struct bytes login, uint64_t roles, char token[IDENTITY_TOKE
         token, IDENTITY_TOKEN_SIZE, "%.*s", (int) session.access_token.len, (const char *) session.access_token.data);
 }
 
-static void start (uint64_t roles)
+static void connect_client (uint32_t node)
 {
-    fixture_init (&fixture, 1, 1);
-    fixture.nodes[1].config.limits.calls = CALLS;
-    fixture_start (&fixture, 1);
-    offer = fixture_offer_new (&fixture, 1, "inn", 1);
-    enroll (BYTES_LITERAL ("ann"), roles, ann);
-    enroll (BYTES_LITERAL ("ben"), roles, ben);
     client = zsock_new (ZMQ_DEALER);
     zsock_set_linger (client, 0);
     zsock_set_rcvtimeo (client, FIXTURE_WAIT_MS);
-    assert_int_equal (zmq_connect (zsock_resolve (client), fixture.nodes[1].config.nodes.nodes[0].client_endpoint), 0);
+    assert_int_equal (
+        zmq_connect (zsock_resolve (client), fixture.nodes[1].config.nodes.nodes[node - 1].client_endpoint), 0);
+}
+
+static void start_nodes (uint32_t nodes, uint64_t roles)
+{
+    fixture_init (&fixture, nodes, 1);
+    for (uint32_t node = 1; node <= nodes; node++)
+        fixture.nodes[node].config.limits.calls = CALLS;
+    fixture_start_all (&fixture);
+    offer = fixture_offer_new (&fixture, 1, "inn", 1);
+    enroll (BYTES_LITERAL ("ann"), roles, ann);
+    enroll (BYTES_LITERAL ("ben"), roles, ben);
+    connect_client (fixture_leader (&fixture, 1, 1, &reply) % nodes + 1); /* a follower, if there is one */
+}
+
+static void start (uint64_t roles)
+{
+    start_nodes (1, roles);
 }
 
 static int tear_down (void **state)
@@ -78,7 +90,7 @@ static uint64_t send_call (const char *token, uint32_t number, const void *reque
         .has_token = true,
         .token = bytes_text (token),
         .has_remaining_ms = true,
-        .remaining_ms = FIXTURE_WAIT_MS,
+        .remaining_ms = number == METHOD_NUMBER_HEALTH_CHECK ? 0 : 4 * FIXTURE_WAIT_MS,
         .has_request_id = true,
         .request_id = fixture_id (&fixture, offer.hash)};
     uint8_t bytes[REQUEST_HEADER_ENCODED_MAX];
@@ -160,6 +172,32 @@ static void test_engine_callers__a_waiting_reader_gets_no_event_after_losing_its
     }
 }
 
+/* The readers would wait for 30 s. Until they end, they use up the share at the node and at the leader. */
+static void wait_for_share (void)
+{
+    for (uint64_t until_ms = fixture_mono_ms () + 20000; read_now (ann) != STATUS_OK;)
+        assert_true (fixture_mono_ms () < until_ms);
+}
+
+static void test_engine_callers__a_forwarded_read_ends_when_it_is_cancelled_or_its_connection_closes (void **state)
+{
+    (void) state;
+    start_nodes (3, ROLE_CUSTOMER);
+    for (size_t i = 0; i < SHARE; i++)
+        (void) watch (ann, 30000);
+    fixture.next_call--;
+    uint64_t cancelled = send_call (ann, METHOD_NUMBER_HEALTH_CHECK, &(struct health_request){0});
+    assert_int_equal (receive (), STATUS_DEADLINE_EXCEEDED);
+    assert_int_equal (receive (), STATUS_UNAVAILABLE);
+    assert_int_equal (reply.header.call, cancelled);
+    wait_for_share ();
+    (void) watch (ann, 30000);
+    assert_int_equal (read_now (ann), STATUS_RESOURCE_EXHAUSTED);
+    zsock_destroy (&client);
+    connect_client (fixture_leader (&fixture, 1, 1, &reply));
+    wait_for_share ();
+}
+
 #define TEST(name) cmocka_unit_test_teardown (name, tear_down)
 
 int main (void)
@@ -169,6 +207,7 @@ int main (void)
         TEST (test_engine_callers__one_caller_leaves_room_for_other_readers),
         TEST (test_engine_callers__one_caller_leaves_room_for_other_calls),
         TEST (test_engine_callers__a_waiting_reader_gets_no_event_after_losing_its_right),
+        TEST (test_engine_callers__a_forwarded_read_ends_when_it_is_cancelled_or_its_connection_closes),
     };
     return cmocka_run_group_tests (tests, NULL, NULL);
 }
