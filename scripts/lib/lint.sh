@@ -16,6 +16,13 @@ lint_shell() {
   lint_files 'sh|bash|bats' 'sh|bash|bats' | xargs -r -d '\n' -P "$(nproc)" -n 8 shellcheck
 }
 
+# In a bats test, `[ a ] && [ b ]` does not fail when a is false.
+lint_assertions() {
+  awk '/^@test/ { test = 1 } /^}/ { test = 0 }
+    test && /^ *\[.*\] && \[.*\]( +#.*)?$/ { print FILENAME ":" FNR ": put each assertion on a line of its own"; bad = 1 }
+    END { exit bad }' test/cluster/*.bats
+}
+
 lint_python() {
   lint_files py 'python3?' | xargs -r -d '\n' "$(command -v pyflakes3 || echo pyflakes)"
 }

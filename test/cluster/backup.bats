@@ -113,7 +113,8 @@ even() { [ "$(confirmed "$1")" = "$(confirmed "$2")" ]; }
   for n in 1 2 3; do maitre node fail "$n" snapshot.read.before error:EIO,once >/dev/null; done
   answer=$(call snapshot save "$other")
   restarts=$(printf '%s' "$answer" | json restarts)
-  [ "$restarts" -ge 1 ] && [ "$restarts" -le 3 ] # each node leads something, but need not be asked first
+  [ "$restarts" -ge 1 ]
+  [ "$restarts" -le 3 ] # each node leads something, but need not be asked first
   maitre snapshot verify "$other"
   # Refusals, each with what to do; none leaves anything behind.
   run maitre snapshot save "$other"
@@ -193,7 +194,9 @@ even() { [ "$(confirmed "$1")" = "$(confirmed "$2")" ]; }
   same 6 "$status" "verify without a file ($output)"
   run restore_node "$BACKUP" 9
   same 2 "$status" "no configuration ($output)"
-  [ ! -e "$BATS_TEST_TMPDIR/twin" ] && [ ! -e "$CLUSTER/data-2" ] && [ ! -e "$CLUSTER/data-3" ]
+  [ ! -e "$BATS_TEST_TMPDIR/twin" ]
+  [ ! -e "$CLUSTER/data-2" ]
+  [ ! -e "$CLUSTER/data-3" ]
   [ -z "$(find "$CLUSTER" "$BATS_TEST_TMPDIR" -name '*.restoring')" ]
   CLUSTER=$FIRST
 }

@@ -90,7 +90,8 @@ nothing_left() { ! left "$1" && [ ! -e "$1" ]; }
   same 9 "$status" "exit code with a violation"
   same 1 "$(printf '%s' "$output" | json violations)" "violations"
   kept=$(tail -n 1 "$dir/campaign.jsonl" | json kept)
-  [ -s "$kept/history.jsonl" ] && [ -s "$kept/nemesis.jsonl" ]
+  [ -s "$kept/history.jsonl" ]
+  [ -s "$kept/nemesis.jsonl" ]
   matches '*slot 1 given twice*' "$(tail -n 1 "$dir/campaign.jsonl" | json what)"
 }
 

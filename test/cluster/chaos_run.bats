@@ -79,5 +79,6 @@ may_make_spaces() { [ "$(id -u)" = 0 ] && [ -c /dev/net/tun ] && unshare --net t
   acts=$(printf '%s\n' "$stderr" | awk '$3 == "run" && $4 == "phase" {print "phase"} $3 == "pause" {print $4} $4 == "heal" {print "heal"}' | tr '\n' ' ')
   matches 'phase begin phase *end heal ' "$acts"
   length_ms=$(printf '%s\n' "$stderr" | sed -nE 's/.* stands still for at most ([0-9]+) ms.*/\1/p' | head -n 1)
-  [ "$length_ms" -gt 30000 ] && [ "$length_ms" -le 60000 ]
+  [ "$length_ms" -gt 30000 ]
+  [ "$length_ms" -le 60000 ]
 }

@@ -23,7 +23,7 @@ all_there() {
 @test "a sync that fails: the node ends at once with 70, the others go on, it comes back and catches up" {
   shim=$BIN/test/support/preload_fsync.so
   [ -e "$shim" ] || shim=$(find "$BIN" -name 'preload_fsync*.so' | head -n 1)
-  [ -n "$shim" ] || skip "the shim that makes syncs fail was not built"
+  [ -n "$shim" ]
   cluster stop 3
   MAITRED_FSYNC_AFTER=40 LD_PRELOAD=$shim "$BIN/maitred" --config "$CLUSTER/node-3.conf" >>"$CLUSTER/node-3.log" 2>&1 3>&- &
   pid=$!
@@ -83,7 +83,7 @@ all_there() {
 
 @test "a file that the disk does not give back or take: each start names it, the reason and what to do, and changes nothing" {
   shim=$BIN/test/support/preload_faults.so
-  [ -e "$shim" ] || skip "the shim that makes disks fail was not built"
+  [ -e "$shim" ]
   book_some 761 765
   cluster kill 3
   data=$CLUSTER/$(sed -nE 's/^data *= *"?([^"]*)"?/\1/p' "$CLUSTER/node-3.conf")

@@ -4,7 +4,7 @@ load helpers
 
 setup_file() {
   export SHIM=$BIN/test/support/preload_faults.so
-  [ -e "$SHIM" ] || skip "the shim that makes disks fail was not built"
+  [ -e "$SHIM" ]
   cluster_new 3
   OFFER=$(new_offer "$(new_provider)")
   RULES=$BATS_FILE_TMPDIR/rules

@@ -4,7 +4,7 @@
 load helpers
 
 setup_file() {
-  [ -e "$BIN/test/support/preload_power.so" ] || skip "the shim that notes what is synced was not built"
+  [ -e "$BIN/test/support/preload_power.so" ]
 }
 
 @test "power loss of all nodes under load: every acknowledged booking is read back" {
@@ -45,5 +45,6 @@ setup_file() {
   run "$BIN/tools/power_cut" "$data" --seed 1
   same 0 "$status" "exit status ($output)"
   matches '*0 files, 0 bytes cut off*' "$output"
-  [ -f "$data/empty" ] && [ ! -s "$data/empty" ]
+  [ -f "$data/empty" ]
+  [ ! -s "$data/empty" ]
 }

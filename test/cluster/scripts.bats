@@ -73,7 +73,8 @@ load helpers
   done
   run env MAITRED_BIN="$none" "$ROOT/scripts/cluster" up --dir "$BATS_TEST_TMPDIR/cluster"
   same 2 "$status" "exit code with MAITRED_BIN ($output)"
-  [ ! -e "$none" ] && [ ! -e "$BATS_TEST_TMPDIR/cluster" ]
+  [ ! -e "$none" ]
+  [ ! -e "$BATS_TEST_TMPDIR/cluster" ]
   same "" "$(ls "$BATS_TEST_TMPDIR/empty")" "made in the empty folder"
 }
 
