@@ -7,6 +7,7 @@
 
 #include "node/shard/call_queue.h"
 #include "schemas/generated/events.h"
+#include "test/support/plant.h"
 #include "test/support/shard_world.h"
 
 #define QUERIES 40
