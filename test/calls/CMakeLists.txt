@@ -1,5 +1,5 @@
 # The all-calls generator: see test/simulation.md.
-add_executable(maitred_calls calls_main.c calls_world.c calls_leader.c calls_steps.c calls_draw.c calls_hints.c
+add_library(all_calls STATIC calls_world.c calls_leader.c calls_steps.c calls_draw.c calls_hints.c
   calls_check_menus.c
   calls_check_contacts.c
   calls_units.c calls_tables.c calls_calendars.c
@@ -8,9 +8,10 @@ add_executable(maitred_calls calls_main.c calls_world.c calls_leader.c calls_ste
   calls_check_terms.c
   calls_check_invoices.c calls_check_receipts.c calls_check_reports.c
   calls_check_money.c calls_check_offers.c calls_check_rights.c calls_check_search.c calls_coverage.c calls_report.c
-  calls_check_quotes.c
-  ${PROJECT_SOURCE_DIR}/test/sim/planted.c)
-target_link_libraries(maitred_calls PRIVATE shard services tree placement ring generated runtime)
+  calls_check_quotes.c calls_check_slices.c)
+target_link_libraries(all_calls PUBLIC shard services tree placement ring generated runtime)
+add_executable(maitred_calls calls_main.c ${PROJECT_SOURCE_DIR}/test/sim/planted.c)
+target_link_libraries(maitred_calls PRIVATE all_calls)
 add_dependencies(planted_simulators maitred_calls)
 
 set(steps 1500000)

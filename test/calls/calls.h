@@ -29,12 +29,14 @@
  *      a quote (calls_check_menus.c).
  *  11. A provider's short name is registered to it, only owners change photos, a photo's file never changes, and
  *      customers book within the sale window (calls_check_presentation.c).
+ *  12. A read that runs in slices gives the same reply as one that does not (calls_check_slices.c).
  */
 #ifndef MAITRED_TEST_CALLS_CALLS_H
 #define MAITRED_TEST_CALLS_CALLS_H
 
 #include "node/services/base/keys.h"
 #include "node/services/services.h"
+#include "node/shard/long_read.h"
 #include "schemas/generated/auth.h"
 #include "schemas/generated/catalog.h"
 #include "schemas/generated/members.h"
@@ -110,6 +112,11 @@ struct calls_world {
     const char *latest_login;                        /* that a request named */
     size_t known_count, changes_count, favours_count;
     const struct calls_call *cause; /* the client's call that is being carried out; NULL during the shards' own work */
+    struct long_read *long_read;
+    uint64_t reads;
+    /* How the services are run: calls_read_checked and calls_apply, unless a benchmark measures them instead. */
+    void (*read) (struct calls_shard *shard, const struct read_input *input, struct services_reply *reply);
+    void (*apply) (struct calls_shard *shard, struct bytes payload, struct calls_call *call);
 };
 
 /* What a request is about, as far as its ids tell. It helps to choose a caller who may make the call. */
@@ -219,6 +226,11 @@ void calls_check_presentation (struct calls_shard *shard, const struct calls_cha
 bool calls_hint_presentation (struct calls_draw *draw, const struct codec_field *field, uint8_t *value);
 /* What a node does before it routes a change of a short name. False when the call has its reply already. */
 bool calls_short_name_steps (struct calls_world *world, struct calls_call *call);
+
+/* ---- calls_check_slices.c */
+
+/* Runs a read, and some reads again in slices. The reply is in the service arena. */
+void calls_read_checked (struct calls_shard *shard, const struct read_input *input, struct services_reply *reply);
 
 /* ---- calls_signup.c */
 

@@ -3,7 +3,6 @@
 #include "node/services/txn/txn.h"
 #include "schemas/runtime/placement_hash.h"
 #include "test/calls/calls.h"
-#include "test/support/services_read.h"
 
 #define HASH "$argon2id$v=19$m=8,t=1,p=1$c2FsdHNhbHQ$aGFzaGhhc2g"
 #define ASKS_MAX 16
@@ -63,7 +62,7 @@ static void propose (struct calls_shard *shard, struct calls_call *call, struct 
     enum status status = services_encode_command (
         call->method, &call->caller->principal, &call->request_id, world->now_ms, body, prepared, payload, size, &len);
     maitre_assert (status == STATUS_OK);
-    calls_apply (shard, bytes_of (payload, len), call);
+    shard->world->apply (shard, bytes_of (payload, len), call);
 }
 
 static bool is_verdict (enum status vote)
@@ -141,8 +140,9 @@ static void read_call (struct calls_shard *shard, struct calls_call *call, struc
 {
     struct calls_world *world = shard->world;
     const struct principal *caller = &call->caller->principal;
-    test_services_read (&shard->config, &shard->state, call->method, caller, body, NULL, world->now_ms,
-        &world->service_arena, &call->reply);
+    struct read_input input = {
+        .config = &shard->config, .method = call->method, .principal = *caller, .body = body, .time_ms = world->now_ms};
+    world->read (shard, &input, &call->reply);
     if (!call->reply.needs_votes)
         return;
     struct txn_ask asks[TXN_PARTS_MAX];
@@ -159,8 +159,8 @@ static void read_call (struct calls_shard *shard, struct calls_call *call, struc
             return;
     }
     arena_reset (&world->service_arena);
-    test_services_read (&shard->config, &shard->state, call->method, caller, body, &votes, world->now_ms,
-        &world->service_arena, &call->reply);
+    input.votes = &votes;
+    world->read (shard, &input, &call->reply);
 }
 
 static void carry_out (struct calls_shard *shard, struct calls_call *call, struct bytes body)
@@ -253,7 +253,7 @@ static void run_timers (struct calls_shard *shard)
          round++) {
         if (round == ROUNDS_MAX)
             calls_fail ("a timer stays due", NULL);
-        calls_apply (shard, bytes_of (payload, len), NULL);
+        shard->world->apply (shard, bytes_of (payload, len), NULL);
     }
 }
 
@@ -282,7 +282,7 @@ static void send_news (struct calls_shard *shard, uint32_t to)
     uint8_t payload[64];
     size_t len = 0;
     if (heard > 0 && txn_encode_followed (to, heard, world->now_ms, payload, sizeof payload, &len) == STATUS_OK)
-        calls_apply (shard, bytes_of (payload, len), NULL);
+        shard->world->apply (shard, bytes_of (payload, len), NULL);
 }
 
 static void settle_doubts (struct calls_shard *shard)

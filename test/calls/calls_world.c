@@ -316,6 +316,10 @@ struct calls_world *calls_world_new (void)
     arena_new (&world->step_arena, ARENA_BYTES);
     arena_new (&world->entry_arena, ARENA_BYTES);
     arena_new (&world->service_arena, (size_t) SERVICES_CHECK_ARENA_BYTES);
+    world->long_read = long_read_new (world->service_arena.size);
+    maitre_assert (world->long_read != NULL);
+    world->read = calls_read_checked;
+    world->apply = calls_apply;
     for (size_t i = 0; i <= CALLS_SHARDS; i++)
         state_map_init (&world->shards[i].map);
     return world;
@@ -328,6 +332,7 @@ void calls_world_destroy (struct calls_world **world)
     free ((*world)->step_arena.base);
     free ((*world)->entry_arena.base);
     free ((*world)->service_arena.base);
+    long_read_destroy (&(*world)->long_read);
     free (*world);
     *world = NULL;
 }
@@ -342,7 +347,7 @@ void calls_world_reset (struct calls_world *world, uint64_t seed)
     world->random = (struct codec_random){.state = seed, .arena = &world->step_arena, .length_max = 20};
     world->random.state = codec_random_next (&world->random);
     world->now_ms = START_MS + calls_below (world, 7 * CALLS_DAY_MS);
-    world->attempts = world->known_count = world->favours_count = 0;
+    world->attempts = world->reads = world->known_count = world->favours_count = 0;
     world->latest_login = "ann";
     memset ((void *) world->latest, 0, sizeof world->latest);
     arena_reset (&world->step_arena);
