@@ -6,10 +6,15 @@ int64_t zone_offset (const struct time_zone *zone, int64_t time)
 {
     if (zone == NULL)
         return 0;
-    int64_t offset = zone->offset_s;
-    for (size_t i = 0; i < zone->changes_count && time >= 0 && zone->changes[i].at_s <= (uint64_t) time; i++)
-        offset = zone->changes[i].offset_s;
-    return offset;
+    size_t low = 0, high = time >= 0 ? zone->changes_count : 0;
+    while (low < high) { /* the changes ascend: zone_is_valid */
+        size_t middle = low + (high - low) / 2;
+        if (zone->changes[middle].at_s <= (uint64_t) time)
+            low = middle + 1;
+        else
+            high = middle;
+    }
+    return low > 0 ? zone->changes[low - 1].offset_s : zone->offset_s;
 }
 
 uint64_t zone_day (const struct time_zone *zone, int64_t time)
