@@ -1,5 +1,7 @@
 #include "node/services/base/record_cache.h"
 
+#define LOOKUP_WORK 30
+#define DECODED_BYTE_WORK 3
 #define SLOTS 256
 #define RECORDS_BYTES ((size_t) 256 * 1024)
 
@@ -69,6 +71,7 @@ static const void *decode (struct record_cache *self, const struct key *key, con
     void *value = arena_alloc (&self->records, type->size);
     if (value == NULL || !state_get (self->below, key_of (key), &stored))
         return NULL;
+    meter_add (stored.len * DECODED_BYTE_WORK);
     const uint8_t *copy = arena_copy (&self->records, stored.data, stored.len);
     return copy != NULL && codec_decode (type, bytes_of (copy, stored.len), CODEC_STRICT, &self->records, value,
                                NULL) == STATUS_OK
@@ -82,6 +85,7 @@ bool record_cache_load (struct state *state, const struct key *key, const struct
     if (state->ops != &view_ops || (key->b[0] != TABLE_OFFER && key->b[0] != TABLE_PROVIDER) ||
         !key_read_id (key_of (key), 1, &id))
         return false;
+    meter_charge (LOOKUP_WORK);
     struct record_cache *self = state->context;
     struct cached_record *slot = &self->slots[(id.b[ID_SIZE - 1] ^ id.b[ID_SIZE - 2]) % SLOTS];
     if (slot->type != type || !id_equal (&slot->id, &id)) {

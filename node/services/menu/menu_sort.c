@@ -75,6 +75,7 @@ int menu_entry_compare (const void *left, const void *right)
 
 static void rank_section (struct menu_entry *entries, size_t count, uint64_t section, uint32_t rank)
 {
+    meter_charge (count);
     for (size_t i = 0; i < count; i++)
         if (entries[i].rank == RANK_UNKNOWN && entries[i].has_section && entries[i].section == section)
             entries[i].rank = rank;

@@ -7,6 +7,8 @@
 #include "node/services/stock/price.h"
 #include "schemas/runtime/assert.h"
 
+#define CHOICE_WORK 5
+
 _Static_assert(
     ORDER_LINES_COUNT_MAX *UINT64_C (100000) <= UINT64_MAX / MINOR_UNITS_MAX, "the dearest order has a total");
 _Static_assert(ORDER_LINES_COUNT_MAX <= 100, "two digits name a line");
@@ -70,6 +72,7 @@ static bool add_choices (struct service_call *call, const struct offer *offer, s
     for (size_t i = 0; i < offer->options_count; i++) {
         const struct offer_option *option = &offer->options[i];
         uint64_t chosen = 0;
+        meter_charge (option->choices_count * count * CHOICE_WORK);
         for (size_t j = 0; j < option->choices_count * count; j++) {
             const struct offer_choice *choice = &option->choices[j / count];
             if (!bytes_equal (choice->name, wanted[j % count]))

@@ -1,6 +1,8 @@
 /* The extras of a stay that its rate plan does not include: the mandatory ones, and those that were chosen. */
 #include "node/services/pricing/pricing_work.h"
 
+#define LINE_WORK 3
+
 /* One extra of one stay. */
 struct demand {
     struct extra extra;
@@ -149,6 +151,7 @@ static uint64_t needed_in (const struct reserve_item *items, size_t count, const
 static uint64_t lacking_in (const struct reserve_line *lines, size_t count, const struct pricing_stay *stay,
     struct bytes code, uint64_t bucket, uint64_t needed)
 {
+    meter_charge (count * LINE_WORK);
     for (size_t i = 0; i < count && needed > 0; i++)
         if (lines[i].kind == RESERVE_LINE_KIND_EXTRA && pricing_covers (&lines[i], bucket) &&
             id_equal (&lines[i].offer, &stay->item->offer) && bytes_equal (lines[i].code, code))

@@ -7,6 +7,9 @@
 #include "schemas/generated/pay.h"
 #include "schemas/runtime/assert.h"
 
+#define DRAFT_WORK 50
+#define KEPT_LINE_WORK 4
+
 _Static_assert(PRICING_TAX_RATES_MAX == RECEIPT_TAXES_COUNT_MAX, "a receipt shows every tax rate");
 _Static_assert(PRICING_LINES_MAX <= RECEIPT_LINES_COUNT_MAX, "a receipt shows every line");
 
@@ -72,6 +75,7 @@ static bool continues_run (const struct pricing_work *work, uint64_t bucket)
 void pricing_flush (struct pricing_work *work, uint64_t bucket)
 {
     struct pricing_result *result = work->result;
+    meter_charge ((1 + work->drafts_count) * DRAFT_WORK + work->kept_count * KEPT_LINE_WORK);
     if (continues_run (work, bucket)) {
         for (size_t i = 0; i < work->drafts_count; i++) {
             result->lines[work->run + i].count++;

@@ -3,6 +3,8 @@
 
 #include "node/services/stock/price.h"
 
+#define KEPT_LINE_WORK 10
+
 /* The old line of that entry, if it has units of the item's offer in the bucket. */
 static const struct reserve_line *old_units (
     const struct pricing_work *work, const struct pricing_kept *kept, const struct reserve_item *item, uint64_t bucket)
@@ -39,6 +41,7 @@ static uint64_t take_unchanged (struct pricing_work *work, const struct pricing_
     const struct reserve_item *item, const struct pricing_group *group, uint64_t bucket)
 {
     uint64_t wanted = group->units;
+    meter_charge (work->kept_count * KEPT_LINE_WORK);
     for (size_t i = 0; i < work->kept_count && wanted > 0; i++) {
         const struct pricing_kept *kept = &work->kept[i];
         const struct reserve_line *line = old_units (work, kept, item, bucket);

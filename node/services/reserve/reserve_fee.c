@@ -9,10 +9,13 @@
 #include "node/services/stock/calendar.h"
 #include "schemas/runtime/assert.h"
 
+#define ITEM_WORK 3
+
 /* Units of the offer in that bucket, over all items. */
 uint64_t reserve_units_in (const struct reserve_item *items, size_t count, const struct id *offer, uint64_t bucket)
 {
     uint64_t units = 0;
+    meter_charge (count * ITEM_WORK);
     for (size_t i = 0; i < count; i++)
         if (bucket >= items[i].first && bucket - items[i].first < reserve_item_count (&items[i]) &&
             id_equal (&items[i].offer, offer))

@@ -9,6 +9,7 @@
 #include "schemas/formats/money.h"
 #include "schemas/runtime/assert.h"
 
+#define BUCKET_WORK 10
 #define RATES_MAX RESERVATION_RATES_COUNT_MAX
 
 /* Units that the old reservation had at one price, and how many of each bucket are not kept yet. */
@@ -93,6 +94,7 @@ static bool price_bucket (struct reserve_bill *bill, const struct id *offer, con
     uint64_t bucket, uint32_t quantity, struct piece *pieces, size_t *count)
 {
     *count = 0;
+    meter_charge (BUCKET_WORK + bill->owned_count);
     for (size_t i = 0; i < bill->owned_count && quantity > 0; i++) {
         const struct owned *owned = &bill->owned[i];
         if (!id_equal (&owned->rate.offer, offer) || bucket < owned->rate.first ||

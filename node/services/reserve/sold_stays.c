@@ -5,6 +5,8 @@
 #include "node/services/reserve/reserve_price.h"
 #include "node/services/stock/calendar.h"
 
+#define LINE_WORK 3
+
 void sold_lines_read (struct service_call *call, const struct reservation *reservation, struct sold_lines *priced)
 {
     priced->reservation = reservation;
@@ -65,6 +67,7 @@ static uint64_t amount_before (const struct reserve_line *line, uint64_t end)
 uint64_t sold_lines_price (const struct sold_lines *priced, uint32_t items, uint64_t first, uint64_t end)
 {
     uint64_t price = 0;
+    meter_charge (priced->count * LINE_WORK);
     for (size_t i = 0; i < priced->count; i++) {
         const struct reserve_line *line = &priced->lines[i];
         if (is_of_items (line, items) && is_stay_price (line))
@@ -112,6 +115,7 @@ uint64_t sold_stays_price (const struct sold_stays *found, size_t at, uint64_t s
 static uint64_t undiscounted_in (const struct sold_stays *found, uint64_t bucket)
 {
     uint64_t price = 0;
+    meter_charge (found->priced->count * LINE_WORK);
     for (size_t i = 0; i < found->priced->count; i++) {
         const struct reserve_line *line = &found->priced->lines[i];
         if (is_of_items (line, found->items) && is_stay_price (line) && bucket >= line->first &&

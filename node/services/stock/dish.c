@@ -5,6 +5,7 @@
 #include "schemas/runtime/assert.h"
 #include "schemas/runtime/checksum.h"
 
+#define OPTION_WORK 80
 #define DAY_LIMITS (OFFER_HAS_DAILY_STOCK | OFFER_HAS_SOLD_OUT_DAY)
 
 uint64_t dish_business_day (const struct provider *provider, uint64_t time_ms)
@@ -189,6 +190,7 @@ bool dish_choice_is_gone (const struct offer_choice *choice, uint64_t day)
 
 struct offer_choice *dish_find_choice (const struct offer_option *options, size_t count, struct bytes name)
 {
+    meter_charge (count * OPTION_WORK);
     for (size_t i = 0; i < count; i++)
         for (size_t k = 0; k < options[i].choices_count; k++)
             if (bytes_equal (options[i].choices[k].name, name))

@@ -39,6 +39,7 @@ static uint64_t day_of (const struct price_list *list, uint64_t bucket)
 
 uint64_t price_list_at (const struct price_list *list, uint64_t bucket)
 {
+    meter_charge (list->count);
     if (list->days != NULL) {
         struct offer_day day = days_get (list->days, day_of (list, bucket));
         if (day.has_price_minor)

@@ -7,6 +7,8 @@
 #include "node/services/base/rights.h"
 #include "node/services/units/units_join.h"
 
+#define UNIT_WORK 12
+#define SORTED_UNIT_WORK 80
 #define RANK_SIZE_UNKNOWN (UNIT_PEOPLE_MAX + 1)
 
 static bool suits (const struct units_spec *spec, uint32_t people, bool walk_in)
@@ -38,6 +40,7 @@ static void sort (struct units_candidates *candidates)
 {
     for (size_t i = 1; i < candidates->count; i++)
         if (compare (&candidates->list[i - 1], &candidates->list[i]) > 0) {
+            meter_charge (candidates->count * SORTED_UNIT_WORK);
             qsort (candidates->list, candidates->count, sizeof *candidates->list, compare);
             return;
         }
@@ -51,6 +54,7 @@ struct units_candidates *units_candidates_of (struct units_board *board, uint32_
     if (candidates != NULL)
         return candidates;
     size_t count = board->layout.count;
+    meter_charge (count * UNIT_WORK);
     candidates = units_change_alloc (board->change, sizeof *candidates);
     *candidates = (struct units_candidates){.next = board->candidates, .people = people, .walk_in = walk_in};
     candidates->alone = units_change_alloc (board->change, count * sizeof *candidates->alone);
