@@ -14,3 +14,4 @@ target_link_libraries(bench_shard PRIVATE shard services raft tree generated run
 add_executable(bench_bare bench_bare.c ${PROJECT_SOURCE_DIR}/node/daemon/process_id.c)
 target_link_libraries(bench_bare PRIVATE runtime zmq)
 add_executable(bench_redis bench_redis.c)
+add_subdirectory(worst)
