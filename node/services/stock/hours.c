@@ -3,6 +3,7 @@
 #include "node/services/stock/calendar.h"
 #include "schemas/runtime/assert.h"
 
+#define PERIOD_WORK 2
 #define DAY_MINUTES 1440
 #define MINUTE_MS 60000
 #define NEVER UINT64_MAX
@@ -81,6 +82,7 @@ static uint64_t first_minute_of_day (const struct hours *hours, uint64_t day, ui
 {
     const struct opening *opening = hours->opening;
     uint64_t first = NEVER, midnight = day * DAY_MINUTES;
+    meter_charge ((1 + opening->exceptions_count + opening->times_count) * PERIOD_WORK);
     for (size_t i = 0; i < opening->exceptions_count; i++) {
         const struct opening_exception *exception = &opening->exceptions[i];
         if (!covers (exception, day))
