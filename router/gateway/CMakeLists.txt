@@ -1,7 +1,8 @@
 pkg_check_modules(GATEWAY REQUIRED IMPORTED_TARGET libmicrohttpd jansson libical libsodium zlib gnutls)
 
 # One library for each folder, from the bottom to the top.
-maitred_folder(gateway json maitre formats zone generated runtime PkgConfig::GATEWAY)
+maitred_folder(gateway budget runtime PkgConfig::GATEWAY)
+maitred_folder(gateway json gateway_budget maitre formats zone generated runtime PkgConfig::GATEWAY)
 maitred_folder(gateway exchange gateway_json route metrics program)
 maitred_folder(gateway api gateway_exchange ics import_plan Threads::Threads)
 maitred_folder(gateway docs gateway_exchange import_cells)

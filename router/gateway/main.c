@@ -19,6 +19,8 @@
 #include "router/program/program_log.h"
 #include "router/program/program_notify.h"
 #include "schemas/generated/methods.h"
+#include "router/gateway/exchange/calls.h"
+#include "router/gateway/docs/docs.h"
 
 #define SWEEP_MS 1000
 #define DRAIN_MS 10000 /* for requests under way when the program is told to stop */
@@ -219,7 +221,8 @@ static void make_room (struct gateway *gateway)
         gateway->options.body_max + 4 * ARENA_ALIGNMENT; /* bytes that were written in hex or base64 */
     gateway->room = malloc (gateway->room_size);
     gateway->kinds = kinds_new ();
-    if (gateway->room == NULL || gateway->kinds == NULL || !limits_open (gateway) || !imports_init (gateway))
+    if (gateway->room == NULL || gateway->kinds == NULL || !limits_open (gateway) || !imports_init (gateway) ||
+        !docs_prepare (gateway))
         program_fail ("there is", "no memory");
 }
 
@@ -292,7 +295,7 @@ static void run (struct gateway *gateway, int signals)
         uint64_t now_us = gateway_now_us ();
         if (wake_us < now_us + timeout * 1000)
             timeout = wake_us > now_us ? (wake_us - now_us + 999) / 1000 : 0;
-        poll (polled, 4, (int) timeout);
+        poll (polled, 4, work_is_pending (gateway) ? 0 : (int) timeout);
         if (polled[3].revents != 0)
             imports_collect (gateway);
         if (polled[2].revents != 0)
@@ -303,15 +306,17 @@ static void run (struct gateway *gateway, int signals)
             events_drain (gateway);
         maitre_process (gateway->client, 0);
         maitre_batch_begin (gateway->client);
+        work_tick (gateway);
         wake_us = watch_tick (gateway, gateway_now_us ());
         api_admit_queued (gateway);
-        MHD_run (gateway->daemon);
-        maitre_batch_end (gateway->client);
-        metrics_publish (gateway, gateway_now_us ());
-        if (gateway_now_us () - swept_us > SWEEP_MS * UINT64_C (1000)) {
+        if (gateway_now_us () - swept_us >= SWEEP_MS * UINT64_C (1000)) {
             swept_us = gateway_now_us ();
             http_sweep (gateway, swept_us);
         }
+        calls_admit_queued (gateway);
+        MHD_run (gateway->daemon);
+        maitre_batch_end (gateway->client);
+        metrics_publish (gateway, gateway_now_us ());
     }
 }
 
@@ -327,6 +332,8 @@ int main (int argc, char **argv)
     struct gateway gateway = {0};
     struct gateway_options *options = &gateway.options;
     const char *why = NULL;
+    budget_count_json ();
+    work_init (&gateway);
     take_options (options, argc, argv);
     if (sodium_init () < 0)
         program_fail ("libsodium", "did not start");
@@ -352,7 +359,11 @@ int main (int argc, char **argv)
     program_log (PROGRAM_LOG_INFO, "listens on %s port %u", options->host, options->port);
     run (&gateway, signals);
     imports_close (&gateway);
+    gateway.closing = true;
+    calls_admit_queued (&gateway);
+    work_close (&gateway);            /* paused steps may use pages that the client owns */
     maitre_destroy (&gateway.client); /* answers what is still under way */
+    work_close (&gateway);
     MHD_run (gateway.daemon);
     http_close (&gateway);
     metrics_close (&gateway);
@@ -361,5 +372,6 @@ int main (int argc, char **argv)
     kinds_destroy (&gateway.kinds);
     free (gateway.room);
     free (gateway.openapi);
+    free (gateway.docs);
     return 0;
 }

@@ -8,20 +8,13 @@
 #include "schemas/generated/catalog.h"
 #include "schemas/generated/cluster.h"
 #include "schemas/generated/methods.h"
+#include "router/gateway/exchange/calls.h"
 
 static void step (struct exchange *exchange);
 
 bool api_owns (const char *path)
 {
     return strncmp (path, "/v1/", 4) == 0 || strncmp (path, "/.well-known/", 13) == 0;
-}
-
-void api_done (struct exchange *exchange)
-{
-    if (exchange->response == NULL || !exchange->suspended || exchange->lookups > 0)
-        return;
-    provider_queue_leave (&exchange->gateway->queue, &exchange->ticket);
-    answer_resume (exchange);
 }
 
 /* ---- calls */
@@ -37,7 +30,6 @@ bool api_call (struct exchange *exchange, const char *method, struct bytes body,
     const struct id *request_id, maitre_reply_fn *answer)
 {
     struct maitre_call_options options;
-    struct maitre *client = exchange->gateway->client;
     char address[VISITOR_TEXT_SIZE];
     maitre_call_options_init (&options);
     options.token = token;
@@ -50,17 +42,10 @@ bool api_call (struct exchange *exchange, const char *method, struct bytes body,
     options.traceparent = exchange->traceparent[0] != '\0' ? exchange->traceparent : NULL;
     if (request_id != NULL)
         memcpy (options.request_id.b, request_id->b, ID_SIZE);
-    exchange->gateway->counters.calls++;
-    if (maitre_start (client, method, (struct maitre_bytes){body.data, body.len}, &options, answer, exchange, NULL) ==
-        MAITRE_OK)
+    if (calls_start (exchange, method, body, &options, answer, exchange))
         return true;
-    if (related_give_up (exchange))
-        return false;
-    const struct maitre_error *error = maitre_error (client);
-    struct maitre_reply reply = {
-        .status = error->status, .reason = error->reason, .message = error->message, .retry_after_ms = 1000};
-    exchange->context.wanted_count = 0;
-    problem_from (exchange, &reply);
+    if (!related_give_up (exchange))
+        problem_answer (exchange, MHD_HTTP_INTERNAL_SERVER_ERROR, "NO_MEMORY", NULL, "the gateway has no memory");
     return false;
 }
 
@@ -105,6 +90,7 @@ static void looked_up (struct maitre *client, uint64_t call, const struct maitre
     (void) client;
     (void) call;
     exchange->lookups--;
+    budget_spend (reply->body.len * BUDGET_DECODED_BYTE);
     arena_init (&arena, exchange->gateway->room, exchange->gateway->room_size);
     if (reply->status == MAITRE_OK &&
         codec_decode (&catalog_get_reply_type, bytes_of (reply->body.data, reply->body.len), CODEC_LENIENT, &arena,
@@ -130,7 +116,6 @@ static void looked_up (struct maitre *client, uint64_t call, const struct maitre
         show_reply (exchange, &exchange->kept->reply);
     else if (exchange->response == NULL)
         step (exchange);
-    api_done (exchange);
 }
 
 void api_look_up (struct exchange *exchange)
@@ -170,7 +155,6 @@ static void answered (struct maitre *client, uint64_t call, const struct maitre_
     watch_hears (exchange, reply);
     forget_changed (exchange);
     show_reply (exchange, reply);
-    api_done (exchange);
 }
 
 static void refuse_field (struct exchange *exchange, const char *field, const char *why)
@@ -218,7 +202,7 @@ void api_admit_queued (struct gateway *gateway)
     uint64_t now_us = gateway_now_us ();
     uint64_t patience_us = gateway->draining ? 0 : gateway->options.deadline_ms * UINT64_C (1000);
     for (struct exchange *exchange; (exchange = provider_queue_next (&gateway->queue, now_us, patience_us)) != NULL;)
-        api_again (exchange);
+        work_run (exchange, api_again);
 }
 
 /* Encodes and sends; request is one that fields_read has made. */
@@ -248,6 +232,8 @@ static void send_request (struct exchange *exchange, void *request, uint8_t *out
                                                 : id_make (gateway_now_ms (), hash, gateway_random ());
     if (method->number == METHOD_NUMBER_CLUSTER_INJECT_FAULT) /* it is not passed on */
         exchange->node = (uint32_t) ((const struct inject_fault_request *) request)->node;
+    if (method->route == ROUTE_ID)
+        exchange->subject = method_routing_id (method, request);
     exchange->context.about = fields_offer (method->request, request);
     watch_asks (exchange, bytes_of (out, len));
     if (api_call (exchange, method->name, bytes_of (out, len), exchange->token, &exchange->request_id, answered))
@@ -286,7 +272,6 @@ void api_again (struct exchange *exchange)
     free (exchange->kept);
     exchange->kept = NULL;
     step (exchange);
-    api_done (exchange);
 }
 
 void api_go_on (struct exchange *exchange)

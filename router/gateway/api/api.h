@@ -30,8 +30,6 @@ bool api_call (struct exchange *exchange, const char *method, struct bytes body,
 void api_again (struct exchange *exchange);
 /* Goes on with the bookings and orders whose turn has come in gateway->queue. */
 void api_admit_queued (struct gateway *gateway);
-/* To be called at the end of each callback: an exchange that has its answer goes back to libmicrohttpd. */
-void api_done (struct exchange *exchange);
 
 /* ---- ids.c */
 

@@ -5,6 +5,8 @@
 #include "router/gateway/api/api.h"
 #include "router/gateway/exchange/resource.h"
 
+#define CELL_WORK 200
+
 /* What a spreadsheet would take for a formula, also in full width, is a text with an apostrophe in front. */
 static bool is_formula (const char *text)
 {
@@ -19,6 +21,7 @@ static bool is_formula (const char *text)
 
 static void write_text (FILE *out, const char *text)
 {
+    budget_spend (strlen (text) * BUDGET_PRINTED_BYTE);
     fputc ('"', out);
     if (is_formula (text))
         fputc ('\'', out);
@@ -86,6 +89,7 @@ static void write_row (FILE *out, const struct web_type *type, const json_t *row
         const char *name = type->fields[i].name;
         if (is_report && (strcmp (name, "decimals") == 0 || strcmp (name, "offer") == 0))
             continue; /* neither is a report's first field */
+        budget_spend (CELL_WORK);
         if (i > 0)
             fputc (',', out);
         if (row == NULL)

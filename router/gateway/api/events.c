@@ -17,6 +17,7 @@
 #include "schemas/generated/common.h"
 #include "schemas/generated/events.h"
 #include "schemas/generated/methods.h"
+#include "router/gateway/exchange/calls.h"
 
 #define EVENT_STREAM "text/event-stream"
 #define WAIT_MS 15000     /* then a line without an event tells both sides that the other is there */
@@ -31,8 +32,7 @@ struct stream {
 
     /* With `about`: */
     uint8_t cursor[EVENT_CURSOR_LEN_MAX];
-    uint64_t call; /* for the next page; 0: none */
-    void *body;    /* of the last page */
+    void *body; /* of the last page */
     size_t body_len;
     /* Without it: */
     struct maitre_cluster_feed *feed;
@@ -43,7 +43,6 @@ struct stream {
     /* Not NULL once the response has begun; libmicrohttpd then owns the stream. While a page is fetched, the exchange
      * has no response, so that one that appears there means a failed look-up. */
     struct MHD_Response *response;
-    bool suspended;
     bool asking;
     bool over;
 };
@@ -114,6 +113,7 @@ static void write_event (FILE *out, const json_t *cursor, const json_t *kind, co
     if (text != NULL)
         fprintf (out, "event: %s\ndata: %s\n", json_string_value (kind), text);
     fputc ('\n', out);
+    budget_spend (text != NULL ? strlen (text) * BUDGET_PRINTED_BYTE : 0);
     free (text);
 }
 
@@ -158,21 +158,27 @@ static void free_stream (void *user)
 
 static void ask (struct stream *stream, uint32_t wait_ms);
 
+static void ask_next (struct exchange *exchange)
+{
+    ask (exchange->stream, WAIT_MS);
+}
+
 static ssize_t read_stream (void *user, uint64_t position, char *buffer, size_t size)
 {
     struct stream *stream = user;
     (void) position;
     if (stream->sent == stream->len && !stream->over && !stream->asking)
-        ask (stream, WAIT_MS);
-    if (stream->sent < stream->len) {
+        work_run (stream->exchange, ask_next);
+    bool idle = work_is_idle (stream->exchange);
+    if (idle && stream->sent < stream->len) {
         size_t len = stream->len - stream->sent < size ? stream->len - stream->sent : size;
         memcpy (buffer, stream->text + stream->sent, len);
         stream->sent += len;
         return (ssize_t) len;
     }
-    if (stream->over && !stream->asking)
+    if (idle && stream->over && !stream->asking)
         return MHD_CONTENT_READER_END_OF_STREAM;
-    stream->suspended = true;
+    stream->exchange->suspended = true;
     MHD_suspend_connection (stream->exchange->connection);
     return 0;
 }
@@ -207,12 +213,12 @@ static void answer_first (struct stream *stream, json_t *page)
         exchange->stream = NULL;
         free_stream (stream);
     }
-    api_done (exchange);
 }
 
 /* Takes the page over; NULL after a failure. */
 static void deliver (struct stream *stream, json_t *page)
 {
+    struct exchange *exchange = stream->exchange;
     stream->asking = false;
     if (stream->response == NULL) {
         answer_first (stream, page);
@@ -221,11 +227,9 @@ static void deliver (struct stream *stream, json_t *page)
             MHD_destroy_response (stream->exchange->response);
         stream->exchange->response = stream->response;
         stream->over = !write_page (stream, page) || stream->over;
-        if (stream->suspended)
-            MHD_resume_connection (stream->exchange->connection);
-        stream->suspended = false;
     }
     json_decref (page);
+    work_settle (exchange);
 }
 
 void events_continue (struct exchange *exchange)
@@ -267,7 +271,6 @@ static void shard_answered (struct maitre *client, uint64_t call, const struct m
     struct stream *stream = user;
     (void) client;
     (void) call;
-    stream->call = 0;
     take_body (stream, reply);
 }
 
@@ -298,7 +301,7 @@ static void cluster_answered (
     (void) feed;
     stream->page = page;
     if (error == NULL) {
-        events_continue (stream->exchange);
+        work_run (stream->exchange, events_continue);
         return;
     }
     if (stream->response == NULL)
@@ -313,12 +316,13 @@ static void ask (struct stream *stream, uint32_t wait_ms)
     uint8_t body[EVENTS_READ_REQUEST_ENCODED_MAX];
     size_t len;
     struct maitre_call_options options;
-    stream->gateway->counters.calls++;
     stream->exchange->response = NULL;
     stream->asking = true;
     stream->page = NULL;
     if (stream->feed != NULL) {
-        if (maitre_cluster_feed_start (stream->feed, wait_ms, cluster_answered, stream) != MAITRE_OK)
+        stream->gateway->counters.calls++;
+        if (stream->gateway->closing ||
+            maitre_cluster_feed_start (stream->feed, wait_ms, cluster_answered, stream) != MAITRE_OK)
             deliver (stream, NULL);
         return;
     }
@@ -327,8 +331,7 @@ static void ask (struct stream *stream, uint32_t wait_ms)
     maitre_call_options_init (&options);
     options.token = stream->exchange->token;
     if (codec_encode (&events_read_request_type, &stream->request, body, sizeof body, &len) != STATUS_OK ||
-        maitre_start (stream->gateway->client, "events.Read", (struct maitre_bytes){body, len}, &options,
-            shard_answered, stream, &stream->call) != MAITRE_OK)
+        !calls_start (stream->exchange, "events.Read", bytes_of (body, len), &options, shard_answered, stream))
         deliver (stream, NULL);
 }
 
@@ -407,7 +410,8 @@ static void open_cluster_feed (struct stream *stream, const char *cursor)
         ask (stream, request->has_wait_ms ? (uint32_t) request->wait_ms : 0);
         return;
     }
-    refuse (stream->exchange, maitre_error (client), NULL);
+    struct maitre_error error = *maitre_error (client);
+    refuse (stream->exchange, &error, NULL);
     deliver (stream, NULL);
 }
 
@@ -469,8 +473,6 @@ bool events_show (struct exchange *exchange, const struct maitre_reply *reply)
         return false;
     if (new_stream (exchange) != NULL)
         take_body (exchange->stream, reply);
-    else
-        api_done (exchange);
     return true;
 }
 
@@ -481,9 +483,9 @@ void events_drain (struct gateway *gateway)
         if (stream->over)
             continue;
         stream->over = true;
-        if (stream->call != 0) {
-            maitre_cancel (gateway->client, stream->call); /* shard_answered goes on */
-        } else if (stream->asking && stream->feed != NULL && stream->page == NULL) {
+        if (stream->asking && stream->feed == NULL) {
+            calls_cancel (stream->exchange); /* the callbacks go on */
+        } else if (stream->asking && stream->page == NULL) {
             maitre_cluster_feed_close (&stream->feed);
             if (stream->response == NULL)
                 problem_answer (stream->exchange, MHD_HTTP_SERVICE_UNAVAILABLE, "DRAINING", NULL,

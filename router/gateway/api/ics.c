@@ -9,6 +9,8 @@
 #include "schemas/generated/methods.h"
 
 #define DAY_S 86400
+#define BATCH_EVENTS 32
+#define EVENT_WORK 15000
 
 static const char *text_at (const json_t *object, const char *name)
 {
@@ -73,19 +75,54 @@ static void add_item (struct ics_file *file, const json_t *reservation, size_t i
         ics_file_add_item (file, &event);
 }
 
-void ics_answer (struct exchange *exchange, const json_t *body)
+/* A whole file with the rows from `first` on, at most BATCH_EVENTS of them. */
+static char *batch_text (const json_t *body, const json_t *rows, bool booking, size_t first)
 {
-    bool booking = exchange->method->number == METHOD_NUMBER_RESERVE_GET;
-    const json_t *rows = json_object_get (body, booking ? "items" : "events");
     struct ics_file file;
     ics_file_init (&file, booking ? NULL : text_at (body, "name"), false);
-    for (size_t i = 0; i < json_array_size (rows); i++) {
+    for (size_t i = first; i < json_array_size (rows) && i < first + BATCH_EVENTS; i++) {
+        budget_spend (EVENT_WORK);
         if (booking)
             add_item (&file, body, i);
         else
             add_event (&file, json_array_get (rows, i));
     }
-    char *text = ics_file_close (&file);
+    return ics_file_close (&file);
+}
+
+/* libical cannot pause, so it writes small files, whose events are joined here. "": no events. NULL: no memory. */
+static char *file_text (const json_t *body, bool booking)
+{
+    static const char end[] = "END:VCALENDAR\r\n";
+    const json_t *rows = json_object_get (body, booking ? "items" : "events");
+    char *text = NULL;
+    size_t len = 0;
+    FILE *out = open_memstream (&text, &len);
+    bool begun = false, failed = false;
+    if (out == NULL)
+        return NULL;
+    for (size_t first = 0; first < json_array_size (rows) && !failed; first += BATCH_EVENTS) {
+        char *batch = batch_text (body, rows, booking, first);
+        const char *events = batch != NULL ? strstr (batch, "\nBEGIN:VEVENT") : NULL;
+        failed = batch == NULL;
+        if (events != NULL) {
+            const char *from = begun ? events + 1 : batch;
+            fwrite (from, 1, strlen (from) - strlen (end), out);
+            begun = true;
+        }
+        free (batch);
+    }
+    failed = (begun && fputs (end, out) == EOF) || ferror (out) || failed;
+    if (fclose (out) == 0 && !failed)
+        return text;
+    free (text);
+    return NULL;
+}
+
+void ics_answer (struct exchange *exchange, const json_t *body)
+{
+    bool booking = exchange->method->number == METHOD_NUMBER_RESERVE_GET;
+    char *text = file_text (body, booking);
     if (text == NULL) {
         problem_answer (
             exchange, MHD_HTTP_INTERNAL_SERVER_ERROR, "NO_MEMORY", NULL, "the gateway has no memory for the answer");

@@ -20,6 +20,7 @@
 #define OUTSTANDING_MAX 256
 
 struct import_task {
+    struct work_step step; /* that answers; first, so that the step is the task */
     struct import_task *next;
     struct exchange *exchange;
     pthread_t thread;
@@ -207,7 +208,6 @@ static void checked (struct maitre *client, uint64_t call, const struct maitre_r
         start (exchange, &provider);
     else
         problem_from (exchange, reply);
-    api_done (exchange);
 }
 
 void imports_go_on (struct exchange *exchange)
@@ -226,8 +226,9 @@ void imports_go_on (struct exchange *exchange)
 
 /* ---- ending */
 
-static void answer (struct exchange *exchange, const struct import_task *task)
+static void answer (struct exchange *exchange, struct work_step *step)
 {
+    struct import_task *task = (struct import_task *) step;
     const struct maitre_error *error = &task->result.error;
     if (task->body != NULL) {
         answer_bytes (exchange, MHD_HTTP_OK, "application/json", task->body, strlen (task->body));
@@ -244,7 +245,8 @@ static void answer (struct exchange *exchange, const struct import_task *task)
         problem_answer (exchange, MHD_HTTP_BAD_REQUEST,
             task->result.outcome == IMPORT_BAD_FILE ? "BAD_SPREADSHEET" : "BAD_REQUEST", NULL, "%s", error->message);
     }
-    api_done (exchange);
+    free (task->body);
+    free (task);
 }
 
 static void finish (struct import_task **at)
@@ -252,9 +254,8 @@ static void finish (struct import_task **at)
     struct import_task *task = *at;
     pthread_join (task->thread, NULL);
     *at = task->next;
-    answer (task->exchange, task);
-    free (task->body);
-    free (task);
+    task->step.run = answer;
+    work_add (task->exchange, &task->step);
 }
 
 void imports_collect (struct gateway *gateway)

@@ -99,7 +99,6 @@ static void taken (struct maitre *client, uint64_t call, const struct maitre_rep
             api_again (exchange);
         }
     }
-    api_done (exchange);
 }
 
 bool once_take (struct exchange *exchange, const void *request, uint8_t *scratch, size_t scratch_size)

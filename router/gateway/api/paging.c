@@ -115,6 +115,7 @@ static void page_members (const struct exchange *exchange, json_t *body)
         return;
     json_t *page = json_array ();
     for (;;) {
+        budget_spend (json_array_size (rows) * 2 * BUDGET_ALLOCATION);
         json_t *next = NULL, *row;
         size_t index;
         json_array_foreach (rows, index, row)

@@ -109,7 +109,6 @@ static void uploaded (struct maitre *client, uint64_t call, const struct maitre_
     (void) client;
     (void) call;
     upload_next (user, reply);
-    api_done (user);
 }
 
 /* ---- downloads */
@@ -152,7 +151,7 @@ static void download_end (struct exchange *exchange, const char *type)
         } else {
             refuse_unavailable (other, "the photo could not be read from the cluster; try again");
         }
-        api_done (other);
+        work_settle (other);
     }
     if (type != NULL)
         show_file (exchange, type);
@@ -193,7 +192,6 @@ static void downloaded (struct maitre *client, uint64_t call, const struct maitr
         download_next (exchange);
     else
         download_end (exchange, picture_media_type ((enum picture_format) chunk.format));
-    api_done (exchange);
 }
 
 /* After the read without an offset, which says that the photo exists. */
@@ -242,6 +240,5 @@ bool photos_answered (struct exchange *exchange, const struct maitre_reply *repl
     } else {
         return false;
     }
-    api_done (exchange);
     return true;
 }

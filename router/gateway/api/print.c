@@ -176,7 +176,12 @@ void print_answer (struct exchange *exchange, const json_t *body)
         write_invoice (out, body);
     else if (json_array_size (list) == 0)
         fputs ("<p>There are no invoices.</p>", out);
-    json_array_foreach (list, index, invoice) write_invoice (out, invoice);
+    json_array_foreach (list, index, invoice)
+    {
+        long before = ftell (out);
+        write_invoice (out, invoice);
+        budget_spend ((size_t) (ftell (out) - before) * BUDGET_PRINTED_BYTE);
+    }
     fputs ("</body></html>", out);
     if (fclose (out) == 0)
         answer_bytes (exchange, MHD_HTTP_OK, "text/html; charset=utf-8", text, len);

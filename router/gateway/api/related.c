@@ -15,8 +15,11 @@
 #include "router/gateway/api/api.h"
 #include "router/gateway/exchange/resource.h"
 #include "schemas/generated/methods.h"
+#include "router/gateway/exchange/calls.h"
+#include "schemas/generated/catalog.h"
 
 #define ROUND_MAX 64 /* reads that one request has under way */
+#define REPLIES_BYTES_MAX ((size_t) 8 * 1024 * 1024)
 
 /* One read of an object by its id. */
 struct related_read {
@@ -94,7 +97,11 @@ static void arrived (struct maitre *client, uint64_t call, const struct maitre_r
     struct exchange *exchange = read->exchange;
     (void) client;
     (void) call;
-    if (reply->status == MAITRE_OK) {
+    exchange->related.bytes += reply->body.len;
+    if (exchange->related.bytes > REPLIES_BYTES_MAX && !related_give_up (exchange)) {
+        problem_answer (exchange, MHD_HTTP_BAD_REQUEST, "BAD_REQUEST", "expand",
+            "the objects to expand are too large for one response; choose a smaller page_size, or leave expand out");
+    } else if (reply->status == MAITRE_OK) {
         if (json_object_set_new (
                 exchange->related.replies, read->id, json_stringn_nocheck (reply->body.data, reply->body.len)) != 0)
             exchange->related.failed = true;
@@ -109,7 +116,6 @@ static void arrived (struct maitre *client, uint64_t call, const struct maitre_r
         return;
     if (exchange->response == NULL)
         show_reply (exchange, &exchange->kept->reply);
-    api_done (exchange);
 }
 
 static void arrived_early (struct maitre *client, uint64_t call, const struct maitre_reply *reply, void *user)
@@ -122,11 +128,10 @@ static void arrived_early (struct maitre *client, uint64_t call, const struct ma
         exchange->related.replies =
             json_pack ("{s:o}", read->id, json_stringn_nocheck (reply->body.data, reply->body.len));
     free (read);
-    exchange->related.early_call = 0;
+    exchange->related.early = false;
     if (exchange->kept == NULL)
         return; /* the write's reply is still to come */
     show_reply (exchange, &exchange->kept->reply);
-    api_done (exchange);
 }
 
 /* The request of each route that gets an object has its id as the only required field. */
@@ -153,13 +158,12 @@ static bool start_read (struct exchange *exchange, const struct web_route *gette
     }
     if (read == NULL || id_parse (bytes_text (id), field) != STATUS_OK ||
         codec_encode (type, request, body, (size_t) type->encoded_max, &len) != STATUS_OK ||
-        maitre_start (exchange->gateway->client, method_by_number (getter->method)->name,
-            (struct maitre_bytes){body, len}, &options, early ? arrived_early : arrived, read,
-            early ? &exchange->related.early_call : NULL) != MAITRE_OK) {
+        !calls_start (exchange, method_by_number (getter->method)->name, bytes_of (body, len), &options,
+            early ? arrived_early : arrived, read)) {
         free (read);
         return false;
     }
-    exchange->gateway->counters.calls++;
+    exchange->related.early = early;
     exchange->lookups += !early;
     return true;
 }
@@ -178,16 +182,24 @@ void related_read_early (struct exchange *exchange, const void *request)
     (void) start_read (exchange, exchange->related.getter, id, true);
 }
 
-/* The object as its GET route shows it. NULL if it does not exist, or if it still has to be read. */
-static json_t *object_of (struct exchange *exchange, const struct web_route *getter, const char *id)
+/* The encoded reply. NULL if the object does not exist, or if it still has to be read. */
+static const json_t *reply_of (struct exchange *exchange, const struct web_route *getter, const char *id)
 {
     const json_t *reply = json_object_get (exchange->related.replies, id);
     if (reply == NULL && exchange->lookups < ROUND_MAX && !exchange->related.failed &&
         (json_object_set_new (exchange->related.replies, id, json_null ()) != 0 ||
             !start_read (exchange, getter, id, false)))
         exchange->related.failed = true;
-    if (!json_is_string (reply))
+    return json_is_string (reply) ? reply : NULL;
+}
+
+/* The same, decoded into the gateway's room. */
+static const void *value_of (struct exchange *exchange, const struct web_route *getter, const char *id)
+{
+    const json_t *reply = reply_of (exchange, getter, id);
+    if (reply == NULL || exchange->gone)
         return NULL;
+    budget_spend (json_string_length (reply) * BUDGET_DECODED_BYTE);
     struct arena arena;
     arena_init (&arena, exchange->gateway->room, exchange->gateway->room_size);
     void *value = arena_alloc (&arena, getter->reply->codec->size);
@@ -196,7 +208,14 @@ static json_t *object_of (struct exchange *exchange, const struct web_route *get
         exchange->related.failed = true;
         return NULL;
     }
-    json_t *whole = fields_write (&exchange->context, getter->reply, value);
+    return value;
+}
+
+/* The same as its GET route shows it. */
+static json_t *object_of (struct exchange *exchange, const struct web_route *getter, const char *id)
+{
+    const void *value = value_of (exchange, getter, id);
+    json_t *whole = value != NULL ? fields_write (&exchange->context, getter->reply, value) : NULL;
     json_t *object = json_incref (json_object_get (whole, getter->result));
     json_decref (whole);
     return object;
@@ -207,7 +226,7 @@ static json_t *object_of (struct exchange *exchange, const struct web_route *get
 struct expansion {
     struct exchange *exchange;
     const struct web_route *offer_getter, *provider_getter;
-    json_t *offers, *providers; /* by id */
+    json_t *offers, *providers; /* their keys are the ids of those that have been read */
 };
 
 static void expand_id (struct expansion *expansion, bool offer, const char *id)
@@ -215,12 +234,32 @@ static void expand_id (struct expansion *expansion, bool offer, const char *id)
     json_t *found = offer ? expansion->offers : expansion->providers;
     if (id == NULL || json_object_get (found, id) != NULL || (!offer && !expansion->exchange->related.providers))
         return;
-    json_t *object = object_of (expansion->exchange, offer ? expansion->offer_getter : expansion->provider_getter, id);
-    if (object == NULL)
-        return;
-    if (offer) /* a reservation names its providers only through its offers */
-        expand_id (expansion, false, json_string_value (json_object_get (object, "provider")));
-    json_object_set_new (found, id, object);
+    if (reply_of (expansion->exchange, offer ? expansion->offer_getter : expansion->provider_getter, id) != NULL)
+        json_object_set_new (found, id, json_null ());
+}
+
+/* A reservation names its providers only through its offers. */
+static void expand_providers_of_offers (struct expansion *expansion)
+{
+    for (void *at = json_object_iter (expansion->offers); at != NULL;
+         at = json_object_iter_next (expansion->offers, at)) {
+        const struct catalog_get_reply *found =
+            value_of (expansion->exchange, expansion->offer_getter, json_object_iter_key (at));
+        char id[ID_TEXT_LEN + 1];
+        if (found == NULL || !found->has_offer)
+            continue;
+        id_format (&found->offer.provider, id);
+        expand_id (expansion, false, id);
+    }
+}
+
+static json_t *fill_objects (struct exchange *exchange, const struct web_route *getter, json_t *ids)
+{
+    json_t *objects = json_object ();
+    for (void *at = json_object_iter (ids); at != NULL; at = json_object_iter_next (ids, at))
+        json_object_set_new (
+            objects, json_object_iter_key (at), object_of (exchange, getter, json_object_iter_key (at)));
+    return objects;
 }
 
 static void expand_object (struct expansion *expansion, const struct web_type *type, const json_t *object)
@@ -230,6 +269,7 @@ static void expand_object (struct expansion *expansion, const struct web_type *t
         const struct web_field *web = &type->fields[i];
         const json_t *value = json_object_get (object, web->name);
         size_t count = json_is_array (value) ? json_array_size (value) : value != NULL;
+        budget_spend (BUDGET_ALLOCATION * (count + 1));
         bool offer = resource_is_offer (field, web);
         for (size_t k = 0; k < count; k++) {
             const json_t *element = json_is_array (value) ? json_array_get (value, k) : value;
@@ -250,10 +290,14 @@ static void add_expanded (struct exchange *exchange, json_t *body)
     expand_object (&expansion, resource_type (exchange->route), body);
     if (related->getter != NULL)
         expand_object (&expansion, resource_type (related->getter), body);
-    if (related->offers)
-        json_object_set (expanded, "offers", expansion.offers);
-    if (related->providers)
-        json_object_set (expanded, "providers", expansion.providers);
+    /* Each stage waits for all reads of the one before, so that no object is converted again in every round. */
+    if (related->providers && exchange->lookups == 0)
+        expand_providers_of_offers (&expansion);
+    if (related->offers && exchange->lookups == 0)
+        json_object_set_new (expanded, "offers", fill_objects (exchange, expansion.offer_getter, expansion.offers));
+    if (related->providers && exchange->lookups == 0)
+        json_object_set_new (
+            expanded, "providers", fill_objects (exchange, expansion.provider_getter, expansion.providers));
     if (!related->failed)
         json_object_set (body, "expanded", expanded);
     json_decref (expanded);

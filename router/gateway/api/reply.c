@@ -5,24 +5,14 @@
 #include "router/gateway/api/api.h"
 #include "router/gateway/exchange/resource.h"
 #include "schemas/generated/methods.h"
+#include "router/gateway/exchange/calls.h"
 
 /* A copy, for the time after the callback. */
 static bool keep (struct exchange *exchange, const struct maitre_reply *reply)
 {
-    size_t reason = strlen (reply->reason) + 1, message = strlen (reply->message) + 1;
-    if (exchange->kept != NULL)
-        return true;
-    struct kept_reply *kept = malloc (sizeof *kept + reason + message + reply->body.len);
-    if (kept == NULL)
-        return false;
-    kept->reply = *reply;
-    kept->reply.reason = memcpy (kept->bytes, reply->reason, reason);
-    kept->reply.message = memcpy (kept->bytes + reason, reply->message, message);
-    kept->reply.body.data = kept->bytes + reason + message;
-    if (reply->body.len > 0)
-        memcpy (kept->bytes + reason + message, reply->body.data, reply->body.len);
-    exchange->kept = kept;
-    return true;
+    if (exchange->kept == NULL)
+        exchange->kept = calls_copy_reply (reply);
+    return exchange->kept != NULL;
 }
 
 static void no_memory (struct exchange *exchange)
@@ -202,6 +192,7 @@ static void show_ok (struct exchange *exchange, const struct maitre_reply *reply
             "a node's answer is not understood; is the node newer than this gateway?");
         return;
     }
+    budget_spend (reply->body.len * BUDGET_DECODED_BYTE);
     if (is_verbatim (exchange)) {
         show_verbatim (exchange, reply, value);
         return;
@@ -231,10 +222,12 @@ static void show_ok (struct exchange *exchange, const struct maitre_reply *reply
 
 void show_reply (struct exchange *exchange, const struct maitre_reply *reply)
 {
-    if (exchange->related.early_call != 0 && keep (exchange, reply))
+    if (exchange->related.early && keep (exchange, reply))
         return; /* the end of that read shows the reply */
-    if (exchange->related.early_call != 0)
-        maitre_cancel (exchange->gateway->client, exchange->related.early_call);
+    if (exchange->related.early) {
+        no_memory (exchange);
+        return;
+    }
     exchange->related.reading = false;
     exchange->context.wanted_count = 0;
     exchange->context.now_ms = gateway_now_ms ();

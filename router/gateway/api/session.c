@@ -223,7 +223,6 @@ static void logged_in (struct maitre *client, uint64_t call, const struct maitre
         tell (exchange);
     else
         problem_answer (exchange, MHD_HTTP_BAD_GATEWAY, "BAD_REPLY", NULL, "a node's answer is not understood");
-    api_done (exchange);
 }
 
 static void end_session (struct exchange *exchange);
@@ -243,7 +242,6 @@ static void refreshed (struct maitre *client, uint64_t call, const struct maitre
         tell (exchange);
     else if (exchange->response == NULL)
         api_go_on (exchange); /* as nobody, when the session has ended */
-    api_done (exchange);
 }
 
 static void refresh (struct exchange *exchange)
@@ -340,7 +338,6 @@ static void logged_out (struct maitre *client, uint64_t call, const struct maitr
         tell (exchange);
     else
         problem_from (exchange, reply);
-    api_done (exchange);
 }
 
 static void end_session (struct exchange *exchange)

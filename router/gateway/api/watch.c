@@ -67,8 +67,8 @@ bool watch_waits (struct exchange *exchange)
     uint64_t now_us = gateway_now_us (), pause_us = pause_us_of (exchange, now_us);
     seconds = seconds > WAIT_S_MAX ? WAIT_S_MAX : seconds;
     /* Others need connections, too. */
-    if (seconds <= 0 || now_us + pause_us > exchange->started_us + (uint64_t) seconds * 1000000 || gateway->draining ||
-        gateway->watching >= gateway->options.connections_max / 2)
+    if (seconds <= 0 || exchange->gone || now_us + pause_us > exchange->started_us + (uint64_t) seconds * 1000000 ||
+        gateway->draining || gateway->watching >= gateway->options.connections_max / 2)
         return false;
     exchange->watch.looked_us = now_us;
     exchange->watch.wake_us = now_us + pause_us;
@@ -87,7 +87,7 @@ static bool is_done (struct exchange *exchange, uint64_t now_us)
             return false;
         if (!watch_waits (exchange)) {
             show_unchanged (exchange);
-            api_done (exchange);
+            work_settle (exchange);
         }
         return true;
     }
@@ -110,11 +110,11 @@ uint64_t watch_tick (struct gateway *gateway, uint64_t now_us)
     gateway->watching = 0;
     for (struct exchange *exchange = due; exchange != NULL; exchange = next) {
         next = exchange->watch.next;
-        if (exchange->watch.wake_us > now_us && !gateway->draining) {
+        if ((exchange->watch.wake_us > now_us && !gateway->draining) || !work_is_idle (exchange)) {
             watch_add (exchange);
         } else if (gateway->draining || !is_done (exchange, now_us)) {
             exchange->watch.wake_us = 0;
-            api_again (exchange);
+            work_run (exchange, api_again);
         }
     }
     for (const struct exchange *exchange = gateway->watchers; exchange != NULL; exchange = exchange->watch.next)

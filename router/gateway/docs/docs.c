@@ -365,27 +365,24 @@ static void show_page (FILE *out, const json_t *document, const json_t *reasons)
     fputs ("</div></main></body></html>", out);
 }
 
+bool docs_prepare (struct gateway *gateway)
+{
+    size_t len = 0;
+    json_t *document = openapi_document (), *reasons = reasons_parse ();
+    gateway->openapi = document != NULL ? json_dumps (document, JSON_INDENT (1)) : NULL;
+    FILE *out = gateway->openapi != NULL ? open_memstream (&gateway->docs, &len) : NULL;
+    if (out != NULL)
+        show_page (out, document, reasons);
+    json_decref (reasons);
+    json_decref (document);
+    return out != NULL && fclose (out) == 0;
+}
+
 void docs_answer (struct exchange *exchange)
 {
-    char *page = NULL;
-    size_t len = 0;
-    if (strcmp (exchange->path, "/docs.css") == 0) {
+    const char *page = exchange->gateway->docs;
+    if (strcmp (exchange->path, "/docs.css") == 0)
         answer_bytes (exchange, MHD_HTTP_OK, "text/css", style, sizeof style - 1);
-        return;
-    }
-    json_t *document = openapi_document ();
-    FILE *out = document != NULL ? open_memstream (&page, &len) : NULL;
-    if (out == NULL) {
-        json_decref (document);
-        problem_answer (
-            exchange, MHD_HTTP_INTERNAL_SERVER_ERROR, "NO_MEMORY", NULL, "the gateway has no memory for it");
-        return;
-    }
-    json_t *reasons = reasons_parse ();
-    show_page (out, document, reasons);
-    json_decref (reasons);
-    fclose (out);
-    answer_bytes (exchange, MHD_HTTP_OK, "text/html; charset=utf-8", page, len);
-    free (page);
-    json_decref (document);
+    else
+        answer_bytes (exchange, MHD_HTTP_OK, "text/html; charset=utf-8", page, strlen (page));
 }

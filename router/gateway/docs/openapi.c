@@ -374,15 +374,6 @@ json_t *openapi_document (void)
 
 void openapi_answer (struct exchange *exchange)
 {
-    struct gateway *gateway = exchange->gateway;
-    if (gateway->openapi == NULL) {
-        json_t *document = openapi_document ();
-        gateway->openapi = document != NULL ? json_dumps (document, JSON_INDENT (1)) : NULL;
-        json_decref (document);
-    }
-    if (gateway->openapi == NULL)
-        problem_answer (
-            exchange, MHD_HTTP_INTERNAL_SERVER_ERROR, "NO_MEMORY", NULL, "the gateway has no memory for it");
-    else
-        answer_bytes (exchange, MHD_HTTP_OK, "application/json", gateway->openapi, strlen (gateway->openapi));
+    const char *text = exchange->gateway->openapi;
+    answer_bytes (exchange, MHD_HTTP_OK, "application/json", text, strlen (text));
 }

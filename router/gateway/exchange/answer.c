@@ -7,6 +7,7 @@
 #include "router/gateway/exchange/gateway.h"
 
 #define PACK_BYTES_MIN 1024 /* below, a packed answer takes as many packets */
+#define PACK_STEP_BYTES 16384
 
 void answer_header (struct exchange *exchange, const char *name, const char *format, ...)
 {
@@ -37,20 +38,25 @@ static bool takes_gzip (const struct exchange *exchange)
 }
 
 /* NULL: it does not get smaller, or there is no memory. */
-static void *pack (const void *data, size_t len, size_t *packed_len)
+static void *pack (const struct exchange *exchange, const void *data, size_t len, size_t *packed_len)
 {
     z_stream stream = {0};
     if (deflateInit2 (&stream, Z_BEST_SPEED, Z_DEFLATED, MAX_WBITS + 16, 8, Z_DEFAULT_STRATEGY) != Z_OK)
         return NULL;
     uint8_t *out = malloc (len);
     stream.next_in = (Bytef *) (uintptr_t) data;
-    stream.avail_in = (uInt) len;
     stream.next_out = out;
     stream.avail_out = (uInt) len;
-    bool done = out != NULL && deflate (&stream, Z_FINISH) == Z_STREAM_END;
+    int status = out != NULL ? Z_OK : Z_MEM_ERROR;
+    while (status == Z_OK && stream.avail_out > 0 && !exchange->gone) {
+        size_t left = len - stream.total_in, part = left < PACK_STEP_BYTES ? left : PACK_STEP_BYTES;
+        stream.avail_in = (uInt) part;
+        status = deflate (&stream, part == left ? Z_FINISH : Z_NO_FLUSH);
+        budget_spend (part * BUDGET_COMPRESSED_BYTE);
+    }
     *packed_len = len - stream.avail_out;
     deflateEnd (&stream);
-    if (done)
+    if (status == Z_STREAM_END)
         return out;
     free (out);
     return NULL;
@@ -64,18 +70,30 @@ static bool worth_packing (const char *type, size_t len)
                strstr (type, "svg") != NULL);
 }
 
+static struct MHD_Response *response_of_copy (const void *data, size_t len)
+{
+    void *copy = malloc (len + 1);
+    if (copy == NULL)
+        return NULL;
+    budget_copy (copy, data, len);
+    struct MHD_Response *response = MHD_create_response_from_buffer (len, copy, MHD_RESPMEM_MUST_FREE);
+    if (response == NULL)
+        free (copy);
+    return response;
+}
+
 void answer_bytes (struct exchange *exchange, unsigned code, const char *type, const void *data, size_t len)
 {
     if (exchange->response != NULL)
         return;
     size_t packed_len = 0;
     bool may = worth_packing (type, len);
-    void *packed = may && takes_gzip (exchange) ? pack (data, len, &packed_len) : NULL;
-    exchange->code = code;
+    void *packed = may && takes_gzip (exchange) ? pack (exchange, data, len, &packed_len) : NULL;
+    exchange->code = exchange->gone ? HTTP_CLIENT_CLOSED : code;
     if (packed != NULL)
         exchange->response = MHD_create_response_from_buffer (packed_len, packed, MHD_RESPMEM_MUST_FREE);
     else
-        exchange->response = MHD_create_response_from_buffer (len, (void *) (uintptr_t) data, MHD_RESPMEM_MUST_COPY);
+        exchange->response = response_of_copy (data, exchange->gone ? 0 : len);
     answer_header (exchange, MHD_HTTP_HEADER_CONTENT_TYPE, "%s", type);
     if (packed != NULL)
         answer_header (exchange, MHD_HTTP_HEADER_CONTENT_ENCODING, "gzip");
@@ -88,7 +106,7 @@ void answer_json (struct exchange *exchange, unsigned code, json_t *body, const 
     static const char none[] = "{\"title\":\"No memory\",\"status\":500}";
     struct writer out;
     writer_init (&out, WRITER_TEXT);
-    if (body != NULL)
+    if (body != NULL && !exchange->gone)
         writer_json (&out, body);
     json_decref (body);
     struct bytes text = writer_result_text (&out);
@@ -128,10 +146,4 @@ void answer_finish (struct exchange *exchange)
         id_format (&exchange->request_id, id);
         answer_header (exchange, "Request-Id", "%s", id);
     }
-}
-
-void answer_resume (struct exchange *exchange)
-{
-    exchange->suspended = false;
-    MHD_resume_connection (exchange->connection);
 }

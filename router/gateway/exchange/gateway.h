@@ -22,6 +22,7 @@
 #include "schemas/generated/web.h"
 #include "schemas/runtime/ids.h"
 #include "schemas/runtime/method.h"
+#include "router/gateway/exchange/work.h"
 
 #define GATEWAY_TOKEN_MAX 1024 /* schemas/wire.cddl */
 #define TRACEPARENT_LEN 55
@@ -31,6 +32,9 @@
 #define PAGING_POSITION_SIZE 64
 #define NOT_COUNTED (-1)
 
+#define HTTP_CLIENT_CLOSED 499 /* as in nginx */
+
+struct call;
 struct connection;
 struct import_task;
 struct photo_file;
@@ -55,12 +59,27 @@ struct gateway_options {
     const char *pid_file, *key_file;
 };
 
+/* The lines of one kind that were logged in the present second. */
+struct log_allowance {
+    uint64_t since_us;
+    uint32_t lines;
+};
+
+struct slow_request {
+    size_t route; /* an index of slow_requests */
+    uint64_t duration_us;
+    char provider[ID_TEXT_LEN + 1], caller[ID_TEXT_LEN + 1];
+};
+
 struct gateway_counters {
     uint64_t requests, by_class[6]; /* answered 1xx .. 5xx; [0] is not used */
     uint64_t latency_us;
     struct histogram read_durations, write_durations;
     uint64_t calls; /* to the cluster */
     uint64_t refused_hosts, refused_sites, refused_rate, too_large, slow;
+    uint64_t queued_reads, dropped;
+    uint64_t slow_requests[WEB_ROUTE_COUNT + 1]; /* by route; the last is for all other paths */
+    struct slow_request last_slow;
 };
 
 /* What everybody may see, as it was read last for somebody: sums alone. */
@@ -77,18 +96,20 @@ struct gateway {
     struct MHD_Daemon *daemon;
     struct kinds *kinds;
     struct route_admission *by_address, *by_token; /* NULL: no limit */
-    uint8_t *room;                                 /* for one request or reply at a time: structs and arrays */
+    uint8_t *room; /* scratch space for one request or reply; each running step has its own */
     size_t room_size;
     struct gateway_counters counters;
     struct metrics_server *metrics_server; /* of --metrics; NULL: none */
     uint64_t metrics_due_us;
     uint32_t exchanges; /* under way */
     bool draining;
-    uint64_t logged_us;  /* a complaint of libmicrohttpd */
-    uint64_t failure_us; /* when a second began, and failures in the log since */
-    uint32_t failures;
-    char *openapi; /* made when first asked for */
-    size_t openapi_len;
+    bool closing; /* no more calls are started */
+    struct work_scheduler work;
+    struct provider_queue reads; /* by visitor (exchange/calls.h) */
+    uint8_t hash_key[16];
+    uint64_t logged_us; /* a complaint of libmicrohttpd */
+    struct log_allowance failure_log, slow_log;
+    char *openapi, *docs; /* made at the start */
     struct connection *connections;
     struct exchange *firsts;   /* under way, with an Idempotency-Key that they were the first to bring */
     struct exchange *watchers; /* requests that wait for a change */
@@ -125,7 +146,8 @@ struct once {
 struct related {
     const struct web_route *getter; /* of the object that a write changed; NULL: the reply is enough */
     json_t *replies;                /* by id: the encoded reply, or null while it is read or if there is none */
-    uint64_t early_call;            /* the read that was sent together with the write; 0: none is under way */
+    size_t bytes;                   /* of the replies */
+    bool early;                     /* the read that was sent together with the write is under way */
     bool offers, providers;         /* what `expand` asks for */
     bool reading;                   /* the reads under way are for these additions */
     bool failed;
@@ -146,6 +168,13 @@ struct exchange {
     char *path; /* without the query, decoded */
     const char *verb;
     uint64_t started_us;
+    uint64_t received_us; /* when the whole request was there; 0: not yet */
+    struct id visitor;    /* visitor_address */
+    struct id subject;    /* the id by which its call is routed */
+    struct work work;
+    LIST_HEAD (, call) calls;
+    uint32_t reads;
+    bool gone; /* the caller has hung up */
     char *body;
     size_t body_len;
     struct {
@@ -224,8 +253,6 @@ void answer_header (struct exchange *exchange, const char *name, const char *for
     __attribute__ ((format (printf, 3, 4)));
 /* Copies headers that every answer has, and those that the exchange needs. */
 void answer_finish (struct exchange *exchange);
-/* The answer is there: libmicrohttpd goes on with the exchange. */
-void answer_resume (struct exchange *exchange);
 
 /* ---- problem.c */
 
@@ -241,6 +268,8 @@ bool problem_from (struct exchange *exchange, const struct maitre_reply *reply);
 
 /* The address that a request comes from; of IPv6 its network. */
 struct id visitor_address (const struct exchange *exchange);
+/* A hash of that address, for which nobody can choose collisions. */
+uint32_t visitor_hash (const struct exchange *exchange);
 /* Whether a program on this machine made the request for itself, as far as a proxy can be recognised. */
 bool visitor_is_local (const struct exchange *exchange);
 /* Whether the visitor reaches the gateway, or the proxy in front of it, over TLS. */
@@ -259,6 +288,8 @@ void limits_close (struct gateway *gateway);
 /* False: there were too many, and the exchange has its answer. */
 bool limits_admit_address (struct exchange *exchange);
 bool limits_admit_token (struct exchange *exchange);
+/* Counts one more request of the address, and answers nothing. False: there were too many. */
+bool limits_charge_address (struct exchange *exchange);
 /* How many more requests are admitted, in the answer's headers. */
 void limits_tell (struct exchange *exchange);
 
@@ -271,5 +302,7 @@ void trace_take (struct exchange *exchange);
 #define TRACE_ID_LEN 32
 /* A line in the log: the gateway or the cluster could not answer. */
 void trace_failure (struct exchange *exchange, unsigned code, const char *reason);
+/* Counts and logs a request that took long. */
+void trace_slow (struct exchange *exchange, uint64_t duration_us);
 
 #endif

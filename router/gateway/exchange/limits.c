@@ -20,6 +20,7 @@ static bool open_one (struct route_admission **admission, uint32_t rate_per_s)
 
 bool limits_open (struct gateway *gateway)
 {
+    randombytes_buf (gateway->hash_key, sizeof gateway->hash_key);
     return open_one (&gateway->by_address, gateway->options.address_rate) &&
            open_one (&gateway->by_token, gateway->options.token_rate);
 }
@@ -53,9 +54,15 @@ bool limits_admit_address (struct exchange *exchange)
     const struct gateway *gateway = exchange->gateway;
     if (gateway->by_address == NULL)
         return true;
-    struct id who = visitor_address (exchange);
-    return admit (exchange, gateway->by_address, &who, &exchange->address_left, "ADDRESS_RATE",
+    return admit (exchange, gateway->by_address, &exchange->visitor, &exchange->address_left, "ADDRESS_RATE",
         "more requests come from your address than it may send; wait as long as Retry-After says");
+}
+
+bool limits_charge_address (struct exchange *exchange)
+{
+    struct route_admission *admission = exchange->gateway->by_address;
+    return admission == NULL ||
+           route_admit (admission, gateway_now_us () / 1000, &exchange->visitor, UINT32_MAX, 0).status == STATUS_OK;
 }
 
 /* ---- tokens */

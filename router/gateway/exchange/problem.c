@@ -145,16 +145,17 @@ static void name_range (struct exchange *exchange, const struct refusal *refusal
 {
     const json_t *items = json_object_get (exchange->input, "items");
     const json_t *ranges = items != NULL ? items : json_object_get (exchange->input, "queries");
-    const struct kind *kind = ranges != NULL ? fields_kind (&exchange->context, &refusal->offer) : NULL;
+    const struct kind *found = ranges != NULL ? fields_kind (&exchange->context, &refusal->offer) : NULL;
+    const struct kind kind = found != NULL ? *found : (struct kind){0}; /* the cache may change during a pause */
     uint64_t latest = 0;
-    for (size_t i = 0; kind != NULL && i < json_array_size (ranges); i++) {
+    for (size_t i = 0; found != NULL && i < json_array_size (ranges); i++) {
         const char *offer = json_string_value (json_object_get (json_array_get (ranges, i), "offer"));
         const char *from = json_string_value (json_object_get (json_array_get (ranges, i), "from"));
         struct id id;
         uint64_t first;
         if (offer == NULL || from == NULL || id_parse (bytes_text (offer), &id) != STATUS_OK ||
             !id_equal (&id, &refusal->offer) ||
-            when_read_bucket (kind->bucket_s, kind->start_minute, from, &first) != NULL || first > refusal->bucket ||
+            when_read_bucket (kind.bucket_s, kind.start_minute, from, &first) != NULL || first > refusal->bucket ||
             first < latest)
             continue;
         const char *end = first == refusal->bucket ? "from" : "to";

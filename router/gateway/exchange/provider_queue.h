@@ -2,6 +2,7 @@
  * so that a rush on one provider queues in the gateway and not in the nodes, where everybody would wait behind it.
  *
  * Pure. Thread safety: none. A provider is known by its placement hash, which the providers of a group share.
+ * exchange/calls.c has a second such queue for reads, with a line for each visitor.
  *
  * Invariants
  *  1. Nobody is refused. Without memory, or when the caller finds that somebody has waited long enough, the limit is

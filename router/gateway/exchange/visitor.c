@@ -3,6 +3,7 @@
  */
 #include <arpa/inet.h>
 #include <errno.h>
+#include <sodium.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -66,6 +67,13 @@ struct id visitor_address (const struct exchange *exchange)
     return who;
 }
 
+uint32_t visitor_hash (const struct exchange *exchange)
+{
+    uint8_t hash[crypto_shorthash_BYTES];
+    crypto_shorthash (hash, exchange->visitor.b, ID_SIZE, exchange->gateway->hash_key);
+    return bytes_get_u32 (hash);
+}
+
 static bool names_loopback (const char *host)
 {
     size_t len = host[0] == '[' ? strcspn (host, "]") : strcspn (host, ":");
@@ -92,7 +100,7 @@ bool visitor_is_local (const struct exchange *exchange)
 
 void visitor_text (const struct exchange *exchange, char out[VISITOR_TEXT_SIZE])
 {
-    struct id who = visitor_address (exchange);
+    struct id who = exchange->visitor;
     bool is_ipv4 = memcmp (who.b, ipv4, sizeof ipv4) == 0;
     if (inet_ntop (is_ipv4 ? AF_INET : AF_INET6, is_ipv4 ? who.b + 12 : who.b, out, VISITOR_TEXT_SIZE) == NULL)
         out[0] = '\0';

@@ -3,6 +3,8 @@
 
 #include <string.h>
 
+#include "router/gateway/budget/budget.h"
+
 const struct codec_field *fields_find (const struct codec_type *type, const char *name, uint32_t *index)
 {
     for (uint32_t i = 0; i < type->field_count; i++) {
@@ -33,6 +35,7 @@ uint32_t fields_named (const struct web_type *type, const char *name)
 
 const struct kind *fields_kind (struct fields_context *context, const struct id *offer)
 {
+    budget_spend (BUDGET_VALUE + context->known_count + context->wanted_count);
     const struct kind *kind = kinds_find (context->kinds, offer, context->now_ms);
     for (size_t i = 0; kind == NULL && i < context->known_count; i++)
         kind = id_equal (&context->known[i].offer, offer) ? &context->known[i] : NULL;

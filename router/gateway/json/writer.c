@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "schemas/runtime/assert.h"
+#include "router/gateway/budget/budget.h"
 
 #define FIRST_BYTES 8192
 #define ESCAPE_BYTES_MAX 6   /* \u001F */
@@ -65,10 +66,12 @@ static void tree_begin (struct writer *writer, json_t *container)
 __attribute__ ((noinline)) static bool text_grow (struct writer *writer, size_t more)
 {
     size_t len = (uintptr_t) writer->at - (uintptr_t) writer->text, size = 2 * len + more + FIRST_BYTES;
-    char *grown = writer->failed ? NULL : realloc (writer->text, size);
+    char *grown = writer->failed ? NULL : malloc (size);
     writer->failed = grown == NULL;
     if (grown == NULL)
         return false;
+    budget_copy (grown, writer->text, len);
+    free (writer->text);
     writer->text = grown;
     writer->at = grown + len;
     writer->end = grown + size;
@@ -77,6 +80,7 @@ __attribute__ ((noinline)) static bool text_grow (struct writer *writer, size_t 
 
 static inline bool text_reserve (struct writer *writer, size_t more)
 {
+    budget_spend (BUDGET_VALUE + more / 4);
     return (uintptr_t) writer->end - (uintptr_t) writer->at >= more || text_grow (writer, more);
 }
 

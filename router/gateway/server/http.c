@@ -16,6 +16,7 @@
 #include "router/gateway/server/tls.h"
 #include "router/gateway/server/uploads.h"
 #include "router/program/program_log.h"
+#include "router/gateway/exchange/calls.h"
 
 #define IDLE_S 75    /* a connection that says nothing */
 #define HEADERS_S 15 /* from its first line to the end of its headers */
@@ -28,8 +29,9 @@
 struct connection {
     struct connection *previous, *next;
     int fd;
-    char *uri;         /* of the request that begins */
-    uint64_t until_us; /* 0: it waits for us, or is idle, which libmicrohttpd watches */
+    struct exchange *exchange; /* NULL: none is under way */
+    char *uri;                 /* of the request that begins */
+    uint64_t until_us;         /* 0: it waits for us, or is idle, which libmicrohttpd watches */
 };
 
 static void connection_notify (
@@ -92,6 +94,10 @@ static void *request_begins (void *user, const char *uri, struct MHD_Connection 
 void http_sweep (struct gateway *gateway, uint64_t now_us)
 {
     for (struct connection *connection = gateway->connections; connection != NULL; connection = connection->next) {
+        struct exchange *exchange = connection->exchange;
+        /* libmicrohttpd does not watch a suspended connection. */
+        if (exchange != NULL && exchange->suspended)
+            calls_drop_if_gone (exchange);
         if (connection->until_us == 0 || connection->until_us > now_us)
             continue;
         connection->until_us = 0;
@@ -137,6 +143,8 @@ static struct exchange *exchange_new (struct gateway *gateway, struct MHD_Connec
     exchange->connection = handle;
     exchange->uri = connection->uri;
     connection->uri = NULL;
+    connection->exchange = exchange;
+    exchange->visitor = visitor_address (exchange);
     exchange->path = copy;
     exchange->verb = verb;
     exchange->started_us = gateway_now_us ();
@@ -170,10 +178,10 @@ static void completed (
 {
     struct gateway *gateway = user;
     struct exchange *exchange = *context;
-    (void) connection;
     (void) why;
     if (exchange == NULL)
         return;
+    connection_of (connection)->exchange = NULL;
     gateway->exchanges--;
     if (exchange->code != 0) {
         gateway->counters.requests++;
@@ -275,6 +283,7 @@ static enum MHD_Result give (struct exchange *exchange)
 {
     uploads_release (exchange); /* the client may never read the response */
     provider_queue_leave (&exchange->gateway->queue, &exchange->ticket);
+    metrics_count_slow (exchange);
     session_finish (exchange);
     answer_finish (exchange);
     if (exchange->response == NULL)
@@ -304,9 +313,10 @@ static enum MHD_Result handle (void *user, struct MHD_Connection *connection, co
     if (!exchange->suspended && exchange->response == NULL) {
         give_time (connection, 0);
         uploads_received (exchange);
-        serve (exchange);
+        exchange->received_us = gateway_now_us ();
+        work_run (exchange, serve);
     }
-    if (exchange->response != NULL)
+    if (exchange->response != NULL && work_is_idle (exchange))
         return give (exchange);
     exchange->suspended = true;
     MHD_suspend_connection (connection);

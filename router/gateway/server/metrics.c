@@ -7,20 +7,75 @@
 #include "router/metrics/metrics_server.h"
 #include "schemas/generated/methods.h"
 
-#define PAGE_BYTES 8192
+#define PAGE_BYTES (8192 + 160 * WEB_ROUTE_COUNT)
 #define PUBLISH_US 250000
 #define STUCK_MS 30000
+#define SLOW_US 1000000
+#define SLOW_PAUSES 50
+
+static bool waits_on_purpose (const struct exchange *exchange)
+{
+    return exchange->stream != NULL || exchange->watch.looked_us != 0 ||
+           (exchange->method != NULL && exchange->method->number == METHOD_NUMBER_EVENTS_READ);
+}
+
+void metrics_count_slow (struct exchange *exchange)
+{
+    uint64_t duration_us = exchange->received_us != 0 ? gateway_now_us () - exchange->received_us : 0;
+    if (exchange->work.pauses >= SLOW_PAUSES || (duration_us >= SLOW_US && !waits_on_purpose (exchange)))
+        trace_slow (exchange, duration_us);
+}
 
 void metrics_count_duration (const struct exchange *exchange)
 {
     struct gateway_counters *counters = &exchange->gateway->counters;
-    bool waits_on_purpose = exchange->stream != NULL || exchange->watch.looked_us != 0 ||
-                            (exchange->method != NULL && exchange->method->number == METHOD_NUMBER_EVENTS_READ);
-    if (exchange->route == NULL || waits_on_purpose)
+    if (exchange->route == NULL || waits_on_purpose (exchange))
         return;
     bool reads = strcmp (exchange->route->verb, "GET") == 0;
     histogram_add (
         reads ? &counters->read_durations : &counters->write_durations, gateway_now_us () - exchange->started_us);
+}
+
+static void print_route (FILE *out, const char *metric, size_t route)
+{
+    if (route < WEB_ROUTE_COUNT)
+        fprintf (out, "maitre_gateway_%s{route=\"%s %s\"", metric, web_routes[route].verb, web_routes[route].path);
+    else
+        fprintf (out, "maitre_gateway_%s{route=\"other\"", metric);
+}
+
+static void print_number (FILE *out, const char *metric, const char *type, uint64_t value)
+{
+    fprintf (out, "# TYPE maitre_gateway_%s %s\nmaitre_gateway_%s %" PRIu64 "\n", metric, type, metric, value);
+}
+
+/* Appends to the text. Only the last slow request has its provider and caller as labels, which bounds the page. */
+static void add_work (const struct gateway *gateway, char *text, size_t size)
+{
+    const struct gateway_counters *counters = &gateway->counters;
+    const struct slow_request *last = &counters->last_slow;
+    FILE *out = fmemopen (text, size, "a");
+    if (out == NULL)
+        return;
+    print_number (out, "work_units_total", "counter", gateway->work.units);
+    print_number (out, "work_pauses_total", "counter", gateway->work.pauses);
+    print_number (out, "work_slice_units_max", "gauge", gateway->work.slice_units_max);
+    print_number (out, "reads_queued_total", "counter", counters->queued_reads);
+    print_number (out, "requests_dropped_total", "counter", counters->dropped);
+    fputs ("# TYPE maitre_gateway_slow_requests_total counter\n", out);
+    for (size_t i = 0; i <= WEB_ROUTE_COUNT; i++) {
+        if (counters->slow_requests[i] == 0 && i < WEB_ROUTE_COUNT)
+            continue;
+        print_route (out, "slow_requests_total", i);
+        fprintf (out, "} %" PRIu64 "\n", counters->slow_requests[i]);
+    }
+    if (last->duration_us > 0) {
+        fputs ("# TYPE maitre_gateway_last_slow_request_seconds gauge\n", out);
+        print_route (out, "last_slow_request_seconds", last->route);
+        fprintf (out, ",provider=\"%s\",caller=\"%s\"} %.3f\n", last->provider, last->caller,
+            (double) last->duration_us / 1e6);
+    }
+    fclose (out);
 }
 
 /* Appends to the text. */
@@ -60,6 +115,7 @@ static void write_page (const struct gateway *gateway, char page[PAGE_BYTES])
         (double) counters->latency_us / 1e6, counters->calls, counters->refused_hosts, counters->refused_sites,
         counters->too_large, counters->slow, counters->refused_rate, info != NULL ? info->num_connections : 0,
         gateway->exchanges, nodes, connected);
+    add_work (gateway, page, PAGE_BYTES);
     add_durations (gateway, page, PAGE_BYTES);
 }
 

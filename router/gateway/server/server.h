@@ -38,5 +38,7 @@ void metrics_close (struct gateway *gateway);
 void metrics_publish (struct gateway *gateway, uint64_t now_us);
 /* Adds an answered API request to the latency histograms. */
 void metrics_count_duration (const struct exchange *exchange);
+/* Call it when the response is ready. */
+void metrics_count_slow (struct exchange *exchange);
 
 #endif

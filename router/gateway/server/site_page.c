@@ -134,7 +134,6 @@ static void on_provider (struct maitre *client, uint64_t call, const struct mait
         answer_html (exchange, MHD_HTTP_OK, &found.provider);
     else
         answer_without_provider (exchange, reply);
-    api_done (exchange);
 }
 
 static void read_provider (struct exchange *exchange, const struct id *id)
@@ -158,7 +157,6 @@ static void on_short_name (struct maitre *client, uint64_t call, const struct ma
         read_provider (exchange, &found.provider);
     else
         answer_without_provider (exchange, reply);
-    api_done (exchange);
 }
 
 static void find_provider (struct exchange *exchange, struct bytes name)

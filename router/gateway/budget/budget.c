@@ -1,0 +1,118 @@
+#include "router/gateway/budget/budget.h"
+
+#include <jansson.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/mman.h>
+#include <ucontext.h>
+
+#include "schemas/runtime/assert.h"
+
+#define GUARD_BYTES ((size_t) 1 << 20)
+#define STACK_BYTES ((size_t) 2 << 20) /* jansson's parser recurses up to 2,048 levels */
+#define COPY_BYTES 65536
+
+struct budget_task {
+    ucontext_t own, caller;
+    uint8_t *memory; /* the guard, the stack and the scratch space; only pages that are used cost anything */
+    size_t bytes;
+    void (*function) (void *); /* NULL: it has returned */
+    void *argument;
+};
+
+_Thread_local int64_t budget_left;
+static _Thread_local struct budget_task *running;
+
+void budget_pause (void)
+{
+    if (running != NULL)
+        swapcontext (&running->own, &running->caller);
+    else
+        budget_left = INT64_MAX;
+}
+
+static void task_main (void)
+{
+    while (running != NULL) {
+        running->function (running->argument);
+        running->function = NULL;
+        budget_pause ();
+    }
+}
+
+static bool prepare_stack (struct budget_task *task)
+{
+    if (mprotect (task->memory, GUARD_BYTES, PROT_NONE) != 0 || getcontext (&task->own) != 0)
+        return false;
+    (void) madvise (task->memory, task->bytes, MADV_NOHUGEPAGE);
+    task->own.uc_stack = (stack_t){.ss_sp = task->memory + GUARD_BYTES, .ss_size = STACK_BYTES};
+    makecontext (&task->own, task_main, 0);
+    return true;
+}
+
+struct budget_task *budget_task_new (size_t scratch_bytes)
+{
+    struct budget_task *task = calloc (1, sizeof *task);
+    if (task == NULL)
+        return NULL;
+    task->bytes = GUARD_BYTES + STACK_BYTES + scratch_bytes;
+    task->memory = mmap (NULL, task->bytes, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS | MAP_NORESERVE, -1, 0);
+    if (task->memory == MAP_FAILED || !prepare_stack (task))
+        budget_task_destroy (&task);
+    return task;
+}
+
+void budget_task_destroy (struct budget_task **task)
+{
+    if (*task == NULL)
+        return;
+    maitre_assert ((*task)->function == NULL);
+    if ((*task)->memory != MAP_FAILED)
+        munmap ((*task)->memory, (*task)->bytes);
+    free (*task);
+    *task = NULL;
+}
+
+uint8_t *budget_task_scratch (const struct budget_task *task)
+{
+    return task->memory + GUARD_BYTES + STACK_BYTES;
+}
+
+bool budget_task_run (struct budget_task *task, void (*function) (void *), void *argument, int64_t *left)
+{
+    maitre_assert (running == NULL);
+    task->function = function;
+    task->argument = argument;
+    running = task;
+    budget_left = *left;
+    swapcontext (&task->caller, &task->own);
+    *left = budget_left;
+    running = NULL;
+    return task->function == NULL;
+}
+
+void budget_copy (void *to, const void *from, size_t len)
+{
+    for (size_t at = 0; at < len; at += COPY_BYTES) {
+        size_t part = len - at < COPY_BYTES ? len - at : COPY_BYTES;
+        memcpy ((uint8_t *) to + at, (const uint8_t *) from + at, part);
+        budget_spend (part);
+    }
+}
+
+static void *counted_malloc (size_t size)
+{
+    budget_spend (BUDGET_ALLOCATION + size / 2);
+    return malloc (size);
+}
+
+static void counted_free (void *memory)
+{
+    free (memory);
+    budget_spend (BUDGET_ALLOCATION);
+}
+
+void budget_count_json (void)
+{
+    json_set_alloc_funcs (counted_malloc, counted_free);
+}
