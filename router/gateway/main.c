@@ -21,6 +21,7 @@
 #include "schemas/generated/methods.h"
 #include "router/gateway/exchange/calls.h"
 #include "router/gateway/docs/docs.h"
+#include "router/gateway/server/handshakes.h"
 
 #define SWEEP_MS 1000
 #define DRAIN_MS 10000 /* for requests under way when the program is told to stop */
@@ -286,7 +287,7 @@ static void run (struct gateway *gateway, int signals)
     const union MHD_DaemonInfo *info = MHD_get_daemon_info (gateway->daemon, MHD_DAEMON_INFO_EPOLL_FD);
     struct pollfd polled[] = {{.fd = info->epoll_fd, .events = POLLIN},
         {.fd = maitre_fd (gateway->client), .events = POLLIN}, {.fd = signals, .events = POLLIN},
-        {.fd = gateway->imports_fd, .events = POLLIN}};
+        {.fd = gateway->imports_fd, .events = POLLIN}, {.fd = gateway->handshakes_fd, .events = POLLIN}};
     uint64_t swept_us = 0, drain_us = 0, wake_us = UINT64_MAX;
     while (!gateway->draining || (gateway->exchanges > 0 && gateway_now_us () < drain_us)) {
         MHD_UNSIGNED_LONG_LONG timeout = SWEEP_MS;
@@ -295,7 +296,9 @@ static void run (struct gateway *gateway, int signals)
         uint64_t now_us = gateway_now_us ();
         if (wake_us < now_us + timeout * 1000)
             timeout = wake_us > now_us ? (wake_us - now_us + 999) / 1000 : 0;
-        poll (polled, 4, work_is_pending (gateway) ? 0 : (int) timeout);
+        poll (polled, 5, work_is_pending (gateway) ? 0 : (int) timeout);
+        if (polled[4].revents != 0)
+            handshakes_resume (gateway);
         if (polled[3].revents != 0)
             imports_collect (gateway);
         if (polled[2].revents != 0)
@@ -315,6 +318,7 @@ static void run (struct gateway *gateway, int signals)
         }
         calls_admit_queued (gateway);
         MHD_run (gateway->daemon);
+        handshakes_suspend (gateway);
         maitre_batch_end (gateway->client);
         metrics_publish (gateway, gateway_now_us ());
     }

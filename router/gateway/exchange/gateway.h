@@ -111,6 +111,8 @@ struct gateway {
     struct log_allowance failure_log, slow_log;
     char *openapi, *docs; /* made at the start */
     struct connection *connections;
+    LIST_HEAD (, handshake) handshakes; /* server/handshakes.h */
+    int handshakes_fd;
     struct exchange *firsts;   /* under way, with an Idempotency-Key that they were the first to bring */
     struct exchange *watchers; /* requests that wait for a change */
     uint32_t watching;

@@ -6,6 +6,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/epoll.h>
 #include <sys/socket.h>
 
 #include "client/import/sheet/sheet.h"
@@ -17,6 +18,7 @@
 #include "router/gateway/server/uploads.h"
 #include "router/program/program_log.h"
 #include "router/gateway/exchange/calls.h"
+#include "router/gateway/server/handshakes.h"
 
 #define IDLE_S 75    /* a connection that says nothing */
 #define HEADERS_S 15 /* from its first line to the end of its headers */
@@ -29,6 +31,7 @@
 struct connection {
     struct connection *previous, *next;
     int fd;
+    struct handshake handshake;
     struct exchange *exchange; /* NULL: none is under way */
     char *uri;                 /* of the request that begins */
     uint64_t until_us;         /* 0: it waits for us, or is idle, which libmicrohttpd watches */
@@ -52,7 +55,12 @@ static void connection_notify (
             connection->next->previous = connection;
         gateway->connections = connection;
         *context = connection;
+        if (gateway->options.tls_cert != NULL) {
+            handshakes_add (gateway, &connection->handshake, handle, connection->fd);
+            connection->until_us = gateway_now_us () + IDLE_S * UINT64_C (1000000); /* also while it is suspended */
+        }
     } else if (connection != NULL) {
+        handshakes_remove (gateway, &connection->handshake);
         if (connection->previous != NULL)
             connection->previous->next = connection->next;
         else
@@ -395,9 +403,13 @@ enum status http_open (struct gateway *gateway, const char **why)
         {MHD_OPTION_NOTIFY_CONNECTION, (intptr_t) connection_notify, gateway},
         {MHD_OPTION_URI_LOG_CALLBACK, (intptr_t) request_begins, gateway},
         {tls ? MHD_OPTION_HTTPS_CERT_CALLBACK : MHD_OPTION_END, 0, tls ? (void *) (intptr_t) tls_choose : NULL},
+        {MHD_OPTION_HTTPS_PRIORITIES, 0, (void *) (uintptr_t) TLS_PRIORITIES},
         {MHD_OPTION_END, 0, NULL},
     };
-    gateway->daemon = MHD_start_daemon (flags, 0, NULL, NULL, handle, gateway, MHD_OPTION_ARRAY, items, MHD_OPTION_END);
+    gateway->handshakes_fd = epoll_create1 (EPOLL_CLOEXEC);
+    if (gateway->handshakes_fd >= 0)
+        gateway->daemon =
+            MHD_start_daemon (flags, 0, NULL, NULL, handle, gateway, MHD_OPTION_ARRAY, items, MHD_OPTION_END);
     if (gateway->daemon != NULL)
         return STATUS_OK;
     close (fd);
@@ -407,6 +419,9 @@ enum status http_open (struct gateway *gateway, const char **why)
 
 void http_close (struct gateway *gateway)
 {
+    for (struct connection *connection = gateway->connections; connection != NULL; connection = connection->next)
+        handshakes_remove (gateway, &connection->handshake);
+    close (gateway->handshakes_fd);
     if (gateway->daemon != NULL)
         MHD_stop_daemon (gateway->daemon);
     gateway->daemon = NULL;

@@ -57,6 +57,7 @@ static void add_work (const struct gateway *gateway, char *text, size_t size)
     FILE *out = fmemopen (text, size, "a");
     if (out == NULL)
         return;
+    print_number (out, "loop_iterations_total", "counter", gateway->work.iteration);
     print_number (out, "work_units_total", "counter", gateway->work.units);
     print_number (out, "work_pauses_total", "counter", gateway->work.pauses);
     print_number (out, "work_slice_units_max", "gauge", gateway->work.slice_units_max);

@@ -8,6 +8,10 @@
 #include <gnutls/abstract.h>
 #include <stdbool.h>
 
+/* RFC 8996 forbids TLS 1.0 and 1.1. RSA key exchange has no forward secrecy, and uses the key a round trip after
+ * tls_choose, when tls_load may have freed it. */
+#define TLS_PRIORITIES "NORMAL:-VERS-TLS1.0:-VERS-TLS1.1:-RSA"
+
 /* Reads both files; after a failure the present certificate stays. NULL, or what is wrong (static storage). */
 const char *tls_load (const char *cert_path, const char *key_path);
 void tls_unload (void);
