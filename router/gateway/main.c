@@ -51,6 +51,7 @@ static const char usage[] = "usage: maitre-gateway [--listen 127.0.0.1:8080] [--
                             "                         requests get 429 (default: no limit)\n"
                             "  --token-rate N         the same limit for one access token or API key\n"
                             "  --trust-proxy          take the client's address from X-Forwarded-For\n"
+                            "  --proxy-hops N         the same, if that address is the Nth from the end\n"
                             "  --key-file FILE        file with an API key that has the gateway scope\n"
                             "                         (default: the key in $MAITRE_GATEWAY_KEY). With it,\n"
                             "                         failed logins are counted per visitor, not per gateway\n"
@@ -104,6 +105,7 @@ static void take_options (struct gateway_options *options, int argc, char **argv
         ADDRESS_RATE,
         TOKEN_RATE,
         TRUST_PROXY,
+        PROXY_HOPS,
         PID,
         KEY_FILE,
         CARDS,
@@ -117,9 +119,10 @@ static void take_options (struct gateway_options *options, int argc, char **argv
         {"plain", 0, NULL, PLAIN}, {"host", 1, NULL, HOST}, {"cors", 1, NULL, CORS}, {"site", 1, NULL, SITE},
         {"timeout", 1, NULL, TIMEOUT}, {"body-max", 1, NULL, BODY}, {"connections", 1, NULL, CONNECTIONS},
         {"address-rate", 1, NULL, ADDRESS_RATE}, {"token-rate", 1, NULL, TOKEN_RATE},
-        {"trust-proxy", 0, NULL, TRUST_PROXY}, {"pid-file", 1, NULL, PID}, {"key-file", 1, NULL, KEY_FILE},
-        {"cards", 0, NULL, CARDS}, {"metrics", 1, NULL, METRICS}, {"log-format", 1, NULL, LOG_FORMAT},
-        {"openapi", 0, NULL, OPENAPI}, {"version", 0, NULL, 'V'}, {"help", 0, NULL, HELP}, {0}};
+        {"trust-proxy", 0, NULL, TRUST_PROXY}, {"proxy-hops", 1, NULL, PROXY_HOPS}, {"pid-file", 1, NULL, PID},
+        {"key-file", 1, NULL, KEY_FILE}, {"cards", 0, NULL, CARDS}, {"metrics", 1, NULL, METRICS},
+        {"log-format", 1, NULL, LOG_FORMAT}, {"openapi", 0, NULL, OPENAPI}, {"version", 0, NULL, 'V'},
+        {"help", 0, NULL, HELP}, {0}};
     *options = (struct gateway_options){
         .host = "127.0.0.1", .port = 8080, .deadline_ms = 5000, .body_max = 262144, .connections_max = 4000};
     for (int option; (option = getopt_long (argc, argv, "h", names, NULL)) != -1;) {
@@ -171,7 +174,10 @@ static void take_options (struct gateway_options *options, int argc, char **argv
             options->token_rate = program_number ("--token-rate", optarg, 1, 1000000);
             break;
         case TRUST_PROXY:
-            options->trust_proxy = true;
+            options->proxy_hops = options->proxy_hops > 0 ? options->proxy_hops : 1;
+            break;
+        case PROXY_HOPS:
+            options->proxy_hops = program_number ("--proxy-hops", optarg, 1, GATEWAY_PROXY_HOPS_MAX);
             break;
         case PID:
             options->pid_file = optarg;

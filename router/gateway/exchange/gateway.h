@@ -28,6 +28,7 @@
 #define TRACEPARENT_LEN 55
 #define GATEWAY_HOSTS_MAX 16
 #define GATEWAY_ORIGINS_MAX 16
+#define GATEWAY_PROXY_HOPS_MAX 8
 #define WATCH_RECENT 1024
 #define PAGING_POSITION_SIZE 64
 #define NOT_COUNTED (-1)
@@ -53,7 +54,7 @@ struct gateway_options {
     const char *site;
     uint32_t deadline_ms, body_max, connections_max;
     uint32_t address_rate, token_rate; /* requests a second; 0: no limit */
-    bool trust_proxy;                  /* X-Forwarded-For says whose request it is */
+    uint32_t proxy_hops;               /* entries of X-Forwarded-For that trusted proxies add; 0: it is ignored */
     bool cards;                        /* the site offers to pay by card */
     const char *metrics;               /* the address of the private listener; NULL: none */
     const char *pid_file, *key_file;
@@ -103,6 +104,7 @@ struct gateway {
     uint64_t metrics_due_us;
     uint32_t exchanges; /* under way */
     bool draining;
+    bool proxy_warned;
     bool closing; /* no more calls are started */
     struct work_scheduler work;
     struct provider_queue reads; /* by visitor (exchange/calls.h) */

@@ -16,32 +16,57 @@
 
 static const uint8_t ipv4[12] = {[10] = 0xff, [11] = 0xff}; /* ::ffff:a.b.c.d */
 
-static enum MHD_Result take_last (void *user, enum MHD_ValueKind kind, const char *name, const char *value)
+/* The last entries of all X-Forwarded-For lines. */
+struct forwarded {
+    const char *entries[GATEWAY_PROXY_HOPS_MAX]; /* a ring */
+    size_t count;
+};
+
+static enum MHD_Result take_entries (void *user, enum MHD_ValueKind kind, const char *name, const char *value)
 {
-    const char **last = user;
+    struct forwarded *forwarded = user;
     (void) kind;
-    if (strcasecmp (name, "X-Forwarded-For") == 0 && value != NULL)
-        *last = value;
+    if (strcasecmp (name, "X-Forwarded-For") != 0 || value == NULL)
+        return MHD_YES;
+    do {
+        forwarded->entries[forwarded->count++ % GATEWAY_PROXY_HOPS_MAX] = value + strspn (value, " \t");
+        value += strcspn (value, ",");
+    } while (*value++ != '\0');
     return MHD_YES;
 }
 
-/* What the proxy in front has seen: it adds the address at the end, in the last line. What stands before it, anybody can
- * write. */
-static bool read_forwarded (const struct exchange *exchange, struct id *who)
+/* An address, which may have a port: 192.0.2.1:4711 or [2001:db8::1]:4711. */
+static bool read_entry (const char *entry, struct id *who)
 {
-    const char *line = NULL;
     char text[INET6_ADDRSTRLEN];
-    MHD_get_connection_values (exchange->connection, MHD_HEADER_KIND, take_last, &line);
-    if (line == NULL)
-        return false;
-    const char *comma = strrchr (line, ',');
-    line = comma != NULL ? comma + 1 : line;
-    line += strspn (line, " \t");
-    snprintf (text, sizeof text, "%.*s", (int) strcspn (line, " \t"), line);
+    entry += entry[0] == '[';
+    snprintf (text, sizeof text, "%.*s", (int) strcspn (entry, "], \t"), entry);
     if (inet_pton (AF_INET6, text, who->b) == 1)
         return true;
+    text[strcspn (text, ":")] = '\0';
     memcpy (who->b, ipv4, sizeof ipv4);
     return inet_pton (AF_INET, text, who->b + 12) == 1;
+}
+
+/* Proxies add their entries at the end. Anybody can write what stands before those. */
+static bool read_forwarded (const struct exchange *exchange, struct id *who)
+{
+    struct gateway *gateway = exchange->gateway;
+    struct forwarded forwarded = {0};
+    uint32_t hops = gateway->options.proxy_hops;
+    MHD_get_connection_values (exchange->connection, MHD_HEADER_KIND, take_entries, &forwarded);
+    if (forwarded.count == 0)
+        return false; /* a health check, for example */
+    if (forwarded.count >= hops &&
+        read_entry (forwarded.entries[(forwarded.count - hops) % GATEWAY_PROXY_HOPS_MAX], who))
+        return true;
+    if (!gateway->proxy_warned)
+        program_log (PROGRAM_LOG_WARN,
+            "X-Forwarded-For has no address at position %u from its end, so visitors share "
+            "the proxy's limits; check --proxy-hops",
+            hops);
+    gateway->proxy_warned = true;
+    return false;
 }
 
 static void read_peer (const struct exchange *exchange, struct id *who)
@@ -60,7 +85,7 @@ static void read_peer (const struct exchange *exchange, struct id *who)
 struct id visitor_address (const struct exchange *exchange)
 {
     struct id who = {0};
-    if (!exchange->gateway->options.trust_proxy || !read_forwarded (exchange, &who))
+    if (exchange->gateway->options.proxy_hops == 0 || !read_forwarded (exchange, &who))
         read_peer (exchange, &who);
     if (memcmp (who.b, ipv4, sizeof ipv4) != 0)
         memset (who.b + 8, 0, 8); /* a household has a network of 64 bits, and may use any address of it */
