@@ -214,9 +214,35 @@ static bool read_file (const uint8_t *file, size_t len, struct span *span)
     return rule[0] == '\0' || add_rule (span, rule, last);
 }
 
+static FILE *open_in (const char *folder, const char *name)
+{
+    char path[512];
+    return snprintf (path, sizeof path, "%s/%s", folder, name) < (int) sizeof path ? fopen (path, "rbe") : NULL;
+}
+
+/* Browsers use former names such as Asia/Calcutta, for which some systems install no file. The database's text form
+ * has a line "L TARGET NAME" for each. */
+static FILE *open_link (const char *folder, const char *name)
+{
+    char line[256], target[65], link[65];
+    FILE *list = open_in (folder, "tzdata.zi");
+    bool found = false;
+    if (list == NULL)
+        return NULL;
+    while (!found && fgets (line, sizeof line, list) != NULL)
+        found = line[0] == 'L' && sscanf (line, "L %64s %64s", target, link) == 2 && strcmp (link, name) == 0;
+    fclose (list);
+    return found ? open_in (folder, target) : NULL;
+}
+
 const char *zone_file_read (const char *name, int64_t now, struct zone_room *room, struct time_zone *zone)
 {
-    char path[100];
+    return zone_file_read_in (FOLDER, name, now, room, zone);
+}
+
+const char *zone_file_read_in (
+    const char *folder, const char *name, int64_t now, struct zone_room *room, struct time_zone *zone)
+{
     static const char none[] = "is no time zone; write one such as Europe/London";
     *zone = (struct time_zone){.name = bytes_of (room->name, strlen (name)), .changes = room->changes};
     if (name[0] == '\0' || name[0] == '/' || zone->name.len >= sizeof room->name)
@@ -224,8 +250,9 @@ const char *zone_file_read (const char *name, int64_t now, struct zone_room *roo
     memcpy (room->name, name, zone->name.len + 1);
     if (!zone_is_valid (zone))
         return none;
-    snprintf (path, sizeof path, FOLDER "/%s", name);
-    FILE *in = fopen (path, "rbe");
+    FILE *in = open_in (folder, name);
+    if (in == NULL)
+        in = open_link (folder, name);
     uint8_t *file = in != NULL ? malloc (FILE_BYTES_MAX) : NULL;
     size_t len = file != NULL ? fread (file, 1, FILE_BYTES_MAX, in) : 0;
     struct span span = {.from = now - 10 * YEAR_S, .to = now + 20 * YEAR_S, .zone = zone, .room = room};
@@ -236,7 +263,7 @@ const char *zone_file_read (const char *name, int64_t now, struct zone_room *roo
     zone->has_changes = zone->changes_count > 0;
     if (fine)
         return NULL;
-    in = fopen (FOLDER "/Etc/UTC", "rbe");
+    in = open_in (folder, "Etc/UTC");
     if (in == NULL)
         return "cannot be looked up: this machine has no zone files; install tzdata";
     fclose (in);

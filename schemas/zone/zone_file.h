@@ -16,5 +16,8 @@ struct zone_room {
 /* Reads the zone of that name ("Europe/London"), with its changes from ten years before `now` (seconds since 1970) to twenty after. NULL, or why not
  * in words that follow the name. */
 const char *zone_file_read (const char *name, int64_t now, struct zone_room *room, struct time_zone *zone);
+/* The same from another folder than the system's. */
+const char *zone_file_read_in (
+    const char *folder, const char *name, int64_t now, struct zone_room *room, struct time_zone *zone);
 
 #endif

@@ -8,6 +8,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <time.h>
+#include <unistd.h>
 
 #include "schemas/zone/zone_file.h"
 
@@ -93,11 +94,34 @@ static void test_zone__what_is_none_is_refused (void **state)
         assert_non_null (zone_file_read (wrong[i], NOW, &room, &zone));
 }
 
+static void test_zone__a_former_name_needs_no_file_of_its_own (void **state)
+{
+    static const char *const installed[] = {"tzdata.zi", "America"}; /* but not US/ */
+    char folder[] = "/tmp/zones-XXXXXX", paths[2][64], target[64];
+    (void) state;
+    assert_non_null (mkdtemp (folder));
+    for (size_t i = 0; i < 2; i++) {
+        snprintf (paths[i], sizeof paths[i], "%s/%s", folder, installed[i]);
+        snprintf (target, sizeof target, "/usr/share/zoneinfo/%s", installed[i]);
+        assert_int_equal (symlink (target, paths[i]), 0);
+    }
+    const char *unknown = zone_file_read_in (folder, "US/Arizon", NOW, &room, &zone);
+    const char *former = zone_file_read_in (folder, "US/Arizona", NOW, &room, &zone);
+    unlink (paths[0]);
+    unlink (paths[1]);
+    rmdir (folder);
+    assert_non_null (unknown);
+    assert_null (former);
+    assert_int_equal (zone.offset_s, -7 * 3600);
+    assert_string_equal (room.name, "US/Arizona");
+}
+
 int main (void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test (test_zone__every_zone_is_as_the_library_has_it),
         cmocka_unit_test (test_zone__an_hour_is_left_out_in_spring_and_comes_twice_in_autumn),
+        cmocka_unit_test (test_zone__a_former_name_needs_no_file_of_its_own),
         cmocka_unit_test (test_zone__what_is_none_is_refused),
     };
     return cmocka_run_group_tests (tests, NULL, NULL);
