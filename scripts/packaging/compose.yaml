@@ -21,6 +21,7 @@ services:
         umask 077
         test -e /etc/maitred/admin.token ||
           maitred create-cluster --dir /etc/maitred --data /var/lib/maitred --hosts 172.30.74.11,172.30.74.12,172.30.74.13
+        sed -i 's/endpoint = 127.0.0.1:/endpoint = 0.0.0.0:/' /etc/maitred/node-*.conf # metrics, for Prometheus
         for service in gateway worker; do
           cd /var/lib/maitre-$$service
           cp /etc/maitred/cluster.client .

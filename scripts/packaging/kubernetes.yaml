@@ -59,6 +59,7 @@ spec:
               n=$((${HOSTNAME##*-} + 1))
               cd /secret
               install -m 0600 nodes.conf cluster.secret node-$n.conf node-$n.secret /etc/maitred
+              sed -i 's/endpoint = 127.0.0.1:/endpoint = 0.0.0.0:/' /etc/maitred/node-$n.conf # metrics, for Prometheus
           volumeMounts:
             - {name: secret, mountPath: /secret, readOnly: true}
             - {name: files, mountPath: /etc/maitred}
@@ -125,6 +126,7 @@ spec:
     metadata:
       labels: {app: maitre-gateway}
     spec:
+      terminationGracePeriodSeconds: 30 # the preStop hook, and up to 10 s for requests in progress
       automountServiceAccountToken: false
       securityContext: {runAsNonRoot: true, runAsUser: 10001, runAsGroup: 10001, fsGroup: 10001}
       containers:
@@ -140,6 +142,9 @@ spec:
           resources:
             requests: {cpu: 100m, memory: 128Mi}
             limits: {memory: 1Gi}
+          lifecycle:
+            preStop: # requests keep arriving until every proxy has learned that the pod is ending
+              exec: {command: [sleep, '15']}
           livenessProbe:
             httpGet: {path: /livez, port: metrics}
           readinessProbe:

@@ -259,6 +259,7 @@ containers_serve() {
   on 3 "$("$ROOT/test/machines/containers.py" "$ROOT/scripts/packaging/$1")"
   until_true 60 web http://10.77.0.13:8080/v1/providers --fail
   until_true 30 on 3 'curl -sf 127.0.0.1:8082/metrics | grep -x "maitre_worker_active 1"'
+  until_true 30 web http://10.77.0.13:7701/metrics --fail
   same 404 "$(web_status http://10.77.0.13:8080/metrics)" "metrics at the public port"
   run -1 on 3 'journalctl | grep "no good API key"'
   machines destroy 3
