@@ -6,6 +6,7 @@
 #include "node/services/billing/billing.h"
 #include "node/services/stock/calendar.h"
 #include "schemas/runtime/assert.h"
+#include "schemas/zone/guest_allowance.h"
 
 #define DAY_MS UINT64_C (86400000)
 
@@ -190,17 +191,6 @@ static uint64_t units_of_offer (const struct reserve_item *items, size_t count, 
     return units;
 }
 
-static uint64_t daily_limit (const struct offer_head *head, const struct policy *policy)
-{
-    if (policy->has_guest_daily_units)
-        return policy->guest_daily_units;
-    uint64_t bucket_s = calendar_bucket_s (head), buckets = RESERVE_GUEST_DAILY_NIGHTS;
-    if (bucket_s > 0 && bucket_s < ZONE_DAY_S)
-        buckets = (uint64_t) RESERVE_GUEST_DAILY_DAYS_OF_SLOTS * ZONE_DAY_S / bucket_s;
-    uint64_t units = buckets * head->capacity;
-    return units > RESERVE_GUEST_DAILY_UNITS_LEAST ? units : RESERVE_GUEST_DAILY_UNITS_LEAST;
-}
-
 /* A guest may wait while the others have the whole share, but not for more than the share. */
 static struct excess excess_of_share (
     struct service_call *call, const struct demand *demand, const struct others *others, uint64_t percent)
@@ -227,7 +217,8 @@ static struct excess excess_of_policy (
 {
     const struct offer_head *head = others->head;
     const struct reservation *old = demand->old;
-    uint64_t wanted = units_of_offer (demand->items, demand->count, &head->offer), daily = daily_limit (head, policy);
+    uint64_t wanted = units_of_offer (demand->items, demand->count, &head->offer);
+    uint64_t daily = guest_allowance (policy, calendar_bucket_s (head), head->capacity);
     uint64_t most = policy->has_guest_units ? policy->guest_units : RESERVE_GUEST_UNITS_DEFAULT;
     bool grows = old == NULL || wanted > units_of_offer (old->items, old->items_count, &head->offer);
     if (grows && wanted > most)

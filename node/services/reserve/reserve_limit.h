@@ -12,11 +12,8 @@
 
 #include "node/services/reserve/reserve.h"
 
-/* The defaults of an offer's policy; schemas/catalog.cddl. */
+/* A default of an offer's policy; schemas/catalog.cddl. */
 #define RESERVE_GUEST_UNITS_DEFAULT 30
-#define RESERVE_GUEST_DAILY_UNITS_LEAST 100
-#define RESERVE_GUEST_DAILY_NIGHTS 31
-#define RESERVE_GUEST_DAILY_DAYS_OF_SLOTS 7
 
 /* False after refusing (GUEST_LIMIT) a basket that is too much for a caller without an account. `old` is the reservation
  * whose items it replaces, or NULL. */
