@@ -22,6 +22,7 @@
 #include "router/gateway/exchange/calls.h"
 #include "router/gateway/docs/docs.h"
 #include "router/gateway/server/handshakes.h"
+#include "router/gateway/api/guest_share.h"
 
 #define SWEEP_MS 1000
 #define DRAIN_MS 10000 /* for requests under way when the program is told to stop */
@@ -50,6 +51,10 @@ static const char usage[] = "usage: maitre-gateway [--listen 127.0.0.1:8080] [--
                             "  --address-rate N       requests per second allowed from one address; further\n"
                             "                         requests get 429 (default: no limit)\n"
                             "  --token-rate N         the same limit for one access token or API key\n"
+                            "  --address-writes N     writes per hour allowed to the guests and customers at\n"
+                            "                         one address (default: 0, which means no limit)\n"
+                            "  --guest-share PERCENT  one address's share of what guests without an account\n"
+                            "                         may book or order (default: 100)\n"
                             "  --trust-proxy          take the client's address from X-Forwarded-For\n"
                             "  --proxy-hops N         the same, if that address is the Nth from the end\n"
                             "  --key-file FILE        file with an API key that has the gateway scope\n"
@@ -104,6 +109,8 @@ static void take_options (struct gateway_options *options, int argc, char **argv
         CONNECTIONS,
         ADDRESS_RATE,
         TOKEN_RATE,
+        ADDRESS_WRITES,
+        GUEST_SHARE,
         TRUST_PROXY,
         PROXY_HOPS,
         PID,
@@ -119,12 +126,17 @@ static void take_options (struct gateway_options *options, int argc, char **argv
         {"plain", 0, NULL, PLAIN}, {"host", 1, NULL, HOST}, {"cors", 1, NULL, CORS}, {"site", 1, NULL, SITE},
         {"timeout", 1, NULL, TIMEOUT}, {"body-max", 1, NULL, BODY}, {"connections", 1, NULL, CONNECTIONS},
         {"address-rate", 1, NULL, ADDRESS_RATE}, {"token-rate", 1, NULL, TOKEN_RATE},
+        {"address-writes", 1, NULL, ADDRESS_WRITES}, {"guest-share", 1, NULL, GUEST_SHARE},
         {"trust-proxy", 0, NULL, TRUST_PROXY}, {"proxy-hops", 1, NULL, PROXY_HOPS}, {"pid-file", 1, NULL, PID},
         {"key-file", 1, NULL, KEY_FILE}, {"cards", 0, NULL, CARDS}, {"metrics", 1, NULL, METRICS},
         {"log-format", 1, NULL, LOG_FORMAT}, {"openapi", 0, NULL, OPENAPI}, {"version", 0, NULL, 'V'},
         {"help", 0, NULL, HELP}, {0}};
-    *options = (struct gateway_options){
-        .host = "127.0.0.1", .port = 8080, .deadline_ms = 5000, .body_max = 262144, .connections_max = 4000};
+    *options = (struct gateway_options){.host = "127.0.0.1",
+        .port = 8080,
+        .deadline_ms = 5000,
+        .body_max = 262144,
+        .connections_max = 4000,
+        .guest_share = 100};
     for (int option; (option = getopt_long (argc, argv, "h", names, NULL)) != -1;) {
         switch (option) {
         case LISTEN:
@@ -168,10 +180,16 @@ static void take_options (struct gateway_options *options, int argc, char **argv
             options->connections_max = program_number ("--connections", optarg, 1, 1000000);
             break;
         case ADDRESS_RATE:
-            options->address_rate = program_number ("--address-rate", optarg, 1, 1000000);
+            options->address_rate = program_number ("--address-rate", optarg, 0, 1000000);
             break;
         case TOKEN_RATE:
-            options->token_rate = program_number ("--token-rate", optarg, 1, 1000000);
+            options->token_rate = program_number ("--token-rate", optarg, 0, 1000000);
+            break;
+        case ADDRESS_WRITES:
+            options->address_writes = program_number ("--address-writes", optarg, 0, 1000000);
+            break;
+        case GUEST_SHARE:
+            options->guest_share = program_number ("--guest-share", optarg, 1, 100);
             break;
         case TRUST_PROXY:
             options->proxy_hops = options->proxy_hops > 0 ? options->proxy_hops : 1;
@@ -229,7 +247,7 @@ static void make_room (struct gateway *gateway)
     gateway->room = malloc (gateway->room_size);
     gateway->kinds = kinds_new ();
     if (gateway->room == NULL || gateway->kinds == NULL || !limits_open (gateway) || !imports_init (gateway) ||
-        !docs_prepare (gateway))
+        !docs_prepare (gateway) || !guest_share_init (gateway))
         program_fail ("there is", "no memory");
 }
 
@@ -378,6 +396,7 @@ int main (int argc, char **argv)
     http_close (&gateway);
     metrics_close (&gateway);
     tls_unload ();
+    guest_share_close (&gateway);
     limits_close (&gateway);
     kinds_destroy (&gateway.kinds);
     free (gateway.room);

@@ -9,6 +9,8 @@
 #include "schemas/generated/cluster.h"
 #include "schemas/generated/methods.h"
 #include "router/gateway/exchange/calls.h"
+#include "router/gateway/api/guest_share.h"
+#include "schemas/zone/guest_allowance.h"
 
 static void step (struct exchange *exchange);
 
@@ -78,6 +80,9 @@ static struct kind kind_of (struct kinds *kinds, const struct catalog_get_reply 
             .start_minute = (uint8_t) found->offer.start_minute,
             .pool = found->offer.bucket_kind == BUCKET_KIND_POOL,
             .first = (uint32_t) found->offer.first_bucket};
+    kind.guest_allowance = found->has_offer
+                               ? guest_allowance (&found->offer.policy, kind.bucket_s, found->offer.capacity)
+                               : found->provider.menu.guest_orders;
     kind.until_ms = gateway_now_ms () + KINDS_GOOD_MS;
     return kind;
 }
@@ -152,6 +157,7 @@ static void answered (struct maitre *client, uint64_t call, const struct maitre_
     (void) call;
     if (events_show (exchange, reply) || photos_answered (exchange, reply))
         return;
+    guest_share_settle (exchange, reply);
     watch_hears (exchange, reply);
     forget_changed (exchange);
     show_reply (exchange, reply);
@@ -205,6 +211,11 @@ void api_admit_queued (struct gateway *gateway)
         work_run (exchange, api_again);
 }
 
+static bool is_write (const struct method *method)
+{
+    return method->class == METHOD_WRITE || method->class == METHOD_SYSTEM_WRITE;
+}
+
 /* Encodes and sends; request is one that fields_read has made. */
 static void send_request (struct exchange *exchange, void *request, uint8_t *out, size_t out_size)
 {
@@ -212,7 +223,7 @@ static void send_request (struct exchange *exchange, void *request, uint8_t *out
     struct codec_error why;
     size_t len;
     uint32_t hash = 0;
-    bool write = method->class == METHOD_WRITE || method->class == METHOD_SYSTEM_WRITE;
+    bool write = is_write (method);
     if (!is_admitted (exchange, request))
         return;
     if (write && exchange->once.given && !exchange->once.taken && once_take (exchange, request, out, out_size))
@@ -235,6 +246,8 @@ static void send_request (struct exchange *exchange, void *request, uint8_t *out
     if (method->route == ROUTE_ID)
         exchange->subject = method_routing_id (method, request);
     exchange->context.about = fields_offer (method->request, request);
+    if (!guest_share_admit (exchange, request))
+        return;
     watch_asks (exchange, bytes_of (out, len));
     if (api_call (exchange, method->name, bytes_of (out, len), exchange->token, &exchange->request_id, answered))
         related_read_early (exchange, request);
@@ -296,7 +309,10 @@ void api_go_on (struct exchange *exchange)
     if (takes_password (exchange->method->name)) {
         exchange->token[0] = '\0';
         exchange->principal = (struct id){0};
+        exchange->appointed = false;
     }
+    if (is_write (exchange->method) && !limits_admit_write (exchange))
+        return;
     exchange->makes = exchange->route->made != NULL && json_object_get (exchange->input, "id") == NULL;
     if (exchange->makes)
         json_object_set_new (exchange->input, "id", json_string (none)); /* until ids_make */

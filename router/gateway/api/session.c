@@ -77,8 +77,13 @@ static void use_token (struct exchange *exchange, const char *token)
 {
     struct token_claims claims;
     snprintf (exchange->token, sizeof exchange->token, "%s", token);
-    if (read_claims (token, &claims))
-        exchange->principal = claims.principal;
+    exchange->guest = strncmp (token, "guest.", strlen ("guest.")) == 0;
+    if (exchange->guest || !read_claims (token, &claims))
+        return;
+    exchange->principal = claims.principal;
+    exchange->guest = claims.kind == PRINCIPAL_KIND_GUEST;
+    exchange->appointed = (claims.roles & ~(uint64_t) ROLE_CUSTOMER) != 0 || claims.kind == PRINCIPAL_KIND_API_KEY ||
+                          claims.kind == PRINCIPAL_KIND_MEMBER_KEY;
 }
 
 /* ---- the cookie */
@@ -262,7 +267,8 @@ static void refresh (struct exchange *exchange)
         return;
     }
     /* Several requests may come with this cookie at once, over several gateways: all get the same tokens. */
-    api_call (exchange, "auth.Refresh", bytes_of (body, len), "", NULL, refreshed);
+    if (limits_admit_login (exchange))
+        api_call (exchange, "auth.Refresh", bytes_of (body, len), "", NULL, refreshed);
 }
 
 bool session_has_credentials (const struct exchange *exchange)
@@ -350,6 +356,8 @@ static void end_session (struct exchange *exchange)
     }
     struct revoke_sessions_request request = {
         .login = bytes_text (exchange->session->login), .has_session = true, .session = exchange->session->id};
+    if (!limits_admit_login (exchange))
+        return;
     if (codec_encode (&revoke_sessions_request_type, &request, body, sizeof body, &len) == STATUS_OK)
         api_call (exchange, "auth.Revoke", bytes_of (body, len), exchange->session->access, NULL, logged_out);
     else
@@ -382,7 +390,8 @@ bool session_route (struct exchange *exchange)
         else
             tell (exchange);
     } else if (strcmp (exchange->verb, "POST") == 0) {
-        log_in (exchange);
+        if (limits_admit_login (exchange))
+            log_in (exchange);
     } else if (strcmp (exchange->verb, "DELETE") == 0) {
         log_out (exchange);
     } else {

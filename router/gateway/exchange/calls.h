@@ -13,8 +13,8 @@
 
 #include "router/gateway/exchange/gateway.h"
 
-/* Like maitre_start, but failures go to the callback. The texts in the options of a read must live as long as the
- * exchange. False: there is no memory, and the callback does not run. */
+/* Like maitre_start, but failures go to the callback. The texts in the options of a read must live until the
+ * callback. False: there is no memory, and the callback does not run. */
 bool calls_start (struct exchange *exchange, const char *method, struct bytes body,
     const struct maitre_call_options *options, maitre_reply_fn *answer, void *user);
 

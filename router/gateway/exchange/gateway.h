@@ -54,6 +54,8 @@ struct gateway_options {
     const char *site;
     uint32_t deadline_ms, body_max, connections_max;
     uint32_t address_rate, token_rate; /* requests a second; 0: no limit */
+    uint32_t address_writes;           /* an hour; 0: no limit */
+    uint32_t guest_share;              /* percent; 100: no limit */
     uint32_t proxy_hops;               /* entries of X-Forwarded-For that trusted proxies add; 0: it is ignored */
     bool cards;                        /* the site offers to pay by card */
     const char *metrics;               /* the address of the private listener; NULL: none */
@@ -96,7 +98,8 @@ struct gateway {
     char key[GATEWAY_TOKEN_MAX + 1]; /* its own API key; "": none */
     struct MHD_Daemon *daemon;
     struct kinds *kinds;
-    struct route_admission *by_address, *by_token; /* NULL: no limit */
+    struct guest_share *guest_share;
+    struct route_admission *by_address, *by_token, *writes, *logins; /* NULL: no limit */
     uint8_t *room; /* scratch space for one request or reply; each running step has its own */
     size_t room_size;
     struct gateway_counters counters;
@@ -192,6 +195,9 @@ struct exchange {
     json_t *input;
     struct session *session; /* of the site's cookie; NULL: none */
     struct id principal;     /* as the token says; the cluster judges it */
+    bool guest;              /* the token is a guest's key or link */
+    bool appointed;          /* it is an API key, or has a role that an administrator gives */
+    bool claims_checked;     /* api/guest_share.c */
     struct id request_id;
     struct once once;
     struct provider_ticket ticket; /* in the gateway's queue */
@@ -292,6 +298,9 @@ void limits_close (struct gateway *gateway);
 /* False: there were too many, and the exchange has its answer. */
 bool limits_admit_address (struct exchange *exchange);
 bool limits_admit_token (struct exchange *exchange);
+bool limits_admit_write (struct exchange *exchange);
+/* For the writes of the site's session. They are counted apart, so that guests' writes cannot lock out the staff. */
+bool limits_admit_login (struct exchange *exchange);
 /* Counts one more request of the address, and answers nothing. False: there were too many. */
 bool limits_charge_address (struct exchange *exchange);
 /* How many more requests are admitted, in the answer's headers. */

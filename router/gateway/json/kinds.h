@@ -14,7 +14,7 @@
 #define KINDS_GOOD_MS 60000
 
 struct kind {
-    struct id offer;              /* or provider, which has nothing but a zone */
+    struct id offer;              /* or provider, which has only a zone and an allowance */
     struct id provider;           /* of the offer */
     const struct time_zone *zone; /* of the provider; NULL: UTC */
     uint64_t until_ms;            /* good until then; 0: an empty place */
@@ -23,6 +23,7 @@ struct kind {
     bool pool;                    /* it has no bucket but `first` */
     bool no_offer;                /* no offer has this id */
     uint32_t first;
+    uint64_t guest_allowance; /* units a day of an offer, or waiting orders of a provider */
 };
 
 struct kinds;
