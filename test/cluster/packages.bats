@@ -60,6 +60,8 @@ teardown() {
   until_true 20 on 1 'curl -sf 127.0.0.1:8082/metrics | grep -x "maitre_worker_active 1"'
   same 404 "$(web_status https://10.77.0.11/metrics --header 'Host: localhost')" "metrics from outside"
   on 1 'curl -sf 127.0.0.1:8081/metrics | grep maitre_gateway_requests_total'
+  web https://10.77.0.11/v1/providers --include | grep -i '^RateLimit-Policy: "address"'
+  on 1 'grep "rate_per_s = [1-9]" /etc/maitred/node-1.conf'
   run -1 on 1 'journalctl -u maitre-gateway | grep "no good API key"'
 }
 

@@ -250,6 +250,16 @@ node_apply_monitor() {
   fi
 }
 
+# All anonymous visitors share one allowance in a node, so it exceeds what a gateway lets one address read.
+node_apply_limits() {
+  local config
+  config=$(node_config)
+  ! grep -qE '^ +rate_(per_s|burst) *=' "$config" || return 0 # the operator's own values stay
+  grep -q '^limits' "$config" || sed -i '$ a limits' "$config"
+  sed -i 's/^limits.*/&\n    rate_per_s = 10000\n    rate_burst = 100000/' "$config"
+  systemctl try-restart "maitred@$node"
+}
+
 node_restarts() { systemctl show --value --property NRestarts "maitred@$node"; }
 
 # node_keeps_exiting RESTARTS_BEFORE: a node that takes over a new key restarts once, which is no failure.
@@ -269,6 +279,7 @@ node_fail_exiting() {
 
 node_start() {
   local restarts began=$EPOCHSECONDS
+  node_apply_limits
   node_apply_monitor
   systemctl --quiet is-active "maitred@$node" || step "Starting node $node"
   systemctl --quiet enable --now "maitred@$node" || unit_fail "maitred@$node" "node $node does not start"

@@ -4,6 +4,7 @@
 
 GATEWAY_METRICS_PORT=8081
 WORKER_METRICS_PORT=8082
+GATEWAY_LIMITS=(--address-rate 100 --token-rate 100 --address-writes 1000 --guest-share 25)
 
 site_host() {
   local endpoint
@@ -69,7 +70,7 @@ gateway_options() {
   local prefix=/run/credentials/maitre-gateway.service/file_ listen
   listen=$(gateway_listen)
   printf '%s\n' --listen "$listen" --key-file "${prefix}key" \
-    --metrics "${settings[monitor]:-127.0.0.1}:$GATEWAY_METRICS_PORT"
+    --metrics "${settings[monitor]:-127.0.0.1}:$GATEWAY_METRICS_PORT" "${GATEWAY_LIMITS[@]}"
   if has proxy; then
     printf '%s\n' --plain --trust-proxy
   else
