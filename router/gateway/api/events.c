@@ -14,10 +14,10 @@
 #include <string.h>
 
 #include "router/gateway/api/api.h"
+#include "router/gateway/exchange/calls.h"
 #include "schemas/generated/common.h"
 #include "schemas/generated/events.h"
 #include "schemas/generated/methods.h"
-#include "router/gateway/exchange/calls.h"
 
 #define EVENT_STREAM "text/event-stream"
 #define WAIT_MS 15000     /* then a line without an event tells both sides that the other is there */
@@ -349,8 +349,6 @@ static bool take_request (struct stream *stream)
     arena_init (&arena, stream->gateway->room, stream->gateway->room_size);
     if (fields_read (&exchange->context, exchange->route->request, exchange->input, &arena, &stream->request) ==
         STATUS_OK) {
-        field = why.path;
-        message = why.message;
         if (codec_encode_explained (&events_read_request_type, &stream->request, encoded, sizeof encoded, &len, &why) ==
             STATUS_OK) {
             for (size_t i = 0; i < stream->request.kinds_count; i++)
@@ -358,6 +356,8 @@ static bool take_request (struct stream *stream)
             stream->request.kinds = stream->kinds;
             return true;
         }
+        field = why.path;
+        message = why.message;
     }
     problem_answer (exchange, MHD_HTTP_BAD_REQUEST, "BAD_REQUEST", field[0] != '\0' ? field : NULL, "%s %s",
         field[0] != '\0' ? field : "the request", message);

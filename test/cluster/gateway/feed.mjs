@@ -78,6 +78,7 @@ test ("what is wrong with a request is named", async () => {
   for (const bad of ["", "hello", cursor.slice (0, -1), `${cursor}A`, ofShard])
     assert.deepEqual (await refusal (`cursor=${bad}`), [400, "BAD_CURSOR", "cursor"]);
   assert.deepEqual (await refusal ("limit=1001"), [400, "BAD_REQUEST", "limit"]);
+  assert.match ((await call ("GET", "/v1/events?limit=1001")).json.detail, /^limit .*1000/);
   assert.deepEqual (await refusal ("colour=red"), [400, "BAD_REQUEST", "colour"]);
   assert.deepEqual (await refusal ("all=true"), [400, "BAD_REQUEST", "all"]);
   assert.deepEqual ((await refusal (`customer=${ann.session.user}`, partner.token)).slice (0, 2), [403, "NOT_YOURS"]);
