@@ -12,17 +12,17 @@
 #include <sys/signalfd.h>
 
 #include "router/gateway/api/api.h"
+#include "router/gateway/api/guest_share.h"
+#include "router/gateway/docs/docs.h"
 #include "router/gateway/docs/openapi.h"
+#include "router/gateway/exchange/calls.h"
+#include "router/gateway/server/handshakes.h"
 #include "router/gateway/server/server.h"
 #include "router/gateway/server/tls.h"
 #include "router/program/program.h"
 #include "router/program/program_log.h"
 #include "router/program/program_notify.h"
 #include "schemas/generated/methods.h"
-#include "router/gateway/exchange/calls.h"
-#include "router/gateway/docs/docs.h"
-#include "router/gateway/server/handshakes.h"
-#include "router/gateway/api/guest_share.h"
 
 #define SWEEP_MS 1000
 #define DRAIN_MS 10000 /* for requests under way when the program is told to stop */

@@ -59,6 +59,10 @@ mjs() { node --test --test-reporter=tap "$BATS_TEST_DIRNAME/gateway/$1.mjs" 3>&-
   mjs rush
 }
 
+@test "visitors share the thread, the reads and the allowances of guests" {
+  mjs fairness
+}
+
 @test "a response that differs from openapi.json is noticed" {
   mjs description
 }

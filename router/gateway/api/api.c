@@ -3,13 +3,13 @@
 #include <string.h>
 
 #include "router/gateway/api/api.h"
+#include "router/gateway/api/guest_share.h"
 #include "router/gateway/api/once.h"
+#include "router/gateway/exchange/calls.h"
 #include "router/gateway/exchange/problem_text.h"
 #include "schemas/generated/catalog.h"
 #include "schemas/generated/cluster.h"
 #include "schemas/generated/methods.h"
-#include "router/gateway/exchange/calls.h"
-#include "router/gateway/api/guest_share.h"
 #include "schemas/zone/guest_allowance.h"
 
 static void step (struct exchange *exchange);

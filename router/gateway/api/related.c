@@ -13,10 +13,10 @@
 #include <string.h>
 
 #include "router/gateway/api/api.h"
-#include "router/gateway/exchange/resource.h"
-#include "schemas/generated/methods.h"
 #include "router/gateway/exchange/calls.h"
+#include "router/gateway/exchange/resource.h"
 #include "schemas/generated/catalog.h"
+#include "schemas/generated/methods.h"
 
 #define ROUND_MAX 64 /* reads that one request has under way */
 #define REPLIES_BYTES_MAX ((size_t) 8 * 1024 * 1024)

@@ -3,9 +3,9 @@
 #include <string.h>
 
 #include "router/gateway/api/api.h"
+#include "router/gateway/exchange/calls.h"
 #include "router/gateway/exchange/resource.h"
 #include "schemas/generated/methods.h"
-#include "router/gateway/exchange/calls.h"
 
 /* A copy, for the time after the callback. */
 static bool keep (struct exchange *exchange, const struct maitre_reply *reply)

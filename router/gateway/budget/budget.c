@@ -8,6 +8,17 @@
 
 #include "schemas/runtime/assert.h"
 
+#if defined(__SANITIZE_ADDRESS__)
+#define BUDGET_SANITIZED
+#elif defined(__has_feature)
+#if __has_feature(address_sanitizer)
+#define BUDGET_SANITIZED
+#endif
+#endif
+#ifdef BUDGET_SANITIZED
+#include <sanitizer/asan_interface.h>
+#endif
+
 #define GUARD_BYTES ((size_t) 1 << 20)
 #define STACK_BYTES ((size_t) 2 << 20) /* jansson's parser recurses up to 2,048 levels */
 #define COPY_BYTES 65536
@@ -23,16 +34,44 @@ struct budget_task {
 _Thread_local int64_t budget_left;
 static _Thread_local struct budget_task *running;
 
+#ifdef BUDGET_SANITIZED
+/* AddressSanitizer must be notified of each change of stack, and warns about any use of swapcontext. */
+static void enter_stack (void *fake_stack, ucontext_t *previous)
+{
+    const void *bottom;
+    __sanitizer_finish_switch_fiber (fake_stack, &bottom, &previous->uc_stack.ss_size);
+    previous->uc_stack.ss_sp = (void *) (uintptr_t) bottom;
+}
+
+static void switch_stack (ucontext_t *from, ucontext_t *to)
+{
+    volatile bool back = false;
+    void *fake_stack;
+    __sanitizer_start_switch_fiber (&fake_stack, to->uc_stack.ss_sp, to->uc_stack.ss_size);
+    getcontext (from);
+    if (!back) {
+        back = true;
+        setcontext (to);
+    }
+    enter_stack (fake_stack, to);
+}
+#else
+#define enter_stack(fake_stack, previous) ((void) 0)
+#define switch_stack swapcontext
+#define ASAN_UNPOISON_MEMORY_REGION(memory, bytes) ((void) 0)
+#endif
+
 void budget_pause (void)
 {
     if (running != NULL)
-        swapcontext (&running->own, &running->caller);
+        switch_stack (&running->own, &running->caller);
     else
         budget_left = INT64_MAX;
 }
 
 static void task_main (void)
 {
+    enter_stack (NULL, &running->caller);
     while (running != NULL) {
         running->function (running->argument);
         running->function = NULL;
@@ -67,8 +106,10 @@ void budget_task_destroy (struct budget_task **task)
     if (*task == NULL)
         return;
     maitre_assert ((*task)->function == NULL);
-    if ((*task)->memory != MAP_FAILED)
+    if ((*task)->memory != MAP_FAILED) {
+        ASAN_UNPOISON_MEMORY_REGION ((*task)->memory + GUARD_BYTES, STACK_BYTES);
         munmap ((*task)->memory, (*task)->bytes);
+    }
     free (*task);
     *task = NULL;
 }
@@ -85,7 +126,7 @@ bool budget_task_run (struct budget_task *task, void (*function) (void *), void 
     task->argument = argument;
     running = task;
     budget_left = *left;
-    swapcontext (&task->caller, &task->own);
+    switch_stack (&task->caller, &task->own);
     *left = budget_left;
     running = NULL;
     return task->function == NULL;

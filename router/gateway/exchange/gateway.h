@@ -17,12 +17,12 @@
 #include <microhttpd.h>
 
 #include "router/gateway/exchange/provider_queue.h"
+#include "router/gateway/exchange/work.h"
 #include "router/gateway/json/fields.h"
 #include "router/metrics/histogram.h"
 #include "schemas/generated/web.h"
 #include "schemas/runtime/ids.h"
 #include "schemas/runtime/method.h"
-#include "router/gateway/exchange/work.h"
 
 #define GATEWAY_TOKEN_MAX 1024 /* schemas/wire.cddl */
 #define TRACEPARENT_LEN 55

@@ -3,8 +3,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "schemas/runtime/assert.h"
 #include "router/gateway/budget/budget.h"
+#include "schemas/runtime/assert.h"
 
 #define FIRST_BYTES 8192
 #define ESCAPE_BYTES_MAX 6   /* \u001F */

@@ -13,12 +13,12 @@
 #include "router/gateway/api/api.h"
 #include "router/gateway/api/once.h"
 #include "router/gateway/api/photo_cache.h"
+#include "router/gateway/exchange/calls.h"
+#include "router/gateway/server/handshakes.h"
 #include "router/gateway/server/server.h"
 #include "router/gateway/server/tls.h"
 #include "router/gateway/server/uploads.h"
 #include "router/program/program_log.h"
-#include "router/gateway/exchange/calls.h"
-#include "router/gateway/server/handshakes.h"
 
 #define IDLE_S 75    /* a connection that says nothing */
 #define HEADERS_S 15 /* from its first line to the end of its headers */
