@@ -3,7 +3,7 @@
 #include <gnutls/gnutls.h>
 #include <sys/epoll.h>
 
-#define RESUMED_MAX 4 /* in one loop iteration, because each may need a signature */
+#define RESUMED_MAX 16 /* in one loop iteration, because each may need a signature */
 
 void handshakes_add (struct gateway *gateway, struct handshake *handshake, struct MHD_Connection *connection, int fd)
 {

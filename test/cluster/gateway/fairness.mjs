@@ -159,7 +159,7 @@ withGateway ("one address gets only its share of the orders that may wait", shar
   const first = await order ("192.0.2.1");
   assert.equal ((await order ("192.0.2.1")).json.reason, "GUEST_LIMIT");
   assert.equal ((await order ("192.0.2.2")).code, 201);
-  await good ("POST", `/v1/orders/${first.json.id}/advance`, { token: admin, body: { event: "accept" } });
+  await good ("POST", `/v1/orders/${first.json.id}/accept`, { token: admin });
   assert.equal ((await order ("192.0.2.1")).code, 201);
 });
 
