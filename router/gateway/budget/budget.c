@@ -23,8 +23,15 @@
 #define STACK_BYTES ((size_t) 2 << 20) /* jansson's parser recurses up to 2,048 levels */
 #define COPY_BYTES 65536
 
+/* Where the code on one stack continues. */
+struct stack {
+    ucontext_t context;
+    void *jump[5]; /* of __builtin_setjmp */
+    bool has_jump;
+};
+
 struct budget_task {
-    ucontext_t own, caller;
+    struct stack own, caller;
     uint8_t *memory; /* the guard, the stack and the scratch space; only pages that are used cost anything */
     size_t bytes;
     void (*function) (void *); /* NULL: it has returned */
@@ -36,28 +43,50 @@ static _Thread_local struct budget_task *running;
 
 #ifdef BUDGET_SANITIZED
 /* AddressSanitizer must be notified of each change of stack, and warns about any use of swapcontext. */
-static void enter_stack (void *fake_stack, ucontext_t *previous)
+static void enter_stack (void *fake_stack, struct stack *previous)
 {
     const void *bottom;
-    __sanitizer_finish_switch_fiber (fake_stack, &bottom, &previous->uc_stack.ss_size);
-    previous->uc_stack.ss_sp = (void *) (uintptr_t) bottom;
+    __sanitizer_finish_switch_fiber (fake_stack, &bottom, &previous->context.uc_stack.ss_size);
+    previous->context.uc_stack.ss_sp = (void *) (uintptr_t) bottom;
 }
 
-static void switch_stack (ucontext_t *from, ucontext_t *to)
+static void switch_stack (struct stack *from, struct stack *to)
 {
     volatile bool back = false;
     void *fake_stack;
-    __sanitizer_start_switch_fiber (&fake_stack, to->uc_stack.ss_sp, to->uc_stack.ss_size);
-    getcontext (from);
+    __sanitizer_start_switch_fiber (&fake_stack, to->context.uc_stack.ss_sp, to->context.uc_stack.ss_size);
+    getcontext (&from->context);
     if (!back) {
         back = true;
-        setcontext (to);
+        setcontext (&to->context);
     }
     enter_stack (fake_stack, to);
 }
+#elif defined(__x86_64__) && !defined(__CET__) && !defined(__clang__) && !defined(__SANITIZE_THREAD__)
+/* This saves the system call of swapcontext, four times a request. It would not work with shadow stacks (CET).
+ * noipa keeps gcc from assuming that no other code runs during the call. */
+__attribute__ ((noipa)) static void jump_to (struct stack *to)
+{
+    if (to->has_jump)
+        __builtin_longjmp (to->jump, 1);
+    setcontext (&to->context);
+}
+
+__attribute__ ((noipa)) static void switch_stack (struct stack *from, struct stack *to)
+{
+    from->has_jump = true;
+    if (__builtin_setjmp (from->jump) == 0)
+        jump_to (to);
+}
 #else
+static void switch_stack (struct stack *from, struct stack *to)
+{
+    swapcontext (&from->context, &to->context);
+}
+#endif
+
+#ifndef BUDGET_SANITIZED
 #define enter_stack(fake_stack, previous) ((void) 0)
-#define switch_stack swapcontext
 #define ASAN_UNPOISON_MEMORY_REGION(memory, bytes) ((void) 0)
 #endif
 
@@ -81,11 +110,11 @@ static void task_main (void)
 
 static bool prepare_stack (struct budget_task *task)
 {
-    if (mprotect (task->memory, GUARD_BYTES, PROT_NONE) != 0 || getcontext (&task->own) != 0)
+    if (mprotect (task->memory, GUARD_BYTES, PROT_NONE) != 0 || getcontext (&task->own.context) != 0)
         return false;
     (void) madvise (task->memory, task->bytes, MADV_NOHUGEPAGE);
-    task->own.uc_stack = (stack_t){.ss_sp = task->memory + GUARD_BYTES, .ss_size = STACK_BYTES};
-    makecontext (&task->own, task_main, 0);
+    task->own.context.uc_stack = (stack_t){.ss_sp = task->memory + GUARD_BYTES, .ss_size = STACK_BYTES};
+    makecontext (&task->own.context, task_main, 0);
     return true;
 }
 
