@@ -98,6 +98,7 @@ static void fill_session (
     stripe_form_add_number (form, "expires_at", expires_s >= now_s + PAGE_S_MIN ? expires_s : now_s + PAGE_S);
     stripe_form_add (form, "allowed_payment_method_types[0]", "card");
     stripe_form_add (form, "adaptive_pricing[enabled]", "false"); /* the books have one currency for a payment */
+    stripe_form_add (form, "managed_payments[enabled]", "false"); /* some accounts have it on by default */
     stripe_form_add (form, "line_items[0][quantity]", "1");
     stripe_form_add (form, "line_items[0][price_data][currency]", currency);
     stripe_form_add_number (form, "line_items[0][price_data][unit_amount]", amount);
@@ -127,7 +128,7 @@ static enum task_end open_page (struct payment_visit *visit)
     json_t *session = NULL;
     uint64_t amount;
     if (!stripe_amount (payment->currency, payment->amount_minor, &amount))
-        return payment_refuse (visit, "Stripe takes only whole amounts in this currency");
+        return payment_refuse (visit, stripe_amount_rule (payment->currency));
     if (!describe_page (run, payment, &page))
         return payment_retry (run);
     fill_session (visit, &page, amount, &form);
@@ -268,7 +269,7 @@ enum task_end payment_capture (struct payment_visit *visit)
     struct stripe_form form = {0};
     uint64_t amount;
     if (!stripe_amount (visit->payment->currency, visit->payment->step->amount_minor, &amount))
-        return payment_refuse (visit, "Stripe takes only whole amounts in this currency");
+        return payment_refuse (visit, stripe_amount_rule (visit->payment->currency));
     stripe_form_add_number (&form, "amount_to_capture", amount);
     return finish (visit, &form);
 }

@@ -156,7 +156,7 @@ enum task_end payment_refund (struct payment_visit *visit)
     uint64_t amount;
     char key[64];
     if (!stripe_amount (payment->currency, payment->step->amount_minor, &amount))
-        return payment_refuse (visit, "Stripe refunds only whole amounts in this currency");
+        return payment_refuse (visit, stripe_amount_rule (payment->currency));
     if (find_refund (visit, &end))
         return end;
     if (visit->read_only) {

@@ -216,11 +216,26 @@ static bool has_extra_decimals (const char *currency)
     return strcmp (currency, "ISK") == 0 || strcmp (currency, "UGX") == 0;
 }
 
+static bool has_three_decimals (const char *currency)
+{
+    static const char *const currencies[] = {"BHD", "JOD", "KWD", "OMR", "TND"};
+    for (size_t i = 0; i < sizeof currencies / sizeof *currencies; i++)
+        if (strcmp (currency, currencies[i]) == 0)
+            return true;
+    return false;
+}
+
+const char *stripe_amount_rule (const char *currency)
+{
+    return has_three_decimals (currency) ? "Stripe takes only multiples of 0.010 in this currency; round the amount"
+                                         : "Stripe takes only whole amounts in this currency";
+}
+
 bool stripe_amount (const char *currency, uint64_t amount_minor, uint64_t *amount)
 {
     bool whole_only = strcmp (currency, "MGA") == 0;
     *amount = has_extra_decimals (currency) ? amount_minor * 100 : whole_only ? amount_minor / 100 : amount_minor;
-    return !whole_only || amount_minor % 100 == 0;
+    return amount_minor % (whole_only ? 100 : has_three_decimals (currency) ? 10 : 1) == 0;
 }
 
 uint64_t stripe_amount_minor (const char *currency, uint64_t amount)

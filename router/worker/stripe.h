@@ -65,6 +65,8 @@ bool stripe_has_status (const json_t *object, const char *status);
 
 /* Converts from the minor units of ISO 4217 to Stripe's. False: Stripe cannot express the amount. */
 bool stripe_amount (const char *currency, uint64_t amount_minor, uint64_t *amount);
+/* Why stripe_amount refuses amounts in this currency, for people. */
+const char *stripe_amount_rule (const char *currency);
 uint64_t stripe_amount_minor (const char *currency, uint64_t amount);
 
 #endif

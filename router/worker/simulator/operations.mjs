@@ -29,6 +29,7 @@ const new_session = shape ({
   client_reference_id: text (200),
   expires_at: integer (),
   line_items: list (shape ({ price_data, quantity: integer (1) }, ["price_data", "quantity"])),
+  managed_payments: shape ({ enabled: boolean }, ["enabled"]),
   metadata,
   mode: one_of ("payment"),
   payment_intent_data: shape ({ capture_method: one_of ("automatic", "automatic_async", "manual"),

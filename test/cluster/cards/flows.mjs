@@ -48,6 +48,7 @@ test ("an abandoned payment is not polled, and its page closes with the hold", a
   const { id, reservation } = await begin (seaview, { return_url: "https://hotel.example/thanks?a=1&b=2" });
   const session = stripe.own.get ("checkout.session", (await reaches (id, "action_required")).reference);
   assert.equal (session.success_url, "https://hotel.example/thanks?a=1&b=2");
+  assert.deepEqual (session.managed_payments, { enabled: false });
   await events_read ();
   assert.ok (calls.filter (call => call.id === session.id).length <= 4, "at most the first visits and the rounds read it");
   await ask ("reserve.Release", { reservation });
@@ -223,13 +224,13 @@ test ("of two refunds for one step, which release 0.1.0 could send, one stands f
 });
 
 test ("amounts are in Stripe's units", () => Promise.all ([
-  ...[["ISK", 900000], ["MGA", 90], ["JPY", 9000]].map (async ([currency, amount]) => {
+  ...[["ISK", 900000], ["MGA", 90], ["JPY", 9000], ["KWD", 9000]].map (async ([currency, amount]) => {
     const { id, intent } = await paid (await hotel ({ currency }));
     assert.equal (kept_at_stripe (id), amount);
     stripe.own.refund ({ payment_intent: intent, amount: amount / 3 });
     await refunded (id, PRICE / 3);
   }),
-  ...[["MGA", 9050, /whole amounts/], ["GBP", 29, /minimum/]].map (async ([currency, price_minor, problem]) => {
+  ...[["MGA", 9050, /whole amounts/], ["KWD", 9005, /multiples of 0\.010/], ["GBP", 29, /minimum/]].map (async ([currency, price_minor, problem]) => {
     const { id } = await begin (await hotel ({ currency, price_minor }));
     assert.match ((await reaches (id, "declined")).steps[0].problem, problem);
   }),
