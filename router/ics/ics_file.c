@@ -1,5 +1,6 @@
 #include "router/ics/ics_file.h"
 
+#include <ctype.h>
 #include <stdio.h>
 #include <string.h>
 #include <time.h>
@@ -84,6 +85,18 @@ static void describe (icalcomponent *event, const struct ics_item *item)
         icalcomponent_set_description (event, printable (lines, text));
 }
 
+/* RFC 6068: most punctuation of an address is percent-encoded in its URI. */
+static void add_organizer (icalcomponent *event, const char *address)
+{
+    char uri[TEXT_SIZE] = "mailto:";
+    size_t len = strlen (uri);
+    for (const char *c = address; *c != '\0' && len + sizeof "%00" <= sizeof uri; c++) {
+        bool plain = isalnum ((unsigned char) *c) || strchr ("@.-_+", *c) != NULL;
+        len += (size_t) snprintf (uri + len, sizeof uri - len, plain ? "%c" : "%%%02X", (unsigned char) *c);
+    }
+    icalcomponent_add_property (event, icalproperty_new_organizer (uri));
+}
+
 void ics_file_add_item (struct ics_file *file, const struct ics_item *item)
 {
     static const icalproperty_status statuses[] = {[ICS_CONFIRMED] = ICAL_STATUS_CONFIRMED,
@@ -101,6 +114,8 @@ void ics_file_add_item (struct ics_file *file, const struct ics_item *item)
     icalcomponent_set_status (event, statuses[item->status]);
     if (*or_empty (item->address) != '\0')
         icalcomponent_set_location (event, printable (item->address, text));
+    if (item->organizer != NULL)
+        add_organizer (event, item->organizer);
     describe (event, item);
 }
 

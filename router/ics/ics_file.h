@@ -27,6 +27,7 @@ enum ics_status { ICS_CONFIRMED, ICS_TENTATIVE, ICS_CANCELLED };
 struct ics_item {
     const char *reservation, *provider, *offer;
     const char *address, *telephone, *reference, *reference_label; /* optional */
+    const char *organizer; /* an e-mail address; required in a mail (RFC 5546, 3.2.1) */
     size_t position;
     uint64_t version, quantity;
     enum ics_status status;

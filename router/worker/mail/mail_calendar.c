@@ -24,6 +24,7 @@ static void add_item (struct ics_file *file, const struct mail_about *about, siz
         .telephone = provider->telephone,
         .reference = reservation->reference,
         .reference_label = mail_word (about->language, MAIL_WORD_REFERENCE),
+        .organizer = about->from->address,
         .position = i,
         .version = reservation->version,
         .quantity = item->quantity,

@@ -61,6 +61,7 @@ test ("guest and business each hear of a booking, a move and a cancellation, and
   await ask ("reserve.Cancel", { reservation }, key);
   const cancelled = await mail (email, "storniert");
   await mail (inn.email, "storniert");
+  assert.match (confirmation.calendar ?? "", /\r\nORGANIZER:mailto:town@example\.com\r\n/);
   for (const { calendar } of [confirmation, moved, cancelled])
     assert.ok (calendar?.includes (`UID:${reservation}-0@maitred\r\n`));
   await ask ("reserve.Reinstate", { reservation });
