@@ -1,14 +1,19 @@
 /* SMTP: hands a mail to the operator's server, and tries that server for --check. */
 #include <arpa/inet.h>
 #include <string.h>
+#include <sys/socket.h>
 
 #include "router/worker/mail/mail.h"
 #include "router/worker/worker.h"
 
-#define TIMEOUT_MS 20000
+#define TIMEOUT_MS 20000 /* to connect, for --check, and for the last mail of a worker that stops */
+#define UPLOAD_MS 120000 /* until the text is sent; giving up before that causes no duplicate */
+#define ACCEPT_S 600     /* for the reply to the final dot: RFC 5321, 4.5.3.2.6 */
 
 /* One conversation with the server. */
 struct session {
+    const struct worker *worker;
+    uint64_t started_ms;
     const char *text; /* what is left to upload */
     size_t left;
     char command[5];               /* the verb of the last command */
@@ -123,6 +128,8 @@ static void explain (struct run *run, const struct session *session, CURLcode co
     const char *why = session->why[0] != '\0' ? session->why : curl_easy_strerror (code);
     if (code == CURLE_PEER_FAILED_VERIFICATION)
         run_say (run, "the mail server's certificate is not trusted (see --mail-ca and --mail-tls): %s", why);
+    else if (code == CURLE_ABORTED_BY_CALLBACK)
+        run_say (run, "no answer from the mail server in time");
     else if (code == CURLE_USE_SSL_FAILED)
         run_say (run, "the mail server offers no TLS, which --mail-login and --mail-tls may require");
     else if (code == CURLE_LOGIN_DENIED || strncmp (session->reply, "530", 3) == 0)
@@ -134,28 +141,64 @@ static void explain (struct run *run, const struct session *session, CURLcode co
         run_say (run, "no answer from the mail server: %s", why);
 }
 
+/* libcurl asks about once a second. */
+static int is_overdue (void *user, curl_off_t to_receive, curl_off_t received, curl_off_t to_send, curl_off_t sent)
+{
+    const struct session *session = user;
+    uint64_t elapsed_ms = now_ms () - session->started_ms;
+    (void) to_receive;
+    (void) received;
+    (void) to_send;
+    (void) sent;
+    return (session->left > 0 && elapsed_ms > UPLOAD_MS) || (session->worker->stopping && elapsed_ms > TIMEOUT_MS);
+}
+
+/* libcurl keeps a connection whose last reply is outstanding, and the next mail would take that reply for its own. */
+static void disconnect (CURL *curl)
+{
+    curl_socket_t connection = CURL_SOCKET_BAD;
+    if (curl_easy_getinfo (curl, CURLINFO_ACTIVESOCKET, &connection) == CURLE_OK && connection != CURL_SOCKET_BAD)
+        shutdown (connection, SHUT_RDWR);
+}
+
+/* RFC 5321, 4.2.5. Some servers report the sender's daily quota after DATA, as 5.4.5, and that ends by itself. */
+static bool is_permanent (const struct session *session)
+{
+    if (strcmp (session->refused, "DATA") == 0)
+        return session->reply[0] == '5' && strstr (session->reply, "5.4.5") == NULL;
+    return strcmp (session->refused, "RCPT") == 0 && mail_refusal_is_final (session->reply);
+}
+
 enum task_end mail_send (struct run *run, const char *to, const char *text)
 {
     CURL *curl = run->curl;
     char from[MAIL_ADDRESS_SIZE + 2], rcpt[MAIL_ADDRESS_SIZE + 2];
-    struct session session = {.text = text, .left = strlen (text)};
+    struct session session = {.worker = run->worker, .started_ms = now_ms (), .text = text, .left = strlen (text)};
     snprintf (from, sizeof from, "<%s>", run->worker->options.mail_sender.address);
     snprintf (rcpt, sizeof rcpt, "<%s>", to);
     struct curl_slist *recipients = curl_slist_append (NULL, rcpt);
     begin (run, &session);
+    curl_easy_setopt (curl, CURLOPT_CONNECTTIMEOUT_MS, (long) TIMEOUT_MS);
+    curl_easy_setopt (curl, CURLOPT_TIMEOUT_MS, UPLOAD_MS + 1000L * ACCEPT_S);
+    curl_easy_setopt (curl, CURLOPT_SERVER_RESPONSE_TIMEOUT, (long) ACCEPT_S);
+    curl_easy_setopt (curl, CURLOPT_XFERINFOFUNCTION, is_overdue);
+    curl_easy_setopt (curl, CURLOPT_XFERINFODATA, &session);
+    curl_easy_setopt (curl, CURLOPT_NOPROGRESS, 0L);
     curl_easy_setopt (curl, CURLOPT_MAIL_FROM, from);
     curl_easy_setopt (curl, CURLOPT_MAIL_RCPT, recipients);
     curl_easy_setopt (curl, CURLOPT_UPLOAD, 1L);
     curl_easy_setopt (curl, CURLOPT_READFUNCTION, give);
     curl_easy_setopt (curl, CURLOPT_READDATA, &session);
     CURLcode code = recipients != NULL ? curl_easy_perform (curl) : CURLE_OUT_OF_MEMORY;
+    if (code != CURLE_OK)
+        disconnect (curl);
     curl_easy_reset (curl); /* it points into this function's stack */
     curl_slist_free_all (recipients);
     if (code == CURLE_OK)
         return TASK_DONE;
     hide_address (session.reply, to);
     explain (run, &session, code);
-    return strcmp (session.refused, "RCPT") == 0 && mail_refusal_is_final (session.reply) ? TASK_DEAD : TASK_AGAIN;
+    return is_permanent (&session) ? TASK_DEAD : TASK_AGAIN;
 }
 
 bool mail_check (struct run *run)
