@@ -25,6 +25,7 @@ static enum task_end fail (struct run *run)
 }
 
 struct reader {
+    struct maitre_id customer; /* whom the mail is counted for, also if the business reads it */
     bool has_account;
     char to[MAIL_ADDRESS_SIZE], language[36]; /* empty: they have none, or do not say */
     const char *wrong;                        /* with the address that they gave; NULL: nothing */
@@ -55,7 +56,7 @@ static bool find_reader (struct run *run, const struct maitre_id *customer, cons
     struct maitred_get_user_request who = {.user = *customer};
     struct maitred_get_user_reply *user = NULL;
     struct maitred_get_profile_reply *found = NULL;
-    *reader = (struct reader){.has_account = true};
+    *reader = (struct reader){.customer = *customer, .has_account = true};
     if (contact != NULL) {
         take_address (reader, contact->email);
         take_language (reader, contact->language);
@@ -165,6 +166,8 @@ static enum task_end deliver (struct run *run, const struct reader *reader, cons
     if (about->provider != NULL) {
         charge.purpose = mail_is_notification (about->news) ? MAIL_FOR_BUSINESS : MAIL_FOR_CUSTOMER;
         charge.provider = about->provider->provider->provider;
+        charge.owner = about->provider->provider->owner;
+        charge.customer = reader->customer;
         charge.mails_per_day = about->provider->provider->mails_per_day;
     }
     if (!mail_limit_admit (limit, &charge, now_ms ())) {
@@ -274,7 +277,7 @@ static enum task_end tell_business (struct run *run, const struct maitred_task *
     const char *site = run->worker->options.site;
     const struct maitred_contact *contact = about->reservation->contact;
     char link[LINK_SIZE], reply_to[MAIL_ADDRESS_SIZE] = "", provider[MAITRE_ID_TEXT_SIZE], id[MAITRE_ID_TEXT_SIZE];
-    struct reader reader = {.has_account = true};
+    struct reader reader = {.customer = about->reservation->customer, .has_account = !about->reservation->guest};
     if (!look_up (run, &task->provider, &about->provider))
         return fail (run);
     if (!wants_notification (task, about))

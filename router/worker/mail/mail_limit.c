@@ -6,9 +6,10 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define SETS 8192
+#define SETS 16384
 #define WAYS 8
-#define ADDRESS_BYTES_MAX 320 /* with the prefix that names the sender */
+#define ADDRESS_BYTES_MAX 400 /* with the prefix that names the sender */
+#define QUOTAS_MAX 5
 
 struct count {
     uint64_t address; /* its hash */
@@ -113,46 +114,75 @@ void mail_limit_return (struct mail_limit *limit, const char *address, bool has_
     pthread_mutex_unlock (&limit->lock);
 }
 
-/* ---- a mail's two counts */
+/* ---- a mail's counts */
 
-static void name_own_count (const struct mail_charge *mail, char out[ADDRESS_BYTES_MAX])
+struct quota {
+    char name[ADDRESS_BYTES_MAX];
+    uint32_t mails, reserve;
+};
+
+static struct quota quota_of (const struct mail_charge *mail, const char *scope, const struct maitre_id *business,
+    const struct maitre_id *customer, uint32_t mails, uint32_t reserve)
 {
-    char id[MAITRE_ID_TEXT_SIZE];
-    maitre_id_format (&mail->provider, id);
-    snprintf (out, ADDRESS_BYTES_MAX, "%d:%s:%s", (int) mail->purpose, id, mail->to);
+    struct quota quota = {.mails = mails, .reserve = reserve};
+    char first[MAITRE_ID_TEXT_SIZE] = "", second[MAITRE_ID_TEXT_SIZE] = "";
+    if (business != NULL)
+        maitre_id_format (business, first);
+    if (customer != NULL)
+        maitre_id_format (customer, second);
+    snprintf (quota.name, sizeof quota.name, "%d:%s:%s:%s:%s", (int) mail->purpose, scope, first, second, mail->to);
+    return quota;
 }
 
-static void name_total (const struct mail_charge *mail, char out[ADDRESS_BYTES_MAX])
+/* Returns their number. The first one is that of the customer at the provider. */
+static size_t list_quotas (const struct mail_charge *mail, struct quota quotas[QUOTAS_MAX])
 {
-    snprintf (out, ADDRESS_BYTES_MAX, "%d:all:%s", (int) mail->purpose, mail->to);
+    if (mail->purpose == MAIL_FOR_RESET) { /* the cluster limits each account */
+        quotas[0] = quota_of (mail, "all", NULL, NULL, MAIL_LIMIT_RESETS, 0);
+        return 1;
+    }
+    const struct maitre_id *customer = mail->has_account ? &mail->customer : NULL;
+    const struct maitre_id *owner = maitre_id_is_zero (&mail->owner) ? &mail->provider : &mail->owner;
+    bool notifies = mail->purpose == MAIL_FOR_BUSINESS;
+    uint32_t usual = mail->has_account ? MAIL_LIMIT_USERS : MAIL_LIMIT_GUESTS;
+    uint32_t own = notifies ? MAIL_LIMIT_NOTIFICATIONS : mail->mails_per_day != 0 ? mail->mails_per_day : usual;
+    uint32_t total = notifies ? MAIL_LIMIT_BUSINESS_TOTAL : MAIL_LIMIT_CUSTOMER_TOTAL;
+    quotas[0] = quota_of (mail, "pair", &mail->provider, customer, own, 0);
+    quotas[1] = quota_of (mail, mail->has_account ? "users" : "guests", &mail->provider, NULL, own, (own + 4) / 5);
+    if (!notifies && own > MAIL_LIMIT_USERS)
+        return 2; /* what an operator has granted does not come out of the other providers' total */
+    quotas[2] = quota_of (mail, "customer", NULL, customer, total / 2, total / 4);
+    quotas[3] = quota_of (mail, "owner", owner, NULL, total / 2, total / 4);
+    quotas[4] = quota_of (mail, "all", NULL, NULL, total, 0);
+    return QUOTAS_MAX;
+}
+
+static void return_quotas (struct mail_limit *limit, const struct quota *quotas, size_t count)
+{
+    for (size_t i = 0; i < count; i++)
+        mail_limit_return (limit, quotas[i].name, false);
 }
 
 bool mail_limit_admit (struct mail_limit *limit, const struct mail_charge *mail, uint64_t time_ms)
 {
-    static const uint32_t totals[] = {[MAIL_FOR_CUSTOMER] = MAIL_LIMIT_CUSTOMER_TOTAL,
-        [MAIL_FOR_BUSINESS] = MAIL_LIMIT_BUSINESS_TOTAL,
-        [MAIL_FOR_RESET] = MAIL_LIMIT_RESETS};
-    char own[ADDRESS_BYTES_MAX], all[ADDRESS_BYTES_MAX];
-    uint32_t most = mail->purpose == MAIL_FOR_CUSTOMER   ? mail->mails_per_day
-                    : mail->purpose == MAIL_FOR_BUSINESS ? MAIL_LIMIT_NOTIFICATIONS
-                                                         : MAIL_LIMIT_RESETS;
-    name_own_count (mail, own);
-    name_total (mail, all);
-    if (!mail_limit_take (limit, own, mail->has_account, most, time_ms))
-        return false;
-    if (mail_limit_take (limit, all, false, most > totals[mail->purpose] ? most : totals[mail->purpose], time_ms))
-        return true;
-    mail_limit_return (limit, own, mail->has_account);
-    return false;
+    struct quota quotas[QUOTAS_MAX];
+    size_t count = list_quotas (mail, quotas);
+    uint32_t first_mails = quotas[0].mails < MAIL_LIMIT_FIRST ? quotas[0].mails : MAIL_LIMIT_FIRST;
+    bool is_first = mail_limit_take (limit, quotas[0].name, false, first_mails, time_ms);
+    for (size_t i = is_first ? 1 : 0; i < count; i++) {
+        uint32_t mails = quotas[i].mails + (is_first ? quotas[i].reserve : 0);
+        if (!mail_limit_take (limit, quotas[i].name, false, mails, time_ms)) {
+            return_quotas (limit, quotas, i);
+            return false;
+        }
+    }
+    return true;
 }
 
 void mail_limit_withdraw (struct mail_limit *limit, const struct mail_charge *mail)
 {
-    char name[ADDRESS_BYTES_MAX];
-    name_own_count (mail, name);
-    mail_limit_return (limit, name, mail->has_account);
-    name_total (mail, name);
-    mail_limit_return (limit, name, false);
+    struct quota quotas[QUOTAS_MAX];
+    return_quotas (limit, quotas, list_quotas (mail, quotas));
 }
 
 /* ---- what was said about a booking */

@@ -8,7 +8,10 @@
  * Invariants
  *   1. An address has one count for guests without an account and one for users, so guests cannot use up a user's mail.
  *   2. A count lasts MAIL_LIMIT_WINDOW_MS from its first mail. When the table is full, the lowest counts are forgotten first.
- *   3. Each purpose has a total of its own, which is above the default limit of one provider or account.
+ *   3. Each purpose has a total of its own. No customer and no owner can use more than three quarters of it. Guest keys
+ *      cost nothing, so all guests without an account are one customer.
+ *   4. The counts of a provider, a customer and an owner have a reserve, which only a customer's first mails from each
+ *      provider may use.
  */
 #ifndef MAITRED_ROUTER_WORKER_MAIL_LIMIT_H
 #define MAITRED_ROUTER_WORKER_MAIL_LIMIT_H
@@ -22,6 +25,7 @@
 #define MAIL_LIMIT_CUSTOMER_TOTAL 200 /* from all providers together */
 #define MAIL_LIMIT_BUSINESS_TOTAL 3000
 #define MAIL_LIMIT_RESETS 60 /* for all accounts together */
+#define MAIL_LIMIT_FIRST 3   /* mails of one customer and provider that may use the reserves */
 
 enum mail_purpose { MAIL_FOR_CUSTOMER, MAIL_FOR_BUSINESS, MAIL_FOR_RESET };
 
@@ -30,6 +34,8 @@ struct mail_charge {
     enum mail_purpose purpose;
     const char *to;
     struct maitre_id provider; /* zero for a reset link */
+    struct maitre_id owner;    /* of the provider; zero if it has none */
+    struct maitre_id customer; /* whose booking or order it is; ignored without an account */
     bool has_account;
     uint32_t mails_per_day; /* the provider's, 0 for the default */
 };
@@ -40,7 +46,7 @@ struct mail_limit;
 struct mail_limit *mail_limit_new (void);
 void mail_limit_destroy (struct mail_limit **limit);
 
-/* Counts the mail for its provider and in the address's total. False, and nothing is counted, if either is used up. */
+/* Counts the mail in each count that it belongs to. False, and nothing is counted, if one is used up. */
 bool mail_limit_admit (struct mail_limit *limit, const struct mail_charge *mail, uint64_t time_ms);
 
 /* Takes back the counts of a mail that was not sent. */

@@ -75,6 +75,47 @@ static void test_worker_mail_limit__an_address_has_a_total_for_each_purpose (voi
     mail_limit_destroy (&limit);
 }
 
+/* Sends all that it may for each of several providers and customers. */
+static unsigned flood (struct mail_limit *limit, struct mail_charge mail, unsigned providers, unsigned customers)
+{
+    unsigned admitted = 0;
+    for (unsigned i = 0; i < providers * customers; i++) {
+        mail.provider.b[0] = (uint8_t) (i / customers);
+        mail.customer.b[0] = (uint8_t) (i % customers);
+        while (mail_limit_admit (limit, &mail, 5))
+            admitted++;
+    }
+    return admitted;
+}
+
+static void test_worker_mail_limit__no_single_party_uses_up_an_address (void **state)
+{
+    (void) state;
+    static const struct {
+        struct mail_charge stranger;
+        unsigned providers, customers, admitted;
+        struct mail_charge next;
+    } cases[] = {
+        {{.has_account = true}, 100, 1, 150, {.has_account = true}}, /* one account */
+        {{.has_account = true}, 100, 1, 150, {.has_account = false}},
+        {{.has_account = false}, 100, 20, 150, {.has_account = true}}, /* guest keys */
+        {{.has_account = false}, 20, 20, 130, {.provider = {{200}}}},
+        {{.has_account = true, .owner = {{1}}}, 100, 20, 150, {.provider = {{200}}}}, /* one owner */
+        {{.has_account = true, .mails_per_day = 1000}, 1, 1, 1000, {.provider = {{200}}}},
+        {{.purpose = MAIL_FOR_BUSINESS, .has_account = true}, 1, 1, 1000, {.has_account = true}},
+    };
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+        struct mail_limit *limit = mail_limit_new ();
+        struct mail_charge stranger = cases[i].stranger, next = cases[i].next;
+        stranger.to = next.to = "ann@example.com";
+        next.purpose = stranger.purpose;
+        next.customer.b[0] = 200;
+        assert_int_equal (flood (limit, stranger, cases[i].providers, cases[i].customers), cases[i].admitted);
+        assert_true (mail_limit_admit (limit, &next, 6));
+        mail_limit_destroy (&limit);
+    }
+}
+
 static void test_worker_mail_limit__an_unchanged_booking_is_a_repeat (void **state)
 {
     (void) state;
@@ -100,6 +141,7 @@ int main (void)
         cmocka_unit_test (test_worker_mail_limit__an_address_gets_its_share_each_day),
         cmocka_unit_test (test_worker_mail_limit__other_addresses_do_not_reset_a_count),
         cmocka_unit_test (test_worker_mail_limit__an_address_has_a_total_for_each_purpose),
+        cmocka_unit_test (test_worker_mail_limit__no_single_party_uses_up_an_address),
         cmocka_unit_test (test_worker_mail_limit__an_unchanged_booking_is_a_repeat),
     };
     return cmocka_run_group_tests (tests, NULL, NULL);
