@@ -129,6 +129,8 @@ enum task_end calendar_fetch_run (struct run *run, const struct maitred_task *ta
 {
     const struct maitred_calendar_request request = {.calendar = task->about};
     struct maitred_calendar_reply *found = NULL;
+    if (!run->worker->leads)
+        return TASK_DONE; /* it is still due for the worker that has taken over */
     if (maitred_calendar_get (run->client, &request, NULL, &found) != MAITRE_OK)
         return fail (run);
     const char *url = found->calendar.url;

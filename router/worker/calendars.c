@@ -1,8 +1,11 @@
 /* The rounds in which due calendars are found and handed to the threads. */
 #include "router/worker/calendars.h"
 
+#include <jansson.h>
 #include <stdlib.h>
 #include <string.h>
+
+#include "router/worker/queue.h"
 
 #define PAGE_SIZE 64
 #define ROUND_MS_MAX 30000
@@ -10,15 +13,25 @@
 
 static void start_fetch (struct worker *worker, const struct maitred_calendar *calendar)
 {
-    const struct maitred_task task = {.kind = CALENDARS_TASK_KIND, .about = calendar->calendar};
+    struct calendar_round *round = &worker->calendars;
+    char id[MAITRE_ID_TEXT_SIZE];
+    maitre_id_format (&calendar->calendar, id);
+    if (round->fetching == NULL)
+        round->fetching = json_object ();
+    bool has_job = json_object_get (round->fetching, id) != NULL;
+    if (json_object_set_new (round->fetching, id, json_boolean (has_job && calendar->requested)) != 0 || has_job)
+        return;
+    const struct maitred_task task = {
+        .kind = CALENDARS_TASK_KIND, .provider = calendar->provider, .about = calendar->calendar};
     struct job *job = job_new (&task, JOB_WAITING);
-    if (job == NULL)
-        return; /* it is still due in the next round */
-    job->orphan = true;
-    if (job_run (worker, job))
-        worker->calendars.running++;
-    else
-        free (job);
+    if (job != NULL) {
+        job->orphan = true;
+        job->destination = queue_destination (calendar->url);
+        if (job_run (worker, job))
+            return;
+    }
+    free (job);
+    json_object_del (round->fetching, id); /* it is still due in the next round */
 }
 
 static void listed (struct maitre *client, uint64_t call, const struct maitre_reply *reply, void *user)
@@ -47,7 +60,7 @@ void calendars_tick (struct worker *worker, uint64_t now)
 {
     struct calendar_round *round = &worker->calendars;
     uint32_t interval_s = worker->options.calendar_interval_s;
-    if (round->asking || round->running > 0 || (round->page_len == 0 && now < round->next_ms))
+    if (round->asking || (round->page_len == 0 && now < round->next_ms))
         return;
     const struct maitred_calendar_list_request request = {.due_seconds = interval_s,
         .has_page_size = true,
@@ -66,13 +79,20 @@ void calendars_changed (struct worker *worker)
     worker->calendars.next_ms = 0;
 }
 
+void calendars_close (struct worker *worker)
+{
+    json_decref (worker->calendars.fetching);
+}
+
 void calendars_ended (struct worker *worker, const struct job *job)
 {
     char id[MAITRE_ID_TEXT_SIZE];
     if (job->task.kind != CALENDARS_TASK_KIND)
         return;
-    worker->calendars.running--;
     maitre_id_format (&job->task.about, id);
+    if (job->end == TASK_DONE && json_is_true (json_object_get (worker->calendars.fetching, id)))
+        calendars_changed (worker);
+    json_object_del (worker->calendars.fetching, id);
     if (job->end != TASK_DONE)
         worker_say ("calendar %s was not imported, and is tried again: %s", id, job->error);
 }

@@ -3,8 +3,8 @@
  * Module: router/worker. Thread safety: calendars_* belong to the main thread, and calendar_*_run to a pool's threads.
  *
  * A fetch is not a stored task, because the calendar's own record says when it is due. The main thread lists the due
- * calendars a page at a time, and asks for the next page when the jobs of the last one have ended. So no calendar is
- * fetched twice at once.
+ * calendars a page at a time, and skips those that have a job. So no calendar is fetched twice at once, and no round
+ * waits for a slow portal.
  */
 #ifndef MAITRED_ROUTER_WORKER_CALENDARS_H
 #define MAITRED_ROUTER_WORKER_CALENDARS_H
@@ -17,6 +17,7 @@
 /* ---- calendars.c */
 
 void calendars_tick (struct worker *worker, uint64_t now);
+void calendars_close (struct worker *worker);
 /* A calendar may have become due. */
 void calendars_changed (struct worker *worker);
 /* A job of no shard has ended, which may be a fetch. */

@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "router/worker/calendars.h"
-#include "router/worker/worker.h"
+#include "router/worker/queue.h"
 
 #define AGAIN_MS 500
 
@@ -28,7 +28,8 @@ static bool take (struct worker *worker, const struct maitred_list_hooks_reply *
         if (from->has_disabled_ms)
             continue;
         struct hook *hook = &hooks[worker->hooks_new_count++];
-        *hook = (struct hook){.hook = from->hook, .provider = from->provider};
+        *hook =
+            (struct hook){.hook = from->hook, .provider = from->provider, .destination = queue_destination (from->url)};
         for (size_t j = 0; j < from->kinds_count; j++)
             hook->kinds |= 1U << from->kinds[j];
     }
@@ -67,6 +68,14 @@ static bool ask (struct worker *worker, struct maitre_bytes page)
     worker->hooks_asking =
         maitred_hook_list_start (worker->client, &request, NULL, answered, worker, NULL) == MAITRE_OK;
     return worker->hooks_asking;
+}
+
+uint64_t hooks_destination (const struct worker *worker, const struct maitre_id *hook)
+{
+    for (size_t i = 0; i < worker->hooks_count; i++)
+        if (maitre_id_equal (&worker->hooks[i].hook, hook))
+            return worker->hooks[i].destination;
+    return 0;
 }
 
 void hooks_changed (struct worker *worker)

@@ -3,16 +3,17 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/eventfd.h>
+#include <sys/resource.h>
 #include <unistd.h>
 
-#include "router/worker/worker.h"
+#include "router/worker/queue.h"
 
 struct pool {
     struct worker *worker;
     const struct task_type *type;
     pthread_mutex_t lock;
     pthread_cond_t work;
-    struct job *first, **last;
+    struct queue queue;
     bool closing;
     pthread_t *threads;
     unsigned threads_count;
@@ -36,13 +37,11 @@ struct job *job_new (const struct maitred_task *task, enum job_state state)
 static struct job *take (struct pool *pool)
 {
     pthread_mutex_lock (&pool->lock);
-    while (pool->first == NULL && !pool->closing)
+    struct job *job = NULL;
+    while (!pool->closing && (job = queue_start (&pool->queue)) == NULL)
         pthread_cond_wait (&pool->work, &pool->lock);
-    struct job *job = pool->closing ? NULL : pool->first;
-    if (job != NULL) {
-        pool->first = job->next;
-        pool->last = pool->first == NULL ? &pool->first : pool->last;
-    }
+    if (pool->queue.lanes != NULL)
+        pthread_cond_signal (&pool->work); /* the end of one job may let two others start */
     pthread_mutex_unlock (&pool->lock);
     return job;
 }
@@ -95,6 +94,7 @@ static void *serve (void *argument)
         job->end = TASK_AGAIN;
         run.error[0] = '\0';
         run.later_ms = 0;
+        run.recipient_failed = false;
         maitre_id_format (&job->task.task, run.key);
         if (run.curl == NULL || (run.client == NULL && maitre_new (&options, &run.client, NULL) != MAITRE_OK))
             run_say (&run, "maitre-worker has no memory or descriptors left");
@@ -103,6 +103,10 @@ static void *serve (void *argument)
         memcpy (job->error, run.error, sizeof job->error);
         job->later_ms = run.later_ms;
         job->duration_ms = now_ms () - started_ms;
+        job->recipient_failed = run.recipient_failed;
+        pthread_mutex_lock (&pool->lock);
+        queue_finish (&pool->queue, job);
+        pthread_mutex_unlock (&pool->lock);
         give_back (worker, job);
     }
     maitre_destroy (&run.client);
@@ -112,6 +116,11 @@ static void *serve (void *argument)
 
 bool jobs_open (struct worker *worker)
 {
+    struct rlimit files;
+    if (getrlimit (RLIMIT_NOFILE, &files) == 0) { /* each thread has its own connections to the nodes */
+        files.rlim_cur = files.rlim_max;
+        (void) setrlimit (RLIMIT_NOFILE, &files);
+    }
     worker->wake = eventfd (0, EFD_CLOEXEC | EFD_NONBLOCK);
     worker->pools = calloc (task_types_count, sizeof *worker->pools);
     if (worker->wake < 0 || worker->pools == NULL || pthread_mutex_init (&worker->lock, NULL) != 0)
@@ -119,7 +128,7 @@ bool jobs_open (struct worker *worker)
     for (size_t i = 0; i < task_types_count; i++) {
         struct pool *pool = &worker->pools[i];
         const struct task_type *type = &task_types[i];
-        *pool = (struct pool){.worker = worker, .type = type, .last = &pool->first};
+        *pool = (struct pool){.worker = worker, .type = type, .queue = {.threads = type->threads}};
         pthread_mutex_init (&pool->lock, NULL);
         pthread_cond_init (&pool->work, NULL);
         if (type->is_on != NULL && !type->is_on (&worker->options))
@@ -142,11 +151,14 @@ void jobs_close (struct worker *worker)
         pool->closing = true;
         pthread_cond_broadcast (&pool->work);
         pthread_mutex_unlock (&pool->lock);
+    }
+    for (size_t i = 0; i < task_types_count; i++) {
+        struct pool *pool = &worker->pools[i];
         for (unsigned j = 0; j < pool->threads_count; j++)
             pthread_join (pool->threads[j], NULL);
         free (pool->threads);
-        for (struct job *job = pool->first, *next; job != NULL; job = next) {
-            next = job->next;
+        for (struct job *job; (job = queue_start (&pool->queue)) != NULL;) {
+            queue_finish (&pool->queue, job);
             job->state = JOB_WAITING;
             if (job->orphan)
                 free (job); /* others are their shard's */
@@ -157,20 +169,37 @@ void jobs_close (struct worker *worker)
     close (worker->wake);
 }
 
+/* NULL: the job's kind has no threads. */
+static struct pool *pool_of (const struct worker *worker, const struct job *job)
+{
+    for (size_t i = 0; i < task_types_count && worker->pools != NULL; i++)
+        if (task_types[i].kind == job->task.kind && worker->pools[i].threads_count > 0)
+            return &worker->pools[i];
+    return NULL;
+}
+
 bool job_run (struct worker *worker, struct job *job)
 {
-    struct pool *pool = NULL;
-    for (size_t i = 0; i < task_types_count; i++)
-        if (task_types[i].kind == job->task.kind)
-            pool = &worker->pools[i];
-    if (pool == NULL || pool->threads_count == 0)
+    struct pool *pool = pool_of (worker, job);
+    if (pool == NULL)
         return false;
-    job->state = JOB_RUNNING;
-    job->next = NULL;
     pthread_mutex_lock (&pool->lock);
-    *pool->last = job;
-    pool->last = &job->next;
+    bool added = queue_add (&pool->queue, job);
+    if (added)
+        job->state = JOB_RUNNING;
     pthread_cond_signal (&pool->work);
     pthread_mutex_unlock (&pool->lock);
-    return true;
+    return added;
+}
+
+bool job_recall (struct worker *worker, struct job *job)
+{
+    struct pool *pool = pool_of (worker, job);
+    if (job->state == JOB_RUNNING && pool != NULL) {
+        pthread_mutex_lock (&pool->lock);
+        if (queue_remove (&pool->queue, job))
+            job->state = JOB_WAITING;
+        pthread_mutex_unlock (&pool->lock);
+    }
+    return job->state != JOB_RUNNING;
 }

@@ -196,6 +196,7 @@ enum task_end mail_send (struct run *run, const char *to, const char *text)
     curl_slist_free_all (recipients);
     if (code == CURLE_OK)
         return TASK_DONE;
+    run->recipient_failed = strcmp (session.refused, "RCPT") == 0 || strcmp (session.refused, "DATA") == 0;
     hide_address (session.reply, to);
     explain (run, &session, code);
     return is_permanent (&session) ? TASK_DEAD : TASK_AGAIN;

@@ -437,6 +437,7 @@ static void finish (struct worker *worker)
     free (worker->shards);
     free (worker->hooks);
     free (worker->hooks_new);
+    calendars_close (worker);
     postcodes_close (worker);
     payments_close (worker);
     mail_limit_destroy (&worker->mail_limit);

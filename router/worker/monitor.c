@@ -23,7 +23,7 @@ static const char *const result_names[RESULTS] = {"done", "postponed", "failed",
 struct monitor {
     struct metrics_server *server;
     uint64_t next_ms;
-    uint64_t attempts[KINDS][RESULTS];
+    uint64_t attempts[KINDS][RESULTS], overflowed[KINDS];
     struct histogram durations[KINDS];
     char page[PAGE_BYTES];
 };
@@ -59,12 +59,19 @@ void monitor_count (struct worker *worker, const struct job *job)
     histogram_add (&worker->monitor->durations[kind_of (job)], job->duration_ms * 1000);
 }
 
+void monitor_count_overflow (struct worker *worker, const struct job *job)
+{
+    if (worker->monitor != NULL)
+        worker->monitor->overflowed[kind_of (job)]++;
+}
+
 static void add_queues (struct metrics_page *page, const struct worker *worker)
 {
-    uint64_t pending[KINDS] = {0}, failing[KINDS] = {0}, open = 0;
+    uint64_t pending[KINDS] = {0}, failing[KINDS] = {0}, open = 0, blocked = 0;
     for (uint32_t i = 0; i < worker->shards_count; i++) {
         const struct shard *shard = &worker->shards[i];
         open += shard->open;
+        blocked += shard_is_blocked (shard);
         for (size_t j = 0; j < shard->jobs_count; j++) {
             pending[kind_of (shard->jobs[j])]++;
             failing[kind_of (shard->jobs[j])] += shard->jobs[j]->task.attempts > 0;
@@ -72,6 +79,7 @@ static void add_queues (struct metrics_page *page, const struct worker *worker)
     }
     metrics_page_single (page, "shards_unread", "gauge", "Shards whose tasks the active worker has not loaded.",
         worker->leads ? worker->shards_count - open : 0);
+    metrics_page_single (page, "shards_blocked", "gauge", "Shards with so many tasks that new events wait.", blocked);
     metrics_page_declare (page, "tasks_pending", "gauge", "Tasks that are waiting or running. 0 on a standby worker.");
     for (size_t kind = 0; kind < KINDS; kind++)
         metrics_page_sample (page, "tasks_pending", kind_labels[kind], pending[kind]);
@@ -90,6 +98,9 @@ static void add_attempts (struct metrics_page *page, const struct monitor *monit
             metrics_page_sample (page, "attempts_total", labels, monitor->attempts[kind][result]);
         }
     }
+    metrics_page_declare (page, "tasks_overflowed_total", "counter", "Tasks abandoned above their provider's share.");
+    for (size_t kind = 0; kind < KINDS; kind++)
+        metrics_page_sample (page, "tasks_overflowed_total", kind_labels[kind], monitor->overflowed[kind]);
     metrics_page_declare (page, "attempt_duration_seconds", "histogram", "How long attempts at tasks took.");
     for (size_t kind = 0; kind < KINDS; kind++)
         metrics_page_histogram (page, "attempt_duration_seconds", kind_labels[kind], &monitor->durations[kind]);

@@ -14,6 +14,8 @@ void monitor_close (struct worker *worker);
 
 /* Counts an attempt that has ended, after it was decided whether its task is abandoned. */
 void monitor_count (struct worker *worker, const struct job *job);
+/* Counts a task that overflow.c has abandoned. */
+void monitor_count_overflow (struct worker *worker, const struct job *job);
 
 /* Call it in every loop iteration. */
 void monitor_tick (struct worker *worker, uint64_t now);

@@ -7,12 +7,11 @@
 
 #define READ_WAIT_MS 20000
 #define READ_EVENTS 50
-#define SAVE_MAX 100      /* rows of one save */
-#define HOOK_JOBS_MAX 300 /* of one webhook: a dead address must not fill the shard */
-#define SPARE_JOBS 1200   /* while the shard has fewer, a webhook may have more */
-#define JOBS_MAX 3500     /* then the feed waits */
-#define CURSOR_EVERY 1000 /* events without a task: their cursor is worth a write */
-#define AGAIN_MS 200      /* after a call that failed */
+#define SAVE_MAX 100        /* rows of one save */
+#define JOBS_MAX 3500       /* then the feed waits */
+#define AHEAD_JOBS_MAX 3950 /* then payments wait too */
+#define CURSOR_EVERY 1000   /* events without a task: their cursor is worth a write */
+#define AGAIN_MS 200        /* after a call that failed */
 #define FULL_MS 2000
 #define PAUSE_MS_MAX 3600000
 #define RETRY_AFTER_MS_MAX 86400000
@@ -50,9 +49,9 @@ static bool append (struct shard *shard, const struct maitred_task *task, enum j
     return true;
 }
 
-static void let_go (struct job *job)
+static void let_go (struct worker *worker, struct job *job)
 {
-    if (job->state == JOB_RUNNING)
+    if (!job_recall (worker, job))
         job->orphan = true; /* who takes it back frees it */
     else
         free (job);
@@ -61,7 +60,7 @@ static void let_go (struct job *job)
 void shard_drop (struct shard *shard)
 {
     for (size_t i = 0; i < shard->jobs_count; i++)
-        let_go (shard->jobs[i]);
+        let_go (shard->worker, shard->jobs[i]);
     free (shard->jobs);
     shard->jobs = NULL;
     shard->jobs_count = shard->jobs_size = 0;
@@ -69,7 +68,8 @@ void shard_drop (struct shard *shard)
     shard->opening = shard->saving = shard->reading = false;
     shard->unsaved = shard->unsaved_sent = 0;
     shard->catching_up = false;
-    shard->empty_round = 0;
+    shard->empty_round = shard->hooks_seq = 0;
+    shard->ahead_len = 0;
     shard->catch_up = shard->reminders = (struct sweep){0};
     shard->reminded_ms = shard->reminded_sent = 0;
     shard->due_ms = 0;
@@ -85,6 +85,11 @@ bool shard_take_up (struct shard *shard, const struct maitred_task *task)
         if (shard->jobs[i]->task.kind == task->kind && maitre_id_equal (&shard->jobs[i]->task.about, &task->about))
             return true;
     return append (shard, task, JOB_NEW);
+}
+
+bool shard_is_blocked (const struct shard *shard)
+{
+    return shard->jobs_count >= JOBS_MAX || shard->full;
 }
 
 bool shard_is_idle (const struct shard *shard)
@@ -196,16 +201,6 @@ static void open_start (struct shard *shard)
 
 /* ---- read: events become tasks */
 
-static bool is_crowded (const struct shard *shard, const struct maitre_id *hook)
-{
-    size_t count = 0;
-    if (shard->jobs_count < SPARE_JOBS)
-        return false;
-    for (size_t i = 0; i < shard->jobs_count; i++)
-        count += maitre_id_equal (&shard->jobs[i]->task.hook, hook);
-    return !maitre_id_is_zero (hook) && count >= HOOK_JOBS_MAX;
-}
-
 /* Ids sort by time, and have the placement hash of the task's provider if that is in this shard. */
 static struct maitre_id task_id (
     const struct shard *shard, const struct maitre_id *provider, uint64_t at_ms, uint64_t low)
@@ -219,24 +214,19 @@ static struct maitre_id task_id (
     return id;
 }
 
-static void append_dead (struct shard *shard, struct maitred_task *task, const char *error)
-{
-    task->dead = task->has_dead = true;
-    if (!append (shard, task, JOB_NEW)) {
-        shard->missed = true;
-        return;
-    }
-    struct job *job = shard->jobs[shard->jobs_count - 1];
-    snprintf (job->error, sizeof job->error, "%s", error);
-    job->task.error = job->error;
-}
-
 void shard_add_dead (struct shard *shard, const struct maitred_task *task)
 {
     struct maitred_task made = *task;
     made.due_ms = wall_ms ();
     made.task = task_id (shard, &task->provider, made.due_ms, 0);
-    append_dead (shard, &made, task->error);
+    made.dead = made.has_dead = true;
+    if (!append (shard, &made, JOB_NEW)) {
+        shard->missed = true;
+        return;
+    }
+    struct job *job = shard->jobs[shard->jobs_count - 1];
+    snprintf (job->error, sizeof job->error, "%s", task->error);
+    job->task.error = job->error;
 }
 
 static void add (struct heard *heard, const struct maitred_task *task)
@@ -251,11 +241,7 @@ static void add (struct heard *heard, const struct maitred_task *task)
     /* Made of the event alone: whoever hears it again makes the same one. */
     made.task = task_id (shard, &task->provider, event->at_ms, seq << 16 | (heard->made++ & 0xffff));
     made.due_ms = event->at_ms;
-    if (find (shard, &made.task) != NULL)
-        return;
-    if (is_crowded (shard, &task->hook))
-        append_dead (shard, &made, "too many before it wait for the same address");
-    else if (!append (shard, &made, JOB_NEW))
+    if (find (shard, &made.task) == NULL && !append (shard, &made, JOB_NEW))
         shard->missed = true;
 }
 
@@ -272,9 +258,10 @@ static bool hear (struct shard *shard, const struct maitred_feed_event *event)
     } else if (event->kind == MAITRED_FEED_KIND_WORK) {
         bool hooks = event->providers_count > 0 && maitre_id_equal (&event->entity, &event->providers[0]);
         shard->stale = shard->stale || !hooks;
-        if (hooks)
-            hooks_changed (worker);
-        return !hooks;
+        if (!hooks || event->seq <= shard->hooks_seq)
+            return true;
+        hooks_changed (worker);
+        return false;
     }
     for (size_t i = 0; i < task_types_count; i++)
         if (task_types[i].hear != NULL && (task_types[i].is_on == NULL || task_types[i].is_on (&worker->options)))
@@ -300,6 +287,27 @@ bool shard_hear_made_up (
     return false;
 }
 
+/* While the feed waits, payments are read ahead of the cursor. They become tasks again when the cursor reaches them, which
+ * is harmless: a payment's task does only what is still to be done. */
+static void hear_ahead (struct shard *shard, const struct maitred_events_read_reply *result)
+{
+    for (size_t i = 0; i < result->events_count; i++) {
+        /* `made` keeps its id apart from those of the event's webhooks and mails. */
+        struct heard heard = {.worker = shard->worker,
+            .shard = shard->number,
+            .event = &result->events[i],
+            .add = add,
+            .to = shard,
+            .made = UINT16_MAX};
+        shard->ahead_seq = heard.event->seq;
+        payment_hear (&heard);
+    }
+    shard->ahead_len = result->cursor.len <= sizeof shard->ahead ? result->cursor.len : 0;
+    memcpy (shard->ahead, result->cursor.data, shard->ahead_len);
+    if (result->events_count == 0)
+        shard->ahead_ms = now_ms () + AGAIN_MS;
+}
+
 static void read_events (struct maitre *client, uint64_t call, const struct maitre_reply *reply, void *user)
 {
     struct shard *shard;
@@ -310,14 +318,15 @@ static void read_events (struct maitre *client, uint64_t call, const struct mait
         return;
     shard->reading = false;
     if (reply->status == MAITRE_OUT_OF_RANGE) { /* nobody worked for as long as events are kept */
-        shard->cursor_len = 0;
+        shard->cursor_len = shard->ahead_len = 0;
         shard->lost = shard->catching_up = true;
         return;
     }
     if (reply->status == MAITRE_INVALID_ARGUMENT &&
         shard->cursor_len > 0) { /* of the cluster that this one was restored from */
         worker_say ("shard %u: %s; going on from now", shard->number, reply->message);
-        shard->cursor_len = 0;
+        shard->cursor_len = shard->ahead_len = 0;
+        shard->hooks_seq = 0;
         return;
     }
     if (reply->status != MAITRE_OK || maitred_events_read_result (reply, &result) != MAITRE_OK) {
@@ -326,10 +335,18 @@ static void read_events (struct maitre *client, uint64_t call, const struct mait
         shard->read_ms = now_ms () + AGAIN_MS;
         return;
     }
+    if (shard->reads_ahead) {
+        hear_ahead (shard, result);
+        free (result);
+        return;
+    }
+    if (result->events_count > 0 && result->events[0].seq > shard->ahead_seq)
+        shard->ahead_len = 0;
     struct maitre_bytes cursor = result->cursor;
     for (size_t i = 0; i < result->events_count; i++)
         if (!hear (shard, &result->events[i])) {
             cursor = result->events[i].cursor;
+            shard->hooks_seq = result->events[result->events_count - 1].seq;
             break;
         }
     if (shard->missed) { /* from where it was saved, once there is some */
@@ -348,12 +365,13 @@ static void read_events (struct maitre *client, uint64_t call, const struct mait
     free (result);
 }
 
-static void read_start (struct shard *shard)
+static void read_start (struct shard *shard, bool ahead)
 {
     const struct worker *worker = shard->worker;
     if (worker->options.until_idle && shard->empty_round == worker->round)
         return;
-    bool waits = shard->cursor_len > 0 && !worker->options.until_idle;
+    bool waits = shard->cursor_len > 0 && !worker->options.until_idle && !ahead;
+    shard->reads_ahead = ahead;
     shard->read_round = worker->round;
     struct maitred_events_read_request request = {.about = shard->about,
         .has_all = true,
@@ -364,6 +382,8 @@ static void read_start (struct shard *shard)
         .limit = READ_EVENTS,
         .has_wait_ms = waits,
         .wait_ms = waits ? READ_WAIT_MS : 0};
+    if (ahead && shard->ahead_len > 0)
+        request.cursor = (struct maitre_bytes){shard->ahead, shard->ahead_len};
     struct maitre_call_options options;
     maitre_call_options_init (&options);
     options.deadline_ms = READ_WAIT_MS + 5000;
@@ -387,12 +407,11 @@ static uint64_t pause_ms (const struct worker_options *options, const struct job
     return asked > pause ? asked : pause;
 }
 
-/* Webhooks and mails outlast a weekend, unless they would fill the shard and so hold up its payments. */
+/* Webhooks and mails outlast a weekend. */
 static uint32_t attempts_max (const struct worker *worker, const struct maitred_task *task)
 {
-    const struct shard *shard = &worker->shards[maitre_id_hash (&task->task) % worker->shards_count];
     bool patient = (task->kind == MAITRED_TASK_KIND_WEBHOOK || task->kind == MAITRED_TASK_KIND_MAIL) &&
-                   !worker->options.attempts_given && shard->jobs_count < JOBS_MAX / 2;
+                   !worker->options.attempts_given;
     return patient ? PATIENT_ATTEMPTS : worker->options.attempts_max;
 }
 
@@ -441,7 +460,7 @@ static void saved (struct maitre *client, uint64_t call, const struct maitre_rep
         return;
     }
     if (reply->status == MAITRE_RESOURCE_EXHAUSTED && strcmp (reply->reason, "TOO_MANY_TASKS") == 0) {
-        shard->full = true;
+        shard->full = shard->stale = true; /* it may have tasks that are not known here */
         shard->call_ms = now_ms () + FULL_MS;
     } else if (reply->status == MAITRE_ABORTED || reply->maybe_applied) {
         shard_drop (shard); /* what was saved is read again */
@@ -516,37 +535,6 @@ static bool save_start (struct shard *shard)
 
 /* ---- run */
 
-/* Gives the first of each line to the threads, once it is due. */
-static void dispatch (struct shard *shard, uint64_t now)
-{
-    size_t size = 16;
-    while (size < 2 * shard->jobs_count)
-        size *= 2;
-    uint64_t *lines = calloc (size, sizeof *lines), next = UINT64_MAX;
-    for (size_t i = 0; i < shard->jobs_count && lines != NULL; i++) {
-        struct job *job = shard->jobs[i];
-        const struct maitred_task *task = &job->task;
-        uint64_t lane =
-            2 * (uint64_t) task->kind + mail_task_is_notification (task); /* no guest waits for the business */
-        uint64_t line = checksum64 (lane, bytes_of (task->about.b, sizeof task->about.b));
-        line = checksum64 (line, bytes_of (task->hook.b, sizeof task->hook.b)) | 1;
-        size_t at = line & (size - 1);
-        while (lines[at] != 0 && lines[at] != line)
-            at = (at + 1) & (size - 1);
-        if (lines[at] == line)
-            continue; /* somebody in front of it is not done */
-        lines[at] = line;
-        if (job->state != JOB_WAITING)
-            continue;
-        if (job->due_ms > now)
-            next = job->due_ms < next ? job->due_ms : next;
-        else
-            (void) job_run (shard->worker, job); /* of a kind that is off it waits for a worker that does it */
-    }
-    free (lines);
-    shard->due_ms = lines != NULL ? next : now + AGAIN_MS;
-}
-
 void shard_tick (struct shard *shard, uint64_t now)
 {
     struct worker *worker = shard->worker;
@@ -557,15 +545,22 @@ void shard_tick (struct shard *shard, uint64_t now)
     }
     if (!shard->open)
         return;
-    if (may_call)
+    if (may_call) {
+        overflow_shed (shard);
         (void) save_start (shard);
+    }
     if (worker->stopping)
         return;
-    if (worker->hooks_known && shard->jobs_count < JOBS_MAX && !shard->full) {
+    bool may_read = !shard->reading && !shard->catching_up && now >= shard->read_ms;
+    if (shard_is_blocked (shard)) {
+        if (may_read && payments_are_on (&worker->options) && shard->cursor_len > 0 &&
+            shard->jobs_count < AHEAD_JOBS_MAX && now >= shard->ahead_ms)
+            read_start (shard, true);
+    } else if (worker->hooks_known) {
         sweep_tick (shard, now);
-        if (!shard->reading && !shard->catching_up && now >= shard->read_ms)
-            read_start (shard);
+        if (may_read)
+            read_start (shard, false);
     }
     if (now >= shard->due_ms)
-        dispatch (shard, now);
+        dispatch_due (shard, now);
 }

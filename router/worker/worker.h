@@ -73,6 +73,7 @@ struct run {
     char key[MAITRE_ID_TEXT_SIZE]; /* of this task, whoever runs it and however often: an idempotency key */
     char error[WORKER_ERROR_SIZE]; /* why it is not done: people read it */
     uint32_t later_ms;
+    bool recipient_failed; /* the operator's service works, but has refused this task */
 };
 
 /* Sets run->error; what others said may be in it. */
@@ -107,11 +108,14 @@ struct job {
     struct maitred_task task; /* what it points to is behind it */
     enum job_state state;
     enum task_end end;
-    bool saving, orphan;  /* in the save that is under way; its shard was given up while it ran */
-    uint64_t due_ms;      /* by now_ms () */
-    uint32_t later_ms;    /* run->later_ms */
-    uint64_t duration_ms; /* of its last attempt */
-    struct job *next;     /* in a line */
+    bool saving, orphan;   /* in the save that is under way; its shard was given up while it ran */
+    uint64_t due_ms;       /* by now_ms () */
+    uint32_t later_ms;     /* run->later_ms */
+    uint64_t duration_ms;  /* of its last attempt */
+    uint64_t destination;  /* queue_destination; 0: a service of the operator's */
+    bool recipient_failed; /* run->recipient_failed */
+    bool stuck;            /* its recipient has failed, or that of the task in front of it */
+    struct job *next;      /* in a line */
     char error[WORKER_ERROR_SIZE];
     uint8_t data[];
 };
@@ -125,6 +129,8 @@ void jobs_close (struct worker *worker);
 struct job *job_new (const struct maitred_task *task, enum job_state state);
 /* Hands it to the threads of its kind; false: there are none. */
 bool job_run (struct worker *worker, struct job *job);
+/* Takes it back if it still waits for a thread. False: a thread has it. */
+bool job_recall (struct worker *worker, struct job *job);
 /* Those that have ended since, in a line. */
 struct job *jobs_ended (struct worker *worker);
 
@@ -160,8 +166,13 @@ struct shard {
         reminded_sent; /* to be saved once the reminders' tasks are, or 0; the same in the save under way */
     size_t cursor_len;
     uint8_t cursor[SHARD_CURSOR_MAX];
-    struct maitre_id opened; /* the last task of the page before */
-    struct job **jobs;       /* in order */
+    bool reads_ahead; /* the read under way is for payments alone, because the feed waits */
+    size_t ahead_len; /* how far such reads have come; 0: no further than the cursor */
+    uint8_t ahead[SHARD_CURSOR_MAX];
+    uint64_t ahead_seq, ahead_ms; /* the last event that they have read; no such read before */
+    uint64_t hooks_seq;           /* the webhooks are loaded again after this event, so earlier changes need no load */
+    struct maitre_id opened;      /* the last task of the page before */
+    struct job **jobs;            /* in order */
     size_t jobs_count, jobs_size;
     uint64_t due_ms; /* the next time that something may be run; 0: look */
     unsigned generation;
@@ -174,6 +185,8 @@ void shard_drop (struct shard *shard);
 void shard_ended (const struct worker *worker, struct job *job);
 /* Something that no event told of is to be done, unless a task is at it. False: the shard does not hear events yet. */
 bool shard_take_up (struct shard *shard, const struct maitred_task *task);
+/* It has so many tasks that its feed waits. */
+bool shard_is_blocked (const struct shard *shard);
 /* Nothing waits to be saved. */
 bool shard_is_idle (const struct shard *shard);
 /* For --until-idle: the feed and the reminders are read, and no task runs or is due. */
@@ -184,6 +197,17 @@ bool shard_hear_made_up (
 /* Saves a task that is dead from the start, with its error. */
 void shard_add_dead (struct shard *shard, const struct maitred_task *task);
 
+/* ---- dispatch.c */
+
+/* Hands the shard's due tasks to the threads, and sets shard->due_ms. */
+void dispatch_due (struct shard *shard, uint64_t now);
+
+/* ---- overflow.c */
+
+/* If the shard is crowded, abandons tasks of the providers that are furthest above their share. No save may be
+ * under way. */
+void overflow_shed (struct shard *shard);
+
 /* ---- sweep.c */
 
 void sweep_tick (struct shard *shard, uint64_t now);
@@ -193,7 +217,10 @@ void sweep_tick (struct shard *shard, uint64_t now);
 struct hook {
     struct maitre_id hook, provider;
     uint32_t kinds; /* a bit for each; 0: all */
+    uint64_t destination;
 };
+/* For job.destination; 0: there is no such webhook. */
+uint64_t hooks_destination (const struct worker *worker, const struct maitre_id *hook);
 void hooks_load (struct worker *worker);
 void hooks_changed (struct worker *worker);
 
@@ -217,7 +244,8 @@ struct worker {
     /* lead.c */
     uint64_t lead_until_ms, lead_next_ms, lead_asked_ms, lead_answered_ms;
     uint64_t lead_unnamed_until_ms; /* the cluster cannot take the name of this machine before its upgrade */
-    bool lead_asking, leads;
+    bool lead_asking;
+    atomic_bool leads;
     /* hooks.c */
     struct hook *hooks, *hooks_new;
     size_t hooks_count, hooks_new_count;
@@ -229,7 +257,7 @@ struct worker {
     struct payment_events *payment_events;
     struct calendar_round { /* calendars.c */
         uint64_t next_ms;
-        unsigned running;
+        struct json_t *fetching; /* by the id of each calendar that has a job: whether it was requested meanwhile */
         bool asking;
         size_t page_len; /* of the token of the round's next page; 0: the round is over */
         uint8_t page[600];

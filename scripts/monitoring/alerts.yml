@@ -132,7 +132,9 @@ groups:
           description: Run "maitre work list" for the errors, and "maitre-worker --check".
 
       - alert: MaitreWorkerAbandonedTasks
-        expr: sum by (cluster, kind) (increase(maitre_worker_attempts_total{result="abandoned"}[1h])) > 0
+        expr: >
+          sum by (cluster, kind) (increase(maitre_worker_attempts_total{result="abandoned"}[1h])) > 0
+          or sum by (cluster, kind) (increase(maitre_worker_tasks_overflowed_total[1h])) > 0
         labels: { severity: warning }
         annotations:
           summary: Tasks of the kind {{ $labels.kind }} were abandoned

@@ -20,9 +20,10 @@ export function certificate () {
   return { cert, key };
 }
 
-/** `refuse` may give the reply to a command. `login` is USER:PASSWORD.
- * @param {{tls?: {cert: string, key: string}, login?: string, refuse?: (line: string) => string | undefined}} [options] */
-export async function mailServer ({ tls, login, refuse } = {}) {
+/** `refuse` may give the reply to a command, and `accept` gives the one to a text. `login` is USER:PASSWORD.
+ * @param {{tls?: {cert: string, key: string}, login?: string, refuse?: (line: string) => string | undefined,
+ *   accept?: (to: string) => Promise<string>}} [options] */
+export async function mailServer ({ tls, login, refuse, accept } = {}) {
   /** @type {Mail[]} */
   const mails = [];
   const secureContext = tls && createSecureContext ({ cert: readFileSync (tls.cert), key: readFileSync (tls.key) });
@@ -38,7 +39,7 @@ export async function mailServer ({ tls, login, refuse } = {}) {
         state = "idle";
         const input = `${line.replace (/^\./gm, "")}\r\n`;
         mails.push ({ ...JSON.parse (execFileSync ("python3", [parser], { input }).toString ()), to, secure });
-        return "250 2.0.0 kept";
+        return accept?.(to) ?? "250 2.0.0 kept";
       }
       if (state === "auth") {
         state = "idle";
@@ -71,7 +72,7 @@ export async function mailServer ({ tls, login, refuse } = {}) {
           serve (new TLSSocket (socket, { isServer: true, secureContext }), true);
           return;
         }
-        say (answer (line));
+        Promise.resolve (answer (line)).then (say);
       }
     });
   }
