@@ -68,6 +68,18 @@ static void answer (struct service_call *call, const struct provider *provider, 
     service_reply_ok (call, &address_reply_type, &reply);
 }
 
+void address_validate_prepare (struct service_call *call, struct services_prepare *prepare, struct bytes *logged_body)
+{
+    const struct address_validate_request *request = call->request;
+    struct postcode_record record;
+    char postcode[POSTCODE_SIZE];
+    (void) prepare;
+    (void) logged_body;
+    if (postcode_read (request->postcode, postcode) &&
+        !(address_load (call, postcode, &record) && is_fresh (call, &record)))
+        work_check_share (call, &request->provider, TASK_KIND_POSTCODE, 1);
+}
+
 void address_validate_apply (struct service_call *call)
 {
     const struct address_validate_request *request = call->request;

@@ -46,6 +46,7 @@ bool address_deliver (struct service_call *call, const struct id *provider, stru
 bool address_load (struct service_call *call, const char *postcode, struct postcode_record *record);
 
 service_apply address_validate_apply, address_report_apply;
+service_prepare address_validate_prepare;
 service_recount address_recount;
 
 #endif

@@ -120,6 +120,7 @@ void work_add_nothing (struct service_call *call, const struct id *provider)
 struct search {
     struct service_call *call;
     uint64_t kind;
+    const struct id *provider; /* NULL: those with `data` */
     struct bytes data;
     uint64_t count;
 };
@@ -132,18 +133,34 @@ static bool search_visit (void *argument, struct bytes key, struct bytes value)
     size_t mark = search->call->arena->used;
     if (!service_read_value (search->call, value, &task_type, &task))
         return false;
-    search->count += task.kind == search->kind && bytes_equal (task.data, search->data);
+    search->count +=
+        task.kind == search->kind && (search->provider != NULL ? id_equal (&task.provider, search->provider)
+                                                               : bytes_equal (task.data, search->data));
     search->call->arena->used = mark;
     return true;
 }
 
-uint64_t work_count_waiting (struct service_call *call, uint64_t kind, struct bytes data)
+static uint64_t count_waiting (struct search search)
 {
-    struct search search = {.call = call, .kind = kind, .data = data};
     struct key from = key_table (TABLE_TASK), to = from;
     key_after_prefix (&to);
-    state_scan (call->state, key_of (&from), key_of (&to), false, search_visit, &search);
+    state_scan (search.call->state, key_of (&from), key_of (&to), false, search_visit, &search);
     return search.count;
+}
+
+uint64_t work_count_waiting (struct service_call *call, uint64_t kind, struct bytes data)
+{
+    return count_waiting ((struct search){.call = call, .kind = kind, .data = data});
+}
+
+void work_check_share (struct service_call *call, const struct id *provider, uint64_t kind, size_t more)
+{
+    struct refusal refusal = {.has_limit = true, .limit = WORK_SHARE_TASKS};
+    if (work_load_mark (call).tasks + more > WORK_TASKS_MAX / 2 &&
+        count_waiting ((struct search){.call = call, .kind = kind, .provider = provider}) + more > WORK_SHARE_TASKS &&
+        !call->damaged)
+        service_refuse (call, STATUS_RESOURCE_EXHAUSTED, "TOO_MANY_TASKS",
+            "maitre-worker is busy, and this provider would exceed its share of the tasks; try again later", &refusal);
 }
 
 /* ---- work.Save */
@@ -333,6 +350,34 @@ static void revive (struct service_call *call, struct work_mark *mark, const str
     call->arena->used = used;
 }
 
+static const struct selection *select_dead (struct service_call *call, const struct task *task)
+{
+    const struct work_retry_request *request = call->request;
+    struct selection *selection = service_zero (call, sizeof *selection);
+    selection->call = call;
+    selection->model = task;
+    if (request->similar) {
+        struct key from = key_table (TABLE_TASK_DEAD), to = from;
+        key_after_prefix (&to);
+        state_scan (call->state, key_of (&from), key_of (&to), false, similar_visit, selection);
+    } else {
+        selection->ids[selection->count++] = request->task;
+    }
+    return selection;
+}
+
+void work_retry_prepare (struct service_call *call, struct services_prepare *prepare, struct bytes *logged_body)
+{
+    const struct work_retry_request *request = call->request;
+    struct key key = key_entity (TABLE_TASK_DEAD, &request->task);
+    struct task task;
+    (void) prepare;
+    (void) logged_body;
+    if (!request->drop && service_load (call, &key, &task_type, &task) &&
+        rights_may (call, &task.provider, RIGHT_MANAGE))
+        work_check_share (call, &task.provider, task.kind, select_dead (call, &task)->count);
+}
+
 void work_retry_apply (struct service_call *call)
 {
     const struct work_retry_request *request = call->request;
@@ -345,16 +390,7 @@ void work_retry_apply (struct service_call *call)
             call, STATUS_NOT_FOUND, "NO_TASK", "no such task was given up; list those that were", "task");
         return;
     }
-    struct selection *selection = service_zero (call, sizeof *selection);
-    selection->call = call;
-    selection->model = &task;
-    if (request->similar) {
-        struct key from = key_table (TABLE_TASK_DEAD), to = from;
-        key_after_prefix (&to);
-        state_scan (call->state, key_of (&from), key_of (&to), false, similar_visit, selection);
-    } else {
-        selection->ids[selection->count++] = request->task;
-    }
+    const struct selection *selection = select_dead (call, &task);
     if (call->damaged || (!drop && !has_room (call, &mark, selection->count)))
         return;
     for (size_t i = 0; i < selection->count; i++) {

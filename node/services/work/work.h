@@ -21,6 +21,7 @@
 #define WORK_TASKS_MAX 4096 /* of a shard, to be done */
 #define WORK_DEAD_MAX 1000  /* given up; then the oldest one leaves */
 #define WORK_HOOKS_MAX 1000 /* of a shard */
+#define WORK_SHARE_TASKS 300
 #define WORK_HOOKS_OF_ONE_MAX 8
 
 /* For a handler that needs something outside: puts the task (kind, about and data are the caller's, the rest is filled in) and lets the worker
@@ -33,6 +34,10 @@ void work_add_nothing (struct service_call *call, const struct id *provider);
 /* The number of waiting tasks of this kind with this data. It reads every waiting task, at most WORK_TASKS_MAX. */
 uint64_t work_count_waiting (struct service_call *call, uint64_t kind, struct bytes data);
 
+/* For the leader, before it proposes a call that adds `more` tasks. In a table that is more than half full, a provider may
+ * have WORK_SHARE_TASKS of a kind; refuses with TOO_MANY_TASKS beyond that. It may read every waiting task. */
+void work_check_share (struct service_call *call, const struct id *provider, uint64_t kind, size_t more);
+
 /* All zeros if the shard has none yet. */
 struct work_mark work_load_mark (struct service_call *call);
 
@@ -44,6 +49,7 @@ bool work_may_list (struct service_call *call, const struct id *provider);
 
 service_apply work_lead_apply, work_save_apply, work_retry_apply, hook_put_apply, hook_remove_apply, hook_disable_apply;
 service_apply work_open_read, work_list_read, hook_list_read;
+service_prepare work_retry_prepare;
 
 service_recount work_recount;
 
