@@ -140,6 +140,17 @@ static void check_worker (struct health_report *report, const struct health_fact
                      .amount = activity->worker_absent_ms});
 }
 
+/* Without an active worker, that is the cause, or the operator's choice. */
+static void check_tasks (struct health_report *report, const struct health_facts *facts)
+{
+    uint64_t faults = 0;
+    for (const struct health_node *node = facts->nodes; node < facts->nodes + facts->nodes_count; node++)
+        faults |= node->presence == HEALTH_ALIVE ? node->condition.faults : 0;
+    if (facts->activity.worker_active && (faults & HEALTH_FAULT_TASKS_CROWDED) != 0)
+        add (report, (struct health_problem){
+                         .kind = HEALTH_TASKS_WAITING, .is_error = (faults & HEALTH_FAULT_TASKS_BLOCKED) != 0});
+}
+
 static void check_backup (struct health_report *report, const struct health_facts *facts)
 {
     const struct activity_reply *activity = &facts->activity;
@@ -170,6 +181,7 @@ void health_diagnose (const struct health_facts *facts, struct health_report *re
     check_clocks (report, facts);
     if (facts->has_activity) {
         check_worker (report, facts);
+        check_tasks (report, facts);
         check_backup (report, facts);
     }
 }

@@ -32,6 +32,8 @@ enum health_fault {
     HEALTH_FAULT_MEMORY_FULL = 32,
     HEALTH_FAULT_STALLED = 64,
     HEALTH_FAULT_RECOVERING = 128,
+    HEALTH_FAULT_TASKS_CROWDED = 256, /* in a shard that it leads */
+    HEALTH_FAULT_TASKS_BLOCKED = 512,
 };
 
 enum health_presence {
@@ -82,6 +84,7 @@ enum health_kind {
     HEALTH_WORKER_DOWN,
     HEALTH_ARCHIVE_STOPPED,
     HEALTH_BACKUP_OLD,
+    HEALTH_TASKS_WAITING,
     HEALTH_KINDS,
 };
 

@@ -47,6 +47,9 @@ static const struct {
         "later writes cannot be restored."},
     [HEALTH_BACKUP_OLD] = {"backup_old",
         "Take a backup with \"maitre snapshot save\", and find out why the scheduled one did not run."},
+    [HEALTH_TASKS_WAITING] = {"tasks_waiting",
+        "Run \"maitre work list\" to see whose tasks wait and why. Repair or remove failing webhooks, and try the mail "
+        "server with \"maitre-worker --check\". Then retry what \"maitre work list --dead\" shows."},
 };
 
 const char *health_kind_name (enum health_kind kind)
@@ -193,6 +196,10 @@ void health_describe (const struct health_facts *facts, const struct health_prob
     else if (problem->kind == HEALTH_CALLER_CLOCK_WRONG)
         snprintf (message, size, "The clock of the machine that you are using is %s %s the cluster's time.", duration,
             direction);
+    else if (problem->kind == HEALTH_TASKS_WAITING)
+        snprintf (message, size, "So many tasks wait in a shard that %s.",
+            problem->is_error ? "its new mails and webhooks are delayed"
+                              : "those above a provider's share may be abandoned");
     else if (problem->kind == HEALTH_ARCHIVE_STOPPED)
         snprintf (message, size, "The logs have not been archived for %s.", duration);
     else

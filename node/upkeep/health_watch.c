@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "node/identity/endpoint.h"
+#include "node/services/work/work_backlog.h"
 #include "node/upkeep/upkeep.h"
 
 #define CHECK_MS 500
@@ -115,6 +116,11 @@ static struct node_condition own_condition (const struct upkeep *upkeep)
             continue;
         shard_status_get (core->replicas[shard]->core, &status);
         condition.faults |= status.stalled_index != 0 ? HEALTH_FAULT_STALLED : 0;
+        struct replica *replica = core->replicas[shard];
+        bool leads = status.role == RAFT_LEADER && !replica->damaged && !replica->dead;
+        uint64_t tasks = leads ? work_backlog (&replica->state) : 0;
+        condition.faults |= tasks >= WORK_BACKLOG_CROWDED ? HEALTH_FAULT_TASKS_CROWDED : 0;
+        condition.faults |= tasks >= WORK_BACKLOG_BLOCKED ? HEALTH_FAULT_TASKS_BLOCKED : 0;
         /* A follower that applies old entries has an old time; only a leader's time reaches callers. */
         if (status.log_time_off && status.role == RAFT_LEADER && core->wall_median_ms != 0)
             condition.log_time_ahead_ms = (int64_t) (status.log_time_ms - core->wall_median_ms);
