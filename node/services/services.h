@@ -252,6 +252,9 @@ uint64_t services_log_time (struct state *state);
 /* The number of rules in force, RULES_1 in an empty shard; above RULES_NEWEST: a newer release's; 0: it cannot be read. */
 uint64_t services_rules (struct state *state);
 
+/* The number of tasks that wait for the worker; 0 if it cannot be read. */
+uint64_t services_pending_tasks (struct state *state);
+
 /* The stored record of replaced nodes (schemas/placement.cddl), borrowed as state_get does; false: nothing was ever replaced.
  * The system shard's. */
 bool services_placement (struct state *state, struct bytes *record);

@@ -4,7 +4,6 @@
 #include <string.h>
 
 #include "node/identity/endpoint.h"
-#include "node/services/work/work_backlog.h"
 #include "node/upkeep/upkeep.h"
 
 #define CHECK_MS 500
@@ -13,6 +12,9 @@
 #define ACTIVITY_POLL_MS 1000
 #define ACTIVITY_VALID_MS 10000
 #define CALLER_TIME_MS_MAX (UINT64_C (1) << 48)
+/* Each is one save below a limit of the worker, around which the number of a shard's tasks varies. */
+#define TASKS_CROWDED 2900
+#define TASKS_BLOCKED 3400
 
 _Static_assert(HEALTH_NODES_MAX == CLUSTER_NODES_MAX, "the facts have room for every node");
 _Static_assert(HEALTH_SYNCS == CORE_RECENT_SYNCS, "the diagnosis reads all recent syncs");
@@ -118,9 +120,9 @@ static struct node_condition own_condition (const struct upkeep *upkeep)
         condition.faults |= status.stalled_index != 0 ? HEALTH_FAULT_STALLED : 0;
         struct replica *replica = core->replicas[shard];
         bool leads = status.role == RAFT_LEADER && !replica->damaged && !replica->dead;
-        uint64_t tasks = leads ? work_backlog (&replica->state) : 0;
-        condition.faults |= tasks >= WORK_BACKLOG_CROWDED ? HEALTH_FAULT_TASKS_CROWDED : 0;
-        condition.faults |= tasks >= WORK_BACKLOG_BLOCKED ? HEALTH_FAULT_TASKS_BLOCKED : 0;
+        uint64_t tasks = leads ? services_pending_tasks (&replica->state) : 0;
+        condition.faults |= tasks >= TASKS_CROWDED ? HEALTH_FAULT_TASKS_CROWDED : 0;
+        condition.faults |= tasks >= TASKS_BLOCKED ? HEALTH_FAULT_TASKS_BLOCKED : 0;
         /* A follower that applies old entries has an old time; only a leader's time reaches callers. */
         if (status.log_time_off && status.role == RAFT_LEADER && core->wall_median_ms != 0)
             condition.log_time_ahead_ms = (int64_t) (status.log_time_ms - core->wall_median_ms);

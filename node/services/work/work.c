@@ -19,6 +19,17 @@ struct work_mark work_load_mark (struct service_call *call)
     return mark;
 }
 
+uint64_t services_pending_tasks (struct state *state)
+{
+    struct key key = key_table (TABLE_WORK_MARK);
+    struct bytes stored;
+    struct work_mark mark;
+    if (!state_get (state, key_of (&key), &stored) ||
+        codec_decode (&work_mark_type, stored, CODEC_LENIENT, NULL, &mark, NULL) != STATUS_OK)
+        return 0;
+    return mark.tasks;
+}
+
 static void store_mark (struct service_call *call, const struct work_mark *mark)
 {
     struct key key = key_table (TABLE_WORK_MARK);
