@@ -176,6 +176,8 @@ bool replica_unwritten (const struct replica *replica);
 /* Who leads a shard and can be reached, 0: nobody. By the own replica's word where there is one, else by hints. */
 uint32_t replica_leader (const struct core *core, uint32_t shard);
 struct replica *replica_of (struct core *core, uint32_t shard);
+void replica_close (struct core *core, uint32_t shard);
+void replicas_close (struct core *core);
 void replica_step (struct core *core, struct replica *replica, struct shard_event *event);
 void replica_wake (struct core *core, struct replica *replica);    /* its turn is ended as if it had been stepped */
 uint64_t replica_deadline_ms (const struct core *core);            /* the earliest of all */

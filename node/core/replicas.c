@@ -1,4 +1,6 @@
 /* The replicas of this node, and who leads their shards. */
+#include <stdlib.h>
+
 #include "node/core/core.h"
 
 #define TRANSFERS_A_TURN 16
@@ -117,4 +119,26 @@ bool core_alone (const struct core *core)
             return false;
     }
     return true;
+}
+
+void replica_close (struct core *core, uint32_t shard)
+{
+    struct replica *replica = core->replicas[shard];
+    if (replica == NULL)
+        return;
+    shard_destroy (&replica->core);
+    table_destroy (&replica->table);
+    free (replica->incoming);
+    free (replica);
+    core->replicas[shard] = NULL;
+}
+
+void replicas_close (struct core *core)
+{
+    if (core->replicas == NULL)
+        return;
+    for (uint32_t shard = 0; shard <= core->config.shards; shard++)
+        replica_close (core, shard);
+    free (core->replicas);
+    core->replicas = NULL;
 }

@@ -578,25 +578,3 @@ bool replica_open (struct upkeep *upkeep, uint32_t shard, uint64_t id, struct no
     table_destroy (&found.table);
     return fine;
 }
-
-void replica_close (struct core *core, uint32_t shard)
-{
-    struct replica *replica = core->replicas[shard];
-    if (replica == NULL)
-        return;
-    shard_destroy (&replica->core);
-    table_destroy (&replica->table);
-    free (replica->incoming);
-    free (replica);
-    core->replicas[shard] = NULL;
-}
-
-void replicas_close (struct core *core)
-{
-    if (core->replicas == NULL)
-        return;
-    for (uint32_t shard = 0; shard <= core->config.shards; shard++)
-        replica_close (core, shard);
-    free (core->replicas);
-    core->replicas = NULL;
-}

@@ -176,8 +176,7 @@ void mend_copied (struct upkeep *upkeep, struct store_mend *mend);
 /* recover.c */
 bool recover_replicas (struct upkeep *upkeep, struct node_error *error);
 void recover_tell_suspect (struct core *core); /* one event, where the folder is */
-void replicas_close (struct core *core);
-void mend_at_start (struct core *core); /* the next start mends the state database */
+void mend_at_start (struct core *core);        /* the next start mends the state database */
 void mend_was_done (struct core *core);
 /* Makes an empty, suspect replica of a damaged one, under a new life. The writer is idle, nothing of the replica is to
  * be written. False: the disk or memory refuse. */
@@ -185,7 +184,6 @@ bool replica_start_over (struct upkeep *upkeep, struct replica *replica, struct 
 
 /* An empty replica that was just made: it speaks from now on. False: the disk or memory refuse. */
 bool replica_open (struct upkeep *upkeep, uint32_t shard, uint64_t id, struct node_error *error);
-void replica_close (struct core *core, uint32_t shard);
 
 /* settle.c */
 void settle_step (struct upkeep *upkeep); /* once a turn, after the writer */
