@@ -54,8 +54,13 @@ static void switch_sides (struct side *from, struct side *to)
     void *saved = NULL;
     struct guard *guard = guard_suspend ();
     ANNOUNCE_SWITCH (&saved, to);
-    int failed = swapcontext (&from->context, &to->context);
+    volatile bool is_back = false; /* AddressSanitizer does not support swapcontext */
+    int failed = getcontext (&from->context);
     maitre_assert (failed == 0);
+    if (!is_back) {
+        is_back = true;
+        setcontext (&to->context);
+    }
     CONFIRM_SWITCH (saved, to);
     guard_resume (guard);
 }
@@ -107,7 +112,6 @@ void fiber_start (struct fiber *self, void (*function) (void *argument), void *a
     maitre_assert (failed == 0);
     self->inside.context.uc_stack = (stack_t){.ss_sp = self->memory + GUARD_BYTES, .ss_size = STACK_BYTES};
     makecontext (&self->inside.context, enter, 0);
-    self->inside.context.uc_stack = (stack_t){0}; /* else AddressSanitizer clears the stack's marks at each switch */
 }
 
 bool fiber_resume (struct fiber *self)
