@@ -71,12 +71,13 @@ void trace_slow (struct exchange *exchange, uint64_t duration_us)
     const char *route = exchange->route != NULL ? exchange->route->path : "another path";
     unsigned duration_ms = (unsigned) (duration_us / 1000), slices = exchange->work.pauses + 1;
     visitor_text (exchange, address);
-    json_t *fields = json_pack ("{s:s, s:s, s:I, s:I, s:s, s:s, s:s}", "method", verb, "route", route, "ms",
+    const char *object = id_or_none (exchange->subject, text);
+    json_t *fields = json_pack ("{s:s, s:s, s:I, s:I, s:s, s:s, s:s, s:s}", "method", verb, "route", route, "ms",
         (json_int_t) duration_ms, "slices", (json_int_t) slices, "provider", last->provider, "caller", last->caller,
-        "address", address);
+        "address", address, "object", object);
     program_log_fields (PROGRAM_LOG_WARN, fields,
-        "slow request: %s %s took %u ms and %u slices, provider %s, caller %s at %s", verb, route, duration_ms, slices,
-        last->provider, last->caller, address);
+        "slow request: %s %s took %u ms and %u slices, provider %s, caller %s at %s, object %s", verb, route,
+        duration_ms, slices, last->provider, last->caller, address, object);
 }
 
 void trace_failure (struct exchange *exchange, unsigned code, const char *reason)
