@@ -488,6 +488,12 @@ static size_t http_get (uint16_t port, const char *path, char *out, size_t size)
     return got;
 }
 
+/* Soon after a booking, the node adds a write of its own, to the index of where the customer has data. */
+static bool counts_three_writes (const char *page)
+{
+    return strstr (page, "\nmaitred_writes_total 3\n") != NULL || strstr (page, "\nmaitred_writes_total 4\n") != NULL;
+}
+
 static void test_engine__metrics_and_probes_over_http (void **state)
 {
     (void) state;
@@ -502,8 +508,8 @@ static void test_engine__metrics_and_probes_over_http (void **state)
     uint64_t until = fixture_mono_ms () + FIXTURE_WAIT_MS;
     do
         http_get (port, "/metrics", page, sizeof page);
-    while (strstr (page, "\nmaitred_writes_total 3\n") == NULL && fixture_mono_ms () < until);
-    assert_non_null (strstr (page, "\nmaitred_writes_total 3\n"));
+    while (!counts_three_writes (page) && fixture_mono_ms () < until);
+    assert_true (counts_three_writes (page));
     assert_non_null (strstr (page, "# TYPE maitred_calls_in_flight gauge\n"));
     do
         http_get (port, "/readyz", page, sizeof page);
