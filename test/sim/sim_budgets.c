@@ -16,7 +16,7 @@ struct sim_budgets {
 
 void sim_budgets_open (struct sim_shard *self, struct shard_config *config)
 {
-    if (self->sim->options.seed % 3 != 1)
+    if (self->sim->options.seed % 3 != 1 || self->sim->options.driver != NULL) /* a scenario has only its own faults */
         return;
     const struct call_budgets budgets = {.first = 300, .slice = 500, .turn = 1500, .total = call_budgets_read.total};
     self->budgets = calloc (1, sizeof *self->budgets);
