@@ -70,8 +70,8 @@ static void add_work (const struct gateway *gateway, char *text, size_t size)
         print_route (out, "slow_requests_total", i);
         fprintf (out, "} %" PRIu64 "\n", counters->slow_requests[i]);
     }
+    fputs ("# TYPE maitre_gateway_last_slow_request_seconds gauge\n", out);
     if (last->duration_us > 0) {
-        fputs ("# TYPE maitre_gateway_last_slow_request_seconds gauge\n", out);
         print_route (out, "last_slow_request_seconds", last->route);
         fprintf (out, ",provider=\"%s\",caller=\"%s\"} %.3f\n", last->provider, last->caller,
             (double) last->duration_us / 1e6);
