@@ -1,0 +1,79 @@
+/* Who may do what for a provider.
+ *
+ * Room: node/services/base, pure; internal to the services. Every handler that asks "is this provider the caller's?" asks here.
+ *
+ * A member is a row on the provider's shard, looked at when an entry is applied: who was removed can do nothing from the next entry
+ * on, whatever a token says.
+ *
+ *   member    what it is for
+ *   owner     everything
+ *   staff     the desk: bookings and orders, also in a customer's name; how much there is, open or paused
+ *   kitchen   orders; how much there is, open or paused
+ *   courier   claims and delivers orders
+ *
+ * Operators may all of it everywhere. So may, in part, who could in the first release:
+ *   - API keys of the scope all_providers book and order for anybody; with the role staff or courier they do what that role did.
+ *   - A provider whose record counts no members is older than memberships. Its owner is who its record names, and until the first members are
+ *     added, whoever has the role staff or courier acts for it as before: nobody is locked out by an upgrade.
+ */
+#ifndef MAITRED_LEGACY_BASE_RIGHTS_H
+#define MAITRED_LEGACY_BASE_RIGHTS_H
+
+#include "node/legacy/base/service_call.h"
+#include "node/legacy/schemas/members.h"
+
+/* What somebody may do for a provider: a set. */
+enum right {
+    RIGHT_MANAGE = 1,      /* the provider, its members, its offers and prices */
+    RIGHT_STOCK = 2,       /* how much there is of an offer, and whether it is open */
+    RIGHT_BOOKINGS = 4,    /* see, cancel and move what is booked of it */
+    RIGHT_APPROVE = 8,     /* book what needs the provider's approval */
+    RIGHT_FOR_OTHERS = 16, /* book and order in a customer's name */
+    RIGHT_ORDERS = 32,     /* see and advance its orders */
+    RIGHT_DELIVER = 64,    /* claim its orders */
+};
+
+/* service_checks_v3, or a read: reads are not logged, so they need not wait for cluster version 3. */
+bool rights_checks_v3 (const struct service_call *call);
+
+/* What the caller may do for the provider. */
+unsigned rights_of (struct service_call *call, const struct id *provider);
+
+/* True when the caller has the right (one). */
+static inline bool rights_may (struct service_call *call, const struct id *provider, enum right right)
+{
+    return (rights_of (call, provider) & right) != 0;
+}
+
+/* An API key that acts for all providers, as those of the first release do. */
+bool rights_is_machine (const struct service_call *call);
+
+/* True when the caller is a member, or the owner of a provider that is older than memberships. */
+bool rights_is_member (struct service_call *call, const struct provider *provider);
+
+/* True when the caller is in the conversation: nobody else reads it, operators neither. */
+bool rights_in_conversation (struct service_call *call, const struct id *conversation);
+
+/* True when the caller reads and answers the messages to the provider: its owner and staff do, operators as such do not. */
+bool rights_answers_messages (struct service_call *call, const struct id *provider);
+
+/* False after refusing: a user whom administrators have left no role books and orders nothing. */
+bool rights_may_buy (struct service_call *call);
+
+/* A customer without an account. */
+bool rights_is_guest (const struct service_call *call);
+
+/* Refuses (NO_GUESTS) what only customers with an account get. */
+void rights_refuse_guest (struct service_call *call);
+
+/* False after refusing a customer without an account (NO_GUESTS), where cluster version 2 let one through. */
+bool rights_has_account (struct service_call *call);
+
+/* True when the caller may still work on an order that they claimed; `rights` are theirs for its provider. */
+bool rights_still_delivers (const struct service_call *call, unsigned rights);
+
+/* The row of a member; false when there is none. */
+bool rights_load_member (
+    struct service_call *call, const struct id *provider, const struct id *who, struct member *member);
+
+#endif

@@ -1,0 +1,192 @@
+/* What the services of a shard share: one call as its handler sees it, and the few things every handler does.
+ *
+ * Room: node/services/base, pure; internal to the services. Ownership: everything in a call is borrowed; what the helpers return
+ * lives in the call's arena, which is large enough by the contract of services_apply and services_read: helpers never
+ * return NULL. Thread safety: none, one shard is stepped by one thread at a time.
+ *
+ * How to write a service
+ *   - Its header declares the handlers; dispatch.c has one line per method that names them.
+ *   - An apply handler checks everything, then puts (invariant 2 of services.h), then answers by exactly one of
+ *     service_refuse and service_reply_ok. The frame has already done what all commands share: request id, record, log
+ *     time. A read handler is the same without puts.
+ *   - Stock is moved through counter.h alone.
+ *   - What is new, or answers otherwise than in an older release, waits for its number of rules: rules.h.
+ *   - A stored value that does not read, or a counter that would go below zero, is damage: service_damage, then return.
+ *     The frame then halts the shard (P9); nothing the handler did after that matters.
+ */
+#ifndef MAITRED_LEGACY_BASE_SERVICE_CALL_H
+#define MAITRED_LEGACY_BASE_SERVICE_CALL_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "node/legacy/base/keys.h"
+#include "node/legacy/rules.h"
+#include "node/legacy/services.h"
+#include "node/services/state.h"
+#include "node/legacy/schemas/common.h"
+#include "node/legacy/schemas/methods.h"
+#include "schemas/runtime/meter.h"
+
+struct service_meta; /* outcomes.h */
+struct offer_head;   /* stock/offer.h */
+struct payment;      /* schemas/generated/pay.h */
+struct pay_step;
+struct bill;
+struct receipt_balance;
+struct reservation;  /* schemas/generated/reserve.h */
+struct units_wish;   /* units/units_join.h */
+struct portal_freed; /* portal/portal.h */
+
+struct service_call {
+    const struct services_config *config;
+    struct state *state;
+    struct arena *arena;
+    struct services_reply *reply;
+    const struct method *method;
+    struct principal principal;
+    struct id request_id;  /* zero in a read */
+    uint64_t time_ms;      /* log time of the entry; in a read as services_read got it */
+    uint64_t index;        /* of the entry; 0 in a read */
+    const void *request;   /* decoded, of method->request */
+    struct bytes body;     /* what request was decoded from */
+    struct bytes prepared; /* log-entry.prepared, else empty */
+    uint64_t rules;        /* the number in force (rules.h): of the entry's place in the log, or of the state read */
+    const struct services_watch *watch; /* of a read that has waited; NULL: it begins */
+    const struct services_votes *votes; /* of a quote for which other shards have been asked; otherwise NULL */
+    struct service_meta *meta;          /* the frame's; NULL in a read */
+    const struct id *order;             /* of a transaction over several shards: the lower one goes first; NULL: none */
+    const struct units_wish *wish;      /* the tables that the host has named for a walk-in; otherwise NULL */
+    struct offer_head *recent_head;     /* the last one loaded, shared by copies of the call; NULL: none is kept */
+    struct portal_freed *freed;         /* filled by stock_changed, shared by copies of the call; NULL in a read */
+    /* Some of an offer was taken (`sold`) or is free again, in buckets from first to last; NULL in a read. It is
+     * portal_stock_changed, which is in a folder above. */
+    void (*stock_changed) (
+        struct service_call *call, const struct offer_head *head, bool sold, uint32_t first, uint32_t last);
+    /* Stores a reservation that has lost personal data, so that lists of changes include it; NULL in a read. It is
+     * reserve_lookup_store, for the folders below that one. */
+    void (*redacted) (struct service_call *call, const struct reservation *reservation);
+    /* A reservation or order has been stored again, so its invoices and receipts may be outdated; NULL in a read or a
+     * quote. It is receipt_follow, which is in a folder above. */
+    void (*sale_changed) (struct service_call *call, const struct id *about);
+    /* Issues the receipt for a step of a payment; NULL in a read. It is receipt_for_step, which is in a folder above. */
+    uint64_t (*money_moved) (struct service_call *call, const struct payment *payment, const struct pay_step *step);
+    /* What a bill's receipts will list once its pending refunds are done. It is receipt_balance_after_refunds. */
+    bool (*balance_after_refunds) (struct service_call *call, const struct bill *bill, struct receipt_balance *balance);
+    bool has_room; /* something that people wait for: counter_freed */
+    bool damaged;  /* see service_damage */
+    bool answered;
+    bool in_doubt;  /* the answer depends on what another shard has not decided: it is not recorded */
+    bool screening; /* a leader's trial run before cluster version 3: see service_checks_v3 */
+};
+
+/* True where the checks that cluster version 3 added apply: from that version on, and before it while the leader screens a
+ * command that is not in the log yet. Only for checks that refuse; they write nothing and need no new field. */
+static inline bool service_checks_v3 (const struct service_call *call)
+{
+    return call->rules >= RULES_3 || call->screening;
+}
+
+typedef void service_apply (struct service_call *call);
+
+/* Leader only, before the proposal. prepare starts as SERVICES_PREPARE_NONE and *logged_body as the body; answering the
+ * call (service_refuse, service_reply_ok) makes it SERVICES_PREPARE_DONE. */
+typedef void service_prepare (struct service_call *call, struct services_prepare *prepare, struct bytes *logged_body);
+
+/* For a write whose caller proves in the call itself who it is (a login): asked in apply before the record, so that knowing
+ * a request id replays nothing to a stranger, and prepare is always asked. False after refusing, which is not recorded. */
+typedef bool service_guard (struct service_call *call);
+
+/* ---- answers */
+
+/* Refuses the call. reason and message: static text, or in the arena; message ends with what to do next. refusal may be
+ * NULL. Precondition: status is not OK, the call has no answer yet. */
+void service_refuse (struct service_call *call, enum status status, const char *reason, const char *message,
+    const struct refusal *refusal);
+
+/* service_refuse that names the field to blame ("items[2].offer"). */
+void service_refuse_field (
+    struct service_call *call, enum status status, const char *reason, const char *message, const char *field);
+
+/* Answers with *value. A value outside the bounds of its type is a bug. */
+void service_reply_ok (struct service_call *call, const struct codec_type *type, const void *value);
+
+/* ---- state */
+
+/* Copies the value of `key` into the arena and decodes it. False when there is none, or when it is damaged (then
+ * call->damaged is set as well). */
+bool service_load (struct service_call *call, const struct key *key, const struct codec_type *type, void *value);
+
+/* Decodes a value that a scan handed out, as service_load does. */
+bool service_read_value (struct service_call *call, struct bytes stored, const struct codec_type *type, void *value);
+
+/* Puts the deterministic encoding of *value. A value outside the bounds of its type is a bug. */
+void service_store (struct service_call *call, const struct key *key, const struct codec_type *type, const void *value);
+
+/* An index row: a key without a value. */
+void service_mark (struct service_call *call, const struct key *key);
+void service_remove (struct service_call *call, const struct key *key);
+bool service_exists (struct service_call *call, const struct key *key);
+
+/* Says that stored data contradicts itself. */
+void service_damage (struct service_call *call);
+
+/* ---- memory: never NULL, not zeroed (service_alloc) or zeroed (service_zero) */
+void *service_alloc (struct service_call *call, size_t size);
+void *service_zero (struct service_call *call, size_t size);
+struct bytes service_copy (struct service_call *call, struct bytes bytes);
+
+/* Deterministic encoding in the arena. A value outside the bounds of its type is a bug. */
+struct bytes service_encode (struct service_call *call, const struct codec_type *type, const void *value);
+
+/* printf-free text: joins up to six parts (NULL ends them early) in the arena, cut at 400 bytes. */
+const char *service_text (struct service_call *call, const char *a, const char *b, const char *c, const char *d,
+    const char *e, const char *f);
+
+/* ---- who may */
+
+/* Operator or admin. Who may do what for a provider: rights.h. */
+bool service_is_operator (const struct service_call *call);
+
+/* A node that calls for one of its shards: it has the role admin and no id. What shards tell each other is trusted, so
+ * administrators, who could say it before cluster version 3, are not nodes. */
+bool service_is_node (const struct service_call *call);
+
+/* True when the id's placement hash routes to this shard. */
+bool service_is_local (const struct service_call *call, const struct id *id);
+
+/* ---- pages of a list, see page.c: opaque token bound to the method, the caller and all arguments but page_size and
+ * page_token. */
+struct service_page {
+    size_t limit;        /* rows at most, 1..1000 */
+    struct bytes cursor; /* where the last page ended: the key bytes given to service_page_token; empty at the start */
+    uint64_t fingerprint;
+    size_t bytes_left; /* of encoded rows; service_page_room */
+};
+
+#define SERVICE_PAGE_ROWS_DEFAULT 100
+#define SERVICE_PAGE_BYTES_MAX (192 * 1024)
+#define SERVICE_PAGE_SCANNED_MAX 5000 /* rows looked at for one page; filters may leave it short, never endless */
+#define SERVICE_PAGE_CURSOR_MAX 96
+
+/* Reads page_size and page_token of the request. False after refusing with INVALID_PAGE_TOKEN. */
+bool service_page_open (struct service_call *call, struct service_page *page);
+
+/* Accounts for a row of that many stored bytes; false when the page is full (the row then belongs to the next one). */
+bool service_page_room (struct service_page *page, size_t rows, size_t row_bytes);
+
+/* The token that goes on after `cursor` (at most SERVICE_PAGE_CURSOR_MAX bytes). */
+struct bytes service_page_token (struct service_call *call, const struct service_page *page, struct bytes cursor);
+
+/* One row of a list: takes it (appending to what `argument` collects) or leaves it out. FULL: it belongs to the next
+ * page. What the visitor allocates for a row that it leaves out is taken back. It may get, never put. */
+enum service_row { SERVICE_ROW_TAKEN, SERVICE_ROW_SKIPPED, SERVICE_ROW_FULL };
+typedef enum service_row service_row_visit (struct service_call *call, void *argument, const struct id *id);
+
+/* Walks the rows whose keys are `prefix` and one more id, from the page's cursor on, until the visitor is full, the prefix
+ * ends or SERVICE_PAGE_SCANNED_MAX rows have been looked at. Returns the token of the next page, empty at the end. Reversed:
+ * newest ids first. */
+struct bytes service_list (struct service_call *call, const struct service_page *page, const struct key *prefix,
+    bool reverse, service_row_visit *visit, void *argument);
+
+#endif

@@ -1,0 +1,365 @@
+/* catalog.PutProvider, and what the commands of the catalogue share. */
+#include "node/legacy/catalog/catalog.h"
+
+#include "node/legacy/base/ids.h"
+#include "node/legacy/address/address.h"
+#include "node/legacy/catalog/catalog_seating.h"
+#include "node/legacy/contact/contact.h"
+#include "node/legacy/contact/contact_retention.h"
+#include "node/legacy/events/events.h"
+#include "node/legacy/members/members.h"
+#include "node/legacy/reserve/hold.h"
+#include "node/legacy/outcomes/outcomes.h"
+#include "node/legacy/stock/calendar.h"
+#include "node/legacy/stock/dish.h"
+#include "node/legacy/stock/hours.h"
+#include "node/legacy/schemas/short_name.h"
+#include "schemas/runtime/placement_hash.h"
+#include "schemas/runtime/assert.h"
+#include "node/legacy/formats/zone.h"
+
+#define OWNER_MAILS_PER_DAY_MAX 50
+#define WRITERS (ROLE_STAFF | ROLE_OPERATOR | ROLE_ADMIN)
+
+_Static_assert(PROVIDER_ENCODED_MAX <= STATE_VALUE_BYTES_MAX, "and so is a provider");
+_Static_assert(OFFER_ENCODED_MAX <= STATE_VALUE_BYTES_MAX, "an offer is a value of the state");
+
+bool catalog_provider_load (struct service_call *call, const struct id *id, struct provider *provider)
+{
+    struct key key = key_entity (TABLE_PROVIDER, id);
+    return service_load (call, &key, &provider_type, provider);
+}
+
+bool catalog_offer_load (struct service_call *call, const struct id *id, struct offer *offer)
+{
+    struct key key = key_entity (TABLE_OFFER, id);
+    return service_load (call, &key, &offer_type, offer);
+}
+
+static void publish (struct service_call *call, struct feed_event *event, const struct id *provider)
+{
+    struct id concerned = *provider;
+    event->providers = &concerned;
+    event->providers_count = 1;
+    event->actor = call->principal.id;
+    if (call->rules >= RULES_2)
+        events_add (call, event);
+}
+
+void catalog_offer_store (struct service_call *call, const struct offer *offer)
+{
+    struct feed_event event = {.kind = FEED_KIND_OFFER,
+        .entity = offer->offer,
+        .version = offer->version,
+        .has_offer_state = true,
+        .offer_state = offer->state};
+    publish (call, &event, &offer->provider);
+    struct offer_head head;
+    struct key key = key_entity (TABLE_OFFER, &offer->offer);
+    offer_head_make (offer, &head);
+    maitre_assert (id_equal (&head.offer, &offer->offer));
+    service_store (call, &key, &offer_type, offer);
+    offer_head_store (call, &head);
+    dish_position_store (call, offer);
+    counter_freed (call, &offer->offer); /* there may be more of it, or it is open again */
+}
+
+void catalog_provider_store_next (struct service_call *call, struct provider *provider)
+{
+    provider->version++;
+    provider->updated_ms = call->time_ms;
+    struct feed_event event = {.kind = FEED_KIND_PROVIDER, .entity = provider->provider, .version = provider->version};
+    struct key key = key_entity (TABLE_PROVIDER, &provider->provider);
+    publish (call, &event, &provider->provider);
+    service_store (call, &key, &provider_type, provider);
+}
+
+void catalog_offer_touch (struct service_call *call, struct offer *offer)
+{
+    calendar_keep_past (call, offer, offer);
+    offer->version++;
+    offer->updated_ms = call->time_ms;
+}
+
+void catalog_answer (struct service_call *call, const struct id *id, uint64_t version)
+{
+    struct put_reply reply = {.id = *id, .version = version};
+    reply.has_cursor = events_behind (call, &reply.cursor);
+    service_reply_ok (call, &put_reply_type, &reply);
+}
+
+bool catalog_check_version (struct service_call *call, uint64_t asked, uint64_t present)
+{
+    struct refusal refusal = {
+        .has_version = true, .version = present, .has_field = true, .field = BYTES_LITERAL ("version")};
+    if (asked == present)
+        return true;
+    if (asked == 0)
+        service_refuse (call, STATUS_ALREADY_EXISTS, "EXISTS",
+            "this id exists already; name its present version to replace it", &refusal);
+    else
+        service_refuse (call, STATUS_ABORTED, "STALE_VERSION",
+            "the version to be replaced is not the present one; read it again, then put with its version", &refusal);
+    maitre_assert (call->answered);
+    return false;
+}
+
+void catalog_refuse_committed (struct service_call *call, const struct counter_shortage *shortage)
+{
+    maitre_assert (shortage->verdict != COUNTER_FITS);
+    struct refusal refusal = {
+        .has_offer = true,
+        .offer = shortage->offer,
+        .has_bucket = true,
+        .bucket = shortage->bucket,
+        .has_limit = true,
+        .limit = shortage->limit,
+    };
+    service_refuse (call, STATUS_FAILED_PRECONDITION, "BELOW_COMMITTED",
+        "more units than that are held or confirmed in the bucket named, limit of them; move or cancel some first",
+        &refusal);
+}
+
+static void refuse_not_yours (struct service_call *call)
+{
+    service_refuse (call, STATUS_PERMISSION_DENIED, "NOT_YOURS",
+        "only the provider's owner and operators may change it; ask one of them", NULL);
+}
+
+bool catalog_offer_open (struct service_call *call, const struct id *id, uint64_t version, struct offer *offer)
+{
+    struct offer_head head;
+    if (!hold_open_offer (call, id, &head) || !catalog_offer_load (call, id, offer)) {
+        service_refuse_field (call, STATUS_NOT_FOUND, "NO_OFFER", "there is no such offer; check the id", "offer");
+        return false;
+    }
+    if (!rights_may (call, &offer->provider, RIGHT_STOCK)) {
+        refuse_not_yours (call);
+        return false;
+    }
+    maitre_assert (!call->answered);
+    return version == 0 || catalog_check_version (call, version, offer->version);
+}
+
+/* A group is for ever: every id below the provider carries its hash. */
+static bool check_group (
+    struct service_call *call, const struct put_provider_request *request, const struct provider *present)
+{
+    if (present != NULL &&
+        (present->has_group != request->has_group || !bytes_equal (present->group, request->group))) {
+        service_refuse_field (call, STATUS_FAILED_PRECONDITION, "GROUP_FIXED",
+            "a provider's group cannot change; make a new provider in the other group", "group");
+        return false;
+    }
+    uint32_t hash =
+        request->has_group ? placement_hash_group (request->group) : placement_hash_provider (&request->provider);
+    if (id_hash (&request->provider) == hash)
+        return true;
+    service_refuse_field (call, STATUS_INVALID_ARGUMENT, "WRONG_PLACEMENT",
+        "the provider's id must carry the placement hash of its group, or its own without one; make the id with it",
+        "provider");
+    maitre_assert (call->answered);
+    return false;
+}
+
+static bool check_zone (struct service_call *call, const struct put_provider_request *request)
+{
+    if (!request->has_zone || zone_is_valid (&request->zone))
+        return true;
+    service_refuse_field (call, STATUS_INVALID_ARGUMENT, "BAD_ZONE",
+        "the zone's changes must ascend, and its offsets be less than a day; take them from a zone file", "zone");
+    return false;
+}
+
+static bool check_opening (struct service_call *call, const struct put_provider_request *request)
+{
+    for (size_t i = 0; request->has_opening && i < request->opening.times_count; i++) {
+        const struct opening_time *time = &request->opening.times[i];
+        if (time->from_minute < time->to_minute && time->to_minute - time->from_minute <= 1440)
+            continue;
+        service_refuse_field (call, STATUS_INVALID_ARGUMENT, "BAD_RANGE",
+            "it must close after it opens, within a day: minutes above 1440 are after midnight", "opening");
+        return false;
+    }
+    if (hours_has_valid_exceptions (&request->opening))
+        return true;
+    service_refuse_field (call, STATUS_INVALID_ARGUMENT, "BAD_RANGE",
+        "an exception must not end before its first day, and must close after it opens, within a day; correct it",
+        "opening.exceptions");
+    return false;
+}
+
+static bool check_delivery (struct service_call *call, const struct put_provider_request *request)
+{
+    if (!request->has_delivery || delivery_is_valid (&request->delivery))
+        return true;
+    service_refuse_field (call, STATUS_INVALID_ARGUMENT, "BAD_RANGE",
+        "the areas must go from near to far, around a place between 90 degrees south and north", "delivery");
+    return false;
+}
+
+static bool check_telephone (struct service_call *call, const struct put_provider_request *request)
+{
+    static const char signs[] = " +-()./";
+    size_t digits = 0, others = 0;
+    if (!request->has_telephone)
+        return true;
+    for (size_t i = 0; i < request->telephone.len; i++) {
+        uint8_t c = request->telephone.data[i];
+        if (c >= '0' && c <= '9')
+            digits++;
+        else if (memchr (signs, c, sizeof signs - 1) == NULL)
+            others++;
+    }
+    if (digits >= 3 && others == 0)
+        return true;
+    service_refuse_field (call, STATUS_INVALID_ARGUMENT, "BAD_TELEPHONE",
+        "this is not a telephone number; write it like +44 1632 960001", "telephone");
+    return false;
+}
+
+/* Sets the provider's e-mail address and its settings for mail. False after refusing. */
+static bool put_mail (struct service_call *call, const struct put_provider_request *request, struct provider *provider)
+{
+    provider->email = request->has_email ? request->email : bytes_of (NULL, 0);
+    if (!contact_check_email (call, &provider->email, "email") ||
+        (request->has_language && !contact_check_language (call, request->language, "language")))
+        return false;
+    provider->has_email = provider->email.len > 0;
+    provider->has_notify = request->has_notify;
+    provider->notify = request->notify;
+    provider->has_language = request->has_language;
+    provider->language = request->language;
+    provider->has_reminder_hours = request->has_reminder_hours;
+    provider->reminder_hours = request->reminder_hours;
+    return true;
+}
+
+/* Short names and photos count against the account that created their provider (short_name/short_name.h). */
+static void remember_creator (struct service_call *call, const struct id *provider)
+{
+    struct short_name_state state = {.has_creator = true, .creator = call->principal.id};
+    struct key key = key_entity (TABLE_SHORT_NAME_STATE, provider);
+    if (call->rules >= RULES_3 && !service_is_operator (call))
+        service_store (call, &key, &short_name_state_type, &state);
+}
+
+static bool may_put (struct service_call *call, const struct provider *present)
+{
+    bool signs_up = call->method->number == METHOD_NUMBER_CATALOG_OPEN_PROVIDER; /* signup/signup.h has checked */
+    bool may = present == NULL ? signs_up || (call->principal.roles & WRITERS) != 0
+                               : rights_may (call, &present->provider, RIGHT_MANAGE);
+    if (!may && present == NULL)
+        service_refuse (call, STATUS_PERMISSION_DENIED, "NOT_STAFF",
+            "only staff and operators may make a provider; ask an operator for the role", NULL);
+    else if (!may)
+        refuse_not_yours (call);
+    maitre_assert (may != call->answered);
+    return may;
+}
+
+/* Callers without a token have the zero id. False after refusing. */
+static bool check_owner (
+    struct service_call *call, const struct put_provider_request *request, const struct provider *present)
+{
+    bool kept = present != NULL && present->has_owner && id_equal (&present->owner, &request->owner);
+    if (!service_checks_v3 (call) || !request->has_owner || !id_is_zero (&request->owner) || kept)
+        return true;
+    service_refuse_field (
+        call, STATUS_INVALID_ARGUMENT, "BAD_ID", "the owner's id is all zeros; give the id of a user", "owner");
+    return false;
+}
+
+/* Anybody may be an owner, and addresses are not verified, so a high limit needs a role. False after refusing. */
+static bool check_mails_per_day (
+    struct service_call *call, const struct put_provider_request *request, const struct provider *present)
+{
+    if (!request->has_mails_per_day || request->mails_per_day <= OWNER_MAILS_PER_DAY_MAX ||
+        (present != NULL && request->mails_per_day <= present->mails_per_day) || (call->principal.roles & WRITERS) != 0)
+        return true;
+    service_refuse_field (call, STATUS_PERMISSION_DENIED, "NOT_STAFF",
+        "only staff and operators may allow more than 50 mails a day to one address; ask an operator", "mails_per_day");
+    return false;
+}
+
+void catalog_provider_replace (struct service_call *call, const struct put_provider_request *request)
+{
+    struct provider present;
+    bool exists = catalog_provider_load (call, &request->provider, &present);
+    if (call->damaged || !may_put (call, exists ? &present : NULL) ||
+        !check_owner (call, request, exists ? &present : NULL) ||
+        !check_group (call, request, exists ? &present : NULL) || !check_zone (call, request) ||
+        !check_opening (call, request) || !check_delivery (call, request) || !check_telephone (call, request) ||
+        !catalog_embed_check (call, request) || !check_mails_per_day (call, request, exists ? &present : NULL) ||
+        !catalog_check_version (call, request->has_version ? request->version : 0, exists ? present.version : 0) ||
+        (!exists && !ids_claim (call, &request->provider, ID_KIND_PROVIDER)))
+        return;
+    struct catalog_seating seating = {0};
+    if (!catalog_seating_plan_provider (call, request, exists ? &present : NULL, &seating))
+        return;
+    struct provider provider = {
+        .provider = request->provider,
+        .kind = request->kind,
+        .name = request->name,
+        .has_description = request->has_description,
+        .description = request->description,
+        .has_group = request->has_group,
+        .group = request->group,
+        .has_address = request->has_address,
+        .address = request->address,
+        .has_menu = request->has_menu,
+        .menu = request->menu,
+        .has_seating = request->has_seating,
+        .seating = request->seating,
+        .has_embed_origins = request->has_embed_origins && request->embed_origins_count > 0,
+        .embed_origins = request->embed_origins,
+        .embed_origins_count = request->embed_origins_count,
+        .has_telephone = request->has_telephone,
+        .telephone = request->telephone,
+        .has_short_name = exists && present.has_short_name,
+        .short_name = exists ? present.short_name : bytes_of (NULL, 0),
+        .has_owner = true,
+        .owner = call->principal.id,
+        .version = (exists ? present.version : 0) + 1,
+        .updated_ms = call->time_ms,
+        .has_members = exists && present.has_members,
+        .members = exists ? present.members : 0,
+    };
+    if (!put_mail (call, request, &provider))
+        return;
+    bool inherits = exists && call->rules < RULES_3; /* later, the request is complete: catalog_update.c */
+    provider.has_zone = request->has_zone || (inherits && present.has_zone);
+    if (provider.has_zone)
+        provider.zone = request->has_zone ? request->zone : present.zone;
+    provider.has_opening = request->has_opening || (inherits && present.has_opening);
+    if (provider.has_opening)
+        provider.opening = request->has_opening ? request->opening : present.opening;
+    provider.has_delivery = request->has_delivery || (inherits && present.has_delivery);
+    if (provider.has_delivery)
+        provider.delivery = request->has_delivery ? request->delivery : present.delivery;
+    provider.has_tax_number = request->has_tax_number || (inherits && present.has_tax_number);
+    if (provider.has_tax_number)
+        provider.tax_number = request->has_tax_number ? request->tax_number : present.tax_number;
+    provider.has_mails_per_day = request->has_mails_per_day || (inherits && present.has_mails_per_day);
+    if (provider.has_mails_per_day)
+        provider.mails_per_day = request->has_mails_per_day ? request->mails_per_day : present.mails_per_day;
+    /* Without a word on it the maker owns it, and a change leaves it as it is. */
+    if (request->has_owner) {
+        provider.owner = request->owner;
+    } else if (exists) {
+        provider.has_owner = present.has_owner;
+        provider.owner = present.owner;
+    }
+    maitre_assert (provider.has_owner || exists);
+    maitre_assert (provider.updated_ms == call->time_ms);
+    contact_retention_put (call, request, exists ? &present : NULL, &provider);
+    if (!exists)
+        remember_creator (call, &provider.provider);
+    struct feed_event event = {.kind = FEED_KIND_PROVIDER, .entity = provider.provider, .version = provider.version};
+    publish (call, &event, &provider.provider);
+    struct key key = key_entity (TABLE_PROVIDER, &provider.provider);
+    members_follow_owner (call, &provider, exists ? &present : NULL);
+    service_store (call, &key, &provider_type, &provider);
+    catalog_seating_commit (call, &seating);
+    catalog_answer (call, &provider.provider, provider.version);
+}

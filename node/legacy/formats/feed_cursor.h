@@ -1,0 +1,28 @@
+/* The cursor of one shard's event feed. Nodes issue it; libmaitre packs those of all shards into one cursor.
+ *
+ * Pure. Thread safety: no shared state.
+ * Layout, big-endian: version u8, shard u16, cluster u64, the number of the next event u64, checksum u32.
+ */
+#ifndef MAITRED_LEGACY_RUNTIME_FEED_CURSOR_H
+#define MAITRED_LEGACY_RUNTIME_FEED_CURSOR_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "schemas/runtime/bytes.h"
+
+#define FEED_CURSOR_BYTES 23
+
+struct feed_cursor {
+    uint32_t shard;
+    uint64_t cluster;
+    uint64_t next; /* the first event that has not been read */
+};
+
+/* Returns the bytes, which lie in `out`. */
+struct bytes feed_cursor_write (struct feed_cursor cursor, uint8_t out[FEED_CURSOR_BYTES]);
+
+/* False if the bytes are not a cursor. */
+bool feed_cursor_read (struct bytes in, struct feed_cursor *cursor);
+
+#endif

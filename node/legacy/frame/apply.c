@@ -1,0 +1,198 @@
+/* One committed entry: the frame around every command, and the housekeeping kinds. */
+#include "node/legacy/services.h"
+
+#include "node/legacy/contact/contact_retention.h"
+#include "node/legacy/events/events.h"
+#include "node/legacy/frame/admit.h"
+#include "node/legacy/message/message.h"
+#include "node/legacy/photo/photo.h"
+#include "node/legacy/portal/portal.h"
+#include "node/legacy/signup/signup.h"
+#include "node/legacy/receipt/receipt.h"
+#include "node/legacy/reserve/hold.h"
+#include "node/legacy/reserve/reserve_lookup.h"
+#include "node/legacy/reserve/waiting.h"
+#include "node/legacy/order/order.h"
+#include "node/legacy/order/order_lookup.h"
+#include "node/legacy/outcomes/outcomes.h"
+#include "node/legacy/places/places.h"
+#include "node/legacy/stock/offer.h"
+#include "node/legacy/txn/txn.h"
+#include "schemas/runtime/assert.h"
+
+/* A number that this build does not know is a newer release's: nothing may be applied by guesswork. */
+static enum status apply_raise (struct service_call *call, uint64_t known, const struct log_entry *entry)
+{
+    struct service_meta *meta = call->meta;
+    if (!entry->has_rules)
+        return STATUS_DATA_LOSS;
+    if (entry->rules > known)
+        return STATUS_UNIMPLEMENTED;
+    if (meta->rules < RULES_3 && entry->rules >= RULES_3) {
+        reserve_lookup_begin (call);
+        order_lookup_begin (call);
+    }
+    if (entry->rules > meta->rules)
+        meta->rules = entry->rules;
+    return STATUS_OK;
+}
+
+static bool is_whole_command (const struct log_entry *entry)
+{
+    return entry->has_method && entry->has_request_id && entry->has_actor && entry->has_body;
+}
+
+static enum status apply_command (struct service_call *call, const struct log_entry *entry)
+{
+    if (!is_whole_command (entry))
+        return STATUS_DATA_LOSS;
+    call->method = method_by_number (entry->method);
+    const struct service_method *handlers = dispatch_find (entry->method);
+    if (call->method == NULL || handlers == NULL || handlers->apply == NULL)
+        return STATUS_DATA_LOSS;
+    maitre_assert (call->method->number == entry->method);
+    maitre_assert (call->method->class == METHOD_WRITE || call->method->class == METHOD_SYSTEM_WRITE);
+    call->principal = (struct principal){entry->actor.principal, entry->actor.kind, entry->actor.roles};
+    call->request_id = entry->request_id;
+    call->body = entry->body;
+    call->prepared = entry->prepared;
+    void *request = service_alloc (call, call->method->request->size);
+    call->request = request;
+    if (codec_decode (call->method->request, entry->body, CODEC_STRICT, call->arena, request, NULL) != STATUS_OK)
+        return STATUS_DATA_LOSS;
+    /* A refused request is logged too, and an earlier release stops at an entry that it cannot decode. */
+    call->reply->aborts_v2 = call->rules < RULES_3 && call_has_v3_value (call);
+    if (handlers->guard != NULL && !handlers->guard (call))
+        return call->damaged ? STATUS_DATA_LOSS : STATUS_OK;
+    maitre_assert (!call->answered);
+    if (!handlers->between_shards && outcomes_answer (call, true))
+        return STATUS_OK;
+    maitre_assert (!call->answered);
+    maitre_assert (call->reply->body.len == 0);
+    if (call_admit (call, handlers))
+        handlers->apply (call);
+    if (call->damaged)
+        return STATUS_DATA_LOSS;
+    maitre_assert (call->answered);
+    maitre_assert (call->time_ms == call->meta->log_time_ms);
+    if (!handlers->between_shards && !call->in_doubt)
+        outcomes_record (call);
+    return STATUS_OK;
+}
+
+static enum status apply_housekeeping (struct service_call *call, const struct log_entry *entry)
+{
+    if (!entry->has_cut || (entry->kind >= LOG_KIND_DROP_EVENTS && call->rules < RULES_2) ||
+        ((entry->has_from || entry->kind == LOG_KIND_INDEX_RESERVATIONS) && call->rules < RULES_3))
+        return STATUS_DATA_LOSS;
+    uint64_t cut_ms = entry->cut < call->time_ms ? entry->cut : call->time_ms;
+    maitre_assert (cut_ms <= call->time_ms);
+    if (entry->kind == LOG_KIND_EXPIRE) {
+        uint64_t from_ms = entry->has_from ? entry->from : 0;
+        hold_expire_shard (call, from_ms, cut_ms);
+        order_expire_shard (call, from_ms, cut_ms);
+        contact_retention_expire (call, from_ms, cut_ms);
+        photo_expire (call, from_ms, cut_ms);
+        signup_expire (call, from_ms, cut_ms);
+    } else if (entry->kind == LOG_KIND_FOLLOWED) {
+        txn_followed (call, entry->cut);
+    } else if (entry->kind == LOG_KIND_DROP_EVENTS) {
+        events_drop (call, entry->cut);
+    } else if (entry->kind == LOG_KIND_INDEX_RESERVATIONS) {
+        reserve_lookup_backfill (call);
+        order_lookup_backfill (call);
+    } else if (entry->kind == LOG_KIND_TOLD) {
+        places_told (call, entry->cut);
+    } else if (entry->kind == LOG_KIND_DROP_MESSAGES) {
+        message_drop (call, cut_ms);
+    } else {
+        maitre_assert (entry->kind == LOG_KIND_DROP_RECORDS);
+        outcomes_drop (call, entry->cut);
+    }
+    maitre_assert (!call->answered);
+    return STATUS_OK;
+}
+
+/* Whoever has freed the nights, the node blocks them. The entry's reply stays as it is. */
+static void claim_for_portals (struct service_call *call)
+{
+    struct services_reply reply = {0};
+    struct service_call node = *call;
+    node.principal = (struct principal){.kind = PRINCIPAL_KIND_API_KEY, .roles = ROLE_ADMIN};
+    node.reply = &reply;
+    node.answered = node.in_doubt = false;
+    portal_claim_freed (&node);
+    call->has_room = node.has_room;
+    call->damaged = node.damaged;
+    call->reply->news = call->reply->news || reply.news;
+}
+
+enum status services_apply (const struct services_config *config, struct state *state, struct bytes payload,
+    uint64_t index, struct arena *arena, struct services_reply *reply)
+{
+    maitre_assert (index > 0);
+    maitre_assert (config->shard <= config->shard_count);
+    maitre_assert (arena->size - arena->used >= SERVICES_ARENA_BYTES_MIN);
+    *reply = (struct services_reply){0};
+    struct log_entry entry;
+    if (codec_decode (&log_entry_type, payload, CODEC_STRICT, arena, &entry, NULL) != STATUS_OK)
+        return STATUS_DATA_LOSS;
+    struct service_meta meta;
+    if (!outcomes_meta_load (state, &meta))
+        return STATUS_DATA_LOSS;
+    uint64_t known = config->rules_known;
+    if (meta.rules > known)
+        return STATUS_UNIMPLEMENTED;
+    /* Log time never goes back, whatever a leader stamped (X4). */
+    if (entry.time_ms > meta.log_time_ms)
+        meta.log_time_ms = entry.time_ms;
+    maitre_assert (meta.log_time_ms >= entry.time_ms);
+    struct offer_head recent_head = {0};
+    struct portal_freed freed;
+    freed.count = 0;
+    struct service_call call = {
+        .config = config,
+        .state = state,
+        .arena = arena,
+        .reply = reply,
+        .time_ms = meta.log_time_ms,
+        .index = index,
+        .meta = &meta,
+        .rules = meta.rules,
+        .recent_head = &recent_head,
+        .freed = &freed,
+        .stock_changed = portal_stock_changed,
+        .redacted = reserve_lookup_store,
+        .sale_changed = meta.rules >= RULES_3 ? receipt_follow : NULL,
+        .money_moved = receipt_for_step,
+        .balance_after_refunds = receipt_balance_after_refunds,
+        .screening = config->screening,
+    };
+    enum status status = entry.kind == LOG_KIND_COMMAND ? apply_command (&call, &entry)
+                         : entry.kind == LOG_KIND_RAISE ? apply_raise (&call, known, &entry)
+                                                        : apply_housekeeping (&call, &entry);
+    if (status == STATUS_OK && freed.count > 0)
+        claim_for_portals (&call);
+    if (status == STATUS_OK && (call.has_room || (entry.kind == LOG_KIND_EXPIRE && meta.rules >= RULES_2)))
+        waiting_serve (&call);
+    maitre_assert (meta.log_time_ms == call.time_ms);
+    maitre_assert (status != STATUS_OK || call.answered == (entry.kind == LOG_KIND_COMMAND));
+    if (status == STATUS_OK && call.damaged)
+        status = STATUS_DATA_LOSS;
+    if (status == STATUS_OK)
+        outcomes_meta_store (state, &meta);
+    reply->stamped = entry.time_ms != 0;
+    return status;
+}
+
+uint64_t services_log_time (struct state *state)
+{
+    struct service_meta meta;
+    return outcomes_meta_load (state, &meta) ? meta.log_time_ms : 0;
+}
+
+uint64_t services_rules (struct state *state)
+{
+    struct service_meta meta;
+    return outcomes_meta_load (state, &meta) ? meta.rules : 0;
+}

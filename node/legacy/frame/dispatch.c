@@ -1,0 +1,246 @@
+/* Which function carries out which method: one line each. Methods of class LOCAL are the entry node's own. */
+#include "node/legacy/frame/dispatch.h"
+
+#include "node/legacy/activity/activity.h"
+#include "node/legacy/address/address.h"
+#include "node/legacy/auth/auth.h"
+#include "node/legacy/avail/avail.h"
+#include "node/legacy/catalog/catalog.h"
+#include "node/legacy/charge/charge.h"
+#include "node/legacy/cluster/cluster.h"
+#include "node/legacy/events/events.h"
+#include "node/legacy/invoice/invoice.h"
+#include "node/legacy/members/members.h"
+#include "node/legacy/menu/menu.h"
+#include "node/legacy/message/message.h"
+#include "node/legacy/order/order.h"
+#include "node/legacy/pay_calls/pay.h"
+#include "node/legacy/person/person.h"
+#include "node/legacy/photo/photo.h"
+#include "node/legacy/portal/portal.h"
+#include "node/legacy/pricing/promotion.h"
+#include "node/legacy/quote/quote.h"
+#include "node/legacy/reserve/reserve.h"
+#include "node/legacy/outcomes/outcomes.h"
+#include "node/legacy/places/places.h"
+#include "node/legacy/short_name/short_name.h"
+#include "node/legacy/signup/signup.h"
+#include "node/legacy/table_calls/table_calls.h"
+#include "node/legacy/txn/txn.h"
+#include "node/legacy/unit_calls/unit_calls.h"
+#include "node/legacy/work/work.h"
+#include "schemas/runtime/assert.h"
+
+_Static_assert(METHOD_NUMBER_MAX <= UINT16_MAX, "the table is short enough to be indexed by number");
+
+static const struct service_method table[METHOD_NUMBER_MAX + 1] = {
+    [METHOD_NUMBER_AUTH_REGISTER] = {.apply = auth_register_apply, .prepare = auth_register_prepare, .anonymous = true},
+    [METHOD_NUMBER_AUTH_LOGIN] = {.apply = auth_login_apply,
+        .prepare = auth_login_prepare,
+        .guard = auth_login_guard,
+        .anonymous = true},
+    [METHOD_NUMBER_AUTH_REFRESH] = {.apply = auth_refresh_apply,
+        .prepare = auth_refresh_prepare,
+        .guard = auth_refresh_guard,
+        .anonymous = true},
+    [METHOD_NUMBER_AUTH_REVOKE] = {.apply = auth_revoke_apply},
+    [METHOD_NUMBER_AUTH_CHANGE_PASSWORD] = {.apply = auth_change_password_apply,
+        .prepare = auth_change_password_prepare,
+        .guard = auth_change_password_guard,
+        .anonymous = true},
+    [METHOD_NUMBER_AUTH_SET_ROLE] = {.apply = auth_set_role_apply},
+    [METHOD_NUMBER_AUTH_GET_USER] = {.read = auth_get_user_read},
+    [METHOD_NUMBER_AUTH_FIND_USER] = {.read = auth_find_user_read},
+    [METHOD_NUMBER_AUTH_LOCK] = {.apply = auth_lock_apply},
+    [METHOD_NUMBER_AUTH_RESET_PASSWORD] = {.apply = auth_reset_password_apply, .prepare = auth_reset_password_prepare},
+    [METHOD_NUMBER_AUTH_DELETE_USER] = {.apply = auth_delete_user_apply},
+    [METHOD_NUMBER_AUTH_ALLOW_RESET] = {.apply = auth_allow_reset_apply, .prepare = auth_allow_reset_prepare},
+    [METHOD_NUMBER_AUTH_REDEEM_RESET] = {.apply = auth_redeem_reset_apply,
+        .prepare = auth_redeem_reset_prepare,
+        .guard = auth_redeem_reset_guard,
+        .anonymous = true},
+    [METHOD_NUMBER_AUTH_FORGOT_PASSWORD] = {.apply = auth_forgot_password_apply, .anonymous = true},
+    [METHOD_NUMBER_AUTH_ISSUE_RESET] = {.apply = auth_issue_reset_apply, .prepare = auth_issue_reset_prepare},
+    [METHOD_NUMBER_AUTH_GET_PROFILE] = {.read = auth_get_profile_read},
+    [METHOD_NUMBER_AUTH_SET_PROFILE] = {.apply = auth_set_profile_apply},
+    [METHOD_NUMBER_AUTH_EXPORT] = {.read = person_export_read},
+    [METHOD_NUMBER_AUTH_ERASE] = {.apply = person_erase_apply},
+    [METHOD_NUMBER_AUTH_END_TOKENS] = {.apply = auth_end_tokens_apply},
+    [METHOD_NUMBER_AUTH_LIST_ENDED_TOKENS] = {.read = auth_list_ended_tokens_read},
+    [METHOD_NUMBER_AUTH_CREATE_API_KEY] = {.apply = auth_create_api_key_apply},
+    [METHOD_NUMBER_AUTH_REVOKE_API_KEY] = {.apply = auth_revoke_api_key_apply},
+    [METHOD_NUMBER_AUTH_LIST_API_KEYS] = {.read = auth_list_api_keys_read},
+
+    [METHOD_NUMBER_CATALOG_PUT_PROVIDER] = {.apply = catalog_put_provider_apply},
+    [METHOD_NUMBER_CATALOG_PUT_OFFER] = {.apply = catalog_put_offer_apply},
+    [METHOD_NUMBER_CATALOG_PATCH_PROVIDER] = {.apply = catalog_patch_provider_apply},
+    [METHOD_NUMBER_CATALOG_SET_HOURS] = {.apply = catalog_set_hours_apply},
+    [METHOD_NUMBER_CATALOG_PATCH_OFFER] = {.apply = catalog_patch_offer_apply},
+    [METHOD_NUMBER_CATALOG_SET_OFFER_STATE] = {.apply = catalog_set_offer_state_apply},
+    [METHOD_NUMBER_CATALOG_ARCHIVE_OFFER] = {.apply = catalog_archive_offer_apply},
+    [METHOD_NUMBER_CATALOG_RESTORE_OFFER] = {.apply = catalog_restore_offer_apply},
+    [METHOD_NUMBER_CATALOG_ADJUST_CAPACITY] = {.apply = catalog_adjust_capacity_apply},
+    [METHOD_NUMBER_CATALOG_SET_DAYS] = {.apply = catalog_set_days_apply},
+    [METHOD_NUMBER_CATALOG_PUT_PROMOTION] = {.apply = promotion_put_apply},
+    [METHOD_NUMBER_CATALOG_DELETE_PROMOTION] = {.apply = promotion_delete_apply},
+    [METHOD_NUMBER_CATALOG_GET] = {.read = catalog_get_read, .anonymous = true},
+    [METHOD_NUMBER_CATALOG_LIST] = {.read = catalog_list_read, .anonymous = true},
+
+    [METHOD_NUMBER_CATALOG_ADD_MEMBERS] = {.apply = members_add_apply},
+    [METHOD_NUMBER_CATALOG_REMOVE_MEMBER] = {.apply = members_remove_apply},
+    [METHOD_NUMBER_CATALOG_LIST_MEMBERS] = {.read = members_list_read},
+    [METHOD_NUMBER_CATALOG_LIST_MISSING_MEMBERS] = {.read = members_missing_read},
+
+    [METHOD_NUMBER_CATALOG_SET_SHORT_NAME] = {.apply = short_name_set_apply, .prepare = short_name_change_prepare},
+    [METHOD_NUMBER_CATALOG_PREPARE_SHORT_NAME] = {.apply = short_name_prepare_apply},
+    [METHOD_NUMBER_CATALOG_CLAIM_SHORT_NAME] = {.apply = short_name_claim_apply},
+    [METHOD_NUMBER_CATALOG_RELEASE_SHORT_NAME] = {.apply = short_name_release_apply,
+        .prepare = short_name_change_prepare},
+
+    [METHOD_NUMBER_CATALOG_SET_SIGNUP] = {.apply = signup_set_apply},
+    [METHOD_NUMBER_CATALOG_APPLY] = {.apply = signup_apply_apply},
+    [METHOD_NUMBER_CATALOG_DECIDE_APPLICATION] = {.apply = signup_decide_apply},
+    [METHOD_NUMBER_CATALOG_CLAIM_OPENING] = {.apply = signup_claim_apply},
+    [METHOD_NUMBER_CATALOG_OPEN_PROVIDER] = {.apply = signup_open_apply},
+
+    [METHOD_NUMBER_CLUSTER_NOTE_BACKUP] = {.apply = activity_note_backup_apply},
+
+    [METHOD_NUMBER_PHOTO_CREATE] = {.apply = photo_create_apply},
+    [METHOD_NUMBER_PHOTO_WRITE] = {.apply = photo_write_apply},
+    [METHOD_NUMBER_PHOTO_UPDATE] = {.apply = photo_update_apply},
+    [METHOD_NUMBER_PHOTO_DELETE] = {.apply = photo_delete_apply},
+
+    [METHOD_NUMBER_AVAIL_CHECK] = {.read = avail_check_read, .anonymous = true},
+    [METHOD_NUMBER_AVAIL_LIST_FREE] = {.read = avail_list_free_read, .anonymous = true},
+    [METHOD_NUMBER_AVAIL_FIND_COMMON] = {.read = avail_find_common_read, .anonymous = true},
+
+    [METHOD_NUMBER_RESERVE_CREATE] = {.apply = reserve_create_apply, .prepare = reserve_create_prepare},
+    [METHOD_NUMBER_RESERVE_CONFIRM] = {.apply = reserve_confirm_apply, .prepare = reserve_confirm_prepare},
+    [METHOD_NUMBER_RESERVE_RELEASE] = {.apply = reserve_release_apply},
+    [METHOD_NUMBER_RESERVE_CANCEL] = {.apply = reserve_cancel_apply},
+    [METHOD_NUMBER_RESERVE_MOVE] = {.apply = reserve_move_apply, .prepare = reserve_move_prepare},
+    [METHOD_NUMBER_RESERVE_QUOTE] = {.read = quote_create_read, .anonymous = true},
+    [METHOD_NUMBER_RESERVE_QUOTE_MOVE] = {.read = quote_move_read},
+    [METHOD_NUMBER_RESERVE_QUOTE_CANCEL] = {.read = quote_cancel_read},
+    [METHOD_NUMBER_RESERVE_PROLONG] = {.apply = reserve_prolong_apply},
+    [METHOD_NUMBER_RESERVE_UPDATE] = {.apply = person_update_reservation_apply},
+    [METHOD_NUMBER_RESERVE_POST_CHARGE] = {.apply = charge_post_apply},
+    [METHOD_NUMBER_RESERVE_VOID_CHARGE] = {.apply = charge_void_apply},
+    [METHOD_NUMBER_RESERVE_WAIVE_FEE] = {.apply = charge_waive_fee_apply},
+    [METHOD_NUMBER_RESERVE_DECIDE] = {.apply = reserve_decide_apply},
+    [METHOD_NUMBER_RESERVE_CHECK_IN] = {.apply = reserve_check_in_apply},
+    [METHOD_NUMBER_RESERVE_CHECK_OUT] = {.apply = reserve_check_out_apply},
+    [METHOD_NUMBER_RESERVE_NO_SHOW] = {.apply = reserve_no_show_apply},
+    [METHOD_NUMBER_RESERVE_UNDO] = {.apply = reserve_undo_apply},
+    [METHOD_NUMBER_RESERVE_REINSTATE] = {.apply = reserve_reinstate_apply},
+    [METHOD_NUMBER_RESERVE_GET] = {.read = reserve_get_read},
+    [METHOD_NUMBER_RESERVE_GUEST_KEY] = {.read = reserve_guest_key_read},
+    [METHOD_NUMBER_RESERVE_LIST] = {.read = reserve_list_read},
+
+    [METHOD_NUMBER_CALENDAR_ADD] = {.apply = portal_add_apply},
+    [METHOD_NUMBER_CALENDAR_UPDATE] = {.apply = portal_update_apply},
+    [METHOD_NUMBER_CALENDAR_REMOVE] = {.apply = portal_remove_apply},
+    [METHOD_NUMBER_CALENDAR_FETCH] = {.apply = portal_fetch_apply},
+    [METHOD_NUMBER_CALENDAR_SYNC] = {.apply = portal_sync_apply},
+    [METHOD_NUMBER_CALENDAR_DISMISS] = {.apply = portal_dismiss_apply},
+    [METHOD_NUMBER_UNITS_ADD] = {.apply = units_add_apply},
+    [METHOD_NUMBER_UNITS_UPDATE] = {.apply = units_update_apply},
+    [METHOD_NUMBER_UNITS_REMOVE] = {.apply = units_remove_apply},
+    [METHOD_NUMBER_UNITS_ASSIGN] = {.apply = units_assign_apply},
+    [METHOD_NUMBER_UNITS_LOCK] = {.apply = units_lock_apply},
+    [METHOD_NUMBER_UNITS_BLOCK] = {.apply = units_block_apply},
+    [METHOD_NUMBER_UNITS_UNBLOCK] = {.apply = units_unblock_apply},
+    [METHOD_NUMBER_UNITS_CLEAN] = {.apply = units_clean_apply},
+
+    [METHOD_NUMBER_TABLES_COMBINE] = {.apply = tables_combine_apply},
+    [METHOD_NUMBER_TABLES_SEPARATE] = {.apply = tables_separate_apply},
+    [METHOD_NUMBER_TABLES_SEAT] = {.apply = tables_seat_apply},
+
+    [METHOD_NUMBER_ORDER_QUOTE] = {.read = order_quote_read, .anonymous = true},
+    [METHOD_NUMBER_ORDER_PLACE] = {.apply = order_place_apply},
+    [METHOD_NUMBER_ORDER_ADVANCE] = {.apply = order_advance_apply},
+    [METHOD_NUMBER_ORDER_CHANGE] = {.apply = order_change_apply},
+    [METHOD_NUMBER_ORDER_UPDATE] = {.apply = person_update_order_apply},
+    [METHOD_NUMBER_ORDER_GET] = {.read = order_get_read},
+    [METHOD_NUMBER_ORDER_LIST] = {.read = order_list_read},
+    [METHOD_NUMBER_MENU_SET_SOLD_OUT] = {.apply = menu_set_sold_out_apply},
+    [METHOD_NUMBER_MENU_SET_STOCK] = {.apply = menu_set_stock_apply},
+    [METHOD_NUMBER_MENU_PAUSE] = {.apply = menu_pause_apply},
+
+    [METHOD_NUMBER_PAY_CREATE] = {.apply = pay_create_apply},
+    [METHOD_NUMBER_PAY_CANCEL] = {.apply = pay_cancel_apply},
+    [METHOD_NUMBER_PAY_REFUND] = {.apply = pay_refund_apply},
+    [METHOD_NUMBER_PAY_RESOLVE] = {.apply = pay_resolve_apply},
+    [METHOD_NUMBER_PAY_REPORT] = {.apply = pay_report_apply, .between_shards = true},
+    [METHOD_NUMBER_PAY_RECONCILE] = {.apply = pay_reconcile_apply},
+    [METHOD_NUMBER_PAY_SET_CARD_ACCOUNT] = {.apply = pay_set_card_account_apply},
+    [METHOD_NUMBER_PAY_SAVE_MARK] = {.apply = pay_save_mark_apply},
+    [METHOD_NUMBER_PAY_ENTER] = {.apply = pay_enter_apply},
+    [METHOD_NUMBER_PAY_DRAW] = {.apply = pay_draw_apply, .between_shards = true},
+    [METHOD_NUMBER_PAY_GET] = {.read = pay_get_read},
+    [METHOD_NUMBER_PAY_BILL] = {.read = pay_bill_read},
+    [METHOD_NUMBER_PAY_LIST] = {.read = pay_list_read},
+    [METHOD_NUMBER_PAY_RECEIPTS] = {.read = pay_receipts_read},
+    [METHOD_NUMBER_PAY_STATEMENT] = {.read = pay_statement_read},
+
+    [METHOD_NUMBER_INVOICE_CREATE] = {.apply = invoice_create_apply},
+    [METHOD_NUMBER_INVOICE_CREDIT] = {.apply = invoice_credit_apply},
+
+    [METHOD_NUMBER_EVENTS_READ] = {.read = events_read_read},
+    [METHOD_NUMBER_EVENTS_TELL] = {.apply = places_tell_apply, .prepare = places_tell_prepare, .between_shards = true},
+    [METHOD_NUMBER_EVENTS_PLACES] = {.read = places_read},
+
+    [METHOD_NUMBER_MESSAGE_FIND_PERSON] = {.read = message_find_person_read},
+    [METHOD_NUMBER_MESSAGE_START] = {.apply = message_start_apply},
+    [METHOD_NUMBER_MESSAGE_CONTACT_PROVIDER] = {.apply = message_contact_provider_apply},
+    [METHOD_NUMBER_MESSAGE_ADD_PEOPLE] = {.apply = message_add_people_apply},
+    [METHOD_NUMBER_MESSAGE_LEAVE] = {.apply = message_leave_apply},
+    [METHOD_NUMBER_MESSAGE_SEND] = {.apply = message_send_apply},
+    [METHOD_NUMBER_MESSAGE_ACK] = {.apply = message_ack_apply},
+    [METHOD_NUMBER_MESSAGE_READ] = {.read = message_read_read},
+    [METHOD_NUMBER_MESSAGE_GET] = {.read = message_get_read},
+    [METHOD_NUMBER_MESSAGE_LIST] = {.read = message_list_read},
+
+    [METHOD_NUMBER_WORK_LEAD] = {.apply = work_lead_apply, .between_shards = true},
+    [METHOD_NUMBER_WORK_OPEN] = {.read = work_open_read},
+    [METHOD_NUMBER_WORK_SAVE] = {.apply = work_save_apply},
+    [METHOD_NUMBER_WORK_LIST] = {.read = work_list_read},
+    [METHOD_NUMBER_WORK_RETRY] = {.apply = work_retry_apply, .prepare = work_retry_prepare},
+    [METHOD_NUMBER_HOOK_PUT] = {.apply = hook_put_apply},
+    [METHOD_NUMBER_HOOK_REMOVE] = {.apply = hook_remove_apply},
+    [METHOD_NUMBER_HOOK_DISABLE] = {.apply = hook_disable_apply},
+    [METHOD_NUMBER_HOOK_LIST] = {.read = hook_list_read},
+    [METHOD_NUMBER_ADDRESS_VALIDATE] = {.apply = address_validate_apply, .prepare = address_validate_prepare},
+    [METHOD_NUMBER_ADDRESS_REPORT] = {.apply = address_report_apply},
+
+    [METHOD_NUMBER_CLUSTER_REPLACE_NODE] = {.apply = cluster_replace_node_apply},
+    [METHOD_NUMBER_CLUSTER_INVITE] = {.apply = cluster_invite_apply},
+    [METHOD_NUMBER_CLUSTER_JOIN] = {.apply = cluster_join_apply, .prepare = cluster_join_prepare},
+    [METHOD_NUMBER_CLUSTER_REMOVE_NODE] = {.apply = cluster_remove_node_apply},
+    [METHOD_NUMBER_CLUSTER_KEEP_NODE] = {.apply = cluster_keep_node_apply},
+    [METHOD_NUMBER_CLUSTER_PAUSE_MOVES] = {.apply = cluster_pause_moves_apply},
+    [METHOD_NUMBER_CLUSTER_BIND_FOLDER] = {.apply = cluster_bind_folder_apply},
+    [METHOD_NUMBER_CLUSTER_NOTE_MOVES] = {.apply = cluster_note_moves_apply},
+    [METHOD_NUMBER_CLUSTER_PLACEMENT] = {.read = cluster_placement_read, .anonymous = true},
+    [METHOD_NUMBER_CLUSTER_CHANGE_KEYRING] = {.apply = cluster_change_keyring_apply},
+
+    [METHOD_NUMBER_TXN_PREPARE] = {.apply = txn_prepare_apply, .between_shards = true},
+    [METHOD_NUMBER_TXN_QUOTE] = {.read = quote_part_read},
+    [METHOD_NUMBER_TXN_FOLLOW] = {.apply = txn_follow_apply, .between_shards = true},
+    [METHOD_NUMBER_TXN_SETTLE] = {.apply = txn_settle_apply, .between_shards = true},
+    [METHOD_NUMBER_TXN_LOOK] = {.read = txn_look_read},
+    [METHOD_NUMBER_TXN_TRY] = {.apply = txn_try_apply, .prepare = txn_try_prepare, .between_shards = true},
+
+    [METHOD_NUMBER_CALL_OUTCOME] = {.apply = outcomes_call_apply, .anonymous = true},
+    [METHOD_NUMBER_CALL_TAKE_KEY] = {.apply = outcomes_take_key_apply, .anonymous = true},
+};
+
+const struct service_method *dispatch_find (uint64_t number)
+{
+    if (number > METHOD_NUMBER_MAX || (table[number].apply == NULL && table[number].read == NULL))
+        return NULL;
+    maitre_assert ((table[number].apply == NULL) != (table[number].read == NULL));
+    maitre_assert (table[number].prepare == NULL || table[number].apply != NULL);
+    maitre_assert (table[number].guard == NULL || table[number].prepare != NULL);
+    return &table[number];
+}

@@ -1,0 +1,105 @@
+/* Invoices and credit notes: what a provider has sold in one reservation or order, as a numbered document.
+ *
+ * Module: node/services/invoice, pure; internal to the services. From RULES_3 on. What is loaded lives in the call's arena.
+ *
+ * An invoice is open until a credit note reverses it. A new invoice lists what the booking's open invoices do not, so a
+ * charge that is posted later gets an invoice of its own. When a booking changes so that an open invoice lists something
+ * that is no longer sold, the entry that changes it also issues the credit note.
+ *
+ * Invariants
+ *   1. A provider's invoices and credit notes are numbered together from 1 without gaps, and their days never decrease.
+ *   2. A stored invoice or credit note is never changed or removed, not even when its customer is erased.
+ *   3. The lines add up to the subtotals, and the subtotals to the totals. VAT is rounded once for each rate.
+ *   4. An invoice has at most one credit note, whose amounts are the opposite of its own.
+ *   5. Each line of an open invoice is a line of its booking and is on no other open invoice. The open invoices of a
+ *      provider add up to at most what the booking owes it. Goodwill refunds are the exception: they are an invoice's
+ *      last lines, and its coverage does not count them, so a later refund reverses no invoice.
+ */
+#ifndef MAITRED_LEGACY_INVOICE_INVOICE_H
+#define MAITRED_LEGACY_INVOICE_INVOICE_H
+
+#include "node/legacy/pay_calls/pay.h"
+#include "node/legacy/schemas/invoice.h"
+
+service_apply invoice_create_apply;
+service_apply invoice_credit_apply;
+service_recount invoice_recount;
+
+/* ---- stored documents: invoice_store.c */
+
+struct invoice_ref {
+    struct id provider;
+    uint64_t number;
+};
+
+/* The key of a row of TABLE_INVOICE or TABLE_INVOICE_CREDITED. */
+struct key invoice_key (enum table table, const struct invoice_ref *ref);
+
+/* The key of a row of TABLE_INVOICE_OF. */
+struct key invoice_index_key (const struct id *subject, const struct invoice_ref *ref);
+
+/* Loads a document and sets `credited_by`. False when there is none. */
+bool invoice_load (struct service_call *call, const struct invoice_ref *ref, struct invoice *invoice);
+
+/* The provider's highest number; 0 if it has issued nothing. */
+uint64_t invoice_last_number (struct service_call *call, const struct id *provider);
+
+/* Advances *ref to the next document in the index of a customer or booking. A zeroed *ref is before the first one. */
+bool invoice_next_of (struct service_call *call, const struct id *subject, struct invoice_ref *ref);
+
+/* Sets the time and the day of issue. */
+void invoice_date (struct service_call *call, struct invoice *invoice);
+
+/* Gives a dated document the next number, and stores it. */
+void invoice_issue (struct service_call *call, struct invoice *invoice);
+
+/* Issues the credit note for an open invoice. The caller takes the invoice out of its booking's coverage. */
+struct invoice invoice_reverse (struct service_call *call, const struct invoice *invoice, struct bytes note);
+
+/* Sets the subtotals and totals from the lines. */
+void invoice_add_up (struct service_call *call, struct invoice *invoice);
+
+/* ---- what is sold: invoice_sale.c */
+
+/* What a booking owes one provider, and how much of it is on open invoices. */
+struct invoice_sale {
+    struct invoice_line *lines; /* everything but fees; there is room for one more */
+    uint64_t *prints;           /* of each line: the same as long as the same thing is sold at the same price */
+    uint64_t *discounts_minor;  /* of each line: its share of the discount lines */
+    bool *covered;              /* of each line */
+    size_t count;
+    struct invoice_line fee; /* its amount is the part of the fees that is not covered */
+    struct bill bill;
+    uint64_t covered_minor;
+};
+
+/* Nothing is covered at first. Only the booking's id, kind and record are read of `about`. */
+void invoice_sale_open (
+    struct service_call *call, const struct pay_about *about, const struct id *provider, struct invoice_sale *sale);
+
+/* The key of a row of TABLE_RECEIPT_BALANCE, which says at which VAT rates goodwill was refunded. */
+struct key invoice_balance_key (const struct bill *bill);
+
+/* Returns the number of *lines: one for each VAT rate with goodwill refunds for what is not covered. Refunds, also
+ * pending ones, count for the covered lines first. The fee is taxed at `fee_tax_rate` from now on. */
+size_t invoice_sale_goodwill (
+    struct service_call *call, const struct invoice_sale *sale, uint64_t fee_tax_rate, struct invoice_line **lines);
+
+/* ---- what is invoiced: invoice_coverage.c */
+
+/* The booking's open invoices, with room for one more. */
+void invoice_coverage_load (struct service_call *call, const struct id *about, struct invoice_coverage *coverage);
+void invoice_coverage_store (
+    struct service_call *call, const struct id *about, const struct invoice_coverage *coverage);
+
+/* Marks what the invoice lists as covered. False, and nothing is marked, if some of it is not sold or is covered already. */
+bool invoice_coverage_match (struct invoice_sale *sale, const struct invoice_covered *invoice);
+
+/* A bit for each of the open invoices that no longer matches the stored booking. */
+uint32_t invoice_coverage_outdated (
+    struct service_call *call, const struct id *about, const struct invoice_coverage *coverage);
+
+/* Reverses the invoices that the stored reservation or order has outdated. */
+void invoice_follow (struct service_call *call, const struct id *about);
+
+#endif

@@ -1,0 +1,115 @@
+#include "node/legacy/order/order_lookup.h"
+
+struct batch {
+    struct id *ids;
+    size_t count, count_max;
+};
+
+struct key order_lookup_key (const struct id *provider, uint64_t time_ms)
+{
+    struct key key = key_entity (TABLE_ORDER_TIME, provider);
+    key_u64 (&key, time_ms);
+    return key;
+}
+
+static struct key row_of (const struct order *order)
+{
+    struct key key = order_lookup_key (&order->provider, order->created_ms);
+    key_id (&key, &order->order);
+    return key;
+}
+
+static bool batch_visit (void *argument, struct bytes key, struct bytes value)
+{
+    struct batch *batch = argument;
+    (void) value;
+    batch->count += key_read_id (key, 1, &batch->ids[batch->count]);
+    return batch->count < batch->count_max;
+}
+
+static struct batch batch_read (struct service_call *call, const struct id *position, size_t count_max)
+{
+    struct batch batch = {.ids = service_alloc (call, count_max * sizeof *batch.ids), .count_max = count_max};
+    struct key from = key_entity (TABLE_ORDER, position), to = key_table (TABLE_ORDER);
+    key_after_prefix (&to);
+    state_scan (call->state, key_of (&from), key_of (&to), false, batch_visit, &batch);
+    return batch;
+}
+
+/* False when the backfill is complete. */
+static bool load_position (struct state *state, struct id *position)
+{
+    struct key key = key_table (TABLE_ORDER_BACKFILL);
+    struct bytes stored;
+    return state_get (state, key_of (&key), &stored) && key_read_id (stored, 0, position);
+}
+
+void order_lookup_begin (struct service_call *call)
+{
+    struct key key = key_table (TABLE_ORDER_BACKFILL);
+    struct batch batch = batch_read (call, &(struct id){0}, 1);
+    if (batch.count > 0)
+        state_put (call->state, key_of (&key), id_bytes (&batch.ids[0]));
+}
+
+void order_lookup_backfill (struct service_call *call)
+{
+    struct key key = key_table (TABLE_ORDER_BACKFILL);
+    struct id position;
+    if (!load_position (call->state, &position))
+        return;
+    struct batch batch = batch_read (call, &position, ORDER_LOOKUP_BACKFILL_ROWS + 1);
+    for (size_t i = 0; i < batch.count && i < ORDER_LOOKUP_BACKFILL_ROWS; i++) {
+        size_t mark = call->arena->used;
+        struct order order;
+        if (!order_load (call, &batch.ids[i], &order)) {
+            service_damage (call);
+            return;
+        }
+        struct key row = row_of (&order);
+        if (!order.has_day)
+            service_mark (call, &row);
+        call->arena->used = mark;
+    }
+    if (batch.count == batch.count_max)
+        state_put (call->state, key_of (&key), id_bytes (&batch.ids[ORDER_LOOKUP_BACKFILL_ROWS]));
+    else
+        service_remove (call, &key);
+}
+
+bool order_lookup_is_complete (struct state *state)
+{
+    struct id position;
+    return !load_position (state, &position);
+}
+
+void order_lookup_recount (struct service_call *call, const struct order *order, struct recount *recount)
+{
+    struct key key = row_of (order);
+    struct id position;
+    bool waits = load_position (call->state, &position) && id_compare (&order->order, &position) >= 0;
+    if (call->rules >= RULES_3 && !order->has_day && !waits)
+        recount_index (recount, &key);
+}
+
+/* ---- what was sold */
+
+bool order_is_sold (const struct order *order)
+{
+    return order->state != ORDER_STATE_PLACED && order->state != ORDER_STATE_DECLINED &&
+           order->state != ORDER_STATE_CANCELLED && order->state != ORDER_STATE_EXPIRED;
+}
+
+/* A line from before cluster version 3 has the rate that its offer had at the upgrade. */
+uint64_t order_line_tax_rate (struct service_call *call, const struct order_line *line)
+{
+    if (line->has_tax_rate)
+        return line->tax_rate;
+    size_t mark = call->arena->used;
+    struct key key = key_entity (TABLE_OFFER, &line->offer);
+    struct offer offer = {0};
+    if (!service_load (call, &key, &offer_type, &offer))
+        service_damage (call); /* offers are never deleted */
+    call->arena->used = mark;
+    return offer.has_original ? offer.original.tax_rate : offer.tax_rate;
+}

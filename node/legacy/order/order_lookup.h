@@ -1,0 +1,37 @@
+/* The index of the orders from before cluster version 3, and what invoices and reports need of an order.
+ *
+ * Module: node/services/order, pure; internal to the services. From RULES_3 on.
+ *
+ * Newer orders have a business day and a number, and are found by their day in TABLE_ORDER_NUMBER. The older ones are
+ * indexed by the time at which they were placed.
+ *
+ * Invariant: an order without a business day has exactly one row in TABLE_ORDER_TIME, unless it is at or behind the
+ * position in TABLE_ORDER_BACKFILL. No other order has one.
+ */
+#ifndef MAITRED_LEGACY_ORDER_ORDER_LOOKUP_H
+#define MAITRED_LEGACY_ORDER_ORDER_LOOKUP_H
+
+#include "node/legacy/order/order.h"
+
+#define ORDER_LOOKUP_BACKFILL_ROWS 500 /* orders that one entry indexes */
+
+/* The prefix of the provider's rows for that time. The order's id follows it. */
+struct key order_lookup_key (const struct id *provider, uint64_t time_ms);
+
+/* For the entry that raises the cluster version to 3: notes that the existing orders need their rows. */
+void order_lookup_begin (struct service_call *call);
+
+/* The orders' part of an index_reservations entry. */
+void order_lookup_backfill (struct service_call *call);
+
+bool order_lookup_is_complete (struct state *state);
+
+void order_lookup_recount (struct service_call *call, const struct order *order, struct recount *recount);
+
+/* True when its price is owed: it was accepted, and has not been cancelled. */
+bool order_is_sold (const struct order *order);
+
+/* The VAT rate at which a stored line was sold. */
+uint64_t order_line_tax_rate (struct service_call *call, const struct order_line *line);
+
+#endif

@@ -1,0 +1,395 @@
+/* pay.Receipts, and the receipts of cluster version 2, which list everything that is booked. Later ones: receipt/receipt.h. */
+#include "node/legacy/pay_calls/pay.h"
+
+#include "node/legacy/base/rights.h"
+#include "node/legacy/base/wide.h"
+#include "node/legacy/contact/contact.h"
+#include "node/legacy/order/order.h"
+#include "node/legacy/reserve/reserve.h"
+#include "node/legacy/reserve/reserve_price.h"
+#include "node/legacy/stock/price.h"
+#include "node/legacy/schemas/catalog.h"
+#include "schemas/runtime/assert.h"
+
+struct key pay_receipt_key (const struct id *provider, uint64_t number)
+{
+    struct key key = key_entity (TABLE_RECEIPT, provider);
+    key_u64 (&key, number);
+    return key;
+}
+
+static bool last_visit (void *argument, struct bytes key, struct bytes value)
+{
+    (void) value;
+    if (key.len == 1 + ID_SIZE + 8)
+        *(uint64_t *) argument = bytes_get_u64 (key.data + 1 + ID_SIZE);
+    return false;
+}
+
+uint64_t pay_receipt_last_number (struct service_call *call, const struct id *provider)
+{
+    uint64_t last = 0;
+    struct key from = key_entity (TABLE_RECEIPT, provider), to = from;
+    key_after_prefix (&to);
+    state_scan (call->state, key_of (&from), key_of (&to), true, last_visit, &last);
+    return last;
+}
+
+/* Adds units of an offer; what has no line of its own any more goes to the last one. */
+static void add_line (struct service_call *call, struct receipt *receipt, const struct id *offer, struct bytes name,
+    uint64_t quantity, uint64_t price_minor)
+{
+    struct key key = key_entity (TABLE_OFFER, offer);
+    struct offer stored = {0};
+    if (!service_load (call, &key, &offer_type, &stored)) {
+        service_damage (call); /* offers are never deleted */
+        return;
+    }
+    uint64_t amount = price_minor * quantity;
+    if (receipt->lines_count == RECEIPT_LINES_COUNT_MAX) {
+        receipt->lines[RECEIPT_LINES_COUNT_MAX - 1].amount_minor += amount;
+        return;
+    }
+    receipt->lines[receipt->lines_count++] = (struct receipt_line){.name = name.len > 0 ? name : stored.name,
+        .quantity = quantity,
+        .amount_minor = amount < MINOR_UNITS_MAX ? amount : MINOR_UNITS_MAX,
+        .tax_rate = stored.has_tax_rate ? stored.tax_rate : 0};
+}
+
+static bool is_his (struct service_call *call, const struct receipt *receipt, const struct id *offer)
+{
+    struct offer_head head;
+    return offer_head_load (call, offer, &head) && id_equal (&head.provider, &receipt->provider);
+}
+
+/* What is booked of this provider, each line after its share of a discount. */
+static void add_reservation (struct service_call *call, struct receipt *receipt, const struct id *id)
+{
+    struct reservation row;
+    if (!reserve_load (call, id, &row)) {
+        service_damage (call);
+        return;
+    }
+    struct reserve_line *lines = service_alloc (call, RESERVE_PRICE_LINES_MAX * sizeof *lines);
+    size_t count = reserve_price_lines (call, &row, lines);
+    for (size_t i = 0; i < count; i++) {
+        const struct reserve_line *line = &lines[i];
+        uint64_t amount = (uint64_t) line->amount_minor - line->discount_minor;
+        if (line->kind != RESERVE_LINE_KIND_DISCOUNT && !line->has_voided_ms && is_his (call, receipt, &line->offer))
+            receipt->lines[receipt->lines_count++] = (struct receipt_line){.name = line->name,
+                .quantity = line->quantity * line->count,
+                .amount_minor = amount < MINOR_UNITS_MAX ? amount : MINOR_UNITS_MAX,
+                .tax_rate = line->tax_rate};
+    }
+}
+
+/* He has nothing in it any more: what he gives back is what was paid for. */
+static void add_former (struct service_call *call, struct receipt *receipt, const struct payment *payment)
+{
+    struct receipt last;
+    size_t at = payment->steps_count;
+    while (at > 0 && !payment->steps[at - 1].has_receipt)
+        at--;
+    if (at == 0)
+        return;
+    struct key key = pay_receipt_key (&payment->provider, payment->steps[at - 1].receipt);
+    if (!service_load (call, &key, &receipt_type, &last)) {
+        service_damage (call);
+        return;
+    }
+    receipt->lines = last.lines;
+    receipt->lines_count = last.lines_count;
+}
+
+static void add_order (struct service_call *call, struct receipt *receipt, const struct id *id)
+{
+    struct order row;
+    if (!order_load (call, id, &row)) {
+        service_damage (call);
+        return;
+    }
+    for (size_t i = 0; i < row.lines_count; i++)
+        add_line (call, receipt, &row.lines[i].offer, row.lines[i].has_name ? row.lines[i].name : (struct bytes){0},
+            row.lines[i].quantity, row.lines[i].unit_price_minor);
+    if (row.has_delivery_minor && row.delivery_minor > 0 && receipt->lines_count < RECEIPT_LINES_COUNT_MAX)
+        receipt->lines[receipt->lines_count++] = (struct receipt_line){.name = BYTES_LITERAL ("Delivery"),
+            .quantity = 1,
+            .amount_minor = row.delivery_minor,
+            .tax_rate = receipt->lines[0].tax_rate}; /* as what is brought */
+}
+
+/* The amount by tax rates, as the lines have them. The last rate has what rounding leaves. */
+static void add_taxes (struct service_call *call, struct receipt *receipt)
+{
+    uint64_t total = 0, left = receipt->amount_minor;
+    receipt->taxes = service_zero (call, RECEIPT_TAXES_COUNT_MAX * sizeof *receipt->taxes);
+    for (size_t i = 0; i < receipt->lines_count; i++) {
+        const struct receipt_line *line = &receipt->lines[i];
+        size_t at = 0;
+        while (at < receipt->taxes_count && receipt->taxes[at].tax_rate != line->tax_rate)
+            at++;
+        if (at == RECEIPT_TAXES_COUNT_MAX)
+            at--;
+        if (at == receipt->taxes_count)
+            receipt->taxes[receipt->taxes_count++].tax_rate = line->tax_rate;
+        receipt->taxes[at].amount_minor += line->amount_minor;
+        total += line->amount_minor;
+    }
+    for (size_t i = 0; i < receipt->taxes_count; i++) {
+        struct receipt_tax *tax = &receipt->taxes[i];
+        uint64_t part = total > 0 ? (uint64_t) ((wide) tax->amount_minor * receipt->amount_minor / total) : 0;
+        tax->amount_minor = i + 1 == receipt->taxes_count ? left : part;
+        left -= tax->amount_minor;
+        tax->tax_minor = price_tax_included (tax->amount_minor, tax->tax_rate);
+    }
+}
+
+uint64_t pay_receipt_write (struct service_call *call, const struct payment *payment, const struct pay_step *step)
+{
+    struct key key = key_entity (TABLE_PROVIDER, &payment->provider);
+    struct provider provider;
+    if (!payment->has_provider)
+        return 0;
+    if (call->rules >= RULES_3)
+        return call->money_moved (call, payment, step);
+    size_t mark = call->arena->used;
+    if (!service_load (call, &key, &provider_type, &provider)) {
+        service_damage (call);
+        return 0;
+    }
+    struct receipt receipt = {.provider = payment->provider,
+        .number = pay_receipt_last_number (call, &payment->provider) + 1,
+        .at_ms = call->time_ms,
+        .payment = payment->payment,
+        .about = payment->about,
+        .kind = payment->kind,
+        .way = payment->way,
+        .refund = step->kind == PAY_STEP_KIND_REFUND && !step->has_receipt,
+        .amount_minor = step->amount_minor,
+        .currency = payment->currency,
+        .name = provider.name,
+        .has_address = provider.has_address,
+        .address = provider.address,
+        .has_tax_number = provider.has_tax_number,
+        .tax_number = provider.tax_number,
+        .lines = service_alloc (call, RECEIPT_LINES_COUNT_MAX * sizeof *receipt.lines)};
+    if (payment->kind == BILL_KIND_RESERVATION)
+        add_reservation (call, &receipt, &payment->about);
+    else
+        add_order (call, &receipt, &payment->about);
+    if (receipt.lines_count == 0)
+        add_former (call, &receipt, payment);
+    add_taxes (call, &receipt);
+    key = pay_receipt_key (&receipt.provider, receipt.number);
+    if (!call->damaged)
+        service_store (call, &key, &receipt_type, &receipt);
+    call->arena->used = mark;
+    return receipt.number;
+}
+
+/* ---- the index */
+
+#define KIND_OF_PAYMENT 0 /* in place of a booking's kind */
+
+static struct key index_prefix (const struct id *subject, uint64_t kind, const struct id *provider)
+{
+    struct key key = key_entity (TABLE_RECEIPT_OF, subject);
+    key_bytes (&key, bytes_of (&(uint8_t){(uint8_t) kind}, 1));
+    key_id (&key, provider);
+    return key;
+}
+
+size_t pay_receipt_index_keys (const struct receipt *receipt, struct key keys[2])
+{
+    keys[0] = index_prefix (&receipt->about, receipt->kind, &receipt->provider);
+    keys[1] = index_prefix (&receipt->payment, KIND_OF_PAYMENT, &receipt->provider);
+    key_u64 (&keys[0], receipt->number);
+    key_u64 (&keys[1], receipt->number);
+    return !receipt->has_reference ? 0 : receipt->correction ? 1 : 2;
+}
+
+/* ---- pay.Receipts */
+
+struct written {
+    struct id provider;
+    uint64_t number;
+};
+
+struct listing {
+    struct service_call *call;
+    struct written rows[PAGE_SIZE_MAX];
+    size_t count, limit;
+};
+
+#define CURSOR_BYTES (ID_SIZE + 8) /* provider, number */
+
+static bool number_visit (void *argument, struct bytes key, struct bytes value)
+{
+    struct listing *list = argument;
+    (void) value;
+    if (key.len != 1 + ID_SIZE + 8)
+        return false;
+    struct written *row = &list->rows[list->count++];
+    memcpy (row->provider.b, key.data + 1, ID_SIZE);
+    row->number = bytes_get_u64 (key.data + 1 + ID_SIZE);
+    return list->count < list->limit;
+}
+
+/* Of one provider, the newest first, from the page's cursor on. */
+static void list_provider (
+    struct service_call *call, const struct id *provider, const struct service_page *page, struct listing *list)
+{
+    struct key from = key_entity (TABLE_RECEIPT, provider), to = from;
+    key_after_prefix (&to);
+    if (page->cursor.len == CURSOR_BYTES)
+        to = pay_receipt_key (provider, bytes_get_u64 (page->cursor.data + ID_SIZE));
+    list->limit = page->limit;
+    state_scan (call->state, key_of (&from), key_of (&to), true, number_visit, list);
+}
+
+/* Provider by provider, the newest first. */
+static int compare_written (const void *a, const void *b)
+{
+    const struct written *x = a, *y = b;
+    int order = memcmp (&x->provider, &y->provider, sizeof x->provider);
+    return order != 0 ? order : (x->number < y->number) - (x->number > y->number);
+}
+
+static bool is_after_cursor (const struct service_page *page, const struct written *row)
+{
+    if (page->cursor.len != CURSOR_BYTES)
+        return true;
+    struct written last = {.number = bytes_get_u64 (page->cursor.data + ID_SIZE)};
+    memcpy (last.provider.b, page->cursor.data, ID_SIZE);
+    return compare_written (&last, row) < 0;
+}
+
+/* Keeps the first rows in their order, each once. False when the list is full and the row comes after all of them. */
+static bool insert (struct listing *list, struct written row)
+{
+    size_t at = list->count;
+    while (at > 0 && compare_written (&row, &list->rows[at - 1]) < 0)
+        at--;
+    if (at == list->limit)
+        return false;
+    if (at > 0 && compare_written (&row, &list->rows[at - 1]) == 0)
+        return true;
+    list->count += list->count < list->limit;
+    memmove (&list->rows[at + 1], &list->rows[at], (list->count - 1 - at) * sizeof row);
+    list->rows[at] = row;
+    return true;
+}
+
+static bool index_visit (void *argument, struct bytes key, struct bytes value)
+{
+    struct written row;
+    (void) value;
+    if (key.len != 1 + ID_SIZE + 1 + CURSOR_BYTES || !key_read_id (key, 1 + ID_SIZE + 1, &row.provider))
+        return false;
+    row.number = bytes_get_u64 (key.data + key.len - 8);
+    return insert (argument, row);
+}
+
+static void list_indexed (struct listing *list, const struct service_page *page, const struct id *subject,
+    uint64_t kind, const struct id *provider)
+{
+    struct key from = index_prefix (subject, kind, provider), to = from;
+    if (!is_after_cursor (page, &(struct written){*provider, 0}))
+        return;
+    if (is_after_cursor (page, &(struct written){*provider, UINT64_MAX}))
+        key_after_prefix (&to);
+    else
+        key_u64 (&to, bytes_get_u64 (page->cursor.data + ID_SIZE));
+    state_scan (list->call->state, key_of (&from), key_of (&to), true, index_visit, list);
+}
+
+static void list_steps (const struct payment *payment, const struct service_page *page, struct listing *list)
+{
+    for (size_t i = payment->steps_count; i-- > 0;) {
+        struct written row = {payment->provider, payment->steps[i].receipt};
+        if (payment->steps[i].has_receipt && is_after_cursor (page, &row))
+            (void) insert (list, row);
+    }
+}
+
+static void list_payment (const struct payment *payment, const struct service_page *page, struct listing *list)
+{
+    list_indexed (list, page, &payment->payment, KIND_OF_PAYMENT, &payment->provider);
+    list_steps (payment, page, list);
+}
+
+static void list_booking (
+    struct service_call *call, const struct pay_about *about, const struct service_page *page, struct listing *list)
+{
+    struct payment *payments;
+    size_t count = payments_of (call, &about->id, about->kind, &payments);
+    for (size_t i = 0; i < about->payees_count; i++)
+        if (pay_may_see (call, about, &about->payees[i]))
+            list_indexed (list, page, &about->id, about->kind, &about->payees[i]);
+    for (size_t i = 0; i < count; i++)
+        if (pay_may_see (call, about, &payments[i].provider))
+            list_steps (&payments[i], page, list);
+}
+
+/* False after refusing. */
+static bool choose (struct service_call *call, const struct service_page *page, struct listing *list)
+{
+    const struct pay_receipts_request *request = call->request;
+    struct key key = key_entity (TABLE_PROVIDER, &request->about);
+    struct payment payment;
+    struct pay_about *about = service_alloc (call, sizeof *about);
+    if (service_exists (call, &key)) {
+        if (rights_may (call, &request->about, RIGHT_BOOKINGS)) {
+            list_provider (call, &request->about, page, list);
+            return true;
+        }
+        service_refuse_field (call, STATUS_PERMISSION_DENIED, "NOT_YOURS",
+            "only the provider's owner and staff, and operators read all of its receipts; name a payment of yours",
+            "about");
+        return false;
+    }
+    key = key_entity (TABLE_PAYMENT, &request->about);
+    if (service_exists (call, &key)) {
+        if (!pay_open (call, &request->about, &payment, about))
+            return false;
+        list_payment (&payment, page, list);
+        return true;
+    }
+    if (!pay_about_open (call, &request->about, about))
+        return false;
+    list_booking (call, about, page, list);
+    return true;
+}
+
+void pay_receipts_read (struct service_call *call)
+{
+    struct service_page page;
+    struct listing *list = service_zero (call, sizeof *list);
+    struct pay_receipts_reply reply = {0};
+    list->call = call;
+    list->limit = PAGE_SIZE_MAX;
+    if (!service_page_open (call, &page) || !choose (call, &page, list))
+        return;
+    reply.receipts = service_alloc (call, (list->count + 1) * sizeof *reply.receipts);
+    for (size_t i = 0; i < list->count && reply.receipts_count < page.limit; i++) {
+        struct key key = pay_receipt_key (&list->rows[i].provider, list->rows[i].number);
+        size_t before = call->arena->used;
+        if (!service_load (call, &key, &receipt_type, &reply.receipts[reply.receipts_count])) {
+            service_damage (call);
+            return;
+        }
+        contact_show_receipt (call, &reply.receipts[reply.receipts_count]);
+        if (!service_page_room (&page, reply.receipts_count, call->arena->used - before))
+            break;
+        reply.receipts_count++;
+    }
+    if (reply.receipts_count > 0 && (reply.receipts_count < list->count || list->count == list->limit)) {
+        const struct written *last = &list->rows[reply.receipts_count - 1];
+        uint8_t cursor[CURSOR_BYTES];
+        memcpy (cursor, last->provider.b, ID_SIZE);
+        bytes_put_u64 (cursor + ID_SIZE, last->number);
+        reply.has_page_token = true;
+        reply.page_token = service_page_token (call, &page, bytes_of (cursor, sizeof cursor));
+    }
+    service_reply_ok (call, &pay_receipts_reply_type, &reply);
+}

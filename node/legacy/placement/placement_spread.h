@@ -1,0 +1,34 @@
+/* Who gives what to whom when a node joins or leaves: as few replicas as can be move, and all nodes hold and lead alike.
+ *
+ * Room: node/placement, pure. A function of the record alone, so the system shard computes it when it applies the entry.
+ * Thread safety: no shared state.
+ *
+ * Invariants
+ *   1. A row gives away one replica at most in one change, and never before the last one that left it is out.
+ *   2. Zones first: a row never stands in fewer zones than it did, where a node of another one is there.
+ */
+#ifndef MAITRED_LEGACY_PLACEMENT_PLACEMENT_SPREAD_H
+#define MAITRED_LEGACY_PLACEMENT_PLACEMENT_SPREAD_H
+
+#include "node/legacy/placement/placement_rows.h"
+
+/* New replicas get ids from `first` on. *used: how many ids that were at most. The record's rows are changed in place: they
+ * are a copy. False: an id is too far from the first one for the record. */
+struct placement_spread {
+    struct placement *record;
+    uint32_t shard_count;
+    uint64_t first;
+};
+
+/* What the node is to hold, given its share. Where nodes were missing for whole rows, it gets a replica of each. */
+WARN_UNUSED bool placement_spread_in (const struct placement_spread *spread, uint32_t node);
+/* What the node was to give away and still has stays with it, and it gets its share of the rest. Pre: the record's running change
+ * is its removal. */
+WARN_UNUSED bool placement_spread_back (const struct placement_spread *spread, uint32_t node);
+/* What the node holds goes to the others; a row that all of them are in already gets narrower. Pre: somebody is left. */
+WARN_UNUSED bool placement_spread_out (const struct placement_spread *spread, uint32_t node);
+
+/* Ids that one change may use. */
+#define PLACEMENT_SPREAD_IDS(shard_count) (2 * ((uint64_t) (shard_count) + 1))
+
+#endif

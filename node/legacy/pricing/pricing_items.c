@@ -1,0 +1,302 @@
+/* From the items of a request to the items that are stored. A move that names only new dates, as older programs and a
+ * room plan do, must not lose the rate plan, the guests, the extras or an agreed price. */
+#include "node/legacy/pricing/pricing.h"
+
+#include <stdio.h>
+
+#include "node/legacy/base/rights.h"
+#include "node/legacy/stock/calendar.h"
+
+#define ITEMS_MAX RESERVATION_ITEMS_COUNT_MAX
+
+static uint64_t count_of (const struct reserve_item *item)
+{
+    return item->has_count ? item->count : 1;
+}
+
+static uint64_t quantity_of (const struct reserve_item *item)
+{
+    return item->has_quantity ? item->quantity : 1;
+}
+
+static bool overlap (const struct reserve_item *a, const struct reserve_item *b)
+{
+    return a->first < b->first + count_of (b) && b->first < a->first + count_of (a);
+}
+
+bool pricing_item_has_choices (const struct reserve_item *item)
+{
+    return item->has_rate_plan || item->has_adults || item->has_children || item->has_extras ||
+           item->has_agreed_price_minor;
+}
+
+static void refuse (
+    struct service_call *call, enum status status, const char *reason, const char *message, size_t i, const char *name)
+{
+    char index[8];
+    (void) snprintf (index, sizeof index, "%u", (unsigned) i);
+    service_refuse_field (call, status, reason, message, service_text (call, "items[", index, "].", name, NULL, NULL));
+}
+
+/* ---- which old item a new one continues */
+
+/* 0: the new item cannot continue the old one. Otherwise, the higher the likelier. */
+static unsigned likeness (struct service_call *call, const struct reserve_item *old, const struct reserve_item *item)
+{
+    struct offer_head had, head;
+    bool same_offer = id_equal (&old->offer, &item->offer), same_plan = bytes_equal (old->rate_plan, item->rate_plan);
+    if (!same_offer && (!offer_head_load (call, &old->offer, &had) || !offer_head_load (call, &item->offer, &head) ||
+                           !id_equal (&had.provider, &head.provider) || had.kind != head.kind ||
+                           calendar_bucket_s (&had) != calendar_bucket_s (&head)))
+        return 0;
+    bool same_dates = old->first == item->first && count_of (old) == count_of (item);
+    return 1U + 512U * same_offer + 256U * (item->has_rate_plan && same_plan) + 128U * overlap (old, item) +
+           64U * same_dates + 32U * (quantity_of (old) == quantity_of (item)) + 16U * same_plan +
+           8U * (old->people == item->people) + 4U * (old->agreed_price_minor == item->agreed_price_minor) +
+           2U * (old->extras_count == item->extras_count && old->children_count == item->children_count);
+}
+
+/* An old item may be continued by several new ones only if they follow each other: a second room is not a continuation. */
+static bool is_available (const struct reserve_item *items, size_t count, const struct reserve_item *const *before,
+    size_t i, const struct reserve_item *old)
+{
+    for (size_t k = 0; k < count; k++)
+        if (before[k] == old && overlap (&items[k], &items[i]))
+            return false;
+    return true;
+}
+
+static void find_predecessors (struct service_call *call, const struct reservation *old,
+    const struct reserve_item *items, size_t count, const struct reserve_item **before)
+{
+    unsigned scores[ITEMS_MAX][ITEMS_MAX];
+    for (size_t i = 0; i < count; i++)
+        for (size_t k = 0; k < old->items_count; k++)
+            scores[i][k] = likeness (call, &old->items[k], &items[i]);
+    for (size_t round = 0; round < count; round++) {
+        size_t best_new = count, best_old = 0;
+        unsigned best = 0;
+        for (size_t i = 0; i < count; i++)
+            for (size_t k = 0; before[i] == NULL && k < old->items_count; k++)
+                if (scores[i][k] > best && is_available (items, count, before, i, &old->items[k])) {
+                    best = scores[i][k];
+                    best_new = i;
+                    best_old = k;
+                }
+        if (best_new == count)
+            return;
+        before[best_new] = &old->items[best_old];
+    }
+}
+
+/* ---- what it takes over */
+
+static void inherit_guests (const struct reserve_item *old, struct reserve_item *item)
+{
+    if (quantity_of (old) != quantity_of (item))
+        return;
+    if (item->has_people && (item->people != old->people || item->has_adults || item->has_children))
+        return;
+    if (!item->has_adults && old->has_people) {
+        item->has_adults = old->has_adults || item->has_children || old->has_children;
+        item->adults = item->has_adults ? old->people - old->children_count : 0;
+        item->has_people = !item->has_adults;
+        item->people = item->has_people ? old->people : 0;
+    }
+    if (!item->has_children) {
+        item->has_children = old->has_children;
+        item->children = old->children;
+        item->children_count = old->children_count;
+    }
+}
+
+/* From another offer, only the plan and extras that this offer has under the same codes. */
+static void inherit_choices (struct service_call *call, const struct reserve_item *old, struct reserve_item *item)
+{
+    struct extra_choice *extras = service_alloc (call, old->extras_count * sizeof *extras);
+    size_t mark = call->arena->used, count = 0;
+    struct key key = key_entity (TABLE_OFFER, &item->offer);
+    struct offer offer = {0};
+    bool same_offer = id_equal (&old->offer, &item->offer);
+    if (!same_offer && !service_load (call, &key, &offer_type, &offer))
+        return;
+    if (!item->has_rate_plan && (same_offer || pricing_find_plan (&offer, old->rate_plan) != NULL))
+        item->rate_plan = old->rate_plan;
+    for (size_t i = 0; i < old->extras_count; i++)
+        if (same_offer || pricing_find_extra (&offer, old->extras[i].code) != NULL)
+            extras[count++] = old->extras[i];
+    if (!item->has_extras) {
+        item->extras = extras;
+        item->extras_count = count;
+    }
+    call->arena->used = mark;
+}
+
+/* ---- checks */
+
+static bool check_guests (struct service_call *call, struct reserve_item *item, size_t i)
+{
+    uint64_t children = item->children_count;
+    const char *message = NULL;
+    if (item->has_adults && item->has_people && item->people != item->adults + children)
+        message = "people is not the number of adults and children together; correct it, or leave it out";
+    else if (item->has_adults && item->adults + children > PRICING_QUANTITY_MAX)
+        message = "these are more guests than one item can have; make several items";
+    else if (!item->has_adults && children > 0 && item->people <= children)
+        message = "children need an adult; give the number of adults";
+    if (message != NULL) {
+        refuse (call, STATUS_INVALID_ARGUMENT, "BAD_GUESTS", message, i, "adults");
+        return false;
+    }
+    if (item->has_adults) {
+        item->has_people = true;
+        item->people = item->adults + children;
+    }
+    return true;
+}
+
+static bool check_extras (struct service_call *call, const struct reserve_item *item, size_t i)
+{
+    for (size_t a = 0; a < item->extras_count; a++)
+        for (size_t b = 0; b < a; b++)
+            if (bytes_equal (item->extras[a].code, item->extras[b].code)) {
+                refuse (call, STATUS_INVALID_ARGUMENT, "BAD_EXTRA",
+                    "an extra is listed twice; list it once, with a quantity", i, "extras");
+                return false;
+            }
+    return true;
+}
+
+static bool is_desk (struct service_call *call, const struct id *offer)
+{
+    struct offer_head head;
+    return offer_head_load (call, offer, &head) && rights_may (call, &head.provider, RIGHT_BOOKINGS);
+}
+
+static bool has_agreed (const struct reservation *old, const struct reserve_item *item)
+{
+    for (size_t i = 0; old != NULL && i < old->items_count; i++)
+        if (old->items[i].has_agreed_price_minor && old->items[i].agreed_price_minor == item->agreed_price_minor &&
+            id_equal (&old->items[i].offer, &item->offer))
+            return true;
+    return false;
+}
+
+/* What only the provider decides. `before` is the old item of the same offer that this one continues, or NULL. */
+static bool check_authority (struct service_call *call, const struct reservation *old,
+    const struct reserve_item *before, struct reserve_item *item, size_t i)
+{
+    bool changes_plan =
+        before != NULL && old->state == RESERVE_STATE_CONFIRMED && !bytes_equal (before->rate_plan, item->rate_plan);
+    bool was_agreed = before != NULL && before->has_agreed_price_minor;
+    if (!changes_plan && !was_agreed && !item->has_agreed_price_minor)
+        return true;
+    if (is_desk (call, &item->offer)) {
+        if (was_agreed && !item->has_agreed_price_minor && !item->has_rate_plan) {
+            item->has_agreed_price_minor = true;
+            item->agreed_price_minor = before->agreed_price_minor;
+        }
+        return true;
+    }
+    if (changes_plan) {
+        refuse (call, STATUS_FAILED_PRECONDITION, "RATE_PLAN_FIXED",
+            "only the provider changes the rate plan of a confirmed booking; ask the provider, or cancel and book "
+            "again",
+            i, "rate_plan");
+        return false;
+    }
+    if (item->has_agreed_price_minor && !has_agreed (old, item)) {
+        refuse (call, STATUS_PERMISSION_DENIED, "NOT_YOURS",
+            "only the provider's owner and staff agree a price; leave it out, or ask them", i, "agreed_price_minor");
+        return false;
+    }
+    /* The customer keeps the agreed price on the nights that they keep, and gets it on no others. */
+    item->has_agreed_price_minor = false;
+    item->agreed_price_minor = 0;
+    return true;
+}
+
+static bool complete (struct service_call *call, const struct reservation *old, const struct reserve_item *before,
+    struct reserve_item *item, size_t i)
+{
+    bool same_offer = before != NULL && id_equal (&before->offer, &item->offer);
+    if (before != NULL) {
+        inherit_guests (before, item);
+        inherit_choices (call, before, item);
+    }
+    if (same_offer && bytes_equal (before->rate_plan, item->rate_plan))
+        item->has_rate_plan = false; /* for check_authority: repeating the plan is not choosing one */
+    if (!check_guests (call, item, i) || !check_extras (call, item, i) ||
+        !check_authority (call, old, same_offer ? before : NULL, item, i))
+        return false;
+    item->has_rate_plan = item->rate_plan.len > 0;
+    item->has_children = item->children_count > 0;
+    item->has_extras = item->extras_count > 0;
+    return true;
+}
+
+/* The offer may have got its prices by guests after a booking without lines was made. */
+static bool has_pricing (struct service_call *call, const struct id *offer)
+{
+    struct offer_head head;
+    return call->rules >= RULES_3 && offer_head_load (call, offer, &head) && (head.features & OFFER_HAS_PRICING) != 0;
+}
+
+bool pricing_items_complete (
+    struct service_call *call, const struct reservation *old, const struct reserve_item **items, size_t count)
+{
+    const struct reserve_item *before[ITEMS_MAX] = {NULL};
+    bool needed = old != NULL && old->has_lines;
+    for (size_t i = 0; i < count; i++)
+        needed = needed || pricing_item_has_choices (&(*items)[i]) ||
+                 (old != NULL && has_pricing (call, &(*items)[i].offer));
+    if (!needed || count == 0)
+        return true;
+    if (old != NULL)
+        find_predecessors (call, old, *items, count, before);
+    struct reserve_item *completed = service_alloc (call, count * sizeof *completed);
+    for (size_t i = 0; i < count; i++) {
+        completed[i] = (*items)[i];
+        if (!complete (call, old, before[i], &completed[i], i))
+            return false;
+    }
+    *items = completed;
+    return !call->damaged;
+}
+
+/* ---- after pricing */
+
+static bool is_charged (const struct pricing_result *result, size_t index, struct bytes code)
+{
+    for (size_t i = 0; i < result->count; i++) {
+        const struct reserve_line *line = &result->lines[i];
+        if (line->kind == RESERVE_LINE_KIND_EXTRA && line->item == index && !line->included && !line->mandatory &&
+            bytes_equal (line->code, code))
+            return true;
+    }
+    return false;
+}
+
+void pricing_item_settle (
+    struct service_call *call, const struct pricing_result *result, size_t index, struct reserve_item *item)
+{
+    struct extra_choice *extras = service_alloc (call, item->extras_count * sizeof *extras);
+    size_t count = 0, seen = 0;
+    for (size_t i = 0; i < item->extras_count; i++)
+        if ((result->covered[index] >> i & 1) != 0 || is_charged (result, index, item->extras[i].code))
+            extras[count++] = item->extras[i];
+    item->has_extras = count > 0;
+    item->extras = extras;
+    item->extras_count = count;
+    bool agreed = true;
+    uint64_t price_minor = 0;
+    for (size_t i = 0; i < result->count; i++) {
+        if (result->lines[i].kind != RESERVE_LINE_KIND_ITEM || result->lines[i].item != index)
+            continue;
+        uint64_t package_minor = pricing_package_minor (result->lines, result->count, i);
+        agreed = agreed && result->lines[i].agreed && (seen++ == 0 || package_minor == price_minor);
+        price_minor = package_minor;
+    }
+    item->has_agreed_price_minor = agreed;
+    item->agreed_price_minor = agreed ? price_minor : 0;
+}

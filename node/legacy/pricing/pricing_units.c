@@ -1,0 +1,210 @@
+/* The item lines of a stay: each unit of each night is kept as it was, kept with changes, or new. */
+#include "node/legacy/pricing/pricing_work.h"
+
+#include "node/legacy/stock/price.h"
+
+#define KEPT_LINE_WORK 10
+
+/* The old line of that entry, if it has units of the item's offer in the bucket. */
+static const struct reserve_line *old_units (
+    const struct pricing_work *work, const struct pricing_kept *kept, const struct reserve_item *item, uint64_t bucket)
+{
+    const struct reserve_line *line = &work->input->old_lines[kept->at];
+    return line->kind == RESERVE_LINE_KIND_ITEM && pricing_covers (line, bucket) &&
+                   id_equal (&line->offer, &item->offer)
+               ? line
+               : NULL;
+}
+
+/* ---- units that are kept as they were */
+
+static void draft_kept (struct pricing_work *work, const struct pricing_stay *stay, size_t at, uint64_t units)
+{
+    const struct reserve_line *lines = work->input->old_lines;
+    pricing_draft (work, stay, &lines[at], units);
+    for (size_t k = at + 1; k < work->input->old_count && lines[k].included; k++)
+        pricing_draft (work, stay, &lines[k], lines[k].quantity / lines[at].quantity * units);
+}
+
+/* A line that was sold without prices by guests names none if they did not divide evenly over its units. Its item does. */
+static bool has_same_guests (const struct pricing_work *work, const struct reserve_item *item,
+    const struct pricing_group *group, const struct reserve_line *line)
+{
+    const struct reserve_item *old = &work->input->old_items[line->item];
+    if (line->has_adults || !old->has_people)
+        return pricing_guests_match (group, line);
+    return group->known && item->people == old->people && item->quantity == old->quantity && item->children_count == 0;
+}
+
+/* Returns how many of the group's units remain. Without a stay, the units are only counted off. */
+static uint64_t take_unchanged (struct pricing_work *work, const struct pricing_stay *stay,
+    const struct reserve_item *item, const struct pricing_group *group, uint64_t bucket)
+{
+    uint64_t wanted = group->units;
+    meter_charge (work->kept_count * KEPT_LINE_WORK);
+    for (size_t i = 0; i < work->kept_count && wanted > 0; i++) {
+        const struct pricing_kept *kept = &work->kept[i];
+        const struct reserve_line *line = old_units (work, kept, item, bucket);
+        if (line == NULL || !bytes_equal (line->code, item->rate_plan) || !has_same_guests (work, item, group, line) ||
+            (item->has_agreed_price_minor && !(line->agreed && kept->price_minor == item->agreed_price_minor)))
+            continue;
+        uint64_t units = pricing_take (&kept->left[bucket - line->first], wanted);
+        wanted -= units;
+        if (stay != NULL)
+            draft_kept (work, stay, kept->at, units);
+    }
+    return wanted;
+}
+
+/* Without this, an item with changes could take the units that a later item would have kept unchanged. */
+void pricing_units_match (struct pricing_work *work)
+{
+    struct pricing_group groups[PRICING_GROUPS_MAX];
+    for (size_t i = 0; i < work->input->count && work->kept_count > 0; i++) {
+        const struct reserve_item *item = &work->input->items[i];
+        size_t count = pricing_guests_split (item, groups);
+        for (uint64_t night = 0; night < (item->has_count ? item->count : 1); night++)
+            for (size_t g = 0; g < count; g++)
+                (void) take_unchanged (work, NULL, item, &groups[g], item->first + night);
+    }
+    for (size_t i = 0; i < work->kept_count; i++) {
+        struct pricing_kept *kept = &work->kept[i];
+        const struct reserve_line *line = &work->input->old_lines[kept->at];
+        if (line->kind != RESERVE_LINE_KIND_ITEM)
+            continue;
+        kept->spare = kept->left;
+        kept->left = service_alloc (work->call, line->count * sizeof *kept->left);
+        for (uint64_t night = 0; night < line->count; night++)
+            kept->left[night] = (uint32_t) line->quantity - kept->spare[night];
+    }
+}
+
+/* ---- units that are priced now */
+
+struct tariff {
+    const struct rate_plan *plan; /* NULL: the standard rate, or a plan that the offer does not have */
+    struct price_list prices;
+    struct bytes name;
+};
+
+/* "Double, Flexible with breakfast", cut between two characters where it is too long. */
+static struct bytes name_with_plan (struct service_call *call, struct bytes offer, struct bytes plan)
+{
+    size_t len = offer.len + 2 + plan.len;
+    uint8_t *name = service_alloc (call, len);
+    memcpy (name, offer.data, offer.len);
+    name[offer.len] = ',';
+    name[offer.len + 1] = ' ';
+    memcpy (name + offer.len + 2, plan.data, plan.len);
+    if (len > NAME_TEXT_LEN_MAX)
+        for (len = NAME_TEXT_LEN_MAX; (name[len] & 0xc0) == 0x80;)
+            len--;
+    return bytes_of (name, len);
+}
+
+/* Drafts the item line and takes the value of the included extras out of it, as far as its price covers them. */
+static void draft_package (struct pricing_work *work, const struct pricing_stay *stay, const struct rate_plan *plan,
+    const struct pricing_group *group, struct reserve_line *line, uint64_t units)
+{
+    struct reserve_line included[RATE_PLAN_INCLUDES_COUNT_MAX];
+    size_t count = 0;
+    for (size_t i = 0; plan != NULL && i < plan->includes_count; i++) {
+        const struct extra *extra = pricing_find_extra (&stay->offer, plan->includes[i]);
+        uint64_t takes = extra != NULL ? pricing_guests_takes (&stay->offer, extra, group) : 0;
+        if (takes == 0)
+            continue;
+        struct reserve_line *part = &included[count++];
+        *part = pricing_extra_line (extra);
+        part->has_included = part->included = true;
+        part->has_agreed = part->agreed = line->agreed;
+        part->quantity = takes * units;
+        if (part->unit_price_minor > line->unit_price_minor / takes)
+            part->unit_price_minor = line->unit_price_minor / takes;
+        line->unit_price_minor -= part->unit_price_minor * takes;
+    }
+    line->has_base_price_minor = line->base_price_minor != line->unit_price_minor;
+    if (!line->has_base_price_minor)
+        line->base_price_minor = 0;
+    pricing_draft (work, stay, line, units);
+    for (size_t i = 0; i < count; i++)
+        pricing_draft (work, stay, &included[i], included[i].quantity);
+}
+
+/* True when the units keep their plan, gain no guests and cost no more. */
+static bool only_reduces (const struct reserve_line *old, const struct reserve_line *line)
+{
+    return old != NULL && bytes_equal (old->code, line->code) && old->has_adults && line->has_adults &&
+           line->adults <= old->adults && line->children_count <= old->children_count &&
+           line->unit_price_minor <= old->unit_price_minor;
+}
+
+/* `old` is the line that the units had before their plan, guests or agreed price changed; NULL for new units. */
+static void draft_priced (struct pricing_work *work, struct pricing_stay *stay, const struct tariff *tariff,
+    struct pricing_group *group, const struct reserve_line *old, uint64_t bucket, uint64_t units)
+{
+    const struct reserve_item *item = stay->item;
+    if (units == 0)
+        return;
+    if (item->rate_plan.len > 0 && tariff->plan == NULL) {
+        work->verdict = PRICING_NO_RATE_PLAN;
+        return;
+    }
+    struct reserve_line line = {.kind = RESERVE_LINE_KIND_ITEM,
+        .name = old != NULL && bytes_equal (old->code, item->rate_plan) ? old->name : tariff->name,
+        .tax_rate = old != NULL ? old->tax_rate : stay->offer.tax_rate,
+        .has_code = item->rate_plan.len > 0,
+        .code = item->rate_plan,
+        .base_price_minor = old == NULL                 ? price_list_at (&tariff->prices, bucket)
+                            : old->has_base_price_minor ? old->base_price_minor
+                                                        : old->unit_price_minor,
+        .has_agreed = item->has_agreed_price_minor,
+        .agreed = item->has_agreed_price_minor,
+        .has_adults = group->known,
+        .adults = group->adults,
+        .has_children = group->children_count > 0,
+        .children = group->children,
+        .children_count = group->children_count};
+    line.unit_price_minor = line.agreed
+                                ? item->agreed_price_minor
+                                : pricing_guests_price (&stay->offer, tariff->plan, group, line.base_price_minor);
+    stay->unchanged[bucket - item->first] = false;
+    draft_package (work, stay, tariff->plan, group, &line, units);
+    if (!only_reduces (old, &line)) /* both prices are now without the included extras */
+        work->result->adds[stay->index] = true;
+}
+
+static void add_group (struct pricing_work *work, struct pricing_stay *stay, const struct tariff *tariff,
+    struct pricing_group *group, uint64_t bucket)
+{
+    uint64_t wanted = take_unchanged (work, stay, stay->item, group, bucket);
+    for (size_t i = 0; i < work->kept_count && wanted > 0; i++) {
+        const struct reserve_line *old = old_units (work, &work->kept[i], stay->item, bucket);
+        uint64_t units = old != NULL ? pricing_take (&work->kept[i].spare[bucket - old->first], wanted) : 0;
+        draft_priced (work, stay, tariff, group, old, bucket, units);
+        wanted -= units;
+    }
+    if (work->input->remainder_minor > 0 && wanted > 0 && bucket == stay->item->first && group == stay->groups) {
+        const struct reserve_item *item = stay->item;
+        struct reserve_item dearer = *item;
+        dearer.agreed_price_minor += work->input->remainder_minor;
+        stay->item = &dearer;
+        draft_priced (work, stay, tariff, group, NULL, bucket, 1);
+        stay->item = item;
+        wanted--;
+    }
+    draft_priced (work, stay, tariff, group, NULL, bucket, wanted);
+}
+
+void pricing_units_add (struct pricing_work *work, struct pricing_stay *stay)
+{
+    struct tariff tariff = {.plan = pricing_find_plan (&stay->offer, stay->item->rate_plan), .name = stay->offer.name};
+    if (tariff.plan != NULL)
+        tariff.name = name_with_plan (work->call, stay->offer.name, tariff.plan->name);
+    price_list_open (work->call, &work->input->heads[stay->index], &tariff.prices);
+    for (uint64_t night = 0; night < stay->nights && work->verdict == PRICING_FINE; night++) {
+        stay->unchanged[night] = true;
+        for (size_t g = 0; g < stay->groups_count; g++)
+            add_group (work, stay, &tariff, &stay->groups[g], stay->item->first + night);
+        pricing_flush (work, stay->item->first + night);
+    }
+}

@@ -1,0 +1,49 @@
+/* A provider's promotion codes, and their uses.
+ *
+ * Module: node/services/pricing, pure; internal to the services. From RULES_3 on. Results live in the call's arena.
+ *
+ * Invariants
+ *   1. A reservation uses its code while it is confirmed, held, requested or waiting, and has an item of that provider.
+ *      Exactly those reservations have a row in TABLE_PROMOTION_USE, and a promotion's `uses` counts its rows.
+ *   2. `uses` never exceeds `max_uses`. The code is in its provider's shard, so one log entry checks and takes a use.
+ *   3. Only the provider's side can list its codes. To others, a code that is not accepted now looks like none.
+ */
+#ifndef MAITRED_LEGACY_PRICING_PROMOTION_H
+#define MAITRED_LEGACY_PRICING_PROMOTION_H
+
+#include "node/legacy/base/service_call.h"
+#include "node/legacy/recount/recount.h"
+#include "node/legacy/schemas/pricing.h"
+#include "node/legacy/schemas/reserve.h"
+
+#define PROMOTIONS_MAX 1000 /* of one provider */
+
+/* ---- promotion_calls.c */
+
+service_apply promotion_put_apply;
+service_apply promotion_delete_apply;
+
+/* ---- promotion.c */
+
+struct key promotion_key (const struct id *provider, struct bytes code);
+
+/* The promotion that a caller has entered. False after refusing: NO_PROMOTION, PROMOTION_USED_UP. */
+bool promotion_open (
+    struct service_call *call, const struct id *provider, struct bytes code, struct promotion_use *use);
+
+/* Whether the entered code is this promotion's. */
+bool promotion_has_code (const struct promotion_use *use, struct bytes code);
+
+/* Whether the reservation has a code, and still an item of its provider. */
+bool promotion_applies (struct service_call *call, const struct reservation *reservation);
+
+/* For a reservation that has ended and is to stand again. False after refusing: PROMOTION_USED_UP. */
+bool promotion_may_resume (struct service_call *call, const struct reservation *reservation);
+
+/* For whoever stores a reservation with a code: takes or returns its use (invariant 1). */
+void promotion_follow (struct service_call *call, const struct reservation *reservation);
+
+void promotion_recount_use (struct service_call *call, const struct reservation *reservation, struct recount *recount);
+service_recount promotion_recount;
+
+#endif

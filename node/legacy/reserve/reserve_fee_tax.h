@@ -1,0 +1,21 @@
+/* The VAT rate of a reservation's fees: that of the provider's first item when the first fee arose, or the one that an
+ * invoice has given them. It is stored, because the item may leave the reservation while its fee stays.
+ *
+ * Module: node/services/reserve, pure; internal to the services. From RULES_3 on.
+ */
+#ifndef MAITRED_LEGACY_RESERVE_RESERVE_FEE_TAX_H
+#define MAITRED_LEGACY_RESERVE_RESERVE_FEE_TAX_H
+
+#include "node/legacy/base/service_call.h"
+
+/* The stored rate, or `otherwise` if there is none. */
+uint64_t reserve_fee_tax_rate (
+    struct service_call *call, const struct id *reservation, const struct id *provider, uint64_t otherwise);
+
+void reserve_fee_tax_set (
+    struct service_call *call, const struct id *reservation, const struct id *provider, uint64_t tax_rate);
+
+/* Before the reservation is stored: keeps the rates of its new fees. */
+void reserve_fee_tax_follow (struct service_call *call, const struct reservation *reservation);
+
+#endif

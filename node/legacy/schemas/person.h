@@ -1,0 +1,154 @@
+#ifndef MAITRED_LEGACY_GENERATED_PERSON_H
+#define MAITRED_LEGACY_GENERATED_PERSON_H
+
+#include "schemas/runtime/codec.h"
+#include "node/legacy/schemas/auth.h"
+#include "node/legacy/schemas/common.h"
+#include "node/legacy/schemas/invoice.h"
+#include "node/legacy/schemas/members.h"
+#include "node/legacy/schemas/message.h"
+#include "node/legacy/schemas/order.h"
+#include "node/legacy/schemas/pay.h"
+#include "node/legacy/schemas/reserve.h"
+#include "node/legacy/schemas/signup.h"
+
+#define ERASE_CURSOR_LEN_MAX 64
+
+enum export_what {
+    EXPORT_WHAT_ACCOUNT = 1,
+    EXPORT_WHAT_RESERVATION = 2,
+    EXPORT_WHAT_ORDER = 3,
+    EXPORT_WHAT_DELIVERY = 4,
+    EXPORT_WHAT_MEMBERSHIP = 5,
+    EXPORT_WHAT_CONVERSATION = 6,
+    EXPORT_WHAT_MESSAGE = 7,
+    EXPORT_WHAT_PAYMENT = 8,
+    EXPORT_WHAT_MONEY = 9,
+};
+extern const struct codec_enum export_what_enum;
+
+struct export_account {
+    struct bytes login;
+    uint64_t roles;
+    uint64_t created_ms;
+    bool has_display_name;
+    struct bytes display_name;
+    bool has_profile;
+    struct profile profile;
+    uint64_t sessions; /* the open sessions */
+};
+#define EXPORT_ACCOUNT_ENCODED_MAX 3103
+#define EXPORT_ACCOUNT_ARENA_MAX (UINT64_C (0) \
+    + 1 * PROFILE_ARENA_MAX)
+extern const struct codec_type export_account_type;
+
+struct export_row {
+    uint64_t what; /* enum export_what; says which of the other fields is present */
+    bool has_account;
+    struct export_account account;
+    bool has_reservation;
+    struct reservation reservation;
+    bool has_order;
+    struct order order; /* also set for a delivery */
+    bool has_membership;
+    struct member membership;
+    bool has_conversation;
+    struct id conversation; /* also set for a message */
+    bool has_talker;
+    struct talker talker;
+    bool has_message;
+    struct message message;
+    bool has_payment;
+    struct payment payment;
+    bool has_money;
+    struct ledger_entry money; /* an entry in the person's wallet */
+};
+#define EXPORT_ROW_ENCODED_MAX 525532
+#define EXPORT_ROW_ARENA_MAX (UINT64_C (0) \
+    + 1 * EXPORT_ACCOUNT_ARENA_MAX \
+    + 1 * RESERVATION_ARENA_MAX \
+    + 1 * ORDER_ARENA_MAX \
+    + 1 * PAYMENT_ARENA_MAX)
+extern const struct codec_type export_row_type;
+
+struct export_request {
+    bool has_person;
+    struct id person; /* default: the caller */
+    bool has_page_size;
+    uint64_t page_size;
+    bool has_page_token;
+    struct bytes page_token;
+};
+#define EXPORT_REQUEST_ENCODED_MAX 627
+#define EXPORT_REQUEST_ARENA_MAX (UINT64_C (0))
+extern const struct codec_type export_request_type;
+
+struct export_reply {
+    struct export_row *rows; /* 0..200 */
+    size_t rows_count;
+    bool has_page_token;
+    struct bytes page_token;
+    bool has_invoices;
+    struct invoice *invoices; /* 1..200; the person's invoices and credit notes */
+    size_t invoices_count;
+    bool has_applications;
+    struct application *applications; /* 1..1; the person's application to open a business */
+    size_t applications_count;
+};
+#define EXPORT_REPLY_ROWS_COUNT_MAX 200
+#define EXPORT_REPLY_INVOICES_COUNT_MAX 200
+#define EXPORT_REPLY_APPLICATIONS_COUNT_MAX 1
+#define EXPORT_REPLY_ENCODED_MAX 118119590
+#define EXPORT_REPLY_ARENA_MAX (UINT64_C (0) \
+    + 200 * sizeof (struct export_row) + ARENA_ALIGNMENT \
+    + 200 * EXPORT_ROW_ARENA_MAX \
+    + 200 * sizeof (struct invoice) + ARENA_ALIGNMENT \
+    + 200 * INVOICE_ARENA_MAX \
+    + 1 * sizeof (struct application) + ARENA_ALIGNMENT)
+extern const struct codec_type export_reply_type;
+
+struct erase_request {
+    struct id about; /* any id of the shard: one with the hash n - 1 names shard n */
+    struct id person;
+    bool has_cursor;
+    struct bytes cursor;
+};
+#define ERASE_REQUEST_ENCODED_MAX 104
+#define ERASE_REQUEST_ARENA_MAX (UINT64_C (0))
+extern const struct codec_type erase_request_type;
+
+struct erase_reply {
+    uint64_t emptied; /* records in this step */
+    bool has_cursor;
+    struct bytes cursor; /* absent: nothing is left in this shard */
+};
+#define ERASE_REPLY_ENCODED_MAX 78
+#define ERASE_REPLY_ARENA_MAX (UINT64_C (0))
+extern const struct codec_type erase_reply_type;
+
+struct get_contact_request {
+    struct id user;
+};
+#define GET_CONTACT_REQUEST_ENCODED_MAX 19
+#define GET_CONTACT_REQUEST_ARENA_MAX (UINT64_C (0))
+extern const struct codec_type get_contact_request_type;
+
+struct get_contact_reply {
+    struct contact contact; /* from the profile; the name is the display name if the profile has none */
+};
+#define GET_CONTACT_REPLY_ENCODED_MAX 464
+#define GET_CONTACT_REPLY_ARENA_MAX (UINT64_C (0))
+extern const struct codec_type get_contact_reply_type;
+
+/* Stored for a provider or a person, about one reservation, order or offer. */
+struct metadata_record {
+    struct metadata_entry *entries; /* 1..20 */
+    size_t entries_count;
+};
+#define METADATA_RECORD_ENTRIES_COUNT_MAX 20
+#define METADATA_RECORD_ENCODED_MAX 10963
+#define METADATA_RECORD_ARENA_MAX (UINT64_C (0) \
+    + 20 * sizeof (struct metadata_entry) + ARENA_ALIGNMENT)
+extern const struct codec_type metadata_record_type;
+
+#endif
