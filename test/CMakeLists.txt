@@ -44,6 +44,8 @@ foreach(source ${unit})
     add_dependencies(pure_tests ${name})
   endif()
 endforeach()
+target_link_options(test_shard_rows PRIVATE LINKER:--wrap=services_apply,--wrap=price_list_at,--wrap=service_refuse)
+set_target_properties(test_shard_rows PROPERTIES INTERPROCEDURAL_OPTIMIZATION OFF)
 
 set(all engine maitre ring generated runtime)
 file(GLOB unit_io CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/unit/io/test_*.c)
@@ -74,7 +76,7 @@ maitred_label(long test_engine_replace test_services_events_million test_service
 
 get_property(folders GLOBAL PROPERTY MAITRED_FOLDERS) # of the command line and the gateway
 # Each room of the node links by itself, all of it: what it calls lies in the rooms that it names, below it.
-foreach(room failpoint raft gossip health placement keyring services shard identity tree store backup transport core calls members upkeep engine
+foreach(room failpoint raft gossip health placement keyring services legacy machine shard identity tree store backup transport core calls members upkeep engine
     ${folders})
   add_executable(room_${room} support/room_alone.c)
   target_link_libraries(room_${room} PRIVATE $<LINK_LIBRARY:WHOLE_ARCHIVE,${room}>)

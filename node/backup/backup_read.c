@@ -9,7 +9,7 @@
 
 #include "node/backup/backup.h"
 #include "node/identity/identity.h"
-#include "node/services/services.h"
+#include "node/machine/machine.h"
 #include "node/store/state/store_state.h"
 
 #define PATH_BYTES 4200
@@ -253,7 +253,7 @@ enum status backup_recount (uint32_t shard, uint32_t shard_count, struct state *
     struct services_config config;
     char drift[200];
     backup_services_config (shard, shard_count, &no_cluster, &config);
-    if (services_check (&config, state, drift, sizeof drift))
+    if (machine_check (&config, state, drift, sizeof drift))
         return STATUS_OK;
     return backup_fail (error, STATUS_DATA_LOSS, BACKUP_IMAGE_NAME " is not sound: %s", shard, drift);
 }

@@ -3,13 +3,13 @@
 #include <stdlib.h>
 
 #include "node/backup/backup_rows.h"
+#include "node/machine/entry.h"
 #include "node/services/base/keys.h"
 #include "schemas/generated/log.h"
 #include "schemas/generated/methods.h"
 #include "schemas/generated/pay.h"
 #include "schemas/generated/txn.h"
-
-#define MESSAGE_ARENA_BYTES (TXN_VOTES_ARENA_MAX + TXN_FOLLOW_REQUEST_ARENA_MAX + 64)
+#include "schemas/runtime/planted.h"
 
 struct cut {
     struct cut_need *needs;
@@ -21,7 +21,7 @@ struct cut {
 
 struct cut *cut_new (void)
 {
-    size_t size = backup_row_scratch_bytes () + MESSAGE_ARENA_BYTES;
+    size_t size = backup_row_scratch_bytes () + ENTRY_ARENA_BYTES;
     struct cut *cut = calloc (1, sizeof *cut);
     uint8_t *memory = malloc (size);
     if (cut == NULL || memory == NULL) {
@@ -73,80 +73,23 @@ static bool add_need (struct cut *cut, struct cut_need need)
     return true;
 }
 
-static bool add_news (struct cut *cut, struct cut_need need, const struct txn_news *news)
-{
-    if (news->has_attempt || !news->has_state) /* giving up an attempt has no cause in a log */
-        return true;
-    need.kind = news->version > 0 ? CUT_NEEDS_VERSION : CUT_NEEDS_ENDED;
-    need.id = news->from;
-    need.other = news->to;
-    need.number = news->version;
-    return add_need (cut, need);
-}
-
-static bool add_follow (struct cut *cut, struct cut_need need, struct bytes body)
-{
-    struct txn_follow_request request;
-    bool added = true;
-    if (!decode (cut, &txn_follow_request_type, body, &request))
-        return true;
-    for (size_t i = 0; i < request.news_count && added; i++)
-        added = add_news (cut, need, &request.news[i]);
-    return added;
-}
-
-static bool add_votes (struct cut *cut, struct cut_need need, struct bytes prepared)
-{
-    struct txn_votes votes;
-    bool added = true;
-    if (!decode (cut, &txn_votes_type, prepared, &votes)) /* it is a password's hash or verdict */
-        return true;
-    need.kind = CUT_NEEDS_PREPARED;
-    for (size_t i = 0; i < votes.parts_count && added; i++) {
-        need.id = votes.parts[i].reservation;
-        need.number = votes.parts[i].attempt;
-        added = add_need (cut, need);
-    }
-    return added;
-}
-
-static bool add_step (
-    struct cut *cut, struct cut_need need, enum cut_need_kind kind, const struct id *payment, uint64_t step)
-{
-    need.kind = kind;
-    need.id = *payment;
-    need.number = step;
-    return add_need (cut, need);
-}
-
 bool cut_add_entry (struct cut *cut, uint32_t shard, uint64_t index, struct bytes payload)
 {
-    const struct cut_need need = {.shard = shard, .index = index};
     struct log_entry entry;
-    struct txn_prepare_request prepare;
-    struct pay_draw_request draw;
-    struct pay_report_request report;
-    if (!decode (cut, &log_entry_type, payload, &entry) || !entry.has_method || !entry.has_actor || !entry.has_body)
+    bool added = true;
+    arena_reset (&cut->arena);
+    if (!entry_describe (payload, &cut->arena, &entry) || (PLANTED (ROWS_WITHOUT_CAUSES) && entry.has_rows))
         return true;
-    if (entry.has_prepared)
-        return add_votes (cut, need, entry.prepared);
-    if (!id_is_zero (&entry.actor.principal) || entry.actor.roles != ROLE_ADMIN) /* not a node */
-        return true;
-    switch (entry.method) {
-    case METHOD_NUMBER_TXN_FOLLOW:
-        return add_follow (cut, need, entry.body);
-    case METHOD_NUMBER_TXN_PREPARE:
-        return !decode (cut, &txn_prepare_request_type, entry.body, &prepare) || !prepare.has_present ||
-               add_news (cut, need, &prepare.present);
-    case METHOD_NUMBER_PAY_DRAW:
-        return !decode (cut, &pay_draw_request_type, entry.body, &draw) ||
-               add_step (cut, need, CUT_NEEDS_PAYMENT_STEP, &draw.payment, draw.step);
-    case METHOD_NUMBER_PAY_REPORT:
-        return !decode (cut, &pay_report_request_type, entry.body, &report) ||
-               add_step (cut, need, CUT_NEEDS_WALLET_STEP, &report.payment, report.step);
-    default:
-        return true;
+    for (size_t i = 0; i < entry.causes_count && added; i++) {
+        const struct log_cause *cause = &entry.causes[i];
+        added = add_need (cut, (struct cut_need){.kind = (enum cause_kind) cause->kind,
+                                   .id = cause->id,
+                                   .other = cause->other,
+                                   .number = cause->number,
+                                   .shard = shard,
+                                   .index = index});
     }
+    return added;
 }
 
 /* ---- what rows provide */
@@ -173,20 +116,20 @@ static bool is_met_by (struct cut *cut, struct cut_need *need, uint8_t table, st
     struct payment payment;
     struct wallet_hold hold;
     switch (need->kind) {
-    case CUT_NEEDS_PREPARED:
+    case CAUSE_KIND_PREPARED:
         return table == TABLE_PREPARED && decode (cut, &txn_prepared_type, value, &prepared) &&
                prepared.attempt >= need->number;
-    case CUT_NEEDS_VERSION:
+    case CAUSE_KIND_VERSION:
         return table == TABLE_RESERVATION && decode (cut, &reservation_type, value, &reservation) &&
                reservation.version >= need->number;
-    case CUT_NEEDS_ENDED:
+    case CAUSE_KIND_ENDED:
         need->seen = need->seen || table == TABLE_RESERVATION;
         return table == TABLE_RESERVATION && decode (cut, &reservation_type, value, &reservation) &&
                !stands_for (&reservation, &need->other);
-    case CUT_NEEDS_PAYMENT_STEP:
+    case CAUSE_KIND_PAYMENT_STEP:
         return table == TABLE_PAYMENT && decode (cut, &payment_type, value, &payment) &&
                newest_step (&payment) >= need->number;
-    case CUT_NEEDS_WALLET_STEP: /* a node also reports payments at the desk, which involve no other shard */
+    case CAUSE_KIND_WALLET_STEP: /* a node also reports payments at the desk, which involve no other shard */
         if (table == TABLE_PAYMENT)
             return decode (cut, &payment_type, value, &payment) && payment.way != PAY_WAY_WALLET;
         return table == TABLE_WALLET_HOLD && decode (cut, &wallet_hold_type, value, &hold) && hold.step >= need->number;
@@ -247,13 +190,18 @@ void cut_show_state (struct cut *cut, uint32_t shard, uint64_t index, struct sta
     }
 }
 
+bool cut_is_news (struct bytes key)
+{
+    return key.data[0] == TABLE_NEWS;
+}
+
 /* ---- the cut */
 
 static bool has_cause (const struct cut_need *need, const uint64_t *last)
 {
     if (need->met)
         return need->cause_index <= last[need->cause_shard];
-    return need->kind == CUT_NEEDS_ENDED && !need->seen; /* the counterpart was lost in an earlier restore */
+    return need->kind == CAUSE_KIND_ENDED && !need->seen; /* the counterpart was lost in an earlier restore */
 }
 
 void cut_lower (const struct cut *cut, uint64_t *last)

@@ -3,8 +3,8 @@
  * Module: node/backup. No I/O. Thread safety: one thread for each cut.
  *
  * Each shard has a log time of its own, so "all entries before 14:03" can include an entry of one shard whose cause in another
- * shard bears a later time: a booking without its prepared part, or a captured payment that no wallet has paid. Entries do not
- * name their causes, but they imply a row that the cause has written:
+ * shard bears a later time: a booking without its prepared part, or a captured payment that no wallet has paid. An entry names
+ * each cause by a row that the cause has written (entry_describe of node/machine/entry.h):
  *
  *   entry                                    needs, in some shard
  *   a decision with the vote of a part       the prepared part, at that attempt or a later one
@@ -15,7 +15,7 @@
  *
  * The caller adds the entries near the cut, replays every shard and shows each row that is written, and then has the cut moved
  * back until no entry in it lacks its cause. A cause without its effect is harmless: the shards complete such work by
- * themselves, as after a power failure. The exception is the entry that forgets delivered news, which replay.h leaves out.
+ * themselves, as after a power failure. The exception is the entry that forgets delivered news: see replay.h.
  *
  * The cut never has to go far back. If the archiver has read all logs in one round, and again in the next, then the state
  * of the cluster at the moment between them was a consistent cut. So if the later round is before the chosen time, the
@@ -25,18 +25,10 @@
 #define MAITRED_NODE_BACKUP_CUT_H
 
 #include "node/services/state.h"
-#include "schemas/runtime/ids.h"
-
-enum cut_need_kind {
-    CUT_NEEDS_PREPARED,
-    CUT_NEEDS_VERSION,
-    CUT_NEEDS_ENDED,
-    CUT_NEEDS_PAYMENT_STEP,
-    CUT_NEEDS_WALLET_STEP,
-};
+#include "schemas/generated/log.h"
 
 struct cut_need {
-    enum cut_need_kind kind;
+    enum cause_kind kind;
     struct id id;    /* of the reservation or payment */
     struct id other; /* ENDED: the one that receives the news */
     uint64_t number; /* the attempt, version or step */
@@ -60,6 +52,9 @@ WARN_UNUSED bool cut_add_entry (struct cut *cut, uint32_t shard, uint64_t index,
 /* Shows a row that the entry at `index` writes, or all rows of a state that has the entries up to `index`. */
 void cut_show_row (struct cut *cut, uint32_t shard, uint64_t index, struct bytes key, struct bytes value);
 void cut_show_state (struct cut *cut, uint32_t shard, uint64_t index, struct state *state);
+
+/* Whether the row is news that a shard has for another. */
+bool cut_is_news (struct bytes key);
 
 /* Lowers last[shard], the index of each shard's last entry, as little as possible. */
 void cut_lower (const struct cut *cut, uint64_t *last);

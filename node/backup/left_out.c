@@ -5,18 +5,12 @@
 #include <unistd.h>
 
 #include "node/backup/carry_over.h"
-#include "node/services/services.h"
-#include "schemas/generated/pay.h"
-#include "schemas/generated/work.h"
 
-#define ARENA_BYTES SERVICES_ARENA_BYTES_MIN
 #define TASK_AHEAD_MS 3600000 /* a task's id has a time, but the worker's clock may have made it */
 
 enum status left_out_init (struct left_out *left_out, const char *dir, uint64_t until_ms, struct backup_error *error)
 {
-    *left_out = (struct left_out){.until_ms = until_ms, .memory = malloc (ARENA_BYTES)};
-    if (left_out->memory == NULL)
-        return backup_fail_memory (error);
+    *left_out = (struct left_out){.until_ms = until_ms};
     snprintf (left_out->path, sizeof left_out->path, "%s/" LEFT_OUT_NAME, dir);
     int file = open (left_out->path, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0600);
     left_out->file = file < 0 ? NULL : fdopen (file, "w");
@@ -34,7 +28,6 @@ void left_out_close (struct left_out *left_out)
 {
     if (left_out->file != NULL)
         fclose (left_out->file);
-    free (left_out->memory);
     free (left_out->sent);
     *left_out = (struct left_out){0};
 }
@@ -45,11 +38,10 @@ enum status left_out_finish (struct left_out *left_out, struct backup_error *err
     return written ? STATUS_OK : backup_fail_file (error, left_out->path, "written");
 }
 
-static enum status add_sent (
-    struct left_out *left_out, const struct work_save_request *save, struct backup_error *error)
+static enum status add_sent (struct left_out *left_out, const struct log_entry *save, struct backup_error *error)
 {
-    for (size_t i = 0; i < save->done_count; i++) {
-        uint64_t made_ms = id_time_ms (&save->done[i]);
+    for (size_t i = 0; i < save->tasks_done_count; i++) {
+        uint64_t made_ms = id_time_ms (&save->tasks_done[i]);
         if (made_ms > TASK_AHEAD_MS && made_ms - TASK_AHEAD_MS > left_out->until_ms)
             continue;
         if (left_out->sent_count == left_out->sent_capacity) {
@@ -60,7 +52,7 @@ static enum status add_sent (
             left_out->sent = grown;
             left_out->sent_capacity = capacity;
         }
-        left_out->sent[left_out->sent_count++] = save->done[i];
+        left_out->sent[left_out->sent_count++] = save->tasks_done[i];
     }
     return STATUS_OK;
 }
@@ -90,42 +82,22 @@ static bool is_routine (const struct log_entry *entry)
     }
 }
 
-/* A request that is about one object names it in its first field. */
-static void format_object (const struct method *method, const uint8_t *request, char text[ID_TEXT_LEN + 1])
-{
-    const struct codec_field *field = method->request->fields;
-    struct id id;
-    text[0] = '\0';
-    if (method->request->field_count == 0 || field->kind != CODEC_ID || field->array ||
-        (field->optional && request[field->has_offset] == 0))
-        return;
-    memcpy (&id, request + field->offset, sizeof id);
-    id_format (&id, text);
-}
-
 enum status left_out_add (struct left_out *left_out, const struct log_entry *entry, struct backup_error *error)
 {
     char time[DATE_TEXT_SIZE], caller[ID_TEXT_LEN + 1], object[ID_TEXT_LEN + 1] = "";
     const struct method *method = entry->has_method ? method_by_number ((uint32_t) entry->method) : NULL;
-    struct arena arena;
-    if (method == NULL || !entry->has_actor || !entry->has_body || is_routine (entry))
+    if (method == NULL || !entry->has_actor || is_routine (entry))
         return STATUS_OK;
-    arena_init (&arena, left_out->memory, ARENA_BYTES);
-    void *request = arena_alloc (&arena, method->request->size);
-    bool decoded = request != NULL &&
-                   codec_decode (method->request, entry->body, CODEC_STRICT, &arena, request, NULL) == STATUS_OK;
     if (method->number == METHOD_NUMBER_WORK_SAVE)
-        return decoded ? add_sent (left_out, request, error) : STATUS_OK;
-    bool card = decoded && method->number == METHOD_NUMBER_PAY_CREATE &&
-                ((const struct pay_create_request *) request)->way == PAY_WAY_CARD;
-    if (decoded)
-        format_object (method, request, object);
+        return add_sent (left_out, entry, error);
+    if (entry->has_object)
+        id_format (&entry->object, object);
     id_format (&entry->actor.principal, caller);
     fprintf (left_out->file, "%s.%03uZ,%s,%s,%s,%s\n",
         date_format ((int64_t) (entry->time_ms / 1000), "%Y-%m-%dT%H:%M:%S", time), (unsigned) (entry->time_ms % 1000),
-        method->name, caller, object, card ? "card" : "");
+        method->name, caller, object, entry->card ? "card" : "");
     left_out->totals.requests++;
     left_out->totals.by_method[method - methods]++;
-    left_out->totals.card_payments += card;
+    left_out->totals.card_payments += entry->card;
     return STATUS_OK;
 }

@@ -25,7 +25,6 @@ struct left_out {
     uint64_t until_ms;
     char path[BACKUP_PATH_BYTES];
     FILE *file;
-    uint8_t *memory;
     struct id *sent; /* tasks */
     size_t sent_count, sent_capacity;
 };

@@ -9,6 +9,7 @@
 #include "schemas/generated/log.h"
 #include "schemas/runtime/checksum.h"
 #include "schemas/runtime/guard.h"
+#include "schemas/runtime/planted.h"
 
 #define ARENA_BYTES (2UL * SERVICES_ARENA_BYTES_MIN)
 #define LENGTH_BYTES 4
@@ -30,6 +31,7 @@ void replay_close (struct replay *replay)
     struct table *table = replay->table;
     table_destroy (&table);
     free (replay->memory);
+    buffer_close (&replay->spare);
     *replay = (struct replay){0};
 }
 
@@ -56,7 +58,9 @@ static void watched_put (void *context, struct bytes key, struct bytes value)
 
 static void watched_remove (void *context, struct bytes key)
 {
-    state_remove (((struct replay *) context)->state, key);
+    struct replay *replay = context;
+    if (replay->position.index <= replay->keeps_news_after || !cut_is_news (key))
+        state_remove (replay->state, key);
 }
 
 static bool watched_failed (void *context)
@@ -82,10 +86,10 @@ static void apply_payload (void *argument)
     struct application *application = argument;
     struct replay *replay = application->replay;
     struct state watched = {.ops = &ops, .context = replay};
-    struct services_reply reply;
+    const struct committed_entry entry = {replay->position.index, replay->position.term, application->payload};
+    struct entry_effects effects;
     arena_reset (&replay->arena);
-    application->status = services_apply (
-        &replay->config, &watched, application->payload, replay->position.index, &replay->arena, &reply);
+    application->status = machine_apply (&replay->config, &watched, &entry, &replay->arena, &replay->spare, &effects);
 }
 
 static bool forgets_news (struct bytes payload)
@@ -102,7 +106,7 @@ enum status replay_apply (struct replay *replay, const struct archive_entry *ent
     uint64_t index = replay->position.index + 1;
     uint32_t shard = replay->config.shard;
     replay->position = (struct log_position){.index = index, .term = entry->term};
-    if (entry->payload.len == 0 || (index > replay->keeps_news_after && forgets_news (entry->payload)))
+    if (entry->payload.len == 0 || (PLANTED (ROWS_SKIPPED_BY_REWIND) && forgets_news (entry->payload)))
         return STATUS_OK;
     bool returned = guard_run (apply_payload, &application, &failure);
     if (state_failed (replay->state))

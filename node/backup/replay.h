@@ -6,15 +6,15 @@
 #define MAITRED_NODE_BACKUP_REPLAY_H
 
 #include "node/backup/cut.h"
-#include "node/services/services.h"
+#include "node/machine/machine.h"
 #include "schemas/backup_files/archive_entry.h"
 #include "schemas/backup_files/backup_writer.h"
 
 struct replay {
     struct state *state; /* empty at first. The caller may load it, and then sets the position */
     struct log_position position;
-    /* Later entries that forget delivered news are left out: the delivery may be missing in the other shard, and news can be
-     * delivered twice. */
+    /* Later entries do not forget delivered news: the delivery may be missing in the other shard, and news can be delivered
+     * twice. Their other rows are written, because later patches build on them. */
     uint64_t keeps_news_after;
     struct cut *cut; /* is shown each row that an entry writes; may be NULL */
 
@@ -22,6 +22,7 @@ struct replay {
     void *table; /* a struct table, whose tag cannot be named beside keys.h */
     uint8_t *memory;
     struct arena arena;
+    struct buffer spare;
 };
 
 /* RESOURCE_EXHAUSTED. It needs replay_close in any case. */

@@ -27,6 +27,7 @@ struct rewinder {
     struct cut *cut;
     struct rewind_shard *shards;
     uint64_t *floor, *last; /* by shard */
+    struct arena arena;     /* for one entry at a time */
 };
 
 static enum status open_backup (const struct rewinder *rewinder, const struct archive_item *item,
@@ -128,10 +129,10 @@ static enum status choose_base (struct rewinder *rewinder)
 
 /* ---- sorting the entries by shard */
 
-static bool decode_entry (const struct archive_entry *from, struct log_entry *entry)
+static bool decode_entry (struct rewinder *rewinder, const struct archive_entry *from, struct log_entry *entry)
 {
-    return from->payload.len > 0 &&
-           codec_decode (&log_entry_type, from->payload, CODEC_STRICT, NULL, entry, NULL) == STATUS_OK;
+    arena_reset (&rewinder->arena);
+    return from->payload.len > 0 && entry_describe (from->payload, &rewinder->arena, entry);
 }
 
 /* An entry that does not decode is spooled, and fails when it is applied. */
@@ -141,7 +142,7 @@ static enum status take_entry (
     struct rewinder *rewinder = argument;
     struct rewind_shard *shard = &rewinder->shards[number];
     struct log_entry entry;
-    bool decoded = decode_entry (from, &entry);
+    bool decoded = decode_entry (rewinder, from, &entry);
     shard->past = shard->past || (decoded && entry.time_ms >= rewinder->request->until_ms);
     if (shard->past)
         return decoded ? left_out_add (&rewinder->left_out, &entry, error) : STATUS_OK;
@@ -194,7 +195,7 @@ static enum status roll_back (struct rewinder *rewinder, const struct archive_en
 {
     struct rewind_result *result = rewinder->result;
     struct log_entry entry;
-    if (!decode_entry (from, &entry))
+    if (!decode_entry (rewinder, from, &entry))
         return STATUS_OK;
     result->rolled_back++;
     if (entry.time_ms != 0 && (result->rolled_back_ms == 0 || entry.time_ms < result->rolled_back_ms))
@@ -311,7 +312,10 @@ static enum status write_backup (struct rewinder *rewinder)
     rewinder->shards = calloc ((size_t) shard_count + 1, sizeof *rewinder->shards);
     rewinder->floor = calloc ((size_t) shard_count + 1, sizeof *rewinder->floor);
     rewinder->last = calloc ((size_t) shard_count + 1, sizeof *rewinder->last);
-    if (rewinder->cut == NULL || rewinder->shards == NULL || rewinder->floor == NULL || rewinder->last == NULL)
+    uint8_t *memory = malloc (ENTRY_ARENA_BYTES);
+    arena_init (&rewinder->arena, memory, memory != NULL ? ENTRY_ARENA_BYTES : 0);
+    if (memory == NULL || rewinder->cut == NULL || rewinder->shards == NULL || rewinder->floor == NULL ||
+        rewinder->last == NULL)
         return backup_fail_memory (error);
     enum status status = backup_writer_new (rewinder->request->dir, shard_count, NULL, &rewinder->writer, error);
     if (status != STATUS_OK)
@@ -347,6 +351,7 @@ enum status rewind_archive (
     free (rewinder.shards);
     free (rewinder.floor);
     free (rewinder.last);
+    free (rewinder.arena.base);
     backup_close (&rewinder.base);
     archive_folder_close (&rewinder.folder);
     return status;

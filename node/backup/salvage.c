@@ -416,9 +416,9 @@ static enum status find_mismatches (struct salvager *salvager)
     for (size_t i = 0; i < count && status == STATUS_OK; i++) {
         const struct cut_need *need = &needs[i];
         bool listed = result->mismatches_count > 0 && id_equal (&found[result->mismatches_count - 1].id, &need->id);
-        if (!need->met && !listed && need->kind != CUT_NEEDS_PREPARED && need->kind != CUT_NEEDS_ENDED)
+        if (!need->met && !listed && need->kind != CAUSE_KIND_PREPARED && need->kind != CAUSE_KIND_ENDED)
             found[result->mismatches_count++] =
-                (struct salvage_mismatch){.id = need->id, .is_payment = need->kind != CUT_NEEDS_VERSION};
+                (struct salvage_mismatch){.id = need->id, .is_payment = need->kind != CAUSE_KIND_VERSION};
     }
     return status;
 }

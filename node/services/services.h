@@ -1,6 +1,6 @@
-/* The replicated state machine of one shard: every service's commands and reads over `struct state`.
+/* This release's business rules: every service's commands and reads over `struct state`.
  *
- * Room: node/services, pure. The shard room calls it; nothing else does. The same code runs in the engine and in test/sim.
+ * Room: node/services, pure. Commands and reads arrive through node/machine. The same code runs in the engine and in test/sim.
  * A folder a service, and each may include only those before it: base (a call as a handler sees it, keys, pages), stock (offers'
  * heads and counters), recount, outcomes (exactly once), events, cluster, auth, members (who may do what for a provider), places (where
  * somebody's things are), work (tasks for maitre-worker), address, message, avail, money, trial, reserve, order, quote, pay, catalog, frame (apply, read, check).
@@ -8,7 +8,7 @@
  * Thread safety: none; one shard is stepped by one thread at a time.
  *
  * Invariants
- *   1. services_apply is a function of (state, command) alone: equal state and equal entry give equal state and reply.
+ *   1. Only a leader runs a command, once. The log has the rows that it wrote (node/machine/entry.h).
  *   2. A command either makes all of its changes or, refused, none but its request record. Everything is checked before
  *      the first put. Holds that are due on the counters it touches expire first, whatever becomes of it.
  *   3. Exactly once: a (principal, request id) that has a record is answered from the record (replayed) and changes nothing.
@@ -22,107 +22,33 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "node/services/state.h"
-#include "schemas/runtime/arena.h"
-#include "schemas/runtime/bytes.h"
-#include "schemas/runtime/ids.h"
-#include "schemas/runtime/status.h"
+#include "node/services/rule_set.h"
 
-struct log_entry;  /* schemas/generated/log.h */
-struct method;     /* schemas/generated/methods.h */
-struct placement;  /* schemas/generated/placement.h */
-struct txn_answer; /* node/services/txn/txn.h */
-
-/* Who calls, as the entry node verified it. kind and roles as in schemas/auth.cddl. */
-struct principal {
-    struct id id;
-    uint64_t kind;
-    uint64_t roles;
-};
-
-/* Fixed for the life of a shard. */
-struct services_config {
-    uint32_t shard;          /* 0 is the system shard */
-    uint32_t shard_count;    /* user shards */
-    uint64_t records_max;    /* request records kept, default 1,000,000 */
-    uint64_t record_ttl_ms;  /* default 86,400,000 */
-    uint64_t events_max;     /* events kept; 0: 1,000,000 */
-    uint64_t event_ttl_ms;   /* 0: a week */
-    uint64_t message_ttl_ms; /* 0: a year */
-    uint64_t cluster;        /* tells its cursors from another cluster's */
-    uint64_t rules_known;    /* 0: RULES_NEWEST; lower ones make an older release of this one, for the simulator */
-    bool screening;          /* a trial run whose writes are discarded: see service_checks_v3 */
-};
-
-/* A read of the feed that found nothing and may wait: what it waits for. */
-struct services_watch {
-    struct id id;     /* an event that concerns it; zero: any */
-    uint64_t kinds;   /* a bit for each kind of event */
-    uint64_t next;    /* the first event that it has not seen */
-    uint64_t wait_ms; /* 0: it does not wait */
-};
-
-struct services_reply {
-    enum status status;
-    const char *reason;  /* static text such as "SOLD_OUT", NULL when OK; or copied into the arena on a replay */
-    const char *message; /* static or in the arena; NULL when OK */
-    uint32_t retry_after_ms;
-    bool replayed;
-    bool news;                   /* other shards are to hear of what the entry changed: txn.h */
-    bool waits;                  /* it waits for what several shards have, and takes nothing that they prepared */
-    bool pays;                   /* a wallet, or a till, has something to do: pay.h */
-    bool aborts_v2;              /* the release of cluster version 2 aborts at this entry: it waits for the upgrade */
-    bool needs_votes;            /* a quote: ask the other shards (txn_asks), then call services_read_voted */
-    bool stamped;                /* the entry bears a log time */
-    struct services_watch watch; /* the body is what it is answered if nothing comes */
-    struct bytes body; /* deterministic encoding of the reply type (OK) or of `refusal` (else); in the arena */
-};
+struct placement; /* schemas/generated/placement.h */
 
 /* The message of UPGRADE_PENDING: what is called is not in force yet (rules.h). */
 #define SERVICES_UPGRADE_PENDING                                                                                       \
     "this is new, and some nodes still run an older release (maitre cluster upgrade --check says which): call again "  \
     "after the upgrade"
 
-/* Room that every arena given to services_apply, services_read and services_prepare must have left: what is in it
- * depends on the state and the request alone, so that no replica can run short where another does not. */
-#define SERVICES_ARENA_BYTES_MIN (2 * 1024 * 1024)
+extern const struct rule_set services_rule_set;
 
-/* One committed COMMAND entry. `payload` is the deterministic encoding of log-entry (schemas/log.cddl). Also handles the
- * kinds of housekeeping, whose reply is empty. `index` is the entry's log index: it orders what needs a sequence.
- * A payload that does not decode is a bug of an older or newer version: returns STATUS_DATA_LOSS and the shard halts
- * (nothing is skipped), as it does with UNIMPLEMENTED: a newer release's rules are in force. STATUS_OK otherwise, with *reply
+/* Runs one command: a call, or one of the kinds of housekeeping, whose reply is empty. `payload` is its log-entry
+ * (schemas/log.cddl). `index` is the log index that it will get, and orders what needs a sequence.
+ * DATA_LOSS: the payload does not decode, or stored records contradict each other. STATUS_OK otherwise, with *reply
  * filled, whatever the outcome of the command itself. */
 WARN_UNUSED enum status services_apply (const struct services_config *config, struct state *state, struct bytes payload,
     uint64_t index, struct arena *arena, struct services_reply *reply);
 
-/* A linearizable read: the shard has made sure that the state is recent enough. `body` is the client's request, already
- * in deterministic form. `log_time_ms` is the log time of the last applied entry plus the time since (for "is this hold still
- * alive" in answers only; it decides nothing). */
-void services_read (const struct services_config *config, struct state *state, const struct method *method,
-    const struct principal *principal, struct bytes body, uint64_t log_time_ms, struct arena *arena,
-    struct services_reply *reply);
-
-/* The same for a read whose reply said `watch`, once there is something, or the time is over (watch->wait_ms is 0): it goes on from
- * watch->next. */
-void services_read_on (const struct services_config *config, struct state *state, const struct method *method,
-    const struct principal *principal, struct bytes body, const struct services_watch *watch, uint64_t log_time_ms,
-    struct arena *arena, struct services_reply *reply);
+/* A linearizable read: the shard has made sure that the state is recent enough. The body is the client's request, already
+ * in deterministic form. The time is that of the last applied entry plus the time since (for "is this hold still alive" in
+ * answers only; it decides nothing). Always true: an unknown method is refused. */
+bool services_read (
+    const struct read_input *input, struct state *state, struct arena *arena, struct services_reply *reply);
 
 /* True for a read that runs the handler of a write (trial/trial.h). Its state must be a buffer whose writes the caller
  * discards afterwards. */
 bool services_read_writes (const struct method *method);
-
-/* The answers of the other shards to txn_asks. */
-struct services_votes {
-    const struct txn_answer *answers;
-    size_t count;
-    uint64_t version; /* from txn_asks */
-};
-
-/* Repeats a read whose reply said needs_votes. */
-void services_read_voted (const struct services_config *config, struct state *state, const struct method *method,
-    const struct principal *principal, struct bytes body, const struct services_votes *votes, uint64_t log_time_ms,
-    struct arena *arena, struct services_reply *reply);
 
 /* The provider that a request is about, for the log of slow calls; zero if it names none that this shard has. */
 struct id services_provider_of (
@@ -172,28 +98,6 @@ size_t services_cursor (uint32_t shard, uint64_t cluster, uint8_t out[SERVICES_C
 WARN_UNUSED enum status services_encode_told (
     uint64_t time_ms, uint64_t seq, uint8_t *out, size_t out_size, size_t *out_len);
 
-/* What must happen off the reactor before a command may be proposed (passwords never enter the log). */
-enum services_prepare_kind {
-    SERVICES_PREPARE_NONE = 0,
-    SERVICES_PREPARE_HASH,   /* hash `password`; log-entry.prepared = the PHC string */
-    SERVICES_PREPARE_VERIFY, /* verify `password` against `hash`; log-entry.prepared = one verdict byte, then
-                                   the 8-byte version of the credentials that were verified */
-    SERVICES_PREPARE_CHANGE, /* `password` is the whole body of auth.ChangePassword: verify its old password against `hash`
-                                and hash its new one; log-entry.prepared = as VERIFY, then the PHC string */
-    SERVICES_PREPARE_REFRESH, /* `password` is a refresh token; log-entry.prepared = one verdict byte (is it ours), then
-                                the 16-byte session and 8-byte sequence that it names */
-    SERVICES_PREPARE_PARTS,   /* other shards have a part in it: txn_asks; log-entry.prepared = txn-votes */
-    SERVICES_PREPARE_DONE,    /* answered without the log: *reply is filled (a replayed record, or a refusal) */
-};
-
-struct services_prepare {
-    enum services_prepare_kind kind;
-    struct bytes password; /* borrows from the body */
-    struct bytes hash;     /* in the arena */
-    uint64_t credentials_version;
-    struct id whole; /* PARTS: the reservation that is made or changed */
-};
-
 /* Looks at a decoded-and-re-encoded request on the leader before it is proposed. Fills *prepare; strips secrets: *logged_body is
  * what may be proposed (in the arena when it differs from body). Also the place for cheap answers that need no log entry: a request id
  * that already has a record with the same fingerprint is answered at once (PREPARE_DONE, replayed) once the caller knows that it leads. */
@@ -219,32 +123,18 @@ WARN_UNUSED enum status services_page_shard (struct bytes token, uint32_t *shard
 size_t services_page_begin (const struct method *method, const struct principal *principal, const void *request,
     uint32_t shard, uint8_t out[SERVICES_PAGE_TOKEN_BYTES_MAX]);
 
-/* The earliest log time at which something of this shard falls due (a hold, a record), UINT64_MAX when nothing does. O(log n). */
-uint64_t services_next_deadline (const struct services_config *config, struct state *state);
-
-/* Builds the payload of the housekeeping entry that is due at `time_ms` (expire before drop_records, at most 1,000 rows an
- * entry). Returns false when nothing is due. */
-bool services_encode_due (const struct services_config *config, struct state *state, uint64_t time_ms, uint8_t *out,
-    size_t out_size, size_t *out_len);
-
-/* Timer work that a leader leaves out for a while, because its entry failed a check. All zero: nothing. */
-struct services_deferred {
-    unsigned kinds;            /* one bit for each log-kind that is left out altogether */
-    uint64_t singly_before_ms; /* what is due before this expires one deadline at a time, to find the one that fails */
-    uint64_t expire_from_ms;   /* what is due before this does not expire */
-};
-
-/* As services_next_deadline and services_encode_due, without the deferred work. */
-uint64_t services_next_deadline_except (
+/* The earliest log time at which something of this shard falls due (a hold, a record), apart from the deferred work.
+ * UINT64_MAX when nothing does. O(log n). */
+uint64_t services_next_deadline (
     const struct services_config *config, struct state *state, const struct services_deferred *deferred);
-bool services_due_entry (const struct services_config *config, struct state *state,
-    const struct services_deferred *deferred, uint64_t time_ms, struct log_entry *entry);
 
-/* An entry for a log that needs only the time. */
-void services_stamp_entry (const struct services_deferred *deferred, uint64_t time_ms, struct log_entry *entry);
+/* Writes the housekeeping command that is due at `time_ms` (expire before drop_records, at most 1,000 rows each), or else
+ * one for a log that needs only the time. Returns its length. */
+size_t services_timer (const struct services_config *config, struct state *state,
+    const struct services_deferred *deferred, uint64_t time_ms, uint8_t out[RULE_SET_TIMER_BYTES_MAX]);
 
-/* Defers as little as possible, so that the next timer entry differs from the one that failed. */
-void services_defer (struct state *state, const struct log_entry *failed, struct services_deferred *deferred);
+/* Defers as little as possible, so that the next timer command differs from the one that failed or was too large. */
+void services_defer (struct state *state, struct bytes failed_timer, struct services_deferred *deferred);
 
 /* Log time of the last applied entry, 0 in an empty shard (kept in the state, so it survives restarts and snapshots). */
 uint64_t services_log_time (struct state *state);
@@ -276,11 +166,8 @@ void services_restored_short_names (struct state *state, struct state *system, s
 
 /* Recounts every counter, usage and index from the reservations and orders. Returns false and writes what differs
  * (NUL-terminated, cut at size) on drift. Slow: for tests, the simulator and cluster.Reconcile. */
-bool services_check (const struct services_config *config, struct state *state, char *drift, size_t drift_size);
-
-/* The same in the caller's memory, for who checks often. pre: arena has room for SERVICES_CHECK_ARENA_BYTES. */
-#define SERVICES_CHECK_ARENA_BYTES (2 * SERVICES_ARENA_BYTES_MIN)
-bool services_check_in (
+#define SERVICES_CHECK_ARENA_BYTES (2 * SERVICES_ARENA_BYTES_MIN) /* that its arena must have left */
+bool services_check (
     const struct services_config *config, struct state *state, struct arena *arena, char *drift, size_t drift_size);
 
 /* False when ids name things of several kinds, which cluster versions 1 and 2 allowed; `report` then has their number and the

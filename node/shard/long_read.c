@@ -5,17 +5,6 @@
 #include "node/fiber/fiber.h"
 #include "schemas/runtime/meter.h"
 
-void long_read_execute (
-    const struct read_input *input, struct state *state, struct arena *arena, struct services_reply *reply)
-{
-    if (input->votes != NULL)
-        services_read_voted (input->config, state, input->method, &input->principal, input->body, input->votes,
-            input->time_ms, arena, reply);
-    else
-        services_read_on (input->config, state, input->method, &input->principal, input->body, input->watch,
-            input->time_ms, arena, reply);
-}
-
 struct long_read *long_read_new (size_t arena_bytes)
 {
     struct long_read *self = malloc (sizeof *self + arena_bytes);
@@ -45,7 +34,7 @@ void long_read_destroy (struct long_read **self_p)
 static void execute (void *argument)
 {
     struct long_read *self = argument;
-    long_read_execute (&self->input, &self->writes.state, &self->arena, &self->reply);
+    machine_read (&self->input, &self->writes.state, &self->arena, &self->reply);
 }
 
 static void execute_guarded (void *argument)

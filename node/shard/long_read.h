@@ -5,20 +5,10 @@
 #ifndef MAITRED_NODE_SHARD_LONG_READ_H
 #define MAITRED_NODE_SHARD_LONG_READ_H
 
-#include "node/services/services.h"
+#include "node/machine/machine.h"
 #include "node/shard/overlay.h"
 #include "node/shard/past_state.h"
 #include "schemas/runtime/guard.h"
-
-struct read_input {
-    const struct services_config *config;
-    const struct method *method;
-    struct principal principal;
-    struct bytes body;
-    const struct services_watch *watch; /* of a reader that has waited; otherwise NULL */
-    const struct services_votes *votes; /* of a quote for which other shards were asked; otherwise NULL */
-    uint64_t time_ms;
-};
 
 struct long_read {
     struct read_input input;
@@ -32,10 +22,6 @@ struct long_read {
     struct guard_failure cause;
     struct services_reply reply;
 };
-
-/* The read itself, for a caller that needs no slices. */
-void long_read_execute (
-    const struct read_input *input, struct state *state, struct arena *arena, struct services_reply *reply);
 
 /* NULL without memory. */
 struct long_read *long_read_new (size_t arena_bytes);

@@ -242,6 +242,14 @@ void overlay_commit (struct overlay *self)
     forget_rows (self);
 }
 
+bool overlay_row_at (const struct overlay *self, size_t at, struct bytes *key, struct bytes *value)
+{
+    maitre_assert (at < self->count);
+    *key = row_key (self->rows[at]);
+    *value = row_value (self->rows[at]);
+    return !self->rows[at]->removed;
+}
+
 void overlay_merge (struct overlay *self, struct overlay *into, uint64_t index)
 {
     for (size_t i = 0; i < self->count; i++) {

@@ -32,6 +32,9 @@ void overlay_close (struct overlay *self);
 /* Writes the rows to the state below, and empties the overlay. */
 void overlay_commit (struct overlay *self);
 
+/* The row at a position below self->count. False if it is removed. */
+bool overlay_row_at (const struct overlay *self, size_t at, struct bytes *key, struct bytes *value);
+
 /* Moves the rows into `into`, marked with the index of the log entry that wrote them. */
 void overlay_merge (struct overlay *self, struct overlay *into, uint64_t index);
 

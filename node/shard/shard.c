@@ -32,6 +32,7 @@ static void leadership_gained (struct shard *self)
     self->housekeeping_index = 0; /* X5: what an earlier term proposed is fenced by that term */
     self->housekeeping_next_ms = self->now_ms;
     self->raise_index = 0;
+    self->parts_discarded = false;
     self->lives = 0;
     self->txns.news = true; /* as far as he knows, nobody has heard anything */
     shard_pay_begin (self);
@@ -55,7 +56,7 @@ enum status shard_raft_step (struct shard *self, struct raft_event *event)
         shard_calls_leadership_lost (self);
         shard_readers_leadership_lost (self);
         shard_places_close (self);
-        overlay_drop (&self->pending, UINT64_MAX);
+        overlay_drop (&self->pending, PLANTED (ROWS_OUTLIVE_LEADER) ? 0 : UINT64_MAX);
     }
     if (leads && (!led || self->status.term != term))
         leadership_gained (self);
@@ -95,6 +96,7 @@ enum status shard_new (const struct shard_config *config, uint64_t now_ms, struc
     self->snapshot_context = config->snapshot_context;
     self->calls_max = config->calls_max != 0 ? config->calls_max : SHARD_CALLS_MAX;
     self->apply_max = config->apply_max != 0 ? config->apply_max : APPLY_MAX;
+    self->part_bytes = config->part_bytes != 0 ? config->part_bytes : ENTRY_ROWS_BYTES_MAX;
     self->catch_up = config->catch_up;
     self->read_queue = config->read_queue;
     self->write_queue = config->write_queue;

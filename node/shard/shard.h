@@ -34,10 +34,8 @@
 #include <stddef.h>
 #include <stdint.h>
 
+#include "node/machine/machine.h"
 #include "node/raft/raft.h"
-#include "node/services/rules.h"
-#include "node/services/services.h"
-#include "node/services/state.h"
 #include "schemas/generated/placement.h"
 #include "schemas/runtime/arena.h"
 #include "schemas/runtime/bytes.h"
@@ -83,10 +81,10 @@ struct shard_snapshot_ops {
     void (*abort) (void *context, uint32_t shard);
 };
 
-/* What service code is running for. */
+/* What the guarded code is running for. */
 enum shard_stage {
     SHARD_STAGE_READ,  /* a read, or the leader's first look at a write */
-    SHARD_STAGE_TRIAL, /* the leader's run of an entry that is not in the log yet */
+    SHARD_STAGE_TRIAL, /* the leader's run of a command, before it is in the log */
     SHARD_STAGE_APPLY, /* a committed entry */
     SHARD_STAGE_TASK,  /* the leader's own work: timers, payments, bookings over several shards */
 };
@@ -115,8 +113,9 @@ struct shard_config {
     struct arena *scratch;            /* at least SHARD_SCRATCH_BYTES, may be shared by all shards of a thread */
     const struct shard_snapshot_ops *snapshot_ops;
     void *snapshot_context;
-    uint32_t calls_max; /* 0: SHARD_CALLS_MAX */
-    uint32_t apply_max; /* entries that a follower, or a leader that is not ready, applies in one turn; 0: 128 */
+    uint32_t calls_max;  /* 0: SHARD_CALLS_MAX */
+    uint32_t part_bytes; /* of rows in one log entry; 0: ENTRY_ROWS_BYTES_MAX */
+    uint32_t apply_max;  /* entries that a follower, or a leader that is not ready, applies in one turn; 0: 128 */
     /* How many entries of their backlogs the followers of this thread may still apply in this turn, beyond those that have just
      * been committed. It is borrowed, and the caller refills it for each turn. NULL: no limit but apply_max. */
     uint32_t *catch_up;

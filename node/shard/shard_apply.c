@@ -1,4 +1,4 @@
-/* Committed entries into the services, and the entries that a leader proposes for itself. */
+/* Committed entries into the state, and the entries that a leader proposes for itself. */
 #include "node/shard/shard_internal.h"
 #include "schemas/generated/log.h"
 #include "schemas/runtime/assert.h"
@@ -19,13 +19,11 @@ static bool apply_one (struct shard *self, const struct raft_entry *entry)
     maitre_assert (entry->index == self->applied + 1);
     maitre_assert (entry->term <= self->status.term);
     if (entry->type != RAFT_ENTRY_COMMAND) {
-        struct services_reply none = {.status = STATUS_OK};
-        shard_calls_applied (self, entry->index, entry->term, &none);
+        shard_calls_applied (self, entry->index, entry->term);
         return false;
     }
-    struct services_reply reply = {.status = STATUS_OK};
-    enum status status =
-        shard_guard_execute (self, SHARD_STAGE_APPLY, &self->services, entry->payload, entry->index, &reply);
+    struct entry_effects effects = {0};
+    enum status status = shard_guard_apply (self, entry, &effects);
     if (status == STATUS_INTERNAL && !state_failed (&self->state)) {
         stall (self, entry->index);
         return false;
@@ -46,11 +44,11 @@ static bool apply_one (struct shard *self, const struct raft_entry *entry)
         return false;
     }
     maitre_assert (self->scratch->used <= self->scratch->size);
-    self->txns.news = self->txns.news || reply.news;
-    if (reply.pays && self->now_ms < self->pays.next_ms)
+    self->txns.news = self->txns.news || effects.news;
+    if (effects.pays && self->now_ms < self->pays.next_ms)
         self->pays.next_ms = self->now_ms;
-    shard_calls_applied (self, entry->index, entry->term, &reply);
-    return reply.stamped;
+    shard_calls_applied (self, entry->index, entry->term);
+    return effects.stamped;
 }
 
 static void apply_some (struct shard *self, uint64_t most)
@@ -170,42 +168,41 @@ static uint64_t stamp_due_ms (struct shard *self, bool wanted)
 struct timer {
     struct shard *self;
     uint64_t time_ms;
-    struct log_entry entry;
+    uint8_t command[RULE_SET_TIMER_BYTES_MAX];
+    size_t len;
 };
 
 static void find_deadline (void *argument)
 {
     struct timer *timer = argument;
     struct shard *self = timer->self;
-    timer->time_ms = services_next_deadline_except (&self->services, &self->writes.state, &self->deferred);
+    timer->time_ms =
+        machine_rules (&self->writes.state)->next_deadline (&self->services, &self->writes.state, &self->deferred);
 }
 
 static void find_entry (void *argument)
 {
     struct timer *timer = argument;
     struct shard *self = timer->self;
-    if (!services_due_entry (&self->services, &self->writes.state, &self->deferred, timer->time_ms, &timer->entry))
-        services_stamp_entry (&self->deferred, timer->time_ms, &timer->entry);
+    struct state *state = &self->writes.state;
+    timer->len = machine_rules (state)->timer (&self->services, state, &self->deferred, timer->time_ms, timer->command);
 }
 
 static void defer_entry (void *argument)
 {
     struct timer *timer = argument;
-    services_defer (&timer->self->writes.state, &timer->entry, &timer->self->deferred);
+    struct state *state = &timer->self->writes.state;
+    machine_rules (state)->defer (state, bytes_of (timer->command, timer->len), &timer->self->deferred);
 }
 
 static void propose_timer (struct shard *self, uint64_t time_ms)
 {
-    uint8_t payload[512];
-    size_t len = 0;
     struct timer timer = {.self = self, .time_ms = time_ms};
     if (!shard_guard_task (self, find_entry, &timer)) {
         self->housekeeping_next_ms = self->now_ms + HOUSEKEEPING_IDLE_MS;
         return;
     }
-    enum status status = codec_encode (&log_entry_type, &timer.entry, payload, sizeof payload, &len);
-    maitre_assert (status == STATUS_OK);
-    status = shard_propose (self, bytes_of (payload, len), NULL, NULL);
+    enum status status = shard_propose (self, bytes_of (timer.command, timer.len), NULL, NULL);
     if (status == STATUS_ABORTED) {
         (void) shard_guard_task (self, defer_entry, &timer);
         if (self->deferred_until_ms == 0)
@@ -213,7 +210,7 @@ static void propose_timer (struct shard *self, uint64_t time_ms)
     }
     if (status != STATUS_OK)
         return; /* not the leader any more, or the log is full: the next check */
-    self->housekeeping_index = self->raft_effects.proposed_index;
+    self->housekeeping_index = self->status.last_index;
     maitre_assert (self->housekeeping_index > self->applied);
     maitre_assert (self->housekeeping_index > self->ready_index);
     self->stamp_wanted = false;

@@ -175,10 +175,9 @@ bool shard_ready (const struct shard *self)
            self->stalled_index == 0 && log_time_ready (&self->log_time, self->wall_median_ms);
 }
 
-static void proposed_push (struct shard *self, uint64_t index, uint64_t term, uint64_t token, uint32_t waiting)
+static void proposed_push (struct shard *self, uint64_t token, uint32_t waiting, const struct services_reply *reply)
 {
-    maitre_assert (index > self->applied);
-    maitre_assert (term == self->status.term);
+    maitre_assert (self->status.last_index > self->applied);
     if (self->proposed_count == self->proposed_size) {
         size_t size = self->proposed_size == 0 ? 16 : self->proposed_size * 2;
         struct proposed_call *ring = malloc (size * sizeof *ring);
@@ -192,7 +191,20 @@ static void proposed_push (struct shard *self, uint64_t index, uint64_t term, ui
     }
     maitre_assert (self->proposed_count < self->proposed_size);
     size_t at = (self->proposed_first + self->proposed_count++) % self->proposed_size;
-    self->proposed[at] = (struct proposed_call){.index = index, .term = term, .token = token, .waiting = waiting};
+    self->proposed[at] = (struct proposed_call){.index = self->status.last_index,
+        .term = self->status.term,
+        .token = token,
+        .waiting = waiting,
+        .reply = shard_reply_keep (reply)};
+}
+
+/* The caller frees its reply. */
+static struct proposed_call proposed_pop (struct shard *self)
+{
+    struct proposed_call first = self->proposed[self->proposed_first];
+    self->proposed_first = (self->proposed_first + 1) % self->proposed_size;
+    self->proposed_count--;
+    return first;
 }
 
 bool shard_is_nodes_own (const struct principal *principal)
@@ -222,17 +234,19 @@ enum status shard_calls_propose (
     }
     maitre_assert (len > 0);
     maitre_assert (len <= size);
-    struct services_reply refusal;
-    status = shard_propose (self, bytes_of (payload, len), call, &refusal);
-    if (status == STATUS_OK) {
-        proposed_push (self, self->raft_effects.proposed_index, self->raft_effects.proposed_term, call->token, waiting);
+    struct services_reply reply;
+    status = shard_propose (self, bytes_of (payload, len), call, &reply);
+    if (status == STATUS_OK && PLANTED (ROWS_ANSWERED_EARLY) && waiting == 0 && reply.status != STATUS_OK) {
+        shard_calls_reply (self, call->token, &reply);
+    } else if (status == STATUS_OK) {
+        proposed_push (self, call->token, waiting, &reply);
         self->unsent_write.request_id = call->request_id;
-        self->unsent_write.index = self->raft_effects.proposed_index;
+        self->unsent_write.index = self->status.last_index;
     }
     if (status == STATUS_OK || status == STATUS_CANCELLED)
         return status;
     if (status == STATUS_ABORTED)
-        shard_calls_reply (self, call->token, &refusal);
+        shard_calls_reply (self, call->token, &reply);
     else if (status == STATUS_RESOURCE_EXHAUSTED)
         refuse_full (self, call->token);
     else if (status == STATUS_INVALID_ARGUMENT)
@@ -382,22 +396,19 @@ void shard_calls_release_ready (struct shard *self)
     }
 }
 
-void shard_calls_applied (struct shard *self, uint64_t index, uint64_t term, const struct services_reply *reply)
+void shard_calls_applied (struct shard *self, uint64_t index, uint64_t term)
 {
     maitre_assert (index == self->applied + 1);
-    while (self->proposed_count > 0) {
-        struct proposed_call *first = &self->proposed[self->proposed_first];
-        maitre_assert (self->proposed_count <= self->proposed_size);
-        if (first->index > index)
-            return;
-        self->proposed_first = (self->proposed_first + 1) % self->proposed_size;
-        self->proposed_count--;
-        if (first->waiting != 0)
-            shard_txn_decided (self, first->waiting, first->index == index && first->term == term ? reply : NULL);
-        else if (first->index == index && first->term == term)
-            shard_calls_reply (self, first->token, reply);
+    while (self->proposed_count > 0 && self->proposed[self->proposed_first].index <= index) {
+        struct proposed_call first = proposed_pop (self);
+        bool committed = first.index == index && first.term == term;
+        if (first.waiting != 0)
+            shard_txn_decided (self, first.waiting, committed ? first.reply : NULL);
+        else if (committed)
+            shard_calls_reply (self, first.token, first.reply);
         else /* another entry committed in its place: it never will */
-            shard_calls_refuse_not_leader (self, first->token);
+            shard_calls_refuse_not_leader (self, first.token);
+        free (first.reply);
     }
 }
 
@@ -515,10 +526,10 @@ void shard_calls_expire (struct shard *self)
 
 void shard_calls_leadership_lost (struct shard *self)
 {
-    for (; self->proposed_count > 0 && !PLANTED (X1_REPLY_OF_ANOTHER); self->proposed_count--) {
-        uint64_t token = self->proposed[self->proposed_first].token;
-        self->proposed_first = (self->proposed_first + 1) % self->proposed_size;
-        reply_refuse (self, token, STATUS_UNAVAILABLE, "LEADER_LOST",
+    while (self->proposed_count > 0 && !PLANTED (X1_REPLY_OF_ANOTHER)) {
+        struct proposed_call first = proposed_pop (self);
+        free (first.reply);
+        reply_refuse (self, first.token, STATUS_UNAVAILABLE, "LEADER_LOST",
             "this node lost the shard's leadership before the call was decided; send the same request id again", true);
     }
     shard_txn_leadership_lost (self);
@@ -542,6 +553,8 @@ void shard_calls_close (struct shard *self)
     for (size_t i = 0; i < self->waiting_size; i++)
         free (self->waiting[i].memory);
     free (self->waiting);
+    while (self->proposed_count > 0)
+        free (proposed_pop (self).reply);
     free (self->proposed);
 }
 

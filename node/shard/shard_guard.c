@@ -16,7 +16,7 @@ static void probe (void *context)
 static void row_changes (void *context, struct bytes key)
 {
     struct shard *self = context;
-    if (self->search_index != NULL)
+    if (self->search_index != NULL && !(PLANTED (ROWS_INDEX_STALE) && self->status.role != RAFT_LEADER))
         avail_index_changed (self->search_index, key);
     shard_budget_row_changes (self, key);
 }
@@ -38,6 +38,8 @@ void shard_guard_close (struct shard *self)
 {
     overlay_close (&self->writes);
     overlay_close (&self->pending);
+    buffer_close (&self->rows);
+    buffer_close (&self->entries);
     free (self->failures);
 }
 
@@ -114,7 +116,7 @@ static void run_read (void *argument)
     if (lookup->call->method->number == METHOD_NUMBER_AVAIL_SEARCH)
         shard_search_read (self, lookup->call, lookup->input->time_ms, lookup->reply);
     else
-        long_read_execute (lookup->input, &self->writes.state, self->scratch, lookup->reply);
+        machine_read (lookup->input, &self->writes.state, self->scratch, lookup->reply);
 }
 
 bool shard_guard_read (
@@ -129,7 +131,7 @@ static void run_prepare (void *argument)
     const struct lookup *lookup = argument;
     const struct shard_call *call = lookup->call;
     struct shard *self = lookup->self;
-    services_prepare (&self->services, &self->writes.state, call->method, &call->principal, &call->request_id,
+    machine_prepare (&self->services, &self->writes.state, call->method, &call->principal, &call->request_id,
         call->body, self->scratch, lookup->prepare, lookup->logged_body, lookup->reply);
 }
 
@@ -140,30 +142,55 @@ bool shard_guard_prepare (struct shard *self, const struct shard_call *call, str
     return run_lookup (&lookup, run_prepare);
 }
 
-/* ---- log entries */
+/* ---- commands and log entries */
 
 struct execution {
     struct shard *self;
     const struct services_config *config;
-    struct bytes payload;
-    uint64_t index;
+    struct committed_entry entry;
     struct services_reply *reply;
+    struct entry_effects *effects;
     enum status status;
 };
+
+static enum status run_execution (struct execution *run, enum shard_stage stage, void (*function) (void *argument))
+{
+    arena_reset (run->self->scratch);
+    if (shard_guard_try (run->self, stage, function, run))
+        return run->status;
+    return meter_is_cause (&run->self->cause) ? STATUS_CANCELLED : STATUS_INTERNAL;
+}
+
+static void run_command (void *argument)
+{
+    struct execution *run = argument;
+    struct shard *self = run->self;
+    if (!self->parts_discarded)
+        entry_discard_parts (&self->writes.state);
+    run->status = machine_execute (
+        run->config, &self->writes.state, run->entry.payload, run->entry.index, self->scratch, run->reply);
+}
+
+enum status shard_guard_execute (struct shard *self, const struct services_config *config, struct bytes payload,
+    uint64_t index, struct services_reply *reply)
+{
+    struct execution run = {
+        .self = self, .config = config, .entry = {.index = index, .payload = payload}, .reply = reply};
+    return run_execution (&run, SHARD_STAGE_TRIAL, run_command);
+}
 
 static void run_entry (void *argument)
 {
     struct execution *run = argument;
-    run->status = services_apply (
-        run->config, &run->self->writes.state, run->payload, run->index, run->self->scratch, run->reply);
+    struct shard *self = run->self;
+    run->status =
+        machine_apply (&self->services, &self->writes.state, &run->entry, self->scratch, &self->rows, run->effects);
 }
 
-enum status shard_guard_execute (struct shard *self, enum shard_stage stage, const struct services_config *config,
-    struct bytes payload, uint64_t index, struct services_reply *reply)
+enum status shard_guard_apply (struct shard *self, const struct raft_entry *entry, struct entry_effects *effects)
 {
-    struct execution run = {.self = self, .config = config, .payload = payload, .index = index, .reply = reply};
-    arena_reset (self->scratch);
-    if (shard_guard_try (self, stage, run_entry, &run))
-        return run.status;
-    return meter_is_cause (&self->cause) ? STATUS_CANCELLED : STATUS_INTERNAL;
+    struct execution run = {.self = self,
+        .entry = {.index = entry->index, .term = entry->term, .payload = entry->payload},
+        .effects = effects};
+    return run_execution (&run, SHARD_STAGE_APPLY, run_entry);
 }

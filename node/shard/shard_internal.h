@@ -70,7 +70,8 @@ struct waiting_call {
 
 struct proposed_call {
     uint64_t index, term, token;
-    uint32_t waiting; /* the slot of its transaction, index + 1; 0: none */
+    uint32_t waiting;             /* the slot of its transaction, index + 1; 0: none */
+    struct services_reply *reply; /* owned; it is sent once the entry is applied */
 };
 
 #define TXN_QUESTIONS_MAX 16 /* about parts that hear nothing, at once */
@@ -229,6 +230,11 @@ struct shard {
     void (*probe) (void *context, enum shard_stage stage);
     void *probe_context;
 
+    /* the rows of the command that is being proposed or applied, and its entries */
+    struct buffer rows, entries;
+    size_t part_bytes;
+    bool parts_discarded; /* this leadership has removed what an earlier one left unfinished (entry.h) */
+
     struct log_time log_time;
     bool balance;
 
@@ -334,10 +340,13 @@ bool shard_guard_read (
     struct shard *self, const struct shard_call *call, const struct read_input *input, struct services_reply *reply);
 bool shard_guard_prepare (struct shard *self, const struct shard_call *call, struct services_prepare *prepare,
     struct bytes *logged_body, struct services_reply *reply);
-/* services_apply, with the writes left in self->writes. INTERNAL: a check failed. CANCELLED: the meter's budget is
+/* machine_execute, with the writes left in self->writes. INTERNAL: a check failed. CANCELLED: the meter's budget is
  * used up. */
-WARN_UNUSED enum status shard_guard_execute (struct shard *self, enum shard_stage stage,
-    const struct services_config *config, struct bytes payload, uint64_t index, struct services_reply *reply);
+WARN_UNUSED enum status shard_guard_execute (struct shard *self, const struct services_config *config,
+    struct bytes payload, uint64_t index, struct services_reply *reply);
+/* machine_apply, with the rows left in self->writes. INTERNAL: a check failed. */
+WARN_UNUSED enum status shard_guard_apply (
+    struct shard *self, const struct raft_entry *entry, struct entry_effects *effects);
 
 /* shard_budget.c */
 /* True with the reply. False if the read exceeds its budget: it is then answered later, through shard_calls_read_done. */
@@ -353,11 +362,14 @@ void shard_budget_turn_end (struct shard *self);
 void shard_budget_state_replaced (struct shard *self);
 
 /* shard_propose.c */
-/* Tries the entry, then proposes it. Returns what RAFT_PROPOSE does, or ABORTED when the trial keeps it out of the log; then
- * *refusal is the reply to `call`. Both are NULL for the leader's own entries. CANCELLED: the trial has used up the
- * meter's budget. */
+/* Runs the command, and proposes its rows, or before cluster version 4 the command itself.
+ * OK: its last entry is at status.last_index, and *reply may be sent once that is applied. ABORTED: nothing is logged, and
+ * *reply is the refusal. CANCELLED: it has used up the meter's budget. Otherwise what RAFT_PROPOSE returns.
+ * `call` and `reply` are NULL for the leader's own commands. The reply lives until the end of the turn. */
 WARN_UNUSED enum status shard_propose (
-    struct shard *self, struct bytes payload, const struct shard_call *call, struct services_reply *refusal);
+    struct shard *self, struct bytes command, const struct shard_call *call, struct services_reply *reply);
+/* A copy that outlives the turn, in one allocation that the caller frees. */
+struct services_reply *shard_reply_keep (const struct services_reply *reply);
 
 /* shard_calls.c */
 /* Leads and is not handing over, and everything before its term is applied. */
@@ -374,7 +386,7 @@ void shard_calls_release_ready (struct shard *self);
 void shard_calls_expire (struct shard *self);
 void shard_calls_read_result (struct shard *self, const struct raft_read_result *result);
 void shard_calls_serve_reads (struct shard *self);
-void shard_calls_applied (struct shard *self, uint64_t index, uint64_t term, const struct services_reply *reply);
+void shard_calls_applied (struct shard *self, uint64_t index, uint64_t term);
 void shard_calls_leadership_lost (struct shard *self);
 void shard_calls_close (struct shard *self);
 uint32_t shard_calls_count (const struct shard *self);

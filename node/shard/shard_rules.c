@@ -1,15 +1,10 @@
 /* The shard's number of rules (node/services/rules.h): followed as entries are applied, raised by the leader. */
 #include "node/shard/shard_internal.h"
 
-static uint64_t known (const struct shard *self)
-{
-    return self->services.rules_known != 0 ? self->services.rules_known : RULES_NEWEST;
-}
-
 void shard_rules_look (struct shard *self)
 {
     self->rules = services_rules (&self->state);
-    if (self->rules > known (self))
+    if (self->rules > machine_version_known (&self->services))
         shard_fail (self, SHARD_NEWER_RELEASE);
 }
 
@@ -32,7 +27,7 @@ void shard_rules_step (struct shard *self)
     maitre_assert (status == STATUS_OK);
     if (shard_propose (self, bytes_of (payload, len), NULL, NULL) != STATUS_OK)
         return; /* not the leader any more, or the log is full: the next turn */
-    self->raise_index = self->raft_effects.proposed_index;
+    self->raise_index = self->status.last_index;
     if (first)
         self->ready_index = self->raise_index;
 }

@@ -19,11 +19,16 @@ static bool run (struct task_call *task, void (*function) (void *argument))
     return shard_guard_task (task->self, function, task);
 }
 
+static const struct rule_set *rules_of (struct shard *self)
+{
+    return machine_rules (&self->writes.state);
+}
+
 static void run_pay_asks (void *argument)
 {
     struct task_call *task = argument;
     struct shard *self = task->self;
-    task->count = pay_asks (
+    task->count = rules_of (self)->pay_asks (
         &self->services, &self->writes.state, task->number, task->position, self->scratch, task->out, task->max);
 }
 
@@ -37,7 +42,7 @@ static void run_txn_asks (void *argument)
 {
     struct task_call *task = argument;
     struct shard *self = task->self;
-    task->count = txn_asks (
+    task->count = rules_of (self)->txn_asks (
         &self->services, &self->writes.state, task->in, task->number, task->position, self->scratch, task->out);
 }
 
@@ -58,8 +63,8 @@ static void run_txn_news (void *argument)
 {
     struct task_call *task = argument;
     struct shard *self = task->self;
-    task->found = txn_news (&self->services, &self->writes.state, task->shard, task->position, task->heard, task->rows,
-        self->scratch, task->out);
+    task->found = rules_of (self)->txn_news (&self->services, &self->writes.state, task->shard, task->position,
+        task->heard, task->rows, self->scratch, task->out);
 }
 
 bool shard_task_txn_news (struct shard *self, uint32_t shard, struct txn_place *position, uint64_t *heard,
@@ -76,7 +81,7 @@ static void run_txn_doubts (void *argument)
 {
     struct task_call *task = argument;
     struct shard *self = task->self;
-    task->count = txn_doubts (
+    task->count = rules_of (self)->txn_doubts (
         &self->services, &self->writes.state, task->position, task->number, self->scratch, task->out, task->max);
 }
 
@@ -90,8 +95,8 @@ static void run_txn_look (void *argument)
 {
     struct task_call *task = argument;
     struct shard *self = task->self;
-    task->found =
-        txn_look (&self->services, &self->writes.state, task->in, task->shard, task->number, self->scratch, task->out);
+    task->found = rules_of (self)->txn_look (
+        &self->services, &self->writes.state, task->in, task->shard, task->number, self->scratch, task->out);
 }
 
 bool shard_task_txn_look (struct shard *self, const struct shard_look *look, uint64_t log_ms, struct txn_ask *ask)

@@ -161,7 +161,7 @@ static void recount (struct recounter *recounter, struct recount_job *job)
     if (status == STATUS_OK) {
         arena_reset (&scratch);
         struct state *state = table_state (loading.table);
-        if (services_check_in (&job->services, state, &scratch, job->drift, sizeof job->drift)) {
+        if (machine_rules (state)->check (&job->services, state, &scratch, job->drift, sizeof job->drift)) {
             (void) services_check_ids (state, job->drift, sizeof job->drift);
             find_people (job, state, &scratch);
         }

@@ -231,7 +231,7 @@ static bool tell_again (const struct restore *restore, struct state *state, cons
     if (memory == NULL)
         return false;
     arena_init (&arena, memory, SERVICES_ARENA_BYTES_MIN);
-    services_restored (&services, state, image->index, &arena);
+    machine_rules (state)->restored (&services, state, image->index, &arena);
     arena_reset (&arena);
     services_restored_short_names (state, table_state (restore->system), &arena);
     free (memory);

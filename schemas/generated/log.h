@@ -16,8 +16,20 @@ enum log_kind {
     LOG_KIND_TOLD = 7,
     LOG_KIND_FOLLOWED = 8,
     LOG_KIND_INDEX_RESERVATIONS = 10,
+    LOG_KIND_COMPARE = 11,
+    LOG_KIND_PART = 12,
 };
 extern const struct codec_enum log_kind_enum;
+
+/* A row that an entry of another shard must have written first. node/backup/cut.h explains the kinds. */
+enum cause_kind {
+    CAUSE_KIND_PREPARED = 0,
+    CAUSE_KIND_VERSION = 1,
+    CAUSE_KIND_ENDED = 2,
+    CAUSE_KIND_PAYMENT_STEP = 3,
+    CAUSE_KIND_WALLET_STEP = 4,
+};
+extern const struct codec_enum cause_kind_enum;
 
 struct actor {
     struct id principal;
@@ -27,6 +39,17 @@ struct actor {
 #define ACTOR_ENCODED_MAX 24
 #define ACTOR_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type actor_type;
+
+struct log_cause {
+    uint64_t kind; /* enum cause_kind */
+    struct id id; /* of the reservation or payment */
+    uint64_t number; /* the attempt, version or step */
+    bool has_other;
+    struct id other; /* ended: the reservation that receives the news */
+};
+#define LOG_CAUSE_ENCODED_MAX 49
+#define LOG_CAUSE_ARENA_MAX (UINT64_C (0))
+extern const struct codec_type log_cause_type;
 
 struct log_entry {
     uint64_t kind; /* enum log_kind */
@@ -47,9 +70,35 @@ struct log_entry {
     uint64_t rules; /* raise: the number of rules in force from the next entry on */
     bool has_from;
     uint64_t from; /* expire: what was due before this time stays, because expiring it fails */
+    bool has_index;
+    uint64_t index; /* with the term: the only position in the log at which the rows are valid */
+    bool has_term;
+    uint64_t term;
+    bool has_rows;
+    struct bytes rows; /* node/machine/rows.h */
+    bool has_part;
+    uint64_t part; /* how many entries of the kind part have the earlier rows of this command */
+    bool has_object;
+    struct id object; /* what the call is about */
+    bool has_causes;
+    struct log_cause *causes; /* 1..64 */
+    size_t causes_count;
+    bool has_tasks_done;
+    struct id *tasks_done; /* 1..100; work.Save: what a restore must not send again */
+    size_t tasks_done_count;
+    bool has_card;
+    bool card; /* pay.Create by card: money may move outside the cluster */
+    bool has_news;
+    bool news; /* the leader has other shards to notify */
+    bool has_pays;
+    bool pays; /* the leader has a step of a payment to carry out */
 };
-#define LOG_ENTRY_ENCODED_MAX 393312
-#define LOG_ENTRY_ARENA_MAX (UINT64_C (0))
+#define LOG_ENTRY_CAUSES_COUNT_MAX 64
+#define LOG_ENTRY_TASKS_DONE_COUNT_MAX 100
+#define LOG_ENTRY_ENCODED_MAX 660354
+#define LOG_ENTRY_ARENA_MAX (UINT64_C (0) \
+    + 64 * sizeof (struct log_cause) + ARENA_ALIGNMENT \
+    + 100 * sizeof (struct id) + ARENA_ALIGNMENT)
 extern const struct codec_type log_entry_type;
 
 struct field_print {

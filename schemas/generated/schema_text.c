@@ -1849,11 +1849,19 @@ const char schema_text[] =
     "method-cluster-change-keyring = [ \"cluster.ChangeKeyring\", 151, change-keyring-request, change-keyring-reply, \"system-write\", \"none\" ] .feature \"rules-2\"\n"
     "; ---- log.cddl\n"
     "log-kind = &(command: 1, expire: 2, drop_records: 3, raise: 4, drop_events: 5, drop_messages: 6, told: 7, followed: 8,\n"
-    "             index_reservations: 10)\n"
+    "             index_reservations: 10,\n"
+    "             compare: 11, part: 12)\n"
     "actor = {\n"
     "  &(principal: 1) => principal-id,\n"
     "  &(kind: 2) => principal-kind,\n"
     "  &(roles: 3) => role-set,\n"
+    "}\n"
+    "cause-kind = &(prepared: 0, version: 1, ended: 2, payment_step: 3, wallet_step: 4)\n"
+    "log-cause = {\n"
+    "  &(kind: 1) => cause-kind,\n"
+    "  &(id: 2) => entity-id,\n"
+    "  &(number: 3) => uint,\n"
+    "  ? &(other: 4) => entity-id,\n"
     "}\n"
     "log-entry = {\n"
     "  &(kind: 1) => log-kind,\n"
@@ -1866,6 +1874,16 @@ const char schema_text[] =
     "  ? &(cut: 8) => uint,\n"
     "  ? &(rules: 9) => 1..65535,\n"
     "  ? &(from: 10) => time-ms .feature \"rules-3\",\n"
+    "  ? &(index: 11) => uint .feature \"rules-4\",\n"
+    "  ? &(term: 12) => uint .feature \"rules-4\",\n"
+    "  ? &(rows: 13) => bstr .size (0..262144) .feature \"rules-4\",\n"
+    "  ? &(part: 14) => 1..4294967295 .feature \"rules-4\",\n"
+    "  ? &(object: 15) => entity-id .feature \"rules-4\",\n"
+    "  ? &(causes: 16) => [1*64 log-cause] .feature \"rules-4\",\n"
+    "  ? &(tasks_done: 17) => [1*100 entity-id] .feature \"rules-4\",\n"
+    "  ? &(card: 18) => bool .feature \"rules-4\",\n"
+    "  ? &(news: 19) => bool .feature \"rules-4\",\n"
+    "  ? &(pays: 20) => bool .feature \"rules-4\",\n"
     "}\n"
     "request-record = {\n"
     "  &(status: 1) => 0..16,\n"
@@ -4627,6 +4645,7 @@ const struct codec_type *const codec_types[] = {
     &list_users_request_type,
     &location_type,
     &lock_request_type,
+    &log_cause_type,
     &log_entry_type,
     &log_part_type,
     &log_position_type,
@@ -4969,7 +4988,7 @@ const struct codec_type *const codec_types[] = {
     &work_sweep_request_type,
     &zone_change_type,
 };
-const size_t codec_types_count = 551;
+const size_t codec_types_count = 552;
 
 const struct codec_type *codec_type_by_name (struct bytes name)
 {

@@ -22,7 +22,7 @@ static void timed_apply (struct world *w)
     double from = now_s ();
     arena_reset (&w->arena);
     enum status status =
-        services_apply (&w->config, &w->state, bytes_of (payload, payload_len), ++w->index, &w->arena, &w->reply);
+        machine_execute (&w->config, &w->state, bytes_of (payload, payload_len), ++w->index, &w->arena, &w->reply);
     spent_s += now_s () - from;
     maitre_assert (status == STATUS_OK);
 }

@@ -202,6 +202,9 @@ void calls_step (struct calls_world *world);
 
 /* ---- calls_check_*.c: after each entry, for each row that it changed */
 
+/* The log entries of the command that was just run give a replica the same rows. */
+void calls_check_entries (struct calls_shard *shard, struct bytes command);
+
 void calls_check_money (struct calls_shard *shard, const struct calls_call *call, const struct calls_change *change);
 void calls_check_receipts (struct calls_shard *shard, const struct calls_change *change);
 void calls_check_invoices (struct calls_shard *shard, const struct calls_change *change);
@@ -283,7 +286,7 @@ void calls_check_tables (struct calls_shard *shard, const struct calls_change *c
 /* ---- calls_report.c: failures and coverage */
 
 struct calls_position {
-    const char *program, *plant, *record;
+    const char *program, *plant;
     uint64_t seed, step;
     bool trace; /* prints every call, and recounts after every step */
 };

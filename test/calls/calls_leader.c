@@ -3,6 +3,7 @@
 #include "node/services/txn/txn.h"
 #include "schemas/runtime/placement_hash.h"
 #include "test/calls/calls.h"
+#include "test/support/rules_in_force.h"
 
 #define HASH "$argon2id$v=19$m=8,t=1,p=1$c2FsdHNhbHQ$aGFzaGhhc2g"
 #define ASKS_MAX 16
@@ -78,7 +79,8 @@ static void coordinate (struct calls_shard *shard, struct calls_call *call, stru
     struct txn_answer votes[TXN_PARTS_MAX];
     struct txn_call from = {call->method, call->caller->principal, call->request_id, body};
     uint64_t attempt = ++world->attempts, version = 0;
-    size_t count = txn_asks (&shard->config, &shard->state, &from, attempt, &version, &world->step_arena, asks);
+    size_t count = machine_rules (&shard->state)
+                       ->txn_asks (&shard->config, &shard->state, &from, attempt, &version, &world->step_arena, asks);
     bool decides = true;
     for (size_t i = 0; i < count; i++) {
         struct services_reply vote = ask_txn (world, asks[i]);
@@ -125,7 +127,7 @@ static void write_call (struct calls_shard *shard, struct calls_call *call, stru
     struct calls_world *world = shard->world;
     struct services_prepare prepare;
     struct bytes logged;
-    services_prepare (&shard->config, &shard->state, call->method, &call->caller->principal, &call->request_id, body,
+    machine_prepare (&shard->config, &shard->state, call->method, &call->caller->principal, &call->request_id, body,
         &world->service_arena, &prepare, &logged, &call->reply);
     if (prepare.kind == SERVICES_PREPARE_PARTS)
         coordinate (shard, call, body);
@@ -149,8 +151,9 @@ static void read_call (struct calls_shard *shard, struct calls_call *call, struc
     struct txn_answer answers[TXN_PARTS_MAX];
     struct txn_call from = {call->method, *caller, call->request_id, body};
     struct services_votes votes = {.answers = answers};
-    votes.count =
-        txn_asks (&shard->config, &shard->state, &from, ++world->attempts, &votes.version, &world->step_arena, asks);
+    votes.count = machine_rules (&shard->state)
+                      ->txn_asks (&shard->config, &shard->state, &from, ++world->attempts, &votes.version,
+                          &world->step_arena, asks);
     call->reply = (struct services_reply){.status = STATUS_UNAVAILABLE, .reason = "PART_FAILED"};
     for (size_t i = 0; i < votes.count; i++) {
         struct services_reply vote = ask_txn (world, asks[i]);
@@ -249,8 +252,7 @@ static void run_timers (struct calls_shard *shard)
     uint8_t payload[64];
     size_t len = 0;
     for (unsigned round = 0;
-         services_encode_due (&shard->config, &shard->state, shard->world->now_ms, payload, sizeof payload, &len);
-         round++) {
+         test_due_timer (&shard->config, &shard->state, shard->world->now_ms, payload, sizeof payload, &len); round++) {
         if (round == ROUNDS_MAX)
             calls_fail ("a timer stays due", NULL);
         shard->world->apply (shard, bytes_of (payload, len), NULL);
@@ -265,7 +267,8 @@ static void send_news (struct calls_shard *shard, uint32_t to)
     struct txn_follow_reply answer;
     uint64_t heard = 0, index = 0;
     uint32_t rows = 0;
-    while (txn_news (&shard->config, &shard->state, to, &place, &index, &rows, &world->step_arena, &what)) {
+    while (machine_rules (&shard->state)
+               ->txn_news (&shard->config, &shard->state, to, &place, &index, &rows, &world->step_arena, &what)) {
         struct services_reply reply = ask_txn (world, what);
         if (strcmp (reply.reason, "UPGRADE_PENDING") == 0 &&
             services_rules (&world->shards[to].rows) < services_rules (&shard->rows))
@@ -291,8 +294,9 @@ static void settle_doubts (struct calls_shard *shard)
     struct txn_ask asks[ASKS_MAX];
     struct txn_settle_reply answer;
     struct id behind = {{0}};
-    size_t count = txn_doubts (
-        &shard->config, &shard->state, &behind, world->now_ms - TXN_DOUBT_MS, &world->step_arena, asks, ASKS_MAX);
+    size_t count = machine_rules (&shard->state)
+                       ->txn_doubts (&shard->config, &shard->state, &behind, world->now_ms - TXN_DOUBT_MS,
+                           &world->step_arena, asks, ASKS_MAX);
     for (size_t i = 0; i < count; i++)
         if (read_reply (world, ask_txn (world, asks[i]), &txn_settle_reply_type, &answer) && !answer.decided)
             (void) ask_txn (world, txn_give_up (&shard->config, &asks[i].about, asks[i].attempt, &world->step_arena));
@@ -305,8 +309,9 @@ static void serve_waiting (struct calls_shard *shard)
     while (txn_next_waiting (&shard->state, &waiting)) {
         struct txn_ask what = {.shard = 0};
         struct txn_look_reply look = {.free = true};
-        while (look.free &&
-               txn_look (&shard->config, &shard->state, &waiting, what.shard, world->now_ms, &world->step_arena, &what))
+        while (look.free && machine_rules (&shard->state)
+                                ->txn_look (&shard->config, &shard->state, &waiting, what.shard, world->now_ms,
+                                    &world->step_arena, &what))
             if (!read_reply (world, ask_txn (world, what), &txn_look_reply_type, &look) ||
                 what.method == METHOD_NUMBER_TXN_TRY)
                 break;
@@ -318,7 +323,9 @@ static void run_payment_steps (struct calls_shard *shard)
     struct calls_world *world = shard->world;
     struct pay_ask asks[ASKS_MAX];
     struct pay_place place = {0};
-    size_t count = pay_asks (&shard->config, &shard->state, world->now_ms, &place, &world->step_arena, asks, ASKS_MAX);
+    size_t count =
+        machine_rules (&shard->state)
+            ->pay_asks (&shard->config, &shard->state, world->now_ms, &place, &world->step_arena, asks, ASKS_MAX);
     for (size_t i = 0; i < count; i++) {
         struct services_reply reply = ask (world, asks[i].shard, asks[i].method, asks[i].body);
         if (reply.status != STATUS_OK || asks[i].method != METHOD_NUMBER_PAY_DRAW || calls_chance (world, 5))

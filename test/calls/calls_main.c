@@ -90,7 +90,6 @@ int main (int argc, char **argv)
         return 0;
     }
     calls_position.program = argv[0];
-    calls_position.record = getenv ("MAITRED_RECORD");
     if (!read_options (argv + 1, &options))
         return 2;
     calls_report_init ();

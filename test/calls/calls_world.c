@@ -119,8 +119,8 @@ void *calls_read (struct calls_shard *shard, uint32_t number, const void *reques
     enum status status = codec_encode (method->request, request, body, method->request->encoded_max, &len);
     maitre_assert (status == STATUS_OK);
     arena_init (&arena, memory, sizeof memory);
-    services_read (&shard->config, &shard->rows, method, &calls_node.principal, bytes_of (body, len), world->now_ms,
-        &arena, &reply);
+    test_read (&shard->config, &shard->rows, method, &calls_node.principal, bytes_of (body, len), world->now_ms, &arena,
+        &reply);
     if (reply.status != STATUS_OK)
         calls_fail (reply.message, NULL);
     return calls_decode (world, method->reply, copy (&world->entry_arena, reply.body));
@@ -194,7 +194,7 @@ static bool passes_screening (struct calls_shard *shard, struct bytes payload, s
 {
     struct calls_world *world = shard->world;
     shard->config.screening = true;
-    if (services_apply (
+    if (machine_execute (
             &shard->config, &shard->state, payload, shard->index + 1, &world->service_arena, &call->reply) != STATUS_OK)
         calls_fail ("a command halts its shard when it is screened", NULL);
     shard->config.screening = false;
@@ -212,31 +212,10 @@ static bool passes_screening (struct calls_shard *shard, struct bytes payload, s
     return true;
 }
 
-/* With MAITRED_RECORD=PATH, each shard's entries also go to PATH.SHARD, for test/compat. */
 static enum status apply_next (
     struct calls_shard *shard, struct state *state, struct bytes payload, struct services_reply *reply)
 {
-    const char *prefix = calls_position.record;
-    struct entry_record record = {.len = payload.len,
-        .index = ++shard->index,
-        .shard = shard->config.shard,
-        .shard_count = shard->config.shard_count,
-        .records_max = shard->config.records_max,
-        .record_ttl_ms = shard->config.record_ttl_ms};
-    if (prefix != NULL) {
-        record.rules = services_rules (&shard->rows);
-        record.before = world_hash (shard->map.tree, false);
-    }
-    enum status status =
-        services_apply (&shard->config, state, payload, shard->index, &shard->world->service_arena, reply);
-    if (prefix != NULL) {
-        char path[FILENAME_MAX];
-        snprintf (path, sizeof path, "%s.%u", prefix, shard->config.shard);
-        record.after = world_hash (shard->map.tree, false);
-        record.reply = entry_record_reply (reply);
-        entry_record_write (path, &record, payload);
-    }
-    return status;
+    return machine_execute (&shard->config, state, payload, ++shard->index, &shard->world->service_arena, reply);
 }
 
 static void raise_version (struct calls_shard *shard, uint64_t version)
@@ -266,6 +245,7 @@ void calls_apply (struct calls_shard *shard, struct bytes payload, struct calls_
         calls_fail ("a housekeeping entry fails", NULL);
     for (size_t i = 0; i < world->changes_count; i++)
         world->changes[i].after = read_row (shard, world->changes[i].key);
+    calls_check_entries (shard, payload);
     for (size_t i = 0; i < world->changes_count; i++) {
         const struct calls_change *change = &world->changes[i];
         if ((change->before.data == NULL) == (change->after.data == NULL) &&
@@ -295,7 +275,8 @@ void calls_world_recount (struct calls_world *world)
     for (size_t i = 0; i <= CALLS_SHARDS; i++) {
         struct calls_shard *shard = &world->shards[i];
         arena_reset (&world->service_arena);
-        if (!services_check_in (&shard->config, &shard->rows, &world->service_arena, drift, sizeof drift))
+        if (!machine_rules (&shard->rows)
+                 ->check (&shard->config, &shard->rows, &world->service_arena, drift, sizeof drift))
             calls_fail (drift, NULL);
     }
 }
@@ -351,7 +332,7 @@ void calls_world_reset (struct calls_world *world, uint64_t seed)
     world->latest_login = "ann";
     memset ((void *) world->latest, 0, sizeof world->latest);
     arena_reset (&world->step_arena);
-    uint64_t rules = calls_chance (world, 25) ? RULES_2 : RULES_NEWEST;
+    uint64_t rules = !calls_chance (world, 25) ? RULES_NEWEST : calls_chance (world, 50) ? RULES_2 : RULES_3;
     for (uint32_t i = 0; i <= CALLS_SHARDS; i++) {
         struct calls_shard *shard = &world->shards[i];
         state_map_close (&shard->map);

@@ -8,7 +8,7 @@ foreach(release ${releases})
 endforeach()
 
 add_executable(replay_entries replay_entries.c)
-target_link_libraries(replay_entries PRIVATE services tree generated runtime)
+target_link_libraries(replay_entries PRIVATE machine tree generated runtime)
 file(GLOB entries CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/*/entries.xz ${CMAKE_CURRENT_SOURCE_DIR}/*/calls.xz)
 foreach(file ${entries})
   get_filename_component(release ${file} DIRECTORY)

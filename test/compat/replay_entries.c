@@ -1,9 +1,9 @@
 /* The entries that an earlier release applied, on standard input, applied once more under the rules of that release: the same
  * state and the same answers, byte for byte. In the middle of an upgrade replicas of both releases apply one log.
  *
- * Exit 0: the same; 1: not. Made by the unit tests of the services and the all-calls generator, with
- * MAITRED_RECORD=FILE (test/support/entry_record.h). */
-#include "test/support/entry_record.h"
+ * Exit 0: the same; 1: not. Made by the unit tests of the services and the all-calls generator of that release. */
+#include "test/compat/entry_record.h"
+#include "test/support/reply_hash.h"
 #include "test/support/services_world.h"
 
 static uint8_t payload[STATE_VALUE_BYTES_MAX + 4096];
@@ -43,10 +43,10 @@ int main (void)
             continue;
         arena_reset (&w->arena);
         struct bytes bytes = bytes_of (payload, record.len);
-        enum status status = services_apply (&w->config, &w->state, bytes, record.index, &w->arena, &w->reply);
+        enum status status = machine_execute (&w->config, &w->state, bytes, record.index, &w->arena, &w->reply);
         hash = world_hash (w->map.tree, false);
         bool state = hash == record.after;
-        if (status == STATUS_OK && state && entry_record_reply (&w->reply) == record.reply) {
+        if (status == STATUS_OK && state && reply_hash (&w->reply) == record.reply) {
             same++;
             continue;
         }

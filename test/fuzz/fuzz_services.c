@@ -64,7 +64,7 @@ static void check_books (void)
     char drift[200];
     struct arena arena;
     arena_init (&arena, check_memory, SERVICES_CHECK_ARENA_BYTES);
-    if (services_check_in (&w.config, &w.state, &arena, drift, sizeof drift))
+    if (machine_rules (&w.state)->check (&w.config, &w.state, &arena, drift, sizeof drift))
         return;
     fprintf (stderr, "services_check: %s\n", drift);
     abort ();
@@ -116,7 +116,7 @@ static void write_call (struct fuzz *fuzz, const struct method *method, const st
     uint8_t prepared_bytes[160];
     size_t len = 0;
     arena_reset (&w.read_arena);
-    services_prepare (
+    machine_prepare (
         &w.config, &w.state, method, principal, request_id, asked, &w.read_arena, &wanted, &logged, &w.reply);
     if (wanted.kind == SERVICES_PREPARE_DONE) {
         if (!w.reply.replayed)

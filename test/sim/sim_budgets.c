@@ -2,7 +2,8 @@
 
 #include <stdlib.h>
 
-#include "test/support/entry_record.h"
+#include "test/support/reply_hash.h"
+#include "test/support/rules_in_force.h"
 
 #define EXPECTED_MAX 64
 #define STEPS_MAX 2000
@@ -45,9 +46,9 @@ static uint64_t reply_without_pause (struct shard *core, const struct read_input
     struct services_reply reply;
     overlay_init (&buffer, &core->state);
     arena_reset (core->scratch);
-    long_read_execute (input, &buffer.state, core->scratch, &reply);
+    machine_read (input, &buffer.state, core->scratch, &reply);
     overlay_close (&buffer);
-    return entry_record_reply (&reply);
+    return reply_hash (&reply);
 }
 
 static void step (struct sim_shard *self, struct call_queue *queue, uint64_t now_ms)
@@ -62,7 +63,7 @@ static void step (struct sim_shard *self, struct call_queue *queue, uint64_t now
             call->call.token, self->core->applied, reply_without_pause (self->core, &call->read->input)};
     /* A read that has just ended is the queue's spare one. */
     if (queue->current == NULL && is_known && !queue->spare->failed &&
-        entry_record_reply (&queue->spare->reply) != expected->reply)
+        reply_hash (&queue->spare->reply) != expected->reply)
         sim_fail (self->sim, "shard %u: %s began at index %lu, and answers from another state", self->replica->shard,
             method->name, (unsigned long) expected->index);
 }

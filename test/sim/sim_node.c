@@ -71,7 +71,7 @@ static struct raft_options options_of (struct sim *sim, const struct sim_node *n
         options.append_bytes_max = SIM_COMMAND_BYTES - 1; /* one entry a message, be it followed by a no-op */
         options.window_bytes_max = 200;
         options.window_entries_max = 8;
-        options.log_bytes_max = 4000;
+        options.log_bytes_max = sim->options.services ? 32000 : 4000; /* rows are larger than commands */
         options.reads_max = 4;
         options.promote_lag_max = SIM_PROMOTE_LAG_SMALL;
     }

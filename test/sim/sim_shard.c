@@ -230,6 +230,7 @@ void sim_shard_open (
         .snapshot_ops = &sim_shard_snapshot_ops,
         .snapshot_context = self,
         .calls_max = sim->families & SIM_SMALL ? 8 : 0,
+        .part_bytes = sim->families & SIM_SMALL ? 300 : 0,
         .apply_max = sim->families & SIM_SMALL ? 3 : 0,
         .balance = (sim->families & SIM_TRANSFER) != 0,
         .founding_rules = sim_upgrade_founding (sim, replica->node),

@@ -1,7 +1,7 @@
-/* An upgrade under faults: nodes change from the first release to this one, one after the other, and back while it is held.
+/* An upgrade under faults: nodes change from an older release to this one, one after the other, and back while it is held.
  * Around the pure cores it does what node/members/upgrade.c does.
  *
- * What must be true: nobody raises the rules while a node runs the first release, or ran it last; a node of that release never
+ * What must be true: nobody raises the rules while a node runs the older release, or ran it last; a node of that release never
  * meets the raise; and once every node runs this one, every shard follows. */
 #include "test/sim/sim_upgrade.h"
 
@@ -10,6 +10,11 @@
 static bool held (const struct sim_node *node)
 {
     return node->word % 2 == 1;
+}
+
+static uint64_t older_release (const struct sim *sim)
+{
+    return sim->options.seed % 2 == 0 ? RULES_1 : RULES_3;
 }
 
 void sim_upgrade_draw (struct sim *sim)
@@ -22,7 +27,7 @@ void sim_upgrade_found (struct sim *sim)
 {
     bool upgrades = sim->options.services && (sim->families & SIM_UPGRADE);
     for (uint32_t n = 1; n <= sim->nodes_count; n++)
-        sim->nodes[n].release = upgrades ? RULES_1 : RULES_NEWEST;
+        sim->nodes[n].release = upgrades ? older_release (sim) : RULES_NEWEST;
     sim->rules = RULES_1;
     if (upgrades && sim_chance (sim, 2)) /* kept in the folder by whoever runs this release first */
         for (uint32_t n = 1; n <= sim->nodes_count; n++)
@@ -49,12 +54,12 @@ void sim_upgrade_perhaps (struct sim *sim)
     if (!sim->options.services || !(sim->families & SIM_UPGRADE) || !sim_chance (sim, 25))
         return;
     struct sim_node *node = &sim->nodes[sim_between (sim, 1, sim->nodes_count)];
-    bool back = node->release != RULES_1;
+    bool back = node->release == RULES_NEWEST;
     if (!node->alive || (back && !(held (node) && sim_chance (sim, 3))))
         return;
     sim_fault_count (sim, SIM_UPGRADE);
     sim_fault_dies (sim, node);
-    node->release = back ? RULES_1 : RULES_NEWEST;
+    node->release = back ? older_release (sim) : RULES_NEWEST;
     node->went_back = node->went_back || back;
     sim_trace (sim, "node %u: release %u from now on", node->index, (unsigned) node->release);
 }
@@ -66,7 +71,7 @@ void sim_upgrade_finish (struct sim *sim, uint32_t stays_dead)
         struct sim_node *node = &sim->nodes[n];
         if (n == stays_dead)
             continue;
-        if (node->release == RULES_1 && node->alive)
+        if (node->release != RULES_NEWEST && node->alive)
             sim_node_crash (sim, node);
         node->release = RULES_NEWEST;
         if (!told && held (node)) /* one node is told, the others hear it from that one */

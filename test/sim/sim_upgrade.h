@@ -1,6 +1,6 @@
 /* Nodes of two releases side by side.
  *
- * Room: test/sim. The first release is this one that knows no newer rules than RULES_1 and says so in gossip.
+ * Room: test/sim. An older release is this one, limited to cluster version 1 or 3, and says so in gossip.
  */
 #ifndef MAITRED_TEST_SIM_SIM_UPGRADE_H
 #define MAITRED_TEST_SIM_SIM_UPGRADE_H

@@ -7,6 +7,7 @@
 #include "schemas/generated/reserve.h"
 #include "schemas/generated/txn.h"
 #include "schemas/runtime/placement_hash.h"
+#include "test/support/rules_in_force.h"
 
 uint32_t work_other_shard (struct sim *sim, uint32_t shard)
 {
@@ -204,7 +205,7 @@ static bool is_free (
     enum status status = codec_encode (&txn_look_request_type, &request, body, sizeof body, &len);
     maitre_assert (status == STATUS_OK);
     arena_init (&arena, memory, sizeof memory);
-    services_read (&config, &state, method_by_number (METHOD_NUMBER_TXN_LOOK), &node, bytes_of (body, len),
+    test_read (&config, &state, method_by_number (METHOD_NUMBER_TXN_LOOK), &node, bytes_of (body, len),
         services_log_time (&state), &arena, &reply);
     return reply.status == STATUS_OK &&
            codec_decode (&txn_look_reply_type, reply.body, CODEC_STRICT, NULL, &look, NULL) == STATUS_OK && look.free;

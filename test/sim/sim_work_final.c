@@ -7,6 +7,7 @@
 #include "schemas/generated/auth.h"
 #include "schemas/generated/order.h"
 #include "schemas/generated/reserve.h"
+#include "test/support/rules_in_force.h"
 
 struct final {
     struct sim *sim;
@@ -25,7 +26,7 @@ static void read_back (struct final *self, enum work_act act, const void *value,
     enum status status = codec_encode (work_method (act)->request, value, body, sizeof body, &len);
     maitre_assert (status == STATUS_OK);
     arena_init (&arena, memory, sizeof memory);
-    services_read (&self->services, &self->state, work_method (act), &who, bytes_of (body, len),
+    test_read (&self->services, &self->state, work_method (act), &who, bytes_of (body, len),
         services_log_time (&self->state), &arena, reply);
 }
 
@@ -84,7 +85,7 @@ void sim_shard_final (struct sim *sim, struct sim_replica *replica)
     if (!leader || raft_configuration_find (raft_configuration (leader->raft), replica->replica) == NULL ||
         replica->machine.applied != leader->machine.applied)
         return; /* it was removed, or is cut off: it need not know everything */
-    if (!services_check (&self.services, &self.state, drift, sizeof drift))
+    if (!machine_check (&self.services, &self.state, drift, sizeof drift))
         sim_fail (sim, "shard %u replica %lu: %s", replica->shard, (unsigned long) replica->replica, drift);
     for (size_t i = 0; i < work->things_count; i++) {
         const struct work_thing *thing = &work->things[i];

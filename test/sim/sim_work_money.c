@@ -11,6 +11,7 @@
 #include "schemas/generated/order.h"
 #include "schemas/generated/pay.h"
 #include "schemas/runtime/placement_hash.h"
+#include "test/support/rules_in_force.h"
 
 #define CURRENCY BYTES_LITERAL ("GBP")
 
@@ -220,7 +221,7 @@ static bool read_back (
     enum status status = codec_encode (method_by_number (number)->request, request, body, sizeof body, &len);
     maitre_assert (status == STATUS_OK);
     arena_init (&arena, memory, sizeof memory);
-    services_read (&config, &state, method_by_number (number), &who, bytes_of (body, len), services_log_time (&state),
+    test_read (&config, &state, method_by_number (number), &who, bytes_of (body, len), services_log_time (&state),
         &arena, reply);
     return reply->status == STATUS_OK;
 }

@@ -9,6 +9,7 @@
 #include "node/backup/replay.h"
 #include "node/backup/rewind.h"
 #include "node/services/pay_calls/pay.h"
+#include "test/support/logged_entries.h"
 #include "test/support/store_fixture.h"
 #include "test/support/two_shards.h"
 
@@ -119,20 +120,28 @@ static inline void rig_backup (void)
 
 /* ---- the shards */
 
-static inline void rig_apply (struct world *world, struct bytes payload)
+static inline void rig_record (struct log_part part, struct bytes payload)
 {
-    uint32_t shard = world->config.shard;
-    struct log_part part = {.shard = shard, .after = rig_position (shard)};
-    assert_int_equal (world_apply_payload (world, payload), STATUS_OK);
-    rig_wait (RIG_STEP_MS);
-    if (rig.log == NULL)
-        return;
     assert_true (
         rig.parts_count < 256 && rig.payload_len + payload.len + ARCHIVE_ENTRY_HEAD_BYTES < sizeof rig.payload);
-    part.last = rig_position (shard);
+    part.last = rig_position ((uint32_t) part.shard);
     part.bytes = archive_entry_write (&(struct archive_entry){RIG_TERM, payload}, rig.payload + rig.payload_len);
     rig.payload_len += part.bytes;
     rig.parts[rig.parts_count++] = part;
+}
+
+static inline void rig_apply (struct world *world, struct bytes command)
+{
+    struct log_part part = {.shard = world->config.shard, .after = rig_position (world->config.shard)};
+    struct logged_entries logged = {.payloads = &command};
+    if (services_rules (&world->state) >= RULES_4)
+        logged_entries_of_command (
+            &logged, &world->config, &world->state, command, world->index + 1, RIG_TERM, ENTRY_ROWS_BYTES_MAX);
+    assert_int_equal (world_apply_payload (world, command), STATUS_OK);
+    rig_wait (RIG_STEP_MS);
+    if (rig.log != NULL)
+        rig_record (part, logged.payloads[0]);
+    logged_entries_close (&logged);
 }
 
 static inline void rig_send (
@@ -167,7 +176,8 @@ static inline bool rig_deliver_news (struct world *from, struct world *to)
     size_t len = 0;
     uint64_t heard = 0;
     uint32_t told = 0;
-    if (!txn_news (&from->config, &from->state, to->config.shard, &place, &heard, &told, &arena, &ask))
+    if (!machine_rules (&from->state)
+             ->txn_news (&from->config, &from->state, to->config.shard, &place, &heard, &told, &arena, &ask))
         return false;
     rig_send (to, ask.method, &node, ask.body, (struct bytes){0});
     world_reply (to, &txn_follow_reply_type, &reply);
@@ -186,7 +196,8 @@ static inline bool rig_draw (struct world *from)
 {
     struct pay_place place = {0};
     struct pay_ask ask;
-    if (pay_asks (&from->config, &from->state, from->now_ms, &place, &arena, &ask, 1) == 0)
+    if (machine_rules (&from->state)->pay_asks (&from->config, &from->state, from->now_ms, &place, &arena, &ask, 1) ==
+        0)
         return false;
     struct world *wallet = rig_world (ask.shard);
     rig_send (wallet, ask.method, &node, ask.body, (struct bytes){0});
@@ -217,7 +228,7 @@ static inline void rig_restore (const char *dir)
         assert_int_equal (backup_load (backup, shard, &world->state, NULL, &error), STATUS_OK);
         world->index = backup_manifest (backup)->images[shard].index;
         arena_reset (&arena);
-        services_restored (&world->config, &world->state, world->index, &arena);
+        machine_rules (&world->state)->restored (&world->config, &world->state, world->index, &arena);
     }
     backup_close (&backup);
     rig_settle ();

@@ -87,7 +87,7 @@ static inline void lead (void)
     struct arena arena;
     for (unsigned quiet = 0; quiet < 2;) {
         arena_init (&arena, memory, sizeof memory);
-        size_t count = pay_asks (&w->config, &w->state, w->now_ms, &place, &arena, asks, 4);
+        size_t count = machine_rules (&w->state)->pay_asks (&w->config, &w->state, w->now_ms, &place, &arena, asks, 4);
         quiet = count > 0 ? 0 : quiet + 1;
         for (size_t i = 0; i < count; i++) {
             send_ask (&asks[i]);

@@ -2,9 +2,7 @@
 #ifndef MAITRED_TEST_SUPPORT_RAISE_H
 #define MAITRED_TEST_SUPPORT_RAISE_H
 
-#include "node/services/rules.h"
-#include "node/services/services.h"
-#include "schemas/runtime/assert.h"
+#include "test/support/rules_in_force.h"
 
 /* pre: rules is not below what is in force. */
 static inline void raise_rules (
@@ -18,7 +16,7 @@ static inline void raise_rules (
     enum status status = services_encode_raise (rules, payload, sizeof payload, &len);
     maitre_assert (status == STATUS_OK);
     arena_reset (arena);
-    status = services_apply (config, state, bytes_of (payload, len), 1, arena, &reply);
+    status = machine_execute (config, state, bytes_of (payload, len), 1, arena, &reply);
     maitre_assert (status == STATUS_OK);
     maitre_assert (services_rules (state) == rules);
 }

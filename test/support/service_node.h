@@ -50,7 +50,7 @@ static inline void service_node_write (struct service_node *service, const struc
     struct bytes logged = body;
     uint8_t prepared[600] = "x:";
     size_t prepared_len = 0, payload_len = 0;
-    services_prepare (&service->configs[at], &service->states[at], method, principal, request_id, body, &service->arena,
+    machine_prepare (&service->configs[at], &service->states[at], method, principal, request_id, body, &service->arena,
         &prepare, &logged, &service->reply);
     if (prepare.kind == SERVICES_PREPARE_DONE)
         return;
@@ -66,7 +66,7 @@ static inline void service_node_write (struct service_node *service, const struc
     }
     if (services_encode_command (method, principal, request_id, service_node_now_ms (), logged,
             bytes_of (prepared, prepared_len), payload, sizeof payload, &payload_len) != STATUS_OK ||
-        services_apply (&service->configs[at], &service->states[at], bytes_of (payload, payload_len), ++service->index,
+        machine_execute (&service->configs[at], &service->states[at], bytes_of (payload, payload_len), ++service->index,
             &service->arena, &service->reply) != STATUS_OK)
         abort ();
 }

@@ -2,8 +2,8 @@
 #ifndef MAITRED_TEST_SUPPORT_SERVICES_READ_H
 #define MAITRED_TEST_SUPPORT_SERVICES_READ_H
 
-#include "node/services/services.h"
 #include "node/shard/overlay.h"
+#include "test/support/rules_in_force.h"
 
 /* `votes` may be NULL. Other reads get the state itself, so that a test notices if they write. */
 static inline void test_services_read (const struct services_config *config, struct state *state,
@@ -13,10 +13,9 @@ static inline void test_services_read (const struct services_config *config, str
     struct overlay buffer;
     overlay_init (&buffer, state);
     struct state *view = services_read_writes (method) ? &buffer.state : state;
-    if (votes != NULL)
-        services_read_voted (config, view, method, principal, body, votes, time_ms, arena, reply);
-    else
-        services_read (config, view, method, principal, body, time_ms, arena, reply);
+    const struct read_input input = {
+        .config = config, .method = method, .principal = *principal, .body = body, .votes = votes, .time_ms = time_ms};
+    machine_read (&input, view, arena, reply);
     overlay_close (&buffer);
 }
 

@@ -19,7 +19,7 @@ static inline void rig_init (struct world *rig, uint32_t shard)
 static inline void rig_check (struct world *rig)
 {
     char drift[200];
-    if (!services_check (&rig->config, &rig->state, drift, sizeof drift)) {
+    if (!machine_check (&rig->config, &rig->state, drift, sizeof drift)) {
         fprintf (stderr, "services_check: %s\n", drift);
         abort ();
     }

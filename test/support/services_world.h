@@ -16,7 +16,6 @@
 #include "schemas/generated/methods.h"
 #include "schemas/runtime/checksum.h"
 #include "schemas/runtime/placement_hash.h"
-#include "test/support/entry_record.h"
 #include "test/support/raise.h"
 #include "test/support/services_read.h"
 #include "test/support/state_map.h"
@@ -24,7 +23,6 @@
 #define WORLD_START_MS UINT64_C (1750000000000)
 #define WORLD_SHARD 1
 #define WORLD_SHARDS 4
-#define WORLD_RECORDED_MAX 300 /* entries of a world that a release keeps for later ones */
 
 struct world {
     struct state_map map;
@@ -143,7 +141,7 @@ static inline uint64_t world_entities_hash (struct world *w)
 
 static inline bool world_holds_due (struct world *w)
 {
-    return services_next_deadline (&w->config, &w->state) <= w->now_ms;
+    return test_next_deadline (&w->config, &w->state) <= w->now_ms;
 }
 
 /* Applies the entry to the twin as well: the same answer, or the services depend on more than state and entry. */
@@ -153,7 +151,7 @@ static inline void world_apply_twin (struct world *w, struct bytes payload)
     struct state state = state_map_state (&w->twin);
     arena_reset (&w->read_arena);
     memset (w->read_arena.base, (int) (w->index & 0xff), 65536);
-    enum status status = services_apply (&w->config, &state, payload, w->index, &w->read_arena, &reply);
+    enum status status = machine_execute (&w->config, &state, payload, w->index, &w->read_arena, &reply);
     maitre_assert (status == STATUS_OK);
     maitre_assert (reply.status == w->reply.status && reply.replayed == w->reply.replayed);
     maitre_assert (bytes_equal (reply.body, w->reply.body));
@@ -166,31 +164,14 @@ static inline enum status world_apply_payload (struct world *w, struct bytes pay
     bool due = w->unchecked || world_holds_due (w);
     if (!due)
         before = world_entities_hash (w);
-    /* A record has none of these settings, and its hashes cannot see writes that a test buffers. */
-    bool replayable = w->config.cluster == 0 && w->config.events_max == 0 && !w->config.screening &&
-                      w->state.ops == state_map_state (&w->map).ops;
-    const char *file = replayable && w->index < WORLD_RECORDED_MAX ? getenv ("MAITRED_RECORD") : NULL;
-    struct entry_record record = {.len = payload.len,
-        .index = w->index + 1,
-        .rules = services_rules (&w->state),
-        .shard = w->config.shard,
-        .shard_count = w->config.shard_count,
-        .records_max = w->config.records_max,
-        .record_ttl_ms = w->config.record_ttl_ms,
-        .before = file != NULL ? world_hash (w->map.tree, false) : 0};
     arena_reset (&w->arena);
-    enum status status = services_apply (&w->config, &w->state, payload, ++w->index, &w->arena, &w->reply);
-    if (status == STATUS_OK && file != NULL) {
-        record.after = world_hash (w->map.tree, false);
-        record.reply = entry_record_reply (&w->reply);
-        entry_record_write (file, &record, payload);
-    }
+    enum status status = machine_execute (&w->config, &w->state, payload, ++w->index, &w->arena, &w->reply);
     if (status == STATUS_OK && w->has_twin)
         world_apply_twin (w, payload);
     if (w->unchecked || status != STATUS_OK)
         return status;
     char drift[200];
-    if (!services_check (&w->config, &w->state, drift, sizeof drift)) {
+    if (!machine_check (&w->config, &w->state, drift, sizeof drift)) {
         fprintf (stderr, "services_check: %s\n", drift);
         abort ();
     }
@@ -263,7 +244,7 @@ static inline bool world_tick (struct world *w)
 {
     uint8_t payload[64];
     size_t len = 0;
-    if (!services_encode_due (&w->config, &w->state, w->now_ms, payload, sizeof payload, &len))
+    if (!test_due_timer (&w->config, &w->state, w->now_ms, payload, sizeof payload, &len))
         return false;
     enum status status = world_apply_payload (w, bytes_of (payload, len));
     maitre_assert (status == STATUS_OK);

@@ -172,6 +172,7 @@ void shard_world_start (struct shard_world *w, uint32_t number)
         .snapshot_context = node,
         .calls_max = w->options.calls_max,
         .apply_max = w->options.apply_max,
+        .part_bytes = w->options.part_bytes,
         .catch_up = w->options.catch_up,
         .shares = w->options.shared_rows != 0,
         .read_queue = number == 1 ? w->options.read_queue : NULL,
@@ -466,7 +467,7 @@ void shard_world_settle (struct shard_world *w)
         struct state state = state_map_state (&w->nodes[i].map);
         char drift[200];
         maitre_assert (shard_world_hash (w, i) == shard_world_hash (w, 1));
-        if (!services_check (&w->ids.config, &state, drift, sizeof drift)) {
+        if (!machine_check (&w->ids.config, &state, drift, sizeof drift)) {
             fprintf (stderr, "services_check: %s\n", drift);
             abort ();
         }

@@ -71,7 +71,7 @@ struct shard_world_call {
     struct bytes job_password, job_hash, job_body; /* heap */
     /* the answer */
     enum status status;
-    char reason[40];
+    char reason[40], message[200];
     bool maybe_applied, replayed;
     uint32_t retry_after_ms, leader_node;
     struct bytes body; /* heap */
@@ -82,7 +82,7 @@ struct shard_world_options {
     uint32_t learners; /* how many of them, the last ones */
     uint64_t seed;
     bool balance;
-    uint32_t calls_max, apply_max;
+    uint32_t calls_max, apply_max, part_bytes;
     uint32_t *catch_up;                          /* shared by all nodes, and never refilled */
     struct call_queue *read_queue, *write_queue; /* of node 1; the test gives them their steps */
     uint64_t log_bytes_max;

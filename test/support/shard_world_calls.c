@@ -1,4 +1,5 @@
 #include "test/support/shard_world_internal.h"
+#include "test/support/rules_in_force.h"
 
 #define PAYLOAD_BYTES 65536
 
@@ -162,7 +163,7 @@ struct avail_row shard_world_bucket (struct shard_world *w, uint32_t node, const
     enum status status = codec_encode (&avail_check_request_type, &request, body, sizeof body, &len);
     maitre_assert (status == STATUS_OK);
     arena_reset (&w->scratch);
-    services_read (&w->ids.config, &state, method_by_number (METHOD_NUMBER_AVAIL_CHECK), &anyone, bytes_of (body, len),
+    test_read (&w->ids.config, &state, method_by_number (METHOD_NUMBER_AVAIL_CHECK), &anyone, bytes_of (body, len),
         services_log_time (&state), &w->scratch, &answer);
     maitre_assert (answer.status == STATUS_OK);
     arena_reset (&w->arena);

@@ -166,6 +166,8 @@ void shard_world_answers (struct shard_world *w, struct shard_world_node *node, 
         call->status = from->reply.status;
         if (from->reply.reason != NULL)
             snprintf (call->reason, sizeof call->reason, "%s", from->reply.reason);
+        if (from->reply.message != NULL)
+            snprintf (call->message, sizeof call->message, "%s", from->reply.message);
         maitre_assert (from->reply.status == STATUS_OK || from->reply.message != NULL);
         call->maybe_applied = from->maybe_applied;
         call->replayed = from->reply.replayed;

@@ -75,7 +75,8 @@ static inline struct txn_ask ask_for (
     size_t len;
     assert_int_equal (codec_encode (method_by_number (number)->request, request, body, 4096, &len), STATUS_OK);
     struct txn_call call = {method_by_number (number), alice, *id, bytes_of (body, len)};
-    assert_int_equal (txn_asks (&w->config, &w->state, &call, attempt, version, &arena, asks), 1);
+    assert_int_equal (
+        machine_rules (&w->state)->txn_asks (&w->config, &w->state, &call, attempt, version, &arena, asks), 1);
     assert_int_equal (asks[0].shard, 2);
     return asks[0];
 }
@@ -109,7 +110,8 @@ static inline void tell (struct world *from, struct world *to)
     struct txn_ask ask;
     uint64_t heard;
     uint32_t told;
-    while (txn_news (&from->config, &from->state, to->config.shard, &place, &heard, &told, &arena, &ask))
+    while (machine_rules (&from->state)
+               ->txn_news (&from->config, &from->state, to->config.shard, &place, &heard, &told, &arena, &ask))
         assert_int_equal (deliver (to, &ask), STATUS_OK);
 }
 

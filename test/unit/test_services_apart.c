@@ -31,7 +31,7 @@ static bool look (const struct id *id)
 {
     struct txn_look_reply reply;
     struct txn_ask ask;
-    if (!txn_look (&w->config, &w->state, id, 0, w->now_ms, &arena, &ask))
+    if (!machine_rules (&w->state)->txn_look (&w->config, &w->state, id, 0, w->now_ms, &arena, &ask))
         return false;
     assert_int_equal (ask.method, METHOD_NUMBER_TXN_LOOK);
     void *request = arena_alloc (&arena, txn_look_request_type.size);
@@ -40,7 +40,7 @@ static bool look (const struct id *id)
     world_reply (o, &txn_look_reply_type, &reply);
     if (!reply.free)
         return false;
-    assert_true (txn_look (&w->config, &w->state, id, ask.shard, w->now_ms, &arena, &ask));
+    assert_true (machine_rules (&w->state)->txn_look (&w->config, &w->state, id, ask.shard, w->now_ms, &arena, &ask));
     assert_int_equal (ask.method, METHOD_NUMBER_TXN_TRY);
     return true;
 }

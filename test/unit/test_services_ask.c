@@ -190,8 +190,8 @@ static void test_services_ask__a_restore_approves_nothing (void **state)
     struct id part, id = make (RESERVE_MODE_REQUEST, &part);
     struct txn_ask up = txn_give_up (&w->config, &part, 1, &arena);
     assert_int_equal (deliver (o, &up), STATUS_OK);
-    services_restored (&w->config, &w->state, 1, &arena);
-    services_restored (&o->config, &o->state, 1, &arena);
+    machine_rules (&w->state)->restored (&w->config, &w->state, 1, &arena);
+    machine_rules (&o->state)->restored (&o->config, &o->state, 1, &arena);
     tell (w, o);
     tell (o, w);
     assert_int_equal (stage (o, &part), RESERVE_STAGE_REQUESTED);

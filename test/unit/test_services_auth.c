@@ -65,7 +65,7 @@ static struct services_prepare prepare_call (
     const struct method *method = method_by_number (number);
     struct bytes body = rig_encode (method->request, request, body_bytes);
     arena_reset (&rig.arena);
-    services_prepare (
+    machine_prepare (
         &rig.config, &rig.state, method, &nobody, request_id, body, &rig.arena, &prepare, logged, &rig.reply);
     return prepare;
 }

@@ -27,7 +27,7 @@ static struct txn_ask present_news (void)
     struct txn_ask ask;
     uint64_t heard;
     uint32_t told;
-    assert_true (txn_news (&w->config, &w->state, 2, &place, &heard, &told, &arena, &ask));
+    assert_true (machine_rules (&w->state)->txn_news (&w->config, &w->state, 2, &place, &heard, &told, &arena, &ask));
     return ask;
 }
 

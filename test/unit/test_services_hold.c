@@ -44,7 +44,7 @@ static void test_services_hold__an_idle_shard_releases (void **state)
     assert_int_equal (stored.history[1].at_ms, w->now_ms);
     assert_true (id_is_zero (&stored.history[1].actor));
     assert_int_equal (world_bucket (w, &hotel, 5).held, 0);
-    assert_int_equal (services_next_deadline (&w->config, &w->state),
+    assert_int_equal (test_next_deadline (&w->config, &w->state),
         WORLD_START_MS + w->config.record_ttl_ms + 60000); /* only records are left */
 }
 
@@ -121,11 +121,11 @@ static void test_services_hold__deadlines_follow_the_earliest (void **state)
         request.hold_ttl_ms = ttls[i];
         assert_int_equal (world_call (w, METHOD_NUMBER_RESERVE_CREATE, &alice, &request), STATUS_OK);
     }
-    assert_int_equal (services_next_deadline (&w->config, &w->state), w->now_ms + 20000);
+    assert_int_equal (test_next_deadline (&w->config, &w->state), w->now_ms + 20000);
     assert_int_equal (world_resolve (w, METHOD_NUMBER_RESERVE_CONFIRM, &alice, &ids[1]), STATUS_OK);
-    assert_int_equal (services_next_deadline (&w->config, &w->state), w->now_ms + 50000);
+    assert_int_equal (test_next_deadline (&w->config, &w->state), w->now_ms + 50000);
     assert_int_equal (world_resolve (w, METHOD_NUMBER_RESERVE_RELEASE, &alice, &ids[0]), STATUS_OK);
-    assert_true (services_next_deadline (&w->config, &w->state) > w->now_ms + 86400000);
+    assert_true (test_next_deadline (&w->config, &w->state) > w->now_ms + 86400000);
 }
 
 /* The cut that the entry names counts, and never more than the entry's own time. */

@@ -8,6 +8,7 @@
 
 #include "node/services/reserve/reserve_lookup.h"
 #include "test/support/desk_cost.h"
+#include "test/support/rules_in_force.h"
 
 #define LISTED_MAX 1200
 #define ARRIVING RESERVE_GUESTS_ARRIVING
@@ -246,7 +247,7 @@ static void test_lookup__erasing_a_person_is_a_change (void **state)
 static void assert_consistent (bool wanted)
 {
     char drift[200];
-    assert_int_equal (services_check (&w->config, &w->state, drift, sizeof drift), wanted);
+    assert_int_equal (machine_check (&w->config, &w->state, drift, sizeof drift), wanted);
 }
 
 static void index_some (void)

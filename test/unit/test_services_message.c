@@ -325,7 +325,7 @@ static void test_services_message__what_is_old_leaves_and_numbers_go_on (void **
     rig_housekeep (w);
     look (&bob, &id, newest);
     assert_page (0, 0);
-    assert_true (services_next_deadline (&w->config, &w->state) > w->now_ms);
+    assert_true (test_next_deadline (&w->config, &w->state) > w->now_ms);
 }
 
 static void test_services_message__a_long_past_leaves_in_several_entries (void **state)

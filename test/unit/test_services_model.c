@@ -270,7 +270,7 @@ static void change_capacity (void)
 static void compare_counters (void)
 {
     size_t offer = below (MODEL_OFFERS);
-    while (services_next_deadline (&w->config, &w->state) <= w->now_ms)
+    while (test_next_deadline (&w->config, &w->state) <= w->now_ms)
         assert_true (world_tick (w));
     for (int64_t bucket = 0; bucket < MODEL_BUCKETS; bucket++) {
         struct avail_row row = world_bucket (w, &m->offers[offer].id, (uint64_t) bucket);

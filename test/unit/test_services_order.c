@@ -471,7 +471,7 @@ static void test_services_order__expires_unless_accepted (void **state)
     assert_int_equal (place (&ann, &waiting, &soup, 1), STATUS_OK);
     assert_int_equal (place (&ann, &accepted, &soup, 1), STATUS_OK);
     assert_int_equal (place (&ann, &free_of_it, &bread, 1), STATUS_OK);
-    assert_int_equal (services_next_deadline (&rig.config, &rig.state), WORLD_START_MS + 60000);
+    assert_int_equal (test_next_deadline (&rig.config, &rig.state), WORLD_START_MS + 60000);
     assert_int_equal (advance (&admin, &accepted, ORDER_EVENT_KIND_ACCEPT), STATUS_OK);
     rig.now_ms += 1000;
     assert_int_equal (place (&ann, &slow, &soup, 1), STATUS_OK);
@@ -484,7 +484,7 @@ static void test_services_order__expires_unless_accepted (void **state)
     assert_int_equal (get (&free_of_it).state, ORDER_STATE_PLACED);
     assert_int_equal (get (&slow).state, ORDER_STATE_PLACED);
     assert_int_equal (left (&soup), CAPACITY - 2);
-    assert_int_equal (services_next_deadline (&rig.config, &rig.state), WORLD_START_MS + 61000);
+    assert_int_equal (test_next_deadline (&rig.config, &rig.state), WORLD_START_MS + 61000);
 
     /* An entry that comes before the tick finds it expired too. */
     rig.now_ms = WORLD_START_MS + 61000;

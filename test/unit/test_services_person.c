@@ -130,13 +130,13 @@ static void test_services_person__a_short_code_is_refused_before_the_log (void *
     struct bytes logged, body = rig_encode (&allow_reset_request_type, &request, room);
     struct id id = rig_request_id (w, METHOD_NUMBER_AUTH_ALLOW_RESET, &request);
     arena_reset (&w->arena);
-    services_prepare (&w->config, &w->state, method_by_number (METHOD_NUMBER_AUTH_ALLOW_RESET), &admin, &id, body,
+    machine_prepare (&w->config, &w->state, method_by_number (METHOD_NUMBER_AUTH_ALLOW_RESET), &admin, &id, body,
         &w->arena, &prepare, &logged, &reply);
     assert_string_equal (reply.reason, "BAD_CODE");
     request.code = CODE;
     body = rig_encode (&allow_reset_request_type, &request, room);
     arena_reset (&w->arena);
-    services_prepare (&w->config, &w->state, method_by_number (METHOD_NUMBER_AUTH_ALLOW_RESET), &admin, &id, body,
+    machine_prepare (&w->config, &w->state, method_by_number (METHOD_NUMBER_AUTH_ALLOW_RESET), &admin, &id, body,
         &w->arena, &prepare, &logged, &reply);
     assert_int_equal (prepare.kind, SERVICES_PREPARE_HASH);
     assert_null (memmem (logged.data, logged.len, CODE.data, CODE.len));

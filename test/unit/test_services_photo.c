@@ -420,16 +420,16 @@ static void test_services_photo__usage_is_recounted_in_one_pass (void **state)
         upload (&other, sample_png (), "");
     }
     begin (&room, 7, "");
-    assert_true (services_check (&w->config, &counted, drift, sizeof drift));
+    assert_true (machine_check (&w->config, &counted, drift, sizeof drift));
     assert_int_equal (photo_scans, 1);
 
     const struct photo_usage usages[] = {{2, 7}, {1, 8}, {1, 7}};
     for (size_t i = 0; i < 3; i++) {
         put_usage (&hotel, usages[i].count, usages[i].bytes);
-        assert_int_equal (services_check (&w->config, &w->state, drift, sizeof drift), i == 2);
+        assert_int_equal (machine_check (&w->config, &w->state, drift, sizeof drift), i == 2);
     }
     put_usage (&nobody, 1, 7);
-    assert_false (services_check (&w->config, &w->state, drift, sizeof drift));
+    assert_false (machine_check (&w->config, &w->state, drift, sizeof drift));
     assert_non_null (strstr (drift, "usage of photos"));
 }
 

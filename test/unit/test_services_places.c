@@ -83,7 +83,7 @@ static void test_services_places__what_is_known_is_answered_without_the_log (voi
         struct bytes logged;
         struct id request_id = {{0}};
         arena_reset (&w->arena);
-        services_prepare (&w->config, &w->state, method, &node, &request_id, bytes_of (body, len), &w->arena, &prepare,
+        machine_prepare (&w->config, &w->state, method, &node, &request_id, bytes_of (body, len), &w->arena, &prepare,
             &logged, &w->reply);
         assert_int_equal (prepare.kind, known ? SERVICES_PREPARE_DONE : SERVICES_PREPARE_NONE);
         assert_int_equal (tell (w, &node, &who, 1, ELSEWHERE), STATUS_OK);

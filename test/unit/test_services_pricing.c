@@ -430,7 +430,8 @@ static void test_services_pricing__news_of_many_large_bookings_go_in_batches (vo
     uint32_t told, sum = 0;
     for (;; sum += told) {
         arena_init (&small, memory, SERVICES_ARENA_BYTES_MIN);
-        if (!txn_news (&w->config, &w->state, o->config.shard, &place, &heard, &told, &small, &ask))
+        if (!machine_rules (&w->state)->txn_news (
+                &w->config, &w->state, o->config.shard, &place, &heard, &told, &small, &ask))
             break;
     }
     assert_int_equal (sum, 151);

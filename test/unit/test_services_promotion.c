@@ -52,7 +52,7 @@ static struct receipt pay_at_desk (const struct id *about)
     struct pay_place place = {0};
     struct pay_ask step;
     assert_int_equal (world_call (w, METHOD_NUMBER_PAY_CREATE, &staff, &request), STATUS_OK);
-    while (pay_asks (&w->config, &w->state, w->now_ms, &place, &arena, &step, 1) == 1) {
+    while (machine_rules (&w->state)->pay_asks (&w->config, &w->state, w->now_ms, &place, &arena, &step, 1) == 1) {
         assert_int_equal (deliver (w, &(struct txn_ask){.method = step.method, .body = step.body}), STATUS_OK);
         place = (struct pay_place){0};
     }

@@ -93,7 +93,8 @@ static struct services_votes ask_other (
     struct txn_ask asks[TXN_PARTS_MAX];
     struct txn_call call = {method, *who, world_id (w), encode (method, request)};
     struct services_votes votes = {.answers = answer};
-    votes.count = txn_asks (&w->config, &w->state, &call, w->serial, &votes.version, &arena, asks);
+    votes.count =
+        machine_rules (&w->state)->txn_asks (&w->config, &w->state, &call, w->serial, &votes.version, &arena, asks);
     if (votes.count == 0)
         return votes;
     struct txn_prepare_request part;
@@ -167,7 +168,8 @@ static void pay_at_desk (const struct id *about, uint64_t amount_minor)
     assert_int_equal (world_call (w, METHOD_NUMBER_PAY_CREATE, &desk, &request), STATUS_OK);
     struct pay_place place = {0};
     struct pay_ask step;
-    assert_int_equal (pay_asks (&w->config, &w->state, w->now_ms, &place, &arena, &step, 1), 1);
+    assert_int_equal (
+        machine_rules (&w->state)->pay_asks (&w->config, &w->state, w->now_ms, &place, &arena, &step, 1), 1);
     assert_int_equal (deliver (w, &(struct txn_ask){.method = step.method, .body = step.body}), STATUS_OK);
 }
 

@@ -36,7 +36,7 @@ static int teardown (void **state)
 static bool is_sound (void)
 {
     char drift[200];
-    bool sound = services_check (&w->config, &w->state, drift, sizeof drift);
+    bool sound = machine_check (&w->config, &w->state, drift, sizeof drift);
     assert_int_equal (sound, drift[0] == '\0');
     return sound;
 }

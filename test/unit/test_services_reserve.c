@@ -83,7 +83,7 @@ static void test_services_reserve__hold_keeps_units_until_its_deadline (void **s
     assert_int_equal (reply ().hold_expires_ms, w->now_ms + 600000);
     assert_int_equal (world_bucket (w, &hotel, 5).held, 2);
     assert_int_equal (world_bucket (w, &hotel, 5).confirmed, 0);
-    assert_int_equal (services_next_deadline (&w->config, &w->state), w->now_ms + 600000);
+    assert_int_equal (test_next_deadline (&w->config, &w->state), w->now_ms + 600000);
 }
 
 static void test_services_reserve__hold_time_is_asked_for_and_capped (void **state)

@@ -15,7 +15,8 @@ static void exchange (struct world *from, struct world *to)
     struct txn_ask ask;
     uint64_t heard;
     uint32_t told;
-    while (txn_news (&from->config, &from->state, to->config.shard, &place, &heard, &told, &arena, &ask)) {
+    while (machine_rules (&from->state)
+               ->txn_news (&from->config, &from->state, to->config.shard, &place, &heard, &told, &arena, &ask)) {
         assert_int_equal (deliver (to, &ask), STATUS_OK);
         world_reply (to, &txn_follow_reply_type, &reply);
         if (reply.news_count == 0)
@@ -28,8 +29,8 @@ static void exchange (struct world *from, struct world *to)
 /* Both shards come from a backup. */
 static void restore (void)
 {
-    services_restored (&w->config, &w->state, 1, &arena);
-    services_restored (&o->config, &o->state, 1, &arena);
+    machine_rules (&w->state)->restored (&w->config, &w->state, 1, &arena);
+    machine_rules (&o->state)->restored (&o->config, &o->state, 1, &arena);
     exchange (w, o);
     exchange (o, w);
 }

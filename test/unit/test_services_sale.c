@@ -396,7 +396,7 @@ static void pay_at_desk (const struct pay_create_request *request)
     struct pay_ask ask;
     assert_int_equal (world_call (w, METHOD_NUMBER_PAY_CREATE, &desk, request), STATUS_OK);
     for (int round = 0; round < 6; round++)
-        if (pay_asks (&w->config, &w->state, w->now_ms, &place, &arena, &ask, 1) > 0)
+        if (machine_rules (&w->state)->pay_asks (&w->config, &w->state, w->now_ms, &place, &arena, &ask, 1) > 0)
             assert_int_equal (deliver (w, &(struct txn_ask){.method = ask.method, .body = ask.body}), STATUS_OK);
 }
 
@@ -443,7 +443,7 @@ static bool looks_free (const struct id *waiting)
     struct txn_ask ask;
     struct txn_look_request request;
     struct txn_look_reply reply;
-    assert_true (txn_look (&w->config, &w->state, waiting, 0, w->now_ms, &arena, &ask));
+    assert_true (machine_rules (&w->state)->txn_look (&w->config, &w->state, waiting, 0, w->now_ms, &arena, &ask));
     assert_int_equal (codec_decode (&txn_look_request_type, ask.body, CODEC_STRICT, &arena, &request, NULL), STATUS_OK);
     assert_int_equal (world_read (o, ask.method, &node, &request), STATUS_OK);
     world_reply (o, &txn_look_reply_type, &reply);

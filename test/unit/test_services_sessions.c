@@ -197,7 +197,7 @@ static void test_services_sessions__records_leave_at_their_ttl_and_leave_a_horiz
     assert_int_equal (book_as (&alice, &request_id, &request), STATUS_OK);
     assert_true (w->reply.replayed);
     /* Within a minute of their time they go together. */
-    w->now_ms = services_next_deadline (&w->config, &w->state);
+    w->now_ms = test_next_deadline (&w->config, &w->state);
     assert_true (w->now_ms >= made_ms + 86400000 && w->now_ms <= made_ms + 86400000 + 60000);
     assert_true (world_tick (w));
     assert_false (world_tick (w));
@@ -267,7 +267,7 @@ static void test_services_sessions__an_entry_drops_a_thousand_records_at_most (v
         assert_int_equal (count_records (), left[i]);
     }
     assert_false (world_tick (w));
-    assert_true (services_next_deadline (&w->config, &w->state) > w->now_ms + 86400000); /* events stay longer */
+    assert_true (test_next_deadline (&w->config, &w->state) > w->now_ms + 86400000); /* events stay longer */
 }
 
 static void test_services_sessions__log_time_never_goes_back (void **state)
@@ -284,7 +284,7 @@ static void test_services_sessions__log_time_never_goes_back (void **state)
     state_map_init (&empty);
     struct state nothing = state_map_state (&empty);
     assert_int_equal (services_log_time (&nothing), 0);
-    assert_int_equal (services_next_deadline (&w->config, &nothing), UINT64_MAX);
+    assert_int_equal (test_next_deadline (&w->config, &nothing), UINT64_MAX);
     state_map_close (&empty);
 }
 
@@ -372,7 +372,7 @@ static struct services_prepare prepare_create (const struct id *request_id, stru
     struct bytes logged;
     assert_int_equal (codec_encode (&reserve_create_request_type, request, body, sizeof body, &len), STATUS_OK);
     arena_reset (&w->arena);
-    services_prepare (&w->config, &w->state, method_by_number (METHOD_NUMBER_RESERVE_CREATE), &alice, request_id,
+    machine_prepare (&w->config, &w->state, method_by_number (METHOD_NUMBER_RESERVE_CREATE), &alice, request_id,
         bytes_of (body, len), &w->arena, &prepare, &logged, &w->reply);
     if (prepare.kind == SERVICES_PREPARE_NONE)
         assert_true (bytes_equal (logged, bytes_of (body, len)));
@@ -409,12 +409,12 @@ static void test_services_prepare__refuses_what_can_only_be_refused (void **stat
     struct services_prepare prepare;
     struct bytes logged;
     arena_reset (&w->arena);
-    services_prepare (&w->config, &w->state, method_by_number (METHOD_NUMBER_RESERVE_CREATE), &alice, &own,
+    machine_prepare (&w->config, &w->state, method_by_number (METHOD_NUMBER_RESERVE_CREATE), &alice, &own,
         BYTES_LITERAL ("\xa0"), &w->arena, &prepare, &logged, &w->reply);
     assert_int_equal (prepare.kind, SERVICES_PREPARE_DONE);
     assert_string_equal (w->reply.reason, "BAD_REQUEST");
     arena_reset (&w->arena);
-    services_prepare (&w->config, &w->state, method_by_number (METHOD_NUMBER_HEALTH_CHECK), &alice, &own,
+    machine_prepare (&w->config, &w->state, method_by_number (METHOD_NUMBER_HEALTH_CHECK), &alice, &own,
         BYTES_LITERAL ("\xa0"), &w->arena, &prepare, &logged, &w->reply);
     assert_int_equal (prepare.kind, SERVICES_PREPARE_DONE);
     assert_int_equal (w->reply.status, STATUS_UNIMPLEMENTED);

@@ -152,7 +152,7 @@ static void test_services_stage__older_rules_know_no_requests (void **state)
     const struct method *method = method_by_number (METHOD_NUMBER_RESERVE_CREATE);
     assert_int_equal (codec_encode (method->request, &request, body, sizeof body, &len), STATUS_OK);
     struct bytes logged;
-    services_prepare (&old.config, &old.state, method, &alice, &request_id, bytes_of (body, len), &old.arena, &prepare,
+    machine_prepare (&old.config, &old.state, method, &alice, &request_id, bytes_of (body, len), &old.arena, &prepare,
         &logged, &reply);
     assert_int_equal (prepare.kind, SERVICES_PREPARE_DONE);
     assert_string_equal (reply.reason, "UPGRADE_PENDING");

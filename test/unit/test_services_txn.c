@@ -115,8 +115,10 @@ static void test_services_txn__who_asks_learns_whether_it_was_decided (void **st
     struct id part, id = make (RESERVE_MODE_BOOK, &part), behind = {0};
     struct txn_ask asks[4];
     struct txn_settle_reply reply;
-    assert_int_equal (txn_doubts (&o->config, &o->state, &behind, o->now_ms - 1, &arena, asks, 4), 0);
-    assert_int_equal (txn_doubts (&o->config, &o->state, &behind, o->now_ms, &arena, asks, 4), 1);
+    assert_int_equal (
+        machine_rules (&o->state)->txn_doubts (&o->config, &o->state, &behind, o->now_ms - 1, &arena, asks, 4), 0);
+    assert_int_equal (
+        machine_rules (&o->state)->txn_doubts (&o->config, &o->state, &behind, o->now_ms, &arena, asks, 4), 1);
     assert_int_equal (deliver (w, &asks[0]), STATUS_OK);
     world_reply (w, &txn_settle_reply_type, &reply);
     assert_true (reply.decided);
@@ -151,8 +153,8 @@ static void test_services_txn__old_news_change_nothing (void **state)
     struct txn_ask ask;
     uint64_t heard;
     uint32_t told;
-    assert_true (
-        txn_news (&w->config, &w->state, 2, &place, &heard, &told, &arena, &ask)); /* it is held; and is late */
+    assert_true (machine_rules (&w->state)->txn_news (
+        &w->config, &w->state, 2, &place, &heard, &told, &arena, &ask)); /* it is held; and is late */
     struct reserve_prolong_request longer = {.reservation = id, .has_hold_ttl_ms = true, .hold_ttl_ms = 1000000};
     assert_int_equal (world_call (w, METHOD_NUMBER_RESERVE_PROLONG, &alice, &longer), STATUS_OK);
     tell (w, o);
@@ -299,7 +301,7 @@ static void test_services_txn__a_provider_moves_his_part__and_the_whole_hears_of
     struct txn_ask late;
     uint64_t heard;
     uint32_t told;
-    assert_true (txn_news (&o->config, &o->state, 1, &place, &heard, &told, &arena, &late));
+    assert_true (machine_rules (&o->state)->txn_news (&o->config, &o->state, 1, &place, &heard, &told, &arena, &late));
     items[0].first = 5;
     assert_int_equal (world_call (o, METHOD_NUMBER_RESERVE_MOVE, &admin, &move), STATUS_OK);
     tell (o, w);

@@ -169,7 +169,7 @@ static struct tally run_hotels (unsigned hotels, bool pins)
         assert_int_equal (add_units (&room, memcpy (units, names, house.rooms)), STATUS_OK);
         for (size_t i = 0; i < 25 * house.rooms; i++)
             step (&house, pins, &tally);
-        if (!services_check (&w->config, &w->state, drift, sizeof drift))
+        if (!machine_check (&w->config, &w->state, drift, sizeof drift))
             fail_msg ("hotel %u: %s", seed, drift);
         world_close (w);
     }

@@ -153,7 +153,10 @@ static void mischief (void)
 
 static void campaign (uint64_t seed)
 {
-    shard_world_init (w, &(struct shard_world_options){.seed = seed, .balance = seed % 2 == 0});
+    shard_world_init (w, &(struct shard_world_options){.seed = seed,
+                             .balance = seed % 2 == 0,
+                             .founding_rules = seed % 3 == 0 ? 0 : RULES_NEWEST,
+                             .part_bytes = seed % 3 == 1 ? 200 : 0});
     w->chunk_bytes = 700;
     offer = shard_world_offer (w, 1000000);
     memset (clients, 0, sizeof clients);

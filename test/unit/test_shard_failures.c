@@ -106,7 +106,7 @@ static void test_shard_failures__a_follower_waits_at_the_entry_and_catches_up (v
 {
     (void) state;
     uint32_t follower = leader % 3 + 1;
-    bug = (struct bug){.active = true, .stage = SHARD_STAGE_APPLY, .node = follower, .after = 12};
+    bug = (struct bug){.active = true, .stage = SHARD_STAGE_APPLY, .node = follower, .after = 6};
     for (unsigned i = 0; i < 3; i++)
         assert_int_equal (book (leader)->status, STATUS_OK);
     shard_world_run (w, 1000);

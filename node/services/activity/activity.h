@@ -1,6 +1,6 @@
 /* What the system shard knows of the programs around the cluster: whether a worker is active, and the last backup.
  *
- * Module: node/services/activity, pure; internal to the services. From RULES_3 on.
+ * Module: node/services/activity, pure; internal to the services.
  */
 #ifndef MAITRED_NODE_SERVICES_ACTIVITY_ACTIVITY_H
 #define MAITRED_NODE_SERVICES_ACTIVITY_ACTIVITY_H

@@ -1,6 +1,6 @@
 /* Postcodes, and bringing orders to them.
  *
- * Room: node/services/address, pure; internal to the services. Ownership: as service_call.h says. From RULES_2 on.
+ * Room: node/services/address, pure; internal to the services. Ownership: as service_call.h says.
  *
  * A provider's shard remembers what maitre-worker found out about a postcode, so that an order is priced in its own entry and waits for
  * nobody. It remembers in slots, by a hash: a newcomer takes the place of whoever had it. So the table cannot be filled, and what was

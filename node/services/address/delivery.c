@@ -40,7 +40,6 @@ bool address_deliver (struct service_call *call, const struct id *provider, stru
     struct provider row;
     struct postcode_record known;
     char *read = service_alloc (call, POSTCODE_SIZE);
-    maitre_assert (call->rules >= RULES_2);
     if (!service_load (call, &key, &provider_type, &row)) {
         service_refuse_field (
             call, STATUS_NOT_FOUND, "NO_PROVIDER", "there is no such provider; check the id", "provider");

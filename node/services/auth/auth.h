@@ -23,9 +23,9 @@
 #define AUTH_ACCESS_TTL_MS 300000
 #define AUTH_SESSIONS_MAX 32
 #define AUTH_SESSION_TTL_MS UINT64_C (2592000000) /* a session that is not refreshed for 30 days is over */
-#define AUTH_REFRESH_AGAIN_MS 60000    /* the refresh token before the last one is still taken; from RULES_2 on */
-#define AUTH_API_KEYS_MAX 10000        /* that are not revoked; under RULES_1 of all */
-#define AUTH_API_KEYS_LISTED_MAX 65536 /* as many revoked ones a node keeps in mind */
+#define AUTH_REFRESH_AGAIN_MS 60000               /* the refresh token before the last one is still taken */
+#define AUTH_API_KEYS_MAX 10000                   /* that are not revoked */
+#define AUTH_API_KEYS_LISTED_MAX 65536            /* as many revoked ones a node keeps in mind */
 
 #define AUTH_ENDED_TOKENS_MAX 1024 /* rows; beyond it tokens end by themselves */
 

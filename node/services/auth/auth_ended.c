@@ -101,15 +101,14 @@ void auth_end_tokens_apply (struct service_call *call)
 void auth_end_key (struct service_call *call, const struct id *key)
 {
     struct end_tokens_request request = {.id = *key, .at_ms = call->time_ms, .ends = true};
-    if (call->rules >= RULES_2)
-        (void) end_tokens (call, &request); /* without room: nodes read the whole list of keys, too */
+    (void) end_tokens (call, &request); /* without room: nodes read the whole list of keys, too */
 }
 
 uint64_t auth_present_roles (struct service_call *call)
 {
     struct key key = key_entity (TABLE_ENDED_TOKENS, &call->principal.id);
     struct ended_tokens row;
-    if (call->rules < RULES_2 || !service_load (call, &key, &ended_tokens_type, &row) || !row.has_roles)
+    if (!service_load (call, &key, &ended_tokens_type, &row) || !row.has_roles)
         return call->principal.roles;
     return call->principal.roles & row.roles;
 }

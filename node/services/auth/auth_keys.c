@@ -49,13 +49,11 @@ static bool has_room (struct service_call *call, bool live)
     if (count.all < AUTH_API_KEYS_MAX)
         return true;
     uint64_t limit = AUTH_API_KEYS_MAX;
-    if (call->rules >= RULES_2) {
-        count = (struct keys_count){.now_ms = call->time_ms};
-        state_scan (call->state, key_of (&from), key_of (&to), false, count_row, &count);
-        if (count.all < AUTH_API_KEYS_LISTED_MAX && (!live || count.live < AUTH_API_KEYS_MAX))
-            return true;
-        limit = count.all < AUTH_API_KEYS_LISTED_MAX ? AUTH_API_KEYS_MAX : AUTH_API_KEYS_LISTED_MAX;
-    }
+    count = (struct keys_count){.now_ms = call->time_ms};
+    state_scan (call->state, key_of (&from), key_of (&to), false, count_row, &count);
+    if (count.all < AUTH_API_KEYS_LISTED_MAX && (!live || count.live < AUTH_API_KEYS_MAX))
+        return true;
+    limit = count.all < AUTH_API_KEYS_LISTED_MAX ? AUTH_API_KEYS_MAX : AUTH_API_KEYS_LISTED_MAX;
     struct refusal refusal = {.has_limit = true, .limit = limit};
     service_refuse (call, STATUS_RESOURCE_EXHAUSTED, "TOO_MANY_KEYS",
         "the cluster's list of API keys is full; share a key among machines of one purpose", &refusal);
@@ -103,13 +101,11 @@ void auth_create_api_key_apply (struct service_call *call)
         return;
     struct api_key stored = {
         .key = request->key, .name = request->name, .roles = request->roles, .created_ms = call->time_ms};
-    if (call->rules >= RULES_2) {
-        stored.has_made_by = stored.has_scope = true;
-        stored.made_by = call->principal.id;
-        stored.scope = request->has_scope ? request->scope : KEY_SCOPE_ALL_PROVIDERS;
-        stored.has_expires_ms = request->has_valid_days;
-        stored.expires_ms = request->has_valid_days ? call->time_ms + request->valid_days * DAY_MS : 0;
-    }
+    stored.has_made_by = stored.has_scope = true;
+    stored.made_by = call->principal.id;
+    stored.scope = request->has_scope ? request->scope : KEY_SCOPE_ALL_PROVIDERS;
+    stored.has_expires_ms = request->has_valid_days;
+    stored.expires_ms = request->has_valid_days ? call->time_ms + request->valid_days * DAY_MS : 0;
     maitre_assert ((stored.roles & ~call->principal.roles) == 0);
     maitre_assert (!stored.revoked);
     maitre_assert (!id_is_zero (&stored.key));
@@ -169,7 +165,7 @@ static enum service_row list_row (struct service_call *call, void *argument, con
         service_damage (call);
         return SERVICE_ROW_FULL;
     }
-    if (call->rules >= RULES_2 && !row->has_scope) {
+    if (!row->has_scope) {
         row->has_scope = true;
         row->scope = KEY_SCOPE_ALL_PROVIDERS;
     }

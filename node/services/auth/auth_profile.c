@@ -51,7 +51,7 @@ void auth_set_profile_apply (struct service_call *call)
     struct profile profile = request->profile;
     if (!contact_check_email (call, &profile.email, "profile.email"))
         return;
-    if (call->rules >= RULES_3 && !bytes_equal (profile.email, user.profile.email))
+    if (!bytes_equal (profile.email, user.profile.email))
         auth_address_changes (call, &user);
     user.has_profile = user.has_profile_version = true;
     user.profile = profile;

@@ -98,9 +98,7 @@ static bool check_code (struct service_call *call, struct user_record *user)
         bytes_get_u64 (call->prepared.data + 1) == user->version)
         return true;
     service_refuse (call, STATUS_UNAUTHENTICATED, "BAD_CODE",
-        call->rules >= RULES_3 ? "this link was used already, is too old or was replaced; ask for another one"
-                               : "this link was used already, or is too old; ask an administrator for another one",
-        NULL);
+        "this link was used already, is too old or was replaced; ask for another one", NULL);
     return false;
 }
 

@@ -170,8 +170,7 @@ void auth_refresh_apply (struct service_call *call)
         return;
     struct key key = session_key (&user.user, &request->session);
     /* Whoever lost the answer, or had several requests under way at once, gets the same tokens again. */
-    if (call->rules >= RULES_2 && request->sequence + 1 == session.sequence &&
-        call->time_ms - session.issued_ms <= AUTH_REFRESH_AGAIN_MS) {
+    if (request->sequence + 1 == session.sequence && call->time_ms - session.issued_ms <= AUTH_REFRESH_AGAIN_MS) {
         reply_session (call, &user, &request->session, &session);
         return;
     }
@@ -218,9 +217,8 @@ void auth_revoke_apply (struct service_call *call)
     struct revoke_sessions_reply reply = {.user = user.user};
     reply.revoked = auth_remove_sessions (call, &user.user, request->has_session ? &request->session : NULL);
     /* Nodes end the tokens that the reply names. An id that is not a session of this user names none. */
-    bool foreign =
-        call->rules >= RULES_3 && request->has_session && reply.revoked == 0 && !PLANTED (LOGOUT_ENDS_OTHERS);
-    if (call->rules >= RULES_2 && !foreign) {
+    bool foreign = request->has_session && reply.revoked == 0 && !PLANTED (LOGOUT_ENDS_OTHERS);
+    if (!foreign) {
         reply.has_changed_ms = true;
         reply.changed_ms = call->time_ms;
         reply.has_session = request->has_session;

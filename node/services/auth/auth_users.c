@@ -109,10 +109,8 @@ void auth_set_role_apply (struct service_call *call)
     maitre_assert (user.roles <= ROLE_SET_MAX);
     maitre_assert ((call->principal.roles & ROLE_ADMIN) != 0);
     auth_store_user (call, &user);
-    struct set_role_reply reply = {.user = user.user,
-        .roles = user.locked ? 0 : user.roles,
-        .has_changed_ms = call->rules >= RULES_2,
-        .changed_ms = call->time_ms};
+    struct set_role_reply reply = {
+        .user = user.user, .roles = user.locked ? 0 : user.roles, .has_changed_ms = true, .changed_ms = call->time_ms};
     service_reply_ok (call, &set_role_reply_type, &reply);
 }
 
@@ -164,7 +162,6 @@ void auth_change_password_apply (struct service_call *call)
     maitre_assert (!bytes_equal (user.hash, AUTH_NO_SECRET));
     auth_store_user (call, &user);
     (void) auth_remove_sessions (call, &user.user, NULL);
-    struct change_password_reply reply = {
-        .user = user.user, .has_changed_ms = call->rules >= RULES_2, .changed_ms = call->time_ms};
+    struct change_password_reply reply = {.user = user.user, .has_changed_ms = true, .changed_ms = call->time_ms};
     service_reply_ok (call, &change_password_reply_type, &reply);
 }

@@ -73,7 +73,7 @@ static bool check_query (
     counter_waiting_units (call, &head.offer, query->first, count, waiting);
     uint32_t *left = service_alloc (call, count * sizeof *left);
     avail_units_left (call, &head, query->first, count, left);
-    bool closed = !avail_is_open (call, &head), has_free = call->rules >= RULES_2, v3 = call->rules >= RULES_3;
+    bool closed = !avail_is_open (call, &head);
     uint64_t first_open = calendar_first_open (call, &head, query->first);
     uint64_t sale_end = sale_window_end (call, &head);
     memcpy (currency, head.currency, sizeof head.currency);
@@ -95,21 +95,21 @@ static bool check_query (
             .held = buckets[i].held,
             .confirmed = buckets[i].confirmed,
             .waiting = waiting[i],
-            .has_free = has_free,
+            .has_free = true,
             .free = past || closed || early ? 0 : left[i],
             .has_price_minor = head.has_prices,
             .price_minor = head.has_prices ? price_list_at (&prices, query->first + i) : 0,
             .has_shut = shut,
             .shut = shut,
-            .has_past = v3 && past,
+            .has_past = past,
             .past = past,
             .has_not_yet_on_sale = early,
             .not_yet_on_sale = early,
-            .has_closed = v3 && closed,
+            .has_closed = closed,
             .closed = closed,
-            .has_currency = v3,
+            .has_currency = true,
             .currency = bytes_of (currency, sizeof head.currency),
-            .has_decimals = v3,
+            .has_decimals = true,
             .decimals = decimals,
         };
         restriction_describe (restrictions, &reply->rows[reply->rows_count - 1]);
@@ -199,7 +199,7 @@ void avail_list_free_read (struct service_call *call)
     maitre_assert (count < 2 || found[0] < found[count - 1]);
     maitre_assert (count == 0 || next > found[count - 1]);
     reply.buckets = service_alloc (call, limit * sizeof *reply.buckets);
-    reply.has_free = call->rules >= RULES_3;
+    reply.has_free = true;
     reply.free = service_alloc (call, limit * sizeof *reply.free);
     for (size_t i = 0; i < count; i++) {
         reply.buckets[reply.buckets_count] = found[i];
@@ -346,7 +346,7 @@ void avail_find_common_read (struct service_call *call)
     maitre_assert (!reply.found || first >= demands.list[0].head.first);
     reply.has_first = reply.found;
     reply.first = reply.found ? first : 0;
-    reply.has_free = reply.found && call->rules >= RULES_3;
+    reply.has_free = reply.found;
     reply.free = reply.has_free ? common_free (call, &demands, quantity, first, count) : 0;
     reply.has_postponements = request->has_within_days;
     if (reply.has_postponements && reply.found)

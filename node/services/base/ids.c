@@ -41,8 +41,6 @@ static bool names (struct service_call *call, const struct id *id, enum id_kind 
 
 bool ids_is_free (struct service_call *call, const struct id *id, enum id_kind kind)
 {
-    if (!service_checks_v3 (call))
-        return true;
     for (enum id_kind other = 0; other < ID_KINDS; other++)
         if (other != kind && names (call, id, other))
             return false;
@@ -60,7 +58,7 @@ bool ids_claim (struct service_call *call, const struct id *id, enum id_kind kin
 
 bool ids_check_customer (struct service_call *call, const struct id *customer, const struct id *booking)
 {
-    bool own = service_checks_v3 (call) && id_equal (customer, booking);
+    bool own = id_equal (customer, booking);
     if (id_equal (customer, &call->principal.id) ||
         (!own && (!service_is_local (call, customer) || ids_is_free (call, customer, ID_KIND_USER))))
         return true;

@@ -28,7 +28,7 @@ enum id_kind {
     ID_KINDS,
 };
 
-/* False when something of another kind has the id. Always true where service_checks_v3 is not. */
+/* False when something of another kind has the id. */
 bool ids_is_free (struct service_call *call, const struct id *id, enum id_kind kind);
 
 /* The same, but refuses (EXISTS) before it returns false. It writes nothing. */

@@ -15,86 +15,82 @@
 #define KEY_BYTES_MAX 96
 
 enum table {
-    TABLE_META = 1,            /* (nothing)                    one row: outcomes.h */
-    TABLE_RECORD = 2,          /* request id, principal        request-record; in order of the ids' own time */
-    TABLE_KEY = 3,             /* principal, key               key-record; from RULES_2 on, as the two below it */
-    TABLE_KEY_AGE,             /* request id, principal, key   empty; in order of their end */
-    TABLE_KEY_COUNT,           /* principal                    how many keys it has, u64 */
-    TABLE_PROVIDER = 16,       /* provider                     provider */
-    TABLE_OFFER = 17,          /* offer                        offer */
-    TABLE_OFFER_HEAD = 18,     /* offer                        what bookings need of an offer, packed: offer.h */
-    TABLE_PROVIDER_OFFER = 19, /* provider, offer              empty */
-    TABLE_MEMBER = 20,         /* provider, member             member; from RULES_2 on */
-    TABLE_PHOTO = 184,         /* photo                        photo-record; this and the next seven from RULES_3 on */
-    TABLE_PHOTO_GALLERY = 185, /* provider or offer            photo-gallery */
-    TABLE_PHOTO_CHUNK = 186,   /* photo, number u32            bytes of the file; STATE_BULK_TAG */
-    TABLE_PHOTO_DUE = 187,     /* expires u64, photo           empty; uploads that are not complete */
-    TABLE_PHOTO_USAGE = 188,   /* enum photo_holder u8, id     photos u64, bytes u64 */
-    TABLE_SHORT_NAME = 189,    /* name                         short-name-record; the system shard's */
-    TABLE_SHORT_NAME_OF = 190, /* role u8, provider or creator, name   empty; the system shard's */
+    TABLE_META = 1,               /* (nothing)                    one row: outcomes.h */
+    TABLE_RECORD = 2,             /* request id, principal        request-record; in order of the ids' own time */
+    TABLE_KEY = 3,                /* principal, key               key-record */
+    TABLE_KEY_AGE,                /* request id, principal, key   empty; in order of their end */
+    TABLE_KEY_COUNT,              /* principal                    how many keys it has, u64 */
+    TABLE_ENTRY_PART,             /* number u32                   rows of an unfinished command: node/machine/entry.h */
+    TABLE_PROVIDER = 16,          /* provider                     provider */
+    TABLE_OFFER = 17,             /* offer                        offer */
+    TABLE_OFFER_HEAD = 18,        /* offer                        what bookings need of an offer, packed: offer.h */
+    TABLE_PROVIDER_OFFER = 19,    /* provider, offer              empty */
+    TABLE_MEMBER = 20,            /* provider, member             member */
+    TABLE_PHOTO = 184,            /* photo                        photo-record */
+    TABLE_PHOTO_GALLERY = 185,    /* provider or offer            photo-gallery */
+    TABLE_PHOTO_CHUNK = 186,      /* photo, number u32            bytes of the file; STATE_BULK_TAG */
+    TABLE_PHOTO_DUE = 187,        /* expires u64, photo           empty; uploads that are not complete */
+    TABLE_PHOTO_USAGE = 188,      /* enum photo_holder u8, id     photos u64, bytes u64 */
+    TABLE_SHORT_NAME = 189,       /* name                         short-name-record; the system shard's */
+    TABLE_SHORT_NAME_OF = 190,    /* role u8, provider or creator, name   empty; the system shard's */
     TABLE_SHORT_NAME_STATE = 191, /* provider                   short-name-state */
     TABLE_COUNTER = 24,         /* offer, page u32              held, confirmed and capacity of 32 buckets: counter.h */
     TABLE_USAGE = 25,           /* offer, customer              units held and confirmed, u64 */
-    TABLE_OFFER_DAYS = 173,     /* offer, page u32              offer-days-page: days.h; from RULES_3 on */
+    TABLE_OFFER_DAYS = 173,     /* offer, page u32              offer-days-page: days.h */
     TABLE_RESERVATION = 32,     /* reservation                  reservation */
     TABLE_CUSTOMER_RESERVATION, /* customer, reservation        empty */
     TABLE_PROVIDER_RESERVATION, /* provider, reservation        empty */
     TABLE_HOLD_DUE,             /* expires u64, reservation     empty; every hold of the shard */
     TABLE_COUNTER_HOLD,         /* offer, expires u64, reservation   empty; the holds on one counter */
-    TABLE_COUNTER_WAITING = 40, /* offer, came u64, reservation what he wants: counter_waiting.c; from RULES_2 on */
+    TABLE_COUNTER_WAITING = 40, /* offer, came u64, reservation what he wants: counter_waiting.c */
     TABLE_COUNTER_FREED, /* offer                        empty; it has room, and who waits for it is not asked yet */
-    TABLE_CUSTOMER_HOLD =
-        44, /* customer, reservation        empty; held or waiting: reserve_limit.h; from RULES_3 on */
-    TABLE_GUEST_ITEM =
-        45,               /* offer, last bucket u32, reservation, item u32   packed: reserve_guest.c; from RULES_3 on */
-    TABLE_ORDER = 48,     /* order                        order */
-    TABLE_CUSTOMER_ORDER, /* customer, order              empty */
-    TABLE_PROVIDER_ORDER, /* provider, order              empty */
-    TABLE_COURIER_ORDER,  /* courier, order               empty */
-    TABLE_ORDER_DUE,      /* accept by u64, order         empty; orders that expire unless accepted */
-    TABLE_GUEST_ORDER,    /* provider, order              empty; placed without an account; from RULES_3 on */
-    TABLE_ORDER_NUMBER =
-        177,             /* provider, day u32, number u32   the order's id; this and the next three from RULES_3 on */
-    TABLE_ORDER_OPEN,    /* provider, due u64, order     empty; numbered orders that are not finished */
-    TABLE_DISH_DAY,      /* offer, day u32               portions taken of the daily stock, u64 */
-    TABLE_DISH_POSITION, /* offer                        its section and position, packed: dish.h */
-    TABLE_ARRIVAL =
-        160,            /* provider, quarter hour u64, reservation, item u32   guests u64: seating.h; from RULES_3 on */
-    TABLE_COMBINATIONS, /* provider                     joined-list: units_join.h; from RULES_3 on */
-    TABLE_METADATA = 200,    /* object, party                metadata-record; this and the next two from RULES_3 on */
-    TABLE_CONTACT_DAYS,      /* provider                     its contact_days, u32 */
-    TABLE_CONTACT_DUE,       /* due u64, id, job u8          empty, or how far a scan is: contact_retention.c */
-    TABLE_USER = 64,         /* normalised login             user */
-    TABLE_USER_ID,           /* user                         normalised login */
-    TABLE_SESSION,           /* user, session                session */
-    TABLE_API_KEY,           /* key                          api-key */
-    TABLE_ENDED_TOKENS = 72, /* user, session or key         ended-tokens; the system shard's, from RULES_2 on */
-    TABLE_SIGNUP = 73, /* (nothing)                    signup-settings; these three: system shard, from RULES_3 on */
+    TABLE_CUSTOMER_HOLD = 44,   /* customer, reservation        empty; held or waiting: reserve_limit.h */
+    TABLE_GUEST_ITEM = 45,      /* offer, last bucket u32, reservation, item u32   packed: reserve_guest.c */
+    TABLE_ORDER = 48,           /* order                        order */
+    TABLE_CUSTOMER_ORDER,       /* customer, order              empty */
+    TABLE_PROVIDER_ORDER,       /* provider, order              empty */
+    TABLE_COURIER_ORDER,        /* courier, order               empty */
+    TABLE_ORDER_DUE,            /* accept by u64, order         empty; orders that expire unless accepted */
+    TABLE_GUEST_ORDER,          /* provider, order              empty; placed without an account */
+    TABLE_ORDER_NUMBER = 177,   /* provider, day u32, number u32   the order's id */
+    TABLE_ORDER_OPEN,           /* provider, due u64, order     empty; numbered orders that are not finished */
+    TABLE_DISH_DAY,             /* offer, day u32               portions taken of the daily stock, u64 */
+    TABLE_DISH_POSITION,        /* offer                        its section and position, packed: dish.h */
+    TABLE_ARRIVAL = 160,        /* provider, quarter hour u64, reservation, item u32   guests u64: seating.h */
+    TABLE_COMBINATIONS,         /* provider                     joined-list: units_join.h */
+    TABLE_METADATA = 200,       /* object, party                metadata-record */
+    TABLE_CONTACT_DAYS,         /* provider                     its contact_days, u32 */
+    TABLE_CONTACT_DUE,          /* due u64, id, job u8          empty, or how far a scan is: contact_retention.c */
+    TABLE_USER = 64,            /* normalised login             user */
+    TABLE_USER_ID,              /* user                         normalised login */
+    TABLE_SESSION,              /* user, session                session */
+    TABLE_API_KEY,              /* key                          api-key */
+    TABLE_ENDED_TOKENS = 72,    /* user, session or key         ended-tokens; the system shard's */
+    TABLE_SIGNUP = 73,          /* (nothing)                    signup-settings; these three: system shard */
     TABLE_SIGNUP_ACCOUNT = 74,  /* user                       signup-account */
     TABLE_LAST_BACKUP = 75,     /* (nothing)                    backup-note */
-    TABLE_APPLICATION_DUE = 79, /* expires u64, user          empty; the system shard's, from RULES_3 on */
+    TABLE_APPLICATION_DUE = 79, /* expires u64, user          empty; the system shard's */
     TABLE_PLACEMENT = 80,       /* (nothing)                    placement; the system shard's */
-    TABLE_KEYRING = 81,         /* (nothing)                    keyring; the system shard's, from RULES_2 on */
-    TABLE_EVENT = 96,           /* seq u64                      event; from RULES_2 on */
-    TABLE_PLACE = 97,           /* principal, shard u32         empty: places.h; from RULES_2 on */
-    TABLE_TOLD = 98,            /* (nothing)                    cluster u64, event u64; from RULES_2 on */
-    TABLE_PREPARED =
-        104, /* part                         txn-prepared: taken for another shard, undecided; from RULES_2 on */
+    TABLE_KEYRING = 81,         /* (nothing)                    keyring; the system shard's */
+    TABLE_EVENT = 96,           /* seq u64                      event */
+    TABLE_PLACE = 97,           /* principal, shard u32         empty: places.h */
+    TABLE_TOLD = 98,            /* (nothing)                    cluster u64, event u64 */
+    TABLE_PREPARED = 104,       /* part                         txn-prepared: taken for another shard, undecided */
     TABLE_NEWS =
         105, /* shard u32, index u64, reservation   its part or whole in that shard, which has not heard of it yet */
     TABLE_WAITING_APART = 106, /* reservation                  empty: it waits for items of several shards */
-    TABLE_CONVERSATION = 112,  /* conversation                 conversation; this and what follows from RULES_2 on */
+    TABLE_CONVERSATION = 112,  /* conversation                 conversation */
     TABLE_TALKER,              /* conversation, person         talker: who is or was in it */
     TABLE_PERSON_CONVERSATION, /* person, conversation         empty */
     TABLE_MESSAGE,             /* conversation, number u64     message */
     TABLE_MESSAGE_DUE,         /* time of its oldest message u64, conversation   empty */
-    TABLE_TASK = 120,          /* task                         task; this and what follows from RULES_2 on */
+    TABLE_TASK = 120,          /* task                         task */
     TABLE_TASK_DEAD,           /* task                         task: given up */
     TABLE_WORK_MARK,           /* (nothing)                    work-mark */
     TABLE_WORK_LEASE,          /* (nothing)                    work-lease; the system shard's */
     TABLE_HOOK,                /* webhook                      hook */
     TABLE_POSTCODE,            /* slot u32                     postcode-record: address.h */
-    TABLE_PAYMENT = 136,       /* payment                      payment; this and what follows from RULES_2 on */
+    TABLE_PAYMENT = 136,       /* payment                      payment */
     TABLE_PAYMENT_OF,          /* whom or what it concerns, payment   empty: booking, customer, payer, provider */
     TABLE_PAYMENT_STEP,        /* way u8, due u64, payment     empty; each that has something to do */
     TABLE_BILL,                /* reservation or order         bills; of what somebody pays for */
@@ -102,11 +98,11 @@ enum table {
     TABLE_LEDGER,              /* owner, kind u8, currency, number u64   ledger-entry */
     TABLE_WALLET_HOLD,         /* payment                      wallet-hold: what a wallet did for it */
     TABLE_RECEIPT,             /* provider, number u64         receipt */
-    TABLE_GOODWILL,            /* reservation, provider, currency   u64: bill.c; from RULES_3 on */
-    TABLE_PAID_PART,           /* reservation, part            empty: an ended part with payments; from RULES_3 on */
-    TABLE_CARD_ACCOUNT,        /* provider                     card-account; from RULES_3 on */
-    TABLE_CARD_MARK,           /* account                      card-mark; the system shard's, from RULES_3 on */
-    TABLE_UNIT = 150,          /* offer, number u32            unit; this and what follows from RULES_3 on: units.h */
+    TABLE_GOODWILL,            /* reservation, provider, currency   u64: bill.c */
+    TABLE_PAID_PART,           /* reservation, part            empty: an ended part with payments */
+    TABLE_CARD_ACCOUNT,        /* provider                     card-account */
+    TABLE_CARD_MARK,           /* account                      card-mark; the system shard's */
+    TABLE_UNIT = 150,          /* offer, number u32            unit: units.h */
     TABLE_UNIT_NAME,           /* provider, name               offer, number u32 */
     TABLE_UNIT_LAYOUT,         /* offer                        the sizes of its units, packed */
     TABLE_UNIT_PAGE,           /* offer, page u32              for each unit, which of 32 buckets are occupied */
@@ -115,23 +111,23 @@ enum table {
     TABLE_UNIT_UNASSIGNED,     /* offer, last bucket u32, first bucket u32, reservation   empty */
     TABLE_UNIT_BLOCK,          /* offer, number u32, last bucket u32   unit-block */
     TABLE_UNIT_MOVES,          /* reservation                  unit-move-log */
-    TABLE_CALENDAR = 242,      /* calendar                     calendar; this and the next two from RULES_3 on */
+    TABLE_CALENDAR = 242,      /* calendar                     calendar */
     TABLE_CALENDAR_IMPORT,     /* calendar                     calendar-import */
     TABLE_PROVIDER_CALENDAR,   /* provider, calendar           its offer, or the zero id: portal.h */
-    TABLE_PROMOTION = 165,     /* provider, code padded with zeros   promotion; this and the next from RULES_3 on */
+    TABLE_PROMOTION = 165,     /* provider, code padded with zeros   promotion */
     TABLE_PROMOTION_USE,       /* promotion's serial, reservation    empty: promotion.h */
     TABLE_RESERVATION_DAYS =
-        208, /* provider, length class u8, last day u32, reservation   first day u32: reserve_lookup.h; from RULES_3 on */
+        208, /* provider, length class u8, last day u32, reservation   first day u32: reserve_lookup.h */
     TABLE_RESERVATION_CHANGED,   /* provider, changed u64, reservation   packed: reserve_lookup.h */
     TABLE_RESERVATION_REMOVED,   /* provider, removed u64, reservation   empty; the provider lost its last item then */
     TABLE_RESERVATION_BACKFILL,  /* (nothing)                    the first reservation that may not be indexed yet */
-    TABLE_INVOICE = 220,         /* provider, number u64         invoice; this and the next five from RULES_3 on */
+    TABLE_INVOICE = 220,         /* provider, number u64         invoice */
     TABLE_INVOICE_OF,            /* customer or booking, provider, number u64   empty */
     TABLE_INVOICE_CREDITED,      /* provider, number u64         the number of its credit note, u64 */
     TABLE_INVOICE_COVERAGE,      /* reservation or order         invoice-coverage: its open invoices */
     TABLE_ORDER_TIME,            /* provider, time u64, order    empty: order_lookup.h */
     TABLE_ORDER_BACKFILL,        /* (nothing)                    the first order that may not be indexed yet */
-    TABLE_RECEIPT_BALANCE = 230, /* booking, kind u8, provider, currency   receipt-balance; all three from RULES_3 on */
+    TABLE_RECEIPT_BALANCE = 230, /* booking, kind u8, provider, currency   receipt-balance */
     TABLE_RECEIPT_OF,            /* booking or payment, kind u8, provider, number u64   empty: pay.h */
     TABLE_FEE_TAX_RATE,          /* reservation, provider        u64: reserve_fee_tax.h */
 };

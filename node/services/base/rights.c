@@ -23,7 +23,7 @@ bool rights_load_member (
     struct service_call *call, const struct id *provider, const struct id *who, struct member *member)
 {
     struct key key = key_pair (TABLE_MEMBER, provider, who);
-    return call->rules >= RULES_2 && service_load (call, &key, &member_type, member);
+    return service_load (call, &key, &member_type, member);
 }
 
 bool rights_is_machine (const struct service_call *call)
@@ -42,22 +42,17 @@ void rights_refuse_guest (struct service_call *call)
         "this is only for customers who have an account; register, or log in", NULL);
 }
 
-bool rights_checks_v3 (const struct service_call *call)
-{
-    return call->meta == NULL || service_checks_v3 (call);
-}
-
 bool rights_has_account (struct service_call *call)
 {
-    if (!rights_is_guest (call) || !rights_checks_v3 (call))
+    if (!rights_is_guest (call))
         return true;
     rights_refuse_guest (call);
     return false;
 }
 
-bool rights_still_delivers (const struct service_call *call, unsigned rights)
+bool rights_still_delivers (unsigned rights)
 {
-    return (rights & (RIGHT_DELIVER | RIGHT_ORDERS)) != 0 || !rights_checks_v3 (call);
+    return (rights & (RIGHT_DELIVER | RIGHT_ORDERS)) != 0;
 }
 
 /* What the cluster's roles give: to a machine everywhere, to people where nobody is a member yet. A key that acts by its
@@ -143,7 +138,7 @@ bool rights_in_conversation (struct service_call *call, const struct id *convers
 
 bool rights_may_buy (struct service_call *call)
 {
-    if (call->rules < RULES_2 || call->principal.kind != PRINCIPAL_KIND_USER || call->principal.roles != 0)
+    if (call->principal.kind != PRINCIPAL_KIND_USER || call->principal.roles != 0)
         return true;
     service_refuse (call, STATUS_PERMISSION_DENIED, "NO_ROLE",
         "an administrator took all roles from your account; ask one for the role customer", NULL);

@@ -33,9 +33,6 @@ enum right {
     RIGHT_DELIVER = 64,    /* claim its orders */
 };
 
-/* service_checks_v3, or a read: reads are not logged, so they need not wait for cluster version 3. */
-bool rights_checks_v3 (const struct service_call *call);
-
 /* What the caller may do for the provider. */
 unsigned rights_of (struct service_call *call, const struct id *provider);
 
@@ -66,11 +63,11 @@ bool rights_is_guest (const struct service_call *call);
 /* Refuses (NO_GUESTS) what only customers with an account get. */
 void rights_refuse_guest (struct service_call *call);
 
-/* False after refusing a customer without an account (NO_GUESTS), where cluster version 2 let one through. */
+/* False after refusing a customer without an account (NO_GUESTS). */
 bool rights_has_account (struct service_call *call);
 
 /* True when the caller may still work on an order that they claimed; `rights` are theirs for its provider. */
-bool rights_still_delivers (const struct service_call *call, unsigned rights);
+bool rights_still_delivers (unsigned rights);
 
 /* The row of a member; false when there is none. */
 bool rights_load_member (

@@ -167,7 +167,7 @@ bool service_is_operator (const struct service_call *call)
 
 bool service_is_node (const struct service_call *call)
 {
-    return (call->principal.roles & ROLE_ADMIN) != 0 && (id_is_zero (&call->principal.id) || !service_checks_v3 (call));
+    return (call->principal.roles & ROLE_ADMIN) != 0 && id_is_zero (&call->principal.id);
 }
 
 bool service_is_local (const struct service_call *call, const struct id *id)

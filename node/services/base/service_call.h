@@ -10,7 +10,7 @@
  *     service_refuse and service_reply_ok. The frame has already done what all commands share: request id, record, log
  *     time. A read handler is the same without puts.
  *   - Stock is moved through counter.h alone.
- *   - What is new, or answers otherwise than in an older release, waits for its number of rules: rules.h.
+ *   - A rule can change freely. What an older leader could not read waits for a cluster version: rules.h.
  *   - A stored value that does not read, or a counter that would go below zero, is damage: service_damage, then return.
  *     The frame then halts the shard (P9); nothing the handler did after that matters.
  */
@@ -77,16 +77,8 @@ struct service_call {
     bool has_room; /* something that people wait for: counter_freed */
     bool damaged;  /* see service_damage */
     bool answered;
-    bool in_doubt;  /* the answer depends on what another shard has not decided: it is not recorded */
-    bool screening; /* a leader's trial run before cluster version 3: see service_checks_v3 */
+    bool in_doubt; /* the answer depends on what another shard has not decided: it is not recorded */
 };
-
-/* True where the checks that cluster version 3 added apply: from that version on, and before it while the leader screens a
- * command that is not in the log yet. Only for checks that refuse; they write nothing and need no new field. */
-static inline bool service_checks_v3 (const struct service_call *call)
-{
-    return call->rules >= RULES_3 || call->screening;
-}
 
 typedef void service_apply (struct service_call *call);
 
@@ -150,7 +142,7 @@ const char *service_text (struct service_call *call, const char *a, const char *
 bool service_is_operator (const struct service_call *call);
 
 /* A node that calls for one of its shards: it has the role admin and no id. What shards tell each other is trusted, so
- * administrators, who could say it before cluster version 3, are not nodes. */
+ * administrators are not nodes. */
 bool service_is_node (const struct service_call *call);
 
 /* True when the id's placement hash routes to this shard. */

@@ -10,7 +10,7 @@
 bool bills_exist (struct service_call *call, const struct id *about)
 {
     struct key key = key_entity (TABLE_BILL, about);
-    return call->rules >= RULES_2 && service_exists (call, &key);
+    return service_exists (call, &key);
 }
 
 bool bills_load (struct service_call *call, const struct id *about, struct bills *bills)
@@ -81,7 +81,7 @@ void bill_follow (struct service_call *call, struct bill *bill, const struct bil
 {
     if (PLANTED (MONEY_STAYS_BEHIND) && !now->open)
         return;
-    if (call->rules >= RULES_3 && !bytes_equal (bill->currency, now->currency)) {
+    if (!bytes_equal (bill->currency, now->currency)) {
         save_goodwill (call, bill);
         change_currency (call, bill, now->currency);
     }
@@ -167,8 +167,7 @@ static void settle (struct service_call *call, const struct bill *bill)
     for (size_t i = 0; i < count; i++)
         kept += counts (bill, &payments[i]) ? kept_of (&payments[i]) : 0;
     int64_t missing = owed - given - kept;
-    /* Before RULES_3 a lower price used up what the provider had given back of its own accord. */
-    int64_t excess = call->rules >= RULES_3 ? -missing : kept - owed;
+    int64_t excess = -missing;
     for (size_t i = 0; i < count; i++)
         missing -= take (call, bill, &payments[i], missing);
     for (size_t i = count; i-- > 0;) {
@@ -181,7 +180,7 @@ static void settle (struct service_call *call, const struct bill *bill)
 
 void bills_settle (struct service_call *call, struct bills *bills)
 {
-    bool frozen = call->rules >= RULES_3 && ids_is_shared (call, &bills->bills[0].about);
+    bool frozen = ids_is_shared (call, &bills->bills[0].about);
     for (size_t i = 0; i < bills->bills_count && !frozen; i++)
         settle (call, &bills->bills[i]);
     bills_store (call, bills);
@@ -248,18 +247,18 @@ static uint64_t being_refunded (struct service_call *call, const struct bill *bi
 
 uint64_t bill_unpaid (struct service_call *call, const struct bill *bill)
 {
-    return bill_missing (bill, bill->price_minor + (service_checks_v3 (call) ? being_refunded (call, bill) : 0));
+    return bill_missing (bill, bill->price_minor + being_refunded (call, bill));
 }
 
 uint64_t bill_due (struct service_call *call, const struct id *about, const struct id *provider, uint64_t price_minor,
     struct bytes currency)
 {
-    if (service_checks_v3 (call) && ids_is_shared (call, about))
+    if (ids_is_shared (call, about))
         return price_minor;
     size_t mark = call->arena->used;
     struct bills bills;
     struct bill *bill = bills_load (call, about, &bills) ? bill_of (&bills, provider) : NULL;
-    if (bill != NULL && service_checks_v3 (call))
+    if (bill != NULL)
         change_currency (call, bill, currency);
     if (bill != NULL) {
         bill->price_minor = price_minor;
@@ -298,7 +297,7 @@ uint64_t bill_left_to_pay (struct service_call *call, const struct bill *bill)
 
 bool bill_check_total (struct service_call *call, uint64_t total_minor, const char *field)
 {
-    if (total_minor <= MINOR_UNITS_MAX || !service_checks_v3 (call))
+    if (total_minor <= MINOR_UNITS_MAX)
         return true;
     service_refuse_field (call, STATUS_INVALID_ARGUMENT, "TOTAL_TOO_LARGE",
         "the total is larger than can be charged; make several smaller bookings", field);
@@ -307,14 +306,9 @@ bool bill_check_total (struct service_call *call, uint64_t total_minor, const ch
 
 bool bill_check_id (struct service_call *call, const struct id *id, const char *field)
 {
-    if (!service_checks_v3 (call) || !ids_is_shared (call, id))
+    if (!ids_is_shared (call, id))
         return true;
     service_refuse_field (call, STATUS_FAILED_PRECONDITION, "ID_SHARED",
         "this id names several things, so no money is moved for it; ask an operator", field);
     return false;
-}
-
-bool bills_allow_change (struct service_call *call, const struct id *about, const char *field)
-{
-    return !call->screening || !bills_exist (call, about) || bill_check_id (call, about, field);
 }

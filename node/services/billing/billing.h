@@ -26,7 +26,7 @@
  *   3. The sum over all accounts of a shard is zero in each currency, after every entry. What is on its way to another shard is in the
  *      account `shards`, and the sum of these over all shards is what is done and not reported yet.
  *   4. An account's balance is the sum of its entries, which are numbered without a gap.
- *   5. From RULES_3 on, no step begins by itself for a booking whose id is shared (base/ids.h): its bills may be another's. Nothing
+ *   5. No step begins by itself for a booking whose id is shared (base/ids.h): its bills may be another's. Nothing
  *      counts as paid for it, and it takes no new payment. People still cancel and refund its payments one by one.
  */
 #ifndef MAITRED_NODE_SERVICES_BILLING_BILLING_H
@@ -63,13 +63,6 @@ void payment_end (
 
 /* True when a person has to look at the step: it was refused, or is to be done by hand. */
 bool payment_is_stuck (const struct payment *payment);
-
-/* Whether a reference to what is paid for is followed by its kind as well as its id. False only for entries of cluster version 2. */
-static inline bool payments_match_kind (const struct service_call *call)
-{
-    bool is_read = call->meta == NULL;
-    return (service_checks_v3 (call) || is_read) && !PLANTED (ID_OF_BOOKING_TAKEN);
-}
 
 /* True when the person made the payment, or it was made for their booking. */
 bool payment_is_of_person (const struct payment *payment, const struct id *person);
@@ -125,10 +118,6 @@ bool bill_check_total (struct service_call *call, uint64_t total_minor, const ch
 
 /* False after refusing (ID_SHARED) to move money for an id that names several things. */
 bool bill_check_id (struct service_call *call, const struct id *id, const char *field);
-
-/* False after refusing (ID_SHARED) to change a paid booking with a shared id while the cluster is at version 2, where the change
- * would move the other thing's money. */
-bool bills_allow_change (struct service_call *call, const struct id *about, const char *field);
 
 /* ---- the ledger: ledger.c */
 

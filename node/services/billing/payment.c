@@ -41,7 +41,7 @@ static void publish (struct service_call *call, const struct payment *payment, u
         .payment_state = payment->state,
         .has_receipt = receipt > 0,
         .receipt = receipt,
-        .has_alert = alert != 0 && call->rules >= RULES_3,
+        .has_alert = alert != 0,
         .alert = alert,
         .providers = &provider,
         .providers_count = payment->has_provider,
@@ -151,10 +151,9 @@ struct gathering {
 };
 
 /* The index has a payment under its customer, payer and provider, too, and does not say which of them an id is. */
-static bool is_wanted (
-    const struct service_call *call, const struct gathering *gathering, const struct payment *payment)
+static bool is_wanted (const struct gathering *gathering, const struct payment *payment)
 {
-    if (!payments_match_kind (call) || PLANTED (ID_OF_PROVIDER_TAKEN))
+    if (PLANTED (ID_OF_BOOKING_TAKEN) || PLANTED (ID_OF_PROVIDER_TAKEN))
         return true;
     return id_equal (&payment->about, gathering->about) && payment->kind == gathering->kind;
 }
@@ -169,7 +168,7 @@ static enum service_row gather_row (struct service_call *call, void *argument, c
         service_damage (call);
         return SERVICE_ROW_FULL;
     }
-    if (!is_wanted (call, gathering, payment))
+    if (!is_wanted (gathering, payment))
         return SERVICE_ROW_SKIPPED;
     gathering->count++;
     return SERVICE_ROW_TAKEN;

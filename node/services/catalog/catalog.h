@@ -40,7 +40,7 @@ void catalog_provider_replace (struct service_call *call, const struct put_provi
 void catalog_offer_replace (struct service_call *call, const struct put_offer_request *request);
 
 /* Adds the fields that a reply has and the stored record does not. */
-void catalog_offer_show (const struct service_call *call, struct offer *offer);
+void catalog_offer_show (struct offer *offer);
 
 /* Puts the offer and its head. */
 void catalog_offer_store (struct service_call *call, const struct offer *offer);

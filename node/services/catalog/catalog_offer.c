@@ -69,9 +69,8 @@ static void make_offer (struct service_call *call, const struct put_offer_reques
     if (request->has_bucket_kind)
         offer->bucket_kind = request->bucket_kind;
     bool same_kind = present != NULL && present->bucket_kind == offer->bucket_kind;
-    bool inherits = same_kind && call->rules < RULES_3; /* later, the request is complete: catalog_update.c */
-    offer->has_slot_minutes = request->has_slot_minutes || (inherits && present->has_slot_minutes);
-    offer->slot_minutes = request->has_slot_minutes ? request->slot_minutes : inherits ? present->slot_minutes : 0;
+    offer->has_slot_minutes = request->has_slot_minutes;
+    offer->slot_minutes = request->has_slot_minutes ? request->slot_minutes : 0;
     bool same_range = same_kind && present->slot_minutes == offer->slot_minutes &&
                       present->first_bucket == offer->first_bucket && present->last_bucket == offer->last_bucket;
     calendar_keep_past (call, offer, same_range ? present : NULL);

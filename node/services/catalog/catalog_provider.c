@@ -42,8 +42,7 @@ static void publish (struct service_call *call, struct feed_event *event, const 
     event->providers = &concerned;
     event->providers_count = 1;
     event->actor = call->principal.id;
-    if (call->rules >= RULES_2)
-        events_add (call, event);
+    events_add (call, event);
 }
 
 void catalog_offer_store (struct service_call *call, const struct offer *offer)
@@ -84,7 +83,8 @@ void catalog_offer_touch (struct service_call *call, struct offer *offer)
 void catalog_answer (struct service_call *call, const struct id *id, uint64_t version)
 {
     struct put_reply reply = {.id = *id, .version = version};
-    reply.has_cursor = events_behind (call, &reply.cursor);
+    reply.has_cursor = true;
+    reply.cursor = events_behind (call);
     service_reply_ok (call, &put_reply_type, &reply);
 }
 
@@ -240,7 +240,7 @@ static void remember_creator (struct service_call *call, const struct id *provid
 {
     struct short_name_state state = {.has_creator = true, .creator = call->principal.id};
     struct key key = key_entity (TABLE_SHORT_NAME_STATE, provider);
-    if (call->rules >= RULES_3 && !service_is_operator (call))
+    if (!service_is_operator (call))
         service_store (call, &key, &short_name_state_type, &state);
 }
 
@@ -263,7 +263,7 @@ static bool check_owner (
     struct service_call *call, const struct put_provider_request *request, const struct provider *present)
 {
     bool kept = present != NULL && present->has_owner && id_equal (&present->owner, &request->owner);
-    if (!service_checks_v3 (call) || !request->has_owner || !id_is_zero (&request->owner) || kept)
+    if (!request->has_owner || !id_is_zero (&request->owner) || kept)
         return true;
     service_refuse_field (
         call, STATUS_INVALID_ARGUMENT, "BAD_ID", "the owner's id is all zeros; give the id of a user", "owner");
@@ -327,22 +327,16 @@ void catalog_provider_replace (struct service_call *call, const struct put_provi
     };
     if (!put_mail (call, request, &provider))
         return;
-    bool inherits = exists && call->rules < RULES_3; /* later, the request is complete: catalog_update.c */
-    provider.has_zone = request->has_zone || (inherits && present.has_zone);
-    if (provider.has_zone)
-        provider.zone = request->has_zone ? request->zone : present.zone;
-    provider.has_opening = request->has_opening || (inherits && present.has_opening);
-    if (provider.has_opening)
-        provider.opening = request->has_opening ? request->opening : present.opening;
-    provider.has_delivery = request->has_delivery || (inherits && present.has_delivery);
-    if (provider.has_delivery)
-        provider.delivery = request->has_delivery ? request->delivery : present.delivery;
-    provider.has_tax_number = request->has_tax_number || (inherits && present.has_tax_number);
-    if (provider.has_tax_number)
-        provider.tax_number = request->has_tax_number ? request->tax_number : present.tax_number;
-    provider.has_mails_per_day = request->has_mails_per_day || (inherits && present.has_mails_per_day);
-    if (provider.has_mails_per_day)
-        provider.mails_per_day = request->has_mails_per_day ? request->mails_per_day : present.mails_per_day;
+    provider.has_zone = request->has_zone;
+    provider.zone = request->zone;
+    provider.has_opening = request->has_opening;
+    provider.opening = request->opening;
+    provider.has_delivery = request->has_delivery;
+    provider.delivery = request->delivery;
+    provider.has_tax_number = request->has_tax_number;
+    provider.tax_number = request->tax_number;
+    provider.has_mails_per_day = request->has_mails_per_day;
+    provider.mails_per_day = request->mails_per_day;
     /* Without a word on it the maker owns it, and a change leaves it as it is. */
     if (request->has_owner) {
         provider.owner = request->owner;

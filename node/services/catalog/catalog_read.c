@@ -6,10 +6,10 @@
 #include "node/services/gallery/gallery.h"
 #include "schemas/runtime/assert.h"
 
-void catalog_offer_show (const struct service_call *call, struct offer *offer)
+void catalog_offer_show (struct offer *offer)
 {
     offer->has_original = false;
-    offer->has_decimals = call->rules >= RULES_3;
+    offer->has_decimals = true;
     offer->decimals = offer_decimals (offer->currency);
 }
 
@@ -19,7 +19,7 @@ void catalog_get_read (struct service_call *call)
     struct catalog_get_reply reply = {0};
     reply.has_offer = catalog_offer_load (call, &request->id, &reply.offer);
     if (reply.has_offer)
-        catalog_offer_show (call, &reply.offer);
+        catalog_offer_show (&reply.offer);
     if (reply.has_offer) {
         contact_metadata_show_offer (call, &reply.offer);
         catalog_warnings_show (call, &reply.offer);
@@ -88,7 +88,7 @@ static enum service_row offer_row (struct service_call *call, void *argument, co
     gallery_show_offer (call, offer);
     if (!service_page_room (list->page, count, call->arena->used - before))
         return SERVICE_ROW_FULL;
-    catalog_offer_show (call, offer);
+    catalog_offer_show (offer);
     list->reply.offers_count++;
     return SERVICE_ROW_TAKEN;
 }

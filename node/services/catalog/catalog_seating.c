@@ -68,8 +68,7 @@ bool catalog_seating_plan_provider (struct service_call *call, const struct put_
 bool catalog_seating_plan_offer (
     struct service_call *call, const struct offer *offer, const struct offer *present, struct catalog_seating *plan)
 {
-    if (call->rules < RULES_3 || present == NULL ||
-        (offer->kind != OFFER_KIND_TABLE && present->kind != OFFER_KIND_TABLE) ||
+    if (present == NULL || (offer->kind != OFFER_KIND_TABLE && present->kind != OFFER_KIND_TABLE) ||
         (offer->kind == present->kind && offer->people == present->people) ||
         seating_rules_for (call, &offer->provider, 1).pacing == 0)
         return !call->damaged;

@@ -1,4 +1,4 @@
-/* Changes to a stored offer or provider. From RULES_3 on, a request changes only the fields that it names, so a client
+/* Changes to a stored offer or provider. A request changes only the fields that it names, so a client
  * cannot erase a field that it does not know. Each handler builds the complete put request from the stored record, the
  * names in `clear` and the fields given, in this order, and passes it to the code that checks and stores it. */
 #include "node/services/catalog/catalog.h"
@@ -135,7 +135,7 @@ void catalog_put_offer_apply (struct service_call *call)
     const struct put_offer_request *request = call->request;
     struct patch_offer_request given = {0};
     struct offer present;
-    if (call->rules >= RULES_3 && request->has_version && catalog_offer_load (call, &request->offer, &present) &&
+    if (request->has_version && catalog_offer_load (call, &request->offer, &present) &&
         request->version == present.version) {
         merge_fields (&patch_offer_request_type, &given, &put_offer_request_type, request);
         update_offer (call, &present, &given);
@@ -177,7 +177,7 @@ void catalog_put_provider_apply (struct service_call *call)
     struct put_provider_request whole = {0};
     struct patch_provider_request given = {0};
     struct provider present;
-    if (call->rules >= RULES_3 && request->has_version && catalog_provider_load (call, &request->provider, &present) &&
+    if (request->has_version && catalog_provider_load (call, &request->provider, &present) &&
         request->version == present.version) {
         merge_fields (&put_provider_request_type, &whole, &provider_type, &present);
         whole.has_group = false; /* a put names the group, from which the id was made, or is refused */

@@ -47,8 +47,6 @@ static void warn (struct offer *offer, const char *field, const char *message)
 
 void catalog_warnings_show (struct service_call *call, struct offer *offer)
 {
-    if (call->rules < RULES_3)
-        return;
     bool idle_terms = has_idle_terms (offer), always_open = misses_opening_hours (call, offer);
     if ((!idle_terms && !always_open) || !rights_may (call, &offer->provider, RIGHT_MANAGE))
         return;

@@ -1,6 +1,6 @@
 /* Charges that the staff post to a stay, such as the minibar, and fees that they waive.
  *
- * Module: node/services/charge, pure; internal to the services. From RULES_3 on.
+ * Module: node/services/charge, pure; internal to the services.
  *
  * Invariants
  *   1. A charge is a line of the reservation, so its total, bill, receipts and invoices all include it.

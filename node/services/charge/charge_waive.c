@@ -80,7 +80,8 @@ static void answer_left (struct service_call *call, const struct waiver *waiver)
         .has_fee_minor = true};
     for (size_t i = 0; i < waiver->count; i++)
         reply.fee_minor += reserve_fee_of (&waiver->booked, &waiver->providers[i]);
-    reply.has_cursor = events_behind (call, &reply.cursor);
+    reply.has_cursor = true;
+    reply.cursor = events_behind (call);
     service_reply_ok (call, &reserve_reply_type, &reply);
 }
 

@@ -62,7 +62,7 @@ void cluster_replace_node_apply (struct service_call *call)
             "the entry node says which replicas the node has; let maitre node replace ask it", "hosted");
         return;
     }
-    if (call->rules >= RULES_3 && !placement_remember (&record, &before, call->config->shard_count, call->arena)) {
+    if (!placement_remember (&record, &before, call->config->shard_count, call->arena)) {
         const struct placement_objection *objection = placement_objection (PLACEMENT_NO_MEMORY);
         service_refuse (call, objection->status, objection->reason, objection->message, NULL);
         return;
@@ -120,9 +120,8 @@ void cluster_note_moves_apply (struct service_call *call)
 
 void cluster_placement_read (struct service_call *call)
 {
-    struct placement_reply reply = {.placement = cluster_record_load (call),
-        .has_cluster_version = call->rules >= RULES_2,
-        .cluster_version = call->rules};
+    struct placement_reply reply = {
+        .placement = cluster_record_load (call), .has_cluster_version = true, .cluster_version = call->rules};
     service_reply_ok (call, &placement_reply_type, &reply);
 }
 

@@ -91,7 +91,7 @@ void cluster_keep_node_apply (struct service_call *call)
     if (!is_admin (call))
         return;
     struct placement record = cluster_record_load (call);
-    if (call->rules >= RULES_3 && !request->automatic && placement_replaces (&record, request->node)) {
+    if (!request->automatic && placement_replaces (&record, request->node)) {
         cancel_replacement (call, &record);
         return;
     }

@@ -30,8 +30,6 @@ bool contact_begin_reservation (
     struct contact given = request->contact;
     if (!contact_check_email (call, &reservation->email, "email") || !contact_check (call, &given))
         return false;
-    if (call->rules < RULES_3)
-        return true;
     if (reservation->has_email && given.has_email && !bytes_equal (given.email, reservation->email)) {
         service_refuse_field (call, STATUS_INVALID_ARGUMENT, "BAD_EMAIL",
             "email and contact.email are different addresses; give only contact.email", "email");
@@ -115,20 +113,17 @@ static struct bytes text_if (bool has, struct bytes text)
     return has ? text : (struct bytes){0};
 }
 
-void contact_show_reservation (const struct service_call *call, struct reservation *reservation)
+void contact_show_reservation (struct reservation *reservation)
 {
     reservation->has_updates = reservation->has_contact_ms = false;
-    if (call->rules >= RULES_3)
-        reservation->has_contact = add_old_fields (&reservation->contact,
-            text_if (reservation->has_note, reservation->note), text_if (reservation->has_email, reservation->email));
+    reservation->has_contact = add_old_fields (&reservation->contact,
+        text_if (reservation->has_note, reservation->note), text_if (reservation->has_email, reservation->email));
 }
 
-void contact_show_order (const struct service_call *call, struct order *order)
+void contact_show_order (struct order *order)
 {
     order->has_updates = false;
-    if (call->rules >= RULES_3)
-        order->has_contact =
-            add_old_fields (&order->contact, text_if (order->has_note, order->note), (struct bytes){0});
+    order->has_contact = add_old_fields (&order->contact, text_if (order->has_note, order->note), (struct bytes){0});
 }
 
 static bool reads_note (struct service_call *call, const struct reservation *reservation, const struct id *provider)
@@ -146,20 +141,18 @@ static struct bytes customer_name (struct service_call *call, const struct recei
     struct reservation reservation;
     struct order order;
     if (receipt->kind == BILL_KIND_ORDER && service_load (call, &key, &order_type, &order)) {
-        contact_show_order (call, &order);
+        contact_show_order (&order);
         return order.contact.name;
     }
     if (receipt->kind != BILL_KIND_RESERVATION || !service_load (call, &key, &reservation_type, &reservation))
         return (struct bytes){0};
     reservation.has_note = reservation.has_note && reads_note (call, &reservation, &receipt->provider);
-    contact_show_reservation (call, &reservation);
+    contact_show_reservation (&reservation);
     return reservation.contact.name;
 }
 
 void contact_show_receipt (struct service_call *call, struct receipt *receipt)
 {
-    if (call->rules < RULES_3)
-        return;
     uint8_t *copy = service_alloc (call, NAME_TEXT_LEN_MAX);
     size_t mark = call->arena->used;
     struct bytes name = customer_name (call, receipt);
@@ -205,10 +198,9 @@ bool contact_forget_reservation (struct service_call *call, struct reservation *
 
 bool contact_forget_order (struct service_call *call, struct order *order)
 {
-    bool postcode = order->has_postcode && call->rules >= RULES_3;
-    bool had = order->has_contact || order->has_note || order->has_address || postcode;
+    bool had = order->has_contact || order->has_note || order->has_address || order->has_postcode;
     order->has_contact = order->has_note = order->has_address = false;
-    order->has_postcode = order->has_postcode && !postcode;
+    order->has_postcode = false;
     for (size_t i = 0; i < order->history_count; i++)
         order->history[i].has_note = false;
     return contact_metadata_remove (call, &order->order, &order->customer) || had;

@@ -1,7 +1,6 @@
 /* The contact of a reservation or an order: who is coming, and how to reach them.
  *
  * Module: node/services/contact, pure; internal to the services. Texts are borrowed from the request or the record.
- * Contacts exist from RULES_3 on.
  *
  * Invariants
  *   1. A stored contact has no empty field and no white space around a field, and its e-mail address can be mailed.
@@ -53,8 +52,8 @@ bool contact_correct_reservation (
 bool contact_correct_order (const struct contact *change, struct order *order);
 
 /* For a reply, once what the caller may not see is removed: completes the contact from an old note and `email`. */
-void contact_show_reservation (const struct service_call *call, struct reservation *reservation);
-void contact_show_order (const struct service_call *call, struct order *order);
+void contact_show_reservation (struct reservation *reservation);
+void contact_show_order (struct order *order);
 
 /* For a receipt in a reply: the customer's name. Receipts do not store it, so it is corrected and erased with the booking. */
 struct receipt;

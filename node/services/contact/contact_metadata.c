@@ -26,7 +26,7 @@ bool contact_metadata_load (struct service_call *call, const struct id *object, 
 {
     struct key key = key_pair (TABLE_METADATA, object, party);
     struct metadata_record record;
-    bool found = call->rules >= RULES_3 && service_load (call, &key, &metadata_record_type, &record);
+    bool found = service_load (call, &key, &metadata_record_type, &record);
     *entries = found ? record.entries : NULL;
     *count = found ? record.entries_count : 0;
     return found;
@@ -109,7 +109,7 @@ void contact_metadata_commit (struct service_call *call, const struct contact_me
 bool contact_metadata_remove (struct service_call *call, const struct id *object, const struct id *party)
 {
     struct key key = key_pair (TABLE_METADATA, object, party);
-    if (call->rules < RULES_3 || !service_exists (call, &key))
+    if (!service_exists (call, &key))
         return false;
     service_remove (call, &key);
     return true;

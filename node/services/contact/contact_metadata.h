@@ -1,6 +1,6 @@
 /* Metadata: keys and values that programs attach to a reservation, an order or an offer.
  *
- * Module: node/services/contact, pure; internal to the services. Lists live in the call's arena. From RULES_3 on.
+ * Module: node/services/contact, pure; internal to the services. Lists live in the call's arena.
  *
  * Invariants
  *   1. Metadata belongs to one party: a provider, or a caller who acts for none (a customer or an agency). Each party

@@ -161,14 +161,12 @@ static uint64_t order_due (struct service_call *call, const struct order *order)
 
 void contact_retention_queue_reservation (struct service_call *call, const struct reservation *reservation)
 {
-    if (call->rules >= RULES_3)
-        queue (call, reservation_due (call, reservation), &reservation->reservation, JOB_RESERVATION);
+    queue (call, reservation_due (call, reservation), &reservation->reservation, JOB_RESERVATION);
 }
 
 void contact_retention_queue_order (struct service_call *call, const struct order *order)
 {
-    if (call->rules >= RULES_3)
-        queue (call, order_due (call, order), &order->order, JOB_ORDER);
+    queue (call, order_due (call, order), &order->order, JOB_ORDER);
 }
 
 /* ---- the queue */
@@ -292,8 +290,6 @@ static void scan (struct service_call *call, const struct row *row)
 
 void contact_retention_expire (struct service_call *call, uint64_t from_ms, uint64_t cut_ms)
 {
-    if (call->rules < RULES_3)
-        return;
     struct rows rows = {.max = CONTACT_RETENTION_ROWS_MAX, .cut_ms = cut_ms};
     rows.row = service_alloc (call, rows.max * sizeof *rows.row);
     read_due (call->state, from_ms, &rows);

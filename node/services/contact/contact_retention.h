@@ -1,6 +1,6 @@
 /* Makes reservations and orders anonymous once their provider's retention period (provider.contact_days) has passed.
  *
- * Module: node/services/contact, pure; internal to the services. From RULES_3 on.
+ * Module: node/services/contact, pure; internal to the services.
  *
  * TABLE_CONTACT_DUE is a queue of times at which to look at a record. Storing a record adds a row, and no row is removed
  * before its time: whether the record is due is decided when the row is taken. A new period queues a scan of all that the

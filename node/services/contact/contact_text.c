@@ -92,10 +92,8 @@ static bool is_language (struct bytes text)
 
 bool contact_check_email (struct service_call *call, struct bytes *email, const char *field)
 {
-    /* Cluster version 2 stores the address as it came, so there the spaces around it are a fault. */
-    if (call->rules >= RULES_3)
-        *email = trim (*email);
-    if (!service_checks_v3 (call) || email->len == 0 || is_email (*email))
+    *email = trim (*email);
+    if (email->len == 0 || is_email (*email))
         return true;
     service_refuse_field (call, STATUS_INVALID_ARGUMENT, "BAD_EMAIL",
         is_ascii (*email) ? "this is not an e-mail address; write it like ann@example.com"

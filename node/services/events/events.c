@@ -18,7 +18,6 @@ static struct key event_key (uint64_t seq)
 
 void events_add (struct service_call *call, struct feed_event *event)
 {
-    maitre_assert (call->rules >= RULES_2);
     maitre_assert (event->version >= 1);
     maitre_assert (
         event->providers_count >= 1 || event->kind == FEED_KIND_CONVERSATION || event->kind == FEED_KIND_PAYMENT);
@@ -49,7 +48,7 @@ void events_stock (struct service_call *call, const struct offer_head *head, boo
         .first = first,
         .has_last = true,
         .last = last};
-    if (sold ? call->rules >= RULES_3 : call->rules >= RULES_2 && !PLANTED (FEED_FREED_UNHEARD))
+    if (sold || !PLANTED (FEED_FREED_UNHEARD))
         events_note (call, &event, &head->provider);
 }
 
@@ -128,7 +127,7 @@ static uint64_t time_of (struct state *state, uint64_t seq)
 uint64_t events_deadline (const struct services_config *config, struct state *state, const struct service_meta *meta)
 {
     uint64_t count = meta->events_last + 1 - meta->events_first;
-    if (meta->rules < RULES_2 || count == 0)
+    if (count == 0)
         return UINT64_MAX;
     if (count > most (config))
         return 0;

@@ -3,7 +3,7 @@
  * Room: node/services/events, pure; internal to the services. Ownership: everything is borrowed or in the call's arena.
  *
  * The log is the outbox: the row is put by the entry that makes the change, whoever caused it, so that nothing is published that did
- * not happen and nothing happens unheard. From RULES_2 on.
+ * not happen and nothing happens unheard.
  *
  * Invariants
  *   1. TABLE_EVENT holds exactly the events meta.events_first .. meta.events_last, with log times that never go back.
@@ -52,8 +52,8 @@ uint64_t events_cut (
 
 struct bytes events_cursor (struct service_call *call, uint64_t next);
 
-/* For the answer to a change: behind all that it changed. False before there is a feed. */
-bool events_behind (struct service_call *call, struct bytes *cursor);
+/* For the answer to a change: behind all that it changed. */
+struct bytes events_behind (struct service_call *call);
 
 /* The next event that a cursor stands for. False after refusing: BAD_CURSOR, OTHER_CLUSTER, OTHER_SHARD, CURSOR_AHEAD, COMPACTED. */
 bool events_cursor_open (

@@ -16,14 +16,6 @@ size_t services_cursor (uint32_t shard, uint64_t cluster, uint8_t out[SERVICES_C
     return feed_cursor_write ((struct feed_cursor){.shard = shard, .cluster = cluster, .next = 1}, out).len;
 }
 
-bool events_behind (struct service_call *call, struct bytes *cursor)
-{
-    if (call->rules < RULES_2)
-        return false;
-    *cursor = events_cursor (call, call->meta->events_last + 1);
-    return true;
-}
-
 static void refuse (struct service_call *call, enum status status, const char *reason, const char *message)
 {
     service_refuse_field (call, status, reason, message, "cursor");
@@ -85,4 +77,9 @@ enum status services_cursor_shard (struct bytes cursor, uint64_t cluster, uint32
         return STATUS_NOT_FOUND;
     *shard = position.shard;
     return STATUS_OK;
+}
+
+struct bytes events_behind (struct service_call *call)
+{
+    return events_cursor (call, call->meta->events_last + 1);
 }

@@ -1,7 +1,6 @@
 #include "node/services/frame/admit.h"
 
 #include "schemas/generated/auth.h"
-#include "schemas/generated/work.h"
 #include "schemas/runtime/assert.h"
 #include "schemas/runtime/placement_hash.h"
 
@@ -21,36 +20,13 @@ bool call_routes_here (struct service_call *call)
     return true;
 }
 
-bool call_has_v3_value (const struct service_call *call)
-{
-    if (call->method->number == METHOD_NUMBER_AUTH_CREATE_API_KEY) {
-        const struct create_api_key_request *request = call->request;
-        return request->has_scope && request->scope == KEY_SCOPE_BACKUP;
-    }
-    if (call->method->number == METHOD_NUMBER_HOOK_PUT) {
-        const struct put_hook_request *request = call->request;
-        for (size_t i = 0; i < request->kinds_count; i++) {
-            if (request->kinds[i] == FEED_KIND_SOLD)
-                return true;
-        }
-    }
-    return false;
-}
-
 /* What older releases do not know waits until no node runs one. */
 static bool is_in_force (struct service_call *call)
 {
     struct codec_error error = {.path = ""};
-    if (call->method->rules <= call->rules && (call->rules >= RULES_3 || !call_has_v3_value (call)) &&
+    if (call->method->rules <= call->rules &&
         codec_within_rules (call->method->request, call->request, call->rules, &error))
         return true;
-    /* The node that added this field is past the upgrade, and this shard is about to follow it. */
-    if (call->index == 0 && strcmp (error.path, "contact_defaults") == 0) {
-        service_refuse (call, STATUS_UNAVAILABLE, "NO_LEADER",
-            "the shard is changing to the cluster's new version; send the same request id again", NULL);
-        call->reply->retry_after_ms = 50;
-        return false;
-    }
     const char *field = service_text (call, error.path, NULL, NULL, NULL, NULL, NULL);
     struct refusal refusal = {.has_field = field[0] != '\0', .field = bytes_text (field)};
     service_refuse (call, STATUS_UNIMPLEMENTED, "UPGRADE_PENDING", SERVICES_UPGRADE_PENDING, &refusal);

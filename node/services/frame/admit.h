@@ -11,7 +11,4 @@ bool call_routes_here (struct service_call *call);
  * refusing. */
 bool call_admit (struct service_call *call, const struct service_method *handlers);
 
-/* Whether the request has a value that cluster version 3 added to an older enumeration. The schema cannot mark those. */
-bool call_has_v3_value (const struct service_call *call);
-
 #endif

@@ -1,4 +1,4 @@
-/* One committed entry: the frame around every command, and the housekeeping kinds. */
+/* One command, as its leader runs it: the frame around every command, and the housekeeping kinds. */
 #include "node/services/services.h"
 
 #include "node/services/contact/contact_retention.h"
@@ -20,18 +20,11 @@
 #include "node/services/txn/txn.h"
 #include "schemas/runtime/assert.h"
 
-/* A number that this build does not know is a newer release's: nothing may be applied by guesswork. */
-static enum status apply_raise (struct service_call *call, uint64_t known, const struct log_entry *entry)
+static enum status apply_raise (struct service_call *call, const struct log_entry *entry)
 {
     struct service_meta *meta = call->meta;
     if (!entry->has_rules)
         return STATUS_DATA_LOSS;
-    if (entry->rules > known)
-        return STATUS_UNIMPLEMENTED;
-    if (meta->rules < RULES_3 && entry->rules >= RULES_3) {
-        reserve_lookup_begin (call);
-        order_lookup_begin (call);
-    }
     if (entry->rules > meta->rules)
         meta->rules = entry->rules;
     return STATUS_OK;
@@ -60,8 +53,6 @@ static enum status apply_command (struct service_call *call, const struct log_en
     call->request = request;
     if (codec_decode (call->method->request, entry->body, CODEC_STRICT, call->arena, request, NULL) != STATUS_OK)
         return STATUS_DATA_LOSS;
-    /* A refused request is logged too, and an earlier release stops at an entry that it cannot decode. */
-    call->reply->aborts_v2 = call->rules < RULES_3 && call_has_v3_value (call);
     if (handlers->guard != NULL && !handlers->guard (call))
         return call->damaged ? STATUS_DATA_LOSS : STATUS_OK;
     maitre_assert (!call->answered);
@@ -82,8 +73,7 @@ static enum status apply_command (struct service_call *call, const struct log_en
 
 static enum status apply_housekeeping (struct service_call *call, const struct log_entry *entry)
 {
-    if (!entry->has_cut || (entry->kind >= LOG_KIND_DROP_EVENTS && call->rules < RULES_2) ||
-        ((entry->has_from || entry->kind == LOG_KIND_INDEX_RESERVATIONS) && call->rules < RULES_3))
+    if (!entry->has_cut)
         return STATUS_DATA_LOSS;
     uint64_t cut_ms = entry->cut < call->time_ms ? entry->cut : call->time_ms;
     maitre_assert (cut_ms <= call->time_ms);
@@ -105,9 +95,10 @@ static enum status apply_housekeeping (struct service_call *call, const struct l
         places_told (call, entry->cut);
     } else if (entry->kind == LOG_KIND_DROP_MESSAGES) {
         message_drop (call, cut_ms);
-    } else {
-        maitre_assert (entry->kind == LOG_KIND_DROP_RECORDS);
+    } else if (entry->kind == LOG_KIND_DROP_RECORDS) {
         outcomes_drop (call, entry->cut);
+    } else if (entry->kind != LOG_KIND_COMPARE) {
+        return STATUS_DATA_LOSS;
     }
     maitre_assert (!call->answered);
     return STATUS_OK;
@@ -140,11 +131,6 @@ enum status services_apply (const struct services_config *config, struct state *
     struct service_meta meta;
     if (!outcomes_meta_load (state, &meta))
         return STATUS_DATA_LOSS;
-    uint64_t known = config->rules_known != 0 ? config->rules_known : RULES_NEWEST;
-    if (meta.rules > known)
-        return STATUS_UNIMPLEMENTED;
-    if (PLANTED (V1_RULES_OF_THE_BINARY))
-        meta.rules = known;
     /* Log time never goes back, whatever a leader stamped (X4). */
     if (entry.time_ms > meta.log_time_ms)
         meta.log_time_ms = entry.time_ms;
@@ -165,17 +151,16 @@ enum status services_apply (const struct services_config *config, struct state *
         .freed = &freed,
         .stock_changed = portal_stock_changed,
         .redacted = reserve_lookup_store,
-        .sale_changed = meta.rules >= RULES_3 ? receipt_follow : NULL,
+        .sale_changed = receipt_follow,
         .money_moved = receipt_for_step,
         .balance_after_refunds = receipt_balance_after_refunds,
-        .screening = config->screening,
     };
     enum status status = entry.kind == LOG_KIND_COMMAND ? apply_command (&call, &entry)
-                         : entry.kind == LOG_KIND_RAISE ? apply_raise (&call, known, &entry)
+                         : entry.kind == LOG_KIND_RAISE ? apply_raise (&call, &entry)
                                                         : apply_housekeeping (&call, &entry);
     if (status == STATUS_OK && freed.count > 0)
         claim_for_portals (&call);
-    if (status == STATUS_OK && (call.has_room || (entry.kind == LOG_KIND_EXPIRE && meta.rules >= RULES_2)))
+    if (status == STATUS_OK && (call.has_room || entry.kind == LOG_KIND_EXPIRE))
         waiting_serve (&call);
     maitre_assert (meta.log_time_ms == call.time_ms);
     maitre_assert (status != STATUS_OK || call.answered == (entry.kind == LOG_KIND_COMMAND));
@@ -211,7 +196,6 @@ enum status services_encode_command (const struct method *method, const struct p
 
 enum status services_encode_raise (uint64_t rules, uint8_t *out, size_t out_size, size_t *out_len)
 {
-    maitre_assert (rules > RULES_1);
     struct log_entry entry = {.kind = LOG_KIND_RAISE, .has_rules = true, .rules = rules};
     return codec_encode (&log_entry_type, &entry, out, out_size, out_len);
 }

@@ -2,8 +2,6 @@
 #include "node/services/pricing/promotion.h"
 #include "node/services/services.h"
 
-#include <stdlib.h>
-
 #include "node/services/address/address.h"
 #include "node/services/auth/auth.h"
 #include "node/services/catalog/catalog.h"
@@ -36,7 +34,7 @@ static service_recount *const parts[] = {outcomes_recount, outcomes_keys_recount
     pay_recount, invoice_recount, receipt_recount, message_recount, events_recount, places_recount, work_recount,
     menu_recount, address_recount};
 
-bool services_check_in (
+bool services_check (
     const struct services_config *config, struct state *state, struct arena *arena, char *drift, size_t drift_size)
 {
     maitre_assert (arena->size - arena->used >= SERVICES_CHECK_ARENA_BYTES);
@@ -47,15 +45,4 @@ bool services_check_in (
     call.rules = meta.rules;
     call.time_ms = meta.log_time_ms;
     return recount_run (&call, parts, call.damaged ? 0 : sizeof parts / sizeof *parts, drift, drift_size);
-}
-
-bool services_check (const struct services_config *config, struct state *state, char *drift, size_t drift_size)
-{
-    struct arena arena;
-    uint8_t *memory = malloc (SERVICES_CHECK_ARENA_BYTES);
-    maitre_assert (memory != NULL);
-    arena_init (&arena, memory, SERVICES_CHECK_ARENA_BYTES);
-    bool clean = services_check_in (config, state, &arena, drift, drift_size);
-    free (memory);
-    return clean;
 }

@@ -42,9 +42,7 @@ static uint64_t deadline_of (const struct services_config *config, struct state 
     case LOG_KIND_DROP_RECORDS:
         return outcomes_deadline (config, state, meta);
     case LOG_KIND_INDEX_RESERVATIONS:
-        return meta->rules < RULES_3 || (reserve_lookup_is_complete (state) && order_lookup_is_complete (state))
-                   ? UINT64_MAX
-                   : 0;
+        return reserve_lookup_is_complete (state) && order_lookup_is_complete (state) ? UINT64_MAX : 0;
     case LOG_KIND_DROP_EVENTS:
         return events_deadline (config, state, meta);
     default:
@@ -52,7 +50,7 @@ static uint64_t deadline_of (const struct services_config *config, struct state 
     }
 }
 
-uint64_t services_next_deadline_except (
+uint64_t services_next_deadline (
     const struct services_config *config, struct state *state, const struct services_deferred *deferred)
 {
     struct service_meta meta;
@@ -64,7 +62,7 @@ uint64_t services_next_deadline_except (
     return due_ms;
 }
 
-void services_stamp_entry (const struct services_deferred *deferred, uint64_t time_ms, struct log_entry *entry)
+static void stamp_entry (const struct services_deferred *deferred, uint64_t time_ms, struct log_entry *entry)
 {
     *entry = (struct log_entry){.kind = LOG_KIND_EXPIRE,
         .time_ms = time_ms,
@@ -74,7 +72,7 @@ void services_stamp_entry (const struct services_deferred *deferred, uint64_t ti
         .from = deferred->expire_from_ms};
 }
 
-bool services_due_entry (const struct services_config *config, struct state *state,
+static bool due_entry (const struct services_config *config, struct state *state,
     const struct services_deferred *deferred, uint64_t time_ms, struct log_entry *entry)
 {
     struct service_meta meta;
@@ -85,7 +83,7 @@ bool services_due_entry (const struct services_config *config, struct state *sta
         if (due_ms > time_ms)
             continue;
         if (kind == LOG_KIND_EXPIRE) {
-            services_stamp_entry (deferred, time_ms, entry);
+            stamp_entry (deferred, time_ms, entry);
             if (due_ms < deferred->singly_before_ms)
                 entry->cut = due_ms;
             return true;
@@ -101,29 +99,31 @@ bool services_due_entry (const struct services_config *config, struct state *sta
     return false;
 }
 
-void services_defer (struct state *state, const struct log_entry *failed, struct services_deferred *deferred)
-{
-    struct service_meta meta;
-    uint64_t first_ms = failed->kind == LOG_KIND_EXPIRE && outcomes_meta_load (state, &meta)
-                            ? expire_deadline (state, &meta, deferred->expire_from_ms)
-                            : UINT64_MAX;
-    if (first_ms == UINT64_MAX || first_ms > failed->cut || (first_ms == failed->cut && meta.rules < RULES_3))
-        deferred->kinds |= 1U << failed->kind;
-    else if (first_ms < failed->cut)
-        deferred->singly_before_ms = failed->cut + 1;
-    else
-        deferred->expire_from_ms = first_ms + 1;
-}
-
-uint64_t services_next_deadline (const struct services_config *config, struct state *state)
-{
-    return services_next_deadline_except (config, state, &(struct services_deferred){0});
-}
-
-bool services_encode_due (const struct services_config *config, struct state *state, uint64_t time_ms, uint8_t *out,
-    size_t out_size, size_t *out_len)
+size_t services_timer (const struct services_config *config, struct state *state,
+    const struct services_deferred *deferred, uint64_t time_ms, uint8_t out[RULE_SET_TIMER_BYTES_MAX])
 {
     struct log_entry entry;
-    return services_due_entry (config, state, &(struct services_deferred){0}, time_ms, &entry) &&
-           codec_encode (&log_entry_type, &entry, out, out_size, out_len) == STATUS_OK;
+    size_t len = 0;
+    if (!due_entry (config, state, deferred, time_ms, &entry))
+        stamp_entry (deferred, time_ms, &entry);
+    enum status status = codec_encode (&log_entry_type, &entry, out, RULE_SET_TIMER_BYTES_MAX, &len);
+    maitre_assert (status == STATUS_OK);
+    return len;
+}
+
+void services_defer (struct state *state, struct bytes failed_timer, struct services_deferred *deferred)
+{
+    struct log_entry failed;
+    enum status status = codec_decode (&log_entry_type, failed_timer, CODEC_STRICT, NULL, &failed, NULL);
+    maitre_assert (status == STATUS_OK);
+    struct service_meta meta;
+    uint64_t first_ms = failed.kind == LOG_KIND_EXPIRE && outcomes_meta_load (state, &meta)
+                            ? expire_deadline (state, &meta, deferred->expire_from_ms)
+                            : UINT64_MAX;
+    if (first_ms == UINT64_MAX || first_ms > failed.cut)
+        deferred->kinds |= 1U << failed.kind;
+    else if (first_ms < failed.cut)
+        deferred->singly_before_ms = failed.cut + 1;
+    else
+        deferred->expire_from_ms = first_ms + 1;
 }

@@ -39,24 +39,23 @@ static void finish (struct service_call *call)
     maitre_assert (call->reply->status == STATUS_DATA_LOSS);
 }
 
-static void run_read (const struct services_config *config, struct state *state, const struct method *method,
-    const struct principal *principal, struct bytes body, const struct services_watch *watch,
-    const struct services_votes *votes, struct avail_index *index, uint64_t log_time_ms, struct arena *arena,
-    struct services_reply *reply)
+static void run_read (const struct read_input *input, struct state *state, struct avail_index *index,
+    struct arena *arena, struct services_reply *reply)
 {
     maitre_assert (arena->size - arena->used >= SERVICES_ARENA_BYTES_MIN);
+    const struct method *method = input->method;
     *reply = (struct services_reply){0};
     struct service_call call = {
-        .config = config,
+        .config = input->config,
         .state = state,
         .arena = arena,
         .reply = reply,
         .method = method,
-        .principal = *principal,
-        .time_ms = log_time_ms,
-        .body = body,
-        .watch = watch,
-        .votes = votes,
+        .principal = input->principal,
+        .time_ms = input->time_ms,
+        .body = input->body,
+        .watch = input->watch,
+        .votes = input->votes,
         .balance_after_refunds = receipt_balance_after_refunds,
         .rules = services_rules (state),
     };
@@ -79,32 +78,22 @@ static void run_read (const struct services_config *config, struct state *state,
     maitre_assert (!reply->replayed);
 }
 
-void services_read (const struct services_config *config, struct state *state, const struct method *method,
-    const struct principal *principal, struct bytes body, uint64_t log_time_ms, struct arena *arena,
-    struct services_reply *reply)
+bool services_read (
+    const struct read_input *input, struct state *state, struct arena *arena, struct services_reply *reply)
 {
-    run_read (config, state, method, principal, body, NULL, NULL, NULL, log_time_ms, arena, reply);
-}
-
-void services_read_on (const struct services_config *config, struct state *state, const struct method *method,
-    const struct principal *principal, struct bytes body, const struct services_watch *watch, uint64_t log_time_ms,
-    struct arena *arena, struct services_reply *reply)
-{
-    run_read (config, state, method, principal, body, watch, NULL, NULL, log_time_ms, arena, reply);
-}
-
-void services_read_voted (const struct services_config *config, struct state *state, const struct method *method,
-    const struct principal *principal, struct bytes body, const struct services_votes *votes, uint64_t log_time_ms,
-    struct arena *arena, struct services_reply *reply)
-{
-    run_read (config, state, method, principal, body, NULL, votes, NULL, log_time_ms, arena, reply);
+    run_read (input, state, NULL, arena, reply);
+    return true;
 }
 
 void services_read_search (const struct avail_source *source, const struct principal *principal, struct bytes body,
     struct arena *arena, struct services_reply *reply)
 {
-    run_read (source->config, source->state, method_by_number (METHOD_NUMBER_AVAIL_SEARCH), principal, body, NULL, NULL,
-        source->index, source->time_ms, arena, reply);
+    const struct read_input input = {.config = source->config,
+        .method = method_by_number (METHOD_NUMBER_AVAIL_SEARCH),
+        .principal = *principal,
+        .body = body,
+        .time_ms = source->time_ms};
+    run_read (&input, source->state, source->index, arena, reply);
 }
 
 void services_prepare (const struct services_config *config, struct state *state, const struct method *method,

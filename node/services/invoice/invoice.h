@@ -1,6 +1,6 @@
 /* Invoices and credit notes: what a provider has sold in one reservation or order, as a numbered document.
  *
- * Module: node/services/invoice, pure; internal to the services. From RULES_3 on. What is loaded lives in the call's arena.
+ * Module: node/services/invoice, pure; internal to the services. What is loaded lives in the call's arena.
  *
  * An invoice is open until a credit note reverses it. A new invoice lists what the booking's open invoices do not, so a
  * charge that is posted later gets an invoice of its own. When a booking changes so that an open invoice lists something

@@ -60,7 +60,7 @@ void members_follow_owner (struct service_call *call, struct provider *provider,
 {
     struct id ids[MEMBERS_MAX + 1];
     /* One that is older than memberships stays so: a new name must not lock its kitchen out. */
-    if (call->rules < RULES_2 || !provider->has_owner || (before != NULL && !before->has_members))
+    if (!provider->has_owner || (before != NULL && !before->has_members))
         return;
     if (before != NULL && before->has_owner && !id_equal (&before->owner, &provider->owner)) {
         struct key key = key_pair (TABLE_MEMBER, &provider->provider, &before->owner);
@@ -196,7 +196,7 @@ void members_remove_apply (struct service_call *call)
         !choose (call, request->has_login, request->login, request->has_member, &request->member, &login, &who))
         return;
     size_t count = members_gather (call, &request->provider, ids);
-    if (request->has_login && call->rules >= RULES_3)
+    if (request->has_login)
         who = auth_login_user (login, ids, count);
     if (provider.has_owner && id_equal (&who, &provider.owner)) {
         refuse_owner (call);

@@ -3,7 +3,7 @@
  * Room: node/services/members, pure; internal to the services.
  *
  * Invariants (members_recount)
- *   1. A provider's record counts its rows. One that was made below RULES_2 has neither count nor rows until the first are added.
+ *   1. A provider's record counts its rows. One that was made below cluster version 2 has neither count nor rows until the first are added.
  *   2. Whom the record names as owner is among them, as an owner.
  */
 #ifndef MAITRED_NODE_SERVICES_MEMBERS_MEMBERS_H

@@ -141,7 +141,7 @@ bool order_is_for_sale (struct service_call *call, const struct order_line *line
 
 struct order_line *order_copy_lines (struct service_call *call, const struct order_line *lines, size_t count);
 
-/* From cluster version 3 on, puts the name of the dish into a refusal that is about one of these lines. It does nothing
+/* Puts the name of the dish into a refusal that is about one of these lines. It does nothing
  * after any other answer. */
 void order_name_dish (struct service_call *call, const struct order_line *lines, size_t count);
 
@@ -202,7 +202,7 @@ uint64_t order_handovers (const struct provider *provider);
 bool order_set_handover (struct service_call *call, const struct provider *provider,
     const struct order_place_request *request, struct order *order);
 
-/* ---- order_guest.c: customers without an account, from RULES_3 on. The checks pass for all other callers */
+/* ---- order_guest.c: customers without an account. The checks pass for all other callers */
 
 #define ORDER_GUEST_PORTIONS_MAX 50
 

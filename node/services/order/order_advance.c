@@ -60,13 +60,14 @@ void order_reply (struct service_call *call, const struct order *order)
         .number = order->number,
         .has_day = order->has_day,
         .day = order->day,
-        .has_promised_ms = order->has_promised_ms && call->rules >= RULES_3,
+        .has_promised_ms = order->has_promised_ms,
         .promised_ms = order->promised_ms,
         .has_due_minor = shown.has_due_minor,
         .due_minor = shown.due_minor,
         .has_decimals = shown.has_decimals,
         .decimals = shown.decimals};
-    reply.has_cursor = events_behind (call, &reply.cursor);
+    reply.has_cursor = true;
+    reply.cursor = events_behind (call);
     service_reply_ok (call, &order_reply_type, &reply);
 }
 

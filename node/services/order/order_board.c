@@ -55,8 +55,6 @@ static bool visit_last_number (void *argument, struct bytes key, struct bytes va
 
 void order_board_add (struct service_call *call, struct order *order, uint64_t day)
 {
-    if (call->rules < RULES_3)
-        return;
     struct key from = day_prefix (&order->provider, day), to = from;
     uint64_t last = 0;
     key_after_prefix (&to);

@@ -213,7 +213,7 @@ static void change_lines (struct service_call *call)
             "what is new is priced in another currency; place another order for it");
         return;
     }
-    if (change.added_count > 0 && service_checks_v3 (call) && !order_timing_check (call, &kitchen, &timing))
+    if (change.added_count > 0 && !order_timing_check (call, &kitchen, &timing))
         return;
     struct order changed = order;
     set_lines (call, &changed, &change, heads);
@@ -222,8 +222,7 @@ static void change_lines (struct service_call *call)
     if (!bill_check_total (call, changed.total_minor, "lines") || !is_agreed (call, &order, &changed, parts) ||
         !exchange_stock (call, &order, &change, &changed, heads, timing.day))
         return;
-    if (call->rules >= RULES_3)
-        merge_lines (&changed, change.kept_count);
+    merge_lines (&changed, change.kept_count);
     order_change (call, &changed, changed.state, &call->principal.id, bytes_of (NULL, 0));
     changed.history[changed.history_count - 1].has_total_minor = true;
     changed.history[changed.history_count - 1].total_minor = changed.total_minor;

@@ -57,8 +57,7 @@ static void follow_bill (struct service_call *call, const struct order *order)
 
 void order_store (struct service_call *call, const struct order *order)
 {
-    if (call->rules >= RULES_2)
-        publish (call, order);
+    publish (call, order);
     struct key key = key_entity (TABLE_ORDER, &order->order);
     service_store (call, &key, &order_type, order);
     contact_retention_queue_order (call, order);
@@ -90,8 +89,6 @@ void order_owes (const struct order *order, struct bill *bill)
 void order_show_due (struct service_call *call, struct order *order)
 {
     struct bill bill;
-    if (call->rules < RULES_3)
-        return;
     order_owes (order, &bill);
     order->has_due_minor = order->has_decimals = order->has_due_ms = true;
     order->due_ms = order_due_time (order);
@@ -117,9 +114,9 @@ unsigned order_parts (struct service_call *call, const struct order *order)
     if ((rights & RIGHT_ORDERS) != 0)
         parts |= ORDER_PART_PROVIDER;
     if (id_equal (&caller->id, &order->customer) ||
-        (id_equal (&caller->id, &order->actor) && (call->rules < RULES_2 || (rights & RIGHT_FOR_OTHERS) != 0)))
+        (id_equal (&caller->id, &order->actor) && (rights & RIGHT_FOR_OTHERS) != 0))
         parts |= ORDER_PART_CUSTOMER;
-    if (order->has_courier && id_equal (&caller->id, &order->courier) && rights_still_delivers (call, rights))
+    if (order->has_courier && id_equal (&caller->id, &order->courier) && rights_still_delivers (rights))
         parts |= ORDER_PART_COURIER;
     if ((rights & RIGHT_DELIVER) != 0 && (!order->has_handover || order->handover == HANDOVER_DELIVERY))
         parts |= ORDER_PART_ANY_COURIER;
@@ -136,12 +133,12 @@ bool order_visible (unsigned parts, const struct order *order)
 
 void order_show (struct service_call *call, struct order *order, unsigned parts)
 {
-    if (call->rules >= RULES_3 && !order->has_handover) {
+    if (!order->has_handover) {
         bool brought = order->has_delivery_minor || (order->has_address && order->address.len > 0);
         order->has_handover = true;
         order->handover = brought ? HANDOVER_DELIVERY : HANDOVER_COLLECTION;
     }
-    contact_show_order (call, order);
+    contact_show_order (order);
     if ((parts & (ORDER_PART_CUSTOMER | ORDER_PART_PROVIDER | ORDER_PART_OPERATOR)) != 0) {
         contact_metadata_show_order (call, order);
         return;
@@ -159,7 +156,7 @@ bool order_open (struct service_call *call, const struct id *id, struct order *o
         *parts = order_parts (call, order);
         if (order_visible (*parts, order)) {
             maitre_assert (*parts != 0);
-            return bills_allow_change (call, id, "order");
+            return true;
         }
     }
     /* To a stranger an order that is not his looks like none: ids must not be worth guessing. */

@@ -39,7 +39,7 @@ bool order_guest_may_have (
     struct service_call *call, const struct provider *provider, const struct order_line *lines, size_t count)
 {
     uint64_t portions = 0;
-    if (!rights_is_guest (call) || call->rules < RULES_3)
+    if (!rights_is_guest (call))
         return true;
     if (!provider->menu.has_guest_orders) {
         rights_refuse_guest (call);

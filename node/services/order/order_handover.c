@@ -41,8 +41,6 @@ static bool skips_areas (const struct provider *provider, const struct order_pla
 bool order_set_handover (struct service_call *call, const struct provider *provider,
     const struct order_place_request *request, struct order *order)
 {
-    if (call->rules < RULES_3)
-        return true;
     uint64_t handover = request->has_handover                            ? request->handover
                         : has_address (request) || request->has_postcode ? HANDOVER_DELIVERY
                         : request->has_table                             ? HANDOVER_TABLE

@@ -171,7 +171,7 @@ static const char *shut_message (struct service_call *call, const struct order_k
 bool order_timing_check (
     struct service_call *call, const struct order_kitchen *kitchen, const struct order_timing *timing)
 {
-    if (call->rules < RULES_2 || find_obstacle (call, kitchen, timing, false) == OBSTACLE_NONE)
+    if (find_obstacle (call, kitchen, timing, false) == OBSTACLE_NONE)
         return true;
     bool staff = rights_may (call, &kitchen->provider.provider, RIGHT_ORDERS);
     enum obstacle obstacle = find_obstacle (call, kitchen, timing, staff);
@@ -182,7 +182,7 @@ bool order_timing_check (
         .field = BYTES_LITERAL ("wanted_ms"),
         .has_opens_ms = opens_ms != UINT64_MAX && obstacle != OBSTACLE_TOO_FAR_AHEAD,
         .opens_ms = opens_ms + (timing->chosen ? kitchen->ready_ms : 0)};
-    bool names_time = call->rules >= RULES_3 && obstacle == OBSTACLE_SHUT && refusal.has_opens_ms;
+    bool names_time = obstacle == OBSTACLE_SHUT && refusal.has_opens_ms;
     service_refuse (call, STATUS_FAILED_PRECONDITION, reasons[obstacle],
         names_time ? shut_message (call, kitchen, timing, refusal.opens_ms) : message_of (obstacle, kitchen, timing),
         &refusal);

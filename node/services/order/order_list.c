@@ -36,13 +36,13 @@ static bool may_list (struct service_call *call, struct listing *list)
     list->partner = rights_is_machine (call) && !service_is_operator (call);
     if (service_is_operator (call) || list->partner || (list->customer != NULL && id_equal (list->customer, self)))
         return true;
-    list->looks = call->rules >= RULES_2;
+    list->looks = true;
     if (request->has_courier && id_equal (&request->courier, self))
         return true;
     if (!request->has_provider)
         return (call->principal.roles & ROLE_STAFF) != 0;
     /* The shards that are not the provider's have nothing to say, not even no. */
-    unsigned rights = RIGHT_ORDERS | (list->looks ? RIGHT_DELIVER : 0);
+    unsigned rights = RIGHT_ORDERS | RIGHT_DELIVER;
     return !service_is_local (call, &request->provider) || (rights_of (call, &request->provider) & rights) != 0;
 }
 

@@ -44,14 +44,6 @@ static bool load_position (struct state *state, struct id *position)
     return state_get (state, key_of (&key), &stored) && key_read_id (stored, 0, position);
 }
 
-void order_lookup_begin (struct service_call *call)
-{
-    struct key key = key_table (TABLE_ORDER_BACKFILL);
-    struct batch batch = batch_read (call, &(struct id){0}, 1);
-    if (batch.count > 0)
-        state_put (call->state, key_of (&key), id_bytes (&batch.ids[0]));
-}
-
 void order_lookup_backfill (struct service_call *call)
 {
     struct key key = key_table (TABLE_ORDER_BACKFILL);
@@ -88,7 +80,7 @@ void order_lookup_recount (struct service_call *call, const struct order *order,
     struct key key = row_of (order);
     struct id position;
     bool waits = load_position (call->state, &position) && id_compare (&order->order, &position) >= 0;
-    if (call->rules >= RULES_3 && !order->has_day && !waits)
+    if (!order->has_day && !waits)
         recount_index (recount, &key);
 }
 

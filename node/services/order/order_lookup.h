@@ -1,6 +1,6 @@
 /* The index of the orders from before cluster version 3, and what invoices and reports need of an order.
  *
- * Module: node/services/order, pure; internal to the services. From RULES_3 on.
+ * Module: node/services/order, pure; internal to the services.
  *
  * Newer orders have a business day and a number, and are found by their day in TABLE_ORDER_NUMBER. The older ones are
  * indexed by the time at which they were placed.
@@ -17,9 +17,6 @@
 
 /* The prefix of the provider's rows for that time. The order's id follows it. */
 struct key order_lookup_key (const struct id *provider, uint64_t time_ms);
-
-/* For the entry that raises the cluster version to 3: notes that the existing orders need their rows. */
-void order_lookup_begin (struct service_call *call);
 
 /* The orders' part of an index_reservations entry. */
 void order_lookup_backfill (struct service_call *call);

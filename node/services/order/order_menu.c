@@ -54,9 +54,9 @@ static void add_allergens (struct allergens *allergens, bool stated, uint64_t se
 }
 
 /* An empty set means "none", so a line has one only if everything in it says so. */
-static void set_allergens (const struct service_call *call, struct order_line *line, const struct allergens *allergens)
+static void set_allergens (struct order_line *line, const struct allergens *allergens)
 {
-    line->has_allergens = call->rules >= RULES_3 && (allergens->stated != 0 || !allergens->incomplete);
+    line->has_allergens = allergens->stated != 0 || !allergens->incomplete;
     line->allergens = allergens->stated;
     line->has_allergens_incomplete = line->allergens_incomplete = line->has_allergens && allergens->incomplete;
 }
@@ -97,7 +97,7 @@ static bool add_choices (struct service_call *call, const struct offer *offer, s
         }
         known += chosen;
     }
-    set_allergens (call, &lines[line], &allergens);
+    set_allergens (&lines[line], &allergens);
     if (known == count && *price_minor <= MINOR_UNITS_MAX)
         return true;
     refuse_line (call, STATUS_INVALID_ARGUMENT, "BAD_OPTION",
@@ -105,7 +105,7 @@ static bool add_choices (struct service_call *call, const struct offer *offer, s
     return false;
 }
 
-static void add_present_allergens (struct service_call *call, const struct offer *offer, struct order_line *line)
+static void add_present_allergens (const struct offer *offer, struct order_line *line)
 {
     struct allergens allergens = {0};
     add_allergens (&allergens, offer->has_dish && offer->dish.has_allergens, offer->dish.allergens);
@@ -115,17 +115,17 @@ static void add_present_allergens (struct service_call *call, const struct offer
     }
     allergens.stated |= line->has_allergens ? line->allergens : 0;
     allergens.incomplete = allergens.incomplete && (!line->has_allergens || line->allergens_incomplete);
-    set_allergens (call, line, &allergens);
+    set_allergens (line, &allergens);
 }
 
 void order_add_allergens (struct service_call *call, struct order *order)
 {
-    for (size_t i = 0; call->rules >= RULES_3 && order_is_unfinished (order) && i < order->lines_count; i++) {
+    for (size_t i = 0; order_is_unfinished (order) && i < order->lines_count; i++) {
         size_t mark = call->arena->used;
         struct key key = key_entity (TABLE_OFFER, &order->lines[i].offer);
         struct offer offer;
         if (service_load (call, &key, &offer_type, &offer))
-            add_present_allergens (call, &offer, &order->lines[i]);
+            add_present_allergens (&offer, &order->lines[i]);
         else
             service_damage (call); /* offers are never deleted */
         call->arena->used = mark;
@@ -140,8 +140,6 @@ static bool read_dish (
     uint8_t name[NAME_TEXT_LEN_MAX];
     struct offer offer;
     struct key key = key_entity (TABLE_OFFER, &lines[line].offer);
-    if (call->rules < RULES_2)
-        return true;
     if (!service_load (call, &key, &offer_type, &offer)) {
         service_damage (call); /* a head stands for an offer */
         return false;
@@ -152,7 +150,7 @@ static bool read_dish (
     memcpy (name, offer.name.data, len);
     call->arena->used = mark; /* its description is not worth the memory */
     lines[line].has_name = true;
-    lines[line].has_tax_rate = call->rules >= RULES_3;
+    lines[line].has_tax_rate = true;
     lines[line].tax_rate = offer.has_tax_rate ? offer.tax_rate : 0;
     lines[line].name = service_copy (call, bytes_of (name, len));
     return true;
@@ -163,7 +161,7 @@ static bool read_dish (
 static bool choose_bucket (struct service_call *call, struct order_line *lines, size_t i, const struct offer_head *head,
     const struct order_timing *timing)
 {
-    bool dated = call->rules >= RULES_3 && head->kind == OFFER_KIND_DISH && calendar_bucket_s (head) > 0;
+    bool dated = head->kind == OFFER_KIND_DISH && calendar_bucket_s (head) > 0;
     uint64_t own = dated ? order_timing_bucket (call, head, timing) : head->first;
     if (!lines[i].has_bucket) {
         lines[i].has_bucket = true;
@@ -294,7 +292,7 @@ bool order_check_menu (
             return false;
         }
         struct sale sale = sale_of (call, lines, i, &heads[i], items);
-        if (service_checks_v3 (call) && !PLANTED (ROOMS_BY_ORDER) && !sale_check (call, &sale))
+        if (!PLANTED (ROOMS_BY_ORDER) && !sale_check (call, &sale))
             return false;
         if (lines[i].has_unit_price_minor && lines[i].unit_price_minor != heads[i].price_minor) {
             refuse_line (call, STATUS_ABORTED, "PRICE_CHANGED",

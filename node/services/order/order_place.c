@@ -27,7 +27,7 @@ static bool check_header (struct service_call *call, const struct order_place_re
     }
     if (order_load (call, &request->order, &present)) {
         /* Whose it is not learns nothing of it. */
-        bool tells = call->rules < RULES_2 || order_visible (order_parts (call, &present), &present);
+        bool tells = order_visible (order_parts (call, &present), &present);
         struct refusal refusal = {.has_field = true,
             .field = BYTES_LITERAL ("order"),
             .has_state = tells,
@@ -131,10 +131,6 @@ static void place (struct service_call *call)
 {
     const struct order_place_request *request = call->request;
     struct order_kitchen kitchen;
-    if (rights_is_guest (call) && call->rules < RULES_3) {
-        rights_refuse_guest (call);
-        return;
-    }
     if (!rights_may_buy (call) || !check_header (call, request) ||
         !order_kitchen_load (call, &request->provider, &kitchen) ||
         !order_guest_may_have (call, &kitchen.provider, request->lines, request->lines_count))

@@ -6,8 +6,7 @@
 #include "schemas/runtime/assert.h"
 
 /* The line's own price and description; the caller adds what is available. */
-static struct order_quote_line describe (
-    const struct service_call *call, const struct order_line *line, uint64_t price_minor)
+static struct order_quote_line describe (const struct order_line *line, uint64_t price_minor)
 {
     return (struct order_quote_line){.offer = line->offer,
         .quantity = line->quantity,
@@ -16,7 +15,7 @@ static struct order_quote_line describe (
         .has_options = line->has_options,
         .options = line->options,
         .options_count = line->options_count,
-        .has_name = line->has_name && call->rules >= RULES_3,
+        .has_name = line->has_name,
         .name = line->name,
         .has_allergens = line->has_allergens,
         .allergens = line->allergens,
@@ -30,11 +29,11 @@ static void quote_line (struct service_call *call, struct order_portions returne
     maitre_assert (i < added.count);
     const struct order_line *line = &added.lines[i];
     const struct offer_head *head = &added.heads[i];
-    *out = describe (call, line, head->price_minor);
+    *out = describe (line, head->price_minor);
     out->available = order_stock_left_after (call, returned, head, line->bucket, day);
     out->orderable = order_fits_stock (call, returned, added, i, day) && order_is_for_sale (call, line, head);
     out->unlimited = out->available > 0 && dish_is_unlimited (call, head, line->bucket);
-    out->has_unlimited = out->unlimited && call->rules >= RULES_3;
+    out->has_unlimited = out->unlimited;
 }
 
 /* What the order has already costs what it did, and is there in addition to what is left. */
@@ -42,10 +41,10 @@ static void quote_kept (
     struct service_call *call, const struct order_line *line, uint64_t day, struct order_quote_line *out)
 {
     struct offer_head head;
-    *out = describe (call, line, line->unit_price_minor);
+    *out = describe (line, line->unit_price_minor);
     out->available = line->quantity;
     out->orderable = true;
-    if (call->rules < RULES_3 || !offer_head_load (call, &line->offer, &head))
+    if (!offer_head_load (call, &line->offer, &head))
         return;
     uint64_t left = order_stock_left (call, &head, line->bucket, day);
     out->available = left + line->quantity < UNIT_COUNT_MAX ? left + line->quantity : UNIT_COUNT_MAX;
@@ -141,7 +140,7 @@ static void add_refusal (struct service_call *call, struct order_quote_reply *re
     if (trial->reply->status == STATUS_OK)
         return;
     reply->orderable = false;
-    reply->has_reason = reply->has_message = call->rules >= RULES_3;
+    reply->has_reason = reply->has_message = true;
     reply->reason = bytes_text (trial->reply->reason);
     reply->message = bytes_text (trial->reply->message);
 }
@@ -179,7 +178,7 @@ static void quote (struct service_call *call)
         .version = order.version};
     struct order_portions returned = {0};
     if (!quote_delivery (call, &order, &reply) ||
-        (request->has_order && call->rules >= RULES_3 && !order_returned (call, &order, &change, &returned)))
+        (request->has_order && !order_returned (call, &order, &change, &returned)))
         return;
     for (size_t i = 0; i < kept; i++)
         quote_kept (call, &change.kept[i], timing.day, &reply.lines[i]);
@@ -192,15 +191,15 @@ static void quote (struct service_call *call)
     }
     reply.orderable = reply.orderable && reply.total_minor <= MINOR_UNITS_MAX;
     reply.difference_minor = (int64_t) reply.total_minor - (int64_t) order.total_minor;
-    if (!request->has_order && !timing.chosen && call->rules >= RULES_2) {
+    if (!request->has_order && !timing.chosen) {
         reply.opens_ms = order_kitchen_opens (&kitchen, call->time_ms);
         reply.has_opens_ms = reply.opens_ms > call->time_ms;
         reply.orderable = reply.orderable && !reply.has_opens_ms;
     }
-    reply.has_decimals = call->rules >= RULES_3;
+    reply.has_decimals = true;
     reply.decimals = offer_decimals (reply.currency);
     add_refusal (call, &reply);
-    reply.has_promised_ms = reply.orderable && !request->has_order && timing.has_promise && call->rules >= RULES_3;
+    reply.has_promised_ms = reply.orderable && !request->has_order && timing.has_promise;
     reply.promised_ms = timing.promised_ms;
     maitre_assert (!call->answered);
     service_reply_ok (call, &order_quote_reply_type, &reply);

@@ -45,7 +45,7 @@ void order_name_dish (struct service_call *call, const struct order_line *lines,
     struct services_reply *reply = call->reply;
     struct refusal refusal;
     struct offer offer;
-    if (call->rules < RULES_3 || !call->answered || reply->status == STATUS_OK || call->damaged || call->in_doubt ||
+    if (!call->answered || reply->status == STATUS_OK || call->damaged || call->in_doubt ||
         codec_decode (&refusal_type, reply->body, CODEC_STRICT, call->arena, &refusal, NULL) != STATUS_OK)
         return;
     const struct id *dish = refusal.has_offer ? find_dish (call, lines, count, &refusal.offer) : NULL;

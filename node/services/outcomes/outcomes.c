@@ -2,8 +2,8 @@
 
 #include "schemas/runtime/assert.h"
 
-/* Version 2 has the number of rules, what came ahead of time and the feed's ends behind it, and is written from RULES_2 on: a release that knows only the first rules
- * must not read on. */
+/* The row has its second form from cluster version 2 on, with the version, what came ahead of time and the feed's ends.
+ * The first form is still read, because the row says which rule set a shard needs. */
 #define META_VERSION 1
 #define META_VERSION_RULES 2
 #define META_BYTES 49
@@ -43,8 +43,7 @@ bool outcomes_meta_load (struct state *state, struct service_meta *meta)
 
 void outcomes_meta_store (struct state *state, const struct service_meta *meta)
 {
-    bool has_rules = meta->rules > RULES_1;
-    uint8_t packed[META_BYTES_RULES] = {has_rules ? META_VERSION_RULES : META_VERSION};
+    uint8_t packed[META_BYTES_RULES] = {META_VERSION_RULES};
     bytes_put_u64 (packed + 1, meta->log_time_ms);
     bytes_put_u64 (packed + 9, meta->records);
     bytes_put_u64 (packed + 17, meta->next_deadline_ms);
@@ -58,7 +57,7 @@ void outcomes_meta_store (struct state *state, const struct service_meta *meta)
     bytes_put_u64 (packed + META_BYTES + 48, meta->rules);
     bytes_put_u64 (packed + META_BYTES + 40, meta->keys);
     struct key key = key_table (TABLE_META);
-    state_put (state, key_of (&key), bytes_of (packed, has_rules ? META_BYTES_RULES : META_BYTES));
+    state_put (state, key_of (&key), bytes_of (packed, sizeof packed));
 }
 
 static struct key record_key (const struct id *request_id, const struct id *principal)
@@ -209,7 +208,7 @@ static bool is_crowded (const struct service_call *call)
     uint64_t ahead = since_ms >= 2 * OUTCOMES_AHEAD_MS_MAX ? 0
                      : since_ms >= OUTCOMES_AHEAD_MS_MAX   ? meta->ahead
                                                            : meta->ahead + meta->ahead_before;
-    return call->rules >= RULES_2 && ahead >= call->config->records_max / AHEAD_SHARE;
+    return ahead >= call->config->records_max / AHEAD_SHARE;
 }
 
 bool outcomes_ahead (const struct service_call *call, const struct id *request_id)
@@ -241,12 +240,9 @@ bool outcomes_answer (struct service_call *call, bool check_future)
     }
     if (check_future && outcomes_ahead (call, &call->request_id)) {
         service_refuse (call, STATUS_INVALID_ARGUMENT, "REQUEST_FROM_FUTURE",
-            call->rules < RULES_2 ? "the request id's time is more than 10 minutes ahead of the cluster; set the "
-                                    "client's clock, then make "
-                                    "a new id"
-                                  : "the request id's time is too far ahead of the cluster's (10 minutes, or 10 s "
-                                    "while many are); set the "
-                                    "client's clock, then make a new id",
+            "the request id's time is too far ahead of the cluster's (10 minutes, or 10 s "
+            "while many are); set the "
+            "client's clock, then make a new id",
             NULL);
         return true;
     }
@@ -261,7 +257,7 @@ static void record_put (struct service_call *call, const struct id *request_id, 
     struct key key = record_key (request_id, principal);
     service_store (call, &key, &request_record_type, record);
     call->meta->records++;
-    if (call->rules >= RULES_2 && is_ahead (call, request_id, OUTCOMES_AHEAD_MS_CROWDED))
+    if (is_ahead (call, request_id, OUTCOMES_AHEAD_MS_CROWDED))
         note_ahead (call);
 }
 

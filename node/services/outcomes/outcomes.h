@@ -7,7 +7,7 @@
  *      scan from the start and needs no clock but the entry's.
  *   2. No record lies at or below the horizon unless another principal's record with the same id was dropped; an id at or
  *      below the horizon that has no record is refused.
- *      From RULES_2 on the horizon stays behind log time: at most half of a full table is ahead of it.
+ *      The horizon stays behind log time: at most half of a full table is ahead of it.
  *   3. meta.records is the number of records, meta.next_deadline_ms the expiry of the earliest hold.
  */
 #ifndef MAITRED_NODE_SERVICES_OUTCOMES_OUTCOMES_H
@@ -31,11 +31,11 @@ struct service_meta {
     uint64_t last_drop_ms;     /* log time of the last drop that left nothing of age behind */
     struct id horizon;         /* the largest request id dropped; zero: none yet */
     uint64_t rules;            /* the number in force: rules.h */
-    /* From RULES_2 on: records whose id was ahead by more than OUTCOMES_AHEAD_MS_CROWDED, in the present window of
+    /* Records whose id was ahead by more than OUTCOMES_AHEAD_MS_CROWDED, in the present window of
      * OUTCOMES_AHEAD_MS_MAX and the one before. All that still are have come in these two. */
     uint64_t ahead, ahead_before, ahead_since_ms;
-    uint64_t keys;                      /* from RULES_2 on: rows of TABLE_KEY */
-    uint64_t events_first, events_last; /* from RULES_2 on: those that are kept; first == last + 1: none */
+    uint64_t keys;                      /* rows of TABLE_KEY */
+    uint64_t events_first, events_last; /* those that are kept; first == last + 1: none */
 };
 
 /* Reads the bookkeeping row; an empty shard has zeros. False when it is damaged. */

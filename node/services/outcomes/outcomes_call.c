@@ -57,11 +57,8 @@ void outcomes_call_apply (struct service_call *call)
     /* A fence far in the future would outlive every other record. */
     if (outcomes_ahead (call, &request->request_id)) {
         service_refuse_field (call, STATUS_INVALID_ARGUMENT, "REQUEST_FROM_FUTURE",
-            call->rules < RULES_2
-                ? "that request id's time is more than 10 minutes ahead of the cluster, no call with it was or will be "
-                  "accepted now"
-                : "that request id's time is too far ahead of the cluster's, no call with it was or will be accepted "
-                  "now",
+            "that request id's time is too far ahead of the cluster's, no call with it was or will be accepted "
+            "now",
             "request_id");
         return;
     }

@@ -33,19 +33,6 @@ service_recount pay_recount;
 
 /* ---- for leaders: pay_leader.c. A shard's own leader sees to what needs nobody outside (node/shard/shard_pay.c) */
 
-struct pay_ask {
-    uint32_t shard, method;
-    struct id payment;
-    uint64_t step;
-    struct bytes body;
-};
-
-/* Where the last look at the steps ended; begins zeroed, and goes round. */
-struct pay_place {
-    uint8_t key[1 + 1 + 8 + ID_SIZE];
-    bool started;
-};
-
 /* Steps that are due, each as a call: to the shard of the wallet, or with what is clear already to this one. */
 size_t pay_asks (const struct services_config *config, struct state *state, uint64_t now_ms, struct pay_place *place,
     struct arena *arena, struct pay_ask *asks, size_t max);
@@ -154,7 +141,7 @@ struct key pay_receipt_key (const struct id *provider, uint64_t number);
 /* The provider's highest number; 0 if it has issued nothing. */
 uint64_t pay_receipt_last_number (struct service_call *call, const struct id *provider);
 
-/* Writes the keys of the receipt's rows in TABLE_RECEIPT_OF, and returns their number. A receipt from before RULES_3 has
+/* Writes the keys of the receipt's rows in TABLE_RECEIPT_OF, and returns their number. A receipt from before cluster version 3 has
  * none: the steps of its payment name it. A correction is listed for its booking alone. */
 size_t pay_receipt_index_keys (const struct receipt *receipt, struct key keys[2]);
 

@@ -48,7 +48,7 @@ static void add_former (struct service_call *call, struct pay_about *about)
         return;
     for (size_t i = 0; i < bills.bills_count; i++) {
         size_t at = 0;
-        if (bills.bills[i].kind != about->kind && payments_match_kind (call))
+        if (bills.bills[i].kind != about->kind && !PLANTED (ID_OF_BOOKING_TAKEN))
             continue;
         while (at < about->payees_count && !id_equal (&about->payees[at], &bills.bills[i].provider))
             at++;
@@ -61,12 +61,10 @@ static void add_former (struct service_call *call, struct pay_about *about)
  * reservation does not get that bill with it. */
 static void follow_payees (struct service_call *call, struct pay_about *about)
 {
-    bool keeps_bill = call->meta == NULL || call->rules >= RULES_3;
-    bool only_made = call->rules >= RULES_2 && rights_checks_v3 (call) && !rights_is_machine (call) &&
-                     !id_equal (&about->reservation.customer, &call->principal.id);
+    bool only_made = !rights_is_machine (call) && !id_equal (&about->reservation.customer, &call->principal.id);
     for (size_t i = 0; i < about->payees_count; i++) {
         unsigned rights = rights_of (call, &about->payees[i]);
-        about->desk = about->desk || (keeps_bill && (rights & RIGHT_BOOKINGS) != 0);
+        about->desk = about->desk || (rights & RIGHT_BOOKINGS) != 0;
         about->customer = about->customer && (!only_made || (rights & RIGHT_FOR_OTHERS) != 0);
     }
 }
@@ -74,7 +72,7 @@ static void follow_payees (struct service_call *call, struct pay_about *about)
 /* `kind` is 0 where a caller has named the id alone. */
 static void find (struct service_call *call, const struct id *id, uint64_t kind, struct pay_about *about)
 {
-    bool any = kind == 0 || !payments_match_kind (call);
+    bool any = kind == 0 || PLANTED (ID_OF_BOOKING_TAKEN);
     *about = (struct pay_about){.id = *id};
     bool booked = ((any || kind == BILL_KIND_RESERVATION) && find_reservation (call, id, about)) ||
                   ((any || kind == BILL_KIND_ORDER) && find_order (call, id, about));
@@ -122,7 +120,7 @@ bool pay_may_handle (struct service_call *call, const struct pay_about *about, c
 {
     if (about->kind == BILL_KIND_RESERVATION)
         return rights_may (call, provider, RIGHT_BOOKINGS);
-    if (about->kind == BILL_KIND_WALLET || !service_checks_v3 (call))
+    if (about->kind == BILL_KIND_WALLET)
         return about->desk;
     /* Staff by their role in the cluster, as API keys are, have the second of these rights and not the first. */
     return about->desk && (rights_of (call, provider) & (RIGHT_BOOKINGS | RIGHT_FOR_OTHERS)) != 0;
@@ -131,7 +129,7 @@ bool pay_may_handle (struct service_call *call, const struct pay_about *about, c
 bool pay_check_party (
     struct service_call *call, const struct pay_about *about, const struct id *provider, const char *field)
 {
-    bool checked = about->kind == BILL_KIND_ORDER || (about->kind == BILL_KIND_RESERVATION && service_checks_v3 (call));
+    bool checked = about->kind == BILL_KIND_ORDER || about->kind == BILL_KIND_RESERVATION;
     if (about->customer || !checked || pay_may_handle (call, about, provider))
         return true;
     service_refuse_field (call, STATUS_PERMISSION_DENIED, "NOT_YOURS",
@@ -153,7 +151,7 @@ bool pay_open (struct service_call *call, const struct id *id, struct payment *p
     if (payment_load (call, id, payment)) {
         find (call, &payment->about, payment->kind, about);
         /* A clerk who enters cash is its payer in name only, and has the rights of the desk for as long as they work there. */
-        bool entered = payment->way == PAY_WAY_DESK && (call->meta == NULL || service_checks_v3 (call));
+        bool entered = payment->way == PAY_WAY_DESK;
         about->customer = about->customer || (!entered && id_equal (&payment->payer, &call->principal.id));
         if (about->kind == BILL_KIND_RESERVATION) /* also of one that has left the booking since */
             about->desk = rights_may (call, &payment->provider, RIGHT_BOOKINGS);
@@ -186,7 +184,8 @@ void pay_answer (struct service_call *call, const struct payment *payment)
         .currency = payment->currency,
         .has_action_url = payment->has_action_url,
         .action_url = payment->action_url};
-    reply.has_cursor = events_behind (call, &reply.cursor);
+    reply.has_cursor = true;
+    reply.cursor = events_behind (call);
     service_reply_ok (call, &pay_reply_type, &reply);
 }
 

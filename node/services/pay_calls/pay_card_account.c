@@ -30,7 +30,7 @@ static struct card_account load (struct service_call *call, const struct id *pro
 
 void pay_card_account_assign (struct service_call *call, struct payment *payment)
 {
-    if (call->rules < RULES_3 || payment->way != PAY_WAY_CARD || !payment->has_provider)
+    if (payment->way != PAY_WAY_CARD || !payment->has_provider)
         return;
     struct card_account stored = load (call, &payment->provider);
     payment->has_card_account = stored.has_account;

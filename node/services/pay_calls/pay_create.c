@@ -117,7 +117,7 @@ static struct under_way under_way (struct service_call *call, const struct bill 
         if (!is_under_way (&payments[i], bill))
             continue;
         all.sum_minor += payments[i].amount_minor;
-        if (call->rules >= RULES_3 && payments[i].state == PAY_STATE_ACTION_REQUIRED)
+        if (payments[i].state == PAY_STATE_ACTION_REQUIRED)
             all.pages_minor += payments[i].amount_minor;
     }
     return all;
@@ -154,7 +154,7 @@ static void close_pages (struct service_call *call, const struct bill *bill, uin
 static bool find_failed (struct service_call *call, const struct bill *bill, struct id *failed)
 {
     const struct pay_create_request *request = call->request;
-    if (call->rules < RULES_3 || request->way != PAY_WAY_DESK)
+    if (request->way != PAY_WAY_DESK)
         return false;
     size_t mark = call->arena->used;
     struct payment *payments;
@@ -176,7 +176,7 @@ static bool find_failed (struct service_call *call, const struct bill *bill, str
 static bool choose_amount (struct service_call *call, const struct pay_create_request *request,
     const struct pay_about *about, const struct bill *bill, bool replaces, uint64_t *amount_minor)
 {
-    uint64_t due = call->rules >= RULES_3 ? bill_unpaid (call, bill) : bill_missing (bill, bill->price_minor);
+    uint64_t due = bill_unpaid (call, bill);
     struct under_way begun = under_way (call, bill);
     uint64_t pending = begun.sum_minor - (request->way == PAY_WAY_DESK ? begun.pages_minor : 0);
     bool page_is_open = begun.pages_minor > 0 && due > 0 && request->way != PAY_WAY_DESK;
@@ -184,8 +184,7 @@ static bool choose_amount (struct service_call *call, const struct pay_create_re
     due = due > pending ? due - pending : 0;
     *amount_minor = request->has_amount_minor ? request->amount_minor : next > pending ? next - pending : 0;
     bool full = begun.count == PAYMENTS_MAX && !replaces;
-    struct refusal refusal = {
-        .has_due_minor = true, .due_minor = due, .has_limit = full || call->rules < RULES_3, .limit = PAYMENTS_MAX};
+    struct refusal refusal = {.has_due_minor = true, .due_minor = due, .has_limit = full, .limit = PAYMENTS_MAX};
     if (request->has_currency && !bytes_equal (request->currency, bill->currency))
         service_refuse_field (call, STATUS_INVALID_ARGUMENT, "CURRENCY_MIXED",
             "the booking is in another currency; pay in that one", "currency");
@@ -256,7 +255,7 @@ void pay_create_apply (struct service_call *call)
     if (fills ? !open_fill (call, request, &bill)
               : !choose_amount (call, request, about, &bill, replaces, &amount_minor))
         return;
-    if (request->way == PAY_WAY_DESK && call->rules >= RULES_3)
+    if (request->way == PAY_WAY_DESK)
         close_pages (call, &bill, amount_minor);
     if (replaces) { /* it stays in the lists of its customer and provider */
         struct key key = key_pair (TABLE_PAYMENT_OF, &request->about, &failed);

@@ -28,7 +28,7 @@ static bool candidate_visit (void *argument, struct bytes key, struct bytes valu
 static void find_candidates (struct service_call *call, const struct reservation *part, struct candidates *candidates)
 {
     candidates->count = 0;
-    if (call->rules < RULES_3 || !part->has_whole)
+    if (!part->has_whole)
         return;
     struct key from = key_entity (TABLE_CUSTOMER_RESERVATION, &part->customer);
     key_bytes (&from, bytes_of (part->reservation.b, ID_TIME_BYTES));

@@ -64,7 +64,7 @@ bool pay_give (struct service_call *call, const struct payment *payment, uint64_
         service_damage (call);
         return false;
     }
-    if (call->rules < RULES_3 || bytes_equal (bill->currency, payment->currency))
+    if (bytes_equal (bill->currency, payment->currency))
         bill->given_minor += amount_minor;
     bills_store (call, &bills);
     return true;
@@ -125,7 +125,7 @@ void pay_resolve_apply (struct service_call *call)
         return;
     }
     /* The processor remembers the refusal under the step's number, so whatever happens next needs another one. */
-    if (call->rules >= RULES_3 && payment.way == PAY_WAY_CARD && payment_is_stuck (&payment)) {
+    if (payment.way == PAY_WAY_CARD && payment_is_stuck (&payment)) {
         payment_end (call, &payment, PAY_RESULT_REFUSED, 0, was.problem);
         payment_begin (call, &payment, (enum pay_step_kind) was.kind, was.amount_minor);
         payment.step.has_by_hand = payment.step.by_hand = by_hand && was.kind == PAY_STEP_KIND_REFUND;

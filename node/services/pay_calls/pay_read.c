@@ -42,10 +42,10 @@ static void add_up (const struct bill *bill, struct bill *all)
 
 static void show_due (struct service_call *call, struct bill *bill)
 {
-    bill->has_due_minor = bill->has_decimals = call->rules >= RULES_3;
+    bill->has_due_minor = bill->has_decimals = true;
     bill->due_minor = bill->has_provider ? bill_left_to_pay (call, bill) : 0;
     bill->decimals = offer_decimals (bill->currency);
-    bill->refunding_minor = bill->has_provider && call->rules >= RULES_3 ? bill_refunding (call, bill) : 0;
+    bill->refunding_minor = bill->has_provider ? bill_refunding (call, bill) : 0;
     bill->has_refunding_minor = bill->refunding_minor > 0;
 }
 

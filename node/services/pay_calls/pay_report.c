@@ -21,7 +21,7 @@ void pay_done (struct service_call *call, struct payment *payment)
     case PAY_STEP_KIND_CAPTURE:
         payment->state = PAY_STATE_CAPTURED;
         payment->captured_minor = step.amount_minor;
-        payment->has_in_till = payment->in_till = payment->way == PAY_WAY_DESK && call->rules >= RULES_3;
+        payment->has_in_till = payment->in_till = payment->way == PAY_WAY_DESK;
         break;
     case PAY_STEP_KIND_REFUND:
         payment->refunded_minor += step.amount_minor;
@@ -70,8 +70,8 @@ static void wait_on (struct service_call *call, struct payment *payment, const s
 static void take (struct service_call *call, struct payment *payment, const struct pay_report_request *report)
 {
     /* Two workers may each have opened a payment page. The customer may be on the first one already. */
-    if (call->rules >= RULES_3 && report->result == PAY_RESULT_ACTION && payment->has_action_url &&
-        payment->has_reference && report->has_reference && !bytes_equal (payment->reference, report->reference))
+    if (report->result == PAY_RESULT_ACTION && payment->has_action_url && payment->has_reference &&
+        report->has_reference && !bytes_equal (payment->reference, report->reference))
         return;
     if (report->has_reference) {
         payment->has_reference = true;
@@ -105,7 +105,7 @@ static bool take_failed_refund (
     size_t at = 0;
     while (at < payment->steps_count && payment->steps[at].number != report->step)
         at++;
-    bool busy = payment->has_step && (call->rules < RULES_3 || !payment_is_stuck (payment));
+    bool busy = payment->has_step && !payment_is_stuck (payment);
     if (report->result != PAY_RESULT_REFUSED || at == payment->steps_count || busy ||
         payment->steps[at].kind != PAY_STEP_KIND_REFUND || payment->steps[at].result != PAY_RESULT_DONE)
         return false;

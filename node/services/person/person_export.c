@@ -82,7 +82,7 @@ static enum service_row reservation_row (struct service_call *call, void *argume
     row->has_reservation = service_load (call, &key, &reservation_type, &row->reservation);
     if (row->has_reservation) {
         struct reservation *reservation = &row->reservation;
-        contact_show_reservation (call, reservation);
+        contact_show_reservation (reservation);
         reservation->has_metadata =
             contact_metadata_load (call, id, &export->person, &reservation->metadata, &reservation->metadata_count);
     }
@@ -98,7 +98,7 @@ static enum service_row order_row (struct service_call *call, void *argument, co
     uint64_t what = export->place.stage == EXPORT_WHAT_DELIVERY ? EXPORT_WHAT_DELIVERY : EXPORT_WHAT_ORDER;
     row->has_order = service_load (call, &key, &order_type, &row->order);
     if (row->has_order && what == EXPORT_WHAT_ORDER) {
-        contact_show_order (call, &row->order);
+        contact_show_order (&row->order);
         row->order.has_metadata =
             contact_metadata_load (call, id, &export->person, &row->order.metadata, &row->order.metadata_count);
     }

@@ -1,6 +1,6 @@
 /* Photos of providers and offers: uploading, ordering, reading and deleting them.
  *
- * Module: node/services/photo, pure; internal to the services. From RULES_3 on.
+ * Module: node/services/photo, pure; internal to the services.
  *
  * A file is stored in its provider's shard, one chunk per log entry, so bookings wait for one chunk at most. Each chunk is
  * checked as it arrives (schemas/formats/picture.h), and the last one publishes the photo. Chunks are bulk rows (state.h),

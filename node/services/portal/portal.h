@@ -1,4 +1,4 @@
-/* The calendar.* calls: iCalendar feeds of booking portals, and the feeds that staff subscribe to. From RULES_3 on.
+/* The calendar.* calls: iCalendar feeds of booking portals, and the feeds that staff subscribe to.
  *
  * Module: node/services/portal, pure; internal to the services. Ownership: what is loaded lives in the call's arena.
  * maitre-worker fetches and parses a feed, and the gateway writes one. Everything between is decided here.

@@ -51,7 +51,7 @@ void portal_stock_changed (
 {
     struct portal_freed *freed = call->freed;
     events_stock (call, head, sold, first, last);
-    if (sold || call->rules < RULES_3 || head->bucket_kind != BUCKET_KIND_NIGHT)
+    if (sold || head->bucket_kind != BUCKET_KIND_NIGHT)
         return;
     for (size_t i = 0; i < freed->count; i++)
         if (id_equal (&freed->offers[i], &head->offer))

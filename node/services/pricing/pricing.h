@@ -1,6 +1,6 @@
 /* Turns the items of a reservation into priced lines: rate plans, guests, extras, agreed prices and discounts.
  *
- * Module: node/services/pricing, pure; internal to the services. From RULES_3 on. Results live in the call's arena.
+ * Module: node/services/pricing, pure; internal to the services. Results live in the call's arena.
  * Bookings reach it only through reserve/reserve_price.h, which skips it for offers that use none of this.
  *
  * Invariants

@@ -239,7 +239,7 @@ static bool complete (struct service_call *call, const struct reservation *old, 
 static bool has_pricing (struct service_call *call, const struct id *offer)
 {
     struct offer_head head;
-    return call->rules >= RULES_3 && offer_head_load (call, offer, &head) && (head.features & OFFER_HAS_PRICING) != 0;
+    return offer_head_load (call, offer, &head) && (head.features & OFFER_HAS_PRICING) != 0;
 }
 
 bool pricing_items_complete (

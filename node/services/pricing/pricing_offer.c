@@ -146,9 +146,9 @@ bool pricing_offer_check_day (struct service_call *call, const struct offer *off
 
 /* Reservations of an offer without pricing store no lines, so that booking reads only its head. They get their name and
  * VAT rate from the offer, which therefore keeps the first ones. From the first change on, reservations store lines. */
-static void keep_label (const struct service_call *call, const struct offer *present, struct offer *offer)
+static void keep_label (const struct offer *present, struct offer *offer)
 {
-    if (present == NULL || call->rules < RULES_3)
+    if (present == NULL)
         return;
     if (present->has_original) {
         offer->has_original = true;
@@ -170,7 +170,7 @@ bool pricing_offer_put (struct service_call *call, const struct put_offer_reques
     offer->has_extras = request->extras_count > 0;
     offer->extras = request->extras;
     offer->extras_count = request->extras_count;
-    keep_label (call, present, offer);
+    keep_label (present, offer);
     if (offer->kind == OFFER_KIND_DISH && (offer->has_rate_plans || offer->has_occupancy || offer->has_extras))
         return refuse (call, "BAD_REQUEST",
             "a dish has no rate plans, occupancy or extras, because orders do not use them; give it options instead",

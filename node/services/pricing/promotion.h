@@ -1,6 +1,6 @@
 /* A provider's promotion codes, and their uses.
  *
- * Module: node/services/pricing, pure; internal to the services. From RULES_3 on. Results live in the call's arena.
+ * Module: node/services/pricing, pure; internal to the services. Results live in the call's arena.
  *
  * Invariants
  *   1. A reservation uses its code while it is confirmed, held, requested or waiting, and has an item of that provider.

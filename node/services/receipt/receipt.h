@@ -1,6 +1,6 @@
 /* Receipts and credit notes: which lines of a booking a payment or a refund is for, and their VAT.
  *
- * Module: node/services/receipt, pure; internal to the services. From RULES_3 on. Everything lives in the call's arena.
+ * Module: node/services/receipt, pure; internal to the services. Everything lives in the call's arena.
  *
  * For each provider and currency, a booking has a balance: what its receipts less its credit notes list, by name and VAT
  * rate. It is compared with what is sold now, as an invoice would list it. A payment is for the unpaid lines, in

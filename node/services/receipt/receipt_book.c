@@ -135,7 +135,7 @@ static struct receipt_book_line *line_within_limits (struct receipt_book *book, 
     return receipt_book_line (book, EARLIER_PAYMENT, fits ? tax_rate : 0);
 }
 
-/* Before RULES_3 a document listed whole prices, so its subtotal is divided among them. Returns one of its lines. */
+/* Before cluster version 3 a document listed whole prices, so its subtotal is divided among them. Returns one of its lines. */
 static struct receipt_book_line *replay_rate (
     struct receipt_book *book, const struct receipt *receipt, const struct receipt_tax *subtotal, int sign)
 {
@@ -186,7 +186,7 @@ int64_t receipt_book_replay (struct receipt_book *book, uint64_t number, int sig
     return replay (book, number, sign, false);
 }
 
-/* ---- receipts from before RULES_3 */
+/* ---- receipts from before cluster version 3 */
 
 /* They had no options in their names, and were not about single lines. So their money counts for whatever is sold at
  * its rate. The first line of the rate gets the difference between their VAT and the VAT that is rounded once. */

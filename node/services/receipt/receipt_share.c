@@ -33,7 +33,7 @@ static int64_t paid (const struct receipt_book_line *line)
     return positive (line->stored.paid_minor + line->moved_minor);
 }
 
-/* Refunded although it was never paid, by a credit note from before RULES_3. */
+/* Refunded although it was never paid, by a credit note from before cluster version 3. */
 static int64_t overdrawn (const struct receipt_book_line *line)
 {
     return positive (-line->stored.paid_minor - line->moved_minor);

@@ -35,6 +35,7 @@ static const struct table_layout layouts[UINT8_MAX] = {
     [TABLE_KEY] = {1 + 2 * ID_SIZE, &key_record_type},
     [TABLE_KEY_AGE] = {1 + 3 * ID_SIZE},
     [TABLE_KEY_COUNT] = {1 + ID_SIZE},
+    [TABLE_ENTRY_PART] = {1 + 4},
     [TABLE_PROVIDER] = {1 + ID_SIZE, &provider_type},
     [TABLE_OFFER] = {1 + ID_SIZE, &offer_type},
     [TABLE_OFFER_HEAD] = {1 + ID_SIZE},

@@ -1,6 +1,6 @@
 /* Reports: sums over a provider's stored reservations, orders and receipts for a range of days.
  *
- * Module: node/services/report, pure; internal to the services. From RULES_3 on. A report lives in the arena of its call.
+ * Module: node/services/report, pure; internal to the services. A report lives in the arena of its call.
  *
  * Nothing is stored for a report, so a booking pays nothing for it. A report works through its range in windows of one
  * or a few days. A source reads a window's records from an index and adds them to cells, each of which has the sums of

@@ -33,10 +33,10 @@ static uint64_t price_between (
 }
 
 /* Widens [*first, *end) to the buckets of item i in which its offer has fewer units after the move. */
-static void add_returned (struct service_call *call, const struct reservation *old, size_t i,
-    const struct reservation *moved, uint64_t *first, uint64_t *end)
+static void add_returned (
+    const struct reservation *old, size_t i, const struct reservation *moved, uint64_t *first, uint64_t *end)
 {
-    struct reserve_returned returned = reserve_terms_returned (call, old, i, moved->items, moved->items_count);
+    struct reserve_returned returned = reserve_terms_returned (old, i, moved->items, moved->items_count);
     const struct reserve_item *item = &old->items[i];
     uint64_t last = item->first + reserve_item_count (item) - 1;
     if (returned.units == 0)
@@ -62,7 +62,7 @@ static bool describe (struct service_call *call, const struct reservation *old, 
     uint64_t first = UINT64_MAX, end = 0, quantity = 0;
     for (size_t i = 0; i < old->items_count; i++)
         if ((items >> i & 1) != 0)
-            add_returned (call, old, i, moved, &first, &end);
+            add_returned (old, i, moved, &first, &end);
     struct stays stays;
     stays_find (old->items, old->items_count, items, &stays);
     bool none = end == 0;
@@ -115,7 +115,7 @@ static uint64_t cancellation_fee (
 void change_fee_spare (struct service_call *call, const struct reservation *old, const struct reservation *moved,
     const struct reserve_bill *bill, struct reserve_charge *charge)
 {
-    if (call->rules < RULES_3 || charge->count == 0)
+    if (charge->count == 0)
         return;
     struct reservation priced = *moved;
     struct reserve_charge kept = {0};
@@ -223,7 +223,7 @@ static uint64_t keep_owed (struct service_call *call, const struct reservation *
 
 void change_fee_move (struct service_call *call, const struct reservation *old, struct reservation *moved, bool waive)
 {
-    if (call->rules < RULES_3 || old->state != RESERVE_STATE_CONFIRMED)
+    if (old->state != RESERVE_STATE_CONFIRMED)
         return;
     for (size_t i = 0; i < old->items_count; i++) {
         struct id provider;
@@ -244,7 +244,7 @@ void change_fee_cancel (
     struct service_call *call, const struct reservation *mine, struct reservation *after, bool waive)
 {
     struct id provider;
-    for (size_t i = 0; call->rules >= RULES_3 && i < mine->items_count; i++)
+    for (size_t i = 0; i < mine->items_count; i++)
         if (first_of_provider (call, mine, i, &provider))
             (void) keep_owed (call, mine, i, &provider, after, waive);
 }

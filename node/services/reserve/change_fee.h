@@ -1,4 +1,4 @@
-/* Fees that turn out not to be owed, and sums that stay owed when a provider's items go. From RULES_3 on.
+/* Fees that turn out not to be owed, and sums that stay owed when a provider's items go.
  *
  * Module: node/services/reserve, pure; internal to the services. Ownership: results live in the call's arena. No function
  * writes to an array that the reservation shares with a copy of it.

@@ -33,18 +33,12 @@ uint64_t hold_request_most_ms (const struct offer_head *heads, size_t count)
     return limits.most_ms;
 }
 
-bool hold_shorten (struct service_call *call, struct reservation *held, uint64_t most_ms, bool *shortened)
+bool hold_shorten (struct service_call *call, struct reservation *held, uint64_t most_ms)
 {
-    if (!service_checks_v3 (call) || !held->has_hold_expires_ms || held->hold_expires_ms <= call->time_ms ||
+    if (!held->has_hold_expires_ms || held->hold_expires_ms <= call->time_ms ||
         held->hold_expires_ms - call->time_ms <= most_ms)
-        return true;
-    if (call->rules < RULES_3) {
-        service_refuse_field (call, STATUS_UNIMPLEMENTED, "UPGRADE_PENDING",
-            "this would hold an offer for longer than it allows; make a new hold for it instead", "items");
         return false;
-    }
     held->hold_expires_ms = call->time_ms + most_ms;
-    *shortened = true;
     return true;
 }
 

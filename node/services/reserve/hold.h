@@ -32,8 +32,8 @@ void hold_limit_answer (struct hold_limits *limits, const struct offer_head *hea
 uint64_t hold_request_most_ms (const struct offer_head *heads, size_t count);
 
 /* Lets a hold that is not in the indexes yet end within most_ms, and sets *shortened if that is earlier than before.
- * Cluster version 2 cannot shorten it, so its leader refuses instead (false, UPGRADE_PENDING). */
-bool hold_shorten (struct service_call *call, struct reservation *held, uint64_t most_ms, bool *shortened);
+ * Returns whether it did. */
+bool hold_shorten (struct service_call *call, struct reservation *held, uint64_t most_ms);
 
 /* The first deadline of the shard, UINT64_MAX when nothing is held or waited for; 0 while TABLE_COUNTER_FREED has a row. */
 uint64_t hold_first_due (struct state *state);

@@ -23,7 +23,7 @@
  *                                           v
  *                                       COMPLETED
  *
- * From RULES_3 on the desk can also go back. Undo leads from COMPLETED to CHECKED_IN, and from CHECKED_IN or NO_SHOW to
+ * The desk can also go back. Undo leads from COMPLETED to CHECKED_IN, and from CHECKED_IN or NO_SHOW to
  * CONFIRMED. Reinstate leads from CANCELLED to CONFIRMED. The desk may also cancel a NO_SHOW.
  *
  * The state is a coarser view of the stage, for older clients (reserve_stage.c):
@@ -108,7 +108,6 @@ void reserve_store_update (struct service_call *call, struct reservation *reserv
 
 struct reserve_part {
     bool whole;     /* the customer, operators, a maker who books for all of its providers: all of it and in all ways */
-    bool was_whole; /* any other maker, who had all of it under RULES_2 */
     uint32_t items; /* a bit for each that is the caller's; 0: it is none of his business */
 };
 
@@ -117,9 +116,6 @@ bool reserve_has_right (struct service_call *call, const struct reserve_item *it
 
 /* What of it is the caller's; `rights` are those that make a provider's items his. */
 struct reserve_part reserve_part (struct service_call *call, const struct reservation *reservation, unsigned rights);
-
-/* False after refusing (UPGRADE_PENDING) a change of the caller's part that cluster version 2 would apply to the whole. */
-bool reserve_part_can_change (struct service_call *call, const struct reserve_part *part);
 
 /* For a command: loads it, expires it when its time is up, and refuses (false) when there is none or nothing of it is the
  * caller's. */
@@ -135,9 +131,6 @@ void reserve_split (struct service_call *call, const struct reservation *whole, 
 
 /* After a change of items: only the provider that the note was written to goes on reading it. */
 void reserve_keep_note (struct service_call *call, const struct reservation *before, struct reservation *after);
-
-/* The same when a part of a hold is confirmed. That could not be stored before RULES_3: false after refusing it (UPGRADE_PENDING). */
-bool reserve_confirm_note (struct service_call *call, const struct reservation *held, struct reservation *confirmed);
 
 /* For a read: leaves of it what the caller may see. */
 void reserve_show_part (struct service_call *call, struct reservation *reservation, const struct reserve_part *part);
@@ -245,7 +238,7 @@ bool reserve_is_prepaid (struct service_call *call, const struct reservation *re
 /* False after refusing (NOT_PAID) a customer's booking, as it would be, of what has to be paid first. */
 bool reserve_is_paid (struct service_call *call, const struct reservation *reservation);
 
-/* The same for a move to the basket's items. From RULES_3 on, a provider to whose items it adds nothing need not be paid. */
+/* The same for a move to the basket's items. A provider to whose items it adds nothing need not be paid. */
 struct reserve_basket;
 bool reserve_move_is_paid (
     struct service_call *call, const struct reservation *moved, const struct reserve_basket *basket);
@@ -303,7 +296,7 @@ void reserve_give_back (struct service_call *call, struct reservation *reservati
 enum reserve_state reserve_state_of (uint64_t stage);
 
 /* After the state changed: a stage of another state gives way to it. */
-void reserve_stage_follow (struct service_call *call, struct reservation *reservation);
+void reserve_stage_follow (struct reservation *reservation);
 
 enum reserve_stage reserve_item_stage (const struct reservation *reservation, size_t i);
 

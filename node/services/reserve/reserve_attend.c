@@ -28,8 +28,8 @@ bool reserve_is_early (
     if (bucket_s == 0)
         return false;
     /* A party that was seated early may also leave before its time begins. */
-    bool may_be_early = stage == RESERVE_STAGE_CHECKED_IN ||
-                        (stage == RESERVE_STAGE_COMPLETED && call->rules >= RULES_3 && seating_is_table (head));
+    bool may_be_early =
+        stage == RESERVE_STAGE_CHECKED_IN || (stage == RESERVE_STAGE_COMPLETED && seating_is_table (head));
     uint32_t ahead = bucket_s < ZONE_DAY_S && may_be_early ? CHECK_IN_AHEAD_S / bucket_s : 0;
     return item->first > calendar_bucket (call, head, call->time_ms) + ahead;
 }
@@ -52,7 +52,7 @@ static bool continues_stay (
 {
     struct offer_head own, head;
     uint64_t arrival_s, begin_s, end_s;
-    if (call->rules < RULES_3 || !span_of (call, &booked->items[i], &own, &arrival_s, &end_s))
+    if (!span_of (call, &booked->items[i], &own, &arrival_s, &end_s))
         return false;
     for (bool earlier = true; earlier;) {
         earlier = false;
@@ -251,7 +251,7 @@ static void attend (struct service_call *call, enum reserve_stage stage)
     if (stage == RESERVE_STAGE_CHECKED_IN &&
         (!reserve_early_seat (call, &booked, stages) || !take_tables_again (call, &booked, stages)))
         return;
-    if (stage != RESERVE_STAGE_CHECKED_IN && call->rules >= RULES_3)
+    if (stage != RESERVE_STAGE_CHECKED_IN)
         free_rest (call, &booked, stages);
     record (call, &booked, stages, stage);
 }

@@ -197,7 +197,7 @@ static void find_places (struct service_call *call, const struct reserve_basket 
     places->has_earliest = restriction_search (call, &query, (uint32_t) from, &places->earliest);
     places->next = places->earliest;
     places->has_next = places->has_earliest && places->earliest >= first->first;
-    if (call->rules >= RULES_2 && !places->has_next)
+    if (!places->has_next)
         places->has_next = restriction_search (call, &query, (uint32_t) first->first, &places->next);
     places->has_earliest = places->has_earliest && (uint64_t) places->earliest + reserve_item_count (first) <= end;
     places->has_next = places->has_next && (uint64_t) places->next + reserve_item_count (first) <= end;

@@ -33,7 +33,7 @@ bool reserve_load (struct service_call *call, const struct id *id, struct reserv
     if (!service_load (call, &key, &reservation_type, reservation))
         return false;
     bool stages = !reservation->has_stages || reservation->stages_count == reservation->items_count;
-    reserve_stage_follow (call, reservation); /* who stored it may not have known stages */
+    reserve_stage_follow (reservation); /* who stored it may not have known stages */
     if (stages && reservation->prices_minor_count == reservation->items_count && reservation->history_count > 0)
         return true;
     service_damage (call);
@@ -89,7 +89,7 @@ static void publish (struct service_call *call, const struct reservation *reserv
         event.reservation_stage = reservation->stage;
         event.actor = call->principal.id;
     }
-    if (call->rules >= RULES_3 && reservation->version > 1 && !call->damaged)
+    if (reservation->version > 1 && !call->damaged)
         reserve_event_compare (&before, reservation, &event);
     add_providers (call, reservation, &event);
     add_providers (call, &before, &event);
@@ -119,7 +119,7 @@ void reserve_store (struct service_call *call, const struct reservation *reserva
     maitre_assert (reservation->prices_minor_count == reservation->items_count);
     maitre_assert (reservation->items_count <= RESERVATION_ITEMS_COUNT_MAX);
     maitre_assert (reservation->history_count >= 1);
-    if (call->rules >= RULES_2 && !(reservation->state == RESERVE_STATE_EXPIRED && PLANTED (FEED_TIME_UNHEARD)))
+    if (!(reservation->state == RESERVE_STATE_EXPIRED && PLANTED (FEED_TIME_UNHEARD)))
         publish (call, reservation);
     reserve_parts_tell (call, reservation);
     reserve_limit_index (call, reservation);
@@ -158,8 +158,6 @@ bool reserve_open_part (
             "there is no such reservation of yours; check the id", "reservation");
         return false;
     }
-    if (!bills_allow_change (call, id, "reservation") || !reserve_part_can_change (call, part))
-        return false;
     if (reservation->has_whole)
         return reserve_parts_allow (call, reservation); /* its whole expires, and it follows */
     if (reservation->state == RESERVE_STATE_HELD && reservation->hold_expires_ms <= call->time_ms)
@@ -184,8 +182,7 @@ void reserve_refuse_state (struct service_call *call, const struct reservation *
         .version = reservation->version,
     };
     const char *reason = "NOT_CONFIRMED";
-    const char *message = call->rules >= RULES_2 ? "it is only held; confirm it first, or release it"
-                                                 : "it is only held; release it instead";
+    const char *message = "it is only held; confirm it first, or release it";
     switch ((enum reserve_state) reservation->state) {
     case RESERVE_STATE_HELD:
         break;
@@ -264,7 +261,7 @@ void reserve_enter (
     }
     maitre_assert (count < RESERVATION_HISTORY_COUNT_MAX);
     reservation->state = state;
-    reserve_stage_follow (call, reservation);
+    reserve_stage_follow (reservation);
     history[count++] = (struct reserve_event){.at_ms = call->time_ms,
         .state = state,
         .actor = *actor,
@@ -294,7 +291,7 @@ static void answer_own_share (
     struct service_call *call, const struct reservation *reservation, struct reserve_reply *reply)
 {
     uint32_t method = call->method->number;
-    if (call->rules < RULES_3 || method == METHOD_NUMBER_RESERVE_CREATE || method == METHOD_NUMBER_RESERVE_CONFIRM)
+    if (method == METHOD_NUMBER_RESERVE_CREATE || method == METHOD_NUMBER_RESERVE_CONFIRM)
         return;
     struct reserve_part part = reserve_part (call, reservation, RIGHT_BOOKINGS);
     if (part.whole)
@@ -322,21 +319,20 @@ void reserve_answer_hold (struct service_call *call, const struct reservation *r
         .hold_expires_ms = reservation->hold_expires_ms,
         .has_fee_minor = reservation->has_fee_minor,
         .fee_minor = reservation->fee_minor,
-        .has_hold_cut = cut && call->rules >= RULES_2,
+        .has_hold_cut = cut,
         .hold_cut = cut,
         .has_stage = reservation->has_stage,
         .stage = reservation->stage,
         .has_place = reservation->stage == RESERVE_STAGE_WAITING && !reservation->has_wanted,
-        .has_reference = call->rules >= RULES_2,
+        .has_reference = true,
         .reference = reserve_reference (call, &reservation->reservation),
     };
-    if (call->rules >= RULES_3) {
-        reply.has_due_minor = reserve_due (call, reservation, true, &reply.due_minor);
-        reply.has_decimals = true;
-        reply.decimals = offer_decimals (reservation->currency);
-    }
+    reply.has_due_minor = reserve_due (call, reservation, true, &reply.due_minor);
+    reply.has_decimals = true;
+    reply.decimals = offer_decimals (reservation->currency);
     answer_own_share (call, reservation, &reply);
-    reply.has_cursor = events_behind (call, &reply.cursor);
+    reply.has_cursor = true;
+    reply.cursor = events_behind (call);
     if (reply.has_place)
         reply.place = waiting_place (call, reservation);
     service_reply_ok (call, &reserve_reply_type, &reply);

@@ -42,7 +42,7 @@ static bool check_id (struct service_call *call, const struct reserve_create_req
                ids_claim (call, &request->reservation, ID_KIND_RESERVATION) &&
                (!request->has_customer || ids_check_customer (call, &request->customer, &request->reservation));
     /* Whose it is not learns nothing of it. */
-    bool tells = call->rules < RULES_2 || reserve_part (call, &present, RIGHT_BOOKINGS).items != 0;
+    bool tells = reserve_part (call, &present, RIGHT_BOOKINGS).items != 0;
     struct refusal refusal = {
         .has_field = true,
         .field = BYTES_LITERAL ("reservation"),
@@ -73,16 +73,13 @@ static uint64_t hold_ttl_ms (const struct reserve_create_request *request, const
     return *cut ? limits.most_ms : ttl;
 }
 
-/* A request holds an offer that needs no approval no longer than a hold does. False after refusing. */
-static bool limit_request (
+/* A request holds an offer that needs no approval no longer than a hold does. */
+static void limit_request (
     struct service_call *call, const struct reserve_basket *basket, struct reservation *request, bool *cut)
 {
     uint64_t most_ms = basket->asks ? hold_request_most_ms (basket->heads, basket->count) : UINT64_MAX;
-    bool shortened = false;
-    if (!hold_shorten (call, request, most_ms, &shortened))
-        return false;
+    bool shortened = hold_shorten (call, request, most_ms);
     *cut = *cut || (shortened && ((const struct reserve_create_request *) call->request)->has_hold_ttl_ms);
-    return true;
 }
 
 void reserve_create_prepare (struct service_call *call, struct services_prepare *prepare, struct bytes *logged_body)
@@ -90,11 +87,6 @@ void reserve_create_prepare (struct service_call *call, struct services_prepare 
     const struct reserve_create_request *request = call->request;
     struct key key = key_entity (TABLE_RESERVATION, &request->reservation);
     (void) logged_body;
-    if (request->mode > RESERVE_MODE_BOOK && call->rules < RULES_2) {
-        /* A replica of an older release cannot read the mode: it must not reach the log. */
-        service_refuse_field (call, STATUS_UNIMPLEMENTED, "UPGRADE_PENDING", SERVICES_UPGRADE_PENDING, "mode");
-        return;
-    }
     if (!reserve_parts_spread (call, request->items, request->items_count) || service_exists (call, &key))
         return; /* what is wrong with it is said, and recorded, as the log has it */
     prepare->kind = SERVICES_PREPARE_PARTS;
@@ -236,8 +228,7 @@ void reserve_create_apply (struct service_call *call)
     reservation.has_hold_expires_ms = state == RESERVE_STATE_HELD;
     if (state == RESERVE_STATE_HELD)
         reservation.hold_expires_ms = call->time_ms + hold_ttl_ms (request, basket, &shares, &cut);
-    if (!limit_request (call, basket, &reservation, &cut))
-        return;
+    limit_request (call, basket, &reservation, &cut);
     reserve_bill_put (basket->bill, &reservation);
     if (!reserve_parts_add (call, &shares, &reservation) || !reserve_can_be_paid (call, &reservation) ||
         (state == RESERVE_STATE_CONFIRMED && !reserve_is_paid (call, &reservation)))

@@ -35,7 +35,7 @@ static bool is_paid (struct service_call *call, const struct reservation *asked)
 {
     const struct principal desk = call->principal;
     call->principal = (struct principal){.id = asked->customer, .kind = PRINCIPAL_KIND_USER, .roles = ROLE_CUSTOMER};
-    bool paid = !service_checks_v3 (call) || reserve_is_paid (call, asked);
+    bool paid = reserve_is_paid (call, asked);
     call->principal = desk;
     return paid;
 }

@@ -156,7 +156,7 @@ bool reserve_early_seat (struct service_call *call, struct reservation *booked, 
 {
     struct shift shift = {.forward = false};
     uint64_t present_s = 0;
-    if (call->rules < RULES_3 || !arrives_early (call, booked, stages, &shift, &present_s))
+    if (!arrives_early (call, booked, stages, &shift, &present_s))
         return !call->damaged;
     shift.by_s = shift.begin_s - present_s;
     if (!move_stay (call, booked, &shift, NULL))

@@ -1,6 +1,6 @@
 /* A party that is seated before its time takes its tables from the present slot on, for as long as it had booked.
  *
- * Module: node/services/reserve, pure; internal to the services. From RULES_3 on.
+ * Module: node/services/reserve, pure; internal to the services.
  *
  * Invariants
  *   1. Only the times change. The prices, the fees and the cancellation terms stay as they were sold.

@@ -1,6 +1,6 @@
 /* What a reservation's event says about the change itself, so that its readers need no memory of earlier versions.
  *
- * Module: node/services/reserve, pure; internal to the services. From RULES_3 on.
+ * Module: node/services/reserve, pure; internal to the services.
  */
 #ifndef MAITRED_NODE_SERVICES_RESERVE_RESERVE_EVENT_H
 #define MAITRED_NODE_SERVICES_RESERVE_RESERVE_EVENT_H

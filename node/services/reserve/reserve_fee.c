@@ -75,7 +75,7 @@ void reserve_charge_put (
     struct reserve_charge all = {.count = reservation->fees_count};
     reservation->has_fee_minor = fee > 0;
     reservation->fee_minor = fee < MINOR_UNITS_MAX ? fee : MINOR_UNITS_MAX;
-    if (call->rules < RULES_2 || charge->count == 0)
+    if (charge->count == 0)
         return;
     if (all.count > 0)
         memcpy (all.fees, reservation->fees, all.count * sizeof *all.fees);
@@ -140,7 +140,7 @@ uint64_t reserve_fee_since (const struct reservation *before, const struct reser
 bool reserve_fee_keeps_currency (
     struct service_call *call, const struct reservation *old, const struct reservation *moved)
 {
-    if (!service_checks_v3 (call) || !moved->has_fee_minor || bytes_equal (moved->currency, old->currency))
+    if (!moved->has_fee_minor || bytes_equal (moved->currency, old->currency))
         return true;
     service_refuse_field (call, STATUS_INVALID_ARGUMENT, "CURRENCY_MIXED",
         "a fee is due in the booking's present currency; choose an offer with the same one, or cancel and book again",
@@ -181,7 +181,7 @@ static bool check_past (
         struct offer_head head;
         if (!reserve_terms_head (call, booked, i, &head))
             return false;
-        struct reserve_returned returned = reserve_terms_returned (call, booked, i, kept, kept_count);
+        struct reserve_returned returned = reserve_terms_returned (booked, i, kept, kept_count);
         if (returned.units > 0 && is_past (call, &head, returned.first) &&
             !rights_may (call, &head.provider, RIGHT_BOOKINGS)) {
             refuse_late (call, booked, &head, returned.first);
@@ -195,21 +195,18 @@ static bool check_past (
 static bool policy_fee (struct service_call *call, const struct reservation *booked, const struct reserve_item *kept,
     size_t kept_count, bool waive, struct reserve_charge *charge)
 {
-    uint64_t worth = 0; /* at most 16 fees of 10^12; what is given back was paid for */
     for (size_t i = 0; i < booked->items_count; i++) {
         struct offer_head head;
         if (!reserve_terms_head (call, booked, i, &head))
             return false;
-        struct reserve_returned returned = reserve_terms_returned (call, booked, i, kept, kept_count);
+        struct reserve_returned returned = reserve_terms_returned (booked, i, kept, kept_count);
         bool late = returned.units > 0 && reserve_terms_late (call, booked, &head, returned.first);
-        bool final = returned.units > 0 && service_checks_v3 (call) &&
+        bool final = returned.units > 0 &&
                      is_final (call, booked, &head, reserve_terms_arrival (booked, i, &head), returned.first);
-        uint64_t fee = late ? head.cancel_fee_minor : 0;
-        if (call->rules >= RULES_3)
-            fee = is_first_of_offer (booked, i) ? reserve_terms_fee (call, booked, &head, kept, kept_count) : 0;
+        uint64_t fee = is_first_of_offer (booked, i) ? reserve_terms_fee (call, booked, &head, kept, kept_count) : 0;
         if (!late && !final && fee == 0)
             continue;
-        bool desk = call->rules >= RULES_2 && rights_may (call, &head.provider, RIGHT_BOOKINGS);
+        bool desk = rights_may (call, &head.provider, RIGHT_BOOKINGS);
         if (waive && !desk) {
             service_refuse_field (call, STATUS_PERMISSION_DENIED, "NOT_YOURS",
                 "only the provider's owner and staff waive its fee; leave waive_fee out, or ask them", "waive_fee");
@@ -220,12 +217,10 @@ static bool policy_fee (struct service_call *call, const struct reservation *boo
             return false;
         }
         reserve_charge_add (charge, &head.provider, waive ? 0 : fee);
-        worth += returned.units * booked->prices_minor[i];
     }
     if (kept_count == 0 && !reserve_parts_fee (call, booked, waive, charge))
         return false;
-    /* Before RULES_3 only the sum was limited, so that one provider's fee could take another's price. */
-    uint64_t most = kept_count == 0 || call->rules >= RULES_3 ? booked->total_minor : worth;
+    uint64_t most = booked->total_minor;
     cut (charge, most < MINOR_UNITS_MAX ? most : MINOR_UNITS_MAX);
     return true;
 }

@@ -45,7 +45,7 @@ static void keep_rate (struct service_call *call, const struct id *id, const str
 
 void reserve_fee_tax_follow (struct service_call *call, const struct reservation *reservation)
 {
-    for (size_t i = 0; call->rules >= RULES_3 && i < reservation->fees_count; i++) {
+    for (size_t i = 0; i < reservation->fees_count; i++) {
         const struct id *provider = &reservation->fees[i].to;
         struct key key = key_pair (TABLE_FEE_TAX_RATE, &reservation->reservation, provider);
         size_t mark = call->arena->used;

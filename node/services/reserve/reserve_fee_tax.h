@@ -1,7 +1,7 @@
 /* The VAT rate of a reservation's fees: that of the provider's first item when the first fee arose, or the one that an
  * invoice has given them. It is stored, because the item may leave the reservation while its fee stays.
  *
- * Module: node/services/reserve, pure; internal to the services. From RULES_3 on.
+ * Module: node/services/reserve, pure; internal to the services.
  */
 #ifndef MAITRED_NODE_SERVICES_RESERVE_RESERVE_FEE_TAX_H
 #define MAITRED_NODE_SERVICES_RESERVE_RESERVE_FEE_TAX_H

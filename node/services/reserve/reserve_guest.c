@@ -291,7 +291,7 @@ static bool check_basket (
     struct service_call *call, const struct reserve_basket *basket, const struct reservation *old, bool waits)
 {
     const struct demand demand = {.items = basket->items, .count = basket->count, .old = old, .waits = waits};
-    if (!rights_is_guest (call) || !service_checks_v3 (call))
+    if (!rights_is_guest (call))
         return true;
     for (size_t i = 0; i < basket->count; i++)
         if (!check_item (call, &demand, i, &basket->heads[i]))
@@ -316,7 +316,7 @@ bool reserve_guest_fits (struct service_call *call, const struct reservation *wa
         .count = waiting->items_count,
         .old = waiting->stage == RESERVE_STAGE_WAITING ? waiting : NULL};
     struct offer_head head;
-    for (size_t i = 0; waiting->guest && call->rules >= RULES_3 && i < demand.count; i++)
+    for (size_t i = 0; waiting->guest && i < demand.count; i++)
         if (!offer_head_load (call, &demand.items[i].offer, &head) ||
             excess_of_item (call, &demand, i, &head).why != NULL)
             return false;

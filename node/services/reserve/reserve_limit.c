@@ -42,7 +42,7 @@ static enum service_row count_unindexed_row (struct service_call *call, void *ar
 {
     struct held *held = argument;
     struct key key = key_pair (TABLE_CUSTOMER_HOLD, held->customer, id);
-    return call->rules >= RULES_3 && service_exists (call, &key) ? SERVICE_ROW_SKIPPED : count_row (call, argument, id);
+    return service_exists (call, &key) ? SERVICE_ROW_SKIPPED : count_row (call, argument, id);
 }
 
 static void count_held (struct service_call *call, struct held *held)
@@ -51,11 +51,9 @@ static void count_held (struct service_call *call, struct held *held)
     struct key indexed = key_entity (TABLE_CUSTOMER_HOLD, held->customer);
     struct key all = key_entity (TABLE_CUSTOMER_RESERVATION, held->customer);
     held->looked_max = SERVICE_PAGE_SCANNED_MAX;
-    if (call->rules >= RULES_3)
-        (void) service_list (call, &page, &indexed, true, count_row, held);
+    (void) service_list (call, &page, &indexed, true, count_row, held);
     held->looked = 0;
-    if (call->rules >= RULES_3 || !service_checks_v3 (call)) /* a screening leader has no index, and looks further */
-        held->looked_max = LOOKED_MAX;
+    held->looked_max = LOOKED_MAX;
     (void) service_list (call, &page, &all, true, count_unindexed_row, held);
 }
 
@@ -67,8 +65,6 @@ static bool holds_or_waits (const struct reservation *reservation)
 void reserve_limit_index (struct service_call *call, const struct reservation *reservation)
 {
     struct key key = key_pair (TABLE_CUSTOMER_HOLD, &reservation->customer, &reservation->reservation);
-    if (call->rules < RULES_3)
-        return;
     if (holds_or_waits (reservation))
         service_mark (call, &key);
     else if (reservation->version > 1)
@@ -97,7 +93,7 @@ static bool is_free_to_hold (struct service_call *call, const struct reserve_ite
 bool reserve_may_hold (struct service_call *call, const struct id *customer, const struct id *besides,
     const struct reserve_item *items, size_t count)
 {
-    if (call->rules < RULES_2 || is_free_to_hold (call, items, count))
+    if (is_free_to_hold (call, items, count))
         return true;
     size_t mark = call->arena->used;
     struct held held = {.besides = besides, .customer = customer};

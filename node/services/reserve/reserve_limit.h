@@ -3,7 +3,7 @@
  * Module: node/services/reserve, pure; internal to the services.
  *
  * Invariants
- *   1. From cluster version 3 on, storing a reservation updates its rows in TABLE_CUSTOMER_HOLD and TABLE_GUEST_ITEM.
+ *   1. Storing a reservation updates its rows in TABLE_CUSTOMER_HOLD and TABLE_GUEST_ITEM.
  *      A reservation that was last stored before that has no rows.
  *   2. Anybody can make any number of guest keys, so no limit for guests depends on the key.
  */

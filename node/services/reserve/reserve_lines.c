@@ -153,7 +153,7 @@ void reserve_price_describe (
     struct service_call *call, const struct reservation *part, struct reservation_part *described)
 {
     size_t count = part->has_lines ? part->lines_count : reserve_price_rates_count (part);
-    if (call->rules < RULES_3 || count > RESERVATION_PART_LINES_COUNT_MAX)
+    if (count > RESERVATION_PART_LINES_COUNT_MAX)
         return;
     described->has_lines = true;
     described->lines = service_alloc (call, count * sizeof *described->lines);

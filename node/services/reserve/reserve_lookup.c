@@ -189,11 +189,9 @@ void reserve_lookup_store (struct service_call *call, const struct reservation *
 {
     struct key key = key_entity (TABLE_RESERVATION, &reservation->reservation);
     struct reservation stored = *reservation;
-    if (call->rules >= RULES_3) {
-        stored.has_changed_ms = stored.history[stored.history_count - 1].at_ms < call->time_ms;
-        stored.changed_ms = call->time_ms;
-        update_rows (call, &stored);
-    }
+    stored.has_changed_ms = stored.history[stored.history_count - 1].at_ms < call->time_ms;
+    stored.changed_ms = call->time_ms;
+    update_rows (call, &stored);
     service_store (call, &key, &reservation_type, &stored);
 }
 
@@ -210,8 +208,6 @@ void reserve_lookup_recount (struct service_call *call, const struct reservation
 {
     struct rows rows;
     struct id position;
-    if (call->rules < RULES_3)
-        return;
     stored_rows_of (call, reservation, &rows);
     if (rows.count == 0 && load_position (call, &position) && id_compare (&reservation->reservation, &position) >= 0)
         return; /* invariant 1 */
@@ -242,15 +238,6 @@ static void batch_read (struct service_call *call, const struct id *position, st
     key_after_prefix (&to);
     batch->ids = service_alloc (call, batch->count_max * sizeof *batch->ids);
     state_scan (call->state, key_of (&from), key_of (&to), false, batch_visit, batch);
-}
-
-void reserve_lookup_begin (struct service_call *call)
-{
-    struct key key = key_table (TABLE_RESERVATION_BACKFILL);
-    struct batch batch = {.count_max = 1};
-    batch_read (call, &(struct id){0}, &batch);
-    if (batch.count > 0)
-        state_put (call->state, key_of (&key), id_bytes (&batch.ids[0]));
 }
 
 void reserve_lookup_backfill (struct service_call *call)

@@ -1,6 +1,6 @@
 /* The indexes from which a provider's reservations are listed by their days and by their last change.
  *
- * Module: node/services/reserve, pure; internal to the services. From RULES_3 on.
+ * Module: node/services/reserve, pure; internal to the services.
  *
  * A reservation has two rows for each of its providers in this shard:
  *   - TABLE_RESERVATION_DAYS is ordered by a length class and then by the last day. A stay of class c lasts at most 4^c
@@ -30,9 +30,6 @@ uint64_t reserve_lookup_changed_ms (const struct reservation *reservation);
 
 /* Writes the record as changed now, and its rows. It publishes nothing: that is reserve_store. */
 void reserve_lookup_store (struct service_call *call, const struct reservation *reservation);
-
-/* For the entry that raises the cluster version to 3: notes that the existing reservations need their rows. */
-void reserve_lookup_begin (struct service_call *call);
 
 /* Applies an index_reservations entry. */
 void reserve_lookup_backfill (struct service_call *call);

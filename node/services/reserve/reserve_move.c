@@ -58,7 +58,7 @@ static bool add_fee (struct service_call *call, const struct reservation *old, c
     struct reserve_charge charge = {0};
     struct reservation own = *old;
     own.has_parts = false;
-    if (call->rules < RULES_2 || old->state != RESERVE_STATE_CONFIRMED || !moves_all (call, old, part, shares))
+    if (old->state != RESERVE_STATE_CONFIRMED || !moves_all (call, old, part, shares))
         return true;
     if (!reserve_fee (call, &own, shares->items, shares->count, waive, &charge))
         return false;
@@ -74,9 +74,8 @@ void reserve_move_prepare (struct service_call *call, struct services_prepare *p
     const struct reserve_move_request *request = call->request;
     struct reservation old;
     (void) logged_body;
-    if (call->rules < RULES_2 || !reserve_load (call, &request->reservation, &old) || old.has_whole ||
-        old.state > RESERVE_STATE_CONFIRMED ||
-        (old.stage != old.state && (call->rules < RULES_3 || old.state != RESERVE_STATE_CONFIRMED)) ||
+    if (!reserve_load (call, &request->reservation, &old) || old.has_whole || old.state > RESERVE_STATE_CONFIRMED ||
+        (old.stage != old.state && old.state != RESERVE_STATE_CONFIRMED) ||
         !reserve_part (call, &old, RIGHT_BOOKINGS).whole)
         return;
     if (reserve_parts_spread (call, request->items, request->items_count) ||
@@ -114,7 +113,7 @@ static bool shortens (struct service_call *call, const struct reservation *old, 
     struct reserve_item items[RESERVATION_ITEMS_COUNT_MAX];
     struct offer_head head;
     size_t count;
-    if (call->rules < RULES_3 || !offer_head_load (call, &old->items[i].offer, &head))
+    if (!offer_head_load (call, &old->items[i].offer, &head))
         return false;
     uint64_t had = units_at (call, &head.provider, old->items, old->items_count, items, &count);
     uint64_t kept = units_at (call, &head.provider, request->items, request->items_count, items, &count);
@@ -128,7 +127,7 @@ static bool postpones (struct service_call *call, const struct reservation *old,
     struct reserve_item items[RESERVATION_ITEMS_COUNT_MAX];
     struct offer_head head;
     size_t count;
-    if (call->rules < RULES_3 || !offer_head_load (call, &old->items[i].offer, &head))
+    if (!offer_head_load (call, &old->items[i].offer, &head))
         return false;
     (void) units_at (call, &head.provider, request->items, request->items_count, items, &count);
     for (size_t k = 0; k < count; k++)
@@ -186,20 +185,21 @@ static void plan_upgrades (struct service_call *call, struct counter_plan *plan,
     reserve_units_plan (call, plan, &moved);
 }
 
-/* A hold does not carry its time over to offers that allow less. A part ends with its whole. False after refusing. */
+/* A hold does not carry its time over to offers that allow less. A part ends with its whole. True if it was
+ * shortened. */
 static bool limit_hold (struct service_call *call, const struct reservation *old, const struct reserve_basket *basket,
-    struct reservation *moved, bool *cut)
+    struct reservation *moved)
 {
     struct hold_limits limits = HOLD_LIMITS_NONE;
     if (moved->state != RESERVE_STATE_HELD || moved->has_whole)
-        return true;
+        return false;
     for (size_t i = 0; i < basket->count; i++)
         if (basket->adds[i])
             hold_limit (&limits, &basket->heads[i]);
     for (size_t i = 0; i < moved->parts_count; i++)
         if (!reserve_parts_within (old, moved->parts[i].items, moved->parts[i].items_count))
             reserve_parts_limit (&limits, &moved->parts[i], 1);
-    return hold_shorten (call, moved, limits.most_ms, cut);
+    return hold_shorten (call, moved, limits.most_ms);
 }
 
 void reserve_move_apply (struct service_call *call)
@@ -228,11 +228,9 @@ void reserve_move_apply (struct service_call *call)
     basket->customer = old.customer;
     basket->promotion_code = request->promotion_code;
     basket->promotion_offer = request->items[0].offer;
-    /* The first release sold all of it anew. */
-    const struct reservation *kept = call->rules >= RULES_2 ? &old : NULL;
     if (!gather (call, &old, &part, &items, &count) ||
         !reserve_parts_open_move (call, &old, part.whole, items, count, &shares) ||
-        !reserve_basket_open (call, shares.items, shares.count, kept, basket))
+        !reserve_basket_open (call, shares.items, shares.count, &old, basket))
         return;
     shares.items = basket->items;
     if (old.state == RESERVE_STATE_HELD &&
@@ -275,9 +273,7 @@ void reserve_move_apply (struct service_call *call)
         return;
     if (!reserve_fee_keeps_currency (call, &old, &moved))
         return;
-    bool cut = false;
-    if (!limit_hold (call, &old, basket, &moved, &cut))
-        return;
+    bool cut = limit_hold (call, &old, basket, &moved);
     reserve_keep_note (call, &old, &moved);
     reserve_enter (call, &moved, (enum reserve_state) old.state, &call->principal.id);
     if (!reserve_price_is_expected (call, &old, &moved, part.whole,

@@ -1,5 +1,4 @@
-/* Whose part of a reservation is whose. The whole is the customer's; the desk of each provider sees and changes its own items. Under
- * RULES_1 whoever had a part had the whole. */
+/* Whose part of a reservation is whose. The whole is the customer's; the desk of each provider sees and changes its own items. */
 #include "node/services/reserve/reserve.h"
 
 #include "node/services/base/rights.h"
@@ -62,20 +61,6 @@ static bool books_for_all (struct service_call *call, const struct reservation *
     return !unknown || !others_may_have_moved (reservation);
 }
 
-bool reserve_part_can_change (struct service_call *call, const struct reserve_part *part)
-{
-    uint32_t method = call->method->number;
-    if (call->rules >= RULES_3 || !part->was_whole ||
-        (method != METHOD_NUMBER_RESERVE_MOVE && method != METHOD_NUMBER_RESERVE_CANCEL &&
-            method != METHOD_NUMBER_RESERVE_RELEASE))
-        return true;
-    service_refuse_field (call, STATUS_UNIMPLEMENTED, "UPGRADE_PENDING",
-        "until the cluster is upgraded, this would also change the items of other providers; ask a colleague who did "
-        "not make the booking, or the customer",
-        "reservation");
-    return false;
-}
-
 /* ---- parts */
 
 struct reserve_part reserve_part (struct service_call *call, const struct reservation *reservation, unsigned rights)
@@ -85,12 +70,10 @@ struct reserve_part reserve_part (struct service_call *call, const struct reserv
     size_t count = reservation->items_count;
     struct reserve_part part = {.items = ALL (count)};
     bool made = id_equal (caller, &reservation->actor);
-    part.whole =
-        id_equal (caller, &reservation->customer) || service_is_operator (call) || (made && call->rules < RULES_2);
+    part.whole = id_equal (caller, &reservation->customer) || service_is_operator (call);
     /* Who made it for somebody else: while he may do that there. */
     if (!part.whole && made && reserve_has_right (call, items, count, RIGHT_FOR_OTHERS)) {
-        part.whole = !rights_checks_v3 (call) || books_for_all (call, reservation);
-        part.was_whole = !part.whole;
+        part.whole = books_for_all (call, reservation);
         rights |= RIGHT_FOR_OTHERS;
     }
     if (part.whole)
@@ -99,8 +82,6 @@ struct reserve_part reserve_part (struct service_call *call, const struct reserv
     for (size_t i = 0; i < count; i++)
         if (reserve_has_right (call, &items[i], 1, rights))
             part.items |= UINT32_C (1) << i;
-    if (part.items != 0 && call->rules < RULES_2)
-        part = (struct reserve_part){.whole = true, .items = ALL (count)};
     return part;
 }
 
@@ -205,29 +186,12 @@ static bool note_reader (struct service_call *call, const struct reservation *re
 void reserve_keep_note (struct service_call *call, const struct reservation *before, struct reservation *after)
 {
     struct id reader, first = {0};
-    if (call->rules < RULES_2 || (!before->has_note && !before->has_email) ||
-        (after->items_count == 0 && !after->has_parts) || !note_reader (call, before, &reader) ||
+    if ((!before->has_note && !before->has_email) || (after->items_count == 0 && !after->has_parts) ||
+        !note_reader (call, before, &reader) ||
         (after->items_count > 0 && !provider_of (call, &after->items[0], &first)))
         return;
     after->has_note_for = !id_equal (&reader, &first);
     after->note_for = reader;
-}
-
-bool reserve_confirm_note (struct service_call *call, const struct reservation *held, struct reservation *confirmed)
-{
-    struct reservation kept = *confirmed;
-    reserve_keep_note (call, held, &kept);
-    if (call->rules >= RULES_3) {
-        *confirmed = kept;
-        return true;
-    }
-    if (!service_checks_v3 (call) || !kept.has_note_for || confirmed->has_note_for)
-        return true;
-    service_refuse_field (call, STATUS_UNIMPLEMENTED, "UPGRADE_PENDING",
-        "until the cluster is upgraded, this would show the note to another provider; keep the first item first, or "
-        "move the hold and then confirm it",
-        "items");
-    return false;
 }
 
 /* Takes the fees of other providers off the sum. */
@@ -269,5 +233,5 @@ void reserve_show_part (struct service_call *call, struct reservation *reservati
     reservation->has_note = reservation->has_note && reads;
     reservation->has_email = reservation->has_email && reads;
     reservation->has_withdrawn = reservation->has_note_for = reservation->has_terms = false;
-    contact_show_reservation (call, reservation);
+    contact_show_reservation (reservation);
 }

@@ -54,7 +54,7 @@ static size_t count_others (const struct service_call *call, const struct reserv
 
 bool reserve_parts_spread (struct service_call *call, const struct reserve_item *items, size_t count)
 {
-    size_t others = call->rules >= RULES_2 ? count_others (call, items, count) : 0;
+    size_t others = count_others (call, items, count);
     return others > 0 && others <= PARTS_MAX;
 }
 
@@ -68,8 +68,6 @@ bool reserve_parts_open (struct service_call *call, const struct reserve_item *i
 {
     struct txn_votes votes;
     *shares = (struct reserve_shares){.items = items, .count = count};
-    if (call->rules < RULES_2)
-        return true;
     if (reserve_parts_many (call, items, count)) {
         refuse_many (call);
         return false;
@@ -80,13 +78,6 @@ bool reserve_parts_open (struct service_call *call, const struct reserve_item *i
         service_damage (call);
         return false;
     }
-    for (size_t i = 0; call->rules < RULES_3 && i < votes.parts_count; i++)
-        votes.parts[i].has_ends_ms = votes.parts[i].has_lines = false; /* that shard was upgraded first */
-    for (size_t i = 0; call->rules < RULES_3 && i < votes.parts_count; i++)
-        if (votes.parts[i].has_deposit_minor || votes.parts[i].has_no_show_minor) {
-            service_refuse_field (call, STATUS_UNIMPLEMENTED, "UPGRADE_PENDING", SERVICES_UPGRADE_PENDING, "items");
-            return false;
-        }
     shares->sold_out = waits && votes.has_refused && bytes_equal (votes.refused.reason, BYTES_LITERAL ("SOLD_OUT"));
     if (votes.has_refused && !shares->sold_out) {
         refuse_as_there (call, &votes.refused);
@@ -280,8 +271,8 @@ void reserve_parts_describe (struct service_call *call, const struct reservation
     reserve_price_describe (call, part, described);
     described->usual_ms = limits.usual_ms;
     described->most_ms = limits.most_ms;
-    described->has_ends_ms = call->rules >= RULES_3;
-    described->ends_ms = described->has_ends_ms ? contact_retention_items_end (call, part) : 0;
+    described->has_ends_ms = true;
+    described->ends_ms = contact_retention_items_end (call, part);
     if (part->stage <= RESERVE_STAGE_CONFIRMED && !part->has_stages)
         return;
     described->has_stages = true;
@@ -298,7 +289,7 @@ bool reserve_parts_fee (
     bool desk = service_is_operator (call);
     for (size_t i = 0; booked->has_parts && i < booked->parts_count; i++) {
         const struct reservation_part *part = &booked->parts[i];
-        uint64_t left = call->rules >= RULES_3 ? part->total_minor : UINT64_MAX; /* older steps may exceed the price */
+        uint64_t left = part->total_minor; /* older steps may exceed the price */
         for (size_t k = 0; k < part->late_count; k++) {
             if (part->late[k].from_ms > call->time_ms)
                 continue;
@@ -392,8 +383,7 @@ void reserve_parts_change (struct service_call *call, struct reservation *whole,
     struct reservation_part *part = &whole->parts[at];
     if (same_items (part, changed)) { /* and older news may still come */
         struct key key = key_entity (TABLE_RESERVATION, &whole->reservation);
-        if (call->rules >= RULES_3) /* guests, extras, lines and terms may have changed although the total has not */
-            replace_part (whole, part, changed);
+        replace_part (whole, part, changed);
         part->has_version = true;
         part->version = changed->version;
         service_store (call, &key, &reservation_type, whole);
@@ -466,7 +456,7 @@ void reserve_parts_show (struct service_call *call, struct reservation *reservat
 {
     reservation->has_terms = false;
     contact_metadata_show_reservation (call, reservation);
-    contact_show_reservation (call, reservation);
+    contact_show_reservation (reservation);
     if (reservation->has_wanted)
         show_wanted (call, reservation);
     const struct reservation stored = *reservation;

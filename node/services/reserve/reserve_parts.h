@@ -1,6 +1,6 @@
 /* What a reservation has in other shards: its parts.
  *
- * Room: node/services/reserve, pure; internal to the services. From RULES_2 on. How parts come about and follow: node/services/txn/txn.h.
+ * Room: node/services/reserve, pure; internal to the services. How parts come about and follow: node/services/txn/txn.h.
  *
  * The whole is stored in the shard of its first item, with the items of that shard; `parts` has the others, as they were taken. Each part
  * is a reservation of its own in its shard, whose `whole` names the other: its provider sees it, may move it and take it out, and says who

@@ -134,8 +134,6 @@ bool reserve_due (struct service_call *call, const struct reservation *reservati
 void reserve_show_due (struct service_call *call, struct reservation *reservation, bool whole)
 {
     uint64_t due_minor = 0;
-    if (call->rules < RULES_3)
-        return;
     reservation->has_due_minor = reserve_due (call, reservation, whole, &due_minor);
     reservation->due_minor = due_minor;
     reservation->has_decimals = true;
@@ -287,8 +285,6 @@ static const char *describe_move (struct service_call *call, const struct reserv
 static const char *describe_unpaid (
     struct service_call *call, const struct reservation *reservation, bool moves, struct refusal *refusal)
 {
-    if (call->rules < RULES_3)
-        return "this is paid before it is booked: hold it, pay what is due, then confirm it";
     const char *due = money_text (call, refusal->due_minor, reservation->currency);
     refusal->has_currency = true;
     refusal->currency = reservation->currency;
@@ -321,5 +317,5 @@ bool reserve_is_paid (struct service_call *call, const struct reservation *reser
 bool reserve_move_is_paid (
     struct service_call *call, const struct reservation *moved, const struct reserve_basket *basket)
 {
-    return check_paid (call, moved, call->rules >= RULES_3 ? basket : NULL);
+    return check_paid (call, moved, basket);
 }

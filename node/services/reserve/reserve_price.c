@@ -133,7 +133,7 @@ static void add_terms (struct reserve_bill *bill, const struct offer_head *head)
     for (size_t i = 0; i < bill->terms_count; i++)
         if (id_equal (&bill->terms[i].offer, &head->offer))
             return;
-    if (bill->call->rules < RULES_3 || !reserve_terms_choose (bill->call, bill->old, head, &terms))
+    if (!reserve_terms_choose (bill->call, bill->old, head, &terms))
         return;
     if (bill->terms == NULL)
         bill->terms = service_alloc (bill->call, RESERVATION_TERMS_COUNT_MAX * sizeof *bill->terms);
@@ -344,7 +344,7 @@ void reserve_bill_put (const struct reserve_bill *bill, struct reservation *rese
     reservation->rates = reservation->has_rates ? bill->rates : NULL;
     reservation->rates_count = reservation->has_rates ? bill->rates_count : 0;
     put_lines (bill, reservation);
-    reservation->has_terms = bill->call->rules >= RULES_3;
+    reservation->has_terms = true;
     reservation->terms = bill->terms;
     reservation->terms_count = bill->terms_count;
     if (bill->has_sold_terms || reservation->has_sold_terms)

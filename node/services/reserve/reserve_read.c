@@ -15,9 +15,9 @@
 
 void reserve_show_row (struct service_call *call, struct reservation *reservation)
 {
-    reservation->has_reference = call->rules >= RULES_2;
+    reservation->has_reference = true;
     reservation->reference = reserve_reference (call, &reservation->reservation);
-    reservation->has_changed_ms = call->rules >= RULES_3;
+    reservation->has_changed_ms = true;
     reservation->changed_ms = reserve_lookup_changed_ms (reservation);
     reserve_units_show (call, reservation);
     reservation->has_move_fees = reservation->has_sold_terms = reservation->has_change_fees = false;
@@ -29,8 +29,6 @@ void reserve_show_row (struct service_call *call, struct reservation *reservatio
 
 static void show_lines (struct service_call *call, const struct reservation *share, struct reservation *shown)
 {
-    if (call->rules < RULES_3)
-        return;
     shown->lines = service_alloc (call, RESERVE_PRICE_LINES_MAX * sizeof *shown->lines);
     shown->lines_count = reserve_price_all_lines (call, share, shown->lines);
     shown->has_lines = shown->lines_count > 0;
@@ -39,7 +37,7 @@ static void show_lines (struct service_call *call, const struct reservation *sha
 /* Only a hold, a request or a booking has terms. */
 static void show_terms (struct service_call *call, const struct reservation *share, struct reservation *shown)
 {
-    if (call->rules < RULES_3 || (share->state != RESERVE_STATE_HELD && share->state != RESERVE_STATE_CONFIRMED))
+    if (share->state != RESERVE_STATE_HELD && share->state != RESERVE_STATE_CONFIRMED)
         return;
     struct reserve_conditions conditions = reserve_terms_conditions (call, share);
     shown->has_deposit_minor = shown->has_no_show_minor = shown->has_cancellation = true;
@@ -205,7 +203,7 @@ static bool choose_index (struct service_call *call, struct listing *list, struc
     *prefix = key_entity (TABLE_CUSTOMER_RESERVATION, customer);
     if (id_equal (customer, &call->principal.id) || service_is_operator (call) || rights_is_machine (call))
         return true;
-    list->rights = call->rules >= RULES_2 ? RIGHT_BOOKINGS | RIGHT_FOR_OTHERS : 0;
+    list->rights = RIGHT_BOOKINGS | RIGHT_FOR_OTHERS;
     if ((call->principal.roles & ROLE_STAFF) != 0)
         return true;
     service_refuse_field (call, STATUS_PERMISSION_DENIED, "NOT_YOURS",
@@ -221,8 +219,7 @@ static struct bytes read_page (struct service_call *call, struct listing *list, 
     const struct reserve_list_request *request = list->request;
     const struct id *provider = request->has_provider ? &request->provider : NULL;
     struct reserve_walk walk = {.page = list->page, .visit = list_row, .argument = list};
-    bool indexed =
-        call->rules >= RULES_3 && list->page->cursor.len != ID_SIZE && reserve_lookup_is_complete (call->state);
+    bool indexed = list->page->cursor.len != ID_SIZE && reserve_lookup_is_complete (call->state);
     bool of_many = provider != NULL || (request->all_providers && !request->has_customer);
     if (reserve_walk_is_at_removed (list->page))
         walk.token = bytes_of (NULL, 0);

@@ -64,7 +64,7 @@ static bool is_for_sale (struct service_call *call, const struct reservation *he
         .count = part->items_count,
         .old = held,
         .added = SALE_ADDS_NOTHING};
-    for (; service_checks_v3 (call) && part->items != held->items && sale.index < sale.count; sale.index++)
+    for (; part->items != held->items && sale.index < sale.count; sale.index++)
         if (offer_head_load (call, &part->items[sale.index].offer, &head) && !sale_check (call, &sale))
             return false;
     return part->items == held->items || seating_pacing_check (call, part->items, part->items_count, held);
@@ -98,12 +98,12 @@ void reserve_confirm_held (struct service_call *call, const struct reservation *
 {
     struct reservation confirmed = *wanted;
     maitre_assert (!call->answered);
-    if (call->rules >= RULES_3 && confirmed.total_minor > held->total_minor) { /* by further guests or extras */
+    if (confirmed.total_minor > held->total_minor) { /* by further guests or extras */
         refuse_part (call);
         return;
     }
-    if (!reserve_confirm_note (call, held, &confirmed) ||
-        (confirmed.items != held->items && !reserve_units_check (call, &confirmed)))
+    reserve_keep_note (call, held, &confirmed);
+    if ((confirmed.items != held->items && !reserve_units_check (call, &confirmed)))
         return;
     if (reserve_book_held (call, held, &confirmed, &call->principal.id))
         reserve_answer (call, &confirmed);
@@ -117,8 +117,8 @@ void reserve_confirm_prepare (struct service_call *call, struct services_prepare
     const struct reserve_confirm_request *request = call->request;
     struct reservation held;
     (void) logged_body;
-    if (call->rules < RULES_2 || !reserve_load (call, &request->reservation, &held) || !held.has_parts ||
-        held.state != RESERVE_STATE_HELD || !reserve_part (call, &held, RIGHT_BOOKINGS).whole ||
+    if (!reserve_load (call, &request->reservation, &held) || !held.has_parts || held.state != RESERVE_STATE_HELD ||
+        !reserve_part (call, &held, RIGHT_BOOKINGS).whole ||
         !(request->has_items ? reserve_parts_within (&held, request->items, request->items_count)
                              : reserve_deposit_is_elsewhere (&held)))
         return;
@@ -246,7 +246,8 @@ static void withdraw (struct service_call *call, const struct reservation *whole
     struct reserve_reply reply = {.reservation = rest.reservation,
         .state = whole->state == RESERVE_STATE_HELD ? RESERVE_STATE_RELEASED : RESERVE_STATE_CANCELLED,
         .version = rest.version};
-    reply.has_cursor = events_behind (call, &reply.cursor);
+    reply.has_cursor = true;
+    reply.cursor = events_behind (call);
     service_reply_ok (call, &reserve_reply_type, &reply);
 }
 
@@ -313,7 +314,7 @@ void reserve_cancel_apply (struct service_call *call)
     if (!leaves && !reserve_fee (call, &reservation, NULL, 0, request->has_waive_fee && request->waive_fee, &charge))
         return;
     maitre_assert (!call->answered);
-    reservation.has_move_fees = call->rules >= RULES_3 && reservation.has_fees; /* for reserve.Reinstate */
+    reservation.has_move_fees = reservation.has_fees; /* for reserve.Reinstate */
     reservation.move_fees = reservation.fees;
     reservation.move_fees_count = reservation.has_move_fees ? reservation.fees_count : 0;
     reserve_charge_put (call, &charge, &reservation);

@@ -34,9 +34,9 @@ enum reserve_state reserve_state_of (uint64_t stage)
     return (enum reserve_state) state_of[stage];
 }
 
-void reserve_stage_follow (struct service_call *call, struct reservation *reservation)
+void reserve_stage_follow (struct reservation *reservation)
 {
-    reservation->has_stage = call->rules >= RULES_2;
+    reservation->has_stage = true;
     if (reservation->state != RESERVE_STATE_CONFIRMED) {
         reservation->has_freed = false;
         reservation->freed_count = 0;
@@ -112,15 +112,12 @@ void reserve_refuse_stage (struct service_call *call, const struct reservation *
         break;
     case RESERVE_STAGE_COMPLETED:
         reason = "COMPLETED";
-        message = call->rules >= RULES_3
-                      ? "the guest has checked out; the provider can shorten the stay, or undo the check-out"
-                      : "the stay is over; create a new reservation";
+        message = "the guest has checked out; the provider can shorten the stay, or undo the check-out";
         break;
     case RESERVE_STAGE_NO_SHOW:
         reason = "NO_SHOW";
-        message = call->rules >= RULES_3 ? "the guest did not come; the provider can still check the guest in, shorten "
-                                           "or cancel the booking, or undo the no-show"
-                                         : "the guest did not come; the provider can still check the guest in";
+        message = "the guest did not come; the provider can still check the guest in, shorten "
+                  "or cancel the booking, or undo the no-show";
         break;
     case RESERVE_STAGE_WAITING:
         reason = "WAITING";
@@ -155,8 +152,6 @@ bool reserve_is_ahead (struct service_call *call, const struct reservation *book
 
 bool reserve_may_cancel (struct service_call *call, const struct reservation *booked)
 {
-    if (call->rules < RULES_3)
-        return reserve_is_ahead (call, booked);
     for (size_t i = 0; i < booked->items_count; i++) {
         enum reserve_stage stage = reserve_item_stage (booked, i);
         if (stage == RESERVE_STAGE_CONFIRMED ||

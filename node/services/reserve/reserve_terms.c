@@ -136,7 +136,7 @@ bool reserve_terms_late (
 static uint64_t window_begins (struct service_call *call, const struct offer_head *head, uint64_t first)
 {
     size_t mark = call->arena->used;
-    bool local = head->bucket_kind == BUCKET_KIND_NIGHT && call->rules >= RULES_2;
+    bool local = head->bucket_kind == BUCKET_KIND_NIGHT;
     const struct time_zone *zone = local ? days_zone (call, &head->provider) : NULL;
     uint64_t low = 0, high = (first + 3) * DAY_MS; /* no calendar is two days off, and hours are shorter */
     while (low < high) {
@@ -183,16 +183,15 @@ static uint64_t units_ahead (const struct reservation *booked, size_t i, uint64_
     return units;
 }
 
-struct reserve_returned reserve_terms_returned (struct service_call *call, const struct reservation *booked, size_t i,
-    const struct reserve_item *kept, size_t kept_count)
+struct reserve_returned reserve_terms_returned (
+    const struct reservation *booked, size_t i, const struct reserve_item *kept, size_t kept_count)
 {
     const struct reserve_item *item = &booked->items[i];
     struct reserve_returned returned = {.first = item->first, .units = kept_count == 0 ? item_units (item) : 0};
     for (uint64_t bucket = item->first; kept_count > 0 && bucket - item->first < reserve_item_count (item); bucket++) {
         uint64_t less = excess (reserve_units_in (booked->items, booked->items_count, &item->offer, bucket),
             reserve_units_in (kept, kept_count, &item->offer, bucket));
-        if (call->rules >= RULES_3)
-            less = excess (less, units_ahead (booked, i, bucket));
+        less = excess (less, units_ahead (booked, i, bucket));
         less = smaller (less, reserve_item_quantity (item));
         if (returned.units == 0 && less > 0)
             returned.first = bucket;
@@ -289,7 +288,7 @@ uint64_t reserve_terms_fee (struct service_call *call, const struct reservation 
         for (size_t k = 0; k < booked->items_count; k++) {
             if ((stay.items >> k & 1) == 0)
                 continue;
-            struct reserve_returned returned = reserve_terms_returned (call, booked, k, kept, kept_count);
+            struct reserve_returned returned = reserve_terms_returned (booked, k, kept, kept_count);
             bool all = returned.units == item_units (&booked->items[k]);
             bool late = returned.units > 0 && reserve_terms_late (call, booked, head, returned.first);
             back.price_minor += all ? item_price (booked, k) : returned.units * mean_price (booked, k);

@@ -3,7 +3,7 @@
  *
  * Room: node/services/reserve, pure; internal to the services. Ownership: results live in the call's arena.
  *
- * Invariants, from RULES_3 on
+ * Invariants
  *   1. An offer's terms are copied when it enters the reservation. Later changes to the offer do not touch them.
  *   2. A stay's fee is at most the price of what is given back of it.
  *   3. A customer's move and the cancellation after it cost at least what cancelling would have cost at the time of the move.
@@ -50,8 +50,8 @@ struct reserve_returned {
 };
 
 /* What of item i does not come again among `kept`. */
-struct reserve_returned reserve_terms_returned (struct service_call *call, const struct reservation *booked, size_t i,
-    const struct reserve_item *kept, size_t kept_count);
+struct reserve_returned reserve_terms_returned (
+    const struct reservation *booked, size_t i, const struct reserve_item *kept, size_t kept_count);
 
 /* The fee for giving back now what of this offer is not among `kept`. */
 uint64_t reserve_terms_fee (struct service_call *call, const struct reservation *booked, const struct offer_head *head,

@@ -7,8 +7,7 @@
 static bool has_units (struct service_call *call, const struct reserve_item *item)
 {
     struct offer_head head;
-    return call->rules >= RULES_3 && offer_head_load (call, &item->offer, &head) &&
-           (head.features & OFFER_HAS_UNITS) != 0;
+    return offer_head_load (call, &item->offer, &head) && (head.features & OFFER_HAS_UNITS) != 0;
 }
 
 bool reserve_units_concern (struct service_call *call, const struct reservation *reservation)
@@ -104,7 +103,7 @@ void reserve_units_plan (struct service_call *call, struct counter_plan *plan, c
 {
     struct units_demand demand;
     struct key key = key_entity (TABLE_UNIT_BOOKING, &reservation->reservation);
-    if (call->rules < RULES_3 || !service_exists (call, &key))
+    if (!service_exists (call, &key))
         return;
     make_demand (call, reservation, &demand);
     units_plan_upgrades (call, plan, &demand);
@@ -131,15 +130,14 @@ static bool stored_demand (
     struct txn_prepared prepared;
     make_demand (call, reservation, demand);
     demand->is_new = false;
-    if (reservation->has_whole && call->rules >= RULES_3 && service_load (call, &key, &txn_prepared_type, &prepared))
+    if (reservation->has_whole && service_load (call, &key, &txn_prepared_type, &prepared))
         add_prepared (call, &prepared.part, demand);
     call->arena->used = mark;
     bool concerns = demand->count + demand->prepared_count > 0;
     if (reservation->state != RESERVE_STATE_HELD && reservation->state != RESERVE_STATE_CONFIRMED)
         demand->count = 0;
     key = key_entity (TABLE_UNIT_BOOKING, &reservation->reservation);
-    return concerns ||
-           (call->rules >= RULES_3 && may_have_lost_items (call, reservation) && service_exists (call, &key));
+    return concerns || (may_have_lost_items (call, reservation) && service_exists (call, &key));
 }
 
 void reserve_units_follow (struct service_call *call, const struct reservation *reservation)
@@ -162,8 +160,6 @@ void reserve_units_follow_prepared (struct service_call *call, const struct rese
 {
     size_t mark = call->arena->used;
     struct reservation present;
-    if (call->rules < RULES_3)
-        return;
     if (!reserve_load (call, &part->reservation, &present))
         present = (struct reservation){.reservation = part->reservation, .has_whole = true};
     reserve_units_follow (call, &present);

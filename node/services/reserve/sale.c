@@ -56,7 +56,7 @@ static bool is_seller (struct service_call *call, const struct sale *sale)
 static bool is_for_a_stranger (struct service_call *call, const struct sale *sale)
 {
     unsigned enough = RIGHT_FOR_OTHERS | (sale->old != NULL ? RIGHT_BOOKINGS : 0);
-    return service_checks_v3 (call) && sale->kind != SALE_ORDER && !id_equal (sale->customer, &call->principal.id) &&
+    return sale->kind != SALE_ORDER && !id_equal (sale->customer, &call->principal.id) &&
            (rights_of (call, &sale->head->provider) & enough) == 0;
 }
 
@@ -110,7 +110,7 @@ static uint64_t added_beyond_window (struct service_call *call, const struct sal
 /* A quota is the stock behind other offers. Its provider's side may take some, say to write off spoiled dough. */
 static bool takes_quota_itself (struct service_call *call, const struct sale *sale)
 {
-    return sale->head->kind == OFFER_KIND_QUOTA && service_checks_v3 (call) && sale->kind != SALE_WAITED &&
+    return sale->head->kind == OFFER_KIND_QUOTA && sale->kind != SALE_WAITED &&
            !rights_may (call, &sale->head->provider, sale->kind == SALE_ORDER ? RIGHT_ORDERS : RIGHT_APPROVE);
 }
 
@@ -137,7 +137,7 @@ static enum rule broken_by_adding (struct service_call *call, const struct sale 
     if (head->state != OFFER_STATE_OPEN)
         return RULE_CLOSED;
     /* The provider decides for its whole menu whether guests may order: order_guest.c. */
-    bool is_on_menu = call->rules >= RULES_3 && sale->kind == SALE_ORDER && head->kind == OFFER_KIND_DISH;
+    bool is_on_menu = sale->kind == SALE_ORDER && head->kind == OFFER_KIND_DISH;
     if (rights_is_guest (call) && !head->guests && !is_on_menu)
         return RULE_GUESTS;
     if (takes_quota_itself (call, sale))
@@ -183,12 +183,12 @@ static uint64_t quantity_like (
 }
 
 /* An exception that the booking already has may stay, but it may not multiply. */
-static bool was_so_before (struct service_call *call, const struct sale *sale, item_match *match)
+static bool was_so_before (const struct sale *sale, item_match *match)
 {
     if (sale->old == NULL)
         return false;
     uint64_t before = quantity_like (sale->old->items, sale->old->items_count, item_of (sale), match);
-    return before >= (service_checks_v3 (call) ? quantity_like (sale->items, sale->count, item_of (sale), match) : 1);
+    return before >= quantity_like (sale->items, sale->count, item_of (sale), match);
 }
 
 static uint64_t units_as_short (const struct stays *stays, uint64_t count)
@@ -217,13 +217,13 @@ static bool adds_short_stay (const struct sale *sale)
     return false;
 }
 
-/* From RULES_3 on the minimum applies to stays. Where an offer has restrictions, it is one of them. */
+/* The minimum applies to stays. Where an offer has restrictions, it is one of them. */
 static bool is_too_short (struct service_call *call, const struct sale *sale)
 {
     if (reserve_item_count (item_of (sale)) >= sale->head->least_buckets || is_seller (call, sale))
         return false;
-    if (call->rules < RULES_3 || sale->kind == SALE_ORDER)
-        return !was_so_before (call, sale, is_as_short);
+    if (sale->kind == SALE_ORDER)
+        return !was_so_before (sale, is_as_short);
     return (sale->head->features & OFFER_HAS_RESTRICTIONS) == 0 && adds_short_stay (sale);
 }
 
@@ -242,7 +242,7 @@ static uint64_t first_in_hours (struct service_call *call, const struct sale *sa
 static bool exceeds_turn_time (struct service_call *call, const struct sale *sale)
 {
     const struct reserve_item *item = item_of (sale);
-    if (call->rules < RULES_3 || sale->kind == SALE_ORDER || !seating_is_table (sale->head) ||
+    if (sale->kind == SALE_ORDER || !seating_is_table (sale->head) ||
         seating_exceeded_minutes (call, sale->items, sale->count, sale->index) == 0 || is_seller (call, sale))
         return false;
     for (size_t i = 0; sale->old != NULL && sale->added == SALE_ADDS_NOTHING && i < sale->old->items_count; i++)
@@ -267,8 +267,7 @@ static uint64_t empty_tables (const struct reserve_item *items, size_t count, co
 static bool has_empty_tables (struct service_call *call, const struct sale *sale)
 {
     const struct reserve_item *item = item_of (sale);
-    if (call->rules < RULES_3 || !seating_is_table (sale->head) || empty_tables (item, 1, &item->offer) == 0 ||
-        is_seller (call, sale))
+    if (!seating_is_table (sale->head) || empty_tables (item, 1, &item->offer) == 0 || is_seller (call, sale))
         return false;
     return sale->old == NULL || sale->added != SALE_ADDS_NOTHING ||
            empty_tables (sale->items, sale->count, &item->offer) >
@@ -308,7 +307,7 @@ static enum rule broken_by_shape (struct service_call *call, const struct sale *
     /* A booking that the desk made outside the hours may stay, but it may not grow past closing time. */
     bool grows = (sale->head->features & OFFER_FOLLOWS_HOURS) != 0 && sale->head->kind != OFFER_KIND_TABLE &&
                  sale->added != SALE_ADDS_NOTHING;
-    if ((grows || !was_so_before (call, sale, begins_together)) && first_in_hours (call, sale) != item->first &&
+    if ((grows || !was_so_before (sale, begins_together)) && first_in_hours (call, sale) != item->first &&
         !PLANTED (TABLES_AT_NIGHT) &&
         (rights_of (call, &sale->head->provider) & (RIGHT_FOR_OTHERS | RIGHT_APPROVE | RIGHT_ORDERS)) == 0)
         return RULE_HOURS;
@@ -344,8 +343,6 @@ struct refusal sale_refusal (struct service_call *call, const struct sale *sale)
 
 static const char *too_short_message (struct service_call *call, const struct offer_head *head)
 {
-    if (call->rules < RULES_3)
-        return "the offer is booked for longer, at least limit in a row; ask for more, or ask the provider";
     bool is_timed = head->bucket_kind == BUCKET_KIND_SLOT && head->slot_minutes > 0;
     const char *unit = head->bucket_kind == BUCKET_KIND_NIGHT  ? " nights"
                        : head->bucket_kind == BUCKET_KIND_HOUR ? " hours"
@@ -359,8 +356,6 @@ static const char *too_short_message (struct service_call *call, const struct of
 
 static const char *too_small_message (struct service_call *call, uint64_t limit)
 {
-    if (call->rules < RULES_3)
-        return "more people come than there is room for, which is limit; choose a larger one, or more of them";
     char most[21];
     (void) snprintf (most, sizeof most, "%llu", (unsigned long long) limit);
     return service_text (call, "there is room for at most ", most, limit == 1 ? " person" : " people",
@@ -421,9 +416,7 @@ static void refuse (struct service_call *call, const struct sale *sale, enum rul
         break;
     case RULE_APPROVAL:
         service_refuse (call, status, "NEEDS_APPROVAL",
-            call->rules >= RULES_2 ? "the provider approves each booking of this offer; send it as a request"
-                                   : "the provider books this offer itself; ask the provider",
-            &refusal);
+            "the provider approves each booking of this offer; send it as a request", &refusal);
         break;
     case RULE_PAST:
         refusal.has_field = false;
@@ -472,7 +465,7 @@ static void refuse (struct service_call *call, const struct sale *sale, enum rul
 
 bool sale_check (struct service_call *call, const struct sale *sale)
 {
-    if (sale->added != SALE_ADDS_NOTHING && service_checks_v3 (call) && !rights_may_buy (call))
+    if (sale->added != SALE_ADDS_NOTHING && !rights_may_buy (call))
         return false;
     enum rule rule = broken_rule (call, sale);
     if (rule != RULE_NONE)

@@ -112,7 +112,7 @@ uint32_t sold_terms_will_cover (
     struct service_call *call, const struct reservation *old, const struct reserve_item *items, size_t count)
 {
     uint32_t covered = 0;
-    for (size_t i = 0; call->rules >= RULES_3 && i < count; i++) {
+    for (size_t i = 0; i < count; i++) {
         if (stays_items_of (old->items, old->items_count, &items[i].offer) == 0)
             continue; /* it keeps nothing of `old` in any case */
         struct sold_terms chosen = choose (call, old, &items[i]);

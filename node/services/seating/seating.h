@@ -1,6 +1,6 @@
 /* A restaurant's rules for its tables: how long a party stays (turn times) and how many guests arrive at once (pacing).
  *
- * Module: node/services/seating, pure; internal to the services. From RULES_3 on. Ownership: nothing here keeps memory.
+ * Module: node/services/seating, pure; internal to the services. Ownership: nothing here keeps memory.
  *
  * A table is an offer of the kind `table` that is sold by the hour or in slots of some minutes. The rules are stored in
  * the provider's record, and bind customers but not the provider's own side.

@@ -96,7 +96,7 @@ static enum seating_pace find_excess (struct service_call *call, const struct re
     const struct reservation *old, struct tally *excess)
 {
     enum seating_pace pace = SEATING_PACE_FITS;
-    for (size_t i = 0; i < count && call->rules >= RULES_3 && pace != SEATING_PACE_TOO_LARGE; i++) {
+    for (size_t i = 0; i < count && pace != SEATING_PACE_TOO_LARGE; i++) {
         struct offer_head head;
         if (!offer_head_load (call, &items[i].offer, &head) || !seating_is_table (&head))
             continue;
@@ -200,7 +200,7 @@ static bool is_paced (struct service_call *call, const struct offer_head *head)
 void seating_pacing_release (struct service_call *call, const struct reserve_item *items, size_t count)
 {
     struct offer_head head;
-    for (size_t i = 0; i < count && call->rules >= RULES_3; i++)
+    for (size_t i = 0; i < count; i++)
         if (offer_head_load (call, &items[i].offer, &head) && is_paced (call, &head))
             seating_wake_waiting (call, &head.provider);
 }
@@ -256,8 +256,6 @@ void seating_pacing_store (struct service_call *call, const struct reservation *
 {
     size_t mark = call->arena->used;
     struct reservation before = {0};
-    if (call->rules < RULES_3)
-        return;
     if (reservation->version == 1 || load_reservation (call, &reservation->reservation, &before))
         replace_rows (call, &before, reservation, true);
     call->arena->used = mark;
@@ -276,7 +274,7 @@ void seating_pacing_refresh (struct service_call *call, const struct id *reserva
 
 void seating_pacing_recount (struct service_call *call, const struct reservation *reservation, struct recount *recount)
 {
-    for (size_t i = 0; i < reservation->items_count && call->rules >= RULES_3; i++) {
+    for (size_t i = 0; i < reservation->items_count; i++) {
         struct row row;
         struct bytes stored;
         if (!make_row (call, reservation, i, &row))

@@ -1,6 +1,6 @@
 /* Short names of providers, which are unique in the cluster although providers live in different shards.
  *
- * Module: node/services/short_name, pure; internal to the services. From RULES_3 on.
+ * Module: node/services/short_name, pure; internal to the services.
  *
  * The system shard has the registry, which says whose each name is. A provider keeps its earlier names there, so that
  * printed addresses go on working. Its own record shows the current one. The node that a client asks makes these calls
@@ -45,7 +45,7 @@ bool short_name_check (struct service_call *call, struct bytes name);
 
 /* ---- short_name_provider.c */
 
-/* The account that created the provider. False if an operator did, or if the provider is older than RULES_3. */
+/* The account that created the provider. False if an operator did, or if the provider is older than cluster version 3. */
 bool short_name_creator_of (struct service_call *call, const struct id *provider, struct id *creator);
 
 /* Refuses a set or a release that has no fence yet, without recording its request id. */

@@ -1,6 +1,6 @@
 /* How people without the role staff open a business: the operator's policy, applications, and the opening itself.
  *
- * Module: node/services/signup, pure; internal to the services. From RULES_3 on.
+ * Module: node/services/signup, pure; internal to the services.
  *
  * The policy and the applications are in the system shard, and a new provider is in another one. The node that a client
  * asks therefore makes two calls (node/calls/lookups.c), and stops if the first is refused:

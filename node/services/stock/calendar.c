@@ -33,7 +33,7 @@ uint64_t calendar_bucket (struct service_call *call, const struct offer_head *he
     maitre_assert (bucket_s > 0);
     if (bucket_s < ZONE_DAY_S)
         return calendar_slot_at (head, time_ms / 1000);
-    return call->rules < RULES_2 ? time_ms / DAY_MS : local_day (call, head, time_ms, &hour);
+    return local_day (call, head, time_ms, &hour);
 }
 
 uint64_t calendar_cancel_first (struct service_call *call, const struct offer_head *head, uint64_t time_ms)
@@ -87,7 +87,7 @@ bool calendar_has_past (struct service_call *call, const struct offer_head *head
 uint64_t calendar_first_open (struct service_call *call, const struct offer_head *head, uint64_t from)
 {
     uint32_t bucket_s = calendar_bucket_s (head);
-    if (call->rules < RULES_2 || bucket_s == 0)
+    if (bucket_s == 0)
         return from;
     /* No calendar is two days ahead of UTC's: most bookings need not look at the provider. */
     uint64_t ahead = call->time_ms / 1000 / bucket_s + (bucket_s == ZONE_DAY_S ? 2 : 0);
@@ -102,7 +102,7 @@ uint64_t calendar_first_open (struct service_call *call, const struct offer_head
 void calendar_keep_past (struct service_call *call, struct offer *offer, const struct offer *present)
 {
     struct offer_head head;
-    if (call->rules < RULES_2 || (offer->has_policy && offer->policy.has_sell_past))
+    if (offer->has_policy && offer->policy.has_sell_past)
         return;
     offer_head_make (offer, &head);
     if (calendar_bucket_s (&head) == 0)

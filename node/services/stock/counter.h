@@ -81,7 +81,7 @@ bool counter_plan_grows (struct counter_plan *plan);
 void counter_plan_commit (struct counter_plan *plan);
 
 /* True after refusing with IN_DOUBT (GIVE_WAY, to a transaction that is the younger one): the units that are missing, or some of them, were
- * taken for a reservation that another shard has not decided yet. From RULES_2 on. */
+ * taken for a reservation that another shard has not decided yet. */
 bool counter_in_doubt (struct service_call *call, const struct counter_shortage *shortage);
 
 /* Where what is sold out would have fitted. */

@@ -40,8 +40,7 @@ static bool has_units (
 
 bool counter_in_doubt (struct service_call *call, const struct counter_shortage *shortage)
 {
-    if (call->rules < RULES_2 || call->index == 0 || shortage->verdict == COUNTER_OUT_OF_RANGE ||
-        PLANTED (TXN_DOUBT_REFUSES))
+    if (call->index == 0 || shortage->verdict == COUNTER_OUT_OF_RANGE || PLANTED (TXN_DOUBT_REFUSES))
         return false;
     size_t mark = call->arena->used;
     struct rows *rows = service_alloc (call, sizeof *rows);

@@ -269,8 +269,6 @@ bool counter_plan_grows (struct counter_plan *plan)
 {
     /* A plan may be empty: all items of a reservation can be in other shards. */
     maitre_assert (plan->additions >= 1 || !PLANTED (CONFIRM_WITHOUT_ITEMS));
-    if (plan->additions == 0)
-        plan->call->reply->aborts_v2 = true;
     for (const struct plan_counter *counter = plan->counters; counter != NULL; counter = counter->next) {
         for (const struct plan_page *page = counter->pages; page != NULL; page = page->next) {
             for (unsigned i = 0; i < COUNTER_PAGE_BUCKETS; i++) {
@@ -363,12 +361,10 @@ void counter_plan_commit (struct counter_plan *plan)
 }
 
 /* What the answer of a sold-out call names has a word each in its message. */
-static const char *places_message (const struct service_call *call, const struct counter_places *places)
+static const char *places_message (const struct counter_places *places)
 {
     if (places == NULL || !places->has_earliest)
         return "sold out there; ask for other buckets, or for less";
-    if (call->rules < RULES_2)
-        return "sold out there; earliest_free names the earliest place that is not";
     return places->has_next ? "sold out there; next_free names the next place that is not"
                             : "sold out from there on; earliest_free names the earliest place that is not";
 }
@@ -401,9 +397,9 @@ void counter_refuse (
         refusal.available = shortage->available;
         refusal.has_earliest_free = places != NULL && places->has_earliest;
         refusal.earliest_free = refusal.has_earliest_free ? places->earliest : 0;
-        refusal.has_next_free = call->rules >= RULES_2 && places != NULL && places->has_next;
+        refusal.has_next_free = places != NULL && places->has_next;
         refusal.next_free = refusal.has_next_free ? places->next : 0;
-        service_refuse (call, STATUS_FAILED_PRECONDITION, "SOLD_OUT", places_message (call, places), &refusal);
+        service_refuse (call, STATUS_FAILED_PRECONDITION, "SOLD_OUT", places_message (places), &refusal);
         return;
     case COUNTER_FITS:
         break;

@@ -23,7 +23,7 @@ bool counter_is_waited_for (struct service_call *call, const struct id *offer)
 
 void counter_freed (struct service_call *call, const struct id *offer)
 {
-    if (call->rules < RULES_2 || !counter_is_waited_for (call, offer))
+    if (!counter_is_waited_for (call, offer))
         return;
     if (PLANTED (WAITING_NOT_TOLD))
         return;
@@ -101,6 +101,5 @@ void counter_waiting_units (
     struct units_visit visit = {first, count, units};
     memset (units, 0, count * sizeof *units);
     key_after_prefix (&to);
-    if (call->rules >= RULES_2)
-        state_scan (call->state, key_of (&from), key_of (&to), false, units_visit, &visit);
+    state_scan (call->state, key_of (&from), key_of (&to), false, units_visit, &visit);
 }

@@ -250,7 +250,7 @@ void dish_position_store (struct service_call *call, const struct offer *offer)
     uint8_t packed[DISH_POSITION_BYTES];
     if (dish_position_pack (offer, packed))
         state_put (call->state, key_of (&key), bytes_of (packed, sizeof packed));
-    else if (call->rules >= RULES_3 && service_exists (call, &key))
+    else if (service_exists (call, &key))
         service_remove (call, &key);
 }
 

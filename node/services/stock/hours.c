@@ -155,10 +155,9 @@ void hours_open (struct service_call *call, const struct offer_head *head, struc
 {
     struct key key = key_entity (TABLE_PROVIDER, &head->provider);
     *hours = (struct hours){.bucket_s = calendar_bucket_s (head)};
-    bool is_table = call->rules >= RULES_3 && head->kind == OFFER_KIND_TABLE;
+    bool is_table = head->kind == OFFER_KIND_TABLE;
     bool follows = (head->features & OFFER_FOLLOWS_HOURS) != 0;
-    if (call->rules < RULES_2 || !zone_on_clock (hours->bucket_s) || (head->features & OFFER_IGNORES_HOURS) != 0 ||
-        (head->bucket_kind != BUCKET_KIND_SLOT && call->rules < RULES_3))
+    if (!zone_on_clock (hours->bucket_s) || (head->features & OFFER_IGNORES_HOURS) != 0)
         return;
     struct provider *provider = service_zero (call, sizeof *provider);
     if (!service_load (call, &key, &provider_type, provider)) {
@@ -246,8 +245,7 @@ static size_t open_all (
         size_t same = 0;
         while (same < i && (!id_equal (&demands[same].head.provider, &head->provider) ||
                                demands[same].head.slot_minutes != head->slot_minutes ||
-                               (call->rules >= RULES_3 && (demands[same].head.kind != head->kind ||
-                                                              demands[same].head.features != head->features))))
+                               demands[same].head.kind != head->kind || demands[same].head.features != head->features))
             same++;
         if (same < i)
             continue;

@@ -1,7 +1,7 @@
 /* Work for maitre-worker that no event announces. Both calls search the indexes of reserve/reserve_lookup.h, a bounded
  * page at a time, and answer with made-up events, from which the worker makes tasks as from real ones.
  *
- * Module: node/services/sweep, pure; internal to the services. From RULES_3 on.
+ * Module: node/services/sweep, pure; internal to the services.
  *
  * work.Reminders finds the reminders that have become due since the mark's reminded_ms.
  *   1. A booking has one reminder for each provider: reminder_hours before its first item there begins. A night begins

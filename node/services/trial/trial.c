@@ -22,7 +22,6 @@ struct service_call *trial_begin (struct service_call *read, uint32_t method, co
     trial->meta = service_zero (read, sizeof *trial->meta);
     trial->index = 1; /* any index but 0 allows writes */
     trial->stock_changed = events_stock;
-    trial->screening = read->rules < RULES_3; /* as the leader does before it logs the write */
     if (!outcomes_meta_load (read->state, trial->meta))
         service_damage (trial);
     if (trial->meta->log_time_ms > trial->time_ms)

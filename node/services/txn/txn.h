@@ -1,6 +1,6 @@
 /* One reservation over several shards: all of it or nothing, by two-phase commit over the shards' logs.
  *
- * Room: node/services/txn, pure; the handlers, and what a leader asks of them (node/shard/shard_txn.c). From RULES_2 on.
+ * Room: node/services/txn, pure; the handlers, and what a leader asks of them (node/shard/shard_txn.c).
  *
  *   client ---> decider's leader             other shard's leader
  *                 | txn.Prepare --------------> logs: units are taken, undecided; nobody sees them
@@ -58,33 +58,10 @@ void txn_followed (struct service_call *call, uint64_t cut);
 
 /* ---- for leaders */
 
-/* A call to the leader of another shard, or of this one, in the name of the node. */
-struct txn_ask {
-    uint32_t shard;
-    uint32_t method;
-    struct id about;  /* the part */
-    uint64_t attempt; /* at it */
-    struct bytes body;
-};
-
-/* A call of which services_prepare said that other shards have a part in it, or a quote of such a call. */
-struct txn_call {
-    const struct method *method;
-    struct principal principal;
-    struct id request_id;
-    struct bytes body;
-};
-
 /* What they are to prepare for it. Returns their number, which is 0 where it only gives parts up; *version is that of the
  * reservation which is changed. */
 size_t txn_asks (const struct services_config *config, struct state *state, const struct txn_call *from,
     uint64_t attempt, uint64_t *version, struct arena *arena, struct txn_ask asks[TXN_PARTS_MAX]);
-
-/* An answer to PREPARE, or none that counts. */
-struct txn_answer {
-    enum status status;
-    struct bytes reason, message, body;
-};
 
 /* All votes in one, for log-entry.prepared: the parts, or the first refusal. Precondition: each answer is a part or a refusal that stands. */
 struct bytes txn_votes (const struct txn_answer *answers, size_t count, uint64_t version, struct arena *arena);
@@ -98,12 +75,6 @@ struct txn_ask txn_give_up (
 
 /* The next shard at or behind `shard` that has news to hear; 0: none. */
 uint32_t txn_news_shard (struct state *state, uint32_t shard);
-
-/* How far a shard was told: behind the news of `reservation` at `index`. */
-struct txn_place {
-    uint64_t index;
-    struct id reservation;
-};
 
 /* The next news for it, behind *place, which goes on; *heard is the index up to which that is all, *told how many there are. False when there is nothing. */
 bool txn_news (const struct services_config *config, struct state *state, uint32_t shard, struct txn_place *place,

@@ -107,8 +107,7 @@ static void follow (struct service_call *call, struct reservation *part, const s
     if (part->state != to) {
         enter (call, part, to, actor);
         /* The whole has dropped it, and has to keep it on its bill. */
-        if (call->rules >= RULES_3 && to >= RESERVE_STATE_RELEASED && !news->has_taken &&
-            bills_exist (call, &part->reservation))
+        if (to >= RESERVE_STATE_RELEASED && !news->has_taken && bills_exist (call, &part->reservation))
             reserve_parts_report (call, part);
     } else if (to == RESERVE_STATE_HELD && news->hold_expires_ms != part->hold_expires_ms) {
         part->hold_expires_ms = news->hold_expires_ms;

@@ -75,10 +75,10 @@ static struct txn_news news_of (const struct reservation *reservation, const str
 }
 
 /* The same time, in another place. The chance differs by what the whole was before, so that a part which has left it comes back as another.
- * From RULES_3 on, the low 16 bits of the version go before the id's last four bytes, which keeps the whole's reference. */
-static struct id part_id (uint64_t rules, const struct reservation *whole, const struct id *offer)
+ * The low 16 bits of the version go before the id's last four bytes, which keeps the whole's reference. */
+static struct id part_id (const struct reservation *whole, const struct id *offer)
 {
-    const unsigned shift = rules >= RULES_3 ? 4 : 0;
+    const unsigned shift = 4;
     struct id part = whole->reservation;
     bytes_put_u32 (part.b + 6, id_hash (offer));
     for (unsigned i = 0; i < 6; i++)
@@ -95,7 +95,7 @@ static bool read_try (struct service_call *call, struct txn_prepare_request *com
     if (!service_load (call, &key, &reservation_type, whole) || !whole->has_wanted)
         return false;
     common->actor = (struct actor){.principal = whole->customer, .kind = PRINCIPAL_KIND_USER, .roles = ROLE_CUSTOMER};
-    if (whole->guest && services_rules (call->state) >= RULES_3)
+    if (whole->guest)
         common->actor.kind = PRINCIPAL_KIND_GUEST;
     common->customer = whole->customer;
     common->hold = common->has_answer_ms = true;
@@ -109,7 +109,7 @@ static bool read_try (struct service_call *call, struct txn_prepare_request *com
 static void read_waitlist (struct service_call *call, const struct id *first_offer, struct txn_prepare_request *common)
 {
     struct offer_head *head = room (call->arena, sizeof *head);
-    if (services_rules (call->state) < RULES_3 || !offer_head_load (call, first_offer, head))
+    if (!offer_head_load (call, first_offer, head))
         return;
     common->has_waitlist_currency = true;
     common->waitlist_currency = bytes_of (head->currency, sizeof head->currency);
@@ -157,7 +157,7 @@ static bool read_call (struct service_call *call, struct txn_prepare_request *co
     common->hold = whole->state == RESERVE_STATE_HELD;
     if (call->method->number != METHOD_NUMBER_RESERVE_CONFIRM)
         return true;
-    common->has_confirms = common->confirms = services_rules (call->state) >= RULES_3;
+    common->has_confirms = common->confirms = true;
     if (*count == 0)
         *count = reserve_deposit_all_items (call, whole, items);
     return true;
@@ -201,7 +201,7 @@ size_t txn_asks (const struct services_config *config, struct state *state, cons
             continue;
         struct txn_prepare_request prepare = common;
         const struct reservation_part *part = part_in (config, &whole, shard);
-        prepare.part = part != NULL ? part->reservation : part_id (services_rules (state), &whole, &items[i].offer);
+        prepare.part = part != NULL ? part->reservation : part_id (&whole, &items[i].offer);
         prepare.has_present = part != NULL;
         if (part != NULL)
             prepare.present = news_of (&whole, &part->reservation);
@@ -371,8 +371,7 @@ bool txn_news (const struct services_config *config, struct state *state, uint32
         }
         request.news[request.news_count++] = news_of (&reservation, &rows->row[i].other);
         struct txn_news *news = &request.news[request.news_count - 1];
-        news->has_paid = news->paid =
-            call.rules >= RULES_3 && !live && reservation.has_whole && bills_exist (&call, &reservation.reservation);
+        news->has_paid = news->paid = !live && reservation.has_whole && bills_exist (&call, &reservation.reservation);
         if (!changed && !unsure)
             continue;
         count = i + 1;

@@ -130,7 +130,7 @@ static bool make (struct service_call *call, const struct txn_prepare_request *r
 {
     if (!reserve_bill_keeps_past (basket->bill))
         return false;
-    bool guest = call->rules >= RULES_3 && rights_is_guest (call);
+    bool guest = rights_is_guest (call);
     struct reservation part = {.reservation = request->part,
         .state = state_of (request),
         .customer = request->customer,
@@ -148,10 +148,9 @@ static bool make (struct service_call *call, const struct txn_prepare_request *r
     prepared->part.items_count = request->items_count;
     prepared->part.currency = bytes_of (basket->heads[0].currency, sizeof basket->heads[0].currency);
     change_fee_spare (call, present, &prepared->part, basket->bill, charge);
-    if (call->rules >= RULES_3) /* only this shard knows which of its providers gets the fee */
-        reserve_charge_put (call, charge, &prepared->part);
+    reserve_charge_put (call, charge, &prepared->part);
     reserve_bill_put (basket->bill, &prepared->part); /* after the fee, which the new terms take into account */
-    if (call->rules >= RULES_3 && request->has_present && !request->hold) {
+    if (request->has_present && !request->hold) {
         if (present->has_sold_terms &&
             !sold_terms_move (call, present, &prepared->part, SOLD_TERMS_ALL_FEES, request->waive_fee))
             return false;
@@ -225,7 +224,7 @@ void txn_prepare_apply (struct service_call *call)
     if (request->has_answer_ms)
         reserve_parts_wait (basket->heads, request->answer_ms, &reply.part);
     uint64_t most_ms = hold_request_most_ms (basket->heads, basket->count);
-    if (call->rules >= RULES_3 && basket->asks && most_ms < reply.part.most_ms)
+    if (basket->asks && most_ms < reply.part.most_ms)
         reply.part.usual_ms = reply.part.most_ms = most_ms;
     reply.part.has_fee_minor = charge.sum > 0;
     reply.part.fee_minor = charge.sum;

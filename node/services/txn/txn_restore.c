@@ -78,7 +78,7 @@ void txn_remake (struct service_call *call, const struct txn_news *news, const s
         .whole = news->from,
         .has_followed = true,
         .followed = news->version};
-    if (call->rules >= RULES_3 && !ids_is_free (call, &part.reservation, ID_KIND_RESERVATION))
+    if (!ids_is_free (call, &part.reservation, ID_KIND_RESERVATION))
         return;
     struct counter_plan *plan = counter_plan_new (call, &part.customer);
     for (size_t i = 0; i < part.items_count; i++) {
@@ -91,8 +91,7 @@ void txn_remake (struct service_call *call, const struct txn_news *news, const s
     counter_plan_commit (plan);
     part.state = 0;
     (void) contact_take_news (news, &part);
-    if (call->rules >= RULES_3) /* the terms that it was sold with are lost, so it gets today's */
-        sold_terms_put (call, NULL, &part);
+    sold_terms_put (call, NULL, &part);
     if (news->has_fee_minor)
         reserve_charge_part (call, &part, part.items, part.items_count, news->fee_minor);
     if (taken->has_stages) /* who has not answered yet still has to */
@@ -111,7 +110,7 @@ void services_restored (const struct services_config *config, struct state *stat
     struct service_call call = {.config = config, .state = state, .arena = arena, .reply = &reply, .index = index};
     struct service_meta meta;
     struct found found = {.arena = arena, .count = ROWS_A_TIME};
-    if (!outcomes_meta_load (state, &meta) || meta.rules < RULES_2)
+    if (!outcomes_meta_load (state, &meta))
         return;
     call.rules = meta.rules;
     while (found.count == ROWS_A_TIME) {

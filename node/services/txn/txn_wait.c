@@ -134,7 +134,7 @@ bool txn_look (const struct services_config *config, struct state *state, const 
     }
     struct txn_look_request request = {
         .customer = waiting.customer, .items = service_alloc (&call, waiting.wanted_count * sizeof *request.items)};
-    request.has_guest = request.guest = waiting.guest && call.rules >= RULES_3;
+    request.has_guest = request.guest = waiting.guest;
     for (size_t i = 0; i < waiting.wanted_count; i++)
         if (placement_shard (id_hash (&waiting.wanted[i].offer), config->shard_count) == shard)
             request.items[request.items_count++] = waiting.wanted[i];

@@ -1,4 +1,4 @@
-/* Named units: the rooms or tables of an offer, and which stay has which. From RULES_3 on.
+/* Named units: the rooms or tables of an offer, and which stay has which.
  *
  * Module: node/services/units, pure; internal to the services. Ownership: what is loaded lives in the call's arena.
  * The handlers of the units.* calls are in unit_calls/, and reserve/reserve_units.h connects reservations.

@@ -109,13 +109,13 @@ void hook_put_apply (struct service_call *call)
         .kinds = request->kinds,
         .kinds_count = request->kinds_count,
         .since_ms = call->time_ms};
-    if (exists && !request->has_kinds && !request->all_kinds && call->rules >= RULES_3) {
+    if (exists && !request->has_kinds && !request->all_kinds) {
         hook.has_kinds = present.has_kinds;
         hook.kinds = present.kinds;
         hook.kinds_count = present.kinds_count;
     }
     /* A changed webhook keeps its secret. A new one gets a number that no earlier webhook of this id had. */
-    hook.has_serial = exists ? present.has_serial : call->rules >= RULES_3;
+    hook.has_serial = !exists || present.has_serial;
     if (hook.has_serial)
         hook.serial = exists ? present.serial : call->meta->events_last + 1;
     if (exists && present.has_secret) { /* from before a restore */

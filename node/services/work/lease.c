@@ -25,7 +25,7 @@ void work_lead_apply (struct service_call *call)
             .has_machine = request->has_machine,
             .machine = request->machine};
         service_store (call, &key, &work_lease_type, &lease);
-    } else if (call->rules < RULES_3 || (request->has_retire && request->retire)) {
+    } else if (request->has_retire && request->retire) {
         service_remove (call, &key);
     } else if (exists && id_equal (&lease.worker, &request->worker)) {
         lease.until_ms = taken ? call->time_ms : lease.until_ms;

@@ -109,7 +109,6 @@ static struct id next_id (const struct service_call *call, const struct id *prov
 bool work_add (struct service_call *call, const struct id *provider, struct task *task)
 {
     struct work_mark mark = work_load_mark (call);
-    maitre_assert (call->rules >= RULES_2);
     if (call->damaged || !has_room (call, &mark, 1))
         return false;
     task->task = next_id (call, provider);
@@ -230,7 +229,7 @@ void work_save_apply (struct service_call *call)
     if (request->has_cursor) {
         mark.has_cursor = true;
         mark.cursor = request->cursor;
-        mark.has_unread_ms = call->rules >= RULES_3;
+        mark.has_unread_ms = true;
         mark.unread_ms = unread_ms (call, next);
     }
     if (request->has_reminded_ms) {

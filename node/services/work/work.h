@@ -1,6 +1,6 @@
 /* Tasks for maitre-worker: whatever has to be told to, or asked of, somebody outside. No node ever waits for that.
  *
- * Room: node/services/work, pure; internal to the services. Ownership: as service_call.h says. From RULES_2 on.
+ * Room: node/services/work, pure; internal to the services. Ownership: as service_call.h says.
  *
  * A task comes from the entry that needs it (work_add), or from the worker, which reads the shard's feed and saves how far it is together with
  * the tasks that it made of it. The worker does them, and saves what became of them. So each is done at least once, whoever dies; what

@@ -6,11 +6,13 @@
 #include "node/shard/call_queue.h"
 #include "schemas/runtime/placement_hash.h"
 #include "test/bench/worst/worst.h"
+#include "test/support/rules_in_force.h"
 
 #define TIMERS METHOD_COUNT /* the row of the entries that no call causes */
 #define SLICE_WORK_MAX (2 * METER_MS)
 #define NOTABLE_NS METER_MS
 #define SLOW_WRITE_NS (10 * METER_MS)
+#define NOTABLE_BYTES 65536
 #define COLUMNS 80
 
 struct cost {
@@ -23,6 +25,7 @@ struct row {
     double ratio; /* the highest of time to work, among calls of notable time */
     unsigned line, ratio_line, failed_line;
     uint64_t ceiling;
+    size_t logged_bytes; /* the most rows that it wrote */
     bool ran, answered;
 };
 
@@ -79,7 +82,7 @@ static void apply_guarded (void *argument)
 {
     struct run *run = argument;
     struct calls_shard *shard = run->shard;
-    enum status status = services_apply (
+    enum status status = machine_execute (
         &shard->config, &run->writes.state, run->payload, shard->index + 1, &shard->world->service_arena, &run->reply);
     maitre_assert (status == STATUS_OK);
 }
@@ -143,6 +146,21 @@ static void measure_read (struct calls_shard *shard, const struct read_input *in
     *reply = run.reply;
 }
 
+static size_t logged_bytes (const struct overlay *writes)
+{
+    struct buffer logged = {0};
+    struct bytes key, value;
+    for (size_t i = 0; i < writes->count; i++) {
+        if (overlay_row_at (writes, i, &key, &value))
+            rows_add_put (&logged, writes->below, key, value);
+        else
+            rows_add_remove (&logged, key);
+    }
+    size_t len = logged.len;
+    buffer_close (&logged);
+    return len;
+}
+
 static void measure_entry (struct calls_shard *shard, struct bytes payload, struct calls_call *call)
 {
     struct run run = {.shard = shard, .payload = payload};
@@ -150,6 +168,8 @@ static void measure_entry (struct calls_shard *shard, struct bytes payload, stru
     overlay_init (&run.writes, &shard->rows);
     run.writes.metered = true;
     measure (call != NULL ? call->method : NULL, &run, run_entry);
+    struct row *row = &rows[call != NULL ? call->method - methods : TIMERS];
+    row->logged_bytes = larger (row->logged_bytes, logged_bytes (&run.writes));
     if (keeps_writes && !run.failed) {
         overlay_commit (&run.writes);
         shard->index++;
@@ -239,6 +259,12 @@ static int compare_times (const void *left, const void *right)
     return (a->most.ns < b->most.ns) - (a->most.ns > b->most.ns);
 }
 
+/* A later release may add to a command's rows, so each must stay well below the limit. */
+static bool logs_too_much (const struct row *row)
+{
+    return row->logged_bytes > COMMAND_ROWS_BYTES_MAX / 2;
+}
+
 static void print_row (const struct row *row)
 {
     char slice[24] = "write";
@@ -255,6 +281,10 @@ bool worst_measure_report (void)
     for (const struct row *row = rows; row <= rows + TIMERS; row++)
         if (row->most.ns >= NOTABLE_NS || exceeds_ceiling (row))
             print_row (row);
+    printf ("\n%-27s %9s\n", "METHOD", "ROWS KIB");
+    for (const struct row *row = rows; row <= rows + TIMERS; row++)
+        if (row->logged_bytes >= NOTABLE_BYTES)
+            printf ("%-27s %9zu\n", name_of (row), row->logged_bytes / 1024);
     print_names ("Writes over 10 ms", is_slow_write);
     print_names ("Only ever refused", was_only_refused);
     print_names ("Not measured, because the node answers them without a service", is_local);
@@ -262,5 +292,6 @@ bool worst_measure_report (void)
     errors += print_names ("error: failed an assertion", has_failed);
     errors += print_names ("error: a slice counted more than 2 ms of work", has_long_slice);
     errors += print_names ("error: counted more work than the ceiling", exceeds_ceiling);
+    errors += print_names ("error: wrote more than half of the rows that a command may", logs_too_much);
     return errors == 0;
 }

@@ -1,0 +1,1 @@
+maitred_room(machine DEPS services legacy generated runtime)
