@@ -5,7 +5,7 @@
 # build folder; MAITRED_OLD_BIN names a finished build of it instead.
 load helpers
 
-RELEASE=1543444
+RELEASE=54544b7
 
 build_release() {
   local source=$BIN/release-$RELEASE
