@@ -78,7 +78,8 @@ void txn_remake (struct service_call *call, const struct txn_news *news, const s
         .whole = news->from,
         .has_followed = true,
         .followed = news->version};
-    if (!ids_is_free (call, &part.reservation, ID_KIND_RESERVATION))
+    if ((part.state != RESERVE_STATE_HELD && part.state != RESERVE_STATE_CONFIRMED) ||
+        !ids_is_free (call, &part.reservation, ID_KIND_RESERVATION))
         return;
     struct counter_plan *plan = counter_plan_new (call, &part.customer);
     for (size_t i = 0; i < part.items_count; i++) {
