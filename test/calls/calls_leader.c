@@ -7,7 +7,7 @@
 
 #define HASH "$argon2id$v=19$m=8,t=1,p=1$c2FsdHNhbHQ$aGFzaGhhc2g"
 #define ASKS_MAX 16
-#define ROUNDS_MAX 100 /* of one kind of work in a row */
+#define TIMER_ROUNDS_MAX 5000 /* each may serve only one entry of a full waiting list */
 
 static void carry_out (struct calls_shard *shard, struct calls_call *call, struct bytes body);
 
@@ -253,7 +253,7 @@ static void run_timers (struct calls_shard *shard)
     size_t len = 0;
     for (unsigned round = 0;
          test_due_timer (&shard->config, &shard->state, shard->world->now_ms, payload, sizeof payload, &len); round++) {
-        if (round == ROUNDS_MAX)
+        if (round == TIMER_ROUNDS_MAX)
             calls_fail ("a timer stays due", NULL);
         shard->world->apply (shard, bytes_of (payload, len), NULL);
     }

@@ -5,6 +5,7 @@
 #include <setjmp.h>
 #include <cmocka.h>
 
+#include "node/services/reserve/waiting.h"
 #include "test/support/plant.h"
 #include "test/support/services_world.h"
 
@@ -231,6 +232,46 @@ static void test_services_waiting__has_limits (void **state)
     assert_int_equal (world_reserve (w, &carol, WAIT, &item, 1, NULL), STATUS_OK); /* that is free */
 }
 
+static bool costly_get (void *context, struct bytes key, struct bytes *value)
+{
+    meter_add (key.data[0] == TABLE_RESERVATION ? WAITING_WORK_MAX / 20 : 0);
+    return state_map_state (&w->map).ops->get (context, key, value);
+}
+
+/* The last of a long list is the only one for whom the freed place is enough. */
+static void test_services_waiting__a_long_list_is_served_in_steps_and_not_overtaken (void **state)
+{
+    (void) state;
+    struct reserve_item items[1];
+    struct state_ops costly = *w->state.ops;
+    costly.get = costly_get;
+    w->state.ops = &costly;
+    state_map_close (&w->twin);
+    w->has_twin = false;
+    w->unchecked = true;
+    struct id taken = world_take (w, &alice, RESERVE_MODE_BOOK, &band, 5, 1);
+    for (uint64_t i = 0; i < 200; i++) {
+        struct principal who = world_principal (1000 + i, ROLE_CUSTOMER);
+        (void) wait_for (&who, &band, 5, 2);
+    }
+    struct id last = wait_for (&bob, &band, 5, 1);
+    uint64_t work = meter.used;
+    assert_int_equal (world_resolve (w, METHOD_NUMBER_RESERVE_CANCEL, &alice, &taken), STATUS_OK);
+    assert_in_range (meter.used - work, 0, 2 * WAITING_WORK_MAX);
+    assert_int_equal (stage (&last), RESERVE_STAGE_WAITING);
+    items[0] = world_item (&band, 5, 1, 1);
+    assert_refused (world_reserve (w, &carol, RESERVE_MODE_BOOK, items, 1, NULL), STATUS_ABORTED, "IN_DOUBT");
+    struct id elsewhere = world_take (w, &dan, RESERVE_MODE_BOOK, &room, 5, 2), next = wait_for (&carol, &room, 5, 1);
+    assert_int_equal (world_resolve (w, METHOD_NUMBER_RESERVE_CANCEL, &dan, &elsewhere), STATUS_OK);
+    assert_int_equal (stage (&next), RESERVE_STAGE_HELD);
+    for (int steps = 0; world_tick (w); steps++)
+        assert_in_range (steps, 0, 400);
+    w->unchecked = false;
+    assert_int_equal (stage (&last), RESERVE_STAGE_HELD);
+    assert_refused (
+        world_reserve (w, &carol, RESERVE_MODE_BOOK, items, 1, NULL), STATUS_FAILED_PRECONDITION, "SOLD_OUT");
+}
+
 int main (void)
 {
 #define TEST(name) cmocka_unit_test_setup_teardown (name, setup, teardown)
@@ -238,6 +279,7 @@ int main (void)
         TEST (test_services_waiting__the_next_that_fits_gets_a_hold),
         TEST (test_services_waiting__a_place_that_is_given_back_is_over),
         TEST (test_services_waiting__nobody_overtakes_who_waits),
+        TEST (test_services_waiting__a_long_list_is_served_in_steps_and_not_overtaken),
         TEST (test_services_waiting__every_path_gives_the_place_on),
         TEST (test_services_waiting__a_shared_quota_is_waited_for),
         TEST (test_services_waiting__two_things_come_together),

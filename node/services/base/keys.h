@@ -43,7 +43,7 @@ enum table {
     TABLE_HOLD_DUE,             /* expires u64, reservation     empty; every hold of the shard */
     TABLE_COUNTER_HOLD,         /* offer, expires u64, reservation   empty; the holds on one counter */
     TABLE_COUNTER_WAITING = 40, /* offer, came u64, reservation what he wants: counter_waiting.c */
-    TABLE_COUNTER_FREED, /* offer                        empty; it has room, and who waits for it is not asked yet */
+    TABLE_COUNTER_FREED, /* offer                        empty, or who is asked next; it has room: reserve/waiting.c */
     TABLE_CUSTOMER_HOLD = 44,   /* customer, reservation        empty; held or waiting: reserve_limit.h */
     TABLE_GUEST_ITEM = 45,      /* offer, last bucket u32, reservation, item u32   packed: reserve_guest.c */
     TABLE_ORDER = 48,           /* order                        order */

@@ -74,8 +74,10 @@ struct service_call {
     uint64_t (*money_moved) (struct service_call *call, const struct payment *payment, const struct pay_step *step);
     /* What a bill's receipts will list once its pending refunds are done. It is receipt_balance_after_refunds. */
     bool (*balance_after_refunds) (struct service_call *call, const struct bill *bill, struct receipt_balance *balance);
-    bool has_room; /* something that people wait for: counter_freed */
-    bool damaged;  /* see service_damage */
+    uint64_t waiting_work; /* spent on waiting lists so far: reserve/waiting.h */
+    bool for_portal;       /* it books what a portal has sold already, so it does not wait for a waiting list */
+    bool has_room;         /* something that people wait for: counter_freed */
+    bool damaged;          /* see service_damage */
     bool answered;
     bool in_doubt; /* the answer depends on what another shard has not decided: it is not recorded */
 };

@@ -161,7 +161,7 @@ enum status services_apply (const struct services_config *config, struct state *
     if (status == STATUS_OK && freed.count > 0)
         claim_for_portals (&call);
     if (status == STATUS_OK && (call.has_room || entry.kind == LOG_KIND_EXPIRE))
-        waiting_serve (&call);
+        waiting_serve (&call, entry.kind == LOG_KIND_EXPIRE);
     maitre_assert (meta.log_time_ms == call.time_ms);
     maitre_assert (status != STATUS_OK || call.answered == (entry.kind == LOG_KIND_COMMAND));
     if (status == STATUS_OK && call.damaged)

@@ -3,6 +3,7 @@
 
 #include "node/services/reserve/hold.h"
 #include "node/services/reserve/sale.h"
+#include "node/services/reserve/waiting.h"
 #include "node/services/stock/calendar.h"
 #include "node/services/stock/price.h"
 #include "schemas/runtime/assert.h"
@@ -197,6 +198,8 @@ bool order_read_lines (struct service_call *call, const struct id *provider, str
                 "the provider has no such offer; read the list of its offers again", lines, i, "offer");
             return false;
         }
+        if (open && !waiting_is_served (call, head))
+            return false;
         if (!id_equal (&head->provider, provider)) {
             refuse_line (call, STATUS_INVALID_ARGUMENT, "WRONG_PROVIDER",
                 "the offer is another provider's; place one order with each provider", lines, i, "offer");

@@ -116,7 +116,9 @@ const char *portal_run (struct service_call *call, uint32_t method, service_appl
     size_t mark = call->arena->used;
     call->method = method_by_number (method);
     call->request = request;
+    call->for_portal = true;
     apply (call);
+    call->for_portal = false;
     const char *reason = call->damaged ? "DAMAGED" : call->reply->reason;
     unanswered.news = unanswered.news || call->reply->news;
     unanswered.pays = unanswered.pays || call->reply->pays;

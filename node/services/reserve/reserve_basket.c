@@ -5,6 +5,7 @@
 #include "node/services/reserve/reserve_price.h"
 #include "node/services/reserve/restriction.h"
 #include "node/services/reserve/sale.h"
+#include "node/services/reserve/waiting.h"
 #include "node/services/seating/seating.h"
 #include "node/services/stock/calendar.h"
 
@@ -33,7 +34,7 @@ static bool open_item (struct service_call *call, const struct sale *sale, struc
         return false;
     }
     maitre_assert (id_equal (&head->offer, &item->offer));
-    return true;
+    return waiting_is_served (call, head);
 }
 
 static bool check_bill (struct service_call *call, enum reserve_bill_verdict verdict, const struct sale *sale)

@@ -11,6 +11,7 @@
 #include "node/services/units/units_join.h"
 #include "schemas/runtime/assert.h"
 
+#define MARKED_MAX 64
 #define DAY_MS UINT64_C (86400000)
 
 bool waiting_is_needed (struct service_call *call, const struct reserve_basket *basket, const struct id *customer)
@@ -197,48 +198,90 @@ static void offer_place (struct service_call *call, const struct id *id)
 
 /* ---- whom to ask */
 
-static size_t serve (struct service_call *call, const struct id *offer)
+/* A counter's mark is empty, or names who is asked next. The list starts again if they have left meanwhile. */
+static size_t resume_at (struct bytes mark, const struct id *ids, size_t count)
 {
-    size_t mark = call->arena->used;
-    struct id *ids;
-    struct key key = key_entity (TABLE_COUNTER_FREED, offer);
-    service_remove (call, &key);
-    size_t count = counter_waiting_list (call, offer, &ids);
-    for (size_t i = 0; i < count && !call->damaged; i++) {
-        size_t used = call->arena->used;
-        offer_place (call, &ids[PLANTED (WAITING_LAST_COMES_FIRST) ? count - 1 - i : i]);
-        call->arena->used = used;
-    }
-    maitre_assert (mark <= call->arena->used);
-    call->arena->used = mark;
-    return count;
+    for (size_t i = 0; i < count; i++)
+        if (bytes_equal (mark, id_bytes (&ids[i])))
+            return i;
+    return 0;
 }
 
 void waiting_serve_counter (struct service_call *call, const struct id *offer)
 {
     struct key key = key_entity (TABLE_COUNTER_FREED, offer);
-    if (service_exists (call, &key))
-        (void) serve (call, offer);
+    struct bytes mark;
+    struct id *ids;
+    if (!state_get (call->state, key_of (&key), &mark) || (mark.len > 0 && call->waiting_work >= WAITING_WORK_MAX))
+        return;
+    size_t used = call->arena->used;
+    mark = service_copy (call, mark);
+    service_remove (call, &key);
+    size_t count = counter_waiting_list (call, offer, &ids), next = resume_at (mark, ids, count);
+    for (; next < count && call->waiting_work < WAITING_WORK_MAX && !call->damaged; next++) {
+        size_t row_used = call->arena->used;
+        uint64_t work = meter.used;
+        offer_place (call, &ids[PLANTED (WAITING_LAST_COMES_FIRST) ? count - 1 - next : next]);
+        call->waiting_work += meter.used - work;
+        call->arena->used = row_used;
+    }
+    if (next < count) {
+        /* Giving a place can mark the counter again, and then everybody is asked again. */
+        state_put (call->state, key_of (&key), id_bytes (&ids[service_exists (call, &key) ? 0 : next]));
+        call->meta->next_deadline_ms = 0;
+    }
+    call->arena->used = used;
 }
 
-static bool first_visit (void *argument, struct bytes key, struct bytes value)
+bool waiting_is_served (struct service_call *call, const struct offer_head *head)
 {
-    (void) value;
-    (void) key_read_id (key, 1, argument);
-    return false;
+    const struct id *counters[] = {&head->offer, &head->quota};
+    struct bytes mark;
+    for (size_t i = 0; i < 2 && call->meta->next_deadline_ms == 0 && !call->for_portal; i++) {
+        struct key key = key_entity (TABLE_COUNTER_FREED, counters[i]);
+        if (!state_get (call->state, key_of (&key), &mark) || mark.len == 0)
+            continue;
+        service_refuse (call, STATUS_ABORTED, "IN_DOUBT",
+            "what has become free is being offered to the waiting list first; send the same request id again", NULL);
+        call->in_doubt = true;
+        call->reply->retry_after_ms = 50;
+        return false;
+    }
+    return true;
 }
 
-void waiting_serve (struct service_call *call)
+struct marked {
+    bool begun; /* which counters to collect */
+    struct id ids[MARKED_MAX];
+    size_t count;
+};
+
+static bool marked_visit (void *argument, struct bytes key, struct bytes value)
 {
+    struct marked *marked = argument;
+    if ((value.len > 0) == marked->begun && key_read_id (key, 1, &marked->ids[marked->count]))
+        marked->count++;
+    return marked->count < MARKED_MAX;
+}
+
+static size_t serve_marked (struct service_call *call, bool begun)
+{
+    struct marked marked = {.begun = begun};
     struct key from = key_table (TABLE_COUNTER_FREED), to = from;
     key_after_prefix (&to);
-    for (size_t looked = 0; looked < WAITING_LOOKED_MAX && !call->damaged;) {
-        struct id offer = {0};
-        state_scan (call->state, key_of (&from), key_of (&to), false, first_visit, &offer);
-        if (id_is_zero (&offer))
-            break;
-        looked += 1 + serve (call, &offer);
-    }
+    state_scan (call->state, key_of (&from), key_of (&to), false, marked_visit, &marked);
+    size_t first = begun ? call->index : 0; /* long lists take turns */
+    for (size_t i = 0; i < marked.count && !call->damaged; i++)
+        waiting_serve_counter (call, &marked.ids[(first + i) % marked.count]);
+    return marked.count;
+}
+
+void waiting_serve (struct service_call *call, bool is_timer)
+{
+    for (size_t counters = 0, more = 1; more > 0 && counters < WAITING_COUNTERS_MAX; counters += more)
+        more = serve_marked (call, false);
+    if (is_timer)
+        (void) serve_marked (call, true);
     call->meta->next_deadline_ms = hold_first_due (call->state);
 }
 

@@ -12,7 +12,8 @@
  * Invariants
  *   1. A waiting reservation has the rows of a hold (hold.h), in TABLE_COUNTER_WAITING by when it came, and in TABLE_HOLD_DUE by when its
  *      waiting ends. It keeps no units.
- *   2. After an entry nobody waits for what is free, but for counters that are still marked: an entry asks a bounded number.
+ *   2. After an entry nobody waits for what is free, but for counters that are still marked: a command does a bounded amount of
+ *      work. Timers ask the rest, and new bookings of such a counter are told to retry meanwhile.
  *   3. A place that was given is a hold like any other: released, cancelled or expired, it is over.
  */
 #ifndef MAITRED_NODE_SERVICES_RESERVE_WAITING_H
@@ -21,7 +22,8 @@
 #include "node/services/reserve/reserve.h"
 #include "node/services/reserve/reserve_parts.h"
 
-#define WAITING_LOOKED_MAX 1000    /* waiting reservations that one entry asks, but for those of its last counter */
+#define WAITING_WORK_MAX (10 * METER_MS) /* after which one command asks nobody else */
+#define WAITING_COUNTERS_MAX 1000        /* that one command looks at */
 #define WAITING_ANSWER_MS 3600000  /* whoever gets a place has so long to confirm it, unless an offer says otherwise */
 #define WAITING_TTL_MS 2592000000U /* for what has no place in time: 30 days */
 
@@ -37,8 +39,11 @@ void waiting_end (struct service_call *call, struct reservation *waiting, const 
 /* Asks those who wait for a counter that has been freed. */
 void waiting_serve_counter (struct service_call *call, const struct id *offer);
 
-/* The same for all of them, at the end of an entry. */
-void waiting_serve (struct service_call *call);
+/* False after refusing (IN_DOUBT), because some who wait for the offer have not been asked yet. */
+bool waiting_is_served (struct service_call *call, const struct offer_head *head);
+
+/* Serves all counters that were freed, at the end of a command. A timer also goes on with the lists that are begun. */
+void waiting_serve (struct service_call *call, bool is_timer);
 
 /* True when its items in this shard are free for its customer. */
 bool waiting_fits (struct service_call *call, const struct reservation *waiting);
