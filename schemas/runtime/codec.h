@@ -46,6 +46,13 @@ enum codec_mode {
     CODEC_REDACTED, /* strict, but of what codec_encode_redacted wrote: secret fields must be absent, even required ones */
 };
 
+/* A field of a record that is both stored and answered may belong to one of the two forms only. */
+enum codec_only {
+    CODEC_EVERYWHERE,
+    CODEC_STORED_ONLY, /* "stored-only" in the CDDL: codec_encode_reply leaves it out */
+    CODEC_REPLY_ONLY,  /* "reply-only" in the CDDL: codec_encode_stored leaves it out */
+};
+
 struct codec_enum_value {
     const char *name; /* C spelling, lower case: "held" */
     uint64_t value;
@@ -68,6 +75,7 @@ struct codec_field {
     bool optional;  /* a bool at has_offset says whether it is there */
     bool secret;    /* never logged, never fingerprinted */
     uint16_t rules; /* the lowest number of rules that it may be used under; 0: any */
+    uint8_t only;   /* enum codec_only; a field that is not everywhere is optional */
     uint32_t offset, has_offset, count_offset;
     uint32_t element_size; /* C size of the field, or of one element */
     uint64_t min, max;
@@ -109,6 +117,14 @@ enum status codec_encode_explained (const struct codec_type *type, const void *v
 /* codec_encode without the secret fields, at any depth: what a log entry or a trace may hold. Read it back with
  * CODEC_REDACTED. Same statuses; a secret field is not looked at. */
 enum status codec_encode_redacted (
+    const struct codec_type *type, const void *value, uint8_t *out, size_t out_size, size_t *out_len) WARN_UNUSED;
+
+/* codec_encode without the stored-only fields, at any depth. Same statuses; such a field is not looked at. */
+enum status codec_encode_reply (
+    const struct codec_type *type, const void *value, uint8_t *out, size_t out_size, size_t *out_len) WARN_UNUSED;
+
+/* codec_encode without the reply-only fields, at any depth. Same statuses; such a field is not looked at. */
+enum status codec_encode_stored (
     const struct codec_type *type, const void *value, uint8_t *out, size_t out_size, size_t *out_len) WARN_UNUSED;
 
 /* Reads one message that fills the whole of in into *value (type->size bytes, zeroed first). Text and bytes borrow from

@@ -6,13 +6,20 @@
 #define SIMPLE_FALSE 0xf4
 #define SIMPLE_TRUE 0xf5
 
+/* The fields that are left out although they are present. */
+struct omission {
+    bool secret;
+    uint8_t only; /* enum codec_only; CODEC_EVERYWHERE: none */
+};
+
 struct encoder {
     uint8_t *end;
-    bool redact;
+    struct omission omit;
     struct codec_failure failure;
 };
 
 _Static_assert(CODEC_FIELDS_MAX <= 64, "a bit for each field of a map");
+_Static_assert(CODEC_EVERYWHERE == 0 && (CODEC_STORED_ONLY & CODEC_REPLY_ONLY) == 0, "they are tested as bits");
 _Static_assert(sizeof (uint64_t) >= sizeof (size_t), "lengths are encoded as numbers");
 
 static uint8_t *encode_map (struct encoder *encoder, uint8_t *at, const struct codec_type *type, const uint8_t *value);
@@ -121,9 +128,9 @@ CODEC_INLINE uint8_t *encode_field (
     return at;
 }
 
-CODEC_INLINE bool is_written (const struct codec_field *field, const uint8_t *value, bool redact)
+CODEC_INLINE bool is_written (const struct codec_field *field, const uint8_t *value, struct omission omit)
 {
-    if (redact && field->secret)
+    if ((omit.secret && field->secret) || (omit.only & field->only) != 0)
         return false;
     return !field->optional || *(const bool *) (value + field->has_offset);
 }
@@ -133,7 +140,7 @@ static uint8_t *encode_map (struct encoder *encoder, uint8_t *at, const struct c
     maitre_assert (type->field_count <= CODEC_FIELDS_MAX);
     uint64_t written = 0, count = 0;
     for (size_t i = 0; i < type->field_count; i++) {
-        uint64_t there = is_written (&type->fields[i], value, encoder->redact);
+        uint64_t there = is_written (&type->fields[i], value, encoder->omit);
         written |= there << i;
         count += there;
     }
@@ -147,15 +154,15 @@ static uint8_t *encode_map (struct encoder *encoder, uint8_t *at, const struct c
     return at;
 }
 
-static enum status encode (const struct codec_type *type, const void *value, bool redact, uint8_t *out, size_t out_size,
-    size_t *out_len, struct codec_error *error)
+static enum status encode (const struct codec_type *type, const void *value, struct omission omit, uint8_t *out,
+    size_t out_size, size_t *out_len, struct codec_error *error)
 {
     maitre_assert (type->depth >= 1 && type->depth <= CODEC_DEPTH_MAX);
     if (out_size == 0) /* a map without fields is a byte */
         return STATUS_RESOURCE_EXHAUSTED;
     struct encoder encoder;
     encoder.end = out + out_size;
-    encoder.redact = redact;
+    encoder.omit = omit;
     const uint8_t *at = encode_map (&encoder, out, type, value);
     if (at == NULL && encoder.failure.status == STATUS_RESOURCE_EXHAUSTED)
         return STATUS_RESOURCE_EXHAUSTED;
@@ -172,30 +179,42 @@ static enum status encode (const struct codec_type *type, const void *value, boo
 enum status codec_encode_explained (const struct codec_type *type, const void *value, uint8_t *out, size_t out_size,
     size_t *out_len, struct codec_error *error)
 {
-    return encode (type, value, false, out, out_size, out_len, error);
+    return encode (type, value, (struct omission){0}, out, out_size, out_len, error);
 }
 
 enum status codec_encode (
     const struct codec_type *type, const void *value, uint8_t *out, size_t out_size, size_t *out_len)
 {
-    return encode (type, value, false, out, out_size, out_len, NULL);
+    return encode (type, value, (struct omission){0}, out, out_size, out_len, NULL);
 }
 
 enum status codec_encode_redacted (
     const struct codec_type *type, const void *value, uint8_t *out, size_t out_size, size_t *out_len)
 {
-    return encode (type, value, true, out, out_size, out_len, NULL);
+    return encode (type, value, (struct omission){.secret = true}, out, out_size, out_len, NULL);
+}
+
+enum status codec_encode_reply (
+    const struct codec_type *type, const void *value, uint8_t *out, size_t out_size, size_t *out_len)
+{
+    return encode (type, value, (struct omission){.only = CODEC_STORED_ONLY}, out, out_size, out_len, NULL);
+}
+
+enum status codec_encode_stored (
+    const struct codec_type *type, const void *value, uint8_t *out, size_t out_size, size_t *out_len)
+{
+    return encode (type, value, (struct omission){.only = CODEC_REPLY_ONLY}, out, out_size, out_len, NULL);
 }
 
 enum status codec_fingerprint (const struct codec_type *type, const void *value, uint8_t *scratch, size_t scratch_size,
     struct codec_print *prints, size_t prints_max, size_t *prints_count)
 {
     maitre_assert (type->field_count <= CODEC_FIELDS_MAX);
-    struct encoder encoder = {.end = scratch + scratch_size, .redact = true};
+    struct encoder encoder = {.end = scratch + scratch_size, .omit = {.secret = true}};
     size_t count = 0;
     for (size_t i = 0; i < type->field_count; i++) {
         const struct codec_field *field = &type->fields[i];
-        if (!is_written (field, value, true))
+        if (!is_written (field, value, encoder.omit))
             continue;
         if (count == prints_max)
             return STATUS_RESOURCE_EXHAUSTED;
