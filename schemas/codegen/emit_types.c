@@ -243,6 +243,9 @@ static void add_field (const struct rule *rule, const struct member *member, str
     }
     if (member->rules != 0)
         text_add (out, "     .rules = %llu,\n", wide (member->rules));
+    if (member->only != MEMBER_EVERYWHERE)
+        text_add (
+            out, "     .only = %s,\n", member->only == MEMBER_STORED_ONLY ? "CODEC_STORED_ONLY" : "CODEC_REPLY_ONLY");
     if (shape->secret || (shape->kind == SHAPE_MAP && shape->rule->has_secret))
         text_add (out, "     .secret = %s,%s\n", shape->secret ? "true" : "false",
             shape->secret ? "" : " /* but something inside is */");

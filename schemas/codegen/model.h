@@ -9,6 +9,8 @@
  *   type     = uint | int | bool | a..b | n | tstr .size n | tstr .size (a..b) | bstr ... | rule | [min*max type]
  *   method-x = [ "service.Name", number, request-map, reply-map, "class", "route" ]
  * An optional member's type and a method may end in .feature "rules-N" (RFC 9165): used only where rules N are in force.
+ * An optional member's type may instead end in .feature "stored-only" or "reply-only", or have both marks as a name and
+ * a detail: .feature ["rules-N", "stored-only"]. No request may contain such a member, at any depth.
  *   web-x    = [ "GET /v1/things/{id}", "service.Name", "words", "field of the reply, or nothing for all of it" ]
  *              words: name=value sets a field, name:enumeration writes a number as a word, name@path makes an id beside another
  */
@@ -56,6 +58,13 @@ struct expression {
     int line;
 };
 
+/* enum codec_only of schemas/runtime/codec.h */
+enum member_only {
+    MEMBER_EVERYWHERE,
+    MEMBER_STORED_ONLY,
+    MEMBER_REPLY_ONLY,
+};
+
 struct member {
     const char *name; /* as written */
     uint64_t key;     /* or the value of an enumeration */
@@ -64,6 +73,7 @@ struct member {
     struct shape shape; /* resolved */
     const char *doc;
     uint64_t rules; /* .feature "rules-N"; 0: always there */
+    enum member_only only;
     int line;
 };
 

@@ -97,19 +97,43 @@ static void parse_range (struct parser *parser, struct shape *shape)
         gen_fail (parser->source->path, low->line, "the range is empty");
 }
 
-/* .feature "rules-N", or nothing: 0 */
-static uint64_t parse_feature (struct parser *parser)
+struct feature {
+    uint64_t rules;
+    enum member_only only;
+};
+
+static enum member_only only_of (const char *name)
+{
+    if (strcmp (name, "stored-only") == 0)
+        return MEMBER_STORED_ONLY;
+    return strcmp (name, "reply-only") == 0 ? MEMBER_REPLY_ONLY : MEMBER_EVERYWHERE;
+}
+
+/* .feature "rules-N", .feature "stored-only", .feature ["rules-N", "stored-only"], or nothing: all zero */
+static struct feature parse_feature (struct parser *parser)
 {
     const struct token *control = current (parser);
     if (control->kind != TOKEN_CONTROL || strcmp (control->text, "feature") != 0)
-        return 0;
+        return (struct feature){0};
     next (parser);
+    bool has_detail = accept (parser, '[');
     const char *name = expect_kind (parser, TOKEN_STRING, "the name of the feature")->text;
+    if (!has_detail && only_of (name) != MEMBER_EVERYWHERE)
+        return (struct feature){.only = only_of (name)};
     unsigned rules = 0;
     char after = 0;
     if (sscanf (name, "rules-%3u%c", &rules, &after) != 1 || rules < 2)
-        gen_fail (parser->source->path, control->line, "a feature is \"rules-2\" or higher");
-    return rules;
+        gen_fail (parser->source->path, control->line,
+            "a feature is \"rules-2\" or higher, \"stored-only\", \"reply-only\", or a pair like [\"rules-2\", "
+            "\"reply-only\"]");
+    if (!has_detail)
+        return (struct feature){.rules = rules};
+    expect (parser, ',');
+    enum member_only only = only_of (expect_kind (parser, TOKEN_STRING, "the detail of the feature")->text);
+    if (only == MEMBER_EVERYWHERE)
+        gen_fail (parser->source->path, control->line, "the detail of a feature is \"stored-only\" or \"reply-only\"");
+    expect (parser, ']');
+    return (struct feature){.rules = rules, .only = only};
 }
 
 static struct expression *parse_type (struct parser *parser);
@@ -188,6 +212,15 @@ static void check_ascending (const struct parser *parser, const struct rule *rul
         gen_fail (parser->source->path, last->line, "numbers must ascend");
 }
 
+/* The headers and the OpenAPI description name the mark, so that no comment has to. */
+static const char *member_doc (enum member_only only, const char *comment)
+{
+    if (only == MEMBER_EVERYWHERE)
+        return comment;
+    const char *mark = only == MEMBER_STORED_ONLY ? "stored only" : "in replies only";
+    return comment == NULL ? mark : gen_format ("%s: %s", mark, comment);
+}
+
 static void parse_map (struct parser *parser, struct rule *rule)
 {
     expect (parser, '{');
@@ -205,11 +238,15 @@ static void parse_map (struct parser *parser, struct rule *rule)
         expect_kind (parser, TOKEN_ARROW, "'=>'");
         check_ascending (parser, rule);
         member->type = parse_type (parser);
-        member->rules = parse_feature (parser);
+        struct feature feature = parse_feature (parser);
+        member->rules = feature.rules;
+        member->only = feature.only;
+        if (member->only != MEMBER_EVERYWHERE && !member->optional)
+            gen_fail (parser->source->path, member->line, "a stored-only or reply-only field must be optional");
         if (member->rules != 0 && !member->optional)
             gen_fail (parser->source->path, member->line, "what older rules do not know must be optional");
         int line = parser->source->tokens[parser->at - 1].line;
-        member->doc = source_doc_beside (parser->source, line);
+        member->doc = member_doc (member->only, source_doc_beside (parser->source, line));
         if (!accept (parser, ',') && !is_punctuation (current (parser), '}'))
             gen_fail (parser->source->path, current (parser)->line, "',' or '}' was expected");
     }
@@ -250,7 +287,10 @@ static void parse_method (struct parser *parser, struct rule *rule)
     method->route = expect_kind (parser, TOKEN_STRING, "the route of the method")->text;
     accept (parser, ',');
     expect (parser, ']');
-    method->rules = parse_feature (parser);
+    struct feature feature = parse_feature (parser);
+    if (feature.only != MEMBER_EVERYWHERE)
+        gen_fail (parser->source->path, rule->line, "only a member is stored-only or reply-only");
+    method->rules = feature.rules;
 }
 
 static void parse_web (struct parser *parser, struct rule *rule)
@@ -329,7 +369,8 @@ static void parse_rule (struct parser *parser)
         rule->kind = RULE_ALIAS;
         rule->type = parse_type (parser);
     }
-    if (parse_feature (parser) != 0)
+    struct feature feature = parse_feature (parser);
+    if (feature.rules != 0 || feature.only != MEMBER_EVERYWHERE)
         gen_fail (parser->source->path, rule->line, "only a member or a method has a feature");
     add_rule (parser, rule);
 }

@@ -188,6 +188,21 @@ static struct rule *resolve_method_map (const struct model *model, const struct 
     return rule;
 }
 
+/* A request is neither a stored row nor a reply, so nothing would leave a marked field out of it. This also protects
+ * the maps that shards send to each other in both directions. */
+static void check_request_unmarked (const struct rule *method, const struct rule *map)
+{
+    for (size_t i = 0; i < map->members_count; i++) {
+        const struct member *member = &map->members[i];
+        if (member->only != MEMBER_EVERYWHERE)
+            gen_fail (map->source->path, member->line,
+                "%s is in the request of %s, so it cannot be stored-only or reply-only", member->name,
+                method->method.name);
+        if (member->shape.kind == SHAPE_MAP)
+            check_request_unmarked (method, member->shape.rule);
+    }
+}
+
 static void check_method_class (const struct rule *rule)
 {
     static const char *const classes[] = {"write", "read", "local", "system-read", "system-write", "fanout"};
@@ -255,6 +270,7 @@ static void resolve_methods (struct model *model)
             continue;
         rule->method.request = resolve_method_map (model, rule, rule->method.request_name);
         rule->method.reply = resolve_method_map (model, rule, rule->method.reply_name);
+        check_request_unmarked (rule, rule->method.request);
         check_method_class (rule);
         resolve_route (rule);
         if (rule->method.number == 0 || rule->method.number > UINT16_MAX)

@@ -107,6 +107,7 @@ static const struct codec_field calendar_fields[] = {
      .expected = "must be 0..999",
      .offset = offsetof (struct calendar, unit_number), .element_size = sizeof (uint64_t),
      .optional = true, .has_offset = offsetof (struct calendar, has_unit_number),
+     .only = CODEC_STORED_ONLY,
      .min = UINT64_C (0), .max = UINT64_C (999)},
     {.name = "failing_ms", .key = 22, .kind = CODEC_UINT,
      .expected = "must be an unsigned integer",

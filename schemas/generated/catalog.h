@@ -285,7 +285,7 @@ struct provider {
     bool has_tax_number;
     struct bytes tax_number; /* printed on receipts */
     bool has_members;
-    uint64_t members; /* the number of members (stored records only); absent: the provider predates memberships */
+    uint64_t members; /* stored only: the number of members; absent: the provider predates memberships */
     bool has_mails_per_day;
     uint64_t mails_per_day; /* the daily limit per address; absent: 10 for guests without an account, 50 for users */
     bool has_contact_days;
@@ -299,7 +299,7 @@ struct provider {
     bool has_short_name;
     struct bytes short_name; /* for its web address; unique in the cluster */
     bool has_photos;
-    struct photo *photos; /* 0..20; the cover photo first (in replies only) */
+    struct photo *photos; /* 0..20; in replies only: the cover photo first */
     size_t photos_count;
     bool has_email;
     struct bytes email; /* public. Guests' replies go here, and so do notifications of bookings */
@@ -494,10 +494,10 @@ struct offer {
     bool has_people;
     uint64_t people; /* how many people one unit (such as a table) holds; absent: not checked */
     bool has_metadata;
-    struct metadata_entry *metadata; /* 0..20; the provider's own keys and values. Only in replies to its owner and staff */
+    struct metadata_entry *metadata; /* 0..20; in replies only: the provider's own keys and values, for its owner and staff */
     size_t metadata_count;
     bool has_decimals;
-    uint64_t decimals; /* the currency's number of decimals (in replies only) */
+    uint64_t decimals; /* in replies only: the currency's number of decimals */
     bool has_units;
     uint64_t units; /* the number of its named rooms or tables, set by units.Add and units.Remove; absent: it never had any */
     bool has_start_minute;
@@ -511,7 +511,7 @@ struct offer {
     struct extra *extras; /* 0..16; what is sold with it, such as breakfast */
     size_t extras_count;
     bool has_original;
-    struct offer_label original; /* stored only, once its name or VAT rate has changed: those of the reservations that store no lines */
+    struct offer_label original; /* stored only: once its name or VAT rate has changed, those of the reservations that store no lines */
     bool has_terms;
     struct sale_terms terms; /* its deposit, cancellation steps and no-show fee */
     bool has_set_days;
@@ -523,10 +523,10 @@ struct offer {
     bool has_archived;
     struct offer_archive archived;
     bool has_photos;
-    struct photo *photos; /* 0..20; the cover photo first (in replies only) */
+    struct photo *photos; /* 0..20; in replies only: the cover photo first */
     size_t photos_count;
     bool has_warnings;
-    struct offer_warning *warnings; /* 1..2; only when the owner reads this one offer */
+    struct offer_warning *warnings; /* 1..2; in replies only: present when the owner reads this one offer */
     size_t warnings_count;
 };
 #define OFFER_PRICES_COUNT_MAX 64

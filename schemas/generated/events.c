@@ -83,6 +83,7 @@ static const struct codec_field feed_event_fields[] = {
      .expected = "must be 0..64 bytes",
      .offset = offsetof (struct feed_event, cursor), .element_size = sizeof (struct bytes),
      .optional = true, .has_offset = offsetof (struct feed_event, has_cursor),
+     .only = CODEC_REPLY_ONLY,
      .min = UINT64_C (0), .max = UINT64_C (64)},
     {.name = "first", .key = 14, .kind = CODEC_UINT,
      .expected = "must be 0..4294967295",

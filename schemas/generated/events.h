@@ -50,7 +50,7 @@ struct feed_event {
     bool has_request;
     struct id request; /* the actor's request id */
     bool has_cursor;
-    struct bytes cursor; /* in a reply: the position after this event */
+    struct bytes cursor; /* in replies only: the position after this event */
     bool has_first;
     uint64_t first; /* for stock and sold events: the range of buckets whose availability changed */
     bool has_last;

@@ -192,6 +192,7 @@ static const struct codec_field invoice_fields[] = {
      .expected = "must be 1..9007199254740991",
      .offset = offsetof (struct invoice, credited_by), .element_size = sizeof (uint64_t),
      .optional = true, .has_offset = offsetof (struct invoice, has_credited_by),
+     .only = CODEC_REPLY_ONLY,
      .min = UINT64_C (1), .max = UINT64_C (9007199254740991)},
     {.name = "note", .key = 25, .kind = CODEC_TEXT,
      .expected = "must be a text of 1..500 bytes",

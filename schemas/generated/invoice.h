@@ -82,7 +82,7 @@ struct invoice {
     bool has_credits;
     uint64_t credits; /* in a credit note: the invoice that it reverses */
     bool has_credited_by;
-    uint64_t credited_by; /* the credit note that has reversed this invoice. Only in replies */
+    uint64_t credited_by; /* in replies only: the credit note that has reversed this invoice */
     bool has_note;
     struct bytes note;
     struct invoice_tax *taxes; /* 1..200; by ascending tax rate */

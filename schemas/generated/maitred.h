@@ -919,8 +919,8 @@ struct maitred_reservation {
     bool has_waits_until_ms;
     uint64_t waits_until_ms; /* when it leaves the waiting list if nothing becomes free */
     bool has_place;
-    uint64_t place; /* the position among those waiting for the same stock; 1 is next. Only in the reply to Get */
-    const char *reference; /* optional; a short booking reference, for use on the telephone. Only in replies */
+    uint64_t place; /* in replies only: the position among those waiting for the same stock; 1 is next. Lists leave it out */
+    const char *reference; /* optional; in replies only: a short booking reference, for use on the telephone */
     const char *email; /* optional; the address for mails about it; default: the one in the customer's profile */
     bool has_guest;
     bool guest; /* made by a customer without an account */
@@ -931,48 +931,48 @@ struct maitred_reservation {
     uint64_t followed; /* the version of the whole reservation that this part reflects */
     const struct maitred_reservation_fee *fees; /* optional; stored only: the recipients of the fee. The remainder goes to the first item's provider */
     size_t fees_count;
-    const struct maitred_reserve_item *wanted; /* optional; stored only, while it waits: the items of other shards */
+    const struct maitred_reserve_item *wanted; /* optional; stored only: while it waits, the items of other shards */
     size_t wanted_count;
-    const struct maitred_reserve_terms *terms; /* optional; stored only: of each offer that had any. Absent in older records: the offers' present terms apply, and the next move stores them */
+    const struct maitred_reserve_terms *terms; /* optional; stored only: the terms of each offer that had any. Absent in older records: the offers' present terms apply, and the next move stores them */
     size_t terms_count;
     const struct maitred_contact *contact; /* optional; who is coming, and how to reach them */
-    const struct maitred_metadata_entry *metadata; /* optional; the caller's own keys and values: each provider and the customer have theirs. Only in replies */
+    const struct maitred_metadata_entry *metadata; /* optional; in replies only: the caller's own keys and values: each provider and the customer have theirs */
     size_t metadata_count;
     bool has_updates;
     uint64_t updates; /* stored only: how many versions changed nothing but the contact, metadata or charges */
     bool has_contact_ms;
     uint64_t contact_ms; /* stored only: when the contact was last set, in the log time of the whole reservation */
     bool has_due_minor;
-    uint64_t due_minor; /* what is left to pay of the total and the fees. Only in replies; absent if other shards have bills for it: see pay.Bill */
+    uint64_t due_minor; /* in replies only: what is left to pay of the total and the fees. Absent if other shards have bills for it: see pay.Bill */
     bool has_decimals;
-    uint32_t decimals; /* the currency's number of decimals: with 2, an amount of 1250 is 12.50. Only in replies */
+    uint32_t decimals; /* in replies only: the currency's number of decimals: with 2, an amount of 1250 is 12.50 */
     const struct maitred_reserve_item *freed; /* optional; the nights, hours or slots of its items that an early check-out put on sale again. They are still part of the price */
     size_t freed_count;
     bool has_changed_ms;
     uint64_t changed_ms; /* when it last changed. It is stored only if that was after the last event of its history */
-    const struct maitred_reservation_fee *move_fees; /* optional; stored only, while it is cancelled: the fees from before the cancellation */
+    const struct maitred_reservation_fee *move_fees; /* optional; stored only: while it is cancelled, the fees from before the cancellation */
     size_t move_fees_count;
-    const struct maitred_unit_assignment *assignments; /* optional; its rooms or tables. Only in replies to the provider's desk */
+    const struct maitred_unit_assignment *assignments; /* optional; in replies only: its rooms or tables, for the provider's desk */
     size_t assignments_count;
     const struct maitred_reserve_line *lines; /* optional; the priced lines as they were sold, which add up to the total. Lists leave them out */
     size_t lines_count;
     const struct maitred_promotion_use *promotion; /* optional; stored only: its promotion code */
-    const struct maitred_sold_terms *sold_terms; /* optional; stored only: of each offer and rate plan that had a deposit, cancellation steps or a no-show fee */
+    const struct maitred_sold_terms *sold_terms; /* optional; stored only: the terms of each offer and rate plan that had a deposit, cancellation steps or a no-show fee */
     size_t sold_terms_count;
     bool has_deposit_minor;
-    uint64_t deposit_minor; /* the part of the total that a customer pays before it is confirmed. Only in the reply to Get */
+    uint64_t deposit_minor; /* in replies only: the part of the total that a customer pays before it is confirmed. Lists leave it out */
     bool has_no_show_minor;
-    uint64_t no_show_minor; /* what is owed in place of the total after a no-show. Only in the reply to Get */
-    const struct maitred_reserve_cancel_period *cancellation; /* optional; what cancelling costs the customer from now on. After the last period, only the provider can cancel. Only in the reply to Get */
+    uint64_t no_show_minor; /* in replies only: what is owed in place of the total after a no-show. Lists leave it out */
+    const struct maitred_reserve_cancel_period *cancellation; /* optional; in replies only: what cancelling costs the customer from now on. After the last period, only the provider can cancel. Lists leave it out */
     size_t cancellation_count;
     const struct maitred_change_fee *change_fees; /* optional; stored only: the last moves that cost a fee */
     size_t change_fees_count;
     bool has_imported;
     bool imported; /* it was brought in from another system. No mail is sent about it */
     struct maitre_id calendar; /* optional; the portal's calendar that it was imported from */
-    const struct maitred_unit_move *unit_moves; /* optional; the last changes of room or table by the desk, the oldest first. Only in the reply to Get, for the provider's desk */
+    const struct maitred_unit_move *unit_moves; /* optional; in replies only: for the provider's desk, the last changes of room or table, the oldest first. Lists leave them out */
     size_t unit_moves_count;
-    const struct maitred_early_seating *seated_early; /* optional; stored only, until the check-in is undone or the reservation is moved */
+    const struct maitred_early_seating *seated_early; /* optional; stored only: kept until the check-in is undone or the reservation is moved */
 };
 
 #define MAITRED_ORDER_STATE_PLACED MAITRE_ENUM (maitre_order_state, 1)
@@ -1120,14 +1120,14 @@ struct maitred_order {
     bool has_prepaid;
     bool prepaid; /* the order is accepted only once it is paid */
     const struct maitred_contact *contact; /* optional; who ordered, and how to reach them */
-    const struct maitred_metadata_entry *metadata; /* optional; the caller's own keys and values: the provider and the customer have theirs. Only in replies */
+    const struct maitred_metadata_entry *metadata; /* optional; in replies only: the caller's own keys and values: the provider and the customer have theirs */
     size_t metadata_count;
     bool has_updates;
     uint64_t updates; /* stored only: how many versions changed nothing but the contact or metadata */
     bool has_due_minor;
-    uint64_t due_minor; /* what is left to pay of the total. Only in replies */
+    uint64_t due_minor; /* in replies only: what is left to pay of the total */
     bool has_decimals;
-    uint32_t decimals; /* the currency's number of decimals: with 2, an amount of 1250 is 12.50. Only in replies */
+    uint32_t decimals; /* in replies only: the currency's number of decimals: with 2, an amount of 1250 is 12.50 */
     uint32_t number; /* optional; absent: the order is older than order numbers */
     bool has_day;
     uint32_t day; /* the business day that it is for, and to which its number belongs */
@@ -1136,7 +1136,7 @@ struct maitred_order {
     bool has_wanted_ms;
     uint64_t wanted_ms; /* the time that the customer chose; absent: as soon as possible */
     bool has_due_ms;
-    uint64_t due_ms; /* the promised time, or else the time of ordering. Only in replies */
+    uint64_t due_ms; /* in replies only: the promised time, or else the time of ordering */
     bool has_guest;
     bool guest; /* placed by a customer without an account */
 };
@@ -1500,7 +1500,7 @@ struct maitred_invoice {
     const char *currency;
     uint32_t decimals; /* the currency's number of decimals: with 2, an amount of 1250 is 12.50 */
     uint64_t credits; /* optional; in a credit note: the invoice that it reverses */
-    uint64_t credited_by; /* optional; the credit note that has reversed this invoice. Only in replies */
+    uint64_t credited_by; /* optional; in replies only: the credit note that has reversed this invoice */
     const char *note; /* optional */
     const struct maitred_invoice_tax *taxes; /* by ascending tax rate */
     size_t taxes_count;
@@ -2287,7 +2287,7 @@ struct maitred_provider {
     const struct maitred_delivery *delivery; /* optional; the delivery areas and their fees */
     const char *tax_number; /* optional; printed on receipts */
     bool has_members;
-    uint64_t members; /* the number of members (stored records only); absent: the provider predates memberships */
+    uint64_t members; /* stored only: the number of members; absent: the provider predates memberships */
     uint32_t mails_per_day; /* optional; the daily limit per address; absent: 10 for guests without an account, 50 for users */
     bool has_contact_days;
     uint32_t contact_days; /* bookings and orders are made anonymous this many days after they end; absent: never */
@@ -2295,7 +2295,7 @@ struct maitred_provider {
     const struct maitred_menu_settings *menu; /* optional; the order of sections, and rules for orders */
     const char *telephone; /* optional */
     const char *short_name; /* optional; for its web address; unique in the cluster */
-    const struct maitred_photo *photos; /* optional; the cover photo first (in replies only) */
+    const struct maitred_photo *photos; /* optional; in replies only: the cover photo first */
     size_t photos_count;
     const char *email; /* optional; public. Guests' replies go here, and so do notifications of bookings */
     enum maitred_provider_notify notify; /* optional; which notifications go to `email`; default: all */
@@ -2354,10 +2354,10 @@ struct maitred_offer {
     uint32_t tax_rate; /* the VAT rate included in the prices; default: none */
     uint32_t slot_minutes; /* optional; the length of a slot; absent: slots are numbers, not times */
     uint32_t people; /* optional; how many people one unit (such as a table) holds; absent: not checked */
-    const struct maitred_metadata_entry *metadata; /* optional; the provider's own keys and values. Only in replies to its owner and staff */
+    const struct maitred_metadata_entry *metadata; /* optional; in replies only: the provider's own keys and values, for its owner and staff */
     size_t metadata_count;
     bool has_decimals;
-    uint32_t decimals; /* the currency's number of decimals (in replies only) */
+    uint32_t decimals; /* in replies only: the currency's number of decimals */
     bool has_units;
     uint32_t units; /* the number of its named rooms or tables, set by units.Add and units.Remove; absent: it never had any */
     bool has_start_minute;
@@ -2367,15 +2367,15 @@ struct maitred_offer {
     const struct maitred_occupancy *occupancy; /* optional; prices by the number of adults and children */
     const struct maitred_extra *extras; /* optional; what is sold with it, such as breakfast */
     size_t extras_count;
-    const struct maitred_offer_label *original; /* optional; stored only, once its name or VAT rate has changed: those of the reservations that store no lines */
+    const struct maitred_offer_label *original; /* optional; stored only: once its name or VAT rate has changed, those of the reservations that store no lines */
     const struct maitred_sale_terms *terms; /* optional; its deposit, cancellation steps and no-show fee */
     const struct maitred_day_span *set_days; /* optional; the first and last day that have a price or restriction of their own; catalog.SetDays changes it */
     const struct maitred_dish *dish; /* optional; section, allergens and daily stock */
     uint32_t sale_days; /* optional; customers can book only this many days, counted from today in the provider's time zone */
     const struct maitred_offer_archive *archived; /* optional */
-    const struct maitred_photo *photos; /* optional; the cover photo first (in replies only) */
+    const struct maitred_photo *photos; /* optional; in replies only: the cover photo first */
     size_t photos_count;
-    const struct maitred_offer_warning *warnings; /* optional; only when the owner reads this one offer */
+    const struct maitred_offer_warning *warnings; /* optional; in replies only: present when the owner reads this one offer */
     size_t warnings_count;
 };
 
@@ -3393,7 +3393,7 @@ struct maitred_feed_event {
     struct maitre_id customer; /* optional */
     struct maitre_id actor; /* optional; absent if the change was caused by an expiry */
     struct maitre_id request; /* optional; the actor's request id */
-    struct maitre_bytes cursor; /* optional; in a reply: the position after this event */
+    struct maitre_bytes cursor; /* optional; in replies only: the position after this event */
     bool has_first;
     uint32_t first; /* for stock and sold events: the range of buckets whose availability changed */
     bool has_last;
@@ -5051,7 +5051,7 @@ struct maitred_hook {
     size_t kinds_count;
     uint64_t since_ms;
     const char *secret; /* optional; the secret that signs deliveries; it is derived, and stored only by a restore */
-    const char *former_secret; /* optional; also signs deliveries while the cluster's previous secret is still valid */
+    const char *former_secret; /* optional; in replies only: also signs deliveries while the cluster's previous secret is still valid */
     bool has_serial;
     uint64_t serial; /* the secret is derived from this and the id; absent: from the id alone */
     bool has_disabled_ms;
@@ -5281,7 +5281,7 @@ struct maitred_promotion {
     uint64_t version;
     struct maitre_id serial; /* distinguishes it from a deleted promotion with the same code */
     bool has_decimals;
-    uint32_t decimals; /* the currency's number of decimals (in replies only) */
+    uint32_t decimals; /* in replies only: the currency's number of decimals */
 };
 
 struct maitred_put_promotion_reply {
@@ -5569,13 +5569,13 @@ struct maitred_bill {
     uint64_t authorized_minor; /* authorised and not yet captured */
     uint64_t payments;
     bool has_due_minor;
-    uint64_t due_minor; /* what is left to pay of the price */
+    uint64_t due_minor; /* in replies only: what is left to pay of the price */
     bool has_decimals;
-    uint32_t decimals; /* the currency's number of decimals: with 2, an amount of 1250 is 12.50 */
+    uint32_t decimals; /* in replies only: the currency's number of decimals: with 2, an amount of 1250 is 12.50 */
     bool has_deposit_due_minor;
-    uint64_t deposit_due_minor; /* what is left to pay of the deposit of a hold or request; absent: nothing */
+    uint64_t deposit_due_minor; /* in replies only: what is left to pay of the deposit of a hold or request; absent: nothing */
     bool has_refunding_minor;
-    uint64_t refunding_minor; /* the part of paid_minor whose refund is pending; absent: nothing */
+    uint64_t refunding_minor; /* in replies only: the part of paid_minor whose refund is pending; absent: nothing */
 };
 
 struct maitred_pay_bill_reply {
@@ -5648,7 +5648,7 @@ struct maitred_receipt {
     size_t lines_count;
     const struct maitred_receipt_tax *taxes; /* the VAT included in the amount */
     size_t taxes_count;
-    const char *customer_name; /* optional; the name in the contact of the booking or order, as it is now. Only in replies */
+    const char *customer_name; /* optional; in replies only: the name in the contact of the booking or order, as it is now */
     bool has_correction;
     bool correction;
     const char *reference; /* optional; the booking reference */

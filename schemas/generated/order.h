@@ -118,14 +118,14 @@ struct order {
     bool has_contact;
     struct contact contact; /* who ordered, and how to reach them */
     bool has_metadata;
-    struct metadata_entry *metadata; /* 0..20; the caller's own keys and values: the provider and the customer have theirs. Only in replies */
+    struct metadata_entry *metadata; /* 0..20; in replies only: the caller's own keys and values: the provider and the customer have theirs */
     size_t metadata_count;
     bool has_updates;
     uint64_t updates; /* stored only: how many versions changed nothing but the contact or metadata */
     bool has_due_minor;
-    uint64_t due_minor; /* what is left to pay of the total. Only in replies */
+    uint64_t due_minor; /* in replies only: what is left to pay of the total */
     bool has_decimals;
-    uint64_t decimals; /* the currency's number of decimals: with 2, an amount of 1250 is 12.50. Only in replies */
+    uint64_t decimals; /* in replies only: the currency's number of decimals: with 2, an amount of 1250 is 12.50 */
     bool has_number;
     uint64_t number; /* absent: the order is older than order numbers */
     bool has_day;
@@ -137,7 +137,7 @@ struct order {
     bool has_wanted_ms;
     uint64_t wanted_ms; /* the time that the customer chose; absent: as soon as possible */
     bool has_due_ms;
-    uint64_t due_ms; /* the promised time, or else the time of ordering. Only in replies */
+    uint64_t due_ms; /* in replies only: the promised time, or else the time of ordering */
     bool has_guest;
     bool guest; /* placed by a customer without an account */
 };

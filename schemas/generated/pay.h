@@ -189,13 +189,13 @@ struct bill {
     uint64_t authorized_minor; /* authorised and not yet captured */
     uint64_t payments;
     bool has_due_minor;
-    uint64_t due_minor; /* what is left to pay of the price */
+    uint64_t due_minor; /* in replies only: what is left to pay of the price */
     bool has_decimals;
-    uint64_t decimals; /* the currency's number of decimals: with 2, an amount of 1250 is 12.50 */
+    uint64_t decimals; /* in replies only: the currency's number of decimals: with 2, an amount of 1250 is 12.50 */
     bool has_deposit_due_minor;
-    uint64_t deposit_due_minor; /* what is left to pay of the deposit of a hold or request; absent: nothing */
+    uint64_t deposit_due_minor; /* in replies only: what is left to pay of the deposit of a hold or request; absent: nothing */
     bool has_refunding_minor;
-    uint64_t refunding_minor; /* the part of paid_minor whose refund is pending; absent: nothing */
+    uint64_t refunding_minor; /* in replies only: the part of paid_minor whose refund is pending; absent: nothing */
 };
 #define BILL_ENCODED_MAX 161
 #define BILL_ARENA_MAX (UINT64_C (0))
@@ -256,7 +256,7 @@ struct receipt {
     struct receipt_tax *taxes; /* 0..16; the VAT included in the amount */
     size_t taxes_count;
     bool has_customer_name;
-    struct bytes customer_name; /* the name in the contact of the booking or order, as it is now. Only in replies */
+    struct bytes customer_name; /* in replies only: the name in the contact of the booking or order, as it is now */
     bool has_correction;
     bool correction;
     bool has_reference;

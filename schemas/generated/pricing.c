@@ -293,6 +293,7 @@ static const struct codec_field promotion_fields[] = {
      .expected = "must be 0..3",
      .offset = offsetof (struct promotion, decimals), .element_size = sizeof (uint64_t),
      .optional = true, .has_offset = offsetof (struct promotion, has_decimals),
+     .only = CODEC_REPLY_ONLY,
      .min = UINT64_C (0), .max = UINT64_C (3)},
 };
 const struct codec_type promotion_type = {

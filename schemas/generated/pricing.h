@@ -139,7 +139,7 @@ struct promotion {
     uint64_t version;
     struct id serial; /* distinguishes it from a deleted promotion with the same code */
     bool has_decimals;
-    uint64_t decimals; /* the currency's number of decimals (in replies only) */
+    uint64_t decimals; /* in replies only: the currency's number of decimals */
 };
 #define PROMOTION_ENCODED_MAX 267
 #define PROMOTION_ARENA_MAX (UINT64_C (0))

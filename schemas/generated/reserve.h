@@ -425,9 +425,9 @@ struct reservation {
     bool has_waits_until_ms;
     uint64_t waits_until_ms; /* when it leaves the waiting list if nothing becomes free */
     bool has_place;
-    uint64_t place; /* the position among those waiting for the same stock; 1 is next. Only in the reply to Get */
+    uint64_t place; /* in replies only: the position among those waiting for the same stock; 1 is next. Lists leave it out */
     bool has_reference;
-    struct bytes reference; /* a short booking reference, for use on the telephone. Only in replies */
+    struct bytes reference; /* in replies only: a short booking reference, for use on the telephone */
     bool has_email;
     struct bytes email; /* the address for mails about it; default: the one in the customer's profile */
     bool has_guest;
@@ -443,34 +443,34 @@ struct reservation {
     struct reservation_fee *fees; /* 1..32; stored only: the recipients of the fee. The remainder goes to the first item's provider */
     size_t fees_count;
     bool has_wanted;
-    struct reserve_item *wanted; /* 1..16; stored only, while it waits: the items of other shards */
+    struct reserve_item *wanted; /* 1..16; stored only: while it waits, the items of other shards */
     size_t wanted_count;
     bool has_terms;
-    struct reserve_terms *terms; /* 0..16; stored only: of each offer that had any. Absent in older records: the offers' present terms apply, and the next move stores them */
+    struct reserve_terms *terms; /* 0..16; stored only: the terms of each offer that had any. Absent in older records: the offers' present terms apply, and the next move stores them */
     size_t terms_count;
     bool has_contact;
     struct contact contact; /* who is coming, and how to reach them */
     bool has_metadata;
-    struct metadata_entry *metadata; /* 0..20; the caller's own keys and values: each provider and the customer have theirs. Only in replies */
+    struct metadata_entry *metadata; /* 0..20; in replies only: the caller's own keys and values: each provider and the customer have theirs */
     size_t metadata_count;
     bool has_updates;
     uint64_t updates; /* stored only: how many versions changed nothing but the contact, metadata or charges */
     bool has_contact_ms;
     uint64_t contact_ms; /* stored only: when the contact was last set, in the log time of the whole reservation */
     bool has_due_minor;
-    uint64_t due_minor; /* what is left to pay of the total and the fees. Only in replies; absent if other shards have bills for it: see pay.Bill */
+    uint64_t due_minor; /* in replies only: what is left to pay of the total and the fees. Absent if other shards have bills for it: see pay.Bill */
     bool has_decimals;
-    uint64_t decimals; /* the currency's number of decimals: with 2, an amount of 1250 is 12.50. Only in replies */
+    uint64_t decimals; /* in replies only: the currency's number of decimals: with 2, an amount of 1250 is 12.50 */
     bool has_freed;
     struct reserve_item *freed; /* 1..16; the nights, hours or slots of its items that an early check-out put on sale again. They are still part of the price */
     size_t freed_count;
     bool has_changed_ms;
     uint64_t changed_ms; /* when it last changed. It is stored only if that was after the last event of its history */
     bool has_move_fees;
-    struct reservation_fee *move_fees; /* 1..32; stored only, while it is cancelled: the fees from before the cancellation */
+    struct reservation_fee *move_fees; /* 1..32; stored only: while it is cancelled, the fees from before the cancellation */
     size_t move_fees_count;
     bool has_assignments;
-    struct unit_assignment *assignments; /* 1..100; its rooms or tables. Only in replies to the provider's desk */
+    struct unit_assignment *assignments; /* 1..100; in replies only: its rooms or tables, for the provider's desk */
     size_t assignments_count;
     bool has_lines;
     struct reserve_line *lines; /* 0..192; the priced lines as they were sold, which add up to the total. Lists leave them out */
@@ -478,14 +478,14 @@ struct reservation {
     bool has_promotion;
     struct promotion_use promotion; /* stored only: its promotion code */
     bool has_sold_terms;
-    struct sold_terms *sold_terms; /* 1..16; stored only: of each offer and rate plan that had a deposit, cancellation steps or a no-show fee */
+    struct sold_terms *sold_terms; /* 1..16; stored only: the terms of each offer and rate plan that had a deposit, cancellation steps or a no-show fee */
     size_t sold_terms_count;
     bool has_deposit_minor;
-    uint64_t deposit_minor; /* the part of the total that a customer pays before it is confirmed. Only in the reply to Get */
+    uint64_t deposit_minor; /* in replies only: the part of the total that a customer pays before it is confirmed. Lists leave it out */
     bool has_no_show_minor;
-    uint64_t no_show_minor; /* what is owed in place of the total after a no-show. Only in the reply to Get */
+    uint64_t no_show_minor; /* in replies only: what is owed in place of the total after a no-show. Lists leave it out */
     bool has_cancellation;
-    struct reserve_cancel_period *cancellation; /* 0..265; what cancelling costs the customer from now on. After the last period, only the provider can cancel. Only in the reply to Get */
+    struct reserve_cancel_period *cancellation; /* 0..265; in replies only: what cancelling costs the customer from now on. After the last period, only the provider can cancel. Lists leave it out */
     size_t cancellation_count;
     bool has_change_fees;
     struct change_fee *change_fees; /* 1..16; stored only: the last moves that cost a fee */
@@ -495,10 +495,10 @@ struct reservation {
     bool has_calendar;
     struct id calendar; /* the portal's calendar that it was imported from */
     bool has_unit_moves;
-    struct unit_move *unit_moves; /* 1..16; the last changes of room or table by the desk, the oldest first. Only in the reply to Get, for the provider's desk */
+    struct unit_move *unit_moves; /* 1..16; in replies only: for the provider's desk, the last changes of room or table, the oldest first. Lists leave them out */
     size_t unit_moves_count;
     bool has_seated_early;
-    struct early_seating seated_early; /* stored only, until the check-in is undone or the reservation is moved */
+    struct early_seating seated_early; /* stored only: kept until the check-in is undone or the reservation is moved */
 };
 #define RESERVATION_ITEMS_COUNT_MAX 16
 #define RESERVATION_HISTORY_COUNT_MAX 16

@@ -532,6 +532,7 @@ static const struct codec_field hook_fields[] = {
      .expected = "must be a text of 1..64 bytes",
      .offset = offsetof (struct hook, former_secret), .element_size = sizeof (struct bytes),
      .optional = true, .has_offset = offsetof (struct hook, has_former_secret),
+     .only = CODEC_REPLY_ONLY,
      .secret = true,
      .min = UINT64_C (1), .max = UINT64_C (64)},
     {.name = "serial", .key = 8, .kind = CODEC_UINT,

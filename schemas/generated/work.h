@@ -227,7 +227,7 @@ struct hook {
     bool has_secret;
     struct bytes secret; /* the secret that signs deliveries; it is derived, and stored only by a restore */
     bool has_former_secret;
-    struct bytes former_secret; /* also signs deliveries while the cluster's previous secret is still valid */
+    struct bytes former_secret; /* in replies only: also signs deliveries while the cluster's previous secret is still valid */
     bool has_serial;
     uint64_t serial; /* the secret is derived from this and the id; absent: from the id alone */
     bool has_disabled_ms;

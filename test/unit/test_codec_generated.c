@@ -8,6 +8,7 @@
 
 #include "schemas/generated/cluster.h"
 #include "schemas/generated/methods.h"
+#include "schemas/generated/order.h"
 #include "schemas/generated/schema_text.h"
 #include "schemas/runtime/placement_hash.h"
 #include "test/support/codec_random.h"
@@ -143,6 +144,92 @@ static void test_codec_generated__redacted_and_fingerprints_work_for_every_type 
     room_close (&room);
 }
 
+/* Removes the fields with this mark, at any depth. Returns how many were present. */
+static size_t remove_marked (const struct codec_type *type, uint8_t *value, enum codec_only only)
+{
+    size_t removed = 0;
+    for (size_t i = 0; i < type->field_count; i++) {
+        const struct codec_field *field = &type->fields[i];
+        if (field->optional && !*(bool *) (value + field->has_offset))
+            continue;
+        if (field->only == only) {
+            *(bool *) (value + field->has_offset) = false;
+            removed++;
+        } else if (field->kind == CODEC_MAP) {
+            uint8_t *maps = field->array ? *(uint8_t **) (value + field->offset) : value + field->offset;
+            size_t count = field->array ? *(size_t *) (value + field->count_offset) : 1;
+            for (size_t k = 0; k < count; k++)
+                removed += remove_marked (field->type, maps + k * field->element_size, only);
+        }
+    }
+    return removed;
+}
+
+/* Compares the encoding that omits a mark with the plain encoding of a value that lacks those fields. */
+static size_t check_omission (const struct codec_type *type, struct room *room, uint64_t seed, enum codec_only only)
+{
+    struct arena made;
+    size_t len = 0, wanted_len = 0;
+    arena_init (&made, room->made, MEMORY_SIZE);
+    struct codec_random random = {.state = seed, .arena = &made, .length_max = 3};
+    codec_random_map (&random, type, room->value);
+    enum status status = only == CODEC_STORED_ONLY ? codec_encode_reply (type, room->value, room->out, OUT_SIZE, &len)
+                                                   : codec_encode_stored (type, room->value, room->out, OUT_SIZE, &len);
+    assert_int_equal (status, STATUS_OK);
+    size_t removed = remove_marked (type, room->value, only);
+    assert_int_equal (codec_encode (type, room->value, room->again, OUT_SIZE, &wanted_len), STATUS_OK);
+    assert_int_equal (len, wanted_len);
+    assert_memory_equal (room->out, room->again, len);
+    return removed;
+}
+
+static void test_codec_generated__replies_and_rows_omit_only_the_marked_fields_at_any_depth (void **state)
+{
+    (void) state;
+    struct room room;
+    size_t stored_only = 0, reply_only = 0;
+    room_open (&room);
+    for (size_t i = 0; i < codec_types_count; i++) {
+        for (uint64_t seed = 0; seed < 8; seed++) {
+            stored_only += check_omission (codec_types[i], &room, seed, CODEC_STORED_ONLY);
+            reply_only += check_omission (codec_types[i], &room, seed, CODEC_REPLY_ONLY);
+        }
+    }
+    assert_true (stored_only > 0 && reply_only > 0);
+    room_close (&room);
+}
+
+/* Nodes merge pages with codec_encode, and fingerprints are stored: neither may depend on the marks. */
+static void test_codec_generated__other_encodings_keep_the_marked_fields (void **state)
+{
+    (void) state;
+    struct order_line line = {.quantity = 1};
+    struct order order = {.state = ORDER_STATE_PLACED,
+        .lines = &line,
+        .lines_count = 1,
+        .currency = BYTES_LITERAL ("EUR"),
+        .has_updates = true,
+        .has_due_minor = true};
+    uint8_t out[256], memory[1024];
+    for (int redacted = 0; redacted < 2; redacted++) {
+        struct arena arena;
+        struct order back;
+        size_t len = 0;
+        arena_init (&arena, memory, sizeof memory);
+        assert_int_equal (
+            (redacted ? codec_encode_redacted : codec_encode) (&order_type, &order, out, sizeof out, &len), STATUS_OK);
+        assert_int_equal (
+            codec_decode (&order_type, bytes_of (out, len), CODEC_STRICT, &arena, &back, NULL), STATUS_OK);
+        assert_true (back.has_updates && back.has_due_minor);
+    }
+    struct codec_print prints[CODEC_FIELDS_MAX];
+    size_t count = 0;
+    assert_int_equal (
+        codec_fingerprint (&order_type, &order, out, sizeof out, prints, CODEC_FIELDS_MAX, &count), STATUS_OK);
+    assert_string_equal (codec_field_name (&order_type, prints[count - 2].key), "updates");
+    assert_string_equal (codec_field_name (&order_type, prints[count - 1].key), "due_minor");
+}
+
 static void test_codec_generated__types_and_text_are_listed (void **state)
 {
     (void) state;
@@ -214,6 +301,8 @@ int main (void)
         cmocka_unit_test (test_codec_generated__every_type_comes_back),
         cmocka_unit_test (test_codec_generated__strict_reads_one_form_only),
         cmocka_unit_test (test_codec_generated__redacted_and_fingerprints_work_for_every_type),
+        cmocka_unit_test (test_codec_generated__replies_and_rows_omit_only_the_marked_fields_at_any_depth),
+        cmocka_unit_test (test_codec_generated__other_encodings_keep_the_marked_fields),
         cmocka_unit_test (test_codec_generated__types_and_text_are_listed),
         cmocka_unit_test (test_methods__are_found_by_name_and_number),
         cmocka_unit_test (test_methods__route_by_the_first_element),

@@ -109,6 +109,42 @@ static void test_codegen__makes_structs_and_tables (void **state)
     assert_non_null (strstr (output, "METHOD_NUMBER_PET_GET = 7,"));
 }
 
+static void test_codegen__marks_stored_only_and_reply_only_fields (void **state)
+{
+    (void) state;
+    char output[OUTPUT_SIZE];
+    put ("pet.cddl", "pet = {\n  ? &(chip: 1) => uint .feature \"stored-only\",\n"
+                     "  ? &(age: 2) => uint .feature [\"rules-3\", \"reply-only\"], ; in years\n"
+                     "  ? &(legs: 3) => uint,\n}\nnothing = {}\n"
+                     "method-pet-get = [ \"pet.Get\", 7, nothing, pet, \"local\", \"none\" ]\n");
+    assert_int_equal (run ("", "pet.cddl", output), 0);
+    get ("pet.c", output);
+    assert_non_null (strstr (output, "has_chip),\n     .only = CODEC_STORED_ONLY,\n"));
+    assert_non_null (strstr (output, "has_age),\n     .rules = 3,\n     .only = CODEC_REPLY_ONLY,\n"));
+    assert_non_null (strstr (output, "has_legs),\n     .min ="));
+    get ("maitred.h", output);
+    assert_non_null (strstr (output, " chip; /* stored only */\n"));
+    assert_non_null (strstr (output, " age; /* in replies only: in years */\n"));
+}
+
+static void test_codegen__refuses_misplaced_marks (void **state)
+{
+    (void) state;
+    refuses ("a = {\n &(x: 1) => uint .feature \"stored-only\" }\n",
+        "bad.cddl:2: a stored-only or reply-only field must be optional");
+    refuses (
+        "a = { ? &(x: 1) => uint .feature [\"rules-2\", \"hidden\"] }\n", "bad.cddl:1: the detail of a feature is");
+    refuses ("a = { ? &(x: 1) => uint .feature [\"stored-only\", \"reply-only\"] }\n", "bad.cddl:1: a feature is");
+    refuses ("a = { ? &(x: 1) => uint .feature [\"rules-2\", \"stored-only\", \"reply-only\"] }\n",
+        "bad.cddl:1: ']' was expected");
+    refuses ("a = uint .feature \"reply-only\"\n", "bad.cddl:1: only a member or a method has a feature");
+    refuses ("a = {}\nmethod-m = [ \"m.A\", 1, a, a, \"local\", \"none\" ] .feature \"reply-only\"\n",
+        "bad.cddl:2: only a member is stored-only or reply-only");
+    refuses ("a = { &(rows: 1) => [0*2 b] }\nb = { ? &(x: 1) => uint .feature \"stored-only\" }\n"
+             "method-m = [ \"m.A\", 1, a, a, \"local\", \"none\" ]\n",
+        "bad.cddl:2: x is in the request of m.A");
+}
+
 static void test_codegen__makes_constants_from_the_page_of_reasons (void **state)
 {
     (void) state;
@@ -311,6 +347,9 @@ int main (void)
     strcpy (strrchr (generator, '/'), "/schemas/codegen/maitred_codegen");
     const struct CMUnitTest tests[] = {
         cmocka_unit_test_setup_teardown (test_codegen__makes_structs_and_tables, open_folder, close_folder),
+        cmocka_unit_test_setup_teardown (
+            test_codegen__marks_stored_only_and_reply_only_fields, open_folder, close_folder),
+        cmocka_unit_test_setup_teardown (test_codegen__refuses_misplaced_marks, open_folder, close_folder),
         cmocka_unit_test_setup_teardown (
             test_codegen__makes_constants_from_the_page_of_reasons, open_folder, close_folder),
         cmocka_unit_test_setup_teardown (test_codegen__check_sees_every_difference, open_folder, close_folder),
