@@ -7,6 +7,7 @@
 
 #include "node/services/pay_calls/pay.h"
 #include "node/services/pricing/promotion.h"
+#include "schemas/generated/person.h"
 #include "test/support/pricing_world.h"
 
 #define PUT METHOD_NUMBER_CATALOG_PUT_PROMOTION
@@ -125,6 +126,36 @@ static void test_services_promotion__a_fee_is_at_most_the_reduced_price (void **
     assert_int_equal (use_code (&alice, RESERVE_MODE_BOOK, stay (10, 1)), STATUS_OK);
     assert_int_equal (world_resolve (w, METHOD_NUMBER_RESERVE_CANCEL, &alice, &created), STATUS_OK);
     assert_int_equal (get (&alice, &created).fee_minor, 5000);
+}
+
+static void test_services_promotion__only_the_export_returns_the_stored_code (void **state)
+{
+    (void) state;
+    struct export_reply exported;
+    put (percent_off (50, 5));
+    assert_int_equal (use_code (&alice, RESERVE_MODE_BOOK, stay (10, 1)), STATUS_OK);
+    assert_false (get (&alice, &created).has_promotion);
+    assert_int_equal (world_read (w, METHOD_NUMBER_AUTH_EXPORT, &alice, &(struct export_request){0}), STATUS_OK);
+    world_reply (w, &export_reply_type, &exported);
+    assert_int_equal (exported.rows_count, 1);
+    assert_true (exported.rows[0].reservation.has_promotion);
+}
+
+static void test_services_promotion__the_decimals_are_answered_but_not_stored (void **state)
+{
+    (void) state;
+    struct put_promotion_request request = percent_off (0, 5);
+    request.discount = (struct discount){
+        .has_amount_minor = true, .amount_minor = 500, .has_currency = true, .currency = room.currency};
+    struct put_promotion_reply reply;
+    put (request);
+    world_reply (w, &put_promotion_reply_type, &reply);
+    assert_true (reply.promotion.has_decimals);
+    struct service_call call = {.config = &w->config, .state = &w->state, .arena = &w->arena};
+    struct key key = promotion_key (&room.provider, request.code);
+    struct promotion stored;
+    assert_true (service_load (&call, &key, &promotion_type, &stored));
+    assert_false (stored.has_decimals);
 }
 
 /* ---- uses */
@@ -323,6 +354,8 @@ int main (void)
         PRICING_TEST (test_services_promotion__a_discount_lowers_each_tax_rate_in_proportion),
         PRICING_TEST (test_services_promotion__dates_limit_the_code_and_the_nights),
         PRICING_TEST (test_services_promotion__a_fee_is_at_most_the_reduced_price),
+        PRICING_TEST (test_services_promotion__only_the_export_returns_the_stored_code),
+        PRICING_TEST (test_services_promotion__the_decimals_are_answered_but_not_stored),
         PRICING_TEST (test_services_promotion__a_use_is_taken_and_returned_like_stock),
         PRICING_TEST (test_services_promotion__the_waiting_list_keeps_the_use_and_the_choices),
         PRICING_TEST (test_services_promotion__a_code_stays_with_its_provider),

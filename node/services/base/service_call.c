@@ -14,6 +14,24 @@ _Static_assert(
     SERVICE_PAGE_BYTES_MAX < SERVICES_ARENA_BYTES_MIN / 4, "a page and its encoding fit the arena of a read");
 _Static_assert(REFUSAL_ENCODED_MAX <= SERVICES_ARENA_BYTES_MIN / 2, "there is always room to refuse");
 
+typedef enum status encode_fn (
+    const struct codec_type *type, const void *value, uint8_t *out, size_t out_size, size_t *out_len);
+
+static struct bytes encode_with (
+    struct service_call *call, encode_fn *encode, const struct codec_type *type, const void *value)
+{
+    uint8_t *out = service_alloc (call, 0);
+    size_t room = call->arena->size - (size_t) (out - call->arena->base);
+    size_t len = 0;
+    enum status status = encode (type, value, out, room, &len);
+    maitre_assert (status == STATUS_OK);
+    maitre_assert (len <= type->encoded_max);
+    maitre_assert (len <= room);
+    call->arena->used = (size_t) (out - call->arena->base) + len;
+    meter_add (len * CODEC_BYTE_WORK);
+    return bytes_of (out, len);
+}
+
 void service_refuse (struct service_call *call, enum status status, const char *reason, const char *message,
     const struct refusal *refusal)
 {
@@ -38,14 +56,24 @@ void service_refuse_field (
     service_refuse (call, status, reason, message, &refusal);
 }
 
-void service_reply_ok (struct service_call *call, const struct codec_type *type, const void *value)
+static void reply_with (struct service_call *call, encode_fn *encode, const struct codec_type *type, const void *value)
 {
     maitre_assert (type == call->method->reply);
     maitre_assert (!call->answered);
     maitre_assert (codec_within_rules (type, value, call->rules, NULL));
     call->answered = true;
     call->reply->status = STATUS_OK;
-    call->reply->body = service_encode (call, type, value);
+    call->reply->body = encode_with (call, encode, type, value);
+}
+
+void service_reply_ok (struct service_call *call, const struct codec_type *type, const void *value)
+{
+    reply_with (call, codec_encode_reply, type, value);
+}
+
+void service_reply_with_stored_fields (struct service_call *call, const struct codec_type *type, const void *value)
+{
+    reply_with (call, codec_encode, type, value);
 }
 
 bool service_read_value (struct service_call *call, struct bytes stored, const struct codec_type *type, void *value)
@@ -77,7 +105,7 @@ void service_store (struct service_call *call, const struct key *key, const stru
     maitre_assert (call->index > 0);
     maitre_assert (codec_within_rules (type, value, call->rules, NULL));
     size_t mark = call->arena->used;
-    struct bytes encoded = service_encode (call, type, value);
+    struct bytes encoded = encode_with (call, codec_encode_stored, type, value);
     maitre_assert (encoded.len <= STATE_VALUE_BYTES_MAX);
     state_put (call->state, key_of (key), encoded);
     call->arena->used = mark;
@@ -130,16 +158,7 @@ struct bytes service_copy (struct service_call *call, struct bytes bytes)
 
 struct bytes service_encode (struct service_call *call, const struct codec_type *type, const void *value)
 {
-    uint8_t *out = service_alloc (call, 0);
-    size_t room = call->arena->size - (size_t) (out - call->arena->base);
-    size_t len = 0;
-    enum status status = codec_encode (type, value, out, room, &len);
-    maitre_assert (status == STATUS_OK);
-    maitre_assert (len <= type->encoded_max);
-    maitre_assert (len <= room);
-    call->arena->used = (size_t) (out - call->arena->base) + len;
-    meter_add (len * CODEC_BYTE_WORK);
-    return bytes_of (out, len);
+    return encode_with (call, codec_encode, type, value);
 }
 
 const char *service_text (

@@ -103,8 +103,11 @@ void service_refuse (struct service_call *call, enum status status, const char *
 void service_refuse_field (
     struct service_call *call, enum status status, const char *reason, const char *message, const char *field);
 
-/* Answers with *value. A value outside the bounds of its type is a bug. */
+/* Answers with *value, without its stored-only fields. A value outside the bounds of its type is a bug. */
 void service_reply_ok (struct service_call *call, const struct codec_type *type, const void *value);
+
+/* service_reply_ok that keeps the stored-only fields. Only the export of a person's data has a reason to. */
+void service_reply_with_stored_fields (struct service_call *call, const struct codec_type *type, const void *value);
 
 /* ---- state */
 
@@ -115,7 +118,7 @@ bool service_load (struct service_call *call, const struct key *key, const struc
 /* Decodes a value that a scan handed out, as service_load does. */
 bool service_read_value (struct service_call *call, struct bytes stored, const struct codec_type *type, void *value);
 
-/* Puts the deterministic encoding of *value. A value outside the bounds of its type is a bug. */
+/* Puts the encoding of *value, without its reply-only fields. A value outside the bounds of its type is a bug. */
 void service_store (struct service_call *call, const struct key *key, const struct codec_type *type, const void *value);
 
 /* An index row: a key without a value. */
@@ -131,7 +134,7 @@ void *service_alloc (struct service_call *call, size_t size);
 void *service_zero (struct service_call *call, size_t size);
 struct bytes service_copy (struct service_call *call, struct bytes bytes);
 
-/* Deterministic encoding in the arena. A value outside the bounds of its type is a bug. */
+/* Deterministic encoding of all fields, in the arena. A value outside the bounds of its type is a bug. */
 struct bytes service_encode (struct service_call *call, const struct codec_type *type, const void *value);
 
 /* printf-free text: joins up to six parts (NULL ends them early) in the arena, cut at 400 bytes. */

@@ -8,7 +8,6 @@
 
 void catalog_offer_show (struct offer *offer)
 {
-    offer->has_original = false;
     offer->has_decimals = true;
     offer->decimals = offer_decimals (offer->currency);
 }
@@ -25,7 +24,6 @@ void catalog_get_read (struct service_call *call)
         catalog_warnings_show (call, &reply.offer);
     }
     reply.has_provider = !reply.has_offer && catalog_provider_load (call, &request->id, &reply.provider);
-    reply.provider.has_members = false; /* nobody else's business */
     if (reply.has_offer)
         gallery_show_offer (call, &reply.offer);
     if (reply.has_provider)
@@ -115,7 +113,6 @@ static enum service_row provider_row (struct service_call *call, void *argument,
     gallery_show_provider (call, provider);
     if (!service_page_room (list->page, count, call->arena->used - before))
         return SERVICE_ROW_FULL;
-    provider->has_members = false; /* nobody else's business */
     list->reply.providers_count++;
     return SERVICE_ROW_TAKEN;
 }

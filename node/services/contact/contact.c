@@ -115,14 +115,12 @@ static struct bytes text_if (bool has, struct bytes text)
 
 void contact_show_reservation (struct reservation *reservation)
 {
-    reservation->has_updates = reservation->has_contact_ms = false;
     reservation->has_contact = add_old_fields (&reservation->contact,
         text_if (reservation->has_note, reservation->note), text_if (reservation->has_email, reservation->email));
 }
 
 void contact_show_order (struct order *order)
 {
-    order->has_updates = false;
     order->has_contact = add_old_fields (&order->contact, text_if (order->has_note, order->note), (struct bytes){0});
 }
 

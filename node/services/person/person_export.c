@@ -1,4 +1,5 @@
-/* auth.Export: table by table, each through the index of the person. */
+/* auth.Export: table by table, each through the index of the person. It returns what is stored about them, so its rows
+ * keep their stored-only fields, except for the counters of corrections. */
 #include "node/services/person/person.h"
 
 #include "node/services/auth/auth.h"
@@ -82,6 +83,7 @@ static enum service_row reservation_row (struct service_call *call, void *argume
     row->has_reservation = service_load (call, &key, &reservation_type, &row->reservation);
     if (row->has_reservation) {
         struct reservation *reservation = &row->reservation;
+        reservation->has_updates = reservation->has_contact_ms = false;
         contact_show_reservation (reservation);
         reservation->has_metadata =
             contact_metadata_load (call, id, &export->person, &reservation->metadata, &reservation->metadata_count);
@@ -98,6 +100,7 @@ static enum service_row order_row (struct service_call *call, void *argument, co
     uint64_t what = export->place.stage == EXPORT_WHAT_DELIVERY ? EXPORT_WHAT_DELIVERY : EXPORT_WHAT_ORDER;
     row->has_order = service_load (call, &key, &order_type, &row->order);
     if (row->has_order && what == EXPORT_WHAT_ORDER) {
+        row->order.has_updates = false;
         contact_show_order (&row->order);
         row->order.has_metadata =
             contact_metadata_load (call, id, &export->person, &row->order.metadata, &row->order.metadata_count);
@@ -329,5 +332,5 @@ void person_export_read (struct service_call *call)
         export.reply.has_page_token = true;
         export.reply.page_token = service_page_token (call, &export.page, person_place_write (call, &export.place));
     }
-    service_reply_ok (call, &export_reply_type, &export.reply);
+    service_reply_with_stored_fields (call, &export_reply_type, &export.reply);
 }

@@ -47,7 +47,6 @@ static void show (struct service_call *call, struct calendar *calendar)
 {
     if (calendar->has_unit)
         (void) portal_unit_name (call, calendar, &calendar->unit);
-    calendar->has_unit_number = false;
     if (!may_change (call, calendar))
         calendar->has_url = calendar->has_key = false;
 }

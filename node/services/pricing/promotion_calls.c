@@ -134,8 +134,8 @@ void promotion_put_apply (struct service_call *call)
                                             .uses = present.uses,
                                             .version = present.version + 1,
                                             .serial = present.serial}};
-    service_store (call, &key, &promotion_type, &reply.promotion);
     show (&reply.promotion);
+    service_store (call, &key, &promotion_type, &reply.promotion);
     service_reply_ok (call, &put_promotion_reply_type, &reply);
 }
 

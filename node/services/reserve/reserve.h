@@ -74,7 +74,7 @@ service_apply reserve_guest_key_read;
 service_apply reserve_list_read;
 service_apply reserve_list_day_read;
 
-/* After reserve_show_part: adds what a row of a list shows, and removes what is only stored. */
+/* After reserve_show_part: adds what a row of a list shows, and removes the lines. */
 void reserve_show_row (struct service_call *call, struct reservation *reservation);
 
 service_recount reserve_recount;
@@ -132,7 +132,8 @@ void reserve_split (struct service_call *call, const struct reservation *whole, 
 /* After a change of items: only the provider that the note was written to goes on reading it. */
 void reserve_keep_note (struct service_call *call, const struct reservation *before, struct reservation *after);
 
-/* For a read: leaves of it what the caller may see. */
+/* For a reply: leaves of it what the caller may see. Its stored-only fields stay as they were and no longer match its
+ * items, so the result must not be stored or priced. */
 void reserve_show_part (struct service_call *call, struct reservation *reservation, const struct reserve_part *part);
 
 /* ---- reserve_limit.c */

@@ -213,8 +213,6 @@ void reserve_show_part (struct service_call *call, struct reservation *reservati
     reserve_show_due (call, reservation, part->whole);
     if (!part->whole)
         show_own_fee (call, reservation);
-    reservation->has_fees = false;
-    reservation->fees_count = 0;
     if (part->whole) {
         reserve_parts_show (call, reservation);
         return;
@@ -229,9 +227,8 @@ void reserve_show_part (struct service_call *call, struct reservation *reservati
         if (reservation->has_stages)
             reserve_stages_put (reservation, reservation->stages);
     }
-    reservation->has_parts = reservation->has_wanted = false;
     reservation->has_note = reservation->has_note && reads;
     reservation->has_email = reservation->has_email && reads;
-    reservation->has_withdrawn = reservation->has_note_for = reservation->has_terms = false;
+    reservation->has_withdrawn = reservation->has_note_for = false;
     contact_show_reservation (reservation);
 }

@@ -448,13 +448,10 @@ static void show_wanted (struct service_call *call, struct reservation *waiting)
     waiting->items = items;
     waiting->prices_minor = prices;
     waiting->items_count = waiting->prices_minor_count = count;
-    waiting->has_wanted = false;
-    waiting->wanted_count = 0;
 }
 
 void reserve_parts_show (struct service_call *call, struct reservation *reservation)
 {
-    reservation->has_terms = false;
     contact_metadata_show_reservation (call, reservation);
     contact_show_reservation (reservation);
     if (reservation->has_wanted)
@@ -487,8 +484,6 @@ void reserve_parts_show (struct service_call *call, struct reservation *reservat
     reservation->has_rates = rates_count > count;
     reservation->rates = rates;
     reservation->rates_count = reservation->has_rates ? rates_count : 0;
-    reservation->has_parts = false;
-    reservation->parts_count = 0;
     if (stored.state == RESERVE_STATE_CONFIRMED || stored.stage == RESERVE_STAGE_REQUESTED)
         show_stages (call, reservation, &stored);
 }

@@ -77,7 +77,7 @@ bool reserve_parts_within (const struct reservation *whole, const struct reserve
 void reserve_parts_change (struct service_call *call, struct reservation *whole, const struct txn_news *news,
     const struct reservation_part *changed);
 
-/* For who may see all of it: their items among the others. */
+/* For reserve_show_part, if the caller may see all of it: lists the items of the parts among the others. */
 void reserve_parts_show (struct service_call *call, struct reservation *reservation);
 
 /* False after refusing: another shard is about to decide on a part with this id. */

@@ -20,9 +20,7 @@ void reserve_show_row (struct service_call *call, struct reservation *reservatio
     reservation->has_changed_ms = true;
     reservation->changed_ms = reserve_lookup_changed_ms (reservation);
     reserve_units_show (call, reservation);
-    reservation->has_move_fees = reservation->has_sold_terms = reservation->has_change_fees = false;
-    reservation->has_seated_early = false;
-    reservation->has_promotion = reservation->has_lines = false;
+    reservation->has_lines = false;
     /* What is in other shards is among the items, and not among the stages. */
     reservation->has_stages = reservation->has_stages && reservation->stages_count == reservation->items_count;
 }
