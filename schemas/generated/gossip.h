@@ -56,8 +56,16 @@ struct node_condition {
     uint64_t sync_ms; /* how long its synced writes take */
     uint64_t lagging_node; /* a node that does not keep up with the shards that the sender leads; 0: none */
     int64_t log_time_ahead_ms; /* of a shard that it leads, against the nodes' clocks; 0: they agree */
+    bool has_differing_shard;
+    uint64_t differing_shard; /* the sender's replica of it differs from the majority */
+    bool has_disputed_shard;
+    uint64_t disputed_shard; /* its replicas differ, and no majority agrees */
+    bool has_refilled_shard;
+    uint64_t refilled_shard; /* the sender's replica of it differed and was refilled */
+    bool has_kept_folder;
+    uint64_t kept_folder; /* the N of the folder damaged-N with that replica's rows */
 };
-#define NODE_CONDITION_ENCODED_MAX 35
+#define NODE_CONDITION_ENCODED_MAX 51
 #define NODE_CONDITION_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type node_condition_type;
 
@@ -85,7 +93,7 @@ struct gossip_message {
 };
 #define GOSSIP_MESSAGE_RECORDS_COUNT_MAX 256
 #define GOSSIP_MESSAGE_HINTS_COUNT_MAX 128
-#define GOSSIP_MESSAGE_ENCODED_MAX 96131
+#define GOSSIP_MESSAGE_ENCODED_MAX 96147
 #define GOSSIP_MESSAGE_ARENA_MAX (UINT64_C (0) \
     + 256 * sizeof (struct gossip_record) + ARENA_ALIGNMENT \
     + 128 * sizeof (struct leader_hint) + ARENA_ALIGNMENT)

@@ -6094,6 +6094,90 @@ struct maitred_archive_offer_request {
     uint64_t version; /* refuse with STALE_VERSION unless this is the current version */
 };
 
+/* Has every voter of a shard hash its state at one log index. The reply comes when the comparison has ended. */
+struct maitred_compare_request {
+    uint32_t shard;
+};
+
+enum maitred_compare_outcome {
+    MAITRED_COMPARE_OUTCOME_EQUAL = 1,
+    MAITRED_COMPARE_OUTCOME_DIFFERS = 2,
+    MAITRED_COMPARE_OUTCOME_NO_MAJORITY = 3,
+    MAITRED_COMPARE_OUTCOME_INCOMPLETE = 4,
+    MAITRED_COMPARE_OUTCOME_ALONE = 5
+};
+static inline const char *maitred_compare_outcome_name (enum maitred_compare_outcome value)
+{
+    switch (value + 0LL) {
+    case 1: return "equal";
+    case 2: return "differs";
+    case 3: return "no_majority";
+    case 4: return "incomplete";
+    case 5: return "alone";
+    default: return "unknown";
+    }
+}
+
+struct maitred_compared_voter {
+    uint32_t node;
+    bool hashed;
+    bool differs; /* from the majority */
+    uint32_t kept_folder; /* optional; it is being refilled; its rows are in damaged-N, with this N */
+};
+
+struct maitred_compare_reply {
+    enum maitred_compare_outcome outcome; /* incomplete: too few hashes, which are equal; alone: the shard has one voter */
+    uint64_t index;
+    const struct maitred_compared_voter *voters;
+    size_t voters_count;
+};
+
+/* The leader asks a voter for its hash. */
+struct maitred_replica_hash_request {
+    uint32_t shard;
+    uint64_t replica;
+    uint64_t index;
+};
+
+enum maitred_replica_hash_progress {
+    MAITRED_REPLICA_HASH_PROGRESS_BEHIND = 1,
+    MAITRED_REPLICA_HASH_PROGRESS_HASHING = 2,
+    MAITRED_REPLICA_HASH_PROGRESS_DONE = 3,
+    MAITRED_REPLICA_HASH_PROGRESS_NONE = 4
+};
+static inline const char *maitred_replica_hash_progress_name (enum maitred_replica_hash_progress value)
+{
+    switch (value + 0LL) {
+    case 1: return "behind";
+    case 2: return "hashing";
+    case 3: return "done";
+    case 4: return "none";
+    default: return "unknown";
+    }
+}
+
+struct maitred_replica_hash_reply {
+    enum maitred_replica_hash_progress progress; /* behind: it has not applied that index yet; none: it will have no hash */
+    uint64_t hash;
+    bool trusted; /* it is not suspect */
+};
+
+/* The leader notifies a voter of the result. It repeats a request with `refill` until the reply is no longer `keeping`. */
+struct maitred_replica_verdict_request {
+    uint32_t shard;
+    uint64_t replica;
+    uint64_t index;
+    uint64_t term;
+    uint64_t hash; /* that the voter reported */
+    enum maitred_compare_outcome outcome; /* for this voter: equal, differs or no_majority */
+    bool refill;
+};
+
+struct maitred_replica_verdict_reply {
+    bool keeping; /* its rows are being saved */
+    uint32_t kept_folder; /* optional; they are saved, and the replica has left service */
+};
+
 /* Body of every reply whose status is not OK. */
 struct maitred_refusal {
     const char *field; /* optional; the request field that caused the refusal */
@@ -9930,6 +10014,50 @@ MAITRE_FIELDS maitred_archive_offer_request_fields[] = {
     {2, sizeof (uint64_t), offsetof (struct maitred_archive_offer_request, version), offsetof (struct maitred_archive_offer_request, has_version), NULL},
 };
 MAITRE_LAYOUT maitred_archive_offer_request_layout = {sizeof (struct maitred_archive_offer_request), 2, maitred_archive_offer_request_fields};
+MAITRE_FIELDS maitred_compare_request_fields[] = {
+    {1, sizeof (uint32_t), offsetof (struct maitred_compare_request, shard), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_compare_request_layout = {sizeof (struct maitred_compare_request), 1, maitred_compare_request_fields};
+MAITRE_FIELDS maitred_compared_voter_fields[] = {
+    {1, sizeof (uint32_t), offsetof (struct maitred_compared_voter, node), MAITRE_ALONE, NULL},
+    {2, sizeof (bool), offsetof (struct maitred_compared_voter, hashed), MAITRE_ALONE, NULL},
+    {3, sizeof (bool), offsetof (struct maitred_compared_voter, differs), MAITRE_ALONE, NULL},
+    {4, sizeof (uint32_t), offsetof (struct maitred_compared_voter, kept_folder), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_compared_voter_layout = {sizeof (struct maitred_compared_voter), 4, maitred_compared_voter_fields};
+MAITRE_FIELDS maitred_compare_reply_fields[] = {
+    {1, sizeof (enum maitred_compare_outcome), offsetof (struct maitred_compare_reply, outcome), MAITRE_ALONE, NULL},
+    {2, sizeof (uint64_t), offsetof (struct maitred_compare_reply, index), MAITRE_ALONE, NULL},
+    {3, sizeof (struct maitred_compared_voter), offsetof (struct maitred_compare_reply, voters), offsetof (struct maitred_compare_reply, voters_count), &maitred_compared_voter_layout},
+};
+MAITRE_LAYOUT maitred_compare_reply_layout = {sizeof (struct maitred_compare_reply), 3, maitred_compare_reply_fields};
+MAITRE_FIELDS maitred_replica_hash_request_fields[] = {
+    {1, sizeof (uint32_t), offsetof (struct maitred_replica_hash_request, shard), MAITRE_ALONE, NULL},
+    {2, sizeof (uint64_t), offsetof (struct maitred_replica_hash_request, replica), MAITRE_ALONE, NULL},
+    {3, sizeof (uint64_t), offsetof (struct maitred_replica_hash_request, index), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_replica_hash_request_layout = {sizeof (struct maitred_replica_hash_request), 3, maitred_replica_hash_request_fields};
+MAITRE_FIELDS maitred_replica_hash_reply_fields[] = {
+    {1, sizeof (enum maitred_replica_hash_progress), offsetof (struct maitred_replica_hash_reply, progress), MAITRE_ALONE, NULL},
+    {2, sizeof (uint64_t), offsetof (struct maitred_replica_hash_reply, hash), MAITRE_ALONE, NULL},
+    {3, sizeof (bool), offsetof (struct maitred_replica_hash_reply, trusted), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_replica_hash_reply_layout = {sizeof (struct maitred_replica_hash_reply), 3, maitred_replica_hash_reply_fields};
+MAITRE_FIELDS maitred_replica_verdict_request_fields[] = {
+    {1, sizeof (uint32_t), offsetof (struct maitred_replica_verdict_request, shard), MAITRE_ALONE, NULL},
+    {2, sizeof (uint64_t), offsetof (struct maitred_replica_verdict_request, replica), MAITRE_ALONE, NULL},
+    {3, sizeof (uint64_t), offsetof (struct maitred_replica_verdict_request, index), MAITRE_ALONE, NULL},
+    {4, sizeof (uint64_t), offsetof (struct maitred_replica_verdict_request, term), MAITRE_ALONE, NULL},
+    {5, sizeof (uint64_t), offsetof (struct maitred_replica_verdict_request, hash), MAITRE_ALONE, NULL},
+    {6, sizeof (enum maitred_compare_outcome), offsetof (struct maitred_replica_verdict_request, outcome), MAITRE_ALONE, NULL},
+    {7, sizeof (bool), offsetof (struct maitred_replica_verdict_request, refill), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_replica_verdict_request_layout = {sizeof (struct maitred_replica_verdict_request), 7, maitred_replica_verdict_request_fields};
+MAITRE_FIELDS maitred_replica_verdict_reply_fields[] = {
+    {1, sizeof (bool), offsetof (struct maitred_replica_verdict_reply, keeping), MAITRE_ALONE, NULL},
+    {2, sizeof (uint32_t), offsetof (struct maitred_replica_verdict_reply, kept_folder), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_replica_verdict_reply_layout = {sizeof (struct maitred_replica_verdict_reply), 2, maitred_replica_verdict_reply_fields};
 MAITRE_FIELDS maitred_refusal_fields[] = {
     {1, sizeof (const char *), offsetof (struct maitred_refusal, field), MAITRE_ALONE, NULL},
     {2, sizeof (struct maitre_id), offsetof (struct maitred_refusal, offer), MAITRE_ALONE, NULL},
@@ -10856,6 +10984,15 @@ MAITRED_CALL (maitred_catalog_archive_offer, "catalog.ArchiveOffer", maitred_arc
 /* Restores an archived offer to the state that it had before.
  * who: the provider's owner, operators; touches: the offer */
 MAITRED_CALL (maitred_catalog_restore_offer, "catalog.RestoreOffer", maitred_archive_offer_request, maitred_put_reply)
+
+/* who: administrators; touches: reads all of a shard on every voter, and refills a replica that differs */
+MAITRED_CALL (maitred_cluster_compare, "cluster.Compare", maitred_compare_request, maitred_compare_reply)
+
+/* who: nodes; touches: reads a replica's hash */
+MAITRED_CALL (maitred_cluster_replica_hash, "cluster.ReplicaHash", maitred_replica_hash_request, maitred_replica_hash_reply)
+
+/* who: nodes; touches: the node's condition, and a replica that differs */
+MAITRED_CALL (maitred_cluster_replica_verdict, "cluster.ReplicaVerdict", maitred_replica_verdict_request, maitred_replica_verdict_reply)
 
 /* Why the last call that waited was refused, as far as its node said: more than maitre_error ()->refusal has room for.
  * In a callback give its reply, else NULL. On OK free () *refusal. NOT_FOUND: nothing was said. */

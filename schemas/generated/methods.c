@@ -668,6 +668,15 @@ const struct method methods[METHOD_COUNT] = {
     {.name = "catalog.RestoreOffer", .number = 254, .class = METHOD_WRITE,
      .request = &archive_offer_request_type, .reply = &put_reply_type,
      .route = ROUTE_ID, .route_path = "offer", .route_steps_count = 1, .route_steps = {0}, .rules = 3},
+    {.name = "cluster.Compare", .number = 280, .class = METHOD_LOCAL,
+     .request = &compare_request_type, .reply = &compare_reply_type,
+     .route = ROUTE_NONE, .route_path = "", .route_steps_count = 0, .rules = 4},
+    {.name = "cluster.ReplicaHash", .number = 281, .class = METHOD_LOCAL,
+     .request = &replica_hash_request_type, .reply = &replica_hash_reply_type,
+     .route = ROUTE_NONE, .route_path = "", .route_steps_count = 0, .rules = 4},
+    {.name = "cluster.ReplicaVerdict", .number = 282, .class = METHOD_LOCAL,
+     .request = &replica_verdict_request_type, .reply = &replica_verdict_reply_type,
+     .route = ROUTE_NONE, .route_path = "", .route_steps_count = 0, .rules = 4},
 };
 
 /* Ascending names. */
@@ -756,6 +765,7 @@ static const uint16_t by_name[METHOD_COUNT] = {
     112, /* cluster.BindFolder */
     128, /* cluster.ChangeKeyring */
     126, /* cluster.ChangeKeys */
+    222, /* cluster.Compare */
     63, /* cluster.Diagnostics */
     117, /* cluster.InjectFault */
     120, /* cluster.Invite */
@@ -770,6 +780,8 @@ static const uint16_t by_name[METHOD_COUNT] = {
     206, /* cluster.ReadLog */
     124, /* cluster.RemoveNode */
     110, /* cluster.ReplaceNode */
+    223, /* cluster.ReplicaHash */
+    224, /* cluster.ReplicaVerdict */
     107, /* cluster.Ring */
     119, /* cluster.SetDown */
     116, /* cluster.SnapshotClose */
@@ -1120,6 +1132,9 @@ static const uint16_t by_number[METHOD_NUMBER_MAX + 1] = {
     [252] = 220,
     [253] = 221,
     [254] = 222,
+    [280] = 223,
+    [281] = 224,
+    [282] = 225,
 };
 
 const struct method *method_by_name (struct bytes name)

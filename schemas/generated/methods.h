@@ -11,6 +11,7 @@
 #include "schemas/generated/catalog.h"
 #include "schemas/generated/cluster.h"
 #include "schemas/generated/common.h"
+#include "schemas/generated/compare.h"
 #include "schemas/generated/days.h"
 #include "schemas/generated/events.h"
 #include "schemas/generated/invoice.h"
@@ -256,12 +257,15 @@ enum method_number {
     METHOD_NUMBER_CATALOG_CLAIM_SHORT_NAME = 252,
     METHOD_NUMBER_CATALOG_ARCHIVE_OFFER = 253,
     METHOD_NUMBER_CATALOG_RESTORE_OFFER = 254,
+    METHOD_NUMBER_CLUSTER_COMPARE = 280,
+    METHOD_NUMBER_CLUSTER_REPLICA_HASH = 281,
+    METHOD_NUMBER_CLUSTER_REPLICA_VERDICT = 282,
 };
 
-#define METHOD_NUMBER_MAX 254
+#define METHOD_NUMBER_MAX 282
 
 /* Every method, ascending numbers. */
-#define METHOD_COUNT 222
+#define METHOD_COUNT 225
 extern const struct method methods[METHOD_COUNT];
 
 /* The method of that name ("reserve.Create", exact case), or NULL. */

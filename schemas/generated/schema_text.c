@@ -9,6 +9,7 @@
 #include "schemas/generated/catalog.h"
 #include "schemas/generated/cluster.h"
 #include "schemas/generated/common.h"
+#include "schemas/generated/compare.h"
 #include "schemas/generated/days.h"
 #include "schemas/generated/events.h"
 #include "schemas/generated/gossip.h"
@@ -1533,6 +1534,49 @@ const char schema_text[] =
     "}\n"
     "empty = {\n"
     "}\n"
+    "; ---- compare.cddl\n"
+    "compare-outcome = &(equal: 1, differs: 2, no_majority: 3, incomplete: 4, alone: 5)\n"
+    "compare-request = {\n"
+    "  &(shard: 1) => 0..4096,\n"
+    "}\n"
+    "compare-reply = {\n"
+    "  &(outcome: 1) => compare-outcome,\n"
+    "  &(index: 2) => uint,\n"
+    "  &(voters: 3) => [0*16 compared-voter],\n"
+    "}\n"
+    "compared-voter = {\n"
+    "  &(node: 1) => 1..65535,\n"
+    "  &(hashed: 2) => bool,\n"
+    "  &(differs: 3) => bool,\n"
+    "  ? &(kept_folder: 4) => 1..65535,\n"
+    "}\n"
+    "replica-hash-request = {\n"
+    "  &(shard: 1) => 0..4096,\n"
+    "  &(replica: 2) => uint,\n"
+    "  &(index: 3) => uint,\n"
+    "}\n"
+    "replica-hash-progress = &(behind: 1, hashing: 2, done: 3, none: 4)\n"
+    "replica-hash-reply = {\n"
+    "  &(progress: 1) => replica-hash-progress,\n"
+    "  &(hash: 2) => uint,\n"
+    "  &(trusted: 3) => bool,\n"
+    "}\n"
+    "replica-verdict-request = {\n"
+    "  &(shard: 1) => 0..4096,\n"
+    "  &(replica: 2) => uint,\n"
+    "  &(index: 3) => uint,\n"
+    "  &(term: 4) => uint,\n"
+    "  &(hash: 5) => uint,\n"
+    "  &(outcome: 6) => compare-outcome,\n"
+    "  &(refill: 7) => bool,\n"
+    "}\n"
+    "replica-verdict-reply = {\n"
+    "  &(keeping: 1) => bool,\n"
+    "  ? &(kept_folder: 2) => 1..65535,\n"
+    "}\n"
+    "method-cluster-compare = [ \"cluster.Compare\", 280, compare-request, compare-reply, \"local\", \"none\" ] .feature \"rules-4\"\n"
+    "method-cluster-replica-hash = [ \"cluster.ReplicaHash\", 281, replica-hash-request, replica-hash-reply, \"local\", \"none\" ] .feature \"rules-4\"\n"
+    "method-cluster-replica-verdict = [ \"cluster.ReplicaVerdict\", 282, replica-verdict-request, replica-verdict-reply, \"local\", \"none\" ] .feature \"rules-4\"\n"
     "; ---- days.cddl\n"
     "offer-day = {\n"
     "  &(day: 1) => day-number,\n"
@@ -1670,6 +1714,10 @@ const char schema_text[] =
     "  &(sync_ms: 2) => uint,\n"
     "  &(lagging_node: 3) => 0..65535,\n"
     "  &(log_time_ahead_ms: 4) => int,\n"
+    "  ? &(differing_shard: 5) => 0..4096 .feature \"rules-4\",\n"
+    "  ? &(disputed_shard: 6) => 0..4096 .feature \"rules-4\",\n"
+    "  ? &(refilled_shard: 7) => 0..4096 .feature \"rules-4\",\n"
+    "  ? &(kept_folder: 8) => 1..65535 .feature \"rules-4\",\n"
     "}\n"
     "gossip-message = {\n"
     "  &(cluster: 1) => member-uuid,\n"
@@ -4517,6 +4565,9 @@ const struct codec_type *const codec_types[] = {
     &cluster_problem_type,
     &cluster_replica_type,
     &cluster_shard_type,
+    &compare_reply_type,
+    &compare_request_type,
+    &compared_voter_type,
     &contact_type,
     &contact_provider_request_type,
     &conversation_type,
@@ -4813,6 +4864,10 @@ const struct codec_type *const codec_types[] = {
     &replace_node_request_type,
     &replaced_state_type,
     &replacement_type,
+    &replica_hash_reply_type,
+    &replica_hash_request_type,
+    &replica_verdict_reply_type,
+    &replica_verdict_request_type,
     &reply_header_type,
     &report_bookings_request_type,
     &report_covers_reply_type,
@@ -4988,7 +5043,7 @@ const struct codec_type *const codec_types[] = {
     &work_sweep_request_type,
     &zone_change_type,
 };
-const size_t codec_types_count = 552;
+const size_t codec_types_count = 559;
 
 const struct codec_type *codec_type_by_name (struct bytes name)
 {

@@ -423,6 +423,9 @@ const walk = [
   ["cluster.SnapshotRead", "a", () => ({ save: random (16), shard: 1, piece: 0 }), { fine: ["NO_SNAPSHOT", "NOT_LEADER"] }],
   ["cluster.SnapshotRecount", "a", () => ({ save: random (16), shard: 1 }), { fine: ["NO_SNAPSHOT"] }],
   ["cluster.ReadLog", "a", () => ({ shard: 4000 }), { fine: ["NO_SUCH_SHARD"] }],
+  ["cluster.Compare", "a", () => ({ shard: 4000 }), { fine: ["NO_SUCH_SHARD"] }],
+  ["cluster.ReplicaHash", "", () => ({ shard: 1, replica: 1, index: 1 })],
+  ["cluster.ReplicaVerdict", "", () => ({ shard: 1, replica: 1, index: 1, term: 1, hash: 1, outcome: "differs", refill: true })],
   ["cluster.SnapshotClose", "a", () => ({ save: random (16), shard: 1 }), { fine: ["NO_SNAPSHOT", "NOT_LEADER"] }],
 ];
 
