@@ -94,6 +94,7 @@ enum status entry_apply (struct state *state, const struct committed_entry *entr
         return STATUS_OK;
     }
     *effects = (struct entry_effects){.news = read.news, .pays = read.pays, .stamped = read.time_ms != 0};
+    effects->compares = read.kind == LOG_KIND_COMPARE;
     if (!read.has_part)
         return rows_apply (state, read.rows, arena);
     buffer_clear (spare);

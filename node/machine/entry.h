@@ -30,6 +30,7 @@ struct committed_entry {
 struct entry_effects {
     bool news, pays; /* as in services_reply */
     bool stamped;    /* it bears a log time */
+    bool compares;   /* every replica hashes its state as of this entry */
 };
 
 /* Decodes an entry of any version, or a command, and fills in `object`, `causes`, `tasks_done` and `card` if it has a

@@ -278,6 +278,9 @@ void shard_step (struct shard *self, const struct shard_event *event)
     case SHARD_EVENT_QUEUED:
         shard_budget_step (self, event->queued);
         break;
+    case SHARD_EVENT_COMPARE:
+        shard_compare_propose (self);
+        break;
     case SHARD_EVENT_PLACE:
         shard_members_want (self, event->members);
         break;
@@ -405,6 +408,7 @@ void shard_turn_end (struct shard *self, uint64_t now_ms, uint64_t wall_median_m
         shard_readers_wake (self);
         shard_readers_expire (self);
         shard_budget_turn_end (self);
+        shard_compare_step (self);
         shard_txn_tell (self);
         shard_pay_step (self);
         shard_waiting_step (self);
@@ -462,6 +466,8 @@ uint64_t shard_deadline_ms (const struct shard *self)
     uint64_t deadline_ms = earlier (raft_deadline_ms (self->raft), self->waiting_deadline_ms);
     deadline_ms = earlier (deadline_ms, self->apply_due_ms);
     deadline_ms = earlier (deadline_ms, self->readers.until_ms);
+    if (self->compare.hashing)
+        deadline_ms = earlier (deadline_ms, self->compare.next_ms);
     if (self->status.role == RAFT_LEADER) { /* whose heartbeats also time its balance */
         deadline_ms = earlier (deadline_ms, self->housekeeping_next_ms);
         deadline_ms = earlier (deadline_ms, self->txns.again_ms);

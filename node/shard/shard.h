@@ -36,6 +36,7 @@
 
 #include "node/machine/machine.h"
 #include "node/raft/raft.h"
+#include "schemas/generated/compare.h"
 #include "schemas/generated/placement.h"
 #include "schemas/runtime/arena.h"
 #include "schemas/runtime/bytes.h"
@@ -145,7 +146,8 @@ enum shard_event_type {
     SHARD_EVENT_DOUBT,     /* another life of this data folder was met: see RAFT_DOUBT */
     SHARD_EVENT_ANSWERED,  /* an ask: what came of it */
     SHARD_EVENT_PLACE, /* the members that the shard should have: its leader goes there, step by step (placement_plan.h) */
-    SHARD_EVENT_QUEUED, /* it is the turn of a call of this shard: call_queue_next */
+    SHARD_EVENT_QUEUED,  /* it is the turn of a call of this shard: call_queue_next */
+    SHARD_EVENT_COMPARE, /* a leader logs a marker at which every replica hashes its state: shard_compare_proposed */
 };
 
 /* A call as it reaches the replica that should answer it. */
@@ -342,6 +344,16 @@ uint64_t shard_log_term (const struct shard *self, uint64_t index);
 uint32_t shard_voters_behind (const struct shard *self, uint64_t entries);
 /* Sets by_node[N] for the node N of each of those voters. The array has node_max + 1 elements. */
 void shard_mark_voters_behind (const struct shard *self, uint64_t entries, bool *by_node, uint32_t node_max);
+
+/* The members as of the newest entry of the log. Valid until the next step. */
+const struct raft_configuration *shard_members (const struct shard *self);
+
+/* The index of the marker that the last SHARD_EVENT_COMPARE proposed; 0 if it could not. */
+uint64_t shard_compare_proposed (const struct shard *self);
+
+/* How far this replica is with the hash of its state at the marker `index`; DONE sets *hash. Only the last marker that it has
+ * applied since it started or received a snapshot has a hash. */
+enum replica_hash_progress shard_compare_hash (const struct shard *self, uint64_t index, uint64_t *hash);
 
 /* What a log keeps although it was written back, so that a follower that was away for some seconds is fed from it and not by
  * a snapshot of everything. All zero: nothing was written back yet. */

@@ -47,6 +47,8 @@ static bool apply_one (struct shard *self, const struct raft_entry *entry)
     self->txns.news = self->txns.news || effects.news;
     if (effects.pays && self->now_ms < self->pays.next_ms)
         self->pays.next_ms = self->now_ms;
+    if (effects.compares)
+        shard_compare_begin (self, entry->index);
     shard_calls_applied (self, entry->index, entry->term);
     return effects.stamped;
 }

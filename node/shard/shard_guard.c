@@ -19,6 +19,7 @@ static void row_changes (void *context, struct bytes key)
     if (self->search_index != NULL && !(PLANTED (ROWS_INDEX_STALE) && self->status.role != RAFT_LEADER))
         avail_index_changed (self->search_index, key);
     shard_budget_row_changes (self, key);
+    shard_compare_row_changes (self, key);
 }
 
 void shard_guard_init (struct shard *self, const struct shard_config *config)

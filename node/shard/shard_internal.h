@@ -12,6 +12,7 @@
 #include "node/shard/output.h"
 #include "node/shard/overlay.h"
 #include "node/shard/shard.h"
+#include "node/shard/state_hash.h"
 #include "schemas/generated/methods.h"
 #include "schemas/generated/shard.h"
 #include "schemas/runtime/assert.h"
@@ -162,6 +163,14 @@ struct shard_pays {
     uint64_t next_ms;
 };
 
+struct shard_compare {
+    uint64_t proposed_index;
+    uint64_t index; /* of the last marker that was applied; 0: there is no hash */
+    bool hashing;
+    uint64_t next_ms; /* of the next slice */
+    struct state_hash hash;
+};
+
 struct snapshot_out_chunk {
     uint8_t *data;
     size_t len;
@@ -291,6 +300,7 @@ struct shard {
     struct shard_places places;
     struct shard_pays pays;
     struct shard_waiting waits;
+    struct shard_compare compare;
     bool shares;
     struct share_ledger *ledger; /* NULL until a caller with a share writes */
 
@@ -471,6 +481,13 @@ void shard_search_close (struct shard *self); /* also when the state is replaced
 #define SHARD_NEWER_RELEASE "the cluster was upgraded to a newer release than this one: start that release here"
 void shard_rules_look (struct shard *self); /* the state has changed */
 void shard_rules_step (struct shard *self);
+
+/* shard_compare.c */
+void shard_compare_propose (struct shard *self);
+void shard_compare_begin (struct shard *self, uint64_t index);         /* the marker at `index` has been applied */
+void shard_compare_row_changes (struct shard *self, struct bytes key); /* before an entry writes the row */
+void shard_compare_step (struct shard *self);
+void shard_compare_discard (struct shard *self); /* the state is replaced */
 
 /* shard_members.c */
 void shard_members_want (struct shard *self, const struct raft_configuration *members);

@@ -83,6 +83,7 @@ static void receive_finish (struct shard *self, const struct snapshot_chunk *chu
     self->in.active = false;
     shard_search_close (self);
     shard_budget_state_replaced (self);
+    shard_compare_discard (self);
     enum status status =
         self->snapshot_ops->finish (self->snapshot_context, self->shard, in.index, in.index_term, &in.members);
     if (status == STATUS_UNAVAILABLE) {
