@@ -92,6 +92,10 @@ static void check_replicas (
 {
     if (has_fault (node, HEALTH_FAULT_STALLED))
         add_of_node (report, node, HEALTH_REPLICA_STALLED, true);
+    if (node->condition.has_differing_shard)
+        add_of_node (report, node, HEALTH_REPLICA_DIFFERS, true);
+    else if (node->condition.has_refilled_shard)
+        add_of_node (report, node, HEALTH_REPLICA_REFILLED, false);
     if (has_fault (node, HEALTH_FAULT_MEMORY_FULL))
         add_of_node (report, node, HEALTH_MEMORY_FULL, false);
     if (has_fault (node, HEALTH_FAULT_RECOVERING))
@@ -99,6 +103,18 @@ static void check_replicas (
     else if (!has_fault (node, HEALTH_FAULT_DISK_FULL) && !has_fault (node, HEALTH_FAULT_STALLED) &&
              !has_fault (node, HEALTH_FAULT_DISK_VERY_SLOW) && is_behind (facts, node))
         add_of_node (report, node, HEALTH_REPLICAS_BEHIND, false);
+}
+
+/* Every voter of such a shard reports it, and none of them is known to be at fault. */
+static void check_disputes (struct health_report *report, const struct health_facts *facts)
+{
+    uint64_t shard = UINT64_MAX;
+    for (const struct health_node *node = facts->nodes; node < facts->nodes + facts->nodes_count; node++)
+        if (node->presence == HEALTH_ALIVE && node->condition.has_disputed_shard &&
+            node->condition.disputed_shard < shard)
+            shard = node->condition.disputed_shard;
+    if (shard != UINT64_MAX)
+        add (report, (struct health_problem){.kind = HEALTH_REPLICAS_DISAGREE, .is_error = true, .amount = shard});
 }
 
 static struct health_problem clock_problem (enum health_kind kind, const struct health_node *node, int64_t ahead_ms)
@@ -178,6 +194,7 @@ void health_diagnose (const struct health_facts *facts, struct health_report *re
         check_disk (report, node);
         check_replicas (report, facts, node);
     }
+    check_disputes (report, facts);
     check_clocks (report, facts);
     if (facts->has_activity) {
         check_worker (report, facts);

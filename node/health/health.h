@@ -71,6 +71,9 @@ enum health_kind {
     HEALTH_SHARDS_LEADERLESS,
     HEALTH_NODE_DOWN,
     HEALTH_REPLICA_STALLED,
+    HEALTH_REPLICA_DIFFERS,
+    HEALTH_REPLICA_REFILLED,
+    HEALTH_REPLICAS_DISAGREE,
     HEALTH_DISK_FULL,
     HEALTH_DISK_LOW,
     HEALTH_DISK_SLOW,
@@ -92,7 +95,7 @@ struct health_problem {
     enum health_kind kind;
     bool is_error;
     const struct health_node *node; /* in the facts; NULL: it concerns no single node */
-    uint64_t amount;                /* a number of shards, or milliseconds */
+    uint64_t amount;                /* a shard, a number of shards, or milliseconds */
     bool behind;                    /* of a clock */
 };
 

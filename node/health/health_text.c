@@ -15,6 +15,15 @@ static const struct {
     [HEALTH_NODE_DOWN] = {"node_down", ""},
     [HEALTH_REPLICA_STALLED] = {"replica_stalled",
         "Restart that node. If the entry fails again, see \"A stalled replica\" in node/failures.md."},
+    [HEALTH_REPLICA_DIFFERS] = {"replica_differs",
+        "It is refilled when all nodes of the shard are running and its disk has room for a copy. \"maitre cluster "
+        "reconcile\" tries at once. See \"Replicas that differ\" in node/corruption.md."},
+    [HEALTH_REPLICA_REFILLED] = {"replica_refilled",
+        "Test that machine's memory, and report it as a bug if the memory is sound. Move that folder out of the data "
+        "folder to end this warning. See \"Replicas that differ\" in node/corruption.md."},
+    [HEALTH_REPLICAS_DISAGREE] = {"replicas_disagree",
+        "Start any node that is down, and run \"maitre cluster reconcile\". If it stays, see \"Replicas that differ\" "
+        "in node/corruption.md."},
     [HEALTH_DISK_FULL] = {"disk_full",
         "Enlarge the disk, or move backups and old log output off it; delete nothing in the data folder. See \"Freeing "
         "disk space\" in node/trouble.md."},
@@ -136,6 +145,17 @@ static void describe_of_node (const struct health_facts *facts, const struct hea
     case HEALTH_REPLICA_STALLED:
         snprintf (message, size, "Node %s has a replica that cannot apply a log entry.", subject);
         break;
+    case HEALTH_REPLICA_DIFFERS:
+        snprintf (message, size, "The replica of shard %u on node %s differs from the majority.",
+            (unsigned) problem->node->condition.differing_shard, subject);
+        break;
+    case HEALTH_REPLICA_REFILLED:
+        snprintf (message, size,
+            "The replica of shard %u on node %s differed from the majority and was refilled. Its rows are kept in "
+            "damaged-%u in that node's data folder.",
+            (unsigned) problem->node->condition.refilled_shard, subject,
+            (unsigned) problem->node->condition.kept_folder);
+        break;
     case HEALTH_DISK_FULL:
         snprintf (message, size, "The disk of node %s is full, so the node stores no writes.", subject);
         break;
@@ -188,6 +208,9 @@ void health_describe (const struct health_facts *facts, const struct health_prob
     else if (problem->kind == HEALTH_SHARDS_LEADERLESS)
         snprintf (message, size, "%u %s no leader, so requests to %s fail.", (unsigned) problem->amount,
             problem->amount == 1 ? "shard has" : "shards have", problem->amount == 1 ? "it" : "them");
+    else if (problem->kind == HEALTH_REPLICAS_DISAGREE)
+        snprintf (message, size, "The replicas of shard %u differ and no majority agrees, so none is replaced.",
+            (unsigned) problem->amount);
     else if (problem->kind == HEALTH_LOG_TIME_WRONG)
         snprintf (message, size,
             "Log time is %s %s the nodes' clocks. Logins and requests may be refused, and holds expire at the wrong "

@@ -211,6 +211,30 @@ static void assert_whole_sentences (void)
     }
 }
 
+static void test_health__a_replica_that_differs_is_an_error_until_it_is_refilled (void **state)
+{
+    (void) state;
+    cluster_of (3);
+    facts.nodes[1].condition =
+        (struct node_condition){.has_refilled_shard = true, .refilled_shard = 7, .kept_folder = 4};
+    assert_string_equal (diagnosis (), "warning replica_refilled 2");
+    assert_non_null (strstr (text.message, "shard 7 on node 2 (db2)"));
+    assert_non_null (strstr (text.message, "damaged-4"));
+    facts.nodes[1].condition.has_differing_shard = true;
+    assert_string_equal (diagnosis (), "error replica_differs 2");
+    assert_string_equal (text.message, "The replica of shard 0 on node 2 (db2) differs from the majority.");
+}
+
+static void test_health__replicas_without_a_majority_are_one_error_of_no_node (void **state)
+{
+    (void) state;
+    cluster_of (3);
+    for (size_t i = 0; i < 3; i++)
+        facts.nodes[i].condition = (struct node_condition){.has_disputed_shard = true, .disputed_shard = 5};
+    assert_string_equal (diagnosis (), "error replicas_disagree");
+    assert_string_equal (text.message, "The replicas of shard 5 differ and no majority agrees, so none is replaced.");
+}
+
 static void test_health__the_worst_cluster_fits_and_no_text_is_cut (void **state)
 {
     (void) state;
@@ -218,8 +242,14 @@ static void test_health__the_worst_cluster_fits_and_no_text_is_cut (void **state
     for (uint32_t i = 0; i < HEALTH_NODES_MAX; i++) {
         memset (facts.nodes[i].machine, 'm', HEALTH_MACHINE_BYTES - 1);
         facts.nodes[i].clock_ahead_ms = (int64_t) i << 40;
-        facts.nodes[i].condition =
-            (struct node_condition){.faults = UINT64_MAX, .sync_ms = UINT64_MAX, .log_time_ahead_ms = INT64_MIN};
+        facts.nodes[i].condition = (struct node_condition){.faults = UINT64_MAX,
+            .sync_ms = UINT64_MAX,
+            .log_time_ahead_ms = INT64_MIN,
+            .has_differing_shard = i % 2 == 0,
+            .has_refilled_shard = true,
+            .has_disputed_shard = true,
+            .refilled_shard = 4096,
+            .kept_folder = 65535};
     }
     facts.leaderless = 4097;
     facts.has_caller_clock = true;
@@ -227,7 +257,7 @@ static void test_health__the_worst_cluster_fits_and_no_text_is_cut (void **state
     facts.activity =
         (struct activity_reply){.has_worker_absent_ms = true, .has_backup_age_ms = true, .backup_age_ms = UINT64_MAX};
     assert_whole_sentences ();
-    assert_int_equal (report.count, 7 * HEALTH_NODES_MAX - 1 + 5);
+    assert_int_equal (report.count, 8 * HEALTH_NODES_MAX - 1 + 6);
     for (uint32_t i = 0; i < HEALTH_NODES_MAX; i++) {
         facts.nodes[i].presence = (enum health_presence) (i % 5);
         facts.nodes[i].condition = (struct node_condition){.faults = HEALTH_FAULT_DISK_LOW, .lagging_node = 1};
@@ -247,6 +277,8 @@ int main (void)
         cmocka_unit_test (test_health__clocks_that_are_all_wrong_show_against_log_time_and_the_caller),
         cmocka_unit_test (test_health__a_worker_that_died_is_an_error_and_one_that_was_stopped_becomes_one),
         cmocka_unit_test (test_health__an_old_backup_is_a_warning),
+        cmocka_unit_test (test_health__a_replica_that_differs_is_an_error_until_it_is_refilled),
+        cmocka_unit_test (test_health__replicas_without_a_majority_are_one_error_of_no_node),
         cmocka_unit_test (test_health__the_worst_cluster_fits_and_no_text_is_cut),
     };
     return cmocka_run_group_tests (tests, NULL, NULL);
