@@ -38,6 +38,16 @@
 #define CORE_RECENT_SYNCS 5
 #define CORE_ARENA_BYTES (4 * 1024 * 1024)
 
+/* What comparisons with the other replicas have found (node/upkeep/compare.h). */
+struct replica_compared {
+    enum compare_outcome outcome; /* the last verdict about this replica; 0: none */
+    uint32_t generation;          /* of the state that it is about */
+    uint32_t kept_folder;         /* the N of the folder damaged-N that has the rows of that state; 0: none */
+    uint32_t refilled_folder;     /* the same, of the state before the last refill */
+    uint64_t failed_index;        /* of the comparison for which the rows could not be saved */
+    uint64_t again_ms;            /* when it starts another comparison if it leads; 0: no difference remains */
+};
+
 /* The services' view of a replica's state: survives a change of the table under it. */
 struct replica {
     uint32_t shard;
@@ -73,6 +83,7 @@ struct replica {
     uint64_t damaged_ms;          /* when that was found */
     uint64_t transfer_call;       /* token of the call that asked to hand the leadership over, 0: none */
     uint64_t wanted;              /* index that somebody waits for to be written back */
+    struct replica_compared compared;
 };
 
 /* Commits one batch at a time, synced, while the reactor collects the next. */
@@ -91,6 +102,7 @@ struct counters {
     uint64_t flushes, flush_bytes, compactions, evicted_bytes, loops;
     uint64_t scrub_passes, damages, quarantines, backup_bytes, service_failures;
     uint64_t long_call_us, reads_abandoned;
+    uint64_t comparisons, refills;
     struct histogram read_durations, write_durations, sync_durations;
 };
 

@@ -49,6 +49,8 @@ void node_config_defaults (struct node_config *config)
         limits->scrub_bytes_per_s = 4 * MIB;
     if (limits->scrub_ms == 0)
         limits->scrub_ms = 3600000;
+    if (limits->compare_ms == 0)
+        limits->compare_ms = 86400000;
     if (limits->backup_age_hours == 0)
         limits->backup_age_hours = 48;
     if (limits->message_days == 0)
@@ -139,6 +141,7 @@ static void read_limits (struct reader *reader, struct node_limits *limits)
     limits->flush_bytes = read_number (reader, "limits/flush_mib", 0, 1, 4096) * MIB;
     limits->scrub_bytes_per_s = read_number (reader, "limits/scrub_mib_per_s", 0, 1, 4096) * MIB;
     limits->scrub_ms = read_number (reader, "limits/scrub_ms", 0, 100, UINT32_MAX);
+    limits->compare_ms = read_number (reader, "limits/compare_ms", 0, 1000, UINT32_MAX);
     limits->backup_age_hours = (uint32_t) read_number (reader, "limits/backup_age_hours", 0, 1, 876000);
     limits->message_days = (uint32_t) read_number (reader, "limits/message_days", 0, 1, 36500);
 }
@@ -239,7 +242,8 @@ static const char *const known_keys[] = {"node", "data", "founded", "joined", "a
     "cluster/replace_after_s", "metrics", "metrics/endpoint", "log", "log/level", "limits", "limits/calls",
     "limits/connections", "limits/rate_per_s", "limits/rate_burst", "limits/password_queue", "limits/password_threads",
     "limits/memory_mib", "limits/disk_free_min_mib", "limits/call_ms", "limits/drain_ms", "limits/flush_ms",
-    "limits/flush_mib", "limits/scrub_mib_per_s", "limits/scrub_ms", "limits/backup_age_hours", "limits/message_days"};
+    "limits/flush_mib", "limits/scrub_mib_per_s", "limits/scrub_ms", "limits/compare_ms", "limits/backup_age_hours",
+    "limits/message_days"};
 
 static bool key_known (const char *key)
 {

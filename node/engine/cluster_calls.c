@@ -397,6 +397,15 @@ bool cluster_answer (struct upkeep *upkeep, struct call *call, struct bytes body
     case METHOD_NUMBER_CLUSTER_READ_LOG:
         backup_log_answer (upkeep, call, request);
         return true;
+    case METHOD_NUMBER_CLUSTER_COMPARE:
+        compare_answer (upkeep, call, request);
+        return true;
+    case METHOD_NUMBER_CLUSTER_REPLICA_HASH:
+        compare_answer_hash (upkeep, call, request);
+        return true;
+    case METHOD_NUMBER_CLUSTER_REPLICA_VERDICT:
+        compare_answer_verdict (upkeep, call, request);
+        return true;
     default:
         return false;
     }

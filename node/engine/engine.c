@@ -344,6 +344,7 @@ void engine_close (struct engine **self_p)
     struct upkeep *upkeep = &engine->upkeep;
     metrics_close (engine);
     scrubber_stop (upkeep);
+    compare_keeper_stop (upkeep);
     password_workers_stop (calls);
     flusher_stop (upkeep);
     log_writer_stop (core);

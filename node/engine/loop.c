@@ -124,6 +124,7 @@ static void slow_tick (struct engine *engine)
     whereabouts_tick (membership);
     upgrade_tick (membership);
     scrub_tick (upkeep);
+    compare_tick (upkeep);
     health_watch_tick (upkeep);
     note_ready (engine);
     note_refused_keys (engine);
@@ -186,6 +187,7 @@ static void turn (struct engine *engine)
     long_calls_pump (&calls->long_calls, core);
     flush_step (upkeep);
     backup_images_step (upkeep);
+    compare_step (upkeep);
     warm_step (upkeep);
     down_step (engine);
     slow_tick (engine);

@@ -62,6 +62,11 @@ static void add_turns (struct metrics_page *page, const struct upkeep *upkeep)
     metric (page, "quarantined_replicas", "gauge", "Replicas taken out because their state is damaged.",
         upkeep->quarantined);
     metric (page, "quarantines_total", "counter", "Replicas emptied because their state was damaged.", c->quarantines);
+    metric (page, "comparisons_total", "counter", "Comparisons of replicas that this node led to a result.",
+        c->comparisons);
+    metric (page, "differing_replicas", "gauge", "Replicas that differ from others and are not refilled yet.",
+        compare_differing_count (core));
+    metric (page, "refills_total", "counter", "Replicas emptied because they differed from the majority.", c->refills);
     metric (
         page, "service_failures_total", "counter", "Failed checks in services. Each is a bug.", c->service_failures);
     metric (

@@ -10,7 +10,7 @@
  *   fed       it is fed by a snapshot                          torn      a start after a torn end of the log
  *   drain     SIGTERM                                          mend      a start after a failed read of state
  *   rot       a start after a bit of its log was flipped        index     a start after its log's index was damaged
- *   across    bookings over several shards
+ *   across    bookings over several shards                     differs   a replica differs, and replicas are compared
  *   moves     a node joins, and another leaves
  *   stale     a start with an older copy of its folder         stranger  another node starts with an emptied folder
  */
@@ -84,6 +84,8 @@ POINT (SERVICE_SEGFAULT, "service.segfault", ERROR, "load", "... error raises a 
 POINT (SERVICE_APPLY, "service.apply", PASS, "load", "a service applies an entry; panic stalls the replica")
 POINT (APPLY_AFTER, "apply.after", PASS, "load", "applied, nobody has heard of it")
 POINT (STATE_READ, "state.read", ERROR, "load", "failing: a read of the state failed")
+POINT (STATE_STRAY_ROW, "state.stray", ERROR, "differs", "failing: a replica of a data shard gets a wrong row")
+POINT (STATE_KEEP, "state.keep", ERROR, "differs", "the rows of a replica that differs are synced to a file")
 
 /* ---- state to disk */
 POINT (FLUSH_BEGIN, "flush.begin", PASS, "write", "a replica is chosen for write-back")

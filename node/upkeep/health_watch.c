@@ -127,6 +127,7 @@ static struct node_condition own_condition (const struct upkeep *upkeep)
         if (status.log_time_off && status.role == RAFT_LEADER && core->wall_median_ms != 0)
             condition.log_time_ahead_ms = (int64_t) (status.log_time_ms - core->wall_median_ms);
     }
+    compare_fill_condition (core, &condition);
     return condition;
 }
 

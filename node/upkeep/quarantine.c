@@ -10,11 +10,23 @@
  * its term and vote (R12). Its leader fills it by entries or a snapshot. Where the core met the damage itself there is no
  * hand-over: it is dead at once, and the others elect. Where the disk has no room for the copy the node halts, and its next
  * start tries.
+ *
+ * A replica that differs from the others (compare.h) takes the same steps, but the database stays.
  */
 #include "node/upkeep/upkeep.h"
 
 #define HAND_OVER_MS 3000
 #define HAND_OVER_AGAIN_MS 10
+
+void quarantine_replica (struct upkeep *upkeep, struct replica *replica)
+{
+    maitre_assert (!replica->damaged);
+    replica->damaged = true;
+    replica->damaged_ms = upkeep->core->now_ms;
+    upkeep->quarantined++;
+    flush_forget (upkeep, replica); /* its table may lack what it could not read */
+    shard_balance_set (replica->core, false);
+}
 
 void quarantine_begin (struct upkeep *upkeep, struct replica *replica, const char *why)
 {
@@ -35,11 +47,7 @@ void quarantine_begin (struct upkeep *upkeep, struct replica *replica, const cha
     event_log (EVENT_LOG_WARN,
         "state is damaged: the replica leaves service and is filled anew by its leader; check the disk",
         event_log_u64 ("shard", replica->shard), event_log_text ("why", why));
-    replica->damaged = true;
-    replica->damaged_ms = core->now_ms;
-    upkeep->quarantined++;
-    flush_forget (upkeep, replica); /* its table may lack what it could not read */
-    shard_balance_set (replica->core, false);
+    quarantine_replica (upkeep, replica);
     mend_begin (upkeep);
 }
 

@@ -20,11 +20,22 @@ static void scan (void *context, struct bytes from, struct bytes to, bool revers
     state_scan (live (context), from, to, reverse, visit, argument);
 }
 
+/* Fault injection for the comparison of replicas. No service reads this key, and each replica writes another value. */
+static void pass_stray_row (struct replica *replica)
+{
+    if (replica->shard == 0 || !failpoint (FAILPOINT_STATE_STRAY_ROW))
+        return;
+    uint8_t value[8];
+    bytes_put_u64 (value, replica->id);
+    state_put (table_state (replica->table), BYTES_LITERAL ("\xffstray"), bytes_of (value, sizeof value));
+}
+
 static void put (void *context, struct bytes key, struct bytes value)
 {
     failpoint_pass (FAILPOINT_APPLY_CHANGE_BEFORE);
     state_put (live (context), key, value);
     failpoint_pass (FAILPOINT_APPLY_CHANGE_AFTER);
+    pass_stray_row (context);
 }
 
 static void remove_key (void *context, struct bytes key)

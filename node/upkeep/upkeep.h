@@ -8,6 +8,7 @@
 #define MAITRED_NODE_UPKEEP_UPKEEP_H
 
 #include "node/members/membership.h"
+#include "node/upkeep/compare.h"
 #include "node/upkeep/health_watch.h"
 
 enum flusher_job {
@@ -113,6 +114,7 @@ struct upkeep {
     struct backup backups[BACKUPS_MAX];
     struct log_read log_reads[LOG_READS_MAX];
     struct recounter recounter;
+    struct comparer comparer;
 
     struct scrubber scrubber;
     uint32_t scrub_next;                    /* shard; shards + 1: the log */
@@ -169,6 +171,8 @@ void flush_once_more (struct upkeep *upkeep);                             /* the
 
 /* quarantine.c */
 void quarantine_begin (struct upkeep *upkeep, struct replica *replica, const char *why);
+/* Has the leader refill a replica whose rows are wrong although the database is sound. It must not be the only voter. */
+void quarantine_replica (struct upkeep *upkeep, struct replica *replica);
 void quarantine_step (struct upkeep *upkeep); /* once a turn, after the writer */
 void mend_begin (struct upkeep *upkeep);      /* nothing, if it is under way */
 void mend_copied (struct upkeep *upkeep, struct store_mend *mend);

@@ -61,7 +61,7 @@ listed() { "$BIN/maitred" --failpoints | awk -F'\t' "$1" | wc -l; }
 # commands.
 # bats test_tags=long
 @test "every point crashes its node once, under load, and nothing acknowledged is lost" {
-  sweep 'load|write' 'start|torn|index|stale|drain|stranger|create|found' 'feed|fed|swept|across|moves'
+  sweep 'load|write' 'start|torn|index|stale|drain|stranger|create|found' 'feed|fed|swept|across|moves|differs'
   same "$(listed '$3 !~ /^(mend|rot)$/')" "$(swept)" "points that acted"
 }
 

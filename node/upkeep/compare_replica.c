@@ -1,0 +1,213 @@
+/* A voter's side of a comparison: it reports its hash, notes the verdict, and saves its rows before a refill (compare.h). */
+#include <stdio.h>
+
+#include "node/store/state/store_keep.h"
+#include "node/upkeep/upkeep.h"
+
+/* ---- saving the rows */
+
+static void *keep_rows (void *argument)
+{
+    struct compare_keeper *keeper = argument;
+    keeper->status = store_keep_rows (
+        keeper->store, keeper->shard, keeper->cursor, &keeper->cancel, &keeper->folder, &keeper->error);
+    atomic_store (&keeper->over, true);
+    return NULL;
+}
+
+void compare_keeper_stop (struct upkeep *upkeep)
+{
+    struct compare_keeper *keeper = &upkeep->comparer.keeper;
+    atomic_store (&keeper->cancel, true);
+    worker_stop (&keeper->worker);
+    store_cursor_close (&keeper->cursor);
+}
+
+static void keeping_failed (struct replica *replica, uint64_t index, const char *why)
+{
+    replica->compared.failed_index = index;
+    event_log (EVENT_LOG_ERROR, "the rows of a replica that differs cannot be saved, so it is not refilled",
+        event_log_u64 ("shard", replica->shard), event_log_text ("why", why));
+}
+
+/* Does nothing while the replica has to wait: for its write-back, or for the rows of another replica. */
+static void begin_keeping (struct upkeep *upkeep, struct replica *replica, uint64_t index)
+{
+    struct core *core = upkeep->core;
+    struct compare_keeper *keeper = &upkeep->comparer.keeper;
+    if (core->disk_full) {
+        keeping_failed (replica, index, "the disk is full");
+        return;
+    }
+    replica->wanted = index > replica->wanted ? index : replica->wanted;
+    if (replica->written < index || keeper->cursor != NULL || upkeep->mending != MEND_NONE)
+        return;
+    *keeper = (struct compare_keeper){.store = core->store,
+        .shard = replica->shard,
+        .generation = replica->generation,
+        .replica = replica->id,
+        .index = index};
+    if (store_cursor_open (core->store, replica->shard, replica->id, replica->generation, bytes_of (NULL, 0),
+            bytes_of (NULL, 0), false, &keeper->cursor) != STATUS_OK ||
+        worker_start (&keeper->worker, "keeper", 1, keep_rows, keeper) != STATUS_OK) {
+        compare_keeper_stop (upkeep);
+        keeping_failed (replica, index, "there is no memory or no thread for it");
+    }
+}
+
+void compare_keeper_step (struct upkeep *upkeep)
+{
+    struct compare_keeper *keeper = &upkeep->comparer.keeper;
+    if (keeper->cursor == NULL)
+        return;
+    if (upkeep->core->disk_full)
+        atomic_store (&keeper->cancel, true);
+    if (!atomic_load (&keeper->over))
+        return;
+    compare_keeper_stop (upkeep);
+    struct replica *replica = replica_of (upkeep->core, keeper->shard);
+    if (replica == NULL || replica->id != keeper->replica || replica->generation != keeper->generation)
+        return;
+    if (keeper->status == STATUS_OK)
+        replica->compared.kept_folder = keeper->folder;
+    else
+        keeping_failed (replica, keeper->index, keeper->error.text);
+}
+
+/* ---- the leader's requests */
+
+static bool check_caller (struct upkeep *upkeep, struct call *call)
+{
+    if (call->source != CALL_CLIENT && id_is_zero (&call->principal.id) && call->principal.roles == ROLE_ADMIN)
+        return true;
+    call_refuse (upkeep->calls, call, STATUS_PERMISSION_DENIED, "ADMIN_ONLY",
+        "only nodes make this call; use maitre cluster reconcile", 0);
+    return false;
+}
+
+static struct replica *serving_replica (struct core *core, uint64_t shard, uint64_t id)
+{
+    struct replica *replica = replica_of (core, (uint32_t) shard);
+    return replica != NULL && replica->id == id && !replica->damaged && !replica->dead ? replica : NULL;
+}
+
+void compare_answer_hash (struct upkeep *upkeep, struct call *call, const struct replica_hash_request *request)
+{
+    if (!check_caller (upkeep, call))
+        return;
+    const struct replica *replica = serving_replica (upkeep->core, request->shard, request->replica);
+    struct replica_hash_reply reply = {.progress = REPLICA_HASH_PROGRESS_NONE};
+    if (replica != NULL) {
+        reply.progress = shard_compare_hash (replica->core, request->index, &reply.hash);
+        reply.trusted = !replica->suspect;
+    }
+    call_answer_value (upkeep->calls, call, &reply);
+}
+
+static bool is_current (const struct replica *replica, const struct replica_verdict_request *request)
+{
+    struct shard_status status;
+    uint64_t hash;
+    shard_status_get (replica->core, &status);
+    return status.term == request->term &&
+           shard_compare_hash (replica->core, request->index, &hash) == REPLICA_HASH_PROGRESS_DONE &&
+           hash == request->hash;
+}
+
+/* A finding is about one generation of the state: a snapshot or a refill ends it. */
+static bool has_finding (const struct replica *replica, enum compare_outcome outcome)
+{
+    return replica != NULL && replica->compared.outcome == outcome &&
+           replica->compared.generation == replica->generation;
+}
+
+static void note_verdict (struct core *core, struct replica *replica, const struct replica_verdict_request *request)
+{
+    struct replica_compared *compared = &replica->compared;
+    bool differs = request->outcome == COMPARE_OUTCOME_DIFFERS;
+    bool remains = differs || request->outcome == COMPARE_OUTCOME_NO_MAJORITY;
+    if (has_finding (replica, (enum compare_outcome) request->outcome))
+        return;
+    compared->outcome = (enum compare_outcome) request->outcome;
+    compared->generation = replica->generation;
+    compared->kept_folder = 0;
+    if (!remains)
+        return;
+    compared->again_ms = core->now_ms + COMPARE_AGAIN_MS; /* in case it leads by then */
+    char hash[17];
+    snprintf (hash, sizeof hash, "%016llx", (unsigned long long) request->hash);
+    event_log (EVENT_LOG_ERROR,
+        differs ? "this replica differs from the majority; see node/corruption.md"
+                : "the replicas differ and no majority agrees, so none is replaced; see node/corruption.md",
+        event_log_u64 ("shard", replica->shard), event_log_u64 ("index", request->index),
+        event_log_text ("hash", hash));
+}
+
+static void refill (struct upkeep *upkeep, struct replica *replica, uint64_t index, struct replica_verdict_reply *reply)
+{
+    struct replica_compared *compared = &replica->compared;
+    compare_keeper_step (upkeep);
+    if (compared->kept_folder != 0 && !store_keep_exists (upkeep->core->store, compared->kept_folder))
+        compared->kept_folder = 0;
+    if (compared->kept_folder == 0) {
+        if (compared->failed_index != index)
+            begin_keeping (upkeep, replica, index);
+        reply->keeping = compared->failed_index != index;
+        return;
+    }
+    char folder[32];
+    snprintf (folder, sizeof folder, "damaged-%u", compared->kept_folder);
+    event_log (EVENT_LOG_WARN, "the replica that differs leaves service and is refilled; its rows are kept",
+        event_log_u64 ("shard", replica->shard), event_log_text ("folder", folder));
+    reply->has_kept_folder = true;
+    reply->kept_folder = compared->refilled_folder = compared->kept_folder;
+    compared->again_ms = 0;
+    upkeep->core->counters.refills++;
+    quarantine_replica (upkeep, replica);
+}
+
+void compare_answer_verdict (struct upkeep *upkeep, struct call *call, const struct replica_verdict_request *request)
+{
+    if (!check_caller (upkeep, call))
+        return;
+    struct replica *replica = serving_replica (upkeep->core, request->shard, request->replica);
+    struct replica_verdict_reply reply = {.keeping = false};
+    if (replica != NULL && is_current (replica, request)) {
+        note_verdict (upkeep->core, replica, request);
+        if (request->refill && request->outcome == COMPARE_OUTCOME_DIFFERS && !replica_alone (replica))
+            refill (upkeep, replica, request->index, &reply);
+    }
+    call_answer_value (upkeep->calls, call, &reply);
+}
+
+/* ---- what the node reports */
+
+void compare_fill_condition (const struct core *core, struct node_condition *condition)
+{
+    for (uint32_t shard = core->config.shards + 1; shard-- > 0;) { /* so the lowest shard is named */
+        const struct replica *replica = core->replicas[shard];
+        if (has_finding (replica, COMPARE_OUTCOME_DIFFERS)) {
+            condition->has_differing_shard = true;
+            condition->differing_shard = shard;
+        }
+        if (has_finding (replica, COMPARE_OUTCOME_NO_MAJORITY)) {
+            condition->has_disputed_shard = true;
+            condition->disputed_shard = shard;
+        }
+        uint32_t folder = replica != NULL ? replica->compared.refilled_folder : 0;
+        if (folder != 0 && store_keep_exists (core->store, folder)) {
+            condition->has_refilled_shard = condition->has_kept_folder = true;
+            condition->refilled_shard = shard;
+            condition->kept_folder = folder;
+        }
+    }
+}
+
+uint32_t compare_differing_count (const struct core *core)
+{
+    uint32_t count = 0;
+    for (uint32_t shard = 0; shard <= core->config.shards; shard++)
+        count += has_finding (core->replicas[shard], COMPARE_OUTCOME_DIFFERS) ||
+                 has_finding (core->replicas[shard], COMPARE_OUTCOME_NO_MAJORITY);
+    return count;
+}
