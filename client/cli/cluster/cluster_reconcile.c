@@ -1,4 +1,4 @@
-/* maitre cluster reconcile: has every shard's leader recount an image of it, while calls go on. */
+/* maitre cluster reconcile: has every shard's leader compare the replicas and recount an image, while calls go on. */
 #include <sodium.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -8,6 +8,7 @@
 #include "client/cli/output/output.h"
 #include "schemas/generated/backup.h"
 #include "schemas/generated/cluster.h"
+#include "schemas/generated/compare.h"
 #include "schemas/generated/events.h"
 #include "schemas/runtime/placement_hash.h"
 
@@ -18,11 +19,13 @@
 struct reconcile {
     struct cli *cli;
     struct maitre *client;
-    struct maitre *patient; /* for the recount itself, whose one attempt takes as long as the shard is large */
+    struct maitre *patient; /* for a comparison or a recount, whose one attempt takes as long as the shard is large */
     struct maitre *last;    /* the one of the two that made the last call */
     struct id save;
     uint32_t shard_count, node; /* node: that holds the image */
     uint64_t rows, people, drifts;
+    uint32_t compared, uncompared; /* shards with several replicas: all of them were compared, or not */
+    bool cannot_compare;           /* the cluster's version is too old */
     json_t *found;
 };
 
@@ -33,8 +36,9 @@ static int help (bool asked)
            "and sold units, limits and indexes from the reservations and orders, and\n"
            "checks that each person's own shard records which shards hold their data. It\n"
            "also reports ids that name several objects, which earlier releases allowed.\n"
-           "A node needs extra memory equal to the size of its largest shard. Requires\n"
-           "the admin role.\n\n"
+           "It compares the replicas of each shard, and has one that differs from the\n"
+           "majority refilled. A node needs extra memory equal to the size of its largest\n"
+           "shard. Requires the admin role.\n\n"
            "Exit codes: 0 everything matches; 1 there are differences (they are listed);\n"
            "6 a shard was unreachable\n\n"
            "Example: maitre cluster reconcile\n",
@@ -59,23 +63,97 @@ static enum maitre_status ask (
     options.deadline_ms = deadline_ms;
     options.node = node;
     options.attempts_max = node != 0;
-    all->last = method == METHOD_NUMBER_CLUSTER_SNAPSHOT_RECOUNT ? all->patient : all->client;
+    bool is_slow = method == METHOD_NUMBER_CLUSTER_SNAPSHOT_RECOUNT || method == METHOD_NUMBER_CLUSTER_COMPARE;
+    all->last = is_slow ? all->patient : all->client;
     return cli_ask (all->last, method, request, &options, reply);
 }
 
-static enum maitre_status open_image (struct reconcile *all, uint32_t shard)
+static enum maitre_status find_leader (struct reconcile *all, uint32_t shard)
 {
     struct where_request where = {.has_shard = true, .shard = shard};
-    struct snapshot_open_request open = {.save = all->save, .shard = shard};
     struct where_reply *leader;
-    void *reply;
     enum maitre_status status = ask (all, METHOD_NUMBER_CLUSTER_WHERE, &where, 0, CALL_MS, (void **) &leader);
     if (status != MAITRE_OK)
         return status;
     all->node = (uint32_t) leader->leader;
     free (leader);
-    if (all->node == 0)
-        return MAITRE_UNAVAILABLE;
+    return all->node == 0 ? MAITRE_UNAVAILABLE : MAITRE_OK;
+}
+
+static bool is_transient (enum maitre_status status)
+{
+    return status == MAITRE_UNAVAILABLE || status == MAITRE_RESOURCE_EXHAUSTED || status == MAITRE_NOT_FOUND ||
+           status == MAITRE_ABORTED || status == MAITRE_DEADLINE_EXCEEDED;
+}
+
+/* ---- comparing the replicas */
+
+static void note_comparison (struct reconcile *all, uint32_t shard, const struct compare_reply *reply)
+{
+    char text[160];
+    bool complete = true;
+    if (reply->outcome == COMPARE_OUTCOME_ALONE)
+        return;
+    if (reply->outcome == COMPARE_OUTCOME_NO_MAJORITY)
+        note (all, shard, "the replicas differ and no majority agrees; none is replaced");
+    for (const struct compared_voter *voter = reply->voters; voter < reply->voters + reply->voters_count; voter++) {
+        complete = complete && voter->hashed;
+        if (!voter->differs)
+            continue;
+        if (voter->has_kept_folder)
+            snprintf (text, sizeof text, "node %u differs and is refilled; its rows are kept in damaged-%u",
+                (unsigned) voter->node, (unsigned) voter->kept_folder);
+        else
+            snprintf (text, sizeof text, "node %u differs and cannot be refilled yet", (unsigned) voter->node);
+        note (all, shard, text);
+    }
+    all->compared += complete;
+    all->uncompared += !complete;
+}
+
+static int compare_shard (struct reconcile *all, uint32_t shard)
+{
+    struct compare_request request = {.shard = shard};
+    for (unsigned tries = 0;; tries++) {
+        struct compare_reply *reply;
+        enum maitre_status status = find_leader (all, shard);
+        if (status == MAITRE_OK)
+            status = ask (all, METHOD_NUMBER_CLUSTER_COMPARE, &request, all->node, COUNT_MS, (void **) &reply);
+        if (status == MAITRE_OK) {
+            note_comparison (all, shard, reply);
+            free (reply);
+            return CLI_OK;
+        }
+        if (status == MAITRE_UNIMPLEMENTED) {
+            all->cannot_compare = true;
+            all->uncompared++;
+            return CLI_OK;
+        }
+        if (!is_transient (status) || tries == TRIES)
+            return cli_failed (all->cli, maitre_error (all->last));
+        cli_pause_ms (100);
+    }
+}
+
+static void print_comparisons (const struct reconcile *all)
+{
+    if (all->compared > 0)
+        printf ("%u shards had all their replicas compared\n", all->compared);
+    if (all->uncompared > 0)
+        printf ("%u shards %s\n", all->uncompared,
+            all->cannot_compare ? "were not compared: that needs cluster version 4"
+                                : "have a replica that was not compared: it is down or behind");
+}
+
+/* ---- recounting an image */
+
+static enum maitre_status open_image (struct reconcile *all, uint32_t shard)
+{
+    struct snapshot_open_request open = {.save = all->save, .shard = shard};
+    void *reply;
+    enum maitre_status status = find_leader (all, shard);
+    if (status != MAITRE_OK)
+        return status;
     status = ask (all, METHOD_NUMBER_CLUSTER_SNAPSHOT_OPEN, &open, all->node, CALL_MS, &reply);
     if (status == MAITRE_OK)
         free (reply);
@@ -155,9 +233,7 @@ static int reconcile_shard (struct reconcile *all, uint32_t shard)
             free (reply);
         if (status == MAITRE_OK)
             return CLI_OK;
-        bool passes = status == MAITRE_UNAVAILABLE || status == MAITRE_RESOURCE_EXHAUSTED ||
-                      status == MAITRE_NOT_FOUND || status == MAITRE_ABORTED || status == MAITRE_DEADLINE_EXCEEDED;
-        if (!passes || tries == TRIES)
+        if (!is_transient (status) || tries == TRIES)
             return cli_failed (all->cli, &why);
         cli_pause_ms (100);
     }
@@ -183,10 +259,15 @@ int cli_cluster_reconcile (struct cli *cli)
         all.patient = cli_client (&patient, 0, &code);
     all.shard_count = code == CLI_OK ? cluster.shard_count : 0;
     for (uint32_t shard = 0; code == CLI_OK && shard <= all.shard_count; shard++)
+        code = compare_shard (&all, shard);
+    for (uint32_t shard = 0; code == CLI_OK && shard <= all.shard_count; shard++)
         code = reconcile_shard (&all, shard);
+    if (code == CLI_OK && !cli->json)
+        print_comparisons (&all);
     if (code == CLI_OK && cli->json)
-        cli_print_json (json_pack ("{s:i, s:I, s:I, s:O}", "shards", (int) all.shard_count + 1, "rows",
-            (json_int_t) all.rows, "people", (json_int_t) all.people, "drifts", all.found));
+        cli_print_json (json_pack ("{s:i, s:I, s:I, s:i, s:i, s:O}", "shards", (int) all.shard_count + 1, "rows",
+            (json_int_t) all.rows, "people", (json_int_t) all.people, "compared", (int) all.compared, "uncompared",
+            (int) all.uncompared, "drifts", all.found));
     else if (code == CLI_OK)
         printf ("%u shards, %llu rows recounted: %s\n", all.shard_count + 1, (unsigned long long) all.rows,
             all.drifts == 0 ? "all is as it should be"
