@@ -462,6 +462,14 @@ struct sim_options {
     const struct sim_driver *driver; /* NULL: the seed decides everything */
 };
 
+#define SIM_MARKERS 64
+
+/* The hash that a replica had at a recent marker: sim_compare.c. */
+struct sim_marker {
+    uint32_t shard;
+    uint64_t index, hash;
+};
+
 struct sim {
     struct sim_options options;
     struct sim_random random;
@@ -508,6 +516,7 @@ struct sim {
     uint64_t suspended_ms, paused_ms;       /* all machines, in all: as their own clocks know, and not */
     uint32_t cut_from, cut_to;              /* a one-way cut that stays after healing; 0: none */
     uint64_t noticed_us_max, silent_us_max; /* the longest fail-over of a phase: connections broke; they did not */
+    struct sim_marker markers[SIM_MARKERS];
 };
 
 struct sim_result {

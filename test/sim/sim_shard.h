@@ -37,6 +37,7 @@ struct sim_shard {
     struct sim_time_seen time_seen;
     uint64_t placed_for; /* told which members its shard should have: the replica that comes in; 0: not told */
     enum placement_phase placing;
+    uint64_t marker_ms; /* when it last tried to log a marker for a comparison */
 };
 
 void sim_promise_time (struct sim_shard *self, uint64_t now_ms, uint64_t wall_median_ms);
@@ -44,6 +45,9 @@ void sim_promise_time (struct sim_shard *self, uint64_t now_ms, uint64_t wall_me
 void sim_money_step (struct sim *sim, uint32_t shard, struct state *state);
 /* sim_work_across.c: what a shard has answered to news of another one's bookings. */
 void sim_across_followed (struct sim *sim, uint32_t shard, struct state *state, struct bytes reply);
+/* sim_compare.c: before the end of a turn, and after it. */
+void sim_compare_propose (struct sim_shard *self, uint64_t now_ms);
+void sim_compare_check (struct sim_shard *self);
 extern const struct shard_snapshot_ops sim_shard_snapshot_ops;
 
 uint64_t sim_shard_wall_ms (const struct sim *sim);

@@ -174,6 +174,7 @@ bool sim_shard_turn (struct sim *sim, struct sim_replica *replica, uint64_t now_
     struct sim_engine *engine = replica->node->engine;
     sim_budgets_run (self, now_ms);
     write_back (self, now_ms);
+    sim_compare_propose (self, now_ms);
     struct shard_effects effects;
     struct raft_status before;
     raft_status (replica->raft, &before);
@@ -202,6 +203,7 @@ bool sim_shard_turn (struct sim *sim, struct sim_replica *replica, uint64_t now_
     if (dies == 3)
         return false;
     look (self);
+    sim_compare_check (self);
     for (size_t i = 0; i < effects.send_after_persist_count; i++)
         sim_duty_hold (sim, replica, &effects.send_after_persist[i], effects.after_sequence);
     if (effects.leader_changed)
