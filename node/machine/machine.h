@@ -25,8 +25,8 @@ uint64_t machine_version_known (const struct services_config *config);
 WARN_UNUSED enum status machine_execute (const struct services_config *config, struct state *state,
     struct bytes command, uint64_t index, struct arena *arena, struct services_reply *reply);
 
-/* Applies a committed entry of any version. DATA_LOSS: it is corrupt, or does not fit its position or the state.
- * UNIMPLEMENTED: it needs a newer release. After a failure the state may have some of its rows. */
+/* Applies a committed entry of any version. DATA_LOSS: it is corrupt, or does not fit its position. ABORTED: it patches
+ * a row that differs from the leader's. UNIMPLEMENTED: it needs a newer release. After a failure the state may have some of its rows. */
 WARN_UNUSED enum status machine_apply (const struct services_config *config, struct state *state,
     const struct committed_entry *entry, struct arena *arena, struct buffer *spare, struct entry_effects *effects);
 

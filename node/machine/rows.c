@@ -145,53 +145,59 @@ static bool copy_to (uint8_t *out, size_t *len, struct bytes bytes)
 }
 
 /* `out` has STATE_VALUE_BYTES_MAX. */
-static bool apply_patch (struct bytes old, struct bytes patch, uint8_t *out, size_t *len)
+static bool apply_edits (struct bytes old, struct bytes edits, uint8_t *out, size_t *len)
 {
-    size_t old_len, kept_len, dropped_len;
+    size_t kept_len, dropped_len;
     struct bytes kept, dropped, added;
     *len = 0;
-    if (!take_number (&patch, &old_len) || old_len != old.len)
-        return false;
-    while (patch.len > 0)
-        if (!take_number (&patch, &kept_len) || !take_number (&patch, &dropped_len) || !take_value (&patch, &added) ||
+    while (edits.len > 0)
+        if (!take_number (&edits, &kept_len) || !take_number (&edits, &dropped_len) || !take_value (&edits, &added) ||
             !take_bytes (&old, kept_len, &kept) || !take_bytes (&old, dropped_len, &dropped) ||
             !copy_to (out, len, kept) || !copy_to (out, len, added))
             return false;
     return copy_to (out, len, old);
 }
 
-static bool apply_row (struct state *state, struct bytes *rows, uint8_t *patched)
+static enum status apply_patch (struct state *state, struct bytes key, struct bytes patch, uint8_t *patched)
 {
-    size_t head, len;
-    struct bytes key, value, old;
+    size_t old_len, len;
+    struct bytes old;
+    if (!take_number (&patch, &old_len))
+        return STATUS_DATA_LOSS;
+    if (!state_get (state, key, &old) || old.len != old_len)
+        return STATUS_ABORTED;
+    if (!apply_edits (old, patch, patched, &len))
+        return STATUS_DATA_LOSS;
+    state_put (state, key, bytes_of (patched, len));
+    return STATUS_OK;
+}
+
+static enum status apply_row (struct state *state, struct bytes *rows, uint8_t *patched)
+{
+    size_t head;
+    struct bytes key, value;
     if (!take_number (rows, &head) || !take_bytes (rows, head / OPERATIONS, &key) || key.len == 0 ||
         key.len > STATE_KEY_BYTES_MAX)
-        return false;
-    switch (head % OPERATIONS) {
-    case REMOVE:
+        return STATUS_DATA_LOSS;
+    size_t operation = head % OPERATIONS;
+    if (operation == REMOVE) {
         state_remove (state, key);
-        return true;
-    case PUT:
-        if (!take_value (rows, &value))
-            return false;
-        state_put (state, key, value);
-        return true;
-    case PATCH:
-        if (!take_value (rows, &value) || !state_get (state, key, &old) || !apply_patch (old, value, patched, &len))
-            return false;
-        state_put (state, key, bytes_of (patched, len));
-        return true;
-    default:
-        return false;
+        return STATUS_OK;
     }
+    if (operation > PATCH || !take_value (rows, &value))
+        return STATUS_DATA_LOSS;
+    if (operation == PATCH)
+        return apply_patch (state, key, value, patched);
+    state_put (state, key, value);
+    return STATUS_OK;
 }
 
 enum status rows_apply (struct state *state, struct bytes rows, struct arena *arena)
 {
     uint8_t *patched = arena_alloc (arena, STATE_VALUE_BYTES_MAX);
     maitre_assert (patched != NULL);
-    while (rows.len > 0)
-        if (!apply_row (state, &rows, patched))
-            return STATUS_DATA_LOSS;
-    return STATUS_OK;
+    enum status status = STATUS_OK;
+    while (status == STATUS_OK && rows.len > 0)
+        status = apply_row (state, &rows, patched);
+    return status;
 }

@@ -23,8 +23,8 @@
 void rows_add_put (struct buffer *rows, struct state *before, struct bytes key, struct bytes value);
 void rows_add_remove (struct buffer *rows, struct bytes key);
 
-/* Writes the rows to the state. The arena needs STATE_VALUE_BYTES_MAX. DATA_LOSS: the rows are malformed, or a patch
- * does not fit the stored value; the rows before that one are written. */
+/* Writes the rows to the state. The arena needs STATE_VALUE_BYTES_MAX. DATA_LOSS: the rows are malformed.
+ * ABORTED: a patch is for another value than the stored one. The rows before that one are written. */
 WARN_UNUSED enum status rows_apply (struct state *state, struct bytes rows, struct arena *arena);
 
 #endif

@@ -117,9 +117,9 @@ static void test_machine_entry__a_patch_of_another_value_is_refused (void **stat
     value[5] = 1;
     rows_add_put (&written, &rows, key, bytes_of (value, sizeof value));
     state_put (&rows, key, bytes_of (value, sizeof value - 1));
-    assert_int_equal (apply (written_rows ()), STATUS_DATA_LOSS);
+    assert_int_equal (apply (written_rows ()), STATUS_ABORTED);
     state_remove (&rows, key);
-    assert_int_equal (apply (written_rows ()), STATUS_DATA_LOSS);
+    assert_int_equal (apply (written_rows ()), STATUS_ABORTED);
 }
 
 static void test_machine_entry__corrupt_rows_are_refused_or_stay_in_bounds (void **state)
@@ -135,7 +135,7 @@ static void test_machine_entry__corrupt_rows_are_refused_or_stay_in_bounds (void
         for (unsigned i = 0; i <= UINT8_MAX; i++) { /* the last one restores the byte */
             written.data[at]++;
             state_put (&rows, key, bytes_of (old, sizeof old));
-            refused += apply (written_rows ()) == STATUS_DATA_LOSS;
+            refused += apply (written_rows ()) != STATUS_OK;
         }
     }
     assert_true (refused > written.len * 100);

@@ -216,6 +216,31 @@ static void test_shard_rows__a_command_whose_leader_dies_between_its_parts_has_n
     }
 }
 
+static void allow_failures (struct shard_world *unused, uint32_t node, enum shard_stage stage)
+{
+    (void) unused;
+    (void) node;
+    (void) stage;
+}
+
+static void test_shard_rows__a_patch_that_does_not_fit_stalls_only_that_replica (void **state)
+{
+    (void) state;
+    begin (RULES_4, 0, 10);
+    uint32_t follower = leader % 3 + 1;
+    struct key key = key_entity (TABLE_COUNTER, &offer);
+    key_u32 (&key, 0);
+    (void) book (leader, 5);
+    shard_world_settle (w);
+    state_map_remove (&w->nodes[follower].map, key_of (&key));
+    w->on_probe = allow_failures;
+    assert_int_equal (shard_world_wait (w, book (leader, 5))->status, STATUS_OK);
+    shard_world_run (w, 500);
+    assert_false (w->nodes[follower].fatal);
+    assert_string_equal (
+        shard_world_status (w, follower).stalled_cause.check, "a stored row differs from the leader's");
+}
+
 static void test_shard_rows__too_many_rows_are_refused_before_the_log (void **state)
 {
     (void) state;
@@ -237,6 +262,7 @@ int main (void)
         cmocka_unit_test_teardown (test_shard_rows__what_follows_a_proposed_rise_is_rows, tear_down),
         cmocka_unit_test_teardown (
             test_shard_rows__a_command_whose_leader_dies_between_its_parts_has_no_effect, tear_down),
+        cmocka_unit_test_teardown (test_shard_rows__a_patch_that_does_not_fit_stalls_only_that_replica, tear_down),
         cmocka_unit_test_teardown (test_shard_rows__too_many_rows_are_refused_before_the_log, tear_down),
     };
     return cmocka_run_group_tests (tests, NULL, NULL);
