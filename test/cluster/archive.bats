@@ -307,3 +307,34 @@ is_whole() {
   BIN=$BIN ROOT=$ROOT CLUSTER=$CLUSTER PORT=$PORT ARCHIVE=$ARCHIVE \
     node --test --test-reporter=tap "$BATS_TEST_DIRNAME/cards/rewind.mjs" 3>&-
 }
+
+@test "an archive that spans the upgrade to version 4 restores a time before it and a time after it" {
+  cluster_held_at 54544b7
+  archiver_start
+  room=$(new_offer "$(provider_in 1)") band=$(new_offer "$(provider_in 2)")
+  until_true 30 listed '.periods[0]'
+  early=$(ask reservation reserve create "$room:1" "$band:1" --mode book)
+  same 3 "$(ask cluster_version cluster status)"
+  before=$(next_second)
+  maitre cluster upgrade --finish
+  until_true 30 maitre cluster upgrade --check
+  call reserve cancel "$early"
+  late=$(ask reservation reserve create "$room:2" "$band:2" --mode book)
+  after=$(next_second)
+  call reserve cancel "$late"
+  archived_now
+  archiver_stop
+  call snapshot rewind "$ARCHIVE" --until "$(iso "$before")" --to before |
+    expect '.left_out == {"reserve.Cancel": 2, "reserve.Create": 1}'
+  call snapshot rewind "$ARCHIVE" --until "$(iso "$after")" --to after | expect '.left_out == {"reserve.Cancel": 1}'
+
+  restored before 1
+  same confirmed "$(state_of "$early")"
+  refused 3 NO_RESERVATION reserve get "$late"
+  maitre cluster reconcile
+  restored after 1
+  same cancelled "$(state_of "$early")"
+  same confirmed "$(state_of "$late")"
+  refused 4 SOLD_OUT reserve create "$band:2" --mode book
+  maitre cluster reconcile
+}

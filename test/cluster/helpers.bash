@@ -42,6 +42,25 @@ cluster_files() {
   maitred create-cluster --dir "$CLUSTER" --nodes "$1" --port "$PORT" --shards "$2" "${@:3}" >/dev/null
 }
 
+# cluster_held_at RELEASE: the folders of that release in test/compat, which stay at its cluster version. Their hold is
+# copied from a new cluster.
+cluster_held_at() {
+  local node
+  cluster_new 1
+  maitre cluster upgrade --hold
+  cp "$CLUSTER/data-1/files/upgrade" "$BATS_TEST_TMPDIR"
+  cluster_end
+  PORT=$(port_base 3)
+  CLUSTER=$BATS_TEST_TMPDIR/old
+  mkdir "$CLUSTER"
+  tar -C "$CLUSTER" -xJf "$ROOT/test/compat/$1/cluster.tar.xz"
+  rm "$CLUSTER/cluster.public" # the addresses change, so the signature of cluster.client no longer fits
+  NEW=$PORT perl -pi -e 's/:27(\d{3})\b/":" . ($ENV{NEW} + $1)/ge' "$CLUSTER"/{nodes.conf,cluster.client,node-*.conf}
+  for node in 1 2 3; do cp "$BATS_TEST_TMPDIR/upgrade" "$CLUSTER/data-$node/files"; done
+  cluster up
+  cluster_use
+}
+
 cluster_use() {
   MAITRE_CLUSTER=$CLUSTER/cluster.client
   MAITRE_TOKEN=$(cat "$CLUSTER/admin.token")

@@ -19,26 +19,8 @@ upgrade() {
   matches '*old*' "$(printf '%s' "$output" | json clients)"
 }
 
-# The folders of release 1543444 stay at version 2 with a hold, which is copied from a new cluster.
-cluster_at_version_2() {
-  local node
-  cluster_new 1
-  maitre cluster upgrade --hold
-  cp "$CLUSTER/data-1/files/upgrade" "$BATS_TEST_TMPDIR"
-  cluster_end
-  PORT=$(port_base 3)
-  CLUSTER=$BATS_TEST_TMPDIR/old
-  mkdir "$CLUSTER"
-  tar -C "$CLUSTER" -xJf "$ROOT/test/compat/1543444/cluster.tar.xz"
-  rm "$CLUSTER/cluster.public" # the addresses change, so the signature of cluster.client no longer fits
-  NEW=$PORT perl -pi -e 's/:27(\d{3})\b/":" . ($ENV{NEW} + $1)/ge' "$CLUSTER"/{nodes.conf,cluster.client,node-*.conf}
-  for node in 1 2 3; do cp "$BATS_TEST_TMPDIR/upgrade" "$CLUSTER/data-$node/files"; done
-  cluster up
-  cluster_use
-}
-
 @test "before cluster version 3, a worker gets the lease without naming its machine, and the status is healthy" {
-  cluster_at_version_2
+  cluster_held_at 1543444
   echo '--lease 1000' >"$CLUSTER/worker.conf"
   cluster up
   until_true 10 grep -q 'this worker works' "$CLUSTER/worker.log"
@@ -49,7 +31,7 @@ cluster_at_version_2() {
 # A node of the previous release would stop at such an entry, even though the request was refused.
 @test "before cluster version 3, a request with a newer value of an enumeration stays out of the log" {
   local id
-  cluster_at_version_2
+  cluster_held_at 1543444
   id=$(new_provider restaurant Halfway)
   run maitre hook put "$id" https://unlogged.example/hook --kinds sold
   matches '*UPGRADE_PENDING*' "$output"
@@ -62,7 +44,7 @@ cluster_at_version_2() {
 
 @test "before cluster version 3, --for names the guest in the note, and commands find the name" {
   local offer dish id
-  cluster_at_version_2
+  cluster_held_at 1543444
   export MAITRE_PROVIDER=Halfway
   id=$(new_provider restaurant Halfway)
   offer=$(new_offer "$id")

@@ -15,10 +15,12 @@ static struct principal alice, bob, node;
 static uint8_t memory[4 * 1024 * 1024];
 static struct arena arena;
 
+static uint64_t founding_version = RULES_NEWEST; /* of both shards, at the next setup */
+
 static inline struct id sell (struct world *world, uint32_t shard)
 {
     struct principal admin = world_admin ();
-    world_init (world);
+    world_init_under (world, founding_version);
     world->config.shard = shard;
     world->serial = shard * 1000; /* the same chance twice would be the same id */
     world->hash = placement_hash_group (world_group (shard));

@@ -144,6 +144,16 @@ static void idle (uint64_t ms)
     rig_round ();
 }
 
+static struct world *rises_first; /* NULL: both shards have the newest version from the start */
+
+static void rise (struct world *world)
+{
+    uint8_t command[32];
+    size_t len = 0;
+    assert_int_equal (services_encode_raise (RULES_4, command, sizeof command, &len), STATUS_OK);
+    rig_apply (world, bytes_of (command, len));
+}
+
 static void check_every_moment (struct world *ahead, uint64_t skew_ms)
 {
     ahead->now_ms += skew_ms;
@@ -151,9 +161,13 @@ static void check_every_moment (struct world *ahead, uint64_t skew_ms)
     rig_backup ();
     uint64_t first_ms = ahead->now_ms, rolled_back = 0;
     idle (skew_ms);
+    if (rises_first != NULL)
+        rise (rises_first);
     book ();
     rig_wait (skew_ms); /* so that some moment has the booking without the payment */
     pay ();
+    if (rises_first != NULL)
+        rise (rises_first == w ? o : w);
     uint64_t cancel_ms = w->now_ms;
     cancel ();
     uint64_t last_ms = ahead->now_ms;
@@ -177,6 +191,19 @@ static void test_rewind__every_moment_is_whole_with_equal_clocks (void **state)
 {
     (void) state;
     check_every_moment (w, 0);
+}
+
+static void test_rewind__every_moment_is_whole_between_two_rises (void **state)
+{
+    founding_version = RULES_3;
+    for (unsigned i = 0; i < 4; i++) {
+        close_rig (state);
+        open_rig (state);
+        rises_first = i % 2 == 0 ? w : o;
+        check_every_moment (i < 2 ? w : o, 45);
+    }
+    founding_version = RULES_NEWEST;
+    rises_first = NULL;
 }
 
 static void test_rewind__every_moment_is_whole_if_the_coordinator_is_ahead (void **state)
@@ -390,6 +417,7 @@ int main (void)
         TEST (every_moment_is_whole_with_equal_clocks),
         TEST (every_moment_is_whole_if_the_coordinator_is_ahead),
         TEST (every_moment_is_whole_if_the_other_shard_is_ahead),
+        TEST (every_moment_is_whole_between_two_rises),
         TEST (lists_what_it_leaves_out_and_refuses_other_times),
         TEST (a_torn_end_loses_only_its_record),
         TEST (corruption_and_a_missing_file_end_the_period),
