@@ -1,5 +1,7 @@
 #include "node/machine/entry.h"
 
+#include <lz4.h>
+
 #include "node/services/base/keys.h"
 #include "schemas/generated/log.h"
 
@@ -16,19 +18,34 @@ static struct key part_key (uint64_t number)
 
 static size_t add_entry (const struct log_entry *entry, struct buffer *out)
 {
-    size_t len = 0, size = HEADER_BYTES_MAX + entry->rows.len + entry->causes_count * LOG_CAUSE_ENCODED_MAX +
-                           entry->tasks_done_count * (1 + ID_SIZE);
-    enum status status = codec_encode (&log_entry_type, entry, buffer_reserve (out, size), size, &len);
+    size_t len = 0;
+    enum status status = codec_encode (&log_entry_type, entry, out->data + out->len, out->size - out->len, &len);
     maitre_assert (status == STATUS_OK);
     out->len += len;
     return len;
+}
+
+/* Compresses the rows into `out`, and makes room for their entries behind them, so that nothing moves afterwards. */
+static struct bytes compress (const struct log_entry *header, struct bytes rows, size_t part_bytes, struct buffer *out)
+{
+    maitre_assert (rows.len <= COMMAND_ROWS_BYTES_MAX);
+    int bound = LZ4_compressBound ((int) rows.len);
+    int len = LZ4_compress_default (
+        (const char *) rows.data, (char *) buffer_reserve (out, (size_t) bound), (int) rows.len, bound);
+    maitre_assert (len > 0);
+    out->len = (size_t) len;
+    (void) buffer_reserve (out, out->len + (out->len / part_bytes + 1) * HEADER_BYTES_MAX +
+                                    header->causes_count * LOG_CAUSE_ENCODED_MAX +
+                                    header->tasks_done_count * (1 + ID_SIZE));
+    return bytes_of (out->data, out->len);
 }
 
 size_t entry_encode (const struct log_entry *header, struct bytes rows, size_t part_bytes, struct buffer *out,
     struct arena *arena, struct bytes **payloads)
 {
     maitre_assert (out->len == 0 && part_bytes > 0 && part_bytes <= ENTRY_ROWS_BYTES_MAX);
-    size_t parts = rows.len == 0 ? 0 : (rows.len - 1) / part_bytes;
+    struct bytes left = compress (header, rows, part_bytes, out);
+    size_t parts = (left.len - 1) / part_bytes;
     struct bytes *list = arena_alloc (arena, (parts + 1) * sizeof *list);
     maitre_assert (list != NULL);
     for (size_t i = 0; i <= parts; i++) {
@@ -40,13 +57,13 @@ size_t entry_encode (const struct log_entry *header, struct bytes rows, size_t p
         entry.index = header->index + i;
         entry.has_part = i > 0;
         entry.part = i;
-        entry.rows = i < parts ? bytes_of (rows.data, part_bytes) : rows;
-        if (i < parts)
-            rows = bytes_of (rows.data + part_bytes, rows.len - part_bytes);
+        entry.has_rows_bytes = i == parts;
+        entry.rows_bytes = rows.len;
+        entry.rows = bytes_of (left.data, i < parts ? part_bytes : left.len);
+        left = bytes_of (left.data + entry.rows.len, left.len - entry.rows.len);
+        list[i].data = out->data + out->len;
         list[i].len = add_entry (&entry, out);
     }
-    for (size_t i = 0, at = 0; i <= parts; at += list[i++].len) /* the buffer moves while it grows */
-        list[i].data = out->data + at;
     *payloads = list;
     return parts + 1;
 }
@@ -70,12 +87,27 @@ static bool take_parts (struct state *state, uint64_t count, struct buffer *rows
     struct bytes part;
     for (uint64_t number = 0; number < count; number++) {
         struct key key = part_key (number);
-        if (!state_get (state, key_of (&key), &part) || rows->len > COMMAND_ROWS_BYTES_MAX)
+        if (!state_get (state, key_of (&key), &part) || rows->len > 2 * COMMAND_ROWS_BYTES_MAX)
             return false;
         buffer_append (rows, part);
         state_remove (state, key_of (&key));
     }
     return true;
+}
+
+static enum status apply_rows (
+    struct state *state, const struct log_entry *last, struct arena *arena, struct buffer *spare)
+{
+    buffer_clear (spare);
+    if (last->rows_bytes > COMMAND_ROWS_BYTES_MAX || !take_parts (state, last->part, spare))
+        return STATUS_DATA_LOSS;
+    buffer_append (spare, last->rows);
+    uint8_t *rows = buffer_reserve (spare, last->rows_bytes);
+    int len = LZ4_decompress_safe ((const char *) spare->data, (char *) rows, (int) spare->len, (int) last->rows_bytes);
+    enum status status =
+        len == (int) last->rows_bytes ? rows_apply (state, bytes_of (rows, last->rows_bytes), arena) : STATUS_DATA_LOSS;
+    buffer_clear (spare);
+    return status;
 }
 
 enum status entry_apply (struct state *state, const struct committed_entry *entry, uint64_t known, struct arena *arena,
@@ -95,13 +127,5 @@ enum status entry_apply (struct state *state, const struct committed_entry *entr
     }
     *effects = (struct entry_effects){.news = read.news, .pays = read.pays, .stamped = read.time_ms != 0};
     effects->compares = read.kind == LOG_KIND_COMPARE;
-    if (!read.has_part)
-        return rows_apply (state, read.rows, arena);
-    buffer_clear (spare);
-    if (!take_parts (state, read.part, spare))
-        return STATUS_DATA_LOSS;
-    buffer_append (spare, read.rows);
-    enum status status = rows_apply (state, bytes_of (spare->data, spare->len), arena);
-    buffer_clear (spare);
-    return status;
+    return apply_rows (state, &read, arena, spare);
 }

@@ -2,9 +2,9 @@
  *
  * Module: node/machine, pure. The format is log-entry in schemas/log.cddl.
  *
- * Rows that exceed one entry are cut into parts, which the leader proposes together. A replica stores each part as a row
- * of TABLE_ENTRY_PART and writes all rows at the last entry. Snapshots, restarts and archives can therefore end at any
- * entry, and a command still takes effect at one index or not at all.
+ * The rows repeat the same few ids, so they are compressed. If they exceed one entry they are cut into parts, which the
+ * leader proposes together. A replica stores each part as a row of TABLE_ENTRY_PART and writes all rows at the last entry.
+ * Snapshots, restarts and archives can therefore end at any entry, and a command takes effect at one index or not at all.
  *
  * Invariants
  *   1. An entry applies only at the index and term for which its leader made it.
@@ -37,7 +37,7 @@ struct entry_effects {
  * body instead. False if it does not decode. */
 bool entry_describe (struct bytes payload, struct arena *arena, struct log_entry *entry);
 
-/* Encodes the entries of one command into `out`, with at most `part_bytes` of rows in each, and returns their number.
+/* Encodes the entries of one command into `out`, with at most `part_bytes` of compressed rows in each, and returns their number.
  * `header` is from entry_describe, with the index of the first entry, the term and the effects. *payloads is in the
  * arena. */
 size_t entry_encode (const struct log_entry *header, struct bytes rows, size_t part_bytes, struct buffer *out,

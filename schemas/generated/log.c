@@ -196,11 +196,17 @@ static const struct codec_field log_entry_fields[] = {
      .optional = true, .has_offset = offsetof (struct log_entry, has_pays),
      .rules = 4,
      .min = UINT64_C (0), .max = UINT64_C (1)},
+    {.name = "rows_bytes", .key = 21, .kind = CODEC_UINT,
+     .expected = "must be an unsigned integer",
+     .offset = offsetof (struct log_entry, rows_bytes), .element_size = sizeof (uint64_t),
+     .optional = true, .has_offset = offsetof (struct log_entry, has_rows_bytes),
+     .rules = 4,
+     .min = UINT64_C (0), .max = UINT64_C (18446744073709551615)},
 };
 const struct codec_type log_entry_type = {
     .name = "log_entry",
     .fields = log_entry_fields,
-    .field_count = 20,
+    .field_count = 21,
     .size = sizeof (struct log_entry),
     .depth = 2,
     .rules = 4,

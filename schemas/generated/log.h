@@ -75,7 +75,7 @@ struct log_entry {
     bool has_term;
     uint64_t term;
     bool has_rows;
-    struct bytes rows; /* node/machine/rows.h */
+    struct bytes rows; /* node/machine/rows.h. Those of all parts together are one LZ4 block */
     bool has_part;
     uint64_t part; /* how many entries of the kind part have the earlier rows of this command */
     bool has_object;
@@ -92,10 +92,12 @@ struct log_entry {
     bool news; /* the leader has other shards to notify */
     bool has_pays;
     bool pays; /* the leader has a step of a payment to carry out */
+    bool has_rows_bytes;
+    uint64_t rows_bytes; /* the length of the command's rows before compression; absent in a part */
 };
 #define LOG_ENTRY_CAUSES_COUNT_MAX 64
 #define LOG_ENTRY_TASKS_DONE_COUNT_MAX 100
-#define LOG_ENTRY_ENCODED_MAX 660354
+#define LOG_ENTRY_ENCODED_MAX 660364
 #define LOG_ENTRY_ARENA_MAX (UINT64_C (0) \
     + 64 * sizeof (struct log_cause) + ARENA_ALIGNMENT \
     + 100 * sizeof (struct id) + ARENA_ALIGNMENT)

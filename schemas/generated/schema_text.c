@@ -1932,6 +1932,7 @@ const char schema_text[] =
     "  ? &(card: 18) => bool .feature \"rules-4\",\n"
     "  ? &(news: 19) => bool .feature \"rules-4\",\n"
     "  ? &(pays: 20) => bool .feature \"rules-4\",\n"
+    "  ? &(rows_bytes: 21) => uint .feature \"rules-4\",\n"
     "}\n"
     "request-record = {\n"
     "  &(status: 1) => 0..16,\n"

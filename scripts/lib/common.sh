@@ -31,11 +31,11 @@ has_header() {
 package_provided() {
   local -A package_header=([libc6-dev]=stdio.h [libzmq3-dev]=zmq.h [libczmq-dev]=czmq.h [libcbor-dev]=cbor.h [librocksdb-dev]=rocksdb/c.h
     [libical-dev]=libical/ical.h [libidn2-dev]=idn2.h [libsodium-dev]=sodium.h [libmimalloc-dev]=mimalloc.h [libmicrohttpd-dev]=microhttpd.h [libcurl4-gnutls-dev]=curl/curl.h
-    [libgnutls28-dev]=gnutls/gnutls.h [libjansson-dev]=jansson.h [libcsv-dev]=csv.h [libzip-dev]=zip.h [libexpat1-dev]=expat.h [libutf8proc-dev]=utf8proc.h [zlib1g-dev]=zlib.h [libcmocka-dev]=cmocka.h)
+    [libgnutls28-dev]=gnutls/gnutls.h [libjansson-dev]=jansson.h [liblz4-dev]=lz4.h [libcsv-dev]=csv.h [libzip-dev]=zip.h [libexpat1-dev]=expat.h [libutf8proc-dev]=utf8proc.h [zlib1g-dev]=zlib.h [libcmocka-dev]=cmocka.h)
   local -A package_program=([ninja-build]=ninja [libclang-rt-14-dev]=clang [libcap2-bin]=capsh [procps]=ps [xz-utils]=xz [nodejs]=node
     [iproute2]=ip [dpkg-dev]=dpkg-shlibdeps [systemd]=systemctl)
   case $1 in
-    libsnappy-dev|liblz4-dev|libzstd-dev|libbz2-dev|libgflags-dev) ;; # only for linking Debian's static RocksDB
+    libsnappy-dev|libzstd-dev|libbz2-dev|libgflags-dev) ;; # only for linking Debian's static RocksDB
     python3-*) python3 -c "import ${1#python3-}" 2>/dev/null ;;
     pyflakes3) command -v pyflakes3 || command -v pyflakes ;;
     *) if [ -n "${package_header[$1]:-}" ]; then has_header "${package_header[$1]}"; else command -v "${package_program[$1]:-$1}"; fi ;;

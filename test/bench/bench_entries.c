@@ -59,7 +59,7 @@ static void measure (bool named)
         struct bytes command = booking_command (w, &offer, i);
         logged_entries_of_command (&logged, &w->config, &w->state, command, w->index + 1, 1, ENTRY_ROWS_BYTES_MAX);
         command_bytes += command.len;
-        entry_bytes += logged.memory.len;
+        entry_bytes += logged.payloads[0].len;
         logged_entries_close (&logged);
         enum status status = world_apply_payload (w, command);
         maitre_assert (status == STATUS_OK && w->reply.status == STATUS_OK);

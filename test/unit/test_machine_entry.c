@@ -159,10 +159,24 @@ static void test_machine_entry__applies_only_at_its_own_index_and_term (void **s
     logged_entries_close (&logged);
 }
 
+static void test_machine_entry__a_corrupt_block_is_refused (void **state)
+{
+    (void) state;
+    struct logged_entries logged;
+    rows_add_put (&written, &rows, key, BYTES_LITERAL ("new"));
+    encode (&logged, ENTRY_ROWS_BYTES_MAX);
+    logged.memory.data[logged.memory.len - 1]++; /* rows_bytes */
+    assert_int_equal (logged_entries_apply (&logged, 0, &rows), STATUS_DATA_LOSS);
+    assert_false (has_value (BYTES_LITERAL ("new")));
+    logged_entries_close (&logged);
+}
+
 static void test_machine_entry__parts_take_effect_with_the_last_one (void **state)
 {
     (void) state;
     static uint8_t value[STATE_VALUE_BYTES_MAX];
+    for (size_t i = 0; i < sizeof value; i++)
+        value[i] = (uint8_t) below (256); /* so that it does not compress */
     struct logged_entries logged;
     struct bytes found;
     struct key part = key_table (TABLE_ENTRY_PART);
@@ -218,6 +232,7 @@ int main (void)
         cmocka_unit_test_setup_teardown (
             test_machine_entry__corrupt_rows_are_refused_or_stay_in_bounds, set_up, tear_down),
         cmocka_unit_test_setup_teardown (test_machine_entry__applies_only_at_its_own_index_and_term, set_up, tear_down),
+        cmocka_unit_test_setup_teardown (test_machine_entry__a_corrupt_block_is_refused, set_up, tear_down),
         cmocka_unit_test_setup_teardown (test_machine_entry__parts_take_effect_with_the_last_one, set_up, tear_down),
         cmocka_unit_test_setup_teardown (test_machine_entry__each_version_accepts_only_its_own_form, set_up, tear_down),
     };

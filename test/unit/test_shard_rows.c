@@ -230,13 +230,14 @@ static void test_shard_rows__a_patch_that_does_not_fit_stalls_only_that_replica 
     uint32_t follower = leader % 3 + 1;
     struct key key = key_entity (TABLE_COUNTER, &offer);
     key_u32 (&key, 0);
-    (void) book (leader, 5);
+    (void) book (leader, 30);
     shard_world_settle (w);
     state_map_remove (&w->nodes[follower].map, key_of (&key));
     w->on_probe = allow_failures;
-    assert_int_equal (shard_world_wait (w, book (leader, 5))->status, STATUS_OK);
+    assert_int_equal (shard_world_wait (w, book (leader, 30))->status, STATUS_OK);
     shard_world_run (w, 500);
     assert_false (w->nodes[follower].fatal);
+    assert_int_not_equal (shard_world_status (w, follower).stalled_index, 0);
     assert_string_equal (
         shard_world_status (w, follower).stalled_cause.check, "a stored row differs from the leader's");
 }
