@@ -12,7 +12,8 @@
  *   catalog.SetShortName,         the steps in node/services/short_name/short_name.h. The write always gets its
  *   catalog.ReleaseShortName      name_fence from here, whatever the client sent
  *   catalog.OpenProvider          the operator's policy lets this account open a business: node/services/signup/signup.h
- *   calendar.Add, calendar.Export the account or API key behind a staff calendar: lookups_calendar.c
+ *   calendar.Export,              the account or API key of the link's maker: lookups_link.c
+ *   catalog.CheckLink
  */
 #include <stdlib.h>
 #include <string.h>
@@ -178,13 +179,13 @@ static void deletion_answered (
 }
 
 /* A request that is malformed gets no questions: its shard refuses it. */
-static void add_questions (struct lookup *lookup, struct call *call, struct bytes body, struct core *core)
+static void add_questions (struct lookup *lookup, const struct call *call, struct bytes body, struct core *core)
 {
     struct arena *arena = &core->arena;
     union {
         struct create_api_key_request key;
         struct delete_user_request deletion;
-        struct calendar_add_request calendar;
+        struct check_link_request link;
         struct calendar_export_request export;
         struct add_members_request members;
         struct start_conversation_request start;
@@ -206,9 +207,9 @@ static void add_questions (struct lookup *lookup, struct call *call, struct byte
         add_login (lookup, true, request.deletion.login);
         lookup->check = CHECK_DELETION;
         break;
-    case METHOD_NUMBER_CALENDAR_ADD:
+    case METHOD_NUMBER_CATALOG_CHECK_LINK:
     case METHOD_NUMBER_CALENDAR_EXPORT:
-        lookups_calendar_begin (lookup, call, &request);
+        lookups_link_begin (lookup, call, &request);
         break;
     case METHOD_NUMBER_CATALOG_SET_SHORT_NAME:
         add_short_name (lookup, request.set_name.provider, request.set_name.short_name, false);
@@ -259,8 +260,8 @@ static bool needs_lookup (const struct calls *calls, const struct call *call)
         return (caller->roles & ROLE_ADMIN) != 0 && calls->core->rules >= RULES_2;
     case METHOD_NUMBER_AUTH_DELETE_USER:
         return (caller->roles & ROLE_ADMIN) != 0 && calls->core->rules >= RULES_3;
-    case METHOD_NUMBER_CALENDAR_ADD:
-        return (caller->roles & (ROLE_OPERATOR | ROLE_ADMIN)) != 0;
+    case METHOD_NUMBER_CATALOG_CHECK_LINK:
+        return caller->kind != PRINCIPAL_KIND_ANONYMOUS;
     case METHOD_NUMBER_CALENDAR_EXPORT:
     case METHOD_NUMBER_CATALOG_SET_SHORT_NAME:
     case METHOD_NUMBER_CATALOG_RELEASE_SHORT_NAME:
@@ -363,8 +364,8 @@ static void answered (void *asker, struct call *own, const struct route_answer *
         deletion_answered (calls, lookup, call, answer);
         return;
     }
-    if (call != NULL && lookup->check == CHECK_CALENDAR) {
-        lookups_calendar_answered (calls, lookup, call, answer);
+    if (call != NULL && lookup->check == CHECK_LINK) {
+        lookups_link_answered (calls, lookup, call, answer);
         return;
     }
     bool exists = answer->status == STATUS_OK;

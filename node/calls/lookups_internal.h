@@ -1,8 +1,9 @@
-/* A call that waits for answers from other shards. Internal to lookups.c and lookups_calendar.c. */
+/* A call that waits for answers from other shards. Internal to lookups.c and lookups_link.c. */
 #ifndef MAITRED_NODE_CALLS_LOOKUPS_INTERNAL_H
 #define MAITRED_NODE_CALLS_LOOKUPS_INTERNAL_H
 
 #include "node/calls/calls.h"
+#include "schemas/generated/link.h"
 #include "schemas/generated/members.h"
 #include "schemas/generated/person.h"
 
@@ -17,7 +18,7 @@ enum check {
     CHECK_SHORT_NAME,
     CHECK_SIGNUP,
     CHECK_DELETION,
-    CHECK_CALENDAR
+    CHECK_LINK
 };
 
 struct question {
@@ -34,8 +35,8 @@ struct lookup {
     bool waiting;
     size_t asked, count;
     struct question questions[QUESTIONS_MAX];
-    uint64_t name_fence; /* from the answer to SHORT_NAME_PREPARE */
-    struct id member;    /* of CHECK_CALENDAR */
+    uint64_t name_fence;     /* from the answer to SHORT_NAME_PREPARE */
+    struct link_maker maker; /* of CHECK_LINK */
     size_t login_users_count;
     struct id login_users[QUESTIONS_MAX]; /* from the answers to CHECK_LOGINS */
     size_t profile_len;                   /* of the answer to CHECK_PROFILE; 0: none came */
@@ -58,9 +59,9 @@ static inline void add_question (struct lookup *lookup, uint32_t method, uint32_
     maitre_assert (status == STATUS_OK);
 }
 
-/* lookups_calendar.c. Each adds the next question, if there is one. */
-void lookups_calendar_begin (struct lookup *lookup, struct call *call, const void *request);
-void lookups_calendar_answered (
+/* lookups_link.c. Each adds the next question, if there is one. */
+void lookups_link_begin (struct lookup *lookup, const struct call *call, const void *request);
+void lookups_link_answered (
     struct calls *calls, struct lookup *lookup, struct call *call, const struct route_answer *answer);
 
 #endif

@@ -15,7 +15,8 @@
 #define RULES_3 3
 
 /* Release 0.4.0:
- *   - the log holds the rows that the leader's command wrote (node/machine/entry.h) */
+ *   - the log holds the rows that the leader's command wrote (node/machine/entry.h)
+ *   - webhooks and calendars store their maker (base/link.h) */
 #define RULES_4 4
 
 #define RULES_NEWEST RULES_4

@@ -54,9 +54,6 @@ bool services_read_writes (const struct method *method);
 struct id services_provider_of (
     struct state *state, const struct method *method, struct bytes body, struct arena *arena);
 
-/* Whether a provider's member with this role may see its bookings. */
-bool services_role_sees_bookings (uint64_t role);
-
 /* What an event concerns: the changed thing, its customer, its providers. */
 #define SERVICES_EVENT_IDS_MAX 34
 struct services_event {

@@ -193,11 +193,11 @@ static char *with_dates (struct run *run, const struct maitred_task *task)
     return text;
 }
 
-static enum task_end disable (struct run *run, const struct maitred_hook *hook)
+static enum task_end disable (struct run *run, const struct maitred_hook *hook, const char *cause)
 {
     struct maitred_disable_hook_request request = {.hook = hook->hook, .url = hook->url};
     enum maitre_status status = maitred_hook_disable (run->client, &request, NULL, NULL);
-    run_say (run, "it answered with status 410%s", status == MAITRE_OK ? ", so the webhook is disabled" : "");
+    run_say (run, "%s%s", cause, status == MAITRE_OK ? ", so the webhook is disabled" : "");
     /* Before cluster version 3 a webhook cannot be disabled. */
     return status == MAITRE_OK || status == MAITRE_UNIMPLEMENTED ? TASK_DEAD : TASK_AGAIN;
 }
@@ -227,10 +227,23 @@ static enum task_end tell (struct run *run, const struct maitred_task *task, con
     if (answer.code >= 200 && answer.code < 300)
         return TASK_DONE;
     if (answer.code == HTTP_GONE)
-        return disable (run, hook);
+        return disable (run, hook, "it answered with status 410");
     run_say (run, "it answered with status %ld", answer.code);
     run->later_ms =
         1000 * (uint32_t) (answer.retry_after_s < RETRY_AFTER_S_MAX ? answer.retry_after_s : RETRY_AFTER_S_MAX);
+    return TASK_AGAIN;
+}
+
+static enum task_end deliver (struct run *run, const struct maitred_task *task, const struct maitred_hook *hook)
+{
+    struct maitred_check_link_request request = {.link = hook->hook};
+    enum maitre_status status =
+        hook->maker != NULL ? maitred_catalog_check_link (run->client, &request, NULL, NULL) : MAITRE_OK;
+    if (status == MAITRE_OK)
+        return tell (run, task, hook);
+    if (status == MAITRE_NOT_FOUND)
+        return disable (run, hook, "its maker has lost the right to it");
+    run_say (run, "%s", maitre_error (run->client)->message);
     return TASK_AGAIN;
 }
 
@@ -248,7 +261,7 @@ enum task_end webhook_run (struct run *run, const struct maitred_task *task)
     if (body != NULL) {
         struct maitred_task dated = *task;
         dated.data = (struct maitre_bytes){body, strlen (body)};
-        end = tell (run, &dated, hook);
+        end = deliver (run, &dated, hook);
     }
     free (body);
     free (hooks);

@@ -3,6 +3,7 @@
 #define MAITRED_SCHEMAS_GENERATED_CALENDAR_H
 
 #include "schemas/runtime/codec.h"
+#include "schemas/generated/link.h"
 
 #define CALENDAR_NAME_LEN_MAX 60
 #define CALENDAR_URL_LEN_MAX 1000
@@ -38,7 +39,7 @@ struct calendar {
     bool has_price_minor;
     uint64_t price_minor; /* the agreed price of one night in new bookings, in the offer's currency; default 0 */
     bool has_member;
-    struct id member; /* of a staff calendar: it works only while this member may see the bookings. Absent: the maker of the link is unknown, and it works until its key is replaced */
+    struct id member; /* of a staff calendar: it works only while this member may see the bookings */
     uint64_t created_ms;
     uint64_t revision; /* grows when the settings change or a fetch is requested */
     bool has_requested;
@@ -61,8 +62,10 @@ struct calendar {
     uint64_t failing_ms; /* since when every attempt has had an error */
     bool has_failure_mailed;
     bool failure_mailed; /* the provider was sent a mail about that */
+    bool has_maker;
+    struct link_maker maker; /* on whose rights the export works. Without this and `member`, it works until its key is replaced */
 };
-#define CALENDAR_ENCODED_MAX 1547
+#define CALENDAR_ENCODED_MAX 1581
 #define CALENDAR_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type calendar_type;
 
@@ -168,7 +171,7 @@ extern const struct codec_type calendar_request_type;
 struct calendar_reply {
     struct calendar calendar;
 };
-#define CALENDAR_REPLY_ENCODED_MAX 1549
+#define CALENDAR_REPLY_ENCODED_MAX 1583
 #define CALENDAR_REPLY_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type calendar_reply_type;
 
@@ -200,7 +203,7 @@ struct calendar_list_reply {
     struct bytes page_token;
 };
 #define CALENDAR_LIST_REPLY_CALENDARS_COUNT_MAX 1000
-#define CALENDAR_LIST_REPLY_ENCODED_MAX 1547609
+#define CALENDAR_LIST_REPLY_ENCODED_MAX 1581609
 #define CALENDAR_LIST_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1000 * sizeof (struct calendar) + ARENA_ALIGNMENT)
 extern const struct codec_type calendar_list_reply_type;

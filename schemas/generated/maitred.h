@@ -89,6 +89,7 @@ extern "C" {
 #define MAITRED_REASON_NO_TASK "NO_TASK"
 #define MAITRED_REASON_NO_HOOK "NO_HOOK"
 #define MAITRED_REASON_NO_CALENDAR "NO_CALENDAR"
+#define MAITRED_REASON_NO_LINK "NO_LINK"
 #define MAITRED_REASON_PAGE_TOO_LARGE "PAGE_TOO_LARGE"
 #define MAITRED_REASON_KEYS_FULL "KEYS_FULL"
 #define MAITRED_REASON_NO_MEMORY "NO_MEMORY"
@@ -1163,7 +1164,7 @@ struct maitred_member {
     struct maitre_id member; /* a user or an API key */
     enum maitred_member_role role;
     const char *login; /* optional; the login as it was given, for display */
-    uint64_t since_ms;
+    uint64_t since_ms; /* when they became a member, in any role */
     struct maitre_id added_by;
 };
 
@@ -5042,7 +5043,30 @@ struct maitred_put_hook_request {
     bool all_kinds; /* without `kinds`: the webhook gets all events again */
 };
 
-/* A webhook: a URL that receives a provider's events. Its maker is unknown, so it works until it is removed. */
+/* The right that a link came from: a membership of the provider, or the role operator or admin of an account or API key */
+enum maitred_link_right {
+    MAITRED_LINK_RIGHT_MEMBER = 1,
+    MAITRED_LINK_RIGHT_OPERATOR_ACCOUNT = 2,
+    MAITRED_LINK_RIGHT_OPERATOR_KEY = 3
+};
+static inline const char *maitred_link_right_name (enum maitred_link_right value)
+{
+    switch (value + 0LL) {
+    case 1: return "member";
+    case 2: return "operator_account";
+    case 3: return "operator_key";
+    default: return "unknown";
+    }
+}
+
+struct maitred_link_maker {
+    struct maitre_id who; /* the account or API key */
+    enum maitred_link_right right;
+    bool has_member_since_ms;
+    uint64_t member_since_ms; /* stored only: tells their membership from a later one */
+};
+
+/* A webhook: a URL that receives a provider's events. */
 struct maitred_hook {
     struct maitre_id hook;
     struct maitre_id provider;
@@ -5055,7 +5079,8 @@ struct maitred_hook {
     bool has_serial;
     uint64_t serial; /* the secret is derived from this and the id; absent: from the id alone */
     bool has_disabled_ms;
-    uint64_t disabled_ms; /* when its URL answered 410 Gone. It gets no events until it is saved again */
+    uint64_t disabled_ms; /* when its URL answered 410 Gone, or its maker was found to have lost the right to it. It gets no events until it is saved again */
+    const struct maitred_link_maker *maker; /* optional; who saved it last. Absent: unknown, so it works until it is removed */
 };
 
 struct maitred_put_hook_reply {
@@ -5355,7 +5380,7 @@ struct maitred_calendar {
     bool ignore_blocks; /* dates that the portal has only blocked stay on sale here */
     bool has_price_minor;
     uint64_t price_minor; /* the agreed price of one night in new bookings, in the offer's currency; default 0 */
-    struct maitre_id member; /* optional; of a staff calendar: it works only while this member may see the bookings. Absent: the maker of the link is unknown, and it works until its key is replaced */
+    struct maitre_id member; /* optional; of a staff calendar: it works only while this member may see the bookings */
     uint64_t created_ms;
     uint64_t revision; /* grows when the settings change or a fetch is requested */
     bool has_requested;
@@ -5377,6 +5402,7 @@ struct maitred_calendar {
     uint64_t failing_ms; /* since when every attempt has had an error */
     bool has_failure_mailed;
     bool failure_mailed; /* the provider was sent a mail about that */
+    const struct maitred_link_maker *maker; /* optional; on whose rights the export works. Without this and `member`, it works until its key is replaced */
 };
 
 struct maitred_calendar_reply {
@@ -6176,6 +6202,14 @@ struct maitred_replica_verdict_request {
 struct maitred_replica_verdict_reply {
     bool keeping; /* its rows are being saved */
     uint32_t kept_folder; /* optional; they are saved, and the replica has left service */
+};
+
+struct maitred_check_link_request {
+    struct maitre_id link; /* a webhook or a calendar */
+};
+
+struct maitred_check_link_reply {
+    const struct maitred_link_maker *maker; /* optional; absent: unknown, so the link works until it is replaced or removed */
 };
 
 /* Body of every reply whose status is not OK. */
@@ -9166,6 +9200,12 @@ MAITRE_FIELDS maitred_put_hook_request_fields[] = {
     {375, sizeof (bool), offsetof (struct maitred_put_hook_request, all_kinds), offsetof (struct maitred_put_hook_request, has_all_kinds), NULL},
 };
 MAITRE_LAYOUT maitred_put_hook_request_layout = {sizeof (struct maitred_put_hook_request), 5, maitred_put_hook_request_fields};
+MAITRE_FIELDS maitred_link_maker_fields[] = {
+    {1, sizeof (struct maitre_id), offsetof (struct maitred_link_maker, who), MAITRE_ALONE, NULL},
+    {2, sizeof (enum maitred_link_right), offsetof (struct maitred_link_maker, right), MAITRE_ALONE, NULL},
+    {3, sizeof (uint64_t), offsetof (struct maitred_link_maker, member_since_ms), offsetof (struct maitred_link_maker, has_member_since_ms), NULL},
+};
+MAITRE_LAYOUT maitred_link_maker_layout = {sizeof (struct maitred_link_maker), 3, maitred_link_maker_fields};
 MAITRE_FIELDS maitred_hook_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_hook, hook), MAITRE_ALONE, NULL},
     {2, sizeof (struct maitre_id), offsetof (struct maitred_hook, provider), MAITRE_ALONE, NULL},
@@ -9176,8 +9216,9 @@ MAITRE_FIELDS maitred_hook_fields[] = {
     {7, sizeof (const char *), offsetof (struct maitred_hook, former_secret), MAITRE_ALONE, NULL},
     {8, sizeof (uint64_t), offsetof (struct maitred_hook, serial), offsetof (struct maitred_hook, has_serial), NULL},
     {260, sizeof (uint64_t), offsetof (struct maitred_hook, disabled_ms), offsetof (struct maitred_hook, has_disabled_ms), NULL},
+    {401, sizeof (struct maitred_link_maker), offsetof (struct maitred_hook, maker), MAITRE_POINTER, &maitred_link_maker_layout},
 };
-MAITRE_LAYOUT maitred_hook_layout = {sizeof (struct maitred_hook), 9, maitred_hook_fields};
+MAITRE_LAYOUT maitred_hook_layout = {sizeof (struct maitred_hook), 10, maitred_hook_fields};
 MAITRE_FIELDS maitred_put_hook_reply_fields[] = {
     {1, sizeof (struct maitred_hook), offsetof (struct maitred_put_hook_reply, hook), MAITRE_ALONE, &maitred_hook_layout},
 };
@@ -9426,8 +9467,9 @@ MAITRE_FIELDS maitred_calendar_fields[] = {
     {21, sizeof (uint32_t), offsetof (struct maitred_calendar, unit_number), offsetof (struct maitred_calendar, has_unit_number), NULL},
     {22, sizeof (uint64_t), offsetof (struct maitred_calendar, failing_ms), offsetof (struct maitred_calendar, has_failing_ms), NULL},
     {23, sizeof (bool), offsetof (struct maitred_calendar, failure_mailed), offsetof (struct maitred_calendar, has_failure_mailed), NULL},
+    {24, sizeof (struct maitred_link_maker), offsetof (struct maitred_calendar, maker), MAITRE_POINTER, &maitred_link_maker_layout},
 };
-MAITRE_LAYOUT maitred_calendar_layout = {sizeof (struct maitred_calendar), 23, maitred_calendar_fields};
+MAITRE_LAYOUT maitred_calendar_layout = {sizeof (struct maitred_calendar), 24, maitred_calendar_fields};
 MAITRE_FIELDS maitred_calendar_reply_fields[] = {
     {1, sizeof (struct maitred_calendar), offsetof (struct maitred_calendar_reply, calendar), MAITRE_ALONE, &maitred_calendar_layout},
 };
@@ -10058,6 +10100,14 @@ MAITRE_FIELDS maitred_replica_verdict_reply_fields[] = {
     {2, sizeof (uint32_t), offsetof (struct maitred_replica_verdict_reply, kept_folder), MAITRE_ALONE, NULL},
 };
 MAITRE_LAYOUT maitred_replica_verdict_reply_layout = {sizeof (struct maitred_replica_verdict_reply), 2, maitred_replica_verdict_reply_fields};
+MAITRE_FIELDS maitred_check_link_request_fields[] = {
+    {1, sizeof (struct maitre_id), offsetof (struct maitred_check_link_request, link), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_check_link_request_layout = {sizeof (struct maitred_check_link_request), 1, maitred_check_link_request_fields};
+MAITRE_FIELDS maitred_check_link_reply_fields[] = {
+    {1, sizeof (struct maitred_link_maker), offsetof (struct maitred_check_link_reply, maker), MAITRE_POINTER, &maitred_link_maker_layout},
+};
+MAITRE_LAYOUT maitred_check_link_reply_layout = {sizeof (struct maitred_check_link_reply), 1, maitred_check_link_reply_fields};
 MAITRE_FIELDS maitred_refusal_fields[] = {
     {1, sizeof (const char *), offsetof (struct maitred_refusal, field), MAITRE_ALONE, NULL},
     {2, sizeof (struct maitre_id), offsetof (struct maitred_refusal, offer), MAITRE_ALONE, NULL},
@@ -10713,7 +10763,7 @@ MAITRED_LIST (maitred_tasks, "work.List", 1, maitred_work_list_request, maitred_
  * who: the provider's owner, operators; touches: a task that was given up */
 MAITRED_CALL (maitred_work_retry, "work.Retry", maitred_work_retry_request, maitred_work_retry_reply)
 
-/* who: operators, for maitre-worker; touches: a webhook whose URL is gone */
+/* who: operators, for maitre-worker; touches: a webhook whose URL or maker is gone */
 MAITRED_CALL (maitred_hook_disable, "hook.Disable", maitred_disable_hook_request, maitred_remove_hook_reply)
 
 /* who: operators, for maitre-worker; touches: reads the bookings whose reminder is due */
@@ -10993,6 +11043,10 @@ MAITRED_CALL (maitred_cluster_replica_hash, "cluster.ReplicaHash", maitred_repli
 
 /* who: nodes; touches: the node's condition, and a replica that differs */
 MAITRED_CALL (maitred_cluster_replica_verdict, "cluster.ReplicaVerdict", maitred_replica_verdict_request, maitred_replica_verdict_reply)
+
+/* Checks that the maker of a webhook or of a calendar's export still has the right to it. If not, the answer is NO_LINK.
+ * who: the provider's owner, operators; its desk for a calendar; touches: reads whether the link's maker still has the right to it */
+MAITRED_CALL (maitred_catalog_check_link, "catalog.CheckLink", maitred_check_link_request, maitred_check_link_reply)
 
 /* Why the last call that waited was refused, as far as its node said: more than maitre_error ()->refusal has room for.
  * In a callback give its reply, else NULL. On OK free () *refusal. NOT_FOUND: nothing was said. */

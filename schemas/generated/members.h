@@ -19,7 +19,7 @@ struct member {
     uint64_t role; /* enum member_role */
     bool has_login;
     struct bytes login; /* the login as it was given, for display */
-    uint64_t since_ms;
+    uint64_t since_ms; /* when they became a member, in any role */
     struct id added_by;
 };
 #define MEMBER_ENCODED_MAX 134

@@ -677,6 +677,9 @@ const struct method methods[METHOD_COUNT] = {
     {.name = "cluster.ReplicaVerdict", .number = 282, .class = METHOD_LOCAL,
      .request = &replica_verdict_request_type, .reply = &replica_verdict_reply_type,
      .route = ROUTE_NONE, .route_path = "", .route_steps_count = 0, .rules = 4},
+    {.name = "catalog.CheckLink", .number = 283, .class = METHOD_READ,
+     .request = &check_link_request_type, .reply = &check_link_reply_type,
+     .route = ROUTE_ID, .route_path = "link", .route_steps_count = 1, .route_steps = {0}, .rules = 4},
 };
 
 /* Ascending names. */
@@ -732,6 +735,7 @@ static const uint16_t by_name[METHOD_COUNT] = {
     27, /* catalog.AdjustCapacity */
     81, /* catalog.Apply */
     220, /* catalog.ArchiveOffer */
+    225, /* catalog.CheckLink */
     89, /* catalog.ClaimOpening */
     219, /* catalog.ClaimShortName */
     82, /* catalog.DecideApplication */
@@ -1135,6 +1139,7 @@ static const uint16_t by_number[METHOD_NUMBER_MAX + 1] = {
     [280] = 223,
     [281] = 224,
     [282] = 225,
+    [283] = 226,
 };
 
 const struct method *method_by_name (struct bytes name)

@@ -16,6 +16,7 @@
 #include "schemas/generated/events.h"
 #include "schemas/generated/invoice.h"
 #include "schemas/generated/keyring.h"
+#include "schemas/generated/link.h"
 #include "schemas/generated/members.h"
 #include "schemas/generated/menu.h"
 #include "schemas/generated/message.h"
@@ -260,12 +261,13 @@ enum method_number {
     METHOD_NUMBER_CLUSTER_COMPARE = 280,
     METHOD_NUMBER_CLUSTER_REPLICA_HASH = 281,
     METHOD_NUMBER_CLUSTER_REPLICA_VERDICT = 282,
+    METHOD_NUMBER_CATALOG_CHECK_LINK = 283,
 };
 
-#define METHOD_NUMBER_MAX 282
+#define METHOD_NUMBER_MAX 283
 
 /* Every method, ascending numbers. */
-#define METHOD_COUNT 225
+#define METHOD_COUNT 226
 extern const struct method methods[METHOD_COUNT];
 
 /* The method of that name ("reserve.Create", exact case), or NULL. */

@@ -15,6 +15,7 @@
 #include "schemas/generated/gossip.h"
 #include "schemas/generated/invoice.h"
 #include "schemas/generated/keyring.h"
+#include "schemas/generated/link.h"
 #include "schemas/generated/log.h"
 #include "schemas/generated/members.h"
 #include "schemas/generated/menu.h"
@@ -632,6 +633,7 @@ const char schema_text[] =
     "  ? &(unit_number: 21) => unit-number .feature \"stored-only\",\n"
     "  ? &(failing_ms: 22) => time-ms,\n"
     "  ? &(failure_mailed: 23) => bool,\n"
+    "  ? &(maker: 24) => link-maker .feature \"rules-4\",\n"
     "}\n"
     "calendar-conflict-kind = &(not_booked: 1, not_moved: 2, not_cancelled: 3, cancelled_here: 4)\n"
     "calendar-stay = {\n"
@@ -1895,6 +1897,21 @@ const char schema_text[] =
     "method-cluster-change-keys = [ \"cluster.ChangeKeys\", 149, change-keys-request, change-keys-reply, \"local\", \"none\" ] .feature \"rules-2\"\n"
     "method-cluster-keyring = [ \"cluster.Keyring\", 150, keyring-request, keyring-reply, \"local\", \"none\" ] .feature \"rules-2\"\n"
     "method-cluster-change-keyring = [ \"cluster.ChangeKeyring\", 151, change-keyring-request, change-keyring-reply, \"system-write\", \"none\" ] .feature \"rules-2\"\n"
+    "; ---- link.cddl\n"
+    "link-right = &(member: 1, operator_account: 2, operator_key: 3)\n"
+    "link-maker = {\n"
+    "  &(who: 1) => principal-id,\n"
+    "  &(right: 2) => link-right,\n"
+    "  ? &(member_since_ms: 3) => time-ms .feature \"stored-only\",\n"
+    "}\n"
+    "check-link-request = {\n"
+    "  &(link: 1) => own-id,\n"
+    "}\n"
+    "check-link-reply = {\n"
+    "  ? &(maker: 1) => link-maker,\n"
+    "}\n"
+    "method-catalog-check-link = [ \"catalog.CheckLink\", 283, check-link-request, check-link-reply, \"read\", \"id:link\" ] .feature \"rules-4\"\n"
+    "web-check-link = [ \"GET /v1/links/{id}\", \"catalog.CheckLink\", \"\", \"\" ]\n"
     "; ---- log.cddl\n"
     "log-kind = &(command: 1, expire: 2, drop_records: 3, raise: 4, drop_events: 5, drop_messages: 6, told: 7, followed: 8,\n"
     "             index_reservations: 10,\n"
@@ -4441,6 +4458,7 @@ const char schema_text[] =
     "  ? &(former_secret: 7) => secret-hook-key .feature \"reply-only\",\n"
     "  ? &(serial: 8) => uint .feature \"rules-3\",\n"
     "  ? &(disabled_ms: 260) => time-ms .feature \"rules-3\",\n"
+    "  ? &(maker: 401) => link-maker .feature \"rules-4\",\n"
     "}\n"
     "hook-url = tstr .size (1..500)\n"
     "secret-hook-key = tstr .size (1..64)\n"
@@ -4559,6 +4577,8 @@ const struct codec_type *const codec_types[] = {
     &change_keys_request_type,
     &change_password_reply_type,
     &change_password_request_type,
+    &check_link_reply_type,
+    &check_link_request_type,
     &child_band_type,
     &claim_opening_request_type,
     &claim_short_name_request_type,
@@ -4677,6 +4697,7 @@ const struct codec_type *const codec_types[] = {
     &leader_hint_type,
     &leave_conversation_request_type,
     &ledger_entry_type,
+    &link_maker_type,
     &list_api_keys_reply_type,
     &list_api_keys_request_type,
     &list_applications_reply_type,
@@ -5044,7 +5065,7 @@ const struct codec_type *const codec_types[] = {
     &work_sweep_request_type,
     &zone_change_type,
 };
-const size_t codec_types_count = 559;
+const size_t codec_types_count = 562;
 
 const struct codec_type *codec_type_by_name (struct bytes name)
 {

@@ -472,6 +472,13 @@ static const struct web_field calendar_add_request_fields[] = {
 };
 static const struct web_type calendar_add_request_web = {&calendar_add_request_type, calendar_add_request_fields, ""};
 
+static const struct web_field link_maker_fields[] = {
+    {.name = "who", .doc = "the account or API key", .form = WEB_PLAIN},
+    {.name = "right", .doc = "", .form = WEB_PLAIN},
+    {.name = "member_since_at", .doc = "stored only: tells their membership from a later one", .form = WEB_TIME},
+};
+static const struct web_type link_maker_web = {&link_maker_type, link_maker_fields, ""};
+
 static const struct web_field calendar_fields[] = {
     {.name = "id", .doc = "", .form = WEB_PLAIN},
     {.name = "provider", .doc = "", .form = WEB_PLAIN},
@@ -482,7 +489,7 @@ static const struct web_field calendar_fields[] = {
     {.name = "key", .doc = "the secret in the address of the export. Only those who may change the calendar see it", .form = WEB_PLAIN},
     {.name = "ignore_blocks", .doc = "dates that the portal has only blocked stay on sale here", .form = WEB_PLAIN},
     {.name = "price_minor", .doc = "the agreed price of one night in new bookings, in the offer's currency; default 0", .form = WEB_PLAIN},
-    {.name = "member", .doc = "of a staff calendar: it works only while this member may see the bookings. Absent: the maker of the link is unknown, and it works until its key is replaced", .form = WEB_PLAIN},
+    {.name = "member", .doc = "of a staff calendar: it works only while this member may see the bookings", .form = WEB_PLAIN},
     {.name = "created_at", .doc = "", .form = WEB_TIME},
     {.name = "revision", .doc = "grows when the settings change or a fetch is requested", .form = WEB_PLAIN},
     {.name = "requested", .doc = "the next fetch is due now", .form = WEB_PLAIN},
@@ -496,6 +503,7 @@ static const struct web_field calendar_fields[] = {
     {.name = "unit_number", .doc = "stored only: it stays the same when the room is renamed", .form = WEB_PLAIN},
     {.name = "failing_at", .doc = "since when every attempt has had an error", .form = WEB_TIME},
     {.name = "failure_mailed", .doc = "the provider was sent a mail about that", .form = WEB_PLAIN},
+    {.name = "maker", .doc = "on whose rights the export works. Without this and `member`, it works until its key is replaced", .form = WEB_PLAIN, .type = &link_maker_web},
 };
 static const struct web_type calendar_web = {&calendar_type, calendar_fields, "One portal's link to a room or room type, or without an offer a staff member's view of all bookings."};
 
@@ -1553,6 +1561,16 @@ static const struct web_field invoice_credit_request_fields[] = {
 };
 static const struct web_type invoice_credit_request_web = {&invoice_credit_request_type, invoice_credit_request_fields, ""};
 
+static const struct web_field check_link_request_fields[] = {
+    {.name = "id", .doc = "a webhook or a calendar", .form = WEB_PLAIN},
+};
+static const struct web_type check_link_request_web = {&check_link_request_type, check_link_request_fields, ""};
+
+static const struct web_field check_link_reply_fields[] = {
+    {.name = "maker", .doc = "absent: unknown, so the link works until it is replaced or removed", .form = WEB_PLAIN, .type = &link_maker_web},
+};
+static const struct web_type check_link_reply_web = {&check_link_reply_type, check_link_reply_fields, ""};
+
 static const struct web_field new_member_fields[] = {
     {.name = "login", .doc = "a user's login; otherwise set `member`", .form = WEB_PLAIN},
     {.name = "role", .doc = "", .form = WEB_PLAIN},
@@ -1590,7 +1608,7 @@ static const struct web_field member_fields[] = {
     {.name = "member", .doc = "a user or an API key", .form = WEB_PLAIN},
     {.name = "role", .doc = "", .form = WEB_PLAIN},
     {.name = "login", .doc = "the login as it was given, for display", .form = WEB_PLAIN},
-    {.name = "since_at", .doc = "", .form = WEB_TIME},
+    {.name = "since_at", .doc = "when they became a member, in any role", .form = WEB_TIME},
     {.name = "added_by", .doc = "", .form = WEB_PLAIN},
 };
 static const struct web_type member_web = {&member_type, member_fields, ""};
@@ -3437,9 +3455,10 @@ static const struct web_field hook_fields[] = {
     {.name = "secret", .doc = "the secret that signs deliveries; it is derived, and stored only by a restore", .form = WEB_PLAIN},
     {.name = "former_secret", .doc = "in replies only: also signs deliveries while the cluster's previous secret is still valid", .form = WEB_PLAIN},
     {.name = "serial", .doc = "the secret is derived from this and the id; absent: from the id alone", .form = WEB_PLAIN},
-    {.name = "disabled_at", .doc = "when its URL answered 410 Gone. It gets no events until it is saved again", .form = WEB_TIME},
+    {.name = "disabled_at", .doc = "when its URL answered 410 Gone, or its maker was found to have lost the right to it. It gets no events until it is saved again", .form = WEB_TIME},
+    {.name = "maker", .doc = "who saved it last. Absent: unknown, so it works until it is removed", .form = WEB_PLAIN, .type = &link_maker_web},
 };
-static const struct web_type hook_web = {&hook_type, hook_fields, "A webhook: a URL that receives a provider's events. Its maker is unknown, so it works until it is removed."};
+static const struct web_type hook_web = {&hook_type, hook_fields, "A webhook: a URL that receives a provider's events."};
 
 static const struct web_field put_hook_reply_fields[] = {
     {.name = "hook", .doc = "", .form = WEB_PLAIN, .type = &hook_web},
@@ -3753,6 +3772,10 @@ const struct web_route web_routes[WEB_ROUTE_COUNT] = {
     {.name = "credit_invoice", .verb = "POST", .path = "/v1/invoices/{provider}/{number}/credit",
      .doc = "Reverses an invoice with a credit note, so that a new one can be issued. It moves no money. For the provider's front desk.",
      .method = METHOD_NUMBER_INVOICE_CREDIT, .request = &invoice_credit_request_web, .reply = &invoice_reply_web,
+     .result = ""},
+    {.name = "check_link", .verb = "GET", .path = "/v1/links/{id}",
+     .doc = "Checks that the maker of a webhook or of a calendar's export still has the right to it. If not, the answer is NO_LINK.",
+     .method = METHOD_NUMBER_CATALOG_CHECK_LINK, .request = &check_link_request_web, .reply = &check_link_reply_web,
      .result = ""},
     {.name = "add_members", .verb = "POST", .path = "/v1/providers/{id}/members",
      .doc = "Makes users and API keys members of a provider, or gives them another role.",

@@ -4,6 +4,7 @@
 
 #include "schemas/runtime/codec.h"
 #include "schemas/generated/events.h"
+#include "schemas/generated/link.h"
 
 #define HOOK_URL_LEN_MAX 500
 #define SECRET_HOOK_KEY_LEN_MAX 64
@@ -215,7 +216,7 @@ struct work_retry_reply {
 #define WORK_RETRY_REPLY_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type work_retry_reply_type;
 
-/* A webhook: a URL that receives a provider's events. Its maker is unknown, so it works until it is removed. */
+/* A webhook: a URL that receives a provider's events. */
 struct hook {
     struct id hook;
     struct id provider;
@@ -231,10 +232,12 @@ struct hook {
     bool has_serial;
     uint64_t serial; /* the secret is derived from this and the id; absent: from the id alone */
     bool has_disabled_ms;
-    uint64_t disabled_ms; /* when its URL answered 410 Gone. It gets no events until it is saved again */
+    uint64_t disabled_ms; /* when its URL answered 410 Gone, or its maker was found to have lost the right to it. It gets no events until it is saved again */
+    bool has_maker;
+    struct link_maker maker; /* who saved it last. Absent: unknown, so it works until it is removed */
 };
 #define HOOK_KINDS_COUNT_MAX 8
-#define HOOK_ENCODED_MAX 717
+#define HOOK_ENCODED_MAX 751
 #define HOOK_ARENA_MAX (UINT64_C (0) \
     + 8 * sizeof (uint64_t) + ARENA_ALIGNMENT)
 extern const struct codec_type hook_type;
@@ -258,7 +261,7 @@ extern const struct codec_type put_hook_request_type;
 struct put_hook_reply {
     struct hook hook;
 };
-#define PUT_HOOK_REPLY_ENCODED_MAX 719
+#define PUT_HOOK_REPLY_ENCODED_MAX 753
 #define PUT_HOOK_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1 * HOOK_ARENA_MAX)
 extern const struct codec_type put_hook_reply_type;
@@ -304,7 +307,7 @@ struct list_hooks_reply {
     struct bytes page_token;
 };
 #define LIST_HOOKS_REPLY_HOOKS_COUNT_MAX 1000
-#define LIST_HOOKS_REPLY_ENCODED_MAX 717609
+#define LIST_HOOKS_REPLY_ENCODED_MAX 751609
 #define LIST_HOOKS_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1000 * sizeof (struct hook) + ARENA_ALIGNMENT \
     + 1000 * HOOK_ARENA_MAX)

@@ -114,6 +114,7 @@ enum table calls_hint_table (struct calls_world *world, const char *name)
         {"conversation", TABLE_CONVERSATION},
         {"task done", TABLE_TASK},
         {"hook", TABLE_HOOK},
+        {"link", TABLE_HOOK},
     };
     if (strcmp (name, "about") == 0)
         return calls_chance (world, 60) ? TABLE_RESERVATION : calls_chance (world, 70) ? TABLE_ORDER : 0;

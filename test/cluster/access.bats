@@ -250,18 +250,44 @@ SCRIPT
   matches '*two days later*NO_CALENDAR*' "$output"
 }
 
-@test "an operator's staff calendar ends with their membership, and a link without one is shown to the owner" {
-  local provider token link
+@test "an operator's staff calendar ends with that role, and the list says so" {
+  local provider link
   provider=$(new_provider hotel Operated)
   enroll otto
   maitre auth set-role otto customer,operator >/dev/null
-  token=$(login otto)
-  maitre catalog add-members Operated otto:staff >/dev/null
-  link=$(new_link "$provider" "$token")
+  link=$(new_link "$provider" "$(login otto)")
   link_works "$link"
-  same 0 "$(maitre calendar list --provider "$provider" | grep -c unknown)"
-  maitre catalog remove-member Operated otto >/dev/null
+  same 0 "$(maitre calendar list --provider "$provider" | grep -c 'ended\|unknown')"
+  maitre auth set-role otto customer >/dev/null
   link_has_ended "$link"
-  link_works "$(new_link "$provider" "$token")"
-  matches '*Mine*unknown*maker is unknown*' "$(maitre calendar list --provider "$provider")"
+  matches '*Mine*ended*lost the right*' "$(maitre calendar list --provider "$provider")"
+}
+
+@test "a staff calendar survives a new role, but not leaving and coming back" {
+  local link
+  new_provider hotel Rejoined >/dev/null
+  enroll rita
+  maitre catalog add-members Rejoined rita:staff >/dev/null
+  link=$(new_link Rejoined "$(login rita)")
+  maitre catalog add-members Rejoined rita:owner >/dev/null
+  link_works "$link"
+  maitre catalog remove-member Rejoined rita >/dev/null
+  maitre catalog add-members Rejoined rita:staff >/dev/null
+  link_has_ended "$link"
+}
+
+@test "a portal's link ends with its maker's account, and whoever sets its key takes it over" {
+  local link offer
+  new_provider hotel Listed >/dev/null
+  offer=$(ask id catalog put-offer Listed room Double --price "GBP 90.00" --bucket-kind night --capacity 1 \
+    --first-bucket 2047-01-01 --last-bucket 2047-12-31)
+  enroll paul
+  maitre catalog add-members Listed paul:owner >/dev/null
+  link=$(ask calendar.calendar calendar add Portal --provider Listed --offer "$offer" --key "$calendar_key" \
+    --token "$(login paul)")
+  link_works "$link"
+  maitre auth delete paul >/dev/null
+  link_has_ended "$link"
+  maitre call calendar.Update "$(link_request "$link")" >/dev/null
+  link_works "$link"
 }

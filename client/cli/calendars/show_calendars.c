@@ -4,12 +4,27 @@
 #include "client/cli/calendars/calendars.h"
 #include "client/cli/names/show.h"
 
-static bool has_unknown_maker (const struct calendar *calendar)
+/* What the lines below the table have to explain. */
+struct link_notes {
+    bool unknown, ended;
+};
+
+static const char *link_state (struct directory *directory, const struct calendar *calendar, struct link_notes *notes)
 {
-    return calendar->has_key && !calendar->has_member;
+    if (!calendar->has_key)
+        return "";
+    if (!calendar->has_maker && !calendar->has_member) {
+        notes->unknown = true;
+        return "maker unknown";
+    }
+    if (!directory_link_has_ended (directory, &calendar->calendar))
+        return "yes";
+    notes->ended = true;
+    return "ended";
 }
 
-static void add_calendar (struct grid *grid, struct directory *directory, const struct calendar *calendar)
+static void add_calendar (
+    struct grid *grid, struct directory *directory, const struct calendar *calendar, struct link_notes *notes)
 {
     char label[CALENDARS_LABEL_SIZE], time[DATE_TEXT_SIZE];
     grid_add (grid, calendars_label (directory, calendar, label));
@@ -18,7 +33,7 @@ static void add_calendar (struct grid *grid, struct directory *directory, const 
                                                : "not yet");
     grid_addf (grid, "%llu", (unsigned long long) calendar->stays);
     grid_addf (grid, "%llu", (unsigned long long) calendar->conflicts);
-    grid_add (grid, has_unknown_maker (calendar) ? "unknown" : calendar->has_member ? "a member" : "");
+    grid_add (grid, link_state (directory, calendar, notes));
     grid_addf (grid, "%.*s", (int) calendar->error.len, calendar->has_error ? (const char *) calendar->error.data : "");
 }
 
@@ -35,23 +50,24 @@ static void show_address (const struct calendar *calendar)
 
 static void show_list (struct directory *directory, const json_t *reply)
 {
-    static const char *const titles[] = {"Calendar", "Last fetch", "Stays", "Conflicts", "Link by", "Problem"};
+    static const char *const titles[] = {"Calendar", "Last fetch", "Stays", "Conflicts", "Link", "Problem"};
     const json_t *rows = json_object_get (reply, "calendars");
     struct calendar *one = rows == NULL ? show_struct (&calendar_type, json_object_get (reply, "calendar")) : NULL;
     struct grid grid = {0};
-    bool unknown = one != NULL && has_unknown_maker (one);
+    struct link_notes notes = {0};
     show_titles (&grid, titles, 6);
     if (one != NULL)
-        add_calendar (&grid, directory, one);
+        add_calendar (&grid, directory, one, &notes);
     for (size_t i = 0; i < json_array_size (rows); i++) {
         struct calendar *calendar = show_struct (&calendar_type, json_array_get (rows, i));
         if (calendar != NULL)
-            add_calendar (&grid, directory, calendar);
-        unknown = unknown || (calendar != NULL && has_unknown_maker (calendar));
+            add_calendar (&grid, directory, calendar, &notes);
         free (calendar);
     }
     show_table (&grid, reply, "calendars");
-    if (unknown)
+    if (notes.ended)
+        puts ("\nThe maker of an ended link has lost the right to it. Replace or remove it.");
+    if (notes.unknown)
         puts ("\nA link whose maker is unknown works until it is replaced or removed.");
     if (one != NULL && one->has_key)
         show_address (one);

@@ -14,11 +14,6 @@ static const unsigned rights_of_role[] = {
     [MEMBER_ROLE_COURIER] = RIGHT_DELIVER,
 };
 
-bool services_role_sees_bookings (uint64_t role)
-{
-    return role < sizeof rights_of_role / sizeof *rights_of_role && (rights_of_role[role] & RIGHT_BOOKINGS) != 0;
-}
-
 bool rights_load_member (
     struct service_call *call, const struct id *provider, const struct id *who, struct member *member)
 {

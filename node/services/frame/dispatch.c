@@ -5,6 +5,7 @@
 #include "node/services/address/address.h"
 #include "node/services/auth/auth.h"
 #include "node/services/avail/avail.h"
+#include "node/services/base/link.h"
 #include "node/services/catalog/catalog.h"
 #include "node/services/charge/charge.h"
 #include "node/services/cluster/cluster.h"
@@ -96,6 +97,7 @@ static const struct service_method table[METHOD_NUMBER_MAX + 1] = {
     [METHOD_NUMBER_CATALOG_REMOVE_MEMBER] = {.apply = members_remove_apply},
     [METHOD_NUMBER_CATALOG_LIST_MEMBERS] = {.read = members_list_read},
     [METHOD_NUMBER_CATALOG_LIST_MISSING_MEMBERS] = {.read = members_missing_read},
+    [METHOD_NUMBER_CATALOG_CHECK_LINK] = {.read = link_check_read},
 
     [METHOD_NUMBER_CATALOG_SET_SHORT_NAME] = {.apply = short_name_set_apply, .prepare = short_name_change_prepare},
     [METHOD_NUMBER_CATALOG_PREPARE_SHORT_NAME] = {.apply = short_name_prepare_apply},

@@ -37,9 +37,13 @@ size_t members_gather (struct service_call *call, const struct id *provider, str
     return gathered.count;
 }
 
-static void store (struct service_call *call, const struct member *member)
+/* A new role continues the membership, and with it the member's links. */
+static void store (struct service_call *call, struct member *member)
 {
     struct key key = key_pair (TABLE_MEMBER, &member->provider, &member->member);
+    struct member present;
+    if (service_load (call, &key, &member_type, &present))
+        member->since_ms = present.since_ms;
     service_store (call, &key, &member_type, member);
 }
 

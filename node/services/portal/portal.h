@@ -83,9 +83,6 @@ void portal_request_fetch (struct service_call *call, struct calendar *calendar)
 /* Answers with the calendar as the caller may see it. */
 void portal_answer (struct service_call *call, struct calendar calendar);
 
-/* Whether the owner of a staff calendar may still see the provider's bookings. */
-bool portal_member_may_read (struct service_call *call, const struct calendar *calendar);
-
 /* ---- portal_match.c */
 
 struct portal_match {

@@ -2,6 +2,7 @@
 #include "node/services/portal/portal.h"
 
 #include "node/services/base/ids.h"
+#include "node/services/base/link.h"
 #include "node/services/events/events.h"
 #include "node/services/unit_calls/unit_calls.h"
 
@@ -32,15 +33,6 @@ static bool open_to_change (struct service_call *call, const struct id *id, stru
     if (!may_change (call, calendar))
         refuse_not_owner (call);
     return !call->answered;
-}
-
-bool portal_member_may_read (struct service_call *call, const struct calendar *calendar)
-{
-    struct service_call as_member = *call;
-    as_member.principal = (struct principal){.id = calendar->member, .kind = PRINCIPAL_KIND_USER};
-    bool may = !calendar->has_member || rights_may (&as_member, &calendar->provider, RIGHT_BOOKINGS);
-    call->damaged = as_member.damaged;
-    return may;
 }
 
 static void show (struct service_call *call, struct calendar *calendar)
@@ -173,12 +165,12 @@ static bool choose_room (struct service_call *call, const struct calendar_add_re
     return !call->answered;
 }
 
-/* A feed is read without a token, so a role in the cluster cannot vouch for it later. Operators need no membership. */
+/* The cluster's role `staff` is not enough for a link: its maker is a member or an operator. */
 static bool choose_member (struct service_call *call, struct calendar *made)
 {
     made->has_member = !service_is_operator (call);
     made->member = call->principal.id;
-    if (portal_member_may_read (call, made))
+    if (link_calendar_works (call, made))
         return true;
     refuse_not_owner (call);
     return false;
@@ -216,7 +208,9 @@ void portal_add_apply (struct service_call *call)
         .ignore_blocks = request->ignore_blocks,
         .has_price_minor = request->has_price_minor,
         .price_minor = request->price_minor,
-        .created_ms = call->time_ms};
+        .created_ms = call->time_ms,
+        .has_maker = true,
+        .maker = link_maker_of_caller (call, &request->provider)};
     if (!unit_calls_open_provider (call, &request->provider, RIGHT_BOOKINGS) ||
         !(request->has_offer || request->has_unit ? choose_room (call, request, &calendar)
                                                   : choose_member (call, &calendar)) ||
@@ -246,6 +240,16 @@ static void stop_import (struct service_call *call, struct calendar *calendar)
     *calendar = portal.calendar;
 }
 
+/* Whoever sets the key becomes the link's maker. A member's staff calendar stays theirs, because they can read the key. */
+static void set_key (struct service_call *call, struct calendar *calendar, struct bytes key)
+{
+    calendar->has_key = key.len > 0;
+    calendar->key = key;
+    calendar->has_maker = true;
+    calendar->maker = calendar->has_member ? link_maker_of_member (call, &calendar->provider, &calendar->member)
+                                           : link_maker_of_caller (call, &calendar->provider);
+}
+
 void portal_update_apply (struct service_call *call)
 {
     const struct calendar_update_request *request = call->request;
@@ -255,10 +259,8 @@ void portal_update_apply (struct service_call *call)
         return;
     if (request->has_name)
         calendar.name = request->name;
-    if (request->has_key) {
-        calendar.has_key = request->key.len > 0;
-        calendar.key = request->key;
-    }
+    if (request->has_key)
+        set_key (call, &calendar, request->key);
     if (request->has_ignore_blocks)
         calendar.has_ignore_blocks = calendar.ignore_blocks = request->ignore_blocks;
     if (request->has_price_minor) {

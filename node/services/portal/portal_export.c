@@ -3,6 +3,8 @@
 
 #include <stdio.h>
 
+#include "node/services/base/link.h"
+
 #define PLACEHOLDER_DAY 10957 /* 1 January 2000 */
 
 /* Takes the same time wherever the keys differ. */
@@ -43,7 +45,7 @@ void portal_export_read (struct service_call *call)
     struct calendar_export_reply reply = {0};
     struct calendar calendar;
     if (!portal_load (call, &request->calendar, &calendar) || !is_key (&calendar, request->key) ||
-        !portal_member_may_read (call, &calendar)) {
+        !link_calendar_works (call, &calendar)) {
         service_refuse_field (call, STATUS_NOT_FOUND, "NO_CALENDAR",
             "there is no calendar at this address, or the address was revoked; ask for the present one", "calendar");
         return;

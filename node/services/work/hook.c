@@ -2,7 +2,7 @@
 #include "node/services/work/work.h"
 
 #include "node/services/base/ids.h"
-#include "node/services/base/rights.h"
+#include "node/services/base/link.h"
 #include "node/services/events/events.h"
 #include "node/services/outcomes/outcomes.h"
 #include "schemas/runtime/assert.h"
@@ -108,7 +108,9 @@ void hook_put_apply (struct service_call *call)
         .has_kinds = request->has_kinds,
         .kinds = request->kinds,
         .kinds_count = request->kinds_count,
-        .since_ms = call->time_ms};
+        .since_ms = call->time_ms,
+        .has_maker = true,
+        .maker = link_maker_of_caller (call, &request->provider)};
     if (exists && !request->has_kinds && !request->all_kinds) {
         hook.has_kinds = present.has_kinds;
         hook.kinds = present.kinds;

@@ -215,6 +215,7 @@ static const struct {
 
     {"create_hook", "{'provider': " HOTEL ", 'url': 'https://pms.example.com/maitre', 'kinds': ['reservation']}"},
     {"list_hooks", "{'provider': " HOTEL "}"},
+    {"check_link", "{'id': " HOOK "}"},
     {"remove_hook", "{'id': " HOOK "}"},
     {"list_tasks", "{'provider': " HOTEL ", 'dead': true}"},
     {"validate_address", "{'provider': " HOTEL ", 'postcode': 'sw1a1aa'}"},

@@ -340,6 +340,8 @@ const walk = [
   ["work.Reminders", "oa", () => ({ about: hotel })],
   ["work.Missed", "oa", () => ({ about: hotel })],
   ["hook.Disable", "oa", () => ({ hook, url: "https://example.com/another" })],
+  ["catalog.CheckLink", "oa", () => ({ link: hook })],
+  ["catalog.CheckLink", "moa", async () => ({ link: (await connected ()).calendar })],
   ["hook.Put", "oa", () => ({ hook: beside (hotel), provider: hotel, url: "https://example.com/" })],
   ["hook.Remove", "oa", async who => {
     if (!"oa".includes (who))

@@ -200,7 +200,7 @@ test ("every example does what it says", async () => {
 
   real.set (parameter_of ("remove_hook", "id"), (await send ("create_hook")).json.id);
   assert.equal ((await send ("list_hooks")).json.hooks.length, 1);
-  for (const name of ["remove_hook", "list_tasks", "validate_address"])
+  for (const name of ["check_link", "remove_hook", "list_tasks", "validate_address"])
     await send (name);
 
   for (const name of ["set_profile", "get_profile", "export_person"])

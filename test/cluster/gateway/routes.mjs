@@ -565,6 +565,11 @@ const routes = {
     wrong: { body: { provider: at.provider, url: "example.com" }, field: "url" }, check: (json) => assert.match (json.secret, /^whsec_/) }),
   list_hooks: async () => ({ path: `/v1/hooks?provider=${at.provider}`, token: admin, wrong: { path: "/v1/hooks?provider=me", field: "provider" },
     check: (json) => assert.match (json.hooks[0].secret, /^whsec_/) }),
+  check_link: async () => {
+    const { json } = await good ("GET", `/v1/hooks?provider=${at.provider}`, { token: admin });
+    return { path: `/v1/links/${json.hooks[0].id}`, token: admin, wrong: { path: `/v1/links/${nowhere}`, code: 404 },
+      check: ({ maker }) => assert.equal (maker.right, "operator_key") };
+  },
   remove_hook: async () => {
     const { json } = await good ("POST", "/v1/hooks", { token: admin, body: { provider: at.provider, url: "https://example.com/" } });
     return { path: `/v1/hooks/${json.id}`, token: admin, wrong: { path: `/v1/hooks/${nowhere}`, code: 404 } };

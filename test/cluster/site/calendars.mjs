@@ -39,7 +39,7 @@ task ("O5: an owner connects a portal and sees its last fetch, and the desk sees
   await button (page, "Connect").click ();
   const link = await page.getByLabel ("Your link for the portal").inputValue ();
   assert.ok (link.startsWith (url));
-  await page.getByText ("The maker of this link is unknown").waitFor ();
+  assert.equal (await page.getByText ("maker").count (), 0);
   assert.match (await (await fetch (link)).text (), new RegExp (`DTSTART;VALUE=DATE:${date (10)}`));
   await checkPage (page, "calendars-link");
   await button (page, "Close").click ();

@@ -168,3 +168,30 @@ test ("a burst of more than 300 events outlasts a short outage of the receiver",
   down = false;
   await until (() => arrived.size === events, "all events");
 });
+
+test ("a webhook ends with its maker's API key, and another owner can take it over", async () => {
+  let deliveries = 0;
+  const url = await service ((_, response) => {
+    deliveries++;
+    response.end ();
+  });
+  await present.end ();
+  present = await worker ("--hooks", url);
+  const other = await provider (), hook = { hook: beside (other), provider: other, url, kinds: ["provider"] };
+  const change = () => ask ("catalog.PatchProvider", { provider: other, description: random (4) });
+  const { key, token } = await ask ("auth.CreateApiKey", { key: random (16), name: "pms", roles: 1, scope: "memberships" });
+  await ask ("catalog.AddMembers", { provider: other, members: [{ member: key, role: "owner" }] });
+  await ask ("hook.Put", hook, token);
+  await change ();
+  await until (async () => deliveries > 0 && !(await ask ("work.List", { provider: other })).tasks?.length, "a delivery");
+
+  await ask ("auth.RevokeApiKey", { key });
+  const before = deliveries;
+  await change ();
+  const dead = await until (async () => (await ask ("work.List", { provider: other, dead: true })).tasks?.[0], "a dead task");
+  assert.match (dead.error, /its maker has lost the right to it/);
+  assert.equal (deliveries, before);
+  await ask ("hook.Put", hook);
+  await ask ("work.Retry", { task: dead.task });
+  await until (() => deliveries > before, "the event, once the webhook has a new maker");
+});

@@ -4,7 +4,9 @@ import type { Schemas } from "@/api/types";
 import { ActionButton } from "@/ui/action";
 import { confirm } from "@/ui/dialog";
 import { Field } from "@/ui/fields";
+import { Badge } from "@/ui/page";
 import { toast } from "@/ui/toast";
+import { useLinkEnded } from "../parts/link";
 
 export type Calendar = Schemas["Calendar"];
 
@@ -16,7 +18,10 @@ const addressOf = (id: string, key: string) =>
 
 const unknownMaker = "The maker of this link is unknown, so it keeps working when they leave. If in doubt, replace it.";
 
-export function ExportAddress({ calendar: { id, key, member }, label }: { calendar: Calendar; label: string }) {
+export function ExportAddress({ calendar, label }: { calendar: Calendar; label: string }) {
+  const { id, key } = calendar;
+  const hasMaker = Boolean(key && (calendar.maker ?? calendar.member));
+  const ended = useLinkEnded(id, hasMaker);
   const renew = () => write("patch", "/v1/calendars/{id}", { id }, { key: newKey() });
   if (!key)
     return (
@@ -36,12 +41,13 @@ export function ExportAddress({ calendar: { id, key, member }, label }: { calend
   }
   return (
     <div class="calendar-address">
-      <Field label={label} hint={member ? undefined : unknownMaker}>
+      <Field label={label} hint={hasMaker ? undefined : unknownMaker}>
         {control => <input {...control} readOnly value={address} onFocus={event => event.currentTarget.select()} />}
       </Field>
       <div class="row">
         <ActionButton onClick={copy}>Copy</ActionButton>
         <ActionButton onClick={replace}>Replace</ActionButton>
+        {ended && <Badge tone="warning">Ended: its maker has lost access</Badge>}
       </div>
     </div>
   );

@@ -8,6 +8,7 @@ import { ActionButton, Form } from "@/ui/action";
 import { confirm, Dialog } from "@/ui/dialog";
 import { Checkbox, TextField, useDraft } from "@/ui/fields";
 import { Badge, Empty, Loaded, Table } from "@/ui/page";
+import { useLinkEnded } from "../parts/link";
 import { CopyField, Section } from "../parts/section";
 import { SettingsPage } from "./frame";
 
@@ -69,6 +70,8 @@ function NewHook({ onClose, onAdded }: { onClose: () => void; onAdded: (hook: Ho
 
 function HookRow({ hook, onSecret }: { hook: Hook; onSecret: () => void }) {
   const { id, provider, url } = hook;
+  const ended = useLinkEnded(id, hook.maker !== undefined);
+  const off = ended || hook.disabled_at !== undefined;
   const remove = async () => {
     if (await confirm({ title: "Delete this webhook?", text: url, button: "Delete webhook", danger: true }))
       await write("delete", "/v1/hooks/{id}", { id });
@@ -77,11 +80,12 @@ function HookRow({ hook, onSecret }: { hook: Hook; onSecret: () => void }) {
   return (
     <tr>
       <th scope="row" class="user-text">
-        {url} {hook.disabled_at && <Badge tone="warning">Off: it answered “410 Gone”</Badge>}
+        {url} {off && <Badge tone="warning">{ended ? "Off: its maker has lost access" : "Off: see the failed deliveries"}</Badge>}{" "}
+{!hook.maker && <Badge>Maker unknown</Badge>}
       </th>
       <td>{hook.kinds?.map(kindName).join(", ") ?? "All events"}</td>
       <td class="owner-actions">
-        {hook.disabled_at && (
+        {off && (
           <ActionButton class="small" label={`Switch on ${url}`} onClick={enable}>
             Switch on
           </ActionButton>
@@ -108,8 +112,7 @@ export default function WebhooksPage() {
       <a href="/docs#events" target="_blank">
         API reference
       </a>
-      . The makers of these webhooks are unknown, so they keep working when an owner leaves. Delete any that you do not
-      recognise.
+      . A webhook stops when its maker is no longer an owner. One whose maker is unknown works until you delete it.
     </>
   );
   return (
