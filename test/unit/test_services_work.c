@@ -198,12 +198,14 @@ static void test_services_work__there_is_an_end_to_what_waits (void **state)
         tasks[i] = task (++number);
     assert_refused (save (version, tasks, 100, NULL, 0), STATUS_RESOURCE_EXHAUSTED, "TOO_MANY_TASKS");
     assert_int_equal (save (version++, &last, 1, NULL, 0), STATUS_OK); /* one that is there may fail again */
-    /* The oldest of those that were given up leaves. */
+    /* The provider with the most dead tasks loses its oldest. The very first one is a neighbour's. */
     for (size_t done = 0; done < WORK_DEAD_MAX + 100; done += 100, version++) {
         for (size_t i = 0; i < 100; i++) {
             tasks[i] = task (done + i + 1);
             tasks[i].has_dead = tasks[i].dead = true;
         }
+        if (done == 0)
+            tasks[0].provider = rig_id (w, id_hash (&provider));
         assert_int_equal (save (version, tasks, 100, NULL, 0), STATUS_OK);
     }
     w->unchecked = false;
@@ -213,8 +215,9 @@ static void test_services_work__there_is_an_end_to_what_waits (void **state)
     assert_int_equal (world_read (w, METHOD_NUMBER_WORK_LIST, &boss, &request), STATUS_OK);
     world_reply (w, &work_list_reply_type, &reply);
     assert_int_equal (reply.tasks_count, WORK_DEAD_MAX);
-    struct task oldest = task (101);
-    assert_true (id_equal (&reply.tasks[0].task, &oldest.task));
+    struct task neighbours = task (1), oldest = task (102);
+    assert_true (id_equal (&reply.tasks[0].task, &neighbours.task));
+    assert_true (id_equal (&reply.tasks[1].task, &oldest.task));
 }
 
 static enum status put_hook (const struct principal *who, const struct id *id, const struct id *of, const char *url)

@@ -62,24 +62,10 @@ static void take (struct service_call *call, struct work_mark *mark, const struc
     service_remove (call, count == &mark->tasks ? &live : &dead);
 }
 
-static bool first_visit (void *argument, struct bytes key, struct bytes value)
-{
-    (void) value;
-    (void) key_read_id (key, 1, argument);
-    return false;
-}
-
 static void put (struct service_call *call, struct work_mark *mark, const struct task *task)
 {
     bool dead = task->has_dead && task->dead;
     take (call, mark, &task->task);
-    if (dead && mark->dead >= WORK_DEAD_MAX) {
-        struct id oldest = {0};
-        struct key from = key_table (TABLE_TASK_DEAD), to = from;
-        key_after_prefix (&to);
-        state_scan (call->state, key_of (&from), key_of (&to), false, first_visit, &oldest);
-        take (call, mark, &oldest);
-    }
     struct key key = key_entity (dead ? TABLE_TASK_DEAD : TABLE_TASK, &task->task);
     service_store (call, &key, &task_type, task);
     ++*(dead ? &mark->dead : &mark->tasks);
@@ -225,6 +211,7 @@ void work_save_apply (struct service_call *call)
         put (call, &mark, &request->tasks[i]);
     for (size_t i = 0; i < request->done_count; i++)
         take (call, &mark, &request->done[i]);
+    work_dead_trim (call, &mark);
     mark.version++;
     if (request->has_cursor) {
         mark.has_cursor = true;

@@ -19,7 +19,7 @@
 #include "schemas/generated/work.h"
 
 #define WORK_TASKS_MAX 4096 /* of a shard, to be done */
-#define WORK_DEAD_MAX 1000  /* given up; then the oldest one leaves */
+#define WORK_DEAD_MAX 1000  /* given up: work_dead.c */
 #define WORK_HOOKS_MAX 1000 /* of a shard */
 #define WORK_SHARE_TASKS 300
 #define WORK_HOOKS_OF_ONE_MAX 8
@@ -46,6 +46,9 @@ bool work_is_worker (struct service_call *call);
 
 /* False after refusing: the owner sees what concerns the provider, operators see all (NULL). */
 bool work_may_list (struct service_call *call, const struct id *provider);
+
+/* Removes the dead tasks beyond WORK_DEAD_MAX. */
+void work_dead_trim (struct service_call *call, struct work_mark *mark);
 
 service_apply work_lead_apply, work_save_apply, work_retry_apply, hook_put_apply, hook_remove_apply, hook_disable_apply;
 service_apply work_open_read, work_list_read, hook_list_read;
