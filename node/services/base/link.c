@@ -1,5 +1,6 @@
 #include "node/services/base/link.h"
 
+#include "node/services/base/rights.h"
 #include "schemas/generated/work.h"
 
 struct link_maker link_maker_of_member (struct service_call *call, const struct id *provider, const struct id *who)

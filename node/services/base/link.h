@@ -11,9 +11,10 @@
 #ifndef MAITRED_NODE_SERVICES_BASE_LINK_H
 #define MAITRED_NODE_SERVICES_BASE_LINK_H
 
-#include "node/services/base/rights.h"
 #include "schemas/generated/auth.h"
 #include "schemas/generated/calendar.h"
+
+struct service_call;
 
 #define LINK_ENDED_MESSAGE                                                                                             \
     "no such link works: its maker may have lost the right to it; save the webhook or replace the calendar's key"
@@ -32,6 +33,6 @@ bool link_calendar_works (struct service_call *call, const struct calendar *cale
 bool link_account_holds (const struct link_maker *maker, const struct get_user_reply *account);
 bool link_key_holds (const struct link_maker *maker, const struct api_key *key, uint64_t now_ms);
 
-service_apply link_check_read;
+void link_check_read (struct service_call *call);
 
 #endif

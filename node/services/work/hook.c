@@ -3,6 +3,7 @@
 
 #include "node/services/base/ids.h"
 #include "node/services/base/link.h"
+#include "node/services/base/rights.h"
 #include "node/services/events/events.h"
 #include "node/services/outcomes/outcomes.h"
 #include "schemas/runtime/assert.h"
