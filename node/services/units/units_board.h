@@ -30,6 +30,7 @@ struct units_stay {
     struct units_stay *chain_next; /* for the search */
     struct unit_place *place;      /* of an edited reservation, which gets the result; otherwise NULL */
     uint32_t mark;                 /* for the search */
+    uint16_t evictions;            /* for the search */
     bool pinned;                   /* staff have just chosen its units */
     bool overbooked;               /* the change has accepted that it has no unit */
 };
@@ -165,6 +166,14 @@ static inline struct units_set units_set_of (uint32_t unit)
 /* Whether the stay must keep its units: a block, a lock, or a guest who has arrived. */
 bool units_is_fixed (struct units_stay *stay);
 
+/* Whether the search may move `other` for the sake of `stay`. */
+bool units_may_make_way (struct units_stay *other, const struct units_stay *stay);
+
+static inline bool units_is_exhausted (const struct units_change *change, size_t steps_end)
+{
+    return change->steps >= steps_end || change->bytes >= UNITS_CHANGE_BYTES_MAX || change->call->damaged;
+}
+
 /* False if no arrangement of the board's stays leaves so many units free in each bucket of [begin, end). It adds steps
  * to the change, so a change that is going to be solved must not be asked. */
 bool units_may_spare (struct units_board *board, uint64_t begin, uint64_t end, size_t units);
@@ -176,6 +185,11 @@ bool units_search (struct units_stay *stay, const struct units_set *required, ui
 /* The same, but an offer that is overbooked may leave this stay, or those in the way of `required`, without a unit. A
  * failure is noted in the change's problem. */
 bool units_place (struct units_stay *stay, const struct units_set *required);
+
+/* ---- units_evict.c */
+
+/* Puts a lifted stay into one of the candidates before the change has `steps_end` steps, or leaves the board unchanged. */
+bool units_evict (struct units_stay *stay, const struct units_candidates *candidates, size_t steps_end);
 
 /* ---- units_overbooking.c */
 

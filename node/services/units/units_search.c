@@ -6,7 +6,8 @@
  *      up to the first moment at which no stay of either continues, so A becomes free at t. This moves only stays that
  *      begin after the new one. With units that are all alike and no locks or blocks, it always succeeds.
  *   4. A backtracking search: put the stay somewhere, and find new units for those that it displaces. Each stay is decided
- *      once, so it finds every arrangement unless it reaches a limit. It tries few moves first.
+ *      once, so it finds every arrangement unless it reaches a limit. It tries few moves first. If a short run
+ *      decides nothing, the local search of units_evict.c gets a turn before the long one.
  */
 #include "node/services/units/units_board.h"
 
@@ -15,6 +16,8 @@
 
 #define CHAIN_STARTS_MAX 8    /* units that step 3 tries to clear */
 #define CHAIN_PARTNERS_MAX 32 /* units that it tries to swap with at one bucket */
+#define SHORT_SEARCH_STEPS_MAX 500
+#define EVICTION_STEPS_MAX 10000
 #define SEARCH_STEPS_MAX 40000
 #define SEARCH_MOVES_MAX 48
 
@@ -49,20 +52,24 @@ bool units_is_fixed (struct units_stay *stay)
 }
 
 /* A stay that has begun may be in its unit although nobody has recorded a check-in, unless the units are new. */
-static bool can_move (const struct search *search, struct units_stay *other)
+bool units_may_make_way (struct units_stay *other, const struct units_stay *stay)
 {
     if (units_is_fixed (other))
         return false;
-    if (search->change->is_adoption && other->now.begin >= search->stay->now.begin)
+    if (other->board->change->is_adoption && other->now.begin >= stay->now.begin)
         return true;
-    units_board_time (search->board);
-    return other->now.begin >= search->board->past_before;
+    units_board_time (other->board);
+    return other->now.begin >= other->board->past_before;
+}
+
+static bool can_move (const struct search *search, struct units_stay *other)
+{
+    return units_may_make_way (other, search->stay);
 }
 
 static bool is_exhausted (const struct search *search)
 {
-    return search->change->steps >= search->steps_end || search->change->bytes >= UNITS_CHANGE_BYTES_MAX ||
-           search->change->call->damaged;
+    return units_is_exhausted (search->change, search->steps_end);
 }
 
 static struct units_candidates *candidates_of (const struct search *search, const struct units_stay *stay)
@@ -447,11 +454,15 @@ static bool place_pending (struct search *search, size_t pending, size_t moves_l
     return false;
 }
 
-static bool place_by_search (struct search *search)
+static size_t steps_end_after (const struct units_change *change, size_t steps)
+{
+    return change->steps + steps < UNITS_CHANGE_STEPS_MAX ? change->steps + steps : UNITS_CHANGE_STEPS_MAX;
+}
+
+static bool backtrack (struct search *search, size_t steps)
 {
     static const uint8_t limits[] = {1, 2, 3, 4, 6, 8, 12, 16, 24, SEARCH_MOVES_MAX};
-    if (search->change->steps + SEARCH_STEPS_MAX < search->steps_end)
-        search->steps_end = search->change->steps + SEARCH_STEPS_MAX;
+    search->steps_end = steps_end_after (search->change, steps);
     search->decided = ++search->change->mark;
     search->cut_off = true;
     for (size_t i = 0; i < sizeof limits && search->cut_off && !is_exhausted (search); i++) {
@@ -461,6 +472,16 @@ static bool place_by_search (struct search *search)
             return true;
     }
     return false;
+}
+
+static bool place_by_search (struct search *search)
+{
+    if (backtrack (search, SHORT_SEARCH_STEPS_MAX))
+        return true;
+    if (!is_exhausted (search))
+        return false; /* it has tried everything */
+    return units_evict (search->stay, search->candidates, steps_end_after (search->change, EVICTION_STEPS_MAX)) ||
+           backtrack (search, SEARCH_STEPS_MAX);
 }
 
 /* ---- all steps */
