@@ -16,7 +16,8 @@
 
 /* Release 0.4.0:
  *   - the log holds the rows that the leader's command wrote (node/machine/entry.h)
- *   - webhooks and calendars store their maker (base/link.h) */
+ *   - webhooks and calendars store their maker (base/link.h)
+ *   - waiting lists are served, and existing stays get their first units, in steps */
 #define RULES_4 4
 
 #define RULES_NEWEST RULES_4

@@ -13,8 +13,9 @@ static const struct codec_enum_value log_kind_values[] = {
     {"index_reservations", 10},
     {"compare", 11},
     {"part", 12},
+    {"adopt_stays", 13},
 };
-const struct codec_enum log_kind_enum = {"log_kind", log_kind_values, 11};
+const struct codec_enum log_kind_enum = {"log_kind", log_kind_values, 12};
 
 static const struct codec_enum_value cause_kind_values[] = {
     {"prepared", 0},
@@ -82,9 +83,9 @@ const struct codec_type log_cause_type = {
 
 static const struct codec_field log_entry_fields[] = {
     {.name = "kind", .key = 1, .kind = CODEC_ENUM,
-     .expected = "must be one of command, expire, drop_records, raise, drop_events, drop_messages, told, followed, index_reservations, compare, part",
+     .expected = "must be one of command, expire, drop_records, raise, drop_events, drop_messages, told, followed, index_reservations, compare, part, adopt_stays",
      .offset = offsetof (struct log_entry, kind), .element_size = sizeof (uint64_t),
-     .min = 1, .max = 12, .enumeration = &log_kind_enum},
+     .min = 1, .max = 13, .enumeration = &log_kind_enum},
     {.name = "time_ms", .key = 2, .kind = CODEC_UINT,
      .expected = "must be an unsigned integer",
      .offset = offsetof (struct log_entry, time_ms), .element_size = sizeof (uint64_t),

@@ -18,6 +18,7 @@ enum log_kind {
     LOG_KIND_INDEX_RESERVATIONS = 10,
     LOG_KIND_COMPARE = 11,
     LOG_KIND_PART = 12,
+    LOG_KIND_ADOPT_STAYS = 13,
 };
 extern const struct codec_enum log_kind_enum;
 

@@ -3708,6 +3708,8 @@ struct maitred_units_change_reply {
     struct maitre_id offer;
     uint64_t units; /* the number of units that the offer has now */
     uint64_t unassigned; /* the number of its current and future reservations that lack a unit */
+    bool has_pending;
+    uint64_t pending; /* existing reservations that get their units in the next seconds. `unassigned` leaves them out */
 };
 
 /* Absent fields stay as they are. */
@@ -8221,8 +8223,9 @@ MAITRE_FIELDS maitred_units_change_reply_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_units_change_reply, offer), MAITRE_ALONE, NULL},
     {2, sizeof (uint64_t), offsetof (struct maitred_units_change_reply, units), MAITRE_ALONE, NULL},
     {3, sizeof (uint64_t), offsetof (struct maitred_units_change_reply, unassigned), MAITRE_ALONE, NULL},
+    {4, sizeof (uint64_t), offsetof (struct maitred_units_change_reply, pending), offsetof (struct maitred_units_change_reply, has_pending), NULL},
 };
-MAITRE_LAYOUT maitred_units_change_reply_layout = {sizeof (struct maitred_units_change_reply), 3, maitred_units_change_reply_fields};
+MAITRE_LAYOUT maitred_units_change_reply_layout = {sizeof (struct maitred_units_change_reply), 4, maitred_units_change_reply_fields};
 MAITRE_FIELDS maitred_units_update_request_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_units_update_request, provider), MAITRE_ALONE, NULL},
     {2, sizeof (const char *), offsetof (struct maitred_units_update_request, unit), MAITRE_ALONE, NULL},

@@ -123,8 +123,10 @@ struct units_change_reply {
     struct id offer;
     uint64_t units; /* the number of units that the offer has now */
     uint64_t unassigned; /* the number of its current and future reservations that lack a unit */
+    bool has_pending;
+    uint64_t pending; /* existing reservations that get their units in the next seconds. `unassigned` leaves them out */
 };
-#define UNITS_CHANGE_REPLY_ENCODED_MAX 39
+#define UNITS_CHANGE_REPLY_ENCODED_MAX 49
 #define UNITS_CHANGE_REPLY_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type units_change_reply_type;
 

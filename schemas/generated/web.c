@@ -3224,6 +3224,7 @@ static const struct web_field units_change_reply_fields[] = {
     {.name = "offer", .doc = "", .form = WEB_PLAIN},
     {.name = "units", .doc = "the number of units that the offer has now", .form = WEB_PLAIN},
     {.name = "unassigned", .doc = "the number of its current and future reservations that lack a unit", .form = WEB_PLAIN},
+    {.name = "pending", .doc = "existing reservations that get their units in the next seconds. `unassigned` leaves them out", .form = WEB_PLAIN},
 };
 static const struct web_type units_change_reply_web = {&units_change_reply_type, units_change_reply_fields, ""};
 

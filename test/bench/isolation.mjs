@@ -71,4 +71,4 @@ if (options.hotels) {
     () => maitre ("replay", "hotels", options.hotels, "--capacity", options.capacity));
   print ({ beside: "mix", ...counts, replay });
 }
-await compare ({ waiting_list: await createWaitingList () }); // last, because leaders may change
+await compare ({ waiting_list: await createWaitingList () });

@@ -378,6 +378,43 @@ static void test_units__the_first_units_go_to_the_bookings_that_exist (void **st
     assert_int_equal (world_bucket (w, &single, today).total, 2);
 }
 
+static void test_units__very_many_bookings_get_their_first_units_in_steps (void **state)
+{
+    (void) state;
+    enum { ROOMS = 1000, STAYS = 3 * ROOMS };
+    static struct new_unit units[ROOMS];
+    static char names[ROOMS][8];
+    static struct id ids[STAYS];
+    struct id single = nights (&hotel, ROOMS), none;
+    w->unchecked = true;
+    for (size_t i = 0; i < STAYS; i++)
+        ids[i] = book (&desk, &single, today + 1 + i / ROOMS * 2 + i % 2, 2);
+    for (size_t i = 0; i < ROOMS; i++)
+        units[i].name = bytes_of (names[i], (size_t) snprintf (names[i], sizeof names[i], "%zu", i));
+    w->unchecked = false;
+    struct units_add_request add = {.offer = single, .units = units, .units_count = ROOMS};
+    struct units_change_reply added;
+    assert_int_equal (world_call (w, METHOD_NUMBER_UNITS_ADD, &admin, &add), STATUS_OK);
+    world_reply (w, &units_change_reply_type, &added);
+    assert_in_range (added.pending, 1, STAYS - 1);
+
+    /* Sales go on meanwhile, but nothing can take what the waiting bookings need. */
+    assert_refused (block (&single, "1", today + 20, 1), STATUS_ABORTED, "IN_DOUBT");
+    assert_refused (lock (&ids[0], true), STATUS_ABORTED, "IN_DOUBT");
+    assert_refused (try_book (&single, today + 6, 1, &none), REFUSED, "SOLD_OUT");
+    assert_int_equal (world_resolve (w, METHOD_NUMBER_RESERVE_CANCEL, &desk, &ids[STAYS - 1]), STATUS_OK);
+    ids[STAYS - 1] = book (&desk, &single, today + 6, 3);
+    for (size_t steps = 0; world_tick (w); steps++)
+        assert_true (steps < added.pending);
+    assert_int_equal (block (&single, "1", today + 20, 1), STATUS_OK);
+    w->unchecked = true;
+    for (size_t i = 0; i < STAYS; i++) {
+        struct reservation booking = world_reservation (w, &ids[i]);
+        assert_int_equal (booking.assignments_count, 1);
+        assert_int_equal (booking.assignments->units_count, 1);
+    }
+}
+
 static void test_units__bad_names_and_capacities_change_nothing (void **state)
 {
     (void) state;
@@ -471,6 +508,7 @@ int main (void)
         TEST (only_the_providers_desk_sees_and_changes_them),
         TEST (the_pages_of_a_plan_add_up_to_it),
         TEST (the_first_units_go_to_the_bookings_that_exist),
+        TEST (very_many_bookings_get_their_first_units_in_steps),
         TEST (bad_names_and_capacities_change_nothing),
         TEST (a_removed_unit_hands_on_its_future_and_keeps_its_past),
         TEST (limits_are_reached_and_refused),

@@ -78,6 +78,8 @@ static void show_count (struct directory *directory, const json_t *reply)
     print_pieces (&pieces);
     if (unassigned > 0)
         printf ("  bookings without a unit: %lld; see maitre plan\n", unassigned);
+    if (number_at (reply, "pending") > 0)
+        printf ("  bookings that get their unit in the next seconds: %lld\n", number_at (reply, "pending"));
 }
 
 static void show_block (struct directory *directory, const char *what, const json_t *reply)

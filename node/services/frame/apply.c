@@ -18,6 +18,7 @@
 #include "node/services/places/places.h"
 #include "node/services/stock/offer.h"
 #include "node/services/txn/txn.h"
+#include "node/services/unit_calls/unit_calls.h"
 #include "schemas/runtime/assert.h"
 
 static enum status apply_raise (struct service_call *call, const struct log_entry *entry)
@@ -91,6 +92,8 @@ static enum status apply_housekeeping (struct service_call *call, const struct l
     } else if (entry->kind == LOG_KIND_INDEX_RESERVATIONS) {
         reserve_lookup_backfill (call);
         order_lookup_backfill (call);
+    } else if (entry->kind == LOG_KIND_ADOPT_STAYS) {
+        units_adoption_step (call);
     } else if (entry->kind == LOG_KIND_TOLD) {
         places_told (call, entry->cut);
     } else if (entry->kind == LOG_KIND_DROP_MESSAGES) {

@@ -11,9 +11,10 @@
 #include "node/services/reserve/hold.h"
 #include "node/services/reserve/reserve_lookup.h"
 #include "node/services/signup/signup.h"
+#include "node/services/unit_calls/unit_calls.h"
 
 static const uint64_t timer_kinds[] = {LOG_KIND_EXPIRE, LOG_KIND_DROP_RECORDS, LOG_KIND_DROP_EVENTS,
-    LOG_KIND_DROP_MESSAGES, LOG_KIND_INDEX_RESERVATIONS}; /* by priority */
+    LOG_KIND_DROP_MESSAGES, LOG_KIND_INDEX_RESERVATIONS, LOG_KIND_ADOPT_STAYS}; /* by priority */
 
 #define TIMER_KINDS_COUNT (sizeof timer_kinds / sizeof *timer_kinds)
 
@@ -43,6 +44,8 @@ static uint64_t deadline_of (const struct services_config *config, struct state 
         return outcomes_deadline (config, state, meta);
     case LOG_KIND_INDEX_RESERVATIONS:
         return reserve_lookup_is_complete (state) && order_lookup_is_complete (state) ? UINT64_MAX : 0;
+    case LOG_KIND_ADOPT_STAYS:
+        return units_adoption_is_due (state) ? 0 : UINT64_MAX;
     case LOG_KIND_DROP_EVENTS:
         return events_deadline (config, state, meta);
     default:
@@ -89,7 +92,7 @@ static bool due_entry (const struct services_config *config, struct state *state
             return true;
         }
         *entry = (struct log_entry){.kind = kind, .time_ms = time_ms, .has_cut = true};
-        if (kind == LOG_KIND_INDEX_RESERVATIONS)
+        if (kind == LOG_KIND_INDEX_RESERVATIONS || kind == LOG_KIND_ADOPT_STAYS)
             return true;
         entry->cut = kind == LOG_KIND_DROP_RECORDS  ? outcomes_cut (config, state, &meta, time_ms)
                      : kind == LOG_KIND_DROP_EVENTS ? events_cut (config, state, &meta, time_ms)

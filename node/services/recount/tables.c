@@ -141,6 +141,7 @@ static const struct table_layout layouts[UINT8_MAX] = {
     [TABLE_UNIT_OCCUPANT] = {1 + ID_SIZE + 4 + 4},
     [TABLE_UNIT_BOOKING] = {1 + ID_SIZE, &unit_booking_type},
     [TABLE_UNIT_MOVES] = {1 + ID_SIZE, &unit_move_log_type},
+    [TABLE_UNIT_ADOPTION] = {1 + ID_SIZE + 4},
     [TABLE_UNIT_UNASSIGNED] = {1 + ID_SIZE + 4 + 4 + ID_SIZE},
     [TABLE_UNIT_BLOCK] = {1 + ID_SIZE + 4 + 4, &unit_block_type},
 };

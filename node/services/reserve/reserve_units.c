@@ -166,10 +166,20 @@ void reserve_units_follow_prepared (struct service_call *call, const struct rese
     call->arena->used = mark;
 }
 
+static bool may_await_adoption (struct service_call *call, const struct units_demand *demand)
+{
+    struct offer_head head;
+    for (size_t i = 0; i < demand->count; i++)
+        if (offer_head_load (call, &demand->items[i].offer, &head) && units_are_adopting (call, &head.provider))
+            return true;
+    return false;
+}
+
 void reserve_units_recount (struct service_call *call, const struct reservation *reservation, struct recount *recount)
 {
     struct units_demand demand;
-    if (stored_demand (call, reservation, &demand) && !units_are_current (call, &demand))
+    if (stored_demand (call, reservation, &demand) && !units_are_current (call, &demand) &&
+        !may_await_adoption (call, &demand))
         recount_drift (recount, "the stays of a reservation differ from its items", &reservation->reservation);
 }
 

@@ -3,10 +3,21 @@
 
 #include "node/services/reserve/hold.h"
 
+bool unit_calls_plan_is_whole (struct service_call *call, const struct id *provider)
+{
+    if (!units_are_adopting (call, provider))
+        return true;
+    service_refuse (call, STATUS_ABORTED, "IN_DOUBT",
+        "the existing bookings are still getting their rooms or tables; send the same request again", NULL);
+    call->in_doubt = true;
+    call->reply->retry_after_ms = 200;
+    return false;
+}
+
 static bool has_right (struct service_call *call, const struct id *provider, enum right right, const char *field)
 {
     if (rights_may (call, provider, right))
-        return true;
+        return unit_calls_plan_is_whole (call, provider);
     service_refuse_field (call, STATUS_PERMISSION_DENIED, "NOT_YOURS",
         right == RIGHT_MANAGE
             ? "only the provider's owner and operators add, change and remove units; ask one of them"

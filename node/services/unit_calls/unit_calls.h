@@ -21,7 +21,10 @@ service_apply units_plan_read;
 
 /* ---- unit_calls.c. Each function that returns false has refused the call */
 
-/* The provider exists, and the caller has this right for it. */
+/* No reservation of the provider waits for its first units. A block or lock could otherwise take what it needs. */
+bool unit_calls_plan_is_whole (struct service_call *call, const struct id *provider);
+
+/* The provider exists, the caller has this right for it, and its plan is whole. */
 bool unit_calls_open_provider (struct service_call *call, const struct id *provider, enum right right);
 
 /* The same for an offer's provider. It expires the holds that are due on the offer. */
@@ -58,7 +61,12 @@ struct units_adoption {
 bool units_adoption_plan (
     struct service_call *call, const struct offer_head *head, uint64_t since_ms, struct units_adoption *adoption);
 
-/* Precondition: the offer and its units are stored. */
-void units_adoption_commit (struct service_call *call, const struct units_adoption *adoption);
+/* Returns the number of reservations that are left to units_adoption_step. Precondition: the units are stored. */
+size_t units_adoption_commit (
+    struct service_call *call, const struct id *provider, const struct units_adoption *adoption);
+
+/* The timer that goes on with unfinished adoptions. */
+bool units_adoption_is_due (struct state *state);
+void units_adoption_step (struct service_call *call);
 
 #endif

@@ -1,5 +1,8 @@
 /* An offer gets its first units: its existing bookings get theirs, in the order of arrival. In that order each finds a
- * free unit without a search. */
+ * free unit without a search.
+ *
+ * What one command cannot finish is stored, and timers do the rest. Sales go on meanwhile: the counters still protect the
+ * waiting reservations, and the search moves newer stays out of their way. */
 #include "node/services/unit_calls/unit_calls.h"
 
 #include <stdlib.h>
@@ -13,6 +16,9 @@
 #define SCANNED_MAX 100000 /* the provider's reservations of all offers */
 #define BATCH 256
 #define MARGIN_DAYS 3
+#define FIRST_WORK_MAX (50 * METER_MS) /* enough for all but very large hotels */
+#define STEP_WORK_MAX (10 * METER_MS)
+#define PROVIDERS_MAX 16 /* that share a step */
 
 struct units_adopted {
     uint32_t first;
@@ -157,13 +163,94 @@ bool units_adoption_plan (
     return true;
 }
 
-void units_adoption_commit (struct service_call *call, const struct units_adoption *adoption)
+static void adopt (struct service_call *call, const struct id *id)
 {
-    for (size_t i = 0; i < adoption->count && !call->damaged; i++) {
-        size_t mark = call->arena->used;
-        struct reservation reservation;
-        if (reserve_load (call, &adoption->reservations[i].reservation, &reservation))
-            reserve_units_adopt (call, &reservation);
-        call->arena->used = mark;
+    size_t mark = call->arena->used;
+    struct reservation reservation;
+    if (reserve_load (call, id, &reservation))
+        reserve_units_adopt (call, &reservation);
+    call->arena->used = mark;
+}
+
+size_t units_adoption_commit (
+    struct service_call *call, const struct id *provider, const struct units_adoption *adoption)
+{
+    size_t done = 0;
+    for (uint64_t start = meter.used; done < adoption->count && meter.used - start < FIRST_WORK_MAX && !call->damaged;)
+        adopt (call, &adoption->reservations[done++].reservation);
+    for (size_t first = done; first < adoption->count; first += BATCH) {
+        struct key key = units_unit_key (TABLE_UNIT_ADOPTION, provider, (uint32_t) first);
+        uint8_t ids[BATCH * ID_SIZE];
+        size_t count = adoption->count - first < BATCH ? adoption->count - first : BATCH;
+        for (size_t i = 0; i < count; i++)
+            memcpy (ids + i * ID_SIZE, adoption->reservations[first + i].reservation.b, ID_SIZE);
+        state_put (call->state, key_of (&key), bytes_of (ids, count * ID_SIZE));
     }
+    return adoption->count - done;
+}
+
+/* ---- the timer */
+
+static bool key_visit (void *argument, struct bytes key, struct bytes value)
+{
+    (void) value;
+    key_bytes (argument, key);
+    return false;
+}
+
+/* The first row from `from` on that begins with `prefix`. It has no bytes if there is none. */
+static struct key first_row (struct state *state, struct key from, struct key prefix)
+{
+    struct key found = {.len = 0};
+    key_after_prefix (&prefix);
+    state_scan (state, key_of (&from), key_of (&prefix), false, key_visit, &found);
+    return found;
+}
+
+bool units_adoption_is_due (struct state *state)
+{
+    struct key table = key_table (TABLE_UNIT_ADOPTION);
+    return first_row (state, table, table).len > 0;
+}
+
+/* Adopts the provider's next reservations for this much work, and at least one. */
+static void adopt_some (struct service_call *call, const struct id *provider, uint64_t work)
+{
+    struct key prefix = key_entity (TABLE_UNIT_ADOPTION, provider);
+    for (uint64_t start = meter.used; meter.used - start < work && !call->damaged;) {
+        struct key key = first_row (call->state, prefix, prefix);
+        struct bytes ids;
+        struct id id;
+        if (key.len == 0 || !state_get (call->state, key_of (&key), &ids))
+            return;
+        ids = service_copy (call, ids);
+        do {
+            if (!key_read_id (ids, 0, &id)) {
+                service_damage (call);
+                return;
+            }
+            adopt (call, &id);
+            ids = bytes_of (ids.data + ID_SIZE, ids.len - ID_SIZE);
+        } while (ids.len > 0 && meter.used - start < work);
+        if (ids.len > 0)
+            state_put (call->state, key_of (&key), ids);
+        else
+            service_remove (call, &key);
+    }
+}
+
+void units_adoption_step (struct service_call *call)
+{
+    struct key table = key_table (TABLE_UNIT_ADOPTION), from = table;
+    struct id providers[PROVIDERS_MAX];
+    size_t count = 0;
+    for (; count < PROVIDERS_MAX; count++) {
+        struct key key = first_row (call->state, from, table);
+        if (!key_read_id (key_of (&key), 1, &providers[count]))
+            break;
+        from = key_entity (TABLE_UNIT_ADOPTION, &providers[count]);
+        key_after_prefix (&from);
+    }
+    for (size_t i = 0; i < count; i++)
+        adopt_some (call, &providers[i], STEP_WORK_MAX / count);
 }

@@ -25,6 +25,12 @@ static bool open_reservation (struct service_call *call, const struct id *id, st
             "reservation");
         return false;
     }
+    for (size_t i = 0; i < reservation->items_count; i++) {
+        struct offer_head head;
+        if (offer_head_load (call, &reservation->items[i].offer, &head) &&
+            !unit_calls_plan_is_whole (call, &head.provider))
+            return false;
+    }
     if (reservation->state <= RESERVE_STATE_CONFIRMED)
         return true;
     reserve_refuse_state (call, reservation);

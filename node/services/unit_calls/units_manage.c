@@ -121,9 +121,10 @@ static void commit_resize (struct service_call *call, struct resizing *resizing)
     catalog_offer_store (call, &resizing->offer);
 }
 
-static void answer_change (struct service_call *call, const struct resizing *resizing)
+static void answer_change (struct service_call *call, const struct resizing *resizing, size_t pending)
 {
-    struct units_change_reply reply = {.offer = resizing->offer.offer, .units = resizing->offer.units};
+    struct units_change_reply reply = {
+        .offer = resizing->offer.offer, .units = resizing->offer.units, .has_pending = pending > 0, .pending = pending};
     struct key cursor = {.len = 0};
     struct units_occupant stay;
     while (reply.unassigned < UNASSIGNED_COUNTED_MAX &&
@@ -202,8 +203,7 @@ void units_add_apply (struct service_call *call)
     units_layout_store (call, &head.offer, &layout);
     commit_resize (call, &resizing);
     units_offer_room (call, &head.offer, resizing.counters.past_before, UINT64_MAX);
-    units_adoption_commit (call, &adoption);
-    answer_change (call, &resizing);
+    answer_change (call, &resizing, units_adoption_commit (call, &head.provider, &adoption));
 }
 
 /* ---- Update */
@@ -313,7 +313,7 @@ void units_remove_apply (struct service_call *call)
     units_layout_store (call, &unit.offer, &board->layout);
     (void) units_change_commit (change);
     commit_resize (call, &resizing);
-    answer_change (call, &resizing);
+    answer_change (call, &resizing, 0);
 }
 
 /* ---- Clean */

@@ -13,6 +13,7 @@
  * Invariants
  *   1. A unit has at most one stay or block in each bucket.
  *   2. The stays of a reservation are those that its items need, and also those that a prepared move would need.
+ *      One that was sold before its offer had units may lack them while units_are_adopting.
  *   3. A sale is accepted without a unit only if its offer allows overbooking and one of its buckets has no free unit.
  *      In none of its buckets do the stays without a unit then exceed the overbooking and the free units together.
  *      For tables, and where units are kept for walk-ins, they do not exceed the overbooking alone.
@@ -100,6 +101,9 @@ static inline bool units_offer_has_some (struct service_call *call, const struct
 
 /* Whether any of the offer's units has a stay or block at any time. The counters do not know of lent tables. */
 bool units_are_in_use (struct service_call *call, const struct id *offer);
+
+/* Whether reservations of the provider still wait for their first units: unit_calls/units_adopt.c. */
+bool units_are_adopting (struct service_call *call, const struct id *provider);
 
 /* The first bucket that is not past; 0 if the offer has no past. */
 uint64_t units_past_before (struct service_call *call, const struct offer_head *head);

@@ -161,13 +161,23 @@ static bool any_visit (void *argument, struct bytes key, struct bytes value)
     return false;
 }
 
-bool units_are_in_use (struct service_call *call, const struct id *offer)
+static bool has_rows (struct service_call *call, enum table table, const struct id *id)
 {
-    struct key from = key_entity (TABLE_UNIT_PAGE, offer), to = from;
+    struct key from = key_entity (table, id), to = from;
     bool found = false;
     key_after_prefix (&to);
     state_scan (call->state, key_of (&from), key_of (&to), false, any_visit, &found);
     return found;
+}
+
+bool units_are_in_use (struct service_call *call, const struct id *offer)
+{
+    return has_rows (call, TABLE_UNIT_PAGE, offer);
+}
+
+bool units_are_adopting (struct service_call *call, const struct id *provider)
+{
+    return has_rows (call, TABLE_UNIT_ADOPTION, provider);
 }
 
 uint64_t units_past_before (struct service_call *call, const struct offer_head *head)
