@@ -2,7 +2,7 @@
 // `scripts/bench isolation` runs it; each result is a line of JSON.
 import { execFile } from "node:child_process";
 import { parseArgs, promisify } from "node:util";
-import { CALLERS, createLoads, createWaitingList, logIn } from "./isolation_loads.mjs";
+import { CALLERS, createLoads, createNaming, createWaitingList, logIn } from "./isolation_loads.mjs";
 
 const text = { type: "string" };
 const { values: options, positionals: metricsPorts } = parseArgs ({
@@ -71,4 +71,5 @@ if (options.hotels) {
     () => maitre ("replay", "hotels", options.hotels, "--capacity", options.capacity));
   print ({ beside: "mix", ...counts, replay });
 }
+await compare ({ naming: await createNaming (Number (options.rounds)) });
 await compare ({ waiting_list: await createWaitingList () });

@@ -109,6 +109,25 @@ export async function createWaitingList () {
   return [caller => send (tokens[caller], "PUT", `/offers/${halls[0]}/capacity`, { capacity: ++capacity })];
 }
 
+/** In each round, a hotel with 20,000 stays gets its 1,000 rooms named, while the callers ask for its plan. */
+export async function createNaming (rounds) {
+  const hotels = [], units = times (1000, i => ({ name: `r${i}`, most_people: 1 + i % 4 }));
+  while (hotels.length < rounds) {
+    const provider = await createProvider ("hotel");
+    const { id: offer } = await post ("/offers", { provider, kind: "room", name: "Room", price_minor: 900,
+      currency: "GBP", bucket_kind: "night", from: day (0), to: day (100), capacity: 1000 });
+    await createAll (20000, "/reservations",
+      i => ({ mode: "book", items: [{ offer, from: day (1 + i % 80), to: day (5 + i % 80) }] }));
+    hotels.push ({ provider, offer });
+  }
+  let hotel;
+  return [(caller, n) => {
+    if (n > 0) return send (tokens[caller], "GET", `/providers/${hotel.provider}/plan?days=62&page_size=1000`);
+    hotel = hotels.pop ();
+    return send (tokens[caller], "POST", `/offers/${hotel.offer}/units`, { units });
+  }];
+}
+
 /** Each load is a list of functions that send a caller's nth request. The requests vary, so none shares an answer. */
 export async function createLoads () {
   for (let i = 0; i < CALLERS; i++) await post ("/register", account (i), null);

@@ -120,10 +120,12 @@ static uint64_t compare_with_bookings (uint64_t people)
 static void test_services_tables_busy__the_search_is_cheap_and_lists_exactly_what_can_be_booked (void **state)
 {
     (void) state;
-    open_restaurant (1);
-    assert_in_range (compare_with_bookings (4), 1, 15 * METER_MS);
-    assert_in_range (compare_with_bookings (6), 1, 30 * METER_MS);
-    world_close (w);
+    for (uint64_t seed = 1; seed <= 6; seed++) {
+        open_restaurant (seed);
+        assert_in_range (compare_with_bookings (4), 1, 15 * METER_MS);
+        assert_in_range (compare_with_bookings (6), 1, 20 * METER_MS);
+        world_close (w);
+    }
 }
 
 int main (void)
