@@ -45,6 +45,7 @@ struct replica_compared {
     uint32_t kept_folder;         /* the N of the folder damaged-N that has the rows of that state; 0: none */
     uint32_t refilled_folder;     /* the same, of the state before the last refill */
     uint64_t failed_index;        /* of the comparison for which the rows could not be saved */
+    uint64_t asked_index;         /* the latest marker for which a leader has asked its hash */
     uint64_t again_ms;            /* when it starts another comparison if it leads; 0: no difference remains */
 };
 

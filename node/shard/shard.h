@@ -342,6 +342,8 @@ uint64_t shard_log_term (const struct shard *self, uint64_t index);
 /* On a leader: how many of the other voters would be missed if one more failed: broken links, those that are being filled, and
  * those that lack more than so many entries, or have thousands yet to apply. 0 where it does not lead. */
 uint32_t shard_voters_behind (const struct shard *self, uint64_t entries);
+/* Whether none is behind, apart from this replica. */
+bool shard_other_voters_keep_up (const struct shard *self, uint64_t entries, uint64_t replica);
 /* Sets by_node[N] for the node N of each of those voters. The array has node_max + 1 elements. */
 void shard_mark_voters_behind (const struct shard *self, uint64_t entries, bool *by_node, uint32_t node_max);
 

@@ -61,6 +61,15 @@ uint32_t shard_voters_behind (const struct shard *self, uint64_t entries)
     return behind;
 }
 
+bool shard_other_voters_keep_up (const struct shard *self, uint64_t entries, uint64_t replica)
+{
+    const struct raft_configuration *members = raft_configuration (self->raft);
+    for (uint32_t i = 0; i < members->count; i++)
+        if (members->members[i].replica != replica && voter_is_behind (self, &members->members[i], entries))
+            return false;
+    return true;
+}
+
 void shard_mark_voters_behind (const struct shard *self, uint64_t entries, bool *by_node, uint32_t node_max)
 {
     const struct raft_configuration *members = raft_configuration (self->raft);

@@ -11,8 +11,8 @@
  * Invariants
  *   1. A round ends without a result when its leader's term or the shard's members change.
  *   2. A replica leaves service only while it answers a request to refill, and only after its rows are synced to a file. The
- *      leader makes that request only while all voters keep up with it.
- *   3. A replica accepts a verdict only in the round's term, and only about the last marker that it has applied. A refill needs
+ *      leader makes that request only while all other voters keep up with it.
+ *   3. A replica accepts a verdict only in the round's term, and only about the last marker it was asked for. A refill needs
  *      the hashes of all voters, so by then none of them can act on an earlier round.
  */
 #ifndef MAITRED_NODE_UPKEEP_COMPARE_H

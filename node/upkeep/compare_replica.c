@@ -39,8 +39,11 @@ static void begin_keeping (struct upkeep *upkeep, struct replica *replica, uint6
         keeping_failed (replica, index, "the disk is full");
         return;
     }
-    replica->wanted = index > replica->wanted ? index : replica->wanted;
-    if (replica->written < index || keeper->cursor != NULL || upkeep->mending != MEND_NONE)
+    struct shard_status status;
+    shard_status_get (replica->core, &status);
+    uint64_t kept = status.stalled_index != 0 ? status.stalled_index - 1 : index;
+    replica->wanted = kept > replica->wanted ? kept : replica->wanted;
+    if (replica->written < kept || keeper->cursor != NULL || upkeep->mending != MEND_NONE)
         return;
     *keeper = (struct compare_keeper){.store = core->store,
         .shard = replica->shard,
@@ -91,14 +94,28 @@ static struct replica *serving_replica (struct core *core, uint64_t shard, uint6
     return replica != NULL && replica->id == id && !replica->damaged && !replica->dead ? replica : NULL;
 }
 
+/* A wrong row can stall a replica before the marker, because a patch does not fit it. Such a replica reports a hash that
+ * no other has, and so differs from a majority that could apply the entry. */
+static enum replica_hash_progress hash_at (const struct replica *replica, uint64_t index, uint64_t *hash)
+{
+    struct shard_status status;
+    shard_status_get (replica->core, &status);
+    if (status.stalled_index == 0 || status.stalled_index > index)
+        return shard_compare_hash (replica->core, index, hash);
+    *hash = replica->id;
+    return REPLICA_HASH_PROGRESS_DONE;
+}
+
 void compare_answer_hash (struct upkeep *upkeep, struct call *call, const struct replica_hash_request *request)
 {
     if (!check_caller (upkeep, call))
         return;
-    const struct replica *replica = serving_replica (upkeep->core, request->shard, request->replica);
+    struct replica *replica = serving_replica (upkeep->core, request->shard, request->replica);
     struct replica_hash_reply reply = {.progress = REPLICA_HASH_PROGRESS_NONE};
     if (replica != NULL) {
-        reply.progress = shard_compare_hash (replica->core, request->index, &reply.hash);
+        if (request->index > replica->compared.asked_index)
+            replica->compared.asked_index = request->index;
+        reply.progress = hash_at (replica, request->index, &reply.hash);
         reply.trusted = !replica->suspect;
     }
     call_answer_value (upkeep->calls, call, &reply);
@@ -109,9 +126,8 @@ static bool is_current (const struct replica *replica, const struct replica_verd
     struct shard_status status;
     uint64_t hash;
     shard_status_get (replica->core, &status);
-    return status.term == request->term &&
-           shard_compare_hash (replica->core, request->index, &hash) == REPLICA_HASH_PROGRESS_DONE &&
-           hash == request->hash;
+    return status.term == request->term && request->index == replica->compared.asked_index &&
+           hash_at (replica, request->index, &hash) == REPLICA_HASH_PROGRESS_DONE && hash == request->hash;
 }
 
 /* A finding is about one generation of the state: a snapshot or a refill ends it. */

@@ -193,10 +193,11 @@ static void request_hash (struct upkeep *upkeep, struct compare_round *round, si
     send_request (upkeep, round, &round->voters[at], METHOD_NUMBER_CLUSTER_REPLICA_HASH, &request);
 }
 
-/* Whether the shard can spare a replica just now. One with a learner is about to change its voters. */
-static bool can_spare_one (const struct compare_round *round, const struct replica *replica)
+/* Whether the shard can spare this voter just now. One with a learner is about to change its voters. */
+static bool can_spare (const struct compare_round *round, const struct replica *leader, size_t at)
 {
-    return round->members.count == round->count && shard_voters_behind (replica->core, HEALTH_WATCH_LAG_ENTRIES) == 0;
+    return round->members.count == round->count &&
+           shard_other_voters_keep_up (leader->core, HEALTH_WATCH_LAG_ENTRIES, round->voters[at].replica);
 }
 
 static void send_verdict (struct upkeep *upkeep, struct compare_round *round, size_t at)
@@ -210,7 +211,7 @@ static void send_verdict (struct upkeep *upkeep, struct compare_round *round, si
         .hash = round->votes[at].hash,
         .outcome = agrees ? COMPARE_OUTCOME_EQUAL : verdict->outcome,
         .refill = verdict->has_refill && verdict->refill == at &&
-                  can_spare_one (round, replica_of (upkeep->core, round->shard))};
+                  can_spare (round, replica_of (upkeep->core, round->shard), at)};
     send_request (upkeep, round, &round->voters[at], METHOD_NUMBER_CLUSTER_REPLICA_VERDICT, &request);
 }
 

@@ -110,3 +110,27 @@ leader() { call cluster where --shard 1 | jq .leader; }
   same 0 "$(total refills_total)"
   same 0 "$(total quarantines_total)"
 }
+
+@test "a stalled replica is refilled, but not while a majority is stalled" {
+  start
+  local node=$(($(leader) % 3 + 1))
+  local other=$((node % 3 + 1))
+  compare() { call call cluster.Compare '{"shard": 1}' --node $((other % 3 + 1)) | jq -r .outcome; }
+  is_stalled() { [ "$(metric "$1" stalled_replicas)" -gt 0 ]; }
+  maitre node fail "$node" service.apply panic >/dev/null
+  maitre node fail "$other" service.apply panic >/dev/null
+  RESERVATION=$(ask reservation reserve create "$OFFER:1" --mode book)
+  until_true 20 is_stalled "$node"
+  until_true 20 is_stalled "$other"
+  same no_majority "$(compare)"
+  same 0 "$(total refills_total)"
+
+  maitre node fail "$other" service.apply off >/dev/null
+  until_true 20 metric_is "$other" stalled_replicas 0
+  same differs "$(compare)"
+  maitre node fail "$node" service.apply off >/dev/null
+  until_true 30 is_refilled "$node"
+  grep -q "$OFFER" "$CLUSTER/data-$node/damaged-1/shard-1.rows"
+  same confirmed "$(state_of "$RESERVATION")"
+  until_true 20 problems_are "replica_refilled $node"
+}
