@@ -80,8 +80,11 @@ function HookRow({ hook, onSecret }: { hook: Hook; onSecret: () => void }) {
   return (
     <tr>
       <th scope="row" class="user-text">
-        {url} {off && <Badge tone="warning">{ended ? "Off: its maker has lost access" : "Off: see the failed deliveries"}</Badge>}{" "}
-{!hook.maker && <Badge>Maker unknown</Badge>}
+        {url}{" "}
+        {off && (
+          <Badge tone="warning">{ended ? "Off: its maker has lost access" : "Off: see the failed deliveries"}</Badge>
+        )}{" "}
+        {!hook.maker && <Badge>Maker unknown</Badge>}
       </th>
       <td>{hook.kinds?.map(kindName).join(", ") ?? "All events"}</td>
       <td class="owner-actions">
