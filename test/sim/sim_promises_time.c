@@ -3,8 +3,8 @@
  * Slewing may take a tenth of the time since the last stamp, either way, and its credit: a quarter and some is allowed here.
  * A replica that has heard of no time since its start steps once, and an entry from a leader that is ahead takes everybody
  * along: neither is looked at. After a pause that it does not know of, or slept through before it knew any time, or a start
- * while all wall clocks were set back, it steps once more, to the true time at most, or to what a caller with the true time
- * takes for it.
+ * while the median was set back, it steps once more, to the true time at most, or to what a caller with the true time takes
+ * for it. One slow clock sets the median back if only two are known, because the earlier one counts.
  */
 #include "node/services/outcomes/outcomes.h"
 #include "test/sim/sim_engine.h"
@@ -31,7 +31,7 @@ void sim_promise_time (struct sim_shard *self, uint64_t now_ms, uint64_t wall_me
     uint64_t ahead_ms = self->sim->families & SIM_CLOCKS ? OUTCOMES_AHEAD_MS_MAX : WALLS_MS;
     bool unknown = self->sim->paused_ms != 0 || self->replica->node->engine->missed_ms != 0;
     bool steps =
-        (unknown || (self->sim->families & SIM_CLOCKS)) && seen->time_ms <= sim_shard_wall_ms (self->sim) + ahead_ms;
+        (unknown || (self->sim->families & (SIM_CLOCK | SIM_CLOCKS))) && seen->time_ms <= sim_shard_wall_ms (self->sim) + ahead_ms;
     if (seen->time_ms > expected_ms + slack_ms && !steps)
         sim_fail (self->sim, "shard %u: log time jumps %lu ms ahead on replica %lu (X4)", self->replica->shard,
             (unsigned long) (seen->time_ms - expected_ms), (unsigned long) self->replica->replica);
