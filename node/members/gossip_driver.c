@@ -188,14 +188,15 @@ void gossip_driver_join (struct membership *membership)
         step (membership, &event);
 }
 
-/* A hint of a node that held nothing by the map of then was not taken, and gossip tells each once. */
+/* A hint of a node that held nothing by the map of then was not taken, and gossip tells each once. So does a
+ * replica here, so its shard needs the hint too. */
 void gossip_driver_hint_again (struct membership *membership)
 {
     struct core *core = membership->core;
     for (uint32_t shard = 0; shard <= core->config.shards; shard++) {
         uint64_t term;
         uint32_t node = gossip_hint_node (membership->gossip, shard, &term);
-        if (core->replicas[shard] == NULL && node != 0 && node != core->config.node)
+        if (node != 0 && node != core->config.node)
             core->leaders_changed |= route_map_hint (&core->map, shard, node, term);
     }
 }

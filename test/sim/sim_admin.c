@@ -75,6 +75,7 @@ static void publish (struct sim *sim, uint32_t shard, const struct sim_change *c
         enum status status = sim_engine_map (sim->nodes[n].engine, shard);
         if (status != STATUS_OK)
             sim_fail (sim, "shard %u: the map does not take its replicas", shard);
+        sim_engine_hint_again (sim->nodes[n].engine, shard);
     }
 }
 

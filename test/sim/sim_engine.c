@@ -142,6 +142,14 @@ enum status sim_engine_map (struct sim_engine *engine, uint32_t shard)
     return route_map_set_shard (&engine->map, shard, replicas, count);
 }
 
+void sim_engine_hint_again (struct sim_engine *engine, uint32_t shard)
+{
+    uint64_t term;
+    uint32_t leader = gossip_hint_node (engine->gossip, shard, &term);
+    if (leader != 0 && leader != engine->node->index)
+        route_map_hint (&engine->map, shard, leader, term);
+}
+
 void sim_engine_packet (struct sim *sim, struct sim_node *node, struct sim_packet packet)
 {
     struct sim_engine *engine = node->engine;

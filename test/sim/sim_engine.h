@@ -99,6 +99,7 @@ void sim_engine_open (struct sim *sim, struct sim_node *node);
 void sim_engine_close (struct sim *sim, struct sim_node *node);
 /* Tells the map who holds a shard. */
 enum status sim_engine_map (struct sim_engine *engine, uint32_t shard);
+void sim_engine_hint_again (struct sim_engine *engine, uint32_t shard); /* as gossip_driver_hint_again */
 /* What arrives waits for the node's next turn. Takes data over. */
 void sim_engine_packet (struct sim *sim, struct sim_node *node, struct sim_packet packet);
 /* False: the node died in the middle of its duties. */

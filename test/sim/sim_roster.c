@@ -315,12 +315,9 @@ static void take (struct sim *sim, struct sim_node *node)
     if (dies (sim, node, false))
         return;
     for (uint32_t shard = 0; shard < sim->shards_count; shard++) {
-        uint64_t term;
         enum status status = sim_engine_map (node->engine, shard);
         maitre_assert (status == STATUS_OK);
-        uint32_t leader = gossip_hint_node (node->engine->gossip, shard, &term);
-        if (leader != 0 && held (node, shard) == NULL)
-            route_map_hint (&node->engine->map, shard, leader, term);
+        sim_engine_hint_again (node->engine, shard);
     }
 }
 
