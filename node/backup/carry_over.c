@@ -52,6 +52,7 @@ static bool next_row (struct state *state, struct key *key)
 void carry_over_api_keys (struct state *system, struct carried_over *carried)
 {
     uint64_t time_ms = services_log_time (system);
+    bool keeps_links = services_rules (system) >= RULES_4;
     for (struct key key = key_table (TABLE_API_KEY); next_row (system, &key);) {
         struct api_key row;
         if (!load_row (system, &key, &api_key_type, NULL, &row) || row.revoked ||
@@ -62,6 +63,7 @@ void carry_over_api_keys (struct state *system, struct carried_over *carried)
                 (const char *) row.name.data);
         row.revoked = row.has_revoked_ms = true;
         row.revoked_ms = time_ms;
+        row.has_keeps_links = row.keeps_links = keeps_links;
         store_row (system, &key, &api_key_type, &row);
     }
 }

@@ -193,11 +193,11 @@ static char *with_dates (struct run *run, const struct maitred_task *task)
     return text;
 }
 
-static enum task_end disable (struct run *run, const struct maitred_hook *hook, const char *cause)
+static enum task_end disable (struct run *run, const struct maitred_hook *hook)
 {
     struct maitred_disable_hook_request request = {.hook = hook->hook, .url = hook->url};
     enum maitre_status status = maitred_hook_disable (run->client, &request, NULL, NULL);
-    run_say (run, "%s%s", cause, status == MAITRE_OK ? ", so the webhook is disabled" : "");
+    run_say (run, "it answered with status 410%s", status == MAITRE_OK ? ", so the webhook is disabled" : "");
     /* Before cluster version 3 a webhook cannot be disabled. */
     return status == MAITRE_OK || status == MAITRE_UNIMPLEMENTED ? TASK_DEAD : TASK_AGAIN;
 }
@@ -227,7 +227,7 @@ static enum task_end tell (struct run *run, const struct maitred_task *task, con
     if (answer.code >= 200 && answer.code < 300)
         return TASK_DONE;
     if (answer.code == HTTP_GONE)
-        return disable (run, hook, "it answered with status 410");
+        return disable (run, hook);
     run_say (run, "it answered with status %ld", answer.code);
     run->later_ms =
         1000 * (uint32_t) (answer.retry_after_s < RETRY_AFTER_S_MAX ? answer.retry_after_s : RETRY_AFTER_S_MAX);
@@ -241,10 +241,12 @@ static enum task_end deliver (struct run *run, const struct maitred_task *task, 
         hook->maker != NULL ? maitred_catalog_check_link (run->client, &request, NULL, NULL) : MAITRE_OK;
     if (status == MAITRE_OK)
         return tell (run, task, hook);
-    if (status == MAITRE_NOT_FOUND)
-        return disable (run, hook, "its maker has lost the right to it");
-    run_say (run, "%s", maitre_error (run->client)->message);
-    return TASK_AGAIN;
+    if (status != MAITRE_NOT_FOUND) {
+        run_say (run, "%s", maitre_error (run->client)->message);
+        return TASK_AGAIN;
+    }
+    run_say (run, "the webhook's maker had lost the right to it");
+    return TASK_DEAD;
 }
 
 enum task_end webhook_run (struct run *run, const struct maitred_task *task)

@@ -489,8 +489,10 @@ struct api_key {
     uint64_t scope; /* enum key_scope; absent in a stored key: all_providers */
     bool has_expires_ms;
     uint64_t expires_ms; /* absent: never */
+    bool has_keeps_links;
+    bool keeps_links; /* only a restore revoked it, so its webhooks and calendar links work until it is revoked again */
 };
-#define API_KEY_ENCODED_MAX 197
+#define API_KEY_ENCODED_MAX 199
 #define API_KEY_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type api_key_type;
 
@@ -554,7 +556,7 @@ struct list_api_keys_reply {
     struct bytes page_token;
 };
 #define LIST_API_KEYS_REPLY_KEYS_COUNT_MAX 1000
-#define LIST_API_KEYS_REPLY_ENCODED_MAX 197609
+#define LIST_API_KEYS_REPLY_ENCODED_MAX 199609
 #define LIST_API_KEYS_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1000 * sizeof (struct api_key) + ARENA_ALIGNMENT)
 extern const struct codec_type list_api_keys_reply_type;

@@ -1765,6 +1765,8 @@ struct maitred_api_key {
     enum maitred_key_scope scope; /* optional; absent in a stored key: all_providers */
     bool has_expires_ms;
     uint64_t expires_ms; /* absent: never */
+    bool has_keeps_links;
+    bool keeps_links; /* only a restore revoked it, so its webhooks and calendar links work until it is revoked again */
 };
 
 struct maitred_list_api_keys_reply {
@@ -5081,7 +5083,7 @@ struct maitred_hook {
     bool has_serial;
     uint64_t serial; /* the secret is derived from this and the id; absent: from the id alone */
     bool has_disabled_ms;
-    uint64_t disabled_ms; /* when its URL answered 410 Gone, or its maker was found to have lost the right to it. It gets no events until it is saved again */
+    uint64_t disabled_ms; /* when its URL answered 410 Gone. It gets no events until it is saved again */
     const struct maitred_link_maker *maker; /* optional; who saved it last. Absent: unknown, so it works until it is removed */
 };
 
@@ -6923,8 +6925,9 @@ MAITRE_FIELDS maitred_api_key_fields[] = {
     {7, sizeof (struct maitre_id), offsetof (struct maitred_api_key, made_by), MAITRE_ALONE, NULL},
     {8, sizeof (enum maitred_key_scope), offsetof (struct maitred_api_key, scope), MAITRE_ALONE, NULL},
     {9, sizeof (uint64_t), offsetof (struct maitred_api_key, expires_ms), offsetof (struct maitred_api_key, has_expires_ms), NULL},
+    {10, sizeof (bool), offsetof (struct maitred_api_key, keeps_links), offsetof (struct maitred_api_key, has_keeps_links), NULL},
 };
-MAITRE_LAYOUT maitred_api_key_layout = {sizeof (struct maitred_api_key), 9, maitred_api_key_fields};
+MAITRE_LAYOUT maitred_api_key_layout = {sizeof (struct maitred_api_key), 10, maitred_api_key_fields};
 MAITRE_FIELDS maitred_list_api_keys_reply_fields[] = {
     {1, sizeof (struct maitred_api_key), offsetof (struct maitred_list_api_keys_reply, keys), offsetof (struct maitred_list_api_keys_reply, keys_count), &maitred_api_key_layout},
     {2, sizeof (struct maitre_bytes), offsetof (struct maitred_list_api_keys_reply, page_token), MAITRE_ALONE, NULL},
@@ -10766,7 +10769,7 @@ MAITRED_LIST (maitred_tasks, "work.List", 1, maitred_work_list_request, maitred_
  * who: the provider's owner, operators; touches: a task that was given up */
 MAITRED_CALL (maitred_work_retry, "work.Retry", maitred_work_retry_request, maitred_work_retry_reply)
 
-/* who: operators, for maitre-worker; touches: a webhook whose URL or maker is gone */
+/* who: operators, for maitre-worker; touches: a webhook whose URL is gone */
 MAITRED_CALL (maitred_hook_disable, "hook.Disable", maitred_disable_hook_request, maitred_remove_hook_reply)
 
 /* who: operators, for maitre-worker; touches: reads the bookings whose reminder is due */

@@ -313,6 +313,7 @@ const char schema_text[] =
     "  ? &(made_by: 7) => principal-id .feature \"rules-2\",\n"
     "  ? &(scope: 8) => key-scope .feature \"rules-2\",\n"
     "  ? &(expires_ms: 9) => time-ms .feature \"rules-2\",\n"
+    "  ? &(keeps_links: 10) => bool .feature \"rules-4\",\n"
     "}\n"
     "create-api-key-request = {\n"
     "  &(key: 1) => own-id,\n"

@@ -306,6 +306,7 @@ static const struct web_field api_key_fields[] = {
     {.name = "made_by", .doc = "", .form = WEB_PLAIN},
     {.name = "scope", .doc = "absent in a stored key: all_providers", .form = WEB_PLAIN},
     {.name = "expires_at", .doc = "absent: never", .form = WEB_TIME},
+    {.name = "keeps_links", .doc = "only a restore revoked it, so its webhooks and calendar links work until it is revoked again", .form = WEB_PLAIN},
 };
 static const struct web_type api_key_web = {&api_key_type, api_key_fields, "An API key is a signed token. The system shard lists all keys, including revoked ones."};
 
@@ -3456,7 +3457,7 @@ static const struct web_field hook_fields[] = {
     {.name = "secret", .doc = "the secret that signs deliveries; it is derived, and stored only by a restore", .form = WEB_PLAIN},
     {.name = "former_secret", .doc = "in replies only: also signs deliveries while the cluster's previous secret is still valid", .form = WEB_PLAIN},
     {.name = "serial", .doc = "the secret is derived from this and the id; absent: from the id alone", .form = WEB_PLAIN},
-    {.name = "disabled_at", .doc = "when its URL answered 410 Gone, or its maker was found to have lost the right to it. It gets no events until it is saved again", .form = WEB_TIME},
+    {.name = "disabled_at", .doc = "when its URL answered 410 Gone. It gets no events until it is saved again", .form = WEB_TIME},
     {.name = "maker", .doc = "who saved it last. Absent: unknown, so it works until it is removed", .form = WEB_PLAIN, .type = &link_maker_web},
 };
 static const struct web_type hook_web = {&hook_type, hook_fields, "A webhook: a URL that receives a provider's events."};

@@ -232,7 +232,7 @@ struct hook {
     bool has_serial;
     uint64_t serial; /* the secret is derived from this and the id; absent: from the id alone */
     bool has_disabled_ms;
-    uint64_t disabled_ms; /* when its URL answered 410 Gone, or its maker was found to have lost the right to it. It gets no events until it is saved again */
+    uint64_t disabled_ms; /* when its URL answered 410 Gone. It gets no events until it is saved again */
     bool has_maker;
     struct link_maker maker; /* who saved it last. Absent: unknown, so it works until it is removed */
 };

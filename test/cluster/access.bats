@@ -257,10 +257,10 @@ SCRIPT
   maitre auth set-role otto customer,operator >/dev/null
   link=$(new_link "$provider" "$(login otto)")
   link_works "$link"
-  same 0 "$(maitre calendar list --provider "$provider" | grep -c 'ended\|unknown')"
+  same 0 "$(maitre calendar list --provider "$provider" | grep -c 'stopped\|unknown')"
   maitre auth set-role otto customer >/dev/null
   link_has_ended "$link"
-  matches '*Mine*ended*lost the right*' "$(maitre calendar list --provider "$provider")"
+  matches '*Mine*stopped*loses access*' "$(maitre calendar list --provider "$provider")"
 }
 
 @test "a staff calendar survives a new role, but not leaving and coming back" {
@@ -286,6 +286,7 @@ SCRIPT
   link=$(ask calendar.calendar calendar add Portal --provider Listed --offer "$offer" --key "$calendar_key" \
     --token "$(login paul)")
   link_works "$link"
+  matches '*Portal*paul*' "$(maitre calendar list --provider Listed)"
   maitre auth delete paul >/dev/null
   link_has_ended "$link"
   maitre call calendar.Update "$(link_request "$link")" >/dev/null

@@ -72,7 +72,7 @@ new_hook() {
   archiver_start --encrypt-to backup.key.pub
   hotel=$(provider_in 1)
   room=$(new_offer "$hotel" --name 'Attic-with-a-view') band=$(new_offer "$(provider_in 2)")
-  new_hook "$hotel"
+  as "$(ask token auth api-key create pms operator)" new_hook "$hotel"
   token=$(cat backup.token)
   as "$token" refused 7 NO_TOKEN reserve create "$room:1" --mode book
   as "$token" refused 7 NO_TOKEN call hook.List
@@ -109,6 +109,10 @@ new_hook() {
   refused 4 SOLD_OUT reserve create "$band:1" --mode book
   maitre cluster reconcile
   call auth api-key list | expect '.keys | length > 0 and all(.revoked)'
+  link="{\"link\": \"$(hook_field hook)\"}"
+  call call catalog.CheckLink "$link"
+  call auth api-key revoke "$(hook_field maker.who)"
+  refused 3 NO_LINK call catalog.CheckLink "$link"
   same "$SECRET" "$(hook_field secret)"
   call call hook.Put "{\"hook\": \"$(hook_field hook)\", \"provider\": \"$hotel\", \"url\": \"https://example.com/\"}"
   same "$SECRET" "$(hook_field secret)" "after a change"

@@ -3,24 +3,26 @@
 
 #include "client/cli/calendars/calendars.h"
 #include "client/cli/names/show.h"
+#include "client/cli/names/show_link.h"
 
 /* What the lines below the table have to explain. */
 struct link_notes {
-    bool unknown, ended;
+    bool unknown, stopped;
 };
 
-static const char *link_state (struct directory *directory, const struct calendar *calendar, struct link_notes *notes)
+static void add_maker (
+    struct grid *grid, struct directory *directory, const struct calendar *calendar, struct link_notes *notes)
 {
-    if (!calendar->has_key)
-        return "";
-    if (!calendar->has_maker && !calendar->has_member) {
-        notes->unknown = true;
-        return "maker unknown";
+    char name[DIRECTORY_NAME_SIZE];
+    if (!calendar->has_maker && !(calendar->has_key && calendar->has_member)) {
+        grid_add (grid, calendar->has_key ? "unknown" : "");
+        notes->unknown = notes->unknown || calendar->has_key;
+        return;
     }
-    if (!directory_link_has_ended (directory, &calendar->calendar))
-        return "yes";
-    notes->ended = true;
-    return "ended";
+    const struct id *who = calendar->has_maker ? &calendar->maker.who : &calendar->member;
+    bool stopped = show_link_has_stopped (directory, &calendar->calendar);
+    grid_addf (grid, "%s%s", show_link_maker (directory, &calendar->provider, who, name), stopped ? " (stopped)" : "");
+    notes->stopped = notes->stopped || stopped;
 }
 
 static void add_calendar (
@@ -33,7 +35,7 @@ static void add_calendar (
                                                : "not yet");
     grid_addf (grid, "%llu", (unsigned long long) calendar->stays);
     grid_addf (grid, "%llu", (unsigned long long) calendar->conflicts);
-    grid_add (grid, link_state (directory, calendar, notes));
+    add_maker (grid, directory, calendar, notes);
     grid_addf (grid, "%.*s", (int) calendar->error.len, calendar->has_error ? (const char *) calendar->error.data : "");
 }
 
@@ -50,7 +52,7 @@ static void show_address (const struct calendar *calendar)
 
 static void show_list (struct directory *directory, const json_t *reply)
 {
-    static const char *const titles[] = {"Calendar", "Last fetch", "Stays", "Conflicts", "Link", "Problem"};
+    static const char *const titles[] = {"Calendar", "Last fetch", "Stays", "Conflicts", "Link by", "Problem"};
     const json_t *rows = json_object_get (reply, "calendars");
     struct calendar *one = rows == NULL ? show_struct (&calendar_type, json_object_get (reply, "calendar")) : NULL;
     struct grid grid = {0};
@@ -65,8 +67,9 @@ static void show_list (struct directory *directory, const json_t *reply)
         free (calendar);
     }
     show_table (&grid, reply, "calendars");
-    if (notes.ended)
-        puts ("\nThe maker of an ended link has lost the right to it. Replace or remove it.");
+    if (notes.stopped)
+        puts ("\nA link stops when its maker loses access. Take over a portal's link with\n"
+              "maitre calendar update NAME --key new. Remove a former member's staff calendar.");
     if (notes.unknown)
         puts ("\nA link whose maker is unknown works until it is replaced or removed.");
     if (one != NULL && one->has_key)

@@ -7,7 +7,6 @@
 #include "client/cli/formats/text.h"
 #include "client/cli/names/directory.h"
 #include "client/cli/output/output.h"
-#include "schemas/generated/link.h"
 
 #define CANDIDATES_SHOWN 12
 
@@ -359,14 +358,4 @@ int directory_go_home (struct directory *directory, bool needed)
                                         ? "there is no provider yet; maitre catalog put-provider makes one"
                                         : "there are several providers: name yours with --provider NAME, or once "
                                           "for all with export MAITRE_PROVIDER=NAME");
-}
-
-bool directory_link_has_ended (struct directory *directory, const struct id *link)
-{
-    struct check_link_request request = {.link = *link};
-    void *reply = NULL;
-    bool ended =
-        cli_ask (directory->client, METHOD_NUMBER_CATALOG_CHECK_LINK, &request, NULL, &reply) == MAITRE_NOT_FOUND;
-    free (reply);
-    return ended;
 }

@@ -60,7 +60,4 @@ int directory_go_home (struct directory *directory, bool needed);
 /* Makes all providers known, or all offers (of the provider, unless it is NULL). */
 int directory_load (struct directory *directory, enum directory_what what, const struct known *provider);
 
-/* Whether the cluster says that the maker of this webhook or calendar has lost the right to it. */
-bool directory_link_has_ended (struct directory *directory, const struct id *link);
-
 #endif

@@ -5,6 +5,7 @@
 #include "client/cli/connection/connection.h"
 #include "client/cli/formats/text.h"
 #include "client/cli/names/show.h"
+#include "client/cli/names/show_link.h"
 #include "schemas/generated/work.h"
 
 #define TEXT_COLUMNS 78 /* behind the indentation */
@@ -145,14 +146,15 @@ static void print_hook (struct directory *directory, const struct hook *hook)
         printf ("%s%s", i > 0 ? "," : "", codec_enum_name (&feed_kind_enum, hook->kinds[i]));
     putchar ('\n');
     if (hook->has_disabled_ms)
-        printf ("  disabled since %s; save it again to enable it\n",
+        printf ("  disabled since %s, because it answered 410\n",
             show_time (directory, &hook->provider, hook->disabled_ms, when));
     print_failures (directory, hook, false);
     print_failures (directory, hook, true);
-    if (!hook->has_maker)
-        puts ("  maker: unknown, so it works until it is removed");
-    else if (directory_link_has_ended (directory, &hook->hook))
-        puts ("  ended: its maker has lost the right to it; save it again to take it over");
+    print_field (
+        "maker", bytes_text (hook->has_maker ? show_link_maker (directory, &hook->provider, &hook->maker.who, text)
+                                             : "unknown, so it works until it is removed"));
+    if (hook->has_maker && show_link_has_stopped (directory, &hook->hook))
+        puts ("  stopped: its maker has lost access; take it over: maitre hook put --hook ID");
     print_field ("secret", hook->secret);
     print_field ("former secret", hook->former_secret);
     print_id (&hook->hook);

@@ -134,7 +134,8 @@ void auth_revoke_api_key_apply (struct service_call *call)
         stored =
             (struct api_key){.key = request->key, .name = BYTES_LITERAL ("not listed"), .created_ms = call->time_ms};
     }
-    if (!stored.revoked) {
+    if (!stored.revoked || stored.keeps_links) {
+        stored.has_keeps_links = false;
         stored.revoked = stored.has_revoked_ms = true;
         stored.revoked_ms = call->time_ms;
         service_store (call, &key, &api_key_type, &stored);

@@ -64,7 +64,7 @@ bool link_key_holds (const struct link_maker *maker, const struct api_key *key, 
 {
     if (key == NULL)
         return maker->right == LINK_RIGHT_OPERATOR_KEY;
-    return !key->revoked && !(key->has_expires_ms && key->expires_ms <= now_ms);
+    return (!key->revoked || key->keeps_links) && !(key->has_expires_ms && key->expires_ms <= now_ms);
 }
 
 void link_check_read (struct service_call *call)

@@ -209,7 +209,7 @@ void portal_add_apply (struct service_call *call)
         .has_price_minor = request->has_price_minor,
         .price_minor = request->price_minor,
         .created_ms = call->time_ms,
-        .has_maker = true,
+        .has_maker = request->key.len > 0,
         .maker = link_maker_of_caller (call, &request->provider)};
     if (!unit_calls_open_provider (call, &request->provider, RIGHT_BOOKINGS) ||
         !(request->has_offer || request->has_unit ? choose_room (call, request, &calendar)
@@ -245,7 +245,7 @@ static void set_key (struct service_call *call, struct calendar *calendar, struc
 {
     calendar->has_key = key.len > 0;
     calendar->key = key;
-    calendar->has_maker = true;
+    calendar->has_maker = calendar->has_key;
     calendar->maker = calendar->has_member ? link_maker_of_member (call, &calendar->provider, &calendar->member)
                                            : link_maker_of_caller (call, &calendar->provider);
 }

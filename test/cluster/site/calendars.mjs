@@ -75,3 +75,31 @@ task ("O5: an owner connects a portal and sees its last fetch, and the desk sees
   await page.getByText ("No portal is connected yet").waitFor ();
   assert.equal ((await fetch (link)).status, 404);
 });
+
+task ("O5: an owner is warned before a colleague's portal link stops, and replaces it", async () => {
+  const { id, owner } = await hotel (), partner = await account ();
+  await api ("POST", `/v1/providers/${id}/members`, { members: [{ login: partner.login, role: "owner" }] });
+  const theirs = await visit (`/staff/${id}/settings/calendars`, { user: partner });
+  await button (theirs, "Connect a portal").click ();
+  await theirs.getByLabel ("Portal", { exact: true }).fill ("Airbnb");
+  await button (theirs, "Connect").click ();
+  const link = await theirs.getByLabel ("Your link for the portal").inputValue ();
+  await theirs.close ();
+
+  const page = await visit (`/staff/${id}/settings/staff`, { user: owner });
+  await button (page, `Remove ${partner.login}`).click ();
+  await page.getByText (/These links stop .*: Airbnb/).waitFor ();
+  await button (page, "Remove from staff").click ();
+  await page.getByRole ("row", { name: partner.login }).waitFor ({ state: "detached" });
+  await page.goto (`${url}/staff/${id}/today`);
+  await page.getByText ("A booking portal can no longer see").waitFor ();
+  assert.equal ((await fetch (link)).status, 404);
+
+  await page.goto (`${url}/staff/${id}/settings/calendars`);
+  await page.getByText ("Your link has stopped").waitFor ();
+  await checkPage (page, "calendars-stopped");
+  await button (page, /Links and settings/).click ();
+  await button (page, "Replace").click ();
+  await button (page, "Replace the link").click ();
+  await page.getByText ("Your link has stopped").waitFor ({ state: "detached" });
+});

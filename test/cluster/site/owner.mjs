@@ -192,7 +192,7 @@ task ("O6: a webhook gets a booking, and is switched on again after 410 Gone", a
     await checkPage (page, "settings-webhooks");
     status = 204;
     await press (page, `Switch on ${origin}/in`);
-    await page.getByText ("Off: see the failed deliveries").waitFor ({ state: "detached" });
+    await page.getByText ("410 Gone”").waitFor ({ state: "detached" });
     await api ("POST", "/v1/reservations", stay (room));
     await until (() => received.includes (204), "a delivery");
   });

@@ -188,10 +188,13 @@ test ("a webhook ends with its maker's API key, and another owner can take it ov
   await ask ("auth.RevokeApiKey", { key });
   const before = deliveries;
   await change ();
-  const dead = await until (async () => (await ask ("work.List", { provider: other, dead: true })).tasks?.[0], "a dead task");
-  assert.match (dead.error, /its maker has lost the right to it/);
+  const dead = async () => (await ask ("work.List", { provider: other, dead: true })).tasks ?? [];
+  const first = await until (async () => (await dead ())[0], "a dead task");
+  assert.match (first.error, /maker had lost the right to it/);
+  await change ();
+  await until (async () => (await dead ()).length === 2, "a later event to be kept too");
   assert.equal (deliveries, before);
   await ask ("hook.Put", hook);
-  await ask ("work.Retry", { task: dead.task });
-  await until (() => deliveries > before, "the event, once the webhook has a new maker");
+  await ask ("work.Retry", { task: first.task, similar: true });
+  await until (() => deliveries >= before + 2, "both events, once the webhook has a new maker");
 });

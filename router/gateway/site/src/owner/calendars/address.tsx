@@ -6,7 +6,7 @@ import { confirm } from "@/ui/dialog";
 import { Field } from "@/ui/fields";
 import { Badge } from "@/ui/page";
 import { toast } from "@/ui/toast";
-import { useLinkEnded } from "../parts/link";
+import { useLinkStopped } from "../parts/link";
 
 export type Calendar = Schemas["Calendar"];
 
@@ -21,7 +21,7 @@ const unknownMaker = "The maker of this link is unknown, so it keeps working whe
 export function ExportAddress({ calendar, label }: { calendar: Calendar; label: string }) {
   const { id, key } = calendar;
   const hasMaker = Boolean(key && (calendar.maker ?? calendar.member));
-  const ended = useLinkEnded(id, hasMaker);
+  const stopped = useLinkStopped(id, hasMaker);
   const renew = () => write("patch", "/v1/calendars/{id}", { id }, { key: newKey() });
   if (!key)
     return (
@@ -45,9 +45,9 @@ export function ExportAddress({ calendar, label }: { calendar: Calendar; label: 
         {control => <input {...control} readOnly value={address} onFocus={event => event.currentTarget.select()} />}
       </Field>
       <div class="row">
-        <ActionButton onClick={copy}>Copy</ActionButton>
-        <ActionButton onClick={replace}>Replace</ActionButton>
-        {ended && <Badge tone="warning">Ended: its maker has lost access</Badge>}
+        {!stopped && <ActionButton onClick={copy}>Copy</ActionButton>}
+        {!(stopped && calendar.member) && <ActionButton onClick={replace}>Replace</ActionButton>}
+        {stopped && <Badge tone="warning">Stopped: its maker has lost access</Badge>}
       </div>
     </div>
   );

@@ -8,6 +8,7 @@ import { formatDay } from "@/lib/dates";
 import { ActionButton } from "@/ui/action";
 import { confirm } from "@/ui/dialog";
 import { Badge, PagedList } from "@/ui/page";
+import { usePortalStopped } from "../parts/link";
 
 type Conflict = Schemas["CalendarConflict"];
 
@@ -89,15 +90,25 @@ function useConflictCount(): number {
   return useQuery(load, [provider], { refreshMs: REFRESH_MS }).data?.total ?? 0;
 }
 
-/** For the desk's Today page. It shows nothing while there is no conflict. */
+/** For the desk's Today page. It shows nothing while the portals match the bookings and can read them. */
 export function ConflictNotice() {
   const provider = useProvider();
   const count = useConflictCount();
-  if (count === 0) return null;
+  const stopped = usePortalStopped();
   return (
-    <p class="notice danger" role="alert">
-      {count === 1 ? "A stay from a booking portal does" : `${count} stays from booking portals do`} not match your
-      bookings. <a href={staffUrl(provider, "/calendars")}>See the conflicts</a>
-    </p>
+    <>
+      {stopped && (
+        <p class="notice danger" role="alert">
+          A booking portal can no longer see which nights are taken. An owner must replace its link under Settings,
+          Calendars.
+        </p>
+      )}
+      {count > 0 && (
+        <p class="notice danger" role="alert">
+          {count === 1 ? "A stay from a booking portal does" : `${count} stays from booking portals do`} not match your
+          bookings. <a href={staffUrl(provider, "/calendars")}>See the conflicts</a>
+        </p>
+      )}
+    </>
   );
 }

@@ -5,6 +5,7 @@ import { formatTime } from "@/lib/dates";
 import { ActionButton } from "@/ui/action";
 import { confirm } from "@/ui/dialog";
 import { Badge } from "@/ui/page";
+import { useLinkStopped } from "../parts/link";
 import type { Calendar } from "./address";
 
 function Status({ calendar }: { calendar: Calendar }) {
@@ -29,7 +30,8 @@ function Status({ calendar }: { calendar: Calendar }) {
 }
 
 export function PortalRow({ calendar, title, onOpen }: { calendar: Calendar; title: string; onOpen: () => void }) {
-  const { id, url, empty, stays } = calendar;
+  const { id, url, empty, stays, key, maker } = calendar;
+  const stopped = useLinkStopped(id, maker !== undefined);
   const fetchNow = (accept_empty = false) => write("post", "/v1/calendars/{id}/fetch", { id }, { accept_empty });
   async function acceptEmpty() {
     const text =
@@ -41,6 +43,7 @@ export function PortalRow({ calendar, title, onOpen }: { calendar: Calendar; tit
     <tr class="calendar-row">
       <th scope="row">{title}</th>
       <td class="calendar-status">
+        {stopped && <Badge tone="danger">Your link has stopped</Badge>} {key && !maker && <Badge>Maker unknown</Badge>}{" "}
         <Status calendar={calendar} />
       </td>
       <td class="number">{stays}</td>

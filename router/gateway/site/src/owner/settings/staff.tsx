@@ -11,6 +11,7 @@ import { RadioGroup, SelectField, TextField, useDraft } from "@/ui/fields";
 import { Loaded, Table } from "@/ui/page";
 import { InputError } from "@/ui/refusals";
 import { toast } from "@/ui/toast";
+import { linkWarning } from "../parts/link";
 import { Section } from "../parts/section";
 import { SettingsPage } from "./frame";
 
@@ -36,6 +37,8 @@ function MemberRow({ member: { member, login, role, since_at } }: { member: Sche
       button: "Give it up",
     };
     if (isMe && !(await confirm(question))) return;
+    const text = role === "owner" && (await linkWarning(id, member));
+    if (text && !(await confirm({ title: `Change the role of ${name}?`, text, button: "Change the role" }))) return;
     await write(
       "post",
       "/v1/providers/{id}/members",
@@ -48,7 +51,7 @@ function MemberRow({ member: { member, login, role, since_at } }: { member: Sche
     if (
       await confirm({
         title: `Remove ${name}?`,
-        text: "They lose access at once.",
+        text: `They lose access at once. ${await linkWarning(id, member)}`,
         button: "Remove from staff",
         danger: true,
       })

@@ -8,7 +8,7 @@ import { ActionButton, Form } from "@/ui/action";
 import { confirm, Dialog } from "@/ui/dialog";
 import { Checkbox, TextField, useDraft } from "@/ui/fields";
 import { Badge, Empty, Loaded, Table } from "@/ui/page";
-import { useLinkEnded } from "../parts/link";
+import { useLinkStopped } from "../parts/link";
 import { CopyField, Section } from "../parts/section";
 import { SettingsPage } from "./frame";
 
@@ -70,8 +70,8 @@ function NewHook({ onClose, onAdded }: { onClose: () => void; onAdded: (hook: Ho
 
 function HookRow({ hook, onSecret }: { hook: Hook; onSecret: () => void }) {
   const { id, provider, url } = hook;
-  const ended = useLinkEnded(id, hook.maker !== undefined);
-  const off = ended || hook.disabled_at !== undefined;
+  const stopped = useLinkStopped(id, hook.maker !== undefined);
+  const off = stopped || hook.disabled_at !== undefined;
   const remove = async () => {
     if (await confirm({ title: "Delete this webhook?", text: url, button: "Delete webhook", danger: true }))
       await write("delete", "/v1/hooks/{id}", { id });
@@ -82,7 +82,7 @@ function HookRow({ hook, onSecret }: { hook: Hook; onSecret: () => void }) {
       <th scope="row" class="user-text">
         {url}{" "}
         {off && (
-          <Badge tone="warning">{ended ? "Off: its maker has lost access" : "Off: see the failed deliveries"}</Badge>
+          <Badge tone="warning">{stopped ? "Off: its maker has lost access" : "Off: it answered “410 Gone”"}</Badge>
         )}{" "}
         {!hook.maker && <Badge>Maker unknown</Badge>}
       </th>
