@@ -286,7 +286,21 @@ static bool load_tables (struct recovery *recovery, uint32_t *damaged, bool mend
     return true;
 }
 
-/* One whose log was never cut is replayed from its first entry; the others start over. */
+/* The copy reads other blocks than loading did. It can therefore keep a state that did not load, and drop one that did. */
+static bool follow_copy (struct core *core, struct found *found, struct node_error *error)
+{
+    struct store_replica *row = &found->row;
+    struct store_error why;
+    uint64_t before = row->applied_index;
+    enum status status = store_state_applied (
+        core->store, row->shard, row->replica, row->generation, &row->applied_index, &row->applied_term, &why);
+    if (status != STATUS_OK)
+        return node_fail (
+            error, NODE_EXIT_RESOURCES, "shard %u: its new state cannot be read: %s", row->shard, why.text);
+    return row->applied_index == before || found->damage[0] != '\0' || unreadable (found, STATUS_DATA_LOSS, "", error);
+}
+
+/* One whose log was never cut is replayed onto what the copy has kept of it; the others start over. */
 static bool repair (struct upkeep *upkeep, struct found *found, struct node_error *error)
 {
     struct store_replica *row = &found->row;
@@ -295,9 +309,7 @@ static bool repair (struct upkeep *upkeep, struct found *found, struct node_erro
         replay ? "state is damaged: it is made again from the log"
                : "state is damaged: the replica is emptied and filled by its leader",
         event_log_u64 ("shard", row->shard), event_log_text ("why", found->damage));
-    if (replay)
-        row->applied_index = row->applied_term = 0;
-    else if (!start_over (upkeep->core, found, error))
+    if (!replay && !start_over (upkeep->core, found, error))
         return false;
     found->suspect = found->suspect || !replay;
     struct store_error why;
@@ -331,7 +343,10 @@ static bool load_states (struct recovery *recovery, struct node_error *error)
     if (store_state_mend (core->store, &why) != STATUS_OK)
         return node_fail (error, NODE_EXIT_RESOURCES, "%s", why.text);
     for (uint32_t shard = 0; shard <= core->config.shards; shard++) {
-        if (recovery->found[shard].damage[0] != '\0' && !repair (upkeep, &recovery->found[shard], error))
+        struct found *found = &recovery->found[shard];
+        if (found->row.replica != 0 && !follow_copy (core, found, error))
+            return false;
+        if (found->damage[0] != '\0' && !repair (upkeep, found, error))
             return false;
     }
     if (mend && store_file_put (core->store, MEND_FILE, bytes_of (NULL, 0)) != STATUS_OK)
