@@ -53,6 +53,9 @@ static size_t group (struct job **jobs, size_t count, struct range *queues, stru
         if (jobs[i]->stuck)
             backlog->share = FAILING_SHARE_TASKS;
     }
+    for (size_t i = 0; i < backlogs_count; i++) /* all shares together must fit */
+        if (backlogs[i].share * (long) backlogs_count > CROWDED_TASKS)
+            backlogs[i].share = CROWDED_TASKS / (long) backlogs_count;
     return backlogs_count;
 }
 
