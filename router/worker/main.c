@@ -92,28 +92,6 @@ static const char usage[] = "usage: maitre-worker [--cluster FILE] [option ...]\
                             "  --version              print the version\n\n"
                             "example: maitre-worker --key-file worker.token --hooks https://pms.example.com\n";
 
-uint64_t now_ms (void)
-{
-    struct timespec time;
-    clock_gettime (CLOCK_MONOTONIC, &time);
-    return (uint64_t) time.tv_sec * 1000 + (uint64_t) time.tv_nsec / 1000000;
-}
-
-uint64_t wall_ms (void)
-{
-    struct timespec time;
-    clock_gettime (CLOCK_REALTIME, &time);
-    return (uint64_t) time.tv_sec * 1000 + (uint64_t) time.tv_nsec / 1000000;
-}
-
-void worker_say (const char *format, ...)
-{
-    va_list arguments;
-    va_start (arguments, format);
-    program_log_va (PROGRAM_LOG_WARN, NULL, format, arguments);
-    va_end (arguments);
-}
-
 /* The first line of a file with a secret. */
 static const char *read_secret (const char *option, const char *path)
 {
