@@ -203,8 +203,10 @@ static void follow_journal (struct cut *cut)
 {
     for (uint64_t at = 0; at + sizeof (struct power_record) <= cut->journal_len;) {
         const struct power_record *record = (const void *) (cut->journal + at);
-        if (record->magic != POWER_MAGIC || record->total < sizeof *record || record->total > cut->journal_len - at)
+        if (record->magic != POWER_MAGIC || record->total < sizeof *record)
             fail ("the journal of %s is damaged at byte %" PRIu64, cut->dir, at);
+        if (record->total > cut->journal_len - at)
+            return; /* a kill can end a write at a page boundary, and the call that it describes has not returned */
         if (record->kind == POWER_SYNC) {
             drop_synced (cut, record->inode, record->upto);
         } else if (record->kind == POWER_BARRIER) {
