@@ -14,6 +14,7 @@
 #include "test/support/two_shards.h"
 
 #define RIG_TERM 1
+#define RIG_ENTRIES_MAX 256
 #define RIG_STEP_MS UINT64_C (10)
 
 static struct archive_rig {
@@ -25,6 +26,7 @@ static struct archive_rig {
     struct log_part parts[256];
     size_t parts_count, payload_len;
     uint8_t payload[256 * 1024];
+    uint64_t log_times_ms[3][RIG_ENTRIES_MAX]; /* by shard and index, after each recorded entry */
 } rig;
 
 static inline struct world *rig_world (uint32_t shard)
@@ -125,6 +127,8 @@ static inline void rig_record (struct log_part part, struct bytes payload)
     assert_true (
         rig.parts_count < 256 && rig.payload_len + payload.len + ARCHIVE_ENTRY_HEAD_BYTES < sizeof rig.payload);
     part.last = rig_position ((uint32_t) part.shard);
+    assert_true (part.last.index < RIG_ENTRIES_MAX);
+    rig.log_times_ms[part.shard][part.last.index] = services_log_time (&rig_world ((uint32_t) part.shard)->state);
     part.bytes = archive_entry_write (&(struct archive_entry){RIG_TERM, payload}, rig.payload + rig.payload_len);
     rig.payload_len += part.bytes;
     rig.parts[rig.parts_count++] = part;
@@ -227,6 +231,8 @@ static inline void rig_restore (const char *dir)
         state_map_init (&world->map);
         assert_int_equal (backup_load (backup, shard, &world->state, NULL, &error), STATUS_OK);
         world->index = backup_manifest (backup)->images[shard].index;
+        if (rig.log_times_ms[shard][world->index] != 0) /* a patch builds on every entry, so none may be left out */
+            assert_int_equal (services_log_time (&world->state), rig.log_times_ms[shard][world->index]);
         arena_reset (&arena);
         machine_rules (&world->state)->restored (&world->config, &world->state, world->index, &arena);
     }

@@ -6,6 +6,7 @@
 #include <cmocka.h>
 
 #include "node/services/avail/avail_search.h"
+#include "test/support/plant.h"
 #include "test/support/shard_world.h"
 
 #define TOMORROW (WORLD_START_MS / UINT64_C (86400000) + 1)
