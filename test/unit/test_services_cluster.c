@@ -202,6 +202,21 @@ static void test_services_cluster__keys_change_by_admins_and_not_over_a_backup (
     assert_false (services_keyring (&rig.state, &stored));
 }
 
+static void test_services_cluster__a_replacement_goes_on_while_log_time_lags (void **state)
+{
+    (void) state;
+    struct principal node = {.kind = PRINCIPAL_KIND_API_KEY, .roles = ROLE_ADMIN};
+    struct principal admin = world_principal (5, ROLE_ADMIN);
+    struct bind_folder_request request = {.node = 2, .first_replica = 7, .folder = fresh};
+    struct id id = id_make (rig.now_ms + 3600000, 0, 1);
+    const struct bytes none = {0};
+    assert_int_equal (replace (ROLE_ADMIN, 2), STATUS_OK);
+    assert_int_equal (
+        world_call_as (&rig, METHOD_NUMBER_CLUSTER_BIND_FOLDER, &admin, &id, &request, none), STATUS_INVALID_ARGUMENT);
+    assert_true (rig_reason (&rig, "REQUEST_FROM_FUTURE"));
+    assert_int_equal (world_call_as (&rig, METHOD_NUMBER_CLUSTER_BIND_FOLDER, &node, &id, &request, none), STATUS_OK);
+}
+
 int main (void)
 {
     const struct CMUnitTest tests[] = {
@@ -212,6 +227,8 @@ int main (void)
             test_services_cluster__from_the_first_word_to_the_last_move, set_up, tear_down),
         cmocka_unit_test_setup_teardown (test_services_cluster__a_node_joins_once_by_an_invitation, set_up, tear_down),
         cmocka_unit_test_setup_teardown (test_services_cluster__a_node_leaves_if_enough_are_left, set_up, tear_down),
+        cmocka_unit_test_setup_teardown (
+            test_services_cluster__a_replacement_goes_on_while_log_time_lags, set_up, tear_down),
     };
     return cmocka_run_group_tests (tests, NULL, NULL);
 }

@@ -36,6 +36,14 @@ static bool is_whole_command (const struct log_entry *entry)
     return entry->has_method && entry->has_request_id && entry->has_actor && entry->has_body;
 }
 
+/* A node dates these requests by the wall clocks. After all machines were paused, log time lags behind those until a client
+ * writes to the shard, and a replacement must not wait for that. */
+static bool is_cluster_upkeep (const struct service_call *call)
+{
+    static const char service[] = "cluster.";
+    return service_is_node (call) && strncmp (call->method->name, service, sizeof service - 1) == 0;
+}
+
 static enum status apply_command (struct service_call *call, const struct log_entry *entry)
 {
     if (!is_whole_command (entry))
@@ -57,7 +65,7 @@ static enum status apply_command (struct service_call *call, const struct log_en
     if (handlers->guard != NULL && !handlers->guard (call))
         return call->damaged ? STATUS_DATA_LOSS : STATUS_OK;
     maitre_assert (!call->answered);
-    if (!handlers->between_shards && outcomes_answer (call, true))
+    if (!handlers->between_shards && outcomes_answer (call, !is_cluster_upkeep (call)))
         return STATUS_OK;
     maitre_assert (!call->answered);
     maitre_assert (call->reply->body.len == 0);
