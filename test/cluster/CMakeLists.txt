@@ -48,7 +48,7 @@ foreach(file ${files})
     list(APPEND labels long)
   endif()
   if(name IN_LIST SLOW_TESTS)
-    cluster_test(cluster_${name} ${file} 1500 "${labels};slow")
+    cluster_test(cluster_${name} ${file} 3000 "${labels};slow")
     set_tests_properties(cluster_${name} PROPERTIES COST 100) # started first, so that the run does not end waiting for them
   else()
     cluster_test(cluster_${name} ${file} 900 "${labels}")
