@@ -18,9 +18,10 @@ lint_shell() {
 
 # In a bats test, `[ a ] && [ b ]` does not fail when a is false.
 lint_assertions() {
-  awk '/^@test/ { test = 1 } /^}/ { test = 0 }
+  # shellcheck disable=SC2016 # the program is awk's
+  find test -name '*.bats' -print0 | xargs -r -0 awk '/^@test/ { test = 1 } /^}/ { test = 0 }
     test && /^ *\[.*\] && \[.*\]( +#.*)?$/ { print FILENAME ":" FNR ": put each assertion on a line of its own"; bad = 1 }
-    END { exit bad }' test/cluster/*.bats
+    END { exit bad }'
 }
 
 lint_python() {
