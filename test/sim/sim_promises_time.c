@@ -30,8 +30,8 @@ void sim_promise_time (struct sim_shard *self, uint64_t now_ms, uint64_t wall_me
     uint64_t expected_ms = before.time_ms + elapsed_ms, slack_ms = SLACK_MS + since_ms / 4;
     uint64_t ahead_ms = self->sim->families & SIM_CLOCKS ? OUTCOMES_AHEAD_MS_MAX : WALLS_MS;
     bool unknown = self->sim->paused_ms != 0 || self->replica->node->engine->missed_ms != 0;
-    bool steps =
-        (unknown || (self->sim->families & (SIM_CLOCK | SIM_CLOCKS))) && seen->time_ms <= sim_shard_wall_ms (self->sim) + ahead_ms;
+    bool steps = (unknown || (self->sim->families & (SIM_CLOCK | SIM_CLOCKS))) &&
+                 seen->time_ms <= sim_shard_wall_ms (self->sim) + ahead_ms;
     if (seen->time_ms > expected_ms + slack_ms && !steps)
         sim_fail (self->sim, "shard %u: log time jumps %lu ms ahead on replica %lu (X4)", self->replica->shard,
             (unsigned long) (seen->time_ms - expected_ms), (unsigned long) self->replica->replica);
