@@ -12,7 +12,7 @@ const everybody = "ncdrmoa", users = "cdrmoa", password = "open sesame";
 
 /** What a refusal for want of a right says; a thing that one may not see is not there. */
 const denials = ["NO_TOKEN", "ADMIN_ONLY", "OPERATORS_ONLY", "NOT_ALLOWED", "NOT_STAFF", "NOT_YOURS", "NOT_FOR_OTHERS", "NEEDS_APPROVAL",
-  "WRONG_ROLE", "NO_RESERVATION", "NO_ORDER", "NO_CONVERSATION", "NO_TASK", "NO_HOOK", "NO_CALENDAR", "NO_BOOKING", "NO_PAYMENT",
+  "WRONG_ROLE", "NO_RESERVATION", "NO_ORDER", "NO_CONVERSATION", "NO_TASK", "NO_HOOK", "NO_LINK", "NO_CALENDAR", "NO_BOOKING", "NO_PAYMENT",
   "NO_INVOICE", "NOT_APPROVED"];
 
 /** Calls as `maitre call` does: the answer, or the reason of the refusal. */
