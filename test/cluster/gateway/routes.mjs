@@ -566,8 +566,8 @@ const routes = {
   list_hooks: async () => ({ path: `/v1/hooks?provider=${at.provider}`, token: admin, wrong: { path: "/v1/hooks?provider=me", field: "provider" },
     check: (json) => assert.match (json.hooks[0].secret, /^whsec_/) }),
   check_link: async () => {
-    const { json } = await good ("GET", `/v1/hooks?provider=${at.provider}`, { token: admin });
-    return { path: `/v1/links/${json.hooks[0].id}`, token: admin, wrong: { path: `/v1/links/${nowhere}`, code: 404 },
+    const { json } = await good ("POST", "/v1/hooks", { token: admin, body: { provider: at.provider, url: "https://example.com/" } });
+    return { path: `/v1/links/${json.id}`, token: admin, wrong: { path: `/v1/links/${nowhere}`, code: 404 },
       check: ({ maker }) => assert.equal (maker.right, "operator_key") };
   },
   remove_hook: async () => {
