@@ -159,10 +159,10 @@ static void script_dead (struct fake_node *node, const struct fake_request *requ
 static void test_client_cli__unknown_outcomes_and_sick_nodes (void **state)
 {
     (void) state;
-    struct fake_node silent = {0}, sick = {0};
+    static struct fake_node silent, sick; /* their threads outlive a failed assertion */
     assert_true (fake_node_start (&silent, script_silent, NULL));
     assert_int_equal (
-        run ("--endpoints %s --timeout 200 reserve release 000000000000000000000000deadbeef", silent.endpoint), 5);
+        run ("--endpoints %s --timeout 1000 reserve release 000000000000000000000000deadbeef", silent.endpoint), 5);
     assert_non_null (strstr (output, "ask: maitre call outcome "));
     assert_int_equal (
         run ("--endpoints %s --timeout 200 reserve get 000000000000000000000000deadbeef", silent.endpoint), 6);
@@ -180,6 +180,9 @@ static void script_leaderless (struct fake_node *node, const struct fake_request
     answer->header.has_reason = answer->header.has_message = true;
     answer->header.reason = BYTES_LITERAL ("NO_LEADER");
     answer->header.message = BYTES_LITERAL ("the shard has no leader for the moment; try again");
+    /* After the deadline: an attempt that is still unanswered then would make the outcome unknown. */
+    answer->header.has_retry_after_ms = true;
+    answer->header.retry_after_ms = 5000;
 }
 
 static void script_empty_page (struct fake_node *node, const struct fake_request *request, struct fake_answer *answer)
@@ -195,10 +198,10 @@ static void script_empty_page (struct fake_node *node, const struct fake_request
 static void test_client_cli__says_how_to_go_on (void **state)
 {
     (void) state;
-    struct fake_node leaderless = {0}, paging = {0};
+    static struct fake_node leaderless, paging; /* their threads outlive a failed assertion */
     assert_true (fake_node_start (&leaderless, script_leaderless, NULL));
-    assert_int_equal (run ("--endpoints %s --timeout 200 --request-id 01a28ff0523e3a323bf431dd1ddd0c07 reserve release "
-                           "01a28ff0523e3a323bf431dd1ddd0c07",
+    assert_int_equal (run ("--endpoints %s --timeout 2000 --request-id 01a28ff0523e3a323bf431dd1ddd0c07 reserve "
+                           "release 01a28ff0523e3a323bf431dd1ddd0c07",
                           leaderless.endpoint),
         6);
     assert_non_null (strstr (output, "to repeat it, add --request-id 01a28ff0523e3a323bf431dd1ddd0c07"));
